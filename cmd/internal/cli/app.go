@@ -15,7 +15,7 @@ import (
 	"strings"
 	"syscall"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 
 	"github.com/spf13/cobra"
 )
@@ -49,7 +49,7 @@ type app struct {
 	env  Env
 	exit Exit // of a command that did its work
 
-	target *ask.Target // that the flags were made for; nil: none
+	target *verify.Target // that the flags were made for; nil: none
 
 	temporary temporary // directories to remove at the end
 }
@@ -95,7 +95,7 @@ func (a *app) execute(args []string) (err error) {
 
 // complain writes an error to stderr: one message, without the usage.
 func (a *app) complain(err error) {
-	var shown *ask.ShownError
+	var shown *verify.ShownError
 	if errors.As(err, &shown) {
 		return
 	}
@@ -189,7 +189,7 @@ func refuseUnknownShells(root *cobra.Command) {
 			for _, s := range cmd.Commands() {
 				shells = append(shells, s.Name())
 			}
-			return ask.Unknown("shell", args[0], shells)
+			return verify.Unknown("shell", args[0], shells)
 		}
 		c.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
 	}
@@ -251,5 +251,5 @@ func unknownCommand(cmd *cobra.Command, args []string) error {
 	if isTarget(args[0]) {
 		return fmt.Errorf("%q is no command; did you mean `lockcheck check %s`?", args[0], strings.Join(args, " "))
 	}
-	return ask.Unknown("command", args[0], names)
+	return verify.Unknown("command", args[0], names)
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -52,8 +52,8 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err := refuseInBounded(&o.question.Question, &o.limits); err != nil {
 		return err
 	}
-	c := ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
-	p, err := ask.Prepare(t, c, a.env.Err, !o.quiet)
+	c := verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
+	p, err := verify.Prepare(t, c, a.env.Err, !o.quiet)
 	if err != nil {
 		return err
 	}
@@ -68,7 +68,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	})
 	defer release()
 	o.limits.stats = o.display.stats && !o.quiet
-	x := ask.Extras{Command: asTyped(name, cmd.Flags()), Warnings: a.env.Err, Margin: !o.quiet || len(reports) > 0, Remedies: o.forPeople(reports), Branches: o.in("dot", reports)}
+	x := verify.Extras{Command: asTyped(name, cmd.Flags()), Warnings: a.env.Err, Margin: !o.quiet || len(reports) > 0, Remedies: o.forPeople(reports), Branches: o.in("dot", reports)}
 	r, err := a.answer(ctx, p, c, o, x)
 	if err != nil {
 		return a.specError(p, err)
@@ -84,7 +84,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 }
 
 // answer checks, and finds out what goes with the verdict.
-func (a *app) answer(ctx context.Context, p *ask.Prepared, c ask.Choices, o *checkOptions, x ask.Extras) (*out.Report, error) {
+func (a *app) answer(ctx context.Context, p *verify.Prepared, c verify.Choices, o *checkOptions, x verify.Extras) (*out.Report, error) {
 	var done func()
 	x.Show, done = a.reporter(o.quiet)
 	defer done()

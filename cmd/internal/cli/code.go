@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out/code"
 )
 
@@ -53,9 +53,9 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 		return err
 	}
 	if t.Entry == nil {
-		return fmt.Errorf("code is for the protocols of the library, not for %s", ask.PlainWord(name))
+		return fmt.Errorf("code is for the protocols of the library, not for %s", verify.PlainWord(name))
 	}
-	p, err := ask.Configure(t, ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := verify.Configure(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
 	if err != nil {
 		return err
 	}
@@ -79,7 +79,7 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 		return err
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s has %s\n\n", ask.PlainWord(o.output), fileNames(files))
+	fmt.Fprintf(&b, "%s has %s\n\n", verify.PlainWord(o.output), fileNames(files))
 	writeNotes(&b, notes)
 	_, err = io.WriteString(a.env.Out, strings.TrimRight(b.String(), "\n")+"\n")
 	return err
@@ -109,10 +109,10 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 	case err == nil:
 		made = true
 	case !errors.Is(err, fs.ErrExist):
-		return fmt.Errorf("cannot make the directory %s: %w", ask.PlainWord(dir), reason(err))
+		return fmt.Errorf("cannot make the directory %s: %w", verify.PlainWord(dir), reason(err))
 	default:
 		if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-			return fmt.Errorf("%s is no directory", ask.PlainWord(dir))
+			return fmt.Errorf("%s is no directory", verify.PlainWord(dir))
 		}
 	}
 	var open []*pending
@@ -134,7 +134,7 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 	for _, f := range files {
 		path := filepath.Join(dir, f.Name)
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) && !force {
-			return fmt.Errorf("%s is there already; --force writes over it", ask.PlainWord(path))
+			return fmt.Errorf("%s is there already; --force writes over it", verify.PlainWord(path))
 		}
 		p, err := create(path)
 		if err != nil {

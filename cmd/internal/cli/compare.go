@@ -13,7 +13,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/out"
 )
@@ -226,7 +226,7 @@ func (a *app) mistakes(err error) error {
 	for _, m := range found {
 		fmt.Fprintln(a.env.Err, m)
 	}
-	return &ask.ShownError{Err: err}
+	return &verify.ShownError{Err: err}
 }
 
 // ready makes the checks of a suite ready; its error is all that is wrong.
@@ -259,7 +259,7 @@ func (p *pool) ready(ctx context.Context, s *suite.Suite) ([]*asked, error) {
 
 // comparison is what a suite asks, without answers.
 func comparison(s *suite.Suite, checks []*asked) *out.Comparison {
-	c := &out.Comparison{Tool: ask.Tool, Suite: ask.BaseName(s.File), Checks: make([]out.Compared, len(checks))}
+	c := &out.Comparison{Tool: verify.Tool, Suite: verify.BaseName(s.File), Checks: make([]out.Compared, len(checks))}
 	for i, k := range checks {
 		c.Checks[i] = out.Compared{Name: k.name, At: k.at, Command: k.command, Wanted: k.want}
 	}
@@ -300,14 +300,14 @@ func (o *compareOptions) readBaseline() (*out.Baseline, error) {
 	}
 	text, err := os.ReadFile(o.baseline)
 	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("there is no baseline %s; --update-baseline writes it", ask.PlainWord(o.baseline))
+		return nil, fmt.Errorf("there is no baseline %s; --update-baseline writes it", verify.PlainWord(o.baseline))
 	}
 	if err != nil {
-		return nil, fmt.Errorf("cannot read %s: %w", ask.PlainWord(o.baseline), reason(err))
+		return nil, fmt.Errorf("cannot read %s: %w", verify.PlainWord(o.baseline), reason(err))
 	}
 	b, err := out.ReadBaseline(text)
 	if err != nil {
-		return nil, fmt.Errorf("%s: %w", ask.PlainWord(o.baseline), err)
+		return nil, fmt.Errorf("%s: %w", verify.PlainWord(o.baseline), err)
 	}
 	return b, nil
 }

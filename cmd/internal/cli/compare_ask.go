@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -21,7 +21,7 @@ type asked struct {
 	name    string
 	at      out.Place
 	target  string // as resolve takes it
-	choices ask.Choices
+	choices verify.Choices
 	limits  limits
 	want    out.Wanted
 	command string
@@ -33,12 +33,12 @@ type asked struct {
 // makeReady makes a check of a suite ready. What is wrong is told with its place.
 func makeReady(c suite.Check) (*asked, suite.Mistakes) {
 	k := unready(c)
-	var t *ask.Target
+	var t *verify.Target
 	var err error
 	if k.target, t, err = targetOf(c); err != nil {
 		return nil, mistaken(c.Protocol.At, err)
 	}
-	q := &ask.Question{Variant: c.Variant.Text, Faults: "default", Timing: "any", Ranks: "on", Symmetry: "on"}
+	q := &verify.Question{Variant: c.Variant.Text, Faults: "default", Timing: "any", Ranks: "on", Symmetry: "on"}
 	for _, v := range []struct {
 		to   *string
 		from suite.Value
@@ -56,15 +56,15 @@ func makeReady(c suite.Check) (*asked, suite.Mistakes) {
 	for _, p := range c.Properties {
 		q.Properties = append(q.Properties, p.Text)
 	}
-	k.limits = limits{Limits: ask.Limits{First: c.Limits.First, Strict: c.Strict, MaxStates: c.Limits.States, MaxDepth: c.Limits.Depth, Timeout: c.Limits.Timeout}}
+	k.limits = limits{Limits: verify.Limits{First: c.Limits.First, Strict: c.Strict, MaxStates: c.Limits.States, MaxDepth: c.Limits.Depth, Timeout: c.Limits.Timeout}}
 	if err := refuseInBounded(q, &k.limits); err != nil {
 		return nil, mistaken(c.Deadlock.At, err)
 	}
-	k.choices = ask.Choices{Question: q, Params: map[string]string{}}
+	k.choices = verify.Choices{Question: q, Params: map[string]string{}}
 	if found := k.settings(c, t); len(found) > 0 {
 		return nil, found
 	}
-	p, err := ask.Configure(t, k.choices, io.Discard, false)
+	p, err := verify.Configure(t, k.choices, io.Discard, false)
 	if err != nil {
 		return nil, mistaken(blame(c, k.choices, t, err))
 	}
@@ -90,7 +90,7 @@ func unready(c suite.Check) *asked {
 
 // mistaken makes one mistake of an error, in one line.
 func mistaken(at out.Place, err error) suite.Mistakes {
-	text := ask.OneLine(err.Error())
+	text := verify.OneLine(err.Error())
 	if rest, ok := strings.CutPrefix(text, "--faults: "); ok {
 		text = "faults: " + rest
 	}
@@ -99,7 +99,7 @@ func mistaken(at out.Place, err error) suite.Mistakes {
 
 // targetOf finds what a check is of: a file beside its suite, or a protocol of
 // the catalogue.
-func targetOf(c suite.Check) (string, *ask.Target, error) {
+func targetOf(c suite.Check) (string, *verify.Target, error) {
 	name := c.Protocol.Text
 	if !looksLikeFile(name) {
 		if _, ok := specs.Find(name); !ok {
@@ -122,7 +122,7 @@ func targetOf(c suite.Check) (string, *ask.Target, error) {
 }
 
 // firstMistake is the first error of a model, in a line.
-func firstMistake(t *ask.Target, diags murphi.Diagnostics) string {
+func firstMistake(t *verify.Target, diags murphi.Diagnostics) string {
 	for _, d := range diags {
 		if d.Severity == murphi.Error {
 			at := out.Place{File: t.Dir + d.Span.Start.File, Line: d.Span.Start.Line, Column: d.Span.Start.Col}
@@ -134,7 +134,7 @@ func firstMistake(t *ask.Target, diags murphi.Diagnostics) string {
 
 // settings takes over parameters and durations, and says of each that is wrong
 // what is.
-func (k *asked) settings(c suite.Check, t *ask.Target) suite.Mistakes {
+func (k *asked) settings(c suite.Check, t *verify.Target) suite.Mistakes {
 	var found suite.Mistakes
 	m := t.Peek()
 	isDuration := func(flag string) bool {
@@ -175,37 +175,37 @@ func (k *asked) settings(c suite.Check, t *ask.Target) suite.Mistakes {
 
 // blame says which part of a check an error is about: that without which there
 // is none, or another one.
-func blame(c suite.Check, all ask.Choices, t *ask.Target, err error) (out.Place, error) {
-	without := func(change func(q *ask.Question, params map[string]string)) bool {
+func blame(c suite.Check, all verify.Choices, t *verify.Target, err error) (out.Place, error) {
+	without := func(change func(q *verify.Question, params map[string]string)) bool {
 		q, params := *all.Question, map[string]string{}
 		for flag, v := range all.Params {
 			params[flag] = v
 		}
 		change(&q, params)
-		_, other := ask.Configure(t, ask.Choices{Question: &q, Params: params}, io.Discard, false)
+		_, other := verify.Configure(t, verify.Choices{Question: &q, Params: params}, io.Discard, false)
 		return other == nil || other.Error() != err.Error()
 	}
 	switch {
-	case c.Variant.Text != "" && without(func(q *ask.Question, _ map[string]string) { q.Variant = "" }):
+	case c.Variant.Text != "" && without(func(q *verify.Question, _ map[string]string) { q.Variant = "" }):
 		return c.Variant.At, err
-	case c.Faults.Text != "" && without(func(q *ask.Question, _ map[string]string) { q.Faults = "none" }):
+	case c.Faults.Text != "" && without(func(q *verify.Question, _ map[string]string) { q.Faults = "none" }):
 		return c.Faults.At, err
-	case c.Timing.Text != "" && without(func(q *ask.Question, _ map[string]string) { q.Timing = "any" }):
+	case c.Timing.Text != "" && without(func(q *verify.Question, _ map[string]string) { q.Timing = "any" }):
 		return c.Timing.At, err
 	}
 	for i, p := range c.Properties {
-		if without(func(q *ask.Question, _ map[string]string) {
+		if without(func(q *verify.Question, _ map[string]string) {
 			q.Properties = slices.Delete(slices.Clone(q.Properties), i, i+1)
 		}) {
 			return p.At, err
 		}
 	}
 	for _, s := range slices.Concat(c.Durations, c.Params) {
-		if without(func(_ *ask.Question, params map[string]string) { delete(params, s.Name) }) {
+		if without(func(_ *verify.Question, params map[string]string) { delete(params, s.Name) }) {
 			return s.KeyAt, err
 		}
 	}
-	var shown *ask.ShownError
+	var shown *verify.ShownError
 	if errors.As(err, &shown) { // of the model itself
 		return c.Protocol.At, fmt.Errorf("the model has mistakes: %w", shown.Err)
 	}
@@ -213,7 +213,7 @@ func blame(c suite.Check, all ask.Choices, t *ask.Target, err error) (out.Place,
 }
 
 // wanted refuses what is expected of properties that the check does not decide.
-func wanted(p *ask.Prepared, properly []suite.Setting, q *ask.Question) suite.Mistakes {
+func wanted(p *verify.Prepared, properly []suite.Setting, q *verify.Question) suite.Mistakes {
 	decided := append(slices.Clone(p.Properties), "no-run-time-error")
 	if p.Deadlocks(q) != checker.DeadlockOff {
 		decided = append(decided, "no-deadlock")
@@ -229,7 +229,7 @@ func wanted(p *ask.Prepared, properly []suite.Setting, q *ask.Question) suite.Mi
 		case slices.Contains(all, s.Name):
 			found = append(found, mistaken(s.KeyAt, fmt.Errorf("the check does not decide %s; name it under properties", s.Name))...)
 		default:
-			found = append(found, mistaken(s.KeyAt, fmt.Errorf("%s has %w", p.Target.Name, ask.Unknown("property", s.Name, all)))...)
+			found = append(found, mistaken(s.KeyAt, fmt.Errorf("%s has %w", p.Target.Name, verify.Unknown("property", s.Name, all)))...)
 		}
 	}
 	return found
@@ -237,10 +237,10 @@ func wanted(p *ask.Prepared, properly []suite.Setting, q *ask.Question) suite.Mi
 
 // keyOf identifies the question: the texts of the model, and all that changes
 // the answer.
-func keyOf(p *ask.Prepared, k *asked) string {
+func keyOf(p *verify.Prepared, k *asked) string {
 	var b strings.Builder
 	l := k.limits
-	fmt.Fprintf(&b, "%q %s %t %t %t %s %q", p.Target.File, ask.Checksum(p.Model), p.Symmetry, p.Ranks, p.Bounded, p.Deadlocks(k.choices.Question), p.Properties)
+	fmt.Fprintf(&b, "%q %s %t %t %t %s %q", p.Target.File, verify.Checksum(p.Model), p.Symmetry, p.Ranks, p.Bounded, p.Deadlocks(k.choices.Question), p.Properties)
 	fmt.Fprintf(&b, " %t %t %d %s", l.First, l.Strict, l.MaxStates, l.Timeout)
 	if l.MaxDepth != nil {
 		fmt.Fprintf(&b, " depth %d", *l.MaxDepth)
@@ -261,10 +261,10 @@ func keyOf(p *ask.Prepared, k *asked) string {
 
 // commandOf writes a check as one would type it behind `lockcheck check`.
 func commandOf(target string, c suite.Check) string {
-	words := []string{ask.ShellWord(target)}
+	words := []string{verify.ShellWord(target)}
 	flag := func(name, value string) {
 		if value != "" {
-			words = append(words, "--"+name+" "+ask.ShellWord(value))
+			words = append(words, "--"+name+" "+verify.ShellWord(value))
 		}
 	}
 	flag("variant", c.Variant.Text)
@@ -301,7 +301,7 @@ func commandOf(target string, c suite.Check) string {
 }
 
 // placesOf are where the rules of a model stand, as the user finds their files.
-func placesOf(m *murphi.Model, t *ask.Target) []out.Place {
+func placesOf(m *murphi.Model, t *verify.Target) []out.Place {
 	dir := t.Dir
 	if t.Entry != nil {
 		dir = "specs/"

@@ -11,8 +11,8 @@ import (
 	"sync/atomic"
 
 	"lockcheck/checker"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/answers"
-	"lockcheck/cmd/internal/ask"
 )
 
 // kept are the results of earlier checks. nil keeps nothing.
@@ -40,10 +40,10 @@ func (a *app) keepResults(unwanted bool) *kept {
 
 // questionOf is all that the result of a check depends on. A timeout is not part
 // of it, since a result that a timeout has ended is not kept.
-func (c *kept) questionOf(p *ask.Prepared, k *asked) string {
+func (c *kept) questionOf(p *verify.Prepared, k *asked) string {
 	untimed := *k
 	untimed.limits.Timeout = 0
-	question := fmt.Sprintf("%s\n%s\n%q\n%s\n", ask.Tool, c.build, k.choices.Variant, keyOf(p, &untimed))
+	question := fmt.Sprintf("%s\n%s\n%q\n%s\n", verify.Tool, c.build, k.choices.Variant, keyOf(p, &untimed))
 	for _, s := range p.Model.Sources {
 		question += fmt.Sprintf("%q ", s.Name)
 	}
@@ -51,7 +51,7 @@ func (c *kept) questionOf(p *ask.Prepared, k *asked) string {
 }
 
 // find returns the result of a check that was made before.
-func (c *kept) find(p *ask.Prepared, k *asked) (*checker.Result, bool) {
+func (c *kept) find(p *verify.Prepared, k *asked) (*checker.Result, bool) {
 	if c == nil {
 		return nil, false
 	}
@@ -75,7 +75,7 @@ func (c *kept) find(p *ask.Prepared, k *asked) (*checker.Result, bool) {
 
 // keep stores a result, unless something else than the question had a part in
 // it: the clock, Ctrl-C, or how much memory there was.
-func (c *kept) keep(p *ask.Prepared, k *asked, res *checker.Result) {
+func (c *kept) keep(p *verify.Prepared, k *asked, res *checker.Result) {
 	if c == nil || !lasting(res.Limit) {
 		return
 	}

@@ -12,7 +12,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 )
 
@@ -197,13 +197,13 @@ func readied(t *testing.T, text string) (*pool, []*asked) {
 	return p, checks
 }
 
-func preparedOf(t *testing.T, k *asked) *ask.Prepared {
+func preparedOf(t *testing.T, k *asked) *verify.Prepared {
 	t.Helper()
 	at, err := resolve(k.target)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := ask.Prepare(at, k.choices, &bytes.Buffer{}, false)
+	p, err := verify.Prepare(at, k.choices, &bytes.Buffer{}, false)
 	if err != nil {
 		t.Fatal(err)
 	}

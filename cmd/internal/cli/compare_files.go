@@ -3,7 +3,7 @@ package cli
 import (
 	"fmt"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -47,7 +47,7 @@ func (o *compareOptions) open(names []string, read ...string) (_ *compareFiles, 
 	for _, w := range written {
 		for _, name := range read {
 			if w.file.isFile(name) {
-				return nil, fmt.Errorf("%s is read, and would be written over by %s", ask.PlainWord(name), ask.PlainWord(w.file.name))
+				return nil, fmt.Errorf("%s is read, and would be written over by %s", verify.PlainWord(name), verify.PlainWord(w.file.name))
 			}
 		}
 	}
@@ -68,7 +68,7 @@ func (f *compareFiles) writeBaseline(c *out.Comparison) error {
 	}
 	b, err := out.BaselineOf(c)
 	if err != nil {
-		return fmt.Errorf("%s is left as it was: %w", ask.PlainWord(f.baseline.name), err)
+		return fmt.Errorf("%s is left as it was: %w", verify.PlainWord(f.baseline.name), err)
 	}
 	if err := b.Write(f.baseline); err != nil {
 		return err

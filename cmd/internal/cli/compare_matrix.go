@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -91,7 +91,7 @@ func matrixOf(o *compareOptions) (*matrix, []*asked, error) {
 	if err != nil {
 		return nil, nil, err
 	}
-	m := &matrix{Matrix: out.Matrix{Tool: ask.Tool, Properties: o.properties}}
+	m := &matrix{Matrix: out.Matrix{Tool: verify.Tool, Properties: o.properties}}
 	var checks []*asked
 	refused := 0
 	seen := map[string]bool{} // specs
@@ -120,7 +120,7 @@ func matrixOf(o *compareOptions) (*matrix, []*asked, error) {
 		kinds := model.FaultKinds()
 		if err := m.accepts(t, o, params); err != nil {
 			refused++
-			m.Notes = append(m.Notes, "Left out: "+ask.OneLine(err.Error()))
+			m.Notes = append(m.Notes, "Left out: "+verify.OneLine(err.Error()))
 			if refused == len(entries) {
 				return nil, nil, fmt.Errorf("--property: no protocol has it: %w", err)
 			}
@@ -147,16 +147,16 @@ func matrixFaults(kinds []string) []string {
 
 // accepts reports why a protocol cannot be asked for the properties; nil if it
 // can.
-func (m *matrix) accepts(t *ask.Target, o *compareOptions, params map[string]string) error {
+func (m *matrix) accepts(t *verify.Target, o *compareOptions, params map[string]string) error {
 	if len(o.properties) == 0 {
 		return nil
 	}
-	_, err := ask.Configure(t, ask.Choices{Question: matrixQuestion("none", o), Params: params}, io.Discard, false)
+	_, err := verify.Configure(t, verify.Choices{Question: matrixQuestion("none", o), Params: params}, io.Discard, false)
 	return err
 }
 
-func matrixQuestion(faults string, o *compareOptions) *ask.Question {
-	return &ask.Question{Faults: faults, Properties: o.properties, Timing: "any", Ranks: "on", Symmetry: "on"}
+func matrixQuestion(faults string, o *compareOptions) *verify.Question {
+	return &verify.Question{Faults: faults, Properties: o.properties, Timing: "any", Ranks: "on", Symmetry: "on"}
 }
 
 // cellOf is the check of a cell. It stops at the first violation: there the
@@ -167,8 +167,8 @@ func cellOf(e *specs.Entry, guard, faults string, params map[string]string, o *c
 	if c.Limits.States = o.maxStates; c.Limits.States == 0 && !o.full {
 		c.Limits.States = matrixStates
 	}
-	k := &asked{name: name + " --faults " + faults, target: name, limits: limits{Limits: ask.Limits{First: true, MaxStates: c.Limits.States}}}
-	k.choices = ask.Choices{Question: matrixQuestion(faults, o), Params: map[string]string{}}
+	k := &asked{name: name + " --faults " + faults, target: name, limits: limits{Limits: verify.Limits{First: true, MaxStates: c.Limits.States}}}
+	k.choices = verify.Choices{Question: matrixQuestion(faults, o), Params: map[string]string{}}
 	if guard != "" {
 		c.Params = append(c.Params, suite.Setting{Name: "guard", Value: suite.Value{Text: guard}})
 		k.choices.Params["guard"] = guard

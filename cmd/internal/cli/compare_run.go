@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -75,7 +75,7 @@ func (a *app) beginChecks(o *compareOptions, files *compareFiles) (ctx context.C
 		files.discard()
 		p.discardTemporary()
 	})
-	ctx, cancel := ask.WithTimeout(ctx, o.timeout)
+	ctx, cancel := verify.WithTimeout(ctx, o.timeout)
 	return ctx, p, func() {
 		cancel()
 		release()
@@ -220,15 +220,15 @@ func (p *pool) one(ctx context.Context, a *app, k *asked, workers int, memory in
 	if err != nil {
 		return reply{err: err}
 	}
-	ready, err := ask.Configure(t, k.choices, io.Discard, false)
+	ready, err := verify.Configure(t, k.choices, io.Discard, false)
 	if err != nil {
-		return reply{skipped: ask.OneLine(err.Error()), broken: true}
+		return reply{skipped: verify.OneLine(err.Error()), broken: true}
 	}
 	if res, ok := p.kept.find(ready, k); ok {
 		return reply{result: res, seconds: time.Since(started).Seconds()}
 	}
 	if err := ready.Compile(); err != nil {
-		return reply{skipped: ask.OneLine(err.Error()), broken: true}
+		return reply{skipped: verify.OneLine(err.Error()), broken: true}
 	}
 	l := k.limits
 	l.Workers, l.Memory, l.share = int64(workers), memory, true
@@ -236,7 +236,7 @@ func (p *pool) one(ctx context.Context, a *app, k *asked, workers int, memory in
 	var spec *checker.SpecError
 	switch {
 	case errors.As(err, &spec):
-		return reply{skipped: "a mistake of the model: " + ask.OneLine(spec.Error()), broken: true}
+		return reply{skipped: "a mistake of the model: " + verify.OneLine(spec.Error()), broken: true}
 	case err != nil:
 		return reply{err: fmt.Errorf("check %q: %w", k.name, err)}
 	}

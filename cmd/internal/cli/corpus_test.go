@@ -18,7 +18,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // TestCorpus checks every model of testdata/corpus as a user would, and holds
@@ -262,9 +262,9 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 }
 
 // prepareForTest understands flags as the check command does.
-func prepareForTest(t *testing.T, file string, flags []string) (*ask.Prepared, *ask.Question, *limits) {
+func prepareForTest(t *testing.T, file string, flags []string) (*verify.Prepared, *verify.Question, *limits) {
 	t.Helper()
-	var p *ask.Prepared
+	var p *verify.Prepared
 	var q question
 	var l limits
 	a := &app{env: testEnv(&bytes.Buffer{}, &bytes.Buffer{})}
@@ -272,7 +272,7 @@ func prepareForTest(t *testing.T, file string, flags []string) (*ask.Prepared, *
 	cmd := &cobra.Command{Use: "check", RunE: func(cmd *cobra.Command, args []string) error {
 		target, err := resolve(args[0])
 		if err == nil {
-			p, err = ask.Prepare(target, ask.Choices{Question: &q.Question, Params: givenParams(cmd.Flags())}, a.env.Err, false)
+			p, err = verify.Prepare(target, verify.Choices{Question: &q.Question, Params: givenParams(cmd.Flags())}, a.env.Err, false)
 		}
 		return err
 	}}
@@ -288,7 +288,7 @@ func prepareForTest(t *testing.T, file string, flags []string) (*ask.Prepared, *
 	return p, &q.Question, &l
 }
 
-func namedSteps(t *testing.T, p *ask.Prepared, trace *naive.Trace) []string {
+func namedSteps(t *testing.T, p *verify.Prepared, trace *naive.Trace) []string {
 	run, err := naive.Replay(p.Model, trace.Start, trace.Steps, p.Ranks)
 	if err != nil {
 		t.Fatal(err)

@@ -9,24 +9,24 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
 // Search makes a search, in memory or, where that is full, in files.
-func (a *app) Search(ctx context.Context, p *ask.Prepared, q *ask.Question, l *ask.Limits, show func(checker.Progress)) (*checker.Result, error) {
+func (a *app) Search(ctx context.Context, p *verify.Prepared, q *verify.Question, l *verify.Limits, show func(checker.Progress)) (*checker.Result, error) {
 	return a.check(ctx, p, q, &limits{Limits: *l}, show)
 }
 
 // check runs the engine on a prepared question.
-func (a *app) check(ctx context.Context, p *ask.Prepared, q *ask.Question, l *limits, show func(checker.Progress)) (*checker.Result, error) {
+func (a *app) check(ctx context.Context, p *verify.Prepared, q *verify.Question, l *limits, show func(checker.Progress)) (*checker.Result, error) {
 	opt := p.Options(q, &l.Limits, show)
 	if opt.Memory == 0 {
 		opt.Memory = memoryShare()
 	} else if !l.share {
 		defer limitMemory(opt.Memory)()
 	}
-	ctx, cancel := ask.WithTimeout(ctx, l.Timeout)
+	ctx, cancel := verify.WithTimeout(ctx, l.Timeout)
 	defer cancel()
 	var res *checker.Result
 	var err error
@@ -43,7 +43,7 @@ func (a *app) check(ctx context.Context, p *ask.Prepared, q *ask.Question, l *li
 }
 
 // search checks for any timing.
-func (a *app) search(ctx context.Context, p *ask.Prepared, q *ask.Question, l *limits, opt checker.Options) (*checker.Result, error) {
+func (a *app) search(ctx context.Context, p *verify.Prepared, q *verify.Question, l *limits, opt checker.Options) (*checker.Result, error) {
 	done, err := a.files(&opt, p, q, &l.runs)
 	if err != nil {
 		return nil, err
@@ -111,7 +111,7 @@ func (a *app) reporter(quiet bool) (func(checker.Progress), func()) {
 
 // specError shows a model that is wrong in itself: how it came about, then
 // what is wrong.
-func (a *app) specError(p *ask.Prepared, err error) error {
+func (a *app) specError(p *verify.Prepared, err error) error {
 	var spec *checker.SpecError
 	if !errors.As(err, &spec) {
 		return err

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -28,7 +28,7 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 		if value.GetFlag().Value.Type() == "bool" {
 			reason = errors.New("want true or false")
 		}
-		return fmt.Errorf("--%s %s: %w", value.GetFlag().Name, ask.PlainWord(value.GetValue()), reason)
+		return fmt.Errorf("--%s %s: %w", value.GetFlag().Name, verify.PlainWord(value.GetValue()), reason)
 	case errors.As(err, &missing):
 		return fmt.Errorf("--%s needs a value", missing.GetSpecifiedName())
 	case errors.As(err, &none):

@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -62,8 +62,8 @@ func (a *app) runExplain(cmd *cobra.Command, o *explainOptions, name string) err
 	if err != nil {
 		return err
 	}
-	c := ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
-	p, err := ask.Prepare(t, c, a.env.Err, !o.quiet)
+	c := verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
+	p, err := verify.Prepare(t, c, a.env.Err, !o.quiet)
 	if err != nil {
 		return err
 	}

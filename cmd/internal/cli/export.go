@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -55,7 +55,7 @@ func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error
 	if err != nil {
 		return err
 	}
-	p, err := ask.Prepare(t, ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
 	if err != nil {
 		return err
 	}
@@ -72,10 +72,10 @@ func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error
 
 // exportText is the model as plain Murphi, below a comment that says what it
 // is.
-func exportText(p *ask.Prepared, o *exportOptions) string {
+func exportText(p *verify.Prepared, o *exportOptions) string {
 	r := p.Report()
 	var b strings.Builder
-	fmt.Fprintf(&b, "-- %s, exported by %s.\n", r.Model.Name, ask.Tool)
+	fmt.Fprintf(&b, "-- %s, exported by %s.\n", r.Model.Name, verify.Tool)
 	var params []string
 	for _, q := range r.Config.Params {
 		params = append(params, q.Flag+" "+q.Value)

@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"time"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // pending is a file that is being written: its contents appear under its name
@@ -202,7 +202,7 @@ func (a *app) begin(output string, timeout time.Duration) (ctx context.Context, 
 		file.discardIf()
 		a.discardTemporary()
 	})
-	ctx, cancel := ask.WithTimeout(ctx, timeout)
+	ctx, cancel := verify.WithTimeout(ctx, timeout)
 	return ctx, file, func() {
 		cancel()
 		release()

@@ -8,7 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -57,7 +57,7 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 			if err := diags.Render(a.env.Err, []*murphi.Source{src}); err != nil {
 				return err
 			}
-			return &ask.ShownError{Err: diags.Err()}
+			return &verify.ShownError{Err: diags.Err()}
 		}
 		texts[i], changed[i] = formatted, formatted != string(text)
 	}

@@ -10,7 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
@@ -30,12 +30,12 @@ const (
 type appearance struct{ lines, alarming []string }
 
 // folding returns what states of a prepared question look like.
-type folding func(p *ask.Prepared, program *vm.Program) (func(s *checker.Space, i int) appearance, error)
+type folding func(p *verify.Prepared, program *vm.Program) (func(s *checker.Space, i int) appearance, error)
 
 // drawFolded explores all states and draws their classes. With forwards only
 // steps to later classes have edges of their own.
 func (a *app) drawFolded(by string, fold folding, forwards bool) drawFunc {
-	return func(w io.Writer, p *ask.Prepared, o *graphOptions, file *pending) error {
+	return func(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error {
 		ctx, release := a.interruptible(stopping, func() {
 			if file != nil {
 				file.discard()
@@ -66,7 +66,7 @@ func (a *app) drawFolded(by string, fold folding, forwards bool) drawFunc {
 }
 
 // explore visits all states.
-func explore(ctx context.Context, p *ask.Prepared, by string) (*checker.Space, error) {
+func explore(ctx context.Context, p *verify.Prepared, by string) (*checker.Space, error) {
 	space, err := checker.Explore(ctx, p.System, checker.Options{Tree: p.Model, Ranks: p.Ranks}, mostFolded)
 	switch {
 	case err != nil:
@@ -82,7 +82,7 @@ func explore(ctx context.Context, p *ask.Prepared, by string) (*checker.Space, e
 var errInterrupted = errors.New("interrupted, and nothing is drawn")
 
 // foldOf puts states and steps into classes.
-func foldOf(ctx context.Context, p *ask.Prepared, s *checker.Space, look func(*checker.Space, int) appearance, forwards bool) (*out.Fold, error) {
+func foldOf(ctx context.Context, p *verify.Prepared, s *checker.Space, look func(*checker.Space, int) appearance, forwards bool) (*out.Fold, error) {
 	f := &out.Fold{
 		States: len(s.Levels), Transitions: s.Transitions, Dropped: s.Transitions - int64(len(s.Steps)), FailedStarts: s.FailedStarts, Bounded: s.TopBit,
 	}
@@ -162,14 +162,14 @@ func foldEdges(s *checker.Space, class []int, rules []model.RuleInfo, forwards b
 }
 
 // byDepth folds by level.
-func byDepth(*ask.Prepared, *vm.Program) (func(*checker.Space, int) appearance, error) {
+func byDepth(*verify.Prepared, *vm.Program) (func(*checker.Space, int) appearance, error) {
 	return func(s *checker.Space, i int) appearance {
 		return appearance{lines: []string{fmt.Sprintf("depth %d", s.Levels[i])}}
 	}, nil
 }
 
 // byBeliefs folds by who believes to hold the lock and who does.
-func byBeliefs(p *ask.Prepared, program *vm.Program) (func(*checker.Space, int) appearance, error) {
+func byBeliefs(p *verify.Prepared, program *vm.Program) (func(*checker.Space, int) appearance, error) {
 	var client *murphi.Type
 	known := map[string]bool{}
 	for _, f := range p.Model.Funcs {

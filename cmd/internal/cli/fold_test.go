@@ -13,7 +13,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/vm"
 	"lockcheck/out"
 )
@@ -69,8 +69,8 @@ func TestFoldsAgreeWithTheInterpreter(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		q := &ask.Question{Timing: "any", Ranks: "on", Symmetry: symmetry, Faults: tt.faults}
-		p, err := ask.Prepare(target, ask.Choices{Question: q, Params: map[string]string{"guard": "none"}}, io.Discard, false)
+		q := &verify.Question{Timing: "any", Ranks: "on", Symmetry: symmetry, Faults: tt.faults}
+		p, err := verify.Prepare(target, verify.Choices{Question: q, Params: map[string]string{"guard": "none"}}, io.Discard, false)
 		if err != nil {
 			t.Fatal(err)
 		}

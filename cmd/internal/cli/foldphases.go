@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -101,7 +101,7 @@ func phasesOf(leaves []leaf, client *murphi.Type) []int {
 }
 
 // byPhases folds by where the clients are.
-func byPhases(p *ask.Prepared, program *vm.Program) (func(*checker.Space, int) appearance, error) {
+func byPhases(p *verify.Prepared, program *vm.Program) (func(*checker.Space, int) appearance, error) {
 	leaves, client := leavesOf(p.Model), clientType(p.Model)
 	chosen := phasesOf(leaves, client)
 	if client == nil || len(chosen) == 0 {

@@ -14,7 +14,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -34,7 +34,7 @@ const mostDrawn = 250
 
 // drawFunc writes a picture of a prepared question as dot text. file is where
 // the picture goes, to be given up when the program ends early; nil is stdout.
-type drawFunc func(w io.Writer, p *ask.Prepared, o *graphOptions, file *pending) error
+type drawFunc func(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error
 
 // drawing is something to draw.
 type drawing struct {
@@ -131,7 +131,7 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
 	if err != nil {
 		return err
 	}
-	p, err := ask.Prepare(t, ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
 	if err != nil {
 		return err
 	}
@@ -161,12 +161,12 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
 }
 
 // drawLanes draws a run as lanes.
-func (a *app) drawLanes(w io.Writer, p *ask.Prepared, o *graphOptions, file *pending) error {
+func (a *app) drawLanes(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error {
 	return a.drawRun(p, o, file, func(r *out.Report, q *checker.PropertyResult) error { return out.SVG(w, r, q) })
 }
 
 // drawTrace draws a run as a path of states.
-func (a *app) drawTrace(w io.Writer, p *ask.Prepared, o *graphOptions, file *pending) error {
+func (a *app) drawTrace(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error {
 	return a.drawRun(p, o, file, func(r *out.Report, q *checker.PropertyResult) error {
 		if err := p.WithBranches(r, q.Trace); err != nil {
 			return err
@@ -176,7 +176,7 @@ func (a *app) drawTrace(w io.Writer, p *ask.Prepared, o *graphOptions, file *pen
 }
 
 // drawRun looks for a counterexample, or for a run to a cover, and draws it.
-func (a *app) drawRun(p *ask.Prepared, o *graphOptions, file *pending, draw func(*out.Report, *checker.PropertyResult) error) error {
+func (a *app) drawRun(p *verify.Prepared, o *graphOptions, file *pending, draw func(*out.Report, *checker.PropertyResult) error) error {
 	ctx, release := a.interruptible(stoppingWithAnswer, func() {
 		if file != nil {
 			file.discard()
@@ -191,7 +191,7 @@ func (a *app) drawRun(p *ask.Prepared, o *graphOptions, file *pending, draw func
 	}
 	r := p.Report()
 	r.Result = res
-	q := ask.FirstViolated(res)
+	q := verify.FirstViolated(res)
 	switch {
 	case q == nil && o.Cover != "" && res.Verdict == checker.Safe:
 		return fmt.Errorf("%s never reaches %q", p.Target.Name, o.Cover)
@@ -211,17 +211,17 @@ func (a *app) drawRun(p *ask.Prepared, o *graphOptions, file *pending, draw func
 }
 
 // withCounterfactual finds what becomes of the counterexample under a repair.
-func (a *app) withCounterfactual(ctx context.Context, p *ask.Prepared, o *graphOptions, r *out.Report, res *checker.Result) (err error) {
-	c := ask.Choices{Question: &o.question.Question, Params: p.Settings.Params}
+func (a *app) withCounterfactual(ctx context.Context, p *verify.Prepared, o *graphOptions, r *out.Report, res *checker.Result) (err error) {
+	c := verify.Choices{Question: &o.question.Question, Params: p.Settings.Params}
 	if r.Remedies, err = p.Remedies(ctx, a, c, res); err != nil {
 		return err
 	}
-	r.Counterfactual, err = p.Counterfactual(c, r.Remedies, ask.FirstViolated(res))
+	r.Counterfactual, err = p.Counterfactual(c, r.Remedies, verify.FirstViolated(res))
 	return err
 }
 
 // drawStates draws the whole state graph.
-func drawStates(w io.Writer, p *ask.Prepared, _ *graphOptions, _ *pending) error {
+func drawStates(w io.Writer, p *verify.Prepared, _ *graphOptions, _ *pending) error {
 	g, ok := naive.Explore(p.Model, naive.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, mostDrawn)
 	if !ok {
 		return fmt.Errorf("%s has more than %d states, too many to draw\n%s", p.Target.Name, mostDrawn, shrink(p, "states"))
@@ -239,7 +239,7 @@ func drawStates(w io.Writer, p *ask.Prepared, _ *graphOptions, _ *pending) error
 }
 
 // shrink names the ways to a smaller picture that this question leaves open.
-func shrink(p *ask.Prepared, what string) string {
+func shrink(p *verify.Prepared, what string) string {
 	ways := []string{"--what trace draws the counterexample alone"}
 	if what == "states" {
 		ways = append(ways, "--what phases, beliefs or depth draws like states as one")

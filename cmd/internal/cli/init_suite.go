@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -59,7 +59,7 @@ func firstSuiteOf(name, file string) (*firstSuite, error) {
 		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, strings.ContainsAny(value, "abcdefghijklmnopqrstuvwxyz") && d.Derived() && t.Entry.Durations[d.Flag] == ""})
 	}
 	kinds := model.FaultKinds()
-	p, err := ask.Configure(t, ask.Choices{Question: &ask.Question{Faults: "default", Timing: "any", Ranks: "on", Symmetry: "on"}, Params: map[string]string{}}, io.Discard, false)
+	p, err := verify.Configure(t, verify.Choices{Question: &verify.Question{Faults: "default", Timing: "any", Ranks: "on", Symmetry: "on"}, Params: map[string]string{}}, io.Discard, false)
 	if err != nil {
 		return nil, err
 	}
@@ -111,7 +111,7 @@ func faultList(faults []murphi.FaultBudget) string {
 func (s *firstSuite) String() string {
 	var b strings.Builder
 	name := s.protocol.Name
-	fmt.Fprintf(&b, "# Checks of %s, for `lockcheck compare %s`:\n", name, ask.ShellWord(s.file))
+	fmt.Fprintf(&b, "# Checks of %s, for `lockcheck compare %s`:\n", name, verify.ShellWord(s.file))
 	fmt.Fprintf(&b, "# %s.\n#\n", s.title)
 	fmt.Fprintf(&b, "# `lockcheck show %s` lists its parameters, faults and properties;\n", name)
 	b.WriteString("# `lockcheck schema suite` prints what may stand in a suite.\nversion: 1\n\n")

@@ -7,7 +7,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -119,7 +119,7 @@ func givenParams(flags *pflag.FlagSet) map[string]string {
 }
 
 // addDurations gives a command the durations of the spec as flags.
-func addDurations(t *ask.Target, cmd *cobra.Command) {
+func addDurations(t *verify.Target, cmd *cobra.Command) {
 	for _, d := range murphi.Durations(t.Peek()) {
 		if cmd.Flags().Lookup(d.Flag) != nil {
 			continue

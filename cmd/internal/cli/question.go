@@ -10,24 +10,24 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
 // question is what one asks of a protocol, from flags. Parameters of the spec are
 // flags that addParameters declares.
-type question struct{ ask.Question }
+type question struct{ verify.Question }
 
 // limits bound a search, from flags.
 type limits struct {
-	ask.Limits
+	verify.Limits
 	runs  runs
 	stats bool // of the search, on stderr
 	share bool // memory is a share, and the collector keeps to the whole
 }
 
 // inMemory are the limits of searches that keep everything in memory.
-func (l *limits) inMemory() *ask.Limits {
+func (l *limits) inMemory() *verify.Limits {
 	m := l.Limits
 	if m.Memory == 0 {
 		m.Memory = memoryShare()
@@ -124,7 +124,7 @@ func oneProtocol(cmd *cobra.Command, args []string) error {
 // asTyped writes the question as one would type it, without what does not
 // change the answer and without the flags that are named.
 func asTyped(target string, flags *pflag.FlagSet, without ...string) string {
-	words := []string{ask.ShellWord(target)}
+	words := []string{verify.ShellWord(target)}
 	skip := append(without, "format", "report", "quiet", "stats", "color", "full", "workers", "memory", "output", "what", "timeout", "run-dir", "resume",
 		"all-shortest", "next", "vary", "from", "to", "step", "x", "y")
 	flags.Visit(func(f *pflag.Flag) {
@@ -134,10 +134,10 @@ func asTyped(target string, flags *pflag.FlagSet, without ...string) string {
 			words = append(words, "--"+f.Name)
 		case f.Value.Type() == "stringArray":
 			for _, v := range f.Value.(pflag.SliceValue).GetSlice() {
-				words = append(words, "--"+f.Name+" "+ask.ShellWord(v))
+				words = append(words, "--"+f.Name+" "+verify.ShellWord(v))
 			}
 		default:
-			words = append(words, "--"+f.Name+" "+ask.ShellWord(f.Value.String()))
+			words = append(words, "--"+f.Name+" "+verify.ShellWord(f.Value.String()))
 		}
 	})
 	return strings.Join(words, " ")
@@ -150,7 +150,7 @@ func boundedAsTyped(target string, flags *pflag.FlagSet) string {
 }
 
 // refuseInBounded refuses what a search in real time cannot do.
-func refuseInBounded(q *ask.Question, l *limits) error {
+func refuseInBounded(q *verify.Question, l *limits) error {
 	switch {
 	case q.Timing != "bounded":
 		return nil

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -27,7 +27,7 @@ type recording struct {
 	// model and the question are empty for a trace that is not lockcheck's.
 	own      bool
 	model    out.Model
-	question ask.Question
+	question verify.Question
 	params   map[string]string
 	given    map[string]string // durations
 

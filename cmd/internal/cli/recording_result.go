@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // readResult reads a trace of a result: of the property, else the first, else
@@ -44,7 +44,7 @@ func (r *recording) readResult(property string) error {
 		if names == nil {
 			return fmt.Errorf("there is no trace in it")
 		}
-		return fmt.Errorf("there is no trace of %w", ask.Unknown("property", property, names))
+		return fmt.Errorf("there is no trace of %w", verify.Unknown("property", property, names))
 	}
 	run, ok, err := r.tree.maybe("run")
 	if err != nil || !ok {

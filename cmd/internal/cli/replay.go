@@ -11,7 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"
@@ -107,7 +107,7 @@ func (a *app) replay(rec *recording, model string, warn bool) (*out.Report, erro
 	if err != nil {
 		return nil, err
 	}
-	if sum := ask.Checksum(p.Model); warn && rec.own && rec.model.SHA256 != sum {
+	if sum := verify.Checksum(p.Model); warn && rec.own && rec.model.SHA256 != sum {
 		fmt.Fprintf(a.env.Err, "lockcheck: warning: %s was made of another version of %s; its steps are tried on this one\n", rec.name, p.Target.Name)
 	}
 	run, misfit := naive.Retrace(p.Model, rec.start, rec.steps, p.Ranks)
@@ -125,14 +125,14 @@ func (a *app) replay(rec *recording, model string, warn bool) (*out.Report, erro
 }
 
 // prepareReplay configures the model as the file says.
-func (a *app) prepareReplay(rec *recording, model string, warn bool) (*ask.Prepared, error) {
+func (a *app) prepareReplay(rec *recording, model string, warn bool) (*verify.Prepared, error) {
 	if model == "" {
 		if model = rec.model.Name; model == "" {
 			return nil, fmt.Errorf("%s does not say of which model it is; name a protocol or a Murphi file after it", rec.name)
 		}
 		if _, known := specs.Find(model); !known {
 			return nil, fmt.Errorf("%s is of %s, which is no protocol of the catalogue; name its Murphi file: lockcheck replay %s FILE.murphi",
-				rec.name, ask.PlainWord(model), ask.ShellWord(rec.name))
+				rec.name, verify.PlainWord(model), verify.ShellWord(rec.name))
 		}
 	}
 	t, err := resolve(model)
@@ -153,7 +153,7 @@ func (a *app) prepareReplay(rec *recording, model string, warn bool) (*ask.Prepa
 	if err != nil {
 		return nil, fmt.Errorf("%s: durations: %w", rec.name, err)
 	}
-	p, err := ask.Prepare(t, ask.Choices{Question: q, Params: params}, a.env.Err, warn)
+	p, err := verify.Prepare(t, verify.Choices{Question: q, Params: params}, a.env.Err, warn)
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", rec.name, err)
 	}
@@ -165,7 +165,7 @@ func (a *app) prepareReplay(rec *recording, model string, warn bool) (*ask.Prepa
 
 // durations returns the parameters with the durations among them as one would
 // type them, and apart those that cannot be typed exactly.
-func (rec *recording) durations(t *ask.Target) (params map[string]string, rest map[string]*big.Rat, err error) {
+func (rec *recording) durations(t *verify.Target) (params map[string]string, rest map[string]*big.Rat, err error) {
 	params, rest = maps.Clone(rec.params), map[string]*big.Rat{}
 	for _, d := range murphi.Durations(t.Peek()) {
 		text, ok := rec.given[d.Flag]
@@ -189,7 +189,7 @@ func (rec *recording) durations(t *ask.Target) (params map[string]string, rest m
 // replaying is a recording that is compared with what a model does.
 type replaying struct {
 	*recording
-	p     *ask.Prepared
+	p     *verify.Prepared
 	named bool // by the file
 	judge *checker.Judge
 }
@@ -209,7 +209,7 @@ func (x *replaying) judged(run *naive.Run) (*out.Report, error) {
 	row := -1
 	if x.property != "" {
 		if row = x.judge.Row(x.property); row < 0 {
-			return nil, fmt.Errorf("%s has no property %s", x.p.Target.Name, ask.PlainWord(x.property))
+			return nil, fmt.Errorf("%s has no property %s", x.p.Target.Name, verify.PlainWord(x.property))
 		}
 		switch x.judge.Judge(row, run, t) {
 		case checker.Kept:

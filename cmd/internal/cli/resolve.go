@@ -9,7 +9,7 @@ import (
 	"strings"
 	"unicode/utf8"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -24,7 +24,7 @@ func isTarget(name string) bool {
 }
 
 // resolve finds what the user means, which the flags may have been made for.
-func (a *app) resolve(name string) (*ask.Target, error) {
+func (a *app) resolve(name string) (*verify.Target, error) {
 	if a.target != nil && a.target.Name == name {
 		return a.target, nil
 	}
@@ -32,19 +32,19 @@ func (a *app) resolve(name string) (*ask.Target, error) {
 }
 
 // resolve finds what the user means: a catalogue name, else a file.
-func resolve(name string) (*ask.Target, error) {
+func resolve(name string) (*verify.Target, error) {
 	if e, ok := specs.Find(name); ok {
-		return &ask.Target{Name: name, Fsys: specs.Files(), File: e.Spec, Entry: &e}, nil
+		return &verify.Target{Name: name, Fsys: specs.Files(), File: e.Spec, Entry: &e}, nil
 	}
 	info, err := os.Stat(name)
 	switch {
 	case errors.Is(err, fs.ErrNotExist) && isLink(name):
-		return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", ask.PlainWord(name))
+		return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", verify.PlainWord(name))
 	case errors.Is(err, fs.ErrNotExist) && !looksLikeFile(name):
 		if _, err := specs.All(); err != nil {
 			return nil, err
 		}
-		return nil, ask.Unknown("protocol", name, specs.Names())
+		return nil, verify.Unknown("protocol", name, specs.Names())
 	case err != nil:
 		return nil, fmt.Errorf("cannot read %s: %w", name, reason(err))
 	case info.IsDir():
@@ -59,10 +59,10 @@ func resolve(name string) (*ask.Target, error) {
 	}
 	// Messages name the file as the user did, where that is possible.
 	if clean := filepath.ToSlash(filepath.Clean(name)); fs.ValidPath(clean) {
-		return &ask.Target{Name: name, Fsys: os.DirFS("."), File: clean}, nil
+		return &verify.Target{Name: name, Fsys: os.DirFS("."), File: clean}, nil
 	}
 	dir, file := filepath.Split(name)
-	return &ask.Target{Name: name, Fsys: os.DirFS(dir), File: file, Dir: dir}, nil
+	return &verify.Target{Name: name, Fsys: os.DirFS(dir), File: file, Dir: dir}, nil
 }
 
 // isLink reports whether a name is a symbolic link, wherever that leads.

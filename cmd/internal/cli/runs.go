@@ -17,7 +17,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // runs are the flags that keep a search on the disk.
@@ -38,7 +38,7 @@ func (r *runs) addFlags(cmd *cobra.Command) {
 
 // files gives a search its files: the run directory, or when memory is full a
 // temporary one. The function that it returns puts them away.
-func (a *app) files(opt *checker.Options, p *ask.Prepared, q *ask.Question, r *runs) (func(), error) {
+func (a *app) files(opt *checker.Options, p *verify.Prepared, q *verify.Question, r *runs) (func(), error) {
 	if r.dir == "" {
 		if r.resume {
 			return nil, fmt.Errorf("--resume needs --run-dir, the directory of the search")
@@ -96,16 +96,16 @@ func (a *app) discardTemporary() {
 // identity says what is searched, for people, and so that no other search is
 // taken for it: the texts of the model, all that changes its states, and the
 // program, for another one may lay states out in another way.
-func identity(p *ask.Prepared, q *ask.Question, opt *checker.Options) string {
+func identity(p *verify.Prepared, q *verify.Question, opt *checker.Options) string {
 	h := sha256.New()
-	fmt.Fprintln(h, ask.Checksum(p.Model), p.Symmetry, p.Ranks, opt.Deadlock, p.Properties)
+	fmt.Fprintln(h, verify.Checksum(p.Model), p.Symmetry, p.Ranks, opt.Deadlock, p.Properties)
 	for _, flag := range slices.Sorted(maps.Keys(p.Settings.Params)) {
 		fmt.Fprintf(h, "%q %q\n", flag, p.Settings.Params[flag])
 	}
 	for _, f := range p.Settings.Faults {
 		fmt.Fprintln(h, f.Kind, f.Max)
 	}
-	return fmt.Sprintf("%s, question %s, by %s, build %s", p.Target.Name, hex.EncodeToString(h.Sum(nil))[:12], ask.Tool, build())
+	return fmt.Sprintf("%s, question %s, by %s, build %s", p.Target.Name, hex.EncodeToString(h.Sum(nil))[:12], verify.Tool, build())
 }
 
 // build identifies the program.

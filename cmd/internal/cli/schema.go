@@ -9,7 +9,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -50,7 +50,7 @@ func (a *app) schemaCommand() *cobra.Command {
 			case len(args) > 1:
 				return fmt.Errorf("schema prints one schema, not %d", len(args))
 			case !slices.Contains(out.Schemas(), args[0]):
-				return ask.Unknown("schema", args[0], out.Schemas())
+				return verify.Unknown("schema", args[0], out.Schemas())
 			}
 			return nil
 		},

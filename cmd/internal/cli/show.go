@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"
@@ -35,7 +35,7 @@ func (a *app) runShow(name string) error {
 	if err != nil {
 		return err
 	}
-	p := &ask.Prepared{Target: t}
+	p := &verify.Prepared{Target: t}
 	var diags murphi.Diagnostics
 	p.Model, diags = t.Load()
 	if err := p.Findings(a.env.Err, diags, true); err != nil {
@@ -46,9 +46,9 @@ func (a *app) runShow(name string) error {
 		return err
 	}
 	infos := murphi.Params(p.Model)
-	p.Defaults = ask.DefaultsOf(p.Model)
+	p.Defaults = verify.DefaultsOf(p.Model)
 	p.Settings, diags = murphi.Configure(p.Model, murphi.Config{Params: params})
-	if err := ask.ConfigError(t.Name, diags); err != nil {
+	if err := verify.ConfigError(t.Name, diags); err != nil {
 		return err
 	}
 	diags = murphi.Check(p.Model, murphi.CheckOptions{})
@@ -64,7 +64,7 @@ func (a *app) runShow(name string) error {
 // sheet is the description of a protocol.
 type sheet struct {
 	b     strings.Builder
-	p     *ask.Prepared
+	p     *verify.Prepared
 	infos []murphi.ParamInfo // as the spec has them
 }
 
@@ -116,7 +116,7 @@ func (s *sheet) write() {
 		s.b.WriteString(line + "\n")
 	}
 	if e := s.p.Target.Entry; e != nil && len(e.Params) > 0 {
-		for _, line := range out.Wrap("This is "+strings.TrimSuffix(path.Base(e.Spec), ".murphi")+" with "+ask.FlagsText(e.Params)+".", 80) {
+		for _, line := range out.Wrap("This is "+strings.TrimSuffix(path.Base(e.Spec), ".murphi")+" with "+verify.FlagsText(e.Params)+".", 80) {
 			s.b.WriteString(line + "\n")
 		}
 	}
@@ -276,7 +276,7 @@ func (s *sheet) weakened() {
 	for _, w := range e.Weakened {
 		text := w.Title
 		if len(w.Params) > 0 {
-			text += " (" + ask.FlagsText(w.Params) + ")"
+			text += " (" + verify.FlagsText(w.Params) + ")"
 		}
 		if w.Faults != "" {
 			text += ", with --faults " + w.Faults

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
@@ -115,7 +115,7 @@ func (s *sheet) durations() {
 		s.item("--"+d.Flag, d.Ann.Help+" (default "+s.p.Target.Usual(d)+")", width)
 	}
 	for _, r := range s.p.Model.Head.Requires {
-		s.item("", r.Why+": "+ask.AsFlags(r.X.String()+compares[r.Op]+r.Y.String()), width)
+		s.item("", r.Why+": "+verify.AsFlags(r.X.String()+compares[r.Op]+r.Y.String()), width)
 	}
 }
 
@@ -134,6 +134,6 @@ func (s *sheet) variants() {
 		for _, p := range v.Params {
 			params[p.Flag] = p.Value
 		}
-		s.item(v.Name, v.Title+" ("+ask.FlagsText(params)+")", width)
+		s.item(v.Name, v.Title+" ("+verify.FlagsText(params)+")", width)
 	}
 }

@@ -6,7 +6,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -59,7 +59,7 @@ func (a *app) runSimulate(cmd *cobra.Command, o *simulateOptions, name string) e
 	if err != nil {
 		return err
 	}
-	p, err := ask.Prepare(t, ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, !o.quiet)
+	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, !o.quiet)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -68,7 +68,7 @@ func (a *app) runStep(cmd *cobra.Command, o *stepOptions, name string) error {
 	if err != nil {
 		return err
 	}
-	p, err := ask.Prepare(t, ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
 	if err != nil {
 		return err
 	}
@@ -90,7 +90,7 @@ func (a *app) runStep(cmd *cobra.Command, o *stepOptions, name string) error {
 // be taken again.
 type stepper struct {
 	*app
-	p      *ask.Prepared
+	p      *verify.Prepared
 	walk   *naive.Walk
 	undone []naive.Step // the next one last
 	judge  *checker.Judge

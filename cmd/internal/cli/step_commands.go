@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -283,6 +283,6 @@ func (s *stepper) write(name string) error {
 		s.sayf("%s\n", err)
 		return nil
 	}
-	s.sayf("Wrote %s; see it with: lockcheck replay %s\n", name, ask.ShellWord(name))
+	s.sayf("Wrote %s; see it with: lockcheck replay %s\n", name, verify.ShellWord(name))
 	return nil
 }

@@ -14,7 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio"
 	"lockcheck/cmd/internal/studio/engine"
 )
@@ -71,7 +71,7 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 		l, err = net.Listen("tcp", "127.0.0.1:0")
 	}
 	if err != nil {
-		return fmt.Errorf("--listen %s: %w", ask.PlainWord(o.listen), listenReason(err))
+		return fmt.Errorf("--listen %s: %w", verify.PlainWord(o.listen), listenReason(err))
 	}
 	// On this computer one core is left to the browser, so that the page stays awake
 	// while the rest search.

@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
@@ -68,8 +68,8 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	if err != nil {
 		return err
 	}
-	c := ask.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
-	p, err := ask.Prepare(t, c, a.env.Err, !o.quiet)
+	c := verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
+	p, err := verify.Prepare(t, c, a.env.Err, !o.quiet)
 	if err != nil {
 		return err
 	}

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -50,13 +50,13 @@ func TestThresholdFormulas(t *testing.T) {
 }
 
 // bounded prepares a question in real time.
-func bounded(t *testing.T, protocol string) *ask.Prepared {
+func bounded(t *testing.T, protocol string) *verify.Prepared {
 	t.Helper()
 	target, err := resolve(protocol)
 	if err != nil {
 		t.Fatal(err)
 	}
-	p, err := ask.Prepare(target, ask.Choices{Question: &ask.Question{Timing: "bounded", Faults: "pause=1"}, Params: nil}, nil, false)
+	p, err := verify.Prepare(target, verify.Choices{Question: &verify.Question{Timing: "bounded", Faults: "pause=1"}, Params: nil}, nil, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,7 +72,7 @@ func TestInterruptedSearches(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, err := c.Draw(ctx, &ask.Limits{}, true)
+	m, err := c.Draw(ctx, &verify.Limits{}, true)
 	if err != nil || m.Limit == nil || m.Limit.Kind != checker.LimitInterrupt || m.Checks > 0 {
 		t.Fatalf("%+v, %v", m, err)
 	}
@@ -105,7 +105,7 @@ func TestMapOfACatalogueEntry(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	walked, err := c.Draw(t.Context(), &ask.Limits{}, false)
+	walked, err := c.Draw(t.Context(), &verify.Limits{}, false)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -113,7 +113,7 @@ func TestMapOfACatalogueEntry(t *testing.T) {
 		t.Errorf("of ttl it is known that more %v, of max-pause that more %v", c.X.Effect, c.Y.Effect)
 	}
 	c.Y.Effect = out.NotKnown
-	full, err := c.Draw(t.Context(), &ask.Limits{Workers: 2}, false)
+	full, err := c.Draw(t.Context(), &verify.Limits{Workers: 2}, false)
 	if err != nil {
 		t.Fatal(err)
 	}

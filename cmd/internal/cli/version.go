@@ -5,7 +5,7 @@ import (
 	"runtime"
 	"runtime/debug"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 
 	"github.com/spf13/cobra"
 )
@@ -21,7 +21,7 @@ func (a *app) versionCommand() *cobra.Command {
 }
 
 func (a *app) runVersion() error {
-	text := ask.Tool
+	text := verify.Tool
 	if info, ok := debug.ReadBuildInfo(); ok {
 		for _, s := range info.Settings {
 			if s.Key == "vcs.revision" && len(s.Value) >= 12 {

@@ -11,7 +11,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
@@ -54,15 +54,15 @@ func checkWeakened(t *testing.T, e specs.Entry, w specs.Weakening) *checker.Resu
 	maps.Copy(params, w.Params)
 	bare := e
 	bare.Params, bare.Properties = nil, e.Properties
-	target := &ask.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &bare}
+	target := &verify.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &bare}
 	if w.Replace != "" {
 		target.Fsys = replaced(t, w.Replace, w.With)
 	}
-	q := &ask.Question{Faults: "default", Properties: w.Properties, Timing: "any", Ranks: "on", Symmetry: "on"}
+	q := &verify.Question{Faults: "default", Properties: w.Properties, Timing: "any", Ranks: "on", Symmetry: "on"}
 	if w.Faults != "" {
 		q.Faults = w.Faults
 	}
-	p, err := ask.Prepare(target, ask.Choices{Question: q, Params: params}, io.Discard, false)
+	p, err := verify.Prepare(target, verify.Choices{Question: q, Params: params}, io.Discard, false)
 	if err != nil {
 		t.Fatal(err)
 	}

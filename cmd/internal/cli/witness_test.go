@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // TestAimAtACover: the counterexample of a cover's denial reaches the cover as
@@ -35,7 +35,7 @@ func TestAimAtACover(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if q := ask.FirstViolated(res); q == nil || q.Name != cover.Name || cover.Depth == nil || q.Depth != *cover.Depth {
+		if q := verify.FirstViolated(res); q == nil || q.Name != cover.Name || cover.Depth == nil || q.Depth != *cover.Depth {
 			t.Errorf("%s: %+v, want a run of the depth that the check gives", cover.Name, q)
 		}
 	}

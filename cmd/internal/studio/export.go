@@ -8,7 +8,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // ErrNoWASM says that this program cannot export.
@@ -21,19 +21,19 @@ func Export(dir string) error {
 		return ErrNoWASM
 	}
 	if _, err := os.Lstat(dir); err == nil {
-		return fmt.Errorf("%s exists; name a directory that does not", ask.PlainWord(dir))
+		return fmt.Errorf("%s exists; name a directory that does not", verify.PlainWord(dir))
 	}
 	temporary, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".lockcheck-studio-*")
 	if err != nil {
-		return fmt.Errorf("cannot write %s: %w", ask.PlainWord(dir), within(err))
+		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
 	}
 	if err := writeSite(temporary); err != nil {
 		_ = os.RemoveAll(temporary)
-		return fmt.Errorf("cannot write %s: %w", ask.PlainWord(dir), within(err))
+		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
 	}
 	if err := os.Rename(temporary, dir); err != nil {
 		_ = os.RemoveAll(temporary)
-		return fmt.Errorf("cannot write %s: %w", ask.PlainWord(dir), within(err))
+		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
 	}
 	return nil
 }
@@ -61,7 +61,7 @@ func writeSite(dir string) error {
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(about{Tool: ask.Tool, WASM: wasmName})
+	text, err := json.Marshal(about{Tool: verify.Tool, WASM: wasmName})
 	if err != nil {
 		return err
 	}

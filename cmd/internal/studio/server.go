@@ -15,7 +15,7 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio/engine"
 )
 
@@ -129,7 +129,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	switch path {
 	case "studio.json":
-		a := about{Tool: ask.Tool, Server: true}
+		a := about{Tool: verify.Tool, Server: true}
 		if HasWASM() {
 			a.WASM = wasmName
 		}

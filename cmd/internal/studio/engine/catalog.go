@@ -6,7 +6,7 @@ import (
 	"strings"
 	"sync"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -15,7 +15,7 @@ import (
 var catalog = sync.OnceValues(makeCatalog)
 
 func makeCatalog() (*Catalog, error) {
-	c := &Catalog{Schema: Schema, Tool: ask.Tool, Presets: presets, Lessons: lessons}
+	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons}
 	entries, err := specs.All()
 	if err != nil {
 		return nil, err
@@ -65,7 +65,7 @@ func protocolOf(m *murphi.Model, e *specs.Entry) Protocol {
 		}
 		p.Params = append(p.Params, q)
 	}
-	t := &ask.Target{Name: e.Name, Entry: e}
+	t := &verify.Target{Name: e.Name, Entry: e}
 	for _, d := range murphi.Durations(m) {
 		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Default: t.Usual(d)}
 		if d.Dimension == murphi.Percentage {

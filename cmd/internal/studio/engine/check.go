@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -29,16 +29,16 @@ func (e *Engine) check(ctx context.Context, r *CheckRequest, progress func(any))
 		return nil, err
 	}
 	for _, m := range report.Remedies {
-		a.Remedies = append(a.Remedies, remedyOf(m, ask.FirstViolated(report.Result).Name))
+		a.Remedies = append(a.Remedies, remedyOf(m, verify.FirstViolated(report.Result).Name))
 	}
-	if q := ask.FirstViolated(report.Result); q != nil && q.Trace != nil {
+	if q := verify.FirstViolated(report.Result); q != nil && q.Trace != nil {
 		a.Run, err = counterexample(p, report, q)
 	}
 	return a, err
 }
 
 // report answers a check as the command line does.
-func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)) (*ask.Prepared, *out.Report, error) {
+func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)) (*verify.Prepared, *out.Report, error) {
 	p, c, err := question(&r.Setup, r.Timing, r.Properties)
 	if err != nil {
 		return nil, nil, err
@@ -47,12 +47,12 @@ func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)
 	if err != nil {
 		return nil, nil, err
 	}
-	s := ask.InMemory{}
+	s := verify.InMemory{}
 	res, err := s.Search(ctx, p, c.Question, l, inSearch(progress))
 	if err != nil {
 		return nil, nil, err
 	}
-	x := ask.Extras{
+	x := verify.Extras{
 		Command:  typed(&r.Setup, r.Timing, r.Properties),
 		Warnings: io.Discard, Margin: r.Explain, Remedies: r.Explain,
 	}
@@ -83,7 +83,7 @@ func (e *Engine) faults(ctx context.Context, r *FaultsRequest, progress func(any
 		return nil, err
 	}
 	show := inSearch(progress)
-	found, err := p.Explain(ctx, ask.InMemory{}, c, l, setup.Faults != "", func(string) func(checker.Progress) { return show })
+	found, err := p.Explain(ctx, verify.InMemory{}, c, l, setup.Faults != "", func(string) func(checker.Progress) { return show })
 	if err != nil {
 		return nil, err
 	}

@@ -1,7 +1,7 @@
 package engine
 
 import (
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out/code"
 )
 
@@ -11,7 +11,7 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, _, err := ready(t, &r.Setup, "bounded", nil, ask.Configure)
+	p, _, err := ready(t, &r.Setup, "bounded", nil, verify.Configure)
 	if err != nil {
 		return nil, err
 	}
@@ -20,7 +20,7 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	q.Check = "lockcheck check " + typed(&r.Setup, "bounded", nil)
 	files, notes, err := code.Render(q)
 	if err != nil {
-		return nil, refuse("setup", "%s", ask.OneLine(err.Error()))
+		return nil, refuse("setup", "%s", verify.OneLine(err.Error()))
 	}
 	a := &Code{Files: []File{}, Notes: notes}
 	for _, f := range files {

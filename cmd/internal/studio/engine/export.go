@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -57,7 +57,7 @@ func (e *Engine) export(ctx context.Context, r *ExportRequest) (*File, error) {
 	if err != nil {
 		return nil, err
 	}
-	if x.run && report.Run == nil && ask.FirstViolated(report.Result) == nil {
+	if x.run && report.Run == nil && verify.FirstViolated(report.Result) == nil {
 		return nil, fmt.Errorf("%s is %s: there is no run to write as %s", report.Model.Name, strings.ToUpper(report.Result.Verdict.String()), r.Format)
 	}
 	var text bytes.Buffer

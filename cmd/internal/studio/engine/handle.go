@@ -10,7 +10,7 @@ import (
 	"reflect"
 	"strings"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 )
 
 // MostBytes bounds the body of a request.
@@ -66,7 +66,7 @@ func (e *Engine) Handle(ctx context.Context, op string, body []byte, progress fu
 
 // errorText is the answer for an error.
 func errorText(err error) []byte {
-	v := Error{Error: ask.OneLine(err.Error())}
+	v := Error{Error: verify.OneLine(err.Error())}
 	var r *refusal
 	if errors.As(err, &r) {
 		v.Field = r.field

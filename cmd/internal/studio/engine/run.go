@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -40,14 +40,14 @@ func perform(setup *Setup, s *Script) (*played, error) {
 		return nil, err
 	}
 	asked := askedBy(t, setup, s)
-	p, c, err := ready(t, asked, "bounded", nil, ask.Configure)
+	p, c, err := ready(t, asked, "bounded", nil, verify.Configure)
 	if err != nil {
 		return nil, err
 	}
 	judge := p.Judge(c.Question)
 	v, err := play(p.Model, p.Settings, p.Ranks, judge, what)
 	if err != nil {
-		return nil, refuse("script", "%s", ask.OneLine(err.Error()))
+		return nil, refuse("script", "%s", verify.OneLine(err.Error()))
 	}
 	row, story := -1, v.story(*s)
 	violations := v.violations(judge)
@@ -77,7 +77,7 @@ func perform(setup *Setup, s *Script) (*played, error) {
 }
 
 // upTo is a run up to one of its steps.
-func upTo(p *ask.Prepared, run *naive.Run, n int) (*naive.Run, error) {
+func upTo(p *verify.Prepared, run *naive.Run, n int) (*naive.Run, error) {
 	start, err := naive.StartStep(p.Model, run.StartNumber(), p.Ranks)
 	if err != nil {
 		return nil, err
@@ -86,7 +86,7 @@ func upTo(p *ask.Prepared, run *naive.Run, n int) (*naive.Run, error) {
 }
 
 // askedBy is the setup of a check, of t, whose runs include the scripted one.
-func askedBy(t *ask.Target, setup *Setup, s *Script) *Setup {
+func askedBy(t *verify.Target, setup *Setup, s *Script) *Setup {
 	asked := *setup
 	asked.Params, asked.Faults = forScript(t.Peek(), setup.Params, *s)
 	return &asked
@@ -116,7 +116,7 @@ func told(report *out.Report, v *view, violations []Violation, story string) (*R
 }
 
 // counterexample tells the run of a check that is violated.
-func counterexample(p *ask.Prepared, report *out.Report, q *checker.PropertyResult) (*Run, error) {
+func counterexample(p *verify.Prepared, report *out.Report, q *checker.PropertyResult) (*Run, error) {
 	v, err := viewOfTrace(p.Model, p.Settings, p.Ranks, q.Trace)
 	if err != nil {
 		return nil, err

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -16,22 +16,22 @@ import (
 // MostText bounds a value in a request.
 const MostText = 200
 
-// preparation makes a question ready: [ask.Prepare] if states are to be searched,
-// [ask.Configure] if the interpreter or a reader of the model is enough.
-type preparation func(*ask.Target, ask.Choices, io.Writer, bool) (*ask.Prepared, error)
+// preparation makes a question ready: [verify.Prepare] if states are to be searched,
+// [verify.Configure] if the interpreter or a reader of the model is enough.
+type preparation func(*verify.Target, verify.Choices, io.Writer, bool) (*verify.Prepared, error)
 
 // question makes a setup ready to be searched. What is wrong is told with the
 // field.
-func question(s *Setup, timing string, properties []string) (*ask.Prepared, ask.Choices, error) {
+func question(s *Setup, timing string, properties []string) (*verify.Prepared, verify.Choices, error) {
 	t, err := target(s)
 	if err != nil {
-		return nil, ask.Choices{}, err
+		return nil, verify.Choices{}, err
 	}
-	return ready(t, s, timing, properties, ask.Prepare)
+	return ready(t, s, timing, properties, verify.Prepare)
 }
 
 // target is what a setup is about.
-func target(s *Setup) (*ask.Target, error) {
+func target(s *Setup) (*verify.Target, error) {
 	entry, found := specs.Find(s.Protocol)
 	if found {
 		return targetOf(&entry), nil
@@ -44,8 +44,8 @@ func target(s *Setup) (*ask.Target, error) {
 }
 
 // ready makes a setup, of which t is the target, ready to be asked about.
-func ready(t *ask.Target, s *Setup, timing string, properties []string, prepare preparation) (*ask.Prepared, ask.Choices, error) {
-	var none ask.Choices
+func ready(t *verify.Target, s *Setup, timing string, properties []string, prepare preparation) (*verify.Prepared, verify.Choices, error) {
+	var none verify.Choices
 	if timing == "" {
 		timing = "any"
 	}
@@ -65,19 +65,19 @@ func ready(t *ask.Target, s *Setup, timing string, properties []string, prepare 
 	c := choices(s.Params, faults, timing, properties)
 	p, err := prepare(t, c, io.Discard, false)
 	if err != nil {
-		return nil, none, refuse(blame(t.Entry, s, c, prepare), "%s", ask.OneLine(err.Error()))
+		return nil, none, refuse(blame(t.Entry, s, c, prepare), "%s", verify.OneLine(err.Error()))
 	}
 	return p, c, nil
 }
 
 // targetOf is an entry as something to be asked about.
-func targetOf(e *specs.Entry) *ask.Target {
-	return &ask.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: e}
+func targetOf(e *specs.Entry) *verify.Target {
+	return &verify.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: e}
 }
 
 // choices are those of a question.
-func choices(params map[string]string, faults, timing string, properties []string) ask.Choices {
-	return ask.Choices{Question: &ask.Question{Faults: faults, Timing: timing, Ranks: "on", Symmetry: "on", Properties: properties}, Params: params}
+func choices(params map[string]string, faults, timing string, properties []string) verify.Choices {
+	return verify.Choices{Question: &verify.Question{Faults: faults, Timing: timing, Ranks: "on", Symmetry: "on", Properties: properties}, Params: params}
 }
 
 // checkParams refuses parameters that a protocol has not, and values that they
@@ -92,7 +92,7 @@ func checkParams(m *murphi.Model, e *specs.Entry, params map[string]string) erro
 			if hint != "" {
 				problem += "; " + hint
 			}
-			return refuse(field, "%s", ask.OneLine(problem))
+			return refuse(field, "%s", verify.OneLine(problem))
 		}
 		if fixed, ok := e.Params[flag]; ok && fixed != params[flag] {
 			return refuse(field, "%s: %s is what makes it %s, so it cannot be %s", flag, fixed, e.Name, params[flag])
@@ -103,7 +103,7 @@ func checkParams(m *murphi.Model, e *specs.Entry, params map[string]string) erro
 
 // blame finds the field of a question that cannot be prepared: the first without
 // which it could be.
-func blame(e *specs.Entry, s *Setup, c ask.Choices, prepare preparation) string {
+func blame(e *specs.Entry, s *Setup, c verify.Choices, prepare preparation) string {
 	mends := func(params map[string]string, faults string, properties []string) bool {
 		_, err := prepare(targetOf(e), choices(params, faults, c.Timing, properties), io.Discard, false)
 		return err == nil
@@ -125,7 +125,7 @@ func blame(e *specs.Entry, s *Setup, c ask.Choices, prepare preparation) string 
 }
 
 // limits are those of a search that the page asks for.
-func (e *Engine) limits(states int64) (*ask.Limits, error) {
+func (e *Engine) limits(states int64) (*verify.Limits, error) {
 	most := e.MaxStates
 	if most == 0 {
 		most = MostStates
@@ -136,23 +136,23 @@ func (e *Engine) limits(states int64) (*ask.Limits, error) {
 	if states == 0 {
 		states = most
 	}
-	return &ask.Limits{MaxStates: states, Memory: e.Memory}, nil
+	return &verify.Limits{MaxStates: states, Memory: e.Memory}, nil
 }
 
 // typed is what one would type to ask the same, behind "lockcheck check".
 func typed(s *Setup, timing string, properties []string) string {
 	words := []string{s.Protocol}
 	for _, flag := range slices.Sorted(maps.Keys(s.Params)) {
-		words = append(words, "--"+flag, ask.ShellWord(s.Params[flag]))
+		words = append(words, "--"+flag, verify.ShellWord(s.Params[flag]))
 	}
 	if s.Faults != "" && s.Faults != "default" {
-		words = append(words, "--faults", ask.ShellWord(s.Faults))
+		words = append(words, "--faults", verify.ShellWord(s.Faults))
 	}
 	if timing == "bounded" {
 		words = append(words, "--timing", "bounded")
 	}
 	for _, p := range properties {
-		words = append(words, "--property", ask.ShellWord(p))
+		words = append(words, "--property", verify.ShellWord(p))
 	}
 	return strings.Join(words, " ")
 }

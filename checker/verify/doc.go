@@ -1,4 +1,4 @@
-// Package ask makes questions about protocols ready and answers them: what the
+// Package verify makes questions about protocols ready and answers them: what the
 // command line, a suite and the studio have in common. A [Target] is a protocol of
 // the catalogue or a file, [Choices] are what is chosen about it, and [Prepare]
 // makes a [Prepared] question of both, which a [Searcher] decides. What goes with a
@@ -9,4 +9,4 @@
 //
 // It reads no flags and no files but those of a target's file system, and works in a
 // browser. Its errors name a choice by the flag that makes it on the command line.
-package ask
+package verify

@@ -1,11 +1,11 @@
-package ask_test
+package verify_test
 
 import (
 	"io"
 	"strings"
 	"testing"
 
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
@@ -30,9 +30,9 @@ func BenchmarkPrepare(b *testing.B) {
 			b.Run(strings.Join([]string{name, timing}, "/"), func(b *testing.B) {
 				b.ReportAllocs()
 				for b.Loop() {
-					t := &ask.Target{Name: entry.Name, Fsys: specs.Files(), File: entry.Spec, Entry: &entry}
-					q := &ask.Question{Faults: "default", Timing: timing, Ranks: "on", Symmetry: "on"}
-					if _, err := ask.Prepare(t, ask.Choices{Question: q, Params: x.params}, io.Discard, false); err != nil {
+					t := &verify.Target{Name: entry.Name, Fsys: specs.Files(), File: entry.Spec, Entry: &entry}
+					q := &verify.Question{Faults: "default", Timing: timing, Ranks: "on", Symmetry: "on"}
+					if _, err := verify.Prepare(t, verify.Choices{Question: q, Params: x.params}, io.Discard, false); err != nil {
 						b.Fatal(err)
 					}
 				}

@@ -1,6 +1,6 @@
 //go:build !js
 
-package ask
+package verify
 
 import (
 	"context"

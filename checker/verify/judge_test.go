@@ -1,4 +1,4 @@
-package ask_test
+package verify_test
 
 import (
 	"io"
@@ -6,7 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/cmd/internal/ask"
+	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
@@ -15,9 +15,9 @@ func TestJudge(t *testing.T) {
 	for _, name := range []string{"ttl", "etcd", "zkqueue"} {
 		for _, properties := range [][]string{nil, {"all"}, {"mutual-exclusion", "grant-exclusion"}} {
 			entry, _ := specs.Find(name)
-			target := &ask.Target{Name: name, Fsys: specs.Files(), File: entry.Spec, Entry: &entry}
-			q := &ask.Question{Faults: "default", Properties: properties, Deadlock: checker.DeadlockStuck, DeadlockSet: true}
-			p, err := ask.Prepare(target, ask.Choices{Question: q}, io.Discard, false)
+			target := &verify.Target{Name: name, Fsys: specs.Files(), File: entry.Spec, Entry: &entry}
+			q := &verify.Question{Faults: "default", Properties: properties, Deadlock: checker.DeadlockStuck, DeadlockSet: true}
+			p, err := verify.Prepare(target, verify.Choices{Question: q}, io.Discard, false)
 			if err != nil {
 				t.Fatal(err)
 			}
