@@ -1,0 +1,53 @@
+// Package version reports which version of lockcheck a program contains.
+package version
+
+import (
+	"runtime/debug"
+	"strings"
+)
+
+// lastRelease is the version of a build that has no tag or commit information,
+// such as a test binary.
+const lastRelease = "0.1.0"
+
+// stamped is set by the linker when packages are built.
+var stamped string
+
+// String returns the tag without its "v", or else a version that names the commit.
+func String() string {
+	if stamped != "" {
+		return fromModule(stamped)
+	}
+	info, ok := debug.ReadBuildInfo()
+	if !ok {
+		return lastRelease
+	}
+	return fromBuild(info)
+}
+
+// fromBuild also looks at dependencies: lockcheck may be another module's library.
+func fromBuild(info *debug.BuildInfo) string {
+	for _, m := range append([]*debug.Module{&info.Main}, info.Deps...) {
+		if m.Path != "lockcheck" {
+			continue
+		}
+		if m.Replace != nil {
+			m = m.Replace
+		}
+		return fromModule(m.Version)
+	}
+	return lastRelease
+}
+
+// fromModule converts a module version.
+func fromModule(v string) string {
+	// Go numbers a commit with no tag before it v0.0.0-TIME-COMMIT, which would
+	// look older than the last release.
+	if commit, ok := strings.CutPrefix(v, "v0.0.0-"); ok {
+		return lastRelease + "+" + strings.NewReplacer("-", ".", "+", ".").Replace(commit)
+	}
+	if tag, ok := strings.CutPrefix(v, "v"); ok {
+		return tag
+	}
+	return lastRelease
+}
