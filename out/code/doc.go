@@ -7,6 +7,5 @@
 // that compares nothing, a token that is looked up before the write. Such a choice
 // is there so that a check can show what it breaks, and Render refuses it by name.
 //
-// The texts are snippets below snippet, put together by [fill]: no template
-// engine, since the package is part of the page's WebAssembly.
+// The files in snippet are text/template sources, with « and » as delimiters.
 package code

@@ -31,7 +31,7 @@ var ttl = family{
 	numbers: func(q Question, v values) error {
 		// Unlike the others the spec has it off unless one asks for it.
 		v.flag("renews", q.Params["renewal"] == "checked")
-		v["judged-guarded"] = "ttl-fencing"
+		v["judgedGuarded"] = "ttl-fencing"
 		if v["guard"] == "in-store-sequence" {
 			v.numbered("1, ", "int64(i)+1, ")
 		}
@@ -61,14 +61,14 @@ var redlock = family{
 	},
 	numbers: func(q Question, v values) error {
 		v["W"], v["D"], v["work"] = "W1", "D1", "write"
-		v["judged-guarded"] = "ttl-fencing"
+		v["judgedGuarded"] = "ttl-fencing"
 		v.flag("extends", q.Params["extend"] == "owner")
 		v.flag("renews", v["extends"] != "")
 		v["nodes"] = q.Params["nodes"]
 		if v["nodes"] == "" {
 			v["nodes"] = "5"
 		}
-		v["ttl"], v["margin"], v["max-wait"] = goDuration(q.Durations["ttl"]), goDuration(q.Durations["margin"]), goDuration(q.Durations["max-wait"])
+		v["ttl"], v["margin"], v["maxWait"] = goDuration(q.Durations["ttl"]), goDuration(q.Durations["margin"]), goDuration(q.Durations["max-wait"])
 		return whole("ttl", q.Durations["ttl"], time.Millisecond)
 	},
 	says: []string{
@@ -94,16 +94,16 @@ var zkqueue = family{
 		"token":     {"sequence": "the suffix of the name starts again with its parent; the code shows the czxid"},
 	},
 	numbers: func(q Question, v values) error {
-		v["judged-guarded"] = "zkqueue-fencing"
+		v["judgedGuarded"] = "zkqueue-fencing"
 		if v["fenced"] != "" && !sqlGuard(v["guard"]) {
 			return fmt.Errorf("no code is written for --reads fenced with --guard %s: the client's transactions at ZooKeeper cannot read", v["guard"])
 		}
 		v.version("int32", "results[1].Stat.Version", "stat.Version")
-		v["set-version"], v["stat"] = "-1", "_"
+		v["setVersion"], v["stat"] = "-1", "_"
 		if v["versioned"] != "" {
-			v["set-version"], v["stat"] = "version", "stat"
+			v["setVersion"], v["stat"] = "version", "stat"
 		}
-		v["session-timeout"], v["renew"], v["notice"] = goDuration(q.Durations["session-timeout"]), goDuration(q.Durations["renew"]), goDuration(q.Durations["notice"])
+		v["sessionTimeout"], v["renew"], v["notice"] = goDuration(q.Durations["session-timeout"]), goDuration(q.Durations["renew"]), goDuration(q.Durations["notice"])
 		v["suspended"], v["relied"] = q.Params["suspended"], "SessionTimeout - Margin"
 		if v["suspended"] == "stops-in-time" {
 			v["relied"] = "Notice"
@@ -131,7 +131,7 @@ var etcd = family{
 		"token":   {"mixed": "create revisions and revisions of answers are not in one order; choose one of them"},
 	},
 	numbers: func(q Question, v values) error {
-		v["judged-guarded"] = "etcd-fencing"
+		v["judgedGuarded"] = "etcd-fencing"
 		v["token"] = q.Params["token"]
 		v.version("int64", "done.Header.Revision", "kv.ModRevision")
 		v["ttl"], v["renew"] = goDuration(q.Durations["ttl"]), goDuration(q.Durations["renew"])
@@ -156,16 +156,16 @@ var chubby = family{
 		"token":   {"lock-index": "the LockIndex starts again when the key is deleted with its session; the code has keys released, and never deletes them"},
 	},
 	numbers: func(q Question, v values) error {
-		v["judged-guarded"] = "chubby-sequencer"
+		v["judgedGuarded"] = "chubby-sequencer"
 		v.version("uint64", "pair.ModifyIndex", "pair.ModifyIndex")
-		v["lease"], v["renew"], v["own-lease"] = goDuration(q.Durations["lease"]), goDuration(q.Durations["renew"]), goDuration(q.Durations["own-lease"])
+		v["lease"], v["renew"], v["ownLease"] = goDuration(q.Durations["lease"]), goDuration(q.Durations["renew"]), goDuration(q.Durations["own-lease"])
 		if d := q.Durations["lease"]; d < 10*time.Second || d > 24*time.Hour {
 			return fmt.Errorf("the code needs --lease to be 10s to 24h, which Consul takes, not %v", d)
 		}
 		delay := q.Durations["locked"]
-		v["lock-delay-says"], v["locked"] = "// Consul takes up to a minute.", goDuration(delay)
+		v["lockDelaySays"], v["locked"] = "// Consul takes up to a minute.", goDuration(delay)
 		if q.Params["lock-delay"] == "absent" {
-			v["lock-delay-says"] = "// None is wanted: 0 would mean 15 s, so it is the shortest."
+			v["lockDelaySays"] = "// None is wanted: 0 would mean 15 s, so it is the shortest."
 			v["locked"] = goDuration(time.Millisecond)
 			return nil
 		}

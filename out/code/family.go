@@ -118,30 +118,30 @@ func (v values) rule() {
 	}
 	place := strings.NewReplacer("$T", t, "$U", u)
 	v["set"], v["accepts"] = place.Replace(set), place.Replace(accepts)
-	v["args"], v["read-args"] = "h.Token", "h.Token"
+	v["args"], v["readArgs"] = "h.Token", "h.Token"
 	if also != "" {
 		v["args"] += ", " + also
 	}
 	if also == "h.Owner" {
-		v["read-args"] = v["args"]
+		v["readArgs"] = v["args"]
 	}
-	v["marked-table"] = "protected"
-	v["seal-ids"] = ", id"
+	v["markedTable"] = "protected"
+	v["sealIds"] = ", id"
 	if v["work"] == "two-resources" {
-		v["seal-ids"] = ", ids[:]..."
+		v["sealIds"] = ", ids[:]..."
 	}
 	if v["shared"] != "" {
-		v["marked-table"], v["seal-ids"] = "fence", ""
+		v["markedTable"], v["sealIds"] = "fence", ""
 	}
-	v["number"], v["number-i"], v["number-param"] = "", "", ""
+	v["number"], v["numberI"], v["numberParam"] = "", "", ""
 	if v["guard"] == "token-sequence" {
 		v.numbered("1, ", "int64(i)+1, ")
 	}
-	v["store-says"] = strings.Join(wrap("Store is the storage that the lock protects: the table of store.sql in PostgreSQL. "+storeSays[v["guard"]]), "\n// ")
+	v["storeSays"] = strings.Join(wrap("Store is the storage that the lock protects: the table of store.sql in PostgreSQL. "+storeSays[v["guard"]]), "\n// ")
 }
 
 func (v values) numbered(one, ith string) {
-	v["number"], v["number-i"], v["number-param"] = one, ith, "number int64, "
+	v["number"], v["numberI"], v["numberParam"] = one, ith, "number int64, "
 }
 
 // version makes the number of a write the version of what it overwrites, for stores
@@ -150,10 +150,10 @@ func (v values) numbered(one, ith string) {
 func (v values) version(kind, wrote, stat string) {
 	on := v["guard"] == "in-store-sequence"
 	v.flag("versioned", on)
-	v["zero"], v["wrote"], v["version-result"], v["stat-version"] = "", "return nil", "", ""
+	v["zero"], v["wrote"], v["versionResult"], v["statVersion"] = "", "return nil", "", ""
 	if on {
 		v["zero"], v["wrote"] = "0, ", "return "+wrote+", nil"
-		v["version-result"], v["stat-version"] = "version "+kind+", ", stat+", "
+		v["versionResult"], v["statVersion"] = "version "+kind+", ", stat+", "
 	}
 }
 
@@ -174,7 +174,7 @@ func (v values) relied(whole time.Duration, drift float64) error {
 	if margin >= whole {
 		return fmt.Errorf("nothing is left of %v when %v is taken off for drift", whole, margin)
 	}
-	v["margin"], v["margin-why"] = goDuration(margin), why
+	v["margin"], v["marginWhy"] = goDuration(margin), why
 	return nil
 }
 

@@ -23,11 +23,11 @@ func (f *family) notes(q Question, v values) []string {
 	}
 	add(v["guard"] == "none", "Storage checks nothing: a write that is sent while the lock is held and applied after somebody else has it is accepted, however good the lock is.")
 	add(v["guard"] == "reject-lower-or-equal", "Each hold can write a row once. A write whose answer was lost must not be taken for refused: read the row to find out.")
-	add(v.hold("guard=reject-lower|token-owner|seal"),
+	add(v.guardIs("reject-lower", "token-owner", "seal"),
 		"A write that is sent twice is accepted twice, and an older one of the same hold may come after a newer one: send the next write when the last was answered.")
 	add(v["versioned"] != "", "The number of a write is the version of what it overwrites: stricter than the model, which lets the holder count.")
 	add(v["marks"] != "" && v["fenced"] == "", "Reads are not fenced: a late write of an old holder may be accepted after the new holder has read and before it writes. Where a write depends on a read choose --reads fenced.")
-	add(v.hold("work=two-resources and marks and not shared and not guard=seal"),
+	add(v["work"] == "two-resources" && v["marks"] != "" && v["shared"] == "" && !v.guardIs("seal"),
 		"Each row has a mark of its own: a late write gets into the row that the new holder has not written yet. --registers shared or --guard seal close this.")
 	add(v["marked"] != "", "The guard covers this storage only: mails, payments and processes that a late holder starts are not stopped by it.")
 	delay := q.Durations["locked"].String()

@@ -51,7 +51,7 @@ func (f *family) parts(v values) []part {
 		{"lock.go", f.snippet + ".go", ""},
 		{"lease.go", "lease.go", "keeps how long a hold can be relied on"},
 	}
-	if v.hold("guard=in-store|in-store-sequence") {
+	if v.guardIs("in-store", "in-store-sequence") {
 		parts = append(parts, part{"store.go", "store-" + f.snippet + ".go", "is the storage, which is where the lock is"})
 	} else {
 		parts = append(parts,
