@@ -18,14 +18,14 @@ const goRedis = "github.com/redis/go-redis/v9@v9.23.0"
 
 var ttl = family{
 	snippet: "ttl",
-	about:   "a lock with a lease at one Redis",
+	about:   "a lease lock on a single Redis server",
 	modules: []string{goRedis},
 	needs:   []string{"ttl", "renew"},
 	refused: refusals{
 		"release": {
-			"compare-client": "a late release of an earlier hold frees the present one of the same client; choose compare",
-			"two-step":       "between the look and the deletion the lock may change hands; choose compare",
-			"blind":          "a late release frees whoever has the lock; choose compare",
+			"compare-client": "a late release from an earlier hold frees the same client's current hold; choose compare",
+			"two-step":       "the lock can change owner between the check and the delete; choose compare",
+			"blind":          "a late release frees another client's lock; choose compare",
 		},
 	},
 	numbers: func(q Question, v values) error {
@@ -42,22 +42,22 @@ var ttl = family{
 		return v.relied(q.Durations["ttl"], q.Drift)
 	},
 	says: []string{
-		"The tokens are as good as the memory of Redis: without appendonly yes, after a failover to a replica that lacks the last grants, or after an eviction, the counter goes back. A guard then refuses the holder and may let a late write in.",
-		"go-redis repeats requests unless MaxRetries is -1, which Open sets: a repeated SET NX whose first answer was lost finds its own value and is told that the lock is taken.",
+		"Tokens are only as durable as Redis: the counter goes backwards after a restart without appendonly yes, a failover to a lagging replica, or an eviction. The guard then rejects the holder and may accept a stale write.",
+		"go-redis retries requests unless MaxRetries is -1, which Open sets: after a lost response, a retried SET NX finds its own value and reports the lock as taken.",
 	},
 }
 
 var redlock = family{
 	snippet: "redlock",
-	about:   "a lock at a majority of independent Redis, Redlock",
+	about:   "Redlock, a lock on a majority of independent Redis servers",
 	modules: []string{goRedis},
 	needs:   []string{"ttl", "margin", "max-wait"},
 	refused: refusals{
-		"check":       {"none": "without a look at the clock after the replies a slow attempt believes in keys that are gone", "late-timer": "a timer that starts after the replies runs longer than the keys"},
-		"margin-sign": {"added": "the allowance for drift must be taken off"},
+		"check":       {"none": "without a validity check after the responses, a slow attempt relies on expired keys", "late-timer": "a timer that starts after the replies runs longer than the keys"},
+		"margin-sign": {"added": "the drift margin must be subtracted"},
 		"partial":     {"leaves": "keys that a failed attempt leaves block everybody for a TTL; the code releases them"},
-		"extend":      {"reacquire": "an extension that takes a key anew may follow somebody else's hold; choose owner"},
-		"release":     {"blind": "a late release frees whoever has the lock; choose compare"},
+		"extend":      {"reacquire": "an extension that reacquires a key can follow another client's hold; choose owner"},
+		"release":     {"blind": "a late release frees another client's lock; choose compare"},
 	},
 	numbers: func(q Question, v values) error {
 		v["W"], v["D"], v["work"] = "W1", "D1", "write"
@@ -72,8 +72,8 @@ var redlock = family{
 		return whole("ttl", q.Durations["ttl"], time.Millisecond)
 	},
 	says: []string{
-		"Redlock gives no token that storage could check: the nodes share no counter, and the value has no order. Use it where a second holder costs work and not data; else take a lock that gives a token, or let one transaction of the database decide.",
-		"A node that restarts without its keys must stay away for a TTL, and no clock may be stepped: the model's faults restart and clock-jump.",
+		"Redlock gives no token that storage could check: the nodes share no counter, and the values are unordered. Use it where a second holder wastes work but corrupts no data. Otherwise use a lock with fencing tokens, or a database transaction.",
+		"A node that restarts without its keys must stay down for one TTL, and no clock may jump: see the faults restart and clock-jump.",
 	},
 }
 
@@ -83,15 +83,15 @@ var zkqueue = family{
 	modules: []string{"github.com/go-zookeeper/zk@v1.0.4"},
 	needs:   []string{"session-timeout", "renew", "notice"},
 	refused: refusals{
-		"watch":     {"parent": "every release would wake all that wait; choose before"},
-		"recheck":   {"no": "a client that is told may not be the lowest yet; the code looks again"},
-		"repair":    {"no": "a node whose answer was lost blocks the queue; the code looks for its GUID"},
+		"watch":     {"parent": "every release would wake all waiters; choose before"},
+		"recheck":   {"no": "a notified client may not be first in the queue yet; the code rechecks"},
+		"repair":    {"no": "a node whose create response was lost blocks the queue; the code finds it by its GUID"},
 		"interrupt": {"forgets": "a waiter that leaves its node behind blocks the queue; choose deletes"},
 		"resend":    {"no": "a deletion that is lost leaves the node behind; the code ends the session too"},
-		"session":   {"recreated": "who works on in a new session works without the lock; choose keeps"},
-		"lost":      {"timer-keeps-node": "the node of an earlier session is not one's own"},
-		"parent":    {"container": "in a list that is removed when it is empty the suffixes start again; the code makes one that stays"},
-		"token":     {"sequence": "the suffix of the name starts again with its parent; the code shows the czxid"},
+		"session":   {"recreated": "a client that continues in a new session no longer holds the lock; choose keeps"},
+		"lost":      {"timer-keeps-node": "a node from an earlier session does not belong to the new one"},
+		"parent":    {"container": "sequence numbers restart when an empty parent is removed; the code creates a persistent parent"},
+		"token":     {"sequence": "sequence numbers restart with a new parent; the code uses the czxid"},
 	},
 	numbers: func(q Question, v values) error {
 		v["judgedGuarded"] = "zkqueue-fencing"
@@ -114,7 +114,7 @@ var zkqueue = family{
 		return v.relied(q.Durations["session-timeout"], q.Drift)
 	},
 	says: []string{
-		"ZooKeeper cuts a session to maxSessionTimeout, 20 ticks (40 s) unless it is set, and the library does not say so: a holder would rely on its session for longer than it lasts.",
+		"ZooKeeper caps a session at maxSessionTimeout (20 ticks: 40 s with the sample configuration), and the library does not report it: a holder could rely on an expired session.",
 		"The recipe is written out because zk.Lock hides the node and its czxid, and cannot be used again after its session has ended.",
 	},
 }
@@ -125,10 +125,10 @@ var etcd = family{
 	modules: []string{"go.etcd.io/etcd/client/v3@v3.7.3"},
 	needs:   []string{"ttl", "renew"},
 	refused: refusals{
-		"recheck": {"no": "a client whose lease has ended while it waited would believe; the library looks for its own key"},
-		"session": {"kept": "a hold that keeps the session of the one before has its key too; choose fresh", "shared-by-all": "clients that share a session are one to etcd; choose fresh"},
-		"exit":    {"leaves": "keep-alives that go on for a client that has ended keep the lock for ever; choose closes"},
-		"token":   {"mixed": "create revisions and revisions of answers are not in one order; choose one of them"},
+		"recheck": {"no": "a client whose lease expired while it waited would assume it holds the lock; the library rechecks its key"},
+		"session": {"kept": "a hold that reuses the previous session also reuses its key; choose fresh", "shared-by-all": "etcd treats clients that share a session as one owner; choose fresh"},
+		"exit":    {"leaves": "keep-alives that outlive their client hold the lock forever; choose closes"},
+		"token":   {"mixed": "create revisions and response revisions are not comparable; choose one of them"},
 	},
 	numbers: func(q Question, v values) error {
 		v["judgedGuarded"] = "etcd-fencing"
@@ -141,7 +141,7 @@ var etcd = family{
 		return v.relied(q.Durations["ttl"], q.Drift)
 	},
 	says: []string{
-		"The library's own deadline looks at the clock once a second, so Session.Done may close half a second after another client has the lock: the code keeps a deadline of its own.",
+		"The library checks its deadline once a second, so Session.Done may close half a second after another client acquires the lock. The code tracks its own deadline.",
 		"After a restore from a backup revisions may repeat: raise them (etcdutl snapshot restore --bump-revision) before storage sees them.",
 	},
 }
@@ -152,15 +152,15 @@ var chubby = family{
 	modules: []string{"github.com/hashicorp/consul/api@v1.34.5"},
 	needs:   []string{"lease", "renew", "own-lease"},
 	refused: refusals{
-		"renewal": {"off": "a session ends that nobody renews; choose checked"},
-		"token":   {"lock-index": "the LockIndex starts again when the key is deleted with its session; the code has keys released, and never deletes them"},
+		"renewal": {"off": "a session expires unless it is renewed; choose checked"},
+		"token":   {"lock-index": "LockIndex restarts when the key is deleted with its session; the code releases keys and never deletes them"},
 	},
 	numbers: func(q Question, v values) error {
 		v["judgedGuarded"] = "chubby-sequencer"
 		v.version("uint64", "pair.ModifyIndex", "pair.ModifyIndex")
 		v["lease"], v["renew"], v["ownLease"] = goDuration(q.Durations["lease"]), goDuration(q.Durations["renew"]), goDuration(q.Durations["own-lease"])
 		if d := q.Durations["lease"]; d < 10*time.Second || d > 24*time.Hour {
-			return fmt.Errorf("the code needs --lease to be 10s to 24h, which Consul takes, not %v", d)
+			return fmt.Errorf("the code needs --lease to be 10s to 24h, which Consul accepts, not %v", d)
 		}
 		delay := q.Durations["locked"]
 		v["lockDelaySays"], v["locked"] = "// Consul takes up to a minute.", goDuration(delay)
@@ -170,12 +170,12 @@ var chubby = family{
 			return nil
 		}
 		if delay <= 0 || delay > time.Minute {
-			return fmt.Errorf("the code needs --locked to be more than 0 and at most 1m, which Consul takes, not %v", delay)
+			return fmt.Errorf("the code needs --locked to be more than 0 and at most 1m, which Consul accepts, not %v", delay)
 		}
 		return nil
 	},
 	says: []string{
-		"There is no Chubby to be had: the code is for Consul, whose sessions and lock-delay are of the same kind. Its lock-delay may be forgotten by a new leader (--new-master forgets), and there is no grace period: a client whose own lease has ended gives its session up.",
+		"Chubby is not public, so the code targets Consul, which has similar sessions and lock-delay. A new Consul leader may forget the lock-delay (--new-master forgets), and there is no grace period: a client abandons its session when its local lease expires.",
 		"The token is the LockIndex, which counts the holds of one key: never delete the key.",
 	},
 }

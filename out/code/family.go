@@ -24,16 +24,16 @@ type refusals = map[string]map[string]string
 
 // everywhere are the mistakes that every spec with a token and a guard can show.
 var everywhere = refusals{
-	"guard":        {"refuse-all": "storage that refuses everyone needs no code"},
-	"shows":        {"present-token": "a holder that looks the token up shows its successor's and is let in"},
+	"guard":        {"refuse-all": "storage that rejects every write needs no code"},
+	"shows":        {"present-token": "a stale holder that looks up the token sends its successor's, which is accepted"},
 	"registers":    {"first-only": "a resource that does not check tokens is not protected; have both check"},
 	"renewer-ends": {"never": "a renewal that outlives its owner keeps the lock for ever; the code ends it with its owner"},
-	"renewal":      {"unchecked": "a renewal that does not compare prolongs somebody else's grant; choose checked"},
+	"renewal":      {"unchecked": "a renewal without an owner check extends another client's lease; choose checked"},
 	"token": {
-		"second-command": "a token counted after the grant may be the larger one of the older holder; the code counts it in the grant",
-		"random":         "numbers by chance have no order, so storage cannot tell old from new",
-		"snowflake":      "ids by time go back with a clock, so storage may refuse the new holder and let the old one in",
-		"ulid":           "ids by time go back with a clock, so storage may refuse the new holder and let the old one in",
+		"second-command": "with a token generated after the grant, the older holder can get the larger one; the code generates it with the grant",
+		"random":         "random numbers are unordered, so storage cannot tell old from new",
+		"snowflake":      "time-based ids go backwards with the clock, so storage may reject the new holder and accept the old one",
+		"ulid":           "time-based ids go backwards with the clock, so storage may reject the new holder and accept the old one",
 	},
 }
 

@@ -49,14 +49,14 @@ type part struct{ name, snippet, says string }
 func (f *family) parts(v values) []part {
 	parts := []part{
 		{"lock.go", f.snippet + ".go", ""},
-		{"lease.go", "lease.go", "keeps how long a hold can be relied on"},
+		{"lease.go", "lease.go", "tracks how long a hold is valid"},
 	}
 	if v.guardIs("in-store", "in-store-sequence") {
 		parts = append(parts, part{"store.go", "store-" + f.snippet + ".go", "is the storage, which is where the lock is"})
 	} else {
 		parts = append(parts,
 			part{"store.go", "store-sql.go", "is the storage"},
-			part{"store.sql", "store.sql", "makes the table of the storage"})
+			part{"store.sql", "store.sql", "creates the storage table"})
 	}
 	return append(parts, part{"work.go", "work.go", "does the work under the lock"})
 }
