@@ -1,40 +1,44 @@
-//go:build !js
-
 package specs
 
 import (
-	_ "embed"
 	"fmt"
+	"io/fs"
 	"maps"
 	"slices"
 	"strings"
 )
 
-//go:embed expected.yaml
-var expected string
-
-// Measured is a protocol with its rows of expected.yaml. They are apart from
-// the catalogue, for they are long and a check needs none of them.
+// Measured is a protocol with its rows from expected/SPEC.yaml. The rows are
+// kept apart from the catalogue because a check does not need them.
 type Measured struct {
 	Entry
 	Rows []Expect
 }
 
-// Expected returns the protocols in the order of the catalogue, with what
-// tests expect of them. Its error is a mistake in one of the files, which a
-// test excludes.
+// Expected returns the protocols in catalogue order, with the results that
+// tests expect. It fails only if an embedded file is invalid.
 func Expected() ([]Measured, error) {
 	entries, err := All()
 	if err != nil {
 		return nil, err
 	}
-	return decodeRows(expected, entries)
+	return readRows(data, entries)
 }
 
-func decodeRows(text string, entries []Entry) ([]Measured, error) {
+func readRows(fsys fs.FS, entries []Entry) ([]Measured, error) {
+	names, err := fs.Glob(fsys, "expected/*.yaml")
+	if err != nil {
+		return nil, err
+	}
 	rows := map[string][]Expect{}
-	if err := strict(text).Decode(&rows); err != nil {
-		return nil, mistake("expected.yaml", err)
+	for _, name := range names {
+		text, err := fs.ReadFile(fsys, name)
+		if err != nil {
+			return nil, err
+		}
+		if err := strict(string(text)).Decode(&rows); err != nil {
+			return nil, yamlError(name, err)
+		}
 	}
 	var all []Measured
 	for _, e := range entries {
@@ -42,7 +46,7 @@ func decodeRows(text string, entries []Entry) ([]Measured, error) {
 		delete(rows, e.Name)
 	}
 	if len(rows) > 0 {
-		return nil, fmt.Errorf("expected.yaml: the catalogue has no protocol %q", slices.Min(slices.Collect(maps.Keys(rows))))
+		return nil, fmt.Errorf("expected: the catalogue has no protocol %q", slices.Min(slices.Collect(maps.Keys(rows))))
 	}
 	return all, nil
 }

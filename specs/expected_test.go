@@ -3,9 +3,10 @@ package specs
 import (
 	"strings"
 	"testing"
+	"testing/fstest"
 )
 
-// TestExpected reads expected.yaml; what it holds is checked by the tests of
+// TestExpected reads expected/*.yaml; what it holds is checked by the tests of
 // the command line, row by row.
 func TestExpected(t *testing.T) {
 	all, err := Expected()
@@ -24,17 +25,17 @@ func TestExpected(t *testing.T) {
 	}
 }
 
-// TestRowsAreReadStrictly: mistakes in expected.yaml are told, with their
+// TestRowsAreReadStrictly: mistakes in expected/*.yaml are told, with their
 // place.
 func TestRowsAreReadStrictly(t *testing.T) {
 	for text, want := range map[string]string{
-		"x:\n  - {faults: none, verdict: safe, colour: red}": "expected.yaml: line 2: field colour not found",
-		"x:\n  - {verdict: safe}\nx:\n  - {verdict: safe}":   `expected.yaml: line 3: mapping key "x" already defined at line 1`,
+		"x:\n  - {faults: none, verdict: safe, colour: red}": "expected/x.yaml: line 2: field colour not found",
+		"x:\n  - {verdict: safe}\nx:\n  - {verdict: safe}":   `expected/x.yaml: line 3: mapping key "x" already defined at line 1`,
 		"y:\n  - {verdict: safe}":                            `the catalogue has no protocol "y"`,
-		"x:\n  - {states: many}":                             "expected.yaml: line 2: cannot unmarshal",
-		"x:\n  - {":                                          "expected.yaml: line 2",
+		"x:\n  - {states: many}":                             "expected/x.yaml: line 2: cannot unmarshal",
+		"x:\n  - {":                                          "expected/x.yaml: line 2",
 	} {
-		if _, err := decodeRows(text, []Entry{{Name: "x"}}); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := readRows(fstest.MapFS{"expected/x.yaml": {Data: []byte(text)}}, []Entry{{Name: "x"}}); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\ngot  %v\nwant %s", text, err, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package specs
 
 import (
+	_ "embed"
 	"errors"
 	"fmt"
 	"slices"
@@ -19,7 +20,18 @@ type Property struct {
 	Default string `yaml:"default"`
 }
 
-var promises = sync.OnceValues(readProperties)
+//go:embed properties.yaml
+var propertiesText string
+
+var promises = sync.OnceValues(func() ([]Property, error) { return decodeProperties(propertiesText) })
+
+func decodeProperties(text string) ([]Property, error) {
+	var all []Property
+	if err := strict(text).Decode(&all); err != nil {
+		return nil, yamlError("properties.yaml", err)
+	}
+	return all, checkProperties(all)
+}
 
 func checkProperties(all []Property) error {
 	names := map[string]bool{}

@@ -1,70 +1,64 @@
 package specs
 
 import (
-	"maps"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
 	"lockcheck/model/murphi"
 )
 
-// TestCatalog loads catalog.yaml and every spec that it names, and holds the
-// catalogue to what the specs have.
+// TestCatalog checks every name, flag and value in the catalogue against its spec.
 func TestCatalog(t *testing.T) {
-	entries, err := All()
+	entries, err := Entries()
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, e := range entries {
 		t.Run(e.Name, func(t *testing.T) {
-			params := map[string]map[string]string{"itself": e.Params}
+			if e.Backend == "" || e.Title == "" {
+				t.Error("backend or title is missing")
+			}
+			for _, name := range append([]string{e.Name}, e.Aliases...) {
+				if found, _ := Find(name); !reflect.DeepEqual(found, e) {
+					t.Errorf("%s also names %q", name, found.Title)
+				}
+			}
+			m, diags := murphi.Load(Files(), e.Spec)
+			if err := diags.Err(); err != nil {
+				t.Fatal(err)
+			}
+			changes := []map[string]string{e.Assumes.Unless}
 			for _, r := range e.Repairs {
 				if r.Title == "" {
 					t.Errorf("a repair has no title: %v", r.Params)
 				}
-				params[r.Title] = r.Params
+				changes = append(changes, r.Params)
 			}
-			for what, chosen := range params {
-				m, diags := murphi.Load(Files(), e.Spec)
-				if err := diags.Err(); err != nil {
-					t.Fatal(err)
+			own := overlay(e.Durations, e.Params)
+			for _, change := range append(changes, nil) {
+				if _, diags := murphi.Configure(m, murphi.Config{Params: overlay(own, change)}); diags.HasErrors() {
+					t.Errorf("%v: %v", change, diags.Err())
 				}
-				all := maps.Clone(e.Durations)
-				if all == nil {
-					all = map[string]string{}
-				}
-				maps.Copy(all, chosen)
-				if _, diags := murphi.Configure(m, murphi.Config{Params: all}); diags.HasErrors() {
-					t.Errorf("%s: %v", what, diags.Err())
-				}
-			}
-			m, _ := murphi.Load(Files(), e.Spec)
-			murphi.Check(m, murphi.CheckOptions{})
-			titles := map[string]bool{}
-			for _, p := range m.Properties {
-				titles[p.Title] = true
-			}
-			isDuration := map[string]bool{}
-			for _, d := range murphi.Durations(m) {
-				isDuration[d.Flag] = true
 			}
 			for flag := range e.Durations {
-				if !isDuration[flag] {
-					t.Errorf("%s is no duration", flag)
+				if !slices.ContainsFunc(murphi.Durations(m), func(d murphi.DurationInfo) bool { return d.Flag == flag }) {
+					t.Errorf("%s is not a duration", flag)
 				}
 			}
+			for flag := range e.Sources {
+				if own[flag] == "" {
+					t.Errorf("%s has a source but no value", flag)
+				}
+			}
+			murphi.Check(m, murphi.CheckOptions{})
 			for _, name := range e.Properties {
-				if !titles[name] {
-					t.Errorf("promises %s, which its spec does not have", name)
+				if !slices.ContainsFunc(m.Properties, func(p *murphi.Rule) bool { return p.Title == name }) {
+					t.Errorf("the spec has no property %s", name)
 				}
 			}
 		})
-	}
-	for _, e := range entries {
-		if found, ok := Find(e.Name); !ok || !reflect.DeepEqual(found, e) {
-			t.Errorf("%s is found as %v, %v; its document must begin with its name", e.Name, found, ok)
-		}
 	}
 	for _, name := range []string{"no such thing", "", "ttl\nspec: ttl.murphi"} {
 		if _, ok := Find(name); ok {
@@ -149,10 +143,10 @@ func TestDecodeIsStrict(t *testing.T) {
 		"name: x\nspec: ttl.murphi\nverdict: safe\n---\nname: y\nname: z": `catalog.yaml: line 6: mapping key "name" already defined at line 5`,
 		"name: x\nspec: nowhere.murphi\nverdict: safe":                    `there is no spec "nowhere.murphi"`,
 		"name: x\nspec: ttl.murphi\nverdict: maybe":                       `not "maybe"`,
-		"name: x\nspec: ttl.murphi\nverdict: safe\n---\nname: x":          "a name of its own",
+		"name: x\nspec: ttl.murphi\nverdict: safe\n---\nname: y\nbase: z": `base "z" is not a protocol`,
 		"name: {": "catalog.yaml: line 1",
 	} {
-		if _, err := decode(text); err == nil || !strings.Contains(err.Error(), want) {
+		if _, err := decodeEntries("catalog.yaml", text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\ngot  %v\nwant %s", text, err, want)
 		}
 	}

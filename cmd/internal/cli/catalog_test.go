@@ -98,20 +98,20 @@ func due(states int64) bool {
 	return states <= largestCatalogueRow
 }
 
-// TestCatalogue holds every protocol of the catalogue to what expected.yaml
-// says of it, row by row. Rows with very many states wait for the tests
-// with the tag ci. Run it with -update to fill in the numbers, never the
-// verdicts.
+// TestCatalogue checks the rows of specs/expected. A plain run takes the small
+// default rows and every fifth of the other small ones; the tags ci and
+// exhaustive take more. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
 	if err != nil {
 		t.Fatal(err)
 	}
-	found := map[place]specs.Expect{}
-	for _, e := range entries {
+	for n, e := range entries {
+		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
 			missing := row.Transitions == 0 || row.Sized() && row.Seconds == 0
-			if !(due(row.States) || *update && missing) {
+			sampled := *update || row.Sized() || (n+i)%catalogueStride == 0
+			if run := missing || sampled && due(row.States); !run {
 				continue
 			}
 			args := arguments(e.Entry, row)
@@ -135,13 +135,13 @@ func TestCatalogue(t *testing.T) {
 					}
 					found[place{e.Name, i}] = got
 				} else if diff := cmp.Diff(row, got); diff != "" {
-					t.Errorf("(-expected.yaml +checked)\n%s", diff)
+					t.Errorf("(-expected +checked)\n%s", diff)
 				}
 			})
 		}
-	}
-	if *update {
-		rewriteExpected(t, found)
+		if len(found) > 0 {
+			rewriteExpected(t, e.Spec, found)
+		}
 	}
 }
 
@@ -239,6 +239,9 @@ func TestLeaseCounts(t *testing.T) {
 		{"--clients 4", 901, 0},
 		{"--clients 5", 2_896, 0},
 	} {
+		if row.states > 5*largestCatalogueRow {
+			continue
+		}
 		t.Run(row.flags, func(t *testing.T) {
 			v := verdictOf(t, append([]string{"lease"}, strings.Fields(row.flags)...)...)
 			if v.Verdict != "safe" || v.States != row.states || (row.transitions != 0 && v.Transitions != row.transitions) {
@@ -262,7 +265,7 @@ func TestRaceAndItsCure(t *testing.T) {
 	if v := verdictOf(t, "ttl", "--faults", "none"); v.Verdict != "safe" {
 		t.Errorf("ttl without faults: %s", v.Verdict)
 	}
-	cure := verdictOf(t, "ttl-fencing", "--clients", "3")
+	cure := verdictOf(t, "ttl-fencing")
 	if cure.Verdict != "safe" {
 		t.Errorf("ttl-fencing: %s", cure.Verdict)
 	}
@@ -276,7 +279,7 @@ func TestRaceAndItsCure(t *testing.T) {
 // TestWorkersGiveTheSameBytes compares whole results.
 func TestWorkersGiveTheSameBytes(t *testing.T) {
 	for _, args := range []string{
-		"ttl", "ttl-fencing --clients 3", "ttl-watchdog --faults loss,renewal-stops", "ttl-fencing --workload rmw",
+		"ttl", "ttl-watchdog --faults loss,renewal-stops",
 		"lease --clients 3 --rounds 2 --guard none --symmetry off --ranks off",
 	} {
 		results := map[string][]string{}

@@ -12,9 +12,7 @@ import (
 	"lockcheck/specs"
 )
 
-const expected = "../../../specs/expected.yaml"
-
-// place is a row of expected.yaml: the protocol's name, and which of its rows.
+// place is a row of expected/SPEC.yaml: the protocol's name, and which of its rows.
 type place struct {
 	name string
 	row  int
@@ -32,10 +30,11 @@ func roundUp(seconds float64) float64 {
 	}
 }
 
-// rewriteExpected puts measured numbers into expected.yaml and leaves all else
+// rewriteExpected puts measured numbers into expected/SPEC.yaml and leaves all else
 // as it is.
-func rewriteExpected(t *testing.T, found map[place]specs.Expect) {
+func rewriteExpected(t *testing.T, spec string, found map[place]specs.Expect) {
 	t.Helper()
+	expected := "../../../specs/expected/" + strings.TrimSuffix(spec, ".murphi") + ".yaml"
 	old, err := os.ReadFile(expected)
 	if err != nil {
 		t.Fatal(err)
@@ -50,10 +49,10 @@ func rewriteExpected(t *testing.T, found map[place]specs.Expect) {
 	if err := os.WriteFile(expected, []byte(text), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	t.Log("expected.yaml rewritten: read the diff")
+	t.Log(expected, "rewritten: read the diff")
 }
 
-// withNumbers replaces the numbers of rows in the text of expected.yaml.
+// withNumbers replaces the numbers of rows in the text of expected/SPEC.yaml.
 func withNumbers(text string, found map[place]specs.Expect) (string, error) {
 	at, done := place{}, 0
 	lines := strings.Split(text, "\n")
@@ -67,7 +66,7 @@ func withNumbers(text string, found map[place]specs.Expect) (string, error) {
 		if row, ok := found[at]; ok {
 			replaced, err := rowWithNumbers(line, row)
 			if err != nil {
-				return "", fmt.Errorf("expected.yaml:%d: %w", i+1, err)
+				return "", fmt.Errorf("line %d: %w", i+1, err)
 			}
 			lines[i] = replaced
 			done++
@@ -75,7 +74,7 @@ func withNumbers(text string, found map[place]specs.Expect) (string, error) {
 		at.row++
 	}
 	if done != len(found) {
-		return "", fmt.Errorf("expected.yaml: %d rows found, want %d; a row stands on a line of its own", done, len(found))
+		return "", fmt.Errorf("%d rows found, want %d; a row stands on a line of its own", done, len(found))
 	}
 	return strings.Join(lines, "\n"), nil
 }
@@ -190,7 +189,7 @@ two:
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}
 	for _, c := range []struct{ text, want string }{
-		{"one:\n  - {faults: none,\n     verdict: safe}\n", "expected.yaml:2: the row does not end on its line"},
+		{"one:\n  - {faults: none,\n     verdict: safe}\n", "line 2: the row does not end on its line"},
 		{"one:\n  - faults: none\n", "on one line"},
 		{"other:\n  - {verdict: safe}\n", "0 rows found, want 2"},
 	} {

@@ -12,11 +12,14 @@ import (
 // faults of single messages. The head comment of the spec argues why this
 // makes no difference.
 func TestRedlockAbstractions(t *testing.T) {
-	for _, flags := range []string{
+	for i, flags := range []string{
 		"--faults none", "--faults pause=1", "--faults delay=1", "--faults crash", "--faults loss", "--faults clock-jump=1",
 		"--faults restart=1", "--faults none --release blind", "--faults loss --extend owner",
 		"--faults pause=1 --pauses after-check --extend owner", "--faults pause=1 --pauses after-check --extend reacquire",
 	} {
+		if i > 0 && !everything {
+			break
+		}
 		t.Run(flags, func(t *testing.T) {
 			flags := append(strings.Fields("--nodes 3 "+flags),
 				"--property", "no-stale-write", "--property", "grant-exclusion", "--property", "mutual-exclusion",

@@ -1,9 +1,10 @@
-//go:build ci
+//go:build exhaustive
 
 package cli
 
-// largestCatalogueRow lets every row be tested.
-const largestCatalogueRow = 1 << 40
-
-// everything is tested, and not a sample.
-const everything = true
+// How much of the catalogue the tests cover under these build tags.
+const (
+	largestCatalogueRow = 1 << 40 // states
+	catalogueStride     = 1       // one row in so many
+	everything          = true    // whether sweeps run in full
+)

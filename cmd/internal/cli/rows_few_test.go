@@ -1,9 +1,10 @@
-//go:build !ci
+//go:build !ci && !exhaustive
 
 package cli
 
-// largestCatalogueRow keeps the ordinary tests quick.
-const largestCatalogueRow = 10_000
-
-// everything is left to the tests with the tag ci; this is a sample.
-const everything = false
+// How much of the catalogue the tests cover under these build tags.
+const (
+	largestCatalogueRow = 10_000 // states
+	catalogueStride     = 5      // one row in so many
+	everything          = false  // whether sweeps run in full
+)

@@ -1,0 +1,125 @@
+package specs
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+)
+
+// Entry is something that can be checked by name. A protocol is a spec with
+// some parameters fixed. A product is a protocol with one library's defaults.
+type Entry struct {
+	Name    string   `yaml:"name"`
+	Aliases []string `yaml:"aliases"` // other names that [Find] accepts
+	// Base names the protocol that models a product, and is empty for a
+	// protocol. A product inherits the fields that it does not set.
+	Base     string   `yaml:"base"`
+	Spec     string   `yaml:"spec"`     // file in [Files]
+	Title    string   `yaml:"title"`    // overrides the spec's title
+	Family   string   `yaml:"family"`   // kind of lock
+	Backend  string   `yaml:"backend"`  // system that stores the lock; `list` groups by it
+	Products []string `yaml:"products"` // systems that work this way, in prose
+
+	Params    map[string]string `yaml:"params"`    // by flag; see [Entry.Fixed]
+	Durations map[string]string `yaml:"durations"` // defaults, by flag
+	// Sources cites, by flag, the file that a value was read from, as
+	// "OWNER/REPO PATH". A value without a source is an example.
+	Sources map[string]string `yaml:"sources"`
+	Faults  string            `yaml:"faults"` // in --faults syntax; empty: the spec's default
+	// Properties are checked by default; empty: the spec's defaults.
+	Properties []string `yaml:"properties"`
+
+	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
+	Assumes Assumption `yaml:"assumes"`
+	Repairs []Repair   `yaml:"repairs"` // candidates; each is checked before it is suggested
+	// Weakened lists changes that each make a safe protocol unsafe. Every safe
+	// protocol has at least one.
+	Weakened []Weakening `yaml:"weakened"`
+}
+
+// Assumption is the main assumption behind a SAFE verdict.
+type Assumption struct {
+	That   string            `yaml:"that"`   // completes "SAFE assumes that ..."
+	Unless map[string]string `yaml:"unless"` // parameters that drop the assumption, if any do
+}
+
+// Applies reports whether a check with these parameters makes the assumption.
+func (a Assumption) Applies(params map[string]string) bool {
+	for flag, value := range a.Unless {
+		if params[flag] != value {
+			return true
+		}
+	}
+	return a.That != "" && len(a.Unless) == 0
+}
+
+// Weakening removes or weakens a check, either through parameters or by
+// replacing text in the spec.
+type Weakening struct {
+	Title      string            `yaml:"title"`
+	Params     map[string]string `yaml:"params"` // override the protocol's
+	Replace    string            `yaml:"replace"`
+	With       string            `yaml:"with"`
+	Faults     string            `yaml:"faults"`     // empty: the protocol's
+	Properties []string          `yaml:"properties"` // empty: the protocol's
+	Violated   []string          `yaml:"violated"`
+}
+
+// Repair is a change of parameters that might make a protocol safe.
+type Repair struct {
+	Params map[string]string `yaml:"params"`
+	Title  string            `yaml:"title"`
+}
+
+// Fixed returns the value of a parameter that a flag may not contradict. A
+// protocol's parameters are fixed. A product's are only defaults.
+func (e Entry) Fixed(flag string) (value string, fixed bool) {
+	if e.Base != "" {
+		return "", false
+	}
+	value, fixed = e.Params[flag]
+	return value, fixed
+}
+
+// Value is a parameter or duration that an entry sets.
+type Value struct {
+	Flag, Value string
+	Source      string // empty if none is cited
+}
+
+// Values returns the entry's durations and then its parameters, each sorted by
+// flag.
+func (e Entry) Values() []Value {
+	var values []Value
+	for _, set := range []map[string]string{e.Durations, e.Params} {
+		for _, flag := range slices.Sorted(maps.Keys(set)) {
+			values = append(values, Value{flag, set[flag], e.Sources[flag]})
+		}
+	}
+	return values
+}
+
+// inherit completes a product from its protocol. Sources are not inherited:
+// another product's default is only an example for this one.
+func (e Entry) inherit(base Entry) Entry {
+	e.Spec, e.Family = base.Spec, base.Family
+	e.Backend = cmp.Or(e.Backend, base.Backend)
+	e.Faults = cmp.Or(e.Faults, base.Faults)
+	e.Params = overlay(base.Params, e.Params)
+	e.Durations = overlay(base.Durations, e.Durations)
+	e.Repairs = slices.Concat(e.Repairs, base.Repairs)
+	if e.Properties == nil {
+		e.Properties = base.Properties
+	}
+	if e.Assumes.That == "" {
+		e.Assumes = base.Assumes
+	}
+	return e
+}
+
+func overlay(under, over map[string]string) map[string]string {
+	merged := map[string]string{}
+	maps.Copy(merged, under)
+	maps.Copy(merged, over)
+	return merged
+}
