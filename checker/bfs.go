@@ -100,6 +100,10 @@ func (s *search) run(from int) error {
 		if s.settled() {
 			return s.commit(depth, true)
 		}
+		if n := s.opt.ViolationBudget; n > 0 && s.space.states() > n && s.found.any() {
+			s.limit = &Limit{Kind: LimitBudget, Value: strconv.FormatInt(n, 10), Depth: depth - 1}
+			return s.commit(depth, true)
+		}
 		if limit := s.passed(depth); limit != nil {
 			if beyond, err := s.look(depth); err != nil || beyond {
 				s.limit = limit
@@ -341,6 +345,7 @@ func (s *search) progress(level int, frontier, fresh, transitions int64) {
 		Frontier:    frontier,
 		Memory:      s.space.held(),
 		Stored:      s.space.stored(),
+		Violated:    s.ledger.firstViolated(&s.found),
 	}
 	if transitions > 0 {
 		p.NewRatio = float64(fresh) / float64(transitions)

@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/naive"
+	"lockcheck/checker/trace"
 )
 
 // mostSpared is up to how many steps a run may have to be looked through for
@@ -101,7 +102,7 @@ func (x *thrift) stateOf(name string, step int) string {
 	}
 	var b strings.Builder
 	for _, v := range vars {
-		if strings.Contains(v.Path, "["+name+"]") && strings.Trim(v.Value, "0123456789") != "" {
+		if kind := v.Type.Kind; v.Defined && kind != trace.Int && kind != trace.Ordinal && v.Ref().HasIndex(name) {
 			b.WriteString(v.Value + " ")
 		}
 	}

@@ -219,3 +219,14 @@ func anyTrue(values []bool) bool {
 	}
 	return false
 }
+
+// firstViolated returns the name of the shallowest violated property, or "".
+func (l *ledger) firstViolated(f *findings) string {
+	name, least := "", never
+	for i, d := range f.violated[:l.spec] {
+		if d < least {
+			name, least = l.claims[i].name, d
+		}
+	}
+	return name
+}

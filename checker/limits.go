@@ -15,6 +15,7 @@ const (
 	LimitTime      = "time"
 	LimitInterrupt = "interrupt"
 	LimitTokens    = "tokens"
+	LimitBudget    = "budget" // see Options.ViolationBudget
 	LimitCovers    = "never exercised"
 )
 

@@ -145,6 +145,7 @@ func (l *liveness) sweep(backwards bool, few int, f func(w *worker, level, from,
 			l.opt.Progress(Progress{
 				Phase: PhaseLiveness, Level: d, States: l.space.states(), Transitions: l.transitions,
 				Memory: l.space.held() + 4*int64(len(l.bits)), Undecided: l.open.Load(),
+				Violated: l.ledger.firstViolated(&l.found),
 			})
 		}
 	}

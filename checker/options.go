@@ -50,8 +50,13 @@ type Options struct {
 	Ranks bool
 
 	// First stops the search at the end of the first level with a violation.
-	First    bool
-	Deadlock Deadlock
+	First bool
+	// ViolationBudget stops the search at the end of the first level at which a
+	// violation is known and more than this many states have been visited. The
+	// result is Unsafe with a [LimitBudget], and the remaining properties are
+	// Undecided. It never stops a search without a violation. 0 means no budget.
+	ViolationBudget int64
+	Deadlock        Deadlock
 	// Strict makes a result without violation incomplete when a cover was
 	// never reached.
 	Strict bool
@@ -108,6 +113,7 @@ type Progress struct {
 	Stored      int64   // PhaseSearch: bytes of visited states and levels, in memory or in files
 	NewRatio    float64 // new states per transition, in this level so far
 	Undecided   int64   // PhaseLiveness: states from which it is still open whether the goal can be reached
+	Violated    string  // name of the shallowest violated property so far, or ""
 }
 
 // Phase is what a check is busy with.

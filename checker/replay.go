@@ -59,7 +59,7 @@ func (s *teller) blame(row int, run *naive.Run, t *Trace) bool {
 	}
 	t.Why = Why{Expr: why.Expr, FalseConjunct: why.FalseConjunct, Failure: why.Failure}
 	for _, v := range why.Values {
-		t.Why.Values = append(t.Why.Values, Change{Path: v.Path, To: defined(v)})
+		t.Why.Values = append(t.Why.Values, Change{Path: v.Path, To: defined(v), Type: v.Type})
 	}
 	if c := &s.ledger.claims[row]; c.kind != kindLiveness && c.kind != kindDeadlock {
 		t.Decisive = run.Decisive(func(run *naive.Run) bool { _, ok := s.why(row, run); return ok })
@@ -109,48 +109,22 @@ func (s *teller) property(c *claim) *murphi.Rule {
 
 // tell copies the words of a run.
 func (t *Trace) tell(run *naive.Run) {
-	t.Start, t.StartRule, t.StartArgs = StateOf(run.Start), run.StartRule, newArgs(run.StartArgs)
+	t.Start, t.StartRule, t.StartArgs = run.Start, run.StartRule, run.StartArgs
 	for i := range run.Steps {
 		t.Steps = append(t.Steps, StepOf(&run.Steps[i]))
 	}
 	if n := len(t.Steps); n > 0 {
 		t.Steps[n-1].Failure = run.Failure
 	}
-	for _, f := range run.Flows() {
-		t.Flows = append(t.Flows, Flow(f))
-	}
+	t.Flows = run.Flows()
 }
 
-func newArgs(args []naive.Arg) []Arg {
-	var all []Arg
-	for _, a := range args {
-		all = append(all, Arg(a))
-	}
-	return all
-}
-
-// StepOf is a step of the interpreter as results have it.
+// StepOf converts a step of the interpreter.
 func StepOf(n *naive.RunStep) Step {
-	s := Step{
-		Rule: n.Rule, Args: newArgs(n.Args), Actor: n.Actor, Fault: n.Fault,
-		Line: n.Line, Say: n.Say, State: StateOf(n.State),
+	return Step{
+		Rule: n.Rule, Args: n.Args, Actor: n.Actor, Fault: n.Fault,
+		Line: n.Line, Say: n.Say, Changes: n.Changes, State: n.State,
 	}
-	for _, c := range n.Changes {
-		s.Changes = append(s.Changes, Change(c))
-	}
-	return s
-}
-
-// StateOf is a state of the interpreter as results have it.
-func StateOf(n naive.State) State {
-	s := State{}
-	for _, v := range n.Vars {
-		s.Vars = append(s.Vars, Var(v))
-	}
-	for _, o := range n.Observed {
-		s.Observed = append(s.Observed, Observation(o))
-	}
-	return s
 }
 
 // specError is the error of a model that is wrong in itself.

@@ -123,41 +123,6 @@ type Trace struct {
 	Idle []int
 }
 
-// Flow says that step From made step To possible. Steps count from 1.
-type Flow struct {
-	From, To int
-	Paths    []string // what From changed and the guard of To reads
-	Taken    bool     // To changes some of it: it takes a message, say
-}
-
-// State is a concrete state: values printed as the model names them, in the
-// order of declaration.
-type State struct {
-	Vars     []Var
-	Observed []Observation
-}
-
-// Var is one simple variable, "at[c1].phase". Value is "" when undefined.
-type Var struct {
-	Path, Value string
-	Defined     bool
-}
-
-// Observation is the value of an observe function for one argument.
-type Observation struct {
-	Func, Arg, Value string // Arg "" for a function without parameters
-}
-
-// Arg is a value of a rule's parameter.
-type Arg struct{ Name, Value string }
-
-// Change is a variable that a step changed. From and To are nil for
-// undefined.
-type Change struct {
-	Path     string
-	From, To *string
-}
-
 // Step is one fired rule instance.
 type Step struct {
 	Rule    string

@@ -6,17 +6,6 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// Flow says that a later step depends on an earlier one. Steps count from 1.
-type Flow struct {
-	From, To int
-	// Paths are the variables that the guard of the later step reads and that
-	// nothing has changed in between, in order of declaration; Taken says that
-	// the later step changes one of them: it takes a message, say. Without paths
-	// the later step would only have had another effect.
-	Paths []string
-	Taken bool
-}
-
 // Flows returns the flows of a run, by later step and then by earlier one. There
 // is one if the later step would not have been enabled, or would have given
 // another value to a variable that it changed, had the variables that the

@@ -140,7 +140,7 @@ rule "Reset" --! line S1
 			t.Errorf("%s: got\n%s\nwant\n%s", row.plan, got, row.want)
 		}
 	}
-	named := []Planned{{Rule: "Take", Args: []Arg{{"d", "c1"}}}}
+	named := []Planned{{Rule: "Take", Args: []Arg{{Name: "d", Value: "c1"}}}}
 	if got := follow(t, m, named, true).fates(named); got != "1 Take(c1): parameter 1 of Take is c, not d" {
 		t.Errorf("an argument of another name: got %q", got)
 	}

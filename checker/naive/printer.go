@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/trace"
 	"lockcheck/model/murphi"
 )
 
@@ -106,3 +107,22 @@ func scalarsetName(t *murphi.Type) string {
 }
 
 func initial(t *murphi.Type) string { return strings.ToLower(scalarsetName(t)[:1]) }
+
+// traceType describes a simple type to readers of a trace.
+func traceType(t *murphi.Type) trace.Type {
+	typ := trace.Type{Kind: trace.Int}
+	switch {
+	case t == murphi.Boolean:
+		typ.Kind = trace.Bool
+	case t.Kind == murphi.Enum:
+		typ.Kind = trace.Enum
+	case t.Kind == murphi.Scalarset:
+		typ.Kind = trace.Scalar
+	case t.Ordinal:
+		typ.Kind = trace.Ordinal
+	}
+	if t.Decl != nil {
+		typ.Name = t.Decl.Name
+	}
+	return typ
+}

@@ -27,34 +27,6 @@ type Run struct {
 	trail   []Var // what its last statement had read
 }
 
-// State is a state: its variables of simple types in order of declaration, and
-// what the observe functions say.
-type State struct {
-	Vars     []Var
-	Observed []Observation
-}
-
-// Var is a simple variable, "at[c1].phase". Value is "" when it is undefined.
-type Var struct {
-	Path, Value string
-	Defined     bool
-}
-
-// Observation is the result of an observe function for one argument; Arg is ""
-// if it has no parameter. Value is "" if the function fails.
-type Observation struct {
-	Func, Arg, Value string
-}
-
-// Arg is the value of a parameter.
-type Arg struct{ Name, Value string }
-
-// Change is a variable that a step changed; nil means undefined.
-type Change struct {
-	Path     string
-	From, To *string
-}
-
 // RunStep is a step of a run.
 type RunStep struct {
 	Rule    string
@@ -225,7 +197,7 @@ func (run *Run) tell(all []fired) {
 func (p *printer) args(f fired) []Arg {
 	var args []Arg
 	for i, q := range f.rule.Params {
-		args = append(args, Arg{q.Name, p.value(q.Type, f.values[i])})
+		args = append(args, Arg{Name: q.Name, Value: p.value(q.Type, f.values[i])})
 	}
 	return args
 }
@@ -241,7 +213,7 @@ func (p *printer) state(cells []cell) State {
 
 // variable prints the i-th simple variable of a state.
 func (p *printer) variable(i int, c cell) Var {
-	v := Var{Path: p.paths[i], Defined: c.defined}
+	v := Var{Path: p.paths[i], Defined: c.defined, Type: traceType(p.types[i])}
 	if c.defined {
 		v.Value = p.value(p.types[i], c.n)
 	}
@@ -252,7 +224,7 @@ func (p *printer) changes(before, after []cell) []Change {
 	var all []Change
 	for i, from := range before {
 		if to := after[i]; from.defined != to.defined || from.n != to.n {
-			all = append(all, Change{p.paths[i], p.optional(i, from), p.optional(i, to)})
+			all = append(all, Change{Path: p.paths[i], From: p.optional(i, from), To: p.optional(i, to), Type: traceType(p.types[i])})
 		}
 	}
 	return all
@@ -282,7 +254,7 @@ func (p *printer) observe(cells []cell, names ...string) []Observation {
 		lo, hi := t.Bounds()
 		for n := lo; n <= hi; n++ {
 			arg := &murphi.Ident{Decl: &murphi.EnumMember{Index: n, Type: t}}
-			all = append(all, Observation{f.Name, p.value(t, n), p.call(f, []murphi.Expr{arg}, cells)})
+			all = append(all, Observation{Func: f.Name, Arg: p.value(t, n), Value: p.call(f, []murphi.Expr{arg}, cells)})
 		}
 	}
 	return all

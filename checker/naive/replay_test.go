@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/trace"
 	"lockcheck/model/murphi"
 )
 
@@ -89,7 +90,7 @@ Take [{c c1}] actor c1 fault "" line "C1": c1 takes it from undefined: token 1 b
 		" [{believes c1 false} {believes c2 true} {token_of c1 0} {token_of c2 1} {free  false}]}"; got != want {
 		t.Errorf("got the state\n%s", got)
 	}
-	if got := run.Start.Vars[0]; got != (Var{Path: "owner"}) {
+	if got := run.Start.Vars[0]; got != (Var{Path: "owner", Type: trace.Type{Kind: trace.Scalar, Name: "client"}}) {
 		t.Errorf("an undefined variable prints as %+v", got)
 	}
 }

@@ -226,7 +226,7 @@ func (rec Recorded) planned(rules []*murphi.Rule) Planned {
 	}
 	for _, name := range order {
 		if text, ok := rec.Args[name]; ok {
-			p.Args = append(p.Args, Arg{name, text})
+			p.Args = append(p.Args, Arg{Name: name, Value: text})
 		}
 	}
 	return p
