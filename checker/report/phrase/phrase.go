@@ -1,0 +1,71 @@
+// Package phrase formats names, flags and lists for messages, so that the Go
+// API, the command line and the studio word them alike.
+package phrase
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+	"unicode"
+
+	"lockcheck/model/murphi"
+)
+
+// Shell quotes s if a POSIX shell would split or expand it.
+func Shell(s string) string {
+	if s != "" && !strings.ContainsAny(s, " \t\n'\"\\$`&|;<>()*?[]{}~#!") {
+		return s
+	}
+	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+}
+
+// Quote quotes s if it is empty or contains spaces or control characters.
+func Quote(s string) string {
+	if s == "" || strings.ContainsFunc(s, func(r rune) bool { return unicode.IsSpace(r) || !unicode.IsPrint(r) }) {
+		return strconv.Quote(s)
+	}
+	return s
+}
+
+// OneLine joins the lines of a message.
+func OneLine(s string) string {
+	return strings.NewReplacer("?\n", "? ", "\n", "; ").Replace(strings.TrimSpace(s))
+}
+
+// Or joins alternatives: "a, b or c".
+func Or(list []string) string {
+	if len(list) < 2 {
+		return strings.Join(list, "")
+	}
+	return strings.Join(list[:len(list)-1], ", ") + " or " + list[len(list)-1]
+}
+
+// Flags formats parameters as command-line flags, sorted by name.
+func Flags(params map[string]string) string {
+	var words []string
+	for _, flag := range slices.Sorted(maps.Keys(params)) {
+		words = append(words, "--"+flag+" "+Shell(params[flag]))
+	}
+	return strings.Join(words, " ")
+}
+
+// FlagNames spells the durations in an expression as their flags: MAX_PAUSE/3
+// becomes max-pause/3.
+func FlagNames(expression string) string {
+	return strings.ReplaceAll(strings.ToLower(expression), "_", "-")
+}
+
+// Unknown returns an error for an unknown name, with the nearest valid name
+// and the list of all of them.
+func Unknown(kind, name string, possible []string) error {
+	hint := ""
+	if s := murphi.Suggest(name, possible); s != "" {
+		hint = fmt.Sprintf("; did you mean %q?", s)
+	}
+	if len(possible) > 0 {
+		hint += "\npossible: " + strings.Join(possible, ", ")
+	}
+	return fmt.Errorf("unknown %s %q%s", kind, name, hint)
+}
