@@ -1,0 +1,180 @@
+// Package report defines the results that package verify produces and package
+// out renders: a [Report] for one check, and an [Explanation], [Threshold] or
+// [Map] for the analyses that are made of many checks.
+//
+// The types are plain data. Nothing here searches or prints.
+package report
+
+import (
+	"fmt"
+
+	"lockcheck/checker"
+)
+
+// Report is the result of a check together with the request that produced it.
+type Report struct {
+	Tool        string // name and version of the program
+	Model       Model
+	Config      Config
+	Assumptions []string // the verdict holds only under these
+	Result      *checker.Result
+
+	Command  string             // the arguments of "lockcheck check" that repeat the check
+	Owners   Owners             // the party that each variable belongs to
+	Meanings map[string]Meaning // by property name
+	Notes    []string           // remarks on this verdict
+
+	// Product is set if the check was requested by the name of a product.
+	Product *Product
+	// Skipped lists the model's properties that were not checked.
+	Skipped []Skipped
+	// DecideWith holds the flags that decide the properties that Result leaves
+	// undecided, such as "--property all". It is set only if the search stopped
+	// by itself after a violation, not at a limit of the user's.
+	DecideWith string
+	// Vacuous says why a SAFE verdict means little, as a clause: "no two
+	// clients ever compete for the lock". It is empty for a meaningful verdict.
+	Vacuous string
+	// Caveats are the large assumptions behind the verdict, as full sentences.
+	// Even the brief result shows them.
+	Caveats []string
+
+	// Remedies are the candidate repairs, each checked again.
+	Remedies []Remedy
+	// Counterfactual is the counterexample replayed under the first repair that
+	// works, or nil.
+	Counterfactual *Counterfactual
+	// Margin says, for a timed check, where the verdict flips. It may be nil.
+	Margin *Margin
+	// Bounded is the timed result that accompanies an untimed check for which
+	// durations were given, or nil.
+	Bounded *Report
+	// Branches are the steps that the counterexample did not take, or nil.
+	Branches Branches
+
+	// Places are the source positions of the rules, by rule number, or nil.
+	Places []Place
+	// Library says that the model is built in: its files are those under specs.
+	Library bool
+
+	// AllShortest says that the shortest counterexamples were counted. Next is
+	// the index of the requested one, from 0.
+	AllShortest bool
+	Next        int
+
+	// Origin is set if the trace does not come from an exhaustive search. The
+	// report then says nothing about other traces.
+	Origin Origin
+	// Run is a trace that is not known to violate anything, or nil.
+	Run *checker.Trace
+	// Walks are the statistics of a random simulation, or nil.
+	Walks *checker.Walks
+}
+
+// Violation returns the property whose counterexample is shown: the first
+// violated one that has a trace. It returns nil if there is none.
+func (r *Report) Violation() *checker.PropertyResult {
+	for i := range r.Result.Properties {
+		if p := &r.Result.Properties[i]; p.Decision == checker.Violated && p.Trace != nil {
+			return p
+		}
+	}
+	return nil
+}
+
+// Cover is the kind of a property result that stands for a cover: its trace
+// reaches the cover and violates nothing.
+const Cover = "cover"
+
+// Origin says where a trace comes from.
+type Origin string
+
+// The origins other than an exhaustive search.
+const (
+	Replayed  Origin = "replay"     // a recording
+	Simulated Origin = "simulation" // a random walk
+	Stepped   Origin = "steps"      // the user's choices
+)
+
+// Model identifies what was checked.
+type Model struct {
+	Name   string // of the protocol, or of a plain model's file
+	Title  string
+	File   string // without directories
+	SHA256 string // of the file and its includes
+}
+
+// Product says which protocol and values stand for a product.
+type Product struct {
+	Name     string // "BullMQ"
+	Protocol string // "ttl-watchdog"
+	Values   []ProductValue
+}
+
+// ProductValue is a flag value that was chosen for a product.
+type ProductValue struct {
+	Flag, Value string // "renew", "15s"
+	Source      string // the file it was read from; empty for an example value
+}
+
+// Skipped is a property that was not checked.
+type Skipped struct {
+	Name   string
+	Reason string // "not checked by default"
+	Flags  string // that check it, if "--property NAME" alone does not
+}
+
+// Config is the request that was checked.
+type Config struct {
+	Params    []Param // in declaration order
+	Faults    []Fault // the enabled kinds, in model order
+	FaultsOff []string
+	Timing    string     // "any" or "bounded"; empty if the model has no notion of time
+	Durations []Duration // empty unless Timing is "bounded"
+	Symmetry  bool
+	Ranks     bool
+	// Unbounded says that a client may acquire the lock any number of times.
+	// Otherwise Rounds is the bound, or empty if the model does not say.
+	Unbounded bool
+	Rounds    string
+}
+
+// Param is a model parameter and its value.
+type Param struct{ Flag, Value, Default string }
+
+// Duration is a duration or rate and its value.
+type Duration struct {
+	Flag, Value string
+	Exact       string // "40/3s" where Value is "about 13.333333333s"
+	Default     bool   // the user did not set it
+	Idle        bool   // no enabled rule depends on it
+}
+
+// Fault is an enabled fault kind.
+type Fault struct {
+	Kind   string
+	Budget *int     // how often it may occur; nil is unlimited
+	Per    string   // "client" if the budget applies to each hold of a client
+	Rules  []string // the rules that inject it
+}
+
+// Meaning describes a property: what it guarantees, and what a violation means.
+type Meaning struct{ Says, Broken string }
+
+// Place is a position in a suite or a model.
+type Place struct {
+	File         string // as named on the command line or in an include
+	Line, Column int    // from 1; 0 if unknown
+}
+
+// String formats the position as editors read it.
+func (p Place) String() string {
+	if p.Line == 0 {
+		return p.File
+	}
+	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
+}
+
+// Branches lists, for each state of a trace from the start state on, the steps
+// that were enabled and not taken.
+type Branches [][]string

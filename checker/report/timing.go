@@ -1,0 +1,99 @@
+package report
+
+import (
+	"fmt"
+
+	"lockcheck/checker"
+)
+
+// Margin says at which length of a fault the verdict of a timed check flips.
+// Values are formatted as flags take them; an empty value does not exist.
+type Margin struct {
+	Flag  string // "max-pause"
+	Fault string // the fault that Flag bounds: "pause"
+	Value string // of Flag in this check
+	Step  string // the resolution of the search
+
+	LastSafe, FirstUnsafe string
+
+	Adds  bool   // LastSafe is close to zero, because repeated faults add up
+	Below string // LastSafe rounded down to fewer digits
+	End   string // the largest value tried, if all are safe
+
+	Budget *int   // how often the fault may occur; nil is unlimited
+	Per    string // "client" if the budget applies to each hold of a client
+
+	Checks  int
+	Unclear bool   // the verdict is not known to be monotone in Flag
+	Limit   string // why the search stopped early, if it did
+}
+
+// Threshold says at which values of one duration the verdict flips.
+type Threshold struct {
+	Tool           string
+	Model          Model
+	Flag           string
+	From, To, Step string // the range searched and its resolution
+	Effect         Effect
+	Stretches      []Stretch // the verdicts over the range, in order
+	Refused        []Refusal // values that contradict the other durations
+	Checks         int
+	Limit          *checker.Limit // why the search stopped early, or nil
+
+	// Margin is set if the duration bounds a fault.
+	Margin *Margin
+	// Before and Beyond are the checks on either side of the first flip, or nil.
+	Before, Beyond        *Report
+	BeforeAt, BeyondAt    string
+	LastSafe, FirstUnsafe string // empty if there is none
+}
+
+// Effect is what increasing a duration does to the behaviours of a model.
+type Effect string
+
+// The effects, as JSON results spell them.
+const (
+	NoEffect Effect = "none"
+	Harms    Effect = "harms"   // it only adds behaviours
+	Helps    Effect = "helps"   // it only removes behaviours
+	NotKnown Effect = "unclear" // not known to be monotone
+)
+
+// Stretch is a range of values with one verdict: "safe", "unsafe" or "undecided".
+type Stretch struct{ From, To, Answer string }
+
+// Refusal is a range of invalid values and the reason.
+type Refusal struct{ From, To, Why string }
+
+// Map holds the verdict for every pair of values of two durations.
+type Map struct {
+	Question *Report // the request; it has no result
+	X, Y     Axis
+	Cells    [][]MapCell // Cells[y][x]
+	// Border says that the verdict is monotone in both durations, so that only
+	// cells along the border between safe and unsafe were checked.
+	Border bool
+	Checks int
+	Limit  *checker.Limit // why some cells are undecided, or nil
+}
+
+// Axis is a duration and its values.
+type Axis struct {
+	Flag, Help string
+	Values     []string
+	Effect     Effect
+}
+
+// MapCell is the verdict for one pair of values.
+type MapCell struct {
+	Answer   string // "safe", "unsafe", "refused" or "undecided"
+	Why      string // the reason for "refused"
+	X, Y     int    // the checked cell that implies this verdict, possibly itself
+	Property string // the violated property, if known
+	Steps    int    // of its counterexample
+}
+
+// Command returns the command line that checks one cell.
+func (m *Map) Command(x, y int) string {
+	return fmt.Sprintf("lockcheck check %s --%s %s --%s %s", m.Question.Command, m.X.Flag, m.X.Values[x], m.Y.Flag, m.Y.Values[y])
+}

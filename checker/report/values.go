@@ -1,0 +1,89 @@
+package report
+
+import (
+	"fmt"
+	"math/big"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/model/murphi"
+)
+
+// Number formats n with commas between thousands.
+func Number(n int64) string { return BigNumber(big.NewInt(n)) }
+
+// BigNumber is [Number] for integers of any size.
+func BigNumber(n *big.Int) string {
+	digits := new(big.Int).Abs(n).String()
+	for i := len(digits) - 3; i > 0; i -= 3 {
+		digits = digits[:i] + "," + digits[i:]
+	}
+	if n.Sign() < 0 {
+		return "-" + digits
+	}
+	return digits
+}
+
+// ExactSeconds formats nanoseconds as seconds without rounding: "19.602s", or
+// "3000/101s" for a time that is no whole number of nanoseconds.
+func ExactSeconds(ns *big.Rat) string {
+	seconds := new(big.Rat).Quo(ns, big.NewRat(1e9, 1))
+	if !ns.IsInt() {
+		return seconds.RatString() + "s"
+	}
+	digits, _ := seconds.FloatPrec()
+	return seconds.FloatString(digits) + "s"
+}
+
+// ExactDuration returns the text of a duration or rate, or its exact value if
+// that text is rounded.
+func ExactDuration(d murphi.DurationSetting) string {
+	if d.Dimension == murphi.TimeSpan && strings.HasPrefix(d.Text, "about ") {
+		return ExactSeconds(d.Value)
+	}
+	return d.Text
+}
+
+// LimitText says why a search ended early.
+func LimitText(l *checker.Limit) string {
+	value := l.Value
+	if value != "" {
+		value = " (" + value + ")"
+	}
+	switch l.Kind {
+	case "states":
+		return "the limit on states was reached" + value
+	case "depth":
+		return "the limit on depth was reached" + value
+	case "memory":
+		return "the limit on memory was reached (" + memoryText(l.Value) + ")"
+	case "disk":
+		return "the disk was full"
+	case "time":
+		return "the time was up" + value
+	case "interrupt":
+		return "interrupted at the end of a level"
+	case "tokens":
+		return "with ranks off tokens end at the type's upper bound" + value + ", and that bound was reached"
+	case checker.LimitOneRun:
+		return "one run proves nothing about the others"
+	case checker.LimitWalks:
+		return "random walks prove nothing: what they have not met may still happen"
+	case "never exercised":
+		return "some covers were never reached, so nothing is claimed (--strict)" + value
+	}
+	return l.Kind + " limit reached" + value
+}
+
+// memoryText writes a number of bytes as --memory takes it.
+func memoryText(value string) string {
+	n, err := strconv.ParseInt(value, 10, 64)
+	switch {
+	case err == nil && n >= 1<<30 && n%(1<<30) == 0:
+		return fmt.Sprintf("%dGiB", n>>30)
+	case err == nil && n >= 1<<20:
+		return fmt.Sprintf("%dMiB", n>>20)
+	}
+	return value + " bytes"
+}
