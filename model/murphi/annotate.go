@@ -10,20 +10,41 @@ import (
 // annotationPrefix begins a comment that is an annotation.
 const annotationPrefix = "--!"
 
-// targetKind says what an annotation can belong to.
-type targetKind uint8
+// targetKind says what an annotation can belong to. Kinds are bits,
+// so that a key can accept several.
+type targetKind uint16
 
 const (
-	constTarget targetKind = iota
+	constTarget targetKind = 1 << iota
 	typeTarget
 	varTarget // state variables and record fields
 	funcTarget
 	ruleTarget
+	startTarget
+	invariantTarget
+	livenessTarget
+	coverTarget
+	assumeTarget
 	localTarget // declarations inside rules and functions: nothing
 	fileTarget
+
+	claimTarget = invariantTarget | livenessTarget
 )
 
-var targetNames = [...]string{"a constant", "a type", "a variable or field", "a function", "a rule", "a local declaration", "the file"}
+var targetNames = [...]string{
+	"a constant", "a type", "a variable or field", "a function", "a rule", "a start state",
+	"an invariant", "a liveness property", "a cover", "an assumption", "a local declaration", "the file",
+}
+
+func (k targetKind) String() string {
+	var names []string
+	for i, name := range targetNames {
+		if k&(1<<i) != 0 {
+			names = append(names, name)
+		}
+	}
+	return strings.Join(names, " or ")
+}
 
 // annTarget is a declaration or rule that annotations can belong to.
 type annTarget struct {
@@ -64,6 +85,8 @@ func (p Pos) before(q Pos) bool { return p.Line < q.Line || p.Line == q.Line && 
 // describe names the target for a message.
 func (t *annTarget) describe() string {
 	switch {
+	case t.rule != nil && t.rule.Name != "" && t.rule.Kind == Property:
+		return "property " + quote(shorten(t.rule.Name, 40))
 	case t.rule != nil && t.rule.Name != "":
 		return "rule " + quote(shorten(t.rule.Name, 40))
 	case t.fn != nil:
@@ -73,7 +96,7 @@ func (t *annTarget) describe() string {
 	case len(t.types) > 0:
 		return "type " + t.types[0].Name
 	}
-	return strings.TrimPrefix(targetNames[t.kind], "a ")
+	return t.kind.String()
 }
 
 // annotator reads the annotations of one file.
@@ -141,11 +164,8 @@ func (a *annotator) key(s *annScanner, own bool, target *annTarget, misplaced *D
 			a.p.diags = append(a.p.diags, *misplaced)
 			misplaced.Message = "" // once for each comment
 		}
-	case target.kind != k.kind:
-		a.report(at, fmt.Sprintf("`%s` belongs to %s, not to %s", word, targetNames[k.kind], targetNames[target.kind]), "")
-		target = nil
-	case target.rule != nil && target.rule.Kind != SimpleRule:
-		a.report(at, fmt.Sprintf("`%s` belongs to a simple rule, not to a start state or property", word), "")
+	case target.kind&k.kind == 0:
+		a.report(at, fmt.Sprintf("`%s` belongs to %s, not to %s", word, k.kind, target.kind), "")
 		target = nil
 	case target.seen[word] && !k.repeats:
 		a.report(at, fmt.Sprintf("`%s` is given twice for %s", word, target.describe()), "")

@@ -9,9 +9,10 @@ import (
 
 // annotationKey says what a key belongs to and how its arguments are read.
 type annotationKey struct {
-	kind    targetKind
-	repeats bool
-	read    func(s *annScanner, t *annTarget, off int)
+	kind       targetKind
+	repeats    bool
+	unreserved bool // a file key that is an ordinary name after `names`
+	read       func(s *annScanner, t *annTarget, off int)
 }
 
 // annotationKeys holds every key.
@@ -30,17 +31,28 @@ func init() {
 		"variant":         {kind: fileTarget, read: (*annScanner).variant},
 		"duration":        {kind: fileTarget, read: (*annScanner).duration},
 		"requires":        {kind: fileTarget, read: (*annScanner).requires},
+		"repair":          {kind: fileTarget, unreserved: true, read: (*annScanner).repair},
+		"fault-kind":      {kind: fileTarget, unreserved: true, read: (*annScanner).faultKind},
 		"param":           {kind: constTarget, read: (*annScanner).param},
 		"timing":          {kind: constTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.eachConst(func(d *ConstDecl) { d.Timing = true }) }},
 		"ordinal":         {kind: typeTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.eachType(func(d *TypeDecl) { d.Ordinal = true }) }},
 		"names":           {kind: typeTarget, read: (*annScanner).names},
 		"history":         {kind: varTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.markHistory() }},
+		"owner":           {kind: varTarget, read: (*annScanner).owner},
 		"observe":         {kind: funcTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.markObserve() }},
 		"fault":           {kind: ruleTarget, read: (*annScanner).fault},
 		"delay":           {kind: ruleTarget, read: (*annScanner).delay},
 		"restarts":        {kind: ruleTarget, repeats: true, read: (*annScanner).restarts},
 		"line":            {kind: ruleTarget, read: (*annScanner).line},
 		"say":             {kind: ruleTarget, read: (*annScanner).say},
+		"role":            {kind: constTarget | varTarget | ruleTarget, read: (*annScanner).role},
+		"means":           {kind: claimTarget | coverTarget, read: func(s *annScanner, t *annTarget, _ int) { t.rule.Ann.Means = s.str("a sentence") }},
+		"violation":       {kind: claimTarget, read: func(s *annScanner, t *annTarget, _ int) { t.rule.Ann.Violation = s.str("a sentence") }},
+		"severity":        {kind: claimTarget, read: (*annScanner).severity},
+		"on-request":      {kind: claimTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.OnRequest = true }},
+		"when":            {kind: claimTarget | coverTarget, read: (*annScanner).when},
+		"when-fault":      {kind: claimTarget | coverTarget, read: func(s *annScanner, t *annTarget, _ int) { t.rule.Ann.WhenFault = s.list("a fault kind") }},
+		"hazard":          {kind: coverTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.Hazard = true }},
 	}
 }
 
@@ -114,13 +126,7 @@ func headStrings(list func(*Head) *[]string) func(*annScanner, *annTarget, int) 
 }
 
 func (s *annScanner) defaultFaults(_ *annTarget, off int) {
-	var kinds []string
-	for {
-		kinds = append(kinds, s.name("a kind of fault", isHyphenName, hyphenHint))
-		if !s.take(',') {
-			break
-		}
-	}
+	kinds := s.list("a fault kind")
 	if s.head().DefaultFaults != nil {
 		s.failAt(off, s.off, "the file is given two lists of default faults", "")
 	}
@@ -141,8 +147,30 @@ func (s *annScanner) include(_ *annTarget, off int) {
 
 func (s *annScanner) variant(_ *annTarget, off int) {
 	v := &VariantAnn{Name: s.name("the name of a variant", isHyphenName, hyphenHint)}
+	v.Params = s.paramValues("variant")
+	v.Title = s.str("the variant's title")
+	v.Span = s.spanFrom(off)
+	s.head().Variants = append(s.head().Variants, v)
+}
+
+func (s *annScanner) repair(_ *annTarget, off int) {
+	r := &RepairAnn{Params: s.paramValues("repair")}
+	r.Title = s.str("the repair's title")
+	r.Span = s.spanFrom(off)
+	s.head().Repairs = append(s.head().Repairs, r)
+}
+
+func (s *annScanner) faultKind(_ *annTarget, off int) {
+	k := &FaultKindAnn{Name: s.name("a fault kind", isHyphenName, hyphenHint)}
+	k.Help = s.str("a description")
+	k.Span = s.spanFrom(off)
+	s.head().FaultKinds = append(s.head().FaultKinds, k)
+}
+
+// paramValues reads `FLAG=VALUE,...`.
+func (s *annScanner) paramValues(of string) (params []ParamValue) {
 	for {
-		flag := s.name("a parameter of the variant", isHyphenName, hyphenHint)
+		flag := s.name("a parameter of the "+of, isHyphenName, hyphenHint)
 		if !s.take('=') {
 			s.fail("`=` and a value after the parameter "+flag, "")
 		}
@@ -154,14 +182,12 @@ func (s *annScanner) variant(_ *annTarget, off int) {
 		if s.off == start {
 			s.fail("a value for the parameter "+flag, "")
 		}
-		v.Params = append(v.Params, ParamValue{Flag: flag, Value: s.text[start:s.off]})
+		params = append(params, ParamValue{Flag: flag, Value: s.text[start:s.off]})
 		if !s.take(',') {
 			break
 		}
 	}
-	v.Title = s.str("the variant's title")
-	v.Span = s.spanFrom(off)
-	s.head().Variants = append(s.head().Variants, v)
+	return params
 }
 
 func (s *annScanner) duration(_ *annTarget, off int) {
@@ -171,6 +197,9 @@ func (s *annScanner) duration(_ *annTarget, off int) {
 	}
 	d.Default = s.bound("the default of "+d.Name, `"`)
 	d.Help = s.str("a help text")
+	if s.keyword("role") {
+		d.Role = s.name("a role", isHyphenName, hyphenHint)
+	}
 	d.Span = s.spanFrom(off)
 	s.head().Durations = append(s.head().Durations, d)
 }
@@ -242,7 +271,7 @@ func (s *annScanner) names(t *annTarget, _ int) {
 		}
 		at := s.off
 		word := s.word()
-		if _, isKey := annotationKeys[word]; isKey || word == "" {
+		if k := annotationKeys[word]; word == "" || k.kind&(typeTarget|fileTarget) != 0 && !k.unreserved {
 			s.off = at
 			break
 		}
@@ -256,4 +285,55 @@ func (s *annScanner) names(t *annTarget, _ int) {
 
 func (s *annScanner) line(t *annTarget, _ int) {
 	t.rule.Ann.Line = s.name("the label of a line", isIdentName, "write a letter and a number, as in C1")
+}
+
+// list reads hyphenated names separated by commas.
+func (s *annScanner) list(what string) []string {
+	names := []string{s.name(what, isHyphenName, hyphenHint)}
+	for s.take(',') {
+		names = append(names, s.name(what, isHyphenName, hyphenHint))
+	}
+	return names
+}
+
+func (s *annScanner) role(t *annTarget, off int) {
+	roles := s.list("a role")
+	if t.rule != nil {
+		t.rule.Ann.Roles = roles
+		return
+	}
+	if len(roles) > 1 {
+		s.failAt(off, s.off, "only a rule can have several roles", "")
+	}
+	t.eachConst(func(d *ConstDecl) { d.Role = roles[0] })
+	for _, d := range t.vars {
+		d.Role = roles[0]
+	}
+}
+
+// owner reads `PARTY ["description"]`.
+func (s *annScanner) owner(t *annTarget, _ int) {
+	known := func(word string) bool {
+		return slices.Contains([]Owner{OwnerService, OwnerNode, OwnerClient, OwnerStorage, OwnerNetwork, OwnerEnvironment}, Owner(word))
+	}
+	owner := s.name("an owner", known, "use service, node, client, storage, network or environment")
+	doc := ""
+	if s.isString() {
+		doc = s.str("a description")
+	}
+	for _, d := range t.vars {
+		d.Owner, d.Doc = Owner(owner), doc
+	}
+}
+
+func (s *annScanner) severity(t *annTarget, off int) {
+	n := s.integer("a severity")
+	if n < 1 || n > 1000 {
+		s.failAt(off, s.off, "severity must be from 1 to 1000", "1 is the most severe")
+	}
+	t.rule.Ann.Severity = int(n)
+}
+
+func (s *annScanner) when(t *annTarget, _ int) {
+	t.rule.Ann.When, s.off = s.expression(s.off, len(s.text), (*parser).expr)
 }

@@ -1,5 +1,7 @@
 package murphi
 
+import "slices"
+
 // Head holds the annotations that belong to the whole file.
 type Head struct {
 	Protocol *ProtocolAnn
@@ -16,6 +18,8 @@ type Head struct {
 	Variants      []*VariantAnn
 	Durations     []*DurationAnn
 	Requires      []*RequiresAnn
+	Repairs       []*RepairAnn
+	FaultKinds    []*FaultKindAnn
 }
 
 // ProtocolAnn is `protocol NAME "title"`.
@@ -38,6 +42,33 @@ type VariantAnn struct {
 	Params      []ParamValue
 }
 
+// RepairAnn is `repair FLAG=VALUE,... "title"`: parameter values to try when
+// the model is unsafe.
+type RepairAnn struct {
+	Span
+	Params []ParamValue
+	Title  string
+}
+
+// FaultKindAnn is `fault-kind NAME "help"`: a fault kind that the model declares.
+type FaultKindAnn struct {
+	Span
+	Name, Help string
+}
+
+// Owner is the party that a state variable belongs to.
+type Owner string
+
+// The values of the `owner` annotation.
+const (
+	OwnerService     Owner = "service"
+	OwnerNode        Owner = "node" // one of several servers, chosen by the first index
+	OwnerClient      Owner = "client"
+	OwnerStorage     Owner = "storage"
+	OwnerNetwork     Owner = "network"
+	OwnerEnvironment Owner = "environment"
+)
+
 // ParamValue is one FLAG=VALUE.
 type ParamValue struct{ Flag, Value string }
 
@@ -48,6 +79,7 @@ type DurationAnn struct {
 	Name    string
 	Default *Bound
 	Help    string
+	Role    string // from a trailing `role NAME`
 }
 
 // RequiresAnn is `requires X < Y "why"`; Op is Lt, Le, Gt or Ge.
@@ -67,14 +99,27 @@ type ParamAnn struct {
 	Help     string
 }
 
-// RuleAnn holds the annotations of a rule.
+// RuleAnn holds the annotations of a rule or property.
 type RuleAnn struct {
 	Fault    *FaultAnn
 	Delay    *DelayAnn
 	Restarts []*RestartAnn
 	Line     string    // pseudo-code label, "C1"
 	Say      *Template // what happened, in words
+	Roles    []string  // what the rule does in the protocol, for tools that script a run
+
+	// The remaining fields belong to properties.
+	Means     string   // what the property guarantees
+	Violation string   // what happened if it is violated
+	Severity  int      // 1 is the most severe; 0 if not given
+	OnRequest bool     // checked only if the user selects it
+	When      Expr     // constant condition under which it applies, or nil
+	WhenFault []string // checked by default only if one of these faults is enabled
+	Hazard    bool     // a cover of the situation that the protocol must survive
 }
+
+// HasRole reports whether the rule's `role` annotation lists role.
+func (r *Rule) HasRole(role string) bool { return slices.Contains(r.Ann.Roles, role) }
 
 // FaultAnn is `fault KIND [per c until "Rule"]`.
 type FaultAnn struct {

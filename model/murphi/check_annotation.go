@@ -26,6 +26,7 @@ func (c *checker) annotations() {
 	c.flagAnnotations()
 	c.variantAnnotations()
 	c.timingAnnotation()
+	c.faultKindAnnotations()
 	kinds := map[string]*Rule{}
 	for _, r := range c.model.Rules {
 		if r.Ann.Fault != nil {
@@ -46,6 +47,16 @@ func (c *checker) annotations() {
 // ruleAnnotationExprs resolves the expressions in a rule's annotations, in the
 // rule's scope.
 func (c *checker) ruleAnnotationExprs(r *Rule) {
+	if when := r.Ann.When; when != nil {
+		before := len(c.diags)
+		c.boolean(when, "the `when` condition")
+		if _, err := fold(when); err != nil && len(c.diags) == before {
+			c.foldError(err, "the `when` condition")
+		}
+	}
+	for _, kind := range r.Ann.WhenFault {
+		c.knownFault(r, kind)
+	}
 	if d := r.Ann.Delay; d != nil && d.While != nil {
 		c.boolean(d.While, "the condition of a delay")
 	}
@@ -126,25 +137,70 @@ func (c *checker) paramAnnotation(d *ConstDecl) {
 	}
 }
 
+// variantAnnotations checks the parameter values of variants and repairs.
 func (c *checker) variantAnnotations() {
 	infos, durations := Params(c.model), Durations(c.model)
+	check := func(at Node, what string, params []ParamValue) {
+		given := map[string]bool{}
+		for _, pv := range params {
+			if given[pv.Flag] {
+				c.fail(at, "annotation", "", "%s chooses %s twice", what, pv.Flag)
+			}
+			given[pv.Flag] = true
+			if problem, hint := checkParam(infos, durations, pv.Flag, pv.Value); problem != "" {
+				c.fail(at, "annotation", hint, "%s: %s", what, problem)
+			}
+		}
+	}
 	seen := map[string]bool{}
 	for _, v := range c.model.Head.Variants {
 		if seen[v.Name] {
 			c.fail(v, "annotation", "", "there is already a variant %s", v.Name)
 		}
 		seen[v.Name] = true
-		given := map[string]bool{}
-		for _, pv := range v.Params {
-			if given[pv.Flag] {
-				c.fail(v, "annotation", "", "variant %s chooses %s twice", v.Name, pv.Flag)
-			}
-			given[pv.Flag] = true
-			if problem, hint := checkParam(infos, durations, pv.Flag, pv.Value); problem != "" {
-				c.fail(v, "annotation", hint, "variant %s: %s", v.Name, problem)
-			}
-		}
+		check(v, "variant "+v.Name, v.Params)
 	}
+	for _, r := range c.model.Head.Repairs {
+		check(r, "repair", r.Params)
+	}
+}
+
+// faultKindAnnotations checks declared fault kinds. Declaring a standard kind is
+// allowed, so that a model keeps working when its kind becomes standard.
+func (c *checker) faultKindAnnotations() {
+	seen := map[string]bool{}
+	for _, k := range c.model.Head.FaultKinds {
+		switch {
+		case k.Name == "default" || k.Name == "none" || k.Name == "all":
+			c.fail(k, "annotation", "choose another name", "%s names a set of faults, so it cannot be a fault kind", k.Name)
+		case seen[k.Name]:
+			c.fail(k, "annotation", "", "fault kind %s is declared twice", k.Name)
+		}
+		seen[k.Name] = true
+	}
+}
+
+// knownFaultKinds returns the standard fault kinds and those that m declares.
+func knownFaultKinds(m *Model) []string {
+	kinds := slices.Clone(FaultKinds)
+	for _, k := range m.Head.FaultKinds {
+		kinds = append(kinds, k.Name)
+	}
+	return kinds
+}
+
+// knownFault reports an error unless kind is a standard or declared fault kind.
+func (c *checker) knownFault(at Node, kind string) bool {
+	kinds := knownFaultKinds(c.model)
+	if slices.Contains(kinds, kind) {
+		return true
+	}
+	hint := suggest(kind, kinds)
+	if hint == "" {
+		hint = "declare it with `--! fault-kind " + kind + " \"description\"`"
+	}
+	c.fail(at, "annotation", hint, "unknown kind of fault %s", kind)
+	return false
 }
 
 func (c *checker) timingAnnotation() {
@@ -167,8 +223,7 @@ func (c *checker) timingAnnotation() {
 // and so must agree on how it is counted.
 func (c *checker) faultAnnotation(r *Rule, kinds map[string]*Rule) {
 	f := r.Ann.Fault
-	if !slices.Contains(FaultKinds, f.Kind) {
-		c.fail(f, "annotation", orList(suggest(f.Kind, slices.Clone(FaultKinds)), FaultKinds), "unknown kind of fault %s", f.Kind)
+	if !c.knownFault(f, f.Kind) {
 		return
 	}
 	if first := kinds[f.Kind]; first == nil {

@@ -29,7 +29,7 @@ func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 	if d.Dimension == Percentage {
 		what, example = "a percentage", "such as 1%"
 	}
-	bare := strings.TrimPrefix(text, "-")
+	bare, negative := strings.CutPrefix(compactQuantity(text), "-")
 	r := &boundReader{text: bare}
 	got := PlainNumber
 	if bare != "" && isDigit(bare[0]) && r.number() && r.off == len(bare) {
@@ -40,7 +40,7 @@ func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 	switch {
 	case bare == "" || got != d.Dimension && got != nothing:
 		return nil, fmt.Sprintf("--%s must be %s, %s, not %q", d.Flag, what, example, text), ""
-	case bare != text:
+	case negative:
 		return nil, fmt.Sprintf("--%s must not be negative, as %s is", d.Flag, text), ""
 	}
 	v, err := literalValue(bare)
@@ -84,6 +84,7 @@ func (c *configurer) setDurations(params map[string]string) {
 	for _, d := range infos {
 		v := s.values[d.Ann.Name]
 		text, isGiven := params[d.Flag]
+		text = compactQuantity(text)
 		if b := d.Ann.Default; !isGiven && b.X == nil && b.Name() == "" {
 			text = b.Text
 		}
@@ -126,4 +127,18 @@ func (b *Bound) isZero() bool {
 	}
 	v, err := literalValue(b.Text)
 	return err == nil && v.Sign() == 0
+}
+
+// compactQuantity removes the spaces between numbers and units: "1 m 30 s"
+// becomes "1m30s". Other spaces stay, so that "1 5s" is not read as 15s.
+func compactQuantity(text string) string {
+	numeric := func(c byte) bool { return isDigit(c) || c == '.' }
+	var compact []byte
+	for _, word := range strings.Fields(text) {
+		if n := len(compact); n > 0 && numeric(compact[n-1]) == numeric(word[0]) {
+			compact = append(compact, ' ')
+		}
+		compact = append(compact, word...)
+	}
+	return string(compact)
 }

@@ -61,8 +61,14 @@ func (b FaultBudget) String() string {
 }
 
 // ParseFaults reads "default", "none", "all" or KIND[=N],... A kind without
-// number is unbounded; kinds that are not named are off.
-func ParseFaults(text string) (FaultSet, error) {
+// number is unbounded; kinds that are not named are off. Case and spaces
+// are ignored. It accepts only the standard kinds; see [ParseFaultsFor].
+func ParseFaults(text string) (FaultSet, error) { return ParseFaultsFor(&Model{}, text) }
+
+// ParseFaultsFor is like [ParseFaults] but also accepts the kinds that m declares.
+// If m is nil it accepts any well-formed name, which [Configure] checks later.
+func ParseFaultsFor(m *Model, text string) (FaultSet, error) {
+	text = strings.ToLower(strings.TrimSpace(text))
 	switch text {
 	case "default":
 		return FaultSet{}, nil
@@ -73,7 +79,7 @@ func ParseFaults(text string) (FaultSet, error) {
 	}
 	set := FaultSet{Mode: FaultsListed}
 	for _, part := range strings.Split(text, ",") {
-		b, err := parseBudget(part)
+		b, err := parseBudget(m, part)
 		if err != nil {
 			return FaultSet{}, err
 		}
@@ -87,16 +93,22 @@ func ParseFaults(text string) (FaultSet, error) {
 	return set, nil
 }
 
-func parseBudget(text string) (FaultBudget, error) {
+func parseBudget(m *Model, text string) (FaultBudget, error) {
 	kind, number, bounded := strings.Cut(text, "=")
+	kind, number = strings.ReplaceAll(strings.TrimSpace(kind), "_", "-"), strings.TrimSpace(number)
 	if kind == "default" || kind == "none" || kind == "all" {
 		return FaultBudget{}, fmt.Errorf("%s stands alone; it cannot be combined with other kinds or a number", kind)
 	}
-	if !slices.Contains(FaultKinds, kind) {
+	kinds, known := FaultKinds, isFlagName(kind)
+	if m != nil {
+		kinds = knownFaultKinds(m)
+		known = slices.Contains(kinds, kind)
+	}
+	if !known {
 		if kind == "" {
 			return FaultBudget{}, fmt.Errorf("a kind of fault is missing; write KIND or KIND=N, separated by commas")
 		}
-		return FaultBudget{}, fmt.Errorf("unknown kind of fault %q (%s)", kind, oneOf(kind, FaultKinds))
+		return FaultBudget{}, fmt.Errorf("unknown kind of fault %q (%s)", kind, oneOf(kind, kinds))
 	}
 	if !bounded {
 		return FaultBudget{kind, Unbounded}, nil

@@ -1,12 +1,15 @@
 package murphi
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
 	"path"
 	"slices"
 	"strings"
+
+	"lockcheck/model/textfile"
 )
 
 // maxParts bounds how many files one model is made of.
@@ -16,11 +19,26 @@ const maxParts = 200
 // include annotation stands, as if its text had been written there; each file
 // is taken once, however many others include it. What cannot be read is a
 // Diagnostic, too.
-func Load(fsys fs.FS, name string) (*Model, Diagnostics) {
-	l := &loader{fsys: fsys, loaded: map[string]bool{}}
+func Load(fsys fs.FS, name string) (*Model, Diagnostics) { return LoadWith(fsys, name, LoadOptions{}) }
+
+// LoadOptions extend a model with text from outside its own folder.
+type LoadOptions struct {
+	// Library supplies the included files that do not exist beside the model.
+	Library fs.FS
+	// Invariants are expressions to add as the properties invariant-1,
+	// invariant-2 and so on. Each becomes a Source of that name.
+	Invariants []string
+}
+
+// LoadWith is [Load] with options.
+func LoadWith(fsys fs.FS, name string, opt LoadOptions) (*Model, Diagnostics) {
+	l := &loader{fsys: fsys, library: opt.Library, loaded: map[string]bool{}}
 	m := l.load(name, nil)
 	if m == nil {
 		m = &Model{}
+	}
+	for i, text := range opt.Invariants {
+		l.addInvariant(m, fmt.Sprintf("invariant-%d", i+1), text)
 	}
 	if !l.diags.HasErrors() {
 		l.diags = append(l.diags, checkDurations(m)...)
@@ -31,11 +49,12 @@ func Load(fsys fs.FS, name string) (*Model, Diagnostics) {
 
 // loader reads files and follows their includes.
 type loader struct {
-	fsys   fs.FS
-	loaded map[string]bool
-	chain  []string // files being read now, each included by the one before
-	size   int
-	diags  Diagnostics
+	fsys    fs.FS
+	library fs.FS // or nil
+	loaded  map[string]bool
+	chain   []string // files being read now, each included by the one before
+	size    int
+	diags   Diagnostics
 }
 
 // report records an error at an include annotation, or about the model's own
@@ -50,26 +69,17 @@ func (l *loader) report(name string, at *IncludeAnn, code, message, hint string)
 
 // load reads one file and its parts; nil if it cannot be read.
 func (l *loader) load(name string, at *IncludeAnn) *Model {
-	text, err := l.read(name)
-	switch {
-	case errors.Is(err, fs.ErrInvalid):
-		l.report(name, at, "io", fmt.Sprintf("cannot read %s: not a valid path", name), "")
-		return nil
-	case err != nil:
-		hint := ""
-		if errors.Is(err, fs.ErrNotExist) {
-			hint = l.nearby(name)
-		}
-		l.report(name, at, "io", fmt.Sprintf("cannot read %s: %s", name, cause(err)), hint)
+	src := l.read(name, at)
+	if src == nil {
 		return nil
 	}
 	l.loaded[name] = true
-	l.size += len(text)
+	l.size += len(src.Text)
 	if at != nil && l.size > MaxSource {
 		l.report(name, at, "too-large", fmt.Sprintf("the model and its parts have more than %d bytes", MaxSource), "")
 		return nil
 	}
-	m, ds := Parse(&Source{Name: name, Text: string(text)})
+	m, ds := Parse(src)
 	l.diags = append(l.diags, ds...)
 	if at != nil && m.Head.Protocol != nil {
 		l.diags = append(l.diags, Diagnostic{Span: m.Head.Protocol.Span, Code: "annotation",
@@ -81,14 +91,68 @@ func (l *loader) load(name string, at *IncludeAnn) *Model {
 	return m
 }
 
-// cause is the reason within an I/O error, without the path that the message
-// names already.
-func cause(err error) error {
-	var pe *fs.PathError
-	if errors.As(err, &pe) {
-		return pe.Err
+// read returns the text of a file, or reports why it cannot and returns nil.
+func (l *loader) read(name string, at *IncludeAnn) *Source {
+	if !fs.ValidPath(name) {
+		l.report(name, at, "io", fmt.Sprintf("cannot read %s: not a valid path", name), "")
+		return nil
 	}
-	return err
+	text, err := textfile.ReadFS(l.fsys, name, MaxSource)
+	failure, failed := errors.AsType[*textfile.Error](err)
+	if !failed {
+		return &Source{Name: name, Text: string(text)}
+	}
+	code, hint := "io", ""
+	switch {
+	case failure.Line > 0:
+		pos := Pos{File: name, Line: failure.Line, Col: 1}
+		l.diags = append(l.diags, Diagnostic{Span: Span{pos, pos}, Message: failure.Err.Error(), Code: "encoding"})
+		return nil
+	case errors.Is(err, textfile.ErrTooLarge):
+		code = "too-large"
+	case errors.Is(err, textfile.ErrBinary):
+		code = "binary"
+	case errors.Is(err, fs.ErrNotExist) && at != nil && l.library != nil:
+		relative := strings.TrimPrefix(name, path.Dir(l.chain[0])+"/")
+		if text, err := textfile.ReadFS(l.library, relative, MaxSource); err == nil {
+			return &Source{Name: name, Text: string(text), Library: true}
+		}
+		hint = cmp.Or(similarFile(l.fsys, name), similarFile(l.library, relative))
+	case errors.Is(err, fs.ErrNotExist):
+		hint = similarFile(l.fsys, name)
+	}
+	l.report(name, at, code, fmt.Sprintf("cannot read %s: %s", name, failure.Err), hint)
+	return nil
+}
+
+// similarFile suggests a file with a similar name in the same folder.
+func similarFile(fsys fs.FS, name string) string {
+	entries, _ := fs.ReadDir(fsys, path.Dir(name)) // no folder, no suggestion
+	var names []string
+	for _, e := range entries {
+		names = append(names, e.Name())
+	}
+	if s := Suggest(path.Base(name), names); s != "" {
+		return "did you mean " + path.Join(path.Dir(name), s) + "?"
+	}
+	return ""
+}
+
+// addInvariant parses text as one expression and appends it to m as an invariant.
+func (l *loader) addInvariant(m *Model, name, text string) {
+	src := &Source{Name: name, Text: text}
+	p := newParser(src)
+	p.eof = "the end of the expression"
+	p.attempt(func() {
+		e := p.expr()
+		p.semicolons()
+		if p.kind() != tokEOF {
+			p.fail(p.eof, p.operatorHint())
+		}
+		m.Items = append(m.Items, &Rule{Span: e.Place(), Kind: Property, Prop: Invariant, Name: name, Expr: e})
+	})
+	m.Sources = append(m.Sources, src)
+	l.diags = slices.Concat(l.diags, p.lex.diags, p.diags)
 }
 
 // follow reads the parts that m includes and splices them in.
@@ -170,4 +234,6 @@ func (h *Head) merge(part *Head) {
 	h.Variants = append(h.Variants, part.Variants...)
 	h.Durations = append(h.Durations, part.Durations...)
 	h.Requires = append(h.Requires, part.Requires...)
+	h.Repairs = append(h.Repairs, part.Repairs...)
+	h.FaultKinds = append(h.FaultKinds, part.FaultKinds...)
 }

@@ -135,7 +135,7 @@ func (p *parser) ruleBody(r *Rule, closer tokenKind) {
 func (p *parser) startState() *Rule {
 	first := p.advance()
 	r := &Rule{Kind: StartState}
-	t := p.target(ruleTarget, first)
+	t := p.target(startTarget, first)
 	t.rule = r
 	var describe string
 	r.Name, describe = p.title("startstate")
@@ -149,9 +149,10 @@ func (p *parser) startState() *Rule {
 func (p *parser) property() *Rule {
 	first := p.next
 	r := &Rule{Kind: Property}
-	t := p.target(ruleTarget, first)
+	t := p.target(claimTarget|coverTarget, first)
 	t.rule = r
 	r.Prop, r.Name, r.Expr = p.propertyParts()
+	t.kind = [...]targetKind{Invariant: invariantTarget, Assume: assumeTarget, Cover: coverTarget, Liveness: livenessTarget}[r.Prop]
 	r.Span = p.since(p.spanOf(first).Start)
 	t.span = r.Span
 	return r

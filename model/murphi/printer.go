@@ -118,7 +118,7 @@ func (p *printer) item(items []Item) {
 			vars[i] = v.(*VarDecl)
 		}
 		inner := p.indent + indentStep
-		p.b.WriteString(withNote(inner, printVars(vars, inner, false)+";", historyNote(it)))
+		p.b.WriteString(withNote(inner, printVars(vars, inner, false)+";", varNote(it)))
 	case *Func:
 		p.function(it)
 	case *Rule:
@@ -223,7 +223,7 @@ func (p *printer) rule(r *Rule) {
 	}
 	switch r.Kind {
 	case Property:
-		p.line(propWords[r.Prop] + name + " " + PrintExpr(r.Expr) + ";")
+		p.b.WriteString(withNote(p.indent, propWords[r.Prop]+name+" "+PrintExpr(r.Expr)+";", propertyNote(&r.Ann)))
 		return
 	case StartState:
 		p.line("startstate" + name)

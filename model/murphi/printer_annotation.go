@@ -7,7 +7,7 @@ import (
 
 // head writes the annotations that belong to the whole file.
 func (p *printer) head(h *Head) {
-	note := func(parts ...string) { p.line(annotationPrefix + " " + strings.Join(parts, " ")) }
+	note := func(parts ...string) { p.line(annotationPrefix + " " + notes(parts...)) }
 	if h.Protocol != nil {
 		note("protocol", h.Protocol.Name, quote(h.Protocol.Title))
 	}
@@ -23,14 +23,16 @@ func (p *printer) head(h *Head) {
 		note("default-faults", strings.Join(h.DefaultFaults, ","))
 	}
 	for _, v := range h.Variants {
-		params := make([]string, len(v.Params))
-		for i, pv := range v.Params {
-			params[i] = pv.Flag + "=" + pv.Value
-		}
-		note("variant", v.Name, strings.Join(params, ","), quote(v.Title))
+		note("variant", v.Name, printParams(v.Params), quote(v.Title))
+	}
+	for _, r := range h.Repairs {
+		note("repair", printParams(r.Params), quote(r.Title))
+	}
+	for _, k := range h.FaultKinds {
+		note("fault-kind", k.Name, quote(k.Help))
 	}
 	for _, d := range h.Durations {
-		note("duration", d.Name, d.Default.String(), quote(d.Help))
+		note("duration", d.Name, d.Default.String(), quote(d.Help), listNote("role", d.Role))
 	}
 	for _, r := range h.Requires {
 		note("requires", r.X.String(), opText[r.Op], r.Y.String(), quote(r.Why))
@@ -49,7 +51,7 @@ func constNote(d *ConstDecl) string {
 	if d.Timing {
 		timing = "timing"
 	}
-	return notes(param, timing)
+	return notes(param, timing, listNote("role", d.Role))
 }
 
 func typeNote(d *TypeDecl) string {
@@ -116,7 +118,7 @@ func ruleNote(a *RuleAnn) string {
 	if a.Say != nil {
 		say = "say " + printTemplate(a.Say)
 	}
-	return notes(line, fault, delay, restarts, say)
+	return notes(line, listNote("role", a.Roles...), fault, delay, restarts, say)
 }
 
 // printTemplate writes a template as the string that it was read from.
@@ -134,4 +136,45 @@ func printTemplate(t *Template) string {
 		}
 	}
 	return `"` + b.String() + `"`
+}
+
+func printParams(params []ParamValue) string {
+	texts := make([]string, len(params))
+	for i, p := range params {
+		texts[i] = p.Flag + "=" + p.Value
+	}
+	return strings.Join(texts, ",")
+}
+
+// listNote returns `key a,b`, or "" if there are no values.
+func listNote(key string, values ...string) string {
+	list := strings.Join(values, ",")
+	return noteIf(list != "", key+" "+list)
+}
+
+func noteIf(present bool, note string) string {
+	if present {
+		return note
+	}
+	return ""
+}
+
+func varNote(d *VarDecl) string {
+	return notes(noteIf(d.History, "history"), listNote("owner", string(d.Owner)), noteIf(d.Doc != "", quote(d.Doc)), listNote("role", d.Role))
+}
+
+func propertyNote(a *RuleAnn) string {
+	when := ""
+	if a.When != nil {
+		when = "when " + PrintExpr(a.When)
+	}
+	return notes(
+		noteIf(a.Hazard, "hazard"),
+		noteIf(a.Severity != 0, "severity "+strconv.Itoa(a.Severity)),
+		noteIf(a.OnRequest, "on-request"),
+		listNote("when-fault", a.WhenFault...),
+		when,
+		noteIf(a.Means != "", "means "+quote(a.Means)),
+		noteIf(a.Violation != "", "violation "+quote(a.Violation)),
+	)
 }

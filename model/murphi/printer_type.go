@@ -68,7 +68,7 @@ func printRecord(r *RecordExpr, indent string, flat bool) string {
 		if flat {
 			b.WriteString(printVars(fields[:n], "", true) + "; ")
 		} else {
-			b.WriteString(withNote(inner, printVars(fields[:n], inner, false)+";", historyNote(fields[0])))
+			b.WriteString(withNote(inner, printVars(fields[:n], inner, false)+";", varNote(fields[0])))
 		}
 		fields = fields[n:]
 	}
@@ -77,14 +77,6 @@ func printRecord(r *RecordExpr, indent string, flat bool) string {
 	}
 	b.WriteString(indent + "end")
 	return b.String()
-}
-
-// historyNote is the annotation of a variable or field.
-func historyNote(d *VarDecl) string {
-	if d.History {
-		return "history"
-	}
-	return ""
 }
 
 // withNote returns a declaration as lines, its annotation behind it or, if it

@@ -23,6 +23,7 @@ type Source struct {
 	Name     string
 	Text     string
 	Comments []*Comment // in source order, annotations included
+	Library  bool       // read from LoadOptions.Library
 }
 
 // Comment is a comment as written, delimiters included.
@@ -73,6 +74,7 @@ type ConstDecl struct {
 
 	Param  *ParamAnn // annotation param: a parameter of the check
 	Timing bool      // annotation timing
+	Role   string    // annotation role
 
 	// Filled by Check.
 	Type *Type
@@ -101,6 +103,9 @@ type VarDecl struct {
 	Last     bool
 
 	History bool   // annotation history; a field inherits it from its variable
+	Owner   Owner  // annotation owner; "" for a field that inherits it
+	Doc     string // the description after the owner
+	Role    string // annotation role
 	Budget  string // set by Configure: the kind of fault that it counts down
 
 	// Filled by Check.

@@ -1,0 +1,104 @@
+package murphi
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+)
+
+// PropertyInfo describes a property under one configuration of its model.
+type PropertyInfo struct {
+	Rule      *Rule
+	Name      string
+	Means     string // its `means` annotation, or else its expression
+	Violation string // its `violation` annotation, or ""
+	Default   bool   // checked unless the user selects properties
+	Vacuous   bool   // its `when` condition is false, so it claims nothing
+	// Needs is the unmet `when` or `when-fault` condition, such as
+	// "--workload rmw" or "fault duplicate or reorder"; "" if there is none.
+	Needs string
+}
+
+// Properties describes the invariants and liveness properties of a checked
+// model, most severe first. Those without a severity come last, in file order.
+func Properties(m *Model, s Settings) []PropertyInfo {
+	return describeProperties(m, s, func(r *Rule) bool { return r.Prop == Invariant || r.Prop == Liveness })
+}
+
+// Hazards describes the covers of a checked model that mark a dangerous
+// situation. A search that reaches none has not put the protocol to the test.
+func Hazards(m *Model, s Settings) []PropertyInfo {
+	return describeProperties(m, s, func(r *Rule) bool { return r.Ann.Hazard })
+}
+
+func describeProperties(m *Model, s Settings, include func(*Rule) bool) []PropertyInfo {
+	var infos []PropertyInfo
+	for _, r := range m.Properties {
+		if include(r) {
+			infos = append(infos, describeProperty(r, s))
+		}
+	}
+	rank := func(p PropertyInfo) int { return cmp.Or(p.Rule.Ann.Severity, math.MaxInt) }
+	slices.SortStableFunc(infos, func(a, b PropertyInfo) int { return cmp.Compare(rank(a), rank(b)) })
+	return infos
+}
+
+func describeProperty(r *Rule, s Settings) PropertyInfo {
+	p := PropertyInfo{Rule: r, Name: r.Title, Means: r.Ann.Means, Violation: r.Ann.Violation}
+	if p.Means == "" {
+		p.Means = PrintExpr(r.Expr)
+	}
+	var needs []string
+	if v, ok := ConstValue(r.Ann.When); ok && v == 0 {
+		p.Vacuous = true
+		needs = append(needs, describeCondition(r.Ann.When))
+	}
+	listed := func(b FaultBudget) bool { return slices.Contains(r.Ann.WhenFault, b.Kind) }
+	if r.Ann.WhenFault != nil && !slices.ContainsFunc(s.Faults, listed) {
+		needs = append(needs, "fault "+strings.Join(r.Ann.WhenFault, " or "))
+	}
+	p.Needs = strings.Join(needs, " and ")
+	p.Default = !r.Ann.OnRequest && needs == nil
+	return p
+}
+
+// describeCondition words a comparison of a parameter with a value as the user
+// would set it. Any other condition is printed as written.
+func describeCondition(e Expr) string {
+	if b, ok := e.(*Binary); ok {
+		flag, value := paramFlag(b.X), flagValue(PrintExpr(b.Y))
+		switch {
+		case b.Op == Or:
+			return describeCondition(b.X) + " or " + describeCondition(b.Y)
+		case b.Op == Eq && flag != "" && isLiteral(b.Y):
+			return "--" + flag + " " + value
+		case b.Op == Ne && flag != "" && isLiteral(b.Y):
+			return "a --" + flag + " other than " + value
+		}
+	}
+	if flag := paramFlag(e); flag != "" {
+		return "--" + flag + " true"
+	}
+	return PrintExpr(e)
+}
+
+// paramFlag returns the name of the parameter that e refers to, or "".
+func paramFlag(e Expr) string {
+	if id, ok := e.(*Ident); ok {
+		if d, ok := id.Decl.(*ConstDecl); ok && d.Param != nil {
+			return d.Param.Flag
+		}
+	}
+	return ""
+}
+
+// isLiteral reports whether e is a number or an enum member.
+func isLiteral(e Expr) bool {
+	if id, ok := e.(*Ident); ok {
+		_, member := id.Decl.(*EnumMember)
+		return member
+	}
+	_, number := e.(*Int)
+	return number
+}
