@@ -2,6 +2,7 @@ package naive
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -15,38 +16,52 @@ type printer struct {
 	paths   []string       // by cell of a state
 	types   []*murphi.Type // by cell of a state
 	history []bool         // by cell of a state
-	tokens  map[*murphi.Type][]int64
+	tokens  map[*murphi.Type]ordinals
+}
+
+// ordinals are the values of one ordinal type that occur in a run.
+type ordinals struct {
+	values  []int64 // sorted and distinct, beginning with 0
+	between bool    // one was chosen between two others, so all print as their rank
 }
 
 // newPrinter returns a printer for a run. If the run chose ordinals between
 // others, all that occur in it are numbered in their order.
 func newPrinter(m *machine, all []fired) *printer {
-	p := &printer{machine: m, tokens: map[*murphi.Type][]int64{}}
+	p := &printer{machine: m, tokens: map[*murphi.Type]ordinals{}}
 	for _, v := range m.model.Vars {
 		p.path(v.Name, v.Type, v.History)
 	}
-	seen := map[*murphi.Type][]int64{}
-	for _, f := range all {
+	return p.with(all...)
+}
+
+// with returns a printer for p's run extended by steps. It does not change p.
+func (p *printer) with(steps ...fired) *printer {
+	next := *p
+	next.tokens = maps.Clone(p.tokens)
+	add := func(t *murphi.Type, n int64) {
+		if !t.Ordinal || !p.ranks {
+			return
+		}
+		seen := next.tokens[t]
+		if seen.values == nil {
+			seen.values = []int64{0}
+		}
+		if i, ok := slices.BinarySearch(seen.values, n); !ok {
+			next.tokens[t] = ordinals{slices.Insert(slices.Clip(seen.values), i, n), seen.between || n%stride != 0}
+		}
+	}
+	for _, f := range steps {
 		for i, c := range f.after {
-			if t := p.types[i]; t.Ordinal && c.defined {
-				seen[t] = append(seen[t], c.n)
+			if c.defined {
+				add(p.types[i], c.n)
 			}
 		}
 		for i, q := range f.rule.Params {
-			if q.Type.Ordinal {
-				seen[q.Type] = append(seen[q.Type], f.values[i])
-			}
+			add(q.Type, f.values[i])
 		}
 	}
-	for t, values := range seen {
-		if !m.ranks || !slices.ContainsFunc(values, func(n int64) bool { return n%stride != 0 }) {
-			continue
-		}
-		values = append(values, 0)
-		slices.Sort(values)
-		p.tokens[t] = slices.Compact(values)
-	}
-	return p
+	return &next
 }
 
 // path notes the paths of the simple variables in one variable.
@@ -76,7 +91,7 @@ func (p *printer) value(t *murphi.Type, n int64) string {
 	case t.Kind == murphi.Scalarset:
 		return p.scalar(t, n)
 	case t.Ordinal && p.ranks:
-		if rank, ok := slices.BinarySearch(p.tokens[t], n); ok {
+		if rank, ok := slices.BinarySearch(p.tokens[t].values, n); ok && p.tokens[t].between {
 			return fmt.Sprint(rank)
 		}
 		return fmt.Sprint(n / stride)

@@ -19,6 +19,8 @@ type Recorded struct {
 	// State holds the variables after the step, nil where undefined. Without it
 	// nothing is said of the state.
 	State map[string]*string
+	// Partial compares only the variables that both State and the model have.
+	Partial bool
 }
 
 // Misfit is the first place where a recorded run is no run of the model.
@@ -195,11 +197,14 @@ func (r *retracer) fits(f fired, rec Recorded) bool {
 		}
 	}
 	if rec.State != nil {
-		if len(rec.State) != len(f.after) {
+		if len(rec.State) != len(f.after) && !rec.Partial {
 			return false
 		}
 		for i, c := range f.after {
 			text, ok := rec.State[r.plain.paths[i]]
+			if !ok && rec.Partial {
+				continue
+			}
 			if !ok || (text != nil) != c.defined || text != nil && !same(r.plain.types[i], *text, c.n) {
 				return false
 			}

@@ -11,7 +11,7 @@ import (
 // Walk is a run in the making, step by step. [Walk.Run] tells it so far.
 type Walk struct {
 	run  *Run
-	told *printer // of the path; nil when there are new steps
+	told *printer // of the path; nil until it is needed
 }
 
 // NewWalk begins a walk in a start state; it is over at once if that fails.
@@ -31,6 +31,22 @@ func (w *Walk) Run() *Run {
 	run.finish()
 	return run
 }
+
+// Tail is like [Walk.Run], but describes only the last step, so its cost does
+// not depend on the length of the walk. Its Start is the state before that step.
+func (w *Walk) Tail() *Run {
+	path := slices.Clone(w.run.path[max(w.Len()-1, 0):])
+	run := &Run{machine: w.run.machine, printer: w.printer(), path: path, last: w.now(), Failure: w.run.Failure}
+	if run.Failure != nil {
+		run.failed = path[len(path)-1]
+		run.trail = run.printer.reads(run.failed.reads)
+	}
+	run.tell(run.path)
+	return run
+}
+
+// Len returns the number of steps taken.
+func (w *Walk) Len() int { return len(w.run.path) - 1 }
 
 // Steps are the steps so far, for [Replay].
 func (w *Walk) Steps() []Step { return w.run.Taken() }
@@ -99,10 +115,14 @@ func (w *Walk) Take(step Step) error {
 		return fmt.Errorf("the run has failed: %s", w.run.Failure.Detail)
 	}
 	next, err := w.run.fire(w.run.machine.model.Rules, step, w.now())
-	if err == nil {
-		w.run.path, w.told = append(w.run.path, next), nil
+	if err != nil {
+		return err
 	}
-	return err
+	w.run.path = append(w.run.path, next)
+	if w.told != nil {
+		w.told = w.told.with(next)
+	}
+	return nil
 }
 
 // Back takes steps back until n are left.
@@ -148,14 +168,13 @@ func (w *Walk) names(rule *murphi.Rule, args []int64) []string {
 
 // Outlook tells a step that could be taken now as if it had been.
 func (w *Walk) Outlook(step Step) (RunStep, error) {
-	run := &Run{machine: w.run.machine, path: slices.Clone(w.run.path)}
+	run := &Run{machine: w.run.machine}
 	next, err := run.fire(run.machine.model.Rules, step, w.now())
 	if err != nil {
 		return RunStep{}, err
 	}
-	run.path = append(run.path, next)
-	run.printer = newPrinter(run.machine, run.path)
-	run.tell(run.path[len(run.path)-2:])
+	run.printer = w.printer().with(next)
+	run.tell([]fired{w.run.path[w.Len()], next})
 	return run.Steps[0], nil
 }
 

@@ -1,0 +1,101 @@
+package recording
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+
+	"lockcheck/checker/naive"
+)
+
+// readITF reads a trace in the Informal Trace Format. Of another program's trace
+// only the states are read.
+func (r *Recording) readITF(property string) error {
+	r.itf = true
+	r.head, r.trace = r.root.field("#meta").field("lockcheck"), r.root.field("states")
+	if meta := r.root.field("#meta"); meta.exists() {
+		as[map[string]any](meta, "an object")
+	}
+	if r.head.exists() {
+		r.readHead()
+		if r.entry = r.head.field("property"); r.entry.value != nil {
+			r.property, r.kind = r.entry.field("name").text(), r.entry.field("kind").text()
+		}
+	}
+	if loop := r.root.field("loop"); loop.exists() && loop.value != nil {
+		return loop.errorf("the trace is infinite; only finite traces can be replayed")
+	}
+	switch {
+	case property == "" || property == r.property:
+	case r.property != "":
+		return fmt.Errorf("this is a trace of %s, not of %s", r.property, property)
+	case r.head.exists():
+		return errors.New("this trace violates no property")
+	default:
+		r.property = property
+	}
+	if r.trace.length() == 0 {
+		return errNoTrace
+	}
+	checkSize(r.trace, r.trace.length()-1, 0)
+	for i, state := range r.trace.items() {
+		if i == 0 {
+			r.start = r.readState(state)
+			continue
+		}
+		r.steps = append(r.steps, r.readState(state))
+		if r.head.exists() {
+			r.readTime(state.field("#meta"))
+		}
+	}
+	return nil
+}
+
+// readState reads a state and, in lockcheck's own traces, the step that led to it.
+func (r *Recording) readState(state node) naive.Recorded {
+	var step naive.Recorded
+	if meta := state.field("#meta"); r.head.exists() && meta.field("rule").exists() {
+		step = readCall(meta)
+	}
+	step.State = map[string]*string{}
+	for name, v := range state.fields() {
+		if name != "#meta" {
+			flatten(v, name, step.State)
+		}
+	}
+	return step
+}
+
+// flatten stores the scalars of an ITF value in state, by their paths in the model.
+func flatten(v node, path string, state map[string]*string) {
+	if _, ok := v.value.(map[string]any); !ok {
+		state[path] = new(v.scalar())
+		return
+	}
+	for name, inner := range v.fields() {
+		switch {
+		case name == "#bigint":
+			state[path] = new(inner.text())
+		case name == "#unserializable":
+			if inner.text() != "undefined" {
+				inner.failf(`want "undefined", found %s`, inner)
+			}
+			state[path] = nil
+		case name == "#map":
+			for _, pair := range inner.items() {
+				if pair.length() != 2 {
+					pair.failf("want a key and a value")
+				}
+				key := pair.index(0)
+				if n := key.field("#bigint"); n.exists() {
+					key = n
+				}
+				flatten(pair.index(1), path+"["+key.scalar()+"]", state)
+			}
+		case strings.HasPrefix(name, "#"):
+			v.failf("Murphi has no values of type %s", name)
+		default:
+			flatten(inner, path+"."+name, state)
+		}
+	}
+}

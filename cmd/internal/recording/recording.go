@@ -1,0 +1,175 @@
+// Package recording reads stored runs, which are JSON results or ITF traces, and
+// replays them on a model.
+//
+// A recording is not trusted. [Recording.Replay] takes every step with the
+// reference interpreter and rejects a file that states anything else. Recordings
+// outlive the models that they were made with: see [Recording.Replay] for what is
+// compared when the model has changed.
+package recording
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"math/big"
+	"strings"
+
+	"lockcheck/checker/naive"
+	"lockcheck/checker/verify"
+	"lockcheck/out"
+)
+
+// Limits that keep a replay within seconds.
+const (
+	MaxBytes = 16 << 20 // size of a file
+	MaxSteps = 2000     // length of a run
+
+	maxValues = 2_000_000 // steps times variables
+	maxDigits = 200       // of one time stamp
+)
+
+var errNoTrace = errors.New("the file contains no trace")
+
+// A Recording is a stored run.
+type Recording struct {
+	// Model is the name of the recorded protocol. It is empty for an ITF trace
+	// of another program.
+	Model string
+
+	name  string // of the file
+	itf   bool
+	root  node
+	head  node // holds "model" and "config"; missing in another program's trace
+	entry node // the violated property
+	trace node
+
+	checksum  string
+	question  verify.Question
+	params    map[string]string
+	durations map[string]string
+
+	property, kind string // what the run violates; empty if the file does not say
+
+	start naive.Recorded
+	steps []naive.Recorded
+	times []*big.Rat // nil in an untimed run
+}
+
+// Parse reads a JSON result or an ITF trace from the file of that name. If the
+// file has several traces, property selects one; "" selects the first.
+func Parse(name string, data []byte, property string) (*Recording, error) {
+	root, err := parseJSON(data)
+	if err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	r := &Recording{name: name, root: root}
+	r.question = verify.Question{Faults: "all", Timing: "any", Symmetry: "on", Ranks: "on"}
+	_, hasStates := root.field("states").value.([]any)
+	switch schema := root.field("schema"); {
+	case schema.value == out.Schema:
+		err = r.readResult(property)
+	case schema.exists() && schema.value != nil:
+		err = schema.errorf("want %s, found %s", out.Schema, schema)
+	case hasStates:
+		err = r.readITF(property)
+	default:
+		err = errors.New("not a lockcheck result (--format json) or an ITF trace")
+	}
+	if err = cmp.Or(*root.err, err, r.checkTimes()); err != nil {
+		return nil, fmt.Errorf("%s: %w", name, err)
+	}
+	return r, nil
+}
+
+// readHead reads the model's identity and configuration.
+func (r *Recording) readHead() {
+	model, config := r.head.field("model").scalars(), r.head.field("config")
+	r.Model, r.checksum = model["name"], model["sha256"]
+	r.params = config.field("params").scalars()
+	r.question.Faults = faultList(config.field("faults"))
+	mode := config.field("timing").field("mode")
+	if r.question.Timing = mode.text(); r.question.Timing != "any" && r.question.Timing != "bounded" {
+		mode.failf("want any or bounded, found %s", mode)
+	}
+	r.durations = config.field("timing").field("durations").scalars()
+	if !as[bool](config.field("symmetry"), "true or false") {
+		r.question.Symmetry = "off"
+	}
+	if !as[bool](config.field("ranks"), "true or false") {
+		r.question.Ranks = "off"
+	}
+}
+
+// faultList converts an object of fault budgets to the syntax of --faults.
+func faultList(faults node) string {
+	var list []string
+	for kind, budget := range faults.fields() {
+		if kind == "" || strings.ContainsAny(kind, ",= ") {
+			budget.failf("invalid fault kind")
+		}
+		if n := budget.optional(); n != nil {
+			kind += "=" + *n
+		}
+		list = append(list, kind)
+	}
+	return cmp.Or(strings.Join(list, ","), "none")
+}
+
+// readCall reads a step's rule and arguments.
+func readCall(step node) naive.Recorded {
+	call := naive.Recorded{Rule: step.field("rule").text(), Args: step.field("args").scalars()}
+	if call.Rule == "" {
+		step.field("rule").failf("the name is empty")
+	}
+	if actor := step.field("actor"); actor.exists() {
+		call.Actor = actor.text()
+	}
+	return call
+}
+
+// checkSize rejects a run that exceeds the limits.
+func checkSize(list node, steps, variables int) {
+	if steps > MaxSteps {
+		list.failf("%d steps; the limit is %d", steps, MaxSteps)
+	}
+	if steps*variables > maxValues {
+		list.failf("%d steps with %d variables; the limit is %d values", steps, variables, maxValues)
+	}
+}
+
+// readTime reads a step's time stamp, if it has one.
+func (r *Recording) readTime(step node) {
+	at := step.field("at")
+	if !at.exists() {
+		return
+	}
+	t, ok := parseSeconds(at.text())
+	if !ok {
+		at.failf("want seconds such as 19.602s or 3000/101s, found %s", at)
+	}
+	r.times = append(r.times, t)
+}
+
+// checkTimes requires a time stamp on every step of a timed run.
+func (r *Recording) checkTimes() error {
+	if r.question.Timing == "bounded" && r.times == nil {
+		r.times = []*big.Rat{}
+	}
+	if r.times != nil && len(r.times) != len(r.steps) {
+		return r.trace.errorf("only %d of %d steps have a time", len(r.times), len(r.steps))
+	}
+	return nil
+}
+
+// parseSeconds converts a decimal or a fraction of seconds to exact nanoseconds.
+func parseSeconds(text string) (*big.Rat, bool) {
+	number, ok := strings.CutSuffix(text, "s")
+	if !ok || len(number) > maxDigits || strings.Trim(number, "0123456789./") != "" {
+		return nil, false
+	}
+	v, ok := new(big.Rat).SetString(number)
+	if !ok {
+		return nil, false
+	}
+	return v.Mul(v, big.NewRat(1e9, 1)), true
+}

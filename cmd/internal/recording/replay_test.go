@@ -1,0 +1,136 @@
+package recording
+
+import (
+	"errors"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify"
+	"lockcheck/specs"
+)
+
+// All recordings in testdata were written by lockcheck 0.1.0.
+func read(t testing.TB, name string) string {
+	t.Helper()
+	text, err := os.ReadFile(filepath.Join("testdata", name))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return string(text)
+}
+
+func fromText(file, text string) *verify.Target {
+	return &verify.Target{Name: file, File: file, Fsys: fstest.MapFS{file: {Data: []byte(text)}}}
+}
+
+func library(t *testing.T, name string) *verify.Target {
+	t.Helper()
+	e, ok := specs.Find(name)
+	if !ok {
+		t.Fatalf("no protocol %s", name)
+	}
+	return &verify.Target{Name: name, File: e.Spec, Fsys: specs.Files(), Entry: &e}
+}
+
+// replay returns the verdict and any warnings, or the error's text.
+func replay(t testing.TB, text string, target *verify.Target) (string, bool) {
+	t.Helper()
+	rec, err := Parse("run.json", []byte(text), "")
+	if err != nil {
+		return err.Error(), false
+	}
+	var warnings strings.Builder
+	r, err := rec.Replay(target, &warnings, true)
+	if _, ok := errors.AsType[*checker.InternalError](err); ok {
+		t.Fatalf("%v\n%s", err, text)
+	}
+	if err != nil {
+		return err.Error(), false
+	}
+	return r.Result.Verdict.String() + " " + warnings.String(), true
+}
+
+func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
+	// Fields that say nothing about the run, and configurations that also allow it.
+	harmless := regexp.MustCompile(`^(#meta\.lockcheck\.)?(tool|model|assumptions|covers|rules|transitions|depth|limit|properties |properties\[1|#meta\.[fsd]|` +
+		`config\.(ranks|symmetry) = false|config\.params\.room gone|property = null)|^(|#meta|#meta\.lockcheck(\.property)?|properties\[0\](\.trace)?) with more`)
+	model := read(t, "door.murphi")
+	for file, alsoHarmless := range map[string]string{"door.json": `^states `, "door.itf.json": `^#meta(\.lockcheck)? gone`} {
+		root, err := parseJSON([]byte(read(t, file)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got, _ := replay(t, read(t, file), fromText("door.murphi", model)); got != "unsafe " {
+			t.Fatalf("%s: %s", file, got)
+		}
+		rejected := 0
+		mutants(t, root.value, func(change string, text []byte) {
+			if _, ok := replay(t, string(text), fromText("door.murphi", model)); !ok {
+				rejected++
+			} else if !harmless.MatchString(change) && !regexp.MustCompile(alsoHarmless).MatchString(change) {
+				t.Errorf("%s: accepted %s", file, change)
+			}
+		})
+		if rejected < 200 {
+			t.Errorf("%s: only %d changes were rejected", file, rejected)
+		}
+	}
+}
+
+func TestChangedModel(t *testing.T) {
+	for _, c := range []struct{ name, from, to, want string }{
+		{"sentence", `C1 say "{c} enters"`, `L9 say "{c} acquires"`, "^unsafe .*another version"},
+		{"start state", `"empty"`, `"initial"`, "^unsafe"},
+		{"new variable", `startstate "empty" begin`, `var extra: boolean; startstate begin extra := true;`, "^unsafe"},
+		{"renamed variable", "count", "total", "^unsafe"},
+		{"new first rule", "ruleset", `rule "Idle" true ==> begin end; ruleset`, "^unsafe"},
+		{"new parameter", "type", "const N: 1; --! param n 1..2 \"new\"\ntype", "^unsafe"},
+		{"repaired", "!inside[c] ==>", "count = 0 ==>", `Enter\(B\) is not possible`},
+		{"other value", "count + 1", "2", "the file says count = 1, but the model gives 2"},
+		{"weaker property", "<= ROOM", "<= ROOM + 1", "room is not violated"},
+	} {
+		for _, file := range []string{"door.json", "door.itf.json"} {
+			got, _ := replay(t, read(t, file), fromText("door.murphi", strings.ReplaceAll(read(t, "door.murphi"), c.from, c.to)))
+			if !regexp.MustCompile(c.want).MatchString(got) {
+				t.Errorf("%s, %s: got %q, want %q", c.name, file, got, c.want)
+			}
+		}
+	}
+}
+
+func TestReleasedRecordings(t *testing.T) {
+	for file, protocol := range map[string]string{
+		"ttl-work": "ttl", "snowflake": "ttl-snowflake", "chubby": "chubby", "redlock": "redlock-clock-jump",
+		"etcd": "etcd", "orphan": "zkqueue-orphan", "lease": "lease",
+	} {
+		// Only the timed run may need the archive, and so get a warning.
+		got, _ := replay(t, read(t, "0.1.0/"+file+".json"), library(t, protocol))
+		if !strings.HasPrefix(got, "unsafe ") || file != "ttl-work" && got != "unsafe " {
+			t.Errorf("%s: %s", file, got)
+		}
+	}
+}
+
+func TestRunThatOnlyTheReleasedSpecAllows(t *testing.T) {
+	target := fromText("lease.murphi", read(t, "door.murphi"))
+	target.Entry = library(t, "lease").Entry
+	text := read(t, "0.1.0/lease.json")
+	if got, _ := replay(t, text, target); !strings.HasPrefix(got, "unsafe ") || !strings.Contains(got, "the model of lockcheck 0.1.0") {
+		t.Errorf("got %q", got)
+	}
+	if got, ok := replay(t, strings.Replace(text, `"index":1`, `"index":2`, 1), target); ok {
+		t.Errorf("accepted an edited recording: %q", got)
+	}
+}
+
+func FuzzReplay(f *testing.F) {
+	f.Add(read(f, "door.json"))
+	f.Add(read(f, "door.itf.json"))
+	model := read(f, "door.murphi")
+	f.Fuzz(func(t *testing.T, text string) { replay(t, text, fromText("door.murphi", model)) })
+}
