@@ -33,15 +33,14 @@ func (a *app) studioCommand() *cobra.Command {
 	o := &studioOptions{}
 	cmd := &cobra.Command{
 		Use:   "studio",
-		Short: "See the race in a browser, step by step, and check it there",
-		Long: "studio serves a page to your browser and opens it: the race as a timeline to\n" +
-			"step through, the exhaustive check beside it, the map of TTL against pause, the\n" +
-			"queue of ZooKeeper, the nodes of Redlock, code to take away, and explanations\n" +
-			"whose claims are checked on the spot. Only this computer can reach it, unless\n" +
-			"--listen names another address; then the address of the page has a secret.\n\n" +
-			"With --export it writes the same page into a directory instead, for any web\n" +
-			"server: there everything runs in the browser. That takes a lockcheck that was\n" +
-			"built after `go generate ./cmd/internal/studio` in its source.",
+		Short: "Explore the race and check your own protocol in a browser",
+		Long: "studio opens a page that shows the race with and without fencing, checks every\n" +
+			"schedule as you change the settings, and has an editor for your own protocol.\n" +
+			"Only this computer can reach it, unless --listen names another address; the URL\n" +
+			"then contains a secret.\n\n" +
+			"--export writes the page as static files for any web server, with the checker\n" +
+			"as WebAssembly. Release packages include it; other builds compile it with Go\n" +
+			"from the source of lockcheck.",
 		Example: "  lockcheck studio\n" +
 			"  lockcheck studio --no-open --listen 127.0.0.1:0\n" +
 			"  lockcheck studio --export site",
@@ -51,16 +50,16 @@ func (a *app) studioCommand() *cobra.Command {
 				if cmd.Flags().Changed("listen") || o.noOpen {
 					return errors.New("--export writes files and serves nothing; leave --listen and --no-open out")
 				}
-				return studio.Export(o.export)
+				return studio.Export(o.export, a.env.Err)
 			}
 			return a.runStudio(o, cmd.Flags().Changed("listen"))
 		},
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.listen, "listen", usualListen, "serve at `HOST:PORT`; port 0 is any that is free")
+	f.StringVar(&o.listen, "listen", usualListen, "serve at `HOST:PORT`; port 0 picks a free port")
 	f.BoolVar(&o.noOpen, "no-open", false, "do not start a browser")
-	f.StringVar(&o.export, "export", "", "write the page into `DIR`, which must not exist, and end")
+	f.StringVar(&o.export, "export", "", "write the page into `DIR`, which must not exist, and exit")
 	return cmd
 }
 
@@ -94,10 +93,10 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 			fmt.Fprintf(a.env.Out, "The studio is at %s\n", url)
 		}
 	}
-	fmt.Fprintln(a.env.Err, "Ctrl-C ends it.")
+	fmt.Fprintln(a.env.Err, "Press Ctrl-C to stop.")
 	if a.env.Open != nil && !o.noOpen {
 		if err := a.env.Open(urls[0]); err != nil {
-			fmt.Fprintf(a.env.Err, "lockcheck: warning: no browser could be started (%v); open the address yourself\n", err)
+			fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot start a browser (%v); open the URL yourself\n", err)
 		}
 	}
 	failed := make(chan error, 1)

@@ -79,13 +79,14 @@ func TestStudioHasASecretWhereOthersCanReachIt(t *testing.T) {
 
 // TestStudioExport writes files for any web server, or says why it cannot.
 func TestStudioExport(t *testing.T) {
+	t.Setenv("PATH", "") // without Go; the browser tests cover the export that compiles
 	dir := filepath.Join(t.TempDir(), "site")
 	var out, stderr strings.Builder
 	env := testEnv(nil, nil)
 	env.Out, env.Err = &out, &stderr
 	status := Main([]string{"studio", "--export", dir}, env)
 	if !studio.HasWASM() {
-		if _, err := os.Stat(dir); status != ExitUsage || !errors.Is(err, os.ErrNotExist) || !strings.Contains(stderr.String(), "go generate") {
+		if _, err := os.Stat(dir); status != ExitUsage || !errors.Is(err, os.ErrNotExist) || !strings.Contains(stderr.String(), "in a clone") {
 			t.Errorf("exit status %d, %v: %s", status, err, stderr.String())
 		}
 		return

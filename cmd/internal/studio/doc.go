@@ -1,10 +1,11 @@
-// Package studio serves the studio: the page of folder web, and the engine of
-// package engine, which the page asks over HTTP or runs itself, as WebAssembly.
+// Package studio serves and exports the studio: the page in the folder web, and
+// package engine, which the page calls over HTTP or runs as WebAssembly.
 //
-// The WebAssembly is no part of the repository. `go generate` puts it into web,
-// and whatever is there becomes part of the program; without it the page asks the
-// program that serves it.
+// The WebAssembly is not committed. `go generate` writes it into web, which is
+// embedded. Without it the page uses the server, and [Export] builds it.
 package studio
+
+//go:generate go run generate.go
 
 import (
 	"context"
@@ -12,6 +13,7 @@ import (
 	"io/fs"
 
 	"lockcheck/cmd/internal/studio/engine"
+	"lockcheck/cmd/internal/studio/wasmbuild"
 )
 
 //go:embed web
@@ -26,17 +28,12 @@ var page = func() fs.FS {
 	return sub
 }()
 
-// Names of what `go generate` makes.
-const (
-	wasmName   = "checker.wasm"
-	wasmBrotli = wasmName + ".br"
-	wasmGzip   = wasmName + ".gz"
-	wasmGlue   = "wasm_exec.js"
-)
+// wasmName is the route of the WebAssembly engine.
+const wasmName = "checker.wasm"
 
 // HasWASM reports whether this program has the engine as WebAssembly.
 func HasWASM() bool {
-	for _, name := range []string{wasmBrotli, wasmGzip, wasmGlue} {
+	for _, name := range []string{wasmbuild.Module, wasmbuild.Loader} {
 		if _, err := fs.Stat(page, name); err != nil {
 			return false
 		}

@@ -4,71 +4,76 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
+	"runtime"
 
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/studio/wasmbuild"
 )
 
-// ErrNoWASM says that this program cannot export.
-var ErrNoWASM = errors.New("this lockcheck was built without the engine for browsers\nin its source: go generate ./cmd/internal/studio, then build it again")
-
-// Export writes the studio into a new directory: files for any web server, which
-// need nothing else. What cannot be written in full is not written.
-func Export(dir string) error {
-	if !HasWASM() {
-		return ErrNoWASM
-	}
+// Export writes the studio into a new directory, as static files for any web server.
+// It writes everything or nothing. If it has to build the engine, it says so on log.
+func Export(dir string, log io.Writer) error {
 	if _, err := os.Lstat(dir); err == nil {
-		return fmt.Errorf("%s exists; name a directory that does not", verify.PlainWord(dir))
+		return fmt.Errorf("%s exists; name a new directory", verify.PlainWord(dir))
 	}
-	temporary, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".lockcheck-studio-*")
+	temp, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".lockcheck-studio-*")
 	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
 	}
-	if err := writeSite(temporary); err != nil {
-		_ = os.RemoveAll(temporary)
-		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
+	defer func() { _ = os.RemoveAll(temp) }()
+	files := map[string][]byte{}
+	if !HasWASM() {
+		_, _ = fmt.Fprintln(log, "Building the WebAssembly engine, which this binary does not include.")
+		if files, err = buildWASM(); err != nil {
+			return err
+		}
 	}
-	if err := os.Rename(temporary, dir); err != nil {
-		_ = os.RemoveAll(temporary)
+	if err = writeSite(temp, files); err == nil {
+		err = os.Rename(temp, dir)
+	}
+	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
 	}
 	return nil
 }
 
-// writeSite writes the files of the page, and what the server answers besides. The engine goes in as
-// gzip under the name of what is in it: the page looks, since few servers know.
-func writeSite(dir string) error {
-	err := fs.WalkDir(page, ".", func(name string, d fs.DirEntry, err error) error {
-		if err != nil || name == wasmBrotli {
-			return err
+// buildWASM compiles the engine from the source that this binary was built from or,
+// if that is unknown or gone, from the module around the working directory.
+func buildWASM() (map[string][]byte, error) {
+	dirs := []string{"."}
+	if _, file, _, _ := runtime.Caller(0); filepath.IsAbs(file) {
+		dirs = []string{filepath.Dir(file), "."}
+	}
+	for _, dir := range dirs {
+		if files, err := wasmbuild.Build(dir); !errors.Is(err, wasmbuild.ErrNoSource) {
+			return files, err
 		}
-		to := filepath.Join(dir, filepath.FromSlash(name))
-		if d.IsDir() {
-			return os.MkdirAll(to, 0o755)
-		}
-		if name == wasmGzip {
-			to = filepath.Join(dir, wasmName)
-		}
-		text, err := fs.ReadFile(page, name)
-		if err != nil {
-			return err
-		}
-		return os.WriteFile(to, text, 0o644)
-	})
+	}
+	return nil, fmt.Errorf("%w; run --export in a clone, or use a release package", wasmbuild.ErrNoSource)
+}
+
+// writeSite writes the page, the given files and the server's generated routes.
+func writeSite(dir string, files map[string][]byte) error {
+	if err := os.CopyFS(dir, page); err != nil {
+		return err
+	}
+	info, err := json.Marshal(about{Tool: verify.Tool, WASM: wasmName})
 	if err != nil {
 		return err
 	}
-	text, err := json.Marshal(about{Tool: verify.Tool, WASM: wasmName})
-	if err != nil {
-		return err
-	}
-	for name, text := range map[string][]byte{"studio.json": append(text, '\n'), catalogName: catalog()} {
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o644); err != nil {
+	files["studio.json"], files[catalogName] = append(info, '\n'), catalog()
+	for name, data := range files {
+		if err := os.WriteFile(filepath.Join(dir, name), data, 0o644); err != nil {
 			return err
 		}
+	}
+	// Few static servers set Content-Encoding, so the page decompresses the module.
+	if err := os.Rename(filepath.Join(dir, wasmbuild.Module), filepath.Join(dir, wasmName)); err != nil {
+		return err
 	}
 	return os.Chmod(dir, 0o755)
 }

@@ -10,6 +10,8 @@ import (
 	"net/http"
 	"path"
 	"strings"
+
+	"lockcheck/cmd/internal/studio/wasmbuild"
 )
 
 // types are the media types of what the page consists of. What is not listed is
@@ -28,26 +30,24 @@ func servePage(w http.ResponseWriter, r *http.Request, name string) {
 	}
 	kind, known := types[path.Ext(name)]
 	if !known || !fs.ValidPath(name) {
-		refuse(w, http.StatusNotFound, "there is no "+clean(name)+" here")
+		refuse(w, http.StatusNotFound, clean(name)+" not found")
 		return
 	}
 	file, encoding := name, ""
 	if name == wasmName {
-		file = wasmGzip
-		if accepts(r, "br") {
-			file, encoding = wasmBrotli, "br"
-		} else if accepts(r, "gzip") {
+		file = wasmbuild.Module
+		if accepts(r, "gzip") {
 			encoding = "gzip"
 		}
 		w.Header().Set("Vary", "Accept-Encoding")
 	}
 	text, err := fs.ReadFile(page, file)
-	if err == nil && file == wasmGzip && encoding == "" {
+	if err == nil && file == wasmbuild.Module && encoding == "" {
 		text, err = gunzip(text)
 	}
 	switch {
 	case errors.Is(err, fs.ErrNotExist):
-		refuse(w, http.StatusNotFound, "there is no "+clean(name)+" here")
+		refuse(w, http.StatusNotFound, clean(name)+" not found")
 		return
 	case err != nil:
 		refuse(w, http.StatusInternalServerError, clean(name)+" cannot be read")

@@ -106,14 +106,14 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	h.Set("Cross-Origin-Resource-Policy", "same-origin")
 	h.Set("Cache-Control", "no-cache")
 	if !s.called(r.Host) {
-		refuse(w, http.StatusForbidden, fmt.Sprintf("this is %s; %s is not its name", s.hosts[0], clean(r.Host)))
+		refuse(w, http.StatusForbidden, fmt.Sprintf("unknown host %s; use %s", clean(r.Host), s.hosts[0]))
 		return
 	}
 	path := strings.TrimPrefix(r.URL.Path, "/")
 	if s.secret != "" {
 		given, rest, found := strings.Cut(path, "/")
 		if subtle.ConstantTimeCompare([]byte(given), []byte(s.secret)) != 1 || !found {
-			refuse(w, http.StatusForbidden, "the address lacks its secret: lockcheck studio has printed it in full")
+			refuse(w, http.StatusForbidden, "the URL lacks its secret; use the full URL that lockcheck studio printed")
 			return
 		}
 		path = rest
@@ -124,7 +124,7 @@ func (s *Server) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	if r.Method != http.MethodGet && r.Method != http.MethodHead {
 		h.Set("Allow", "GET, HEAD")
-		refuse(w, http.StatusMethodNotAllowed, "files are read by GET")
+		refuse(w, http.StatusMethodNotAllowed, "use GET for files")
 		return
 	}
 	switch path {
@@ -194,7 +194,7 @@ func (s *Server) sameSite(r *http.Request) error {
 func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request, op string) {
 	if r.Method != http.MethodPost {
 		w.Header().Set("Allow", "POST")
-		refuse(w, http.StatusMethodNotAllowed, "operations are asked for by POST")
+		refuse(w, http.StatusMethodNotAllowed, "use POST for operations")
 		return
 	}
 	if err := s.sameSite(r); err != nil {
@@ -208,7 +208,7 @@ func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request, op string) {
 		refuse(w, http.StatusRequestEntityTooLarge, fmt.Sprintf("the request has more than %d bytes", engine.MostBytes))
 		return
 	case err != nil:
-		refuse(w, http.StatusBadRequest, "the request was cut off")
+		refuse(w, http.StatusBadRequest, "the request is truncated")
 		return
 	}
 	select {
@@ -216,7 +216,7 @@ func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request, op string) {
 		defer func() { <-s.waiting }()
 	default:
 		w.Header().Set("Retry-After", "5")
-		refuse(w, http.StatusServiceUnavailable, "too many questions at once; try again in a moment")
+		refuse(w, http.StatusServiceUnavailable, "too many requests; try again in a moment")
 		return
 	}
 	ctx, cancel := context.WithTimeout(r.Context(), s.time)
@@ -226,7 +226,7 @@ func (s *Server) serveAPI(w http.ResponseWriter, r *http.Request, op string) {
 		defer func() { <-s.slots }()
 	case <-ctx.Done():
 		if r.Context().Err() == nil {
-			refuse(w, http.StatusServiceUnavailable, "too many questions before this one; try again in a moment")
+			refuse(w, http.StatusServiceUnavailable, "too many requests; try again in a moment")
 		}
 		return
 	}
@@ -244,7 +244,7 @@ func (s *Server) answer(ctx context.Context, w http.ResponseWriter, op string, b
 	answer, ok := s.engine.Handle(ctx, op, body, func(p []byte) { write("progress", p) })
 	switch {
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):
-		text, _ := json.Marshal(engine.Error{Error: fmt.Sprintf("no answer within %s; ask for less, or ask `lockcheck` in a terminal", s.time)})
+		text, _ := json.Marshal(engine.Error{Error: fmt.Sprintf("no result within %s; use a smaller configuration, or the command line", s.time)})
 		_, _ = fmt.Fprintf(w, "%s\n", text)
 	case ok:
 		write("answer", answer)

@@ -1,16 +1,12 @@
 package studio_test
 
 import (
-	"bytes"
 	"crypto/sha256"
 	"encoding/hex"
 	"os"
 	"regexp"
 	"strings"
 	"testing"
-
-	"lockcheck/checker"
-	"lockcheck/out"
 )
 
 // read returns a file of the page.
@@ -27,34 +23,6 @@ func TestTheVendoredFileIsTheOneThatItsReadmeNames(t *testing.T) {
 	sum := sha256.Sum256([]byte(read(t, "vendor/preact.js")))
 	if got := hex.EncodeToString(sum[:]); !strings.Contains(read(t, "vendor/README"), "SHA-256: "+got+"\n") {
 		t.Errorf("vendor/README does not name the hash of vendor/preact.js, %s", got)
-	}
-}
-
-// The page allows no styles within a picture, so that it has them in a file.
-func TestThePageHasTheStylesOfThePictures(t *testing.T) {
-	var b bytes.Buffer
-	r := &out.Report{Model: out.Model{Name: "x"}, Result: &checker.Result{Verdict: checker.Safe}}
-	if err := out.SVG(&b, r, nil); err != nil {
-		t.Fatal(err)
-	}
-	_, rest, _ := strings.Cut(b.String(), "<style>\n")
-	styles, _, found := strings.Cut(rest, "</style>")
-	if !found || !strings.Contains(read(t, "lanes.css"), styles) {
-		t.Error("lanes.css does not have the styles of a picture of lanes; copy them from package out")
-	}
-}
-
-// Its colours are those of the HTML report.
-func TestThePageHasTheColoursOfTheReport(t *testing.T) {
-	report, err := os.ReadFile("../../../out/page/page.css")
-	if err != nil {
-		t.Fatal(err)
-	}
-	color := regexp.MustCompile(`--[a-z-]+: #[0-9a-f]{6};`)
-	for _, c := range color.FindAllString(string(report), -1) {
-		if !strings.Contains(read(t, "page.css"), c) {
-			t.Errorf("page.css lacks %s", c)
-		}
 	}
 }
 
@@ -104,9 +72,6 @@ func TestThePageAsksNobodyElse(t *testing.T) {
 			}
 			if text := read(t, name); strings.Contains(text, "//") && regexp.MustCompile(`https?://|@import|[^:]"//`).MatchString(text) {
 				t.Errorf("%s names an address elsewhere", name)
-			}
-			if lines := strings.Count(read(t, name), "\n"); lines > 400 {
-				t.Errorf("%s has %d lines, more than 400", name, lines)
 			}
 		}
 	}

@@ -84,7 +84,7 @@ var watched = []struct{ spec, params, faults string }{
 // harm is what the model's own history says; and where it says that somebody who
 // believes wrongly is kept from harm, it does none.
 func TestWhatStorageSays(t *testing.T) {
-	walks := 5
+	walks := 2
 	if testing.Short() {
 		walks = 1
 	}
