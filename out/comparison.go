@@ -47,12 +47,6 @@ type WantedProperty struct {
 	At             Place
 }
 
-// Place is a place in a suite or a model.
-type Place struct {
-	File         string // as it was named on the command line or in an include
-	Line, Column int    // from 1; 0 where there is none
-}
-
 // Severity is how much a difference matters.
 type Severity uint8
 

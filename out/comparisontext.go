@@ -84,7 +84,7 @@ func (c *Comparison) findings(opt TextOptions) string {
 	for i := range c.Checks {
 		k := &c.Checks[i]
 		say := func(word string, look style, text string) {
-			fmt.Fprintf(&b, "%s: %s: %s: %s\n", k.At.text(), paint(word, look, opt.Colour), k.Name, text)
+			fmt.Fprintf(&b, "%s: %s: %s: %s\n", k.At, paint(word, look, opt.Colour), k.Name, text)
 		}
 		for _, d := range k.Differences {
 			if d.Severity == Error {
@@ -115,14 +115,6 @@ func (k *Compared) why() string {
 		return LimitText(l)
 	}
 	return "the search ended before all properties were decided"
-}
-
-// text writes a place as editors read it.
-func (p Place) text() string {
-	if p.Line == 0 {
-		return p.File
-	}
-	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
 }
 
 // sentence sums up.

@@ -12,10 +12,6 @@ import (
 	"lockcheck/checker"
 )
 
-// Branches says what else could have happened on the way: for each state of a
-// trace, the start state first, the steps that were enabled and not taken.
-type Branches [][]string
-
 // DotTrace writes a counterexample as a Graphviz graph: the violating path,
 // each state with what changed (of history, what is not about one client), and
 // one ring of the untaken branches that the report has, greyed

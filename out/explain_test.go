@@ -102,19 +102,19 @@ func TestExplainSentences(t *testing.T) {
 	kinds := []Fault{{Kind: "pause"}}
 	one, two := RepairSet{Changes: []int{0}}, RepairSet{Changes: []int{0, 1}}
 	for _, c := range []struct{ got, want string }{
-		{(&FaultSets{Kinds: kinds, Safe: []Budgets{{AnyNumber}}}).sentence(), "No set of faults breaks it."},
-		{(&FaultSets{Kinds: kinds, Open: []Budgets{{AnyNumber}}}).sentence(), "No set of faults was found that breaks it, but not everything is decided."},
-		{(&FaultSets{Safe: []Budgets{{}}}).sentence(), "No fault is in question."},
-		{(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{0}, Proved: true}}}).sentence(), "It breaks without any fault."},
-		{(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}, Proved: true}}}).sentence(), "One smallest set of faults breaks it; all others that do contain it."},
-		{(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}}}}).sentence(), "1 set of faults was found that breaks it; not everything is decided."},
-		{(&Repairs{}).sentence(), "No change of its parameters is known that might help."},
-		{(&Repairs{Changes: make([]Change, 1), Most: 3}).sentence(), "The one change that might help does not."},
-		{(&Repairs{Changes: make([]Change, 5), Most: 3}).sentence(), "Of 5 changes that might help none does, nor do 3 of them together."},
-		{(&Repairs{Changes: make([]Change, 5), Most: 3, Limit: limit}).sentence(), "Of 5 changes that might help none was seen to, but not everything is decided."},
-		{(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{one}}).sentence(), "Of 2 changes that might help 1 is enough alone."},
-		{(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{two}}).sentence(), "Of 2 changes that might help none is enough alone; 1 set of them is."},
-		{(&Repairs{Changes: make([]Change, 3), Sets: []RepairSet{one, two, two}}).sentence(), "Of 3 changes that might help 1 is enough alone, and so are 2 sets of others."},
+		{faultSetsSentence(&FaultSets{Kinds: kinds, Safe: []Budgets{{AnyNumber}}}), "No set of faults breaks it."},
+		{faultSetsSentence(&FaultSets{Kinds: kinds, Open: []Budgets{{AnyNumber}}}), "No set of faults was found that breaks it, but not everything is decided."},
+		{faultSetsSentence(&FaultSets{Safe: []Budgets{{}}}), "No fault is in question."},
+		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{0}, Proved: true}}}), "It breaks without any fault."},
+		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}, Proved: true}}}), "One smallest set of faults breaks it; all others that do contain it."},
+		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}}}}), "1 set of faults was found that breaks it; not everything is decided."},
+		{repairsSentence(&Repairs{}), "No change of its parameters is known that might help."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 1), Most: 3}), "The one change that might help does not."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 5), Most: 3}), "Of 5 changes that might help none does, nor do 3 of them together."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 5), Most: 3, Limit: limit}), "Of 5 changes that might help none was seen to, but not everything is decided."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{one}}), "Of 2 changes that might help 1 is enough alone."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{two}}), "Of 2 changes that might help none is enough alone; 1 set of them is."},
+		{repairsSentence(&Repairs{Changes: make([]Change, 3), Sets: []RepairSet{one, two, two}}), "Of 3 changes that might help 1 is enough alone, and so are 2 sets of others."},
 	} {
 		if c.got != c.want {
 			t.Errorf("got  %s\nwant %s", c.got, c.want)

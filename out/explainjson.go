@@ -88,7 +88,7 @@ func ExplainJSON(w io.Writer, e *Explanation) error {
 		Schema: ExplainSchema, Tool: r.Tool, Model: jsonModel{r.Model.Name, r.Model.File, r.Model.SHA256},
 		Config: jsonConfigOf(&r.Config), Assumptions: append([]string{}, r.Assumptions...),
 		Verdict: verdictNames[r.Result.Verdict], Violated: []jsonViolated{},
-		Complete: e.Complete(), FaultSets: e.Sets.json(),
+		Complete: e.Complete(), FaultSets: faultSetsJSON(e.Sets),
 	}
 	if l := r.Result.Limit; l != nil {
 		j.Limit = &jsonLimit{l.Kind, l.Value}
@@ -99,12 +99,12 @@ func ExplainJSON(w io.Writer, e *Explanation) error {
 		}
 	}
 	if e.Repairs != nil {
-		j.Repairs = e.Repairs.json()
+		j.Repairs = repairsJSON(e.Repairs)
 	}
 	return encode(w, j)
 }
 
-func (f *FaultSets) json() jsonFaultSets {
+func faultSetsJSON(f *FaultSets) jsonFaultSets {
 	j := jsonFaultSets{
 		Kinds: []jsonKind{}, Properties: append([]string{}, f.Properties...), Minimal: []jsonFaultSet{},
 		Safe: []map[string]*int{}, Open: []map[string]*int{}, Complete: f.Complete(), Checks: f.Asked,
@@ -118,21 +118,21 @@ func (f *FaultSets) json() jsonFaultSets {
 	for _, s := range f.Minimal {
 		q := explained(s.Report.Result)
 		j.Minimal = append(j.Minimal, jsonFaultSet{
-			f.jsonBudgets(s.Budgets), s.Proved, q.Name, len(q.Trace.Steps), storyOf(q.Trace),
+			faultSetsJSONBudgets(f, s.Budgets), s.Proved, q.Name, len(q.Trace.Steps), storyOf(q.Trace),
 			"lockcheck check " + s.Report.Command, jsonTraceOf(q.Trace),
 		})
 	}
 	for _, b := range f.Safe {
-		j.Safe = append(j.Safe, f.jsonBudgets(b))
+		j.Safe = append(j.Safe, faultSetsJSONBudgets(f, b))
 	}
 	for _, b := range f.Open {
-		j.Open = append(j.Open, f.jsonBudgets(b))
+		j.Open = append(j.Open, faultSetsJSONBudgets(f, b))
 	}
 	return j
 }
 
 // jsonBudgets leaves kinds out that do not strike.
-func (f *FaultSets) jsonBudgets(b Budgets) map[string]*int {
+func faultSetsJSONBudgets(f *FaultSets, b Budgets) map[string]*int {
 	j := map[string]*int{}
 	for i, n := range b {
 		switch {
@@ -145,7 +145,7 @@ func (f *FaultSets) jsonBudgets(b Budgets) map[string]*int {
 	return j
 }
 
-func (r *Repairs) json() *jsonRepairs {
+func repairsJSON(r *Repairs) *jsonRepairs {
 	j := &jsonRepairs{Property: r.Property, Changes: []jsonRepair{}, Sets: []jsonRepairSet{}, Most: r.Most, Complete: r.Limit == nil}
 	if l := r.Limit; l != nil {
 		j.Limit = &jsonLimit{l.Kind, l.Value}

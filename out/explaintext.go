@@ -52,14 +52,14 @@ func (p *printer) answer(e *Explanation) {
 		}
 		p.paragraph(bounded(res))
 	}
-	p.paragraph(e.Sets.sentence())
+	p.paragraph(faultSetsSentence(e.Sets))
 	if e.Repairs != nil {
-		p.paragraph(e.Repairs.sentence())
+		p.paragraph(repairsSentence(e.Repairs))
 	}
 }
 
 // sentence sums up the sets.
-func (f *FaultSets) sentence() string {
+func faultSetsSentence(f *FaultSets) string {
 	n := len(f.Minimal)
 	switch {
 	case n == 0 && !f.Complete():
@@ -68,7 +68,7 @@ func (f *FaultSets) sentence() string {
 		return "No fault is in question."
 	case n == 0:
 		return "No set of faults breaks it."
-	case n == 1 && f.none(0):
+	case n == 1 && faultSetsNone(f, 0):
 		return "It breaks without any fault."
 	case !f.Complete():
 		return fmt.Sprintf("%s of faults %s found that %s it; not everything is decided.", plural(n, "set"), wasOrWere(n), verb(n, "break"))
@@ -79,12 +79,12 @@ func (f *FaultSets) sentence() string {
 }
 
 // none reports whether minimal set i is that without faults.
-func (f *FaultSets) none(i int) bool {
+func faultSetsNone(f *FaultSets, i int) bool {
 	return !slices.ContainsFunc(f.Minimal[i].Budgets, func(n int) bool { return n != 0 })
 }
 
 // sentence sums up the repairs.
-func (r *Repairs) sentence() string {
+func repairsSentence(r *Repairs) string {
 	alone := 0
 	for _, s := range r.Sets {
 		if len(s.Changes) == 1 {
@@ -126,7 +126,7 @@ func verb(n int, s string) string {
 }
 
 // text writes budgets as --faults takes them, or "no fault".
-func (f *FaultSets) text(b Budgets) string {
+func faultSetsText(f *FaultSets, b Budgets) string {
 	var parts []string
 	for i, n := range b {
 		switch {
@@ -148,13 +148,13 @@ func (p *printer) sets(f *FaultSets) {
 	if len(f.Minimal) > 0 {
 		wide := columns("Faults")
 		for i := range f.Minimal {
-			wide = max(wide, columns(f.text(f.Minimal[i].Budgets)))
+			wide = max(wide, columns(faultSetsText(f, f.Minimal[i].Budgets)))
 		}
 		p.show(pad("Faults", wide)+"  Steps  Violated", bold)
 		for i := range f.Minimal {
 			s := &f.Minimal[i]
 			q := explained(s.Report.Result)
-			p.line(fmt.Sprintf("%s  %5d  %s", pad(f.text(s.Budgets), wide), len(q.Trace.Steps), q.Name))
+			p.line(fmt.Sprintf("%s  %5d  %s", pad(faultSetsText(f, s.Budgets), wide), len(q.Trace.Steps), q.Name))
 		}
 		for i := range f.Minimal {
 			p.set(f, &f.Minimal[i])
@@ -163,7 +163,7 @@ func (p *printer) sets(f *FaultSets) {
 	}
 	p.proof(f)
 	if len(f.Minimal) > 0 && p.r.Result.Verdict == checker.Safe {
-		p.field("Ask next", "explain with one of these sets, to see what would help against it: --faults "+f.text(f.Minimal[0].Budgets))
+		p.field("Ask next", "explain with one of these sets, to see what would help against it: --faults "+faultSetsText(f, f.Minimal[0].Budgets))
 	}
 }
 
@@ -171,7 +171,7 @@ func (p *printer) sets(f *FaultSets) {
 func (p *printer) set(f *FaultSets, s *FaultSet) {
 	q := explained(s.Report.Result)
 	p.blank()
-	p.show(f.text(s.Budgets), bold)
+	p.show(faultSetsText(f, s.Budgets), bold)
 	if story := storyOf(q.Trace); story != "" {
 		p.indented(story)
 	}
@@ -202,16 +202,16 @@ func (p *printer) proof(f *FaultSets) {
 		p.field("Counted", fmt.Sprintf("%s for each hold of a client; other faults for the whole run", strings.Join(per, ", ")))
 	}
 	for i, b := range f.Safe {
-		p.field(first(i, "SAFE with"), f.span(b))
+		p.field(first(i, "SAFE with"), faultSetsSpan(f, b))
 	}
 	for i, b := range f.Open {
-		p.fieldStyled(first(i, "Not proved"), "with "+f.span(b)+": there may be more that breaks it", caution)
+		p.fieldStyled(first(i, "Not proved"), "with "+faultSetsSpan(f, b)+": there may be more that breaks it", caution)
 	}
 	if f.Limit != nil {
 		p.field("", sentence(LimitText(f.Limit)))
 	}
 	switch text := plural(f.Asked, "check"); {
-	case len(f.Kinds) == 0 || len(f.Minimal) == 1 && f.none(0):
+	case len(f.Kinds) == 0 || len(f.Minimal) == 1 && faultSetsNone(f, 0):
 	case !f.Complete():
 		p.field("Rests on", text)
 	case len(f.Minimal) == 0:
@@ -233,7 +233,7 @@ func first(i int, label string) string {
 }
 
 // span says in words how often each kind may strike.
-func (f *FaultSets) span(b Budgets) string {
+func faultSetsSpan(f *FaultSets, b Budgets) string {
 	var free, capped []string
 	for i, n := range b {
 		switch {
@@ -264,7 +264,7 @@ func (p *printer) repairs(r *Repairs) {
 		}
 		p.indented(fmt.Sprintf("Re-checked: SAFE, %s.", plural(int(s.States), "state")))
 		if s.Instead != nil {
-			p.indented(s.Instead.text())
+			p.indented(insteadText(s.Instead))
 		}
 	}
 	for _, group := range []struct {
@@ -274,7 +274,7 @@ func (p *printer) repairs(r *Repairs) {
 		var items []string
 		for i := range r.Changes {
 			if c := &r.Changes[i]; c.Use == group.use {
-				items = append(items, c.text(r.Property))
+				items = append(items, repairText(c, r.Property))
 			}
 		}
 		if items != nil {
@@ -301,7 +301,7 @@ func (p *printer) indented(text string) {
 }
 
 // text says what a change does alone.
-func (c *Change) text(property string) string {
+func repairText(c *Change, property string) string {
 	text := c.Flags + ": " + c.Title
 	more := ""
 	switch {
@@ -332,7 +332,7 @@ func (c *Change) text(property string) string {
 }
 
 // text says where the run goes another way.
-func (x *Instead) text() string {
+func insteadText(x *Instead) string {
 	was := x.Was
 	switch {
 	case x.Step == 0:

@@ -200,7 +200,7 @@ func (p *page) addRun(r *Report, q *checker.PropertyResult, most int) {
 	s.before = before
 	other := *r
 	other.Counterfactual = nil
-	if c := r.Counterfactual; c != nil && c.parts() < len(c.Steps) && c.parts() >= before {
+	if c := r.Counterfactual; c != nil && c.Divergence() < len(c.Steps) && c.Divergence() >= before {
 		later := *c
 		later.Steps = c.Steps[before:]
 		other.Counterfactual = &later
@@ -227,8 +227,8 @@ func (p *page) addRun(r *Report, q *checker.PropertyResult, most int) {
 // otherwiseOf tells the schedule under a repair from the step on that goes
 // another way.
 func otherwiseOf(c *Counterfactual) *pageOtherwise {
-	from := c.parts()
-	o := &pageOtherwise{Heading: c.heading()}
+	from := c.Divergence()
+	o := &pageOtherwise{Heading: counterfactualHeading(c)}
 	if from > 0 {
 		o.Same = stepsText(1, from) + " as above."
 	}

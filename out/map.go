@@ -6,61 +6,20 @@ import (
 	"io"
 	"slices"
 	"strings"
-
-	"lockcheck/checker"
 )
-
-// Map says for every pair of values of two durations whether a protocol is
-// safe. Values are as people write them.
-type Map struct {
-	Question *Report // what was asked, without a result
-	X, Y     Axis
-	// Cells are the answers: Cells[y][x].
-	Cells [][]MapCell
-	// Border says that only cells along the border between safe and unsafe
-	// were checked: the others follow, as more of either duration can only do
-	// harm, or only help.
-	Border bool
-	Checks int
-	Limit  *checker.Limit // what kept some cells from an answer, or nil
-}
-
-// Axis is a duration and the values that it takes.
-type Axis struct {
-	Flag, Help string
-	Values     []string
-	Effect     Effect
-}
-
-// MapCell is the answer for one pair of values.
-type MapCell struct {
-	Answer string // "safe", "unsafe", "refused" or "undecided"
-	Why    string // it was refused
-	// X and Y are the cell that was checked and from which the answer follows:
-	// in an unsafe one the same run is possible. The cell itself if it was
-	// checked.
-	X, Y     int
-	Property string // that the run breaks; "" where nobody has looked
-	Steps    int    // of that run
-}
 
 // MapAnswers are the possible answers, each with its sign in a map of text.
 var MapAnswers = []struct{ Answer, Sign string }{{"safe", "."}, {"unsafe", "#"}, {"refused", "-"}, {"undecided", "?"}}
 
-// Command is the check of a cell as one would type it.
-func (m *Map) Command(x, y int) string {
-	return fmt.Sprintf("lockcheck check %s --%s %s --%s %s", m.Question.Command, m.X.Flag, m.X.Values[x], m.Y.Flag, m.Y.Values[y])
-}
-
 // has reports whether a cell has that answer.
-func (m *Map) has(answer string) bool {
+func mapHas(m *Map, answer string) bool {
 	return slices.ContainsFunc(m.Cells, func(row []MapCell) bool {
 		return slices.ContainsFunc(row, func(c MapCell) bool { return c.Answer == answer })
 	})
 }
 
 // refusals lists why cells were refused, each reason once.
-func (m *Map) refusals() []string {
+func mapRefusals(m *Map) []string {
 	var all []string
 	for _, row := range m.Cells {
 		for _, c := range row {
@@ -74,7 +33,7 @@ func (m *Map) refusals() []string {
 }
 
 // method says how the map was made.
-func (m *Map) method() string {
+func mapMethod(m *Map) string {
 	if m.Border {
 		return fmt.Sprintf("along the border between safe and unsafe, in %s of %s: of each duration more can only do harm, or only help",
 			plural(m.Checks, "check"), plural(len(m.X.Values)*len(m.Y.Values), "cell"))
@@ -132,14 +91,14 @@ func MapText(w io.Writer, m *Map, opt TextOptions) error {
 		if slices.Contains(labels, y) {
 			label, mark = m.Y.Values[y], "+"
 		}
-		p.line(strings.Repeat(" ", left-columns(label)) + label + " " + mark + m.row(y, opt.Colour))
+		p.line(strings.Repeat(" ", left-columns(label)) + label + " " + mark + mapRow(m, y, opt.Colour))
 	}
 	p.axis(m, left+2)
 	p.blank()
-	p.line(strings.Repeat(" ", left+2) + m.legend())
+	p.line(strings.Repeat(" ", left+2) + mapLegend(m))
 	p.blank()
-	p.field("Cells", m.method())
-	p.bullets("Refused", m.refusals())
+	p.field("Cells", mapMethod(m))
+	p.bullets("Refused", mapRefusals(m))
 	p.question()
 	p.bullets("Assumes", p.r.Assumptions)
 	p.field("One cell", fmt.Sprintf("lockcheck check %s --%s VALUE --%s VALUE", m.Question.Command, m.X.Flag, m.Y.Flag))
@@ -148,7 +107,7 @@ func MapText(w io.Writer, m *Map, opt TextOptions) error {
 }
 
 // row writes the cells of a row.
-func (m *Map) row(y int, colour bool) string {
+func mapRow(m *Map, y int, colour bool) string {
 	var b strings.Builder
 	for i := 0; i < len(m.Cells[y]); {
 		answer, n := m.Cells[y][i].Answer, 1
@@ -177,10 +136,10 @@ func signOf(answer string) string {
 	return " "
 }
 
-func (m *Map) legend() string {
+func mapLegend(m *Map) string {
 	var parts []string
 	for _, a := range MapAnswers {
-		if m.has(a.Answer) {
+		if mapHas(m, a.Answer) {
 			parts = append(parts, a.Sign+" "+a.Answer)
 		}
 	}

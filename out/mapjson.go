@@ -65,7 +65,7 @@ func MapJSON(w io.Writer, m *Map) error {
 	b.WriteString(`"cells": [`)
 	for y, row := range m.Cells {
 		for x := range row {
-			line, err := m.jsonCell(x, y)
+			line, err := mapJSONCell(m, x, y)
 			if err != nil {
 				return err
 			}
@@ -82,7 +82,7 @@ func MapJSON(w io.Writer, m *Map) error {
 	return err
 }
 
-func (m *Map) jsonCell(x, y int) ([]byte, error) {
+func mapJSONCell(m *Map, x, y int) ([]byte, error) {
 	c := m.Cells[y][x]
 	j := jsonCell{X: m.X.Values[x], Y: m.Y.Values[y], Answer: c.Answer, Why: optional(c.Why), Command: m.Command(x, y)}
 	if c.Answer == "safe" || c.Answer == "unsafe" {

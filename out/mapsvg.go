@@ -32,17 +32,17 @@ func MapSVG(w io.Writer, m *Map) error {
 	var notes []string
 	question := &printer{r: m.Question}
 	question.question()
-	question.field("Cells", m.method())
-	question.bullets("Refused", m.refusals())
+	question.field("Cells", mapMethod(m))
+	question.bullets("Refused", mapRefusals(m))
 	question.field("One cell", fmt.Sprintf("lockcheck check %s --%s VALUE --%s VALUE", m.Question.Command, m.X.Flag, m.Y.Flag))
 	notes = strings.Split(strings.TrimRight(question.b.String(), "\n"), "\n")
 
 	width := mapLeft + mapSide + mapRight
 	height := mapTop + mapSide + mapBottom + mapLine*2 + len(notes)*13 + 16
-	title := m.title()
+	title := mapTitle(m)
 	d.add(`<svg xmlns="http://www.w3.org/2000/svg" width="%d" height="%d" viewBox="0 0 %d %d" font-family="sans-serif" font-size="13" role="img" aria-labelledby="title desc">`, width, height, width, height)
 	d.add(`<title id="title">%s</title>`, text(title))
-	d.add(`<desc id="desc">%s</desc>`, text(m.description()))
+	d.add(`<desc id="desc">%s</desc>`, text(mapDescription(m)))
 	d.add(`<defs>`)
 	for _, a := range MapAnswers {
 		d.add(`<pattern id="%s" width="8" height="8" patternUnits="userSpaceOnUse">%s</pattern>`, a.Answer, fills[a.Answer])
@@ -57,7 +57,7 @@ func MapSVG(w io.Writer, m *Map) error {
 	y := mapTop + mapSide + mapBottom
 	x := mapLeft
 	for _, a := range MapAnswers {
-		if !m.has(a.Answer) {
+		if !mapHas(m, a.Answer) {
 			continue
 		}
 		d.add(`<rect x="%d" y="%d" width="24" height="14" fill="url(#%s)" stroke="#333"/>`, x, y, a.Answer)
@@ -80,12 +80,12 @@ func (d *drawing) add(format string, args ...any) { fmt.Fprintf(&d.b, format+"\n
 // text is a string that may stand in a picture.
 func text(s string) string { return html.EscapeString(dotted(s)) }
 
-func (m *Map) title() string {
+func mapTitle(m *Map) string {
 	return fmt.Sprintf("%s: safe and unsafe %s and %s", m.Question.Model.Name, m.X.Flag, m.Y.Flag)
 }
 
 // description says in words what is seen.
-func (m *Map) description() string {
+func mapDescription(m *Map) string {
 	n := map[string]int{}
 	for _, row := range m.Cells {
 		for _, c := range row {
@@ -141,11 +141,11 @@ func (d *drawing) axes(m *Map) {
 		d.add(`<path d="M%d %.2fh-6" stroke="#333"/>`, mapLeft, y)
 		d.add(`<text x="%d" y="%.2f" text-anchor="end">%s</text>`, mapLeft-10, y+4, text(m.Y.Values[i]))
 	}
-	d.add(`<text x="%d" y="%d" text-anchor="middle" font-weight="bold">%s</text>`, mapLeft+mapSide/2, mapTop+mapSide+42, text(m.X.label()))
-	d.add(`<text transform="translate(22 %d) rotate(-90)" text-anchor="middle" font-weight="bold">%s</text>`, mapTop+mapSide/2, text(m.Y.label()))
+	d.add(`<text x="%d" y="%d" text-anchor="middle" font-weight="bold">%s</text>`, mapLeft+mapSide/2, mapTop+mapSide+42, text(axisLabel(&m.X)))
+	d.add(`<text transform="translate(22 %d) rotate(-90)" text-anchor="middle" font-weight="bold">%s</text>`, mapTop+mapSide/2, text(axisLabel(&m.Y)))
 }
 
-func (a *Axis) label() string {
+func axisLabel(a *Axis) string {
 	if a.Help == "" {
 		return a.Flag
 	}

@@ -7,35 +7,8 @@ import (
 	"lockcheck/checker"
 )
 
-// Margin says, of the duration that matters most, where the verdict flips.
-// Values are as people write them; "" means that there is none.
-type Margin struct {
-	Flag  string // "max-pause"
-	Fault string // what it bounds: "pause"
-	Value string // in this check
-	Step  string // between the values that were tried
-
-	LastSafe, FirstUnsafe string
-	// Adds says that LastSafe is hardly more than nothing.
-	Adds bool
-	// Below is LastSafe in fewer digits, rounded down.
-	Below string
-	// End is the last value that was tried, where all are safe.
-	End string
-
-	Budget *int   // how often the fault strikes at most; nil: any number of times
-	Per    string // "client": that often for each hold of one
-
-	Checks int
-	// Unclear: it is not known whether a larger value can only do harm, so
-	// there is no one margin.
-	Unclear bool
-	// Limit says what kept the search from its end, if anything.
-	Limit string
-}
-
 // text is the margin in numbers.
-func (m *Margin) text() string {
+func marginText(m *Margin) string {
 	switch {
 	case m.Unclear:
 		return fmt.Sprintf("none given: the verdict is not known to be monotone in %s; see `lockcheck threshold`", m.Flag)
@@ -52,7 +25,7 @@ func (m *Margin) text() string {
 }
 
 // short is the margin as one would tell it; "" where there is nothing to tell.
-func (m *Margin) short() string {
+func marginShort(m *Margin) string {
 	often, each, per := "any single "+m.Fault, "", ""
 	switch {
 	case m.Unclear, m.Limit != "":
@@ -111,7 +84,7 @@ func MarginText(r *Report) string {
 	if m == nil {
 		return ""
 	}
-	text := m.short()
+	text := marginShort(m)
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Budget != nil {
 		text += fmt.Sprintf(" Here one may last %s.", m.Value)
 	}

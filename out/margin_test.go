@@ -20,7 +20,7 @@ func TestShortMargin(t *testing.T) {
 		"": {Budget: &one, LastSafe: "1s", Limit: "the time was up"},
 	} {
 		m.Fault, m.Flag = "pause", "max-pause"
-		if got := m.short(); got != want {
+		if got := marginShort(m); got != want {
 			t.Errorf("got  %q\nwant %q", got, want)
 		}
 	}

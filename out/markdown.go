@@ -190,7 +190,7 @@ func (m *markdown) question(p *printer) {
 			m.line("- timing: " + mdText(timingText(c)))
 		}
 		if mg := m.r.Margin; mg != nil {
-			m.line("- margin: " + mdText(mg.text()))
+			m.line("- margin: " + mdText(marginText(mg)))
 		}
 		for _, a := range m.r.Assumptions {
 			m.line("- assumes: " + mdText(a))

@@ -27,10 +27,6 @@ type scene struct {
 	belief   *Belief
 }
 
-// Cover is the kind of a property that stands for a cover: its trace is a run
-// that reaches it, and nothing is violated.
-const Cover = "cover"
-
 // partyKind is what someone is.
 type partyKind uint8
 

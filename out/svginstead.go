@@ -8,12 +8,12 @@ import (
 // otherwise paints, faded, what becomes of the schedule under a repair: from the
 // step on that goes another way. It returns the height at which it ends.
 func (p *lanesPicture) otherwise(c *Counterfactual, y float64) float64 {
-	from := c.parts()
+	from := c.Divergence()
 	if from == len(c.Steps) {
 		return y
 	}
 	y += 14
-	for _, l := range Wrap(c.heading(), int((p.width-2*edge)/headWidth)) {
+	for _, l := range Wrap(counterfactualHeading(c), int((p.width-2*edge)/headWidth)) {
 		p.d.text(edge, y, l, "prose bold")
 		y += lineHeight
 	}

@@ -1,9 +1,9 @@
 package out
 
 import (
+	"errors"
 	"fmt"
 	"io"
-	"strconv"
 	"strings"
 
 	"lockcheck/checker"
@@ -14,6 +14,7 @@ type TextOptions struct {
 	Colour bool
 	Full   bool // every step in words, with all that it changed
 	Stats  bool // how often each rule was enabled and taken
+	Brief  bool // one screen of 80 x 24
 }
 
 // Text writes the answer for people, 80 columns wide: the verdict and one
@@ -22,6 +23,24 @@ func Text(w io.Writer, r *Report, opt TextOptions) error {
 	p := &printer{r: r, opt: opt}
 	p.report()
 	return p.flush(w)
+}
+
+// TextVerdict writes the first part of [Text], which needs only the search's
+// result. TextDetails writes the rest, once repairs and margin are known.
+func TextVerdict(w io.Writer, r *Report, opt TextOptions) error {
+	p := &printer{r: r, opt: opt}
+	p.head(strings.ToUpper(r.Result.Verdict.String()), [...]style{checker.Safe: good, checker.Unsafe: bad, checker.Incomplete: caution}[r.Result.Verdict])
+	return p.flush(w)
+}
+
+// TextDetails writes what follows [TextVerdict].
+func TextDetails(w io.Writer, r *Report, opt TextOptions) error {
+	var first, all strings.Builder
+	if err := errors.Join(TextVerdict(&first, r, opt), Text(&all, r, opt)); err != nil {
+		return err
+	}
+	_, err := io.WriteString(w, strings.TrimPrefix(all.String(), first.String()))
+	return err
 }
 
 // report writes the answer.
@@ -150,7 +169,7 @@ func (p *printer) question() {
 		p.field("Timing", timingText(c))
 	}
 	if m := p.r.Margin; m != nil {
-		p.field("Margin", m.text())
+		p.field("Margin", marginText(m))
 	}
 }
 
@@ -263,49 +282,6 @@ func (p *printer) incomplete() {
 		p.covers()
 	}
 	p.bullets("Note", p.r.Notes)
-}
-
-// LimitText says why a search ended early.
-func LimitText(l *checker.Limit) string {
-	value := l.Value
-	if value != "" {
-		value = " (" + value + ")"
-	}
-	switch l.Kind {
-	case "states":
-		return "the limit on states was reached" + value
-	case "depth":
-		return "the limit on depth was reached" + value
-	case "memory":
-		return "the limit on memory was reached (" + memoryText(l.Value) + ")"
-	case "disk":
-		return "the disk was full"
-	case "time":
-		return "the time was up" + value
-	case "interrupt":
-		return "interrupted at the end of a level"
-	case "tokens":
-		return "with ranks off tokens end at the type's upper bound" + value + ", and that bound was reached"
-	case checker.LimitOneRun:
-		return "one run proves nothing about the others"
-	case checker.LimitWalks:
-		return "random walks prove nothing: what they have not met may still happen"
-	case "never exercised":
-		return "some covers were never reached, so nothing is claimed (--strict)" + value
-	}
-	return l.Kind + " limit reached" + value
-}
-
-// memoryText writes a number of bytes as --memory takes it.
-func memoryText(value string) string {
-	n, err := strconv.ParseInt(value, 10, 64)
-	switch {
-	case err == nil && n >= 1<<30 && n%(1<<30) == 0:
-		return fmt.Sprintf("%dGiB", n>>30)
-	case err == nil && n >= 1<<20:
-		return fmt.Sprintf("%dMiB", n>>20)
-	}
-	return value + " bytes"
 }
 
 // bounded is the claim that an incomplete search still supports.

@@ -300,7 +300,7 @@ func (p *printer) remedies(q *checker.PropertyResult) {
 		}
 	}
 	p.bullets("Would stop:", stop)
-	if text := p.r.Counterfactual.text(); text != "" {
+	if text := counterfactualText(p.r.Counterfactual); text != "" {
 		p.field("Instead:", text)
 	}
 	p.bullets("Would not:", not)

@@ -11,50 +11,8 @@ import (
 // ThresholdSchema is the name of the JSON form of a threshold.
 const ThresholdSchema = "lockcheck/threshold/v1"
 
-// Threshold says at which values of one duration the verdict flips. Values are
-// as people write them.
-type Threshold struct {
-	Tool           string
-	Model          Model
-	Flag           string
-	From, To, Step string // between which and in which steps it was varied
-	// Effect is what more of the duration does to the runs of the model.
-	Effect Effect
-	// Stretches are the answers from one value to another, in order; without
-	// the values that were not asked for.
-	Stretches []Stretch
-	Refused   []Refusal // values that make no sense with the others
-	Checks    int
-	Limit     *checker.Limit // what kept the search from its end, or nil
-
-	// Margin is the same for people, of a duration that bounds a fault.
-	Margin *Margin
-	// Before and Beyond are the answers on both sides of the first flip; nil
-	// where there is none.
-	Before, Beyond        *Report
-	BeforeAt, BeyondAt    string
-	LastSafe, FirstUnsafe string // "": there is none
-}
-
-// Effect is what more of a duration does.
-type Effect string
-
-// The effects, as results spell them.
-const (
-	NoEffect Effect = "none"
-	Harms    Effect = "harms"   // runs are added, never taken away
-	Helps    Effect = "helps"   // runs are taken away, never added
-	NotKnown Effect = "unclear" // not known to be monotone
-)
-
-// Stretch is a row of values with one answer: "safe", "unsafe" or "undecided".
-type Stretch struct{ From, To, Answer string }
-
-// Refusal is a row of values that were refused, and why.
-type Refusal struct{ From, To, Why string }
-
 // flips lists where the answer changes.
-func (t *Threshold) flips() []string {
+func thresholdFlips(t *Threshold) []string {
 	var all []string
 	for i := 1; i < len(t.Stretches); i++ {
 		a, b := t.Stretches[i-1], t.Stretches[i]
@@ -74,7 +32,7 @@ func ThresholdText(w io.Writer, t *Threshold, opt TextOptions) error {
 	} else {
 		p.head("THRESHOLD", bold)
 	}
-	p.paragraph(t.sentence())
+	p.paragraph(thresholdSentence(t))
 	switch {
 	case t.Effect == NotKnown:
 		p.paragraph(fmt.Sprintf("The verdict is not known to be monotone in %s: every value was checked, and between two of them it may flip and flip back.", t.Flag))
@@ -84,13 +42,13 @@ func ThresholdText(w io.Writer, t *Threshold, opt TextOptions) error {
 		p.paragraph(fmt.Sprintf("A larger %s can only help, so there is no other flip.", t.Flag))
 	}
 	if t.Margin != nil {
-		if text := t.Margin.short(); text != "" {
+		if text := marginShort(t.Margin); text != "" {
 			p.paragraph(text)
 		}
 	}
 	p.blank()
 	p.field("Varied", fmt.Sprintf("%s from %s to %s, in steps of %s: %s", t.Flag, t.From, t.To, t.Step, plural(t.Checks, "check")))
-	if flips := t.flips(); len(flips) > 1 {
+	if flips := thresholdFlips(t); len(flips) > 1 {
 		p.bullets("Flips", flips)
 	}
 	for i, r := range t.Refused {
@@ -110,7 +68,7 @@ func ThresholdText(w io.Writer, t *Threshold, opt TextOptions) error {
 }
 
 // sentence is the answer in one line.
-func (t *Threshold) sentence() string {
+func thresholdSentence(t *Threshold) string {
 	property := ""
 	if t.Beyond != nil {
 		if q := explained(t.Beyond.Result); q != nil {

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/model/murphi"
 )
 
 // second is a second in nanoseconds.
@@ -28,25 +27,6 @@ func secondsText(ns *big.Rat, digits int) string {
 		text = "≈" + text
 	}
 	return text + "s"
-}
-
-// ExactDuration is the text of a duration, or where that is "about" it, the
-// duration in seconds without any loss. A rate's is its text.
-func ExactDuration(d murphi.DurationSetting) string {
-	if d.Dimension == murphi.TimeSpan && strings.HasPrefix(d.Text, "about ") {
-		return exactSeconds(d.Value)
-	}
-	return d.Text
-}
-
-// exactSeconds writes nanoseconds in seconds without any loss: "19.602s", or
-// as a fraction "3000/101s".
-func exactSeconds(ns *big.Rat) string {
-	text := secondsText(ns, allDigits)
-	if strings.HasPrefix(text, "≈") {
-		return new(big.Rat).Quo(ns, second).RatString() + "s"
-	}
-	return text
 }
 
 // timesOf writes when each step of a trace is taken; nil if time was left out.

@@ -1,7 +1,6 @@
 package out
 
 import (
-	"math/big"
 	"strings"
 	"unicode/utf8"
 )
@@ -114,23 +113,6 @@ func words(n int, one string) string {
 		return one + "es"
 	}
 	return one + "s"
-}
-
-// Number prints n with a comma between thousands.
-func Number(n int64) string {
-	return bigNumber(big.NewInt(n))
-}
-
-// bigNumber is [Number] for what may be larger.
-func bigNumber(n *big.Int) string {
-	digits := new(big.Int).Abs(n).String()
-	for i := len(digits) - 3; i > 0; i -= 3 {
-		digits = digits[:i] + "," + digits[i:]
-	}
-	if n.Sign() < 0 {
-		return "-" + digits
-	}
-	return digits
 }
 
 // brief cuts a name to a width of at least 3, and shows that it is cut.
