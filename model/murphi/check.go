@@ -59,7 +59,6 @@ type checker struct {
 	counts       map[string]int
 	summaries    map[*Func]*summary
 	funcEffects  map[*Func]*effect
-	facts        map[factKey][]Expr
 	finder       factFinder
 	undone       map[Stmt]*undone
 	funcUndone   map[*Func]written
@@ -71,6 +70,7 @@ type checker struct {
 	historyCode  map[Stmt]bool      // statements that only update history
 	historyConds map[*IfClause]bool // conditions that history decides about
 	breached     map[*Type]bool     // scalarsets already complained about
+	stepless     []*Quantifier
 	aliasSize    map[*AliasDecl]int
 }
 
@@ -85,7 +85,6 @@ func (c *checker) reset() {
 	c.counts = map[string]int{}
 	c.summaries = map[*Func]*summary{}
 	c.funcEffects = map[*Func]*effect{}
-	c.facts = map[factKey][]Expr{}
 	c.undone = map[Stmt]*undone{}
 	c.funcUndone = map[*Func]written{}
 	c.minters = map[*Func][]Expr{}

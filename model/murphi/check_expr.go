@@ -293,6 +293,8 @@ func (c *checker) quantifier(q *Quantifier) {
 			c.fail(q, "type", "", "from %d by %d never comes to %d", from, by, to)
 		}
 		q.Type.Lo, q.Type.Hi = min(from, to), max(from, to)
+	} else if q.By == nil {
+		c.stepless = append(c.stepless, q)
 	}
 	c.declare(q.Name, q)
 }

@@ -2,7 +2,9 @@ package murphi
 
 import (
 	"fmt"
+	"slices"
 	"sort"
+	"strings"
 )
 
 // scope maps names to what they were declared as: a Decl, a *TypeDecl or a
@@ -137,7 +139,11 @@ func (c *checker) unknown(at Node, name, wanted string) {
 			}
 		}
 	}
-	c.fail(at, "name", suggest(name, names), "unknown %s %s", wanted, name)
+	hint := suggest(name, names)
+	if foreign := foreignHint(name, wanted); foreign != "" && !slices.ContainsFunc(names, func(n string) bool { return strings.EqualFold(n, name) }) {
+		hint = foreign
+	}
+	c.fail(at, "name", hint, "unknown %s %s", wanted, name)
 }
 
 func kindOfName(n Node) string {
@@ -195,6 +201,21 @@ func suggest(name string, known []string) string {
 	sort.Strings(known)
 	if best := Suggest(name, known); best != "" {
 		return "did you mean " + best + "?"
+	}
+	return ""
+}
+
+// foreignHint gives the Murphi equivalent of a name from another language, or "".
+func foreignHint(name, wanted string) string {
+	switch wanted + " " + strings.ToLower(name) {
+	case "value null", "value nil", "value undefined":
+		return "Murphi has no " + name + " value: write `undefine x` to unset x and `isundefined(x)` to test it"
+	case "type int", "type integer":
+		return "write a range, such as `0..9`"
+	case "type bool":
+		return "did you mean boolean?"
+	case "type string":
+		return "Murphi has no strings: use an enum"
 	}
 	return ""
 }

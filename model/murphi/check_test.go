@@ -47,6 +47,9 @@ func plain(decls, stmts string) string {
 
 func TestNames(t *testing.T) {
 	wantChecks(t, []checkCase{
+		{"null", "write `undefine x`", plain("", "x := null;")},
+		{"null declared", "", plain("const null: 0;", "x := null;")},
+		{"int", "write a range", plain("var y: int;", "")},
 		{"unknown value", "unknown value ownr (did you mean owner?)", plain("var owner: 0..1;", "ownr := 1;")},
 		{"unknown type", "unknown type clinet (did you mean client?)", plain("type client: 0..3; var longer: clinet;", "")},
 		{"unknown function", "unknown function colect (did you mean collect?)", plain("procedure collect(); begin end;", "colect();")},

@@ -1,6 +1,7 @@
 package murphi
 
 import (
+	"fmt"
 	"slices"
 	"strings"
 )
@@ -16,8 +17,8 @@ type ExportOptions struct {
 
 // Export writes a model that Configure and Check have been through as plain
 // Murphi that means the same check: parts in place, parameters chosen, budgets
-// as the variables that they are, faults that are off with guard false, and no
-// annotations, so ordinals are the ranges that they are written as.
+// as the variables that they are, faults that are off with a false guard. Ordinals
+// become the bounded ranges that they are written as, which the header states.
 //
 // A protocol's liveness must be reached without faults, which plain Murphi
 // cannot say. So a variable turns true at any moment and stays so; from then
@@ -35,7 +36,38 @@ func Export(m *Model, opt ExportOptions) string {
 	defer bitwiseForRumur(m)()
 	p := &printer{}
 	p.items(items, nil)
-	return withoutAnnotations(strings.TrimLeft(p.b.String(), "\n"))
+	return exportHeader(m) + withoutAnnotations(strings.TrimLeft(p.b.String(), "\n"))
+}
+
+// exportHeader returns the only annotations of an export, which other checkers
+// read as comments. They make lockcheck state the bound on tokens in its result,
+// and keep it from reporting their exhaustion as a deadlock.
+func exportHeader(m *Model) string {
+	var head Head
+	title := "exported"
+	if len(m.Ordinals) > 0 {
+		top := m.Ordinals[0].Hi
+		for _, t := range m.Ordinals {
+			top = min(top, t.Hi)
+		}
+		title += fmt.Sprintf(", at most %d tokens", top)
+		head.Assumes = []string{fmt.Sprintf("tokens are bounded: the result holds for runs that issue at most %d tokens (grants)", top)}
+	}
+	if p := m.Head.Protocol; p != nil {
+		head.Protocol = &ProtocolAnn{Name: p.Name + "-export", Title: p.Title + " (" + title + ")"}
+	}
+	if text := Print(&Model{Head: head}); text != "" {
+		return text + "\n"
+	}
+	return ""
+}
+
+// conjoin returns `x & guard`, or x if there is no guard.
+func conjoin(x, guard Expr) Expr {
+	if guard == nil {
+		return x
+	}
+	return &Binary{Op: And, X: x, Y: guard}
 }
 
 type exporter struct {
@@ -51,7 +83,8 @@ func (x *exporter) keepsLiveness(m *Model) bool {
 func (x *exporter) keeps(r *Rule) bool {
 	switch r.Prop {
 	case Cover:
-		return !x.opt.WithoutCovers
+		applies, conditional := ConstValue(r.Ann.When)
+		return !x.opt.WithoutCovers && (!conditional || applies != 0)
 	case Liveness:
 		return !x.opt.WithoutLiveness && x.chosen(r)
 	case Invariant:
@@ -109,12 +142,11 @@ func (x *exporter) rule(r Rule) *Rule {
 	notCalm := func() Expr { return &Unary{Op: Not, X: &Ident{Name: x.calm}} }
 	switch {
 	case r.Kind == SimpleRule && r.Off:
-		r.Guard = &Ident{Name: "false"}
+		// The old guard stays: the symmetry check needs what it proves about the body.
+		r.Guard = conjoin(&Ident{Name: "false"}, r.Guard)
 	case x.calm == "":
-	case r.Kind == SimpleRule && r.Ann.Fault != nil && r.Guard == nil:
-		r.Guard = notCalm()
 	case r.Kind == SimpleRule && r.Ann.Fault != nil:
-		r.Guard = &Binary{Op: And, X: notCalm(), Y: r.Guard}
+		r.Guard = conjoin(notCalm(), r.Guard)
 	case r.Kind == StartState:
 		start := &Assign{Dst: &Ident{Name: x.calm}, Src: &Ident{Name: "false"}}
 		r.Body = append([]Stmt{start}, r.Body...)

@@ -51,7 +51,7 @@ liveness "idle" forall c: client do !busy[c] end;
 		"the variable of liveness":    "calm: boolean;",
 		"the step after which faults": "!calm ==>",
 		"liveness without faults":     `liveness "idle" !calm | (forall`,
-		"the fault that is off":       "false ==>",
+		"the fault that is off":       "false & busy[c] ==>",
 		"the fault that is on":        "!calm & (budget_pause > 0",
 		"the property that is kept":   `invariant "kept"`,
 	} {
@@ -59,7 +59,7 @@ liveness "idle" forall c: client do !busy[c] end;
 			t.Errorf("%s is missing: %s", what, want)
 		}
 	}
-	for _, gone := range []string{"--!", "cover", `"left"`} {
+	for _, gone := range []string{"--! param", "--! names", "--! line", "--! fault", "cover", `"left"`} {
 		if strings.Contains(text, gone) {
 			t.Errorf("%s is still there", gone)
 		}

@@ -125,6 +125,9 @@ func (l *lexer) runFrom(i int) {
 			i++
 		case strings.HasPrefix(rest, "--"):
 			i = l.lineComment(i)
+		case strings.HasPrefix(rest, "//") && !strings.HasPrefix(rest, "//*"): // `x //* c */ y` divides
+			l.report(i, i+2, "bad-comment", "`//` does not start a comment in Murphi", "write `--`")
+			i = l.lineComment(i)
 		case strings.HasPrefix(rest, "/*"):
 			i = l.blockComment(i)
 		case isIdentStart(c):
@@ -235,7 +238,7 @@ func (l *lexer) str(off int) int {
 
 // lookalikes are characters that people and word processors write for others.
 var lookalikes = map[rune]string{
-	'×': "`*`", '÷': "`/`", '∕': "`/`", '−': "`-`", '–': "`-`", '—': "`--`", '∈': "`:`", '⟹': "`==>`",
+	'–': "`-`", '—': "`--`", '∈': "`:`", '⟹': "`==>`",
 	'⇔': "`=`", '…': "`..`", '#': "`--`", '‘': "`\"`", '’': "`\"`", '\'': "`\"`", '”': "`\"`",
 	'\u00a0': "a plain space",
 }

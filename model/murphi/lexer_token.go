@@ -157,6 +157,7 @@ var operators = []struct {
 	{"<=", tokLe}, {">=", tokGe}, {"<<", tokShl}, {">>", tokShr}, {"&&", tokAndAnd}, {"||", tokOrOr},
 	{"≔", tokAssign}, {"⇒", tokArrow}, {"→", tokImplies}, {"≠", tokNe}, {"≤", tokLe}, {"≥", tokGe},
 	{"¬", tokNot}, {"∧", tokAndAnd}, {"∨", tokOrOr}, {"∀", tokForall}, {"∃", tokExists},
+	{"×", tokStar}, {"÷", tokSlash}, {"∕", tokSlash}, {"−", tokMinus},
 	{"=", tokEq}, {"<", tokLt}, {">", tokGt}, {"&", tokAnd}, {"|", tokOr}, {"^", tokXor},
 	{"!", tokNot}, {"~", tokTilde}, {"+", tokPlus}, {"-", tokMinus}, {"*", tokStar},
 	{"/", tokSlash}, {"%", tokPercent}, {"?", tokQuestion}, {":", tokColon},

@@ -1,5 +1,7 @@
 package murphi
 
+import "slices"
+
 // static checks what makes symmetry, ordinal ranks and history sound. It is
 // about whole models, so nothing else may be wrong with them.
 func (c *checker) static() {
@@ -10,6 +12,7 @@ func (c *checker) static() {
 	}
 	c.histories()
 	c.scalarsets()
+	c.descendingLoops()
 }
 
 // ruleAliases returns the values of the aliases around a rule.
@@ -53,4 +56,26 @@ func (w *failWalk) model() {
 		}
 		w.stmts(r.Body, facts)
 	}
+}
+
+// descendingLoops warns about `i := a to b` where a may exceed b. Rumur and
+// lockcheck then count down, while CMurphi skips the loop.
+func (c *checker) descendingLoops() {
+	if !slices.ContainsFunc(c.stepless, c.mayDescend) {
+		return
+	}
+	narrowed := c.narrowed()
+	for _, q := range c.stepless {
+		if narrowed.mayDescend(q) {
+			from, to := PrintExpr(q.From), PrintExpr(q.To)
+			c.warn(q, "loop-direction", "test `"+from+" <= "+to+"` first and write `by 1`, or write `by -1`",
+				"this loop counts down if %s > %s, as in Rumur; CMurphi would run it zero times", from, to)
+		}
+	}
+}
+
+func (c *checker) mayDescend(q *Quantifier) bool {
+	_, from := c.interval(q.From)
+	to, _ := c.interval(q.To)
+	return from > to
 }

@@ -1,6 +1,9 @@
 package murphi
 
-import "maps"
+import (
+	"maps"
+	"slices"
+)
 
 // definedness knows which parts of variables may ever be undefined when they
 // are read. A part is doubtful when a start state leaves it undefined, an
@@ -8,6 +11,8 @@ import "maps"
 type definedness struct {
 	doubtful map[part]bool
 	copies   []copied
+	byValue  []copied      // simple arguments, which facts may prove defined
+	tracked  map[Decl]bool // variables for which facts are kept
 }
 
 // part is a variable, or what is found in it by a path of fields (".f") and
@@ -61,7 +66,7 @@ func (p part) below(t *Type, visit func(part)) {
 
 // findDefinedness looks at the whole model.
 func (c *checker) findDefinedness() *definedness {
-	d := &definedness{doubtful: map[part]bool{}}
+	d := &definedness{doubtful: map[part]bool{}, tracked: map[Decl]bool{}}
 	for _, r := range c.model.Starts {
 		defined := c.initialised(r)
 		for _, v := range c.model.Vars {
@@ -77,12 +82,18 @@ func (c *checker) findDefinedness() *definedness {
 	}
 	for _, rules := range [][]*Rule{c.model.Starts, c.model.Rules, c.model.Properties} {
 		for _, r := range rules {
-			d.code(r.Locals, r.Body, ruleExprs(r))
+			d.code(r.Locals, r.Body, append(ruleExprs(r), r.ruleAliases()...))
 		}
 	}
-	// A value that is known to be defined where it is passed leaves the
-	// parameter defined.
 	c.defined = d
+	// Facts matter only for variables that may be undefined under the worst
+	// assumption: that every argument passes its undefinedness on.
+	worst := maps.Clone(d.doubtful)
+	propagate(worst, slices.Concat(d.copies, d.byValue))
+	for p := range worst {
+		d.tracked[p.root] = true
+	}
+	// An argument that is known to be defined leaves the parameter defined.
 	w := &failWalk{c: c, onlyFacts: true, pass: func(f *Func, args []Expr, facts []Expr) {
 		for i, p := range f.Params {
 			if from, ok := partOf(args[i]); ok && !p.Var && p.Type.Simple() && !known(facts, args[i]) {
@@ -91,19 +102,31 @@ func (c *checker) findDefinedness() *definedness {
 		}
 	}}
 	w.model()
-	c.mayFails = map[failKey]*doubt{}
+	propagate(d.doubtful, d.copies)
+	return d
+}
+
+// propagate spreads undefinedness along copies until a fixed point is reached.
+func propagate(undefined map[part]bool, copies []copied) {
 	for changed := true; changed; {
 		changed = false
-		for _, cp := range d.copies {
+		for _, cp := range copies {
 			cp.from.below(cp.typ, func(p part) {
-				to := part{cp.to.root, cp.to.path + p.path[len(cp.from.path):]}
-				if d.doubtful[p] && !d.doubtful[to] {
-					d.doubtful[to], changed = true, true
+				if !undefined[p] {
+					return
+				}
+				if to := (part{cp.to.root, cp.to.path + p.path[len(cp.from.path):]}); !undefined[to] {
+					undefined[to], changed = true, true
 				}
 			})
 		}
 	}
-	return d
+}
+
+// untracked reports whether e is always defined, so that it needs no fact.
+func (d *definedness) untracked(e Expr) bool {
+	_, root := rootOf(e)
+	return !d.tracked[root]
 }
 
 func (d *definedness) code(locals []Item, body []Stmt, exprs []Expr) {
@@ -168,6 +191,8 @@ func (d *definedness) args(f *Func, args []Expr) {
 			}
 		case !p.Type.Simple():
 			d.taint(to, p.Type)
+		case ok:
+			d.byValue = append(d.byValue, copied{from, to, p.Type})
 		}
 	}
 }

@@ -5,27 +5,13 @@ import "slices"
 // maxFacts bounds what is remembered to be defined, and the work to find it.
 const maxFacts = 200
 
-// factsOf returns designators that are surely defined once e was evaluated and
-// had the given value. Appending to them copies.
+// factsOf returns designators that are defined once e has evaluated to value.
+// The result has no spare capacity, so appending to it copies.
 func (c *checker) factsOf(e Expr, value bool) []Expr {
-	if _, ok := e.(*Int); ok {
-		return nil
-	}
-	key := factKey{e, value}
-	facts, ok := c.facts[key]
-	if !ok {
-		f := &c.finder
-		f.facts, f.left = f.facts[:0], 10*maxFacts
-		f.find(e, value, func(d Expr) Expr { return d })
-		facts = slices.Clip(slices.Clone(f.facts))
-		c.facts[key] = facts
-	}
-	return facts
-}
-
-type factKey struct {
-	e     Expr
-	value bool
+	f := &c.finder
+	f.facts, f.left = f.facts[:0], 10*maxFacts
+	f.find(e, value, func(d Expr) Expr { return d })
+	return slices.Clip(slices.Clone(slices.DeleteFunc(f.facts, c.defined.untracked)))
 }
 
 // factFinder collects facts until there is nothing left to spend.
@@ -57,12 +43,18 @@ func (f *factFinder) find(e Expr, value bool, as func(Expr) Expr) {
 		case x.Op == Implies && !value:
 			f.find(x.X, true, as)
 			f.find(x.Y, false, as)
+		case (x.Op == Eq || x.Op == Ne) && x.X.Of() == Boolean:
+			equal := value == (x.Op == Eq)
+			f.compared(x.X, x.Y, equal, as)
+			f.compared(x.Y, x.X, equal, as)
 		case x.Op != And && x.Op != Or && x.Op != Implies:
 			f.find(x.X, value, as)
 			f.find(x.Y, value, as)
 		}
 	case *Ident, *FieldExpr, *IndexExpr:
-		f.add(as(e)) // it was read
+		if isPlace(e) {
+			f.add(as(e)) // it was read
+		}
 	case *Call:
 		f.call(x, value, as)
 	}
@@ -89,4 +81,19 @@ func (f *factFinder) call(x *Call, value bool, as func(Expr) Expr) {
 		}
 		return as(d)
 	})
+}
+
+// compared adds the facts of boolean e, which was compared with other. Unless
+// other is constant the value of e is unknown, so a fact must follow from both.
+func (f *factFinder) compared(e, other Expr, equal bool, as func(Expr) Expr) {
+	if v, ok := ConstValue(other); ok {
+		f.find(e, (v != 0) == equal, as)
+		return
+	}
+	start := len(f.facts)
+	f.find(e, true, as)
+	middle := len(f.facts)
+	f.find(e, false, as)
+	common := slices.DeleteFunc(f.facts[start:middle], func(d Expr) bool { return !known(f.facts[middle:], d) })
+	f.facts = f.facts[:start+len(common)]
 }

@@ -53,12 +53,14 @@ func (w *failWalk) expr(e Expr, facts []Expr, always bool) {
 	switch x := e.(type) {
 	case *Int:
 	case *Ident, *FieldExpr, *IndexExpr:
-		p, ok := partOf(e)
-		if !ok {
+		if !isPlace(e) {
 			return // an alias for a value, a constant
 		}
 		w.indexes(e, facts, always)
-		if !w.onlyFacts && e.Of().Simple() && w.c.defined.doubtful[p] && !known(facts, e) {
+		if w.onlyFacts || !e.Of().Simple() || w.c.defined.untracked(e) {
+			return
+		}
+		if p, _ := partOf(e); w.c.defined.doubtful[p] && !known(facts, e) {
 			w.doubt(e, always, PrintExpr(e)+" may be undefined")
 		}
 	case *IsUndefined:
@@ -91,7 +93,7 @@ func (w *failWalk) expr(e Expr, facts []Expr, always bool) {
 // learn adds what is known once e had the given value; facts stay as they are.
 func (w *failWalk) learn(facts []Expr, e Expr, value bool) []Expr {
 	more := w.c.factsOf(e, value)
-	if len(more) == 0 {
+	if !slices.ContainsFunc(more, func(f Expr) bool { return !known(facts, f) }) {
 		return facts
 	}
 	return append(more, facts...)

@@ -102,6 +102,9 @@ func (w *failWalk) assign(s *Assign, facts []Expr) []Expr {
 	w.indexes(s.Dst, facts, false)
 	w.expr(s.Src, facts, false)
 	w.within(s.Src, s.Dst.Of(), "the value", false)
+	if w.c.defined.untracked(s.Dst) {
+		return w.after(s, w.learn(facts, s.Src, true))
+	}
 	after := slices.Concat([]Expr{s.Dst}, w.c.factsOf(s.Src, true), facts)
 	u := w.c.undoes(s)
 	after = after[:1+len(slices.DeleteFunc(after[1:], u.ends))]
@@ -130,6 +133,7 @@ func (w *failWalk) ifStmt(s *IfStmt, facts []Expr) []Expr {
 			w.inHistory = outside
 			inner = w.learn(facts, cl.Cond, true)
 			facts = w.learn(facts, cl.Cond, false)
+			facts = facts[:min(len(facts), maxFacts)] // or a long elsif chain takes quadratic time
 		}
 		w.stmts(cl.Body, inner)
 	}

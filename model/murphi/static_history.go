@@ -30,15 +30,24 @@ func (c *checker) histories() {
 	for _, r := range c.model.allRules() {
 		w.rule(r)
 	}
-	fails := &failWalk{c: c, asserts: true, watch: func(d doubt, inHistory bool) {
+	if c.diags.HasErrors() || len(c.historyFailures()) == 0 {
+		return
+	}
+	for _, d := range c.narrowed().historyFailures() {
+		c.fail(d.at, "history", "guard it with a direct test, such as `if n < MAX` or `if !isundefined(x)`",
+			"an update of history may not fail, or the run would end because it is watched: %s", d.why)
+	}
+}
+
+// historyFailures returns the places where an update of history may fail.
+func (c *checker) historyFailures() (found []doubt) {
+	w := &failWalk{c: c, asserts: true, watch: func(d doubt, inHistory bool) {
 		if inHistory {
-			c.fail(d.at, "history", "make sure first, with an if around it",
-				"an update of history may not fail, or the run would end because it is watched: %s", d.why)
+			found = append(found, d)
 		}
 	}}
-	if !c.diags.HasErrors() {
-		fails.model()
-	}
+	w.model()
+	return found
 }
 
 // forget drops what was found about functions.

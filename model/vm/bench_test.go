@@ -137,3 +137,13 @@ func BenchmarkEvaluate(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkLoad parses, checks and compiles a library protocol.
+func BenchmarkLoad(b *testing.B) {
+	b.ReportAllocs()
+	for b.Loop() {
+		if _, diags := Load(os.DirFS("../../specs"), "ttl.murphi", Options{}); diags.HasErrors() {
+			b.Fatal(diags)
+		}
+	}
+}

@@ -143,7 +143,9 @@ func (c *compiler) rule(t *table, first uint32, counter uint16) {
 		}
 		c.fn = &callContext{end: c.newLabel()}
 		c.locals(r.Locals)
-		c.stmts(r.Body)
+		if !c.neverEnabled(t) {
+			c.stmts(r.Body)
+		}
 		c.here(c.fn.end)
 		c.fn = nil
 		c.emit(instr{op: opFire, a: counter, t: int32(t.index), x: int64(first)})
@@ -158,6 +160,15 @@ func (c *compiler) rule(t *table, first uint32, counter uint16) {
 	if st.to < st.next {
 		c.stretches = append(c.stretches, stretch{from: st.to, to: st.next, next: st.next, table: t, quiet: true})
 	}
+}
+
+// neverEnabled reports whether a conjunct of the guard is constantly false for
+// the instance being compiled, as for most rules of another variant.
+func (c *compiler) neverEnabled(t *table) bool {
+	return slices.ContainsFunc(t.conjuncts, func(e murphi.Expr) bool {
+		k, constant := c.fold(e)
+		return constant && k == 0 && !slices.Contains(t.rule.TopConjuncts, e)
+	})
 }
 
 // reset starts the count of the model's instructions anew.

@@ -93,6 +93,9 @@ func exportText(p *verify.Prepared, o *exportOptions) string {
 		}
 		fmt.Fprintf(&b, "-- Faults: %s.\n", strings.Join(faults, ", "))
 	}
+	if p.Model.Annotated() {
+		b.WriteString("-- Run Rumur with --deadlock-detection off: a run may end, for example when tokens run out.\n")
+	}
 	b.WriteByte('\n')
 	b.WriteString(murphi.Export(p.Model, murphi.ExportOptions{
 		Properties:      p.Properties,
