@@ -19,9 +19,11 @@ type Entry struct {
 	Family   string   `yaml:"family"`   // kind of lock
 	Backend  string   `yaml:"backend"`  // system that stores the lock; `list` groups by it
 	Products []string `yaml:"products"` // systems that work this way, in prose
+	Notes    []string `yaml:"notes"`    // where the product differs from the model
+	Omit     []string `yaml:"omit"`     // flags that the product has no setting for; `show` hides them
 
 	Params    map[string]string `yaml:"params"`    // by flag; see [Entry.Fixed]
-	Durations map[string]string `yaml:"durations"` // defaults, by flag
+	Durations map[string]string `yaml:"durations"` // defaults, by flag: "30s" or "ttl/2"
 	// Sources cites, by flag, the file that a value was read from, as
 	// "OWNER/REPO PATH". A value without a source is an example.
 	Sources map[string]string `yaml:"sources"`

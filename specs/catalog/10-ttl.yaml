@@ -1,101 +1,104 @@
 name: ttl
 spec: ttl.murphi
-title: Lock with a lease at one lock service, no guard at the storage
+title: Lease lock without fencing
 family: single service
 backend: Redis
-products: ["Redis SET NX PX", "ShedLock"]
-params: {}
+products: ["Redis SET NX PX"]
 durations: {ttl: 30s}
 verdict: unsafe
+assumes: {that: the work finishes within the lease, unless: {hold: overruns}}
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a token lower than one it has seen}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
-  - {params: {renewal: checked}, title: a watchdog renews the lease}
-  - {params: {guard: in-store}, title: lock and data are in one store; the write looks at the lock}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
   - {params: {reads: fenced}, title: reads carry the token too}
 ---
 name: ttl-fencing
 spec: ttl.murphi
-title: Lock with a lease and fencing tokens that storage checks
+title: Lease lock with fencing tokens
 family: single service
 backend: Redis
 products: ["Redis with a counter as token and a conditional write"]
 params: {guard: reject-lower}
 durations: {ttl: 30s}
 verdict: safe
+assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
-  - {params: {release: compare}, title: the service compares the hold before it frees the lock}
-  - {params: {renewal: checked}, title: the service compares the hold before it prolongs the lease}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
+  - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the token, violated: [no-stale-write]}
-  - {params: {release: blind}, title: the service frees the lock without comparing, violated: [grant-exclusion, no-false-start, no-wrong-release]}
-  - {params: {renewal: unchecked}, title: the service prolongs the lease without comparing, violated: [no-wrong-release]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {params: {release: blind}, title: release does not check the owner, violated: [grant-exclusion, no-false-start, no-wrong-release]}
+  - {params: {renewal: unchecked}, title: renewal does not check the owner, violated: [no-wrong-release]}
 ---
 name: ttl-fencing-strict
 spec: ttl.murphi
-title: Lock with a lease and fencing tokens that storage takes once each
+title: Lease lock with single-use fencing tokens
 family: single service
 backend: Redis
 products: ["Redis with a counter as token and a write that must raise it"]
 params: {guard: reject-lower-or-equal}
 durations: {ttl: 30s}
 verdict: safe
+assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the token, violated: [no-stale-write]}
-  - {faults: duplicate, params: {guard: reject-lower}, title: storage lets an equal token in again, violated: [applied-in-order]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {faults: duplicate, params: {guard: reject-lower}, title: storage accepts an equal token again, violated: [applied-in-order]}
 ---
 name: ttl-watchdog
 spec: ttl.murphi
-title: Lock with a lease that a watchdog renews, no guard at the storage
+title: Lease lock with renewal, no fencing
 family: single service
 backend: Redis
-products: ["Redisson RLock", "BullMQ"]
+products: ["Redisson RLock"]
 params: {renewal: checked}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a token lower than one it has seen}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
-  - {params: {guard: in-store}, title: lock and data are in one store; the write looks at the lock}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
   - {params: {reads: fenced}, title: reads carry the token too}
 ---
 name: ttl-in-store
 spec: ttl.murphi
-title: "Lock with a lease in the store of the data: a write is conditional on the lock"
+title: Lease lock checked by each write
 family: single service
 backend: Redis
-products: ["Redis, one script that looks at the lock and writes"]
+products: ["Redis, one script that checks the lock and writes"]
 params: {guard: in-store}
 durations: {ttl: 30s}
 verdict: safe
+assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {guard: in-store-sequence}, title: "the write also checks its number"}
+  - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
 weakened:
-  - {params: {guard: none}, title: "the write does not look at the lock", violated: [no-stale-write]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
 ---
 name: ttl-failover
 spec: ttl.murphi
-title: "Lock on a server whose replica may lack the last grant"
+title: Lease lock with an asynchronous replica
 family: single service
 backend: Redis
 products: ["Redis with asynchronous replication"]
-params: {}
 durations: {ttl: 30s}
 faults: failover
 verdict: unsafe
+assumes: {that: the work finishes within the lease, unless: {hold: overruns}}
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a token lower than one it has seen}
-  - {params: {guard: token-owner}, title: "storage refuses an equal token from another client"}
-  - {params: {counter: durable}, title: "the counter survives a restart"}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
+  - {params: {counter: durable}, title: the counter survives a restart}
 ---
 name: ttl-fencing-failover
 spec: ttl.murphi
-title: "Fencing tokens from a server whose replica may lack the last grant"
+title: Fencing with an asynchronous replica
 family: single service
 backend: Redis
 products: ["Redis with a counter as token and asynchronous replication"]
@@ -105,12 +108,12 @@ faults: failover
 properties: [no-stale-write, no-false-start, no-wrong-release, recoverable]
 verdict: unsafe
 repairs:
-  - {params: {guard: token-owner}, title: "storage refuses an equal token from another client"}
-  - {params: {guard: reject-lower-or-equal}, title: "storage takes each token once"}
+  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
+  - {params: {guard: reject-lower-or-equal}, title: storage accepts each token once}
 ---
 name: ttl-fencing-restart
 spec: ttl.murphi
-title: "Fencing tokens from a counter that a restart sets back"
+title: Fencing counter that a restart resets
 family: single service
 backend: Redis
 products: ["Redis without persistence"]
@@ -120,12 +123,12 @@ faults: restart
 properties: [no-stale-write, tokens-increase, no-wrong-refusal, no-false-start, no-wrong-release, recoverable]
 verdict: unsafe
 repairs:
-  - {params: {counter: durable}, title: "the counter survives a restart"}
-  - {params: {guard: token-owner}, title: "storage refuses an equal token from another client"}
+  - {params: {counter: durable}, title: the counter survives a restart}
+  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
 ---
 name: ttl-second-command
 spec: ttl.murphi
-title: "Fencing tokens that the holder counts by a command of its own, after the grant"
+title: Fencing token fetched after the grant
 family: single service
 backend: Redis
 products: ["Redis, INCR after SET"]
@@ -133,11 +136,11 @@ params: {token: second-command, guard: reject-lower}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {token: counter}, title: "the service counts in the step that makes the grant"}
+  - {params: {token: counter}, title: the token is issued atomically with the grant}
 ---
 name: ttl-snowflake
 spec: ttl.murphi
-title: "Time-based ids as fencing tokens"
+title: Time-based ids as fencing tokens
 family: single service
 backend: Redis
 products: ["Snowflake ids", "ULID"]
@@ -145,34 +148,34 @@ params: {token: snowflake, guard: reject-lower}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {generators: "1", backwards: waits}, title: "one generator, which refuses to go back"}
+  - {params: {generators: "1", backwards: waits}, title: "one generator, whose ids never decrease"}
 ---
 name: ttl-two-resources
 spec: ttl.murphi
-title: "Fencing tokens for two resources, each with a mark of its own"
+title: Two resources, fenced separately
 family: single service
 backend: Redis
 params: {guard: reject-lower, workload: two-resources}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {registers: shared}, title: "both resources share one mark"}
-  - {params: {guard: seal}, title: "a new holder raises both marks before it works"}
+  - {params: {registers: shared}, title: both resources share one highest token}
+  - {params: {guard: seal}, title: a new holder sends its token to both resources first}
 ---
 name: ttl-borrowed-token
 spec: ttl.murphi
-title: "Fencing tokens that a holder looks up before it writes"
+title: Holder writes with the current token
 family: single service
 backend: Redis
 params: {guard: reject-lower, shows: present-token}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {shows: own-token}, title: "a holder shows the token of its own grant"}
+  - {params: {shows: own-token}, title: the holder sends its own token}
 ---
 name: ttl-zombie-renewal
 spec: ttl.murphi
-title: "Lock with a lease; the watchdog may outlive its owner"
+title: Watchdog that outlives its owner
 family: single service
 backend: Redis
 products: ["Redisson before its watchdog ended with its thread"]
@@ -181,4 +184,31 @@ durations: {ttl: 30s}
 faults: crash
 verdict: unsafe
 repairs:
-  - {params: {renewer-ends: with-owner}, title: "the watchdog ends with its owner"}
+  - {params: {renewer-ends: with-owner}, title: the watchdog ends with its owner}
+---
+name: ttl-watchdog-stops
+spec: ttl.murphi
+title: Holder stops when its renewal fails
+family: single service
+backend: Redis
+params: {renewal: checked, on-renewal-failure: stops}
+durations: {ttl: 30s}
+faults: "renewal-stops,loss"
+verdict: safe
+assumes: {that: the holder notices a failed renewal and stops before the lease expires}
+repairs:
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+weakened:
+  - {params: {on-renewal-failure: continues}, title: the holder keeps working, violated: [no-stale-write]}
+---
+name: ttl-error-as-success
+spec: ttl.murphi
+title: Acquire error treated as success
+family: single service
+backend: Redis
+params: {acquire-error: succeeds}
+durations: {ttl: 30s}
+faults: loss
+verdict: unsafe
+repairs:
+  - {params: {acquire-error: fails}, title: an acquire error counts as failure}

@@ -1,6 +1,6 @@
 name: chubby
 spec: chubby.murphi
-title: Session lock whose lock-delay outlasts nothing, no guard at the storage
+title: Chubby lock without sequencers
 family: single service
 backend: Chubby
 products: ["Chubby"]
@@ -8,46 +8,48 @@ params: {renewal: checked}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: unsafe
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a sequencer lower than one it has seen}
-  - {params: {guard: in-store}, title: storage asks the cell in one step with the write}
-  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old hold}
-  - {params: {jeopardy: stops}, title: a client whose own lease has ended stops working}
-  - {params: {epoch: compared}, title: a master refuses what was meant for an earlier one}
-  - {params: {lock-delay: messages}, title: the lock-delay outlasts the messages of the old hold}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
+  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old holder's work}
+  - {params: {jeopardy: stops}, title: a holder that cannot renew stops working}
+  - {params: {epoch: compared}, title: a master rejects calls meant for an earlier one}
+  - {params: {lock-delay: messages}, title: the lock-delay outlasts just the old holder's messages}
 ---
 name: chubby-sequencer
 spec: chubby.murphi
-title: Session lock whose sequencers storage compares with the newest seen
+title: Chubby lock with sequencers
 family: single service
 backend: Chubby
 products: ["Chubby with sequencers"]
 params: {renewal: checked, guard: reject-lower}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: safe
+assumes: {that: storage checks the token atomically with every write}
 repairs:
-  - {params: {registers: shared}, title: both servers compare with the same mark}
-  - {params: {reads: fenced}, title: reads carry the sequencer too}
+  - {params: {registers: shared}, title: both resources share one highest token}
+  - {params: {reads: fenced}, title: reads carry the token too}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the sequencer, violated: [no-stale-write]}
-  - {faults: "pause", params: {workload: two-resources, registers: first-only}, title: one of two servers does not look at the sequencer, violated: [no-stale-write, no-cross-resource-stale-write]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {faults: "pause", params: {workload: two-resources, registers: first-only}, title: one of two servers ignores the sequencer, violated: [no-stale-write, no-cross-resource-stale-write]}
 ---
 name: chubby-in-store
 spec: chubby.murphi
-title: Session lock whose sequencers storage checks with the cell as it writes
+title: Chubby lock checked by each write
 family: single service
 backend: Chubby
 products: ["Chubby with storage that holds a session"]
 params: {renewal: checked, guard: in-store}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: safe
+assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {guard: in-store-sequence}, title: the step also compares the number of the write}
+  - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the sequencer, violated: [no-stale-write]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
 ---
 name: chubby-lock-delay-messages
 spec: chubby.murphi
-title: Session lock whose lock-delay outlasts all messages of the old hold
+title: Lock-delay that outlasts messages
 family: single service
 backend: Chubby
 products: ["Chubby with a lock-delay and no sequencers"]
@@ -55,28 +57,29 @@ params: {renewal: checked, lock-delay: messages}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: unsafe
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a sequencer lower than one it has seen}
-  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old hold}
-  - {params: {jeopardy: stops}, title: a client whose own lease has ended stops working}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old holder's work}
+  - {params: {jeopardy: stops}, title: a holder that cannot renew stops working}
 ---
 name: chubby-lock-delay-hold
 spec: chubby.murphi
-title: Session lock whose lock-delay outlasts the old hold
+title: Lock-delay that outlasts the old holder
 family: single service
 backend: Chubby
 params: {renewal: checked, lock-delay: hold}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 verdict: safe
+assumes: {that: the lock-delay outlasts every pause and delay}
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a sequencer lower than one it has seen}
-  - {params: {new-master: knows}, title: a new master knows of the lock-delay}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {new-master: knows}, title: a new master keeps the lock-delay}
 weakened:
-  - {params: {lock-delay: messages}, title: the lock-delay outlasts messages only, violated: [no-stale-write]}
-  - {faults: "pause,failover", params: {new-master: forgets}, title: a new master does not know of the lock-delay, violated: [no-stale-write]}
+  - {params: {lock-delay: messages}, title: the lock-delay outlasts just the old holder's messages, violated: [no-stale-write]}
+  - {faults: "pause,failover", params: {new-master: forgets}, title: a new master forgets the lock-delay, violated: [no-stale-write]}
 ---
 name: chubby-quiesce
 spec: chubby.murphi
-title: Session lock, lock-delay outlasts messages, clients stop in jeopardy
+title: Lock-delay, and clients stop in jeopardy
 family: single service
 backend: Chubby
 products: ["Chubby with applications that quiesce in jeopardy"]
@@ -84,16 +87,17 @@ params: {renewal: checked, lock-delay: messages, jeopardy: stops}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 faults: "delay,loss,crash"
 verdict: safe
+assumes: {that: the lock-delay outlasts every delayed message}
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a sequencer lower than one it has seen}
-  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old hold}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {lock-delay: hold}, title: the lock-delay outlasts the old holder's work}
 weakened:
-  - {params: {jeopardy: works-on}, title: a client in jeopardy works on, violated: [no-stale-write]}
+  - {params: {jeopardy: works-on}, title: a client in jeopardy keeps working, violated: [no-stale-write]}
   - {faults: "delay", params: {lock-delay: brief}, title: the lock-delay outlasts nothing, violated: [no-stale-write]}
 ---
 name: consul
 spec: chubby.murphi
-title: Consul lock with a session and a lock-delay, no guard at the storage
+title: Consul session lock without fencing
 family: single service
 backend: Consul
 products: ["Consul sessions and locks", "Vault on Consul"]
@@ -101,27 +105,28 @@ params: {renewal: checked, release: session, new-master: forgets, lock-delay: me
 durations: {lease: 15s, renew: 7.5s, locked: 15s}
 verdict: unsafe
 repairs:
-  - {params: {guard: in-store}, title: storage asks the cell in one step with the write}
-  - {params: {guard: reject-lower}, title: storage refuses a lower number}
-  - {params: {jeopardy: stops}, title: a holder that cannot renew stops}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {jeopardy: stops}, title: a holder that cannot renew stops working}
 ---
 name: consul-check-session
 spec: chubby.murphi
-title: Consul lock, each write is a transaction that checks the session
+title: Consul lock checked by each write
 family: single service
 backend: Consul
 products: ["Vault on Consul, repaired"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, guard: in-store}
 durations: {lease: 15s, renew: 7.5s, locked: 15s}
 verdict: safe
+assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {release: compare}, title: the release belongs to one hold}
+  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
 weakened:
-  - {params: {guard: none}, title: the write does not check the session, violated: [no-stale-write]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
 ---
 name: consul-lock-index
 spec: chubby.murphi
-title: Consul lock whose key is deleted with its session, LockIndex as token
+title: LockIndex of a deleted key as token
 family: single service
 backend: Consul
 products: ["Consul, behaviour delete"]
@@ -130,4 +135,4 @@ durations: {lease: 15s, renew: 7.5s, locked: 15s}
 faults: pause
 verdict: unsafe
 repairs:
-  - {params: {token: counter}, title: a number that outlives the key (ModifyIndex)}
+  - {params: {token: counter}, title: the token outlives the key (ModifyIndex)}

@@ -1,35 +1,36 @@
 name: redlock
 spec: redlock.murphi
-title: Redlock on independent nodes, no guard at the storage
+title: Redlock on independent nodes
 family: quorum
 backend: Redlock (several Redis nodes)
-products: ["Redlock (Redis)", "redsync", "node-redlock", "Redisson RedissonRedLock", "RedLock.net"]
-params: {}
+products: ["Redlock (Redis)", "Redisson RedissonRedLock (deprecated)", "RedLock.net"]
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: unsafe
+assumes: {that: the work finishes within the TTL}
 repairs:
-  - {params: {restart: delayed}, title: a node that restarts stays away until its keys have run out}
-  - {params: {extend: owner}, title: the holder extends its keys before it writes}
+  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {extend: owner}, title: the holder extends its own keys before it writes}
 ---
 name: redlock-clock-jump
 spec: redlock.murphi
-title: Redlock, one clock jumps (Kleppmann 2016, first counterexample)
+title: Redlock with one clock jump
 family: quorum
 backend: Redlock (several Redis nodes)
-params: {}
+products: ["Kleppmann 2016, first counterexample"]
 faults: clock-jump=1
 properties: [no-stale-write, grant-exclusion]
 verdict: unsafe
 repairs:
-  - {params: {restart: delayed}, title: a node that restarts stays away until its keys have run out}
-  - {params: {extend: owner}, title: the holder extends its keys before it writes}
+  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {extend: owner}, title: the holder extends its own keys before it writes}
   - {params: {nodes: "7"}, title: more nodes}
 ---
 name: redlock-replies-after-pause
 spec: redlock.murphi
-title: Redlock, replies are read after a pause (Kleppmann 2016, second counterexample)
+title: Redlock without the validity check
 family: quorum
 backend: Redlock (several Redis nodes)
+products: ["Kleppmann 2016, second counterexample"]
 params: {check: none, pauses: at-replies}
 faults: pause=1
 properties: [no-stale-write, grant-exclusion]
@@ -37,7 +38,7 @@ verdict: unsafe
 ---
 name: redlock-pause-after-check
 spec: redlock.murphi
-title: Redlock, the holder stops after the check
+title: Redlock with a pause after the check
 family: quorum
 backend: Redlock (several Redis nodes)
 params: {pauses: after-check}
@@ -45,11 +46,11 @@ faults: pause=1
 properties: [no-stale-write, grant-exclusion]
 verdict: unsafe
 repairs:
-  - {params: {extend: owner}, title: the holder extends its keys before it writes}
+  - {params: {extend: owner}, title: the holder extends its own keys before it writes}
 ---
 name: redlock-delayed-restart
 spec: redlock.murphi
-title: Redlock, a node that restarts stays away for a time
+title: Redlock with delayed node restarts
 family: quorum
 backend: Redlock (several Redis nodes)
 products: ["Redlock (Redis), crash recovery without persistence"]
@@ -57,41 +58,44 @@ params: {restart: delayed}
 faults: restart
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
+assumes: {that: the work finishes within the TTL}
 weakened:
-  - {params: {restart: at-once}, title: a node that restarts answers at once, violated: [no-stale-write, grant-exclusion]}
+  - {params: {restart: at-once}, title: a restarted node serves requests at once, violated: [no-stale-write, grant-exclusion]}
 ---
 name: redlock-no-release
 spec: redlock.murphi
-title: Redlock, a client without a majority keeps the keys that it got
+title: Redlock; a failed attempt keeps its keys
 family: quorum
 backend: Redlock (several Redis nodes)
-products: ["Redlock libraries that retry without a release"]
+products: ["node-redlock, between its retries"]
 params: {partial: leaves}
 faults: none
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
+assumes: {that: the work finishes within the TTL}
 repairs:
-  - {params: {partial: releases}, title: a client without a majority releases what it got}
+  - {params: {partial: releases}, title: a failed attempt releases its keys}
 weakened:
-  - {replace: "replies(c) >= MAJORITY & !finds_late(c) ==>", with: "replies(c) >= MAJORITY - 1 & !finds_late(c) ==>", title: two nodes of five are taken for a majority, violated: [no-false-start]}
+  - {replace: "replies(c) >= MAJORITY & !finds_late(c) ==>", with: "replies(c) >= MAJORITY - 1 & !finds_late(c) ==>", title: two of five nodes count as a majority, violated: [no-false-start]}
 ---
 name: redlock-late-set
 spec: redlock.murphi
-title: Redlock, a request is applied after the release that followed it
+title: Redlock; a SET arrives after its release
 family: quorum
 backend: Redlock (several Redis nodes)
 params: {straggler: late}
 faults: none
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
+assumes: {that: the work finishes within the TTL}
 repairs:
-  - {params: {straggler: dropped}, title: a release arrives after the request that it follows}
+  - {params: {straggler: dropped}, title: a release never overtakes its SET}
 weakened:
-  - {replace: "replies(c) >= MAJORITY & !finds_late(c) ==>", with: "replies(c) >= MAJORITY - 1 & !finds_late(c) ==>", title: two nodes of five are taken for a majority, violated: [no-false-start]}
+  - {replace: "replies(c) >= MAJORITY & !finds_late(c) ==>", with: "replies(c) >= MAJORITY - 1 & !finds_late(c) ==>", title: two of five nodes count as a majority, violated: [no-false-start]}
 ---
 name: redlock-extend
 spec: redlock.murphi
-title: Redlock, the holder extends its keys after a stop, before it writes
+title: Redlock; extends after a pause
 family: quorum
 backend: Redlock (several Redis nodes)
 products: ["redsync Extend", "node-redlock extend", "redlock-rb"]
@@ -99,13 +103,14 @@ params: {extend: owner, pauses: after-check}
 faults: pause
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
+assumes: {that: the holder never pauses after it extends}
 weakened:
-  - {params: {extend: reacquire}, title: an extension takes keys anew that have run out, violated: [no-stale-write]}
-  - {params: {pauses: anywhere}, title: the stop may also come after the extension, violated: [no-stale-write]}
+  - {params: {extend: reacquire}, title: an extension sets expired keys again, violated: [no-stale-write]}
+  - {params: {pauses: anywhere}, title: the pause can also come after the extension, violated: [no-stale-write]}
 ---
 name: redlock-extend-reacquire
 spec: redlock.murphi
-title: Redlock, an extension takes keys anew that have run out
+title: Redlock; extending sets expired keys
 family: quorum
 backend: Redlock (several Redis nodes)
 products: ["redlock-rb before its fix", "redsync with SetNX on extend"]
@@ -114,11 +119,11 @@ faults: pause
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: unsafe
 repairs:
-  - {params: {extend: owner}, title: an extension prolongs only keys that still have its value}
+  - {params: {extend: owner}, title: the holder extends its own keys before it writes}
 ---
 name: redlock-blind-release
 spec: redlock.murphi
-title: Redlock, a release deletes the key whoever has it
+title: Redlock; release does not compare
 family: quorum
 backend: Redlock (several Redis nodes)
 params: {release: blind}
@@ -126,4 +131,4 @@ faults: none
 properties: [no-stale-write, grant-exclusion, no-false-start, no-wrong-release, recoverable]
 verdict: unsafe
 repairs:
-  - {params: {release: compare}, title: a node compares the value before it drops its key}
+  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}

@@ -1,93 +1,95 @@
 name: etcd
 spec: etcd.murphi
-title: "etcd lock, no guard at the storage"
+title: etcd mutex without fencing
 family: queue
 backend: etcd
-products: ["etcd client v3 concurrency.Mutex", "etcdctl lock"]
-params: {}
+products: ["etcd client v3 concurrency.Mutex"]
 durations: {ttl: 60s}
 verdict: unsafe
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a create revision lower than one it has seen}
-  - {params: {guard: in-store}, title: "data in etcd, written only if the create revision of the own key is still the same"}
-  - {params: {guard: token-sequence}, title: "storage takes each revision and number once, in order"}
-  - {params: {guard: in-store-sequence}, title: the same transaction also checks the number of the write}
-  - {params: {leader-check: always}, title: a server makes sure that it leads before it revokes or prolongs a lease}
-  - {params: {release: by-revision}, title: the service deletes the key only if it has the revision that the client was told}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
+  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
+  - {params: {release: by-revision}, title: the delete compares the key's revision}
 ---
 name: etcd-fencing
 spec: etcd.murphi
-title: etcd lock with the create revision as a token that storage checks
+title: etcd mutex with revisions as tokens
 family: queue
 backend: etcd
 products: ["etcd client v3 with a store that keeps the highest revision"]
 params: {guard: reject-lower}
 durations: {ttl: 60s}
 verdict: safe
+assumes: {that: storage checks the token atomically with every write}
 repairs:
-  - {params: {reads: fenced}, title: reads carry the revision too}
-  - {params: {guard: token-sequence}, title: "storage takes each revision and number once, in order"}
-  - {params: {recheck: "yes"}, title: a client that has waited looks at its own key}
-  - {params: {session: fresh}, title: a session for each attempt}
+  - {params: {reads: fenced}, title: reads carry the token too}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
+  - {params: {session: fresh}, title: one session per attempt}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the token, violated: [no-stale-write]}
-  - {params: {recheck: "no"}, title: a client that has waited does not look at its own key, violated: [no-false-start]}
-  - {params: {exit: leaves}, title: keep-alives go on for a client that has ended, violated: [recoverable]}
-  - {params: {leader-check: never}, title: a deposed leader revokes leases by its old table, faults: stale-leader, violated: [grant-exclusion]}
-  - {params: {session: kept}, title: a client keeps its session, faults: delay, violated: [grant-exclusion, no-false-start, no-wrong-release]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-false-start]}
+  - {params: {exit: leaves}, title: keep-alives continue after the client exits, violated: [recoverable]}
+  - {params: {leader-check: never}, title: a deposed leader revokes leases, faults: stale-leader, violated: [grant-exclusion]}
+  - {params: {session: kept}, title: one session per client, faults: delay, violated: [grant-exclusion, no-false-start, no-wrong-release]}
 ---
 name: etcd-in-store
 spec: etcd.murphi
-title: "etcd lock for data in etcd: each write is a transaction that compares the create revision of the own key"
+title: etcd mutex checked by each write
 family: queue
 backend: etcd
 products: ["etcd client v3 concurrency.Mutex.IsOwner"]
 params: {guard: in-store}
 durations: {ttl: 60s}
 verdict: safe
+assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {guard: in-store-sequence}, title: the transaction also checks the number of the write}
-  - {params: {recheck: "yes"}, title: a client that has waited looks at its own key}
-  - {params: {session: fresh}, title: a session for each attempt}
-  - {params: {leader-check: always}, title: a server makes sure that it leads before it revokes or prolongs a lease}
+  - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
+  - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
+  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 weakened:
-  - {params: {guard: none}, title: the transaction does not compare, violated: [no-stale-write]}
-  - {params: {recheck: "no"}, title: a client that has waited does not look at its own key, violated: [no-false-start]}
-  - {params: {exit: leaves}, title: keep-alives go on for a client that has ended, violated: [recoverable]}
-  - {params: {leader-check: never}, title: a deposed leader revokes leases by its old table, faults: stale-leader, violated: [grant-exclusion, no-wrong-refusal]}
-  - {params: {session: kept}, title: a client keeps its session, faults: delay, violated: [grant-exclusion, no-wrong-refusal, no-false-start, no-wrong-release]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-false-start]}
+  - {params: {exit: leaves}, title: keep-alives continue after the client exits, violated: [recoverable]}
+  - {params: {leader-check: never}, title: a deposed leader revokes leases, faults: stale-leader, violated: [grant-exclusion, no-wrong-refusal]}
+  - {params: {session: kept}, title: one session per client, faults: delay, violated: [grant-exclusion, no-wrong-refusal, no-false-start, no-wrong-release]}
 ---
 name: etcd-no-recheck
 spec: etcd.murphi
-title: "etcd lock, a client that has waited believes without a look at its own key; faults hit waiting clients only"
+title: etcd waiter does not recheck its key
 family: queue
 backend: etcd
-products: ["etcd client v3 as of 3.4.3"]
+products: ["etcd client v3, every 3.4 release"]
 params: {recheck: "no", hits: waiters}
 durations: {ttl: 60s}
 verdict: unsafe
 repairs:
-  - {params: {recheck: "yes"}, title: a client that has waited looks at its own key}
+  - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
 ---
 name: etcd-recheck
 spec: etcd.murphi
-title: "etcd lock, faults hit waiting clients only"
+title: etcd waiter rechecks its key
 family: queue
 backend: etcd
-products: ["etcd client v3 with a look at the own key after the wait"]
+products: ["etcd client v3 from 3.5.0"]
 params: {hits: waiters}
 durations: {ttl: 60s}
 verdict: safe
+assumes: {that: faults hit only waiting clients}
 repairs:
-  - {params: {leader-check: always}, title: a server makes sure that it leads before it revokes or prolongs a lease}
+  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 weakened:
-  - {params: {recheck: "no"}, title: a client that has waited does not look at its own key, violated: [no-stale-write, no-false-start]}
+  - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-stale-write, no-false-start]}
   - {params: {hits: anyone}, title: faults hit holders too, violated: [no-stale-write]}
-  - {params: {exit: leaves}, title: keep-alives go on for a client that has ended, violated: [recoverable]}
+  - {params: {exit: leaves}, title: keep-alives continue after the client exits, violated: [recoverable]}
 ---
 name: etcd-deposed-leader
 spec: etcd.murphi
-title: "etcd lock, a deposed leader revokes leases and answers keep-alives"
+title: etcd with a deposed leader still serving
 family: queue
 backend: etcd
 products: ["etcd servers without a check of leadership"]
@@ -96,11 +98,11 @@ durations: {ttl: 60s}
 faults: stale-leader
 verdict: unsafe
 repairs:
-  - {params: {leader-check: always}, title: a server makes sure that it leads before it revokes or prolongs a lease}
+  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 ---
 name: etcd-shared-session
 spec: etcd.murphi
-title: "etcd lock, one session shared by all clients"
+title: etcd session shared by all clients
 family: queue
 backend: etcd
 products: ["etcd client v3, one Session for several workers"]
@@ -110,12 +112,12 @@ faults: none
 properties: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion]
 verdict: unsafe
 repairs:
-  - {params: {session: fresh}, title: a session for each attempt}
-  - {params: {session: kept}, title: a session for each client}
+  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {session: kept}, title: one session per client}
 ---
 name: etcd-kept-session
 spec: etcd.murphi
-title: "etcd lock, a client keeps its session and does not wait for the answer to its deletion"
+title: etcd session reused after a late delete
 family: queue
 backend: etcd
 products: ["etcd client v3, one Session for each process"]
@@ -124,12 +126,12 @@ durations: {ttl: 60s}
 faults: delay
 verdict: unsafe
 repairs:
-  - {params: {session: fresh}, title: a session for each attempt}
-  - {params: {release: by-revision}, title: the service deletes the key only if it has the revision that the client was told}
+  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {release: by-revision}, title: the delete compares the key's revision}
 ---
 name: etcd-mixed-revisions
 spec: etcd.murphi
-title: "etcd lock, some holders show the create revision of their key, some the revision of an answer"
+title: etcd with mixed revisions as tokens
 family: queue
 backend: etcd
 products: ["etcd client v3, Mutex.Header and Mutex.Key"]
@@ -138,12 +140,12 @@ durations: {ttl: 60s}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {token: header}, title: all show the revision of the answer that made them holders}
-  - {params: {token: counter}, title: all show the create revision of their key}
+  - {params: {token: header}, title: every holder uses the granting response's revision}
+  - {params: {token: counter}, title: every holder uses its key's create revision}
 ---
 name: etcd-left-behind
 spec: etcd.murphi
-title: "etcd lock, keep-alives go on for a client that has ended"
+title: etcd session that outlives its client
 family: queue
 backend: etcd
 products: ["etcd client v3, a Session that outlives its worker"]
@@ -152,4 +154,4 @@ durations: {ttl: 60s}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {exit: closes}, title: a client that ends closes its session}
+  - {params: {exit: closes}, title: an exiting client closes its session}

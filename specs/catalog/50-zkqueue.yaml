@@ -1,56 +1,57 @@
 name: zkqueue
 spec: zkqueue.murphi
-title: ZooKeeper's queue of sequential ephemeral znodes, no guard at the storage
+title: ZooKeeper lock without fencing
 family: queue
 backend: ZooKeeper
-products: ["Apache Curator InterProcessMutex", "kazoo Lock"]
-params: {}
+products: ["ZooKeeper lock recipe"]
 durations: {session-timeout: 40s}
 verdict: unsafe
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a czxid lower than one it has seen}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
-  - {params: {guard: in-store}, title: the write is one transaction with a check of the lock node}
-  - {params: {suspended: stops-in-time}, title: a holder without a connection stops before its session can end}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
+  - {params: {suspended: stops-in-time}, title: a disconnected holder stops before its session can expire}
 ---
 name: zkqueue-fencing
 spec: zkqueue.murphi
-title: ZooKeeper queue with czxids as tokens that storage checks
+title: ZooKeeper lock with czxids as tokens
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator with the czxid of the lock node"]
 params: {guard: reject-lower}
 durations: {session-timeout: 40s}
 verdict: safe
+assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {guard: token-sequence}, title: "storage takes each token and number once, in order"}
-  - {params: {repair: "yes"}, title: a client that has lost an answer looks for its GUID}
-  - {params: {resend: "yes"}, title: a deletion is sent until it is known to be done}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - {params: {repair: "yes"}, title: a client looks for its GUID after a lost response}
+  - {params: {resend: "yes"}, title: a delete is retried until it succeeds}
 weakened:
-  - {params: {guard: none}, title: storage does not look at the token, violated: [no-stale-write]}
-  - {faults: loss, params: {repair: "no"}, title: a client that has lost an answer does not look for its GUID, violated: [recoverable]}
-  - {faults: loss, params: {resend: "no"}, title: a deletion that was lost is not sent again, violated: [recoverable]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {faults: loss, params: {repair: "no"}, title: a client does not look for its GUID after a lost response, violated: [recoverable]}
+  - {faults: loss, params: {resend: "no"}, title: a lost delete is not retried, violated: [recoverable]}
 ---
 name: zkqueue-in-store
 spec: zkqueue.murphi
-title: ZooKeeper queue for data in ZooKeeper, written in one transaction with a check of the lock node
+title: ZooKeeper lock checked by each write
 family: queue
 backend: ZooKeeper
 products: ["ZooKeeper multi with a version check", "Kafka controller with its epoch node"]
 params: {guard: in-store}
 durations: {session-timeout: 40s}
 verdict: safe
+assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {guard: in-store-sequence}, title: the transaction also checks the number of the write}
-  - {params: {recheck: "yes"}, title: a client that has waited lists again before it believes}
+  - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
+  - {params: {recheck: "yes"}, title: a notified waiter lists the znodes again}
 weakened:
-  - {params: {guard: none}, title: the write does not look at the lock node, violated: [no-stale-write]}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, title: "a client that has waited believes when it is told, though another is first", violated: [no-false-start, fifo]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, title: a notified waiter starts although another is first, violated: [no-false-start, fifo]}
 ---
 name: zkqueue-sequence-token
 spec: zkqueue.murphi
-title: ZooKeeper queue with the suffix of the node's name as token
+title: Znode sequence numbers as tokens
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator, container parents"]
@@ -64,7 +65,7 @@ repairs:
 ---
 name: zkqueue-herd
 spec: zkqueue.murphi
-title: ZooKeeper queue where every waiting client watches the parent
+title: Every waiter watches the parent znode
 family: queue
 backend: ZooKeeper
 products: ["lock recipes without predecessor watches"]
@@ -73,11 +74,11 @@ durations: {session-timeout: 40s}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {watch: before}, title: each watches the node before its own}
+  - {params: {watch: before}, title: each waiter watches the znode before its own}
 ---
 name: zkqueue-orphan
 spec: zkqueue.murphi
-title: ZooKeeper queue where a node whose answer was lost is not looked for
+title: Znode orphaned by a lost response
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator before CURATOR-79", "semaphores before CURATOR-335"]
@@ -86,11 +87,11 @@ durations: {session-timeout: 40s}
 faults: loss
 verdict: unsafe
 repairs:
-  - {params: {repair: "yes"}, title: a client that has lost an answer looks for its GUID}
+  - {params: {repair: "yes"}, title: a client looks for its GUID after a lost response}
 ---
 name: zkqueue-interrupted
 spec: zkqueue.murphi
-title: ZooKeeper queue where a waiter that gives up leaves its node behind
+title: Znode orphaned by an interrupted waiter
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator before CURATOR-79"]
@@ -99,12 +100,12 @@ durations: {session-timeout: 40s}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {interrupt: deletes}, title: a waiter that gives up deletes its node}
-  - {params: {interrupt: never}, title: nobody gives up}
+  - {params: {interrupt: deletes}, title: an interrupted waiter deletes its znode}
+  - {params: {interrupt: never}, title: waiters are never interrupted}
 ---
 name: zkqueue-release-forgotten
 spec: zkqueue.murphi
-title: ZooKeeper queue where a deletion that was lost is not sent again
+title: Lost znode delete is not retried
 family: queue
 backend: ZooKeeper
 params: {resend: "no", guard: reject-lower}
@@ -112,38 +113,39 @@ durations: {session-timeout: 40s}
 faults: loss
 verdict: unsafe
 repairs:
-  - {params: {resend: "yes"}, title: a deletion is sent until it is known to be done}
+  - {params: {resend: "yes"}, title: a delete is retried until it succeeds}
 ---
 name: zkqueue-no-recheck
 spec: zkqueue.murphi
-title: ZooKeeper queue where a waiter believes as soon as it is told
+title: Notified waiter does not list again
 family: queue
 backend: ZooKeeper
 params: {recheck: "no", hits: waiters}
 durations: {session-timeout: 40s}
 verdict: unsafe
 repairs:
-  - {params: {recheck: "yes"}, title: a client that has waited lists again before it believes}
+  - {params: {recheck: "yes"}, title: a notified waiter lists the znodes again}
 ---
 name: zkqueue-suspended
 spec: zkqueue.murphi
-title: ZooKeeper queue where a holder without a connection stops before its session can end
+title: Disconnected holder stops in time
 family: queue
 backend: ZooKeeper
-products: ["Apache Curator, SUSPENDED taken as lost"]
+products: ["Apache Curator, SUSPENDED treated as lost"]
 params: {suspended: stops-in-time}
 durations: {session-timeout: 40s}
 faults: partition
 verdict: safe
+assumes: {that: a disconnected holder stops before its session expires}
 repairs:
-  - {params: {guard: reject-lower}, title: storage refuses a czxid lower than one it has seen}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
 weakened:
-  - {params: {suspended: stops}, title: the stop may come late, violated: [no-stale-write]}
-  - {params: {session: recreated}, title: the holder goes on in a new session, violated: [no-stale-write]}
+  - {params: {suspended: stops}, title: the holder may stop too late, violated: [no-stale-write]}
+  - {params: {session: recreated}, title: the holder continues in a new session, violated: [no-stale-write]}
 ---
 name: zkqueue-session-recreated
 spec: zkqueue.murphi
-title: ZooKeeper queue where the library silently opens a new session
+title: Library silently opens a new session
 family: queue
 backend: ZooKeeper
 products: ["client libraries that retry across sessions"]
@@ -152,12 +154,12 @@ durations: {session-timeout: 40s}
 faults: partition
 verdict: unsafe
 repairs:
-  - {params: {session: keeps}, title: the client learns that its session has ended}
-  - {params: {guard: reject-lower}, title: storage refuses a czxid lower than one it has seen}
+  - {params: {session: keeps}, title: the client learns that its session expired}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
 ---
 name: zkqueue-old-path
 spec: zkqueue.murphi
-title: ZooKeeper queue where a client takes the node of its old session for its own
+title: Client adopts its old session's znode
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator LeaderLatch before CURATOR-696"]
@@ -166,4 +168,4 @@ durations: {session-timeout: 40s}
 faults: partition=1
 verdict: unsafe
 repairs:
-  - {params: {lost: timer}, title: the client looks whose session the node belongs to}
+  - {params: {lost: timer}, title: the client checks which session owns the znode}

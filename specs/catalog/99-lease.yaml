@@ -1,9 +1,8 @@
 name: lease
 spec: lease.murphi
-title: LEASE(K,R), the small reference system for comparing engines
+title: LEASE(K,R), for comparing model checkers
 family: reference
 backend: Reference model
-params: {}
 verdict: safe
 weakened:
-  - {params: {guard: none}, title: storage does not look at the token, violated: [no-stale-write]}
+  - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}

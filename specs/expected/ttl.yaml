@@ -262,3 +262,34 @@ ttl-zombie-renewal:
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 8881, transitions: 33675, depth: 36}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 2409, transitions: 8480, depth: 38}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 1454, transitions: 5200, depth: 36}
+
+ttl-watchdog-stops:
+  - {verdict: safe, states: 88, transitions: 378, depth: 16, seconds: 0.1, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 13, states: 4479, transitions: 18200, depth: 45}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 13, states: 4479, transitions: 18200, depth: 45}
+  - {faults: crash, verdict: safe, states: 102, transitions: 354, depth: 15, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 13, states: 6733, transitions: 31855, depth: 44}
+  - {faults: loss, verdict: safe, states: 88, transitions: 338, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write, applied-in-order], length: 14, states: 4872, transitions: 21671, depth: 42}
+  - {faults: renewal-stops, verdict: safe, states: 52, transitions: 150, depth: 15, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 13, states: 8604, transitions: 44038, depth: 44}
+  - {faults: clock-jump, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 10244, transitions: 40907, depth: 38}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 2802, transitions: 10094, depth: 39}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 1693, transitions: 6168, depth: 38}
+
+ttl-error-as-success:
+  - {verdict: unsafe, violated: [no-stale-write], length: 9, states: 6873, transitions: 23573, depth: 46, seconds: 0.1}
+  - {faults: none, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
+  - {faults: crash, verdict: safe, states: 81, transitions: 254, depth: 15, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 13, states: 1311, transitions: 4533, depth: 38}
+  - {faults: duplicate, verdict: unsafe, violated: [no-stale-write, applied-in-order], length: 14, states: 3472, transitions: 13530, depth: 41}
+  - {faults: renewal-stops, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 13, states: 1848, transitions: 7251, depth: 40}
+  - {faults: clock-jump, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 1601, transitions: 4472, depth: 32}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 11, states: 505, transitions: 1204, depth: 36}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 294, transitions: 717, depth: 32}
