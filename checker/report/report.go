@@ -21,6 +21,7 @@ type Report struct {
 
 	Command  string             // the arguments of "lockcheck check" that repeat the check
 	Owners   Owners             // the party that each variable belongs to
+	Queue    string             // the variable with the role "queue", if any
 	Meanings map[string]Meaning // by property name
 	Notes    []string           // remarks on this verdict
 

@@ -1,0 +1,172 @@
+// Package describe puts results into words, so that text, Markdown, HTML and
+// pictures all make the same statements. It does no layout and no escaping.
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+)
+
+// Verdict returns SAFE, UNSAFE or INCOMPLETE.
+func Verdict(r *report.Report) string { return strings.ToUpper(r.Result.Verdict.String()) }
+
+// Subtitle returns what follows the model's name in a headline. A vacuous
+// verdict says so in place of the title.
+func Subtitle(r *report.Report) string {
+	if r.Vacuous != "" {
+		return "vacuous: " + r.Vacuous
+	}
+	return r.Model.Title
+}
+
+// Claim states the verdict in sentences. It needs neither repairs nor margin.
+func Claim(r *report.Report) []string {
+	res := r.Result
+	switch q := r.Violation(); {
+	case q != nil:
+		first := fmt.Sprintf("%s is violated after %s, %s.", q.Name, prose.Plural(len(q.Trace.Steps), "step"), scene.FaultCount(q.Trace))
+		if scene.Counterexample(r) == nil {
+			return nonEmpty(first, countText(r, q))
+		}
+		return nonEmpty(first, countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace))
+	case res.Verdict == checker.Safe:
+		return []string{fmt.Sprintf("%s in every reachable state (%s).", AllHold(res), Counts(res))}
+	case res.Verdict == checker.Unsafe:
+		return nil
+	case r.Run != nil:
+		text := "A run of " + prose.Plural(len(r.Run.Steps), "step")
+		if len(r.Run.Steps) > 0 {
+			text += ", " + scene.FaultCount(r.Run)
+		}
+		if res.Limit != nil {
+			text += "; " + report.LimitText(res.Limit)
+		}
+		return []string{text + "."}
+	case res.Limit == nil:
+		return []string{"The search did not finish."}
+	}
+	return []string{prose.Sentence(report.LimitText(res.Limit)), boundedClaim(res)}
+}
+
+func nonEmpty(texts ...string) []string {
+	return slices.DeleteFunc(texts, func(s string) bool { return s == "" })
+}
+
+// Warnings returns what weakens the verdict.
+func Warnings(r *report.Report) []string {
+	var missed string
+	if names := Covers(r.Result, false); names != "" && r.Result.Verdict == checker.Safe {
+		missed = "But never exercised: " + names
+	}
+	return append(nonEmpty(missed, ImpossibleFaults(r)), r.Caveats...)
+}
+
+// ImpossibleFaults names the enabled faults that a SAFE search never injected.
+func ImpossibleFaults(r *report.Report) string {
+	var kinds []string
+	for _, f := range r.Config.Faults {
+		injected := func(c checker.RuleCount) bool { return c.Enabled > 0 && slices.Contains(f.Rules, c.Name) }
+		if !slices.ContainsFunc(r.Result.Rules, injected) {
+			kinds = append(kinds, f.Kind)
+		}
+	}
+	if kinds == nil || r.Result.Verdict != checker.Safe {
+		return ""
+	}
+	return "With these parameters no fault of this kind can happen: " + strings.Join(kinds, ", ")
+}
+
+// approximation warns if a timed counterexample uses an over-approximated fault.
+func approximation(r *report.Report, t *checker.Trace) string {
+	kinds := slices.DeleteFunc([]string{"freeze", "clock-jump"}, func(kind string) bool {
+		return !slices.ContainsFunc(t.Steps, func(s checker.Step) bool { return s.Fault == kind })
+	})
+	if r.Config.Timing != "bounded" || len(kinds) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("The model over-approximates %s, so this may be a false alarm.", strings.Join(kinds, " and "))
+}
+
+// boundedClaim states what a search that stopped at a limit has still shown.
+func boundedClaim(res *checker.Result) string {
+	size := prose.Plural(res.States, "state") + ", " + prose.Plural(res.Transitions, "transition") + "."
+	switch l := res.Limit; {
+	case l.Kind == checker.LimitWalks, l.Kind == checker.LimitOneRun:
+		return "Nothing is claimed."
+	case l.Kind == "never exercised":
+		return "Every reachable state was visited and nothing is violated: " + size
+	case l.Kind == "tokens":
+		return "What is claimed: no violation within at most that many tokens; " + size
+	case l.Depth < 0:
+		return "Nothing is claimed; " + size
+	}
+	return fmt.Sprintf("What is claimed: no violation within %s of the start; %s", prose.Plural(res.Limit.Depth, "step"), size)
+}
+
+// AllHold says that the properties of a SAFE result hold.
+func AllHold(res *checker.Result) string {
+	n := len(res.Properties)
+	switch n {
+	case 0:
+		return "No property was selected; no run-time error"
+	case 1:
+		return res.Properties[0].Name + " holds"
+	}
+	return fmt.Sprintf("All %d properties hold", n)
+}
+
+// Counts returns the size of a search.
+func Counts(res *checker.Result) string {
+	text := prose.Plural(res.States, "state")
+	if res.Zones > 0 {
+		text += ", " + prose.Plural(res.Zones, "zone")
+	}
+	return fmt.Sprintf("%s, %s, depth %d", text, prose.Plural(res.Transitions, "transition"), res.Depth)
+}
+
+// Meaning says what a property guarantees, or "" if that is unknown.
+func Meaning(r *report.Report, q checker.PropertyResult) string {
+	switch q.Kind {
+	case "run-time":
+		return "no rule fails at run time"
+	case "deadlock":
+		return "every reachable state has a next step"
+	}
+	return r.Meanings[q.Name].Says
+}
+
+// Decision says whether a property holds.
+func Decision(q checker.PropertyResult) string {
+	switch q.Decision {
+	case checker.Holds:
+		return "holds"
+	case checker.Violated:
+		return "VIOLATED after " + prose.Plural(q.Depth, "step")
+	}
+	return "undecided"
+}
+
+// Command returns the command line that repeats the check, or "".
+func Command(r *report.Report) string {
+	switch {
+	case r.Command == "":
+		return ""
+	case r.Next > 0:
+		return fmt.Sprintf("lockcheck check %s --next=%d", r.Command, r.Next)
+	}
+	return "lockcheck check " + r.Command
+}
+
+// NoTrace explains why a report has no trace to draw.
+func NoTrace(r *report.Report) string {
+	if q := r.Violation(); q != nil && q.Shortest != nil {
+		return r.Model.Name + ": " + noNext(r, q)
+	}
+	return fmt.Sprintf("%s is %s: there is no counterexample to show.", r.Model.Name, Verdict(r))
+}

@@ -1,0 +1,270 @@
+package describe
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// Fact is a label with one or more statements.
+type Fact struct {
+	Label string
+	Texts []string
+}
+
+// Facts is a list of facts, none of them empty.
+type Facts []Fact
+
+// With appends a fact, unless all its texts are empty.
+func (f Facts) With(label string, texts ...string) Facts {
+	if texts = nonEmpty(slices.Clone(texts)...); len(texts) == 0 {
+		return f
+	}
+	return append(f, Fact{label, texts})
+}
+
+// Request describes what was checked.
+func Request(r *report.Report) Facts {
+	c := &r.Config
+	var params []string
+	for _, p := range c.Params {
+		params = append(params, p.Flag+" "+p.Value)
+	}
+	switch {
+	case c.Unbounded:
+		params = append(params, "any number of acquisitions")
+	case c.Rounds == "1":
+		params = append(params, "at most 1 acquisition per client")
+	case c.Rounds != "":
+		params = append(params, "at most "+c.Rounds+" acquisitions per client")
+	}
+	return Facts{}.
+		With("Product", Product(r.Product)).
+		With("Sources", sources(r.Product)...).
+		With("Checked for", strings.Join(params, ", ")).
+		With("Faults", Faults(c)).
+		With("Timing", Timing(c)).
+		With("Margin", MarginValues(r.Margin))
+}
+
+// Product says which model and values stand for a product; "" for nil.
+func Product(p *report.Product) string {
+	if p == nil {
+		return ""
+	}
+	text, separator := p.Name+", modelled as "+p.Protocol, " with "
+	for _, v := range p.Values {
+		text += separator + v.Flag + " " + v.Value
+		if v.Source == "" {
+			text += " (example)"
+		}
+		separator = ", "
+	}
+	return text
+}
+
+func sources(p *report.Product) []string {
+	if p == nil {
+		return nil
+	}
+	var all []string
+	for _, v := range p.Values {
+		if !slices.Contains(all, v.Source) {
+			all = append(all, v.Source)
+		}
+	}
+	return all
+}
+
+// Faults lists the enabled faults with their budgets, then the disabled ones.
+func Faults(c *report.Config) string {
+	var parts []string
+	bounded := slices.ContainsFunc(c.Faults, func(f report.Fault) bool { return f.Budget != nil })
+	for _, f := range c.Faults {
+		switch {
+		case f.Budget == nil && bounded:
+			parts = append(parts, f.Kind+" (any number)")
+		case f.Budget == nil:
+			parts = append(parts, f.Kind)
+		case f.Per != "":
+			parts = append(parts, fmt.Sprintf("%s (at most %d per %s's hold)", f.Kind, *f.Budget, f.Per))
+		default:
+			parts = append(parts, fmt.Sprintf("%s (at most %d)", f.Kind, *f.Budget))
+		}
+	}
+	text := strings.Join(parts, ", ")
+	switch {
+	case len(parts) == 0 && len(c.FaultsOff) == 0:
+		return ""
+	case len(parts) == 0:
+		text = "none"
+	case !bounded && len(parts) == 1:
+		text += ", any number of times"
+	case !bounded:
+		text += ", any number of each"
+	}
+	if len(c.FaultsOff) > 0 {
+		text += "; off: " + strings.Join(c.FaultsOff, ", ")
+	}
+	return text
+}
+
+// Timing describes the timing mode and the durations that matter in it.
+func Timing(c *report.Config) string {
+	if c.Timing == "" {
+		return ""
+	}
+	if c.Timing != "bounded" {
+		return "any (no assumption on speeds; a lease ends early only with a cause)"
+	}
+	var given, defaults []string
+	for _, d := range c.Durations {
+		switch text := d.Flag + " " + d.Value; {
+		case d.Idle:
+		case d.Default:
+			defaults = append(defaults, text)
+		default:
+			given = append(given, text)
+		}
+	}
+	text := "bounded: " + strings.Join(given, ", ")
+	switch {
+	case len(defaults) > 0 && len(given) > 0:
+		text += "; by default "
+	case len(defaults) > 0:
+		text += "by default "
+	}
+	return text + strings.Join(defaults, ", ")
+}
+
+// Skipped lists the properties that were not checked, with the reasons.
+func Skipped(r *report.Report) Facts {
+	var texts []string
+	for _, s := range r.Skipped {
+		text := s.Name
+		if why := nonEmpty(s.Reason, s.Flags); len(why) > 0 {
+			text += " (" + strings.Join(why, "; use ") + ")"
+		}
+		texts = append(texts, text)
+	}
+	return Facts{}.With("Skipped", texts...)
+}
+
+// Names lists the properties with a decision, except the one that is shown.
+func Names(r *report.Report, d checker.Decision) string {
+	var names []string
+	shown := r.Violation()
+	for i := range r.Result.Properties {
+		switch q := &r.Result.Properties[i]; {
+		case q == shown || q.Decision != d:
+		case d == checker.Violated:
+			names = append(names, fmt.Sprintf("%s (%s)", q.Name, prose.Plural(q.Depth, "step")))
+		default:
+			names = append(names, q.Name)
+		}
+	}
+	return strings.Join(names, ", ")
+}
+
+// Undecided names the undecided properties and the flag that decides them.
+func Undecided(r *report.Report) string {
+	names := Names(r, checker.Undecided)
+	if names != "" && r.DecideWith != "" {
+		names += "; decide with " + r.DecideWith
+	}
+	return names
+}
+
+// Covers lists the covers that were reached, or those that were not.
+func Covers(res *checker.Result, reached bool) string {
+	var names []string
+	for _, c := range res.Covers {
+		if c.Reached == reached {
+			names = append(names, c.Name)
+		}
+	}
+	return strings.Join(names, "; ")
+}
+
+// Coverage says what a search without a violation exercised.
+func Coverage(res *checker.Result) Facts {
+	facts := Facts{}.With("Exercised", Covers(res, true))
+	if res.Verdict != checker.Safe {
+		return facts.With("Not (yet) exercised:", Covers(res, false))
+	}
+	done := map[string]bool{} // by name, which several rules may share
+	for _, c := range res.Rules {
+		done[c.Name] = done[c.Name] || c.Taken > 0
+	}
+	var unused []string
+	for _, c := range res.Rules {
+		if !c.Off && !done[c.Name] {
+			unused, done[c.Name] = append(unused, c.Name), true
+		}
+	}
+	if unused != nil {
+		facts = facts.With("Never taken", "rules "+strings.Join(unused, ", "))
+	}
+	return facts
+}
+
+var origins = map[report.Origin]string{
+	report.Replayed:  "a file; every step and every value in it was checked again",
+	report.Simulated: "a random walk",
+	report.Stepped:   "steps taken by hand",
+}
+
+// Method says how the result was obtained: by search, simulation or replay.
+func Method(r *report.Report) Facts {
+	switch res := r.Result; {
+	case r.Walks != nil:
+		return walks(r)
+	case r.Origin != "":
+		return Facts{}.With("Comes from", origins[r.Origin]+"; nothing is said about other runs")
+	case res.Limit != nil:
+		return Facts{}.With("Search", report.LimitText(res.Limit)+" after "+Counts(res))
+	}
+	return Facts{}.With("Search", "complete: "+Counts(r.Result))
+}
+
+func walks(r *report.Report) Facts {
+	w := r.Walks
+	method := []string{fmt.Sprintf("%s from seed %d, of at most %s; %s of them distinct, %s ended early. Each step was chosen uniformly among the enabled ones.",
+		prose.Plural(w.Runs, "random run"), w.Seed, prose.Plural(w.Steps, "step"), report.Number(int64(w.Distinct)), report.Number(int64(w.Ended)))}
+	if r.Result.Verdict == checker.Unsafe { // otherwise the claim says so
+		method = append(method, "Random walks prove nothing about other runs: `lockcheck check` visits every state.")
+	}
+	return Facts{}.With("Walks", method...).With("Violated", Hits(w.Violated, w.Runs)...).With("Met", Hits(w.Covered, w.Runs)...)
+}
+
+// Hits says in how many random runs each event occurred.
+func Hits(hits []checker.Hit, runs int) []string {
+	var texts, never []string
+	for _, h := range hits {
+		if h.Runs == 0 {
+			never = append(never, h.Name)
+			continue
+		}
+		texts = append(texts, fmt.Sprintf("%s: in %s of %s (%s), first after %s", h.Name, prose.Plural(h.Runs, "run"), report.Number(int64(runs)), percent(h.Runs, runs), prose.Plural(h.First, "step")))
+	}
+	if len(never) > 0 {
+		texts = append(texts, "never: "+strings.Join(never, ", "))
+	}
+	return texts
+}
+
+// percent formats a share to one decimal, never rounding it down to zero.
+func percent(n, of int) string {
+	if of == 0 {
+		return "0 %"
+	}
+	tenths := (2000*n + of) / (2 * of)
+	if tenths == 0 && n > 0 {
+		return "less than 0.1 %"
+	}
+	return fmt.Sprintf("%d.%d %%", tenths/10, tenths%10)
+}

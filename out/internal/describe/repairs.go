@@ -1,0 +1,84 @@
+package describe
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// Stops says whether a repair prevents a violation.
+type Stops uint8
+
+// The outcomes of checking a repair. StopsPerhaps means that a limit came first.
+const (
+	StopsPerhaps Stops = iota
+	StopsIt
+	StopsNot
+)
+
+// Remedy describes a repair and its effect on the violated property.
+func Remedy(m report.Remedy, property string) (Stops, string) {
+	text := m.Flags
+	if m.Title != "" {
+		text += ": " + m.Title
+	}
+	switch {
+	case m.Verdict == checker.Safe:
+		return StopsIt, fmt.Sprintf("%s (re-checked: SAFE, %s states)", text, report.Number(m.States))
+	case m.Property == checker.Violated:
+		return StopsNot, fmt.Sprintf("%s (still UNSAFE, %s)", text, prose.Plural(m.Steps, "step"))
+	case m.Property == checker.Holds && len(m.Others) == 0:
+		return StopsIt, fmt.Sprintf("%s (re-checked: %s holds; the other properties are undecided)", text, property)
+	case m.Property == checker.Holds:
+		return StopsIt, fmt.Sprintf("%s (re-checked: %s holds; but %s %s violated)", text, property,
+			strings.Join(m.Others, ", "), prose.Verb(len(m.Others), "is", "are"))
+	case len(m.Others) > 0:
+		return StopsPerhaps, fmt.Sprintf("%s (%s not decided; violated: %s)", text, property, strings.Join(m.Others, ", "))
+	}
+	return StopsPerhaps, fmt.Sprintf("%s (no violation in %s states, not decided)", text, report.Number(m.States))
+}
+
+// Remedies groups the repairs by whether they prevent the violation of a property.
+func Remedies(r *report.Report, property string) Facts {
+	groups := map[Stops][]string{}
+	for _, m := range r.Remedies {
+		stops, text := Remedy(m, property)
+		groups[stops] = append(groups[stops], text)
+	}
+	return Facts{}.
+		With("Would stop:", groups[StopsIt]...).
+		With("Instead:", counterfactualText(r.Counterfactual)).
+		With("Would not:", groups[StopsNot]...).
+		With("Unclear:", groups[StopsPerhaps]...)
+}
+
+// counterfactualText says where the schedule diverges under a repair, if it does.
+func counterfactualText(c *report.Counterfactual) string {
+	if c == nil || c.Divergence() == len(c.Steps) {
+		return ""
+	}
+	i := c.Divergence()
+	now := "this step is impossible: " + c.Steps[i].Reason
+	if c.Steps[i].Step != nil {
+		now = strings.TrimRight(c.Steps[i].Step.Say, ". ")
+	}
+	return fmt.Sprintf("with %s the same schedule diverges at step %d: %s", c.Flags, i+1, now)
+}
+
+// CounterfactualTitle introduces the schedule under a repair.
+func CounterfactualTitle(c *report.Counterfactual) string {
+	text := "The same schedule with " + c.Flags
+	if c.Title != "" {
+		text += ": " + c.Title
+	}
+	return text
+}
+
+// SameSteps says that a range of steps is unchanged under a repair.
+func SameSteps(from, to int) string {
+	return prose.Noun(to-from+1, "Step") + " " + prose.Range(strconv.Itoa(from), strconv.Itoa(to)) + " as above."
+}

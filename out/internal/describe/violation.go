@@ -1,0 +1,96 @@
+package describe
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/trace"
+	"lockcheck/model/murphi"
+	"lockcheck/out/internal/scene"
+)
+
+// Why says why a property is false at the end of its trace.
+func Why(r *report.Report, q *checker.PropertyResult) Facts {
+	t := q.Trace
+	var facts Facts
+	if m := r.Meanings[q.Name]; m.Broken == "" && m.Says != t.Why.Expr && t.Why.Failure == nil {
+		facts = facts.With("Promised:", m.Says)
+	}
+	label := "Why false:"
+	if t.Why.Failure != nil {
+		label = "Why:"
+	}
+	return facts.With(label, Reason(q), lastStep(r, t))
+}
+
+// Reason is [Falsified] for a property of any kind.
+func Reason(q *checker.PropertyResult) string {
+	w := q.Trace.Why
+	if q.Kind == "liveness" && w.Failure == nil && w.Expr != "" {
+		return "from here no sequence of fault-free steps reaches " + cmp.Or(w.FalseConjunct, w.Expr) + operands(w)
+	}
+	return Falsified(w)
+}
+
+// Falsified returns a text like "!stale is false: stale = true".
+func Falsified(w checker.Why) string {
+	if w.Failure != nil {
+		return Failure(w.Failure, w.Expr)
+	}
+	if expr := cmp.Or(w.FalseConjunct, w.Expr); expr != "" {
+		return expr + " is false" + operands(w)
+	}
+	return ""
+}
+
+func operands(w checker.Why) string {
+	var values []string
+	for _, v := range w.Values {
+		values = append(values, v.Path+" = "+v.New().String())
+	}
+	if values == nil {
+		return ""
+	}
+	return ": " + strings.Join(values, ", ")
+}
+
+// Failure describes a run-time error and its position.
+func Failure(f *murphi.Failure, expr string) string {
+	text := cmp.Or(f.Detail, expr)
+	if at := f.At.Start; at.Line > 0 {
+		text = fmt.Sprintf("%s:%d:%d: %s", path.Base(at.File), at.Line, at.Col, text)
+	}
+	return text
+}
+
+// lastStep describes the last step with its changes to global history variables.
+func lastStep(r *report.Report, t *checker.Trace) string {
+	if len(t.Steps) == 0 {
+		return ""
+	}
+	s := &t.Steps[len(t.Steps)-1]
+	parts := nonEmpty(strings.TrimRight(scene.Narration(s), ". "))
+	for _, c := range s.Changes {
+		if r.Owners.Of(c.Path) == report.History && Global(c.Ref()) {
+			parts = append(parts, fmt.Sprintf("%s %s -> %s", c.Path, c.Old(), c.New()))
+		}
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("step %d: %s", len(t.Steps), strings.Join(parts, "; "))
+}
+
+// Global reports whether ref is a top-level variable or a numbered element of
+// one, as opposed to a record field or a client's element.
+func Global(ref trace.Ref) bool {
+	s := ref.Selectors
+	return len(s) == 0 || len(s) == 1 && trace.ParseValue(s[0].Name).Kind == trace.Int
+}
+
+// Change returns a text like "at[A].phase: idle -> asking".
+func Change(c checker.Change) string { return fmt.Sprintf("%s: %s -> %s", c.Path, c.Old(), c.New()) }

@@ -1,0 +1,136 @@
+package html
+
+import (
+	"fmt"
+	"html/template"
+	"io"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/svg"
+)
+
+// Result writes the page of a check, on which one can step through the trace.
+// It shows fewer steps if that is needed to stay within maxBytes.
+func Result(w io.Writer, r *report.Report, maxBytes int) error {
+	for steps := MaxSteps; ; steps /= 2 {
+		text, err := execute(resultTemplate(), newPage(r, steps))
+		switch {
+		case err != nil:
+			return err
+		case len(text) <= maxBytes:
+			_, err = io.WriteString(w, text)
+			return err
+		case steps == 0:
+			return tooLarge(r.Model.Name, maxBytes)
+		}
+	}
+}
+
+// page is the data of result.html.
+type page struct {
+	verdict
+	Model                report.Model
+	Tool, About, Command string
+	Properties           []property
+	Bounded              *verdict // the timed result, if there is one
+	BoundedHeading       string
+
+	Traced                  bool // whether the remaining fields are set
+	Heading, Story, LeftOut string
+	Lanes                   template.HTML
+	Broken                  string // why the property is false, in one line
+	Why, Remedies           describe.Facts
+	Chains                  [][]scene.Point
+	Repaired                *schedule
+	Beliefs                 [][2]string
+	Data                    *view
+	Last                    int
+}
+
+type verdict struct {
+	Verdict, Class  string
+	Claim, Warnings []string
+	Facts           describe.Facts
+}
+
+type property struct{ Name, Class, Decision, Says string }
+
+// schedule is the counterexample under a repair, from where it diverges.
+type schedule struct {
+	Heading, Same string
+	Steps         []scheduleStep
+}
+
+type scheduleStep struct {
+	Number int
+	Text   string
+}
+
+func verdictOf(r *report.Report) verdict {
+	facts := append(describe.Request(r).With("Assumes", r.Assumptions...), describe.Method(r)...)
+	if r.Walks == nil && r.Origin == "" && r.Violation() == nil {
+		facts = slices.Concat(facts, describe.Skipped(r), describe.Coverage(r.Result))
+	}
+	return verdict{
+		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(),
+		Claim: append(describe.Claim(r), describe.TimingClaim(r)...), Warnings: describe.Warnings(r),
+		Facts: facts.With("Note", r.Notes...),
+	}
+}
+
+func newPage(r *report.Report, maxSteps int) *page {
+	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: describe.Subtitle(r), Command: describe.Command(r)}
+	for _, q := range r.Result.Properties {
+		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(q), describe.Meaning(r, q)})
+	}
+	if b := r.Bounded; b != nil {
+		p.Bounded, p.BoundedHeading = new(verdictOf(b)), prose.Sentence(describe.GivenDurations(&b.Config))
+	}
+	if q := scene.Shown(r); q != nil {
+		p.addTrace(r, q, maxSteps)
+	}
+	return p
+}
+
+func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps int) {
+	s := scene.Tail(r, q, maxSteps)
+	p.Traced, p.Heading, p.Last = true, "The run", len(q.Trace.Steps)
+	p.Data, p.Chains, p.Beliefs = viewOf(r, s), s.Chains(), scene.BeliefOf(q.Trace).Rows()
+	if s.Offset > 0 {
+		p.LeftOut = fmt.Sprintf("The run has %s; the first %s are left out here.", prose.Plural(p.Last, "step"), report.Number(int64(s.Offset)))
+	}
+	if q.Decision == checker.Violated {
+		p.Heading, p.Story = "How it happens", scene.Story(q.Trace)
+		p.Why, p.Remedies = describe.Why(r, q), describe.Remedies(r, q.Name)
+		if reason := describe.Reason(q); reason != "" {
+			p.Broken = "Here " + q.Name + " is violated: " + reason + "."
+		}
+	}
+	opt := svg.Options{Embedded: true}
+	if c := r.Counterfactual; c != nil && s.Offset <= c.Divergence() && c.Divergence() < len(c.Steps) {
+		opt.Repaired = &report.Counterfactual{Flags: c.Flags, Title: c.Title, Steps: c.Steps[s.Offset:]}
+		p.Repaired = scheduleOf(c)
+	}
+	p.Lanes = template.HTML(svg.Draw(r.Model.Name, s, opt))
+}
+
+func scheduleOf(c *report.Counterfactual) *schedule {
+	from := c.Divergence()
+	o := &schedule{Heading: describe.CounterfactualTitle(c)}
+	if from > 0 {
+		o.Same = describe.SameSteps(1, from)
+	}
+	for i, a := range c.Steps[from:] {
+		text := "impossible: " + a.Reason
+		if a.Step != nil {
+			text = a.Step.Say
+		}
+		o.Steps = append(o.Steps, scheduleStep{from + i + 1, text})
+	}
+	return o
+}

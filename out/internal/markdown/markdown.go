@@ -1,0 +1,208 @@
+// Package markdown renders results for pull requests and CI job summaries.
+package markdown
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/mermaid"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+)
+
+// MaxSize keeps a report below GitHub's limit of 1 MiB for a job summary.
+const MaxSize = 1_000_000
+
+// Result writes the verdict, the counterexample as a Mermaid diagram, and the
+// details in collapsed sections.
+func Result(w io.Writer, r *report.Report) error {
+	m := &document{r: r, q: scene.Shown(r)}
+	head := "### " + describe.Verdict(r) + ": " + Escape(r.Model.Name)
+	if subtitle := describe.Subtitle(r); subtitle != "" {
+		head += " (" + Escape(subtitle) + ")"
+	}
+	m.paragraph(head)
+	m.claim()
+	if m.q != nil {
+		m.trace()
+	}
+	m.request()
+	m.properties()
+	if b := r.Bounded; b != nil {
+		m.paragraph(Escape(prose.Sentence(describe.GivenDurations(&b.Config) + ": " + describe.Verdict(b))))
+	}
+	if command := describe.Command(r); command != "" {
+		m.paragraph("Again: " + Code(command))
+	}
+	_, err := io.WriteString(w, m.b.String())
+	return err
+}
+
+// Counterexample returns the story, diagram and collapsed details of a trace.
+func Counterexample(r *report.Report, q *checker.PropertyResult) string {
+	m := &document{r: r, q: q}
+	m.trace()
+	m.request()
+	return m.b.String()
+}
+
+type document struct {
+	b strings.Builder
+	r *report.Report
+	q *checker.PropertyResult // the trace to show, or nil
+}
+
+func (m *document) line(text string) { m.b.WriteString(text + "\n") }
+
+// paragraph writes text that is already escaped.
+func (m *document) paragraph(text string) { m.line(text + "\n") }
+
+func (m *document) claim() {
+	claim := strings.Join(describe.Claim(m.r), " ")
+	if q := m.r.Violation(); q != nil { // the claim starts with its name
+		m.paragraph(Code(q.Name) + " " + Escape(strings.TrimPrefix(claim, q.Name)))
+	} else {
+		m.paragraph(Escape(claim))
+	}
+	for _, text := range describe.Warnings(m.r) {
+		m.paragraph(Escape(text))
+	}
+}
+
+func (m *document) trace() {
+	violated := m.q.Decision == checker.Violated
+	if story := scene.Story(m.q.Trace); story != "" && violated {
+		const maxStory = 2000
+		m.paragraph("In short: " + Escape(prose.Truncate(story, maxStory)))
+	}
+	m.paragraph("```mermaid\n" + mermaid.Diagram(m.r, m.q) + "```")
+	for _, x := range m.r.Remedies {
+		if x.Verdict == checker.Safe {
+			text := "Would stop it: " + Code(x.Flags)
+			if x.Title != "" {
+				text += " (" + Escape(x.Title) + ")"
+			}
+			m.paragraph(text + ", checked again: SAFE")
+		}
+	}
+	m.folded("Steps and faults", m.steps)
+	if violated {
+		m.folded("Why, and who believed what", m.why)
+	}
+}
+
+// folded writes a collapsed section.
+func (m *document) folded(summary string, inside func()) {
+	m.line("<details><summary>" + Escape(summary) + "</summary>\n")
+	inside()
+	m.line("\n</details>\n")
+}
+
+// steps writes a table of as many steps as fit.
+func (m *document) steps() {
+	t, sc := m.q.Trace, scene.New(m.r, m.q)
+	times := scene.Times(t, scene.Nanoseconds)
+	m.line("| # | who | step | what happens | what changes |")
+	m.line("|--:|---|---|---|---|")
+	for i := range t.Steps {
+		if m.b.Len() > MaxSize/2 {
+			m.paragraph(fmt.Sprintf("\n%s left out: the report would be too long.", prose.Plural(len(t.Steps)-i, "step")))
+			return
+		}
+		s := &t.Steps[i]
+		step := Code(prose.Clip(strings.TrimSpace(s.Line + " " + scene.Call(s))))
+		if times != nil {
+			step += " at " + Escape(times[i])
+		}
+		if i == len(t.Steps)-1 && sc.Outcome != "" {
+			step += " **" + sc.Outcome + "**"
+		}
+		who := "environment"
+		switch lane := sc.Steps[i].Lane; {
+		case s.Fault != "":
+			who = "**fault " + Escape(prose.Clip(s.Fault)) + "**"
+		case !sc.Steps[i].External:
+			who = Escape(prose.Clip(sc.Parties[lane].Name))
+		}
+		m.line(fmt.Sprintf("| %d | %s | %s | %s | %s |", i+1, who, step, Escape(prose.Clip(scene.Narration(s))), m.changes(s)))
+	}
+}
+
+// changes lists a step's changes, without history variables.
+func (m *document) changes(s *checker.Step) string {
+	const maxChanges = 20
+	var all []string
+	more := 0
+	for _, c := range s.Changes {
+		switch {
+		case m.r.Owners.Of(c.Path) == report.History:
+		case len(all) == maxChanges:
+			more++
+		default:
+			all = append(all, Code(prose.Clip(describe.Change(c))))
+		}
+	}
+	if more > 0 {
+		all = append(all, fmt.Sprintf("and %d more", more))
+	}
+	return strings.Join(all, "<br>")
+}
+
+// why writes why the property is false, and who believed what.
+func (m *document) why() {
+	t := m.q.Trace
+	switch f := t.Why.Failure; {
+	case f != nil:
+		m.paragraph("Why: " + Escape(prose.Clip(describe.Failure(f, t.Why.Expr))))
+	case t.Why.Expr != "":
+		expr := cmp.Or(t.Why.FalseConjunct, t.Why.Expr)
+		m.paragraph("False: " + Code(prose.Clip(expr)))
+		for _, v := range t.Why.Values {
+			m.line("- " + Code(prose.Clip(v.Path+" = "+v.New().String())))
+		}
+	}
+	for _, row := range scene.BeliefOf(t).Rows() {
+		m.line("- " + Escape(row[0]+" "+prose.Clip(row[1])))
+	}
+}
+
+// request writes what was checked.
+func (m *document) request() {
+	c := &m.r.Config
+	m.folded("Checked for", func() {
+		for _, q := range c.Params {
+			m.line("- " + Code("--"+q.Flag+" "+q.Value))
+		}
+		facts := slices.Concat(describe.Request(m.r), describe.Skipped(m.r)).
+			With("assumes", m.r.Assumptions...).With("note", m.r.Notes...).With("search", describe.Counts(m.r.Result))
+		for _, f := range facts {
+			if f.Label == "Checked for" { // listed above, as flags
+				continue
+			}
+			for _, text := range f.Texts {
+				m.line("- " + strings.ToLower(f.Label) + ": " + Escape(text))
+			}
+		}
+		m.line("- by " + Escape(m.r.Tool) + ", model " + Code(m.r.Model.File) + " " + Code(m.r.Model.SHA256))
+	})
+}
+
+func (m *document) properties() {
+	m.folded("Properties", func() {
+		m.line("| property | decision | what it says |")
+		m.line("|---|---|---|")
+		for i, q := range m.r.Result.Properties {
+			if m.b.Len() > MaxSize*3/4 {
+				m.paragraph(fmt.Sprintf("\n%s more are left out: the report would be too long.", prose.Plural(len(m.r.Result.Properties)-i, "property")))
+				return
+			}
+			m.line(fmt.Sprintf("| %s | %s | %s |", Code(prose.Clip(q.Name)), Escape(describe.Decision(q)), Escape(prose.Clip(describe.Meaning(m.r, q)))))
+		}
+	})
+}

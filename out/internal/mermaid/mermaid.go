@@ -1,0 +1,199 @@
+// Package mermaid renders a trace as a Mermaid sequence diagram.
+package mermaid
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/scene"
+)
+
+// maxSize keeps a diagram below Mermaid's default limit of 50,000 characters.
+const maxSize = 48_000
+
+// Write writes the [Diagram] of q, or of the report's own trace if q is nil.
+func Write(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
+	_, err := io.WriteString(w, Diagram(r, cmp.Or(q, scene.Shown(r))))
+	return err
+}
+
+// Diagram returns the diagram of a property's trace. A step that receives a
+// message is an arrow from the sender, an external event is a note, and any other
+// step is a self-arrow. A client is active while it believes it holds the lock.
+func Diagram(r *report.Report, q *checker.PropertyResult) string {
+	if q == nil {
+		return "sequenceDiagram\n    participant p0 as lockcheck\n    Note over p0: " + escape(describe.NoTrace(r)) + "\n"
+	}
+	m := &diagram{scene: scene.New(r, q)}
+	m.believing = make([]bool, len(m.scene.Parties))
+	m.addSteps()
+	return m.head(r) + m.shortened() + m.tail()
+}
+
+type diagram struct {
+	scene     *scene.Scene
+	chunks    []chunk // by step
+	believing []bool  // by lane
+}
+
+// chunk is the text of one step. bars activates and deactivates clients.
+type chunk struct{ text, bars, closing string }
+
+func (m *diagram) line(b *strings.Builder, format string, args ...any) {
+	b.WriteString("    " + fmt.Sprintf(format, args...) + "\n")
+}
+
+// head declares the participants.
+func (m *diagram) head(r *report.Report) string {
+	var b strings.Builder
+	b.WriteString("sequenceDiagram\n")
+	m.line(&b, "accTitle: %s", escape(r.Model.Name+": "+m.scene.Title))
+	m.line(&b, "accDescr: %s", escape(m.scene.Summary()))
+	if len(m.scene.Parties) == 0 {
+		m.line(&b, "participant p0 as %s", escapeName(r.Model.Name))
+	}
+	for i, p := range m.scene.Parties {
+		m.line(&b, "participant p%d as %s", i, escapeName(p.Name))
+	}
+	return b.String()
+}
+
+// tail marks a violation in the start state and closes open activations.
+func (m *diagram) tail() string {
+	var b strings.Builder
+	if len(m.scene.Steps) == 0 {
+		m.line(&b, "Note over p0: %s in the start state<br/>%s", cmp.Or(m.scene.Outcome, "END"), escape(m.scene.Title))
+	}
+	for lane, on := range m.believing {
+		if on {
+			m.line(&b, "deactivate p%d", lane)
+		}
+	}
+	return b.String()
+}
+
+func (m *diagram) addSteps() {
+	for i := range m.scene.Steps {
+		var text, bars, end strings.Builder
+		s := &m.scene.Steps[i]
+		if s.Final {
+			m.line(&text, "rect rgb(255, 224, 224)")
+		}
+		m.step(&text, s)
+		m.beliefChanges(&text, &bars, s)
+		if s.Final {
+			m.line(&end, "Note over %s: %s<br/>%s", m.allLanes(), m.scene.Outcome, escape(m.scene.Title))
+			m.line(&end, "end")
+		}
+		m.chunks = append(m.chunks, chunk{text.String(), bars.String(), end.String()})
+	}
+}
+
+func (m *diagram) allLanes() string {
+	if n := len(m.scene.Parties); n > 1 {
+		return fmt.Sprintf("p0,p%d", n-1)
+	}
+	return "p0"
+}
+
+func (m *diagram) step(b *strings.Builder, s *scene.Step) {
+	lane := s.Lane
+	text := escape(m.scene.Label(s))
+	arrived := false
+	for _, x := range m.scene.Messages {
+		if x.To != s.Index {
+			continue
+		}
+		switch {
+		case x.Lost:
+			m.line(b, "p%d-xp%d: lost, sent in step %d", x.Source, x.Target, x.From)
+		case s.Fault != "" || arrived:
+			m.line(b, "p%d-->>p%d: from step %d%s", x.Source, x.Target, x.From, lateText(x))
+		default:
+			m.line(b, "p%d->>p%d: %s, sent in step %d%s", x.Source, x.Target, text, x.From, lateText(x))
+			arrived = true
+		}
+	}
+	switch {
+	case arrived:
+	case s.External:
+		m.line(b, "Note over p%d: %s", lane, text)
+	default:
+		m.line(b, "p%d->>p%d: %s", lane, lane, text)
+	}
+}
+
+func lateText(x scene.Message) string {
+	if x.Late {
+		return ", delayed"
+	}
+	return ""
+}
+
+// beliefChanges notes each client whose relation to the lock a step changes.
+func (m *diagram) beliefChanges(text, bars *strings.Builder, s *scene.Step) {
+	belief := m.scene.Belief
+	if !belief.Known.Believes {
+		return
+	}
+	for lane, p := range m.scene.Parties {
+		if p.Kind != scene.Client {
+			continue
+		}
+		before, after := belief.Mark(p.Name, s.Index-1), belief.Mark(p.Name, s.Index)
+		believes := belief.Believes[s.Index][p.Name]
+		if before != after {
+			if words := scene.MarkText[after]; words != "" {
+				m.line(text, "Note over p%d: %s %s", lane, escape(p.Name), words)
+			}
+		}
+		if believes != m.believing[lane] {
+			word := "activate"
+			if !believes {
+				word = "deactivate"
+			}
+			m.line(bars, "%s p%d", word, lane)
+			m.believing[lane] = believes
+		}
+	}
+}
+
+// shortened joins the steps. If they exceed maxSize it omits some in the middle,
+// and all activations, which would no longer be balanced.
+func (m *diagram) shortened() string {
+	all, size := "", 4096 // room for head, tail and the note
+	for _, c := range m.chunks {
+		all += c.text + c.bars + c.closing
+		size += len(c.text) + len(c.closing)
+	}
+	if len(all)+4096 <= maxSize {
+		return all
+	}
+	from, to := len(m.chunks)/2, len(m.chunks)/2
+	for size > maxSize && to-from < len(m.chunks)-2 {
+		at := to
+		if from > len(m.chunks)-to {
+			from--
+			at = from
+		} else {
+			to++
+		}
+		size -= len(m.chunks[at].text)
+	}
+	m.believing = nil
+	var b strings.Builder
+	for i, c := range m.chunks {
+		if i == from && from < to {
+			m.line(&b, "Note over %s: steps %d to %d are left out: the diagram would be too long", m.allLanes(), from+1, to)
+		}
+		if i < from || i >= to {
+			b.WriteString(c.text + c.closing)
+		}
+	}
+	return b.String()
+}

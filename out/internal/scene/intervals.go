@@ -1,0 +1,144 @@
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// Interval is a condition that holds in a lane from one step to another.
+type Interval struct {
+	Lane  int    `json:"lane"`
+	From  int    `json:"from"`
+	To    int    `json:"to"`
+	Note  string `json:"note"`
+	Ended bool   `json:"-"` // step To ends it; otherwise it outlasts the trace
+}
+
+// NoteAfter returns the note of the interval that covers a lane after a step.
+func NoteAfter(intervals []Interval, lane, step int) string {
+	for _, x := range intervals {
+		if x.Lane == lane && x.From <= step && (step < x.To || !x.Ended) {
+			return x.Note
+		}
+	}
+	return ""
+}
+
+// stops holds the standard fault kinds that stop a client until its next step.
+var stops = map[string]string{"pause": "paused", "freeze": "frozen", "crash": "crashed"}
+
+// consumes reports whether a step consumes what an earlier one produced.
+func (s *Scene) consumes(from, to int) bool {
+	return slices.ContainsFunc(s.Trace.Flows, func(f checker.Flow) bool { return f.From == from && f.To == to && f.Taken })
+}
+
+func (s *Scene) addPauses() {
+	open := map[int]int{} // by lane: in pauses
+	for _, step := range s.Steps {
+		if i, on := open[step.Lane]; on && step.Fault == "" && (step.Line != "" || s.consumes(s.Pauses[i].From, step.Index)) {
+			s.Pauses[i].To, s.Pauses[i].Ended = step.Index, true
+			delete(open, step.Lane)
+		}
+		if note := stops[step.Fault]; note != "" && step.Lane >= 0 && s.Parties[step.Lane].Kind == Client {
+			if i, on := open[step.Lane]; on { // it crashes while it is stopped
+				s.Pauses[i].To, s.Pauses[i].Ended = step.Index, true
+			}
+			open[step.Lane] = len(s.Pauses)
+			s.Pauses = append(s.Pauses, Interval{Lane: step.Lane, From: step.Index, To: len(s.Steps), Note: note})
+		}
+	}
+}
+
+// appendIntervals appends the maximal intervals of a lane with one non-empty note.
+func (s *Scene) appendIntervals(list []Interval, lane int, note func(step int) string) []Interval {
+	for from := 0; from <= len(s.Steps); {
+		to := from
+		for to < len(s.Steps) && note(to+1) == note(from) {
+			to++
+		}
+		if note(from) != "" {
+			x := Interval{Lane: lane, From: from, To: to, Note: note(from)}
+			if to < len(s.Steps) {
+				x.To, x.Ended = to+1, true
+			}
+			list = append(list, x)
+		}
+		from = to + 1
+	}
+	return list
+}
+
+func (s *Scene) addBeliefs() {
+	for lane, p := range s.Parties {
+		if p.Kind == Client {
+			s.Beliefs = s.appendIntervals(s.Beliefs, lane, func(step int) string {
+				return strings.TrimSpace(s.Belief.Mark(p.Name, step))
+			})
+		}
+	}
+}
+
+// Orphaned is the note of a lock that has no holder and is not free.
+const Orphaned = "(taken)"
+
+func (s *Scene) addLeases(r *report.Report) {
+	for lane, p := range s.Parties {
+		switch p.Kind {
+		case Service:
+			s.Leases = s.appendIntervals(s.Leases, lane, func(step int) string {
+				var all []string
+				for _, c := range s.Belief.Clients {
+					if s.Belief.Holds[step][c] {
+						all = append(all, c)
+					}
+				}
+				if s.Belief.Taken(step) && !s.HasNodes() {
+					return Orphaned
+				}
+				return strings.Join(all, " ")
+			})
+		case Node:
+			s.Leases = s.appendIntervals(s.Leases, lane, func(step int) string { return s.keyOf(r, p.Name, step) })
+		}
+	}
+}
+
+// keyOf returns the client that a node has on record after a step.
+func (s *Scene) keyOf(r *report.Report, node string, step int) string {
+	for _, v := range s.state(step).Vars {
+		if v.Defined && slices.Contains(s.Belief.Clients, v.Value) && r.Owners.Of(v.Path) == report.Node && slices.Index(v.Ref().Indices(), node) == 0 {
+			return v.Value
+		}
+	}
+	return ""
+}
+
+func (s *Scene) state(step int) *checker.State {
+	if step == 0 {
+		return &s.Trace.Start
+	}
+	return &s.Trace.Steps[step-1].State
+}
+
+// addQueues lists the waiters after each step. The variable holds each client's
+// sequence number, or 0 if the client is not in the queue.
+func (s *Scene) addQueues(variable string) {
+	if variable == "" || s.Lane(ServiceLane) < 0 {
+		return
+	}
+	for step := range len(s.Steps) + 1 {
+		entries := slices.DeleteFunc(slices.Clone(s.state(step).Vars), func(v checker.Var) bool {
+			return v.Val().Int <= 0 || v.Ref().Bare() != variable || len(v.Ref().Indices()) == 0
+		})
+		slices.SortStableFunc(entries, func(a, b checker.Var) int { return cmp.Compare(a.Val().Int, b.Val().Int) })
+		var waiters []string
+		for _, v := range entries {
+			waiters = append(waiters, v.Ref().Indices()[0]+":"+v.Value)
+		}
+		s.Queues = append(s.Queues, strings.Join(waiters, " "))
+	}
+}

@@ -1,0 +1,82 @@
+package scene
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+)
+
+// Message is data that one party produces and another consumes.
+type Message struct {
+	From   int  `json:"from"` // steps
+	To     int  `json:"to"`
+	Source int  `json:"source"` // lanes
+	Target int  `json:"target"`
+	Lost   bool `json:"lost"`
+	Late   bool `json:"late"` // a fault delayed it
+	Cause  bool `json:"-"`    // the outcome depends on it
+}
+
+// addMessages turns the trace's data flows between parties into messages. Nodes
+// do not talk to each other, so flows within the service are skipped.
+func (s *Scene) addMessages() {
+	for _, f := range s.Trace.Flows {
+		from, to := &s.Steps[f.From-1], &s.Steps[f.To-1]
+		if !f.Taken || from.Line == "" && from.Fault != "duplicate" {
+			continue
+		}
+		m := Message{From: f.From, To: f.To, Source: from.Lane, Target: to.Lane, Cause: from.Cause && to.Cause}
+		switch {
+		case to.Fault == "loss":
+			m.Lost, m.Target = true, s.addressee(from, to)
+		case to.Line == "":
+			continue
+		}
+		if m.Source == m.Target || m.Source < 0 || m.Target < 0 || s.serves(m.Source) && s.serves(m.Target) {
+			continue
+		}
+		m.Late = s.delayed(f)
+		// Of two steps of one party, the later one is the sender.
+		s.Messages = slices.DeleteFunc(s.Messages, func(o Message) bool { return o.To == m.To && o.Source == m.Source })
+		s.Messages = append(s.Messages, m)
+	}
+	slices.SortStableFunc(s.Messages, func(a, b Message) int { return a.To - b.To })
+}
+
+// addressee returns the lane for which a lost message was bound: the other party
+// that the fault names, or else storage for a write and the service otherwise.
+func (s *Scene) addressee(from, to *Step) int {
+	for _, a := range to.Args {
+		if i := s.Lane(a.Value); i >= 0 && i != from.Lane {
+			return i
+		}
+	}
+	want := Service
+	if strings.HasPrefix(from.Line, workLine) {
+		want = Storage
+	}
+	return slices.IndexFunc(s.Parties, func(p Party) bool { return p.Kind == want })
+}
+
+// delayed reports whether a delay fault hit a flow: the arrival, or an external
+// step before it, resets a variable that the fault set.
+func (s *Scene) delayed(f checker.Flow) bool {
+	for i := f.From; i < f.To-1; i++ {
+		delay := &s.Steps[i]
+		if delay.Fault != "delay" || delay.Lane != s.Steps[f.From-1].Lane && delay.Lane != s.Steps[f.To-1].Lane {
+			continue
+		}
+		for _, end := range s.Steps[i+1 : f.To] {
+			if end.Index != f.To && (end.Line != "" || end.Fault != "") {
+				continue
+			}
+			for _, a := range delay.Changes {
+				if slices.ContainsFunc(end.Changes, func(b checker.Change) bool { return a.Path == b.Path }) {
+					return true
+				}
+			}
+		}
+	}
+	return false
+}

@@ -1,0 +1,185 @@
+// Package scene interprets a trace once for all formats: who takes part, which
+// messages travel, who believes it holds the lock, and which steps caused the
+// violation. Renderers only lay a [Scene] out.
+package scene
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// Scene is a trace arranged in lanes. Steps count from 1; 0 is the start state.
+type Scene struct {
+	Trace    *checker.Trace
+	Offset   int    // the number of earlier steps that were cut off
+	Title    string // what the trace shows
+	Property string
+	Outcome  string  // Violation, Reached, or "" for a plain trace
+	Parties  []Party // by lane
+	Steps    []Step
+	Messages []Message  // in order of arrival
+	Pauses   []Interval // Note says how the client is stopped
+	Beliefs  []Interval // Note is the client's mark
+	Leases   []Interval // Note is whom the service or node regards as the holder
+	Queues   []string   // the waiters after each step; nil without a queue
+	Cause    *Cause
+	Belief   *Belief
+}
+
+// The outcomes of a trace.
+const (
+	Violation = "VIOLATION"
+	Reached   = "REACHED" // a cover
+)
+
+// Step is a step of the trace and its place in the scene.
+type Step struct {
+	*checker.Step
+	Index    int
+	Lane     int
+	Name     string // the rule, or the kind of a fault
+	Token    string // the fencing token that is granted, sent or checked, if any
+	Time     string // empty in an untimed trace
+	External bool   // see [External]
+	Final    bool   // it produces the outcome
+	Key      bool   // it is a turning point
+	Cause    bool   // the outcome depends on it
+	Idle     bool   // the outcome is the same without it
+}
+
+// Counterexample returns the violated property to show. It returns nil if there
+// is none, or if the report asks for a later counterexample than exists.
+func Counterexample(r *report.Report) *checker.PropertyResult {
+	q := r.Violation()
+	if q != nil && q.Shortest != nil && q.Shortest.Shown != r.Next {
+		return nil
+	}
+	return q
+}
+
+// Shown returns the [Counterexample], or else the report's plain trace as a
+// nameless property, or nil.
+func Shown(r *report.Report) *checker.PropertyResult {
+	q := Counterexample(r)
+	if q == nil && r.Run != nil {
+		q = &checker.PropertyResult{Trace: r.Run}
+	}
+	return q
+}
+
+// New builds the scene of a property's trace.
+func New(r *report.Report, q *checker.PropertyResult) *Scene {
+	t := q.Trace
+	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t)}
+	switch {
+	case q.Kind == report.Cover:
+		s.Title, s.Outcome, s.Cause = "a shortest run in which "+q.Name, Reached, CauseOf(t)
+	case q.Decision == checker.Violated:
+		s.Title, s.Outcome, s.Cause = cmp.Or(r.Meanings[q.Name].Broken, q.Name+" is violated"), Violation, CauseOf(t)
+	default:
+		s.Cause = &Cause{steps: make([]bool, len(t.Steps)+1)}
+	}
+	clients, nodes := Clients(t, s.Belief), nodesOf(t, r.Owners)
+	lanes := make([]string, len(t.Steps))
+	for i := range t.Steps {
+		lanes[i] = nodeLaneOf(&t.Steps[i], clients, nodes, r.Owners)
+	}
+	s.addParties(clients, nodes, lanes)
+	for i := range t.Steps {
+		step := &t.Steps[i]
+		s.Steps = append(s.Steps, Step{
+			Step: step, Index: i + 1, Lane: s.Lane(lanes[i]), Name: cmp.Or(step.Fault, step.Rule),
+			Token: s.tokenOf(i, clients), External: External(step), Final: s.Outcome != "" && i == len(t.Steps)-1,
+			Cause: s.Cause.steps[i+1], Idle: slices.Contains(t.Idle, i+1),
+		})
+	}
+	for i, time := range Times(t, Milliseconds) {
+		s.Steps[i].Time = time
+	}
+	for _, i := range turningPoints(t) {
+		s.Steps[i].Key = true
+	}
+	s.addMessages()
+	s.addPauses()
+	s.addBeliefs()
+	s.addLeases(r)
+	s.addQueues(r.Queue)
+	return s
+}
+
+// Tail builds the scene of the last n steps of a property's trace.
+func Tail(r *report.Report, q *checker.PropertyResult, n int) *Scene {
+	tail, offset := *q, 0
+	tail.Trace, offset = lastSteps(q.Trace, n)
+	s := New(r, &tail)
+	s.Offset = offset
+	return s
+}
+
+// lastSteps returns the last n steps of a trace and the number of steps cut off.
+func lastSteps(t *checker.Trace, n int) (*checker.Trace, int) {
+	k := len(t.Steps) - n
+	if k <= 0 {
+		return t, 0
+	}
+	cut := &checker.Trace{Start: t.Steps[k-1].State, Steps: t.Steps[k:], Why: t.Why}
+	if len(t.Times) == len(t.Steps) {
+		cut.Times = t.Times[k:]
+	}
+	for _, f := range t.Flows {
+		if f.From > k {
+			f.From, f.To = f.From-k, f.To-k
+			cut.Flows = append(cut.Flows, f)
+		}
+	}
+	later := func(steps []int) []int {
+		var all []int
+		for _, step := range steps {
+			if step > k {
+				all = append(all, step-k)
+			}
+		}
+		return all
+	}
+	cut.Decisive, cut.Idle = later(t.Decisive), later(t.Idle)
+	return cut, k
+}
+
+// Timed reports whether the steps have times.
+func (s *Scene) Timed() bool { return len(s.Steps) > 0 && s.Steps[0].Time != "" }
+
+// Summary describes the trace in one sentence.
+func (s *Scene) Summary() string {
+	text := prose.Plural(s.Offset+len(s.Steps), "step") + ", " + FaultCount(s.Trace) + "."
+	switch s.Outcome {
+	case "":
+		return "A run of " + text
+	case Violation:
+		return s.Property + " is violated after " + text
+	}
+	return s.Title + ": " + text
+}
+
+// tokenOf returns the token that the step at index i grants, sends or checks.
+func (s *Scene) tokenOf(i int, clients []string) string {
+	step := &s.Trace.Steps[i]
+	c := ""
+	for _, a := range step.Args {
+		if slices.Contains(clients, a.Value) {
+			c = a.Value
+		}
+	}
+	switch {
+	case c == "" || step.Fault != "":
+	case strings.HasPrefix(step.Line, serviceLine) && s.Belief.Tokens[i][c] != s.Belief.Tokens[i+1][c]:
+		return s.Belief.Tokens[i+1][c]
+	case strings.HasPrefix(step.Line, workLine), strings.HasPrefix(step.Line, storageLine):
+		return s.Belief.Tokens[i][c]
+	}
+	return ""
+}

@@ -1,0 +1,135 @@
+package scene
+
+import (
+	"fmt"
+	"math/big"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/out/internal/prose"
+)
+
+// The first letter of a rule's "line" annotation says where the rule runs.
+const (
+	serviceLine = "S"
+	storageLine = "D"
+	workLine    = "W" // at a client, inside the critical section
+)
+
+// External reports whether a step is a fault or another event outside the
+// protocol's pseudo-code.
+func External(s *checker.Step) bool { return s.Fault != "" || s.Line == "" }
+
+// Call formats a step as "Grant(A)".
+func Call(s *checker.Step) string {
+	var values []string
+	for _, a := range s.Args {
+		values = append(values, a.Value)
+	}
+	if values == nil {
+		return s.Rule
+	}
+	return s.Rule + "(" + strings.Join(values, ", ") + ")"
+}
+
+// Signature formats a rule instance as "Grant(c: A)".
+func Signature(rule string, args []checker.Arg) string {
+	if len(args) == 0 {
+		return rule
+	}
+	var parts []string
+	for _, a := range args {
+		parts = append(parts, a.Name+": "+a.Value)
+	}
+	return rule + "(" + strings.Join(parts, ", ") + ")"
+}
+
+// WithArgs appends a step's arguments to a name, except the party in whose lane
+// it is drawn: "Grant A".
+func WithArgs(name string, s *checker.Step, lane string) string {
+	for _, a := range s.Args {
+		if a.Value != lane {
+			name += " " + a.Value
+		}
+	}
+	return name
+}
+
+// Narration returns the step's "say" annotation, or "" if its rule has none.
+func Narration(s *checker.Step) string {
+	if s.Say == s.Rule || s.Say == Call(s) || s.Say == s.Rule+"()" {
+		return ""
+	}
+	return s.Say
+}
+
+// Caption describes a step in words. Without a narration it falls back on the
+// rule and its first assignments.
+func Caption(s *checker.Step) string {
+	if text := Narration(s); text != "" {
+		return strings.TrimRight(text, ". ")
+	}
+	const maxChanges = 3
+	text, separator := Call(s), ": "
+	for i, c := range s.Changes {
+		if i == maxChanges {
+			return text + ", ..."
+		}
+		text += separator + c.Path + " = " + c.New().String()
+		separator = ", "
+	}
+	return text
+}
+
+// Label formats a step of the scene on one line: "6. D1 Deliver, token 2".
+func (s *Scene) Label(step *Step) string {
+	kind := step.Line
+	switch {
+	case step.Fault != "":
+		kind = "fault " + step.Fault + ","
+	case step.External:
+		kind = "environment,"
+	}
+	text := fmt.Sprintf("%d. %s %s", step.Index, kind, WithArgs(step.Rule, step.Step, s.Parties[step.Lane].Name))
+	if step.Token != "" {
+		text += ", token " + step.Token
+	}
+	if step.Time != "" {
+		text += ", at " + step.Time
+	}
+	return text
+}
+
+// IdleText stands for n consecutive steps that the violation does not need.
+func IdleText(n, last int) string {
+	return fmt.Sprintf("... %s (%s)", prose.Plural(n, "irrelevant step"), prose.Span(last-n+1, last))
+}
+
+// Precisions of [Times], as digits after the decimal point.
+const (
+	Nanoseconds  = 9
+	Milliseconds = 3
+)
+
+// Times formats the time of each step. It returns nil for an untimed trace.
+func Times(t *checker.Trace, digits int) []string {
+	if len(t.Times) != len(t.Steps) {
+		return nil
+	}
+	var all []string
+	for _, at := range t.Times {
+		all = append(all, secondsText(at, digits))
+	}
+	return all
+}
+
+// secondsText formats nanoseconds as "19.602s", or "≈29.703s" if it has to round.
+func secondsText(ns *big.Rat, digits int) string {
+	v := new(big.Rat).Quo(ns, big.NewRat(1e9, 1))
+	text := v.FloatString(digits)
+	text = strings.TrimRight(strings.TrimRight(text, "0"), ".")
+	if exact, ok := new(big.Rat).SetString(text); !ok || exact.Cmp(v) != 0 {
+		text = "≈" + text
+	}
+	return text + "s"
+}

@@ -1,0 +1,99 @@
+package scene
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/out/internal/prose"
+)
+
+// turningPoints returns the indices of the steps that carry the story: faults,
+// changes of owner, the start of a stale belief, storage steps and the last step.
+func turningPoints(t *checker.Trace) []int {
+	b := BeliefOf(t)
+	var steps []int
+	for i := range t.Steps {
+		s := &t.Steps[i]
+		turns := s.Fault != "" || strings.HasPrefix(s.Line, storageLine) || i == len(t.Steps)-1
+		for _, c := range b.Clients {
+			turns = turns || b.Holds[i][c] != b.Holds[i+1][c] ||
+				b.Mark(c, i+1) == Stale && !b.Believes[i][c]
+		}
+		if turns && !slices.Contains(t.Idle, i+1) {
+			steps = append(steps, i)
+		}
+	}
+	return steps
+}
+
+// Story tells the turning points of a trace in one sentence.
+func Story(t *checker.Trace) string {
+	var parts []string
+	times := Times(t, Milliseconds)
+	for _, i := range turningPoints(t) {
+		if say := Narration(&t.Steps[i]); say != "" {
+			at := strconv.Itoa(i + 1)
+			if len(parts) == 0 {
+				at = "step " + at
+			}
+			if times != nil {
+				at += ", at " + times[i]
+			}
+			parts = append(parts, strings.TrimRight(say, ". ")+" ("+at+")")
+		}
+	}
+	if len(parts) == 0 {
+		return ""
+	}
+	return strings.Join(parts, "; ") + "."
+}
+
+// FaultCount summarizes the faults of a trace: "with 1 fault: pause".
+func FaultCount(t *checker.Trace) string {
+	counts, total := map[string]int{}, 0
+	for i := range t.Steps {
+		if kind := t.Steps[i].Fault; kind != "" {
+			counts[kind]++
+			total++
+		}
+	}
+	if total == 0 {
+		return "without any fault"
+	}
+	kinds := slices.Sorted(maps.Keys(counts))
+	for i, kind := range kinds {
+		if counts[kind] > 1 {
+			kinds[i] = fmt.Sprintf("%s (%d times)", kind, counts[kind])
+		}
+	}
+	return fmt.Sprintf("with %s: %s", prose.Plural(total, "fault"), strings.Join(kinds, ", "))
+}
+
+// Outline returns the n most important steps, in order: the last step, then
+// faults, other turning points, and the steps that led to the outcome. Among
+// equals, later steps win.
+func (s *Scene) Outline(n int) []*Step {
+	rank := func(step *Step) int {
+		return slices.Index([]bool{
+			step.Index == len(s.Steps),
+			step.Key && step.Fault != "",
+			step.Key,
+			step.Cause && s.serves(step.Lane),
+			step.Cause,
+			!step.Idle,
+			true,
+		}, true)
+	}
+	var steps []*Step
+	for i := range slices.Backward(s.Steps) {
+		steps = append(steps, &s.Steps[i])
+	}
+	slices.SortStableFunc(steps, func(a, b *Step) int { return rank(a) - rank(b) })
+	steps = steps[:min(n, len(steps))]
+	slices.SortFunc(steps, func(a, b *Step) int { return a.Index - b.Index })
+	return steps
+}

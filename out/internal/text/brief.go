@@ -1,0 +1,256 @@
+package text
+
+import (
+	"cmp"
+	"fmt"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/trace"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/term"
+)
+
+// The limits of the brief result, in screen rows.
+const (
+	briefRows      = term.Height - 1 // the next prompt takes one
+	briefParagraph = 3
+	briefDetails   = 7 // reserved for what follows the story
+	shortStory     = 7 // a story has at least this many steps, if the trace does
+)
+
+// moreHint tells the reader of a brief result how to get the long one.
+const moreHint = "add --brief=false for the long result"
+
+// briefVerdict writes the verdict and tells the trace as a numbered story.
+func (p *printer) briefVerdict(r *report.Report) {
+	p.verdictHeadline(r)
+	q := scene.Shown(r)
+	claim := describe.Claim(r)
+	switch {
+	case r.Result.Verdict == checker.Safe:
+		claim = []string{fmt.Sprintf("%s in every reachable state (%s).", describe.AllHold(r.Result), prose.Plural(r.Result.States, "state"))}
+	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil):
+		claim = append(claim, describe.Reason(q))
+	}
+	var blocks []block
+	for _, text := range claim {
+		blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(text) }))
+	}
+	for _, text := range r.Caveats {
+		blocks = append(blocks, p.block(essential, func(b *printer) { b.wrap("", text, term.Caution) }))
+	}
+	blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(describe.Product(r.Product)) }))
+	p.fit(briefRows/2, blocks)
+	if q == nil || len(q.Trace.Steps) == 0 {
+		return
+	}
+	rows := briefRows - briefDetails
+	if r.DecideWith != "" {
+		rows--
+	}
+	p.story(scene.New(r, q), rows)
+}
+
+// story writes as many key steps as fit within a total number of rows.
+func (p *printer) story(s *scene.Scene, rows int) {
+	keys := 0
+	for _, step := range s.Steps {
+		if step.Key {
+			keys++
+		}
+	}
+	p.blank()
+	start := len(p.lines)
+	for n := min(max(keys, shortStory), rows); n > 0; n-- {
+		p.lines = p.lines[:start]
+		p.storySteps(s, s.Outline(n))
+		if p.rows() <= rows {
+			return
+		}
+	}
+}
+
+// storySteps numbers steps as the long result and the pictures do.
+func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
+	timeWidth := 0
+	for _, step := range steps {
+		timeWidth = max(timeWidth, prose.Columns(step.Time))
+	}
+	for _, step := range steps {
+		prefix, text, style := fmt.Sprintf("%3d. ", step.Index), scene.Caption(step.Step), term.Plain
+		if s.Timed() {
+			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
+		}
+		if step.Fault != "" {
+			text, style = text+" [fault: "+step.Fault+"]", term.Caution
+		}
+		if step.Final {
+			text, style = text+" ["+s.Outcome+"]", term.Bad
+		}
+		p.wrap(prefix, text, style)
+	}
+}
+
+// briefDetails fills the rest of the screen, most important facts first.
+func (p *printer) briefDetails(r *report.Report) {
+	head := newPrinter(p.opt)
+	head.briefVerdict(r)
+	rows := p.rows() + briefRows - head.rows()
+
+	var blocks []block
+	add := func(priority int, label string, texts ...string) {
+		blocks = append(blocks, p.block(priority, func(b *printer) { b.field(label, texts...) }))
+	}
+	switch q := r.Violation(); {
+	case r.Walks != nil:
+		for _, text := range describe.Hits(r.Walks.Violated, r.Walks.Runs) {
+			add(important, "Violated", text)
+		}
+	case r.Origin != "":
+	case q != nil:
+		add(essential, "Repair", bestRepair(r, q.Name))
+		add(optional, "Also violated", describe.Names(r, checker.Violated))
+		add(important, "Undecided", describe.Undecided(r))
+	default:
+		add(essential, "Holds", briefHolds(r))
+		add(essential, "Undecided", describe.Undecided(r))
+		add(essential, "Skipped", briefSkipped(r))
+		add(important, "Checked for", briefParams(&r.Config))
+		add(essential, "Faults", describe.Faults(&r.Config))
+		add(important, "Warning", describe.ImpossibleFaults(r))
+		add(optional, "Timing", describe.Timing(&r.Config))
+	}
+	if b := r.Bounded; b != nil {
+		add(essential, "Timing", "UNSAFE for any timing; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
+		add(optional, "Margin", describe.MarginText(b))
+	}
+	add(important, "Margin", cmp.Or(describe.MarginText(r), describe.MarginValues(r.Margin)))
+	for _, note := range r.Notes {
+		add(important, "Note", note)
+	}
+	blocks = append(blocks, p.block(essential, func(b *printer) { b.next(r) }))
+	add(optional, "More", moreHint)
+	p.blank()
+	p.fit(rows, blocks)
+}
+
+// bestRepair describes the most useful change of the protocol. Switching the
+// faults off is not one.
+func bestRepair(r *report.Report, property string) string {
+	texts := map[describe.Stops]string{}
+	for _, m := range r.Remedies {
+		if m.Params == nil {
+			continue
+		}
+		stops, text := describe.Remedy(m, property)
+		if m.Verdict == checker.Safe {
+			return text
+		}
+		texts[stops] = cmp.Or(texts[stops], text)
+	}
+	if len(texts) == 0 {
+		return ""
+	}
+	return cmp.Or(texts[describe.StopsIt], texts[describe.StopsPerhaps], "no single change helps; `lockcheck explain` tries combinations")
+}
+
+// briefHolds names the properties that hold, and spells out the most severe one.
+func briefHolds(r *report.Report) string {
+	names := describe.Names(r, checker.Holds)
+	if names == "" {
+		return ""
+	}
+	first := r.Result.Properties[0]
+	if says := describe.Meaning(r, first); says != "" && first.Decision == checker.Holds {
+		long := first.Name + " (" + says + ")" + strings.TrimPrefix(names, first.Name)
+		if len(prose.Wrap(long, term.Width-labelWidth)) <= briefParagraph {
+			return long
+		}
+	}
+	return names
+}
+
+func briefSkipped(r *report.Report) string {
+	var names []string
+	for _, s := range r.Skipped {
+		names = append(names, s.Name)
+	}
+	return strings.Join(names, ", ")
+}
+
+// briefParams lists the sizes that bound the verdict, and the changed choices.
+func briefParams(c *report.Config) string {
+	var params []string
+	for _, p := range c.Params {
+		if p.Value != p.Default || trace.ParseValue(p.Value).Kind == trace.Int {
+			params = append(params, p.Flag+" "+p.Value)
+		}
+	}
+	return strings.Join(params, ", ")
+}
+
+// limitHints says how to get past each kind of limit.
+var limitHints = map[string]string{
+	"states": "raise --max-states, or check a smaller configuration",
+	"depth":  "raise --max-depth",
+	"memory": "raise --memory, or check a smaller configuration",
+	"disk":   "free disk space, or use --run-dir on another disk",
+	"time":   "raise --timeout, or check a smaller configuration",
+	"tokens": "use --ranks on to check any number of tokens",
+}
+
+// next suggests what to run after this result.
+func (p *printer) next(r *report.Report) {
+	switch res := r.Result; {
+	case res.Verdict == checker.Incomplete && res.Limit != nil:
+		p.field("Next", limitHints[res.Limit.Kind])
+	case r.Command == "":
+	case res.Verdict == checker.Unsafe:
+		p.command("Next", drawCommand(r))
+	case len(r.Config.FaultsOff) > 0 && r.Config.Timing != "bounded" && !strings.Contains(r.Command, " --faults"):
+		p.command("Next", describe.Command(r)+" --faults all")
+	case r.Library:
+		p.command("Next", "lockcheck show "+r.Model.Name)
+	}
+}
+
+// The priorities of blocks.
+const (
+	essential = iota
+	important
+	optional
+)
+
+// block is a group of lines that is shown whole or not at all.
+type block struct {
+	*printer
+	priority int
+}
+
+func (p *printer) block(priority int, write func(*printer)) block {
+	b := block{newPrinter(p.opt), priority}
+	write(b.printer)
+	return b
+}
+
+// fit writes, in their order, the blocks of highest priority that keep the
+// output within a total number of rows.
+func (p *printer) fit(rows int, blocks []block) {
+	room, keep := rows-p.rows(), make([]bool, len(blocks))
+	for priority := essential; priority <= optional; priority++ {
+		for i, b := range blocks {
+			if b.priority == priority && b.rows() <= room {
+				keep[i], room = true, room-b.rows()
+			}
+		}
+	}
+	for i, b := range blocks {
+		if keep[i] {
+			p.lines, p.overflow = append(p.lines, b.lines...), p.overflow+b.overflow
+		}
+	}
+}

@@ -1,0 +1,287 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/term"
+)
+
+// Explanation writes the verdict, the minimal fault sets and the repairs.
+func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error {
+	opt.Brief = false
+	p, r := newPrinter(opt), e.Report
+	p.claim(r)
+	p.paragraphs(faultSetsSentence(e.Sets))
+	if e.Repairs != nil {
+		p.paragraphs(repairsSentence(e.Repairs))
+	}
+	p.sets(e.Sets)
+	if len(e.Sets.Minimal) > 0 && r.Result.Verdict == checker.Safe {
+		p.field("Ask next", "run explain with one of these sets to see its repairs: --faults "+budgetFlags(e.Sets, e.Sets.Minimal[0].Budgets))
+	}
+	if e.Repairs != nil && len(e.Repairs.Changes) > 0 {
+		p.repairs(e.Repairs)
+		if r.Config.Timing != "" {
+			p.field("", "For any timing, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
+		}
+	}
+	p.blank()
+	p.facts(describe.Request(r).With("Assumes", r.Assumptions...).With("Note", slices.Concat(r.Caveats, r.Notes)...))
+	return p.flush(w)
+}
+
+func faultSetsSentence(f *report.FaultSets) string {
+	n := len(f.Minimal)
+	switch {
+	case n == 0 && !f.Complete():
+		return "No set of faults was found that breaks it, but not everything is decided."
+	case n == 0 && len(f.Kinds) == 0:
+		return "No faults are enabled."
+	case n == 0:
+		return "No set of faults breaks it."
+	case n == 1 && faultFree(f, 0):
+		return "It breaks without any fault."
+	case !f.Complete():
+		return fmt.Sprintf("%s of faults %s found that %s it; not everything is decided.", prose.Plural(n, "set"), prose.Verb(n, "was", "were"), prose.Verb(n, "breaks", "break"))
+	case n == 1:
+		return "One smallest set of faults breaks it; all others that do contain it."
+	}
+	return fmt.Sprintf("%d smallest sets of faults break it; all others that do contain one of them.", n)
+}
+
+// faultFree reports whether minimal set i is empty.
+func faultFree(f *report.FaultSets, i int) bool {
+	return !slices.ContainsFunc(f.Minimal[i].Budgets, func(n int) bool { return n != 0 })
+}
+
+func repairsSentence(r *report.Repairs) string {
+	alone := 0
+	for _, s := range r.Sets {
+		if len(s.Changes) == 1 {
+			alone++
+		}
+	}
+	n := len(r.Changes)
+	switch together := len(r.Sets) - alone; {
+	case n == 0:
+		return "The model declares no repairs to try."
+	case len(r.Sets) == 0 && r.Limit != nil:
+		return fmt.Sprintf("Of %s that might help none did, but not everything is decided.", prose.Plural(n, "change"))
+	case len(r.Sets) == 0:
+		if n == 1 {
+			return "The one change that might help does not."
+		}
+		return fmt.Sprintf("Of %s that might help none does, nor do %d of them together.", prose.Plural(n, "change"), min(r.Most, n))
+	case together == 0:
+		return fmt.Sprintf("Of %s that might help %d %s enough alone.", prose.Plural(n, "change"), alone, prose.Verb(alone, "is", "are"))
+	case alone == 0:
+		return fmt.Sprintf("Of %s that might help none is enough alone; %s of them %s.", prose.Plural(n, "change"), prose.Plural(together, "set"), prose.Verb(together, "is", "are"))
+	default:
+		return fmt.Sprintf("Of %s that might help %d %s enough alone, and so %s %s of others.", prose.Plural(n, "change"), alone, prose.Verb(alone, "is", "are"), prose.Verb(together, "is", "are"), prose.Plural(together, "set"))
+	}
+}
+
+// budgetFlags formats budgets as --faults takes them.
+func budgetFlags(f *report.FaultSets, b report.Budgets) string {
+	var parts []string
+	for i, n := range b {
+		switch {
+		case n == report.AnyNumber:
+			parts = append(parts, f.Kinds[i].Kind)
+		case n > 0:
+			parts = append(parts, f.Kinds[i].Kind+"="+strconv.Itoa(n))
+		}
+	}
+	if parts == nil {
+		return "no fault"
+	}
+	return strings.Join(parts, ",")
+}
+
+// budgetWords says how often each kind of fault may occur.
+func budgetWords(f *report.FaultSets, b report.Budgets) string {
+	var free, capped []string
+	for i, n := range b {
+		switch {
+		case n == report.AnyNumber:
+			free = append(free, f.Kinds[i].Kind)
+		case n > 0:
+			capped = append(capped, fmt.Sprintf("at most %d %s", n, f.Kinds[i].Kind))
+		}
+	}
+	switch {
+	case len(free) > 1:
+		capped = append(capped, "any number of each of "+strings.Join(free, ", "))
+	case len(free) == 1:
+		capped = append(capped, "any number of "+free[0])
+	case capped == nil:
+		return "no fault"
+	}
+	return strings.Join(capped, ", ")
+}
+
+func (p *printer) sets(f *report.FaultSets) {
+	p.section("Smallest sets of faults")
+	if len(f.Minimal) > 0 {
+		wide := prose.Columns("Faults")
+		for i := range f.Minimal {
+			wide = max(wide, prose.Columns(budgetFlags(f, f.Minimal[i].Budgets)))
+		}
+		p.styled(prose.Pad("Faults", wide)+"  Steps  Violated", term.Bold)
+		for i := range f.Minimal {
+			s := &f.Minimal[i]
+			q := s.Report.Violation()
+			p.line(fmt.Sprintf("%s  %5d  %s", prose.Pad(budgetFlags(f, s.Budgets), wide), len(q.Trace.Steps), q.Name))
+		}
+		for i := range f.Minimal {
+			p.set(f, &f.Minimal[i])
+		}
+		p.blank()
+	}
+	p.proof(f)
+}
+
+// set tells how one set of faults breaks the protocol.
+func (p *printer) set(f *report.FaultSets, s *report.FaultSet) {
+	q := s.Report.Violation()
+	p.blank()
+	p.styled(budgetFlags(f, s.Budgets), term.Bold)
+	if story := scene.Story(q.Trace); story != "" {
+		p.indented(story)
+	}
+	if !s.Proved {
+		p.indented("Not proved to be smallest: a check with one fault less stopped at a limit.")
+	}
+	p.line("    lockcheck check " + s.Report.Command) // unwrapped, so that it can be copied
+	if p.opt.Full {
+		lanes := newPrinter(term.TextOptions{Colour: p.opt.Colour})
+		lanes.counterexample(s.Report, q)
+		p.lines = append(p.lines, lanes.lines...)
+	}
+}
+
+// proof says why no other set breaks the protocol, or what is undecided.
+func (p *printer) proof(f *report.FaultSets) {
+	var per []string
+	for i, k := range f.Kinds {
+		if k.Per != "" && slices.ContainsFunc(f.Minimal, func(s report.FaultSet) bool { return s.Budgets[i] > 0 }) {
+			per = append(per, k.Kind)
+		}
+	}
+	if len(per) > 0 {
+		p.field("Counted", fmt.Sprintf("%s for each hold of a client; other faults for the whole run", strings.Join(per, ", ")))
+	}
+	var safe, open []string
+	for _, b := range f.Safe {
+		safe = append(safe, budgetWords(f, b))
+	}
+	for _, b := range f.Open {
+		open = append(open, "with "+budgetWords(f, b)+": other sets may break it")
+	}
+	p.field("SAFE with", safe...)
+	p.field("Not proved", open...)
+	if f.Limit != nil {
+		p.field("", prose.Sentence(report.LimitText(f.Limit)))
+	}
+	switch text := prose.Plural(f.Asked, "check"); {
+	case len(f.Kinds) == 0 || len(f.Minimal) == 1 && faultFree(f, 0):
+	case !f.Complete():
+		p.field("Rests on", text)
+	case len(f.Minimal) == 0:
+		p.field("Proof", text)
+	default:
+		p.field("Proof", text+": every set is within one of those SAFE or contains a smallest one, and adding faults never removes a violation")
+	}
+	if len(f.Properties) > 0 {
+		p.field("Decided", strings.Join(f.Properties, ", "))
+	}
+}
+
+func (p *printer) repairs(r *report.Repairs) {
+	p.section("What would help")
+	for _, s := range r.Sets {
+		p.styled(s.Flags, term.Good)
+		for _, i := range s.Changes {
+			p.indented(prose.Sentence(r.Changes[i].Title))
+		}
+		p.indented(fmt.Sprintf("Re-checked: SAFE, %s.", prose.Plural(int(s.States), "state")))
+		if s.Instead != nil {
+			p.indented(insteadText(s.Instead))
+		}
+	}
+	for _, group := range []struct {
+		use   report.Use
+		label string
+	}{{report.Part, "Not alone:"}, {report.Mends, "Only partly:"}, {report.Useless, "Useless:"}, {report.Unclear, "Unclear:"}} {
+		var items []string
+		for i := range r.Changes {
+			if c := &r.Changes[i]; c.Use == group.use {
+				items = append(items, repairText(c, r.Property))
+			}
+		}
+		if items != nil {
+			p.blank()
+			p.field(group.label, items...)
+		}
+	}
+	p.blank()
+	text := fmt.Sprintf("all sets of up to %d of these changes that do not conflict", r.Most)
+	if r.Limit != nil {
+		text = "not all: " + report.LimitText(r.Limit)
+	}
+	p.field("Tried", text)
+}
+
+// repairText describes the effect of a change on its own.
+func repairText(c *report.Change, property string) string {
+	text := c.Flags + ": " + c.Title
+	more := ""
+	switch {
+	case c.Verdict == checker.Incomplete && c.States == 0:
+		more = "not checked"
+	case c.Verdict == checker.Incomplete:
+		more = fmt.Sprintf("no violation in %s, not decided", prose.Plural(int(c.States), "state"))
+	case c.Property == checker.Violated:
+		more = fmt.Sprintf("still UNSAFE, %s", prose.Plural(c.Steps, "step"))
+	case c.Property == checker.Holds:
+		var left []string
+		for _, name := range c.Others {
+			if !slices.Contains(c.Opened, name) {
+				left = append(left, name)
+			}
+		}
+		more = property + " holds"
+		if left != nil {
+			more += "; still violated: " + strings.Join(left, ", ")
+		}
+		if c.Opened != nil {
+			more += "; violated now: " + strings.Join(c.Opened, ", ")
+		}
+	default:
+		more = "UNSAFE: " + strings.Join(c.Others, ", ")
+	}
+	return text + " (" + more + ")"
+}
+
+// insteadText says where the counterexample diverges under a repair.
+func insteadText(x *report.Instead) string {
+	was := x.Was
+	switch {
+	case x.Step == 0:
+		return "The same steps are possible, and violate nothing."
+	case x.Now != "":
+		return prose.Sentence(fmt.Sprintf("step %d: %s. Before: %s", x.Step, x.Now, was))
+	case x.Why != "":
+		return prose.Sentence(fmt.Sprintf("step %d is impossible (%s): %s", x.Step, was, x.Why))
+	}
+	return prose.Sentence(fmt.Sprintf("step %d is impossible: %s", x.Step, was))
+}

@@ -1,0 +1,117 @@
+package text
+
+import (
+	"io"
+	"math"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
+)
+
+// labelWidth is the column at which the text after a label starts.
+const labelWidth = 14
+
+// printer collects lines of output.
+type printer struct {
+	opt      term.TextOptions
+	lines    []string
+	overflow int // screen rows that unwrapped commands take beyond their line
+	maxLines int // of each wrapped text
+}
+
+func newPrinter(opt term.TextOptions) *printer {
+	opt.Brief = opt.Brief && !opt.Full && !opt.Stats
+	p := &printer{opt: opt, maxLines: math.MaxInt}
+	if opt.Brief {
+		p.maxLines = briefParagraph
+	}
+	return p
+}
+
+func (p *printer) flush(w io.Writer) error {
+	_, err := io.WriteString(w, term.Sanitize(strings.Join(append(p.lines, ""), "\n"), p.opt.Colour))
+	return err
+}
+
+// rows returns the height of the output on a screen.
+func (p *printer) rows() int { return len(p.lines) + p.overflow }
+
+func (p *printer) line(text string)                 { p.lines = append(p.lines, text) }
+func (p *printer) blank()                           { p.line("") }
+func (p *printer) styled(text string, s term.Style) { p.line(term.Paint(text, s, p.opt.Colour)) }
+
+// hang wraps text after a prefix, with a hanging indent. The prefix starts with
+// label, which has its own style.
+func (p *printer) hang(label string, labelStyle term.Style, prefix, text string, s term.Style) {
+	indent := prose.Columns(prefix)
+	prefix = term.Paint(label, labelStyle, p.opt.Colour) + prefix[len(label):]
+	for _, l := range prose.WrapAtMost(text, term.Width-indent, p.maxLines) {
+		p.line(prefix + term.Paint(l, s, p.opt.Colour))
+		prefix = strings.Repeat(" ", indent)
+	}
+}
+
+func (p *printer) wrap(prefix, text string, s term.Style) { p.hang("", term.Plain, prefix, text, s) }
+func (p *printer) indented(text string)                   { p.wrap("    ", text, term.Plain) }
+
+func (p *printer) paragraphs(texts ...string) {
+	for _, text := range texts {
+		p.wrap("", text, term.Plain)
+	}
+}
+
+// field writes texts beside a label. Empty texts write nothing.
+func (p *printer) field(label string, texts ...string) {
+	for _, text := range texts {
+		if text != "" {
+			p.hang(label, term.Bold, prose.Pad(label+" ", labelWidth), text, term.Plain)
+			label = ""
+		}
+	}
+}
+
+func (p *printer) facts(facts describe.Facts) {
+	for _, f := range facts {
+		p.field(f.Label, f.Texts...)
+	}
+}
+
+// command writes a command line without wrapping it, so that it can be copied.
+func (p *printer) command(label, command string) {
+	p.line(term.Paint(label, term.Bold, p.opt.Colour) + prose.Pad("", labelWidth-len(label)) + command)
+	p.overflow += (labelWidth + prose.Columns(command) - 1) / term.Width
+}
+
+func (p *printer) headline(word string, s term.Style, name, subtitle string) {
+	if subtitle != "" {
+		name += ": " + subtitle
+	}
+	p.hang(word, s, word+"  ", name, term.Plain)
+}
+
+// analysisHeadline starts a threshold or a map, which a limit makes INCOMPLETE.
+func (p *printer) analysisHeadline(word string, m report.Model, limit *checker.Limit) {
+	if limit == nil {
+		p.headline(word, term.Bold, m.Name, m.Title)
+		return
+	}
+	p.headline("INCOMPLETE", term.Caution, m.Name, m.Title)
+	p.paragraphs(prose.Sentence(report.LimitText(limit)))
+}
+
+// section writes a title followed by a rule.
+func (p *printer) section(title string) {
+	p.blank()
+	p.line(term.Paint(title, term.Bold, p.opt.Colour) + " " + strings.Repeat("-", max(term.Width-prose.Columns(title)-1, 0)))
+}
+
+// Facts lays facts out as lines without colour.
+func Facts(facts describe.Facts) []string {
+	p := newPrinter(term.TextOptions{})
+	p.facts(facts)
+	return p.lines
+}

@@ -1,0 +1,196 @@
+// Package text renders results for a terminal, 80 columns wide.
+package text
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/term"
+)
+
+// Result writes the result of a check: [Verdict] followed by [Details].
+func Result(w io.Writer, r *report.Report, opt term.TextOptions) error {
+	p := newPrinter(opt)
+	p.result(r)
+	return p.flush(w)
+}
+
+// Verdict writes the verdict and the counterexample. It does not read repairs,
+// margin, notes or the timed result, so it can run before they are computed.
+func Verdict(w io.Writer, r *report.Report, opt term.TextOptions) error {
+	p := newPrinter(opt)
+	p.verdict(r)
+	return p.flush(w)
+}
+
+// Details writes everything that follows [Verdict].
+func Details(w io.Writer, r *report.Report, opt term.TextOptions) error {
+	p := newPrinter(opt)
+	p.details(r)
+	return p.flush(w)
+}
+
+func (p *printer) result(r *report.Report) {
+	p.verdict(r)
+	p.details(r)
+}
+
+func (p *printer) verdict(r *report.Report) {
+	if p.opt.Brief {
+		p.briefVerdict(r)
+		return
+	}
+	p.claim(r)
+	if warnings := describe.Warnings(r); len(warnings) > 0 {
+		p.blank()
+		for _, text := range warnings {
+			p.wrap("", text, term.Caution)
+		}
+	}
+	q := scene.Shown(r)
+	if q == nil {
+		return
+	}
+	if story := scene.Story(q.Trace); story != "" && q.Decision == checker.Violated {
+		p.blank()
+		p.field("In short:", story)
+	}
+	p.counterexample(r, q)
+}
+
+var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, checker.Unsafe: term.Bad, checker.Incomplete: term.Caution}
+
+func (p *printer) verdictHeadline(r *report.Report) {
+	style := verdictStyles[r.Result.Verdict]
+	if r.Vacuous != "" {
+		style = term.Caution
+	}
+	p.headline(describe.Verdict(r), style, r.Model.Name, describe.Subtitle(r))
+}
+
+func (p *printer) claim(r *report.Report) {
+	p.verdictHeadline(r)
+	p.paragraphs(describe.Claim(r)...)
+}
+
+func (p *printer) details(r *report.Report) {
+	switch q := scene.Counterexample(r); {
+	case q == nil && r.Violation() != nil: // the claim says that --next is out of range
+	case p.opt.Brief:
+		p.briefDetails(r)
+		return
+	case q != nil:
+		p.violationDetails(r, q)
+	default:
+		p.searchDetails(r)
+	}
+	if p.opt.Stats {
+		p.stats(r.Result.Rules)
+	}
+	if b := r.Bounded; b != nil {
+		p.blank()
+		p.line(strings.Repeat("-", term.Width))
+		p.paragraphs(prose.Sentence(describe.GivenDurations(&b.Config)) + " The exit status is that of any timing, above; --timing bounded checks only these durations.")
+		p.blank()
+		p.result(b)
+	}
+}
+
+func (p *printer) violationDetails(r *report.Report, q *checker.PropertyResult) {
+	p.facts(describe.Remedies(r, q.Name))
+	if r.Command != "" {
+		p.command("Again:", describe.Command(r))
+		p.command("Draw it:", drawCommand(r))
+	}
+	if timing := describe.TimingClaim(r); len(timing) > 0 {
+		p.blank()
+		p.paragraphs(timing...)
+	}
+	p.blank()
+	p.facts(describe.Request(r))
+	if r.Config.Timing == "bounded" {
+		p.field("Assumes", r.Assumptions...)
+	}
+	if r.Walks == nil && r.Origin == "" {
+		if names := describe.Names(r, checker.Violated); names != "" {
+			p.field("Also violated", names+"; see one with --property NAME")
+		}
+		p.field("Holds", describe.Names(r, checker.Holds))
+		p.field("Undecided", describe.Undecided(r))
+	}
+	p.facts(describe.Method(r).With("Note", r.Notes...))
+}
+
+func drawCommand(r *report.Report) string {
+	if r.Next > 0 { // graph draws only the first counterexample
+		return describe.Command(r) + " --report svg=trace.svg"
+	}
+	return "lockcheck graph " + r.Command + " -o trace.svg"
+}
+
+// searchDetails follows a verdict that has no counterexample.
+func (p *printer) searchDetails(r *report.Report) {
+	p.paragraphs(describe.TimingClaim(r)...)
+	p.blank()
+	p.facts(describe.Request(r))
+	switch {
+	case r.Run != nil:
+		p.properties(r)
+		p.facts(describe.Method(r))
+	case r.Walks != nil:
+		p.field("Assumes", r.Assumptions...)
+		p.facts(describe.Method(r))
+	default:
+		p.field("Assumes", r.Assumptions...)
+		p.properties(r)
+		p.facts(describe.Skipped(r))
+		p.facts(describe.Coverage(r.Result))
+	}
+	p.field("Note", r.Notes...)
+}
+
+// properties lists each property with its meaning if it holds, or its decision.
+func (p *printer) properties(r *report.Report) {
+	const maxName = 30
+	width := 0
+	for _, q := range r.Result.Properties {
+		width = min(max(width, prose.Columns(q.Name)), maxName)
+	}
+	label := "Properties"
+	for _, q := range r.Result.Properties {
+		text := describe.Decision(q)
+		if q.Decision == checker.Holds {
+			text = cmp.Or(describe.Meaning(r, q), text)
+		}
+		if prose.Columns(q.Name) > maxName {
+			p.field(label, q.Name+": "+text)
+		} else {
+			p.hang(label, term.Bold, prose.Pad(label, labelWidth)+prose.Pad(q.Name, width)+"  ", text, term.Plain)
+		}
+		label = ""
+	}
+}
+
+// stats lists how often each rule was enabled and taken.
+func (p *printer) stats(rules []checker.RuleCount) {
+	p.blank()
+	names := len("Rule")
+	for _, c := range rules {
+		names = max(names, prose.Columns(c.Name))
+	}
+	p.line(fmt.Sprintf("%s  %12s  %12s", prose.Pad("Rule", names), "enabled", "taken"))
+	for _, c := range rules {
+		if c.Off {
+			p.line(fmt.Sprintf("%s  %12s  %12s", prose.Pad(c.Name, names), "off", "off"))
+			continue
+		}
+		p.line(fmt.Sprintf("%s  %12s  %12s", prose.Pad(c.Name, names), report.Number(c.Enabled), report.Number(c.Taken)))
+	}
+}

@@ -1,0 +1,105 @@
+package text
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/term"
+)
+
+// Lanes writes a trace as lanes, followed by who believed what.
+func Lanes(w io.Writer, r *report.Report, t *checker.Trace, opt term.TextOptions) error {
+	p := newPrinter(opt)
+	p.trace(r, t, "")
+	return p.flush(w)
+}
+
+// Steps writes a counterexample as a list of steps with all their changes.
+func Steps(w io.Writer, t *checker.Trace) error {
+	p := newPrinter(term.TextOptions{})
+	p.list(t, scene.Violation)
+	return p.flush(w)
+}
+
+// counterexample writes a trace and, if it violates its property, the reason.
+func (p *printer) counterexample(r *report.Report, q *checker.PropertyResult) {
+	s := scene.New(r, q)
+	p.blank()
+	p.trace(r, q.Trace, s.Outcome)
+	if s.Outcome == "" {
+		return
+	}
+	var chains []string
+	for _, chain := range s.Chains() {
+		var points []string
+		for _, point := range chain {
+			points = append(points, fmt.Sprint(point.Number, " ", point.Name))
+		}
+		chains = append(chains, strings.Join(points, " -> "))
+	}
+	p.blank()
+	p.facts(describe.Why(r, q).With("Cause:", chains...))
+}
+
+// trace writes lanes if they fit, or else a list. outcome marks the last step.
+func (p *printer) trace(r *report.Report, t *checker.Trace, outcome string) {
+	d := newDiagram(t, r.Owners)
+	if p.opt.Full || !d.readable() {
+		p.list(t, outcome)
+	} else {
+		p.lines = append(p.lines, d.draw(outcome).Lines(p.opt.Colour)...)
+		if legend := d.legend(); legend != "" {
+			p.blank()
+			p.wrap("     ", legend, term.Dim)
+		}
+		p.wrap("     Takes no part: ", strings.Join(d.idle, ", "), term.Plain)
+	}
+	for i, row := range d.belief.Rows() {
+		if i == 0 {
+			p.blank()
+		}
+		p.hang(row[0], term.Bold, prose.Pad(row[0], 18), row[1], term.Plain)
+	}
+}
+
+func (p *printer) list(t *checker.Trace, outcome string) {
+	if t.StartRule != "" {
+		p.line("  0  start: " + scene.Signature(t.StartRule, t.StartArgs))
+	}
+	times := scene.Times(t, scene.Nanoseconds)
+	for i := range t.Steps {
+		s := &t.Steps[i]
+		mark := ""
+		switch {
+		case s.Fault != "":
+			mark = "! " + s.Fault + ": "
+		case s.Line != "":
+			mark = s.Line + " "
+		}
+		last := ""
+		if i == len(t.Steps)-1 && outcome != "" {
+			last = "   <-- " + outcome
+		}
+		style := term.Plain
+		switch {
+		case last != "":
+			style = term.Bad
+		case s.Fault != "":
+			style = term.Caution
+		}
+		if times != nil {
+			mark = "[" + times[i] + "] " + mark
+		}
+		p.styled(fmt.Sprintf("%3d  %s%s%s", i+1, mark, scene.Signature(s.Rule, s.Args), last), style)
+		p.wrap("     ", scene.Narration(s), term.Plain)
+		for _, ch := range s.Changes {
+			p.line("       " + describe.Change(ch))
+		}
+	}
+}
