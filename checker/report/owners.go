@@ -1,15 +1,17 @@
 package report
 
 import (
+	"cmp"
 	"strings"
 
+	"lockcheck/checker/trace"
 	"lockcheck/model/murphi"
 )
 
-// Knower is whose knowledge a variable is.
+// Knower is the party whose state a variable represents.
 type Knower uint8
 
-// The knowers. Unknown is for variables whose declaration does not say.
+// The parties. Unknown is for variables without an owner annotation.
 const (
 	Unknown Knower = iota
 	Service
@@ -18,56 +20,37 @@ const (
 	Network
 	Environment
 	History
-	Node // one of several services, which its first index names
+	Node // one of several servers, named by the variable's first index
 )
 
-var knowers = map[string]Knower{
-	"server": Service, "service": Service, "node": Node, "cell": Service,
-	"client": Client, "storage": Storage, "network": Network, "fault": Environment,
-	"history": History,
+var knowers = map[murphi.Owner]Knower{
+	murphi.OwnerService: Service, murphi.OwnerNode: Node, murphi.OwnerClient: Client,
+	murphi.OwnerStorage: Storage, murphi.OwnerNetwork: Network, murphi.OwnerEnvironment: Environment,
 }
 
-// Owners maps a variable's path without its indices, as in "at.phase", to
-// whose knowledge it is.
+// Owners maps a variable's path without indices, such as "at.phase", to its party.
 type Owners map[string]Knower
 
-// OwnersOf reads whose knowledge each state variable is from the annotation
-// history and from the comment on the line of its declaration, whose first
-// word says it: "-- server: whom it takes for the holder".
+// OwnersOf collects the owner and history annotations of a model's state
+// variables. A field without one inherits that of its record.
 func OwnersOf(m *murphi.Model) Owners {
-	words := map[string]map[int]Knower{}
-	for _, src := range m.Sources {
-		lines := map[int]Knower{}
-		for _, c := range src.Comments {
-			text := strings.TrimSpace(strings.TrimPrefix(c.Text, "--"))
-			word, _, found := strings.Cut(text, ":")
-			if k, ok := knowers[strings.TrimSpace(word)]; found && ok {
-				lines[c.Start.Line] = k
-			}
-		}
-		words[src.Name] = lines
-	}
 	o := Owners{}
 	for _, item := range m.Items {
 		if v, ok := item.(*murphi.VarDecl); ok {
-			o.add(words, v, "", Unknown)
+			o.add(v, "", Unknown)
 		}
 	}
 	return o
 }
 
-func (o Owners) add(words map[string]map[int]Knower, v *murphi.VarDecl, prefix string, above Knower) {
-	k := words[v.Start.File][v.Start.Line]
-	if k == Unknown {
-		k = above
-	}
+func (o Owners) add(v *murphi.VarDecl, prefix string, inherited Knower) {
+	k := cmp.Or(knowers[v.Owner], inherited)
 	if v.History {
 		k = History
 	}
-	path := prefix + v.Name
-	o[path] = k
+	o[prefix+v.Name] = k
 	for _, f := range fieldsOf(v.TypeExpr) {
-		o.add(words, f, path+".", k)
+		o.add(f, prefix+v.Name+".", k)
 	}
 }
 
@@ -87,9 +70,9 @@ func fieldsOf(t murphi.TypeExpr) []*murphi.VarDecl {
 	return nil
 }
 
-// Of returns whose knowledge a variable is, given its path with indices.
+// Of returns the party of a variable, given its path with indices.
 func (o Owners) Of(path string) Knower {
-	bare := bareOf(path)
+	bare := trace.ParseRef(path).Bare()
 	for {
 		if k, ok := o[bare]; ok {
 			return k
@@ -100,21 +83,4 @@ func (o Owners) Of(path string) Knower {
 		}
 		bare = bare[:i]
 	}
-}
-
-// bareOf removes the indices: "at[c1].phase" becomes "at.phase".
-func bareOf(path string) string {
-	var b strings.Builder
-	depth := 0
-	for _, r := range path {
-		switch {
-		case r == '[':
-			depth++
-		case r == ']':
-			depth--
-		case depth == 0:
-			b.WriteRune(r)
-		}
-	}
-	return b.String()
 }

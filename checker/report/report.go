@@ -21,7 +21,7 @@ type Report struct {
 
 	Command  string             // the arguments of "lockcheck check" that repeat the check
 	Owners   Owners             // the party that each variable belongs to
-	Queue    string             // the variable with the role "queue", if any
+	Queue    string             // the variable that has the role "queue", if any
 	Meanings map[string]Meaning // by property name
 	Notes    []string           // remarks on this verdict
 
@@ -127,13 +127,14 @@ type Skipped struct {
 
 // Config is the request that was checked.
 type Config struct {
-	Params    []Param // in declaration order
-	Faults    []Fault // the enabled kinds, in model order
-	FaultsOff []string
-	Timing    string     // "any" or "bounded"; empty if the model has no notion of time
-	Durations []Duration // empty unless Timing is "bounded"
-	Symmetry  bool
-	Ranks     bool
+	Params     []Param // in declaration order
+	Faults     []Fault // the enabled kinds, in model order
+	FaultsOff  []string
+	Invariants []string   // expressions added by the request
+	Timing     string     // "any" or "bounded"; empty if the model has no notion of time
+	Durations  []Duration // empty unless Timing is "bounded"
+	Symmetry   bool
+	Ranks      bool
 	// Unbounded says that a client may acquire the lock any number of times.
 	// Otherwise Rounds is the bound, or empty if the model does not say.
 	Unbounded bool

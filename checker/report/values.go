@@ -52,26 +52,28 @@ func LimitText(l *checker.Limit) string {
 		value = " (" + value + ")"
 	}
 	switch l.Kind {
-	case "states":
+	case checker.LimitStates:
 		return "the limit on states was reached" + value
-	case "depth":
+	case checker.LimitDepth:
 		return "the limit on depth was reached" + value
-	case "memory":
+	case checker.LimitMemory:
 		return "the limit on memory was reached (" + memoryText(l.Value) + ")"
-	case "disk":
+	case checker.LimitDisk:
 		return "the disk was full"
-	case "time":
-		return "the time was up" + value
-	case "interrupt":
+	case checker.LimitTime:
+		return "the timeout expired" + value
+	case checker.LimitInterrupt:
 		return "interrupted at the end of a level"
-	case "tokens":
+	case checker.LimitTokens:
 		return "with ranks off tokens end at the type's upper bound" + value + ", and that bound was reached"
 	case checker.LimitOneRun:
 		return "one run proves nothing about the others"
 	case checker.LimitWalks:
-		return "random walks prove nothing: what they have not met may still happen"
-	case "never exercised":
-		return "some covers were never reached, so nothing is claimed (--strict)" + value
+		return "random walks prove nothing: a violation may exist that they missed"
+	case checker.LimitBudget:
+		return "stopped looking for further violations"
+	case checker.LimitCovers:
+		return "some covers were never reached" + value
 	}
 	return l.Kind + " limit reached" + value
 }

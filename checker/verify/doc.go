@@ -1,12 +1,20 @@
-// Package verify makes questions about protocols ready and answers them: what the
-// command line, a suite and the studio have in common. A [Target] is a protocol of
-// the catalogue or a file, [Choices] are what is chosen about it, and [Prepare]
-// makes a [Prepared] question of both, which a [Searcher] decides. What goes with a
-// verdict is found here too: the margin in real time, what would stop a violation
-// ([Prepared.Complete]), the smallest sets of faults and the repairs
-// ([Prepared.Explain]), where the verdict flips ([Prepared.NewLine]) and the map of
-// two durations ([Prepared.NewChart]).
+// Package verify checks lock protocols. It is the entry point behind the
+// lockcheck command, the studio and package locktest, so all of them give the
+// same result for the same request.
 //
-// It reads no flags and no files but those of a target's file system, and works in a
-// browser. Its errors name a choice by the flag that makes it on the command line.
+// [Check] is enough for most programs:
+//
+//	r, err := verify.Check(ctx, "ttl-fencing", verify.Faults("pause,crash"))
+//
+// For more control, take its steps one by one. [Open] finds a [Target], a
+// library protocol or a model file. [Target.Plan] applies a [Request] to it.
+// The resulting [Plan] can be checked ([Plan.Check]), explained
+// ([Plan.Explain]), simulated ([Plan.Simulate]) or swept over durations
+// ([Plan.Threshold], [Plan.Map]).
+//
+// Results are the plain data of package report; package out renders them. A
+// violation or a search that reaches a limit is a result, not an error. Errors
+// are a [*RequestError], a [*ModelError], a [*checker.SpecError] for a model
+// error that only the search reveals, or an I/O error. Messages name a setting
+// by its command-line flag.
 package verify

@@ -1,219 +1,186 @@
 package verify
 
 import (
-	"io"
+	"cmp"
+	"context"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/faultsets"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
-	"lockcheck/out"
-	"lockcheck/specs"
 )
 
-// faultSets finds the smallest sets of faults that break a protocol: of all its
-// kinds, or of those that the question chose.
+// faultSets finds the minimal sets of faults that make the plan unsafe.
 //
-// With more faults the same runs are possible, and others; and no property is
-// left out that is decided with fewer, since the default of one may hang on
-// faults that are on, never on faults that are off. So more faults never mend
-// what fewer break.
-func (k *rechecker) faultSets(t *Target, c Choices, chosen bool) (*out.FaultSets, error) {
-	all := *c.Question
-	if !chosen {
-		all.Faults = "all"
-	}
-	p, err := Prepare(t, Choices{&all, c.Params}, io.Discard, false)
+// The search relies on monotonicity: enabling a fault only adds behaviours, and
+// can add a default property but never remove one.
+func (p *Plan) faultSets(ctx context.Context) (*report.FaultSets, error) {
+	all, err := p.withFaults(cmp.Or(p.Request.Faults, "all"))
 	if err != nil {
 		return nil, err
 	}
-	o := &faultOracle{k: k, p: p, c: c, kinds: p.Settings.Faults, found: map[string]*checker.Result{}}
-	top := make(faultsets.Vector, len(o.kinds))
-	for i, b := range o.kinds {
+	o := &faultOracle{ctx: ctx, plan: all, witnesses: map[string]*checker.Result{}}
+	top := make(faultsets.Vector, len(all.Settings.Faults))
+	for i, b := range all.Settings.Faults {
 		if top[i] = b.Max; b.Max == murphi.Unbounded {
 			top[i] = faultsets.Any
 		}
 	}
-	r := faultsets.Search(top, o.ask)
+	found := faultsets.Search(top, o.check)
 	if o.err != nil {
 		return nil, o.err
 	}
-	f := &out.FaultSets{
-		Kinds: p.Report().Config.Faults, Properties: p.Properties,
-		Asked: r.Asked, Limit: o.limit,
-	}
-	for _, s := range r.Minimal {
-		report, err := o.show(s.Vector)
+	sets := &report.FaultSets{Properties: all.Properties, Asked: found.Asked, Limit: o.limit}
+	sets.Kinds, _ = all.faults()
+	for _, s := range found.Minimal {
+		r, err := o.report(s.Vector)
 		if err != nil {
 			return nil, err
 		}
-		f.Minimal = append(f.Minimal, out.FaultSet{Budgets: budgetsOf(s.Vector), Proved: s.Proved, Report: report})
+		sets.Minimal = append(sets.Minimal, report.FaultSet{Budgets: budgetsOf(s.Vector), Proved: s.Proved, Report: r})
 	}
-	for _, v := range r.Safe {
-		f.Safe = append(f.Safe, budgetsOf(v))
+	for _, v := range found.Safe {
+		sets.Safe = append(sets.Safe, budgetsOf(v))
 	}
-	for _, v := range r.Open {
-		f.Open = append(f.Open, budgetsOf(v))
+	for _, v := range found.Open {
+		sets.Open = append(sets.Open, budgetsOf(v))
 	}
-	return f, nil
+	return sets, nil
 }
 
-// budgetsOf writes a vector for package out.
-func budgetsOf(v faultsets.Vector) out.Budgets {
-	b := make(out.Budgets, len(v))
+func budgetsOf(v faultsets.Vector) report.Budgets {
+	b := make(report.Budgets, len(v))
 	for i, n := range v {
 		if b[i] = n; n == faultsets.Any {
-			b[i] = out.AnyNumber
+			b[i] = report.AnyNumber
 		}
 	}
 	return b
 }
 
-// faultOracle answers for a vector of fault budgets.
+// faultOracle checks vectors of fault budgets, indexed like the plan's faults.
 type faultOracle struct {
-	k     *rechecker
-	p     *Prepared // with all that is in question
-	c     Choices
-	kinds []murphi.FaultBudget
+	ctx  context.Context
+	plan *Plan // with every fault under consideration
 
-	found map[string]*checker.Result // by the faults of a counterexample: that one alone
-	limit *checker.Limit             // the first one that came before an answer
-	err   error                      // the first one; nothing is asked after it
+	witnesses map[string]*checker.Result // one violation each, by the faults it needs
+	limit     *checker.Limit             // the first that stopped a search
+	err       error                      // the first; nothing is checked after it
 }
 
-// flag writes a vector as --faults takes it.
-func (o *faultOracle) flag(v faultsets.Vector) string {
-	var parts []string
+func (o *faultOracle) faultSet(v faultsets.Vector) murphi.FaultSet {
+	set := murphi.FaultSet{Mode: murphi.FaultsListed}
 	for i, n := range v {
-		switch {
-		case n == faultsets.Any:
-			parts = append(parts, o.kinds[i].Kind)
-		case n > 0:
-			parts = append(parts, murphi.FaultBudget{Kind: o.kinds[i].Kind, Max: n}.String())
+		if n == faultsets.Any {
+			n = murphi.Unbounded
+		}
+		if n != 0 {
+			set.List = append(set.List, murphi.FaultBudget{Kind: o.plan.Settings.Faults[i].Kind, Max: n})
 		}
 	}
-	if parts == nil {
-		return "none"
-	}
-	return strings.Join(parts, ",")
+	return set
 }
 
-// question is the one with these faults.
-func (o *faultOracle) question(v faultsets.Vector) Choices {
-	q := *o.c.Question
-	q.Faults = o.flag(v)
-	return Choices{&q, o.c.Params}
+// search runs up to the first violation with the faults of v.
+func (o *faultOracle) search(v faultsets.Vector) (*Plan, *checker.Result, error) {
+	p, err := o.plan.withFaults(o.faultSet(v).String())
+	if err != nil {
+		return nil, nil, err
+	}
+	res, err := p.recheck(o.ctx, true)
+	return p, res, err
 }
 
-// ask checks with these faults, up to the first violation.
-func (o *faultOracle) ask(v faultsets.Vector) faultsets.Answer {
-	if o.err != nil {
-		return faultsets.Answer{}
+func (o *faultOracle) check(v faultsets.Vector) faultsets.Answer {
+	if o.err != nil || o.ctx.Err() != nil {
+		o.limit = cmp.Or(o.limit, o.plan.interruption(o.ctx))
+		return faultsets.Answer{Verdict: faultsets.Open}
 	}
-	if o.k.ctx.Err() != nil {
-		return o.open(o.k.interrupted())
-	}
-	_, res, err := o.k.ask(o.p.Target, o.question(v), "--faults "+o.flag(v), true)
+	_, res, err := o.search(v)
 	switch {
 	case err != nil:
 		o.err = err
-		return faultsets.Answer{}
 	case res.Verdict == checker.Safe:
 		return faultsets.Answer{Verdict: faultsets.Safe}
 	case res.Verdict == checker.Unsafe:
-		return faultsets.Answer{Verdict: faultsets.Unsafe, Faults: o.counted(res, v)}
-	}
-	return o.open(res.Limit)
-}
-
-func (o *faultOracle) open(l *checker.Limit) faultsets.Answer {
-	if o.limit == nil {
-		o.limit = l
+		return faultsets.Answer{Verdict: faultsets.Unsafe, Faults: o.fewestFaults(res, v)}
+	default:
+		o.limit = cmp.Or(o.limit, res.Limit)
 	}
 	return faultsets.Answer{Verdict: faultsets.Open}
 }
 
-// counted returns the faults of the counterexample that has fewest, which are
-// enough to break it, with one more where the property is decided only if that
-// kind is on. A budget for each hold may be below the number in a whole run;
-// then it is enough itself.
-func (o *faultOracle) counted(res *checker.Result, allowed faultsets.Vector) faultsets.Vector {
+// fewestFaults returns the faults of the violation that needs fewest, and keeps
+// that violation as their witness.
+func (o *faultOracle) fewestFaults(res *checker.Result, allowed faultsets.Vector) faultsets.Vector {
 	var fewest faultsets.Vector
-	least, at := 0, 0
-	for j, q := range res.Properties {
+	least, witness := 0, *res
+	for i, q := range res.Properties {
 		if q.Trace == nil {
 			continue
 		}
-		n, total := make(faultsets.Vector, len(allowed)), 0
-		for i, b := range o.kinds {
-			for _, s := range q.Trace.Steps {
-				if s.Fault == b.Kind {
-					n[i]++
-				}
-			}
-			n[i] = min(n[i], allowed[i])
-			total += n[i]
-		}
-		for i := 0; i < len(n) && !o.decides(q.Name, n); i++ {
-			if n[i] == 0 && allowed[i] > 0 {
-				if more := slices.Clone(n); o.decides(q.Name, set(more, i)) {
-					n, total = more, total+1
-				}
-			}
-		}
-		if fewest == nil || total < least {
-			fewest, least, at = n, total, j
+		if v, total := o.needed(q, allowed); fewest == nil || total < least {
+			fewest, least, witness.Properties = v, total, res.Properties[i:i+1]
 		}
 	}
-	alone := *res
-	alone.Properties = res.Properties[at : at+1]
-	o.found[o.flag(fewest)] = &alone
+	o.witnesses[o.faultSet(fewest).String()] = &witness
 	return fewest
 }
 
-// set puts one fault of kind i into a vector.
-func set(v faultsets.Vector, i int) faultsets.Vector {
-	v[i] = 1
-	return v
-}
-
-// decides reports whether a property is decided with these faults.
-func (o *faultOracle) decides(name string, v faultsets.Vector) bool {
-	if entry := o.p.Target.Entry; len(o.c.Question.Properties) > 0 || entry != nil && len(entry.Properties) > 0 || !o.p.Model.Annotated() {
-		return true
-	}
-	var on []string
-	for i, n := range v {
-		if n > 0 {
-			on = append(on, o.kinds[i].Kind)
+// needed counts the faults in a counterexample. It adds one if the property is
+// checked only when that kind is enabled.
+func (o *faultOracle) needed(q checker.PropertyResult, allowed faultsets.Vector) (v faultsets.Vector, total int) {
+	v = make(faultsets.Vector, len(allowed))
+	for i, b := range o.plan.Settings.Faults {
+		for _, s := range q.Trace.Steps {
+			if s.Fault == b.Kind && v[i] < allowed[i] { // a trace may use a per-hold budget repeatedly
+				v[i]++
+				total++
+			}
 		}
 	}
-	return specs.Default(name, o.p.Settings.Params, on)
+	if !o.skips(q.Name, v) {
+		return v, total
+	}
+	for i := range v {
+		more := slices.Clone(v)
+		more[i] = 1
+		if v[i] == 0 && allowed[i] > 0 && !o.skips(q.Name, more) {
+			return more, total + 1
+		}
+	}
+	return v, total
 }
 
-// show checks a smallest vector as the command does that the report names: far
-// enough to know the gravest property that is violated. If a limit comes first,
-// the counterexample that led here is shown.
-func (o *faultOracle) show(v faultsets.Vector) (*out.Report, error) {
-	c, about := o.question(v), "--faults "+o.flag(v)
-	p, res, err := o.k.ask(o.p.Target, c, about, true)
+// skips reports whether a check with the faults of v omits a property.
+func (o *faultOracle) skips(name string, v faultsets.Vector) bool {
+	p := *o.plan
+	p.Settings.Faults = o.faultSet(v).List
+	return p.selectProperties() == nil && slices.ContainsFunc(p.skipped, func(s report.Skipped) bool { return s.Name == name })
+}
+
+// report checks a minimal vector far enough to know its most severe violation.
+// If a limit comes first, it falls back on the vector's witness.
+func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
+	p, res, err := o.search(v)
 	if err == nil && (len(p.Properties) == 0 || !violates(res, p.Properties[0])) {
-		res, err = o.k.check(p, c, about, false) // a graver one may be violated later
+		res, err = p.recheck(o.ctx, false)
 	}
 	if err != nil {
 		return nil, err
 	}
 	r := p.Report()
 	r.Result = res
-	if len(o.kinds) > 0 {
-		r.Command = " " + about
+	if len(v) > 0 {
+		r.Command = " --faults " + p.Request.Faults
 	}
 	if res.Verdict != checker.Unsafe || res.Limit != nil {
-		r.Result = o.found[o.flag(v)]
+		r.Result = o.witnesses[p.Request.Faults]
 		r.Command += " --first"
-		if len(o.c.Question.Properties) == 0 {
-			r.Command += " --property " + ShellWord(r.Result.Properties[0].Name)
+		if len(p.Request.Properties) == 0 {
+			r.Command += " --property " + phrase.Shell(r.Result.Properties[0].Name)
 		}
 	}
 	return r, nil

@@ -1,69 +1,92 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"math/big"
-	"runtime"
 	"strconv"
 	"strings"
 	"sync"
 
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
-	"lockcheck/out"
 )
 
 const (
-	usualPoints = 60   // on an axis
-	mostPoints  = 1000 // on an axis
-	// mostCells bounds a map of which every cell is checked.
-	mostCells = 10_000
+	defaultPoints = 60   // on an axis
+	maxPoints     = 1000 // on an axis
+	// maxCells bounds a map of which every cell is checked.
+	maxCells = 10_000
 )
 
-// Axis is a duration and the values that it takes.
-type Axis struct {
-	Effect out.Effect // of more of it
+// Grid is a pair of durations to vary.
+type Grid struct {
+	// X and Y have the form FLAG=FROM..TO, optionally followed by :COUNT or :STEP,
+	// as in "ttl=1s..60s:500ms".
+	X, Y string
+	// Traces adds the violated property and its depth to each unsafe cell.
+	Traces bool
+	// OnCell, if set, receives the verdict of each cell that is checked, as
+	// [report.MapCell] spells it. Calls do not overlap.
+	OnCell func(x, y int, answer string)
+}
 
+// Map returns the verdict of a timed plan for every cell of a grid. Where the
+// verdict is provably monotone, it checks only the cells near the border.
+func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	c, err := p.newChart(g)
+	if err != nil {
+		return nil, err
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return c.solve(ctx)
+}
+
+// axis is a duration and its values.
+type axis struct {
+	effect report.Effect
 	d      murphi.DurationSetting
 	values []*big.Rat
 }
 
-// newAxis reads DURATION=A..B, with the number of values or a step behind a
-// colon.
-func (p *Prepared) newAxis(flag, text string) (*Axis, error) {
+// newAxis parses an axis of a [Grid].
+func (p *Plan) newAxis(flag, text string) (*axis, error) {
 	name, span, ok := strings.Cut(text, "=")
 	first, last, ok2 := strings.Cut(span, "..")
 	if text != "" && (!ok || !ok2) {
-		return nil, fmt.Errorf("--%s %s: want a duration and its range, such as ttl=1s..60s", flag, PlainWord(text))
+		return nil, fmt.Errorf("--%s %s: want a duration and its range, such as ttl=1s..60s", flag, phrase.Quote(text))
 	}
-	d, err := p.Varied(name, "--"+flag)
+	d, err := p.varied(name, "--"+flag)
 	if err != nil {
 		return nil, err
 	}
 	last, every, spaced := strings.Cut(last, ":")
-	from, err := valueOf(d, flag+" "+d.Flag, first)
+	from, err := parseValue(d, flag+" "+d.Flag, first)
 	if err != nil {
 		return nil, err
 	}
-	to, err := valueOf(d, flag+" "+d.Flag, last)
+	to, err := parseValue(d, flag+" "+d.Flag, last)
 	if err != nil {
 		return nil, err
 	}
 	if from.Cmp(to) >= 0 {
-		return nil, fmt.Errorf("--%s %s: the range goes from less to more", flag, text)
+		return nil, fmt.Errorf("--%s %s: the range must be ascending", flag, text)
 	}
-	x := &Axis{d: d, Effect: effects[p.direction(d)]}
+	x := &axis{d: d, effect: effects[p.direction(d)]}
 	n, err := strconv.Atoi(every)
 	switch {
 	case !spaced:
-		x.spread(from, to, usualPoints)
-	case err == nil && n >= 2 && n <= mostPoints:
+		x.spread(from, to, defaultPoints)
+	case err == nil && n >= 2 && n <= maxPoints:
 		x.spread(from, to, n)
 	case err == nil:
-		return nil, fmt.Errorf("--%s %s: an axis has from 2 to %d values", flag, text, mostPoints)
+		return nil, fmt.Errorf("--%s %s: an axis has from 2 to %d values", flag, text, maxPoints)
 	default:
-		step, err := valueOf(d, flag+" "+d.Flag, every)
+		step, err := parseValue(d, flag+" "+d.Flag, every)
 		if err != nil {
 			return nil, err
 		}
@@ -71,17 +94,17 @@ func (p *Prepared) newAxis(flag, text string) (*Axis, error) {
 			return nil, fmt.Errorf("--%s %s: the step must be above zero", flag, text)
 		}
 		for v := from; v.Cmp(to) <= 0; v = new(big.Rat).Add(v, step) {
-			if x.values = append(x.values, v); len(x.values) > mostPoints {
-				return nil, fmt.Errorf("--%s %s: more than %d values; take a larger step", flag, text, mostPoints)
+			if x.values = append(x.values, v); len(x.values) > maxPoints {
+				return nil, fmt.Errorf("--%s %s: more than %d values; use a larger step", flag, text, maxPoints)
 			}
 		}
 	}
 	return x, nil
 }
 
-// spread lays n values from one to another, at equal distances as far as plain
-// numbers allow: each is rounded to a tenth of the distance or less.
-func (x *Axis) spread(from, to *big.Rat, n int) {
+// spread spaces n values evenly. Inner values are rounded to a power of ten
+// that is at most a tenth of the spacing.
+func (x *axis) spread(from, to *big.Rat, n int) {
 	step := new(big.Rat).Sub(to, from)
 	step.Quo(step, big.NewRat(int64(n-1), 1))
 	unit := big.NewRat(1, 1) // a nanosecond
@@ -110,7 +133,7 @@ func rounded(v, unit *big.Rat) *big.Rat {
 	return new(big.Rat).Mul(unit, new(big.Rat).SetInt(whole))
 }
 
-func (x *Axis) texts() []string {
+func (x *axis) texts() []string {
 	var all []string
 	for _, v := range x.values {
 		all = append(all, x.d.Dimension.Text(v))
@@ -118,75 +141,62 @@ func (x *Axis) texts() []string {
 	return all
 }
 
-// Chart is a map in the making.
-type Chart struct {
-	X, Y *Axis
-
-	// Told, if not nil, is told each pair of values that was checked, by its place
-	// on the axes, and the answer as maps spell it; never by two goroutines at once.
-	Told func(x, y int, answer string)
-	one  sync.Mutex
-
-	p *Prepared // the question, in which the two durations have their usual values
+// chart computes a map.
+type chart struct {
+	p    *Plan
+	grid Grid
+	x, y *axis
+	mu   sync.Mutex // serialises grid.OnCell
 }
 
-// NewChart reads the two axes of a map, such as ttl=1s..60s, and refuses maps
-// that make no sense, or no end.
-func (p *Prepared) NewChart(x, y string) (*Chart, error) {
-	c := &Chart{p: p}
+func (p *Plan) newChart(g Grid) (*chart, error) {
+	c := &chart{p: p, grid: g}
 	var err error
-	if c.X, err = p.newAxis("x", x); err == nil {
-		c.Y, err = p.newAxis("y", y)
+	if c.x, err = p.newAxis("x", g.X); err != nil {
+		return nil, &RequestError{"x", g.X, err}
 	}
-	if err != nil {
-		return nil, err
+	if c.y, err = p.newAxis("y", g.Y); err != nil {
+		return nil, &RequestError{"y", g.Y, err}
 	}
-	return c, c.check()
+	if err := c.validate(); err != nil {
+		return nil, &RequestError{"x", g.X, err}
+	}
+	return c, nil
 }
 
 // border reports whether the border between safe and unsafe is a staircase.
-func (c *Chart) border() bool { return c.X.Effect != out.NotKnown && c.Y.Effect != out.NotKnown }
+func (c *chart) border() bool { return c.x.effect != report.NotKnown && c.y.effect != report.NotKnown }
 
 // lines reports whether each column, or each row, has one flip at most.
-func (c *Chart) lines() bool { return c.X.Effect != out.NotKnown || c.Y.Effect != out.NotKnown }
+func (c *chart) lines() bool { return c.x.effect != report.NotKnown || c.y.effect != report.NotKnown }
 
-// check refuses maps that make no sense, or no end.
-func (c *Chart) check() error {
-	if c.X.d.Flag == c.Y.d.Flag {
-		return fmt.Errorf("--x and --y are both %s; name two durations", c.X.d.Flag)
+func (c *chart) validate() error {
+	if c.x.d.Flag == c.y.d.Flag {
+		return fmt.Errorf("--x and --y are both %s; name two durations", c.x.d.Flag)
 	}
-	if n := len(c.X.values) * len(c.Y.values); !c.lines() && n > mostCells {
-		return fmt.Errorf("the verdict is not known to be monotone in --%s, so every cell is checked: %s are more than %s; take fewer values, such as %s=A..B:50",
-			c.X.d.Flag, out.Number(int64(n)), out.Number(mostCells), c.X.d.Flag)
+	if n := len(c.x.values) * len(c.y.values); !c.lines() && n > maxCells {
+		return fmt.Errorf("the verdict is not known to be monotone in --%s, so every cell is checked: %s cells exceed the limit of %s; use fewer values, such as %s=A..B:50",
+			c.x.d.Flag, report.Number(int64(n)), report.Number(maxCells), c.x.d.Flag)
 	}
 	return nil
 }
 
-func (c *Chart) at(cell sweep.Cell) map[string]*big.Rat {
-	return map[string]*big.Rat{c.X.d.Flag: c.X.values[cell.X], c.Y.d.Flag: c.Y.values[cell.Y]}
+func (c *chart) at(cell sweep.Cell) map[string]*big.Rat {
+	return map[string]*big.Rat{c.x.d.Flag: c.x.values[cell.X], c.y.d.Flag: c.y.values[cell.Y]}
 }
 
-// tell passes an answer on.
-func (c *Chart) tell(cell sweep.Cell, a sweep.Answer) sweep.Answer {
-	if c.Told != nil {
-		c.one.Lock()
-		defer c.one.Unlock()
-		c.Told(cell.X, cell.Y, a.String())
+func (c *chart) notify(cell sweep.Cell, a sweep.Answer) sweep.Answer {
+	if c.grid.OnCell != nil {
+		c.mu.Lock()
+		defer c.mu.Unlock()
+		c.grid.OnCell(cell.X, cell.Y, a.String())
 	}
 	return a
 }
 
-// newOracle makes an oracle with a graph of its own.
-func (c *Chart) newOracle(ctx context.Context, l *Limits) (*oracle, error) {
-	g, err := c.p.newGraph(l.TimedOptions(c.p, nil))
-	return &oracle{ctx: ctx, p: c.p, graph: g}, err
-}
-
-// Draw answers for every cell; with traces it also looks which property breaks
-// in the unsafe ones that were checked, and after how many steps.
-func (c *Chart) Draw(ctx context.Context, l *Limits, traces bool) (*out.Map, error) {
+func (c *chart) solve(ctx context.Context) (*report.Map, error) {
 	why := map[sweep.Cell]string{}
-	g := sweep.NewGrid(len(c.X.values), len(c.Y.values))
+	g := sweep.NewGrid(len(c.x.values), len(c.y.values))
 	g.Refuse(func(cell sweep.Cell) bool {
 		_, err := c.p.Settings.WithDurations(c.p.Model, c.at(cell))
 		if err != nil {
@@ -196,31 +206,29 @@ func (c *Chart) Draw(ctx context.Context, l *Limits, traces bool) (*out.Map, err
 	})
 	workers := 1
 	if !c.lines() {
-		if workers = int(l.Workers); workers == 0 {
-			workers = runtime.GOMAXPROCS(0)
-		}
+		workers = c.p.options(c.p.Request.Limits).Workers
 	}
 	var oracles []*oracle
-	var askers []func(sweep.Cell) sweep.Answer
+	var checks []func(sweep.Cell) sweep.Answer
 	for range workers {
-		o, err := c.newOracle(ctx, l)
+		o, err := c.p.newOracle(ctx, nil)
 		if err != nil {
 			return nil, err
 		}
 		oracles = append(oracles, o)
-		askers = append(askers, func(cell sweep.Cell) sweep.Answer { return c.tell(cell, o.ask(c.at(cell))) })
+		checks = append(checks, func(cell sweep.Cell) sweep.Answer { return c.notify(cell, o.check(c.at(cell))) })
 	}
 	switch {
 	case c.border():
-		g.Frontier(c.X.Effect != out.Helps, c.Y.Effect != out.Helps, askers[0])
-	case c.Y.Effect != out.NotKnown:
-		g.Lines(true, c.Y.Effect != out.Helps, askers[0])
-	case c.X.Effect != out.NotKnown:
-		g.Lines(false, c.X.Effect != out.Helps, askers[0])
+		g.Frontier(c.x.effect != report.Helps, c.y.effect != report.Helps, checks[0])
+	case c.y.effect != report.NotKnown:
+		g.Lines(true, c.y.effect != report.Helps, checks[0])
+	case c.x.effect != report.NotKnown:
+		g.Lines(false, c.x.effect != report.Helps, checks[0])
 	default:
-		g.All(askers)
+		g.All(checks)
 	}
-	m := c.filled(g, why)
+	m := c.toMap(g, why)
 	for _, o := range oracles {
 		if o.err != nil {
 			return nil, o.err
@@ -230,78 +238,59 @@ func (c *Chart) Draw(ctx context.Context, l *Limits, traces bool) (*out.Map, err
 			m.Limit = o.limit
 		}
 	}
-	if traces {
+	if c.grid.Traces {
 		return m, c.trace(oracles[0], m)
 	}
 	return m, nil
 }
 
-// filled writes down what a grid holds.
-func (c *Chart) filled(g *sweep.Grid, why map[sweep.Cell]string) *out.Map {
-	m := &out.Map{
+// toMap converts a solved grid. why explains its invalid cells.
+func (c *chart) toMap(g *sweep.Grid, why map[sweep.Cell]string) *report.Map {
+	m := &report.Map{
 		Question: c.p.Report(), Border: c.border(),
-		X: out.Axis{Flag: c.X.d.Flag, Help: c.X.d.Ann.Help, Values: c.X.texts(), Effect: c.X.Effect},
-		Y: out.Axis{Flag: c.Y.d.Flag, Help: c.Y.d.Ann.Help, Values: c.Y.texts(), Effect: c.Y.Effect},
+		X: report.Axis{Flag: c.x.d.Flag, Help: c.x.d.Ann.Help, Values: c.x.texts(), Effect: c.x.effect},
+		Y: report.Axis{Flag: c.y.d.Flag, Help: c.y.d.Ann.Help, Values: c.y.texts(), Effect: c.y.effect},
 	}
 	for i := range m.Question.Config.Durations {
 		d := &m.Question.Config.Durations[i]
 		d.Idle = d.Idle || d.Flag == m.X.Flag || d.Flag == m.Y.Flag
 	}
 	for y := range g.Height {
-		var row []out.MapCell
+		var row []report.MapCell
 		for x := range g.Width {
 			cell := sweep.Cell{X: x, Y: y}
 			by := g.By(cell)
-			row = append(row, out.MapCell{Answer: g.At(cell).String(), Why: why[cell], X: by.X, Y: by.Y})
+			row = append(row, report.MapCell{Answer: g.At(cell).String(), Why: why[cell], X: by.X, Y: by.Y})
 		}
 		m.Cells = append(m.Cells, row)
 	}
 	return m
 }
 
-// trace looks what breaks in the unsafe cells that were checked; the others
-// share a run with one of them.
-func (c *Chart) trace(o *oracle, m *out.Map) error {
-	each := func(visit func(x, y int, cell *out.MapCell) error) error {
-		for y, row := range m.Cells {
-			for x := range row {
-				if cell := &row[x]; cell.Answer == "unsafe" {
-					if err := visit(x, y, cell); err != nil {
-						return err
-					}
+// trace finds the violated property of each unsafe cell. A cell whose verdict
+// was inferred shares the counterexample of the cell that implies it.
+func (c *chart) trace(o *oracle, m *report.Map) error {
+	for _, row := range m.Cells {
+		for x := range row {
+			cell := &row[x]
+			if cell.Answer != sweep.Unsafe.String() {
+				continue
+			}
+			source := &m.Cells[cell.Y][cell.X]
+			if source.Property == "" && o.ctx.Err() == nil {
+				r, err := o.report(c.at(sweep.Cell{X: cell.X, Y: cell.Y}))
+				if err != nil {
+					return err
+				}
+				if q := r.Violation(); q != nil {
+					source.Property, source.Steps = q.Name, q.Depth
 				}
 			}
+			cell.Property, cell.Steps = source.Property, source.Steps
+			if cell.Property == "" && o.ctx.Err() != nil {
+				m.Limit = cmp.Or(m.Limit, c.p.interruption(o.ctx))
+			}
 		}
-		return nil
 	}
-	err := each(func(x, y int, cell *out.MapCell) error {
-		if o.ctx.Err() != nil {
-			o.note(o.interrupted())
-			m.Limit = o.limit
-		}
-		if cell.X != x || cell.Y != y || o.ctx.Err() != nil {
-			return nil
-		}
-		s, err := c.p.Settings.WithDurations(c.p.Model, c.at(sweep.Cell{X: x, Y: y}))
-		if err != nil {
-			return err
-		}
-		res, err := o.graph.Check(o.ctx, s.Delay)
-		if err != nil {
-			return err
-		}
-		c.p.Order(res)
-		if q := FirstViolated(res); q != nil {
-			cell.Property, cell.Steps = q.Name, q.Depth
-		}
-		return nil
-	})
-	if err != nil {
-		return err
-	}
-	return each(func(_, _ int, cell *out.MapCell) error {
-		from := m.Cells[cell.Y][cell.X]
-		cell.Property, cell.Steps = from.Property, from.Steps
-		return nil
-	})
+	return nil
 }

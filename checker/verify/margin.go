@@ -5,85 +5,124 @@ import (
 	"math/big"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
-	"lockcheck/out"
 )
 
-// margins are the durations whose margin is worth telling, by the faults that
-// they bound, those that matter most first.
+// margins pairs faults with the durations that bound them, by priority.
 var margins = []struct{ fault, flag string }{
 	{"pause", "max-pause"}, {"freeze", "max-pause"}, {"delay", "max-delay"},
 }
 
-// newMargin begins the margin of a duration; nil if it bounds no fault that is
-// on.
-func (p *Prepared) newMargin(d murphi.DurationSetting) *out.Margin {
-	var config out.Config
-	p.faultConfig(&config)
+// newMargin returns an empty margin, or nil if d bounds no enabled fault.
+func (p *Plan) newMargin(d murphi.DurationSetting) *report.Margin {
+	faults, _ := p.faults()
 	for _, c := range margins {
-		for _, f := range config.Faults {
+		for _, f := range faults {
 			if c.flag == d.Flag && c.fault == f.Kind {
-				return &out.Margin{Flag: d.Flag, Fault: c.fault, Value: d.Text, Budget: f.Budget, Per: f.Per}
+				return &report.Margin{Flag: d.Flag, Fault: c.fault, Value: d.Text, Budget: f.Budget, Per: f.Per}
 			}
 		}
 	}
 	return nil
 }
 
-// fill notes what was found between value 0 and hi.
-func (l *line) fill(m *out.Margin, f sweep.Flip, hi int, text func(int) string) {
+// fill records the flip that was found between indices 0 and hi.
+func (l *line) fill(m *report.Margin, f sweep.Flip, hi int, text func(int) string) {
 	m.Step, m.Checks, m.End = text(1), l.checks, text(hi)
 	if f.HasSafe {
 		m.Adds = f.HasUnsafe && l.value(f.Safe).Cmp(l.step) <= 0
-		m.LastSafe, m.Below = text(f.Safe), murphi.TimeSpan.Text(fewerDigits(l.value(f.Safe)))
+		m.LastSafe, m.Below = text(f.Safe), murphi.TimeSpan.Text(threeDigits(l.value(f.Safe)))
 	}
 	if f.HasUnsafe {
 		m.FirstUnsafe = text(f.Unsafe)
-		if v := l.value(f.Unsafe); !f.Open && f.HasSafe && fewerDigits(v).Cmp(v) == 0 && l.safeBefore(v) {
+		if v := l.value(f.Unsafe); !f.Open && f.HasSafe && threeDigits(v).Cmp(v) == 0 && l.safeBefore(v) {
 			m.Below = m.FirstUnsafe
 		}
 	}
 	if f.Open && l.limit != nil {
-		m.Limit = out.LimitText(l.limit)
+		m.Limit = report.LimitText(l.limit)
 	}
 }
 
 // safeBefore reports whether the value a nanosecond less than v is safe: then
 // "below v" is as good as exact.
 func (l *line) safeBefore(v *big.Rat) bool {
-	return l.ask(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
+	return l.check(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
 }
 
-// margin finds how far off the other verdict is, in the duration that matters
-// most; nil if there is none, or nothing was decided.
-func (p *Prepared) margin(ctx context.Context, res *checker.Result, l *Limits) (*out.Margin, error) {
-	if res.Verdict == checker.Incomplete {
-		return nil, nil
+// marginBudget is the number of transitions that the checks for one margin may
+// take together.
+const marginBudget = 2_000_000
+
+// AddMargin sets r.Margin to the longest pause or delay that a timed plan
+// tolerates. If the work budget runs out, the margin holds the bounds found so
+// far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
+// INCOMPLETE result.
+func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
+	if !p.Request.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
+		return nil
 	}
-	directions := p.Settings.Directions(p.Model)
 	for _, c := range margins {
-		for i, d := range p.Settings.Durations {
-			m := p.newMargin(d)
-			if d.Flag != c.flag || directions[i] == murphi.NoEffect || m == nil {
+		for _, d := range p.Settings.Durations {
+			if d.Flag != c.flag {
 				continue
 			}
-			if m.Unclear = directions[i] != murphi.Grows; m.Unclear {
-				return m, nil
+			m, direction := p.newMargin(d), p.direction(d)
+			if m == nil || direction == murphi.NoEffect {
+				continue
 			}
-			ctx, cancel := WithTimeout(ctx, l.Timeout)
-			defer cancel()
-			return m, p.searchMargin(ctx, m, d, res.Verdict)
+			r.Margin = m
+			if m.Unclear = direction != murphi.Grows; m.Unclear {
+				return nil
+			}
+			return p.searchMargin(ctx, m, d, r.Result.Verdict)
 		}
 	}
-	return nil, nil
+	return nil
 }
 
-// searchMargin fills m; the verdict is that at d itself.
-func (p *Prepared) searchMargin(ctx context.Context, m *out.Margin, d murphi.DurationSetting, verdict checker.Verdict) error {
-	l := &line{oracle: oracle{ctx: ctx, p: p, graph: p.graph}, flag: d.Flag, first: new(big.Rat), step: usualStep[d.Dimension]}
+// workMeter is a context that ends once the searches it observes have spent a
+// budget. Timed searches report once per level, so the cut is reproducible.
+type workMeter struct {
+	context.Context
+	left int64
+	last checker.Progress
+}
+
+func (w *workMeter) observe(s checker.Progress) {
+	if s.Level > w.last.Level { // otherwise a new search has begun
+		w.left -= s.Transitions - w.last.Transitions
+	}
+	w.last = s
+}
+
+// Err implements [context.Context]. Timed searches poll it and never wait.
+func (w *workMeter) Err() error {
+	if w.left < 0 {
+		return context.Canceled
+	}
+	return w.Context.Err()
+}
+
+// searchMargin fills in m by bisection, given the verdict at d's own value.
+func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.DurationSetting, verdict checker.Verdict) error {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	meter := &workMeter{Context: ctx, left: marginBudget}
+	o, err := p.newOracle(meter, func(s checker.Progress) {
+		meter.observe(s)
+		if show := p.Request.Progress; show != nil {
+			show(Progress{s, "margin"})
+		}
+	})
+	if err != nil {
+		return err
+	}
+	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: defaultStep[d.Dimension]}
 	near, _ := l.index(d.Value)
-	last, _ := l.index(usualEnd[d.Dimension])
+	last, _ := l.index(defaultEnd[d.Dimension])
 	last = max(last, near)
 	if l.is(near, d.Value) {
 		l.known = map[int]sweep.Answer{near: sweep.Safe}
@@ -91,17 +130,23 @@ func (p *Prepared) searchMargin(ctx context.Context, m *out.Margin, d murphi.Dur
 			l.known[near] = sweep.Unsafe
 		}
 	}
-	if l.refused(near) != nil && near < last {
+	if l.invalid(near) != nil && near < last {
 		near++
 	}
-	lo, hi := sweep.Ends(0, last, near, func(i int) bool { return l.refused(i) == nil })
-	flip := sweep.Search(lo, hi, near, true, l.answer)
+	lo, hi := sweep.Ends(0, last, near, func(i int) bool { return l.invalid(i) == nil })
+	flip := sweep.Search(lo, hi, near, true, l.verdict)
 	l.fill(m, flip, hi, func(i int) string { return d.Dimension.Text(l.value(i)) })
+	if m.Limit != "" && meter.left < 0 {
+		m.Limit = "the work budget ran out; `lockcheck threshold --vary " + d.Flag + "` has none"
+		if m.Budget == nil {
+			m.Limit += ", and --faults " + m.Fault + "=1 is much faster"
+		}
+	}
 	return l.err
 }
 
-// fewerDigits rounds down to three digits that count.
-func fewerDigits(v *big.Rat) *big.Rat {
+// threeDigits rounds down to three significant digits.
+func threeDigits(v *big.Rat) *big.Rat {
 	unit, ten := big.NewRat(1, 1), big.NewRat(10, 1)
 	for new(big.Rat).Quo(v, unit).Cmp(big.NewRat(1000, 1)) >= 0 {
 		unit.Mul(unit, ten)

@@ -1,34 +1,42 @@
 package verify
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"math"
 	"math/big"
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 )
 
-// oracle answers for durations other than those of the prepared question,
-// over states that it finds once.
+// oracle checks a timed plan with different durations, reusing one state graph.
 type oracle struct {
 	ctx   context.Context
-	p     *Prepared
+	p     *Plan
 	graph *timed.Graph
 
 	checks int
-	limit  *checker.Limit // the first one that came before an answer
-	err    error          // the first one; nothing is asked after it
+	limit  *checker.Limit // the first that stopped a check
+	err    error          // the first; nothing is checked after it
 }
 
-// ask reports whether some property is violated with these durations, by flag.
-func (o *oracle) ask(values map[string]*big.Rat) sweep.Answer {
+// newOracle returns an oracle with a graph of its own. progress may be nil.
+func (p *Plan) newOracle(ctx context.Context, progress func(checker.Progress)) (*oracle, error) {
+	opt := p.options(Limits{MaxStates: p.Request.MaxStates, MaxDepth: p.Request.MaxDepth, Memory: p.Request.Memory})
+	opt.Progress, opt.Strict = progress, false
+	graph, err := p.newGraph(opt)
+	return &oracle{ctx: ctx, p: p, graph: graph}, err
+}
+
+// check returns the verdict with some durations replaced, by flag.
+func (o *oracle) check(values map[string]*big.Rat) sweep.Answer {
 	if o.err != nil || o.ctx.Err() != nil {
-		o.note(o.interrupted())
+		o.limit = cmp.Or(o.limit, o.p.interruption(o.ctx))
 		return sweep.Open
 	}
 	s, err := o.p.Settings.WithDurations(o.p.Model, values)
@@ -44,34 +52,37 @@ func (o *oracle) ask(values map[string]*big.Rat) sweep.Answer {
 	case unsafe:
 		return sweep.Unsafe
 	case limit != nil:
-		o.note(limit)
+		o.limit = cmp.Or(o.limit, limit)
 		return sweep.Open
 	}
 	return sweep.Safe
 }
 
-func (o *oracle) note(limit *checker.Limit) {
-	if o.limit == nil {
-		o.limit = limit
+// report is like check, but decides every property and builds the traces.
+func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
+	p := *o.p
+	var err error
+	if p.Settings, err = p.Settings.WithDurations(p.Model, values); err != nil {
+		return nil, err
 	}
+	for _, d := range p.Settings.Durations {
+		if values[d.Flag] != nil {
+			Param(d.Flag, d.Text)(&p.Request)
+		}
+	}
+	res, err := o.graph.Check(o.ctx, p.Settings.Delay)
+	if err != nil {
+		return nil, err
+	}
+	return p.ReportOf(res), nil
 }
 
-// interrupted is the limit that an end from outside is.
-func (o *oracle) interrupted() *checker.Limit { return interruptedBy(o.ctx) }
-
-func interruptedBy(ctx context.Context) *checker.Limit {
-	if errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return &checker.Limit{Kind: checker.LimitTime, Depth: -1}
-	}
-	return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
-}
-
-// line is a row of values of one duration, first + i * step.
+// line is a sequence of values of one duration: first + i*step.
 type line struct {
-	oracle
+	*oracle
 	flag        string
 	first, step *big.Rat
-	known       map[int]sweep.Answer // that need not be asked for
+	known       map[int]sweep.Answer // verdicts that need no check
 }
 
 func (l *line) value(i int) *big.Rat {
@@ -79,7 +90,9 @@ func (l *line) value(i int) *big.Rat {
 	return v.Mul(v, l.step).Add(v, l.first)
 }
 
-// index is the greatest i whose value is at most v; false if it is too far off.
+func (l *line) at(i int) map[string]*big.Rat { return map[string]*big.Rat{l.flag: l.value(i)} }
+
+// index returns the greatest i whose value is at most v, or false on overflow.
 func (l *line) index(v *big.Rat) (int, bool) {
 	q := new(big.Rat).Sub(v, l.first)
 	q.Quo(q, l.step)
@@ -94,26 +107,26 @@ func (l *line) index(v *big.Rat) (int, bool) {
 // is reports whether value i is exactly v.
 func (l *line) is(i int, v *big.Rat) bool { return l.value(i).Cmp(v) == 0 }
 
-func (l *line) answer(i int) sweep.Answer {
+func (l *line) verdict(i int) sweep.Answer {
 	if a, ok := l.known[i]; ok {
 		return a
 	}
-	return l.ask(map[string]*big.Rat{l.flag: l.value(i)})
+	return l.check(l.at(i))
 }
 
-// refused says why value i makes no sense with the others; nil if it does.
-func (l *line) refused(i int) error {
-	_, err := l.p.Settings.WithDurations(l.p.Model, map[string]*big.Rat{l.flag: l.value(i)})
+// invalid returns an error if value i contradicts the other durations.
+func (l *line) invalid(i int) error {
+	_, err := l.p.Settings.WithDurations(l.p.Model, l.at(i))
 	return err
 }
 
-// The steps between values, and the last ones, unless asked for.
+// The default resolution and upper end of a sweep.
 var (
-	usualStep = map[murphi.Dimension]*big.Rat{
+	defaultStep = map[murphi.Dimension]*big.Rat{
 		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(time.Millisecond)),
 		murphi.Percentage: big.NewRat(1, 10_000),
 	}
-	usualEnd = map[murphi.Dimension]*big.Rat{
+	defaultEnd = map[murphi.Dimension]*big.Rat{
 		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(24 * time.Hour)),
 		murphi.Percentage: big.NewRat(9_999, 10_000),
 	}

@@ -4,139 +4,167 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
 
-// Claims returns the properties of a model, the gravest first, and its covers.
-func (p *Prepared) Claims() (properties, covers []string) {
-	for _, r := range p.Model.Properties {
-		switch r.Prop {
-		case murphi.Invariant, murphi.Liveness:
-			if !slices.Contains(properties, r.Title) {
-				properties = append(properties, r.Title)
-			}
-		case murphi.Cover:
-			covers = append(covers, r.Title)
+// selectProperties decides which properties are checked and records why the
+// others are not. Only the request, the catalogue entry and the annotations
+// count; a property's name has no meaning.
+func (p *Plan) selectProperties() error {
+	declared := murphi.Properties(p.Model, p.Settings)
+	named, err := p.namedProperties(declared)
+	if err != nil {
+		return err
+	}
+	p.Properties, p.skipped = []string{}, nil
+	checked := map[string]bool{}
+	for _, q := range declared {
+		if skip := p.skipReason(q, named); skip.Reason != "" {
+			p.skipped = append(p.skipped, skip)
+		} else if !checked[q.Name] { // properties that share a name are checked as one
+			checked[q.Name] = true
+			p.Properties = append(p.Properties, q.Name)
 		}
 	}
-	gravest(properties)
-	return properties, covers
-}
-
-// Choose settles which properties are decided.
-func (p *Prepared) Choose(asked []string) ([]string, error) {
-	all, covers := p.Claims()
-	switch {
-	case slices.Contains(asked, "all"):
-		if len(asked) > 1 {
-			return nil, errors.New("--property all stands alone")
-		}
-		return slices.DeleteFunc(all, func(name string) bool {
-			_, vacuous := specs.Vacuous(name, p.Settings.Params)
-			return vacuous
-		}), nil
-	case len(asked) == 0:
-		return p.byDefault(all)
-	}
-	always := []string{"no-run-time-error", "no-deadlock"}
-	for _, a := range p.Model.Asserts {
-		always = append(always, a.Message)
-	}
-	var chosen []string
-	for _, name := range asked {
-		switch {
-		case slices.Contains(all, name):
-			if needs, vacuous := specs.Vacuous(name, p.Settings.Params); vacuous {
-				return nil, fmt.Errorf("%s: %s says nothing here: it needs %s", p.Target.Name, name, needs)
-			}
-			if !slices.Contains(chosen, name) {
-				chosen = append(chosen, name)
-			}
-		case slices.Contains(covers, name):
-			return nil, fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
-		case slices.Contains(always, name):
-			// Decided in any case.
-		default:
-			return nil, fmt.Errorf("%s has %w", p.Target.Name, Unknown("property", name, all))
-		}
-	}
-	if chosen == nil {
-		chosen = []string{}
-	}
-	return chosen, nil
-}
-
-// byDefault returns what a protocol promises; all of a plain model.
-func (p *Prepared) byDefault(all []string) ([]string, error) {
-	if !p.Model.Annotated() {
-		return all, nil
-	}
-	if e := p.Target.Entry; e != nil && len(e.Properties) > 0 {
-		for _, name := range e.Properties {
-			if !slices.Contains(all, name) {
-				return nil, fmt.Errorf("the catalogue promises %s for %s, and its spec has no such property", name, e.Name)
-			}
-		}
-		return e.Properties, nil
-	}
-	chosen := []string{}
-	for _, name := range all {
-		if specs.Default(name, p.Settings.Params, p.faultKinds()) {
-			chosen = append(chosen, name)
-		}
-	}
-	return chosen, nil
-}
-
-// faultKinds returns the kinds of fault that are on.
-func (p *Prepared) faultKinds() []string {
-	var kinds []string
-	for _, f := range p.Settings.Faults {
-		kinds = append(kinds, f.Kind)
-	}
-	return kinds
-}
-
-// leaveLivenessOut drops, in real time, the liveness properties that nobody has
-// asked for by name; those are refused.
-func (p *Prepared) leaveLivenessOut(asked []string) error {
-	if !p.Bounded {
-		return nil
-	}
-	var left []string
-	for _, r := range p.Model.Properties {
-		if r.Prop == murphi.Liveness && slices.Contains(p.Properties, r.Title) && !slices.Contains(left, r.Title) {
-			left = append(left, r.Title)
-		}
-	}
-	if len(left) == 0 {
-		return nil
-	}
-	for _, name := range left {
-		if slices.Contains(asked, name) {
-			return fmt.Errorf("%s: %s is a liveness property, and those are not checked in bounded time; leave it out, or check with --timing any", p.Target.Name, name)
-		}
-	}
-	p.Properties = slices.DeleteFunc(slices.Clone(p.Properties), func(name string) bool { return slices.Contains(left, name) })
-	p.notes = append(p.notes, "not checked in bounded time: "+strings.Join(left, ", "))
+	p.skipped = slices.DeleteFunc(p.skipped, func(s report.Skipped) bool { return checked[s.Name] })
+	// What the user added or named comes first, in the order given.
+	first := slices.Concat(p.addedInvariants(), named)
+	slices.SortStableFunc(p.Properties, func(a, b string) int { return position(first, a) - position(first, b) })
 	return nil
 }
 
-// gravest sorts properties as the catalogue lists them; others keep their
-// place behind those.
-func gravest(names []string) {
-	order := map[string]int{}
-	for i, p := range specs.Properties() {
-		order[p.Name] = i + 1
+// skipReason says why a property is not checked; Reason is empty if it is.
+func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped {
+	skip := report.Skipped{Name: q.Name}
+	switch {
+	case slices.Contains(p.addedInvariants(), q.Name):
+	case q.Vacuous:
+		skip.Reason = "needs " + q.Needs
+	case p.Request.Timed && q.Rule.Prop == murphi.Liveness:
+		skip.Reason = "not checked in bounded time"
+	case p.allProperties() || slices.Contains(named, q.Name):
+	case len(p.Request.Properties) > 0:
+		skip.Reason = "not requested"
+	case len(named) > 0 || !q.Default:
+		skip.Reason = "not checked by default"
 	}
-	rank := func(name string) int {
-		if n := order[name]; n > 0 {
-			return n
+	return skip
+}
+
+func (p *Plan) allProperties() bool {
+	return slices.Contains(p.Request.Properties, "all")
+}
+
+// addedInvariants returns the names of the request's invariants, which the
+// loader appends to the model.
+func (p *Plan) addedInvariants() []string {
+	var names []string
+	for _, r := range p.Model.Properties[len(p.Model.Properties)-len(p.Request.Invariants):] {
+		names = append(names, r.Title)
+	}
+	return names
+}
+
+// namedProperties validates and returns the properties that the request names,
+// or else those that the catalogue entry names.
+func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error) {
+	var names []string
+	for _, q := range declared {
+		names = append(names, q.Name)
+	}
+	requested := p.Request.Properties
+	switch {
+	case len(requested) == 0:
+		promised := p.Target.entry().Properties
+		for _, name := range promised {
+			if !slices.Contains(names, name) {
+				return nil, fmt.Errorf("the catalogue lists property %s for %s, but its spec does not declare it", name, p.Target.Name)
+			}
 		}
-		return len(order) + 1
+		return promised, nil
+	case p.allProperties() && len(requested) > 1:
+		return nil, &RequestError{"property", "all", errors.New("--property all cannot be combined with other properties")}
+	case p.allProperties():
+		return nil, nil
 	}
-	slices.SortStableFunc(names, func(a, b string) int { return rank(a) - rank(b) })
+	implicit := []string{"no-run-time-error", "no-deadlock"}
+	for _, a := range p.Model.Asserts {
+		implicit = append(implicit, a.Message)
+	}
+	var named []string
+	for _, typed := range requested {
+		name := respell(typed, slices.Concat(names, implicit))
+		var err error
+		switch i := slices.Index(names, name); {
+		case i >= 0 && declared[i].Vacuous:
+			err = fmt.Errorf("%s: %s does not apply here: it needs %s", p.Target.Name, name, declared[i].Needs)
+		case i >= 0 && p.Request.Timed && declared[i].Rule.Prop == murphi.Liveness:
+			err = fmt.Errorf("%s: %s is a liveness property, and those are not checked in bounded time; omit it, or use --timing any", p.Target.Name, name)
+		case i >= 0:
+			named = append(named, name)
+		case slices.Contains(p.covers(), name):
+			err = fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
+		case !slices.Contains(implicit, name):
+			err = fmt.Errorf("%s has %w", p.Target.Name, phrase.Unknown("property", name, names))
+		}
+		if err != nil {
+			return nil, &RequestError{"property", typed, err}
+		}
+	}
+	return named, nil
+}
+
+func (p *Plan) covers() []string {
+	var names []string
+	for _, r := range p.Model.Properties {
+		if r.Prop == murphi.Cover {
+			names = append(names, r.Title)
+		}
+	}
+	return names
+}
+
+// selectCover makes the negation of the requested cover the only property, so
+// that its counterexample is a shortest trace to the cover.
+func (p *Plan) selectCover() error {
+	covers := p.covers()
+	name := respell(p.Request.Cover, covers)
+	if !slices.Contains(covers, name) {
+		return &RequestError{"cover", name, fmt.Errorf("%s has %w", p.Target.Name, phrase.Unknown("cover", name, covers))}
+	}
+	for _, r := range p.Model.Properties {
+		if r.Prop == murphi.Cover && r.Title == name {
+			not := &murphi.Unary{Span: r.Expr.Place(), Op: murphi.Not, X: r.Expr}
+			not.SetType(murphi.Boolean)
+			r.Prop, r.Expr = murphi.Invariant, not
+		}
+	}
+	p.Request.Cover, p.Properties = name, []string{name}
+	return nil
+}
+
+// sortBySeverity puts the results in the order of p.Properties, followed by the
+// implicit properties.
+func (p *Plan) sortBySeverity(res *checker.Result) {
+	slices.SortStableFunc(res.Properties, func(a, b checker.PropertyResult) int {
+		return position(p.Properties, a.Name) - position(p.Properties, b.Name)
+	})
+}
+
+// position returns the index of name in names, or len(names) if it is absent.
+func position(names []string, name string) int {
+	if i := slices.Index(names, name); i >= 0 {
+		return i
+	}
+	return len(names)
+}
+
+func violates(res *checker.Result, name string) bool {
+	return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool {
+		return q.Name == name && q.Decision == checker.Violated
+	})
 }

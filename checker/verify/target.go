@@ -1,67 +1,167 @@
 package verify
 
 import (
+	"errors"
+	"fmt"
 	"io/fs"
+	"os"
+	"path/filepath"
 	"slices"
+	"strings"
+	"sync"
+	"testing/fstest"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
 
-// Target is what is asked about: a protocol of the catalogue, or a file.
+// Target is a model to check: a library protocol, a product or a user's file.
+// Every model can include the library's parts. A Target reads its files once and
+// is safe for concurrent use.
 type Target struct {
-	Name  string       // as the user wrote it
-	Fsys  fs.FS        // with the file and what it includes
-	File  string       // within Fsys
-	Dir   string       // of Fsys, as the user wrote it; "" where file names say enough
-	Entry *specs.Entry // nil for a file
+	Name  string       // the library name, or the file as the user wrote it
+	Fsys  fs.FS        // holds the model and its own includes
+	File  string       // the model's path in Fsys
+	Dir   string       // prefix that turns a path in Fsys into one the user can open
+	Entry *specs.Entry // nil unless the target is from the library
 
-	read *source // what Load returns next; nil: it reads anew
+	once     sync.Once
+	parsed   *murphi.Model
+	snapshot fstest.MapFS // the files as first read
+	err      error
 }
 
-// source is a model as it was read, before anything was chosen or checked.
-type source struct {
-	model *murphi.Model
-	diags murphi.Diagnostics
+// Open returns the library protocol or product of that name, or else the model
+// in that file.
+func Open(name string) (*Target, error) {
+	if slices.Contains(specs.KnownNames(), name) {
+		return Library(name)
+	}
+	info, err := os.Stat(name)
+	if err != nil || info.IsDir() {
+		t, unknown := Library(name)
+		if unknown == nil {
+			return t, nil
+		}
+		if _, linkErr := os.Readlink(name); linkErr == nil && errors.Is(err, fs.ErrNotExist) {
+			return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", phrase.Quote(name))
+		}
+		if errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"+string(filepath.Separator)) {
+			return nil, unknown
+		}
+	}
+	switch {
+	case err != nil:
+		return nil, fmt.Errorf("cannot read %s: %w", phrase.Quote(name), errors.Unwrap(err))
+	case info.IsDir():
+		return nil, fmt.Errorf("%s is a directory; name a Murphi file in it", phrase.Quote(name))
+	case !info.Mode().IsRegular():
+		return nil, fmt.Errorf("%s is not a regular file", phrase.Quote(name))
+	}
+	if _, err := textfile.ReadFile(name, murphi.MaxSource); err != nil {
+		return nil, err
+	}
+	// Keep a relative path whole, so that messages name the file as the user did.
+	if clean := filepath.ToSlash(filepath.Clean(name)); fs.ValidPath(clean) && !filepath.IsAbs(name) {
+		return &Target{Name: name, Fsys: os.DirFS("."), File: clean}, nil
+	}
+	dir, file := filepath.Split(name)
+	return &Target{Name: name, Fsys: os.DirFS(dir), File: file, Dir: dir}, nil
 }
 
-// Peek reads the model and keeps it for the next [Target.Load].
+// Library returns the library protocol or product of that name, ignoring case.
+// It never reads a file.
+func Library(name string) (*Target, error) {
+	if e, ok := specs.Find(fold(name)); ok {
+		return &Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: &e}, nil
+	}
+	if _, err := specs.All(); err != nil {
+		return nil, err
+	}
+	var names []string
+	for _, near := range phrase.Nearest(fold(name), specs.KnownNames(), 3) {
+		names = append(names, fmt.Sprintf("%q", near))
+	}
+	return nil, fmt.Errorf("unknown protocol %q; did you mean %s?\n`lockcheck list` shows all protocols and products", name, phrase.Or(names))
+}
+
+// FromFS returns the model in a file of fsys, such as an [embed.FS].
+func FromFS(fsys fs.FS, file string) *Target {
+	return &Target{Name: file, Fsys: fsys, File: file}
+}
+
+// FromText returns a model given as text. Messages call its file name. It can
+// include nothing but the library's parts.
+func FromText(name, text string) *Target {
+	return FromFS(fstest.MapFS{name: {Data: []byte(text)}}, name)
+}
+
+// Peek returns the model as parsed, for listing its parameters and faults. The
+// caller must not modify it. It is incomplete if [Target.Err] is not nil.
 func (t *Target) Peek() *murphi.Model {
-	if t.read == nil {
-		m, diags := t.Load()
-		t.read = &source{m, diags}
-	}
-	return t.read.model
+	t.once.Do(func() {
+		m, diags := load(t.Fsys, t.File, nil)
+		t.parsed, t.snapshot = m, fstest.MapFS{}
+		for _, s := range m.Sources {
+			if !s.Library {
+				t.snapshot[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}
+			}
+		}
+		if diags.HasErrors() {
+			t.err = t.modelError(m, diags)
+		}
+	})
+	return t.parsed
 }
 
-// Diagnostics are the findings about the model that was peeked at.
-func (t *Target) Diagnostics() murphi.Diagnostics {
+// Err returns a [*ModelError] if the model cannot be read or parsed.
+func (t *Target) Err() error {
 	t.Peek()
-	return t.read.diags
+	return t.err
 }
 
-// Load reads the model. Each caller gets one of its own: what is chosen and
-// checked is written into it.
-func (t *Target) Load() (*murphi.Model, murphi.Diagnostics) {
-	if s := t.read; s != nil {
-		t.read = nil
-		return s.model, s.diags
+// Checksum returns the SHA-256 of the model's files, as reports record it.
+func (t *Target) Checksum() string { return checksum(t.Peek()) }
+
+// Default returns the default of a duration as it would be typed: "30s", or
+// "ttl/3" if it follows another duration.
+func (t *Target) Default(d murphi.DurationInfo) string {
+	if t.Entry != nil && t.Entry.Durations[d.Flag] != "" {
+		return t.Entry.Durations[d.Flag]
 	}
-	return murphi.Load(t.Fsys, t.File)
+	return phrase.FlagNames(d.Ann.Default.String())
 }
 
-// named returns findings that name the files as the user can find them: within
-// Fsys they are known without its folder.
-func (t *Target) named(diags murphi.Diagnostics, sources []*murphi.Source) (murphi.Diagnostics, []*murphi.Source) {
-	if t.Dir == "" {
-		return diags, sources
+// load parses a fresh copy of the model, because configuring one modifies it.
+func load(fsys fs.FS, file string, invariants []string) (*murphi.Model, murphi.Diagnostics) {
+	return murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files(), Invariants: invariants})
+}
+
+// entry returns the catalogue entry, which is empty for a user's model.
+func (t *Target) entry() specs.Entry {
+	if t.Entry == nil {
+		return specs.Entry{}
 	}
-	diags, sources = slices.Clone(diags), slices.Clone(sources)
-	for i := range diags {
-		diags[i].Span.Start.File = t.Dir + diags[i].Span.Start.File
+	return *t.Entry
+}
+
+// modelError names the user's files in diags by paths that the user can open.
+func (t *Target) modelError(m *murphi.Model, diags murphi.Diagnostics) *ModelError {
+	path := func(name string) string {
+		if _, err := fs.Stat(t.Fsys, name); err != nil && name != t.File {
+			return name // a library part or an added invariant
+		}
+		return t.Dir + name
 	}
-	for i, s := range sources {
-		sources[i] = &murphi.Source{Name: t.Dir + s.Name, Text: s.Text}
+	e := &ModelError{}
+	for _, d := range diags {
+		d.Span.Start.File = path(d.Span.Start.File)
+		e.Diagnostics = append(e.Diagnostics, d)
 	}
-	return diags, sources
+	for _, s := range m.Sources {
+		e.Sources = append(e.Sources, &murphi.Source{Name: path(s.Name), Text: s.Text})
+	}
+	return e
 }

@@ -7,7 +7,8 @@ import (
 	"time"
 )
 
-// WithTimeout bounds what follows, if there is a bound.
+// WithTimeout is like [context.WithTimeout], but zero means no timeout. Unlike
+// that function it also stops a search under WebAssembly.
 func WithTimeout(ctx context.Context, d time.Duration) (context.Context, func()) {
 	if d <= 0 {
 		return ctx, func() {}

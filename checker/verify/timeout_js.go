@@ -5,9 +5,9 @@ import (
 	"time"
 )
 
-// WithTimeout bounds what follows, if there is a bound. A browser's program has one
-// thread, in which no timer runs while a search does; so the context looks at the
-// clock when it is asked, and nobody can wait for it.
+// WithTimeout is like [context.WithTimeout], but zero means no timeout. Under
+// WebAssembly no timer fires while a search runs, so the context reads the clock
+// when it is polled. Its Done channel does not close at the deadline.
 func WithTimeout(ctx context.Context, d time.Duration) (context.Context, func()) {
 	if d <= 0 {
 		return ctx, func() {}
@@ -15,7 +15,7 @@ func WithTimeout(ctx context.Context, d time.Duration) (context.Context, func())
 	return &until{ctx, time.Now().Add(d)}, func() {}
 }
 
-// until is a context that is finished from a time on.
+// until is a context that expires at a deadline.
 type until struct {
 	context.Context
 	end time.Time

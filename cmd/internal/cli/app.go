@@ -7,13 +7,12 @@
 package cli
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io"
 	"runtime/debug"
-	"strings"
 	"syscall"
+	"time"
 
 	"lockcheck/checker/verify"
 
@@ -49,9 +48,13 @@ type app struct {
 	env  Env
 	exit Exit // of a command that did its work
 
-	target *verify.Target // that the flags were made for; nil: none
+	// The outcome of the last call of resolve.
+	targetName string
+	target     *verify.Target
+	targetErr  error
 
-	temporary temporary // directories to remove at the end
+	progress    *progress
+	restoreHeap func() // undoes the heap limit that --memory set; may be nil
 }
 
 // panicError is a panic of lockcheck's own code.
@@ -64,12 +67,13 @@ func (e *panicError) Error() string { return fmt.Sprintf("internal error: %v", e
 
 // Main runs the command that args name and returns the exit status.
 func Main(args []string, env Env) Exit {
-	a := &app{env: env}
-	out := &quietPipe{w: env.Out}
-	a.env.Out = out
+	a := &app{env: env, progress: newProgress(env.Err, env.ErrTerminal, time.Now)}
+	a.env.Out = erasingWriter{&quietPipe{w: env.Out}, a.progress}
+	a.env.Err = erasingWriter{env.Err, a.progress}
 	err := a.execute(args)
-	if err == nil && out.broken {
-		return a.exit
+	a.progress.erase()
+	if a.restoreHeap != nil {
+		a.restoreHeap()
 	}
 	if err != nil {
 		a.complain(err)
@@ -87,16 +91,25 @@ func (a *app) execute(args []string) (err error) {
 		}
 	}()
 	root := a.root()
-	a.addParameters(root, args)
+	if err := a.addParameters(root, args); err != nil {
+		return err
+	}
 	eachOnce(root)
 	root.SetArgs(args)
 	return root.Execute()
 }
 
+func (a *app) warn(text string) { _, _ = fmt.Fprintln(a.env.Err, "lockcheck: warning:", text) }
+
 // complain writes an error to stderr: one message, without the usage.
 func (a *app) complain(err error) {
 	var shown *verify.ShownError
-	if errors.As(err, &shown) {
+	if errors.As(err, &shown) || errors.Is(err, errReported) {
+		return
+	}
+	var model *verify.ModelError
+	if errors.As(err, &model) {
+		_ = model.Render(a.env.Err)
 		return
 	}
 	fmt.Fprintf(a.env.Err, "lockcheck: %s\n", err)
@@ -134,13 +147,12 @@ func (a *app) root() *cobra.Command {
 	root := &cobra.Command{
 		Use:   "lockcheck",
 		Short: "Exhaustive model checker for distributed-lock protocols",
-		Long: "lockcheck asks whether your use of a distributed lock is safe under given\n" +
-			"faults, by visiting every interleaving of protocol steps, pauses, expiries,\n" +
-			"crashes and message delays.",
-		Example: "  lockcheck check ttl                     find the race of a lock with a lease\n" +
-			"  lockcheck check ttl-fencing             the same with fencing tokens\n" +
-			"  lockcheck check ttl --faults none       the same without faults\n" +
-			"  lockcheck list                          what can be checked",
+		Long: "lockcheck checks whether your use of a distributed lock is safe. It explores\n" +
+			"every interleaving of protocol steps, pauses, expiries, crashes and delays.",
+		Example: "  lockcheck check ttl                        find the race in a lease lock\n" +
+			"  lockcheck check redisson                   check a product with its defaults\n" +
+			"  lockcheck graph ttl -o race.dot            render the race for Graphviz\n" +
+			"  lockcheck compare ttl ttl-fencing redlock  compare protocols, fault by fault",
 		SilenceErrors: true,
 		SilenceUsage:  true,
 		Args:          unknownCommand,
@@ -157,99 +169,11 @@ func (a *app) root() *cobra.Command {
 	root.SetOut(a.env.Out)
 	root.SetErr(a.env.Err)
 	root.SetFlagErrorFunc(a.flagError)
-	root.AddCommand(
-		a.checkCommand(), a.compareCommand(), a.initCommand(), a.explainCommand(), a.thresholdCommand(), a.mapCommand(), a.graphCommand(), a.showCommand(), a.listCommand(), a.exportCommand(), a.codeCommand(),
-		a.stepCommand(), a.simulateCommand(), a.replayCommand(),
-		a.fmtCommand(), a.schemaCommand(), a.studioCommand(), a.benchCommand(), a.versionCommand(), a.manCommand(),
-	)
-	refuseUnknownShells(root)
-	refuseUnknownTopics(root)
-	root.SetUsageTemplate(narrow(root.UsageTemplate()) + exitHelp())
+	addGroup(root, "Main commands", a.checkCommand(), a.graphCommand(), a.compareCommand())
+	addGroup(root, "Browse the library", a.listCommand(), a.showCommand(), a.studioCommand(), a.codeCommand())
+	addGroup(root, "Investigate a result", a.explainCommand(), a.thresholdCommand(), a.mapCommand(), a.stepCommand(), a.simulateCommand(), a.replayCommand())
+	addGroup(root, "Write models and suites", a.initCommand(), a.fmtCommand(), a.exportCommand(), a.schemaCommand())
+	root.AddCommand(a.benchCommand(), a.versionCommand(), a.manCommand())
+	setUpHelp(root)
 	return root
-}
-
-// narrow makes the help of flags fit a terminal of 80 columns.
-func narrow(template string) string {
-	return strings.ReplaceAll(template, "Flags.FlagUsages ", "Flags.FlagUsagesWrapped 80 ")
-}
-
-// refuseUnknownShells keeps `lockcheck completion tcsh` from answering with
-// help and success.
-func refuseUnknownShells(root *cobra.Command) {
-	root.InitDefaultCompletionCmd()
-	for _, c := range root.Commands() {
-		if c.Name() != "completion" {
-			continue
-		}
-		c.Args = func(cmd *cobra.Command, args []string) error {
-			if len(args) == 0 {
-				return nil
-			}
-			var shells []string
-			for _, s := range cmd.Commands() {
-				shells = append(shells, s.Name())
-			}
-			return verify.Unknown("shell", args[0], shells)
-		}
-		c.RunE = func(cmd *cobra.Command, _ []string) error { return cmd.Help() }
-	}
-}
-
-// refuseUnknownTopics keeps `lockcheck help chek` from answering with the help
-// of the program and success.
-func refuseUnknownTopics(root *cobra.Command) {
-	root.InitDefaultHelpCmd()
-	for _, c := range root.Commands() {
-		if c.Name() != "help" {
-			continue
-		}
-		c.Run = nil
-		c.RunE = func(_ *cobra.Command, args []string) error {
-			topic, _, err := root.Find(args)
-			if err != nil || topic == root {
-				if err := unknownCommand(root, args); err != nil {
-					return err
-				}
-			}
-			return topic.Help()
-		}
-	}
-}
-
-// exitHelp is printed below every help: the table of exit statuses where the
-// answer of a check is one of them, else a line.
-func exitHelp() string {
-	var b bytes.Buffer
-	b.WriteString("{{if or (not .HasParent) (eq .Name \"check\") (eq .Name \"explain\")}}\nExit status:\n")
-	for _, e := range exitTable {
-		fmt.Fprintf(&b, "  %-4d %s\n", e.Status, e.Means)
-	}
-	fmt.Fprintf(&b, "{{else if or (eq .Name \"threshold\") (eq .Name \"map\")}}\nExit status: %d done, %d a mistake in the command line or a file,\n"+
-		"%d a limit was reached first, %d a bug in lockcheck.\n", ExitOK, ExitUsage, ExitIncomplete, ExitInternal)
-	fmt.Fprintf(&b, "{{else if eq .Name \"simulate\"}}\nExit status: %d a walk violates a property, %d none does, which proves nothing,\n"+
-		"%d a mistake in the command line or a file, %d a bug in lockcheck.\n", ExitUnsafe, ExitIncomplete, ExitUsage, ExitInternal)
-	fmt.Fprintf(&b, "{{else if eq .Name \"replay\"}}\nExit status: %d the run violates nothing, %d it ends in a violation,\n%d the file is refused, %d a bug in lockcheck.\n",
-		ExitOK, ExitUnsafe, ExitUsage, ExitInternal)
-	fmt.Fprintf(&b, "{{else if eq .Name \"compare\"}}\nExit status: %d all as expected, %d something differs, %d a mistake in the\n"+
-		"command line, the suite or a model, %d a limit was reached first, %d a bug in\nlockcheck.\n", ExitOK, ExitUnsafe, ExitUsage, ExitIncomplete, ExitInternal)
-	fmt.Fprintf(&b, "{{else}}\nExit status: %d done, %d a mistake in the command line or a file,\n%d a bug in lockcheck.\n{{end}}",
-		ExitOK, ExitUsage, ExitInternal)
-	return b.String()
-}
-
-// unknownCommand refuses words that are no command and suggests one.
-func unknownCommand(cmd *cobra.Command, args []string) error {
-	if len(args) == 0 {
-		return nil
-	}
-	var names []string
-	for _, c := range cmd.Commands() {
-		if c.IsAvailableCommand() {
-			names = append(names, c.Name())
-		}
-	}
-	if isTarget(args[0]) {
-		return fmt.Errorf("%q is no command; did you mean `lockcheck check %s`?", args[0], strings.Join(args, " "))
-	}
-	return verify.Unknown("command", args[0], names)
 }

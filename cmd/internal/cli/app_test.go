@@ -13,6 +13,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/verify"
 )
 
 // TestExitTable holds every row of the table of exit statuses.
@@ -143,19 +144,25 @@ func TestProgress(t *testing.T) {
 		terminal bool
 		want     string
 	}{
-		{true, "\r\x1b[Klevel 3: 500 states, 1250 new/s, 20 to do, 1.5MiB, new 12% of generated, 0s" +
-			"\r\x1b[Kfinding the shortest trace, 11s\r\x1b[K"},
-		{false, "finding the shortest trace, 11s\n"},
+		{true, eraseLine + noWrap + "level 3: 1,500 states, 1.5MiB, 0s" + wrapAgain +
+			eraseLine + noWrap + "level 4: 0 states, 0B, 3s; violation found: p" + wrapAgain +
+			eraseLine + noWrap + "finding the shortest trace, 14s (" + strings.Repeat("x", 46) + wrapAgain + eraseLine + "result"},
+		{false, "level 4: 0 states, 0B, 3s; violation found: p\nfinding the shortest trace, 14s (" + strings.Repeat("x", 80) + ")\nresult"},
 	} {
 		var b bytes.Buffer
 		now := time.Unix(0, 0)
 		p := newProgress(&b, c.terminal, func() time.Time { return now })
-		p.show(checker.Progress{Level: 1})
-		now = now.Add(400 * time.Millisecond)
-		p.show(checker.Progress{Level: 3, States: 500, Frontier: 20, Memory: 3 << 19, NewRatio: 0.12})
-		now = now.Add(11 * time.Second)
-		p.show(checker.Progress{Phase: checker.PhaseTrace, States: 500})
-		p.done()
+		after := func(d time.Duration, s checker.Progress, task string) {
+			now = now.Add(d)
+			p.show(verify.Progress{Progress: s, Task: task})
+		}
+		after(0, checker.Progress{Level: 1}, "")
+		after(400*time.Millisecond, checker.Progress{Level: 3, States: 1500, Memory: 3 << 19}, "")
+		after(3*time.Second, checker.Progress{Level: 4, Violated: "p"}, "")
+		after(11*time.Second, checker.Progress{Phase: checker.PhaseTrace}, strings.Repeat("x", 80))
+		if _, err := io.WriteString(erasingWriter{&b, p}, "result"); err != nil {
+			t.Fatal(err)
+		}
 		if b.String() != c.want {
 			t.Errorf("got  %q\nwant %q", b.String(), c.want)
 		}

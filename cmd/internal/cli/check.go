@@ -6,14 +6,13 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/out"
 )
 
 // checkOptions are the flags of check.
 type checkOptions struct {
-	question
-	limits
+	request
 	display
 }
 
@@ -21,39 +20,41 @@ func (a *app) checkCommand() *cobra.Command {
 	o := &checkOptions{}
 	cmd := &cobra.Command{
 		Use:   "check PROTOCOL|FILE",
-		Short: "Check a protocol, or a Murphi model of your own",
-		Long: "check visits every reachable state and says SAFE, UNSAFE with a shortest\n" +
-			"counterexample, or INCOMPLETE if a limit came first. Parameters of the protocol\n" +
-			"are flags: see `lockcheck show PROTOCOL`, or `lockcheck check PROTOCOL --help`.",
+		Short: "Check a protocol, a product or your own Murphi model",
+		Long: "check explores every reachable state and reports SAFE, UNSAFE with a shortest\n" +
+			"counterexample, or INCOMPLETE if it reaches a limit first. The file - is\n" +
+			"standard input.\n" +
+			"\n" +
+			"Once a violation is known, a large search stops early and lists the undecided\n" +
+			"properties. --property, --report and formats other than text decide them all.\n" +
+			"\n" +
+			"A protocol's parameters are flags too: see `lockcheck check PROTOCOL --help`.",
 		Example: "  lockcheck check ttl\n" +
 			"  lockcheck check ttl --guard reject-lower --clients 3 --faults pause=1,crash\n" +
 			"  lockcheck check mine.murphi --report json=result.json",
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCheck(cmd, o, args[0]) },
 	}
-	o.question.addFlags(cmd)
-	o.limits.addFlags(cmd)
-	o.runs.addFlags(cmd)
-	o.display.addFlags(cmd, "no progress and no text: the exit status is the answer")
+	o.addModelFlags(cmd)
+	o.addLimitFlags(cmd)
 	f := cmd.Flags()
+	f.Var(directoryValue{&o.RunDir}, "run-dir", "checkpoint a large search in DIR, so that it can be resumed")
+	f.BoolVar(&o.Resume, "resume", false, "resume the search in --run-dir, or start it if there is none")
+	o.display.addFlags(cmd, "print no text or progress; the exit status is the verdict")
 	f.BoolVar(&o.display.stats, "stats", false, "show how often each rule was enabled and taken")
-	f.BoolVar(&o.limits.AllShortest, "all-shortest", false, "say how many shortest counterexamples there are")
-	f.Var(numberValue{&o.limits.Next, 1, checker.MostNext}, "next", "show the next of the shortest counterexamples that differs in more than names; --next=N the N-th after the first")
+	f.BoolVar(&o.AllShortest, "all-shortest", false, "count the shortest counterexamples")
+	f.Var(numberValue{&o.Next, 1, checker.MostNext}, "next", "show the next shortest counterexample that differs in more than names; --next=N skips N")
 	f.Lookup("next").NoOptDefVal = "1"
 	return cmd
 }
 
-// runCheck answers one question.
+// runCheck prints the verdict as soon as it is known, and then the details.
 func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
-	t, err := a.resolve(name)
-	if err != nil {
-		return err
+	o.Quick = o.verdictSuffices()
+	if o.stats && !o.quiet {
+		o.CacheStats = a.env.Err
 	}
-	if err := refuseInBounded(&o.question.Question, &o.limits); err != nil {
-		return err
-	}
-	c := verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
-	p, err := verify.Prepare(t, c, a.env.Err, !o.quiet)
+	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {
 		return err
 	}
@@ -62,39 +63,66 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return err
 	}
 	defer discardFiles(reports)
-	ctx, release := a.interruptible(stoppingWithAnswer, func() {
-		discardFiles(reports)
-		a.discardTemporary()
-	})
+	ctx, release := a.interruptible(stoppingWithAnswer, func() { discardFiles(reports) })
 	defer release()
-	o.limits.stats = o.display.stats && !o.quiet
-	x := verify.Extras{Command: asTyped(name, cmd.Flags()), Warnings: a.env.Err, Margin: !o.quiet || len(reports) > 0, Remedies: o.forPeople(reports), Branches: o.in("dot", reports)}
-	r, err := a.answer(ctx, p, c, o, x)
+
+	r, err := p.Check(ctx)
 	if err != nil {
 		return a.specError(p, err)
+	}
+	r.Command, a.exit = asTyped(name, cmd.Flags()), ofVerdict(r.Result.Verdict)
+	if o.quiet && o.format == "text" && len(reports) == 0 {
+		return nil
+	}
+	//VERDICT
+	if err := o.addDetails(ctx, p, r, reports); err != nil {
+		return a.specError(p, err)
+	}
+	if err := o.addTimedCheck(ctx, p, r, reports); err != nil {
+		return a.specError(p, err)
+	}
+	if r.Bounded != nil {
+		r.Bounded.Command = boundedAsTyped(name, cmd.Flags())
 	}
 	if err := a.print(&o.display, r); err != nil {
 		return err
 	}
-	if err := deliverAll(a, formats, reports, r); err != nil {
-		return err
-	}
-	a.exit = ofVerdict(r.Result.Verdict)
-	return nil
+	return deliverAll(a, formats, reports, r)
 }
 
-// answer checks, and finds out what goes with the verdict.
-func (a *app) answer(ctx context.Context, p *verify.Prepared, c verify.Choices, o *checkOptions, x verify.Extras) (*out.Report, error) {
-	var done func()
-	x.Show, done = a.reporter(o.quiet)
-	defer done()
-	res, err := a.check(ctx, p, c.Question, &o.limits, x.Show)
-	if err != nil {
-		return nil, err
+// verdictSuffices reports whether no flag asks for more than one violation.
+func (o *checkOptions) verdictSuffices() bool {
+	return o.format == "text" && len(o.reports)+len(o.Properties)+len(o.Invariants) == 0 &&
+		!o.stats && !o.AllShortest && o.Next == 0 && o.RunDir == ""
+}
+
+// addDetails computes what the selected formats show besides the verdict.
+func (o *checkOptions) addDetails(ctx context.Context, p *verify.Plan, r *report.Report, reports []reportFile) error {
+	err := p.AddMargin(ctx, r)
+	if err == nil && o.forPeople(reports) {
+		err = p.AddRepairs(ctx, r)
 	}
-	r, err := p.Complete(ctx, a, c, &o.limits.Limits, x, res)
-	if err != nil {
-		return nil, err
+	if err == nil && o.in("dot", reports) {
+		err = p.AddBranches(r)
 	}
-	return r, p.WithNumbers(ctx, a, c, &o.limits.Limits, x, r)
+	return err
+}
+
+// addTimedCheck follows an untimed UNSAFE with a timed check, if durations were
+// given.
+func (o *checkOptions) addTimedCheck(ctx context.Context, p *verify.Plan, r *report.Report, reports []reportFile) error {
+	if r.Result.Verdict != checker.Unsafe {
+		return nil
+	}
+	timed, err := p.AsTimed()
+	if err != nil {
+		r.Notes = append(r.Notes, "durations have no effect: "+err.Error())
+	}
+	if timed == nil {
+		return nil
+	}
+	if r.Bounded, err = timed.Check(ctx); err != nil {
+		return err
+	}
+	return o.addDetails(ctx, timed, r.Bounded, reports)
 }

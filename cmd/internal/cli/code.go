@@ -11,13 +11,13 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/code"
 )
 
 // codeOptions are the flags of code.
 type codeOptions struct {
-	question
+	request
 	output string
 	force  bool
 }
@@ -26,23 +26,23 @@ func (a *app) codeCommand() *cobra.Command {
 	o := &codeOptions{}
 	cmd := &cobra.Command{
 		Use:   "code PROTOCOL",
-		Short: "Write the lock and its guard in Go, for a real product",
-		Long: "code writes the choice that check judges as Go: a client of the lock for Redis,\n" +
-			"ZooKeeper, etcd or Consul, the storage with its guard, and the numbers as\n" +
-			"constants. Comments name the lines of the protocol. What is known to be wrong is\n" +
-			"refused. Without --output the files follow each other on stdout, each below a\n" +
-			"line with its name, after notes that one should read.\n\n" +
-			"Parameters and durations of the protocol are flags: see `lockcheck code PROTOCOL\n" +
-			"--help`. What is asked about besides, such as --faults, goes into the command in\n" +
-			"the files that judges the choice; code itself checks nothing.",
+		Short: "Generate a Go lock client and its storage guard",
+		Long: "code generates Go for a protocol: a lock client for Redis, ZooKeeper, etcd or\n" +
+			"Consul, the storage guard, and the durations as constants. Comments refer to\n" +
+			"the steps of the protocol. Configurations that are known to be wrong are\n" +
+			"rejected. Without --output it prints notes and then each file under its name.\n" +
+			"\n" +
+			"Parameters and durations are flags: see `lockcheck code PROTOCOL --help`. code\n" +
+			"runs no check; flags such as --faults go into the check command that the\n" +
+			"generated files quote.",
 		Example: "  lockcheck code ttl-fencing --ttl 10s --renewal checked -o lock\n" +
 			"  lockcheck code etcd --guard in-store",
 		Args: oneProtocol,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCode(cmd, o, args[0]) },
 	}
-	o.question.addFlags(cmd)
+	o.addModelFlags(cmd)
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write the files into the directory `DIR`")
-	cmd.Flags().BoolVar(&o.force, "force", false, "write over files that are there")
+	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite existing files")
 	_ = cmd.MarkFlagDirname("output")
 	return cmd
 }
@@ -53,15 +53,15 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 		return err
 	}
 	if t.Entry == nil {
-		return fmt.Errorf("code is for the protocols of the library, not for %s", verify.PlainWord(name))
+		return fmt.Errorf("code supports only library protocols, not %s", phrase.Quote(name))
 	}
-	p, err := verify.Configure(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := a.plan(cmd, name, &o.request, true) // the code may use a flag that a check ignores
 	if err != nil {
 		return err
 	}
 	q := code.Ask(p.Model, p.Settings)
-	q.Name = name
-	q.Check = "lockcheck check " + asTyped(name, cmd.Flags(), "force")
+	q.Name = t.Name
+	q.Check = "lockcheck check " + asTyped(name, cmd.Flags())
 	files, notes, err := code.Render(q)
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
@@ -79,7 +79,7 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 		return err
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, "%s has %s\n\n", verify.PlainWord(o.output), fileNames(files))
+	fmt.Fprintf(&b, "%s has %s\n\n", phrase.Quote(o.output), fileNames(files))
 	writeNotes(&b, notes)
 	_, err = io.WriteString(a.env.Out, strings.TrimRight(b.String(), "\n")+"\n")
 	return err
@@ -104,15 +104,13 @@ func fileNames(files []code.File) string {
 // writeDirectory writes files into a directory, which it makes if need be. It
 // finds out first whether it can, and leaves nothing behind if it cannot.
 func (a *app) writeDirectory(dir string, files []code.File, force bool) (err error) {
-	made := false
-	switch err := os.Mkdir(dir, 0o777); {
-	case err == nil:
-		made = true
-	case !errors.Is(err, fs.ErrExist):
-		return fmt.Errorf("cannot make the directory %s: %w", verify.PlainWord(dir), reason(err))
-	default:
-		if info, err := os.Stat(dir); err == nil && !info.IsDir() {
-			return fmt.Errorf("%s is no directory", verify.PlainWord(dir))
+	if info, err := os.Stat(dir); err == nil && !info.IsDir() {
+		return fmt.Errorf("%s is not a directory", phrase.Quote(dir))
+	}
+	var made []string // innermost first
+	for d := filepath.Clean(dir); d != filepath.Dir(d); d = filepath.Dir(d) {
+		if _, err := os.Lstat(d); errors.Is(err, fs.ErrNotExist) {
+			made = append(made, d)
 		}
 	}
 	var open []*pending
@@ -120,8 +118,8 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 		for _, p := range open {
 			p.discard()
 		}
-		if made {
-			_ = os.Remove(dir) // which succeeds only if nothing is in it
+		for _, d := range made {
+			_ = os.Remove(d) // which succeeds only if nothing is in it
 		}
 	}
 	_, release := a.interruptible(stopping, undo)
@@ -131,10 +129,13 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 			undo()
 		}
 	}()
+	if err := os.MkdirAll(dir, 0o777); err != nil {
+		return fmt.Errorf("cannot create the directory %s: %w", phrase.Quote(dir), reason(err))
+	}
 	for _, f := range files {
 		path := filepath.Join(dir, f.Name)
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) && !force {
-			return fmt.Errorf("%s is there already; --force writes over it", verify.PlainWord(path))
+			return fmt.Errorf("%s already exists; --force overwrites it", phrase.Quote(path))
 		}
 		p, err := create(path)
 		if err != nil {

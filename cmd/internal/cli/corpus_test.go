@@ -228,13 +228,10 @@ func (e expectations) hold(t *testing.T, got answer) {
 // naiveAnswer asks the interpreter the same question.
 func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	var a answer
-	p, q, l := prepareForTest(t, file, flags)
+	p := planForTest(t, file, flags)
 	opt := naive.Options{
 		Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties,
-		Deadlock: naive.Deadlock(q.Deadlock), MaxStates: int(l.MaxStates), MaxDepth: l.MaxDepth,
-	}
-	if !q.DeadlockSet && !p.Model.Annotated() {
-		opt.Deadlock = naive.DeadlockStuttering
+		Deadlock: naive.Deadlock(p.Deadlock), MaxStates: int(p.Request.MaxStates), MaxDepth: p.Request.MaxDepth,
 	}
 	o := naive.Check(p.Model, opt)
 	a.States, a.Transitions, a.Depth = o.States, o.Transitions, o.Depth
@@ -249,9 +246,8 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 			steps[q.Name] = namedSteps(t, p, q.Trace)
 		}
 	}
-	p.Order(r)
 	verdicts := [...]string{"undecided", "holds", "violated"}
-	for _, q := range r.Properties {
+	for _, q := range p.ReportOf(r).Result.Properties {
 		b := answered{Name: q.Name, Verdict: verdicts[q.Decision], Steps: steps[q.Name]}
 		if q.Decision == checker.Violated {
 			b.Depth = q.Depth
@@ -261,34 +257,33 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	return a
 }
 
-// prepareForTest understands flags as the check command does.
-func prepareForTest(t *testing.T, file string, flags []string) (*verify.Prepared, *verify.Question, *limits) {
+// planForTest understands flags as the check command does.
+func planForTest(t *testing.T, file string, flags []string) *verify.Plan {
 	t.Helper()
-	var p *verify.Prepared
-	var q question
-	var l limits
+	var p *verify.Plan
+	var r request
 	a := &app{env: testEnv(&bytes.Buffer{}, &bytes.Buffer{})}
 	root := &cobra.Command{Use: "test", SilenceErrors: true, SilenceUsage: true}
 	cmd := &cobra.Command{Use: "check", RunE: func(cmd *cobra.Command, args []string) error {
-		target, err := resolve(args[0])
-		if err == nil {
-			p, err = verify.Prepare(target, verify.Choices{Question: &q.Question, Params: givenParams(cmd.Flags())}, a.env.Err, false)
-		}
+		var err error
+		p, err = a.plan(cmd, args[0], &r, true)
 		return err
 	}}
-	q.addFlags(cmd)
-	l.addFlags(cmd)
+	r.addModelFlags(cmd)
+	r.addLimitFlags(cmd)
 	root.AddCommand(cmd)
 	args := append([]string{"check", file}, flags...)
-	a.addParameters(root, args)
+	if err := a.addParameters(root, args); err != nil {
+		t.Fatal(err)
+	}
 	root.SetArgs(args)
 	if err := root.Execute(); err != nil {
 		t.Fatal(err)
 	}
-	return p, &q.Question, &l
+	return p
 }
 
-func namedSteps(t *testing.T, p *verify.Prepared, trace *naive.Trace) []string {
+func namedSteps(t *testing.T, p *verify.Plan, trace *naive.Trace) []string {
 	run, err := naive.Replay(p.Model, trace.Start, trace.Steps, p.Ranks)
 	if err != nil {
 		t.Fatal(err)

@@ -8,12 +8,15 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 )
 
 // errKilled is the second Ctrl-C.
 var errKilled = errors.New("interrupted")
+
+// errReported fails a command that has already printed its errors.
+var errReported = errors.New("errors were reported")
 
 // flagError rewords what the flag parser complains about.
 func (a *app) flagError(cmd *cobra.Command, err error) error {
@@ -28,7 +31,7 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 		if value.GetFlag().Value.Type() == "bool" {
 			reason = errors.New("want true or false")
 		}
-		return fmt.Errorf("--%s %s: %w", value.GetFlag().Name, verify.PlainWord(value.GetValue()), reason)
+		return fmt.Errorf("--%s %s: %w", value.GetFlag().Name, phrase.Quote(value.GetValue()), reason)
 	case errors.As(err, &missing):
 		return fmt.Errorf("--%s needs a value", missing.GetSpecifiedName())
 	case errors.As(err, &none):
@@ -46,6 +49,13 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 
 // unknownFlag says which parameters the protocol has, if one was named.
 func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
+	// The flag may well belong to the model that could not be loaded.
+	if a.target != nil && a.target.Err() != nil {
+		return a.target.Err()
+	}
+	if a.targetErr != nil {
+		return a.targetErr
+	}
 	var flags, params []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if f.Hidden {
@@ -58,7 +68,7 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	})
 	text := fmt.Sprintf("%s has no flag --%s", cmd.Name(), name)
 	if of := cmd.Annotations[paramOf]; of != "" {
-		text = fmt.Sprintf("%s has no parameter --%s, and %s no such flag", of, name, cmd.Name())
+		text = fmt.Sprintf("%s has no parameter --%s, and %s has no such flag", of, name, cmd.Name())
 	}
 	if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)

@@ -27,8 +27,8 @@ var exitTable = []struct {
 }{
 	{ExitOK, "SAFE: all reachable states were visited, every requested property holds"},
 	{ExitUnsafe, "UNSAFE: a property is violated; a shortest counterexample is shown"},
-	{ExitUsage, "a mistake in the command line, a spec or a file; the message names it"},
-	{ExitIncomplete, "INCOMPLETE: a limit was reached first; the bounded claim is printed"},
+	{ExitUsage, "invalid arguments or input; the message gives the cause"},
+	{ExitIncomplete, "INCOMPLETE: a limit came first, or a required cover was never reached"},
 	{ExitInternal, "an internal error: a bug in lockcheck"},
 	{ExitKilled, "interrupted twice"},
 }

@@ -9,13 +9,14 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
 // exportOptions are the flags of export.
 type exportOptions struct {
-	question
+	request
 	without []string
 	output  string
 }
@@ -35,7 +36,7 @@ func (a *app) exportCommand() *cobra.Command {
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runExport(cmd, o, args[0]) },
 	}
-	o.question.addFlags(cmd)
+	o.addModelFlags(cmd)
 	cmd.Flags().StringSliceVar(&o.without, "without", nil, "leave out `PARTS`: covers, liveness or both")
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
 	fixedValues(cmd, "without", leavable...)
@@ -45,17 +46,13 @@ func (a *app) exportCommand() *cobra.Command {
 func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error {
 	for _, w := range o.without {
 		if !slices.Contains(leavable, w) {
-			return fmt.Errorf("--without %s: want %s%s", w, orWords(leavable), suggestWord(w, leavable))
+			return fmt.Errorf("--without %s: want %s%s", w, phrase.Or(leavable), suggestWord(w, leavable))
 		}
 	}
-	if o.Timing == "bounded" {
+	if o.Timed {
 		return errors.New("--timing bounded: plain Murphi has no clocks; leave the flag out to export the model for any timing")
 	}
-	t, err := a.resolve(name)
-	if err != nil {
-		return err
-	}
-	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
+	p, err := a.plan(cmd, name, &o.request, false)
 	if err != nil {
 		return err
 	}
@@ -64,7 +61,7 @@ func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error
 		_, err := io.WriteString(w, text)
 		return err
 	}
-	if o.output != "" {
+	if o.output != "" && o.output != "-" {
 		return writeFile(o.output, write)
 	}
 	return write(a.env.Out)
@@ -72,7 +69,7 @@ func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error
 
 // exportText is the model as plain Murphi, below a comment that says what it
 // is.
-func exportText(p *verify.Prepared, o *exportOptions) string {
+func exportText(p *verify.Plan, o *exportOptions) string {
 	r := p.Report()
 	var b strings.Builder
 	fmt.Fprintf(&b, "-- %s, exported by %s.\n", r.Model.Name, verify.Tool)

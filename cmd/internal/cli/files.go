@@ -9,9 +9,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"time"
-
-	"lockcheck/checker/verify"
 )
 
 // pending is a file that is being written: its contents appear under its name
@@ -179,7 +176,7 @@ func writeFile(name string, write func(io.Writer) error) error {
 
 // createIf opens a file for writing if one is named; nil stands for stdout.
 func createIf(name string) (*pending, error) {
-	if name == "" {
+	if name == "" || name == "-" {
 		return nil, nil
 	}
 	return create(name)
@@ -192,22 +189,26 @@ func (p *pending) discardIf() {
 	}
 }
 
-// begin opens the file of an answer, if one is named, and returns the context in
-// which the answer is found: Ctrl-C and a timeout end it. end frees both.
-func (a *app) begin(output string, timeout time.Duration) (ctx context.Context, file *pending, end func(), err error) {
+// begin opens the output file, if one is named, and returns a context that a
+// signal cancels. end releases both.
+func (a *app) begin(output string) (ctx context.Context, file *pending, end func(), err error) {
 	if file, err = createIf(output); err != nil {
 		return nil, nil, nil, err
 	}
-	ctx, release := a.interruptible(stoppingWithAnswer, func() {
-		file.discardIf()
-		a.discardTemporary()
-	})
-	ctx, cancel := verify.WithTimeout(ctx, timeout)
+	ctx, release := a.interruptible(stoppingWithAnswer, file.discardIf)
 	return ctx, file, func() {
-		cancel()
 		release()
 		file.discardIf()
 	}, nil
+}
+
+// reason strips the path from an I/O error, for messages that name the file.
+func reason(err error) error {
+	var pe *fs.PathError
+	if errors.As(err, &pe) {
+		return pe.Err
+	}
+	return err
 }
 
 // deliver writes to the file, or to stdout if that is nil.

@@ -4,12 +4,13 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
+	"slices"
 
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
+	"lockcheck/model/textfile"
 )
 
 // fmtOptions are the flags of fmt.
@@ -20,7 +21,7 @@ func (a *app) fmtCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:     "fmt FILE...",
 		Short:   "Format Murphi files",
-		Long:    "fmt prints the files formatted; comments stay. With -w it rewrites them in\nplace.",
+		Long:    "fmt prints the files formatted; comments stay. With -w it rewrites them in\nplace. The file - is standard input.",
 		Example: "  lockcheck fmt mine.murphi\n  lockcheck fmt -w specs/*.murphi\n  lockcheck fmt --check specs/*.murphi",
 		RunE:    func(_ *cobra.Command, args []string) error { return a.runFmt(o, args) },
 	}
@@ -33,6 +34,8 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 	switch {
 	case len(names) == 0:
 		return errors.New("fmt needs a file")
+	case o.write && slices.Contains(names, "-"):
+		return errors.New("--write cannot rewrite standard input")
 	case o.write && o.check:
 		return errors.New("--write contradicts --check")
 	}
@@ -40,24 +43,14 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 	texts := make([]string, len(names))
 	changed := make([]bool, len(names))
 	for i, name := range names {
-		t, err := resolve(name)
+		text, err := a.readSource(name)
 		if err != nil {
 			return err
-		}
-		if t.Entry != nil {
-			return fmt.Errorf("%s is a protocol of the library; fmt formats files", name)
-		}
-		text, err := os.ReadFile(name)
-		if err != nil {
-			return fmt.Errorf("cannot read %s: %w", name, reason(err))
 		}
 		src := &murphi.Source{Name: name, Text: string(text)}
 		formatted, diags := murphi.Format(src)
 		if diags.HasErrors() {
-			if err := diags.Render(a.env.Err, []*murphi.Source{src}); err != nil {
-				return err
-			}
-			return &verify.ShownError{Err: diags.Err()}
+			return &verify.ModelError{Diagnostics: diags, Sources: []*murphi.Source{src}}
 		}
 		texts[i], changed[i] = formatted, formatted != string(text)
 	}
@@ -78,4 +71,16 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 		}
 	}
 	return nil
+}
+
+// readSource reads a model's file, or standard input for "-".
+func (a *app) readSource(name string) ([]byte, error) {
+	t, err := a.resolve(name)
+	if err != nil {
+		return nil, err
+	}
+	if t.Entry != nil {
+		return nil, fmt.Errorf("%s is a protocol of the library; fmt formats files", name)
+	}
+	return textfile.ReadFS(t.Fsys, t.File, murphi.MaxSource)
 }

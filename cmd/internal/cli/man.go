@@ -3,8 +3,8 @@ package cli
 import (
 	"fmt"
 	"os"
-	"time"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 
 	"github.com/spf13/cobra"
@@ -28,11 +28,11 @@ func (a *app) manCommand() *cobra.Command {
 
 func (a *app) runMan(root *cobra.Command, o *manOptions, args []string) error {
 	root.DisableAutoGenTag = true
-	epoch := time.Unix(0, 0).UTC()
-	header := &doc.GenManHeader{Title: "LOCKCHECK", Section: "1", Source: verify.Tool, Date: &epoch}
+	// cobra dates the pages by SOURCE_DATE_EPOCH, or else today.
+	header := &doc.GenManHeader{Title: "LOCKCHECK", Section: "1", Source: verify.Tool}
 	if o.dir != "" {
 		if len(args) > 0 {
-			return fmt.Errorf("man --dir writes all pages; leave %q out", args[0])
+			return fmt.Errorf("man --dir writes all pages; omit %q", args[0])
 		}
 		if info, err := os.Stat(o.dir); err != nil || !info.IsDir() {
 			return fmt.Errorf("cannot write manual pages to %s: not a directory", o.dir)
@@ -44,11 +44,7 @@ func (a *app) runMan(root *cobra.Command, o *manOptions, args []string) error {
 	}
 	page, rest, err := root.Find(args)
 	if err != nil || len(rest) > 0 {
-		var names []string
-		for _, c := range root.Commands() {
-			names = append(names, c.Name())
-		}
-		return verify.Unknown("command", args[0], names)
+		return phrase.Unknown("command", args[0], commandNames(root))
 	}
 	return doc.GenMan(page, header, a.env.Out)
 }

@@ -9,8 +9,7 @@ import (
 
 // mapOptions are the flags of map.
 type mapOptions struct {
-	question
-	limits
+	request
 	document
 	x, y string
 }
@@ -23,12 +22,12 @@ func (a *app) mapCommand() *cobra.Command {
 	o := &mapOptions{}
 	cmd := &cobra.Command{
 		Use:   "map PROTOCOL|FILE --x DURATION=A..B --y DURATION=A..B",
-		Short: "Map two durations: where a protocol is safe and where not",
-		Long: "map checks a protocol in real time for every pair of values of two durations.\n" +
-			"Where more of either can only do harm, or only help, it walks along the border\n" +
-			"between safe and unsafe; else it checks every pair. An axis has 60 values from A\n" +
-			"to B; A..B:30 means 30, and A..B:500ms one every 500ms. In json an unsafe cell\n" +
-			"names a command, the property that breaks, and the length of the run.",
+		Short: "Map the safe and unsafe values of two durations",
+		Long: "map gives the timed verdict for every pair of values of two durations. If the\n" +
+			"verdict is monotone in both, it checks only the border between safe and unsafe.\n" +
+			"An axis has 60 values from A to B; A..B:30 has 30, and A..B:500ms has one every\n" +
+			"500ms. In JSON, an unsafe cell has its command, the violated property and the\n" +
+			"length of the counterexample.",
 		Example: "  lockcheck map ttl-watchdog --faults pause=1 --x ttl=11s..60s \\\n" +
 			"      --y max-pause=0s..60s\n" +
 			"  lockcheck map ttl --x ttl=1s..60s --y max-pause=0s..60s:1s --faults pause=1 \\\n" +
@@ -38,36 +37,28 @@ func (a *app) mapCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.x, "x", "", "the duration to the right and its `RANGE`: ttl=1s..60s")
-	f.StringVar(&o.y, "y", "", "the duration upwards and its `RANGE`: max-pause=0s..60s:1s")
-	o.question.addChoices(cmd, "bounded")
-	o.limits.addEnds(cmd)
-	f.Var(numberValue{&o.Workers, 1, 1024}, "workers", "parallel workers where every cell is checked (default: one per core); the result does not depend on it")
-	o.document.addFlags(cmd, namesOf(mapFormats), "of the map")
+	f.StringVar(&o.x, "x", "", "the horizontal duration and its `RANGE`: ttl=1s..60s")
+	f.StringVar(&o.y, "y", "", "the vertical duration and its `RANGE`: max-pause=0s..60s:1s")
+	o.addTimedFlags(cmd)
+	o.addBoundFlags(cmd)
+	o.addWorkersFlag(cmd)
+	o.document.addFlags(cmd, namesOf(mapFormats), "output format")
 	a.completeDurations(cmd, "x")
 	a.completeDurations(cmd, "y")
 	return cmd
 }
 
 func (a *app) runMap(cmd *cobra.Command, o *mapOptions, name string) error {
-	t, err := a.resolve(name)
+	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {
 		return err
 	}
-	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, !o.quiet)
-	if err != nil {
-		return err
-	}
-	c, err := p.NewChart(o.x, o.y)
-	if err != nil {
-		return err
-	}
-	ctx, file, end, err := a.begin(o.output, o.Timeout)
+	ctx, file, end, err := a.begin(o.output)
 	if err != nil {
 		return err
 	}
 	defer end()
-	m, err := c.Draw(ctx, o.limits.inMemory(), o.format == "json")
+	m, err := p.Map(ctx, verify.Grid{X: o.x, Y: o.y, Traces: o.format == "json"})
 	if err != nil {
 		return a.specError(p, err)
 	}

@@ -11,6 +11,20 @@ import (
 	"testing"
 )
 
+// statusFile is the variable that turns the test binary into lockcheck. It names
+// the file that receives the process's final /proc status.
+const statusFile = "LOCKCHECK_TEST_STATUS"
+
+func TestMain(m *testing.M) {
+	if file := os.Getenv(statusFile); file != "" {
+		exit := Main(os.Args[1:], System())
+		status, _ := os.ReadFile("/proc/self/status")
+		_ = os.WriteFile(file, status, 0o600)
+		os.Exit(int(exit))
+	}
+	os.Exit(m.Run())
+}
+
 // TestPeakMemoryFollowsTheLimit: at most 64 MiB lie beyond --memory, for
 // searches that take more than that without a limit.
 func TestPeakMemoryFollowsTheLimit(t *testing.T) {
@@ -22,6 +36,9 @@ func TestPeakMemoryFollowsTheLimit(t *testing.T) {
 		"four words a state":     "ttl-fencing --clients 4",
 	} {
 		t.Run(shape, func(t *testing.T) {
+			if strings.HasPrefix(args, "lease") && !everything {
+				t.Skip("needs -tags exhaustive")
+			}
 			_, peak := peakOf(t, append([]string{"check", "--quiet", "--memory", "16MiB"}, strings.Fields(args)...)...)
 			if peak > limit+beyond {
 				t.Errorf("%d MiB, with --memory %dMiB", peak, limit)
@@ -73,7 +90,7 @@ func peakOf(t *testing.T, args ...string) (stdout string, peak int) {
 	t.Helper()
 	cmd := exec.Command(os.Args[0], args...)
 	file := filepath.Join(t.TempDir(), "status")
-	cmd.Env = append(os.Environ(), killedAfter+"=-1", statusFile+"="+file)
+	cmd.Env = append(os.Environ(), statusFile+"="+file)
 	var stderr strings.Builder
 	cmd.Stderr = &stderr
 	text, err := cmd.Output()

@@ -1,13 +1,15 @@
 package cli
 
 import (
+	"cmp"
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -34,49 +36,67 @@ func (v paramValue) String() string     { return *v.value }
 func (v paramValue) Type() string       { return v.kind }
 func (v paramValue) Set(s string) error { *v.value = s; return nil }
 
-// addParameters gives the command that args name the parameters of the spec
-// that they name, as flags. Whatever is wrong here is reported later, when the
-// command runs.
-func (a *app) addParameters(root *cobra.Command, args []string) {
-	if len(args) > 0 && strings.HasPrefix(args[0], "__complete") {
+// reservedFlags are the flags that a model's parameters may not be named after.
+// The list is frozen: a parameter hides any newer flag of the same name, so
+// that adding a flag never breaks a stored model.
+var reservedFlags = strings.Fields(`all-shortest color cover deadlock faults first force format from full
+	help max-depth max-states memory next output property quiet ranks report resume run-dir runs seed
+	start stats step steps strict symmetry timeout timing to variant vary what without workers x y`)
+
+// addParameters declares the parameters and durations of the model that args
+// name as flags of the command that they name. A model that cannot be loaded is
+// reported later, when the command runs.
+func (a *app) addParameters(root *cobra.Command, args []string) error {
+	completing := len(args) > 0 && strings.HasPrefix(args[0], "__complete")
+	if completing {
 		args = args[1:]
 	}
 	cmd, rest, err := root.Find(args)
 	if err != nil || cmd.Annotations[takesParameters] == "" {
-		return
+		return nil
 	}
 	name := firstArgument(cmd.Flags(), rest)
-	if name == "" {
-		return
+	if name == "" || name == "-" && completing {
+		return nil
 	}
-	t, err := resolve(name)
+	t, err := a.resolve(name)
 	if err != nil {
-		return
+		return nil
 	}
-	a.target = t
-	cmd.Annotations[paramOf] = name
+	cmd.Annotations[paramOf] = t.Name
+	var errs []error
+	declare := func(flag, value, kind, help string, at murphi.Pos) {
+		f := &pflag.Flag{Name: flag, Usage: help, Value: paramValue{&value, kind}, DefValue: value, Annotations: map[string][]string{paramOf: {name}}}
+		switch old := cmd.Flags().Lookup(flag); {
+		case old == nil && flag != "help":
+			cmd.Flags().AddFlag(f)
+		case slices.Contains(reservedFlags, flag):
+			errs = append(errs, fmt.Errorf("%s%s:%d:%d: --%s is a flag of lockcheck %s; rename the parameter", t.Dir, at.File, at.Line, at.Col, flag, cmd.Name()))
+		default:
+			*old = *f
+		}
+	}
 	for _, p := range murphi.Params(t.Peek()) {
-		if cmd.Flags().Lookup(p.Flag) != nil {
-			continue
-		}
-		kind := fmt.Sprintf("%d..%d", p.Lo, p.Hi)
-		help := p.Help
+		kind, help := fmt.Sprintf("%d..%d", p.Lo, p.Hi), p.Help
 		if p.Values != nil {
-			kind = strings.Join(p.Values, "|")
+			if kind = strings.Join(p.Values, "|"); len(kind) > widestKind {
+				kind, help = "VALUE", help+": "+strings.Join(p.Values, ", ")
+			}
 		}
-		if len(kind) > widestKind {
-			kind, help = "VALUE", help+": "+strings.Join(p.Values, ", ")
+		if t.Entry != nil {
+			p.Default = cmp.Or(t.Entry.Params[p.Flag], p.Default)
 		}
-		value := p.Default
-		cmd.Flags().VarPF(paramValue{&value, kind}, p.Flag, "", help)
-		f := cmd.Flags().Lookup(p.Flag)
-		f.Annotations = map[string][]string{paramOf: {name}}
-		values := p.Values
-		_ = cmd.RegisterFlagCompletionFunc(p.Flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-			return values, cobra.ShellCompDirectiveNoFileComp
-		})
+		declare(p.Flag, p.Default, kind, help, p.Const.Param.Start)
+		fixedValues(cmd, p.Flag, p.Values...)
 	}
-	addDurations(t, cmd)
+	for _, d := range murphi.Durations(t.Peek()) {
+		kind := "DURATION"
+		if d.Dimension == murphi.Percentage {
+			kind = "RATE"
+		}
+		declare(d.Flag, t.Default(d), kind, d.Ann.Help, d.Ann.Start)
+	}
+	return errors.Join(errs...)
 }
 
 // firstArgument finds the first word that is neither a flag nor a flag's
@@ -116,20 +136,4 @@ func givenParams(flags *pflag.FlagSet) map[string]string {
 		}
 	})
 	return given
-}
-
-// addDurations gives a command the durations of the spec as flags.
-func addDurations(t *verify.Target, cmd *cobra.Command) {
-	for _, d := range murphi.Durations(t.Peek()) {
-		if cmd.Flags().Lookup(d.Flag) != nil {
-			continue
-		}
-		kind := "DURATION"
-		if d.Dimension == murphi.Percentage {
-			kind = "RATE"
-		}
-		value := t.Usual(d)
-		cmd.Flags().VarPF(paramValue{&value, kind}, d.Flag, "", d.Ann.Help)
-		cmd.Flags().Lookup(d.Flag).Annotations = map[string][]string{paramOf: {t.Name}}
-	}
 }

@@ -3,75 +3,103 @@ package cli
 import (
 	"fmt"
 	"io"
+	"sync"
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
 )
 
-// progress tells on stderr how far a search is: one line that renews itself on
-// a terminal, one plain line every ten seconds otherwise.
+// progress reports a search on stderr. On a terminal it redraws one line;
+// elsewhere it prints a line every ten seconds.
 type progress struct {
 	w        io.Writer
 	terminal bool
 	now      func() time.Time
-	start    time.Time
-	last     time.Time
-	states   int64 // at last
-	drawn    bool
-	about    string // what is being checked, where that is one of several
+
+	mu          sync.Mutex
+	start, last time.Time
+	drawn       bool // the line is on the screen
+	announced   bool // a line has named a violation
 }
 
-// Times between two reports.
 const (
 	terminalPause = 200 * time.Millisecond
 	plainPause    = 10 * time.Second
+	// violationPause replaces plainPause until a violation has been announced.
+	violationPause = 2 * time.Second
+	progressWidth  = 79
 )
+
+// Terminal control sequences. Without wrapping, a narrow terminal clips the line.
+const eraseLine, noWrap, wrapAgain = "\r\x1b[K", "\x1b[?7l", "\x1b[?7h"
 
 func newProgress(w io.Writer, terminal bool, now func() time.Time) *progress {
 	t := now()
 	return &progress{w: w, terminal: terminal, now: now, start: t, last: t}
 }
 
-// show reports, unless it did so a moment ago.
-func (p *progress) show(s checker.Progress) {
-	t := p.now()
+func (p *progress) show(s verify.Progress) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	violation := s.Violated != "" && s.Task == ""
 	pause := plainPause
 	if p.terminal {
 		pause = terminalPause
+	} else if violation && !p.announced {
+		pause = violationPause
 	}
-	since := t.Sub(p.last)
-	if since < pause {
+	t := p.now()
+	if t.Sub(p.last) < pause {
 		return
 	}
-	line := p.about + progressLine(s, float64(s.States-p.states)/since.Seconds(), t.Sub(p.start))
-	p.last, p.states = t, s.States
-	if p.terminal {
-		fmt.Fprintf(p.w, "\r\x1b[K%s", line)
-		p.drawn = true
+	p.last, p.announced = t, p.announced || violation
+	line := progressLine(s, t.Sub(p.start))
+	if !p.terminal {
+		_, _ = fmt.Fprintln(p.w, line)
 		return
 	}
-	fmt.Fprintln(p.w, line)
+	_, _ = fmt.Fprintf(p.w, eraseLine+noWrap+"%.*s"+wrapAgain, progressWidth, line)
+	p.drawn = true
 }
 
-// begin says what is checked from here on.
-func (p *progress) begin(about string) { p.about, p.states = about+": ", 0 }
-
-// done clears the line.
-func (p *progress) done() {
+// erase removes the line from a terminal.
+func (p *progress) erase() {
+	p.mu.Lock()
+	defer p.mu.Unlock()
 	if p.drawn {
-		fmt.Fprint(p.w, "\r\x1b[K")
+		_, _ = io.WriteString(p.w, eraseLine)
 		p.drawn = false
 	}
 }
 
-func progressLine(s checker.Progress, perSecond float64, elapsed time.Duration) string {
-	took := elapsed.Round(time.Second)
+func progressLine(s verify.Progress, elapsed time.Duration) string {
+	line := fmt.Sprintf("level %d: %s states, %s", s.Level, report.Number(s.States), sizeText(s.Memory))
 	switch s.Phase {
 	case checker.PhaseLiveness:
-		return fmt.Sprintf("liveness: %d of %d states open, %s, %s", s.Undecided, s.States, sizeText(s.Memory), took)
+		line = fmt.Sprintf("liveness: %s states undecided", report.Number(s.Undecided))
 	case checker.PhaseTrace:
-		return fmt.Sprintf("finding the shortest trace, %s", took)
+		line = "finding the shortest trace"
 	}
-	return fmt.Sprintf("level %d: %d states, %.0f new/s, %d to do, %s, new %.0f%% of generated, %s",
-		s.Level, s.States, perSecond, s.Frontier, sizeText(s.Memory), 100*s.NewRatio, took)
+	line += ", " + elapsed.Round(time.Second).String()
+	switch {
+	case s.Task != "":
+		return line + " (" + s.Task + ")"
+	case s.Violated != "":
+		return line + "; violation found: " + phrase.Quote(s.Violated)
+	}
+	return line
+}
+
+// erasingWriter removes the progress line before other output.
+type erasingWriter struct {
+	w    io.Writer
+	line *progress
+}
+
+func (e erasingWriter) Write(b []byte) (int, error) {
+	e.line.erase()
+	return e.w.Write(b)
 }

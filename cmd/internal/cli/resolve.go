@@ -1,102 +1,61 @@
 package cli
 
 import (
-	"errors"
 	"fmt"
-	"io/fs"
-	"os"
-	"path/filepath"
 	"strings"
-	"unicode/utf8"
+
+	"github.com/spf13/cobra"
 
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
+	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
 
-// isTarget reports whether a word is a protocol or names a file that exists.
-func isTarget(name string) bool {
-	if _, ok := specs.Find(name); ok {
-		return true
-	}
-	info, err := os.Stat(name)
-	return err == nil && info.Mode().IsRegular()
-}
-
-// resolve finds what the user means, which the flags may have been made for.
+// resolve returns the protocol, product or file that an argument names; "-" is
+// standard input. It remembers the outcome, because the argument is resolved
+// once to declare the model's flags and again to run the command.
 func (a *app) resolve(name string) (*verify.Target, error) {
-	if a.target != nil && a.target.Name == name {
-		return a.target, nil
+	if name == "" || name != a.targetName {
+		a.targetName = name
+		a.target, a.targetErr = a.openTarget(name)
 	}
-	return resolve(name)
+	return a.target, a.targetErr
 }
 
-// resolve finds what the user means: a catalogue name, else a file.
-func resolve(name string) (*verify.Target, error) {
-	if e, ok := specs.Find(name); ok {
-		return &verify.Target{Name: name, Fsys: specs.Files(), File: e.Spec, Entry: &e}, nil
+func (a *app) openTarget(name string) (*verify.Target, error) {
+	if name != "-" {
+		return verify.Open(name)
 	}
-	info, err := os.Stat(name)
-	switch {
-	case errors.Is(err, fs.ErrNotExist) && isLink(name):
-		return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", verify.PlainWord(name))
-	case errors.Is(err, fs.ErrNotExist) && !looksLikeFile(name):
-		if _, err := specs.All(); err != nil {
-			return nil, err
-		}
-		return nil, verify.Unknown("protocol", name, specs.Names())
-	case err != nil:
-		return nil, fmt.Errorf("cannot read %s: %w", name, reason(err))
-	case info.IsDir():
-		return nil, fmt.Errorf("%s is a directory; name a Murphi file in it", name)
-	case !info.Mode().IsRegular():
-		return nil, fmt.Errorf("%s is not a regular file", name)
-	case info.Size() > murphi.MaxSource:
-		return nil, fmt.Errorf("%s has %s; a model has at most %s", name, sizeText(info.Size()), sizeText(murphi.MaxSource))
-	}
-	if err := isText(name); err != nil {
+	text, err := textfile.Read(a.env.In, "stdin", murphi.MaxSource)
+	if err != nil {
 		return nil, err
 	}
-	// Messages name the file as the user did, where that is possible.
-	if clean := filepath.ToSlash(filepath.Clean(name)); fs.ValidPath(clean) {
-		return &verify.Target{Name: name, Fsys: os.DirFS("."), File: clean}, nil
-	}
-	dir, file := filepath.Split(name)
-	return &verify.Target{Name: name, Fsys: os.DirFS(dir), File: file, Dir: dir}, nil
+	return verify.FromText("stdin", string(text)), nil
 }
 
-// isLink reports whether a name is a symbolic link, wherever that leads.
-func isLink(name string) bool {
-	info, err := os.Lstat(name)
-	return err == nil && info.Mode()&fs.ModeSymlink != 0
+// completeTargets completes the first argument with library names or files.
+func completeTargets(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
+	if len(args) > 0 {
+		return nil, cobra.ShellCompDirectiveNoFileComp
+	}
+	return specs.KnownNames(), cobra.ShellCompDirectiveDefault
 }
 
-// looksLikeFile tells a missing file from a misspelt protocol.
-func looksLikeFile(name string) bool {
-	return strings.ContainsRune(name, filepath.Separator) || strings.ContainsRune(name, '/') || filepath.Ext(name) != ""
-}
+// Validators for commands that take exactly one argument.
+var (
+	oneTarget   = oneArgument("protocol or file")
+	oneProtocol = oneArgument("protocol")
+)
 
-// isText refuses files that no editor would show.
-func isText(name string) error {
-	text, err := os.ReadFile(name)
-	if err != nil {
-		return fmt.Errorf("cannot read %s: %w", name, reason(err))
+func oneArgument(what string) cobra.PositionalArgs {
+	return func(cmd *cobra.Command, args []string) error {
+		switch len(args) {
+		case 1:
+			return nil
+		case 0:
+			return fmt.Errorf("%s needs a %s, such as ttl; `lockcheck list` shows the protocols", cmd.Name(), what)
+		}
+		return fmt.Errorf("%s takes one %s, not %d: %s", cmd.Name(), what, len(args), strings.Join(args, " "))
 	}
-	if strings.ContainsRune(string(text), 0) {
-		return fmt.Errorf("%s is a binary file, not a Murphi model", name)
-	}
-	if !utf8.Valid(text) {
-		return fmt.Errorf("%s is not UTF-8 text", name)
-	}
-	return nil
-}
-
-// reason is the cause within an I/O error, without the path that the message
-// names already.
-func reason(err error) error {
-	var pe *fs.PathError
-	if errors.As(err, &pe) {
-		return pe.Err
-	}
-	return err
 }

@@ -6,9 +6,10 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
-	"strconv"
-	"strings"
 	"syscall"
+	"time"
+
+	"lockcheck/checker/storage"
 
 	"github.com/mattn/go-isatty"
 )
@@ -32,7 +33,7 @@ func System() Env {
 		Interrupts:  interrupts,
 		Program:     program,
 		Cache:       cache,
-		Build:       func() string { return sumOfProgram(program) },
+		Build:       storage.BuildID,
 		Open:        openBrowser,
 		Kill:        func(e Exit) { os.Exit(int(e)) },
 	}
@@ -55,13 +56,20 @@ func openBrowser(url string) error {
 	return nil
 }
 
-// interrupts delivers Ctrl-C until the function that it returns is called.
+// interrupts delivers Ctrl-C and SIGTERM until the returned function is called.
 func interrupts() (<-chan struct{}, func()) {
 	signals := make(chan os.Signal, 2)
 	presses := make(chan struct{}, 2)
-	signal.Notify(signals, os.Interrupt)
+	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
 	go func() {
-		for range signals {
+		// timeout(1) signals the process and then its group: that is one request.
+		const echo = 500 * time.Millisecond
+		var last time.Time
+		for s := range signals {
+			if s == syscall.SIGTERM && time.Since(last) < echo {
+				continue
+			}
+			last = time.Now()
 			presses <- struct{}{}
 		}
 	}()
@@ -83,33 +91,4 @@ func (a *app) colour(choice string) bool {
 		return true
 	}
 	return a.env.OutTerminal && a.env.Getenv("NO_COLOR") == "" && a.env.Getenv("TERM") != "dumb"
-}
-
-// memoryShare is what a search may use unless told otherwise: three quarters
-// of what the container or the machine has, or 0 where nobody knows.
-func memoryShare() int64 {
-	for _, file := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
-		text, err := os.ReadFile(file)
-		if err != nil {
-			continue
-		}
-		n, err := strconv.ParseInt(strings.TrimSpace(string(text)), 10, 64)
-		if err == nil && n > 0 && n < 1<<50 {
-			return n / 4 * 3
-		}
-	}
-	text, err := os.ReadFile("/proc/meminfo")
-	if err != nil {
-		return 0
-	}
-	for line := range strings.Lines(string(text)) {
-		fields := strings.Fields(line)
-		if len(fields) >= 2 && fields[0] == "MemTotal:" {
-			n, err := strconv.ParseInt(fields[1], 10, 64)
-			if err == nil && n > 0 {
-				return n << 10 / 4 * 3
-			}
-		}
-	}
-	return 0
 }

@@ -10,11 +10,10 @@ import (
 
 // thresholdOptions are the flags of threshold.
 type thresholdOptions struct {
-	question
-	limits
+	request
 	document
-	vary, from, to, step string
-	full                 bool
+	vary verify.Range
+	full bool
 }
 
 var thresholdFormats = []form[*out.Threshold]{{"text", out.ThresholdText}, {"json", plain(out.ThresholdJSON)}}
@@ -24,11 +23,10 @@ func (a *app) thresholdCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "threshold PROTOCOL|FILE --vary DURATION",
 		Short: "Find the duration at which the verdict flips",
-		Long: "threshold checks a protocol in real time while one duration is varied, and shows\n" +
-			"the last safe and the first unsafe value, the counterexample just beyond and the\n" +
-			"proof just before. If more of the duration can only do harm, or only help, the\n" +
-			"flip is found by bisection; if neither is known, every step between --from and\n" +
-			"--to is checked. The other durations are flags: see `lockcheck show PROTOCOL`.",
+		Long: "threshold varies one duration in a timed check. It shows the last safe value,\n" +
+			"the first unsafe value and the counterexample there. If the verdict is monotone\n" +
+			"in the duration it bisects; otherwise it checks every step from --from to --to.\n" +
+			"The other durations are flags: see `lockcheck show PROTOCOL`.",
 		Example: "  lockcheck threshold ttl --vary max-pause --faults pause=1\n" +
 			"  lockcheck threshold ttl-watchdog --vary ttl --renew 10s --faults pause=1",
 		Args: oneTarget,
@@ -36,14 +34,14 @@ func (a *app) thresholdCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.vary, "vary", "", "the `DURATION` to vary, by the name of its flag")
-	f.StringVar(&o.from, "from", "", "the first `VALUE` (default: 0)")
-	f.StringVar(&o.to, "to", "", "the last `VALUE` (default: as far as it takes, up to 24h or 99.99%)")
-	f.StringVar(&o.step, "step", "", "from one `VALUE` to the next (default: 1ms or 0.01%)")
-	o.question.addChoices(cmd, "bounded")
-	o.limits.addEnds(cmd)
-	o.document.addFlags(cmd, namesOf(thresholdFormats), "of the answer on stdout")
-	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with all that it changed")
+	f.StringVar(&o.vary.Flag, "vary", "", "the `DURATION` to vary, by the name of its flag")
+	f.StringVar(&o.vary.From, "from", "", "the first `VALUE` (default: 0)")
+	f.StringVar(&o.vary.To, "to", "", "the last `VALUE` (default: 24h or 99.99%)")
+	f.StringVar(&o.vary.Step, "step", "", "the resolution, as a `VALUE` (default: 1ms or 0.01%)")
+	o.addTimedFlags(cmd)
+	o.addBoundFlags(cmd)
+	o.document.addFlags(cmd, namesOf(thresholdFormats), "output format")
+	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with its state changes")
 	a.completeDurations(cmd, "vary")
 	return cmd
 }
@@ -53,10 +51,8 @@ func (a *app) completeDurations(cmd *cobra.Command, flag string) {
 	_ = cmd.RegisterFlagCompletionFunc(flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 		var flags []string
 		if a.target != nil {
-			if m, _ := murphi.Load(a.target.Fsys, a.target.File); m != nil {
-				for _, d := range murphi.Durations(m) {
-					flags = append(flags, d.Flag)
-				}
+			for _, d := range murphi.Durations(a.target.Peek()) {
+				flags = append(flags, d.Flag)
 			}
 		}
 		return flags, cobra.ShellCompDirectiveNoFileComp
@@ -64,40 +60,29 @@ func (a *app) completeDurations(cmd *cobra.Command, flag string) {
 }
 
 func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string) error {
-	t, err := a.resolve(name)
+	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {
 		return err
 	}
-	c := verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}
-	p, err := verify.Prepare(t, c, a.env.Err, !o.quiet)
-	if err != nil {
-		return err
-	}
-	v, err := p.Varied(o.vary, "--vary")
-	if err != nil {
-		return err
-	}
-	row, err := p.NewLine(v, o.from, o.to, o.step)
-	if err != nil {
-		return err
-	}
-	ctx, file, end, err := a.begin(o.output, o.Timeout)
+	ctx, file, end, err := a.begin(o.output)
 	if err != nil {
 		return err
 	}
 	defer end()
-	show, done := a.reporter(o.quiet)
-	defer done()
-	found, err := row.Threshold(ctx, o.limits.inMemory().TimedOptions(p, show))
+	found, err := p.Threshold(ctx, o.vary)
 	if err != nil {
-		done()
 		return a.specError(p, err)
 	}
-	found.Command(boundedAsTyped(name, cmd.Flags()))
-	done()
+	command := boundedAsTyped(name, cmd.Flags())
+	if found.Before != nil {
+		found.Before.Command = command + " --" + found.BeforeAt
+	}
+	if found.Beyond != nil {
+		found.Beyond.Command = command + " --" + found.BeyondAt
+	}
 	a.exit = ExitOK
 	if found.Limit != nil {
 		a.exit = ExitIncomplete
 	}
-	return deliverAs(a, &o.document, file, thresholdFormats, found.Threshold, o.full)
+	return deliverAs(a, &o.document, file, thresholdFormats, found, o.full)
 }

@@ -1,14 +1,9 @@
 package cli
 
 import (
-	"context"
 	"encoding/json"
 	"strings"
 	"testing"
-
-	"lockcheck/checker"
-	"lockcheck/checker/verify"
-	"lockcheck/out"
 )
 
 // TestThresholdFormulas: threshold reproduces to the millisecond what can be
@@ -46,85 +41,5 @@ func TestThresholdFormulas(t *testing.T) {
 				t.Errorf("%s: last safe %s, first unsafe %s, want %s, %s", c.formula, found.LastSafe, found.FirstUnsafe, c.safe, c.unsafe)
 			}
 		})
-	}
-}
-
-// bounded prepares a question in real time.
-func bounded(t *testing.T, protocol string) *verify.Prepared {
-	t.Helper()
-	target, err := resolve(protocol)
-	if err != nil {
-		t.Fatal(err)
-	}
-	p, err := verify.Prepare(target, verify.Choices{Question: &verify.Question{Timing: "bounded", Faults: "pause=1"}, Params: nil}, nil, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
-
-// TestInterruptedSearches: what was not asked for before Ctrl-C is left open.
-func TestInterruptedSearches(t *testing.T) {
-	ctx, cancel := context.WithCancel(t.Context())
-	cancel()
-	p := bounded(t, "ttl-watchdog")
-	c, err := p.NewChart("ttl=5s..30s:5s", "max-pause=0s..30s:10s")
-	if err != nil {
-		t.Fatal(err)
-	}
-	m, err := c.Draw(ctx, &verify.Limits{}, true)
-	if err != nil || m.Limit == nil || m.Limit.Kind != checker.LimitInterrupt || m.Checks > 0 {
-		t.Fatalf("%+v, %v", m, err)
-	}
-	for _, row := range m.Cells {
-		for x, cell := range row {
-			if cell.Answer != "undecided" {
-				t.Errorf("ttl %s is %s", m.X.Values[x], cell.Answer)
-			}
-		}
-	}
-	v, err := p.Varied("max-pause", "--vary")
-	if err != nil {
-		t.Fatal(err)
-	}
-	row, err := p.NewLine(v, "", "", "")
-	if err != nil {
-		t.Fatal(err)
-	}
-	f, err := row.Threshold(ctx, checker.Options{Tree: p.Model, Ranks: p.Ranks})
-	if err != nil || f.Limit == nil || f.Limit.Kind != checker.LimitInterrupt || f.LastSafe != "" || f.FirstUnsafe != "" {
-		t.Errorf("%+v, %v", f, err)
-	}
-}
-
-// TestMapOfACatalogueEntry: the map by bisection, as renewals follow the lease, is
-// that of asking for every cell.
-func TestMapOfACatalogueEntry(t *testing.T) {
-	p := bounded(t, "ttl-watchdog")
-	c, err := p.NewChart("ttl=1s..60s:20", "max-pause=0s..60s:20")
-	if err != nil {
-		t.Fatal(err)
-	}
-	walked, err := c.Draw(t.Context(), &verify.Limits{}, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if c.X.Effect != out.NotKnown || c.Y.Effect != out.Harms {
-		t.Errorf("of ttl it is known that more %v, of max-pause that more %v", c.X.Effect, c.Y.Effect)
-	}
-	c.Y.Effect = out.NotKnown
-	full, err := c.Draw(t.Context(), &verify.Limits{Workers: 2}, false)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if walked.Border || full.Border || walked.Checks >= full.Checks {
-		t.Errorf("%d checks by bisection, %d for all", walked.Checks, full.Checks)
-	}
-	for y := range full.Cells {
-		for x := range full.Cells[y] {
-			if a, b := walked.Cells[y][x].Answer, full.Cells[y][x].Answer; a != b {
-				t.Errorf("ttl %s, max-pause %s: %s by bisection, %s asked for", full.X.Values[x], full.Y.Values[y], a, b)
-			}
-		}
 	}
 }

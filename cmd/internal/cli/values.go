@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 )
 
 // The flag values below complain about themselves in one clear line and
@@ -28,7 +28,7 @@ type onceValue struct {
 
 func (v *onceValue) Set(s string) error {
 	if v.set {
-		return fmt.Errorf("it is given already, as %s", verify.PlainWord(v.first))
+		return fmt.Errorf("already set to %s", phrase.Quote(v.first))
 	}
 	v.first, v.set = s, true
 	return v.Value.Set(s)
@@ -141,24 +141,17 @@ func withChoices(about string, choices []string) string {
 	if len(strings.Join(choices, "|")) <= mostListed {
 		return about
 	}
-	return about + ": " + orWords(choices)
+	return about + ": " + phrase.Or(choices)
 }
 
 func (v choiceValue) Set(s string) error {
 	for _, c := range v.choices {
-		if c == s {
-			*v.s = s
+		if strings.EqualFold(c, strings.TrimSpace(s)) {
+			*v.s = c
 			return nil
 		}
 	}
-	return fmt.Errorf("want %s", orWords(v.choices))
-}
-
-func orWords(list []string) string {
-	if len(list) < 2 {
-		return strings.Join(list, "")
-	}
-	return strings.Join(list[:len(list)-1], ", ") + " or " + list[len(list)-1]
+	return fmt.Errorf("want %s", phrase.Or(v.choices))
 }
 
 // durationValue is a positive time.
@@ -173,9 +166,9 @@ func (v durationValue) String() string {
 func (v durationValue) Type() string { return "DURATION" }
 
 func (v durationValue) Set(s string) error {
-	d, err := time.ParseDuration(s)
+	d, err := time.ParseDuration(strings.ReplaceAll(s, " ", ""))
 	if err != nil || d <= 0 {
-		return fmt.Errorf("want a time above zero with its unit, such as 90s or 10m")
+		return fmt.Errorf("want a positive duration with a unit, such as 90s or 10m")
 	}
 	*v.d = d
 	return nil
@@ -233,26 +226,49 @@ func sizeText(n int64) string {
 	return fmt.Sprintf("%.1fTiB", f)
 }
 
-// deadlockValue is a kind of deadlock; set says whether it was given.
-type deadlockValue struct {
-	d   *checker.Deadlock
-	set *bool
+// switchValue is a bool that is spelled as one of two words.
+type switchValue struct {
+	b               *bool
+	ifFalse, ifTrue string
 }
 
+func (v switchValue) String() string {
+	if *v.b {
+		return v.ifTrue
+	}
+	return v.ifFalse
+}
+
+func (v switchValue) Type() string { return v.ifFalse + "|" + v.ifTrue }
+
+func (v switchValue) Set(s string) error {
+	err := choiceValue{&s, []string{v.ifFalse, v.ifTrue}}.Set(s)
+	*v.b = s == v.ifTrue
+	return err
+}
+
+// fixedValues completes a flag's value from a list.
+func fixedValues(cmd *cobra.Command, flag string, values ...string) {
+	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+}
+
+// deadlockValue is an optional kind of deadlock.
+type deadlockValue struct{ d **checker.Deadlock }
+
 func (v deadlockValue) String() string {
-	if v.d == nil || !*v.set {
+	if *v.d == nil {
 		return ""
 	}
-	return v.d.String()
+	return (*v.d).String()
 }
 
 func (v deadlockValue) Type() string { return "off|stuck|stuttering" }
 
 func (v deadlockValue) Set(s string) error {
-	d, err := checker.ParseDeadlock(s)
+	d, err := checker.ParseDeadlock(strings.ToLower(s))
 	if err != nil {
 		return fmt.Errorf("want off, stuck or stuttering")
 	}
-	*v.d, *v.set = d, true
+	*v.d = &d
 	return nil
 }

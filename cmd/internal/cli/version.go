@@ -3,7 +3,6 @@ package cli
 import (
 	"fmt"
 	"runtime"
-	"runtime/debug"
 
 	"lockcheck/checker/verify"
 
@@ -21,14 +20,6 @@ func (a *app) versionCommand() *cobra.Command {
 }
 
 func (a *app) runVersion() error {
-	text := verify.Tool
-	if info, ok := debug.ReadBuildInfo(); ok {
-		for _, s := range info.Settings {
-			if s.Key == "vcs.revision" && len(s.Value) >= 12 {
-				text += " (" + s.Value[:12] + ")"
-			}
-		}
-	}
-	_, err := fmt.Fprintf(a.env.Out, "%s, %s %s/%s\n", text, runtime.Version(), runtime.GOOS, runtime.GOARCH)
+	_, err := fmt.Fprintf(a.env.Out, "%s, %s %s/%s\n", verify.Tool, runtime.Version(), runtime.GOOS, runtime.GOARCH)
 	return err
 }

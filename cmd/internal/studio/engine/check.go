@@ -4,10 +4,10 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
+	"errors"
 	"io"
 	"strings"
 
-	"lockcheck/checker"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
@@ -39,7 +39,7 @@ func (e *Engine) check(ctx context.Context, r *CheckRequest, progress func(any))
 
 // report answers a check as the command line does.
 func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)) (*verify.Prepared, *out.Report, error) {
-	p, c, err := question(&r.Setup, r.Timing, r.Properties)
+	p, _, err := question(&r.Setup, r.Timing, r.Properties)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -47,16 +47,15 @@ func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)
 	if err != nil {
 		return nil, nil, err
 	}
-	s := verify.InMemory{}
-	res, err := s.Search(ctx, p, c.Question, l, inSearch(progress))
+	p.Request.Limits, p.Request.Progress = *l, inSearch(progress)
+	report, err := p.Check(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	x := verify.Extras{
-		Command:  typed(&r.Setup, r.Timing, r.Properties),
-		Warnings: io.Discard, Margin: r.Explain, Remedies: r.Explain,
+	report.Command = typed(&r.Setup, r.Timing, r.Properties)
+	if r.Explain {
+		err = errors.Join(p.AddMargin(ctx, report), p.AddRepairs(ctx, report))
 	}
-	report, err := p.Complete(ctx, s, c, l, x, res)
 	return p, report, err
 }
 
@@ -74,7 +73,7 @@ func remedyOf(m out.Remedy, property string) Remedy {
 // faults finds the smallest sets of faults that break a protocol.
 func (e *Engine) faults(ctx context.Context, r *FaultsRequest, progress func(any)) (json.RawMessage, error) {
 	setup := r.Setup
-	p, c, err := question(&setup, "any", nil)
+	p, _, err := question(&setup, "any", nil)
 	if err != nil {
 		return nil, err
 	}
@@ -82,8 +81,8 @@ func (e *Engine) faults(ctx context.Context, r *FaultsRequest, progress func(any
 	if err != nil {
 		return nil, err
 	}
-	show := inSearch(progress)
-	found, err := p.Explain(ctx, verify.InMemory{}, c, l, setup.Faults != "", func(string) func(checker.Progress) { return show })
+	p.Request.Limits, p.Request.Progress, p.Request.Faults = *l, inSearch(progress), setup.Faults
+	found, err := p.Explain(ctx)
 	if err != nil {
 		return nil, err
 	}

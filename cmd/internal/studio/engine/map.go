@@ -6,6 +6,7 @@ import (
 	"maps"
 	"strings"
 
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -41,21 +42,17 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 		}
 		axes[i] = fmt.Sprintf("%s=%s..%s:%d", a.Flag, a.From, a.To, a.Values)
 	}
-	c, err := p.NewChart(axes[0], axes[1])
+	l.Workers = 1
+	p.Request.Limits = *l
+	m, err := p.Map(ctx, verify.Grid{X: axes[0], Y: axes[1], OnCell: func(x, y int, answer string) {
+		progress(MapSpot{X: x, Y: y, Cell: letters[answer]})
+	}})
 	if err != nil {
 		field := "x"
 		if strings.HasPrefix(err.Error(), "--y") {
 			field = "y"
 		}
 		return nil, refuse(field, "%s", strings.TrimPrefix(err.Error(), "--"))
-	}
-	c.Told = func(x, y int, answer string) {
-		progress(MapSpot{X: x, Y: y, Cell: letters[answer]})
-	}
-	l.Workers = 1
-	m, err := c.Draw(ctx, l, false)
-	if err != nil {
-		return nil, err
 	}
 	return mapOf(m, "lockcheck map "+typed(&bare, "any", nil)+" --x "+axes[0]+" --y "+axes[1]), nil
 }

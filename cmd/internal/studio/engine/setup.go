@@ -136,7 +136,7 @@ func (e *Engine) limits(states int64) (*verify.Limits, error) {
 	if states == 0 {
 		states = most
 	}
-	return &verify.Limits{MaxStates: states, Memory: e.Memory}, nil
+	return &verify.Limits{MaxStates: states, Memory: e.Memory, InMemory: true}, nil
 }
 
 // typed is what one would type to ask the same, behind "lockcheck check".
@@ -161,9 +161,9 @@ func typed(s *Setup, timing string, properties []string) string {
 const between = 100 * time.Millisecond
 
 // inSearch reports the progress of searches to the page, now and then.
-func inSearch(progress func(any)) func(checker.Progress) {
+func inSearch(progress func(any)) func(verify.Progress) {
 	last := time.Now()
-	return func(p checker.Progress) {
+	return func(p verify.Progress) {
 		if now := time.Now(); p.Phase == checker.PhaseSearch && now.Sub(last) >= between {
 			last = now
 			progress(Progress{Depth: p.Level, States: p.States})

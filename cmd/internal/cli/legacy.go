@@ -1,17 +1,19 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
-	"lockcheck/specs"
+	"lockcheck/model/murphi"
+	"lockcheck/model/textfile"
 )
 
 // question is what one asks of a protocol, from flags. Parameters of the spec are
@@ -21,18 +23,8 @@ type question struct{ verify.Question }
 // limits bound a search, from flags.
 type limits struct {
 	verify.Limits
-	runs  runs
 	stats bool // of the search, on stderr
 	share bool // memory is a share, and the collector keeps to the whole
-}
-
-// inMemory are the limits of searches that keep everything in memory.
-func (l *limits) inMemory() *verify.Limits {
-	m := l.Limits
-	if m.Memory == 0 {
-		m.Memory = memoryShare()
-	}
-	return &m
 }
 
 var onOff = []string{"on", "off"}
@@ -41,7 +33,7 @@ func (q *question) addFlags(cmd *cobra.Command) {
 	q.addChoices(cmd, "any")
 	f := cmd.Flags()
 	f.Var(choiceValue{&q.Timing, []string{"any", "bounded"}}, "timing", "any: no assumption on speeds; bounded: with the durations of the protocol")
-	f.Var(deadlockValue{&q.Deadlock, &q.DeadlockSet}, "deadlock", "what counts as a deadlock (default off; stuttering for a plain model)")
+	f.Var(oldDeadlock{deadlockValue{new(*checker.Deadlock)}, q}, "deadlock", "what counts as a deadlock (default off; stuttering for a plain model)")
 	fixedValues(cmd, "timing", "any", "bounded")
 	fixedValues(cmd, "deadlock", "off", "stuck", "stuttering")
 }
@@ -84,71 +76,6 @@ func (l *limits) addEnds(cmd *cobra.Command) {
 	f.Var(sizeValue{&l.Memory}, "memory", "memory for states, beyond which they go into files (default: three quarters of what the machine or container has)")
 }
 
-// fixedValues completes a flag's value from a list.
-func fixedValues(cmd *cobra.Command, flag string, values ...string) {
-	_ = cmd.RegisterFlagCompletionFunc(flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		return values, cobra.ShellCompDirectiveNoFileComp
-	})
-}
-
-// completeTargets completes the first argument: protocols, else files.
-func completeTargets(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-	if len(args) > 0 {
-		return nil, cobra.ShellCompDirectiveNoFileComp
-	}
-	return specs.Names(), cobra.ShellCompDirectiveDefault
-}
-
-// oneTarget wants exactly one protocol or file.
-func oneTarget(cmd *cobra.Command, args []string) error {
-	switch len(args) {
-	case 1:
-		return nil
-	case 0:
-		return fmt.Errorf("%s needs a protocol or a file\nprotocols: %s", cmd.Name(), strings.Join(specs.Names(), ", "))
-	}
-	return fmt.Errorf("%s takes one protocol or file, not %d: %s", cmd.Name(), len(args), strings.Join(args, " "))
-}
-
-// oneProtocol wants exactly one protocol of the library.
-func oneProtocol(cmd *cobra.Command, args []string) error {
-	switch len(args) {
-	case 1:
-		return nil
-	case 0:
-		return fmt.Errorf("%s needs a protocol\nprotocols: %s", cmd.Name(), strings.Join(specs.Names(), ", "))
-	}
-	return fmt.Errorf("%s takes one protocol, not %d: %s", cmd.Name(), len(args), strings.Join(args, " "))
-}
-
-// asTyped writes the question as one would type it, without what does not
-// change the answer and without the flags that are named.
-func asTyped(target string, flags *pflag.FlagSet, without ...string) string {
-	words := []string{verify.ShellWord(target)}
-	skip := append(without, "format", "report", "quiet", "stats", "color", "full", "workers", "memory", "output", "what", "timeout", "run-dir", "resume",
-		"all-shortest", "next", "vary", "from", "to", "step", "x", "y")
-	flags.Visit(func(f *pflag.Flag) {
-		switch {
-		case slices.Contains(skip, f.Name):
-		case f.Value.Type() == "bool":
-			words = append(words, "--"+f.Name)
-		case f.Value.Type() == "stringArray":
-			for _, v := range f.Value.(pflag.SliceValue).GetSlice() {
-				words = append(words, "--"+f.Name+" "+verify.ShellWord(v))
-			}
-		default:
-			words = append(words, "--"+f.Name+" "+verify.ShellWord(f.Value.String()))
-		}
-	})
-	return strings.Join(words, " ")
-}
-
-// boundedAsTyped is asTyped of a check in real time for a command that makes no
-// other ones.
-func boundedAsTyped(target string, flags *pflag.FlagSet) string {
-	return strings.ReplaceAll(asTyped(target, flags), " --timing bounded", "") + " --timing bounded"
-}
-
 // refuseInBounded refuses what a search in real time cannot do.
 func refuseInBounded(q *verify.Question, l *limits) error {
 	switch {
@@ -156,10 +83,51 @@ func refuseInBounded(q *verify.Question, l *limits) error {
 		return nil
 	case q.DeadlockSet && q.Deadlock != checker.DeadlockOff:
 		return fmt.Errorf("--deadlock %s: deadlocks are looked for under --timing any only", q.Deadlock)
-	case l.runs.dir != "" || l.runs.resume:
+	case l.Resume:
 		return errors.New("--run-dir and --resume are for --timing any: a search in real time is kept in memory")
 	case l.AllShortest || l.Next > 0:
 		return errors.New("--all-shortest and --next are for --timing any: in real time the same steps may come at many times")
 	}
 	return nil
+}
+
+type oldDeadlock struct {
+	deadlockValue
+	q *question
+}
+
+func (v oldDeadlock) Set(s string) error {
+	err := v.deadlockValue.Set(s)
+	if err == nil {
+		v.q.Deadlock, v.q.DeadlockSet = **v.d, true
+	}
+	return err
+}
+
+var (
+	resolve     = verify.Open
+	memoryShare = verify.DefaultMemory
+	limitMemory = storage.LimitHeap
+	orWords     = phrase.Or
+)
+
+func looksLikeFile(name string) bool { return strings.ContainsAny(name, "./") }
+func isText(name string) error       { _, err := textfile.ReadFile(name, murphi.MaxSource); return err }
+func (a *app) discardTemporary()     {}
+func (a *app) reporter(quiet bool) (func(checker.Progress), func()) {
+	if quiet {
+		return nil, func() {}
+	}
+	return func(s checker.Progress) { a.progress.show(verify.Progress{Progress: s}) }, a.progress.erase
+}
+func (a *app) check(ctx context.Context, p *verify.Plan, _ *verify.Question, l *limits, show func(checker.Progress)) (*checker.Result, error) {
+	p.Request.Limits = l.Limits
+	if show != nil {
+		p.Request.Progress = func(s verify.Progress) { show(s.Progress) }
+	}
+	r, err := p.Check(ctx)
+	if err != nil {
+		return nil, err
+	}
+	return r.Result, nil
 }

@@ -1,0 +1,229 @@
+package verify
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model"
+	"lockcheck/model/murphi"
+	"lockcheck/model/vm"
+)
+
+// Plan is a target with a request applied: validated, type-checked and ready to
+// search. It is not safe for concurrent use.
+type Plan struct {
+	Target *Target
+	// Request is the request. Its Limits and Progress may be changed between
+	// searches.
+	Request Request
+
+	Model      *murphi.Model   // configured and type-checked
+	Settings   murphi.Settings // the parameters, faults and durations in effect
+	Properties []string        // those that are checked, the most severe first
+	Deadlock   checker.Deadlock
+	Ranks      bool
+	Symmetry   bool
+	Warnings   *ModelError  // about the model; nil if there are none
+	System     model.System // nil until [Plan.Compile]
+
+	Bounded  bool              // legacy
+	Defaults map[string]string // legacy
+	defaults map[string]string // parameter values in the source
+	skipped  []report.Skipped
+	task     string // see Progress.Task
+	repaired bool   // the request includes a repair, which may override the catalogue
+}
+
+// Plan applies a request to the target. Its error is a [*RequestError] or a
+// [*ModelError].
+func (t *Target) Plan(req Request) (*Plan, error) {
+	if err := req.validate(); err != nil {
+		return nil, err
+	}
+	p := &Plan{Target: t, Request: req}
+	switch err := p.configure(); {
+	case err == nil:
+		return p, nil
+	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
+		return nil, err
+	default:
+		return nil, t.blame(req, err)
+	}
+}
+
+// configure fills in a plan from its target and request.
+func (p *Plan) configure() error {
+	t, req := p.Target, &p.Request
+	if err := t.Err(); err != nil {
+		return err
+	}
+	m, diags := load(t.snapshot, t.File, req.Invariants)
+	if diags.HasErrors() {
+		return t.modelError(m, diags)
+	}
+	req.normalize(m)
+	p.Model, p.Ranks, p.Symmetry = m, !req.NoRanks, !req.NoSymmetry
+	p.defaults = map[string]string{}
+	for _, info := range murphi.Params(m) {
+		p.defaults[info.Flag] = info.Default
+	}
+	if err := p.applySettings(); err != nil {
+		return err
+	}
+	diags = append(diags, murphi.Check(m, murphi.CheckOptions{Symmetry: p.Symmetry})...)
+	if diags.HasErrors() {
+		return t.modelError(m, diags)
+	}
+	if len(diags) > 0 {
+		p.Warnings = t.modelError(m, diags)
+	}
+	if req.Deadlock != nil {
+		p.Deadlock = *req.Deadlock
+	} else if !m.Annotated() && !req.Timed {
+		p.Deadlock = checker.DeadlockStuttering
+	}
+	if req.Cover != "" {
+		return p.selectCover()
+	}
+	return p.selectProperties()
+}
+
+// applySettings writes the parameters, faults and timing into the model.
+func (p *Plan) applySettings() error {
+	req := &p.Request
+	params, err := p.params()
+	if err != nil {
+		return err
+	}
+	faults, err := murphi.ParseFaultsFor(p.Model, cmp.Or(req.Faults, "default"))
+	if list := p.Target.entry().Faults; err == nil && faults.Mode == murphi.FaultsDefault && list != "" {
+		faults, err = murphi.ParseFaultsFor(p.Model, list)
+	}
+	if err != nil {
+		return &RequestError{"faults", req.Faults, fmt.Errorf("--faults: %w", err)}
+	}
+	var diags murphi.Diagnostics
+	p.Settings, diags = murphi.Configure(p.Model, murphi.Config{Variant: req.Variant, Params: params, Faults: faults, Bounded: req.Timed})
+	if !diags.HasErrors() {
+		return nil
+	}
+	var lines []string
+	for _, d := range diags {
+		lines = append(lines, strings.TrimSpace(d.Message+"\n"+d.Hint))
+	}
+	return fmt.Errorf("%s: %s", p.Target.Name, strings.Join(lines, "\n"))
+}
+
+// params merges the requested parameters and durations with the catalogue's.
+func (p *Plan) params() (map[string]string, error) {
+	entry, given := p.Target.entry(), p.Request.Params
+	for _, flag := range slices.Sorted(maps.Keys(given)) {
+		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !p.repaired {
+			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s", flag, phrase.Quote(given[flag]), p.Target.Name, flag, fixed)
+			return nil, &RequestError{flag, given[flag], err}
+		}
+	}
+	defaults := merged(entry.Params, entry.Durations)
+	for flag := range p.variantParams() {
+		if _, fixed := entry.Fixed(flag); !fixed {
+			delete(defaults, flag)
+		}
+	}
+	return merged(defaults, given), nil
+}
+
+// variantParams returns the parameters that the requested variant sets.
+func (p *Plan) variantParams() map[string]string {
+	for _, v := range p.Model.Head.Variants {
+		if v.Name == p.Request.Variant {
+			return paramMap(v.Params)
+		}
+	}
+	return nil
+}
+
+func paramMap(list []murphi.ParamValue) map[string]string {
+	params := map[string]string{}
+	for _, v := range list {
+		params[v.Flag] = v.Value
+	}
+	return params
+}
+
+// given reports whether the request sets a parameter or duration.
+func (p *Plan) given(flag string) bool {
+	_, ok := p.Request.Params[flag]
+	return ok
+}
+
+// Retime returns a plan whose request sets these durations, by flag,
+// instead of those that p's sets. It is much cheaper than [Target.Plan], because
+// it shares p's model and, if p is compiled, its system.
+func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
+	q := *p
+	q.Request.Params = merged(p.Request.Params, durations)
+	q.Settings.Durations = slices.Clone(p.Settings.Durations)
+	texts := merged(p.Target.entry().Durations, durations)
+	values := map[string]*big.Rat{}
+	for i := range q.Settings.Durations {
+		d := &q.Settings.Durations[i]
+		d.Given = false
+		if _, ok := durations[d.Flag]; !ok {
+			delete(q.Request.Params, d.Flag)
+		}
+		if v, err := d.Parse(texts[d.Flag]); err == nil {
+			values[d.Flag] = v
+		}
+	}
+	var err error
+	q.Settings, err = q.Settings.WithDurations(p.Model, values)
+	if err != nil || len(values) != len(texts) || p.Request.Variant != "" {
+		return p.Target.Plan(q.Request) // which words errors and applies variants
+	}
+	return &q, nil
+}
+
+// withFaults returns a plan that differs from p in its faults.
+func (p *Plan) withFaults(list string) (*Plan, error) {
+	q := &Plan{Target: p.Target, Request: p.Request, task: "--faults " + list}
+	q.Request.Faults = list
+	return q, q.configure()
+}
+
+// withRepair returns a plan that differs from p in some parameters. Default
+// properties are selected anew, so that storage which rejects every write does
+// not pass as a repair.
+func (p *Plan) withRepair(change map[string]string) (*Plan, error) {
+	q := &Plan{Target: p.Target, Request: p.Request, task: phrase.Flags(change), repaired: true}
+	q.Request.Variant = ""
+	q.Request.Params = merged(merged(p.variantParams(), p.Request.Params), change)
+	return q, q.configure()
+}
+
+// Compile sets p.System. The methods that search call it themselves.
+func (p *Plan) Compile() error {
+	if p.System != nil {
+		return nil
+	}
+	opt := vm.Options{Properties: p.Properties, Bounded: p.Request.Timed}
+	if !p.Symmetry {
+		opt.Symmetry = vm.Off
+	}
+	if !p.Ranks {
+		opt.Ranks = vm.Off
+	}
+	program, err := vm.Compile(p.Model, opt)
+	if err != nil {
+		return fmt.Errorf("%s: %w", p.Target.Name, err)
+	}
+	p.System = program
+	return nil
+}

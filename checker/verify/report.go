@@ -1,0 +1,231 @@
+package verify
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+)
+
+// Report describes the model and the request. Its Result is nil.
+func (p *Plan) Report() *report.Report {
+	r := &report.Report{
+		Tool:        Tool,
+		Model:       p.modelInfo(),
+		Config:      p.config(),
+		Product:     p.product(),
+		Assumptions: p.assumptions(),
+		Owners:      report.OwnersOf(p.Model),
+		Meanings:    map[string]report.Meaning{},
+		Skipped:     p.skipped,
+	}
+	for _, v := range p.Model.Vars {
+		if v.Role == "queue" {
+			r.Queue = v.Name
+		}
+	}
+	for _, q := range murphi.Properties(p.Model, p.Settings) {
+		r.Meanings[q.Name] = report.Meaning{Says: q.Means, Broken: q.Violation}
+	}
+	return r
+}
+
+// ReportOf returns the report for a result of this plan, such as a cached one.
+// It sorts the properties of res by severity.
+func (p *Plan) ReportOf(res *checker.Result) *report.Report {
+	p.sortBySeverity(res)
+	r := p.Report()
+	r.Result = res
+	switch {
+	case res.Verdict == checker.Safe:
+		r.Vacuous, r.Caveats = p.vacuity(res), p.caveats()
+	case res.Limit == nil:
+	case res.Limit.Kind == checker.LimitBudget:
+		r.DecideWith = "--property all"
+	case res.Limit.Kind == checker.LimitCovers && !p.Request.Strict:
+		r.Caveats = []string{"In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."}
+	}
+	if flags := p.givenDurations(); len(flags) > 0 && !p.Request.Timed && res.Verdict != checker.Unsafe {
+		r.Notes = append(r.Notes, strings.Join(flags, ", ")+": durations have no effect under --timing any; --timing bounded uses them")
+	}
+	return r
+}
+
+// vacuity says why a SAFE result means little, or returns "". That is so if the
+// model marks covers as hazards and the search reached none of them.
+func (p *Plan) vacuity(res *checker.Result) string {
+	var missed []string
+	for _, h := range murphi.Hazards(p.Model, p.Settings) {
+		if h.Vacuous {
+			continue
+		}
+		if slices.ContainsFunc(res.Covers, func(c checker.CoverResult) bool { return c.Name == h.Name && c.Reached }) {
+			return ""
+		}
+		missed = append(missed, strconv.Quote(h.Name))
+	}
+	if len(missed) == 0 {
+		return ""
+	}
+	return "the search never reached " + phrase.Or(missed)
+}
+
+// caveats states the catalogue's main assumption behind an untimed SAFE.
+func (p *Plan) caveats() []string {
+	a := p.Target.entry().Assumes
+	if p.Request.Timed || !a.Applies(p.Settings.Params) {
+		return nil
+	}
+	text := "SAFE assumes that " + a.That + "."
+	if len(a.Unless) > 0 {
+		text += " To drop this assumption, use " + phrase.Flags(a.Unless) + "."
+	}
+	return []string{text}
+}
+
+func (p *Plan) modelInfo() report.Model {
+	info := report.Model{Name: filepath.Base(p.Target.Name), File: filepath.Base(p.Target.File), SHA256: checksum(p.Model)}
+	if h := p.Model.Head.Protocol; h != nil {
+		info.Name, info.Title = h.Name, h.Title
+	}
+	if e := p.Target.Entry; e != nil {
+		info.Name = e.Name
+		if e.Title != "" && p.matchesEntry() {
+			info.Title = e.Title
+		}
+	}
+	return info
+}
+
+// matchesEntry reports whether the catalogue's title still describes the
+// protocol: only numbers, such as that of clients, were changed.
+func (p *Plan) matchesEntry() bool {
+	return !slices.ContainsFunc(murphi.Params(p.Model), func(info murphi.ParamInfo) bool {
+		return info.Values != nil && p.Settings.Params[info.Flag] != p.defaultOf(info.Flag)
+	})
+}
+
+// defaultOf returns the value that a parameter has unless the request sets it.
+func (p *Plan) defaultOf(flag string) string {
+	return cmp.Or(p.Target.entry().Params[flag], p.defaults[flag])
+}
+
+// product lists the product's values that the request did not override.
+func (p *Plan) product() *report.Product {
+	e := p.Target.entry()
+	if e.Base == "" {
+		return nil
+	}
+	product := &report.Product{Name: e.Name, Protocol: e.Base}
+	for _, v := range e.Values() {
+		if !p.given(v.Flag) && p.variantParams()[v.Flag] == "" {
+			product.Values = append(product.Values, report.ProductValue(v))
+		}
+	}
+	return product
+}
+
+func (p *Plan) config() report.Config {
+	m := p.Model
+	c := report.Config{Symmetry: p.Symmetry, Ranks: p.Ranks, Invariants: p.Request.Invariants}
+	c.Faults, c.FaultsOff = p.faults()
+	for _, info := range murphi.Params(m) {
+		value := p.Settings.Params[info.Flag]
+		c.Params = append(c.Params, report.Param{Flag: info.Flag, Value: value, Default: p.defaults[info.Flag]})
+		if info.Flag == "rounds" && value != "0" {
+			c.Rounds = value
+		}
+	}
+	c.Unbounded = c.Rounds == "" && len(m.Ordinals) > 0 && p.Ranks
+	if !p.Request.Timed {
+		if slices.ContainsFunc(m.Consts, func(c *murphi.ConstDecl) bool { return c.Timing }) {
+			c.Timing = "any"
+		}
+		return c
+	}
+	c.Timing = "bounded"
+	directions := p.Settings.Directions(m)
+	for i, d := range p.Settings.Durations {
+		c.Durations = append(c.Durations, report.Duration{
+			Flag: d.Flag, Value: d.Text, Exact: report.ExactDuration(d),
+			Default: !p.given(d.Flag), Idle: directions[i] == murphi.NoEffect,
+		})
+	}
+	return c
+}
+
+// faults splits the model's fault kinds into the enabled and the disabled.
+func (p *Plan) faults() (on []report.Fault, off []string) {
+	for _, kind := range p.Model.FaultKinds() {
+		i := slices.IndexFunc(p.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == kind })
+		if i < 0 {
+			off = append(off, kind)
+			continue
+		}
+		fault := report.Fault{Kind: kind}
+		if n := p.Settings.Faults[i].Max; n != murphi.Unbounded {
+			fault.Budget = &n
+		}
+		for _, r := range p.Model.Rules {
+			if f := r.Ann.Fault; f != nil && f.Kind == kind {
+				fault.Rules = append(fault.Rules, r.Name)
+				if f.Per != "" {
+					fault.Per = "client"
+				}
+			}
+		}
+		on = append(on, fault)
+	}
+	return on, off
+}
+
+func (p *Plan) assumptions() []string {
+	head := &p.Model.Head
+	if !p.Request.Timed {
+		return slices.Concat(head.Assumes, head.Untimed)
+	}
+	const overApproximation = "; this over-approximation may cause a false alarm but hides no violation"
+	all := append(slices.Clone(head.Assumes), "every step happens within the bounds that the durations set, both ends included")
+	for _, f := range p.Settings.Faults {
+		switch f.Kind {
+		case "freeze":
+			all = append(all, "a client's deadline for noticing a lost lease starts again after a freeze"+overApproximation)
+		case "clock-jump":
+			all = append(all, "a clock that jumps may show any time within the largest jump"+overApproximation)
+		}
+	}
+	for _, d := range p.Settings.Durations {
+		if d.Flag == "drift" && d.Value.Sign() > 0 {
+			all = append(all, "each timer drifts on its own, by up to "+d.Text+", even if two share a clock"+overApproximation)
+		}
+	}
+	return all
+}
+
+// givenDurations returns the duration flags that the request sets.
+func (p *Plan) givenDurations() []string {
+	var flags []string
+	for _, d := range p.Settings.Durations {
+		if p.given(d.Flag) {
+			flags = append(flags, "--"+d.Flag)
+		}
+	}
+	return flags
+}
+
+// checksum identifies the source files of a model.
+func checksum(m *murphi.Model) string {
+	h := sha256.New()
+	for _, s := range m.Sources {
+		h.Write(append([]byte(s.Text), 0))
+	}
+	return hex.EncodeToString(h.Sum(nil))
+}

@@ -1,0 +1,150 @@
+package verify
+
+import (
+	"context"
+	"errors"
+	"runtime"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed"
+	"lockcheck/model"
+	"lockcheck/model/murphi"
+)
+
+// The sizes at which [Limits.Quick] stops a search that has found a violation.
+// They count work, not seconds, so that results are reproducible.
+const (
+	quickStates = 100_000
+	quickZones  = 20_000
+)
+
+// Check searches the state space and returns the verdict, with a shortest
+// counterexample for each violated property. If ctx ends or a limit is reached
+// before a violation is found, the verdict is INCOMPLETE.
+//
+// [Plan.AddRepairs] and [Plan.AddMargin] are separate steps, so that a caller
+// can show the verdict first.
+func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
+	if err := p.Request.validate(); err != nil {
+		return nil, err
+	}
+	res, err := p.search(ctx, p.Request.Limits)
+	if err != nil {
+		return nil, err
+	}
+	r := p.ReportOf(res)
+	r.AllShortest, r.Next = p.Request.AllShortest, int(p.Request.Next)
+	return r, nil
+}
+
+// search runs the timed or the untimed engine.
+func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
+	if err := p.Compile(); err != nil {
+		return nil, err
+	}
+	ctx, cancel := WithTimeout(ctx, l.Timeout)
+	defer cancel()
+	run := p.searchUntimed
+	if p.Request.Timed {
+		run = p.searchTimed
+	}
+	res, err := run(ctx, l)
+	if err != nil {
+		return nil, err
+	}
+	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && l.Timeout > 0 {
+		res.Limit.Value = l.Timeout.String()
+	}
+	p.sortBySeverity(res)
+	return res, nil
+}
+
+func (p *Plan) searchTimed(ctx context.Context, l Limits) (*checker.Result, error) {
+	g, err := p.newGraph(p.options(l))
+	if err != nil {
+		return nil, err
+	}
+	return g.Check(ctx, p.Settings.Delay)
+}
+
+// newGraph returns the state graph that timed checks share if they differ only
+// in durations.
+func (p *Plan) newGraph(opt checker.Options) (*timed.Graph, error) {
+	if err := p.Compile(); err != nil {
+		return nil, err
+	}
+	sys, ok := p.System.(model.Timed)
+	if !ok {
+		return nil, &checker.InternalError{Model: p.Target.Name, Reason: "the system has no clocks"}
+	}
+	return timed.NewGraph(sys, opt), nil
+}
+
+// options translates limits into the options of both engines.
+func (p *Plan) options(l Limits) checker.Options {
+	opt := checker.Options{
+		Tree: p.Model, Ranks: p.Ranks, Deadlock: p.Deadlock,
+		First: l.First, Strict: l.Strict || p.coversRequired(),
+		MaxStates: l.MaxStates, MaxDepth: l.MaxDepth,
+		AllShortest: l.AllShortest, Next: int(l.Next),
+		Memory: l.Memory, Workers: int(l.Workers),
+	}
+	if opt.Memory == 0 {
+		opt.Memory = DefaultMemory()
+	}
+	if opt.Workers == 0 {
+		opt.Workers = runtime.GOMAXPROCS(0)
+	}
+	if l.Quick {
+		opt.ViolationBudget = quickStates
+		if p.Request.Timed {
+			opt.ViolationBudget = quickZones
+		}
+	}
+	if show := p.Request.Progress; show != nil {
+		opt.Progress = func(s checker.Progress) { show(Progress{s, p.task}) }
+	}
+	return opt
+}
+
+// coversRequired reports whether an unreached cover rules out SAFE even without
+// Strict. In plain Murphi it does, because Rumur reports it as an error, unless
+// the request names the properties to check or removes faults.
+func (p *Plan) coversRequired() bool {
+	return !p.Model.Annotated() && p.Request.Cover == "" && len(p.Settings.Faults) == len(p.Model.FaultKinds()) &&
+		(len(p.Request.Properties) == 0 || p.allProperties())
+}
+
+// AsTimed returns the timed counterpart of an untimed plan whose request
+// sets durations, and nil for any other plan.
+func (p *Plan) AsTimed() (*Plan, error) {
+	if p.Request.Timed || len(p.givenDurations()) == 0 {
+		return nil, nil
+	}
+	req := p.Request
+	req.Timed, req.Deadlock = true, nil
+	req.RunDir, req.Resume, req.AllShortest, req.Next = "", false, false, 0
+	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool {
+		return slices.ContainsFunc(p.Model.Properties, func(r *murphi.Rule) bool {
+			return r.Prop == murphi.Liveness && r.Title == respell(name, p.Properties)
+		})
+	})
+	if len(req.Properties) == 0 && len(p.Request.Properties) > 0 {
+		return nil, errors.New("the requested properties are not checked in bounded time")
+	}
+	return p.Target.Plan(req)
+}
+
+// interruption returns the limit that stands for the end of ctx.
+func (p *Plan) interruption(ctx context.Context) *checker.Limit {
+	if !errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
+	}
+	l := &checker.Limit{Kind: checker.LimitTime, Depth: -1}
+	if p.Request.Timeout > 0 {
+		l.Value = p.Request.Timeout.String()
+	}
+	return l
+}

@@ -1,0 +1,93 @@
+package verify
+
+import (
+	"context"
+	"errors"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
+)
+
+// Simulate takes random walks through an untimed model. The verdict is UNSAFE or
+// INCOMPLETE, never SAFE. The request must set NoSymmetry, because a walk visits
+// concrete states.
+func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.Report, error) {
+	switch {
+	case p.Request.Timed:
+		return nil, &RequestError{"timing", "bounded", errors.New("simulate ignores clocks; omit --timing bounded, or use `lockcheck check`")}
+	case p.Symmetry:
+		return nil, &RequestError{"symmetry", "on", errors.New("a simulation needs --symmetry off")}
+	}
+	if err := p.Compile(); err != nil {
+		return nil, err
+	}
+	res, walks, err := checker.Simulate(ctx, p.System, p.traceOptions(), opt)
+	if err != nil {
+		return nil, err
+	}
+	p.sortBySeverity(res)
+	r := p.Report()
+	r.Result, r.Walks, r.Origin = res, walks, report.Simulated
+	return r, nil
+}
+
+func (p *Plan) traceOptions() checker.Options {
+	return checker.Options{Tree: p.Model, Ranks: p.Ranks, Deadlock: p.Deadlock}
+}
+
+// NewJudge returns a judge that evaluates the plan's properties on single
+// traces, such as recordings. It does not compile the model.
+func (p *Plan) NewJudge() *checker.Judge {
+	return checker.NewRunJudge(p.Properties, p.traceOptions())
+}
+
+// MostSevere returns the one of a judge's rows that a check would report first.
+func (p *Plan) MostSevere(judge *checker.Judge, rows []int) int {
+	rank := func(row int) int {
+		name, _ := judge.Claim(row)
+		return position(p.Properties, name)
+	}
+	return slices.MinFunc(rows, func(a, b int) int { return rank(a) - rank(b) })
+}
+
+// TraceReport returns the report of a single trace. row is the judge's row of
+// the property that it violates, or -1.
+func (p *Plan) TraceReport(judge *checker.Judge, t *checker.Trace, row int, origin report.Origin) *report.Report {
+	r := p.Report()
+	r.Origin = origin
+	if row < 0 {
+		r.Run = t
+		r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun}}
+		return r
+	}
+	name, kind := judge.Claim(row)
+	violation := checker.PropertyResult{Name: name, Kind: kind, Decision: checker.Violated, Depth: len(t.Steps), Trace: t}
+	r.Result = &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{violation}}
+	return r
+}
+
+// AddBranches sets r.Branches to the steps that the counterexample did not take.
+// It does nothing if r has no counterexample.
+func (p *Plan) AddBranches(r *report.Report) error {
+	violation := r.Violation()
+	if violation == nil {
+		return nil
+	}
+	var branches [][]naive.RunStep
+	run, err := violation.Trace.Replay(p.Model, p.Ranks)
+	if err == nil {
+		branches, err = naive.Branches(p.Model, int(violation.Trace.StartInstance), run.Taken(), p.Ranks)
+	}
+	if err != nil {
+		return &checker.InternalError{Model: p.Target.Name, Reason: err.Error()}
+	}
+	r.Branches = make(report.Branches, len(branches))
+	for i, steps := range branches {
+		for _, s := range steps {
+			r.Branches[i] = append(r.Branches[i], s.String())
+		}
+	}
+	return nil
+}

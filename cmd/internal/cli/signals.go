@@ -1,0 +1,48 @@
+package cli
+
+import (
+	"context"
+	"fmt"
+	"sync"
+
+	"lockcheck/checker/storage"
+)
+
+// What an interrupted command says it is doing.
+const stopping, stoppingWithAnswer = "stopping", "stopping with a partial result"
+
+// interruptible returns a context that the first Ctrl-C or SIGTERM cancels,
+// printing words. A second signal runs cleanup and exits.
+func (a *app) interruptible(words string, cleanup func()) (context.Context, func()) {
+	ctx, cancel := context.WithCancel(context.Background())
+	done := make(chan struct{})
+	var stopped sync.WaitGroup
+	stop := func() {}
+	if a.env.Interrupts != nil {
+		var presses <-chan struct{}
+		presses, stop = a.env.Interrupts()
+		stopped.Go(func() {
+			for pressed := false; ; pressed = true {
+				select {
+				case <-done:
+					return
+				case <-presses:
+				}
+				if pressed {
+					cleanup()
+					storage.RemoveTemporary()
+					a.env.Kill(ExitKilled)
+					return
+				}
+				_, _ = fmt.Fprintf(a.env.Err, "\nlockcheck: %s; Ctrl-C again to exit at once\n", words)
+				cancel()
+			}
+		})
+	}
+	return ctx, func() {
+		close(done)
+		stop()
+		stopped.Wait()
+		cancel()
+	}
+}
