@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // System is a transition system over packed states: all that the engine
@@ -67,17 +68,17 @@ type RuleInfo struct {
 // Instances instances; it is violated when one of them is.
 type PropertyInfo struct {
 	Name      string
-	Kind      murphi.PropKind // Invariant, Cover or Liveness; assumes are inside Expand
+	Kind      syntax.PropKind // Invariant, Cover or Liveness; assumes are inside Expand
 	Instances int
-	Tree      int // index in murphi.Model.Properties
+	Tree      int // index in syntax.Model.Properties
 }
 
 // Evaluated are the top-level properties of a model that are evaluated, in file
 // order: those of the given names, nil for all, and every cover.
-func Evaluated(m *murphi.Model, names []string) []*murphi.Rule {
-	var all []*murphi.Rule
+func Evaluated(m *syntax.Model, names []string) []*syntax.Rule {
+	var all []*syntax.Rule
 	for _, r := range m.Properties {
-		if r.Prop != murphi.Assume && (r.Prop == murphi.Cover || names == nil || slices.Contains(names, r.Title)) {
+		if r.Prop != syntax.Assume && (r.Prop == syntax.Cover || names == nil || slices.Contains(names, r.Title)) {
 			all = append(all, r)
 		}
 	}
@@ -141,7 +142,7 @@ type Roomier interface {
 // nobody can tell what the values of a permutation are called in the model.
 type Permuter interface {
 	// PermTypes are the scalarset types of PermBlocks, in the same order.
-	PermTypes() []*murphi.Type
+	PermTypes() []*syntax.Type
 }
 
 // Mover is a Machine that can tell whether an enabled step of s that is no

@@ -3,9 +3,13 @@ package murphi
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
+
+	"lockcheck/model/murphi/internal/diag"
+	"lockcheck/model/murphi/syntax"
 )
 
 // Config is what a check chooses about a model. The zero Config is the model
@@ -24,13 +28,13 @@ type Settings struct {
 	Params    map[string]string // every parameter's flag and value
 	Faults    []FaultBudget     // the kinds that are on, in the model's order
 	Durations []DurationSetting // all of the model's, in file order
-	delays    map[*Rule]Delay
+	delays    map[*syntax.Rule]Delay
 }
 
 // ParamInfo describes a parameter of a model.
 type ParamInfo struct {
 	Flag    string
-	Const   *ConstDecl
+	Const   *syntax.ConstDecl
 	Values  []string // the choices, as written on a command line; nil for a number
 	Lo, Hi  int64    // the range of a number
 	Default string
@@ -39,23 +43,23 @@ type ParamInfo struct {
 
 // Params describes the parameters that the model declares, in file order. It
 // works on a model as parsed; Default is then the value in the source.
-func Params(m *Model) []ParamInfo {
+func Params(m *syntax.Model) []ParamInfo {
 	enums := enumsByMember(m)
 	var infos []ParamInfo
 	for _, it := range m.Items {
-		d, ok := it.(*ConstDecl)
+		d, ok := it.(*syntax.ConstDecl)
 		if !ok || d.Param == nil {
 			continue
 		}
 		p := ParamInfo{Flag: d.Param.Flag, Const: d, Lo: d.Param.Lo, Hi: d.Param.Hi, Help: d.Param.Help}
-		id, isIdent := d.Value.(*Ident)
+		id, isIdent := d.Value.(*syntax.Ident)
 		if isIdent && enums[id.Name] != nil {
 			for _, member := range enums[id.Name] {
-				p.Values = append(p.Values, flagValue(member))
+				p.Values = append(p.Values, flagValue(member, enums[id.Name]))
 			}
-			p.Default = flagValue(id.Name)
+			p.Default = flagValue(id.Name, enums[id.Name])
 		} else {
-			p.Default = PrintExpr(d.Value)
+			p.Default = syntax.PrintExpr(d.Value)
 		}
 		infos = append(infos, p)
 	}
@@ -64,21 +68,18 @@ func Params(m *Model) []ParamInfo {
 
 // enumsByMember maps each enum member of the top level to all members of its
 // type.
-func enumsByMember(m *Model) map[string][]string {
+func enumsByMember(m *syntax.Model) map[string][]string {
 	all := map[string][]string{"false": {"false", "true"}, "true": {"false", "true"}}
 	for _, it := range m.Items {
-		d, ok := it.(*TypeDecl)
+		d, ok := it.(*syntax.TypeDecl)
 		if !ok {
 			continue
 		}
-		e, ok := d.Expr.(*EnumExpr)
+		e, ok := d.Expr.(*syntax.EnumExpr)
 		if !ok {
 			continue
 		}
-		var names []string
-		for _, member := range e.Members {
-			names = append(names, member.Name)
-		}
+		names := memberNames(e.Members)
 		for _, name := range names {
 			all[name] = names
 		}
@@ -86,13 +87,36 @@ func enumsByMember(m *Model) map[string][]string {
 	return all
 }
 
-// flagValue writes an enum member as a flag's value: reject_lower becomes
-// reject-lower.
-func flagValue(member string) string { return strings.ReplaceAll(member, "_", "-") }
+func memberNames(members []*syntax.EnumMember) []string {
+	names := make([]string, len(members))
+	for i, m := range members {
+		names[i] = m.Name
+	}
+	return names
+}
+
+// flagValue spells an enum member as a parameter value: reject_lower becomes
+// reject-lower. Member names are global, so a trailing underscore is dropped to
+// let two enums offer the same value.
+func flagValue(member string, members []string) string {
+	if bare := strings.TrimSuffix(member, "_"); !slices.Contains(members, bare) {
+		member = bare
+	}
+	return strings.ReplaceAll(member, "_", "-")
+}
+
+// choice returns the index of value in p.Values, or -1. Stored results may spell
+// a member's trailing underscore as a hyphen.
+func (p ParamInfo) choice(value string) int {
+	if i := slices.Index(p.Values, value); i >= 0 {
+		return i
+	}
+	return slices.Index(p.Values, strings.TrimSuffix(value, "-"))
+}
 
 // CheckParam says what is wrong with a parameter or duration of a loaded model,
 // as [Configure] would, and what is possible; "" if nothing is.
-func CheckParam(m *Model, flag, value string) (problem, hint string) {
+func CheckParam(m *syntax.Model, flag, value string) (problem, hint string) {
 	return checkParam(Params(m), Durations(m), flag, value)
 }
 
@@ -107,7 +131,9 @@ func checkParam(infos []ParamInfo, durations []DurationInfo, flag, value string)
 		}
 		for _, d := range durations {
 			if d.Flag == flag {
-				_, problem, hint = d.parse(value)
+				if _, problem, hint = d.parse(value); problem != "" && d.formula(value, durations) != nil {
+					return "", ""
+				}
 				return problem, hint
 			}
 			flags = append(flags, d.Flag)
@@ -115,11 +141,11 @@ func checkParam(infos []ParamInfo, durations []DurationInfo, flag, value string)
 		if len(flags) == 0 {
 			return fmt.Sprintf("there is no parameter --%s; the model has none", flag), ""
 		}
-		return fmt.Sprintf("there is no parameter --%s", flag), orList(suggest(flag, slices.Clone(flags)), flags)
+		return fmt.Sprintf("there is no parameter --%s", flag), diag.Choices(flag, flags)
 	}
 	p := infos[i]
 	if p.Values != nil {
-		if !slices.Contains(p.Values, value) {
+		if p.choice(value) < 0 {
 			return fmt.Sprintf("--%s has no value %q", flag, value), oneOf(value, p.Values)
 		}
 		return "", ""
@@ -134,7 +160,7 @@ func checkParam(infos []ParamInfo, durations []DurationInfo, flag, value string)
 // oneOf lists what is possible, the likeliest first.
 func oneOf(word string, all []string) string {
 	list := "possible: " + strings.Join(all, ", ")
-	if s := suggest(word, slices.Clone(all)); s != "" {
+	if s := diag.DidYouMean(word, all); s != "" {
 		return s + " " + list
 	}
 	return list
@@ -145,12 +171,12 @@ func oneOf(word string, all []string) string {
 // ([Rule.Off]), and writes budgets into the model as variables, guards and
 // statements. It changes m; parse again for another configuration. Complaints
 // have no place in the source: they are about cfg.
-func Configure(m *Model, cfg Config) (Settings, Diagnostics) {
+func Configure(m *syntax.Model, cfg Config) (Settings, syntax.Diagnostics) {
 	c := &configurer{model: m, settings: Settings{Params: map[string]string{}}}
 	params := c.withVariant(cfg)
 	c.setParams(params)
 	if !c.diags.HasErrors() {
-		c.setDurations(params)
+		c.setDurations(c.applyFormulas(params))
 	}
 	c.setTiming(cfg.Bounded)
 	c.setFaults(cfg.Faults)
@@ -158,13 +184,13 @@ func Configure(m *Model, cfg Config) (Settings, Diagnostics) {
 }
 
 type configurer struct {
-	model    *Model
-	diags    Diagnostics
+	model    *syntax.Model
+	diags    syntax.Diagnostics
 	settings Settings
 }
 
 func (c *configurer) fail(hint, format string, args ...any) {
-	c.diags = append(c.diags, Diagnostic{Severity: Error, Message: fmt.Sprintf(format, args...), Hint: hint, Code: "config"})
+	c.diags = append(c.diags, syntax.Diagnostic{Severity: syntax.Error, Message: fmt.Sprintf(format, args...), Hint: hint, Code: "config"})
 }
 
 // withVariant adds the variant's parameters to those given, which must not
@@ -206,6 +232,7 @@ func (c *configurer) setParams(params map[string]string) {
 			c.fail(hint, "%s", problem)
 		}
 	}
+	enums := enumsByMember(c.model)
 	for _, p := range infos {
 		value, ok := params[p.Flag]
 		if !ok {
@@ -217,8 +244,8 @@ func (c *configurer) setParams(params map[string]string) {
 			continue // keeps its place in the source
 		}
 		at := p.Const.Value.Place()
-		if p.Values != nil {
-			p.Const.Value = &Ident{Span: at, Name: strings.ReplaceAll(value, "-", "_")}
+		if i := p.choice(value); i >= 0 {
+			p.Const.Value = &syntax.Ident{Span: at, Name: enums[p.Const.Value.(*syntax.Ident).Name][i]}
 		} else if n, err := strconv.ParseInt(value, 10, 64); err == nil {
 			p.Const.Value = intExpr(at, n)
 		}
@@ -226,9 +253,9 @@ func (c *configurer) setParams(params map[string]string) {
 }
 
 // intExpr returns n as an expression; Murphi has no negative literals.
-func intExpr(at Span, n int64) Expr {
-	if n < 0 && n != minInt {
-		return &Unary{Span: at, Op: Neg, X: &Int{Span: at, Value: -n}}
+func intExpr(at syntax.Span, n int64) syntax.Expr {
+	if n < 0 && n != math.MinInt64 {
+		return &syntax.Unary{Span: at, Op: syntax.Neg, X: &syntax.Int{Span: at, Value: -n}}
 	}
-	return &Int{Span: at, Value: n}
+	return &syntax.Int{Span: at, Value: n}
 }

@@ -6,6 +6,8 @@ import (
 	"maps"
 	"math/big"
 	"slices"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // Parse reads a value of the duration from a command line, as --FLAG: its
@@ -28,7 +30,7 @@ func (d Dimension) Text(v *big.Rat) string { return quantityText(v, d) }
 // stays, and derived defaults follow. Nothing else of s or of the model
 // changes, so what was compiled of it still holds. The error is one line and
 // says why the values make no sense.
-func (s Settings) WithDurations(m *Model, values map[string]*big.Rat) (Settings, error) {
+func (s Settings) WithDurations(m *syntax.Model, values map[string]*big.Rat) (Settings, error) {
 	t := newTiming(m)
 	if len(t.diags) > 0 {
 		return s, errors.New(t.diags[0].Message)

@@ -2,8 +2,12 @@ package murphi
 
 import (
 	"fmt"
+	"maps"
 	"math/big"
+	"slices"
 	"strings"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // DurationSetting is the value of a duration in a check.
@@ -16,7 +20,7 @@ type DurationSetting struct {
 
 // Delay returns when a rule of the configured model may fire and when it
 // must; a rule that states no delay may fire at any time.
-func (s Settings) Delay(r *Rule) Delay {
+func (s Settings) Delay(r *syntax.Rule) Delay {
 	if d, ok := s.delays[r]; ok {
 		return d
 	}
@@ -30,9 +34,8 @@ func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 		what, example = "a percentage", "such as 1%"
 	}
 	bare, negative := strings.CutPrefix(compactQuantity(text), "-")
-	r := &boundReader{text: bare}
 	got := PlainNumber
-	if bare != "" && isDigit(bare[0]) && r.number() && r.off == len(bare) {
+	if syntax.IsBoundLiteral(bare) {
 		got = literalDimension(bare)
 	} else {
 		bare = ""
@@ -51,6 +54,49 @@ func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 		return nil, fmt.Sprintf("--%s: %s %s", d.Flag, text, problem), ""
 	}
 	return v, "", ""
+}
+
+// formula parses a value that derives d from other durations, named as flags:
+// "ttl/2" or "ttl - max-pause". It returns nil if text is no such formula or
+// has the wrong dimension.
+func (d DurationInfo) formula(text string, all []DurationInfo) *syntax.Bound {
+	var names []string
+	dims := map[string]Dimension{}
+	longestFirst := func(a, b DurationInfo) int { return len(b.Flag) - len(a.Flag) }
+	for _, other := range slices.SortedFunc(slices.Values(all), longestFirst) {
+		names = append(names, other.Flag, other.Ann.Name)
+		dims[other.Ann.Name] = other.Dimension
+	}
+	b := syntax.ParseBound(strings.NewReplacer(names...).Replace(text))
+	if b == nil || !hasNames(b) {
+		return nil
+	}
+	known := true
+	dim, err := boundDimension(b, func(leaf *syntax.Bound) (Dimension, *boundError) {
+		dim, ok := dims[leaf.Name()]
+		known = known && ok
+		return dim, nil
+	})
+	if err != nil || !known || dim != d.Dimension {
+		return nil
+	}
+	return b
+}
+
+// applyFormulas makes each formula in params the default of its duration, so that
+// it follows the durations that it names. It returns the other parameters.
+func (c *configurer) applyFormulas(params map[string]string) map[string]string {
+	rest := maps.Clone(params)
+	all := Durations(c.model)
+	for _, d := range all {
+		if text, ok := params[d.Flag]; ok {
+			if b := d.formula(text, all); b != nil {
+				d.Ann.Default = b
+				delete(rest, d.Flag)
+			}
+		}
+	}
+	return rest
 }
 
 // setDurations settles the values of durations and, with them, all delays.
@@ -101,10 +147,10 @@ func (c *configurer) setTiming(bounded bool) {
 		return
 	}
 	timed, waits := false, false
-	eachRule(c.model.Items, nil, func(r *Rule, _ []*Quantifier) {
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if d := r.Ann.Delay; d != nil {
 			timed = true
-			waits = waits || !d.Earliest.isZero()
+			waits = waits || !isZero(d.Earliest)
 		}
 	})
 	switch {
@@ -114,14 +160,14 @@ func (c *configurer) setTiming(bounded bool) {
 		c.fail("", "no rule of the model has an earliest delay, so everything may happen at once, and bounded time would say nothing")
 	}
 	for _, it := range c.model.Items {
-		if d, ok := it.(*ConstDecl); ok && d.Timing {
-			d.Value = &Ident{Span: d.Value.Place(), Name: "true"}
+		if d, ok := it.(*syntax.ConstDecl); ok && d.Timing {
+			d.Value = &syntax.Ident{Span: d.Value.Place(), Name: "true"}
 		}
 	}
 }
 
 // isZero reports whether a bound is written as zero.
-func (b *Bound) isZero() bool {
+func isZero(b *syntax.Bound) bool {
 	if b.X != nil || b.Name() != "" {
 		return false
 	}

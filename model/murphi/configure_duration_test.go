@@ -1,10 +1,13 @@
 package murphi
 
 import (
+	"math/big"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 const timedModel = `--! protocol p "P"
@@ -28,7 +31,7 @@ rule "Other"
 `
 
 // timedWith loads, configures and checks the model above.
-func timedWith(t *testing.T, cfg Config) (*Model, Settings, Diagnostics) {
+func timedWith(t *testing.T, cfg Config) (*syntax.Model, Settings, syntax.Diagnostics) {
 	t.Helper()
 	m, ds := Load(files(map[string]string{"m": timedModel}), "m")
 	if len(ds) > 0 {
@@ -42,7 +45,7 @@ func timedWith(t *testing.T, cfg Config) (*Model, Settings, Diagnostics) {
 }
 
 // describeTiming writes what a configuration settled.
-func describeTiming(m *Model, s Settings) (lines []string) {
+func describeTiming(m *syntax.Model, s Settings) (lines []string) {
 	for _, d := range s.Durations {
 		given := ""
 		if d.Given {
@@ -148,7 +151,7 @@ func TestNonsenseOfDurations(t *testing.T) {
 func TestBounded(t *testing.T) {
 	for _, bounded := range []bool{false, true} {
 		m, _, ds := timedWith(t, Config{Bounded: bounded})
-		if len(ds) > 0 || m.Consts[1].Val != truth(bounded) {
+		if len(ds) > 0 || (m.Consts[1].Val == 1) != bounded {
 			t.Errorf("bounded %v: TIMED is %d %v", bounded, m.Consts[1].Val, ds)
 		}
 	}
@@ -162,10 +165,26 @@ func TestBounded(t *testing.T) {
 	}
 }
 
-// TestVariantOfDurations: a wrong value in a variant is an error of the spec.
-func TestVariantOfDurations(t *testing.T) {
-	wantChecks(t, []checkCase{
-		{"a duration", "", annotated("--! duration TTL 1s \"t\" variant v ttl=30s \"v\"", "", "")},
-		{"a wrong one", "variant v: --ttl must be a duration with its unit", annotated("--! duration TTL 1s \"t\" variant v ttl=30 \"v\"", "", "")},
-	})
+func TestDurationSpellingAndFormulas(t *testing.T) {
+	const text = `--! duration TTL 30s "t"
+--! duration TTL_SLACK 1s "s"
+--! duration RENEW TTL/3 "r"
+startstate begin end;`
+	for value, want := range map[string]string{
+		"30 s": "30s", " 1m 30 s": "1m30s", "ttl/2": "30s", "11*ttl/15": "44s", "ttl-ttl-slack": "59s",
+	} {
+		_, s := mustCheck(t, text, Config{Params: map[string]string{"ttl": "60s", "renew": value}})
+		if got := s.Durations[2].Text; got != want {
+			t.Errorf("--renew %q is %s, want %s", value, got, want)
+		}
+	}
+	for _, value := range []string{"1 5s", "5m s", "renew/2", "ttl/ttl", "OTHER/2", "ttl/0", "ttl - 1h", "ttl/", ""} {
+		if _, ds := Configure(mustParse(t, "m", text), Config{Params: map[string]string{"renew": value}}); !ds.HasErrors() {
+			t.Errorf("--renew %q is accepted", value)
+		}
+	}
+	m, s := mustCheck(t, text, Config{Params: map[string]string{"renew": "ttl/2"}})
+	if s, err := s.WithDurations(m, map[string]*big.Rat{"ttl": big.NewRat(8e9, 1)}); err != nil || s.Durations[2].Text != "4s" {
+		t.Errorf("the formula does not follow the TTL: %s, %v", s.Durations[2].Text, err)
+	}
 }

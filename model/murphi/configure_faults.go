@@ -5,7 +5,25 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"lockcheck/model/murphi/internal/typecheck"
+	"lockcheck/model/murphi/syntax"
 )
+
+// FaultKinds are the kinds of fault, each named the same in every model.
+var FaultKinds = []string{
+	"pause", "freeze", "crash", "delay", "loss", "duplicate", "reorder", "renewal-stops",
+	"partition", "clock-jump", "drift", "restart", "failover", "session-late", "reap", "stale-leader",
+}
+
+// knownFaultKinds returns the standard fault kinds and those that m declares.
+func knownFaultKinds(m *syntax.Model) []string {
+	kinds := slices.Clone(FaultKinds)
+	for _, k := range m.Head.FaultKinds {
+		kinds = append(kinds, k.Name)
+	}
+	return kinds
+}
 
 // FaultMode says how a FaultSet chooses.
 type FaultMode uint8
@@ -63,11 +81,11 @@ func (b FaultBudget) String() string {
 // ParseFaults reads "default", "none", "all" or KIND[=N],... A kind without
 // number is unbounded; kinds that are not named are off. Case and spaces
 // are ignored. It accepts only the standard kinds; see [ParseFaultsFor].
-func ParseFaults(text string) (FaultSet, error) { return ParseFaultsFor(&Model{}, text) }
+func ParseFaults(text string) (FaultSet, error) { return ParseFaultsFor(&syntax.Model{}, text) }
 
 // ParseFaultsFor is like [ParseFaults] but also accepts the kinds that m declares.
 // If m is nil it accepts any well-formed name, which [Configure] checks later.
-func ParseFaultsFor(m *Model, text string) (FaultSet, error) {
+func ParseFaultsFor(m *syntax.Model, text string) (FaultSet, error) {
 	text = strings.ToLower(strings.TrimSpace(text))
 	switch text {
 	case "default":
@@ -93,13 +111,13 @@ func ParseFaultsFor(m *Model, text string) (FaultSet, error) {
 	return set, nil
 }
 
-func parseBudget(m *Model, text string) (FaultBudget, error) {
+func parseBudget(m *syntax.Model, text string) (FaultBudget, error) {
 	kind, number, bounded := strings.Cut(text, "=")
 	kind, number = strings.ReplaceAll(strings.TrimSpace(kind), "_", "-"), strings.TrimSpace(number)
 	if kind == "default" || kind == "none" || kind == "all" {
 		return FaultBudget{}, fmt.Errorf("%s stands alone; it cannot be combined with other kinds or a number", kind)
 	}
-	kinds, known := FaultKinds, isFlagName(kind)
+	kinds, known := FaultKinds, typecheck.IsFlagName(kind)
 	if m != nil {
 		kinds = knownFaultKinds(m)
 		known = slices.Contains(kinds, kind)
@@ -118,34 +136,6 @@ func parseBudget(m *Model, text string) (FaultBudget, error) {
 		return FaultBudget{}, fmt.Errorf("the number of %s faults must be from 0 to %d, not %q", kind, maxBudget, number)
 	}
 	return FaultBudget{kind, n}, nil
-}
-
-// FaultKinds returns the kinds of fault that the model's rules have, in the
-// order of the first rule of each.
-func (m *Model) FaultKinds() []string {
-	var kinds []string
-	eachRule(m.Items, nil, func(r *Rule, _ []*Quantifier) {
-		if f := r.Ann.Fault; f != nil && !slices.Contains(kinds, f.Kind) {
-			kinds = append(kinds, f.Kind)
-		}
-	})
-	return kinds
-}
-
-// eachRule visits the rules, start states and properties below items with the
-// parameters of the rulesets around them.
-func eachRule(items []Item, around []*Quantifier, visit func(*Rule, []*Quantifier)) {
-	for _, it := range items {
-		switch it := it.(type) {
-		case *Rule:
-			visit(it, around)
-		case *Ruleset:
-			inner := append(around[:len(around):len(around)], it.Params...)
-			eachRule(it.Items, inner, visit)
-		case *AliasRule:
-			eachRule(it.Items, around, visit)
-		}
-	}
 }
 
 // budgets settles what is on: the budget of each kind, in the model's order.
@@ -189,7 +179,7 @@ func (c *configurer) setFaults(set FaultSet) {
 	for _, b := range c.settings.Faults {
 		limits[b.Kind] = b.Max
 	}
-	eachRule(c.model.Items, nil, func(r *Rule, _ []*Quantifier) {
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if f := r.Ann.Fault; f != nil {
 			_, on := limits[f.Kind]
 			r.Off = !on
@@ -204,54 +194,56 @@ func (c *configurer) setFaults(set FaultSet) {
 
 // budget counts a kind of fault down in a variable of the model.
 func (c *configurer) budget(b FaultBudget) {
-	v := &VarDecl{Name: c.freshName("budget_" + strings.ReplaceAll(b.Kind, "-", "_")), Last: true, Budget: b.Kind}
-	var per *TypeName
+	v := &syntax.VarDecl{Name: c.freshName("budget_" + strings.ReplaceAll(b.Kind, "-", "_")), Last: true, Budget: b.Kind}
+	var per *syntax.TypeName
 	var name, until string
-	eachRule(c.model.Items, nil, func(r *Rule, params []*Quantifier) {
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, params []*syntax.Quantifier) {
 		f := r.Ann.Fault
 		if f == nil || f.Kind != b.Kind {
 			return
 		}
-		left := func() Expr { return &Ident{Name: v.Name} }
+		left := func() syntax.Expr { return &syntax.Ident{Name: v.Name} }
 		if f.Per != "" {
 			per, name, until = c.perType(r, params), f.Per, f.Until
-			left = func() Expr { return &IndexExpr{X: &Ident{Name: v.Name}, Index: &Ident{Name: f.Per}} }
+			left = func() syntax.Expr {
+				return &syntax.IndexExpr{X: &syntax.Ident{Name: v.Name}, Index: &syntax.Ident{Name: f.Per}}
+			}
 		}
-		guard := Expr(&Binary{Op: Gt, X: left(), Y: &Int{Value: 0}})
+		guard := syntax.Expr(&syntax.Binary{Op: syntax.Gt, X: left(), Y: &syntax.Int{Value: 0}})
 		if r.Guard != nil {
-			guard = &Binary{Span: r.Guard.Place(), Op: And, X: guard, Y: r.Guard}
+			guard = &syntax.Binary{Span: r.Guard.Place(), Op: syntax.And, X: guard, Y: r.Guard}
 		}
 		r.Guard = guard
-		spend := &Assign{Dst: left(), Src: &Binary{Op: Sub, X: left(), Y: &Int{Value: 1}}}
-		r.Body = append([]Stmt{spend}, r.Body...)
+		spend := &syntax.Assign{Dst: left(), Src: &syntax.Binary{Op: syntax.Sub, X: left(), Y: &syntax.Int{Value: 1}}}
+		r.Body = append([]syntax.Stmt{spend}, r.Body...)
 	})
 	if c.diags.HasErrors() {
 		return
 	}
-	v.TypeExpr = &RangeExpr{Lo: &Int{Value: 0}, Hi: &Int{Value: int64(b.Max)}}
-	start := Stmt(&Assign{Dst: &Ident{Name: v.Name}, Src: &Int{Value: int64(b.Max)}})
+	v.TypeExpr = &syntax.RangeExpr{Lo: &syntax.Int{Value: 0}, Hi: &syntax.Int{Value: int64(b.Max)}}
+	start := syntax.Stmt(&syntax.Assign{Dst: &syntax.Ident{Name: v.Name}, Src: &syntax.Int{Value: int64(b.Max)}})
 	if per != nil {
-		v.TypeExpr = &ArrayExpr{Index: per, Elem: v.TypeExpr}
+		v.TypeExpr = &syntax.ArrayExpr{Index: per, Elem: v.TypeExpr}
 		i := c.freshName("each")
-		start = &ForStmt{
-			Var:  &Quantifier{Name: i, TypeExpr: &TypeName{Name: per.Name}},
-			Body: []Stmt{&Assign{Dst: &IndexExpr{X: &Ident{Name: v.Name}, Index: &Ident{Name: i}}, Src: &Int{Value: int64(b.Max)}}},
+		start = &syntax.ForStmt{
+			Var:  &syntax.Quantifier{Name: i, TypeExpr: &syntax.TypeName{Name: per.Name}},
+			Body: []syntax.Stmt{&syntax.Assign{Dst: &syntax.IndexExpr{X: &syntax.Ident{Name: v.Name}, Index: &syntax.Ident{Name: i}}, Src: &syntax.Int{Value: int64(b.Max)}}},
 		}
 		c.renew(v, b, per, name, until)
 	}
-	eachRule(c.model.Items, nil, func(r *Rule, _ []*Quantifier) {
-		if r.Kind == StartState {
-			r.Body = append([]Stmt{start}, r.Body...)
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		if r.Kind == syntax.StartState {
+			r.Body = append([]syntax.Stmt{start}, r.Body...)
 		}
 	})
 	c.insert(v)
 }
 
 // perType returns the type that a budget is counted over, by its name.
-func (c *configurer) perType(r *Rule, params []*Quantifier) *TypeName {
+func (c *configurer) perType(r *syntax.Rule, params []*syntax.Quantifier) *syntax.TypeName {
 	for _, q := range params {
-		if t, ok := q.TypeExpr.(*TypeName); ok && q.Name == r.Ann.Fault.Per {
-			return &TypeName{Name: t.Name}
+		if t, ok := q.TypeExpr.(*syntax.TypeName); ok && q.Name == r.Ann.Fault.Per {
+			return &syntax.TypeName{Name: t.Name}
 		}
 	}
 	c.fail("", "rule %q: fault %s is counted per %s, which is no parameter of a declared type", r.Name, r.Ann.Fault.Kind, r.Ann.Fault.Per)
@@ -260,21 +252,21 @@ func (c *configurer) perType(r *Rule, params []*Quantifier) *TypeName {
 
 // renew restores the budget of one value of per when the rule named until
 // fires.
-func (c *configurer) renew(v *VarDecl, b FaultBudget, per *TypeName, name, until string) {
+func (c *configurer) renew(v *syntax.VarDecl, b FaultBudget, per *syntax.TypeName, name, until string) {
 	found := false
-	eachRule(c.model.Items, nil, func(r *Rule, params []*Quantifier) {
-		if r.Kind != SimpleRule || r.Name != until || found {
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, params []*syntax.Quantifier) {
+		if r.Kind != syntax.SimpleRule || r.Name != until || found {
 			return
 		}
-		var who *Quantifier
+		var who *syntax.Quantifier
 		for _, q := range params {
-			if t, ok := q.TypeExpr.(*TypeName); ok && t.Name == per.Name && (who == nil || q.Name == name) {
+			if t, ok := q.TypeExpr.(*syntax.TypeName); ok && t.Name == per.Name && (who == nil || q.Name == name) {
 				who = q
 			}
 		}
 		if who != nil {
-			full := &Assign{Dst: &IndexExpr{X: &Ident{Name: v.Name}, Index: &Ident{Name: who.Name}}, Src: &Int{Value: int64(b.Max)}}
-			r.Body = append([]Stmt{full}, r.Body...)
+			full := &syntax.Assign{Dst: &syntax.IndexExpr{X: &syntax.Ident{Name: v.Name}, Index: &syntax.Ident{Name: who.Name}}, Src: &syntax.Int{Value: int64(b.Max)}}
+			r.Body = append([]syntax.Stmt{full}, r.Body...)
 			found = true
 		}
 	})
@@ -284,23 +276,23 @@ func (c *configurer) renew(v *VarDecl, b FaultBudget, per *TypeName, name, until
 }
 
 // insert declares v before the first rule.
-func (c *configurer) insert(v *VarDecl) {
-	at := slices.IndexFunc(c.model.Items, func(it Item) bool {
+func (c *configurer) insert(v *syntax.VarDecl) {
+	at := slices.IndexFunc(c.model.Items, func(it syntax.Item) bool {
 		switch it.(type) {
-		case *Rule, *Ruleset, *AliasRule:
+		case *syntax.Rule, *syntax.Ruleset, *syntax.AliasRule:
 			return true
 		}
 		return false
 	})
 	if at >= 0 {
-		c.model.Items = slices.Insert(c.model.Items, at, Item(v))
+		c.model.Items = slices.Insert(c.model.Items, at, syntax.Item(v))
 	}
 }
 
 // freshName returns name, with underscores appended until it occurs nowhere in
 // the model's text.
 func (c *configurer) freshName(name string) string {
-	used := func(s *Source) bool { return strings.Contains(s.Text, name) }
+	used := func(s *syntax.Source) bool { return strings.Contains(s.Text, name) }
 	for slices.ContainsFunc(c.model.Sources, used) {
 		name += "_"
 	}

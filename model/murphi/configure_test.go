@@ -5,6 +5,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 const configurable = `--! protocol p "P"
@@ -32,9 +34,9 @@ end;
 `
 
 // configured parses, configures and checks the model above.
-func configured(t *testing.T, cfg Config) (*Model, Settings, string) {
+func configured(t *testing.T, cfg Config) (*syntax.Model, Settings, string) {
 	t.Helper()
-	m, diags := Parse(&Source{Name: "m", Text: configurable})
+	m, diags := syntax.Parse(&syntax.Source{Name: "m", Text: configurable})
 	if diags.HasErrors() {
 		t.Fatal(diags)
 	}
@@ -87,7 +89,7 @@ func TestParameters(t *testing.T) {
 }
 
 func TestFaultsAreChosen(t *testing.T) {
-	off := func(m *Model) string {
+	off := func(m *syntax.Model) string {
 		var names []string
 		for _, r := range m.Rules {
 			if r.Off {
@@ -132,7 +134,7 @@ func TestBudgetsArePartOfTheModel(t *testing.T) {
 	if diff := cmp.Diff([]FaultBudget{{"crash", 2}, {"pause", 1}}, s.Faults); diff != "" {
 		t.Error(diff)
 	}
-	text := strings.Join(strings.Fields(Print(m)), " ")
+	text := strings.Join(strings.Fields(syntax.Print(m)), " ")
 	for what, want := range map[string]string{
 		"one variable for both crash rules": "budget_crash: 0..2;",
 		"one budget per client":             "budget_pause: array [client] of 0..1;",
@@ -172,6 +174,25 @@ func TestParseFaults(t *testing.T) {
 	} {
 		if _, err := ParseFaults(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: want %q, got %v", text, want, err)
+		}
+	}
+}
+
+func TestTrailingUnderscoreIsNoPartOfAValue(t *testing.T) {
+	for _, value := range []string{"none", "none-"} {
+		m, _ := mustCheck(t, annotatedProperties, Config{Params: map[string]string{"pool": value}})
+		if got := PrintExpr(m.Consts[1].Value); got != "none_" {
+			t.Errorf("--pool %s selects %s", value, got)
+		}
+	}
+}
+
+func TestFaultSpelling(t *testing.T) {
+	for text, want := range map[string]string{
+		"pause, delay": "pause,delay", "Pause": "pause", " ALL ": "all", "clock_jump = 2": "clock-jump=2",
+	} {
+		if set, err := ParseFaults(text); err != nil || set.String() != want {
+			t.Errorf("%q: got %v, %v; want %s", text, set, err, want)
 		}
 	}
 }

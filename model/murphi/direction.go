@@ -3,6 +3,8 @@ package murphi
 import (
 	"math/big"
 	"slices"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // Direction says what becomes of a model's timed behaviours as a duration
@@ -30,7 +32,7 @@ func (d Direction) String() string {
 // no earliest bound ever rises with it and no latest one falls, whatever the
 // others are: none negative, rates at most 100 %. Rules that are off, or whose
 // guard has a conjunct that is false for the parameters, do not count.
-func (s Settings) Directions(m *Model) []Direction {
+func (s Settings) Directions(m *syntax.Model) []Direction {
 	t := newTiming(m)
 	if len(t.diags) > 0 { // such a model is not configured
 		return slices.Repeat([]Direction{Unclear}, len(s.Durations))
@@ -64,9 +66,9 @@ func (s Settings) directions(t *timing, v int) Direction {
 		more = more || slope == positive || slope == anySign
 		fewer = fewer || slope == negative || slope == anySign
 	}
-	eachRule(t.model.Items, nil, func(r *Rule, _ []*Quantifier) {
+	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		d := r.Ann.Delay
-		if d == nil || r.neverEnabled() {
+		if d == nil || neverEnabled(r) {
 			return
 		}
 		slope := a.slope(d.Earliest)
@@ -91,9 +93,9 @@ func (s Settings) directions(t *timing, v int) Direction {
 
 // neverEnabled reports whether a rule is off, or a conjunct of its guard is false
 // for the parameters of the check.
-func (r *Rule) neverEnabled() bool {
-	falsehood := func(e Expr) bool {
-		v, constant := ConstValue(e)
+func neverEnabled(r *syntax.Rule) bool {
+	falsehood := func(e syntax.Expr) bool {
+		v, constant := syntax.ConstValue(e)
 		return constant && v == 0
 	}
 	if r.Off || r.Guard == nil {
@@ -101,8 +103,8 @@ func (r *Rule) neverEnabled() bool {
 	}
 	e := r.Guard
 	for {
-		b, ok := e.(*Binary)
-		if !ok || b.Op != And {
+		b, ok := e.(*syntax.Binary)
+		if !ok || b.Op != syntax.And {
 			return falsehood(e)
 		}
 		if falsehood(b.Y) {
@@ -138,13 +140,13 @@ func (a *algebra) variable(i int) ratio {
 }
 
 // touches reports whether an expression names something that depends on v.
-func (a *algebra) touches(b *Bound) (yes bool) {
-	b.each(func(leaf *Bound) { yes = yes || a.touched[leaf.Name()] })
+func (a *algebra) touches(b *syntax.Bound) (yes bool) {
+	b.Leaves(func(leaf *syntax.Bound) { yes = yes || a.touched[leaf.Name()] })
 	return yes
 }
 
 // of writes an expression as a ratio.
-func (a *algebra) of(b *Bound) ratio {
+func (a *algebra) of(b *syntax.Bound) ratio {
 	if b.X == nil {
 		if name := b.Name(); name != "" {
 			return a.names[name]
@@ -160,7 +162,7 @@ func (a *algebra) of(b *Bound) ratio {
 		return ratio{}
 	}
 	minus := big.NewRat(-1, 1)
-	if b.Op == Neg {
+	if b.Op == syntax.Neg {
 		return ratio{polynomial{}.plus(x.num, minus), x.den}
 	}
 	y := a.of(b.Y)
@@ -168,9 +170,9 @@ func (a *algebra) of(b *Bound) ratio {
 		return ratio{}
 	}
 	switch b.Op {
-	case Mul:
+	case syntax.Mul:
 		return newRatio(x.num.times(y.num), x.den.times(y.den))
-	case Div:
+	case syntax.Div:
 		return newRatio(x.num.times(y.den), x.den.times(y.num))
 	}
 	left, right := x.num.times(y.den), y.num.times(x.den)
@@ -178,7 +180,7 @@ func (a *algebra) of(b *Bound) ratio {
 		return ratio{}
 	}
 	c := one
-	if b.Op == Sub {
+	if b.Op == syntax.Sub {
 		c = minus
 	}
 	return newRatio(left.plus(right, c), x.den.times(y.den))
@@ -199,7 +201,7 @@ func newRatio(num, den polynomial) ratio {
 
 // slope is the sign of the derivative of an expression by v. A denominator
 // that may change its sign leaves it open: there the expression jumps.
-func (a *algebra) slope(b *Bound) sign {
+func (a *algebra) slope(b *syntax.Bound) sign {
 	if !a.touches(b) {
 		return zero
 	}

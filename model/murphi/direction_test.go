@@ -6,6 +6,8 @@ import (
 	"math/rand/v2"
 	"strings"
 	"testing"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // directionsOf configures a model of delays and returns what becomes of it as
@@ -80,7 +82,7 @@ func TestDirections(t *testing.T) {
 // random points. A follows from B where it is not given.
 func TestDirectionsAgainstNumbers(t *testing.T) {
 	r := rand.New(rand.NewPCG(7, 1001))
-	zero := fraction{new(big.Int), big.NewInt(1)}
+	zero := fraction{n: new(big.Int), d: big.NewInt(1)}
 	names := map[string]fraction{"A": zero, "B": zero, "R": zero}
 	known := map[Direction]int{}
 	compared := 0
@@ -89,13 +91,13 @@ func TestDirectionsAgainstNumbers(t *testing.T) {
 		for i := range texts {
 			texts[i], _ = randomBound(r, 1+r.IntN(3), names)
 		}
-		earliest, _ := parseBound(t, texts[0])
-		latest, _ := parseBound(t, texts[1])
+		earliest := syntax.ParseBound(texts[0])
+		latest := syntax.ParseBound(texts[1])
 		text, _ := randomBound(r, 1, names)
-		derived, _ := parseBound(t, strings.ReplaceAll(text, "A", "B"))
-		rule := &Rule{Ann: RuleAnn{Delay: &DelayAnn{Earliest: earliest, Latest: latest}}}
-		m := &Model{Items: []Item{rule}}
-		tm := &timing{model: m, order: []*DurationAnn{{Name: "B", Default: leaf("1s")}, {Name: "R", Default: leaf("1%")}, {Name: "A", Default: derived}}}
+		derived := syntax.ParseBound(strings.ReplaceAll(text, "A", "B"))
+		rule := &syntax.Rule{Ann: syntax.RuleAnn{Delay: &syntax.DelayAnn{Earliest: earliest, Latest: latest}}}
+		m := &syntax.Model{Items: []syntax.Item{rule}}
+		tm := &timing{model: m, order: []*syntax.DurationAnn{{Name: "B", Default: syntax.ParseBound("1s")}, {Name: "R", Default: syntax.ParseBound("1%")}, {Name: "A", Default: derived}}}
 		var s Settings
 		for _, d := range tm.order {
 			info := DurationInfo{Ann: d, Dimension: TimeSpan}
@@ -115,10 +117,10 @@ func TestDirectionsAgainstNumbers(t *testing.T) {
 			if !ok {
 				continue
 			}
-			a1, e1 := earliest.value(low)
-			a2, e2 := earliest.value(high)
-			b1, e3 := latest.value(low)
-			b2, e4 := latest.value(high)
+			a1, e1 := evalBound(earliest, low)
+			a2, e2 := evalBound(earliest, high)
+			b1, e3 := evalBound(latest, low)
+			b2, e4 := evalBound(latest, high)
 			if e1 != nil || e2 != nil || e3 != nil || e4 != nil {
 				continue
 			}
@@ -147,8 +149,8 @@ func twoPoints(r *rand.Rand, tm *timing, s Settings, v int) (low, high map[strin
 	for i, d := range s.Durations {
 		if !d.Given && i != v && d.Derived() {
 			var e1, e2 *boundError
-			low[d.Ann.Name], e1 = d.Ann.Default.value(low)
-			high[d.Ann.Name], e2 = d.Ann.Default.value(high)
+			low[d.Ann.Name], e1 = evalBound(d.Ann.Default, low)
+			high[d.Ann.Name], e2 = evalBound(d.Ann.Default, high)
 			if e1 != nil || e2 != nil {
 				return nil, nil, false
 			}

@@ -5,53 +5,58 @@ import (
 	"math/big"
 	"slices"
 	"strings"
+
+	"lockcheck/model/murphi/syntax"
 )
+
+// maxDefaultDepth bounds a chain of defaults that refer to each other.
+const maxDefaultDepth = 500
 
 // DurationInfo describes a duration that a model declares.
 type DurationInfo struct {
 	Flag      string
-	Ann       *DurationAnn
+	Ann       *syntax.DurationAnn
 	Dimension Dimension // TimeSpan or Percentage
 }
 
 // Durations describes the durations that a model declares, in file order. It
 // works on a model as loaded.
-func Durations(m *Model) []DurationInfo {
+func Durations(m *syntax.Model) []DurationInfo {
 	t := newTiming(m)
 	var infos []DurationInfo
 	for _, d := range m.Head.Durations {
-		infos = append(infos, DurationInfo{durationFlag(d.Name), d, t.dims[d.Name]})
+		infos = append(infos, DurationInfo{d.Flag(), d, t.dims[d.Name]})
 	}
 	return infos
 }
 
 // Derived reports whether the default follows other durations.
-func (d DurationInfo) Derived() bool { return d.Ann.Default.hasNames() }
+func (d DurationInfo) Derived() bool { return hasNames(d.Ann.Default) }
 
 // Follows reports whether the default names that duration.
 func (d DurationInfo) Follows(name string) (yes bool) {
-	d.Ann.Default.each(func(b *Bound) { yes = yes || b.Name() == name })
+	d.Ann.Default.Leaves(func(b *syntax.Bound) { yes = yes || b.Name() == name })
 	return yes
 }
 
 // hasNames reports whether an expression names a duration.
-func (b *Bound) hasNames() (yes bool) {
-	b.each(func(leaf *Bound) { yes = yes || leaf.Name() != "" })
+func hasNames(b *syntax.Bound) (yes bool) {
+	b.Leaves(func(leaf *syntax.Bound) { yes = yes || leaf.Name() != "" })
 	return yes
 }
 
 // timing is a model's durations and what rests on them.
 type timing struct {
-	model *Model
-	decls map[string]*DurationAnn
-	order []*DurationAnn // each after those that its default names
+	model *syntax.Model
+	decls map[string]*syntax.DurationAnn
+	order []*syntax.DurationAnn // each after those that its default names
 	dims  map[string]Dimension
-	diags Diagnostics // what is wrong whatever the values
+	diags syntax.Diagnostics // what is wrong whatever the values
 }
 
 // newTiming orders the durations of a model and finds what they measure.
-func newTiming(m *Model) *timing {
-	t := &timing{model: m, decls: map[string]*DurationAnn{}, dims: map[string]Dimension{}}
+func newTiming(m *syntax.Model) *timing {
+	t := &timing{model: m, decls: map[string]*syntax.DurationAnn{}, dims: map[string]Dimension{}}
 	for _, d := range m.Head.Durations {
 		if t.decls[d.Name] == nil {
 			t.decls[d.Name] = d
@@ -67,7 +72,7 @@ func (t *timing) report(e *boundError) { t.diags = append(t.diags, e.diagnostic(
 
 // visit puts d into the order, behind what its default rests on; chain holds
 // those that rest on d.
-func (t *timing) visit(d *DurationAnn, chain []string) {
+func (t *timing) visit(d *syntax.DurationAnn, chain []string) {
 	if _, done := t.dims[d.Name]; done {
 		return
 	}
@@ -77,18 +82,18 @@ func (t *timing) visit(d *DurationAnn, chain []string) {
 		t.dims[d.Name] = TimeSpan
 		return
 	}
-	if len(chain) > maxNesting {
-		t.report(&boundError{at: d.Span, message: fmt.Sprintf("defaults rest on each other more than %d deep", maxNesting)})
+	if len(chain) > maxDefaultDepth {
+		t.report(&boundError{at: d.Span, message: fmt.Sprintf("defaults rest on each other more than %d deep", maxDefaultDepth)})
 		t.dims[d.Name] = TimeSpan
 		return
 	}
-	d.Default.each(func(b *Bound) {
+	d.Default.Leaves(func(b *syntax.Bound) {
 		if on := t.decls[b.Name()]; on != nil {
 			t.visit(on, append(slices.Clip(chain), d.Name))
 		}
 	})
 	t.order = append(t.order, d)
-	dim, err := d.Default.dimension(t.dimensionOf)
+	dim, err := boundDimension(d.Default, t.dimensionOf)
 	switch {
 	case err != nil:
 		t.report(err)
@@ -101,7 +106,7 @@ func (t *timing) visit(d *DurationAnn, chain []string) {
 }
 
 // dimensionOf is the dimension of a name.
-func (t *timing) dimensionOf(b *Bound) (Dimension, *boundError) {
+func (t *timing) dimensionOf(b *syntax.Bound) (Dimension, *boundError) {
 	name := b.Name()
 	if d, ok := t.dims[name]; ok {
 		return d, nil
@@ -111,7 +116,7 @@ func (t *timing) dimensionOf(b *Bound) (Dimension, *boundError) {
 		names = append(names, d.Name)
 	}
 	hint := "declare it: --! duration " + name + " 1s \"help\""
-	if s := Suggest(name, names); s != "" {
+	if s := syntax.Suggest(name, names); s != "" {
 		hint = "did you mean " + s + "?"
 	}
 	return TimeSpan, &boundError{b.Span, "no duration is named " + name, hint}
@@ -119,12 +124,12 @@ func (t *timing) dimensionOf(b *Bound) (Dimension, *boundError) {
 
 // checkDurations finds what is wrong with durations, delays and requirements
 // as written, with every duration at its default.
-func checkDurations(m *Model) Diagnostics {
+func checkDurations(m *syntax.Model) syntax.Diagnostics {
 	t := newTiming(m)
 	for _, r := range m.Head.Requires {
 		t.comparable(r)
 	}
-	eachRule(m.Items, nil, func(r *Rule, _ []*Quantifier) {
+	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if d := r.Ann.Delay; d != nil {
 			t.isTime(d.Earliest, "the earliest delay")
 			if d.Latest != nil {
@@ -141,8 +146,8 @@ func checkDurations(m *Model) Diagnostics {
 	return t.diags
 }
 
-func (t *timing) isTime(b *Bound, what string) {
-	d, err := b.dimension(t.dimensionOf)
+func (t *timing) isTime(b *syntax.Bound, what string) {
+	d, err := boundDimension(b, t.dimensionOf)
 	switch {
 	case err != nil:
 		t.report(err)
@@ -153,18 +158,18 @@ func (t *timing) isTime(b *Bound, what string) {
 	}
 }
 
-func (t *timing) comparable(r *RequiresAnn) {
-	x, err := r.X.dimension(t.dimensionOf)
+func (t *timing) comparable(r *syntax.RequiresAnn) {
+	x, err := boundDimension(r.X, t.dimensionOf)
 	if err != nil {
 		t.report(err)
 		return
 	}
-	y, err := r.Y.dimension(t.dimensionOf)
+	y, err := boundDimension(r.Y, t.dimensionOf)
 	if err != nil {
 		t.report(err)
 		return
 	}
-	if _, ok := combined(Sub, x, y); !ok {
+	if _, ok := combined(syntax.Sub, x, y); !ok {
 		t.report(&boundError{at: r.Span, message: fmt.Sprintf("%s, %s, cannot be compared with %s, %s", r.X, x, r.Y, y)})
 	}
 }
@@ -172,7 +177,7 @@ func (t *timing) comparable(r *RequiresAnn) {
 // settled are the values of a model's durations, and what follows from them.
 type settled struct {
 	values map[string]*big.Rat
-	delays map[*Rule]Delay
+	delays map[*syntax.Rule]Delay
 }
 
 // Delay says when an instance of a rule may fire and when it must: its clock
@@ -186,13 +191,13 @@ type Delay struct {
 // settle gives every duration its value, those given instead of defaults, and
 // checks what must hold of them. The model has no other faults.
 func (t *timing) settle(given map[string]*big.Rat) (*settled, *boundError) {
-	s := &settled{map[string]*big.Rat{}, map[*Rule]Delay{}}
+	s := &settled{map[string]*big.Rat{}, map[*syntax.Rule]Delay{}}
 	for _, d := range t.order {
 		if v := given[d.Name]; v != nil {
 			s.values[d.Name] = v
 			continue
 		}
-		v, err := d.Default.value(s.values)
+		v, err := evalBound(d.Default, s.values)
 		if err != nil {
 			return nil, err
 		}
@@ -207,9 +212,9 @@ func (t *timing) settle(given map[string]*big.Rat) (*settled, *boundError) {
 		}
 	}
 	var err *boundError
-	eachRule(t.model.Items, nil, func(r *Rule, _ []*Quantifier) {
+	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if d := r.Ann.Delay; d != nil && err == nil {
-			s.delays[r], err = d.settle(r, s.values)
+			s.delays[r], err = resolveDelay(d, r, s.values)
 		}
 	})
 	return s, err
@@ -228,40 +233,40 @@ func outside(v *big.Rat, d Dimension) string {
 	return ""
 }
 
-func (t *timing) required(r *RequiresAnn, values map[string]*big.Rat) *boundError {
-	x, err := r.X.value(values)
+func (t *timing) required(r *syntax.RequiresAnn, values map[string]*big.Rat) *boundError {
+	x, err := evalBound(r.X, values)
 	if err != nil {
 		return err
 	}
-	y, err := r.Y.value(values)
+	y, err := evalBound(r.Y, values)
 	if err != nil {
 		return err
 	}
 	c := x.Cmp(y)
-	if map[Op]bool{Lt: c < 0, Le: c <= 0, Gt: c > 0, Ge: c >= 0}[r.Op] {
+	if map[syntax.Op]bool{syntax.Lt: c < 0, syntax.Le: c <= 0, syntax.Gt: c > 0, syntax.Ge: c >= 0}[r.Op] {
 		return nil
 	}
-	dx, _ := r.X.dimension(t.dimensionOf)
-	dy, _ := r.Y.dimension(t.dimensionOf)
-	if dim, _ := combined(Sub, dx, dy); dim != nothing {
+	dx, _ := boundDimension(r.X, t.dimensionOf)
+	dy, _ := boundDimension(r.Y, t.dimensionOf)
+	if dim, _ := combined(syntax.Sub, dx, dy); dim != nothing {
 		dx, dy = dim, dim
 	}
 	var with []string // constants are read as they stand
-	if r.X.hasNames() {
+	if hasNames(r.X) {
 		with = append(with, quantityText(x, dx))
 	}
-	if r.Y.hasNames() {
+	if hasNames(r.Y) {
 		with = append(with, quantityText(y, dy))
 	}
-	return &boundError{at: r.Span, message: fmt.Sprintf("%s: %s %s %s is false with %s", r.Why, r.X, opText[r.Op], r.Y, strings.Join(with, " and "))}
+	return &boundError{at: r.Span, message: fmt.Sprintf("%s: %s %s %s is false with %s", r.Why, r.X, r.Op, r.Y, strings.Join(with, " and "))}
 }
 
-func (d *DelayAnn) settle(r *Rule, values map[string]*big.Rat) (Delay, *boundError) {
-	a, err := d.Earliest.value(values)
+func resolveDelay(d *syntax.DelayAnn, r *syntax.Rule, values map[string]*big.Rat) (Delay, *boundError) {
+	a, err := evalBound(d.Earliest, values)
 	if err != nil {
 		return Delay{}, err
 	}
-	fail := func(at Span, format string, args ...any) (Delay, *boundError) {
+	fail := func(at syntax.Span, format string, args ...any) (Delay, *boundError) {
 		of := "a rule without a name"
 		if r.Name != "" {
 			of = fmt.Sprintf("rule %q", r.Name)
@@ -277,7 +282,7 @@ func (d *DelayAnn) settle(r *Rule, values map[string]*big.Rat) (Delay, *boundErr
 	if d.Latest == nil {
 		return Delay{Earliest: a}, nil
 	}
-	b, err := d.Latest.value(values)
+	b, err := evalBound(d.Latest, values)
 	if err != nil {
 		return Delay{}, err
 	}

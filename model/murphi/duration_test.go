@@ -3,6 +3,8 @@ package murphi
 import (
 	"strings"
 	"testing"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // TestDurationProblems: what is wrong with durations is said when a model is
@@ -68,29 +70,9 @@ func TestDurationsOfParts(t *testing.T) {
 	if len(ds) != 1 || ds[0].String() != "part:1:26: error: in time: RENEW < TTL is false with 30s and 30s" {
 		t.Error(ds)
 	}
-	if again := Print(m); !strings.Contains(again, "--! requires RENEW < TTL \"in time\"") {
+	if again := syntax.Print(m); !strings.Contains(again, "--! requires RENEW < TTL \"in time\"") {
 		t.Error(again)
 	}
-}
-
-func TestDelaysOfRules(t *testing.T) {
-	rules := func(more string) string {
-		return annotated("", "", "ruleset c: client do\nrule \"Go\" --! line C1 delay [0, 1s]\n at[c] ==> begin at[c] := false; end;\n"+more+"\n !at[c] ==> begin at[c] := true; end;\nend;")
-	}
-	wantChecks(t, []checkCase{
-		{"a step with a delay", "", rules("rule \"Come\" --! line W1 delay [0, inf)")},
-		{"a step without", "rule Come is a step of a client and states no delay (other rules have delays; write delay [0, inf) if it may take any time)", rules("rule \"Come\" --! line W1")},
-		{"a step of the service", "", rules("rule \"Come\" --! line S1")},
-		{"a step of storage", "", rules("rule \"Come\" --! line D1")},
-		{"a step of the environment", "", rules("rule \"Come\"")},
-		{"a fault", "", rules("rule \"Come\" --! fault crash")},
-		{"a fault with a line", "", rules("rule \"Come\" --! line C2 fault crash")},
-		{"a fault that may wait", "", rules("rule \"Come\" --! fault crash delay [1s, inf)")},
-		{"a fault that must happen", "rule Come is a fault, and a fault is never forced to happen (write `inf)` for its latest delay)", rules("rule \"Come\" --! fault crash delay [0, 1s]")},
-		{"a clock by the guard, for a choice", "", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do\nrule \"Go\" --! delay [0, 1s]\n x < 3 & t = 0 ==> begin x := 3; end;\nend;")},
-		{"a clock of its own, for a choice", "rule Go chooses a value of an ordinal type, and all its values share one clock (leave it out", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do\nrule \"Go\" --! delay [0, 1s] while x = 0\n x < 3 & t = 0 ==> begin x := 3; end;\nend;")},
-		{"no delays at all", "", annotated("", "", "ruleset c: client do\nrule \"Go\" --! line C1\n at[c] ==> begin at[c] := false; end;\nend;")},
-	})
 }
 
 // TestRequirementsAtTheEdge: below, at and above what is required.

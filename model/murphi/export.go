@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // ExportOptions say what an export leaves out.
@@ -23,7 +25,7 @@ type ExportOptions struct {
 // A protocol's liveness must be reached without faults, which plain Murphi
 // cannot say. So a variable turns true at any moment and stays so; from then
 // on there are no faults, and what was asked for must be reachable then.
-func Export(m *Model, opt ExportOptions) string {
+func Export(m *syntax.Model, opt ExportOptions) string {
 	x := &exporter{opt: opt}
 	if m.Annotated() && !opt.WithoutLiveness && x.keepsLiveness(m) && len(m.FaultKinds()) > 0 {
 		x.calm = (&configurer{model: m}).freshName("calm")
@@ -31,19 +33,17 @@ func Export(m *Model, opt ExportOptions) string {
 	items := x.items(m.Items)
 	if x.calm != "" {
 		at := slices.IndexFunc(items, isRuleItem)
-		items = slices.Insert(items, at, Item(&VarDecl{Name: x.calm, TypeExpr: &TypeName{Name: "boolean"}, Last: true}), Item(x.calmRule()))
+		items = slices.Insert(items, at, syntax.Item(&syntax.VarDecl{Name: x.calm, TypeExpr: &syntax.TypeName{Name: "boolean"}, Last: true}), syntax.Item(x.calmRule()))
 	}
 	defer bitwiseForRumur(m)()
-	p := &printer{}
-	p.items(items, nil)
-	return exportHeader(m) + withoutAnnotations(strings.TrimLeft(p.b.String(), "\n"))
+	return exportHeader(m) + withoutAnnotations(syntax.Print(&syntax.Model{Items: items}))
 }
 
 // exportHeader returns the only annotations of an export, which other checkers
 // read as comments. They make lockcheck state the bound on tokens in its result,
 // and keep it from reporting their exhaustion as a deadlock.
-func exportHeader(m *Model) string {
-	var head Head
+func exportHeader(m *syntax.Model) string {
+	var head syntax.Head
 	title := "exported"
 	if len(m.Ordinals) > 0 {
 		top := m.Ordinals[0].Hi
@@ -54,20 +54,20 @@ func exportHeader(m *Model) string {
 		head.Assumes = []string{fmt.Sprintf("tokens are bounded: the result holds for runs that issue at most %d tokens (grants)", top)}
 	}
 	if p := m.Head.Protocol; p != nil {
-		head.Protocol = &ProtocolAnn{Name: p.Name + "-export", Title: p.Title + " (" + title + ")"}
+		head.Protocol = &syntax.ProtocolAnn{Name: p.Name + "-export", Title: p.Title + " (" + title + ")"}
 	}
-	if text := Print(&Model{Head: head}); text != "" {
+	if text := syntax.Print(&syntax.Model{Head: head}); text != "" {
 		return text + "\n"
 	}
 	return ""
 }
 
 // conjoin returns `x & guard`, or x if there is no guard.
-func conjoin(x, guard Expr) Expr {
+func conjoin(x, guard syntax.Expr) syntax.Expr {
 	if guard == nil {
 		return x
 	}
-	return &Binary{Op: And, X: x, Y: guard}
+	return &syntax.Binary{Op: syntax.And, X: x, Y: guard}
 }
 
 type exporter struct {
@@ -75,53 +75,53 @@ type exporter struct {
 	calm string // the variable; "" when there is none
 }
 
-func (x *exporter) keepsLiveness(m *Model) bool {
-	return slices.ContainsFunc(m.Properties, func(r *Rule) bool { return r.Prop == Liveness && x.keeps(r) })
+func (x *exporter) keepsLiveness(m *syntax.Model) bool {
+	return slices.ContainsFunc(m.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Liveness && x.keeps(r) })
 }
 
 // keeps reports whether a property is wanted.
-func (x *exporter) keeps(r *Rule) bool {
+func (x *exporter) keeps(r *syntax.Rule) bool {
 	switch r.Prop {
-	case Cover:
-		applies, conditional := ConstValue(r.Ann.When)
+	case syntax.Cover:
+		applies, conditional := syntax.ConstValue(r.Ann.When)
 		return !x.opt.WithoutCovers && (!conditional || applies != 0)
-	case Liveness:
+	case syntax.Liveness:
 		return !x.opt.WithoutLiveness && x.chosen(r)
-	case Invariant:
+	case syntax.Invariant:
 		return x.chosen(r)
 	}
 	return true
 }
 
-func (x *exporter) chosen(r *Rule) bool {
+func (x *exporter) chosen(r *syntax.Rule) bool {
 	return x.opt.Properties == nil || slices.Contains(x.opt.Properties, r.Title)
 }
 
 // items copies items, rules changed and properties chosen. The model itself
 // stays as it is.
-func (x *exporter) items(items []Item) []Item {
-	var all []Item
+func (x *exporter) items(items []syntax.Item) []syntax.Item {
+	var all []syntax.Item
 	for _, it := range items {
 		switch it := it.(type) {
-		case *Rule:
-			if it.Kind != Property || x.keeps(it) {
+		case *syntax.Rule:
+			if it.Kind != syntax.Property || x.keeps(it) {
 				all = append(all, x.rule(*it))
 			}
-		case *Ruleset:
+		case *syntax.Ruleset:
 			if inner := x.items(it.Items); len(inner) > 0 {
-				all = append(all, &Ruleset{Span: it.Span, Params: it.Params, Items: inner})
+				all = append(all, &syntax.Ruleset{Span: it.Span, Params: it.Params, Items: inner})
 			}
-		case *AliasRule:
+		case *syntax.AliasRule:
 			if inner := x.items(it.Items); len(inner) > 0 {
-				all = append(all, &AliasRule{Span: it.Span, Aliases: it.Aliases, Items: inner})
+				all = append(all, &syntax.AliasRule{Span: it.Span, Aliases: it.Aliases, Items: inner})
 			}
-		case *ConstDecl:
+		case *syntax.ConstDecl:
 			d := *it
-			if v, ok := ConstValue(d.Value); ok && v != d.Val {
+			if v, ok := syntax.ConstValue(d.Value); ok && v != d.Val {
 				d.Value = constExpr(d.Value.Place(), d.Type, d.Val)
 			}
 			all = append(all, &d)
-		case *Func:
+		case *syntax.Func:
 			f := *it
 			f.Observe = false
 			if x.opt.WithoutCovers {
@@ -135,58 +135,58 @@ func (x *exporter) items(items []Item) []Item {
 	return all
 }
 
-func (x *exporter) rule(r Rule) *Rule {
+func (x *exporter) rule(r syntax.Rule) *syntax.Rule {
 	if x.opt.WithoutCovers {
 		r.Body = withoutCovers(r.Body)
 	}
-	notCalm := func() Expr { return &Unary{Op: Not, X: &Ident{Name: x.calm}} }
+	notCalm := func() syntax.Expr { return &syntax.Unary{Op: syntax.Not, X: &syntax.Ident{Name: x.calm}} }
 	switch {
-	case r.Kind == SimpleRule && r.Off:
+	case r.Kind == syntax.SimpleRule && r.Off:
 		// The old guard stays: the symmetry check needs what it proves about the body.
-		r.Guard = conjoin(&Ident{Name: "false"}, r.Guard)
+		r.Guard = conjoin(&syntax.Ident{Name: "false"}, r.Guard)
 	case x.calm == "":
-	case r.Kind == SimpleRule && r.Ann.Fault != nil:
+	case r.Kind == syntax.SimpleRule && r.Ann.Fault != nil:
 		r.Guard = conjoin(notCalm(), r.Guard)
-	case r.Kind == StartState:
-		start := &Assign{Dst: &Ident{Name: x.calm}, Src: &Ident{Name: "false"}}
-		r.Body = append([]Stmt{start}, r.Body...)
-	case r.Kind == Property && r.Prop == Liveness:
-		r.Expr = &Binary{Op: Or, X: notCalm(), Y: r.Expr}
+	case r.Kind == syntax.StartState:
+		start := &syntax.Assign{Dst: &syntax.Ident{Name: x.calm}, Src: &syntax.Ident{Name: "false"}}
+		r.Body = append([]syntax.Stmt{start}, r.Body...)
+	case r.Kind == syntax.Property && r.Prop == syntax.Liveness:
+		r.Expr = &syntax.Binary{Op: syntax.Or, X: notCalm(), Y: r.Expr}
 	}
-	r.Ann = RuleAnn{}
+	r.Ann = syntax.RuleAnn{}
 	return &r
 }
 
 // withoutCovers copies statements, those below them included, and leaves out
 // the covers.
-func withoutCovers(list []Stmt) []Stmt {
-	var all []Stmt
+func withoutCovers(list []syntax.Stmt) []syntax.Stmt {
+	var all []syntax.Stmt
 	for _, s := range list {
 		switch s := s.(type) {
-		case *PropStmt:
-			if s.Prop == Cover {
+		case *syntax.PropStmt:
+			if s.Prop == syntax.Cover {
 				continue
 			}
-		case *AliasStmt:
-			all = append(all, &AliasStmt{s.Span, s.Aliases, withoutCovers(s.Body)})
+		case *syntax.AliasStmt:
+			all = append(all, &syntax.AliasStmt{Span: s.Span, Aliases: s.Aliases, Body: withoutCovers(s.Body)})
 			continue
-		case *ForStmt:
-			all = append(all, &ForStmt{s.Span, s.Var, withoutCovers(s.Body)})
+		case *syntax.ForStmt:
+			all = append(all, &syntax.ForStmt{Span: s.Span, Var: s.Var, Body: withoutCovers(s.Body)})
 			continue
-		case *WhileStmt:
-			all = append(all, &WhileStmt{s.Span, s.Cond, withoutCovers(s.Body)})
+		case *syntax.WhileStmt:
+			all = append(all, &syntax.WhileStmt{Span: s.Span, Cond: s.Cond, Body: withoutCovers(s.Body)})
 			continue
-		case *IfStmt:
-			c := &IfStmt{Span: s.Span}
+		case *syntax.IfStmt:
+			c := &syntax.IfStmt{Span: s.Span}
 			for _, arm := range s.Clauses {
-				c.Clauses = append(c.Clauses, &IfClause{arm.Span, arm.Cond, withoutCovers(arm.Body)})
+				c.Clauses = append(c.Clauses, &syntax.IfClause{Span: arm.Span, Cond: arm.Cond, Body: withoutCovers(arm.Body)})
 			}
 			all = append(all, c)
 			continue
-		case *SwitchStmt:
-			c := &SwitchStmt{Span: s.Span, X: s.X}
+		case *syntax.SwitchStmt:
+			c := &syntax.SwitchStmt{Span: s.Span, X: s.X}
 			for _, arm := range s.Cases {
-				c.Cases = append(c.Cases, &SwitchCase{arm.Span, arm.Labels, withoutCovers(arm.Body)})
+				c.Cases = append(c.Cases, &syntax.SwitchCase{Span: arm.Span, Labels: arm.Labels, Body: withoutCovers(arm.Body)})
 			}
 			all = append(all, c)
 			continue
@@ -197,26 +197,26 @@ func withoutCovers(list []Stmt) []Stmt {
 }
 
 // calmRule is the rule after which there are no faults.
-func (x *exporter) calmRule() *Rule {
-	return &Rule{
+func (x *exporter) calmRule() *syntax.Rule {
+	return &syntax.Rule{
 		Name:  "No more faults",
-		Guard: &Unary{Op: Not, X: &Ident{Name: x.calm}},
-		Body:  []Stmt{&Assign{Dst: &Ident{Name: x.calm}, Src: &Ident{Name: "true"}}},
+		Guard: &syntax.Unary{Op: syntax.Not, X: &syntax.Ident{Name: x.calm}},
+		Body:  []syntax.Stmt{&syntax.Assign{Dst: &syntax.Ident{Name: x.calm}, Src: &syntax.Ident{Name: "true"}}},
 	}
 }
 
-func isRuleItem(it Item) bool {
+func isRuleItem(it syntax.Item) bool {
 	switch it.(type) {
-	case *Rule, *Ruleset, *AliasRule:
+	case *syntax.Rule, *syntax.Ruleset, *syntax.AliasRule:
 		return true
 	}
 	return false
 }
 
 // constExpr writes a value of a constant that Check was told to override.
-func constExpr(at Span, t *Type, v int64) Expr {
-	if t.Kind == Enum {
-		return &Ident{Span: at, Name: t.Members[v].Name}
+func constExpr(at syntax.Span, t *syntax.Type, v int64) syntax.Expr {
+	if t.Kind == syntax.Enum {
+		return &syntax.Ident{Span: at, Name: t.Members[v].Name}
 	}
 	return intExpr(at, v)
 }
@@ -224,42 +224,42 @@ func constExpr(at Span, t *Type, v int64) Expr {
 // bitwiseForRumur writes x & y as (x + 0) & y where x has a named type: there
 // Debian's Rumur takes & and | for logical operators. It returns a function
 // that undoes it.
-func bitwiseForRumur(m *Model) (undo func()) {
-	var changed []*Binary
-	look := func(e Expr) {
-		inspectExpr(e, func(e Expr) bool {
-			if b, ok := e.(*Binary); ok && (b.Op == BitAnd || b.Op == BitOr) && b.X.Of().Decl != nil {
+func bitwiseForRumur(m *syntax.Model) (undo func()) {
+	var changed []*syntax.Binary
+	look := func(e syntax.Expr) {
+		syntax.InspectExpr(e, func(e syntax.Expr) bool {
+			if b, ok := e.(*syntax.Binary); ok && (b.Op == syntax.BitAnd || b.Op == syntax.BitOr) && b.X.Of().Decl != nil {
 				changed = append(changed, b)
 			}
 			return true
 		})
 	}
 	for _, f := range m.Funcs {
-		inspectStmts(f.Body, func(Stmt) {}, look)
+		syntax.InspectStmts(f.Body, func(syntax.Stmt) {}, look)
 	}
-	for _, r := range m.allRules() {
-		for _, e := range append(ruleExprs(r), r.ruleAliases()...) {
+	for _, r := range m.AllRules() {
+		for _, e := range append(r.HeaderExprs(), r.AliasExprs()...) {
 			look(e)
 		}
-		inspectStmts(r.Body, func(Stmt) {}, look)
+		syntax.InspectStmts(r.Body, func(syntax.Stmt) {}, look)
 	}
 	for _, b := range changed {
-		b.X = &Binary{Op: Add, X: b.X, Y: &Int{}}
+		b.X = &syntax.Binary{Op: syntax.Add, X: b.X, Y: &syntax.Int{}}
 	}
 	return func() {
 		for _, b := range changed {
-			b.X = b.X.(*Binary).X
+			b.X = b.X.(*syntax.Binary).X
 		}
 	}
 }
 
 // withoutAnnotations takes the annotations out of printed text.
 func withoutAnnotations(text string) string {
-	src := &Source{Name: "export", Text: text}
-	Parse(src)
+	src := &syntax.Source{Name: "export", Text: text}
+	syntax.Parse(src)
 	lines := strings.Split(text, "\n")
 	for _, c := range src.Comments {
-		if i := c.Start.Line - 1; strings.HasPrefix(c.Text, annotationPrefix) {
+		if i := c.Start.Line - 1; strings.HasPrefix(c.Text, syntax.AnnotationPrefix) {
 			lines[i] = strings.TrimRight(lines[i][:c.Start.Col-1], " ")
 			if lines[i] == "" {
 				lines[i] = "\x00"

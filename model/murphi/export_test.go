@@ -3,6 +3,8 @@ package murphi
 import (
 	"strings"
 	"testing"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // TestExport shows what becomes of a protocol in plain Murphi.
@@ -30,7 +32,7 @@ invariant "kept" true;
 invariant "left" true;
 liveness "idle" forall c: client do !busy[c] end;
 `
-	m, diags := Parse(&Source{Name: "m", Text: model})
+	m, diags := syntax.Parse(&syntax.Source{Name: "m", Text: model})
 	if diags.HasErrors() {
 		t.Fatal(diags)
 	}
@@ -67,7 +69,7 @@ liveness "idle" forall c: client do !busy[c] end;
 	if t.Failed() {
 		t.Log(text)
 	}
-	again, diags := Parse(&Source{Name: "export", Text: text})
+	again, diags := syntax.Parse(&syntax.Source{Name: "export", Text: text})
 	if diags = append(diags, Check(again, CheckOptions{})...); diags.HasErrors() {
 		t.Errorf("the export does not check: %v", diags)
 	}

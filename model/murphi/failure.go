@@ -1,5 +1,7 @@
 package murphi
 
+import "lockcheck/model/murphi/syntax"
+
 // FailureKind says what went wrong while a model ran.
 type FailureKind uint8
 
@@ -33,7 +35,7 @@ const (
 // interpreter that prints fills Detail.
 type Failure struct {
 	Kind   FailureKind
-	At     Span   // the expression or statement that failed
-	Assert int    // AssertFailed: index in Model.Asserts; else -1
-	Detail string // with the values, for people
+	At     syntax.Span // the expression or statement that failed
+	Assert int         // AssertFailed: index in Model.Asserts; else -1
+	Detail string      // with the values, for people
 }

@@ -5,11 +5,13 @@ import (
 	"math"
 	"slices"
 	"strings"
+
+	"lockcheck/model/murphi/syntax"
 )
 
 // PropertyInfo describes a property under one configuration of its model.
 type PropertyInfo struct {
-	Rule      *Rule
+	Rule      *syntax.Rule
 	Name      string
 	Means     string // its `means` annotation, or else its expression
 	Violation string // its `violation` annotation, or ""
@@ -22,17 +24,17 @@ type PropertyInfo struct {
 
 // Properties describes the invariants and liveness properties of a checked
 // model, most severe first. Those without a severity come last, in file order.
-func Properties(m *Model, s Settings) []PropertyInfo {
-	return describeProperties(m, s, func(r *Rule) bool { return r.Prop == Invariant || r.Prop == Liveness })
+func Properties(m *syntax.Model, s Settings) []PropertyInfo {
+	return describeProperties(m, s, func(r *syntax.Rule) bool { return r.Prop == syntax.Invariant || r.Prop == syntax.Liveness })
 }
 
 // Hazards describes the covers of a checked model that mark a dangerous
 // situation. A search that reaches none has not put the protocol to the test.
-func Hazards(m *Model, s Settings) []PropertyInfo {
-	return describeProperties(m, s, func(r *Rule) bool { return r.Ann.Hazard })
+func Hazards(m *syntax.Model, s Settings) []PropertyInfo {
+	return describeProperties(m, s, func(r *syntax.Rule) bool { return r.Ann.Hazard })
 }
 
-func describeProperties(m *Model, s Settings, include func(*Rule) bool) []PropertyInfo {
+func describeProperties(m *syntax.Model, s Settings, include func(*syntax.Rule) bool) []PropertyInfo {
 	var infos []PropertyInfo
 	for _, r := range m.Properties {
 		if include(r) {
@@ -44,13 +46,13 @@ func describeProperties(m *Model, s Settings, include func(*Rule) bool) []Proper
 	return infos
 }
 
-func describeProperty(r *Rule, s Settings) PropertyInfo {
+func describeProperty(r *syntax.Rule, s Settings) PropertyInfo {
 	p := PropertyInfo{Rule: r, Name: r.Title, Means: r.Ann.Means, Violation: r.Ann.Violation}
 	if p.Means == "" {
-		p.Means = PrintExpr(r.Expr)
+		p.Means = syntax.PrintExpr(r.Expr)
 	}
 	var needs []string
-	if v, ok := ConstValue(r.Ann.When); ok && v == 0 {
+	if v, ok := syntax.ConstValue(r.Ann.When); ok && v == 0 {
 		p.Vacuous = true
 		needs = append(needs, describeCondition(r.Ann.When))
 	}
@@ -65,40 +67,44 @@ func describeProperty(r *Rule, s Settings) PropertyInfo {
 
 // describeCondition words a comparison of a parameter with a value as the user
 // would set it. Any other condition is printed as written.
-func describeCondition(e Expr) string {
-	if b, ok := e.(*Binary); ok {
-		flag, value := paramFlag(b.X), flagValue(PrintExpr(b.Y))
+func describeCondition(e syntax.Expr) string {
+	if b, ok := e.(*syntax.Binary); ok {
+		flag, value := paramFlag(b.X), paramValue(b.Y)
 		switch {
-		case b.Op == Or:
+		case b.Op == syntax.Or:
 			return describeCondition(b.X) + " or " + describeCondition(b.Y)
-		case b.Op == Eq && flag != "" && isLiteral(b.Y):
+		case b.Op == syntax.Eq && flag != "" && value != "":
 			return "--" + flag + " " + value
-		case b.Op == Ne && flag != "" && isLiteral(b.Y):
+		case b.Op == syntax.Ne && flag != "" && value != "":
 			return "a --" + flag + " other than " + value
 		}
 	}
 	if flag := paramFlag(e); flag != "" {
 		return "--" + flag + " true"
 	}
-	return PrintExpr(e)
+	return syntax.PrintExpr(e)
 }
 
 // paramFlag returns the name of the parameter that e refers to, or "".
-func paramFlag(e Expr) string {
-	if id, ok := e.(*Ident); ok {
-		if d, ok := id.Decl.(*ConstDecl); ok && d.Param != nil {
+func paramFlag(e syntax.Expr) string {
+	if id, ok := e.(*syntax.Ident); ok {
+		if d, ok := id.Decl.(*syntax.ConstDecl); ok && d.Param != nil {
 			return d.Param.Flag
 		}
 	}
 	return ""
 }
 
-// isLiteral reports whether e is a number or an enum member.
-func isLiteral(e Expr) bool {
-	if id, ok := e.(*Ident); ok {
-		_, member := id.Decl.(*EnumMember)
-		return member
+// paramValue spells a number or an enum member as a parameter value. It returns
+// "" for any other expression.
+func paramValue(e syntax.Expr) string {
+	switch e := e.(type) {
+	case *syntax.Int:
+		return syntax.PrintExpr(e)
+	case *syntax.Ident:
+		if member, ok := e.Decl.(*syntax.EnumMember); ok {
+			return flagValue(e.Name, memberNames(member.Type.Members))
+		}
 	}
-	_, number := e.(*Int)
-	return number
+	return ""
 }

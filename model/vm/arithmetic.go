@@ -5,6 +5,7 @@ import (
 	"math/bits"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 func truth(b bool) int64 {
@@ -15,47 +16,47 @@ func truth(b bool) int64 {
 }
 
 // compare applies a boolean operator to two values.
-func compare(o murphi.Op, x, y int64) bool {
+func compare(o syntax.Op, x, y int64) bool {
 	switch o {
-	case murphi.Implies:
+	case syntax.Implies:
 		return x == 0 || y != 0
-	case murphi.Or:
+	case syntax.Or:
 		return x != 0 || y != 0
-	case murphi.And:
+	case syntax.And:
 		return x != 0 && y != 0
-	case murphi.Lt:
+	case syntax.Lt:
 		return x < y
-	case murphi.Le:
+	case syntax.Le:
 		return x <= y
-	case murphi.Eq:
+	case syntax.Eq:
 		return x == y
-	case murphi.Ne:
+	case syntax.Ne:
 		return x != y
-	case murphi.Ge:
+	case syntax.Ge:
 		return x >= y
 	}
 	return x > y
 }
 
 // calculate applies an arithmetic operator. The failure is 0 if there is none.
-func calculate(o murphi.Op, x, y int64) (int64, murphi.FailureKind) {
+func calculate(o syntax.Op, x, y int64) (int64, murphi.FailureKind) {
 	ok, v := true, int64(0)
 	switch o {
-	case murphi.Add:
+	case syntax.Add:
 		v, ok = addInt(x, y)
-	case murphi.Sub:
+	case syntax.Sub:
 		v, ok = subInt(x, y)
-	case murphi.Mul:
+	case syntax.Mul:
 		v, ok = mulInt(x, y)
-	case murphi.Div, murphi.Mod:
+	case syntax.Div, syntax.Mod:
 		return divide(o, x, y)
-	case murphi.Shl, murphi.Shr:
+	case syntax.Shl, syntax.Shr:
 		return shift(o, x, y), 0
-	case murphi.BitOr:
+	case syntax.BitOr:
 		v = x | y
-	case murphi.BitAnd:
+	case syntax.BitAnd:
 		v = x & y
-	case murphi.BitXor:
+	case syntax.BitXor:
 		v = x ^ y
 	}
 	if !ok {
@@ -64,13 +65,13 @@ func calculate(o murphi.Op, x, y int64) (int64, murphi.FailureKind) {
 	return v, 0
 }
 
-func divide(o murphi.Op, x, y int64) (int64, murphi.FailureKind) {
+func divide(o syntax.Op, x, y int64) (int64, murphi.FailureKind) {
 	switch {
 	case y == 0:
 		return 0, murphi.DivisionByZero
 	case y == -1 && x == math.MinInt64:
 		return 0, murphi.Overflow
-	case o == murphi.Div:
+	case o == syntax.Div:
 		return x / y, 0
 	}
 	return x % y, 0
@@ -78,8 +79,8 @@ func divide(o murphi.Op, x, y int64) (int64, murphi.FailureKind) {
 
 // shift drops the bits that leave the 64; a negative amount shifts the other
 // way; shifted all the way, every value is 0.
-func shift(o murphi.Op, x, y int64) int64 {
-	left := (o == murphi.Shl) == (y >= 0)
+func shift(o syntax.Op, x, y int64) int64 {
+	left := (o == syntax.Shl) == (y >= 0)
 	n := magnitude(y)
 	switch {
 	case n >= 64:

@@ -1,11 +1,11 @@
 package vm
 
-import "lockcheck/model/murphi"
+import "lockcheck/model/murphi/syntax"
 
 // branch compiles a condition for its effect on control: it jumps to l if e
 // has the value want, and goes on otherwise. Operands are evaluated from left
 // to right, and only as far as needed.
-func (c *compiler) branch(e murphi.Expr, want bool, l *label) {
+func (c *compiler) branch(e syntax.Expr, want bool, l *label) {
 	if k, ok := c.fold(e); ok {
 		if (k != 0) == want {
 			c.goTo(l)
@@ -13,39 +13,39 @@ func (c *compiler) branch(e murphi.Expr, want bool, l *label) {
 		return
 	}
 	switch e := e.(type) {
-	case *murphi.Unary:
-		if e.Op == murphi.Not {
+	case *syntax.Unary:
+		if e.Op == syntax.Not {
 			c.branch(e.X, !want, l)
 			return
 		}
-	case *murphi.Binary:
-		if e.Op <= murphi.Gt {
+	case *syntax.Binary:
+		if e.Op <= syntax.Gt {
 			c.branchBinary(e, want, l)
 			return
 		}
-	case *murphi.Cond:
+	case *syntax.Cond:
 		c.branchCond(e, want, l)
 		return
-	case *murphi.Quant:
+	case *syntax.Quant:
 		c.branchQuant(e, want, l)
 		return
-	case *murphi.Call:
+	case *syntax.Call:
 		c.branchCall(e, want, l)
 		return
-	case *murphi.IsUndefined:
+	case *syntax.IsUndefined:
 		c.branchUndefined(e, want, l)
 		return
 	}
 	c.scratch(func() { c.branchValue(e, 1, want, l) })
 }
 
-func (c *compiler) branchBinary(e *murphi.Binary, want bool, l *label) {
+func (c *compiler) branchBinary(e *syntax.Binary, want bool, l *label) {
 	switch e.Op {
-	case murphi.And:
+	case syntax.And:
 		c.both(e.X, true, e.Y, true, want, l)
-	case murphi.Or:
+	case syntax.Or:
 		c.both(e.X, false, e.Y, false, !want, l)
-	case murphi.Implies:
+	case syntax.Implies:
 		c.both(e.X, true, e.Y, false, !want, l)
 	default:
 		c.scratch(func() { c.branchCompare(e, want, l) })
@@ -53,7 +53,7 @@ func (c *compiler) branchBinary(e *murphi.Binary, want bool, l *label) {
 }
 
 // both jumps to l if "x is vx, and then y is vy" has the value want.
-func (c *compiler) both(x murphi.Expr, vx bool, y murphi.Expr, vy bool, want bool, l *label) {
+func (c *compiler) both(x syntax.Expr, vx bool, y syntax.Expr, vy bool, want bool, l *label) {
 	if !want {
 		c.branch(x, !vx, l)
 		c.branch(y, !vy, l)
@@ -65,7 +65,7 @@ func (c *compiler) both(x murphi.Expr, vx bool, y murphi.Expr, vy bool, want boo
 	c.here(skip)
 }
 
-func (c *compiler) branchCond(e *murphi.Cond, want bool, l *label) {
+func (c *compiler) branchCond(e *syntax.Cond, want bool, l *label) {
 	no, end := c.newLabel(), c.newLabel()
 	c.branch(e.C, false, no)
 	c.branch(e.X, want, l)
@@ -76,9 +76,9 @@ func (c *compiler) branchCond(e *murphi.Cond, want bool, l *label) {
 }
 
 // branchCompare compiles a comparison.
-func (c *compiler) branchCompare(e *murphi.Binary, want bool, l *label) {
+func (c *compiler) branchCompare(e *syntax.Binary, want bool, l *label) {
 	if !e.X.Of().Simple() {
-		c.branchSame(e, (e.Op == murphi.Eq) == want, l)
+		c.branchSame(e, (e.Op == syntax.Eq) == want, l)
 		return
 	}
 	op := e.Op
@@ -96,29 +96,29 @@ func (c *compiler) branchCompare(e *murphi.Binary, want bool, l *label) {
 	x := c.register(c.expr(e.X))
 	y := c.register(c.expr(e.Y))
 	in := instr{a: x, b: y}
-	if op == murphi.Gt || op == murphi.Ge {
+	if op == syntax.Gt || op == syntax.Ge {
 		op, in.a, in.b = mirrored[op], y, x
 	}
-	in.op = map[murphi.Op]opcode{murphi.Eq: opJumpEq, murphi.Ne: opJumpNe, murphi.Lt: opJumpLt, murphi.Le: opJumpLe}[op]
+	in.op = map[syntax.Op]opcode{syntax.Eq: opJumpEq, syntax.Ne: opJumpNe, syntax.Lt: opJumpLt, syntax.Le: opJumpLe}[op]
 	c.jump(in, l)
 }
 
 var (
-	negated = map[murphi.Op]murphi.Op{
-		murphi.Lt: murphi.Ge, murphi.Ge: murphi.Lt, murphi.Le: murphi.Gt, murphi.Gt: murphi.Le,
-		murphi.Eq: murphi.Ne, murphi.Ne: murphi.Eq,
+	negated = map[syntax.Op]syntax.Op{
+		syntax.Lt: syntax.Ge, syntax.Ge: syntax.Lt, syntax.Le: syntax.Gt, syntax.Gt: syntax.Le,
+		syntax.Eq: syntax.Ne, syntax.Ne: syntax.Eq,
 	}
-	mirrored = map[murphi.Op]murphi.Op{
-		murphi.Lt: murphi.Gt, murphi.Gt: murphi.Lt, murphi.Le: murphi.Ge, murphi.Ge: murphi.Le,
-		murphi.Eq: murphi.Eq, murphi.Ne: murphi.Ne,
+	mirrored = map[syntax.Op]syntax.Op{
+		syntax.Lt: syntax.Gt, syntax.Gt: syntax.Lt, syntax.Le: syntax.Ge, syntax.Ge: syntax.Le,
+		syntax.Eq: syntax.Eq, syntax.Ne: syntax.Ne,
 	}
 )
 
 // branchConstant jumps to l if "e op k".
-func (c *compiler) branchConstant(e murphi.Expr, op murphi.Op, k int64, l *label) {
+func (c *compiler) branchConstant(e syntax.Expr, op syntax.Op, k int64, l *label) {
 	switch op {
-	case murphi.Eq, murphi.Ne:
-		c.branchValue(e, k, op == murphi.Eq, l)
+	case syntax.Eq, syntax.Ne:
+		c.branchValue(e, k, op == syntax.Eq, l)
 		return
 	}
 	x := c.expr(e)
@@ -126,17 +126,17 @@ func (c *compiler) branchConstant(e murphi.Expr, op murphi.Op, k int64, l *label
 	// x <= k is x < k+1 unless k is the greatest number, which only makes the
 	// comparison always true; likewise x >= k.
 	switch op {
-	case murphi.Lt:
+	case syntax.Lt:
 		c.jump(instr{op: opJumpLtK, a: r, x: k}, l)
-	case murphi.Gt:
+	case syntax.Gt:
 		c.jump(instr{op: opJumpGtK, a: r, x: k}, l)
-	case murphi.Le:
+	case syntax.Le:
 		if k >= x.hi {
 			c.goTo(l)
 			return
 		}
 		c.jump(instr{op: opJumpLtK, a: r, x: k + 1}, l)
-	case murphi.Ge:
+	case syntax.Ge:
 		if k <= x.lo {
 			c.goTo(l)
 			return
@@ -147,7 +147,7 @@ func (c *compiler) branchConstant(e murphi.Expr, op murphi.Op, k int64, l *label
 
 // branchValue jumps to l if e has the value k (or has not, if want is false).
 // A leaf at a known place that is never undefined is compared as it is packed.
-func (c *compiler) branchValue(e murphi.Expr, k int64, want bool, l *label) {
+func (c *compiler) branchValue(e syntax.Expr, k int64, want bool, l *label) {
 	var x operand
 	if n, ok := c.knownLeaf(e); ok && !c.layout.fields[n].undef {
 		f := &c.layout.fields[n]
@@ -179,23 +179,23 @@ func (c *compiler) branchBits(f *field, code uint64, want bool, l *label) {
 
 // knownLeaf returns the leaf that a designator means, if all its indices are
 // known and within range.
-func (c *compiler) knownLeaf(e murphi.Expr) (int, bool) {
+func (c *compiler) knownLeaf(e syntax.Expr) (int, bool) {
 	p, ok := c.knownPlace(e)
 	return p.n, ok && p.kind == inState && p.typ.Simple()
 }
 
-func (c *compiler) knownPlace(e murphi.Expr) (place, bool) {
+func (c *compiler) knownPlace(e syntax.Expr) (place, bool) {
 	switch e := e.(type) {
-	case *murphi.Ident:
+	case *syntax.Ident:
 		b := c.boundTo(e.Decl)
 		return b.place, !b.constant && b.place.typ != nil && b.place.kind != byReference
-	case *murphi.FieldExpr:
+	case *syntax.FieldExpr:
 		p, ok := c.knownPlace(e.X)
 		if !ok {
 			return p, false
 		}
 		return c.step(p, c.layout.sizes.fieldOffset(p.typ, e.Field), p.typ.Fields[e.Field].Type), true
-	case *murphi.IndexExpr:
+	case *syntax.IndexExpr:
 		p, ok := c.knownPlace(e.X)
 		i, known := c.fold(e.Index)
 		if !ok || !known {
@@ -210,7 +210,7 @@ func (c *compiler) knownPlace(e murphi.Expr) (place, bool) {
 	return place{}, false
 }
 
-func (c *compiler) branchUndefined(e *murphi.IsUndefined, want bool, l *label) {
+func (c *compiler) branchUndefined(e *syntax.IsUndefined, want bool, l *label) {
 	if n, ok := c.knownLeaf(e.X); ok {
 		f := &c.layout.fields[n]
 		if f.undef && f.mask == 0 {
@@ -246,7 +246,7 @@ func (c *compiler) branchUndefined(e *murphi.IsUndefined, want bool, l *label) {
 }
 
 // branchSame compares records or arrays leaf by leaf.
-func (c *compiler) branchSame(e *murphi.Binary, want bool, l *label) {
+func (c *compiler) branchSame(e *syntax.Binary, want bool, l *label) {
 	x := c.reference(c.place(e.X))
 	y := c.reference(c.place(e.Y))
 	r := c.reg(1)

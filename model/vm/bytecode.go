@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // op is an operation. In the comments r is the register window of the running
@@ -178,7 +179,7 @@ type instr struct {
 type trap struct {
 	pc     int
 	kind   murphi.FailureKind
-	at     murphi.Node
+	at     syntax.Node
 	assert int
 }
 

@@ -1,11 +1,14 @@
 package vm
 
-import "lockcheck/model/murphi"
+import (
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
 
 // callContext says where the function being compiled leaves its result and
 // what `return` does.
 type callContext struct {
-	fn     *murphi.Func // nil in a rule
+	fn     *syntax.Func // nil in a rule
 	result place
 	end    *label
 	real   bool   // compiled once, called by opCall: ends with opReturn
@@ -16,7 +19,7 @@ type callContext struct {
 // inPlace reports whether a call of f is compiled where it stands. In
 // functions that are really called every call is real, so that the nesting of
 // calls is counted as the model nests them.
-func (c *compiler) inPlace(f *murphi.Func) bool {
+func (c *compiler) inPlace(f *syntax.Func) bool {
 	if c.fn != nil && c.fn.real {
 		return false
 	}
@@ -24,7 +27,7 @@ func (c *compiler) inPlace(f *murphi.Func) bool {
 }
 
 // call compiles a call whose result, if there is one, is a simple value.
-func (c *compiler) call(f *murphi.Func, args []murphi.Expr, at murphi.Node) operand {
+func (c *compiler) call(f *syntax.Func, args []syntax.Expr, at syntax.Node) operand {
 	var result place
 	if f.ResultType != nil {
 		result = place{kind: inRegister, n: int(c.reg(1)), typ: f.ResultType}
@@ -38,7 +41,7 @@ func (c *compiler) call(f *murphi.Func, args []murphi.Expr, at murphi.Node) oper
 }
 
 // callInto compiles a call that leaves its result in registers of the caller.
-func (c *compiler) callInto(result place, f *murphi.Func, args []murphi.Expr, at murphi.Node) {
+func (c *compiler) callInto(result place, f *syntax.Func, args []syntax.Expr, at syntax.Node) {
 	c.scratch(func() {
 		if c.inPlace(f) {
 			c.body(c.context(callContext{fn: f, result: result, end: c.newLabel()}), c.arguments(f, args), at)
@@ -49,7 +52,7 @@ func (c *compiler) callInto(result place, f *murphi.Func, args []murphi.Expr, at
 }
 
 // branchCall compiles the call of a boolean function as a condition.
-func (c *compiler) branchCall(e *murphi.Call, want bool, l *label) {
+func (c *compiler) branchCall(e *syntax.Call, want bool, l *label) {
 	c.scratch(func() {
 		if c.inPlace(e.Func) {
 			ctx := c.context(callContext{fn: e.Func, end: c.newLabel(), branch: l, want: want})
@@ -63,7 +66,7 @@ func (c *compiler) branchCall(e *murphi.Call, want bool, l *label) {
 // arguments evaluates the arguments of a call compiled in place and returns
 // what the parameters stand for.
 // They are good until the next call is compiled.
-func (c *compiler) arguments(f *murphi.Func, args []murphi.Expr) []binding {
+func (c *compiler) arguments(f *syntax.Func, args []syntax.Expr) []binding {
 	from := len(c.args)
 	for i, p := range f.Params {
 		switch {
@@ -92,7 +95,7 @@ func (c *compiler) arguments(f *murphi.Func, args []murphi.Expr) []binding {
 
 // argument evaluates an argument of a simple type, passed by value. A
 // designator may be undefined; then so is the parameter.
-func (c *compiler) argument(e murphi.Expr, t *murphi.Type) (o operand, maybeUndefined bool) {
+func (c *compiler) argument(e syntax.Expr, t *syntax.Type) (o operand, maybeUndefined bool) {
 	if _, known := c.fold(e); known || !isDesignator(e) {
 		return c.checked(c.expr(e), t, murphi.ValueOutOfRange, e), false
 	}
@@ -111,7 +114,7 @@ func (c *compiler) argument(e murphi.Expr, t *murphi.Type) (o operand, maybeUnde
 
 // body compiles the body of a function with its parameters bound, and counts
 // the call.
-func (c *compiler) body(ctx *callContext, params []binding, at murphi.Node) {
+func (c *compiler) body(ctx *callContext, params []binding, at syntax.Node) {
 	f := ctx.fn
 	for i, p := range f.Params {
 		c.refuseWide(p.Name, p.Type)
@@ -151,9 +154,9 @@ func (c *compiler) context(x callContext) *callContext {
 }
 
 // locals declares local variables, undefined at first.
-func (c *compiler) locals(items []murphi.Item) {
+func (c *compiler) locals(items []syntax.Item) {
 	for _, it := range items {
-		if v, ok := it.(*murphi.VarDecl); ok {
+		if v, ok := it.(*syntax.VarDecl); ok {
 			c.refuseWide(v.Name, v.Type)
 			p := c.declare(v.Type)
 			c.bind(v, binding{place: p})
@@ -163,7 +166,7 @@ func (c *compiler) locals(items []murphi.Item) {
 }
 
 // returns compiles a return statement in the function at hand, or in a rule.
-func (c *compiler) returns(s *murphi.ReturnStmt) {
+func (c *compiler) returns(s *syntax.ReturnStmt) {
 	ctx := c.fn
 	switch {
 	case s.X == nil:
@@ -182,7 +185,7 @@ func (c *compiler) returns(s *murphi.ReturnStmt) {
 
 // realCall compiles a call by opCall. The window of the callee begins where
 // its arguments lie, above all registers in use.
-func (c *compiler) realCall(result place, f *murphi.Func, args []murphi.Expr, at murphi.Node) {
+func (c *compiler) realCall(result place, f *syntax.Func, args []syntax.Expr, at syntax.Node) {
 	window := c.reg(c.windowSize(f))
 	slot := int(window)
 	for i, p := range f.Params {
@@ -209,14 +212,14 @@ func (c *compiler) realCall(result place, f *murphi.Func, args []murphi.Expr, at
 }
 
 // window is the number of registers that a parameter takes.
-func (c *compiler) window(p *murphi.Param) int {
+func (c *compiler) window(p *syntax.Param) int {
 	if p.Var {
 		return 1
 	}
 	return c.layout.sizes.of(p.Type)
 }
 
-func (c *compiler) windowSize(f *murphi.Func) int {
+func (c *compiler) windowSize(f *syntax.Func) int {
 	n := 0
 	for _, p := range f.Params {
 		n += c.window(p)
@@ -229,7 +232,7 @@ func (c *compiler) windowSize(f *murphi.Func) int {
 
 // function returns the number of a really called function; its code comes
 // later, in compileFunctions.
-func (c *compiler) function(f *murphi.Func) int {
+func (c *compiler) function(f *syntax.Func) int {
 	n, ok := c.funcsOf[f]
 	if !ok {
 		n = len(c.funcs)

@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // chooser is a rule that chooses ordinals: the machine tries its instances
@@ -59,7 +60,7 @@ func (c *compiler) bindLead(ch *chooser) {
 func (c *compiler) hoist(ch *chooser, next *label) {
 	r := ch.table.rule
 	c.counting = c.ruleCost(r).steps > murphi.MaxInstructions
-	aliased := slices.ContainsFunc(r.Scope, func(d murphi.Decl) bool { _, ok := d.(*murphi.AliasDecl); return ok })
+	aliased := slices.ContainsFunc(r.Scope, func(d syntax.Decl) bool { _, ok := d.(*syntax.AliasDecl); return ok })
 	if r.Guard == nil || c.counting || aliased {
 		return
 	}
@@ -82,10 +83,10 @@ func (c *compiler) hoist(ch *chooser, next *label) {
 
 // mentions reports whether an expression depends on a parameter that is no
 // constant.
-func (ch *chooser) mentions(e murphi.Expr) bool {
+func (ch *chooser) mentions(e syntax.Expr) bool {
 	found := false
-	murphi.InspectExpr(e, func(e murphi.Expr) bool {
-		if id, ok := e.(*murphi.Ident); ok {
+	syntax.InspectExpr(e, func(e syntax.Expr) bool {
+		if id, ok := e.(*syntax.Ident); ok {
 			for _, p := range ch.table.params[ch.lead:] {
 				found = found || id.Decl == p.q
 			}
@@ -117,23 +118,23 @@ func (c *compiler) chooser(ch chooser) {
 
 // choices counts what a rule may add to the ordinals of each type: mints, as they
 // stand in the text, and choices.
-func choices(r *murphi.Rule) map[*murphi.Type]int64 {
-	n := map[*murphi.Type]int64{}
+func choices(r *syntax.Rule) map[*syntax.Type]int64 {
+	n := map[*syntax.Type]int64{}
 	for _, q := range r.Params {
 		if q.Type.Ordinal {
 			n[q.Type]++
 		}
 	}
-	seen := map[*murphi.Func]bool{}
-	var stmts func([]murphi.Stmt)
-	expr := func(e murphi.Expr) {
-		murphi.InspectExpr(e, func(e murphi.Expr) bool {
+	seen := map[*syntax.Func]bool{}
+	var stmts func([]syntax.Stmt)
+	expr := func(e syntax.Expr) {
+		syntax.InspectExpr(e, func(e syntax.Expr) bool {
 			switch e := e.(type) {
-			case *murphi.Binary:
-				if e.Op == murphi.Add && e.Of().Ordinal {
+			case *syntax.Binary:
+				if e.Op == syntax.Add && e.Of().Ordinal {
 					n[e.Of()]++
 				}
-			case *murphi.Call:
+			case *syntax.Call:
 				if !seen[e.Func] {
 					seen[e.Func] = true
 					stmts(e.Func.Body)
@@ -142,9 +143,9 @@ func choices(r *murphi.Rule) map[*murphi.Type]int64 {
 			return true
 		})
 	}
-	stmts = func(list []murphi.Stmt) {
-		murphi.InspectStmts(list, func(s murphi.Stmt) {
-			if s, ok := s.(*murphi.CallStmt); ok && !seen[s.Func] {
+	stmts = func(list []syntax.Stmt) {
+		syntax.InspectStmts(list, func(s syntax.Stmt) {
+			if s, ok := s.(*syntax.CallStmt); ok && !seen[s.Func] {
 				seen[s.Func] = true
 				stmts(s.Func.Body)
 			}

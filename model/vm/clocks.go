@@ -4,7 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model"
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 var _ model.Timed = (*Program)(nil)
@@ -30,8 +30,8 @@ func (p *Program) compileClocks(l *layout) ([]*table, error) {
 			continue
 		}
 		of := *r
-		of.Params = slices.DeleteFunc(slices.Clone(r.Params), func(q *murphi.Quantifier) bool { return q.Type.Ordinal })
-		tables, err := p.tables([]*murphi.Rule{&of}, l)
+		of.Params = slices.DeleteFunc(slices.Clone(r.Params), func(q *syntax.Quantifier) bool { return q.Type.Ordinal })
+		tables, err := p.tables([]*syntax.Rule{&of}, l)
 		if err != nil {
 			return nil, err
 		}
@@ -43,8 +43,8 @@ func (p *Program) compileClocks(l *layout) ([]*table, error) {
 			continue
 		}
 		condition := *r // a cover: where it fails it is false
-		condition.Kind, condition.Prop, condition.Guard, condition.Expr = murphi.Property, murphi.Cover, nil, d.While
-		if tables, err = p.tables([]*murphi.Rule{&condition}, l); err != nil {
+		condition.Kind, condition.Prop, condition.Guard, condition.Expr = syntax.Property, syntax.Cover, nil, d.While
+		if tables, err = p.tables([]*syntax.Rule{&condition}, l); err != nil {
 			return nil, err
 		}
 		conditions = append(conditions, tables[0])
@@ -149,15 +149,15 @@ func (p *Program) Restarts(list []int, instance uint32) []int {
 
 // argument is the value of an argument of `restarts`: a parameter of the rule,
 // whose values are own, or a constant.
-func (t *table) argument(e murphi.Expr, own []int64) int64 {
-	if id, ok := e.(*murphi.Ident); ok {
+func (t *table) argument(e syntax.Expr, own []int64) int64 {
+	if id, ok := e.(*syntax.Ident); ok {
 		for i := range t.params {
 			if id.Decl == t.params[i].q {
 				return own[i]
 			}
 		}
 	}
-	v, ok := murphi.ConstValue(e)
+	v, ok := syntax.ConstValue(e)
 	if !ok {
 		panic("vm: an argument of restarts is no constant")
 	}

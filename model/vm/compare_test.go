@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/naive"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // general makes the compiler specialise nothing: parameters, loop variables
@@ -46,7 +47,7 @@ type searcher struct {
 type sighting struct {
 	level int
 	kind  murphi.FailureKind
-	at    murphi.Span
+	at    syntax.Span
 }
 
 func searchAll(t *testing.T, p *Program) *searcher {
@@ -117,10 +118,10 @@ func (s *searcher) evaluateState(st []uint64, depth int) {
 		for range p.Instances {
 			v := s.ev.Values[at]
 			at++
-			if p.Kind == murphi.Cover && v {
+			if p.Kind == syntax.Cover && v {
 				note(s.covers, p.Name, depth)
 			}
-			if p.Kind == murphi.Invariant && !v {
+			if p.Kind == syntax.Invariant && !v {
 				note(s.verdicts, p.Name, depth)
 			}
 		}
@@ -150,7 +151,7 @@ func lines(m map[string]int) []string {
 
 // oracle runs the naive interpreter. An invariant that is never violated
 // keeps it going to the end; only an error of the model stops it: depth -1.
-func oracle(m *murphi.Model, symmetry, ranks bool) (report, []sighting) {
+func oracle(m *syntax.Model, symmetry, ranks bool) (report, []sighting) {
 	o := naive.Check(m, naive.Options{Symmetry: symmetry, Ranks: ranks})
 	if f := o.Spec; f != nil {
 		return report{Depth: -1}, []sighting{{len(f.Steps), f.Failure.Kind, f.Failure.At}}

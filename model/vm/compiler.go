@@ -7,6 +7,7 @@ import (
 	"strconv"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // limits steer how much the compiler specialises. Tests lower them to run
@@ -27,15 +28,15 @@ var defaultLimits = limits{instances: 1024, unroll: 2000, inline: 12, code: 40_0
 // are known are bound to constants, so one rule yields code per instance.
 type compiler struct {
 	*bytecode
-	model    *murphi.Model
+	model    *syntax.Model
 	ranks    bool
 	limits   limits
 	costs    *costs
-	bound    []binding            // by number (see murphi.NumberOf)
-	mutable  map[murphi.Decl]bool // loop variables and parameters that are assigned
-	funcsOf  map[*murphi.Func]int // index in bytecode.funcs
-	pending  []*murphi.Func       // functions called but not compiled yet
-	ordinal  map[*murphi.Type]int // index in bytecode.ordinals
+	bound    []binding            // by number (see syntax.NumberOf)
+	mutable  map[syntax.Decl]bool // loop variables and parameters that are assigned
+	funcsOf  map[*syntax.Func]int // index in bytecode.funcs
+	pending  []*syntax.Func       // functions called but not compiled yet
+	ordinal  map[*syntax.Type]int // index in bytecode.ordinals
 	fn       *callContext         // the function being compiled, in place or not
 	depth    int                  // nesting of calls compiled in place
 	counting bool                 // count the model's instructions
@@ -62,8 +63,8 @@ type binding struct {
 }
 
 // bind makes a name stand for something.
-func (c *compiler) bind(d murphi.Decl, b binding) {
-	n := murphi.NumberOf(d)
+func (c *compiler) bind(d syntax.Decl, b binding) {
+	n := syntax.NumberOf(d)
 	if n == 0 {
 		c.fail("a name has no number")
 		return
@@ -72,7 +73,7 @@ func (c *compiler) bind(d murphi.Decl, b binding) {
 }
 
 // boundTo is what a name stands for.
-func (c *compiler) boundTo(d murphi.Decl) *binding { return &c.bound[murphi.NumberOf(d)] }
+func (c *compiler) boundTo(d syntax.Decl) *binding { return &c.bound[syntax.NumberOf(d)] }
 
 // label is a place in the code that jumps may name before it is known. Until then
 // each of these jumps has in its t the place of the one before.
@@ -88,7 +89,7 @@ func (p *Program) newCompiler(l *layout) *compiler {
 		model:    m, ranks: p.ranked(), limits: p.opt.limits,
 		costs: p.costs, mutable: p.mutable,
 		bound:   make([]binding, m.Numbers),
-		funcsOf: map[*murphi.Func]int{}, ordinal: map[*murphi.Type]int{},
+		funcsOf: map[*syntax.Func]int{}, ordinal: map[*syntax.Type]int{},
 		next: 1, used: 1,
 	}
 	for i, v := range m.Vars {
@@ -119,7 +120,7 @@ func (c *compiler) emit(in instr) int {
 }
 
 // emitTrap appends an instruction that may fail.
-func (c *compiler) emitTrap(in instr, kind murphi.FailureKind, at murphi.Node) {
+func (c *compiler) emitTrap(in instr, kind murphi.FailureKind, at syntax.Node) {
 	c.traps = append(c.traps, trap{pc: c.emit(in), kind: kind, at: at, assert: -1})
 }
 
@@ -202,15 +203,15 @@ func (c *compiler) scratch(body func()) {
 }
 
 // refuseWide refuses variables of a type that contains [Undefined].
-func (c *compiler) refuseWide(name string, t *murphi.Type) {
+func (c *compiler) refuseWide(name string, t *syntax.Type) {
 	switch t.Kind {
-	case murphi.Record:
+	case syntax.Record:
 		for _, f := range t.Fields {
 			c.refuseWide(name+"."+f.Name, f.Type)
 		}
-	case murphi.Array:
+	case syntax.Array:
 		c.refuseWide(name, t.Elem)
-	case murphi.Range:
+	case syntax.Range:
 		if t.Lo == Undefined {
 			c.fail("the range of %s is too wide", name)
 		}
@@ -218,7 +219,7 @@ func (c *compiler) refuseWide(name string, t *murphi.Type) {
 }
 
 // declare gives a variable of type t registers of its own.
-func (c *compiler) declare(t *murphi.Type) place {
+func (c *compiler) declare(t *syntax.Type) place {
 	p := place{kind: inRegister, n: int(c.reg(c.layout.sizes.of(t))), typ: t, local: true}
 	c.track(p)
 	return p
@@ -233,15 +234,15 @@ func (c *compiler) track(p place) {
 }
 
 // trackPart returns the first register after a part of type t.
-func (c *compiler) trackPart(t *murphi.Type, reg int) int {
+func (c *compiler) trackPart(t *syntax.Type, reg int) int {
 	switch {
-	case t.Kind == murphi.Array:
+	case t.Kind == syntax.Array:
 		lo, hi := t.Index.Bounds()
 		for ; lo <= hi; lo++ {
 			reg = c.trackPart(t.Elem, reg)
 		}
 		return reg
-	case t.Kind == murphi.Record:
+	case t.Kind == syntax.Record:
 		for _, f := range t.Fields {
 			reg = c.trackPart(f.Type, reg)
 		}

@@ -1,6 +1,9 @@
 package vm
 
-import "lockcheck/model/murphi"
+import (
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
 
 // cost estimates code before it is compiled: how many tree nodes it amounts
 // to, with loops unrolled and calls compiled in place, and how many instructions of the model
@@ -29,17 +32,17 @@ func (k *costs) rounds(body cost, n int64) cost {
 // costs remembers the cost of functions.
 type costs struct {
 	unroll int64 // see limits
-	funcs  map[*murphi.Func]cost
-	self   map[*murphi.Func]bool // calls itself
+	funcs  map[*syntax.Func]cost
+	self   map[*syntax.Func]bool // calls itself
 }
 
 func newCosts(unroll int64) *costs {
-	return &costs{unroll, map[*murphi.Func]cost{}, map[*murphi.Func]bool{}}
+	return &costs{unroll, map[*syntax.Func]cost{}, map[*syntax.Func]bool{}}
 }
 
 // function returns the cost of one call of f. A function that calls itself is
 // unbounded; others can only call functions declared before them.
-func (k *costs) function(f *murphi.Func) cost {
+func (k *costs) function(f *syntax.Func) cost {
 	if got, ok := k.funcs[f]; ok {
 		return got
 	}
@@ -51,7 +54,7 @@ func (k *costs) function(f *murphi.Func) cost {
 }
 
 // call returns the cost of a call: of the body if that is compiled in place.
-func (k *costs) call(f *murphi.Func) cost {
+func (k *costs) call(f *syntax.Func) cost {
 	got := k.function(f)
 	if got.nodes > k.unroll {
 		got.nodes = 1
@@ -60,27 +63,27 @@ func (k *costs) call(f *murphi.Func) cost {
 }
 
 // recursive reports whether f calls itself.
-func (k *costs) recursive(f *murphi.Func) bool {
+func (k *costs) recursive(f *syntax.Func) bool {
 	k.function(f)
 	return k.self[f]
 }
 
 // calls reports whether the statements call f.
-func calls(list []murphi.Stmt, f *murphi.Func) bool {
+func calls(list []syntax.Stmt, f *syntax.Func) bool {
 	found := false
-	expr := func(e murphi.Expr) {
-		murphi.InspectExpr(e, func(e murphi.Expr) bool {
-			if e, ok := e.(*murphi.Call); ok && e.Func == f {
+	expr := func(e syntax.Expr) {
+		syntax.InspectExpr(e, func(e syntax.Expr) bool {
+			if e, ok := e.(*syntax.Call); ok && e.Func == f {
 				found = true
 			}
 			return !found
 		})
 	}
-	murphi.InspectStmts(list, func(s murphi.Stmt) {
+	syntax.InspectStmts(list, func(s syntax.Stmt) {
 		switch s := s.(type) {
-		case *murphi.CallStmt:
+		case *syntax.CallStmt:
 			found = found || s.Func == f
-		case *murphi.AliasStmt:
+		case *syntax.AliasStmt:
 			for _, a := range s.Aliases {
 				expr(a.Value)
 			}
@@ -89,7 +92,7 @@ func calls(list []murphi.Stmt, f *murphi.Func) bool {
 	return found
 }
 
-func (k *costs) exprs(list []murphi.Expr) cost {
+func (k *costs) exprs(list []syntax.Expr) cost {
 	var sum cost
 	for _, e := range list {
 		sum = sum.plus(k.expr(e))
@@ -97,32 +100,32 @@ func (k *costs) exprs(list []murphi.Expr) cost {
 	return sum
 }
 
-func (k *costs) expr(e murphi.Expr) cost {
+func (k *costs) expr(e syntax.Expr) cost {
 	sum := cost{nodes: 1}
 	switch e := e.(type) {
-	case *murphi.FieldExpr:
+	case *syntax.FieldExpr:
 		return sum.plus(k.expr(e.X))
-	case *murphi.IndexExpr:
+	case *syntax.IndexExpr:
 		return sum.plus(k.expr(e.X)).plus(k.expr(e.Index))
-	case *murphi.Unary:
+	case *syntax.Unary:
 		return sum.plus(k.expr(e.X))
-	case *murphi.Binary:
+	case *syntax.Binary:
 		return sum.plus(k.expr(e.X)).plus(k.expr(e.Y))
-	case *murphi.Cond:
+	case *syntax.Cond:
 		return sum.plus(k.expr(e.C)).plus(k.expr(e.X)).plus(k.expr(e.Y))
-	case *murphi.Quant:
+	case *syntax.Quant:
 		return sum.plus(k.bounds(e.Var)).plus(k.rounds(k.expr(e.Body), e.Var.Count()))
-	case *murphi.Call:
+	case *syntax.Call:
 		return sum.plus(k.exprs(e.Args)).plus(k.call(e.Func))
-	case *murphi.IsUndefined:
+	case *syntax.IsUndefined:
 		return sum.plus(k.expr(e.X))
 	}
 	return sum
 }
 
-func (k *costs) bounds(q *murphi.Quantifier) cost {
+func (k *costs) bounds(q *syntax.Quantifier) cost {
 	var sum cost
-	for _, e := range []murphi.Expr{q.From, q.To, q.By} {
+	for _, e := range []syntax.Expr{q.From, q.To, q.By} {
 		if e != nil {
 			sum = sum.plus(k.expr(e))
 		}
@@ -130,7 +133,7 @@ func (k *costs) bounds(q *murphi.Quantifier) cost {
 	return sum
 }
 
-func (k *costs) stmts(list []murphi.Stmt) cost {
+func (k *costs) stmts(list []syntax.Stmt) cost {
 	var sum cost
 	for _, s := range list {
 		sum = sum.plus(k.stmt(s))
@@ -138,44 +141,44 @@ func (k *costs) stmts(list []murphi.Stmt) cost {
 	return sum
 }
 
-func (k *costs) stmt(s murphi.Stmt) cost {
+func (k *costs) stmt(s syntax.Stmt) cost {
 	sum := cost{nodes: 1}
 	switch s := s.(type) {
-	case *murphi.Assign:
+	case *syntax.Assign:
 		return sum.plus(k.expr(s.Dst)).plus(k.expr(s.Src))
-	case *murphi.PropStmt:
+	case *syntax.PropStmt:
 		return sum.plus(k.expr(s.Expr))
-	case *murphi.AliasStmt:
+	case *syntax.AliasStmt:
 		for _, a := range s.Aliases {
 			sum = sum.plus(k.expr(a.Value))
 		}
 		return sum.plus(k.stmts(s.Body))
-	case *murphi.ClearStmt:
+	case *syntax.ClearStmt:
 		return sum.plus(k.expr(s.X))
-	case *murphi.UndefineStmt:
+	case *syntax.UndefineStmt:
 		return sum.plus(k.expr(s.X))
-	case *murphi.ForStmt:
+	case *syntax.ForStmt:
 		return sum.plus(k.bounds(s.Var)).plus(k.rounds(k.stmts(s.Body), s.Var.Count()))
-	case *murphi.IfStmt:
+	case *syntax.IfStmt:
 		for _, cl := range s.Clauses {
 			if cl.Cond != nil {
 				sum = sum.plus(k.expr(cl.Cond))
 			}
 			sum = sum.plus(k.stmts(cl.Body))
 		}
-	case *murphi.PutStmt:
+	case *syntax.PutStmt:
 		if s.X != nil {
 			return sum.plus(k.expr(s.X))
 		}
-	case *murphi.ReturnStmt:
+	case *syntax.ReturnStmt:
 		if s.X != nil {
 			return sum.plus(k.expr(s.X))
 		}
-	case *murphi.CallStmt:
+	case *syntax.CallStmt:
 		return sum.plus(k.exprs(s.Args)).plus(k.call(s.Func))
-	case *murphi.WhileStmt:
+	case *syntax.WhileStmt:
 		return sum.plus(k.expr(s.Cond)).plus(k.stmts(s.Body)).plus(cost{steps: much})
-	case *murphi.SwitchStmt:
+	case *syntax.SwitchStmt:
 		sum = sum.plus(k.expr(s.X))
 		for _, cs := range s.Cases {
 			sum = sum.plus(k.exprs(cs.Labels)).plus(k.stmts(cs.Body))

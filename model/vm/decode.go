@@ -3,13 +3,13 @@ package vm
 import (
 	"strconv"
 
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // Value is the value of a simple variable, or a simple part of one.
 type Value struct {
 	Path    string // "at[0].phase"; scalarset indices count from 0
-	Type    *murphi.Type
+	Type    *syntax.Type
 	N       int64 // a number, or the index of an enum member or scalarset value
 	Defined bool
 }
@@ -35,7 +35,7 @@ func (v Value) String() string {
 	switch {
 	case !v.Defined:
 		text = "undefined"
-	case v.Type.Kind == murphi.Enum:
+	case v.Type.Kind == syntax.Enum:
 		text = v.Type.Members[v.N].Name
 	}
 	return v.Path + "=" + text

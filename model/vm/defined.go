@@ -4,7 +4,7 @@ import (
 	"strconv"
 	"strings"
 
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // definedness finds the slots that the rules may make undefined. A slot is a
@@ -14,7 +14,7 @@ import (
 // array takes over what may be undefined in the one copied, and everything if
 // that comes from a local variable or a call.
 type definedness struct {
-	args   map[*murphi.Param][]murphi.Expr // what by-reference parameters may stand for
+	args   map[*syntax.Param][]syntax.Expr // what by-reference parameters may stand for
 	undef  []string                        // prefixes of slots
 	copies []copying
 }
@@ -24,10 +24,10 @@ type copying struct{ dst, src string }
 
 // undefinable returns a predicate on slots: may a rule make it undefined?
 // base tells which slots are undefined in a start state.
-func undefinable(m *murphi.Model, l *layout, base map[string]bool) map[string]bool {
-	d := &definedness{args: map[*murphi.Param][]murphi.Expr{}}
-	d.visit(m, d.noteArgs, func(murphi.Stmt) {})
-	d.visit(m, func(murphi.Expr) {}, d.noteStmt)
+func undefinable(m *syntax.Model, l *layout, base map[string]bool) map[string]bool {
+	d := &definedness{args: map[*syntax.Param][]syntax.Expr{}}
+	d.visit(m, d.noteArgs, func(syntax.Stmt) {})
+	d.visit(m, func(syntax.Expr) {}, d.noteStmt)
 	undef := map[string]bool{}
 	for slot := range base {
 		undef[slot] = true
@@ -62,41 +62,41 @@ func within(slot, prefix string) (string, bool) {
 }
 
 // visit calls stmt and expr for everything that a rule may run.
-func (d *definedness) visit(m *murphi.Model, expr func(murphi.Expr), stmt func(murphi.Stmt)) {
-	deep := func(e murphi.Expr) {
-		murphi.InspectExpr(e, func(e murphi.Expr) bool { expr(e); return true })
+func (d *definedness) visit(m *syntax.Model, expr func(syntax.Expr), stmt func(syntax.Stmt)) {
+	deep := func(e syntax.Expr) {
+		syntax.InspectExpr(e, func(e syntax.Expr) bool { expr(e); return true })
 	}
-	each := func(s murphi.Stmt) {
+	each := func(s syntax.Stmt) {
 		stmt(s)
-		if a, ok := s.(*murphi.AliasStmt); ok {
+		if a, ok := s.(*syntax.AliasStmt); ok {
 			for _, a := range a.Aliases {
 				deep(a.Value)
 			}
 		}
-		if call, ok := s.(*murphi.CallStmt); ok {
+		if call, ok := s.(*syntax.CallStmt); ok {
 			d.pass(call.Func, call.Args)
 		}
 	}
 	for _, f := range m.Funcs {
-		murphi.InspectStmts(f.Body, each, deep)
+		syntax.InspectStmts(f.Body, each, deep)
 	}
 	for _, r := range m.Rules {
 		for _, a := range r.Scope {
-			if a, ok := a.(*murphi.AliasDecl); ok {
+			if a, ok := a.(*syntax.AliasDecl); ok {
 				deep(a.Value)
 			}
 		}
-		murphi.InspectStmts(r.Body, each, deep)
+		syntax.InspectStmts(r.Body, each, deep)
 	}
 }
 
-func (d *definedness) noteArgs(e murphi.Expr) {
-	if call, ok := e.(*murphi.Call); ok {
+func (d *definedness) noteArgs(e syntax.Expr) {
+	if call, ok := e.(*syntax.Call); ok {
 		d.pass(call.Func, call.Args)
 	}
 }
 
-func (d *definedness) pass(f *murphi.Func, args []murphi.Expr) {
+func (d *definedness) pass(f *syntax.Func, args []syntax.Expr) {
 	for i, p := range f.Params {
 		if p.Var {
 			d.args[p] = append(d.args[p], args[i])
@@ -104,12 +104,12 @@ func (d *definedness) pass(f *murphi.Func, args []murphi.Expr) {
 	}
 }
 
-func (d *definedness) noteStmt(s murphi.Stmt) {
+func (d *definedness) noteStmt(s syntax.Stmt) {
 	switch s := s.(type) {
-	case *murphi.UndefineStmt:
+	case *syntax.UndefineStmt:
 		prefixes, _ := d.prefixes(s.X, nil)
 		d.undef = append(d.undef, prefixes...)
-	case *murphi.Assign:
+	case *syntax.Assign:
 		if s.Dst.Of().Simple() {
 			return
 		}
@@ -128,29 +128,29 @@ func (d *definedness) noteStmt(s murphi.Stmt) {
 
 // prefixes returns the parts of the state that an expression may mean. known
 // is false if it may mean something else.
-func (d *definedness) prefixes(e murphi.Expr, within []*murphi.Param) (list []string, known bool) {
+func (d *definedness) prefixes(e syntax.Expr, within []*syntax.Param) (list []string, known bool) {
 	switch e := e.(type) {
-	case *murphi.FieldExpr:
+	case *syntax.FieldExpr:
 		inner, known := d.prefixes(e.X, within)
 		for _, p := range inner {
 			list = append(list, p+"."+e.Name)
 		}
 		return list, known
-	case *murphi.IndexExpr:
+	case *syntax.IndexExpr:
 		return d.prefixes(e.X, within)
-	case *murphi.Cond:
+	case *syntax.Cond:
 		x, known1 := d.prefixes(e.X, within)
 		y, known2 := d.prefixes(e.Y, within)
 		return append(x, y...), known1 && known2
-	case *murphi.Ident:
+	case *syntax.Ident:
 		switch decl := e.Decl.(type) {
-		case *murphi.AliasDecl:
+		case *syntax.AliasDecl:
 			return d.prefixes(decl.Value, within)
-		case *murphi.VarDecl:
+		case *syntax.VarDecl:
 			if !decl.Local {
 				return []string{strconv.Itoa(decl.Slot)}, true
 			}
-		case *murphi.Param:
+		case *syntax.Param:
 			return d.arguments(decl, within)
 		}
 	}
@@ -159,7 +159,7 @@ func (d *definedness) prefixes(e murphi.Expr, within []*murphi.Param) (list []st
 
 // arguments returns the parts of the state that a by-reference parameter may
 // stand for, calls within calls included.
-func (d *definedness) arguments(p *murphi.Param, within []*murphi.Param) (list []string, known bool) {
+func (d *definedness) arguments(p *syntax.Param, within []*syntax.Param) (list []string, known bool) {
 	for _, q := range within {
 		if q == p {
 			return nil, true

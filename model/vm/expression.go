@@ -4,31 +4,32 @@ import (
 	"math"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // expr compiles an expression of a simple type and returns its value.
-func (c *compiler) expr(e murphi.Expr) operand {
+func (c *compiler) expr(e syntax.Expr) operand {
 	if k, ok := c.fold(e); ok {
 		return constant(k)
 	}
 	switch e := e.(type) {
-	case *murphi.Ident, *murphi.FieldExpr, *murphi.IndexExpr:
+	case *syntax.Ident, *syntax.FieldExpr, *syntax.IndexExpr:
 		return c.load(c.place(e), e)
-	case *murphi.Unary:
-		if e.Op == murphi.Not {
+	case *syntax.Unary:
+		if e.Op == syntax.Not {
 			return c.boolean(e)
 		}
 		return c.unary(e)
-	case *murphi.Binary:
-		if e.Op <= murphi.Gt {
+	case *syntax.Binary:
+		if e.Op <= syntax.Gt {
 			return c.boolean(e)
 		}
 		return c.binary(e)
-	case *murphi.Cond:
+	case *syntax.Cond:
 		return c.conditional(e)
-	case *murphi.Quant, *murphi.IsUndefined:
+	case *syntax.Quant, *syntax.IsUndefined:
 		return c.boolean(e)
-	case *murphi.Call:
+	case *syntax.Call:
 		return c.call(e.Func, e.Args, e)
 	}
 	c.fail("%T is no expression of a simple type", e)
@@ -36,7 +37,7 @@ func (c *compiler) expr(e murphi.Expr) operand {
 }
 
 // boolean turns a condition into a value.
-func (c *compiler) boolean(e murphi.Expr) operand {
+func (c *compiler) boolean(e syntax.Expr) operand {
 	r := c.reg(1)
 	no, end := c.newLabel(), c.newLabel()
 	c.branch(e, false, no)
@@ -49,7 +50,7 @@ func (c *compiler) boolean(e murphi.Expr) operand {
 }
 
 // conditional compiles C ? X : Y.
-func (c *compiler) conditional(e *murphi.Cond) operand {
+func (c *compiler) conditional(e *syntax.Cond) operand {
 	if k, ok := c.fold(e.C); ok {
 		if k != 0 {
 			return c.expr(e.X)
@@ -69,10 +70,10 @@ func (c *compiler) conditional(e *murphi.Cond) operand {
 	return inReg(r, min(x.lo, y.lo), max(x.hi, y.hi))
 }
 
-func (c *compiler) unary(e *murphi.Unary) operand {
+func (c *compiler) unary(e *syntax.Unary) operand {
 	x := c.expr(e.X)
 	r := c.reg(1)
-	if e.Op == murphi.BitNot {
+	if e.Op == syntax.BitNot {
 		c.emit(instr{op: opBitNot, a: r, b: c.register(x)})
 		return inReg(r, ^x.hi, ^x.lo)
 	}
@@ -83,14 +84,14 @@ func (c *compiler) unary(e *murphi.Unary) operand {
 	return inReg(r, -x.hi, -x.lo)
 }
 
-var arithmetic = map[murphi.Op]opcode{
-	murphi.Add: opAdd, murphi.Sub: opSub, murphi.Mul: opMul, murphi.Div: opDiv, murphi.Mod: opMod,
-	murphi.Shl: opShl, murphi.Shr: opShr,
-	murphi.BitOr: opBitOr, murphi.BitAnd: opBitAnd, murphi.BitXor: opBitXor,
+var arithmetic = map[syntax.Op]opcode{
+	syntax.Add: opAdd, syntax.Sub: opSub, syntax.Mul: opMul, syntax.Div: opDiv, syntax.Mod: opMod,
+	syntax.Shl: opShl, syntax.Shr: opShr,
+	syntax.BitOr: opBitOr, syntax.BitAnd: opBitAnd, syntax.BitXor: opBitXor,
 }
 
-func (c *compiler) binary(e *murphi.Binary) operand {
-	if e.Op == murphi.Add && e.Of().Ordinal {
+func (c *compiler) binary(e *syntax.Binary) operand {
+	if e.Op == syntax.Add && e.Of().Ordinal {
 		return c.mint(e)
 	}
 	x := c.expr(e.X)
@@ -100,14 +101,14 @@ func (c *compiler) binary(e *murphi.Binary) operand {
 	in := instr{op: arithmetic[e.Op], a: r}
 	exact := lo > math.MinInt64 && hi < math.MaxInt64
 	switch {
-	case exact && y.constant && (e.Op == murphi.Add || e.Op == murphi.Sub):
+	case exact && y.constant && (e.Op == syntax.Add || e.Op == syntax.Sub):
 		in.op, in.b, in.x = opAddK, x.reg, y.k
-		if e.Op == murphi.Sub {
+		if e.Op == syntax.Sub {
 			in.x = -y.k
 		}
 		c.emit(in)
 		return inReg(r, lo, hi)
-	case exact && e.Op == murphi.Add:
+	case exact && e.Op == syntax.Add:
 		in.op = opAddFast
 	}
 	in.b, in.c = c.register(x), c.register(y)
@@ -117,13 +118,13 @@ func (c *compiler) binary(e *murphi.Binary) operand {
 
 // arithmeticBounds returns bounds of a sum or difference; where they might
 // overflow, and for all other operators, those of int64.
-func arithmeticBounds(o murphi.Op, x, y operand) (lo, hi int64) {
+func arithmeticBounds(o syntax.Op, x, y operand) (lo, hi int64) {
 	var ok1, ok2 bool
 	switch o {
-	case murphi.Add:
+	case syntax.Add:
 		lo, ok1 = addInt(x.lo, y.lo)
 		hi, ok2 = addInt(x.hi, y.hi)
-	case murphi.Sub:
+	case syntax.Sub:
 		lo, ok1 = subInt(x.lo, y.hi)
 		hi, ok2 = subInt(x.hi, y.lo)
 	}
@@ -134,7 +135,7 @@ func arithmeticBounds(o murphi.Op, x, y operand) (lo, hi int64) {
 }
 
 // mint compiles v + 1 of an ordinal type.
-func (c *compiler) mint(e *murphi.Binary) operand {
+func (c *compiler) mint(e *syntax.Binary) operand {
 	v := c.register(c.expr(e.X))
 	r := c.reg(1)
 	typ := e.Of()
@@ -154,30 +155,30 @@ func (c *compiler) liveList() int64 {
 }
 
 // fold returns the value of an expression that is known and cannot fail.
-func (c *compiler) fold(e murphi.Expr) (int64, bool) {
+func (c *compiler) fold(e syntax.Expr) (int64, bool) {
 	switch e := e.(type) {
-	case *murphi.Int:
+	case *syntax.Int:
 		return e.Value, true
-	case *murphi.Ident:
+	case *syntax.Ident:
 		switch d := e.Decl.(type) {
-		case *murphi.ConstDecl:
+		case *syntax.ConstDecl:
 			return d.Val, true
-		case *murphi.EnumMember:
+		case *syntax.EnumMember:
 			return d.Index, true
 		}
 		if b := c.boundTo(e.Decl); b.constant {
 			return b.k, true
 		}
 		return c.constantLeaf(e)
-	case *murphi.FieldExpr, *murphi.IndexExpr:
+	case *syntax.FieldExpr, *syntax.IndexExpr:
 		return c.constantLeaf(e)
-	case *murphi.Unary:
+	case *syntax.Unary:
 		if x, ok := c.fold(e.X); ok {
 			return foldUnary(e.Op, x)
 		}
-	case *murphi.Binary:
+	case *syntax.Binary:
 		return c.foldBinary(e)
-	case *murphi.Cond:
+	case *syntax.Cond:
 		if k, ok := c.fold(e.C); ok && k != 0 {
 			return c.fold(e.X)
 		} else if ok {
@@ -188,7 +189,7 @@ func (c *compiler) fold(e murphi.Expr) (int64, bool) {
 }
 
 // constantLeaf returns the value of a leaf that always has the same.
-func (c *compiler) constantLeaf(e murphi.Expr) (int64, bool) {
+func (c *compiler) constantLeaf(e syntax.Expr) (int64, bool) {
 	n, ok := c.knownLeaf(e)
 	if !ok {
 		return 0, false
@@ -197,33 +198,33 @@ func (c *compiler) constantLeaf(e murphi.Expr) (int64, bool) {
 	return f.bias, f.mask == 0 && !f.undef
 }
 
-func (c *compiler) foldBinary(e *murphi.Binary) (int64, bool) {
+func (c *compiler) foldBinary(e *syntax.Binary) (int64, bool) {
 	x, ok := c.fold(e.X)
 	if !ok {
 		return 0, false
 	}
 	switch {
-	case e.Op == murphi.And && x == 0:
+	case e.Op == syntax.And && x == 0:
 		return 0, true
-	case e.Op == murphi.Or && x != 0, e.Op == murphi.Implies && x == 0:
+	case e.Op == syntax.Or && x != 0, e.Op == syntax.Implies && x == 0:
 		return 1, true
 	}
 	y, ok := c.fold(e.Y)
-	if !ok || e.Op == murphi.Add && e.Of().Ordinal {
+	if !ok || e.Op == syntax.Add && e.Of().Ordinal {
 		return 0, false
 	}
-	if e.Op <= murphi.Gt {
+	if e.Op <= syntax.Gt {
 		return truth(compare(e.Op, x, y)), true
 	}
 	v, kind := calculate(e.Op, x, y)
 	return v, kind == 0
 }
 
-func foldUnary(o murphi.Op, x int64) (int64, bool) {
+func foldUnary(o syntax.Op, x int64) (int64, bool) {
 	switch o {
-	case murphi.Not:
+	case syntax.Not:
 		return 1 - x, true
-	case murphi.BitNot:
+	case syntax.BitNot:
 		return ^x, true
 	}
 	return -x, x != math.MinInt64

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strconv"
 
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/symmetry"
 )
 
@@ -60,7 +60,7 @@ func (f *field) code(v int64) uint64 {
 // leaf is one simple variable of the state: a variable of a simple type, or a
 // simple part of one of a record or array type.
 type leaf struct {
-	typ   *murphi.Type
+	typ   *syntax.Type
 	path  string // "at[0].phase"
 	slot  string // the path without indices, "0.phase": what analyses tell apart
 	lane  lane
@@ -71,13 +71,13 @@ type leaf struct {
 // step is a step of a leaf's path: a name, or an index of an array.
 type step struct {
 	text  string
-	typ   *murphi.Type // of the index, or nil
+	typ   *syntax.Type // of the index, or nil
 	value int64        // of the index, from 0
 }
 
 // lane groups the leaves that belong to one value of a scalarset.
 type lane struct {
-	typ   *murphi.Type // nil: none
+	typ   *syntax.Type // nil: none
 	value int64
 }
 
@@ -93,8 +93,8 @@ type layout struct {
 	sizes  sizes
 	// ordinals holds the leaves of each ordinal type in turn, and room the
 	// greatest value that they can hold (meaningful under ranks).
-	ordinals map[*murphi.Type][]int32
-	room     map[*murphi.Type]int64
+	ordinals map[*syntax.Type][]int32
+	room     map[*syntax.Type]int64
 }
 
 // layoutOptions are the choices that a layout depends on.
@@ -102,11 +102,11 @@ type layoutOptions struct {
 	undefined func(slot string) bool // may it ever be undefined?
 	constant  map[string]int64       // slots that always have the same value
 	ranks     bool
-	extra     map[*murphi.Type]int64 // room beyond one rank per leaf
+	extra     map[*syntax.Type]int64 // room beyond one rank per leaf
 }
 
 // unfold finds the leaves of a checked model; they have no bits yet.
-func unfold(m *murphi.Model) (*layout, error) {
+func unfold(m *syntax.Model) (*layout, error) {
 	l := &layout{sizes: sizes{}}
 	total := 0
 	for _, v := range m.Vars {
@@ -125,7 +125,7 @@ func unfold(m *murphi.Model) (*layout, error) {
 func newLayout(leaves *layout, opt layoutOptions) (*layout, error) {
 	l := &layout{
 		leaves: slices.Clone(leaves.leaves), base: leaves.base, sizes: leaves.sizes,
-		ordinals: map[*murphi.Type][]int32{}, room: map[*murphi.Type]int64{},
+		ordinals: map[*syntax.Type][]int32{}, room: map[*syntax.Type]int64{},
 	}
 	for i := range l.leaves {
 		if t := l.leaves[i].typ; t.Ordinal {
@@ -148,14 +148,14 @@ func newLayout(leaves *layout, opt layoutOptions) (*layout, error) {
 }
 
 // add appends the leaves of a variable or part of one.
-func (l *layout) add(t *murphi.Type, slot string, path []step) {
+func (l *layout) add(t *syntax.Type, slot string, path []step) {
 	path = path[:len(path):len(path)]
 	switch t.Kind {
-	case murphi.Record:
+	case syntax.Record:
 		for _, f := range t.Fields {
 			l.add(f.Type, slot+"."+f.Name, append(path, step{text: "." + f.Name}))
 		}
-	case murphi.Array:
+	case syntax.Array:
 		lo, hi := t.Index.Bounds()
 		for v := lo; v <= hi; v++ {
 			l.add(t.Elem, slot, append(path, step{"[" + strconv.FormatInt(v, 10) + "]", t.Index, v - lo}))
@@ -164,7 +164,7 @@ func (l *layout) add(t *murphi.Type, slot string, path []step) {
 		lf := leaf{typ: t, slot: slot, steps: path}
 		for _, st := range path {
 			lf.path += st.text
-			if lf.lane.typ == nil && st.typ != nil && st.typ.Kind == murphi.Scalarset {
+			if lf.lane.typ == nil && st.typ != nil && st.typ.Kind == syntax.Scalarset {
 				lf.lane = lane{st.typ, st.value}
 				lf.rest += "[*]"
 				continue
@@ -216,9 +216,9 @@ func (l *layout) codes() []symmetry.Code {
 }
 
 // sizes counts the leaves of types; the count is capped above maxLeaves.
-type sizes map[*murphi.Type]int
+type sizes map[*syntax.Type]int
 
-func (s sizes) of(t *murphi.Type) int {
+func (s sizes) of(t *syntax.Type) int {
 	if t.Simple() {
 		return 1
 	}
@@ -226,7 +226,7 @@ func (s sizes) of(t *murphi.Type) int {
 		return n
 	}
 	n := 0
-	if t.Kind == murphi.Array {
+	if t.Kind == syntax.Array {
 		lo, hi := t.Index.Bounds()
 		if count := uint64(hi) - uint64(lo); count >= maxLeaves {
 			n = maxLeaves + 1
@@ -243,7 +243,7 @@ func (s sizes) of(t *murphi.Type) int {
 }
 
 // fieldOffset is the number of leaves before field i of a record.
-func (s sizes) fieldOffset(t *murphi.Type, i int) int {
+func (s sizes) fieldOffset(t *syntax.Type, i int) int {
 	n := 0
 	for _, f := range t.Fields[:i] {
 		n += s.of(f.Type)

@@ -1,9 +1,12 @@
 package vm
 
-import "lockcheck/model/murphi"
+import (
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
 
 // tick counts an iteration or a call, where the model could exceed the maximum.
-func (c *compiler) tick(at murphi.Node) {
+func (c *compiler) tick(at syntax.Node) {
 	if c.counting {
 		c.emitTrap(instr{op: opTick}, murphi.TooLong, at)
 	}
@@ -11,7 +14,7 @@ func (c *compiler) tick(at murphi.Node) {
 
 // loop compiles a loop or quantifier. Short ones over known values are
 // unrolled, so that indices in them are known too.
-func (c *compiler) loop(q *murphi.Quantifier, at murphi.Node, body cost, round func()) {
+func (c *compiler) loop(q *syntax.Quantifier, at syntax.Node, body cost, round func()) {
 	from, to, by, n := c.knownRounds(q)
 	if n > 0 && n*(body.nodes+1) <= c.limits.unroll && int64(len(c.code)-c.from) <= c.limits.code {
 		for v, more := from, true; more; v, more = nextValue(v, to, by) {
@@ -38,7 +41,7 @@ func (c *compiler) loop(q *murphi.Quantifier, at murphi.Node, body cost, round f
 
 // bindVariable gives a loop variable or rule parameter its value for a round.
 // If the round assigns it, that changes a copy.
-func (c *compiler) bindVariable(q *murphi.Quantifier, v operand) {
+func (c *compiler) bindVariable(q *syntax.Quantifier, v operand) {
 	switch {
 	case c.mutable[q]:
 		p := c.declare(q.Type)
@@ -53,7 +56,7 @@ func (c *compiler) bindVariable(q *murphi.Quantifier, v operand) {
 
 // knownRounds returns the bounds and the step of a quantifier, and how many values
 // it runs through: 0 if these are not known, or many.
-func (c *compiler) knownRounds(q *murphi.Quantifier) (from, to, by, n int64) {
+func (c *compiler) knownRounds(q *syntax.Quantifier) (from, to, by, n int64) {
 	from, to, by, ok := c.knownBounds(q)
 	if !ok || by == 0 || from != to && (by > 0) != (from < to) {
 		return 0, 0, 0, 0
@@ -67,7 +70,7 @@ func (c *compiler) knownRounds(q *murphi.Quantifier) (from, to, by, n int64) {
 	return from, to, by, n
 }
 
-func (c *compiler) knownBounds(q *murphi.Quantifier) (from, to, by int64, ok bool) {
+func (c *compiler) knownBounds(q *syntax.Quantifier) (from, to, by int64, ok bool) {
 	if q.TypeExpr != nil {
 		from, to = q.Type.Bounds()
 		return from, to, 1, true
@@ -91,7 +94,7 @@ func nextValue(v, to, by int64) (int64, bool) {
 
 // loopBounds evaluates the bounds of a loop into registers, checks the step,
 // and returns bounds of the loop variable.
-func (c *compiler) loopBounds(q *murphi.Quantifier, at murphi.Node, v, to, by uint16) (lo, hi int64) {
+func (c *compiler) loopBounds(q *syntax.Quantifier, at syntax.Node, v, to, by uint16) (lo, hi int64) {
 	if q.TypeExpr != nil {
 		lo, hi = q.Type.Bounds()
 		c.into(v, constant(lo))
@@ -118,7 +121,7 @@ func (c *compiler) loopBounds(q *murphi.Quantifier, at murphi.Node, v, to, by ui
 
 // branchQuant compiles forall and exists as a condition. The first value that
 // decides the answer ends it.
-func (c *compiler) branchQuant(e *murphi.Quant, want bool, l *label) {
+func (c *compiler) branchQuant(e *syntax.Quant, want bool, l *label) {
 	decided, skip := l, c.newLabel()
 	if e.All == want {
 		decided = skip
@@ -132,45 +135,45 @@ func (c *compiler) branchQuant(e *murphi.Quant, want bool, l *label) {
 
 // assigned finds the loop variables and rule parameters that are assigned,
 // cleared, undefined or passed by reference somewhere.
-func assigned(m *murphi.Model) map[murphi.Decl]bool {
-	found := map[murphi.Decl]bool{}
-	pass := func(f *murphi.Func, args []murphi.Expr) {
+func assigned(m *syntax.Model) map[syntax.Decl]bool {
+	found := map[syntax.Decl]bool{}
+	pass := func(f *syntax.Func, args []syntax.Expr) {
 		for i, p := range f.Params {
 			if p.Var {
 				found[root(args[i])] = true
 			}
 		}
 	}
-	expr := func(e murphi.Expr) {
-		murphi.InspectExpr(e, func(e murphi.Expr) bool {
-			if e, ok := e.(*murphi.Call); ok {
+	expr := func(e syntax.Expr) {
+		syntax.InspectExpr(e, func(e syntax.Expr) bool {
+			if e, ok := e.(*syntax.Call); ok {
 				pass(e.Func, e.Args)
 			}
 			return true
 		})
 	}
-	stmt := func(s murphi.Stmt) {
+	stmt := func(s syntax.Stmt) {
 		switch s := s.(type) {
-		case *murphi.Assign:
+		case *syntax.Assign:
 			found[root(s.Dst)] = true
-		case *murphi.ClearStmt:
+		case *syntax.ClearStmt:
 			found[root(s.X)] = true
-		case *murphi.UndefineStmt:
+		case *syntax.UndefineStmt:
 			found[root(s.X)] = true
-		case *murphi.CallStmt:
+		case *syntax.CallStmt:
 			pass(s.Func, s.Args)
-		case *murphi.AliasStmt:
+		case *syntax.AliasStmt:
 			for _, a := range s.Aliases {
 				expr(a.Value)
 			}
 		}
 	}
 	for _, f := range m.Funcs {
-		murphi.InspectStmts(f.Body, stmt, expr)
+		syntax.InspectStmts(f.Body, stmt, expr)
 	}
-	for _, rules := range [][]*murphi.Rule{m.Starts, m.Rules} {
+	for _, rules := range [][]*syntax.Rule{m.Starts, m.Rules} {
 		for _, r := range rules {
-			murphi.InspectStmts(r.Body, stmt, expr)
+			syntax.InspectStmts(r.Body, stmt, expr)
 		}
 	}
 	return found
@@ -178,17 +181,17 @@ func assigned(m *murphi.Model) map[murphi.Decl]bool {
 
 // root returns what the innermost name of a designator refers to, looking
 // through aliases; nil if e is no designator.
-func root(e murphi.Expr) murphi.Decl {
+func root(e syntax.Expr) syntax.Decl {
 	switch e := e.(type) {
-	case *murphi.FieldExpr:
+	case *syntax.FieldExpr:
 		return root(e.X)
-	case *murphi.IndexExpr:
+	case *syntax.IndexExpr:
 		return root(e.X)
-	case *murphi.Ident:
+	case *syntax.Ident:
 		switch d := e.Decl.(type) {
-		case *murphi.AliasDecl:
+		case *syntax.AliasDecl:
 			return root(d.Value)
-		case *murphi.VarDecl, *murphi.Param, *murphi.Quantifier:
+		case *syntax.VarDecl, *syntax.Param, *syntax.Quantifier:
 			return d
 		}
 	}
@@ -196,4 +199,4 @@ func root(e murphi.Expr) murphi.Decl {
 }
 
 // isDesignator reports whether e names a variable or a part of one.
-func isDesignator(e murphi.Expr) bool { return root(e) != nil }
+func isDesignator(e syntax.Expr) bool { return root(e) != nil }

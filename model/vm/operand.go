@@ -4,6 +4,7 @@ import (
 	"math"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // operand is the value of an expression: a constant or a register. Its bounds
@@ -22,7 +23,7 @@ func inReg(reg uint16, lo, hi int64) operand { return operand{reg: reg, lo: lo, 
 
 // bounds returns the least and greatest value of a variable of type t. Under
 // ranks an ordinal has no upper bound.
-func (c *compiler) bounds(t *murphi.Type) (lo, hi int64) {
+func (c *compiler) bounds(t *syntax.Type) (lo, hi int64) {
 	if c.ranks && t.Ordinal {
 		return 0, math.MaxInt32
 	}
@@ -30,7 +31,7 @@ func (c *compiler) bounds(t *murphi.Type) (lo, hi int64) {
 }
 
 // unranked reports whether values of t are checked against its bounds.
-func (c *compiler) unranked(t *murphi.Type) bool { return !c.ranks || !t.Ordinal }
+func (c *compiler) unranked(t *syntax.Type) bool { return !c.ranks || !t.Ordinal }
 
 // register returns a register that holds o.
 func (c *compiler) register(o operand) uint16 {
@@ -53,7 +54,7 @@ func (c *compiler) into(r uint16, o operand) {
 }
 
 // checked makes sure that o is within type t, else fails at the given node.
-func (c *compiler) checked(o operand, t *murphi.Type, kind murphi.FailureKind, at murphi.Node) operand {
+func (c *compiler) checked(o operand, t *syntax.Type, kind murphi.FailureKind, at syntax.Node) operand {
 	if !c.unranked(t) {
 		return o
 	}

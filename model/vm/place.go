@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // placeKind says how a variable, or a part of one, is reached.
@@ -19,7 +20,7 @@ const (
 type place struct {
 	kind  placeKind
 	n     int
-	typ   *murphi.Type
+	typ   *syntax.Type
 	local bool // may be undefined although it is in a register
 	// slots is the part of the state that a reference stands for, indices left
 	// out (see leaf.slot); "" if nothing is known.
@@ -31,17 +32,17 @@ const inRegisters = "-"
 
 // place compiles a designator, or a record or array that is computed: it
 // evaluates the indices that are not known and returns where the value is.
-func (c *compiler) place(e murphi.Expr) place {
+func (c *compiler) place(e syntax.Expr) place {
 	switch e := e.(type) {
-	case *murphi.Ident:
+	case *syntax.Ident:
 		return c.boundTo(e.Decl).place
-	case *murphi.FieldExpr:
+	case *syntax.FieldExpr:
 		return c.field(c.place(e.X), e.Field)
-	case *murphi.IndexExpr:
+	case *syntax.IndexExpr:
 		return c.index(c.place(e.X), e)
-	case *murphi.Cond:
+	case *syntax.Cond:
 		return c.chooseOne(e)
-	case *murphi.Call:
+	case *syntax.Call:
 		result := c.temporary(e.Func.ResultType)
 		c.callInto(result, e.Func, e.Args, e)
 		return result
@@ -51,7 +52,7 @@ func (c *compiler) place(e murphi.Expr) place {
 }
 
 // chooseOne compiles C ? X : Y of a record or array type.
-func (c *compiler) chooseOne(e *murphi.Cond) place {
+func (c *compiler) chooseOne(e *syntax.Cond) place {
 	r := c.reg(1)
 	no, end := c.newLabel(), c.newLabel()
 	c.branch(e.C, false, no)
@@ -88,7 +89,7 @@ func (c *compiler) field(p place, i int) place {
 }
 
 // step moves a place by a known number of leaves.
-func (c *compiler) step(p place, offset int, t *murphi.Type) place {
+func (c *compiler) step(p place, offset int, t *syntax.Type) place {
 	p.typ = t
 	if p.kind != byReference {
 		p.n += offset
@@ -103,7 +104,7 @@ func (c *compiler) step(p place, offset int, t *murphi.Type) place {
 }
 
 // index moves a place to an element of the array that it is.
-func (c *compiler) index(p place, e *murphi.IndexExpr) place {
+func (c *compiler) index(p place, e *syntax.IndexExpr) place {
 	typ := p.typ
 	stride := c.layout.sizes.of(typ.Elem)
 	lo, _ := typ.Index.Bounds()
@@ -137,7 +138,7 @@ func (c *compiler) reference(p place) uint16 {
 }
 
 // load reads a simple variable that must be defined.
-func (c *compiler) load(p place, at murphi.Node) operand {
+func (c *compiler) load(p place, at syntax.Node) operand {
 	lo, hi := c.bounds(p.typ)
 	r := c.reg(1)
 	switch p.kind {
@@ -254,11 +255,11 @@ func (c *compiler) fill(p place, least bool) {
 // the least value of its type.
 func (c *compiler) clear(p place) {
 	switch p.typ.Kind {
-	case murphi.Record:
+	case syntax.Record:
 		for i := range p.typ.Fields {
 			c.clear(c.field(p, i))
 		}
-	case murphi.Array:
+	case syntax.Array:
 		lo, hi := p.typ.Index.Bounds()
 		stride := c.layout.sizes.of(p.typ.Elem)
 		for i := 0; int64(i) <= hi-lo; i++ {
@@ -271,7 +272,7 @@ func (c *compiler) clear(p place) {
 }
 
 // temporary gives a value that no name stands for registers of its own.
-func (c *compiler) temporary(t *murphi.Type) place {
+func (c *compiler) temporary(t *syntax.Type) place {
 	return place{kind: inRegister, n: int(c.reg(c.layout.sizes.of(t))), typ: t, local: true}
 }
 

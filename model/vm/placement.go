@@ -5,7 +5,7 @@ import (
 	"math"
 	"math/bits"
 
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // family is the leaves that differ in nothing but their lane, in its order; a
@@ -25,7 +25,7 @@ type strip struct {
 // wordPlan is the strips of a word, those of lanes in order of their types,
 // then that of what has none.
 type wordPlan struct {
-	strips map[*murphi.Type]*strip
+	strips map[*syntax.Type]*strip
 	used   int
 }
 
@@ -49,7 +49,7 @@ func (l *layout) place(opt layoutOptions) error {
 			return fmt.Errorf("the state has more than %d bits", MaxBits)
 		}
 		if i == len(words) {
-			words = append(words, &wordPlan{strips: map[*murphi.Type]*strip{}})
+			words = append(words, &wordPlan{strips: map[*syntax.Type]*strip{}})
 		}
 		words[i].add(f, l.leaves[f.leaves[0]].lane.typ)
 	}
@@ -66,7 +66,7 @@ func (l *layout) place(opt layoutOptions) error {
 	return nil
 }
 
-func (p *wordPlan) add(f family, t *murphi.Type) {
+func (p *wordPlan) add(f family, t *syntax.Type) {
 	s := p.strips[t]
 	if s == nil {
 		s = &strip{}
@@ -93,11 +93,11 @@ func (l *layout) placeStrip(s *strip, w, shift int) int {
 
 // families sorts the leaves that need bits into families, those with a lane
 // first, and lists the types of the lanes, nil (none) last.
-func (l *layout) families(opt layoutOptions) (list []family, types []*murphi.Type, err error) {
+func (l *layout) families(opt layoutOptions) (list []family, types []*syntax.Type, err error) {
 	l.fields = make([]field, len(l.leaves))
 	number := map[string]int{}
 	var laned, shared []family
-	seen := map[*murphi.Type]bool{}
+	seen := map[*syntax.Type]bool{}
 	for i := range l.leaves {
 		lf := &l.leaves[i]
 		width, err := l.code(i, opt)

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/model"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/symmetry"
 )
 
@@ -34,7 +35,7 @@ type Options struct {
 // Program is a compiled model. It implements [model.System] and
 // [model.Roomier].
 type Program struct {
-	Tree     *murphi.Model
+	Tree     *syntax.Model
 	Settings murphi.Settings // what Load settled
 
 	opt        Options
@@ -44,7 +45,7 @@ type Program struct {
 	start      *bytecode        // over a layout in which every leaf may be undefined
 	reducer    *symmetry.Reducer
 	packing    *symmetry.Packing
-	symmetric  map[*murphi.Type]int // offset in a permutation
+	symmetric  map[*syntax.Type]int // offset in a permutation
 	rules      []*table
 	starts     []*table
 	props      []*table
@@ -52,7 +53,7 @@ type Program struct {
 	clocks     []*clocks // by rule; nil where it has none, or durations do not count
 	hasAssumes bool
 	costs      *costs
-	mutable    map[murphi.Decl]bool // see compiler
+	mutable    map[syntax.Decl]bool // see compiler
 	// faultBlocks switches the blocks of faults off.
 	faultBlocks []uint64
 }
@@ -64,7 +65,7 @@ var (
 )
 
 // Load reads, configures, checks and compiles a model.
-func Load(fsys fs.FS, name string, opt Options) (*Program, murphi.Diagnostics) {
+func Load(fsys fs.FS, name string, opt Options) (*Program, syntax.Diagnostics) {
 	m, diags := murphi.Load(fsys, name)
 	if diags.HasErrors() {
 		return nil, diags
@@ -79,9 +80,9 @@ func Load(fsys fs.FS, name string, opt Options) (*Program, murphi.Diagnostics) {
 	}
 	p, err := Compile(m, opt)
 	if err != nil {
-		at := murphi.Pos{File: name, Line: 1, Col: 1}
-		return nil, append(diags, murphi.Diagnostic{
-			Severity: murphi.Error, Span: murphi.Span{Start: at, End: at}, Code: "limit", Message: err.Error(),
+		at := syntax.Pos{File: name, Line: 1, Col: 1}
+		return nil, append(diags, syntax.Diagnostic{
+			Severity: syntax.Error, Span: syntax.Span{Start: at, End: at}, Code: "limit", Message: err.Error(),
 		})
 	}
 	p.Settings = settings
@@ -90,14 +91,14 @@ func Load(fsys fs.FS, name string, opt Options) (*Program, murphi.Diagnostics) {
 
 // Compile compiles a checked model. Variant, Params and Faults have no effect:
 // they were settled when the tree was configured.
-func Compile(m *murphi.Model, opt Options) (*Program, error) {
+func Compile(m *syntax.Model, opt Options) (*Program, error) {
 	if opt.limits == (limits{}) {
 		opt.limits = defaultLimits
 	}
 	return compile(m, opt, 0)
 }
 
-func compile(m *murphi.Model, opt Options, room int64) (*Program, error) {
+func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
 	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits.unroll), mutable: assigned(m)}
 	p.findSymmetric()
 	leaves, err := unfold(m)
@@ -141,12 +142,12 @@ func compile(m *murphi.Model, opt Options, room int64) (*Program, error) {
 func (p *Program) ranked() bool { return p.opt.Ranks == On }
 
 // extra is the room for ordinals of each type beyond one rank per leaf.
-func (p *Program) extra() map[*murphi.Type]int64 {
-	room := map[*murphi.Type]int64{}
+func (p *Program) extra() map[*syntax.Type]int64 {
+	room := map[*syntax.Type]int64{}
 	for _, t := range p.Tree.Ordinals {
 		room[t] = p.room
 	}
-	for _, rules := range [][]*murphi.Rule{p.Tree.Starts, p.Tree.Rules} {
+	for _, rules := range [][]*syntax.Rule{p.Tree.Starts, p.Tree.Rules} {
 		for _, r := range rules {
 			for t, n := range choices(r) {
 				room[t] = max(room[t], n+p.room)
@@ -157,14 +158,14 @@ func (p *Program) extra() map[*murphi.Type]int64 {
 }
 
 // tables numbers the instances of rules, in a layout.
-func (p *Program) tables(rules []*murphi.Rule, l *layout) ([]*table, error) {
-	slots := func(t *murphi.Type) int {
+func (p *Program) tables(rules []*syntax.Rule, l *layout) ([]*table, error) {
+	slots := func(t *syntax.Type) int {
 		if p.ranked() && t.Ordinal {
 			return len(l.ordinals[t])
 		}
 		return -1
 	}
-	offset := func(t *murphi.Type) int {
+	offset := func(t *syntax.Type) int {
 		if at, ok := p.symmetric[t]; ok {
 			return at
 		}
@@ -175,7 +176,7 @@ func (p *Program) tables(rules []*murphi.Rule, l *layout) ([]*table, error) {
 
 // compileStarts compiles the start states over a layout in which every leaf
 // may be undefined, and runs them to learn which values slots have in them.
-func (p *Program) compileStarts(leaves *layout, extra map[*murphi.Type]int64) error {
+func (p *Program) compileStarts(leaves *layout, extra map[*syntax.Type]int64) error {
 	l, err := newLayout(leaves, layoutOptions{
 		undefined: func(string) bool { return true },
 		ranks:     p.ranked(), extra: extra,
@@ -227,7 +228,7 @@ func (p *Program) startValues(l *layout) map[string]valueSet {
 
 // renamed reports whether the values of a type may change without a step:
 // scalarset values by symmetry, ordinals by ranks.
-func (p *Program) renamed(t *murphi.Type) bool {
+func (p *Program) renamed(t *syntax.Type) bool {
 	_, symmetric := p.symmetric[t]
 	return symmetric || t.Ordinal && p.ranked()
 }
@@ -255,9 +256,9 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 	if err != nil {
 		return err
 	}
-	var assumes []*murphi.Rule
+	var assumes []*syntax.Rule
 	for _, r := range p.Tree.Properties {
-		if r.Prop == murphi.Assume {
+		if r.Prop == syntax.Assume {
 			assumes = append(assumes, r)
 		}
 	}
@@ -271,7 +272,7 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 	p.verdicts = nil
 	for _, t := range p.props {
 		for range t.count {
-			p.verdicts = append(p.verdicts, t.rule.Prop != murphi.Cover)
+			p.verdicts = append(p.verdicts, t.rule.Prop != syntax.Cover)
 		}
 	}
 	var conditions []*table

@@ -2,20 +2,20 @@ package vm
 
 import (
 	"lockcheck/model"
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/symmetry"
 )
 
 // findSymmetric lists the scalarset types whose values are interchangeable. A
 // liveness property in a ruleset over one speaks of single values.
 func (p *Program) findSymmetric() {
-	p.symmetric = map[*murphi.Type]int{}
+	p.symmetric = map[*syntax.Type]int{}
 	if p.opt.Symmetry == Off {
 		return
 	}
-	single := map[*murphi.Type]bool{}
+	single := map[*syntax.Type]bool{}
 	for _, r := range model.Evaluated(p.Tree, p.opt.Properties) {
-		if r.Prop == murphi.Liveness {
+		if r.Prop == syntax.Liveness {
 			for _, q := range r.Params {
 				single[q.Type] = true
 			}
@@ -33,12 +33,12 @@ func (p *Program) findSymmetric() {
 // shape describes the leaves to package symmetry.
 func (p *Program) shape(l *layout) symmetry.Shape {
 	var s symmetry.Shape
-	number := map[*murphi.Type]int{}
+	number := map[*syntax.Type]int{}
 	for i, t := range p.PermTypes() {
 		number[t] = i
 		s.Sizes = append(s.Sizes, int(t.Size))
 	}
-	ordinal := map[*murphi.Type]int{}
+	ordinal := map[*syntax.Type]int{}
 	for i, t := range p.Tree.Ordinals {
 		ordinal[t] = i
 	}
@@ -93,8 +93,8 @@ func (p *Program) PermBlocks() []int {
 }
 
 // PermTypes implements [model.Permuter].
-func (p *Program) PermTypes() []*murphi.Type {
-	var types []*murphi.Type
+func (p *Program) PermTypes() []*syntax.Type {
+	var types []*syntax.Type
 	for _, t := range p.Tree.Scalarsets {
 		if _, ok := p.symmetric[t]; ok {
 			types = append(types, t)

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // stretch is the code of one instance of a rule or property, or of all of
@@ -37,15 +38,15 @@ func (c *compiler) rules(number chainNumber, tables []*table) {
 	}
 }
 
-func (c *compiler) ruleCost(r *murphi.Rule) cost {
+func (c *compiler) ruleCost(r *syntax.Rule) cost {
 	sum := c.costs.stmts(r.Body)
-	for _, e := range []murphi.Expr{r.Guard, r.Expr} {
+	for _, e := range []syntax.Expr{r.Guard, r.Expr} {
 		if e != nil {
 			sum = sum.plus(c.costs.expr(e))
 		}
 	}
 	for _, d := range r.Scope {
-		if a, ok := d.(*murphi.AliasDecl); ok {
+		if a, ok := d.(*syntax.AliasDecl); ok {
 			sum = sum.plus(c.costs.expr(a.Value))
 		}
 	}
@@ -165,7 +166,7 @@ func (c *compiler) rule(t *table, first uint32, counter uint16) {
 // neverEnabled reports whether a conjunct of the guard is constantly false for
 // the instance being compiled, as for most rules of another variant.
 func (c *compiler) neverEnabled(t *table) bool {
-	return slices.ContainsFunc(t.conjuncts, func(e murphi.Expr) bool {
+	return slices.ContainsFunc(t.conjuncts, func(e syntax.Expr) bool {
 		k, constant := c.fold(e)
 		return constant && k == 0 && !slices.Contains(t.rule.TopConjuncts, e)
 	})
@@ -179,9 +180,9 @@ func (c *compiler) reset() {
 }
 
 // aliases binds the aliases around a rule or property.
-func (c *compiler) aliases(r *murphi.Rule) {
+func (c *compiler) aliases(r *syntax.Rule) {
 	for _, d := range r.Scope {
-		if a, ok := d.(*murphi.AliasDecl); ok {
+		if a, ok := d.(*syntax.AliasDecl); ok {
 			c.bindAlias(a)
 		}
 	}
@@ -189,7 +190,7 @@ func (c *compiler) aliases(r *murphi.Rule) {
 
 // copyParameter gives a rule's parameter a register, so that the body can
 // assign it, and minting sees it.
-func (c *compiler) copyParameter(q *murphi.Quantifier) {
+func (c *compiler) copyParameter(q *syntax.Quantifier) {
 	b := *c.boundTo(q)
 	v := operand{constant: b.constant, k: b.k, reg: uint16(b.place.n)}
 	p := c.declare(q.Type)
@@ -200,7 +201,7 @@ func (c *compiler) copyParameter(q *murphi.Quantifier) {
 // guard compiles a guard: it goes to next unless it is true. Conjuncts
 // v < TOP are true under ranks. Without ranks a false one goes to side, where
 // the conjuncts that it returns are still to be looked at (see topBit).
-func (c *compiler) guard(t *table, next, side *label) (rest []murphi.Expr) {
+func (c *compiler) guard(t *table, next, side *label) (rest []syntax.Expr) {
 	r := t.rule
 	if r.Guard == nil {
 		return nil
@@ -230,7 +231,7 @@ func (c *compiler) guard(t *table, next, side *label) (rest []murphi.Expr) {
 
 // topBit compiles what happens when a conjunct v < TOP is false: if all other
 // conjuncts are true, it alone disabled the rule. Those before it are.
-func (c *compiler) topBit(rest []murphi.Expr, side, next *label) {
+func (c *compiler) topBit(rest []syntax.Expr, side, next *label) {
 	c.goTo(next)
 	c.here(side)
 	for _, e := range rest {
@@ -239,8 +240,8 @@ func (c *compiler) topBit(rest []murphi.Expr, side, next *label) {
 	c.emit(instr{op: opTopBit})
 }
 
-func conjuncts(e murphi.Expr, list []murphi.Expr) []murphi.Expr {
-	if b, ok := e.(*murphi.Binary); ok && b.Op == murphi.And && b.X.Of() == murphi.Boolean {
+func conjuncts(e syntax.Expr, list []syntax.Expr) []syntax.Expr {
+	if b, ok := e.(*syntax.Binary); ok && b.Op == syntax.And && b.X.Of() == syntax.Boolean {
 		return conjuncts(b.Y, conjuncts(b.X, list))
 	}
 	return append(list, e)
@@ -257,7 +258,7 @@ func (c *compiler) properties(tables []*table) {
 			c.barrier = st.from
 			c.block.instance = int(first)
 			next := c.newLabel()
-			reached := r.Prop == murphi.Cover
+			reached := r.Prop == syntax.Cover
 			c.scratch(func() {
 				c.reset()
 				c.aliases(r)
@@ -296,7 +297,7 @@ func (c *compiler) assumes(tables []*table) {
 
 // param is a parameter of a rule or property: the values from, from + by, ...
 type param struct {
-	q        *murphi.Quantifier
+	q        *syntax.Quantifier
 	from, by int64
 	n        int64
 	chosen   bool // ordinal under ranks: the values are positions
@@ -308,11 +309,11 @@ func (p *param) value(i int64) int64 { return p.from + i*p.by }
 // table numbers the instances of a rule, start state or property: from first
 // on, count of them, the last parameter varying fastest.
 type table struct {
-	rule         *murphi.Rule
+	rule         *syntax.Rule
 	index        int // among those compiled
 	params       []param
 	first, count uint32
-	conjuncts    []murphi.Expr // of the guard, once it was compiled
+	conjuncts    []syntax.Expr // of the guard, once it was compiled
 }
 
 // args writes the arguments of the i-th instance.
@@ -347,13 +348,13 @@ func (t *table) chooses() bool {
 // newTables numbers the instances of rules. Under ranks an ordinal parameter
 // runs through positions: two for 0 and each live value, those chosen by
 // earlier parameters included.
-func newTables(rules []*murphi.Rule, slots func(*murphi.Type) int, offset func(*murphi.Type) int) ([]*table, error) {
+func newTables(rules []*syntax.Rule, slots func(*syntax.Type) int, offset func(*syntax.Type) int) ([]*table, error) {
 	var tables []*table
 	next := uint64(0)
 	for i, r := range rules {
 		t := &table{rule: r, index: i, first: uint32(next)}
 		count := uint64(1)
-		chosen := map[*murphi.Type]int{}
+		chosen := map[*syntax.Type]int{}
 		for _, q := range r.Params {
 			from, _, by, _ := q.Steps()
 			p := param{q: q, from: from, by: by, n: q.Count(), offset: offset(q.Type)}

@@ -1,6 +1,9 @@
 package vm
 
-import "lockcheck/model/murphi"
+import (
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
 
 // frame is a call in progress.
 type callFrame struct {
@@ -228,7 +231,7 @@ func (m *Machine) run(b *bytecode, pc, base int) {
 }
 
 // operators maps arithmetic instructions to the operators of the language.
-var operators = [...]murphi.Op{
-	opAdd: murphi.Add, opSub: murphi.Sub, opMul: murphi.Mul, opDiv: murphi.Div, opMod: murphi.Mod,
-	opBitAnd: murphi.BitAnd, opBitOr: murphi.BitOr, opBitXor: murphi.BitXor, opShl: murphi.Shl, opShr: murphi.Shr,
+var operators = [...]syntax.Op{
+	opAdd: syntax.Add, opSub: syntax.Sub, opMul: syntax.Mul, opDiv: syntax.Div, opMod: syntax.Mod,
+	opBitAnd: syntax.BitAnd, opBitOr: syntax.BitOr, opBitXor: syntax.BitXor, opShl: syntax.Shl, opShr: syntax.Shr,
 }

@@ -1,44 +1,47 @@
 package vm
 
-import "lockcheck/model/murphi"
+import (
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
 
 // stmts compiles statements.
-func (c *compiler) stmts(list []murphi.Stmt) {
+func (c *compiler) stmts(list []syntax.Stmt) {
 	for _, s := range list {
 		c.scratch(func() { c.stmt(s) })
 	}
 }
 
-func (c *compiler) stmt(s murphi.Stmt) {
+func (c *compiler) stmt(s syntax.Stmt) {
 	switch s := s.(type) {
-	case *murphi.Assign:
+	case *syntax.Assign:
 		c.assign(s)
-	case *murphi.PropStmt:
+	case *syntax.PropStmt:
 		c.propStmt(s)
-	case *murphi.AliasStmt:
+	case *syntax.AliasStmt:
 		for _, a := range s.Aliases {
 			c.bindAlias(a)
 		}
 		c.stmts(s.Body)
-	case *murphi.ErrorStmt:
+	case *syntax.ErrorStmt:
 		c.emitTrap(instr{op: opFail}, murphi.ErrorRaised, s)
-	case *murphi.ClearStmt:
+	case *syntax.ClearStmt:
 		c.fill(c.place(s.X), true)
-	case *murphi.UndefineStmt:
+	case *syntax.UndefineStmt:
 		c.fill(c.place(s.X), false)
-	case *murphi.ForStmt:
+	case *syntax.ForStmt:
 		c.loop(s.Var, s, c.costs.stmts(s.Body), func() { c.stmts(s.Body) })
-	case *murphi.IfStmt:
+	case *syntax.IfStmt:
 		c.ifStmt(s)
-	case *murphi.PutStmt:
+	case *syntax.PutStmt:
 		c.put(s)
-	case *murphi.ReturnStmt:
+	case *syntax.ReturnStmt:
 		c.returns(s)
-	case *murphi.CallStmt:
+	case *syntax.CallStmt:
 		c.callStmt(s)
-	case *murphi.WhileStmt:
+	case *syntax.WhileStmt:
 		c.while(s)
-	case *murphi.SwitchStmt:
+	case *syntax.SwitchStmt:
 		c.switchStmt(s)
 	default:
 		c.fail("%T cannot be compiled", s)
@@ -46,7 +49,7 @@ func (c *compiler) stmt(s murphi.Stmt) {
 }
 
 // bindAlias fixes the place that an alias names, or computes its value.
-func (c *compiler) bindAlias(a *murphi.AliasDecl) {
+func (c *compiler) bindAlias(a *syntax.AliasDecl) {
 	_, leaf := c.constantLeaf(a.Value) // it may be assigned all the same
 	if k, ok := c.fold(a.Value); ok && !leaf {
 		c.bind(a, binding{constant: true, k: k})
@@ -68,7 +71,7 @@ func (c *compiler) bindAlias(a *murphi.AliasDecl) {
 	c.bind(a, binding{place: p})
 }
 
-func (c *compiler) assign(s *murphi.Assign) {
+func (c *compiler) assign(s *syntax.Assign) {
 	dst := c.place(s.Dst)
 	if !dst.typ.Simple() {
 		c.copy(dst, c.place(s.Src))
@@ -77,24 +80,24 @@ func (c *compiler) assign(s *murphi.Assign) {
 	c.store(dst, c.checked(c.expr(s.Src), dst.typ, murphi.ValueOutOfRange, s.Src))
 }
 
-func (c *compiler) propStmt(s *murphi.PropStmt) {
+func (c *compiler) propStmt(s *syntax.PropStmt) {
 	end := c.newLabel()
 	switch s.Prop {
-	case murphi.Invariant:
+	case syntax.Invariant:
 		c.branch(s.Expr, true, end)
 		c.emitTrap(instr{op: opFail}, murphi.AssertFailed, s)
 		c.traps[len(c.traps)-1].assert = s.Index
-	case murphi.Assume:
+	case syntax.Assume:
 		c.branch(s.Expr, true, end)
 		c.emitTrap(instr{op: opPrune}, murphi.AssumeFailedAtStart, s.Expr)
-	case murphi.Cover:
+	case syntax.Cover:
 		c.branch(s.Expr, false, end)
 		c.emit(instr{op: opCover, x: int64(s.Index)})
 	}
 	c.here(end)
 }
 
-func (c *compiler) ifStmt(s *murphi.IfStmt) {
+func (c *compiler) ifStmt(s *syntax.IfStmt) {
 	end := c.newLabel()
 	for i, cl := range s.Clauses {
 		next := c.newLabel()
@@ -118,7 +121,7 @@ func (c *compiler) ifStmt(s *murphi.IfStmt) {
 	c.here(end)
 }
 
-func (c *compiler) put(s *murphi.PutStmt) {
+func (c *compiler) put(s *syntax.PutStmt) {
 	switch {
 	case s.X == nil:
 	case isDesignator(s.X) || !s.X.Of().Simple():
@@ -128,7 +131,7 @@ func (c *compiler) put(s *murphi.PutStmt) {
 	}
 }
 
-func (c *compiler) callStmt(s *murphi.CallStmt) {
+func (c *compiler) callStmt(s *syntax.CallStmt) {
 	var result place
 	if t := s.Func.ResultType; t != nil {
 		result = c.temporary(t)
@@ -136,7 +139,7 @@ func (c *compiler) callStmt(s *murphi.CallStmt) {
 	c.callInto(result, s.Func, s.Args, s)
 }
 
-func (c *compiler) while(s *murphi.WhileStmt) {
+func (c *compiler) while(s *syntax.WhileStmt) {
 	top, end := c.top(), c.newLabel()
 	c.branch(s.Cond, false, end)
 	c.tick(s)
@@ -145,10 +148,10 @@ func (c *compiler) while(s *murphi.WhileStmt) {
 	c.here(end)
 }
 
-func (c *compiler) switchStmt(s *murphi.SwitchStmt) {
+func (c *compiler) switchStmt(s *syntax.SwitchStmt) {
 	x := c.expr(s.X)
 	end := c.newLabel()
-	var otherwise *murphi.SwitchCase
+	var otherwise *syntax.SwitchCase
 	for _, cs := range s.Cases {
 		if len(cs.Labels) == 0 {
 			otherwise = cs

@@ -3,7 +3,7 @@ package vm
 import (
 	"math/bits"
 
-	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // A slot that has the same value in every reachable state needs no bits, and
@@ -81,7 +81,7 @@ type slotValues struct {
 // found. start has a set for each slot's values in the start states; renamed
 // says of a type that its values, other than undefined and 0 of an ordinal, may
 // change without a step.
-func findValues(b *bytecode, start map[string]valueSet, renamed func(*murphi.Type) bool) *slotValues {
+func findValues(b *bytecode, start map[string]valueSet, renamed func(*syntax.Type) bool) *slotValues {
 	if len(b.funcs) > 0 {
 		return nil
 	}
@@ -113,7 +113,7 @@ func findValues(b *bytecode, start map[string]valueSet, renamed func(*murphi.Typ
 }
 
 // begin numbers the slots and begins with their values in the start states.
-func (v *slotValues) begin(start map[string]valueSet, renamed func(*murphi.Type) bool) {
+func (v *slotValues) begin(start map[string]valueSet, renamed func(*syntax.Type) bool) {
 	l := v.b.layout
 	for i := range l.leaves {
 		lf, f := &l.leaves[i], &l.fields[i]
@@ -136,7 +136,7 @@ func (v *slotValues) begin(start map[string]valueSet, renamed func(*murphi.Type)
 }
 
 // fixedCodes returns the codes of values that are never renamed.
-func fixedCodes(t *murphi.Type, f *field) (codes uint64) {
+func fixedCodes(t *syntax.Type, f *field) (codes uint64) {
 	if f.undef {
 		codes |= oneCode(f.code(Undefined)).codes
 	}

@@ -1,0 +1,200 @@
+package analysis
+
+import (
+	"math"
+	"slices"
+
+	"lockcheck/model/murphi/syntax"
+)
+
+// failure is a place where code may fail at run time.
+type failure struct {
+	at     syntax.Node
+	reason string
+	always bool // evaluated whenever the expression asked about is
+}
+
+// failureWalker looks for the places where code may fail. facts are designators
+// known to be defined.
+type failureWalker struct {
+	an        *analyzer
+	asserts   bool // assert statements do not count
+	onlyFacts bool // nobody asks for doubts, but for what is known where
+	found     []failure
+	// watch, if set, is told of every doubt; inHistory says that it stands in
+	// code that updates history.
+	onFailure func(d failure, inHistory bool)
+	inHistory bool
+	// quant, if set, is told of every quantifier over a scalarset with what
+	// is known to be defined there.
+	onQuantifier func(q *syntax.Quant, facts []syntax.Expr)
+	// pass, if set, is told of every call with what is known there.
+	onCall func(f *syntax.Func, args []syntax.Expr, facts []syntax.Expr)
+}
+
+// mayFail returns the first place where evaluating e may fail, or nil.
+func (an *analyzer) mayFail(e syntax.Expr, facts []syntax.Expr) *failure {
+	w := &failureWalker{an: an}
+	w.expr(e, facts, true)
+	return w.first()
+}
+
+func (w *failureWalker) first() *failure {
+	if len(w.found) == 0 {
+		return nil
+	}
+	return &w.found[0]
+}
+
+func (w *failureWalker) record(at syntax.Node, always bool, why string) {
+	d := failure{at, why, always}
+	w.found = append(w.found, d)
+	if w.onFailure != nil {
+		w.onFailure(d, w.inHistory)
+	}
+}
+
+func (w *failureWalker) expr(e syntax.Expr, facts []syntax.Expr, always bool) {
+	switch x := e.(type) {
+	case *syntax.Int:
+	case *syntax.Ident, *syntax.FieldExpr, *syntax.IndexExpr:
+		if !isDesignator(e) {
+			return // an alias for a value, a constant
+		}
+		w.indexes(e, facts, always)
+		if w.onlyFacts || !e.Of().Simple() || w.an.defined.untracked(e) {
+			return
+		}
+		if p, _ := locationOf(e); w.an.defined.maybeUndefined[p] && !known(facts, e) {
+			w.record(e, always, syntax.PrintExpr(e)+" may be undefined")
+		}
+	case *syntax.IsUndefined:
+		w.indexes(x.X, facts, always)
+	case *syntax.Unary:
+		w.expr(x.X, facts, always)
+		if x.Op != syntax.Neg || w.onlyFacts {
+			return
+		}
+		if lo, _ := w.an.interval(x.X); lo == math.MinInt64 {
+			w.record(e, always, "the result may not fit in 64 bits")
+		}
+	case *syntax.Binary:
+		w.binary(x, facts, always)
+	case *syntax.Cond:
+		w.expr(x.C, facts, always)
+		w.expr(x.X, w.assume(facts, x.C, true), false)
+		w.expr(x.Y, w.assume(facts, x.C, false), false)
+	case *syntax.Quant:
+		w.bounds(x.Var, x, facts, always)
+		if w.onQuantifier != nil && x.Var.Type.Kind == syntax.Scalarset {
+			w.onQuantifier(x, facts)
+		}
+		w.expr(x.Body, facts, false)
+	case *syntax.Call:
+		w.call(x, x.Func, x.Args, facts, always)
+	}
+}
+
+// assume adds what is known once e had the given value; facts stay as they are.
+func (w *failureWalker) assume(facts []syntax.Expr, e syntax.Expr, value bool) []syntax.Expr {
+	more := w.an.factsOf(e, value)
+	if !slices.ContainsFunc(more, func(f syntax.Expr) bool { return !known(facts, f) }) {
+		return facts
+	}
+	return append(more, facts...)
+}
+
+func known(facts []syntax.Expr, e syntax.Expr) bool {
+	return slices.ContainsFunc(facts, func(f syntax.Expr) bool { return sameExpr(f, e) })
+}
+
+// indexes looks at what is needed to find the place that e names.
+func (w *failureWalker) indexes(e syntax.Expr, facts []syntax.Expr, always bool) {
+	switch x := e.(type) {
+	case *syntax.FieldExpr:
+		w.indexes(x.X, facts, always)
+	case *syntax.IndexExpr:
+		w.indexes(x.X, facts, always)
+		w.expr(x.Index, facts, always)
+		w.checkRange(x.Index, x.X.Of().Index, "the index", always)
+	case *syntax.Ident:
+	default:
+		w.expr(e, facts, always)
+	}
+}
+
+// checkRange looks whether a number fits in its place.
+func (w *failureWalker) checkRange(e syntax.Expr, t *syntax.Type, what string, always bool) {
+	if t.Kind != syntax.Range || t.Ordinal || w.onlyFacts {
+		return
+	}
+	if lo, hi := w.an.interval(e); lo < t.Lo || hi > t.Hi {
+		w.record(e, always, what+" may be outside "+t.String())
+	}
+}
+
+func (w *failureWalker) binary(e *syntax.Binary, facts []syntax.Expr, always bool) {
+	w.expr(e.X, facts, always)
+	switch e.Op {
+	case syntax.And:
+		w.expr(e.Y, w.assume(facts, e.X, true), false)
+		return
+	case syntax.Or:
+		w.expr(e.Y, w.assume(facts, e.X, false), false)
+		return
+	case syntax.Implies:
+		w.expr(e.Y, w.assume(facts, e.X, true), false)
+		return
+	}
+	w.expr(e.Y, facts, always)
+	if e.Of().Ordinal || w.onlyFacts {
+		return // minting is checked by itself
+	}
+	switch e.Op {
+	case syntax.Add, syntax.Sub, syntax.Mul:
+		if _, _, ok := w.an.binaryInterval(e); !ok {
+			w.record(e, always, "the result may not fit in 64 bits")
+		}
+	case syntax.Div, syntax.Mod:
+		if lo, hi := w.an.interval(e.Y); lo <= 0 && hi >= 0 || lo <= -1 && hi >= -1 {
+			w.record(e, always, "the divisor may be zero")
+		}
+	}
+}
+
+// bounds looks at a loop's bounds and step.
+func (w *failureWalker) bounds(q *syntax.Quantifier, loop syntax.Node, facts []syntax.Expr, always bool) {
+	for _, e := range q.RangeExprs() {
+		w.expr(e, facts, always)
+	}
+	if q.TypeExpr == nil && q.By != nil {
+		if _, _, _, ok := q.Steps(); !ok {
+			w.record(loop, always, "the step may be 0 or lead away from the end")
+		}
+	}
+}
+
+func (w *failureWalker) call(at syntax.Node, f *syntax.Func, args []syntax.Expr, facts []syntax.Expr, always bool) {
+	if w.onCall != nil {
+		w.onCall(f, args, facts)
+	}
+	for i, p := range f.Params {
+		if isDesignator(args[i]) {
+			w.indexes(args[i], facts, always)
+		} else {
+			w.expr(args[i], facts, always)
+		}
+		if !p.Var {
+			w.checkRange(args[i], p.Type, "the argument", always)
+		}
+	}
+	if w.onlyFacts {
+		return
+	}
+	if d := w.an.funcMayFail(f, w.asserts); d != nil {
+		if w.onFailure != nil && !f.Pure && d.at != syntax.Node(f) {
+			return // its own statements are watched
+		}
+		w.record(at, always, "in "+f.Name+": "+d.reason)
+	}
+}

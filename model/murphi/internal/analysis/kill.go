@@ -1,0 +1,185 @@
+package analysis
+
+import (
+	"slices"
+
+	"lockcheck/model/murphi/syntax"
+)
+
+// killSet says of which variables code writes something. That ends what is
+// known of places with an index that depends on them, and of their own places
+// if it may leave them undefined.
+type killSet struct {
+	roots       writeSet
+	mayUndefine bool // that may happen to one of them
+	byReference bool // one is a parameter by reference: it may be any variable
+}
+
+// writeSet lists a few variables, each once, in the order in which they are found.
+type writeSet []varWrite
+
+// varWrite says that a variable is written. whole: it may be left undefined, or copied
+// over as a whole.
+type varWrite struct {
+	root  syntax.Decl
+	whole bool
+}
+
+// has reports whether a variable is in the list, and whether as a whole.
+func (w writeSet) has(d syntax.Decl) (whole, found bool) {
+	for i := range w {
+		if w[i].root == d {
+			return w[i].whole, true
+		}
+	}
+	return false, false
+}
+
+// add adds a variable.
+func (w *writeSet) add(d syntax.Decl, whole bool) {
+	for i := range *w {
+		if x := &(*w)[i]; x.root == d {
+			x.whole = x.whole || whole
+			return
+		}
+	}
+	*w = append(*w, varWrite{d, whole})
+}
+
+// identical reports whether two lists say the same, in whatever order.
+func (w writeSet) identical(o writeSet) bool {
+	for _, x := range w {
+		if whole, found := o.has(x.root); !found || whole != x.whole {
+			return false
+		}
+	}
+	return len(w) == len(o)
+}
+
+// killSetOf returns what a statement undoes. Every walk asks for every statement,
+// and then for the one around it.
+func (an *analyzer) killSetOf(s syntax.Stmt) *killSet {
+	if known := an.killSets[s]; known != nil {
+		return known
+	}
+	w := killWalker{an: an}
+	w.stmts([]syntax.Stmt{s})
+	u := &killSet{roots: w.found}
+	for _, x := range w.found {
+		u.mayUndefine = u.mayUndefine || x.whole
+		u.byReference = u.byReference || byReference(x.root)
+	}
+	an.killSets[s] = u
+	return u
+}
+
+// kills reports whether what was known of a designator is known no longer.
+func (u *killSet) kills(fact syntax.Expr) bool {
+	if len(u.roots) == 0 {
+		return false
+	}
+	_, root := syntax.RootOf(fact)
+	whole, _ := u.roots.has(root)
+	return u.byReference || whole || u.mayUndefine && byReference(root) || u.changesIndex(fact)
+}
+
+// changesIndex reports whether an index in a designator may have changed.
+func (u *killSet) changesIndex(e syntax.Expr) bool {
+	found := false
+	syntax.InspectExpr(e, func(sub syntax.Expr) bool {
+		if x, ok := sub.(*syntax.IndexExpr); ok {
+			syntax.InspectExpr(x.Index, func(i syntax.Expr) bool {
+				if _, root := syntax.RootOf(i); root != nil {
+					_, written := u.roots.has(root)
+					found = found || written
+				}
+				return !found
+			})
+		}
+		return !found
+	})
+	return found
+}
+
+// killWalker collects the variables that code writes to.
+type killWalker struct {
+	an      *analyzer
+	found   writeSet
+	aliases map[*syntax.AliasDecl]bool
+}
+
+// funcWrites returns the state variables and parameters by reference that a
+// call of f writes to.
+func (an *analyzer) funcWrites(f *syntax.Func) writeSet {
+	if known, ok := an.funcWriteSets[f]; ok {
+		return known
+	}
+	// A recursive call adds what is known so far, until nothing is new.
+	for before := writeSet(nil); ; before = an.funcWriteSets[f] {
+		an.funcWriteSets[f] = before
+		w := killWalker{an: an}
+		w.stmts(f.Body)
+		an.funcWriteSets[f] = slices.DeleteFunc(w.found, func(x varWrite) bool {
+			v, ok := x.root.(*syntax.VarDecl)
+			return !(ok && !v.Local || byReference(x.root))
+		})
+		if an.funcWriteSets[f].identical(before) {
+			return before
+		}
+	}
+}
+
+func (w *killWalker) stmts(list []syntax.Stmt) {
+	syntax.InspectStmts(list, func(s syntax.Stmt) {
+		switch s := s.(type) {
+		case *syntax.Assign:
+			w.write(s.Dst, !s.Dst.Of().Simple())
+		case *syntax.ClearStmt:
+			w.write(s.X, !s.X.Of().Simple())
+		case *syntax.UndefineStmt:
+			w.write(s.X, true)
+		case *syntax.CallStmt:
+			w.call(s.Func, s.Args)
+		}
+	}, w.expr)
+}
+
+// expr looks for calls, also in what aliases stand for.
+func (w *killWalker) expr(e syntax.Expr) {
+	syntax.InspectExpr(e, func(e syntax.Expr) bool {
+		switch x := e.(type) {
+		case *syntax.Ident:
+			if a, ok := x.Decl.(*syntax.AliasDecl); ok && !w.aliases[a] {
+				if w.aliases == nil {
+					w.aliases = map[*syntax.AliasDecl]bool{}
+				}
+				w.aliases[a] = true
+				w.expr(a.Value)
+			}
+		case *syntax.Call:
+			w.call(x.Func, x.Args)
+		}
+		return true
+	})
+}
+
+func (w *killWalker) write(dst syntax.Expr, whole bool) {
+	if _, root := syntax.RootOf(dst); root != nil {
+		w.found.add(root, whole)
+	}
+}
+
+// call adds what the function does, in terms of the arguments.
+func (w *killWalker) call(f *syntax.Func, args []syntax.Expr) {
+	for _, x := range w.an.funcWrites(f) {
+		if !byReference(x.root) {
+			w.found.add(x.root, x.whole)
+			continue
+		}
+		for i, p := range f.Params {
+			if syntax.Decl(p) == x.root {
+				w.write(args[i], x.whole)
+			}
+		}
+	}
+}

@@ -1,0 +1,247 @@
+package analysis
+
+import (
+	"fmt"
+
+	"lockcheck/model/murphi/syntax"
+)
+
+// A model treats the values of a scalarset as interchangeable if renaming
+// them in a state renames them in everything that happens next. All of the
+// language has this property but the constructs that go through the values in
+// order or single one out: loops, clear, and quantifiers that may fail before
+// or after they are decided. These are what is checked here.
+
+const allowedInLoops = "allowed are writes to elements indexed by the loop variable that no other round reads, and x := x + e, x | e, x & e, x := constant, if e > x then x := e"
+
+func (an *analyzer) checkSymmetry() {
+	if len(an.model.Scalarsets) == 0 {
+		return
+	}
+	for _, use := range an.info.Mixed {
+		an.asymmetric(use.Type, use.At, "it is mixed with another scalarset of the same size")
+	}
+	for _, f := range an.model.Funcs {
+		an.scalarsetStmts(f.Body)
+	}
+	for _, r := range an.model.AllRules() {
+		an.scalarsetStmts(r.Body)
+		if r.Kind == syntax.Property && r.Prop == syntax.Liveness {
+			an.livenessParams(r)
+		}
+	}
+	w := &failureWalker{an: an, onlyFacts: true, onQuantifier: an.quantifierOrder}
+	w.model()
+}
+
+// orderDependent reports a use of t that depends on the order of its values: an error
+// in an annotated model; in a plain one it ends the symmetry of t.
+func (an *analyzer) orderDependent(t *syntax.Type, at syntax.Node, hint, format string, args ...any) {
+	message := fmt.Sprintf(format, args...)
+	if an.model.Annotated() {
+		an.Errorf(at, "scalarset", hint, "%s", message)
+		return
+	}
+	an.asymmetric(t, at, message)
+}
+
+// asymmetric takes the values of t as different from now on, and says so once.
+func (an *analyzer) asymmetric(t *syntax.Type, at syntax.Node, why string) {
+	t.Asymmetric = true
+	if an.symmetry && !an.warned[t] {
+		an.warned[t] = true
+		an.Warnf(at, "symmetry", "states that differ by a renaming of "+t.String()+" are explored one by one", "symmetry of %s is off: %s", t, why)
+	}
+}
+
+// livenessParams switches symmetry off for the parameters of a liveness
+// property: its instances are reached from one state at different times.
+func (an *analyzer) livenessParams(r *syntax.Rule) {
+	for _, q := range r.Params {
+		if q.Type.Kind == syntax.Scalarset {
+			an.asymmetric(q.Type, r, "liveness "+r.Title+" speaks of each value by itself")
+		}
+	}
+}
+
+func (an *analyzer) scalarsetStmts(list []syntax.Stmt) {
+	syntax.InspectStmts(list, func(s syntax.Stmt) {
+		switch s := s.(type) {
+		case *syntax.ForStmt:
+			if s.Var.Type.Kind == syntax.Scalarset {
+				an.scalarsetLoop(s)
+			}
+		case *syntax.ClearStmt:
+			if t := scalarsetIn(s.X.Of()); t != nil {
+				an.orderDependent(t, s, "assign a value, or use undefine", "clear gives %s the least value of %s, but these values are interchangeable: none of them is the least", syntax.PrintExpr(s.X), t)
+			}
+		}
+	}, func(syntax.Expr) {})
+}
+
+// scalarsetIn returns a scalarset among the values (not the indexes) of t.
+func scalarsetIn(t *syntax.Type) *syntax.Type {
+	switch t.Kind {
+	case syntax.Scalarset:
+		return t
+	case syntax.Array:
+		return scalarsetIn(t.Elem)
+	case syntax.Record:
+		for _, f := range t.Fields {
+			if s := scalarsetIn(f.Type); s != nil {
+				return s
+			}
+		}
+	}
+	return nil
+}
+
+// scalarsetLoop demands that the rounds of a loop may come in any order.
+func (an *analyzer) scalarsetLoop(s *syntax.ForStmt) {
+	t := s.Var.Type
+	x := an.effectOf(s.Body)
+	for _, p := range []struct {
+		at           syntax.Node
+		what, reason string
+		hint         string
+	}{
+		{x.returns, "returns", "the first value to do so depends on the order", "use exists or forall; to pick a value, let a ruleset choose it"},
+		{x.mints, "mints", "who gets the lower value depends on the order", "mint in a rule of its own for each " + t.String()},
+		{x.puts, "prints", "what is printed first depends on the order", "print outside the loop"},
+		{x.errors, "comes to an error statement", "which round stops the step depends on the order", "use an assertion with forall"},
+	} {
+		if p.at != nil {
+			an.orderDependent(t, p.at, p.hint, "a loop over %s %s, but its values are interchangeable: %s", t, p.what, p.reason)
+			return
+		}
+	}
+	inner := loopVars(s.Body)
+	for _, a := range x.accesses {
+		if a.write == noWrite || inner[a.root] {
+			continue
+		}
+		if a.root == syntax.Decl(s.Var) {
+			an.orderDependent(t, a.at, "use another variable", "a loop over %s changes its own variable, so that its rounds cannot be told apart by it", t)
+			return
+		}
+		for _, b := range x.accesses {
+			if !a.disjoint(b, s.Var) && !commute(a, b) {
+				an.reportConflict(t, a, b)
+				return
+			}
+		}
+	}
+	an.abortsInLoop(s, x)
+}
+
+// reportConflict reports that two rounds of a loop touch the same place.
+func (an *analyzer) reportConflict(t *syntax.Type, a, b access) {
+	what := "writes"
+	if b.write == noWrite {
+		what = "reads"
+	}
+	if a.at == b.at {
+		what += " it too"
+	} else {
+		what += " " + placeText(b.at)
+	}
+	an.orderDependent(t, a.at, allowedInLoops, "a loop over %s writes %s in one round and %s in another, so the outcome depends on the order of the values, which are interchangeable", t, placeText(a.at), what)
+}
+
+// placeText writes the designator or call at which something is touched.
+func placeText(n syntax.Node) string {
+	switch n := n.(type) {
+	case syntax.Expr:
+		return syntax.PrintExpr(n)
+	case *syntax.CallStmt:
+		return syntax.PrintExpr(&syntax.Call{Name: n.Name, Args: n.Args})
+	}
+	return "something"
+}
+
+// commute reports whether two writes give the same in either order.
+func commute(a, b access) bool {
+	if a.write != b.write {
+		return false
+	}
+	switch a.write {
+	case writeConstant:
+		return a.value == b.value
+	case writeAccumulate:
+		return a.op == b.op && a.value == b.value
+	}
+	return false
+}
+
+// abortsInLoop demands that a step which one round ends early ends in the
+// same way whichever round comes first.
+func (an *analyzer) abortsInLoop(s *syntax.ForStmt, x *effect) {
+	if len(x.aborts) == 0 {
+		return
+	}
+	var at syntax.Node
+	for _, n := range x.aborts {
+		if at == nil || n.Place().Start.Before(at.Place().Start) {
+			at = n
+		}
+	}
+	onlyCovers := len(x.aborts) == 1 && x.aborts["cover"] != nil
+	fails := an.stmtsMayFail(s.Body, nil, true)
+	if len(x.aborts) > 1 || fails != nil {
+		why := "which of several properties is found broken"
+		if fails != nil {
+			why = "whether the property or a failure comes first (" + fails.reason + ")"
+		} else if onlyCovers {
+			return
+		}
+		an.orderDependent(s.Var.Type, at, "say it once, with forall, outside the loop", "in a loop over %s, whose values are interchangeable, %s depends on their order", s.Var.Type, why)
+	}
+}
+
+// loopVars returns the variables of the loops in a body, new in each round.
+func loopVars(list []syntax.Stmt) map[syntax.Decl]bool {
+	vars := map[syntax.Decl]bool{}
+	syntax.InspectStmts(list, func(s syntax.Stmt) {
+		if f, ok := s.(*syntax.ForStmt); ok {
+			vars[f.Var] = true
+		}
+	}, func(syntax.Expr) {})
+	return vars
+}
+
+// quantifierOrder demands that a quantifier over a scalarset does not fail,
+// change something or come to its value depending on which value is tried
+// first.
+func (an *analyzer) quantifierOrder(q *syntax.Quant, facts []syntax.Expr) {
+	if call := firstImpureCall(q.Body); call != nil {
+		an.orderDependent(q.Var.Type, call, "use a loop with x := f(...) | x, which tries every value",
+			"this quantifier over %s calls %s, which changes something, until a value decides it; how many values are tried depends on their order, but they are interchangeable", q.Var.Type, call.Name)
+		return
+	}
+	w := &failureWalker{an: an}
+	w.expr(q.Body, facts, true)
+	for _, d := range w.found {
+		if d.always && !mentions(d.at, q.Var) {
+			continue // fails for every value alike
+		}
+		an.orderDependent(q.Var.Type, d.at, "make sure first: `!isundefined(x) & ...`",
+			"this quantifier over %s may fail at one value and be decided by another, so the outcome depends on their order, but they are interchangeable: %s", q.Var.Type, d.reason)
+		return
+	}
+}
+
+// mentions reports whether an expression speaks of a quantifier's variable.
+func mentions(n syntax.Node, q *syntax.Quantifier) bool {
+	e, ok := n.(syntax.Expr)
+	if !ok {
+		return true
+	}
+	found := false
+	syntax.InspectExpr(e, func(e syntax.Expr) bool {
+		if id, ok := e.(*syntax.Ident); ok && id.Decl == syntax.Decl(q) {
+			found = true
+		}
+		return true
+	})
+	return found
+}

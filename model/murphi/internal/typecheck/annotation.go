@@ -1,0 +1,313 @@
+package typecheck
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/model/murphi/internal/diag"
+	"lockcheck/model/murphi/syntax"
+)
+
+// annotations checks what annotations mean; where they may stand is Parse's
+// business.
+func (c *checker) annotations() {
+	c.flagAnnotations()
+	c.timingAnnotation()
+	c.faultKindAnnotations()
+	kinds := map[string]*syntax.Rule{}
+	for _, r := range c.model.Rules {
+		if r.Ann.Fault != nil {
+			c.faultAnnotation(r, kinds)
+		}
+		for _, re := range r.Ann.Restarts {
+			c.restartAnnotation(r, re)
+		}
+	}
+	c.defaultFaults(kinds)
+	c.delayAnnotations()
+	if c.model.Annotated() {
+		c.propertyNames()
+	}
+	c.observeAnnotations()
+}
+
+// ruleAnnotationExprs resolves the expressions in a rule's annotations, in the
+// rule's scope.
+func (c *checker) ruleAnnotationExprs(r *syntax.Rule) {
+	if when := r.Ann.When; when != nil {
+		before := len(c.Diagnostics)
+		c.boolean(when, "the `when` condition")
+		if _, err := syntax.Fold(when); err != nil && len(c.Diagnostics) == before {
+			c.foldError(err, "the `when` condition")
+		}
+	}
+	for _, kind := range r.Ann.WhenFault {
+		c.knownFault(r, kind)
+	}
+	if d := r.Ann.Delay; d != nil && d.While != nil {
+		c.boolean(d.While, "the condition of a delay")
+	}
+	for _, re := range r.Ann.Restarts {
+		for _, a := range re.Args {
+			c.expr(a)
+		}
+	}
+	if r.Ann.Say == nil {
+		return
+	}
+	for _, p := range r.Ann.Say.Pieces {
+		if p.Expr == nil {
+			continue
+		}
+		c.expr(p.Expr)
+		if t := p.Expr.Of(); !t.Simple() {
+			c.Errorf(p.Expr, "annotation", "say one of its parts", "only single values can be said, not a %s", t)
+		}
+	}
+}
+
+// flagAnnotations checks params and durations: both become flags.
+func (c *checker) flagAnnotations() {
+	seen := map[string]bool{}
+	flag := func(at syntax.Node, name string) {
+		switch {
+		case !IsFlagName(name):
+			c.Errorf(at, "annotation", "use lower-case letters, digits and hyphens", "%q cannot be the name of a flag", name)
+		case seen[name]:
+			c.Errorf(at, "annotation", "", "there is already a parameter --%s", name)
+		}
+		seen[name] = true
+	}
+	for _, d := range c.model.Consts {
+		if d.Param != nil {
+			flag(d.Param, d.Param.Flag)
+			c.paramAnnotation(d)
+		}
+	}
+	for _, d := range c.model.Head.Durations {
+		flag(d, d.Flag())
+	}
+}
+
+func IsFlagName(s string) bool {
+	if s == "" || s[0] < 'a' || s[0] > 'z' || strings.HasSuffix(s, "-") {
+		return false
+	}
+	for _, r := range s {
+		if r != '-' && (r < 'a' || r > 'z') && (r < '0' || r > '9') {
+			return false
+		}
+	}
+	return true
+}
+
+func (c *checker) paramAnnotation(d *syntax.ConstDecl) {
+	p := d.Param
+	switch {
+	case d.Type == invalid:
+	case d.Type.Kind == syntax.Enum && p.HasRange:
+		c.Errorf(p, "annotation", "leave the range out", "the values of --%s are the members of %s", p.Flag, d.Type)
+	case d.Type.Kind == syntax.Enum:
+	case !p.HasRange:
+		c.Errorf(p, "annotation", "write param "+p.Flag+" 1..6", "a parameter that is a number needs a range")
+	case p.Lo > p.Hi:
+		c.Errorf(p, "annotation", "", "the range %d..%d of --%s is empty", p.Lo, p.Hi, p.Flag)
+	case d.Val < p.Lo || d.Val > p.Hi:
+		c.Errorf(d, "annotation", "", "%s is %d, outside the range %d..%d of --%s", d.Name, d.Val, p.Lo, p.Hi, p.Flag)
+	}
+}
+
+// faultKindAnnotations checks declared fault kinds. Declaring a standard kind is
+// allowed, so that a model keeps working when its kind becomes standard.
+func (c *checker) faultKindAnnotations() {
+	seen := map[string]bool{}
+	for _, k := range c.model.Head.FaultKinds {
+		switch {
+		case k.Name == "default" || k.Name == "none" || k.Name == "all":
+			c.Errorf(k, "annotation", "choose another name", "%s names a set of faults, so it cannot be a fault kind", k.Name)
+		case seen[k.Name]:
+			c.Errorf(k, "annotation", "", "fault kind %s is declared twice", k.Name)
+		}
+		seen[k.Name] = true
+	}
+}
+
+// knownFault reports an error unless kind is a standard or declared fault kind.
+func (c *checker) knownFault(at syntax.Node, kind string) bool {
+	kinds := c.opt.FaultKinds
+	if slices.Contains(kinds, kind) {
+		return true
+	}
+	hint := diag.DidYouMean(kind, kinds)
+	if hint == "" {
+		hint = "declare it with `--! fault-kind " + kind + " \"description\"`"
+	}
+	c.Errorf(at, "annotation", hint, "unknown kind of fault %s", kind)
+	return false
+}
+
+func (c *checker) timingAnnotation() {
+	var first *syntax.ConstDecl
+	for _, d := range c.model.Consts {
+		if !d.Timing {
+			continue
+		}
+		if d.Type != syntax.Boolean {
+			c.Errorf(d, "annotation", "write `const TIMED: false;`", "annotation timing belongs on a boolean constant")
+		}
+		if first != nil {
+			c.Errorf(d, "annotation", "", "%s already carries annotation timing", first.Name)
+		}
+		first = d
+	}
+}
+
+// faultAnnotation checks one fault rule; all rules of a kind share one budget
+// and so must agree on how it is counted.
+func (c *checker) faultAnnotation(r *syntax.Rule, kinds map[string]*syntax.Rule) {
+	f := r.Ann.Fault
+	if !c.knownFault(f, f.Kind) {
+		return
+	}
+	if first := kinds[f.Kind]; first == nil {
+		kinds[f.Kind] = r
+	} else if g := first.Ann.Fault; g.Until != f.Until || (g.Per == "") != (f.Per == "") {
+		c.Errorf(f, "annotation", "repeat its `per` and `until`", "%s counts %s in another way", first.Describe(), f.Kind)
+	}
+	if f.Per == "" {
+		return
+	}
+	q := paramNamed(r, f.Per)
+	if q == nil {
+		c.Errorf(f, "annotation", diag.DidYouMean(f.Per, paramNames(r)), "%s is no parameter of %s", f.Per, r.Describe())
+		return
+	}
+	if _, named := q.TypeExpr.(*syntax.TypeName); !named {
+		c.Errorf(f, "annotation", "write `ruleset "+q.Name+": T`", "a budget per %s needs a declared type to count over", q.Name)
+		return
+	}
+	if until := c.ruleNamed(f, f.Until); until != nil {
+		if renewedParam(until, q) == nil {
+			c.Errorf(f, "annotation", "", "rule %s has no parameter of type %s, so it cannot say whose budget it renews", until.Title, q.Type)
+		}
+	}
+}
+
+// renewedParam returns the parameter of until that names whose budget is
+// renewed: the one called like q, else the first, among those of q's type.
+func renewedParam(until *syntax.Rule, q *syntax.Quantifier) *syntax.Quantifier {
+	var found *syntax.Quantifier
+	for _, p := range until.Params {
+		if p.Type == q.Type && (found == nil || p.Name == q.Name) {
+			found = p
+		}
+	}
+	return found
+}
+
+func paramNamed(r *syntax.Rule, name string) *syntax.Quantifier {
+	for _, q := range r.Params {
+		if q.Name == name {
+			return q
+		}
+	}
+	return nil
+}
+
+func paramNames(r *syntax.Rule) []string {
+	var names []string
+	for _, q := range r.Params {
+		names = append(names, q.Name)
+	}
+	return names
+}
+
+// ruleNamed finds the one rule of that name that an annotation speaks of.
+func (c *checker) ruleNamed(at syntax.Node, name string) *syntax.Rule {
+	var found *syntax.Rule
+	var names []string
+	for _, r := range c.model.Rules {
+		if r.Name != name {
+			names = append(names, r.Name)
+			continue
+		}
+		if found != nil {
+			c.Errorf(at, "annotation", "give them different names", "there are two rules named %q", name)
+			return nil
+		}
+		found = r
+	}
+	if found == nil {
+		c.Errorf(at, "annotation", diag.DidYouMean(name, names), "there is no rule named %q", name)
+	}
+	return found
+}
+
+func (c *checker) defaultFaults(kinds map[string]*syntax.Rule) {
+	list, known := c.model.Head.DefaultFaults, c.model.FaultKinds()
+	for i, kind := range list {
+		if kinds[kind] == nil {
+			c.Errorf(c.fileStart(), "annotation", diag.Choices(kind, known), "default-faults names %s, but no rule is a fault of that kind", kind)
+		} else if slices.Contains(list[:i], kind) {
+			c.Errorf(c.fileStart(), "annotation", "", "default-faults names %s twice", kind)
+		}
+	}
+}
+
+// propertyNames demands that properties of a protocol can be told apart.
+func (c *checker) propertyNames() {
+	seen := map[string]bool{}
+	for _, p := range c.model.Properties {
+		if p.Name != "" && seen[p.Name] {
+			c.Errorf(p, "name", "give it another name", "there is already a property %q", p.Name)
+		}
+		seen[p.Name] = true
+	}
+}
+
+// observers are the functions that lockcheck shows, with their signatures.
+var observers = map[string]string{
+	"believes": "believes(c): boolean",
+	"holds":    "holds(c): boolean",
+	"token_of": "token_of(c): the token",
+	"highest":  "highest(): the token, or highest(r): the token of resource r",
+	"free":     "free(): boolean",
+}
+
+func (c *checker) observeAnnotations() {
+	for _, f := range c.model.Funcs {
+		if !f.Observe {
+			continue
+		}
+		want, known := observers[f.Name]
+		if !known {
+			names := []string{"believes", "holds", "token_of", "highest", "free"}
+			c.Errorf(f, "annotation", diag.Choices(f.Name, names), "%s is no observe function", f.Name)
+			continue
+		}
+		if !observerFits(f) {
+			c.Errorf(f, "annotation", "", "observe function %s must be declared as %s", f.Name, want)
+		}
+	}
+}
+
+func observerFits(f *syntax.Func) bool {
+	var params []syntax.Kind
+	for _, p := range f.Params {
+		if p.Var || !p.Type.Simple() {
+			return false
+		}
+		params = append(params, p.Type.Kind)
+	}
+	result := f.ResultType
+	perClient := len(params) == 1 && params[0] == syntax.Scalarset
+	switch f.Name {
+	case "believes", "holds":
+		return perClient && result == syntax.Boolean
+	case "token_of":
+		return perClient && result != nil && result.Simple()
+	case "highest":
+		return len(params) <= 1 && result != nil && result.Simple()
+	}
+	return len(params) == 0 && result == syntax.Boolean
+}

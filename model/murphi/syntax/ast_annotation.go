@@ -1,0 +1,159 @@
+package syntax
+
+import "strings"
+
+// Head holds the annotations that belong to the whole file.
+type Head struct {
+	Protocol *ProtocolAnn
+	Family   []string
+	Source   []string
+	Assumes  []string
+	// Untimed is assumed besides where delays are not counted.
+	Untimed   []string
+	LeavesOut []string
+	// DefaultFaults are the kinds of fault that a check without a choice of
+	// faults uses; nil means all kinds of the model.
+	DefaultFaults []string
+	Includes      []*IncludeAnn
+	Variants      []*VariantAnn
+	Durations     []*DurationAnn
+	Requires      []*RequiresAnn
+	Repairs       []*RepairAnn
+	FaultKinds    []*FaultKindAnn
+}
+
+// ProtocolAnn is `protocol NAME "title"`.
+type ProtocolAnn struct {
+	Span
+	Name, Title string
+}
+
+// IncludeAnn is `include "part/x.murphi"`.
+type IncludeAnn struct {
+	Span
+	Path     string
+	From, To int // the part brought Model.Items[From:To]; nothing before Load
+}
+
+// VariantAnn is `variant NAME FLAG=VALUE,... "title"`.
+type VariantAnn struct {
+	Span
+	Name, Title string
+	Params      []ParamValue
+}
+
+// RepairAnn is `repair FLAG=VALUE,... "title"`: parameter values to try when
+// the model is unsafe.
+type RepairAnn struct {
+	Span
+	Params []ParamValue
+	Title  string
+}
+
+// FaultKindAnn is `fault-kind NAME "help"`: a fault kind that the model declares.
+type FaultKindAnn struct {
+	Span
+	Name, Help string
+}
+
+// Owner is the party that a state variable belongs to.
+type Owner string
+
+// The values of the `owner` annotation.
+const (
+	OwnerService     Owner = "service"
+	OwnerNode        Owner = "node" // one of several servers, chosen by the first index
+	OwnerClient      Owner = "client"
+	OwnerStorage     Owner = "storage"
+	OwnerNetwork     Owner = "network"
+	OwnerEnvironment Owner = "environment"
+)
+
+// ParamValue is one FLAG=VALUE.
+type ParamValue struct{ Flag, Value string }
+
+// DurationAnn is `duration NAME DEFAULT "help"`. NAME in capitals with
+// underscores is the flag name in lower case with hyphens.
+type DurationAnn struct {
+	Span
+	Name    string
+	Default *Bound
+	Help    string
+	Role    string // from a trailing `role NAME`
+}
+
+// Flag returns the name by which users set the duration: max-pause for MAX_PAUSE.
+func (d *DurationAnn) Flag() string { return strings.ReplaceAll(strings.ToLower(d.Name), "_", "-") }
+
+// RequiresAnn is `requires X < Y "why"`; Op is Lt, Le, Gt or Ge.
+type RequiresAnn struct {
+	Span
+	X, Y *Bound
+	Op   Op
+	Why  string
+}
+
+// ParamAnn is `param FLAG [A..B] "help"` on a constant.
+type ParamAnn struct {
+	Span
+	Flag     string
+	HasRange bool
+	Lo, Hi   int64 // when HasRange
+	Help     string
+}
+
+// RuleAnn holds the annotations of a rule or property.
+type RuleAnn struct {
+	Fault    *FaultAnn
+	Delay    *DelayAnn
+	Restarts []*RestartAnn
+	Line     string    // pseudo-code label, "C1"
+	Say      *Template // what happened, in words
+	Roles    []string  // what the rule does in the protocol, for tools that script a run
+
+	// The remaining fields belong to properties.
+	Means     string   // what the property guarantees
+	Violation string   // what happened if it is violated
+	Severity  int      // 1 is the most severe; 0 if not given
+	OnRequest bool     // checked only if the user selects it
+	When      Expr     // constant condition under which it applies, or nil
+	WhenFault []string // checked by default only if one of these faults is enabled
+	Hazard    bool     // a cover of the situation that the protocol must survive
+}
+
+// FaultAnn is `fault KIND [per c until "Rule"]`.
+type FaultAnn struct {
+	Span
+	Kind  string
+	Per   string // name of one of the rule's parameters, or ""
+	Until string // rule that renews the budget of Per
+}
+
+// DelayAnn is `delay [EARLIEST, LATEST] while EXPR`. Latest is nil for inf.
+// While is nil when absent, resolved in the rule's scope otherwise.
+type DelayAnn struct {
+	Span
+	Earliest, Latest *Bound
+	While            Expr
+}
+
+// RestartAnn is `restarts "Rule"(v, w)`.
+type RestartAnn struct {
+	Span
+	Rule string
+	Args []Expr
+}
+
+// Template is the text of `say "..."`, cut into pieces.
+type Template struct {
+	Span
+	Pieces []TemplatePiece
+}
+
+// TemplatePiece is literal text, or an expression to print: after the step,
+// or before it when Old.
+type TemplatePiece struct {
+	Text string
+	Expr Expr // nil for text
+	Old  bool
+}

@@ -1,0 +1,73 @@
+package syntax
+
+import "slices"
+
+// FaultKinds returns the kinds of fault that the model's rules have, in the
+// order of the first rule of each.
+func (m *Model) FaultKinds() []string {
+	var kinds []string
+	InspectRules(m.Items, nil, func(r *Rule, _ []*Quantifier) {
+		if f := r.Ann.Fault; f != nil && !slices.Contains(kinds, f.Kind) {
+			kinds = append(kinds, f.Kind)
+		}
+	})
+	return kinds
+}
+
+// AllRules returns the start states, rules and properties of a checked model.
+func (m *Model) AllRules() []*Rule { return slices.Concat(m.Starts, m.Rules, m.Properties) }
+
+// AliasExprs returns the values of the aliases around a rule.
+func (r *Rule) AliasExprs() []Expr {
+	var es []Expr
+	for _, d := range r.Scope {
+		if a, ok := d.(*AliasDecl); ok {
+			es = append(es, a.Value)
+		}
+	}
+	return es
+}
+
+// HeaderExprs returns the expressions of a rule outside its body.
+func (r *Rule) HeaderExprs() []Expr {
+	var es []Expr
+	add := func(e Expr) {
+		if e != nil {
+			es = append(es, e)
+		}
+	}
+	add(r.Guard)
+	add(r.Expr)
+	if r.Ann.Delay != nil {
+		add(r.Ann.Delay.While)
+	}
+	for _, re := range r.Ann.Restarts {
+		es = append(es, re.Args...)
+	}
+	if r.Ann.Say != nil {
+		for _, p := range r.Ann.Say.Pieces {
+			add(p.Expr)
+		}
+	}
+	return es
+}
+
+// Describe names the rule in a message: "rule Grant", or "rule 3".
+func (r *Rule) Describe() string {
+	if r.Name == "" {
+		return r.Title
+	}
+	return "rule " + r.Title
+}
+
+// ActorParam returns the index in r.Params of the client that acts, or -1 when
+// the step is the environment's: in an annotated model the first parameter of
+// a scalarset type, if the rule is no fault and its line begins with C; in a
+// plain model the first parameter of a scalarset type. Known after Check.
+func (r *Rule) ActorParam() int { return r.actor - 1 }
+
+// HasRole reports whether the rule's `role` annotation lists role.
+func (r *Rule) HasRole(role string) bool { return slices.Contains(r.Ann.Roles, role) }
+
+// SetActorParam records the result of [Rule.ActorParam], for the type checker.
+func (r *Rule) SetActorParam(i int) { r.actor = i + 1 }

@@ -1,0 +1,222 @@
+package syntax
+
+// InspectExpr calls visit for e and, while visit returns true, for the
+// expressions in it, the bounds of quantifiers included. Aliases are not
+// followed.
+func InspectExpr(e Expr, visit func(Expr) bool) {
+	if e == nil || !visit(e) {
+		return
+	}
+	switch e := e.(type) { // as operands, without making a list
+	case *FieldExpr:
+		InspectExpr(e.X, visit)
+	case *IndexExpr:
+		InspectExpr(e.X, visit)
+		InspectExpr(e.Index, visit)
+	case *Unary:
+		InspectExpr(e.X, visit)
+	case *Binary:
+		InspectExpr(e.X, visit)
+		InspectExpr(e.Y, visit)
+	case *IsUndefined:
+		InspectExpr(e.X, visit)
+	case *Cond:
+		InspectExpr(e.C, visit)
+		InspectExpr(e.X, visit)
+		InspectExpr(e.Y, visit)
+	case *Int, *Ident:
+	default:
+		for _, sub := range Operands(e) {
+			InspectExpr(sub, visit)
+		}
+	}
+}
+
+// Operands returns the expressions that e is made of, in order of evaluation.
+func Operands(e Expr) []Expr {
+	switch e := e.(type) {
+	case *FieldExpr:
+		return []Expr{e.X}
+	case *IndexExpr:
+		return []Expr{e.X, e.Index}
+	case *Unary:
+		return []Expr{e.X}
+	case *Binary:
+		return []Expr{e.X, e.Y}
+	case *Cond:
+		return []Expr{e.C, e.X, e.Y}
+	case *Quant:
+		return append(e.Var.RangeExprs(), e.Body)
+	case *Call:
+		return e.Args
+	case *IsUndefined:
+		return []Expr{e.X}
+	}
+	return nil
+}
+
+// RangeExprs returns the expressions of the range form.
+func (q *Quantifier) RangeExprs() []Expr {
+	if q.TypeExpr != nil || q.From == nil {
+		return nil
+	}
+	if q.By == nil {
+		return []Expr{q.From, q.To}
+	}
+	return []Expr{q.From, q.To, q.By}
+}
+
+// InspectStmts calls stmt for every statement in list and in their bodies, in
+// order, and expr for every expression that stands directly in one: values of
+// aliases too, which are evaluated where the alias is bound. Of a statement the
+// expressions come before the bodies.
+func InspectStmts(list []Stmt, stmt func(Stmt), expr func(Expr)) {
+	for _, s := range list {
+		stmt(s)
+		switch s := s.(type) { // the frequent ones, without making lists
+		case *Assign:
+			expr(s.Dst)
+			expr(s.Src)
+		case *IfStmt:
+			for _, cl := range s.Clauses {
+				if cl.Cond != nil {
+					expr(cl.Cond)
+				}
+			}
+			for _, cl := range s.Clauses {
+				InspectStmts(cl.Body, stmt, expr)
+			}
+		case *ReturnStmt:
+			if s.X != nil {
+				expr(s.X)
+			}
+		case *ForStmt:
+			for _, e := range s.Var.RangeExprs() {
+				expr(e)
+			}
+			InspectStmts(s.Body, stmt, expr)
+		case *PropStmt:
+			expr(s.Expr)
+		case *ClearStmt:
+			expr(s.X)
+		case *UndefineStmt:
+			expr(s.X)
+		default:
+			for _, e := range StmtExprs(s) {
+				expr(e)
+			}
+			for _, b := range Bodies(s) {
+				InspectStmts(b, stmt, expr)
+			}
+		}
+	}
+}
+
+// StmtExprs returns the expressions that stand directly in s.
+func StmtExprs(s Stmt) []Expr {
+	switch s := s.(type) {
+	case *Assign:
+		return []Expr{s.Dst, s.Src}
+	case *PropStmt:
+		return []Expr{s.Expr}
+	case *AliasStmt:
+		var es []Expr
+		for _, a := range s.Aliases {
+			es = append(es, a.Value)
+		}
+		return es
+	case *ClearStmt:
+		return []Expr{s.X}
+	case *UndefineStmt:
+		return []Expr{s.X}
+	case *ForStmt:
+		return s.Var.RangeExprs()
+	case *IfStmt:
+		var es []Expr
+		for _, cl := range s.Clauses {
+			if cl.Cond != nil {
+				es = append(es, cl.Cond)
+			}
+		}
+		return es
+	case *PutStmt:
+		if s.X != nil {
+			return []Expr{s.X}
+		}
+	case *ReturnStmt:
+		if s.X != nil {
+			return []Expr{s.X}
+		}
+	case *CallStmt:
+		return s.Args
+	case *WhileStmt:
+		return []Expr{s.Cond}
+	case *SwitchStmt:
+		es := []Expr{s.X}
+		for _, cs := range s.Cases {
+			es = append(es, cs.Labels...)
+		}
+		return es
+	}
+	return nil
+}
+
+// Bodies returns the statement lists inside s.
+func Bodies(s Stmt) [][]Stmt {
+	switch s := s.(type) {
+	case *AliasStmt:
+		return [][]Stmt{s.Body}
+	case *ForStmt:
+		return [][]Stmt{s.Body}
+	case *WhileStmt:
+		return [][]Stmt{s.Body}
+	case *IfStmt:
+		var bs [][]Stmt
+		for _, cl := range s.Clauses {
+			bs = append(bs, cl.Body)
+		}
+		return bs
+	case *SwitchStmt:
+		var bs [][]Stmt
+		for _, cs := range s.Cases {
+			bs = append(bs, cs.Body)
+		}
+		return bs
+	}
+	return nil
+}
+
+// InspectRules visits the rules, start states and properties below items with the
+// parameters of the rulesets around them.
+func InspectRules(items []Item, around []*Quantifier, visit func(*Rule, []*Quantifier)) {
+	for _, it := range items {
+		switch it := it.(type) {
+		case *Rule:
+			visit(it, around)
+		case *Ruleset:
+			inner := append(around[:len(around):len(around)], it.Params...)
+			InspectRules(it.Items, inner, visit)
+		case *AliasRule:
+			InspectRules(it.Items, around, visit)
+		}
+	}
+}
+
+// RootOf returns the innermost identifier of a designator and what it finally
+// refers to, looking through aliases: nil if e is none, or a constant.
+func RootOf(e Expr) (*Ident, Decl) {
+	switch e := e.(type) {
+	case *FieldExpr:
+		return RootOf(e.X)
+	case *IndexExpr:
+		return RootOf(e.X)
+	case *Ident:
+		switch d := e.Decl.(type) {
+		case *AliasDecl:
+			return RootOf(d.Value)
+		case *VarDecl, *Param, *Quantifier:
+			return e, d
+		}
+	}
+	return nil, nil
+}

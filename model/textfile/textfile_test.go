@@ -1,0 +1,69 @@
+package textfile
+
+import (
+	"errors"
+	"io/fs"
+	"strings"
+	"testing"
+	"testing/fstest"
+	"unicode/utf8"
+)
+
+var encodings = map[string]struct{ data, want string }{
+	"empty":            {"", ""},
+	"UTF-8":            {"aé\n", "aé\n"},
+	"UTF-8 BOM":        {"\ufeffa", "a"},
+	"line ends":        {"a\r\nb\rc\n", "a\nb\nc\n"},
+	"UTF-16LE":         {"\xff\xfe\xe9\x00\r\x00\n\x00\x3d\xd8\x12\xdd", "é\n🔒"},
+	"UTF-16BE":         {"\xfe\xff\x00a\x22\x64", "a≤"},
+	"UTF-16LE, no BOM": {"a\x00b\x00", "ab"},
+	"UTF-16BE, no BOM": {"\x00a\x00b", "ab"},
+	"Windows-1252":     {"\x80\x93\xe9\x94 \x9f", "€“é” Ÿ"},
+	"mixed":            {"≤ -- caf\xe9", "≤ -- café"},
+	"half a conflict":  {"<<<<<<< a\n=======\n", "<<<<<<< a\n=======\n"},
+}
+
+func TestDecode(t *testing.T) {
+	for name, tc := range encodings {
+		if got, err := Decode(name, []byte(tc.data)); err != nil || string(got) != tc.want {
+			t.Errorf("%s: got %q, %v; want %q", name, got, err, tc.want)
+		}
+	}
+}
+
+func TestErrors(t *testing.T) {
+	const limit = 40
+	for data, want := range map[string]string{
+		"\x7fELF\x00\x00":                  "f: not a text file: it contains binary data",
+		"\xff\xfe\x00\x00a\x00\x00\x00":    "f: UTF-32 is not supported: save the file as UTF-8",
+		"\xff\xfe\n\x00a":                  "f:2: the UTF-16 text ends in the middle of a character",
+		"a\r<<<<<<< x\r=======\r>>>>>>> y": "f:2: unresolved merge conflict",
+		strings.Repeat("a", limit+1):       "f: file too large: the limit is 40 bytes",
+	} {
+		_, fromReader := Read(strings.NewReader(data), "f", limit)
+		_, fromFS := ReadFS(fstest.MapFS{"f": {Data: []byte(data)}}, "f", limit)
+		for _, err := range []error{fromReader, fromFS} {
+			if err == nil || err.Error() != want {
+				t.Errorf("%q: got %v, want %s", data, err, want)
+			}
+		}
+	}
+	if text, err := Read(strings.NewReader("abc"), "f", 3); string(text) != "abc" {
+		t.Errorf("at the limit: %q, %v", text, err)
+	}
+	if _, err := ReadFile("missing", limit); !errors.Is(err, fs.ErrNotExist) || strings.Count(err.Error(), "missing") != 1 {
+		t.Errorf("missing file: %v", err)
+	}
+}
+
+func FuzzDecode(f *testing.F) {
+	for _, tc := range encodings {
+		f.Add(tc.data)
+	}
+	f.Fuzz(func(t *testing.T, data string) {
+		text, _ := Decode("f", []byte(data))
+		if !utf8.Valid(text) || strings.ContainsAny(string(text), "\r\x00") {
+			t.Errorf("%q decodes to %q", data, text)
+		}
+	})
+}
