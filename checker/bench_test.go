@@ -31,16 +31,8 @@ func BenchmarkSearch(b *testing.B) {
 // BenchmarkTrace finds the smallest of the shortest violations.
 func BenchmarkTrace(b *testing.B) {
 	sys := &lease{clients: 4, rounds: 1}
-	s := newSearch(context.Background(), sys, &Options{Workers: 1})
-	if err := s.run(-1); err != nil {
-		b.Fatal(err)
-	}
 	for b.Loop() {
-		x, err := s.walkBack(0, nil)
-		if err == nil {
-			_, err = x.first()
-		}
-		if err != nil {
+		if _, err := Check(b.Context(), sys, Options{Workers: 1, First: true}); err != nil {
 			b.Fatal(err)
 		}
 	}

@@ -2,54 +2,70 @@ package checker
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"math/big"
 	"runtime/debug"
-	"slices"
-	"strings"
 
+	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/counterexample"
+	"lockcheck/checker/internal/liveness"
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/worker"
 	"lockcheck/model"
-	"lockcheck/model/murphi"
 )
 
-// mostRestarts bounds the searches that ask for a roomier layout. Each at
-// least doubles the room, so that a layout that needs more is a mistake.
-const mostRestarts = 16
-
 // Check searches the states of sys and decides every property that it was
-// compiled with, every assert statement, run-time errors and, if asked,
-// deadlocks. A finished ctx ends the search with an incomplete result, not
-// with an error.
+// compiled with, every assert statement, run-time errors and, if requested,
+// deadlocks. A finished ctx gives an incomplete result, not an error.
 //
-// An error means that there is no result: a *SpecError when the model is wrong
-// in itself, an *InternalError when lockcheck is.
+// An error means that there is no result: a [*SpecError] if the model is
+// invalid, an [*InternalError] if lockcheck has a bug.
 func Check(ctx context.Context, sys model.System, opt Options) (r *Result, err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			r, err = nil, &InternalError{Model: modelName(opt.Tree), Reason: fmt.Sprint(p), Stack: debug.Stack()}
-		}
-	}()
-	if !inFiles && opt.files() {
-		return nil, errInMemory
-	}
-	var m *manifest
-	if inFiles && opt.Run != nil {
-		if m, err = opt.Run.open(sys.Words()); err != nil {
+	var m *store.Manifest
+	if opt.Run != nil {
+		if m, err = store.OpenRun(opt.Run, sys.Words()); err != nil {
 			return nil, err
 		}
 	}
-	for restarts := range mostRestarts {
-		if m == nil || restarts >= m.Restarts {
-			s := newSearch(ctx, sys, &opt)
-			s.restarts = restarts
-			r, err := s.check(m)
-			if err != errNeedRoom {
-				return r, err
+	err = withRoom(sys, &opt, func(sys model.System, restarts int) (err error) {
+		switch {
+		case m == nil:
+		case restarts < m.Restarts:
+			return bfs.ErrNeedRoom // the checkpoint uses a wider layout
+		case restarts > m.Restarts:
+			if m, err = store.RestartRun(opt.Run, restarts, sys.Words()); err != nil {
+				return err
 			}
-			if inFiles && m != nil {
-				if m, err = opt.Run.restart(restarts+1, s.words); err != nil {
-					return nil, err
-				}
-			}
+		}
+		c := &pipeline{traceBuilder: newTraceBuilder(sys, &opt)}
+		r, err = c.run(ctx, m)
+		return err
+	})
+	return r, err
+}
+
+// maxRestarts bounds how often the state layout is widened. Each restart at
+// least doubles the room for ordinals, so needing more is a bug.
+const maxRestarts = 16
+
+// withRoom calls f with ever wider layouts of sys until it no longer returns
+// [bfs.ErrNeedRoom]. It turns panics into an [*InternalError].
+func withRoom(sys model.System, opt *Options, f func(sys model.System, restarts int) error) (err error) {
+	name := modelName(opt.Tree)
+	defer func() {
+		if p := recover(); p != nil {
+			err = &InternalError{Model: name, Reason: fmt.Sprint(p), Stack: debug.Stack()}
+		}
+	}()
+	for restarts := range maxRestarts {
+		err := f(sys, restarts)
+		if p, ok := errors.AsType[*worker.Panic](err); ok {
+			return &InternalError{Model: name, Rule: p.Rule, State: p.State, Reason: p.Reason, Stack: p.Stack}
+		}
+		if !errors.Is(err, bfs.ErrNeedRoom) {
+			return err
 		}
 		roomier, ok := sys.(model.Roomier)
 		if !ok {
@@ -57,163 +73,156 @@ func Check(ctx context.Context, sys model.System, opt Options) (r *Result, err e
 		}
 		sys = roomier.WithRoom()
 	}
-	return nil, &InternalError{Model: modelName(opt.Tree), Reason: errNeedRoom.Error()}
+	return &InternalError{Model: name, Reason: bfs.ErrNeedRoom.Error()}
 }
 
-// check begins a search, or takes up the one of a manifest.
-func (s *search) check(m *manifest) (*Result, error) {
-	from := -1
-	if inFiles && m != nil && m.Level >= 0 {
-		if err := s.resume(m); err != nil {
-			return nil, err
-		}
-		from = m.Level
-	}
-	if err := s.run(from); err != nil {
+// pipeline runs the phases of a check: search, liveness, counterexamples.
+type pipeline struct {
+	traceBuilder
+	search *bfs.Result
+	live   *liveness.Analysis
+}
+
+func (c *pipeline) run(ctx context.Context, m *store.Manifest) (_ *Result, err error) {
+	pool := worker.NewPool(c.sys, c.table, c.opt.workers(), c.opt.Deadlock == DeadlockStuttering)
+	if c.search, err = bfs.Run(ctx, pool, c.searchOptions(m)); err != nil {
 		return nil, err
 	}
-	if row := s.ledger.spec; s.found.violated[row] != never {
-		return nil, s.specError(row)
-	}
-	live, err := s.decideLiveness()
-	if err != nil {
-		return nil, err
-	}
-	r := s.result()
-	for i := range r.Properties {
-		p := &r.Properties[i]
-		if p.Decision != Violated {
-			continue
-		}
-		if err := s.show(p, i, live); err != nil {
+	if row := c.table.SpecRow; c.search.Found.Violated[row] != property.Never {
+		var p PropertyResult
+		if err := c.addTrace(ctx, &p, row); err != nil {
 			return nil, err
+		}
+		return nil, newSpecError(p.Trace)
+	}
+	if c.search.Complete && c.table.Has(property.Liveness) {
+		c.live, err = liveness.Decide(ctx, c.search, func(level int, open int64) {
+			c.report(c.search, Progress{Phase: PhaseLiveness, Level: level, Undecided: open})
+		})
+		if err != nil {
+			return nil, err
+		}
+	}
+	r := c.result()
+	for row := range r.Properties {
+		if p := &r.Properties[row]; p.Decision == Violated {
+			if err := c.addTrace(ctx, p, row); err != nil {
+				return nil, err
+			}
 		}
 	}
 	return r, nil
 }
 
-// result states what was found; traces are filled in later.
-func (s *search) result() *Result {
-	r := &Result{
-		Limit:       s.limit,
-		States:      s.states(),
-		Transitions: s.transitions,
-		Depth:       max(0, s.space.levels()-1),
+func (c *pipeline) searchOptions(m *store.Manifest) bfs.Options {
+	o := c.opt
+	return bfs.Options{
+		Store:    store.Config{Memory: o.Memory, Spill: o.Spill, Run: o.Run, Cache: o.Cache, Tuning: o.tuning},
+		Manifest: m, EdgeBytes: c.edgeBytes(),
+		First: o.First, ViolationBudget: o.ViolationBudget, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
+		Progress: func(s *bfs.Result, level int, frontier int64, newRatio float64) {
+			c.report(s, Progress{Phase: PhaseSearch, Level: level, Frontier: frontier, NewRatio: newRatio})
+		},
 	}
-	if s.limit == nil && s.topBit {
-		r.Limit = s.tokenLimit(r.Depth)
+}
+
+// edgeBytes returns the capacity of the edge log. One-word states get none:
+// they are so cheap to expand again that the log is not worth its memory.
+func (c *pipeline) edgeBytes() int64 {
+	const maxBytes, memoryShare = 128 << 20, 8
+	switch {
+	case c.opt.edgeBytes != nil:
+		return *c.opt.edgeBytes
+	case c.sys.Words() == 1:
+		return 0
+	case c.opt.Memory > 0:
+		return min(c.opt.Memory/memoryShare, maxBytes)
 	}
-	for i, c := range s.ledger.claims[:s.ledger.spec] {
-		p := PropertyResult{Name: c.name, Kind: c.kind}
-		switch d := s.found.violated[i]; {
-		case d != never:
+	return maxBytes
+}
+
+// report completes p and passes it to the caller's callback.
+func (c *pipeline) report(s *bfs.Result, p Progress) {
+	if c.opt.Progress == nil {
+		return
+	}
+	p.States, p.Transitions, p.Memory = s.States, s.Transitions, s.Store.Resident()
+	p.Violated = c.table.FirstViolated(&s.Found)
+	if p.Phase == PhaseSearch {
+		p.Stored = s.Store.Stored()
+	}
+	c.opt.Progress(p)
+}
+
+// result returns the decisions and counts, without traces.
+func (c *pipeline) result() *Result {
+	s := c.search
+	r := &Result{Limit: (*Limit)(s.Limit), States: s.States, Transitions: s.Transitions, Depth: max(0, s.Store.Levels()-1)}
+	if r.Limit == nil && s.TopBit {
+		r.Limit = c.tokenLimit(r.Depth)
+	}
+	for i, row := range c.table.Rows[:c.table.SpecRow] {
+		p := PropertyResult{Name: row.Name, Kind: row.Kind}
+		switch d := s.Found.Violated[i]; {
+		case d != property.Never:
 			p.Decision, p.Depth = Violated, d
-		case s.complete && r.Limit == nil:
+		case s.Complete && r.Limit == nil:
 			p.Decision = Holds
 		}
 		r.Properties = append(r.Properties, p)
 	}
-	for i, c := range s.ledger.covers {
-		cr := CoverResult{Name: c.name}
-		if d := s.found.reached[i]; d != never {
+	for i, cover := range c.table.Covers {
+		cr := CoverResult{Name: cover.Name}
+		if d := s.Found.Reached[i]; d != property.Never {
 			cr.Reached, cr.Depth = true, d
 		}
 		r.Covers = append(r.Covers, cr)
 	}
-	for i, rule := range s.sys.Rules() {
-		r.Rules = append(r.Rules, RuleCount{rule.Name, rule.Off, int64(s.enabled[i]), int64(s.taken[i])})
+	for i, rule := range c.sys.Rules() {
+		r.Rules = append(r.Rules, RuleCount{rule.Name, rule.Off, int64(s.Enabled[i]), int64(s.Taken[i])})
 	}
-	r.conclude(s.found.any(), s.opt.Strict)
+	r.conclude(s.Found.Any(), c.opt.Strict)
 	return r
 }
 
-// conclude draws the verdict: unsafe before incomplete before safe.
-func (r *Result) conclude(violated, strict bool) {
-	unreached := r.unreached()
-	switch {
-	case violated:
-		r.Verdict = Unsafe
-	case r.Limit != nil:
-		r.Verdict = Incomplete
-	case strict && len(unreached) > 0:
-		r.Verdict = Incomplete
-		r.Limit = &Limit{Kind: LimitCovers, Value: strings.Join(unreached, ", "), Depth: r.Depth}
-	default:
-		r.Verdict = Safe
+// addTrace reconstructs and replays the counterexample of a violated row.
+func (c *pipeline) addTrace(ctx context.Context, p *PropertyResult, row int) error {
+	path, err := c.findPath(ctx, p, row)
+	if bug, ok := errors.AsType[counterexample.Inconsistency](err); ok {
+		return c.internalError(row, bug.Error())
 	}
-}
-
-func (r *Result) unreached() []string {
-	var names []string
-	for _, c := range r.Covers {
-		if !c.Reached {
-			names = append(names, c.Name)
-		}
+	if err == nil {
+		p.Trace, err = c.replay(row, path)
 	}
-	return names
-}
-
-// show finds the trace of a violated claim, replays it, and counts its like if
-// that was asked.
-func (s *search) show(r *PropertyResult, row int, live *liveness) error {
-	x, err := s.walkBack(row, live)
-	if err != nil {
-		return err
-	}
-	var p *path
-	if s.opt.AllShortest || s.opt.Next > 0 {
-		if p, err = x.shortest(r); err != nil {
-			return err
-		}
-	}
-	if p == nil {
-		if p, err = x.first(); err != nil {
-			return err
-		}
-	}
-	r.Trace, err = s.replay(row, p)
 	return err
 }
 
-// walkBack finds all shortest runs that break a claim, as planes.
-func (s *search) walkBack(row int, live *liveness) (*walk, error) {
-	x := &walk{
-		search: s, row: row, live: live,
-		depth:  s.found.violated[row],
-		actors: newRuleActors(s.sys, s.opt.Tree),
-	}
-	return x, x.backwards()
-}
-
-// first is the smallest of the shortest runs.
-func (x *walk) first() (*path, error) {
-	p, err := x.path()
+// findPath returns the requested path, and sets p.Shortest if it was asked for.
+func (c *pipeline) findPath(ctx context.Context, p *PropertyResult, row int) (*counterexample.Path, error) {
+	g, err := counterexample.Build(counterexample.Config{
+		Result: c.search, Liveness: c.live, Tree: c.opt.Tree, Ranks: c.opt.Ranks,
+		Progress: func(level int) { c.report(c.search, Progress{Phase: PhaseTrace, Level: level}) },
+	}, row)
 	if err != nil {
-		return nil, x.internal(err.Error())
+		return nil, err
 	}
-	return p, nil
-}
-
-// internal is a mistake of lockcheck about the claim.
-func (x *walk) internal(reason string) error {
-	return x.teller.broken(x.row, reason)
-}
-
-func (s *teller) tokenLimit(depth int) *Limit {
-	return &Limit{Kind: LimitTokens, Value: tokenBound(s.opt.Tree), Depth: depth}
-}
-
-// tokenBound names the upper bounds of the ordinal types that are minted:
-// "at most 5 token".
-func tokenBound(m *murphi.Model) string {
-	if m == nil {
-		return ""
+	next := c.opt.Next
+	if row == c.table.SpecRow || !c.opt.AllShortest && next <= 0 {
+		return g.Best()
 	}
-	var bounds []string
-	for _, t := range m.Ordinals {
-		if slices.ContainsFunc(m.Rules, func(r *murphi.Rule) bool { return slices.Contains(r.Mints, t) }) {
-			bounds = append(bounds, fmt.Sprintf("at most %d %s", t.Hi, t.Decl.Name))
+	counts, err := g.Count(ctx)
+	if err != nil {
+		return nil, err
+	}
+	if counts == nil {
+		return g.Best()
+	}
+	p.Shortest = &Shortest{Runs: counts.Runs, Classes: counts.Classes}
+	if next > 0 && counts.Classes.Cmp(big.NewInt(int64(next))) > 0 {
+		if path, err := g.Nth(ctx, next); path != nil || err != nil {
+			p.Shortest.Shown = next
+			return path, err
 		}
 	}
-	return strings.Join(bounds, ", ")
+	return g.Best()
 }

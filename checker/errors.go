@@ -1,7 +1,6 @@
 package checker
 
 import (
-	"errors"
 	"fmt"
 	"strings"
 
@@ -56,9 +55,9 @@ func (e *SpecError) Error() string {
 	switch {
 	case reason != "":
 	case e.Failure.Kind == murphi.AssumeFailedAtStart:
-		reason = "a start state breaks this assume"
+		reason = "a start state violates this assume"
 	default:
-		reason = "an ordinal is minted below a live value"
+		reason = "a new ordinal is lower than one still in use"
 	}
 	if at.Line == 0 {
 		return reason
@@ -66,5 +65,13 @@ func (e *SpecError) Error() string {
 	return fmt.Sprintf("%s:%d:%d: %s", at.File, at.Line, at.Col, reason)
 }
 
-// errInMemory refuses [Options.Spill] and [Options.Run].
-var errInMemory = errors.New("this build of lockcheck keeps states in memory alone: there are no files to go on in, and no run directory")
+// modelName is how reports call a model.
+func modelName(m *murphi.Model) string {
+	switch {
+	case m == nil:
+		return ""
+	case m.Head.Protocol != nil:
+		return m.Head.Protocol.Name
+	}
+	return m.Sources[0].Name
+}

@@ -2,10 +2,13 @@ package checker
 
 import (
 	"context"
+	"errors"
 	"fmt"
-	"runtime/debug"
 	"slices"
 
+	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/store"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
@@ -51,26 +54,18 @@ func (s *Space) State(i int) []uint64 {
 // Explore visits all states of sys, up to a limit. It returns nil if there are
 // more, or if ctx is finished first. Of the options the tree counts.
 func Explore(ctx context.Context, sys model.System, opt Options, limit int) (s *Space, err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			s, err = nil, &InternalError{Model: modelName(opt.Tree), Reason: fmt.Sprint(p), Stack: debug.Stack()}
-		}
-	}()
-	for range mostRestarts {
+	err = withRoom(sys, &opt, func(sys model.System, _ int) error {
 		x := newExplorer(sys, &opt)
-		switch err := x.run(ctx, limit); {
-		case err == errTooMany:
-			return nil, nil
-		case err != errNeedRoom:
-			return x.space, err
-		}
-		roomier, ok := sys.(model.Roomier)
-		if !ok {
-			break
-		}
-		sys = roomier.WithRoom()
+		s = x.space
+		return x.run(ctx, limit)
+	})
+	if errors.Is(err, errTooMany) {
+		return nil, nil
 	}
-	return nil, &InternalError{Model: modelName(opt.Tree), Reason: errNeedRoom.Error()}
+	if err != nil {
+		return nil, err
+	}
+	return s, nil
 }
 
 // errTooMany says that a space is larger than it may be.
@@ -80,22 +75,22 @@ var errTooMany = fmt.Errorf("too many states")
 // makes it fast.
 type explorer struct {
 	space   *Space
-	ledger  *ledger
+	table   *property.Table
 	machine model.Machine
-	found   dictionary
+	found   *store.Index
 	out     model.Successors
 	ev      model.Evaluation
 }
 
 func newExplorer(sys model.System, opt *Options) *explorer {
 	x := &explorer{
-		space: &Space{System: sys}, ledger: newLedger(sys, opt), machine: sys.NewMachine(), found: newDictionary(sys.Words()),
+		space: &Space{System: sys}, table: property.NewTable(sys, opt.Tree, opt.Deadlock != DeadlockOff), machine: sys.NewMachine(), found: store.NewIndex(sys.Words()),
 	}
 	rules := len(sys.Rules())
 	x.out.Enabled, x.out.Taken = make([]uint64, rules), make([]uint64, rules)
 	x.out.CoverStmts = make([]bool, sys.CoverStmts())
-	for _, c := range x.ledger.claims {
-		x.space.Claims = append(x.space.Claims, c.name)
+	for _, c := range x.table.Rows {
+		x.space.Claims = append(x.space.Claims, c.Name)
 	}
 	return x
 }
@@ -119,7 +114,7 @@ func (x *explorer) run(ctx context.Context, limit int) error {
 		x.out.Reset()
 		x.machine.Expand(slices.Clone(s.State(from)), &x.out)
 		if x.out.NeedRoom {
-			return errNeedRoom
+			return bfs.ErrNeedRoom
 		}
 		for i, id := range x.out.Instances {
 			to := x.visit(x.out.States[i*w:(i+1)*w], s.Levels[from]+1)
@@ -145,22 +140,23 @@ func (x *explorer) run(ctx context.Context, limit int) error {
 
 // visit returns the number of a state; a new one is evaluated.
 func (x *explorer) visit(st []uint64, level int) int {
-	if i, ok := x.found.index(st); ok {
+	if i, ok := x.found.Lookup(st); ok {
 		return i
 	}
 	s := x.space
-	i := x.found.add(st)
+	i := x.found.Add(st)
 	s.states = append(s.states, st...)
 	s.Levels, s.Starts, s.Violated = append(s.Levels, level), append(s.Starts, false), append(s.Violated, nil)
+	x.ev.Failures = x.ev.Failures[:0]
 	x.machine.Evaluate(s.State(i), &x.ev)
-	for row := range x.ledger.claims {
-		c := &x.ledger.claims[row]
-		if c.kind == kindInvariant && !allTrue(x.ev.Values[c.first:c.first+c.instances]) {
+	for row := range x.table.Rows {
+		c := &x.table.Rows[row]
+		if c.Kind == property.Invariant && !c.Holds(&x.ev) {
 			s.Violated[i] = append(s.Violated[i], row)
 		}
 	}
 	for j := range x.ev.Failures {
-		x.violated(i, x.ledger.failure(&x.ev.Failures[j]))
+		x.violated(i, x.table.FailureRow(&x.ev.Failures[j]))
 	}
 	return i
 }
@@ -174,9 +170,9 @@ func (x *explorer) violated(i, row int) {
 // fails notes a failure: of a step, of a guard (rule is -1) or of a start state
 // (from is -1, too).
 func (x *explorer) fails(from, rule int, f *murphi.Failure) error {
-	row := x.ledger.failure(f)
+	row := x.table.FailureRow(f)
 	switch {
-	case row == x.ledger.spec:
+	case row == x.table.SpecRow:
 		return &SpecError{Failure: *f}
 	case rule >= 0:
 		x.space.Steps = append(x.space.Steps, SpaceStep{from, -1, row, rule})

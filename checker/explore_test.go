@@ -19,7 +19,7 @@ import (
 func TestExploreFindsWhatCheckFinds(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = usualRandomModels
+		n = checker.Effort(20, 100, 2000)
 	}
 	compared, failing := 0, 0
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {

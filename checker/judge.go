@@ -1,9 +1,13 @@
 package checker
 
 import (
+	"fmt"
 	"math/big"
 	"slices"
+	"strings"
 
+	"lockcheck/checker/internal/counterexample"
+	"lockcheck/checker/internal/property"
 	"lockcheck/checker/naive"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
@@ -13,12 +17,12 @@ import (
 // is for searches outside this package, which find states in their own way.
 // Properties are known by their row in Result.Properties.
 type Judge struct {
-	teller
+	traceBuilder
 }
 
 // NewJudge returns the Judge of a system and options as Check takes them.
 func NewJudge(sys model.System, opt Options) *Judge {
-	return &Judge{newTeller(sys, &opt)}
+	return &Judge{newTraceBuilder(sys, &opt)}
 }
 
 // NewRunJudge returns a Judge of runs of the interpreter on opt.Tree, a configured
@@ -26,7 +30,7 @@ func NewJudge(sys model.System, opt Options) *Judge {
 // states ([Judge.State]) nor replay instances by their number ([Judge.Replay]).
 // properties are those that a system would evaluate (see [model.Evaluated]).
 func NewRunJudge(properties []string, opt Options) *Judge {
-	return &Judge{newTeller(&outline{tree: opt.Tree, properties: model.Evaluated(opt.Tree, properties)}, &opt)}
+	return &Judge{newTraceBuilder(&outline{tree: opt.Tree, properties: model.Evaluated(opt.Tree, properties)}, &opt)}
 }
 
 // outline is what a System says about a model without having compiled it.
@@ -52,17 +56,17 @@ func (o *outline) Properties() []model.PropertyInfo {
 // State returns the rows of the invariants and run-time errors that a state
 // breaks, and the numbers of the covers that it reaches. ev is its evaluation.
 func (j *Judge) State(ev *model.Evaluation) (broken, reached []int) {
-	f := newFindings(j.ledger)
-	j.ledger.evaluated(ev, 0, &f)
-	return happened(f.violated), happened(f.reached)
+	f := property.NewFindings(j.table)
+	j.table.Record(ev, 0, &f)
+	return happened(f.Violated), happened(f.Reached)
 }
 
 // Statement returns the number, among the covers, of a cover statement.
-func (j *Judge) Statement(i int) int { return j.ledger.coverStmts + i }
+func (j *Judge) Statement(i int) int { return j.table.FirstCoverStmt + i }
 
 func happened(depths []int) (rows []int) {
 	for i, d := range depths {
-		if d != never {
+		if d != property.Never {
 			rows = append(rows, i)
 		}
 	}
@@ -70,19 +74,19 @@ func happened(depths []int) (rows []int) {
 }
 
 // Failure returns the row that a failure breaks.
-func (j *Judge) Failure(f *murphi.Failure) int { return j.ledger.failure(f) }
+func (j *Judge) Failure(f *murphi.Failure) int { return j.table.FailureRow(f) }
 
 // SpecRow is the row that stands for mistakes of the model itself, for which
 // there is no result.
-func (j *Judge) SpecRow() int { return j.ledger.spec }
+func (j *Judge) SpecRow() int { return j.table.SpecRow }
 
 // Rows is the number of rows, SpecRow included; Covers that of the covers.
-func (j *Judge) Rows() int   { return len(j.ledger.claims) }
-func (j *Judge) Covers() int { return len(j.ledger.covers) }
+func (j *Judge) Rows() int   { return len(j.table.Rows) }
+func (j *Judge) Covers() int { return len(j.table.Covers) }
 
 // Row returns the row of a property, or -1.
 func (j *Judge) Row(name string) int {
-	return slices.IndexFunc(j.ledger.claims[:j.ledger.spec], func(c claim) bool { return c.name == name })
+	return slices.IndexFunc(j.table.Rows[:j.table.SpecRow], func(c property.Row) bool { return c.Name == name })
 }
 
 // Fill states in r what is known of properties and covers: the least depth at
@@ -91,10 +95,10 @@ func (j *Judge) Row(name string) int {
 // left out.
 func (j *Judge) Fill(r *Result, broken, reached []int, complete bool) {
 	any := false
-	for i, c := range j.ledger.claims[:j.ledger.spec] {
-		p := PropertyResult{Name: c.name, Kind: c.kind}
+	for i, c := range j.table.Rows[:j.table.SpecRow] {
+		p := PropertyResult{Name: c.Name, Kind: c.Kind}
 		switch {
-		case c.kind == kindLiveness:
+		case c.Kind == property.Liveness:
 			continue
 		case broken[i] >= 0:
 			p.Decision, p.Depth, any = Violated, broken[i], true
@@ -103,8 +107,8 @@ func (j *Judge) Fill(r *Result, broken, reached []int, complete bool) {
 		}
 		r.Properties = append(r.Properties, p)
 	}
-	for i, c := range j.ledger.covers {
-		r.Covers = append(r.Covers, CoverResult{Name: c.name, Reached: reached[i] >= 0, Depth: max(0, reached[i])})
+	for i, c := range j.table.Covers {
+		r.Covers = append(r.Covers, CoverResult{Name: c.Name, Reached: reached[i] >= 0, Depth: max(0, reached[i])})
 	}
 	r.conclude(any, j.opt.Strict)
 }
@@ -112,7 +116,7 @@ func (j *Judge) Fill(r *Result, broken, reached []int, complete bool) {
 // Replay makes a trace of a run in real time that breaks a row, by the
 // interpreter, which fails if it sees the steps or their times otherwise.
 func (j *Judge) Replay(row int, start uint32, steps []uint32, times []*big.Rat, delay func(*murphi.Rule) murphi.Delay) (*Trace, error) {
-	t, err := j.replayWith(row, &path{start, steps}, func(run *naive.Run) error { return run.CheckTimes(delay, times) })
+	t, err := j.replayWith(row, &counterexample.Path{Start: start, Steps: steps}, func(run *naive.Run) error { return run.CheckTimes(delay, times) })
 	if err == nil {
 		t.Times = times
 	}
@@ -125,3 +129,22 @@ func (j *Judge) TokenLimit(depth int) *Limit { return j.tokenLimit(depth) }
 
 // SpecError is the error of a model that is wrong in itself, as a run shows.
 func (j *Judge) SpecError(t *Trace) *SpecError { return newSpecError(t) }
+
+func (s *traceBuilder) tokenLimit(depth int) *Limit {
+	return &Limit{Kind: LimitTokens, Value: tokenBound(s.opt.Tree), Depth: depth}
+}
+
+// tokenBound names the upper bounds of the ordinal types that are minted:
+// "at most 5 token".
+func tokenBound(m *murphi.Model) string {
+	if m == nil {
+		return ""
+	}
+	var bounds []string
+	for _, t := range m.Ordinals {
+		if slices.ContainsFunc(m.Rules, func(r *murphi.Rule) bool { return slices.Contains(r.Mints, t) }) {
+			bounds = append(bounds, fmt.Sprintf("at most %d %s", t.Hi, t.Decl.Name))
+		}
+	}
+	return strings.Join(bounds, ", ")
+}

@@ -2,8 +2,11 @@ package checker
 
 import (
 	"context"
+	"slices"
 	"testing"
 	"time"
+
+	"github.com/google/go-cmp/cmp"
 )
 
 // With a limit the last complete level is named, and a violation that was
@@ -107,5 +110,35 @@ func TestProgressCountsUp(t *testing.T) {
 	}})
 	if last.States != r.States || last.Transitions != r.Transitions || last.Frontier != 0 {
 		t.Errorf("the last report is %+v, the result has %d states, %d transitions", last, r.States, r.Transitions)
+	}
+}
+
+func TestViolationBudget(t *testing.T) {
+	sys := &lease{clients: 3, rounds: 1}
+	first, all := check(t, sys, Options{First: true}), check(t, sys, Options{})
+	for budget, depth := range map[int64]int{1: 7, first.States - 1: 7, first.States: 8} {
+		for _, tier := range Tiers {
+			r := check(t, sys, InTier(Options{ViolationBudget: budget}, tier))
+			if r.Verdict != Unsafe || r.Depth != depth || r.Limit.Kind != LimitBudget || r.Properties[1].Decision != Undecided {
+				t.Errorf("budget %d, %s: got %+v", budget, tier, r)
+			}
+			if d := cmp.Diff(all.Properties[0], r.Properties[0]); d != "" {
+				t.Error(d)
+			}
+		}
+	}
+	if d := cmp.Diff(all, check(t, sys, Options{ViolationBudget: all.States})); d != "" {
+		t.Errorf("a sufficient budget changes the result: %s", d)
+	}
+	if r := check(t, &lease{clients: 3, rounds: 1, fencing: true}, Options{ViolationBudget: 1}); r.Verdict != Safe {
+		t.Errorf("without a violation: got %v", r.Verdict)
+	}
+}
+
+func TestProgressNamesTheViolation(t *testing.T) {
+	var names []string
+	r := check(t, &lease{clients: 2, rounds: 2}, Options{Progress: func(p Progress) { names = append(names, p.Violated) }})
+	if p := r.Properties[0]; slices.Index(names, p.Name) != 6 || names[5] != "" || p.Depth != 7 {
+		t.Errorf("got %q for %+v", names, p)
 	}
 }

@@ -2,6 +2,8 @@ package checker
 
 import (
 	"testing"
+
+	"lockcheck/checker/internal/property"
 )
 
 // slowLiveness decides from which states the predicate can be reached by steps
@@ -43,7 +45,7 @@ func slowLiveness(sys *lease, goal func(s leaseState) bool) (least int, stuck in
 			mark(s)
 		}
 	}
-	least = never
+	least = property.Never
 	for _, s := range order {
 		if !can[s] {
 			stuck++

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"strings"
 
+	"lockcheck/checker/internal/store"
 	"lockcheck/model/murphi"
 )
 
@@ -34,7 +35,7 @@ func ParseDeadlock(name string) (Deadlock, error) {
 			return Deadlock(i), nil
 		}
 	}
-	return 0, fmt.Errorf("%q is no kind of deadlock: want %s", name, strings.Join(deadlockNames[:], ", "))
+	return 0, fmt.Errorf("unknown deadlock mode %q: want %s", name, strings.Join(deadlockNames[:], ", "))
 }
 
 // Options say how to check. The zero value asks for a complete search with
@@ -95,7 +96,9 @@ type Options struct {
 	// goroutine that called Check.
 	Progress func(Progress)
 
-	tuning *tuning // nil: the usual one
+	// Overrides for tests.
+	tuning    *store.Tuning
+	edgeBytes *int64
 }
 
 // MostNext is the greatest [Options.Next]: the beginnings of runs that come
@@ -125,24 +128,20 @@ const (
 	PhaseTrace
 )
 
-// store says how to keep states of w words.
-func (o *Options) store(w int) storeOptions {
-	s := storeOptions{tuning: usual, memory: o.Memory, blobs: newBlobs(o.Memory/3, nil, o.Spill), cache: o.Cache}
-	if o.Run != nil {
-		s.blobs.dir = o.Run.Directory
-	}
-	if o.tuning != nil {
-		s.tuning = *o.tuning
-	}
-	if o.Memory > 0 {
-		s.tableMost = min(s.tableMost, o.Memory/2/tableBytes(w))
-		s.tableLeast = min(s.tableLeast, s.tableMost)
-	}
-	return s
-}
+// Storage for large searches. Package storage implements the interfaces.
+type (
+	// Directory is a flat set of write-once files.
+	Directory = store.Directory
+	// RunDir configures checkpoints, from which a search can resume.
+	RunDir = store.RunDir
+	// Cache holds decoded blocks of states. It may drop any entry.
+	Cache = store.Cache
+	// FileError reports a damaged or unexpected file.
+	FileError = store.FileError
+)
 
-// files reports whether there are files to go on in.
-func (o *Options) files() bool { return o.Spill != nil || o.Run != nil }
+// ErrFull is wrapped by a Directory's errors when the disk is full.
+var ErrFull = store.ErrFull
 
 func (o *Options) workers() int {
 	if o.Workers > 0 {

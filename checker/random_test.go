@@ -14,6 +14,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/checker/internal/gen"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
@@ -37,7 +38,7 @@ const mostRandomStates = 1000
 func TestRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = usualRandomModels
+		n = checker.Effort(20, 100, 2000)
 	}
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int
@@ -135,8 +136,9 @@ var tierTurn int
 func compareTiers(t *testing.T, program *vm.Program, reduced bool, lim limits) {
 	opt := engineOptions(program, reduced, lim)
 	want, wantErr := checker.Check(context.Background(), program, opt)
-	for _, tier := range checker.Tiers[1:] {
+	for range checker.Effort(2, 3, len(checker.Tiers)) {
 		tierTurn++
+		tier := checker.Tiers[1+tierTurn%(len(checker.Tiers)-1)]
 		opt.Workers = []int{1, 2, 3, 8}[tierTurn/2%4]
 		got, err := checker.Check(context.Background(), program, checker.InTier(opt, tier))
 		if diff := cmp.Diff(want, got); diff != "" || fmt.Sprint(wantErr) != fmt.Sprint(err) {
@@ -219,4 +221,22 @@ func naiveFound(m *murphi.Model, reduced bool, properties []string, lim limits) 
 		f.Rules = append(f.Rules, foundRule(c))
 	}
 	return f
+}
+
+// Colliding fingerprints in the edge log must not change any result.
+func TestFingerprintCollisions(t *testing.T) {
+	defer func(mask uint64) { bfs.FingerprintMask = mask }(bfs.FingerprintMask)
+	bfs.FingerprintMask = 3
+	// Only one state is stuck, so it collides with states that are not.
+	const text = `var x: 0..60; startstate x := 0 end;
+rule x < 58 ==> x := x + 1 end; rule x = 58 ==> x := 0 end; rule x = 40 ==> x := 60 end;
+liveness "returns" x = 0; invariant "small" x != 50;`
+	program, diags := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{})
+	if err := diags.Err(); err != nil {
+		t.Fatal(err)
+	}
+	r, err := checker.Check(t.Context(), program, checker.InTier(checker.Options{Tree: program.Tree}, "edges"))
+	if err != nil || r.Properties[0].Depth != 41 || r.Properties[1].Depth != 50 {
+		t.Errorf("got %+v, %v", r, err)
+	}
 }

@@ -2,7 +2,9 @@ package checker
 
 import (
 	"math/big"
+	"strings"
 
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
@@ -54,6 +56,19 @@ type Limit struct {
 	// complete.
 	Depth int
 }
+
+// Kinds of a Limit.
+const (
+	LimitStates    = bfs.LimitStates
+	LimitDepth     = bfs.LimitDepth
+	LimitMemory    = bfs.LimitMemory
+	LimitDisk      = bfs.LimitDisk
+	LimitTime      = bfs.LimitTime
+	LimitInterrupt = bfs.LimitInterrupt
+	LimitBudget    = bfs.LimitBudget
+	LimitTokens    = "tokens"
+	LimitCovers    = "never exercised"
+)
 
 // PropertyResult is the decision for a property.
 type PropertyResult struct {
@@ -142,4 +157,30 @@ type Why struct {
 	FalseConjunct string   // the first conjunct that is false
 	Values        []Change // Path and To: the values that it reads
 	Failure       *murphi.Failure
+}
+
+// conclude draws the verdict: unsafe before incomplete before safe.
+func (r *Result) conclude(violated, strict bool) {
+	unreached := r.unreached()
+	switch {
+	case violated:
+		r.Verdict = Unsafe
+	case r.Limit != nil:
+		r.Verdict = Incomplete
+	case strict && len(unreached) > 0:
+		r.Verdict = Incomplete
+		r.Limit = &Limit{Kind: LimitCovers, Value: strings.Join(unreached, ", "), Depth: r.Depth}
+	default:
+		r.Verdict = Safe
+	}
+}
+
+func (r *Result) unreached() []string {
+	var names []string
+	for _, c := range r.Covers {
+		if !c.Reached {
+			names = append(names, c.Name)
+		}
+	}
+	return names
 }

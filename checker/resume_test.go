@@ -16,7 +16,7 @@ import (
 // smallRun is a search of a few hundred states that is kept in files.
 func smallRun(dir Directory, resume bool) Options {
 	few := tiny
-	few.tableLeast, few.tableMost, few.blockKeys, few.partBlocks, few.mostBuffer = 150, 150, 20, 4, 60
+	few.MinHashed, few.MaxHashed, few.BlockKeys, few.PartBlocks, few.MaxBuffer = 150, 150, 20, 4, 60
 	return Options{
 		Workers: 1, tuning: &few,
 		Run: &RunDir{Directory: dir, Identity: "a small lease", Resume: resume},
@@ -51,7 +51,7 @@ func TestResumeAfterEveryChangeOfTheDirectory(t *testing.T) {
 	if whole.ops < 100 {
 		t.Errorf("the test is pointless: only %d changes", whole.ops)
 	}
-	for n := range whole.ops {
+	for n := 0; n < whole.ops; n += Effort(11, 2, 1) {
 		dir := crashAt(n, errCrash)
 		_, err := Check(context.Background(), smallLease, smallRun(dir, false))
 		if !errors.Is(err, errCrash) {
@@ -100,7 +100,7 @@ func TestFullDisk(t *testing.T) {
 	want := check(t, smallLease, Options{Workers: 1})
 	whole := &MemDir{}
 	check(t, smallLease, smallRun(whole, false))
-	for n := 1; n < whole.ops; n += 7 {
+	for n := 1; n < whole.ops; n += Effort(29, 7, 1) {
 		dir := crashAt(n, fmt.Errorf("no room: %w", ErrFull))
 		r, err := Check(context.Background(), smallLease, smallRun(dir, false))
 		if err != nil {
@@ -178,11 +178,11 @@ func TestRunDirectoryOfSomethingElse(t *testing.T) {
 		want   string
 	}{
 		{"a file of something else", func() *MemDir { return &MemDir{files: map[string][]byte{"thesis.tex": nil}} }, func(*Options) {},
-			"thesis.tex: not of a search: the run directory must be empty, or hold a search"},
+			"thesis.tex: unexpected file: the run directory must be empty or contain a checkpoint"},
 		{"another question", half, func(o *Options) { o.Run.Identity = "a large lease" },
-			"manifest: the run directory holds another search: a small lease"},
+			"manifest: the run directory belongs to a different check: a small lease"},
 		{"nothing said of resuming", half, func(o *Options) { o.Run.Resume = false },
-			"manifest: the run directory holds this search already; resume it, or choose another directory"},
+			"manifest: the run directory already contains this check; resume it or choose another directory"},
 	} {
 		opt := smallRun(tt.dir(), true)
 		tt.change(&opt)

@@ -2,14 +2,16 @@ package checker
 
 import (
 	"context"
+	"crypto/sha256"
 	"encoding/binary"
-	"fmt"
 	"math/rand/v2"
-	"runtime/debug"
 	"slices"
 
+	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/counterexample"
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/worker"
 	"lockcheck/model"
-	"lockcheck/model/sum"
 )
 
 // WalkOptions say which random walks to make.
@@ -47,67 +49,59 @@ type Hit struct {
 // Liveness properties stay undecided, since a walk does not show what could
 // have followed. A finished ctx ends the walks early.
 func Simulate(ctx context.Context, sys model.System, opt Options, walks WalkOptions) (r *Result, w *Walks, err error) {
-	defer func() {
-		if p := recover(); p != nil {
-			r, w, err = nil, nil, &InternalError{Model: modelName(opt.Tree), Reason: fmt.Sprint(p), Stack: debug.Stack()}
+	err = withRoom(sys, &opt, func(sys model.System, _ int) (err error) {
+		s := newSimulation(sys, &opt, walks)
+		if !s.walk(ctx) {
+			return bfs.ErrNeedRoom
 		}
-	}()
-	for range mostRestarts {
-		s := newSimulation(ctx, sys, &opt, walks)
-		if s.walk() {
-			return s.result()
-		}
-		roomier, ok := sys.(model.Roomier)
-		if !ok {
-			break
-		}
-		sys = roomier.WithRoom()
-	}
-	return nil, nil, &InternalError{Model: modelName(opt.Tree), Reason: errNeedRoom.Error()}
+		r, w, err = s.result()
+		return err
+	})
+	return r, w, err
 }
 
 // simulation is a number of walks.
 type simulation struct {
-	*worker
+	traceBuilder
+	*worker.Worker
+	found    property.Findings // in the current walk
 	opt      WalkOptions
 	random   *rand.Rand
 	walks    Walks
 	violated []Hit // by row
 	covered  []Hit
-	shortest []*path // by row
-	distinct map[[sum.Size]byte]bool
+	shortest []*counterexample.Path // by row
+	distinct map[[sha256.Size]byte]bool
 }
 
-func newSimulation(ctx context.Context, sys model.System, opt *Options, walks WalkOptions) *simulation {
-	s := &search{teller: newTeller(sys, opt), ctx: ctx, words: sys.Words()}
-	for _, r := range sys.Rules() {
-		s.faults = append(s.faults, r.Fault)
-	}
-	x := &simulation{worker: newWorker(s, 0), opt: walks, distinct: map[[sum.Size]byte]bool{}}
+func newSimulation(sys model.System, opt *Options, walks WalkOptions) *simulation {
+	s := newTraceBuilder(sys, opt)
+	pool := worker.NewPool(sys, s.table, 1, opt.Deadlock == DeadlockStuttering)
+	x := &simulation{traceBuilder: s, Worker: pool.Workers[0], opt: walks, distinct: map[[sha256.Size]byte]bool{}}
 	x.walks = Walks{Seed: walks.Seed, Steps: walks.Steps}
-	for _, c := range s.ledger.claims {
-		x.violated = append(x.violated, Hit{Name: c.name, First: never})
+	for _, c := range s.table.Rows {
+		x.violated = append(x.violated, Hit{Name: c.Name, First: property.Never})
 	}
-	for _, c := range s.ledger.covers {
-		x.covered = append(x.covered, Hit{Name: c.name, First: never})
+	for _, c := range s.table.Covers {
+		x.covered = append(x.covered, Hit{Name: c.Name, First: property.Never})
 	}
-	x.shortest = make([]*path, len(x.violated))
+	x.shortest = make([]*counterexample.Path, len(x.violated))
 	if sys.CoverStmts() > 0 {
 		// A machine that counts has a short cut that does not say which step
 		// a cover statement held in.
-		x.spare.WantCoverings, x.spare.Enabled, x.spare.Taken = true, nil, nil
+		x.Scratch.WantCoverings, x.Scratch.Enabled, x.Scratch.Taken = true, nil, nil
 	}
 	return x
 }
 
 // walk makes all walks. It reports false if a state needs more room.
-func (x *simulation) walk() bool {
+func (x *simulation) walk(ctx context.Context) bool {
 	for run := range x.opt.Runs {
-		if x.ctx.Err() != nil {
+		if ctx.Err() != nil {
 			break
 		}
 		x.random = rand.New(rand.NewPCG(x.opt.Seed, uint64(run)))
-		x.found = newFindings(x.ledger)
+		x.found = property.NewFindings(x.table)
 		p, ok := x.one()
 		if !ok {
 			return false
@@ -118,20 +112,19 @@ func (x *simulation) walk() bool {
 }
 
 // one makes one walk.
-func (x *simulation) one() (*path, bool) {
-	out := &x.spare
+func (x *simulation) one() (*counterexample.Path, bool) {
+	out := &x.Scratch
 	out.Reset()
-	x.machine.Starts(out)
+	x.Machine.Starts(out)
 	if out.NeedRoom {
 		return nil, false
 	}
-	p := &path{}
+	p := &counterexample.Path{}
 	id, state := x.choose(0)
-	p.start = id
+	p.Start = id
 	for depth := 0; state != nil; depth++ {
-		x.evaluate(state)
-		x.ledger.evaluated(&x.ev, depth, &x.found)
-		x.look(state, depth)
+		x.table.Record(x.Evaluate(state), depth, &x.found)
+		x.Inspect(state, depth, &x.found)
 		if out.NeedRoom {
 			return nil, false
 		}
@@ -141,7 +134,7 @@ func (x *simulation) one() (*path, bool) {
 		if id, state = x.choose(depth + 1); id == noStep {
 			break
 		}
-		p.steps = append(p.steps, id)
+		p.Steps = append(p.Steps, id)
 	}
 	x.walks.Ended++
 	return p, true
@@ -150,10 +143,10 @@ func (x *simulation) one() (*path, bool) {
 // noStep is no number of an instance.
 const noStep = ^uint32(0)
 
-// choose takes one of the steps in spare, to the given depth. The state is nil
+// choose takes one of the steps in Scratch, to the given depth. The state is nil
 // if the step fails, or if there is none to take.
 func (x *simulation) choose(depth int) (uint32, []uint64) {
-	out := &x.spare
+	out := &x.Scratch
 	ids := slices.Clone(out.Instances)
 	for i := range out.Failures {
 		if f := &out.Failures[i]; !f.InGuard {
@@ -166,15 +159,15 @@ func (x *simulation) choose(depth int) (uint32, []uint64) {
 	i := x.random.IntN(len(ids))
 	for _, c := range out.Coverings {
 		if c.Instance == ids[i] {
-			x.found.reach(x.ledger.coverStmts+c.Statement, depth)
+			x.found.Reach(x.table.FirstCoverStmt+c.Statement, depth)
 		}
 	}
 	if i < len(out.Instances) {
-		return ids[i], slices.Clone(out.States[i*x.words : (i+1)*x.words])
+		return ids[i], slices.Clone(out.States[i*x.sys.Words() : (i+1)*x.sys.Words()])
 	}
 	for j := range out.Failures {
 		if f := &out.Failures[j]; !f.InGuard && f.Instance == ids[i] {
-			x.found.violate(x.ledger.failure(&f.Failure), depth)
+			x.found.Violate(x.table.FailureRow(&f.Failure), depth)
 			break
 		}
 	}
@@ -182,26 +175,26 @@ func (x *simulation) choose(depth int) (uint32, []uint64) {
 }
 
 // note counts what a walk has met.
-func (x *simulation) note(p *path) {
+func (x *simulation) note(p *counterexample.Path) {
 	x.walks.Runs++
-	bytes := binary.LittleEndian.AppendUint32(nil, p.start)
-	for _, id := range p.steps {
+	bytes := binary.LittleEndian.AppendUint32(nil, p.Start)
+	for _, id := range p.Steps {
 		bytes = binary.LittleEndian.AppendUint32(bytes, id)
 	}
-	x.distinct[sum.Of(bytes)] = true
-	for row, depth := range x.found.violated {
+	x.distinct[sha256.Sum256(bytes)] = true
+	for row, depth := range x.found.Violated {
 		if x.violated[row].met(depth) {
-			x.shortest[row] = &path{p.start, slices.Clone(p.steps[:min(depth, len(p.steps))])}
+			x.shortest[row] = &counterexample.Path{Start: p.Start, Steps: slices.Clone(p.Steps[:min(depth, len(p.Steps))])}
 		}
 	}
-	for i, depth := range x.found.reached {
+	for i, depth := range x.found.Reached {
 		x.covered[i].met(depth)
 	}
 }
 
 // met counts a run, and reports whether it is the shortest one yet.
 func (h *Hit) met(depth int) bool {
-	if depth == never {
+	if depth == property.Never {
 		return false
 	}
 	h.Runs++
@@ -211,27 +204,27 @@ func (h *Hit) met(depth int) bool {
 }
 
 func (x *simulation) result() (*Result, *Walks, error) {
-	if p := x.shortest[x.ledger.spec]; p != nil {
-		t, err := x.replay(x.ledger.spec, p)
+	if p := x.shortest[x.table.SpecRow]; p != nil {
+		t, err := x.replay(x.table.SpecRow, p)
 		if err != nil {
 			return nil, nil, err
 		}
 		return nil, nil, newSpecError(t)
 	}
 	r := &Result{Verdict: Incomplete, Limit: &Limit{Kind: LimitWalks, Depth: -1}}
-	for row, c := range x.ledger.claims[:x.ledger.spec] {
-		p := PropertyResult{Name: c.name, Kind: c.kind}
+	for row, c := range x.table.Rows[:x.table.SpecRow] {
+		p := PropertyResult{Name: c.Name, Kind: c.Kind}
 		if walk := x.shortest[row]; walk != nil {
 			t, err := x.replay(row, walk)
 			if err != nil {
 				return nil, nil, err
 			}
 			t.Idle = x.idle(row, t)
-			p.Decision, p.Depth, p.Trace = Violated, len(walk.steps), t
+			p.Decision, p.Depth, p.Trace = Violated, len(walk.Steps), t
 			r.Verdict = Unsafe
 		}
 		r.Properties = append(r.Properties, p)
-		if c.kind != kindLiveness {
+		if c.Kind != property.Liveness {
 			x.walks.Violated = append(x.walks.Violated, x.violated[row])
 		}
 	}

@@ -30,10 +30,11 @@ func TestSpecsThroughBothEngines(t *testing.T) {
 		{"lease.murphi", none, map[string]string{"clients": "3", "rounds": "0"}, "default", true},
 		{"lease.murphi", fenced, map[string]string{"clients": "3", "rounds": "0"}, "default", false},
 		{"ttl.murphi", none, nil, "none", false},
+		{"ttl.murphi", none, nil, "pause=1", true},
 		{"ttl.murphi", none, nil, "pause", true},
 		{"ttl.murphi", fenced, nil, "pause=1,crash=1", true}, // mutual exclusion is a property too
 		{"ttl.murphi", fenced, map[string]string{"workload": "rmw"}, "pause=1", true},
-	} {
+	}[:checker.Effort(1, 6, 9)] {
 		for _, reduced := range []bool{true, false} {
 			if !reduced && tt.more["rounds"] != "1" {
 				continue // tokens without end

@@ -1,25 +1,24 @@
 package checker
 
 import (
-	"context"
 	"sync"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/internal/store"
 	"lockcheck/model"
 )
 
 // tiny makes a model of a few hundred states meet every mechanism: the
 // switch-over in the middle of a level, segments, ranges, merges of runs.
-var tiny = tuning{
-	tableLeast: 30, tableMost: 30, tableChunk: 3, tableRound: 1, recentBytes: 64, leastBuffer: 24, mostBuffer: 24,
-	blockKeys: 5, partBlocks: 3, leastTask: 2, taskBlocks: 3, mostRuns: 2, leastMerged: 2,
-	strict: true,
+var tiny = store.Tuning{
+	MinHashed: 30, MaxHashed: 30, ChunkStates: 3, RoundChunks: 1, RecentBytes: 64, MinBuffer: 24, MaxBuffer: 24,
+	BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, MaxRuns: 2, MinMerged: 2,
 }
 
 // Tiers are the ways to keep states: every result is the same in all of them.
-var Tiers = []string{"table", "blocks", "files", "cache", "flat"}
+var Tiers = []string{"table", "blocks", "files", "cache", "edges", "edges overflow"}
 
 // InTier returns the options with a way to keep states.
 func InTier(o Options, tier string) Options {
@@ -32,11 +31,11 @@ func InTier(o Options, tier string) Options {
 		o.Memory = 3000
 		fallthrough
 	case "blocks":
-		o.tuning = &tiny
-	case "flat":
-		flat := tiny
-		flat.flat = true
-		o.tuning = &flat
+		o.tuning, o.edgeBytes = &tiny, new(int64(0))
+	case "edges":
+		o.tuning, o.edgeBytes = &tiny, new(int64(1<<30))
+	case "edges overflow":
+		o.edgeBytes = new(int64(2000))
 	}
 	return o
 }
@@ -102,8 +101,8 @@ func TestEveryTierHasTheSameResult(t *testing.T) {
 
 // The reference counts, with blocks of the usual size from early on.
 func TestReferenceCountsInBlocks(t *testing.T) {
-	most := usual
-	most.tableLeast, most.mostBuffer = 1000, 1<<12
+	most := store.DefaultTuning
+	most.MinHashed, most.MaxBuffer = 1000, 1<<12
 	for _, words := range []int{1, 2, 3} {
 		for _, workers := range []int{1, 3} {
 			r := check(t, &lease{clients: 3, rounds: 2, fencing: true, words: words}, Options{Workers: workers, tuning: &most})
@@ -114,54 +113,14 @@ func TestReferenceCountsInBlocks(t *testing.T) {
 	}
 }
 
-// Every mechanism is met by the tests above, or they are worthless.
-func TestTinySizesMeetEveryMechanism(t *testing.T) {
+// The tiers really use files and the cache.
+func TestTiersUseTheirStorage(t *testing.T) {
 	var dir MemDir
-	opt := InTier(Options{Workers: 2}, "files")
+	opt := InTier(Options{Workers: 2}, "cache")
 	opt.Spill = func() (Directory, error) { return &dir, nil }
-	s := newSearch(context.Background(), &lease{clients: 3, rounds: 1, fencing: true}, &opt)
-	pieces := 0
-	if err := s.run(-1); err != nil {
-		t.Fatal(err)
-	}
-	runs, ok := s.space.(*runSpace[[1]uint64])
-	if !ok {
-		t.Fatal("the states are still in tables")
-	}
-	for _, l := range runs.all {
-		for i := 1; i < len(l.parts); i++ {
-			if less(&l.parts[i].blocks[0].first, &l.parts[i-1].last) {
-				pieces++
-			}
-		}
-	}
-	if pieces == 0 {
-		t.Error("the switch-over did not happen in the middle of a level")
-	}
-	cache := &forgetfulCache{}
-	opt = InTier(Options{Workers: 2, Cache: cache}, "blocks")
 	check(t, &lease{clients: 3, rounds: 1, fencing: true, liveness: true}, opt)
-	if cache.hits < 100 {
-		t.Errorf("%d hits of the cache", cache.hits)
-	}
-	if dir.writes < 50 || runs.serial < 20 || len(runs.visited) == 0 {
-		t.Errorf("%d files, %d runs", dir.writes, runs.serial)
-	}
-}
-
-// What the states are said to take is what is kept of them.
-func TestStored(t *testing.T) {
-	for _, workers := range []int{1, 3} {
-		opt := InTier(Options{Workers: workers}, "blocks")
-		var last Progress
-		opt.Progress = func(p Progress) { last = p }
-		s := newSearch(context.Background(), &lease{clients: 3, rounds: 1, fencing: true}, &opt)
-		if err := s.run(-1); err != nil {
-			t.Fatal(err)
-		}
-		if kept := s.space.(*runSpace[[1]uint64]).opt.blobs.held.Load(); last.Stored != kept || kept == 0 {
-			t.Errorf("%d workers: %d bytes are stored, %d kept", workers, last.Stored, kept)
-		}
+	if hits := opt.Cache.(*forgetfulCache).hits; hits < 100 || dir.writes < 50 {
+		t.Errorf("%d cache hits, %d files", hits, dir.writes)
 	}
 }
 

@@ -85,8 +85,8 @@ Take [{c c1}] actor c1 fault "" line "C1": c1 takes it from undefined: token 1 b
 `; got != want {
 		t.Errorf("got\n%s", got)
 	}
-	if got, want := fmt.Sprint(run.Steps[0].State), "{[{owner c2 true} {last 1 true} {at[c1].phase idle true} {at[c1].token 0 true}"+
-		" {at[c2].phase busy true} {at[c2].token 1 true} {up[N1] true true} {up[N2] true true}]"+
+	if got, want := fmt.Sprint(run.Steps[0].State), "{[{owner c2 true {5 client}} {last 1 true {3 token}} {at[c1].phase idle true {4 phase}} {at[c1].token 0 true {3 token}}"+
+		" {at[c2].phase busy true {4 phase}} {at[c2].token 1 true {3 token}} {up[N1] true true {1 boolean}} {up[N2] true true {1 boolean}}]"+
 		" [{believes c1 false} {believes c2 true} {token_of c1 0} {token_of c2 1} {free  false}]}"; got != want {
 		t.Errorf("got the state\n%s", got)
 	}
@@ -135,7 +135,7 @@ func TestReplayEndsInAFailure(t *testing.T) {
 	run := replay(t, m, Step{0, []int64{1}}, Step{1, []int64{1}})
 	why, ok := run.WhyFailed(func(f *murphi.Failure) bool { return f.Kind == murphi.AssertFailed })
 	if !ok || why.FalseConjunct != "at[c2].token = last & last = 0" ||
-		fmt.Sprint(why.Values) != "[{at[c2].token 1 true} {last 1 true}]" {
+		fmt.Sprint(why.Values) != "[{at[c2].token 1 true {3 token}} {last 1 true {3 token}}]" {
 		t.Errorf("got %+v", why)
 	}
 	if n := len(run.Steps); n != 2 || len(run.Steps[1].Changes) != 0 {

@@ -1,0 +1,5 @@
+//go:build exhaustive
+
+package checker
+
+func Effort(_, _, exhaustive int) int { return exhaustive }

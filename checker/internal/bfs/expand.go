@@ -1,0 +1,77 @@
+package bfs
+
+import (
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/worker"
+	"lockcheck/model"
+)
+
+// local holds one worker's buffers and findings.
+type local struct {
+	*worker.Worker
+	succ  model.Successors // accumulates rule coverage
+	ev    model.Evaluation
+	found property.Findings
+	edges []Entry // of the current chunk
+}
+
+// batchSize is roughly how many successors are added to the store at once.
+const batchSize = 256
+
+// expandChunk adds the successors of one chunk to the store.
+func (s *search) expandChunk(l *local, depth, chunk int) error {
+	states, err := s.Store.Read(l.ID, depth, chunk)
+	if err != nil {
+		return err
+	}
+	out, words, deadlock := &l.succ, s.Words, s.Table.DeadlockRow
+	out.Reset()
+	l.edges = l.edges[:0]
+	for ; len(states) > 0; states = states[words:] {
+		state, first, failures := states[:words], len(out.Instances), len(out.Failures)
+		l.Expand(state, out)
+		if out.NeedRoom {
+			return nil
+		}
+		if s.Edges != nil {
+			s.Edges.record(l, state, first, len(out.Failures) > failures)
+		}
+		if deadlock < 0 && len(out.Instances) < batchSize && len(states) > words {
+			continue
+		}
+		if deadlock >= 0 && l.Deadlocked(state, out) {
+			l.found.Violate(deadlock, depth)
+		}
+		s.recordFailures(l, depth)
+		if err := s.Store.Add(l.ID, out.States); err != nil {
+			return err
+		}
+		out.Reset()
+	}
+	if s.Edges != nil {
+		s.Edges.add(depth, l.edges)
+	}
+	return nil
+}
+
+// recordFailures attributes a failing guard to the expanded state, and a
+// failing effect to the step that leaves it.
+func (s *search) recordFailures(l *local, depth int) {
+	for i := range l.succ.Failures {
+		f, at := &l.succ.Failures[i], depth+1
+		if f.InGuard {
+			at = depth
+		}
+		l.found.Violate(s.Table.FailureRow(&f.Failure), at)
+	}
+}
+
+// evaluate checks the properties on new states.
+func (s *search) evaluate(l *local, states []uint64, depth int) {
+	s.Table.SkipDecided(&l.ev, depth, &l.found)
+	for words := s.Words; len(states) > 0; states = states[words:] {
+		if l.EvaluateInto(&l.ev, states[:words]); !l.ev.Quiet {
+			s.Table.Record(&l.ev, depth, &l.found)
+		}
+	}
+}

@@ -1,0 +1,121 @@
+package bfs
+
+import (
+	"context"
+	"errors"
+	"slices"
+	"strconv"
+	"sync/atomic"
+
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/worker"
+)
+
+// Limit says why a search stopped early; see checker.Limit.
+type Limit struct {
+	Kind  string
+	Value string
+	// Depth is the last fully checked level. A level that is stored but not
+	// fully expanded does not count: it may hide a deadlock or a failing guard.
+	Depth int
+}
+
+// Kinds of limits.
+const (
+	LimitStates    = "states"
+	LimitDepth     = "depth"
+	LimitMemory    = "memory"
+	LimitDisk      = "disk"
+	LimitTime      = "time"
+	LimitInterrupt = "interrupt"
+	LimitBudget    = "budget"
+)
+
+// Interrupted returns the limit for a finished context, or nil.
+func Interrupted(ctx context.Context, depth int) *Limit {
+	switch err := ctx.Err(); {
+	case err == nil:
+		return nil
+	case errors.Is(err, context.DeadlineExceeded):
+		return &Limit{Kind: LimitTime, Depth: depth}
+	}
+	return &Limit{Kind: LimitInterrupt, Depth: depth}
+}
+
+func (s *search) stopped() bool { return s.ctx.Err() != nil }
+
+// stopBefore reports whether to stop instead of expanding a level. It sets
+// s.Limit if a limit is the reason.
+func (s *search) stopBefore(depth int) (bool, error) {
+	var limit *Limit
+	switch opt, found := &s.opt, &s.Found; {
+	case opt.First && found.Any(), found.Violated[s.Table.SpecRow] != property.Never, s.Table.AllViolated(found):
+		return true, nil
+	case opt.ViolationBudget > 0 && s.States > opt.ViolationBudget && found.Any():
+		s.Limit = &Limit{LimitBudget, strconv.FormatInt(opt.ViolationBudget, 10), depth - 1}
+		return true, nil
+	case opt.MaxStates > 0 && s.States > opt.MaxStates:
+		limit = &Limit{LimitStates, strconv.FormatInt(opt.MaxStates, 10), depth}
+	case opt.MaxDepth != nil && depth >= *opt.MaxDepth:
+		limit = &Limit{LimitDepth, strconv.Itoa(*opt.MaxDepth), depth}
+	default:
+		return false, nil
+	}
+	more, err := s.inspect(depth)
+	if more {
+		s.Limit = limit
+	}
+	return more, err
+}
+
+// inspect checks the last permitted level for deadlocks and failing guards, and
+// reports whether anything lies beyond it. If not, the limit cut nothing off.
+func (s *search) inspect(depth int) (bool, error) {
+	var stepFails atomic.Bool
+	err := s.Run(s.Store.Chunks(depth), nil, func(w *worker.Worker, chunk int) error {
+		states, err := s.Store.Read(w.ID, depth, chunk)
+		if err != nil {
+			return err
+		}
+		for state := range slices.Chunk(states, s.Words) {
+			if w.Inspect(state, depth, &s.locals[w.ID].found) {
+				stepFails.Store(true)
+			}
+			if err := s.Store.Add(w.ID, w.Scratch.States); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
+	if err != nil {
+		return false, err
+	}
+	more, err := s.Store.Discard()
+	if err != nil {
+		return false, err
+	}
+	return more || stepFails.Load(), s.gather(depth)
+}
+
+// outOfMemory reports whether the store exceeds its limit and cannot spill.
+func (s *search) outOfMemory() bool {
+	c := &s.opt.Store
+	return c.Memory > 0 && c.Spill == nil && c.Run == nil && s.Store.Charged() > c.Memory
+}
+
+// rollBack stops the search and undoes the partial expansion of a level, whose
+// findings depend on scheduling.
+func (s *search) rollBack(limit *Limit, depth int, before Tally) {
+	s.Limit, s.Tally = limit, before
+	s.Store.Truncate(depth + 1)
+}
+
+// stopIfDiskFull turns a full disk into a limit, and returns other errors.
+func (s *search) stopIfDiskFull(err error, depth int, before Tally) error {
+	if !errors.Is(err, store.ErrFull) {
+		return err
+	}
+	s.rollBack(&Limit{Kind: LimitDisk, Depth: depth - 1}, depth, before)
+	return nil
+}

@@ -1,0 +1,107 @@
+package store
+
+import "slices"
+
+// maintain runs after each level: it merges visited runs, spills to files and
+// deletes obsolete files as needed.
+func (s *runStore[K]) maintain() error {
+	if err := s.compactAndSpill(); err != nil {
+		return err
+	}
+	return s.opt.blobs.sweep()
+}
+
+func (s *runStore[K]) compactAndSpill() error {
+	if len(s.visited) > s.opt.MaxRuns {
+		if err := s.mergeNewest(); err != nil {
+			return err
+		}
+	}
+	b := s.opt.blobs
+	if b.full() {
+		if err := b.open(); err != nil {
+			return err
+		}
+	}
+	if b.dir == nil || b.held.Load() == 0 {
+		return nil
+	}
+	for i := range s.levels {
+		for _, p := range s.levels[i].parts {
+			if err := b.move(p.blob); err != nil {
+				return err
+			}
+		}
+	}
+	for _, r := range s.visited {
+		for _, p := range r.parts {
+			if err := b.move(p.blob); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// mergeNewest is size-tiered compaction: it merges the newest runs, and older
+// ones until the preceding run is at least twice their total size.
+func (s *runStore[K]) mergeNewest() error {
+	from := max(0, len(s.visited)-s.opt.MinMerged)
+	var sum int64
+	for _, r := range s.visited[from:] {
+		sum += r.keys
+	}
+	for from > 0 && s.visited[from-1].keys < 2*sum {
+		from--
+		sum += s.visited[from].keys
+	}
+	return s.mergeFrom(from)
+}
+
+// mergeFrom merges the visited runs from the given one on.
+func (s *runStore[K]) mergeFrom(from int) error {
+	old := s.visited[from:]
+	r, err := s.merge(old)
+	if err != nil {
+		return err
+	}
+	for _, o := range old {
+		if o.owned {
+			o.drop(s.opt.blobs)
+		}
+	}
+	s.visited = append(s.visited[:from:from], visitedRun[K]{r, true})
+	return nil
+}
+
+// merge combines runs, processing key ranges in parallel.
+func (s *runStore[K]) merge(old []visitedRun[K]) (*run[K], error) {
+	largest := slices.MaxFunc(old, func(a, b visitedRun[K]) int { return int(a.keys - b.keys) })
+	ranges := s.ranges(largest.parts)
+	name := s.name("visited")
+	merged := make([][]*part[K], len(ranges))
+	err := s.Parallel(len(ranges), func(worker, i int) error {
+		w, pool := &s.locals[worker].writer, &s.locals[worker].pool
+		pool.reset()
+		w.begin(&s.opt, taskName(name, i))
+		all := make([]stream[K], 0, len(old))
+		for _, r := range slices.Backward(old) { // small ones first
+			all = append(all, newRunStream(pool.cursor(r.run, s.opt.blobs), ranges[i]))
+		}
+		from := pool.unionAll(all)
+		for {
+			keys, err := from.next()
+			if err != nil {
+				return err
+			}
+			if keys == nil {
+				merged[i], err = w.end()
+				return err
+			}
+			if err := w.add(keys); err != nil {
+				return err
+			}
+		}
+	})
+	return join(slices.Concat(merged...)), err
+}

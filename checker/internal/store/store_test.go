@@ -1,0 +1,115 @@
+package store
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"slices"
+	"testing"
+)
+
+func TestRecentForgetsButNeverErrs(t *testing.T) {
+	r := newRecent[[2]uint64](DefaultTuning.RecentBytes)
+	known := map[[2]uint64]bool{}
+	rnd := rand.New(rand.NewPCG(2, 3))
+	for range 20_000 {
+		s := [2]uint64{rnd.Uint64N(200), rnd.Uint64N(100)}
+		if r.seen(&s) && !known[s] {
+			t.Fatalf("%v was never sent", s)
+		}
+		known[s] = true
+	}
+}
+
+func TestIndex(t *testing.T) {
+	rnd := rand.New(rand.NewPCG(4, 5))
+	for _, w := range []int{1, 2, 5, 130} {
+		set, known := NewIndex(w), map[string]int{}
+		for range 3000 {
+			state := make([]uint64, w)
+			state[0], state[w-1] = rnd.Uint64N(30), rnd.Uint64N(40)
+			text := fmt.Sprint(state)
+			want, old := known[text]
+			if n, ok := set.Lookup(state); ok != old || ok && n != want {
+				t.Fatalf("%v has the number %d, %t, want %d, %t", state, n, ok, want, old)
+			}
+			if !old {
+				want = len(known)
+				known[text] = want
+			}
+			if n := set.Add(state); n != want {
+				t.Fatalf("%v is added as %d, want %d", state, n, want)
+			}
+		}
+	}
+}
+
+// TestAgainstMap fills stores of every key width with random levels.
+func TestAgainstMap(t *testing.T) {
+	tiny := Tuning{
+		MinHashed: 90, MaxHashed: 90, ChunkStates: 3, RoundChunks: 1, RecentBytes: 64, MinBuffer: 40, MaxBuffer: 40,
+		BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, MaxRuns: 2, MinMerged: 2,
+	}
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	serial := Executor{Workers: 2, Parallel: func(n int, f func(worker, task int) error) error {
+		for task := range n {
+			must(f(task%2, task))
+		}
+		return nil
+	}}
+	rnd := rand.New(rand.NewPCG(6, 7))
+	for _, w := range []int{1, 2, 3, 4, 5, 8, 9, 17, 128} {
+		s := New(Config{Executor: serial, Words: w, Tuning: &tiny})
+		levelOf := map[string]int{}
+		var all []uint64
+		for level := range 8 {
+			s.BeginLevel()
+			for i := range 150 {
+				state := make([]uint64, w)
+				state[0] = -rnd.Uint64N(20) // carries between words
+				state[w/2] ^= rnd.Uint64N(4) << 31
+				state[w-1] ^= rnd.Uint64N(8) << 61
+				if _, ok := levelOf[fmt.Sprint(state)]; !ok {
+					levelOf[fmt.Sprint(state)] = level
+				}
+				must(s.Add(i%2, state))
+			}
+			must(s.Flush(true, func(_ int, states []uint64) { all = append(all, states...) }))
+			var err error
+			s, _, err = s.Grow(level, 2)
+			must(err)
+			if runs, ok := s.(*runStore[[3]uint64]); ok {
+				must(checkInvariants(runs))
+				if held := runs.opt.blobs.held.Load(); held != s.Stored() {
+					t.Errorf("Stored() = %d, want %d", s.Stored(), held)
+				}
+			} else if w == 3 {
+				t.Fatal("the store was not converted")
+			}
+		}
+		if int(s.Len()) != len(levelOf) || len(all) != w*len(levelOf) {
+			t.Fatalf("width %d: %d stored, %d reported, want %d", w, s.Len(), len(all)/w, len(levelOf))
+		}
+		for level := range s.Levels() {
+			for chunk := range s.Chunks(level) {
+				states, err := s.Read(0, level, chunk)
+				must(err)
+				for state := range slices.Chunk(states, w) {
+					if want, ok := levelOf[fmt.Sprint(state)]; !ok || want != level {
+						t.Fatalf("%x does not belong in level %d", state, level)
+					}
+				}
+			}
+		}
+		at := make([]int64, s.Len())
+		must(s.Locate(0, all, at))
+		slices.Sort(at)
+		if at[0] < 0 || at[len(at)-1] >= s.Slots() || len(slices.Compact(at)) != len(levelOf) {
+			t.Errorf("width %d: state numbers are not unique", w)
+		}
+	}
+}

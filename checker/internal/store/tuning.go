@@ -1,0 +1,45 @@
+package store
+
+// Tuning holds buffer sizes and thresholds. Results do not depend on them.
+// Tests make them tiny, so that a few hundred states exercise every code path.
+type Tuning struct {
+	// MinHashed states always stay in hash tables, and up to MaxHashed while
+	// levels hold less than 1/wideShare of all states: for such narrow levels,
+	// scanning the sorted runs costs more than hashing.
+	MinHashed, MaxHashed int64
+	// ChunkStates is the chunk size of a hash store, and RoundChunks the number
+	// of chunks between flushes.
+	ChunkStates, RoundChunks int
+	// RecentBytes is the size of each worker's duplicate filter.
+	RecentBytes int
+	// MinBuffer and MaxBuffer bound the candidates that a worker keeps
+	// before it sorts them.
+	MinBuffer, MaxBuffer int
+	// BlockKeys is how many keys a full block has, and PartBlocks how many
+	// blocks a full part.
+	BlockKeys, PartBlocks int
+	// MinTaskBlocks and MaxTaskBlocks bound the blocks that a range of a merge has.
+	MinTaskBlocks, MaxTaskBlocks int
+	// MaxRuns bounds the number of visited runs, since each level scans them
+	// all. At least MinMerged are merged at once, to limit write amplification.
+	MaxRuns, MinMerged int
+}
+
+const wideShare = 64
+
+// DefaultTuning holds the sizes used outside tests.
+var DefaultTuning = Tuning{
+	MinHashed:     1 << 16,
+	MaxHashed:     1 << 21,
+	ChunkStates:   64,
+	RoundChunks:   256,
+	RecentBytes:   256 << 10,
+	MinBuffer:     1 << 12,
+	MaxBuffer:     1 << 19,
+	BlockKeys:     2048,
+	PartBlocks:    256,
+	MinTaskBlocks: 16,
+	MaxTaskBlocks: 64,
+	MaxRuns:       8,
+	MinMerged:     4,
+}

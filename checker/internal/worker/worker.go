@@ -1,0 +1,105 @@
+package worker
+
+import (
+	"slices"
+
+	"lockcheck/checker/internal/property"
+	"lockcheck/model"
+)
+
+// Worker is a machine with scratch space, used by one goroutine at a time.
+type Worker struct {
+	ID      int
+	Machine model.Machine
+	Scratch model.Successors // filled by Successors and Inspect
+
+	pool  *Pool
+	rules []model.RuleInfo
+	index ruleIndex
+	ev    model.Evaluation
+
+	// Context for a Panic.
+	state  []uint64
+	out    *model.Successors // nil unless state was being expanded
+	before int               // successors in out that belong to earlier states
+}
+
+// Expand appends the successors of a state to out.
+func (w *Worker) Expand(state []uint64, out *model.Successors) {
+	w.state, w.out, w.before = state, out, len(out.Instances)
+	w.Machine.Expand(state, out)
+}
+
+// Successors expands a state into w.Scratch.
+func (w *Worker) Successors(state []uint64) *model.Successors {
+	w.Scratch.Reset()
+	w.Expand(state, &w.Scratch)
+	return &w.Scratch
+}
+
+// Evaluate evaluates all properties. The result is valid until the next call.
+func (w *Worker) Evaluate(state []uint64) *model.Evaluation {
+	w.EvaluateInto(&w.ev, state)
+	return &w.ev
+}
+
+// EvaluateInto evaluates the properties that are not settled in ev.
+func (w *Worker) EvaluateInto(ev *model.Evaluation, state []uint64) {
+	w.state, w.out = state, nil
+	ev.Failures = ev.Failures[:0]
+	w.Machine.Evaluate(state, ev)
+}
+
+// IsFault reports whether a rule instance is a fault.
+func (w *Worker) IsFault(instance uint32) bool { return w.rules[w.index.of(instance)].Fault }
+
+// Inspect expands a state into w.Scratch and records the violations of the
+// state itself: failing guards and deadlock. It reports whether a step fails.
+func (w *Worker) Inspect(state []uint64, depth int, found *property.Findings) (stepFails bool) {
+	out, table := w.Successors(state), w.pool.Table
+	for i := range out.Failures {
+		if f := &out.Failures[i]; f.InGuard {
+			found.Violate(table.FailureRow(&f.Failure), depth)
+		} else {
+			stepFails = true
+		}
+	}
+	if table.DeadlockRow >= 0 && w.Deadlocked(state, out) {
+		found.Violate(table.DeadlockRow, depth)
+	}
+	return stepFails
+}
+
+// Deadlocked reports whether a state with the given successors is a deadlock.
+// Faults do not count as a way out.
+func (w *Worker) Deadlocked(state []uint64, out *model.Successors) bool {
+	selfLoops := 0
+	for i, id := range out.Instances {
+		if w.IsFault(id) {
+			continue
+		}
+		if !w.pool.stuttering || !slices.Equal(state, out.States[i*len(state):][:len(state)]) {
+			return false
+		}
+		selfLoops++
+	}
+	if w.enabledSteps(state) != selfLoops {
+		return false
+	}
+	m, ok := w.Machine.(model.Mover)
+	return !ok || selfLoops == 0 || !m.Moves(state)
+}
+
+// enabledSteps counts the enabled non-fault instances, including those that
+// fail or that an assume discards.
+func (w *Worker) enabledSteps(state []uint64) int {
+	out := w.pool.NewSuccessors()
+	w.Machine.Expand(state, &out)
+	n := 0
+	for i, count := range out.Enabled {
+		if !w.rules[i].Fault {
+			n += int(count)
+		}
+	}
+	return n
+}

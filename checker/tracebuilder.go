@@ -1,0 +1,143 @@
+package checker
+
+import (
+	"lockcheck/checker/internal/counterexample"
+	"lockcheck/checker/internal/property"
+	"lockcheck/checker/naive"
+	"lockcheck/model"
+	"lockcheck/model/murphi"
+)
+
+// traceBuilder turns paths into traces with names and values.
+type traceBuilder struct {
+	sys   model.System
+	opt   *Options
+	name  string // of the model, for reports
+	table *property.Table
+}
+
+func newTraceBuilder(sys model.System, opt *Options) traceBuilder {
+	return traceBuilder{sys, opt, modelName(opt.Tree), property.NewTable(sys, opt.Tree, opt.Deadlock != DeadlockOff)}
+}
+
+// replay runs a path on the reference interpreter, which is independent of the
+// machine that found it. A path that does not replay, or does not violate the
+// row, is an internal error.
+func (s *traceBuilder) replay(row int, p *counterexample.Path) (*Trace, error) {
+	return s.replayWith(row, p, nil)
+}
+
+// replayWith is replay with an optional extra check of the run.
+func (s *traceBuilder) replayWith(row int, p *counterexample.Path, check func(*naive.Run) error) (*Trace, error) {
+	t := &Trace{Instances: make([]model.Instance, len(p.Steps)), StartInstance: p.Start}
+	for i, id := range p.Steps {
+		t.Instances[i] = s.sys.Instance(id)
+	}
+	if s.opt.Tree == nil {
+		return t, nil
+	}
+	run, err := t.Replay(s.opt.Tree, s.opt.Ranks)
+	if err != nil {
+		return nil, s.internalError(row, "trace does not replay: "+err.Error())
+	}
+	if check != nil {
+		if err := check(run); err != nil {
+			return nil, s.internalError(row, err.Error())
+		}
+	}
+	t.fill(run)
+	if !s.explain(row, run, t) {
+		return nil, s.internalError(row, "trace does not end in a violation")
+	}
+	return t, nil
+}
+
+// explain sets t.Why and t.Decisive. It reports false if the run does not
+// violate the row.
+func (s *traceBuilder) explain(row int, run *naive.Run, t *Trace) bool {
+	why, ok := s.why(row, run)
+	if !ok {
+		return false
+	}
+	t.Why = newWhy(why)
+	if c := &s.table.Rows[row]; c.Kind != property.Liveness && c.Kind != property.Deadlock {
+		t.Decisive = run.Decisive(func(run *naive.Run) bool { _, ok := s.why(row, run); return ok })
+	}
+	return true
+}
+
+func (s *traceBuilder) internalError(row int, reason string) error {
+	return &InternalError{Model: s.name, Reason: reason + ": " + s.table.Rows[row].Name}
+}
+
+// Replay has the interpreter run a trace again, on its model.
+func (t *Trace) Replay(m *murphi.Model, ranks bool) (*naive.Run, error) {
+	start, err := naive.StartStep(m, int(t.StartInstance), ranks)
+	if err != nil {
+		return nil, err
+	}
+	steps := make([]naive.Step, len(t.Instances))
+	for i, id := range t.Instances {
+		steps[i] = naive.Step(id)
+	}
+	return naive.Replay(m, start, steps, ranks)
+}
+
+// maxConfirmStates bounds the interpreter's confirmation of a liveness
+// violation.
+const maxConfirmStates = 1000
+
+// why asks the interpreter why the claim is broken at the end of run. It
+// reports false if it is not.
+func (s *traceBuilder) why(row int, run *naive.Run) (naive.Why, bool) {
+	switch c := &s.table.Rows[row]; c.Kind {
+	case property.Invariant:
+		return run.Why(s.property(c))
+	case property.Liveness:
+		why, ok := run.Why(s.property(c))
+		return why, ok && run.Stuck(s.property(c), maxConfirmStates)
+	case property.Deadlock:
+		return naive.Why{}, run.Deadlocked(naive.Deadlock(s.opt.Deadlock))
+	}
+	return run.WhyFailed(func(f *murphi.Failure) bool { return s.table.FailureRow(f) == row })
+}
+
+func (s *traceBuilder) property(c *property.Row) *murphi.Rule {
+	return s.opt.Tree.Properties[s.sys.Properties()[c.System].Tree]
+}
+
+// fill copies the states and steps of a run.
+func (t *Trace) fill(run *naive.Run) {
+	t.Start, t.StartRule, t.StartArgs = run.Start, run.StartRule, run.StartArgs
+	for i := range run.Steps {
+		t.Steps = append(t.Steps, StepOf(&run.Steps[i]))
+	}
+	if n := len(t.Steps); n > 0 {
+		t.Steps[n-1].Failure = run.Failure
+	}
+	t.Flows = run.Flows()
+}
+
+// StepOf converts a step of the interpreter.
+func StepOf(n *naive.RunStep) Step {
+	return Step{
+		Rule: n.Rule, Args: n.Args, Actor: n.Actor, Fault: n.Fault,
+		Line: n.Line, Say: n.Say, Changes: n.Changes, State: n.State,
+	}
+}
+
+// defined is the value of a variable, nil when it is undefined.
+func defined(v naive.Var) *string {
+	if !v.Defined {
+		return nil
+	}
+	return &v.Value
+}
+
+func newWhy(n naive.Why) Why {
+	why := Why{Expr: n.Expr, FalseConjunct: n.FalseConjunct, Failure: n.Failure}
+	for _, v := range n.Values {
+		why.Values = append(why.Values, Change{Path: v.Path, To: defined(v), Type: v.Type})
+	}
+	return why
+}
