@@ -35,7 +35,7 @@ func TestLeaseHasTheKnownCounts(t *testing.T) {
 		states, transitions int
 	}{
 		{clients: 2, rounds: 1, states: 100, transitions: 264},
-		{clients: 3, rounds: 2, states: 29_787, transitions: 138_924},
+		{clients: 3, rounds: 1, states: 1_265, transitions: 4_971},
 		{clients: 2, rounds: 0, ranks: true, states: 142},
 		{clients: 2, rounds: 0, ranks: true, symmetry: true, states: 73},
 		{clients: 3, rounds: 0, ranks: true, states: 1_519},

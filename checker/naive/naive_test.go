@@ -225,3 +225,10 @@ invariant "true" x != 9; -- so that the search goes on after the failure
 		t.Errorf("got the coverage %s and %d transitions", got, o.Transitions)
 	}
 }
+
+func TestInstancesDoNotCountAsInstructions(t *testing.T) {
+	m := load(t, "var x: boolean; startstate x := true end; ruleset a: 1..1024; b: 1..1024 do rule x ==> x := false end end;")
+	if n := len(newMachine(m, false).instances(m.Rules[0], make([]cell, 1))); n != 1<<20 {
+		t.Errorf("got %d instances", n)
+	}
+}

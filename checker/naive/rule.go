@@ -29,6 +29,7 @@ func (m *machine) instances(rule *murphi.Rule, state []cell) [][]int64 {
 	r := m.run(state)
 	var choose func(params []*murphi.Quantifier, args []int64)
 	choose = func(params []*murphi.Quantifier, args []int64) {
+		r.instructions = 0 // the limit applies to a rule's code, not to its instances
 		if len(params) == 0 {
 			all = append(all, slices.Clone(args))
 			return
