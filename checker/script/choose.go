@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"math/big"
 	"slices"
-	"strings"
 
 	"lockcheck/checker/naive"
 )
@@ -24,14 +23,14 @@ func (p *player) options() []*option {
 	var all []*option
 	seen := map[string]*big.Rat{}
 	for _, o := range p.walk.Options() {
-		x := &option{Option: o, class: classes[o.Rule.Title], from: o.Earliest}
+		x := &option{Option: o, class: classOf(o.Rule), from: o.Earliest}
 		for _, a := range o.Args {
 			if slices.Contains(p.clients, a) {
 				x.client = a
 				break
 			}
 		}
-		if waitsOut[o.Rule.Title] {
+		if o.Rule.HasRole("abandoned") {
 			key := o.Rule.Title + " " + x.client
 			if seen[key] = p.since[key]; seen[key] == nil {
 				seen[key] = p.walk.Now()
@@ -57,23 +56,23 @@ func (p *player) when(x *option, all []*option) *big.Rat {
 	switch {
 	case x.Rule.Ann.Fault != nil:
 		return p.jumping(x)
-	case x.class == never:
+	case x.class == optional:
 		return due
 	case x.class == timer:
 		if due == nil { // no time bounds it: as soon as anything
 			return x.from
 		}
 		return later(due, x.Earliest)
-	case x.class == goingOn:
+	case x.class == resume:
 		if p.stopped != nil && !p.resumed && x.client == p.hero() {
 			return later(x.from, new(big.Rat).Add(p.stopped, p.For))
 		}
 		return due
-	case x.class == lapse:
+	case x.class == expire:
 		return p.lapses(x)
-	case x.class == ask:
+	case x.class == acquire:
 		return p.asks(x, all)
-	case writes[x.Rule.Title] && x.client == p.hero() && p.Jump != nil && p.stopped == nil && p.Stop == None:
+	case x.Rule.HasRole("write") && x.client == p.hero() && p.Jump != nil && p.stopped == nil && p.Stop == None:
 		// A works as long as it may while clocks jump.
 		if due != nil {
 			return due
@@ -85,7 +84,7 @@ func (p *player) when(x *option, all []*option) *big.Rat {
 // jumping is when a clock jumps: when the jump ends what A holds, but not before
 // A has been stopped, if it is to be.
 func (p *player) jumping(x *option) *big.Rat {
-	if p.Jump == nil || x.Rule.Title != "ClockJump" || p.jumps >= p.Nodes || !p.now.believes[p.hero()] {
+	if p.Jump == nil || !x.Rule.HasRole("jump") || p.jumps >= p.Nodes || !p.now.believes[p.hero()] {
 		return nil
 	}
 	if p.Stop != None && p.stopped == nil {
@@ -94,7 +93,7 @@ func (p *player) jumping(x *option) *big.Rat {
 	if x.client != "" && x.client != p.hero() {
 		return nil
 	}
-	if x.client == "" && p.now.vars["db["+x.Args[0]+"].owner"] != p.hero() {
+	if x.client == "" && len(x.Args) > 0 && p.now.vars["key-owner"][x.Args[0]] != p.hero() {
 		return nil
 	}
 	x.jump = true
@@ -126,7 +125,7 @@ func (p *player) lapses(x *option) *big.Rat {
 // frees reports whether a step makes the lock free.
 func (p *player) frees(x *option) bool {
 	state, ok := p.walk.After(x.Step)
-	return ok && pictureOf(state).free
+	return ok && p.pictureOf(state).free
 }
 
 // asks is when a client asks for the lock: once each, one after the other; in a
@@ -151,7 +150,7 @@ func (p *player) asks(x *option, all []*option) *big.Rat {
 	}
 	var first *big.Rat
 	for _, y := range all {
-		if y.class == lapse && y.client != x.client && p.frees(y) && (first == nil || y.Earliest.Cmp(first) < 0) {
+		if y.class == expire && y.client != x.client && p.frees(y) && (first == nil || y.Earliest.Cmp(first) < 0) {
 			first = y.Earliest
 		}
 	}
@@ -163,16 +162,13 @@ func (p *player) asks(x *option, all []*option) *big.Rat {
 
 // majority reports whether most of the nodes could give their key.
 func (p *player) majority() bool {
-	nodes, available := 0, 0
-	for path, value := range p.now.vars {
-		if strings.HasPrefix(path, "db[") && strings.HasSuffix(path, "].key") {
-			nodes++
-			if value == "available" {
-				available++
-			}
+	available := 0
+	for node, key := range p.now.vars["key"] {
+		if key == p.start.vars["key"][node] {
+			available++
 		}
 	}
-	return available > nodes/2
+	return available > len(p.now.vars["key"])/2
 }
 
 // The order of what could happen at one moment.
@@ -190,13 +186,13 @@ func (p *player) order(x *option) int {
 	switch {
 	case x.jump:
 		return orderJump
-	case x.class == lapse:
+	case x.class == expire:
 		return orderLapse
-	case x.class == goingOn:
+	case x.class == resume:
 		return orderGoingOn
 	case x.class == timer:
 		return orderTimers
-	case x.class == last || x.class == never:
+	case x.class == fallback || x.class == optional:
 		return orderLast
 	case x.client != "" && p.now.believes[x.client]:
 		return orderBelievers
@@ -249,13 +245,12 @@ func (p *player) compareArgs(x, y *option) int {
 // stopping puts the stop of A in the place of what would happen next, if it is
 // time for it.
 func (p *player) stopping(next *option) *option {
-	stop, stops := stops[p.Stop]
-	if !stops || p.stopped != nil || p.missed || next == nil {
+	if p.Stop == None || p.stopped != nil || p.missed || next == nil {
 		return next
 	}
 	var begin *option
 	for _, o := range p.walk.Options() {
-		if o.Rule.Title == stop.begin && o.Args[0] == p.hero() {
+		if isFault(o.Rule, "stall", p.Stop.Fault()) && slices.Contains(o.Args, p.hero()) {
 			begin = &option{Option: o, client: p.hero()}
 		}
 	}
@@ -265,11 +260,11 @@ func (p *player) stopping(next *option) *option {
 		}
 		return next
 	}
-	before := writes
+	before := "write"
 	if p.Stop == Delay {
-		before = arrivals
+		before = "deliver"
 	}
-	due := before[next.Rule.Title] && next.client == p.hero()
+	due := next.Rule.HasRole(before) && next.client == p.hero()
 	switch {
 	case due && begin != nil:
 		return begin

@@ -88,10 +88,10 @@ func TestCannotBePlayed(t *testing.T) {
 		{"ttl", "", "pause", "pause 15s", "a pause of 15s is longer than --max-pause 12s"},
 		{"ttl", "", "delay", "delay 15s", "a delay of 15s is longer than --max-delay 1s"},
 		{"ttl", "", "none", "pause 5s", "the fault pause is switched off, and the script needs it"},
-		{"ttl", "", "pause", "none jump 5s x1", "ttl knows no fault clock-jump that a script could use"},
-		{"ttl", "", "pause", "nap 5s", `a script knows no stop "nap"; possible: none, pause, freeze, delay`},
+		{"ttl", "", "pause", "none jump 5s x1", "ttl has no clock-jump fault that a script can use"},
+		{"ttl", "", "pause", "nap 5s", `unknown stop "nap"; possible: none, pause, freeze, delay`},
 		{"ttl", "clients=1", "pause", "pause 5s", "a script needs two clients, and ttl has fewer"},
-		{"zkqueue", "hits=waiters", "pause", "pause 5s", "hits=waiters lets faults touch only clients that wait, and A does not"},
+		{"zkqueue", "hits=waiters", "pause", "pause 5s", "A cannot be stopped by a pause before its write"},
 		{"redlock", "", "clock-jump", "none jump 2h x3", "a clock jump of 2h is longer than --max-jump 1h"},
 		{"redlock", "", "clock-jump", "none jump 1s x3", "no clock jumps while c1 holds: it is done before"},
 		{"redlock", "nodes=3", "clock-jump", "none jump 6s x4", "only 3 of 4 clocks can jump while c1 holds"},
@@ -117,7 +117,7 @@ func TestEveryProtocol(t *testing.T) {
 		})
 	}
 	for _, e := range all {
-		if e.Spec == "lease.murphi" { // it has no time
+		if !slices.Contains(scripted, strings.TrimSuffix(e.Spec, ".murphi")) {
 			continue
 		}
 		params := maps.Clone(e.Params)

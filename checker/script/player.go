@@ -3,7 +3,6 @@ package script
 import (
 	"fmt"
 	"math/big"
-	"slices"
 
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
@@ -15,16 +14,17 @@ const mostSteps = 600
 // player plays a script.
 type player struct {
 	Script
-	model    *murphi.Model
-	settings murphi.Settings
-	walk     *naive.TimedWalk
-	clients  []string // A first
-	queue    bool     // clients wait in a queue, instead of asking again
-	now      picture
-	had      map[string]bool     // who has had its turn: has believed to have the lock
-	acted    string              // who acted last
-	since    map[string]*big.Rat // when a lapse without a bound became possible
-	steps    int
+	model      *murphi.Model
+	settings   murphi.Settings
+	walk       *naive.TimedWalk
+	clients    []string          // A first
+	queue      bool              // clients wait in a queue, instead of asking again
+	roles      map[string]string // see variableRoles
+	start, now picture
+	had        map[string]bool     // who has had its turn: has believed to have the lock
+	acted      string              // who acted last
+	since      map[string]*big.Rat // when a lapse without a bound became possible
+	steps      int
 
 	stopAt  int      // after which step A is stopped; -1: before its write
 	stopped *big.Rat // when A was stopped
@@ -49,7 +49,7 @@ func newPlayer(m *murphi.Model, settings murphi.Settings, ranks bool, s Script) 
 	}
 	p := &player{
 		Script: s, model: m, settings: settings, walk: walk, had: map[string]bool{}, since: map[string]*big.Rat{},
-		stopAt: -1, chance: -1,
+		stopAt: -1, chance: -1, roles: variableRoles("", m.Vars),
 	}
 	state := walk.State()
 	p.clients = clients(state)
@@ -57,23 +57,27 @@ func newPlayer(m *murphi.Model, settings murphi.Settings, ranks bool, s Script) 
 		return nil, fmt.Errorf("a script needs two clients, and %s has fewer", nameOf(m))
 	}
 	p.look(state)
-	p.queue = p.now.has("entry[" + p.clients[0] + "][mine]")
+	p.start, p.queue = p.now, len(p.now.vars["queue"]) > 0
 	return p, nil
 }
 
 // picture is what a player sees of a state.
 type picture struct {
-	vars     map[string]string
+	vars     map[string]map[string]string // values by role and first index
 	believes map[string]bool
 	free     bool
 }
 
-func (v picture) has(path string) bool { _, ok := v.vars[path]; return ok }
-
-func pictureOf(state naive.State) picture {
-	v := picture{vars: map[string]string{}, believes: map[string]bool{}}
+func (p *player) pictureOf(state naive.State) picture {
+	v := picture{vars: map[string]map[string]string{}, believes: map[string]bool{}}
+	for _, role := range p.roles {
+		v.vars[role] = map[string]string{}
+	}
 	for _, x := range state.Vars {
-		v.vars[x.Path] = x.Value
+		ref := x.Ref()
+		if role := p.roles[ref.Bare()]; role != "" && len(ref.Indices()) > 0 {
+			v.vars[role][ref.Indices()[0]] = x.Value
+		}
 	}
 	for _, o := range state.Observed {
 		switch {
@@ -88,7 +92,7 @@ func pictureOf(state naive.State) picture {
 
 // look takes in a state.
 func (p *player) look(state naive.State) {
-	p.now = pictureOf(state)
+	p.now = p.pictureOf(state)
 	for c, yes := range p.now.believes {
 		p.had[c] = p.had[c] || yes
 	}
@@ -98,7 +102,7 @@ func (p *player) look(state naive.State) {
 func (p *player) hero() string { return p.clients[0] }
 
 // idle reports whether a client neither wants the lock nor has it.
-func (p *player) idle(c string) bool { return p.now.vars["at["+c+"].phase"] == "idle" }
+func (p *player) idle(c string) bool { return p.now.vars["phase"][c] == p.start.vars["phase"][c] }
 
 // play takes steps until nothing is left to do.
 func (p *player) play() error {
@@ -144,11 +148,10 @@ func (p *player) take(o *option) error {
 		return err
 	}
 	p.steps++
-	stop := stops[p.Stop]
 	switch {
-	case o.Rule.Title == stop.begin && o.client == p.hero():
+	case o.Rule.HasRole("stall") && o.client == p.hero():
 		p.stopped = p.walk.Now()
-	case o.Rule.Title == stop.end && o.client == p.hero():
+	case o.class == resume && o.client == p.hero():
 		p.resumed = true
 	case o.jump:
 		p.jumps++
@@ -160,14 +163,12 @@ func (p *player) take(o *option) error {
 	return nil
 }
 
-// done says what of the script did not come to pass.
+// done returns an error if a scripted event never occurred.
 func (p *player) done() error {
 	_, stops := stops[p.Stop]
 	switch {
-	case stops && p.stopped == nil && p.settings.Params["hits"] == "waiters":
-		return fmt.Errorf("hits=waiters lets faults touch only clients that wait, and %s does not", p.hero())
 	case stops && p.stopped == nil && p.Stop == Delay:
-		return fmt.Errorf("%s sends no write that could be held up", p.hero())
+		return fmt.Errorf("%s sends no write that could be delayed", p.hero())
 	case stops && p.stopped == nil:
 		return fmt.Errorf("%s cannot be stopped by a %s before its write", p.hero(), p.Stop)
 	case p.Jump != nil && p.jumps == 0:
@@ -178,10 +179,10 @@ func (p *player) done() error {
 	return nil
 }
 
-// duration returns the value of a duration, or nil.
-func (p *player) duration(flags ...string) *big.Rat {
+// duration returns the value of the duration with that role, or nil.
+func (p *player) duration(role string) *big.Rat {
 	for _, d := range p.settings.Durations {
-		if slices.Contains(flags, d.Flag) {
+		if d.Ann.Role == role {
 			return d.Value
 		}
 	}
@@ -190,7 +191,7 @@ func (p *player) duration(flags ...string) *big.Rat {
 
 // lease is how long a hold lasts that nothing prolongs, by a fast clock.
 func (p *player) lease() *big.Rat {
-	ttl := p.duration("ttl", "session-timeout", "lease")
+	ttl := p.duration("lease")
 	if ttl == nil {
 		return new(big.Rat)
 	}

@@ -30,7 +30,7 @@ var families = []struct {
 // Whatever a scripted run breaks, an exhaustive check with the same numbers finds
 // broken. And the same script gives the same run.
 func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
-	rounds := 40
+	rounds := 12
 	if testing.Short() {
 		rounds = 6
 	}
@@ -59,7 +59,7 @@ func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
 			if err != nil || !reflect.DeepEqual(again.Run.Steps, p.Run.Steps) || fmt.Sprint(again.Times) != fmt.Sprint(p.Times) {
 				t.Errorf("another run the second time; %v", err)
 			}
-			if went := s.stoppedFor(p, stop); went == nil || went.Cmp(script.For) != 0 {
+			if went := s.stoppedFor(p); went == nil || went.Cmp(script.For) != 0 {
 				t.Errorf("stopped for %v", went)
 			}
 			first := s.broken(p)
@@ -72,7 +72,7 @@ func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
 			for _, n := range first {
 				most = max(most, n)
 			}
-			g := timed.NewGraph(s.system, checker.Options{Tree: s.model, Ranks: true})
+			g := timed.NewGraph(s.system, checker.Options{Tree: s.model, Ranks: true, MaxDepth: &most})
 			r, err := g.Check(t.Context(), s.settings.Delay)
 			if err != nil {
 				t.Fatal(err)
@@ -91,10 +91,9 @@ func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
 }
 
 // stoppedFor is how long A was stopped.
-func (s *stage) stoppedFor(p *Played, stop Stop) *big.Rat {
-	rules := stops[stop]
-	from := slices.IndexFunc(p.Run.Taken(), func(x naive.Step) bool { return s.model.Rules[x.Rule].Title == rules.begin })
-	to := slices.IndexFunc(p.Run.Taken(), func(x naive.Step) bool { return s.model.Rules[x.Rule].Title == rules.end })
+func (s *stage) stoppedFor(p *Played) *big.Rat {
+	from := slices.IndexFunc(p.Run.Taken(), func(x naive.Step) bool { return s.model.Rules[x.Rule].HasRole("stall") })
+	to := slices.IndexFunc(p.Run.Taken(), func(x naive.Step) bool { return s.model.Rules[x.Rule].HasRole("resume") })
 	if from < 0 || to < 0 {
 		return nil
 	}

@@ -3,6 +3,7 @@ package script
 import (
 	"fmt"
 	"math/big"
+	"slices"
 
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
@@ -20,13 +21,8 @@ const (
 	Delay  Stop = "delay"
 )
 
-// stops says which rules stop A and let it go on, and which duration bounds the
-// time between them.
-var stops = map[Stop]struct{ begin, end, bound string }{
-	Pause:  {"Pause", "Resume", "max-pause"},
-	Freeze: {"Freeze", "Thaw", "max-pause"},
-	Delay:  {"Delay", "Undelay", "max-delay"},
-}
+// stops maps each stop to the role of the duration that bounds it.
+var stops = map[Stop]string{Pause: "max-pause", Freeze: "max-pause", Delay: "max-delay"}
 
 // Fault is the kind of fault that a stop is, "" if it is none.
 func (s Stop) Fault() string {
@@ -36,9 +32,9 @@ func (s Stop) Fault() string {
 	return string(s)
 }
 
-// Bound is the flag of the duration that must be at least as long as the stop,
-// "" if there is none.
-func (s Stop) Bound() string { return stops[s].bound }
+// Bound is the role of the duration that must be at least as long as the stop,
+// "" if there is none. In the library it is also that duration's flag.
+func (s Stop) Bound() string { return stops[s] }
 
 // Script is what is to happen.
 type Script struct {
@@ -98,40 +94,29 @@ func nameOf(m *murphi.Model) string {
 	return "the model"
 }
 
-// rule returns a rule with that title; the first that is not switched off, if
-// there is one.
-func rule(m *murphi.Model, title string) (found *murphi.Rule) {
-	for _, r := range m.Rules {
-		if r.Title == title && (found == nil || found.Off) {
-			found = r
-		}
-	}
-	return found
-}
-
 // possible says what is wrong with a script on a model, if anything.
 func possible(m *murphi.Model, settings murphi.Settings, s Script) error {
 	name := nameOf(m)
-	needs := func(title, fault string) error {
-		switch r := rule(m, title); {
-		case r == nil || r.Ann.Fault == nil || r.Ann.Fault.Kind != fault:
-			return fmt.Errorf("%s knows no fault %s that a script could use", name, fault)
-		case r.Off:
+	needs := func(role, fault string) error {
+		switch i := slices.IndexFunc(m.Rules, func(r *murphi.Rule) bool { return isFault(r, role, fault) }); {
+		case i < 0:
+			return fmt.Errorf("%s has no %s fault that a script can use", name, fault)
+		case m.Rules[i].Off:
 			return fmt.Errorf("the fault %s is switched off, and the script needs it", fault)
 		}
 		return nil
 	}
-	if rule(m, "Ask") == nil {
-		return fmt.Errorf("%s has no rule Ask with which a client asks for the lock, so no script can be played on it", name)
+	if !slices.ContainsFunc(m.Rules, func(r *murphi.Rule) bool { return classOf(r) == acquire }) {
+		return fmt.Errorf("%s has no rule with the role acquire, so it cannot be scripted", name)
 	}
-	stop, known := stops[s.Stop]
+	_, known := stops[s.Stop]
 	switch {
 	case s.Stop != None && !known:
-		return fmt.Errorf("a script knows no stop %q; possible: none, pause, freeze, delay", string(s.Stop))
+		return fmt.Errorf("unknown stop %q; possible: none, pause, freeze, delay", string(s.Stop))
 	case known && (s.For == nil || s.For.Sign() < 0):
 		return fmt.Errorf("a %s needs a time, at least 0s", s.Stop)
 	case known:
-		if err := needs(stop.begin, s.Stop.Fault()); err != nil {
+		if err := needs("stall", s.Stop.Fault()); err != nil {
 			return err
 		}
 	}
@@ -141,16 +126,16 @@ func possible(m *murphi.Model, settings murphi.Settings, s Script) error {
 	if s.Jump.Sign() <= 0 || s.Nodes < 1 {
 		return fmt.Errorf("a clock jump needs a time above 0s, and at least one clock")
 	}
-	return needs("ClockJump", "clock-jump")
+	return needs("jump", "clock-jump")
 }
 
 // bounded says which bound of the settings a script oversteps, if any.
 func bounded(settings murphi.Settings, s Script) error {
 	for _, d := range settings.Durations {
 		switch {
-		case d.Flag == s.Stop.Bound() && s.For.Cmp(d.Value) > 0:
+		case s.Stop != None && d.Ann.Role == s.Stop.Bound() && s.For.Cmp(d.Value) > 0:
 			return fmt.Errorf("a %s of %s is longer than --%s %s", s.Stop, murphi.TimeSpan.Text(s.For), d.Flag, d.Text)
-		case d.Flag == "max-jump" && s.Jump != nil && s.Jump.Cmp(d.Value) > 0:
+		case d.Ann.Role == "max-jump" && s.Jump != nil && s.Jump.Cmp(d.Value) > 0:
 			return fmt.Errorf("a clock jump of %s is longer than --%s %s", murphi.TimeSpan.Text(s.Jump), d.Flag, d.Text)
 		}
 	}
