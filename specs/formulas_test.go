@@ -12,9 +12,9 @@ var formulas = []formula{
 		func(s seconds) bool { return s["max-pause"] >= s["ttl"] }},
 	{"ttl", "renew=0.5s", "pause=2", "", "ttl=1..6 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["ttl"] }},
-	// A step may take W before the pause, and starts anew after it.
+	// A pause does not restart a step.
 	{"ttl", "renew=0.5s", "pause=1", "", "ttl=1..6 work=0..3 max-pause=0..7", true,
-		func(s seconds) bool { return s["max-pause"]+2*s["work"] >= s["ttl"] }},
+		func(s seconds) bool { return s["max-pause"]+s["work"] >= s["ttl"] }},
 	{"ttl", "renew=0.5s", "pause=1", "", "ttl=1..6 travel=0..3 max-pause=0..7", false,
 		func(s seconds) bool { return s["max-pause"]+2*s["travel"] >= s["ttl"] }},
 	{"ttl", "renew=0.5s max-pause=0s", "delay=1", "", "ttl=1..6 max-delay=0..7", false,
@@ -36,14 +36,21 @@ var formulas = []formula{
 	// A clock that stands still: without renewal there is nothing that it measures.
 	{"ttl", "renew=0.5s", "freeze=1", "", "ttl=1..6 max-pause=0..7", false,
 		func(s seconds) bool { return s["max-pause"] >= s["ttl"] }},
+	{"ttl", "renewal=checked", "freeze=1", "", "ttl=2..6 renew=1..5 max-pause=0..7", false,
+		func(s seconds) bool { return s["max-pause"] >= s["ttl"]-s["renew"] }},
+	{"ttl", "renew=0.5s release=two-step", "pause=1", "no-wrong-release", "ttl=3..8 work=0..2 max-pause=0..7", false,
+		func(s seconds) bool { return s["max-pause"]+3*s["work"] >= s["ttl"] }},
+	{"ttl", "renewal=checked on-renewal-failure=stops", "renewal-stops", "", "ttl=2..9 renew=1..8", false,
+		func(s seconds) bool { return 2*s["renew"] >= s["ttl"] }},
 	{"ttl", "guard=reject-lower renewal=checked", "pause=1", "", "ttl=2..5 renew=1..4 max-pause=0..7", false, never},
 
 	// A queue's sessions are prolonged by keep-alives. They get through where a
-	// write is on its way, so that only their own travel counts.
+	// write is on its way, so that only their own travel counts: in etcd that
+	// of the response too, which starts the interval.
 	{"etcd", "", "pause=1", "", "ttl=2..6 renew=1..5 max-pause=0..7", true,
 		func(s seconds) bool { return s["max-pause"] >= s["ttl"]-s["renew"] }},
 	{"etcd", "", "pause=1", "", "ttl=3..6 renew=1..5 travel=0..2 max-pause=0..7", false,
-		func(s seconds) bool { return s["max-pause"]+s["travel"] >= s["ttl"]-s["renew"] }},
+		func(s seconds) bool { return s["max-pause"]+2*s["travel"] >= s["ttl"]-s["renew"] }},
 	{"etcd", "", "pause=2", "", "ttl=2..6 renew=1..5 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["ttl"]-s["renew"] }},
 	{"etcd", "", "delay=1", "", "ttl=2..6 renew=1..5 max-delay=0..6", false,
@@ -53,6 +60,10 @@ var formulas = []formula{
 	// A keep-alive that a deposed leader answers is as good as lost.
 	{"etcd", "leader-check=on-revoke", "stale-leader=1", "", "ttl=2..9 renew=1..8", false,
 		func(s seconds) bool { return 2*s["renew"] >= s["ttl"] }},
+	{"etcd", "", "freeze=1", "", "ttl=3..6 renew=1..3 poll=0..1 max-pause=0..6", false,
+		func(s seconds) bool { return s["max-pause"]+s["poll"] >= s["ttl"]-s["renew"] }},
+	{"etcd", "drift=10%", "pause=1", "", "ttl=3..8 renew=1..2 max-pause=0..8", false,
+		func(s seconds) bool { return 99*s["max-pause"] >= 90*s["ttl"]-110*s["renew"] }},
 	{"etcd", "guard=reject-lower", "pause=1", "", "ttl=2..5 renew=1..4 max-pause=0..7", false, never},
 
 	{"zkqueue", "", "pause=1", "", "session-timeout=2..6 renew=1..5 max-pause=0..7", false,
@@ -63,6 +74,10 @@ var formulas = []formula{
 		func(s seconds) bool { return s["max-delay"] >= s["session-timeout"]-s["renew"] }},
 	{"zkqueue", "", "loss=1", "", "session-timeout=2..9 renew=1..8", false,
 		func(s seconds) bool { return 2*s["renew"] >= s["session-timeout"] }},
+	{"zkqueue", "", "freeze=1", "", "session-timeout=3..6 renew=1..3 travel=0..1 max-pause=0..6", false,
+		func(s seconds) bool { return s["max-pause"]+s["travel"] >= s["session-timeout"]-s["renew"] }},
+	{"zkqueue", "drift=10%", "pause=1", "", "session-timeout=3..8 renew=1..2 max-pause=0..8", false,
+		func(s seconds) bool { return 99*s["max-pause"] >= 90*s["session-timeout"]-110*s["renew"] }},
 	// Who stops before its session can end may be cut off, but not paused.
 	{"zkqueue", "suspended=stops-in-time", "partition=1", "", "session-timeout=3..6 renew=1..4 notice=0..8", false,
 		func(s seconds) bool { return s["notice"] >= s["session-timeout"] }},
@@ -80,6 +95,15 @@ var formulas = []formula{
 	{"chubby", "renewal=checked own-lease=2.5s renew=1s", "delay=1", "", "lease=3..6 renew=1..2 locked=0..2 max-delay=0..7", false,
 		func(s seconds) bool { return s["max-delay"] >= s["lease"]-s["renew"] }},
 	{"chubby", "renewal=checked jeopardy=stops", "delay=1", "", "lease=4..6 own-lease=2..3 renew=1..2 locked=0..2 max-delay=0..9", false, never},
+	{"chubby", "renewal=checked own-lease=2.5s renew=1s drift=10%", "pause=1", "", "lease=3..8 renew=1..2 max-pause=0..8", false,
+		func(s seconds) bool { return 99*s["max-pause"] >= 90*s["lease"]-110*s["renew"] }},
+	{"chubby", "renewal=checked own-lease=2.5s renew=1s", "freeze=1", "", "lease=3..6 renew=1..2 max-pause=0..7", false,
+		func(s seconds) bool { return s["max-pause"] >= s["lease"]-s["renew"] }},
+	// After a freeze the local lease starts again, and uses up the lock-delay.
+	{"chubby", "renewal=checked jeopardy=stops", "freeze=1", "", "lease=4..6 own-lease=2..3 renew=1..2 locked=1..5 max-pause=0..9", false,
+		func(s seconds) bool {
+			return s["max-pause"] >= s["lease"]-s["renew"]+max(0, s["locked"]-s["own-lease"])
+		}},
 	// The answer is late, so that no KeepAlive comes in time, and a write leaves
 	// at the end of the client's own lease.
 	{"chubby", "renewal=checked jeopardy=stops", "delay=2", "", "lease=4..7 own-lease=2..5 renew=1..3 locked=0..3 max-delay=0..9", false,

@@ -14,6 +14,10 @@ func held(s seconds, v int64) int64 {
 // checked is held by a client that subtracts its margin.
 func checked(s seconds) int64 { return held(s, s["ttl"]-s["margin"]) }
 
+// checkedOnce is the same for the default client, which checks its validity
+// only before it starts work.
+func checkedOnce(s seconds) int64 { return min(s["max-wait"], s["ttl"]-s["margin"]) + s["max-hold"] }
+
 // unchecked is held by a client that never looks at its clock.
 func unchecked(s seconds) int64 { return s["max-wait"] + 2*s["work"] + s["max-hold"] }
 
@@ -21,7 +25,7 @@ func unchecked(s seconds) int64 { return s["max-wait"] + 2*s["work"] + s["max-ho
 // write can come when the keys may have run out, TTL after the request.
 func TestRedlockFormulas(t *testing.T) {
 	for _, f := range redlockFormulas {
-		f.spec, f.params = "redlock", "nodes=3 "+f.params
+		f.spec, f.params = "redlock", "nodes=3 watch-validity=on "+f.params
 		t.Run(f.params+" "+f.faults+" "+f.property, func(t *testing.T) {
 			t.Parallel()
 			f.check(t)
@@ -30,6 +34,18 @@ func TestRedlockFormulas(t *testing.T) {
 }
 
 var redlockFormulas = []formula{
+	{"", "watch-validity=off", "none", "", "ttl=3..5 margin=1..3 max-wait=0..2 max-hold=0..6", false,
+		func(s seconds) bool { return checkedOnce(s) >= s["ttl"] }},
+	{"", "watch-validity=off", "pause=1", "", "ttl=3..4 margin=1..2 max-wait=0..1 max-hold=0..3 max-pause=0..4", false,
+		func(s seconds) bool { return checkedOnce(s)+s["max-pause"] >= s["ttl"] }},
+	{"", "watch-validity=off", "freeze=1", "", "ttl=3..4 margin=1..2 max-wait=0..1 max-hold=0..3 max-pause=0..4", false,
+		func(s seconds) bool { return checkedOnce(s)+s["max-pause"] >= s["ttl"] }},
+	{"", "watch-validity=off", "delay=1", "", "ttl=3..4 margin=1..2 max-wait=0..1 max-hold=0..3 max-delay=0..4", false,
+		func(s seconds) bool { return checkedOnce(s)+s["max-delay"] >= s["ttl"] }},
+	{"", "watch-validity=off", "clock-jump=1", "", "ttl=3..4 margin=1..2 max-wait=0..1 max-hold=0..3 max-jump=0..4", false,
+		func(s seconds) bool { return checkedOnce(s)+s["max-jump"] >= s["ttl"] }},
+
+	// From here on the holder watches its validity.
 	// Without faults only the length of a step can use the margin up.
 	{"", "", "none", "", "ttl=3..5 margin=1..3 max-wait=0..2 max-hold=0..5 work=0..1", true,
 		func(s seconds) bool { return checked(s) >= s["ttl"] }},
@@ -67,9 +83,11 @@ var redlockFormulas = []formula{
 		func(s seconds) bool {
 			return s["max-wait"]+s["max-pause"]+min(s["max-hold"], s["ttl"]-s["margin"]) >= s["ttl"]
 		}},
-	// Where the clock stops with the client, the check is as good as none.
-	{"", "pauses=at-replies", "freeze=1", "", "ttl=3..5 margin=1..3 max-wait=0..1 max-hold=0..4 max-pause=0..4", false,
-		func(s seconds) bool { return unchecked(s)+s["max-pause"] >= s["ttl"] }},
+	// Where the clock stops with the client, its timer starts again afterwards.
+	{"", "pauses=at-replies", "freeze=1", "", "ttl=3..5 margin=1..2 max-wait=0..1 max-hold=0..4 max-pause=0..4", false,
+		func(s seconds) bool {
+			return s["max-wait"]+s["max-pause"]+min(s["max-hold"], s["ttl"]-s["margin"]) >= s["ttl"]
+		}},
 	{"", "", "delay=1", "", "ttl=3..4 margin=1..3 max-wait=0..1 max-hold=0..4 max-delay=0..4", false,
 		func(s seconds) bool { return checked(s)+s["max-delay"] >= s["ttl"] }},
 

@@ -2,6 +2,7 @@ package specs
 
 import (
 	"fmt"
+	"math"
 	"math/big"
 	"strings"
 	"testing"
@@ -30,8 +31,8 @@ type formula struct {
 	unsafe   func(s seconds) bool
 }
 
-// TestFormulas compares each formula with the checker, for all values of its
-// durations. A value that a spec refuses is passed over.
+// TestFormulas compares each formula with the checker on both sides of a
+// threshold, or with -tags exhaustive for all valid values of its durations.
 func TestFormulas(t *testing.T) {
 	for _, f := range formulas {
 		t.Run(strings.Join([]string{f.spec, f.params, f.faults, f.property}, " "), func(t *testing.T) {
@@ -42,6 +43,9 @@ func TestFormulas(t *testing.T) {
 }
 
 func (f formula) check(t *testing.T) {
+	if testing.Short() && !f.ticks {
+		t.Skip("short")
+	}
 	if f.property == "" {
 		f.property = "no-stale-write"
 	}
@@ -59,14 +63,21 @@ func (f formula) check(t *testing.T) {
 		}
 		return r.Properties[0].Decision == naive.Violated
 	}
-	var before *murphi.Settings // the last value, if it is safe and none was unsafe
-	safe, flipped := 0, !f.ticks || testing.Short()
-	for _, s := range combinations(f.ranges) {
+	with := func(s seconds) (murphi.Settings, error) {
 		values := map[string]*big.Rat{}
 		for flag, n := range s {
 			values[flag] = big.NewRat(n*1e9, 1)
 		}
-		settled, err := settings.WithDurations(m, values)
+		return settings.WithDurations(m, values)
+	}
+	points := combinations(f.ranges)
+	if !exhaustive {
+		points = f.threshold(points, func(s seconds) bool { _, err := with(s); return err == nil })
+	}
+	var before *murphi.Settings // the last value, if it is safe and none was unsafe
+	safe, flipped := 0, !f.ticks || !exhaustive
+	for _, s := range points {
+		settled, err := with(s)
 		if err != nil {
 			continue
 		}
@@ -90,6 +101,33 @@ func (f formula) check(t *testing.T) {
 	if safe == 0 {
 		t.Error("no value is safe")
 	}
+}
+
+// threshold returns two valid neighbours between which the formula changes,
+// preferring those in which every duration counts because none is zero. If it
+// never changes, threshold returns the last valid point.
+func (f formula) threshold(points []seconds, valid func(seconds) bool) []seconds {
+	var best []seconds
+	fewest := math.MaxInt
+	for i := len(points) - 1; i > 0; i-- {
+		a, b := points[i-1], points[i]
+		if best == nil && valid(b) {
+			best = []seconds{b}
+		}
+		zeros, changed := 0, 0
+		for flag, n := range b {
+			if n == 0 {
+				zeros++
+			}
+			if n != a[flag] {
+				changed++
+			}
+		}
+		if zeros < fewest && changed == 1 && f.unsafe(a) != f.unsafe(b) && valid(a) && valid(b) {
+			best, fewest = []seconds{a, b}, zeros
+		}
+	}
+	return best
 }
 
 // configured returns the spec of the formula under its parameters and faults.

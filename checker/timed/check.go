@@ -7,6 +7,7 @@ import (
 	"math/big"
 	"runtime/debug"
 	"slices"
+	"strconv"
 
 	"lockcheck/checker"
 	"lockcheck/checker/zone"
@@ -20,7 +21,8 @@ import (
 // Result.States counts canonical states, Zones their zones, Transitions the
 // steps that are possible in time from the zones. A finished ctx ends the search
 // with an incomplete result. Errors are those of checker.Check, or say that
-// durations are too large or too fine for 64 bits.
+// durations are too large or too fine for 64 bits. A model in which time cannot
+// advance is a [checker.SpecError] without a trace, unless a property is violated.
 func (g *Graph) Check(ctx context.Context, delays Delays) (*checker.Result, error) {
 	var r *checker.Result
 	err := g.guarded(func() (err error) {
@@ -48,10 +50,15 @@ func (g *Graph) Unsafe(ctx context.Context, delays Delays, properties ...string)
 			return err
 		}
 		// Also a step that fails and leads nowhere can be the last of all.
-		if unsafe = s.breaks(properties); !unsafe {
-			limit = s.result.Limit
+		if unsafe = s.breaks(properties); unsafe {
+			return nil
 		}
-		return nil
+		locked, err := s.timelock()
+		if locked != nil {
+			return locked
+		}
+		limit = s.result.Limit
+		return err
 	})
 	return unsafe, limit, err
 }
@@ -110,6 +117,13 @@ func (g *Graph) check(ctx context.Context, delays Delays) (*checker.Result, erro
 	if err := s.run(s.enough); err != nil {
 		return nil, err
 	}
+	locked, err := s.timelock()
+	if err != nil {
+		return nil, err
+	}
+	if locked != nil && !s.breaks(nil) {
+		return nil, locked
+	}
 	traces, err := s.traces(delays)
 	if err != nil {
 		return nil, err
@@ -121,7 +135,7 @@ func (g *Graph) check(ctx context.Context, delays Delays) (*checker.Result, erro
 	for i, rule := range g.rules {
 		r.Rules = append(r.Rules, checker.RuleCount{Name: rule.Name, Off: rule.Off, Enabled: s.rules[i], Taken: s.rules[i] - s.failed[i]})
 	}
-	g.judge.Fill(r, s.broken, s.reached, s.complete)
+	g.judge.Fill(r, s.broken, s.reached, s.complete && locked == nil)
 	for i := range r.Properties {
 		if p := &r.Properties[i]; p.Decision == checker.Violated {
 			p.Trace = traces[g.judge.Row(p.Name)]
@@ -163,7 +177,14 @@ func (s *search) enough() bool {
 	if s.broken[s.g.judge.SpecRow()] >= 0 {
 		return true
 	}
-	return s.g.opt.First && s.breaks(nil)
+	if !s.breaks(nil) {
+		return false
+	}
+	if n := s.g.opt.ViolationBudget; !s.g.opt.First && n > 0 && s.result.Zones > n {
+		s.result.Limit = &checker.Limit{Kind: checker.LimitBudget, Value: strconv.FormatInt(n, 10), Depth: s.result.Depth}
+		return true
+	}
+	return s.g.opt.First
 }
 
 // trace finds the run that shows a violation best, with its times.

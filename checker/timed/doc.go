@@ -12,14 +12,14 @@
 // d steps lead to; so the first violation has the fewest steps, as in package
 // checker, and time counts for nothing.
 //
-// A zone that lies within another one of its state, found in as few steps or
-// fewer, adds nothing and is dropped. Which of the zones of a level are kept is
-// decided at its end: those that are within no other. That does not depend on
-// the order in which they were found.
+// A zone that another zone of its state simulates, found in as few steps or
+// fewer, is dropped (aLU subsumption). The number of zones kept in a level does
+// not depend on the order in which they were found.
 //
 // Read in this order: graph.go has the states, their steps and clocks, none of
 // which depends on durations; bounds.go the durations, in whole units; zones.go
-// what a step and a wait do to a zone; search.go the levels; walk.go the run
+// what a step and a wait do to a zone; subsume.go which zones are kept; search.go
+// the levels; timelock.go the check that time can advance; walk.go the run
 // that is shown, with its times; check.go puts it together.
 //
 // # Why it is right
@@ -31,11 +31,9 @@
 // those after a wait, which must have begun with nothing overdue. Both are
 // zones, and both are kept (see passage.stay).
 //
-// There are finitely many zones because of Extra-LU+ (Behrmann, Bouyer, Larsen
-// and Pelanek 2006), which makes them larger without making another state
-// reachable or any reachable in fewer steps: no guard compares two clocks, and
-// the states in which a clock has no value forget it. Tests compare with the
-// search that does not extrapolate, and with unit ticks in package naive.
+// Subsumption keeps the number of zones finite. It changes neither the reachable
+// states nor their depths, because no guard compares two clocks. Tests compare
+// the results with unit ticks in package naive.
 //
 // A permutation of clients renames the clocks of a state together with it; that
 // a state looks the same under several of them is not made use of for its zones.
@@ -45,8 +43,6 @@
 // Liveness and deadlocks are not decided. A check has one goroutine and keeps all
 // zones in memory. Where faults may strike any number of times, zones multiply:
 // pauses of 12 s and delays of 1 s add up to the length of a lease in many ways.
-// A cycle of steps that are due at once stops time for good; what would come
-// later is then never reached, and nothing says so.
 //
 // # Traces
 //

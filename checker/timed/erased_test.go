@@ -19,11 +19,8 @@ import (
 // only real time has and for the order that replayUntimed speaks of. So what is safe for
 // any timing is safe for these numbers.
 func TestErasedTimes(t *testing.T) {
-	replayed, draws := map[string]int{}, 12
-	if testing.Short() {
-		draws = 2
-	}
-	for i, s := range setups() {
+	replayed, draws := map[string]int{}, erasedDraws
+	for i, s := range sampledSetups() {
 		a := newArena(t, s)
 		untimed, err := untimedTree(s)
 		if err != nil {
@@ -61,7 +58,7 @@ func TestErasedTimes(t *testing.T) {
 		}
 	}
 	t.Logf("replayed %v", replayed)
-	for _, s := range setups() {
+	for _, s := range sampledSetups() {
 		if replayed[s.spec] == 0 && !testing.Short() {
 			t.Errorf("%s: nothing was replayed", s.spec)
 		}

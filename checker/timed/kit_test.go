@@ -27,7 +27,7 @@ func (q question) String() string {
 }
 
 // load compiles the model of a question.
-func (q question) load(t *testing.T, symmetry vm.Switch, properties ...string) *vm.Program {
+func (q question) load(t testing.TB, symmetry vm.Switch, properties ...string) *vm.Program {
 	t.Helper()
 	faults, err := murphi.ParseFaults(q.faults)
 	if err != nil {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/big"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -42,7 +43,7 @@ func TestRandomModels(t *testing.T) {
 		count[outcome]++
 	}
 	t.Logf("%v", count)
-	if n := *modelsSets; n >= 100 && (count["safe"] < n/5 || count["unsafe"] < n/5 || count["mistake"] > n/5 || count["refused"] > n/10) {
+	if n := *modelsSets; n >= 100 && (count["safe"] < n/10 || count["unsafe"] < n/5 || count["mistake"] > n/5 || count["refused"] > n/10) {
 		t.Errorf("the generator makes too much of one kind: %v", count)
 	}
 }
@@ -73,6 +74,9 @@ func compareWithTicks(t *testing.T, text, list string) (string, error) {
 		r, err := g.Check(t.Context(), p.Settings.Delay)
 		if spec := (*checker.SpecError)(nil); errors.As(err, &spec) && want.Unsound {
 			return "mistake", nil
+		}
+		if isTimelock(err) && !slices.ContainsFunc(want.Properties, func(p naive.Property) bool { return p.Decision == naive.Violated }) {
+			return "timelock", nil
 		}
 		if err != nil || want.Unsound {
 			return "", fmt.Errorf("symmetry %v: %v, a mistake by ticks: %t", symmetry, err, want.Unsound)

@@ -15,10 +15,11 @@ import (
 type search struct {
 	passage
 	ctx     context.Context
-	visited [][]*zone.DBM // by node: its zones, those left out that are within others
-	level   []visit       // the last level that is complete
-	found   map[int32][]*zone.DBM
-	touched []int32 // the nodes of found, in the order in which they were found
+	visited []antichain // by node
+	level   []visit     // the last complete level
+	touched []int32     // nodes with pending zones, in order of discovery
+	fresh   []int32     // those of them that had no zone before
+	spare   []*zone.DBM // zones of expanded levels, for reuse
 
 	broken, reached []int   // the least depth; -1: never
 	rules           []int64 // by rule: how often a step was possible in time
@@ -37,9 +38,8 @@ type visit struct {
 
 func (g *Graph) newSearch(ctx context.Context, b *bounds) *search {
 	s := &search{
-		passage: passage{g: g, bounds: b, extrapolate: true},
+		passage: passage{g: g, bounds: b},
 		ctx:     ctx,
-		found:   map[int32][]*zone.DBM{},
 		broken:  nevers(g.judge.Rows()), reached: nevers(g.judge.Covers()),
 		rules: make([]int64, len(g.rules)), failed: make([]int64, len(g.rules)),
 	}
@@ -56,9 +56,7 @@ func (s *search) run(enough func() bool) error {
 		return err
 	}
 	for depth := 0; ; depth++ {
-		if err := s.settle(depth); err != nil {
-			return err
-		}
+		s.settle(depth)
 		switch {
 		case len(s.level) == 0:
 			s.complete = true
@@ -168,58 +166,58 @@ func (s *search) expand(v visit, depth int) error {
 	return nil
 }
 
-// offer takes a zone for the next level, unless it is within another one.
+// offer adds a zone of node n to the next level, unless another subsumes it.
 func (s *search) offer(n int32, z *zone.DBM) {
 	for int(n) >= len(s.visited) {
-		s.visited = append(s.visited, nil)
+		s.visited = append(s.visited, antichain{})
 	}
-	list, touched := s.found[n]
-	if within(z, s.visited[n]) || within(z, list) {
+	set, sig := &s.visited[n], s.signature(z)
+	if set.subsumes(sig) {
 		return
 	}
-	if !touched {
+	if set.size == 0 {
+		s.fresh = append(s.fresh, n)
+	}
+	if len(set.pending) == 0 {
 		s.touched = append(s.touched, n)
 	}
-	keep := zone.New(0, z.Clocks())
-	keep.Copy(z)
-	s.found[n] = append(outside(list, z), keep)
-	s.bytes += int64(z.Clocks()+1)*int64(z.Clocks()+1)*8 + 128
+	before := cap(set.signatures)
+	set.add(sig, s.clone(z))
+	s.bytes += int64(cap(set.signatures)-before) * 8
 }
 
-// within reports whether z is within one of list.
-func within(z *zone.DBM, list []*zone.DBM) bool {
-	for _, other := range list {
-		if other.Includes(z) {
-			return true
-		}
+// clone returns an extrapolated copy of z. Subsumption alone ends the search;
+// extrapolation keeps the bounds from overflowing on long paths.
+func (s *search) clone(z *zone.DBM) *zone.DBM {
+	if len(s.spare) == 0 {
+		s.spare = append(s.spare, new(zone.DBM))
+		s.bytes += int64(z.Clocks()+1)*int64(z.Clocks()+1)*8 + 128
 	}
-	return false
+	c := s.spare[len(s.spare)-1]
+	s.spare = s.spare[:len(s.spare)-1]
+	c.Copy(z)
+	c.Extrapolate(s.low, s.up)
+	return c
 }
 
-// outside returns those of list that are not within z.
-func outside(list []*zone.DBM, z *zone.DBM) []*zone.DBM {
-	return slices.DeleteFunc(list, func(other *zone.DBM) bool { return z.Includes(other) })
-}
-
-// settle makes the zones that were found the next level: the greatest of each
-// node, whatever the order in which they came.
-func (s *search) settle(depth int) error {
+// settle makes the pending zones the next level.
+func (s *search) settle(depth int) {
+	for _, v := range s.level {
+		s.spare = append(s.spare, v.zone)
+	}
 	s.level = s.level[:0]
 	for _, n := range s.touched {
-		list := s.found[n]
-		if len(s.visited[n]) == 0 {
-			s.result.States++
-			s.arrive(n, depth)
-		}
-		for _, z := range list {
-			s.visited[n] = append(outside(s.visited[n], z), z)
+		for _, z := range s.visited[n].pending {
 			s.level = append(s.level, visit{n, z})
 		}
-		delete(s.found, n)
+		s.visited[n].pending = nil
 	}
-	s.touched = s.touched[:0]
+	for _, n := range s.fresh {
+		s.arrive(n, depth)
+	}
+	s.result.States += int64(len(s.fresh))
 	s.result.Zones += int64(len(s.level))
-	return nil
+	s.touched, s.fresh = s.touched[:0], s.fresh[:0]
 }
 
 // arrive notes what the state of a node, reached for the first time, means.
@@ -261,8 +259,15 @@ func (s *search) progress(depth int) {
 	if s.g.opt.Progress == nil {
 		return
 	}
+	violated, shallowest := "", depth+1
+	for row, d := range s.broken[:s.g.judge.SpecRow()] {
+		if d >= 0 && d < shallowest {
+			violated, _ = s.g.judge.Claim(row)
+			shallowest = d
+		}
+	}
 	s.g.opt.Progress(checker.Progress{
 		Phase: checker.PhaseSearch, Level: depth, States: s.result.Zones, Transitions: s.result.Transitions,
-		Frontier: int64(len(s.level)), Memory: s.bytes + s.g.bytes(),
+		Frontier: int64(len(s.level)), Memory: s.bytes + s.g.bytes(), Violated: violated,
 	})
 }

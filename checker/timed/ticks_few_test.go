@@ -1,12 +1,12 @@
-//go:build !ci
+//go:build !ci && !exhaustive
 
 package timed
 
-// Few sets, and small ones: every run of the tests has them.
-const usualDurations = 30
-
-// mostTickStates bounds the searches by ticks; questions with more are passed
-// over.
-const mostTickStates = 5_000
-
-const usualModels = 400
+// The size of the random tests under these build tags.
+const (
+	usualDurations = 12    // sets of durations compared with unit ticks
+	mostTickStates = 2_000 // larger searches are skipped
+	usualModels    = 150
+	erasedDraws    = 3 // per setup
+	allSpecs       = false
+)

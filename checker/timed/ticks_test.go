@@ -56,6 +56,14 @@ func setups() []setup {
 	}
 }
 
+// sampledSetups returns the setups that the build tags select.
+func sampledSetups() []setup {
+	if testing.Short() {
+		return setups()[:2]
+	}
+	return slices.DeleteFunc(setups(), func(s setup) bool { return !allSpecs && s.spec != "ttl" && s.spec != "chubby" })
+}
+
 // arena is a setup, ready to be checked under many durations in both ways.
 type arena struct {
 	setup
@@ -93,7 +101,7 @@ func (a *arena) draw(r *rand.Rand) (murphi.Settings, string) {
 				}
 			} else {
 				n := r.Int64N(6)
-				if slices.Contains([]string{"work", "travel"}, d.Flag) {
+				if slices.Contains([]string{"work", "travel", "poll"}, d.Flag) {
 					n = max(0, r.Int64N(4)-2)
 				}
 				v.SetInt64(n)
@@ -113,9 +121,9 @@ func (a *arena) draw(r *rand.Rand) (murphi.Settings, string) {
 // under random durations.
 func TestUnitTicks(t *testing.T) {
 	t.Logf("first seed %d", *ticksSeed)
-	all := setups()
+	all := sampledSetups()
 	if testing.Short() {
-		all, *ticksSets = all[:4], min(*ticksSets, 12)
+		*ticksSets = min(*ticksSets, 4)
 	}
 	var arenas []*arena
 	for _, s := range all {

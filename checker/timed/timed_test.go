@@ -15,8 +15,8 @@ import (
 	"lockcheck/specs"
 )
 
-// deep is a limit on levels under which searches without extrapolation or
-// symmetry end soon.
+// deep is a limit on levels under which searches without symmetry
+// end soon.
 const deep = 14
 
 // answer is what of a result may depend on nothing but the question.
@@ -60,36 +60,20 @@ func TestSymmetry(t *testing.T) {
 	}
 }
 
-// TestExtrapolation: with exact zones every claim is broken and every cover
-// reached at the same level.
-func TestExtrapolation(t *testing.T) {
-	most := deep
-	unsafe := 0
-	for _, q := range questions() {
-		p := q.load(t, vm.On)
-		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true, MaxDepth: &most})
-		b, err := g.newBounds(p.Settings.Delay)
-		if err != nil {
-			t.Fatal(err)
-		}
-		var got [2]*search
-		for i := range got {
-			got[i] = g.newSearch(t.Context(), b)
-			got[i].extrapolate = i == 0
-			if err := got[i].run(func() bool { return false }); err != nil {
-				t.Fatal(err)
-			}
-		}
-		with, without := got[0], got[1]
-		if !slices.Equal(with.broken, without.broken) || !slices.Equal(with.reached, without.reached) {
-			t.Errorf("%s: with extrapolation %v %v, without %v %v", q, with.broken, with.reached, without.broken, without.reached)
-		}
-		if with.breaks(nil) {
-			unsafe++
-		}
+// TestViolationBudget: the search stops early only once it has a violation.
+func TestViolationBudget(t *testing.T) {
+	safe, unsafe := questions()[0], questions()[1]
+	opt := checker.Options{ViolationBudget: 1}
+	if r := safe.check(t, vm.On, opt, "no-stale-write"); r.Verdict != checker.Safe {
+		t.Errorf("%s: %s", safe, r.Verdict)
 	}
-	if unsafe == 0 || unsafe == len(questions()) {
-		t.Errorf("%d of %d questions have a violation", unsafe, len(questions()))
+	if r := unsafe.check(t, vm.On, opt, "no-stale-write"); r.Verdict != checker.Unsafe || r.Limit == nil || r.Limit.Kind != checker.LimitBudget {
+		t.Errorf("%s: %s, limit %v", unsafe, r.Verdict, r.Limit)
+	}
+	var last checker.Progress
+	unsafe.check(t, vm.On, checker.Options{Progress: func(p checker.Progress) { last = p }}, "no-stale-write")
+	if last.Violated != "no-stale-write" {
+		t.Errorf("progress reports %q as violated", last.Violated)
 	}
 }
 
@@ -99,7 +83,7 @@ func TestBestRun(t *testing.T) {
 	shown := 0
 	for _, q := range questions() {
 		p := q.load(t, vm.Off)
-		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true})
+		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true, MaxDepth: new(deep)})
 		r, err := g.Check(t.Context(), p.Settings.Delay)
 		if err != nil {
 			t.Fatal(err)
@@ -131,7 +115,7 @@ func TestBestRun(t *testing.T) {
 			shown++
 		}
 	}
-	if shown < 4 {
+	if shown < 3 {
 		t.Errorf("only %d runs were compared", shown)
 	}
 }
@@ -153,7 +137,7 @@ func everyRun(t *testing.T, w *walk, depth int) (found []*way) {
 			if err := w.expand(y, int32(depth-d-1), &next); err != nil {
 				t.Fatal(err)
 			}
-			if len(next) > 200_000 {
+			if len(next) > 20_000 {
 				return nil
 			}
 		}

@@ -17,7 +17,7 @@ import (
 // each way has cost so far, and with zones that are not extrapolated.
 //
 // A way is left out if another one of the same length to the same node, with the
-// same last actor, has cost no more and all of its clock values: whatever goes
+// same last actor, has cost no more and subsumes its zone: whatever goes
 // on from it goes on from the other, at the same price. Ways that are too far
 // from a violation by steps alone are left out, too.
 type walk struct {
@@ -37,8 +37,9 @@ type way struct {
 	start   *start
 	node    int32     // -1: the last step has failed
 	zone    *zone.DBM // nil then
-	waits   bool      // time passes here before the next step
-	id      uint32    // concrete instance of the step or start state
+	sig     signature
+	waits   bool   // time passes here before the next step
+	id      uint32 // concrete instance of the step or start state
 	faults  int
 	changes int
 	rank    int // among the sequences of its level; that of before until best has seen it
@@ -161,14 +162,15 @@ func (w *walk) beginning(depth int) []*way {
 		w.begin(to)
 		w.stay(to, func(z *zone.DBM, waits bool) {
 			here := y
-			here.keep(z, waits)
+			here.keep(z, w.signature(z), waits)
 			all = append(all, &here)
 		})
 	}
 	return all
 }
 
-func (y *way) keep(z *zone.DBM, waits bool) {
+func (y *way) keep(z *zone.DBM, sig signature, waits bool) {
+	y.sig = slices.Clone(sig)
 	y.zone, y.waits = zone.New(0, z.Clocks()), waits
 	y.zone.Copy(z)
 }
@@ -202,7 +204,7 @@ func (w *walk) expand(y *way, left int32, next *[]*way) error {
 		w.enter(e, to)
 		w.stay(to, func(z *zone.DBM, waits bool) {
 			here := on
-			here.keep(z, waits)
+			here.keep(z, w.signature(z), waits)
 			*next = append(*next, &here)
 		})
 	}
@@ -280,7 +282,7 @@ func (w *walk) best(all []*way) ([]*way, error) {
 		node int32
 		last actor
 	}
-	seen := map[place][]*zone.DBM{}
+	seen := map[place][]signature{}
 	var kept []*way
 	for i, y := range all {
 		if i%64 == 0 && w.ended(w.bytes+bytesOf(all)) {
@@ -291,8 +293,8 @@ func (w *walk) best(all []*way) ([]*way, error) {
 			continue
 		}
 		at := place{y.node, y.last}
-		if !within(y.zone, seen[at]) {
-			seen[at] = append(seen[at], y.zone)
+		if !slices.ContainsFunc(seen[at], y.sig.subsumedBy) {
+			seen[at] = append(seen[at], y.sig)
 			kept = append(kept, y)
 		}
 	}

@@ -10,11 +10,14 @@ import "lockcheck/checker/zone"
 type passage struct {
 	g *Graph
 	*bounds
-	extrapolate bool
+	// keepLeast preserves how small a clock with a lower bound can be. That does
+	// not matter for reachability, but it does for timelocks.
+	keepLeast bool
 
 	slots, target []int // by place in running: number in the zone, 0 if it has none
 	pick          []int
-	low, up       []int64 // by number in the zone
+	low, up       []int64 // by number in the zone: the bounds L and U
+	sig           signature
 	fired, z, w   zone.DBM
 }
 
@@ -84,6 +87,7 @@ func (p *passage) begin(to *node) { p.z.SetZero(p.number(&p.target, to.running))
 // has led to: at once, if some instance is due that should have been taken
 // before, and after a wait. Together they are all that is possible.
 func (p *passage) stay(to *node, take func(z *zone.DBM, waits bool)) {
+	p.loadBounds(to)
 	late := false
 	p.w.Copy(&p.z)
 	for i, r := range to.running {
@@ -93,7 +97,6 @@ func (p *passage) stay(to *node, take func(z *zone.DBM, waits bool)) {
 		}
 		slot := p.target[i]
 		if slot == 0 { // due as soon as it is enabled
-			p.done(to, &p.z)
 			take(&p.z, false)
 			return
 		}
@@ -111,30 +114,27 @@ func (p *passage) stay(to *node, take func(z *zone.DBM, waits bool)) {
 				p.w.Constrain(p.target[i], 0, zone.LE(up))
 			}
 		}
-		p.done(to, &p.w)
 		take(&p.w, true)
 	}
 	if late {
-		p.done(to, &p.z)
 		take(&p.z, false)
 	}
 }
 
-// done extrapolates a zone of to.
-func (p *passage) done(to *node, z *zone.DBM) {
-	if !p.extrapolate {
-		return
-	}
+// loadBounds fills p.low and p.up for the clocks of to.
+func (p *passage) loadBounds(to *node) {
 	p.low, p.up = append(p.low[:0], 0), append(p.up[:0], 0)
 	for i, r := range to.running {
 		if p.target[i] == 0 {
 			continue
 		}
-		low := p.lower[r.clock]
+		low, up := p.lower[r.clock], p.upper[r.clock]
 		if low == 0 {
 			low = zone.NoBound
 		}
-		p.low, p.up = append(p.low, low), append(p.up, p.upper[r.clock])
+		if p.keepLeast {
+			up = max(up, low)
+		}
+		p.low, p.up = append(p.low, low), append(p.up, up)
 	}
-	z.Extrapolate(p.low, p.up)
 }

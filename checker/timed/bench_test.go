@@ -1,0 +1,21 @@
+package timed
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/model/vm"
+)
+
+// BenchmarkZKQueue is the search of `check zkqueue --timing bounded`.
+func BenchmarkZKQueue(b *testing.B) {
+	p := question{"zkqueue", "default", nil}.load(b, vm.On, "no-stale-write")
+	for b.Loop() {
+		r, err := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true}).Check(b.Context(), p.Settings.Delay)
+		if err != nil {
+			b.Fatal(err)
+		}
+		b.ReportMetric(float64(r.Zones), "zones")
+		b.ReportMetric(float64(r.States), "states")
+	}
+}

@@ -1,0 +1,5 @@
+//go:build !exhaustive
+
+package specs
+
+const exhaustive = false
