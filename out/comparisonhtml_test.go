@@ -2,6 +2,7 @@ package out
 
 import (
 	"fmt"
+	"io"
 	"regexp"
 	"strings"
 	"testing"
@@ -56,23 +57,23 @@ func TestComparisonPageStaysBelowItsSize(t *testing.T) {
 	}
 	whole := written(t, ComparisonHTML, c)
 	for most := len(whole); most > len(whole)/2; most -= len(whole) / 8 {
-		text, err := comparisonPage(c, most)
-		if err != nil {
+		var b strings.Builder
+		if err := comparisonPage(c).Write(&b, most); err != nil {
 			t.Fatal(err)
 		}
-		page := string(text)
+		page := b.String()
 		if len(page) > most {
 			t.Errorf("%d bytes, want at most %d", len(page), most)
 		}
 		drawn := strings.Count(page, "<details")
-		if said := strings.Contains(page, "left out, for the page would be too long"); said != (drawn < 6) {
+		if said := strings.Contains(page, "left out to limit the size"); said != (drawn < 6) {
 			t.Errorf("%d pictures of 6; left out: %v", drawn, said)
 		}
 		if open := strings.Count(page, `<details open="open">`); open != min(drawn, 3) {
 			t.Errorf("%d pictures, %d of what differs", drawn, open)
 		}
 	}
-	if _, err := comparisonPage(c, 100); err == nil {
+	if err := comparisonPage(c).Write(io.Discard, 100); err == nil {
 		t.Error("a page without room for its table is no error")
 	}
 }

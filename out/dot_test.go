@@ -24,14 +24,14 @@ func TestDotStates(t *testing.T) {
 	sg := &StateGraph{
 		States: []GraphState{{State: v("idle"), Start: true}, {State: v("<held>"), Depth: 1, Violates: []string{"p"}}},
 		Edges: []GraphEdge{
-			{0, 1, by("c1", "Acquire", "C1", "")},
-			{1, 0, by("c1", "Release", "C4", "")},
-			{1, 0, env("c1", "Crash", "crash", "")},
-			{1, 1, env("c1", "Pause", "pause", "")},
+			{From: 0, To: 1, Step: by("c1", "Acquire", "C1", "")},
+			{From: 1, To: 0, Step: by("c1", "Release", "C4", "")},
+			{From: 1, To: 0, Step: env("c1", "Crash", "crash", "")},
+			{From: 1, To: 1, Step: env("c1", "Pause", "pause", "")},
 		},
 	}
 	var b bytes.Buffer
-	if err := DotStates(&b, report(&checker.Result{}), sg); err != nil {
+	if err := DotStates(&b, ttlReport(&checker.Result{}), sg); err != nil {
 		t.Fatal(err)
 	}
 	golden(t, "states.dot", b.Bytes())

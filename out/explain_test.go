@@ -9,6 +9,8 @@ import (
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
 )
 
 // explanation is one with everything in it: proofs and gaps, changes of every
@@ -88,37 +90,11 @@ func TestExplainText(t *testing.T) {
 			}
 			golden(t, name, b.Bytes())
 			for line := range strings.Lines(b.String()) {
-				if columns(strings.TrimSuffix(line, "\n")) > width && !strings.HasPrefix(line, "    lockcheck check") {
+				if prose.Columns(strings.TrimSuffix(line, "\n")) > term.Width && !strings.HasPrefix(line, "    lockcheck check") {
 					t.Errorf("wide: %s", line)
 				}
 			}
 		})
-	}
-}
-
-// TestExplainSentences: what is summed up agrees with what was found.
-func TestExplainSentences(t *testing.T) {
-	limit := &checker.Limit{Kind: "time"}
-	kinds := []Fault{{Kind: "pause"}}
-	one, two := RepairSet{Changes: []int{0}}, RepairSet{Changes: []int{0, 1}}
-	for _, c := range []struct{ got, want string }{
-		{faultSetsSentence(&FaultSets{Kinds: kinds, Safe: []Budgets{{AnyNumber}}}), "No set of faults breaks it."},
-		{faultSetsSentence(&FaultSets{Kinds: kinds, Open: []Budgets{{AnyNumber}}}), "No set of faults was found that breaks it, but not everything is decided."},
-		{faultSetsSentence(&FaultSets{Safe: []Budgets{{}}}), "No fault is in question."},
-		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{0}, Proved: true}}}), "It breaks without any fault."},
-		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}, Proved: true}}}), "One smallest set of faults breaks it; all others that do contain it."},
-		{faultSetsSentence(&FaultSets{Kinds: kinds, Minimal: []FaultSet{{Budgets: Budgets{1}}}}), "1 set of faults was found that breaks it; not everything is decided."},
-		{repairsSentence(&Repairs{}), "No change of its parameters is known that might help."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 1), Most: 3}), "The one change that might help does not."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 5), Most: 3}), "Of 5 changes that might help none does, nor do 3 of them together."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 5), Most: 3, Limit: limit}), "Of 5 changes that might help none was seen to, but not everything is decided."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{one}}), "Of 2 changes that might help 1 is enough alone."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 2), Sets: []RepairSet{two}}), "Of 2 changes that might help none is enough alone; 1 set of them is."},
-		{repairsSentence(&Repairs{Changes: make([]Change, 3), Sets: []RepairSet{one, two, two}}), "Of 3 changes that might help 1 is enough alone, and so are 2 sets of others."},
-	} {
-		if c.got != c.want {
-			t.Errorf("got  %s\nwant %s", c.got, c.want)
-		}
 	}
 }
 

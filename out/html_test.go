@@ -2,6 +2,8 @@ package out
 
 import (
 	"bytes"
+	"crypto/sha256"
+	"encoding/base64"
 	"encoding/json"
 	"encoding/xml"
 	"errors"
@@ -12,6 +14,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/html"
 )
 
 // htmlText is the page of a report.
@@ -51,7 +54,7 @@ func TestPageData(t *testing.T) {
 func TestPagesAreWellFormed(t *testing.T) {
 	pages := map[string]*Report{
 		"safe": safe(), "incomplete": incomplete(), "unsafe": unsafe(), "plain": plainModel(), "hostile": hostile(), "run": aRun(4),
-		"violated at the start": violatedAtOnce(), "long": aRun(mostPageSteps + 50), "with numbers": twoAnswers(),
+		"violated at the start": violatedAtOnce(), "long": aRun(html.MaxSteps + 50), "with numbers": twoAnswers(),
 	}
 	for name, r := range pages {
 		t.Run(name, func(t *testing.T) {
@@ -64,8 +67,8 @@ func TestPagesAreWellFormed(t *testing.T) {
 	}
 }
 
-// TestPagesTellTheJSONResult takes counterexamples of the library.
-func TestPagesTellTheJSONResult(t *testing.T) {
+// TestPagesReproduceTheTrace takes counterexamples of the library.
+func TestPagesReproduceTheTrace(t *testing.T) {
 	for _, q := range pictured {
 		t.Run(q.String(), func(t *testing.T) {
 			r := q.report(t)
@@ -130,10 +133,10 @@ func hostile() *Report {
 	r := unsafe()
 	r.Model = Model{Name: evil, Title: evil, File: evil, SHA256: evil}
 	r.Tool, r.Command, r.Notes, r.Assumptions = evil, evil, []string{evil}, []string{evil}
-	r.Config.Params = []Param{{evil, evil, evil}}
-	q := explained(r.Result)
+	r.Config.Params = []Param{{Flag: evil, Value: evil, Default: evil}}
+	q := r.Violation()
 	q.Name = evil
-	r.Meanings = map[string]Meaning{evil: {evil, evil}}
+	r.Meanings = map[string]Meaning{evil: {Says: evil, Broken: evil}}
 	r.Remedies = []Remedy{{Flags: evil, Title: evil, Verdict: checker.Safe}}
 	q.Trace.Start.Vars[0].Path, q.Trace.Start.Vars[1].Value = evil, evil
 	q.Trace.Why = checker.Why{Expr: evil, FalseConjunct: evil, Values: []checker.Change{{Path: evil}}}
@@ -185,47 +188,49 @@ func TestThePolicyNamesWhatThePageHas(t *testing.T) {
 	}
 }
 
-// agrees plays the steps of a page: what it tells is what the JSON form tells,
-// and ends in the states of the trace.
+// pageData is the part of a page's JSON that the tests read.
+type pageData struct {
+	First, Violation int
+	Start            []struct{ Path, Value string }
+	Steps            []struct {
+		Number  int
+		Changes [][3]string
+	}
+}
+
+func hashOf(text string) string {
+	sum := sha256.Sum256([]byte(text))
+	return "'sha256-" + base64.StdEncoding.EncodeToString(sum[:]) + "'"
+}
+
+// agrees checks that applying the changes on a page yields the states of the trace.
 func agrees(t *testing.T, r *Report, page string) {
 	t.Helper()
-	trace := explained(r.Result).Trace
-	want := jsonTraceOf(trace)
+	want := r.Violation().Trace
 	var got pageData
 	if err := json.Unmarshal([]byte(dataText(t, page)), &got); err != nil {
 		t.Fatal(err)
 	}
-	if len(got.Start) != len(want.Start) || len(got.Steps) != len(want.Steps) || got.Violation != len(want.Steps) {
+	if len(got.Start) != len(want.Start.Vars) || len(got.Steps) != len(want.Steps) || got.Violation != len(want.Steps) {
 		t.Fatalf("%d variables, %d steps, violation at %d", len(got.Start), len(got.Steps), got.Violation)
 	}
 	values := map[string]string{}
 	for _, v := range got.Start {
 		values[v.Path] = v.Value
-		if v.Value != jsonText(want.Start[v.Path]) {
-			t.Errorf("%s starts as %s, in JSON as %v", v.Path, v.Value, want.Start[v.Path])
-		}
 	}
 	for i, s := range got.Steps {
-		for j, c := range want.Steps[i].Changes {
-			if text := [3]string{c.Path, jsonText(c.From), jsonText(c.To)}; s.Changes[j] != text {
-				t.Errorf("step %d changes %v, in JSON %v", i+1, s.Changes[j], text)
+		for _, c := range s.Changes {
+			if values[c[0]] != c[1] {
+				t.Errorf("step %d changes %v, but the value was %s", i+1, c, values[c[0]])
 			}
-			values[c.Path] = s.Changes[j][2]
+			values[c[0]] = c[2]
 		}
-		for _, v := range trace.Steps[i].State.Vars {
-			if values[v.Path] != startText(v) {
-				t.Errorf("after step %d %s is %s, want %s", i+1, v.Path, values[v.Path], startText(v))
+		for _, v := range want.Steps[i].State.Vars {
+			if values[v.Path] != v.Val().String() {
+				t.Errorf("after step %d %s is %s, want %s", i+1, v.Path, values[v.Path], v.Val())
 			}
 		}
 	}
-}
-
-// jsonText writes a value of the JSON form as the page does.
-func jsonText(v any) string {
-	if v == nil {
-		return "undefined"
-	}
-	return fmt.Sprint(v)
 }
 
 // aRun is a run of n steps that violates nothing.
@@ -237,7 +242,7 @@ func aRun(n int) *Report {
 			s.trace.Flows = append(s.trace.Flows, checker.Flow{From: i, To: i + 1})
 		}
 	}
-	r := report(&checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun}})
+	r := ttlReport(&checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun}})
 	r.Origin, r.Run = Simulated, &s.trace
 	return r
 }
@@ -246,7 +251,7 @@ func aRun(n int) *Report {
 func longRace(n int) *Report {
 	r := unsafe()
 	run := aRun(n).Run
-	q := explained(r.Result)
+	q := r.Violation()
 	run.Why, run.Decisive = q.Trace.Why, []int{1, n - 1}
 	q.Trace = run
 	return r
@@ -259,7 +264,7 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 	if err := json.Unmarshal([]byte(dataText(t, text)), &got); err != nil {
 		t.Fatal(err)
 	}
-	if got.First != n-mostPageSteps || len(got.Steps) != mostPageSteps || got.Violation != n {
+	if got.First != n-html.MaxSteps || len(got.Steps) != html.MaxSteps || got.Violation != n {
 		t.Errorf("starts after step %d with %d steps, violation at %d", got.First, len(got.Steps), got.Violation)
 	}
 	if first := got.Steps[0]; first.Number != got.First+1 || fmt.Sprint(first.Changes) != "[[minted 600 601]]" {
@@ -275,15 +280,17 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 			t.Errorf("the page lacks %q", want)
 		}
 	}
-	if len(text) > mostPageBytes {
+	if len(text) > 2<<20 {
 		t.Errorf("%d bytes", len(text))
 	}
 }
 
 func TestAPageStaysBelowItsSize(t *testing.T) {
-	r := longRace(mostPageSteps)
-	for _, most := range []int{mostPageBytes, 200_000, 100_000} {
-		text, err := smallPage(r, mostPageSteps, most)
+	r := longRace(html.MaxSteps)
+	for _, most := range []int{2 << 20, 200_000, 100_000} {
+		var b bytes.Buffer
+		err := html.Result(&b, r, most)
+		text := b.Bytes()
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -292,7 +299,7 @@ func TestAPageStaysBelowItsSize(t *testing.T) {
 		}
 		htmlSound(t, string(text))
 	}
-	if _, err := smallPage(r, mostPageSteps, 10_000); err == nil || err.Error() != "html: a page of ttl would take more than 10,000 bytes" {
+	if err := html.Result(io.Discard, r, 10_000); err == nil || err.Error() != "html: a page of ttl would take more than 10,000 bytes" {
 		t.Errorf("got %v", err)
 	}
 }
@@ -300,7 +307,7 @@ func TestAPageStaysBelowItsSize(t *testing.T) {
 // violatedAtOnce needs no step.
 func violatedAtOnce() *Report {
 	r := unsafe()
-	q := explained(r.Result)
+	q := r.Violation()
 	q.Trace.Steps, q.Trace.Flows, q.Trace.Decisive = nil, nil, nil
 	return r
 }

@@ -5,11 +5,14 @@ import (
 	"encoding/xml"
 	"io"
 	"testing"
+
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
 )
 
 // mapped is a map with every answer in it.
 func mapped() *Map {
-	r := report(nil)
+	r := ttlReport(nil)
 	r.Config.Timing = "bounded"
 	r.Config.Durations = []Duration{{Flag: "ttl", Value: "3s", Idle: true}, {Flag: "max-pause", Value: "1s", Idle: true}, {Flag: "renew", Value: "1s", Default: true}}
 	r.Command = "ttl --timing bounded"
@@ -49,24 +52,8 @@ func TestMapText(t *testing.T) {
 	}
 	golden(t, "map.txt", b.Bytes())
 	for line := range bytes.Lines(b.Bytes()) {
-		if columns(string(bytes.TrimSuffix(line, []byte("\n")))) > width {
+		if prose.Columns(string(bytes.TrimSuffix(line, []byte("\n")))) > term.Width {
 			t.Errorf("wide: %s", line)
-		}
-	}
-}
-
-// TestTicks: the ends have labels, and none is close to the last one.
-func TestTicks(t *testing.T) {
-	for n := 1; n < 70; n++ {
-		for every := 1; every <= 12; every++ {
-			at := ticks(n, every)
-			last := len(at) - 1
-			if at[0] != 0 || at[last] != n-1 {
-				t.Fatalf("%d values, every %d: %v", n, every, at)
-			}
-			if last > 1 && at[last]-at[last-1] < every/2 {
-				t.Errorf("%d values, every %d: %v", n, every, at)
-			}
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/markdown"
 )
 
 // markdownOf returns a report.
@@ -57,11 +58,11 @@ func TestMarkdownText(t *testing.T) {
 		{"5$", "5<span>$</span>"},
 	} {
 		want := strings.ReplaceAll(tt.want, "// x", "//x")
-		if got := mdText(tt.text); got != want {
+		if got := markdown.Escape(tt.text); got != want {
 			t.Errorf("%q: got %q, want %q", tt.text, got, want)
 		}
 	}
-	if got := mdCode("a | b"); got != `a \| b` {
+	if got := markdown.Code("a | b"); got != `a \| b` {
 		t.Errorf("code with a bar: %q", got)
 	}
 }

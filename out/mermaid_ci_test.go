@@ -8,6 +8,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"lockcheck/out/internal/mermaid"
 )
 
 // Mermaid's own parser reads every diagram: testdata/mermaid pins which one. It
@@ -25,13 +27,13 @@ func TestMermaidParsesTheDiagrams(t *testing.T) {
 	var diagrams []string
 	for _, q := range pictured {
 		r := q.report(t)
-		diagrams = append(diagrams, mermaidOf(r, explained(r.Result)))
+		diagrams = append(diagrams, mermaid.Diagram(r, r.Violation()))
 	}
 	for _, steps := range []int{0, 1, 7, 1000} {
 		r := longReport(steps)
-		diagrams = append(diagrams, mermaidOf(r, explained(r.Result)))
+		diagrams = append(diagrams, mermaid.Diagram(r, r.Violation()))
 	}
-	diagrams = append(diagrams, mermaidOf(longReport(0), nil))
+	diagrams = append(diagrams, mermaid.Diagram(longReport(0), nil))
 	args := []string{"parse.mjs"}
 	for i, text := range diagrams {
 		name := fmt.Sprintf("%02d.mmd", i)

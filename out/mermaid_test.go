@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/mermaid"
 )
 
 // Every step is in the diagram, in order, once; bars that begin have an end; and
@@ -15,9 +16,9 @@ import (
 func TestMermaidTellsEveryStep(t *testing.T) {
 	for _, q := range pictured {
 		r := q.report(t)
-		text := mermaidOf(r, explained(r.Result))
+		text := mermaid.Diagram(r, r.Violation())
 		var want, got []string
-		for i := range explained(r.Result).Trace.Steps {
+		for i := range r.Violation().Trace.Steps {
 			want = append(want, fmt.Sprint(i+1))
 		}
 		for _, m := range regexp.MustCompile(`: (\d+)\. `).FindAllStringSubmatch(text, -1) {
@@ -45,32 +46,11 @@ func TestMermaidTellsEveryStep(t *testing.T) {
 	}
 }
 
-// What means something to Mermaid becomes a code.
-func TestMermaidEscapes(t *testing.T) {
-	for _, tt := range []struct{ text, want string }{
-		{"no-stale-write", "no-stale-write"},
-		{"a; b # c: \"d\"", "a#59; b #35; c#58; #34;d#34;"},
-		{"end of the END, not Endless", "#101;nd of the #69;ND, not Endless"},
-		{"a\nb\t c\x1b[0m", "a b c·#91;0m"},
-		{"a->>b --x c - d", "a#45;#62;#62;b #45;#45;x c #45; d"},
-		{"%%{init}%% <br> &amp; `x` $y$ [z]", "#37;#37;#123;init#125;#37;#37; #60;br#62; #38;amp#59; #96;x#96; #36;y#36; #91;z#93;"},
-		{"für Läufe ≤ 3", "für Läufe ≤ 3"},
-		{strings.Repeat("x", 301), strings.Repeat("x", 300) + "..."},
-	} {
-		if got := mermaidText(tt.text); got != tt.want {
-			t.Errorf("%q: got %q, want %q", tt.text, got, tt.want)
-		}
-	}
-	if got, want := mermaidName("a, b-c."), "a#44; b#45;c#46;"; got != want {
-		t.Errorf("a name: got %q, want %q", got, want)
-	}
-}
-
 // A run that is too long for Mermaid is shortened, and says so.
 func TestMermaidStaysDrawable(t *testing.T) {
 	for _, steps := range []int{3, 50, 1000} {
 		r := longReport(steps)
-		text := mermaidOf(r, explained(r.Result))
+		text := mermaid.Diagram(r, r.Violation())
 		if len(text) > 50_000 {
 			t.Errorf("%d steps: %d characters", steps, len(text))
 		}
@@ -88,7 +68,7 @@ func TestMermaidStaysDrawable(t *testing.T) {
 // A run that violates nothing is drawn without a violation, in every form.
 func TestRunsWithoutViolationAreDrawnAsSuch(t *testing.T) {
 	r := asked{"ttl", "pause", "no-stale-write", nil}.report(t)
-	r.Run, r.Result = explained(r.Result).Trace, &checker.Result{Verdict: checker.Incomplete}
+	r.Run, r.Result = r.Violation().Trace, &checker.Result{Verdict: checker.Incomplete}
 	for name, write := range map[string]func(io.Writer, *Report) error{
 		"mermaid": func(w io.Writer, r *Report) error { return Mermaid(w, r, nil) },
 		"shiviz":  func(w io.Writer, r *Report) error { return ShiViz(w, r, nil) },
@@ -123,7 +103,7 @@ func longReport(steps int) *Report {
 	}
 	return &Report{
 		Tool: hostileText, Model: Model{Name: hostileText, Title: hostileText, File: hostileText}, Assumptions: []string{hostileText}, Notes: []string{hostileText}, Command: hostileText,
-		Config:   Config{Params: []Param{{hostileText, hostileText, hostileText}}, Faults: []Fault{{Kind: hostileText}}, Timing: "any"},
+		Config:   Config{Params: []Param{{Flag: hostileText, Value: hostileText, Default: hostileText}}, Faults: []Fault{{Kind: hostileText}}, Timing: "any"},
 		Meanings: map[string]Meaning{hostileText: {Says: hostileText, Broken: hostileText}},
 		Remedies: []Remedy{{Flags: hostileText, Title: hostileText, Verdict: checker.Safe}},
 		Result: &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{

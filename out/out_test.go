@@ -11,6 +11,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/model/murphi"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
 )
 
 var update = flag.Bool("update", false, "rewrite the golden files; read the diff before committing it")
@@ -152,13 +154,13 @@ var owners = Owners{
 }
 
 var question = Config{
-	Params: []Param{{"clients", "2", "2"}, {"guard", "none", "none"}},
+	Params: []Param{{Flag: "clients", Value: "2", Default: "2"}, {Flag: "guard", Value: "none", Default: "none"}},
 	Faults: []Fault{{Kind: "pause", Rules: []string{"Pause"}}, {Kind: "delay", Rules: []string{"Delay"}}}, FaultsOff: []string{"crash"},
 	Timing: "any", Symmetry: true, Ranks: true, Unbounded: true,
 }
 
-// report dresses a result up as a check of the TTL lock.
-func report(res *checker.Result) *Report {
+// ttlReport presents a result as a check of the TTL lock.
+func ttlReport(res *checker.Result) *Report {
 	return &Report{
 		Tool:        "lockcheck test",
 		Model:       Model{Name: "ttl", Title: "Plain TTL lock", File: "ttl.murphi", SHA256: "00000000000000000000000000000000000000000000000000000000000000ab"},
@@ -175,7 +177,7 @@ func report(res *checker.Result) *Report {
 }
 
 func unsafe() *Report {
-	r := report(&checker.Result{
+	r := ttlReport(&checker.Result{
 		Verdict: checker.Unsafe,
 		Properties: []checker.PropertyResult{
 			{Name: "no-stale-write", Kind: "invariant", Decision: checker.Violated, Depth: 11, Trace: race()},
@@ -196,7 +198,7 @@ func unsafe() *Report {
 }
 
 func safe() *Report {
-	return report(&checker.Result{
+	return ttlReport(&checker.Result{
 		Verdict: checker.Safe,
 		Properties: []checker.PropertyResult{
 			{Name: "no-stale-write", Kind: "invariant", Decision: checker.Holds},
@@ -272,8 +274,8 @@ func TestText(t *testing.T) {
 				return
 			}
 			for i, line := range bytes.Split(b.Bytes(), []byte("\n")) {
-				if columns(string(line)) > width {
-					t.Errorf("line %d is wider than %d columns: %q", i+1, width, line)
+				if prose.Columns(string(line)) > term.Width {
+					t.Errorf("line %d is wider than %d columns: %q", i+1, term.Width, line)
 				}
 			}
 		})

@@ -7,7 +7,11 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/model/sum"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
 )
 
 // mostSARIFSteps is how many places of one run GitHub shows.
@@ -184,8 +188,7 @@ func (s *sarif) rule(f *finding) (id string, index int) {
 	switch q := f.property; {
 	case q != nil:
 		r.ID = dotted(orText(q.Name, "property"))
-		p := &printer{r: f.check.Report}
-		r.Short = sarifText(orText(p.says(*q), q.Name))
+		r.Short = sarifText(orText(describe.Meaning(f.check.Report, *q), q.Name))
 	case f.failed() && f.differs[0].Kind == "verdict":
 		r.ID, r.Short = "lockcheck/verdict", sarifText("the verdict of a check is the expected one")
 	}
@@ -207,18 +210,18 @@ func (s *sarif) rule(f *finding) (id string, index int) {
 // codeFlow tells a run, or the end of a long one (3.36). The order of the steps
 // among threads is told by their numbers.
 func (s *sarif) codeFlow(f *finding, q *checker.PropertyResult) sarifCodeFlow {
-	scene := sceneOf(f.check.Report, q)
-	flow := sarifCodeFlow{Message: sarifText(scene.summary())}
-	from := max(0, len(scene.steps)-mostSARIFSteps)
+	sc := scene.New(f.check.Report, q)
+	flow := sarifCodeFlow{Message: sarifText(sc.Summary())}
+	from := max(0, len(sc.Steps)-mostSARIFSteps)
 	if from > 0 {
-		flow.Message.Text += fmt.Sprintf(" The first %s are left out.", plural(from, "step"))
+		flow.Message.Text += fmt.Sprintf(" The first %s are left out.", prose.Plural(from, "step"))
 	}
 	threads := map[string]int{}
-	for i := from; i < len(scene.steps); i++ {
-		step := &scene.steps[i]
+	for i := from; i < len(sc.Steps); i++ {
+		step := &sc.Steps[i]
 		who := "environment"
-		if step.lane >= 0 && !step.environment {
-			who = dotted(scene.parties[step.lane].name)
+		if step.Lane >= 0 && !step.External {
+			who = prose.Printable(sc.Parties[step.Lane].Name)
 		}
 		at, ok := threads[who]
 		if !ok {
@@ -231,26 +234,26 @@ func (s *sarif) codeFlow(f *finding, q *checker.PropertyResult) sarifCodeFlow {
 	return flow
 }
 
-func (s *sarif) step(check *Compared, t *checker.Trace, taken *sceneStep) sarifStep {
+func (s *sarif) step(check *Compared, t *checker.Trace, taken *scene.Step) sarifStep {
 	const mostChanges = 20
-	step := sarifStep{Location: s.placeOfStep(check, t, taken.index-1), Order: taken.index, Importance: "important"}
-	text := sarifText(fmt.Sprintf("%d. %s", taken.index, stepLine(taken.Step)))
+	step := sarifStep{Location: s.placeOfStep(check, t, taken.Index-1), Order: taken.Index, Importance: "important"}
+	text := sarifText(fmt.Sprintf("%d. %s", taken.Index, stepLine(taken.Step)))
 	step.Location.Message = &text
-	step.Location.Logical = []sarifLogical{{Name: dotted(taken.Rule), Kind: "function"}}
+	step.Location.Logical = []sarifLogical{{Name: prose.Printable(taken.Rule), Kind: "function"}}
 	switch {
-	case taken.cause || taken.last:
+	case taken.Cause || taken.Final:
 		step.Importance = "essential"
-	case taken.idle:
+	case taken.Idle:
 		step.Importance = "unimportant"
 	}
 	for _, c := range taken.Changes {
-		if check.Report.Owners.Of(c.Path) == History {
+		if check.Report.Owners.Of(c.Path) == report.History {
 			continue
 		}
 		if step.State == nil {
 			step.State = map[string]sarifMessage{}
 		}
-		if step.State[dotted(c.Path)] = sarifText(clip(undefinedText(c.To))); len(step.State) == mostChanges {
+		if step.State[prose.Printable(c.Path)] = sarifText(prose.Clip(c.New().String())); len(step.State) == mostChanges {
 			break
 		}
 	}

@@ -4,38 +4,40 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/scene"
 )
 
 // sceneText writes a scene down, part by part.
-func sceneText(s *scene) string {
+func sceneText(s *scene.Scene) string {
 	var b strings.Builder
-	for i, p := range s.parties {
-		fmt.Fprintf(&b, "party %d: %s\n", i, p.name)
+	for i, p := range s.Parties {
+		fmt.Fprintf(&b, "party %d: %s\n", i, p.Name)
 	}
-	for _, x := range s.steps {
-		fmt.Fprintf(&b, "step %d at %d: %s", x.index, x.lane, x.name)
-		if x.token != "" {
-			fmt.Fprintf(&b, ", token %s", x.token)
+	for _, x := range s.Steps {
+		fmt.Fprintf(&b, "step %d at %d: %s", x.Index, x.Lane, x.Name)
+		if x.Token != "" {
+			fmt.Fprintf(&b, ", token %s", x.Token)
 		}
 		for _, mark := range []struct {
 			on   bool
 			name string
-		}{{x.environment, "environment"}, {x.cause, "cause"}, {x.last, "last"}} {
+		}{{x.External, "environment"}, {x.Cause, "cause"}, {x.Final, "last"}} {
 			if mark.on {
 				b.WriteString(", " + mark.name)
 			}
 		}
 		b.WriteString("\n")
 	}
-	for _, m := range s.messages {
-		fmt.Fprintf(&b, "message %d -> %d from %d to %d, lost %v, late %v\n", m.from, m.to, m.source, m.target, m.lost, m.late)
+	for _, m := range s.Messages {
+		fmt.Fprintf(&b, "message %d -> %d from %d to %d, lost %v, late %v\n", m.From, m.To, m.Source, m.Target, m.Lost, m.Late)
 	}
 	for _, list := range []struct {
 		name string
-		all  []stretch
-	}{{"pause", s.pauses}, {"belief", s.beliefs}, {"lease", s.leases}} {
+		all  []scene.Interval
+	}{{"pause", s.Pauses}, {"belief", s.Beliefs}, {"lease", s.Leases}} {
 		for _, x := range list.all {
-			fmt.Fprintf(&b, "%s at %d: %s after %d until %d, ended %v\n", list.name, x.lane, x.note, x.from, x.to, x.ended)
+			fmt.Fprintf(&b, "%s at %d: %s after %d until %d, ended %v\n", list.name, x.Lane, x.Note, x.From, x.To, x.Ended)
 		}
 	}
 	return b.String()
@@ -43,7 +45,7 @@ func sceneText(s *scene) string {
 
 func TestASceneIsReadFromATrace(t *testing.T) {
 	r := unsafe()
-	got := sceneText(sceneOf(r, &r.Result.Properties[0]))
+	got := sceneText(scene.New(r, &r.Result.Properties[0]))
 	want := `party 0: c1
 party 1: c2
 party 2: storage
@@ -60,7 +62,7 @@ step 10 at 0: Send, cause
 step 11 at 2: Deliver, token 1, cause, last
 message 7 -> 8 from 1 to 2, lost false, late false
 message 10 -> 11 from 0 to 2, lost false, late false
-pause at 0: stopped after 3 until 9, ended true
+pause at 0: paused after 3 until 9, ended true
 belief at 0: . after 1 until 2, ended true
 belief at 0: | after 2 until 4, ended true
 belief at 0: X after 4 until 11, ended true

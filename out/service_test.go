@@ -5,13 +5,14 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/scene"
 )
 
 // drawn is the scene of a check of the library.
-func (q asked) drawn(t *testing.T) *scene {
+func (q asked) drawn(t *testing.T) *scene.Scene {
 	t.Helper()
 	r := q.report(t)
-	return sceneOf(r, explained(r.Result))
+	return scene.New(r, r.Violation())
 }
 
 func TestWhatStrikesTheServiceIsDrawnThere(t *testing.T) {
@@ -21,22 +22,22 @@ func TestWhatStrikesTheServiceIsDrawnThere(t *testing.T) {
 		{"etcd", "stale-leader", "no-stale-write", map[string]string{"leader-check": "never"}},
 		{"chubby", "clock-jump", "no-stale-write", nil},
 	} {
-		for _, step := range q.drawn(t).steps {
-			if step.Fault == q.faults && step.lane != 1 {
-				t.Errorf("%v: step %d, the fault, is in lane %d, not at the service", q, step.index, step.lane)
+		for _, step := range q.drawn(t).Steps {
+			if step.Fault == q.faults && step.Lane != 1 {
+				t.Errorf("%v: step %d, the fault, is in lane %d, not at the service", q, step.Index, step.Lane)
 			}
 		}
 	}
 }
 
 func TestNodesSendEachOtherNothing(t *testing.T) {
-	s := asked{"redlock", "pause", "no-stale-write", nil}.drawn(t)
-	if !s.several() || s.lane(laneService) < 0 {
+	s := asked{"redlock", "pause", "no-stale-write", map[string]string{"nodes": "3"}}.drawn(t)
+	if !s.HasNodes() || s.Lane(scene.ServiceLane) < 0 {
 		t.Fatal("the picture has no lanes of nodes beside that of all nodes")
 	}
-	for _, m := range s.messages {
-		if s.serves(m.source) && s.serves(m.target) {
-			t.Errorf("a message from step %d to step %d, between %s and %s", m.from, m.to, s.parties[m.source].name, s.parties[m.target].name)
+	for _, m := range s.Messages {
+		if s.Parties[m.Source].Kind != scene.Client && s.Parties[m.Target].Kind != scene.Client {
+			t.Errorf("a message from step %d to step %d, between %s and %s", m.From, m.To, s.Parties[m.Source].Name, s.Parties[m.Target].Name)
 		}
 	}
 }
@@ -44,14 +45,14 @@ func TestNodesSendEachOtherNothing(t *testing.T) {
 func TestALockThatNobodyHoldsNeedNotBeFree(t *testing.T) {
 	s := asked{"zkqueue", "loss", "recoverable", map[string]string{"repair": "no"}}.drawn(t)
 	var rows []string
-	for _, row := range s.belief.Rows() {
+	for _, row := range s.Belief.Rows() {
 		rows = append(rows, strings.Join(row[:], " "))
 	}
 	if want := "Real owner: A after 2, none but not free after 3"; !strings.Contains(strings.Join(rows, "\n"), want) {
 		t.Errorf("%q, want %q", rows, want)
 	}
-	if want := (stretch{lane: 1, from: 3, to: 3, note: takenNote}); len(s.leases) != 2 || s.leases[1] != want {
-		t.Errorf("on record: %+v, want %+v at the end", s.leases, want)
+	if want := (scene.Interval{Lane: 1, From: 3, To: 3, Note: scene.Orphaned}); len(s.Leases) != 2 || s.Leases[1] != want {
+		t.Errorf("on record: %+v, want %+v at the end", s.Leases, want)
 	}
 }
 
@@ -61,9 +62,9 @@ func TestWhoOnlyBelievesHasALane(t *testing.T) {
 		s := &r.Result.Properties[0].Trace.Steps[i]
 		s.Line, s.Fault = "S1", ""
 	}
-	s := sceneOf(r, &r.Result.Properties[0])
-	if s.lane("c1") < 0 || s.lane("c2") < 0 {
-		t.Errorf("all steps are the service's, and the picture leaves out who believes to hold: %v", s.parties)
+	s := scene.New(r, &r.Result.Properties[0])
+	if s.Lane("c1") < 0 || s.Lane("c2") < 0 {
+		t.Errorf("all steps are the service's, and the picture leaves out who believes to hold: %v", s.Parties)
 	}
 }
 
@@ -82,15 +83,7 @@ func TestLongNamesStayInTheirLanes(t *testing.T) {
 			s.Observed[i].Arg = long(s.Observed[i].Arg)
 		}
 	}
-	p := newLanesPicture(r, sceneOf(r, &r.Result.Properties[0]), false)
-	p.draw()
-	for i, b := range p.d.boxes {
-		for _, c := range p.d.boxes[:i] {
-			if b.overlaps(c) || b.x < 0 {
-				t.Errorf("%q lies on %q or sticks out", b.text, c.text)
-			}
-		}
-	}
+	checkSVG(t, render(t, "svg", r, TextOptions{}))
 	var text strings.Builder
 	if err := Text(&text, r, TextOptions{}); err != nil {
 		t.Fatal(err)

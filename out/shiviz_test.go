@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/scene"
 )
 
 // defaultShiViz is the regular expression that ShiViz begins with.
@@ -18,9 +20,9 @@ func TestShiVizLogIsWhole(t *testing.T) {
 		reports = append(reports, q.report(t))
 	}
 	for _, r := range append(reports, longReport(7)) {
-		text := shivizOf(r, explained(r.Result))
+		text := render(t, "shiviz", r, TextOptions{})
 		events := defaultShiViz.FindAllStringSubmatch(text, -1)
-		steps := explained(r.Result).Trace.Steps
+		steps := r.Violation().Trace.Steps
 		if len(events) != len(steps) || strings.Count(text, "\n") != 2*len(steps) {
 			t.Errorf("%s: %d events in %d lines, want %d events\n%s", r.Model.Name, len(events), strings.Count(text, "\n"), len(steps), text)
 			continue
@@ -47,14 +49,14 @@ func TestShiVizLogIsWhole(t *testing.T) {
 // A message from one party to another orders what comes before it and after it.
 func TestShiVizOrdersMessages(t *testing.T) {
 	r := asked{"ttl", "pause", "no-stale-write", nil}.report(t)
-	events := defaultShiViz.FindAllStringSubmatch(shivizOf(r, explained(r.Result)), -1)
-	for _, m := range sceneOf(r, explained(r.Result)).messages {
+	events := defaultShiViz.FindAllStringSubmatch(render(t, "shiviz", r, TextOptions{}), -1)
+	for _, m := range scene.New(r, r.Violation()).Messages {
 		var from, to map[string]int
-		_ = json.Unmarshal([]byte(events[m.from-1][3]), &from)
-		_ = json.Unmarshal([]byte(events[m.to-1][3]), &to)
+		_ = json.Unmarshal([]byte(events[m.From-1][3]), &from)
+		_ = json.Unmarshal([]byte(events[m.To-1][3]), &to)
 		for host, n := range from {
 			if to[host] < n {
-				t.Errorf("step %d does not know what step %d knew of %s", m.to, m.from, host)
+				t.Errorf("step %d does not know what step %d knew of %s", m.To, m.From, host)
 			}
 		}
 	}
@@ -63,7 +65,7 @@ func TestShiVizOrdersMessages(t *testing.T) {
 // Without a counterexample, and with one of no steps, there is one event.
 func TestShiVizOfNoSteps(t *testing.T) {
 	r := longReport(0)
-	for _, text := range []string{shivizOf(r, explained(r.Result)), shivizOf(r, nil)} {
+	for _, text := range []string{render(t, "shiviz", r, TextOptions{}), render(t, "shiviz", safe(), TextOptions{})} {
 		if n := len(defaultShiViz.FindAllString(text, -1)); n != 1 {
 			t.Errorf("%d events: %s", n, text)
 		}

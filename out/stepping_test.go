@@ -11,7 +11,7 @@ import (
 func TestTheTableOfBeliefs(t *testing.T) {
 	b := BeliefOf(race())
 	if got, want := strings.Join(b.Table(6), "\n"), `              believes  holds  token
-  c1          yes       no     1     believes what is not so
+  c1          yes       no     1     stale holder
   c2          yes       yes    2`; got != want {
 		t.Errorf("got\n%s\nwant\n%s", got, want)
 	}

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/markdown"
 )
 
 // mostSummaryColumns is how many properties have columns in the matrix; where
@@ -249,29 +250,25 @@ func (c *Compared) row(columns []string, properties bool) string {
 
 // section tells a finding: with the run, or only in a sentence.
 func (f *finding) section(run bool) string {
-	m := &markdown{r: f.check.Report, q: f.shown()}
+	var b strings.Builder
+	paragraph := func(text string) { b.WriteString(text + "\n\n") }
+	r, q := f.check.Report, f.shown()
 	head := "### " + mdText(clip(f.check.Name))
 	if f.property != nil {
 		head += ": " + mdText(clip(f.property.Name))
 	}
-	m.paragraph(head)
-	m.paragraph(mdText(clip(f.sentence())))
-	if m.q != nil {
-		if says := m.r.Meanings[m.q.Name].Broken; says != "" {
-			m.paragraph(mdText(clip(sentence(says))))
+	paragraph(head)
+	paragraph(mdText(clip(f.sentence())))
+	if q != nil {
+		if says := r.Meanings[q.Name].Broken; says != "" {
+			paragraph(mdText(clip(sentence(says))))
 		}
 	}
-	if m.q != nil && run {
-		if story := storyOf(m.q.Trace); story != "" {
-			m.paragraph("In short: " + mdText(clip(story)))
-		}
-		m.diagram()
-		m.folded("Steps and faults", m.steps)
-		m.folded("Why, and who believed what", m.why)
-		m.question(&printer{r: m.r})
+	if q != nil && run {
+		b.WriteString(markdown.Counterexample(r, q))
 	}
 	if f.check.Command != "" {
-		m.paragraph("Again: " + mdCode("lockcheck check "+clip(f.check.Command)))
+		paragraph("Again: " + mdCode("lockcheck check "+clip(f.check.Command)))
 	}
-	return m.b.String()
+	return b.String()
 }

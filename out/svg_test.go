@@ -3,57 +3,105 @@ package out
 import (
 	"bytes"
 	"encoding/xml"
-	"errors"
-	"fmt"
-	"io"
+	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/svg"
 )
 
-// mostSVG is the size that a picture of a counterexample of the library stays
-// below.
-const mostSVG = 40_000
-
-func TestPicturesAreSoundSVG(t *testing.T) {
+func TestSVGOfLibraryTraces(t *testing.T) {
+	var all strings.Builder
 	for _, q := range pictured {
 		t.Run(q.String(), func(t *testing.T) {
 			r := q.report(t)
-			r.Counterfactual = halfway(r)
-			for _, bare := range []bool{false, true} {
-				sound(t, newLanesPicture(r, sceneOf(r, explained(r.Result)), bare))
+			for _, embedded := range []bool{false, true} {
+				picture := svg.Draw(q.spec, scene.New(r, r.Violation()), svg.Options{Embedded: embedded, Repaired: halfway(r)})
+				checkSVG(t, picture)
+				all.WriteString(picture)
 			}
 		})
 	}
+	for _, class := range []string{"holds", "false", "owes", "lease", "taken", "band", "bolt", "outside", "message", "message late", "message lost", "cause"} {
+		if !strings.Contains(all.String(), `class="`+class+`"`) {
+			t.Errorf("no picture uses the symbol %q", class)
+		}
+	}
 }
 
-// sound draws a picture: it is XML, not too large, and its labels lie within it
-// and apart from each other.
-func sound(t *testing.T, p *lanesPicture) {
-	t.Helper()
-	text := p.draw()
-	wellFormed(t, text)
-	if len(text) > mostSVG {
-		t.Errorf("%d bytes", len(text))
+type svgLabel struct {
+	X     float64 `xml:"x,attr"`
+	Y     float64 `xml:"y,attr"`
+	Class string  `xml:"class,attr"`
+	Text  string  `xml:",chardata"`
+}
+
+// bounds estimates the box of a label.
+func (l svgLabel) bounds() (left, top, right, bottom float64) {
+	is := func(class string) bool { return strings.Contains(l.Class, class) }
+	w, h := 7.25, 12.0
+	switch {
+	case is("small"):
+		w, h = 5.5, 9
+	case is("prose bold"):
+		w = 7.8
+	case is("prose"):
+		w = 6.6
 	}
-	for i, a := range p.d.boxes {
-		if a.x < 0 || a.x+a.w > p.width {
-			t.Errorf("%q leaves the picture: %.0f to %.0f of %.0f", a.text, a.x, a.x+a.w, p.width)
+	w *= float64(prose.Columns(l.Text))
+	switch {
+	case is("middle"):
+		l.X -= w / 2
+	case is("end"):
+		l.X -= w
+	}
+	return l.X, l.Y - h, l.X + w, l.Y
+}
+
+// checkSVG checks that a picture is well-formed and small, and that its labels
+// neither overlap nor leave it.
+func checkSVG(t *testing.T, picture string) {
+	t.Helper()
+	var doc struct {
+		Width   float64    `xml:"width,attr"`
+		Labels  []svgLabel `xml:"text"`
+		Grouped []svgLabel `xml:"g>text"`
+	}
+	if err := xml.Unmarshal([]byte(picture), &doc); err != nil || len(doc.Labels) == 0 || len(picture) > 40_000 {
+		t.Fatalf("%d bytes, %d labels, error %v", len(picture), len(doc.Labels), err)
+	}
+	labels := slices.Concat(doc.Labels, doc.Grouped)
+	for i, a := range labels {
+		left, top, right, bottom := a.bounds()
+		if left < 0 || right > doc.Width {
+			t.Errorf("%q leaves the picture", a.Text)
 		}
-		for _, b := range p.d.boxes[:i] {
-			if a.overlaps(b) {
-				t.Errorf("%q overlaps %q", a.text, b.text)
+		for _, b := range labels[:i] {
+			if x0, y0, x1, y1 := b.bounds(); left < x1 && x0 < right && top < y1 && y0 < bottom {
+				t.Errorf("%q overlaps %q", a.Text, b.Text)
 			}
 		}
 	}
 }
 
-// halfway is a schedule that goes another way from its middle on.
-func halfway(r *Report) *Counterfactual {
-	c := &Counterfactual{Flags: "--guard reject-lower", Title: "storage refuses a token lower than one it has seen"}
-	steps := explained(r.Result).Trace.Steps
+func TestSVGFoldsIrrelevantSteps(t *testing.T) {
+	r := unsafe()
+	r.Violation().Trace.Idle = []int{5, 6, 7, 9}
+	picture := svg.Draw("ttl", scene.New(r, r.Violation()), svg.Options{Embedded: true})
+	checkSVG(t, picture)
+	wantAll(t, picture, `data-from="5" data-to="7"`, `data-from="8" data-to="8"`, "1 irrelevant step (9)")
+}
+
+// halfway is a schedule that diverges in the middle.
+func halfway(r *report.Report) *report.Counterfactual {
+	c := &report.Counterfactual{Flags: "--guard reject-lower", Title: "storage refuses a token lower than one it has seen"}
+	steps := r.Violation().Trace.Steps
 	for i := range steps {
-		a := Altered{Step: &steps[i], Otherwise: i == len(steps)/2, Reason: "a is false: a = 1"}
+		a := report.Altered{Step: &steps[i], Otherwise: i == len(steps)/2, Reason: "a is false: a = 1"}
 		if i == len(steps)/2+1 {
 			a.Step = nil
 		}
@@ -62,46 +110,16 @@ func halfway(r *Report) *Counterfactual {
 	return c
 }
 
-// wellFormed reads text as XML to its end.
-func wellFormed(t *testing.T, text string) {
-	t.Helper()
-	d := xml.NewDecoder(bytes.NewReader([]byte(text)))
-	d.Strict = true
-	for {
-		if _, err := d.Token(); errors.Is(err, io.EOF) {
-			return
-		} else if err != nil {
-			t.Fatalf("not well-formed: %v", err)
-		}
-	}
-}
-
-func TestEveryKindOfSignIsDrawnSomewhere(t *testing.T) {
-	seen := map[string]bool{}
-	for _, q := range pictured {
-		r := q.report(t)
-		s := sceneOf(r, explained(r.Result))
-		for _, k := range newLanesPicture(r, s, false).keyItems() {
-			seen[k.words] = seen[k.words] || k.on
-		}
-	}
-	for words, on := range seen {
-		if !on {
-			t.Errorf("no picture shows %q", words)
-		}
-	}
-}
-
 func TestWordsThatXMLWouldMisread(t *testing.T) {
 	r := unsafe()
 	r.Model.Name = `a<b & "c" ]]> 'd'`
-	steps := explained(r.Result).Trace.Steps
+	steps := r.Violation().Trace.Steps
 	steps[0].Rule, steps[0].Say = "<script>", "x\x00y\x1b[31m <!-- -- -->"
 	var b bytes.Buffer
 	if err := SVG(&b, r, nil); err != nil {
 		t.Fatal(err)
 	}
-	wellFormed(t, b.String())
+	checkSVG(t, b.String())
 	for _, bad := range []string{"<script", "<!--", "\x00", "\x1b"} {
 		if bytes.Contains(b.Bytes(), []byte(bad)) {
 			t.Errorf("the picture contains %q", bad)
@@ -109,28 +127,13 @@ func TestWordsThatXMLWouldMisread(t *testing.T) {
 	}
 }
 
-func TestSparedStepsAreFolded(t *testing.T) {
-	r := unsafe()
-	q := explained(r.Result)
-	q.Trace.Idle = []int{5, 6, 7, 9}
-	p := newLanesPicture(r, sceneOf(r, q), false)
-	var got []string
-	for _, row := range p.rows {
-		got = append(got, fmt.Sprint(row.step, "+", row.more))
-	}
-	if want := "[1+0 2+0 3+0 4+0 5+2 8+0 9+0 10+0 11+0]"; fmt.Sprint(got) != want {
-		t.Errorf("rows %v, want %s", got, want)
-	}
-	sound(t, newLanesPicture(r, sceneOf(r, q), true))
-}
-
 func TestAVerdictWithoutACounterexampleIsAPictureOfWords(t *testing.T) {
-	for _, r := range []*Report{safe(), incomplete(), {Model: Model{Name: "x"}, Result: &checker.Result{Verdict: checker.Safe}}} {
+	for _, r := range []*report.Report{safe(), incomplete(), {Model: report.Model{Name: "x"}, Result: &checker.Result{Verdict: checker.Safe}}} {
 		var b bytes.Buffer
 		if err := SVG(&b, r, nil); err != nil {
 			t.Fatal(err)
 		}
-		wellFormed(t, b.String())
+		checkSVG(t, b.String())
 	}
 }
 
@@ -141,8 +144,8 @@ func TestARunThatViolatesNothingIsDrawnWithoutAVerdict(t *testing.T) {
 	if err := SVG(&b, r, nil); err != nil {
 		t.Fatal(err)
 	}
-	wellFormed(t, b.String())
-	for _, bad := range []string{"VIOLATION", `class="ring"`, "led to the end", `class="cause"`} {
+	checkSVG(t, b.String())
+	for _, bad := range []string{"VIOLATION", `class="ring"`, "causal chain", `class="cause"`} {
 		if bytes.Contains(b.Bytes(), []byte(bad)) {
 			t.Errorf("the picture contains %q", bad)
 		}

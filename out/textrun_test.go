@@ -6,6 +6,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
 )
 
 // TestRunsByThemselves compares what is said of a run that no search found.
@@ -13,13 +15,13 @@ func TestRunsByThemselves(t *testing.T) {
 	replayed := unsafe()
 	replayed.Origin, replayed.Remedies, replayed.Command = Replayed, nil, ""
 	replayed.Result.Properties = replayed.Result.Properties[:1]
-	calm := report(&checker.Result{
+	calm := ttlReport(&checker.Result{
 		Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitOneRun},
 		Properties: []checker.PropertyResult{{Name: "no-stale-write", Kind: "invariant"}},
 	})
 	calm.Origin, calm.Run = Stepped, race()
 	calm.Run.Steps, calm.Run.Why = calm.Run.Steps[:4], checker.Why{}
-	walks := report(&checker.Result{
+	walks := ttlReport(&checker.Result{
 		Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: checker.LimitWalks, Depth: -1},
 		Properties: []checker.PropertyResult{{Name: "no-stale-write", Kind: "invariant"}},
 	})
@@ -37,7 +39,7 @@ func TestRunsByThemselves(t *testing.T) {
 			}
 			golden(t, name+".txt", text.Bytes())
 			for line := range strings.Lines(text.String()) {
-				if columns(line) > width+1 {
+				if prose.Columns(line) > term.Width+1 {
 					t.Errorf("too wide: %q", line)
 				}
 			}
@@ -48,16 +50,5 @@ func TestRunsByThemselves(t *testing.T) {
 				t.Error(err)
 			}
 		})
-	}
-}
-
-func TestPercent(t *testing.T) {
-	for _, row := range []struct {
-		n, of int
-		want  string
-	}{{0, 0, "0 %"}, {0, 10, "0.0 %"}, {1, 100000, "less than 0.1 %"}, {1, 3, "33.3 %"}, {2, 3, "66.7 %"}, {10, 10, "100.0 %"}} {
-		if got := percent(row.n, row.of); got != row.want {
-			t.Errorf("%d of %d: got %s, want %s", row.n, row.of, got, row.want)
-		}
 	}
 }

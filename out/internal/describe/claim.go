@@ -99,9 +99,9 @@ func boundedClaim(res *checker.Result) string {
 	switch l := res.Limit; {
 	case l.Kind == checker.LimitWalks, l.Kind == checker.LimitOneRun:
 		return "Nothing is claimed."
-	case l.Kind == "never exercised":
+	case l.Kind == checker.LimitCovers:
 		return "Every reachable state was visited and nothing is violated: " + size
-	case l.Kind == "tokens":
+	case l.Kind == checker.LimitTokens:
 		return "What is claimed: no violation within at most that many tokens; " + size
 	case l.Depth < 0:
 		return "Nothing is claimed; " + size

@@ -16,7 +16,7 @@ type (
 		Config      jsonConfig     `json:"config"`
 		Assumptions []string       `json:"assumptions"`
 		Verdict     string         `json:"verdict"`
-		Limit       *jsonLimit     `json:"limit"`
+		Limit       *Limit         `json:"limit"`
 		Violated    []jsonViolated `json:"violated"`
 		Complete    bool           `json:"complete"`
 		FaultSets   jsonFaultSets  `json:"fault_sets"`
@@ -33,7 +33,7 @@ type (
 		Safe       []map[string]*int `json:"safe"`
 		Open       []map[string]*int `json:"open"`
 		Complete   bool              `json:"complete"`
-		Limit      *jsonLimit        `json:"limit"`
+		Limit      *Limit            `json:"limit"`
 		Checks     int               `json:"checks"`
 	}
 	jsonKind struct {
@@ -56,7 +56,7 @@ type (
 		Sets     []jsonRepairSet `json:"sets"`
 		Most     int             `json:"most"`
 		Complete bool            `json:"complete"`
-		Limit    *jsonLimit      `json:"limit"`
+		Limit    *Limit          `json:"limit"`
 	}
 	jsonRepair struct {
 		Params   map[string]any `json:"params"`

@@ -82,9 +82,9 @@ func jsonValue(v trace.Value) any {
 
 func modelOf(m report.Model) jsonModel { return jsonModel{m.Name, m.File, m.SHA256} }
 
-func limitOf(l *checker.Limit) *jsonLimit {
+func limitOf(l *checker.Limit) *Limit {
 	if l == nil {
 		return nil
 	}
-	return &jsonLimit{l.Kind, l.Value}
+	return &Limit{l.Kind, l.Value}
 }

@@ -19,7 +19,7 @@ type (
 		Y           jsonAxis          `json:"y"`
 		Border      bool              `json:"border"`
 		Checks      int               `json:"checks"`
-		Limit       *jsonLimit        `json:"limit"`
+		Limit       *Limit            `json:"limit"`
 		Cells       []json.RawMessage `json:"cells"`
 	}
 	jsonAxis struct {

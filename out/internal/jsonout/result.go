@@ -23,7 +23,7 @@ type (
 		Config      jsonConfig     `json:"config"`
 		Assumptions []string       `json:"assumptions"`
 		Verdict     string         `json:"verdict"`
-		Limit       *jsonLimit     `json:"limit"`
+		Limit       *Limit         `json:"limit"`
 		Properties  []jsonProperty `json:"properties"`
 		Covers      []jsonCover    `json:"covers"`
 		Rules       []jsonRule     `json:"rules"`
@@ -65,17 +65,19 @@ type (
 		SHA256 string `json:"sha256"`
 	}
 	jsonConfig struct {
-		Params   map[string]any  `json:"params"`
-		Faults   map[string]*int `json:"faults"` // null: any number of times
-		Timing   jsonTiming      `json:"timing"`
-		Symmetry bool            `json:"symmetry"`
-		Ranks    bool            `json:"ranks"`
+		Params     map[string]any  `json:"params"`
+		Faults     map[string]*int `json:"faults"` // null: any number of times
+		Timing     jsonTiming      `json:"timing"`
+		Symmetry   bool            `json:"symmetry"`
+		Ranks      bool            `json:"ranks"`
+		Invariants []string        `json:"invariants,omitempty"`
 	}
 	jsonTiming struct {
 		Mode      string            `json:"mode"`
 		Durations map[string]string `json:"durations"`
 	}
-	jsonLimit struct {
+	// Limit is the JSON form of the limit that stopped a search.
+	Limit struct {
 		Kind  string `json:"kind"`
 		Value string `json:"value"`
 	}
@@ -187,7 +189,7 @@ func jsonConfigOf(c *report.Config) jsonConfig {
 	j := jsonConfig{
 		Params: map[string]any{}, Faults: map[string]*int{},
 		Timing:   jsonTiming{Mode: c.Timing, Durations: map[string]string{}},
-		Symmetry: c.Symmetry, Ranks: c.Ranks,
+		Symmetry: c.Symmetry, Ranks: c.Ranks, Invariants: c.Invariants,
 	}
 	if j.Timing.Mode == "" {
 		j.Timing.Mode = "any"

@@ -13,7 +13,7 @@ type (
 		Model       jsonModel     `json:"model"`
 		Vary        jsonVary      `json:"vary"`
 		Effect      report.Effect `json:"effect"`
-		Limit       *jsonLimit    `json:"limit"`
+		Limit       *Limit        `json:"limit"`
 		LastSafe    *string       `json:"last_safe"`
 		FirstUnsafe *string       `json:"first_unsafe"`
 		Stretches   []jsonStretch `json:"stretches"`

@@ -22,6 +22,9 @@ type Message struct {
 // do not talk to each other, so flows within the service are skipped.
 func (s *Scene) addMessages() {
 	for _, f := range s.Trace.Flows {
+		if f.To > len(s.Steps) { // the caller has shortened the trace
+			continue
+		}
 		from, to := &s.Steps[f.From-1], &s.Steps[f.To-1]
 		if !f.Taken || from.Line == "" && from.Fault != "duplicate" {
 			continue

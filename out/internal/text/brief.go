@@ -195,12 +195,12 @@ func briefParams(c *report.Config) string {
 
 // limitHints says how to get past each kind of limit.
 var limitHints = map[string]string{
-	"states": "raise --max-states, or check a smaller configuration",
-	"depth":  "raise --max-depth",
-	"memory": "raise --memory, or check a smaller configuration",
-	"disk":   "free disk space, or use --run-dir on another disk",
-	"time":   "raise --timeout, or check a smaller configuration",
-	"tokens": "use --ranks on to check any number of tokens",
+	checker.LimitStates: "raise --max-states, or check a smaller configuration",
+	checker.LimitDepth:  "raise --max-depth",
+	checker.LimitMemory: "raise --memory, or check a smaller configuration",
+	checker.LimitDisk:   "free disk space, or use --run-dir on another disk",
+	checker.LimitTime:   "raise --timeout, or check a smaller configuration",
+	checker.LimitTokens: "use --ranks on to check any number of tokens",
 }
 
 // next suggests what to run after this result.

@@ -1,0 +1,49 @@
+package out
+
+import (
+	"io"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/jsonout"
+	"lockcheck/out/internal/svg"
+	"lockcheck/out/internal/text"
+)
+
+// The identifiers of the JSON formats of the analyses.
+const (
+	ExplainSchema   = jsonout.ExplainSchema
+	ThresholdSchema = jsonout.ThresholdSchema
+	MapSchema       = jsonout.MapSchema
+)
+
+// ExplainText writes the minimal fault sets and the repairs for a terminal.
+func ExplainText(w io.Writer, e *report.Explanation, opt TextOptions) error {
+	return text.Explanation(w, e, opt)
+}
+
+// ExplainJSON writes an explanation as described by schema/explain.v1.json.
+func ExplainJSON(w io.Writer, e *report.Explanation) error { return jsonout.Explanation(w, e) }
+
+// ThresholdText writes a threshold for a terminal.
+func ThresholdText(w io.Writer, t *report.Threshold, opt TextOptions) error {
+	return text.Threshold(w, t, opt)
+}
+
+// ThresholdJSON writes a threshold as described by schema/threshold.v1.json.
+func ThresholdJSON(w io.Writer, t *report.Threshold) error { return jsonout.Threshold(w, t) }
+
+// MapAnswers lists the verdicts of map cells with their symbols in [MapText].
+var MapAnswers = describe.MapAnswers
+
+// MapText draws a map with characters.
+func MapText(w io.Writer, m *report.Map, opt TextOptions) error { return text.Map(w, m, opt) }
+
+// MapCSV writes one line for each cell of a map.
+func MapCSV(w io.Writer, m *report.Map) error { return text.MapCSV(w, m) }
+
+// MapJSON writes a map as described by schema/map.v1.json.
+func MapJSON(w io.Writer, m *report.Map) error { return jsonout.Map(w, m) }
+
+// MapSVG draws a map as a picture.
+func MapSVG(w io.Writer, m *report.Map) error { return svg.Map(w, m) }

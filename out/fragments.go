@@ -1,0 +1,68 @@
+package out
+
+import (
+	"io"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/html"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/text"
+)
+
+// This file has the parts of a result, for front ends with a layout of their own.
+
+// Said states the verdict in sentences, without the margin.
+func Said(r *report.Report) []string { return describe.Claim(r) }
+
+// MarginText states the timing margin, or returns "".
+func MarginText(r *report.Report) string { return describe.MarginText(r) }
+
+// Stops says whether a repair prevents a violation.
+type Stops = describe.Stops
+
+// The outcomes of checking a repair. StopsPerhaps means that a limit came first.
+const (
+	StopsPerhaps = describe.StopsPerhaps
+	StopsIt      = describe.StopsIt
+	StopsNot     = describe.StopsNot
+)
+
+// RemedyText describes a repair and its effect on the violated property.
+func RemedyText(m report.Remedy, property string) (Stops, string) {
+	return describe.Remedy(m, property)
+}
+
+// WhyText says why a property is false: "!stale is false: stale = true".
+func WhyText(w checker.Why) string { return describe.Falsified(w) }
+
+// ChangeText formats a change: "at[A].phase: idle -> asking".
+func ChangeText(c checker.Change) string { return describe.Change(c) }
+
+// Belief records who believes it holds the lock, and who does, along a trace.
+type Belief = scene.Belief
+
+// BeliefOf reads the beliefs along a trace.
+func BeliefOf(t *checker.Trace) *Belief { return scene.BeliefOf(t) }
+
+// Lanes writes only the lanes of [Text], for any trace.
+func Lanes(w io.Writer, r *report.Report, t *checker.Trace, opt TextOptions) error {
+	return text.Lanes(w, r, t, opt)
+}
+
+// Steps writes a counterexample as a list of steps with all their changes.
+func Steps(w io.Writer, _ *report.Report, t *checker.Trace) error { return text.Steps(w, t) }
+
+// Shown is a trace prepared for a web page: its View as JSON, its SVG and its Story.
+type Shown = html.Shown
+
+// Show prepares the trace of a report. It returns nil if there is none.
+func Show(r *report.Report) (*Shown, error) { return html.Show(r) }
+
+// Wrap breaks text into lines of at most n columns.
+func Wrap(s string, n int) []string { return prose.Wrap(s, n) }
+
+// Harmless replaces the characters that a terminal would interpret.
+func Harmless(s string) string { return prose.Printable(s) }

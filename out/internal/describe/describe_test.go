@@ -1,0 +1,53 @@
+package describe
+
+import (
+	"testing"
+
+	"lockcheck/checker/report"
+)
+
+func TestPercent(t *testing.T) {
+	for _, row := range []struct {
+		n, of int
+		want  string
+	}{{0, 0, "0 %"}, {0, 10, "0.0 %"}, {1, 100000, "less than 0.1 %"}, {1, 3, "33.3 %"}, {2, 3, "66.7 %"}, {10, 10, "100.0 %"}} {
+		if got := percent(row.n, row.of); got != row.want {
+			t.Errorf("%d of %d: got %s, want %s", row.n, row.of, got, row.want)
+		}
+	}
+}
+
+// Both ends have labels, and no label crowds the last one.
+func TestTicks(t *testing.T) {
+	for n := 1; n < 70; n++ {
+		for every := 1; every <= 12; every++ {
+			at := Ticks(n, every)
+			last := len(at) - 1
+			if at[0] != 0 || at[last] != n-1 {
+				t.Fatalf("%d values, every %d: %v", n, every, at)
+			}
+			if last > 1 && at[last]-at[last-1] < every/2 {
+				t.Errorf("%d values, every %d: %v", n, every, at)
+			}
+		}
+	}
+}
+
+func TestTolerance(t *testing.T) {
+	one, three := 1, 3
+	for want, m := range map[string]*report.Margin{
+		"With these numbers you survive any single pause below 19.6 s (at most 1 per hold).":                         {Budget: &one, Per: "client", LastSafe: "19.601s", FirstUnsafe: "19.602s", Below: "19.6s"},
+		"With these numbers you survive any single pause below 19.6 s (at most 1 in a run).":                         {Budget: &one, LastSafe: "19.601s", FirstUnsafe: "19.602s", Below: "19.6s"},
+		"With these numbers you survive 3 pauses below 1m30s each (at most 3 in a run).":                             {Budget: &three, LastSafe: "1m30.001s", FirstUnsafe: "1m30.002s", Below: "1m30s"},
+		"With these numbers you survive any number of pauses, up to 24h.":                                            {LastSafe: "24h", End: "24h"},
+		"The length of a pause does not matter: it is unsafe even with max-pause 0s.":                                {Budget: &one, FirstUnsafe: "0s"},
+		"Pauses add up: they may repeat, so no bound on a single one is safe. --faults pause=1 checks a single one.": {LastSafe: "0s", FirstUnsafe: "1ms", Below: "0s", Adds: true},
+		"With these numbers you survive any number of pauses below 2 s each.":                                        {LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s"},
+		"": {Budget: &one, LastSafe: "1s", Limit: "the time was up"},
+	} {
+		m.Fault, m.Flag = "pause", "max-pause"
+		if got := Tolerance(m); got != want {
+			t.Errorf("got  %q\nwant %q", got, want)
+		}
+	}
+}

@@ -1,0 +1,44 @@
+package out
+
+import (
+	"io"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/graphviz"
+	"lockcheck/out/internal/mermaid"
+	"lockcheck/out/internal/shiviz"
+	"lockcheck/out/internal/svg"
+)
+
+// SVG draws the trace of q with one lane per party. If q is nil it draws the
+// trace that [Text] shows, as do the other functions that take a property.
+func SVG(w io.Writer, r *report.Report, q *checker.PropertyResult) error { return svg.Lanes(w, r, q) }
+
+// DotLanes draws a trace for Graphviz as a sequence diagram that fits a slide.
+func DotLanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
+	return graphviz.Lanes(w, r, q)
+}
+
+// DotTrace draws a trace for Graphviz as a path of states with their variables.
+func DotTrace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
+	return graphviz.Trace(w, r, q)
+}
+
+// DotStates draws a whole state graph for Graphviz.
+func DotStates(w io.Writer, r *report.Report, g *report.StateGraph) error {
+	return graphviz.States(w, r, g)
+}
+
+// DotFold draws a folded state graph for Graphviz.
+func DotFold(w io.Writer, r *report.Report, f *report.Fold) error { return graphviz.Folded(w, r, f) }
+
+// Mermaid writes a trace as a Mermaid sequence diagram.
+func Mermaid(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
+	return mermaid.Write(w, r, q)
+}
+
+// ShiViz writes a trace as a log with vector clocks.
+func ShiViz(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
+	return shiviz.Write(w, r, q)
+}
