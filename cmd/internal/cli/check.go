@@ -74,7 +74,9 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if o.quiet && o.format == "text" && len(reports) == 0 {
 		return nil
 	}
-	//VERDICT
+	if err := a.printVerdict(&o.display, r); err != nil {
+		return err
+	}
 	if err := o.addDetails(ctx, p, r, reports); err != nil {
 		return a.specError(p, err)
 	}

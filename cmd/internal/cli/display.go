@@ -4,78 +4,128 @@ import (
 	"slices"
 
 	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
 
+	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
-// document says how an answer is shown that is one text or file.
+// appearance holds the flags that control how text looks.
+type appearance struct {
+	colour    string
+	brief     bool
+	briefFlag *pflag.Flag // nil if the command has no brief form
+}
+
+func (s *appearance) addColourFlag(cmd *cobra.Command) {
+	s.colour = "auto"
+	choices := []string{"auto", "always", "never"}
+	cmd.Flags().Var(choiceValue{&s.colour, choices}, "color", "when to use colour")
+	fixedValues(cmd, "color", choices...)
+}
+
+func (s *appearance) addBriefFlag(cmd *cobra.Command) {
+	cmd.Flags().BoolVar(&s.brief, "brief", false, "fit the result on one screen (the default on a terminal; --brief=false for the long result)")
+	s.briefFlag = cmd.Flag("brief")
+}
+
+// textOptions resolves the flags for output to stdout or to a file.
+func (a *app) textOptions(s *appearance, stdout, full bool) out.TextOptions {
+	byDefault := s.briefFlag != nil && !s.briefFlag.Changed && stdout && a.env.OutTerminal
+	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Full: full}
+}
+
+// document holds the output flags of a command that writes one text or file.
 type document struct {
+	appearance
 	format string
 	output string
 	quiet  bool
-	colour string
 }
 
-// addFlags declares the flags; what is it that has a format?
-func (d *document) addFlags(cmd *cobra.Command, formats []string, what string) {
-	d.format, d.colour = "text", "auto"
+func (d *document) addFlags(cmd *cobra.Command, formats []string, formatUsage string) {
+	d.format = "text"
 	f := cmd.Flags()
-	f.Var(choiceValue{&d.format, formats}, "format", what)
+	f.Var(choiceValue{&d.format, formats}, "format", formatUsage)
 	f.StringVarP(&d.output, "output", "o", "", "write to `FILE` instead of stdout")
-	f.BoolVar(&d.quiet, "quiet", false, "no progress")
-	f.Var(choiceValue{&d.colour, []string{"auto", "always", "never"}}, "color", "when to use colour")
+	f.BoolVar(&d.quiet, "quiet", false, "print no progress")
+	d.addColourFlag(cmd)
 	fixedValues(cmd, "format", formats...)
-	fixedValues(cmd, "color", "auto", "always", "never")
 }
 
-// deliverAs writes an answer as its document says, to a file or to stdout.
-func deliverAs[T any](a *app, d *document, file *pending, forms []form[T], answer T, full bool) error {
-	return a.deliver(file, inForm(forms, d.format, answer, out.TextOptions{Colour: file == nil && a.colour(d.colour), Full: full}))
+// deliverAs writes a result in the selected format, to a file or to stdout.
+func deliverAs[T any](a *app, d *document, file *pending, forms []form[T], result T, full bool) error {
+	return a.deliver(file, inForm(forms, d.format, result, a.textOptions(&d.appearance, file == nil, full)))
 }
 
-// display says in which forms a result is shown, for the commands that show a
-// counterexample.
+// display holds the output flags of a command that shows a counterexample.
 type display struct {
+	appearance
 	format  string
 	reports []string
 	full    bool
 	stats   bool
 	quiet   bool
-	colour  string
+
+	verdictPrinted bool
 }
 
-// addFlags declares the flags; quiet says what --quiet leaves out.
-func (d *display) addFlags(cmd *cobra.Command, quiet string) {
-	d.format, d.colour = "text", "auto"
+func (d *display) addFlags(cmd *cobra.Command, quietUsage string) {
+	d.format = "text"
 	f := cmd.Flags()
-	f.Var(choiceValue{&d.format, namesOf(formats)}, "format", withChoices("of the result on stdout", namesOf(formats)))
+	f.Var(choiceValue{&d.format, namesOf(formats)}, "format", withChoices("format of the result on stdout", namesOf(formats)))
 	f.StringArrayVar(&d.reports, "report", nil, "also write the result as `FORMAT=FILE` (repeatable), in any of these formats")
-	f.BoolVar(&d.quiet, "quiet", false, quiet)
-	f.BoolVar(&d.full, "full", false, "show every step of the counterexample with all that it changed")
-	f.Var(choiceValue{&d.colour, []string{"auto", "always", "never"}}, "color", "when to use colour")
+	f.BoolVar(&d.quiet, "quiet", false, quietUsage)
+	d.addBriefFlag(cmd)
+	f.BoolVar(&d.full, "full", false, "list every step of the counterexample with all its changes")
+	d.addColourFlag(cmd)
 	fixedValues(cmd, "format", namesOf(formats)...)
-	fixedValues(cmd, "color", "auto", "always", "never")
 }
 
-// readByPeople are the formats that say what would help.
-var readByPeople = []string{"text", "svg", "html", "md"}
+// silent reports whether nothing goes to stdout. --quiet suppresses only text.
+func (d *display) silent() bool { return d.format == "text" && d.quiet }
 
-// forPeople reports whether someone will read the answer.
+// needs reports which optional parts of a result the selected formats show.
+func (d *display) needs(reports []reportFile) (repairs, branches bool) {
+	for _, f := range out.Formats() {
+		if f.Name == d.format && !d.silent() || slices.ContainsFunc(reports, func(r reportFile) bool { return r.format == f.Name }) {
+			repairs, branches = repairs || f.Repairs, branches || f.Branches
+		}
+	}
+	return repairs, branches
+}
+
 func (d *display) forPeople(reports []reportFile) bool {
-	read := func(f reportFile) bool { return slices.Contains(readByPeople, f.format) }
-	return slices.ContainsFunc(reports, read) || slices.Contains(readByPeople, d.format) && !(d.format == "text" && d.quiet)
+	repairs, _ := d.needs(reports)
+	return repairs
 }
 
-// in reports whether the result is written in a format.
 func (d *display) in(format string, reports []reportFile) bool {
 	return d.format == format || slices.ContainsFunc(reports, func(f reportFile) bool { return f.format == format })
 }
 
-// print writes the result to stdout. --quiet leaves the text out; who asks for
-// another format gets it.
-func (a *app) print(d *display, r *out.Report) error {
-	if d.format == "text" && d.quiet {
+func (a *app) resultOptions(d *display) out.TextOptions {
+	opt := a.textOptions(&d.appearance, true, d.full)
+	opt.Stats = d.stats
+	return opt
+}
+
+// printVerdict writes the first part of a text result. print writes the rest.
+func (a *app) printVerdict(d *display, r *report.Report) error {
+	if d.format != "text" || d.quiet {
 		return nil
 	}
-	return inForm(formats, d.format, r, out.TextOptions{Colour: a.colour(d.colour), Full: d.full, Stats: d.stats})(a.env.Out)
+	d.verdictPrinted = true
+	return out.TextVerdict(a.env.Out, r, a.resultOptions(d))
+}
+
+// print writes the result to stdout.
+func (a *app) print(d *display, r *report.Report) error {
+	switch {
+	case d.silent():
+		return nil
+	case d.verdictPrinted:
+		return out.TextDetails(a.env.Out, r, a.resultOptions(d))
+	}
+	return inForm(formats, d.format, r, a.resultOptions(d))(a.env.Out)
 }

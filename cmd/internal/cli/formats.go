@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker"
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
@@ -19,27 +19,20 @@ type form[T any] struct {
 	write func(w io.Writer, answer T, look out.TextOptions) error
 }
 
-// formats are all forms of a result.
-var formats = []form[*out.Report]{
-	{"text", out.Text},
-	{"json", plain(out.JSON)},
-	{"svg", drawn(out.SVG)},
-	{"html", plain(out.HTML)},
-	{"dot", drawn(out.DotTrace)},
-	{"mermaid", drawn(out.Mermaid)},
-	{"shiviz", drawn(out.ShiViz)},
-	{"md", plain(out.Markdown)},
-	{"itf", plain(out.ITF)},
+// formats are the formats of a check's result.
+var formats = resultFormats()
+
+func resultFormats() []form[*report.Report] {
+	var forms []form[*report.Report]
+	for _, f := range out.Formats() {
+		forms = append(forms, form[*report.Report]{f.Name, f.Write})
+	}
+	return forms
 }
 
 // plain is a form that looks the same everywhere.
 func plain[T any](write func(io.Writer, T) error) func(io.Writer, T, out.TextOptions) error {
 	return func(w io.Writer, answer T, _ out.TextOptions) error { return write(w, answer) }
-}
-
-// drawn is a picture of the property that the text explains.
-func drawn(draw func(io.Writer, *out.Report, *checker.PropertyResult) error) func(io.Writer, *out.Report, out.TextOptions) error {
-	return func(w io.Writer, r *out.Report, _ out.TextOptions) error { return draw(w, r, nil) }
 }
 
 // namesOf are the names of forms.
@@ -82,7 +75,7 @@ func openFiles(specs, names []string, answer *pending) (files []reportFile, err 
 			return files, fmt.Errorf("--report %s: want FORMAT=FILE, such as json=result.json", spec)
 		}
 		if !slices.Contains(names, name) {
-			return files, fmt.Errorf("--report: %w", verify.Unknown("format", name, names))
+			return files, fmt.Errorf("--report: %w", phrase.Unknown("format", name, names))
 		}
 		if seen[file] {
 			return files, fmt.Errorf("--report: two reports would be written to %s", file)

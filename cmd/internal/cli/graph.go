@@ -2,281 +2,194 @@ package cli
 
 import (
 	"bytes"
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os/exec"
-	"slices"
+	"path/filepath"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/stategraph"
 	"lockcheck/out"
 )
 
 // graphOptions are the flags of graph.
 type graphOptions struct {
-	question
-	limits
+	request
 	what   string
 	format string
 	output string
 	quiet  bool
 }
 
-// mostDrawn is the number of states beyond which a state graph is a black
-// square.
-const mostDrawn = 250
-
-// drawFunc writes a picture of a prepared question as dot text. file is where
-// the picture goes, to be given up when the program ends early; nil is stdout.
-type drawFunc func(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error
-
-// drawing is something to draw.
-type drawing struct {
-	what    string
-	formats []string
-	untimed string // what it leaves out under --timing bounded; "" if nothing
-	draw    drawFunc
-}
-
-// dotFormats are the formats that Graphviz knows.
-var dotFormats = []string{"dot", "svg", "png"}
-
-// drawings are what graph can draw, the usual one first.
-func (a *app) drawings() []drawing {
-	const clocks = "states without their clocks"
-	return []drawing{
-		{"lanes", []string{"svg"}, "", a.drawLanes},
-		{"trace", dotFormats, "", a.drawTrace},
-		{"states", dotFormats, clocks, drawStates},
-		{"phases", dotFormats, clocks, a.drawFolded("phases", byPhases, false)},
-		{"beliefs", dotFormats, clocks, a.drawFolded("beliefs", byBeliefs, false)},
-		{"depth", dotFormats, clocks, a.drawFolded("depth", byDepth, true)},
-	}
-}
+var (
+	graphViews      = []string{"lanes", "trace", "states", "phases", "beliefs", "depth"}
+	graphFormats    = []string{"dot", "svg", "png", "pdf"}
+	graphExtensions = map[string]string{".dot": "dot", ".gv": "dot", ".svg": "svg", ".png": "png", ".pdf": "pdf"}
+)
 
 func (a *app) graphCommand() *cobra.Command {
 	o := &graphOptions{what: "lanes"}
-	var whats []string
-	for _, d := range a.drawings() {
-		whats = append(whats, d.what)
-	}
 	cmd := &cobra.Command{
 		Use:   "graph PROTOCOL|FILE",
-		Short: "Draw a counterexample, or all states, one by one or folded",
-		Long: "graph draws the counterexample of the gravest violated property, as lanes of all\n" +
-			"parties (lanes) or as a path of states with the branches not taken (trace); with\n" +
-			"--cover a shortest run to a cover. Or the whole state graph of at most 250\n" +
-			"states (states). A larger one, of at most 300,000 states, it draws folded, one\n" +
-			"node for all states in which the clients are in the same phases (phases), the\n" +
-			"same clients believe and hold (beliefs), or that are as far from the start\n" +
-			"(depth). Nodes and edges have counts; states that violate an invariant and steps\n" +
-			"that fail are marked, deadlocks and liveness are not.\n" +
-			"Lanes are SVG and need no other program; svg and png of the others need\n" +
-			"Graphviz's `dot`.",
-		Example: "  lockcheck graph ttl --output race.svg\n" +
-			"  lockcheck graph ttl-fencing --cover \"a write is refused\" --output refusal.svg\n" +
-			"  lockcheck graph ttl --what phases --format svg --output phases.svg\n" +
-			"  lockcheck graph lease --what states --faults none --rounds 1",
+		Short: "Draw a counterexample or the state graph",
+		Long: `graph draws the counterexample of the most severe violation, or all states.
+
+  --what lanes    the counterexample in words, one lane per party (default)
+  --what trace    the counterexample with every variable and the steps not taken
+  --what states   all states, at most 250
+  --what phases   up to 300,000 states, grouped by the phases of the clients
+  --what beliefs  the same, grouped by who holds the lock and who believes so
+  --what depth    the same, grouped by distance from the start
+
+Without --format, the extension of the output file selects the format: .dot,
+.gv, .svg, .png or .pdf. Otherwise lanes are SVG and the rest is DOT.
+DOT, and lanes as SVG, need no other program; the others need Graphviz.`,
+		Example: `  lockcheck graph ttl -o race.png
+  lockcheck graph ttl --format dot | dot -Tpng > race.png
+  lockcheck graph ttl-fencing --cover "a write is refused" -o fenced.svg
+  lockcheck graph ttl --what phases -o phases.pdf`,
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runGraph(cmd, o, args[0]) },
 	}
-	o.question.addFlags(cmd)
-	o.limits.addFlags(cmd)
+	o.addModelFlags(cmd)
+	o.addLimitFlags(cmd)
 	f := cmd.Flags()
-	f.Var(choiceValue{&o.what, whats}, "what", withChoices("what to draw", whats))
-	f.StringVar(&o.Cover, "cover", "", "draw a shortest run that reaches the cover `NAME`, such as \"two believers\"")
-	f.Var(choiceValue{&o.format, dotFormats}, "format", "of the picture (default svg for lanes, else dot)")
+	f.Var(choiceValue{&o.what, graphViews}, "what", withChoices("what to draw", graphViews))
+	f.StringVar(&o.Cover, "cover", "", "draw a shortest trace that reaches the cover `NAME`, such as \"two believers\"")
+	f.Var(choiceValue{&o.format, graphFormats}, "format", "picture format (default: from the extension of --output)")
 	f.StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
-	f.BoolVar(&o.quiet, "quiet", false, "no progress")
-	fixedValues(cmd, "what", whats...)
-	fixedValues(cmd, "format", dotFormats...)
+	f.BoolVar(&o.quiet, "quiet", false, "print no progress or warnings")
+	fixedValues(cmd, "what", graphViews...)
+	fixedValues(cmd, "format", graphFormats...)
 	return cmd
 }
 
-func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
-	all := a.drawings()
-	d := all[slices.IndexFunc(all, func(d drawing) bool { return d.what == o.what })]
-	if o.format == "" {
-		o.format = d.formats[0]
+// builtinSVG reports whether the picture is the SVG that needs no Graphviz.
+func (o *graphOptions) builtinSVG() bool { return o.what == "lanes" && o.format == "svg" }
+
+func (o *graphOptions) needsGraphviz() bool { return o.format != "dot" && !o.builtinSVG() }
+
+func (o *graphOptions) drawsTrace() bool { return o.what == "lanes" || o.what == "trace" }
+
+// validate selects the format and rejects what cannot be drawn, before any search.
+func (o *graphOptions) validate(terminal bool) error {
+	fallback := "dot"
+	if o.what == "lanes" {
+		fallback = "svg"
 	}
-	if o.Cover != "" && d.untimed != "" {
+	o.format = cmp.Or(o.format, graphExtensions[strings.ToLower(filepath.Ext(o.output))], fallback)
+	switch {
+	case (o.format == "png" || o.format == "pdf") && o.output == "" && terminal:
+		return fmt.Errorf("cannot write a %s to a terminal; name a file with --output", o.format)
+	case o.drawsTrace():
+	case o.Cover != "":
 		return fmt.Errorf("--what %s draws all states, not a run to a cover; leave --cover out", o.what)
-	}
-	if d.untimed != "" && (o.MaxStates > 0 || o.MaxDepth != nil || o.Timeout > 0) {
+	case o.MaxStates > 0 || o.MaxDepth != nil || o.Timeout > 0:
 		return fmt.Errorf("--what %s draws all states or none; leave --max-states, --max-depth and --timeout out", o.what)
+	case o.Timed:
+		return fmt.Errorf("--what %s draws states without their clocks; leave --timing bounded out", o.what)
 	}
-	if !slices.Contains(d.formats, o.format) {
-		return fmt.Errorf("--what %s is drawn as %s, not as %s", o.what, orWords(d.formats), o.format)
+	if _, err := exec.LookPath("dot"); err != nil && o.needsGraphviz() {
+		return fmt.Errorf("--format %s needs Graphviz, and there is no `dot` on the PATH; install graphviz, or use --format dot", o.format)
 	}
-	if o.format == "png" && o.output == "" && a.env.OutTerminal {
-		return errors.New("a png is no text for a terminal; name a file with --output")
-	}
-	drawer, err := findDrawer(d, o.format)
-	if err != nil {
-		return err
-	}
-	if err := refuseInBounded(&o.question.Question, &o.limits); err != nil {
-		return err
-	}
-	if d.untimed != "" && o.Timing == "bounded" {
-		return fmt.Errorf("--what %s draws %s; leave --timing bounded out", o.what, d.untimed)
-	}
-	t, err := a.resolve(name)
-	if err != nil {
-		return err
-	}
-	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
-	if err != nil {
-		return err
-	}
-	var file *pending
-	if o.output != "" {
-		if file, err = create(o.output); err != nil {
-			return err
-		}
-		defer file.discard()
-	}
-	var text bytes.Buffer
-	if err := d.draw(&text, p, o, file); err != nil {
-		return err
-	}
-	picture, err := drawer(text.Bytes())
-	if err != nil {
-		return err
-	}
-	if file == nil {
-		_, err := a.env.Out.Write(picture)
-		return err
-	}
-	if _, err := file.Write(picture); err != nil {
-		return err
-	}
-	return file.commit()
+	return nil
 }
 
-// drawLanes draws a run as lanes.
-func (a *app) drawLanes(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error {
-	return a.drawRun(p, o, file, func(r *out.Report, q *checker.PropertyResult) error { return out.SVG(w, r, q) })
-}
-
-// drawTrace draws a run as a path of states.
-func (a *app) drawTrace(w io.Writer, p *verify.Prepared, o *graphOptions, file *pending) error {
-	return a.drawRun(p, o, file, func(r *out.Report, q *checker.PropertyResult) error {
-		if err := p.WithBranches(r, q.Trace); err != nil {
-			return err
-		}
-		return out.DotTrace(w, r, q)
-	})
-}
-
-// drawRun looks for a counterexample, or for a run to a cover, and draws it.
-func (a *app) drawRun(p *verify.Prepared, o *graphOptions, file *pending, draw func(*out.Report, *checker.PropertyResult) error) error {
-	ctx, release := a.interruptible(stoppingWithAnswer, func() {
-		if file != nil {
-			file.discard()
-		}
-	})
-	defer release()
-	show, done := a.reporter(o.quiet)
-	res, err := a.check(ctx, p, &o.question.Question, &o.limits, show)
-	done()
+func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
+	if err := o.validate(a.env.OutTerminal); err != nil {
+		return err
+	}
+	o.Quick = len(o.Properties)+len(o.Invariants) == 0
+	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {
+		return err
+	}
+	ctx, file, end, err := a.begin(o.output)
+	if err != nil {
+		return err
+	}
+	defer end()
+	picture := &bytes.Buffer{}
+	if err := o.draw(ctx, picture, p); err != nil {
 		return a.specError(p, err)
 	}
-	r := p.Report()
-	r.Result = res
-	q := verify.FirstViolated(res)
+	if o.needsGraphviz() {
+		if picture, err = runGraphviz(picture, o.format); err != nil {
+			return err
+		}
+	}
+	return a.deliver(file, func(w io.Writer) error {
+		_, err := picture.WriteTo(w)
+		return err
+	})
+}
+
+// draw writes DOT, or the built-in SVG.
+func (o *graphOptions) draw(ctx context.Context, w io.Writer, p *verify.Plan) error {
 	switch {
-	case q == nil && o.Cover != "" && res.Verdict == checker.Safe:
+	case o.drawsTrace():
+		return o.drawTrace(ctx, w, p)
+	case o.what == "states":
+		g, err := stategraph.Whole(p)
+		if err != nil {
+			return err
+		}
+		return out.DotStates(w, p.Report(), g)
+	}
+	f, err := stategraph.Fold(ctx, p, o.what)
+	if err != nil {
+		return err
+	}
+	return out.DotFold(w, p.Report(), f)
+}
+
+// drawTrace draws a counterexample, or a trace that reaches the cover.
+func (o *graphOptions) drawTrace(ctx context.Context, w io.Writer, p *verify.Plan) error {
+	r, err := p.Check(ctx)
+	if err != nil {
+		return err
+	}
+	q, res := r.Violation(), r.Result
+	switch {
+	case q == nil && o.Cover != "" && (res.Limit == nil || res.Limit.Kind == checker.LimitCovers):
 		return fmt.Errorf("%s never reaches %q", p.Target.Name, o.Cover)
 	case q == nil && o.Cover != "":
-		return fmt.Errorf("%s has not reached %q before a limit: %s", p.Target.Name, o.Cover, out.LimitText(res.Limit))
+		return fmt.Errorf("%s has not reached %q before a limit: %s", p.Target.Name, o.Cover, report.LimitText(res.Limit))
 	case q == nil:
 		return fmt.Errorf("%s is %s: there is no counterexample to draw; --cover draws a run to a cover, --what phases all states",
 			p.Target.Name, strings.ToUpper(res.Verdict.String()))
 	case q.Name == o.Cover:
-		q.Kind = out.Cover
-	case o.what == "lanes":
-		if err := a.withCounterfactual(ctx, p, o, r, res); err != nil {
-			return err
-		}
+		q.Kind = report.Cover
 	}
-	return draw(r, q)
-}
-
-// withCounterfactual finds what becomes of the counterexample under a repair.
-func (a *app) withCounterfactual(ctx context.Context, p *verify.Prepared, o *graphOptions, r *out.Report, res *checker.Result) (err error) {
-	c := verify.Choices{Question: &o.question.Question, Params: p.Settings.Params}
-	if r.Remedies, err = p.Remedies(ctx, a, c, res); err != nil {
+	draw := out.DotLanes
+	switch {
+	case o.what == "trace":
+		draw, err = out.DotTrace, p.AddBranches(r)
+	case o.builtinSVG() && o.Cover == "":
+		draw, err = out.SVG, p.AddRepairs(ctx, r)
+	case o.builtinSVG():
+		draw = out.SVG
+	}
+	if err != nil {
 		return err
 	}
-	r.Counterfactual, err = p.Counterfactual(c, r.Remedies, verify.FirstViolated(res))
-	return err
+	return draw(w, r, q)
 }
 
-// drawStates draws the whole state graph.
-func drawStates(w io.Writer, p *verify.Prepared, _ *graphOptions, _ *pending) error {
-	g, ok := naive.Explore(p.Model, naive.Options{Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties}, mostDrawn)
-	if !ok {
-		return fmt.Errorf("%s has more than %d states, too many to draw\n%s", p.Target.Name, mostDrawn, shrink(p, "states"))
+// runGraphviz converts DOT to a picture.
+func runGraphviz(source io.Reader, format string) (*bytes.Buffer, error) {
+	var picture, stderr bytes.Buffer
+	cmd := exec.Command("dot", "-T"+format)
+	cmd.Stdin, cmd.Stdout, cmd.Stderr = source, &picture, &stderr
+	if err := cmd.Run(); err != nil {
+		return nil, fmt.Errorf("dot: %w: %s", err, strings.TrimSpace(stderr.String()))
 	}
-	sg := &out.StateGraph{}
-	for _, s := range g.States {
-		sg.States = append(sg.States, out.GraphState{State: checker.StateOf(s.State), Depth: s.Level, Start: s.Start, Violates: s.Violates})
-	}
-	for _, e := range g.Edges {
-		sg.Edges = append(sg.Edges, out.GraphEdge{From: e.From, To: e.To, Step: checker.StepOf(&e.Step)})
-	}
-	r := p.Report()
-	r.Result = &checker.Result{}
-	return out.DotStates(w, r, sg)
-}
-
-// shrink names the ways to a smaller picture that this question leaves open.
-func shrink(p *verify.Prepared, what string) string {
-	ways := []string{"--what trace draws the counterexample alone"}
-	if what == "states" {
-		ways = append(ways, "--what phases, beliefs or depth draws like states as one")
-	}
-	if len(p.Settings.Faults) > 0 {
-		ways = append(ways, "--faults none, or few kinds: --faults "+p.Settings.Faults[0].Kind)
-	}
-	for _, flag := range []string{"clients", "nodes", "rounds", "writes"} {
-		if v, ok := p.Settings.Params[flag]; ok && v != "1" {
-			ways = append(ways, "--"+flag+" 1")
-		}
-	}
-	if !p.Symmetry {
-		ways = append(ways, "--symmetry on")
-	}
-	if !p.Ranks {
-		ways = append(ways, "--ranks on")
-	}
-	return "smaller: " + strings.Join(ways, "; ")
-}
-
-// findDrawer returns what turns the text of a drawing into a picture.
-func findDrawer(d drawing, format string) (func([]byte) ([]byte, error), error) {
-	if format == d.formats[0] {
-		return func(text []byte) ([]byte, error) { return text, nil }, nil
-	}
-	program, err := exec.LookPath("dot")
-	if err != nil {
-		return nil, fmt.Errorf("--format %s needs Graphviz, and there is no `dot` on the PATH; install graphviz, or use --format dot", format)
-	}
-	return func(text []byte) ([]byte, error) {
-		var picture, trouble bytes.Buffer
-		c := exec.Command(program, "-T"+format)
-		c.Stdin, c.Stdout, c.Stderr = bytes.NewReader(text), &picture, &trouble
-		if err := c.Run(); err != nil {
-			return nil, fmt.Errorf("dot: %w: %s", err, strings.TrimSpace(trouble.String()))
-		}
-		return picture.Bytes(), nil
-	}, nil
+	return &picture, nil
 }

@@ -36,15 +36,17 @@ const (
 )
 
 // lifeline is the look of a lane between two steps.
-type lifeline struct{ meaning, colour, style, width string }
+type lifeline struct {
+	meaning, colour, style string
+	width                  float64 // in points
+}
 
 var (
-	idleLine    = lifeline{"", faint, "solid", "1.5"}
-	stoppedLine = lifeline{"is stopped", "#f59e0b", "dashed", "4"}
-	markLines   = map[string]lifeline{
-		scene.Owns:  {scene.MarkText[scene.Owns], "#93c5fd", "solid", "4"},
-		scene.Holds: {scene.MarkText[scene.Holds], blue, "solid", "6"},
-		scene.Stale: {scene.MarkText[scene.Stale], red, "solid", "9"},
+	idleLine  = lifeline{"", faint, "solid", 2}
+	markLines = map[string]lifeline{
+		scene.Owns:  {scene.MarkText[scene.Owns], "#93c5fd", "solid", 4},
+		scene.Holds: {scene.MarkText[scene.Holds], blue, "solid", 6},
+		scene.Stale: {scene.MarkText[scene.Stale], red, "solid", 8},
 	}
 )
 
@@ -117,12 +119,12 @@ func (d *sequence) cardColumns() int { return min(slideColumns/len(d.Parties), 6
 func (d *sequence) addHeadings() {
 	row := d.addRow()
 	for lane, p := range d.Parties {
-		heading, width := d.Heading(p), 0.8
+		heading, width := d.Heading(p), 1.1
 		if p.Kind == scene.Client && slices.Contains(d.Belief.Clients, p.Name) {
 			heading = "client " + heading
 		}
 		if d.cards {
-			width = float64(d.cardColumns())*0.08 + 0.4
+			width = float64(d.cardColumns())*0.1 + 0.2
 		}
 		box(row[lane], "<B>"+escape(prose.Truncate(heading, 24))+"</B>", "white", ink, ink)
 		row[lane].Attrs("width", fmt.Sprintf("%.1f", width), "height", "0.36")
@@ -140,7 +142,10 @@ func (d *sequence) addStep(step *scene.Step, previous int) {
 			continue
 		}
 		l := d.lifeline(lane, previous)
-		e.Attrs("dir", "none", "headclip", "false", "tailclip", "false", "color", l.colour, "style", l.style, "penwidth", l.width)
+		e.Attrs("dir", "none", "headclip", "false", "tailclip", "false", "color", l.colour, "style", l.style, "penwidth", fmt.Sprint(l.width))
+		if lane != step.Lane && l.style == "solid" { // dot leaves a gap where two edges meet
+			row[lane].Attrs("style", "filled", "fillcolor", l.colour, "fixedsize", "true", "width", fmt.Sprintf("%.3f", l.width/72), "height", "0.06")
+		}
 		if l != idleLine && !slices.Contains(d.legend, l) {
 			d.legend = append(d.legend, l)
 		}
@@ -166,14 +171,12 @@ func (d *sequence) addStep(step *scene.Step, previous int) {
 	}
 	box(n, fmt.Sprintf("<B>%d</B>", step.Index), text, border, fill)
 	row[len(d.Parties)].Attrs("shape", "plain", "fontname", "Helvetica", "fontsize", "14", "fontcolor", text, "label", dot.HTML(
-		`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="560" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="`+fill+`">`+d.words(step, 80)+"</TD></TR></TABLE>"))
+		`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="480" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="`+fill+`">`+d.words(step, 62)+"</TD></TR></TABLE>"))
 }
 
 func (d *sequence) lifeline(lane, after int) lifeline {
 	if note := scene.NoteAfter(d.Pauses, lane, after); note != "" {
-		l := stoppedLine
-		l.meaning = note
-		return l
+		return lifeline{note, "#f59e0b", "dashed", 4}
 	}
 	return cmp.Or(markLines[scene.NoteAfter(d.Beliefs, lane, after)], idleLine)
 }
@@ -182,8 +185,8 @@ func (d *sequence) lifeline(lane, after int) lifeline {
 // a fault or the outcome.
 func (d *sequence) words(step *scene.Step, columns int) string {
 	text := scene.Caption(step.Step)
-	if step.Token != "" && !strings.Contains(text, "token "+step.Token) {
-		text += " (token " + step.Token + ")"
+	if step.Token != "" && !strings.Contains(text, "token") {
+		text += ", token " + step.Token
 	}
 	if step.Time != "" {
 		text = "at " + step.Time + ": " + text
@@ -195,10 +198,23 @@ func (d *sequence) words(step *scene.Step, columns int) string {
 	if step.Final {
 		lines = append(lines, "<B>"+d.Outcome+"</B>")
 	}
-	for _, l := range prose.WrapAtMost(fmt.Sprintf("%d. %s", step.Index, text), columns, 4) {
+	for _, l := range balance(fmt.Sprintf("%d. %s", step.Index, text), columns) {
 		lines = append(lines, escape(l))
 	}
 	return strings.Join(lines, "<BR/>")
+}
+
+// balance wraps text into a few lines of similar length.
+func balance(text string, columns int) []string {
+	const maxLines, minColumns = 4, 20
+	n := len(prose.Wrap(text, columns))
+	for n <= maxLines && columns > minColumns {
+		if narrower := prose.Wrap(text, columns-1); len(narrower) > n || strings.Join(narrower, " ") != text {
+			break
+		}
+		columns--
+	}
+	return prose.WrapAtMost(text, columns, maxLines)
 }
 
 // addMessages draws the messages of which both ends are shown.
@@ -249,7 +265,7 @@ func (d *sequence) title(r *report.Report, q *checker.PropertyResult, shown int)
 	if len(d.legend) > 0 {
 		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
 		for _, l := range d.legend {
-			fmt.Fprintf(&b, `<TD BGCOLOR="%s" FIXEDSIZE="TRUE" WIDTH="%s" HEIGHT="14" ALIGN="RIGHT"></TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">%s</FONT></TD>`, l.colour, l.width, l.meaning)
+			fmt.Fprintf(&b, `<TD ALIGN="RIGHT"><FONT COLOR="%s">&#9632;</FONT></TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">%s</FONT></TD>`, l.colour, l.meaning)
 		}
 		b.WriteString("</TR></TABLE></TD></TR>")
 	}

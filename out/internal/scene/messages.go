@@ -39,6 +39,9 @@ func (s *Scene) addMessages() {
 		if m.Source == m.Target || m.Source < 0 || m.Target < 0 || s.serves(m.Source) && s.serves(m.Target) {
 			continue
 		}
+		if s.Parties[to.Lane].Kind == Storage && from.Token != "" {
+			to.Token = from.Token // the client may have a newer one by now
+		}
 		m.Late = s.delayed(f)
 		// Of two steps of one party, the later one is the sender.
 		s.Messages = slices.DeleteFunc(s.Messages, func(o Message) bool { return o.To == m.To && o.Source == m.Source })

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -53,6 +54,7 @@ func nodesOf(t *checker.Trace, owners report.Owners) []string {
 			nodes = append(nodes, at[0])
 		}
 	}
+	slices.SortFunc(nodes, func(a, b string) int { return cmp.Or(len(a)-len(b), cmp.Compare(a, b)) })
 	return nodes
 }
 

@@ -1,4 +1,4 @@
-package cli
+package stategraph
 
 import (
 	"fmt"
@@ -12,22 +12,22 @@ import (
 	"lockcheck/model/vm"
 )
 
-// leaf is a simple variable of a model.
+// leaf is a scalar variable of a model.
 type leaf struct {
 	name    string // without indices: "at.phase"
 	typ     *murphi.Type
 	history bool
+	role    string
 	index   []element
 }
 
-// element is a value of an index.
+// element is an array index.
 type element struct {
 	typ *murphi.Type
 	n   int64
 }
 
-// leavesOf lists the simple variables in the order in which a packed state is
-// decoded.
+// leavesOf lists the scalar variables in the order of a decoded state.
 func leavesOf(m *murphi.Model) []leaf {
 	var all []leaf
 	var add func(l leaf, t *murphi.Type)
@@ -35,12 +35,12 @@ func leavesOf(m *murphi.Model) []leaf {
 		switch t.Kind {
 		case murphi.Record:
 			for _, f := range t.Fields {
-				add(leaf{l.name + "." + f.Name, nil, l.history || f.History, l.index}, f.Type)
+				add(leaf{l.name + "." + f.Name, nil, l.history || f.History, f.Role, l.index}, f.Type)
 			}
 		case murphi.Array:
 			lo, hi := t.Index.Bounds()
 			for n := lo; n <= hi; n++ {
-				add(leaf{l.name, nil, l.history, append(slices.Clone(l.index), element{t.Index, n})}, t.Elem)
+				add(leaf{l.name, nil, l.history, l.role, append(slices.Clone(l.index), element{t.Index, n})}, t.Elem)
 			}
 		default:
 			l.typ = t
@@ -48,13 +48,13 @@ func leavesOf(m *murphi.Model) []leaf {
 		}
 	}
 	for _, v := range m.Vars {
-		add(leaf{name: v.Name, history: v.History}, v.Type)
+		add(leaf{name: v.Name, history: v.History, role: v.Role}, v.Type)
 	}
 	return all
 }
 
-// clientType is the type of those who act: of the observe functions' argument,
-// else of the rules' actors; nil if there is none.
+// clientType returns the argument type of believes, or else the type of the
+// rules' actors, or nil.
 func clientType(m *murphi.Model) *murphi.Type {
 	for _, f := range m.Funcs {
 		if f.Observe && f.Name == "believes" && len(f.Params) > 0 {
@@ -69,8 +69,7 @@ func clientType(m *murphi.Model) *murphi.Type {
 	return nil
 }
 
-// client is the value of type t by which a variable is indexed; false if there
-// is none.
+// client returns the variable's index of type t, if it has one.
 func (l *leaf) client(t *murphi.Type) (int64, bool) {
 	for _, e := range l.index {
 		if e.typ == t {
@@ -80,8 +79,8 @@ func (l *leaf) client(t *murphi.Type) (int64, bool) {
 	return 0, false
 }
 
-// phasesOf chooses the variables that say where a client is: those whose field
-// is called phase, else all of enum types but what only history knows.
+// phasesOf selects the per-client enums with the role "phase", or all of them if
+// none has it. History variables do not count.
 func phasesOf(leaves []leaf, client *murphi.Type) []int {
 	var phases, others []int
 	for i := range leaves {
@@ -90,7 +89,7 @@ func phasesOf(leaves []leaf, client *murphi.Type) []int {
 			continue
 		}
 		others = append(others, i)
-		if l.name == "phase" || strings.HasSuffix(l.name, ".phase") {
+		if l.role == "phase" {
 			phases = append(phases, i)
 		}
 	}
@@ -100,8 +99,8 @@ func phasesOf(leaves []leaf, client *murphi.Type) []int {
 	return others
 }
 
-// byPhases folds by where the clients are.
-func byPhases(p *verify.Prepared, program *vm.Program) (func(*checker.Space, int) appearance, error) {
+// byPhases labels a state by the phase of each client.
+func byPhases(p *verify.Plan, program *vm.Program) (labeller, error) {
 	leaves, client := leavesOf(p.Model), clientType(p.Model)
 	chosen := phasesOf(leaves, client)
 	if client == nil || len(chosen) == 0 {
@@ -111,8 +110,8 @@ func byPhases(p *verify.Prepared, program *vm.Program) (func(*checker.Space, int
 	for _, i := range chosen {
 		plain = plain && leaves[i].name == leaves[chosen[0]].name && len(leaves[i].index) == 1
 	}
-	nameless, observer := slices.Contains(program.PermTypes(), client), naive.NewObserver(p.Model, p.Ranks)
-	return func(s *checker.Space, i int) appearance {
+	symmetric, observer := slices.Contains(program.PermTypes(), client), naive.NewObserver(p.Model, p.Ranks)
+	return func(s *checker.Space, i int) label {
 		values := program.Decode(s.State(i))
 		phases := map[int64][]string{}
 		for _, at := range chosen {
@@ -126,11 +125,11 @@ func byPhases(p *verify.Prepared, program *vm.Program) (func(*checker.Space, int
 			c, _ := l.client(client)
 			phases[c] = append(phases[c], text)
 		}
-		return appearance{lines: phaseLines(observer, client, phases, nameless)}
+		return label{lines: phaseLines(observer, client, phases, symmetric)}
 	}, nil
 }
 
-// without names a variable without the client that it is about.
+// without returns the variable's path without its client index.
 func (l *leaf) without(o *naive.Observer, client *murphi.Type) string {
 	text := l.name
 	for _, e := range l.index {
@@ -141,18 +140,19 @@ func (l *leaf) without(o *naive.Observer, client *murphi.Type) string {
 	return text
 }
 
-// phaseLines says where every client is; without names, how many are where.
-func phaseLines(o *naive.Observer, client *murphi.Type, phases map[int64][]string, nameless bool) []string {
+// phaseLines lists each client's phase, or counts the clients in each phase if
+// they are symmetric.
+func phaseLines(o *naive.Observer, client *murphi.Type, phases map[int64][]string, symmetric bool) []string {
 	lo, hi := client.Bounds()
 	var lines []string
 	for c := lo; c <= hi; c++ {
 		text := strings.Join(phases[c], ", ")
-		if !nameless {
+		if !symmetric {
 			text = o.Name(client, c) + ": " + text
 		}
 		lines = append(lines, text)
 	}
-	if !nameless {
+	if !symmetric {
 		return lines
 	}
 	slices.Sort(lines)

@@ -1,0 +1,85 @@
+package stategraph
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/naive"
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+	"lockcheck/model/vm"
+)
+
+// byBeliefs labels a state by who holds the lock and who believes so.
+func byBeliefs(p *verify.Plan, program *vm.Program) (labeller, error) {
+	var client *murphi.Type
+	known := map[string]bool{}
+	for _, f := range p.Model.Funcs {
+		if f.Observe && (f.Name == "believes" || f.Name == "holds") && len(f.Params) > 0 {
+			client, known[f.Name] = f.Params[0].Type, true
+		}
+	}
+	if len(known) < 2 {
+		return nil, fmt.Errorf("%s does not say who believes and who holds (observe functions believes and holds); --what depth draws any model", p.Target.Name)
+	}
+	observer, symmetric := naive.NewObserver(p.Model, p.Ranks, "believes", "holds"), slices.Contains(program.PermTypes(), client)
+	return func(s *checker.Space, i int) label {
+		for j, v := range program.Decode(s.State(i)) {
+			observer.Set(j, v.N, v.Defined)
+		}
+		return beliefsOf(observer.Observe(), symmetric)
+	}, nil
+}
+
+// beliefsOf names the holders and believers, or counts them if clients are
+// symmetric.
+func beliefsOf(all []naive.Observation, symmetric bool) label {
+	believes, holds := map[string]bool{}, map[string]bool{}
+	var clients []string
+	for _, o := range all {
+		switch o.Func {
+		case "believes":
+			clients = append(clients, o.Arg)
+			believes[o.Arg] = o.Value == "true"
+		case "holds":
+			holds[o.Arg] = o.Value == "true"
+		}
+	}
+	var holding, owning, stale []string
+	for _, c := range clients {
+		switch {
+		case believes[c] && holds[c]:
+			holding = append(holding, c)
+		case holds[c]:
+			owning = append(owning, c)
+		case believes[c]:
+			stale = append(stale, c)
+		}
+	}
+	say := func(names []string, one, many string) string {
+		words := one
+		if len(names) > 1 {
+			words = many
+		}
+		if symmetric {
+			return fmt.Sprintf("%d %s", len(names), words)
+		}
+		return strings.Join(names, ", ") + " " + words
+	}
+	var a label
+	if len(holding) > 0 {
+		a.lines = append(a.lines, say(holding, "holds the lock", "hold the lock"))
+	}
+	if len(owning) > 0 {
+		a.lines = append(a.lines, say(owning, "is the owner", "are owners"))
+	}
+	if len(stale) > 0 {
+		a.alarming = append(a.alarming, say(stale, "believes, does not hold", "believe, do not hold"))
+	}
+	if a.lines == nil && a.alarming == nil {
+		a.lines = []string{"nobody believes or holds"}
+	}
+	return a
+}
