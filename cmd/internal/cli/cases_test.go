@@ -1,108 +1,94 @@
 package cli
 
 import (
+	"fmt"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 )
 
-const (
-	casesFile = "../../../specs/cases.md"
-	allCases  = 78
-	mostLeft  = 20 // more may not be left out
+var (
+	caseIDs     = regexp.MustCompile(`(?m)^(?:###|-) ([CD]\d+(?:, [CD]\d+)*): `)
+	caseCommand = regexp.MustCompile(`(?m)^# (?:(?:fix|misses it): (SAFE)|(?:bug|not a fix): (UNSAFE)(?: via (.+))?)\nlockcheck check (.+)$`)
 )
 
-// TestCases holds specs/cases.md to its word: every case is mapped or listed
-// with what it lacks, and every command gives the answer that stands above it,
-// by a trace that shows the named rules in their order. Run it with -update to
-// fill in steps and states, never verdicts. Commands with very many states
-// wait for the tests with the tag ci.
-func TestCases(t *testing.T) {
-	text, err := os.ReadFile(casesFile)
-	if err != nil {
-		t.Fatal(err)
-	}
-	cases, missing, err := parseCases(string(text))
-	if err != nil {
-		t.Fatal(err)
-	}
-	seen := map[int]int{}
-	lines := strings.Split(string(text), "\n")
-	mapped := 0
-	for _, c := range cases {
-		labels := map[string]bool{}
-		mapped += len(c.numbers)
-		for _, n := range c.numbers {
-			seen[n]++
-		}
-		for _, k := range c.checks {
-			labels[k.label] = true
-			if !due(int64(k.states)) && !*update {
-				continue
-			}
-			t.Run(strings.TrimPrefix(k.command, "lockcheck check "), func(t *testing.T) {
-				got := checkCase(t, k)
-				if *update {
-					lines[k.line] = got.answerLine()
-				} else if got.answerLine() != k.answerLine() {
-					t.Errorf("cases.md:%d says\n%s\nand it is\n%s", k.line+1, k.answerLine(), got.answerLine())
-				}
-			})
-		}
-		if len(c.text) == 0 || !labels["broken"] || !labels["repaired"] {
-			t.Errorf("cases.md:%d: a case needs words, a broken and a repaired form", c.line+1)
-		}
-	}
-	for n := range missing {
-		seen[n]++
-	}
-	for n := 1; n <= allCases; n++ {
-		if seen[n] != 1 {
-			t.Errorf("C%d stands %d times in cases.md, want once", n, seen[n])
-		}
-	}
-	if len(seen) > allCases {
-		t.Errorf("cases.md has numbers beyond C%d", allCases)
-	}
-	t.Logf("%d of %d cases are mapped", mapped, allCases)
-	if len(missing) > mostLeft {
-		t.Errorf("%d cases are not mapped, more than %d", len(missing), mostLeft)
-	}
-	if *update {
-		if err := os.WriteFile(casesFile, []byte(strings.Join(lines, "\n")), 0o644); err != nil {
-			t.Fatal(err)
-		}
-	}
-}
-
-// checkCase runs a command and returns it with the answer that it gave.
-func checkCase(t *testing.T, k caseCheck) caseCheck {
+func readManualPage(t *testing.T, name string) string {
 	t.Helper()
-	v := verdictOf(t, strings.Fields(k.command)[2:]...)
-	if strings.ToUpper(v.Verdict) != k.verdict {
-		t.Fatalf("cases.md:%d: %s, and it is %s", k.line+1, k.verdict, strings.ToUpper(v.Verdict))
+	text, err := os.ReadFile("../../../docs/" + name)
+	if err != nil {
+		t.Fatal(err)
 	}
-	if !slices.Equal(v.violated(), k.violated) {
-		t.Fatalf("cases.md:%d: violated %q, and it is %q", k.line+1, k.violated, v.violated())
-	}
-	k.states = v.States
-	if k.verdict == "UNSAFE" {
-		k.steps = v.length(k.violated[0])
-		rest := v.rules(k.violated[0])
-		all := strings.Join(rest, ", ")
-		for _, rule := range k.rules {
-			i := slices.Index(rest, rule)
-			if i < 0 {
-				t.Fatalf("cases.md:%d: not shown in this order: %s\nthe trace: %s", k.line+1, strings.Join(k.rules, ", "), all)
-			}
-			rest = rest[i+1:]
-		}
-	}
-	return k
+	return string(text)
 }
 
-// rules are the rules of a violated property's trace.
+// sampled reports whether the i-th of many similar checks runs. All do under
+// the tags ci and exhaustive.
+func sampled(i int) bool {
+	if testing.Short() {
+		return i == 0
+	}
+	return i%catalogueStride == 0
+}
+
+// TestRealBugs runs the commands of docs/real-bugs.md.
+func TestRealBugs(t *testing.T) {
+	for i, m := range caseCommand.FindAllStringSubmatch(readManualPage(t, "real-bugs.md"), -1) {
+		if !sampled(i) {
+			continue
+		}
+		want, via, args := m[1]+m[2], m[3], m[4]
+		t.Run(args, func(t *testing.T) {
+			v := verdictOf(t, strings.Fields(args+" --first")...)
+			if !strings.EqualFold(v.Verdict, want) || slices.Contains(v.violated(), "no-run-time-error") {
+				t.Fatalf("got %s %q, want %s", v.Verdict, v.violated(), want)
+			}
+			if via == "" {
+				return
+			}
+			trace := v.rules(v.violated()[0])
+			rest := trace
+			for rule := range strings.SplitSeq(via, ", ") {
+				at := slices.Index(rest, rule)
+				if at < 0 {
+					t.Fatalf("trace %v does not go via %s", trace, via)
+				}
+				rest = rest[at+1:]
+			}
+		})
+	}
+}
+
+// TestRealBugsAreComplete checks that every case appears once, has a bug and a
+// fix, and has no command that TestRealBugs would overlook.
+func TestRealBugsAreComplete(t *testing.T) {
+	page := readManualPage(t, "real-bugs.md")
+	for _, section := range strings.Split(page, "\n### ")[1:] {
+		title, _, _ := strings.Cut(section, "\n")
+		if !strings.Contains(section, "\n# bug: ") || !strings.Contains(section, "\n# fix: ") {
+			t.Errorf("%s: needs a bug and a fix", title)
+		}
+		if len(caseCommand.FindAllString(section, -1)) != strings.Count(section, "\nlockcheck ") {
+			t.Errorf("%s: a command has no valid verdict above it", title)
+		}
+	}
+	seen := map[string]int{}
+	for _, m := range caseIDs.FindAllStringSubmatch(page, -1) {
+		for id := range strings.SplitSeq(m[1], ", ") {
+			seen[id]++
+		}
+	}
+	for series, last := range map[string]int{"C": 78, "D": 7} {
+		for n := 1; n <= last; n++ {
+			if id := fmt.Sprint(series, n); seen[id] != 1 {
+				t.Errorf("%s appears %d times, want once", id, seen[id])
+			}
+		}
+	}
+}
+
+// rules returns the rules of a violated property's trace.
 func (v *verdict) rules(property string) []string {
 	var names []string
 	for _, p := range v.Properties {

@@ -1,0 +1,34 @@
+---
+name: dynamodb-lock
+aliases: [dynamodb]
+spec: dynamodb-lock.murphi
+title: Lock client with versions and heartbeats
+family: single service
+backend: DynamoDB
+products: [Amazon DynamoDB lock client]
+durations: {lease-duration: 20s, heartbeat-period: 5s}
+sources:
+  lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
+  heartbeat-period: *file
+verdict: unsafe
+assumes: {that: the holder stops as soon as isExpired() is true}
+repairs:
+  - {params: {guard: in-store}, title: write in a transaction that checks the lock item}
+  - {params: {guard: reject-lower}, title: add a counter to the lock item and check it in storage}
+  - {params: {holder-timer: request}, title: start the holder's timer before the request}
+  - {params: {waiter-timer: response}, title: start the waiter's timer after the response}
+  - {params: {on-unavailable: expires}, title: turn holdLockOnServiceUnavailable off}
+---
+name: dynamodb-lock-in-store
+spec: dynamodb-lock.murphi
+title: Each write checks the lock item
+family: single service
+backend: DynamoDB
+params: {guard: in-store}
+durations: {lease-duration: 20s, heartbeat-period: 5s}
+sources:
+  lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
+  heartbeat-period: *file
+verdict: safe
+weakened:
+  - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}

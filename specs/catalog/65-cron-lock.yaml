@@ -1,0 +1,10 @@
+---
+name: cron-lock
+spec: cron-lock.murphi
+title: Scheduled job that must run only once
+family: single service
+backend: SQL databases
+products: [ShedLock lockAtLeastFor]
+verdict: unsafe
+repairs:
+  - {params: {key: firing}, title: insert a unique row per scheduled time}

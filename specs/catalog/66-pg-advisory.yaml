@@ -1,0 +1,48 @@
+---
+name: pg-advisory
+aliases: [postgres, postgresql]
+spec: pg-advisory.murphi
+title: PostgreSQL advisory lock
+family: single service
+backend: SQL databases
+products: [pg_advisory_lock, pg_advisory_xact_lock, MySQL GET_LOCK]
+verdict: unsafe
+assumes: {that: no idle timeout or pool ends the holder's session}
+repairs:
+  - {params: {guard: same-session}, title: write through the connection that holds the lock}
+  - {params: {guard: reject-lower}, title: storage checks an attempt number}
+  - {params: {scope: transaction}, title: use pg_advisory_xact_lock}
+  - {params: {pooler: session}, title: run the pooler in session mode}
+  - {params: {nesting: balanced}, title: unlock once for each lock call}
+---
+name: pg-advisory-same-session
+spec: pg-advisory.murphi
+title: Writes use the lock's own connection
+family: single service
+backend: SQL databases
+params: {guard: same-session}
+verdict: safe
+assumes: {that: the driver never reconnects silently during a hold}
+weakened:
+  - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
+---
+name: pg-advisory-pooled
+aliases: [pgbouncer]
+spec: pg-advisory.murphi
+title: Session lock through a transaction pooler
+family: single service
+backend: SQL databases
+products: [PgBouncer in transaction mode]
+params: {pooler: transaction}
+faults: none
+verdict: unsafe
+repairs:
+  - {params: {scope: transaction}, title: use pg_advisory_xact_lock}
+  - {params: {pooler: session}, title: run the pooler in session mode}
+---
+name: mysql
+aliases: [mariadb]
+base: pg-advisory
+title: MySQL and MariaDB GET_LOCK
+params: {scope: session}
+verdict: unsafe

@@ -1,0 +1,50 @@
+---
+name: object-store
+aliases: [s3, gcs]
+spec: object-store.murphi
+title: Lock object with conditional writes
+family: single service
+backend: Object stores
+products: [Amazon S3, Google Cloud Storage]
+verdict: unsafe
+assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
+repairs:
+  - {params: {takeover: expired, guard: reject-lower}, title: take over expired locks and fence the writes}
+  - {params: {guard: reject-lower}, title: storage checks a fencing token}
+  - {params: {conditional: enforced}, title: use a server that enforces preconditions}
+  - {params: {acquire: if-none-match}, title: create the object with If-None-Match}
+  - {params: {release: if-match}, title: delete the object with If-Match}
+  - {params: {retry: checks-owner}, title: read the lock ID back when a retry fails}
+---
+name: object-store-lease
+spec: object-store.murphi
+title: Lease on the blob that is written
+family: single service
+backend: Object stores
+products: [Azure blob leases]
+params: {takeover: expired, guard: in-store}
+durations: {lease-duration: 60s}
+verdict: safe
+assumes: {that: every write goes to the leased blob and carries the lease ID}
+weakened:
+  - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
+---
+name: azure-blob-lease
+base: object-store
+title: Azure blob lease that guards other data
+params: {takeover: expired}
+durations: {lease-duration: 60s}
+verdict: unsafe
+repairs:
+  - {params: {guard: in-store}, title: "write only to the leased blob, with the lease ID"}
+---
+name: terraform
+base: object-store
+title: Terraform state lock on S3
+params: {release: get-then-delete, retry: gives-up}
+sources:
+  release: &file hashicorp/terraform internal/backend/remote-state/s3/client.go
+  retry: *file
+verdict: unsafe
+repairs:
+  - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "expire locks, fence the writes and delete with If-Match"}

@@ -1,0 +1,42 @@
+---
+name: lock-file
+spec: lock-file.murphi
+title: Lock file or job with a stale time
+family: single service
+backend: File systems
+products: [lock files, job reapers]
+durations: {stale: 10s}
+verdict: unsafe
+repairs:
+  - {params: {fence: breaker}, title: stop the old holder before breaking its lock}
+  - {params: {fence: watchdog}, title: a watchdog resets a holder that does not refresh}
+  - {params: {guard: reject-lower}, title: storage checks a fencing token}
+  - {params: {break: atomic}, title: check and remove a stale file in one operation}
+  - {params: {release: compare}, title: remove only the client's own file}
+  - {params: {refresh: "on"}, title: refresh the file while working}
+---
+name: lock-file-fenced
+spec: lock-file.murphi
+title: The breaker stops the old holder first
+family: single service
+backend: File systems
+params: {fence: breaker}
+durations: {stale: 10s}
+verdict: safe
+assumes: {that: fencing also discards the old holder's writes in flight}
+weakened:
+  - {params: {fence: never}, title: the old holder keeps running, violated: [no-stale-write]}
+  - {params: {break: two-step}, title: a second breaker removes the new file, violated: [no-stale-write]}
+---
+name: proper-lockfile
+base: lock-file
+title: proper-lockfile for Node.js
+params: {break: two-step, release: blind}
+durations: {stale: 10s}
+sources:
+  stale: &file moxystudio/node-proper-lockfile lib/lockfile.js
+  break: *file
+  release: *file
+verdict: unsafe
+repairs:
+  - {params: {fence: breaker, break: atomic}, title: "stop the old holder, then break its lock atomically"}

@@ -1,0 +1,17 @@
+---
+name: cas
+spec: cas.murphi
+title: Compare-and-set, with or without a lock
+family: optimistic
+backend: Any store
+products: [ETags, version columns, append-only logs]
+verdict: safe
+assumes: {that: an update changes one record and has no side effects}
+repairs:
+  - {params: {write: conditional}, title: write only if the version is unchanged}
+  - {params: {retry: checks-id}, title: look for the update's ID before retrying}
+  - {params: {lock: lease}, title: acquire a lease first}
+  - {params: {lock: epoch}, title: each new holder first stores its epoch}
+weakened:
+  - {params: {write: unconditional}, title: writes ignore the version, violated: [no-lost-update]}
+  - {params: {retry: reapplies}, title: a lost response counts as a failure, violated: [applied-once]}

@@ -1,0 +1,18 @@
+cas:
+  - {verdict: safe}
+  - {faults: none, verdict: safe}
+  - {faults: pause, verdict: safe}
+  - {faults: delay, verdict: safe}
+  - {faults: partition, verdict: safe}
+  - {faults: crash, verdict: safe}
+  - {faults: loss, verdict: safe}
+  - {faults: none, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: none, params: {write: unconditional}, verdict: unsafe, violated: [no-lost-update]}
+  - {faults: loss, params: {retry: reapplies}, verdict: unsafe, violated: [applied-once]}
+  - {params: {lock: lease}, verdict: safe}
+  - {faults: none, params: {lock: lease}, properties: [mutual-exclusion], verdict: safe}
+  - {faults: pause, params: {lock: lease}, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: pause, params: {lock: lease}, properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write]}
+  - {params: {lock: epoch}, properties: [no-stale-write], verdict: safe}
+  - {faults: none, params: {lock: lease, write: unconditional}, verdict: safe}
+  - {faults: pause, params: {lock: lease, write: unconditional}, verdict: unsafe, violated: [no-lost-update]}

@@ -1,0 +1,11 @@
+rwlock:
+  - {verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
+  - {faults: none, verdict: safe}
+  - {faults: crash, verdict: safe}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
+  - {faults: none, params: {reader-expiry: shared}, verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: crash, params: {reader-expiry: never}, verdict: unsafe, violated: [recoverable]}
+  - {faults: crash, params: {waiters: stay}, verdict: unsafe, violated: [recoverable]}
+  - {faults: pause, params: {guard: in-store}, verdict: unsafe, violated: [mutual-exclusion]}

@@ -1,0 +1,13 @@
+semaphore:
+  - {verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: none, verdict: safe}
+  - {faults: crash, verdict: safe}
+  - {faults: loss, verdict: safe}
+  - {faults: pause, verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: delay, verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: partition, verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: pause, params: {expiry: never}, verdict: safe}
+  - {faults: crash, params: {expiry: never}, verdict: unsafe, violated: [recoverable]}
+  - {faults: none, params: {release: increment}, verdict: safe}
+  - {faults: loss, params: {release: increment}, verdict: unsafe, violated: [mutual-exclusion]}
+  - {faults: none, params: {expiry: uncancelled-timer}, verdict: unsafe, violated: [mutual-exclusion]}
