@@ -1,11 +1,11 @@
 rwlock:
-  - {verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
-  - {faults: none, verdict: safe}
-  - {faults: crash, verdict: safe}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, mutual-exclusion]}
-  - {faults: none, params: {reader-expiry: shared}, verdict: unsafe, violated: [mutual-exclusion]}
-  - {faults: crash, params: {reader-expiry: never}, verdict: unsafe, violated: [recoverable]}
-  - {faults: crash, params: {waiters: stay}, verdict: unsafe, violated: [recoverable]}
-  - {faults: pause, params: {guard: in-store}, verdict: unsafe, violated: [mutual-exclusion]}
+  - {verdict: unsafe, violated: [no-stale-write, mutual-exclusion], length: 9, states: 1310, transitions: 6050, depth: 26, seconds: 0.1}
+  - {faults: none, verdict: safe, states: 20, transitions: 41, depth: 6}
+  - {faults: crash, verdict: safe, states: 37, transitions: 117, depth: 6}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write, mutual-exclusion], length: 9, states: 1150, transitions: 3310, depth: 26}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, mutual-exclusion], length: 9, states: 476, transitions: 1236, depth: 26}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, mutual-exclusion], length: 9, states: 932, transitions: 2802, depth: 26}
+  - {faults: none, params: {reader-expiry: shared}, verdict: unsafe, violated: [mutual-exclusion], length: 9, states: 56, transitions: 131, depth: 11}
+  - {faults: crash, params: {reader-expiry: never}, verdict: unsafe, violated: [recoverable], length: 2, states: 37, transitions: 109, depth: 6}
+  - {faults: crash, params: {waiters: stay}, verdict: unsafe, violated: [recoverable], length: 3, states: 37, transitions: 108, depth: 6}
+  - {faults: pause, params: {guard: in-store}, verdict: unsafe, violated: [mutual-exclusion], length: 6, states: 575, transitions: 1582, depth: 16}
