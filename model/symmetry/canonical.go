@@ -78,6 +78,10 @@ func (s *Scratch) Canonicalise(state, from []uint64, perm []uint8) {
 		s.sortLanes(state, perm)
 		return
 	}
+	if s.p.matrix != nil {
+		s.sortMatrix(state, from, perm)
+		return
+	}
 	if s.inOrder(state) {
 		copy(perm, s.r.local)
 		return

@@ -74,6 +74,9 @@
 //     gives a permutation; the smallest form that one of them gives, compared
 //     slot by slot, is the canonical form.
 //
+// Two common shapes skip these steps: independent lanes are simply sorted
+// (sort.go), and so are the nodes of a client-by-node matrix (matrix.go).
+//
 // # Why it is exact
 //
 // The canonical form is the state under some permutation, so equal forms mean

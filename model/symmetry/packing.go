@@ -26,6 +26,7 @@ type Packing struct {
 	moves    []move       // pieces of all groups
 	ties     bool         // something ties elements to each other
 	alike    [][]likeness // by pair of elements; nil: not prepared
+	matrix   *matrix      // nil if the fast path does not apply
 }
 
 // bitField is a Code, ready for use.
@@ -83,6 +84,11 @@ func (r *Reducer) Pack(codes []Code) (*Packing, error) {
 	}
 	p.ties = p.ties || len(r.groups) > len(r.sizes)
 	p.prepare()
+	for rowType := range r.sizes {
+		if m := p.newMatrix(rowType); m != nil && (p.matrix == nil || len(m.orders) < len(p.matrix.orders)) {
+			p.matrix = m
+		}
+	}
 	return p, nil
 }
 

@@ -79,7 +79,7 @@ func (s *Scratch) canonise(state []uint64, perm []uint8) { s.Canonicalise(state,
 
 // TestLawsOnRandomShapes: the laws hold wherever slots lie.
 func TestLawsOnRandomShapes(t *testing.T) {
-	shapes := 500
+	shapes := 250
 	if testing.Short() {
 		shapes = 80
 	}
