@@ -32,6 +32,9 @@ func (p *Packing) ranking(slots []int32) ranking {
 	masks := map[uint8]uint64{}
 	for _, i := range slots {
 		f := &p.fields[i]
+		if f.mask == 0 && (f.undef || f.bias == 0) {
+			continue // always undefined or "none"
+		}
 		rf := rankField{mask: f.mask, word: f.word, shift: f.shift}
 		if !f.undef {
 			rf.least = 1
@@ -51,12 +54,11 @@ func (p *Packing) ranking(slots []int32) ranking {
 
 // touches reports whether the bits that changed include some of the type's.
 func (k *ranking) touches(changed []uint64) bool {
-	for i := range k.masks {
-		if m := &k.masks[i]; changed[m.word]&m.mask != 0 {
-			return true
-		}
+	var touched uint64
+	for _, m := range k.masks {
+		touched |= changed[m.word] & m.mask
 	}
-	return false
+	return touched != 0
 }
 
 // rank replaces the distinct values other than 0 that occur in the state by 1,

@@ -12,7 +12,7 @@ import (
 //	trailer: greatest key, number of blocks, checksum of index and trailer, magic
 
 const (
-	partMagic   = 0x314e55524b434f4c // "LOCKRUN1"
+	partMagic   = 0x324e55524b434f4c // "LOCKRUN2"
 	entryBytes  = 12                 // of an entry, besides the key
 	trailerRest = 16                 // of the trailer, besides the key
 )

@@ -5,48 +5,69 @@ import "math/bits"
 const (
 	digitBits = 11
 	digits    = 1 << digitBits
-	// insertionMax are sorted by insertion.
-	insertionMax = 32
+	// insertionMax keys or fewer are sorted by insertion.
+	insertionMax = 20
 )
 
-// sortKeys sorts keys and drops duplicates: least significant digit first,
-// and only the digits in which keys differ. tmp is room for as many keys.
+// sortKeys sorts keys and removes duplicates. The result is in keys or in tmp,
+// which must be at least as long.
 func sortKeys[K key](keys, tmp []K) []K {
-	if len(keys) <= insertionMax {
-		insertionSort(keys)
-		return distinct(keys)
-	}
-	var some, all K // bits set in some key, in all keys
-	some, all = keys[0], keys[0]
-	for i := range keys {
-		some[0] |= keys[i][0]
-		all[0] &= keys[i][0]
-		for j := 1; j < len(some); j++ {
-			some[j] |= keys[i][j]
-			all[j] &= keys[i][j]
-		}
-	}
+	var k K
 	src, dst := keys, tmp[:len(keys)]
-	for j := 0; j < len(some); j++ {
-		for differ := some[j] &^ all[j]; differ != 0; {
-			shift := bits.TrailingZeros64(differ)
-			sortDigit(src, dst, j, uint(shift))
-			src, dst = dst, src
-			if shift+digitBits >= 64 {
-				break
-			}
-			differ = differ >> (shift + digitBits) << (shift + digitBits)
-		}
+	if len(k) > 1 || len(keys) <= insertionMax {
+		sortMSD(src, dst, len(k)-1)
+		return distinct(src)
+	}
+	// One word needs so few passes that least significant digit first is faster.
+	for differ := differingBits(keys, 0); differ != 0; src, dst = dst, src {
+		var ends [digits]uint32
+		shift := bits.TrailingZeros64(differ)
+		distribute(src, dst, ends[:], 0, shift)
+		differ &^= (digits - 1) << shift
 	}
 	return distinct(src)
 }
 
-// sortDigit moves the keys of src to dst, sorted by one digit and otherwise in
-// the same order.
-func sortDigit[K key](src, dst []K, word int, shift uint) {
-	var ends [digits]uint32
+// sortMSD is a most-significant-digit radix sort of keys that are equal above
+// the given word. It never looks at most digits of a wide key.
+func sortMSD[K key](keys, tmp []K, word int) {
+	if len(keys) <= insertionMax {
+		insertionSort(keys)
+		return
+	}
+	differ := differingBits(keys, word)
+	for ; differ == 0; differ = differingBits(keys, word) {
+		if word--; word < 0 {
+			return
+		}
+	}
+	var ends [1 << 8]uint32
+	distribute(keys, tmp, ends[:], word, max(bits.Len64(differ)-8, 0))
+	copy(keys, tmp)
+	from := uint32(0)
+	for _, to := range &ends {
+		if to-from > 1 {
+			sortMSD(keys[from:to], tmp[from:to], word)
+		}
+		from = to
+	}
+}
+
+// differingBits returns the bits of a word that are not the same in all keys.
+func differingBits[K key](keys []K, word int) (differ uint64) {
+	first := keys[0][word]
+	for i := range keys {
+		differ |= keys[i][word] ^ first
+	}
+	return differ
+}
+
+// distribute is a stable counting sort by one digit. ends has a zero for each
+// value of the digit, and receives the end of each bucket.
+func distribute[K key](src, dst []K, ends []uint32, word, shift int) {
+	mask := uint64(len(ends) - 1)
 	for i := range src {
-		ends[src[i][word]>>(shift&63)&(digits-1)]++
+		ends[src[i][word]>>(shift&63)&mask]++
 	}
 	sum := uint32(0)
 	for i, n := range ends {
@@ -54,7 +75,7 @@ func sortDigit[K key](src, dst []K, word int, shift uint) {
 		sum += n
 	}
 	for i := range src {
-		at := &ends[src[i][word]>>(shift&63)&(digits-1)]
+		at := &ends[src[i][word]>>(shift&63)&mask]
 		dst[*at] = src[i]
 		*at++
 	}

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"cmp"
 	"fmt"
 	"math/rand/v2"
 	"slices"
@@ -110,6 +111,35 @@ func TestAgainstMap(t *testing.T) {
 		slices.Sort(at)
 		if at[0] < 0 || at[len(at)-1] >= s.Slots() || len(slices.Compact(at)) != len(levelOf) {
 			t.Errorf("width %d: state numbers are not unique", w)
+		}
+	}
+}
+
+func TestSortAndCodec(t *testing.T) {
+	t.Run("1 word", testSortAndCodec[[1]uint64])
+	t.Run("2 words", testSortAndCodec[[2]uint64])
+}
+
+func testSortAndCodec[K key](t *testing.T) {
+	rnd := rand.New(rand.NewPCG(8, 9))
+	keys := append(clustered[K](3000), make([]K, 50)...)
+	for i := range 500 {
+		keys[i][0], keys[i][len(keys[i])-1] = rnd.Uint64(), rnd.Uint64()
+	}
+	want := slices.Compact(slices.SortedFunc(slices.Values(keys), func(a, b K) int {
+		return cmp.Or(cmp.Compare(a[len(a)-1], b[len(b)-1]), cmp.Compare(a[0], b[0]))
+	}))
+	if !slices.Equal(sortKeys(keys, make([]K, len(keys))), want) {
+		t.Fatal("not sorted")
+	}
+	data, n := make([]byte, len(want)*deltaBytes(len(want[0]))), 0
+	for i := range want[1:] {
+		n = putDelta(data, n, &want[i], &want[i+1])
+	}
+	for size := n - 40; size <= n+1; size++ {
+		got, err := decodeBlock(keys, &want[0], len(want), data[:size])
+		if (err == nil) != (size == n) || err == nil && !slices.Equal(got, want) {
+			t.Errorf("decoding %d of %d bytes: %v", size, n, err)
 		}
 	}
 }
