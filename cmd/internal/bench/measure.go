@@ -1,4 +1,4 @@
-package cli
+package bench
 
 import (
 	"bytes"
@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"os"
 	"os/exec"
 	"slices"
@@ -13,20 +14,20 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
-	"lockcheck/out"
 )
 
-// benchTask is one search to be measured.
-type benchTask struct {
-	Check   benchCheck
+// task is one search to be measured.
+type task struct {
+	Check   check
 	Workers int64
-	Memory  int64 // as --memory; 0: the usual
+	Memory  int64 // as --memory; 0: the default
 }
 
-// measurement is what one search found, and what it took from the start of the
-// search to the verdict with its traces. CPU and Peak are nil where the system
-// does not tell them.
+// measurement is the result and cost of one check, excluding compilation. CPU
+// and Peak are nil if the system does not report them.
 type measurement struct {
 	Verdict             string
 	Violated            []string
@@ -39,157 +40,129 @@ type measurement struct {
 	Peak *int64 // bytes of resident memory of the process
 }
 
-// measure runs a search in a process of its own, so that what it needs is not
-// mixed with what others needed; without a program to start it runs here, and
-// there is no peak. On Linux a new process begins with the peak of the one
-// that started it: that one must do nothing large.
-func (a *app) measure(ctx context.Context, name string, task benchTask) (*measurement, error) {
-	if a.env.Program == "" {
-		m, err := a.measureHere(ctx, task)
+// measure runs a task in a child process, to isolate its peak memory. On Linux
+// a child inherits its parent's peak, so the parent must stay small.
+func measure(ctx context.Context, child []string, name string, t task) (*measurement, error) {
+	if child == nil {
+		m, err := t.run(ctx)
 		if m != nil {
 			m.Peak = nil
 		}
 		return m, err
 	}
-	text, err := json.Marshal(task)
+	request, err := json.Marshal(t)
 	if err != nil {
 		return nil, err
 	}
-	var answer bytes.Buffer
-	child := exec.CommandContext(ctx, a.env.Program, "bench", "--child")
-	child.Stdin, child.Stdout, child.Stderr = bytes.NewReader(text), &answer, a.env.Err
-	child.Cancel = func() error { return child.Process.Signal(os.Interrupt) }
-	child.WaitDelay = 10 * time.Second
-	err = child.Run()
-	var exited *exec.ExitError
+	cmd := exec.CommandContext(ctx, child[0], child[1:]...)
+	cmd.Stdin = bytes.NewReader(request)
+	cmd.Cancel = func() error { return cmd.Process.Signal(os.Interrupt) }
+	cmd.WaitDelay = 10 * time.Second
+	output, err := cmd.Output()
+	var r response
+	if err == nil {
+		err = json.Unmarshal(output, &r)
+	}
 	switch {
-	case ctx.Err() != nil:
-		return nil, errKilled
-	case errors.As(err, &exited) && exited.ExitCode() == int(ExitInternal):
-		return nil, &checker.InternalError{Model: task.Check.Protocol, Reason: "the process of the search says so"}
-	case errors.As(err, &exited) && exited.ExitCode() >= 0:
-		return nil, &verify.ShownError{Err: err}
 	case err != nil:
-		return nil, fmt.Errorf("%s: the process of the search: %w", name, err)
+		return nil, fmt.Errorf("%s: benchmark process: %w", name, err)
+	case r.Internal != nil:
+		return nil, r.Internal
+	case r.Measurement == nil:
+		return nil, errors.New(r.Error)
 	}
-	m := &measurement{}
-	if err := json.Unmarshal(answer.Bytes(), m); err != nil {
-		return nil, fmt.Errorf("%s: the process of the search: %w", name, err)
-	}
-	return m, nil
+	return r.Measurement, nil
 }
 
-// runBenchChild is that process: a task on stdin, a measurement on stdout.
-func (a *app) runBenchChild() error {
-	var task benchTask
-	if err := json.NewDecoder(a.env.In).Decode(&task); err != nil {
+// response is what a child process reports.
+type response struct {
+	Measurement *measurement
+	Error       string
+	Internal    *checker.InternalError
+}
+
+// Serve is the child process: it reads one task and writes the response.
+func Serve(ctx context.Context, in io.Reader, w io.Writer) error {
+	var t task
+	err := json.NewDecoder(in).Decode(&t)
+	if err != nil {
 		return fmt.Errorf("bench --child is for lockcheck bench itself: %w", err)
 	}
-	ctx, cancel := context.WithCancel(context.Background())
-	defer cancel()
-	if a.env.Interrupts != nil {
-		presses, stop := a.env.Interrupts()
-		defer stop()
-		go func() {
-			select {
-			case <-presses:
-				cancel()
-			case <-ctx.Done():
+	var r response
+	if r.Measurement, err = t.run(ctx); err != nil {
+		r.Error = err.Error()
+		r.Internal, _ = errors.AsType[*checker.InternalError](err)
+	}
+	return json.NewEncoder(w).Encode(r)
+}
+
+// run measures the task in this process.
+func (t task) run(ctx context.Context) (*measurement, error) {
+	c, m := &t.Check, &measurement{}
+	target, err := verify.Library(c.Protocol)
+	if err != nil {
+		return nil, err
+	}
+	p, err := target.Plan(verify.Request{
+		Faults: c.Faults, Params: c.Params, Properties: c.Properties, NoRanks: !c.Ranks, NoSymmetry: !c.Symmetry,
+		Limits: verify.Limits{Memory: t.Memory, Workers: t.Workers},
+		Progress: func(s verify.Progress) {
+			if s.Phase == checker.PhaseSearch {
+				m.Stored = s.Stored
 			}
-		}()
-	}
-	m, err := a.measureHere(ctx, task)
-	if errors.Is(err, errKilled) {
-		return &verify.ShownError{Err: err} // the parent has told
-	}
-	if err != nil {
-		return err
-	}
-	return json.NewEncoder(a.env.Out).Encode(m)
-}
-
-// measureHere runs a search in this process.
-func (a *app) measureHere(ctx context.Context, task benchTask) (*measurement, error) {
-	c := &task.Check
-	t, err := resolve(c.Protocol)
-	if err != nil {
-		return nil, err
-	}
-	q := &verify.Question{Faults: "default", Timing: "any", Ranks: onOff[0], Symmetry: onOff[0], Properties: c.Properties}
-	if c.Faults != "" {
-		q.Faults = c.Faults
-	}
-	if !c.Ranks {
-		q.Ranks = onOff[1]
-	}
-	if !c.Symmetry {
-		q.Symmetry = onOff[1]
-	}
-	p, err := verify.Prepare(t, verify.Choices{Question: q, Params: c.Params}, a.env.Err, false)
-	if err != nil {
-		return nil, err
-	}
-	m := &measurement{}
-	show, done := a.reporter(!a.env.ErrTerminal)
-	before, _, _ := usage()
-	start := time.Now()
-	res, err := a.check(ctx, p, q, &limits{Limits: verify.Limits{Memory: task.Memory, Workers: task.Workers}}, func(s checker.Progress) {
-		if s.Phase == checker.PhaseSearch {
-			m.Stored = s.Stored
-		}
-		if show != nil {
-			show(s)
-		}
+		},
 	})
-	m.Wall = time.Since(start).Seconds()
-	done()
 	if err != nil {
-		return nil, a.specError(p, err)
+		return nil, err
 	}
-	if cpu, peak, ok := usage(); ok {
-		cpu -= before
-		m.CPU, m.Peak = &cpu, &peak
+	if err := p.Compile(); err != nil {
+		return nil, err
 	}
-	return m, m.fill(ctx, c, res)
-}
-
-// fill copies the result of a search that must have come to its end.
-func (m *measurement) fill(ctx context.Context, c *benchCheck, res *checker.Result) error {
+	if t.Memory > 0 {
+		defer storage.LimitHeap(t.Memory)()
+	}
+	before, _, _ := Usage()
+	start := time.Now()
+	r, err := p.Check(ctx)
+	if err != nil {
+		return nil, err
+	}
+	m.Wall = time.Since(start).Seconds()
+	if cpu, peak, ok := Usage(); ok {
+		m.CPU, m.Peak = new(cpu-before), &peak
+	}
+	res := r.Result
+	if res.Limit != nil {
+		return nil, fmt.Errorf("%s: stopped by the %s limit", c.command(), res.Limit.Kind)
+	}
 	m.Verdict, m.States, m.Transitions, m.Depth = res.Verdict.String(), res.States, res.Transitions, res.Depth
 	for _, p := range res.Properties {
 		if p.Decision == checker.Violated {
 			m.Violated = append(m.Violated, p.Name)
 		}
 	}
-	switch {
-	case ctx.Err() != nil:
-		return errKilled
-	case res.Limit != nil:
-		return fmt.Errorf("%s: the search did not come to its end: limit on %s", c.command(), res.Limit.Kind)
-	}
-	return nil
+	return m, nil
 }
 
-// compare returns an error unless a search found what is known: the time of
-// another one is worth nothing.
-func (r *benchRow) compare(m *measurement) error {
+// compare returns an error if the result differs from the expected one.
+func (r *workload) compare(m *measurement) error {
 	var wrong []string
 	differ := func(what string, got, known any) {
 		if got != known {
-			wrong = append(wrong, fmt.Sprintf("%v %s, known %v", got, what, known))
+			wrong = append(wrong, fmt.Sprintf("%s %v, want %v", what, got, known))
 		}
 	}
-	differ("states", out.Number(m.States), out.Number(r.known.States))
-	differ("transitions", out.Number(m.Transitions), out.Number(r.known.Transitions))
-	differ("as depth", m.Depth, r.known.Depth)
-	differ("as verdict", m.Verdict, r.known.Verdict)
+	differ("states", report.Number(m.States), report.Number(r.known.States))
+	differ("transitions", report.Number(m.Transitions), report.Number(r.known.Transitions))
+	differ("depth", m.Depth, r.known.Depth)
+	differ("verdict", m.Verdict, r.known.Verdict)
 	if !slices.Equal(m.Violated, r.known.Violated) {
 		differ("violated", names(m.Violated), names(r.known.Violated))
 	}
 	if wrong == nil {
 		return nil
 	}
-	return &checker.InternalError{Model: r.name, Reason: "the search is wrong: " + strings.Join(wrong, "; ")}
+	return &checker.InternalError{Model: r.name, Reason: "unexpected result: " + strings.Join(wrong, "; ")}
 }
 
 func names(list []string) string {

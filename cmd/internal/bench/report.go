@@ -1,4 +1,4 @@
-package cli
+package bench
 
 import (
 	"encoding/json"
@@ -8,41 +8,41 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
-// benchReport is what bench prints.
-type benchReport struct {
-	Schema  string        `json:"schema"`
-	Tool    string        `json:"tool"`
-	Go      string        `json:"go"`
-	System  string        `json:"system"`
-	Cores   int           `json:"cores"`
-	Runs    int64         `json:"runs"`
-	Workers int64         `json:"workers"`
-	Memory  int64         `json:"memory,omitempty"` // bytes; 0: the usual
-	Rows    []benchResult `json:"rows"`
+// summary is what bench prints.
+type summary struct {
+	Schema  string   `json:"schema"`
+	Tool    string   `json:"tool"`
+	Go      string   `json:"go"`
+	System  string   `json:"system"`
+	Cores   int      `json:"cores"`
+	Runs    int64    `json:"runs"`
+	Workers int64    `json:"workers"`
+	Memory  int64    `json:"memory,omitempty"` // bytes; 0: the default
+	Rows    []result `json:"rows"`
 }
 
-// benchResult is a row of it.
-type benchResult struct {
-	Name        string        `json:"name"`
-	Command     string        `json:"command"`
-	Verdict     string        `json:"verdict"`
-	States      int64         `json:"states"`
-	Transitions int64         `json:"transitions"`
-	Depth       int           `json:"depth"`
-	Measured    []benchFigure `json:"measured"` // with one worker, then with all
+// result is one row of the summary.
+type result struct {
+	Name        string    `json:"name"`
+	Command     string    `json:"command"`
+	Verdict     string    `json:"verdict"`
+	States      int64     `json:"states"`
+	Transitions int64     `json:"transitions"`
+	Depth       int       `json:"depth"`
+	Measured    []figures `json:"measured"` // with one worker, then with all
 	// Faster is the wall time of one worker over that of all, and MoreCPU the
 	// processor time of all over that of one; nil where there are not both.
 	Faster  *float64 `json:"faster"`
 	MoreCPU *float64 `json:"more_cpu"`
 }
 
-// benchFigure is medians, each taken by itself. Those that the system does not
-// tell are nil.
-type benchFigure struct {
+// figures holds medians; unavailable ones are nil.
+type figures struct {
 	Workers     int64    `json:"workers"`
 	Wall        float64  `json:"wall_seconds"`
 	CPU         *float64 `json:"cpu_seconds"`
@@ -52,10 +52,10 @@ type benchFigure struct {
 	Peak        *float64 `json:"peak_bytes"`
 }
 
-func newBenchReport(o *benchOptions) *benchReport {
-	r := &benchReport{
+func newSummary(o *Options) *summary {
+	r := &summary{
 		Schema: "lockcheck/bench/v1", Tool: verify.Tool, Go: runtime.Version(), System: runtime.GOOS + "/" + runtime.GOARCH,
-		Cores: runtime.GOMAXPROCS(0), Runs: o.runs, Workers: o.workers, Memory: o.memory,
+		Cores: runtime.GOMAXPROCS(0), Runs: o.Runs, Workers: o.Workers, Memory: o.Memory,
 	}
 	if r.Workers == 0 {
 		r.Workers = int64(r.Cores)
@@ -64,8 +64,8 @@ func newBenchReport(o *benchOptions) *benchReport {
 }
 
 // medians sums up the runs of a row with some number of workers.
-func medians(workers int64, runs []measurement) benchFigure {
-	f := benchFigure{Workers: workers}
+func medians(workers int64, runs []measurement) figures {
+	f := figures{Workers: workers}
 	var wall, stored, cpu, peak []float64
 	for i := range runs {
 		m := &runs[i]
@@ -97,7 +97,7 @@ func median(values []float64) *float64 {
 }
 
 // scale compares all workers with one.
-func (b *benchResult) scale() {
+func (b *result) scale() {
 	if len(b.Measured) < 2 {
 		return
 	}
@@ -110,25 +110,25 @@ func (b *benchResult) scale() {
 	}
 }
 
-func (r *benchReport) json(w io.Writer) error {
+func (r *summary) json(w io.Writer) error {
 	enc := json.NewEncoder(w)
 	enc.SetEscapeHTML(false)
 	enc.SetIndent("", "  ")
 	return enc.Encode(r)
 }
 
-// benchColumns fit into 80 columns with counts of up to a billion.
-const benchColumns = "%9s %8s %8s %9s %9s %8s %9s %6s %6s\n"
+// columns fit into 80 columns with counts of up to a billion.
+const columns = "%9s %8s %8s %9s %9s %8s %9s %6s %6s\n"
 
-func (r *benchReport) head(w io.Writer) error {
-	_, err := fmt.Fprintf(w, benchColumns, "workers", "wall s", "CPU s", "states/s", "trans/s", "B/state", "peak", "faster", "CPU")
+func (r *summary) head(w io.Writer) error {
+	_, err := fmt.Fprintf(w, columns, "workers", "wall s", "CPU s", "states/s", "trans/s", "B/state", "peak", "faster", "CPU")
 	return err
 }
 
-func (b *benchResult) text(w io.Writer) error {
+func (b *result) text(w io.Writer) error {
 	var t strings.Builder
 	fmt.Fprintf(&t, "\n%s: %s, %s states, %s transitions, depth %d\n", b.Name, strings.ToUpper(b.Verdict),
-		out.Number(b.States), out.Number(b.Transitions), b.Depth)
+		report.Number(b.States), report.Number(b.Transitions), b.Depth)
 	for _, line := range out.Wrap(b.Command, 78) {
 		t.WriteString("  " + line + "\n")
 	}
@@ -137,7 +137,7 @@ func (b *benchResult) text(w io.Writer) error {
 		if i > 0 {
 			faster, more = hundredths(b.Faster), hundredths(b.MoreCPU)
 		}
-		cells := fmt.Sprintf(benchColumns, fmt.Sprint(f.Workers), hundredths(&f.Wall), hundredths(f.CPU), rate(f.States), rate(f.Transitions),
+		cells := fmt.Sprintf(columns, fmt.Sprint(f.Workers), hundredths(&f.Wall), hundredths(f.CPU), rate(f.States), rate(f.Transitions),
 			fmt.Sprintf("%.2f", f.PerState), bytesText(f.Peak), faster, more)
 		t.WriteString(strings.TrimRight(cells, " \n") + "\n")
 	}
@@ -145,19 +145,21 @@ func (b *benchResult) text(w io.Writer) error {
 	return err
 }
 
-func (r *benchReport) foot(w io.Writer) error {
+func (r *summary) foot(w io.Writer) error {
 	runs := "one run"
 	if r.Runs > 1 {
 		runs = fmt.Sprintf("medians of %d runs", r.Runs)
 	}
-	text := fmt.Sprintf("%s, %s, %s, %d cores; %s. All numbers of states, transitions and levels are the known ones. "+
-		"B/state: what the visited states and the levels take. Peak: resident memory of the whole process. "+
-		"Faster: wall time of one worker over that of all. CPU: processor time of all over that of one.", r.Tool, r.Go, r.System, r.Cores, runs)
-	_, err := fmt.Fprintf(w, "\n%s\n", strings.Join(out.Wrap(text, 80), "\n"))
+	text := fmt.Sprintf("%s, %s, %s, %d cores; %s. All counts matched.", r.Tool, r.Go, r.System, r.Cores, runs)
+	_, err := fmt.Fprintf(w, "\n%s\n%s", strings.Join(out.Wrap(text, 80), "\n"), legend)
 	return err
 }
 
-// unknownCell stands for what the system does not tell.
+const legend = `B/state: stored bytes per state. peak: resident memory of the process.
+faster, CPU: speedup and CPU time relative to one worker.
+`
+
+// unknownCell marks an unavailable figure.
 const unknownCell = "-"
 
 func hundredths(f *float64) string {
@@ -171,7 +173,7 @@ func bytesText(n *float64) string {
 	if n == nil {
 		return unknownCell
 	}
-	return sizeText(int64(*n))
+	return fmt.Sprintf("%.1fMiB", *n/(1<<20))
 }
 
 // rate prints a number with three digits: 987, 12.3k, 4.56M.

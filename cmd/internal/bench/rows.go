@@ -1,4 +1,4 @@
-package cli
+package bench
 
 import (
 	"cmp"
@@ -6,20 +6,20 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
 
-// benchRow is a check whose numbers are known.
-type benchRow struct {
+// workload is a check with known counts.
+type workload struct {
 	name  string
-	check benchCheck
+	check check
 	known specs.Expect
 	long  bool // not in a usual run: with --all if it is large, or by its name
 }
 
-// benchCheck says what is checked.
-type benchCheck struct {
+// check says what is checked.
+type check struct {
 	Protocol   string
 	Faults     string // "" means default
 	Params     map[string]string
@@ -48,25 +48,25 @@ var references = []struct {
 }
 
 // Of each protocol, bench knows the row of expected.yaml that has most states.
-// Those with leastLarge are run with --all, and the ones among them that have
-// at most mostQuick also without.
+// Those with minLarge are run with --all, and the ones among them that have
+// at most maxQuick also without.
 const (
-	leastLarge = 170_000
-	mostQuick  = 300_000
+	minLarge = 170_000
+	maxQuick = 300_000
 )
 
-// benchRows returns all rows, the reference system first, then the protocols
+// allRows returns all rows, the reference system first, then the protocols
 // by falling number of states.
-func benchRows() ([]benchRow, error) {
-	var rows []benchRow
+func allRows() ([]workload, error) {
+	var rows []workload
 	for _, r := range references {
 		name := "lease-" + r.clients + "-" + r.rounds
 		if r.symmetry {
 			name += "-symmetry"
 		}
-		rows = append(rows, benchRow{
+		rows = append(rows, workload{
 			name:  name,
-			check: benchCheck{Protocol: "lease", Params: map[string]string{"clients": r.clients, "rounds": r.rounds}, Symmetry: r.symmetry},
+			check: check{Protocol: "lease", Params: map[string]string{"clients": r.clients, "rounds": r.rounds}, Symmetry: r.symmetry},
 			known: specs.Expect{Verdict: "safe", States: r.states, Transitions: r.transitions, Depth: r.depth},
 			long:  r.long,
 		})
@@ -81,25 +81,24 @@ func benchRows() ([]benchRow, error) {
 			continue
 		}
 		x := slices.MaxFunc(m.Rows, func(a, b specs.Expect) int { return cmp.Compare(a.States, b.States) })
-		rows = append(rows, benchRow{
+		rows = append(rows, workload{
 			name:  m.Name,
-			check: benchCheck{m.Name, x.Faults, x.Params, x.Properties, true, true},
+			check: check{m.Name, x.Faults, x.Params, x.Properties, true, true},
 			known: x,
-			long:  x.States < leastLarge || x.States > mostQuick,
+			long:  x.States < minLarge || x.States > maxQuick,
 		})
 	}
-	slices.SortStableFunc(rows[first:], func(a, b benchRow) int { return cmp.Compare(b.known.States, a.known.States) })
+	slices.SortStableFunc(rows[first:], func(a, b workload) int { return cmp.Compare(b.known.States, a.known.States) })
 	return rows, nil
 }
 
-// chooseRows returns the rows of the names, or without names those of a usual
-// run, or of a long one.
-func chooseRows(rows []benchRow, names []string, all bool) ([]benchRow, error) {
-	var chosen []benchRow
+// chooseRows returns the named rows, or else the default set.
+func chooseRows(rows []workload, names []string, all bool) ([]workload, error) {
+	var chosen []workload
 	for _, name := range names {
-		i := slices.IndexFunc(rows, func(r benchRow) bool { return r.name == name })
+		i := slices.IndexFunc(rows, func(r workload) bool { return r.name == name })
 		if i < 0 {
-			return nil, verify.Unknown("row", name, rowNames(rows))
+			return nil, phrase.Unknown("row", name, rowNames(rows))
 		}
 		chosen = append(chosen, rows[i])
 	}
@@ -107,14 +106,14 @@ func chooseRows(rows []benchRow, names []string, all bool) ([]benchRow, error) {
 		return chosen, nil
 	}
 	for _, r := range rows {
-		if !r.long || all && r.known.States >= leastLarge {
+		if !r.long || all && r.known.States >= minLarge {
 			chosen = append(chosen, r)
 		}
 	}
 	return chosen, nil
 }
 
-func rowNames(rows []benchRow) []string {
+func rowNames(rows []workload) []string {
 	var names []string
 	for _, r := range rows {
 		names = append(names, r.name)
@@ -123,7 +122,7 @@ func rowNames(rows []benchRow) []string {
 }
 
 // command is the check as one would type it.
-func (c *benchCheck) command() string {
+func (c *check) command() string {
 	words := []string{"lockcheck", "check", c.Protocol}
 	if c.Faults != "" {
 		words = append(words, "--faults", c.Faults)

@@ -1,6 +1,6 @@
 //go:build !unix
 
-package cli
+package bench
 
-// usage says that nobody knows.
-func usage() (cpu float64, peak int64, ok bool) { return 0, 0, false }
+// Usage is unavailable on this system.
+func Usage() (cpu float64, peak int64, ok bool) { return 0, 0, false }

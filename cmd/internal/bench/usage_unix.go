@@ -1,15 +1,14 @@
 //go:build unix
 
-package cli
+package bench
 
 import (
 	"runtime"
 	"syscall"
 )
 
-// usage is the processor time in seconds that this process has used, and the
-// most memory in bytes that it had resident; ok is false where nobody knows.
-func usage() (cpu float64, peak int64, ok bool) {
+// Usage returns this process's CPU seconds and peak resident bytes.
+func Usage() (cpu float64, peak int64, ok bool) {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
 		return 0, 0, false

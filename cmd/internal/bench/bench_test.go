@@ -1,9 +1,9 @@
-package cli
+package bench
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
+	"io"
 	"path/filepath"
 	"runtime"
 	"slices"
@@ -18,21 +18,21 @@ import (
 // largest row too, and what the system does not tell is a dash.
 func TestBenchText(t *testing.T) {
 	cpu, peak, faster, more := 71.25, 119.4*(1<<20), 1.9, 1.034
-	report := &benchReport{Tool: "lockcheck 1", Go: "go1", System: "linux/amd64", Cores: 2, Runs: 3}
-	large := benchResult{
+	s := &summary{Tool: "lockcheck 1", Go: "go1", System: "linux/amd64", Cores: 2, Runs: 3}
+	large := result{
 		Name: "lease-5-2", Command: "lockcheck check lease --clients 5", Verdict: "safe",
 		States: 117_706_173, Transitions: 934_016_550, Depth: 35, Faster: &faster, MoreCPU: &more,
-		Measured: []benchFigure{
+		Measured: []figures{
 			{Workers: 1, Wall: 70.1, CPU: &cpu, States: 1_679_118, Transitions: 13_324_060, PerState: 2.345, Peak: &peak},
 			{Workers: 1024, Wall: 12345.67, CPU: &cpu, States: 999, Transitions: 999_499, PerState: 120.8, Peak: &peak},
 		},
 	}
-	bare := benchResult{
+	bare := result{
 		Name: "ttl", Command: "lockcheck check ttl", Verdict: "unsafe", States: 22, Transitions: 44, Depth: 12,
-		Measured: []benchFigure{{Workers: 1, Wall: 0.004, States: 5500, Transitions: 11_000, PerState: 29.6}},
+		Measured: []figures{{Workers: 1, Wall: 0.004, States: 5500, Transitions: 11_000, PerState: 29.6}},
 	}
 	var b bytes.Buffer
-	for _, err := range []error{report.head(&b), large.text(&b), bare.text(&b), report.foot(&b)} {
+	for _, err := range []error{s.head(&b), large.text(&b), bare.text(&b), s.foot(&b)} {
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -48,12 +48,8 @@ ttl: UNSAFE, 22 states, 44 transitions, depth 12
   lockcheck check ttl
         1     0.00        -     5.50k     11.0k    29.60         -
 
-lockcheck 1, go1, linux/amd64, 2 cores; medians of 3 runs. All numbers of
-states, transitions and levels are the known ones. B/state: what the visited
-states and the levels take. Peak: resident memory of the whole process. Faster:
-wall time of one worker over that of all. CPU: processor time of all over that
-of one.
-`
+lockcheck 1, go1, linux/amd64, 2 cores; medians of 3 runs. All counts matched.
+` + legend
 	if diff := cmp.Diff(want, b.String()); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
@@ -84,7 +80,7 @@ func TestMedians(t *testing.T) {
 		runs = append(runs, measurement{States: 10, Transitions: 40, Stored: 25, Wall: wall, CPU: &cpu[i]})
 	}
 	two := 2.0
-	want := benchFigure{Workers: 8, Wall: 5, CPU: &two, States: 2, Transitions: 8, PerState: 2.5}
+	want := figures{Workers: 8, Wall: 5, CPU: &two, States: 2, Transitions: 8, PerState: 2.5}
 	if diff := cmp.Diff(want, medians(8, runs)); diff != "" {
 		t.Errorf("(-want +got)\n%s", diff)
 	}
@@ -94,7 +90,7 @@ func TestMedians(t *testing.T) {
 }
 
 func TestBenchRows(t *testing.T) {
-	rows, err := benchRows()
+	rows, err := allRows()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -122,23 +118,21 @@ func TestBenchRows(t *testing.T) {
 // TestBenchRefusesAWrongSearch: numbers that are not the known ones end the
 // benchmark, and no time is shown.
 func TestBenchRefusesAWrongSearch(t *testing.T) {
-	rows, err := benchRows()
+	rows, err := allRows()
 	if err != nil {
 		t.Fatal(err)
 	}
 	row := rows[slices.Index(rowNames(rows), "lease-2-2")]
-	report := newBenchReport(&benchOptions{runs: 1, workers: 2})
-	var stdout, stderr bytes.Buffer
-	a := &app{env: testEnv(&stdout, &stderr)}
-	if _, err := a.benchRow(context.Background(), report, &row); err != nil {
+	s := newSummary(&Options{Runs: 1, Workers: 2})
+	if _, err := s.measureRow(t.Context(), nil, &row); err != nil {
 		t.Fatal(err)
 	}
 	row.known.States--
 	row.known.Depth++
 	row.known.Violated = []string{"no-stale-write"}
-	_, err = a.benchRow(context.Background(), report, &row)
-	want := "internal error in model lease-2-2: the search is wrong: 717 states, known 716; 14 as depth, known 15; none violated, known no-stale-write"
-	if err == nil || err.Error() != want || ofError(err) != ExitInternal {
+	_, err = s.measureRow(t.Context(), nil, &row)
+	want := "internal error in model lease-2-2: unexpected result: states 717, want 716; depth 14, want 15; violated none, want no-stale-write"
+	if err == nil || err.Error() != want {
 		t.Errorf("got %v\nwant %s", err, want)
 	}
 }
@@ -146,15 +140,18 @@ func TestBenchRefusesAWrongSearch(t *testing.T) {
 // TestBenchJSON: the same for a program. There is no peak of a search that had
 // no process of its own.
 func TestBenchJSON(t *testing.T) {
-	got := run(t, "bench", "lease-2-2", "etcd-left-behind", "--format", "json", "--runs", "2", "--workers", "3")
-	var r benchReport
-	if err := json.Unmarshal([]byte(got.out), &r); err != nil || got.exit != ExitOK {
-		t.Fatalf("exit status %d, %v: %s", got.exit, err, got.err)
+	var got bytes.Buffer
+	if err := Run(t.Context(), &got, Options{Rows: []string{"lease-2-2", "etcd-left-behind"}, JSON: true, Runs: 2, Workers: 3}); err != nil {
+		t.Fatal(err)
+	}
+	var r summary
+	if err := json.Unmarshal(got.Bytes(), &r); err != nil {
+		t.Fatal(err)
 	}
 	if r.Schema != "lockcheck/bench/v1" || r.Runs != 2 || r.Workers != 3 || len(r.Rows) != 2 {
 		t.Fatalf("%+v", r)
 	}
-	_, _, told := usage()
+	_, _, told := Usage()
 	for _, b := range r.Rows {
 		if len(b.Measured) != 2 || b.Measured[0].Workers != 1 || b.Measured[1].Workers != 3 || b.Faster == nil {
 			t.Fatalf("%+v", b)
@@ -167,16 +164,9 @@ func TestBenchJSON(t *testing.T) {
 	}
 }
 
-// TestBenchWithoutItsProgram: a process that cannot be started is told with
-// the row that it was for.
-func TestBenchWithoutItsProgram(t *testing.T) {
-	var stdout, stderr bytes.Buffer
-	env := testEnv(&stdout, &stderr)
-	env.Program = filepath.Join(t.TempDir(), "missing")
-	if got := Main([]string{"bench", "lease-2-2", "--format", "json"}, env); got != ExitUsage || stdout.Len() > 0 {
-		t.Errorf("exit status %d, stdout: %s", got, &stdout)
-	}
-	if want := "lockcheck: lease-2-2: the process of the search: "; !strings.HasPrefix(stderr.String(), want) {
-		t.Errorf("stderr: %s\nwant %s...", &stderr, want)
+func TestMissingChildProgram(t *testing.T) {
+	err := Run(t.Context(), io.Discard, Options{Rows: []string{"lease-2-2"}, Runs: 1, Child: []string{filepath.Join(t.TempDir(), "missing")}})
+	if err == nil || !strings.HasPrefix(err.Error(), "lease-2-2: benchmark process: ") {
+		t.Errorf("got %v", err)
 	}
 }

@@ -1,0 +1,102 @@
+package bench_test
+
+import (
+	"bufio"
+	"flag"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+)
+
+var (
+	program = flag.String("lockcheck", "", "binary to measure (default: build this tree)")
+	base    = flag.String("base", "", "binary to compare with, in alternating runs")
+)
+
+// command is a command line to time. With a verdict, timing stops at the first
+// line that starts with it; otherwise the command must exit with the status.
+type command struct {
+	args    string
+	verdict string
+	status  int
+}
+
+// BenchmarkVerdict measures how long users wait for everyday commands.
+func BenchmarkVerdict(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check ttl", verdict: "UNSAFE"},
+		{args: "check ttl-fencing --faults all", verdict: "UNSAFE"},
+		{args: "check redlock --clients 3", verdict: "UNSAFE"},
+		{args: "compare ttl ttl-fencing redlock zkqueue --no-cache"},
+		{args: "list"},
+	})
+}
+
+// BenchmarkFullCheck measures checks that decide every default property.
+func BenchmarkFullCheck(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check redlock --format json", status: 1},
+		{args: "check redlock --nodes 7 --format json", status: 1},
+		{args: "check zkqueue --clients 3 --format json", status: 1},
+		{args: "check etcd-fencing --clients 3"},
+		{args: "check etcd-fencing --clients 3 --memory 64MiB"},
+		{args: "check ttl-fencing --clients 4"},
+		{args: "check lease --clients 3 --rounds 6 --symmetry off --ranks off"},
+	})
+}
+
+func benchmarkCommands(b *testing.B, commands []command) {
+	binary := *program
+	if binary == "" {
+		binary = filepath.Join(b.TempDir(), "lockcheck")
+		if out, err := exec.Command("go", "build", "-o", binary, "lockcheck/cmd/lockcheck").CombinedOutput(); err != nil {
+			b.Fatalf("%v: %s", err, out)
+		}
+	}
+	for _, c := range commands {
+		b.Run(c.args, func(b *testing.B) {
+			var ours, theirs time.Duration
+			for b.Loop() {
+				ours += c.cpuTime(b, binary)
+				if *base != "" {
+					theirs += c.cpuTime(b, *base)
+				}
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(ours.Seconds()/float64(b.N), "cpu-s/op")
+			if *base != "" {
+				b.ReportMetric(theirs.Seconds()/ours.Seconds(), "speedup")
+			}
+		})
+	}
+}
+
+// cpuTime runs the command on one core and returns its user and system time.
+func (c command) cpuTime(b *testing.B, binary string) time.Duration {
+	cmd := exec.CommandContext(b.Context(), binary, strings.Fields(c.args)...)
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+	stdout, err := cmd.StdoutPipe()
+	if err == nil {
+		err = cmd.Start()
+	}
+	if err != nil {
+		b.Fatal(err)
+	}
+	printed := false
+	for lines := bufio.NewReader(stdout); err == nil && !printed; {
+		var line string
+		line, err = lines.ReadString('\n')
+		printed = c.verdict != "" && strings.HasPrefix(line, c.verdict)
+	}
+	if printed {
+		_ = cmd.Process.Kill() // it may have exited already
+	}
+	err = cmd.Wait()
+	if !printed && (c.verdict != "" || cmd.ProcessState.ExitCode() != c.status) {
+		b.Fatalf("%s: got %v, want %+v", binary, err, c)
+	}
+	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
+}
