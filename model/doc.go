@@ -2,8 +2,8 @@
 // the language it is written in: a [System] of packed states, run by
 // [Machine]s.
 //
-// The packages below it make such systems. Package murphi is the language:
-// text, syntax tree, types, annotations. Package vm compiles a checked tree to
+// The packages below it build such systems. Package murphi loads and checks
+// models, which textfile reads. Package vm compiles a checked tree to
 // bytecode over packed states. Package symmetry computes canonical forms.
 //
 // # Glossary

@@ -157,7 +157,7 @@ func (c *configurer) setTiming(bounded bool) {
 	case !timed:
 		c.fail("", "the model states no delays, so there is nothing to bound")
 	case !waits:
-		c.fail("", "no rule of the model has an earliest delay, so everything may happen at once, and bounded time would say nothing")
+		c.fail("", "no rule of the model has an earliest delay, so bounded timing would have no effect")
 	}
 	for _, it := range c.model.Items {
 		if d, ok := it.(*syntax.ConstDecl); ok && d.Timing {

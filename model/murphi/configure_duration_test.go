@@ -122,7 +122,7 @@ func TestNonsenseOfDurations(t *testing.T) {
 		"no unit":            {map[string]string{"ttl": "30"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "30"`},
 		"another unit":       {map[string]string{"ttl": "3d"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "3d"`},
 		"a percentage":       {map[string]string{"ttl": "3%"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "3%"`},
-		"an expression":      {map[string]string{"ttl": "RENEW*3"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "RENEW*3"`},
+		"an expression":      {map[string]string{"ttl": "1s*3"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "1s*3"`},
 		"half a value":       {map[string]string{"ttl": "1 2s"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "1 2s"`},
 		"nothing":            {map[string]string{"ttl": ""}, `--ttl must be a duration with its unit, such as 30s or 500ms, not ""`},
 		"not finite":         {map[string]string{"ttl": "inf"}, `--ttl must be a duration with its unit, such as 30s or 500ms, not "inf"`},

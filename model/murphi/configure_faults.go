@@ -115,7 +115,7 @@ func parseBudget(m *syntax.Model, text string) (FaultBudget, error) {
 	kind, number, bounded := strings.Cut(text, "=")
 	kind, number = strings.ReplaceAll(strings.TrimSpace(kind), "_", "-"), strings.TrimSpace(number)
 	if kind == "default" || kind == "none" || kind == "all" {
-		return FaultBudget{}, fmt.Errorf("%s stands alone; it cannot be combined with other kinds or a number", kind)
+		return FaultBudget{}, fmt.Errorf("%s cannot be combined with other kinds or a number", kind)
 	}
 	kinds, known := FaultKinds, typecheck.IsFlagName(kind)
 	if m != nil {
@@ -246,7 +246,7 @@ func (c *configurer) perType(r *syntax.Rule, params []*syntax.Quantifier) *synta
 			return &syntax.TypeName{Name: t.Name}
 		}
 	}
-	c.fail("", "rule %q: fault %s is counted per %s, which is no parameter of a declared type", r.Name, r.Ann.Fault.Kind, r.Ann.Fault.Per)
+	c.fail("", "rule %q: fault %s is counted per %s, which is not a parameter of a declared type", r.Name, r.Ann.Fault.Kind, r.Ann.Fault.Per)
 	return nil
 }
 

@@ -169,8 +169,8 @@ func TestParseFaults(t *testing.T) {
 		"pause=":         `must be from 0 to 1000000, not ""`,
 		"pause=99999999": "must be from 0 to 1000000",
 		"pause,pause=1":  "fault pause is named twice",
-		"none,pause":     "none stands alone",
-		"all=1":          "all stands alone",
+		"none,pause":     "none cannot be combined",
+		"all=1":          "all cannot be combined",
 	} {
 		if _, err := ParseFaults(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%q: want %q, got %v", text, want, err)

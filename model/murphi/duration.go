@@ -78,12 +78,12 @@ func (t *timing) visit(d *syntax.DurationAnn, chain []string) {
 	}
 	if i := slices.Index(chain, d.Name); i >= 0 {
 		circle := append(slices.Clone(chain[i:]), d.Name)
-		t.report(&boundError{at: d.Span, message: "the default of " + d.Name + " rests on itself: " + strings.Join(circle, " → ")})
+		t.report(&boundError{at: d.Span, message: "the default of " + d.Name + " depends on itself: " + strings.Join(circle, " → ")})
 		t.dims[d.Name] = TimeSpan
 		return
 	}
 	if len(chain) > maxDefaultDepth {
-		t.report(&boundError{at: d.Span, message: fmt.Sprintf("defaults rest on each other more than %d deep", maxDefaultDepth)})
+		t.report(&boundError{at: d.Span, message: fmt.Sprintf("defaults depend on each other more than %d deep", maxDefaultDepth)})
 		t.dims[d.Name] = TimeSpan
 		return
 	}

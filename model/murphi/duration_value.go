@@ -39,7 +39,7 @@ func literalValue(text string) (*big.Rat, error) {
 		}
 		v, ok := new(big.Rat).SetString(rest[:n])
 		if !ok {
-			return nil, fmt.Errorf("is no number")
+			return nil, fmt.Errorf("is not a number")
 		}
 		unit := n
 		for n < len(rest) && !isDigit(rest[n]) {

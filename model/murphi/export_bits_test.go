@@ -32,7 +32,7 @@ func TestExportWritesOverriddenConstants(t *testing.T) {
 	if got := Check(m, CheckOptions{Consts: map[string]int64{"TPO": 3}}); len(got) != 1 || !strings.Contains(got[0].String(), "the model has no constant TPO (did you mean TOP?)") {
 		t.Errorf("got %v", got)
 	}
-	if got := Check(m, CheckOptions{Consts: map[string]int64{"LATE": 2}}); len(got) != 1 || !strings.Contains(got[0].String(), "2 is no value of constant LATE") {
+	if got := Check(m, CheckOptions{Consts: map[string]int64{"LATE": 2}}); len(got) != 1 || !strings.Contains(got[0].String(), "2 is not a value of constant LATE") {
 		t.Errorf("got %v", got)
 	}
 }

@@ -86,7 +86,7 @@ func (l *loader) load(name string, at *syntax.IncludeAnn) *syntax.Model {
 	l.diags = append(l.diags, ds...)
 	if at != nil && m.Head.Protocol != nil {
 		l.diags = append(l.diags, syntax.Diagnostic{Span: m.Head.Protocol.Span, Code: "annotation",
-			Message: "a part is no protocol of its own", Hint: "write the protocol annotation in the including file"})
+			Message: "an included file cannot declare a protocol", Hint: "write the protocol annotation in the including file"})
 	}
 	l.chain = append(l.chain, name)
 	l.follow(m)
@@ -181,10 +181,10 @@ func (l *loader) part(in *syntax.IncludeAnn, direct map[string]int) *syntax.Mode
 		l.report(name, in, "include", problem, "name it relative to "+from)
 		return nil
 	case slices.Contains(l.chain, name):
-		l.report(name, in, "include", "files include each other in a circle: "+l.circle(name), "")
+		l.report(name, in, "include", "include cycle: "+l.circle(name), "")
 		return nil
 	case direct[name] > 0:
-		l.report(name, in, "include", fmt.Sprintf("%s is included already on line %d", in.Path, direct[name]), "remove one of them")
+		l.report(name, in, "include", fmt.Sprintf("%s is already included on line %d", in.Path, direct[name]), "remove one of them")
 		return nil
 	case l.loaded[name]:
 		direct[name] = in.Start.Line

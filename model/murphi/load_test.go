@@ -85,13 +85,13 @@ func TestLoadErrors(t *testing.T) {
 		"drive":            {map[string]string{"main": "--! include \"c:b\""}, "main:1:5: error: the part is named by an absolute path (name it relative to main)"},
 		"backslash":        {map[string]string{"main": `--! include "a\\b"`}, "main:1:5: error: the name of the part contains a backslash (name it relative to main)"},
 		"empty":            {map[string]string{"main": `--! include ""`}, "main:1:5: error: the name of the part is empty (name it relative to main)"},
-		"twice":            {map[string]string{"main": "--! include \"a\"\n--! include \"./a\"", "a": ""}, "main:2:5: error: ./a is included already on line 1 (remove one of them)"},
-		"itself":           {map[string]string{"main": "--! include \"main\""}, "main:1:5: error: files include each other in a circle: main → main"},
-		"circle":           {map[string]string{"main": "--! include \"a\"", "a": "--! include \"b\"", "b": "--! include \"a\""}, "b:1:5: error: files include each other in a circle: a → b → a"},
-		"protocol":         {map[string]string{"main": "--! include \"a\"", "a": "--! protocol x \"y\""}, "a:1:5: error: a part is no protocol of its own (write the protocol annotation in the including file)"},
+		"twice":            {map[string]string{"main": "--! include \"a\"\n--! include \"./a\"", "a": ""}, "main:2:5: error: ./a is already included on line 1 (remove one of them)"},
+		"itself":           {map[string]string{"main": "--! include \"main\""}, "main:1:5: error: include cycle: main → main"},
+		"circle":           {map[string]string{"main": "--! include \"a\"", "a": "--! include \"b\"", "b": "--! include \"a\""}, "b:1:5: error: include cycle: a → b → a"},
+		"protocol":         {map[string]string{"main": "--! include \"a\"", "a": "--! protocol x \"y\""}, "a:1:5: error: an included file cannot declare a protocol (write the protocol annotation in the including file)"},
 		"syntax in a part": {map[string]string{"main": "--! include \"a\"", "a": "\nconst A = 1;"}, "a:2:9: error: expected `:` and the constant's value, found `=` (did you mean `:`?)"},
 		"inside a rule":    {map[string]string{"main": "rule begin\n--! include \"a\"\nend;"}, "main:2:5: error: `include` belongs to the whole file, not inside a rule (write it between declarations or rules)"},
-		"inside a ruleset": {map[string]string{"main": "ruleset i: t do\n--! include \"a\"\nend;"}, "main:2:5: error: an include cannot stand inside a declaration, function or rule (write it between them)"},
+		"inside a ruleset": {map[string]string{"main": "ruleset i: t do\n--! include \"a\"\nend;"}, "main:2:5: error: an include cannot appear inside a declaration, function or rule (write it between them)"},
 		"unknown duration": {map[string]string{"main": "--! duration TTL 1s \"x\"\nrule --! delay [0, TLT]\nbegin end"}, "main:2:20: error: no duration is named TLT (did you mean TTL?)"},
 		"too large":        {map[string]string{"main": "--! include \"a\"", "a": strings.Repeat("--\n", syntax.MaxSource/3)}, "main:1:5: error: the model and its parts have more than 2097152 bytes"},
 	} {
@@ -143,7 +143,7 @@ func TestLibraryFillsInMissingParts(t *testing.T) {
 	own := files(map[string]string{"dir/main": `--! include "part/a"`, "dir/part/b": "const Own: 1;"})
 	library := files(map[string]string{"main": "", "part/a": "--! include \"b\"\nconst A: 1;", "part/b": "const B: 1;"})
 	m, ds := LoadWith(own, "dir/main", LoadOptions{Library: library})
-	if got := itemNames(m); len(ds) > 0 || !slices.Equal(got, []string{"Own", "A"}) || !m.Sources[1].Library || m.Sources[2].Library {
+	if got := itemNames(m); len(ds) > 0 || !slices.Equal(got, []string{"Own dir/part/b", "A dir/part/a"}) || !m.Sources[1].Library || m.Sources[2].Library {
 		t.Errorf("got %v, %v", got, ds)
 	}
 	if _, ds := LoadWith(own, "main", LoadOptions{Library: library}); !ds.HasErrors() {

@@ -68,15 +68,14 @@ func (s declScope) of(kind targetKind) targetKind {
 	return kind
 }
 
-// target notes that something which can carry annotations begins at token i.
+// target records that a declaration or rule starts at token i.
 func (p *parser) target(kind targetKind, i int) *annTarget {
 	t := &annTarget{kind: kind, at: p.spanOf(i).Start}
 	p.targets = append(p.targets, t)
 	return t
 }
 
-// contains reports whether the target's text goes on at a place behind its
-// beginning.
+// contains reports whether at lies strictly inside the target.
 func (t *annTarget) contains(at Pos) bool { return t.at.Before(at) && at.Before(t.span.End) }
 
 // describe names the target for a message.
@@ -99,7 +98,7 @@ func (t *annTarget) describe() string {
 // annotator reads the annotations of one file.
 type annotator struct {
 	p      *parser
-	broken bool // the file has syntax errors: where annotations stand says little
+	broken bool // the file has syntax errors: misplaced annotations are not reported
 }
 
 // attachAnnotations reads every annotation and puts it where it belongs.
@@ -152,7 +151,7 @@ func (a *annotator) key(s *annScanner, own bool, target *annTarget, misplaced *D
 		s.failAt(off, s.off, fmt.Sprintf("unknown annotation `%s`", shorten(word, 40)), keyHint(word))
 	case k.kind == fileTarget:
 		if !own {
-			a.report(at, fmt.Sprintf("`%s` belongs to the whole file, not to what stands on its line", word), "write it on a line of its own")
+			a.report(at, fmt.Sprintf("`%s` belongs to the whole file, not to the code on its line", word), "write it on a line of its own")
 		} else if t := a.enclosing(at.Start); t != nil && !a.broken {
 			a.report(at, fmt.Sprintf("`%s` belongs to the whole file, not inside %s", word, t.describe()), "write it between declarations or rules")
 		}
@@ -179,7 +178,7 @@ func (a *annotator) key(s *annScanner, own bool, target *annTarget, misplaced *D
 	s.skipSpace()
 }
 
-// nest finds out which target each target begins within.
+// nest sorts the targets and links each to the one that encloses it.
 func (a *annotator) nest() {
 	ts := a.p.targets
 	slices.SortStableFunc(ts, func(t, u *annTarget) int {
@@ -206,23 +205,23 @@ func last(ts []*annTarget) *annTarget {
 	return ts[len(ts)-1]
 }
 
-// enclosing returns the innermost target within which the place lies.
+// enclosing returns the innermost target within which the position lies.
 func (a *annotator) enclosing(at Pos) *annTarget {
-	t := last(a.p.targets[:a.behind(at)])
+	t := last(a.p.targets[:a.after(at)])
 	for t != nil && !t.contains(at) {
 		t = t.parent
 	}
 	return t
 }
 
-// behind is the index of the first target that begins behind the place.
-func (a *annotator) behind(at Pos) int {
+// after is the index of the first target that begins after the position.
+func (a *annotator) after(at Pos) int {
 	return sort.Search(len(a.p.targets), func(i int) bool { return at.Before(a.p.targets[i].at) })
 }
 
-// place finds what a comment belongs to: the declaration or rule that begins
-// on its line, or, if it stands on a line of its own, the next one. If there is
-// none, misplaced says so.
+// place finds a comment's target: the declaration or rule that starts on its line
+// or, if the comment is on its own line, the next one. If there is none,
+// misplaced is the error.
 func (a *annotator) place(c *Comment) (own bool, target *annTarget, misplaced Diagnostic) {
 	p := a.p
 	off := int32(p.lex.offset(c.Start))
@@ -232,18 +231,18 @@ func (a *annotator) place(c *Comment) (own bool, target *annTarget, misplaced Di
 	inside := a.enclosing(c.Start)
 	if own {
 		if inside != nil && (inside.fn != nil || inside.rule != nil || inside.kind == localTarget) {
-			misplaced.Message = "this annotation stands inside " + inside.describe()
+			misplaced.Message = "this annotation is inside " + inside.describe()
 			misplaced.Hint = fmt.Sprintf("write it on line %d, where that begins, or on a line of its own before", inside.at.Line)
 			return own, nil, misplaced
 		}
-		if i := a.behind(c.Start); i < len(p.targets) && (inside == nil || inside.contains(p.targets[i].at)) {
+		if i := a.after(c.Start); i < len(p.targets) && (inside == nil || inside.contains(p.targets[i].at)) {
 			return own, p.targets[i], misplaced
 		}
 		misplaced.Message = "no declaration or rule follows this annotation"
 		return own, nil, misplaced
 	}
 	var on []*annTarget
-	for _, t := range p.targets[a.behind(Pos{Line: c.Start.Line}):] {
+	for _, t := range p.targets[a.after(Pos{Line: c.Start.Line}):] {
 		if t.at.Line != c.Start.Line || len(on) == 2 {
 			break
 		}
@@ -266,5 +265,5 @@ func (a *annotator) place(c *Comment) (own bool, target *annTarget, misplaced Di
 	return own, nil, misplaced
 }
 
-// offset is the byte offset of a place in the file.
+// offset is the byte offset of a position in the file.
 func (l *lexer) offset(at Pos) int { return int(l.lines[at.Line-1]) + at.Col - 1 }

@@ -32,7 +32,7 @@ func (s *annScanner) boundText(what, stops string) (text string, start int) {
 	return text, start
 }
 
-// bound takes an expression over durations up to one of the stop characters.
+// bound consumes an expression over durations up to one of the stop characters.
 func (s *annScanner) bound(what, stops string) *Bound {
 	text, start := s.boundText(what, stops)
 	if text == "inf" {
@@ -46,12 +46,12 @@ func (s *annScanner) bound(what, stops string) *Bound {
 	case b.size > maxBoundSize:
 		s.failAt(start, start+len(text), what+" is too long", "give parts of it a name: duration NAME ...")
 	case e == nil || b.skip() != 0:
-		s.failAt(start+b.off, min(start+b.off+1, start+len(text)), what+" is no constant expression", boundHint)
+		s.failAt(start+b.off, min(start+b.off+1, start+len(text)), what+" is not a constant expression", boundHint)
 	}
 	return e
 }
 
-// latest takes the latest delay: a bound, or nil for inf.
+// latest consumes the latest delay: a bound, or nil for inf.
 func (s *annScanner) latest() *Bound {
 	off := s.off
 	if text, _ := s.boundText("the latest delay", ")]"); text == "inf" {
@@ -69,7 +69,7 @@ type boundParser struct {
 	place func(from, to int) Span
 }
 
-// skip passes over spaces and returns the next byte, 0 at the end.
+// skip skips spaces and returns the next byte, 0 at the end.
 func (b *boundParser) skip() byte {
 	for b.off < len(b.text) && isSpace(b.text[b.off]) {
 		b.off++

@@ -93,7 +93,7 @@ func (t *annTarget) markObserve() {
 	}
 }
 
-// spanFrom is the place of what was read since off.
+// spanFrom is the position of what was read since off.
 func (s *annScanner) spanFrom(off int) Span {
 	end := s.off
 	for end > off && isSpace(s.text[end-1]) {
@@ -109,7 +109,7 @@ func (s *annScanner) protocol(_ *annTarget, off int) {
 	name := s.name("the name of a protocol", isHyphenName, hyphenHint)
 	title := s.str("the protocol's title")
 	if s.head().Protocol != nil {
-		s.failAt(off, s.off, "the file is given two protocol annotations", "")
+		s.failAt(off, s.off, "the file has two protocol annotations", "")
 	}
 	s.head().Protocol = &ProtocolAnn{Span: s.spanFrom(off), Name: name, Title: title}
 }
@@ -128,19 +128,19 @@ func headStrings(list func(*Head) *[]string) func(*annScanner, *annTarget, int) 
 func (s *annScanner) defaultFaults(_ *annTarget, off int) {
 	kinds := s.list("a fault kind")
 	if s.head().DefaultFaults != nil {
-		s.failAt(off, s.off, "the file is given two lists of default faults", "")
+		s.failAt(off, s.off, "the file has two lists of default faults", "")
 	}
 	s.head().DefaultFaults = kinds
 }
 
-// include records where the part belongs: before the first item behind it.
+// include records where the part belongs: before the first item after it.
 func (s *annScanner) include(_ *annTarget, off int) {
 	path := s.str("the name of a file")
 	span := s.spanFrom(off)
 	items := s.a.p.model.Items
 	before := sort.Search(len(items), func(i int) bool { return span.Start.Before(items[i].Place().Start) })
 	if before > 0 && span.Start.Before(items[before-1].Place().End) && !s.a.broken {
-		s.failAt(off, s.off, "an include cannot stand inside a declaration, function or rule", "write it between them")
+		s.failAt(off, s.off, "an include cannot appear inside a declaration, function or rule", "write it between them")
 	}
 	s.head().Includes = append(s.head().Includes, &IncludeAnn{Span: span, Path: path, From: before, To: before})
 }
@@ -240,11 +240,11 @@ func (s *annScanner) param(t *annTarget, off int) {
 	a.Span = s.spanFrom(off)
 	t.eachConst(func(d *ConstDecl) { d.Param = a })
 	if len(t.consts) > 1 {
-		s.failAt(off, s.off, "one parameter cannot stand for several constants", "declare them on lines of their own")
+		s.failAt(off, s.off, "one parameter cannot set several constants", "declare them on lines of their own")
 	}
 }
 
-// integer takes a number with an optional sign.
+// integer consumes a number with an optional sign.
 func (s *annScanner) integer(what string) int64 {
 	s.skipSpace()
 	start, end := s.off, s.off

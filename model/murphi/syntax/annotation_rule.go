@@ -16,7 +16,7 @@ func (s *annScanner) fault(t *annTarget, off int) {
 	t.rule.Ann.Fault = f
 }
 
-// keyword takes the word if it comes next.
+// keyword consumes the word if it comes next.
 func (s *annScanner) keyword(word string) bool {
 	at := s.off
 	if s.word() == word {
@@ -111,7 +111,7 @@ func (s *annScanner) say(t *annTarget, off int) {
 // piece parses the expression between the braces at off and end.
 func (s *annScanner) piece(off, end int) (piece TemplatePiece) {
 	if strings.TrimSpace(s.text[off+1:end]) == "" {
-		s.failAt(off, end+1, "there is nothing to say between the braces", "write `{{` for the character itself")
+		s.failAt(off, end+1, "the braces are empty", "write `{{` for the character itself")
 	}
 	piece.Expr, _ = s.expression(off+1, end, func(p *parser) (e Expr) {
 		piece.Old = p.kind() == tokIdent && p.text(p.next) == "old" && p.peek() == tokLParen
@@ -126,7 +126,7 @@ func (s *annScanner) piece(off, end int) (piece TemplatePiece) {
 		if p.kind() != tokEOF {
 			hint := ""
 			if piece.Old {
-				hint = "`old` stands around the whole expression: {old(x + 1)}"
+				hint = "`old` must enclose the whole expression: {old(x + 1)}"
 			}
 			p.fail("`}` after the expression", hint)
 		}

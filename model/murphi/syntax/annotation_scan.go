@@ -12,13 +12,13 @@ type annScanner struct {
 	off  int
 }
 
-// failAt reports an error at text[off:end] and gives up on the comment.
+// failAt reports an error at text[off:end] and abandons the comment.
 func (s *annScanner) failAt(off, end int, message, hint string) {
 	s.a.report(s.a.p.lex.span(int32(off), int32(max(end, off))), message, hint)
 	panic(bailout{})
 }
 
-// fail reports that something else was expected where the scanner stands.
+// fail reports that something else was expected at the current offset.
 func (s *annScanner) fail(want, hint string) {
 	s.skipSpace()
 	end := s.off
@@ -40,7 +40,7 @@ func (s *annScanner) skipSpace() {
 	}
 }
 
-// word takes letters, digits, hyphens and underscores; "" if there are none.
+// word consumes letters, digits, hyphens and underscores; "" if there are none.
 func (s *annScanner) word() string {
 	s.skipSpace()
 	start := s.off
@@ -50,7 +50,7 @@ func (s *annScanner) word() string {
 	return s.text[start:s.off]
 }
 
-// name takes a word, which must be there and be a name as like says.
+// name consumes a word, which must satisfy like.
 func (s *annScanner) name(what string, like func(string) bool, hint string) string {
 	s.skipSpace()
 	start := s.off
@@ -79,7 +79,7 @@ func isCapitalName(s string) bool {
 // isIdentName accepts names of the language itself.
 func isIdentName(s string) bool { return isIdentStart(s[0]) && !strings.Contains(s, "-") }
 
-// take takes the byte c if it comes next.
+// take consumes the byte c if it comes next.
 func (s *annScanner) take(c byte) bool {
 	s.skipSpace()
 	if s.off < len(s.text) && s.text[s.off] == c {
@@ -95,7 +95,7 @@ func (s *annScanner) isString() bool {
 	return s.off < len(s.text) && s.text[s.off] == '"'
 }
 
-// rawString takes a string and returns the offsets of what is between its
+// rawString consumes a string and returns the offsets of what is between its
 // quotes.
 func (s *annScanner) rawString(what string) (off, end int) {
 	if !s.isString() {
@@ -111,11 +111,11 @@ func (s *annScanner) rawString(what string) (off, end int) {
 			return start + 1, i
 		}
 	}
-	s.failAt(start, start+1, "this string is not closed", "it lacks `\"`")
+	s.failAt(start, start+1, "this string is not closed", "add `\"`")
 	return 0, 0
 }
 
-// str takes a string and returns its value.
+// str consumes a string and returns its value.
 func (s *annScanner) str(what string) string {
 	off, end := s.rawString(what)
 	return unescape(s.text[off:end])
@@ -141,7 +141,7 @@ func (s *annScanner) expression(off, end int, parse func(p *parser) Expr) (e Exp
 	}
 	for _, c := range l.src.Comments {
 		if l.offset(c.Start) < rest {
-			p.diags = append(p.diags, Diagnostic{Span: c.Span, Message: "a comment cannot stand in an annotation", Code: "annotation"})
+			p.diags = append(p.diags, Diagnostic{Span: c.Span, Message: "a comment cannot appear in an annotation", Code: "annotation"})
 		}
 	}
 	s.a.p.diags = append(s.a.p.diags, p.diags...)

@@ -1,13 +1,13 @@
 package syntax
 
-// Model is a parsed model. Parse fills the syntax; Check resolves names and
-// types in place and fills the fields that say so.
+// Model is a parsed model. Parse builds the tree; murphi.Check resolves it in
+// place and sets the fields marked so.
 type Model struct {
 	Sources []*Source // Sources[0] is the model, then parts in order of inclusion
 	Head    Head      // annotations that belong to the whole file
 	Items   []Item    // declarations, functions and rules in order, parts in place
 
-	// Filled by Check.
+	// Set by Check.
 	Consts     []*ConstDecl
 	Types      []*TypeDecl
 	Vars       []*VarDecl  // state variables in order of declaration
@@ -44,7 +44,7 @@ type ConstDecl struct {
 	Timing bool      // annotation timing
 	Role   string    // annotation role
 
-	// Filled by Check.
+	// Set by Check.
 	Type *Type
 	Val  int64 // the value: a number, or the index of an enum member
 }
@@ -58,7 +58,7 @@ type TypeDecl struct {
 	Ordinal bool     // annotation ordinal
 	Names   []string // annotation names: how scalarset values print
 
-	Type *Type // filled by Check
+	Type *Type // set by Check
 }
 
 // VarDecl is one name of `var a, b: T`, a field of a record, or a local
@@ -76,7 +76,7 @@ type VarDecl struct {
 	Role    string // annotation role
 	Budget  string // set by Configure: the kind of fault that it counts down
 
-	// Filled by Check.
+	// Set by Check.
 	Type   *Type
 	Local  bool
 	Slot   int // state variables: index in Model.Vars; locals: index in Frame
@@ -91,7 +91,7 @@ type Param struct {
 	Var      bool // by reference
 	Last     bool
 
-	// Filled by Check.
+	// Set by Check.
 	Type   *Type
 	number int // see NumberOf
 }
@@ -101,7 +101,7 @@ type EnumMember struct {
 	Span
 	Name  string
 	Index int64
-	Type  *Type // filled by Check
+	Type  *Type // set by Check
 }
 
 // Quantifier is `v: T` or `v := From to To by By`, in for, forall, exists and
@@ -113,26 +113,25 @@ type Quantifier struct {
 	From, To Expr     // nil in the type form
 	By       Expr     // nil means 1
 
-	// Type is filled by Check. In the range form it is a Range between the
+	// Type is set by Check. In the range form it is a Range between the
 	// bounds if these are constant, over all integers otherwise.
 	Type   *Type
 	number int // see NumberOf
 }
 
-// AliasDecl is `Name: Value` in an alias rule or statement. It is bound once,
-// on entry: to the variable that a designator then means, or to the value that
-// another expression then has.
+// AliasDecl is `Name: Value` in an alias rule or statement. It is bound once, on
+// entry: by reference if Value is a designator, otherwise by value.
 type AliasDecl struct {
 	Span
 	Name  string
 	Value Expr
 
-	number int // filled by Check, see NumberOf
+	number int // set by Check, see NumberOf
 }
 
-// NumberOf tells declarations apart that stand for something at run time: no two
-// of these in a model have the same number, which Check gives them, above 0 and
-// below Model.Numbers. That of others is 0.
+// NumberOf returns the unique number, from 1 to Model.Numbers-1, of a variable,
+// parameter, quantifier or alias in a checked model. It returns 0 for other
+// declarations.
 func NumberOf(d Decl) int {
 	switch d := d.(type) {
 	case *VarDecl:
@@ -147,8 +146,8 @@ func NumberOf(d Decl) int {
 	return 0
 }
 
-// AssignNumber gives a declaration the next number if it stands for something at run
-// time.
+// AssignNumber gives n the next number for [NumberOf], if it needs one. It is for
+// the type checker.
 func (m *Model) AssignNumber(n Node) {
 	next := m.Numbers
 	switch d := n.(type) {
@@ -176,7 +175,7 @@ type Func struct {
 	Body    []Stmt
 	Observe bool // annotation observe
 
-	// Filled by Check.
+	// Set by Check.
 	ResultType *Type
 	Pure       bool // writes no state variable and no by-reference parameter
 }
@@ -213,7 +212,7 @@ type Rule struct {
 
 	Ann RuleAnn
 
-	// Filled by Check. Scope holds the enclosing quantifiers and aliases,
+	// Set by Check. Scope holds the enclosing quantifiers and aliases,
 	// outermost first; Params are the quantifiers among them: the rule's
 	// instances are all their values, the last varying fastest.
 	Index  int // position in Model.Rules, Starts or Properties
@@ -225,7 +224,7 @@ type Rule struct {
 	// "the tokens of other checkers have not run out": true under ranks.
 	TopConjuncts []Expr
 	Off          bool // switched off: its guard reads as false (see Configure)
-	actor        int  // filled by Check: one more than ActorParam
+	actor        int  // set by Check: one more than ActorParam
 }
 
 // Ruleset is `ruleset q; q do items end`.
@@ -251,7 +250,7 @@ type (
 	TypeName struct {
 		Span
 		Name string
-		Decl *TypeDecl // filled by Check; nil for boolean
+		Decl *TypeDecl // set by Check; nil for boolean
 	}
 	RangeExpr struct {
 		Span

@@ -8,7 +8,7 @@ type Head struct {
 	Family   []string
 	Source   []string
 	Assumes  []string
-	// Untimed is assumed besides where delays are not counted.
+	// Untimed lists further assumptions of an untimed check.
 	Untimed   []string
 	LeavesOut []string
 	// DefaultFaults are the kinds of fault that a check without a choice of

@@ -22,14 +22,14 @@ func (b *Bound) Name() string {
 	return ""
 }
 
-// String writes the expression as it is read.
+// String returns the expression with only the parentheses it needs.
 func (b *Bound) String() string {
 	var w strings.Builder
 	b.write(&w)
 	return w.String()
 }
 
-// boundHeight says how tightly operators bind.
+// height returns the precedence of b's operator.
 func (b *Bound) height() int {
 	switch {
 	case b.X == nil || b.Op == Neg:

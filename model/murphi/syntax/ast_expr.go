@@ -27,7 +27,7 @@ type (
 		Span
 		typed
 		Name string
-		Decl Decl // filled by Check
+		Decl Decl // set by Check
 	}
 	// FieldExpr is X.Name.
 	FieldExpr struct {
@@ -35,7 +35,7 @@ type (
 		typed
 		X     Expr
 		Name  string
-		Field int // filled by Check: index in X's record type
+		Field int // set by Check: index in X's record type
 	}
 	// IndexExpr is X[Index].
 	IndexExpr struct {
@@ -82,7 +82,7 @@ type (
 		typed
 		Name string
 		Args []Expr
-		Func *Func // filled by Check
+		Func *Func // set by Check
 	}
 	// IsUndefined is isundefined(X), X a designator of a simple type.
 	IsUndefined struct {

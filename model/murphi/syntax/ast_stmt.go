@@ -8,13 +8,13 @@ type (
 		Span
 		Dst, Src Expr
 	}
-	// PropStmt is assert, assume, cover or (refused by Check) liveness.
+	// PropStmt is assert, assume, cover or (rejected by Check) liveness.
 	PropStmt struct {
 		Span
 		Prop    PropKind // Invariant stands for assert
 		Expr    Expr
 		Message string
-		Index   int // filled by Check: position in Model.Asserts or CoverStmts
+		Index   int // set by Check: position in Model.Asserts or CoverStmts
 	}
 	AliasStmt struct {
 		Span
@@ -62,7 +62,7 @@ type (
 		Span
 		Name string
 		Args []Expr
-		Func *Func // filled by Check
+		Func *Func // set by Check
 	}
 	WhileStmt struct {
 		Span

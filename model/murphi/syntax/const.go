@@ -6,16 +6,13 @@ import (
 	"math/bits"
 )
 
-// ConstValue evaluates an expression of a checked model that is constant: made
-// of numbers, constants, enum members and operators. ok is false for any other
-// and for one whose evaluation fails.
+// ConstValue is like [Fold] but only reports whether e has a constant value.
 func ConstValue(e Expr) (value int64, ok bool) {
 	v, err := Fold(e)
 	return v, err == nil
 }
 
-// FoldError is the error of an expression that is no constant, or whose
-// value does not exist.
+// FoldError says that an expression is not constant or that its evaluation fails.
 type FoldError struct {
 	At      Node
 	Problem string // "" when it is simply not constant
@@ -23,8 +20,8 @@ type FoldError struct {
 
 func (e *FoldError) Error() string { return e.Problem }
 
-// Fold evaluates a constant expression. Named constants are read from their
-// declaration, so the work is linear in the expression.
+// Fold evaluates a resolved expression made of numbers, constants, enum members
+// and operators. Its error is a [*FoldError].
 func Fold(e Expr) (int64, error) {
 	switch e := e.(type) {
 	case *Int:
@@ -74,7 +71,7 @@ func foldUnary(e *Unary, x int64) (int64, error) {
 		return ^x, nil
 	}
 	if x == math.MinInt64 {
-		return 0, &FoldError{e, fmt.Sprintf("-(%d) is not within 64 bits", x)}
+		return 0, &FoldError{e, fmt.Sprintf("-(%d) overflows 64 bits", x)}
 	}
 	return -x, nil
 }
@@ -152,7 +149,7 @@ func Arithmetic(op Op, x, y int64) (v int64, problem string) {
 		return shift(x, -max(y, -math.MaxInt64)), ""
 	}
 	if overflow {
-		return 0, fmt.Sprintf("the result of %d %s %d is not within 64 bits", x, op, y)
+		return 0, fmt.Sprintf("the result of %d %s %d overflows 64 bits", x, op, y)
 	}
 	return v, ""
 }

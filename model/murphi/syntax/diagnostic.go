@@ -6,13 +6,13 @@ import (
 	"strings"
 )
 
-// Severity says how bad a finding is.
+// Severity distinguishes errors from warnings.
 type Severity uint8
 
 const (
 	// Error means that the model cannot be used.
 	Error Severity = iota
-	// Warning means that it can, with care.
+	// Warning does not prevent its use.
 	Warning
 )
 
@@ -24,13 +24,13 @@ func (s Severity) String() string {
 	return "error"
 }
 
-// Diagnostic is one finding about a model's text.
+// Diagnostic is one error or warning about a model's text.
 type Diagnostic struct {
 	Severity Severity
 	Span     Span
 	Message  string // what is wrong, lower case, no full stop
 	Hint     string // what was meant or what to do; "" when there is nothing to add
-	Code     string // a stable word for the kind of finding, "missing-end"
+	Code     string // a stable word for the kind of problem, "missing-end"
 }
 
 // String returns the diagnostic on one line.
@@ -48,7 +48,7 @@ func (d Diagnostic) String() string {
 	return b.String()
 }
 
-// Diagnostics are findings, sorted by place within each file.
+// Diagnostics are diagnostics, sorted by place within each file.
 type Diagnostics []Diagnostic
 
 // HasErrors reports whether a finding is an error.
@@ -56,7 +56,7 @@ func (ds Diagnostics) HasErrors() bool {
 	return slices.ContainsFunc(ds, func(d Diagnostic) bool { return d.Severity == Error })
 }
 
-// Err returns the diagnostics as an error, or nil if none of them is one.
+// Err returns the diagnostics as an error, or nil if all are warnings.
 func (ds Diagnostics) Err() error {
 	if !ds.HasErrors() {
 		return nil
@@ -77,13 +77,13 @@ func (e diagnosticsError) Error() string {
 }
 
 const (
-	// maxDiagnostics bounds how many findings of one run are reported.
+	// maxDiagnostics bounds how many diagnostics of one run are reported.
 	maxDiagnostics = 20
 	// maxFindings bounds how many are looked for in one file.
 	maxErrorsPerFile = 200
 )
 
-// Sort puts the findings of each file in order of their place; files keep the
+// Sort puts the diagnostics of each file in order of their place; files keep the
 // order in which they first appear.
 func (ds Diagnostics) Sort() {
 	files := map[string]int{}
@@ -110,8 +110,8 @@ func (ds Diagnostics) Sort() {
 	})
 }
 
-// Truncate keeps the first maxDiagnostics findings and says that there are more.
-// Where not all fit, errors come before warnings.
+// Truncate keeps the first 20 diagnostics, preferring errors, and adds a note if
+// there are more.
 func (ds Diagnostics) Truncate() Diagnostics {
 	if len(ds) > maxDiagnostics && ds.HasErrors() {
 		ds = slices.DeleteFunc(slices.Clone(ds), func(d Diagnostic) bool { return d.Severity != Error })

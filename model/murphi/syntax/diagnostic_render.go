@@ -13,7 +13,7 @@ const (
 	shownWidth = 100 // columns of a source line that are shown at most
 )
 
-// Render writes each diagnostic with the line it speaks of:
+// Render writes each diagnostic with the line it refers to:
 //
 //	ttl.murphi:12:9: error: expected `:=`, found `=`
 //	  12 |   owner = c;
@@ -73,9 +73,9 @@ func sourceLine(text string, n int) (string, bool) {
 	return strings.TrimSuffix(line, "\r"), true
 }
 
-// excerpt makes a line fit for showing: tabs become spaces, control characters
-// a dot, and of a long line only the surroundings of line[off:end] stay. It
-// returns the column at which that stretch is shown and its width, at least 1.
+// excerpt prepares a line for display: it expands tabs, replaces control
+// characters and clips a long line around line[off:end]. It also returns the
+// column and width of that range.
 func excerpt(line string, off, end int) (shown string, at, width int) {
 	var cells []string // one for each column; "" for the second half of a wide character
 	for i, r := range line {

@@ -29,8 +29,7 @@ func Suggest(word string, candidates []string) string {
 // unhyphen makes flag names and constant names comparable.
 func unhyphen(s string) string { return strings.ReplaceAll(s, "-", "_") }
 
-// allowedDistance is how many slips a word of its length can hold and still
-// be recognised: in a word of one or two letters, none.
+// allowedDistance is the number of typos tolerated in a word of this length.
 func allowedDistance(word string) int {
 	switch n := utf8.RuneCountInString(word); {
 	case n <= 2:

@@ -2,14 +2,10 @@ package syntax
 
 import "fmt"
 
-// Format returns the source in canonical layout. Every token but semicolons,
-// and every comment, stays as it is and in its order; what changes is
-// indentation, spaces, semicolons, the case of keywords, empty lines (at most
-// one in a row) and line breaks that the layout prescribes: a construct that
-// was written on one line, and fits, stays on one; any other has its parts on
-// lines of their own. Statements that share a line go on sharing it.
-//
-// A source with errors is not formatted.
+// Format returns the source in canonical layout, or "" if it has errors. It keeps
+// all comments and all tokens except semicolons. It normalises indentation,
+// spaces, semicolons, keyword case and blank lines. A construct written on one
+// line stays there if it fits; any other gets one part per line.
 func Format(src *Source) (string, Diagnostics) {
 	p := newParser(src)
 	p.marking = true
@@ -25,7 +21,7 @@ func Format(src *Source) (string, Diagnostics) {
 	if len(text) > MaxSource {
 		return src.Text, append(ds, Diagnostic{
 			Severity: Warning, Span: Span{Pos{File: src.Name}, Pos{File: src.Name}}, Code: "format",
-			Message: fmt.Sprintf("left as it is: in canonical layout it would have more than %d bytes", MaxSource),
+			Message: fmt.Sprintf("not formatted: in canonical layout it would have more than %d bytes", MaxSource),
 		})
 	}
 	again, more := Parse(&Source{Name: src.Name, Text: text})
@@ -33,7 +29,7 @@ func Format(src *Source) (string, Diagnostics) {
 		// Two declarations on one line, say, of which only one fits there.
 		return src.Text, append(ds, Diagnostic{
 			Severity: Warning, Span: Span{Pos{File: src.Name}, Pos{File: src.Name}}, Code: "format",
-			Message: "left as it is: in canonical layout an annotation would no longer stand with its declaration or rule",
+			Message: "not formatted: in canonical layout an annotation would be separated from its declaration or rule",
 			Hint:    "write annotations on lines of their own, or at the end of the line on which a single declaration or rule begins",
 		})
 	}
@@ -61,7 +57,7 @@ type layoutItem struct {
 type formatter struct {
 	p       *parser
 	line    []int  // line of each token
-	wanted  []bool // a semicolon belongs behind the token
+	wanted  []bool // a semicolon belongs after the token
 	unary   []bool
 	colon   []bool // of `? :`
 	guard   []bool
@@ -159,5 +155,5 @@ func (it *layoutItem) breakBodies() {
 	}
 }
 
-// flat reports whether the item stands on one line in the source.
+// flat reports whether the item is on one line in the source.
 func (f *formatter) flat(it *layoutItem) bool { return f.line[it.first] == f.line[it.last] }

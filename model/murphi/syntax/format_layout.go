@@ -25,7 +25,7 @@ func (f *formatter) body(b *layoutBody, indent int) {
 	}
 }
 
-// allowsBlankLines reports whether empty lines may stand at the beginning and at the
+// allowsBlankLines reports whether empty lines may appear at the beginning and at the
 // end of the body: they may around rules.
 func (f *formatter) allowsBlankLines(b *layoutBody) bool {
 	if len(b.items) == 0 {
@@ -74,7 +74,7 @@ func brokenItem(it *layoutItem) bool {
 	return false
 }
 
-// tooLong breaks an item that stands on one line and does not fit.
+// tooLong breaks an item that is on one line and does not fit.
 func (f *formatter) tooLong(it *layoutItem, indent int) {
 	if len(it.bodies) > 0 && f.flat(it) && len(indentStep)*indent+f.flatWidth(it, lineWidth) > lineWidth {
 		it.breakBodies()
@@ -135,7 +135,7 @@ func (f *formatter) item(it *layoutItem, indent int) {
 }
 
 // innerComments writes the comments before token i of an item. Those between
-// the item and a late semicolon stand behind the item.
+// the item and a late semicolon stand after the item.
 func (f *formatter) innerComments(i, indent int) {
 	if !f.closed {
 		indent++
@@ -192,7 +192,7 @@ func (f *formatter) continuation(it *layoutItem, i, indent, quants, next int) in
 	return indent + 2
 }
 
-// inBraces reports whether token i stands among the members of an enum.
+// inBraces reports whether token i is among the members of an enum.
 func (f *formatter) inBraces(it *layoutItem, i int) bool {
 	for j := i - 1; j >= it.first; j-- {
 		switch f.p.toks[j].kind {
@@ -206,7 +206,7 @@ func (f *formatter) inBraces(it *layoutItem, i int) bool {
 	return false
 }
 
-// write writes token i, and a semicolon if one belongs behind it.
+// write writes token i, and a semicolon if one belongs after it.
 func (f *formatter) write(i int) {
 	if f.p.toks[i].kind == tokSemicolon && f.closed {
 		return
@@ -248,7 +248,7 @@ func (f *formatter) comments(i, indent int) {
 	}
 }
 
-// deeperComments writes the comments behind a section of declarations that
+// deeperComments writes the comments after a section of declarations that
 // were indented more than its keyword.
 func (f *formatter) deeperComments(b *layoutBody, indent int) {
 	all := f.p.lex.src.Comments
@@ -282,7 +282,7 @@ func (f *formatter) writeComment(c *Comment, i, indent int) {
 	case c.End.Line == f.line[i] && i < len(f.p.toks)-1:
 		f.out.put(text, true) // between tokens of one line
 	default:
-		f.out.behind(text)
+		f.out.trailingComment(text)
 	}
 }
 
@@ -298,7 +298,7 @@ func (f *formatter) text(i int) string {
 	return text
 }
 
-// spaced reports whether a space stands between tokens i and j on one line.
+// spaced reports whether a space goes between tokens i and j on one line.
 func (f *formatter) spaced(i, j int) bool {
 	before, after := f.p.toks[i].kind, f.p.toks[j].kind
 	switch {

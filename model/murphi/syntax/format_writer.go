@@ -5,10 +5,10 @@ import (
 	"unicode/utf8"
 )
 
-// layoutLine is one line of output: code, and perhaps a comment behind it.
+// layoutLine is one line of output: code, and perhaps a comment after it.
 type layoutLine struct {
 	code, comment string
-	blank         bool // an empty line stands above
+	blank         bool // an empty line comes before
 }
 
 // layoutWriter collects lines.
@@ -45,15 +45,15 @@ func (w *layoutWriter) put(text string, space bool) {
 	w.b.WriteString(text)
 }
 
-// behind sets a comment behind the line.
-func (w *layoutWriter) behind(comment string) {
+// trailingComment sets a comment after the line.
+func (w *layoutWriter) trailingComment(comment string) {
 	if len(w.lines) == 0 {
 		w.newLine(0, false)
 	}
 	w.lines[len(w.lines)-1].comment = comment
 }
 
-// hasComment reports whether the current line has a comment behind it.
+// hasComment reports whether the current line has a comment after it.
 func (w *layoutWriter) hasComment() bool {
 	return len(w.lines) > 0 && w.lines[len(w.lines)-1].comment != ""
 }
@@ -65,7 +65,7 @@ func (w *layoutWriter) width() int { return utf8.RuneCountInString(w.b.String())
 // below or above its neighbours.
 const maxCommentShift = 40
 
-// text joins the lines, with the comments behind neighbouring lines aligned.
+// text joins the lines, with the comments after neighbouring lines aligned.
 func (w *layoutWriter) text() string {
 	w.flush()
 	var b strings.Builder

@@ -10,15 +10,13 @@ import (
 // language reads the reference of the language.
 func language(t *testing.T) string {
 	t.Helper()
-	text, err := os.ReadFile("../LANGUAGE.md")
+	text, err := os.ReadFile("../../../docs/language.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	return string(text)
 }
 
-// TestTheReferenceKnowsEveryWord: LANGUAGE.md names every keyword, annotation
-// and kind of fault.
 func TestTheReferenceKnowsEveryWord(t *testing.T) {
 	text := language(t)
 	for key := range annotationKeys {
@@ -30,7 +28,7 @@ func TestTheReferenceKnowsEveryWord(t *testing.T) {
 	list, _, _ := strings.Cut(rest, "`")
 	listed := strings.Fields(list)
 	for word := range keywords {
-		if word != "real" && word != "union" && !slices.Contains(listed, word) { // those are refused
+		if word != "real" && word != "union" && !slices.Contains(listed, word) { // those are rejected
 			t.Errorf("keyword %s is missing", word)
 		}
 	}

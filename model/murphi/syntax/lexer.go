@@ -11,7 +11,7 @@ import (
 // takes up to a hundred times the memory of its text.
 const MaxSource = 2 << 20
 
-// lexer cuts a source into tokens and comments.
+// lexer splits a source into tokens and comments.
 type lexer struct {
 	src    *Source
 	text   string
@@ -19,11 +19,11 @@ type lexer struct {
 	line   int     // number of the last line that was asked for, or 0
 	tokens []token // ends with tokEOF
 	diags  Diagnostics
-	bad    map[int32]bool // offsets of what was reported: more about it would be no news
+	bad    map[int32]bool // offsets of what was reported: more about it would be not worth reporting
 }
 
-// lex cuts the source into tokens and records its comments. A text that is
-// not text at all yields one diagnostic and no tokens but the last.
+// lex tokenizes src and records its comments. Unreadable input yields one
+// diagnostic and only tokEOF.
 func lex(src *Source) *lexer {
 	l := &lexer{src: src, text: src.Text, lines: []int32{0}}
 	src.Comments = nil
@@ -78,7 +78,7 @@ func invalidUTF8(s string) int {
 	return len(s)
 }
 
-// pos turns a byte offset into a place.
+// pos turns a byte offset into a position.
 func (l *lexer) pos(off int32) Pos {
 	line := l.line
 	if line == 0 || off < l.lines[line-1] || line < len(l.lines) && off >= l.lines[line] {
@@ -88,7 +88,7 @@ func (l *lexer) pos(off int32) Pos {
 	return Pos{File: l.src.Name, Line: line, Col: int(off-l.lines[line-1]) + 1}
 }
 
-// span is the stretch from one offset to another.
+// span converts two offsets to a Span.
 func (l *lexer) span(off, end int32) Span { return Span{l.pos(off), l.pos(end)} }
 
 // report records an error at text[off:end].
@@ -105,7 +105,7 @@ func (l *lexer) report(off, end int, code, message, hint string) {
 	})
 }
 
-// run cuts the text, but for a byte order mark.
+// run tokenizes the text, skipping a byte order mark.
 func (l *lexer) run() {
 	const byteOrderMark = "\ufeff"
 	if strings.HasPrefix(l.text, byteOrderMark) {
@@ -115,7 +115,7 @@ func (l *lexer) run() {
 	l.runFrom(0)
 }
 
-// runFrom cuts the text from an offset on.
+// runFrom tokenizes the text from offset i.
 func (l *lexer) runFrom(i int) {
 	for i < len(l.text) {
 		rest := l.text[i:]
@@ -167,7 +167,7 @@ func (l *lexer) lineComment(off int) int {
 func (l *lexer) blockComment(off int) int {
 	n := strings.Index(l.text[off+2:], "*/")
 	if n < 0 {
-		l.report(off, off+2, "open-comment", "this comment is never closed", "it lacks `*/`")
+		l.report(off, off+2, "open-comment", "this comment is never closed", "add `*/`")
 		return l.comment(off, len(l.text))
 	}
 	return l.comment(off, off+2+n+2)
@@ -232,11 +232,11 @@ func (l *lexer) str(off int) int {
 	if n := strings.IndexByte(l.text[off:], '\n'); n >= 0 {
 		end = off + n
 	}
-	l.report(off, off+len(opener), "open-string", "this string is not closed on its line", "it lacks `"+closer+"`")
+	l.report(off, off+len(opener), "open-string", "this string is not closed on its line", "add `"+closer+"`")
 	return l.add(tokString, off, end)
 }
 
-// lookalikes are characters that people and word processors write for others.
+// lookalikes maps characters to those they are commonly typed for.
 var lookalikes = map[rune]string{
 	'–': "`-`", '—': "`--`", '∈': "`:`", '⟹': "`==>`",
 	'⇔': "`=`", '…': "`..`", '#': "`--`", '‘': "`\"`", '’': "`\"`", '\'': "`\"`", '”': "`\"`",
@@ -259,7 +259,7 @@ func (l *lexer) operator(off int) int {
 		l.report(off, off+n, "bad-character", message, "a name begins with a letter")
 		return l.add(tokIdent, off, off+n)
 	}
-	for strings.HasPrefix(rest[n:], string(r)) { // a run of one character is one mistake
+	for strings.HasPrefix(rest[n:], string(r)) { // a run of one character is one error
 		n += utf8.RuneLen(r)
 	}
 	want, known := lookalikes[r]

@@ -7,15 +7,15 @@ import (
 )
 
 const (
-	// maxNesting bounds how deeply constructs nest, maxHeight how high the
-	// tree of one expression grows: whoever walks the tree does so by recursion.
+	// maxNesting and maxHeight bound the depth of constructs and expressions, because
+	// every pass recurses over the tree.
 	maxNesting = 500
 	maxHeight  = 2000
 )
 
-// parser turns tokens into a tree by recursive descent. After an error it
-// unwinds with a syntaxError to the nearest statement, declaration or rule,
-// skips to where the next one can begin, and goes on.
+// parser is a recursive-descent parser. After an error it panics with a bailout,
+// recovers at the enclosing statement, declaration or rule, and skips to the next
+// one.
 type parser struct {
 	lex   *lexer
 	toks  []token
@@ -43,7 +43,7 @@ type block struct {
 	end   int // token that closed it
 }
 
-// bailout unwinds the parser to where it can go on.
+// bailout is the panic value that unwinds the parser to a recovery point.
 type bailout struct{}
 
 // Parse turns one text into a tree. Includes are not followed: they stay in
@@ -94,7 +94,7 @@ func (p *parser) kind() tokenKind { return p.toks[p.next].kind }
 // peek is the kind of the token after the next.
 func (p *parser) peek() tokenKind { return p.toks[min(p.next+1, len(p.toks)-1)].kind }
 
-// advance takes the next token and returns its index.
+// advance consumes the next token and returns its index.
 func (p *parser) advance() int {
 	i := p.next
 	if i < len(p.toks)-1 {
@@ -103,7 +103,7 @@ func (p *parser) advance() int {
 	return i
 }
 
-// accept takes the next token if it is of the kind.
+// accept consumes the next token if it is of the kind.
 func (p *parser) accept(kind tokenKind) bool {
 	if p.kind() != kind {
 		return false
@@ -112,7 +112,7 @@ func (p *parser) accept(kind tokenKind) bool {
 	return true
 }
 
-// expect takes the next token, which must be of the kind.
+// expect consumes the next token, which must be of the kind.
 func (p *parser) expect(kind tokenKind, where string) int {
 	if p.kind() == kind {
 		return p.advance()
@@ -120,13 +120,13 @@ func (p *parser) expect(kind tokenKind, where string) int {
 	hint := p.expectHint(kind)
 	if p.misspelled(kind) {
 		p.report(p.spanOf(p.next), "unexpected", fmt.Sprintf("expected %s%s, found %s", kind, where, p.found()), hint)
-		return p.advance() // as if it had been spelt well
+		return p.advance() // as if it had been spelled correctly
 	}
 	p.fail(kind.String()+where, hint)
 	return 0
 }
 
-// misspelled reports whether the next token is a slip for the keyword.
+// misspelled reports whether the next token is a typo for the keyword.
 func (p *parser) misspelled(want tokenKind) bool {
 	return p.kind() == tokIdent && want.isKeyword() && Suggest(p.text(p.next), []string{spelling[want]}) != ""
 }
@@ -155,7 +155,7 @@ func (p *parser) text(i int) string {
 // here is where the next token begins.
 func (p *parser) here() Pos { return p.lex.pos(p.toks[p.next].off) }
 
-// spanOf is the place of token i; the end of the text is behind its last token.
+// spanOf returns the span of token i. EOF is placed right after the last token.
 func (p *parser) spanOf(i int) Span {
 	t := p.toks[i]
 	if t.kind == tokEOF && i > 0 {
@@ -203,7 +203,7 @@ func shorten(s string, n int) string {
 	return s[:n] + "…"
 }
 
-// report records an error at a place, once for each token.
+// report records an error at a position, once for each token.
 func (p *parser) report(at Span, code, message, hint string) {
 	if p.failed == p.next || p.lex.bad[p.toks[p.next].off] {
 		return
@@ -212,7 +212,7 @@ func (p *parser) report(at Span, code, message, hint string) {
 	p.add(Diagnostic{Span: at, Message: message, Hint: hint, Code: code})
 }
 
-// add records a finding. After very many the rest of the text is passed over.
+// add records a diagnostic and aborts once there are too many.
 func (p *parser) add(d Diagnostic) {
 	p.diags = append(p.diags, d)
 	if len(p.diags) >= maxErrorsPerFile {
@@ -225,13 +225,13 @@ func (p *parser) fail(want, hint string) {
 	p.failAt(p.spanOf(p.next), "unexpected", fmt.Sprintf("expected %s, found %s", want, p.found()), hint)
 }
 
-// failAt reports an error at a place and unwinds.
+// failAt reports an error at a position and unwinds.
 func (p *parser) failAt(at Span, code, message, hint string) {
 	p.report(at, code, message, hint)
 	panic(bailout{})
 }
 
-// enter counts one more level of nesting; leave takes it back.
+// enter increases the nesting depth; leave decreases it.
 func (p *parser) enter() {
 	if p.depth++; p.depth > maxNesting {
 		p.depth--
@@ -239,14 +239,14 @@ func (p *parser) enter() {
 	}
 }
 
-// tooDeep reports a text that nobody wrote by hand and gives up on it.
+// tooDeep reports that a depth limit is exceeded and aborts.
 func (p *parser) tooDeep(message, hint string) {
 	p.report(p.spanOf(p.next), "too-deep", message, hint)
 	p.abort()
 	panic(bailout{})
 }
 
-// abort passes over the rest of the text, without further news.
+// abort skips the rest of the text without further errors.
 func (p *parser) abort() {
 	p.next = len(p.toks) - 1
 	p.failed = p.next
@@ -254,8 +254,8 @@ func (p *parser) abort() {
 
 func (p *parser) leave() { p.depth-- }
 
-// try runs parse and reports whether it came through; if not, the
-// nesting is as before.
+// try runs parse and reports whether it succeeded. After a bailout it restores
+// the nesting state.
 func (p *parser) try(parse func()) (ok bool) {
 	depth, inner, blocks := p.depth, p.inner, len(p.blocks)
 	defer func() {
@@ -271,10 +271,10 @@ func (p *parser) try(parse func()) (ok bool) {
 	return true
 }
 
-// stopsAt says where skipping may end besides the places that skip knows.
+// stopsAt selects additional tokens at which skip stops.
 type stopsAt func(kind tokenKind) bool
 
-// skip passes over tokens up to one that stop accepts, a semicolon, an end
+// skip skips tokens up to one that stop accepts, a semicolon, an end
 // that the skipped text does not open, or a word that begins a statement, a
 // declaration or a rule.
 func (p *parser) skip(stop stopsAt) {
@@ -298,8 +298,8 @@ func (p *parser) skip(stop stopsAt) {
 	}
 }
 
-// until parses what parse parses, then takes a token of the given kind; if
-// parsing fails before that token on the same line of thought, it skips there.
+// until runs parse and then consumes a token of the given kind. If that fails, it
+// skips to such a token.
 func (p *parser) until(kind tokenKind, where string, parse func()) {
 	var at int
 	if p.try(func() { parse(); at = p.expect(kind, where) }) {
@@ -340,15 +340,14 @@ func startsStatement(k tokenKind) bool {
 	return startsProperty(k)
 }
 
-// openBlock notes that a construct begins which an end must close.
+// openBlock records the start of a construct that needs an `end`.
 func (p *parser) openBlock(kind tokenKind, first int, name string) {
 	p.blocks = append(p.blocks, block{name: name, kind: kind, first: first})
 	p.closed = p.closed[:0]
 }
 
-// closeBlock takes the end of the innermost open construct. If something else
-// stands there it says which construct is still open and goes on as if the
-// end had been there.
+// closeBlock consumes the `end` of the innermost construct. If it is missing,
+// closeBlock reports the open construct and continues.
 func (p *parser) closeBlock(closers ...tokenKind) {
 	b := p.blocks[len(p.blocks)-1]
 	p.blocks = p.blocks[:len(p.blocks)-1]
@@ -379,7 +378,7 @@ func (p *parser) endHint(outer block) string {
 	return p.statementHint()
 }
 
-// statementHint guesses a keyword that was misspelt where a statement begins.
+// statementHint guesses a keyword that was misspelled where a statement begins.
 func (p *parser) statementHint() string { return p.keywordHint(p.next) }
 
 // keywordHint guesses which keyword token i was meant to be.

@@ -108,11 +108,11 @@ func (p *parser) binary(least int) (Expr, int) {
 	}
 }
 
-// noArrow refuses `=>` in place of an operator.
+// noArrow rejects `=>` in place of an operator.
 func (p *parser) noArrow() {
 	at, gt := p.toks[p.next], p.toks[min(p.next+1, len(p.toks)-1)]
 	if at.kind == tokEq && gt.kind == tokGt && gt.off == at.end {
-		p.failAt(p.lex.span(at.off, gt.end), "unexpected", "`=>` is no operator", "a guard ends with `==>`; implication is written `->`")
+		p.failAt(p.lex.span(at.off, gt.end), "unexpected", "`=>` is not an operator", "a guard ends with `==>`; implication is written `->`")
 	}
 }
 
@@ -133,7 +133,7 @@ func (p *parser) cond(start Pos, c Expr, height int) (Expr, int) {
 	return &Cond{Span: p.since(start), C: c, X: x, Y: y}, max(height, h1, h2) + 1
 }
 
-// checkHeight refuses trees that are too high to walk.
+// checkHeight rejects trees that are too high to walk.
 func (p *parser) checkHeight(height int) {
 	if height > maxHeight {
 		p.tooDeep(fmt.Sprintf("the expression has more than %d levels", maxHeight), "split it with functions")
@@ -194,7 +194,7 @@ func (p *parser) primary() (Expr, int) {
 		name := constantName(p.text(p.advance()))
 		args := p.args()
 		if k := p.kind(); k == tokDot || k == tokLBracket {
-			p.fail("an operator after the call", "a part of a function's result cannot be taken; assign the result to a variable first")
+			p.fail("an operator after the call", "cannot select from a function's result; assign the result to a variable first")
 		}
 		return &Call{Span: p.since(start), Name: name, Args: args}, 2
 	}
@@ -232,7 +232,7 @@ func (p *parser) operatorHint() string {
 			return "did you mean `%`?"
 		}
 	case p.kind() == tokString:
-		return "a string is no value"
+		return "a string is not a value"
 	}
 	return ""
 }
@@ -310,7 +310,7 @@ func (p *parser) designatorHeight() (Expr, int) {
 		case p.accept(tokLBracket):
 			index, h := p.binary(precCond)
 			if p.kind() == tokComma {
-				p.fail("`]`", "an index of its own is written `a[i][j]`")
+				p.fail("`]`", "write `a[i][j]`")
 			}
 			p.expect(tokRBracket, " after the index")
 			e = &IndexExpr{Span: p.since(start), X: e, Index: index}
@@ -323,7 +323,7 @@ func (p *parser) designatorHeight() (Expr, int) {
 	}
 }
 
-// reservedField says so if a keyword stands where a field's name is wanted.
+// reservedField rejects a keyword used as a field name.
 func (p *parser) reservedField() {
 	if p.kind().isKeyword() {
 		p.fail("the name of a field", fmt.Sprintf("`%s` is a reserved word", p.text(p.next)))

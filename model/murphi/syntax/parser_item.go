@@ -26,7 +26,7 @@ func (p *parser) topLevel() (items []Item) {
 // strayTopLevel reports a token that begins nothing at top level.
 func (p *parser) strayTopLevel() {
 	if p.kind().isEnd() {
-		// After an error an end often lost its beginning: no news.
+		// After an error a stray end is usually a consequence: not worth reporting.
 		if p.failed < 0 {
 			p.report(p.spanOf(p.next), "stray-end", fmt.Sprintf("`%s` closes nothing", p.text(p.next)), "")
 		}
@@ -75,14 +75,14 @@ func (p *parser) startsRule() bool {
 	}
 }
 
-// semicolons takes any number of semicolons.
+// semicolons consumes any number of semicolons.
 func (p *parser) semicolons() {
 	for p.accept(tokSemicolon) {
 	}
 }
 
-// terminated ends an item: it notes for the formatter that a semicolon
-// belongs behind the last token, and takes those that are there.
+// terminated consumes the semicolons after an item and tells the formatter that
+// one belongs there.
 func (p *parser) terminated() {
 	p.mark(markTerminate, p.next-1)
 	p.semicolons()
@@ -144,13 +144,13 @@ func (p *parser) section(in declScope) (items []Item) {
 	return items
 }
 
-// endsSection reports whether what follows a section, or nothing, stands here.
+// endsSection reports whether the next token ends a section of declarations.
 func (p *parser) endsSection() bool {
 	k := p.kind()
 	return k == tokEOF || k == tokBegin || k.isEnd() || startsItem(k) || startsStatement(k)
 }
 
-// checkDeclEnd refuses what cannot follow a declaration.
+// checkDeclEnd rejects what cannot follow a declaration.
 func (p *parser) checkDeclEnd(section string) {
 	if p.kind() == tokSemicolon || p.kind() == tokIdent || p.endsSection() {
 		return
@@ -196,8 +196,8 @@ func (p *parser) names(what string, trailing bool) []int {
 	return names
 }
 
-// colon takes the colon behind the names of a declaration, of which token
-// first is the first.
+// colon consumes the colon after a declaration's names, which start at token
+// first.
 func (p *parser) colon(first int, where string) {
 	if p.kind() != tokColon {
 		hint := p.expectHint(tokColon)
@@ -209,7 +209,7 @@ func (p *parser) colon(first int, where string) {
 	p.advance()
 }
 
-// reservedName says so if a keyword stands where a name is wanted.
+// reservedName rejects a keyword used as a name.
 func (p *parser) reservedName(what string) {
 	if k := p.kind(); k.isKeyword() && (p.peek() == tokColon || p.peek() == tokComma || p.peek() == tokLParen) {
 		p.failAt(p.spanOf(p.next), "reserved", fmt.Sprintf("`%s` is a reserved word and cannot name the %s", p.text(p.next), what), "")

@@ -96,8 +96,8 @@ func (p *parser) endsGuard() bool {
 	return k == tokBegin || k == tokConst || k == tokType || k == tokVar || k.isEnd() || startsStatement(k)
 }
 
-// guard parses `expression ==>`; after a broken one it goes on behind the
-// arrow, or at begin.
+// guard parses `expression ==>`. After an error it resumes after the arrow or at
+// `begin`.
 func (p *parser) guard(r *Rule) {
 	p.mark(markGuard, p.next)
 	if p.try(func() {
@@ -174,7 +174,7 @@ func (p *parser) propertyParts() (kind PropKind, name string, e Expr) {
 		p.mark(markGuard, p.next)
 		e = p.expr()
 		if p.kind() == tokString {
-			p.report(p.spanOf(p.next), "unexpected", "the property has two names", "it stands before or after the expression")
+			p.report(p.spanOf(p.next), "unexpected", "the property has two names", "give one name, before or after the expression")
 			p.advance()
 		}
 		return kind, name, e
@@ -221,7 +221,7 @@ func (p *parser) aliasRule() *AliasRule {
 func (p *parser) aliases() (as []*AliasDecl) {
 	for p.kind() != tokDo {
 		names := p.names("alias", true)
-		p.expect(tokColon, " and what the alias stands for")
+		p.expect(tokColon, " and the aliased expression")
 		value := p.expr()
 		for _, i := range names {
 			as = append(as, &AliasDecl{Span: p.since(p.spanOf(i).Start), Name: constantName(p.text(i)), Value: value})

@@ -27,7 +27,7 @@ func (p *parser) stmts() (list []Stmt) {
 	return list
 }
 
-// misspelledEnd reports an end with a slip in it, and makes it a good one.
+// misspelledEnd reports a typo for `end` and corrects the token.
 func (p *parser) misspelledEnd() bool {
 	if p.kind() != tokIdent || p.peek() != tokSemicolon {
 		return false
@@ -43,8 +43,8 @@ func (p *parser) misspelledEnd() bool {
 	return true
 }
 
-// skipMisspelled passes over the rest of a statement whose first word, token i,
-// was meant to open a block, so that its end closes nothing else.
+// skipMisspelled skips a whole block whose opening keyword, token i, is
+// misspelled, so that its `end` closes nothing else.
 func (p *parser) skipMisspelled(i int) {
 	if p.toks[i].kind != tokIdent || p.toks[i+1].kind == tokAssign {
 		return
@@ -80,14 +80,14 @@ func (p *parser) startsStmt() bool {
 	return true
 }
 
-// checkStmtEnd refuses what cannot follow a statement.
+// checkStmtEnd rejects what cannot follow a statement.
 func (p *parser) checkStmtEnd() {
 	if p.kind() == tokSemicolon || !p.startsStmt() {
 		return
 	}
 	hint := ""
 	if p.startsLine(p.next) {
-		hint = "the statement before lacks its `;`"
+		hint = "the previous statement is missing a `;`"
 	}
 	p.fail("`;` or `end` after the statement", hint)
 }

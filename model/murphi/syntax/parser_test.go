@@ -99,7 +99,7 @@ func TestPrintExprParentheses(t *testing.T) {
 	}
 }
 
-// dialect lists texts that Rumur accepts or refuses, and whether we do the
+// dialect lists texts that Rumur accepts or rejects, and whether we do the
 // same. The first word says what: "both" accept, "neither" does, "rumur" or
 // "we" alone.
 var dialect = []string{

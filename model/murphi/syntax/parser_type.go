@@ -124,8 +124,8 @@ func (p *parser) array() TypeExpr {
 	return &ArrayExpr{Span: p.since(start), Index: index, Elem: elem}
 }
 
-// rejectUnsupported reports parts of other dialects where they are used: as words
-// they are reserved only if Rumur reserves them.
+// rejectUnsupported reports CMurphi features that Rumur lacks. Their words are
+// reserved only if Rumur reserves them.
 func (p *parser) rejectUnsupported() {
 	word := ""
 	switch {

@@ -1,21 +1,20 @@
 package syntax
 
-// Pos is a place in a source text. Line and Col count from 1; Col counts
-// bytes. The zero Pos means "nowhere" (a node made by the program).
+// Pos is a position in a source. Line and Col count from 1; Col counts bytes.
+// Generated nodes have the zero Pos.
 type Pos struct {
 	File string // as given to Parse, or the included name
 	Line int
 	Col  int
 }
 
-// Span is a stretch of source text: from the first byte of Start up to, but
-// not including, End. Both lie in the same file.
+// Span is the half-open range of source text from Start to End, in one file.
 type Span struct{ Start, End Pos }
 
 // Place returns the span; embedding Span makes a type a Node.
 func (s Span) Place() Span { return s }
 
-// Node is any piece of the tree that has a place in the source.
+// Node is any node of the syntax tree.
 type Node interface{ Place() Span }
 
 // Source is one file of a model: the model itself or an included part.

@@ -46,8 +46,8 @@ func (p *printer) within(write func()) {
 	p.indent = outer
 }
 
-// items writes items with empty lines between those of different kinds, and
-// the includes that nobody has followed where they stood.
+// items writes items, with blank lines between different kinds, and any
+// unresolved includes.
 func (p *printer) items(items []Item, includes []*IncludeAnn) {
 	section := ""
 	include := func(at int) {
@@ -149,7 +149,7 @@ func printQuantifier(q *Quantifier) string {
 	return b.String()
 }
 
-// printAliases writes `a: e; b: f ` with a space behind, if there are any.
+// printAliases writes `a: e; b: f ` with a space after, if there are any.
 func printAliases(as []*AliasDecl) string {
 	if len(as) == 0 {
 		return ""
@@ -368,7 +368,7 @@ func simpleStmt(s Stmt) string {
 	return ""
 }
 
-// notes joins the parts of an annotation that are there.
+// notes joins the non-empty parts of an annotation.
 func notes(parts ...string) string {
 	return strings.Join(slices.DeleteFunc(parts, func(s string) bool { return s == "" }), " ")
 }

@@ -71,7 +71,7 @@ func typeNote(d *TypeDecl) string {
 	return notes(ordinal, names)
 }
 
-// isPlainName reports whether a value's name can stand without quotes.
+// isPlainName reports whether a value's name can appear without quotes.
 func isPlainName(s string) bool {
 	if endsNames(s) {
 		return false

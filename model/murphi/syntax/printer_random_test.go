@@ -49,7 +49,7 @@ const printSeed = 7
 // with all parentheses.
 func randomModels() (printed, explicit string) {
 	r := rand.New(rand.NewPCG(printSeed, printSeed))
-	// Rumur takes & and | for logical if the left operand has a named type.
+	// Rumur consumes & and | for logical if the left operand has a named type.
 	const declarations = "var x, y: 0..9; a, b, c: boolean;\nstartstate begin x := 0; end;\n"
 	printed, explicit = declarations, declarations
 	for i := range 300 {

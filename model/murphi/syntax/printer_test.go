@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 )
 
-// sameTree compares trees: places, and what Check fills in, do not count.
+// sameTree compares trees: places, and what Check sets in, do not count.
 var sameTree = cmp.Options{
 	cmpopts.IgnoreTypes(Span{}, []*Source(nil), typed{}),
 	cmpopts.IgnoreFields(IncludeAnn{}, "From", "To"),

@@ -79,7 +79,7 @@ func printRecord(r *RecordExpr, indent string, flat bool) string {
 	return b.String()
 }
 
-// withNote returns a declaration as lines, its annotation behind it or, if it
+// withNote returns a declaration as lines, its annotation after it or, if it
 // takes several lines, on a line before.
 func withNote(indent, text, note string) string {
 	switch {

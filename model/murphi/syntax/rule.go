@@ -28,7 +28,8 @@ func (r *Rule) AliasExprs() []Expr {
 	return es
 }
 
-// HeaderExprs returns the expressions of a rule outside its body.
+// HeaderExprs returns the expressions of a rule outside its body: its guard or
+// property, and those in its annotations that read the state.
 func (r *Rule) HeaderExprs() []Expr {
 	var es []Expr
 	add := func(e Expr) {
@@ -60,10 +61,9 @@ func (r *Rule) Describe() string {
 	return "rule " + r.Title
 }
 
-// ActorParam returns the index in r.Params of the client that acts, or -1 when
-// the step is the environment's: in an annotated model the first parameter of
-// a scalarset type, if the rule is no fault and its line begins with C; in a
-// plain model the first parameter of a scalarset type. Known after Check.
+// ActorParam returns the index in r.Params of the acting client: the first
+// scalarset parameter. It returns -1 if there is none and, in an annotated model,
+// for faults and rules without a client's line label. It is valid after Check.
 func (r *Rule) ActorParam() int { return r.actor - 1 }
 
 // HasRole reports whether the rule's `role` annotation lists role.

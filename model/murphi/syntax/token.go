@@ -2,7 +2,7 @@ package syntax
 
 import "strings"
 
-// tokenKind tells tokens apart.
+// tokenKind is the kind of a token.
 type tokenKind uint8
 
 const (
@@ -104,7 +104,7 @@ const (
 	tokVar
 	tokWhile
 
-	// Reserved by the language and refused by name.
+	// Reserved by the language and rejected by name.
 	tokReal
 	tokUnion
 
@@ -180,8 +180,8 @@ func (k tokenKind) String() string {
 	return "`" + spelling[k] + "`"
 }
 
-// token is a piece of source text. Its place in lines and columns is worked
-// out only when someone asks, which keeps a large file's tokens small.
+// token stores byte offsets only. Lines and columns are computed on demand, which
+// keeps tokens small.
 type token struct {
 	kind     tokenKind
 	off, end int32 // byte offsets

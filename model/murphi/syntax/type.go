@@ -38,7 +38,7 @@ type Type struct {
 	Elem    *Type      // Array
 	Ordinal bool       // Range: only the order of values matters
 
-	// Asymmetric is filled by Check: a Scalarset whose values are not used as
+	// Asymmetric is set by Check: a Scalarset whose values are not used as
 	// interchangeable (plain models only), so that they must not be permuted.
 	Asymmetric bool
 }
@@ -104,7 +104,7 @@ func (t *Type) String() string {
 // Numeric reports whether t is a number type: Integer or a range.
 func (t *Type) Numeric() bool { return t.Kind == Integer || t.Kind == Range }
 
-// Count returns the number of values of a simple type, at most math.MaxInt64.
+// Count returns the number of values of a simple type, at most MaxInt64.
 func (t *Type) Count() int64 {
 	lo, hi := t.Bounds()
 	if n := uint64(hi) - uint64(lo); n < math.MaxInt64 {

@@ -7,7 +7,7 @@ func InspectExpr(e Expr, visit func(Expr) bool) {
 	if e == nil || !visit(e) {
 		return
 	}
-	switch e := e.(type) { // as operands, without making a list
+	switch e := e.(type) { // like Operands, but without allocating
 	case *FieldExpr:
 		InspectExpr(e.X, visit)
 	case *IndexExpr:
@@ -66,14 +66,12 @@ func (q *Quantifier) RangeExprs() []Expr {
 	return []Expr{q.From, q.To, q.By}
 }
 
-// InspectStmts calls stmt for every statement in list and in their bodies, in
-// order, and expr for every expression that stands directly in one: values of
-// aliases too, which are evaluated where the alias is bound. Of a statement the
-// expressions come before the bodies.
+// InspectStmts calls stmt for every statement in list, in preorder, and expr for
+// each statement's own expressions, before its bodies.
 func InspectStmts(list []Stmt, stmt func(Stmt), expr func(Expr)) {
 	for _, s := range list {
 		stmt(s)
-		switch s := s.(type) { // the frequent ones, without making lists
+		switch s := s.(type) { // common cases, without allocating
 		case *Assign:
 			expr(s.Dst)
 			expr(s.Src)
@@ -112,7 +110,7 @@ func InspectStmts(list []Stmt, stmt func(Stmt), expr func(Expr)) {
 	}
 }
 
-// StmtExprs returns the expressions that stand directly in s.
+// StmtExprs returns the expressions of s itself, not those of its bodies.
 func StmtExprs(s Stmt) []Expr {
 	switch s := s.(type) {
 	case *Assign:
@@ -202,8 +200,8 @@ func InspectRules(items []Item, around []*Quantifier, visit func(*Rule, []*Quant
 	}
 }
 
-// RootOf returns the innermost identifier of a designator and what it finally
-// refers to, looking through aliases: nil if e is none, or a constant.
+// RootOf returns the variable that designator e is part of, following aliases. It
+// returns nil if e is not a designator.
 func RootOf(e Expr) (*Ident, Decl) {
 	switch e := e.(type) {
 	case *FieldExpr:

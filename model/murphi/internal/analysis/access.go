@@ -6,9 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// access is a place that code reads or writes: a variable and the way into
-// it. Places are compared without running anything, so that an index counts
-// as known only when it is a variable by itself.
+// access is a read or write of a variable or a part of one. Accesses are compared
+// statically, so an index is known only if it is a plain variable.
 type access struct {
 	root  syntax.Decl // *VarDecl, *Param or *Quantifier
 	path  []selector
@@ -18,10 +17,10 @@ type access struct {
 	op    syntax.Op // writeAccumulate
 }
 
-// selector goes from a record to a field or from an array to an element.
+// selector picks a field of a record or an element of an array.
 type selector struct {
 	field *syntax.VarDecl // nil for an element
-	index syntax.Decl     // the element's index if it is a variable by itself, else nil
+	index syntax.Decl     // the element's index if it is a variable, else nil
 	typ   *syntax.Type    // the index type of the array
 }
 
@@ -34,11 +33,11 @@ const (
 	writeAccumulate           // x := x op e with a commutative op
 )
 
-// accessOf returns the place that designator e names, looking through
-// aliases; ok is false if e is no designator.
+// accessOf returns the access that e denotes, following aliases; ok is false if e
+// is not a designator.
 func accessOf(e syntax.Expr) (a access, ok bool) { return accessBefore(e, 0) }
 
-// accessBefore is accessOf with room for so many more steps.
+// accessBefore is accessOf with capacity for more selectors.
 func accessBefore(e syntax.Expr, more int) (a access, ok bool) {
 	switch x := e.(type) {
 	case *syntax.Ident:
@@ -90,7 +89,7 @@ func isDesignator(e syntax.Expr) bool {
 	return false
 }
 
-// variableOf returns the variable that e is, if it is nothing else.
+// variableOf returns the declaration of e if e is a plain variable, or nil.
 func variableOf(e syntax.Expr) syntax.Decl {
 	if x, ok := e.(*syntax.Ident); ok {
 		switch d := x.Decl.(type) {
@@ -103,8 +102,8 @@ func variableOf(e syntax.Expr) syntax.Decl {
 	return nil
 }
 
-// disjoint reports whether a in one round of a loop over v and b in another
-// round surely are different places.
+// disjoint reports whether a and b cannot overlap when they run in different
+// iterations of a loop over v. If v is nil, indexes are ignored.
 func (a access) disjoint(b access, v *syntax.Quantifier) bool {
 	if a.root != b.root {
 		return !byReference(a.root) && !byReference(b.root)
@@ -121,24 +120,25 @@ func (a access) disjoint(b access, v *syntax.Quantifier) bool {
 	return false
 }
 
-// byReference reports whether d may be another name for any variable.
+// byReference reports whether d may alias any variable.
 func byReference(d syntax.Decl) bool {
 	p, ok := d.(*syntax.Param)
 	return ok && p.Var
 }
 
-// effect is what code may do, seen from outside: the places that it reads and
-// writes, and what else matters to who runs it in a loop.
+// effect is what code may do: its reads and writes, and whatever else makes the
+// order of loop iterations observable.
 type effect struct {
 	accesses []access
 	seen     map[accessKey][]int // into accesses
 	// The first of each kind, or nil.
 	mints, puts, errors, returns syntax.Node
 	aborts                       map[string]syntax.Node // ways to end early: "assume", "cover" or an assert
-	requested                    bool                   // of a function: by itself, or later
+	requested                    bool                   // read while being computed: the function is recursive
 }
 
-// accessKey tells most accesses apart; the rest of the steps tells all.
+// accessKey is a hash key for accesses. Equal keys still need their paths
+// compared.
 type accessKey struct {
 	root  syntax.Decl
 	path  int
@@ -152,7 +152,7 @@ func newEffect() *effect {
 	return &effect{seen: map[accessKey][]int{}, aborts: map[string]syntax.Node{}}
 }
 
-// add takes an access in, once: what it is matters, not where it stands.
+// add records an access unless an equal one is already recorded.
 func (x *effect) add(a access) {
 	k := accessKey{root: a.root, path: len(a.path), write: a.write, value: a.value, op: a.op}
 	if k.path > 0 {
@@ -167,7 +167,7 @@ func (x *effect) add(a access) {
 	x.accesses = append(x.accesses, a)
 }
 
-// keepFirst remembers the first n.
+// keepFirst stores n in *old unless that is already set.
 func keepFirst(old *syntax.Node, n syntax.Node) {
 	if *old == nil {
 		*old = n

@@ -7,9 +7,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// definedness knows which parts of variables may ever be undefined when they
-// are read. A part is doubtful when a start state leaves it undefined, an
-// undefine reaches it, or something doubtful is copied into it.
+// definedness records which locations may be undefined: those that a start state
+// leaves unset, that an undefine reaches, or that receive a copy of another such
+// location.
 type definedness struct {
 	maybeUndefined map[location]bool
 	copies         []copyEdge
@@ -17,22 +17,22 @@ type definedness struct {
 	tracked        map[syntax.Decl]bool // variables for which facts are kept
 }
 
-// location is a variable, or what is found in it by a path of fields (".f") and
-// elements ("[]", any of them).
+// location is a variable and a path of fields (".f") and elements ("[]", which
+// stands for all indexes).
 type location struct {
 	root syntax.Decl
 	path string
 }
 
-// copyEdge says that parts below to may become what the same parts below from
-// are.
+// copyEdge says that undefinedness flows from one location to another, leaf by
+// leaf.
 type copyEdge struct {
 	from, to location
 	typ      *syntax.Type
 }
 
-// locationOf returns what designator e reaches, looking through aliases; ok is
-// false if e is no designator.
+// locationOf returns the location of e, following aliases; ok is false if e is
+// not a designator.
 func locationOf(e syntax.Expr) (p location, ok bool) {
 	switch x := e.(type) {
 	case *syntax.Ident:
@@ -52,7 +52,7 @@ func locationOf(e syntax.Expr) (p location, ok bool) {
 	return p, ok
 }
 
-// eachLeaf calls visit with every single value in p.
+// eachLeaf calls visit for every location of a simple type within p.
 func (p location) eachLeaf(t *syntax.Type, visit func(location)) {
 	switch t.Kind {
 	case syntax.Record:
@@ -66,7 +66,7 @@ func (p location) eachLeaf(t *syntax.Type, visit func(location)) {
 	}
 }
 
-// findDefinedness looks at the whole model.
+// findDefinedness computes an.defined for the whole model.
 func (an *analyzer) findDefinedness() {
 	d := &definedness{maybeUndefined: map[location]bool{}, tracked: map[syntax.Decl]bool{}}
 	for _, r := range an.model.Starts {
@@ -178,8 +178,8 @@ func (d *definedness) copy(src, dst syntax.Expr) {
 	}
 }
 
-// args links parameters with what is passed, single values by copy apart:
-// undefined values go in, and out again through a parameter by reference.
+// args links parameters to arguments. Undefinedness flows in, and out again
+// through a reference parameter.
 func (d *definedness) args(f *syntax.Func, args []syntax.Expr) {
 	for i, p := range f.Params {
 		to := location{root: p}
@@ -198,8 +198,7 @@ func (d *definedness) args(f *syntax.Func, args []syntax.Expr) {
 	}
 }
 
-// initialised returns the parts of state variables that start state r surely
-// sets.
+// initialised returns the locations that start state r always sets.
 func (an *analyzer) initialised(r *syntax.Rule) map[location]bool {
 	left := maxInitSteps
 	w := &initWalker{an: an, done: map[location]bool{}, loops: map[syntax.Decl]*syntax.Type{}, names: map[syntax.Decl]location{}, calls: map[*syntax.Func]bool{}, budget: &left}
@@ -207,11 +206,11 @@ func (an *analyzer) initialised(r *syntax.Rule) map[location]bool {
 	return w.done
 }
 
-// maxInitSteps bounds how many statements of a start state are followed, as
-// calls of calls multiply; a start state needs hundreds.
+// maxInitSteps bounds the statements followed in a start state, because nested
+// calls multiply. A typical start state needs hundreds.
 const maxInitSteps = 100_000
 
-// initWalker follows code that surely runs.
+// initWalker follows the code that always runs.
 type initWalker struct {
 	an      *analyzer
 	done    map[location]bool
@@ -317,8 +316,8 @@ func (w *initWalker) set(dst syntax.Expr) {
 	}
 }
 
-// place names all elements at once that e reaches as the loops around run; ok
-// is false if it may miss some. Each loop may serve one index only.
+// place returns the location of e if the enclosing loops make e reach all of its
+// elements. Each loop variable may cover only one index.
 func (w *initWalker) place(e syntax.Expr, used map[syntax.Decl]bool) (location, bool) {
 	switch x := e.(type) {
 	case *syntax.Ident:

@@ -37,7 +37,7 @@ func (an *analyzer) funcEffect(f *syntax.Func) *effect {
 	}
 	x := newEffect()
 	an.funcEffects[f] = x
-	// A recursive call adds the effect known so far, until nothing is new.
+	// A recursive call adds the effect known so far, up to a fixed point.
 	for again := true; again; {
 		before := len(x.accesses)
 		x.requested = false
@@ -53,7 +53,7 @@ func (an *analyzer) funcEffect(f *syntax.Func) *effect {
 	return x
 }
 
-// withoutLocals forgets indexes that mean nothing outside a function.
+// withoutLocals drops indexes that have no meaning outside the function.
 func (a access) withoutLocals() access {
 	steps := make([]selector, len(a.path))
 	for i, s := range a.path {
@@ -133,9 +133,9 @@ func (w *effectWalker) assign(s *syntax.Assign) {
 	w.write(s.Dst, writePlain, 0, syntax.NoOp)
 }
 
-// accumulates recognises x := x op e whose order among others of its kind
-// does not matter, and returns e. Sums must only grow or only shrink, or
-// whether an intermediate sum leaves the range would depend on the order.
+// accumulates recognises a commutative update x := x op e and returns e. The
+// terms of a sum must share a sign, or an intermediate overflow would depend on
+// their order.
 func (an *analyzer) accumulates(s *syntax.Assign) (op syntax.Op, sign int64, rest syntax.Expr) {
 	b, ok := s.Src.(*syntax.Binary)
 	if !ok || b.Of().Ordinal {
@@ -172,7 +172,7 @@ func (an *analyzer) accumulates(s *syntax.Assign) (op syntax.Op, sign int64, res
 	return syntax.NoOp, 0, nil
 }
 
-// firstImpureCall returns the first call in e that may change something, or nil.
+// firstImpureCall returns the first call in e that has side effects, or nil.
 func firstImpureCall(e syntax.Expr) *syntax.Call {
 	var first *syntax.Call
 	syntax.InspectExpr(e, func(e syntax.Expr) bool {
@@ -184,8 +184,8 @@ func firstImpureCall(e syntax.Expr) *syntax.Call {
 	return first
 }
 
-// minMaxUpdate recognises `if e > x then x := e; end`, which keeps the greatest
-// (or the least) of all e in x, in whatever order they come.
+// minMaxUpdate recognises `if e > x then x := e; end`, which computes a maximum
+// (or minimum) in any order.
 func minMaxUpdate(s *syntax.IfStmt) (x, e syntax.Expr, op syntax.Op) {
 	if len(s.Clauses) != 1 || len(s.Clauses[0].Body) != 1 {
 		return nil, nil, syntax.NoOp
@@ -219,8 +219,8 @@ func (w *effectWalker) write(dst syntax.Expr, kind writeKind, value int64, op sy
 	}
 }
 
-// indexes reads what is needed to find the place that e names; if e names
-// none it is read.
+// indexes records the reads in the indexes of designator e. Any other expression
+// is read whole.
 func (w *effectWalker) indexes(e syntax.Expr) {
 	switch x := e.(type) {
 	case *syntax.FieldExpr:

@@ -24,8 +24,8 @@ func withoutAlias(e syntax.Expr) syntax.Expr {
 	}
 }
 
-// sameExpr reports whether two expressions are the same operations on the
-// same declarations, so that, evaluated together, they have one value.
+// sameExpr reports whether two designators, literals or pure calls have the same
+// value when evaluated in the same state.
 func sameExpr(x, y syntax.Expr) bool {
 	x, y = withoutAlias(x), withoutAlias(y)
 	switch a := x.(type) {
@@ -82,8 +82,8 @@ func identical(x, y syntax.Expr) bool {
 	return false
 }
 
-// substitute writes an expression of f's body in terms of a call's arguments;
-// nil if it depends on anything else of f.
+// substitute rewrites a designator in f's body in terms of a call's arguments. It
+// returns nil if the designator depends on f's locals.
 func substitute(e syntax.Expr, f *syntax.Func, args []syntax.Expr) syntax.Expr {
 	switch x := e.(type) {
 	case *syntax.Ident:

@@ -6,7 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// maxFacts bounds what is remembered to be defined, and the work to find it.
+// maxFacts bounds the facts kept at one point. A fact is a designator that is
+// known to be defined.
 const maxFacts = 200
 
 // factsOf returns designators that are defined once e has evaluated to value.
@@ -18,14 +19,14 @@ func (an *analyzer) factsOf(e syntax.Expr, value bool) []syntax.Expr {
 	return slices.Clip(slices.Clone(slices.DeleteFunc(f.facts, an.defined.untracked)))
 }
 
-// factFinder collects facts until there is nothing left to spend.
+// factFinder collects facts within a work budget.
 type factFinder struct {
 	facts  []syntax.Expr
 	budget int
 }
 
-// find looks at e. as translates a designator to where factsOf was asked; it
-// gives nil if it means nothing there.
+// find adds the facts that follow from e having the given value. The function as
+// translates a designator to the caller's scope, or returns nil if it cannot.
 func (f *factFinder) find(e syntax.Expr, value bool, as func(syntax.Expr) syntax.Expr) {
 	if f.budget--; f.budget < 0 || len(f.facts) >= maxFacts {
 		return

@@ -7,28 +7,28 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// failure is a place where code may fail at run time.
+// failure is a possible run-time error.
 type failure struct {
 	at     syntax.Node
 	reason string
 	always bool // evaluated whenever the expression asked about is
 }
 
-// failureWalker looks for the places where code may fail. facts are designators
-// known to be defined.
+// failureWalker finds possible run-time errors. Its methods pass along facts: the
+// designators known to be defined.
 type failureWalker struct {
 	an        *analyzer
 	asserts   bool // assert statements do not count
-	onlyFacts bool // nobody asks for doubts, but for what is known where
+	onlyFacts bool // track facts only, not failures
 	found     []failure
-	// watch, if set, is told of every doubt; inHistory says that it stands in
+	// onFailure, if set, is called for every failure; inHistory says that it is in
 	// code that updates history.
 	onFailure func(d failure, inHistory bool)
 	inHistory bool
-	// quant, if set, is told of every quantifier over a scalarset with what
+	// onQuantifier, if set, is called for every quantifier over a scalarset with what
 	// is known to be defined there.
 	onQuantifier func(q *syntax.Quant, facts []syntax.Expr)
-	// pass, if set, is told of every call with what is known there.
+	// onCall, if set, is called for every call with what is known there.
 	onCall func(f *syntax.Func, args []syntax.Expr, facts []syntax.Expr)
 }
 
@@ -95,7 +95,8 @@ func (w *failureWalker) expr(e syntax.Expr, facts []syntax.Expr, always bool) {
 	}
 }
 
-// assume adds what is known once e had the given value; facts stay as they are.
+// assume returns facts plus those that follow from e having the given value. It
+// does not modify facts.
 func (w *failureWalker) assume(facts []syntax.Expr, e syntax.Expr, value bool) []syntax.Expr {
 	more := w.an.factsOf(e, value)
 	if !slices.ContainsFunc(more, func(f syntax.Expr) bool { return !known(facts, f) }) {
@@ -108,7 +109,7 @@ func known(facts []syntax.Expr, e syntax.Expr) bool {
 	return slices.ContainsFunc(facts, func(f syntax.Expr) bool { return sameExpr(f, e) })
 }
 
-// indexes looks at what is needed to find the place that e names.
+// indexes checks the indexes of designator e without reading its value.
 func (w *failureWalker) indexes(e syntax.Expr, facts []syntax.Expr, always bool) {
 	switch x := e.(type) {
 	case *syntax.FieldExpr:
@@ -123,7 +124,7 @@ func (w *failureWalker) indexes(e syntax.Expr, facts []syntax.Expr, always bool)
 	}
 }
 
-// checkRange looks whether a number fits in its place.
+// checkRange records a failure if e may lie outside t.
 func (w *failureWalker) checkRange(e syntax.Expr, t *syntax.Type, what string, always bool) {
 	if t.Kind != syntax.Range || t.Ordinal || w.onlyFacts {
 		return
@@ -148,7 +149,7 @@ func (w *failureWalker) binary(e *syntax.Binary, facts []syntax.Expr, always boo
 	}
 	w.expr(e.Y, facts, always)
 	if e.Of().Ordinal || w.onlyFacts {
-		return // minting is checked by itself
+		return // minting is checked separately
 	}
 	switch e.Op {
 	case syntax.Add, syntax.Sub, syntax.Mul:
@@ -162,7 +163,7 @@ func (w *failureWalker) binary(e *syntax.Binary, facts []syntax.Expr, always boo
 	}
 }
 
-// bounds looks at a loop's bounds and step.
+// bounds checks a loop's bounds and step.
 func (w *failureWalker) bounds(q *syntax.Quantifier, loop syntax.Node, facts []syntax.Expr, always bool) {
 	for _, e := range q.RangeExprs() {
 		w.expr(e, facts, always)
@@ -193,7 +194,7 @@ func (w *failureWalker) call(at syntax.Node, f *syntax.Func, args []syntax.Expr,
 	}
 	if d := w.an.funcMayFail(f, w.asserts); d != nil {
 		if w.onFailure != nil && !f.Pure && d.at != syntax.Node(f) {
-			return // its own statements are watched
+			return // its own statements are reported separately
 		}
 		w.record(at, always, "in "+f.Name+": "+d.reason)
 	}

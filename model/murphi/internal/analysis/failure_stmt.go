@@ -13,7 +13,7 @@ func (an *analyzer) funcMayFail(f *syntax.Func, asserts bool) *failure {
 	if d, ok := an.mayFails[key]; ok {
 		return d
 	}
-	an.mayFails[key] = &failure{at: f, reason: "it calls itself, and may do so too often"}
+	an.mayFails[key] = &failure{at: f, reason: "it is recursive and may exceed the call depth"}
 	w := &failureWalker{an: an, asserts: asserts}
 	w.stmts(f.Body, nil)
 	if f.Result != nil && !alwaysReturns(f.Body) {
@@ -35,7 +35,7 @@ func (an *analyzer) stmtsMayFail(list []syntax.Stmt, facts []syntax.Expr, assert
 	return w.first()
 }
 
-// stmts looks at statements in order and returns what is known after them.
+// stmts checks statements in order and returns the facts that hold afterwards.
 func (w *failureWalker) stmts(list []syntax.Stmt, facts []syntax.Expr) []syntax.Expr {
 	for _, s := range list {
 		facts = w.stmt(s, facts[:min(len(facts), maxFacts):min(len(facts), maxFacts)])
@@ -59,7 +59,7 @@ func (w *failureWalker) stmt(s syntax.Stmt, facts []syntax.Expr) []syntax.Expr {
 		w.stmts(s.Body, facts)
 		return facts
 	case *syntax.WhileStmt:
-		w.record(s, false, "a while loop may go on for too long")
+		w.record(s, false, "a while loop may not terminate")
 		w.expr(s.Cond, nil, false)
 		w.stmts(s.Body, nil)
 		return nil
@@ -87,7 +87,7 @@ func (w *failureWalker) stmt(s syntax.Stmt, facts []syntax.Expr) []syntax.Expr {
 			w.record(s, false, "it may fail or reach a property")
 		}
 	case *syntax.ErrorStmt:
-		w.record(s, false, "it may come to an error statement")
+		w.record(s, false, "it may reach an error statement")
 	case *syntax.ClearStmt:
 		w.indexes(s.X, facts, false)
 	case *syntax.UndefineStmt:
@@ -118,8 +118,7 @@ func (w *failureWalker) assign(s *syntax.Assign, facts []syntax.Expr) []syntax.E
 	return after
 }
 
-// result looks whether a returned number fits; which function it belongs to
-// is told by its place in the tree.
+// result checks a returned number against the function's result type.
 func (w *failureWalker) result(s *syntax.ReturnStmt) {
 	if f := w.an.info.Returns[s]; f != nil {
 		w.checkRange(s.X, f.ResultType, "the result", false)
@@ -158,7 +157,7 @@ func branchesReturn(s *syntax.IfStmt) bool {
 	return true
 }
 
-// after drops the facts that s may undo.
+// after drops the facts that s may invalidate.
 func (w *failureWalker) after(s syntax.Stmt, facts []syntax.Expr) []syntax.Expr {
 	if len(facts) == 0 {
 		return nil
@@ -170,7 +169,7 @@ func (w *failureWalker) after(s syntax.Stmt, facts []syntax.Expr) []syntax.Expr 
 	return slices.DeleteFunc(slices.Clone(facts), u.kills)
 }
 
-// alwaysReturns reports whether code surely comes to a return or an error.
+// alwaysReturns reports whether every path reaches a return or error statement.
 func alwaysReturns(list []syntax.Stmt) bool {
 	for _, s := range list {
 		switch s := s.(type) {
@@ -203,7 +202,7 @@ func alwaysReturns(list []syntax.Stmt) bool {
 	return false
 }
 
-// model takes w through all code, with what guards make known.
+// model walks every function and rule, assuming each rule's guard in its body.
 func (w *failureWalker) model() {
 	for _, f := range w.an.model.Funcs {
 		w.stmts(f.Body, nil)

@@ -2,11 +2,10 @@ package analysis
 
 import "lockcheck/model/murphi/syntax"
 
-// History variables watch: a run with them is a run without them. So what
-// they hold may reach nothing but other history variables, properties and
-// what is shown, and updating them may not fail, which would end the run.
+// History variables must not influence a run. Their values may flow only to other
+// history variables, properties and output, and updating them must not fail.
 
-// historyWalker knows where history may be.
+// historyWalker is a taint analysis that tracks values derived from history.
 type historyWalker struct {
 	an       *analyzer
 	params   map[*syntax.Param]bool // may hold history: given by some call
@@ -37,7 +36,7 @@ func (an *analyzer) checkHistory() {
 	}
 	for _, d := range an.narrowed().historyFailures() {
 		an.Errorf(d.at, "history", "guard it with a direct test, such as `if n < MAX` or `if !isundefined(x)`",
-			"an update of history may not fail, or the run would end because it is watched: %s", d.reason)
+			"an update of a history variable must not fail: %s", d.reason)
 	}
 }
 
@@ -52,7 +51,7 @@ func (an *analyzer) historyFailures() (found []failure) {
 	return found
 }
 
-// resetCaches drops what was found about functions.
+// resetCaches drops the memoized results for functions.
 func (w *historyWalker) resetCaches() {
 	w.reads, w.only = map[*syntax.Func]bool{}, map[*syntax.Func]bool{}
 }
@@ -142,7 +141,7 @@ func (w *historyWalker) read(e syntax.Expr) syntax.Node {
 		return nil
 	case *syntax.IsUndefined:
 		return w.read(x.X)
-	case *syntax.Binary: // as operands, without making a list
+	case *syntax.Binary: // like Operands, but without allocating
 		if n := w.read(x.X); n != nil {
 			return n
 		}
@@ -178,8 +177,8 @@ func (w *historyWalker) indexes(e syntax.Expr) syntax.Node {
 	return nil
 }
 
-// arg looks for history in an argument. A record with history fields keeps
-// them apart in a parameter of its own type.
+// arg looks for history in an argument. A record passed to a parameter of its own
+// type does not count, because its history fields stay marked.
 func (w *historyWalker) arg(e syntax.Expr, p *syntax.Param) syntax.Node {
 	if a, ok := accessOf(e); ok && e.Of() == p.Type && !w.isHistory(a) {
 		return w.indexes(e)
@@ -187,8 +186,8 @@ func (w *historyWalker) arg(e syntax.Expr, p *syntax.Param) syntax.Node {
 	return w.read(e)
 }
 
-// funcReads reports whether a function's result may come from history: in a
-// pure function wherever it reads any, in another if a return does.
+// funcReads reports whether f's result may depend on history: through any read if
+// f is pure, otherwise through a return statement.
 func (w *historyWalker) funcReads(f *syntax.Func) bool {
 	if w.visiting[f] {
 		return false
@@ -215,8 +214,8 @@ func (w *historyWalker) funcReads(f *syntax.Func) bool {
 	return found
 }
 
-// findParams finds the parameters that may hold history, until no call adds
-// one.
+// findParams finds the parameters that may hold history, iterating to a fixed
+// point.
 func (w *historyWalker) findParams() {
 	for before := -1; before != len(w.params)+len(w.plainRef); {
 		before = len(w.params) + len(w.plainRef)
@@ -263,17 +262,17 @@ func (w *historyWalker) pass(f *syntax.Func, args []syntax.Expr) {
 	}
 }
 
-// leak reports that history flows to where it is not history.
+// leak reports a flow of history into the protocol's state or control flow.
 func (w *historyWalker) leak(n syntax.Node, what string) {
 	text := "this"
 	if e, ok := n.(syntax.Expr); ok {
 		text = syntax.PrintExpr(e)
 	}
 	w.an.Errorf(n, "history", "use it in properties, observe functions, say, or to update history",
-		"%s is history, which only watches, but %s", text, what)
+		"%s is history and must not affect the run, but %s", text, what)
 }
 
-// mustNotRead refuses history in e.
+// mustNotRead rejects history in e.
 func (w *historyWalker) mustNotRead(e syntax.Expr, what string) {
 	if n := w.read(e); n != nil {
 		w.leak(n, what)
@@ -302,7 +301,7 @@ func (w *historyWalker) rule(r *syntax.Rule) {
 	w.stmts(r.Body, false)
 }
 
-// guard looks at the conjuncts, those apart that are true under ranks.
+// guard checks each conjunct, except those that are always true under ranks.
 func (w *historyWalker) guard(r *syntax.Rule, e syntax.Expr) {
 	for _, top := range r.TopConjuncts {
 		if e == top {
@@ -317,7 +316,7 @@ func (w *historyWalker) guard(r *syntax.Rule, e syntax.Expr) {
 	w.mustNotRead(e, "here it decides whether "+r.Describe()+" may happen")
 }
 
-// assumes refuses assume statements about history, wherever they stand.
+// assumes rejects assume statements that read history.
 func (w *historyWalker) assumes(list []syntax.Stmt) {
 	syntax.InspectStmts(list, func(s syntax.Stmt) {
 		if p, ok := s.(*syntax.PropStmt); ok && p.Prop == syntax.Assume {

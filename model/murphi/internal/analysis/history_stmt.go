@@ -6,8 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// stmts checks code that changes the state. only is set in the branches of an
-// if that reads history: there nothing but history may be updated.
+// stmts checks code that changes the state. If only is set, the code is
+// control-dependent on history and may update nothing else.
 func (w *historyWalker) stmts(list []syntax.Stmt, only bool) {
 	for _, s := range list {
 		w.stmt(s, only)
@@ -15,7 +15,7 @@ func (w *historyWalker) stmts(list []syntax.Stmt, only bool) {
 }
 
 func (w *historyWalker) stmt(s syntax.Stmt, only bool) {
-	const branch = "a branch that history decides may do nothing but update history"
+	const branch = "a branch that depends on history may only update history"
 	if only || w.onlyUpdates([]syntax.Stmt{s}) && writesSome(s) {
 		w.an.historyCode[s] = true
 	}
@@ -67,7 +67,7 @@ func (w *historyWalker) stmt(s syntax.Stmt, only bool) {
 		w.stmts(s.Body, only)
 	case *syntax.ReturnStmt:
 		if only {
-			w.an.Errorf(s, "history", "", "%s: a return leaves out what follows", branch)
+			w.an.Errorf(s, "history", "", "%s: a return skips the remaining statements", branch)
 		}
 	case *syntax.ErrorStmt:
 		if only {
@@ -105,19 +105,18 @@ func (w *historyWalker) assign(s *syntax.Assign, only bool) {
 	}
 }
 
-// impureCalls refuses functions that change the protocol's state in an
-// expression that reads history or is evaluated only if history says so: it
-// may decide whether they are called.
+// impureCalls rejects calls that change protocol state where history may decide
+// whether they run.
 func (w *historyWalker) impureCalls(e syntax.Expr, only bool) {
 	if only || w.read(e) != nil {
 		w.rejectImpureCall(e, "%s changes more than history, but history may decide whether it is called")
 	}
 }
 
-// rejectImpureCall complains about the calls in e that change the protocol's state.
+// rejectImpureCall reports the first call in e that changes protocol state.
 func (w *historyWalker) rejectImpureCall(e syntax.Expr, format string) {
 	if call := w.impureCall(e); call != nil {
-		w.an.Errorf(call, "history", "call it by itself", format, call.Func.Name)
+		w.an.Errorf(call, "history", "call it in a separate statement", format, call.Func.Name)
 	}
 }
 
@@ -144,8 +143,8 @@ func (w *historyWalker) write(s syntax.Stmt, dst syntax.Expr, only bool) {
 	}
 }
 
-// ifStmt: a branch before the first condition that reads history may do
-// anything; from there on all is decided by history.
+// ifStmt treats every branch from the first condition that reads history as
+// control-dependent on history.
 func (w *historyWalker) ifStmt(s *syntax.IfStmt, only bool) {
 	for _, cl := range s.Clauses {
 		if cl.Cond != nil {
@@ -175,7 +174,7 @@ func (w *historyWalker) callStmt(s *syntax.CallStmt, only bool) {
 			continue
 		}
 		if n := w.arg(s.Args[i], p); n != nil {
-			w.leak(n, "a result that is thrown away needs no history")
+			w.leak(n, "here it is passed to a call whose result is unused")
 		}
 	}
 	if only && !w.onlyHistory(s.Func) {

@@ -33,14 +33,14 @@ func TestHistoryOnlyWatches(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
 		{"history to history", "", watched("", "true", "grants := 0; at[c].grant := grants; if at[c].grant < applied then stale := true; end; last := c;")},
 		{"minting, and the conjunct for other checkers", "", watched("const TOP: 7;", "grants < TOP & n = 0", "grants := grants + 1; at[c].grant := grants;")},
-		{"in a guard", "stale is history, which only watches, but here it decides whether rule R may happen", watched("", "n = 0 & !stale", "n := 1;")},
-		{"to the protocol", "count is history, which only watches, but here it flows to n, which is not", watched("", "true", "n := count;")},
-		{"in an index", "last is history, which only watches, but here it decides which element is assigned", watched("", "true", "at[last].busy := true;")},
+		{"in a guard", "stale is history and must not affect the run, but here it decides whether rule R may happen", watched("", "n = 0 & !stale", "n := 1;")},
+		{"to the protocol", "count is history and must not affect the run, but here it flows to n, which is not", watched("", "true", "n := count;")},
+		{"in an index", "last is history and must not affect the run, but here it decides which element is assigned", watched("", "true", "at[last].busy := true;")},
 		{"read through an index", "last is history", watched("", "at[last].busy", "")},
 		{"in an if", "n is not history, but history decides whether it is assigned", watched("", "true", "if stale then n := 1; end;")},
 		{"in an if with else", "n is not history, but history decides whether it is assigned", watched("", "true", "if stale then count := 0; else n := 1; end;")},
 		{"after an if that decided already", "", watched("", "true", "if n = 0 then n := 1; elsif stale then count := 0; end;")},
-		{"return decided by history", "a return leaves out what follows", watched("", "true", "if stale then return; end; n := 1;")},
+		{"return decided by history", "a return skips the remaining statements", watched("", "true", "if stale then return; end; n := 1;")},
 		{"error decided by history", "an error ends the run", watched("", "true", `if stale then error "stale"; end;`)},
 		{"assert may speak of it", "", watched("", "true", `if stale then assert count = 0 "late"; end; assert !stale "stale"; n := 1;`)},
 		{"assume may not", "an assume drops states", watched("", "true", "assume !stale; n := 1;")},
@@ -63,13 +63,13 @@ const grab = "var next: client; function grab(): client; begin n := 1; return ne
 
 func TestHistoryDoesNotEscapeThroughCalls(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
-		{"through a function's result", "late() is history, which only watches, but here it decides whether rule R may happen", watched("function late(): boolean; begin return stale; end;", "!late()", "n := 1;")},
+		{"through a function's result", "late() is history and must not affect the run, but here it decides whether rule R may happen", watched("function late(): boolean; begin return stale; end;", "!late()", "n := 1;")},
 		{"through a function's if", "late() is history", watched("function late(): boolean; begin if stale then return true; end; return false; end;", "true", "at[c].busy := late();")},
 		{"through a function of a function", "later() is history", watched("function late(): boolean; begin return stale; end; function later(): boolean; begin return late(); end;", "later()", "n := 1;")},
 		{"a function may read it for history", "", watched("function late(): boolean; begin return stale; end;", "true", "if late() then count := 0; end;")},
 		{"as an argument", "stale is history", watched("function not_(b: boolean): boolean; begin return !b; end;", "not_(stale)", "n := 1;")},
 		{"as an argument for history", "", watched("function not_(b: boolean): boolean; begin return !b; end;", "true", "stale := not_(stale);")},
-		{"a procedure that leaks its argument", "b is history, which only watches, but here it flows to at[c].busy", watched("procedure set(c: client; b: boolean); begin at[c].busy := b; end;", "true", "set(c, stale);")},
+		{"a procedure that leaks its argument", "b is history and must not affect the run, but here it flows to at[c].busy", watched("procedure set(c: client; b: boolean); begin at[c].busy := b; end;", "true", "set(c, stale);")},
 		{"a procedure that notes its argument", "", watched("procedure note(g: order); begin applied := g; end;", "true", "note(at[c].grant);")},
 		{"a procedure that history decides to call", "finish changes more than history, but history decides whether it is called", watched("procedure finish(); begin n := 0; end;", "true", "if stale then finish(); end;")},
 		{"a procedure that only notes", "", watched("procedure note(c: client); begin at[c].grant := grants; stale := false; end;", "true", "if stale then note(c); end; n := 1;")},
@@ -95,7 +95,7 @@ func TestHistoryDoesNotEscapeThroughCalls(t *testing.T) {
 
 func TestHistoryDoesNotEndRuns(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
-		{"an assignment out of range", "an update of history may not fail, or the run would end because it is watched: the value may be outside range 0..9", watched("", "true", "count := count + 1;")},
+		{"an assignment out of range", "an update of a history variable must not fail: the value may be outside range 0..9", watched("", "true", "count := count + 1;")},
 		{"a value in range", "", watched("", "true", "if count < 9 then count := 9; end; count := (count + n) % 10;")},
 		{"an undefined read", "owner may be undefined", watched("", "true", "last := owner;")},
 		{"an undefined read made sure of", "", watched("", "true", "if !isundefined(owner) then last := owner; end;")},

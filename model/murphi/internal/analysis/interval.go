@@ -6,8 +6,7 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// interval bounds the value of a number, from the types of what it is made
-// of. Where nothing is known it is all of int64.
+// interval bounds the value of a numeric expression by the types of its operands.
 func (an *analyzer) interval(e syntax.Expr) (lo, hi int64) {
 	if known, ok := an.intervals[e]; ok {
 		return known[0], known[1]
@@ -45,8 +44,8 @@ func (an *analyzer) findInterval(e syntax.Expr) (lo, hi int64) {
 	return math.MinInt64, math.MaxInt64
 }
 
-// binaryInterval bounds x op y; ok is false if the operator is not followed
-// or the result may leave int64.
+// binaryInterval bounds x op y; ok is false if the operator is not supported or
+// the result may overflow.
 func (an *analyzer) binaryInterval(e *syntax.Binary) (lo, hi int64, ok bool) {
 	a, b := an.interval(e.X)
 	c, d := an.interval(e.Y)

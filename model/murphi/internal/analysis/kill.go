@@ -6,20 +6,20 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// killSet says of which variables code writes something. That ends what is
-// known of places with an index that depends on them, and of their own places
-// if it may leave them undefined.
+// killSet describes the writes of a statement. They kill the facts whose indexes
+// depend on a written variable, and the facts about a variable that may become
+// undefined.
 type killSet struct {
 	roots       writeSet
-	mayUndefine bool // that may happen to one of them
+	mayUndefine bool // one of them may become undefined
 	byReference bool // one is a parameter by reference: it may be any variable
 }
 
-// writeSet lists a few variables, each once, in the order in which they are found.
+// writeSet is a small set of written variables.
 type writeSet []varWrite
 
-// varWrite says that a variable is written. whole: it may be left undefined, or copied
-// over as a whole.
+// varWrite is a write to a variable. If whole is set, the write may leave parts
+// undefined.
 type varWrite struct {
 	root  syntax.Decl
 	whole bool
@@ -46,7 +46,7 @@ func (w *writeSet) add(d syntax.Decl, whole bool) {
 	*w = append(*w, varWrite{d, whole})
 }
 
-// identical reports whether two lists say the same, in whatever order.
+// identical reports whether two sets are equal.
 func (w writeSet) identical(o writeSet) bool {
 	for _, x := range w {
 		if whole, found := o.has(x.root); !found || whole != x.whole {
@@ -56,8 +56,8 @@ func (w writeSet) identical(o writeSet) bool {
 	return len(w) == len(o)
 }
 
-// killSetOf returns what a statement undoes. Every walk asks for every statement,
-// and then for the one around it.
+// killSetOf returns the kill set of s. It is memoized because every walk needs
+// it.
 func (an *analyzer) killSetOf(s syntax.Stmt) *killSet {
 	if known := an.killSets[s]; known != nil {
 		return known
@@ -73,7 +73,7 @@ func (an *analyzer) killSetOf(s syntax.Stmt) *killSet {
 	return u
 }
 
-// kills reports whether what was known of a designator is known no longer.
+// kills reports whether the statement invalidates a fact.
 func (u *killSet) kills(fact syntax.Expr) bool {
 	if len(u.roots) == 0 {
 		return false
@@ -114,7 +114,7 @@ func (an *analyzer) funcWrites(f *syntax.Func) writeSet {
 	if known, ok := an.funcWriteSets[f]; ok {
 		return known
 	}
-	// A recursive call adds what is known so far, until nothing is new.
+	// A recursive call adds what is known so far, up to a fixed point.
 	for before := writeSet(nil); ; before = an.funcWriteSets[f] {
 		an.funcWriteSets[f] = before
 		w := killWalker{an: an}
@@ -144,7 +144,7 @@ func (w *killWalker) stmts(list []syntax.Stmt) {
 	}, w.expr)
 }
 
-// expr looks for calls, also in what aliases stand for.
+// expr finds calls in e, following aliases.
 func (w *killWalker) expr(e syntax.Expr) {
 	syntax.InspectExpr(e, func(e syntax.Expr) bool {
 		switch x := e.(type) {

@@ -6,9 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// ordinalWalker checks the rules that make ranks sound: the engine replaces the
-// live values of an ordinal type by their ranks, so that whatever a model does
-// must not change when values are replaced by others in the same order.
+// ordinalWalker checks that the model behaves the same under any order-preserving
+// renaming of ordinal values, so that the engine may replace them by their ranks.
 type ordinalWalker struct {
 	an   *analyzer
 	tops map[syntax.Expr]bool // the conjuncts v < TOP
@@ -34,7 +33,7 @@ func (an *analyzer) checkOrdinals() {
 		w.rule(r)
 		if r.Guard != nil && an.prints(r.Guard) {
 			an.Errorf(r.Guard, "ordinal", "put it into the body",
-				"the guard of %s prints: guards are tried on states with ranks for tokens, which mean nothing to a reader", r.Describe())
+				"the guard of %s prints: guards see the ranks of tokens, not their values", r.Describe())
 		}
 	}
 	for _, r := range an.model.Properties {
@@ -42,7 +41,7 @@ func (an *analyzer) checkOrdinals() {
 	}
 }
 
-// prints reports whether evaluating e does.
+// prints reports whether evaluating e may run a put statement.
 func (an *analyzer) prints(e syntax.Expr) bool {
 	s := &summary{}
 	an.collect(s).expr(e)
@@ -59,7 +58,7 @@ func (w *ordinalWalker) rule(r *syntax.Rule) {
 				w.bounds(d)
 			} else if d.Type.Ordinal && r.Kind != syntax.SimpleRule {
 				w.an.Errorf(r, "ordinal", "only a rule may choose; put this outside the ruleset over "+d.Type.String(),
-					"%s speaks of each %s %s, but which values there are depends on how many are alive", r.Title, d.Type, d.Name)
+					"%s ranges over each %s %s, but the set of values changes from state to state", r.Title, d.Type, d.Name)
 			}
 		}
 	}
@@ -130,7 +129,7 @@ func (w *ordinalWalker) expr(e syntax.Expr) {
 }
 
 func (w *ordinalWalker) arithmetic(e syntax.Expr, t *syntax.Type) {
-	w.an.Errorf(e, "ordinal", "only minting, v + 1, makes a new value",
+	w.an.Errorf(e, "ordinal", "only v + 1 creates a new value",
 		"%s is an ordinal: only the order of its values is kept, so %s has no meaning once values are replaced by their ranks", t, syntax.PrintExpr(e))
 }
 
@@ -160,8 +159,8 @@ func ordinalOf(x, y *syntax.Type) *syntax.Type {
 	return y
 }
 
-// flow demands that e may stand where a value of type t does: in what a text and,
-// if it is not nil, an expression behind it name.
+// flow checks that e may be used as a value of type t. The text where, followed
+// by the optional expression in, names the destination.
 func (w *ordinalWalker) flow(e syntax.Expr, t *syntax.Type, where string, in syntax.Expr) {
 	src := e.Of()
 	if src == t || !src.Ordinal && !t.Ordinal || isOrdinalArithmetic(e) {
@@ -176,7 +175,7 @@ func (w *ordinalWalker) flow(e syntax.Expr, t *syntax.Type, where string, in syn
 			"a %s may not flow into %s, which is a %s: as a plain number it would show its rank, which changes from state to state", src, where, t)
 	case src.Ordinal:
 		w.an.Errorf(e, "ordinal", "",
-			"a %s may not meet a %s in %s: each ordinal type is ranked by itself, so their values cannot be compared or copied", src, t, where)
+			"a %s cannot be mixed with a %s in %s: each ordinal type is ranked separately, so their values cannot be compared or copied", src, t, where)
 	case err == nil && v == 0:
 	case err == nil:
 		w.an.Errorf(e, "ordinal", w.an.topHint(e, t),
@@ -187,25 +186,25 @@ func (w *ordinalWalker) flow(e syntax.Expr, t *syntax.Type, where string, in syn
 	}
 }
 
-// isOrdinalArithmetic reports whether e is arithmetic on ordinals, which is complained
-// about by itself.
+// isOrdinalArithmetic reports whether e is arithmetic on ordinals, which is
+// reported separately.
 func isOrdinalArithmetic(e syntax.Expr) bool {
 	b, ok := e.(*syntax.Binary)
 	return ok && !b.Of().Ordinal && b.Of().Numeric() && (b.X.Of().Ordinal || b.Y.Of().Ordinal)
 }
 
-// topHint tells how the conjunct for other checkers is meant.
+// topHint explains how to bound an ordinal for checkers without ranks.
 func (an *analyzer) topHint(e syntax.Expr, t *syntax.Type) string {
 	if v, err := syntax.Fold(e); err == nil && v == t.Hi {
 		if _, literal := e.(*syntax.Int); literal {
-			return "name the bound, `const TOP: " + syntax.PrintExpr(e) + ";`; then `v < TOP` may stand as a conjunct of the guard of a rule that mints v with v + 1"
+			return "name the bound, `const TOP: " + syntax.PrintExpr(e) + ";`; then `v < TOP` may be a conjunct of the guard of a rule that computes v + 1"
 		}
-		return "`v < " + syntax.PrintExpr(e) + "` may stand as a conjunct of the guard of a rule that mints v with v + 1"
+		return "`v < " + syntax.PrintExpr(e) + "` may be a conjunct of the guard of a rule that computes v + 1"
 	}
 	return ""
 }
 
-// loop refuses to run through the values of an ordinal.
+// loop rejects iteration over an ordinal type.
 func (w *ordinalWalker) loop(q *syntax.Quantifier, what string) {
 	if q.TypeExpr == nil {
 		w.bounds(q)
@@ -220,14 +219,14 @@ func (w *ordinalWalker) loop(q *syntax.Quantifier, what string) {
 func (w *ordinalWalker) bounds(q *syntax.Quantifier) {
 	for _, e := range q.RangeExprs() {
 		if t := e.Of(); t.Ordinal {
-			w.an.Errorf(e, "ordinal", "", "%s is an ordinal and cannot bound a loop: how far its values lie apart is not kept", t)
+			w.an.Errorf(e, "ordinal", "", "%s is an ordinal and cannot bound a loop: the distance between its values is not kept", t)
 		}
 	}
 }
 
 func (w *ordinalWalker) args(f *syntax.Func, args []syntax.Expr) {
 	for i, p := range f.Params {
-		if args[i].Of() != p.Type { // the message takes time
+		if args[i].Of() != p.Type { // avoid formatting the message
 			w.flow(args[i], p.Type, fmt.Sprintf("parameter %s of %s", p.Name, f.Name), nil)
 		}
 	}
@@ -247,7 +246,7 @@ func (w *ordinalWalker) labels(s *syntax.SwitchStmt) {
 	}
 }
 
-// ordinalIndexes refuses arrays that are indexed by an ordinal.
+// ordinalIndexes rejects arrays that are indexed by an ordinal.
 func (an *analyzer) ordinalIndexes() {
 	for te, t := range an.info.Types {
 		if a, ok := te.(*syntax.ArrayExpr); ok && t.Kind == syntax.Array && t.Index.Ordinal {

@@ -42,14 +42,14 @@ func TestOrdinalsKeepOnlyTheirOrder(t *testing.T) {
 		{"to a number", "a token may not flow into n, which is a range 0..9: as a plain number it would show its rank", tokens("", "true", "n := minted;")},
 		{"from a number", "a number may not flow into minted, which is a token", tokens("", "true", "minted := n;")},
 		{"compared with a number", "a number may not flow into minted", tokens("", "minted = n", "")},
-		{"two ordinal types compared", "a order may not meet a token in minted: each ordinal type is ranked by itself", tokens("", "minted = grants", "")},
-		{"two ordinal types in ? :", "a order may not meet a token in this ? :", tokens("", "(n = 0 ? minted : grants) = minted", "")},
+		{"two ordinal types compared", "a order cannot be mixed with a token in minted: each ordinal type is ranked separately", tokens("", "minted = grants", "")},
+		{"two ordinal types in ? :", "a order cannot be mixed with a token in this ? :", tokens("", "(n = 0 ? minted : grants) = minted", "")},
 		{"as an argument", "a token may not flow into parameter k of half", tokens("function half(k: 0..9): 0..9; begin return k / 2; end;", "true", "n := half(minted);")},
 		{"as a result", "a token may not flow into the result of leak", tokens("function leak(): 0..9; begin return minted; end;", "true", "")},
 		{"as an argument of its type", "", tokens("function newest(a: token; b: token): token; begin if a > b then return a; end; return b; end;", "newest(minted, last) = last", "last := newest(minted, 0);")},
-		{"minted in a guard", "the guard of rule Acquire mints a token", tokens("", "minted + 1 > last", "")},
-		{"printed in a guard", "the guard of rule Acquire prints: guards are tried on states with ranks", tokens("function tell(): boolean; begin put minted; return true; end;", "tell()", "")},
-		{"minted in a function of a guard", "the guard of rule Acquire mints a token", tokens("function next(): token; begin return minted + 1; end;", "next() > last", "")},
+		{"minted in a guard", "the guard of rule Acquire increments a token", tokens("", "minted + 1 > last", "")},
+		{"printed in a guard", "the guard of rule Acquire prints: guards see the ranks", tokens("function tell(): boolean; begin put minted; return true; end;", "tell()", "")},
+		{"minted in a function of a guard", "the guard of rule Acquire increments a token", tokens("function next(): token; begin return minted + 1; end;", "next() > last", "")},
 	})
 }
 
@@ -62,7 +62,7 @@ func TestTheEndOfTokensIsForOtherCheckers(t *testing.T) {
 		{"of a variable that is defined first", "", tokens("var late: token;", "!isundefined(late) & late < TOP", "late := late + 1;")},
 		{"under or", "TOP names no value", tokens("", "minted < TOP | n = 0", "minted := minted + 1;")},
 		{"of a variable that the rule does not mint", "TOP names no value", tokens("", "last < TOP", "minted := minted + 1;")},
-		{"hint", "`v < TOP` may stand as a conjunct of the guard of a rule that mints v", tokens("", "minted <= TOP", "minted := minted + 1;")},
+		{"hint", "`v < TOP` may be a conjunct of the guard", tokens("", "minted <= TOP", "minted := minted + 1;")},
 		{"in a property", "TOP names no value", tokens("", "true", "") + "invariant minted < TOP;"},
 		{"another constant", "N names no value", tokens("const N: 6;", "minted < N", "minted := minted + 1;")},
 	})
@@ -82,8 +82,8 @@ func TestTheEndOfTokensIsForOtherCheckers(t *testing.T) {
 func TestChoosingTokens(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
 		{"a rule may choose", "", tokens("", "true", "") + `ruleset t: token do rule "Choose" t > last ==> begin last := t; end; end;`},
-		{"a property may not", "invariant 1 speaks of each token t", tokens("", "true", "") + `ruleset t: token do invariant t >= 0; end;`},
-		{"a start state may not", "start state 2 speaks of each token t", tokens("", "true", "") + `ruleset t: token do startstate begin last := t; end; end;`},
+		{"a property may not", "invariant 1 ranges over each token t", tokens("", "true", "") + `ruleset t: token do invariant t >= 0; end;`},
+		{"a start state may not", "start state 2 ranges over each token t", tokens("", "true", "") + `ruleset t: token do startstate begin last := t; end; end;`},
 		{"an ordinal starts at 0", "an ordinal starts at 0", "type token: 1..7; --! ordinal\nvar x: token; startstate begin clear x; end;"},
 		{"an ordinal is a range", "annotation ordinal belongs on a range", "type e: enum {a}; --! ordinal\nvar x: e; startstate begin clear x; end;"},
 	})

@@ -49,7 +49,7 @@ func (an *analyzer) topConjuncts(r *syntax.Rule, tops map[syntax.Expr]bool) {
 	}
 }
 
-// checkTopConjuncts refuses conjuncts `v < TOP` that may fail: under ranks they
+// checkTopConjuncts rejects conjuncts `v < TOP` that may fail: under ranks they
 // are true and v is not read.
 func (an *analyzer) checkTopConjuncts(r *syntax.Rule) {
 	var facts []syntax.Expr
@@ -63,7 +63,7 @@ func (an *analyzer) checkTopConjuncts(r *syntax.Rule) {
 		}
 		if ok && slices.Contains(r.TopConjuncts, syntax.Expr(b)) {
 			if d := an.mayFail(b.X, facts); d != nil {
-				an.Errorf(d.at, "ordinal", "make sure first: `!isundefined(x) & ...`",
+				an.Errorf(d.at, "ordinal", "test it first: `!isundefined(x) & ...`",
 					"%s is true where tokens have no bound, whatever %s is, but elsewhere reading it may fail: %s", syntax.PrintExpr(b), syntax.PrintExpr(b.X), d.reason)
 			}
 		}

@@ -2,7 +2,7 @@ package analysis
 
 import "lockcheck/model/murphi/syntax"
 
-// summary is what a function, or any code, may do besides computing a value.
+// summary lists the side effects of a function or other code.
 type summary struct {
 	writes      map[*syntax.VarDecl]bool // state variables
 	writesParam map[*syntax.Param]bool   // by-reference parameters
@@ -11,7 +11,7 @@ type summary struct {
 	puts        bool // prints
 }
 
-// include adds something to a set, which most summaries have none of.
+// include adds x to a lazily allocated set.
 func include[K comparable](set *map[K]bool, x K) {
 	if *set == nil {
 		*set = map[K]bool{}
@@ -22,13 +22,13 @@ func include[K comparable](set *map[K]bool, x K) {
 // pure reports whether the code changes nothing that outlives it.
 func (s *summary) pure() bool { return len(s.writes) == 0 && len(s.writesParam) == 0 }
 
-// checkPurity fills Func.Pure and Rule.Mints and refuses guards, properties and
+// checkPurity sets Func.Pure and Rule.Mints and rejects guards, properties and
 // observe functions that change the state.
 func (an *analyzer) checkPurity() {
 	for _, f := range an.model.Funcs {
 		s := &summary{}
 		an.summaries[f] = s
-		// A recursive call may change by-reference parameters in turn: go on
+		// A recursive call may change by-reference parameters in turn: continue
 		// until nothing is added.
 		for before := -1; before != len(s.writesParam); {
 			before = len(s.writesParam)
@@ -84,7 +84,7 @@ func (an *analyzer) ruleEffects(r *syntax.Rule) {
 	if say := r.Ann.Say; say != nil {
 		for _, p := range say.Pieces {
 			if p.Expr != nil {
-				an.mustBePure(p.Expr, "what is said")
+				an.mustBePure(p.Expr, "a `say` expression")
 			}
 		}
 	}
@@ -95,45 +95,45 @@ func (an *analyzer) ruleEffects(r *syntax.Rule) {
 	}
 }
 
-// mustBePure refuses an expression that changes the state or mints: it is
-// evaluated to look at a state, any number of times.
+// mustBePure rejects side effects in an expression that may be evaluated any
+// number of times.
 func (an *analyzer) mustBePure(e syntax.Expr, what string) {
 	s := &summary{}
 	an.collect(s).expr(e)
 	for _, v := range an.model.Vars {
 		if s.writes[v] {
-			an.Errorf(e, "effect", "a guard or property only looks at a state; change it in a rule's body",
+			an.Errorf(e, "effect", "a guard or property must not change the state; do that in a rule's body",
 				"%s changes variable %s through a function", what, v.Name)
 			return
 		}
 	}
 	for _, t := range an.model.Ordinals {
 		if s.mints[t] {
-			an.Errorf(e, "ordinal", "compare with `<` instead, or mint in the body", "%s mints a %s; only the body of a rule may", what, t)
+			an.Errorf(e, "ordinal", "compare with `<` instead, or increment it in the body", "%s increments a %s; only the body of a rule may", what, t)
 			return
 		}
 	}
 }
 
-// mustNotAssume refuses a property that would drop the state that it is about.
+// mustNotAssume rejects a property that would discard the state it is evaluated
+// on.
 func (an *analyzer) mustNotAssume(r *syntax.Rule) {
 	s := &summary{}
 	if an.collect(s).expr(r.Expr); s.assumes && r.Prop != syntax.Assume {
-		an.Errorf(r.Expr, "effect", "write the assume at top level", "%s calls a function with an assume statement, which would drop the state that the property judges", r.Title)
+		an.Errorf(r.Expr, "effect", "write the assume at top level", "%s calls a function with an assume statement, which would drop the state being checked", r.Title)
 	}
 }
 
-// checkObserver refuses an observe function that changes anything: it is called
-// to draw a picture.
+// checkObserver rejects an observe function with side effects.
 func (an *analyzer) checkObserver(f *syntax.Func, s *summary) {
 	for _, v := range an.model.Vars {
 		if s.writes[v] {
-			an.Errorf(f, "annotation", "", "observe function %s changes %s; it may only look", f.Name, v.Name)
+			an.Errorf(f, "annotation", "", "observe function %s changes %s; it must have no side effects", f.Name, v.Name)
 			return
 		}
 	}
 	if len(s.mints) > 0 {
-		an.Errorf(f, "annotation", "", "observe function %s mints; it may only look", f.Name)
+		an.Errorf(f, "annotation", "", "observe function %s increments an ordinal; it must have no side effects", f.Name)
 	}
 }
 
@@ -186,7 +186,7 @@ func (x *collector) expr(e syntax.Expr) {
 	})
 }
 
-// call adds what a called function does; the arguments are visited apart.
+// call adds the effects of a called function; the caller visits the arguments.
 func (x *collector) call(f *syntax.Func, args []syntax.Expr) {
 	s := x.an.summaries[f]
 	if s == nil {

@@ -6,13 +6,11 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// A model treats the values of a scalarset as interchangeable if renaming
-// them in a state renames them in everything that happens next. All of the
-// language has this property but the constructs that go through the values in
-// order or single one out: loops, clear, and quantifiers that may fail before
-// or after they are decided. These are what is checked here.
+// A scalarset is symmetric if permuting its values in a state permutes them in
+// all successors. Only three constructs can break this: loops, clear, and
+// quantifiers whose body may fail or has side effects.
 
-const allowedInLoops = "allowed are writes to elements indexed by the loop variable that no other round reads, and x := x + e, x | e, x & e, x := constant, if e > x then x := e"
+const allowedInLoops = "a loop may write elements indexed by its variable that no other iteration reads, and may use x := x + e, x | e, x & e, x := constant, if e > x then x := e"
 
 func (an *analyzer) checkSymmetry() {
 	if len(an.model.Scalarsets) == 0 {
@@ -45,12 +43,12 @@ func (an *analyzer) orderDependent(t *syntax.Type, at syntax.Node, hint, format 
 	an.asymmetric(t, at, message)
 }
 
-// asymmetric takes the values of t as different from now on, and says so once.
+// asymmetric turns symmetry off for t and warns once.
 func (an *analyzer) asymmetric(t *syntax.Type, at syntax.Node, why string) {
 	t.Asymmetric = true
 	if an.symmetry && !an.warned[t] {
 		an.warned[t] = true
-		an.Warnf(at, "symmetry", "states that differ by a renaming of "+t.String()+" are explored one by one", "symmetry of %s is off: %s", t, why)
+		an.Warnf(at, "symmetry", "states that differ by a renaming of "+t.String()+" are explored separately", "symmetry of %s is off: %s", t, why)
 	}
 }
 
@@ -59,7 +57,7 @@ func (an *analyzer) asymmetric(t *syntax.Type, at syntax.Node, why string) {
 func (an *analyzer) livenessParams(r *syntax.Rule) {
 	for _, q := range r.Params {
 		if q.Type.Kind == syntax.Scalarset {
-			an.asymmetric(q.Type, r, "liveness "+r.Title+" speaks of each value by itself")
+			an.asymmetric(q.Type, r, "liveness "+r.Title+" is checked for each value separately")
 		}
 	}
 }
@@ -96,7 +94,7 @@ func scalarsetIn(t *syntax.Type) *syntax.Type {
 	return nil
 }
 
-// scalarsetLoop demands that the rounds of a loop may come in any order.
+// scalarsetLoop checks that the iterations of a loop commute.
 func (an *analyzer) scalarsetLoop(s *syntax.ForStmt) {
 	t := s.Var.Type
 	x := an.effectOf(s.Body)
@@ -106,9 +104,9 @@ func (an *analyzer) scalarsetLoop(s *syntax.ForStmt) {
 		hint         string
 	}{
 		{x.returns, "returns", "the first value to do so depends on the order", "use exists or forall; to pick a value, let a ruleset choose it"},
-		{x.mints, "mints", "who gets the lower value depends on the order", "mint in a rule of its own for each " + t.String()},
+		{x.mints, "increments an ordinal", "who gets the lower value depends on the order", "use a separate rule instance for each " + t.String()},
 		{x.puts, "prints", "what is printed first depends on the order", "print outside the loop"},
-		{x.errors, "comes to an error statement", "which round stops the step depends on the order", "use an assertion with forall"},
+		{x.errors, "reaches an error statement", "which iteration stops the step depends on the order", "use an assertion with forall"},
 	} {
 		if p.at != nil {
 			an.orderDependent(t, p.at, p.hint, "a loop over %s %s, but its values are interchangeable: %s", t, p.what, p.reason)
@@ -121,7 +119,7 @@ func (an *analyzer) scalarsetLoop(s *syntax.ForStmt) {
 			continue
 		}
 		if a.root == syntax.Decl(s.Var) {
-			an.orderDependent(t, a.at, "use another variable", "a loop over %s changes its own variable, so that its rounds cannot be told apart by it", t)
+			an.orderDependent(t, a.at, "use another variable", "a loop over %s changes its own variable, so its iterations may overlap", t)
 			return
 		}
 		for _, b := range x.accesses {
@@ -134,7 +132,7 @@ func (an *analyzer) scalarsetLoop(s *syntax.ForStmt) {
 	an.abortsInLoop(s, x)
 }
 
-// reportConflict reports that two rounds of a loop touch the same place.
+// reportConflict reports that two iterations access the same location.
 func (an *analyzer) reportConflict(t *syntax.Type, a, b access) {
 	what := "writes"
 	if b.write == noWrite {
@@ -145,10 +143,10 @@ func (an *analyzer) reportConflict(t *syntax.Type, a, b access) {
 	} else {
 		what += " " + placeText(b.at)
 	}
-	an.orderDependent(t, a.at, allowedInLoops, "a loop over %s writes %s in one round and %s in another, so the outcome depends on the order of the values, which are interchangeable", t, placeText(a.at), what)
+	an.orderDependent(t, a.at, allowedInLoops, "a loop over %s writes %s in one iteration and %s in another, so the outcome depends on the order of the values, which are interchangeable", t, placeText(a.at), what)
 }
 
-// placeText writes the designator or call at which something is touched.
+// placeText prints the designator or call that makes an access.
 func placeText(n syntax.Node) string {
 	switch n := n.(type) {
 	case syntax.Expr:
@@ -173,8 +171,8 @@ func commute(a, b access) bool {
 	return false
 }
 
-// abortsInLoop demands that a step which one round ends early ends in the
-// same way whichever round comes first.
+// abortsInLoop checks that a step which one iteration aborts ends the same way in
+// any order.
 func (an *analyzer) abortsInLoop(s *syntax.ForStmt, x *effect) {
 	if len(x.aborts) == 0 {
 		return
@@ -188,17 +186,17 @@ func (an *analyzer) abortsInLoop(s *syntax.ForStmt, x *effect) {
 	onlyCovers := len(x.aborts) == 1 && x.aborts["cover"] != nil
 	fails := an.stmtsMayFail(s.Body, nil, true)
 	if len(x.aborts) > 1 || fails != nil {
-		why := "which of several properties is found broken"
+		why := "which of several properties fails first"
 		if fails != nil {
 			why = "whether the property or a failure comes first (" + fails.reason + ")"
 		} else if onlyCovers {
 			return
 		}
-		an.orderDependent(s.Var.Type, at, "say it once, with forall, outside the loop", "in a loop over %s, whose values are interchangeable, %s depends on their order", s.Var.Type, why)
+		an.orderDependent(s.Var.Type, at, "state it once, with forall, outside the loop", "in a loop over %s, whose values are interchangeable, %s depends on their order", s.Var.Type, why)
 	}
 }
 
-// loopVars returns the variables of the loops in a body, new in each round.
+// loopVars returns the variables of the loops in a body, new in each iteration.
 func loopVars(list []syntax.Stmt) map[syntax.Decl]bool {
 	vars := map[syntax.Decl]bool{}
 	syntax.InspectStmts(list, func(s syntax.Stmt) {
@@ -209,9 +207,8 @@ func loopVars(list []syntax.Stmt) map[syntax.Decl]bool {
 	return vars
 }
 
-// quantifierOrder demands that a quantifier over a scalarset does not fail,
-// change something or come to its value depending on which value is tried
-// first.
+// quantifierOrder checks that the outcome of a quantifier over a scalarset does
+// not depend on which value is tried first.
 func (an *analyzer) quantifierOrder(q *syntax.Quant, facts []syntax.Expr) {
 	if call := firstImpureCall(q.Body); call != nil {
 		an.orderDependent(q.Var.Type, call, "use a loop with x := f(...) | x, which tries every value",
@@ -224,13 +221,13 @@ func (an *analyzer) quantifierOrder(q *syntax.Quant, facts []syntax.Expr) {
 		if d.always && !mentions(d.at, q.Var) {
 			continue // fails for every value alike
 		}
-		an.orderDependent(q.Var.Type, d.at, "make sure first: `!isundefined(x) & ...`",
+		an.orderDependent(q.Var.Type, d.at, "test it first: `!isundefined(x) & ...`",
 			"this quantifier over %s may fail at one value and be decided by another, so the outcome depends on their order, but they are interchangeable: %s", q.Var.Type, d.reason)
 		return
 	}
 }
 
-// mentions reports whether an expression speaks of a quantifier's variable.
+// mentions reports whether n may refer to q.
 func mentions(n syntax.Node, q *syntax.Quantifier) bool {
 	e, ok := n.(syntax.Expr)
 	if !ok {

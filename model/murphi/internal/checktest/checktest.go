@@ -29,7 +29,7 @@ func Check(t *testing.T, text string) (*syntax.Model, []string) {
 }
 
 // Run checks each model: what is asserted is a part of the one
-// complaint, or "" when there must be none.
+// diagnostic, or "" when there must be none.
 func Run(t *testing.T, cases []Case) {
 	t.Helper()
 	for _, tc := range cases {
@@ -37,9 +37,9 @@ func Run(t *testing.T, cases []Case) {
 			_, got := Check(t, tc.Model)
 			switch {
 			case tc.Want == "" && len(got) > 0:
-				t.Errorf("want no complaint, got\n%s\nmodel:\n%s", strings.Join(got, "\n"), tc.Model)
+				t.Errorf("want no diagnostic, got\n%s\nmodel:\n%s", strings.Join(got, "\n"), tc.Model)
 			case tc.Want != "" && (len(got) != 1 || !strings.Contains(got[0], tc.Want)):
-				t.Errorf("want one complaint with %q, got\n%s\nmodel:\n%s", tc.Want, strings.Join(got, "\n"), tc.Model)
+				t.Errorf("want one diagnostic with %q, got\n%s\nmodel:\n%s", tc.Want, strings.Join(got, "\n"), tc.Model)
 			}
 		})
 	}

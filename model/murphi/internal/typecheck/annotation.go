@@ -8,8 +8,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// annotations checks what annotations mean; where they may stand is Parse's
-// business.
+// annotations validates the meaning of annotations. The parser has checked their
+// placement.
 func (c *checker) annotations() {
 	c.flagAnnotations()
 	c.timingAnnotation()
@@ -61,7 +61,7 @@ func (c *checker) ruleAnnotationExprs(r *syntax.Rule) {
 		}
 		c.expr(p.Expr)
 		if t := p.Expr.Of(); !t.Simple() {
-			c.Errorf(p.Expr, "annotation", "say one of its parts", "only single values can be said, not a %s", t)
+			c.Errorf(p.Expr, "annotation", "use one of its fields or elements", "`say` prints only simple values, not a %s", t)
 		}
 	}
 }
@@ -89,6 +89,8 @@ func (c *checker) flagAnnotations() {
 	}
 }
 
+// IsFlagName reports whether s consists of lower-case letters, digits and hyphens,
+// starts with a letter and does not end with a hyphen.
 func IsFlagName(s string) bool {
 	if s == "" || s[0] < 'a' || s[0] > 'z' || strings.HasSuffix(s, "-") {
 		return false
@@ -172,14 +174,14 @@ func (c *checker) faultAnnotation(r *syntax.Rule, kinds map[string]*syntax.Rule)
 	if first := kinds[f.Kind]; first == nil {
 		kinds[f.Kind] = r
 	} else if g := first.Ann.Fault; g.Until != f.Until || (g.Per == "") != (f.Per == "") {
-		c.Errorf(f, "annotation", "repeat its `per` and `until`", "%s counts %s in another way", first.Describe(), f.Kind)
+		c.Errorf(f, "annotation", "repeat its `per` and `until`", "%s counts %s differently", first.Describe(), f.Kind)
 	}
 	if f.Per == "" {
 		return
 	}
 	q := paramNamed(r, f.Per)
 	if q == nil {
-		c.Errorf(f, "annotation", diag.DidYouMean(f.Per, paramNames(r)), "%s is no parameter of %s", f.Per, r.Describe())
+		c.Errorf(f, "annotation", diag.DidYouMean(f.Per, paramNames(r)), "%s is not a parameter of %s", f.Per, r.Describe())
 		return
 	}
 	if _, named := q.TypeExpr.(*syntax.TypeName); !named {
@@ -222,7 +224,7 @@ func paramNames(r *syntax.Rule) []string {
 	return names
 }
 
-// ruleNamed finds the one rule of that name that an annotation speaks of.
+// ruleNamed finds the rule that an annotation refers to, which must be unique.
 func (c *checker) ruleNamed(at syntax.Node, name string) *syntax.Rule {
 	var found *syntax.Rule
 	var names []string
@@ -254,7 +256,7 @@ func (c *checker) defaultFaults(kinds map[string]*syntax.Rule) {
 	}
 }
 
-// propertyNames demands that properties of a protocol can be told apart.
+// propertyNames rejects duplicate property names.
 func (c *checker) propertyNames() {
 	seen := map[string]bool{}
 	for _, p := range c.model.Properties {
@@ -282,7 +284,7 @@ func (c *checker) observeAnnotations() {
 		want, known := observers[f.Name]
 		if !known {
 			names := []string{"believes", "holds", "token_of", "highest", "free"}
-			c.Errorf(f, "annotation", diag.Choices(f.Name, names), "%s is no observe function", f.Name)
+			c.Errorf(f, "annotation", diag.Choices(f.Name, names), "%s is not a known observe function", f.Name)
 			continue
 		}
 		if !observerFits(f) {

@@ -39,11 +39,11 @@ func TestFaultAnnotations(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
 		{"per client", "", annotated("", "", rules("crash per c until \"Ask\"", ""))},
 		{"an unknown kind", "unknown kind of fault crsh (did you mean crash?)", annotated("", "", rules("crsh", ""))},
-		{"an unknown parameter", "d is no parameter of rule F", annotated("", "", rules("crash per d until \"Ask\"", ""))},
+		{"an unknown parameter", "d is not a parameter of rule F", annotated("", "", rules("crash per d until \"Ask\"", ""))},
 		{"an unknown rule", "there is no rule named \"Aks\" (did you mean Ask?)", annotated("", "", rules("crash per c until \"Aks\"", ""))},
 		{"a rule without that parameter", "rule Go has no parameter of type client", annotated("", "", rules("crash per c until \"Go\"", "rule \"Go\" true ==> begin x := 1; end;"))},
 		{"two rules of that name", "there are two rules named \"Ask\"", annotated("", "", rules("crash per c until \"Ask\"", "ruleset c: client do rule \"Ask\" true ==> begin x := 1; end; end;"))},
-		{"counted in two ways", "rule F counts crash in another way (repeat its `per` and `until`)", annotated("", "", rules("crash per c until \"Ask\"", "rule \"G\" --! fault crash\n true ==> begin x := 1; end;"))},
+		{"counted in two ways", "rule F counts crash differently (repeat its `per` and `until`)", annotated("", "", rules("crash per c until \"Ask\"", "rule \"G\" --! fault crash\n true ==> begin x := 1; end;"))},
 		{"a default that is none", "default-faults names loss, but no rule is a fault of that kind", annotated("--! default-faults loss", "", rules("crash", ""))},
 		{"restarts", "", annotated("", "", "ruleset c: client do\nrule \"Wait\" --! delay [0, 1s]\n at[c] ==> begin at[c] := false; end;\nrule \"Go\" --! restarts \"Wait\"(c)\n true ==> begin at[c] := true; end;\nend;")},
 		{"restarts without arguments", "rule Wait has 1 parameter, not 0", annotated("", "", "ruleset c: client do\nrule \"Wait\" --! delay [0, 1s]\n at[c] ==> begin at[c] := false; end;\nrule \"Go\" --! restarts \"Wait\"()\n true ==> begin at[c] := true; end;\nend;")},
@@ -60,7 +60,7 @@ func TestObserveFunctions(t *testing.T) {
 	f := func(text string) string { return annotated("", "", text) }
 	checktest.Run(t, []checktest.Case{
 		{"all of them", "", f("function believes(c: client): boolean; --! observe\nbegin return at[c]; end;\nfunction holds(c: client): boolean; --! observe\nbegin return at[c]; end;\nfunction token_of(c: client): 0..3; --! observe\nbegin return x; end;\nfunction highest(): 0..3; --! observe\nbegin return x; end;\nfunction free(): boolean; --! observe\nbegin return x = 0; end;")},
-		{"another name", "beleives is no observe function (did you mean believes?)", f("function beleives(c: client): boolean; --! observe\nbegin return at[c]; end;")},
+		{"another name", "beleives is not a known observe function (did you mean believes?)", f("function beleives(c: client): boolean; --! observe\nbegin return at[c]; end;")},
 		{"other parameters", "observe function free must be declared as free(): boolean", f("function free(c: client): boolean; --! observe\nbegin return at[c]; end;")},
 		{"another result", "observe function holds must be declared as holds(c): boolean", f("function holds(c: client): 0..3; --! observe\nbegin return x; end;")},
 		{"one that changes the state", "observe function free changes x", f("function free(): boolean; --! observe\nbegin x := 1; return true; end;")},
@@ -73,7 +73,7 @@ func TestDelaysOfRules(t *testing.T) {
 	}
 	checktest.Run(t, []checktest.Case{
 		{"a step with a delay", "", rules("rule \"Come\" --! line W1 delay [0, inf)")},
-		{"a step without", "rule Come is a step of a client and states no delay (other rules have delays; write delay [0, inf) if it may take any time)", rules("rule \"Come\" --! line W1")},
+		{"a step without", "rule Come is a client step but has no delay (other rules have delays; write delay [0, inf) if it may take any time)", rules("rule \"Come\" --! line W1")},
 		{"a step of the service", "", rules("rule \"Come\" --! line S1")},
 		{"a step of storage", "", rules("rule \"Come\" --! line D1")},
 		{"a step of the environment", "", rules("rule \"Come\"")},

@@ -70,8 +70,8 @@ type checker struct {
 	aliasSize  map[*syntax.AliasDecl]int
 }
 
-// items checks declarations, functions and rules in order: a name is known
-// from its declaration on. scope holds the quantifiers and aliases around.
+// items checks items in order; a name is visible from its declaration on. The
+// slice around holds the enclosing quantifiers and aliases.
 func (c *checker) items(items []syntax.Item, around []syntax.Decl) {
 	for _, it := range items {
 		switch it := it.(type) {
@@ -119,7 +119,7 @@ func (c *checker) constDecl(d *syntax.ConstDecl) {
 	if v, ok := c.opt.Consts[d.Name]; ok && len(c.scopes) == 1 {
 		c.overridden[d.Name] = true
 		if lo, hi := d.Type.Bounds(); v < lo || v > hi {
-			c.Errorf(d, "const", "", "%d is no value of constant %s, which is a %s", v, d.Name, d.Type)
+			c.Errorf(d, "const", "", "%d is not a value of constant %s, which is a %s", v, d.Name, d.Type)
 		} else {
 			d.Val = v
 		}
@@ -140,7 +140,7 @@ func (c *checker) constOverridesUsed() {
 	}
 }
 
-// fileStart is the place of complaints about the model as a whole.
+// fileStart is the position of errors that concern the whole model.
 func (c *checker) fileStart() syntax.Node {
 	p := syntax.Pos{Line: 1, Col: 1}
 	if len(c.model.Sources) > 0 {
@@ -232,7 +232,7 @@ func (c *checker) ruleset(r *syntax.Ruleset, around []syntax.Decl) {
 	c.pop()
 }
 
-// constantBounds refuses a ruleset whose instances are not known in advance.
+// constantBounds rejects a ruleset whose instances are not known in advance.
 func (c *checker) constantBounds(q *syntax.Quantifier) {
 	for _, e := range []syntax.Expr{q.From, q.To, q.By} {
 		if e == nil || e.Of() == invalid {
@@ -291,7 +291,7 @@ func (c *checker) aliasDecl(a *syntax.AliasDecl) {
 	size := exprSize(a.Value, c.aliasSize)
 	if size > maxAliasSize {
 		c.Errorf(a, "limit", "use a function or a variable",
-			"alias %s stands for more than %d pieces of expression, because aliases in aliases multiply", a.Name, maxAliasSize)
+			"alias %s expands to more than %d expression nodes", a.Name, maxAliasSize)
 		a.Value = &syntax.Int{Span: a.Value.Place()}
 		setType(a.Value, invalid)
 		size = 1
@@ -300,7 +300,7 @@ func (c *checker) aliasDecl(a *syntax.AliasDecl) {
 	c.declare(a.Name, a)
 }
 
-// requireStartState checks what concerns the model as a whole.
+// requireStartState rejects a model without a start state.
 func (c *checker) requireStartState() {
 	if len(c.model.Starts) == 0 {
 		c.Errorf(c.fileStart(), "start", "write `startstate begin ... end;`", "the model has no start state")
@@ -311,7 +311,7 @@ func (c *checker) requireStartState() {
 // the lock service, D for storage, every other letter for a part of the client.
 func clientLine(label string) bool { return label != "" && label[0] != 'S' && label[0] != 'D' }
 
-// findActor settles ActorParam.
+// findActor determines r.ActorParam.
 func (c *checker) findActor(r *syntax.Rule) {
 	r.SetActorParam(-1)
 	if c.model.Annotated() && (r.Ann.Fault != nil || !clientLine(r.Ann.Line)) {

@@ -35,15 +35,15 @@ func TestTypes(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
 		{"range and number", "", checktest.Plain("var y: 5..9;", "x := y; y := x + 1; x := 3;")},
 		{"a constant that never fits is a warning", "warning: the value 9 is outside 0..3", checktest.Plain("", "x := 9;")},
-		{"boolean is no number", "x is a range 0..3; this is a boolean", checktest.Plain("", "x := true;")},
+		{"boolean is not a number", "x is a range 0..3; this is a boolean", checktest.Plain("", "x := true;")},
 		{"guard", "the guard of rule r must be a boolean, not a range 0..3", "var x: 0..3; startstate begin x := 0; end; rule \"r\" x ==> begin end;"},
 		{"& of booleans and numbers", "", checktest.Plain("type small: 0..3; var b: boolean; y: small;", "b := b & true | b; x := y & 1 | 2; x := x ^ 1;")},
 		{"& of a boolean and a number", "the right operand must be a boolean", checktest.Plain("var b: boolean;", "b := b & x;")},
-		{"enums have no order", "only numbers are ordered; here a e stands beside a e", checktest.Plain(ss, "x := (v < a) ? 0 : 1;")},
+		{"enums have no order", "only numbers are ordered; the operands are a e and a e", checktest.Plain(ss, "x := (v < a) ? 0 : 1;")},
 		{"enums have no arithmetic", "arithmetic needs numbers", checktest.Plain(ss, "v := v + 1;")},
 		{"a scalarset has no literals", "p is a s; this is a number (values of a scalarset are interchangeable and have no numbers", checktest.Plain(ss, "p := 0;")},
-		{"a scalarset has no order", "only numbers are ordered; here a s stands beside a s (values of a scalarset are interchangeable", checktest.Plain(ss, "x := (p < p) ? 0 : 1;")},
-		{"a scalarset has no arithmetic", "arithmetic needs numbers; here a s stands beside a number (values of a scalarset", checktest.Plain(ss, "x := p + 1;")},
+		{"a scalarset has no order", "only numbers are ordered; the operands are a s and a s (values of a scalarset are interchangeable", checktest.Plain(ss, "x := (p < p) ? 0 : 1;")},
+		{"a scalarset has no arithmetic", "arithmetic needs numbers; the operands are a s and a number (values of a scalarset", checktest.Plain(ss, "x := p + 1;")},
 		{"scalarsets do not mix", "a s cannot be compared with a t (each scalarset declaration is a type of its own)", checktest.Plain(ss, "x := (p = q) ? 0 : 1;")},
 		{"records of one shape", "", checktest.Plain("var f: record n: 0..1; end; g: record n: 0..1; end;", "f := g; x := (f = g) ? 0 : 1;")},
 		{"records of two shapes", "f is a record; this is a record", checktest.Plain("var f: record n: 0..1; end; g: record m: 0..1; end;", "f := g;")},
@@ -53,11 +53,11 @@ func TestTypes(t *testing.T) {
 		{"empty range", "the range 3..0 is empty", checktest.Plain("var y: 3..0;", "")},
 		{"empty scalarset", "a scalarset needs at least one value, not 0", checktest.Plain("type s: scalarset(0);", "")},
 		{"bounds are constant", "the upper bound of a range must be constant", "var x: 0..3; y: 0..x; startstate begin x := 0; end;"},
-		{"isundefined of a record", "isundefined asks about a single value", checktest.Plain("var f: record n: 0..1; end;", "x := isundefined(f) ? 0 : 1;")},
-		{"isundefined of a constant", "isundefined asks about a variable", checktest.Plain("const N: 1;", "x := isundefined(N) ? 0 : 1;")},
+		{"isundefined of a record", "isundefined takes a single value", checktest.Plain("var f: record n: 0..1; end;", "x := isundefined(f) ? 0 : 1;")},
+		{"isundefined of a constant", "isundefined takes a variable", checktest.Plain("const N: 1;", "x := isundefined(N) ? 0 : 1;")},
 		{"a switch label", "the switch is over a range 0..3; this label is a boolean", checktest.Plain("", "switch x case 0, true: x := 1; end;")},
-		{"a quantified body", "what is quantified must be a boolean", checktest.Plain("", "x := (forall i := 0 to 2 do i end) ? 0 : 1;")},
-		{"a loop over a record", "i cannot run over a r", checktest.Plain("type r: record n: 0..1; end;", "for i: r do end;")},
+		{"a quantified body", "the body of a quantifier must be a boolean", checktest.Plain("", "x := (forall i := 0 to 2 do i end) ? 0 : 1;")},
+		{"a loop over a record", "i cannot range over a r", checktest.Plain("type r: record n: 0..1; end;", "for i: r do end;")},
 	})
 }
 
@@ -79,9 +79,9 @@ func TestStatements(t *testing.T) {
 		{"return without a value", "function f must return a range 0..1", checktest.Plain("function f(): 0..1; begin return; end;", "")},
 		{"a procedure returns nothing", "procedure p returns no value", checktest.Plain("procedure p(); begin return 1; end;", "")},
 		{"a rule returns nothing", "a rule returns no value", checktest.Plain("", "return 1;")},
-		{"liveness is no statement", "liveness speaks of whole runs", checktest.Plain("", "liveness x = 0;")},
+		{"liveness is no statement", "liveness applies to whole runs", checktest.Plain("", "liveness x = 0;")},
 		{"step 0", "with step 0 the loop never ends", checktest.Plain("", "for i := 0 to 2 by 0 do end;")},
-		{"a step away from the end", "from 0 by -1 never comes to 2", checktest.Plain("", "for i := 0 to 2 by -1 do end;")},
+		{"a step away from the end", "from 0 by -1 never reaches 2", checktest.Plain("", "for i := 0 to 2 by -1 do end;")},
 		{"bounds of a ruleset", "the bounds of a ruleset's parameter must be constant", "var x: 0..3; startstate begin x := 0; end; ruleset i := 0 to x do rule true ==> begin end; end;"},
 		{"a guard that changes the state", "the guard of rule r changes variable x through a function", "var x: 0..3; function f(): boolean; begin x := 1; return true; end; startstate begin x := 0; end; rule \"r\" f() ==> begin end;"},
 		{"a property that changes the state", "a property changes variable x through a function", "var x: 0..3; procedure g(var n: 0..3); begin n := 1; end; function f(): boolean; begin g(x); return true; end; startstate begin x := 0; end; rule true ==> begin end; invariant f();"},
@@ -93,11 +93,11 @@ func TestConstants(t *testing.T) {
 	checktest.Run(t, []checktest.Case{
 		{"division by zero", "constant N: division by zero", checktest.Plain("const N: 1 / 0;", "")},
 		{"a branch not taken may divide by zero", "", checktest.Plain("const N: 0; M: N = 0 ? 1 : 1 / N;", "")},
-		{"overflow", "constant N: the result of 9223372036854775807 + 1 is not within 64 bits", checktest.Plain("const N: 9223372036854775807 + 1;", "")},
-		{"overflow of a product", "not within 64 bits", checktest.Plain("const N: 4294967296 * 2147483648;", "")},
+		{"overflow", "constant N: the result of 9223372036854775807 + 1 overflows 64 bits", checktest.Plain("const N: 9223372036854775807 + 1;", "")},
+		{"overflow of a product", "overflows 64 bits", checktest.Plain("const N: 4294967296 * 2147483648;", "")},
 		{"a product that just fits", "", checktest.Plain("const N: -4294967296 * 2147483648;", "")},
 		{"a variable", "constant N must be constant", "var x: 0..3; const N: x; startstate begin x := 0; end;"},
-		{"aliases that multiply do not hang", "alias a12 stands for more than 10000 pieces", checktest.Plain("", doubling(20))},
+		{"aliases that multiply do not hang", "alias a12 expands to more than 10000 expression", checktest.Plain("", doubling(20))},
 	})
 	m, got := checktest.Check(t, checktest.Plain("const A: -7 / 2; B: -7 % 2; C: 1 << 3; D: -8 >> 1; E: 1 << 64; F: (3 & 5) | 8; G: ~0; H: 5 >= 3; I: A = -3 ? 10 : 20;", ""))
 	if len(got) > 0 {

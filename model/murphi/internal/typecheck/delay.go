@@ -6,9 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// delayAnnotations checks what delays ask of rules: that a fault is never
-// forced, and, in a model with a delay, that every step of a client states
-// one. A step is a client's if it is no fault and has a line of a client.
+// delayAnnotations checks that no fault has a deadline and that, if any rule has
+// a delay, every client rule has one.
 func (c *checker) delayAnnotations() {
 	timed := false
 	for _, r := range c.model.Rules {
@@ -28,12 +27,12 @@ func (c *checker) delayAnnotations() {
 	for _, r := range c.model.Rules {
 		if r.Ann.Delay == nil && r.Ann.Fault == nil && clientLine(r.Ann.Line) {
 			c.Errorf(r, "duration", "other rules have delays; write delay [0, inf) if it may take any time",
-				"%s is a step of a client and states no delay", r.Describe())
+				"%s is a client step but has no delay", r.Describe())
 		}
 	}
 }
 
-// restartAnnotation checks which clock a step of rule by restarts.
+// restartAnnotation checks a `restarts` annotation of the rule by.
 func (c *checker) restartAnnotation(by *syntax.Rule, re *syntax.RestartAnn) {
 	r := c.ruleNamed(re, re.Rule)
 	if r == nil {

@@ -7,8 +7,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// maxAliasSize bounds an alias once the aliases in it are written out: that is
-// how often its parts are looked at here.
+// maxAliasSize bounds the nodes of an alias after nested aliases are expanded,
+// since the analyses expand them.
 const maxAliasSize = 10_000
 
 // setType records the type of any expression.
@@ -19,7 +19,7 @@ func (c *checker) expr(e syntax.Expr) {
 	setType(e, c.typeOf(e))
 }
 
-// boolean resolves e and demands a boolean.
+// boolean resolves e and requires a boolean.
 func (c *checker) boolean(e syntax.Expr, what string) {
 	c.expr(e)
 	if t := e.Of(); t != syntax.Boolean && t != invalid {
@@ -46,7 +46,7 @@ func (c *checker) typeOf(e syntax.Expr) *syntax.Type {
 	case *syntax.Quant:
 		c.push()
 		c.quantifier(e.Var)
-		c.boolean(e.Body, "what is quantified")
+		c.boolean(e.Body, "the body of a quantifier")
 		c.pop()
 		return syntax.Boolean
 	case *syntax.Call:
@@ -64,9 +64,9 @@ func (c *checker) typeOf(e syntax.Expr) *syntax.Type {
 		if t := e.X.Of(); t == invalid {
 			return syntax.Boolean
 		} else if _, root := syntax.RootOf(e.X); root == nil {
-			c.Errorf(e.X, "type", "", "isundefined asks about a variable, parameter or part of one")
+			c.Errorf(e.X, "type", "", "isundefined takes a variable, parameter or part of one")
 		} else if !t.Simple() {
-			c.Errorf(e.X, "type", "ask about one of its parts", "isundefined asks about a single value, not a %s", t)
+			c.Errorf(e.X, "type", "test one of its fields or elements", "isundefined takes a single value, not a %s", t)
 		}
 		return syntax.Boolean
 	}
@@ -140,7 +140,7 @@ func (c *checker) indexType(e *syntax.IndexExpr) *syntax.Type {
 	return t.Elem
 }
 
-// warnOutOfRange warns of a constant that its place can never take.
+// warnOutOfRange warns about a constant outside the range of its destination.
 func (c *checker) warnOutOfRange(e syntax.Expr, t *syntax.Type, what string) {
 	if t.Kind != syntax.Range {
 		return
@@ -186,11 +186,11 @@ func (c *checker) binaryType(e *syntax.Binary) *syntax.Type {
 		}
 	case syntax.Lt, syntax.Le, syntax.Ge, syntax.Gt:
 		if !x.Numeric() || !y.Numeric() {
-			c.Errorf(e, "type", orderHint(x, y), "only numbers are ordered; here a %s stands beside a %s", x, y)
+			c.Errorf(e, "type", orderHint(x, y), "only numbers are ordered; the operands are a %s and a %s", x, y)
 		}
 	default:
 		if !x.Numeric() || !y.Numeric() {
-			c.Errorf(e, "type", orderHint(x, y), "arithmetic needs numbers; here a %s stands beside a %s", x, y)
+			c.Errorf(e, "type", orderHint(x, y), "arithmetic needs numbers; the operands are a %s and a %s", x, y)
 			return invalid
 		}
 		if mint := mintedType(e); mint != nil {
@@ -270,7 +270,7 @@ func (c *checker) condType(e *syntax.Cond) *syntax.Type {
 func (c *checker) quantifier(q *syntax.Quantifier) {
 	if q.TypeExpr != nil {
 		if q.Type = c.typeExpr(q.TypeExpr); !q.Type.Simple() {
-			c.Errorf(q, "type", "use a range, an enum or a scalarset", "%s cannot run over a %s", q.Name, q.Type)
+			c.Errorf(q, "type", "use a range, an enum or a scalarset", "%s cannot range over a %s", q.Name, q.Type)
 			q.Type = invalid
 		}
 		c.declare(q.Name, q)
@@ -297,7 +297,7 @@ func (c *checker) quantifier(q *syntax.Quantifier) {
 	to, err2 := syntax.Fold(q.To)
 	if err1 == nil && err2 == nil {
 		if byConst && (from < to && by < 0 || from > to && by > 0) {
-			c.Errorf(q, "type", "", "from %d by %d never comes to %d", from, by, to)
+			c.Errorf(q, "type", "", "from %d by %d never reaches %d", from, by, to)
 		}
 		q.Type.Lo, q.Type.Hi = min(from, to), max(from, to)
 	} else if q.By == nil {
@@ -306,7 +306,8 @@ func (c *checker) quantifier(q *syntax.Quantifier) {
 	c.declare(q.Name, q)
 }
 
-// call resolves a call's function and arguments; nil if there is none such.
+// call resolves a call's function and arguments. It returns nil if the function
+// is unknown.
 func (c *checker) call(at syntax.Node, name string, args []syntax.Expr) *syntax.Func {
 	for _, a := range args {
 		c.expr(a)
@@ -361,7 +362,7 @@ func readOnly(e syntax.Expr) string {
 	return "this is not a variable"
 }
 
-// exprSize counts the nodes of e with the aliases in it written out.
+// exprSize counts the nodes of e with its aliases expanded.
 func exprSize(e syntax.Expr, known map[*syntax.AliasDecl]int) int {
 	n := 0
 	syntax.InspectExpr(e, func(e syntax.Expr) bool {

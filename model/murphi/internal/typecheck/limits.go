@@ -19,7 +19,7 @@ const (
 	maxInstances = 1 << 20
 )
 
-// limits refuses what could not be checked in reasonable memory.
+// limits rejects what could not be checked in reasonable memory.
 func (c *checker) limits() {
 	seen := map[*syntax.Type]bool{}
 	for _, it := range c.model.Items {

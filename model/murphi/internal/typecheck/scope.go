@@ -25,8 +25,7 @@ func (c *checker) declareBuiltins() {
 	}
 }
 
-// declare makes name known in the innermost scope; there it must be new. An
-// inner scope may hide an outer one's names.
+// declare adds name to the innermost scope. It may shadow an outer declaration.
 func (c *checker) declare(name string, n syntax.Node) {
 	c.model.AssignNumber(n)
 	top := c.scopes[len(c.scopes)-1]

@@ -75,7 +75,7 @@ func (c *checker) assign(s *syntax.Assign) {
 	c.warnOutOfRange(s.Src, dst, "value")
 }
 
-// writable demands that e is a variable or a part of one.
+// writable requires that e is a variable or a part of one.
 func (c *checker) writable(e syntax.Expr, verb string) {
 	if e.Of() == invalid {
 		return
@@ -95,7 +95,7 @@ func (c *checker) propStmt(s *syntax.PropStmt) {
 		s.Index = len(c.model.CoverStmts)
 		c.model.CoverStmts = append(c.model.CoverStmts, s)
 	case syntax.Liveness:
-		c.Errorf(s, "type", "write it at top level", "liveness speaks of whole runs and cannot be a statement")
+		c.Errorf(s, "type", "write it at top level", "liveness applies to whole runs and cannot be a statement")
 	}
 }
 

@@ -2,8 +2,8 @@ package typecheck
 
 import "lockcheck/model/murphi/syntax"
 
-// invalid is the type of what was already complained about: it goes with
-// everything.
+// invalid is the type of an expression whose error was already reported. It is
+// compatible with every type, which avoids follow-up errors.
 var invalid = &syntax.Type{Kind: syntax.Integer}
 
 // typeExpr resolves a type as written. Names declared together share one
@@ -140,9 +140,9 @@ func (c *checker) scalarsetNames(d *syntax.TypeDecl) {
 	}
 }
 
-// identical reports whether two types are the same: enums and ordinals by
-// declaration, others by shape. Scalarsets go by declaration too, but a plain
-// model may mix those of one size, as Rumur lets it; that ends their symmetry.
+// identical compares enums, ordinals and scalarsets by declaration and other
+// types by structure. As in Rumur, a plain model may mix scalarsets of equal
+// size; that is recorded in Info.Mixed.
 func (c *checker) identical(at syntax.Node, a, b *syntax.Type) bool {
 	if a == b || a == invalid || b == invalid {
 		return true
@@ -175,9 +175,8 @@ func (c *checker) identical(at syntax.Node, a, b *syntax.Type) bool {
 	return false
 }
 
-// assignable reports whether a value of type src may go, at the given place, where
-// dst is expected, as Rumur has it: numbers go with numbers, everything else
-// must be the same. Ordinals are looked at separately (static_ordinal.go).
+// assignable reports whether a src value may be used as a dst. All numeric types
+// are compatible; package analysis restricts ordinals further.
 func (c *checker) assignable(at syntax.Node, dst, src *syntax.Type) bool {
 	return dst.Numeric() && src.Numeric() || c.identical(at, dst, src)
 }
