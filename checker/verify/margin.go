@@ -53,7 +53,8 @@ func (l *line) safeBefore(v *big.Rat) bool {
 }
 
 // marginBudget is the number of transitions that the checks for one margin may
-// take together.
+// take together. Those in deep levels count up to eight times, because each is
+// compared with more zones.
 const marginBudget = 2_000_000
 
 // AddMargin sets r.Margin to the longest pause or delay that a timed plan
@@ -93,7 +94,7 @@ type workMeter struct {
 
 func (w *workMeter) observe(s checker.Progress) {
 	if s.Level > w.last.Level { // otherwise a new search has begun
-		w.left -= s.Transitions - w.last.Transitions
+		w.left -= (s.Transitions - w.last.Transitions) * int64(min(1+s.Level/32, 8))
 	}
 	w.last = s
 }
@@ -124,8 +125,9 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 	near, _ := l.index(d.Value)
 	last, _ := l.index(defaultEnd[d.Dimension])
 	last = max(last, near)
+	l.known = map[int]sweep.Answer{}
 	if l.is(near, d.Value) {
-		l.known = map[int]sweep.Answer{near: sweep.Safe}
+		l.known[near] = sweep.Safe
 		if verdict == checker.Unsafe {
 			l.known[near] = sweep.Unsafe
 		}
@@ -134,6 +136,13 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 		near++
 	}
 	lo, hi := sweep.Ends(0, last, near, func(i int) bool { return l.invalid(i) == nil })
+	if verdict == checker.Unsafe && m.Budget == nil {
+		// Unlimited short faults make for the deepest searches. Skip them if the
+		// violation needs no such fault at all.
+		if l.known[lo] = l.verdict(lo); l.known[lo] == sweep.Unsafe {
+			near = lo
+		}
+	}
 	flip := sweep.Search(lo, hi, near, true, l.verdict)
 	l.fill(m, flip, hi, func(i int) string { return d.Dimension.Text(l.value(i)) })
 	if m.Limit != "" && meter.left < 0 {

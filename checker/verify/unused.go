@@ -2,9 +2,8 @@ package verify
 
 import (
 	"fmt"
-	"iter"
-	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/checker/internal/relevance"
 	"lockcheck/checker/report/phrase"
@@ -111,7 +110,9 @@ func (p *Plan) mentions(b *murphi.Bound, name string, seen map[string]bool) bool
 	})
 }
 
-func (p *Plan) scenario(timed bool) relevance.Scenario {
+// scenario returns the plan's configuration with some changes applied. A
+// parameter that several of them set may have any value.
+func (p *Plan) scenario(timed bool, changes ...change) relevance.Scenario {
 	s := relevance.Scenario{Model: p.Model, Timed: timed, Constants: map[*murphi.ConstDecl]int64{}, Faults: map[string]bool{}}
 	for _, c := range p.Model.Consts {
 		if c.Timing {
@@ -124,70 +125,82 @@ func (p *Plan) scenario(timed bool) relevance.Scenario {
 	for _, f := range p.Settings.Faults {
 		s.Faults[f.Kind] = true
 	}
+	for _, c := range changes {
+		if c.param == nil {
+			s.Faults[c.value] = true
+		} else if _, set := s.Constants[c.param]; set {
+			s.Constants[c.param] = relevance.Any
+		} else {
+			s.Constants[c.param] = c.index
+		}
+	}
 	return s
 }
 
-// enablers returns changes to the request that would make a setting matter: one
-// flag each or, failing that, a parameter together with a fault.
-func (p *Plan) enablers(s setting) []string {
-	var hints []string
-	tries := 0
-	works := func(scenario relevance.Scenario) bool {
-		tries++
-		return tries <= maxHintChanges && len(hints) < maxHints && s.matters(scenario)
+// change enables a fault or sets an enum parameter.
+type change struct {
+	flag, value string
+	param       *murphi.ConstDecl // nil for a fault
+	index       int64             // of value in the parameter's type
+}
+
+// changes lists what a user could change, other than the parameter except.
+func (p *Plan) changes(except string) []change {
+	var all []change
+	for _, info := range murphi.Params(p.Model) {
+		_, fixed := p.Target.entry().Fixed(info.Flag)
+		for i, value := range info.Values {
+			if !fixed && info.Flag != except {
+				all = append(all, change{info.Flag, value, info.Const, int64(i)})
+			}
+		}
 	}
 	_, disabled := p.faults()
-	tryFaults := func(prefix string, scenario relevance.Scenario) {
-		if !works(enabling(scenario, disabled...)) {
-			return
-		}
-		for _, kind := range disabled {
-			if works(enabling(scenario, kind)) {
-				hints = append(hints, prefix+"--faults "+kind)
-			}
+	for _, kind := range disabled {
+		all = append(all, change{flag: "faults", value: kind})
+	}
+	return all[:min(len(all), maxHintChanges)]
+}
+
+// enablers returns flags that would make a setting matter: a few that do so
+// alone or, failing that, one minimal combination.
+func (p *Plan) enablers(s setting) []string {
+	works := func(changes ...change) bool { return s.matters(p.scenario(s.timed, changes...)) }
+	changes := p.changes(s.flag)
+	var hints []string
+	for _, c := range changes {
+		if len(hints) < maxHints && works(c) {
+			hints = append(hints, "--"+c.flag+" "+c.value)
 		}
 	}
-	tryFaults("", p.scenario(s.timed))
-	for flags, scenario := range p.paramChanges(s) {
-		if works(scenario) {
-			hints = append(hints, flags)
-		}
-	}
-	if s.timed == p.Request.Timed && works(p.scenario(!s.timed)) {
+	if s.timed == p.Request.Timed && s.matters(p.scenario(!s.timed)) {
 		hints = append(hints, map[bool]string{false: "--timing bounded", true: "--timing any"}[s.timed])
 	}
-	for flags, scenario := range p.paramChanges(s) {
-		if len(hints) == 0 {
-			tryFaults(flags+" ", scenario)
+	if len(hints) > 0 || !works(changes...) {
+		return hints
+	}
+	// Start from all changes at once. Drop each fault that is not needed, and
+	// narrow each parameter to its current value or else to the first that works.
+	flags := map[string]string{}
+	var kept []change
+	for len(changes) > 0 {
+		n := 1
+		for n < len(changes) && changes[n].param != nil && changes[n].param == changes[0].param {
+			n++
 		}
-	}
-	return hints
-}
-
-// paramChanges yields the scenarios in which one enum parameter other than s has
-// another value, each with the flag that selects it.
-func (p *Plan) paramChanges(s setting) iter.Seq2[string, relevance.Scenario] {
-	return func(yield func(string, relevance.Scenario) bool) {
-		for _, info := range murphi.Params(p.Model) {
-			if _, fixed := p.Target.entry().Fixed(info.Flag); fixed || info.Flag == s.flag {
-				continue
-			}
-			for i, value := range info.Values {
-				scenario := p.scenario(s.timed)
-				scenario.Constants[info.Const] = int64(i)
-				if value != p.Settings.Params[info.Flag] && !yield("--"+info.Flag+" "+value, scenario) {
-					return
-				}
-			}
+		options := changes[:n]
+		changes = changes[n:]
+		others := slices.Concat(kept, changes)
+		if works(others...) {
+			continue
 		}
+		i := slices.IndexFunc(options, func(c change) bool { return works(append(others, c)...) })
+		if i < 0 {
+			return nil
+		}
+		c := options[i]
+		kept = append(kept, c)
+		flags[c.flag] = strings.TrimPrefix(flags[c.flag]+","+c.value, ",")
 	}
-}
-
-// enabling returns s with more fault kinds enabled.
-func enabling(s relevance.Scenario, kinds ...string) relevance.Scenario {
-	s.Faults = maps.Clone(s.Faults)
-	for _, kind := range kinds {
-		s.Faults[kind] = true
-	}
-	return s
+	return []string{phrase.Flags(flags)}
 }

@@ -45,11 +45,11 @@ func equal(x, y values) values {
 }
 
 // eval returns the values that e, which may be nil, can have. If there is only
-// one, the reads of the subject within e do not count.
+// one and e has no side effect, the reads of the subject within e do not count.
 func (a *analysis) eval(e murphi.Expr) values {
-	before := a.reads
+	before, effects := a.reads, a.effects
 	v := cmp.Or(a.expr(e), unknown)
-	if v.single() {
+	if v.single() && a.effects == effects {
 		a.reads = before
 	}
 	return v
@@ -161,7 +161,6 @@ func (a *analysis) cell(e murphi.Expr) any {
 }
 
 func (a *analysis) call(f *murphi.Func, args []murphi.Expr) values {
-	before := a.reads
 	for i, param := range f.Params {
 		a.store(param, a.eval(args[i]))
 		if param.Var {
@@ -176,7 +175,9 @@ func (a *analysis) call(f *murphi.Func, args []murphi.Expr) values {
 		a.declarations(f.Locals)
 		a.block(f.Body)
 	})
-	a.escaped = a.escaped || !f.Pure && a.reads > before
+	if !f.Pure {
+		a.effects++
+	}
 	if !s.done { // a recursive call
 		return unknown
 	}
@@ -190,11 +191,14 @@ func (a *analysis) summarise(key any, visit func()) *summary {
 	if s == nil {
 		s = &summary{}
 		a.calls[key] = s
-		caller, before := a.current, a.reads
+		caller, before, effects := a.current, a.reads, a.effects
 		a.current = s
 		visit()
-		s.depends, s.done = a.reads > before, true
+		s.depends, s.effects, s.done = a.reads > before, a.effects > effects, true
 		a.current, a.reads = caller, before
+	}
+	if s.effects {
+		a.effects++
 	}
 	if s.depends {
 		a.reads++

@@ -8,7 +8,8 @@
 // or property then depends on it.
 //
 // The analysis over-approximates: a parameter that it calls relevant may still
-// change nothing.
+// change nothing. It ignores run-time errors in an operand that cannot change
+// the value of its expression, so it is fit for warnings, not for pruning.
 package relevance
 
 import (
@@ -16,6 +17,9 @@ import (
 
 	"lockcheck/model/murphi"
 )
+
+// Any, as the value of a constant, stands for all of its values at once.
+const Any = -1
 
 // Scenario is a configuration of a type-checked model.
 type Scenario struct {
@@ -39,7 +43,7 @@ type analysis struct {
 	// The rest is per pass.
 	changed bool             // a cell has grown
 	reads   int              // uses of subject that may matter
-	escaped bool             // one of them has a side effect
+	effects int              // side effects and assertions visited
 	calls   map[any]*summary // by function or constant
 	current *summary         // of the function or rule being analysed
 	live    []*murphi.Rule
@@ -49,6 +53,7 @@ type analysis struct {
 type summary struct {
 	result  values
 	depends bool // on the subject
+	effects bool
 	done    bool
 }
 
@@ -58,9 +63,6 @@ func (s Scenario) analyse(subject *murphi.ConstDecl) *analysis {
 	for {
 		a := &analysis{Scenario: s, subject: subject, cells: cells, calls: map[any]*summary{}, current: &summary{}}
 		a.pass()
-		if a.escaped {
-			a.reads++
-		}
 		if !a.changed || a.reads > 0 {
 			return a
 		}
@@ -154,9 +156,10 @@ func (a *analysis) statement(s murphi.Stmt) (returns bool) {
 	case *murphi.UndefineStmt:
 		a.cell(s.X)
 	case *murphi.PropStmt:
-		before := a.reads
 		a.eval(s.Expr)
-		a.escaped = a.escaped || a.reads > before
+		a.effects++
+	case *murphi.ErrorStmt:
+		a.effects++
 	case *murphi.CallStmt:
 		a.call(s.Func, s.Args)
 	case *murphi.ReturnStmt:

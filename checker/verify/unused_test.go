@@ -1,0 +1,87 @@
+package verify
+
+import (
+	"reflect"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/model/murphi"
+)
+
+func TestFlagWarnings(t *testing.T) {
+	for _, c := range []struct {
+		options []Option
+		want    string
+	}{
+		{[]Option{Param("renewer-ends", "never")}, "--renewer-ends never has no effect without --renewal checked"},
+		{[]Option{Param("renew", "10s")}, "--renew 10s has no effect without --renewal checked"},
+		{[]Option{Faults("renewal-stops")}, "--faults renewal-stops has no effect without --renewal checked"},
+		{[]Option{Param("max-delay", "1s"), Faults("pause")}, "--max-delay 1s has no effect without --faults delay"},
+		{[]Option{Param("reads", "fenced")}, "--reads fenced has no effect without --guard reject-lower --workload rmw"},
+		{[]Option{Param("renewer-ends", "never"), Param("renew", "10s"), Param("renewal", "checked"), Param("clients", 3)}, ""},
+		{[]Option{Param("reads", "plain"), Faults("all")}, ""},
+	} {
+		got := strings.Join(plan("ttl", c.options...).FlagWarnings(), "\n")
+		if !strings.HasPrefix(got, c.want) || c.want == "" && got != "" {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+// Each rule body uses P in a way that is easy to miss, or not at all.
+func TestUnusedParameter(t *testing.T) {
+	const model = `const P: false; --! param p "p"
+type row: array [0..1] of boolean; box: record f: boolean; end;
+var x, off: boolean; a, b: row; r: box;
+procedure set(var v: boolean); begin v := true; end;
+function effect(v: boolean): boolean; begin x := v; return true; end;
+function checked(v: boolean): boolean; begin assert v "v"; return true; end;
+function early(): boolean; begin if !off then return x; end; return P; end;
+startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := false; b[i] := true; end; end;
+`
+	for body, unused := range map[string]bool{
+		"x := P & off":                                 true,
+		"x := early()":                                 true,
+		"switch off case true: x := P; end":            true,
+		"x := P & off; off := true":                    false,
+		"x := early(); set(off)":                       false,
+		"x := P & off; alias o: off do o := true; end": false,
+		"x := P & a[0]; a := b":                        false,
+		"x := P | r.f; clear r":                        false,
+		"a[P ? 0 : 1] := true":                         false,
+		"for i: 0..(P ? 0 : 1) do a[i] := true; end":   false,
+		"b[0] := effect(P)":                            false,
+		"b[0] := P | effect(true)":                     false,
+		"b[0] := checked(P)":                           false,
+		"b[0] := P | checked(false)":                   false,
+	} {
+		if got := plan(model + "rule begin " + body + "; end;").UnusedFlags(); (len(got) == 1) != unused {
+			t.Errorf("%s: unused flags %q", body, got)
+		}
+	}
+}
+
+// The search confirms every claim of the analysis.
+func TestUnusedFlagsChangeNothing(t *testing.T) {
+	confirmed := 0
+	for _, name := range []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"} {
+		base := []Option{Faults("pause=1"), MaxStates(1500)}
+		p := plan(name, base...)
+		want, unused := must(p.Check(t.Context())).Result, p.UnusedFlags()
+		for _, info := range murphi.Params(p.Model) {
+			for _, value := range info.Values {
+				if !slices.Contains(unused, info.Flag) || value == p.Settings.Params[info.Flag] {
+					continue
+				}
+				got := must(must(p.withRepair(map[string]string{info.Flag: value})).Check(t.Context())).Result
+				if confirmed++; got.Verdict != want.Verdict || got.States != want.States || !reflect.DeepEqual(got.Rules, want.Rules) {
+					t.Errorf("%s: --%s %s changes the search", name, info.Flag, value)
+				}
+			}
+		}
+	}
+	if confirmed < 10 {
+		t.Errorf("only %d flags are unused", confirmed)
+	}
+}
