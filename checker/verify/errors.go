@@ -4,6 +4,7 @@ import (
 	"io"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/model/murphi"
 )
@@ -16,14 +17,11 @@ type ModelError struct {
 
 // Error returns one line for each diagnostic.
 func (e *ModelError) Error() string {
-	text := ""
-	for i, d := range e.Diagnostics {
-		if i > 0 {
-			text += "\n"
-		}
-		text += d.String()
+	var lines []string
+	for _, d := range e.Diagnostics {
+		lines = append(lines, d.String())
 	}
-	return text
+	return strings.Join(lines, "\n")
 }
 
 // Render writes the diagnostics with source excerpts and hints.
@@ -42,27 +40,36 @@ type RequestError struct {
 func (e *RequestError) Error() string { return e.Err.Error() }
 func (e *RequestError) Unwrap() error { return e.Err }
 
-// blame attributes err to the first setting whose removal changes the outcome.
+// blame attributes err to the first setting whose removal fixes the request or,
+// failing that, changes the error.
 func (t *Target) blame(req Request, err error) *RequestError {
-	causedBy := func(remove Option) bool {
-		p := &Plan{Target: t, Request: req}
-		p.Request.Params = maps.Clone(req.Params)
-		remove(&p.Request)
-		other := p.configure()
-		return other == nil || other.Error() != err.Error()
+	type suspect struct {
+		flag, value string
+		remove      Option
 	}
-	switch {
-	case req.Variant != "" && causedBy(func(r *Request) { r.Variant = "" }):
-		return &RequestError{"variant", req.Variant, err}
-	case req.Faults != "" && causedBy(Faults("none")):
-		return &RequestError{"faults", req.Faults, err}
-	case req.Timed && causedBy(func(r *Request) { r.Timed = false }):
-		return &RequestError{"timing", "bounded", err}
+	suspects := []suspect{
+		{"variant", req.Variant, func(r *Request) { r.Variant = "" }},
+		{"faults", req.Faults, func(r *Request) { r.Faults = "" }},
+		{"timing", "bounded", func(r *Request) { r.Timed = false }},
 	}
 	for _, flag := range slices.Sorted(maps.Keys(req.Params)) {
-		if causedBy(func(r *Request) { delete(r.Params, flag) }) {
-			return &RequestError{flag, req.Params[flag], err}
+		suspects = append(suspects, suspect{flag, req.Params[flag], func(r *Request) { delete(r.Params, flag) }})
+	}
+	blamed := &RequestError{Err: err}
+	for _, s := range suspects[:min(len(suspects), maxSuspects)] {
+		p := &Plan{Target: t, Request: req}
+		p.Request.Params = maps.Clone(req.Params)
+		s.remove(&p.Request)
+		other := p.configure()
+		if other == nil {
+			return &RequestError{s.flag, s.value, err}
+		}
+		if blamed.Flag == "" && other.Error() != err.Error() {
+			blamed.Flag, blamed.Value = s.flag, s.value
 		}
 	}
-	return &RequestError{Err: err}
+	return blamed
 }
+
+// maxSuspects bounds the work of blame, which configures the model for each.
+const maxSuspects = 50

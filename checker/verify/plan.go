@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"math/big"
 	"slices"
 	"strings"
 
@@ -162,33 +161,6 @@ func paramMap(list []murphi.ParamValue) map[string]string {
 func (p *Plan) given(flag string) bool {
 	_, ok := p.Request.Params[flag]
 	return ok
-}
-
-// Retime returns a plan whose request sets these durations, by flag,
-// instead of those that p's sets. It is much cheaper than [Target.Plan], because
-// it shares p's model and, if p is compiled, its system.
-func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
-	q := *p
-	q.Request.Params = merged(p.Request.Params, durations)
-	q.Settings.Durations = slices.Clone(p.Settings.Durations)
-	texts := merged(p.Target.entry().Durations, durations)
-	values := map[string]*big.Rat{}
-	for i := range q.Settings.Durations {
-		d := &q.Settings.Durations[i]
-		d.Given = false
-		if _, ok := durations[d.Flag]; !ok {
-			delete(q.Request.Params, d.Flag)
-		}
-		if v, err := d.Parse(texts[d.Flag]); err == nil {
-			values[d.Flag] = v
-		}
-	}
-	var err error
-	q.Settings, err = q.Settings.WithDurations(p.Model, values)
-	if err != nil || len(values) != len(texts) || p.Request.Variant != "" {
-		return p.Target.Plan(q.Request) // which words errors and applies variants
-	}
-	return &q, nil
 }
 
 // withFaults returns a plan that differs from p in its faults.

@@ -26,6 +26,7 @@ func (p *Plan) Report() *report.Report {
 		Owners:      report.OwnersOf(p.Model),
 		Meanings:    map[string]report.Meaning{},
 		Skipped:     p.skipped,
+		Library:     p.Target.Entry != nil,
 	}
 	for _, v := range p.Model.Vars {
 		if v.Role == "queue" {

@@ -44,11 +44,12 @@ func TestBisectedMapEqualsFullMap(t *testing.T) {
 func TestRetimeEqualsPlan(t *testing.T) {
 	base := plan("ttl-watchdog", Timed(), Faults("pause=1"), Param("renew", "1s"))
 	must(base.Check(t.Context()))
-	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "1s"}} {
-		got := must(must(base.Retime(durations)).Check(t.Context()))
+	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil} {
+		base = must(base.Retime(durations))
+		got := must(base.Check(t.Context()))
 		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })
 		if !reflect.DeepEqual(got, want) {
-			t.Errorf("%v:\n got %+v\nwant %+v", durations, got, want)
+			t.Errorf("%v:\n got %+v\nwant %+v", durations, got.Config.Durations, want.Config.Durations)
 		}
 	}
 	for _, invalid := range []map[string]string{{"renew": "1h"}, {"ttl": "soon"}, {"other": "1s"}} {

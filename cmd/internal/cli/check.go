@@ -100,11 +100,12 @@ func (o *checkOptions) verdictSuffices() bool {
 
 // addDetails computes what the selected formats show besides the verdict.
 func (o *checkOptions) addDetails(ctx context.Context, p *verify.Plan, r *report.Report, reports []reportFile) error {
+	repairs, branches := o.needs(reports)
 	err := p.AddMargin(ctx, r)
-	if err == nil && o.forPeople(reports) {
+	if err == nil && repairs {
 		err = p.AddRepairs(ctx, r)
 	}
-	if err == nil && o.in("dot", reports) {
+	if err == nil && branches {
 		err = p.AddBranches(r)
 	}
 	return err

@@ -95,15 +95,6 @@ func (d *display) needs(reports []reportFile) (repairs, branches bool) {
 	return repairs, branches
 }
 
-func (d *display) forPeople(reports []reportFile) bool {
-	repairs, _ := d.needs(reports)
-	return repairs
-}
-
-func (d *display) in(format string, reports []reportFile) bool {
-	return d.format == format || slices.ContainsFunc(reports, func(f reportFile) bool { return f.format == format })
-}
-
 func (a *app) resultOptions(d *display) out.TextOptions {
 	opt := a.textOptions(&d.appearance, true, d.full)
 	opt.Stats = d.stats

@@ -79,10 +79,10 @@ func exitHelp() string {
 	for _, e := range exitTable {
 		fmt.Fprintf(&table, "  %-4d %s\n", e.Status, e.Means)
 	}
-	return `{{if or (not .HasParent) (eq .Name "check" "explain")}}
+	return `{{if or (not .HasParent) (eq .Name "check") (eq .Name "explain")}}
 Exit status:
 ` + table.String() + `{{else}}
-Exit status: {{if eq .Name "threshold" "map"}}0 done, 3 a limit was reached first,
+Exit status: {{if or (eq .Name "threshold") (eq .Name "map")}}0 done, 3 a limit was reached first,
 {{else if eq .Name "simulate"}}1 a run violates a property, 3 none does (which proves nothing),
 {{else if eq .Name "replay"}}0 the trace violates nothing, 1 it ends in a violation,
 {{else if eq .Name "compare"}}0 all as expected, 1 a result differs, 3 a limit was reached first,

@@ -42,6 +42,7 @@ func (a *app) thresholdCommand() *cobra.Command {
 	o.addBoundFlags(cmd)
 	o.document.addFlags(cmd, namesOf(thresholdFormats), "output format")
 	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with its state changes")
+	o.addBriefFlag(cmd)
 	a.completeDurations(cmd, "vary")
 	return cmd
 }

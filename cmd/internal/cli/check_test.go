@@ -1,0 +1,94 @@
+package cli
+
+import (
+	"bytes"
+	"io"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+	"lockcheck/out"
+	"lockcheck/specs"
+)
+
+// The JSON result holds the whole configuration and the property list, so even
+// a limited search shows any difference between the two requests.
+func TestAPIAgreesWithCLI(t *testing.T) {
+	entries, err := specs.Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	if testing.Short() {
+		entries = entries[:2]
+	}
+	for _, e := range entries {
+		t.Run(e.Name, func(t *testing.T) {
+			t.Parallel()
+			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}
+			if !everything {
+				args, req.MaxStates = append(args, "--max-states", "500"), 500
+			}
+			target, err := verify.Open(e.Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			p, err := target.Plan(req)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, err := p.Check(t.Context())
+			if err != nil {
+				t.Fatal(err)
+			}
+			var want strings.Builder
+			if err := out.JSON(&want, r); err != nil {
+				t.Fatal(err)
+			}
+			got := run(t, args...)
+			if diff := cmp.Diff(want.String(), got.out); diff != "" || got.exit != ofVerdict(r.Result.Verdict) {
+				t.Errorf("exit status %d, %s(-API +CLI):\n%s", got.exit, got.err, diff)
+			}
+		})
+	}
+}
+
+// Interrupting the first write leaves a verdict without repairs or margin, which
+// shows that they are computed after it.
+func TestVerdictComesFirst(t *testing.T) {
+	var stdout bytes.Buffer
+	presses, stopped := make(chan struct{}), make(chan struct{})
+	env := testEnv(nil, nil)
+	env.Err = io.Discard
+	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
+	env.Kill = func(Exit) { close(stopped) }
+	env.Out = writer(func(b []byte) (int, error) {
+		if stdout.Len() == 0 {
+			presses <- struct{}{}
+			presses <- struct{}{} // received only once the first has cancelled the work
+			<-stopped
+		}
+		return stdout.Write(b)
+	})
+	args := []string{"check", "ttl", "--timing", "bounded", "--faults", "pause=1", "--max-pause", "40s"}
+	if exit := Main(args, env); exit != ExitUnsafe || !strings.HasPrefix(stdout.String(), "UNSAFE") {
+		t.Fatalf("exit status %d:\n%s", exit, &stdout)
+	}
+	whole := run(t, args...).out
+	for _, detail := range []string{"Would stop:", "Margin"} {
+		if strings.Contains(stdout.String(), detail) || !strings.Contains(whole, detail) {
+			t.Errorf("%q does not follow the verdict:\n%s", detail, &stdout)
+		}
+	}
+}
+
+func TestHelpListsEveryFault(t *testing.T) {
+	help := run(t, "help", "faults").out
+	for _, kind := range murphi.FaultKinds {
+		if !strings.Contains(help, "\n  "+kind+" ") {
+			t.Errorf("help faults omits %s", kind)
+		}
+	}
+}
