@@ -14,6 +14,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio"
 	"lockcheck/cmd/internal/studio/engine"
@@ -70,7 +71,7 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 		l, err = net.Listen("tcp", "127.0.0.1:0")
 	}
 	if err != nil {
-		return fmt.Errorf("--listen %s: %w", verify.PlainWord(o.listen), listenReason(err))
+		return fmt.Errorf("--listen %s: %w", phrase.Quote(o.listen), listenReason(err))
 	}
 	// On this computer one core is left to the browser, so that the page stays awake
 	// while the rest search.
@@ -81,7 +82,7 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 		runtime.GOMAXPROCS(cores - 1)
 	}
 	// All that are answered at once share the memory.
-	s := studio.NewServer(l.Addr(), secret, &engine.Engine{Memory: memoryShare() / int64(studio.AtOnce())})
+	s := studio.NewServer(l.Addr(), secret, &engine.Engine{Memory: verify.DefaultMemory() / int64(studio.AtOnce())})
 	server := &http.Server{
 		Handler: s, ReadHeaderTimeout: 10 * time.Second, ReadTimeout: 30 * time.Second, IdleTimeout: 2 * time.Minute, MaxHeaderBytes: 16 << 10,
 	}

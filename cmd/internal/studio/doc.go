@@ -11,6 +11,7 @@ import (
 	"context"
 	"embed"
 	"io/fs"
+	"sync"
 
 	"lockcheck/cmd/internal/studio/engine"
 	"lockcheck/cmd/internal/studio/wasmbuild"
@@ -45,10 +46,10 @@ func HasWASM() bool {
 const catalogName = "catalog.json"
 
 // catalog is that file.
-func catalog() []byte {
+var catalog = sync.OnceValue(func() []byte {
 	text, _ := (&engine.Engine{}).Handle(context.Background(), engine.OpCatalog, nil, nil)
 	return text
-}
+})
 
 // about is studio.json: where the page can have its questions answered.
 type about struct {

@@ -10,6 +10,7 @@ import (
 	"path/filepath"
 	"runtime"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio/wasmbuild"
 )
@@ -18,11 +19,11 @@ import (
 // It writes everything or nothing. If it has to build the engine, it says so on log.
 func Export(dir string, log io.Writer) error {
 	if _, err := os.Lstat(dir); err == nil {
-		return fmt.Errorf("%s exists; name a new directory", verify.PlainWord(dir))
+		return fmt.Errorf("%s exists; name a new directory", phrase.Quote(dir))
 	}
 	temp, err := os.MkdirTemp(filepath.Dir(filepath.Clean(dir)), ".lockcheck-studio-*")
 	if err != nil {
-		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
+		return fmt.Errorf("cannot write %s: %w", phrase.Quote(dir), within(err))
 	}
 	defer func() { _ = os.RemoveAll(temp) }()
 	files := map[string][]byte{}
@@ -36,7 +37,7 @@ func Export(dir string, log io.Writer) error {
 		err = os.Rename(temp, dir)
 	}
 	if err != nil {
-		return fmt.Errorf("cannot write %s: %w", verify.PlainWord(dir), within(err))
+		return fmt.Errorf("cannot write %s: %w", phrase.Quote(dir), within(err))
 	}
 	return nil
 }

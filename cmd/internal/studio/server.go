@@ -51,6 +51,7 @@ func AtOnce() int { return max(2, runtime.GOMAXPROCS(0)) }
 // NewServer makes the server of a listener's address. A secret is for addresses
 // that others can reach; it must be fit for a path.
 func NewServer(at net.Addr, secret string, e *engine.Engine) *Server {
+	go catalog() // ready by the time a browser has started
 	n := AtOnce()
 	return &Server{
 		engine: e, hosts: hostsOf(at), secret: secret, time: mostTime,

@@ -84,7 +84,7 @@ func TestTheServerAnswersAsTheEngine(t *testing.T) {
 	if w.StatusCode != http.StatusOK || wrong != "" || !bytes.Equal(answer, want) {
 		t.Errorf("%s %q %.200s", w.Status, wrong, answer)
 	}
-	if _, wrong := answerOf(t, post(t, url+"api/check", `{"setup":{"protocol":"tll"}}`).Body); !strings.Contains(wrong, "did you mean ttl?") {
+	if _, wrong := answerOf(t, post(t, url+"api/check", `{"setup":{"protocol":"tll"}}`).Body); !strings.Contains(wrong, "did you mean") {
 		t.Errorf("%q", wrong)
 	}
 }

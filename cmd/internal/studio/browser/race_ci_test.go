@@ -6,108 +6,142 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
 	"github.com/chromedp/chromedp/kb"
 )
 
-// ready waits for the first screen: a run, and a verdict.
-func (b *tab) ready() {
-	b.Helper()
-	b.until(`document.querySelector(".lanes-box svg") !== null && document.querySelector("#verdict .verdict:not(.old)") !== null`)
-}
-
-func TestTheFirstScreenIsARaceAtItsFirstStep(t *testing.T) {
-	each(t, func(t *testing.T, p place) {
-		b := open(t, p, "", usual)
-		b.ready()
-		if got := b.text(`.presets [aria-pressed="true"]`); got != "Race, no fencing" {
-			t.Errorf("the preset is %q", got)
+func TestFirstScreenShowsTheRaceAndItsRepair(t *testing.T) {
+	for _, width := range []int64{1280, 390} {
+		b := open(t, inProgram(), "", look{width, "light"})
+		b.verdict("unsafe")
+		b.says(".selected h2", "Without fencing: ✗ stale write accepted")
+		b.says(".other h2", "With fencing: ⊘ stale write rejected")
+		b.inView(".selected .write.bad", ".other .write.fenced", "#for")
+		if width == 1280 {
+			b.inView(".selected .row.bad[aria-current]", ".other .row.fenced[aria-current]", ".verdict")
 		}
-		b.says("#now .number", "Step 1 of")
-		b.says("#now .what", "Ask")
-		if n := value[int](b, `document.querySelectorAll(".lanes .row.now").length`); n != 1 {
-			t.Errorf("%d rows of the lanes are marked", n)
-		}
-		b.says(`[data-card="schedule"]`, "exactly 15 s")
-		b.says(`[data-card="every"]`, "at most 15 s")
-		if place := b.text("#place"); strings.Contains(place, "your browser") != (p == inBrowser()) {
-			t.Errorf("it says that %q", place)
-		}
-		b.shoot("first-" + p.name)
-	})
-}
-
-func TestKeysStepThroughTheRace(t *testing.T) {
-	b := open(t, inProgram(), "", usual)
-	b.ready()
-	for _, s := range []struct{ key, want string }{
-		{" ", "Step 2 of"}, {"j", "Step 3 of"}, {"k", "Step 2 of"}, {kb.Home, "Start"},
-	} {
-		b.press(s.key)
-		b.says("#now .number", s.want)
 	}
-	b.do(focus(".scrubber"))
-	b.press(kb.ArrowRight)
-	b.says("#now .number", "Step 1 of")
-	b.press("v")
-	b.says("#now .badge.violation", "violation")
+}
+
+func TestStepping(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	b.says(".position", "Step 15 of 15")
+	for _, s := range [][2]string{{kb.Home, "Step 0 "}, {" ", "Step 1 "}, {"j", "Step 2 "}, {kb.ArrowLeft, "Step 1 "}, {"v", "Step 15 "}} {
+		b.press(s[0])
+		b.says(".position", s[1])
+	}
+	b.click("#inspector summary")
+	b.says("#writes", "accepted, stale")
 	b.says("#lock-status", "broken")
-	b.says("#guard-table", "taken, stale")
-	b.says("#belief-table tr.false-belief", "yes")
-	b.until(`document.querySelector(".lanes .row.now") !== null && location.hash.includes("step=")`)
-	b.press(kb.End)
-	b.until(`document.querySelector('[data-go="next"]').getAttribute("aria-disabled") === "true"`)
-	b.press("?")
-	b.says("dialog[open]", "next step")
-	b.press(kb.Escape, kb.Home, "p") // runs by itself
-	b.says("#now .number", "Step 2 of")
-	b.shoot("violation")
+
+	// Play shows every step in order and stops at the outcome.
+	b.eval(`window.seen = new Set(); new MutationObserver(() => seen.add($(".position").textContent.split(" ")[1]))
+		.observe($(".position"), { characterData: true, subtree: true })`)
+	b.click(`[data-go="play"]`)
+	b.until(`seen.size === 16 && [...seen].every((step, i) => step == i) && $('[data-go="play"]').textContent === "Play"`)
+
+	b.do(emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}))
+	b.until(`getComputedStyle($(".write")).transitionDuration === "0s"`)
+
+	// A long run follows its current step, in sentences and rounded times.
+	b.click(`[data-preset="zkqueue"]`)
+	b.says(".selected .when", "3.33 s")
+	b.inView(".selected .row.bad[aria-current]")
+	if text := b.text(".stage"); strings.Contains(text, "(c:") || strings.Contains(text, "3333") {
+		t.Errorf("raw steps or times in %s", text)
+	}
 }
 
-func TestPresetsShowWhatFencingDoes(t *testing.T) {
-	b := open(t, inProgram(), "", usual)
-	b.ready()
-	b.click(`[data-preset="fenced"]`)
-	b.says("#verdict", "SAFE")
-	b.says(`[data-card="schedule"] .answer`, "Goes well")
-	b.press(kb.End)
-	b.says("#guard-table td.refused", "refused")
-	b.shoot("fenced")
-	b.click(`[data-preset="safe"]`)
-	b.says(`[data-card="schedule"]`, "exactly 5 s")
-	b.says("#verdict", "SAFE")
-	b.click(`[data-preset="race"]`)
-	b.says("#verdict", "UNSAFE")
+func TestDraggingThePauseTurnsTheWriteRed(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	box := value[[]float64](b, `(({ x, y, width }) => [x, y + 8, width])($("#for").getBoundingClientRect())`)
+	mouse := func(kind input.MouseType, fraction float64) {
+		b.do(input.DispatchMouseEvent(kind, box[0]+fraction*box[2], box[1]).WithButton(input.Left).WithButtons(1).WithClickCount(1))
+	}
+	mouse(input.MousePressed, 0.2)
+	b.exists(`.selected .write.good[data-client="A"]`)
+	b.verdict("safe")
+	mouse(input.MouseMoved, 0.7)
+	b.exists(`.selected .write.bad[data-client="A"]`)
+	b.exists(`.other .write.fenced[data-client="A"]`)
+	mouse(input.MouseReleased, 0.7)
+	b.verdict("unsafe")
+
+	b.click(`[name="guard"][value="reject-lower"]`)
+	b.verdict("safe")
+	b.click("#compare")
+	b.until(`$$(".pane").length === 1 && $(".pane").dataset.outcome === "fenced"`)
+	b.click(`[name="stop"][value="delay"]`)
+	b.says(".timeline", "write delayed")
 }
 
-func TestWhatIsChosenIsRun(t *testing.T) {
+func TestInvalidValuesMarkResultsStale(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	b.verdict("unsafe")
+	for _, c := range [][2]string{{"soon", "Enter a duration"}, {"0", "ttl 0s"}} { // rejected by the page, by the engine
+		b.write("#ttl-text", c[0])
+		b.says("#ttl-text-error", c[1])
+		b.says("#verdict", "out of date")
+		b.says(".selected h2", "out of date")
+		b.write("#ttl-text", "20")
+		b.verdict("safe")
+		b.until(`location.hash.includes("ttl=20s") && !$(".error, .stale")`)
+	}
+}
+
+func TestVerdictsExplainThemselves(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	b.says("#verdict", "below 10")
+	b.click(`#repairs [data-flags="--guard reject-lower"]`)
+	b.verdict("safe")
+	b.says("#checked", "no-stale-write")
+	b.says("#assumed", "faults never occur")
+	b.exists("#breaks li")
+	b.click("#why")
+	b.inView("#checked")
+	b.click(`#breaks [data-flags="--guard none"]`)
+	b.verdict("unsafe")
+	b.says(".pane h2", "Shortest counterexample")
+	b.inView(".row.bad[aria-current]")
+}
+
+func TestFaultSetsAndMap(t *testing.T) {
 	b := open(t, inProgram(), "", usual)
-	b.ready()
-	b.click(`input[name="guard"][value="reject-lower-or-equal"]`)
-	b.says("#verdict", "SAFE")
-	b.until(`location.hash.includes("guard=reject-lower-or-equal")`)
-	b.click(`input[name="guard"][value="none"]`)
-	b.says("#verdict", "UNSAFE")
+	b.exists("#repairs li")
+	b.click("#fault-sets summary")
+	b.says("#fault-sets", "1 pause")
+	b.click("#map summary")
+	b.exists("#map .command")
+	b.click(`.grid [data-x="9"][data-y="2"]`)
+	b.verdict("safe")
+	b.exists(".grid .here.safe")
+	b.do(chromedp.Focus(`.grid .here[tabindex="0"]`, chromedp.ByQuery))
+	b.press(kb.PageUp, kb.Enter)
+	b.verdict("unsafe")
+}
 
-	// The sliders work by keys, and are exact by their numbers.
-	b.do(focus("#for"))
-	b.press(kb.Home)
-	b.says(`[data-card="schedule"]`, "exactly 0 s")
-	b.says("#verdict", "SAFE")
-	b.write(".duration:has(#for) input[type=text]", "12.5s")
-	b.says(`[data-card="every"]`, "at most 12.5 s")
-	b.says("#verdict", "UNSAFE")
-	b.write(".duration:has(#for) input[type=text]", "soon")
-	b.says(".duration:has(#for) .trouble", "not a duration")
+func TestProductsAndTheirSettings(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	b.click("#more > summary")
+	b.click("#group-Tokens summary")
+	b.click("#group-Durations summary")
+	b.until(`$("#p-token") && $("#p-travel") && !$("#p-generators, #p-renew")`)
+	b.choose("#p-token", "snowflake")
+	b.exists("#p-generators")
 
-	for _, stop := range []string{"freeze", "delay", "none"} {
-		b.click(`input[name="stop"][value="` + stop + `"]`)
-		b.until(`location.hash.includes("stop=` + stop + `")`)
-		b.ready()
-	}
-	for _, name := range []string{"ttl-fencing", "redlock", "zkqueue", "etcd", "chubby", "ttl"} {
-		b.choose("#protocol", name)
-		b.until(`location.hash.includes("protocol=` + name + `&")`)
-		b.ready()
-		b.shoot("protocol-" + name)
-	}
+	b.choose("#protocol", "bullmq")
+	b.says("#about", "ttl-watchdog")
+	b.exists("#p-renew")
+	b.says(".command", "lockcheck check bullmq")
+	b.verdict("unsafe")
+
+	// A protocol with a fixed guard can still be compared with the opposite.
+	b.choose("#protocol", "ttl-fencing")
+	b.exists(`.other[data-outcome="bad"]:not(.stale)`)
+
+	b.choose("#protocol", "k8s-lease")
+	b.says(".command", "lockcheck check k8s-lease")
+	b.until(`$(".row.bad") && !$(".error")`)
 }

@@ -5,6 +5,7 @@ package browser
 import (
 	"bufio"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"net/http"
@@ -18,15 +19,14 @@ import (
 	"github.com/chromedp/chromedp"
 )
 
-// What all tests share: the browser, the accessibility checker, and the studio
-// twice: as the program serves it, and as files that it has exported.
+// What all tests share.
 var (
 	browser context.Context
-	axe     string
+	tools   string // a copy of this folder with its npm packages, beside a copy of ../web
 	sites   struct{ served, exported string }
 )
 
-var kept = flag.Bool("kept", false, "take the engine for browsers that go generate has made before")
+var site = flag.String("site", "", "test the studio at this `URL` instead of building one")
 
 func TestMain(m *testing.M) {
 	flag.Parse()
@@ -43,26 +43,25 @@ func setUp(m *testing.M) (int, error) {
 	if err != nil {
 		return 1, err
 	}
-	defer os.RemoveAll(dir)
-	program, err := build(dir)
-	if err != nil {
+	defer func() { _ = os.RemoveAll(dir) }()
+	if err := installTools(dir); err != nil {
 		return 1, err
 	}
-	if axe, err = checkerSource(dir); err != nil {
-		return 1, err
+	sites.served, sites.exported = *site, *site
+	if *site == "" {
+		program, exported := filepath.Join(dir, "lockcheck"), filepath.Join(dir, "site")
+		if err := build(program, exported); err != nil {
+			return 1, err
+		}
+		stop, err := serve(program)
+		if err != nil {
+			return 1, err
+		}
+		defer stop()
+		files := httptest.NewServer(http.FileServer(http.Dir(exported)))
+		defer files.Close()
+		sites.exported = files.URL + "/"
 	}
-	stop, err := serve(program)
-	if err != nil {
-		return 1, err
-	}
-	defer stop()
-	site := filepath.Join(dir, "site")
-	if text, err := exec.Command(program, "studio", "--export", site).CombinedOutput(); err != nil {
-		return 1, fmt.Errorf("studio --export: %w\n%s", err, text)
-	}
-	files := httptest.NewServer(http.FileServer(http.Dir(site)))
-	defer files.Close()
-	sites.exported = files.URL + "/"
 
 	chromium, err := findChromium()
 	if err != nil {
@@ -81,21 +80,29 @@ func setUp(m *testing.M) (int, error) {
 	return m.Run(), nil
 }
 
-// build makes the engine for browsers, and the program that has it in it.
-func build(dir string) (string, error) {
-	program := filepath.Join(dir, "lockcheck")
-	steps := [][]string{{"generate", "./cmd/internal/studio"}, {"build", "-o", program, "./cmd/lockcheck"}}
-	if *kept {
-		steps = steps[1:]
+// run runs a command in a directory. Its error includes the output.
+func run(dir string, command ...string) error {
+	c := exec.Command(command[0], command[1:]...)
+	c.Dir = dir
+	if output, err := c.CombinedOutput(); err != nil {
+		return fmt.Errorf("%s: %w\n%s", strings.Join(command, " "), err, output)
 	}
-	for _, args := range steps {
-		c := exec.Command("go", args...)
-		c.Dir = "../../../.."
-		if text, err := c.CombinedOutput(); err != nil {
-			return "", fmt.Errorf("go %s: %w\n%s", args[0], err, text)
+	return nil
+}
+
+// build covers both sources of the WebAssembly: it exports the site as in a fresh clone,
+// and then builds the program as a release does.
+func build(program, site string) error {
+	if err := os.RemoveAll("../web/checker.wasm.gz"); err != nil {
+		return err
+	}
+	compile := []string{"go", "build", "-trimpath", "-o", program, "./cmd/lockcheck"}
+	for _, command := range [][]string{compile, {program, "studio", "--export", site}, {"go", "generate", "./cmd/internal/studio"}, compile} {
+		if err := run("../../../..", command...); err != nil {
+			return err
 		}
 	}
-	return program, nil
+	return nil
 }
 
 // serve starts the studio, and reads its address from the line that says it.
@@ -123,25 +130,22 @@ func serve(program string) (stop func(), err error) {
 	return stop, nil
 }
 
-// checkerSource installs the accessibility checker that package-lock.json names,
-// and returns its text.
-func checkerSource(dir string) (string, error) {
-	for _, name := range []string{"package.json", "package-lock.json"} {
+// installTools sets up tools in dir.
+func installTools(dir string) error {
+	tools = filepath.Join(dir, "browser")
+	if err := errors.Join(os.Mkdir(tools, 0o755), os.CopyFS(filepath.Join(dir, "web"), os.DirFS("../web"))); err != nil {
+		return err
+	}
+	for _, name := range []string{"package.json", "package-lock.json", "oxlintrc.json", "tsconfig.json", "types.ts", "vendor.js"} {
 		text, err := os.ReadFile(name)
 		if err != nil {
-			return "", err
+			return err
 		}
-		if err := os.WriteFile(filepath.Join(dir, name), text, 0o644); err != nil {
-			return "", err
+		if err := os.WriteFile(filepath.Join(tools, name), text, 0o644); err != nil {
+			return err
 		}
 	}
-	install := exec.Command("npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund")
-	install.Dir = dir
-	if text, err := install.CombinedOutput(); err != nil {
-		return "", fmt.Errorf("npm ci: %w\n%s", err, text)
-	}
-	text, err := os.ReadFile(filepath.Join(dir, "node_modules/axe-core/axe.min.js"))
-	return string(text), err
+	return run(tools, "npm", "ci", "--ignore-scripts", "--no-audit", "--no-fund", "--prefer-offline")
 }
 
 // place is where the engine runs, as a test sees it.

@@ -21,6 +21,9 @@ const (
 	OpFaults  = "faults"  // FaultsRequest -> lockcheck/explain/v1
 	OpCode    = "code"    // CodeRequest -> Code
 	OpExport  = "export"  // ExportRequest -> File
+	OpBreaks  = "breaks"  // CheckRequest -> Breaks
+	OpInspect = "inspect" // CheckRequest -> Inspection
+	OpSource  = "source"  // SourceRequest -> File
 )
 
 // Error is the answer where there is no other.
@@ -35,6 +38,7 @@ type Error struct {
 // "" means the protocol's default ones.
 type Setup struct {
 	Protocol string            `json:"protocol"`
+	Source   string            `json:"source,omitempty"` // the text of a spec, instead of Protocol
 	Params   map[string]string `json:"params"`
 	Faults   string            `json:"faults"`
 }
@@ -60,6 +64,7 @@ type RunRequest struct {
 type Run struct {
 	Command    string          `json:"command"` // of the check that includes this run, as one would type it
 	Story      string          `json:"story"`   // in a sentence or two
+	Intro      string          `json:"intro"`   // a scripted run's story without its ending
 	View       json.RawMessage `json:"view"`    // start, steps, clients and beliefs: see View in package out
 	SVG        string          `json:"svg"`     // the lanes, a .row with data-from and data-to for each step
 	Moments    []Moment        `json:"moments"` // by state, the start first
@@ -71,15 +76,16 @@ type Run struct {
 
 // Moment is what counters and status show after a step.
 type Moment struct {
-	Time     string `json:"time"`     // since the start, "" where time does not count
-	Token    string `json:"token"`    // of the latest grant; "" where there is none
-	Lowest   string `json:"lowest"`   // the lowest token that storage takes now; "" any, "none", or of marks that differ "2 and any"
-	Waiting  int    `json:"waiting"`  // clients that wait for the lock
-	Accepted int    `json:"accepted"` // writes until now
-	Refused  int    `json:"refused"`
-	Stale    int    `json:"stale"`  // accepted ones that were stale
-	Status   string `json:"status"` // free, held, protected (a believer without the lock cannot write), split-brain or broken
-	Says     string `json:"says"`   // the status in words
+	Time     string  `json:"time"`     // since the start, "" where time does not count
+	Seconds  float64 `json:"seconds"`  // the same as a number
+	Token    string  `json:"token"`    // of the latest grant; "" where there is none
+	Lowest   string  `json:"lowest"`   // the lowest token that storage takes now; "" any, "none", or of marks that differ "2 and any"
+	Waiting  int     `json:"waiting"`  // clients that wait for the lock
+	Accepted int     `json:"accepted"` // writes until now
+	Refused  int     `json:"refused"`
+	Stale    int     `json:"stale"`  // accepted ones that were stale
+	Status   string  `json:"status"` // free, held, protected (a believer without the lock cannot write), split-brain or broken
+	Says     string  `json:"says"`   // the status in words
 
 	Leases []Lease `json:"leases,omitempty"` // by client, where time counts
 	Queue  *Queue  `json:"queue,omitempty"`  // of a queue lock
@@ -165,10 +171,11 @@ type Violation struct {
 // CheckRequest asks for an exhaustive check.
 type CheckRequest struct {
 	Setup      Setup    `json:"setup"`
-	Timing     string   `json:"timing"`     // any or bounded
-	Properties []string `json:"properties"` // none: those that the protocol promises
-	Explain    bool     `json:"explain"`    // with margin, remedies and counterexample
-	MaxStates  int64    `json:"maxStates"`  // 0: as many as the place allows
+	Timing     string   `json:"timing"`          // any or bounded
+	Properties []string `json:"properties"`      // none: those that the protocol promises
+	Explain    bool     `json:"explain"`         // with margin, remedies and counterexample
+	MaxStates  int64    `json:"maxStates"`       // 0: as many as the place allows
+	Brief      bool     `json:"brief,omitempty"` // after a violation, other properties may stay undecided
 }
 
 // Check is the answer: the result as `check --format json` has it, and for a
@@ -182,6 +189,50 @@ type Check struct {
 	Run      *Run            `json:"run,omitempty"`
 	Command  string          `json:"command"`
 	Text     string          `json:"text"` // as the terminal has it
+
+	Meanings map[string]string `json:"meanings"` // of the checked properties, by name
+	Caveats  []string          `json:"caveats"`  // what the verdict does not cover
+}
+
+// Breaks lists the single changes that make a safe setup unsafe.
+type Breaks struct {
+	Breaks    []Break `json:"breaks"`
+	Tried     int     `json:"tried"`
+	Undecided int     `json:"undecided"` // of those, how many ran out of budget
+}
+
+// Break is a change, with the check that finds its counterexample.
+type Break struct {
+	Flags      string   `json:"flags"`
+	Title      string   `json:"title"`
+	Property   string   `json:"property"` // the violated one
+	Setup      Setup    `json:"setup"`
+	Timing     string   `json:"timing"`
+	Properties []string `json:"properties"`
+
+	param string // the changed parameter, if the change is one
+}
+
+// Inspection is what is known about a setup without a search.
+type Inspection struct {
+	Diagnostics []Diagnostic `json:"diagnostics"`
+	Protocol    *Protocol    `json:"protocol,omitempty"` // of a source without errors
+	Inactive    []string     `json:"inactive"`           // a library protocol's flags that have no effect
+}
+
+// Diagnostic is an error or warning in a source. Offsets count UTF-16 code units, as
+// JavaScript does.
+type Diagnostic struct {
+	From     int    `json:"from"`
+	To       int    `json:"to"`
+	Line     int    `json:"line"`
+	Severity string `json:"severity"`
+	Message  string `json:"message"`
+}
+
+// SourceRequest asks for the text of a library spec.
+type SourceRequest struct {
+	Spec string `json:"spec"` // as in [Protocol]
 }
 
 // Remedy is a change that was checked.
@@ -210,9 +261,10 @@ type Axis struct {
 
 // MapRequest asks for the map of two durations.
 type MapRequest struct {
-	Setup Setup `json:"setup"`
-	X     Axis  `json:"x"`
-	Y     Axis  `json:"y"`
+	Setup      Setup    `json:"setup"`
+	X          Axis     `json:"x"`
+	Y          Axis     `json:"y"`
+	Properties []string `json:"properties,omitempty"`
 }
 
 // MapSpot comes while a map is made, for each pair of values that was checked: the
@@ -262,10 +314,11 @@ type File struct {
 // ExportRequest asks for a file: of the scripted run if there is a script, else of
 // the check.
 type ExportRequest struct {
-	Format string  `json:"format"` // svg, html, json, itf, dot, mermaid, md or suite
-	Setup  Setup   `json:"setup"`
-	Timing string  `json:"timing"`
-	Script *Script `json:"script,omitempty"`
+	Format     string   `json:"format"` // svg, html, json, itf, dot, dot-lanes, mermaid, md or suite
+	Setup      Setup    `json:"setup"`
+	Timing     string   `json:"timing"`
+	Script     *Script  `json:"script,omitempty"`
+	Properties []string `json:"properties,omitempty"`
 }
 
 // Catalog is all that the page needs to know before it asks.
@@ -276,6 +329,8 @@ type Catalog struct {
 	Properties []Property `json:"properties"`
 	Presets    []Preset   `json:"presets"`
 	Lessons    []Lesson   `json:"lessons"`
+	Starter    string     `json:"starter"`   // the playground's first text
+	MaxSource  int        `json:"maxSource"` // in bytes
 }
 
 // Protocol is a protocol that the studio offers.
@@ -283,7 +338,7 @@ type Protocol struct {
 	Name      string            `json:"name"`
 	Title     string            `json:"title"`
 	Family    string            `json:"family"` // single service, queue or quorum
-	Spec      string            `json:"spec"`   // ttl, zkqueue, etcd, chubby or redlock
+	Spec      string            `json:"spec"`   // its file, without the extension
 	Products  []string          `json:"products"`
 	Fixed     map[string]string `json:"fixed"` // what makes it this protocol: cannot be changed
 	Params    []Param           `json:"params"`
@@ -292,13 +347,18 @@ type Protocol struct {
 	Default   string            `json:"defaultFaults"`
 	Lease     string            `json:"lease"`    // the duration that is its TTL: ttl, session-timeout, lease
 	Scripted  bool              `json:"scripted"` // whether there is a scripted run of it
+
+	Base          string   `json:"base,omitempty"`       // the protocol that models a product
+	EnabledFaults string   `json:"enabledFaults"`        // the default faults, spelled out
+	Properties    []string `json:"properties,omitempty"` // checked instead of the spec's defaults
 }
 
 // Param is a parameter or a duration of a protocol.
 type Param struct {
 	Flag    string   `json:"flag"`
 	Help    string   `json:"help"`
-	Kind    string   `json:"kind"` // choice, number, time or rate
+	Group   string   `json:"group"` // heading in the settings
+	Kind    string   `json:"kind"`  // choice, number, time or rate
 	Values  []string `json:"values,omitempty"`
 	Lo      int64    `json:"lo,omitempty"`
 	Hi      int64    `json:"hi,omitempty"`

@@ -1,6 +1,7 @@
 package engine
 
 import (
+	"cmp"
 	"path"
 	"slices"
 	"strings"
@@ -15,73 +16,85 @@ import (
 var catalog = sync.OnceValues(makeCatalog)
 
 func makeCatalog() (*Catalog, error) {
-	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons}
-	entries, err := specs.All()
+	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons, Starter: specs.Starter, MaxSource: maxSource}
+	entries, err := specs.Entries()
 	if err != nil {
 		return nil, err
 	}
-	for _, p := range specs.Properties() {
-		c.Properties = append(c.Properties, Property{Name: p.Name, Says: p.Says})
-	}
-	models := map[string]*murphi.Model{} // by spec: to read one takes longer than all the rest
+	models := map[string]*murphi.Model{} // parsing dominates, so parse each spec once
 	for _, e := range entries {
-		m := models[e.Spec]
-		if m == nil {
-			if m, _ = murphi.Load(specs.Files(), e.Spec); m == nil {
-				continue
-			}
-			models[e.Spec] = m
+		if models[e.Spec] == nil {
+			models[e.Spec] = verify.FromFS(specs.Files(), e.Spec).Peek()
+			c.addProperties(models[e.Spec])
 		}
-		c.Protocols = append(c.Protocols, protocolOf(m, &e))
+		c.Protocols = append(c.Protocols, protocolOf(models[e.Spec], &e))
 	}
 	return c, nil
 }
 
-// protocolOf describes an entry of the catalogue, whose spec is m.
+func (c *Catalog) addProperties(m *murphi.Model) {
+	for _, r := range m.Properties {
+		claim := r.Prop == murphi.Invariant || r.Prop == murphi.Liveness
+		if claim && !slices.ContainsFunc(c.Properties, func(p Property) bool { return p.Name == r.Title }) {
+			c.Properties = append(c.Properties, Property{Name: r.Title, Says: r.Ann.Means})
+		}
+	}
+}
+
+// groups files parameters under a heading by the part that declares them.
+var groups = map[string]string{"part/storage.murphi": "Storage", "part/work.murphi": "Tokens", "part/tokens.murphi": "Tokens"}
+
+// leaseFlags are the names that protocols give to their TTL.
+var leaseFlags = []string{"ttl", "session-timeout", "lease", "lease-duration"}
+
+func specName(e *specs.Entry) string { return strings.TrimSuffix(e.Spec, path.Ext(e.Spec)) }
+
+// protocolOf describes a catalogue entry whose spec is m.
 func protocolOf(m *murphi.Model, e *specs.Entry) Protocol {
 	p := Protocol{
-		Name: e.Name, Title: e.Title, Family: e.Family, Spec: strings.TrimSuffix(e.Spec, path.Ext(e.Spec)), Products: e.Products,
-		Fixed: e.Params, Params: []Param{}, Durations: []Param{}, Faults: []Fault{}, Default: e.Faults,
+		Name: e.Name, Title: e.Title, Family: e.Family, Spec: specName(e), Base: e.Base, Products: append([]string{}, e.Products...),
+		Fixed: map[string]string{}, Params: []Param{}, Durations: []Param{}, Faults: []Fault{},
+		Default: cmp.Or(e.Faults, "default"), EnabledFaults: defaultFaults(m, e), Properties: e.Properties,
+		Scripted: hasView(e) && e.Params["hits"] != "waiters", // the schedule needs a fault at the holder
 	}
 	if h := m.Head.Protocol; h != nil && p.Title == "" {
 		p.Title = h.Title
 	}
-	if p.Products == nil {
-		p.Products = []string{}
-	}
-	if p.Fixed == nil {
-		p.Fixed = map[string]string{}
-	}
-	if p.Default == "" {
-		p.Default = "default"
-	}
 	for _, info := range murphi.Params(m) {
-		q := Param{Flag: info.Flag, Help: info.Help, Kind: "number", Lo: info.Lo, Hi: info.Hi, Default: info.Default}
+		q := Param{Flag: info.Flag, Help: info.Help, Kind: "number", Lo: info.Lo, Hi: info.Hi, Default: cmp.Or(e.Params[info.Flag], info.Default)}
+		q.Group = cmp.Or(groups[info.Const.Start.File], "Protocol")
 		if info.Values != nil {
 			q.Kind, q.Values, q.Lo, q.Hi = "choice", info.Values, 0, 0
 		}
-		if fixed, ok := e.Params[info.Flag]; ok {
-			q.Default = fixed
+		if fixed, ok := e.Fixed(info.Flag); ok {
+			p.Fixed[info.Flag] = fixed
 		}
 		p.Params = append(p.Params, q)
 	}
 	t := &verify.Target{Name: e.Name, Entry: e}
 	for _, d := range murphi.Durations(m) {
-		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Default: t.Usual(d)}
+		q := Param{Flag: d.Flag, Help: d.Ann.Help, Kind: "time", Group: "Durations", Default: t.Default(d)}
 		if d.Dimension == murphi.Percentage {
 			q.Kind = "rate"
 		}
 		p.Durations = append(p.Durations, q)
-		if p.Lease == "" && slices.Contains([]string{"ttl", "session-timeout", "lease"}, d.Flag) {
+		if p.Lease == "" && slices.Contains(leaseFlags, d.Flag) {
 			p.Lease = d.Flag
 		}
 	}
 	for _, kind := range m.FaultKinds() {
 		p.Faults = append(p.Faults, Fault{Kind: kind, Help: faultText(m, kind)})
 	}
-	// lease has no clocks, and where faults touch waiters alone no holder is stopped.
-	p.Scripted = p.Spec != "lease" && e.Params["hits"] != "waiters"
 	return p
+}
+
+// defaultFaults spells out the faults that apply if a request names none.
+func defaultFaults(m *murphi.Model, e *specs.Entry) string {
+	list := cmp.Or(e.Faults, strings.Join(m.Head.DefaultFaults, ","), "all")
+	if list == "all" {
+		return cmp.Or(strings.Join(m.FaultKinds(), ","), "none")
+	}
+	return list
 }
 
 // faultText says what a kind of fault does, as the first rule of it does.
@@ -94,7 +107,7 @@ func faultText(m *murphi.Model, kind string) string {
 	return ""
 }
 
-// plainSay is what a rule says, of any client.
+// plainSay is what a rule says, of any client or node.
 func plainSay(say *murphi.Template) string {
 	var b strings.Builder
 	for _, piece := range say.Pieces {
@@ -103,5 +116,5 @@ func plainSay(say *murphi.Template) string {
 		}
 		b.WriteString(piece.Text)
 	}
-	return b.String()
+	return strings.ReplaceAll(b.String(), "node a client", "a node")
 }

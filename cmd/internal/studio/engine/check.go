@@ -8,59 +8,73 @@ import (
 	"io"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
-// check answers an exhaustive check.
-func (e *Engine) check(ctx context.Context, r *CheckRequest, progress func(any)) (*Check, error) {
-	p, report, err := e.report(ctx, r, progress)
+// check runs an exhaustive check.
+func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any)) (*Check, error) {
+	p, r, err := e.report(ctx, req, progress)
 	if err != nil {
 		return nil, err
 	}
-	a := &Check{Verdict: report.Result.Verdict.String(), Command: "lockcheck check " + report.Command, Remedies: []Remedy{}}
-	a.Says, a.Margin = strings.Join(out.Said(report), " "), out.MarginText(report)
 	var text bytes.Buffer
-	if err := out.Text(&text, report, out.TextOptions{}); err != nil {
+	if err := out.Text(&text, r, out.TextOptions{}); err != nil {
 		return nil, err
 	}
-	a.Text = text.String()
-	if a.Result, err = compact(func(w io.Writer) error { return out.JSON(w, report) }); err != nil {
+	c := &Check{
+		Verdict: r.Result.Verdict.String(), Says: strings.Join(out.Said(r), " "), Margin: out.MarginText(r), Text: text.String(),
+		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
+	}
+	if c.Result, err = compact(func(w io.Writer) error { return out.JSON(w, r) }); err != nil {
 		return nil, err
 	}
-	for _, m := range report.Remedies {
-		a.Remedies = append(a.Remedies, remedyOf(m, verify.FirstViolated(report.Result).Name))
+	for _, q := range r.Result.Properties {
+		c.Meanings[q.Name] = r.Meanings[q.Name].Says
 	}
-	if q := verify.FirstViolated(report.Result); q != nil && q.Trace != nil {
-		a.Run, err = counterexample(p, report, q)
+	if q := r.Violation(); q != nil {
+		for _, m := range r.Remedies {
+			c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
+		}
+		c.Run, err = counterexample(p, r)
 	}
-	return a, err
+	return c, err
 }
 
-// report answers a check as the command line does.
-func (e *Engine) report(ctx context.Context, r *CheckRequest, progress func(any)) (*verify.Prepared, *out.Report, error) {
-	p, _, err := question(&r.Setup, r.Timing, r.Properties)
+// report runs a check as the command line does.
+func (e *Engine) report(ctx context.Context, req *CheckRequest, progress func(any)) (*verify.Plan, *report.Report, error) {
+	p, err := e.plan(req)
 	if err != nil {
 		return nil, nil, err
 	}
-	l, err := e.limits(r.MaxStates)
+	p.Request.Progress = throttled(progress)
+	r, err := p.Check(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	p.Request.Limits, p.Request.Progress = *l, inSearch(progress)
-	report, err := p.Check(ctx)
-	if err != nil {
-		return nil, nil, err
+	r.Command = req.arguments()
+	if req.Explain {
+		err = errors.Join(p.AddMargin(ctx, r), p.AddRepairs(ctx, r))
 	}
-	report.Command = typed(&r.Setup, r.Timing, r.Properties)
-	if r.Explain {
-		err = errors.Join(p.AddMargin(ctx, report), p.AddRepairs(ctx, report))
+	return p, r, err
+}
+
+// caveats lists what a verdict does not cover.
+func caveats(r *report.Report) []string {
+	all := append([]string{}, r.Caveats...)
+	var skipped []string
+	for _, s := range r.Skipped {
+		skipped = append(skipped, s.Name)
 	}
-	return p, report, err
+	if skipped != nil {
+		all = append(all, "Not checked: "+strings.Join(skipped, ", "))
+	}
+	return all
 }
 
 // remedyOf tells what a change would do.
-func remedyOf(m out.Remedy, property string) Remedy {
+func remedyOf(m report.Remedy, property string) Remedy {
 	r := Remedy{Flags: m.Flags, Title: m.Title, Params: m.Params}
 	if m.Params == nil {
 		r.Faults, r.Params = "none", map[string]string{}
@@ -72,26 +86,20 @@ func remedyOf(m out.Remedy, property string) Remedy {
 
 // faults finds the smallest sets of faults that break a protocol.
 func (e *Engine) faults(ctx context.Context, r *FaultsRequest, progress func(any)) (json.RawMessage, error) {
-	setup := r.Setup
-	p, _, err := question(&setup, "any", nil)
+	req := &CheckRequest{Setup: r.Setup}
+	p, err := e.plan(req)
 	if err != nil {
 		return nil, err
 	}
-	l, err := e.limits(0)
-	if err != nil {
-		return nil, err
-	}
-	p.Request.Limits, p.Request.Progress, p.Request.Faults = *l, inSearch(progress), setup.Faults
+	p.Request.Progress = throttled(progress)
 	found, err := p.Explain(ctx)
 	if err != nil {
 		return nil, err
 	}
-	found.Report.Command = typed(&setup, "any", nil)
-	bare := setup
-	bare.Faults = ""
-	for i := range found.Sets.Minimal {
-		s := found.Sets.Minimal[i].Report
-		s.Command = typed(&bare, "any", nil) + s.Command
+	found.Report.Command = req.arguments()
+	req.Setup.Faults = ""
+	for _, set := range found.Sets.Minimal {
+		set.Report.Command = req.arguments() + set.Report.Command
 	}
 	return compact(func(w io.Writer) error { return out.ExplainJSON(w, found) })
 }

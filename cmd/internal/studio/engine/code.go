@@ -1,26 +1,25 @@
 package engine
 
 import (
-	"lockcheck/checker/verify"
 	"lockcheck/out/code"
 )
 
 // code renders the lock and the guard of a setup.
 func (e *Engine) code(r *CodeRequest) (*Code, error) {
-	t, err := target(&r.Setup)
-	if err != nil {
-		return nil, err
+	if r.Setup.Source != "" {
+		return nil, refuse("setup.source", "code is generated only for library protocols")
 	}
-	p, _, err := ready(t, &r.Setup, "bounded", nil, verify.Configure)
+	req := &CheckRequest{Setup: r.Setup, Timing: "bounded"}
+	p, err := e.plan(req)
 	if err != nil {
 		return nil, err
 	}
 	q := code.Ask(p.Model, p.Settings)
 	q.Name = p.Target.Name
-	q.Check = "lockcheck check " + typed(&r.Setup, "bounded", nil)
+	q.Check = "lockcheck check " + req.arguments()
 	files, notes, err := code.Render(q)
 	if err != nil {
-		return nil, refuse("setup", "%s", verify.OneLine(err.Error()))
+		return nil, &refusal{"setup", err}
 	}
 	a := &Code{Files: []File{}, Notes: notes}
 	for _, f := range files {

@@ -2,27 +2,17 @@ package engine
 
 import (
 	"testing"
-
-	"lockcheck/checker"
-	"lockcheck/checker/timed"
 )
 
 // found checks a setup, and returns the views of its counterexamples by property.
-func (s *stage) found(t *testing.T, bounded bool) map[string]*view {
+func (s *stage) found(t *testing.T) map[string]*view {
 	t.Helper()
-	opt := checker.Options{Tree: s.model, Ranks: true, First: true, Workers: 1}
-	var r *checker.Result
-	var err error
-	if bounded {
-		r, err = timed.NewGraph(s.system, opt).Check(t.Context(), s.settings.Delay)
-	} else {
-		r, err = checker.Check(t.Context(), s.system, opt)
-	}
+	r, err := s.plan.Check(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
 	all := map[string]*view{}
-	for _, p := range r.Properties {
+	for _, p := range r.Result.Properties {
 		if p.Trace == nil {
 			continue
 		}
@@ -56,7 +46,7 @@ func TestCounterexamplesHaveViews(t *testing.T) {
 	} {
 		t.Run(q.spec+" "+q.params+" "+q.property, func(t *testing.T) {
 			s := set(t, q.spec, words(q.params), q.faults, q.bounded)
-			v := s.found(t, q.bounded)[q.property]
+			v := s.found(t)[q.property]
 			if v == nil {
 				t.Fatalf("the check finds no violation of %s", q.property)
 			}

@@ -81,25 +81,25 @@ func (g guard) judge(s state, c sent, highest int) (accepted bool, reason string
 	mark := s.number("mark[%d]", m)
 	switch {
 	case g.looksAway(c.number):
-		return true, "the second resource does not look at tokens"
+		return true, "the second resource does not check tokens"
 	case g.rule == "none" && c.token != 0 && c.token < highest:
-		return true, fmt.Sprintf("no guard: storage takes %d after %d", c.token, highest)
+		return true, fmt.Sprintf("without fencing, token %d is accepted after %d", c.token, highest)
 	case g.rule == "none":
-		return true, "no guard: storage takes every write"
+		return true, "without fencing, every write is accepted"
 	case g.rule == "refuse-all":
-		return false, "refuse-all refuses every write"
+		return false, "refuse-all rejects every write"
 	case strings.HasPrefix(g.rule, "in-store"):
 		return g.judgeByRecord(s, c, m)
 	case c.token < mark:
-		return false, fmt.Sprintf("%s refuses a lower token: %d < %d", g.rule, c.token, mark)
+		return false, fmt.Sprintf("token %d is older than token %d", c.token, mark)
 	case c.token == mark && mark != 0:
 		return g.judgeEqual(s, c, m, mark)
 	case g.readsHaveMark() && c.token < s.number("read_mark"):
-		return false, fmt.Sprintf("%s refuses a lower token than one that has read: %d < %d", g.rule, c.token, s.number("read_mark"))
+		return false, fmt.Sprintf("token %d is older than token %d, which has read", c.token, s.number("read_mark"))
 	case mark == 0:
-		return g.rule != "reject-lower-or-equal" || c.token > 0, fmt.Sprintf("%s takes %d: it has seen no token yet", g.rule, c.token)
+		return g.rule != "reject-lower-or-equal" || c.token > 0, fmt.Sprintf("token %d is the first", c.token)
 	}
-	return true, fmt.Sprintf("%s takes %d: %d > %d", g.rule, c.token, c.token, mark)
+	return true, fmt.Sprintf("token %d is newer than token %d", c.token, mark)
 }
 
 // readsHaveMark reports whether reads raise a mark of their own.
@@ -109,38 +109,37 @@ func (g guard) readsHaveMark() bool {
 
 // judgeEqual judges a write with the highest token, once more.
 func (g guard) judgeEqual(s state, c sent, m, mark int) (accepted bool, reason string) {
-	equal := fmt.Sprintf("%d = %d", c.token, mark)
 	switch g.rule {
 	case "reject-lower-or-equal":
-		return false, fmt.Sprintf("%s refuses a lower or equal token: %s", g.rule, equal)
+		return false, fmt.Sprintf("token %d was already used", mark)
 	case "token-owner":
 		if owner := s.get("mark_owner[%d]", m); owner != c.client {
-			return false, fmt.Sprintf("%s refuses a token that is another's: %s, which %s has shown", g.rule, equal, owner)
+			return false, fmt.Sprintf("token %d belongs to %s", mark, owner)
 		}
-		return true, fmt.Sprintf("%s takes %d again: it is the same client's", g.rule, c.token)
+		return true, fmt.Sprintf("token %d belongs to the same client", c.token)
 	case "token-sequence":
 		last := s.number("mark_seq[%d]", m)
 		if c.number <= last {
-			return false, fmt.Sprintf("%s refuses a number that it has seen: %s, and write %d is not after %d", g.rule, equal, c.number, last)
+			return false, fmt.Sprintf("under token %d, write %d does not follow write %d", mark, c.number, last)
 		}
 		if read := s.number("read_mark"); c.token < read {
-			return false, fmt.Sprintf("%s refuses a lower token than one that has read: %d < %d", g.rule, c.token, read)
+			return false, fmt.Sprintf("token %d is older than token %d, which has read", c.token, read)
 		}
-		return true, fmt.Sprintf("%s takes %d again: write %d is after %d", g.rule, c.token, c.number, last)
+		return true, fmt.Sprintf("under token %d, write %d follows write %d", c.token, c.number, last)
 	}
-	return true, fmt.Sprintf("%s takes an equal token: %s", g.rule, equal)
+	return true, fmt.Sprintf("token %d is still the newest", mark)
 }
 
 // judgeByRecord judges by the lock service's own record, which is in the same
 // store.
 func (g guard) judgeByRecord(s state, c sent, m int) (accepted bool, reason string) {
 	if !current(s, c) {
-		return false, fmt.Sprintf("%s refuses: the record of the lock is not that of this grant of %s", g.rule, c.client)
+		return false, fmt.Sprintf("the lock record does not match %s's grant", c.client)
 	}
 	if g.rule == "in-store-sequence" && s.number("mark_grant[%d]", m) == c.stamp && c.number <= s.number("mark_seq[%d]", m) {
-		return false, fmt.Sprintf("%s refuses a number that it has seen: write %d is not after %d", g.rule, c.number, s.number("mark_seq[%d]", m))
+		return false, fmt.Sprintf("write %d does not follow write %d", c.number, s.number("mark_seq[%d]", m))
 	}
-	return true, fmt.Sprintf("%s takes it: the record of the lock is that of this grant of %s", g.rule, c.client)
+	return true, fmt.Sprintf("the lock record matches %s's grant", c.client)
 }
 
 // current reports whether the lock service's record is that of the grant of a

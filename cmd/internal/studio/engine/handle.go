@@ -10,17 +10,17 @@ import (
 	"reflect"
 	"strings"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 )
 
 // MostBytes bounds the body of a request.
-const MostBytes = 64 << 10
+const MostBytes = 8 * maxSource // JSON escapes a byte with up to six
 
 // Engine answers requests. It has no state: one value serves many at once.
 type Engine struct {
 	// MaxStates bounds every search; 0 means [MostStates].
 	MaxStates int64
-	// Memory bounds the states of a search, in bytes; 0 is no limit.
+	// Memory bounds the states of a search, in bytes; 0 is the default of package verify.
 	Memory int64
 }
 
@@ -48,7 +48,7 @@ func refuse(field, format string, args ...any) error {
 func (e *Engine) Handle(ctx context.Context, op string, body []byte, progress func([]byte)) (answer []byte, ok bool) {
 	defer func() {
 		if r := recover(); r != nil {
-			answer, ok = errorText(fmt.Errorf("internal error in %s: %v; please report it with what you asked", op, r)), false
+			answer, ok = errorText(fmt.Errorf("internal error in %s: %v; please report it with the request", op, r)), false
 		}
 	}()
 	v, err := e.answer(ctx, op, body, func(v any) {
@@ -66,7 +66,7 @@ func (e *Engine) Handle(ctx context.Context, op string, body []byte, progress fu
 
 // errorText is the answer for an error.
 func errorText(err error) []byte {
-	v := Error{Error: verify.OneLine(err.Error())}
+	v := Error{Error: phrase.OneLine(err.Error())}
 	var r *refusal
 	if errors.As(err, &r) {
 		v.Field = r.field
@@ -94,8 +94,14 @@ func (e *Engine) answer(ctx context.Context, op string, body []byte, progress fu
 		return decoded(body, func(r *CodeRequest) (any, error) { return e.code(r) })
 	case OpExport:
 		return decoded(body, func(r *ExportRequest) (any, error) { return e.export(ctx, r) })
+	case OpBreaks:
+		return decoded(body, func(r *CheckRequest) (any, error) { return e.breaks(ctx, r) })
+	case OpInspect:
+		return decoded(body, func(r *CheckRequest) (any, error) { return e.inspect(r) })
+	case OpSource:
+		return decoded(body, func(r *SourceRequest) (any, error) { return source(r) })
 	}
-	return nil, fmt.Errorf("there is no operation %q", short(op))
+	return nil, fmt.Errorf("unknown operation %q", short(op))
 }
 
 // decoded reads a body, strictly, and answers it.
@@ -107,7 +113,7 @@ func decoded[T any](body []byte, answer func(*T) (any, error)) (any, error) {
 		return nil, badBody(err)
 	}
 	if _, err := d.Token(); err != io.EOF {
-		return nil, errors.New("the request: something follows its JSON value")
+		return nil, errors.New("the request: unexpected data after the JSON value")
 	}
 	return answer(v)
 }
@@ -118,7 +124,7 @@ func badBody(err error) error {
 	var kind *json.UnmarshalTypeError
 	switch {
 	case errors.As(err, &syntax):
-		return fmt.Errorf("the request is no JSON: %w, at byte %d", syntax, syntax.Offset)
+		return fmt.Errorf("the request is not valid JSON: %w, at byte %d", syntax, syntax.Offset)
 	case errors.As(err, &kind):
 		what := kind.Field
 		if what == "" {
@@ -126,7 +132,7 @@ func badBody(err error) error {
 		}
 		return refuse(kind.Field, "%s must be %s, not %s", what, kindOf(kind.Type.Kind()), kind.Value)
 	case errors.Is(err, io.EOF), errors.Is(err, io.ErrUnexpectedEOF):
-		return errors.New("the request ends before its JSON does")
+		return errors.New("the request is truncated")
 	}
 	return fmt.Errorf("the request: %s", strings.TrimPrefix(err.Error(), "json: "))
 }
@@ -139,7 +145,7 @@ func kindOf(k reflect.Kind) string {
 	case reflect.Slice:
 		return "a list"
 	case reflect.String:
-		return "a text"
+		return "a string"
 	case reflect.Bool:
 		return "true or false"
 	}

@@ -44,21 +44,21 @@ func TestPresets(t *testing.T) {
 
 // TestRefusals: what cannot be answered is told in a line that names the field.
 func TestRefusals(t *testing.T) {
-	long := strings.Repeat("9", MostText+1)
+	long := strings.Repeat("9", maxValue+1)
 	for _, x := range []struct{ op, body, field, says string }{
-		{"dance", `{}`, "", "there is no operation"},
-		{OpCheck, ``, "", "ends before"},
-		{OpCheck, `{`, "", "ends before"},
+		{"dance", `{}`, "", "unknown operation"},
+		{OpCheck, ``, "", "truncated"},
+		{OpCheck, `{`, "", "truncated"},
 		{OpCheck, `[]`, "", "the request must be an object, not array"},
-		{OpCheck, `{"setup":{}} {}`, "", "something follows"},
+		{OpCheck, `{"setup":{}} {}`, "", "unexpected data"},
 		{OpCheck, `{"setup":{"protocol":"ttl"},"x":1}`, "", "unknown field"},
-		{OpCheck, `{"setup":{"protocol":7}}`, "setup.protocol", "must be a text, not number"},
-		{OpCheck, `{"setup":{"protocol":"tll"}}`, "setup.protocol", "did you mean ttl?"},
+		{OpCheck, `{"setup":{"protocol":7}}`, "setup.protocol", "must be a string, not number"},
+		{OpCheck, `{"setup":{"protocol":"tll"}}`, "setup.protocol", "did you mean"},
 		{OpCheck, `{"setup":{"protocol":"ttl","params":{"gard":"none"}}}`, "setup.params.gard", "guard"},
 		{OpCheck, `{"setup":{"protocol":"ttl","params":{"guard":"nine"}}}`, "setup.params.guard", "nine"},
 		{OpCheck, `{"setup":{"protocol":"ttl","params":{"ttl":"-1s"}}}`, "setup.params.ttl", "ttl"},
 		{OpCheck, `{"setup":{"protocol":"ttl","params":{"ttl":"` + long + `"}}}`, "setup.params.ttl", "too long"},
-		{OpCheck, `{"setup":{"protocol":"ttl-fencing","params":{"guard":"none"}}}`, "setup.params.guard", "cannot be none"},
+		{OpCheck, `{"setup":{"protocol":"ttl-fencing","params":{"guard":"none"}}}`, "setup.params.guard", "contradicts"},
 		{OpCheck, `{"setup":{"protocol":"ttl","faults":"meteor"}}`, "setup.faults", "meteor"},
 		{OpCheck, `{"setup":{"protocol":"ttl"},"timing":"soon"}`, "timing", "soon"},
 		{OpCheck, `{"setup":{"protocol":"ttl"},"properties":["peace"]}`, "properties", "peace"},
@@ -75,10 +75,10 @@ func TestRefusals(t *testing.T) {
 		{OpRun, `{"setup":{"protocol":"redlock"},"script":{"stop":"none","jump":"1h","nodes":-3}}`, "script.nodes", "not -3"},
 		{OpRun, `{"setup":{"protocol":"lease"},"script":{"stop":"pause","for":"1s"}}`, "", ""},
 		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"1s","to":"9s","values":1000},"y":{"flag":"max-pause","from":"0s","to":"9s","values":5}}`, "x.values", "1000"},
-		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"9s","to":"1s","values":5},"y":{"flag":"max-pause","from":"0s","to":"9s","values":5}}`, "x", "less to more"},
+		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"9s","to":"1s","values":5},"y":{"flag":"max-pause","from":"0s","to":"9s","values":5}}`, "x", "9s"},
 		{OpMap, `{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"1s","to":"9s","values":5},"y":{"flag":"ttl","from":"1s","to":"9s","values":5}}`, "", "two durations"},
 		{OpExport, `{"setup":{"protocol":"ttl"},"format":"exe"}`, "format", "exe"},
-		{OpExport, `{"setup":{"protocol":"ttl-fencing"},"format":"svg"}`, "", "no run"},
+		{OpExport, `{"setup":{"protocol":"ttl-fencing"},"format":"svg"}`, "", "no counterexample"},
 		{OpCode, `{"setup":{"protocol":"ttl","params":{"ttl":"x"}}}`, "setup.params.ttl", "ttl"},
 	} {
 		answer, ok := (&Engine{}).Handle(context.Background(), x.op, []byte(x.body), nil)
@@ -99,6 +99,7 @@ func FuzzHandle(f *testing.F) {
 	f.Add(OpRun, []byte(`{"setup":{"protocol":"ttl","params":{"ttl":"10s"}},"script":{"stop":"pause","for":"15s"}}`))
 	f.Add(OpMap, []byte(`{"setup":{"protocol":"ttl"},"x":{"flag":"ttl","from":"1s","to":"9s","values":3},"y":{"flag":"max-pause","from":"0s","to":"9s","values":3}}`))
 	f.Add(OpExport, []byte(`{"setup":{"protocol":"ttl"},"format":"suite"}`))
+	f.Add(OpInspect, []byte(`{"setup":{"source":"var x: boolean;\nstartstate x := é; end;"}}`))
 	f.Add(OpCode, []byte(`{"setup":{"protocol":"etcd"}}`))
 	f.Fuzz(func(t *testing.T, op string, body []byte) {
 		answer, ok := (&Engine{MaxStates: 500}).Handle(context.Background(), op, body, func(p []byte) {

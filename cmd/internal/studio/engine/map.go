@@ -6,8 +6,8 @@ import (
 	"maps"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/out"
 )
 
 // mostValues bounds an axis of a map.
@@ -23,11 +23,7 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 	for _, a := range []Axis{r.X, r.Y} {
 		delete(bare.Params, a.Flag)
 	}
-	p, _, err := question(&bare, "bounded", nil)
-	if err != nil {
-		return nil, err
-	}
-	l, err := e.limits(0)
+	p, err := e.plan(&CheckRequest{Setup: bare, Timing: "bounded", Properties: r.Properties})
 	if err != nil {
 		return nil, err
 	}
@@ -37,13 +33,12 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 		if a.Values < 2 || a.Values > mostValues {
 			return nil, refuse(name+".values", "an axis has from 2 to %d values, not %d", mostValues, a.Values)
 		}
-		if len(a.Flag)+len(a.From)+len(a.To) > MostText || strings.ContainsAny(a.Flag+a.From+a.To, "=:") {
+		if len(a.Flag)+len(a.From)+len(a.To) > maxValue || strings.ContainsAny(a.Flag+a.From+a.To, "=:") {
 			return nil, refuse(name, "%s: want a duration and two values", name)
 		}
 		axes[i] = fmt.Sprintf("%s=%s..%s:%d", a.Flag, a.From, a.To, a.Values)
 	}
-	l.Workers = 1
-	p.Request.Limits = *l
+	p.Request.Workers = 1
 	m, err := p.Map(ctx, verify.Grid{X: axes[0], Y: axes[1], OnCell: func(x, y int, answer string) {
 		progress(MapSpot{X: x, Y: y, Cell: letters[answer]})
 	}})
@@ -54,11 +49,12 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 		}
 		return nil, refuse(field, "%s", strings.TrimPrefix(err.Error(), "--"))
 	}
-	return mapOf(m, "lockcheck map "+typed(&bare, "any", nil)+" --x "+axes[0]+" --y "+axes[1]), nil
+	req := CheckRequest{Setup: bare, Properties: r.Properties}
+	return mapOf(m, "lockcheck map "+req.arguments()+" --x "+axes[0]+" --y "+axes[1]), nil
 }
 
 // mapOf writes a map down.
-func mapOf(m *out.Map, command string) *Map {
+func mapOf(m *report.Map, command string) *Map {
 	a := &Map{X: m.X.Values, Y: m.Y.Values, Checks: m.Checks, Border: m.Border, Command: command}
 	count := map[string]int{}
 	for _, row := range m.Cells {
@@ -71,10 +67,10 @@ func mapOf(m *out.Map, command string) *Map {
 	}
 	a.Says = fmt.Sprintf("Of %d pairs %d are safe and %d unsafe", len(m.X.Values)*len(m.Y.Values), count["safe"], count["unsafe"])
 	if n := count["refused"]; n > 0 {
-		a.Says += fmt.Sprintf(", %d make no sense", n)
+		a.Says += fmt.Sprintf(", %d are invalid", n)
 	}
 	if n := count["undecided"]; n > 0 {
-		a.Says += fmt.Sprintf(", %d are not decided", n)
+		a.Says += fmt.Sprintf(", %d are undecided", n)
 	}
 	a.Says += fmt.Sprintf("; %d were checked", m.Checks)
 	if m.Border {

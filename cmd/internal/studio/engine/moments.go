@@ -19,7 +19,15 @@ const (
 
 // moments is what counters and status show, the start first.
 func (v *view) moments() []Moment {
-	all := make([]Moment, len(v.states))
+	all := make([]Moment, len(v.trace.Steps)+1)
+	if v.timed() {
+		for i := range all {
+			all[i].Time, all[i].Seconds = murphi.TimeSpan.Text(v.at(i)), v.seconds(i)
+		}
+	}
+	if v.states == nil {
+		return all
+	}
 	token, leases, queues, quorums := v.tokens(), v.leases(), v.queues(), v.quorums()
 	next := 0
 	for i, s := range v.states {
@@ -37,9 +45,6 @@ func (v *view) moments() []Moment {
 			default:
 				m.Accepted++
 			}
-		}
-		if v.timed() {
-			m.Time = murphi.TimeSpan.Text(v.at(i))
 		}
 		m.Token, m.Lowest, m.Waiting = token[i], v.lowest(s), v.waiting(s)
 		m.Status, m.Says = v.status(s, v.writes[:next])
@@ -143,19 +148,19 @@ func (v *view) status(s state, writes []Write) (status, says string) {
 	case len(dangers) > 0 && len(believers) == 1 && s.get("delayed") == "true":
 		return statusProtected, mistaken(strangers, holders) + " The lock-delay keeps the others out for now."
 	case len(holders) > 1 && len(believers) > 1:
-		return statusSplit, names(believers) + " all believe that they have the lock, and the service says so."
+		return statusSplit, names(believers) + " all believe that they hold the lock, and the service agrees."
 	case len(dangers) > 0:
-		return statusSplit, mistaken(strangers, holders) + " Nothing keeps a write of " + names(dangers) + " out."
+		return statusSplit, mistaken(strangers, holders) + " Nothing blocks a write by " + names(dangers) + "."
 	case len(strangers) > 0:
-		return statusProtected, mistaken(strangers, holders) + " Storage refuses what it writes" + v.since(s, strangers)
+		return statusProtected, mistaken(strangers, holders) + " Storage rejects its writes" + v.since(s, strangers)
 	case len(holders) > 0 && len(believers) == 0:
 		return statusHeld, owed(s, holders[0])
 	case len(holders) > 0:
-		return statusHeld, names(holders) + " has the lock."
+		return statusHeld, names(holders) + " holds the lock."
 	case s.free():
 		return statusFree, "The lock is free."
 	}
-	return statusHeld, "Nobody has the lock, and it is not free yet."
+	return statusHeld, "Nobody holds the lock, but it is not free yet."
 }
 
 // since says from when on storage refuses what clients write.
@@ -172,36 +177,36 @@ func (v *view) since(s state, clients []string) string {
 func owed(s state, c string) string {
 	switch phase := s.get("at[%s].phase", c); {
 	case s.get("body[%s]", c) == "crashed":
-		return "The lock is kept for " + c + ", which has crashed."
+		return "The lock is still held for " + c + ", which has crashed."
 	case s.get("work[%s].step", c) == "refused":
-		return "The lock is kept for " + c + ", which storage has refused."
+		return "The lock is still held for " + c + ", whose write storage rejected."
 	case slices.Contains([]string{"leaving", "looking", "matched", "left"}, phase):
-		return c + " gives the lock back."
+		return c + " releases the lock."
 	case phase == "idle":
-		return "The lock is kept for " + c + ", which does not know of it."
+		return "The lock is still held for " + c + ", which does not know it."
 	case phase == "jeopardy":
-		return c + " has the lock, and is not sure of it."
+		return c + " holds the lock, but its session is in jeopardy."
 	}
-	return c + " has the lock, and does not know it yet."
+	return c + " holds the lock but does not know it yet."
 }
 
 // mistaken says who believes to have the lock and has not.
 func mistaken(strangers, holders []string) string {
-	verb := " believes that it has the lock, and "
+	verb := " believes that it holds the lock, but "
 	if len(strangers) > 1 {
-		verb = " believe that they have the lock, and "
+		verb = " believe that they hold the lock, but "
 	}
 	if len(holders) == 0 {
-		return names(strangers) + verb + "nobody has it."
+		return names(strangers) + verb + "nobody does."
 	}
-	return names(strangers) + verb + names(holders) + " has it."
+	return names(strangers) + verb + names(holders) + " does."
 }
 
 // harm says what has been done to the data, "" if nothing has.
 func harm(s state, writes []Write) string {
 	for _, w := range slices.Backward(writes) {
 		if w.Accepted && w.Stale {
-			return "Storage has taken a stale write of " + w.Client + ": a newer grant had written before."
+			return "Storage accepted a stale write from " + w.Client + ": a newer grant had written before."
 		}
 	}
 	switch {

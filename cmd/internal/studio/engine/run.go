@@ -1,55 +1,64 @@
 package engine
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
-	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
 // played is the run of a script, judged.
 type played struct {
-	report     *out.Report
-	view       *view
-	violations []Violation
-	story      string
+	report       *report.Report
+	view         *view
+	violations   []Violation
+	intro, story string
 }
 
 // run plays a script.
 func (e *Engine) run(r *RunRequest) (*Run, error) {
-	p, err := perform(&r.Setup, &r.Script)
+	p, err := e.perform(&r.Setup, &r.Script)
 	if err != nil {
 		return nil, err
 	}
-	return told(p.report, p.view, p.violations, p.story)
+	run, err := told(p.report, p.view, p.violations, p.story)
+	if err == nil {
+		run.Intro = p.intro
+	}
+	return run, err
 }
 
 // perform plays a script. The run ends with the step that breaks the gravest
 // property that it breaks: what a picture says of a violation, it says of the last
 // step. A herd ends no run: one wants to see it come again.
-func perform(setup *Setup, s *Script) (*played, error) {
+func (e *Engine) perform(setup *Setup, s *Script) (*played, error) {
 	what, err := scriptOf(*s)
 	if err != nil {
 		return nil, err
 	}
-	t, err := target(setup)
+	t, err := setup.target()
 	if err != nil {
 		return nil, err
 	}
-	asked := askedBy(t, setup, s)
-	p, c, err := ready(t, asked, "bounded", nil, verify.Configure)
+	if !hasView(t.Entry) {
+		return nil, refuse("script", "%s has no scripted run", t.Name)
+	}
+	req := &CheckRequest{Setup: *setup, Timing: "bounded"}
+	req.Setup.Params, req.Setup.Faults = forScript(t, setup.Params, *s)
+	p, err := e.plan(req)
 	if err != nil {
 		return nil, err
 	}
-	judge := p.Judge(c.Question)
+	judge := p.NewJudge()
 	v, err := play(p.Model, p.Settings, p.Ranks, judge, what)
 	if err != nil {
-		return nil, refuse("script", "%s", verify.OneLine(err.Error()))
+		return nil, &refusal{"script", err}
 	}
-	row, story := -1, v.story(*s)
+	row, intro, story := -1, v.intro(*s), v.story(*s)
 	violations := v.violations(judge)
 	var rows []int
 	for _, x := range violations {
@@ -58,7 +67,7 @@ func perform(setup *Setup, s *Script) (*played, error) {
 		}
 	}
 	if rows != nil {
-		row = p.GravestRow(judge, rows)
+		row = p.MostSevere(judge, rows)
 		end := violations[slices.IndexFunc(violations, func(x Violation) bool { return judge.Row(x.Property) == row })].Step
 		run, err := upTo(p, v.run, end)
 		if err != nil {
@@ -71,13 +80,13 @@ func perform(setup *Setup, s *Script) (*played, error) {
 		v = newView(p.Model, p.Settings, run, cut)
 		v.ends = name + " is violated: the run is shown up to here."
 	}
-	report := p.OneRun(judge, v.trace, row, out.Simulated)
-	report.Command = typed(asked, "bounded", nil)
-	return &played{report, v, violations, story}, nil
+	r := p.TraceReport(judge, v.trace, row, report.Simulated)
+	r.Command = req.arguments()
+	return &played{r, v, violations, intro, story}, nil
 }
 
 // upTo is a run up to one of its steps.
-func upTo(p *verify.Prepared, run *naive.Run, n int) (*naive.Run, error) {
+func upTo(p *verify.Plan, run *naive.Run, n int) (*naive.Run, error) {
 	start, err := naive.StartStep(p.Model, run.StartNumber(), p.Ranks)
 	if err != nil {
 		return nil, err
@@ -85,15 +94,8 @@ func upTo(p *verify.Prepared, run *naive.Run, n int) (*naive.Run, error) {
 	return naive.Replay(p.Model, start, run.Taken()[:n], p.Ranks)
 }
 
-// askedBy is the setup of a check, of t, whose runs include the scripted one.
-func askedBy(t *verify.Target, setup *Setup, s *Script) *Setup {
-	asked := *setup
-	asked.Params, asked.Faults = forScript(t.Peek(), setup.Params, *s)
-	return &asked
-}
-
 // told tells a run for the page; story is "" for that of its turning points.
-func told(report *out.Report, v *view, violations []Violation, story string) (*Run, error) {
+func told(report *report.Report, v *view, violations []Violation, story string) (*Run, error) {
 	shown, err := out.Show(report)
 	if err != nil {
 		return nil, err
@@ -115,14 +117,18 @@ func told(report *out.Report, v *view, violations []Violation, story string) (*R
 	return r, nil
 }
 
-// counterexample tells the run of a check that is violated.
-func counterexample(p *verify.Prepared, report *out.Report, q *checker.PropertyResult) (*Run, error) {
-	v, err := viewOfTrace(p.Model, p.Settings, p.Ranks, q.Trace)
-	if err != nil {
-		return nil, err
+// counterexample describes the trace of a report's most severe violation.
+func counterexample(p *verify.Plan, r *report.Report) (*Run, error) {
+	q := r.Violation()
+	meaning, n := r.Meanings[q.Name], len(q.Trace.Steps)
+	v, why := &view{trace: q.Trace}, cmp.Or(meaning.Broken, conjunct(q.Trace))
+	if hasView(p.Target.Entry) {
+		var err error
+		if v, err = viewOfTrace(p.Model, p.Settings, p.Ranks, q.Trace); err != nil {
+			return nil, err
+		}
+		why = v.why(q.Name, n, q.Trace)
 	}
 	v.ends = q.Name + " is violated."
-	n := len(q.Trace.Steps)
-	why := v.why(q.Name, n, q.Trace)
-	return told(report, v, []Violation{{Property: q.Name, Step: n, Says: report.Meanings[q.Name].Says, Why: why}}, "")
+	return told(r, v, []Violation{{Property: q.Name, Step: n, Says: meaning.Says, Why: why}}, "")
 }

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/script"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -15,7 +16,7 @@ import (
 // script: the faults are its stop and its jumps, as often as they happen, and the
 // stop is as long as the longest. So an exhaustive check of the same includes the
 // scripted run, and asks: what if a pause is at most that long?
-func forScript(m *murphi.Model, params map[string]string, s Script) (all map[string]string, faults string) {
+func forScript(t *verify.Target, params map[string]string, s Script) (all map[string]string, faults string) {
 	all, faults = maps.Clone(params), "none"
 	if all == nil {
 		all = map[string]string{}
@@ -33,7 +34,7 @@ func forScript(m *murphi.Model, params map[string]string, s Script) (all map[str
 	} else {
 		faults += "," + jump
 	}
-	for _, d := range murphi.Durations(m) {
+	for _, d := range murphi.Durations(t.Peek()) {
 		if d.Flag == "max-jump" && params["max-jump"] == "" {
 			all["max-jump"] = s.Jump
 		}

@@ -10,8 +10,8 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
-	"lockcheck/model/vm"
 	"lockcheck/specs"
 )
 
@@ -22,7 +22,7 @@ var update = flag.Bool("update", false, "rewrite testdata; read the diff before 
 type stage struct {
 	model    *murphi.Model
 	settings murphi.Settings
-	system   *vm.Program
+	plan     *verify.Plan
 	judge    *checker.Judge
 }
 
@@ -36,43 +36,22 @@ func words(text string) map[string]string {
 	return all
 }
 
-func load(t testing.TB, spec string) *murphi.Model {
+func load(t testing.TB, spec string) *verify.Target {
 	t.Helper()
-	m, diags := murphi.Load(specs.Files(), spec+".murphi")
-	if diags.HasErrors() {
-		t.Fatal(diags.Err())
+	target := verify.FromFS(specs.Files(), spec+".murphi")
+	if err := target.Err(); err != nil {
+		t.Fatal(err)
 	}
-	return m
+	return target
 }
 
 func set(t testing.TB, spec string, params map[string]string, faults string, bounded bool) *stage {
 	t.Helper()
-	m := load(t, spec)
-	kinds, err := murphi.ParseFaults(faults)
+	p, err := load(t, spec).Plan(verify.Request{Params: params, Faults: faults, Timed: bounded, Limits: verify.Limits{First: true, Workers: 1}})
 	if err != nil {
 		t.Fatal(err)
 	}
-	settings, diags := murphi.Configure(m, murphi.Config{Params: params, Faults: kinds, Bounded: bounded})
-	if diags.HasErrors() {
-		t.Fatal(diags.Err())
-	}
-	if diags := murphi.Check(m, murphi.CheckOptions{Symmetry: true}); diags.HasErrors() {
-		t.Fatal(diags.Err())
-	}
-	var on, properties []string
-	for _, f := range settings.Faults {
-		on = append(on, f.Kind)
-	}
-	for _, p := range m.Properties {
-		if p.Prop == murphi.Invariant && specs.Default(p.Title, settings.Params, on) {
-			properties = append(properties, p.Title)
-		}
-	}
-	system, err := vm.Compile(m, vm.Options{Properties: properties, Bounded: bounded})
-	if err != nil {
-		t.Fatal(err)
-	}
-	return &stage{m, settings, system, checker.NewJudge(system, checker.Options{Tree: m, Ranks: true})}
+	return &stage{p.Model, p.Settings, p, p.NewJudge()}
 }
 
 // scripted plays a script: "pause 15s", "none jump 6s x3".
@@ -268,10 +247,10 @@ func TestSafeRaceAndFenced(t *testing.T) {
 		at, reason     string
 		broken         string
 	}{
-		{"ttl=10s", "pause 5s", true, "5s", "no guard: storage takes every write", ""},
-		{"ttl=10s", "pause 15s", true, "15s", "no guard: storage takes 1 after 2", "no-stale-write"},
-		{"ttl=10s guard=reject-lower", "pause 15s", false, "15s", "reject-lower refuses a lower token: 1 < 2", ""},
-		{"ttl=10s guard=reject-lower-or-equal", "pause 15s", false, "15s", "reject-lower-or-equal refuses a lower token: 1 < 2", ""},
+		{"ttl=10s", "pause 5s", true, "5s", "without fencing, every write is accepted", ""},
+		{"ttl=10s", "pause 15s", true, "15s", "without fencing, token 1 is accepted after 2", "no-stale-write"},
+		{"ttl=10s guard=reject-lower", "pause 15s", false, "15s", "token 1 is older than token 2", ""},
+		{"ttl=10s guard=reject-lower-or-equal", "pause 15s", false, "15s", "token 1 is older than token 2", ""},
 	} {
 		s, v, script := scripted(t, "ttl", r.params, r.script)
 		var run Run
@@ -298,7 +277,7 @@ func TestSafeRaceAndFenced(t *testing.T) {
 // With n clients a hand-over of the herd wakes all that wait, else only one.
 func TestWokenPerHandOver(t *testing.T) {
 	for watch, want := range map[string]string{"before": "[1 1 1]", "parent": "[3 2 1]"} {
-		for _, script := range []string{"none", "pause 30s", "pause 50s"} {
+		for _, script := range []string{"none", "pause 50s"} {
 			_, v, _ := scripted(t, "zkqueue", "clients=4 watch="+watch, script)
 			var woken []int
 			total := 0

@@ -1,171 +1,127 @@
 package engine
 
 import (
-	"io"
+	"cmp"
+	"errors"
 	"maps"
 	"slices"
 	"strings"
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
 
-// MostText bounds a value in a request.
-const MostText = 200
+const (
+	maxValue   = 200      // bytes of a parameter value or fault list
+	maxSource  = 64 << 10 // bytes of a playground spec
+	sourceName = "playground.murphi"
 
-// preparation makes a question ready: [verify.Prepare] if states are to be searched,
-// [verify.Configure] if the interpreter or a reader of the model is enough.
-type preparation func(*verify.Target, verify.Choices, io.Writer, bool) (*verify.Prepared, error)
+	// searchTime ends a search as INCOMPLETE, before the server or page gives up.
+	searchTime       = time.Minute
+	progressInterval = 100 * time.Millisecond
+)
 
-// question makes a setup ready to be searched. What is wrong is told with the
-// field.
-func question(s *Setup, timing string, properties []string) (*verify.Prepared, verify.Choices, error) {
-	t, err := target(s)
-	if err != nil {
-		return nil, verify.Choices{}, err
-	}
-	return ready(t, s, timing, properties, verify.Prepare)
-}
-
-// target is what a setup is about.
-func target(s *Setup) (*verify.Target, error) {
-	entry, found := specs.Find(s.Protocol)
-	if found {
-		return targetOf(&entry), nil
-	}
-	hint := ""
-	if near := murphi.Suggest(s.Protocol, specs.Names()); near != "" {
-		hint = "; did you mean " + near + "?"
-	}
-	return nil, refuse("setup.protocol", "there is no protocol %q%s", short(s.Protocol), hint)
-}
-
-// ready makes a setup, of which t is the target, ready to be asked about.
-func ready(t *verify.Target, s *Setup, timing string, properties []string, prepare preparation) (*verify.Prepared, verify.Choices, error) {
-	var none verify.Choices
-	if timing == "" {
-		timing = "any"
-	}
-	if timing != "any" && timing != "bounded" {
-		return nil, none, refuse("timing", "timing is any or bounded, not %q", short(timing))
-	}
-	if err := checkParams(t.Peek(), t.Entry, s.Params); err != nil {
-		return nil, none, err
-	}
-	faults := s.Faults
-	if faults == "" {
-		faults = "default"
-	}
-	if len(faults) > MostText {
-		return nil, none, refuse("setup.faults", "the list of faults is too long")
-	}
-	c := choices(s.Params, faults, timing, properties)
-	p, err := prepare(t, c, io.Discard, false)
-	if err != nil {
-		return nil, none, refuse(blame(t.Entry, s, c, prepare), "%s", verify.OneLine(err.Error()))
-	}
-	return p, c, nil
-}
-
-// targetOf is an entry as something to be asked about.
-func targetOf(e *specs.Entry) *verify.Target {
-	return &verify.Target{Name: e.Name, Fsys: specs.Files(), File: e.Spec, Entry: e}
-}
-
-// choices are those of a question.
-func choices(params map[string]string, faults, timing string, properties []string) verify.Choices {
-	return verify.Choices{Question: &verify.Question{Faults: faults, Timing: timing, Ranks: "on", Symmetry: "on", Properties: properties}, Params: params}
-}
-
-// checkParams refuses parameters that a protocol has not, and values that they
-// cannot have.
-func checkParams(m *murphi.Model, e *specs.Entry, params map[string]string) error {
-	for _, flag := range slices.Sorted(maps.Keys(params)) {
-		field := "setup.params." + short(flag)
-		if len(params[flag]) > MostText {
-			return refuse(field, "%s: the value is too long", short(flag))
+// target resolves a setup. Neither kind of target can read a file of the host.
+func (s *Setup) target() (*verify.Target, error) {
+	switch {
+	case s.Source == "":
+		t, err := verify.Library(short(s.Protocol))
+		if err != nil {
+			return nil, &refusal{"setup.protocol", err}
 		}
-		if problem, hint := murphi.CheckParam(m, flag, params[flag]); problem != "" {
-			if hint != "" {
-				problem += "; " + hint
-			}
-			return refuse(field, "%s", verify.OneLine(problem))
+		return t, nil
+	case s.Protocol != "":
+		return nil, refuse("setup", "give a protocol or a source, not both")
+	case len(s.Source) > maxSource:
+		return nil, refuse("setup.source", "the spec is larger than %d KiB; check it on the command line", maxSource>>10)
+	}
+	return verify.FromText(sourceName, s.Source), nil
+}
+
+// validate checks what package verify does not: sizes, and the spelling of timing.
+func (r *CheckRequest) validate(maxStates int64) error {
+	for _, flag := range slices.Sorted(maps.Keys(r.Setup.Params)) {
+		if max(len(flag), len(r.Setup.Params[flag])) > maxValue {
+			return refuse("setup.params."+short(flag), "%s: the value is too long", short(flag))
 		}
-		if fixed, ok := e.Params[flag]; ok && fixed != params[flag] {
-			return refuse(field, "%s: %s is what makes it %s, so it cannot be %s", flag, fixed, e.Name, params[flag])
-		}
+	}
+	switch {
+	case len(r.Setup.Faults) > maxValue:
+		return refuse("setup.faults", "the list of faults is too long")
+	case !slices.Contains([]string{"", "any", "bounded"}, r.Timing):
+		return refuse("timing", "timing must be any or bounded, not %q", short(r.Timing))
+	case r.MaxStates < 0 || r.MaxStates > maxStates:
+		return refuse("maxStates", "maxStates must be from 0 to %d", maxStates)
 	}
 	return nil
 }
 
-// blame finds the field of a question that cannot be prepared: the first without
-// which it could be.
-func blame(e *specs.Entry, s *Setup, c verify.Choices, prepare preparation) string {
-	mends := func(params map[string]string, faults string, properties []string) bool {
-		_, err := prepare(targetOf(e), choices(params, faults, c.Timing, properties), io.Discard, false)
-		return err == nil
+// plan applies a request and the engine's limits to the request's target.
+func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
+	t, err := r.Setup.target()
+	if err != nil {
+		return nil, err
 	}
-	if mends(s.Params, "none", c.Properties) {
-		return "setup.faults"
+	maxStates := cmp.Or(e.MaxStates, MostStates)
+	if err := r.validate(maxStates); err != nil {
+		return nil, err
 	}
-	for _, flag := range slices.Sorted(maps.Keys(s.Params)) {
-		without := maps.Clone(s.Params)
-		delete(without, flag)
-		if mends(without, c.Faults, c.Properties) {
-			return "setup.params." + flag
-		}
+	p, err := t.Plan(verify.Request{
+		Params: r.Setup.Params, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded",
+		Limits: verify.Limits{MaxStates: cmp.Or(r.MaxStates, maxStates), Timeout: searchTime, Memory: e.Memory, InMemory: true, Quick: r.Brief},
+	})
+	if err != nil {
+		return nil, &refusal{r.fieldOf(err), err}
 	}
-	if mends(s.Params, c.Faults, nil) {
-		return "properties"
-	}
-	return "setup"
+	return p, nil
 }
 
-// limits are those of a search that the page asks for.
-func (e *Engine) limits(states int64) (*verify.Limits, error) {
-	most := e.MaxStates
-	if most == 0 {
-		most = MostStates
+// fieldOf returns the path of the field that an error of [verify.Target.Plan] is about.
+func (r *CheckRequest) fieldOf(err error) string {
+	var invalid *verify.RequestError
+	if !errors.As(err, &invalid) {
+		return "setup"
 	}
-	if states < 0 || states > most {
-		return nil, refuse("maxStates", "maxStates goes from 1 to %d here, or is 0", most)
+	if _, ok := r.Setup.Params[invalid.Flag]; ok {
+		return "setup.params." + invalid.Flag
 	}
-	if states == 0 {
-		states = most
-	}
-	return &verify.Limits{MaxStates: states, Memory: e.Memory, InMemory: true}, nil
+	fields := map[string]string{"faults": "setup.faults", "property": "properties", "timing": "timing"}
+	return cmp.Or(fields[invalid.Flag], "setup")
 }
 
-// typed is what one would type to ask the same, behind "lockcheck check".
-func typed(s *Setup, timing string, properties []string) string {
-	words := []string{s.Protocol}
+// arguments returns the arguments of `lockcheck check` for the same request.
+func (r *CheckRequest) arguments() string {
+	s := &r.Setup
+	words := []string{phrase.Shell(cmp.Or(s.Protocol, sourceName))}
 	for _, flag := range slices.Sorted(maps.Keys(s.Params)) {
-		words = append(words, "--"+flag, verify.ShellWord(s.Params[flag]))
+		words = append(words, "--"+flag, phrase.Shell(s.Params[flag]))
 	}
 	if s.Faults != "" && s.Faults != "default" {
-		words = append(words, "--faults", verify.ShellWord(s.Faults))
+		words = append(words, "--faults", phrase.Shell(s.Faults))
 	}
-	if timing == "bounded" {
+	if r.Timing == "bounded" {
 		words = append(words, "--timing", "bounded")
 	}
-	for _, p := range properties {
-		words = append(words, "--property", verify.ShellWord(p))
+	for _, p := range r.Properties {
+		words = append(words, "--property", phrase.Shell(p))
 	}
 	return strings.Join(words, " ")
 }
 
-// between is the least time between two reports of progress.
-const between = 100 * time.Millisecond
+// faultList writes faults in the syntax of --faults.
+func faultList(faults []murphi.FaultBudget) string {
+	return murphi.FaultSet{Mode: murphi.FaultsListed, List: faults}.String()
+}
 
-// inSearch reports the progress of searches to the page, now and then.
-func inSearch(progress func(any)) func(verify.Progress) {
+// throttled forwards the progress of searches at a limited rate.
+func throttled(progress func(any)) func(verify.Progress) {
 	last := time.Now()
 	return func(p verify.Progress) {
-		if now := time.Now(); p.Phase == checker.PhaseSearch && now.Sub(last) >= between {
-			last = now
+		if p.Phase == checker.PhaseSearch && time.Since(last) >= progressInterval {
+			last = time.Now()
 			progress(Progress{Depth: p.Level, States: p.States})
 		}
 	}

@@ -2,27 +2,31 @@ package engine
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
-
-	"lockcheck/model/murphi"
+	"unicode"
 )
 
-// story tells a scripted run in a few sentences.
-func (v *view) story(s Script) string {
+// story describes a scripted run in a few sentences.
+func (v *view) story(s Script) string { return v.intro(s) + " " + v.ending(v.clients[0]) }
+
+// intro is the part of the story that does not depend on what storage decides.
+func (v *view) intro(s Script) string {
 	a := v.clients[0]
-	parts := []string{map[string]string{
-		"pause":  fmt.Sprintf("%s takes the lock, and is paused for %s just before it writes.", a, s.For),
-		"freeze": fmt.Sprintf("%s takes the lock, and is frozen for %s just before it writes: its clock stands still, too.", a, s.For),
-		"delay":  fmt.Sprintf("%s takes the lock and writes, but the write is held up on its way for %s.", a, s.For),
-	}[s.Stop]}
-	if parts[0] == "" {
-		parts[0] = fmt.Sprintf("%s takes the lock, and nothing stops it.", a)
+	text := "Client " + a + " acquires the lock"
+	switch s.Stop {
+	case "pause":
+		text += ", then pauses for " + spaced(s.For)
+	case "freeze":
+		text += ", then freezes for " + spaced(s.For) + ", clock included"
+	case "delay":
+		text += " and writes, but the network delays the write by " + spaced(s.For)
 	}
-	if s.Jump != "" {
-		parts = append(parts, v.jumped(s))
+	if text += ". "; s.Jump != "" {
+		text += v.jumped(s) + " "
 	}
-	return strings.Join(append(parts, v.next(a), v.ending(a)), " ")
+	return text + v.next(a)
 }
 
 // jumped tells of the clocks that jump.
@@ -34,11 +38,12 @@ func (v *view) jumped(s Script) string {
 			nodes, when = append(nodes, step.Args[0].Value), v.timeText(i+1)
 		}
 	}
-	clocks := "clocks of " + names(nodes) + " jump"
+	slices.Sort(nodes)
+	clocks := "clocks of nodes " + names(nodes) + " jump"
 	if len(nodes) == 1 {
-		clocks = "clock of " + names(nodes) + " jumps"
+		clocks = "clock of node " + names(nodes) + " jumps"
 	}
-	return fmt.Sprintf("At %s the %s ahead by %s.", when, clocks, s.Jump)
+	return fmt.Sprintf("At %s the %s ahead by %s.", when, clocks, spaced(s.Jump))
 }
 
 // next tells how the next client gets the lock.
@@ -48,14 +53,16 @@ func (v *view) next(a string) string {
 			if c == a || !s.believes(c) {
 				continue
 			}
-			text := fmt.Sprintf("%s has the lock at %s", c, v.timeText(i))
+			text := fmt.Sprintf("%s acquires the lock at %s", c, v.timeText(i))
 			switch {
 			case !s.holds(c):
-				return fmt.Sprintf("%s believes at %s that it has the lock, and has not.", c, v.timeText(i))
+				return fmt.Sprintf("%s believes at %s that it holds the lock, but does not.", c, v.timeText(i))
+			case s.believes(a) && !s.holds(a):
+				return fmt.Sprintf("The lock expires, and %s acquires it at %s while %s still believes it holds it.", c, v.timeText(i), a)
 			case s.believes(a):
-				return text + ", while " + a + " still believes that it has it."
+				return text + ", while " + a + " still believes it holds it."
 			case s.get("at[%s].phase", a) == "idle":
-				return text + ", after " + a + " has given it back."
+				return text + ", after " + a + " has released it."
 			}
 			return text + "."
 		}
@@ -72,29 +79,50 @@ func (v *view) ending(a string) string {
 		when := v.timeText(w.Step)
 		switch {
 		case w.Accepted && w.Stale:
-			return fmt.Sprintf("At %s storage takes the late write of %s, and what was written in between is overwritten.", when, a)
+			return fmt.Sprintf("At %s storage accepts %s's stale write, which overwrites newer data.", when, a)
 		case !w.Accepted && w.Stale:
-			return fmt.Sprintf("At %s storage refuses the late write of %s: %s.", when, a, w.Reason)
+			return fmt.Sprintf("At %s storage rejects %s's stale write: %s.", when, a, w.Reason)
 		case !w.Accepted:
-			return fmt.Sprintf("At %s storage refuses the write of %s: %s.", when, a, w.Reason)
+			return fmt.Sprintf("At %s storage rejects %s's write: %s.", when, a, w.Reason)
 		}
-		return fmt.Sprintf("Storage takes the write of %s at %s, before any of a later holder.", a, when)
+		return fmt.Sprintf("Storage accepts %s's write at %s, before any later holder's.", a, when)
 	}
 	return a + " writes nothing."
 }
 
-// timeText is when a step was taken.
-func (v *view) timeText(i int) string { return murphi.TimeSpan.Text(v.at(i)) }
+// spaced turns "15s" into "15 s".
+func spaced(duration string) string {
+	number := strings.TrimRightFunc(duration, unicode.IsLetter)
+	return strings.TrimSpace(strings.TrimSpace(number) + " " + duration[len(number):])
+}
+
+// seconds is the time of a step.
+func (v *view) seconds(i int) float64 {
+	ns, _ := v.at(i).Float64()
+	return ns / 1e9
+}
+
+// timeText rounds the time of a step as the page does: "13.3 s".
+func (v *view) timeText(i int) string {
+	n, unit := v.seconds(i), "s"
+	if 0 < n && n < 1 {
+		n, unit = n*1e3, "ms"
+	}
+	if n >= 100 {
+		return fmt.Sprintf("%.0f %s", math.Round(n), unit)
+	}
+	return fmt.Sprintf("%.3g %s", n, unit)
+}
 
 // summary says in a sentence what a run comes to.
 func (v *view) summary(violations []Violation) string {
 	steps := fmt.Sprintf("%d steps", len(v.trace.Steps))
 	if len(violations) == 0 {
-		return steps + "; no property is broken."
+		return steps + "; no property is violated."
 	}
 	var all []string
 	for _, x := range violations {
 		all = append(all, fmt.Sprintf("%s at step %d", x.Property, x.Step))
 	}
-	return steps + "; broken: " + strings.Join(all, ", ") + "."
+	return steps + "; violated: " + strings.Join(all, ", ") + "."
 }

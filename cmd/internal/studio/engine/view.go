@@ -3,13 +3,21 @@ package engine
 import (
 	"fmt"
 	"math/big"
+	"slices"
 	"strconv"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
+
+// hasView reports whether a view knows what the variables and rules of an entry's spec
+// mean. The view of any other model holds only its trace.
+func hasView(e *specs.Entry) bool {
+	return e != nil && slices.Contains([]string{"ttl", "zkqueue", "etcd", "chubby", "redlock"}, specName(e))
+}
 
 // view is a run and what is read from it: what storage says of each write, what
 // counters and status show after each step. It reads the variables of the specs

@@ -7,7 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/specs"
+	"lockcheck/model/murphi"
 )
 
 // violations are the properties that the run breaks, those of judge, each where
@@ -28,9 +28,9 @@ func (v *view) violations(judge *checker.Judge) []Violation {
 			name, _ := judge.Claim(row)
 			x := Violation{Property: name, Step: n, Why: v.why(name, n, part)}
 			rows[name] = row
-			for i, p := range specs.Properties() {
+			for i, p := range murphi.Properties(v.model, v.settings) {
 				if p.Name == name {
-					x.Says, rows[name] = p.Says, i
+					x.Says, rows[name] = p.Means, i
 				}
 			}
 			all = append(all, x)
@@ -68,11 +68,11 @@ func (v *view) why(property string, n int, t *checker.Trace) string {
 		return v.whyStale(i)
 	case property == "no-lost-update" && i >= 0:
 		if j := v.writeBefore(i); j >= 0 {
-			return "storage takes the write of " + v.writes[i].Client + ", which has not seen that of " + v.writes[j].Client
+			return "storage accepts " + v.writes[i].name() + ", which has not seen " + v.writes[j].name()
 		}
 		return step.Say
 	case property == "no-wrong-refusal" && i >= 0:
-		return v.writes[i].Client + " is the rightful holder; " + v.writes[i].Reason
+		return v.writes[i].Client + " is the current holder; " + v.writes[i].Reason
 	case property == "mutual-exclusion":
 		var all []string
 		for _, c := range v.clients {
@@ -80,7 +80,7 @@ func (v *view) why(property string, n int, t *checker.Trace) string {
 				all = append(all, c)
 			}
 		}
-		return names(all) + " believe that they have the lock"
+		return names(all) + " believe that they hold the lock"
 	case property == "no-herd":
 		return "this step wakes " + names(v.woken(v.states[n-1], s)) + ", and one of them gets the lock"
 	case property == "grant-exclusion":
@@ -114,17 +114,19 @@ func (v *view) whyDoubled(n int) string {
 // whyStale says after which write a stale write comes.
 func (v *view) whyStale(i int) string {
 	w := v.writes[i]
-	text := "storage takes the write of " + w.Client
-	if w.Token != "" {
-		text += " with token " + w.Token
-	}
+	text := "storage accepts " + w.name()
 	if j := v.writeBefore(i); j >= 0 {
-		text += " after the write of " + v.writes[j].Client
-		if token := v.writes[j].Token; token != "" {
-			text += " with token " + token
-		}
+		text += " after " + v.writes[j].name()
 	}
 	return text
+}
+
+// name returns "A's write (token 1)".
+func (w Write) name() string {
+	if w.Token == "" {
+		return w.Client + "'s write"
+	}
+	return w.Client + "'s write (token " + w.Token + ")"
 }
 
 // writeBefore is the last write of another client to the same resource that was
@@ -151,7 +153,7 @@ func conjunct(t *checker.Trace) string {
 	if text == "" {
 		return ""
 	}
-	text += " is false"
+	text = "the condition " + text + " is false"
 	var values []string
 	for _, x := range t.Why.Values {
 		value := "undefined"

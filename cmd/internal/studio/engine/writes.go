@@ -34,7 +34,7 @@ func (v *view) judged() []Write {
 		}
 		w.Stale = late(before, c.client, a.stray, r)
 		if _, w.Reason = g.judge(before, c, highest); c.token == 0 && g.rule == "none" {
-			w.Reason = "there is no token to look at: storage takes every write"
+			w.Reason = "there is no token to check"
 		}
 		if a.accepted {
 			seen[g.mark(r)] = max(seen[g.mark(r)], c.token)

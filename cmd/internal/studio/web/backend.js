@@ -12,6 +12,9 @@ export class Trouble extends Error {
   }
 }
 
+// As on the server. It also ends work in which the engine cannot check its own limit.
+const timeLimit = 120_000;
+
 const stopped = () => new DOMException('stopped', 'AbortError');
 
 function parse(text) {
@@ -19,7 +22,7 @@ function parse(text) {
   try {
     answer = JSON.parse(text);
   } catch {
-    throw new Trouble('the engine gave an answer that is no JSON');
+    throw new Trouble('the engine returned invalid JSON');
   }
   if (answer && typeof answer.error === 'string') throw new Trouble(answer.error, answer.field);
   return answer;
@@ -93,10 +96,15 @@ class Desk {
     const worker = this.worker;
     return new Promise((resolve, reject) => {
       const done = (settle, value) => {
+        clearTimeout(deadline);
         worker.onmessage = worker.onerror = null;
         if (signal) signal.removeEventListener('abort', giveUp);
         settle(value);
       };
+      const deadline = setTimeout(() => {
+        this.end();
+        done(reject, new Trouble('no result within 2 minutes; use a smaller configuration, or the command line'));
+      }, timeLimit);
       const giveUp = () => {
         this.end();
         this.start(); // so that the next question need not wait for it
@@ -123,7 +131,7 @@ class Desk {
 // kind of long search one of its own; or one for all searches where there are few
 // cores, so that one is left for the page.
 const few = (navigator.hardwareConcurrency || 2) <= 2;
-const deskOf = few ? { check: 'check', faults: 'check', map: 'check' } : { check: 'check', faults: 'faults', map: 'map' };
+const deskOf = few ? { check: 'check', breaks: 'check', faults: 'check', map: 'check' } : { check: 'check', breaks: 'check', faults: 'faults', map: 'map' };
 
 // browserBackend answers in workers of this page.
 export async function browserBackend(file) {
@@ -136,7 +144,6 @@ export async function browserBackend(file) {
   for (const name of ['short', 'check']) deskAt(name).start(); // the first questions come soon
   return {
     name: 'browser',
-    says: 'nothing leaves your browser',
     ask(op, body, options = {}) {
       return deskAt(options.desk || deskOf[op] || 'short').ask(op, body, options);
     },
@@ -163,7 +170,6 @@ async function* linesOf(stream) {
 export function serverBackend() {
   return {
     name: 'server',
-    says: "this computer's lockcheck answers",
     async ask(op, body, { onProgress, signal } = {}) {
       let response;
       try {
@@ -172,7 +178,7 @@ export function serverBackend() {
         });
       } catch (error) {
         if (error.name === 'AbortError') throw error;
-        throw new Trouble('lockcheck does not answer: is `lockcheck studio` still running?');
+        throw new Trouble('lockcheck does not respond: is `lockcheck studio` still running?');
       }
       if (!(response.headers.get('Content-Type') || '').includes('ndjson')) {
         const text = await response.text();
@@ -184,7 +190,7 @@ export function serverBackend() {
         if (part.progress === undefined) return part.answer;
         if (onProgress) onProgress(part.progress);
       }
-      throw new Trouble('lockcheck ended its answer too early');
+      throw new Trouble('the response of lockcheck is truncated');
     },
     close() {},
   };

@@ -1,18 +1,19 @@
 // The code panel: code of the lock and of the guard, for what is chosen.
 
 import { html, useState } from './vendor/preact.js';
-import { Busy, CopyButton, TroubleNote, download, useAsk } from './parts.js';
-import { checkSetupOf, protocolOf } from './state.js';
+import { Busy, CopyButton, ErrorNote, download } from './parts.js';
+import { useQuery } from './hooks.js';
+import { checkRequest, protocolOf } from './state.js';
 
 export function CodeTab({ backend, state, catalog }) {
-  const asked = useAsk(backend, 'code', { setup: checkSetupOf(state, protocolOf(catalog, state.protocol), 'bounded') }, {});
+  const asked = useQuery(backend, 'code', { setup: checkRequest(state, protocolOf(catalog, state.protocol), 'bounded').setup }, {});
   const [name, setName] = useState('');
-  const files = (asked.answer && asked.answer.files) || [];
+  const files = (asked.result && asked.result.files) || [];
   const file = files.find((f) => f.name === name) || files[0];
-  return html`<p class="lead">Code for <strong>${protocolOf(catalog, state.protocol).title.replace(/, no guard at the storage$/, '')}</strong>, with the guard and the numbers that are chosen under Race. What it does not cover:</p>
-    <${TroubleNote} error=${asked.error} retry=${asked.retry} />
-    ${asked.busy && !file && html`<${Busy} what="Writing the code" />`}
-    ${!asked.error && asked.answer && html`<ul class="notes">${asked.answer.notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`}
+  return html`<p class="lead">Code for <strong>${state.protocol}</strong>, with the guard and durations of the Race tab.</p>
+    <${ErrorNote} error=${asked.error} />
+    ${asked.busy && !file && html`<${Busy} what="Generating" />`}
+    ${!asked.error && asked.result && html`<ul class="notes">${asked.result.notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`}
     ${!asked.error && file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${setName} />
       <div role="tabpanel" id="file-panel" aria-label=${file.name}>
         <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />

@@ -2,8 +2,8 @@
 // to the check that it rests on, and is only called true once that has run here.
 
 import { html, useEffect, useRef, useState } from './vendor/preact.js';
-import { Busy, TroubleNote, Verdict } from './parts.js';
-import { protocolOf } from './state.js';
+import { Busy, ErrorNote, Verdict } from './parts.js';
+import { ofCheck } from './state.js';
 
 export function LessonsTab({ backend, state, catalog, onState }) {
   const lessons = catalog.lessons || [];
@@ -12,20 +12,20 @@ export function LessonsTab({ backend, state, catalog, onState }) {
     if (state.lesson && at.current) at.current.scrollIntoView();
   }, [state.lesson]);
   if (lessons.length === 0) return html`<p>There are no lessons here.</p>`;
-  return html`<p class="lead">Every claim below can be checked on the spot: the checker then goes through every schedule, here and now.</p>
+  return html`<p class="lead">Each claim below has a button that checks it against every schedule.</p>
     <nav class="contents" aria-label="Lessons"><ul>${lessons.map((l) => html`<li key=${l.id}>
       <button type="button" class="link" onClick=${() => onState({ ...state, lesson: l.id }, true)}>${l.title}</button></li>`)}</ul></nav>
     ${lessons.map((l) => html`<article class="lesson" key=${l.id} ref=${l.id === state.lesson ? at : undefined} aria-labelledby=${'lesson-' + l.id}>
       <h2 id=${'lesson-' + l.id}>${l.title}</h2>
       ${l.text.map((p, i) => html`<p key=${i}>${p}</p>`)}
-      ${(l.claims || []).map((c) => html`<${Claim} key=${c.id} ...${{ claim: c, backend, catalog, state, onState }} />`)}
+      ${(l.claims || []).map((c) => html`<${Claim} key=${c.id} ...${{ claim: c, backend, catalog, onState }} />`)}
     </article>`)}`;
 }
 
 // violatedIn are the properties that a check found violated.
 const violatedIn = (check) => ((check.result && check.result.properties) || []).filter((p) => p.verdict === 'violated').map((p) => p.name);
 
-function Claim({ claim, backend, catalog, state, onState }) {
+function Claim({ claim, backend, catalog, onState }) {
   const [got, set] = useState({});
   const stop = useRef(null);
   useEffect(() => () => stop.current && stop.current.abort(), []);
@@ -47,21 +47,19 @@ function Claim({ claim, backend, catalog, state, onState }) {
   const found = got.answer ? violatedIn(got.answer) : [];
   const missing = (claim.violated || []).filter((p) => !found.includes(p));
   const right = got.answer && got.answer.verdict === claim.verdict && missing.length === 0;
-  const known = protocolOf(catalog, claim.setup.protocol) !== undefined;
   const openIt = () => {
-    const { 'max-pause': pause, 'max-delay': delay, ...params } = claim.setup.params || {};
-    onState({ ...state, tab: 'race', show: 'every', step: 1, protocol: claim.setup.protocol, params, faults: claim.setup.faults || '', properties: claim.properties || [],
-      timing: claim.timing || 'any', jump: '', jumps: 0, ...(delay && !pause ? { stop: 'delay', for: delay } : { stop: 'pause', for: pause || state.for }) }, true);
+    onState(ofCheck(claim, catalog), true);
+    window.scrollTo(0, 0);
   };
   return html`<div class=${`claim ${got.answer ? (right ? 'right' : 'wrong') : ''}`} data-claim=${claim.id}>
     <p>${claim.text}</p>
-    <div class="buttons"><button type="button" onClick=${check}>Check it now<span class="sr">: ${claim.text}</span></button>
-      ${known && html`<button type="button" class="small" onClick=${openIt}>Open in the simulator<span class="sr">: ${claim.text}</span></button>`}</div>
+    <div class="buttons"><button type="button" class="small" onClick=${check}>Check<span class="sr">: ${claim.text}</span></button>
+      <button type="button" class="small" onClick=${openIt}>Open in Race<span class="sr">: ${claim.text}</span></button></div>
     <div role="status" aria-label=${'Result for: ' + claim.text}>
       ${got.busy && html`<${Busy} what="Checking" progress=${got.progress} cancel=${() => stop.current.abort()} />`}
       ${got.answer && html`<p class="result"><${Verdict} verdict=${got.answer.verdict} /> ${right ? html`<strong class="good">✓ As claimed.</strong>` : html`<strong class="bad">✗ Not as claimed.</strong>`}
         ${found.length > 0 ? ` Violated: ${found.join(', ')}.` : ''} ${got.answer.says}</p>`}
     </div>
-    <${TroubleNote} error=${got.error} />
+    <${ErrorNote} error=${got.error} />
   </div>`;
 }

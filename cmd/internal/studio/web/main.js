@@ -11,7 +11,7 @@ function fail(error) {
   if (error && error.name === 'AbortError') return;
   const box = document.getElementById('failures');
   box.hidden = false;
-  box.textContent = `Something in this page has failed: ${(error && error.message) || error}`;
+  box.textContent = `Unexpected error: ${(error && error.message) || error}`;
 }
 
 window.addEventListener('error', (event) => fail(event.error || event.message));
@@ -24,7 +24,7 @@ async function begin() {
   known.catch(() => {}); // said when it is waited for
   const places = await available();
   const names = [places.server && 'server', places.wasm && 'browser'].filter(Boolean);
-  if (names.length === 0) throw new Error('there is no engine here: neither WebAssembly nor a server');
+  if (names.length === 0) throw new Error('no engine is available: neither WebAssembly nor a server');
   let trouble;
   for (const name of names) {
     try {

@@ -2,13 +2,14 @@
 // engine decides; a cell leads to its numbers.
 
 import { html, useEffect, useMemo, useRef, useState } from './vendor/preact.js';
-import { Busy, Command, TroubleNote, useAsk } from './parts.js';
+import { fresh, useQuery } from './hooks.js';
+import { Command, QueryStatus } from './parts.js';
 import { durationOf, secondsOf, spaced } from './time.js';
-import { boundOf, checkSetupOf, protocolOf, valueOf } from './state.js';
+import { boundOf, checkRequest, protocolOf, valueOf } from './state.js';
 
 const steps = 20;
 const scales = [0.4, 1, 2, 4, 10, 20, 40, 100, 200, 400, 1000, 2000, 4000];
-const kinds = { s: ['safe', ''], u: ['unsafe', '×'], r: ['refused', '–'], o: ['open', '?'] };
+const kinds = { s: ['safe', ''], u: ['unsafe', '×'], r: ['invalid', '–'], o: ['undecided', '?'] };
 
 // axesOf are the axes that hold what is set now; they change in large strides, so
 // that moving a slider does not draw the map anew.
@@ -36,16 +37,16 @@ const nearest = (values, text) => {
   return best;
 };
 
-export function PhaseMap({ backend, state, catalog, ready, onPick }) {
+export function PhaseMap({ backend, state, catalog, onState }) {
   const protocol = protocolOf(catalog, state.protocol);
   const axes = axesOf(state, protocol);
-  const setup = checkSetupOf(state, protocol, 'bounded');
+  const { setup } = checkRequest(state, protocol, 'bounded');
   setup.params = { ...setup.params };
   delete setup.params[axes.x.flag];
   delete setup.params[axes.y.flag];
-  const body = state.stop === 'none' || !protocol.lease ? null : { setup, ...axes };
+  const body = { setup, ...axes, properties: state.properties };
   const [rows, setRows] = useState({ key: '', cells: [] });
-  const asked = useAsk(backend, 'map', ready || rows.key === JSON.stringify(body) ? body : null, {
+  const asked = useQuery(backend, 'map', body, {
     wait: 150,
     onProgress: (spots, of) => setRows((was) => {
       const cells = was.key === of ? was.cells.slice() : [];
@@ -57,31 +58,24 @@ export function PhaseMap({ backend, state, catalog, ready, onPick }) {
     }),
   });
   const key = JSON.stringify(body);
-  useEffect(() => { // the whole map also comes with the answer
-    if (asked.answer && asked.key === key) setRows({ key, cells: asked.answer.rows });
-  }, [asked.answer, key]);
   const scale = JSON.stringify(axes);
-  const drawn = asked.answer && !asked.old ? asked.answer : null;
+  const drawn = fresh(asked);
   const [xs, ys] = useMemo(() => (drawn ? [drawn.x, drawn.y] : [valuesOf(axes.x), valuesOf(axes.y)]), [scale, drawn]);
-  if (!body) return null;
-  const cells = rows.key === key ? rows.cells : [];
+  const cells = drawn?.rows ?? (rows.key === key ? rows.cells : []);
   const here = { x: nearest(xs, valueOf(state, protocol, protocol.lease)), y: nearest(ys, state.for) };
-  return html`<section class="map" aria-labelledby="map-title">
-    <h2 id="map-title">The map <span class="soft">${axes.x.flag} against ${axes.y.flag}, every schedule</span></h2>
-    ${asked.busy && html`<${Busy} what=${`${cells.join('').replaceAll(' ', '').length} pairs checked`} cancel=${asked.cancel} />`}
-    ${asked.cancelled && !asked.busy && html`<p class="warned">The map was stopped. <button type="button" class="small" onClick=${asked.retry}>Draw it</button></p>`}
-    <${TroubleNote} error=${asked.error} retry=${asked.retry} />
-    <${Grid} ...${{ xs, ys, cells, here, axes }} onPick=${(x, y) => onPick(axes.x.flag, xs[x], ys[y])} />
+  return html`<section class="map">
+    <${QueryStatus} query=${asked} what="Checking" />
+    <${Grid} ...${{ xs, ys, cells, here, axes }} onPick=${(x, y) => onState({ ...state, params: { ...state.params, [axes.x.flag]: xs[x] }, for: ys[y], timing: 'bounded', step: null }, true)} />
     <${Legend} />
-    ${drawn && html`<p>${drawn.says}</p><${Command} text=${drawn.command} label="The same map on the command line" />`}
+    ${drawn && html`<p>${drawn.says}</p><${Command} text=${drawn.command} />`}
   </section>`;
 }
 
 function Legend() {
-  const words = { s: 'safe', u: 'unsafe', r: 'refused: the numbers do not fit together', o: 'open: not decided' };
+  const words = { s: 'safe', u: 'unsafe', r: 'invalid combination', o: 'undecided' };
   return html`<ul class="legend">${Object.entries(words).map(([k, text]) => html`<li key=${k}>
     <span class=${'cell ' + kinds[k][0]} aria-hidden="true">${kinds[k][1]}</span> ${text}</li>`)}
-    <li><span class="cell here" aria-hidden="true"></span> now</li></ul>`;
+    <li><span class="cell here" aria-hidden="true"></span> selected</li></ul>`;
 }
 
 // Grid is a table in which the arrow keys move and Enter picks.
@@ -119,7 +113,7 @@ function Grid({ xs, ys, cells, here, axes, onPick }) {
 // cells, and they come one by one.
 function Row({ y, xs, ys, axes, letters, here, at }) {
   return useMemo(() => html`<tr>${xs.map((x, i) => {
-    const [kind, sign] = kinds[letters[i]] || ['open', ''];
+    const [kind, sign] = kinds[letters[i]] || ['undecided', ''];
     const told = Boolean(letters[i] && letters[i] !== ' ');
     const name = told ? kind : 'not yet decided';
     return html`<td key=${i} role="gridcell" data-x=${i} data-y=${y} tabindex=${i === at ? 0 : -1} class=${`cell ${told ? kind : 'blank'} ${i === here ? 'here' : ''}`}

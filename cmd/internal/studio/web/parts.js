@@ -1,138 +1,83 @@
-// Small parts that all of the page uses.
+// @ts-check
+// Small components and text helpers that every tab uses.
 
-import { html, useEffect, useRef, useState } from './vendor/preact.js';
+import { html, useEffect, useState } from './vendor/preact.js';
 
-// useAsk asks the engine, and again when the question has changed and stayed so for
-// `wait` milliseconds; an older question is given up. body is null where there is
-// nothing to ask. The last answer stays, marked as old, until there is a new one.
-// What is said meanwhile is handed on once a frame, as a list: more often nobody
-// sees it.
-export function useAsk(backend, op, body, { wait = 0, desk, onProgress } = {}) {
-  const [got, set] = useState({ busy: false });
-  const key = body === null ? '' : JSON.stringify(body);
-  const again = useRef(0);
-  const first = useRef(true); // which waits for nothing
-  const [round, setRound] = useState(0);
-  useEffect(() => {
-    if (key === '' || !backend) return void set({ busy: false });
-    const stop = new AbortController();
-    set((was) => ({ ...was, error: undefined, busy: true, cancelled: false, progress: undefined }));
-    let said = [];
-    const tell = () => {
-      const all = said;
-      said = [];
-      if (stop.signal.aborted) return;
-      if (onProgress) onProgress(all, key);
-      set((was) => (was.busy ? { ...was, progress: all.at(-1) } : was));
-    };
-    const progress = (p) => {
-      if (said.push(p) === 1) requestAnimationFrame(tell);
-    };
-    const timer = setTimeout(() => {
-      backend.ask(op, JSON.parse(key), { desk, onProgress: progress, signal: stop.signal }).then(
-        (answer) => { if (!stop.signal.aborted) set({ busy: false, answer, key }); },
-        (error) => { if (!stop.signal.aborted) set({ busy: false, error }); },
-      );
-    }, first.current ? 0 : wait);
-    first.current = false;
-    again.current = () => {
-      stop.abort();
-      clearTimeout(timer);
-      set((was) => ({ ...was, busy: false, cancelled: true }));
-    };
-    return () => {
-      clearTimeout(timer);
-      stop.abort();
-    };
-  }, [backend, op, key, round]);
-  return {
-    ...got, old: got.answer !== undefined && got.key !== key,
-    cancel: () => again.current && again.current(),
-    retry: () => setRound(round + 1),
-  };
+/** Capitalises a leading word, but not a name such as no-stale-write. @param {string} text */
+export const capital = (text) => text.replace(/^[a-z](?=[a-z]*(?:'s)?[ ,:])/, (letter) => letter.toUpperCase());
+
+/** @param {string} text */
+export const sentence = (text) => text && capital(text).replace(/[^.!?]$/, '$&.');
+
+/** Adapts a function of a field's value to an event listener. @param {(value: string) => void} use */
+export const onValue = (use) => (/** @type {{target: HTMLInputElement}} */ event) => use(event.target.value);
+
+/** @param {{error?: Error, retry?: () => void}} props */
+export function ErrorNote({ error, retry }) {
+  return error && html`<p class="error" role="alert">${error.message} ${retry && html`<button class="small" onClick=${retry}>Retry</button>`}</p>`;
 }
 
-// useWindow listens to an event of the window while the part is shown.
-export function useWindow(name, listen) {
-  const latest = useRef(listen);
-  latest.current = listen;
-  useEffect(() => {
-    const on = (event) => latest.current(event);
-    window.addEventListener(name, on);
-    return () => window.removeEventListener(name, on);
-  }, [name]);
-}
-
-// TroubleNote shows an error where it belongs.
-export function TroubleNote({ error, id, retry }) {
-  if (!error) return null;
-  return html`<p class="trouble" role="alert" id=${id}>
-    ${error.message} ${retry && html`<button type="button" class="small" onClick=${retry}>Ask again</button>`}
-  </p>`;
-}
-
-// troubleAt is the error if it is about this field.
-export function troubleAt(errors, ...flags) {
-  return errors.find((e) => e && e.field && flags.some((f) => e.field === f || e.field.endsWith('.' + f)));
-}
-
-// Choice is a group of radio buttons: options are [value, label, hint, disabled].
-export function Choice({ legend, name, value, options, onPick, compact }) {
-  return html`<fieldset class=${compact ? 'choice compact' : 'choice'}>
-    <legend>${legend}</legend>
-    ${options.map(([v, label, hint, disabled]) => html`<label key=${v} title=${hint || ''} class=${v === value ? 'on' : ''}>
-      <input type="radio" name=${name} value=${v} checked=${v === value} disabled=${disabled} onChange=${() => onPick(v)} />
-      <span>${label}</span>
-    </label>`)}
+/**
+ * A group of radio buttons; each option is [value, label].
+ * @param {{legend: string, name: string, value: string, options: string[][], onPick: (value: string) => void}} props
+ */
+export function Choice({ legend, name, value, options, onPick }) {
+  return html`<fieldset class="choice"><legend>${legend}</legend>
+    <div>${options.map(([v, label]) => html`<label key=${v}>
+      <input type="radio" name=${name} value=${v} checked=${v === value} onChange=${() => onPick(v)} />${label}
+    </label>`)}</div>
   </fieldset>`;
 }
 
-// download hands a text over as a file.
-export function download({ name, type, text }) {
-  const url = URL.createObjectURL(new Blob([text], { type: type || 'text/plain' }));
-  const a = document.createElement('a');
-  a.href = url;
-  a.download = name;
-  a.click();
-  setTimeout(() => URL.revokeObjectURL(url), 10_000);
+/** A section that is rendered only while it is open. @param {{id: string, title: string, children: unknown}} props */
+export function Disclosure({ id, title, children }) {
+  const [open, setOpen] = useState(false);
+  return html`<details id=${id} onToggle=${(/** @type {{target: HTMLDetailsElement}} */ e) => setOpen(e.target.open)}>
+    <summary>${title}</summary>${open && children}
+  </details>`;
 }
 
-// CopyButton copies a text, and says whether it could.
+/** @param {TextFile} file */
+export function download({ name, type, text }) {
+  const href = URL.createObjectURL(new Blob([text], { type }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 10_000);
+}
+
+/** @param {{text: string, label?: string, className?: string}} props */
 export function CopyButton({ text, label = 'Copy', className = '' }) {
-  const [said, say] = useState('');
-  const timer = useRef(0);
-  useEffect(() => () => clearTimeout(timer.current), []);
+  const [status, setStatus] = useState('');
+  useEffect(() => setStatus(''), [text]);
   const copy = async () => {
     try {
-      await navigator.clipboard.writeText(typeof text === 'function' ? text() : text);
-      say('copied');
+      await navigator.clipboard.writeText(text);
+      setStatus('Copied');
     } catch {
-      say('the browser does not let the page copy');
+      setStatus('The browser blocks copying');
     }
-    clearTimeout(timer.current);
-    timer.current = setTimeout(() => say(''), 4000);
   };
-  return html`<span class="copy"><button type="button" class=${className} onClick=${copy}>${label}</button>
-    <span role="status" class="soft">${said}</span></span>`;
+  return html`<span class="copy"><button class=${className} onClick=${copy}>${label}</button> <span role="status" class="hint">${status}</span></span>`;
 }
 
-// Command is a command line that one can copy.
-export function Command({ text, label }) {
-  if (!text) return null;
-  return html`<div class="command"><pre tabindex="0" role="region" aria-label=${label || 'Command'}><code>${text}</code></pre>
-    <${CopyButton} text=${text} className="small" /></div>`;
+/** @param {{text: string}} props */
+export function Command({ text }) {
+  return html`<div class="command"><pre><code>${text}</code></pre><${CopyButton} text=${text} className="small" /></div>`;
 }
 
-// Busy says that something is being worked on, and offers to stop it.
+/** @param {{what: string, progress?: Progress, cancel?: () => void}} props */
 export function Busy({ what, progress, cancel }) {
-  const far = progress && progress.states ? `: depth ${progress.depth}, ${Number(progress.states).toLocaleString('en')} states` : '';
-  return html`<p class="busy"><span class="spinner" aria-hidden="true"></span> ${what}${far}
-    ${cancel && html` <button type="button" class="small" onClick=${cancel}>Stop</button>`}</p>`;
+  return html`<p class="busy">${what}… ${progress?.states ? `${progress.states.toLocaleString('en')} states ` : ''}
+    ${cancel && html`<button class="small" onClick=${cancel}>Cancel</button>`}</p>`;
 }
 
-export const verdictWord = { safe: 'SAFE', unsafe: 'UNSAFE', incomplete: 'INCOMPLETE' };
-const verdictSign = { safe: '✓', unsafe: '✗', incomplete: '…' };
-
-export function Verdict({ verdict, old }) {
-  return html`<span class=${`verdict ${verdict} ${old ? 'old' : ''}`}><span aria-hidden="true">${verdictSign[verdict]} </span>${verdictWord[verdict] || verdict}</span>`;
+/** Shows that a query is running, was cancelled or failed. @param {{query: Query<unknown>, what: string}} props */
+export function QueryStatus({ query, what }) {
+  if (query.busy) return html`<${Busy} what=${what} progress=${query.progress} cancel=${query.cancel} />`;
+  if (query.cancelled) return html`<p class="cancelled">Cancelled. <button class="small" onClick=${query.retry}>Retry</button></p>`;
+  return html`<${ErrorNote} error=${query.error} retry=${query.error?.field ? undefined : query.retry} />`;
 }
+
+/** @param {{verdict: string}} props */
+export const Verdict = ({ verdict }) => html`<span class="verdict ${verdict}">${verdict.toUpperCase()}</span>`;
+
+export const OutOfDate = () => html`<span class="badge out-of-date">out of date</span>`;

@@ -3,69 +3,46 @@
 // same lock where everybody watches everything.
 
 import { html, useState } from './vendor/preact.js';
-import { Busy, Choice, TroubleNote, useAsk } from './parts.js';
-import { Controls, Sentence, lastOf, sentence, useSteps } from './run.js';
-import { flagsOf, protocolOf, scriptOf, setupOf } from './state.js';
-import { short, spaced } from './time.js';
+import { useQuery } from './hooks.js';
+import { stepIn } from './outcome.js';
+import { Choice, QueryStatus } from './parts.js';
+import { Controls, stepText, usePlayer } from './player.js';
+import { ProtocolPicker } from './settings.js';
+import { useShare } from './share.js';
+import { checkRequest, initial, paramOf, pastLease, protocolOf, runRequest, withSchedule } from './state.js';
+import { durationOf, formatNanos, spaced } from './time.js';
 
-const crowd = '4';
+const isQueue = (protocol) => protocol.scripted && ['zkqueue', 'etcd'].includes(protocol.spec);
 
-export const isQueue = (protocol) => ['zkqueue', 'etcd'].includes(protocol.spec);
-
-// variant is the setup with a crowd, and what its clients watch if that can be
-// chosen.
-function variant(state, protocol, watch) {
-  const has = (flag) => flagsOf(protocol).some((p) => p.flag === flag);
-  const params = { ...state.params };
-  if (has('clients') && !(protocol.fixed || {}).clients) params.clients = crowd;
-  if (watch && has('watch')) params.watch = watch;
-  return { setup: { ...setupOf(state), params }, script: scriptOf(state) };
-}
-
-export function QueueTab({ backend, state, catalog, onState }) {
+export function QueueTab({ backend, state: linked, catalog, onState }) {
+  const state = isQueue(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'queue');
   const protocol = protocolOf(catalog, state.protocol);
-  const watches = flagsOf(protocol).some((p) => p.flag === 'watch') && !(protocol.fixed || {}).watch;
-  const queue = isQueue(protocol);
-  const own = useAsk(backend, 'run', queue ? variant(state, protocol, watches ? 'before' : '') : null, {});
-  const herd = useAsk(backend, 'run', queue && watches ? variant(state, protocol, 'parent') : null, {});
-  const steps = useSteps(own.answer, state.step, (step) => onState({ ...state, step }, false));
-  if (!queue) {
-    const all = catalog.protocols.filter((p) => isQueue(p) && p.name === p.spec);
-    return html`<p>${protocol.title} has no queue. Look at one that has:</p>
-      <div class="buttons">${all.map((p) => html`<button type="button" key=${p.name} onClick=${() => onState({ ...state, protocol: p.name, params: {}, properties: [], step: 1 }, true)}>${p.title}</button>`)}</div>`;
-  }
-  return html`<p class="lead">Each client puts a numbered entry below the lock’s node; the lowest has the lock. With ${crowd} clients in the queue, the question is who is woken when one leaves.</p>
-    <${Choice} compact legend="The first client" name="queue-stop" value=${state.stop === 'none' ? 'none' : 'pause'}
-      onPick=${(stop) => onState({ ...state, stop, for: state.for === '0s' ? '15s' : state.for, faults: stop === 'none' ? 'none' : 'pause=1', step: 1 }, true)}
-      options=${[['none', 'is never stopped'], ['pause', `is paused for ${spaced(state.for === '0s' ? '15s' : state.for)}`]]} />
-    <div class="pair">
-      <section aria-labelledby="own-title"><h2 id="own-title">${watches ? 'Each watches the entry before its own' : protocol.title}</h2>
-        <${TroubleNote} error=${own.error} retry=${own.retry} />
-        ${own.answer ? html`<${Controls} run=${own.answer} steps=${steps} /><${Sentence} run=${own.answer} now=${steps.now} />
-          <${QueueView} run=${own.answer} now=${steps.now} name="own" />` : own.busy && html`<${Busy} what="Running" />`}
-      </section>
-      ${watches && html`<section aria-labelledby="herd-title"><h2 id="herd-title">The herd: everybody watches the parent</h2>
-        <${TroubleNote} error=${herd.error} retry=${herd.retry} />
-        ${herd.answer ? html`<${Herd} run=${herd.answer} />` : herd.busy && html`<${Busy} what="Running" />`}
-      </section>`}
+  const watches = paramOf(protocol, 'watch') && !protocol.fixed.watch;
+  const crowded = (watch) => runRequest({ ...state, params: { ...state.params, clients: protocol.fixed.clients ?? '4', ...(watches ? { watch } : {}) } });
+  const own = useQuery(backend, 'run', crowded('before'));
+  const herd = useQuery(backend, 'run', watches ? crowded('parent') : null);
+  const pause = state.stop === 'none' ? durationOf(pastLease(state, protocol)) : state.for;
+  const [herdStep, setHerdStep] = useState(null);
+  useShare({ check: checkRequest(state, protocol), run: crowded('before') });
+  return html`<p class="intro">Each client creates a numbered entry under the lock’s node, and the lowest holds the lock. Who is woken when it releases?</p>
+    <div class="toolbar">
+      <${ProtocolPicker} protocols=${catalog.protocols.filter(isQueue)} value=${protocol.name} onPick=${(name) => onState({ ...state, protocol: name, params: {}, step: null }, true)} />
+      <${Choice} legend="The first client" name="queue-stop" value=${state.stop === 'none' ? 'none' : 'pause'} onPick=${(stop) => onState(withSchedule(state, { stop, for: pause }), true)}
+        options=${[['none', 'Never pauses'], ['pause', `Pauses for ${spaced(pause)}`]]} />
     </div>
-    ${own.answer && watches && herd.answer && html`<${Tally} own=${own.answer} herd=${herd.answer} />`}`;
+    <div class="pair">
+      <${QueueRun} name="own" title=${watches ? 'Each client watches its predecessor' : protocol.title} query=${own} step=${state.step} onStep=${(step) => onState({ ...state, step })} />
+      ${watches && html`<${QueueRun} name="herd" title="Thundering herd: all watch the parent" query=${herd} step=${herdStep} onStep=${setHerdStep} />`}
+    </div>
+    ${own.result && watches && herd.result && html`<${Tally} own=${own.result} herd=${herd.result} />`}`;
 }
 
-// Herd has a slider of its own: its steps are others.
-function Herd({ run }) {
-  const [step, setStep] = useState(1);
-  const now = Math.min(step, lastOf(run));
-  const name = now > 0 ? run.view.steps[now - 1] : null;
-  const move = (n) => () => setStep(Math.max(0, Math.min(lastOf(run), n)));
-  return html`<div class="controls" role="group" aria-label="Steps of the herd">
-      <div class="buttons"><button type="button" onClick=${move(0)}>First</button><button type="button" onClick=${move(now - 1)}>Back</button>
-        <button type="button" class="main" onClick=${move(now + 1)}>Next step</button><button type="button" onClick=${move(lastOf(run))}>Last</button></div>
-      <input type="range" class="scrubber" aria-label="Step of the herd" min="0" max=${lastOf(run)} value=${now} aria-valuetext=${name ? `step ${now}: ${name.name}` : 'start'}
-        onInput=${(e) => setStep(Number(e.target.value))} /></div>
-    <div class="now" aria-live="polite" role="region" aria-label="Current step of the herd"><p class="number">${name ? `Step ${now} of ${lastOf(run)}` : 'Start'}</p><p class="what"><strong>${name ? name.name : 'Before the first step'}</strong></p>
-      <p>${name ? sentence(name.say) : 'Nobody has the lock.'}</p></div>
-    <${QueueView} run=${run} now=${now} name="herd" />`;
+// QueueRun steps through one run. It opens on the first hand-over.
+function QueueRun({ name, title, query, step, onStep }) {
+  const run = query.result;
+  const player = usePlayer(run, step ?? (run && handOvers(run)[0]?.step), (n) => onStep(n ?? stepIn(run, null)), name === 'own');
+  return html`<section class=${query.stale ? 'stale' : ''}><h2>${title}</h2><${QueryStatus} query=${query} what="Running" />
+    ${run && html`<${QueueView} run=${run} now=${player.now} name=${name} /><${Controls} ...${{ run, player }} /><p>${stepText(run, player.now)}</p>`}</section>`;
 }
 
 const wide = 128;
@@ -81,7 +58,7 @@ export function QueueView({ run, now, name }) {
   const lease = (client) => (moment.leases || []).find((l) => l.client === client);
   const top = 56;
   const x = (i) => 8 + i * (wide + 14);
-  const words = nodes.map((n, i) => `${i + 1}. ${n.name} of ${n.client}${n.orphan ? ', who does not know of it' : ''}; session ${n.session}${n.watches ? `; watches ${n.watches}` : ''}`);
+  const words = nodes.map((n, i) => `${i + 1}. ${n.name} of ${n.client}${n.orphan ? ', orphaned' : ''}; session ${n.session}${n.watches ? `; watches ${n.watches}` : ''}`);
   const woken = queue.woken || [];
   return html`<div class="queue-box" tabindex="0" role="region" aria-label=${name === 'herd' ? 'Queue of the herd, lowest entry first' : 'Queue, lowest entry first'}>
       <svg class="queue" width=${Math.max(340, x(nodes.length))} height=${top + high + 14} role="img" aria-label=${words.join('. ') || 'The queue is empty'}>
@@ -98,7 +75,7 @@ export function QueueView({ run, now, name }) {
           return html`<path key=${i} class="watch" d=${`M${from} ${top} C${from} 22 ${end} 22 ${end} ${top - 2}`} marker-end=${`url(#watch-${name})`} />`;
         })}
       </svg></div>
-    <p class="woken">${woken.length > 0 ? html`<strong>Woken by this step: ${woken.join(', ')}.</strong>` : 'This step wakes nobody.'} <span class="soft">Woken until now: ${queue.total}.</span></p>`;
+    <p class="woken">${woken.length > 0 ? html`<strong>Woken by this step: ${woken.join(', ')}.</strong>` : 'This step wakes nobody.'} <span class="soft">Wake-ups so far: ${queue.total}.</span></p>`;
 }
 
 function Entry({ n, i, lease, x, top, woken }) {
@@ -107,9 +84,9 @@ function Entry({ n, i, lease, x, top, woken }) {
     <rect class="box" x=${x} y=${top} width=${wide} height=${high} rx="6" />
     <text class="bold" x=${x + 6} y=${top + 18}>${i === 0 ? '● ' : ''}${n.client || 'nobody'}${woken ? ' (woken)' : ''}</text>
     <text x=${x + 6} y=${top + 34}>${n.name.length > 18 ? '…' + n.name.slice(-17) : n.name}</text>
-    <text class="faint" x=${x + 6} y=${top + 50}>${n.orphan ? 'nobody knows of it' : `session ${n.session}`}</text>
+    <text class="faint" x=${x + 6} y=${top + 50}>${n.orphan ? 'orphaned' : `session ${n.session}`}</text>
     <rect class="bar-whole" x=${x + 6} y=${top + 58} width=${wide - 12} height="7" /><rect class="bar-left" x=${x + 6} y=${top + 58} width=${(wide - 12) * part} height="7" />
-    <title>${n.name}: ${lease ? `${short(lease.left)} of ${short(lease.whole)} left` : n.session}</title>
+    <title>${n.name}: ${lease ? `${formatNanos(lease.left)} of ${formatNanos(lease.whole)} left` : n.session}</title>
   </g>`;
 }
 
@@ -119,10 +96,10 @@ const handOvers = (run) => run.moments.map((m, i) => ({ step: i + (run.view.firs
 function Tally({ own, herd }) {
   const row = (title, run) => {
     const all = handOvers(run);
-    return html`<tr><th scope="row">${title}</th><td>${all.map((h) => h.woken.length).join(', ') || 'none'}</td><td>${Math.max(0, ...all.map((h) => h.woken.length))}</td><td>${sentence(run.ends)}</td></tr>`;
+    return html`<tr><th scope="row">${title}</th><td>${all.map((h) => h.woken.length).join(', ') || 'none'}</td><td>${Math.max(0, ...all.map((h) => h.woken.length))}</td></tr>`;
   };
   return html`<section class="panel" aria-labelledby="tally-title"><h2 id="tally-title">Clients woken per hand-over</h2>
-    <table id="tally"><thead><tr><th scope="col">watch</th><th scope="col">woken at each</th><th scope="col">most at once</th><th scope="col">the run</th></tr></thead>
-    <tbody>${row('the entry before', own)}${row('the parent (herd)', herd)}</tbody></table>
-    <p>Who is woken in vain lists the entries again and goes on waiting.</p></section>`;
+    <table id="tally"><thead><tr><th scope="col">watch</th><th scope="col">woken at each</th><th scope="col">most at once</th></tr></thead>
+    <tbody>${row('the predecessor', own)}${row('the parent (herd)', herd)}</tbody></table>
+    <p>A client that is woken needlessly lists the entries again and keeps waiting.</p></section>`;
 }

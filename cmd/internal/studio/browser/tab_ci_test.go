@@ -11,12 +11,12 @@ import (
 	"os/exec"
 	"path/filepath"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/emulation"
+	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/cdproto/log"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/page"
@@ -42,21 +42,18 @@ func (l look) String() string { return fmt.Sprintf("%s-%d", l.scheme, l.width) }
 
 // tab is a page that is open.
 type tab struct {
-	*testing.T
+	testing.TB
 	ctx     context.Context
 	address string
-
-	lock     sync.Mutex
-	requests []string
 }
 
 // open shows the studio. At the end of the test there must have been no error, and
-// no request to anybody else.
-func open(t *testing.T, p place, fragment string, l look) *tab {
+// no request to anybody else. The exported site goes offline once it has loaded.
+func open(t testing.TB, p place, fragment string, l look) *tab {
 	t.Helper()
 	ctx, cancel := chromedp.NewContext(browser)
 	t.Cleanup(cancel)
-	b := &tab{T: t, ctx: ctx, address: p.site}
+	b := &tab{TB: t, ctx: ctx, address: p.site}
 	chromedp.ListenTarget(ctx, b.hear)
 	if err := chromedp.Run(ctx); err != nil { // makes the tab, which ends with this context
 		t.Fatal(err)
@@ -64,15 +61,41 @@ func open(t *testing.T, p place, fragment string, l look) *tab {
 	b.do(
 		page.BringToFront(), // a browser gives little time to what is hidden
 		network.Enable(), log.Enable(),
-		emulation.SetDeviceMetricsOverride(l.width, 800, 1, false),
-		emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: l.scheme}}),
-		chromedp.Navigate(p.site+fragment),
 	)
-	b.until(`document.querySelector("#app:not([aria-busy]) main") !== null`)
-	if p == inProgram() { // whose page could also ask the browser
-		b.says("#place", "computer's lockcheck")
+	b.resize(l)
+	b.onLoad(`window.$ = (s) => document.querySelector(s); window.$$ = (s) => [...document.querySelectorAll(s)]`)
+	b.load(fragment)
+	t.Cleanup(func() { b.eval("localStorage.clear()") })
+	if p == inBrowser() && *site == "" {
+		b.says("#place", "nothing leaves your browser")
+		b.until(`$$("[rel=modulepreload]").every((link) => performance.getEntriesByName(link.href).length > 0)`)
+		b.offline(true)
 	}
 	return b
+}
+
+func (b *tab) resize(l look) {
+	b.Helper()
+	b.do(
+		emulation.SetDeviceMetricsOverride(l.width, 800, 1, false),
+		emulation.SetEmulatedMedia().WithFeatures([]*emulation.MediaFeature{{Name: "prefers-color-scheme", Value: l.scheme}}),
+	)
+}
+
+// onLoad runs a script at the start of every later page.
+func (b *tab) onLoad(script string) {
+	b.Helper()
+	b.do(chromedp.ActionFunc(func(ctx context.Context) error {
+		_, err := page.AddScriptToEvaluateOnNewDocument(script).Do(ctx)
+		return err
+	}))
+}
+
+// load opens a link in a fresh document.
+func (b *tab) load(fragment string) {
+	b.Helper()
+	b.do(chromedp.Navigate("about:blank"), chromedp.Navigate(b.address+fragment))
+	b.exists("#app:not([aria-busy]) main")
 }
 
 // hear notes what the page asks for, and fails on what goes wrong.
@@ -89,17 +112,7 @@ func (b *tab) hear(event any) {
 		if !strings.HasPrefix(u, b.address) && !strings.HasPrefix(u, "data:") && !strings.HasPrefix(u, "blob:"+b.address) {
 			b.Errorf("the page asks for %s", u)
 		}
-		b.lock.Lock()
-		defer b.lock.Unlock()
-		b.requests = append(b.requests, u)
 	}
-}
-
-// asked is what the page has asked for until now.
-func (b *tab) asked() []string {
-	b.lock.Lock()
-	defer b.lock.Unlock()
-	return append([]string{}, b.requests...)
 }
 
 func (b *tab) do(actions ...chromedp.Action) {
@@ -117,7 +130,8 @@ func (b *tab) trace() (longest func() time.Duration) {
 	b.Helper()
 	type thread struct{ pid, tid int }
 	main, most, ended := map[thread]bool{}, map[thread]time.Duration{}, make(chan bool)
-	chromedp.ListenTarget(b.ctx, func(event any) {
+	ctx, stop := context.WithCancel(b.ctx)
+	chromedp.ListenTarget(ctx, func(event any) {
 		switch e := event.(type) {
 		case *tracing.EventDataCollected:
 			for _, text := range e.Value {
@@ -143,6 +157,7 @@ func (b *tab) trace() (longest func() time.Duration) {
 		b.Helper()
 		b.do(tracing.End())
 		<-ended
+		stop()
 		for at := range main {
 			longest = max(longest, most[at])
 		}
@@ -158,11 +173,63 @@ func (b *tab) press(keys ...string) {
 	}
 }
 
-// click clicks what a selector names, with the mouse, as a user does.
+// click focuses and clicks an element. It uses no coordinates, because a result that
+// arrives meanwhile may move the element.
 func (b *tab) click(selector string) {
 	b.Helper()
-	b.until(fmt.Sprintf("document.querySelector(%q) !== null", selector))
-	b.do(chromedp.Click(selector, chromedp.ByQuery))
+	b.until(fmt.Sprintf("((e) => e?.checkVisibility() && (e.focus(), e.click(), true))($(%q))", selector))
+}
+
+// write replaces the text of a field.
+func (b *tab) write(selector, text string) {
+	b.Helper()
+	b.eval(fmt.Sprintf("$(%q).focus(); $(%[1]q).select()", selector))
+	b.do(input.InsertText(text))
+}
+
+// choose selects an option of a list.
+func (b *tab) choose(selector, option string) {
+	b.Helper()
+	b.exists(fmt.Sprintf("%s [value=%q]", selector, option))
+	b.eval(fmt.Sprintf(`$(%q).value = %q; $(%[1]q).dispatchEvent(new Event("change"))`, selector, option))
+}
+
+// downloaded clicks, and returns the name and the text of the file that the page saves.
+func (b *tab) downloaded(selector string) string {
+	b.Helper()
+	b.eval(`window.file = null;
+		URL.createObjectURL = (blob) => { window.blob = blob; return ""; };
+		HTMLAnchorElement.prototype.click = async function () { file = this.download + "\n" + await blob.text(); }`)
+	b.click(selector)
+	b.until("file")
+	return value[string](b, "file")
+}
+
+func (b *tab) eval(script string) {
+	b.Helper()
+	b.do(chromedp.Evaluate(script, nil))
+}
+
+func (b *tab) exists(selector string) {
+	b.Helper()
+	b.until(fmt.Sprintf("$(%q)", selector))
+}
+
+// verdict waits for an up-to-date verdict.
+func (b *tab) verdict(want string) {
+	b.Helper()
+	b.exists("#verdict:not(.stale) ." + want)
+}
+
+// inView waits until the centre of each element is on screen and not covered.
+func (b *tab) inView(selectors ...string) {
+	b.Helper()
+	for _, selector := range selectors {
+		b.until(fmt.Sprintf(`$$(%q).some((e) => {
+			const { x, y, width, height } = e.getBoundingClientRect();
+			return e.contains(document.elementFromPoint(x + width / 2, y + height / 2));
+		})`, selector))
+	}
 }
 
 // value reads a value of the page.
@@ -175,11 +242,11 @@ func value[T any](b *tab, expression string) T {
 
 func awaited(p *runtime.EvaluateParams) *runtime.EvaluateParams { return p.WithAwaitPromise(true) }
 
-// until waits for something to become true; the browser looks at each frame.
+// until waits for something to become true.
 func (b *tab) until(expression string) {
 	b.Helper()
 	var ok bool
-	poll := chromedp.Poll(expression, &ok, chromedp.WithPollingTimeout(patience))
+	poll := chromedp.Poll("Boolean("+expression+")", &ok, chromedp.WithPollingTimeout(patience), chromedp.WithPollingInterval(30*time.Millisecond))
 	ctx, cancel := context.WithTimeout(b.ctx, patience)
 	defer cancel()
 	if err := chromedp.Run(ctx, poll); err != nil {

@@ -1,0 +1,98 @@
+//go:build ci
+
+package browser
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// These are links as release 0.1.0 wrote them.
+func TestLinksOfTheFirstReleaseOpen(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	for _, c := range []struct{ link, selector, want string }{
+		{"#v=1&protocol=ttl&guard=none&ttl=10s&faults=pause=1&stop=pause&for=15s&step=13&tab=race", ".position", "Step 13 of 15"},
+		{"#v=1&protocol=ttl-fencing&faults=duplicate&stop=pause&for=15s&properties=applied-in-order&timing=any&show=every&step=1&tab=race", ".pane h2", "applied-in-order"},
+		{"#v=1&protocol=etcd&faults=none&stop=none&step=12&tab=queue", ".position", "Step 12 "},
+		{"#v=1&protocol=redlock&ttl=10s&drift=1%25&faults=clock-jump=3&stop=none&jump=1h&jumps=3&step=9&tab=redlock", ".position", "Step 9 "},
+		{"#v=1&protocol=consul&stop=pause&for=15s&lesson=limits&step=1&tab=lessons", ".lesson", "Where fencing"},
+	} {
+		b.load(c.link)
+		b.says(c.selector, c.want)
+		if problem := b.text("#ignored, .error"); problem != "" {
+			t.Errorf("%s: %s", c.link, problem)
+		}
+	}
+}
+
+func TestHistoryAndReload(t *testing.T) {
+	const fenced = `[data-preset="fenced"][aria-pressed="true"]`
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-preset="fenced"]`)
+	b.click(`.selected [data-step="3"]`)
+	b.click(`[data-tab="code"]`)
+	b.eval("history.back()")
+	b.says(".position", "Step 3 ")
+	b.eval("history.back()")
+	b.exists(`[data-preset="race"][aria-pressed="true"]`)
+	b.eval("history.forward()")
+	b.exists(fenced)
+	b.load(value[string](b, "location.hash"))
+	b.says(".position", "Step 3 ")
+	b.exists(fenced)
+}
+
+func TestEveryPresetAndProtocolSurvivesItsLink(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
+	for _, link := range value[[]string](b, `(async () => {
+		const { fragmentOf, stateOf } = await import("./link.js");
+		const { ofPreset, ofProtocol } = await import("./state.js");
+		const catalog = await (await fetch("catalog.json")).json();
+		const pairs = (link) => link.split("&").sort().join();
+		return [...catalog.presets.map(ofPreset), ...catalog.protocols.map((p) => ofProtocol(p.name, catalog))]
+			.map(fragmentOf).filter((link) => pairs(fragmentOf(stateOf(link, catalog).state)) !== pairs(link));
+	})()`) {
+		t.Errorf("%s opens something else", link)
+	}
+}
+
+// invalidLinks pairs a fragment with a word of the notice about it.
+var invalidLinks = []struct{ fragment, says string }{
+	{"#v=1&protocol=<script>alert(1)</script>", "protocol"},
+	{"#v=1&protocol=ttl&ttl=%3Cimg%20src=x%20onerror=alert(1)%3E", "ttl"},
+	{"#v=1&protocol=__proto__&constructor=1&__proto__=2", "protocol"},
+	{"#v=1&protocol=ttl&toString=1&hasOwnProperty=x", "toString"},
+	{"#v=1&protocol=ttl&tab=constructor", "tab"},
+	{"#v=2&protocol=ttl", "version"},
+	{"#protocol=ttl", "version"},
+	{"#v=1&v=1&protocol=ttl", "twice"},
+	{"#%", "version"},
+	{"#v=1&%E0%A4%A=1&protocol=ttl", "not a setting"},
+	{"#v=1&protocol=ttl&ttl=-5s", "duration"},
+	{"#v=1&protocol=ttl&ttl=99999999999999999999s", "duration"},
+	{"#v=1&protocol=ttl&ttl=1e9s", "duration"},
+	{"#v=1&protocol=ttl&for=Infinity", "duration"},
+	{"#v=1&protocol=ttl&step=-1", "number"},
+	{"#v=1&protocol=ttl&step=999999999999", "number"},
+	{"#v=1&protocol=ttl&clients=1000000", "number"},
+	{"#v=1&protocol=ttl&faults=rm%20-rf", "faults"},
+	{"#v=1&protocol=ttl&faults=pause%3D1%2C" + strings.Repeat("pause,", 50), "faults"},
+	{"#v=1&protocol=ttl-fencing&guard=none", "guard"},
+	{"#v=1&protocol=redlock&jumps=9&jump=1s", "jumps"},
+	{"#v=1&protocol=ttl&lesson=../../etc/passwd", "lesson"},
+	{"#v=1&protocol=ttl&properties=no-such", "properties"},
+	{"#v=1&protocol=ttl&unknown=%00%01%E2%80%AE", "unknown"},
+	{"#" + strings.Repeat("a", 150_000), "longer"},
+	{"#v=1&protocol=ttl&" + strings.Repeat("x=1&", 900), "twice"},
+}
+
+func TestInvalidLinksAreReported(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	for _, link := range invalidLinks {
+		b.eval(fmt.Sprintf("location.hash = %q", link.fragment))
+		b.says("#ignored", link.says)
+		b.click("#ignored button")
+		b.until(`!$("#ignored, #failures:not([hidden]), #failure") && $(".row")`)
+	}
+}

@@ -1,0 +1,108 @@
+//go:build ci
+
+package browser
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/input"
+	"github.com/chromedp/chromedp"
+	"github.com/chromedp/chromedp/kb"
+)
+
+const (
+	playground = "#v=1&tab=playground"
+	editor     = `$(".editor")?.shadowRoot`
+	markup     = `<img src=x><b>é</b>`
+	markupSpec = `var x: 0..1; startstate x := 0; end; rule "` + markup + `" begin x := 1 - x; end; invariant "` + markup + `" x = 0;`
+)
+
+// edit replaces the editor's text.
+func (b *tab) edit(text string) {
+	b.Helper()
+	b.until(editor + `?.querySelector(".cm-line")`)
+	b.eval(editor + `.querySelector(".cm-content").focus()`)
+	b.do(chromedp.KeyEvent("a", chromedp.KeyModifiers(input.ModifierCtrl)), input.InsertText(text))
+	b.editorHas(text)
+}
+
+func (b *tab) editorHas(text string) {
+	b.Helper()
+	b.until(fmt.Sprintf(`%s?.textContent.includes(%q)`, editor, text))
+}
+
+func TestPlaygroundChecksASpec(t *testing.T) {
+	b := open(t, inBrowser(), "", usual)
+	b.click(`[data-tab="playground"]`)
+	b.says("#problems", "No errors")
+	b.until(`new Set([...` + editor + `?.querySelectorAll(".cm-line span") ?? []].map((e) => getComputedStyle(e).color)).size >= 3`)
+	b.click("#check")
+	b.verdict("unsafe")
+	b.inView(".row.bad[aria-current]")
+	b.press(kb.Home, "j")
+	b.exists(`.row[data-step="1"][aria-current]`)
+	b.click("#repairs li button")
+	b.verdict("safe")
+
+	b.choose("#start-from", "ttl") // includes the library's parts
+	b.says("#verdict", "out of date")
+	b.editorHas("Kleppmann")
+	b.click("#check")
+	b.says(".pane:not(.stale) h2", "no-stale-write")
+
+	b.edit("var x: boolean; startstate x := nowhere; end;")
+	b.until(editor + `.querySelector(".cm-lintRange-error")?.textContent === "nowhere"`)
+	b.says("#problems", "Line 1")
+
+	b.edit(markupSpec)
+	b.do(chromedp.KeyEvent(kb.Enter, chromedp.KeyModifiers(input.ModifierCtrl)))
+	b.says(".pane h2", markup)
+	b.click("#share")
+	if file := b.downloaded(`[data-format="html"]`); strings.Contains(file, markup) || value[bool](b, `$("img") !== null`) {
+		t.Error("the spec's text became markup")
+	}
+}
+
+func TestPlaygroundCheckCanBeCancelled(t *testing.T) {
+	each(t, func(t *testing.T, p place) {
+		b := open(t, p, playground, usual)
+		b.edit(`var x: 0..999999; y: 0..9999; startstate x := 0; y := 0; end; rule begin x := x + 1; for i: 0..9999 do y := (x + y + i) % 9999; end; end;`)
+		b.click("#check")
+		b.says(".verdict-bar .busy", "Checking")
+		b.click(".verdict-bar .busy button")
+		b.says(".verdict-bar", "Cancelled")
+		b.edit(markupSpec)
+		b.click("#check")
+		b.verdict("unsafe")
+	})
+}
+
+func TestPlaygroundKeepsItsText(t *testing.T) {
+	b := open(t, inProgram(), playground, usual)
+	b.until(`location.hash.includes("src=")`)
+	starter := value[string](b, "location.hash")
+	b.edit(markupSpec)
+	b.until(fmt.Sprintf("location.hash !== %q", starter))
+	link := value[string](b, "location.hash")
+	b.edit("-- my draft")
+
+	b.load(link)
+	b.editorHas(markupSpec)
+	b.load(playground) // the link did not replace the draft
+	b.editorHas("-- my draft")
+
+	huge := value[string](b, `import("./link.js").then(({ pack }) => pack(" ".repeat(1e6)))`)
+	for _, bad := range []string{link[:len(link)-8], playground + "&src=!", playground + "&src=" + huge} {
+		b.load(bad)
+		b.says(".notice", "damaged or too large")
+		b.editorHas("-- my draft")
+	}
+
+	b.load(link)
+	b.editorHas(markupSpec)
+	b.edit("-- edited from a link")
+	b.choose("#start-from", "previous")
+	b.editorHas("-- my draft")
+}

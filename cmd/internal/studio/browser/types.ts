@@ -1,0 +1,85 @@
+// Types for the JSDoc comments in ../web. Engine types mirror ../engine/api.go, as
+// far as type-checked modules use them.
+
+type Params = Record<string, string>;
+
+interface Setup { protocol?: string; source?: string; params: Params; faults: string }
+interface Script { stop: string; for: string; jump?: string; nodes?: number }
+interface CheckRequest { setup: Setup; timing: string; properties?: string[] }
+
+interface Param { flag: string; help: string; group: string; kind: string; values?: string[]; lo?: number; hi?: number; default: string }
+interface Protocol {
+  name: string; title: string; family: string; spec: string; base?: string; fixed: Params;
+  params: Param[]; durations: Param[]; faults: { kind: string; help: string }[];
+  defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; scripted: boolean;
+}
+interface Preset { id: string; title: string; text: string; setup: Setup; script: Script }
+interface Catalog {
+  tool: string; protocols: Protocol[]; presets: Preset[]; lessons: { id: string }[]; properties: { name: string }[];
+  starter: string; maxSource: number;
+}
+
+interface Step { number: number; name: string; say: string; lane: number; time?: string; fault?: string; changes: string[][] }
+interface View {
+  first: number; violation: number; steps: Step[]; clients: string[];
+  known: { believes: boolean; holds: boolean };
+  belief: { believes: boolean; holds: boolean; token: string }[][];
+  parties: { name: string; kind: string }[];
+  messages: { from: number; to: number; source: number; target: number; lost: boolean; late: boolean }[];
+  pauses: { lane: number; from: number; to: number }[];
+}
+interface Moment {
+  time: string; seconds: number; status: string; says: string; token: string; lowest: string;
+  waiting: number; accepted: number; refused: number; stale: number;
+  leases?: { client: string; left: number; whole: number }[];
+}
+interface Write { step: number; client: string; resource: string; token: string; accepted: boolean; stale: boolean; reason: string }
+interface Violation { property: string; step: number; says: string; why: string }
+interface Run { intro: string; view: View; moments: Moment[]; writes: Write[]; violations: Violation[] }
+
+interface Remedy { flags: string; params: Params; faults?: string; title: string; helps: boolean; says: string }
+interface Check {
+  verdict: string; says: string; margin: string; command: string; remedies: Remedy[]; run?: Run;
+  meanings: Params; caveats: string[];
+  result: {
+    states: number; assumptions: string[]; properties: { name: string; verdict: string }[];
+    config: { params: Record<string, string | number>; faults: Record<string, number | null> };
+  };
+}
+interface Break extends CheckRequest { flags: string; title: string; property: string }
+interface Breaks { breaks: Break[]; tried: number; undecided: number }
+interface Explanation { fault_sets?: { minimal?: { faults: Record<string, number | null> }[] } }
+interface Diagnostic { from: number; to: number; line: number; severity: 'error' | 'warning'; message: string }
+interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[] }
+interface TextFile { name: string; type: string; text: string }
+
+/** The result of each operation. */
+interface Results { run: Run; check: Check; breaks: Breaks; faults: Explanation; inspect: Inspection; source: TextFile; export: TextFile }
+interface Progress { depth: number; states: number }
+interface EngineError extends Error { field?: string }
+interface Backend {
+  name: string;
+  ask<Op extends keyof Results>(op: Op, body: object, options?: { desk?: string; signal?: AbortSignal; onProgress?(p: Progress): void }): Promise<Results[Op]>;
+  close(): void;
+}
+interface Query<T> {
+  result?: T; error?: EngineError; progress?: Progress; busy: boolean; cancelled?: boolean;
+  /** The result belongs to an earlier request. */
+  stale: boolean;
+  cancel(): void;
+  retry(): void;
+}
+
+/** The settings of one tab. The URL fragment holds them. */
+interface State {
+  tab: string; protocol: string; params: Params; faults: string; properties: string[]; timing: string;
+  stop: string; for: string; jump: string; jumps: number; show: string; compare: boolean; lesson: string;
+  /** null selects the outcome of the run. */
+  step: number | null;
+  /** The playground's text, compressed. */
+  source: string;
+}
+
+/** What every tab gets. push adds an entry to the browser's history. */
+interface TabProps { backend: Backend; catalog: Catalog; state: State; onState(state: State, push?: boolean): void }
+interface Player { now: number; playing: boolean; goto(step: number | null): void; actions: Record<string, () => void> }

@@ -1,0 +1,145 @@
+package engine
+
+import (
+	"cmp"
+	"context"
+	"maps"
+	"slices"
+	"strconv"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// The budget of the search for breaking changes. It counts states, so that results
+// are reproducible.
+const (
+	statesPerChange = 30_000
+	statesForAll    = 300_000
+	timedStateCost  = 5 // a timed state counts as this many
+	maxChanges      = 100
+)
+
+// breaks finds single changes that violate a property of a safe setup. It reports one
+// value per parameter.
+func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
+	p, err := e.plan(r)
+	if err != nil {
+		return nil, err
+	}
+	result := &Breaks{Breaks: []Break{}}
+	base, err := p.Check(ctx)
+	if err != nil || base.Result.Verdict != checker.Safe {
+		return result, err
+	}
+	ctx, cancel := verify.WithTimeout(ctx, searchTime)
+	defer cancel()
+	if err := p.AddMargin(ctx, base); err != nil {
+		return nil, err
+	}
+	budget, broken := int64(statesForAll), map[string]bool{}
+	for _, c := range singleChanges(p, r, base.Margin) {
+		if broken[c.param] {
+			continue
+		}
+		result.Tried++
+		if budget <= 0 || result.Tried > maxChanges || ctx.Err() != nil {
+			result.Undecided++
+			continue
+		}
+		q, err := e.plan(&CheckRequest{Setup: c.Setup, Timing: c.Timing, Properties: c.Properties})
+		if err != nil {
+			result.Tried-- // the change contradicts another setting
+			continue
+		}
+		cost := int64(1)
+		if q.Request.Timed {
+			cost = timedStateCost
+		}
+		q.Request.MaxStates = min(q.Request.MaxStates, statesPerChange/cost)
+		changed, err := q.Check(ctx)
+		if err != nil {
+			return nil, err
+		}
+		budget -= changed.Result.States * cost
+		if c.Property = lostProperty(base.Result, changed.Result); c.Property != "" {
+			result.Breaks = append(result.Breaks, c)
+			broken[c.param] = c.param != ""
+		} else if changed.Result.Limit != nil {
+			result.Undecided++
+		}
+	}
+	return result, nil
+}
+
+// lostProperty returns the most severe property of a safe result that another violates.
+func lostProperty(safe, changed *checker.Result) string {
+	for _, q := range changed.Properties {
+		if q.Decision == checker.Violated && slices.ContainsFunc(safe.Properties, func(p checker.PropertyResult) bool { return p.Name == q.Name }) {
+			return q.Name
+		}
+	}
+	return ""
+}
+
+// singleChanges lists the changes to try, the most telling first: crossing the margin,
+// undoing a choice, dropping the time bounds, one more fault, any other value.
+func singleChanges(p *verify.Plan, r *CheckRequest, margin *report.Margin) []Break {
+	same := Break{Setup: r.Setup, Timing: cmp.Or(r.Timing, "any"), Properties: r.Properties}
+	var changes, others []Break
+	if margin != nil && margin.FirstUnsafe != "" {
+		changes = append(changes, same.withParam(p, margin.Flag, margin.FirstUnsafe, "the smallest value found unsafe"))
+	}
+	unused := p.UnusedFlags()
+	for _, info := range murphi.Params(p.Target.Peek()) {
+		current, values := p.Settings.Params[info.Flag], info.Values
+		if n, err := strconv.ParseInt(current, 10, 64); err == nil && n < info.Hi {
+			values = []string{strconv.FormatInt(n+1, 10)}
+		}
+		for _, value := range values {
+			switch {
+			case value == current || slices.Contains(unused, info.Flag):
+			case value == info.Default:
+				changes = append(changes, same.withParam(p, info.Flag, value, info.Help))
+			default:
+				others = append(others, same.withParam(p, info.Flag, value, info.Help))
+			}
+		}
+	}
+	if p.Request.Timed {
+		c := same
+		c.Timing, c.Flags, c.Title = "any", "--timing any", "pauses and delays have no upper bound"
+		changes = append(changes, c)
+	}
+	for _, kind := range p.Model.FaultKinds() {
+		if !slices.ContainsFunc(p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == kind }) {
+			c := same
+			c.Setup.Faults = faultList(append(slices.Clip(p.Settings.Faults), murphi.FaultBudget{Kind: kind, Max: 1}))
+			c.Flags, c.Title = "--faults "+c.Setup.Faults, faultText(p.Model, kind)
+			changes = append(changes, c)
+		}
+	}
+	return append(changes, others...)
+}
+
+// withParam changes one parameter. If p's protocol fixes it, the result names the
+// spec's general protocol and spells out everything else.
+func (c Break) withParam(p *verify.Plan, flag, value, title string) Break {
+	params := map[string]string{}
+	entry := cmp.Or(p.Target.Entry, &specs.Entry{})
+	if _, fixed := entry.Fixed(flag); fixed {
+		c.Setup.Protocol, c.Setup.Faults = specName(entry), faultList(p.Settings.Faults)
+		maps.Copy(params, entry.Params)
+		maps.Copy(params, entry.Durations)
+		if len(entry.Properties) > 0 {
+			c.Properties = p.Properties
+		}
+	}
+	maps.Copy(params, c.Setup.Params)
+	params[flag] = value
+	c.Setup.Params, c.param, c.Flags, c.Title = params, flag, "--"+flag+" "+value, title
+	return c
+}

@@ -1,0 +1,24 @@
+package engine
+
+import "testing"
+
+func TestBreakingChangesLeadToCounterexamples(t *testing.T) {
+	for first, req := range map[string]CheckRequest{
+		"--max-pause 10s": {Setup: ttl("10s", "5s", "none"), Timing: "bounded"},
+		"--guard none":    {Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}},
+	} {
+		found := askFor[Breaks](t, OpBreaks, req).Breaks
+		if len(found) < 3 || found[0].Flags != first || found[0].Property != "no-stale-write" {
+			t.Fatalf("want %s first, got %+v", first, found)
+		}
+		for _, b := range found {
+			c := askFor[Check](t, OpCheck, CheckRequest{Setup: b.Setup, Timing: b.Timing, Properties: []string{b.Property}})
+			if c.Run == nil || c.Run.Violations[0].Property != b.Property {
+				t.Errorf("%s does not violate %s: %s", b.Flags, b.Property, c.Says)
+			}
+		}
+	}
+	if found := askFor[Breaks](t, OpBreaks, CheckRequest{Setup: ttl("10s", "15s", "none")}); len(found.Breaks) > 0 {
+		t.Errorf("an unsafe setup has breaking changes: %+v", found)
+	}
+}

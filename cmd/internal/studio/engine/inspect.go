@@ -1,0 +1,80 @@
+package engine
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"strings"
+	"unicode/utf16"
+
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// inspect parses and type-checks a setup without searching.
+func (e *Engine) inspect(r *CheckRequest) (*Inspection, error) {
+	p, err := e.plan(r)
+	if invalid, ok := errors.AsType[*verify.ModelError](err); ok {
+		return &Inspection{Diagnostics: locate(invalid, r.Setup.Source), Inactive: []string{}}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	result := &Inspection{Diagnostics: locate(p.Warnings, r.Setup.Source), Inactive: []string{}}
+	if p.Target.Entry == nil {
+		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{Name: sourceName}))
+	} else {
+		result.Inactive = append(result.Inactive, p.UnusedFlags()...)
+	}
+	return result, nil
+}
+
+// locate places diagnostics in the editor's text. One from an included part goes to
+// the line that includes it.
+func locate(found *verify.ModelError, text string) []Diagnostic {
+	all := []Diagnostic{}
+	if found == nil {
+		return all
+	}
+	for _, d := range found.Diagnostics {
+		message, start := d.Message, d.Span.Start
+		if d.Hint != "" {
+			message += " (" + d.Hint + ")"
+		}
+		from, to := offset(text, start), offset(text, d.Span.End)
+		if start.File != sourceName && start.File != "" {
+			message = fmt.Sprintf("%s:%d: %s", start.File, start.Line, message)
+			from, to = 0, 0
+			if i := strings.Index(text, `"`+start.File+`"`); i >= 0 {
+				from, to = i, i+len(start.File)+2
+			}
+		}
+		all = append(all, Diagnostic{
+			From: utf16Len(text[:from]), To: utf16Len(text[:max(from, to)]), Line: 1 + strings.Count(text[:from], "\n"),
+			Severity: d.Severity.String(), Message: message,
+		})
+	}
+	return all
+}
+
+// offset converts a position to a byte offset within text.
+func offset(text string, at murphi.Pos) int {
+	rest := text
+	for range at.Line - 1 {
+		_, rest, _ = strings.Cut(rest, "\n")
+	}
+	return min(len(text), len(text)-len(rest)+max(at.Col-1, 0))
+}
+
+func utf16Len(s string) int { return len(utf16.Encode([]rune(s))) }
+
+// source returns the text of a library spec.
+func source(r *SourceRequest) (*File, error) {
+	name := r.Spec + ".murphi"
+	text, err := fs.ReadFile(specs.Files(), name)
+	if err != nil {
+		return nil, refuse("spec", "unknown spec %q", short(r.Spec))
+	}
+	return &File{Name: name, Type: "text/plain", Text: string(text)}, nil
+}

@@ -1,0 +1,79 @@
+// @ts-check
+// CodeMirror, set up for Murphi. The playground imports it on first use.
+
+import * as cm from './vendor/codemirror.js';
+
+const keywords = new Set(`alias array assert assume begin boolean by case clear const cover do else elsif end enum error
+  exists for forall function if invariant isundefined liveness of procedure put record return rule ruleset scalarset
+  startstate switch then to type undefine var while`.split(/\s+/));
+
+/** @param {cm.StringStream} stream @param {{comment: boolean}} state */
+function token(stream, state) {
+  if (state.comment || stream.match('/*')) {
+    state.comment = !stream.match(/^.*?\*\//);
+    if (state.comment) stream.skipToEnd();
+    return 'comment';
+  }
+  if (stream.match(/^--!.*/)) return 'meta';
+  if (stream.match(/^--.*/)) return 'comment';
+  if (stream.match(/^"(?:[^"\\]|\\.)*"?/)) return 'string';
+  if (stream.match(/^(?:\d\w*|true\b|false\b)/i)) return 'number';
+  if (stream.match('==>')) return 'keyword';
+  if (stream.match(/^\w+/)) return keywords.has(stream.current().toLowerCase().replace(/^end(?=.)/, '')) ? 'keyword' : null;
+  stream.next();
+  return null;
+}
+
+const murphi = cm.StreamLanguage.define({ token, startState: () => ({ comment: false }), languageData: { commentTokens: { line: '--' } } });
+
+const colours = cm.HighlightStyle.define([
+  { tag: cm.tags.keyword, color: 'var(--accent)', fontWeight: '600' },
+  { tag: cm.tags.comment, color: 'var(--soft)' },
+  { tag: cm.tags.meta, color: 'var(--purple)' },
+  { tag: cm.tags.string, color: 'var(--green)' },
+  { tag: cm.tags.number, color: 'var(--amber)' },
+]);
+
+const theme = cm.EditorView.theme({
+  '&': { height: '100%', fontSize: '12.5px' },
+  '&.cm-focused': { outline: 'none' },
+  '.cm-scroller': { fontFamily: 'var(--mono)', lineHeight: '1.5' },
+  '.cm-content': { caretColor: 'var(--ink)' },
+  '.cm-gutters, .cm-tooltip': { color: 'var(--soft)', backgroundColor: 'var(--page)', borderColor: 'var(--line)' },
+});
+
+/** @param {HTMLElement} host @param {{onEdit: (text: string) => void, onCheck: () => void}} listeners */
+export function createEditor(host, { onEdit, onCheck }) {
+  // In a shadow root CodeMirror uses constructed style sheets, which the page's
+  // content security policy allows; elsewhere it would add a <style> element.
+  const root = host.attachShadow({ mode: 'open' });
+  const view = new cm.EditorView({
+    root,
+    parent: root,
+    extensions: [
+      murphi, theme, cm.syntaxHighlighting(colours), cm.lineNumbers(), cm.lintGutter(), cm.history(), cm.bracketMatching(), cm.EditorView.lineWrapping,
+      cm.keymap.of([{ key: 'Mod-Enter', run: () => { onCheck(); return true; } }, ...cm.defaultKeymap, ...cm.historyKeymap]),
+      cm.EditorView.contentAttributes.of({ 'aria-label': 'Spec', tabindex: '0' }),
+      cm.EditorView.updateListener.of((update) => {
+        if (update.docChanged && !update.transactions.some((t) => t.isUserEvent('load'))) onEdit(update.state.doc.toString());
+      }),
+    ],
+  });
+  const clamp = (/** @type {number} */ offset) => Math.min(offset, view.state.doc.length);
+  return {
+    /** @param {string} text */
+    load(text) {
+      if (text === view.state.doc.toString()) return;
+      view.dispatch({ changes: { from: 0, to: view.state.doc.length, insert: text }, selection: { anchor: 0 }, userEvent: 'load' });
+      view.scrollDOM.scrollTop = 0;
+    },
+    /** @param {Diagnostic[]} diagnostics */
+    mark: (diagnostics) => view.dispatch(cm.setDiagnostics(view.state, diagnostics.map((d) => ({ ...d, from: clamp(d.from), to: clamp(d.to) })))),
+    /** @param {number} offset */
+    goto(offset) {
+      view.dispatch({ selection: { anchor: clamp(offset) }, scrollIntoView: true });
+      view.focus();
+    },
+    destroy: () => view.destroy(),
+  };
+}

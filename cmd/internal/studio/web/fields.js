@@ -1,0 +1,81 @@
+// @ts-check
+// Form fields for the parameters, durations and faults of a protocol.
+
+import { createContext, html, useContext, useLayoutEffect, useRef, useState } from './vendor/preact.js';
+import { Choice, onValue, sentence } from './parts.js';
+import { enabledFaults, problemOf } from './state.js';
+import { durationOf, secondsOf, spaced, withUnit } from './time.js';
+
+/** Counts the fields that hold invalid text, so that a tab can mark its results stale. */
+export const InvalidFields = createContext((/** @type {(count: number) => number} */ _update) => {});
+
+/** The engine's error about one of the flags. @param {(EngineError | undefined)[]} errors @param {string[]} flags */
+export const errorAt = (errors, ...flags) => errors.find((e) => flags.some((flag) => e?.field?.endsWith('.' + flag)));
+
+/** @typedef {{id: string, value: string, onChange: (value: string) => void, error?: Error}} FieldProps */
+
+/** A text box that keeps what is typed and passes on valid values. @param {FieldProps & {param: Partial<Param>, label?: string}} props */
+function TextBox({ id, param, label, value, onChange, error }) {
+  const [text, setText] = useState(value);
+  const parse = (/** @type {string} */ typed) => (param.kind === 'time' ? withUnit(typed) : typed.trim());
+  useLayoutEffect(() => setText((typed) => (parse(typed) === value ? typed : value)), [value]);
+  const problem = text === value ? '' : problemOf(param, parse(text));
+  const count = useContext(InvalidFields);
+  useLayoutEffect(() => {
+    if (!problem) return undefined;
+    count((n) => n + 1);
+    return () => count((n) => n - 1);
+  }, [problem]);
+  const type = (/** @type {string} */ typed) => {
+    setText(typed);
+    if (!problemOf(param, parse(typed))) onChange(parse(typed));
+  };
+  const note = problem ? `Enter ${problem}.` : error?.message;
+  return html`<input type="text" id=${id} aria-label=${label} value=${text} spellcheck=${false} autocomplete="off" aria-invalid=${Boolean(note)}
+      aria-describedby=${note && `${id}-error`} onInput=${onValue(type)} onBlur=${() => problem || setText(value)} />
+    ${note && html`<p class="error" role="alert" id="${id}-error">${note}</p>`}`;
+}
+
+/** A slider with the exact value beside it. It reaches at least `reach` seconds. @param {FieldProps & {label: string, reach?: number}} props */
+export function Duration({ id, label, reach = 0, ...field }) {
+  const seconds = secondsOf(field.value) || 0;
+  // The scale never shrinks: that would move the thumb under the pointer.
+  const max = useRef(30);
+  max.current = Math.max(max.current, 30 * Math.ceil(Math.max(seconds, reach || 0) / 30));
+  return html`<div class="field"><label for=${id}>${label}</label>
+    <${TextBox} id="${id}-text" label="${label}, exact value" param=${{ kind: 'time' }} ...${field} />
+    <input id=${id} type="range" min="0" max=${max.current} step="0.5" value=${seconds} aria-valuetext=${spaced(field.value)}
+      onInput=${onValue((v) => field.onChange(durationOf(Number(v))))} />
+  </div>`;
+}
+
+/** @param {FieldProps & {param: Param}} props */
+export function Field(props) {
+  const { param, value, onChange } = props;
+  const id = 'p-' + param.flag;
+  return html`<div class="field"><label for=${id}>${param.flag}</label>
+    ${param.values
+      ? html`<select id=${id} value=${value} onChange=${onValue(onChange)}>${param.values.map((v) => html`<option value=${v}>${v}</option>`)}</select>`
+      : html`<${TextBox} ...${props} id=${id} />`}
+    <p class="hint">${sentence(param.help)}</p>
+  </div>`;
+}
+
+/** @param {TabProps & {protocol: Protocol}} props */
+export function Faults({ state, protocol, onState }) {
+  const enabled = enabledFaults(state, protocol);
+  const toggle = (/** @type {string} */ kind) => {
+    if (!enabled.delete(kind)) enabled.set(kind, kind);
+    onState({ ...state, faults: [...enabled.values()].join(',') || 'none', step: null }, true);
+  };
+  return protocol.faults.length > 0 && html`<fieldset class="faults"><legend>Faults that the checker injects</legend>
+    ${protocol.faults.map(({ kind, help }) => html`<label class="check" key=${kind} title=${help}>
+      <input type="checkbox" name=${kind} checked=${enabled.has(kind)} onChange=${() => toggle(kind)} />${enabled.get(kind) ?? kind}</label>`)}
+  </fieldset>`;
+}
+
+/** @param {TabProps & {protocol: Protocol}} props */
+export function Timing({ state, protocol, onState }) {
+  return (protocol.durations.length > 0 || state.timing === 'bounded') && html`<${Choice} legend="Check with" name="timing" value=${state.timing}
+    options=${[['bounded', 'These durations'], ['any', 'Any timing']]} onPick=${(/** @type {string} */ timing) => onState({ ...state, timing, step: null }, true)} />`;
+}
