@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/out/internal/scene"
 )
 
@@ -72,5 +73,27 @@ belief at 1: . after 8 until 11, ended false
 `
 	if got != want {
 		t.Errorf("scene:\n%s\nwant:\n%s", got, want)
+	}
+}
+
+func TestExpiryIsNoMessage(t *testing.T) {
+	r := unsafe()
+	tr := r.Violation().Trace
+	tr.Steps[3].Line = "S1"
+	tr.Flows = []checker.Flow{{From: 1, To: 4, Paths: []string{"owner"}, Taken: true}, {From: 4, To: 5, Paths: []string{"owner"}, Taken: true}}
+	if got := scene.New(r, r.Violation()).Messages; got != nil {
+		t.Errorf("messages %+v", got)
+	}
+}
+
+// A late write carries the token it was sent with, not the client's current one.
+func TestLateWriteKeepsItsToken(t *testing.T) {
+	s := newScript("owner", "c1", "at[c1].token", "1", "sent", "0")
+	s.step(by("c1", "Send", "W1", ""), "sent", "1")
+	s.step(by("c1", "Acquire", "C1", ""), "at[c1].token", "2")
+	s.step(by("c1", "Deliver", "D1", ""), "sent", "0")
+	s.trace.Flows = []checker.Flow{{From: 1, To: 3, Paths: []string{"sent"}, Taken: true}}
+	if got := scene.New(unsafe(), &checker.PropertyResult{Trace: &s.trace}).Steps[2].Token; got != "1" {
+		t.Errorf("token %s, want 1", got)
 	}
 }

@@ -9,13 +9,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 )
 
-// TestGolden compares whole answers about the library's own protocols, from
-// the spec to the last byte, with testdata/golden. What README.md shows of
-// `check ttl` is not repeated here.
+// TestGolden compares whole results of library protocols with testdata/golden.
 func TestGolden(t *testing.T) {
 	for _, c := range []struct{ file, command string }{
-		{"ttl.json", "check ttl --format json"},
-		{"ttl.dot", "graph ttl --what trace"},
 		{"ttl-fencing.txt", "check ttl-fencing"},
 		{"ttl-incomplete.txt", "check ttl --max-states 100"},
 		{"lease.txt", "check lease"},
@@ -24,9 +20,8 @@ func TestGolden(t *testing.T) {
 		{"lease-unguarded-full.txt", "check lease --rounds 1 --guard none --full --stats"},
 		{"lease-unguarded.json", "check lease --rounds 1 --guard none --format json"},
 		{"lease-unguarded.dot", "graph lease --rounds 1 --guard none --what trace"},
-		{"ttl.mmd", "check ttl --format mermaid"},
-		{"ttl.shiviz.log", "check ttl --format shiviz"},
-		{"ttl.md", "check ttl --format md"},
+		{"ttl-brief.txt", "check ttl --brief"},
+		{"redlock-lanes.dot", "graph redlock --nodes 3 --faults delay --format dot"},
 		{"redlock.mmd", "check redlock --nodes 3 --faults loss --property no-orphan-key --format mermaid"},
 		{"zkqueue.mmd", "check zkqueue --faults delay --format mermaid"},
 		{"etcd.mmd", "check etcd --faults loss --format mermaid"},
@@ -42,21 +37,56 @@ func TestGolden(t *testing.T) {
 			if got.exit == ExitUsage || got.exit == ExitInternal || got.err != "" {
 				t.Fatalf("exit status %d: %s", got.exit, got.err)
 			}
-			file := filepath.Join("testdata", "golden", c.file)
-			if *update {
-				if err := os.WriteFile(file, []byte(got.out), 0o644); err != nil {
-					t.Fatal(err)
-				}
-				t.Logf("%s rewritten: read the diff", file)
-				return
-			}
-			want, err := os.ReadFile(file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			if diff := cmp.Diff(string(want), got.out); diff != "" {
-				t.Errorf("lockcheck %s differs from %s (-want +got); run the test with -update if that is meant:\n%s", c.command, file, diff)
-			}
+			compareGolden(t, filepath.Join("testdata", "golden", c.file), got.out)
 		})
+	}
+}
+
+// TestFormats compares one result in every registered format with golden files.
+func TestFormats(t *testing.T) {
+	for name, text := range inEveryFormat(t, "ttl") {
+		if name != "html" { // mostly style and script; package out tests its content
+			compareGolden(t, filepath.Join("testdata", "golden", "formats", "ttl."+name), text)
+		}
+	}
+}
+
+// inEveryFormat checks a protocol once and returns its reports by format.
+func inEveryFormat(t *testing.T, protocol string) map[string]string {
+	t.Helper()
+	dir := t.TempDir()
+	args := []string{"check", protocol}
+	for _, name := range namesOf(formats) {
+		args = append(args, "--report", name+"="+filepath.Join(dir, name))
+	}
+	if got := run(t, args...); got.exit != ExitOK && got.exit != ExitUnsafe {
+		t.Fatalf("exit status %d: %s", got.exit, got.err)
+	}
+	texts := map[string]string{}
+	for _, name := range namesOf(formats) {
+		text, err := os.ReadFile(filepath.Join(dir, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		texts[name] = string(text)
+	}
+	return texts
+}
+
+// compareGolden compares text with a file, or rewrites the file under -update.
+func compareGolden(t *testing.T, file, text string) {
+	t.Helper()
+	if *update {
+		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return
+	}
+	want, err := os.ReadFile(file)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if diff := cmp.Diff(string(want), text); diff != "" {
+		t.Errorf("%s differs (-want +got); run the test with -update if that is meant:\n%s", file, diff)
 	}
 }

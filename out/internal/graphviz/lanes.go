@@ -62,7 +62,7 @@ func Lanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	}
 	d := &sequence{Scene: scene.New(r, q), g: dot.NewGraph(dot.Directed), nodes: map[int]dot.Node{}}
 	steps := d.Outline(maxRows)
-	d.cards = len(d.Parties) <= maxCardLanes && len(steps) <= maxCardRows
+	d.cards = len(d.Parties) <= 2 || len(d.Parties) <= maxCardLanes && len(steps) <= maxCardRows
 	d.g.Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.1", "nodesep", "0.12", "pad", "0.3",
 		"bgcolor", "white", "labelloc", "t", "fontname", "Helvetica", "fontcolor", ink)
 
@@ -113,8 +113,9 @@ func box(n dot.Node, label, text, border, fill string) {
 		"fontname", "Helvetica", "fontsize", "13", "fontcolor", text, "color", border, "fillcolor", fill)
 }
 
-// cardColumns returns the width of a card's text, in characters.
-func (d *sequence) cardColumns() int { return min(slideColumns/len(d.Parties), 60) }
+// cardColumns returns the width of a card's text, in characters. A short trace
+// does not need the whole slide.
+func (d *sequence) cardColumns() int { return min(slideColumns/len(d.Parties), 28+6*len(d.Steps)) }
 
 func (d *sequence) addHeadings() {
 	row := d.addRow()
@@ -184,10 +185,7 @@ func (d *sequence) lifeline(lane, after int) lifeline {
 // words describes a step: number, time, caption and token, below a bold line for
 // a fault or the outcome.
 func (d *sequence) words(step *scene.Step, columns int) string {
-	text := scene.Caption(step.Step)
-	if step.Token != "" && !strings.Contains(text, "token") {
-		text += ", token " + step.Token
-	}
+	text := d.Caption(step)
 	if step.Time != "" {
 		text = "at " + step.Time + ": " + text
 	}
@@ -266,6 +264,9 @@ func (d *sequence) title(r *report.Report, q *checker.PropertyResult, shown int)
 		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
 		for _, l := range d.legend {
 			fmt.Fprintf(&b, `<TD ALIGN="RIGHT"><FONT COLOR="%s">&#9632;</FONT></TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">%s</FONT></TD>`, l.colour, l.meaning)
+		}
+		if slices.ContainsFunc(d.Messages, func(m scene.Message) bool { return m.Late || m.Lost }) {
+			b.WriteString(`<TD ALIGN="RIGHT">` + coloured("- - -", amber) + `</TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">delayed or lost</FONT></TD>`)
 		}
 		b.WriteString("</TR></TABLE></TD></TR>")
 	}

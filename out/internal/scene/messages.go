@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 )
 
 // Message is data that one party produces and another consumes.
@@ -20,13 +21,17 @@ type Message struct {
 
 // addMessages turns the trace's data flows between parties into messages. Nodes
 // do not talk to each other, so flows within the service are skipped.
-func (s *Scene) addMessages() {
+func (s *Scene) addMessages(owners report.Owners) {
+	travels := func(path string) bool { return owners.Of(path) != report.Service }
 	for _, f := range s.Trace.Flows {
 		if f.To > len(s.Steps) { // the caller has shortened the trace
 			continue
 		}
 		from, to := &s.Steps[f.From-1], &s.Steps[f.To-1]
 		if !f.Taken || from.Line == "" && from.Fault != "duplicate" {
+			continue
+		}
+		if len(f.Paths) > 0 && !slices.ContainsFunc(f.Paths, travels) { // the steps only share the state of the service
 			continue
 		}
 		m := Message{From: f.From, To: f.To, Source: from.Lane, Target: to.Lane, Cause: from.Cause && to.Cause}

@@ -104,7 +104,7 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	for _, i := range turningPoints(t) {
 		s.Steps[i].Key = true
 	}
-	s.addMessages()
+	s.addMessages(r.Owners)
 	s.addPauses()
 	s.addBeliefs()
 	s.addLeases(r)

@@ -63,12 +63,27 @@ func Narration(s *checker.Step) string {
 	return s.Say
 }
 
-// Caption describes a step in words. Without a narration it falls back on the
-// rule and its first assignments.
-func Caption(s *checker.Step) string {
-	if text := Narration(s); text != "" {
-		return strings.TrimRight(text, ". ")
+// Caption describes a step in words, with its token. Without a narration it
+// falls back on the rule and its first assignments.
+func (s *Scene) Caption(step *Step) string {
+	text := strings.TrimRight(Narration(step.Step), ". ")
+	if text == "" {
+		return assignments(step.Step)
 	}
+	if step.Token != "" && !strings.Contains(text, "token") {
+		text += ", token " + step.Token
+	}
+	if s.Parties[step.Lane].Kind == Node { // one node's step does not show that it completes a quorum
+		for _, c := range s.Belief.Clients {
+			if s.Belief.Holds[step.Index][c] && !s.Belief.Holds[step.Index-1][c] {
+				text += "; " + c + " now owns the lock"
+			}
+		}
+	}
+	return text
+}
+
+func assignments(s *checker.Step) string {
 	const maxChanges = 3
 	text, separator := Call(s), ": "
 	for i, c := range s.Changes {

@@ -74,14 +74,16 @@ func FaultCount(t *checker.Trace) string {
 }
 
 // Outline returns the n most important steps, in order: the last step, then
-// faults, other turning points, and the steps that led to the outcome. Among
-// equals, later steps win.
+// faults, other turning points, a client starting or resuming its work, and the
+// steps that led to the outcome. Among equals, later steps win.
 func (s *Scene) Outline(n int) []*Step {
 	rank := func(step *Step) int {
 		return slices.Index([]bool{
 			step.Index == len(s.Steps),
 			step.Key && step.Fault != "",
 			step.Key,
+			count(s.Belief.Believes[step.Index]) > count(s.Belief.Believes[step.Index-1]),
+			slices.ContainsFunc(s.Pauses, func(p Interval) bool { return p.Ended && p.To == step.Index }),
 			step.Cause && s.serves(step.Lane),
 			step.Cause,
 			!step.Idle,

@@ -215,7 +215,7 @@ func (p *diagram) counterfactual(c *report.Counterfactual, y float64) float64 {
 // altered paints what becomes of the step at index i under the repair.
 func (p *diagram) altered(i int, a *report.Altered, y float64) float64 {
 	was := &p.Steps[i]
-	label, caption := []string{"impossible"}, "impossible: "+a.Reason
+	label, caption := []string{"disabled"}, "impossible: "+a.Reason
 	if a.Step != nil {
 		label, caption = prose.Wrap(scene.WithArgs(a.Step.Rule, a.Step, p.Parties[was.Lane].Name), p.labelRoom(was.Lane)), a.Step.Say
 	}

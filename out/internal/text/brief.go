@@ -19,7 +19,7 @@ const (
 	briefRows      = term.Height - 1 // the next prompt takes one
 	briefParagraph = 3
 	briefDetails   = 7 // reserved for what follows the story
-	shortStory     = 7 // a story has at least this many steps, if the trace does
+	maxStory       = 9 // steps
 )
 
 // moreHint tells the reader of a brief result how to get the long one.
@@ -43,7 +43,7 @@ func (p *printer) briefVerdict(r *report.Report) {
 	for _, text := range r.Caveats {
 		blocks = append(blocks, p.block(essential, func(b *printer) { b.wrap("", text, term.Caution) }))
 	}
-	blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(describe.Product(r.Product)) }))
+	blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(productSentence(r.Product)) }))
 	p.fit(briefRows/2, blocks)
 	if q == nil || len(q.Trace.Steps) == 0 {
 		return
@@ -55,17 +55,18 @@ func (p *printer) briefVerdict(r *report.Report) {
 	p.story(scene.New(r, q), rows)
 }
 
+func productSentence(p *report.Product) string {
+	if p == nil {
+		return ""
+	}
+	return "Checked " + describe.Product(p) + "."
+}
+
 // story writes as many key steps as fit within a total number of rows.
 func (p *printer) story(s *scene.Scene, rows int) {
-	keys := 0
-	for _, step := range s.Steps {
-		if step.Key {
-			keys++
-		}
-	}
 	p.blank()
 	start := len(p.lines)
-	for n := min(max(keys, shortStory), rows); n > 0; n-- {
+	for n := maxStory; n > 0; n-- {
 		p.lines = p.lines[:start]
 		p.storySteps(s, s.Outline(n))
 		if p.rows() <= rows {
@@ -74,14 +75,16 @@ func (p *printer) story(s *scene.Scene, rows int) {
 	}
 }
 
-// storySteps numbers steps as the long result and the pictures do.
 func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
+	if len(steps) < len(s.Steps) {
+		p.styled("The key steps:", term.Bold)
+	}
 	timeWidth := 0
 	for _, step := range steps {
 		timeWidth = max(timeWidth, prose.Columns(step.Time))
 	}
-	for _, step := range steps {
-		prefix, text, style := fmt.Sprintf("%3d. ", step.Index), scene.Caption(step.Step), term.Plain
+	for i, step := range steps {
+		prefix, text, style := fmt.Sprintf("%3d. ", i+1), s.Caption(step), term.Plain
 		if s.Timed() {
 			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
 		}
@@ -114,15 +117,15 @@ func (p *printer) briefDetails(r *report.Report) {
 	case q != nil:
 		add(essential, "Repair", bestRepair(r, q.Name))
 		add(optional, "Also violated", describe.Names(r, checker.Violated))
-		add(important, "Undecided", describe.Undecided(r))
+		add(essential, "Undecided", describe.Undecided(r))
 	default:
-		add(essential, "Holds", briefHolds(r))
+		add(essential, "Holds", briefHolds(r)...)
 		add(essential, "Undecided", describe.Undecided(r))
 		add(essential, "Skipped", briefSkipped(r))
 		add(important, "Checked for", briefParams(&r.Config))
-		add(essential, "Faults", describe.Faults(&r.Config))
+		add(essential, "Faults", briefFaults(r.Config))
 		add(important, "Warning", describe.ImpossibleFaults(r))
-		add(optional, "Timing", describe.Timing(&r.Config))
+		add(important, "Timing", describe.Timing(&r.Config))
 	}
 	if b := r.Bounded; b != nil {
 		add(essential, "Timing", "UNSAFE for any timing; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
@@ -141,37 +144,44 @@ func (p *printer) briefDetails(r *report.Report) {
 // bestRepair describes the most useful change of the protocol. Switching the
 // faults off is not one.
 func bestRepair(r *report.Report, property string) string {
-	texts := map[describe.Stops]string{}
+	var partial, fallback string
 	for _, m := range r.Remedies {
-		if m.Params == nil {
-			continue
-		}
-		stops, text := describe.Remedy(m, property)
-		if m.Verdict == checker.Safe {
+		switch stops, text := describe.Remedy(m, property); {
+		case m.Params == nil:
+		case m.Verdict == checker.Safe:
 			return text
+		case stops == describe.StopsIt:
+			partial = cmp.Or(partial, text)
+		default:
+			fallback = "none found by a quick search; `lockcheck explain` tries harder"
 		}
-		texts[stops] = cmp.Or(texts[stops], text)
 	}
-	if len(texts) == 0 {
-		return ""
-	}
-	return cmp.Or(texts[describe.StopsIt], texts[describe.StopsPerhaps], "no single change helps; `lockcheck explain` tries combinations")
+	return cmp.Or(partial, fallback)
 }
 
-// briefHolds names the properties that hold, and spells out the most severe one.
-func briefHolds(r *report.Report) string {
-	names := describe.Names(r, checker.Holds)
-	if names == "" {
-		return ""
-	}
-	first := r.Result.Properties[0]
-	if says := describe.Meaning(r, first); says != "" && first.Decision == checker.Holds {
-		long := first.Name + " (" + says + ")" + strings.TrimPrefix(names, first.Name)
-		if len(prose.Wrap(long, term.Width-labelWidth)) <= briefParagraph {
-			return long
+// briefHolds spells out the first property that holds, and names the others.
+func briefHolds(r *report.Report) []string {
+	var first string
+	var others []string
+	for _, q := range r.Result.Properties {
+		switch says := describe.Meaning(r, q); {
+		case q.Decision != checker.Holds:
+		case first == "" && says != "":
+			first = q.Name + ": " + says
+		default:
+			others = append(others, q.Name)
 		}
 	}
-	return names
+	return []string{first, strings.Join(others, ", ")}
+}
+
+// briefFaults counts the disabled faults instead of listing them.
+func briefFaults(c report.Config) string {
+	const maxListed = 3
+	if len(c.FaultsOff) > maxListed {
+		c.FaultsOff = []string{prose.Plural(len(c.FaultsOff), "other kind")}
+	}
+	return describe.Faults(&c)
 }
 
 func briefSkipped(r *report.Report) string {
@@ -209,6 +219,8 @@ func (p *printer) next(r *report.Report) {
 	case res.Verdict == checker.Incomplete && res.Limit != nil:
 		p.field("Next", limitHints[res.Limit.Kind])
 	case r.Command == "":
+	case r.Vacuous != "":
+		p.field("Next", "allow more clients, faults or time, so that the race is possible")
 	case res.Verdict == checker.Unsafe:
 		p.command("Next", drawCommand(r))
 	case len(r.Config.FaultsOff) > 0 && r.Config.Timing != "bounded" && !strings.Contains(r.Command, " --faults"):

@@ -17,12 +17,15 @@ import (
 
 // Explanation writes the verdict, the minimal fault sets and the repairs.
 func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error {
-	opt.Brief = false
 	p, r := newPrinter(opt), e.Report
 	p.claim(r)
 	p.paragraphs(faultSetsSentence(e.Sets))
 	if e.Repairs != nil {
 		p.paragraphs(repairsSentence(e.Repairs))
+	}
+	if p.opt.Brief {
+		p.briefExplanation(e)
+		return p.flush(w)
 	}
 	p.sets(e.Sets)
 	if len(e.Sets.Minimal) > 0 && r.Result.Verdict == checker.Safe {
@@ -37,6 +40,29 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 	p.blank()
 	p.facts(describe.Request(r).With("Assumes", r.Assumptions...).With("Note", slices.Concat(r.Caveats, r.Notes)...))
 	return p.flush(w)
+}
+
+// briefExplanation lists the fault sets and repairs without their traces.
+func (p *printer) briefExplanation(e *report.Explanation) {
+	var sets []string
+	for _, s := range e.Sets.Minimal {
+		sets = append(sets, budgetFlags(e.Sets, s.Budgets))
+	}
+	p.blank()
+	blocks := []block{p.block(essential, func(b *printer) { b.field("Fault sets", strings.Join(sets, "; ")) })}
+	if r := e.Repairs; r != nil {
+		for _, s := range r.Sets {
+			var titles []string
+			for _, i := range s.Changes {
+				titles = append(titles, r.Changes[i].Title)
+			}
+			blocks = append(blocks, p.block(important, func(b *printer) { b.field("Repair", s.Flags+": "+strings.Join(titles, "; ")) }))
+		}
+	}
+	p.fit(briefRows, append(blocks, p.block(essential, func(b *printer) {
+		b.field("Note", e.Report.Caveats...)
+		b.field("More", moreHint)
+	})))
 }
 
 func faultSetsSentence(f *report.FaultSets) string {

@@ -80,9 +80,20 @@ func (p *printer) facts(facts describe.Facts) {
 	}
 }
 
-// command writes a command line without wrapping it, so that it can be copied.
+// command writes a command line so that it can be copied: on one line, or in a
+// brief result with shell continuations before flags.
 func (p *printer) command(label, command string) {
-	p.line(term.Paint(label, term.Bold, p.opt.Colour) + prose.Pad("", labelWidth-len(label)) + command)
+	const continuation = ` \`
+	prefix := term.Paint(label, term.Bold, p.opt.Colour) + prose.Pad("", labelWidth-len(label))
+	for room := term.Width - labelWidth; p.opt.Brief && len(command) > room; {
+		i := strings.LastIndex(command[:room], " -")
+		if i < 0 || strings.ContainsAny(command[:i], `'"`) {
+			break
+		}
+		p.line(prefix + command[:i] + continuation)
+		prefix, command = prose.Pad("", labelWidth), command[i+1:]
+	}
+	p.line(prefix + command)
 	p.overflow += (labelWidth + prose.Columns(command) - 1) / term.Width
 }
 

@@ -1,0 +1,57 @@
+package cli
+
+import (
+	"bytes"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/specs"
+)
+
+// onTerminal returns what a command prints if stdout is a terminal.
+func onTerminal(t *testing.T, command string) string {
+	t.Helper()
+	var stdout, stderr bytes.Buffer
+	env := testEnv(&stdout, &stderr)
+	env.OutTerminal = true
+	if exit := Main(strings.Fields(command+" --color never"), env); exit == ExitUsage || exit == ExitInternal {
+		t.Fatalf("%s: exit status %d: %s", command, exit, &stderr)
+	}
+	return stdout.String()
+}
+
+func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
+	const check = "check lease --rounds 1 --guard none "
+	for terminal, piped := range map[string]string{"": "--brief", "--brief=false": "", "--full": "--full"} {
+		got, want := onTerminal(t, check+terminal), run(t, strings.Fields(check+piped)...).out
+		if got != want || strings.Contains(got, "Why false:") != (terminal != "") {
+			t.Errorf("%q on a terminal:\n%s\n%q in a pipe:\n%s", terminal, got, piped, want)
+		}
+	}
+}
+
+// With -tags exhaustive this covers every protocol and product.
+func TestBriefFitsTheScreen(t *testing.T) {
+	targets := []string{
+		"ttl", "ttl-fencing", "ttl --clients 1", "ttl --max-states 100", "zkqueue-orphan",
+		"ttl --timing bounded --faults pause=1 --max-pause 40s",
+	}
+	if everything {
+		entries, err := specs.Entries()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, e := range entries {
+			targets = append(targets, e.Name, e.Name+" --max-states 1")
+		}
+	}
+	tooWide, variable := regexp.MustCompile(`.{81}`), regexp.MustCompile(`\w\[\w+\]| = | -> `)
+	for _, target := range targets {
+		got := onTerminal(t, "check "+target)
+		complete := strings.Contains(got, "\nNext ") && !strings.Contains(got, "...\n")
+		if strings.Count(got, "\n") > 23 || tooWide.MatchString(got) || variable.MatchString(got) || !complete {
+			t.Errorf("check %s is too large, is cut short or shows variables:\n%s", target, got)
+		}
+	}
+}
