@@ -1,26 +1,33 @@
-// Package specs is the protocol library: one Murphi file per protocol, shared
-// parts in part, and catalog.yaml, which gives names to protocols with chosen
-// parameters. The catalogue never says what a protocol does; that stands in
-// the specs alone. properties.yaml has words for what they promise, and
-// expected.yaml the answers that tests want.
+// Package specs is the embedded protocol library.
 //
-// # From paper to spec
+//	NAME.murphi           a spec: what the protocol does
+//	part/                 pieces that specs include
+//	catalog/NN-NAME.yaml  its named protocols and products (see [Entry]), in the order of NN
+//	expected/NAME.yaml    the results that tests expect (see [Expect])
 //
-// A spec begins with a comment in four parts: the protocol as pseudo-code with
-// labelled lines, the assumptions, what is left out, and the source. Then come
-// parameters, types, variables (the comment of each begins with whose
-// knowledge it is: service, client, storage, network or fault), small
-// functions that carry the ideas, the start state, the protocol's rules in the
-// order of the pseudo-code, the environment's rules, covers and properties.
+// Adding a protocol takes one file of each kind but the parts, and no Go.
 //
-// What the values of a parameter mean stands once, in the head comment of the
-// file that they belong to: an indented line for each, the value and its
-// words. `lockcheck show` takes them from there.
+// # Writing a spec
 //
-// One rule is one thing that a real system does atomically. A read and a write
-// in one rule is the classic mistake; so is a service that tells a client of
-// the end of its lease.
+// A spec starts with a comment that gives the protocol as labelled pseudo-code.
+// An indented line with a parameter value, two spaces and a description explains
+// that value. `lockcheck show` prints both. Then come the parameters, the state,
+// the protocol's rules, the faults and the properties.
 //
-// Properties speak of the numbers that history gives to grants, never of the
+// A rule is one thing that the real system does atomically. The classic errors
+// are a read and a write in one rule, and a service that tells a client when its
+// lease expires. Properties use the history's grant numbers, never the
 // protocol's own tokens.
+//
+// # Expected results
+//
+// Each protocol has a row for its default faults, for none, and for each fault
+// kind alone. Write the verdict and the violated properties first, one row per
+// line. Then
+//
+//	go test ./cmd/internal/cli -run 'TestCatalogue$/^NAME' -update
+//
+// fills in the counts and the covers that were not reached; large rows need
+// -tags exhaustive. Read the diff: a cover that is missed for no reason is a hole
+// in the model.
 package specs

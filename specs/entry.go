@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 )
 
 // Entry is something that can be checked by name. A protocol is a spec with
@@ -89,16 +90,21 @@ type Value struct {
 	Source      string // empty if none is cited
 }
 
-// Values returns the entry's durations and then its parameters, each sorted by
-// flag.
+// Values returns the entry's plain durations, the durations derived from them,
+// and its parameters, each sorted by flag.
 func (e Entry) Values() []Value {
-	var values []Value
+	var plain, rest []Value
 	for _, set := range []map[string]string{e.Durations, e.Params} {
 		for _, flag := range slices.Sorted(maps.Keys(set)) {
-			values = append(values, Value{flag, set[flag], e.Sources[flag]})
+			v := Value{flag, set[flag], e.Sources[flag]}
+			if _, err := time.ParseDuration(e.Durations[flag]); err == nil {
+				plain = append(plain, v)
+			} else {
+				rest = append(rest, v)
+			}
 		}
 	}
-	return values
+	return append(plain, rest...)
 }
 
 // inherit completes a product from its protocol. Sources are not inherited:

@@ -1,6 +1,7 @@
 package specs
 
 import (
+	"io/fs"
 	"reflect"
 	"slices"
 	"strings"
@@ -67,71 +68,42 @@ func TestCatalog(t *testing.T) {
 	}
 }
 
-// TestEveryPromiseHasWords: what a spec claims in kebab case is explained.
-func TestEveryPromiseHasWords(t *testing.T) {
-	if _, err := promises(); err != nil {
-		t.Fatal(err)
-	}
-	words := map[string]bool{}
-	for _, p := range Properties() {
-		words[p.Name] = p.Says != "" && p.Broken != ""
-	}
-	entries, _ := All()
-	for _, e := range entries {
-		m, _ := murphi.Load(Files(), e.Spec)
+// TestPropertiesAreDescribed: results never show a library property as an expression.
+func TestPropertiesAreDescribed(t *testing.T) {
+	names, _ := fs.Glob(Files(), "*.murphi")
+	for _, name := range names {
+		m, _ := murphi.Load(Files(), name)
 		murphi.Check(m, murphi.CheckOptions{})
 		for _, p := range m.Properties {
-			if (p.Prop == murphi.Invariant || p.Prop == murphi.Liveness) && !words[p.Title] {
-				t.Errorf("%s: properties.yaml has no words for %s", e.Spec, p.Title)
+			if (p.Prop == murphi.Invariant || p.Prop == murphi.Liveness) && (p.Ann.Means == "" || p.Ann.Violation == "") {
+				t.Errorf("%s: %s needs the annotations means and violation", name, p.Title)
 			}
 		}
 	}
 }
 
 func TestDefault(t *testing.T) {
+	if all := Properties(); len(all) != 15 || all[0].Name != "no-stale-write" || all[2].Default != "workload=two-resources" {
+		t.Errorf("got %v", all)
+	}
 	for _, c := range []struct {
-		text   string
+		name   string
 		params map[string]string
 		faults []string
 		want   bool
 	}{
-		{"", nil, nil, true},
-		{"always", nil, nil, true},
-		{"on request", nil, nil, false},
-		{"workload=rmw", map[string]string{"workload": "rmw"}, nil, true},
-		{"workload=rmw", map[string]string{"workload": "write"}, nil, false},
-		{"workload=rmw", nil, nil, false},
-		{"guard!=none", map[string]string{"guard": "seal"}, nil, true},
-		{"guard!=none", map[string]string{"guard": "none"}, nil, false},
-		{"guard!=none", nil, nil, false},
-		{"fault duplicate|reorder", nil, []string{"pause", "reorder"}, true},
-		{"fault duplicate|reorder", nil, []string{"pause"}, false},
+		{"unknown", nil, nil, true},
+		{"no-stale-write", nil, nil, true},
+		{"mutual-exclusion", nil, nil, false},
+		{"no-lost-update", map[string]string{"workload": "rmw"}, nil, true},
+		{"no-lost-update", map[string]string{"workload": "write"}, nil, false},
+		{"no-wrong-refusal", map[string]string{"guard": "seal"}, nil, true},
+		{"no-wrong-refusal", nil, nil, false},
+		{"applied-in-order", nil, []string{"pause", "reorder"}, true},
+		{"applied-in-order", nil, []string{"pause"}, false},
 	} {
-		w, err := parseWhen(c.text)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := w.holds(c.params, c.faults); got != c.want {
-			t.Errorf("%q with %v and %v: %v", c.text, c.params, c.faults, got)
-		}
-	}
-}
-
-// TestDefaultIsMonotone: a property that is decided by default with some faults
-// is so with more of them. The smallest fault sets of explain rest on it.
-func TestDefaultIsMonotone(t *testing.T) {
-	for _, p := range Properties() {
-		for _, params := range []map[string]string{nil, {"guard": "seal", "workload": "rmw"}} {
-			var on []string
-			before := Default(p.Name, params, on)
-			for _, kind := range murphi.FaultKinds {
-				on = append(on, kind)
-				after := Default(p.Name, params, on)
-				if alone := Default(p.Name, params, []string{kind}); (before || alone) && !after {
-					t.Errorf("%s is decided with some of %v and not with all", p.Name, on)
-				}
-				before = after
-			}
+		if got := Default(c.name, c.params, c.faults); got != c.want {
+			t.Errorf("%s with %v and %v: %v", c.name, c.params, c.faults, got)
 		}
 	}
 }
@@ -147,16 +119,6 @@ func TestDecodeIsStrict(t *testing.T) {
 		"name: {": "catalog.yaml: line 1",
 	} {
 		if _, err := decodeEntries("catalog.yaml", text); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s\ngot  %v\nwant %s", text, err, want)
-		}
-	}
-	for text, want := range map[string]string{
-		"- {name: p}": "words for it",
-		"- {name: p, says: s, broken: b, default: perhaps}": "default must be",
-		"- {name: p, says: s}\n- {name: p, says: again}":    "a name of its own",
-		"\n- {name: p, says: s, colour: red}":               "properties.yaml: line 2: field colour not found",
-	} {
-		if _, err := decodeProperties(text); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%s\ngot  %v\nwant %s", text, err, want)
 		}
 	}

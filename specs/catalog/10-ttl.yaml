@@ -212,3 +212,129 @@ faults: loss
 verdict: unsafe
 repairs:
   - {params: {acquire-error: fails}, title: an acquire error counts as failure}
+---
+name: redis
+aliases: [valkey]
+base: ttl
+title: SET NX PX with compare-and-delete
+notes: [Redis has no default TTL.]
+verdict: unsafe
+---
+name: redisson
+base: ttl-watchdog
+title: Redisson RLock (Java)
+durations: {ttl: 30s, renew: ttl/3}
+sources:
+  ttl: redisson/redisson config/Config.java
+  renew: redisson/redisson RedissonBaseLock.java
+  renewal: redisson/redisson RedissonBaseLock.java
+notes:
+  - "A lock acquired with a lease time is not renewed: --renewal off."
+  - "An error ends the watchdog without telling the holder: --faults renewal-stops."
+  - "The owner is a thread, so an unlock that times out and arrives late can free that thread's next lock: --release compare-client."
+verdict: unsafe
+---
+name: redisson-fenced
+base: ttl-fencing
+title: Redisson RFencedLock, token checked
+params: {renewal: checked}
+durations: {ttl: 30s, renew: ttl/3}
+sources:
+  ttl: redisson/redisson config/Config.java
+  renew: redisson/redisson RedissonBaseLock.java
+  renewal: redisson/redisson RedissonFencedLock.java
+  guard: redisson/redisson RedissonFencedLock.java
+notes:
+  - "getToken() returns the current token, which may be another holder's: --shows present-token."
+  - "The owner is a thread, so an unlock that times out and arrives late can free that thread's next lock: --release compare-client."
+verdict: safe
+assumes: {that: "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"}
+---
+name: bullmq
+base: ttl-watchdog
+title: BullMQ job lock (Node.js)
+durations: {ttl: 30s, renew: ttl/2}
+sources:
+  ttl: taskforcesh/bullmq src/classes/worker.ts
+  renew: taskforcesh/bullmq src/classes/worker.ts
+  renewal: taskforcesh/bullmq src/classes/worker.ts
+verdict: unsafe
+---
+name: shedlock-redis
+base: ttl
+title: ShedLock's Redis provider (Java)
+params: {release: blind}
+sources:
+  release: lukas-krecan/ShedLock InternalRedisLockProvider.java
+notes:
+  - "--ttl is lockAtMostFor. With safeUpdate, use --release compare."
+verdict: unsafe
+repairs:
+  - {params: {release: compare, guard: reject-lower}, title: "safeUpdate is on, and storage rejects stale fencing tokens"}
+  - {params: {release: compare}, title: safeUpdate is on}
+---
+name: spring-redis
+base: ttl
+title: Spring RedisLockRegistry (Java)
+durations: {ttl: 60s}
+sources:
+  ttl: spring-projects/spring-integration RedisLockRegistry.java
+notes:
+  - "Locks are renewed only with a renewal task scheduler: --renewal checked."
+  - "The owner is a registry, so an unlock that arrives late can free that registry's next lock: --release compare-client."
+verdict: unsafe
+---
+name: redis-py
+base: ttl
+title: redis-py Lock with a timeout (Python)
+params: {release: compare}
+sources:
+  release: redis/redis-py redis/lock.py
+notes: ["--ttl is the timeout argument. Without one, the lock never expires."]
+verdict: unsafe
+---
+name: redislock
+base: ttl
+title: bsm/redislock (Go)
+params: {release: compare}
+sources:
+  release: bsm/redislock redislock.go
+notes: [The caller chooses the TTL.]
+verdict: unsafe
+---
+name: redis-semaphore
+base: ttl-watchdog
+title: redis-semaphore Mutex (Node.js)
+durations: {ttl: 10s, renew: 4*ttl/5}
+sources:
+  ttl: swarthy/redis-semaphore src/misc.ts
+  renew: swarthy/redis-semaphore src/Lock.ts
+  renewal: swarthy/redis-semaphore src/Lock.ts
+verdict: unsafe
+---
+name: laravel
+base: ttl
+title: Laravel Cache::lock on Redis (PHP)
+params: {release: compare}
+sources:
+  release: laravel/framework src/Illuminate/Cache/RedisLock.php
+notes: ["The caller chooses the TTL. forceRelease() is --release blind."]
+verdict: unsafe
+---
+name: symfony
+base: ttl
+title: Symfony Lock on Redis (PHP)
+durations: {ttl: 300s}
+sources:
+  ttl: symfony/symfony src/Symfony/Component/Lock/LockFactory.php
+verdict: unsafe
+---
+name: python-etcd3
+base: ttl
+backend: etcd
+title: python-etcd3 Lock (one key, no renewal)
+durations: {ttl: 60s}
+sources:
+  ttl: kragniz/python-etcd3 etcd3/locks.py
+notes: ["The restart and failover faults lose the key, which etcd does not."]
+verdict: unsafe

@@ -101,8 +101,14 @@ title: Consul session lock without fencing
 family: single service
 backend: Consul
 products: ["Consul sessions and locks", "Vault on Consul"]
+notes: ["The server expires a session after twice its TTL (agent/consul/session_ttl.go) but promises only the TTL, which the model uses. To rely on the factor, use --lease 30s --renew 7.5s."]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages}
-durations: {lease: 15s, renew: 7.5s, locked: 15s}
+durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+sources:
+  lease: hashicorp/consul api/lock.go
+  renew: hashicorp/consul api/session.go
+  locked: hashicorp/consul agent/session_endpoint.go
+omit: [own-lease, grace]
 verdict: unsafe
 repairs:
   - {params: {guard: in-store}, title: each write checks the lock in the same transaction}
@@ -116,7 +122,12 @@ family: single service
 backend: Consul
 products: ["Vault on Consul, repaired"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, guard: in-store}
-durations: {lease: 15s, renew: 7.5s, locked: 15s}
+durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+sources:
+  lease: hashicorp/consul api/lock.go
+  renew: hashicorp/consul api/session.go
+  locked: hashicorp/consul agent/session_endpoint.go
+omit: [own-lease, grace]
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
 repairs:
@@ -131,7 +142,12 @@ family: single service
 backend: Consul
 products: ["Consul, behaviour delete"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, guard: reject-lower, token: lock-index}
-durations: {lease: 15s, renew: 7.5s, locked: 15s}
+durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+sources:
+  lease: hashicorp/consul api/lock.go
+  renew: hashicorp/consul api/session.go
+  locked: hashicorp/consul agent/session_endpoint.go
+omit: [own-lease, grace]
 faults: pause
 verdict: unsafe
 repairs:

@@ -132,3 +132,37 @@ properties: [no-stale-write, grant-exclusion, no-false-start, no-wrong-release, 
 verdict: unsafe
 repairs:
   - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
+---
+name: redsync
+base: redlock
+title: redsync Mutex (Go)
+durations: {ttl: 8s, margin: ttl/100, max-wait: ttl/20, max-hold: ttl/2}
+sources:
+  ttl: go-redsync/redsync redsync.go
+  margin: go-redsync/redsync mutex.go
+  max-wait: go-redsync/redsync redsync.go
+verdict: unsafe
+---
+name: node-redlock
+base: redlock-no-release
+title: node-redlock acquire() (Node.js)
+params: {check: none}
+durations: {ttl: 8s, max-hold: ttl/2}
+sources:
+  partial: mike-marcacci/node-redlock src/index.ts
+  check: mike-marcacci/node-redlock src/index.ts
+notes:
+  - The caller chooses the TTL. Keys are released only after the last retry.
+  - "acquire() returns the expiration without checking it. If your code does, use --check final."
+faults: "pause,delay,crash"
+verdict: unsafe
+---
+name: redlock-rb
+base: redlock
+title: redlock-rb (Ruby)
+durations: {ttl: 8s, margin: ttl/100 + 2ms, max-wait: 500ms, max-hold: ttl/2}
+sources:
+  margin: leandromoreira/redlock-rb lib/redlock/client.rb
+  max-wait: leandromoreira/redlock-rb lib/redlock/client.rb
+notes: ["The caller chooses the TTL. Nodes are tried in turn with a timeout of 100 ms each, so five take up to 500 ms."]
+verdict: unsafe

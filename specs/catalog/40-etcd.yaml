@@ -4,7 +4,9 @@ title: etcd mutex without fencing
 family: queue
 backend: etcd
 products: ["etcd client v3 concurrency.Mutex"]
+notes: ["The Go client sends a keep-alive up to 500 ms late. The product etcd-go includes that."]
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 verdict: unsafe
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
@@ -22,6 +24,7 @@ backend: etcd
 products: ["etcd client v3 with a store that keeps the highest revision"]
 params: {guard: reject-lower}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 verdict: safe
 assumes: {that: storage checks the token atomically with every write}
 repairs:
@@ -44,6 +47,7 @@ backend: etcd
 products: ["etcd client v3 concurrency.Mutex.IsOwner"]
 params: {guard: in-store}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
 repairs:
@@ -66,6 +70,7 @@ backend: etcd
 products: ["etcd client v3, every 3.4 release"]
 params: {recheck: "no", hits: waiters}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 verdict: unsafe
 repairs:
   - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
@@ -78,6 +83,7 @@ backend: etcd
 products: ["etcd client v3 from 3.5.0"]
 params: {hits: waiters}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 verdict: safe
 assumes: {that: faults hit only waiting clients}
 repairs:
@@ -95,6 +101,7 @@ backend: etcd
 products: ["etcd servers without a check of leadership"]
 params: {leader-check: never}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: stale-leader
 verdict: unsafe
 repairs:
@@ -108,6 +115,7 @@ backend: etcd
 products: ["etcd client v3, one Session for several workers"]
 params: {session: shared-by-all}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: none
 properties: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion]
 verdict: unsafe
@@ -123,6 +131,7 @@ backend: etcd
 products: ["etcd client v3, one Session for each process"]
 params: {session: kept, guard: token-sequence}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: delay
 verdict: unsafe
 repairs:
@@ -137,6 +146,7 @@ backend: etcd
 products: ["etcd client v3, Mutex.Header and Mutex.Key"]
 params: {token: mixed, guard: reject-lower}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: none
 verdict: unsafe
 repairs:
@@ -151,7 +161,30 @@ backend: etcd
 products: ["etcd client v3, a Session that outlives its worker"]
 params: {exit: leaves, guard: reject-lower}
 durations: {ttl: 60s}
+sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: none
 verdict: unsafe
 repairs:
   - {params: {exit: closes}, title: an exiting client closes its session}
+---
+name: etcd-go
+aliases: [clientv3]
+base: etcd
+title: concurrency.Mutex from 3.5.0 (Go)
+durations: {renew: ttl/3, poll: 500ms}
+sources:
+  ttl: etcd-io/etcd client/v3/concurrency/session.go
+  renew: etcd-io/etcd client/v3/lease.go
+  poll: etcd-io/etcd client/v3/lease.go
+notes: ["No 3.4 release rechecks its key after waiting: --recheck no."]
+verdict: unsafe
+---
+name: etcdctl
+base: etcd
+title: etcdctl lock
+durations: {ttl: 10s, renew: ttl/3, poll: 500ms}
+sources:
+  ttl: etcd-io/etcd etcdctl/ctlv3/command/lock_command.go
+  renew: etcd-io/etcd client/v3/lease.go
+  poll: etcd-io/etcd client/v3/lease.go
+verdict: unsafe

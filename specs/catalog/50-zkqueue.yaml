@@ -169,3 +169,33 @@ faults: partition=1
 verdict: unsafe
 repairs:
   - {params: {lost: timer}, title: the client checks which session owns the znode}
+---
+name: zookeeper
+aliases: [zk]
+base: zkqueue
+title: ZooKeeper's lock recipe
+sources:
+  session-timeout: apache/zookeeper ZooKeeperServer.java
+notes: ["The client chooses the session timeout. The server allows at most 20 ticks: 40 s with the sample configuration, 60 s without."]
+verdict: unsafe
+---
+name: curator
+base: zkqueue
+title: Curator InterProcessMutex (Java)
+durations: {session-timeout: 40s, renew: 10s}
+sources:
+  session-timeout: apache/zookeeper ZooKeeperServer.java
+  renew: apache/zookeeper ClientCnxn.java
+notes:
+  - "Curator requests a 60 s session (CuratorFrameworkFactory.java). A server with the sample configuration grants 40 s; without it, use --session-timeout 60s."
+  - "The Java client pings after 10 s at most. For a session below 30 s, use --renew session-timeout/3."
+verdict: unsafe
+---
+name: kazoo
+base: zkqueue
+title: kazoo Lock (Python)
+durations: {session-timeout: 10s, renew: session-timeout/3}
+sources:
+  session-timeout: python-zk/kazoo kazoo/client.py
+  renew: python-zk/kazoo kazoo/protocol/connection.py
+verdict: unsafe

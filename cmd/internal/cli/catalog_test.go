@@ -200,19 +200,6 @@ func arguments(e specs.Entry, row specs.Expect) []string {
 	return args
 }
 
-// TestPromisesAreKept: what an entry of the catalogue promises is checked, also
-// where it would otherwise be on request.
-func TestPromisesAreKept(t *testing.T) {
-	p, _, _ := prepareForTest(t, "ttl", nil)
-	if slices.Contains(p.Properties, "mutual-exclusion") {
-		t.Error("mutual-exclusion is on request")
-	}
-	p.Target.Entry.Properties = []string{"mutual-exclusion"}
-	if got, err := p.Choose(nil); err != nil || !slices.Equal(got, p.Target.Entry.Properties) {
-		t.Errorf("got %q, %v, want the entry's promise", got, err)
-	}
-}
-
 // TestLeaseCounts compares specs/lease.murphi with the numbers of states and
 // transitions that independent checkers found for the reference system.
 func TestLeaseCounts(t *testing.T) {

@@ -3,14 +3,15 @@ package cli
 import (
 	"fmt"
 	"io"
+	"io/fs"
 	"maps"
-	"path"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -18,16 +19,69 @@ import (
 )
 
 func (a *app) showCommand() *cobra.Command {
+	var source bool
 	cmd := &cobra.Command{
-		Use:               "show PROTOCOL|FILE",
-		Short:             "Show what a protocol does, and what can be chosen",
-		Long:              "show prints a protocol's pseudo-code with its line labels, its rules,\nparameters, faults, properties, assumptions, and what it leaves out.",
-		Example:           "  lockcheck show ttl\n  lockcheck show mine.murphi",
+		Use:   "show PROTOCOL|FILE",
+		Short: "Describe a protocol: steps, parameters, faults and properties",
+		Long: "show prints a protocol's pseudo-code, rules, parameters, faults, properties and\n" +
+			"assumptions. For a product it also gives the defaults and their sources.",
+		Example:           "  lockcheck show redisson\n  lockcheck show ttl --source > mine.murphi\n  lockcheck show part/guard.murphi --source",
 		Args:              oneTarget,
 		ValidArgsFunction: completeTargets,
-		RunE:              func(_ *cobra.Command, args []string) error { return a.runShow(args[0]) },
+		RunE: func(_ *cobra.Command, args []string) error {
+			if source {
+				return a.showSource(args[0])
+			}
+			return a.runShow(args[0])
+		},
 	}
+	cmd.Flags().BoolVar(&source, "source", false, "print the Murphi source of a spec or library part")
 	return cmd
+}
+
+// showSource prints a model's main file, or a file of the library.
+func (a *app) showSource(name string) error {
+	t, err := a.resolve(name)
+	if err != nil {
+		if _, missing := fs.Stat(specs.Files(), name); missing != nil {
+			return err
+		}
+		t = verify.FromFS(specs.Files(), name)
+	}
+	text, err := fs.ReadFile(t.Fsys, t.File)
+	if err != nil {
+		return err
+	}
+	if flags := entryFlags(t); len(flags) > 0 {
+		a.warn(fmt.Sprintf("to check this source as %s, add %s", t.Name, strings.Join(flags, " ")))
+	}
+	_, err = a.env.Out.Write(text)
+	return err
+}
+
+// entryFlags returns the flags by which a catalogue entry differs from its spec.
+func entryFlags(t *verify.Target) (flags []string) {
+	e := t.Entry
+	if e == nil {
+		return nil
+	}
+	values := map[string]string{}
+	maps.Copy(values, e.Params)
+	for _, d := range murphi.Durations(t.Peek()) {
+		if value := t.Default(d); value != phrase.FlagNames(d.Ann.Default.String()) {
+			values[d.Flag] = value
+		}
+	}
+	if e.Faults != "" {
+		values["faults"] = e.Faults
+	}
+	for _, flag := range slices.Sorted(maps.Keys(values)) {
+		flags = append(flags, "--"+flag, phrase.Shell(values[flag]))
+	}
+	for _, name := range e.Properties {
+		flags = append(flags, "--property", name)
+	}
+	return flags
 }
 
 func (a *app) runShow(name string) error {
@@ -35,27 +89,14 @@ func (a *app) runShow(name string) error {
 	if err != nil {
 		return err
 	}
-	p := &verify.Prepared{Target: t}
-	var diags murphi.Diagnostics
-	p.Model, diags = t.Load()
-	if err := p.Findings(a.env.Err, diags, true); err != nil {
-		return err
-	}
-	params, err := t.Params(nil)
+	p, err := t.Plan(verify.Request{NoSymmetry: true})
 	if err != nil {
 		return err
 	}
-	infos := murphi.Params(p.Model)
-	p.Defaults = verify.DefaultsOf(p.Model)
-	p.Settings, diags = murphi.Configure(p.Model, murphi.Config{Params: params})
-	if err := verify.ConfigError(t.Name, diags); err != nil {
-		return err
+	s := &sheet{p: p}
+	if t.Entry != nil {
+		s.entry = *t.Entry
 	}
-	diags = murphi.Check(p.Model, murphi.CheckOptions{})
-	if err := p.Findings(a.env.Err, diags, true); err != nil {
-		return err
-	}
-	s := &sheet{p: p, infos: infos}
 	s.write()
 	_, err = io.WriteString(a.env.Out, s.b.String())
 	return err
@@ -64,8 +105,12 @@ func (a *app) runShow(name string) error {
 // sheet is the description of a protocol.
 type sheet struct {
 	b     strings.Builder
-	p     *verify.Prepared
-	infos []murphi.ParamInfo // as the spec has them
+	p     *verify.Plan
+	entry specs.Entry // empty for a user's model
+}
+
+func (s *sheet) paragraph(text string) {
+	s.b.WriteString(strings.Join(out.Wrap(text, 80), "\n") + "\n")
 }
 
 func (s *sheet) title(text string) {
@@ -112,19 +157,8 @@ func (s *sheet) write() {
 	if r.Model.Title != "" {
 		head += ": " + r.Model.Title
 	}
-	for _, line := range out.Wrap(head, 80) {
-		s.b.WriteString(line + "\n")
-	}
-	if e := s.p.Target.Entry; e != nil && len(e.Params) > 0 {
-		for _, line := range out.Wrap("This is "+strings.TrimSuffix(path.Base(e.Spec), ".murphi")+" with "+verify.FlagsText(e.Params)+".", 80) {
-			s.b.WriteString(line + "\n")
-		}
-	}
-	if e := s.p.Target.Entry; e != nil && len(e.Products) > 0 {
-		for _, line := range out.Wrap("Like "+strings.Join(e.Products, "; ")+".", 80) {
-			s.b.WriteString(line + "\n")
-		}
-	}
+	s.paragraph(head)
+	s.origin()
 	s.pseudoCode()
 	s.rules()
 	s.parameters()
@@ -134,9 +168,34 @@ func (s *sheet) write() {
 	s.weakened()
 	s.properties()
 	s.list("Assumptions", m.Head.Assumes)
-	s.list("Assumptions for any timing (with --timing bounded the durations count)", m.Head.Untimed)
+	s.list("Assumptions without --timing bounded", m.Head.Untimed)
 	s.list("Left out", m.Head.LeavesOut)
 	s.list("Source", m.Head.Source)
+}
+
+// origin says how a catalogue entry derives from its spec.
+func (s *sheet) origin() {
+	e := s.entry
+	switch {
+	case e.Base != "":
+		s.paragraph("Modelled by the protocol " + e.Base + ".")
+	case len(e.Params) > 0:
+		s.paragraph("This is " + strings.TrimSuffix(e.Spec, ".murphi") + " with " + phrase.Flags(e.Params) + ".")
+	}
+	if len(e.Products) > 0 {
+		s.paragraph("Like " + strings.Join(e.Products, "; ") + ".")
+	}
+	if len(e.Aliases) > 0 {
+		s.paragraph("Also named " + strings.Join(e.Aliases, ", ") + ".")
+	}
+	var defaults []string
+	for _, v := range e.Values() {
+		if _, fixed := e.Fixed(v.Flag); !fixed && !slices.Contains(e.Omit, v.Flag) {
+			defaults = append(defaults, "--"+v.Flag+" "+v.Value+citation(e, v))
+		}
+	}
+	s.list("Defaults and their sources", defaults)
+	s.list("Notes", e.Notes)
 }
 
 // label is a line of pseudo-code: "C1 the client asks".
@@ -268,48 +327,34 @@ func (s *sheet) faults() {
 
 // weakened lists on what the safety of a protocol of the catalogue rests.
 func (s *sheet) weakened() {
-	e := s.p.Target.Entry
-	if e == nil {
-		return
-	}
 	var items []string
-	for _, w := range e.Weakened {
+	for _, w := range s.entry.Weakened {
 		text := w.Title
 		if len(w.Params) > 0 {
-			text += " (" + verify.FlagsText(w.Params) + ")"
+			text += " (" + phrase.Flags(w.Params) + ")"
 		}
 		if w.Faults != "" {
 			text += ", with --faults " + w.Faults
 		}
 		items = append(items, text+": "+strings.Join(w.Violated, ", "))
 	}
-	s.list("Would break it, each alone, with what is violated then", items)
+	s.list("Would break it, each alone (and the violated properties)", items)
 }
 
 func (s *sheet) properties() {
 	m := s.p.Model
-	names, err := s.p.Choose(nil)
-	if err != nil {
-		return
-	}
-	says := map[string]string{}
-	for _, q := range specs.Properties() {
-		says[q.Name] = q.Says
-	}
-	all, _ := s.p.Claims()
-	if len(all) > 0 {
+	if all := murphi.Properties(m, s.p.Settings); len(all) > 0 {
 		s.title("Properties (--property NAME)")
 		width := 0
-		for _, name := range all {
-			width = max(width, len(name))
+		for _, q := range all {
+			width = min(max(width, len(q.Name)), 30)
 		}
-		width = min(width, 28)
-		for _, name := range all {
-			text := says[name]
-			if slices.Contains(names, name) {
-				text = strings.TrimSpace(text + " (default)")
+		for _, q := range all {
+			text := q.Means
+			if slices.Contains(s.p.Properties, q.Name) {
+				text += " (default)"
 			}
-			s.item(name, text, width)
+			s.item(q.Name, text, width)
 		}
 	}
 	covers := map[string]bool{}
@@ -318,5 +363,5 @@ func (s *sheet) properties() {
 			covers[r.Title] = true
 		}
 	}
-	s.list("Covers (what a check should have exercised)", slices.Sorted(maps.Keys(covers)))
+	s.list("Covers (situations that a check should reach)", slices.Sorted(maps.Keys(covers)))
 }

@@ -6,24 +6,25 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
 
 func (s *sheet) parameters() {
-	if len(s.infos) == 0 {
+	infos := murphi.Params(s.p.Model)
+	if len(infos) == 0 {
 		return
 	}
 	s.title("Parameters")
 	width := 0
-	for _, p := range s.infos {
+	for _, p := range infos {
 		width = max(width, len(p.Flag)+2)
 	}
-	for _, p := range s.infos {
-		what := "default " + p.Default
-		if now := s.p.Settings.Params[p.Flag]; now != p.Default {
-			what = "here always " + now
+	for _, p := range infos {
+		what := "default " + s.p.Settings.Params[p.Flag]
+		if value, fixed := s.entry.Fixed(p.Flag); fixed {
+			what = "here always " + value
 		}
 		says := valueWords(s.p.Model, p)
 		values := ": " + strings.Join(p.Values, ", ")
@@ -35,7 +36,7 @@ func (s *sheet) parameters() {
 		}
 		s.item("--"+p.Flag, p.Help+values+" ("+what+")", width)
 		if len(says) > 0 {
-			s.values(p.Values, says, width+4)
+			s.values(p.Values, says, 6)
 		}
 	}
 }
@@ -102,7 +103,7 @@ var compares = map[murphi.Op]string{murphi.Lt: " < ", murphi.Le: " <= ", murphi.
 
 // durations lists what a check with --timing bounded takes into account.
 func (s *sheet) durations() {
-	all := murphi.Durations(s.p.Model)
+	all := slices.DeleteFunc(murphi.Durations(s.p.Model), func(d murphi.DurationInfo) bool { return slices.Contains(s.entry.Omit, d.Flag) })
 	if len(all) == 0 {
 		return
 	}
@@ -112,10 +113,17 @@ func (s *sheet) durations() {
 		width = max(width, len(d.Flag)+2)
 	}
 	for _, d := range all {
-		s.item("--"+d.Flag, d.Ann.Help+" (default "+s.p.Target.Usual(d)+")", width)
+		value := s.p.Target.Default(d)
+		if s.p.Target.Entry != nil && s.entry.Sources[d.Flag] == "" {
+			value += ", an example"
+		}
+		s.item("--"+d.Flag, d.Ann.Help+" (default "+value+")", width)
 	}
 	for _, r := range s.p.Model.Head.Requires {
-		s.item("", r.Why+": "+verify.AsFlags(r.X.String()+compares[r.Op]+r.Y.String()), width)
+		condition := phrase.FlagNames(r.X.String() + compares[r.Op] + r.Y.String())
+		if !slices.ContainsFunc(s.entry.Omit, func(flag string) bool { return strings.Contains(condition, flag) }) {
+			s.item("", r.Why+": "+condition, width)
+		}
 	}
 }
 
@@ -134,6 +142,6 @@ func (s *sheet) variants() {
 		for _, p := range v.Params {
 			params[p.Flag] = p.Value
 		}
-		s.item(v.Name, v.Title+" ("+verify.FlagsText(params)+")", width)
+		s.item(v.Name, v.Title+" ("+phrase.Flags(params)+")", width)
 	}
 }

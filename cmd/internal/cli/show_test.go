@@ -25,7 +25,7 @@ func TestGuardsAreExplained(t *testing.T) {
 		seen[e.Spec] = true
 		m, _ := murphi.Load(specs.Files(), e.Spec)
 		for _, p := range murphi.Params(m) {
-			if p.Flag != "guard" && p.Flag != "token" {
+			if p.Flag != "guard" && p.Flag != "token" || len(p.Values) <= 3 { // a few fit in the help text
 				continue
 			}
 			says := valueWords(m, p)

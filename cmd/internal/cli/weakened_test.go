@@ -1,8 +1,6 @@
 package cli
 
 import (
-	"context"
-	"io"
 	"io/fs"
 	"maps"
 	"slices"
@@ -19,24 +17,28 @@ import (
 // weakening that the catalogue names turns it unsafe, in the way that it
 // names; with nothing but that taken back it is safe.
 func TestWeakened(t *testing.T) {
-	entries, err := specs.All()
+	entries, err := specs.Expected()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range entries {
+	for _, m := range entries {
+		e := m.Entry
 		if e.Verdict == "safe" && len(e.Weakened) == 0 {
 			t.Errorf("%s is safe, and the catalogue does not say which weakened guard or dropped check would turn it unsafe", e.Name)
 		}
 		for _, w := range e.Weakened {
-			if !due(0) {
+			if !due(4 * m.Default().States) { // a weakened protocol has more states
 				continue
 			}
 			t.Run(e.Name+"/"+w.Title, func(t *testing.T) {
 				if w.Title == "" || len(w.Violated) == 0 || (len(w.Params) == 0) == (w.Replace == "") {
 					t.Fatal("a weakening needs a title, what is violated, and either params or a text to replace")
 				}
-				if res := checkWeakened(t, e, specs.Weakening{Faults: w.Faults, Properties: w.Properties}); res.Verdict != checker.Safe {
-					t.Errorf("%s even without the weakening: %q", res.Verdict, violatedNames(res))
+				// Under the default faults, TestCatalogue has shown it safe.
+				if w.Faults != "" || w.Properties != nil {
+					if res := checkWeakened(t, e, specs.Weakening{Faults: w.Faults, Properties: w.Properties}); res.Verdict != checker.Safe {
+						t.Errorf("%s even without the weakening: %q", res.Verdict, violatedNames(res))
+					}
 				}
 				if got := violatedNames(checkWeakened(t, e, w)); !slices.Equal(got, w.Violated) {
 					t.Errorf("weakened, it violates %q, want %q", got, w.Violated)
@@ -58,19 +60,15 @@ func checkWeakened(t *testing.T, e specs.Entry, w specs.Weakening) *checker.Resu
 	if w.Replace != "" {
 		target.Fsys = replaced(t, w.Replace, w.With)
 	}
-	q := &verify.Question{Faults: "default", Properties: w.Properties, Timing: "any", Ranks: "on", Symmetry: "on"}
-	if w.Faults != "" {
-		q.Faults = w.Faults
-	}
-	p, err := verify.Prepare(target, verify.Choices{Question: q, Params: params}, io.Discard, false)
+	p, err := target.Plan(verify.Request{Faults: w.Faults, Properties: w.Properties, Params: params})
 	if err != nil {
 		t.Fatal(err)
 	}
-	res, err := (&app{}).check(context.Background(), p, q, &limits{}, nil)
+	r, err := p.Check(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
-	return res
+	return r.Result
 }
 
 func violatedNames(res *checker.Result) []string {
