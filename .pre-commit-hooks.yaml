@@ -2,9 +2,9 @@
 # a change to a model matters to a suite that did not change.
 - id: lockcheck
   name: lockcheck
-  description: Checks a suite of distributed-lock protocols, locks.yaml unless args say otherwise
+  description: Checks a suite of distributed-lock protocols, by default locks.yaml or lockcheck.yaml if there is one
   entry: lockcheck compare
-  args: [locks.yaml]
+  args: [--if-exists, locks.yaml, lockcheck.yaml]
   language: golang
   files: \.(ya?ml|murphi|m)$
   pass_filenames: false

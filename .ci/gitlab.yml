@@ -4,7 +4,7 @@ lockcheck:
   image: golang:1.26
   script:
     - git clone --depth 1 --branch "$REF" "$LOCKCHECK" /tmp/lockcheck
-    - (cd /tmp/lockcheck && go build -buildvcs=false -o /usr/local/bin/lockcheck ./cmd/lockcheck)
+    - (cd /tmp/lockcheck && GOTOOLCHAIN=auto go build -buildvcs=false -o /usr/local/bin/lockcheck ./cmd/lockcheck)
     - lockcheck compare locks.yaml --report junit=lockcheck.xml
   artifacts:
     when: always

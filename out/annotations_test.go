@@ -45,8 +45,8 @@ func TestAnnotationsAreFew(t *testing.T) {
 	if last := lines[len(lines)-1]; last != "::notice title=lockcheck::2 more: see the summary of the job" {
 		t.Error(last)
 	}
-	c.Checks = c.Checks[:mostAnnotations]
-	if n := strings.Count(string(written(t, Annotations, c)), "\n"); n != mostAnnotations {
+	c.Checks = c.Checks[:10]
+	if n := strings.Count(string(written(t, Annotations, c)), "\n"); n != 10 {
 		t.Errorf("%d lines for ten differences", n)
 	}
 }
@@ -54,10 +54,8 @@ func TestAnnotationsAreFew(t *testing.T) {
 // A code that stands in a name is not taken for one.
 func TestCommandEscape(t *testing.T) {
 	const text = "100%0A: a, b\r\nc\x1b"
-	if got, want := commandEscape(text), "100%250A: a, b%0D%0Ac·"; got != want {
-		t.Errorf("a message: %q, want %q", got, want)
-	}
-	if got, want := propertyEscape(text), "100%250A%3A a%2C b%0D%0Ac·"; got != want {
-		t.Errorf("a property: %q, want %q", got, want)
+	got := string(written(t, Annotations, &Comparison{Checks: []Compared{{Name: text, Skipped: text}}}))
+	if want := "::warning title=lockcheck%3A 100%250A%3A a%2C b%0D%0Ac·::not decided: 100%250A: a, b%0D%0Ac·.\n"; got != want {
+		t.Errorf("got %q, want %q", got, want)
 	}
 }

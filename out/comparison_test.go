@@ -5,9 +5,11 @@ import (
 	"io"
 	"strings"
 	"testing"
+	"time"
 
 	"lockcheck/checker"
 	"lockcheck/model"
+	"lockcheck/out/internal/finding"
 )
 
 // compared is a comparison with every kind of answer: a changed verdict, one as
@@ -17,7 +19,7 @@ func compared() *Comparison {
 	at := func(line int) Place { return Place{File: "locks/suite.yaml", Line: line, Column: 5} }
 	lease := placed(unsafe(), "specs/ttl.murphi")
 	lease.Library = true
-	return &Comparison{Tool: "lockcheck test", Suite: "suite.yaml", Baseline: "locks/base.json", Surplus: []string{"an old one"}, Checks: []Compared{
+	return &Comparison{Tool: "lockcheck test", Suite: "suite.yaml", Path: "locks/suite.yaml", Started: time.Unix(1e9, 0), Baseline: "locks/base.json", Surplus: []string{"an old one"}, Checks: []Compared{
 		{
 			Name: "plain lease", At: at(7), Command: "ttl --faults pause,delay", Report: lease, Seconds: 0.25,
 			Differences: []Difference{
@@ -46,7 +48,7 @@ func compared() *Comparison {
 // placed has rules of known places: each in a line of its own, that of the first
 // step in line 10, that of the next in line 20.
 func placed(r *Report, file string) *Report {
-	t := explained(r.Result).Trace
+	t := r.Violation().Trace
 	t.Instances = nil
 	lines := map[string]int{}
 	for _, s := range t.Steps {
@@ -66,7 +68,7 @@ func hostileComparison() *Comparison {
 	return &Comparison{Tool: evil, Suite: evil, Baseline: evil, Surplus: []string{evil, evil}, Checks: []Compared{
 		{
 			Name: evil, At: Place{File: evil, Line: 3}, Command: evil, Report: r,
-			Differences: []Difference{{Severity: Error, From: evil, Kind: "property", Name: explained(r.Result).Name, Want: evil, Got: evil}},
+			Differences: []Difference{{Severity: Error, From: evil, Kind: "property", Name: r.Violation().Name, Want: evil, Got: evil}},
 		},
 		{Name: evil, Skipped: evil, Differences: []Difference{{Severity: Warning, From: evil, Kind: evil, Name: evil, Want: evil, Got: evil}}},
 	}}
@@ -134,9 +136,9 @@ func TestWhoIsToBlame(t *testing.T) {
 		tt.d.Severity = Error
 		check.Differences = []Difference{tt.d}
 		var got []string
-		for _, f := range findingsOf(check) {
-			if f.failed() {
-				got = append(got, f.name())
+		for _, f := range finding.Of(check) {
+			if f.Failed() {
+				got = append(got, f.Name())
 			}
 		}
 		if strings.Join(got, ",") != tt.want {

@@ -6,6 +6,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/html"
 )
 
 // Whatever the names hold, the page is well-formed, loads nothing, has no script,
@@ -58,7 +60,7 @@ func TestComparisonPageStaysBelowItsSize(t *testing.T) {
 	whole := written(t, ComparisonHTML, c)
 	for most := len(whole); most > len(whole)/2; most -= len(whole) / 8 {
 		var b strings.Builder
-		if err := comparisonPage(c).Write(&b, most); err != nil {
+		if err := html.Comparison(&b, c, most); err != nil {
 			t.Fatal(err)
 		}
 		page := b.String()
@@ -73,7 +75,7 @@ func TestComparisonPageStaysBelowItsSize(t *testing.T) {
 			t.Errorf("%d pictures, %d of what differs", drawn, open)
 		}
 	}
-	if err := comparisonPage(c).Write(io.Discard, 100); err == nil {
+	if err := html.Comparison(io.Discard, c, 100); err == nil {
 		t.Error("a page without room for its table is no error")
 	}
 }

@@ -86,3 +86,33 @@ func Number(n int64) string { return report.Number(n) }
 
 // ExactDuration formats a duration or rate without rounding.
 func ExactDuration(d murphi.DurationSetting) string { return report.ExactDuration(d) }
+
+// The results of suites and matrices are defined in package report.
+type (
+	Baseline       = report.Baseline
+	BaselineCheck  = report.BaselineCheck
+	BaselineCounts = report.BaselineCounts
+	Compared       = report.Compared
+	Comparison     = report.Comparison
+	Difference     = report.Difference
+	Matrix         = report.Matrix
+	MatrixCell     = report.MatrixCell
+	MatrixRow      = report.MatrixRow
+	Severity       = report.Severity
+	Tally          = report.Tally
+	Wanted         = report.Wanted
+	WantedProperty = report.WantedProperty
+)
+
+// Constants that moved to package report.
+const (
+	BaselineSchema = report.BaselineSchema
+	Warning        = report.Warning
+	Error          = report.Error
+)
+
+// BaselineOf calls [report.BaselineOf].
+func BaselineOf(c *Comparison) (*Baseline, error) { return report.BaselineOf(c) }
+
+// ReadBaseline calls [report.ReadBaseline].
+func ReadBaseline(text []byte) (*Baseline, error) { return report.ReadBaseline(text) }

@@ -4,7 +4,13 @@ import (
 	"encoding/xml"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/junit"
 )
+
+type junitSuites struct {
+	Suites []junit.Suite `xml:"testsuite"`
+}
 
 // Whatever the names hold, the report is XML, and reads as it was meant.
 func TestJUnitEscapes(t *testing.T) {
@@ -55,7 +61,7 @@ func TestJUnitCounts(t *testing.T) {
 			t.Errorf("suite %d: failed is %v, and there are %d failures", i, failed, failures)
 		}
 	}
-	if f := back.Suites[7].Cases[0].Failure.Text; strings.Count(f, "\n") > mostListed+10 || !strings.Contains(f, "800 steps before these left out") {
+	if f := back.Suites[7].Cases[0].Failure.Text; strings.Count(f, "\n") > junit.MaxSteps+10 || !strings.Contains(f, "800 earlier steps omitted") {
 		t.Errorf("a long run:\n%.300s", f)
 	}
 }

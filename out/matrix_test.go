@@ -2,6 +2,7 @@ package out
 
 import (
 	"bytes"
+	"errors"
 	"io"
 	"strings"
 	"testing"
@@ -65,21 +66,14 @@ func TestMatrixSchema(t *testing.T) {
 	}
 }
 
-// TestBaselineRefuses: a file that is no baseline, or not one of this version,
-// is refused with the reason.
-func TestBaselineRefuses(t *testing.T) {
-	for text, want := range map[string]string{
-		"":   "no baseline",
-		"{}": `its schema is ""`,
-		`{"schema": "lockcheck/baseline/v2", "checks": []}`:                                                                   "reads lockcheck/baseline/v1",
-		`{"schema": "lockcheck/baseline/v1", "check": []}`:                                                                    `unknown field "check"`,
-		`{"schema": "lockcheck/baseline/v1", "checks": []} {}`:                                                                "something follows",
-		`{"schema": "lockcheck/baseline/v1", "checks": [{"name": "a", "verdict": "sure"}]}`:                                   `the verdict "sure"`,
-		`{"schema": "lockcheck/baseline/v1", "checks": [{"name": "a", "verdict": "safe"}, {"name": "a", "verdict": "safe"}]}`: `"a" stands in it twice`,
-		`{"schema": "lockcheck/baseline/v1", "checks": [{"name": "a", "verdict": "safe", "counts": {"states": "many"}}]}`:     "no baseline",
-	} {
-		if _, err := ReadBaseline([]byte(text)); err == nil || !strings.Contains(err.Error(), want) {
-			t.Errorf("%s: %v, want %s", text, err, want)
-		}
+// A few named protocols get verdicts in words, in as many tables as 80 columns need.
+func TestSelectedMatrix(t *testing.T) {
+	m := someMatrix()
+	m.Selected, m.Rows[2].Protocol = true, "a|b\x1b.murphi"
+	m.Rows[1].Cells[1] = MatrixCell{Faults: "clock-jump", Verdict: "unsafe", Property: "=another <b>property</b>"}
+	var b bytes.Buffer
+	if err := errors.Join(MatrixText(&b, m, TextOptions{}), MatrixMarkdown(&b, m), MatrixCSV(&b, m)); err != nil {
+		t.Fatal(err)
 	}
+	golden(t, "matrix-selected.txt", b.Bytes())
 }

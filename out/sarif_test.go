@@ -4,13 +4,15 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/sarif"
 )
 
 // readSARIF reads a report back.
-func readSARIF(t *testing.T, c *Comparison) (*sarifRun, string) {
+func readSARIF(t *testing.T, c *Comparison) (*sarif.Run[[]sarif.Result], string) {
 	t.Helper()
 	text := written(t, SARIF, c)
-	var back sarifLog
+	var back struct{ Runs []*sarif.Run[[]sarif.Result] }
 	if err := json.Unmarshal(text, &back); err != nil {
 		t.Fatal(err)
 	}
@@ -55,7 +57,7 @@ func TestSARIFTellsEveryStep(t *testing.T) {
 				seen[s.Order] = true
 			}
 		}
-		want := min(steps, mostSARIFSteps)
+		want := min(steps, sarif.MaxSteps)
 		if len(seen) != want || !seen[steps] {
 			t.Errorf("%d steps: %d are told, want %d", steps, len(seen), want)
 		}
@@ -66,7 +68,7 @@ func TestSARIFTellsEveryStep(t *testing.T) {
 }
 
 // flowOf is the first code flow of a log.
-func flowOf(t *testing.T, run *sarifRun) sarifCodeFlow {
+func flowOf(t *testing.T, run *sarif.Run[[]sarif.Result]) sarif.CodeFlow {
 	t.Helper()
 	for _, r := range run.Results {
 		if len(r.CodeFlows) > 0 {
@@ -74,7 +76,7 @@ func flowOf(t *testing.T, run *sarifRun) sarifCodeFlow {
 		}
 	}
 	t.Fatal("there is no code flow")
-	return sarifCodeFlow{}
+	return sarif.CodeFlow{}
 }
 
 // A step stands at the rule that it takes, in the user's own model or in a spec of
@@ -87,9 +89,9 @@ func TestSARIFStepsStandAtRules(t *testing.T) {
 		run, _ := readSARIF(t, c)
 		base := ""
 		if library {
-			base = sarifLibrary
+			base = sarif.LibraryBase
 		}
-		if _, ok := run.Bases[sarifLibrary]; ok != library {
+		if _, ok := run.Bases[sarif.LibraryBase]; ok != library {
 			t.Errorf("library: %v, bases %v", library, run.Bases)
 		}
 		if at := run.Results[0].Locations[0].Physical; at.Artifact.URI != "locks/suite.yaml" || at.Region.Line != 7 {
@@ -123,21 +125,7 @@ func TestSARIFStepsStandAtRules(t *testing.T) {
 	}
 }
 
-// Placeholders and links of the format are no longer any.
 func TestSARIFEscapes(t *testing.T) {
-	for _, tt := range []struct{ text, want string }{
-		{"plain at[c1] text", "plain at[c1] text"},
-		{"{0} of {x}", "{{0}} of {{x}}"},
-		{`[a](b) \ c`, `\[a\](b) \\ c`},
-		{"a\x1b[31m", "a·[31m"},
-	} {
-		if got := sarifText(tt.text).Text; got != tt.want {
-			t.Errorf("%q: got %q, want %q", tt.text, got, tt.want)
-		}
-	}
-	if got := sarifURI("a dir/ü:1%.yaml"); got != "a%20dir/%C3%BC%3A1%25.yaml" {
-		t.Error(got)
-	}
 	if _, text := readSARIF(t, hostileComparison()); strings.ContainsAny(text, "\x00\x1b\r") || strings.Contains(text, `\u001b`) {
 		t.Error("a control character is left")
 	}

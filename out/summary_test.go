@@ -4,6 +4,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/out/internal/markdown"
 )
 
 // Whatever the names hold, the table keeps its columns, nobody is mentioned, and
@@ -47,19 +49,19 @@ func TestSummaryStaysBelowOneMiB(t *testing.T) {
 		t.Errorf("%d bytes", len(text))
 	}
 	tail := text[strings.LastIndex(text, "\n\n"):]
-	if !regexp.MustCompile(`^\n\nLeft out, for the summary would be too long: \d+ runs?\.\n$`).MatchString(tail) {
+	if !regexp.MustCompile(`^\n\nLeft out to fit the size limit: \d+ traces?\.\n$`).MatchString(tail) {
 		t.Errorf("the end is %q", tail)
 	}
 	if n := strings.Count(text, "\n### "); n != 300 {
 		t.Errorf("%d of 300 are told of", n)
 	}
 	for _, most := range []int{2_000, 20_000, 200_000} {
-		if n := len(summaryOf(many, most)); n > most {
+		if n := len(markdown.Summary(many, most)); n > most {
 			t.Errorf("%d bytes, want at most %d", n, most)
 		}
 	}
 	c := compared()
-	small := summaryOf(c, 1_200)
+	small := markdown.Summary(c, 1_200)
 	if !strings.Contains(small, "known to be broken") || strings.Contains(small, "with tokens") {
 		t.Errorf("what is as expected should be left out first:\n%s", small)
 	}

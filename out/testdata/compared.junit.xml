@@ -1,6 +1,6 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <testsuites>
-  <testsuite name="plain lease" package="suite.yaml" id="0" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="3" failures="1" errors="0" skipped="0" time="0.250">
+  <testsuite name="plain lease" package="suite.yaml" id="0" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="3" failures="1" errors="0" skipped="0" time="0.250">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check ttl --faults pause,delay"></property>
@@ -34,7 +34,7 @@ Again: lockcheck check ttl --faults pause,delay
 ]]></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="with tokens" package="suite.yaml" id="1" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="2" failures="0" errors="0" skipped="0" time="1.500">
+  <testsuite name="with tokens" package="suite.yaml" id="1" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="0" skipped="0" time="1.500">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check ttl-fencing"></property>
@@ -49,7 +49,7 @@ Again: lockcheck check ttl --faults pause,delay
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="five nodes" package="suite.yaml" id="2" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="2" failures="0" errors="0" skipped="2" time="600.000">
+  <testsuite name="five nodes" package="suite.yaml" id="2" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="0" skipped="2" time="600.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check redlock --nodes 5"></property>
@@ -68,7 +68,7 @@ Again: lockcheck check ttl --faults pause,delay
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="the last one" package="suite.yaml" id="3" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="1" failures="0" errors="0" skipped="1" time="0.000">
+  <testsuite name="the last one" package="suite.yaml" id="3" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="1" failures="0" errors="0" skipped="1" time="0.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check etcd"></property>
@@ -79,7 +79,7 @@ Again: lockcheck check ttl --faults pause,delay
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="own model" package="suite.yaml" id="4" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="2" failures="0" errors="0" skipped="0" time="0.000">
+  <testsuite name="own model" package="suite.yaml" id="4" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="0" skipped="0" time="0.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check counter.m"></property>
@@ -95,7 +95,7 @@ Again: lockcheck check ttl --faults pause,delay
 ]]></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="known to be broken" package="suite.yaml" id="5" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="3" failures="2" errors="0" skipped="0" time="0.000">
+  <testsuite name="known to be broken" package="suite.yaml" id="5" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="3" failures="2" errors="0" skipped="0" time="0.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check ttl --guard none"></property>
@@ -119,7 +119,7 @@ Again: lockcheck check ttl --guard none
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="too large, and known to be" package="suite.yaml" id="6" timestamp="1970-01-01T00:00:00" hostname="localhost" tests="2" failures="0" errors="0" skipped="2" time="0.000">
+  <testsuite name="too large, and known to be" package="suite.yaml" id="6" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="0" skipped="2" time="0.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check zkqueue"></property>

@@ -1,8 +1,8 @@
-# Builds lockcheck as it is at the ref of this action, and compares a suite. It
-# uses no other action and uploads nothing; it needs Go, which the runners of
-# GitHub have. The job fails where lockcheck compare does.
+# Builds lockcheck at this action's ref and runs a suite. It uses no other action
+# and uploads nothing. It needs Go 1.21 or later, which fetches the toolchain in
+# go.mod. The step fails if `lockcheck compare` does.
 name: lockcheck
-description: Checks a suite of distributed-lock protocols, and shows what is not as expected
+description: Checks a suite of distributed-lock protocols, and reports unexpected results
 inputs:
   suite:
     description: The suite, a YAML file
@@ -22,13 +22,15 @@ runs:
   steps:
     - id: compare
       shell: bash
-      env: # and not in the script, where they could be commands
+      env: # inputs stay out of the script, where they could inject commands
         SUITE: ${{ inputs.suite }}
         ARGS: ${{ inputs.args }}
         ACTION: ${{ github.action_path }}
       run: |
-        (cd "$ACTION/../../.." && go build -buildvcs=false -o "$RUNNER_TEMP/lockcheck" ./cmd/lockcheck)
-        echo "sarif=$RUNNER_TEMP/lockcheck.sarif" >> "$GITHUB_OUTPUT"
-        echo "junit=$RUNNER_TEMP/lockcheck.xml" >> "$GITHUB_OUTPUT"
-        read -r -d '' -a args <<< "$ARGS" || true # it says 1 at the end of all lines
-        "$RUNNER_TEMP/lockcheck" compare "${args[@]}" --report "sarif=$RUNNER_TEMP/lockcheck.sarif" --report "junit=$RUNNER_TEMP/lockcheck.xml" -- "$SUITE"
+        # actions/setup-go exports GOTOOLCHAIN=local, and its Go may be too old.
+        (cd "$ACTION/../../.." && GOTOOLCHAIN=auto go build -buildvcs=false -o "$RUNNER_TEMP/lockcheck" ./cmd/lockcheck)
+        reports=$(mktemp -d "$RUNNER_TEMP/lockcheck.XXXXXX") # a job may run several suites
+        echo "sarif=$reports/lockcheck.sarif" >> "$GITHUB_OUTPUT"
+        echo "junit=$reports/lockcheck.xml" >> "$GITHUB_OUTPUT"
+        read -r -d '' -a args <<< "$ARGS" || true # read returns 1 at the end of input
+        "$RUNNER_TEMP/lockcheck" compare "${args[@]}" --report "sarif=$reports/lockcheck.sarif" --report "junit=$reports/lockcheck.xml" -- "$SUITE"

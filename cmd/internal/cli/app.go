@@ -70,6 +70,7 @@ func Main(args []string, env Env) Exit {
 	a := &app{env: env, progress: newProgress(env.Err, env.ErrTerminal, time.Now)}
 	a.env.Out = erasingWriter{&quietPipe{w: env.Out}, a.progress}
 	a.env.Err = erasingWriter{env.Err, a.progress}
+	a.env = guardWorkflowCommands(a.env)
 	err := a.execute(args)
 	a.progress.erase()
 	if a.restoreHeap != nil {

@@ -36,14 +36,12 @@ func TestFilesForCI(t *testing.T) {
 		}
 		documents[name] = string(text)
 	}
-	text, err := os.ReadFile(readme)
+	text, err := os.ReadFile("../../../docs/ci.md")
 	if err != nil {
 		t.Fatal(err)
 	}
-	_, section, _ := strings.Cut(string(text), "\n## In CI\n")
-	section, _, _ = strings.Cut(section, "\n## ")
-	for i, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(section, -1) {
-		documents["README.md, example "+string(rune('1'+i))] = m[1]
+	for i, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
+		documents["docs/ci.md, example "+string(rune('1'+i))] = m[1]
 	}
 	compare, _, err := (&app{env: Env{Getenv: func(string) string { return "" }}}).root().Find([]string{"compare"})
 	if err != nil {
@@ -52,6 +50,9 @@ func TestFilesForCI(t *testing.T) {
 	pinned := regexp.MustCompile(`^(\./.*|.*/lockcheck/\.github/.*|.*@[0-9a-f]{40})$`)
 	calls := 0
 	for name, text := range documents {
+		if strings.Contains(text, "&& go build") {
+			t.Errorf("%s builds without GOTOOLCHAIN=auto, which fails with an older Go", name)
+		}
 		var n yaml.Node
 		if err := yaml.Unmarshal([]byte(text), &n); err != nil {
 			t.Errorf("%s: %v", name, err)
@@ -77,5 +78,29 @@ func TestFilesForCI(t *testing.T) {
 	}
 	if calls < 2 {
 		t.Errorf("%d calls of compare were found: the test looks in the wrong places", calls)
+	}
+}
+
+// The hook passes in a repository without a suite, and runs the suite of init.
+func TestPreCommitHook(t *testing.T) {
+	var hooks []struct {
+		Entry string
+		Args  []string
+	}
+	text, err := os.ReadFile("../../../.pre-commit-hooks.yaml")
+	if err == nil {
+		err = yaml.Unmarshal(text, &hooks)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	hook := append(strings.Fields(hooks[0].Entry)[1:], hooks[0].Args...)
+	t.Chdir(t.TempDir())
+	if got := run(t, hook...); got.exit != ExitOK || !strings.Contains(got.err, "nothing to check") {
+		t.Errorf("without a suite: %+v", got)
+	}
+	run(t, "init", "lease")
+	if got := run(t, hook...); got.exit != ExitOK || !strings.Contains(got.out, "as expected") {
+		t.Errorf("with a suite: %+v", got)
 	}
 }

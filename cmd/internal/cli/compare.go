@@ -1,10 +1,9 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
-	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,300 +13,146 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/suite"
-	"lockcheck/out"
+	"lockcheck/cmd/internal/matrix"
+	"lockcheck/specs"
 )
 
 // compareOptions are the flags of compare.
 type compareOptions struct {
-	format     string
-	output     string
-	reports    []string
-	properties []string
-	full       bool
-	maxStates  int64 // of a cell of the matrix; 0: as many as it has by itself
-	quiet      bool
-	colour     string
-	baseline   string
-	update     bool
-	strict     bool
-	timeout    time.Duration
-	memory     int64
-	workers    int64
-	jobs       int64
-	noCache    bool
-}
+	matrix matrix.Request
 
-// comparisonFormats are the forms of what a suite found.
-var comparisonFormats = []form[*out.Comparison]{
-	{"text", out.ComparisonText},
-	{"json", plain(out.ComparisonJSON)},
-	{"md", plain(out.Summary)},
-	{"junit", plain(out.JUnit)},
-	{"sarif", plain(out.SARIF)},
-	{"events", plain(out.Events)},
-	{"html", plain(out.ComparisonHTML)},
-	{"github", plain(out.Annotations)},
+	baseline string
+	update   bool
+	strict   bool
+	ifExists bool
+
+	jobs, workers, memory int64
+	timeout               time.Duration
+	noCache               bool
+
+	format  string
+	output  string
+	reports []string
+	quiet   bool
+	colour  string
 }
 
 func (a *app) compareCommand() *cobra.Command {
 	o := &compareOptions{format: "text", colour: "auto"}
 	cmd := &cobra.Command{
-		Use:   "compare [SUITE]",
-		Short: "Check a suite against what is expected, or all protocols by faults",
-		Long: "compare without a suite checks every protocol of the library, and the first of\n" +
-			"each kind with every guard, under each kind of fault alone, under none and under\n" +
-			"all, and prints the matrix. Redlock has 3 nodes there, unless --full is given.\n" +
-			"No verdict of the matrix is a mistake. But a cell stops at 300,000 states,\n" +
-			"unless --max-states says otherwise: the exit status is 3 if some are INCOMPLETE,\n" +
-			"and they are named.\n\n" +
-			"compare with a suite makes the checks of a YAML file that names protocols, their\n" +
-			"parameters and faults, and the verdicts that are expected; `lockcheck schema\n" +
-			"suite` prints its schema. With a baseline it also compares the numbers of states\n" +
-			"and transitions with those of an earlier run: they change when a model does.",
-		Example: "  lockcheck compare\n" +
-			"  lockcheck compare --property recoverable --format md\n" +
-			"  lockcheck compare locks.yaml\n" +
-			"  lockcheck compare locks.yaml --baseline locks.json --update-baseline\n" +
-			"  lockcheck compare locks.yaml --baseline locks.json --strict-counts",
-		Args: oneSuite,
-		RunE: func(cmd *cobra.Command, args []string) error {
-			if err := o.refuse(len(args) > 0); err != nil {
-				return err
-			}
-			if len(args) == 0 {
-				return a.runMatrix(o)
-			}
-			return a.runCompare(o, args[0])
+		Use:   "compare [PROTOCOL|FILE]... | SUITE",
+		Short: "Compare protocols under each fault, or run a suite of checks in CI",
+		Long: "With protocols, products or .murphi files, compare prints one table: each of\n" +
+			"them without faults, under each fault alone, and under all faults together.\n" +
+			"UNSAFE cells do not fail the command unless you add --expect safe.\n\n" +
+			"With a suite, a YAML file (- is standard input), compare runs its checks and\n" +
+			"fails if a verdict is not the expected one. `lockcheck init` writes a suite.\n" +
+			"A baseline also records state counts, which change when a model does.\n\n" +
+			"Without arguments, compare checks the whole library with each storage guard.\n" +
+			"That takes minutes the first time; results are cached.",
+		Example: "  lockcheck compare ttl ttl-fencing redlock zkqueue\n" +
+			"  lockcheck compare ttl-fencing mine.murphi --faults pause,crash --expect safe\n" +
+			"  lockcheck compare locks.yaml --report junit=locks.xml\n" +
+			"  lockcheck compare locks.yaml --baseline locks.json --update-baseline",
+		Args: cobra.ArbitraryArgs,
+		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
+			return specs.KnownNames(), cobra.ShellCompDirectiveDefault
 		},
+		RunE: func(_ *cobra.Command, args []string) error { return a.runCompare(o, args) },
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringArrayVar(&o.properties, "property", nil, "in the matrix, decide property `NAME` instead of the default ones (repeatable)")
-	f.BoolVar(&o.full, "full", false, "a matrix with 5 nodes for Redlock, every guard for every protocol, and no limit on states")
-	f.Var(numberValue{&o.maxStates, 1, 1 << 50}, "max-states", "in the matrix, stop each cell at the end of the level in which there are more states (default 300000; with --full there is no limit)")
-	f.StringVar(&o.baseline, "baseline", "", "compare with what `FILE` says was found before")
-	f.BoolVar(&o.update, "update-baseline", false, "write --baseline anew, instead of comparing with it")
-	f.BoolVar(&o.strict, "strict-counts", false, "a count that differs from the baseline is an error")
-	f.Var(numberValue{&o.jobs, 1, 1024}, "jobs", "checks at once (default: as many as workers); the answers do not depend on it")
-	f.Var(numberValue{&o.workers, 1, 1024}, "workers", "parallel workers of all checks (default: one per core)")
-	f.Var(sizeValue{&o.memory}, "memory", "memory for the states of all checks, beyond which they go into files (default: three quarters of what the machine or container has)")
-	f.Var(durationValue{&o.timeout}, "timeout", "stop after this time, with what is known")
-	f.BoolVar(&o.noCache, "no-cache", false, "make every check, also those of which an earlier run has kept the result")
-	f.Var(choiceValue{&o.format, allFormatNames()}, "format", "of the answer on stdout")
+	f.StringVar(&o.matrix.Faults, "faults", "", "table: check each fault in `LIST` alone, then all of them together; also none, default or all")
+	f.StringArrayVar(&o.matrix.Properties, "property", nil, "table: check property `NAME` instead of the default ones (repeatable)")
+	f.Var(choiceValue{&o.matrix.Expect, []string{"safe", "unsafe"}}, "expect", "table: exit 1 if a cell has the other verdict")
+	f.BoolVar(&o.matrix.Full, "full", false, "table: 5 Redlock nodes instead of 3; for the library, every guard for every protocol")
+	f.Var(numberValue{&o.matrix.MaxStates, 1, 1 << 50}, "max-states", "table: stop each cell after the level that exceeds this many states")
+	f.StringVar(&o.baseline, "baseline", "", "suite: compare with the results stored in `FILE`")
+	f.BoolVar(&o.update, "update-baseline", false, "suite: rewrite the baseline instead of comparing with it")
+	f.BoolVar(&o.strict, "strict-counts", false, "suite: fail if a count differs from the baseline")
+	f.BoolVar(&o.ifExists, "if-exists", false, "suite: run the first named file that exists; succeed if none does")
+	f.Var(numberValue{&o.jobs, 1, 1024}, "jobs", "checks to run at once (default: one per worker); results do not depend on it")
+	f.Var(numberValue{&o.workers, 1, 1024}, "workers", "workers for all checks together (default: one per core)")
+	f.Var(sizeValue{&o.memory}, "memory", "memory for all checks together, beyond which states go to disk (default: three quarters of the machine's or container's)")
+	f.Var(durationValue{&o.timeout}, "timeout", "stop after this time and report what is known")
+	f.BoolVar(&o.noCache, "no-cache", false, "do not read or write cached results")
+	f.Var(choiceValue{&o.format, namesOf(selectionFormats)}, "format", withChoices("output format", namesOf(selectionFormats)))
 	f.StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
 	f.StringArrayVar(&o.reports, "report", nil, "also write a report, as `FORMAT=FILE` (repeatable; - is stdout)")
-	f.BoolVar(&o.quiet, "quiet", false, "no progress and no text: the exit status is the answer")
+	f.BoolVar(&o.quiet, "quiet", false, "print no progress and no text; only set the exit status")
 	f.Var(choiceValue{&o.colour, []string{"auto", "always", "never"}}, "color", "when to use colour")
-	fixedValues(cmd, "format", allFormatNames()...)
+	fixedValues(cmd, "expect", "safe", "unsafe")
+	fixedValues(cmd, "format", namesOf(selectionFormats)...)
 	fixedValues(cmd, "color", "auto", "always", "never")
-	cmd.ValidArgsFunction = func(_ *cobra.Command, args []string, _ string) ([]string, cobra.ShellCompDirective) {
-		if len(args) > 0 {
-			return nil, cobra.ShellCompDirectiveNoFileComp
-		}
-		return []string{"yaml", "yml"}, cobra.ShellCompDirectiveFilterFileExt
-	}
 	return cmd
 }
 
-func oneSuite(_ *cobra.Command, args []string) error {
-	if len(args) > 1 {
-		return fmt.Errorf("compare takes one suite, not %d", len(args))
+func (a *app) runCompare(o *compareOptions, args []string) error {
+	if o.ifExists {
+		if len(args) == 0 {
+			return errors.New("--if-exists needs the name of a suite")
+		}
+		i := slices.IndexFunc(args, func(name string) bool {
+			_, err := os.Lstat(name)
+			return name == "-" || !errors.Is(err, fs.ErrNotExist)
+		})
+		if i < 0 {
+			_, err := fmt.Fprintf(a.env.Err, "lockcheck: nothing to check: there is no %s\n", strings.Join(args, " or "))
+			return err
+		}
+		return a.runSuite(o, args[i])
 	}
-	return nil
+	if len(args) == 1 && isSuite(args[0]) {
+		return a.runSuite(o, args[0])
+	}
+	for _, name := range args {
+		if name == "-" || hasExtension(name, ".yaml", ".yml") {
+			return fmt.Errorf("compare takes one suite, not %d arguments; a suite can include others", len(args))
+		}
+	}
+	o.matrix.Protocols = args
+	return a.runMatrix(o)
 }
 
-// refuse refuses flags that are about the other thing that compare does, or that
-// contradict each other.
-func (o *compareOptions) refuse(suite bool) error {
-	switch {
-	case suite && len(o.properties) > 0:
-		return errors.New("--property is for the matrix; a suite has the key properties")
-	case suite && o.full:
-		return errors.New("--full is for the matrix, which compare makes without a suite")
-	case suite && o.maxStates > 0:
-		return errors.New("--max-states is for the matrix; a suite has the key limits")
-	case suite && !slices.Contains(namesOf(comparisonFormats), o.format):
-		return fmt.Errorf("--format %s is for the matrix; of a suite there are %s", o.format, strings.Join(namesOf(comparisonFormats), ", "))
-	case !suite && (o.baseline != "" || o.update || o.strict):
-		return errors.New("a baseline is for a suite; name one, such as locks.yaml")
+// isSuite reports whether a sole argument names a suite. A suite's file can have
+// any name but a model's.
+func isSuite(name string) bool {
+	if hasExtension(name, ".murphi", ".m") {
+		return false
+	}
+	if info, err := os.Stat(name); err == nil && !info.IsDir() {
+		return true
+	}
+	_, unknown := verify.Library(name)
+	return unknown != nil && (name == "-" || strings.ContainsAny(name, `./\`))
+}
+
+func hasExtension(name string, extensions ...string) bool {
+	return slices.Contains(extensions, strings.ToLower(filepath.Ext(name)))
+}
+
+// validateForSuite rejects flags that do not apply to a suite, or that conflict.
+func (o *compareOptions) validateForSuite() error {
+	useKey := func(flag, key string) error {
+		return fmt.Errorf("--%s does not apply to a suite; use its key %s", flag, key)
+	}
+	switch m := &o.matrix; {
+	case m.Faults != "":
+		return useKey("faults", "faults")
+	case len(m.Properties) > 0:
+		return useKey("property", "properties")
+	case m.Expect != "":
+		return useKey("expect", "expect")
+	case m.MaxStates > 0:
+		return useKey("max-states", "limits")
+	case m.Full:
+		return useKey("full", "params")
 	case o.update && o.baseline == "":
 		return errors.New("--update-baseline needs --baseline, the file to write")
 	case o.update && o.strict:
-		return errors.New("--strict-counts compares with a baseline, and --update-baseline does not")
-	case !suite && !slices.Contains(namesOf(matrixFormats), o.format):
-		return fmt.Errorf("--format %s is for a suite; of the matrix there are %s", o.format, strings.Join(namesOf(matrixFormats), ", "))
+		return errors.New("--strict-counts cannot be combined with --update-baseline")
+	case o.update && o.baseline == "-":
+		return errors.New("--update-baseline needs a file, not standard input")
 	}
 	return nil
-}
-
-// allFormatNames are the forms of both.
-func allFormatNames() []string {
-	names := namesOf(matrixFormats)
-	for _, n := range namesOf(comparisonFormats) {
-		if !slices.Contains(names, n) {
-			names = append(names, n)
-		}
-	}
-	return names
-}
-
-// runCompare makes the checks of a suite and says what differs.
-func (a *app) runCompare(o *compareOptions, name string) error {
-	s, err := suite.Load(readSuite, filepath.ToSlash(name))
-	if err != nil {
-		return a.mistakes(err)
-	}
-	known, err := o.readBaseline()
-	if err != nil {
-		return err
-	}
-	files, err := o.open(namesOf(comparisonFormats), name)
-	if err != nil {
-		return err
-	}
-	defer files.discard()
-	ctx, pool, end := a.beginChecks(o, files)
-	defer end()
-	checks, err := pool.ready(ctx, s)
-	if err != nil {
-		return a.mistakes(err)
-	}
-	c := comparison(s, checks)
-	if known != nil {
-		c.Baseline = filepath.ToSlash(o.baseline)
-	}
-	live, err := a.beginEvents(o, files, c)
-	if err != nil {
-		return err
-	}
-	found := pool.answer(ctx, checks, func(i int, r reply) {
-		noteAnswer(&c.Checks[i], checks[i], r)
-		if known != nil {
-			known.CompareCheck(&c.Checks[i], o.strict)
-		}
-		live.check(c, i)
-	})
-	if err := firstError(found); err != nil {
-		return err
-	}
-	if known != nil {
-		known.NoteSurplus(c)
-	}
-	a.exit = ofComparison(c, found)
-	if err := errors.Join(files.writeBaseline(c), live.end(c), writeAnswer(a, o, files, comparisonFormats, c)); err != nil {
-		return err
-	}
-	if !o.quiet {
-		a.forGitHub(c, files.textOnStdout(o))
-	}
-	return nil
-}
-
-// readSuite reads a file of a suite, no more of it than a suite may have.
-func readSuite(name string) ([]byte, error) {
-	f, err := os.Open(filepath.FromSlash(name))
-	if err != nil {
-		return nil, err
-	}
-	defer f.Close()
-	if info, err := f.Stat(); err == nil && info.IsDir() {
-		return nil, errors.New("it is a directory")
-	}
-	return io.ReadAll(io.LimitReader(f, suite.MostBytes+1))
-}
-
-// mistakes shows what is wrong in a suite, a line each, as editors read it.
-func (a *app) mistakes(err error) error {
-	var found suite.Mistakes
-	if !errors.As(err, &found) {
-		return err
-	}
-	for _, m := range found {
-		fmt.Fprintln(a.env.Err, m)
-	}
-	return &verify.ShownError{Err: err}
-}
-
-// ready makes the checks of a suite ready; its error is all that is wrong.
-func (p *pool) ready(ctx context.Context, s *suite.Suite) ([]*asked, error) {
-	checks := make([]*asked, len(s.Checks))
-	wrong := make([]suite.Mistakes, len(s.Checks))
-	p.each(ctx, len(s.Checks), func(_ *app, i int) {
-		checks[i], wrong[i] = makeReady(s.Checks[i])
-	})
-	var all suite.Mistakes
-	said := map[string]bool{} // what stands in the defaults is wrong in each check
-	for _, mistakes := range wrong {
-		for _, m := range mistakes {
-			if !said[m.Error()] {
-				said[m.Error()] = true
-				all = append(all, m)
-			}
-		}
-	}
-	if len(all) > 0 {
-		return nil, all
-	}
-	for i, k := range checks {
-		if k == nil { // interrupted
-			checks[i] = unready(s.Checks[i])
-		}
-	}
-	return checks, nil
-}
-
-// comparison is what a suite asks, without answers.
-func comparison(s *suite.Suite, checks []*asked) *out.Comparison {
-	c := &out.Comparison{Tool: verify.Tool, Suite: verify.BaseName(s.File), Checks: make([]out.Compared, len(checks))}
-	for i, k := range checks {
-		c.Checks[i] = out.Compared{Name: k.name, At: k.at, Command: k.command, Wanted: k.want}
-	}
-	return c
-}
-
-// noteAnswer puts an answer beside what was expected.
-func noteAnswer(one *out.Compared, k *asked, r reply) {
-	one.Skipped, one.Seconds = r.skipped, r.seconds
-	if r.result != nil {
-		one.Report = k.report
-		one.Report.Result = r.result
-	}
-	one.Judge()
-}
-
-// ofComparison is the status of a comparison.
-func ofComparison(c *out.Comparison, found []reply) Exit {
-	status := ExitOK
-	for i := range c.Checks {
-		k := &c.Checks[i]
-		switch {
-		case found[i].broken:
-			return ExitUsage
-		case k.Failed():
-			status = ExitUnsafe
-		case k.Open() && status == ExitOK:
-			status = ExitIncomplete
-		}
-	}
-	return status
-}
-
-// readBaseline reads the baseline to compare with; nil if there is none.
-func (o *compareOptions) readBaseline() (*out.Baseline, error) {
-	if o.baseline == "" || o.update {
-		return nil, nil
-	}
-	text, err := os.ReadFile(o.baseline)
-	if errors.Is(err, os.ErrNotExist) {
-		return nil, fmt.Errorf("there is no baseline %s; --update-baseline writes it", verify.PlainWord(o.baseline))
-	}
-	if err != nil {
-		return nil, fmt.Errorf("cannot read %s: %w", verify.PlainWord(o.baseline), reason(err))
-	}
-	b, err := out.ReadBaseline(text)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", verify.PlainWord(o.baseline), err)
-	}
-	return b, nil
 }

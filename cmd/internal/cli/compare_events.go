@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
@@ -19,7 +20,7 @@ type liveEvents struct {
 
 // beginEvents puts the files of events in place, where others can read them while
 // the checks are made, and writes that they begin.
-func (a *app) beginEvents(o *compareOptions, files *compareFiles, c *out.Comparison) (*liveEvents, error) {
+func (a *app) beginEvents(o *compareOptions, files *compareFiles, c *report.Comparison) (*liveEvents, error) {
 	l := &liveEvents{}
 	for _, f := range append([]reportFile{{o.format, files.answer}}, files.reports...) {
 		if f.format != eventsFormat {
@@ -41,14 +42,14 @@ func (a *app) beginEvents(o *compareOptions, files *compareFiles, c *out.Compari
 }
 
 // check writes what became of a check.
-func (l *liveEvents) check(c *out.Comparison, i int) {
+func (l *liveEvents) check(c *report.Comparison, i int) {
 	for _, s := range l.streams {
 		s.Check(c, i)
 	}
 }
 
 // end writes that it is all, and returns what could not be written.
-func (l *liveEvents) end(c *out.Comparison) error {
+func (l *liveEvents) end(c *report.Comparison) error {
 	var errs []error
 	for i, s := range l.streams {
 		err := s.End(c)

@@ -2,7 +2,6 @@ package cli
 
 import (
 	"bytes"
-	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -71,51 +70,6 @@ func TestEventsAreLive(t *testing.T) {
 	}
 	if there, err := os.ReadFile(file); err != nil || !bytes.Equal(there, stdout.Bytes()) {
 		t.Errorf("the file holds %q, %v", there, err)
-	}
-}
-
-// TestToldInOrder: of each check is told once, in the order of the suite, whatever
-// is done first, and no later than all before it are done.
-func TestToldInOrder(t *testing.T) {
-	for _, order := range [][]int{{0, 1, 2, 3}, {3, 2, 1, 0}, {1, 0, 3, 2}, {2, 3, 0, 1}} {
-		done := map[int]bool{}
-		var told []int
-		o := &inOrder{found: make([]reply, 5), known: make([]bool, 5), tell: func(i int, r reply) {
-			if i == 4 != (r.seconds == 0) {
-				t.Errorf("%v: check %d took %v", order, i, r.seconds)
-			}
-			told = append(told, i)
-		}}
-		for _, i := range order {
-			done[i] = true
-			at := []int{i}
-			if i == 2 {
-				at = []int{2, 4} // the same question
-			}
-			o.set(at, reply{seconds: 1})
-			n := 0
-			for done[n] {
-				n++
-			}
-			if n == 4 {
-				n = 5
-			}
-			if len(told) != n {
-				t.Errorf("%v: after %v, told of %v", order, done, told)
-			}
-		}
-		if fmt.Sprint(told) != "[0 1 2 3 4]" {
-			t.Errorf("%v: told %v", order, told)
-		}
-	}
-	// Where an answer is an error there is no comparison, and nothing more to tell.
-	told := 0
-	o := &inOrder{found: make([]reply, 3), known: make([]bool, 3), tell: func(int, reply) { told++ }}
-	o.set([]int{2}, reply{})
-	o.set([]int{0}, reply{})
-	o.set([]int{1}, reply{err: context.Canceled})
-	if told != 1 {
-		t.Errorf("told %d times", told)
 	}
 }
 

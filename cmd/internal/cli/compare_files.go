@@ -2,23 +2,29 @@ package cli
 
 import (
 	"fmt"
+	"slices"
+	"strings"
 
-	"lockcheck/checker/verify"
-	"lockcheck/out"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 )
 
 // compareFiles are what a comparison writes besides stdout. They are opened before
 // the checks begin, and are no two names of one file.
 type compareFiles struct {
+	formats  []form[compared]
 	answer   *pending // of -o; nil: stdout
 	reports  []reportFile
 	baseline *pending // that is written anew; nil if none is
 }
 
-// open opens the files; reports have the formats of these names. read names what
-// the comparison reads: it is not written over.
-func (o *compareOptions) open(names []string, read ...string) (_ *compareFiles, err error) {
-	f := &compareFiles{}
+// open opens the output files, none of which may be one of the inputs.
+func (o *compareOptions) open(formats []form[compared], inputs []string) (_ *compareFiles, err error) {
+	names := namesOf(formats)
+	if !slices.Contains(names, o.format) {
+		return nil, fmt.Errorf("--format %s does not apply to these arguments; possible: %s", o.format, strings.Join(names, ", "))
+	}
+	f := &compareFiles{formats: formats}
 	defer func() {
 		if err != nil {
 			f.discard()
@@ -30,28 +36,36 @@ func (o *compareOptions) open(names []string, read ...string) (_ *compareFiles, 
 	if f.reports, err = openFiles(o.reports, names, f.answer); err != nil {
 		return nil, err
 	}
-	written := append([]reportFile{{file: f.answer}}, f.reports...)
-	if o.update {
-		if f.baseline, err = create(o.baseline); err != nil {
-			return nil, err
-		}
-		for _, w := range written {
-			if w.file.isSame(f.baseline) {
-				return nil, fmt.Errorf("--baseline: the baseline and an answer would be written to one file, %s", w.file.name)
-			}
-		}
-		written = append(written, reportFile{file: f.baseline})
-	} else if o.baseline != "" {
-		read = append(read, o.baseline)
+	if !o.update {
+		return f, f.protect(append([]string{o.baseline}, inputs...))
 	}
-	for _, w := range written {
-		for _, name := range read {
-			if w.file.isFile(name) {
-				return nil, fmt.Errorf("%s is read, and would be written over by %s", verify.PlainWord(name), verify.PlainWord(w.file.name))
-			}
+	others := f.outputs()
+	if f.baseline, err = create(o.baseline); err != nil {
+		return nil, err
+	}
+	if i := slices.IndexFunc(others, f.baseline.isSame); i >= 0 {
+		return nil, fmt.Errorf("--baseline: the baseline and a report would be written to one file, %s", others[i].name)
+	}
+	return f, f.protect(inputs)
+}
+
+// outputs lists the files; some may be nil.
+func (f *compareFiles) outputs() []*pending {
+	all := []*pending{f.answer, f.baseline}
+	for _, r := range f.reports {
+		all = append(all, r.file)
+	}
+	return all
+}
+
+// protect returns an error if an output file is one of the inputs.
+func (f *compareFiles) protect(inputs []string) error {
+	for _, output := range f.outputs() {
+		if i := slices.IndexFunc(inputs, output.isFile); i >= 0 {
+			return fmt.Errorf("%s is an input and would be overwritten by %s", phrase.Quote(inputs[i]), phrase.Quote(output.name))
 		}
 	}
-	return f, nil
+	return nil
 }
 
 // discard leaves everything that was not put in place as it was.
@@ -62,13 +76,13 @@ func (f *compareFiles) discard() {
 }
 
 // writeBaseline writes what was found as the baseline, if that was asked for.
-func (f *compareFiles) writeBaseline(c *out.Comparison) error {
+func (f *compareFiles) writeBaseline(c *report.Comparison) error {
 	if f.baseline == nil {
 		return nil
 	}
-	b, err := out.BaselineOf(c)
+	b, err := report.BaselineOf(c)
 	if err != nil {
-		return fmt.Errorf("%s is left as it was: %w", verify.PlainWord(f.baseline.name), err)
+		return fmt.Errorf("%s was not updated: %w", phrase.Quote(f.baseline.name), err)
 	}
 	if err := b.Write(f.baseline); err != nil {
 		return err
@@ -79,5 +93,5 @@ func (f *compareFiles) writeBaseline(c *out.Comparison) error {
 // textOnStdout reports whether stdout has no document, to which nothing can be
 // added.
 func (f *compareFiles) textOnStdout(o *compareOptions) bool {
-	return (o.format == "text" || f.answer != nil) && !onStdout(f.reports)
+	return (o.format == "text" || f.answer != nil) && !slices.ContainsFunc(f.reports, func(r reportFile) bool { return r.file == nil })
 }

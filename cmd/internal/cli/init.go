@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -13,12 +12,16 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
 // initOptions are the flags of init.
-type initOptions struct{ force bool }
+type initOptions struct {
+	force bool
+	model string
+}
 
 // usualSuite is the file that init writes unless another one is named.
 const usualSuite = "lockcheck.yaml"
@@ -26,14 +29,21 @@ const usualSuite = "lockcheck.yaml"
 func (a *app) initCommand() *cobra.Command {
 	o := &initOptions{}
 	cmd := &cobra.Command{
-		Use:   "init PROTOCOL [FILE]",
-		Short: "Write a suite of checks of a protocol, to begin with",
-		Long: "init writes a suite for `lockcheck compare`: the protocol under its default\n" +
-			"faults, under none, under each kind that breaks it alone, and in real time with\n" +
-			"the timings of the product, each with the verdict that it has. The comments say\n" +
-			"what can be changed. FILE is " + usualSuite + " unless it is named; - is stdout.",
-		Example: "  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck compare " + usualSuite,
+		Use:   "init PROTOCOL [FILE] | --model FILE",
+		Short: "Write a starter suite for CI, or a starter model",
+		Long: "init PROTOCOL writes a suite for `lockcheck compare`. It checks the protocol\n" +
+			"under its default faults, without faults, under each fault that breaks it, and\n" +
+			"with its default durations, and expects today's verdicts. FILE defaults to\n" +
+			usualSuite + "; - is stdout.\n\n" +
+			"init --model FILE writes a small, commented model of a lease on a database row,\n" +
+			"to edit into your own protocol.",
+		Example: "  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi",
 		Args: func(cmd *cobra.Command, args []string) error {
+			if o.model != "" && len(args) > 0 {
+				return errors.New("init --model takes no protocol; `lockcheck show PROTOCOL --source` prints a library spec")
+			} else if o.model != "" {
+				return nil
+			}
 			if len(args) > 2 {
 				return fmt.Errorf("init takes one protocol and one file, not %s", strings.Join(args, " "))
 			}
@@ -41,11 +51,14 @@ func (a *app) initCommand() *cobra.Command {
 		},
 		ValidArgsFunction: func(cmd *cobra.Command, args []string, word string) ([]string, cobra.ShellCompDirective) {
 			if len(args) == 0 {
-				return specs.Names(), cobra.ShellCompDirectiveNoFileComp
+				return specs.KnownNames(), cobra.ShellCompDirectiveNoFileComp
 			}
 			return []string{"yaml", "yml"}, cobra.ShellCompDirectiveFilterFileExt
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
+			if o.model != "" {
+				return a.runInitModel(o)
+			}
 			file := usualSuite
 			if len(args) > 1 {
 				file = args[1]
@@ -53,78 +66,94 @@ func (a *app) initCommand() *cobra.Command {
 			return a.runInit(o, args[0], file)
 		},
 	}
-	cmd.Flags().BoolVar(&o.force, "force", false, "write over a file that is there")
+	cmd.Flags().StringVar(&o.model, "model", "", "write a starter model to `FILE` instead of a suite")
+	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite an existing file")
 	return cmd
 }
 
-func (a *app) runInit(o *initOptions, name, file string) error {
-	if _, ok := specs.Find(name); !ok && looksLikeFile(name) {
-		return fmt.Errorf("init is for the protocols of the library, not for %s; a suite that you write can name it: `protocol: %s`", verify.PlainWord(name), verify.PlainWord(name))
-	}
-	first, err := firstSuiteOf(name, file)
+func (a *app) runInitModel(o *initOptions) error {
+	to, err := o.create(o.model)
 	if err != nil {
 		return err
 	}
-	var to *pending
-	if file == "-" {
-		first.file = usualSuite
-	} else {
-		if _, err := os.Lstat(file); !errors.Is(err, fs.ErrNotExist) && !o.force {
-			return fmt.Errorf("%s is there already; --force writes over it", verify.PlainWord(file))
-		}
-		if to, err = create(file); err != nil {
-			return err
-		}
-		defer to.discard()
+	defer to.discardIf()
+	return a.writeStarter(to, specs.Starter, "Wrote "+phrase.Quote(o.model)+". Next: lockcheck check "+phrase.Shell(o.model))
+}
+
+func (a *app) runInit(o *initOptions, name, file string) error {
+	t, err := verify.Library(name)
+	if err != nil && hasExtension(name, ".murphi", ".m") {
+		return fmt.Errorf("init PROTOCOL takes a library name; `lockcheck init --model %s` writes a new model", phrase.Shell(name))
+	} else if err != nil {
+		return err
 	}
-	ctx, release := a.interruptible(stopping, func() {
-		to.discardIf()
-		a.discardTemporary()
-	})
+	to, err := o.create(file)
+	if err != nil {
+		return err
+	}
+	defer to.discardIf()
+	if to == nil {
+		file = usualSuite
+	}
+	first, err := firstSuiteOf(t, file)
+	if err != nil {
+		return err
+	}
+	ctx, release := a.interruptible(stopping, to.discardIf)
 	defer release()
-	if err := a.timeFirst(ctx, first); err != nil {
+	if err := first.decideTimed(ctx, t); err != nil {
 		return err
 	}
-	if err := a.deliver(to, func(w io.Writer) error {
-		_, err := io.WriteString(w, first.String())
-		return err
-	}); err != nil || to == nil {
-		return err
+	return a.writeStarter(to, first.String(), fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file)))
+}
+
+// create opens a new file, or returns nil for stdout.
+func (o *initOptions) create(file string) (*pending, error) {
+	if file == "-" {
+		return nil, nil
 	}
-	_, err = fmt.Fprintf(a.env.Out, "%s has %d checks; `lockcheck compare %s` makes them\n", verify.PlainWord(file), len(first.checks), verify.ShellWord(file))
+	if _, err := os.Lstat(file); err == nil && !o.force {
+		return nil, fmt.Errorf("%s already exists; --force overwrites it", phrase.Quote(file))
+	}
+	return create(file)
+}
+
+// writeStarter writes text and, unless it went to stdout, says what to run next.
+func (a *app) writeStarter(to *pending, text, next string) error {
+	err := a.deliver(to, func(w io.Writer) error {
+		_, err := io.WriteString(w, text)
+		return err
+	})
+	if err == nil && to != nil {
+		_, err = fmt.Fprintln(a.env.Out, next)
+	}
 	return err
 }
 
-// firstStates bounds the search for the verdict in real time: who begins should
-// not wait for long.
+// firstStates limits the timed search, so that init stays quick.
 const firstStates = 100_000
 
-// timeFirst finds the verdict of the check in real time, of which the catalogue
-// says nothing. Without one the check is left out, and the suite says so.
-func (a *app) timeFirst(ctx context.Context, s *firstSuite) error {
+// decideTimed runs the timed check, whose verdict the catalogue does not list.
+// If that takes too long, the suite omits the check and says so.
+func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 	i := slices.IndexFunc(s.checks, func(c firstCheck) bool { return c.bounded })
 	if i < 0 {
 		return nil
 	}
-	t, err := resolve(s.protocol.Name)
+	p, err := t.Plan(verify.Request{Faults: s.checks[i].faults, Timed: true, Limits: verify.Limits{MaxStates: firstStates, First: true}})
 	if err != nil {
 		return err
 	}
-	c := verify.Choices{Question: &verify.Question{Faults: s.checks[i].faults, Timing: "bounded", Ranks: "on", Symmetry: "on"}, Params: map[string]string{}}
-	p, err := verify.Prepare(t, c, io.Discard, false)
-	if err != nil {
-		return err
-	}
-	res, err := a.check(ctx, p, c.Question, &limits{Limits: verify.Limits{MaxStates: firstStates, First: true}}, nil)
+	r, err := p.Check(ctx)
 	switch {
 	case err != nil:
 		return err
 	case ctx.Err() != nil:
 		return errKilled
-	case res.Verdict == checker.Incomplete:
+	case r.Result.Verdict == checker.Incomplete:
 		s.checks, s.untimed = slices.Delete(s.checks, i, i+1), true
 	default:
-		s.checks[i].verdict = res.Verdict.String()
+		s.checks[i].verdict = r.Result.Verdict.String()
 	}
 	return nil
 }

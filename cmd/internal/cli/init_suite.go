@@ -2,10 +2,10 @@ package cli
 
 import (
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -42,50 +42,50 @@ const mostFirst = 300_000
 
 // firstSuiteOf chooses the checks of a protocol. That in real time, the last one,
 // has no verdict yet.
-func firstSuiteOf(name, file string) (*firstSuite, error) {
-	t, err := resolve(name)
-	if err != nil {
-		return nil, err
-	}
+func firstSuiteOf(t *verify.Target, file string) (*firstSuite, error) {
 	all, err := specs.Expected()
 	if err != nil {
 		return nil, err
 	}
-	m := all[slices.IndexFunc(all, func(m specs.Measured) bool { return m.Name == name })]
 	model := t.Peek()
-	s := &firstSuite{file: file, protocol: m.Entry}
+	s := &firstSuite{file: file, protocol: *t.Entry}
 	for _, d := range murphi.Durations(model) {
-		value := t.Usual(d)
-		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, strings.ContainsAny(value, "abcdefghijklmnopqrstuvwxyz") && d.Derived() && t.Entry.Durations[d.Flag] == ""})
+		value := t.Default(d)
+		_, notLiteral := d.Parse(value)
+		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, notLiteral != nil})
 	}
 	kinds := model.FaultKinds()
-	p, err := verify.Configure(t, verify.Choices{Question: &verify.Question{Faults: "default", Timing: "any", Ranks: "on", Symmetry: "on"}, Params: map[string]string{}}, io.Discard, false)
+	p, err := t.Plan(verify.Request{})
 	if err != nil {
 		return nil, err
 	}
 	r := p.Report()
 	s.title, s.clients = r.Model.Title, p.Settings.Params["clients"]
-	s.choose(m, faultList(p.Settings.Faults))
+	s.checks = []firstCheck{{says: "The default faults.", name: "default faults", faults: faultList(p.Settings.Faults), verdict: t.Entry.Verdict}}
+	// A product has no rows: its parameters may change those of its protocol.
+	if i := slices.IndexFunc(all, func(m specs.Measured) bool { return m.Name == t.Name }); i >= 0 {
+		s.choose(all[i])
+	}
 	if len(s.durations) > 0 {
-		faults, says := "none", "With the timings of the product"
+		faults, says := "none", "With the default durations"
 		if slices.Contains(kinds, "pause") {
 			faults, says = "pause=1", says+" and one pause"
 		}
-		s.checks = append(s.checks, firstCheck{name: "in real time", faults: faults, bounded: true, says: says + ". Set them to what you use."})
+		s.checks = append(s.checks, firstCheck{name: "in real time", faults: faults, bounded: true, says: says + ". Replace them with your own."})
 	}
 	return s, nil
 }
 
 // choose takes over what the catalogue expects.
-func (s *firstSuite) choose(m specs.Measured, faults string) {
+func (s *firstSuite) choose(m specs.Measured) {
 	add := func(says, name, faults string, x specs.Expect) {
 		s.checks = append(s.checks, firstCheck{says: says, name: name, faults: faults, verdict: x.Verdict, violated: x.Violated})
 	}
-	add("The faults that the protocol is checked under by default.", "default faults", faults, m.Default())
-	says := "Each of these kinds alone breaks it: they show what it does not protect from."
+	s.checks[0].violated = m.Default().Violated
+	says := "The protocol does not tolerate any of these faults."
 	for _, x := range m.Rows {
 		switch kind := x.Kind(); {
-		case !x.Plain() || x.Faults == faults:
+		case !x.Plain() || x.Faults == s.checks[0].faults:
 		case x.Faults == "none":
 			add("Without faults.", "no faults", x.Faults, x)
 		case kind != "" && x.Verdict == "unsafe" && x.States < mostFirst:
@@ -111,13 +111,13 @@ func faultList(faults []murphi.FaultBudget) string {
 func (s *firstSuite) String() string {
 	var b strings.Builder
 	name := s.protocol.Name
-	fmt.Fprintf(&b, "# Checks of %s, for `lockcheck compare %s`:\n", name, verify.ShellWord(s.file))
+	fmt.Fprintf(&b, "# Checks of %s, for `lockcheck compare %s`:\n", name, phrase.Shell(s.file))
 	fmt.Fprintf(&b, "# %s.\n#\n", s.title)
 	fmt.Fprintf(&b, "# `lockcheck show %s` lists its parameters, faults and properties;\n", name)
-	b.WriteString("# `lockcheck schema suite` prints what may stand in a suite.\nversion: 1\n\n")
+	b.WriteString("# `lockcheck schema suite` prints the schema of this file.\nversion: 1\n\n")
 	fmt.Fprintf(&b, "defaults:\n  protocol: %s\n", name)
 	if s.clients != "" {
-		fmt.Fprintf(&b, "  params:\n    clients: %s # more of them take longer\n", s.clients)
+		fmt.Fprintf(&b, "  params:\n    clients: %s # more clients take longer to check\n", s.clients)
 	}
 	b.WriteString("\nchecks:\n")
 	for i, c := range s.checks {
@@ -134,7 +134,7 @@ func (s *firstSuite) String() string {
 		c.expect(&b)
 	}
 	if s.untimed {
-		fmt.Fprintf(&b, "\n# There is no check in real time (timing: bounded): after %d states it was\n# not decided.\n", firstStates)
+		fmt.Fprintf(&b, "\n# The timed check (timing: bounded) is omitted: it needs more than %d states.\n", firstStates)
 	}
 	return b.String()
 }
@@ -150,7 +150,7 @@ func (s *firstSuite) timing(b *strings.Builder) {
 	}
 	for _, d := range s.durations {
 		if d.derived {
-			fmt.Fprintf(b, "    # %s: %s unless it is given; %s\n", d.flag, d.value, d.help)
+			fmt.Fprintf(b, "    # %s: %s by default; %s\n", d.flag, d.value, d.help)
 		} else {
 			fmt.Fprintf(b, "    %s: %s # %s\n", d.flag, plainYAML(d.value), d.help)
 		}

@@ -1,45 +1,50 @@
 package cli
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"testing"
 
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/batch"
+	"lockcheck/cmd/internal/suite"
 	"lockcheck/specs"
 )
 
-// TestInitOfAll: what init writes for any protocol of the catalogue is a suite
-// in which each check fits its protocol.
-func TestInitOfAll(t *testing.T) {
-	for _, name := range specs.Names() {
-		s, err := firstSuiteOf(name, usualSuite)
+// The suite for one protocol and one product of each spec fits its model.
+func TestInitWritesValidSuites(t *testing.T) {
+	seen := map[string]bool{}
+	for _, name := range specs.KnownNames() {
+		target, err := verify.Library(name)
 		if err != nil {
-			t.Errorf("%s: %v", name, err)
+			t.Fatal(err)
+		}
+		kind := fmt.Sprint(target.File, target.Entry.Base == "")
+		if seen[kind] && !everything {
 			continue
 		}
-		timed := false
-		for i := range s.checks {
-			if c := &s.checks[i]; c.bounded {
-				c.verdict, timed = "safe", true // a search would say
-			} else if c.verdict == "" {
-				t.Errorf("%s: nothing is expected of %s", name, c.name)
-			}
+		seen[kind] = true
+		first, err := firstSuiteOf(target, usualSuite)
+		if err != nil {
+			t.Fatalf("%s: %v", name, err)
 		}
-		_, checks := readied(t, s.String())
-		if len(checks) != len(s.checks) || checks[0].name != "default faults" || timed != (len(s.durations) > 0) {
-			t.Errorf("%s: %d checks of %d", name, len(checks), len(s.checks))
+		if last := &first.checks[len(first.checks)-1]; last.bounded {
+			last.verdict = "safe" // init would search
 		}
-		for _, k := range checks {
-			if k.want.Verdict == "" || k.target != name {
-				t.Errorf("%s: %s of %s expects %q", name, k.name, k.target, k.want.Verdict)
-			}
+		s, err := suite.Load(func(string) ([]byte, error) { return []byte(first.String()), nil }, usualSuite)
+		if err == nil {
+			err = batch.New(s, batch.Options{}).Validate(t.Context())
+		}
+		if err != nil {
+			t.Errorf("%s: %v", name, err)
 		}
 	}
 }
 
 // TestInitAndCompare: it expects what is found.
 func TestInitAndCompare(t *testing.T) {
-	for _, name := range []string{"ttl-fencing", "ttl-fencing-failover", "lease"} {
+	for _, name := range []string{"shedlock-jdbc", "k8s"} {
 		file := filepath.Join(t.TempDir(), "new.yaml")
 		if got := run(t, "init", name, file); got.exit != ExitOK || got.err != "" {
 			t.Fatalf("%s: status %d, message %q", name, got.exit, got.err)

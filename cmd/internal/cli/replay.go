@@ -85,7 +85,11 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 		return err
 	}
 	defer discardFiles(reports)
-	r, err := rec.Replay(t, a.env.Err, !o.quiet)
+	r, err := rec.Replay(t, func(text string) {
+		if !o.quiet {
+			a.warn(text)
+		}
+	})
 	if err != nil {
 		return err
 	}

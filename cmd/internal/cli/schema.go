@@ -9,22 +9,22 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/verify"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out"
 )
 
 // schemaSays is what each schema describes.
 var schemaSays = map[string]string{
-	"baseline":   "what compare --update-baseline writes",
-	"comparison": "what compare says of a suite",
+	"baseline":   "the file of compare --baseline",
+	"comparison": "the result of compare SUITE",
 	"event":      "a line of compare --report events=FILE",
-	"explain":    "what explain says",
-	"itf":        "a run in the Informal Trace Format, for other tools",
-	"map":        "what map says",
-	"matrix":     "what compare says without a suite",
-	"result":     "what check says, and replay reads",
+	"explain":    "the result of explain",
+	"itf":        "a trace in the Informal Trace Format, for other tools",
+	"map":        "the result of map",
+	"matrix":     "the result of compare without a suite",
+	"result":     "the result of check, which replay reads",
 	"suite":      "the YAML that compare reads",
-	"threshold":  "what threshold says",
+	"threshold":  "the result of threshold",
 }
 
 // schemaList lists the schemas for the help.
@@ -39,7 +39,7 @@ func schemaList() string {
 func (a *app) schemaCommand() *cobra.Command {
 	return &cobra.Command{
 		Use:       "schema NAME",
-		Short:     "Print the JSON Schema of a suite, or of a form of a result",
+		Short:     "Print the JSON Schema of a suite or a result format",
 		Long:      "schema prints the JSON Schema of what lockcheck reads and writes:\n\n" + schemaList(),
 		Example:   "  lockcheck schema suite > suite.v1.json\n  lockcheck schema result",
 		ValidArgs: out.Schemas(),
@@ -50,7 +50,7 @@ func (a *app) schemaCommand() *cobra.Command {
 			case len(args) > 1:
 				return fmt.Errorf("schema prints one schema, not %d", len(args))
 			case !slices.Contains(out.Schemas(), args[0]):
-				return verify.Unknown("schema", args[0], out.Schemas())
+				return phrase.Unknown("schema", args[0], out.Schemas())
 			}
 			return nil
 		},

@@ -5,13 +5,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/stepper"
 )
 
 // stepOptions are the flags of step.
 type stepOptions struct {
-	question
+	request
 	start  int64
 	colour string
 }
@@ -29,7 +28,7 @@ func (a *app) stepCommand() *cobra.Command {
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runStep(cmd, o, args[0]) },
 	}
-	o.question.addFlags(cmd)
+	o.addModelFlags(cmd)
 	f := cmd.Flags()
 	_ = f.MarkHidden("symmetry")
 	_ = f.MarkHidden("timing") // bounded is refused, any is what it does
@@ -41,21 +40,17 @@ func (a *app) stepCommand() *cobra.Command {
 }
 
 func (a *app) runStep(cmd *cobra.Command, o *stepOptions, name string) error {
-	if o.Timing == "bounded" {
+	if o.Timed {
 		return errors.New("step is untimed and does not support --timing bounded")
 	}
 	if name == "-" {
 		return errors.New("step reads commands from standard input, so the model must be a file")
 	}
-	t, err := a.resolve(name)
+	p, err := a.plan(cmd, name, &o.request, false)
 	if err != nil {
 		return err
 	}
-	p, err := verify.Prepare(t, verify.Choices{Question: &o.question.Question, Params: givenParams(cmd.Flags())}, a.env.Err, true)
-	if err != nil {
-		return err
-	}
-	return stepper.Run(p, p.Judge(&o.question.Question), stepper.Options{
+	return stepper.Run(p, stepper.Options{
 		Start: int(o.start), In: a.env.In, Out: a.env.Out,
 		Prompt: a.env.OutTerminal, Colour: a.colour(o.colour), WriteFile: writeFile,
 	})

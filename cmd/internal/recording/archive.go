@@ -34,12 +34,12 @@ func (r *Recording) archived(t *verify.Target) *verify.Target {
 	}
 	entry := &specs.Entry{Name: r.Model, Spec: t.File, Params: maps.Clone(t.Entry.Params)}
 	old := &verify.Target{Name: t.Name, Fsys: files, File: t.File, Entry: entry}
-	if old.Diagnostics().HasErrors() || verify.Checksum(old.Peek()) != r.checksum {
+	if old.Checksum() != r.checksum {
 		return nil
 	}
 	// Today's catalogue only supplies parameters that the recording omits.
 	maps.DeleteFunc(entry.Params, func(flag, _ string) bool {
-		_, recorded := r.params[flag]
+		_, recorded := r.request.Params[flag]
 		return recorded || !slices.ContainsFunc(murphi.Params(old.Peek()), func(p murphi.ParamInfo) bool { return p.Flag == flag })
 	})
 	return old

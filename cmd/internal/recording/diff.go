@@ -8,12 +8,13 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
 // rewrite records a replayed run in r's format, so that the two files can be
 // compared field by field.
-func (r *Recording) rewrite(replayed *out.Report) (*Recording, error) {
+func (r *Recording) rewrite(replayed *report.Report) (*Recording, error) {
 	write := out.JSON
 	if r.itf {
 		write = out.ITF

@@ -44,8 +44,7 @@ type Recording struct {
 	trace node
 
 	checksum  string
-	question  verify.Question
-	params    map[string]string
+	request   verify.Request // without the durations
 	durations map[string]string
 
 	property, kind string // what the run violates; empty if the file does not say
@@ -62,8 +61,7 @@ func Parse(name string, data []byte, property string) (*Recording, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
-	r := &Recording{name: name, root: root}
-	r.question = verify.Question{Faults: "all", Timing: "any", Symmetry: "on", Ranks: "on"}
+	r := &Recording{name: name, root: root, request: verify.Request{Faults: "all"}}
 	_, hasStates := root.field("states").value.([]any)
 	switch schema := root.field("schema"); {
 	case schema.value == out.Schema:
@@ -85,18 +83,19 @@ func Parse(name string, data []byte, property string) (*Recording, error) {
 func (r *Recording) readHead() {
 	model, config := r.head.field("model").scalars(), r.head.field("config")
 	r.Model, r.checksum = model["name"], model["sha256"]
-	r.params = config.field("params").scalars()
-	r.question.Faults = faultList(config.field("faults"))
 	mode := config.field("timing").field("mode")
-	if r.question.Timing = mode.text(); r.question.Timing != "any" && r.question.Timing != "bounded" {
+	if mode.text() != "any" && mode.text() != "bounded" {
 		mode.failf("want any or bounded, found %s", mode)
 	}
 	r.durations = config.field("timing").field("durations").scalars()
-	if !as[bool](config.field("symmetry"), "true or false") {
-		r.question.Symmetry = "off"
+	r.request = verify.Request{
+		Params: config.field("params").scalars(), Faults: faultList(config.field("faults")), Timed: mode.text() == "bounded",
+		NoSymmetry: !as[bool](config.field("symmetry"), "true or false"), NoRanks: !as[bool](config.field("ranks"), "true or false"),
 	}
-	if !as[bool](config.field("ranks"), "true or false") {
-		r.question.Ranks = "off"
+	if invariants := config.field("invariants"); invariants.exists() {
+		for _, expr := range invariants.items() {
+			r.request.Invariants = append(r.request.Invariants, expr.text())
+		}
 	}
 }
 
@@ -152,7 +151,7 @@ func (r *Recording) readTime(step node) {
 
 // checkTimes requires a time stamp on every step of a timed run.
 func (r *Recording) checkTimes() error {
-	if r.question.Timing == "bounded" && r.times == nil {
+	if r.request.Timed && r.times == nil {
 		r.times = []*big.Rat{}
 	}
 	if r.times != nil && len(r.times) != len(r.steps) {

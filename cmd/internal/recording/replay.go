@@ -3,7 +3,6 @@ package recording
 import (
 	"cmp"
 	"fmt"
-	"io"
 	"maps"
 	"math/big"
 	"slices"
@@ -11,10 +10,10 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
-	"lockcheck/out"
 )
 
 // strictness is how much of a recording a model must reproduce.
@@ -28,8 +27,7 @@ const (
 )
 
 // Replay takes the recorded steps on t and reports the run. Parameters that the
-// recording omits have their defaults. Errors in the model go to diagnostics,
-// and so do warnings if warn is set.
+// recording omits have their defaults. Warnings go to warn.
 //
 // On the model that it was made with, the file must be exactly what the run
 // produces. On another version, the steps must be possible, give the same values
@@ -38,25 +36,23 @@ const (
 // A recording of a released library spec is validated against that release's
 // spec. It is shown on the current spec if it is still a run of that, and
 // otherwise on the released one, with a note.
-func (r *Recording) Replay(t *verify.Target, diagnostics io.Writer, warn bool) (*out.Report, error) {
-	replay := func(t *verify.Target, s strictness) (*out.Report, error) {
-		p, err := r.configure(t, diagnostics, warn && t.Entry == nil)
+func (r *Recording) Replay(t *verify.Target, warn func(string)) (*report.Report, error) {
+	if err := t.Err(); err != nil {
+		return nil, err
+	}
+	replay := func(t *verify.Target, s strictness) (*report.Report, error) {
+		p, err := r.plan(t)
 		if err != nil {
 			return nil, err
 		}
-		return (&replayer{r, p, p.Judge(r.request()), s}).replay()
+		return (&replayer{r, p, p.NewJudge(), s}).replay()
 	}
-	warnf := func(format string, args ...any) {
-		if warn {
-			_, _ = fmt.Fprintf(diagnostics, "lockcheck: warning: "+format+"\n", args...)
-		}
-	}
-	if !r.head.exists() || t.Diagnostics().HasErrors() || r.checksum == verify.Checksum(t.Peek()) {
+	if !r.head.exists() || r.madeWith(t) {
 		return r.named(replay(t, sameText))
 	}
 	old := r.archived(t)
 	if old == nil {
-		warnf("%s was recorded with another version of %s; replaying its steps on this one", r.name, t.Name)
+		warn(fmt.Sprintf("%s was recorded with another version of %s; replaying its steps on this one", r.name, t.Name))
 		return r.named(replay(t, sameValues))
 	}
 	original, err := replay(old, sameVerdict)
@@ -69,36 +65,37 @@ func (r *Recording) Replay(t *verify.Target, diagnostics io.Writer, warn bool) (
 		}
 	}
 	note := fmt.Sprintf("%s has changed and no longer allows this exact run; it was replayed on the model of %s", t.Name, archiveRelease)
-	warnf("%s: %s", r.name, note)
+	warn(r.name + ": " + note)
 	original.Notes = append(original.Notes, note)
 	return original, nil
 }
 
 // named adds the file's name to an error.
-func (r *Recording) named(replayed *out.Report, err error) (*out.Report, error) {
+func (r *Recording) named(replayed *report.Report, err error) (*report.Report, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", r.name, err)
 	}
 	return replayed, nil
 }
 
-// request returns the recorded configuration, narrowed to the recorded property.
-func (r *Recording) request() *verify.Question {
-	q := r.question
-	switch r.kind {
-	case "", "invariant", "liveness":
-		if r.property != "" {
-			q.Properties = []string{r.property}
-		}
-	case "deadlock":
-		q.Deadlock, q.DeadlockSet = checker.DeadlockStuttering, true
+// madeWith reports whether t is the very model that r was recorded with.
+func (r *Recording) madeWith(t *verify.Target) bool {
+	if len(r.request.Invariants) == 0 {
+		return t.Checksum() == r.checksum
 	}
-	return &q
+	p, err := r.plan(t) // added invariants are part of the checksum
+	return err == nil && p.Report().Model.SHA256 == r.checksum
 }
 
-// configure loads t with the recorded configuration.
-func (r *Recording) configure(t *verify.Target, diagnostics io.Writer, warn bool) (*verify.Prepared, error) {
-	params := maps.Clone(r.params)
+// plan applies the recorded configuration, narrowed to the recorded property.
+func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
+	req := r.request
+	req.Params = maps.Clone(req.Params)
+	if r.kind == "deadlock" {
+		req.Deadlock = new(checker.DeadlockStuttering)
+	} else if r.property != "" && slices.Contains([]string{"", "invariant", "liveness"}, r.kind) {
+		req.Properties = []string{r.property}
+	}
 	fractions := map[string]*big.Rat{} // such as 40/3s, which no flag can express
 	for _, d := range murphi.Durations(t.Peek()) {
 		text, ok := r.durations[d.Flag]
@@ -106,12 +103,12 @@ func (r *Recording) configure(t *verify.Target, diagnostics io.Writer, warn bool
 			continue
 		}
 		if _, err := d.Parse(text); err == nil {
-			params[d.Flag] = text
+			req.Params[d.Flag] = text
 		} else if fractions[d.Flag], ok = parseSeconds(text); !ok || d.Dimension != murphi.TimeSpan {
 			return nil, fmt.Errorf("durations: %w", err)
 		}
 	}
-	p, err := verify.Configure(t, verify.Choices{Question: r.request(), Params: params}, diagnostics, warn)
+	p, err := t.Plan(req)
 	if err != nil {
 		return nil, err
 	}
@@ -124,12 +121,12 @@ func (r *Recording) configure(t *verify.Target, diagnostics io.Writer, warn bool
 // A replayer replays a recording on one configured model.
 type replayer struct {
 	*Recording
-	p          *verify.Prepared
+	p          *verify.Plan
 	judge      *checker.Judge
 	strictness strictness
 }
 
-func (x *replayer) replay() (*out.Report, error) {
+func (x *replayer) replay() (*report.Report, error) {
 	run, misfit := x.retrace()
 	if misfit != nil {
 		return nil, x.reject(misfit)
@@ -147,7 +144,7 @@ func (x *replayer) replay() (*out.Report, error) {
 	if err != nil {
 		return nil, err
 	}
-	replayed := x.p.OneRun(x.judge, trace, row, out.Replayed)
+	replayed := x.p.TraceReport(x.judge, trace, row, report.Replayed)
 	if x.strictness < sameText || !x.head.exists() {
 		return replayed, nil
 	}
@@ -181,7 +178,7 @@ func (x *replayer) violation(run *naive.Run, trace *checker.Trace) (int, error) 
 		if len(rows) == 0 || x.strictness == sameVerdict {
 			return -1, nil
 		}
-		row := x.p.GravestRow(x.judge, rows)
+		row := x.p.MostSevere(x.judge, rows)
 		x.judge.Judge(row, run, trace)
 		return row, nil
 	}
@@ -225,7 +222,7 @@ func (x *replayer) wrongValue(m *naive.Misfit) error {
 		return nil
 	}
 	trace := x.judge.Tell(m.Run, x.times[:min(m.Step, len(x.times))])
-	actual, err := x.rewrite(x.p.OneRun(x.judge, trace, -1, out.Replayed))
+	actual, err := x.rewrite(x.p.TraceReport(x.judge, trace, -1, report.Replayed))
 	if err != nil {
 		return err
 	}

@@ -7,11 +7,9 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"testing/fstest"
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
-	"lockcheck/specs"
 )
 
 // All recordings in testdata were written by lockcheck 0.1.0.
@@ -24,17 +22,13 @@ func read(t testing.TB, name string) string {
 	return string(text)
 }
 
-func fromText(file, text string) *verify.Target {
-	return &verify.Target{Name: file, File: file, Fsys: fstest.MapFS{file: {Data: []byte(text)}}}
-}
-
 func library(t *testing.T, name string) *verify.Target {
 	t.Helper()
-	e, ok := specs.Find(name)
-	if !ok {
-		t.Fatalf("no protocol %s", name)
+	target, err := verify.Library(name)
+	if err != nil {
+		t.Fatal(err)
 	}
-	return &verify.Target{Name: name, File: e.Spec, Fsys: specs.Files(), Entry: &e}
+	return target
 }
 
 // replay returns the verdict and any warnings, or the error's text.
@@ -45,7 +39,7 @@ func replay(t testing.TB, text string, target *verify.Target) (string, bool) {
 		return err.Error(), false
 	}
 	var warnings strings.Builder
-	r, err := rec.Replay(target, &warnings, true)
+	r, err := rec.Replay(target, func(text string) { warnings.WriteString(text) })
 	if _, ok := errors.AsType[*checker.InternalError](err); ok {
 		t.Fatalf("%v\n%s", err, text)
 	}
@@ -65,12 +59,12 @@ func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, _ := replay(t, read(t, file), fromText("door.murphi", model)); got != "unsafe " {
+		if got, _ := replay(t, read(t, file), verify.FromText("door.murphi", model)); got != "unsafe " {
 			t.Fatalf("%s: %s", file, got)
 		}
 		rejected := 0
 		mutants(t, root.value, func(change string, text []byte) {
-			if _, ok := replay(t, string(text), fromText("door.murphi", model)); !ok {
+			if _, ok := replay(t, string(text), verify.FromText("door.murphi", model)); !ok {
 				rejected++
 			} else if !harmless.MatchString(change) && !regexp.MustCompile(alsoHarmless).MatchString(change) {
 				t.Errorf("%s: accepted %s", file, change)
@@ -95,7 +89,7 @@ func TestChangedModel(t *testing.T) {
 		{"weaker property", "<= ROOM", "<= ROOM + 1", "room is not violated"},
 	} {
 		for _, file := range []string{"door.json", "door.itf.json"} {
-			got, _ := replay(t, read(t, file), fromText("door.murphi", strings.ReplaceAll(read(t, "door.murphi"), c.from, c.to)))
+			got, _ := replay(t, read(t, file), verify.FromText("door.murphi", strings.ReplaceAll(read(t, "door.murphi"), c.from, c.to)))
 			if !regexp.MustCompile(c.want).MatchString(got) {
 				t.Errorf("%s, %s: got %q, want %q", c.name, file, got, c.want)
 			}
@@ -117,7 +111,7 @@ func TestReleasedRecordings(t *testing.T) {
 }
 
 func TestRunThatOnlyTheReleasedSpecAllows(t *testing.T) {
-	target := fromText("lease.murphi", read(t, "door.murphi"))
+	target := verify.FromText("lease.murphi", read(t, "door.murphi"))
 	target.Entry = library(t, "lease").Entry
 	text := read(t, "0.1.0/lease.json")
 	if got, _ := replay(t, text, target); !strings.HasPrefix(got, "unsafe ") || !strings.Contains(got, "the model of lockcheck 0.1.0") {
@@ -132,5 +126,5 @@ func FuzzReplay(f *testing.F) {
 	f.Add(read(f, "door.json"))
 	f.Add(read(f, "door.itf.json"))
 	model := read(f, "door.murphi")
-	f.Fuzz(func(t *testing.T, text string) { replay(t, text, fromText("door.murphi", model)) })
+	f.Fuzz(func(t *testing.T, text string) { replay(t, text, verify.FromText("door.murphi", model)) })
 }

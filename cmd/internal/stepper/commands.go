@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/cmd/internal/recording"
 	"lockcheck/model/murphi"
@@ -196,14 +197,14 @@ func (s *session) save(name string) {
 	}
 	trace, row := s.judge.Tell(run, nil), -1
 	if len(s.violated) > 0 {
-		row = s.plan.GravestRow(s.judge, s.violated)
+		row = s.plan.MostSevere(s.judge, s.violated)
 		s.judge.Judge(row, run, trace)
 	}
 	write := out.JSON
 	if strings.HasSuffix(name, ".itf.json") {
 		write = out.ITF
 	}
-	r := s.plan.OneRun(s.judge, trace, row, out.Stepped)
+	r := s.plan.TraceReport(s.judge, trace, row, report.Stepped)
 	if err := s.WriteFile(name, func(w io.Writer) error { return write(w, r) }); err != nil {
 		s.printf("%s\n", err)
 		return

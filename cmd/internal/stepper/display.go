@@ -65,10 +65,7 @@ func (s *session) showViolation(row int, tail *naive.Run) {
 			return
 		}
 	}
-	run := s.walk.Run()
-	trace := s.judge.Tell(run, nil)
-	s.judge.Judge(row, run, trace)
-	if why := trace.Why; out.WhyText(why) != "" {
+	if why, _ := s.judge.Why(row, tail); out.WhyText(why) != "" {
 		text += ": " + out.WhyText(why)
 	}
 	s.entry("VIOLATED", 10, text)

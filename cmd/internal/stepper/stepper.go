@@ -29,7 +29,7 @@ type Options struct {
 
 type session struct {
 	Options
-	plan  *verify.Prepared
+	plan  *verify.Plan
 	judge *checker.Judge
 	walk  *naive.Walk
 
@@ -42,7 +42,7 @@ type session struct {
 
 // Run executes commands until the input ends or the user quits. An invalid
 // command is reported on opt.Out and does not end the session.
-func Run(plan *verify.Prepared, judge *checker.Judge, opt Options) error {
+func Run(plan *verify.Plan, opt Options) error {
 	start, err := naive.StartStep(plan.Model, opt.Start-1, plan.Ranks)
 	if err != nil {
 		return fmt.Errorf("%s has no start state %d", plan.Target.Name, opt.Start)
@@ -51,7 +51,7 @@ func Run(plan *verify.Prepared, judge *checker.Judge, opt Options) error {
 	if err != nil {
 		return fmt.Errorf("%s: %w", plan.Target.Name, err)
 	}
-	s := &session{Options: opt, plan: plan, judge: judge, walk: walk}
+	s := &session{Options: opt, plan: plan, judge: plan.NewJudge(), walk: walk}
 	s.showStep()
 	s.prompt()
 	if s.err == nil {

@@ -15,16 +15,16 @@ type entry struct {
 	r     *reader
 	named bool // a name is written, be it right or wrong
 
-	name, protocol, variant, faults   Value
-	timing, symmetry, ranks, deadlock Value
-	params, durations, properly       []Setting
-	properties                        []Value
-	expect                            Value
-	strict, first                     *bool
-	states                            int64
-	depth                             *int
-	timeout                           time.Duration
-	matrix                            []axis
+	name, protocol, variant, faults     Value
+	timing, symmetry, ranks, deadlock   Value
+	params, durations, expectProperties []Setting
+	properties                          []Value
+	expect                              Value
+	strict, first                       *bool
+	states                              int64
+	depth                               *int
+	timeout                             time.Duration
+	matrix                              []axis
 }
 
 // axis is one list of a matrix.
@@ -88,7 +88,7 @@ func (r *reader) flag(key *yaml.Node, what string) bool {
 	if flagPattern.MatchString(key.Value) {
 		return true
 	}
-	r.fail(key, "%s: %s is no name of a flag; those have small letters, digits and hyphens", what, quoted(key.Value))
+	r.fail(key, "%s: %s is not a valid name; use lower-case letters, digits and hyphens", what, quoted(key.Value))
 	return false
 }
 
@@ -154,7 +154,7 @@ func (e *entry) expected(n *yaml.Node) {
 				if !valuePattern.MatchString(key.Value) {
 					r.fail(key, "properties: want the name of a property, not %s", quoted(key.Value))
 				} else if v, ok := r.word(value, key.Value, "holds", "violated"); ok {
-					e.properly = append(e.properly, Setting{key.Value, r.at(key), v})
+					e.expectProperties = append(e.expectProperties, Setting{key.Value, r.at(key), v})
 				}
 			})
 		}},
@@ -197,7 +197,7 @@ func (e *entry) axes(n *yaml.Node) {
 		flags("durations"),
 	})
 	if len(n.Content) == 0 && n.Kind == yaml.MappingNode {
-		r.fail(n, "matrix: it has no list")
+		r.fail(n, "matrix: the mapping is empty")
 	}
 }
 

@@ -6,16 +6,16 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
-	"lockcheck/out"
+	"lockcheck/checker/report"
 )
 
-func place(file string, n *yaml.Node) out.Place {
-	return out.Place{File: file, Line: n.Line, Column: n.Column}
+func place(file string, n *yaml.Node) report.Place {
+	return report.Place{File: file, Line: n.Line, Column: n.Column}
 }
 
 // check reads an entry of the list of checks and appends what it stands for.
 func (l *loader) check(r *reader, n *yaml.Node, defaults *entry) {
-	before := len(l.mistakes)
+	before := len(l.errs)
 	e := &entry{r: r}
 	if !r.object(n, "a check", e.checkFields()) {
 		return
@@ -27,10 +27,10 @@ func (l *loader) check(r *reader, n *yaml.Node, defaults *entry) {
 	c := e.over(defaults)
 	c.At = r.at(n)
 	inMatrix := slices.ContainsFunc(e.matrix, func(a axis) bool { return a.key == "protocol" })
-	if len(l.mistakes) == before && c.Protocol.Text == "" && !inMatrix {
+	if len(l.errs) == before && c.Protocol.Text == "" && !inMatrix {
 		r.beyond(n, "check %s names no protocol, and the defaults name none", quoted(e.name.Text))
 	}
-	if len(l.mistakes) > before {
+	if len(l.errs) > before {
 		return
 	}
 	l.expand(r, n, e, c)
@@ -52,7 +52,7 @@ func (e *entry) twice() {
 			}
 		}
 		if own.Text != "" {
-			e.r.beyond(a.keyAt, "matrix: %s is chosen in line %d already", quoted(name), own.At.Line)
+			e.r.beyond(a.keyAt, "matrix: %s is already set in line %d", quoted(name), own.At.Line)
 		}
 	}
 }
@@ -75,7 +75,7 @@ func (e *entry) over(d *entry) Check {
 		Symmetry: or(e.symmetry, d.symmetry), Ranks: or(e.ranks, d.ranks), Deadlock: or(e.deadlock, d.deadlock),
 		Properties: e.properties, Strict: is(e.strict, d.strict),
 		Limits: Limits{States: cmp.Or(e.states, d.states), Depth: cmp.Or(e.depth, d.depth), Timeout: cmp.Or(e.timeout, d.timeout), First: is(e.first, d.first)},
-		Expect: e.expect, Properly: e.properly,
+		Expect: e.expect, ExpectProperties: e.expectProperties,
 	}
 	for _, s := range e.params {
 		c.Params = with(c.Params, s)
@@ -86,8 +86,8 @@ func (e *entry) over(d *entry) Check {
 	if c.Properties == nil {
 		c.Properties = d.properties
 	}
-	if c.Expect.Text == "" && c.Properly == nil {
-		c.Expect, c.Properly = d.expect, d.properly
+	if c.Expect.Text == "" && c.ExpectProperties == nil {
+		c.Expect, c.ExpectProperties = d.expect, d.expectProperties
 	}
 	return c
 }
@@ -97,13 +97,13 @@ func (e *entry) over(d *entry) Check {
 func (l *loader) expand(r *reader, n *yaml.Node, e *entry, c Check) {
 	total := 1
 	for _, a := range e.matrix {
-		if total *= len(a.values); total > MostChecks {
+		if total *= len(a.values); total > MaxChecks {
 			break
 		}
 	}
-	if len(l.checks)+total > MostChecks {
+	if len(l.checks)+total > MaxChecks {
 		if !l.crowded {
-			r.beyond(n, "check %s: with it there are more than %d checks", quoted(c.Name), MostChecks)
+			r.beyond(n, "check %s: the suite would exceed the limit of %d checks", quoted(c.Name), MaxChecks)
 		}
 		l.crowded = true
 		return
@@ -118,7 +118,7 @@ func (l *loader) expand(r *reader, n *yaml.Node, e *entry, c Check) {
 			one.Name += " " + cmp.Or(a.flag, a.key) + "=" + v.Text
 		}
 		if at, taken := l.names[one.Name]; taken {
-			r.beyond(n, "the check %s is there already, at %s", quoted(one.Name), Where(at))
+			r.beyond(n, "the check %s is already defined at %s", quoted(one.Name), at.String())
 			return
 		}
 		l.names[one.Name] = one.At

@@ -41,16 +41,16 @@ func FuzzSchema(f *testing.F) {
 		}
 		says := schema.Validate(instance)
 		_, err = Load(folder(map[string]string{"s.yaml": string(text)}), "s.yaml")
-		var mistakes Mistakes
-		if err != nil && !errors.As(err, &mistakes) {
+		var errs ErrorList
+		if err != nil && !errors.As(err, &errs) {
 			t.Fatal(err)
 		}
-		for _, m := range mistakes {
+		for _, m := range errs {
 			if m.At.Line == 0 || m.At.Column == 0 || strings.Contains(m.Text, "\n") {
 				t.Errorf("%q has no place, or more than one line", m)
 			}
 		}
-		told := slices.ContainsFunc(mistakes, func(m *Mistake) bool { return !m.Beyond })
+		told := slices.ContainsFunc(errs, func(m *Error) bool { return !m.Beyond })
 		if told != (says != nil) {
 			t.Errorf("the schema says %v\nthe decoder says %v\nof\n%s", says, err, text)
 		}
@@ -68,9 +68,9 @@ func FuzzText(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, text string) {
 		_, err := Load(folder(map[string]string{"s.yaml": text}), "s.yaml")
-		var mistakes Mistakes
-		if errors.As(err, &mistakes) {
-			for _, m := range mistakes {
+		var errs ErrorList
+		if errors.As(err, &errs) {
+			for _, m := range errs {
 				if m.At.Line == 0 || strings.Contains(m.Error(), "\n") {
 					t.Errorf("%q has no place, or more than one line", m)
 				}

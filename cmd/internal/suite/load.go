@@ -1,92 +1,58 @@
 package suite
 
 import (
-	"bytes"
 	"errors"
-	"io"
+	"maps"
 	"path"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 
-	"lockcheck/out"
+	"lockcheck/checker/report"
+	"lockcheck/model/textfile"
 )
 
 // loader reads a suite and what it includes.
 type loader struct {
-	read     func(name string) ([]byte, error)
-	mistakes Mistakes
-	checks   []Check
-	names    map[string]out.Place // of the checks
-	files    map[string]bool      // that were read
-	open     []string             // that include the one being read, outermost first
-	crowded  bool                 // there are more checks than are taken, and that is said
+	read    func(name string) ([]byte, error)
+	errs    ErrorList
+	checks  []Check
+	names   map[string]report.Place // of the checks
+	files   map[string]bool         // that were read
+	open    []string                // that include the one being read, outermost first
+	crowded bool                    // there are more checks than are taken, and that is said
 }
 
 // Load reads the suite of that name and the files that it includes, each once.
-// read returns the contents of a file; names have slashes. The error is
-// [Mistakes]: all that were found.
+// read returns a file as UTF-8 of at most [MaxBytes]; names have slashes.
+// The error is
+// [ErrorList]: all that were found.
 func Load(read func(name string) ([]byte, error), file string) (*Suite, error) {
-	l := &loader{read: read, names: map[string]out.Place{}, files: map[string]bool{}}
+	l := &loader{read: read, names: map[string]report.Place{}, files: map[string]bool{}}
 	text, err := read(file)
 	if err != nil {
-		return nil, Mistakes{{At: out.Place{File: file}, Text: "cannot be read: " + innermost(err).Error(), Beyond: true}}
+		return nil, ErrorList{unreadable(file, err)}
 	}
 	l.load(file, text)
-	if len(l.mistakes) == 0 && len(l.checks) == 0 {
-		l.mistakes = Mistakes{{At: out.Place{File: file, Line: 1, Column: 1}, Text: "there is no check in it", Beyond: true}}
+	if len(l.errs) == 0 && len(l.checks) == 0 {
+		l.errs = ErrorList{{At: report.Place{File: file, Line: 1, Column: 1}, Text: "the suite has no checks", Beyond: true}}
 	}
-	if len(l.mistakes) > 0 {
-		return nil, l.mistakes
+	if len(l.errs) > 0 {
+		return nil, l.errs
 	}
-	return &Suite{File: file, Checks: l.checks}, nil
+	return &Suite{File: file, Files: slices.Sorted(maps.Keys(l.files)), Checks: l.checks}, nil
 }
 
 // load reads one file.
 func (l *loader) load(file string, text []byte) {
-	r := &reader{file: file, mistakes: &l.mistakes}
+	r := &reader{file: file, errs: &l.errs}
 	l.files[file] = true
 	l.open = append(l.open, file)
 	defer func() { l.open = l.open[:len(l.open)-1] }()
 	if root := r.document(text); root != nil {
 		l.root(r, root)
 	}
-}
-
-var yamlLine = regexp.MustCompile(`^line ([0-9]+): (.*)$`)
-
-// document parses a file, which holds one document.
-func (r *reader) document(text []byte) *yaml.Node {
-	first := &yaml.Node{Line: 1, Column: 1}
-	if len(text) > MostBytes {
-		r.beyond(first, "the file has %d bytes; a suite has at most %d", len(text), MostBytes)
-		return nil
-	}
-	d := yaml.NewDecoder(bytes.NewReader(text))
-	var doc, more yaml.Node
-	err := d.Decode(&doc)
-	if err == nil {
-		if err = d.Decode(&more); err == nil {
-			r.beyond(&more, "a second document begins here; a suite is one")
-			return nil
-		}
-	} else if err == io.EOF {
-		r.fail(first, "the file is empty; a suite begins with version: 1")
-		return nil
-	}
-	if err != io.EOF {
-		words := strings.TrimPrefix(err.Error(), "yaml: ")
-		if m := yamlLine.FindStringSubmatch(words); m != nil {
-			first.Line, _ = strconv.Atoi(m[1])
-			words = m[2]
-		}
-		r.beyond(first, "this is no YAML: %s", strings.ReplaceAll(words, "\n", " "))
-		return nil
-	}
-	return doc.Content[0]
 }
 
 // root reads the keys of a file. What is included comes first.
@@ -133,27 +99,25 @@ func (l *loader) include(r *reader, n *yaml.Node) {
 		r.beyond(n, "%s includes itself: %s", quoted(v.Text), strings.Join(append(slices.Clone(l.open[i:]), file), " -> "))
 		return
 	case l.files[file]:
-		r.beyond(n, "%s is included already", quoted(v.Text))
+		r.beyond(n, "%s is already included", quoted(v.Text))
 		return
-	case len(l.files) >= MostFiles:
-		r.beyond(n, "a suite has at most %d files", MostFiles)
+	case len(l.files) >= MaxFiles:
+		r.beyond(n, "a suite has at most %d files", MaxFiles)
 		return
 	}
 	text, err := l.read(file)
 	if err != nil {
-		r.beyond(n, "include: %s cannot be read: %s", quoted(v.Text), innermost(err))
+		r.beyond(n, "include: %v", unreadable(file, err))
 		return
 	}
 	l.load(file, text)
 }
 
-// innermost is the cause of an error, without the names around it.
-func innermost(err error) error {
-	for {
-		next := errors.Unwrap(err)
-		if next == nil {
-			return err
-		}
-		err = next
+// unreadable describes a failure to read or decode a file.
+func unreadable(file string, err error) *Error {
+	at := report.Place{File: file}
+	if e, ok := errors.AsType[*textfile.Error](err); ok {
+		at.Line, at.Column, err = e.Line, 1, e.Err
 	}
+	return &Error{At: at, Text: "cannot be read: " + err.Error(), Beyond: true}
 }

@@ -11,18 +11,18 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
-	"lockcheck/out"
 )
 
 // reader reads the nodes of one file.
 type reader struct {
-	file     string
-	mistakes *Mistakes
+	file string
+	errs *ErrorList
 }
 
-func (r *reader) at(n *yaml.Node) out.Place {
-	return out.Place{File: r.file, Line: n.Line, Column: n.Column}
+func (r *reader) at(n *yaml.Node) report.Place {
+	return report.Place{File: r.file, Line: n.Line, Column: n.Column}
 }
 
 // fail notes what a schema can tell, too.
@@ -36,7 +36,7 @@ func (r *reader) beyond(n *yaml.Node, format string, args ...any) {
 }
 
 func (r *reader) note(n *yaml.Node, beyond bool, format string, args ...any) {
-	*r.mistakes = append(*r.mistakes, &Mistake{At: r.at(n), Text: fmt.Sprintf(format, args...), Beyond: beyond})
+	*r.errs = append(*r.errs, &Error{At: r.at(n), Text: fmt.Sprintf(format, args...), Beyond: beyond})
 }
 
 // field is a key that an object may have, and what reads its value.
@@ -67,7 +67,7 @@ func (r *reader) mapping(n *yaml.Node, what string, read func(key, value *yaml.N
 		return false
 	}
 	if n.Kind != yaml.MappingNode {
-		r.fail(n, "%s: want keys with values, not %s", what, kindOf(n))
+		r.fail(n, "%s: want a mapping, not %s", what, kindOf(n))
 		return false
 	}
 	first := map[string]*yaml.Node{}
@@ -77,11 +77,11 @@ func (r *reader) mapping(n *yaml.Node, what string, read func(key, value *yaml.N
 			continue
 		}
 		if key.Kind != yaml.ScalarNode || key.Tag != "!!str" {
-			r.fail(key, "%s: a key must be a text, not %s", what, kindOf(key))
+			r.fail(key, "%s: a key must be a string, not %s", what, kindOf(key))
 			continue
 		}
 		if before := first[key.Value]; before != nil {
-			r.beyond(key, "%s stands twice; it is in line %d already", quoted(key.Value), before.Line)
+			r.beyond(key, "%s is already defined in line %d", quoted(key.Value), before.Line)
 			continue
 		}
 		first[key.Value] = key
@@ -113,11 +113,11 @@ func (r *reader) list(n *yaml.Node, what string, read func(*yaml.Node)) {
 func (r *reader) plain(n *yaml.Node) bool {
 	switch {
 	case n.Kind == yaml.AliasNode:
-		r.beyond(n, "the reference %s: references are not taken; use defaults or a matrix", quoted("*"+n.Value))
+		r.beyond(n, "the reference %s: references are not supported; use defaults or a matrix", quoted("*"+n.Value))
 	case n.Tag == "!!merge":
-		r.beyond(n, "merged mappings (<<) are not taken; use defaults")
+		r.beyond(n, "merged mappings (<<) are not supported; use defaults")
 	case n.Style&yaml.TaggedStyle != 0:
-		r.beyond(n, "the tag %s: tags are not taken", quoted(n.ShortTag()))
+		r.beyond(n, "the tag %s: tags are not supported", quoted(n.ShortTag()))
 	default:
 		return true
 	}
@@ -204,7 +204,7 @@ func (r *reader) scalar(n *yaml.Node, what string) (Value, bool) {
 			}
 		}
 	}
-	r.fail(n, "%s: want a text or a whole number, not %s", what, valueOf(n))
+	r.fail(n, "%s: want a string or a whole number, not %s", what, valueOf(n))
 	return Value{}, false
 }
 
@@ -213,19 +213,19 @@ var (
 	namePattern     = regexp.MustCompile(`^[^\x00-\x20\x7f]([^\x00-\x1f\x7f]*[^\x00-\x20\x7f])?$`)
 	valuePattern    = regexp.MustCompile(`^[^\x00-\x1f\x7f]+$`)
 	flagPattern     = regexp.MustCompile(`^[a-z][a-z0-9-]*$`)
-	faultsPattern   = regexp.MustCompile(`^[a-z][a-z-]*(=[0-9]{1,9})?(,[a-z][a-z-]*(=[0-9]{1,9})?)*$`)
+	faultsPattern   = regexp.MustCompile(`^[A-Za-z][A-Za-z0-9-]*( *= *[0-9]{1,9})?( *, *[A-Za-z][A-Za-z0-9-]*( *= *[0-9]{1,9})?)*$`)
 	durationPattern = regexp.MustCompile(`^[0-9]{1,9}(ms|s|m|h)$`)
 )
 
 // duration reads a limit on time.
 func (r *reader) duration(n *yaml.Node, what string) time.Duration {
-	v, ok := r.text(n, what, durationPattern, "a time such as 90s or 10m")
+	v, ok := r.text(n, what, durationPattern, "a duration such as 90s or 10m")
 	if !ok {
 		return 0
 	}
 	d, err := time.ParseDuration(v.Text)
 	if err != nil || d <= 0 {
-		r.beyond(n, "%s: want a time above zero that a clock can count, not %s", what, quoted(v.Text))
+		r.beyond(n, "%s: want a positive duration below 292 years, not %s", what, quoted(v.Text))
 		return 0
 	}
 	return d
@@ -233,9 +233,9 @@ func (r *reader) duration(n *yaml.Node, what string) time.Duration {
 
 // name reads the name of a check.
 func (r *reader) name(n *yaml.Node) (Value, bool) {
-	v, ok := r.text(n, "name", namePattern, "a name in one line")
+	v, ok := r.text(n, "name", namePattern, "a one-line name")
 	if ok && utf8.RuneCountInString(v.Text) > mostName {
-		r.fail(n, "name: want at most %d letters", mostName)
+		r.fail(n, "name: want at most %d characters", mostName)
 		return v, false
 	}
 	return v, ok
@@ -277,7 +277,7 @@ func quoted(s string) string {
 func kindOf(n *yaml.Node) string {
 	switch n.Kind {
 	case yaml.MappingNode:
-		return "keys with values"
+		return "a mapping"
 	case yaml.SequenceNode:
 		return "a list"
 	case yaml.AliasNode:
@@ -293,7 +293,7 @@ func kindOf(n *yaml.Node) string {
 	case "!!timestamp":
 		return "the date " + n.Value
 	}
-	return "a text"
+	return "a string"
 }
 
 // valueOf is kindOf, with the text itself.

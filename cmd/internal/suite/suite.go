@@ -10,25 +10,25 @@
 package suite
 
 import (
-	"fmt"
 	"strings"
 	"time"
 
-	"lockcheck/out"
+	"lockcheck/checker/report"
 )
 
 // Suite is what a file and those that it includes ask for.
 type Suite struct {
 	File   string
-	Checks []Check // in order: those of included files first
+	Files  []string // File and everything that it includes
+	Checks []Check  // in order: those of included files first
 }
 
 // Check is one check, with the defaults of its file and one choice of each list
 // of its matrix.
 type Check struct {
 	Name       string
-	At         out.Place // of the entry in the list of checks
-	Protocol   Value     // a name of the catalogue, or a file beside the suite
+	At         report.Place // of the entry in the list of checks
+	Protocol   Value        // a name of the catalogue, or a file beside the suite
 	Variant    Value
 	Params     []Setting
 	Durations  []Setting
@@ -44,8 +44,8 @@ type Check struct {
 	Strict bool
 	Limits Limits
 
-	Expect   Value     // a verdict; no text: any
-	Properly []Setting // what is expected of single properties
+	Expect           Value     // a verdict; no text: any
+	ExpectProperties []Setting // what is expected of single properties
 }
 
 // Limits end the search of a check early. Zero values are no limits.
@@ -59,19 +59,19 @@ type Limits struct {
 // Value is a text and where it stands.
 type Value struct {
 	Text string
-	At   out.Place
+	At   report.Place
 }
 
 // Setting is a name with a value, and where both stand.
 type Setting struct {
 	Name  string
-	KeyAt out.Place
+	KeyAt report.Place
 	Value
 }
 
-// Mistake is something that is wrong in a suite.
-type Mistake struct {
-	At   out.Place
+// Error is an error at a position in a suite.
+type Error struct {
+	At   report.Place
 	Text string
 	// Beyond says that no schema can tell: it is about several places, or about
 	// other files.
@@ -79,21 +79,13 @@ type Mistake struct {
 }
 
 // Error says where it stands and what is wrong, in one line.
-func (m *Mistake) Error() string { return Where(m.At) + ": " + m.Text }
+func (m *Error) Error() string { return m.At.String() + ": " + m.Text }
 
-// Where writes a place as "suite.yaml:3:5".
-func Where(p out.Place) string {
-	if p.Line == 0 {
-		return p.File
-	}
-	return fmt.Sprintf("%s:%d:%d", p.File, p.Line, p.Column)
-}
-
-// Mistakes are all that were found, a line each.
-type Mistakes []*Mistake
+// ErrorList lists all errors of a suite.
+type ErrorList []*Error
 
 // Error returns the lines.
-func (m Mistakes) Error() string {
+func (m ErrorList) Error() string {
 	var lines []string
 	for _, one := range m {
 		lines = append(lines, one.Error())
@@ -104,8 +96,8 @@ func (m Mistakes) Error() string {
 // Limits on what is read, so that no file, however odd, takes the machine with
 // it.
 const (
-	MostBytes  = 1 << 20 // of a file
-	MostFiles  = 100
-	MostChecks = 10_000 // of all files, after matrices are expanded
-	mostName   = 200    // letters of the name of a check
+	MaxBytes  = 1 << 20 // of a file
+	MaxFiles  = 100
+	MaxChecks = 10_000 // of all files, after matrices are expanded
+	mostName  = 200    // letters of the name of a check
 )

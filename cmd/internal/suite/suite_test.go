@@ -1,7 +1,6 @@
 package suite
 
 import (
-	"errors"
 	"io/fs"
 	"strings"
 	"testing"
@@ -53,11 +52,11 @@ checks: [{name: second, expect: {properties: {"a b": holds}}}]
 	}
 	var got []string
 	for _, c := range s.Checks {
-		line := Where(c.At) + " " + c.Name + ": " + c.Protocol.Text + " faults " + c.Faults.Text + " expect " + c.Expect.Text
+		line := c.At.String() + " " + c.Name + ": " + c.Protocol.Text + " faults " + c.Faults.Text + " expect " + c.Expect.Text
 		for _, p := range c.Params {
-			line += " " + p.Name + "=" + p.Text + "@" + Where(p.KeyAt)
+			line += " " + p.Name + "=" + p.Text + "@" + p.KeyAt.String()
 		}
-		for _, p := range c.Properly {
+		for _, p := range c.ExpectProperties {
 			line += " " + p.Name + " " + p.Text
 		}
 		got = append(got, line)
@@ -96,40 +95,42 @@ func TestMistakes(t *testing.T) {
 		{"no version", "checks: []", "s.yaml:1:1: the key version is missing; this lockcheck reads version: 1\ns.yaml:1:9: checks: the list is empty"},
 		{"version", "version: 2", "s.yaml:1:10: version: this lockcheck reads version 1, not the number 2"},
 		{"version text", "version: '1'", `s.yaml:1:10: version: this lockcheck reads version 1, not "1"`},
-		{"no check", "version: 1", "s.yaml:1:1: there is no check in it"},
-		{"list", "- version: 1", "s.yaml:1:1: a suite: want keys with values, not a list"},
+		{"no check", "version: 1", "s.yaml:1:1: the suite has no checks"},
+		{"list", "- version: 1", "s.yaml:1:1: a suite: want a mapping, not a list"},
 		{"key", "version: 1\ncheks: []", `s.yaml:2:1: a suite has no key "cheks"; did you mean "checks"?`},
 		{"key of a check", "version: 1\nchecks:\n- name: a\n  protocol: ttl\n  color: red",
 			`s.yaml:5:3: a check has no key "color"; possible: name, matrix, protocol, variant, params, durations, faults, timing, symmetry, ranks, deadlock, properties, strict, limits, expect`},
-		{"twice", "version: 1\nversion: 1", `s.yaml:2:1: "version" stands twice; it is in line 1 already`},
+		{"twice", "version: 1\nversion: 1", `s.yaml:2:1: "version" is already defined in line 1`},
 		{"no name", "version: 1\nchecks:\n- protocol: name", "s.yaml:3:3: the check has no name"},
-		{"name", "version: 1\nchecks:\n- {name: 7, protocol: ttl}", "s.yaml:3:10: name: want a name in one line, not the number 7; put it in quotes if it is meant as text"},
-		{"same name", "version: 1\nchecks:\n- {name: a, protocol: ttl}\n- {name: a, protocol: ttl}", `s.yaml:4:3: the check "a" is there already, at s.yaml:3:3`},
+		{"name", "version: 1\nchecks:\n- {name: 7, protocol: ttl}", "s.yaml:3:10: name: want a one-line name, not the number 7; put it in quotes if it is meant as text"},
+		{"same name", "version: 1\nchecks:\n- {name: a, protocol: ttl}\n- {name: a, protocol: ttl}", `s.yaml:4:3: the check "a" is already defined at s.yaml:3:3`},
 		{"no protocol", "version: 1\nchecks:\n- {name: a}", `s.yaml:3:3: check "a" names no protocol, and the defaults name none`},
 		{"expect", "version: 1\nchecks:\n- {name: a, protocol: ttl, expect: save}", `s.yaml:3:36: expect: want safe, unsafe or incomplete, not "save"; did you mean "safe"?`},
 		{"timing", "version: 1\nchecks:\n- {name: a, protocol: ttl, timing: bound}", `s.yaml:3:36: timing: want any or bounded, not "bound"`},
-		{"faults", "version: 1\nchecks:\n- {name: a, protocol: ttl, faults: {pause: 1}}", `s.yaml:3:36: faults: want kinds such as "pause,crash=1", or default, none or all, not keys with values`},
+		{"faults", "version: 1\nchecks:\n- {name: a, protocol: ttl, faults: {pause: 1}}", `s.yaml:3:36: faults: want kinds such as "pause,crash=1", or default, none or all, not a mapping`},
 		{"empty matrix", "version: 1\nchecks:\n- {name: a, protocol: ttl, matrix: {faults: []}}", "s.yaml:3:45: faults: the list is empty"},
-		{"matrix and own", "version: 1\nchecks:\n- {name: a, protocol: ttl, params: {n: 1}, matrix: {params: {n: [1, 2]}}}", `s.yaml:3:62: matrix: "n" is chosen in line 3 already`},
+		{"matrix and own", "version: 1\nchecks:\n- {name: a, protocol: ttl, params: {n: 1}, matrix: {params: {n: [1, 2]}}}", `s.yaml:3:62: matrix: "n" is already set in line 3`},
 		{"states", "version: 1\nchecks:\n- {name: a, protocol: ttl, limits: {states: 0}}", "s.yaml:3:45: states: want a whole number from 1 to 1125899906842624, not the number 0"},
-		{"timeout", "version: 1\nchecks:\n- {name: a, protocol: ttl, limits: {timeout: 90}}", "s.yaml:3:46: timeout: want a time such as 90s or 10m, not the number 90; put it in quotes if it is meant as text"},
-		{"long timeout", "version: 1\nchecks:\n- {name: a, protocol: ttl, limits: {timeout: 999999999h}}", `s.yaml:3:46: timeout: want a time above zero that a clock can count, not "999999999h"`},
-		{"reference", "version: 1\ndefaults: &d {faults: none}\nchecks:\n- *d", `s.yaml:4:3: the reference "*d": references are not taken; use defaults or a matrix`},
-		{"merge", "version: 1\nchecks:\n- &d {name: a, protocol: ttl}\n- {<<: *d, name: b}", "s.yaml:4:4: merged mappings (<<) are not taken; use defaults"},
-		{"tag", "version: 1\nchecks:\n- {name: !!str a, protocol: ttl}", `s.yaml:3:10: the tag "!!str": tags are not taken`},
-		{"tag of two lines", "!0%0A", `s.yaml:1:1: the tag "!0\n": tags are not taken`},
-		{"no YAML", "version: 1\nchecks: [", "s.yaml:2:1: this is no YAML: did not find expected node content"},
-		{"two documents", "version: 1\n---\nversion: 1", "s.yaml:2:1: a second document begins here; a suite is one"},
+		{"timeout", "version: 1\nchecks:\n- {name: a, protocol: ttl, limits: {timeout: 90}}", "s.yaml:3:46: timeout: want a duration such as 90s or 10m, not the number 90; put it in quotes if it is meant as text"},
+		{"long timeout", "version: 1\nchecks:\n- {name: a, protocol: ttl, limits: {timeout: 999999999h}}", `s.yaml:3:46: timeout: want a positive duration below 292 years, not "999999999h"`},
+		{"reference", "version: 1\ndefaults: &d {faults: none}\nchecks:\n- *d", `s.yaml:4:3: the reference "*d": references are not supported; use defaults or a matrix`},
+		{"merge", "version: 1\nchecks:\n- &d {name: a, protocol: ttl}\n- {<<: *d, name: b}", "s.yaml:4:4: merged mappings (<<) are not supported; use defaults"},
+		{"tag", "version: 1\nchecks:\n- {name: !!str a, protocol: ttl}", `s.yaml:3:10: the tag "!!str": tags are not supported`},
+		{"tag of two lines", "!0%0A", `s.yaml:1:1: the tag "!0\n": tags are not supported`},
+		{"no YAML", "version: 1\nchecks: [", "s.yaml:2:1: invalid YAML: did not find expected node content"},
+		{"tab", "version: 1\nchecks:\n- name: a\n\tprotocol: ttl\n- name: b\n", "s.yaml:4:1: invalid YAML: the line is indented with a tab; use spaces"},
+		{"indentation", "version: 1\nchecks:\n- name: a\n  faults: none\n protocol: ttl\n- name: b\n", "s.yaml:5:1: invalid YAML: did not find expected key; check the indentation"},
+		{"two documents", "version: 1\n---\nversion: 1", "s.yaml:2:1: a second document begins here; a suite has only one"},
 		{"itself", "version: 1\ninclude: [s.yaml]", `s.yaml:2:11: "s.yaml" includes itself: s.yaml -> s.yaml`},
 		{"cycle", "version: 1\ninclude: [back.yaml]", `back.yaml:2:11: "./s.yaml" includes itself: s.yaml -> back.yaml -> s.yaml`},
-		{"not there", "version: 1\ninclude: [x.yaml]", `s.yaml:2:11: include: "x.yaml" cannot be read: file does not exist`},
+		{"not there", "version: 1\ninclude: [x.yaml]", `s.yaml:2:11: include: x.yaml: cannot be read: open x.yaml: file does not exist`},
 		{"absolute", "version: 1\ninclude: [/x.yaml]", `s.yaml:2:11: include: "/x.yaml": want a name relative to this file, with slashes`},
-		{"included twice", "version: 1\ninclude: [good.yaml, ./good.yaml]", `s.yaml:2:22: "./good.yaml" is included already`},
+		{"included twice", "version: 1\ninclude: [good.yaml, ./good.yaml]", `s.yaml:2:22: "./good.yaml" is already included`},
 		{"too many", "version: 1\nchecks:\n- {name: a, protocol: ttl, matrix: {params: {a: " + ints(101) + ", b: " + ints(100) + "}}}",
-			`s.yaml:3:3: check "a": with it there are more than 10000 checks`},
+			`s.yaml:3:3: check "a": the suite would exceed the limit of 10000 checks`},
 		{"all together", "version: 1\nchecks:\n- {name: a, protocol: ttl, fault: none, expect: maybe}\n- 3", `s.yaml:3:28: a check has no key "fault"; did you mean "faults"?
 s.yaml:3:49: expect: want safe, unsafe or incomplete, not "maybe"
-s.yaml:4:3: a check: want keys with values, not the number 3`},
+s.yaml:4:3: a check: want a mapping, not the number 3`},
 	} {
 		t.Run(row.name, func(t *testing.T) {
 			_, err := Load(folder(map[string]string{
@@ -149,20 +150,15 @@ s.yaml:4:3: a check: want keys with values, not the number 3`},
 // ints is a list of the numbers from 1.
 func ints(n int) string { return "[" + strings.Repeat("1, ", n-1) + "1]" }
 
-// TestLimits: files that are too large or too many are refused before they are
+// TestLimits: files that are too many are refused before they are
 // read.
 func TestLimits(t *testing.T) {
-	large := "version: 1\n#" + strings.Repeat("x", MostBytes)
-	_, err := Load(folder(map[string]string{"s.yaml": large}), "s.yaml")
-	if m := (Mistakes)(nil); !errors.As(err, &m) || !strings.Contains(m[0].Text, "at most 1048576") {
-		t.Errorf("a large file: %v", err)
-	}
 	reads := 0
-	_, err = Load(func(name string) ([]byte, error) {
+	_, err := Load(func(name string) ([]byte, error) {
 		reads++
 		return []byte("version: 1\ninclude: [x" + name + "]\n"), nil
 	}, "s.yaml")
-	if err == nil || !strings.Contains(err.Error(), "at most 100 files") || reads != MostFiles {
+	if err == nil || !strings.Contains(err.Error(), "at most 100 files") || reads != MaxFiles {
 		t.Errorf("after %d files: %v", reads, err)
 	}
 }

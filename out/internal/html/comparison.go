@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/finding"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/svg"
@@ -20,33 +21,21 @@ var comparisonText string
 
 var comparisonTemplate = parseOnce(comparisonText)
 
-// Comparison is the content of the page of a suite.
-type Comparison struct {
-	Title, Suite, Tool string
-	Warnings           []string
-	Checks             []Check
-}
-
-// Check is one check of a suite.
-type Check struct {
-	Name, Verdict, Status, Command string
-	Failed                         bool
-	Expected                       bool // its pictures are the first to be omitted
-	Findings                       []string
-	Report                         *report.Report // nil if the check did not run
-}
-
 // comparisonPage is the data of comparison.html.
 type comparisonPage struct {
-	Comparison
-	Shared   template.HTML
-	Sections []section
+	Title, Suite, Tool string
+	Warnings           []string
+	Shared             template.HTML
+	Sections           []section
 }
 
+// A section is one check.
 type section struct {
-	Check
-	ID, Violated, States string
-	Pictures             []picture
+	ID, Name, Verdict, Violated, States, Status, Command string
+
+	Failed   bool
+	Findings []string
+	Pictures []picture
 }
 
 type picture struct {
@@ -55,22 +44,18 @@ type picture struct {
 	Lanes          template.HTML
 }
 
-// Write writes a table of the checks, their findings, and as many of their
+// Comparison writes a table of the checks, their findings, and as many of their
 // counterexamples as fit in maxBytes.
-func (c Comparison) Write(w io.Writer, maxBytes int) error {
-	p := &comparisonPage{Comparison: c, Shared: template.HTML(`<svg class="lanes" width="0" height="0" aria-hidden="true">` + svg.Shared() + "</svg>")}
-	for i, k := range c.Checks {
-		s := section{Check: k, ID: "check-" + strconv.Itoa(i+1)}
-		if k.Report != nil {
-			var violated []string
-			for _, q := range k.Report.Result.Properties {
-				if q.Decision == checker.Violated {
-					violated = append(violated, q.Name)
-				}
-			}
-			s.States, s.Violated = report.Number(k.Report.Result.States), prose.Clip(strings.Join(violated, ", "))
-		}
-		p.Sections = append(p.Sections, s)
+func Comparison(w io.Writer, c *report.Comparison, maxBytes int) error {
+	p := &comparisonPage{
+		Title: finding.Title(c), Suite: c.Suite, Tool: c.Tool,
+		Shared: template.HTML(`<svg class="lanes" width="0" height="0" aria-hidden="true">` + svg.Shared() + "</svg>"),
+	}
+	if surplus := finding.Surplus(c); surplus != "" {
+		p.Warnings = []string{prose.Sentence(surplus)}
+	}
+	for i := range c.Checks {
+		p.Sections = append(p.Sections, sectionOf(&c.Checks[i], "check-"+strconv.Itoa(i+1)))
 	}
 	text, err := execute(comparisonTemplate(), p)
 	if err != nil {
@@ -81,7 +66,7 @@ func (c Comparison) Write(w io.Writer, maxBytes int) error {
 	if room < 0 {
 		return tooLarge(prose.Plural(len(c.Checks), "check"), maxBytes)
 	}
-	if omitted := p.addPictures(room); omitted > 0 {
+	if omitted := p.addPictures(c, room); omitted > 0 {
 		p.Warnings = append(p.Warnings, prose.Plural(omitted, "picture")+" left out to limit the size of the page.")
 	}
 	if text, err = execute(comparisonTemplate(), p); err == nil {
@@ -90,22 +75,43 @@ func (c Comparison) Write(w io.Writer, maxBytes int) error {
 	return err
 }
 
+func sectionOf(k *report.Compared, id string) section {
+	s := section{
+		ID: id, Name: prose.Clip(k.Name), Verdict: strings.ToUpper(k.Verdict()),
+		Status: finding.Status(k), Command: prose.Clip(k.Command), Failed: k.Failed(),
+	}
+	for _, f := range finding.Unexpected(k) {
+		s.Findings = append(s.Findings, prose.Clip(f.Sentence()))
+	}
+	if k.Report != nil {
+		var violated []string
+		for _, q := range k.Report.Result.Properties {
+			if q.Decision == checker.Violated {
+				violated = append(violated, q.Name)
+			}
+		}
+		s.States, s.Violated = report.Number(k.Report.Result.States), prose.Clip(strings.Join(violated, ", "))
+	}
+	return s
+}
+
 // addPictures draws counterexamples, unexpected ones first, until they would
 // take more than room bytes. It returns how many it omitted.
-func (p *comparisonPage) addPictures(room int) (omitted int) {
+func (p *comparisonPage) addPictures(c *report.Comparison, room int) (omitted int) {
 	const markupBytes, maxEscape = 400, 6
 	for _, expected := range []bool{false, true} {
 		for i := range p.Sections {
-			s := &p.Sections[i]
-			if s.Expected != expected || s.Report == nil {
+			s, k := &p.Sections[i], &c.Checks[i]
+			if (s.Status == finding.AsExpected) != expected || k.Report == nil {
 				continue
 			}
-			for j, q := range s.Report.Result.Properties {
+			for j, q := range k.Report.Result.Properties {
 				if q.Decision != checker.Violated || q.Trace == nil {
 					continue
 				}
 				if room >= 0 {
-					pic := s.draw(&q, fmt.Sprintf("lanes-%d-%d", i+1, j+1))
+					k = k.Unabridged()
+					pic := pictureOf(k, &k.Report.Result.Properties[j], fmt.Sprintf("lanes-%d-%d", i+1, j+1))
 					if room -= len(pic.Lanes) + len(pic.Title)*maxEscape + markupBytes; room >= 0 {
 						s.Pictures = append(s.Pictures, pic)
 						continue
@@ -118,10 +124,10 @@ func (p *comparisonPage) addPictures(room int) (omitted int) {
 	return omitted
 }
 
-func (k *Check) draw(q *checker.PropertyResult, id string) picture {
+func pictureOf(k *report.Compared, q *checker.PropertyResult, id string) picture {
 	s := scene.Tail(k.Report, q, MaxSteps)
 	p := picture{
-		Title: prose.Clip(q.Name) + " is violated after " + prose.Plural(q.Depth, "step"), Open: k.Failed,
+		Title: prose.Clip(q.Name) + " is violated after " + prose.Plural(q.Depth, "step"), Open: k.Failed(),
 		Lanes: template.HTML(svg.Draw(k.Report.Model.Name, s, svg.Options{ID: id})),
 	}
 	if s.Offset > 0 {

@@ -1,0 +1,223 @@
+package report
+
+import (
+	"bytes"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+)
+
+// BaselineSchema identifies the file format of a baseline.
+const BaselineSchema = "lockcheck/baseline/v1"
+
+// Baseline holds the stored verdicts and counts of a suite.
+type Baseline struct {
+	Schema string          `json:"schema"`
+	Checks []BaselineCheck `json:"checks"` // sorted by name
+
+	byName map[string]*BaselineCheck // built on first use
+}
+
+// BaselineCheck is the stored result of one check.
+type BaselineCheck struct {
+	Name    string          `json:"name"`
+	Verdict string          `json:"verdict"`
+	Counts  *BaselineCounts `json:"counts"` // nil unless the result is [Reproducible]
+}
+
+// BaselineCounts are the statistics of a search.
+type BaselineCounts struct {
+	States      int64          `json:"states"`
+	Transitions int64          `json:"transitions"`
+	Depth       int            `json:"depth"`
+	Traces      map[string]int `json:"traces"` // counterexample length by property
+	Rules       []string       `json:"rules"`  // that fired, sorted
+}
+
+// Reproducible reports whether a result depends only on the request, and not on
+// the clock, the machine or an interruption.
+func Reproducible(r *checker.Result) bool {
+	return r.Limit == nil || !slices.Contains([]string{checker.LimitTime, checker.LimitMemory, checker.LimitDisk, checker.LimitInterrupt}, r.Limit.Kind)
+}
+
+// BaselineOf returns the baseline of a comparison. Every check must have run.
+func BaselineOf(c *Comparison) (*Baseline, error) {
+	b := &Baseline{Schema: BaselineSchema, Checks: []BaselineCheck{}}
+	for i := range c.Checks {
+		k := &c.Checks[i]
+		if k.Report == nil {
+			return nil, fmt.Errorf("check %q has no result: %s", k.Name, k.Skipped)
+		}
+		if l := k.Report.Result.Limit; l != nil && l.Kind == checker.LimitInterrupt {
+			return nil, fmt.Errorf("check %q was interrupted", k.Name)
+		}
+		b.Checks = append(b.Checks, BaselineCheck{k.Name, k.Verdict(), countsOf(k.Report.Result)})
+	}
+	slices.SortFunc(b.Checks, func(x, y BaselineCheck) int { return strings.Compare(x.Name, y.Name) })
+	return b, nil
+}
+
+func countsOf(res *checker.Result) *BaselineCounts {
+	if !Reproducible(res) {
+		return nil
+	}
+	n := &BaselineCounts{States: res.States, Transitions: res.Transitions, Depth: res.Depth, Traces: map[string]int{}, Rules: []string{}}
+	for _, p := range res.Properties {
+		if p.Decision == checker.Violated {
+			n.Traces[p.Name] = p.Depth
+		}
+	}
+	for _, r := range res.Rules {
+		if r.Taken > 0 {
+			n.Rules = append(n.Rules, r.Name)
+		}
+	}
+	slices.Sort(n.Rules)
+	n.Rules = slices.Compact(n.Rules)
+	return n
+}
+
+// Write writes the baseline as JSON. Equal results give equal bytes.
+func (b *Baseline) Write(w io.Writer) error {
+	enc := json.NewEncoder(w)
+	enc.SetEscapeHTML(false)
+	enc.SetIndent("", "  ")
+	return enc.Encode(b)
+}
+
+// ReadBaseline parses what [Baseline.Write] wrote.
+func ReadBaseline(text []byte) (*Baseline, error) {
+	// The schema comes first: in another format, unknown fields are only a symptom.
+	var head struct{ Schema string }
+	if err := json.Unmarshal(text, &head); err != nil {
+		return nil, invalidBaseline(text, err)
+	}
+	if head.Schema != BaselineSchema {
+		return nil, fmt.Errorf("its schema is %q; this lockcheck reads %s", head.Schema, BaselineSchema)
+	}
+	dec := json.NewDecoder(bytes.NewReader(text))
+	dec.DisallowUnknownFields()
+	b := &Baseline{}
+	if err := dec.Decode(b); err != nil {
+		return nil, invalidBaseline(text, err)
+	}
+	seen := map[string]bool{}
+	for i, c := range b.Checks {
+		switch {
+		case c.Name == "":
+			return nil, fmt.Errorf("check %d has no name", i+1)
+		case seen[c.Name]:
+			return nil, fmt.Errorf("duplicate check %q", c.Name)
+		case !slices.Contains([]string{"safe", "unsafe", "incomplete"}, c.Verdict):
+			return nil, fmt.Errorf("check %q has the verdict %q; want safe, unsafe or incomplete", c.Name, c.Verdict)
+		}
+		seen[c.Name] = true
+	}
+	return b, nil
+}
+
+// invalidBaseline adds the line to an error of package json.
+func invalidBaseline(text []byte, err error) error {
+	cause := strings.TrimPrefix(err.Error(), "json: ")
+	var offset int
+	if e, ok := errors.AsType[*json.SyntaxError](err); ok {
+		offset = int(e.Offset) - 1
+	} else if e, ok := errors.AsType[*json.UnmarshalTypeError](err); ok {
+		offset, cause = int(e.Offset)-1, strings.TrimPrefix(e.Field+": unexpected "+e.Value, ": ")
+	} else if key, ok := strings.CutPrefix(cause, "unknown field "); ok {
+		offset = bytes.Index(text, []byte(key))
+	}
+	return fmt.Errorf("line %d: invalid baseline: %s", 1+bytes.Count(text[:max(offset, 0)], []byte("\n")), cause)
+}
+
+// Compare records in c how it differs from the baseline. A different count is a
+// warning, or an error if strict is set.
+func (b *Baseline) Compare(c *Comparison, strict bool) {
+	for i := range c.Checks {
+		b.CompareCheck(&c.Checks[i], strict)
+	}
+	b.NoteSurplus(c)
+}
+
+// CompareCheck is [Baseline.Compare] for one check.
+func (b *Baseline) CompareCheck(k *Compared, strict bool) {
+	if b.byName == nil {
+		b.byName = map[string]*BaselineCheck{}
+		for i := range b.Checks {
+			b.byName[b.Checks[i].Name] = &b.Checks[i]
+		}
+	}
+	switch stored := b.byName[k.Name]; {
+	case stored == nil:
+		k.Differences = append(k.Differences, Difference{Severity: Warning, From: "baseline", Kind: "missing"})
+	case stored.Verdict == k.Verdict():
+		k.Differences = append(k.Differences, diffCounts(stored.Counts, countsOf(k.Report.Result), strict)...)
+	case !k.Open():
+		k.Differences = append(k.Differences, Difference{Error, "baseline", "verdict", "", stored.Verdict, k.Verdict()})
+	}
+}
+
+// NoteSurplus records in c the checks that only the baseline has.
+func (b *Baseline) NoteSurplus(c *Comparison) {
+	inSuite := map[string]bool{}
+	for i := range c.Checks {
+		inSuite[c.Checks[i].Name] = true
+	}
+	for _, stored := range b.Checks {
+		if !inSuite[stored.Name] {
+			c.Surplus = append(c.Surplus, stored.Name)
+		}
+	}
+	slices.Sort(c.Surplus)
+}
+
+func diffCounts(stored, now *BaselineCounts, strict bool) []Difference {
+	if stored == nil || now == nil {
+		return nil
+	}
+	severity := Warning
+	if strict {
+		severity = Error
+	}
+	var all []Difference
+	compare := func(kind, name string, want, got any) {
+		if want != got {
+			all = append(all, Difference{severity, "baseline", kind, name, fmt.Sprint(want), fmt.Sprint(got)})
+		}
+	}
+	compare("states", "", stored.States, now.States)
+	compare("transitions", "", stored.Transitions, now.Transitions)
+	compare("depth", "", stored.Depth, now.Depth)
+	violated := map[bool]string{true: "violated", false: "not violated"}
+	for _, name := range union(slices.Collect(maps.Keys(stored.Traces)), slices.Collect(maps.Keys(now.Traces))) {
+		want, was := stored.Traces[name]
+		if got, is := now.Traces[name]; was != is {
+			all = append(all, Difference{Error, "baseline", "property", name, violated[was], violated[is]})
+		} else {
+			compare("trace", name, stepCount(want), stepCount(got))
+		}
+	}
+	taken := map[bool]string{true: "taken", false: "never taken"}
+	for _, rule := range union(stored.Rules, now.Rules) {
+		compare("rules", rule, taken[slices.Contains(stored.Rules, rule)], taken[slices.Contains(now.Rules, rule)])
+	}
+	return all
+}
+
+func stepCount(n int) string {
+	if n == 1 {
+		return "1 step"
+	}
+	return Number(int64(n)) + " steps"
+}
+
+// union returns the distinct names of both lists, sorted.
+func union(x, y []string) []string {
+	return slices.Compact(slices.Sorted(slices.Values(slices.Concat(x, y))))
+}

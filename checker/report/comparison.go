@@ -1,0 +1,187 @@
+package report
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker"
+)
+
+// Comparison holds the results of a suite beside the expected ones.
+type Comparison struct {
+	Tool   string // name and version of the program
+	Suite  string // file name without directories; empty if there is no suite file
+	Checks []Compared
+
+	Baseline string   // slash-separated path of the baseline, or empty
+	Surplus  []string // checks that only the baseline has
+
+	Path    string    // slash-separated path of the suite, or empty
+	Started time.Time // when the run began
+}
+
+// Compared is one check of a suite.
+type Compared struct {
+	Name    string
+	At      Place  // in the suite
+	Command string // the arguments of "lockcheck check" that repeat the check
+	Report  *Report
+	// Skipped says why Report is nil: an interruption, or an error in the model.
+	Skipped     string
+	Wanted      Wanted
+	Differences []Difference
+	Seconds     float64 // wall time
+
+	// Restore is set if Report was abridged to save memory. It then holds only
+	// the model's identity, verdicts and counts, and its traces have no steps.
+	// Restore returns the full report.
+	Restore func() *Report
+}
+
+// Wanted is what a suite expects of a check.
+type Wanted struct {
+	Verdict    string // "safe", "unsafe" or "incomplete"; empty accepts any
+	Properties []WantedProperty
+}
+
+// WantedProperty is what a suite expects of a property.
+type WantedProperty struct {
+	Name, Decision string // Decision is "holds" or "violated"
+	At             Place
+}
+
+// Severity says whether a difference fails the check.
+type Severity uint8
+
+// The severities.
+const (
+	Warning Severity = iota + 1 // the model changed, but the verdict did not
+	Error
+)
+
+// String returns "warning" or "error".
+func (s Severity) String() string { return [...]string{"", "warning", "error"}[s] }
+
+// Difference is a result that differs from the suite or the baseline.
+type Difference struct {
+	Severity Severity
+	From     string // "suite" or "baseline"
+	// Kind is "verdict", "property", "states", "transitions", "depth", "trace",
+	// "rules", or "missing" for a check that the baseline lacks.
+	Kind string
+	Name string // of the property or rule; empty for the whole check
+	Want string
+	Got  string
+}
+
+// String describes the difference in one line.
+func (d Difference) String() string {
+	what, want, got := d.Kind, d.Want, d.Got
+	switch d.Kind {
+	case "missing":
+		return "the baseline has no such check"
+	case "rules":
+		return fmt.Sprintf("rule %s is %s, the baseline has it %s", d.Name, got, want)
+	case "property":
+		what = d.Name
+	case "trace":
+		what = "shortest trace of " + d.Name
+	case "verdict":
+		want, got = strings.ToUpper(want), strings.ToUpper(got)
+	}
+	if d.From == "suite" {
+		return fmt.Sprintf("%s: %s, expected %s", what, got, want)
+	}
+	return fmt.Sprintf("%s: %s, in the baseline %s", what, got, want)
+}
+
+// Unabridged returns the check with its full report. It does not change c, so
+// the memory is released once the caller is done.
+func (c *Compared) Unabridged() *Compared {
+	if c.Restore == nil {
+		return c
+	}
+	full := *c
+	full.Report, full.Restore = c.Restore(), nil
+	return &full
+}
+
+// Failed reports whether any difference is an error.
+func (c *Compared) Failed() bool {
+	return slices.ContainsFunc(c.Differences, func(d Difference) bool { return d.Severity == Error })
+}
+
+// Verdict returns the verdict in lower case, or "" if the check was skipped.
+func (c *Compared) Verdict() string {
+	if c.Report == nil {
+		return ""
+	}
+	return c.Report.Result.Verdict.String()
+}
+
+// Open reports whether the check left undecided something that the suite expects
+// it to decide.
+func (c *Compared) Open() bool {
+	if c.Report == nil || c.Report.Result.Verdict == checker.Incomplete && c.Wanted.Verdict != c.Verdict() {
+		return true
+	}
+	return slices.ContainsFunc(c.Wanted.Properties, func(w WantedProperty) bool { return c.decision(w.Name) == checker.Undecided })
+}
+
+// Judge records how the result differs from the suite's expectations. What is
+// undecided does not differ; see [Compared.Open].
+func (c *Compared) Judge() {
+	if c.Report == nil {
+		return
+	}
+	if w := c.Wanted.Verdict; w != "" && w != c.Verdict() && c.Report.Result.Verdict != checker.Incomplete {
+		c.Differences = append(c.Differences, Difference{Error, "suite", "verdict", "", w, c.Verdict()})
+	}
+	for _, w := range c.Wanted.Properties {
+		if got := c.decision(w.Name); got != checker.Undecided && got.String() != w.Decision {
+			c.Differences = append(c.Differences, Difference{Error, "suite", "property", w.Name, w.Decision, got.String()})
+		}
+	}
+}
+
+func (c *Compared) decision(property string) checker.Decision {
+	for _, p := range c.Report.Result.Properties {
+		if p.Name == property {
+			return p.Decision
+		}
+	}
+	return checker.Undecided
+}
+
+// Tally counts the checks of a comparison by outcome.
+type Tally struct {
+	Checks   int `json:"checks"`
+	Differ   int `json:"differ"`  // with an error
+	Changed  int `json:"changed"` // with warnings only
+	Open     int `json:"open"`    // unexpectedly undecided, without an error
+	Skipped  int `json:"skipped"` // those of Open that have no result
+	Expected int `json:"as_expected"`
+}
+
+// Tally counts the checks by outcome.
+func (c *Comparison) Tally() Tally {
+	t := Tally{Checks: len(c.Checks)}
+	for i := range c.Checks {
+		switch k := &c.Checks[i]; {
+		case k.Failed():
+			t.Differ++
+		case k.Open():
+			t.Open++
+			if k.Report == nil {
+				t.Skipped++
+			}
+		case len(k.Differences) > 0:
+			t.Changed++
+		default:
+			t.Expected++
+		}
+	}
+	return t
+}

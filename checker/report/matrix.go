@@ -1,0 +1,51 @@
+package report
+
+import "slices"
+
+// Matrix holds the verdicts of several protocols under several sets of faults.
+type Matrix struct {
+	Tool       string
+	Properties []string // as requested; empty means each protocol's defaults
+	Rows       []MatrixRow
+	Notes      []string // full sentences: what was left out, assumed or undecided
+	Stopped    string   // why some cells were not checked, or empty
+	// Selected says that the user named the protocols. Such a matrix is small
+	// enough to spell out every verdict and violated property.
+	Selected bool
+}
+
+// MatrixRow is one protocol, optionally with a different storage guard.
+type MatrixRow struct {
+	Family   string // the spec's name; rows of a family have the same fault kinds
+	Protocol string
+	Guard    string // empty for the protocol's own
+	Cells    []MatrixCell
+}
+
+// MatrixCell is the result of one check.
+type MatrixCell struct {
+	Faults   string // in the syntax of --faults
+	Verdict  string // "safe", "unsafe" or "incomplete"; empty if not checked
+	Steps    int    // length of the shortest counterexample
+	Property string // the property that it violates
+	Why      string // the reason for "incomplete"
+	Command  string // the arguments of "lockcheck check" that repeat the check
+}
+
+// Name returns the protocol and any guard, as on a command line.
+func (r *MatrixRow) Name() string {
+	if r.Guard == "" {
+		return r.Protocol
+	}
+	return r.Protocol + " --guard " + r.Guard
+}
+
+// Cell returns the cell for a set of faults, or nil if the protocol does not
+// model them.
+func (r *MatrixRow) Cell(faults string) *MatrixCell {
+	i := slices.IndexFunc(r.Cells, func(c MatrixCell) bool { return c.Faults == faults })
+	if i < 0 {
+		return nil
+	}
+	return &r.Cells[i]
+}

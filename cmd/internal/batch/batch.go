@@ -1,0 +1,231 @@
+// Package batch runs the checks of a suite in parallel, within one budget of
+// workers and memory, and compares their results with the expected ones.
+//
+// Results do not depend on how many checks run at once, or on the cache.
+package batch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"runtime"
+	"runtime/debug"
+	"sync"
+	"sync/atomic"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+)
+
+// Options say which resources a batch may use. The zero value uses the machine.
+type Options struct {
+	Jobs     int           // checks at once; 0 is one per worker
+	Workers  int           // of all checks together; 0 is one per core
+	Memory   int64         // bytes for all checks together; 0 is verify.DefaultMemory
+	Timeout  time.Duration // of the caller's context, for messages
+	Cache    *Cache        // results of earlier runs, or nil
+	Progress *Progress     // nil is silent
+}
+
+// minShare is the least memory that a check runs with.
+const minShare = 1 << 20
+
+// A Batch is one run of a suite.
+type Batch struct {
+	// Comparison lists the checks. [Batch.Run] fills in their results.
+	Comparison *report.Comparison
+
+	opt     Options
+	checks  []suite.Check
+	jobs    []*job // in the order of their first checks
+	jobOf   []*job // by check
+	planner *planner
+
+	searches sync.Map     // request key to *search
+	retained atomic.Int64 // estimated bytes of all reports, if none were abridged
+}
+
+// A job is the checks that have the same command line, and their outcome.
+type job struct {
+	checks []int
+	done   bool
+
+	report  *report.Report
+	restore func() *report.Report // set if report is abridged
+	skipped string                // why report is nil
+	invalid bool                  // because the model has an error
+	seconds float64
+}
+
+// New returns the batch for a suite.
+func New(s *suite.Suite, opt Options) *Batch {
+	opt.Workers = cmp.Or(opt.Workers, runtime.GOMAXPROCS(0))
+	opt.Jobs = cmp.Or(opt.Jobs, opt.Workers)
+	if opt.Memory = cmp.Or(opt.Memory, verify.DefaultMemory()); opt.Memory > 0 {
+		opt.Jobs = int(max(min(int64(opt.Jobs), opt.Memory/minShare), 1))
+	}
+	c := &report.Comparison{Tool: verify.Tool, Path: s.File, Checks: make([]report.Compared, len(s.Checks))}
+	if s.File != "" {
+		c.Suite = path.Base(s.File)
+	}
+	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, planner: newPlanner(opt.spare())}
+	byCommand := map[string]*job{}
+	for i := range s.Checks {
+		check := &s.Checks[i]
+		k := report.Compared{Name: check.Name, At: check.At, Command: command(check), Wanted: report.Wanted{Verdict: check.Expect.Text}}
+		for _, p := range check.ExpectProperties {
+			k.Wanted.Properties = append(k.Wanted.Properties, report.WantedProperty{Name: p.Name, Decision: p.Text, At: p.KeyAt})
+		}
+		j := byCommand[k.Command]
+		if j == nil {
+			j = &job{}
+			byCommand[k.Command], b.jobs = j, append(b.jobs, j)
+		}
+		c.Checks[i], j.checks, b.jobOf = k, append(j.checks, i), append(b.jobOf, j)
+	}
+	return b
+}
+
+// spare returns the bytes that idle plans may take, and likewise full reports.
+func (o *Options) spare() int64 {
+	const plenty = 32 << 20
+	return min(cmp.Or(o.Memory/8, plenty), plenty)
+}
+
+// Run runs the checks. It calls done, if not nil, for each check in suite order,
+// as soon as that check and all before it have finished. When ctx ends, the
+// remaining checks are skipped. An error means a bug or a failing disk.
+func (b *Batch) Run(ctx context.Context, done func(check int)) error {
+	var mu sync.Mutex
+	next := 0
+	finish := func(j *job) {
+		mu.Lock()
+		defer mu.Unlock()
+		j.done = true
+		for ; next < len(b.jobOf) && b.jobOf[next].done; next++ {
+			b.record(next)
+			if done != nil {
+				done(next)
+			}
+		}
+	}
+	b.opt.Progress.begin("checks", len(b.checks))
+	defer b.opt.Progress.clear()
+	atOnce := max(min(b.opt.Jobs, len(b.jobs)), 1)
+	err := b.forEach(ctx, func(j *job) error {
+		err := b.run(ctx, j, atOnce)
+		if err == nil && (atOnce == 1 || !j.outOfMemory()) {
+			finish(j)
+		}
+		return err
+	})
+	if err != nil {
+		return err
+	}
+	for _, j := range b.jobs {
+		switch {
+		case j.done:
+			continue
+		case j.report == nil:
+			j.skipped = "interrupted before it"
+			if b.opt.Timeout > 0 {
+				j.skipped += ", or the time was up (" + b.opt.Timeout.String() + ")"
+			}
+		case ctx.Err() == nil:
+			// A timed search cannot spill to disk. Retry it with all the memory, so
+			// that its verdict does not depend on the number of jobs.
+			if err := b.run(ctx, j, 1); err != nil {
+				return err
+			}
+		}
+		finish(j)
+	}
+	return nil
+}
+
+func (j *job) outOfMemory() bool {
+	return j.report != nil && j.report.Result.Limit != nil && j.report.Result.Limit.Kind == checker.LimitMemory
+}
+
+// record copies a finished job's outcome to one of its checks.
+func (b *Batch) record(i int) {
+	j, k := b.jobOf[i], &b.Comparison.Checks[i]
+	k.Report, k.Restore, k.Skipped = j.report, j.restore, j.skipped
+	if i == j.checks[0] {
+		k.Seconds = j.seconds
+	}
+	k.Judge()
+}
+
+// ModelError returns the first error that [Batch.Run] found in a model, or nil.
+func (b *Batch) ModelError() error {
+	for _, j := range b.jobs {
+		if j.invalid {
+			return fmt.Errorf("%s: %s", b.checks[j.checks[0]].Name, j.skipped)
+		}
+	}
+	return nil
+}
+
+// forEach calls do for each job, several at once, until ctx ends or a call fails.
+func (b *Batch) forEach(ctx context.Context, do func(*job) error) error {
+	ctx, cancel := context.WithCancel(ctx)
+	defer cancel()
+	var next atomic.Int64
+	var group sync.WaitGroup
+	errs := make([]error, len(b.jobs))
+	for range min(b.opt.Jobs, len(b.jobs)) {
+		group.Go(func() {
+			for i := next.Add(1) - 1; i < int64(len(b.jobs)) && ctx.Err() == nil; i = next.Add(1) - 1 {
+				if errs[i] = b.protect(b.jobs[i], do); errs[i] != nil {
+					cancel()
+				}
+				b.opt.Progress.advance(len(b.jobs[i].checks))
+			}
+		})
+	}
+	group.Wait()
+	return cmp.Or(errs...)
+}
+
+// protect turns a panic into an error, so that the caller can still clean up.
+func (b *Batch) protect(j *job, do func(*job) error) (err error) {
+	defer func() {
+		if r := recover(); r != nil {
+			err = &checker.InternalError{Model: b.checks[j.checks[0]].Name, Reason: fmt.Sprintf("%v\n%s", r, debug.Stack())}
+		}
+	}()
+	return do(j)
+}
+
+// run runs a job with its share of the workers and memory.
+func (b *Batch) run(ctx context.Context, j *job, shares int) error {
+	started, check := time.Now(), &b.checks[j.checks[0]]
+	p, err := b.planner.get(check)
+	if err != nil {
+		j.skipped, j.invalid = phrase.OneLine(err.Error()), true
+		return nil
+	}
+	p.Request.Workers, p.Request.Memory = int64(max(b.opt.Workers/shares, 1)), b.opt.Memory/int64(shares)
+	p.Request.Progress = b.opt.Progress.searching(check.Name)
+	res, compact, err := b.result(ctx, p)
+	if _, ok := errors.AsType[*checker.SpecError](err); ok || err != nil && p.System == nil {
+		j.report, j.restore, j.skipped, j.invalid = nil, nil, "model error: "+phrase.OneLine(err.Error()), true
+		return nil
+	} else if err != nil {
+		return fmt.Errorf("check %q: %w", check.Name, err)
+	}
+	if l := res.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil {
+		l.Value = b.opt.Timeout.String()
+	}
+	j.report, j.restore = b.retain(fullReport(p, check, res), check, compact)
+	j.seconds = time.Since(started).Seconds()
+	b.planner.put(check, p)
+	return nil
+}

@@ -1,0 +1,104 @@
+package batch
+
+import (
+	"maps"
+	"slices"
+	"sync"
+
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+)
+
+// planBytes is roughly the memory of a compiled library model.
+const planBytes = 2 << 20
+
+// A planner makes the plans for checks. Type-checking and compiling a model
+// costs more than a small search, so it reuses recent plans for checks that
+// differ only in durations and limits.
+type planner struct {
+	capacity int
+
+	mu      sync.Mutex
+	targets map[string]*verify.Target
+	idle    []idlePlan // the most recently used last
+}
+
+type idlePlan struct {
+	key  string
+	plan *verify.Plan
+}
+
+func newPlanner(memory int64) *planner {
+	return &planner{capacity: int(max(memory/planBytes, 2)), targets: map[string]*verify.Target{}}
+}
+
+// target opens the model of a check.
+func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
+	name, isFile := targetName(c)
+	pl.mu.Lock()
+	defer pl.mu.Unlock()
+	if t := pl.targets[name]; t != nil {
+		return t, nil
+	}
+	open := verify.Library
+	if isFile {
+		open = verify.Open
+	}
+	t, err := open(name)
+	pl.targets[name] = t
+	return t, err
+}
+
+// planKey is equal for checks that can share a compiled model.
+func planKey(c *suite.Check) string {
+	shared := *c
+	shared.Durations, shared.Limits, shared.Strict = nil, suite.Limits{}, false
+	return command(&shared)
+}
+
+// get returns a plan for c, which is the caller's until it calls put.
+func (pl *planner) get(c *suite.Check) (*verify.Plan, error) {
+	if p := pl.take(planKey(c)); p != nil {
+		p.Request.Limits = request(c).Limits
+		return p.Retime(byName(c.Durations))
+	}
+	t, err := pl.target(c)
+	if err != nil {
+		return nil, err
+	}
+	return t.Plan(request(c))
+}
+
+func (pl *planner) take(key string) *verify.Plan {
+	pl.mu.Lock()
+	defer pl.mu.Unlock()
+	for i, idle := range pl.idle {
+		if idle.key == key {
+			pl.idle = slices.Delete(pl.idle, i, i+1)
+			return idle.plan
+		}
+	}
+	return nil
+}
+
+// put makes the plan of c available for reuse.
+func (pl *planner) put(c *suite.Check, p *verify.Plan) {
+	pl.mu.Lock()
+	defer pl.mu.Unlock()
+	if pl.idle = append(pl.idle, idlePlan{planKey(c), p}); len(pl.idle) > pl.capacity {
+		pl.idle = slices.Delete(pl.idle, 0, 1)
+	}
+}
+
+// ModelFiles returns the paths of the user's models and their includes.
+func (b *Batch) ModelFiles() []string {
+	files := map[string]bool{}
+	for _, j := range b.jobs {
+		if t, err := b.planner.target(&b.checks[j.checks[0]]); err == nil && t.Entry == nil {
+			for _, s := range t.Peek().Sources {
+				files[t.Dir+s.Name] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(files))
+}

@@ -1,0 +1,139 @@
+package batch
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+	"lockcheck/model/murphi"
+)
+
+// Validate finds, without searching, the checks that do not fit their models. It
+// returns all of their errors as a [suite.ErrorList].
+func (b *Batch) Validate(ctx context.Context) error {
+	b.opt.Progress.begin("checks validated", len(b.checks))
+	defer b.opt.Progress.clear()
+	found := make([]suite.ErrorList, len(b.checks))
+	err := b.forEach(ctx, func(j *job) error {
+		for _, i := range j.checks {
+			found[i] = b.validate(&b.checks[i])
+		}
+		return nil
+	})
+	var all suite.ErrorList
+	seen := map[string]bool{} // an error in the defaults recurs in every check
+	for _, e := range slices.Concat(found...) {
+		if !seen[e.Error()] {
+			seen[e.Error()], all = true, append(all, e)
+		}
+	}
+	if err != nil || all == nil {
+		return err
+	}
+	return all
+}
+
+func (b *Batch) validate(c *suite.Check) suite.ErrorList {
+	t, err := b.planner.target(c)
+	if err != nil {
+		return suite.ErrorList{errorAt(c.Protocol.At, err.Error())}
+	}
+	if err := t.Err(); err != nil {
+		return suite.ErrorList{locate(c, err)}
+	}
+	if errs := validateNames(c, t.Peek()); errs != nil {
+		return errs
+	}
+	p, err := b.planner.get(c)
+	if err != nil {
+		if errs := validateValues(c, t.Peek()); errs != nil {
+			return errs
+		}
+		return suite.ErrorList{locate(c, err)}
+	}
+	defer b.planner.put(c, p)
+	return validateExpected(c, p)
+}
+
+func errorAt(at report.Place, lines ...string) *suite.Error {
+	return &suite.Error{At: at, Text: phrase.OneLine(strings.TrimSpace(strings.Join(lines, "\n")))}
+}
+
+// validateNames reports parameters and durations that are unknown or misplaced.
+func validateNames(c *suite.Check, m *murphi.Model) (errs suite.ErrorList) {
+	sectionOf := map[string]string{}
+	for _, p := range murphi.Params(m) {
+		sectionOf[p.Flag] = "params"
+	}
+	for _, d := range murphi.Durations(m) {
+		sectionOf[d.Flag] = "durations"
+	}
+	check := func(section string, settings []suite.Setting) {
+		for _, s := range settings {
+			if want, ok := sectionOf[s.Name]; !ok {
+				problem, hint := murphi.CheckParam(m, s.Name, s.Text)
+				errs = append(errs, errorAt(s.KeyAt, problem, hint))
+			} else if want != section {
+				errs = append(errs, errorAt(s.KeyAt, s.Name+" belongs under "+want))
+			}
+		}
+	}
+	check("params", c.Params)
+	check("durations", c.Durations)
+	return errs
+}
+
+// validateValues reports each invalid value at its own position.
+func validateValues(c *suite.Check, m *murphi.Model) (errs suite.ErrorList) {
+	for _, s := range slices.Concat(c.Params, c.Durations) {
+		if problem, hint := murphi.CheckParam(m, s.Name, s.Text); problem != "" {
+			errs = append(errs, errorAt(s.At, problem, hint))
+		}
+	}
+	return errs
+}
+
+// locate attributes an error of package verify to a position in the suite.
+func locate(c *suite.Check, err error) *suite.Error {
+	if e, ok := errors.AsType[*verify.ModelError](err); ok {
+		for _, d := range e.Diagnostics {
+			if at := d.Span.Start; d.Severity == murphi.Error {
+				return errorAt(c.Protocol.At, fmt.Sprintf("model error: %s: %s", report.Place{File: at.File, Line: at.Line, Column: at.Col}, d.Message))
+			}
+		}
+	}
+	if e, ok := errors.AsType[*verify.RequestError](err); ok {
+		for _, f := range flags(c) {
+			if f.Name == e.Flag && (f.Name != "property" || f.Text == e.Value) {
+				return errorAt(cmp.Or(f.KeyAt, f.At), err.Error())
+			}
+		}
+	}
+	return errorAt(c.At, err.Error())
+}
+
+// validateExpected reports expectations about properties that are not checked.
+func validateExpected(c *suite.Check, p *verify.Plan) (errs suite.ErrorList) {
+	for _, s := range c.ExpectProperties {
+		if p.NewJudge().Row(s.Name) >= 0 {
+			continue
+		}
+		var declared []string
+		for _, q := range murphi.Properties(p.Model, p.Settings) {
+			declared = append(declared, q.Name)
+		}
+		if slices.Contains(declared, s.Name) {
+			errs = append(errs, errorAt(s.KeyAt, "the check does not decide "+s.Name+"; list it under properties"))
+		} else {
+			errs = append(errs, errorAt(s.KeyAt, fmt.Sprintf("%s has %v", p.Target.Name, phrase.Unknown("property", s.Name, declared))))
+		}
+	}
+	return errs
+}

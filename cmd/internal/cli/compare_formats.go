@@ -1,0 +1,60 @@
+package cli
+
+import (
+	"errors"
+	"io"
+	"slices"
+
+	"lockcheck/checker/report"
+	"lockcheck/out"
+)
+
+// compared is the result of compare. A matrix is also a suite, with one check
+// per cell.
+type compared struct {
+	suite  *report.Comparison
+	matrix *report.Matrix // nil for a suite file
+}
+
+// The formats for a suite file, the whole library, and named protocols.
+var (
+	suiteFormats = slices.Concat([]form[compared]{
+		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.ComparisonText(w, c.suite, opt) }},
+		suiteFormat("json", out.ComparisonJSON),
+		suiteFormat("md", out.Summary),
+		suiteFormat("html", out.ComparisonHTML),
+	}, ciFormats)
+	libraryFormats = []form[compared]{
+		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.MatrixText(w, c.matrix, opt) }},
+		matrixFormat("md", out.MatrixMarkdown),
+		matrixFormat("json", out.MatrixJSON),
+		matrixFormat("html", out.MatrixHTML),
+		matrixFormat("csv", out.MatrixCSV),
+	}
+	selectionFormats = slices.Concat(libraryFormats, ciFormats)
+
+	ciFormats = []form[compared]{
+		suiteFormat("junit", out.JUnit),
+		suiteFormat("sarif", out.SARIF),
+		suiteFormat(eventsFormat, out.Events),
+		suiteFormat("github", annotate),
+	}
+)
+
+func suiteFormat(name string, write func(io.Writer, *report.Comparison) error) form[compared] {
+	return form[compared]{name, func(w io.Writer, c compared, _ out.TextOptions) error { return write(w, c.suite) }}
+}
+
+func matrixFormat(name string, write func(io.Writer, *report.Matrix) error) form[compared] {
+	return form[compared]{name, func(w io.Writer, c compared, _ out.TextOptions) error { return write(w, c.matrix) }}
+}
+
+// writeCompared writes the result and every report except events, which were
+// written during the run. One failure does not stop the others.
+func (a *app) writeCompared(o *compareOptions, files *compareFiles, c compared) error {
+	var err error
+	if o.format != eventsFormat && (o.format != "text" || !o.quiet || files.answer != nil) {
+		err = a.deliver(files.answer, inForm(files.formats, o.format, c, out.TextOptions{Colour: files.answer == nil && a.colour(o.colour)}))
+	}
+	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c))
+}

@@ -1,0 +1,107 @@
+package cli
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"sync"
+
+	"lockcheck/checker/report"
+	"lockcheck/out"
+)
+
+func (e Env) inGitHubActions() bool { return e.Getenv != nil && e.Getenv("GITHUB_ACTIONS") == "true" }
+
+// guardWorkflowCommands keeps GitHub's runner from executing names in suites and
+// models, whichever command prints them.
+func guardWorkflowCommands(env Env) Env {
+	if env.inGitHubActions() {
+		env.Out, env.Err = &commandGuard{w: env.Out}, &commandGuard{w: env.Err}
+	}
+	return env
+}
+
+// A commandGuard escapes what the runner reads as a command: "::" at the start
+// of a line, after any white space, and "##[" anywhere. The escapes leave the
+// meaning of JSON unchanged.
+type commandGuard struct {
+	w io.Writer
+
+	mu      sync.Mutex
+	visible int     // visible ASCII characters on the current line
+	last    [2]byte // the last two of them
+}
+
+func (g *commandGuard) Write(p []byte) (int, error) {
+	g.mu.Lock()
+	defer g.mu.Unlock()
+	escaped := make([]byte, 0, len(p))
+	for _, c := range p {
+		switch {
+		case c == ':' && g.visible == 1 && g.last[1] == ':':
+			escaped = append(escaped, `\:`...)
+		case c == '[' && g.last == [2]byte{'#', '#'}:
+			escaped = append(escaped, `\u005b`...)
+		default:
+			escaped = append(escaped, c)
+		}
+		switch {
+		case c == '\n' || c == '\r':
+			g.visible, g.last = 0, [2]byte{}
+		case c == ' ':
+			g.last = [2]byte{}
+		case ' ' < c && c <= '~':
+			g.visible, g.last = g.visible+1, [2]byte{g.last[1], c}
+		}
+	}
+	if _, err := g.w.Write(escaped); err != nil {
+		return 0, err
+	}
+	return len(p), nil
+}
+
+// annotate writes lockcheck's own workflow commands, which escape the names in
+// them and so need no commandGuard.
+func annotate(w io.Writer, c *report.Comparison) error {
+	if g, ok := w.(*commandGuard); ok {
+		w = g.w
+	}
+	return out.Annotations(w, c)
+}
+
+// reportToGitHub adds annotations and a job summary when running in GitHub
+// Actions. Nobody requested them, so a failure is only a warning.
+func (a *app) reportToGitHub(o *compareOptions, files *compareFiles, c *report.Comparison, summary func(io.Writer) error) {
+	if o.quiet || !a.env.inGitHubActions() {
+		return
+	}
+	if files.textOnStdout(o) {
+		if err := annotate(a.env.Out, c); err != nil {
+			_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot write annotations: %v\n", err)
+		}
+	}
+	if name := a.env.Getenv("GITHUB_STEP_SUMMARY"); name != "" {
+		if err := appendSummary(name, summary); err != nil {
+			_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot write the job summary: %v\n", err)
+		}
+	}
+}
+
+func appendSummary(name string, write func(io.Writer) error) error {
+	const limit = 1 << 20 // GitHub drops a larger summary
+	var b bytes.Buffer
+	if err := write(&b); err != nil {
+		return err
+	}
+	if info, err := os.Stat(name); err == nil && info.Size()+int64(b.Len()) > limit {
+		return errors.New("it would exceed GitHub's limit of 1 MiB")
+	}
+	f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+	if err != nil {
+		return err
+	}
+	_, err = f.Write(b.Bytes())
+	return errors.Join(err, f.Close())
+}

@@ -1,0 +1,82 @@
+package matrix
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+)
+
+// faultSets says under which faults the protocols are compared. The zero value
+// means none, each of a protocol's kinds alone, and all of them together.
+type faultSets struct {
+	keywords []string // none, default or all
+	kinds    []murphi.FaultBudget
+}
+
+// A faultSet is the faults of one cell.
+type faultSet struct {
+	label string // the same for every protocol
+	flag  string // the part of label that the protocol models
+}
+
+// parseFaults reads a comma-separated list. Each keyword in it is one set of
+// faults. The kinds are checked one by one and then together, so that a matrix
+// without an UNSAFE cell implies that `check` is SAFE with the same list.
+func parseFaults(list string, targets []*verify.Target) (faultSets, error) {
+	var sets faultSets
+	var kinds, modelled []string
+	for item := range strings.SplitSeq(strings.ToLower(list), ",") {
+		switch item = strings.TrimSpace(item); {
+		case list == "" || slices.Contains(sets.keywords, item):
+		case item == "none" || item == "default" || item == "all":
+			sets.keywords = append(sets.keywords, item)
+		default:
+			kinds = append(kinds, item)
+		}
+	}
+	if kinds == nil {
+		return sets, nil
+	}
+	parsed, err := murphi.ParseFaultsFor(nil, strings.Join(kinds, ","))
+	if err != nil {
+		return sets, fmt.Errorf("--faults: %w", err)
+	}
+	sets.kinds = parsed.List
+	for _, t := range targets {
+		modelled = append(modelled, t.Peek().FaultKinds()...)
+	}
+	slices.Sort(modelled)
+	for _, f := range sets.kinds {
+		if !slices.Contains(modelled, f.Kind) {
+			return sets, fmt.Errorf("--faults: for these protocols, %w", phrase.Unknown("fault", f.Kind, slices.Compact(modelled)))
+		}
+	}
+	return sets, nil
+}
+
+// of returns the sets that apply to a model.
+func (s faultSets) of(m *murphi.Model) []faultSet {
+	var requested, modelled []string
+	for _, f := range s.kinds {
+		requested = append(requested, f.String())
+		if slices.Contains(m.FaultKinds(), f.Kind) {
+			modelled = append(modelled, f.String())
+		}
+	}
+	alone := slices.Concat(s.keywords, modelled)
+	if s.keywords == nil && s.kinds == nil {
+		alone = slices.Concat([]string{"none"}, m.FaultKinds(), []string{"all"})
+	}
+	var sets []faultSet
+	for _, name := range alone {
+		sets = append(sets, faultSet{name, name})
+	}
+	if len(requested) > 1 && len(modelled) > 0 {
+		sets = append(sets, faultSet{strings.Join(requested, ","), strings.Join(modelled, ",")})
+	}
+	return sets
+}

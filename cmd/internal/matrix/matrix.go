@@ -1,0 +1,220 @@
+// Package matrix compares protocols under faults. It turns a table of protocols
+// and faults into a suite with one check per cell, and the suite's results back
+// into the table.
+package matrix
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// Request selects the cells of a matrix.
+type Request struct {
+	// Protocols are library names or files. Without any, the matrix has the
+	// whole library, and the first protocol of each spec with every guard.
+	Protocols  []string
+	Faults     string // see parseFaults
+	Properties []string
+	Expect     string // the verdict that every cell should have, or empty
+	MaxStates  int64  // per cell; 0 is unlimited
+	Full       bool   // default numbers of nodes, and every guard for every protocol
+}
+
+// smallCluster is the number of nodes unless Request.Full is set. With 5, a few
+// cells take longer than all others together.
+const smallCluster = 3
+
+// A Table is a matrix and the checks of its cells, in row order.
+type Table struct {
+	report.Matrix
+	Suite suite.Suite
+
+	req     Request
+	faults  faultSets
+	reduced []string // protocols that have a small cluster
+}
+
+// New lays out the matrix.
+func New(req Request) (*Table, error) {
+	t := &Table{req: req, Matrix: report.Matrix{Tool: verify.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
+	targets, err := open(req.Protocols)
+	if err != nil {
+		return nil, err
+	}
+	if t.faults, err = parseFaults(req.Faults, targets); err != nil {
+		return nil, err
+	}
+	var omitted error
+	seen := map[string]bool{} // specs
+	for _, target := range targets {
+		guards := []string{""}
+		if !t.Selected && (req.Full || !seen[target.File]) {
+			guards = append(guards, otherGuards(target)...)
+		}
+		seen[target.File] = true
+		for _, guard := range guards {
+			err := t.addRow(target, guard)
+			if err != nil && t.Selected {
+				return nil, err
+			}
+			if err != nil && guard == "" {
+				omitted = cmp.Or(omitted, err)
+				t.Notes = append(t.Notes, "Left out: "+phrase.OneLine(err.Error()))
+			}
+		}
+	}
+	if len(t.Rows) == 0 {
+		return nil, fmt.Errorf("--property: no protocol has it: %w", omitted)
+	}
+	if len(t.reduced) > 0 {
+		t.Notes = append(t.Notes, fmt.Sprintf("Checked with %d nodes: %s. --full uses the default number.", smallCluster, strings.Join(t.reduced, ", ")))
+	}
+	return t, nil
+}
+
+// open opens each protocol once, or the whole library.
+func open(names []string) ([]*verify.Target, error) {
+	if len(names) == 0 {
+		names = specs.Names()
+	}
+	var targets []*verify.Target
+	for _, name := range names {
+		t, err := verify.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		if err := t.Err(); err != nil {
+			return nil, err
+		}
+		if !slices.ContainsFunc(targets, func(other *verify.Target) bool { return other.Name == t.Name }) {
+			targets = append(targets, t)
+		}
+	}
+	return targets, nil
+}
+
+// freeParam returns a parameter that a library entry leaves at its spec's
+// default, or the zero value. The matrix never changes a user's model.
+func freeParam(t *verify.Target, flag string) murphi.ParamInfo {
+	for _, p := range murphi.Params(t.Peek()) {
+		if p.Flag == flag && t.Entry != nil && t.Entry.Params[flag] == "" {
+			return p
+		}
+	}
+	return murphi.ParamInfo{}
+}
+
+func otherGuards(t *verify.Target) []string {
+	p := freeParam(t, "guard")
+	return slices.DeleteFunc(slices.Clone(p.Values), func(v string) bool { return v == p.Default })
+}
+
+// addRow adds a protocol, unless it lacks the requested faults or properties.
+func (t *Table) addRow(target *verify.Target, guard string) error {
+	row := report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}
+	params := map[string]string{}
+	if guard != "" {
+		params["guard"] = guard
+	}
+	if n, _ := strconv.Atoi(freeParam(target, "nodes").Default); n > smallCluster && !t.req.Full {
+		params["nodes"] = strconv.Itoa(smallCluster)
+	}
+	sets := t.faults.of(target.Peek())
+	if len(sets) == 0 && (!t.Selected || t.req.Expect != "") {
+		return fmt.Errorf("%s does not model %s", target.Name, t.req.Faults)
+	}
+	if len(t.req.Properties) > 0 || target.Entry == nil {
+		if _, err := target.Plan(verify.Request{Params: params, Faults: "all", Properties: t.req.Properties}); err != nil {
+			return err
+		}
+	}
+	for _, set := range sets {
+		c := t.check(target, params)
+		c.Name, c.Faults.Text = row.Name()+" --faults "+set.label, set.flag
+		t.Suite.Checks = append(t.Suite.Checks, c)
+		row.Cells = append(row.Cells, report.MatrixCell{Faults: set.label})
+	}
+	t.Rows = append(t.Rows, row)
+	if params["nodes"] != "" && guard == "" {
+		t.reduced = append(t.reduced, target.Name)
+	}
+	return nil
+}
+
+// check returns what the cells of a row have in common. A cell shows only the
+// shortest counterexample, so its search stops at the first violation.
+func (t *Table) check(target *verify.Target, params map[string]string) suite.Check {
+	c := suite.Check{Limits: suite.Limits{First: true, States: t.req.MaxStates}}
+	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect
+	if target.Entry == nil {
+		c.At.File = target.Name
+		if filepath.IsLocal(target.Name) {
+			c.Protocol.Text = "./" + target.Name // a file, even without an extension
+		}
+	}
+	for _, flag := range slices.Sorted(maps.Keys(params)) {
+		c.Params = append(c.Params, suite.Setting{Name: flag, Value: suite.Value{Text: params[flag]}})
+	}
+	for _, p := range t.req.Properties {
+		c.Properties = append(c.Properties, suite.Value{Text: p})
+	}
+	return c
+}
+
+// Fill copies the results of t.Suite into the cells, and adds notes on those
+// that are undecided or unexpected.
+func (t *Table) Fill(c *report.Comparison) {
+	undecided := map[string][]string{} // names by reason
+	checks := c.Checks
+	for _, row := range t.Rows {
+		for i := range row.Cells {
+			cell := &row.Cells[i]
+			if fillCell(cell, &checks[i]); cell.Why != "" {
+				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
+			}
+		}
+		checks = checks[len(row.Cells):]
+	}
+	for _, why := range slices.Sorted(maps.Keys(undecided)) {
+		const maxNames = 10
+		names := undecided[why]
+		list := strings.Join(names[:min(len(names), maxNames)], ", ")
+		if len(names) > maxNames {
+			list += fmt.Sprintf(" and %d more", len(names)-maxNames)
+		}
+		t.Notes = append(t.Notes, fmt.Sprintf("INCOMPLETE: %s: %s.", list, why))
+	}
+	if n := c.Tally().Differ; n > 0 {
+		t.Notes = append(t.Notes, fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, n, len(c.Checks)))
+	}
+}
+
+func fillCell(cell *report.MatrixCell, k *report.Compared) {
+	cell.Command, cell.Verdict = k.Command, k.Verdict()
+	if k.Report == nil {
+		return
+	}
+	res := k.Report.Result
+	if res.Verdict == checker.Incomplete && res.Limit != nil {
+		cell.Why = report.LimitText(res.Limit)
+	}
+	for _, p := range res.Properties {
+		if p.Decision == checker.Violated && (cell.Property == "" || p.Depth < cell.Steps) {
+			cell.Property, cell.Steps = p.Name, p.Depth
+		}
+	}
+}

@@ -1,0 +1,103 @@
+package matrix
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/batch"
+	"lockcheck/specs"
+)
+
+func layOut(t testing.TB, req Request) *Table {
+	t.Helper()
+	table, err := New(req)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return table
+}
+
+// decide runs a matrix and requires a verdict in every cell.
+func decide(t testing.TB, req Request) *Table {
+	t.Helper()
+	table := layOut(t, req)
+	b := batch.New(&table.Suite, batch.Options{})
+	if err := b.Run(t.Context(), nil); err != nil {
+		t.Fatal(err)
+	}
+	if table.Fill(b.Comparison); b.Comparison.Tally().Open > 0 {
+		t.Fatalf("undecided cells: %v %q", b.ModelError(), table.Notes)
+	}
+	return table
+}
+
+// matchCatalogue compares cells with the results of complete searches.
+func matchCatalogue(t *testing.T, table *Table) {
+	t.Helper()
+	entries, err := specs.Expected()
+	if err != nil {
+		t.Fatal(err)
+	}
+	compared := 0
+	for _, row := range table.Rows {
+		for _, want := range entries[slices.Index(specs.Names(), row.Protocol)].Rows {
+			c := row.Cell(want.Faults)
+			if c == nil || !want.Plain() || row.Guard != "" || slices.Contains(table.reduced, row.Protocol) {
+				continue
+			}
+			compared++
+			if c.Verdict != want.Verdict || c.Verdict == "unsafe" && !slices.Contains(want.Violated, c.Property) || len(want.Violated) == 1 && c.Steps != want.Length {
+				t.Errorf("got %+v, want %+v", *c, want)
+			}
+		}
+	}
+	if compared < 10 {
+		t.Errorf("only %d cells were compared", compared)
+	}
+}
+
+func TestCellsMatchCatalogue(t *testing.T) {
+	matchCatalogue(t, decide(t, Request{Protocols: []string{"lease", "ttl"}}))
+}
+
+func TestLibraryHasEveryProtocolAndNoLimit(t *testing.T) {
+	table := layOut(t, Request{})
+	var names []string
+	for _, row := range table.Rows {
+		names = append(names, row.Name())
+	}
+	for _, want := range append(specs.Names(), "ttl --guard seal") {
+		if !slices.Contains(names, want) {
+			t.Errorf("no row for %s", want)
+		}
+	}
+	for _, c := range table.Suite.Checks {
+		if c.Limits.States != 0 || !c.Limits.First {
+			t.Fatalf("%s: limits %+v", c.Name, c.Limits)
+		}
+	}
+}
+
+func TestFaultSets(t *testing.T) {
+	for list, want := range map[string]string{
+		"pause":          "ttl:pause",
+		"default":        "ttl:default lease:default",
+		"none,crash":     "ttl:none ttl:crash lease:none lease:crash",
+		"Pause=1, crash": "ttl:pause=1 ttl:crash ttl:pause=1,crash lease:crash lease:crash",
+	} {
+		var got []string
+		for _, c := range layOut(t, Request{Protocols: []string{"ttl", "lease", "TTL"}, Faults: list}).Suite.Checks {
+			got = append(got, c.Protocol.Text+":"+c.Faults.Text)
+		}
+		if strings.Join(got, " ") != want {
+			t.Errorf("%s: got %s, want %s", list, got, want)
+		}
+	}
+}
+
+func BenchmarkFourProtocols(b *testing.B) {
+	for b.Loop() {
+		decide(b, Request{Protocols: []string{"ttl", "ttl-fencing", "redlock", "zkqueue"}})
+	}
+}

@@ -1,0 +1,63 @@
+package finding
+
+import (
+	"fmt"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/prose"
+)
+
+// The results of [Status].
+const (
+	Differs    = "differs"
+	NotChecked = "not checked"
+	NotDecided = "not decided"
+	Changed    = "as expected, but changed"
+	AsExpected = "as expected"
+)
+
+// Status says how a check compares with what was expected.
+func Status(c *report.Compared) string {
+	switch {
+	case c.Failed():
+		return Differs
+	case c.Report == nil:
+		return NotChecked
+	case c.Open():
+		return NotDecided
+	case len(c.Differences) > 0:
+		return Changed
+	}
+	return AsExpected
+}
+
+// Title says how many checks are not as expected.
+func Title(c *report.Comparison) string {
+	t := c.Tally()
+	return fmt.Sprintf("lockcheck: %s of %s %s", report.Number(int64(t.Differ)), prose.Plural(t.Checks, "check"), prose.Verb(t.Differ, "differs", "differ")) +
+		count(t.Open-t.Skipped, NotDecided) + count(t.Skipped, NotChecked)
+}
+
+// Totals counts the checks by status, in a sentence.
+func Totals(c *report.Comparison) string {
+	t := c.Tally()
+	return fmt.Sprintf("%s: %s %s", prose.Plural(t.Checks, "check"), report.Number(int64(t.Expected)), AsExpected) +
+		count(t.Differ, prose.Verb(t.Differ, "differs", "differ")) + count(t.Changed, "as expected though the model changed") +
+		count(t.Open-t.Skipped, NotDecided) + count(t.Skipped, NotChecked) + "."
+}
+
+func count(n int, status string) string {
+	if n == 0 {
+		return ""
+	}
+	return ", " + report.Number(int64(n)) + " " + status
+}
+
+// Surplus names the checks that only the baseline has, or returns "".
+func Surplus(c *report.Comparison) string {
+	if len(c.Surplus) == 0 {
+		return ""
+	}
+	return prose.Clip("only the baseline has " + prose.Plural(len(c.Surplus), "check") + ": " + strings.Join(c.Surplus, ", "))
+}

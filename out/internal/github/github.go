@@ -1,0 +1,58 @@
+// Package github renders a comparison as workflow commands of GitHub Actions.
+package github
+
+import (
+	"fmt"
+	"io"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/finding"
+	"lockcheck/out/internal/prose"
+)
+
+// maxAnnotations is how many annotations of one level GitHub shows for a step.
+const maxAnnotations = 10
+
+// Annotations writes the most urgent findings, and a notice that counts the rest.
+func Annotations(w io.Writer, c *report.Comparison) error {
+	var b strings.Builder
+	findings := finding.ByUrgency(c)
+	total := len(findings)
+	for _, f := range findings[:min(total, maxAnnotations)] {
+		level := "warning"
+		if f.Failed() {
+			level = "error"
+		}
+		b.WriteString(command(level, f.Check.At, "lockcheck: "+f.Check.Name, f.Sentence()))
+	}
+	if text := finding.Surplus(c); text != "" {
+		if total++; total <= maxAnnotations {
+			b.WriteString(command("warning", report.Place{File: c.Baseline}, "lockcheck", text))
+		}
+	}
+	if more := total - maxAnnotations; more > 0 {
+		b.WriteString(command("notice", report.Place{}, "lockcheck", report.Number(int64(more))+" more: see the summary of the job"))
+	}
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+var (
+	escapeMessage  = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A").Replace
+	escapeProperty = strings.NewReplacer("%", "%25", "\r", "%0D", "\n", "%0A", ":", "%3A", ",", "%2C").Replace
+)
+
+func command(level string, at report.Place, title, message string) string {
+	position := ""
+	if at.File != "" {
+		position = "file=" + escapeProperty(at.File) + ","
+		if at.Line > 0 {
+			position += fmt.Sprintf("line=%d,", at.Line)
+		}
+		if at.Line > 0 && at.Column > 0 {
+			position += fmt.Sprintf("col=%d,", at.Column)
+		}
+	}
+	return prose.Printable(fmt.Sprintf("::%s %stitle=%s::%s\n", level, position, escapeProperty(title), escapeMessage(message)))
+}

@@ -1,0 +1,55 @@
+package jsonout
+
+import (
+	"io"
+
+	"lockcheck/checker/report"
+)
+
+// MatrixSchema identifies the format.
+const MatrixSchema = "lockcheck/matrix/v1"
+
+type (
+	jsonMatrix struct {
+		Schema     string          `json:"schema"`
+		Tool       string          `json:"tool"`
+		Properties []string        `json:"properties"`
+		Stopped    *string         `json:"stopped"`
+		Notes      []string        `json:"notes"`
+		Rows       []jsonMatrixRow `json:"rows"`
+	}
+	jsonMatrixRow struct {
+		Protocol string           `json:"protocol"`
+		Guard    *string          `json:"guard"`
+		Cells    []jsonMatrixCell `json:"cells"`
+	}
+	jsonMatrixCell struct {
+		Faults   string  `json:"faults"`
+		Verdict  *string `json:"verdict"`
+		Steps    *int    `json:"steps"`
+		Property *string `json:"property"`
+		Why      *string `json:"why"`
+		Command  string  `json:"command"`
+	}
+)
+
+// Matrix writes the matrix as one JSON object; schema/matrix.v1.json
+// describes it.
+func Matrix(w io.Writer, m *report.Matrix) error {
+	j := &jsonMatrix{
+		Schema: MatrixSchema, Tool: m.Tool, Properties: append([]string{}, m.Properties...),
+		Stopped: Optional(m.Stopped), Notes: append([]string{}, m.Notes...), Rows: []jsonMatrixRow{},
+	}
+	for i := range m.Rows {
+		r := jsonMatrixRow{Protocol: m.Rows[i].Protocol, Guard: Optional(m.Rows[i].Guard), Cells: []jsonMatrixCell{}}
+		for _, c := range m.Rows[i].Cells {
+			k := jsonMatrixCell{Faults: c.Faults, Verdict: Optional(c.Verdict), Property: Optional(c.Property), Why: Optional(c.Why), Command: c.Command}
+			if c.Verdict == "unsafe" {
+				k.Steps = &c.Steps
+			}
+			r.Cells = append(r.Cells, k)
+		}
+		j.Rows = append(j.Rows, r)
+	}
+	return Encode(w, j)
+}

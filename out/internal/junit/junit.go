@@ -1,0 +1,164 @@
+// Package junit renders a comparison as JUnit XML, in the dialect of Apache Ant.
+package junit
+
+import (
+	"cmp"
+	"encoding/xml"
+	"fmt"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/finding"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/scene"
+)
+
+// MaxSteps is how many steps a failure lists. A longer trace shows its end.
+const MaxSteps = 200
+
+// Write writes a test suite for each check, with a test case for each property.
+// An error is a failure, an undecided property is skipped, and warnings are the
+// suite's output.
+func Write(w io.Writer, c *report.Comparison) error {
+	if _, err := io.WriteString(w, xml.Header+"<testsuites>\n"); err != nil {
+		return err
+	}
+	enc := xml.NewEncoder(w)
+	enc.Indent("  ", "  ")
+	for i := range c.Checks {
+		if err := enc.Encode(suiteOf(c, i)); err != nil {
+			return err
+		}
+	}
+	_, err := io.WriteString(w, "\n</testsuites>\n")
+	return err
+}
+
+type (
+	// Suite is the element for one check.
+	Suite struct {
+		XMLName    xml.Name   `xml:"testsuite"`
+		Name       string     `xml:"name,attr"`
+		Package    string     `xml:"package,attr"`
+		ID         int        `xml:"id,attr"`
+		Timestamp  string     `xml:"timestamp,attr"`
+		Hostname   string     `xml:"hostname,attr"`
+		Tests      int        `xml:"tests,attr"`
+		Failures   int        `xml:"failures,attr"`
+		Errors     int        `xml:"errors,attr"`
+		Skipped    int        `xml:"skipped,attr"`
+		Time       string     `xml:"time,attr"`
+		Properties []property `xml:"properties>property"`
+		Cases      []testCase `xml:"testcase"`
+		Out        output     `xml:"system-out"`
+		Err        output     `xml:"system-err"`
+	}
+	property struct {
+		Name  string `xml:"name,attr"`
+		Value string `xml:"value,attr"`
+	}
+	testCase struct {
+		Name    string   `xml:"name,attr"`
+		Class   string   `xml:"classname,attr"`
+		Time    string   `xml:"time,attr"`
+		Failure *failure `xml:"failure"`
+		Skipped *skipped `xml:"skipped"`
+	}
+	failure struct {
+		Message string `xml:"message,attr"`
+		Type    string `xml:"type,attr"`
+		Text    string `xml:",cdata"`
+	}
+	skipped struct {
+		Message string `xml:"message,attr"`
+	}
+	output struct {
+		Text string `xml:",cdata"`
+	}
+)
+
+func suiteOf(c *report.Comparison, i int) Suite {
+	check := &c.Checks[i]
+	s := Suite{
+		Name: cmp.Or(prose.OneLine(check.Name), "check "+strconv.Itoa(i+1)), Package: cmp.Or(prose.OneLine(c.Suite), "lockcheck"), ID: i,
+		Timestamp: cmp.Or(c.Started, time.Now()).UTC().Format("2006-01-02T15:04:05"), Hostname: "localhost",
+		Time: fmt.Sprintf("%.3f", check.Seconds), Properties: propertiesOf(c, check),
+	}
+	// One search decides all properties. Only the first case carries its time,
+	// because readers add up the times of cases.
+	seconds := s.Time
+	for _, f := range finding.Of(check) {
+		t := testCase{Name: cmp.Or(prose.OneLine(f.Name()), "property"), Class: s.Package + "." + s.Name, Time: seconds}
+		if f.Failed() {
+			t.Failure = failureOf(f.Unabridged())
+			s.Failures++
+		} else if reason := f.Undecided(); reason != "" {
+			t.Skipped = &skipped{prose.Printable(reason)}
+			s.Skipped++
+		}
+		s.Cases, seconds = append(s.Cases, t), "0.000"
+	}
+	s.Tests = len(s.Cases)
+	for _, d := range check.Differences {
+		if d.Severity == report.Warning {
+			s.Out.Text += "warning: " + prose.Printable(d.String()) + "\n"
+		}
+	}
+	return s
+}
+
+func propertiesOf(c *report.Comparison, check *report.Compared) []property {
+	var all []property
+	add := func(name string, value any) { all = append(all, property{name, prose.Printable(fmt.Sprint(value))}) }
+	add("tool", c.Tool)
+	if check.Command != "" {
+		add("command", "lockcheck check "+check.Command)
+	}
+	if r := check.Report; r != nil {
+		add("verdict", r.Result.Verdict)
+		add("model", r.Model.File+" "+r.Model.SHA256)
+		add("states", r.Result.States)
+		add("transitions", r.Result.Transitions)
+		add("depth", r.Result.Depth)
+	}
+	return all
+}
+
+func failureOf(f finding.Finding) *failure {
+	var b strings.Builder
+	if p := f.Counterexample(); p != nil {
+		if meaning := f.Check.Report.Meanings[p.Name].Broken; meaning != "" {
+			b.WriteString(prose.Sentence(meaning) + "\n")
+		}
+		b.WriteString("\n" + listSteps(p.Trace) + "\n")
+	}
+	if f.Check.Command != "" {
+		b.WriteString("\nAgain: lockcheck check " + f.Check.Command + "\n")
+	}
+	first := slices.IndexFunc(f.Differences, func(d report.Difference) bool { return d.Severity == report.Error })
+	return &failure{prose.Printable(f.Sentence()), prose.Printable(f.Differences[first].Kind), prose.Printable(b.String())}
+}
+
+func listSteps(t *checker.Trace) string {
+	if len(t.Steps) == 0 {
+		return "The start state violates it."
+	}
+	var lines []string
+	from, times := max(0, len(t.Steps)-MaxSteps), scene.Times(t, scene.Nanoseconds)
+	if from > 0 {
+		lines = append(lines, fmt.Sprintf("(%s omitted)", prose.Plural(from, "earlier step")))
+	}
+	for i := from; i < len(t.Steps); i++ {
+		line := fmt.Sprintf("%d. %s", i+1, finding.StepLine(&t.Steps[i]))
+		if times != nil {
+			line += ", at " + times[i]
+		}
+		lines = append(lines, line)
+	}
+	return strings.Join(lines, "\n") + " <-- VIOLATION"
+}

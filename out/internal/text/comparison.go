@@ -1,0 +1,90 @@
+package text
+
+import (
+	"cmp"
+	"fmt"
+	"io"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/finding"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
+)
+
+// Comparison writes a table of the checks, then each difference on a line that
+// begins with its position in the suite.
+func Comparison(w io.Writer, c *report.Comparison, opt term.TextOptions) error {
+	text := checkTable(c, opt.Colour) + "\n"
+	if lines := differenceLines(c, opt.Colour); lines != "" {
+		text += lines + "\n"
+	}
+	_, err := io.WriteString(w, term.Sanitize(text+finding.Totals(c)+"\n", opt.Colour))
+	return err
+}
+
+func styleOfVerdict(verdict string) term.Style {
+	switch verdict {
+	case "safe":
+		return term.Good
+	case "unsafe":
+		return term.Bad
+	}
+	return term.Caution
+}
+
+func checkTable(c *report.Comparison, colour bool) string {
+	const maxName = 34 // a longer name gets a line of its own
+	marks := map[string]string{finding.Differs: "!", finding.NotChecked: "?", finding.NotDecided: "?", finding.Changed: "~"}
+	width := len("check")
+	for i := range c.Checks {
+		width = max(width, min(prose.Columns(c.Checks[i].Name), maxName))
+	}
+	var b strings.Builder
+	fmt.Fprintf(&b, "  %-*s  expected    found       %10s  %5s\n", width, "check", "states", "steps")
+	for i := range c.Checks {
+		k := &c.Checks[i]
+		name, states, steps := prose.Pad(k.Name, width), "", ""
+		if prose.Columns(name) > width {
+			name += "\n" + prose.Pad("", 2+width)
+		}
+		if k.Report != nil {
+			states = report.Number(k.Report.Result.States)
+			if p := k.Report.Violation(); p != nil {
+				steps = strconv.Itoa(p.Depth)
+			}
+		}
+		found := cmp.Or(strings.ToUpper(k.Verdict()), finding.NotChecked)
+		found = term.Paint(found, styleOfVerdict(k.Verdict()), colour) + prose.Pad("", 12-len(found))
+		line := fmt.Sprintf("%1s %s  %-10s  %s%10s  %5s", marks[finding.Status(k)], name, cmp.Or(strings.ToUpper(k.Wanted.Verdict), "any"), found, states, steps)
+		b.WriteString(strings.TrimRight(line, " ") + "\n")
+	}
+	return b.String()
+}
+
+func differenceLines(c *report.Comparison, colour bool) string {
+	var b strings.Builder
+	line := func(at report.Place, level, check, text string) {
+		style := term.Caution
+		if level == report.Error.String() {
+			style = term.Bad
+		}
+		fmt.Fprintf(&b, "%s: %s: %s\n", at, term.Paint(level, style, colour), strings.ReplaceAll(check+": "+text, "\n", " "))
+	}
+	for i := range c.Checks {
+		k := &c.Checks[i]
+		for _, d := range k.Differences {
+			line(k.At, d.Severity.String(), k.Name, d.String())
+		}
+		if k.Report == nil {
+			line(k.At, finding.NotChecked, k.Name, k.Skipped)
+		} else if k.Open() {
+			line(k.At, finding.NotDecided, k.Name, cmp.Or(finding.Finding{Check: k}.Undecided(), "the search ended before all properties were decided"))
+		}
+	}
+	for _, name := range c.Surplus {
+		line(report.Place{File: c.Baseline}, report.Warning.String(), name, "the suite has no such check")
+	}
+	return b.String()
+}

@@ -1,0 +1,179 @@
+package text
+
+import (
+	"cmp"
+	"encoding/csv"
+	"io"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
+)
+
+// Matrix writes a matrix as tables that fit a terminal.
+func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
+	t := &matrixPrinter{m: m, colour: opt.Colour}
+	if m.Selected {
+		t.selection()
+	} else {
+		t.library()
+	}
+	for _, note := range describe.MatrixNotes(m) {
+		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
+	}
+	if c := firstUnsafe(m); c != nil && m.Selected {
+		t.add("See a counterexample: lockcheck check " + c.Command)
+	}
+	_, err := io.WriteString(w, term.Sanitize(strings.TrimRight(strings.Join(t.lines, "\n"), "\n")+"\n", opt.Colour))
+	return err
+}
+
+func firstUnsafe(m *report.Matrix) *report.MatrixCell {
+	for _, row := range m.Rows {
+		if i := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" }); i >= 0 {
+			return &row.Cells[i]
+		}
+	}
+	return nil
+}
+
+type matrixPrinter struct {
+	m      *report.Matrix
+	colour bool
+	lines  []string
+}
+
+func (t *matrixPrinter) add(line string) { t.lines = append(t.lines, strings.TrimRight(line, " ")) }
+
+// heading returns text padded to width. Longer text gets a line of its own.
+func (t *matrixPrinter) heading(text string, width int) string {
+	if prose.Columns(text) >= width {
+		t.add(text)
+		text = ""
+	}
+	return prose.Pad(text, width)
+}
+
+func (t *matrixPrinter) cell(c *report.MatrixCell, width int) string {
+	text, style := describe.Cell(t.m, c), term.Plain
+	if c != nil {
+		style = styleOfVerdict(c.Verdict)
+	}
+	return term.Paint(text, style, t.colour) + prose.Pad("", max(width-len(text), 1))
+}
+
+// selection writes a row for each set of faults, with as many protocols side by
+// side as leave room for the violated property.
+func (t *matrixPrinter) selection() {
+	const gap, maxLabel, lastHeading = 2, 20, "violated property"
+	grid := describe.GridOf(t.m)
+	label, property := len(grid.Corner)+gap, len(lastHeading)
+	var widths []int
+	for _, name := range grid.Columns {
+		widths = append(widths, prose.Columns(name)+gap)
+	}
+	for _, row := range grid.Rows {
+		if len(row.Heading) <= maxLabel {
+			label = max(label, len(row.Heading)+gap)
+		}
+		for i, c := range row.Cells {
+			widths[i] = max(widths[i], len(describe.Cell(t.m, c))+gap)
+		}
+	}
+	for from, to := 0, 0; from < len(widths); from = to {
+		header := prose.Pad(grid.Corner, label)
+		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]+property <= term.Width); to++ {
+			header += prose.Pad(grid.Columns[to], widths[to])
+		}
+		t.add(term.Paint(header+lastHeading, term.Bold, t.colour))
+		for _, row := range grid.Rows {
+			line := t.heading(row.Heading, label)
+			for i := from; i < to; i++ {
+				line += t.cell(row.Cells[i], widths[i])
+			}
+			t.addViolations(line, prose.Columns(header), grid.Columns[from:to], row.Cells[from:to])
+		}
+		t.add("")
+	}
+}
+
+// addViolations ends a row with the property of its first UNSAFE cell. Each cell
+// that violates another property is named on a line below.
+func (t *matrixPrinter) addViolations(row string, column int, names []string, cells []*report.MatrixCell) {
+	first := ""
+	var below []string
+	for i, c := range cells {
+		if c == nil || c.Verdict != "unsafe" {
+			continue
+		}
+		if first = cmp.Or(first, prose.OneLine(c.Property)); prose.OneLine(c.Property) != first {
+			below = append(below, prose.OneLine(names[i]+": "+c.Property))
+		}
+	}
+	if first != "" && column+prose.Columns(first) > term.Width {
+		first, below = "", slices.Insert(below, 0, first)
+	}
+	t.add(row + first)
+	for _, text := range below {
+		t.add(prose.Pad("", min(column, term.Width-prose.Columns(text))) + text)
+	}
+}
+
+// library writes a table for each spec, under a staircase of fault names.
+func (t *matrixPrinter) library() {
+	const cellWidth, maxLabel = 4, 32
+	for rest := t.m.Rows; len(rest) > 0; {
+		n := 1
+		for n < len(rest) && rest[n].Family == rest[0].Family {
+			n++
+		}
+		faults, label := describe.MatrixFaults(rest[:n]), maxLabel
+		for i, f := range faults {
+			label = min(label, term.Width-i*cellWidth-len(f))
+		}
+		for i, f := range faults {
+			t.add(prose.Pad("", label) + strings.Repeat(prose.Pad("|", cellWidth), i) + f)
+		}
+		for _, row := range rest[:n] {
+			name := row.Protocol
+			if row.Guard != "" {
+				name = "  " + row.Guard
+			}
+			line := t.heading(name, label)
+			for _, f := range faults {
+				line += t.cell(row.Cell(f), cellWidth)
+			}
+			t.add(line)
+		}
+		t.add("")
+		rest = rest[n:]
+	}
+	t.add("An indented row is the protocol above it with that --guard.")
+}
+
+// MatrixCSV writes one record for each cell.
+func MatrixCSV(w io.Writer, m *report.Matrix) error {
+	records := [][]string{{"protocol", "guard", "faults", "verdict", "steps", "property", "command"}}
+	for _, row := range m.Rows {
+		for _, c := range row.Cells {
+			steps := ""
+			if c.Verdict == "unsafe" {
+				steps = strconv.Itoa(c.Steps)
+			}
+			records = append(records, []string{noFormula(row.Protocol), row.Guard, c.Faults, cmp.Or(c.Verdict, "not checked"), steps, noFormula(c.Property), noFormula(c.Command)})
+		}
+	}
+	return csv.NewWriter(w).WriteAll(records)
+}
+
+// noFormula keeps a spreadsheet from evaluating a user's name.
+func noFormula(text string) string {
+	if text = prose.OneLine(text); strings.IndexAny(text, "=+-@") == 0 {
+		return "'" + text
+	}
+	return text
+}
