@@ -19,7 +19,8 @@ import (
 // included. Liveness properties are left out.
 //
 // Result.States counts canonical states, Zones their zones, Transitions the
-// steps that are possible in time from the zones. A finished ctx ends the search
+// steps that are possible in time from the zones, and Depth the levels that were
+// searched breadth-first. A finished ctx ends the search
 // with an incomplete result. Errors are those of checker.Check, or say that
 // durations are too large or too fine for 64 bits. A model in which time cannot
 // advance is a [checker.SpecError] without a trace, unless a property is violated.
@@ -46,7 +47,8 @@ func (g *Graph) Unsafe(ctx context.Context, delays Delays, properties ...string)
 			return err
 		}
 		s := g.newSearch(ctx, b)
-		if err := s.run(func() bool { return s.breaks(properties) }); err != nil {
+		s.verdictOnly = true
+		if err := s.run(func(s *search) bool { return s.breaks(properties) }); err != nil {
 			return err
 		}
 		// Also a step that fails and leads nowhere can be the last of all.
@@ -114,7 +116,7 @@ func (g *Graph) check(ctx context.Context, delays Delays) (*checker.Result, erro
 		return nil, err
 	}
 	s := g.newSearch(ctx, b)
-	if err := s.run(s.enough); err != nil {
+	if err := s.run((*search).enough); err != nil {
 		return nil, err
 	}
 	locked, err := s.timelock()

@@ -38,6 +38,8 @@ type Graph struct {
 	key     []byte
 
 	edgeCount int64
+
+	alwaysLookAhead bool // even in a small search; for tests
 }
 
 // start is a start state, or one that fails.
@@ -66,6 +68,7 @@ type running struct {
 // edge is a step from a node.
 type edge struct {
 	instance uint32
+	rule     int32
 	to       int32 // -1: the step fails, or an assume drops it
 	row      int32 // what the failure breaks; -1 if none
 	clock    int32 // number of its rule's clock; -1: its rule has no delay
@@ -225,9 +228,10 @@ func (g *Graph) expand(n int32) error {
 }
 
 func (g *Graph) edge(id uint32) edge {
+	rule := g.sys.Instance(id).Rule
 	return edge{
-		instance: id, to: -1, row: -1, clock: int32(g.sys.ClockOf(id)), at: -1,
-		fault: g.rules[g.sys.Instance(id).Rule].Fault,
+		instance: id, rule: int32(rule), to: -1, row: -1, clock: int32(g.sys.ClockOf(id)), at: -1,
+		fault: g.rules[rule].Fault,
 	}
 }
 

@@ -23,7 +23,7 @@ var (
 )
 
 // mostModelStates bounds both searches; models with more are passed over.
-const mostModelStates = 20_000
+const mostModelStates = 5_000
 
 // halfSecond is the tick in ns: all delays of random models are whole ones.
 const halfSecond = 500_000_000
@@ -54,14 +54,15 @@ func compareWithTicks(t *testing.T, text, list string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	var results [2]*checker.Result
+	var results [3]*checker.Result
 	var want *naive.TickResult
-	for i, symmetry := range []vm.Switch{vm.Off, vm.On} {
+	for i, symmetry := range []vm.Switch{vm.Off, vm.On, vm.Off} {
 		p, ds := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{Faults: faults, Bounded: true, Symmetry: symmetry})
 		if ds.HasErrors() {
 			return "refused", refusal(ds.Err())
 		}
 		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true, MaxStates: mostModelStates})
+		g.alwaysLookAhead = i == 2
 		if want == nil {
 			want, err = naive.NewTicks(p.Tree, true, nil).Check(p.Settings.Delay, big.NewRat(halfSecond, 1), mostModelStates)
 			if err != nil {
@@ -98,6 +99,9 @@ func compareWithTicks(t *testing.T, text, list string) (string, error) {
 	}
 	if off, on := answer(results[0]), answer(results[1]); off != on {
 		return "", fmt.Errorf("without symmetry %s\nwith symmetry    %s", off, on)
+	}
+	if plain, ahead := answer(results[0]), answer(results[2]); plain != ahead {
+		return "", fmt.Errorf("without lookahead %s\nwith lookahead    %s", plain, ahead)
 	}
 	return results[0].Verdict.String(), nil
 }

@@ -28,6 +28,9 @@ type search struct {
 	complete        bool
 	topBit          bool // see node
 	bytes           int64
+
+	ahead       *lookahead // nil until it is needed
+	verdictOnly bool       // depths and covers are not needed
 }
 
 // visit is a zone of a node.
@@ -51,7 +54,7 @@ func nevers(n int) []int { return slices.Repeat([]int{-1}, n) }
 // run visits level after level until there is nothing more, enough tells that
 // what was found will do, or a limit is reached and there is something beyond
 // it.
-func (s *search) run(enough func() bool) error {
+func (s *search) run(enough func(*search) bool) error {
 	if err := s.begin(); err != nil {
 		return err
 	}
@@ -59,15 +62,15 @@ func (s *search) run(enough func() bool) error {
 		s.settle(depth)
 		switch {
 		case len(s.level) == 0:
-			s.complete = true
-			if s.topBit {
-				s.result.Limit = s.g.judge.TokenLimit(s.result.Depth)
-			}
+			s.finish()
 			return nil
-		case enough():
+		case enough(s):
 			return nil
 		}
 		s.result.Depth = depth
+		if finished, err := s.lookAhead(enough); finished || err != nil {
+			return err
+		}
 		limit := s.passed(depth)
 		s.progress(depth)
 		before := slices.Clone(s.broken)
@@ -84,6 +87,14 @@ func (s *search) run(enough func() bool) error {
 			s.result.Limit, s.broken = limit, before
 			return nil
 		}
+	}
+}
+
+// finish records that every reachable state has been visited.
+func (s *search) finish() {
+	s.complete = true
+	if s.topBit {
+		s.result.Limit = s.g.judge.TokenLimit(s.result.Depth)
 	}
 }
 
@@ -148,11 +159,10 @@ func (s *search) expand(v visit, depth int) error {
 		if e.to < 0 && e.row < 0 {
 			continue
 		}
-		rule := s.g.sys.Instance(e.instance).Rule
-		s.rules[rule]++
+		s.rules[e.rule]++
 		s.result.Transitions++
 		if e.to < 0 {
-			s.failed[rule]++
+			s.failed[e.rule]++
 			s.violate(e.row, depth+1)
 			continue
 		}
@@ -182,7 +192,7 @@ func (s *search) offer(n int32, z *zone.DBM) {
 		s.touched = append(s.touched, n)
 	}
 	before := cap(set.signatures)
-	set.add(sig, s.clone(z))
+	set.add(sig, s.clone(z), &s.spare)
 	s.bytes += int64(cap(set.signatures)-before) * 8
 }
 

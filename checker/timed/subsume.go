@@ -68,17 +68,22 @@ func (a *antichain) subsumes(sig signature) bool {
 	return false
 }
 
-// add inserts z as pending, and drops the members that it subsumes.
-func (a *antichain) add(sig signature, z *zone.DBM) {
+// add inserts z as pending, and drops the members that it subsumes. The zones of
+// pending ones go to spare.
+func (a *antichain) add(sig signature, z *zone.DBM, spare *[]*zone.DBM) {
 	signatures, pending, size := a.signatures[:0], a.pending[:0], 0
 	for i := range a.size {
 		member := a.signatures[i*len(sig):][:len(sig)]
+		k := i - (a.size - len(a.pending))
 		if member.subsumedBy(sig) {
+			if k >= 0 {
+				*spare = append(*spare, a.pending[k])
+			}
 			continue
 		}
 		signatures = append(signatures, member...)
 		size++
-		if k := i - (a.size - len(a.pending)); k >= 0 {
+		if k >= 0 {
 			pending = append(pending, a.pending[k])
 		}
 	}

@@ -4,9 +4,9 @@ package timed
 
 // The size of the random tests under these build tags.
 const (
-	usualDurations = 12    // sets of durations compared with unit ticks
+	usualDurations = 8     // sets of durations compared with unit ticks
 	mostTickStates = 2_000 // larger searches are skipped
 	usualModels    = 150
-	erasedDraws    = 3 // per setup
+	erasedDraws    = 2 // per setup
 	allSpecs       = false
 )

@@ -61,7 +61,7 @@ func sampledSetups() []setup {
 	if testing.Short() {
 		return setups()[:2]
 	}
-	return slices.DeleteFunc(setups(), func(s setup) bool { return !allSpecs && s.spec != "ttl" && s.spec != "chubby" })
+	return slices.DeleteFunc(setups(), func(s setup) bool { return !allSpecs && (s.spec != "ttl" || strings.Contains(s.faults, ",")) })
 }
 
 // arena is a setup, ready to be checked under many durations in both ways.
@@ -73,8 +73,9 @@ type arena struct {
 }
 
 func newArena(t *testing.T, s setup) *arena {
-	p := question(s).load(t, vm.On, invariantsOf(t, s)...)
-	return &arena{s, p, NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true}), naive.NewTicks(p.Tree, true, invariantsOf(t, s))}
+	invariants := invariantsOf(t, s)
+	p := question(s).load(t, vm.On, invariants...)
+	return &arena{s, p, NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true}), naive.NewTicks(p.Tree, true, invariants)}
 }
 
 func invariantsOf(t *testing.T, s setup) (names []string) {

@@ -220,7 +220,7 @@ func TestRunsHaveLimits(t *testing.T) {
 	}
 	ctx, cancel := context.WithCancel(t.Context())
 	s := g.newSearch(ctx, b)
-	if err := s.run(s.enough); err != nil {
+	if err := s.run((*search).enough); err != nil {
 		t.Fatal(err)
 	}
 	row := g.judge.Row("no-stale-write")
@@ -281,5 +281,17 @@ func TestTokensRunOut(t *testing.T) {
 				t.Errorf("without ranks: %s %s", p.Name, p.Decision)
 			}
 		}
+	}
+}
+
+// TestLookahead: with any number of short pauses, the lookahead gives the result
+// of a plain breadth-first search, which a depth limit forces, from fewer zones.
+func TestLookahead(t *testing.T) {
+	q := question{"ttl", "pause", map[string]string{"max-pause": "2s"}}
+	plain := q.check(t, vm.On, checker.Options{MaxDepth: new(1 << 20)}, "no-stale-write")
+	ahead := q.check(t, vm.On, checker.Options{}, "no-stale-write")
+	if answer(ahead) != answer(plain) || ahead.States != plain.States || ahead.Zones >= plain.Zones {
+		t.Errorf("got %d states, %d zones: %s\nwant %d states, under %d zones: %s",
+			ahead.States, ahead.Zones, answer(ahead), plain.States, plain.Zones, answer(plain))
 	}
 }

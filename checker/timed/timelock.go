@@ -32,7 +32,7 @@ func (s *search) timelock() (*checker.SpecError, error) {
 	var found *checker.SpecError
 	again := s.g.newSearch(s.ctx, s.bounds)
 	again.keepLeast = true
-	err := again.run(func() bool {
+	err := again.run(func(*search) bool {
 		for _, v := range again.level {
 			if suspect[v.node] && !s.escapes(v, suspect) {
 				found = s.timelockError(v.node)
