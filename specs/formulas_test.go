@@ -12,6 +12,8 @@ var formulas = []formula{
 		func(s seconds) bool { return s["max-pause"] >= s["ttl"] }},
 	{"ttl", "renew=0.5s", "pause=2", "", "ttl=1..6 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["ttl"] }},
+	{"ttl", "renew=0.5s", "pause=1", "", "ttl=5..8 travel=0..1 work=0..2 max-pause=0..8", false,
+		func(s seconds) bool { return s["max-pause"]+2*s["travel"]+s["work"] >= s["ttl"] }},
 	// A pause does not restart a step.
 	{"ttl", "renew=0.5s", "pause=1", "", "ttl=1..6 work=0..3 max-pause=0..7", true,
 		func(s seconds) bool { return s["max-pause"]+s["work"] >= s["ttl"] }},
@@ -99,6 +101,10 @@ var formulas = []formula{
 		func(s seconds) bool { return 99*s["max-pause"] >= 90*s["lease"]-110*s["renew"] }},
 	{"chubby", "renewal=checked own-lease=2.5s renew=1s", "freeze=1", "", "lease=3..6 renew=1..2 max-pause=0..7", false,
 		func(s seconds) bool { return s["max-pause"] >= s["lease"]-s["renew"] }},
+	{"chubby", "renewal=checked own-lease=5.5s renew=1s", "pause=1", "", "lease=6..7 travel=0..1 max-pause=0..7 renew=1..2", false,
+		func(s seconds) bool { return s["max-pause"]+2*s["travel"] >= s["lease"]-s["renew"] }},
+	{"chubby", "renewal=checked own-lease=5.5s renew=1s jeopardy=stops", "pause=1", "", "lease=7..8 renew=1..2 locked=1..2 travel=0..1 max-pause=0..9", false,
+		func(s seconds) bool { return s["max-pause"]+2*s["travel"] >= s["lease"]-s["renew"]+s["locked"] }},
 	// After a freeze the local lease starts again, and uses up the lock-delay.
 	{"chubby", "renewal=checked jeopardy=stops", "freeze=1", "", "lease=4..6 own-lease=2..3 renew=1..2 locked=1..5 max-pause=0..9", false,
 		func(s seconds) bool {
