@@ -146,7 +146,7 @@ func (c *pipeline) report(s *bfs.Result, p Progress) {
 	if c.opt.Progress == nil {
 		return
 	}
-	p.States, p.Transitions, p.Memory = s.States, s.Transitions, s.Store.Resident()
+	p.States, p.Transitions, p.Memory = s.States, s.Transitions, s.Resident()
 	p.Violated = c.table.FirstViolated(&s.Found)
 	if p.Phase == PhaseSearch {
 		p.Stored = s.Store.Stored()

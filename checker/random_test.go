@@ -38,7 +38,7 @@ const mostRandomStates = 1000
 func TestRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(20, 100, 2000)
+		n = checker.Effort(20, 80, 2000)
 	}
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int

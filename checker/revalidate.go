@@ -24,7 +24,7 @@ func (j *Judge) Again(row int, t *Trace, delay func(*murphi.Rule) murphi.Delay) 
 	made := &Trace{StartInstance: t.StartInstance, Instances: t.Instances, Times: t.Times}
 	made.fill(run)
 	if !j.explain(row, run, made) {
-		return nil, fmt.Errorf("the trace does not break %s", j.table.Rows[row].Name)
+		return nil, fmt.Errorf("the trace does not violate %s", j.table.Rows[row].Name)
 	}
 	return made, nil
 }
@@ -43,7 +43,7 @@ func (r *Result) Again(j *Judge, delay func(*murphi.Rule) murphi.Delay) error {
 		case p.Trace == nil:
 			continue
 		case len(p.Trace.Instances) != p.Depth:
-			return errors.New("a trace has another length than the result says")
+			return errors.New("the length of a trace does not match the result")
 		}
 		var err error
 		if p.Trace, err = j.Again(row, p.Trace, delay); err != nil {

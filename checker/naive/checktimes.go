@@ -69,7 +69,7 @@ func (w *watch) wait(until *big.Rat) error {
 	case 0:
 		return nil
 	case -1:
-		return fmt.Errorf("it is at %s, which is before %s", timeText(until), timeText(w.now))
+		return fmt.Errorf("the time is %s, which is before %s", timeText(until), timeText(w.now))
 	}
 	for _, t := range w.moment.tries {
 		latest := w.delay(w.model.Rules[t.Rule]).Latest
@@ -84,7 +84,7 @@ func (w *watch) wait(until *big.Rat) error {
 		if due.Cmp(w.now) < 0 {
 			due = w.now // its guard came true late
 		}
-		return fmt.Errorf("it is at %s, but %s was due at %s", timeText(until), w.instance(t.clock), timeText(due))
+		return fmt.Errorf("the time is %s, but %s was due at %s", timeText(until), w.instance(t.clock), timeText(due))
 	}
 	w.now = until
 	return nil
@@ -96,10 +96,10 @@ func (w *watch) step(f fired) error {
 	if earliest := w.delay(f.rule).Earliest; earliest.Sign() > 0 {
 		from, runs := w.since[c]
 		if !runs {
-			return fmt.Errorf("%s fires without a clock, but waits for %s", w.instance(c), timeText(earliest))
+			return fmt.Errorf("%s fires without a clock, but has a minimum delay of %s", w.instance(c), timeText(earliest))
 		}
 		if at := new(big.Rat).Add(from, earliest); w.now.Cmp(at) < 0 {
-			return fmt.Errorf("%s fires at %s, but may not before %s", w.instance(c), timeText(w.now), timeText(at))
+			return fmt.Errorf("%s fires at %s, but cannot fire before %s", w.instance(c), timeText(w.now), timeText(at))
 		}
 	}
 	w.look(f.after, w.restarts(f.rule, f.values, f.before))

@@ -196,7 +196,7 @@ func (f *follower) first(rules []*murphi.Rule, p Planned, state []cell) (fired, 
 // arguments returns the arguments of a rule that mean the same as planned.
 func (f *follower) arguments(rule *murphi.Rule, p Planned, state []cell) ([]int64, error) {
 	if len(p.Args) != len(rule.Params) {
-		return nil, fmt.Errorf("%s takes another number of arguments than %d", rule.Title, len(p.Args))
+		return nil, fmt.Errorf("wrong number of arguments for %s: got %d", rule.Title, len(p.Args))
 	}
 	r := f.machine.run(state)
 	var args []int64
@@ -216,7 +216,7 @@ func (f *follower) arguments(rule *murphi.Rule, p Planned, state []cell) ([]int6
 			args = append(args, n)
 		}
 		if !ok {
-			return nil, fmt.Errorf("%s is no %s: %s of %s", a.Value, q.Type, q.Name, rule.Title)
+			return nil, fmt.Errorf("%s is not a valid %s (parameter %s of %s)", a.Value, q.Type, q.Name, rule.Title)
 		}
 		r.vars().set(q, holding(q.Type, n))
 	}

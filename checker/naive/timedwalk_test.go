@@ -43,9 +43,9 @@ func TestTimedWalk(t *testing.T) {
 		{"and is possible in time", once, bounds{"Write": {0, 9}, "Expire": {5, inf}}, "Acquire 5 Expire",
 			"Write from 5 to 9, Pause from 5"},
 		{"not before", once, bounds{"Write": {0, 9}, "Expire": {5, inf}}, "Acquire 4 Expire",
-			"rule Expire fires at 4ns, but may not before 5ns"},
+			"rule Expire fires at 4ns, but cannot fire before 5ns"},
 		{"what is due happens", once, bounds{"Write": {0, 3}, "Expire": {5, inf}}, "Acquire 5",
-			"it is at 5ns, but rule Write was due at 3ns"},
+			"the time is 5ns, but rule Write was due at 3ns"},
 		{"a clock that restarts", restarted, bounds{"End": {3, 9}}, "2 Kick:1", "End(1) from 5 to 11, End(2) from 3 to 9, Late(1) from 2, Late(2) from 2"},
 	} {
 		t.Run(row.name, func(t *testing.T) {

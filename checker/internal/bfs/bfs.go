@@ -48,6 +48,14 @@ type Result struct {
 	Limit    *Limit
 }
 
+// Resident estimates the bytes in memory.
+func (r *Result) Resident() int64 {
+	if r.Edges == nil {
+		return r.Store.Resident()
+	}
+	return r.Store.Resident() + r.Edges.bytes
+}
+
 // ErrNeedRoom asks the caller to search again with a wider state layout.
 var ErrNeedRoom = errors.New("the state layout has too little room for ordinals")
 
@@ -89,7 +97,7 @@ func (s *search) start() error {
 	s.Store = store.New(s.opt.Store)
 	s.Store.BeginLevel()
 	if s.opt.EdgeBytes > 0 {
-		s.Edges = &EdgeLog{free: s.opt.EdgeBytes, markFaults: s.Table.Has(property.Liveness)}
+		s.Edges = &EdgeLog{capacity: s.opt.EdgeBytes, markFaults: s.Table.Has(property.Liveness)}
 	}
 	err := s.Run(1, nil, func(w *worker.Worker, _ int) error {
 		l := s.locals[w.ID]
@@ -165,7 +173,7 @@ func (s *search) round(depth, from int) (done int, last bool, err error) {
 	if err != nil {
 		return 0, false, err
 	}
-	if s.Edges != nil && s.Edges.free < 0 {
+	if s.Edges != nil && s.Edges.overflowed() {
 		s.Edges = nil
 	}
 	last = to == s.Store.Chunks(depth) || s.stopped()

@@ -12,11 +12,12 @@ import (
 // accelerator: its readers give exact results even if fingerprints collide, and
 // also work without it.
 type EdgeLog struct {
-	markFaults bool // only liveness needs to know
+	capacity   int64 // in bytes
+	markFaults bool  // only liveness needs to know
 
 	mu     sync.Mutex
 	levels [][]Segment
-	free   int64 // bytes; negative once the log has overflowed
+	bytes  int64
 }
 
 // Segment lists expanded states, each followed by its successors.
@@ -86,11 +87,13 @@ func newEntry(state []uint64, marked bool) Entry {
 	return e
 }
 
+func (g *EdgeLog) overflowed() bool { return g.bytes > g.capacity }
+
 func (g *EdgeLog) add(depth int, s Segment) {
 	s = slices.Clone(s)
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.free -= 8 * int64(cap(s)); g.free < 0 {
+	if g.bytes += 8 * int64(cap(s)); g.overflowed() {
 		return
 	}
 	if depth == len(g.levels) {
