@@ -20,7 +20,7 @@ var units = []struct {
 // exactly: 0.5ns is half a nanosecond. Only 0 needs no unit.
 func ParseDuration(text string) (Rat, error) {
 	fail := func() (Rat, error) {
-		return Rat{}, fmt.Errorf("%q is no duration: write it as in 30s, 1.5s, 500ms or 1h30m", text)
+		return Rat{}, fmt.Errorf("invalid duration %q: want a value such as 30s, 1.5s, 500ms or 1h30m", text)
 	}
 	rest, negative := strings.CutPrefix(text, "-")
 	if rest == "0" {
@@ -59,7 +59,7 @@ func ParsePercent(text string) (Rat, error) {
 	rest, negative := strings.CutPrefix(digits, "-")
 	number, rest := decimal(rest)
 	if !ok || number == nil || rest != "" {
-		return Rat{}, fmt.Errorf("%q is no rate: write it as in 1%% or 0.05%%", text)
+		return Rat{}, fmt.Errorf("invalid rate %q: want a value such as 1%% or 0.05%%", text)
 	}
 	if negative {
 		number.Neg(number)
