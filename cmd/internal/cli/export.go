@@ -28,16 +28,17 @@ func (a *app) exportCommand() *cobra.Command {
 	o := &exportOptions{}
 	cmd := &cobra.Command{
 		Use:   "export PROTOCOL|FILE",
-		Short: "Write the check as plain Murphi, for other checkers",
-		Long: "export writes one Murphi file that means what the check means: parts in place,\n" +
-			"parameters chosen, fault budgets as variables and guards. Rumur accepts it.",
+		Short: "Export a protocol as plain Murphi for other model checkers",
+		Long: "Write one Murphi file for Rumur, with includes inlined, parameters fixed and\n" +
+			"fault budgets as variables. Plain Murphi has no unbounded tokens, so the export\n" +
+			"covers a limited number of grants; its header says how many.",
 		Example: "  lockcheck export ttl --guard reject-lower --without covers > ttl.m\n" +
 			"  lockcheck export ttl --faults pause=1 --output ttl.m",
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runExport(cmd, o, args[0]) },
 	}
 	o.addModelFlags(cmd)
-	cmd.Flags().StringSliceVar(&o.without, "without", nil, "leave out `PARTS`: covers, liveness or both")
+	cmd.Flags().StringSliceVar(&o.without, "without", nil, "omit `PARTS`: covers, liveness or both")
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
 	fixedValues(cmd, "without", leavable...)
 	return cmd
