@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"slices"
 
 	"github.com/spf13/cobra"
@@ -43,7 +44,7 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 	texts := make([]string, len(names))
 	changed := make([]bool, len(names))
 	for i, name := range names {
-		text, err := a.readSource(name)
+		text, raw, err := a.readSource(name)
 		if err != nil {
 			return err
 		}
@@ -52,7 +53,7 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 		if diags.HasErrors() {
 			return &verify.ModelError{Diagnostics: diags, Sources: []*murphi.Source{src}}
 		}
-		texts[i], changed[i] = formatted, formatted != string(text)
+		texts[i], changed[i] = formatted, formatted != string(raw)
 	}
 	for i, name := range names {
 		switch {
@@ -73,14 +74,18 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 	return nil
 }
 
-// readSource reads a model's file, or standard input for "-".
-func (a *app) readSource(name string) ([]byte, error) {
+// readSource reads a model's file, or standard input for "-". It also returns
+// the undecoded bytes, because a formatted file is UTF-8 with LF line ends.
+func (a *app) readSource(name string) (text, raw []byte, err error) {
 	t, err := a.resolve(name)
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	if t.Entry != nil {
-		return nil, fmt.Errorf("%s is a protocol of the library; fmt formats files", name)
+		return nil, nil, fmt.Errorf("%s is a protocol of the library; fmt formats files", name)
 	}
-	return textfile.ReadFS(t.Fsys, t.File, murphi.MaxSource)
+	if text, err = textfile.ReadFS(t.Fsys, t.File, murphi.MaxSource); err == nil {
+		raw, err = fs.ReadFile(t.Fsys, t.File)
+	}
+	return text, raw, err
 }
