@@ -33,7 +33,7 @@ func lex(src *Source) *lexer {
 				l.lines = append(l.lines, int32(i+1))
 			}
 		}
-		l.tokens = make([]token, 0, len(l.text)/6)
+		l.tokens = make([]token, 0, len(l.text)/4)
 		l.run()
 	}
 	l.tokens = append(l.tokens, token{tokEOF, int32(len(l.text)), int32(len(l.text))})

@@ -33,6 +33,14 @@ func Run(m *syntax.Model, info *typecheck.Info, symmetry bool, r *diag.Reporter)
 	}
 	an.checkHistory()
 	an.checkSymmetry()
+	if an.optimistic && !an.Failed() {
+		// An optimistic fact is enough to accept a model, but not to reduce it.
+		an.strict = true
+		clear(an.mayFails)
+		clear(an.funcEffects)
+		an.findDefinedness()
+		an.checkSymmetry()
+	}
 	an.checkLoopDirections()
 }
 
@@ -48,6 +56,8 @@ type analyzer struct {
 	historyConds map[*syntax.IfClause]bool // conditions that depend on history
 	warned       map[*syntax.Type]bool     // scalarsets already reported as asymmetric
 	finder       factFinder                // reused to save allocations
+	optimistic   bool                      // factsOfStored has returned an unproven fact
+	strict       bool                      // use proven facts only
 
 	// Memoized results.
 	summaries     map[*syntax.Func]*summary

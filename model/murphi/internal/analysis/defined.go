@@ -98,7 +98,7 @@ func (an *analyzer) findDefinedness() {
 	// An argument that is known to be defined leaves the parameter defined.
 	w := &failureWalker{an: an, onlyFacts: true, onCall: func(f *syntax.Func, args []syntax.Expr, facts []syntax.Expr) {
 		for i, p := range f.Params {
-			if from, ok := locationOf(args[i]); ok && !p.Var && p.Type.Simple() && !known(facts, args[i]) {
+			if from, ok := locationOf(args[i]); ok && d.tracked[from.root] && !p.Var && p.Type.Simple() && !known(facts, args[i]) {
 				d.copies = append(d.copies, copyEdge{from, location{root: p}, p.Type})
 			}
 		}

@@ -14,15 +14,33 @@ const maxFacts = 200
 // The result has no spare capacity, so appending to it copies.
 func (an *analyzer) factsOf(e syntax.Expr, value bool) []syntax.Expr {
 	f := &an.finder
-	f.facts, f.budget = f.facts[:0], 10*maxFacts
+	f.facts, f.budget, f.defined = f.facts[:0], 10*maxFacts, an.defined
 	f.find(e, value, func(d syntax.Expr) syntax.Expr { return d })
 	return slices.Clip(slices.Clone(slices.DeleteFunc(f.facts, an.defined.untracked)))
 }
 
+// factsOfStored returns the facts that hold after e is assigned to a variable.
+// After `ok := !isundefined(x)` code usually tests ok before it reads x, so x
+// counts as defined unless an.strict is set.
+func (an *analyzer) factsOfStored(e syntax.Expr) []syntax.Expr {
+	facts := an.factsOf(e, true)
+	if len(facts) == 0 || e.Of() != syntax.Boolean {
+		return facts
+	}
+	ifFalse := an.factsOf(e, false)
+	unproven := func(d syntax.Expr) bool { return !known(ifFalse, d) }
+	if an.strict {
+		return slices.DeleteFunc(facts, unproven)
+	}
+	an.optimistic = an.optimistic || slices.ContainsFunc(facts, unproven)
+	return facts
+}
+
 // factFinder collects facts within a work budget.
 type factFinder struct {
-	facts  []syntax.Expr
-	budget int
+	defined *definedness
+	facts   []syntax.Expr
+	budget  int
 }
 
 // find adds the facts that follow from e having the given value. The function as
@@ -34,7 +52,7 @@ func (f *factFinder) find(e syntax.Expr, value bool, as func(syntax.Expr) syntax
 	switch x := e.(type) {
 	case *syntax.IsUndefined:
 		if !value {
-			f.add(as(x.X))
+			f.add(x.X, as)
 		}
 	case *syntax.Unary:
 		if x.Op == syntax.Not {
@@ -57,16 +75,17 @@ func (f *factFinder) find(e syntax.Expr, value bool, as func(syntax.Expr) syntax
 			f.find(x.Y, value, as)
 		}
 	case *syntax.Ident, *syntax.FieldExpr, *syntax.IndexExpr:
-		if isDesignator(e) {
-			f.add(as(e)) // it was read
-		}
+		f.add(e, as) // it was read
 	case *syntax.Call:
 		f.call(x, value, as)
 	}
 }
 
-func (f *factFinder) add(d syntax.Expr) {
-	if d != nil {
+func (f *factFinder) add(d syntax.Expr, as func(syntax.Expr) syntax.Expr) {
+	if f.defined.untracked(d) {
+		return
+	}
+	if d = as(d); d != nil {
 		f.facts = append(f.facts, d)
 	}
 }

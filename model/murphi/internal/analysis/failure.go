@@ -98,7 +98,11 @@ func (w *failureWalker) expr(e syntax.Expr, facts []syntax.Expr, always bool) {
 // assume returns facts plus those that follow from e having the given value. It
 // does not modify facts.
 func (w *failureWalker) assume(facts []syntax.Expr, e syntax.Expr, value bool) []syntax.Expr {
-	more := w.an.factsOf(e, value)
+	return withFacts(facts, w.an.factsOf(e, value))
+}
+
+// withFacts puts more before facts, unless it adds nothing.
+func withFacts(facts, more []syntax.Expr) []syntax.Expr {
 	if !slices.ContainsFunc(more, func(f syntax.Expr) bool { return !known(facts, f) }) {
 		return facts
 	}

@@ -107,9 +107,9 @@ func (w *failureWalker) assign(s *syntax.Assign, facts []syntax.Expr) []syntax.E
 	w.expr(s.Src, facts, false)
 	w.checkRange(s.Src, s.Dst.Of(), "the value", false)
 	if w.an.defined.untracked(s.Dst) {
-		return w.after(s, w.assume(facts, s.Src, true))
+		return w.after(s, withFacts(facts, w.an.factsOfStored(s.Src)))
 	}
-	after := slices.Concat([]syntax.Expr{s.Dst}, w.an.factsOf(s.Src, true), facts)
+	after := slices.Concat([]syntax.Expr{s.Dst}, w.an.factsOfStored(s.Src), facts)
 	u := w.an.killSetOf(s)
 	after = after[:1+len(slices.DeleteFunc(after[1:], u.kills))]
 	if !s.Dst.Of().Simple() || u.changesIndex(s.Dst) { // it may name another place then

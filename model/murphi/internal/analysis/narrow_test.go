@@ -58,15 +58,3 @@ func TestLoopsThatMayCountDown(t *testing.T) {
 		{"ascending by condition", "", checktest.Plain("", "if x > 0 then for i := 1 to x do put i; end; end;")},
 	})
 }
-
-func TestComparedBooleansProveOnlyWhatFollows(t *testing.T) {
-	exists := func(test string) string {
-		return clients("", "some := exists c: client do "+test+" | at[c].peer = a end;")
-	}
-	checktest.Run(t, []checktest.Case{
-		{"= true", "", exists("isundefined(at[c].peer) = true")},
-		{"!= false", "", exists("isundefined(at[c].peer) != false")},
-		{"= false", "may be undefined", exists("isundefined(at[c].peer) = false")},
-		{"= variable", "may be undefined", exists("isundefined(at[c].peer) = all")},
-	})
-}

@@ -36,7 +36,7 @@ func (an *analyzer) checkSymmetry() {
 // in an annotated model; in a plain one it ends the symmetry of t.
 func (an *analyzer) orderDependent(t *syntax.Type, at syntax.Node, hint, format string, args ...any) {
 	message := fmt.Sprintf(format, args...)
-	if an.model.Annotated() {
+	if an.model.Annotated() && !an.strict {
 		an.Errorf(at, "scalarset", hint, "%s", message)
 		return
 	}

@@ -135,3 +135,23 @@ invariant forall c: client do n = 1 -> m[c][c] = 0 end;`
 		{"copied from something undefined", "q[c] may be undefined", start("var other: array [client] of 0..3;", "clear q; clear m;") + `rule "D" true ==> begin q := other; end;`},
 	})
 }
+
+func TestComparedBooleansProveOnlyWhatFollows(t *testing.T) {
+	exists := func(test string) string {
+		return clients("", "some := exists c: client do "+test+" | at[c].peer = a end;")
+	}
+	checktest.Run(t, []checktest.Case{
+		{"= true", "", exists("isundefined(at[c].peer) = true")},
+		{"!= false", "", exists("isundefined(at[c].peer) != false")},
+		{"= false", "may be undefined", exists("isundefined(at[c].peer) = false")},
+		{"= variable", "may be undefined", exists("isundefined(at[c].peer) = all")},
+	})
+}
+
+func TestStoredTestDoesNotJustifySymmetry(t *testing.T) {
+	const quantifier = "some := exists c: client do at[c].busy | owner = c end;"
+	checktest.Run(t, []checktest.Case{
+		{"tested", "warning: symmetry of client is off", clients("", "all := !isundefined(owner); "+quantifier)},
+		{"read", "", clients("", "all := owner = a; "+quantifier)},
+	})
+}
