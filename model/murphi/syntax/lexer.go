@@ -19,7 +19,7 @@ type lexer struct {
 	line   int     // number of the last line that was asked for, or 0
 	tokens []token // ends with tokEOF
 	diags  Diagnostics
-	bad    map[int32]bool // offsets of what was reported: more about it would be not worth reporting
+	bad    map[int32]bool // offsets with a reported error; the parser adds none there
 }
 
 // lex tokenizes src and records its comments. Unreadable input yields one

@@ -46,8 +46,8 @@ func (w *writeSet) add(d syntax.Decl, whole bool) {
 	*w = append(*w, varWrite{d, whole})
 }
 
-// identical reports whether two sets are equal.
-func (w writeSet) identical(o writeSet) bool {
+// equal reports whether two sets are equal.
+func (w writeSet) equal(o writeSet) bool {
 	for _, x := range w {
 		if whole, found := o.has(x.root); !found || whole != x.whole {
 			return false
@@ -123,7 +123,7 @@ func (an *analyzer) funcWrites(f *syntax.Func) writeSet {
 			v, ok := x.root.(*syntax.VarDecl)
 			return !(ok && !v.Local || byReference(x.root))
 		})
-		if an.funcWriteSets[f].identical(before) {
+		if an.funcWriteSets[f].equal(before) {
 			return before
 		}
 	}
