@@ -142,3 +142,11 @@ func TestExplainJSON(t *testing.T) {
 		}
 	}
 }
+
+func TestExplainBrief(t *testing.T) {
+	var b bytes.Buffer
+	if err := ExplainText(&b, explanation(), TextOptions{Brief: true}); err != nil {
+		t.Fatal(err)
+	}
+	golden(t, "brief-explain.txt", b.Bytes())
+}

@@ -119,7 +119,7 @@ func Timing(c *report.Config) string {
 		return ""
 	}
 	if c.Timing != "bounded" {
-		return "any (no assumption on speeds; a lease ends early only with a cause)"
+		return "any (no assumption on speeds)"
 	}
 	var given, defaults []string
 	for _, d := range c.Durations {

@@ -19,11 +19,14 @@ import (
 
 // The limits that keep the picture on a slide.
 const (
-	maxRows      = 24 // a longer trace is reduced to its most important steps
+	maxRows      = 22 // a longer trace is reduced to its most important steps
 	maxCardLanes = 5  // with more lanes or rows, the words move to a column of captions
 	maxCardRows  = 18
-	slideColumns = 144 // characters across all cards of a row
+	slideColumns = 136 // characters across all cards of a row
 )
+
+// font has the same metrics in Graphviz and in browsers on all common systems.
+const font = "Arial,Helvetica,sans-serif"
 
 // Colours. Whatever a colour says, a word or a line style says too.
 const (
@@ -64,7 +67,7 @@ func Lanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	steps := d.Outline(maxRows)
 	d.cards = len(d.Parties) <= 2 || len(d.Parties) <= maxCardLanes && len(steps) <= maxCardRows
 	d.g.Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.1", "nodesep", "0.12", "pad", "0.3",
-		"bgcolor", "white", "labelloc", "t", "fontname", "Helvetica", "fontcolor", ink)
+		"bgcolor", "white", "labelloc", "t", "fontname", font, "fontcolor", ink)
 
 	d.addHeadings()
 	previous := 0
@@ -110,7 +113,7 @@ func (d *sequence) addRow() []dot.Node {
 // box turns a node into a rounded box.
 func box(n dot.Node, label, text, border, fill string) {
 	n.Attrs("label", dot.HTML(label), "shape", "box", "style", "rounded,filled", "margin", "0.1,0.05",
-		"fontname", "Helvetica", "fontsize", "13", "fontcolor", text, "color", border, "fillcolor", fill)
+		"fontname", font, "fontsize", "14", "fontcolor", text, "color", border, "fillcolor", fill)
 }
 
 // cardColumns returns the width of a card's text, in characters. A short trace
@@ -120,7 +123,7 @@ func (d *sequence) cardColumns() int { return min(slideColumns/len(d.Parties), 2
 func (d *sequence) addHeadings() {
 	row := d.addRow()
 	for lane, p := range d.Parties {
-		heading, width := d.Heading(p), 1.1
+		heading, width := d.Heading(p), 10/float64(len(d.Parties)) // inches
 		if p.Kind == scene.Client && slices.Contains(d.Belief.Clients, p.Name) {
 			heading = "client " + heading
 		}
@@ -171,7 +174,7 @@ func (d *sequence) addStep(step *scene.Step, previous int) {
 		return
 	}
 	box(n, fmt.Sprintf("<B>%d</B>", step.Index), text, border, fill)
-	row[len(d.Parties)].Attrs("shape", "plain", "fontname", "Helvetica", "fontsize", "14", "fontcolor", text, "label", dot.HTML(
+	row[len(d.Parties)].Attrs("shape", "plain", "fontname", font, "fontsize", "14", "fontcolor", text, "label", dot.HTML(
 		`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="480" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="`+fill+`">`+d.words(step, 62)+"</TD></TR></TABLE>"))
 }
 

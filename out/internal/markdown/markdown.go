@@ -64,13 +64,14 @@ func (m *document) line(text string) { m.b.WriteString(text + "\n") }
 func (m *document) paragraph(text string) { m.line(text + "\n") }
 
 func (m *document) claim() {
-	claim := strings.Join(describe.Claim(m.r), " ")
+	claim := describe.Claim(m.r)
 	if q := m.r.Violation(); q != nil { // the claim starts with its name
-		m.paragraph(Code(q.Name) + " " + Escape(strings.TrimPrefix(claim, q.Name)))
+		m.paragraph(Code(q.Name) + " " + Escape(strings.TrimPrefix(claim[0], q.Name)))
+		claim = claim[1:]
 	} else {
-		m.paragraph(Escape(claim))
+		claim = []string{strings.Join(claim, " ")}
 	}
-	for _, text := range describe.Warnings(m.r) {
+	for _, text := range append(claim, describe.Warnings(m.r)...) {
 		m.paragraph(Escape(text))
 	}
 }

@@ -3,6 +3,7 @@ package scene
 import (
 	"fmt"
 	"math/big"
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -70,7 +71,7 @@ func (s *Scene) Caption(step *Step) string {
 	if text == "" {
 		return assignments(step.Step)
 	}
-	if step.Token != "" && !strings.Contains(text, "token") {
+	if step.Token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), step.Token) {
 		text += ", token " + step.Token
 	}
 	if s.Parties[step.Lane].Kind == Node { // one node's step does not show that it completes a quorum

@@ -74,14 +74,20 @@ func FaultCount(t *checker.Trace) string {
 }
 
 // Outline returns the n most important steps, in order: the last step, then
-// faults, other turning points, a client starting or resuming its work, and the
-// steps that led to the outcome. Among equals, later steps win.
+// faults, other turning points, the direct effects of faults, a client starting
+// or resuming its work, and the steps that led to the outcome. Among equals,
+// later steps win.
 func (s *Scene) Outline(n int) []*Step {
+	afterFault := map[int]bool{}
+	for _, l := range s.Cause.Flows {
+		afterFault[l.To] = afterFault[l.To] || s.Steps[l.From-1].Fault != ""
+	}
 	rank := func(step *Step) int {
 		return slices.Index([]bool{
 			step.Index == len(s.Steps),
 			step.Key && step.Fault != "",
 			step.Key,
+			afterFault[step.Index],
 			count(s.Belief.Believes[step.Index]) > count(s.Belief.Believes[step.Index-1]),
 			slices.ContainsFunc(s.Pauses, func(p Interval) bool { return p.Ended && p.To == step.Index }),
 			step.Cause && s.serves(step.Lane),
