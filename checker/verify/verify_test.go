@@ -224,19 +224,3 @@ func BenchmarkPlan(b *testing.B) {
 		})
 	}
 }
-
-// BenchmarkVerdict measures the work that "lockcheck check" does before it
-// prints the verdict.
-func BenchmarkVerdict(b *testing.B) {
-	quick := func(r *Request) { r.Quick, r.Workers = true, 1 }
-	for _, c := range []struct {
-		name   string
-		option Option
-	}{{"ttl", quick}, {"ttl-fencing", Faults("all")}, {"redlock", Param("clients", 3)}} {
-		b.Run(c.name, func(b *testing.B) {
-			for b.Loop() {
-				must(plan(c.name, c.option, quick).Check(b.Context()))
-			}
-		})
-	}
-}

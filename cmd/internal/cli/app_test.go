@@ -56,7 +56,7 @@ func TestPanic(t *testing.T) {
 	var stderr bytes.Buffer
 	env := testEnv(nil, &stderr)
 	env.Out = writer(func([]byte) (int, error) { panic("planted") })
-	if got := Main([]string{"list"}, env); got != ExitInternal {
+	if got := Main([]string{"version"}, env); got != ExitInternal {
 		t.Errorf("exit status %d, want %d", got, ExitInternal)
 	}
 	for _, want := range []string{"internal error: planted", "bug in lockcheck", "panic.go"} {
@@ -74,7 +74,7 @@ func TestBrokenPipe(t *testing.T) {
 	env.Out = writer(func([]byte) (int, error) {
 		return 0, &os.PathError{Op: "write", Path: "/dev/stdout", Err: syscall.EPIPE}
 	})
-	if got := Main([]string{"check", "ttl"}, env); got != ExitUnsafe {
+	if got := Main([]string{"check", "ttl", "--faults", "pause=1"}, env); got != ExitUnsafe {
 		t.Errorf("exit status %d, want %d", got, ExitUnsafe)
 	}
 	if stderr.Len() > 0 {
@@ -87,7 +87,7 @@ func TestFullDisk(t *testing.T) {
 	var stderr bytes.Buffer
 	env := testEnv(nil, &stderr)
 	env.Out = writer(func([]byte) (int, error) { return 0, syscall.ENOSPC })
-	if got := Main([]string{"check", "ttl"}, env); got != ExitUsage || !strings.Contains(stderr.String(), "no space left") {
+	if got := Main([]string{"check", "ttl", "--faults", "pause=1"}, env); got != ExitUsage || !strings.Contains(stderr.String(), "no space left") {
 		t.Errorf("exit status %d, stderr: %s", got, &stderr)
 	}
 }

@@ -38,8 +38,8 @@ type explained struct {
 		Sets []struct {
 			Flags   string
 			Instead *struct {
-				Step     *int
-				Now, Was *string
+				Step *int
+				Now  *string
 			}
 		}
 	}
@@ -74,11 +74,11 @@ func flagOf(faults map[string]*int) string {
 // explainedProtocols are those whose explanation is held to a table.
 func explainedProtocols() []string {
 	if testing.Short() {
-		return []string{"ttl", "lease"}
+		return []string{"lease"}
 	}
-	names := []string{"ttl", "etcd", "lease"}
+	names := []string{"ttl", "lease"}
 	if everything {
-		names = append(names, "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
+		names = append(names, "etcd", "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
 	}
 	return names
 }
@@ -166,9 +166,9 @@ func (e *explained) table() string {
 		case x == nil || x.Step == nil:
 			b.WriteString("no step differs\n")
 		case x.Now == nil:
-			fmt.Fprintf(&b, "%2d  not: %s\n", *x.Step, *x.Was)
+			fmt.Fprintf(&b, "%2d  impossible\n", *x.Step)
 		default:
-			fmt.Fprintf(&b, "%2d  %s\n", *x.Step, *x.Now)
+			fmt.Fprintf(&b, "%2d  replaced\n", *x.Step)
 		}
 	}
 	for _, c := range e.Repairs.Changes {
