@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 
-	"lockcheck/checker"
 	"lockcheck/checker/report"
 )
 
@@ -21,7 +20,7 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	res, err := p.recheck(ctx, false)
+	res, err := p.search(ctx, p.explainLimits(false))
 	if err != nil {
 		return nil, err
 	}
@@ -35,10 +34,9 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	return e, nil
 }
 
-// recheck runs one search of an explanation, with first only up to the first
-// violation.
-func (p *Plan) recheck(ctx context.Context, first bool) (*checker.Result, error) {
+// explainLimits returns the limits of one search of an explanation.
+func (p *Plan) explainLimits(first bool) Limits {
 	l := p.Request.Limits
 	l.First, l.Quick, l.RunDir, l.Resume = first, false, "", false
-	return p.search(ctx, l)
+	return l
 }

@@ -89,7 +89,7 @@ func (o *faultOracle) search(v faultsets.Vector) (*Plan, *checker.Result, error)
 	if err != nil {
 		return nil, nil, err
 	}
-	res, err := p.recheck(o.ctx, true)
+	res, err := p.search(o.ctx, p.explainLimits(true))
 	return p, res, err
 }
 
@@ -166,7 +166,7 @@ func (o *faultOracle) skips(name string, v faultsets.Vector) bool {
 func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	p, res, err := o.search(v)
 	if err == nil && (len(p.Properties) == 0 || !violates(res, p.Properties[0])) {
-		res, err = p.recheck(o.ctx, false)
+		res, err = p.search(o.ctx, p.explainLimits(false))
 	}
 	if err != nil {
 		return nil, err

@@ -52,10 +52,10 @@ func (l *line) safeBefore(v *big.Rat) bool {
 	return l.check(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
 }
 
-// marginBudget is the number of transitions that the checks for one margin may
-// take together. Those in deep levels count up to eight times, because each is
-// compared with more zones.
-const marginBudget = 2_000_000
+// The transitions that the checks for one margin may take together, with and
+// without [Limits.Quick]. Those in deep levels count up to eight times, because
+// each is compared with more zones.
+const quickMarginBudget, marginBudget = 2_000_000, 40_000_000
 
 // AddMargin sets r.Margin to the longest pause or delay that a timed plan
 // tolerates. If the work budget runs out, the margin holds the bounds found so
@@ -112,6 +112,9 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	meter := &workMeter{Context: ctx, left: marginBudget}
+	if p.Request.Quick {
+		meter.left = quickMarginBudget
+	}
 	o, err := p.newOracle(meter, func(s checker.Progress) {
 		meter.observe(s)
 		if show := p.Request.Progress; show != nil {

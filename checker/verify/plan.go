@@ -14,6 +14,7 @@ import (
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
+	"lockcheck/specs"
 )
 
 // Plan is a target with a request applied: validated, type-checked and ready to
@@ -38,7 +39,6 @@ type Plan struct {
 	defaults map[string]string // parameter values in the source
 	skipped  []report.Skipped
 	task     string // see Progress.Task
-	repaired bool   // the request includes a repair, which may override the catalogue
 }
 
 // Plan applies a request to the target. Its error is a [*RequestError] or a
@@ -125,7 +125,7 @@ func (p *Plan) applySettings() error {
 func (p *Plan) params() (map[string]string, error) {
 	entry, given := p.Target.entry(), p.Request.Params
 	for _, flag := range slices.Sorted(maps.Keys(given)) {
-		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !p.repaired {
+		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !p.isRepair(flag, given[flag]) {
 			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s", flag, phrase.Quote(given[flag]), p.Target.Name, flag, fixed)
 			return nil, &RequestError{flag, given[flag], err}
 		}
@@ -137,6 +137,12 @@ func (p *Plan) params() (map[string]string, error) {
 		}
 	}
 	return merged(defaults, given), nil
+}
+
+// isRepair reports whether a declared repair sets flag to value. Such a value may
+// override the catalogue, so that a suggested repair works as typed.
+func (p *Plan) isRepair(flag, value string) bool {
+	return value != "" && slices.ContainsFunc(p.declaredRepairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
 }
 
 // variantParams returns the parameters that the requested variant sets.
@@ -174,7 +180,7 @@ func (p *Plan) withFaults(list string) (*Plan, error) {
 // properties are selected anew, so that storage which rejects every write does
 // not pass as a repair.
 func (p *Plan) withRepair(change map[string]string) (*Plan, error) {
-	q := &Plan{Target: p.Target, Request: p.Request, task: phrase.Flags(change), repaired: true}
+	q := &Plan{Target: p.Target, Request: p.Request, task: phrase.Flags(change)}
 	q.Request.Variant = ""
 	q.Request.Params = merged(merged(p.variantParams(), p.Request.Params), change)
 	return q, q.configure()

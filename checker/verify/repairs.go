@@ -12,8 +12,9 @@ import (
 	"lockcheck/specs"
 )
 
-// repairStates is the work budget of each search in [Plan.AddRepairs].
-const repairStates = 20_000
+// Each search in [Plan.AddRepairs] may grow as large as the one that found the
+// violation, within these bounds.
+const minRepairStates, maxRepairStates = 20_000, 100_000
 
 // AddRepairs checks again without faults and with each repair that the model or
 // the catalogue declares, and sets r.Remedies and r.Counterfactual. Each search
@@ -30,7 +31,8 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	if slices.ContainsFunc(violation.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
 		candidates = slices.Insert(candidates, 0, report.Remedy{Flags: "--faults none"})
 	}
-	limits := Limits{MaxStates: repairStates, Workers: p.Request.Workers, Memory: p.Request.Memory, InMemory: p.Request.InMemory}
+	budget := min(max(r.Result.States, minRepairStates), maxRepairStates)
+	limits := Limits{MaxStates: budget, Workers: p.Request.Workers, Memory: p.Request.Memory, InMemory: p.Request.InMemory}
 	for _, remedy := range candidates {
 		if ctx.Err() != nil {
 			break
@@ -39,7 +41,7 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 		if err != nil {
 			continue // the repair conflicts with the rest of the request
 		}
-		res, err := q.search(ctx, limits)
+		res, err := q.searchFor(ctx, limits, violation.Name)
 		if err != nil {
 			return err
 		}
@@ -54,6 +56,17 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	return nil
 }
 
+// searchFor decides one property, and stops early if that is the first to fail.
+func (p *Plan) searchFor(ctx context.Context, l Limits, property string) (*checker.Result, error) {
+	l.First = true
+	res, err := p.search(ctx, l)
+	if err != nil || res.Verdict != checker.Unsafe || violates(res, property) {
+		return res, err
+	}
+	l.First = false
+	return p.search(ctx, l)
+}
+
 func (p *Plan) withRemedy(remedy report.Remedy) (*Plan, error) {
 	if remedy.Params == nil {
 		return p.withFaults("none")
@@ -61,22 +74,25 @@ func (p *Plan) withRemedy(remedy report.Remedy) (*Plan, error) {
 	return p.withRepair(remedy.Params)
 }
 
-// repairCandidates returns the declared repairs that are not yet in effect. A
-// catalogue entry's list replaces that of its spec.
-func (p *Plan) repairCandidates() []report.Remedy {
-	declared := p.Target.entry().Repairs
-	if len(declared) == 0 {
-		declared = nil
-		for _, r := range p.Model.Head.Repairs {
-			declared = append(declared, specs.Repair{Params: paramMap(r.Params), Title: r.Title})
-		}
+// declaredRepairs returns the catalogue entry's repairs, or else the model's.
+func (p *Plan) declaredRepairs() (repairs []specs.Repair) {
+	if listed := p.Target.entry().Repairs; len(listed) > 0 {
+		return listed
 	}
+	for _, r := range p.Model.Head.Repairs {
+		repairs = append(repairs, specs.Repair{Params: paramMap(r.Params), Title: r.Title})
+	}
+	return repairs
+}
+
+// repairCandidates returns the declared repairs that are not yet in effect.
+func (p *Plan) repairCandidates() []report.Remedy {
 	current := maps.Clone(p.Settings.Params)
 	for _, d := range p.Settings.Durations {
 		current[d.Flag] = d.Text
 	}
 	var candidates []report.Remedy
-	for _, r := range declared {
+	for _, r := range p.declaredRepairs() {
 		listed := slices.ContainsFunc(candidates, func(c report.Remedy) bool { return maps.Equal(c.Params, r.Params) })
 		if !listed && !maps.Equal(merged(current, r.Params), current) {
 			candidates = append(candidates, report.Remedy{Flags: phrase.Flags(r.Params), Params: r.Params, Title: r.Title})

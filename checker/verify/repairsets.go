@@ -82,9 +82,11 @@ func (s *repairSearch) check(ctx context.Context, set []int, params map[string]s
 	if err != nil {
 		return nil // the repairs cannot be combined
 	}
-	res, err := repaired.recheck(ctx, true)
-	if err == nil && len(set) == 1 && res.Verdict == checker.Unsafe && !violates(res, s.Property) {
-		res, err = repaired.recheck(ctx, false) // another property failed first
+	var res *checker.Result
+	if len(set) == 1 {
+		res, err = repaired.searchFor(ctx, s.plan.explainLimits(false), s.Property)
+	} else {
+		res, err = repaired.search(ctx, s.plan.explainLimits(true))
 	}
 	if err != nil {
 		return err

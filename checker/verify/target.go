@@ -6,7 +6,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 	"sync"
 	"testing/fstest"
@@ -36,8 +35,11 @@ type Target struct {
 // Open returns the library protocol or product of that name, or else the model
 // in that file.
 func Open(name string) (*Target, error) {
-	if slices.Contains(specs.KnownNames(), name) {
-		return Library(name)
+	isPath := strings.ContainsAny(name, "./"+string(filepath.Separator))
+	if !isPath {
+		if _, ok := specs.Find(name); ok {
+			return Library(name)
+		}
 	}
 	info, err := os.Stat(name)
 	if err != nil || info.IsDir() {
@@ -48,7 +50,7 @@ func Open(name string) (*Target, error) {
 		if _, linkErr := os.Readlink(name); linkErr == nil && errors.Is(err, fs.ErrNotExist) {
 			return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", phrase.Quote(name))
 		}
-		if errors.Is(err, fs.ErrNotExist) && !strings.ContainsAny(name, "./"+string(filepath.Separator)) {
+		if errors.Is(err, fs.ErrNotExist) && !isPath {
 			return nil, unknown
 		}
 	}

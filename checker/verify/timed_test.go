@@ -73,7 +73,7 @@ rule "Resume" --! delay [0, MAX_PAUSE]
   paused ==> begin paused := false; end;
 rule "Expire" --! delay [TTL, inf)
   !done & !lost ==> begin lost := true; end;
-invariant !lost;`, Timed())
+invariant !lost;`, Timed(), func(r *Request) { r.Quick = true })
 	var margins [2]report.Margin
 	for i := range margins {
 		r := must(p.Check(t.Context()))

@@ -42,6 +42,7 @@ func (a *app) explainCommand() *cobra.Command {
 	f.VarPF(switchValue{&o.Timed, "any", "bounded"}, "timing", "", "").Hidden = true // Explain rejects bounded
 	o.addWorkersFlag(cmd)
 	o.document.addFlags(cmd, namesOf(explainFormats), "output format")
+	o.addBriefFlag(cmd)
 	f.BoolVar(&o.full, "full", false, "show the counterexample of each minimal set of faults")
 	f.Lookup("max-states").Usage = fmt.Sprintf("stop each search after the level that exceeds N states (default %d)", explainStates)
 	f.Lookup("timeout").Usage = "stop after this time, with a partial result"

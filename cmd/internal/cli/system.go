@@ -6,6 +6,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"runtime/debug"
 	"syscall"
 	"time"
 
@@ -20,6 +21,7 @@ func System() Env {
 	// A reader that goes away is no reason to die before the exit status says
 	// what was found; see quietPipe.
 	signal.Ignore(syscall.SIGPIPE)
+	delayFirstGC()
 	program, _ := os.Executable()
 	cache, err := os.UserCacheDir()
 	if err == nil {
@@ -36,6 +38,14 @@ func System() Env {
 		Build:       storage.BuildID,
 		Open:        openBrowser,
 		Kill:        func(e Exit) { os.Exit(int(e)) },
+	}
+}
+
+// delayFirstGC raises the heap size of the first collection from 4 to 32 MiB.
+// Most checks end before that, and collecting costs them a fifth of their time.
+func delayFirstGC() {
+	if os.Getenv("GOGC") == "" {
+		runtime.AddCleanup(new([64]byte), func(percent int) { debug.SetGCPercent(percent) }, debug.SetGCPercent(800))
 	}
 }
 
