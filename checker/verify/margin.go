@@ -2,10 +2,12 @@ package verify
 
 import (
 	"context"
+	"errors"
 	"math/big"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 )
@@ -153,6 +155,10 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 		if m.Budget == nil {
 			m.Limit += ", and --faults " + m.Fault + "=1 is much faster"
 		}
+	}
+	if errors.As(l.err, new(*checker.SpecError)) { // the verdict for d's own value stands
+		m.Limit = "another value gave a model error: " + phrase.OneLine(l.err.Error())
+		return nil
 	}
 	return l.err
 }

@@ -34,8 +34,6 @@ type Plan struct {
 	Warnings   *ModelError  // about the model; nil if there are none
 	System     model.System // nil until [Plan.Compile]
 
-	Bounded  bool              // legacy
-	Defaults map[string]string // legacy
 	defaults map[string]string // parameter values in the source
 	skipped  []report.Skipped
 	task     string // see Progress.Task

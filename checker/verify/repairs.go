@@ -2,6 +2,7 @@ package verify
 
 import (
 	"context"
+	"errors"
 	"maps"
 	"slices"
 
@@ -38,12 +39,16 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 			break
 		}
 		q, err := p.withRemedy(remedy)
-		if err != nil {
-			continue // the repair conflicts with the rest of the request
+		var res *checker.Result
+		if err == nil {
+			res, err = q.searchFor(ctx, limits, violation.Name)
 		}
-		res, err := q.searchFor(ctx, limits, violation.Name)
-		if err != nil {
+		if errors.As(err, new(*checker.InternalError)) {
 			return err
+		}
+		if err != nil { // the verdict stands, whatever is wrong with a repair
+			r.Notes = append(r.Notes, "cannot try "+remedy.Flags+": "+phrase.OneLine(err.Error()))
+			continue
 		}
 		recordOutcome(&remedy, res, violation.Name)
 		r.Remedies = append(r.Remedies, remedy)
@@ -87,10 +92,7 @@ func (p *Plan) declaredRepairs() (repairs []specs.Repair) {
 
 // repairCandidates returns the declared repairs that are not yet in effect.
 func (p *Plan) repairCandidates() []report.Remedy {
-	current := maps.Clone(p.Settings.Params)
-	for _, d := range p.Settings.Durations {
-		current[d.Flag] = d.Text
-	}
+	current := p.values()
 	var candidates []report.Remedy
 	for _, r := range p.declaredRepairs() {
 		listed := slices.ContainsFunc(candidates, func(c report.Remedy) bool { return maps.Equal(c.Params, r.Params) })

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"crypto/sha256"
 	"encoding/hex"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -119,6 +120,15 @@ func (p *Plan) defaultOf(flag string) string {
 	return cmp.Or(p.Target.entry().Params[flag], p.defaults[flag])
 }
 
+// values returns every parameter and duration in effect, by flag.
+func (p *Plan) values() map[string]string {
+	values := maps.Clone(p.Settings.Params)
+	for _, d := range p.Settings.Durations {
+		values[d.Flag] = d.Text
+	}
+	return values
+}
+
 // product lists the product's values that the request did not override.
 func (p *Plan) product() *report.Product {
 	e := p.Target.entry()
@@ -126,8 +136,10 @@ func (p *Plan) product() *report.Product {
 		return nil
 	}
 	product := &report.Product{Name: e.Name, Protocol: e.Base}
+	current := p.values()
 	for _, v := range e.Values() {
-		if !p.given(v.Flag) && p.variantParams()[v.Flag] == "" {
+		v.Value = current[v.Flag] // the catalogue may hold a formula
+		if !p.given(v.Flag) && p.variantParams()[v.Flag] == "" && !slices.Contains(e.Omit, v.Flag) {
 			product.Values = append(product.Values, report.ProductValue(v))
 		}
 	}

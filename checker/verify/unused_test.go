@@ -64,6 +64,9 @@ startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := f
 
 // The search confirms every claim of the analysis.
 func TestUnusedFlagsChangeNothing(t *testing.T) {
+	if testing.Short() {
+		t.Skip("runs many searches")
+	}
 	confirmed := 0
 	for _, name := range []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"} {
 		base := []Option{Faults("pause=1"), MaxStates(1500)}

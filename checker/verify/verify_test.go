@@ -191,6 +191,17 @@ invariant "side-effect" x < 1; --! when C
 	}
 }
 
+func TestInvalidRepairKeepsVerdict(t *testing.T) {
+	p := plan(header + `--! repair n=0 "leaves a type empty"
+const N: 1; --! param n 0..1 "n"
+type t: 1..N;
+` + counter + "invariant x < 2;")
+	r := must(p.Check(t.Context()))
+	if err := p.AddRepairs(t.Context(), r); err != nil || len(r.Notes) != 1 || !strings.HasPrefix(r.Notes[0], "cannot try --n 0: ") {
+		t.Errorf("notes %q, error %v", r.Notes, err)
+	}
+}
+
 // A judge without a compiled system has the same rows as one with it.
 func TestNewJudge(t *testing.T) {
 	claims := func(j *checker.Judge) (all []string) {

@@ -104,10 +104,6 @@ func (a *app) warn(text string) { _, _ = fmt.Fprintln(a.env.Err, "lockcheck: war
 
 // complain writes an error to stderr: one message, without the usage.
 func (a *app) complain(err error) {
-	var shown *verify.ShownError
-	if errors.As(err, &shown) || errors.Is(err, errReported) {
-		return
-	}
 	var model *verify.ModelError
 	if errors.As(err, &model) {
 		_ = model.Render(a.env.Err)

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 )
 
@@ -118,13 +119,14 @@ func (o *checkOptions) addTimedCheck(ctx context.Context, p *verify.Plan, r *rep
 		return nil
 	}
 	timed, err := p.AsTimed()
-	if err != nil {
-		r.Notes = append(r.Notes, "durations have no effect: "+err.Error())
+	if timed != nil {
+		r.Bounded, err = timed.Check(ctx)
 	}
-	if timed == nil {
+	if ofError(err) == ExitUsage { // the untimed verdict stands
+		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
 		return nil
 	}
-	if r.Bounded, err = timed.Check(ctx); err != nil {
+	if r.Bounded == nil {
 		return err
 	}
 	return o.addDetails(ctx, timed, r.Bounded, reports)

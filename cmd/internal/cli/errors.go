@@ -15,9 +15,6 @@ import (
 // errKilled is the second Ctrl-C.
 var errKilled = errors.New("interrupted")
 
-// errReported fails a command that has already printed its errors.
-var errReported = errors.New("errors were reported")
-
 // flagError rewords what the flag parser complains about.
 func (a *app) flagError(cmd *cobra.Command, err error) error {
 	var value *pflag.InvalidValueError
