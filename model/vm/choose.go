@@ -101,11 +101,14 @@ func (m *Machine) makeRoom(b *bytecode, ch *chooser, c *choice, i int) {
 
 // runChosen runs the instance with the chosen arguments.
 func (m *Machine) runChosen(b *bytecode, ch *chooser, c *choice) {
-	if !b.layout.pack(c.vals, &m.src) {
-		m.needRoom = true
-		return
+	// Choosing changes only the leaves of the chosen types.
+	for i := range ch.table.params {
+		if p := &ch.table.params[i]; p.chosen && !b.layout.repack(b.layout.ordinals[p.q.Type], c.vals, &m.src) {
+			m.needRoom = true
+			return
+		}
 	}
-	m.work = m.src
+	m.restore(b)
 	r := m.window(0, b.frame)
 	for j, reg := range ch.params {
 		r[reg] = c.args[ch.lead+j]
