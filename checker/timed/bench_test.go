@@ -19,3 +19,13 @@ func BenchmarkZKQueue(b *testing.B) {
 		b.ReportMetric(float64(r.States), "states")
 	}
 }
+
+// BenchmarkLongTrace finds and explains a violation that takes 30 short pauses.
+func BenchmarkLongTrace(b *testing.B) {
+	p := question{"ttl", "default", map[string]string{"max-pause": "1s"}}.load(b, vm.On, "no-stale-write")
+	for b.Loop() {
+		if _, err := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true, First: true}).Check(b.Context(), p.Settings.Delay); err != nil {
+			b.Fatal(err)
+		}
+	}
+}

@@ -102,7 +102,7 @@ func TestBestRun(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			all := everyRun(t, w, claim.Depth)
+			all := everyRun(t, newWalk(s, w.row), claim.Depth)
 			if all == nil {
 				continue // too many to look at
 			}

@@ -19,7 +19,8 @@ import (
 // A way is left out if another one of the same length to the same node, with the
 // same last actor, has cost no more and subsumes its zone: whatever goes
 // on from it goes on from the other, at the same price. Ways that are too far
-// from a violation by steps alone are left out, too.
+// from a violation by steps alone are left out, too, and so are those that a
+// shorter way subsumes: they cannot be part of a shortest run.
 type walk struct {
 	passage
 	ended func(more int64) bool // whether a limit leaves no time, or no memory for more bytes
@@ -28,6 +29,8 @@ type walk struct {
 	far   []int32 // by node: steps to a violation, time left out; tooFar: none
 	types []*murphi.Type
 	sizes []int
+
+	earlier map[int32][]signature // by node: the maximal zones of the levels so far
 }
 
 // way is a run with what it has cost, at one of the zones that it leads to.
@@ -104,8 +107,10 @@ func (w *walk) measure() {
 
 // run returns the best run of so many steps that breaks the claim, or errEnded.
 func (w *walk) run(depth int) (*way, error) {
+	w.earlier = map[int32][]signature{}
 	level, err := w.best(w.beginning(depth))
 	for d := 0; d < depth && err == nil; d++ {
+		w.remember(level)
 		var next []*way
 		for i, y := range level {
 			if i%64 == 0 && w.ended(w.bytes+bytesOf(next)) {
@@ -130,6 +135,16 @@ func (w *walk) run(depth int) (*way, error) {
 		}
 	}
 	return nil, errLost
+}
+
+// remember adds the zones of a level to w.earlier.
+func (w *walk) remember(level []*way) {
+	for _, y := range level {
+		if known := w.earlier[y.node]; !slices.ContainsFunc(known, y.sig.subsumedBy) {
+			known = slices.DeleteFunc(known, func(s signature) bool { return s.subsumedBy(y.sig) })
+			w.earlier[y.node] = append(known, y.sig)
+		}
+	}
 }
 
 // bytesOf is about what ways take in memory: their zones, most of all.
@@ -192,8 +207,8 @@ func (w *walk) expand(y *way, left int32, next *[]*way) error {
 		case !w.fire(y.zone, e):
 			continue
 		}
-		on := w.step(y, e)
 		if e.to < 0 {
+			on := w.step(y, e)
 			*next = append(*next, &on)
 			continue
 		}
@@ -203,9 +218,11 @@ func (w *walk) expand(y *way, left int32, next *[]*way) error {
 		}
 		w.enter(e, to)
 		w.stay(to, func(z *zone.DBM, waits bool) {
-			here := on
-			here.keep(z, w.signature(z), waits)
-			*next = append(*next, &here)
+			if sig := w.signature(z); !slices.ContainsFunc(w.earlier[e.to], sig.subsumedBy) {
+				here := w.step(y, e)
+				here.keep(z, sig, waits)
+				*next = append(*next, &here)
+			}
 		})
 	}
 	return nil

@@ -10,6 +10,7 @@ assumes: {that: the work finishes within the TTL}
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
+  - {params: {watch-validity: "on"}, title: the holder stops when its validity ends}
 ---
 name: redlock-clock-jump
 spec: redlock.murphi
