@@ -47,10 +47,11 @@ func TestEveryPresetAndProtocolSurvivesItsLink(t *testing.T) {
 	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
 	for _, link := range value[[]string](b, `(async () => {
 		const { fragmentOf, stateOf } = await import("./link.js");
-		const { ofPreset, ofProtocol } = await import("./state.js");
+		const { ofPreset, ofProtocol, withParams } = await import("./state.js");
 		const catalog = await (await fetch("catalog.json")).json();
 		const pairs = (link) => link.split("&").sort().join();
-		return [...catalog.presets.map(ofPreset), ...catalog.protocols.map((p) => ofProtocol(p.name, catalog))]
+		const unfenced = catalog.protocols.filter((p) => p.fixed.guard).map((p) => withParams(ofProtocol(p.name, catalog), catalog, { guard: "none" }));
+		return [...unfenced, ...catalog.presets.map(ofPreset), ...catalog.protocols.map((p) => ofProtocol(p.name, catalog))]
 			.map(fragmentOf).filter((link) => pairs(fragmentOf(stateOf(link, catalog).state)) !== pairs(link));
 	})()`) {
 		t.Errorf("%s opens something else", link)

@@ -68,7 +68,8 @@ func TestPlaygroundChecksASpec(t *testing.T) {
 func TestPlaygroundCheckCanBeCancelled(t *testing.T) {
 	each(t, func(t *testing.T, p place) {
 		b := open(t, p, playground, usual)
-		b.edit(`var x: 0..999999; y: 0..9999; startstate x := 0; y := 0; end; rule begin x := x + 1; for i: 0..9999 do y := (x + y + i) % 9999; end; end;`)
+		b.edit(`var x: 0..999999; y: 0..9999; startstate x := 0; y := 0; end; ` +
+			`ruleset d: 0..9 do rule begin x := (10*x + d) % 999999; for i: 0..9999 do y := (x + y + i) % 9999; end; end; end;`)
 		b.click("#check")
 		b.says(".verdict-bar .busy", "Checking")
 		b.click(".verdict-bar .busy button")

@@ -127,9 +127,9 @@ func TestProductsAndTheirSettings(t *testing.T) {
 	b.click("#more > summary")
 	b.click("#group-Tokens summary")
 	b.click("#group-Durations summary")
-	b.until(`$("#p-token") && $("#p-travel") && !$("#p-generators, #p-renew")`)
+	b.until(`$("#p-token") && $("#p-travel") && !$("#p-taken, #p-renew")`)
 	b.choose("#p-token", "snowflake")
-	b.exists("#p-generators")
+	b.exists("#p-taken")
 
 	b.choose("#protocol", "bullmq")
 	b.says("#about", "ttl-watchdog")
@@ -140,6 +140,10 @@ func TestProductsAndTheirSettings(t *testing.T) {
 	// A protocol with a fixed guard can still be compared with the opposite.
 	b.choose("#protocol", "ttl-fencing")
 	b.exists(`.other[data-outcome="bad"]:not(.stale)`)
+
+	// If the schedule misses the violation, the counterexample takes its place.
+	b.choose("#protocol", "ttl-second-command")
+	b.says(".pane h2", "Shortest counterexample")
 
 	b.choose("#protocol", "k8s-lease")
 	b.says(".command", "lockcheck check k8s-lease")

@@ -73,7 +73,9 @@ interface Query<T> {
 /** The settings of one tab. The URL fragment holds them. */
 interface State {
   tab: string; protocol: string; params: Params; faults: string; properties: string[]; timing: string;
-  stop: string; for: string; jump: string; jumps: number; show: string; compare: boolean; lesson: string;
+  stop: string; for: string; jump: string; jumps: number; compare: boolean; lesson: string;
+  /** Which run to draw: "schedule", "every" (the counterexample), or "auto" (whichever violates a property). */
+  show: string;
   /** null selects the outcome of the run. */
   step: number | null;
   /** The playground's text, compressed. */

@@ -50,7 +50,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 			result.Undecided++
 			continue
 		}
-		q, err := e.plan(&CheckRequest{Setup: c.Setup, Timing: c.Timing, Properties: c.Properties})
+		q, err := e.plan(&CheckRequest{Setup: c.Setup, Timing: c.Timing, Properties: c.Properties, MaxStates: r.MaxStates})
 		if err != nil {
 			result.Tried-- // the change contradicts another setting
 			continue

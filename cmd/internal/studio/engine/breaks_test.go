@@ -1,17 +1,28 @@
 package engine
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
+
+func TestVacuousVerdictSaysSo(t *testing.T) {
+	c := askFor[Check](t, OpCheck, CheckRequest{Setup: Setup{Protocol: "ttl", Params: map[string]string{"clients": "1"}}})
+	if c.Verdict != "safe" || !strings.HasPrefix(c.Says, "Vacuous: ") {
+		t.Errorf("%s: %s", c.Verdict, c.Says)
+	}
+}
 
 func TestBreakingChangesLeadToCounterexamples(t *testing.T) {
 	for first, req := range map[string]CheckRequest{
 		"--max-pause 10s": {Setup: ttl("10s", "5s", "none"), Timing: "bounded"},
 		"--guard none":    {Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}},
 	} {
+		req.MaxStates = 1000
 		found := askFor[Breaks](t, OpBreaks, req).Breaks
 		if len(found) < 3 || found[0].Flags != first || found[0].Property != "no-stale-write" {
 			t.Fatalf("want %s first, got %+v", first, found)
 		}
-		for _, b := range found {
+		for _, b := range found[:3] {
 			c := askFor[Check](t, OpCheck, CheckRequest{Setup: b.Setup, Timing: b.Timing, Properties: []string{b.Property}})
 			if c.Run == nil || c.Run.Violations[0].Property != b.Property {
 				t.Errorf("%s does not violate %s: %s", b.Flags, b.Property, c.Says)

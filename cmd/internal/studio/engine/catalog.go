@@ -25,18 +25,24 @@ func makeCatalog() (*Catalog, error) {
 	for _, e := range entries {
 		if models[e.Spec] == nil {
 			models[e.Spec] = verify.FromFS(specs.Files(), e.Spec).Peek()
-			c.addProperties(models[e.Spec])
+			c.addProperties(models[e.Spec].Items)
 		}
 		c.Protocols = append(c.Protocols, protocolOf(models[e.Spec], &e))
 	}
 	return c, nil
 }
 
-func (c *Catalog) addProperties(m *murphi.Model) {
-	for _, r := range m.Properties {
-		claim := r.Prop == murphi.Invariant || r.Prop == murphi.Liveness
-		if claim && !slices.ContainsFunc(c.Properties, func(p Property) bool { return p.Name == r.Title }) {
-			c.Properties = append(c.Properties, Property{Name: r.Title, Says: r.Ann.Means})
+// addProperties adds the invariants and liveness properties of a parsed spec.
+func (c *Catalog) addProperties(items []murphi.Item) {
+	for _, item := range items {
+		switch r := item.(type) {
+		case *murphi.Ruleset:
+			c.addProperties(r.Items)
+		case *murphi.Rule:
+			known := slices.ContainsFunc(c.Properties, func(p Property) bool { return p.Name == r.Name })
+			if r.Ann.Means != "" && r.Prop != murphi.Cover && !known {
+				c.Properties = append(c.Properties, Property{Name: r.Name, Says: r.Ann.Means})
+			}
 		}
 	}
 }
@@ -45,7 +51,7 @@ func (c *Catalog) addProperties(m *murphi.Model) {
 var groups = map[string]string{"part/storage.murphi": "Storage", "part/work.murphi": "Tokens", "part/tokens.murphi": "Tokens"}
 
 // leaseFlags are the names that protocols give to their TTL.
-var leaseFlags = []string{"ttl", "session-timeout", "lease", "lease-duration"}
+var leaseFlags = []string{"ttl", "session-timeout", "lease", "lease-duration", "lock-at-most-for", "session-ttl", "stale"}
 
 func specName(e *specs.Entry) string { return strings.TrimSuffix(e.Spec, path.Ext(e.Spec)) }
 

@@ -27,6 +27,9 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		Verdict: r.Result.Verdict.String(), Says: strings.Join(out.Said(r), " "), Margin: out.MarginText(r), Text: text.String(),
 		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
 	}
+	if r.Vacuous != "" {
+		c.Says = "Vacuous: " + r.Vacuous + ". " + c.Says
+	}
 	if c.Result, err = compact(func(w io.Writer) error { return out.JSON(w, r) }); err != nil {
 		return nil, err
 	}

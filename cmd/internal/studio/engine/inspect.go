@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"slices"
 	"strings"
 	"unicode/utf16"
 
@@ -25,7 +26,7 @@ func (e *Engine) inspect(r *CheckRequest) (*Inspection, error) {
 	if p.Target.Entry == nil {
 		result.Protocol = new(protocolOf(p.Target.Peek(), &specs.Entry{Name: sourceName}))
 	} else {
-		result.Inactive = append(result.Inactive, p.UnusedFlags()...)
+		result.Inactive = append(result.Inactive, slices.Concat(p.UnusedFlags(), p.Target.Entry.Omit)...)
 	}
 	return result, nil
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
@@ -45,6 +46,11 @@ func TestEverySpecOpensInThePlayground(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		for _, q := range murphi.Properties(p.Model, p.Settings) {
+			if !slices.ContainsFunc(c.Properties, func(known Property) bool { return known.Name == q.Name }) {
+				t.Errorf("%s: the catalogue lacks %s, so a link cannot name it", name, q.Name)
+			}
+		}
 		sorted := func(list string) []string { return slices.Sorted(strings.SplitSeq(list, ",")) }
 		if got, want := found.Protocol.EnabledFaults, faultList(p.Settings.Faults); !slices.Equal(sorted(got), sorted(want)) {
 			t.Errorf("%s: the page shows faults %q, the check uses %q", name, got, want)
@@ -76,11 +82,12 @@ func TestRequestsCannotReadHostFiles(t *testing.T) {
 
 func TestPlaygroundLimits(t *testing.T) {
 	for text, want := range map[string]string{
-		strings.Repeat("\n", maxSource+1):                                             "larger than 64 KiB",
-		"var x: 0..999; startstate x := 0; end; rule begin x := (x + 1) % 1000; end;": `"verdict":"incomplete"`,
+		strings.Repeat("\n", maxSource+1):                                                                         "larger than 64 KiB",
+		"var x: 0..1499; startstate x := 0; end; rule begin x := (x + 1) % 1500; end;":                            `"kind":"depth"`,
+		"var x: 0..9999; startstate x := 0; end; ruleset i: 0..9 do rule begin x := (10*x + i) % 9999; end; end;": `"kind":"states"`,
 	} {
 		body, _ := json.Marshal(CheckRequest{Setup: Setup{Source: text}})
-		if got, _ := (&Engine{MaxStates: 100}).Handle(t.Context(), OpCheck, body, nil); !strings.Contains(string(got), want) {
+		if got, _ := (&Engine{MaxStates: 2000}).Handle(t.Context(), OpCheck, body, nil); !strings.Contains(string(got), want) {
 			t.Errorf("got %.300s, want %s", got, want)
 		}
 	}

@@ -17,6 +17,7 @@ import (
 const (
 	maxValue   = 200      // bytes of a parameter value or fault list
 	maxSource  = 64 << 10 // bytes of a playground spec
+	maxDepth   = 1000     // of a playground search: bounds the size of its counterexample
 	sourceName = "playground.murphi"
 
 	// searchTime ends a search as INCOMPLETE, before the server or page gives up.
@@ -75,6 +76,9 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	})
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
+	}
+	if t.Entry == nil {
+		p.Request.MaxDepth = new(maxDepth)
 	}
 	return p, nil
 }

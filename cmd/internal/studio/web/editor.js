@@ -42,6 +42,16 @@ const theme = cm.EditorView.theme({
   '.cm-gutters, .cm-tooltip': { color: 'var(--soft)', backgroundColor: 'var(--page)', borderColor: 'var(--line)' },
 });
 
+// When typing replaces coloured text, Chrome keeps the colour as an inline style, which
+// the content security policy reports as an error. So the editor makes that edit itself.
+const typeOverSelection = cm.EditorView.domEventHandlers({
+  beforeinput({ inputType, data }, view) {
+    if (inputType !== 'insertText' || data === null || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
 /** @param {HTMLElement} host @param {{onEdit: (text: string) => void, onCheck: () => void}} listeners */
 export function createEditor(host, { onEdit, onCheck }) {
   // In a shadow root CodeMirror uses constructed style sheets, which the page's
@@ -51,7 +61,8 @@ export function createEditor(host, { onEdit, onCheck }) {
     root,
     parent: root,
     extensions: [
-      murphi, theme, cm.syntaxHighlighting(colours), cm.lineNumbers(), cm.lintGutter(), cm.history(), cm.bracketMatching(), cm.EditorView.lineWrapping,
+      murphi, theme, typeOverSelection,
+      cm.syntaxHighlighting(colours), cm.lineNumbers(), cm.lintGutter(), cm.history(), cm.bracketMatching(), cm.EditorView.lineWrapping,
       cm.keymap.of([{ key: 'Mod-Enter', run: () => { onCheck(); return true; } }, ...cm.defaultKeymap, ...cm.historyKeymap]),
       cm.EditorView.contentAttributes.of({ 'aria-label': 'Spec', tabindex: '0' }),
       cm.EditorView.updateListener.of((update) => {

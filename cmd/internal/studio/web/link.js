@@ -2,7 +2,7 @@
 // The URL fragment, which holds the state of the current tab. It is untrusted input:
 // invalid values are reported and ignored.
 
-import { bounds, flagsOf, hasFault, initial, problemOf, protocolOf, without } from './state.js';
+import { bounds, flagsOf, hasFault, initial, paramOf, problemOf, protocolOf, without } from './state.js';
 
 const version = '1';
 const maxLength = 120_000; // fits the largest playground text, even if it does not compress
@@ -92,7 +92,9 @@ export function stateOf(fragment, catalog) {
     if (changed || !bare) state.params = {};
     for (const param of flagsOf(protocol)) {
       const fixed = protocol.fixed[param.flag];
-      const value = take(keyOf(param.flag), fixed ? oneOf([fixed]) : param);
+      // A default carried over from a related protocol can be a formula, such as ttl/2.
+      const isDefault = (/** @type {string} */ text) => catalog.protocols.some((p) => p.spec === protocol.spec && paramOf(p, param.flag)?.default === text);
+      const value = take(keyOf(param.flag), fixed ? oneOf([fixed]) : (text) => (isDefault(text) ? '' : problemOf(param, text)));
       if (value) state.params[param.flag] = value;
     }
     state.faults = take('faults', (text) => faultsProblem(text, (kind) => hasFault(protocol, kind))) ?? (changed || pairs.has('stop') ? '' : state.faults);
@@ -103,7 +105,7 @@ export function stateOf(fragment, catalog) {
     state.params = without(state.params, [bounds[state.stop], state.jump && 'max-jump']);
     const known = (/** @type {string} */ name) => catalog.properties.some((p) => p.name === name);
     state.properties = [...new Set(take('properties', (text) => (text.split(',').every(known) ? '' : 'a list of known properties'))?.split(','))];
-    state.show = take('show', oneOf(['schedule', 'every'])) ?? state.show;
+    state.show = take('show', oneOf(['schedule', 'every', 'auto'])) ?? state.show;
     state.compare = !take('pair', oneOf(['off']));
     state.lesson = take('lesson', oneOf(catalog.lessons.map((l) => l.id))) ?? '';
   }

@@ -4,7 +4,7 @@
 import { html, useState } from './vendor/preact.js';
 import { Explanation, VerdictBar, useCheck } from './checker.js';
 import { InvalidFields } from './fields.js';
-import { useQuery } from './hooks.js';
+import { fresh, useQuery } from './hooks.js';
 import { Inspector } from './inspector.js';
 import { PhaseMap } from './map.js';
 import { Pane } from './pane.js';
@@ -44,7 +44,8 @@ export function RaceTab(props) {
   // When the page opens, the diagram goes first.
   const check = useCheck(backend, selected.busy && !selected.result ? null : request, invalid > 0);
   const found = check.result?.run;
-  const showFound = !protocol.scripted || (state.show === 'every' && found !== undefined);
+  const prefersFound = state.show === 'every' || (state.show === 'auto' && !check.stale && fresh(selected)?.violations.length === 0);
+  const showFound = !protocol.scripted || (prefersFound && found !== undefined);
   const run = showFound ? found : selected.result;
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
   useShare({ check: request, run: showFound ? undefined : runRequest(state) });

@@ -33,8 +33,7 @@ export function ProtocolPicker({ protocols, value, onPick }) {
 function MoreSettings(props) {
   const { backend, catalog, state, onState, errors } = props;
   const protocol = protocolOf(catalog, state.protocol);
-  // The schedule is always timed, so its durations matter whatever the check uses.
-  const { result, error } = useQuery(backend, 'inspect', checkRequest(state, protocol, protocol.scripted ? 'bounded' : state.timing), { live: true });
+  const { result, error } = useQuery(backend, 'inspect', checkRequest(state, protocol), { live: true });
   const elsewhere = [protocol.lease, boundOf(state, protocol), state.jump && 'max-jump', ...Object.keys(protocol.fixed)];
   const params = flagsOf(protocol).filter(({ flag }) => !elsewhere.includes(flag) && (flag in state.params || !result?.inactive.includes(flag)));
   return (result || error) && html`<${Disclosure} id="group-Faults" title="Faults"><${Faults} ...${props} protocol=${protocol} /><//>
@@ -52,7 +51,7 @@ export function Settings(props) {
   const kinds = Object.keys(stops).filter((kind) => kind === 'none' || hasFault(protocol, kind));
   // Moving a slider turns an untimed check into one with these durations and this fault.
   const untouched = state.faults === '' && state.timing === 'any' && state.stop !== 'none' && protocol.defaultFaults === 'default';
-  const timed = { ...(untouched ? withSchedule(state, {}) : state), timing: 'bounded', step: null };
+  const timed = { ...(untouched ? withSchedule(state, {}) : state), timing: 'bounded', step: null, show: state.show === 'every' ? 'every' : 'schedule' };
   return html`<section class="settings" aria-label="Settings">
     <div class="product"><${ProtocolPicker} protocols=${catalog.protocols} value=${protocol.name}
         onPick=${(/** @type {string} */ name) => onState({ ...ofProtocol(name, catalog), compare: state.compare }, true)} />

@@ -65,7 +65,7 @@ export function withParams(state, catalog, change) {
   const allows = (/** @type {Protocol} */ p) => Object.entries(p.fixed).every(([flag, value]) => valueOf(next, protocol, flag) === value);
   const general = !allows(protocol) && catalog.protocols.find((p) => p.spec === protocol.spec && allows(p));
   if (!general) return next;
-  const carried = flagsOf(protocol).filter((p) => p.default !== paramOf(general, p.flag)?.default && !problemOf(p, p.default));
+  const carried = flagsOf(protocol).filter((p) => p.default !== paramOf(general, p.flag)?.default);
   return {
     ...next, protocol: general.name, faults: state.faults || protocol.enabledFaults,
     properties: state.properties.length > 0 ? state.properties : protocol.properties ?? [],
@@ -99,7 +99,7 @@ export function ofCheck({ setup, timing, properties }, catalog) {
 /** The state whose verdict is that of `lockcheck check NAME`. @param {string} name @param {Catalog} catalog @returns {State} */
 export function ofProtocol(name, catalog) {
   const state = ofCheck({ setup: { protocol: name, params: {}, faults: '' }, timing: 'any' }, catalog);
-  return protocolOf(catalog, name).defaultFaults === 'default' ? { ...state, show: 'schedule' } : state;
+  return protocolOf(catalog, name).defaultFaults === 'default' ? { ...state, show: 'auto' } : state;
 }
 
 /** The state in which a tab first opens. @param {Catalog} catalog @returns {State} */

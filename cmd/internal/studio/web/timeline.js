@@ -50,7 +50,7 @@ export function Timeline({ run: { view, moments, writes }, now, span }) {
   const ticks = [0, first?.to, second?.from, ...shown.map((w) => w.step)].map((step) => time(step ?? 0)).concat(expiry <= span ? expiry : []).sort((p, q) => p - q)
     .filter((t, i, all) => i === 0 || t - all[i - 1] > span / 7);
   return html`<div class="timeline" aria-hidden="true">
-    <b>Lock</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>lease expires</span>`}
+    <b>Lock</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>lease ends</span>`}
       ${first && bar('holding', first, `${a} holds`)}</div>
     <b>Client ${a}</b><div>${view.pauses.map((p) => bar('paused', p, faultNames[view.steps[p.from - 1].fault ?? '']))}
       ${view.messages.filter((m) => m.late).map((m) => bar('paused', m, 'write delayed'))}</div>
