@@ -62,7 +62,8 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 }
 
 // vacuity says why a SAFE result means little, or returns "". That is so if the
-// model marks covers as hazards and the search reached none of them.
+// model marks covers as hazards and the search reached none of them, unless
+// the protocol itself prevented them.
 func (p *Plan) vacuity(res *checker.Result) string {
 	var missed []string
 	for _, h := range murphi.Hazards(p.Model, p.Settings) {
@@ -74,10 +75,26 @@ func (p *Plan) vacuity(res *checker.Result) string {
 		}
 		missed = append(missed, strconv.Quote(h.Name))
 	}
-	if len(missed) == 0 {
+	if len(missed) == 0 || p.challenged(res) {
 		return ""
 	}
 	return "the search never reached " + phrase.Or(missed)
+}
+
+// challenged reports whether a fault occurred while several parties competed.
+func (p *Plan) challenged(res *checker.Result) bool {
+	struck := false
+	for i, count := range res.Rules {
+		r := p.Model.Rules[i]
+		if count.Taken == 0 {
+			continue
+		}
+		if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset && r.Params[0].Type.Size == 1 {
+			return false
+		}
+		struck = struck || r.Ann.Fault != nil
+	}
+	return struck
 }
 
 // caveats states the catalogue's main assumption behind an untimed SAFE.

@@ -61,6 +61,9 @@ func TestRetimeEqualsPlan(t *testing.T) {
 
 // Unlimited pauses of 1ms take millions of steps to outlast this lease.
 func TestMarginBudget(t *testing.T) {
+	if testing.Short() {
+		t.Skip("spends the whole budget twice")
+	}
 	p := plan(header+`--! duration TTL 1h "lease"
 --! duration MAX_PAUSE 2h "pause"
 var paused, done, lost: boolean;

@@ -107,6 +107,9 @@ func TestTraceToCover(t *testing.T) {
 }
 
 func TestVacuous(t *testing.T) {
+	if r := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), Param("max-pause", "12s")); r.Result.Verdict != checker.Safe || r.Vacuous != "" {
+		t.Errorf("a lease that outlasts the pause: %s, vacuous %q", r.Result.Verdict, r.Vacuous)
+	}
 	for i, option := range []Option{Faults("pause=1"), Faults("pause=0"), Param("clients", 1)} {
 		if r := check(t, "ttl-fencing", option); r.Result.Verdict != checker.Safe || (r.Vacuous != "") != (i > 0) {
 			t.Errorf("case %d: %s, vacuous %q", i, r.Result.Verdict, r.Vacuous)
