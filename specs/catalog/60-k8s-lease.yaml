@@ -11,7 +11,10 @@ sources:
   lease-duration: &file kubernetes/client-go tools/leaderelection/leaderelection.go
   renew-deadline: *file
   retry-period: *file
+faults: "pause,crash"
 verdict: unsafe
+notes:
+  - A partition is UNSAFE for arbitrary timing because cancelled work may stop too late. Use --timing bounded with --shutdown to check your durations.
 repairs:
   - {params: {guard: reject-lower}, title: storage checks leaseTransitions as a fencing token}
   - {params: {release: after-stop}, title: release only after the work has stopped}

@@ -10,7 +10,10 @@ durations: {lease-duration: 20s, heartbeat-period: 5s}
 sources:
   lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
   heartbeat-period: *file
+faults: "pause,crash"
 verdict: unsafe
+notes:
+  - A partition never gives two holders, but a write sent just before isExpired() turns true can land after the next holder's.
 assumes: {that: the holder stops as soon as isExpired() is true}
 repairs:
   - {params: {guard: in-store}, title: write in a transaction that checks the lock item}

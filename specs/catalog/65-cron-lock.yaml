@@ -6,5 +6,7 @@ family: single service
 backend: SQL databases
 products: [ShedLock lockAtLeastFor]
 verdict: unsafe
+notes:
+  - lockAtLeastFor is a matter of durations, so it takes effect only with --timing bounded.
 repairs:
   - {params: {key: firing}, title: insert a unique row per scheduled time}

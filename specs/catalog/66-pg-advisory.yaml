@@ -8,6 +8,8 @@ backend: SQL databases
 products: [pg_advisory_lock, pg_advisory_xact_lock, MySQL GET_LOCK]
 verdict: unsafe
 assumes: {that: no idle timeout or pool ends the holder's session}
+notes:
+  - A crash frees the lock at once, so a write in flight on another connection can land after the next holder's.
 repairs:
   - {params: {guard: same-session}, title: write through the connection that holds the lock}
   - {params: {guard: reject-lower}, title: storage checks an attempt number}
