@@ -10,10 +10,15 @@ import (
 const holderSafety = " --property mutual-exclusion --property no-stale-write"
 
 // firstUnsafe is the value of a flag at which a check becomes UNSAFE, in
-// seconds or, for drift, as a fraction. It is infinite if there is none.
+// seconds or, for drift, as a fraction.
 type firstUnsafe struct {
 	args, flag string
 	value      float64
+}
+
+// unlimited reports whether the value is out of the flag's range.
+func (f firstUnsafe) unlimited() bool {
+	return math.IsInf(f.value, 1) || f.flag == "drift" && f.value >= 1
 }
 
 // format rounds the value up to a millisecond or 0.01% and adds so many of
@@ -21,7 +26,7 @@ type firstUnsafe struct {
 func (f firstUnsafe) format(steps float64) string {
 	const epsilon = 1e-6
 	switch {
-	case math.IsInf(f.value, 1):
+	case f.unlimited():
 		return "no limit"
 	case f.flag == "drift":
 		return fmt.Sprint((math.Ceil(f.value*1e4-epsilon)+steps)/100, "%")
@@ -31,7 +36,10 @@ func (f firstUnsafe) format(steps float64) string {
 
 func (f firstUnsafe) confirm(t *testing.T) {
 	want := map[string]string{f.format(-1): "safe", f.format(0): "unsafe"}
-	if math.IsInf(f.value, 1) {
+	switch {
+	case f.unlimited() && f.flag == "drift":
+		want = map[string]string{"99.99%": "safe"}
+	case f.unlimited():
 		want = map[string]string{"1000h": "safe"}
 	}
 	for value, verdict := range want {
@@ -68,13 +76,24 @@ func TestTolerances(t *testing.T) {
 		{"fenced-lock", 300, 5, false},
 		{"proper-lockfile", 10, 5, false},
 		{"azure-blob-lease", 60, 30, false},
+		{"redisson", 30, 10, false},
+		{"bullmq", 30, 15, false},
+		{"redis-semaphore", 10, 8, false},
+		{"spring-redis", 60, 0, false},
+		{"symfony", 300, 0, false},
+		{"etcd-go", 60, 20 + 0.5, false},
+		{"etcdctl", 10, 10.0/3 + 0.5, false},
+		{"python-etcd3", 60, 0, false},
+		{"curator", 40, 10, false},
+		{"kazoo", 10, 10.0 / 3, false},
+		{"consul", 15 + 15, 7.5, false},
 	} {
 		slack := p.lease - p.interval
 		delay := slack
 		if p.anyDelay {
 			delay = math.Inf(1)
 		}
-		documented("| `%s` | %vs | %vs | %s | %s | %s |", p.name, p.lease, p.interval,
+		documented("| `%s` | %vs | %.4gs | %s | %s | %s |", p.name, p.lease, p.interval,
 			add(p.name, "pause=1", "max-pause", slack),
 			add(p.name, "delay=1", "max-delay", delay),
 			add(p.name, "none", "drift", slack/(p.lease+p.interval)))
@@ -99,6 +118,9 @@ func TestTolerances(t *testing.T) {
 		{"pg-advisory", "partition=1", "work", 7200},
 		{"proper-lockfile", "clock-jump", "max-skew", 10 - 5},
 		{"shedlock-jdbc", "clock-jump", "max-skew", 30},
+		{"redsync --nodes 3", "pause=1", "max-pause", 8 - 4.4},
+		{"redsync --nodes 3", "delay=1", "max-delay", 8 - 4.4},
+		{"redsync --nodes 3", "none", "drift", 8/4.4 - 1},
 	} {
 		documented("| `%s` | `%s` | `--%s` | %s |", r.name, r.faults, r.flag, add(r.name, r.faults, r.flag, r.value))
 	}
