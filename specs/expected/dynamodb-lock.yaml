@@ -1,5 +1,5 @@
 dynamodb-lock:
-  - {verdict: unsafe, violated: [no-stale-write], length: 13, states: 29652, transitions: 198576, depth: 53, seconds: 0.2}
+  - {verdict: unsafe, violated: [no-stale-write], length: 13, states: 6746, transitions: 36279, depth: 53, seconds: 0.2}
   - {faults: none, verdict: safe, states: 46, transitions: 117, depth: 13, unreached: [a late write is attempted]}
   - {faults: crash, verdict: safe, states: 72, transitions: 203, depth: 13, unreached: [a late write is attempted]}
   - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 13, states: 2076, transitions: 7513, depth: 38}

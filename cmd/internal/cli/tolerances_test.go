@@ -86,7 +86,7 @@ func TestTolerances(t *testing.T) {
 		{"python-etcd3", 60, 0, false},
 		{"curator", 40, 10, false},
 		{"kazoo", 10, 10.0 / 3, false},
-		{"consul", 15 + 15, 7.5, false},
+		{"consul", 15, 7.5, false},
 	} {
 		slack := p.lease - p.interval
 		delay := slack
