@@ -17,9 +17,9 @@ type player struct {
 	model      *murphi.Model
 	settings   murphi.Settings
 	walk       *naive.TimedWalk
-	clients    []string          // A first
-	queue      bool              // clients wait in a queue, instead of asking again
-	roles      map[string]string // see variableRoles
+	clients    []string // A first
+	queue      bool     // clients wait in a queue, instead of asking again
+	roles      []roleVar
 	start, now picture
 	had        map[string]bool     // who has had its turn: has believed to have the lock
 	acted      string              // who acted last
@@ -49,10 +49,10 @@ func newPlayer(m *murphi.Model, settings murphi.Settings, ranks bool, s Script) 
 	}
 	p := &player{
 		Script: s, model: m, settings: settings, walk: walk, had: map[string]bool{}, since: map[string]*big.Rat{},
-		stopAt: -1, chance: -1, roles: variableRoles("", m.Vars),
+		stopAt: -1, chance: -1,
 	}
 	state := walk.State()
-	p.clients = clients(state)
+	p.clients, p.roles = clients(state), roleVars(m, state)
 	if len(p.clients) < 2 {
 		return nil, fmt.Errorf("a script needs two clients, and %s has fewer", nameOf(m))
 	}
@@ -70,14 +70,11 @@ type picture struct {
 
 func (p *player) pictureOf(state naive.State) picture {
 	v := picture{vars: map[string]map[string]string{}, believes: map[string]bool{}}
-	for _, role := range p.roles {
-		v.vars[role] = map[string]string{}
-	}
-	for _, x := range state.Vars {
-		ref := x.Ref()
-		if role := p.roles[ref.Bare()]; role != "" && len(ref.Indices()) > 0 {
-			v.vars[role][ref.Indices()[0]] = x.Value
+	for _, x := range p.roles {
+		if v.vars[x.role] == nil {
+			v.vars[x.role] = map[string]string{}
 		}
+		v.vars[x.role][x.index] = state.Vars[x.position].Value
 	}
 	for _, o := range state.Observed {
 		switch {

@@ -3,6 +3,7 @@ package script
 import (
 	"maps"
 
+	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 )
 
@@ -36,6 +37,24 @@ func classOf(r *murphi.Rule) class {
 // isFault reports whether r is a fault of that kind with that role.
 func isFault(r *murphi.Rule, role, kind string) bool {
 	return r.HasRole(role) && r.Ann.Fault != nil && r.Ann.Fault.Kind == kind
+}
+
+// roleVar is an element of an array variable that has a role.
+type roleVar struct {
+	role     string
+	index    string // the client or node that it belongs to
+	position int    // in a state's variables
+}
+
+func roleVars(m *murphi.Model, state naive.State) []roleVar {
+	var vars []roleVar
+	roles := variableRoles("", m.Vars)
+	for i, x := range state.Vars {
+		if ref := x.Ref(); roles[ref.Bare()] != "" && len(ref.Indices()) > 0 {
+			vars = append(vars, roleVar{roles[ref.Bare()], ref.Indices()[0], i})
+		}
+	}
+	return vars
 }
 
 // variableRoles maps paths without indices, such as "at.phase", to their roles.

@@ -99,7 +99,7 @@ func due(states int64) bool {
 }
 
 // TestCatalogue checks the rows of specs/expected. A plain run takes the small
-// default rows and every fifth of the other small ones; the tags ci and
+// default rows and a sample of the other small ones; the tags ci and
 // exhaustive take more. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()

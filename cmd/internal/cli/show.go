@@ -90,6 +90,9 @@ func (a *app) runShow(name string) error {
 		return err
 	}
 	p, err := t.Plan(verify.Request{NoSymmetry: true})
+	if err == nil && p.Warnings != nil {
+		err = p.Warnings.Render(a.env.Err)
+	}
 	if err != nil {
 		return err
 	}
