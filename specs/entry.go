@@ -91,11 +91,14 @@ type Value struct {
 }
 
 // Values returns the entry's plain durations, the durations derived from them,
-// and its parameters, each sorted by flag.
+// and its parameters, each sorted by flag. It leaves out those in Omit.
 func (e Entry) Values() []Value {
 	var plain, rest []Value
 	for _, set := range []map[string]string{e.Durations, e.Params} {
 		for _, flag := range slices.Sorted(maps.Keys(set)) {
+			if slices.Contains(e.Omit, flag) {
+				continue
+			}
 			v := Value{flag, set[flag], e.Sources[flag]}
 			if _, err := time.ParseDuration(e.Durations[flag]); err == nil {
 				plain = append(plain, v)

@@ -101,9 +101,9 @@ title: Consul session lock without fencing
 family: single service
 backend: Consul
 products: ["Consul sessions and locks", "Vault on Consul"]
-notes: ["The server expires a session after twice its TTL (agent/consul/session_ttl.go) but promises only the TTL, which the model uses. To rely on the factor, use --lease 30s --renew 7.5s."]
+notes: ["The server expires a session after twice its TTL (agent/consul/session_ttl.go) but promises only the TTL, which the model uses. To rely on the factor, use --lease 30s.", "--renew stays at 7.5s when --lease changes. In the product consul-go it is half the lease."]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages}
-durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+durations: {lease: 15s, renew: 7.5s, locked: 15s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -122,7 +122,7 @@ family: single service
 backend: Consul
 products: ["Vault on Consul, repaired"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, guard: in-store}
-durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+durations: {lease: 15s, renew: 7.5s, locked: 15s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -142,7 +142,7 @@ family: single service
 backend: Consul
 products: ["Consul, behaviour delete"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, guard: reject-lower, token: lock-index}
-durations: {lease: 15s, renew: lease/2, locked: 15s, own-lease: 11*lease/15}
+durations: {lease: 15s, renew: 7.5s, locked: 15s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -152,3 +152,15 @@ faults: pause
 verdict: unsafe
 repairs:
   - {params: {token: counter}, title: the token outlives the key (ModifyIndex)}
+---
+name: consul-go
+base: consul
+title: Consul api.Lock (Go)
+durations: {renew: lease/2, own-lease: 11*lease/15}
+sources:
+  lease: hashicorp/consul api/lock.go
+  renew: hashicorp/consul api/session.go
+  locked: hashicorp/consul agent/session_endpoint.go
+omit: [own-lease, grace]
+notes: ["The server expires a session after twice its TTL but promises only the TTL, which the model uses."]
+verdict: unsafe

@@ -37,7 +37,7 @@ func TestProductDefaults(t *testing.T) {
 		{"bullmq", "14.999s", "15s"},
 		{"bullmq --ttl 60s", "29.999s", "30s"},
 		{"redis-semaphore", "1.999s", "2s"},
-		{"consul --lease 60s", "29.999s", "30s"},
+		{"consul-go --lease 60s", "29.999s", "30s"},
 		{"etcdctl", "6.166s", "6.167s"},
 		{"kazoo", "6.666s", "6.667s"},
 		{"curator", "29.999s", "30s"},

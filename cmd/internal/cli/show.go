@@ -193,7 +193,7 @@ func (s *sheet) origin() {
 	}
 	var defaults []string
 	for _, v := range e.Values() {
-		if _, fixed := e.Fixed(v.Flag); !fixed && !slices.Contains(e.Omit, v.Flag) {
+		if _, fixed := e.Fixed(v.Flag); !fixed {
 			defaults = append(defaults, "--"+v.Flag+" "+v.Value+citation(e, v))
 		}
 	}
