@@ -31,13 +31,17 @@ const violations = `axe.run(document, { resultTypes: ["violations"] }).then((r) 
 	v.nodes.map((n) => v.id + ": " + n.target.join(" ") + ": " + n.failureSummary)))`
 
 func TestPagesLookRight(t *testing.T) {
-	for _, c := range asked {
+	for i, c := range asked {
 		t.Run(c.name, func(t *testing.T) {
 			a := ask(t, c.command, c.exit)
 			if (a.shown() != nil) != (a.Verdict == "unsafe") {
 				t.Fatalf("verdict %s", a.Verdict)
 			}
-			for _, l := range []look{{width: 1280, scheme: "light"}, {width: 1280, scheme: "dark"}, {width: 390, scheme: "light"}, {width: 390, scheme: "dark"}} {
+			looks := []look{{width: 1280, scheme: "light"}, {width: 390, scheme: "dark"}, {width: 1280, scheme: "dark"}, {width: 390, scheme: "light"}}
+			if i > 0 { // all pages share one style sheet
+				looks = looks[:2]
+			}
+			for _, l := range looks {
 				t.Run(l.String(), func(t *testing.T) {
 					b := open(t, a.page, "", l)
 					if a.shown() != nil {

@@ -17,7 +17,7 @@ import (
 // The limits of the brief result, in screen rows.
 const (
 	briefRows      = term.Height - 1 // the next prompt takes one
-	briefParagraph = 3
+	briefParagraph = 4
 	briefDetails   = 7 // reserved for what follows the story
 	maxStory       = 9 // steps
 )
@@ -135,7 +135,7 @@ func (p *printer) briefDetails(r *report.Report) {
 	for _, note := range r.Notes {
 		add(important, "Note", note)
 	}
-	blocks = append(blocks, p.block(essential, func(b *printer) { b.next(r) }))
+	blocks = append(blocks, p.block(always, func(b *printer) { b.next(r) }))
 	add(optional, "More", moreHint)
 	p.blank()
 	p.fit(rows, blocks)
@@ -232,7 +232,8 @@ func (p *printer) next(r *report.Report) {
 
 // The priorities of blocks.
 const (
-	essential = iota
+	always = iota
+	essential
 	important
 	optional
 )
@@ -253,7 +254,7 @@ func (p *printer) block(priority int, write func(*printer)) block {
 // output within a total number of rows.
 func (p *printer) fit(rows int, blocks []block) {
 	room, keep := rows-p.rows(), make([]bool, len(blocks))
-	for priority := essential; priority <= optional; priority++ {
+	for priority := always; priority <= optional; priority++ {
 		for i, b := range blocks {
 			if b.priority == priority && b.rows() <= room {
 				keep[i], room = true, room-b.rows()
