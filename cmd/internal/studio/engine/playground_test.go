@@ -82,9 +82,9 @@ func TestRequestsCannotReadHostFiles(t *testing.T) {
 
 func TestPlaygroundLimits(t *testing.T) {
 	for text, want := range map[string]string{
-		strings.Repeat("\n", maxSource+1):                                                                         "larger than 64 KiB",
-		"var x: 0..1499; startstate x := 0; end; rule begin x := (x + 1) % 1500; end;":                            `"kind":"depth"`,
-		"var x: 0..9999; startstate x := 0; end; ruleset i: 0..9 do rule begin x := (10*x + i) % 9999; end; end;": `"kind":"states"`,
+		strings.Repeat("\n", maxSource+1):                                                                             "larger than 64 KiB",
+		"var x: 0..1499; startstate x := 0; end; rule begin x := (x + 1) % 1500; end;":                                `"kind":"depth"`,
+		"var x: 0..999999; startstate x := 0; end; ruleset i: 0..9 do rule begin x := (10*x + i) % 999999; end; end;": `"kind":"states"`,
 	} {
 		body, _ := json.Marshal(CheckRequest{Setup: Setup{Source: text}})
 		if got, _ := (&Engine{MaxStates: 2000}).Handle(t.Context(), OpCheck, body, nil); !strings.Contains(string(got), want) {
