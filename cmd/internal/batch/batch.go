@@ -48,6 +48,7 @@ type Batch struct {
 	planner *planner
 
 	searches sync.Map     // request key to *search
+	lists    sync.Map     // see intern
 	retained atomic.Int64 // estimated bytes of all reports, if none were abridged
 }
 
@@ -214,17 +215,17 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	}
 	p.Request.Workers, p.Request.Memory = int64(max(b.opt.Workers/shares, 1)), b.opt.Memory/int64(shares)
 	p.Request.Progress = b.opt.Progress.searching(check.Name)
-	res, compact, err := b.result(ctx, p)
+	r, compact, err := b.result(ctx, p)
 	if _, ok := errors.AsType[*checker.SpecError](err); ok || err != nil && p.System == nil {
 		j.report, j.restore, j.skipped, j.invalid = nil, nil, "model error: "+phrase.OneLine(err.Error()), true
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("check %q: %w", check.Name, err)
 	}
-	if l := res.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil {
+	if l := r.Result.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil {
 		l.Value = b.opt.Timeout.String()
 	}
-	j.report, j.restore = b.retain(fullReport(p, check, res), check, compact)
+	j.report, j.restore = b.retain(withSources(r, p, check), check, compact)
 	j.seconds = time.Since(started).Seconds()
 	b.planner.put(check, p)
 	return nil

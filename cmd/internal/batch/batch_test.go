@@ -112,7 +112,7 @@ func TestOutputDoesNotDependOnResourcesOrCache(t *testing.T) {
 
 func TestCacheRejectsWrongCounterexamples(t *testing.T) {
 	s := load(t, "timing: bounded, durations: {max-pause: 1h}")
-	text, err := json.Marshal(compacted(run(t, s, Options{}).Checks[0].Report.Result))
+	text, err := json.Marshal(new(Batch).compacted(run(t, s, Options{}).Checks[0].Report.Result))
 	must(t, err)
 	plan, err := newPlanner(0).get(&s.Checks[0])
 	must(t, err)
@@ -162,12 +162,19 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		runtime.ReadMemStats(&m)
 		return int64(m.HeapAlloc)
 	}
-	const n, maxBytes = 500, 3000 // for each check
-	s := load(t, sweep(n, "timing: bounded, durations: {max-pause: %dms}, expect: unsafe")...)
-	before := heap()
-	c := run(t, s, Options{Memory: 4 << 20})
-	if each := (heap() - before) / n; each > maxBytes || c.Tally().Expected != n {
-		t.Errorf("%d bytes for each check; %+v", each, c.Tally())
+	for _, c := range []struct {
+		n, memory, maxEach int64
+		check              string
+	}{
+		{500, 4 << 20, 3000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
+		{10, 1 << 30, 500_000, "protocol: ttl, faults: pause=1, timing: bounded, durations: {max-pause: %ds}"}, // full ones
+	} {
+		s := load(t, sweep(int(c.n), c.check+", expect: unsafe")...)
+		before := heap()
+		got := run(t, s, Options{Workers: 1, Memory: c.memory})
+		if each := (heap() - before) / c.n; each > c.maxEach || got.Tally().Expected != int(c.n) {
+			t.Errorf("%d bytes for each check; %+v", each, got.Tally())
+		}
 	}
 }
 

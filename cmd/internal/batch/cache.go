@@ -36,17 +36,19 @@ func (c *Cache) Close() error {
 // requestKey holds everything that a reproducible result depends on.
 func requestKey(p *verify.Plan) string {
 	var b strings.Builder
-	r, req := p.Report(), &p.Request
+	req := &p.Request
 	for _, s := range p.Model.Sources {
 		fmt.Fprintf(&b, "%q ", s.Name)
 	}
-	fmt.Fprintln(&b, r.Model.SHA256, p.Symmetry, p.Ranks, req.Timed, p.Deadlock, req.First, req.Strict, req.MaxStates, p.Settings.Faults)
+	fmt.Fprintln(&b, p.Target.Checksum(), p.Symmetry, p.Ranks, req.Timed, p.Deadlock, req.First, req.Strict, req.MaxStates, p.Settings.Faults)
 	fmt.Fprintf(&b, "%q %q %q", p.Settings.Params, p.Properties, req.Properties)
 	if req.MaxDepth != nil {
 		fmt.Fprintf(&b, " depth %d", *req.MaxDepth)
 	}
-	for _, d := range r.Config.Durations {
-		fmt.Fprintf(&b, " %s=%s", d.Flag, d.Exact)
+	if req.Timed {
+		for _, d := range p.Settings.Durations {
+			fmt.Fprintf(&b, " %s=%s", d.Flag, d.Value)
+		}
 	}
 	return b.String()
 }

@@ -3,7 +3,9 @@ package batch
 import (
 	"context"
 	"crypto/sha256"
+	"encoding/json"
 	"slices"
+	"strings"
 	"sync"
 	"unique"
 
@@ -19,52 +21,65 @@ type search struct {
 	compact *checker.Result // nil until there is a reproducible result
 }
 
-// result returns the result of a plan in full and compact form. It searches only
+// result returns the report of a plan and its compacted result. It searches only
 // if neither this run nor the cache has the result.
-func (b *Batch) result(ctx context.Context, p *verify.Plan) (full, compact *checker.Result, err error) {
+func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *checker.Result, error) {
 	key := requestKey(p)
 	entry, _ := b.searches.LoadOrStore(sha256.Sum256([]byte(key)), &search{})
 	s := entry.(*search)
 	s.Lock()
 	defer s.Unlock()
 	if s.compact != nil {
-		full, err = expand(p, s.compact)
-		return full, s.compact, err
+		full, err := expand(p, s.compact)
+		return p.ReportOf(full), s.compact, err
 	}
-	if full = b.opt.Cache.get(key, p); full != nil {
-		s.compact = compacted(full)
-		return full, s.compact, nil
+	if full := b.opt.Cache.get(key, p); full != nil {
+		s.compact = b.compacted(full)
+		return p.ReportOf(full), s.compact, nil
 	}
 	r, err := p.Check(ctx)
 	if err != nil {
 		return nil, nil, err
 	}
-	if compact = compacted(r.Result); report.Reproducible(compact) {
+	r.Result = new(*r.Result) // the original may point into the search, and keep its states alive
+	compact := b.compacted(r.Result)
+	if report.Reproducible(compact) {
 		s.compact = compact
 		b.opt.Cache.put(key, compact)
 	}
-	return r.Result, compact, nil
+	return r, compact, nil
 }
 
 // compacted returns a copy of res whose traces hold only rule numbers and times.
-// Names are interned, because they would keep the model's source text alive.
-func compacted(res *checker.Result) *checker.Result {
-	intern := func(name *string) { *name = unique.Make(*name).Value() }
+func (b *Batch) compacted(res *checker.Result) *checker.Result {
 	c := *res
-	c.Properties, c.Covers, c.Rules = slices.Clone(c.Properties), slices.Clone(c.Covers), slices.Clone(c.Rules)
+	c.Properties, c.Covers, c.Rules = slices.Clone(c.Properties), intern(&b.lists, c.Covers), intern(&b.lists, c.Rules)
 	for i, p := range c.Properties {
-		intern(&c.Properties[i].Name)
+		c.Properties[i].Name = strings.Clone(p.Name)
 		if t := p.Trace; t != nil {
-			c.Properties[i].Trace = &checker.Trace{StartInstance: t.StartInstance, Instances: t.Instances, Times: t.Times}
+			c.Properties[i].Trace = &checker.Trace{StartInstance: t.StartInstance, Instances: intern(&b.lists, t.Instances), Times: t.Times}
 		}
 	}
-	for i := range c.Covers {
-		intern(&c.Covers[i].Name)
-	}
-	for i := range c.Rules {
-		intern(&c.Rules[i].Name)
-	}
 	return &c
+}
+
+// intern returns a deep copy of list that equal lists share; in a sweep most are
+// equal. The copy's strings do not keep the model's source text alive.
+func intern[T any](pool *sync.Map, list []T) []T {
+	text, err := json.Marshal(list)
+	if err != nil || len(list) == 0 {
+		return list
+	}
+	key := sha256.Sum256(text)
+	if shared, ok := pool.Load(key); ok {
+		return shared.([]T)
+	}
+	copied := make([]T, 0, len(list))
+	if json.Unmarshal(text, &copied) != nil {
+		return list
+	}
+	pool.Store(key, copied)
+	return copied
 }
 
 // expand undoes compacted by replaying the traces with the interpreter. It fails
@@ -75,16 +90,22 @@ func expand(p *verify.Plan, compact *checker.Result) (*checker.Result, error) {
 	return &res, res.Again(p.NewJudge(), p.Settings.Delay)
 }
 
-// fullReport returns the report of a check, with the positions of its rules.
-func fullReport(p *verify.Plan, c *suite.Check, res *checker.Result) *report.Report {
-	r := p.ReportOf(res)
+// withSources adds to r its command line and the positions of its rules.
+func withSources(r *report.Report, p *verify.Plan, c *suite.Check) *report.Report {
 	r.Command, r.Library = command(c), p.Target.Entry != nil
 	dir := p.Target.Dir
 	if r.Library {
 		dir = "specs/"
 	}
-	for _, rule := range p.Model.Rules {
-		r.Places = append(r.Places, report.Place{File: dir + rule.Start.File, Line: rule.Start.Line, Column: rule.Start.Col})
+	builtIn := map[string]bool{} // parts that a user's model includes from the library
+	for _, s := range p.Model.Sources {
+		builtIn[s.Name] = s.Library && !r.Library
+	}
+	r.Places = make([]report.Place, len(p.Model.Rules))
+	for i, rule := range p.Model.Rules {
+		if r.Places[i].File = dir + p.Target.File; !builtIn[rule.Start.File] {
+			r.Places[i] = report.Place{File: dir + rule.Start.File, Line: rule.Start.Line, Column: rule.Start.Col}
+		}
 	}
 	return r
 }
@@ -114,6 +135,6 @@ func (b *Batch) retain(r *report.Report, c *suite.Check, compact *checker.Result
 		if err != nil {
 			panic(err)
 		}
-		return fullReport(p, c, res)
+		return withSources(p.ReportOf(res), p, c)
 	}
 }

@@ -120,6 +120,8 @@ func TestMistakes(t *testing.T) {
 		{"no YAML", "version: 1\nchecks: [", "s.yaml:2:1: invalid YAML: did not find expected node content"},
 		{"tab", "version: 1\nchecks:\n- name: a\n\tprotocol: ttl\n- name: b\n", "s.yaml:4:1: invalid YAML: the line is indented with a tab; use spaces"},
 		{"indentation", "version: 1\nchecks:\n- name: a\n  faults: none\n protocol: ttl\n- name: b\n", "s.yaml:5:1: invalid YAML: did not find expected key; check the indentation"},
+		{"no-break space", "version:\u00a01\nchecks: []", "s.yaml:1:1: invalid YAML: the line contains a no-break space (U+00A0); use ordinary spaces"},
+		{"fence", "```yaml\nversion: 1\n```", "s.yaml:1:1: invalid YAML: remove the Markdown code fence"},
 		{"two documents", "version: 1\n---\nversion: 1", "s.yaml:2:1: a second document begins here; a suite has only one"},
 		{"itself", "version: 1\ninclude: [s.yaml]", `s.yaml:2:11: "s.yaml" includes itself: s.yaml -> s.yaml`},
 		{"cycle", "version: 1\ninclude: [back.yaml]", `back.yaml:2:11: "./s.yaml" includes itself: s.yaml -> back.yaml -> s.yaml`},

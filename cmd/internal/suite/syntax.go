@@ -51,6 +51,7 @@ var (
 // names the start of the enclosing block, if anything, so diagnose looks for the
 // shortest prefix of the file that gives the same error.
 func diagnose(text []byte, err error) (line int, cause string) {
+	const noBreakSpace = "the line contains a no-break space (U+00A0); use ordinary spaces"
 	lines := bytes.SplitAfter(text, []byte("\n"))
 	i := sort.Search(len(lines)-1, func(i int) bool {
 		_, prefixErr := parse(bytes.Join(lines[:i+1], nil))
@@ -61,7 +62,11 @@ func diagnose(text []byte, err error) (line int, cause string) {
 	case tabIndent.Match(lines[i]):
 		cause = "the line is indented with a tab; use spaces"
 	case bytes.ContainsRune(lines[i], '\u00a0'):
-		cause = "the line contains a no-break space (U+00A0); use ordinary spaces"
+		cause = noBreakSpace
+	case i > 0 && bytes.Contains(lines[i-1], []byte(":\u00a0")): // noticed only at the next key
+		return i, noBreakSpace
+	case bytes.HasPrefix(lines[i], []byte("```")):
+		cause = "remove the Markdown code fence"
 	case strings.Contains(cause, "expected key"), strings.Contains(cause, "'-' indicator"):
 		cause += "; check the indentation"
 	case strings.Contains(cause, "mapping values"):

@@ -46,7 +46,7 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 
 // MatrixNotes returns the paragraphs below a matrix.
 func MatrixNotes(m *report.Matrix) []string {
-	var notes []string
+	notes := []string{"SAFE holds within a model's size and assumptions, which lockcheck check lists."}
 	if !m.Selected {
 		notes = append(notes, "ok: SAFE. A number: UNSAFE, after that many steps. ?: INCOMPLETE. A dot: not checked.")
 	}
