@@ -22,6 +22,7 @@ var ttl = family{
 	modules: []string{goRedis},
 	needs:   []string{"ttl", "renew"},
 	refused: refusals{
+		"acquire-error": {"success": "after an acquire error the client may not hold the lock"},
 		"release": {
 			"compare-client": "a late release from an earlier hold frees the same client's current hold; choose compare",
 			"two-step":       "the lock can change owner between the check and the delete; choose compare",
@@ -87,7 +88,7 @@ var zkqueue = family{
 		"recheck":   {"no": "a notified client may not be first in the queue yet; the code rechecks"},
 		"repair":    {"no": "a node whose create response was lost blocks the queue; the code finds it by its GUID"},
 		"interrupt": {"forgets": "a waiter that leaves its node behind blocks the queue; choose deletes"},
-		"resend":    {"no": "a deletion that is lost leaves the node behind; the code ends the session too"},
+		"resend":    {"no": "a deletion that is lost leaves the node behind; the code retries it"},
 		"session":   {"recreated": "a client that continues in a new session no longer holds the lock; choose keeps"},
 		"lost":      {"timer-keeps-node": "a node from an earlier session does not belong to the new one"},
 		"parent":    {"container": "sequence numbers restart when an empty parent is removed; the code creates a persistent parent"},
@@ -125,7 +126,7 @@ var etcd = family{
 	modules: []string{"go.etcd.io/etcd/client/v3@v3.7.3"},
 	needs:   []string{"ttl", "renew"},
 	refused: refusals{
-		"recheck": {"no": "a client whose lease expired while it waited would assume it holds the lock; the library rechecks its key"},
+		"recheck": {"no": "a client whose lease expired while it waited would assume it holds the lock; the code rechecks its key"},
 		"session": {"kept": "a hold that reuses the previous session also reuses its key; choose fresh", "shared-by-all": "etcd treats clients that share a session as one owner; choose fresh"},
 		"exit":    {"leaves": "keep-alives that outlive their client hold the lock forever; choose closes"},
 		"token":   {"mixed": "create revisions and response revisions are not comparable; choose one of them"},

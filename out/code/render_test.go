@@ -146,8 +146,8 @@ func look(f code.File) string {
 // notInCode are the parameters that say what the environment does, or how often, and
 // change nothing that is written.
 var notInCode = []string{
-	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", // ttl
-	"straggler", "restart", "pauses", "check", // redlock
+	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", "on-renewal-failure", // ttl
+	"straggler", "restart", "pauses", "check", "watch-validity", // redlock
 	"hits", "interrupt", "lost", // zkqueue
 	"leader-check", "release", // etcd
 	"jeopardy", "new-master", "epoch", // chubby

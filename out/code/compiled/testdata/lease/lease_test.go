@@ -13,8 +13,8 @@ func TestLeaseEnds(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		l := newLease(t.Context(), time.Now().Add(10*time.Second))
 		time.Sleep(6 * time.Second)
-		l.prolong(time.Now().Add(10 * time.Second))
-		l.prolong(time.Now().Add(time.Second)) // an answer that was overtaken
+		l.extend(time.Now().Add(10 * time.Second))
+		l.extend(time.Now().Add(time.Second)) // an answer that was overtaken
 		time.Sleep(10*time.Second - 1)
 		synctest.Wait()
 		if err := l.check(); err != nil {
@@ -25,7 +25,7 @@ func TestLeaseEnds(t *testing.T) {
 		if l.ctx.Err() == nil || !errors.Is(context.Cause(l.ctx), ErrLost) {
 			t.Error("nobody was told of the end")
 		}
-		l.prolong(time.Now().Add(10 * time.Second))
+		l.extend(time.Now().Add(10 * time.Second))
 		if err := l.check(); !errors.Is(err, ErrLost) {
 			t.Errorf("a hold that was given up comes back: %v", err)
 		}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"testing"
+	"time"
 
 	"github.com/alicebob/miniredis/v2"
 	"github.com/redis/go-redis/v9"
@@ -61,6 +62,7 @@ func TestMajority(t *testing.T) {
 	if _, err := l.TryAcquire(t.Context(), account); !errors.Is(err, redlock.ErrTaken) {
 		t.Errorf("without a majority: %v", err)
 	}
+	l.Close() // waits for the releases
 	for _, s := range servers[1:quorum] {
 		if s.Exists(account) {
 			t.Error("a failed attempt has left a key behind")
@@ -73,6 +75,11 @@ func TestMajority(t *testing.T) {
 func TestClocksJump(t *testing.T) {
 	servers, l := nodes(t)
 	a := take(t, l)
+	for _, s := range servers { // the slower nodes get their key in the background
+		for !s.Exists(account) && a.Check() == nil {
+			time.Sleep(time.Millisecond)
+		}
+	}
 	for _, s := range servers[:quorum] {
 		s.FastForward(redlock.TTL)
 	}
