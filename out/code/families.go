@@ -22,7 +22,7 @@ var ttl = family{
 	modules: []string{goRedis},
 	needs:   []string{"ttl", "renew"},
 	refused: refusals{
-		"acquire-error": {"success": "after an acquire error the client may not hold the lock"},
+		"acquire-error": {"succeeds": "after an acquire error the client may not hold the lock"},
 		"release": {
 			"compare-client": "a late release from an earlier hold frees the same client's current hold; choose compare",
 			"two-step":       "the lock can change owner between the check and the delete; choose compare",

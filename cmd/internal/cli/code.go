@@ -20,10 +20,11 @@ type codeOptions struct {
 	request
 	output string
 	force  bool
+	part   string
 }
 
 func (a *app) codeCommand() *cobra.Command {
-	o := &codeOptions{}
+	o := &codeOptions{part: "all"}
 	cmd := &cobra.Command{
 		Use:   "code PROTOCOL",
 		Short: "Generate a Go lock client and its storage guard",
@@ -43,6 +44,7 @@ func (a *app) codeCommand() *cobra.Command {
 	o.addModelFlags(cmd)
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write the files into the directory `DIR`")
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite existing files")
+	cmd.Flags().Var(choiceValue{&o.part, []string{"all", "guard", "scripts"}}, "part", "guard: only the SQL; scripts: only the Lua for Redis")
 	_ = cmd.MarkFlagDirname("output")
 	return cmd
 }
@@ -63,6 +65,12 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	q.Name = t.Name
 	q.Check = "lockcheck check " + asTyped(name, cmd.Flags())
 	files, notes, err := code.Render(q)
+	if err == nil {
+		files, err = code.Part(files, o.part)
+	}
+	if o.part != "all" {
+		notes = nil // they are about the Go code, and would not be valid SQL or Lua
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}
@@ -98,6 +106,9 @@ func fileNames(files []code.File) string {
 		names = append(names, f.Name)
 	}
 	last := len(names) - 1
+	if last == 0 {
+		return names[0]
+	}
 	return strings.Join(names[:last], ", ") + " and " + names[last]
 }
 
