@@ -1,0 +1,183 @@
+package server
+
+import (
+	"cmp"
+	"context"
+	"crypto/rand"
+	"database/sql"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"strconv"
+	"strings"
+	"syscall"
+
+	_ "github.com/lib/pq" // registers the driver "postgres"
+)
+
+// ErrNotInstalled is wrapped by the error for a missing server program.
+var ErrNotInstalled = errors.New("is not installed")
+
+// Product says how to run one kind of server.
+type Product struct {
+	name      string
+	program   string
+	elsewhere string // pattern for a program that is not on PATH
+	install   string // the package that has it
+	stop      syscall.Signal
+	configure func(s *Server, ports []string) error // sets s.args and s.Version
+	ready     func(ctx context.Context, addr string) bool
+}
+
+// Redis has no persistence, so a restart loses its keys.
+var Redis = &Product{
+	name: "Redis", program: "redis-server", install: "redis-server", stop: syscall.SIGKILL,
+	ready: responds("PING\r\nQUIT\r\n", "+PONG"),
+	configure: func(s *Server, ports []string) error {
+		s.args = []string{"--bind", loopback, "--port", ports[0], "--save", "", "--appendonly", "no",
+			"--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "0", "--repl-diskless-load", "swapdb"}
+		return s.requireVersion(6, 0, "--version")
+	},
+}
+
+// Etcd is a single member with fast elections, which allows leases of one second.
+var Etcd = &Product{
+	name: "etcd", program: "etcd", install: "etcd-server", stop: syscall.SIGKILL,
+	ready: responds("GET /health HTTP/1.0\r\n\r\n", `"health":"true"`),
+	configure: func(s *Server, ports []string) error {
+		client, peer := "http://"+s.Addr, "http://"+loopback+":"+ports[1]
+		s.args = []string{"--data-dir", "data", "--listen-client-urls", client, "--advertise-client-urls", client,
+			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer,
+			"--heartbeat-interval", "20", "--election-timeout", "200"}
+		return s.requireVersion(3, 4, "--version")
+	},
+}
+
+// ZooKeeper is a standalone server with ticks of 100 ms. It comes from
+// ZOOKEEPER_HOME if that is set, otherwise from Debian's package.
+var ZooKeeper = &Product{
+	name: "ZooKeeper", program: "java", install: "zookeeper", stop: syscall.SIGKILL,
+	ready: responds("srvr", "Mode: standalone"),
+	configure: func(s *Server, ports []string) error {
+		classPath := "/usr/share/java/zookeeper.jar"
+		if home := os.Getenv("ZOOKEEPER_HOME"); home != "" {
+			classPath = filepath.Join(home, "lib", "*")
+		}
+		if found, _ := filepath.Glob(classPath); found == nil {
+			return s.product.missing(classPath)
+		}
+		java := func(args ...string) []string {
+			return append([]string{"-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath}, args...)
+		}
+		s.args = java("org.apache.zookeeper.server.ZooKeeperServerMain", "./zoo.cfg")
+		config := fmt.Sprintf("dataDir=./data\nclientPortAddress=%s\nclientPort=%s\ntickTime=100\nmaxSessionTimeout=600000\n"+
+			"forceSync=no\npreAllocSize=1024\nadmin.enableServer=false\n", loopback, ports[0])
+		if err := os.WriteFile(filepath.Join(s.dir, "zoo.cfg"), []byte(config), 0o600); err != nil {
+			return err
+		}
+		return s.requireVersion(3, 5, java("org.apache.zookeeper.Version")...)
+	},
+}
+
+// Postgres is a new cluster. SIGQUIT stops it at once but frees its shared memory.
+var Postgres = &Product{
+	name: "PostgreSQL", program: "postgres", elsewhere: "/usr/lib/postgresql/*/bin/postgres", install: "postgresql", stop: syscall.SIGQUIT,
+	ready: func(ctx context.Context, addr string) bool {
+		db, err := OpenPostgres(addr)
+		return err == nil && errors.Join(db.PingContext(ctx), db.Close()) == nil
+	},
+	configure: func(s *Server, ports []string) error {
+		if err := s.requireVersion(12, 0, "--version"); err != nil {
+			return err
+		}
+		if os.Geteuid() == 0 { // PostgreSQL does not run as root
+			const nobody = 65534
+			s.user = &syscall.Credential{Uid: nobody, Gid: nobody}
+			if err := os.Chown(s.dir, nobody, nobody); err != nil {
+				return err
+			}
+		}
+		s.args = []string{"-D", "data", "-h", loopback, "-p", ports[0], "-k", "", "-c", "fsync=off", "-c", "shared_buffers=16MB",
+			"-c", "dynamic_shared_memory_type=mmap"}
+		if err := os.WriteFile(filepath.Join(s.dir, "password"), []byte(postgresPassword), 0o644); err != nil {
+			return err
+		}
+		_, err := s.run(filepath.Join(filepath.Dir(s.program), "initdb"),
+			"-D", "data", "-U", "postgres", "-A", "password", "--pwfile", "password", "--no-sync", "--no-locale", "-E", "UTF8")
+		return err
+	},
+}
+
+// postgresPassword keeps other local users out: a superuser can run programs.
+var postgresPassword = rand.Text()
+
+// OpenPostgres returns a connection pool for a [Postgres] server or its proxy.
+func OpenPostgres(addr string) (*sql.DB, error) {
+	return sql.Open("postgres", "postgres://postgres:"+postgresPassword+"@"+addr+"/postgres?sslmode=disable&connect_timeout=10&hostaddr="+loopback)
+}
+
+// Consul is a single server that keeps its state across a restart.
+var Consul = &Product{
+	name: "Consul", program: "consul", install: "consul", stop: syscall.SIGKILL,
+	ready: responds("GET /v1/health/node/lockcheck HTTP/1.0\r\n\r\n", "passing"),
+	configure: func(s *Server, ports []string) error {
+		s.args = []string{"agent", "-server", "-bootstrap", "-node", "lockcheck", "-data-dir", "data", "-bind", loopback, "-client", loopback,
+			"-http-port", ports[0], "-server-port", ports[1], "-serf-lan-port", ports[2], "-serf-wan-port", "-1", "-dns-port", "-1",
+			"-hcl", "disable_update_check = true", "-hcl", "performance { raft_multiplier = 1 }"}
+		return s.requireVersion(1, 7, "version")
+	},
+}
+
+func (p *Product) find() (string, error) {
+	if path, err := exec.LookPath(p.program); err == nil {
+		return path, nil
+	}
+	if found, _ := filepath.Glob(p.elsewhere); found != nil {
+		return found[len(found)-1], nil
+	}
+	return "", p.missing(p.program)
+}
+
+func (p *Product) missing(file string) error {
+	return fmt.Errorf("%s %w: %s was not found; install the package %s", p.name, ErrNotInstalled, file, p.install)
+}
+
+// requireVersion runs the program with args and checks the version that it prints.
+func (s *Server) requireVersion(major, minor int, args ...string) error {
+	output, err := s.run(s.program, args...)
+	if err != nil {
+		return err
+	}
+	match := regexp.MustCompile(`(\d+)\.(\d+)(\.\d+)?`).FindStringSubmatch(output)
+	if match == nil {
+		return fmt.Errorf("%s prints no version: %q", s.program, lastLine([]byte(output)))
+	}
+	s.Version = s.product.name + " " + match[0]
+	gotMajor, _ := strconv.Atoi(match[1])
+	gotMinor, _ := strconv.Atoi(match[2])
+	if cmp.Or(gotMajor-major, gotMinor-minor) < 0 {
+		return fmt.Errorf("%s is too old; %d.%d or later is needed", s.Version, major, minor)
+	}
+	return nil
+}
+
+// responds returns a probe for a request after which the server closes the connection.
+func responds(request, want string) func(context.Context, string) bool {
+	return func(ctx context.Context, addr string) bool {
+		conn, err := new(net.Dialer).DialContext(ctx, "tcp", addr)
+		if err != nil {
+			return false
+		}
+		defer func() { _ = conn.Close() }()
+		deadline, _ := ctx.Deadline()
+		_ = conn.SetDeadline(deadline)
+		_, _ = io.WriteString(conn, request)
+		response, _ := io.ReadAll(conn)
+		return strings.Contains(string(response), want)
+	}
+}
