@@ -1,10 +1,8 @@
-# golangci-lint v2. The arrows between packages are a Go test as well
-# (cmd/internal/cli/arrows_test.go): settings of linters rot.
+# golangci-lint v2, which .ci/run applies to new code. TestArchitecture checks imports.
 version: "2"
 linters:
   default: none
   enable:
-    - depguard
     - errcheck
     - govet
     - ineffassign
@@ -14,21 +12,14 @@ linters:
     - unused
     - usetesting
   settings:
-    depguard:
-      rules:
-        engine:
-          files: ["**/model/**", "**/checker/**", "**/specs/**", "!$test"]
-          deny:
-            - {pkg: "os$", desc: the engine runs in the browser too}
-            - {pkg: net, desc: the engine runs in the browser too}
-            - {pkg: github.com/spf13, desc: the command line is in cmd}
-            - {pkg: github.com/emicklei, desc: pictures are in out}
-            - {pkg: github.com/dgraph-io, desc: caches are handed in}
     errcheck:
       exclude-functions:
-        - fmt.Fprint(io.Writer)
-        - fmt.Fprintf(io.Writer)
-        - fmt.Fprintln(io.Writer)
-        - io.WriteString(io.Writer)
+        - fmt.Fprint
+        - fmt.Fprintf
+        - fmt.Fprintln
+        - io.WriteString
 formatters:
   enable: [gofmt]
+issues:
+  max-issues-per-linter: 0
+  max-same-issues: 0

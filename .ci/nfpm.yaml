@@ -1,0 +1,16 @@
+# The Debian package. Paths are relative to the folder that .ci/package fills.
+name: lockcheck
+version: ${VERSION}
+arch: ${ARCH}
+section: devel
+maintainer: lockcheck maintainers
+description: Model checker for distributed-lock protocols
+license: Apache-2.0
+suggests: [graphviz]
+contents:
+  - {src: lockcheck, dst: /usr/bin/lockcheck}
+  - {src: README.md, dst: /usr/share/doc/lockcheck/README.md}
+  - {src: LICENSE, dst: /usr/share/doc/lockcheck/copyright}
+  - {src: docs, dst: /usr/share/doc/lockcheck/docs, type: tree}
+  - {src: ../man/*, dst: /usr/share/man/man1/}
+  - {src: ../completion.bash, dst: /usr/share/bash-completion/completions/lockcheck}

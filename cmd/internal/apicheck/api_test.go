@@ -1,0 +1,106 @@
+// Package apicheck compares the exported Go API with a snapshot of each release. It
+// is a separate module so that lockcheck does not depend on apidiff.
+package apicheck
+
+import (
+	"bufio"
+	"bytes"
+	"compress/gzip"
+	"go/token"
+	"go/types"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"golang.org/x/exp/apidiff"
+	"golang.org/x/tools/go/gcexportdata"
+	"golang.org/x/tools/go/packages"
+)
+
+func TestReleasedAPIStillWorks(t *testing.T) {
+	loaded, err := packages.Load(&packages.Config{Mode: packages.NeedName | packages.NeedTypes, Dir: "../../.."}, "./...")
+	if err != nil || packages.PrintErrors(loaded) > 0 {
+		t.Fatal("cannot load the module: ", err)
+	}
+	current := map[string]*types.Package{}
+	for _, p := range loaded {
+		current[p.PkgPath] = p.Types
+	}
+	snapshots, _ := filepath.Glob("testdata/*.gz")
+	if len(snapshots) == 0 {
+		t.Fatal("no snapshot found")
+	}
+	for _, snapshot := range snapshots {
+		released, err := readSnapshot(snapshot)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, old := range released {
+			if strings.Contains(old.Path(), "/internal/") || old.Name() == "main" {
+				continue
+			}
+			for _, message := range breaks(old, current) {
+				t.Errorf("%s: %s: %s", snapshot, old.Path(), message)
+			}
+		}
+	}
+}
+
+// readSnapshot reads the compressed output of apidiff -m -w.
+func readSnapshot(name string) ([]*types.Package, error) {
+	data, err := os.ReadFile(name)
+	if err != nil {
+		return nil, err
+	}
+	plain, err := gzip.NewReader(bytes.NewReader(data))
+	if err != nil {
+		return nil, err
+	}
+	r := bufio.NewReader(plain)
+	if _, err := r.ReadString('\n'); err != nil { // the module path
+		return nil, err
+	}
+	return gcexportdata.ReadBundle(r, token.NewFileSet(), map[string]*types.Package{})
+}
+
+var (
+	subject   = regexp.MustCompile(`\w+`)
+	qualifier = regexp.MustCompile(`lockcheck/[\w/]+\.`)
+)
+
+// breaks lists the incompatible changes of a package. apidiff does not follow an
+// alias into another package, so a moved type is also compared with its new home,
+// and a change of nothing but package qualifiers does not count.
+func breaks(old *types.Package, current map[string]*types.Package) (messages []string) {
+	now := current[old.Path()]
+	if now == nil {
+		return []string{"the package was removed"}
+	}
+	homes := map[*types.Package]bool{now: true}
+	homeOf := map[string]*types.Package{}
+	for _, name := range now.Scope().Names() {
+		object, ok := now.Scope().Lookup(name).(*types.TypeName)
+		if !ok {
+			continue
+		}
+		if named, ok := types.Unalias(object.Type()).(*types.Named); ok {
+			homeOf[name] = named.Obj().Pkg()
+			homes[homeOf[name]] = true
+		}
+	}
+	for home := range homes {
+		for _, change := range apidiff.Changes(old, home).Changes {
+			message := qualifier.ReplaceAllString(change.Message, "")
+			if change.Compatible || home != now && home != homeOf[subject.FindString(message)] {
+				continue
+			}
+			_, both, _ := strings.Cut(message, ": changed from ")
+			if from, to, ok := strings.Cut(both, " to "); !ok || from != to {
+				messages = append(messages, change.Message)
+			}
+		}
+	}
+	return messages
+}
