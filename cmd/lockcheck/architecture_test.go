@@ -1,0 +1,88 @@
+package main
+
+import (
+	"go/parser"
+	"go/token"
+	"io/fs"
+	"os"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// TestArchitecture holds the imports to the diagram and table in docs/architecture.md.
+func TestArchitecture(t *testing.T) {
+	page := manual(t)["../../docs/architecture.md"]
+	arrows := map[string][]string{}
+	for _, m := range regexp.MustCompile(`(\w+) --> (\w+)`).FindAllStringSubmatch(page, -1) {
+		arrows[m[1]] = append(arrows[m[1]], m[2])
+	}
+	var reaches func(from, to string) bool
+	reaches = func(from, to string) bool {
+		return from == to || slices.ContainsFunc(arrows[from], func(next string) bool { return reaches(next, to) })
+	}
+	imports := moduleImports(t)
+	layer := map[string]string{}
+	for _, m := range regexp.MustCompile("(?m)^\\| `(.*?)` \\| (\\w+) \\|").FindAllStringSubmatch(page, -1) {
+		layer[m[1]] = m[2]
+		if _, ok := imports[m[1]]; !ok {
+			t.Errorf("the table lists %s, which does not exist", m[1])
+		}
+	}
+	// The rest of the code runs in a browser too, and knows no command line.
+	restricted := map[string][]string{
+		"os":                   {"cmd/", "checker/verify", "checker/storage", "model/textfile"},
+		"syscall":              {"cmd/", "checker/storage"},
+		"net":                  {"cmd/"},
+		"github.com/spf13":     {"cmd/internal/cli"},
+		"github.com/emicklei":  {"out/internal/graphviz"},
+		"github.com/dgraph-io": {"checker/storage"},
+	}
+	for pkg, names := range imports {
+		if layer[pkg] == "" {
+			t.Errorf("the table lacks %s", pkg)
+			continue
+		}
+		for _, name := range names {
+			if own, ok := strings.CutPrefix(name, "lockcheck/"); ok && !reaches(layer[pkg], layer[own]) {
+				t.Errorf("%s imports %s, but no arrows lead from %q to %q", pkg, own, layer[pkg], layer[own])
+			}
+			for prefix, allowed := range restricted {
+				if strings.HasPrefix(name, prefix) && !slices.ContainsFunc(allowed, func(a string) bool { return strings.HasPrefix(pkg, a) }) {
+					t.Errorf("%s imports %s, which only %v may", pkg, name, allowed)
+				}
+			}
+		}
+	}
+}
+
+// moduleImports returns the non-test imports of each package, for all platforms.
+func moduleImports(t *testing.T) map[string][]string {
+	t.Helper()
+	const root = "../../"
+	imports := map[string][]string{}
+	noError(t, fs.WalkDir(os.DirFS(root), ".", func(name string, d fs.DirEntry, err error) error {
+		if err != nil || name == "." {
+			return err
+		}
+		if _, noModule := os.Stat(root + name + "/go.mod"); d.IsDir() && (noModule == nil || d.Name() == "testdata" || d.Name()[0] == '.') {
+			return fs.SkipDir
+		}
+		if path.Ext(name) != ".go" || strings.HasSuffix(name, "_test.go") {
+			return nil
+		}
+		file, err := parser.ParseFile(token.NewFileSet(), root+name, nil, parser.ImportsOnly)
+		if err != nil {
+			return err
+		}
+		names := imports[path.Dir(name)]
+		for _, spec := range file.Imports {
+			names = append(names, strings.Trim(spec.Path.Value, `"`))
+		}
+		imports[path.Dir(name)] = names
+		return nil
+	}))
+	return imports
+}

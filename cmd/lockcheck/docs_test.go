@@ -1,0 +1,86 @@
+package main
+
+import (
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+)
+
+// manual returns the text of the README and of each page in docs, by path.
+func manual(t *testing.T) map[string]string {
+	t.Helper()
+	pages := readFiles(t, "../../docs/*.md")
+	maps.Copy(pages, readFiles(t, "../../README.md"))
+	return pages
+}
+
+// TestDocsShowCurrentOutput compares each marked block with what its command
+// prints. With -update it rewrites the blocks.
+func TestDocsShowCurrentOutput(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	block := regexp.MustCompile(`(?ms)^(<!-- begin: lockcheck ([^\n]*) -->\n).*?<!-- end -->`)
+	for page, text := range manual(t) {
+		current := block.ReplaceAllStringFunc(text, func(old string) string {
+			match := block.FindStringSubmatch(old)
+			output, status := runProgram(t, match[2])
+			if output == "" {
+				t.Errorf("%s: lockcheck %s: exit status %d and no output", page, match[2], status)
+			}
+			if !strings.Contains(match[2], "--format md") {
+				output = "```\n" + output + "```\n"
+			}
+			return match[1] + output + "<!-- end -->"
+		})
+		if *update {
+			noError(t, os.WriteFile(page, []byte(current), 0o644))
+		} else if diff := cmp.Diff(text, current); diff != "" {
+			t.Errorf("%s is out of date; run this test with -update (-page +program):\n%s", page, diff)
+		}
+	}
+}
+
+// TestDocsVerdicts runs each example on a library protocol whose comment starts
+// with a verdict.
+func TestDocsVerdicts(t *testing.T) {
+	example := regexp.MustCompile(`(?m)^lockcheck ((?:check|explain) [\w-]+ [^#'"\n]*)# (SAFE|UNSAFE)`)
+	pages := manual(t)
+	t.Chdir(t.TempDir())
+	found := 0
+	for page, text := range pages {
+		for _, match := range example.FindAllStringSubmatch(text, -1) {
+			found++
+			args := match[1]
+			if strings.HasPrefix(args, "check") {
+				args += " --quiet" // skips the search for repairs
+			}
+			if _, status := runProgram(t, args); status != map[string]int{"SAFE": 0, "UNSAFE": 1}[match[2]] {
+				t.Errorf("%s: %s: exit status %d", page, match[0], status)
+			}
+		}
+	}
+	if found == 0 {
+		t.Error("no examples found")
+	}
+}
+
+func TestDocsLinks(t *testing.T) {
+	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
+	link := regexp.MustCompile(`\]\(([^):#]+)(?:#[^)]*)?\)`)
+	pages := manual(t)
+	for page, text := range pages {
+		for _, match := range link.FindAllStringSubmatch(code.ReplaceAllString(text, ""), -1) {
+			if _, err := os.Stat(filepath.Join(filepath.Dir(page), match[1])); err != nil {
+				t.Errorf("%s: broken link: %v", page, err)
+			}
+		}
+		if name := filepath.Base(page); name != "README.md" && !strings.Contains(pages["../../README.md"], "(docs/"+name+")") {
+			t.Errorf("README.md does not link to %s", page)
+		}
+	}
+}
