@@ -67,10 +67,10 @@ func (e *panicError) Error() string { return fmt.Sprintf("internal error: %v", e
 
 // Main runs the command that args name and returns the exit status.
 func Main(args []string, env Env) Exit {
-	env = guardWorkflowCommands(env)
-	a := &app{env: env, progress: newProgress(env.Err, env.ErrTerminal, time.Now)}
+	a := &app{env: env, progress: newProgress(guardWorkflowCommands(env).Err, env.ErrTerminal, time.Now)}
 	a.env.Out = erasingWriter{&quietPipe{w: env.Out}, a.progress}
 	a.env.Err = erasingWriter{env.Err, a.progress}
+	a.env = guardWorkflowCommands(a.env) // outermost, because annotate unwraps it
 	err := a.execute(args)
 	a.progress.erase()
 	if a.restoreHeap != nil {
