@@ -44,7 +44,7 @@ func TestThePageHasNoStylesOrScriptsOfItsOwn(t *testing.T) {
 func TestThePageNamesItsModules(t *testing.T) {
 	page, seen := read(t, "index.html"), map[string]bool{"main.js": true}
 	for open := []string{"main.js"}; len(open) > 0; open = open[1:] {
-		for _, found := range regexp.MustCompile(`(?m)(?:^import .* from |import\()'\./([^']*)'`).FindAllStringSubmatch(read(t, open[0]), -1) {
+		for _, found := range regexp.MustCompile(`(?m)^import .* from '\./(.*)';$`).FindAllStringSubmatch(read(t, open[0]), -1) {
 			if name := found[1]; !seen[name] {
 				seen[name], open = true, append(open, name)
 			}

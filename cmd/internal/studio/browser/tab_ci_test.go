@@ -68,7 +68,6 @@ func open(t testing.TB, p place, fragment string, l look) *tab {
 	t.Cleanup(func() { b.eval("localStorage.clear()") })
 	if p == inBrowser() && *site == "" {
 		b.says("#place", "nothing leaves your browser")
-		b.until(`$$("[rel=modulepreload]").every((link) => performance.getEntriesByName(link.href).length > 0)`)
 		b.offline(true)
 	}
 	return b

@@ -3,6 +3,8 @@ package engine
 import (
 	"fmt"
 	"strings"
+
+	"lockcheck/checker/trace"
 )
 
 // sent is a write on its way to storage.
@@ -152,7 +154,7 @@ func current(s state, c sent) bool {
 		return s.get("owner") == c.client && s.get("delayed") == "false" && s.number("latest") == c.stamp
 	case s.has("ended[%s]", c.client): // zkqueue: any entry with that number
 		for path, value := range s.vars {
-			if strings.HasPrefix(path, "entry[") && c.stamp != 0 && value == fmt.Sprint(c.stamp) {
+			if trace.ParseRef(path).Root == "entry" && c.stamp != 0 && value == fmt.Sprint(c.stamp) {
 				return true
 			}
 		}

@@ -44,10 +44,8 @@ func (v *view) quorums() []*Quorum {
 // nodes are the names of the nodes, in the model's order; nil if there are none.
 func (v *view) nodes() (all []string) {
 	for _, x := range v.trace.Start.Vars {
-		if rest, ok := strings.CutPrefix(x.Path, "db["); ok {
-			if name, ok := strings.CutSuffix(rest, "].key"); ok {
-				all = append(all, name)
-			}
+		if ref := x.Ref(); ref.Bare() == "db.key" {
+			all = append(all, ref.Indices()[0])
 		}
 	}
 	return all

@@ -135,7 +135,11 @@ const deskOf = few ? { check: 'check', breaks: 'check', faults: 'check', map: 'c
 
 // browserBackend answers in workers of this page.
 export async function browserBackend(file) {
-  const [module, makeWorker] = await Promise.all([moduleOf(file), workersOf('wasm_exec.js', 'worker.js')]);
+  const [module, makeWorker] = await Promise.all([
+    moduleOf(file),
+    workersOf('wasm_exec.js', 'worker.js'),
+    import('./editor.js'), // the only other part that would need the network later
+  ]);
   const desks = new Map();
   const deskAt = (name) => {
     if (!desks.has(name)) desks.set(name, new Desk(module, makeWorker));
@@ -206,7 +210,7 @@ export async function available() {
 
 // catalogue reads what the engine knows, as it answers `catalog`.
 export async function catalogue() {
-  const response = await fetch(`catalog.json${location.search}`);
+  const response = await fetch('catalog.json');
   if (!response.ok) throw new Trouble(`catalog.json: ${response.status} ${response.statusText}`);
   return parse(await response.text());
 }

@@ -4,7 +4,7 @@
 
 import { html, useMemo } from './vendor/preact.js';
 import { fresh, useQuery } from './hooks.js';
-import { Command, Disclosure, OutOfDate, QueryStatus, Verdict, capital, sentence } from './parts.js';
+import { Command, Disclosure, OutOfDate, QueryStatus, Verdict, capital, formatCount, sentence } from './parts.js';
 import { bounds, enabledFaults, valueOf, without } from './state.js';
 import { spaced } from './time.js';
 
@@ -45,14 +45,14 @@ function reveal(id) {
 const linked = (text) => text.split(/(over-approximates)/)
   .map((part, i) => (i % 2 ? html`<button class="link" onClick=${() => reveal('assumed')}>${part}</button>` : part));
 
-/** @param {CheckProps & {children: unknown}} props */
-export function VerdictBar({ check: { query, details, result, stale }, request, protocol, children }) {
+/** @param {CheckProps & {missed?: boolean, children: unknown}} props missed: the schedule on screen violates nothing */
+export function VerdictBar({ check: { query, details, result, stale }, request, protocol, missed, children }) {
   // An outdated verdict keeps the scope that it was computed for.
   const scope = useMemo(() => scopeOf(request, protocol), [result]);
   return html`<div class="verdict-bar">
     <div id="verdict" role="status" class=${stale ? 'stale' : ''}>${result && html`
       <p class="headline"><${Verdict} verdict=${result.verdict} /><strong>${scope}</strong>${stale && html`<${OutOfDate} />`}</p>
-      <p class="claim-text">${result.run && 'Shortest counterexample: '}${linked(result.says)} ${linked(fresh(details)?.margin ?? '')}</p>`}</div>
+      <p class="claim-text">${result.run && (missed && !stale ? 'The schedule above ends well, but another does not: ' : 'Shortest counterexample: ')}${linked(result.says)} ${linked(fresh(details)?.margin ?? '')}</p>`}</div>
     <div class="buttons"><${QueryStatus} query=${query} what="Checking" />
       ${result && !stale && html`${children}<button class="small" id="why" onClick=${() => reveal('explanation')}>${result.verdict === 'unsafe' ? 'Repairs' : 'What was checked?'}</button>`}</div>
   </div>`;
@@ -113,7 +113,7 @@ export function Explanation(props) {
     ${check.verdict === 'unsafe' && html`<${Repairs} ...${props} />`}
     ${check.verdict === 'safe' && html`<${BreakingChanges} ...${props} />`}
     <div><h2>What was checked</h2>
-      <p>${states.toLocaleString('en')} states${config.params.clients && `, ${config.params.clients} clients`}.</p>
+      <p>${formatCount(states)} states${config.params.clients && `, ${config.params.clients} clients`}.</p>
       <ul id="checked">${properties.map((p) => html`<li><span class=${p.verdict}>${p.verdict}</span><span><b>${p.name}</b> <span class="soft">${check.meanings[p.name]}</span></span></li>`)}</ul>
       ${check.caveats.map((text) => html`<p class="caveat">${sentence(text)}</p>`)}
       <div id="assumed" tabindex="-1"><h2>What was assumed</h2>

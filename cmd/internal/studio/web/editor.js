@@ -1,5 +1,5 @@
 // @ts-check
-// CodeMirror, set up for Murphi. The playground imports it on first use.
+// CodeMirror, set up for Murphi. It is large, so it is imported on demand.
 
 import * as cm from './vendor/codemirror.js';
 

@@ -41,7 +41,7 @@ export function useQuery(backend, op, body, { wait = 0, live = false, onProgress
       (result) => merge({ busy: false, result, resultKey: key }),
       (error) => merge({ busy: false, error }),
     );
-    const timer = setTimeout(send, got.result ? wait : 0);
+    const timer = got.result && wait ? setTimeout(send, wait) : void send();
     return () => {
       clearTimeout(timer);
       controller.abort();

@@ -9,6 +9,9 @@ export const capital = (text) => text.replace(/^[a-z](?=[a-z]*(?:'s)?[ ,:])/, (l
 /** @param {string} text */
 export const sentence = (text) => text && capital(text).replace(/[^.!?]$/, '$&.');
 
+/** Groups thousands. The first call of toLocaleString would block the page noticeably. @param {number} n */
+export const formatCount = (n) => String(n).replace(/\B(?=(\d{3})+$)/g, ',');
+
 /** Adapts a function of a field's value to an event listener. @param {(value: string) => void} use */
 export const onValue = (use) => (/** @type {{target: HTMLInputElement}} */ event) => use(event.target.value);
 
@@ -66,7 +69,7 @@ export function Command({ text }) {
 
 /** @param {{what: string, progress?: Progress, cancel?: () => void}} props */
 export function Busy({ what, progress, cancel }) {
-  return html`<p class="busy">${what}… ${progress?.states ? `${progress.states.toLocaleString('en')} states ` : ''}
+  return html`<p class="busy">${what}… ${progress?.states ? `${formatCount(progress.states)} states ` : ''}
     ${cancel && html`<button class="small" onClick=${cancel}>Cancel</button>`}</p>`;
 }
 

@@ -1,7 +1,7 @@
 // @ts-check
 // The Race tab: one schedule without and with fencing, and the check of every schedule.
 
-import { html, useState } from './vendor/preact.js';
+import { html, useLayoutEffect, useState } from './vendor/preact.js';
 import { Explanation, VerdictBar, useCheck } from './checker.js';
 import { InvalidFields } from './fields.js';
 import { fresh, useQuery } from './hooks.js';
@@ -24,14 +24,18 @@ function useSchedules({ backend, catalog, state }) {
   const comparable = Boolean(paramOf(protocol, 'guard')?.values?.includes('reject-lower'));
   const fenced = comparable && valueOf(state, protocol, 'guard') !== 'none';
   const paired = comparable && state.compare;
+  // When the page opens, the selected run has the engine to itself.
+  const [started, setStarted] = useState(false);
   /** @param {string} title @param {string} guard @param {boolean} selected */
   const useSide = (title, guard, selected) => {
     const visible = protocol.scripted && (selected || paired);
-    const body = visible ? runRequest(selected ? state : withParams(state, catalog, { guard })) : null;
+    const body = visible && (selected || started) ? runRequest(selected ? state : withParams(state, catalog, { guard })) : null;
     return { title, visible, role: !paired ? '' : selected ? 'selected' : 'other', query: useQuery(backend, 'run', body, { live: true }) };
   };
   const sides = [useSide(comparable ? 'Without fencing' : 'This schedule', 'none', !fenced), useSide('With fencing', 'reject-lower', fenced)];
-  return { comparable, selected: sides[Number(fenced)].query, sides: sides.filter((side) => side.visible) };
+  const selected = sides[Number(fenced)].query;
+  useLayoutEffect(() => setStarted(started || !selected.busy), [selected.busy]);
+  return { comparable, selected, started, sides: sides.filter((side) => side.visible) };
 }
 
 /** @param {TabProps} props */
@@ -39,10 +43,9 @@ export function RaceTab(props) {
   const { backend, catalog, state, onState } = props;
   const protocol = protocolOf(catalog, state.protocol);
   const [invalid, setInvalid] = useState(0);
-  const { comparable, selected, sides } = useSchedules(props);
+  const { comparable, selected, started, sides } = useSchedules(props);
   const request = checkRequest(state, protocol);
-  // When the page opens, the diagram goes first.
-  const check = useCheck(backend, selected.busy && !selected.result ? null : request, invalid > 0);
+  const check = useCheck(backend, started ? request : null, invalid > 0);
   const found = check.result?.run;
   const prefersFound = state.show === 'every' || (state.show === 'auto' && !check.stale && fresh(selected)?.violations.length === 0);
   const showFound = !protocol.scripted || (prefersFound && found !== undefined);
@@ -70,7 +73,7 @@ export function RaceTab(props) {
       <div class="panes">${panes}</div>
       ${run && html`<${Controls} ...${{ run, player }}>${comparable && !showFound && html`<label class="check">
         <input type="checkbox" id="compare" checked=${state.compare} onChange=${() => onState({ ...state, compare: !state.compare }, true)} />Side by side</label>`}<//>`}
-      <${VerdictBar} ...${{ check, request, protocol }}>${found && protocol.scripted && html`<button class="small" id="switch-run"
+      <${VerdictBar} ...${{ check, request, protocol }} missed=${run?.violations.length === 0}>${found && protocol.scripted && html`<button class="small" id="switch-run"
         onClick=${() => open({ ...state, show: showFound ? 'schedule' : 'every' })}>${showFound ? 'Back to the schedule' : 'Show counterexample'}</button>`}<//>
     </div>
     <${InvalidFields.Provider} value=${setInvalid}><${Settings} ...${props} errors=${[selected.error, check.query.error]} /><//>

@@ -48,6 +48,7 @@ export function Settings(props) {
   const { catalog, state, onState, errors } = props;
   const protocol = protocolOf(catalog, state.protocol);
   const lease = valueOf(state, protocol, protocol.lease);
+  const guard = valueOf(state, protocol, 'guard');
   const kinds = Object.keys(stops).filter((kind) => kind === 'none' || hasFault(protocol, kind));
   // Moving a slider turns an untimed check into one with these durations and this fault.
   const untouched = state.faults === '' && state.timing === 'any' && state.stop !== 'none' && protocol.defaultFaults === 'default';
@@ -64,9 +65,9 @@ export function Settings(props) {
     ${state.jump && html`<${Duration} id="jump" label="Clock jump" value=${state.jump} error=${errorAt(errors, 'jump', 'max-jump')}
       onChange=${(/** @type {string} */ jump) => onState({ ...timed, jump })} />`}
     ${paramOf(protocol, 'guard')?.values?.includes('reject-lower') && html`<div><${Choice} legend="Fencing" name="guard"
-      value=${valueOf(state, protocol, 'guard') === 'none' ? 'none' : 'reject-lower'} options=${[['none', 'Off'], ['reject-lower', 'On']]}
-      onPick=${(/** @type {string} */ guard) => onState(withParams(state, catalog, { guard }), true)} />
-      <p class="hint">Each grant has a higher token. With fencing, storage rejects older ones.</p></div>`}
+      value=${guard === 'none' ? 'none' : 'reject-lower'} options=${[['none', 'Off'], ['reject-lower', 'On']]}
+      onPick=${(/** @type {string} */ v) => onState(withParams(state, catalog, { guard: v }), true)} />
+      <p class="hint">${['none', 'reject-lower'].includes(guard) ? 'Each grant has a token. With fencing, storage rejects older tokens.' : `Storage uses the guard ${guard}.`}</p></div>`}
     ${kinds.length > 1 && html`<div><${Choice} legend="Fault of the holder" name="stop" value=${state.stop} options=${kinds.map((kind) => [kind, stops[kind][0]])}
       onPick=${(/** @type {string} */ stop) => onState(withSchedule(state, { stop }), true)} /><p class="hint">${stops[state.stop][1]}</p></div>`}
     <${Timing} ...${props} protocol=${protocol} />
