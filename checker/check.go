@@ -39,7 +39,7 @@ func Check(ctx context.Context, sys model.System, opt Options) (r *Result, err e
 				return err
 			}
 		}
-		c := &pipeline{traceBuilder: newTraceBuilder(sys, &opt)}
+		c := &pipeline{traceBuilder: newTraceBuilder(sys, &opt), restarts: restarts}
 		r, err = c.run(ctx, m)
 		return err
 	})
@@ -79,8 +79,9 @@ func withRoom(sys model.System, opt *Options, f func(sys model.System, restarts 
 // pipeline runs the phases of a check: search, liveness, counterexamples.
 type pipeline struct {
 	traceBuilder
-	search *bfs.Result
-	live   *liveness.Analysis
+	restarts int
+	search   *bfs.Result
+	live     *liveness.Analysis
 }
 
 func (c *pipeline) run(ctx context.Context, m *store.Manifest) (_ *Result, err error) {
@@ -118,7 +119,7 @@ func (c *pipeline) searchOptions(m *store.Manifest) bfs.Options {
 	o := c.opt
 	return bfs.Options{
 		Store:    store.Config{Memory: o.Memory, Spill: o.Spill, Run: o.Run, Cache: o.Cache, Tuning: o.tuning},
-		Manifest: m, EdgeBytes: c.edgeBytes(),
+		Manifest: m, Cluster: o.Cluster, Layout: c.restarts, EdgeBytes: c.edgeBytes(),
 		First: o.First, ViolationBudget: o.ViolationBudget, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
 		Progress: func(s *bfs.Result, level int, frontier int64, newRatio float64) {
 			c.report(s, Progress{Phase: PhaseSearch, Level: level, Frontier: frontier, NewRatio: newRatio})

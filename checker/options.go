@@ -88,6 +88,9 @@ type Options struct {
 	Cache Cache
 	// Run, if set, keeps the search in a directory. Spill is not used then.
 	Run *RunDir
+	// Cluster, if set, runs the search; Run must be nil. Liveness and
+	// counterexamples are still computed locally.
+	Cluster Cluster
 
 	// Workers is the number of goroutines; 0 means one per core. The result
 	// does not depend on it.

@@ -58,6 +58,8 @@ type Limits struct {
 	RunDir   string // checkpoint the search in this directory
 	Resume   bool   // continue from the checkpoint in RunDir, if there is one
 
+	cluster checker.Cluster // set during [Plan.CheckOn]
+
 	CacheStats io.Writer // if set, receives the hit rate of the block cache
 }
 

@@ -89,7 +89,7 @@ func (p *Plan) options(l Limits) checker.Options {
 		First: l.First, Strict: l.Strict || p.coversRequired(),
 		MaxStates: l.MaxStates, MaxDepth: l.MaxDepth,
 		AllShortest: l.AllShortest, Next: int(l.Next),
-		Memory: l.Memory, Workers: int(l.Workers),
+		Memory: l.Memory, Workers: int(l.Workers), Cluster: l.cluster,
 	}
 	if opt.Memory == 0 {
 		opt.Memory = DefaultMemory()

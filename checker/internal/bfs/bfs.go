@@ -25,6 +25,8 @@ type Options struct {
 	Store store.Config // Run sets Words and Executor
 	// Manifest is the run directory's current manifest, or nil without one.
 	Manifest *store.Manifest
+	Cluster  Cluster // if set, it runs the search
+	Layout   int     // see Task
 
 	First           bool
 	ViolationBudget int64
@@ -71,6 +73,21 @@ type search struct {
 // Run searches until every state is visited, every property is violated or a
 // limit is reached. A finished ctx is a limit, not an error.
 func Run(ctx context.Context, pool *worker.Pool, opt Options) (*Result, error) {
+	s := newSearch(ctx, pool, opt)
+	if opt.Cluster != nil {
+		return &s.Result, s.coordinate()
+	}
+	from, begin := 0, s.start
+	if m := opt.Manifest; m != nil && m.Level >= 0 {
+		from, begin = m.Level, s.resume
+	}
+	if err := begin(); err != nil {
+		return nil, err
+	}
+	return &s.Result, s.run(from)
+}
+
+func newSearch(ctx context.Context, pool *worker.Pool, opt Options) *search {
 	s := &search{Result: Result{Pool: pool}, ctx: ctx, opt: opt, resumed: newTally(pool)}
 	for _, w := range pool.Workers {
 		s.locals = append(s.locals, &local{Worker: w, succ: pool.NewSuccessors(), found: property.NewFindings(pool.Table)})
@@ -82,14 +99,7 @@ func Run(ctx context.Context, pool *worker.Pool, opt Options) (*Result, error) {
 			return pool.Run(n, nil, func(w *worker.Worker, task int) error { return f(w.ID, task) })
 		},
 	}
-	from, begin := 0, s.start
-	if m := opt.Manifest; m != nil && m.Level >= 0 {
-		from, begin = m.Level, s.resume
-	}
-	if err := begin(); err != nil {
-		return nil, err
-	}
-	return &s.Result, s.run(from)
+	return s
 }
 
 // start fills level 0 with the start states.
@@ -129,7 +139,7 @@ func (s *search) run(from int) error {
 			s.Store.Truncate(depth)
 			return err
 		}
-		stop, err := s.stopBefore(depth)
+		stop, err := s.stopBefore(depth, s.inspect)
 		if err != nil {
 			return err
 		}

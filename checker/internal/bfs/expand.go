@@ -13,6 +13,8 @@ type local struct {
 	ev    model.Evaluation
 	found property.Findings
 	edges []Entry // of the current chunk
+
+	stepFails bool // the effect of some step has failed
 }
 
 // batchSize is roughly how many successors are added to the store at once.
@@ -24,6 +26,10 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 	if err != nil {
 		return err
 	}
+	return s.expandStates(l, depth, states)
+}
+
+func (s *search) expandStates(l *local, depth int, states []uint64) error {
 	out, words, deadlock := &l.succ, s.Words, s.Table.DeadlockRow
 	out.Reset()
 	l.edges = l.edges[:0]
@@ -61,6 +67,8 @@ func (s *search) recordFailures(l *local, depth int) {
 		f, at := &l.succ.Failures[i], depth+1
 		if f.InGuard {
 			at = depth
+		} else {
+			l.stepFails = true
 		}
 		l.found.Violate(s.Table.FailureRow(&f.Failure), at)
 	}

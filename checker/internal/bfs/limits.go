@@ -47,7 +47,7 @@ func (s *search) stopped() bool { return s.ctx.Err() != nil }
 
 // stopBefore reports whether to stop instead of expanding a level. It sets
 // s.Limit if a limit is the reason.
-func (s *search) stopBefore(depth int) (bool, error) {
+func (s *search) stopBefore(depth int, inspect func(depth int) (bool, error)) (bool, error) {
 	var limit *Limit
 	switch opt, found := &s.opt, &s.Found; {
 	case opt.First && found.Any(), found.Violated[s.Table.SpecRow] != property.Never, s.Table.AllViolated(found):
@@ -62,7 +62,7 @@ func (s *search) stopBefore(depth int) (bool, error) {
 	default:
 		return false, nil
 	}
-	more, err := s.inspect(depth)
+	more, err := inspect(depth)
 	if more {
 		s.Limit = limit
 	}

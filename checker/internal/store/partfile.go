@@ -42,7 +42,7 @@ func appendKey[K key](buf []byte, k *K) []byte {
 }
 
 // readPart loads the index of a part file and verifies all of its checksums.
-func readPart[K key](dir Directory, name string) (*part[K], error) {
+func readPart[K key](dir fileReader, name string) (*part[K], error) {
 	damaged := func(how string) error { return &FileError{name, "damaged: " + how} }
 	var k K
 	keyBytes := 8 * len(k)
@@ -89,7 +89,7 @@ func readPart[K key](dir Directory, name string) (*part[K], error) {
 }
 
 // verify reads the blocks of a part in a file and checks them.
-func (p *part[K]) verify(dir Directory) error {
+func (p *part[K]) verify(dir fileReader) error {
 	last := &p.blocks[len(p.blocks)-1]
 	data := make([]byte, last.at+last.size)
 	if err := dir.ReadAt(p.blob.name, data, 0); err != nil {

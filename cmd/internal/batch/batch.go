@@ -31,6 +31,10 @@ type Options struct {
 	Timeout  time.Duration // of the caller's context, for messages
 	Cache    *Cache        // results of earlier runs, or nil
 	Progress *Progress     // nil is silent
+
+	// Remote, if set, runs a check on another machine. Workers and Memory then
+	// apply to each check.
+	Remote func(context.Context, *verify.Plan) (*report.Report, error)
 }
 
 // minShare is the least memory that a check runs with.
@@ -119,6 +123,9 @@ func (b *Batch) Run(ctx context.Context, done func(check int)) error {
 	b.opt.Progress.begin("checks", len(b.checks))
 	defer b.opt.Progress.clear()
 	atOnce := max(min(b.opt.Jobs, len(b.jobs)), 1)
+	if b.opt.Remote != nil {
+		atOnce = 1
+	}
 	err := b.forEach(ctx, func(j *job) error {
 		err := b.run(ctx, j, atOnce)
 		if err == nil && (atOnce == 1 || !j.outOfMemory()) {

@@ -37,7 +37,7 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 		s.compact = b.compacted(full)
 		return p.ReportOf(full), s.compact, nil
 	}
-	r, err := p.Check(ctx)
+	r, err := b.check(ctx, p)
 	if err != nil {
 		return nil, nil, err
 	}
@@ -48,6 +48,13 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 		b.opt.Cache.put(key, compact)
 	}
 	return r, compact, nil
+}
+
+func (b *Batch) check(ctx context.Context, p *verify.Plan) (*report.Report, error) {
+	if b.opt.Remote != nil {
+		return b.opt.Remote(ctx, p)
+	}
+	return p.Check(ctx)
 }
 
 // compacted returns a copy of res whose traces hold only rule numbers and times.

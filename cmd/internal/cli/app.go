@@ -41,6 +41,8 @@ type Env struct {
 	Open func(url string) error
 	// Kill ends the program at once, after the second Ctrl-C.
 	Kill func(Exit)
+	// Backend, if set, runs the searches of check and compare.
+	Backend Backend
 }
 
 // app is one run of the program.
@@ -92,6 +94,9 @@ func (a *app) execute(args []string) (err error) {
 		}
 	}()
 	root := a.root()
+	if a.env.Backend != nil {
+		a.env.Backend.Extend(root)
+	}
 	if err := a.addParameters(root, args); err != nil {
 		return err
 	}

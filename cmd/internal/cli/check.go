@@ -67,7 +67,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	ctx, release := a.interruptible(stoppingWithAnswer, func() { discardFiles(reports) })
 	defer release()
 
-	r, err := p.Check(ctx)
+	r, err := a.runPlan(ctx, p)
 	if err != nil {
 		return a.specError(p, err)
 	}

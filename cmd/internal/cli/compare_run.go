@@ -142,6 +142,9 @@ func (a *app) runMatrix(o *compareOptions) error {
 // the timeout ends. The caller calls end when it is done with both.
 func (a *app) beginBatch(o *compareOptions, s *suite.Suite, files *compareFiles) (ctx context.Context, b *batch.Batch, end func()) {
 	opt := batch.Options{Jobs: int(o.jobs), Workers: int(o.workers), Memory: o.memory, Timeout: o.timeout}
+	if a.env.Backend != nil {
+		opt.Remote = a.env.Backend.Check
+	}
 	if !o.quiet {
 		opt.Progress = batch.NewProgress(a.env.Err, a.env.ErrTerminal)
 	}

@@ -1,0 +1,165 @@
+package checker_test
+
+import (
+	"bytes"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/gen"
+	"lockcheck/model/vm"
+)
+
+// serialCluster runs each task when it is awaited, and keeps files in a map.
+type serialCluster struct {
+	program    *vm.Program
+	opt        checker.Options
+	partitions int
+	files      map[string][]byte
+	puts       int
+	failAt     int // the number of the Put that fails
+}
+
+func newCluster(t *testing.T, text string, partitions int) *serialCluster {
+	t.Helper()
+	program, diags := vm.Load(fstest.MapFS{"m.murphi": {Data: []byte(text)}}, "m.murphi", vm.Options{})
+	if diags.HasErrors() {
+		t.Log(diags)
+		return nil
+	}
+	opt := checker.InTier(checker.Options{Tree: program.Tree, Ranks: true, Workers: 2}, "files")
+	return &serialCluster{program: program, opt: opt, partitions: partitions, files: map[string][]byte{}}
+}
+
+func (c *serialCluster) Partitions() int          { return c.partitions }
+func (c *serialCluster) Stop()                    {}
+func (c *serialCluster) Remove(name string) error { delete(c.files, name); return nil }
+
+func (c *serialCluster) Put(name string, data []byte) error {
+	if c.puts++; c.puts == c.failAt {
+		return checker.ErrFull
+	}
+	if old, ok := c.files[name]; ok && !bytes.Equal(old, data) {
+		return fmt.Errorf("a retry changed %s", name)
+	}
+	c.files[name] = bytes.Clone(data)
+	return nil
+}
+
+func (c *serialCluster) Get(name string) ([]byte, error) {
+	if data, ok := c.files[name]; ok {
+		return data, nil
+	}
+	return nil, fs.ErrNotExist
+}
+
+func (c *serialCluster) Await(ctx context.Context, t checker.Task) ([]byte, error) {
+	if err := checker.RunTask(ctx, c.program, c.opt, c, t); err != nil {
+		return nil, err
+	}
+	return c.Get(t.Manifest())
+}
+
+func (c *serialCluster) check(ctx context.Context) (*checker.Result, error) {
+	opt := c.opt
+	opt.Cluster = c
+	return checker.Check(ctx, c.program, opt)
+}
+
+func (c *serialCluster) mustEqualLocal(t *testing.T) {
+	t.Helper()
+	want, wantErr := checker.Check(t.Context(), c.program, c.opt)
+	got, err := c.check(t.Context())
+	if diff := cmp.Diff(want, got); diff != "" || fmt.Sprint(err) != fmt.Sprint(wantErr) {
+		t.Fatalf("error %v, locally %v; -local +distributed:\n%s", err, wantErr, diff)
+	}
+}
+
+func TestClusterEqualsLocalSearch(t *testing.T) {
+	for seed := range max(checker.Effort(10, 60, 1000), *randomCount) {
+		t.Run(fmt.Sprint(seed), func(t *testing.T) {
+			c := newCluster(t, gen.Model(uint64(seed)), 1+seed%5)
+			if c == nil {
+				return
+			}
+			c.opt.Deadlock, c.opt.MaxStates = checker.Deadlock(seed%3), 500
+			c.opt.MaxDepth = new(seed % 4)
+			c.mustEqualLocal(t)
+			c.opt.MaxDepth = nil // resumes
+			c.mustEqualLocal(t)
+			c.opt.First = true // ignores the levels past the first violation
+			c.mustEqualLocal(t)
+		})
+	}
+}
+
+func TestClusterWidensTheLayout(t *testing.T) {
+	c := newCluster(t, `--! protocol mints "mints"
+const TOP: 40;
+type
+  token: 0..TOP; --! ordinal
+var last, a, b: token;
+startstate begin last := 0; a := 0; b := 0; end;
+rule "mint" last < TOP ==> begin for i := 1 to 6 do a := last; last := last + 1; b := last; end; end;
+rule "forget" true ==> begin a := 0; end;`, 3)
+	c.mustEqualLocal(t)
+	if c.files[checker.Task{Layout: 1}.Manifest()] == nil {
+		t.Error("the first layout had enough room")
+	}
+}
+
+const gridModel = `var x, y: 0..4;
+startstate begin x := 0; y := 0; end;
+rule "right" x < 4 ==> begin x := x + 1; end;
+rule "up" true ==> begin y := (y + 1) % 5; end;
+invariant "corner" x + y < 8;
+liveness "left" x < 3;
+liveness "bottom" y = 0;`
+
+func TestClusterResumesAfterAnyFailedWrite(t *testing.T) {
+	c := newCluster(t, gridModel, 2)
+	c.mustEqualLocal(t)
+	want := maps.Clone(c.files)
+	for name := range want {
+		if strings.Contains(name, "-to-") {
+			t.Errorf("%s was not removed", name)
+		}
+	}
+	for n := range c.puts {
+		c.files, c.puts, c.failAt = map[string][]byte{}, 0, n+1
+		if _, err := c.check(t.Context()); !errors.Is(err, checker.ErrFull) {
+			t.Fatalf("write %d failed, but the error is %v", n, err)
+		}
+		c.mustEqualLocal(t)
+		if !maps.EqualFunc(want, c.files, bytes.Equal) {
+			t.Fatalf("the files differ after write %d failed", n)
+		}
+	}
+}
+
+func TestClusterInterruptedThenFilesLost(t *testing.T) {
+	c := newCluster(t, gridModel, 2)
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	c.opt.Progress = func(p checker.Progress) {
+		if p.Level == 3 {
+			cancel()
+		}
+	}
+	r, err := c.check(ctx)
+	if err != nil || r.Verdict != checker.Incomplete || r.States != 10 || *r.Limit != (checker.Limit{Kind: checker.LimitInterrupt, Depth: 2}) {
+		t.Fatalf("got %+v, %v", r, err)
+	}
+	maps.DeleteFunc(c.files, func(name string, _ []byte) bool { return strings.Contains(name, "-to-") })
+	if r, err := c.check(t.Context()); !errors.Is(err, fs.ErrNotExist) {
+		t.Errorf("without the successors: %+v, %v", r, err)
+	}
+}

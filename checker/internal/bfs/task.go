@@ -1,0 +1,150 @@
+package bfs
+
+import (
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+
+	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/worker"
+)
+
+// A Task is one partition's share of one level of a distributed search. It can
+// run once all tasks of the previous level are committed.
+type Task struct {
+	Layout                int // how often the state layout was widened
+	Level                 int
+	Partition, Partitions int
+}
+
+func (t Task) prefix() string { return fmt.Sprintf("level-%d.%d/%d", t.Level, t.Layout, t.Partition) }
+
+// Manifest names the file that commits the task. It is written last.
+func (t Task) Manifest() string { return t.prefix() + ".manifest" }
+
+// taskManifest is the outcome of a task. It has the tally before and after the
+// expansion, because a search may stop in between. A nil tally means that the
+// layout had too little room.
+type taskManifest struct {
+	Files               store.Files
+	Evaluated, Expanded *Tally
+	StepFails           bool
+}
+
+// readLevel returns the manifests of all tasks in t's level.
+func readLevel(t Task, get func(Task) ([]byte, error)) ([]taskManifest, error) {
+	level := make([]taskManifest, t.Partitions)
+	for t.Partition = range level {
+		data, err := get(t)
+		if err != nil {
+			return nil, err
+		}
+		if err := json.Unmarshal(data, &level[t.Partition]); err != nil {
+			return nil, &store.FileError{Name: t.Manifest(), Reason: "damaged: " + err.Error()}
+		}
+	}
+	return level, nil
+}
+
+func filesOf(level []taskManifest) (files []store.Files) {
+	for _, m := range level {
+		files = append(files, m.Files)
+	}
+	return files
+}
+
+// RunTask runs a task on a pool of one worker, unless it is committed. Every
+// attempt writes the same bytes, so attempts may repeat and overlap.
+func RunTask(ctx context.Context, pool *worker.Pool, tuning *store.Tuning, b store.Bucket, t Task) error {
+	if _, err := b.Get(t.Manifest()); !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	var m taskManifest
+	err := newSearch(ctx, pool, Options{Store: store.Config{Tuning: tuning}}).runTask(b, t, &m)
+	if err != nil && !errors.Is(err, ErrNeedRoom) {
+		if _, missing := b.Get(t.Manifest()); missing == nil {
+			return nil // another attempt won, and the input has been removed
+		}
+		return err
+	}
+	data, err := json.Marshal(m)
+	if err != nil {
+		return err
+	}
+	return b.Put(t.Manifest(), data)
+}
+
+func (s *search) runTask(b store.Bucket, t Task, m *taskManifest) (err error) {
+	p := store.NewPartition(s.opt.Store, b, t.prefix(), t.Partition, t.Partitions)
+	if t.Level == 0 {
+		err = s.seed(p)
+	} else {
+		err = s.receive(p, b, t)
+	}
+	if err != nil {
+		return err
+	}
+	s.Store = p
+	if err := s.flush(t.Level, true); err != nil {
+		return err
+	}
+	if m.Files, err = p.Save(); err != nil {
+		return err
+	}
+	m.Evaluated = new(s.Tally)
+
+	err = s.Run(p.Chunks(0), nil, func(_ *worker.Worker, chunk int) error {
+		if err := s.ctx.Err(); err != nil {
+			return err
+		}
+		states, err := p.Read(0, 0, chunk)
+		if err != nil {
+			return err
+		}
+		return s.expandStates(s.locals[0], t.Level, states)
+	})
+	if err != nil {
+		return err
+	}
+	if err := s.gather(t.Level + 1); err != nil {
+		return err
+	}
+	m.Expanded, m.StepFails = &s.Tally, s.locals[0].stepFails
+	m.Files, err = p.Send()
+	return err
+}
+
+// seed computes all start states and gives p its share.
+func (s *search) seed(p store.Partition) error {
+	if err := s.start(); err != nil {
+		return err
+	}
+	for chunk := range s.Store.Chunks(0) {
+		states, err := s.Store.Read(0, 0, chunk)
+		if err != nil {
+			return err
+		}
+		if err := p.Seed(states); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// receive loads what the previous level left for p.
+func (s *search) receive(p store.Partition, b store.Bucket, t Task) error {
+	t.Level--
+	previous, err := readLevel(t, func(t Task) ([]byte, error) { return b.Get(t.Manifest()) })
+	if err != nil {
+		return err
+	}
+	for _, m := range previous {
+		if m.Expanded == nil {
+			return ErrNeedRoom
+		}
+		s.locals[0].found.Merge(&m.Expanded.Found) // decided properties are skipped
+	}
+	return p.Receive(filesOf(previous))
+}

@@ -1,0 +1,200 @@
+package store
+
+import (
+	"fmt"
+	"math"
+	"math/bits"
+	"slices"
+)
+
+// A Partition is the part of a distributed search's store that one task works
+// on: the visited states with one range of hashes, and their newest level, which
+// it numbers 0. It has one worker and stays in memory.
+//
+// A task calls Receive or Seed, Flush, Save, Read and Add, and finally Send.
+type Partition interface {
+	Store
+	// Seed adds those of the start states that the partition owns.
+	Seed(states []uint64) error
+	// Receive loads the visited states and the candidates, given the files of all
+	// partitions in the previous level.
+	Receive(previous []Files) error
+	// Save writes the new level and any newly merged visited run.
+	Save() (Files, error)
+	// Send writes the candidates as one sorted run per owner.
+	Send() (Files, error)
+}
+
+// Files lists what one task wrote and what it inherited.
+type Files struct {
+	Prefix  string        // of the names of the files that the task wrote
+	Level   []string      // the new states
+	Visited []manifestRun // all states of the partition so far
+	Sent    []int         // number of files, by owner
+	// Obsolete files can be removed once the task is committed.
+	Obsolete []string
+}
+
+func (f *Files) sentTo(owner int) (names []string) {
+	for i := range f.Sent[owner] {
+		names = append(names, fmt.Sprintf("%s-to-%d-%d.run", f.Prefix, owner, i))
+	}
+	return names
+}
+
+// sharedStore reaches the code for a store's key width.
+type sharedStore interface {
+	partition(b Bucket, prefix string, index, count int) Partition
+	collect(b Bucket, levels [][]Files, visited []Files) (Store, error)
+}
+
+// NewPartition returns an empty partition, one of count. The names and contents
+// of its files depend only on its input.
+func NewPartition(cfg Config, b Bucket, prefix string, index, count int) Partition {
+	return New(cfg).(sharedStore).partition(b, prefix, index, count)
+}
+
+type partition[K key] struct {
+	*runStore[K]
+	bucket       Bucket
+	index, count int
+	maxBuffer    int
+	files        Files
+	stored       map[*part[K]]string // names in the bucket
+}
+
+func (s *hashStore[K]) partition(b Bucket, prefix string, index, count int) Partition {
+	p := &partition[K]{
+		bucket: b, index: index, count: count, maxBuffer: s.opt.MaxBuffer,
+		files: Files{Prefix: prefix, Sent: make([]int, count)}, stored: map[*part[K]]string{},
+	}
+	s.opt.MaxBuffer = s.opt.MinBuffer   // until Save knows the size of the level
+	s.opt.MinTaskBlocks = math.MaxInt32 // one key range, for fewer files
+	p.runStore = emptyRunStore(s)
+	p.BeginLevel()
+	return p
+}
+
+func (p *partition[K]) owner(k *K) int {
+	owner, _ := bits.Mul64(hash(k), uint64(p.count))
+	return int(owner)
+}
+
+func (p *partition[K]) Seed(states []uint64) error {
+	keys := slices.DeleteFunc(appendKeys[K](nil, states, p.w), func(k K) bool { return p.owner(&k) != p.index })
+	return p.Add(0, appendWords(nil, keys, p.w))
+}
+
+func (p *partition[K]) Receive(previous []Files) error {
+	for _, r := range previous[p.index].Visited {
+		parts, err := fetch[K](p.bucket, r.Parts, p.opt.blobs)
+		if err != nil {
+			return err
+		}
+		p.visited = append(p.visited, visitedRun[K]{join(parts), r.Own})
+		for i, name := range r.Parts {
+			p.stored[parts[i]] = name
+		}
+		if r.Own { // unless Save finds it still in use
+			p.files.Obsolete = append(p.files.Obsolete, r.Parts...)
+		}
+	}
+	for _, sender := range previous {
+		names := sender.sentTo(p.index)
+		parts, err := fetch[K](p.bucket, names, p.segments)
+		if err != nil {
+			return err
+		}
+		if len(parts) > 0 {
+			p.locals[0].segments = append(p.locals[0].segments, join(parts))
+		}
+		p.files.Obsolete = append(p.files.Obsolete, names...)
+	}
+	return nil
+}
+
+func (p *partition[K]) Save() (_ Files, err error) {
+	if p.files.Level, err = p.save(p.levels[0].parts); err != nil {
+		return Files{}, err
+	}
+	for _, r := range p.visited {
+		names, err := p.save(r.parts)
+		if err != nil {
+			return Files{}, err
+		}
+		p.files.Visited = append(p.files.Visited, manifestRun{r.owned, names})
+		p.files.Obsolete = slices.DeleteFunc(p.files.Obsolete, func(name string) bool { return slices.Contains(names, name) })
+	}
+	// From here on the store only sorts successors; their owners drop visited ones.
+	p.visited, p.stored = nil, nil
+	const successorsPerState = 6
+	n := max(min(successorsPerState*p.LevelLen(0), int64(p.maxBuffer)), int64(p.opt.MinBuffer))
+	p.locals[0].buf, p.locals[0].tmp = make([]K, 0, n), make([]K, n)
+	return p.files, nil
+}
+
+// save writes the parts that are not in the bucket yet, and names all of them.
+func (p *partition[K]) save(parts []*part[K]) (names []string, err error) {
+	for _, x := range parts {
+		if p.stored[x] == "" {
+			p.stored[x] = p.files.Prefix + "-" + x.blob.name
+			if err := p.bucket.Put(p.stored[x], x.blob.data); err != nil {
+				return nil, err
+			}
+		}
+		names = append(names, p.stored[x])
+	}
+	return names, nil
+}
+
+func (p *partition[K]) Send() (Files, error) {
+	writers, err := p.split()
+	if err != nil {
+		return Files{}, err
+	}
+	for owner := range writers {
+		parts, err := writers[owner].end()
+		if err != nil {
+			return Files{}, err
+		}
+		p.files.Sent[owner] = len(parts)
+		for i, name := range p.files.sentTo(owner) {
+			if err := p.bucket.Put(name, parts[i].blob.data); err != nil {
+				return Files{}, err
+			}
+		}
+	}
+	return p.files, nil
+}
+
+// split merges the candidates and deals them out to one writer per owner.
+func (p *partition[K]) split() ([]runWriter[K], error) {
+	writers, batches := make([]runWriter[K], p.count), make([][]K, p.count)
+	for i := range writers {
+		writers[i].begin(&p.opt, "sent")
+	}
+	h := &p.locals[0]
+	h.sort()
+	h.pool.reset()
+	all := []stream[K]{&keysStream[K]{h.buf}}
+	for _, r := range h.segments {
+		all = append(all, newRunStream(h.pool.cursor(r, p.segments), keyRange[K]{}))
+	}
+	from := h.pool.unionAll(all)
+	for {
+		keys, err := from.next()
+		if keys == nil || err != nil {
+			return writers, err
+		}
+		for i := range keys {
+			batch := &batches[p.owner(&keys[i])]
+			*batch = append(*batch, keys[i])
+		}
+		for i, batch := range batches {
+			if err := writers[i].add(batch); err != nil {
+				return nil, err
+			}
+			batches[i] = batch[:0]
+		}
+	}
+}

@@ -1,0 +1,21 @@
+package verify
+
+import (
+	"context"
+	"errors"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// CheckOn is [Plan.Check] with the search distributed over a cluster, whose
+// storage takes the place of the run directory and belongs to this plan alone.
+func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, error) {
+	if p.Request.Timed {
+		return nil, &RequestError{Flag: "timing", Err: errors.New("a timed search cannot be distributed")}
+	}
+	l := &p.Request.Limits
+	defer func(before Limits) { *l = before }(*l)
+	l.cluster, l.RunDir, l.Resume = c, "", false
+	return p.Check(ctx)
+}
