@@ -12,6 +12,11 @@ linters:
     - unused
     - usetesting
   settings:
+    staticcheck:
+      # The defaults, without the optional refactorings meant for editors.
+      checks: [all, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022, -QF1001, -QF1008]
+    misspell:
+      ignore-rules: [beleives] # a test of the spelling hints
     errcheck:
       exclude-functions:
         - fmt.Fprint

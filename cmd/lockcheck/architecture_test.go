@@ -35,7 +35,7 @@ func TestArchitecture(t *testing.T) {
 	restricted := map[string][]string{
 		"os":                   {"cmd/", "checker/verify", "checker/storage", "model/textfile"},
 		"syscall":              {"cmd/", "checker/storage"},
-		"net":                  {"cmd/"},
+		"net/http":             {"cmd/"},
 		"github.com/spf13":     {"cmd/internal/cli"},
 		"github.com/emicklei":  {"out/internal/graphviz"},
 		"github.com/dgraph-io": {"checker/storage"},

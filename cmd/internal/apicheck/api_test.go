@@ -3,12 +3,9 @@
 package apicheck
 
 import (
-	"bufio"
-	"bytes"
-	"compress/gzip"
+	"archive/zip"
 	"go/token"
 	"go/types"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -28,7 +25,7 @@ func TestReleasedAPIStillWorks(t *testing.T) {
 	for _, p := range loaded {
 		current[p.PkgPath] = p.Types
 	}
-	snapshots, _ := filepath.Glob("testdata/*.gz")
+	snapshots, _ := filepath.Glob("testdata/*.zip")
 	if len(snapshots) == 0 {
 		t.Fatal("no snapshot found")
 	}
@@ -48,21 +45,29 @@ func TestReleasedAPIStillWorks(t *testing.T) {
 	}
 }
 
-// readSnapshot reads the compressed output of apidiff -m -w.
-func readSnapshot(name string) ([]*types.Package, error) {
-	data, err := os.ReadFile(name)
+// readSnapshot reads the output of apidiff -m -w.
+func readSnapshot(name string) (released []*types.Package, err error) {
+	archive, err := zip.OpenReader(name)
 	if err != nil {
 		return nil, err
 	}
-	plain, err := gzip.NewReader(bytes.NewReader(data))
-	if err != nil {
-		return nil, err
+	defer func() { _ = archive.Close() }()
+	for _, file := range archive.File {
+		path, ok := strings.CutSuffix(file.Name, ".x")
+		if !ok {
+			continue
+		}
+		r, err := file.Open()
+		if err != nil {
+			return nil, err
+		}
+		p, err := gcexportdata.Read(r, token.NewFileSet(), map[string]*types.Package{}, path)
+		if err != nil {
+			return nil, err
+		}
+		released = append(released, p)
 	}
-	r := bufio.NewReader(plain)
-	if _, err := r.ReadString('\n'); err != nil { // the module path
-		return nil, err
-	}
-	return gcexportdata.ReadBundle(r, token.NewFileSet(), map[string]*types.Package{})
+	return released, nil
 }
 
 var (
