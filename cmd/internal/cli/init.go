@@ -32,9 +32,9 @@ func (a *app) initCommand() *cobra.Command {
 		Use:   "init PROTOCOL [FILE] | --model FILE",
 		Short: "Write a starter suite for CI, or a starter model",
 		Long: "init PROTOCOL writes a suite for `lockcheck compare`. It checks the protocol\n" +
-			"under its default faults, without faults, under each fault that breaks it, and\n" +
-			"with its default durations, and expects today's verdicts. FILE defaults to\n" +
-			usualSuite + "; - is stdout.\n\n" +
+			"under its default faults and with its default durations, and expects today's\n" +
+			"verdicts. A protocol, unlike a product, is also checked without faults and under\n" +
+			"each fault that breaks it. FILE defaults to " + usualSuite + "; - is stdout.\n\n" +
 			"init --model FILE writes a small, commented model of a lease on a database row,\n" +
 			"to edit into your own protocol.",
 		Example: "  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi",
@@ -83,6 +83,9 @@ func (a *app) runInitModel(o *initOptions) error {
 func (a *app) runInit(o *initOptions, name, file string) error {
 	t, err := verify.Library(name)
 	if err != nil && hasExtension(name, ".murphi", ".m") {
+		if _, err := os.Stat(name); err == nil {
+			return fmt.Errorf("init PROTOCOL takes a library name; to check your model in CI, run `lockcheck compare %s --expect safe`", phrase.Shell(name))
+		}
 		return fmt.Errorf("init PROTOCOL takes a library name; `lockcheck init --model %s` writes a new model", phrase.Shell(name))
 	} else if err != nil {
 		return err

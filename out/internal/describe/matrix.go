@@ -60,7 +60,7 @@ func MatrixNotes(m *report.Matrix) []string {
 		}
 	}
 	if gaps {
-		notes = append(notes, "A dash: the protocol does not model that fault, alone or in a combination.")
+		notes = append(notes, "A dash: the protocol does not model that fault; combinations leave it out.")
 	}
 	if len(m.Properties) > 0 {
 		notes = append(notes, "Properties: "+strings.Join(m.Properties, ", ")+".")
