@@ -44,7 +44,8 @@ type Result struct {
 	States      int64 // distinct canonical states
 	Zones       int64 // in real time: sets of clock values, one or more for each state
 	Transitions int64
-	Depth       int // last level with a new state
+	Depth       int    // last level with a new state
+	Proof       *Proof // set if the check was for any number of clients
 }
 
 // Limit is the reason of an incomplete search.

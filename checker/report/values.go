@@ -72,6 +72,10 @@ func LimitText(l *checker.Limit) string {
 		return "random walks prove nothing: a violation may exist that they missed"
 	case checker.LimitBudget:
 		return "stopped looking for further violations"
+	case checker.LimitUnsupported:
+		return "proofs do not support " + l.Value
+	case checker.LimitAbstraction:
+		return "in the abstraction, " + l.Value + "; no concrete run confirmed this step"
 	case checker.LimitCovers:
 		return "some covers were never reached" + value
 	}

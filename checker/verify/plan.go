@@ -36,7 +36,8 @@ type Plan struct {
 
 	defaults map[string]string // parameter values in the source
 	skipped  []report.Skipped
-	task     string // see Progress.Task
+	task     string                    // see Progress.Task
+	edit     func(*murphi.Model) error // if set, changes the model before it is type-checked
 }
 
 // Plan applies a request to the target. Its error is a [*RequestError] or a
@@ -75,6 +76,11 @@ func (p *Plan) configure() error {
 	if err := p.applySettings(); err != nil {
 		return err
 	}
+	if p.edit != nil {
+		if err := p.edit(m); err != nil {
+			return err
+		}
+	}
 	diags = append(diags, murphi.Check(m, murphi.CheckOptions{Symmetry: p.Symmetry})...)
 	if diags.HasErrors() {
 		return t.modelError(m, diags)
@@ -84,7 +90,7 @@ func (p *Plan) configure() error {
 	}
 	if req.Deadlock != nil {
 		p.Deadlock = *req.Deadlock
-	} else if !m.Annotated() && !req.Timed {
+	} else if !m.Annotated() && !req.Timed && !req.Prove {
 		p.Deadlock = checker.DeadlockStuttering
 	}
 	if req.Cover != "" {

@@ -46,6 +46,8 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 		skip.Reason = "needs " + q.Needs
 	case p.Request.Timed && q.Rule.Prop == murphi.Liveness:
 		skip.Reason = "not checked in bounded time"
+	case p.Request.Prove && q.Rule.Prop == murphi.Liveness:
+		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
 	case p.allProperties() || slices.Contains(named, q.Name):
 	case len(p.Request.Properties) > 0:
 		skip.Reason = "not requested"
@@ -104,6 +106,8 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			err = fmt.Errorf("%s: %s does not apply here: it needs %s", p.Target.Name, name, declared[i].Needs)
 		case i >= 0 && p.Request.Timed && declared[i].Rule.Prop == murphi.Liveness:
 			err = fmt.Errorf("%s: %s is a liveness property, and those are not checked in bounded time; omit it, or use --timing any", p.Target.Name, name)
+		case i >= 0 && p.Request.Prove && declared[i].Rule.Prop == murphi.Liveness:
+			err = fmt.Errorf("%s: %s is a liveness property, and a proof covers safety only", p.Target.Name, name)
 		case i >= 0:
 			named = append(named, name)
 		case slices.Contains(p.covers(), name):

@@ -20,10 +20,10 @@ const minRepairStates, maxRepairStates = 20_000, 100_000
 // AddRepairs checks again without faults and with each repair that the model or
 // the catalogue declares, and sets r.Remedies and r.Counterfactual. Each search
 // has a small state budget; [Plan.Explain] decides what that leaves open. It
-// does nothing if r has no counterexample.
+// does nothing if r has no counterexample, or for a proof.
 func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	violation := r.Violation()
-	if violation == nil {
+	if violation == nil || p.Request.Prove {
 		return nil
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)

@@ -55,6 +55,9 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	case res.Limit.Kind == checker.LimitCovers && !p.Request.Strict:
 		r.Caveats = []string{"In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."}
 	}
+	if res.Proof != nil {
+		p.describeProof(r)
+	}
 	if flags := p.givenDurations(); len(flags) > 0 && !p.Request.Timed && res.Verdict != checker.Unsafe {
 		r.Notes = append(r.Notes, strings.Join(flags, ", ")+": durations have no effect under --timing any; --timing bounded uses them")
 	}

@@ -23,6 +23,7 @@ type Request struct {
 	Invariants []string          // Murphi expressions, checked in addition
 	Cover      string            // search for a trace to this cover instead of a violation
 	Timed      bool              // use the durations (--timing bounded)
+	Prove      bool              // decide safety for any number of clients
 	NoRanks    bool              // keep token values, not only their order
 	NoSymmetry bool              // keep states that differ only in client names
 
@@ -86,7 +87,7 @@ func (r *Request) validate() error {
 	case r.Resume && r.RunDir == "":
 		return invalid("resume", "--resume needs --run-dir, the directory of the search")
 	}
-	return nil
+	return r.validateProof()
 }
 
 // normalize respells the variant and parameter values as the model does.

@@ -47,8 +47,11 @@ func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 	ctx, cancel := WithTimeout(ctx, l.Timeout)
 	defer cancel()
 	run := p.searchUntimed
-	if p.Request.Timed {
+	switch {
+	case p.Request.Timed:
 		run = p.searchTimed
+	case p.Request.Prove:
+		run = p.prove
 	}
 	res, err := run(ctx, l)
 	if err != nil {
@@ -120,7 +123,7 @@ func (p *Plan) coversRequired() bool {
 // AsTimed returns the timed counterpart of an untimed plan whose request
 // sets durations, and nil for any other plan.
 func (p *Plan) AsTimed() (*Plan, error) {
-	if p.Request.Timed || len(p.givenDurations()) == 0 {
+	if p.Request.Timed || p.Request.Prove || len(p.givenDurations()) == 0 {
 		return nil, nil
 	}
 	req := p.Request

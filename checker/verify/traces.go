@@ -75,6 +75,10 @@ func (p *Plan) AddBranches(r *report.Report) error {
 	if violation == nil {
 		return nil
 	}
+	p, err := p.TracePlan(r.Result)
+	if err != nil {
+		return err
+	}
 	var branches [][]naive.RunStep
 	run, err := violation.Trace.Replay(p.Model, p.Ranks)
 	if err == nil {

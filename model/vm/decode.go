@@ -40,3 +40,20 @@ func (v Value) String() string {
 	}
 	return v.Path + "=" + text
 }
+
+// Unpack writes the numbers that [Program.Decode] lists to values, with
+// [Undefined] for those that are undefined.
+func (p *Program) Unpack(s []uint64, values []int64) {
+	var work [maxWords]uint64
+	copy(work[:], s)
+	p.main.layout.unpack(&work, values)
+}
+
+// Pack is the inverse of [Program.Unpack], and reports whether the values fit.
+// Under ranks, the ordinals in use must be numbered from 1 without gaps.
+func (p *Program) Pack(values []int64, s []uint64) bool {
+	var work [maxWords]uint64
+	fits := p.main.layout.pack(values, &work)
+	copy(s, work[:])
+	return fits
+}

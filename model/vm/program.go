@@ -29,6 +29,11 @@ type Options struct {
 	Properties []string // by name; nil: all. Covers are always evaluated
 	Bounded    bool     // durations count: the model has clocks
 
+	// Open lets the program run on states that it cannot reach itself, made with
+	// [Program.Pack]. It assumes nothing about the values of variables, and does
+	// not bring successors into canonical form. Symmetry must be off.
+	Open bool
+
 	limits limits // zero: defaultLimits
 }
 
@@ -111,12 +116,15 @@ func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
 	}
 	undef := undefinable(m, p.start.layout, p.startUndefined())
 	lo := layoutOptions{
-		undefined: func(slot string) bool { return undef[slot] },
+		undefined: func(slot string) bool { return opt.Open || undef[slot] },
 		ranks:     p.ranked(), extra: extra,
 	}
 	l, err := newLayout(leaves, lo)
 	if err != nil {
 		return nil, err
+	}
+	if opt.Open {
+		return p, p.compileMain(l, nil)
 	}
 	first, err := p.compileRules(l, nil)
 	if err != nil {

@@ -33,7 +33,7 @@ func targetName(c *suite.Check) (name string, isFile bool) {
 func request(c *suite.Check) verify.Request {
 	req := verify.Request{
 		Variant: c.Variant.Text, Faults: c.Faults.Text, Params: byName(slices.Concat(c.Params, c.Durations)),
-		Timed: c.Timing.Text == "bounded", NoRanks: c.Ranks.Text == "off", NoSymmetry: c.Symmetry.Text == "off",
+		Prove: c.Prove, Timed: c.Timing.Text == "bounded", NoRanks: c.Ranks.Text == "off", NoSymmetry: c.Symmetry.Text == "off",
 		Limits: verify.Limits{First: c.Limits.First, Strict: c.Strict, MaxStates: c.Limits.States, MaxDepth: c.Limits.Depth, Timeout: c.Limits.Timeout},
 	}
 	if d, err := checker.ParseDeadlock(c.Deadlock.Text); err == nil {
@@ -85,6 +85,9 @@ func command(c *suite.Check) string {
 	}
 	if c.Limits.First {
 		words = append(words, "--first")
+	}
+	if c.Prove {
+		words = append(words, "--prove")
 	}
 	if c.Strict {
 		words = append(words, "--strict")

@@ -92,6 +92,10 @@ func intern[T any](pool *sync.Map, list []T) []T {
 // expand undoes compacted by replaying the traces with the interpreter. It fails
 // if they are not counterexamples of p.
 func expand(p *verify.Plan, compact *checker.Result) (*checker.Result, error) {
+	p, err := p.TracePlan(compact)
+	if err != nil {
+		return nil, err
+	}
 	res := *compact
 	res.Properties = slices.Clone(res.Properties)
 	return &res, res.Again(p.NewJudge(), p.Settings.Delay)

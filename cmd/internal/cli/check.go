@@ -72,6 +72,9 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return a.specError(p, err)
 	}
 	r.Command, a.exit = asTyped(name, cmd.Flags()), ofVerdict(r.Result.Verdict)
+	if cmd.Name() == "prove" {
+		r.Command += " --prove"
+	}
 	if o.quiet && o.format == "text" && len(reports) == 0 {
 		return nil
 	}

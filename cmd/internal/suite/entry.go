@@ -20,7 +20,7 @@ type entry struct {
 	params, durations, expectProperties []Setting
 	properties                          []Value
 	expect                              Value
-	strict, first                       *bool
+	strict, prove, first                *bool
 	states                              int64
 	depth                               *int
 	timeout                             time.Duration
@@ -55,6 +55,7 @@ func (e *entry) fields() []field {
 		choice(&e.ranks, "ranks", "on", "off"),
 		choice(&e.deadlock, "deadlock", "off", "stuck", "stuttering"),
 		{"properties", func(_, n *yaml.Node) { e.properties = r.properties(n) }},
+		{"prove", func(_, n *yaml.Node) { e.prove = new(r.truth(n, "prove")) }},
 		{"strict", func(_, n *yaml.Node) { e.strict = new(r.truth(n, "strict")) }},
 		{"limits", func(_, n *yaml.Node) { e.limits(n) }},
 		{"expect", func(_, n *yaml.Node) { e.expected(n) }},

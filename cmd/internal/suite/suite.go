@@ -42,6 +42,8 @@ type Check struct {
 	// Strict has a check without violation that never exercised a cover be
 	// incomplete.
 	Strict bool
+	// Prove decides safety for any number of clients.
+	Prove  bool
 	Limits Limits
 
 	Expect           Value     // a verdict; no text: any

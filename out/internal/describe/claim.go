@@ -34,7 +34,9 @@ func Claim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		return nonEmpty(first, countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace))
+		return nonEmpty(first, countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace), refutation(res.Proof))
+	case res.Proof != nil && res.Verdict != checker.Unsafe:
+		return proofClaim(res)
 	case res.Verdict == checker.Safe:
 		return []string{fmt.Sprintf("%s in every reachable state (%s).", AllHold(res), Counts(res))}
 	case res.Verdict == checker.Unsafe:
@@ -123,6 +125,9 @@ func AllHold(res *checker.Result) string {
 
 // Counts returns the size of a search.
 func Counts(res *checker.Result) string {
+	if res.Proof != nil && res.Verdict != checker.Unsafe {
+		return prose.Plural(res.States, "abstract state")
+	}
 	text := prose.Plural(res.States, "state")
 	if res.Zones > 0 {
 		text += ", " + prose.Plural(res.Zones, "zone")

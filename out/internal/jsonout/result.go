@@ -36,6 +36,12 @@ type (
 		Walks       *jsonWalks     `json:"walks,omitempty"`
 		Margin      *jsonMargin    `json:"margin,omitempty"`
 		Bounded     *Document      `json:"bounded,omitempty"`
+		Proof       *jsonProof     `json:"proof,omitempty"`
+	}
+	jsonProof struct {
+		Type    string `json:"type"`
+		Clients int    `json:"clients"`
+		Width   int    `json:"width"`
 	}
 	jsonWalks struct {
 		Seed     string    `json:"seed"`
@@ -145,7 +151,7 @@ func ResultOf(r *report.Report) *Document {
 		Properties:  []jsonProperty{}, Covers: []jsonCover{}, Rules: []jsonRule{},
 		States: Int(res.States), Zones: Int(res.Zones), Transitions: Int(res.Transitions), Depth: res.Depth,
 	}
-	j.Limit = limitOf(res.Limit)
+	j.Limit, j.Proof = limitOf(res.Limit), (*jsonProof)(res.Proof)
 	for _, p := range res.Properties {
 		q := jsonProperty{Name: p.Name, Kind: p.Kind, Verdict: p.Decision.String()}
 		if p.Decision == checker.Violated {

@@ -31,7 +31,7 @@ func (p *printer) briefVerdict(r *report.Report) {
 	q := scene.Shown(r)
 	claim := describe.Claim(r)
 	switch {
-	case r.Result.Verdict == checker.Safe:
+	case r.Result.Verdict == checker.Safe && r.Result.Proof == nil:
 		claim = []string{fmt.Sprintf("%s in every reachable state (%s).", describe.AllHold(r.Result), prose.Plural(r.Result.States, "state"))}
 	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil):
 		claim = append(claim, describe.Reason(q))
@@ -205,12 +205,14 @@ func briefParams(c *report.Config) string {
 
 // limitHints says how to get past each kind of limit.
 var limitHints = map[string]string{
-	checker.LimitStates: "raise --max-states, or check a smaller configuration",
-	checker.LimitDepth:  "raise --max-depth",
-	checker.LimitMemory: "raise --memory, or check a smaller configuration",
-	checker.LimitDisk:   "free disk space, or use --run-dir on another disk",
-	checker.LimitTime:   "raise --timeout, or check a smaller configuration",
-	checker.LimitTokens: "use --ranks on to check any number of tokens",
+	checker.LimitStates:      "raise --max-states, or check a smaller configuration",
+	checker.LimitDepth:       "raise --max-depth",
+	checker.LimitMemory:      "raise --memory, or check a smaller configuration",
+	checker.LimitDisk:        "free disk space, or use --run-dir on another disk",
+	checker.LimitTime:        "raise --timeout, or check a smaller configuration",
+	checker.LimitUnsupported: "check a fixed number of clients, or see docs/proofs.md",
+	checker.LimitAbstraction: "prove fewer properties with --property, or see docs/proofs.md",
+	checker.LimitTokens:      "use --ranks on to check any number of tokens",
 }
 
 // next suggests what to run after this result.

@@ -1,0 +1,5 @@
+//go:build exhaustive
+
+package views
+
+func init() { randomModels = 3000 }
