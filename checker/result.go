@@ -74,7 +74,7 @@ const (
 // PropertyResult is the decision for a property.
 type PropertyResult struct {
 	Name     string
-	Kind     string // "invariant", "assert", "run-time", "deadlock", "liveness"
+	Kind     string // "invariant", "assert", "run-time", "deadlock", "liveness", "leads-to"
 	Decision Decision
 	Depth    int    // steps of the trace when violated
 	Trace    *Trace // nil unless violated
@@ -137,6 +137,9 @@ type Trace struct {
 	// same violation. They are looked for in runs that need not be shortest,
 	// and not where time counts.
 	Idle []int
+	// Loop is set for an infinite run: the steps after the first *Loop repeat forever,
+	// up to the numbering of tokens. If there are none, the run stays in its last state.
+	Loop *int
 }
 
 // Step is one fired rule instance.

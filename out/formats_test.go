@@ -59,8 +59,22 @@ func everyKindOfReport() map[string]*Report {
 	return map[string]*Report{
 		"safe": safe(), "qualified": qualified(), "incomplete": incomplete(), "unsafe": unsafe(), "undecided": undecided(),
 		"plain": plainModel(), "run": aRun(4), "empty run": aRun(0), "no steps": violatedAtOnce(), "timed too": twoAnswers(),
+		"lasso": lasso(1), "dead end": lasso(len(unsafe().Violation().Trace.Steps)), "proof": proof(),
 		"hostile": hostile(), "long": longReport(60), "no parties": longReport(0),
 	}
+}
+
+func lasso(stem int) *Report {
+	r := unsafe()
+	q := r.Violation()
+	r.Config.Fair, q.Kind, q.Trace.Loop = true, checker.KindLeadsTo, &stem
+	return r
+}
+
+func proof() *Report {
+	r := safe()
+	r.Result.Proof = &checker.Proof{Type: "client", Clients: 2, Width: 2}
+	return r
 }
 
 func TestEveryFormatIsDeterministicAndPrintable(t *testing.T) {

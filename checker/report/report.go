@@ -133,6 +133,7 @@ type Config struct {
 	Invariants []string   // expressions added by the request
 	Timing     string     // "any" or "bounded"; empty if the model has no notion of time
 	Durations  []Duration // empty unless Timing is "bounded"
+	Fair       bool       // leads-to properties were checked, under weak fairness
 	Symmetry   bool
 	Ranks      bool
 	// Unbounded says that a client may acquire the lock any number of times.

@@ -35,6 +35,7 @@ type Plan struct {
 	System     model.System // nil until [Plan.Compile]
 
 	defaults map[string]string // parameter values in the source
+	fairness *fairness         // nil unless the request is Fair
 	skipped  []report.Skipped
 	task     string                    // see Progress.Task
 	edit     func(*murphi.Model) error // if set, changes the model before it is type-checked

@@ -34,7 +34,7 @@ func (p *Plan) selectProperties() error {
 	// What the user added or named comes first, in the order given.
 	first := slices.Concat(p.addedInvariants(), named)
 	slices.SortStableFunc(p.Properties, func(a, b string) int { return position(first, a) - position(first, b) })
-	return nil
+	return p.selectLeadsTo(named)
 }
 
 // skipReason says why a property is not checked; Reason is empty if it is.
@@ -99,7 +99,7 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 	}
 	var named []string
 	for _, typed := range requested {
-		name := respell(typed, slices.Concat(names, implicit))
+		name := respell(typed, slices.Concat(names, implicit, p.leadsToNames()))
 		var err error
 		switch i := slices.Index(names, name); {
 		case i >= 0 && declared[i].Vacuous:
@@ -108,8 +108,10 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			err = fmt.Errorf("%s: %s is a liveness property, and those are not checked in bounded time; omit it, or use --timing any", p.Target.Name, name)
 		case i >= 0 && p.Request.Prove && declared[i].Rule.Prop == murphi.Liveness:
 			err = fmt.Errorf("%s: %s is a liveness property, and a proof covers safety only", p.Target.Name, name)
-		case i >= 0:
+		case i >= 0, p.Request.Fair && slices.Contains(p.leadsToNames(), name):
 			named = append(named, name)
+		case slices.Contains(p.leadsToNames(), name):
+			err = fmt.Errorf("%s is a leads-to property; it needs check --fair", name)
 		case slices.Contains(p.covers(), name):
 			err = fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
 		case !slices.Contains(implicit, name):

@@ -28,7 +28,10 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	candidates := p.repairCandidates()
+	var candidates []report.Remedy
+	if violation.Kind != checker.KindLeadsTo { // declared repairs are for safety
+		candidates = p.repairCandidates()
+	}
 	if slices.ContainsFunc(violation.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
 		candidates = slices.Insert(candidates, 0, report.Remedy{Flags: "--faults none"})
 	}

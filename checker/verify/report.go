@@ -37,6 +37,9 @@ func (p *Plan) Report() *report.Report {
 	for _, q := range murphi.Properties(p.Model, p.Settings) {
 		r.Meanings[q.Name] = report.Meaning{Says: q.Means, Broken: q.Violation}
 	}
+	if p.fairness != nil {
+		p.fairness.describe(r)
+	}
 	return r
 }
 
@@ -54,6 +57,9 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 		r.DecideWith = "--property all"
 	case res.Limit.Kind == checker.LimitCovers && !p.Request.Strict:
 		r.Caveats = []string{"In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."}
+	}
+	if p.fairness != nil {
+		p.qualifyFair(r)
 	}
 	if res.Proof != nil {
 		p.describeProof(r)

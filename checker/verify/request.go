@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -24,6 +25,7 @@ type Request struct {
 	Cover      string            // search for a trace to this cover instead of a violation
 	Timed      bool              // use the durations (--timing bounded)
 	Prove      bool              // decide safety for any number of clients
+	Fair       bool              // also decide leads-to properties, under weak fairness
 	NoRanks    bool              // keep token values, not only their order
 	NoSymmetry bool              // keep states that differ only in client names
 
@@ -87,7 +89,7 @@ func (r *Request) validate() error {
 	case r.Resume && r.RunDir == "":
 		return invalid("resume", "--resume needs --run-dir, the directory of the search")
 	}
-	return r.validateProof()
+	return cmp.Or(r.validateProof(), r.validateFair())
 }
 
 // normalize respells the variant and parameter values as the model does.

@@ -52,6 +52,8 @@ func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 		run = p.searchTimed
 	case p.Request.Prove:
 		run = p.prove
+	case p.fairness != nil:
+		run = p.searchFair
 	}
 	res, err := run(ctx, l)
 	if err != nil {
@@ -123,7 +125,7 @@ func (p *Plan) coversRequired() bool {
 // AsTimed returns the timed counterpart of an untimed plan whose request
 // sets durations, and nil for any other plan.
 func (p *Plan) AsTimed() (*Plan, error) {
-	if p.Request.Timed || p.Request.Prove || len(p.givenDurations()) == 0 {
+	if p.Request.Timed || p.Request.Prove || p.Request.Fair || len(p.givenDurations()) == 0 {
 		return nil, nil
 	}
 	req := p.Request

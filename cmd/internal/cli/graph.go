@@ -93,8 +93,8 @@ func (o *graphOptions) validate(terminal bool) error {
 		return fmt.Errorf("--what %s draws all states, not a run to a cover; leave --cover out", o.what)
 	case o.MaxStates > 0 || o.MaxDepth != nil || o.Timeout > 0:
 		return fmt.Errorf("--what %s draws all states or none; leave --max-states, --max-depth and --timeout out", o.what)
-	case o.Prove:
-		return fmt.Errorf("--what %s draws all states, not a counterexample; leave --prove out", o.what)
+	case o.Prove || o.Fair:
+		return fmt.Errorf("--what %s draws all states, not a counterexample; leave --prove and --fair out", o.what)
 	case o.Timed:
 		return fmt.Errorf("--what %s draws states without their clocks; leave --timing bounded out", o.what)
 	}

@@ -57,6 +57,7 @@ func (r *request) addCommonFlags(cmd *cobra.Command) {
 // addLimitFlags declares the flags that control a single search.
 func (r *request) addLimitFlags(cmd *cobra.Command) {
 	f := cmd.Flags()
+	f.BoolVar(&r.Fair, "fair", false, "also check starvation freedom, or the model's leads-to properties, under weak fairness")
 	f.BoolVar(&r.Prove, "prove", false, "decide safety for any number of clients, as lockcheck prove does")
 	f.BoolVar(&r.First, "first", false, "stop after the first level with a violation")
 	f.BoolVar(&r.Strict, "strict", false, "report INCOMPLETE instead of SAFE if a cover is never reached")

@@ -19,6 +19,9 @@ func (r *Recording) readResult(property string) error {
 			continue
 		}
 		if property == "" || property == name {
+			if loop := trace.field("loop"); loop.exists() {
+				return loop.errorf("the trace is infinite; only finite traces can be replayed")
+			}
 			r.property, r.kind, r.entry = name, kind, p
 			r.readTrace(trace)
 			return nil

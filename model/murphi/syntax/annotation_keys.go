@@ -52,6 +52,7 @@ func init() {
 		"on-request":      {kind: claimTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.OnRequest = true }},
 		"when":            {kind: claimTarget | coverTarget, read: (*annScanner).when},
 		"when-fault":      {kind: claimTarget | coverTarget, read: func(s *annScanner, t *annTarget, _ int) { t.rule.Ann.WhenFault = s.list("a fault kind") }},
+		"leads-to":        {kind: coverTarget, read: (*annScanner).leadsTo},
 		"hazard":          {kind: coverTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.Hazard = true }},
 	}
 }
@@ -342,4 +343,8 @@ func (s *annScanner) severity(t *annTarget, off int) {
 
 func (s *annScanner) when(t *annTarget, _ int) {
 	t.rule.Ann.When, s.off = s.expression(s.off, len(s.text), (*parser).expr)
+}
+
+func (s *annScanner) leadsTo(t *annTarget, _ int) {
+	t.rule.Ann.LeadsTo, s.off = s.expression(s.off, len(s.text), (*parser).expr)
 }

@@ -119,6 +119,9 @@ type RuleAnn struct {
 	When      Expr     // constant condition under which it applies, or nil
 	WhenFault []string // checked by default only if one of these faults is enabled
 	Hazard    bool     // a cover of the situation that the protocol must survive
+	// LeadsTo, on a cover, must hold whenever the cover does, or later. Check does
+	// not resolve it.
+	LeadsTo Expr
 }
 
 // FaultAnn is `fault KIND [per c until "Rule"]`.

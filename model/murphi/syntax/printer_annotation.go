@@ -164,11 +164,15 @@ func varNote(d *VarDecl) string {
 }
 
 func propertyNote(a *RuleAnn) string {
-	when := ""
+	when, leadsTo := "", ""
+	if a.LeadsTo != nil {
+		leadsTo = "leads-to " + PrintExpr(a.LeadsTo)
+	}
 	if a.When != nil {
 		when = "when " + PrintExpr(a.When)
 	}
 	return notes(
+		leadsTo,
 		noteIf(a.Hazard, "hazard"),
 		noteIf(a.Severity != 0, "severity "+strconv.Itoa(a.Severity)),
 		noteIf(a.OnRequest, "on-request"),

@@ -34,11 +34,11 @@ func Claim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		return nonEmpty(first, countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace), refutation(res.Proof))
+		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
-		return []string{fmt.Sprintf("%s in every reachable state (%s).", AllHold(res), Counts(res))}
+		return []string{fmt.Sprintf("%s in %s (%s).", AllHold(res), Scope(r), Counts(res))}
 	case res.Verdict == checker.Unsafe:
 		return nil
 	case r.Run != nil:
@@ -54,6 +54,14 @@ func Claim(r *report.Report) []string {
 		return []string{"The search did not finish."}
 	}
 	return []string{prose.Sentence(report.LimitText(res.Limit)), boundedClaim(res)}
+}
+
+// Scope says where the properties of a SAFE result hold.
+func Scope(r *report.Report) string {
+	if r.Config.Fair {
+		return "every reachable state and fair run"
+	}
+	return "every reachable state"
 }
 
 func nonEmpty(texts ...string) []string {

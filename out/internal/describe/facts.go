@@ -48,6 +48,7 @@ func Request(r *report.Report) Facts {
 		With("Checked for", strings.Join(params, ", ")).
 		With("Faults", Faults(c)).
 		With("Timing", Timing(c)).
+		With("Fairness", Fairness(c)).
 		With("Margin", MarginValues(r.Margin))
 }
 
@@ -111,6 +112,14 @@ func Faults(c *report.Config) string {
 		text += "; off: " + strings.Join(c.FaultsOff, ", ")
 	}
 	return text
+}
+
+// Fairness states the fairness assumption, if there is one.
+func Fairness(c *report.Config) string {
+	if !c.Fair {
+		return ""
+	}
+	return "weak: a step that stays enabled is taken, unless it is a fault; checked without symmetry reduction"
 }
 
 // Timing describes the timing mode and the durations that matter in it.

@@ -30,6 +30,9 @@ func Why(r *report.Report, q *checker.PropertyResult) Facts {
 // Reason is [Falsified] for a property of any kind.
 func Reason(q *checker.PropertyResult) string {
 	w := q.Trace.Why
+	if q.Trace.Loop != nil {
+		return w.Expr + " stays false forever"
+	}
 	if q.Kind == "liveness" && w.Failure == nil && w.Expr != "" {
 		return "from here no sequence of fault-free steps reaches " + cmp.Or(w.FalseConjunct, w.Expr) + operands(w)
 	}
@@ -69,7 +72,7 @@ func Failure(f *murphi.Failure, expr string) string {
 
 // lastStep describes the last step with its changes to global history variables.
 func lastStep(r *report.Report, t *checker.Trace) string {
-	if len(t.Steps) == 0 {
+	if len(t.Steps) == 0 || t.Loop != nil {
 		return ""
 	}
 	s := &t.Steps[len(t.Steps)-1]

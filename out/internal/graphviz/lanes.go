@@ -76,6 +76,7 @@ func Lanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 		previous = step.Index
 	}
 	d.addMessages()
+	d.addLoop(steps)
 	d.g.Attr("label", d.title(r, q, len(steps)))
 	return write(w, d.g)
 }
@@ -257,7 +258,7 @@ func (d *sequence) title(r *report.Report, q *checker.PropertyResult, shown int)
 	const small = `<FONT COLOR="` + muted + `">%s</FONT>`
 	add(`<FONT POINT-SIZE="20"><B>%s</B></FONT>`, r.Model.Name+": "+d.Title, 95)
 	add(small, d.Summary(), 130)
-	if d.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" {
+	if d.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" || q.Trace.Loop != nil {
 		add(small, describe.Reason(q), 130)
 	}
 	if shown < len(d.Steps) {

@@ -64,6 +64,9 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 			e.Attr("style", "dashed")
 		}
 	}
+	if t.Loop != nil {
+		loopEdge(g, states[len(t.Steps)], states[*t.Loop]).Attr("label", " repeats forever").Attr("constraint", "false")
+	}
 	for i, others := range r.Branches {
 		if len(others) > 0 && i < len(states) {
 			addBranches(g, states[i], i, others)

@@ -24,6 +24,7 @@ type (
 		Meta   itfMeta    `json:"#meta"`
 		Vars   []string   `json:"vars"`
 		States []itfState `json:"states"`
+		Loop   *int       `json:"loop,omitempty"`
 	}
 	itfMeta struct {
 		Format      string  `json:"format"`
@@ -134,6 +135,7 @@ func itfOf(r *report.Report) *itfTrace {
 	why := jsonWhyOf(q.Trace)
 	f.Meta.Lockcheck.Why = &why
 	f.add(q.Trace)
+	f.Loop = q.Trace.Loop
 	return f
 }
 

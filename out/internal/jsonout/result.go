@@ -114,6 +114,7 @@ type (
 		Start map[string]any `json:"start"`
 		Steps []jsonStep     `json:"steps"`
 		Why   jsonWhy        `json:"why"`
+		Loop  *int           `json:"loop,omitempty"`
 	}
 	jsonStep struct {
 		Index   int            `json:"index"`
@@ -213,7 +214,7 @@ func jsonConfigOf(c *report.Config) jsonConfig {
 }
 
 func jsonTraceOf(t *checker.Trace) *jsonTrace {
-	j := &jsonTrace{Start: map[string]any{}, Steps: []jsonStep{}}
+	j := &jsonTrace{Start: map[string]any{}, Steps: []jsonStep{}, Loop: t.Loop}
 	for _, v := range t.Start.Vars {
 		j.Start[v.Path] = jsonValue(v.Val())
 	}

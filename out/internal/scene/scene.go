@@ -19,7 +19,7 @@ type Scene struct {
 	Offset   int    // the number of earlier steps that were cut off
 	Title    string // what the trace shows
 	Property string
-	Outcome  string  // Violation, Reached, or "" for a plain trace
+	Outcome  string  // Violation, Reached, LoopEnd, or "" for a plain trace
 	Parties  []Party // by lane
 	Steps    []Step
 	Messages []Message  // in order of arrival
@@ -34,7 +34,8 @@ type Scene struct {
 // The outcomes of a trace.
 const (
 	Violation = "VIOLATION"
-	Reached   = "REACHED" // a cover
+	Reached   = "REACHED"     // a cover
+	LoopEnd   = "END OF LOOP" // the violation is that the loop repeats
 )
 
 // Step is a step of the trace and its place in the scene.
@@ -84,6 +85,9 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	default:
 		s.Cause = &Cause{steps: make([]bool, len(t.Steps)+1)}
 	}
+	if Repeats(t, len(t.Steps)) { // no single step is to blame
+		s.Outcome, s.Cause = LoopEnd, &Cause{steps: make([]bool, len(t.Steps)+1)}
+	}
 	clients, nodes := Clients(t, s.Belief), nodesOf(t, r.Owners)
 	lanes := make([]string, len(t.Steps))
 	for i := range t.Steps {
@@ -131,6 +135,9 @@ func lastSteps(t *checker.Trace, n int) (*checker.Trace, int) {
 	if len(t.Times) == len(t.Steps) {
 		cut.Times = t.Times[k:]
 	}
+	if t.Loop != nil {
+		cut.Loop = new(*t.Loop - k) // negative if the loop starts before the cut
+	}
 	for _, f := range t.Flows {
 		if f.From > k {
 			f.From, f.To = f.From-k, f.To-k
@@ -159,8 +166,8 @@ func (s *Scene) Summary() string {
 	switch s.Outcome {
 	case "":
 		return "A run of " + text
-	case Violation:
-		return s.Property + " is violated after " + text
+	case Violation, LoopEnd:
+		return strings.TrimSpace(s.Property + " is violated after " + text + " " + LoopText(s.Trace))
 	}
 	return s.Title + ": " + text
 }

@@ -85,6 +85,7 @@ func (s *Scene) Outline(n int) []*Step {
 	rank := func(step *Step) int {
 		return slices.Index([]bool{
 			step.Index == len(s.Steps),
+			StartsLoop(s.Trace, step.Index) || s.starves(step),
 			step.Key && step.Fault != "",
 			step.Key,
 			afterFault[step.Index],

@@ -23,6 +23,7 @@ func (p *diagram) draw(repaired *report.Counterfactual) float64 {
 	p.bands()
 	p.bars()
 	p.arrows()
+	p.loop()
 	for i := range p.rows {
 		p.step(&p.rows[i])
 	}
@@ -31,6 +32,17 @@ func (p *diagram) draw(repaired *report.Counterfactual) float64 {
 		y = p.counterfactual(repaired, y)
 	}
 	return p.legend(y) + margin
+}
+
+// loop paints an arrow from the last step of a lasso back to the first that repeats.
+func (p *diagram) loop() {
+	for _, row := range p.rows {
+		if scene.StartsLoop(p.Trace, row.step) {
+			x, y := p.width-margin, row.y-12
+			p.d.path("message cause", "M", x-20, p.bottom, "H", x+6, "V", y, "H", x-20)
+			p.d.text(x-24, y+3, "repeats forever", "small wrong end")
+		}
+	}
 }
 
 // stepBands paints an invisible band behind the start and each row.

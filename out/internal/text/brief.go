@@ -32,8 +32,8 @@ func (p *printer) briefVerdict(r *report.Report) {
 	claim := describe.Claim(r)
 	switch {
 	case r.Result.Verdict == checker.Safe && r.Result.Proof == nil:
-		claim = []string{fmt.Sprintf("%s in every reachable state (%s).", describe.AllHold(r.Result), prose.Plural(r.Result.States, "state"))}
-	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil):
+		claim = []string{fmt.Sprintf("%s in %s (%s).", describe.AllHold(r.Result), describe.Scope(r), prose.Plural(r.Result.States, "state"))}
+	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil || q.Trace.Loop != nil):
 		claim = append(claim, describe.Reason(q))
 	}
 	var blocks []block
@@ -84,6 +84,9 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 		timeWidth = max(timeWidth, prose.Columns(step.Time))
 	}
 	for i, step := range steps {
+		if scene.Repeats(s.Trace, step.Index) && (i == 0 || !scene.Repeats(s.Trace, steps[i-1].Index)) {
+			p.styled(scene.LoopHeading, term.Bad)
+		}
 		prefix, text, style := fmt.Sprintf("%3d. ", i+1), s.Caption(step), term.Plain
 		if s.Timed() {
 			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
@@ -127,6 +130,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		add(important, "Warning", describe.ImpossibleFaults(r))
 		add(important, "Timing", describe.Timing(&r.Config))
 	}
+	add(important, "Fairness", describe.Fairness(&r.Config))
 	if b := r.Bounded; b != nil {
 		add(essential, "Timing", "UNSAFE for any timing; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
 		add(optional, "Margin", describe.MarginText(b))

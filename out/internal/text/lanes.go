@@ -43,6 +43,7 @@ type row struct {
 	head  string            // what happens
 	cells map[string][]cell // by lane: what changed there
 	fold  int               // the length of the run that ends with this step, or 0
+	loop  bool              // the loop of a lasso starts here
 }
 
 // cell is a change of one variable, in a long and a short form.
@@ -57,6 +58,7 @@ func newDiagram(t *checker.Trace, owners report.Owners) *diagram {
 	used := map[string]bool{}
 	for i := range t.Steps {
 		r := newRow(&t.Steps[i], i+1, clients, owners)
+		r.loop = scene.StartsLoop(t, i+1)
 		if n := foldedUpTo(t, i); n > 0 {
 			if i+1 == len(t.Steps) || foldedUpTo(t, i+1) == 0 {
 				p.rows = append(p.rows, row{step: r.step, index: r.index, fold: n})

@@ -33,6 +33,10 @@ func (p *diagram) drawRow(c *term.Canvas, y int, r *row, outcome string, final b
 		c.Put(p.left(), y, scene.IdleText(r.fold, r.index), term.Dim)
 		return y + 1
 	}
+	if r.loop {
+		c.Put(0, y, scene.LoopHeading, term.Bad)
+		y++
+	}
 	s := term.Plain
 	switch {
 	case final:

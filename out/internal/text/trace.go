@@ -75,6 +75,9 @@ func (p *printer) list(t *checker.Trace, outcome string) {
 	times := scene.Times(t, scene.Nanoseconds)
 	for i := range t.Steps {
 		s := &t.Steps[i]
+		if scene.StartsLoop(t, i+1) {
+			p.styled(scene.LoopHeading, term.Bad)
+		}
 		mark := ""
 		switch {
 		case s.Fault != "":
