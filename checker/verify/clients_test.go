@@ -1,0 +1,40 @@
+package verify
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/gen"
+)
+
+// TestProofsOfGeneratedModels covers the whole language, where the random models
+// of package views cover the abstraction. It skips the searches that precede a
+// proof, so that the abstraction itself must notice every violation.
+func TestProofsOfGeneratedModels(t *testing.T) {
+	if testing.Short() {
+		t.Skip("single-threaded and slow")
+	}
+	limits := Limits{MaxStates: 5000, Workers: 1, InMemory: true}
+	outcomes := map[string]int{}
+	for seed := range uint64(300) {
+		p, err := FromText("m.murphi", gen.Model(seed)).Plan(Request{Prove: true})
+		if err != nil {
+			continue
+		}
+		res := &checker.Result{Proof: &checker.Proof{}}
+		if err := p.abstract(t.Context(), limits, res); err != nil {
+			t.Fatalf("seed %d: %v", seed, err)
+		}
+		if res.Verdict != checker.Safe {
+			outcomes[res.Limit.Kind]++
+			continue
+		}
+		outcomes["proved"]++
+		if err := p.refute(t.Context(), limits, res, 1, 6); err != nil || res.Verdict != checker.Safe {
+			t.Fatalf("seed %d is proved, but %v with %d clients (error %v)", seed, res.Verdict, res.Proof.Clients, err)
+		}
+	}
+	if t.Log(outcomes); outcomes["proved"] < 10 {
+		t.Error("too few models were proved")
+	}
+}
