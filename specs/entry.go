@@ -34,6 +34,7 @@ type Entry struct {
 
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
 	Assumes Assumption `yaml:"assumes"`
+	Remark  string     `yaml:"remark"`  // shown as a note with every verdict
 	Repairs []Repair   `yaml:"repairs"` // candidates; each is checked before it is suggested
 	// Weakened lists changes that each make a safe protocol unsafe. Every safe
 	// protocol has at least one.
@@ -115,6 +116,7 @@ func (e Entry) Values() []Value {
 func (e Entry) inherit(base Entry) Entry {
 	e.Spec, e.Family = base.Spec, base.Family
 	e.Backend = cmp.Or(e.Backend, base.Backend)
+	e.Remark = cmp.Or(e.Remark, base.Remark)
 	e.Faults = cmp.Or(e.Faults, base.Faults)
 	e.Params = overlay(base.Params, e.Params)
 	e.Durations = overlay(base.Durations, e.Durations)

@@ -65,7 +65,7 @@ func LimitText(l *checker.Limit) string {
 	case checker.LimitInterrupt:
 		return "interrupted at the end of a level"
 	case checker.LimitTokens:
-		return "with ranks off tokens end at the type's upper bound" + value + ", and that bound was reached"
+		return "with --ranks off, tokens are limited by their type's upper bound" + value + ", and that bound was reached"
 	case checker.LimitOneRun:
 		return "one run proves nothing about the others"
 	case checker.LimitWalks:

@@ -91,7 +91,7 @@ func (p *Plan) configure() error {
 	}
 	if req.Deadlock != nil {
 		p.Deadlock = *req.Deadlock
-	} else if !m.Annotated() && !req.Timed && !req.Prove {
+	} else if !req.Timed && !req.Prove && (!m.Annotated() || p.requestsDeadlock()) {
 		p.Deadlock = checker.DeadlockStuttering
 	}
 	if req.Cover != "" {

@@ -16,6 +16,7 @@ import (
 // count; a property's name has no meaning.
 func (p *Plan) selectProperties() error {
 	declared := murphi.Properties(p.Model, p.Settings)
+	p.applyReleasedConditions(declared)
 	named, err := p.namedProperties(declared)
 	if err != nil {
 		return err
@@ -45,7 +46,7 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 	case q.Vacuous:
 		skip.Reason = "needs " + q.Needs
 	case p.Request.Timed && q.Rule.Prop == murphi.Liveness:
-		skip.Reason = "not checked in bounded time"
+		skip.Reason, skip.Flags = "not checked in bounded time", "--timing any"
 	case p.Request.Prove && q.Rule.Prop == murphi.Liveness:
 		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
 	case p.allProperties() || slices.Contains(named, q.Name):
@@ -59,6 +60,16 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 
 func (p *Plan) allProperties() bool {
 	return slices.Contains(p.Request.Properties, "all")
+}
+
+// noDeadlock is the implicit property that deadlock detection decides.
+const noDeadlock = "no-deadlock"
+
+// requestsDeadlock reports whether the request names that property, and not one
+// of the model's own with the same name.
+func (p *Plan) requestsDeadlock() bool {
+	return slices.ContainsFunc(p.Request.Properties, func(name string) bool { return fold(name) == noDeadlock }) &&
+		!slices.ContainsFunc(p.Model.Properties, func(r *murphi.Rule) bool { return fold(r.Title) == noDeadlock })
 }
 
 // addedInvariants returns the names of the request's invariants, which the
@@ -93,7 +104,7 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 	case p.allProperties():
 		return nil, nil
 	}
-	implicit := []string{"no-run-time-error", "no-deadlock"}
+	implicit := []string{"no-run-time-error", noDeadlock}
 	for _, a := range p.Model.Asserts {
 		implicit = append(implicit, a.Message)
 	}
@@ -112,6 +123,8 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			named = append(named, name)
 		case slices.Contains(p.leadsToNames(), name):
 			err = fmt.Errorf("%s is a leads-to property; it needs check --fair", name)
+		case name == noDeadlock && p.Deadlock == checker.DeadlockOff:
+			err = fmt.Errorf("%s cannot be checked with --deadlock off, with --timing bounded or in a proof", name)
 		case slices.Contains(p.covers(), name):
 			err = fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
 		case !slices.Contains(implicit, name):

@@ -64,6 +64,9 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	if res.Proof != nil {
 		p.describeProof(r)
 	}
+	if remark := p.Target.entry().Remark; remark != "" && res.Verdict != checker.Incomplete {
+		r.Notes = append(r.Notes, remark)
+	}
 	if flags := p.givenDurations(); len(flags) > 0 && !p.Request.Timed && res.Verdict != checker.Unsafe {
 		r.Notes = append(r.Notes, strings.Join(flags, ", ")+": durations have no effect under --timing any; --timing bounded uses them")
 	}
@@ -106,10 +109,19 @@ func (p *Plan) challenged(res *checker.Result) bool {
 	return struck
 }
 
-// caveats states the catalogue's main assumption behind an untimed SAFE.
+// caveats states the catalogue's main assumption behind an untimed SAFE. If the
+// request overrides a product's parameters, that may no longer fit, so it states
+// the model's own.
 func (p *Plan) caveats() []string {
-	a := p.Target.entry().Assumes
-	if p.Request.Timed || !a.Applies(p.Settings.Params) {
+	if p.Request.Timed {
+		return nil
+	}
+	e := p.Target.entry()
+	a := e.Assumes
+	if e.Base != "" && !maps.Equal(merged(p.Settings.Params, e.Params), p.Settings.Params) {
+		a.That, a.Unless = strings.Join(p.Model.Head.Untimed, "; "), nil
+	}
+	if !a.Applies(p.Settings.Params) {
 		return nil
 	}
 	text := "SAFE assumes that " + a.That + "."

@@ -81,7 +81,7 @@ func (r *Request) validate() error {
 	case r.Next < 0 || r.Next > checker.MostNext:
 		return invalid("next", fmt.Sprintf("--next must be from 0 to %d", checker.MostNext))
 	case r.Timed && r.Deadlock != nil && *r.Deadlock != checker.DeadlockOff:
-		return invalid("deadlock", fmt.Sprintf("--deadlock %s: deadlocks are looked for under --timing any only", r.Deadlock))
+		return invalid("deadlock", fmt.Sprintf("--deadlock %s: deadlock detection needs --timing any", r.Deadlock))
 	case r.Timed && (r.RunDir != "" || r.Resume):
 		return invalid("run-dir", "--run-dir and --resume are for --timing any: a timed search stays in memory")
 	case r.Timed && (r.AllShortest || r.Next > 0):

@@ -51,6 +51,9 @@ func Open(name string) (*Target, error) {
 			return nil, fmt.Errorf("cannot read %s: it links to a file that does not exist", phrase.Quote(name))
 		}
 		if errors.Is(err, fs.ErrNotExist) && !isPath {
+			if _, err := os.Stat(name + ".murphi"); err == nil {
+				return nil, fmt.Errorf("unknown protocol %q; did you mean the file %s?", name, phrase.Quote(name+".murphi"))
+			}
 			return nil, unknown
 		}
 	}
@@ -138,7 +141,11 @@ func (t *Target) Default(d murphi.DurationInfo) string {
 
 // load parses a fresh copy of the model, because configuring one modifies it.
 func load(fsys fs.FS, file string, invariants []string) (*murphi.Model, murphi.Diagnostics) {
-	return murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files(), Invariants: invariants})
+	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files(), Invariants: invariants})
+	if !diags.HasErrors() {
+		annotateReleasedFiles(m)
+	}
+	return m, diags
 }
 
 // entry returns the catalogue entry, which is empty for a user's model.

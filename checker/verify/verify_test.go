@@ -238,3 +238,15 @@ func BenchmarkPlan(b *testing.B) {
 		})
 	}
 }
+
+func TestRequestedDeadlockIsChecked(t *testing.T) {
+	const stuck = header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
+	if r := check(t, stuck, Properties(noDeadlock)); !violates(r.Result, noDeadlock) {
+		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
+	}
+	for _, off := range []Option{Timed(), func(r *Request) { r.Deadlock = new(checker.DeadlockOff) }} {
+		if _, err := must(Library("ttl")).Plan(NewRequest(Properties(noDeadlock), off)); err == nil {
+			t.Error("no-deadlock is accepted although nothing checks it")
+		}
+	}
+}

@@ -195,6 +195,7 @@ params: {renewal: checked, on-renewal-failure: stops}
 durations: {ttl: 30s}
 faults: "renewal-stops,loss"
 verdict: safe
+remark: The holder does not time its lease, so a grant or write that arrives late still breaks it (pause, delay, partition).
 assumes: {that: the holder notices a failed renewal and stops before the lease expires}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
@@ -219,6 +220,7 @@ base: ttl
 title: SET NX PX with compare-and-delete
 notes: [Redis has no default TTL.]
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: redisson
 base: ttl-watchdog
@@ -233,6 +235,7 @@ notes:
   - "An error ends the watchdog without telling the holder: --faults renewal-stops."
   - "The owner is a thread, so an unlock that times out and arrives late can free that thread's next lock: --release compare-client."
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: redisson-fenced
 base: ttl-fencing
@@ -259,6 +262,7 @@ sources:
   renew: taskforcesh/bullmq src/classes/worker.ts
   renewal: taskforcesh/bullmq src/classes/worker.ts
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: shedlock-redis
 base: ttl
@@ -269,6 +273,7 @@ sources:
 notes:
   - "--ttl is lockAtMostFor. With safeUpdate, use --release compare."
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 repairs:
   - {params: {release: compare, guard: reject-lower}, title: "safeUpdate is on, and storage rejects stale fencing tokens"}
   - {params: {release: compare}, title: safeUpdate is on}
@@ -283,6 +288,7 @@ notes:
   - "Locks are renewed only with a renewal task scheduler: --renewal checked."
   - "The owner is a registry, so an unlock that arrives late can free that registry's next lock: --release compare-client."
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: redis-py
 base: ttl
@@ -292,6 +298,7 @@ sources:
   release: redis/redis-py redis/lock.py
 notes: ["--ttl is the timeout argument. Without one, the lock never expires."]
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: redislock
 base: ttl
@@ -301,6 +308,7 @@ sources:
   release: bsm/redislock redislock.go
 notes: [The caller chooses the TTL.]
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: redis-semaphore
 base: ttl-watchdog
@@ -311,6 +319,7 @@ sources:
   renew: swarthy/redis-semaphore src/Lock.ts
   renewal: swarthy/redis-semaphore src/Lock.ts
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: laravel
 base: ttl
@@ -320,6 +329,7 @@ sources:
   release: laravel/framework src/Illuminate/Cache/RedisLock.php
 notes: ["The caller chooses the TTL. forceRelease() is --release blind."]
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: symfony
 base: ttl
@@ -328,6 +338,7 @@ durations: {ttl: 300s}
 sources:
   ttl: symfony/symfony src/Symfony/Component/Lock/LockFactory.php
 verdict: unsafe
+remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
 ---
 name: python-etcd3
 base: ttl
@@ -338,3 +349,4 @@ sources:
   ttl: kragniz/python-etcd3 etcd3/locks.py
 notes: ["The restart and failover faults lose the key, which etcd does not."]
 verdict: unsafe
+remark: Fencing tokens are the model's addition. The revision of the lock's key can serve as one.

@@ -6,6 +6,7 @@ backend: Redlock (several Redis nodes)
 products: ["Redlock (Redis)", "Redisson RedissonRedLock (deprecated)", "RedLock.net"]
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: unsafe
+remark: Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing.
 assumes: {that: the work finishes within the TTL}
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
@@ -21,6 +22,7 @@ products: ["Kleppmann 2016, first counterexample"]
 faults: clock-jump=1
 properties: [no-stale-write, grant-exclusion]
 verdict: unsafe
+remark: Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing.
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
@@ -46,6 +48,7 @@ params: {pauses: after-check}
 faults: pause=1
 properties: [no-stale-write, grant-exclusion]
 verdict: unsafe
+remark: Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing.
 repairs:
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
 ---
@@ -157,6 +160,7 @@ notes:
   - "acquire() returns the expiration without checking it. If your code does, use --check final."
 faults: "pause,delay,crash"
 verdict: unsafe
+remark: Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing.
 ---
 name: redlock-rb
 base: redlock

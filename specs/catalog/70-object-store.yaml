@@ -30,6 +30,7 @@ weakened:
   - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
 ---
 name: azure-blob-lease
+aliases: [azure]
 base: object-store
 title: Azure blob lease that guards other data
 params: {takeover: expired}

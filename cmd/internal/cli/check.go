@@ -78,6 +78,9 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if o.quiet && o.format == "text" && len(reports) == 0 {
 		return nil
 	}
+	if r.Vacuous != "" && o.format == "json" && !o.quiet { // its schema has no place for this
+		a.warn("the result is vacuous: " + r.Vacuous)
+	}
 	if err := a.printVerdict(&o.display, r); err != nil {
 		return err
 	}

@@ -37,6 +37,9 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 			if short[0] >= '0' && short[0] <= '9' {
 				return fmt.Errorf("unexpected argument -%s; a negative value is written --flag=-%s", short, short)
 			}
+			if short == "o" && cmd.Flag("report") != nil {
+				return fmt.Errorf("%s has no flag -o; use --report FORMAT=FILE", cmd.Name())
+			}
 			return fmt.Errorf("%s has no flag -%s; flags are written with two hyphens", cmd.Name(), short)
 		}
 		return a.unknownFlag(cmd, name)
@@ -69,6 +72,10 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	}
 	if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
+	} else if name == "json" && cmd.Flag("format") != nil {
+		text += "; did you mean --format json?"
+	} else if cmd.Name() == "compare" {
+		text += "; to set parameters and durations, use a suite: `lockcheck init PROTOCOL` writes one"
 	}
 	if len(params) > 0 {
 		text += "\nparameters: " + strings.Join(params, ", ")

@@ -98,13 +98,13 @@ func openFiles(specs, names []string, answer *pending) (files []reportFile, err 
 	return files, nil
 }
 
-// sameFile says that two answers would be written to one file.
+// sameFile says that two results would be written to one file.
 func sameFile(first, second string, output bool) error {
 	switch {
 	case !output:
 		return fmt.Errorf("--report: %s and %s are the same file", first, second)
 	case first == second:
-		return fmt.Errorf("-o and --report: two answers would be written to %s", first)
+		return fmt.Errorf("-o and --report: two results would be written to %s", first)
 	}
 	return fmt.Errorf("-o and --report: %s and %s are the same file", first, second)
 }

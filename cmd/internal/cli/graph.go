@@ -105,8 +105,13 @@ func (o *graphOptions) validate(terminal bool) error {
 }
 
 func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
+	extension := strings.ToLower(filepath.Ext(o.output))
+	unknown := o.format == "" && extension != "" && graphExtensions[extension] == ""
 	if err := o.validate(a.env.OutTerminal); err != nil {
 		return err
+	}
+	if unknown && !o.quiet {
+		a.warn(fmt.Sprintf("the extension %q selects no format (.dot, .gv, .svg, .png, .pdf); writing %s", extension, strings.ToUpper(o.format)))
 	}
 	o.Quick = len(o.Properties)+len(o.Invariants) == 0
 	p, err := a.plan(cmd, name, &o.request, o.quiet)

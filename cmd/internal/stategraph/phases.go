@@ -79,10 +79,11 @@ func (l *leaf) client(t *murphi.Type) (int64, bool) {
 	return 0, false
 }
 
-// phasesOf selects the per-client enums with the role "phase", or all of them if
-// none has it. History variables do not count.
+// phasesOf selects the per-client enums with the role "phase". Without that role
+// it falls back on those named "phase", as 0.1.0 did, and then on all of them.
+// History variables do not count.
 func phasesOf(leaves []leaf, client *murphi.Type) []int {
-	var phases, others []int
+	var phases, named, others []int
 	for i := range leaves {
 		l := &leaves[i]
 		if _, ok := l.client(client); !ok || l.typ.Kind != murphi.Enum || l.typ == murphi.Boolean || l.history {
@@ -91,10 +92,15 @@ func phasesOf(leaves []leaf, client *murphi.Type) []int {
 		others = append(others, i)
 		if l.role == "phase" {
 			phases = append(phases, i)
+		} else if strings.HasSuffix("."+l.name, ".phase") {
+			named = append(named, i)
 		}
 	}
 	if phases != nil {
 		return phases
+	}
+	if named != nil {
+		return named
 	}
 	return others
 }

@@ -128,7 +128,7 @@ func Timing(c *report.Config) string {
 		return ""
 	}
 	if c.Timing != "bounded" {
-		return "any (no assumption on speeds)"
+		return "any (durations are ignored)"
 	}
 	var given, defaults []string
 	for _, d := range c.Durations {

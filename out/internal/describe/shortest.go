@@ -19,7 +19,7 @@ func countText(r *report.Report, q *checker.PropertyResult) string {
 	case s.Shown != r.Next:
 		return noNext(r, q)
 	case s.Shown > 0:
-		return fmt.Sprintf("Number %d, up to names, of %s%s.", s.Shown+1, shortestText(s), anotherText(s))
+		return fmt.Sprintf("Number %d of %s%s.", s.Shown+1, shortestText(s), anotherText(s))
 	case isOne(s.Runs):
 		return "No other is as short."
 	}
@@ -31,7 +31,7 @@ func noNext(r *report.Report, q *checker.PropertyResult) string {
 	return fmt.Sprintf("There is no number %d: %s has %s.", r.Next+1, q.Name, shortestText(q.Shortest))
 }
 
-// shortestText returns a text like "10 shortest counterexamples, 5 up to names".
+// shortestText returns a text like "10 shortest counterexamples, 5 up to symmetry".
 func shortestText(s *checker.Shortest) string {
 	switch {
 	case isOne(s.Runs):
@@ -41,7 +41,7 @@ func shortestText(s *checker.Shortest) string {
 	case s.Runs.Cmp(s.Classes) == 0:
 		return report.BigNumber(s.Runs) + " shortest counterexamples"
 	}
-	return report.BigNumber(s.Runs) + " shortest counterexamples, " + report.BigNumber(s.Classes) + " up to names"
+	return report.BigNumber(s.Runs) + " shortest counterexamples, " + report.BigNumber(s.Classes) + " up to symmetry"
 }
 
 // anotherText says how to see the next counterexample, if there is one.

@@ -35,6 +35,8 @@ func Tolerance(m *report.Margin) string {
 	}
 	often, each, per := "any single "+m.Fault, "", ""
 	switch {
+	case m.LastSafe == "" && m.Budget == nil:
+		return fmt.Sprintf("It is unsafe even with %s %s. Faults may repeat and add up; --faults %s=1 checks a single %[3]s.", m.Flag, m.FirstUnsafe, m.Fault)
 	case m.LastSafe == "":
 		return fmt.Sprintf("The length of a %s does not matter: it is unsafe even with %s %s.", m.Fault, m.Flag, m.FirstUnsafe)
 	case m.Budget == nil && m.Adds:
@@ -94,7 +96,7 @@ func GivenDurations(c *report.Config) string {
 func TimingClaim(r *report.Report) []string {
 	var timed string
 	if b := r.Bounded; b != nil {
-		timed = "That is for any timing. " + prose.Sentence(GivenDurations(&b.Config)+": "+Verdict(b)+"; see the end")
+		timed = "That is without time bounds. " + prose.Sentence(GivenDurations(&b.Config)+": "+Verdict(b)+"; see the end")
 	}
 	return nonEmpty(timed, MarginText(r))
 }

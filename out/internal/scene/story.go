@@ -3,6 +3,7 @@ package scene
 import (
 	"fmt"
 	"maps"
+	"math"
 	"slices"
 	"strconv"
 	"strings"
@@ -76,13 +77,17 @@ func FaultCount(t *checker.Trace) string {
 // Outline returns the n most important steps, in order: the last step, then
 // faults, other turning points, the direct effects of faults, a client starting
 // or resuming its work, and the steps that led to the outcome. Among equals,
-// later steps win.
+// later steps win. Of a step that keeps repeating, only the first counts.
 func (s *Scene) Outline(n int) []*Step {
 	afterFault := map[int]bool{}
 	for _, l := range s.Cause.Flows {
 		afterFault[l.To] = afterFault[l.To] || s.Steps[l.From-1].Fault != ""
 	}
+	repeats := s.Repeats()
 	rank := func(step *Step) int {
+		if repeats[step.Index-1] == 0 && s.Trace.Loop == nil {
+			return math.MaxInt
+		}
 		return slices.Index([]bool{
 			step.Index == len(s.Steps),
 			StartsLoop(s.Trace, step.Index) || s.starves(step),
@@ -105,4 +110,28 @@ func (s *Scene) Outline(n int) []*Step {
 	steps = steps[:min(n, len(steps))]
 	slices.SortFunc(steps, func(a, b *Step) int { return a.Index - b.Index })
 	return steps
+}
+
+// Repeats returns, for each step, how many steps it stands for in an outline.
+// That is 1, unless the same narration occurs many times, as when short pauses
+// add up: then the first stands for all and the others for none. The last step
+// always stands for itself.
+func (s *Scene) Repeats() []int {
+	const many = 4
+	same := map[string][]int{}
+	for i := range len(s.Steps) - 1 {
+		if text := Narration(s.Steps[i].Step); text != "" {
+			same[text] = append(same[text], i)
+		}
+	}
+	repeats := slices.Repeat([]int{1}, len(s.Steps))
+	for _, steps := range same {
+		if len(steps) >= many {
+			for _, i := range steps {
+				repeats[i] = 0
+			}
+			repeats[steps[0]] = len(steps)
+		}
+	}
+	return repeats
 }

@@ -33,6 +33,8 @@ func (p *printer) briefVerdict(r *report.Report) {
 	switch {
 	case r.Result.Verdict == checker.Safe && r.Result.Proof == nil:
 		claim = []string{fmt.Sprintf("%s in %s (%s).", describe.AllHold(r.Result), describe.Scope(r), prose.Plural(r.Result.States, "state"))}
+	case q != nil && q.Kind == "deadlock":
+		claim = append(claim, "No step leads to another state. If a run may end here, use --deadlock off.")
 	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil || q.Trace.Loop != nil):
 		claim = append(claim, describe.Reason(q))
 	}
@@ -79,7 +81,7 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 	if len(steps) < len(s.Steps) {
 		p.styled("The key steps:", term.Bold)
 	}
-	timeWidth := 0
+	timeWidth, repeats := 0, s.Repeats()
 	for _, step := range steps {
 		timeWidth = max(timeWidth, prose.Columns(step.Time))
 	}
@@ -90,6 +92,9 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 		prefix, text, style := fmt.Sprintf("%3d. ", i+1), s.Caption(step), term.Plain
 		if s.Timed() {
 			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
+		}
+		if n := repeats[step.Index-1]; n > 1 && len(steps) < len(s.Steps) {
+			text += fmt.Sprintf(" (first of %d times)", n)
 		}
 		if step.Fault != "" {
 			text, style = text+" [fault: "+step.Fault+"]", term.Caution
@@ -128,12 +133,15 @@ func (p *printer) briefDetails(r *report.Report) {
 		add(important, "Checked for", briefParams(&r.Config))
 		add(essential, "Faults", briefFaults(r.Config))
 		add(important, "Warning", describe.ImpossibleFaults(r))
-		add(important, "Timing", describe.Timing(&r.Config))
+		add(essential, "Timing", describe.Timing(&r.Config))
+		if !r.Library { // the catalogue states an entry's main assumption as a caveat
+			add(optional, "Assumes", r.Assumptions...)
+		}
 	}
 	add(important, "Fairness", describe.Fairness(&r.Config))
 	if b := r.Bounded; b != nil {
-		add(essential, "Timing", "UNSAFE for any timing; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
-		add(optional, "Margin", describe.MarginText(b))
+		add(essential, "Timing", "UNSAFE without time bounds; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
+		add(important, "Margin", describe.MarginText(b))
 	}
 	add(important, "Margin", cmp.Or(describe.MarginText(r), describe.MarginValues(r.Margin)))
 	for _, note := range r.Notes {
@@ -156,6 +164,8 @@ func bestRepair(r *report.Report, property string) string {
 			return text
 		case stops == describe.StopsIt:
 			partial = cmp.Or(partial, text)
+		case stops == describe.StopsNot:
+			fallback = cmp.Or(fallback, "none of the declared repairs stops it on its own")
 		default:
 			fallback = "none found by a quick search; `lockcheck explain` tries harder"
 		}
@@ -191,6 +201,9 @@ func briefFaults(c report.Config) string {
 func briefSkipped(r *report.Report) string {
 	var names []string
 	for _, s := range r.Skipped {
+		if s.Flags != "" {
+			s.Name += " (needs " + s.Flags + ")"
+		}
 		names = append(names, s.Name)
 	}
 	return strings.Join(names, ", ")

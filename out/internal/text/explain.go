@@ -34,7 +34,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 	if e.Repairs != nil && len(e.Repairs.Changes) > 0 {
 		p.repairs(e.Repairs)
 		if r.Config.Timing != "" {
-			p.field("", "For any timing, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
+			p.field("", "Without time bounds, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
 		}
 	}
 	p.blank()
@@ -79,9 +79,9 @@ func faultSetsSentence(f *report.FaultSets) string {
 	case !f.Complete():
 		return fmt.Sprintf("%s of faults %s found that %s it; not everything is decided.", prose.Plural(n, "set"), prose.Verb(n, "was", "were"), prose.Verb(n, "breaks", "break"))
 	case n == 1:
-		return "One smallest set of faults breaks it; all others that do contain it."
+		return "Exactly one minimal set of faults breaks it."
 	}
-	return fmt.Sprintf("%d smallest sets of faults break it; all others that do contain one of them.", n)
+	return fmt.Sprintf("%d minimal sets of faults break it, and there are no others.", n)
 }
 
 // faultFree reports whether minimal set i is empty.
@@ -96,24 +96,25 @@ func repairsSentence(r *report.Repairs) string {
 			alone++
 		}
 	}
-	n := len(r.Changes)
-	switch together := len(r.Sets) - alone; {
-	case n == 0:
+	tried := "Tried " + prose.Plural(len(r.Changes), "repair") + ": "
+	switch {
+	case len(r.Changes) == 0:
 		return "The model declares no repairs to try."
 	case len(r.Sets) == 0 && r.Limit != nil:
-		return fmt.Sprintf("Of %s that might help none did, but not everything is decided.", prose.Plural(n, "change"))
+		return tried + "none is known to work, but some checks reached a limit."
+	case len(r.Sets) == 0 && len(r.Changes) == 1:
+		return tried + "it does not work."
 	case len(r.Sets) == 0:
-		if n == 1 {
-			return "The one change that might help does not."
-		}
-		return fmt.Sprintf("Of %s that might help none does, nor do %d of them together.", prose.Plural(n, "change"), min(r.Most, n))
-	case together == 0:
-		return fmt.Sprintf("Of %s that might help %d %s enough alone.", prose.Plural(n, "change"), alone, prose.Verb(alone, "is", "are"))
-	case alone == 0:
-		return fmt.Sprintf("Of %s that might help none is enough alone; %s of them %s.", prose.Plural(n, "change"), prose.Plural(together, "set"), prose.Verb(together, "is", "are"))
-	default:
-		return fmt.Sprintf("Of %s that might help %d %s enough alone, and so %s %s of others.", prose.Plural(n, "change"), alone, prose.Verb(alone, "is", "are"), prose.Verb(together, "is", "are"), prose.Plural(together, "set"))
+		return tried + fmt.Sprintf("none works, alone or in combinations of up to %d.", min(r.Most, len(r.Changes)))
 	}
+	var found []string
+	if alone > 0 {
+		found = append(found, fmt.Sprintf("%d %s alone", alone, prose.Verb(alone, "works", "work")))
+	}
+	if n := len(r.Sets) - alone; n > 0 {
+		found = append(found, prose.Plural(n, "combination")+" "+prose.Verb(n, "works", "work"))
+	}
+	return tried + strings.Join(found, ", and ") + "."
 }
 
 // budgetFlags formats budgets as --faults takes them.
@@ -185,7 +186,7 @@ func (p *printer) set(f *report.FaultSets, s *report.FaultSet) {
 		p.indented(story)
 	}
 	if !s.Proved {
-		p.indented("Not proved to be smallest: a check with one fault less stopped at a limit.")
+		p.indented("Not proved minimal: a check with one fewer fault stopped at a limit.")
 	}
 	p.line("    lockcheck check " + s.Report.Command) // unwrapped, so that it can be copied
 	if p.opt.Full {
@@ -225,7 +226,7 @@ func (p *printer) proof(f *report.FaultSets) {
 	case len(f.Minimal) == 0:
 		p.field("Proof", text)
 	default:
-		p.field("Proof", text+": every set is within one of those SAFE or contains a smallest one, and adding faults never removes a violation")
+		p.field("Proof", text+": every set is a subset of a SAFE one or contains a minimal one, and adding faults never removes a violation")
 	}
 	if len(f.Properties) > 0 {
 		p.field("Decided", strings.Join(f.Properties, ", "))

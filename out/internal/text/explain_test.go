@@ -16,15 +16,15 @@ func TestExplainSentences(t *testing.T) {
 		{faultSetsSentence(&report.FaultSets{Kinds: kinds, Open: []report.Budgets{{report.AnyNumber}}}), "No set of faults was found that breaks it, but not everything is decided."},
 		{faultSetsSentence(&report.FaultSets{Safe: []report.Budgets{{}}}), "No faults are enabled."},
 		{faultSetsSentence(&report.FaultSets{Kinds: kinds, Minimal: []report.FaultSet{{Budgets: report.Budgets{0}, Proved: true}}}), "It breaks without any fault."},
-		{faultSetsSentence(&report.FaultSets{Kinds: kinds, Minimal: []report.FaultSet{{Budgets: report.Budgets{1}, Proved: true}}}), "One smallest set of faults breaks it; all others that do contain it."},
+		{faultSetsSentence(&report.FaultSets{Kinds: kinds, Minimal: []report.FaultSet{{Budgets: report.Budgets{1}, Proved: true}}}), "Exactly one minimal set of faults breaks it."},
 		{faultSetsSentence(&report.FaultSets{Kinds: kinds, Minimal: []report.FaultSet{{Budgets: report.Budgets{1}}}}), "1 set of faults was found that breaks it; not everything is decided."},
 		{repairsSentence(&report.Repairs{}), "The model declares no repairs to try."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 1), Most: 3}), "The one change that might help does not."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 5), Most: 3}), "Of 5 changes that might help none does, nor do 3 of them together."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 5), Most: 3, Limit: limit}), "Of 5 changes that might help none did, but not everything is decided."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 2), Sets: []report.RepairSet{one}}), "Of 2 changes that might help 1 is enough alone."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 2), Sets: []report.RepairSet{two}}), "Of 2 changes that might help none is enough alone; 1 set of them is."},
-		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 3), Sets: []report.RepairSet{one, two, two}}), "Of 3 changes that might help 1 is enough alone, and so are 2 sets of others."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 1), Most: 3}), "Tried 1 repair: it does not work."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 5), Most: 3}), "Tried 5 repairs: none works, alone or in combinations of up to 3."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 5), Most: 3, Limit: limit}), "Tried 5 repairs: none is known to work, but some checks reached a limit."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 2), Sets: []report.RepairSet{one}}), "Tried 2 repairs: 1 works alone."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 2), Sets: []report.RepairSet{two}}), "Tried 2 repairs: 1 combination works."},
+		{repairsSentence(&report.Repairs{Changes: make([]report.Change, 3), Sets: []report.RepairSet{one, two, two}}), "Tried 3 repairs: 1 works alone, and 2 combinations work."},
 	} {
 		if c.got != c.want {
 			t.Errorf("got  %s\nwant %s", c.got, c.want)

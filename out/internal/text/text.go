@@ -97,7 +97,7 @@ func (p *printer) details(r *report.Report) {
 	if b := r.Bounded; b != nil {
 		p.blank()
 		p.line(strings.Repeat("-", term.Width))
-		p.paragraphs(prose.Sentence(describe.GivenDurations(&b.Config)) + " The exit status is that of any timing, above; --timing bounded checks only these durations.")
+		p.paragraphs(prose.Sentence(describe.GivenDurations(&b.Config)) + " The exit status is that of the untimed check above; --timing bounded checks only these durations.")
 		p.blank()
 		p.result(b)
 	}

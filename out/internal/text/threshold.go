@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 
@@ -20,9 +21,9 @@ func Threshold(w io.Writer, t *report.Threshold, opt term.TextOptions) error {
 	case t.Effect == report.NotKnown:
 		p.paragraphs(fmt.Sprintf("The verdict is not known to be monotone in %s: every value was checked, and between two of them it may flip and flip back.", t.Flag))
 	case len(t.Stretches) > 1 && t.Effect == report.Harms:
-		p.paragraphs(fmt.Sprintf("A larger %s can only do harm, so there is no other flip.", t.Flag))
+		p.paragraphs(fmt.Sprintf("A larger %s is never safer, so this is the only threshold.", t.Flag))
 	case len(t.Stretches) > 1 && t.Effect == report.Helps:
-		p.paragraphs(fmt.Sprintf("A larger %s can only help, so there is no other flip.", t.Flag))
+		p.paragraphs(fmt.Sprintf("A larger %s is never less safe, so this is the only threshold.", t.Flag))
 	}
 	p.paragraphs(describe.Tolerance(t.Margin))
 	p.blank()
@@ -38,6 +39,10 @@ func Threshold(w io.Writer, t *report.Threshold, opt term.TextOptions) error {
 		p.field(label, prose.Range(r.From, r.To)+": "+r.Why)
 	}
 	if p.opt.Brief {
+		if r := cmp.Or(t.Before, t.Beyond); r != nil {
+			p.field("Faults", briefFaults(r.Config))
+			p.field("Timing", describe.Timing(&r.Config))
+		}
 		p.field("More", moreHint)
 		return p.flush(w)
 	}

@@ -1,0 +1,37 @@
+package main
+
+import (
+	"archive/zip"
+	"os"
+	"strings"
+	"testing"
+)
+
+// The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
+func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
+	specs, err := zip.OpenReader("../internal/recording/specs-0.1.0.zip")
+	noError(t, err)
+	t.Chdir(t.TempDir())
+	noError(t, os.CopyFS(".", specs))
+	noError(t, specs.Close())
+	expect := func(args string, status int, text string) {
+		t.Helper()
+		if out, got := runProgram(t, args); got != status || !strings.Contains(out, text) {
+			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", args, got, status, text, out)
+		}
+	}
+	const fenced = "check ttl.murphi --guard reject-lower"
+	expect(fenced, 0, "All 8 properties hold")
+	expect(fenced+" --faults pause --workload rmw", 1, "no-lost-update is violated")
+	expect(fenced+" --faults duplicate", 1, "applied-in-order is violated")
+	expect(fenced+" --property no-lost-update", 2, "")
+	expect("check redlock.murphi --nodes 3 --faults none", 0, "All 7 properties hold")
+	expect("graph ttl.murphi --what phases", 0, "15 classes")
+	expect("graph zkqueue.murphi --faults pause=1", 0, "queue A:")
+
+	// An edited file is the user's own, so all its invariants are checked.
+	text, err := os.ReadFile("part/properties.murphi")
+	noError(t, err)
+	noError(t, os.WriteFile("part/properties.murphi", append(text, "-- edited\n"...), 0o644))
+	expect(fenced, 1, "mutual-exclusion is violated")
+}
