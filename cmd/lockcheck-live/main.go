@@ -26,10 +26,7 @@ const maxResultSize = 16 << 20
 func main() {
 	logging.Disable()
 	signal.Ignore(syscall.SIGPIPE) // the servers must be stopped even if nobody reads on
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
-	status := run(ctx, os.Args[1:], os.Stdout, os.Stderr)
-	stop()
-	os.Exit(status)
+	os.Exit(run(context.Background(), os.Args[1:], os.Stdout, os.Stderr))
 }
 
 // run executes a command line and returns its exit status.
@@ -80,10 +77,12 @@ Exit status: 0 reproduced, 1 diverged, 2 cannot be replayed.`,
 			if err != nil {
 				return err
 			}
+			ctx, stop := signal.NotifyContext(cmd.Context(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+			defer stop()
 			opt.Print = func(line string) { cmd.Println(plainText(line)) }
 			trace, err := replay.Parse(data, property)
 			if err == nil {
-				err = replay.Run(cmd.Context(), trace, opt)
+				err = replay.Run(ctx, trace, opt)
 			}
 			if divergence := (*replay.Divergence)(nil); err != nil && !errors.As(err, &divergence) {
 				return fmt.Errorf("%s cannot be replayed: %w", args[0], err)

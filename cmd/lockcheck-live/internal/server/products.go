@@ -86,7 +86,7 @@ var ZooKeeper = &Product{
 
 // Postgres is a new cluster. SIGQUIT stops it at once but frees its shared memory.
 var Postgres = &Product{
-	name: "PostgreSQL", program: "postgres", elsewhere: "/usr/lib/postgresql/*/bin/postgres", install: "postgresql", stop: syscall.SIGQUIT,
+	name: "PostgreSQL", program: "postgres", elsewhere: "/usr/lib/postgresql/[1-9][0-9]/bin/postgres", install: "postgresql", stop: syscall.SIGQUIT,
 	ready: func(ctx context.Context, addr string) bool {
 		db, err := OpenPostgres(addr)
 		return err == nil && errors.Join(db.PingContext(ctx), db.Close()) == nil

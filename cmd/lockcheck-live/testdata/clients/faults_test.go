@@ -140,6 +140,9 @@ func TestZooKeeperSession(t *testing.T) {
 		last = c.must(t, c.direct, strconv.Itoa(i))
 	}
 
+	c.must(t, c.direct, "jobs/shard-0")
+	c.must(t, c.direct, "jobs")
+
 	// A cancelled waiter leaves the queue although its session lives on.
 	ctx, cancel := context.WithCancel(c.ctx)
 	waiter(ctx, c.faulty, "69")
