@@ -13,8 +13,8 @@ type bounds struct {
 	// lower is the earliest, upper the latest bound; upper is NoBound if there
 	// is none.
 	lower, upper []int64
-	// counts tells of which clocks the value matters: neither of those that may
-	// have any, nor of those whose instances are due as soon as enabled.
+	// counts marks the clocks that zones track. The delays [0, inf) and [0, 0]
+	// need no clock value.
 	counts []bool
 }
 

@@ -20,8 +20,8 @@
 // which depends on durations; bounds.go the durations, in whole units; zones.go
 // what a step and a wait do to a zone; subsume.go which zones are kept; search.go
 // the levels; lookahead.go when they can end early; timelock.go the check that
-// time can advance; walk.go the run
-// that is shown, with its times; check.go puts it together.
+// time can advance; walk.go the counterexample and its times; check.go puts it
+// together.
 //
 // # Why it is right
 //

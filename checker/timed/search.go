@@ -51,9 +51,8 @@ func (g *Graph) newSearch(ctx context.Context, b *bounds) *search {
 
 func nevers(n int) []int { return slices.Repeat([]int{-1}, n) }
 
-// run visits level after level until there is nothing more, enough tells that
-// what was found will do, or a limit is reached and there is something beyond
-// it.
+// run expands levels until none is left, enough returns true, or a limit cuts
+// off part of the search.
 func (s *search) run(enough func(*search) bool) error {
 	if err := s.begin(); err != nil {
 		return err

@@ -14,6 +14,9 @@ import (
 // (2012), with the terms that depend on one zone computed once. Only clocks with
 // a lower bound L contribute a row, and only those with an upper bound U a
 // column, so a signature is much smaller than its matrix.
+//
+// Unlike in the paper, a clock that equals L simulates all greater values. That
+// is sound only because every guard is closed: x >= L, never x > L.
 type signature []zone.Bound
 
 // signature returns the signature of z, a zone of the node last entered. The

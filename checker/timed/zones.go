@@ -5,8 +5,9 @@ import "lockcheck/checker/zone"
 // A zone of a node has the clocks that run there and count, in the order of
 // node.running, numbered from 1.
 
-// passage computes with zones. It has room of its own and allocates nothing
-// once that is large enough.
+// passage computes the successors of a zone, reusing its buffers. The calls are
+// from (select the source), fire (apply the guard), enter (reset clocks) and
+// stay (let time pass).
 type passage struct {
 	g *Graph
 	*bounds
@@ -36,11 +37,11 @@ func (p *passage) number(slots *[]int, list []running) int {
 	return n
 }
 
-// from makes the zones ready of a node whose edges are to be tried.
+// from numbers the clocks of the source node for fire and enter.
 func (p *passage) from(x *node) { p.number(&p.slots, x.running) }
 
-// fire leaves in p.fired what of the zone from lets an edge of its node be
-// taken, and reports whether that is anything.
+// fire sets p.fired to the part of from that satisfies the lower bound of e, and
+// reports whether it is non-empty.
 func (p *passage) fire(from *zone.DBM, e *edge) bool {
 	if e.clock < 0 || p.lower[e.clock] <= 0 {
 		p.fired.Copy(from)
@@ -83,9 +84,9 @@ func (p *passage) enter(e *edge, to *node) {
 // begin leaves in p.z the clocks of a start state.
 func (p *passage) begin(to *node) { p.z.SetZero(p.number(&p.target, to.running)) }
 
-// stay calls take for the zones of what can be in the node that enter or begin
-// has led to: at once, if some instance is due that should have been taken
-// before, and after a wait. Together they are all that is possible.
+// stay lets time pass from p.z, up to the upper bounds of the enabled rules, and
+// calls take with the result. Points at which a rule is urgent or overdue cannot
+// wait, so if there are any, take receives p.z itself.
 func (p *passage) stay(to *node, take func(z *zone.DBM, waits bool)) {
 	p.loadBounds(to)
 	late := false

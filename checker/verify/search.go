@@ -39,7 +39,8 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 	return r, nil
 }
 
-// search runs the timed or the untimed engine.
+// search runs the timed or the untimed engine. searchUntimed is in disk.go, and
+// in disk_js.go for the browser.
 func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 	if err := p.Compile(); err != nil {
 		return nil, err
