@@ -75,13 +75,16 @@ func (s *hashStore[K]) partition(b Bucket, prefix string, index, count int) Part
 	return p
 }
 
-func (p *partition[K]) owner(k *K) int {
-	owner, _ := bits.Mul64(hash(k), uint64(p.count))
+// owner ignores the lowest bits, so that up to two blocks' worth of neighbouring
+// keys stay together. They compress better and share successors.
+func (p *partition[K]) owner(k K) int {
+	k[0] >>= bits.Len(uint(p.opt.BlockKeys))
+	owner, _ := bits.Mul64(hash(&k), uint64(p.count))
 	return int(owner)
 }
 
 func (p *partition[K]) Seed(states []uint64) error {
-	keys := slices.DeleteFunc(appendKeys[K](nil, states, p.w), func(k K) bool { return p.owner(&k) != p.index })
+	keys := slices.DeleteFunc(appendKeys[K](nil, states, p.w), func(k K) bool { return p.owner(k) != p.index })
 	return p.Add(0, appendWords(nil, keys, p.w))
 }
 
@@ -187,7 +190,7 @@ func (p *partition[K]) split() ([]runWriter[K], error) {
 			return writers, err
 		}
 		for i := range keys {
-			batch := &batches[p.owner(&keys[i])]
+			batch := &batches[p.owner(keys[i])]
 			*batch = append(*batch, keys[i])
 		}
 		for i, batch := range batches {
