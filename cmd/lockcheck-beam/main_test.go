@@ -125,7 +125,7 @@ func TestCheckEqualsLocal(t *testing.T) {
 
 func TestCompareEqualsLocal(t *testing.T) {
 	for args, status := range map[string]int{
-		"compare testdata/suite.yaml --format json":                     2, // one model is invalid
+		"compare testdata/suite.yaml --format json":                           2, // one model is invalid
 		"compare ttl ttl-fencing --faults pause,crash --expect safe --jobs 2": 1,
 	} {
 		dir, local := t.TempDir(), start(t, "lockcheck", args)
