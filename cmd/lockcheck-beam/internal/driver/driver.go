@@ -93,7 +93,7 @@ func (d *Driver) Close() {
 	d.dir.Release(d.claim)
 	if d.job != nil {
 		defer time.AfterFunc(drainTimeout, d.job.cancel).Stop()
-		<-d.job.done
+		<-d.job.done //nolint:errcheck // the job is being stopped
 	}
 	d.dir.Close()
 }
@@ -154,7 +154,7 @@ func (d *Driver) submit(build func(beam.Scope) string) {
 func (d *Driver) wait(ctx context.Context, waited time.Duration) (err error) {
 	if waited > d.config.StallTimeout {
 		d.job.cancel()
-		<-d.job.done
+		<-d.job.done //nolint:errcheck // the job is being stopped
 		d.job = nil
 		return fmt.Errorf("no result within %s (--stall-timeout)", d.config.StallTimeout)
 	}
