@@ -17,7 +17,7 @@ func (r *run) mint(e *murphi.Binary) int64 {
 	v, t := r.value(e.X), e.Of()
 	for _, n := range r.live(t) {
 		if n > v {
-			r.fail(murphi.MintBelowLive, e, "%s mints from %s, but %s is a live value of %s",
+			r.fail(murphi.MintBelowLive, e, "%s generates a token from %s, but %s is a live value of %s",
 				murphi.PrintExpr(e), r.token(v), r.token(n), t)
 		}
 	}
