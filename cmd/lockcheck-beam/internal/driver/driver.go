@@ -52,6 +52,10 @@ type Driver struct {
 	turn    sync.Mutex // guards job and failure
 	failure error
 	pending sync.Map // names of the queued checks
+
+	// jobError is why the last job ended. It may surface only in a later await,
+	// if the job still wrote the file that was awaited.
+	jobError error
 }
 
 type job struct {
@@ -101,19 +105,18 @@ func (d *Driver) Close() {
 // await returns the contents of a file. If necessary it submits a job to write
 // it; build adds the job's transforms and returns its name.
 func (d *Driver) await(ctx context.Context, file string, build func(beam.Scope) string) ([]byte, error) {
-	var failure error
 	for attempts, since := 0, time.Now(); ctx.Err() == nil; {
 		if data, err := d.dir.Get(file); !errors.Is(err, fs.ErrNotExist) {
 			return data, err
 		}
 		if d.job == nil {
-			if err := d.mayRetry(failure, attempts); err != nil {
+			if err := d.mayRetry(d.jobError, attempts); err != nil {
 				return nil, err
 			}
 			d.submit(build)
 			attempts, since = attempts+1, time.Now()
 		}
-		failure = d.wait(ctx, time.Since(since))
+		d.jobError = d.wait(ctx, time.Since(since))
 	}
 	return nil, ctx.Err()
 }
