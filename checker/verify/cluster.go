@@ -14,6 +14,9 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 	if p.Request.Timed {
 		return nil, &RequestError{Flag: "timing", Err: errors.New("a timed search cannot be distributed")}
 	}
+	if p.Request.Prove {
+		return nil, &RequestError{Flag: "prove", Err: errors.New("a proof cannot be distributed")}
+	}
 	l := &p.Request.Limits
 	defer func(before Limits) { *l = before }(*l)
 	l.cluster, l.RunDir, l.Resume = c, "", false

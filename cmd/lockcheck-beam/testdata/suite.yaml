@@ -12,3 +12,4 @@ checks:
 - {name: limited, limits: {depth: 0}, expect: incomplete}
 - {name: deadlock, protocol: counter.murphi, expect: unsafe}
 - {name: invalid, protocol: invalid.murphi, expect: safe}
+- {name: refuted, protocol: third.murphi, deadlock: "off", prove: true, expect: unsafe}

@@ -47,7 +47,11 @@ func (d *Driver) Check(ctx context.Context, p *verify.Plan) (*report.Report, err
 	if o.ModelError != nil {
 		return nil, &checker.SpecError{Failure: *o.ModelError}
 	}
-	if err := o.Result.Again(p.NewJudge(), p.Settings.Delay); err != nil {
+	traced, err := p.TracePlan(o.Result) // a refuted proof has its own number of clients
+	if err != nil {
+		return nil, err
+	}
+	if err := o.Result.Again(traced.NewJudge(), traced.Settings.Delay); err != nil {
 		return nil, &checker.InternalError{Model: p.Target.Name, Reason: "a worker's result does not replay: " + err.Error()}
 	}
 	if !report.Reproducible(o.Result) { // a resumed run should try again
