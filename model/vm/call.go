@@ -23,7 +23,13 @@ func (c *compiler) inPlace(f *syntax.Func) bool {
 	if c.fn != nil && c.fn.real {
 		return false
 	}
-	return c.depth < c.limits.inline && !c.costs.recursive(f) && c.costs.function(f).nodes <= c.limits.unroll
+	// One real call disables findValues for the whole model, which can double the
+	// size of a state. So large functions are inlined too, until the code is large.
+	limit := c.limits.call
+	if int64(len(c.code)) > c.limits.total/4 {
+		limit = c.limits.unroll
+	}
+	return c.depth < c.limits.inline && !c.costs.recursive(f) && c.costs.function(f).nodes <= limit
 }
 
 // call compiles a call whose result, if there is one, is a simple value.

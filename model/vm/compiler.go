@@ -15,13 +15,14 @@ import (
 type limits struct {
 	instances int   // most instances of a rule that get code of their own
 	unroll    int64 // most tree nodes that an unrolled loop may amount to
+	call      int64 // most tree nodes of an inlined function
 	inline    int   // deepest nesting of calls compiled in place
 	code      int64 // most tree nodes that a rule's special code may amount to
 	total     int64 // most tree nodes that all special code may amount to
 	blocks    int   // most blocks of a chain that tests choose among
 }
 
-var defaultLimits = limits{instances: 1024, unroll: 2000, inline: 12, code: 40_000, total: 1_000_000, blocks: 1 << 14}
+var defaultLimits = limits{instances: 1024, unroll: 2000, call: 16_000, inline: 12, code: 40_000, total: 1_000_000, blocks: 1 << 14}
 
 // compiler turns trees into instructions. It walks the tree once per
 // evaluation context: parameters, quantifiers and loop variables whose values

@@ -204,3 +204,13 @@ startstate begin x := 0; y := 0; clear p; clear q; clear r; end;
 		}
 	}
 }
+
+// A real call would hide the constants from findValues: both need 7 words then.
+func TestLargeFunctionsKeepStatesSmall(t *testing.T) {
+	for _, file := range []string{"etcd.murphi", "zkqueue.murphi"} {
+		p, _ := workload{file: file, params: "clients=3"}.search(t, 1)
+		if p.Words() > 4 {
+			t.Errorf("%s: a state has %d words, want at most 4", file, p.Words())
+		}
+	}
+}

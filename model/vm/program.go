@@ -104,7 +104,7 @@ func Compile(m *syntax.Model, opt Options) (*Program, error) {
 }
 
 func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
-	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits.unroll), mutable: assigned(m)}
+	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits), mutable: assigned(m)}
 	p.findSymmetric()
 	leaves, err := unfold(m)
 	if err != nil {
