@@ -21,7 +21,7 @@ type Scratch struct {
 
 	perm []uint8
 	vals []int64  // the state, unpacked
-	was  []uint64 // the state before a change; what a step has changed
+	was  []uint64 // the state before a change
 	live []int64
 
 	sorts      bool // canonical forms are found by sorting alone
@@ -35,20 +35,24 @@ func (p *Packing) NewScratch(words int) *Scratch {
 	return &Scratch{
 		p:      p,
 		r:      r,
-		order:  make([]int32, r.elems),
-		colour: make([]int32, r.elems),
-		key:    make([]uint64, r.elems),
-		hashes: make([]uint64, r.tuples),
-		active: make([]fact, 0, len(r.scalars)),
-		twin:   make([]int32, r.elems),
+		order:  unshared[int32](r.elems),
+		colour: unshared[int32](r.elems),
+		key:    unshared[uint64](r.elems),
+		hashes: unshared[uint64](r.tuples),
+		active: unshared[fact](len(r.scalars))[:0],
+		twin:   unshared[int32](r.elems),
 		search: newSearch(r),
-		perm:   make([]uint8, r.elems),
-		vals:   make([]int64, r.slots),
-		was:    make([]uint64, words),
-		live:   make([]int64, 0, r.slots),
+		perm:   unshared[uint8](r.elems),
+		vals:   unshared[int64](r.slots),
+		was:    unshared[uint64](words),
+		live:   unshared[int64](r.slots)[:0],
 		sorts:  p.independent(),
 	}
 }
+
+// unshared returns a slice that fills whole cache lines. Small buffers of
+// different workers would otherwise be neighbours, and suffer false sharing.
+func unshared[T any](n int) []T { return make([]T, n, (n+127)&^127) }
 
 // Canonicalise replaces a packed state by the canonical form of its class: ranks
 // first, then the permutation of all symmetric types that gives the smallest
@@ -61,27 +65,19 @@ func (p *Packing) NewScratch(words int) *Scratch {
 // numbers from 0. Whoever packs the states sees to it that every slot of an
 // ordinal has room for a rank per slot.
 func (s *Scratch) Canonicalise(state, from []uint64, perm []uint8) {
-	for w := range from {
-		s.was[w] = state[w] ^ from[w]
-	}
-	for i := range s.p.ordinals {
-		k := &s.p.ordinals[i]
-		switch {
-		case from != nil && !k.touches(s.was):
-		case k.small:
-			k.rank(state)
-		default:
-			s.rankLarge(k, state)
-		}
-	}
-	if s.sorts {
+	s.rankChanged(state, from)
+	switch {
+	case s.sorts:
 		s.sortLanes(state, perm)
-		return
-	}
-	if s.p.matrix != nil {
+	case s.p.matrix != nil:
 		s.sortMatrix(state, from, perm)
-		return
+	default:
+		s.permute(state, perm)
 	}
+}
+
+// permute canonicalises a state of any shape whose ordinals are already ranked.
+func (s *Scratch) permute(state []uint64, perm []uint8) {
 	if s.inOrder(state) {
 		copy(perm, s.r.local)
 		return

@@ -7,6 +7,7 @@ import "math/bits"
 type laneKeys struct {
 	lo, hi  int // elements
 	pieces  []keyPiece
+	layouts []keyLayout // of the pieces: by word of the key, then by lane
 	globals []keyGlobal
 	refs    []keyRef
 	words   int
@@ -69,21 +70,19 @@ func (p *Packing) laneKeys(typ int, pieces []piece) laneKeys {
 		k.globals = append(k.globals, keyGlobal{p.fields[slot], w, b})
 	}
 	k.words = len(used)
+	k.layouts = make([]keyLayout, max(k.words, 1)*(k.hi-k.lo))
+	for _, c := range k.pieces {
+		layouts := k.layouts[int(c.word)*(k.hi-k.lo):]
+		for e, at := range c.at {
+			layouts[e] = layouts[e].with(at, c.mask, c.bit)
+		}
+	}
 	return k
 }
 
 // fill computes one word of the key of each lane.
 func (k *laneKeys) fill(word int, s []uint64, keys []uint64) {
-	clear(keys)
-	for i := range k.pieces {
-		c := &k.pieces[i]
-		if int(c.word) != word {
-			continue
-		}
-		for e, at := range c.at[:len(keys)] {
-			keys[e] |= s[at.word] >> (at.shift & 63) & c.mask << (c.bit & 63)
-		}
-	}
+	gather(keys, k.layouts[word*len(keys):], s)
 	for i := range k.globals {
 		if g := &k.globals[i]; int(g.at) == word {
 			if v := g.value(s); v != Undefined {

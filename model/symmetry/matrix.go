@@ -17,11 +17,19 @@ import (
 // its lane. A reference from a column to a row is a bit in that row's cell.
 type matrix struct {
 	rows, cols *laneKeys
-	pieces     []keyPiece // positions are by column
-	refs       []keyRef   // bit is that of row 0
+	layouts    []keyLayout // by column
+	refs       []rowRef
 	cellBits   uint8
 	orders     [][]int32 // all orders of the rows, the identity first
-	covered    []uint64  // by word: the bits of a state that are in column keys
+	covered    bitSet    // the bits of a state that are in column keys
+}
+
+// rowRef translates between a column's reference to a row and a bit of its key.
+type rowRef struct {
+	fields []bitField          // by column
+	mask   uint64              // the bits of all rows
+	bitOf  [maxRows + 1]uint64 // by code; 0 if undefined
+	codeOf [65]uint8           // by trailing zeros of the masked key
 }
 
 const (
@@ -38,16 +46,16 @@ func (p *Packing) newMatrix(rowType int) *matrix {
 	}
 	rows := p.r.sizes[rowType]
 	m := &matrix{rows: &p.lanes[rowType], cols: &p.lanes[1-rowType], orders: allOrders(rows)}
-	for i, ref := range m.cols.refs {
-		m.refs = append(m.refs, keyRef{fields: ref.fields, bit: uint8(indexBits + i)})
-	}
+	m.layouts = make([]keyLayout, p.r.sizes[1-rowType])
 	used := indexBits
 	add := func(at []position, mask uint64) {
-		m.pieces = append(m.pieces, keyPiece{at: at, mask: mask, bit: uint8(used)})
+		for col := range m.layouts {
+			m.layouts[col] = m.layouts[col].with(at[col], mask, uint8(used))
+		}
 		used += bits.Len64(mask)
 	}
 	for row := range rows {
-		used += len(m.refs)
+		used += len(m.cols.refs)
 		for _, pair := range p.moves[2:] {
 			for _, c := range pair.pieces {
 				add(pair.group.positionsOf(int32(m.rows.lo+row), c.at), c.mask)
@@ -61,9 +69,23 @@ func (p *Packing) newMatrix(rowType int) *matrix {
 	if used > 64 {
 		return nil
 	}
+	for i, ref := range m.cols.refs {
+		x := rowRef{fields: ref.fields}
+		for row := range rows {
+			bit, code := indexBits+i+row*int(m.cellBits), int64(row)-ref.fields[0].bias
+			if code < 0 || code > maxRows {
+				return nil
+			}
+			x.mask |= 1 << bit
+			x.bitOf[code], x.codeOf[bit] = 1<<bit, uint8(code)
+		}
+		m.refs = append(m.refs, x)
+	}
 	for i := range p.r.groups {
 		if i != rowType {
-			m.cover(p, p.r.groups[i].slots)
+			for _, slot := range p.r.groups[i].slots {
+				m.covered.add(&p.fields[slot])
+			}
 		}
 	}
 	return m
@@ -95,16 +117,6 @@ func (g *group) positionsOf(elem int32, byTuple []position) []position {
 	return selected
 }
 
-func (m *matrix) cover(p *Packing, slots []int32) {
-	for _, slot := range slots {
-		f := &p.fields[slot]
-		for len(m.covered) <= int(f.word) {
-			m.covered = append(m.covered, 0)
-		}
-		m.covered[f.word] |= f.mask << f.shift
-	}
-}
-
 // allOrders returns the permutations of 0..n-1, the identity first.
 func allOrders(n int) [][]int32 {
 	if n == 0 {
@@ -126,7 +138,7 @@ func (s *Scratch) sortMatrix(state, from []uint64, perm []uint8) {
 	m.rows.fill(0, state, lanes)
 	rowsSorted, _ := ascending(lanes)
 	copy(perm, s.r.local)
-	if rowsSorted && from != nil && m.sameColumns(state, from) {
+	if rowsSorted && from != nil && m.covered.same(state, from) {
 		return
 	}
 	m.load(state, columns)
@@ -141,7 +153,7 @@ func (s *Scratch) sortMatrix(state, from []uint64, perm []uint8) {
 		for at, row := range m.orders[best] {
 			renaming[row] = uint8(at)
 		}
-		m.rows.rearrange(state, s.was, m.orders[best], renaming)
+		m.rows.rearrange(state, lanes, m.orders[best], renaming)
 		if perm != nil {
 			copy(perm[m.rows.lo:], renaming)
 		}
@@ -156,51 +168,26 @@ func (s *Scratch) sortMatrix(state, from []uint64, perm []uint8) {
 	}
 }
 
-func (m *matrix) sameColumns(a, b []uint64) bool {
-	var differ uint64
-	for w, mask := range m.covered {
-		differ |= (a[w] ^ b[w]) & mask
-	}
-	return differ == 0
-}
-
 // load computes the key of every column.
 func (m *matrix) load(state, columns []uint64) {
+	gather(columns, m.layouts, state)
 	for col := range columns {
-		columns[col] = uint64(col)
-	}
-	for i := range m.pieces {
-		c := &m.pieces[i]
-		mask, bit := c.mask, c.bit&63
-		for col, at := range c.at[:len(columns)] {
-			columns[col] |= state[at.word] >> (at.shift & 63) & mask << bit
-		}
+		columns[col] |= uint64(col)
 	}
 	for i := range m.refs {
 		x := &m.refs[i]
 		for col := range columns {
-			if row := x.fields[col].value(state); row != Undefined {
-				columns[col] |= 1 << ((x.bit + uint8(row)*m.cellBits) & 63)
-			}
+			columns[col] |= x.bitOf[x.fields[col].code(state)]
 		}
 	}
 }
 
 // store writes a key into a column of the state.
 func (m *matrix) store(state []uint64, col int, key uint64) {
-	for i := range m.pieces {
-		c := &m.pieces[i]
-		at := c.at[col]
-		state[at.word] ^= (state[at.word]>>(at.shift&63) ^ key>>(c.bit&63)) & c.mask << (at.shift & 63)
-	}
+	m.layouts[col].scatter(state, key)
 	for i := range m.refs {
 		x := &m.refs[i]
-		f := &x.fields[col]
-		var code uint64 // undefined, unless a row has the bit
-		for row := range m.rows.hi - m.rows.lo {
-			code += (key >> ((x.bit + uint8(row)*m.cellBits) & 63) & 1) * uint64(int64(row)-f.bias)
-		}
-		f.set(state, code)
+		x.fields[col].set(state, uint64(x.codeOf[bits.TrailingZeros64(key&x.mask)]))
 	}
 }
 

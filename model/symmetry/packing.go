@@ -19,14 +19,15 @@ type Code struct {
 // that lie alike are compared and exchanged as wholes. It is immutable and safe
 // for concurrent use; the work is done by Scratches.
 type Packing struct {
-	r        *Reducer
-	fields   []bitField
-	ordinals []ranking
-	lanes    []laneKeys   // by type
-	moves    []move       // pieces of all groups
-	ties     bool         // something ties elements to each other
-	alike    [][]likeness // by pair of elements; nil: not prepared
-	matrix   *matrix      // nil if the fast path does not apply
+	r           *Reducer
+	fields      []bitField
+	ordinals    []ranking
+	ordinalBits bitSet
+	lanes       []laneKeys   // by type
+	moves       []move       // pieces of all groups
+	ties        bool         // something ties elements to each other
+	alike       [][]likeness // by pair of elements; nil: not prepared
+	matrix      *matrix      // nil if the fast path does not apply
 }
 
 // bitField is a Code, ready for use.
@@ -51,6 +52,26 @@ func (f *bitField) value(s []uint64) int64 {
 		return Undefined
 	}
 	return int64(code) + f.bias
+}
+
+// bitSet selects bits of a packed state, with one mask per word.
+type bitSet []uint64
+
+func (b *bitSet) add(f *bitField) {
+	for len(*b) <= int(f.word) {
+		*b = append(*b, 0)
+	}
+	(*b)[f.word] |= f.mask << f.shift
+}
+
+// same reports whether two states agree in the selected bits.
+func (b bitSet) same(x, y []uint64) bool {
+	x, y = x[:len(b)], y[:len(b)]
+	var differ uint64
+	for w, mask := range b {
+		differ |= (x[w] ^ y[w]) & mask
+	}
+	return differ == 0
 }
 
 // Pack says where the slots lie in packed states: codes has one code per slot.

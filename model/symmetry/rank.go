@@ -9,8 +9,8 @@ import (
 type ranking struct {
 	slots  []int32
 	fields []rankField
-	masks  []wordMask // all bits of the fields
-	small  bool       // all places are below 64
+	bits   bitSet // of the fields
+	small  bool   // all places are below 64
 }
 
 // rankField is one of them. The place of a value is its code less the least:
@@ -22,14 +22,8 @@ type rankField struct {
 	shift uint8
 }
 
-type wordMask struct {
-	word uint8
-	mask uint64
-}
-
 func (p *Packing) ranking(slots []int32) ranking {
 	k := ranking{slots: slots, small: true}
-	masks := map[uint8]uint64{}
 	for _, i := range slots {
 		f := &p.fields[i]
 		if f.mask == 0 && (f.undef || f.bias == 0) {
@@ -41,47 +35,50 @@ func (p *Packing) ranking(slots []int32) ranking {
 		}
 		k.small = k.small && f.bias == int64(rf.least)-1 && f.mask+rf.least < 64
 		k.fields = append(k.fields, rf)
-		if masks[f.word] == 0 {
-			k.masks = append(k.masks, wordMask{word: f.word})
-		}
-		masks[f.word] |= f.mask << f.shift
-	}
-	for i := range k.masks {
-		k.masks[i].mask = masks[k.masks[i].word]
+		k.bits.add(f)
+		p.ordinalBits.add(f)
 	}
 	return k
 }
 
-// touches reports whether the bits that changed include some of the type's.
-func (k *ranking) touches(changed []uint64) bool {
-	var touched uint64
-	for _, m := range k.masks {
-		touched |= changed[m.word] & m.mask
+// rankChanged ranks the ordinal types in which state differs from a canonical
+// state, or all of them if from is nil.
+func (s *Scratch) rankChanged(state, from []uint64) {
+	if from != nil && s.p.ordinalBits.same(state, from) {
+		return
 	}
-	return touched != 0
+	for i := range s.p.ordinals {
+		switch k := &s.p.ordinals[i]; {
+		case from != nil && k.bits.same(state, from):
+		case k.small:
+			k.rank(state)
+		default:
+			s.rankLarge(k, state)
+		}
+	}
 }
 
 // rank replaces the distinct values other than 0 that occur in the state by 1,
 // 2, 3 and so on, in order. 0 stays 0. The places that are taken are a set of
 // bits, and a rank is the number of bits up to it.
 func (k *ranking) rank(s []uint64) {
-	var taken uint64
-	for i := range k.fields {
-		f := &k.fields[i]
-		taken |= 1 << ((s[f.word]>>(f.shift&63)&f.mask + f.least) & 63)
+	taken := uint64(3) // undefined and 0 keep their places
+	for _, f := range k.fields {
+		taken |= 1 << (f.place(s) & 63)
 	}
-	taken >>= 2 // of the values from 1 on
 	if taken&(taken+1) == 0 {
 		return // they are 1..n already
 	}
-	for i := range k.fields {
-		f := &k.fields[i]
-		if place := s[f.word]>>(f.shift&63)&f.mask + f.least; place >= 2 {
-			code := uint64(bits.OnesCount64(taken&(1<<(place-1)-1))) + 1 - f.least
-			s[f.word] = s[f.word]&^(f.mask<<(f.shift&63)) | code<<(f.shift&63)
+	firstGap := uint64(bits.TrailingZeros64(^taken))
+	for _, f := range k.fields {
+		if place := f.place(s); place > firstGap {
+			gaps := bits.OnesCount64(^taken << (-place & 63))
+			s[f.word] -= uint64(gaps) << (f.shift & 63)
 		}
 	}
 }
+
+func (f rankField) place(s []uint64) uint64 { return s[f.word]>>(f.shift&63)&f.mask + f.least }
 
 // rankLarge is rank for ordinals of which some may be large.
 func (s *Scratch) rankLarge(k *ranking, state []uint64) {

@@ -20,12 +20,12 @@ type level struct {
 
 func newSearch(r *Reducer) search {
 	return search{
-		best:     make([]int64, r.slots),
-		form:     make([]int64, r.slots),
-		perm:     make([]uint8, r.elems),
-		tried:    make([]uint8, r.elems),
-		path:     make([]int32, 0, r.elems),
-		bestPath: make([]int32, 0, r.elems),
+		best:     unshared[int64](r.slots),
+		form:     unshared[int64](r.slots),
+		perm:     unshared[uint8](r.elems),
+		tried:    unshared[uint8](r.elems),
+		path:     unshared[int32](r.elems)[:0],
+		bestPath: unshared[int32](r.elems)[:0],
 	}
 }
 

@@ -36,39 +36,27 @@ func (s *Scratch) sortLanes(state []uint64, perm []uint8) {
 		if perm != nil {
 			copy(perm[k.lo:k.hi], renaming)
 		}
-		k.rearrange(state, s.was, order, renaming)
+		k.rearrange(state, keys, order, renaming)
 	}
 }
 
-// sortOrder sorts keys, and notes where each came from.
+// sortOrder sets order to the indices of the keys, smallest key first.
 func sortOrder(order []int32, keys []uint64) {
-	for i := range order {
-		order[i] = int32(i)
-		k := keys[i]
+	for i, key := range keys {
 		at := i
-		for at > 0 && keys[at-1] > k {
-			keys[at], order[at] = keys[at-1], order[at-1]
-			at--
+		for ; at > 0 && keys[order[at-1]] > key; at-- {
+			order[at] = order[at-1]
 		}
-		keys[at], order[at] = k, int32(i)
+		order[at] = int32(i)
 	}
 }
 
 // rearrange puts the lane order[i] in place i, for all i, and renames what
-// refers to them. was is scratch space.
-func (k *laneKeys) rearrange(state, was []uint64, order []int32, renaming []uint8) {
-	for w := range was {
-		was[w] = state[w]
-	}
-	for i := range k.pieces {
-		c := &k.pieces[i]
-		for to, from := range order {
-			if to == int(from) {
-				continue
-			}
-			x, y := c.at[from], c.at[to]
-			bits := was[x.word] >> (x.shift & 63) & c.mask
-			state[y.word] = state[y.word]&^(c.mask<<(y.shift&63)) | bits<<(y.shift&63)
+// refers to them. Each key must hold its whole lane.
+func (k *laneKeys) rearrange(state, keys []uint64, order []int32, renaming []uint8) {
+	for to, from := range order {
+		if to != int(from) {
+			k.layouts[to].scatter(state, keys[from])
 		}
 	}
 	for i := range k.globals {
