@@ -153,6 +153,16 @@ type Mover interface {
 	Moves(s []uint64) bool
 }
 
+// Batcher is a Machine that is faster when it gets many states at once, packed
+// one after another.
+type Batcher interface {
+	// ExpandAll is like calling Expand for each state, but the order of the results
+	// and out.Instances are unspecified. out must have counters and no options.
+	ExpandAll(states []uint64, out *Successors)
+	// AllQuiet reports true only if the evaluation of every state would be Quiet.
+	AllQuiet(states []uint64, ev *Evaluation) bool
+}
+
 // Reset empties the lists of s; counts, covers and marks go on.
 func (s *Successors) Reset() {
 	s.States, s.Instances, s.Perms, s.Failures = s.States[:0], s.Instances[:0], s.Perms[:0], s.Failures[:0]

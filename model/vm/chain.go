@@ -13,10 +13,10 @@ package vm
 // Invariant: a block that is not run would only have jumped to its end, without
 // a failure or any other effect. So tests change nothing but time.
 type chain struct {
-	entry      int // an opBlock
-	blocks     []block
-	groups     []group
-	remembered int // blocks that have a memo
+	entry  int // an opBlock
+	blocks []block
+	groups []group
+	memos  []memo // by block; nil if no outcomes are cached
 }
 
 // chainNumber tells the chains of a bytecode apart.
@@ -54,7 +54,6 @@ type group struct {
 	blocks  uint64 // those that may ever have anything to do
 	tests   []test
 	entries [64]int32
-	memos   [64]*memo // nil: none
 }
 
 // test looks at the eight bits of a word of the state from shift on.

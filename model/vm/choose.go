@@ -5,37 +5,32 @@ package vm
 // type are 1, 2, ..., so a value between two of them is made by moving those
 // above up by one. A machine has a choice for each parameter, to be used again.
 type choice struct {
-	vals []int64
-	args []int64 // values
-	nums []int64 // the same as numbered: positions of what is chosen
-
+	state []uint64
+	args  []int64 // values
+	nums  []int64 // the same as numbered: positions of what is chosen
 }
 
 // copy makes c the same as from.
 func (c *choice) copy(from *choice) {
-	c.vals = append(c.vals[:0], from.vals...)
+	c.state = append(c.state[:0], from.state...)
 	c.args = append(c.args[:0], from.args...)
 	c.nums = append(c.nums[:0], from.nums...)
-
 }
 
 // choose tries every instance of a chooser on the state at hand.
 func (m *Machine) choose(b *bytecode, ch *chooser) {
-	src := m.src
 	for len(m.choices) <= len(ch.table.params) {
-		m.choices = append(m.choices, choice{vals: make([]int64, len(b.layout.leaves))})
+		m.choices = append(m.choices, choice{})
 	}
 	c := &m.choices[ch.lead]
-	c.vals = c.vals[:len(b.layout.leaves)]
-	b.layout.unpack(&src, c.vals)
+	c.state = append(c.state[:0], m.src[:b.layout.words]...)
 	c.args = append(c.args[:0], ch.args...)
 	c.nums = append(c.nums[:0], ch.args...)
 
 	m.chosen = true
 	m.chooseFrom(b, ch, ch.lead)
 	m.chosen = false
-	m.src = src
-	m.work = src
+	m.set(c.state)
 }
 
 // chooseFrom chooses the arguments from number i on; choice i has the others.
@@ -59,8 +54,9 @@ func (m *Machine) chooseFrom(b *bytecode, ch *chooser, i int) {
 		next.copy(c)
 		next.nums[i] = pos
 		next.args[i] = (pos + 1) / 2
-		if pos%2 == 1 {
-			m.makeRoom(b, ch, next, i)
+		if pos%2 == 1 && !m.makeRoom(b, ch, next, i) {
+			m.needRoom = true
+			return
 		}
 		m.chooseFrom(b, ch, i+1)
 	}
@@ -71,8 +67,9 @@ func (m *Machine) chooseFrom(b *bytecode, ch *chooser, i int) {
 func (m *Machine) liveValues(b *bytecode, ch *chooser, c *choice, i int) int64 {
 	typ := ch.table.params[i].q.Type
 	most := int64(0)
+	copy(m.work[:], c.state)
 	for _, n := range b.layout.ordinals[typ] {
-		most = max(most, c.vals[n])
+		most = max(most, b.layout.fields[n].load(&m.work))
 	}
 	for j := range i {
 		if ch.table.params[j].q.Type == typ {
@@ -83,13 +80,17 @@ func (m *Machine) liveValues(b *bytecode, ch *chooser, c *choice, i int) int64 {
 }
 
 // makeRoom moves all values of the type of parameter i up by one that are not
-// below its argument.
-func (m *Machine) makeRoom(b *bytecode, ch *chooser, c *choice, i int) {
+// below its argument. It reports whether they still fit.
+func (m *Machine) makeRoom(b *bytecode, ch *chooser, c *choice, i int) bool {
 	typ := ch.table.params[i].q.Type
+	copy(m.work[:], c.state)
 	for _, n := range b.layout.ordinals[typ] {
-		if c.vals[n] >= c.args[i] {
-			c.vals[n]++
-
+		f := &b.layout.fields[n]
+		if v := f.load(&m.work); v >= c.args[i] {
+			if f.code(v+1) > f.mask {
+				return false
+			}
+			c.state[f.word] += 1 << f.shift
 		}
 	}
 	for j := range i {
@@ -97,18 +98,12 @@ func (m *Machine) makeRoom(b *bytecode, ch *chooser, c *choice, i int) {
 			c.args[j]++
 		}
 	}
+	return true
 }
 
 // runChosen runs the instance with the chosen arguments.
 func (m *Machine) runChosen(b *bytecode, ch *chooser, c *choice) {
-	// Choosing changes only the leaves of the chosen types.
-	for i := range ch.table.params {
-		if p := &ch.table.params[i]; p.chosen && !b.layout.repack(b.layout.ordinals[p.q.Type], c.vals, &m.src) {
-			m.needRoom = true
-			return
-		}
-	}
-	m.restore(b)
+	m.set(c.state)
 	r := m.window(0, b.frame)
 	for j, reg := range ch.params {
 		r[reg] = c.args[ch.lead+j]

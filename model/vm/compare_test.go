@@ -50,8 +50,20 @@ type sighting struct {
 	at    syntax.Span
 }
 
-func searchAll(t *testing.T, p *Program) *searcher {
-	s := &searcher{Program: p, Machine: newMachine(p), seen: map[string]bool{}, verdicts: map[string]int{}, covers: map[string]int{}}
+func searchAll(t *testing.T, p *Program) *searcher { return searchWith(t, p, false) }
+
+// eagerMachine returns a machine that caches outcomes at first sight. Small models
+// would otherwise end before it does.
+func eagerMachine(p *Program) *Machine {
+	m := newMachine(p)
+	for i := range m.tables {
+		m.tables[i].credit = 1 << 60
+	}
+	return m
+}
+
+func searchWith(t *testing.T, p *Program, batched bool) *searcher {
+	s := &searcher{Program: p, Machine: eagerMachine(p), seen: map[string]bool{}, verdicts: map[string]int{}, covers: map[string]int{}}
 	s.out = model.Successors{Enabled: make([]uint64, len(p.rules)), Taken: make([]uint64, len(p.rules))}
 	s.out.CoverStmts = make([]bool, p.CoverStmts())
 	s.Starts(&s.out)
@@ -61,13 +73,20 @@ func searchAll(t *testing.T, p *Program) *searcher {
 		current := s.level
 		s.level = nil
 		for _, st := range current {
-			s.evaluateState(st, depth)
-			s.Expand(st, &s.out)
-			s.takeIn(depth + 1)
+			if !batched || !s.AllQuiet(st, &s.ev) {
+				s.evaluateState(st, depth)
+			}
+			if !batched {
+				s.Expand(st, &s.out)
+			}
 		}
+		if batched {
+			s.ExpandAll(slices.Concat(current...), &s.out)
+		}
+		s.takeIn(depth + 1)
 	}
 	if s.out.NeedRoom {
-		return searchAll(t, p.WithRoom().(*Program))
+		return searchWith(t, p.WithRoom().(*Program), batched)
 	}
 	s.finish()
 	return s
@@ -203,7 +222,7 @@ func agree(t *testing.T, text string) {
 	for _, mode := range []struct{ symmetry, ranks Switch }{{On, On}, {Off, On}, {On, Off}, {Off, Off}} {
 		var want report
 		var failures []sighting
-		for i, lim := range []limits{defaultLimits, general} {
+		for i, lim := range []limits{defaultLimits, general, defaultLimits} {
 			p, diags := Load(fsys, "m.murphi", Options{Symmetry: mode.symmetry, Ranks: mode.ranks, limits: lim})
 			if diags.HasErrors() {
 				t.Fatalf("the model does not load: %v", diags)
@@ -214,8 +233,8 @@ func agree(t *testing.T, text string) {
 			if i == 0 {
 				want, failures = oracle(p.Tree, len(p.symmetric) > 0, mode.ranks == On)
 			}
-			got := searchAll(t, p)
-			where := fmt.Sprintf("symmetry off=%d, ranks off=%d, general=%d", mode.symmetry, mode.ranks, i)
+			got := searchWith(t, p, i == 2)
+			where := fmt.Sprintf("symmetry off=%d, ranks off=%d, %s", mode.symmetry, mode.ranks, []string{"specialised", "general", "batched"}[i])
 			if want.Depth < 0 {
 				got.report = want
 			}

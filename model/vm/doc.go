@@ -40,8 +40,8 @@
 // ordinals, and functions that are really called.
 //
 // Most code is not run at all. Tests of a few bits rule out blocks whose guards
-// are false, 64 at a time ([chain]); and what a block does is looked up if it
-// depends on few bits and has been done before ([memo]). Code is what both are
+// are false, 64 at a time ([chain]); and what a block does is cached, keyed by
+// the bits that it may read ([memo]). Code is what both are
 // made from, by a [tracer], and what is run where they do not apply. Loads that
 // follow a test of the same leaf are not checked again (dropProven). Who needs
 // less says so: with NoFaults in [model.Successors] the blocks of faults are

@@ -201,18 +201,6 @@ func (l *layout) pack(vals []int64, s *[maxWords]uint64) bool {
 	return fits
 }
 
-// repack overwrites the given leaves of s. It reports whether their values fit.
-func (l *layout) repack(leaves []int32, vals []int64, s *[maxWords]uint64) bool {
-	for _, n := range leaves {
-		f := &l.fields[n]
-		if f.code(vals[n]) > f.mask {
-			return false
-		}
-		f.store(s, vals[n])
-	}
-	return true
-}
-
 // codes describes the fields to package symmetry.
 func (l *layout) codes() []symmetry.Code {
 	var codes []symmetry.Code

@@ -21,33 +21,34 @@ const (
 
 // Machine runs a Program. Between calls it holds nothing that matters.
 type Machine struct {
-	p          *Program
-	src        [maxWords]uint64 // the state at hand
-	work       [maxWords]uint64 // the copy that effects change
-	stack      []int64          // registers
-	frames     []callFrame
-	ticks      int
-	mode       mode
-	needRoom   bool
-	rejected   *trap // the assume that is broken, or what failed in one
-	out        *model.Successors
-	ev         *model.Evaluation
-	reduce     *symmetry.Scratch // nil: states are stored as they are
-	chosen     bool              // src is no canonical state, but one with room made in it
-	choices    []choice
-	vals       []int64
-	perm       []uint8
-	seen       []map[int64]bool // probing: the values of each leaf in the start states
-	moved      *bool            // see Moves
-	places     [chainNumbers]chainPlace
-	evaluated  *model.Evaluation // last
-	settled    *model.Evaluation // places[propertyChain].off is for it
-	changes    int               // as it was
-	plain      bool              // Expand hands states of one word out as they are
-	remembered []remembered      // of the blocks of the rules
-	extras     []extras          // in outcomes
-	tracer     tracer
-	covered    []int // statements that held in the instance at work, if they are wanted
+	p           *Program
+	src         [maxWords]uint64 // the state at hand
+	work        [maxWords]uint64 // the copy that effects change
+	stack       []int64          // registers
+	frames      []callFrame
+	ticks       int
+	mode        mode
+	needRoom    bool
+	rejected    *trap // the assume that is broken, or what failed in one
+	out         *model.Successors
+	ev          *model.Evaluation
+	reduce      *symmetry.Scratch // nil: states are stored as they are
+	chosen      bool              // src is no canonical state, but one with room made in it
+	choices     []choice
+	vals        []int64
+	perm        []uint8
+	seen        []map[int64]bool // probing: the values of each leaf in the start states
+	moved       *bool            // see Moves
+	places      [chainNumbers]chainPlace
+	evaluated   *model.Evaluation // last
+	settled     *model.Evaluation // places[propertyChain].off is for it
+	changes     int               // as it was
+	tables      []memoTable       // by block of the rules
+	outcomes    int               // slots in all tables
+	extras      []extras
+	extrasIndex map[string]uint32
+	tracer      tracer
+	covered     []int // statements that held in the instance at work, if they are wanted
 }
 
 // chain runs a chain on m.work.
@@ -65,13 +66,16 @@ func newMachine(p *Program) *Machine {
 	for _, b := range []*bytecode{p.start, p.main} {
 		if b != nil {
 			n = max(n, len(b.layout.leaves))
-			m.window(0, 2*b.frame)
+			m.window(0, max(2*b.frame, 64)) // whole cache lines, against false sharing
 		}
 	}
 	m.vals = make([]int64, n)
 	if p.main != nil {
-		m.remembered = make([]remembered, p.main.chains[ruleChain].remembered)
-		m.extras = make([]extras, 1)
+		memos := p.main.chains[ruleChain].memos
+		m.tables, m.extrasIndex = make([]memoTable, len(memos)), map[string]uint32{}
+		for i := range memos {
+			m.tables[i].memo = memos[i]
+		}
 		m.tracer = newTracer(p.main)
 	}
 	if p.packing != nil {
@@ -107,7 +111,6 @@ func (m *Machine) runStarts() {
 // Expand implements [model.Machine].
 func (m *Machine) Expand(s []uint64, out *model.Successors) {
 	m.mode, m.out = expanding, out
-	m.plain = m.reduce == nil && !m.p.hasAssumes && m.moved == nil && len(s) == 1 && out.Enabled != nil && out.Taken != nil
 	m.places[ruleChain].off = nil
 	if out.NoFaults {
 		m.places[ruleChain].off = m.p.faultBlocks

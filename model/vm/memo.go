@@ -1,99 +1,86 @@
 package vm
 
-import "math/bits"
+import (
+	"encoding/binary"
+	"math/bits"
+	"slices"
+)
 
-// memo says how a machine can remember what a block of rules does: that
-// depends on some bits of the state, so the machine executes the block once for
-// each of their values that it meets, and looks the outcome up from then on.
+// memo describes a block of rules whose outcomes a machine can cache.
 //
-// Invariant: whatever the block does (fire or not, which bits it writes, what
-// it mints, which cover statements it reaches) is a function of the bits that
-// keys gather. Outcomes that are more than that, such as failures, are not
-// remembered: the block is run.
+// Invariant: what the block does (whether it fires, which bits it writes, what
+// it mints, which cover statements it reaches) is a function of the bits that it
+// may read. Other outcomes, such as failures, are not cached: the block is run.
 type memo struct {
-	number   int // among those of the chain
 	entry    int
-	keys     []gather
-	bits     int     // that keys gather
-	stride   int     // words of an outcome
-	words    []uint8 // that the block writes
+	words    []memoWord // that the block reads or writes; nil if it is not cacheable
 	rule     int
 	instance uint32
 }
 
-// gather moves some bits of a word to their place in a key.
-type gather struct {
-	word, shift, to uint8
-	mask            uint64
+type memoWord struct {
+	reads uint64
+	index uint8
 }
 
-const (
-	memoWords = 4  // most words of the state that a remembered block writes
-	memoBits  = 64 // most bits that it depends on
-	smallBits = 10 // up to here there is a place for every key; else for so many
-	largeBits = 9
-	// mostRemembered bounds what a machine remembers, to 4 MiB.
-	mostRemembered = 1 << 19
-	mostExtras     = 1 << 16
-)
+// memoTable is one machine's direct-mapped cache of a block's outcomes. It starts
+// small and doubles while it misses.
+type memoTable struct {
+	memo
+	slots  []outcome // len(words) per entry
+	shift  uint8     // turns a hash into an entry number
+	credit int64     // see learnCost
+	misses int       // since the table last grew
+}
 
-// outcome is what a block does, in words: the kind, and above it the number of
-// its extras; the key; then for each word written which bits, and what.
-type outcome []uint64
+// outcome is the effect of a block on one word, given the bits that it reads.
+type outcome struct {
+	key, keep, set uint64
+	// The rest is valid in the first word of an entry.
+	kind   outcomeKind
+	extras uint32 // index in Machine.extras, if kind is firesWithExtras
+}
+
+type outcomeKind uint32
 
 const (
-	ofKind = iota
-	ofKey
-	ofWrites
-)
-
-// Kinds of outcomes.
-const (
-	unknown uint64 = iota
+	unknown outcomeKind = iota
+	mustRun
+	firesWithExtras
+	disabled
 	fires
-	nothing
-	runs // has to be run
 )
 
-const kindBits = 8
-
-// extras is what else a block does that fires.
+// extras is what a block does besides writing bits.
 type extras struct {
 	minted []minting
 	covers []int
 }
 
-// remembered is what a machine remembers of a block.
-type remembered struct {
-	outcomes      []uint64
-	looks, misses int
-	useless       bool // hardly anything comes again
-}
+const (
+	maxMemoWords = 8
+	maxReadBits  = 64 // beyond this, keys rarely recur
+	minMemoBits  = 2  // log2 of the entries in a table
+	maxMemoBits  = 12
+	maxOutcomes  = 1 << 17 // beyond these 4 MiB, no table of a machine grows
+	maxExtras    = 1 << 16
+	hashFactor   = 0x9e3779b97f4a7c15
 
-// remember decides which blocks of the chain are remembered: if not all that
-// could be, then those that depend on the fewest bits.
-func (ch *chain) remember(b *bytecode) {
-	found := make([]*memo, len(ch.blocks))
+	// Learning an outcome is slower than running the block, so each lookup earns
+	// one credit, and learning spends learnCost.
+	learnCost = 16
+)
+
+// memoize finds the cacheable blocks of the chain.
+func (ch *chain) memoize(b *bytecode) {
+	ch.memos = make([]memo, len(ch.blocks))
 	for i := range ch.blocks {
-		found[i] = newMemo(b, int(ch.groups[i/64].entries[i%64]), ch.blocks[i].to)
-	}
-	size := 0
-	for width := range memoBits + 1 {
-		for i, k := range found {
-			if k == nil || k.bits != width || size+k.places()*k.stride > mostRemembered {
-				continue
-			}
-			k.number = ch.remembered
-			ch.remembered++
-			size += k.places() * k.stride
-			ch.groups[i/64].memos[i%64] = k
-		}
+		ch.memos[i] = newMemo(b, int(ch.groups[i/64].entries[i%64]), ch.blocks[i].to)
 	}
 }
 
-// newMemo returns nil if a block cannot be remembered.
-func newMemo(b *bytecode, entry, to int) *memo {
-	m := &memo{entry: entry, rule: -1}
+func newMemo(b *bytecode, entry, to int) memo {
+	m := memo{entry: entry, rule: -1}
 	reads, writes, ok := b.uses(entry, to)
 	for _, in := range b.code[entry:to] {
 		if in.op == opFire {
@@ -101,150 +88,139 @@ func newMemo(b *bytecode, entry, to int) *memo {
 			m.rule, m.instance = int(in.t), uint32(in.x)
 		}
 	}
-	if !ok || m.rule < 0 {
-		return nil
-	}
+	read := 0
 	for w := range b.layout.words {
-		if writes[w] != 0 {
-			m.words = append(m.words, uint8(w))
-		}
-		for left := reads[w]; left != 0; {
-			shift := bits.TrailingZeros64(left)
-			width := bits.TrailingZeros64(^(left >> shift))
-			mask := ^uint64(0) >> (64 - width)
-			m.keys = append(m.keys, gather{uint8(w), uint8(shift), uint8(m.bits), mask})
-			left &^= mask << shift
-			if m.bits += width; m.bits > memoBits {
-				return nil
-			}
+		read += bits.OnesCount64(reads[w])
+		if reads[w]|writes[w] != 0 {
+			m.words = append(m.words, memoWord{reads[w], uint8(w)})
 		}
 	}
-	if len(m.words) > memoWords {
-		return nil
+	if !ok || m.rule < 0 || len(m.words) > maxMemoWords || read > maxReadBits {
+		m.words = nil
 	}
-	m.stride = ofWrites + 2*len(m.words)
 	return m
 }
 
-func (k *memo) places() int {
-	if k.bits <= smallBits {
-		return 1 << k.bits
-	}
-	return 1 << largeBits
-}
-
-// key gathers the bits that matter.
-func (k *memo) key(s *[maxWords]uint64) uint64 {
-	key := uint64(0)
-	for i := range k.keys {
-		g := &k.keys[i]
-		key |= s[g.word&wordMask] >> (g.shift & 63) & g.mask << (g.to & 63)
-	}
-	return key
-}
-
-// nextBlock goes on in a chain: blocks that are remembered are done at once. It
-// returns where to run the next one that is not, or -1.
+// nextBlock continues a chain, applying cached outcomes directly. It returns the
+// entry of the next block that must be run, or -1.
 func (m *Machine) nextBlock(b *bytecode, number chainNumber) int {
-	at, ch, out := &m.places[number], &b.chains[number], m.out
+	at, ch := &m.places[number], &b.chains[number]
 	for at.left != 0 || at.advance(ch, &m.work) {
 		i := bits.TrailingZeros64(at.left) & 63
 		at.left &= at.left - 1
-		g := &ch.groups[at.group-1]
-		k := g.memos[i]
-		if k == nil {
-			return int(g.entries[i])
+		if ch.memos == nil {
+			return int(ch.groups[at.group-1].entries[i])
 		}
-		var o outcome // without a call, where there is a place for every key
-		known := m.remembered[k.number].outcomes
-		if at := int(k.key(&m.work)) * k.stride; k.bits <= smallBits && at < len(known) && known[at] != unknown {
-			o = known[at:][:k.stride]
-		} else {
-			o = m.recall(b, k)
-		}
-		switch kind := o[ofKind]; {
-		case kind == nothing:
-		case kind == runs || kind != fires && !m.mayMint(b, kind>>kindBits):
-			return k.entry
-		case m.plain:
-			state := m.work[0]
-			if len(o) > ofWrites {
-				state = state&^o[ofWrites] | o[ofWrites+1]
+		t := &m.tables[(at.group-1)*64+i]
+		switch kind, entry := m.lookup(t); kind {
+		case mustRun:
+			return t.entry
+		case fires:
+			for i, w := range t.words[:len(entry)] {
+				word := &m.work[w.index&wordMask]
+				*word = *word&entry[i].keep | entry[i].set
 			}
-			out.Enabled[k.rule]++
-			out.Taken[k.rule]++
-			out.States = append(out.States, state)
-			out.Instances = append(out.Instances, k.instance)
-		default:
-			for i, w := range k.words {
-				m.work[w&wordMask] = m.work[w&wordMask]&^o[ofWrites+2*i] | o[ofWrites+2*i+1]
-			}
-			m.fire(b, k.rule, k.instance, 0)
+			m.fire(b, t.rule, t.instance, 0)
 		}
 	}
 	return -1
 }
 
-var unremembered = outcome{ofKind: runs}
-
-// recall returns the outcome of a block in the present state.
-func (m *Machine) recall(b *bytecode, k *memo) outcome {
-	known := &m.remembered[k.number]
-	key := k.key(&m.work)
-	place := key
-	if k.bits > smallBits {
-		if known.useless {
-			return unremembered
+// lookup returns what a block does in m.work: disabled, fires or mustRun.
+func (m *Machine) lookup(t *memoTable) (outcomeKind, []outcome) {
+	t.credit++
+	entry, ok := t.find(&m.work)
+	if !ok {
+		if t.credit < learnCost || t.words == nil {
+			return mustRun, nil
 		}
-		known.looks++
-		place = key * 0x9e3779b97f4a7c15 >> (64 - largeBits)
+		entry = m.learn(t)
 	}
-	at := int(place) * k.stride
-	if at >= len(known.outcomes) {
-		known.outcomes = make([]uint64, k.places()*k.stride)
+	switch o := &entry[0]; {
+	case o.kind != firesWithExtras:
+		return o.kind, entry
+	case m.applyExtras(&m.extras[o.extras]):
+		return fires, entry
 	}
-	o := outcome(known.outcomes[at:][:k.stride])
-	if o[ofKind] == unknown || o[ofKey] != key {
-		known.misses++
-		known.useless = known.misses > 1<<12 && known.misses > known.looks/8
-		m.learn(b, k, o)
-		o[ofKey] = key
-	}
-	return o
+	return mustRun, nil
 }
 
-// learn finds out what a block does.
-func (m *Machine) learn(b *bytecode, k *memo, o outcome) {
-	t := &m.tracer
-	n := b.layout.words
-	copy(t.state[:n], m.work[:n])
-	clear(t.written[:n])
-	t.minted, t.covers = t.minted[:0], t.covers[:0]
-	kind := runs
-	switch t.trace(k.entry, -1, -1) {
-	case fired:
-		kind = fires
-	case idle:
-		kind = nothing
+// find returns the entry for a state, and whether it holds that state's outcome.
+func (t *memoTable) find(s *[maxWords]uint64) ([]outcome, bool) {
+	if t.slots == nil {
+		return nil, false
 	}
-	if len(t.minted)+len(t.covers) > 0 && kind != runs {
-		if kind == nothing || len(m.extras) > mostExtras {
-			kind = runs
-		} else {
-			kind |= uint64(len(m.extras)) << kindBits
-			m.extras = append(m.extras, extras{append([]minting(nil), t.minted...), append([]int(nil), t.covers...)})
-		}
+	var hash, differ uint64
+	for _, w := range t.words {
+		hash = (bits.RotateLeft64(hash, 29) ^ s[w.index&wordMask]&w.reads) * hashFactor
 	}
-	o[ofKind] = kind
-	for i, w := range k.words {
-		o[ofWrites+2*i], o[ofWrites+2*i+1] = t.written[w], t.state[w]&t.written[w]
+	entry := t.slots[int(hash>>(t.shift&63))*len(t.words):][:len(t.words)]
+	for i, w := range t.words {
+		differ |= s[w.index&wordMask]&w.reads ^ entry[i].key
 	}
+	return entry, differ == 0 && entry[0].kind != unknown
 }
 
-// mayMint reports whether nothing in the state is above what is minted, and if
-// so notes the cover statements that hold.
-func (m *Machine) mayMint(b *bytecode, n uint64) bool {
-	x := &m.extras[n]
+// learn traces a block in m.work and caches its outcome.
+func (m *Machine) learn(t *memoTable) []outcome {
+	t.credit -= learnCost
+	t.misses++
+	switch {
+	case t.slots == nil:
+		m.resize(t, minMemoBits)
+	case t.misses > 1<<(64-t.shift) && 64-t.shift < maxMemoBits && m.outcomes < maxOutcomes:
+		m.resize(t, 64-t.shift+1)
+	}
+	r, n := &m.tracer, m.p.main.layout.words
+	copy(r.state[:n], m.work[:n])
+	clear(r.written[:n])
+	r.minted, r.covers = r.minted[:0], r.covers[:0]
+	end := r.trace(t.entry, -1, -1)
+
+	entry, _ := t.find(&m.work)
+	for i, w := range t.words {
+		written := r.written[w.index]
+		entry[i] = outcome{key: m.work[w.index] & w.reads, keep: ^written, set: r.state[w.index] & written, kind: mustRun}
+	}
+	switch o, simple := &entry[0], len(r.minted)+len(r.covers) == 0; {
+	case end == idle && simple:
+		o.kind = disabled
+	case end == fired && simple:
+		o.kind = fires
+	case end == fired && len(m.extras) < maxExtras:
+		o.kind, o.extras = firesWithExtras, m.internExtras(r)
+	}
+	return entry
+}
+
+// resize replaces a table by an empty one with 1<<size entries.
+func (m *Machine) resize(t *memoTable, size uint8) {
+	m.outcomes += len(t.words)<<size - len(t.slots)
+	t.slots, t.shift, t.misses = make([]outcome, len(t.words)<<size), 64-size, 0
+}
+
+// internExtras returns the index in m.extras of what a trace minted and covered.
+func (m *Machine) internExtras(r *tracer) uint32 {
+	key := binary.AppendVarint(make([]byte, 0, 32), int64(len(r.minted)))
+	for _, mint := range r.minted {
+		key = binary.AppendVarint(binary.AppendVarint(key, int64(mint.typ)), mint.v)
+	}
+	for _, c := range r.covers {
+		key = binary.AppendVarint(key, int64(c))
+	}
+	n, ok := m.extrasIndex[string(key)]
+	if !ok {
+		n = uint32(len(m.extras))
+		m.extrasIndex[string(key)] = n
+		m.extras = append(m.extras, extras{slices.Clone(r.minted), slices.Clone(r.covers)})
+	}
+	return n
+}
+
+// applyExtras reports whether nothing in the state is above what is minted, and
+// if so records the cover statements.
+func (m *Machine) applyExtras(x *extras) bool {
+	b := m.p.main
 	for _, mint := range x.minted {
 		for _, n := range b.ordinals[mint.typ] {
 			if b.layout.fields[n].load(&m.work) > mint.v {

@@ -300,7 +300,7 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 	}
 	ch := &p.main.chains[ruleChain]
 	if len(ch.blocks) <= p.opt.limits.blocks {
-		ch.remember(p.main)
+		ch.memoize(p.main)
 	}
 	p.faultBlocks = ch.without(func(rule int) bool { return p.Tree.Rules[rule].Ann.Fault != nil })
 	return nil

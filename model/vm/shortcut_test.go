@@ -165,14 +165,13 @@ invariant "y" `+tt.invariant+";\n", Options{})
 func TestStepsAreRemembered(t *testing.T) {
 	p, _ := workloads[0].search(t, 1)
 	ch := &p.main.chains[ruleChain]
-	if len(ch.blocks) != 16 || ch.remembered != 16 {
-		t.Errorf("%d of %d blocks are remembered, want all of 16", ch.remembered, len(ch.blocks))
+	if len(ch.memos) != 16 || slices.ContainsFunc(ch.memos, func(m memo) bool { return m.words == nil }) {
+		t.Errorf("got %+v, want 16 cacheable blocks", ch.memos)
 	}
 }
 
-// TestUselessMemory: a block of which nothing comes again is run in the end, and
-// gives the same.
-func TestUselessMemory(t *testing.T) {
+// A block with more outcomes than its table holds still gives the right ones.
+func TestMemoEviction(t *testing.T) {
 	p := load(t, `
 var x: 0..1000; y: 0..1000;
 startstate begin x := 0; y := 0; end;
@@ -184,7 +183,7 @@ rule x < 1000 & y < 1000 ==> begin x := (x * 7 + y) % 1001; y := (y + x) % 1001;
 	state := []uint64{out.States[0]}
 	l := p.main.layout
 	var work [maxWords]uint64
-	for i := range int64(20_000) {
+	for i := range int64(100_000) {
 		x, y := i*31%1000, i*17%997
 		l.pack([]int64{x, y}, &work)
 		state[0] = work[0]
@@ -197,7 +196,7 @@ rule x < 1000 & y < 1000 ==> begin x := (x * 7 + y) % 1001; y := (y + x) % 1001;
 			t.Fatalf("step %d leads to %x, want %x", i, out.States, work[0])
 		}
 	}
-	if len(m.remembered) != 1 || !m.remembered[0].useless {
-		t.Errorf("%d blocks are remembered, the first is useful", len(m.remembered))
+	if m.outcomes != 1<<maxMemoBits {
+		t.Errorf("the table has %d entries, want its maximum", m.outcomes)
 	}
 }

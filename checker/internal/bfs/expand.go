@@ -1,6 +1,8 @@
 package bfs
 
 import (
+	"slices"
+
 	"lockcheck/checker/internal/property"
 	"lockcheck/checker/internal/worker"
 	"lockcheck/model"
@@ -15,10 +17,15 @@ type local struct {
 	edges []Entry // of the current chunk
 
 	stepFails bool // the effect of some step has failed
+
+	_ [64]byte // against false sharing between workers
 }
 
 // batchSize is roughly how many successors are added to the store at once.
 const batchSize = 256
+
+// batchStates is how many states a [model.Batcher] expands at once.
+const batchStates = 256
 
 // expandChunk adds the successors of one chunk to the store.
 func (s *search) expandChunk(l *local, depth, chunk int) error {
@@ -30,6 +37,9 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 }
 
 func (s *search) expandStates(l *local, depth int, states []uint64) error {
+	if batcher, ok := l.Batcher(); ok && s.Edges == nil && s.Table.DeadlockRow < 0 {
+		return s.expandBatches(l, batcher, depth, states)
+	}
 	out, words, deadlock := &l.succ, s.Words, s.Table.DeadlockRow
 	out.Reset()
 	l.edges = l.edges[:0]
@@ -60,6 +70,22 @@ func (s *search) expandStates(l *local, depth int, states []uint64) error {
 	return nil
 }
 
+// expandBatches is expandStates for searches that need not know which state a
+// successor comes from.
+func (s *search) expandBatches(l *local, batcher model.Batcher, depth int, states []uint64) error {
+	for batch := range slices.Chunk(states, batchStates*s.Words) {
+		l.succ.Reset()
+		if batcher.ExpandAll(batch, &l.succ); l.succ.NeedRoom {
+			return nil
+		}
+		s.recordFailures(l, depth)
+		if err := s.Store.Add(l.ID, l.succ.States); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
 // recordFailures attributes a failing guard to the expanded state, and a
 // failing effect to the step that leaves it.
 func (s *search) recordFailures(l *local, depth int) {
@@ -77,6 +103,9 @@ func (s *search) recordFailures(l *local, depth int) {
 // evaluate checks the properties on new states.
 func (s *search) evaluate(l *local, states []uint64, depth int) {
 	s.Table.SkipDecided(&l.ev, depth, &l.found)
+	if batcher, ok := l.Batcher(); ok && batcher.AllQuiet(states, &l.ev) {
+		return
+	}
 	for words := s.Words; len(states) > 0; states = states[words:] {
 		if l.EvaluateInto(&l.ev, states[:words]); !l.ev.Quiet {
 			s.Table.Record(&l.ev, depth, &l.found)

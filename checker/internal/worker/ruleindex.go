@@ -2,40 +2,16 @@ package worker
 
 import "lockcheck/model"
 
-// ruleIndex caches the rule of an instance number. Each rule has a contiguous
-// range of numbers, which is learned as instances are seen.
+// ruleIndex is a direct-mapped cache of the rules of instance numbers.
 type ruleIndex struct {
 	sys   model.System
-	spans []ruleSpan // by rule
-	last  int        // previous result: successors come in order
+	slots [2048]struct{ instance, rule uint32 } // rule plus 1, or 0 if empty
 }
 
-type ruleSpan struct{ lo, hi uint32 }
-
-func (x *ruleIndex) of(id uint32) int {
-	if x.spans == nil {
-		x.spans = make([]ruleSpan, len(x.sys.Rules()))
-		for i := range x.spans {
-			x.spans[i] = ruleSpan{1, 0} // empty
-		}
+func (x *ruleIndex) of(instance uint32) int {
+	slot := &x.slots[instance%uint32(len(x.slots))]
+	if slot.instance != instance || slot.rule == 0 {
+		slot.instance, slot.rule = instance, uint32(x.sys.Instance(instance).Rule)+1
 	}
-	i := x.last
-	if id < x.spans[i].lo {
-		i = 0
-	}
-	for ; i < len(x.spans); i++ {
-		if s := x.spans[i]; s.lo <= id && id <= s.hi {
-			x.last = i
-			return i
-		}
-	}
-	rule := x.sys.Instance(id).Rule
-	s := &x.spans[rule]
-	if s.lo > s.hi {
-		*s = ruleSpan{id, id}
-	} else {
-		s.lo, s.hi = min(s.lo, id), max(s.hi, id)
-	}
-	x.last = rule
-	return rule
+	return int(slot.rule) - 1
 }
