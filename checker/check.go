@@ -1,9 +1,11 @@
 package checker
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"math/big"
 	"runtime/debug"
 
@@ -119,7 +121,7 @@ func (c *pipeline) searchOptions(m *store.Manifest) bfs.Options {
 	o := c.opt
 	return bfs.Options{
 		Store:    store.Config{Memory: o.Memory, Spill: o.Spill, Run: o.Run, Cache: o.Cache, Tuning: o.tuning},
-		Manifest: m, Cluster: o.Cluster, Layout: c.restarts, EdgeBytes: c.edgeBytes(),
+		Manifest: m, Cluster: o.Cluster, Layout: c.restarts, Edges: c.edgeLimits(),
 		First: o.First, ViolationBudget: o.ViolationBudget, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
 		Progress: func(s *bfs.Result, level int, frontier int64, newRatio float64) {
 			c.report(s, Progress{Phase: PhaseSearch, Level: level, Frontier: frontier, NewRatio: newRatio})
@@ -127,19 +129,17 @@ func (c *pipeline) searchOptions(m *store.Manifest) bfs.Options {
 	}
 }
 
-// edgeBytes returns the capacity of the edge log. One-word states get none:
-// they are so cheap to expand again that the log is not worth its memory.
-func (c *pipeline) edgeBytes() int64 {
-	const maxBytes, memoryShare = 128 << 20, 8
+// edgeLimits sizes the edge log. One-word states get none: they are so cheap to
+// expand again that the log is not worth its memory.
+func (c *pipeline) edgeLimits() bfs.EdgeLimits {
 	switch {
-	case c.opt.edgeBytes != nil:
-		return *c.opt.edgeBytes
+	case c.opt.edges != nil:
+		return *c.opt.edges
 	case c.sys.Words() == 1:
-		return 0
-	case c.opt.Memory > 0:
-		return min(c.opt.Memory/memoryShare, maxBytes)
+		return bfs.EdgeLimits{}
 	}
-	return maxBytes
+	memory := cmp.Or(c.opt.Memory, math.MaxInt64)
+	return bfs.EdgeLimits{Bytes: 256 << 20, Resident: memory / 8, States: memory / 3 / liveness.IndexBytesPerState}
 }
 
 // report completes p and passes it to the caller's callback.

@@ -5,6 +5,7 @@ import (
 	"runtime"
 	"strings"
 
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/checker/internal/store"
 	"lockcheck/model/murphi"
 )
@@ -81,7 +82,7 @@ type Options struct {
 	// and else it ends.
 	Memory int64
 	// Spill, if set, opens a directory for the files of the search. It is
-	// called once, when Memory is reached.
+	// called once, when Memory runs short.
 	Spill func() (Directory, error)
 	// Cache, if set, keeps decoded blocks for look-ups of single states. The
 	// result does not depend on it.
@@ -100,8 +101,8 @@ type Options struct {
 	Progress func(Progress)
 
 	// Overrides for tests.
-	tuning    *store.Tuning
-	edgeBytes *int64
+	tuning *store.Tuning
+	edges  *bfs.EdgeLimits
 }
 
 // MostNext is the greatest [Options.Next]: the beginnings of runs that come

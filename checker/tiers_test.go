@@ -6,6 +6,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/checker/internal/store"
 	"lockcheck/model"
 )
@@ -14,11 +15,13 @@ import (
 // switch-over in the middle of a level, segments, ranges, merges of runs.
 var tiny = store.Tuning{
 	MinHashed: 30, MaxHashed: 30, ChunkStates: 3, RoundChunks: 1, RecentBytes: 64, MinBuffer: 24, MaxBuffer: 24,
-	BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, MaxRuns: 2, MinMerged: 2,
+	BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, NarrowShare: 1, MaxRuns: 2, MinMerged: 2,
 }
 
+const ample = 1 << 30
+
 // Tiers are the ways to keep states: every result is the same in all of them.
-var Tiers = []string{"table", "blocks", "files", "cache", "edges", "edges overflow"}
+var Tiers = []string{"table", "blocks", "files", "cache", "edges", "edges overflow", "edges in files", "unmerged runs"}
 
 // InTier returns the options with a way to keep states.
 func InTier(o Options, tier string) Options {
@@ -31,11 +34,17 @@ func InTier(o Options, tier string) Options {
 		o.Memory = 3000
 		fallthrough
 	case "blocks":
-		o.tuning, o.edgeBytes = &tiny, new(int64(0))
+		o.tuning, o.edges = &tiny, &bfs.EdgeLimits{}
 	case "edges":
-		o.tuning, o.edgeBytes = &tiny, new(int64(1<<30))
+		o.tuning, o.edges = &tiny, &bfs.EdgeLimits{Bytes: ample, Resident: ample, States: ample}
 	case "edges overflow":
-		o.edgeBytes = new(int64(2000))
+		o.edges = &bfs.EdgeLimits{Bytes: 2000, Resident: ample, States: ample}
+	case "edges in files":
+		o.Spill = func() (Directory, error) { return &MemDir{}, nil }
+		o.tuning, o.edges = &tiny, &bfs.EdgeLimits{Bytes: ample, Resident: 300, States: ample}
+	case "unmerged runs":
+		o.tuning = new(tiny)
+		o.tuning.CursorBytes, o.tuning.NarrowShare = ample, 16
 	}
 	return o
 }

@@ -12,6 +12,7 @@ import (
 	"context"
 	"errors"
 	"strconv"
+	"sync"
 	"time"
 
 	"lockcheck/checker/internal/property"
@@ -33,8 +34,7 @@ type Options struct {
 	MaxStates       int64
 	MaxDepth        *int
 
-	// EdgeBytes is the capacity of the [EdgeLog]; 0 disables it.
-	EdgeBytes int64
+	Edges EdgeLimits
 	// Progress is called after each round, with the number of states left in
 	// the level and the level's new states per transition.
 	Progress func(r *Result, level int, frontier int64, newRatio float64)
@@ -55,7 +55,7 @@ func (r *Result) Resident() int64 {
 	if r.Edges == nil {
 		return r.Store.Resident()
 	}
-	return r.Store.Resident() + r.Edges.bytes
+	return r.Store.Resident() + r.Edges.resident
 }
 
 // ErrNeedRoom asks the caller to search again with a wider state layout.
@@ -92,6 +92,9 @@ func newSearch(ctx context.Context, pool *worker.Pool, opt Options) *search {
 	for _, w := range pool.Workers {
 		s.locals = append(s.locals, &local{Worker: w, succ: pool.NewSuccessors(), found: property.NewFindings(pool.Table)})
 	}
+	if opt.Store.Spill != nil {
+		s.opt.Store.Spill = sync.OnceValues(opt.Store.Spill) // shared with the edge log
+	}
 	s.opt.Store.Words = pool.Words
 	s.opt.Store.Executor = store.Executor{
 		Workers: len(pool.Workers),
@@ -106,8 +109,11 @@ func newSearch(ctx context.Context, pool *worker.Pool, opt Options) *search {
 func (s *search) start() error {
 	s.Store = store.New(s.opt.Store)
 	s.Store.BeginLevel()
-	if s.opt.EdgeBytes > 0 {
-		s.Edges = &EdgeLog{capacity: s.opt.EdgeBytes, markFaults: s.Table.Has(property.Liveness)}
+	if s.opt.Edges.Bytes > 0 {
+		s.Edges = &EdgeLog{
+			EdgeLimits: s.opt.Edges, spill: s.opt.Store.Spill,
+			markFaults: s.Table.Has(property.Liveness), buffers: make([]Segment, len(s.Workers)),
+		}
 	}
 	err := s.Run(1, nil, func(w *worker.Worker, _ int) error {
 		l := s.locals[w.ID]
@@ -177,14 +183,12 @@ func (s *search) expand(depth int) error {
 // round expands the next chunks of a level and returns how many are now done.
 func (s *search) round(depth, from int) (done int, last bool, err error) {
 	to := min(from+s.Store.RoundChunks(), s.Store.Chunks(depth))
-	err = s.Run(to-from, s.stopped, func(w *worker.Worker, task int) error {
+	err = s.RunAdjacent(to-from, s.stopped, func(w *worker.Worker, task int) error {
 		return s.expandChunk(s.locals[w.ID], depth, from+task)
 	})
+	s.trimEdges()
 	if err != nil {
 		return 0, false, err
-	}
-	if s.Edges != nil && s.Edges.overflowed() {
-		s.Edges = nil
 	}
 	last = to == s.Store.Chunks(depth) || s.stopped()
 	if err := s.flush(depth+1, last); err != nil {

@@ -1,7 +1,6 @@
 package bfs
 
 import (
-	"slices"
 	"sync"
 
 	"lockcheck/checker/internal/store"
@@ -12,12 +11,28 @@ import (
 // accelerator: its readers give exact results even if fingerprints collide, and
 // also work without it.
 type EdgeLog struct {
-	capacity   int64 // in bytes
-	markFaults bool  // only liveness needs to know
+	EdgeLimits
+	spill      func() (store.Directory, error) // optional
+	markFaults bool                            // only liveness needs to know
+	buffers    []Segment                       // by worker, for Read
 
-	mu     sync.Mutex
-	levels [][]Segment
-	bytes  int64
+	mu              sync.Mutex
+	levels          [][]storedSegment
+	spool           *store.Spool[Entry]
+	bytes, resident int64
+	incomplete      bool // a segment could not be stored
+}
+
+// EdgeLimits bound an [EdgeLog]. The zero value disables it.
+type EdgeLimits struct {
+	Bytes    int64
+	Resident int64 // bytes in memory; the rest spills to disk
+	States   int64 // for which liveness can build its index
+}
+
+type storedSegment struct {
+	entries Segment // nil if in the spool
+	record  store.Record
 }
 
 // Segment lists expanded states, each followed by its successors.
@@ -48,12 +63,22 @@ func (e Entry) Failed() bool { return e&markFlag != 0 }
 // if the system has a liveness property.
 func (e Entry) Fault() bool { return e&markFlag != 0 }
 
-// Level returns the segments of an expanded level, in no particular order.
-func (g *EdgeLog) Level(depth int) []Segment {
+// Segments returns the number of segments of a level. Their order is unspecified.
+func (g *EdgeLog) Segments(depth int) int {
 	if depth >= len(g.levels) {
-		return nil
+		return 0
 	}
-	return g.levels[depth]
+	return len(g.levels[depth])
+}
+
+// Read returns a segment, which is valid until the worker's next Read.
+func (g *EdgeLog) Read(worker, depth, i int) (_ Segment, err error) {
+	s := &g.levels[depth][i]
+	if s.entries != nil {
+		return s.entries, nil
+	}
+	g.buffers[worker], err = g.spool.Read(s.record, g.buffers[worker])
+	return g.buffers[worker], err
 }
 
 // All yields each source state with its successors.
@@ -87,17 +112,49 @@ func newEntry(state []uint64, marked bool) Entry {
 	return e
 }
 
-func (g *EdgeLog) overflowed() bool { return g.bytes > g.capacity }
-
 func (g *EdgeLog) add(depth int, s Segment) {
-	s = slices.Clone(s)
 	g.mu.Lock()
 	defer g.mu.Unlock()
-	if g.bytes += 8 * int64(cap(s)); g.overflowed() {
+	stored, ok := g.put(s)
+	if !ok {
+		g.incomplete = true
 		return
 	}
 	if depth == len(g.levels) {
 		g.levels = append(g.levels, nil)
 	}
-	g.levels[depth] = append(g.levels[depth], s)
+	g.levels[depth] = append(g.levels[depth], stored)
+}
+
+// put stores a copy of a segment. A disk error only ends the log.
+func (g *EdgeLog) put(s Segment) (stored storedSegment, ok bool) {
+	size := 8 * int64(len(s))
+	switch g.bytes += size; {
+	case g.incomplete || g.bytes > g.Bytes:
+		return stored, false
+	case g.resident+size <= g.Resident:
+		g.resident += size
+		return storedSegment{entries: append(Segment{}, s...)}, true
+	case g.spill == nil:
+		return stored, false
+	case g.spool == nil:
+		dir, err := g.spill()
+		if err != nil {
+			return stored, false
+		}
+		g.spool = store.NewSpool[Entry](dir, int(min(g.Resident, 1<<20)))
+	}
+	record, err := g.spool.Append(s)
+	return storedSegment{record: record}, err == nil
+}
+
+// trimEdges drops the edge log if it has exceeded a limit.
+func (s *search) trimEdges() {
+	g := s.Edges
+	if g == nil || !g.incomplete && s.States <= g.States {
+		return
+	}
+	if s.Edges = nil; g.spool != nil {
+		g.spool.Remove()
+	}
 }

@@ -38,21 +38,25 @@ func (f filter) apply(states []uint64, words int) []uint64 {
 
 // candidates uses the edge log to find a superset of the states of level d that
 // have a step into the next layer or a failing step.
-func (g *Graph) candidates(d int) filter {
+func (g *Graph) candidates(d int) (filter, error) {
 	if g.Edges == nil {
-		return nil
+		return nil, nil
 	}
 	next := g.layers[d+1].states
 	targets, sources := newFilter(next.Len()), newFilter(next.Len())
 	for i := range next.Len() {
 		targets.add(bfs.Fingerprint(next.State(i)))
 	}
-	for _, segment := range g.Edges.Level(d) {
+	for i := range g.Edges.Segments(d) {
+		segment, err := g.Edges.Read(0, d, i)
+		if err != nil {
+			return nil, err
+		}
 		for source, successors := range segment.All {
 			if source.Failed() || slices.ContainsFunc(successors, func(e bfs.Entry) bool { return targets.has(e.Fingerprint()) }) {
 				sources.add(source.Fingerprint())
 			}
 		}
 	}
-	return sources
+	return sources, nil
 }

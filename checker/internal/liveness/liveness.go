@@ -30,6 +30,7 @@ type Analysis struct {
 	index   fingerprintIndex // numbers states; if nil, the store does
 	reaches []uint32         // bit i*len(goals)+g: state i reaches goal g
 	done    [][][]uint64     // by level and chunk: bitmap of states known to reach every goal; nil if all do
+	closed  [][][]bool       // the same by level, segment of the edge log and source; nil at first
 	open    atomic.Int64     // states with an unset bit
 	changed atomic.Bool      // in this sweep
 	locals  []local          // by worker
@@ -57,7 +58,7 @@ func Decide(ctx context.Context, r *bfs.Result, progress func(level int, open in
 	}
 	propagate := l.propagateByExpanding
 	if l.index != nil {
-		propagate = l.propagateFromLog
+		propagate, l.closed = l.propagateFromLog, make([][][]bool, l.Store.Levels())
 	}
 	err := l.sweep(true, func(level int) error {
 		return l.Run(len(l.done[level]), l.stopped, func(w *worker.Worker, chunk int) error { return l.evaluate(w, level, chunk) })
@@ -79,7 +80,10 @@ func (l *Analysis) init() error {
 			}
 		}
 	}
-	l.index = newFingerprintIndex(l.Result)
+	var err error
+	if l.index, err = newFingerprintIndex(l.Result); err != nil {
+		return err
+	}
 	slots := int64(len(l.index))
 	if l.index == nil {
 		if err := l.Store.Compact(); err != nil {

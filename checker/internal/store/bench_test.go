@@ -89,10 +89,13 @@ func mechanisms[K key](b *testing.B) {
 		perKey(b, len(sorted)+len(half))
 	})
 	b.Run("subtract", func(b *testing.B) {
-		work := make([]K, n)
+		var d difference[K]
 		for b.Loop() {
-			copy(work, sorted)
-			subtract(work, work[:len(sorted)], half)
+			c.open(join(parts), opt.blobs)
+			d.from, d.runs = &keysStream[K]{append(tmp[:0], half...)}, []visitedCursor[K]{{cursor: &c}}
+			if left, err := d.next(); left != nil || err != nil {
+				b.Fatal(len(left), err)
+			}
 		}
 		perKey(b, len(sorted)+len(half))
 	})

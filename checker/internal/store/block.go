@@ -31,11 +31,33 @@ var errBlock = errors.New("invalid block encoding")
 // deltaBytes bounds the encoded size of a key of w words.
 func deltaBytes(w int) int { return binary.MaxVarintLen64 * w }
 
-// putDelta encodes next at buf[at:] and returns the offset after it.
-func putDelta[K key](buf []byte, at int, prev, next *K) int {
-	if len(*next) == 1 {
-		return at + binary.PutUvarint(buf[at:], (*next)[0]-(*prev)[0])
+// encodeKeys writes the keys that follow prev to buf, and returns their size.
+func encodeKeys[K key](buf []byte, prev *K, keys []K) (size int) {
+	if len(*prev) == 1 {
+		return encodeVarints(buf, (*prev)[0], wordsOf(keys))
 	}
+	for i := range keys {
+		size = putXOR(buf, size, prev, &keys[i])
+		prev = &keys[i]
+	}
+	return size
+}
+
+func encodeVarints(buf []byte, prev uint64, keys []uint64) (at int) {
+	for _, k := range keys {
+		delta := k - prev
+		for ; delta >= 0x80; delta >>= 7 {
+			buf[at] = byte(delta) | 0x80
+			at++
+		}
+		buf[at], prev = byte(delta), k
+		at++
+	}
+	return at
+}
+
+// putXOR encodes next at buf[at:] and returns the offset after it.
+func putXOR[K key](buf []byte, at int, prev, next *K) int {
 	group := at
 	for i := 0; i < len(*next); i++ {
 		if i%8 == 0 {
@@ -65,7 +87,7 @@ func decodeBlock[K key](dst []K, first *K, keys int, data []byte) ([]K, error) {
 	dst[0] = *first
 	var used int
 	if len(*first) == 1 {
-		used = decodeVarints(dst, data)
+		used = decodeVarints(wordsOf(dst), data)
 	} else {
 		used = decodeXORs(dst, data)
 	}
@@ -76,22 +98,26 @@ func decodeBlock[K key](dst []K, first *K, keys int, data []byte) ([]K, error) {
 }
 
 // decodeVarints fills dst[1:] and returns the bytes used, or -1.
-func decodeVarints[K key](dst []K, data []byte) int {
-	k, at := dst[0][0], 0
+func decodeVarints(dst []uint64, data []byte) int {
+	k, at := dst[0], uint(0)
 	for n := 1; n < len(dst); n++ {
-		for shift := 0; ; shift += 7 {
-			if at >= len(data) {
+		if at >= uint(len(data)) {
+			return -1
+		}
+		c := data[at]
+		at++
+		k += uint64(c & 0x7f)
+		for shift := 7; c >= 0x80; shift += 7 {
+			if at >= uint(len(data)) {
 				return -1
 			}
-			c := data[at]
+			c = data[at]
 			at++
-			if k += uint64(c&0x7f) << (shift & 63); c < 0x80 {
-				break
-			}
+			k += uint64(c&0x7f) << (shift & 63)
 		}
-		dst[n][0] = k
+		dst[n] = k
 	}
-	return at
+	return int(at)
 }
 
 // decodeXORs fills dst[1:] and returns the bytes used, or -1.

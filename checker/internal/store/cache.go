@@ -9,10 +9,6 @@ type Cache interface {
 	Set(block uint64, keys any, bytes int64) bool
 }
 
-// narrowPerBlock is the number of candidates per visited block below which a
-// level's lookups use the cache.
-const narrowPerBlock = 8
-
 // cached returns the current block through the cache. The keys are read-only.
 func (c *cursor[K]) cached() ([]K, error) {
 	id := c.run.parts[c.p].id<<16 | uint64(c.b)

@@ -12,7 +12,7 @@ func (s *runStore[K]) maintain() error {
 }
 
 func (s *runStore[K]) compactAndSpill() error {
-	if len(s.visited) > s.opt.MaxRuns {
+	if len(s.visited) > s.runLimit() {
 		if err := s.mergeNewest(); err != nil {
 			return err
 		}
@@ -41,6 +41,21 @@ func (s *runStore[K]) compactAndSpill() error {
 		}
 	}
 	return nil
+}
+
+// runLimit returns how many visited runs may stay unmerged. Merging stores each
+// state a second time and does not speed up wide levels, so it waits until many
+// levels in a row were narrow, or the runs' cursors would need too much memory.
+func (s *runStore[K]) runLimit() int {
+	if s.narrowLevels > s.opt.MaxRuns {
+		return s.opt.MaxRuns
+	}
+	var k K
+	budget := s.opt.CursorBytes
+	if s.opt.memory > 0 {
+		budget = min(budget, s.opt.memory/8/int64(s.Workers))
+	}
+	return max(s.opt.MaxRuns, int(budget)/(readAhead+8*len(k)*s.opt.BlockKeys))
 }
 
 // mergeNewest is size-tiered compaction: it merges the newest runs, and older

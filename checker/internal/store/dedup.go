@@ -53,7 +53,9 @@ func (s *runStore[K]) deduplicate(name string, onNew NewStates) ([]*part[K], err
 			}
 		}
 	}
-	s.narrow = s.isNarrow()
+	if s.narrowLevels++; !s.isNarrow() {
+		s.narrowLevels = 0
+	}
 	found := make([][]*part[K], len(ranges))
 	err = s.Parallel(len(ranges), func(worker, i int) error {
 		parts, err := s.deduplicateRange(worker, ranges[i], pieces[i], taskName(name, i), onNew)
@@ -84,7 +86,7 @@ func (s *runStore[K]) isNarrow() bool {
 			n += r.keys
 		}
 	}
-	return n < s.count/int64(s.opt.BlockKeys)*narrowPerBlock
+	return n < s.count/int64(s.opt.NarrowShare)
 }
 
 func taskName(name string, i int) string {
@@ -108,15 +110,16 @@ func (s *runStore[K]) deduplicateRange(worker int, in keyRange[K], pieces [][]K,
 			all = append(all, newRunStream(pool.cursor(r, s.segments), in))
 		}
 	}
-	from := pool.unionAll(all)
-	for i := len(s.visited) - 1; i >= 0; i-- {
-		c := pool.cursor(s.visited[i].run, b)
-		if s.narrow {
+	h := &s.locals[worker]
+	from := &h.difference
+	from.from, from.runs = pool.unionAll(all), from.runs[:0]
+	for _, r := range s.visited {
+		c := pool.cursor(r.run, b)
+		if s.narrowLevels > 0 {
 			c.cache = s.opt.cache
 		}
-		from = &difference[K]{from, c}
+		from.runs = append(from.runs, visitedCursor[K]{c, c.ref().first})
 	}
-	h := &s.locals[worker]
 	h.writer.begin(&s.opt, name)
 	for {
 		keys, err := from.next()

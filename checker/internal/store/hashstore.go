@@ -16,6 +16,7 @@ type hashStore[K key] struct {
 // hashLocal holds one worker's buffers.
 type hashLocal[K key] struct {
 	recent recent[K]
+	keys   []K // that passed the filter
 	out    [shardCount][]K
 }
 
@@ -72,15 +73,13 @@ func (s *hashStore[K]) Read(_, level, chunk int) ([]uint64, error) {
 // Add puts states that are not visited into the worker's buffers.
 func (s *hashStore[K]) Add(worker int, states []uint64) error {
 	h := &s.locals[worker]
-	for i := 0; i+s.w <= len(states); i += s.w {
-		k := loadKey[K](states[i : i+s.w])
-		if h.recent.seen(&k) {
-			continue
-		}
-		x := hash(&k)
+	h.keys = h.recent.filter(h.keys[:0], states, s.w)
+	for i := range h.keys {
+		k := &h.keys[i]
+		x := hash(k)
 		shard := x >> shardShift
-		if _, ok := s.shards[shard].find(&k, x); !ok {
-			h.out[shard] = append(h.out[shard], k)
+		if _, ok := s.shards[shard].find(k, x); !ok {
+			h.out[shard] = append(h.out[shard], *k)
 		}
 	}
 	return nil

@@ -3,6 +3,7 @@ package store
 import (
 	"math/bits"
 	"slices"
+	"unsafe"
 )
 
 // key is a packed state as an array: the store is compiled once for each
@@ -37,24 +38,37 @@ func loadKey[K key](s []uint64) (k K) {
 	return k
 }
 
+// wordsOf returns the memory of keys as words, padding included.
+func wordsOf[K key](keys []K) []uint64 {
+	if len(keys) == 0 {
+		return nil
+	}
+	return unsafe.Slice(&keys[0][0], len(keys)*len(keys[0]))
+}
+
 // appendWords appends the keys as packed states of w words.
 func appendWords[K key](dst []uint64, keys []K, w int) []uint64 {
-	n := len(dst)
-	dst = slices.Grow(dst, len(keys)*w)[:n+len(keys)*w]
+	if words := wordsOf(keys); len(words) == w*len(keys) {
+		return append(dst, words...)
+	}
 	for i := range keys {
-		dst[n] = keys[i][0]
-		for j := 1; j < len(keys[i]) && j < w; j++ {
-			dst[n+j] = keys[i][j]
-		}
-		n += w
+		dst = append(dst, wordsOf(keys[i : i+1])[:w]...)
 	}
 	return dst
 }
 
 // appendKeys appends the packed states of w words as keys.
 func appendKeys[K key](dst []K, states []uint64, w int) []K {
-	for i := 0; i+w <= len(states); i += w {
-		dst = append(dst, loadKey[K](states[i:i+w]))
+	n := len(dst)
+	dst = slices.Grow(dst, len(states)/w)[:n+len(states)/w]
+	keys := dst[n:]
+	if words := wordsOf(keys); len(words) == len(states) {
+		copy(words, states)
+		return dst
+	}
+	clear(keys)
+	for i := range keys {
+		copy(wordsOf(keys[i:i+1]), states[i*w:][:w])
 	}
 	return dst
 }
@@ -64,6 +78,16 @@ func hash[K key](k *K) uint64 {
 	h := mix((*k)[0])
 	for i := 1; i < len(*k); i++ {
 		h = mix(h ^ (*k)[i])
+	}
+	return h
+}
+
+// topHash is cheaper than hash, but only its high bits are good.
+func topHash[K key](k *K) uint64 {
+	const odd = 0x9e3779b97f4a7c15
+	h := (*k)[0] * odd
+	for i := 1; i < len(*k); i++ {
+		h = (bits.RotateLeft64(h, 29) ^ (*k)[i]) * odd
 	}
 	return h
 }

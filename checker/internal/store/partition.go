@@ -70,6 +70,7 @@ func (s *hashStore[K]) partition(b Bucket, prefix string, index, count int) Part
 	}
 	s.opt.MaxBuffer = s.opt.MinBuffer   // until Save knows the size of the level
 	s.opt.MinTaskBlocks = math.MaxInt32 // one key range, for fewer files
+	s.opt.CursorBytes = 0               // and few runs
 	p.runStore = emptyRunStore(s)
 	p.BeginLevel()
 	return p

@@ -35,32 +35,27 @@ func (r *recent[K]) reset() {
 	r.slots[home] = other
 }
 
-// home needs a hash that is good at the top only, so a multiplication is enough.
-func (r *recent[K]) home(k *K) uint64 {
-	const odd = 0x9e3779b97f4a7c15
-	h := (*k)[0] * odd
-	for i := 1; i < len(*k); i++ {
-		h = (h ^ h>>32 ^ (*k)[i]) * odd
-	}
-	return h >> (r.shift & 63)
-}
+func (r *recent[K]) home(k *K) uint64 { return topHash(k) >> (r.shift & 63) }
 
-// filter appends the uncached states to buf, which must have the capacity, and
-// caches them. It is branch-free because hits are unpredictable.
+// filter appends the uncached states to buf and caches them. It is branch-free
+// because hits are unpredictable.
 func (r *recent[K]) filter(buf []K, states []uint64, w int) []K {
 	n := len(buf)
-	buf = buf[:cap(buf)]
-	for i := 0; i+w <= len(states); i += w {
-		k := loadKey[K](states[i : i+w])
-		slot := &r.slots[r.home(&k)]
-		differ := (*slot)[0] ^ k[0]
-		for j := 1; j < len(k); j++ {
-			differ |= (*slot)[j] ^ k[j]
+	buf = appendKeys(buf, states, w)
+	keys, slots, shift := buf[n:], r.slots, r.shift&63
+	misses := 0
+	for i := range keys {
+		k := &keys[i]
+		slot := &slots[topHash(k)>>shift]
+		differ := (*slot)[0] ^ (*k)[0]
+		for j := 1; j < len(*k); j++ {
+			differ |= (*slot)[j] ^ (*k)[j]
 		}
-		*slot, buf[n] = k, k
-		n += int((differ | -differ) >> 63)
+		*slot = *k
+		keys[misses] = *k
+		misses += int((differ | -differ) >> 63)
 	}
-	return buf[:n]
+	return buf[:n+misses]
 }
 
 // remember remembers keys that are visited.
@@ -68,14 +63,4 @@ func (r *recent[K]) remember(keys []K) {
 	for i := range keys {
 		r.slots[r.home(&keys[i])] = keys[i]
 	}
-}
-
-// seen reports whether k is remembered, and remembers it.
-func (r *recent[K]) seen(k *K) bool {
-	slot := &r.slots[r.home(k)]
-	if *slot == *k {
-		return true
-	}
-	*slot = *k
-	return false
 }

@@ -88,13 +88,7 @@ func (w *runWriter[K]) add(keys []K) error {
 		n := min(w.BlockKeys-int(b.keys), len(keys))
 		at := len(w.buf)
 		w.buf = slices.Grow(w.buf, n*deltaBytes(len(w.last)))
-		buf := w.buf[:cap(w.buf)]
-		prev := &w.last
-		for i := range keys[:n] {
-			at = putDelta(buf, at, prev, &keys[i])
-			prev = &keys[i]
-		}
-		w.buf = buf[:at]
+		w.buf = w.buf[:at+encodeKeys(w.buf[at:cap(w.buf)], &w.last, keys[:n])]
 		if n > 0 {
 			w.last = keys[n-1]
 		}

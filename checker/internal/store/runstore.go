@@ -19,8 +19,8 @@ type runStore[K key] struct {
 	serial  int // numbers the runs, for names
 	// segments holds sorted candidates that overflowed a worker's buffer. They
 	// are short-lived, so they have their own memory budget.
-	segments *blobs
-	narrow   bool // isNarrow candidates are being resolved
+	segments     *blobs
+	narrowLevels int // consecutive levels, up to the current one, that were narrow
 }
 
 // runLevel is the states of a level: the parts of one or more runs.
@@ -49,23 +49,24 @@ type visitedRun[K key] struct {
 
 // runLocal holds one worker's buffers.
 type runLocal[K key] struct {
-	recent   recent[K]
-	buf, tmp []K       // candidates, and as much room for sorting
-	segments []*run[K] // candidates that were sorted when buf was full
-	flushes  int       // so far, for names
-	reader   cursor[K]
-	flat     []uint64 // packed states for the reader of a level, and for onNew
-	writer   runWriter[K]
-	pool     cursorPool[K]
-	wanted   []K // for Locate
-	sorted   []K
-	spare    []K
-	numbers  []int64
+	recent     recent[K]
+	buf, tmp   []K       // candidates, and as much room for sorting
+	segments   []*run[K] // candidates that were sorted when buf was full
+	flushes    int       // so far, for names
+	reader     cursor[K]
+	flat       []uint64 // packed states for the reader of a level, and for onNew
+	writer     runWriter[K]
+	pool       cursorPool[K]
+	difference difference[K]
+	wanted     []K // for Locate
+	sorted     []K
+	spare      []K
+	numbers    []int64
 }
 
 const (
 	// roundBlocks is how many blocks a worker expands in a round.
-	roundBlocks = 64
+	roundBlocks = 256
 	// tasksAhead is the number of remaining ranges at which ranges start to
 	// shrink.
 	tasksAhead = 6

@@ -3,29 +3,75 @@ package store
 import "math/bits"
 
 const (
-	digitBits = 11
+	digitBits = 12
 	digits    = 1 << digitBits
 	// insertionMax keys or fewer are sorted by insertion.
 	insertionMax = 20
+	// lsdMin keys repay the large tables of sortLSD.
+	lsdMin = 512
 )
 
 // sortKeys sorts keys and removes duplicates. The result is in keys or in tmp,
 // which must be at least as long.
 func sortKeys[K key](keys, tmp []K) []K {
 	var k K
-	src, dst := keys, tmp[:len(keys)]
-	if len(k) > 1 || len(keys) <= insertionMax {
-		sortMSD(src, dst, len(k)-1)
-		return distinct(src)
+	tmp = tmp[:len(keys)]
+	if len(k) > 1 || len(keys) < lsdMin {
+		sortMSD(keys, tmp, len(k)-1)
+	} else if sortLSD(wordsOf(keys), wordsOf(tmp)) {
+		keys = tmp
 	}
-	// One word needs so few passes that least significant digit first is faster.
-	for differ := differingBits(keys, 0); differ != 0; src, dst = dst, src {
-		var ends [digits]uint32
-		shift := bits.TrailingZeros64(differ)
-		distribute(src, dst, ends[:], 0, shift)
-		differ &^= (digits - 1) << shift
+	return distinct(keys)
+}
+
+// sortLSD is a least-significant-digit radix sort, which is faster for one-word
+// keys. It reports whether the result is in dst.
+func sortLSD(src, dst []uint64) (swapped bool) {
+	var counts [6][digits]uint32
+	high := uint32(0) // keys that use the last two digits
+	for _, x := range src {
+		counts[0][x%digits]++
+		counts[1][x>>digitBits%digits]++
+		counts[2][x>>(2*digitBits)%digits]++
+		counts[3][x>>(3*digitBits)%digits]++
+		if x >>= 4 * digitBits; x != 0 {
+			counts[4][x%digits]++
+			counts[5][x>>digitBits]++
+			high++
+		}
 	}
-	return distinct(src)
+	n := uint32(len(src))
+	counts[4][0] += n - high
+	counts[5][0] += n - high
+	for i := range counts {
+		if shift := i * digitBits; counts[i][src[0]>>shift%digits] < n { // the digit varies
+			scatter(src, dst, &counts[i], shift)
+			src, dst, swapped = dst, src, !swapped
+		}
+	}
+	return swapped
+}
+
+// scatter is a stable sort by one digit, given the count of each of its values.
+// Inlined, its loop would run out of registers.
+//
+//go:noinline
+func scatter(src, dst []uint64, counts *[digits]uint32, shift int) {
+	toOffsets(counts[:])
+	for _, x := range src {
+		next := &counts[x>>(shift&63)%digits]
+		at := *next
+		*next, dst[at] = at+1, x
+	}
+}
+
+// toOffsets replaces each count by the sum of those before it.
+func toOffsets(counts []uint32) {
+	sum := uint32(0)
+	for i, n := range counts {
+		counts[i] = sum
+		sum += n
+	}
 }
 
 // sortMSD is a most-significant-digit radix sort of keys that are equal above
@@ -69,11 +115,7 @@ func distribute[K key](src, dst []K, ends []uint32, word, shift int) {
 	for i := range src {
 		ends[src[i][word]>>(shift&63)&mask]++
 	}
-	sum := uint32(0)
-	for i, n := range ends {
-		ends[i] = sum
-		sum += n
-	}
+	toOffsets(ends)
 	for i := range src {
 		at := &ends[src[i][word]>>(shift&63)&mask]
 		dst[*at] = src[i]
@@ -99,8 +141,9 @@ func distinct[K key](keys []K) []K {
 	}
 	n := 1
 	for i := 1; i < len(keys); i++ {
+		isNew := below(&keys[i-1], &keys[i]) // sorted: below or equal
 		keys[n] = keys[i]
-		n += int(below(&keys[n-1], &keys[n])) // sorted: below or equal
+		n += int(isNew)
 	}
 	return keys[:n]
 }

@@ -5,8 +5,8 @@
 // A store starts as sharded hash tables (hashstore.go) and, when it grows,
 // converts itself to sorted runs of delta-coded blocks (runstore.go). These use
 // delayed duplicate detection: a level's candidates are sorted and merged, and
-// the visited runs are subtracted from them (dedup.go, stream.go). Blocks that
-// cannot contain a candidate are never decoded (cursor.go).
+// the visited runs are subtracted from them (dedup.go, difference.go). Blocks
+// that cannot contain a candidate are never decoded (cursor.go).
 //
 // Blocks move to the files of a [Directory] when memory is full (blobs.go).
 // Files are checksummed and written once. A checkpoint syncs them, replaces the
@@ -89,7 +89,7 @@ type Config struct {
 	Spill  func() (Directory, error) // called when memory is full; optional
 	Run    *RunDir                   // takes precedence over Spill; optional
 	Cache  Cache                     // optional
-	Tuning *Tuning                   // nil means DefaultTuning
+	Tuning *Tuning                   // nil means the default
 }
 
 // options is a Config with its defaults resolved.
@@ -101,7 +101,7 @@ type options struct {
 }
 
 func (c *Config) options() options {
-	opt := options{Tuning: *cmp.Or(c.Tuning, &DefaultTuning), memory: c.Memory, cache: c.Cache}
+	opt := options{Tuning: *cmp.Or(c.Tuning, tuningFor(c.Words)), memory: c.Memory, cache: c.Cache}
 	opt.blobs = newBlobs(c.Memory/3, nil, c.Spill)
 	if c.Run != nil {
 		opt.blobs.dir = c.Run.Directory

@@ -14,7 +14,7 @@ func TestRecentForgetsButNeverErrs(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(2, 3))
 	for range 20_000 {
 		s := [2]uint64{rnd.Uint64N(200), rnd.Uint64N(100)}
-		if r.seen(&s) && !known[s] {
+		if len(r.filter(nil, s[:], 2)) == 0 && !known[s] {
 			t.Fatalf("%v was never sent", s)
 		}
 		known[s] = true
@@ -48,7 +48,7 @@ func TestIndex(t *testing.T) {
 func TestAgainstMap(t *testing.T) {
 	tiny := Tuning{
 		MinHashed: 90, MaxHashed: 90, ChunkStates: 3, RoundChunks: 1, RecentBytes: 64, MinBuffer: 40, MaxBuffer: 40,
-		BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, MaxRuns: 2, MinMerged: 2,
+		BlockKeys: 5, PartBlocks: 3, MinTaskBlocks: 2, MaxTaskBlocks: 3, NarrowShare: 1, MaxRuns: 2, MinMerged: 2,
 	}
 	must := func(err error) {
 		t.Helper()
@@ -132,14 +132,96 @@ func testSortAndCodec[K key](t *testing.T) {
 	if !slices.Equal(sortKeys(keys, make([]K, len(keys))), want) {
 		t.Fatal("not sorted")
 	}
-	data, n := make([]byte, len(want)*deltaBytes(len(want[0]))), 0
-	for i := range want[1:] {
-		n = putDelta(data, n, &want[i], &want[i+1])
-	}
+	data := make([]byte, len(want)*deltaBytes(len(want[0])))
+	n := encodeKeys(data, &want[0], want[1:])
 	for size := n - 40; size <= n+1; size++ {
 		got, err := decodeBlock(keys, &want[0], len(want), data[:size])
 		if (err == nil) != (size == n) || err == nil && !slices.Equal(got, want) {
 			t.Errorf("decoding %d of %d bytes: %v", size, n, err)
 		}
+	}
+}
+
+func TestSortWordsOfEveryLength(t *testing.T) {
+	rnd := rand.New(rand.NewPCG(10, 11))
+	for width := range 65 {
+		for _, top := range []uint64{0, 1 << 62} {
+			keys := make([][1]uint64, 2*lsdMin)
+			for i := range keys {
+				keys[i][0] = top | rnd.Uint64()>>(64-width)
+			}
+			want := slices.Compact(slices.Sorted(slices.Values(wordsOf(keys))))
+			if got := sortKeys(keys, slices.Clone(keys)); !slices.Equal(wordsOf(got), want) {
+				t.Errorf("%d random bits below %#x are not sorted", width, top)
+			}
+		}
+	}
+}
+
+// Dense and sparse candidates meet dense and sparse runs, so that hash probes,
+// binary searches and skipped blocks all occur.
+func TestDifferenceAgainstMap(t *testing.T) {
+	rnd := rand.New(rand.NewPCG(12, 13))
+	random := func() (keys [][2]uint64) {
+		k, gap := rnd.Uint64N(3000), uint64(1)<<rnd.IntN(9)
+		for end := k + rnd.Uint64N(6000); k <= end; k += 1 + rnd.Uint64N(gap) {
+			keys = append(keys, [2]uint64{k % 100, k / 100})
+		}
+		return keys
+	}
+	for round := range 300 {
+		opt := options{Tuning: Tuning{BlockKeys: 1 + rnd.IntN(200), PartBlocks: 3}, blobs: newBlobs(0, nil, nil)}
+		var pool cursorPool[[2]uint64]
+		open := func(keys [][2]uint64) *cursor[[2]uint64] {
+			var w runWriter[[2]uint64]
+			w.begin(&opt, "run")
+			added := w.add(keys)
+			parts, err := w.end()
+			if err := cmp.Or(added, err); err != nil {
+				t.Fatal(err)
+			}
+			return pool.cursor(join(parts), opt.blobs)
+		}
+		want, visited := random(), map[[2]uint64]bool{}
+		d := difference[[2]uint64]{from: &runStream[[2]uint64]{cursor: open(want)}}
+		for range 3 {
+			keys := random()
+			d.runs = append(d.runs, visitedCursor[[2]uint64]{open(keys), keys[0]})
+			for _, k := range keys {
+				visited[k] = true
+			}
+		}
+		want = slices.DeleteFunc(want, func(k [2]uint64) bool { return visited[k] })
+		var got [][2]uint64
+		keys, err := d.next()
+		for ; keys != nil; keys, err = d.next() {
+			got = append(got, keys...)
+		}
+		if err != nil || !slices.Equal(got, want) {
+			t.Fatalf("round %d: got %d keys and error %v, want %d keys", round, len(got), err, len(want))
+		}
+	}
+}
+
+func FuzzDecodeBlock(f *testing.F) {
+	f.Add([]byte{1, 0x81, 2}, uint8(2))
+	f.Add([]byte{1, 1, 7}, uint8(1))
+	f.Fuzz(func(t *testing.T, data []byte, n uint8) {
+		testReencode[[1]uint64](t, data, int(n)+1)
+		testReencode[[3]uint64](t, data, int(n)+1)
+	})
+}
+
+// testReencode checks that any block that decodes survives a round trip.
+func testReencode[K key](t *testing.T, data []byte, n int) {
+	var first K
+	keys, err := decodeBlock(make([]K, n), &first, n, data)
+	if err != nil {
+		return
+	}
+	buf := make([]byte, n*deltaBytes(len(first)))
+	again, err := decodeBlock(make([]K, n), &first, n, buf[:encodeKeys(buf, &first, keys[1:])])
+	if err != nil || !slices.Equal(again, keys) {
+		t.Errorf("got %x, %v, want %x", again, err, keys)
 	}
 }

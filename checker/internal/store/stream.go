@@ -119,82 +119,14 @@ func mergeKeys[K key](out, a, b []K) (n, i, j int) {
 	for i < len(a) && j < len(b) && n < len(out) {
 		x, y := &a[i], &b[j]
 		above, under := below(y, x), below(x, y)
-		if above != 0 {
-			x = y
+		if len(*x) == 1 {
+			out[n][0] = min((*x)[0], (*y)[0])
+		} else {
+			out[n] = *[2]*K{x, y}[above&1] // an if would compile to a branch
 		}
-		out[n] = *x
 		n++
 		i += int(1 - above)
 		j += int(1 - under)
 	}
 	return n, i, j
-}
-
-// difference yields the keys of a stream that are not in a run.
-type difference[K key] struct {
-	from stream[K]
-	*cursor[K]
-}
-
-func (d *difference[K]) next() ([]K, error) {
-	for {
-		keys, err := d.from.next()
-		if keys == nil || err != nil {
-			return nil, err
-		}
-		n := 0
-		for i := 0; i < len(keys); {
-			d.seek(&keys[i])
-			if d.done() {
-				n += copy(keys[n:], keys[i:])
-				break
-			}
-			// Up to where the next block begins.
-			to := len(keys)
-			if next := d.nextFirst(); next != nil {
-				to = i + lowerBound(keys[i:], next)
-			}
-			old, err := d.block()
-			if err != nil {
-				return nil, err
-			}
-			n += subtract(keys[n:], keys[i:to], old)
-			i = to
-		}
-		if n > 0 {
-			return keys[:n], nil
-		}
-	}
-}
-
-// binarySearchMax is the largest number of keys for which binary searches in a
-// block beat a linear merge.
-const binarySearchMax = 48
-
-// subtract writes those of keys that are not in old to out, which may begin at
-// or before keys in the same array, and returns how many they are.
-func subtract[K key](out, keys, old []K) int {
-	n := 0
-	if len(keys) <= binarySearchMax {
-		for i := range keys {
-			at := lowerBound(old, &keys[i])
-			if at == len(old) || old[at] != keys[i] {
-				out[n] = keys[i]
-				n++
-			}
-			old = old[at:]
-		}
-		return n
-	}
-	old = old[lowerBound(old, &keys[0]):]
-	i, j := 0, 0
-	for i < len(keys) && j < len(old) {
-		x, y := &keys[i], &old[j]
-		under, above := below(x, y), below(y, x)
-		out[n] = *x
-		n += int(under)
-		i += int(1 - above)
-		j += int(1 - under)
-	}
-	return n + copy(out[n:], keys[i:])
 }

@@ -15,14 +15,19 @@ type Tuning struct {
 	// MinBuffer and MaxBuffer bound the candidates that a worker keeps
 	// before it sorts them.
 	MinBuffer, MaxBuffer int
-	// BlockKeys is how many keys a full block has, and PartBlocks how many
-	// blocks a full part.
+	// BlockKeys is how many keys a full block has (below 65,536), and
+	// PartBlocks how many blocks a full part.
 	BlockKeys, PartBlocks int
 	// MinTaskBlocks and MaxTaskBlocks bound the blocks that a range of a merge has.
 	MinTaskBlocks, MaxTaskBlocks int
-	// MaxRuns bounds the number of visited runs, since each level scans them
-	// all. At least MinMerged are merged at once, to limit write amplification.
+	// A level is narrow if its candidates are fewer than 1/NarrowShare of the
+	// visited states. Its lookups then use the cache.
+	NarrowShare int
+	// Visited runs are merged when there are more than MaxRuns, unless levels are
+	// wide and a worker's cursors on all runs fit in CursorBytes. At least
+	// MinMerged are merged at once, to limit write amplification.
 	MaxRuns, MinMerged int
+	CursorBytes        int64
 }
 
 const wideShare = 64
@@ -40,6 +45,18 @@ var DefaultTuning = Tuning{
 	PartBlocks:    256,
 	MinTaskBlocks: 16,
 	MaxTaskBlocks: 64,
+	NarrowShare:   256,
 	MaxRuns:       8,
 	MinMerged:     4,
+	CursorBytes:   6 << 20,
+}
+
+// tuningFor adapts DefaultTuning to the width of a state. Wide states cost more
+// each, so they need smaller units of work to keep all workers busy.
+func tuningFor(words int) *Tuning {
+	t := DefaultTuning
+	if words > 1 {
+		t.BlockKeys, t.PartBlocks, t.MinTaskBlocks, t.MaxTaskBlocks = 512, 1024, 4, 256
+	}
+	return &t
 }

@@ -38,11 +38,12 @@ func NewPool(sys model.System, table *property.Table, n int, stuttering bool) *P
 
 // NewSuccessors returns an empty successor buffer with coverage counters.
 func (p *Pool) NewSuccessors() model.Successors {
-	rules := len(p.System.Rules())
+	const padding = 64 // against false sharing between workers
+	rules, covers := len(p.System.Rules()), p.System.CoverStmts()
 	return model.Successors{
-		Enabled:    make([]uint64, rules),
-		Taken:      make([]uint64, rules),
-		CoverStmts: make([]bool, p.System.CoverStmts()),
+		Enabled:    make([]uint64, rules, rules+padding),
+		Taken:      make([]uint64, rules, rules+padding),
+		CoverStmts: make([]bool, covers, covers+padding),
 	}
 }
 
@@ -78,6 +79,23 @@ func (p *Pool) Run(n int, stop func() bool, f func(w *Worker, task int) error) e
 		return *e
 	}
 	return nil
+}
+
+// RunAdjacent is Run for tasks of similar cost that benefit from running on the
+// same worker as their neighbours. Workers claim ever shorter spans of tasks.
+func (p *Pool) RunAdjacent(n int, stop func() bool, f func(w *Worker, task int) error) error {
+	starts := []int{0}
+	for at := 0; at < n; starts = append(starts, at) {
+		at += max(1, (n-at)/(2*len(p.Workers)))
+	}
+	return p.Run(len(starts)-1, stop, func(w *Worker, span int) error {
+		for task := starts[span]; task < starts[span+1] && (stop == nil || !stop()); task++ {
+			if err := f(w, task); err != nil {
+				return err
+			}
+		}
+		return nil
+	})
 }
 
 // Panic is a recovered panic of a worker.
