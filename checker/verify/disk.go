@@ -26,6 +26,6 @@ func (p *Plan) searchUntimed(ctx context.Context, l Limits) (*checker.Result, er
 // identity covers everything that determines the states of a search, so that a
 // checkpoint is never resumed by a different one.
 func (p *Plan) identity() string {
-	key := fmt.Appendf(nil, "%s %t %t %s %q %q %s", checksum(p.Model), p.Symmetry, p.Ranks, p.Deadlock, p.Properties, p.Settings.Params, p.Settings.Faults)
+	key := fmt.Appendf(nil, "%s %t %t %s %q %q %s", p.checksum(), p.Symmetry, p.Ranks, p.Deadlock, p.Properties, p.Settings.Params, p.Settings.Faults)
 	return fmt.Sprintf("%s, request %.6x, by %s", p.Target.Name, sha256.Sum256(key), Tool)
 }

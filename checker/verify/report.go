@@ -132,7 +132,7 @@ func (p *Plan) caveats() []string {
 }
 
 func (p *Plan) modelInfo() report.Model {
-	info := report.Model{Name: filepath.Base(p.Target.Name), File: filepath.Base(p.Target.File), SHA256: checksum(p.Model)}
+	info := report.Model{Name: filepath.Base(p.Target.Name), File: filepath.Base(p.Target.File), SHA256: p.checksum()}
 	if h := p.Model.Head.Protocol; h != nil {
 		info.Name, info.Title = h.Name, h.Title
 	}
@@ -279,4 +279,12 @@ func checksum(m *murphi.Model) string {
 		h.Write(append([]byte(s.Text), 0))
 	}
 	return hex.EncodeToString(h.Sum(nil))
+}
+
+// checksum is that of the target, unless the request adds sources.
+func (p *Plan) checksum() string {
+	if len(p.Request.Invariants) == 0 {
+		return p.Target.Checksum()
+	}
+	return checksum(p.Model)
 }

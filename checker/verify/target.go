@@ -29,6 +29,7 @@ type Target struct {
 	once     sync.Once
 	parsed   *murphi.Model
 	snapshot fstest.MapFS // the files as first read
+	checksum string
 	err      error
 }
 
@@ -108,7 +109,7 @@ func FromText(name, text string) *Target {
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
 		m, diags := load(t.Fsys, t.File, nil)
-		t.parsed, t.snapshot = m, fstest.MapFS{}
+		t.parsed, t.snapshot, t.checksum = m, fstest.MapFS{}, checksum(m)
 		for _, s := range m.Sources {
 			if !s.Library {
 				t.snapshot[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}
@@ -128,7 +129,10 @@ func (t *Target) Err() error {
 }
 
 // Checksum returns the SHA-256 of the model's files, as reports record it.
-func (t *Target) Checksum() string { return checksum(t.Peek()) }
+func (t *Target) Checksum() string {
+	t.Peek()
+	return t.checksum
+}
 
 // Default returns the default of a duration as it would be typed: "30s", or
 // "ttl/3" if it follows another duration.
