@@ -156,6 +156,9 @@ type Mover interface {
 // Batcher is a Machine that is faster when it gets many states at once, packed
 // one after another.
 type Batcher interface {
+	// BatchSize is how many states to expand at once, so that their successors
+	// need little memory.
+	BatchSize() int
 	// ExpandAll is like calling Expand for each state, but the order of the results
 	// and out.Instances are unspecified. out must have counters and no options.
 	ExpandAll(states []uint64, out *Successors)

@@ -250,3 +250,11 @@ func TestRequestedDeadlockIsChecked(t *testing.T) {
 		}
 	}
 }
+
+func TestChecksumCoversAddedInvariants(t *testing.T) {
+	plain := plan(counter)
+	added := must(plain.Target.Plan(Request{Invariants: []string{"x < 2"}}))
+	if sum := plain.checksum(); sum != checksum(plain.Model) || sum == added.checksum() {
+		t.Errorf("got %s without the invariant and %s with it", sum, added.checksum())
+	}
+}

@@ -9,8 +9,20 @@ import (
 
 var _ model.Batcher = (*Machine)(nil)
 
-// ExpandAll implements [model.Batcher]. One-word states that need no reduction
-// are expanded block by block, because for them call overhead would dominate.
+const batchStates = 256
+
+// BatchSize implements [model.Batcher].
+func (m *Machine) BatchSize() int {
+	const maxSuccessors = 64 * batchStates
+	instances := int64(1)
+	for _, t := range m.p.rules {
+		instances += int64(t.count)
+	}
+	return int(max(1, min(maxSuccessors/instances, batchStates)))
+}
+
+// ExpandAll implements [model.Batcher]. For the simplest models call overhead
+// would dominate, so it applies one block at a time to many states.
 func (m *Machine) ExpandAll(states []uint64, out *model.Successors) {
 	b := m.p.main
 	ch := &b.chains[ruleChain]
@@ -30,8 +42,6 @@ func (m *Machine) ExpandAll(states []uint64, out *model.Successors) {
 	}
 	m.noteRoom()
 }
-
-const batchStates = 256
 
 // candidates finds the blocks that may do something in each one-word state, and
 // returns their union.

@@ -25,8 +25,9 @@ func (c *compiler) inPlace(f *syntax.Func) bool {
 	}
 	// One real call disables findValues for the whole model, which can double the
 	// size of a state. So large functions are inlined too, until the code is large.
+	// Costs ignore this, so that no rule loses its per-instance code for it.
 	limit := c.limits.call
-	if int64(len(c.code)) > c.limits.total/4 {
+	if int64(len(c.code)) > c.limits.total/8 {
 		limit = c.limits.unroll
 	}
 	return c.depth < c.limits.inline && !c.costs.recursive(f) && c.costs.function(f).nodes <= limit

@@ -125,13 +125,15 @@ func (c *compiler) emitTrap(in instr, kind murphi.FailureKind, at syntax.Node) {
 	c.traps = append(c.traps, trap{pc: c.emit(in), kind: kind, at: at, assert: -1})
 }
 
+var errFrame = fmt.Errorf("local variables and parameters take more than %d values", math.MaxUint16)
+
 // reg takes n registers in a row and returns the first.
 func (c *compiler) reg(n int) uint16 {
 	first := c.next
 	c.next += n
 	c.used = max(c.used, c.next)
 	if c.next > math.MaxUint16 {
-		c.fail("local variables and parameters take more than %d values", math.MaxUint16)
+		c.fail("%w", errFrame)
 		c.next = first
 	}
 	return uint16(first)

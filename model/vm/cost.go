@@ -23,7 +23,7 @@ func (k *costs) rounds(body cost, n int64) cost {
 		n = 2 * murphi.MaxInstructions
 	}
 	sum := cost{body.nodes, min((body.steps+1)*n, much)}
-	if unrolled := n * (body.nodes + 1); unrolled <= k.limits.unroll {
+	if unrolled := n * (body.nodes + 1); unrolled <= k.unroll {
 		sum.nodes = unrolled
 	}
 	return sum
@@ -31,13 +31,13 @@ func (k *costs) rounds(body cost, n int64) cost {
 
 // costs remembers the cost of functions.
 type costs struct {
-	limits limits
+	unroll int64 // see limits
 	funcs  map[*syntax.Func]cost
 	self   map[*syntax.Func]bool // calls itself
 }
 
-func newCosts(l limits) *costs {
-	return &costs{l, map[*syntax.Func]cost{}, map[*syntax.Func]bool{}}
+func newCosts(unroll int64) *costs {
+	return &costs{unroll, map[*syntax.Func]cost{}, map[*syntax.Func]bool{}}
 }
 
 // function returns the cost of one call of f. A function that calls itself is
@@ -56,7 +56,7 @@ func (k *costs) function(f *syntax.Func) cost {
 // call returns the cost of a call: of the body if that is compiled in place.
 func (k *costs) call(f *syntax.Func) cost {
 	got := k.function(f)
-	if got.nodes > k.limits.call {
+	if got.nodes > k.unroll {
 		got.nodes = 1
 	}
 	return got

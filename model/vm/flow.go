@@ -10,6 +10,10 @@ type knownRegister struct {
 	known
 }
 
+// maxSnapshotted bounds the registers in all snapshots of a block. Leaving one out
+// only loses precision.
+const maxSnapshotted = 1 << 17
+
 // follow looks at a block. Its code only jumps forward, except for loops, so
 // one pass finds all that can be reached.
 func (v *slotValues) follow(entry int) {
@@ -80,7 +84,7 @@ func (v *slotValues) jump(to int) {
 	}
 	from := len(v.room)
 	for i, k := range v.regs {
-		if k.kind != anything {
+		if k.kind != anything && len(v.room) < maxSnapshotted {
 			v.room = append(v.room, knownRegister{i, k})
 		}
 	}

@@ -67,6 +67,21 @@ rule "Keep" true ==> begin hold := n; end;
 rule "Follow" true ==> begin other := n; end;
 rule "Back" hold != 0 & !done ==> begin n := hold; done := true; end;`,
 
+	"cached outcomes differ in what they mint": `
+const TOP: 4;
+type
+  t: 0..TOP; --! ordinal
+var n: t; low: t; high: t; step: 0..4;
+startstate begin n := 0; low := 0; high := 0; step := 0; end;
+rule "Prepare" step = 0 & n < TOP ==> begin high := n; n := n + 1; high := n; step := 1; end;
+rule "Mint" (step = 1 | step = 3) & n < TOP ==> begin n := n + 1; step := step + 1; end;
+rule "Reset" step = 2 ==> begin n := low; step := 3; end;`,
+
+	"cached outcomes differ in what they cover": `
+var x: 0..3;
+startstate begin x := 0; end;
+rule x < 3 ==> begin x := x + 1; cover x = 1; cover x = 3; end;`,
+
 	"a value out of range fails at the right-hand side": `
 var x: 0..3;
 startstate begin x := 0; end;

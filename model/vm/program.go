@@ -1,6 +1,7 @@
 package vm
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"slices"
@@ -100,11 +101,16 @@ func Compile(m *syntax.Model, opt Options) (*Program, error) {
 	if opt.limits == (limits{}) {
 		opt.limits = defaultLimits
 	}
-	return compile(m, opt, 0)
+	p, err := compile(m, opt, 0)
+	if errors.Is(err, errFrame) { // inlined functions share their caller's frame
+		opt.limits.call = opt.limits.unroll
+		return compile(m, opt, 0)
+	}
+	return p, err
 }
 
 func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
-	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits), mutable: assigned(m)}
+	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits.unroll), mutable: assigned(m)}
 	p.findSymmetric()
 	leaves, err := unfold(m)
 	if err != nil {

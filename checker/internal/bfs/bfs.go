@@ -92,7 +92,9 @@ func newSearch(ctx context.Context, pool *worker.Pool, opt Options) *search {
 	for _, w := range pool.Workers {
 		s.locals = append(s.locals, &local{Worker: w, succ: pool.NewSuccessors(), found: property.NewFindings(pool.Table)})
 	}
-	if opt.Store.Spill != nil {
+	if opt.Store.Run != nil {
+		s.opt.Store.Spill = nil
+	} else if opt.Store.Spill != nil {
 		s.opt.Store.Spill = sync.OnceValues(opt.Store.Spill) // shared with the edge log
 	}
 	s.opt.Store.Words = pool.Words

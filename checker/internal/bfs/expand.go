@@ -24,9 +24,6 @@ type local struct {
 // batchSize is roughly how many successors are added to the store at once.
 const batchSize = 256
 
-// batchStates is how many states a [model.Batcher] expands at once.
-const batchStates = 256
-
 // expandChunk adds the successors of one chunk to the store.
 func (s *search) expandChunk(l *local, depth, chunk int) error {
 	states, err := s.Store.Read(l.ID, depth, chunk)
@@ -73,7 +70,7 @@ func (s *search) expandStates(l *local, depth int, states []uint64) error {
 // expandBatches is expandStates for searches that need not know which state a
 // successor comes from.
 func (s *search) expandBatches(l *local, batcher model.Batcher, depth int, states []uint64) error {
-	for batch := range slices.Chunk(states, batchStates*s.Words) {
+	for batch := range slices.Chunk(states, batcher.BatchSize()*s.Words) {
 		l.succ.Reset()
 		if batcher.ExpandAll(batch, &l.succ); l.succ.NeedRoom {
 			return nil

@@ -55,7 +55,7 @@ func dropMarked[K key](keys []K, marks []uint8) []K {
 	return keys[:n]
 }
 
-// index starts a batch, which has at most a block of keys. The table is sparse,
+// index starts a batch, which has fewer than 65,536 keys. The table is sparse,
 // so that most probes end at their first slot.
 func (d *difference[K]) index(keys []K) {
 	size := bits.Len(uint(len(keys)-1)) + 4
