@@ -90,10 +90,12 @@ func readPart[K key](dir fileReader, name string) (*part[K], error) {
 
 // verify reads the blocks of a part in a file and checks them.
 func (p *part[K]) verify(dir fileReader) error {
-	last := &p.blocks[len(p.blocks)-1]
-	data := make([]byte, last.at+last.size)
-	if err := dir.ReadAt(p.blob.name, data, 0); err != nil {
-		return err
+	data, inMemory := dir.(fetched)
+	if !inMemory {
+		data = make([]byte, p.blob.size)
+		if err := dir.ReadAt(p.blob.name, data, 0); err != nil {
+			return err
+		}
 	}
 	for i := range p.blocks {
 		b := &p.blocks[i]
