@@ -3,6 +3,7 @@ package bench_test
 import (
 	"bufio"
 	"flag"
+	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -22,6 +23,7 @@ type command struct {
 	args    string
 	verdict string
 	status  int
+	suite   string // if set, the text of a file to pass as the last argument
 }
 
 // BenchmarkVerdict measures how long users wait for everyday commands.
@@ -40,12 +42,24 @@ func BenchmarkFullCheck(b *testing.B) {
 	benchmarkCommands(b, []command{
 		{args: "check redlock --format json", status: 1},
 		{args: "check redlock --nodes 7 --format json", status: 1},
+		{args: "check zkqueue --timing bounded --format json", status: 1},
 		{args: "check zkqueue --clients 3 --format json", status: 1},
 		{args: "check etcd-fencing --clients 3"},
 		{args: "check etcd-fencing --clients 3 --memory 64MiB"},
 		{args: "check ttl-fencing --clients 4"},
-		{args: "check lease --clients 3 --rounds 6 --symmetry off --ranks off"},
+		{args: "check lease --clients 3 --rounds 8 --symmetry off --ranks off"},
+		{args: "compare --no-cache", suite: ttlSweep(1000)},
 	})
+}
+
+// ttlSweep returns a suite of n timed checks that differ in their TTL.
+func ttlSweep(n int) string {
+	var s strings.Builder
+	s.WriteString("version: 1\ndefaults: {protocol: ttl, faults: pause=1, timing: bounded}\nchecks:\n")
+	for i := range n {
+		fmt.Fprintf(&s, "- {name: check %d, durations: {ttl: %dms, max-pause: 12s}}\n", i, 20_000+i)
+	}
+	return s.String()
 }
 
 func benchmarkCommands(b *testing.B, commands []command) {
@@ -78,6 +92,13 @@ func benchmarkCommands(b *testing.B, commands []command) {
 func (c command) cpuTime(b *testing.B, binary string) time.Duration {
 	cmd := exec.CommandContext(b.Context(), binary, strings.Fields(c.args)...)
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+	if c.suite != "" {
+		file := filepath.Join(b.TempDir(), "suite.yaml")
+		if err := os.WriteFile(file, []byte(c.suite), 0o644); err != nil {
+			b.Fatal(err)
+		}
+		cmd.Args = append(cmd.Args, file)
+	}
 	stdout, err := cmd.StdoutPipe()
 	if err == nil {
 		err = cmd.Start()
@@ -96,7 +117,7 @@ func (c command) cpuTime(b *testing.B, binary string) time.Duration {
 	}
 	err = cmd.Wait()
 	if !printed && (c.verdict != "" || cmd.ProcessState.ExitCode() != c.status) {
-		b.Fatalf("%s: got %v, want %+v", binary, err, c)
+		b.Fatalf("%s: got %v, want status %d or verdict %q", binary, err, c.status, c.verdict)
 	}
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }

@@ -2,6 +2,7 @@
 # and system) of whole processes, in one sitting and in turns, and show medians.
 # A command that fails, and a count that is not the expected one, ends them.
 set -euo pipefail
+export LC_ALL=C # decimal points
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 root=$(cd "$here/../.." && pwd)
 work=$(mktemp -d "${TMPDIR:-/tmp}/lockcheck-bench-XXXXXX")
