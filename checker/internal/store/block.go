@@ -1,10 +1,10 @@
 package store
 
 import (
-	"encoding/binary"
 	"errors"
 	"hash/crc32"
 	"math/bits"
+	"slices"
 )
 
 // A block holds strictly ascending keys. The first is in the run's index, and
@@ -12,8 +12,11 @@ import (
 //
 //   - a one-word key as the varint of the difference;
 //   - a wider key as the non-zero bytes of the XOR, since neighbours differ in a
-//     few scattered fields. Each group of eight words starts with a bitmap of
-//     the changed words, and each changed word with a bitmap of its bytes.
+//     few scattered fields. The XORs of a block form one sequence, in which each such
+//     byte is coded as its distance from the previous one, then its value. Zero values
+//     bridge distances above 255.
+//
+// A search decodes each key many times, so decoding has no unpredictable branch.
 
 // blockRef is the entry of a block in the index of its run.
 type blockRef[K key] struct {
@@ -28,55 +31,45 @@ var castagnoli = crc32.MakeTable(crc32.Castagnoli)
 
 var errBlock = errors.New("invalid block encoding")
 
-// deltaBytes bounds the encoded size of a key of w words.
-func deltaBytes(w int) int { return binary.MaxVarintLen64 * w }
+// deltaBytes bounds the bytes that encoding a key of w words writes.
+func deltaBytes(w int) int { return 17 * w }
 
-// encodeKeys writes the keys that follow prev to buf, and returns their size.
-func encodeKeys[K key](buf []byte, prev *K, keys []K) (size int) {
+// encodeKeys writes the keys that follow prev to buf, and returns their size. gap
+// carries over between the calls for one block, and is 0 at its start.
+func encodeKeys[K key](buf []byte, prev *K, keys []K, gap *int) (size int) {
 	if len(*prev) == 1 {
 		return encodeVarints(buf, (*prev)[0], wordsOf(keys))
 	}
-	for i := range keys {
-		size = putXOR(buf, size, prev, &keys[i])
-		prev = &keys[i]
+	offset, last := *gap, 0 // of the current word, and of the last byte that was coded
+	for n := range keys {
+		for i := 0; i < len(*prev); i, offset = i+1, offset+8 {
+			for x := (*prev)[i] ^ keys[n][i]; x != 0; size += 2 {
+				shift := bits.TrailingZeros64(x) & 56
+				if distance := offset + shift/8 - last; distance > 0xff {
+					buf[size], buf[size+1], last = 0xff, 0, last+0xff
+				} else {
+					buf[size], buf[size+1], last = byte(distance), byte(x>>shift), last+distance
+					x &^= 0xff << shift
+				}
+			}
+		}
+		prev = &keys[n]
 	}
+	*gap = offset - last
 	return size
 }
 
+//go:noinline
 func encodeVarints(buf []byte, prev uint64, keys []uint64) (at int) {
 	for _, k := range keys {
 		delta := k - prev
-		for ; delta >= 0x80; delta >>= 7 {
+		for ; delta >= 1<<14; delta >>= 7 {
 			buf[at] = byte(delta) | 0x80
 			at++
 		}
-		buf[at], prev = byte(delta), k
-		at++
-	}
-	return at
-}
-
-// putXOR encodes next at buf[at:] and returns the offset after it.
-func putXOR[K key](buf []byte, at int, prev, next *K) int {
-	group := at
-	for i := 0; i < len(*next); i++ {
-		if i%8 == 0 {
-			group, buf[at] = at, 0
-			at++
-		}
-		x := (*prev)[i] ^ (*next)[i]
-		if x == 0 {
-			continue
-		}
-		buf[group] |= 1 << (i % 8)
-		header, changed := at, byte(0)
-		for at++; x != 0; at++ {
-			shift := bits.TrailingZeros64(x) & 56
-			buf[at] = byte(x >> shift)
-			changed |= 1 << (shift / 8)
-			x &^= 0xff << shift
-		}
-		buf[header] = changed
+		more := (delta + 1<<14 - 0x80) >> 14 // one or two bytes are too close to predict
+		buf[at], buf[at+1] = byte(delta|more<<7), byte(delta>>7)
+		at, prev = at+1+int(more), k
 	}
 	return at
 }
@@ -85,65 +78,46 @@ func putXOR[K key](buf []byte, at int, prev, next *K) int {
 func decodeBlock[K key](dst []K, first *K, keys int, data []byte) ([]K, error) {
 	dst = dst[:keys]
 	dst[0] = *first
-	var used int
-	if len(*first) == 1 {
-		used = decodeVarints(wordsOf(dst), data)
-	} else {
-		used = decodeXORs(dst, data)
+	if w := len(*first); w == 1 && decodeVarints(wordsOf(dst), data) || w > 1 && decodeXORs(wordsOf(dst), w, data) {
+		return dst, nil
 	}
-	if used != len(data) {
-		return nil, errBlock
-	}
-	return dst, nil
+	return nil, errBlock
 }
 
-// decodeVarints fills dst[1:] and returns the bytes used, or -1.
-func decodeVarints(dst []uint64, data []byte) int {
-	k, at := dst[0], uint(0)
-	for n := 1; n < len(dst); n++ {
-		if at >= uint(len(data)) {
-			return -1
+// decodeVarints fills dst[1:], and reports whether data holds exactly that.
+//
+//go:noinline
+func decodeVarints(dst []uint64, data []byte) bool {
+	k, n, shift := dst[0], uint(1), uint(0)
+	for _, c := range data {
+		if n >= uint(len(dst)) {
+			return false
 		}
-		c := data[at]
-		at++
-		k += uint64(c & 0x7f)
-		for shift := 7; c >= 0x80; shift += 7 {
-			if at >= uint(len(data)) {
-				return -1
-			}
-			c = data[at]
-			at++
-			k += uint64(c&0x7f) << (shift & 63)
-		}
+		more := uint(int8(c) >> 7) // all bits or none
+		k += uint64(c&0x7f) << (shift & 63)
 		dst[n] = k
+		n, shift = n+1+more, (shift+7)&more
 	}
-	return int(at)
+	return n == uint(len(dst))
 }
 
-// decodeXORs fills dst[1:] and returns the bytes used, or -1.
-func decodeXORs[K key](dst []K, data []byte) int {
-	at := 0
-	for n := 1; n < len(dst); n++ {
-		k := &dst[n]
-		*k = dst[n-1]
-		for group := 0; group < len(*k); group += 8 {
-			if at >= len(data) {
-				return -1
-			}
-			words := data[at]
-			for at++; words != 0; words &= words - 1 {
-				i := group + bits.TrailingZeros8(words)
-				if i >= len(*k) || at >= len(data) || at+bits.OnesCount8(data[at]) >= len(data) {
-					return -1
-				}
-				changed, x := data[at], uint64(0)
-				for at++; changed != 0; changed &= changed - 1 {
-					x |= uint64(data[at]) << (8 * bits.TrailingZeros8(changed) & 63)
-					at++
-				}
-				(*k)[i] ^= x
-			}
+// decodeXORs fills the keys of dst after the first, and reports whether data ends
+// in the last one.
+func decodeXORs(dst []uint64, width int, data []byte) bool {
+	xors, at := dst[width:], uint(0)
+	clear(xors)
+	for i := 1; i < len(data); i += 2 {
+		if at += uint(data[i-1]); at/8 >= uint(len(xors)) {
+			return false
+		}
+		xors[at/8] |= uint64(data[i]) << (at % 8 * 8)
+	}
+	complete := len(xors) == 0 || slices.Max(xors[len(xors)-width:]) != 0
+	for w, x := range dst[:width] {
+		for i := uint(w); i < uint(len(xors)); i += uint(width) {
+			x ^= xors[i]
+			xors[i] = x
 		}
 	}
-	return at
+	return len(data)%2 == 0 && complete
 }

@@ -14,7 +14,7 @@ import (
 // What all clients share lies in the last word (see package vm), so states
 // that resemble each other are neighbours and their differences small.
 type key interface {
-	[1]uint64 | [2]uint64 | [3]uint64 | [4]uint64 | [6]uint64 | [8]uint64 | [16]uint64 | [64]uint64 | [128]uint64
+	[1]uint64 | [2]uint64 | [3]uint64 | [4]uint64 | [5]uint64 | [6]uint64 | [8]uint64 | [16]uint64 | [64]uint64 | [128]uint64
 }
 
 // below is 1 if a < b, else 0, without a branch: most comparisons of a merge

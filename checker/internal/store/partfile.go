@@ -12,7 +12,7 @@ import (
 //	trailer: greatest key, number of blocks, checksum of index and trailer, magic
 
 const (
-	partMagic   = 0x324e55524b434f4c // "LOCKRUN2"
+	partMagic   = 0x334e55524b434f4c // "LOCKRUN3"
 	entryBytes  = 12                 // of an entry, besides the key
 	trailerRest = 16                 // of the trailer, besides the key
 )

@@ -58,6 +58,7 @@ type runWriter[K key] struct {
 	blocks []blockRef[K]
 	keys   int64
 	last   K
+	gap    int // see encodeKeys
 }
 
 // begin starts another sequence of parts.
@@ -79,7 +80,7 @@ func (w *runWriter[K]) add(keys []K) error {
 				}
 			}
 			w.blocks = append(w.blocks, blockRef[K]{first: keys[0], at: uint32(len(w.buf)), keys: 1})
-			w.last = keys[0]
+			w.last, w.gap = keys[0], 0
 			w.keys++
 			keys = keys[1:]
 			continue
@@ -88,7 +89,7 @@ func (w *runWriter[K]) add(keys []K) error {
 		n := min(w.BlockKeys-int(b.keys), len(keys))
 		at := len(w.buf)
 		w.buf = slices.Grow(w.buf, n*deltaBytes(len(w.last)))
-		w.buf = w.buf[:at+encodeKeys(w.buf[at:cap(w.buf)], &w.last, keys[:n])]
+		w.buf = w.buf[:at+encodeKeys(w.buf[at:cap(w.buf)], &w.last, keys[:n], &w.gap)]
 		if n > 0 {
 			w.last = keys[n-1]
 		}

@@ -1,6 +1,9 @@
 package store
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
 
 const (
 	digitBits = 12
@@ -16,12 +19,20 @@ const (
 func sortKeys[K key](keys, tmp []K) []K {
 	var k K
 	tmp = tmp[:len(keys)]
-	if len(k) > 1 || len(keys) < lsdMin {
-		sortMSD(keys, tmp, len(k)-1)
-	} else if sortLSD(wordsOf(keys), wordsOf(tmp)) {
-		keys = tmp
+	switch {
+	case len(keys) < lsdMin:
+	case len(k) == 1:
+		if sortLSD(wordsOf(keys), wordsOf(tmp)) {
+			keys = tmp
+		}
+		return keys[:len(distinctWords(wordsOf(keys)))]
+	default:
+		if sorted := sortByRanks(keys, tmp); sorted != nil {
+			return sorted
+		}
 	}
-	return distinct(keys)
+	sortMSD(keys, tmp, len(k)-1)
+	return slices.Compact(keys)
 }
 
 // sortLSD is a least-significant-digit radix sort, which is faster for one-word
@@ -58,10 +69,18 @@ func sortLSD(src, dst []uint64) (swapped bool) {
 //go:noinline
 func scatter(src, dst []uint64, counts *[digits]uint32, shift int) {
 	toOffsets(counts[:])
-	for _, x := range src {
+	place := func(x uint64) uint32 {
 		next := &counts[x>>(shift&63)%digits]
-		at := *next
-		*next, dst[at] = at+1, x
+		*next++
+		return *next - 1
+	}
+	for ; len(src) >= 4; src = src[4:] { // so that the loads need not wait for the stores
+		a, b, c, d := src[0], src[1], src[2], src[3]
+		i, j, k, l := place(a), place(b), place(c), place(d)
+		dst[i], dst[j], dst[k], dst[l] = a, b, c, d
+	}
+	for _, x := range src {
+		dst[place(x)] = x
 	}
 }
 
@@ -134,16 +153,18 @@ func insertionSort[K key](keys []K) {
 	}
 }
 
-// distinct drops duplicates from sorted keys.
-func distinct[K key](keys []K) []K {
-	if len(keys) == 0 {
-		return keys
+// distinctWords is a branch-free [slices.Compact] for at least one word.
+//
+//go:noinline
+func distinctWords(words []uint64) []uint64 {
+	n, last := 1, words[0]
+	for _, x := range words[1:] {
+		words[n] = x
+		n += nonZero(x ^ last)
+		last = x
 	}
-	n := 1
-	for i := 1; i < len(keys); i++ {
-		isNew := below(&keys[i-1], &keys[i]) // sorted: below or equal
-		keys[n] = keys[i]
-		n += int(isNew)
-	}
-	return keys[:n]
+	return words[:n]
 }
+
+// nonZero returns 0 for 0, and 1 otherwise.
+func nonZero(x uint64) int { return int((x | -x) >> 63) }

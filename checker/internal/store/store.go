@@ -125,6 +125,8 @@ func New(cfg Config) Store {
 		return newHashStore[[3]uint64](w, c, opt)
 	case w <= 4:
 		return newHashStore[[4]uint64](w, c, opt)
+	case w <= 5:
+		return newHashStore[[5]uint64](w, c, opt)
 	case w <= 6:
 		return newHashStore[[6]uint64](w, c, opt)
 	case w <= 8:

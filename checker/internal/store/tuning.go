@@ -39,8 +39,8 @@ const wideShare = 64
 var DefaultTuning = Tuning{
 	MinHashed:     1 << 16,
 	MaxHashed:     1 << 21,
-	ChunkStates:   64,
-	RoundChunks:   256,
+	ChunkStates:   256,
+	RoundChunks:   64,
 	RecentBytes:   256 << 10,
 	MinBuffer:     1 << 12,
 	MaxBuffer:     1 << 19,

@@ -1,0 +1,120 @@
+package store
+
+import (
+	"math/bits"
+	"slices"
+)
+
+// sortByRanks is sortKeys for wide keys in which each word takes few values, as in
+// the states of protocols. It replaces each word by its rank among those values,
+// sorts the resulting one-word codes, and decodes them into keys. If there are too
+// many values, it returns nil and leaves keys unchanged.
+func sortByRanks[K key](keys, tmp []K) []K {
+	n, width, words := len(keys), len(keys[0]), wordsOf(keys)
+	codes, spare := wordsOf(tmp)[:n], wordsOf(tmp)[n:2*n]
+	clear(codes)
+	values, used := make([][]uint64, width), 0 // by word, ascending; bits of a code
+	for w := range width {
+		d := dictionary{slots: make([]uint32, minDictionary), limit: n / 2}
+		if !d.number(spare, words[w:], width) {
+			return nil
+		}
+		shift := used & 63
+		if used += bits.Len(uint(len(d.values) - 1)); used > 64 {
+			return nil
+		}
+		var ranks []uint64
+		values[w], ranks = d.sorted()
+		for i, number := range spare {
+			codes[i] |= ranks[number] << shift
+		}
+	}
+	if sortLSD(codes, spare) {
+		codes = spare
+	}
+	codes = distinctWords(codes)
+	const cached = 256 // keys that stay in the first-level cache
+	for some := range slices.Chunk(codes, cached) {
+		for w := range width {
+			decodeRanks(words[w:], width, some, values[w])
+		}
+		words = words[len(some)*width:]
+	}
+	return keys[:len(codes)]
+}
+
+// decodeRanks shifts the lowest rank out of each code, and writes its value to dst.
+//
+//go:noinline
+func decodeRanks(dst []uint64, stride int, codes, values []uint64) {
+	size := bits.Len(uint(len(values)-1)) & 63
+	mask := uint64(1)<<size - 1
+	for i, code := range codes {
+		dst[i*stride], codes[i] = values[code&mask], code>>size
+	}
+}
+
+// dictionary numbers distinct words in the order of their first use.
+type dictionary struct {
+	values []uint64
+	limit  int      // on their number
+	slots  []uint32 // linear probing; a number plus 1, or 0 if empty
+}
+
+const minDictionary = 1 << 12
+
+// number writes to dst the number of every stride-th word. It reports false if there
+// are too many.
+func (d *dictionary) number(dst, words []uint64, stride int) bool {
+	var last uint64
+	var number uint32 // of last, plus 1
+	for i := range dst {
+		if word := words[i*stride]; word != last || number == 0 {
+			slot := d.slot(word)
+			if last, number = word, *slot; number == 0 {
+				if len(d.values) == d.limit {
+					return false
+				}
+				number = d.add(slot, word)
+			}
+		}
+		dst[i] = uint64(number - 1)
+	}
+	return true
+}
+
+// slot returns the slot of a word, or the empty one where it would go.
+func (d *dictionary) slot(word uint64) *uint32 {
+	for at := mix(word); ; at++ {
+		if slot := &d.slots[at&uint64(len(d.slots)-1)]; *slot == 0 || d.values[*slot-1] == word {
+			return slot
+		}
+	}
+}
+
+func (d *dictionary) add(slot *uint32, word uint64) uint32 {
+	d.values = append(d.values, word)
+	if *slot = uint32(len(d.values)); 2*len(d.values) > len(d.slots) {
+		d.slots = make([]uint32, 4*len(d.slots))
+		for i, v := range d.values {
+			*d.slot(v) = uint32(i + 1)
+		}
+	}
+	return uint32(len(d.values))
+}
+
+// sorted returns the values in ascending order, and for each number its index there.
+func (d *dictionary) sorted() (values, ranks []uint64) {
+	n := len(d.values)
+	values, numbers, ranks := slices.Clone(d.values), make([]uint64, n), make([]uint64, n)
+	if n < lsdMin {
+		slices.Sort(values)
+	} else if sortLSD(values, numbers) {
+		values, numbers = numbers, values
+	}
+	d.number(numbers, values, 1)
+	for rank, number := range numbers {
+		ranks[number] = uint64(rank)
+	}
+	return values, ranks
+}
