@@ -26,6 +26,7 @@ type Scratch struct {
 
 	sorts      bool // canonical forms are found by sorting alone
 	likenesses []likeness
+	columns    columns
 }
 
 // NewScratch returns scratch space for one goroutine, for states of the given
