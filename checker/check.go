@@ -148,7 +148,11 @@ func (c *pipeline) edgeLimits() bfs.EdgeLimits {
 		return bfs.EdgeLimits{}
 	}
 	memory := cmp.Or(c.opt.Memory, math.MaxInt64)
-	return bfs.EdgeLimits{Bytes: 256 << 20, Resident: memory / 8, States: memory / 3 / liveness.IndexBytesPerState}
+	limits := bfs.EdgeLimits{Bytes: 256 << 20, Resident: memory / 8, States: memory / 3 / liveness.IndexBytesPerState}
+	if c.table.Has(property.Liveness) { // which would expand most states again
+		limits.Bytes = max(limits.Bytes, c.opt.Memory/8)
+	}
+	return limits
 }
 
 // report completes p and passes it to the caller's callback.

@@ -6,7 +6,9 @@ import (
 	"slices"
 
 	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/property"
 	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/worker"
 	"lockcheck/model"
 )
 
@@ -57,6 +59,9 @@ func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.Syst
 	opt := s.opt
 	opt.First, opt.SliceAfter, opt.Cache = true, 0, nil
 	opt.Memory = max(opt.Memory-main.Resident(), (opt.Memory+3)/4)
+	if !main.Table.Has(property.Liveness) {
+		opt.edges = &bfs.EdgeLimits{} // no counterexample will need them
+	}
 	if opt.Progress != nil {
 		opt.Progress = func(p Progress) {
 			p.Violated = main.Table.FirstViolated(&main.Found)
@@ -81,22 +86,29 @@ func shrinks(main *bfs.Result, depth int, slice model.Slice) (bool, error) {
 	if main.Found.Any() {
 		return true, nil
 	}
-	project, room := slice.Projection(main.System), min(max(main.States/3, minSample), maxSample)
-	var hashes []uint64
+	room := min(max(main.States/3, minSample), maxSample)
+	projections, found := make([]func([]uint64) []uint64, len(main.Workers)), make([][]uint64, len(main.Workers))
+	for i := range projections {
+		projections[i] = slice.Projection(main.System)
+	}
 	for level := range depth + 1 {
 		if room -= main.Store.LevelLen(level); room < 0 {
 			break // a part of a level would depend on the workers
 		}
-		for chunk := range main.Store.Chunks(level) {
-			states, err := main.Store.Read(0, level, chunk)
-			if err != nil {
-				return false, err
-			}
+		err := main.Run(main.Store.Chunks(level), nil, func(w *worker.Worker, chunk int) error {
+			states, err := main.Store.Read(w.ID, level, chunk)
+			hashes := found[w.ID]
 			for state := range slices.Chunk(states, main.Words) {
-				hashes = append(hashes, store.Hash(project(state)))
+				hashes = append(hashes, store.Hash(projections[w.ID](state)))
 			}
+			found[w.ID] = hashes
+			return err
+		})
+		if err != nil {
+			return false, err
 		}
 	}
+	hashes := slices.Concat(found...)
 	slices.Sort(hashes)
 	return 100*len(slices.Compact(hashes)) < (100-minPercent)*len(hashes), nil
 }

@@ -167,6 +167,15 @@ type Batcher interface {
 	AllQuiet(states []uint64, ev *Evaluation) bool
 }
 
+// EdgeBatcher is a Batcher that can say where each successor comes from.
+type EdgeBatcher interface {
+	Batcher
+	// ExpandEdges is ExpandAll for at most BatchSize states and an empty out. It also
+	// fills out.Instances, and returns for each successor the index of its source in
+	// states. The result is valid until the next call.
+	ExpandEdges(states []uint64, out *Successors) []uint8
+}
+
 // Reset empties the lists of s; counts, covers and marks go on.
 func (s *Successors) Reset() {
 	s.States, s.Instances, s.Perms, s.Failures = s.States[:0], s.Instances[:0], s.Perms[:0], s.Failures[:0]
@@ -201,6 +210,9 @@ type Evaluation struct {
 	// Quiet may be set when no value is other than it were without an
 	// evaluation, and nothing failed.
 	Quiet bool
+	// ValuesOnly lets a Machine leave out the failures of settled instances. It must
+	// not change after the first evaluation.
+	ValuesOnly bool
 
 	settled []bool
 	changes int

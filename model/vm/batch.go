@@ -7,126 +7,238 @@ import (
 	"lockcheck/model"
 )
 
-var _ model.Batcher = (*Machine)(nil)
+var _ model.EdgeBatcher = (*Machine)(nil)
 
-const batchStates = 256
+// batch holds states that are expanded together, one block at a time.
+type batch struct {
+	vector
+	size   int // see BatchSize
+	states []uint64
+	words  []column
 
-// BatchSize implements [model.Batcher].
-func (m *Machine) BatchSize() int {
-	const maxSuccessors = 64 * batchStates
-	instances := int64(1)
-	for _, t := range m.p.rules {
-		instances += int64(t.count)
-	}
-	return int(max(1, min(maxSuccessors/instances, batchStates)))
+	// The blocks that the vector left to the machine, as sets by group.
+	allAside   []uint64 // in all states
+	eachAside  []column // by state
+	unfinished plane    // the states that have any
+	off        []uint64
+
+	wantSources bool
+	sources     []uint8 // by successor
+
+	changed        column
+	listed, differ [batchStates]uint8
 }
 
-// ExpandAll implements [model.Batcher]. For the simplest models call overhead
-// would dominate, so it applies one block at a time to many states.
+func newBatch(p *Program) *batch {
+	b := p.main
+	words, groups := b.layout.words, len(b.chains[ruleChain].groups)
+	return &batch{
+		vector: vector{
+			code: b, src: make([][64]plane, words), work: make([][64]plane, words),
+			written: make([]uint64, words), regs: make([]number, min(b.frame, maxVectorFrame)),
+		},
+		size: p.batchSize(), words: make([]column, words),
+		allAside: make([]uint64, groups), eachAside: make([]column, groups), off: make([]uint64, groups),
+	}
+}
+
+// load starts a batch, and returns the set of its states.
+func (b *batch) load(states []uint64) plane {
+	words := len(b.words)
+	b.states = states
+	for w := range b.words {
+		values := b.words[w][:len(states)/words]
+		for i := range values {
+			values[i] = states[i*words+w]
+		}
+		b.words[w].transpose(&b.src[w])
+	}
+	copy(b.work, b.src)
+	return firstStates(len(states) / words)
+}
+
+func (b *batch) state(i uint8) []uint64 { return b.states[int(i)*len(b.words):][:len(b.words)] }
+
+// BatchSize implements [model.Batcher].
+func (m *Machine) BatchSize() int { return m.batch().size }
+
+func (p *Program) batchSize() int {
+	const maxSuccessorWords = 1 << 18
+	ch, mayFire := &p.main.chains[ruleChain], map[*table]bool{}
+	for i, bl := range ch.blocks {
+		if t := p.rules[bl.table]; !t.chooses() && ch.groups[i/64].blocks>>(i%64)&1 != 0 {
+			mayFire[t] = true
+		}
+	}
+	for _, c := range p.main.choosers {
+		if !c.idle {
+			mayFire[c.table] = true
+		}
+	}
+	instances := int64(1)
+	for t := range mayFire {
+		instances += int64(t.count)
+	}
+	return int(max(1, min(maxSuccessorWords/int64(p.Words())/instances, batchStates)))
+}
+
+// ExpandAll implements [model.Batcher].
 func (m *Machine) ExpandAll(states []uint64, out *model.Successors) {
-	b := m.p.main
-	ch := &b.chains[ruleChain]
-	if b.layout.words > 1 || m.reduce != nil || m.p.hasAssumes || len(ch.groups) != 1 || ch.memos == nil {
-		for s := range slices.Chunk(states, b.layout.words) {
-			m.Expand(s, out)
+	for some := range slices.Chunk(states, batchStates*m.p.Words()) {
+		m.expandBatch(some, out, false)
+	}
+}
+
+// ExpandEdges implements [model.EdgeBatcher].
+func (m *Machine) ExpandEdges(states []uint64, out *model.Successors) []uint8 {
+	m.expandBatch(states, out, true)
+	return m.batch().sources
+}
+
+func (m *Machine) batch() *batch {
+	if m.batched == nil {
+		m.batched = newBatch(m.p)
+	}
+	return m.batched
+}
+
+func (m *Machine) expandBatch(states []uint64, out *model.Successors, wantSources bool) {
+	b, ch, words := m.batch(), &m.p.main.chains[ruleChain], m.p.Words()
+	b.wantSources, b.sources = wantSources, b.sources[:0]
+	if m.p.hasAssumes || ch.memos == nil {
+		for i := range len(states) / words {
+			m.Expand(states[i*words:][:words], out)
+			b.attribute(out, uint8(i))
 		}
 		return
 	}
-	m.mode, m.out = expanding, out
-	var blocks, selected [batchStates]uint64
-	for batch := range slices.Chunk(states, batchStates) {
-		for left := ch.groups[0].candidates(batch, &blocks); left != 0; left &= left - 1 {
-			block := bits.TrailingZeros64(left)
-			m.applyBlock(block, selectStates(&selected, batch, &blocks, block))
+	all, together := b.load(states), m.reduce != nil && m.p.packing.SortsLanes()
+	for _, ranked := range []bool{true, false} {
+		first := len(out.States)
+		for g := range ch.groups {
+			for blocks := ch.groups[g].blocks; blocks != 0; blocks &= blocks - 1 {
+				if i := 64*g + bits.TrailingZeros64(blocks); ch.memos[i].keepsRanks == ranked {
+					m.applyBlock(i, all, out, m.reduce != nil && !together)
+				}
+			}
+		}
+		if together {
+			m.reduce.CanonicaliseAll(out.States[first:], ranked)
 		}
 	}
-	m.noteRoom()
+	m.finishBatch(out)
 }
 
-// candidates finds the blocks that may do something in each one-word state, and
-// returns their union.
-func (g *group) candidates(states []uint64, blocks *[batchStates]uint64) (union uint64) {
-	sets := blocks[:len(states)]
-	for i := range sets {
-		sets[i] = g.blocks
+// applyBlock appends the successors that the vector finds under one block.
+func (m *Machine) applyBlock(block int, all plane, out *model.Successors, canonicalise bool) {
+	b, words := m.batched, m.p.Words()
+	fire := b.run(&b.code.chains[ruleChain].blocks[block], all, out.CoverStmts)
+	if !b.aside.empty() {
+		b.postpone(block, all)
 	}
-	for _, t := range g.tests {
-		for i, s := range states {
-			sets[i] &= t.sets[uint8(s>>(t.shift&63))]
+	if fire == nil {
+		return
+	}
+	first, sources := len(out.States), b.fired.list(&b.listed)
+	out.States = slices.Grow(out.States, len(sources)*words)[:first+len(sources)*words]
+	for w := range words {
+		b.write(out.States[first+w:], w, sources)
+	}
+	for j := 0; canonicalise && j < len(sources); j++ {
+		m.reduce.Canonicalise(out.States[first+j*words:][:words], b.state(sources[j]), nil)
+	}
+	out.Enabled[fire.t] += uint64(len(sources))
+	out.Taken[fire.t] += uint64(len(sources))
+	if b.wantSources {
+		b.sources = append(b.sources, sources...)
+		instances := out.Instances
+		for range sources {
+			instances = append(instances, uint32(fire.x))
+		}
+		out.Instances = instances
+	}
+}
+
+// write writes word w of each successor. Few bits change, most of them to the same
+// value in all, so patching the sources is cheaper than transposing back.
+func (b *batch) write(dst []uint64, w int, sources []uint8) {
+	values, keep, set := &b.words[w], ^uint64(0), uint64(0)
+	for left := b.written[w]; left != 0; left &= left - 1 {
+		i, bit := bits.TrailingZeros64(left), left&-left
+		ones := b.work[w][i].and(b.fired)
+		switch differ := ones.xor(b.src[w][i].and(b.fired)); {
+		case differ.empty():
+		case ones.empty():
+			keep &^= bit
+		case ones == b.fired:
+			set |= bit
+		default:
+			if values != &b.changed {
+				b.changed, values = *values, &b.changed
+			}
+			for _, state := range differ.list(&b.differ) {
+				b.changed[state] ^= bit
+			}
 		}
 	}
-	for _, set := range sets {
-		union |= set
-	}
-	return union
+	values.gather(dst, len(b.words), sources, keep, set)
 }
 
-// selectStates returns, in dst, the states that have a block as a candidate.
+// gather is not inlined, because its loop would run out of registers.
 //
 //go:noinline
-func selectStates(dst *[batchStates]uint64, states []uint64, blocks *[batchStates]uint64, block int) []uint64 {
-	n, bit := uint(0), uint64(1)<<block
-	for i, set := range blocks[:len(states)] {
-		dst[n%batchStates] = states[i]
-		if set&bit != 0 {
-			n++
-		}
-	}
-	return dst[:n]
-}
-
-// applyBlock appends the successors of one-word states under one block. It
-// overwrites the states.
-func (m *Machine) applyBlock(block int, states []uint64) {
-	b, t, out := m.p.main, &m.tables[block], m.out
-	for len(states) > 0 {
-		if n := t.fireCached(states); n > 0 {
-			out.States = append(out.States, states[:n]...)
-			out.Enabled[t.rule] += uint64(n)
-			out.Taken[t.rule] += uint64(n)
-			t.credit += int64(n)
-			states = states[n:]
-			continue
-		}
-		m.set(states[:1])
-		m.places[ruleChain] = chainPlace{group: 1, left: 1 << block}
-		if pc := m.nextBlock(b, ruleChain); pc >= 0 {
-			m.run(b, pc, 0)
-		}
-		states = states[1:]
+func (c *column) gather(dst []uint64, stride int, states []uint8, keep, set uint64) {
+	values := c[:]
+	for j, i := range states {
+		dst[j*stride] = values[i]&keep | set
 	}
 }
 
-// fireCached replaces leading states by their successors, as long as these are
-// cached and have no extras, and returns their number.
-//
-//go:noinline
-func (t *memoTable) fireCached(states []uint64) int {
-	if t.slots == nil {
-		return 0
+// postpone leaves a block to finishBatch in the states that the vector set aside.
+func (b *batch) postpone(block int, all plane) {
+	group, bit := block/64, uint64(1)<<(block%64)
+	if b.unfinished = b.unfinished.or(b.aside); b.aside == all {
+		b.allAside[group] |= bit
+		return
 	}
-	slots, reads, shift := t.slots, t.words[0].reads, t.shift&63
-	for i, s := range states {
-		o := &slots[s&reads*hashFactor>>shift]
-		if o.key != s&reads || o.kind != fires {
-			return i
-		}
-		states[i] = s&o.keep | o.set
+	for _, i := range b.aside.list(&b.listed) {
+		b.eachAside[group][i] |= bit
 	}
-	return len(states)
 }
 
-// AllQuiet implements [model.Batcher].
+// finishBatch runs the postponed blocks, one state at a time.
+func (m *Machine) finishBatch(out *model.Successors) {
+	b := m.batched
+	for _, i := range b.unfinished.list(&b.listed) {
+		for g := range b.off {
+			b.off[g], b.eachAside[g][i] = ^(b.allAside[g] | b.eachAside[g][i]), 0
+		}
+		m.expand(b.state(i), out, b.off)
+		b.attribute(out, i)
+	}
+	b.unfinished = plane{}
+	clear(b.allAside)
+}
+
+// attribute makes state i the source of the successors that have none yet.
+func (b *batch) attribute(out *model.Successors, i uint8) {
+	for b.wantSources && len(b.sources) < len(out.Instances) {
+		b.sources = append(b.sources, i)
+	}
+}
+
+// AllQuiet implements [model.Batcher]. A verdict sets a state aside, as a failure does.
 func (m *Machine) AllQuiet(states []uint64, ev *model.Evaluation) bool {
-	groups := m.p.main.chains[propertyChain].groups
-	if m.p.main.layout.words > 1 || len(groups) != 1 {
-		return false
-	}
 	m.settle(ev)
-	var blocks [batchStates]uint64
-	for batch := range slices.Chunk(states, batchStates) {
-		if groups[0].candidates(batch, &blocks)&^m.places[propertyChain].off[0] != 0 {
-			return false
+	b, ch := m.batch(), &m.p.main.chains[propertyChain]
+	for some := range slices.Chunk(states, batchStates*m.p.Words()) {
+		all := b.load(some)
+		for g, off := range m.places[propertyChain].off {
+			for blocks := ch.groups[g].blocks &^ off; blocks != 0; blocks &= blocks - 1 {
+				if b.run(&ch.blocks[64*g+bits.TrailingZeros64(blocks)], all, nil); !b.aside.empty() {
+					return false
+				}
+			}
 		}
 	}
 	return true

@@ -19,6 +19,9 @@ func (c *choice) copy(from *choice) {
 
 // choose tries every instance of a chooser on the state at hand.
 func (m *Machine) choose(b *bytecode, ch *chooser) {
+	if ch.idle {
+		return
+	}
 	for len(m.choices) <= len(ch.table.params) {
 		m.choices = append(m.choices, choice{})
 	}

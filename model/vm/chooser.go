@@ -19,6 +19,7 @@ type chooser struct {
 	entry   int
 	params  []uint16 // registers of the others
 	counter uint16
+	idle    bool // its guard is false whatever is chosen, as in most rules of another variant
 }
 
 // choosing compiles the blocks of a rule that chooses and returns its choosers,
@@ -110,10 +111,33 @@ func (c *compiler) chooser(ch chooser) {
 			ch.params = append(ch.params, uint16(pl.n))
 			c.bind(p.q, binding{place: pl})
 		}
-		c.choosers = append(c.choosers, ch)
 		c.rule(t, t.first, ch.counter)
-		c.emit(instr{op: opEnd})
+		ch.idle = c.doesNothing(ch.entry, c.emit(instr{op: opEnd}))
+		c.choosers = append(c.choosers, ch)
 	})
+}
+
+// doesNothing reports whether every way through instructions [from, to) only reads
+// and jumps forward, and cannot fail.
+func (b *bytecode) doesNothing(from, to int) bool {
+	reached := map[int]bool{from: true}
+	for pc := from; pc < to; pc++ {
+		if !reached[pc] {
+			continue
+		}
+		in := &b.code[pc]
+		jumps := in.op >= opJump && in.op <= opJumpIsnt
+		if !b.plain(pc, pc+1, readOnly) || b.canFail(pc, pc+1) || jumps && (int(in.t) <= pc || int(in.t) > to) {
+			return false
+		}
+		if jumps {
+			reached[int(in.t)] = true
+		}
+		if in.op != opJump {
+			reached[pc+1] = true
+		}
+	}
+	return true
 }
 
 // choices counts what a rule may add to the ordinals of each type: mints, as they

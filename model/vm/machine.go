@@ -48,7 +48,8 @@ type Machine struct {
 	extras      []extras
 	extrasIndex map[string]uint32
 	tracer      tracer
-	covered     []int // statements that held in the instance at work, if they are wanted
+	batched     *batch // nil until it is needed
+	covered     []int  // statements that held in the instance at work, if they are wanted
 }
 
 // chain runs a chain on m.work.
@@ -110,11 +111,17 @@ func (m *Machine) runStarts() {
 
 // Expand implements [model.Machine].
 func (m *Machine) Expand(s []uint64, out *model.Successors) {
-	m.mode, m.out = expanding, out
-	m.places[ruleChain].off = nil
 	if out.NoFaults {
-		m.places[ruleChain].off = m.p.faultBlocks
+		m.expand(s, out, m.p.faultBlocks)
+	} else {
+		m.expand(s, out, nil)
 	}
+}
+
+// expand runs the rules' blocks that are not off.
+func (m *Machine) expand(s []uint64, out *model.Successors, off []uint64) {
+	m.mode, m.out = expanding, out
+	m.places[ruleChain].off = off
 	m.set(s)
 	m.chain(m.p.main, ruleChain, 0)
 	m.noteRoom()
@@ -157,7 +164,7 @@ func (m *Machine) settle(ev *model.Evaluation) {
 	for i := range ch.groups {
 		off64 := uint64(0)
 		for j, bl := range ch.blocks[64*i : min(64*i+64, len(ch.blocks))] {
-			if (bl.instance >= 0 && ev.Settled(bl.instance) || m.p.opt.decided[bl.table]) && !m.p.main.canFail(bl.entry, bl.to) {
+			if (bl.instance >= 0 && ev.Settled(bl.instance) || m.p.opt.decided[bl.table]) && (ev.ValuesOnly || !m.p.main.canFail(bl.entry, bl.to)) {
 				off64 |= 1 << j
 			}
 		}

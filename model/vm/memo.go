@@ -16,6 +16,8 @@ type memo struct {
 	words    []memoWord // that the block reads or writes; nil if it is not cacheable
 	rule     int
 	instance uint32
+
+	keepsRanks bool // it writes no ordinal
 }
 
 type memoWord struct {
@@ -82,6 +84,13 @@ func (ch *chain) memoize(b *bytecode) {
 func newMemo(b *bytecode, entry, to int) memo {
 	m := memo{entry: entry, rule: -1}
 	reads, writes, ok := b.uses(entry, to)
+	m.keepsRanks = ok
+	for _, leaves := range b.ordinals {
+		for _, n := range leaves {
+			f := &b.layout.fields[n]
+			m.keepsRanks = m.keepsRanks && writes[f.word]>>f.shift&f.mask == 0
+		}
+	}
 	for _, in := range b.code[entry:to] {
 		if in.op == opFire {
 			ok = ok && m.rule < 0 && in.a == 0

@@ -2,7 +2,6 @@ package vm
 
 import (
 	"maps"
-	"slices"
 
 	"lockcheck/model"
 )
@@ -32,34 +31,55 @@ func (p *Program) Slice(decided []int) model.Slice {
 
 // Projection implements [model.Slice].
 func (p *Program) Projection(from model.System) func(state []uint64) []uint64 {
-	m, l := newMachine(p), p.main.layout
-	var live []int64
+	m, l, source := newMachine(p), p.main.layout, from.(*Program).main.layout
+	var kept []int // the leaves that take bits
+	for i := range l.fields {
+		if l.fields[i].mask != 0 {
+			kept = append(kept, i)
+		}
+	}
+	var ranks []int64
 	return func(state []uint64) []uint64 {
-		from.(*Program).Unpack(state, m.vals)
-		for _, leaves := range l.ordinals {
+		copy(m.src[:], state)
+		for _, i := range kept {
+			m.vals[i] = source.fields[i].load(&m.src)
+		}
+		for _, leaves := range p.main.ordinals {
 			if p.ranked() { // before packing, because there is room for fewer ranks
-				live = rank(m.vals, leaves, live[:0])
+				ranks = rank(m.vals, leaves, ranks[:0])
 			}
 		}
-		if l.pack(m.vals, &m.work); m.reduce != nil {
-			m.reduce.Canonicalise(m.work[:l.words], nil, nil)
+		projected := m.work[:l.words]
+		clear(projected)
+		for _, i := range kept {
+			f := &l.fields[i]
+			projected[f.word] |= f.code(m.vals[i]) & f.mask << (f.shift & 63)
 		}
-		return m.work[:l.words]
+		if m.reduce != nil {
+			m.reduce.Canonicalise(projected, nil, nil)
+		}
+		return projected
 	}
 }
 
-// rank renumbers the positive values of some leaves from 1. It returns its buffer.
-func rank(values []int64, leaves []int32, live []int64) []int64 {
+// rank closes the gaps between the positive values of some leaves, which were ranks
+// among more leaves. It returns its buffer.
+func rank(values []int64, leaves []int32, ranks []int64) []int64 {
 	for _, n := range leaves {
-		if v := values[n]; v > 0 && !slices.Contains(live, v) {
-			live = append(live, v)
+		if v := values[n]; v > 0 {
+			for int64(len(ranks)) <= v {
+				ranks = append(ranks, 0)
+			}
+			ranks[v] = 1
 		}
 	}
-	slices.Sort(live)
+	for v := 1; v < len(ranks); v++ {
+		ranks[v] += ranks[v-1]
+	}
 	for _, n := range leaves {
-		if values[n] > 0 {
-			values[n] = int64(slices.Index(live, values[n])) + 1
+		if v := values[n]; v > 0 {
+			values[n] = ranks[v]
 		}
 	}
-	return live
+	return ranks
 }

@@ -1,6 +1,7 @@
 package bfs
 
 import (
+	"slices"
 	"sync"
 
 	"lockcheck/checker/internal/store"
@@ -43,7 +44,7 @@ type Entry uint64
 
 const (
 	sourceFlag Entry = 1 << iota
-	markFlag         // on a source: a rule failed; on a successor: reached by a fault
+	markFlag         // on a source: a rule may have failed; on a successor: reached by a fault
 )
 
 // FingerprintMask selects the hash bits of a fingerprint. Tests narrow it to
@@ -56,12 +57,8 @@ func Fingerprint(state []uint64) uint64 { return store.Hash(state) & Fingerprint
 // Fingerprint returns the fingerprint of the entry's state.
 func (e Entry) Fingerprint() uint64 { return uint64(e >> 2) }
 
-// Failed reports whether a rule failed in a source state.
+// Failed reports whether a rule may have failed in a source state.
 func (e Entry) Failed() bool { return e&markFlag != 0 }
-
-// Fault reports whether a successor is reached by a fault. It is recorded only
-// if the system has a liveness property.
-func (e Entry) Fault() bool { return e&markFlag != 0 }
 
 // Segments returns the number of segments of a level. Their order is unspecified.
 func (g *EdgeLog) Segments(depth int) int {
@@ -95,6 +92,28 @@ func (s Segment) All(yield func(source Entry, successors []Entry) bool) {
 	}
 }
 
+// Sources returns the offsets of the source states, in buf if they fit.
+func (s Segment) Sources(buf []int32) []int32 {
+	buf, n := slices.Grow(buf[:0], len(s))[:len(s)], 0
+	for at, e := range s {
+		buf[n] = int32(at)
+		n += int(e & sourceFlag)
+	}
+	return buf[:n]
+}
+
+// AppendFaultFree appends the fingerprints of the source at an offset and of the
+// successors that it reaches without a fault. Faults are recorded only if the system
+// has a liveness property.
+func (s Segment) AppendFaultFree(dst []uint64, at int) []uint64 {
+	dst = append(dst, s[at].Fingerprint())
+	for at++; at < len(s) && s[at]&sourceFlag == 0; at++ {
+		dst = append(dst, s[at].Fingerprint())
+		dst = dst[:len(dst)-int(s[at]&markFlag/markFlag)] // a branch would be unpredictable
+	}
+	return dst
+}
+
 // record buffers a state and its successors, which start at first in l.succ.
 func (g *EdgeLog) record(l *local, state []uint64, first int, failed bool) {
 	l.edges = append(l.edges, newEntry(state, failed)|sourceFlag)
@@ -102,6 +121,29 @@ func (g *EdgeLog) record(l *local, state []uint64, first int, failed bool) {
 		fault := g.markFaults && l.IsFault(l.succ.Instances[i])
 		l.edges = append(l.edges, newEntry(l.succ.States[i*len(state):][:len(state)], fault))
 	}
+}
+
+// recordBatch buffers states and their successors, which are l.succ in any order.
+func (g *EdgeLog) recordBatch(l *local, states []uint64, words int, sources []uint8) {
+	var next [1 << 8]int // by source: the number of successors, then where the next goes
+	for _, i := range sources {
+		next[i]++
+	}
+	at, n := len(l.edges), len(states)/words
+	edges := slices.Grow(l.edges, n+len(sources))[:at+n+len(sources)]
+	for i := range n {
+		edges[at] = newEntry(states[i*words:][:words], len(l.succ.Failures) > 0) | sourceFlag
+		next[i], at = at+1, at+1+next[i]
+	}
+	fault, instances, successors := false, l.succ.Instances, l.succ.States
+	for j, i := range sources {
+		if g.markFaults && (j == 0 || instances[j] != instances[j-1]) {
+			fault = l.IsFault(instances[j])
+		}
+		edges[next[i]] = newEntry(successors[j*words:][:words], fault)
+		next[i]++
+	}
+	l.edges = edges
 }
 
 func newEntry(state []uint64, marked bool) Entry {

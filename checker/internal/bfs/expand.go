@@ -24,6 +24,9 @@ type local struct {
 // batchSize is roughly how many successors are added to the store at once.
 const batchSize = 256
 
+// minBatch states repay the fixed cost of a call of a [model.Batcher].
+const minBatch = 16
+
 // expandChunk adds the successors of one chunk to the store.
 func (s *search) expandChunk(l *local, depth, chunk int) error {
 	states, err := s.Store.Read(l.ID, depth, chunk)
@@ -33,13 +36,26 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 	return s.expandStates(l, depth, states)
 }
 
-func (s *search) expandStates(l *local, depth int, states []uint64) error {
-	if batcher, ok := l.Batcher(); ok && s.Edges == nil && s.Table.DeadlockRow < 0 {
-		return s.expandBatches(l, batcher, depth, states)
+func (s *search) expandStates(l *local, depth int, states []uint64) (err error) {
+	batcher, ok := l.Batcher()
+	if s.Edges != nil {
+		_, ok = batcher.(model.EdgeBatcher)
 	}
+	l.edges = l.edges[:0]
+	if ok && s.Table.DeadlockRow < 0 && min(len(states)/s.Words, batcher.BatchSize()) >= minBatch {
+		err = s.expandBatches(l, batcher, depth, states)
+	} else {
+		err = s.expandEach(l, depth, states)
+	}
+	if err == nil && s.Edges != nil {
+		s.Edges.add(depth, l.edges)
+	}
+	return err
+}
+
+func (s *search) expandEach(l *local, depth int, states []uint64) error {
 	out, words, deadlock := &l.succ, s.Words, s.Table.DeadlockRow
 	out.Reset()
-	l.edges = l.edges[:0]
 	for ; len(states) > 0; states = states[words:] {
 		state, first, failures := states[:words], len(out.Instances), len(out.Failures)
 		l.Expand(state, out)
@@ -61,18 +77,19 @@ func (s *search) expandStates(l *local, depth int, states []uint64) error {
 		}
 		out.Reset()
 	}
-	if s.Edges != nil {
-		s.Edges.add(depth, l.edges)
-	}
 	return nil
 }
 
-// expandBatches is expandStates for searches that need not know which state a
-// successor comes from.
+// expandBatches is faster than expandEach, but does not look for deadlocks.
 func (s *search) expandBatches(l *local, batcher model.Batcher, depth int, states []uint64) error {
 	for batch := range slices.Chunk(states, batcher.BatchSize()*s.Words) {
 		l.succ.Reset()
-		if batcher.ExpandAll(batch, &l.succ); l.succ.NeedRoom {
+		if s.Edges == nil {
+			batcher.ExpandAll(batch, &l.succ)
+		} else {
+			s.Edges.recordBatch(l, batch, s.Words, batcher.(model.EdgeBatcher).ExpandEdges(batch, &l.succ))
+		}
+		if l.succ.NeedRoom {
 			return nil
 		}
 		s.recordFailures(l, depth)
@@ -100,7 +117,7 @@ func (s *search) recordFailures(l *local, depth int) {
 // evaluate checks the properties on new states.
 func (s *search) evaluate(l *local, states []uint64, depth int) {
 	s.Table.SkipDecided(&l.ev, depth, &l.found)
-	if batcher, ok := l.Batcher(); ok && batcher.AllQuiet(states, &l.ev) {
+	if batcher, ok := l.Batcher(); ok && len(states) >= minBatch*s.Words && batcher.AllQuiet(states, &l.ev) {
 		return
 	}
 	for words := s.Words; len(states) > 0; states = states[words:] {

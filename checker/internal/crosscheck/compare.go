@@ -27,9 +27,12 @@ type comparison struct {
 	witnesses [][]uint64 // by rule: a state in which it is enabled, or nil
 }
 
-// all compares the start states, each rule in its witness, and then as many whole
+// all compares batches, the start states, each rule in its witness, and then as many whole
 // states as the budget allows.
 func (c *comparison) all(states [][]uint64) (compared int, err error) {
+	if err := c.batches(states); err != nil {
+		return 0, err
+	}
 	c.out.Reset()
 	c.machine.Starts(&c.out)
 	if _, err := c.steps(c.program.Tree.Starts, c.program.StartInstance, c.budget/4); err != nil && !errors.Is(err, errBudget) {
@@ -57,10 +60,7 @@ func (c *comparison) state(s []uint64) error {
 	if err := c.properties(s); err != nil {
 		return err
 	}
-	if err := c.rules(s, c.program.Tree.Rules); err != nil {
-		return err
-	}
-	return c.batch(s)
+	return c.rules(s, c.program.Tree.Rules)
 }
 
 // rules compares the steps of some consecutive rules.
@@ -197,20 +197,6 @@ func (c *comparison) properties(s []uint64) error {
 	}
 	if len(failures) > 0 {
 		return fmt.Errorf("a property wrongly gives %s", violation(&failures[0]))
-	}
-	return nil
-}
-
-// batch compares the entry points that a large search uses with c.out and c.ev.
-func (c *comparison) batch(s []uint64) error {
-	b, rules := c.machine.(model.Batcher), len(c.out.Enabled)
-	out := model.Successors{Enabled: make([]uint64, rules), Taken: make([]uint64, rules), CoverStmts: c.out.CoverStmts}
-	b.ExpandAll(s, &out)
-	sorted := func(states []uint64) []uint64 {
-		return slices.Concat(slices.SortedFunc(slices.Chunk(states, len(s)), slices.Compare)...)
-	}
-	if !slices.Equal(sorted(out.States), sorted(c.out.States)) || len(out.Failures) != len(c.out.Failures) || !c.ev.Quiet && b.AllQuiet(s, &c.ev) {
-		return errors.New("a batch has other successors or property values")
 	}
 	return nil
 }

@@ -30,7 +30,7 @@ type Analysis struct {
 	index   fingerprintIndex // numbers states; if nil, the store does
 	reaches []uint32         // bit i*len(goals)+g: state i reaches goal g
 	done    [][][]uint64     // by level and chunk: bitmap of states known to reach every goal; nil if all do
-	closed  [][][]bool       // the same by level, segment of the edge log and source; nil at first
+	sources [][][]int32      // by level and segment of the edge log: offsets of the open states; nil at first
 	open    atomic.Int64     // states with an unset bit
 	changed atomic.Bool      // in this sweep
 	locals  []local          // by worker
@@ -58,7 +58,7 @@ func Decide(ctx context.Context, r *bfs.Result, progress func(level int, open in
 	}
 	propagate := l.propagateByExpanding
 	if l.index != nil {
-		propagate, l.closed = l.propagateFromLog, make([][][]bool, l.Store.Levels())
+		propagate, l.sources = l.propagateFromLog, make([][][]int32, l.Store.Levels())
 	}
 	err := l.sweep(true, func(level int) error {
 		return l.Run(len(l.done[level]), l.stopped, func(w *worker.Worker, chunk int) error { return l.evaluate(w, level, chunk) })
@@ -129,13 +129,20 @@ func (l *Analysis) locate(w *worker.Worker, states []uint64, numbers []int64) er
 		return l.Store.Locate(w.ID, states, numbers)
 	}
 	for i := range numbers {
-		numbers[i] = l.index.slot(bfs.Fingerprint(states[i*l.Words:][:l.Words]))
+		numbers[i] = int64(bfs.Fingerprint(states[i*l.Words:][:l.Words]))
+	}
+	for _, fingerprint := range numbers {
+		l.index.prefetch(uint64(fingerprint))
+	}
+	for i, fingerprint := range numbers {
+		numbers[i] = l.index.slot(uint64(fingerprint))
 	}
 	return nil
 }
 
 // settleOthers makes ev skip everything but the goals.
 func (l *Analysis) settleOthers(ev *model.Evaluation) {
+	ev.ValuesOnly = true // the search has recorded the failures
 	n := 0
 	for _, p := range l.System.Properties() {
 		for range p.Instances {
@@ -212,13 +219,16 @@ func (l *Analysis) set(i int64, goal int) {
 	}
 }
 
-// inherit gives a state the goals that its successor reaches.
-func (l *Analysis) inherit(state, successor int64) {
+// inherit gives a state the goals that its successor reaches, and reports whether
+// there are any.
+func (l *Analysis) inherit(state, successor int64) (some bool) {
 	for g := range l.goals {
 		if l.get(successor, g) {
 			l.set(state, g)
+			some = true
 		}
 	}
+	return some
 }
 
 // recordViolations records the minimum depth at which each goal is unreachable.

@@ -30,12 +30,11 @@ func (w *Worker) Expand(state []uint64, out *model.Successors) {
 	w.Machine.Expand(state, out)
 }
 
-// Batcher returns the machine's batch interface for one-word states. Wider ones
-// gain nothing from it, and a Panic in a batch cannot name its state.
+// Batcher returns the machine's batch interface. A Panic in a batch cannot name its state.
 func (w *Worker) Batcher() (model.Batcher, bool) {
 	w.state, w.out = nil, nil
 	b, ok := w.Machine.(model.Batcher)
-	return b, ok && w.pool.Words == 1
+	return b, ok
 }
 
 // Successors expands a state into w.Scratch.
