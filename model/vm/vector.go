@@ -191,6 +191,8 @@ func (v *vector) step(in *instr) {
 		v.addConstant(&r[in.a], &r[in.b], in.x, s)
 	case opAddFast, opAdd:
 		v.setAside(r[in.a].add(&r[in.b], &r[in.c], s))
+	case opSub, opMul, opDiv, opMod, opBitAnd, opBitOr, opBitXor, opShl, opShr:
+v.calculate(in)
 	case opMint:
 		v.mint(in)
 	case opRefStep, opRefAdd, opGet, opGetAny, opPut:
@@ -211,6 +213,21 @@ func (in *instr) leaf() field {
 
 func (v *vector) addConstant(sum, x *number, k int64, states plane) {
 	v.setAside(sum.add(x, v.constant(k), states))
+}
+
+// calculate applies an operator once for each pair of operands, which are usually few.
+func (v *vector) calculate(in *instr) {
+	for left := v.running; !left.empty(); {
+		x, same := v.regs[in.b].anyValue(left)
+		y, same := v.regs[in.c].anyValue(same)
+		left = left.andNot(same)
+		result, failure := calculate(operators[in.op], x, y)
+		if _, fits := small(result); !fits || failure != 0 || min(x, y) == smallUndefined {
+			v.setAside(same)
+		} else {
+			v.regs[in.a].assign(v.constant(result), same)
+		}
+	}
 }
 
 // load returns a leaf in v.value. It sets aside the states in which it is undefined.

@@ -63,6 +63,7 @@ var x: LOW..LOW+4; y: LOW..LOW+4; wide: -5000..5000; seen: array [0..2] of boole
 ruleset i: LOW..LOW+4 do startstate begin x := i; y := LOW; wide := 0; clear seen; end; end;
 rule "range" begin y := y + 1; end;
 rule "sum" begin seen[0] := x + y < 0; end;
+rule "quotient" begin seen[0] := 2 * x / (x - y) < y; end;
 rule "constant" begin seen[1] := x + 3 > y; end;
 rule "least" var n: -1..1; begin n := 1; seen[2] := -9223372036854775807 - 1 + n < -2047; end;
 rule "wide" x = y ==> begin wide := x; end;
