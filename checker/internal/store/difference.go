@@ -40,23 +40,19 @@ func (d *difference[K]) next() ([]K, error) {
 				return nil, err
 			}
 		}
-		if keys = keys[:copyUnmarked(keys, keys, d.visited)]; len(keys) > 0 {
+		if keys = dropMarked(keys, d.visited); len(keys) > 0 {
 			return keys, nil
 		}
 	}
 }
 
-// copyUnmarked copies the keys whose mark is 0 and returns their number. dst may
-// overlap keys if it does not start after them.
-//
-//go:noinline
-func copyUnmarked[K key](dst, keys []K, marks []uint8) int {
+func dropMarked[K key](keys []K, marks []uint8) []K {
 	n := 0
 	for i, mark := range marks[:len(keys)] {
-		dst[n] = keys[i]
+		keys[n] = keys[i]
 		n += int(1 - mark)
 	}
-	return n
+	return keys[:n]
 }
 
 // index starts a batch, which has fewer than 65,536 keys. The table is sparse,

@@ -37,46 +37,25 @@ func (r *recent[K]) reset() {
 
 func (r *recent[K]) home(k *K) uint64 { return topHash(k) >> (r.shift & 63) }
 
-// filter appends the uncached states to buf and caches them. Hits are
-// unpredictable, so it uses short branch-free loops, whose cache misses overlap.
+// filter appends the uncached states to buf and caches them. It is branch-free
+// because hits are unpredictable.
 func (r *recent[K]) filter(buf []K, states []uint64, w int) []K {
 	n := len(buf)
 	buf = appendKeys(buf, states, w)
-	var homes [filterKeys]uint32
-	var cached [filterKeys]uint8
-	for from := n; from < len(buf); from += filterKeys {
-		keys := buf[from:min(from+filterKeys, len(buf))]
-		r.homes(homes[:len(keys)], keys)
-		r.exchange(cached[:len(keys)], homes[:len(keys)], keys)
-		n += copyUnmarked(buf[n:], keys, cached[:])
-	}
-	return buf[:n]
-}
-
-const filterKeys = 128
-
-//go:noinline
-func (r *recent[K]) homes(dst []uint32, keys []K) {
-	shift := r.shift & 63
-	for i := range keys[:len(dst)] {
-		dst[i] = uint32(topHash(&keys[i]) >> shift)
-	}
-}
-
-// exchange caches keys, and marks those that were already cached.
-//
-//go:noinline
-func (r *recent[K]) exchange(cached []uint8, homes []uint32, keys []K) {
-	slots := r.slots
-	cached, keys = cached[:len(homes)], keys[:len(homes)]
-	for i, home := range homes {
-		k, slot := &keys[i], &slots[home]
+	keys, slots, shift := buf[n:], r.slots, r.shift&63
+	misses := 0
+	for i := range keys {
+		k := &keys[i]
+		slot := &slots[topHash(k)>>shift]
 		differ := (*slot)[0] ^ (*k)[0]
 		for j := 1; j < len(*k); j++ {
 			differ |= (*slot)[j] ^ (*k)[j]
 		}
-		*slot, cached[i] = *k, uint8(1-nonZero(differ))
+		*slot = *k
+		keys[misses] = *k
+		misses += nonZero(differ)
 	}
+	return buf[:n+misses]
 }
 
 // remember remembers keys that are visited.
