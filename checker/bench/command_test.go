@@ -47,12 +47,21 @@ func BenchmarkFullCheck(b *testing.B) {
 		{args: "check zkqueue --timing bounded --format json", status: 1},
 		{args: "check zkqueue --clients 3 --format json", status: 1},
 		{args: "check ttl --faults all --format json", status: 1},
-		{args: "check etcd-fencing --faults all --property no-stale-write"},
 		{args: "check etcd-fencing --clients 3"},
 		{args: "check etcd-fencing --clients 3 --memory 64MiB"},
 		{args: "check ttl-fencing --clients 4"},
 		{args: "check lease --clients 3 --rounds 8 --symmetry off --ranks off"},
 		{args: "compare --no-cache", suite: ttlSweep(1000)},
+	})
+}
+
+// BenchmarkLargeCheck measures searches of millions of states.
+func BenchmarkLargeCheck(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check etcd-fencing --faults all --property no-stale-write"},
+		{args: "check zkqueue-fencing --clients 4"},
+		{args: "check ttl-fencing --clients 5 --property no-stale-write"},
+		{args: "compare --no-cache"},
 	})
 }
 

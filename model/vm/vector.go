@@ -192,7 +192,7 @@ func (v *vector) step(in *instr) {
 	case opAddFast, opAdd:
 		v.setAside(r[in.a].add(&r[in.b], &r[in.c], s))
 	case opSub, opMul, opDiv, opMod, opBitAnd, opBitOr, opBitXor, opShl, opShr:
-v.calculate(in)
+		v.calculate(in)
 	case opMint:
 		v.mint(in)
 	case opRefStep, opRefAdd, opGet, opGetAny, opPut:
