@@ -18,6 +18,7 @@ type vector struct {
 	waiting               []plane  // by instruction of the block: the states that jumped to it
 	targets               []uint64 // the set of instructions at which states are waiting
 	running, fired, aside plane
+	budget                int // left for this block
 }
 
 // Beyond these sizes, a vector would take too much memory.
@@ -26,11 +27,27 @@ const (
 	maxVectorBlock = 1 << 14
 )
 
+// A long loop, or an instruction that is repeated for many different operands, can be
+// slower than running the states singly. So a block has a budget of such repetitions.
+const (
+	vectorBudget = 128
+	freeOperands = 8 // per instruction
+)
+
+// spend counts a repetition. Beyond the budget, it sets the running states aside and
+// reports false.
+func (v *vector) spend() bool {
+	if v.budget--; v.budget < 0 {
+		v.setAside(v.running)
+	}
+	return v.budget >= 0
+}
+
 // run divides states into v.fired, v.aside and those in which the block does nothing.
 // It returns the block's opFire, if any has reached it.
 func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 	code := v.code.code[bl.entry:bl.to]
-	v.running, v.fired, v.aside = states, plane{}, plane{}
+	v.running, v.fired, v.aside, v.budget = states, plane{}, plane{}, vectorBudget
 	if len(code) > maxVectorBlock || v.code.frame > maxVectorFrame {
 		v.aside = states
 		return nil
@@ -41,7 +58,7 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 		case in.op >= opJump && in.op <= opJumpIsnt && at < to && to <= len(code):
 			v.suspend(v.jumping(in), to, len(code))
 		case in.op == opNext:
-			if v.repeats(in) {
+			if v.repeats(in) && v.spend() {
 				at = to - 1
 			}
 		case in.op == opFire && in.a == 0: // the block's only instance
@@ -196,7 +213,7 @@ func (v *vector) step(in *instr) {
 	case opMint:
 		v.mint(in)
 	case opRefStep, opRefAdd, opGet, opGetAny, opPut:
-		for !s.empty() {
+		for n := 0; !s.empty() && (n < freeOperands || v.spend()); n++ {
 			b, where := r[in.b].anyValue(s)
 			v.reference(in, b, where)
 			s = s.andNot(where)
@@ -217,7 +234,7 @@ func (v *vector) addConstant(sum, x *number, k int64, states plane) {
 
 // calculate applies an operator once for each pair of operands, which are usually few.
 func (v *vector) calculate(in *instr) {
-	for left := v.running; !left.empty(); {
+	for n, left := 0, v.running; !left.empty() && (n < freeOperands || v.spend()); n++ {
 		x, same := v.regs[in.b].anyValue(left)
 		y, same := v.regs[in.c].anyValue(same)
 		left = left.andNot(same)

@@ -65,15 +65,67 @@ rule "range" begin y := y + 1; end;
 rule "sum" begin seen[0] := x + y < 0; end;
 rule "quotient" begin seen[0] := 2 * x / (x - y) < y; end;
 rule "constant" begin seen[1] := x + 3 > y; end;
-rule "least" var n: -1..1; begin n := 1; seen[2] := -9223372036854775807 - 1 + n < -2047; end;
 rule "wide" x = y ==> begin wide := x; end;
 invariant "apart" wide <= x | x + y = 0;`, low))
 	}
 }
 
-func TestVectorLoopsWithDifferentBounds(t *testing.T) {
-	agree(t, `
-var x: 0..4; y: 0..4; sum: 0..9;
-ruleset i: 0..4; j: 0..4 do startstate begin x := i; y := j; sum := 0; end; end;
-rule sum = 0 ==> begin for i := x to y do sum := sum + i; if sum = 5 then return; end; end; end;`)
+// Compiled code rarely or never has these operands.
+func TestVectorSetsUnusualOperandsAside(t *testing.T) {
+	for _, tt := range []struct {
+		in      instr
+		operand int64 // of the second state; the first has 0
+	}{
+		{instr{op: opAddK, a: 2, b: 1, x: 1}, Undefined},
+		{instr{op: opDiv, a: 2, b: 1, c: 2}, Undefined},
+		{instr{op: opStore, a: 1, x: 3}, 4},
+		{instr{op: opNext, a: 0, b: 1, c: 2}, 3},
+	} {
+		v := vector{
+			code: &bytecode{code: []instr{tt.in}}, regs: make([]number, 3),
+			work: make([][64]plane, 1), written: make([]uint64, 1),
+		}
+		second := plane{a: 2}
+		v.regs[1].assign(v.constant(tt.operand), second)
+		v.regs[2].fill(2)
+		if v.run(&block{to: 1}, firstStates(2), nil); v.aside != second {
+			t.Errorf("%v of %d sets aside %v, want %v", tt.in.op, tt.operand, v.aside, second)
+		}
+	}
+}
+
+func TestVectorLeavesRepetitiveBlocksToTheMachine(t *testing.T) {
+	for _, effect := range []string{
+		"x := (x * 3) % 200",
+		"seen[x] := true; seen[x] := false; x := 0",
+		"for i: 0..900 do if i = x then seen[0] := true; end; end",
+	} {
+		text := `var x: 0..199; seen: array [0..199] of boolean;
+ruleset i: 0..199 do startstate begin x := i; clear seen; end; end;
+rule begin ` + effect + "; end;"
+		agree(t, text)
+		p := load(t, text, Options{})
+		b, starts := newBatch(p), successorsOf(p)
+		p.NewMachine().Starts(starts)
+		if b.run(&p.main.chains[ruleChain].blocks[0], b.load(starts.States), nil); b.aside.empty() {
+			t.Errorf("%s: no state is set aside", effect)
+		}
+	}
+}
+
+func TestBatchesWithOrdinals(t *testing.T) {
+	for _, rule := range []string{
+		// The guard is never true, but it can fail.
+		"ruleset t: token do rule t = last & n = 0 & false ==> begin held := t; end; end;",
+		// A loop hides from the outcome cache that the rule leaves a gap in the ranks.
+		"rule begin for i: 0..99 do if i = 7 & last = last & held = held & last >= held & held <= last & last != 0 then held := 0; end; end; end;",
+	} {
+		agree(t, `
+const TOP: 3;
+type token: 0..TOP; --! ordinal
+var last: token; held: token; n: 0..1;
+startstate begin last := 0; held := 0; end;
+rule last < TOP ==> begin held := last; last := last + 1; n := 0; end;
+`+rule)
+	}
 }

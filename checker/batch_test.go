@@ -1,0 +1,43 @@
+package checker_test
+
+import (
+	"maps"
+	"testing"
+	"testing/fstest"
+
+	"lockcheck/checker"
+	"lockcheck/model/murphi"
+	"lockcheck/model/vm"
+)
+
+// The levels are wide enough for batches, and the states for an edge log. Liveness
+// needs its marks of faults, and the counterexample its marks of failures.
+func TestEdgeLogOfBatches(t *testing.T) {
+	const text = `
+var x: 0..39; step: 0..2; wide: array [0..69] of boolean;
+ruleset i: 0..39 do startstate begin x := i; step := 0; clear wide; end; end;
+rule "Begin" step = 0 ==> begin step := 1; wide[x] := true; end;
+rule "End" step = 1 & x != 20 ==> begin step := 2; end;
+--! fault crash
+rule "Crash" step = 1 ==> begin step := 2; end;
+rule "Fail" step = 2 & x = 30 ==> begin assert false "fails"; end;
+liveness "ends" step = 2;
+`
+	p, diags := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{Faults: murphi.FaultSet{Mode: murphi.FaultsAll}})
+	if err := diags.Err(); err != nil {
+		t.Fatal(err)
+	}
+	r, err := checker.Check(t.Context(), p, checker.Options{Tree: p.Tree})
+	if err != nil {
+		t.Fatal(err)
+	}
+	got := map[string]int{}
+	for _, q := range r.Properties {
+		if q.Decision == checker.Violated {
+			got[q.Name] = q.Depth
+		}
+	}
+	if want := map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
+		t.Errorf("violations and their depths: %v, want %v", got, want)
+	}
+}
