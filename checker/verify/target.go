@@ -109,7 +109,7 @@ func FromText(name, text string) *Target {
 // caller must not modify it. It is incomplete if [Target.Err] is not nil.
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
-		m, diags := load(t.Fsys, t.File, nil)
+		m, diags := loadShared(t.Fsys, t.File)
 		t.parsed, t.snapshot, t.checksum = m, fstest.MapFS{}, checksum(m)
 		for _, s := range m.Sources {
 			if !s.Library {
@@ -171,6 +171,20 @@ func load(fsys fs.FS, file string, invariants []string) (*murphi.Model, murphi.D
 		annotateReleasedFiles(m)
 	}
 	return m, diags
+}
+
+type loaded = func() (*murphi.Model, murphi.Diagnostics)
+
+var librarySpecs sync.Map // file name to loaded
+
+// loadShared is load for callers that only read. The entries of one library spec
+// share a copy, since a table opens them all.
+func loadShared(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
+	if fsys != specs.Files() {
+		return load(fsys, file, nil)
+	}
+	spec, _ := librarySpecs.LoadOrStore(file, sync.OnceValues(func() (*murphi.Model, murphi.Diagnostics) { return load(fsys, file, nil) }))
+	return spec.(loaded)()
 }
 
 // entry returns the catalogue entry, which is empty for a user's model.

@@ -112,11 +112,12 @@ type Inconsistency string
 
 func (e Inconsistency) Error() string { return string(e) }
 
-// ruleActor says where a rule's actor is found.
+// ruleActor says where a rule's actor is found, and whether the rule is a fault.
 type ruleActor struct {
-	arg    int // -1: the environment
-	typ    int // numbers the actor types
-	offset int // in a permutation, -1: not permuted
+	arg    int  // -1: the environment
+	typ    int  // numbers the actor types
+	offset int  // in a permutation, -1: not permuted
+	fault  cost // of a step by the rule
 }
 
 // newRuleActors numbers the actor types. Without a tree, permuted types are
@@ -126,6 +127,9 @@ func newRuleActors(sys model.System, tree *murphi.Model) []ruleActor {
 	var actors []ruleActor
 	for i, r := range sys.Rules() {
 		a := ruleActor{arg: r.Actor, typ: r.ActorOffset + 1, offset: r.ActorOffset}
+		if r.Fault {
+			a.fault = oneFault
+		}
 		if tree != nil && r.Actor >= 0 {
 			t := tree.Rules[i].Params[r.Actor].Type
 			a.typ = slices.Index(types, t)
@@ -143,19 +147,16 @@ func newRuleActors(sys model.System, tree *murphi.Model) []ruleActor {
 // successor, and its cost as a fault. perm is nil if the frames are the same.
 func (g *Graph) step(id uint32, perm []uint8) (here, there actor, fault cost) {
 	inst := g.System.Instance(id)
-	if g.System.Rules()[inst.Rule].Fault {
-		fault = oneFault
-	}
 	a := g.actors[inst.Rule]
 	if a.arg < 0 {
-		return environment, environment, fault
+		return environment, environment, a.fault
 	}
 	v := inst.Args[a.arg]
 	here = actor(a.typ<<typeShift) + actor(v)
 	if a.offset < 0 || len(perm) == 0 {
-		return here, here, fault
+		return here, here, a.fault
 	}
-	return here, actor(a.typ<<typeShift) + actor(perm[a.offset+int(v)]), fault
+	return here, actor(a.typ<<typeShift) + actor(perm[a.offset+int(v)]), a.fault
 }
 
 // Build constructs the graph for a violated row of the property table.

@@ -79,10 +79,9 @@ func (g *Graph) Best() (*Path, error) {
 			if i >= 0 {
 				perm = out.Perms[i*size : (i+1)*size]
 			}
-			_, there, _ = g.step(inst, perm)
-			if g.System.Rules()[g.System.Instance(inst).Rule].Fault {
-				left -= oneFault
-			}
+			var fault cost
+			_, there, fault = g.step(inst, perm)
+			left -= fault
 		})
 		if there == noActor {
 			return nil, errNoPath
