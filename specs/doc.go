@@ -20,6 +20,9 @@
 // lease expires. Properties use the history's grant numbers, never the
 // protocol's own tokens.
 //
+// Reset a variable as soon as no rule can depend on its value. The checker does not
+// find such dead variables, and one flag can double the states.
+//
 // # Expected results
 //
 // Each protocol has a row for its default faults, for none, and for each fault

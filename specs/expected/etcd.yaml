@@ -43,7 +43,7 @@ etcd-fencing:
   - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 7818, transitions: 46773, depth: 26, seconds: 0.1}
-  - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 201622, transitions: 2100308, depth: 30, note: "every kind at once but duplicate and stale-leader"}
+  - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 89606, transitions: 972745, depth: 28, note: "every kind at once but duplicate and stale-leader"}
   - {faults: reap, params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 15, states: 1880, transitions: 5337, depth: 42, note: "fenced writes do not protect an unfenced read"}
   - {faults: reap, params: {workload: rmw, reads: fenced}, verdict: safe, states: 1558, transitions: 4270, depth: 30}
   - {faults: reap, params: {workload: two-resources}, verdict: unsafe, violated: [no-cross-resource-stale-write], length: 13, states: 3169, transitions: 8641, depth: 44, note: "each resource has its own mark"}
@@ -106,7 +106,7 @@ etcd-recheck:
   - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 1975, transitions: 11257, depth: 24, seconds: 0.1, unreached: [two believers, a late write is attempted, a write is refused]}
-  - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 29343, transitions: 331372, depth: 26, unreached: [two believers, a late write is attempted, a write is refused], note: "a look after the wait is all that a waiter needs"}
+  - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 14887, transitions: 174011, depth: 25, unreached: [two believers, a late write is attempted, a write is refused], note: "a look after the wait is all that a waiter needs"}
   - {params: {clients: "3"}, verdict: safe, states: 68502, transitions: 623270, depth: 32, seconds: 1, unreached: [two believers, a late write is attempted, a write is refused]}
 
 etcd-deposed-leader:

@@ -44,6 +44,7 @@ zkqueue-fencing:
   - {faults: clock-jump, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused], note: "no token comes from a generator"}
   - {faults: reap, verdict: safe, states: 533, transitions: 1645, depth: 23}
   - {faults: renewal-stops, verdict: safe, states: 499, transitions: 1298, depth: 25}
+  - {faults: "pause,renewal-stops", verdict: safe, states: 1781, transitions: 6752, depth: 30}
   - {faults: stale-leader, verdict: safe, states: 451, transitions: 1308, depth: 25}
   - {verdict: safe, states: 5145, transitions: 29393, depth: 27, seconds: 0.1}
   - {faults: "pause,freeze,crash,delay,loss,partition,reap", verdict: safe, states: 60408, transitions: 561730, depth: 28, note: "every kind at once but duplicate"}
