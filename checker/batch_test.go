@@ -6,20 +6,22 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
 
 // The levels are wide enough for batches, and the states for an edge log. Liveness
-// needs its marks of faults, and the counterexample its marks of failures.
+// needs its marks of faults, and the counterexample its marks of failures. The only
+// way out of x = 20 is a fault, which is the first successor of its batch.
 func TestEdgeLogOfBatches(t *testing.T) {
 	const text = `
 var x: 0..39; step: 0..2; wide: array [0..69] of boolean;
 ruleset i: 0..39 do startstate begin x := i; step := 0; clear wide; end; end;
 rule "Begin" step = 0 ==> begin step := 1; wide[x] := true; end;
-rule "End" step = 1 & x != 20 ==> begin step := 2; end;
 --! fault crash
 rule "Crash" step = 1 ==> begin step := 2; end;
+rule "End" step = 1 & x != 20 ==> begin step := 2; end;
 rule "Fail" step = 2 & x = 30 ==> begin assert false "fails"; end;
 liveness "ends" step = 2;
 `
@@ -27,17 +29,30 @@ liveness "ends" step = 2;
 	if err := diags.Err(); err != nil {
 		t.Fatal(err)
 	}
-	r, err := checker.Check(t.Context(), p, checker.Options{Tree: p.Tree})
-	if err != nil {
-		t.Fatal(err)
-	}
-	got := map[string]int{}
-	for _, q := range r.Properties {
-		if q.Decision == checker.Violated {
-			got[q.Name] = q.Depth
+	for _, sys := range []model.System{p, withoutEdges{p}} {
+		r, err := checker.Check(t.Context(), sys, checker.Options{Tree: p.Tree})
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := map[string]int{}
+		for _, q := range r.Properties {
+			if q.Decision == checker.Violated {
+				got[q.Name] = q.Depth
+			}
+		}
+		if want := map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
+			t.Errorf("%T: violations and their depths: %v, want %v", sys, got, want)
 		}
 	}
-	if want := map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
-		t.Errorf("violations and their depths: %v, want %v", got, want)
-	}
+}
+
+// withoutEdges has machines that implement Batcher but not EdgeBatcher.
+type withoutEdges struct{ model.System }
+
+func (s withoutEdges) NewMachine() model.Machine {
+	m := s.System.NewMachine()
+	return struct {
+		model.Machine
+		model.Batcher
+	}{m, m.(model.Batcher)}
 }

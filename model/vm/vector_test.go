@@ -70,6 +70,40 @@ invariant "apart" wide <= x | x + y = 0;`, low))
 	}
 }
 
+// The top bit of a 12-bit leaf is not a sign.
+func TestLeafAsWideAsARegister(t *testing.T) {
+	agree(t, `
+var x: 0..4095; y: 0..4095; less: boolean;
+ruleset i: 0..3 do startstate begin x := 1365 * i; y := 1; less := false; end; end;
+rule begin less := x < y; end;
+rule begin y := x; end;
+invariant "positive" x = 0 -> y <= 1;
+invariant "not less" less -> x = 0;`)
+}
+
+// Blocks come in groups of 64. Only the second group has states to set aside.
+func TestBatchesWithManyBlocks(t *testing.T) {
+	agree(t, `
+var x: 0..99; done: boolean;
+ruleset i: 0..99 do
+  startstate begin x := i; done := false; end;
+  rule x = i & !done ==> begin assert x != 80 "fails"; done := true; end;
+  invariant "violated" x = i & done -> i != 90;
+end;`)
+}
+
+func TestAllQuietReadsEveryState(t *testing.T) {
+	p := load(t, `
+var x: 0..599;
+ruleset i: 0..599 do startstate begin x := i; end; end;
+invariant x != 599;`, Options{})
+	m, starts := newMachine(p), successorsOf(p)
+	m.Starts(starts)
+	if m.AllQuiet(starts.States, &model.Evaluation{}) {
+		t.Error("the violation in the last state is missed")
+	}
+}
+
 // Compiled code rarely or never has these operands.
 func TestVectorSetsUnusualOperandsAside(t *testing.T) {
 	for _, tt := range []struct {
@@ -77,9 +111,11 @@ func TestVectorSetsUnusualOperandsAside(t *testing.T) {
 		operand int64 // of the second state; the first has 0
 	}{
 		{instr{op: opAddK, a: 2, b: 1, x: 1}, Undefined},
+		{instr{op: opAddK, a: 2, b: 1, x: -1}, smallUndefined + 1},
 		{instr{op: opDiv, a: 2, b: 1, c: 2}, Undefined},
 		{instr{op: opStore, a: 1, x: 3}, 4},
 		{instr{op: opNext, a: 0, b: 1, c: 2}, 3},
+		{instr{op: opNext, a: 0, b: 2, c: 1}, 1},
 	} {
 		v := vector{
 			code: &bytecode{code: []instr{tt.in}}, regs: make([]number, 3),

@@ -146,6 +146,16 @@ func testSortAndCodec[K key](t *testing.T) {
 	}
 }
 
+func TestEncodingFitsItsBound(t *testing.T) {
+	const ones = ^uint64(0)
+	keys := [][2]uint64{{0, 0}, {ones, ones}} // every byte differs
+	data := make([]byte, deltaBytes(2))
+	n := encodeKeys(data, &keys[0], keys[1:], new(int))
+	if got, err := decodeBlock(make([][2]uint64, 2), &keys[0], 2, data[:n]); err != nil || !slices.Equal(got, keys) {
+		t.Errorf("got %x, %v, want %x", got, err, keys)
+	}
+}
+
 func TestSortWordsOfEveryLength(t *testing.T) {
 	rnd := rand.New(rand.NewPCG(10, 11))
 	for width := range 65 {
