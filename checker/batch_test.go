@@ -29,7 +29,7 @@ liveness "ends" step = 2;
 	if err := diags.Err(); err != nil {
 		t.Fatal(err)
 	}
-	for _, sys := range []model.System{p, withoutEdges{p}} {
+	for _, sys := range []model.System{p, withoutStream{p}} {
 		r, err := checker.Check(t.Context(), sys, checker.Options{Tree: p.Tree})
 		if err != nil {
 			t.Fatal(err)
@@ -46,13 +46,37 @@ liveness "ends" step = 2;
 	}
 }
 
-// withoutEdges has machines that implement Batcher but not EdgeBatcher.
-type withoutEdges struct{ model.System }
+// withoutStream has machines that implement Batcher but not Streamer.
+type withoutStream struct{ model.System }
 
-func (s withoutEdges) NewMachine() model.Machine {
+func (s withoutStream) NewMachine() model.Machine {
 	m := s.System.NewMachine()
 	return struct {
 		model.Machine
 		model.Batcher
 	}{m, m.(model.Batcher)}
+}
+
+// Each state has so many successors that a batch comes in pieces. The only step to the
+// goal is in the first piece.
+func TestEdgeLogOfPieces(t *testing.T) {
+	const text = `
+var x: 0..199; step: 0..2; wide: array [0..69] of boolean;
+ruleset i: 0..199 do startstate begin x := i; step := 0; clear wide; end; end;
+rule "Begin" step = 0 ==> begin step := 1; wide[x % 70] := true; end;
+rule "End" step = 1 ==> begin step := 2; end;
+ruleset i: 0..99 do rule "Stay" step = 1 ==> begin step := 1; end; end;
+liveness "ends" step = 2;
+`
+	p, diags := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{})
+	if err := diags.Err(); err != nil {
+		t.Fatal(err)
+	}
+	r, err := checker.Check(t.Context(), p, checker.Options{Tree: p.Tree, Workers: 1})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != checker.Safe || r.States != 600 || r.Transitions != 200*102 {
+		t.Errorf("%v with %d states and %d transitions", r.Verdict, r.States, r.Transitions)
+	}
 }

@@ -167,13 +167,17 @@ type Batcher interface {
 	AllQuiet(states []uint64, ev *Evaluation) bool
 }
 
-// EdgeBatcher is a Batcher that can say where each successor comes from.
-type EdgeBatcher interface {
+// MaxStreamed is the most states that a [Streamer] expands at once.
+const MaxStreamed = 256
+
+// Streamer is a Batcher that hands out successors in small pieces, so a batch can be
+// full however many there are.
+type Streamer interface {
 	Batcher
-	// ExpandEdges is ExpandAll for at most BatchSize states and an empty out. It also
-	// fills out.Instances, and returns for each successor the index of its source in
-	// states. The result is valid until the next call.
-	ExpandEdges(states []uint64, out *Successors) []uint8
+	// ExpandStream is ExpandAll for at most MaxStreamed states and an empty out. It
+	// calls piece and then resets out, once or more. If withSources is set, it fills
+	// out.Instances, and passes for each successor the index of its source in states.
+	ExpandStream(states []uint64, out *Successors, withSources bool, piece func(sources []uint8))
 }
 
 // Reset empties the lists of s; counts, covers and marks go on.

@@ -7,12 +7,11 @@ import (
 	"lockcheck/model"
 )
 
-var _ model.EdgeBatcher = (*Machine)(nil)
+var _ model.Streamer = (*Machine)(nil)
 
 // batch holds states that are expanded together, one block at a time.
 type batch struct {
 	vector
-	size   int // see BatchSize
 	states []uint64
 	words  []column
 
@@ -23,7 +22,11 @@ type batch struct {
 	off        []uint64
 
 	wantSources bool
-	sources     []uint8 // by successor
+	sources     []uint8               // by successor
+	piece       func(sources []uint8) // nil if successors accumulate
+
+	firedBlocks, firedStates int // in this batch
+	skip                     int // batches to expand one state at a time
 
 	changed        column
 	listed, differ [batchStates]uint8
@@ -37,7 +40,7 @@ func newBatch(p *Program) *batch {
 			code: b, src: make([][64]plane, words), work: make([][64]plane, words),
 			written: make([]uint64, words), regs: make([]number, min(b.frame, maxVectorFrame)),
 		},
-		size: p.batchSize(), words: make([]column, words),
+		words:    make([]column, words),
 		allAside: make([]uint64, groups), eachAside: make([]column, groups), off: make([]uint64, groups),
 	}
 }
@@ -59,40 +62,40 @@ func (b *batch) load(states []uint64) plane {
 
 func (b *batch) state(i uint8) []uint64 { return b.states[int(i)*len(b.words):][:len(b.words)] }
 
-// BatchSize implements [model.Batcher].
-func (m *Machine) BatchSize() int { return m.batch().size }
+// pieceWords is roughly the most successor words that a caller gets at once.
+const pieceWords = 1 << 14
 
-func (p *Program) batchSize() int {
-	const maxSuccessorWords = 1 << 18
-	ch, mayFire := &p.main.chains[ruleChain], map[*table]bool{}
-	for i, bl := range ch.blocks {
-		if t := p.rules[bl.table]; !t.chooses() && ch.groups[i/64].blocks>>(i%64)&1 != 0 {
-			mayFire[t] = true
-		}
-	}
-	for _, c := range p.main.choosers {
-		if !c.idle {
-			mayFire[c.table] = true
-		}
-	}
+// BatchSize implements [model.Batcher].
+func (m *Machine) BatchSize() int {
 	instances := int64(1)
-	for t := range mayFire {
+	for _, t := range m.p.rules {
 		instances += int64(t.count)
 	}
-	return int(max(1, min(maxSuccessorWords/int64(p.Words())/instances, batchStates)))
+	return int(max(1, min(pieceWords/instances, batchStates)))
 }
 
 // ExpandAll implements [model.Batcher].
 func (m *Machine) ExpandAll(states []uint64, out *model.Successors) {
 	for some := range slices.Chunk(states, batchStates*m.p.Words()) {
-		m.expandBatch(some, out, false)
+		m.expandBatch(some, out, false, nil)
 	}
 }
 
-// ExpandEdges implements [model.EdgeBatcher].
-func (m *Machine) ExpandEdges(states []uint64, out *model.Successors) []uint8 {
-	m.expandBatch(states, out, true)
-	return m.batch().sources
+// ExpandStream implements [model.Streamer].
+func (m *Machine) ExpandStream(states []uint64, out *model.Successors, withSources bool, piece func(sources []uint8)) {
+	m.expandBatch(states, out, withSources, piece)
+	m.batched.flush(out)
+}
+
+// full reports whether the successors so far should be flushed.
+func (b *batch) full(out *model.Successors) bool {
+	return b.piece != nil && len(out.States) >= pieceWords
+}
+
+func (b *batch) flush(out *model.Successors) {
+	b.piece(b.sources)
+	b.sources = b.sources[:0]
+	out.Reset()
 }
 
 func (m *Machine) batch() *batch {
@@ -102,31 +105,59 @@ func (m *Machine) batch() *batch {
 	return m.batched
 }
 
-func (m *Machine) expandBatch(states []uint64, out *model.Successors, wantSources bool) {
-	b, ch, words := m.batch(), &m.p.main.chains[ruleChain], m.p.Words()
-	b.wantSources, b.sources = wantSources, b.sources[:0]
-	if m.p.hasAssumes || ch.memos == nil {
+func (m *Machine) expandBatch(states []uint64, out *model.Successors, wantSources bool, piece func([]uint8)) {
+	b, words := m.batch(), m.p.Words()
+	b.wantSources, b.sources, b.piece = wantSources, b.sources[:0], piece
+	if m.p.hasAssumes || m.p.main.chains[ruleChain].memos == nil || b.skip > 0 {
+		b.skip = max(b.skip-1, 0)
 		for i := range len(states) / words {
 			m.Expand(states[i*words:][:words], out)
-			b.attribute(out, uint8(i))
+			b.endState(out, uint8(i))
 		}
 		return
 	}
-	all, together := b.load(states), m.reduce != nil && m.p.packing.SortsLanes()
-	for _, ranked := range []bool{true, false} {
-		first := len(out.States)
-		for g := range ch.groups {
-			for blocks := ch.groups[g].blocks; blocks != 0; blocks &= blocks - 1 {
-				if i := 64*g + bits.TrailingZeros64(blocks); ch.memos[i].keepsRanks == ranked {
-					m.applyBlock(i, all, out, m.reduce != nil && !together)
-				}
-			}
-		}
+	all := b.load(states)
+	b.firedBlocks, b.firedStates = 0, 0
+	m.applyBlocks(true, all, out)
+	m.applyBlocks(false, all, out)
+	m.finishBatch(out)
+	if b.sparse() {
+		b.skip = skippedBatches
+	}
+}
+
+// skippedBatches follow a sparse batch before the vector is tried again.
+const skippedBatches = 32
+
+// sparse reports whether many blocks fired in about one state each, as in a
+// transition table. The guard filter is then faster than the vector.
+func (b *batch) sparse() bool {
+	return b.firedBlocks >= batchStates/2 && b.firedStates < 2*b.firedBlocks
+}
+
+// applyBlocks runs the blocks that keep the ranks of ordinals, or else the others.
+func (m *Machine) applyBlocks(keepRanks bool, all plane, out *model.Successors) {
+	b, ch := m.batched, &m.p.main.chains[ruleChain]
+	first, together := len(out.States), m.reduce != nil && m.p.packing.SortsLanes()
+	canonicalise := func() {
 		if together {
-			m.reduce.CanonicaliseAll(out.States[first:], ranked)
+			m.reduce.CanonicaliseAll(out.States[first:], keepRanks)
 		}
 	}
-	m.finishBatch(out)
+	for g := range ch.groups {
+		for blocks := ch.groups[g].blocks; blocks != 0; blocks &= blocks - 1 {
+			i := 64*g + bits.TrailingZeros64(blocks)
+			if ch.memos[i].keepsRanks != keepRanks {
+				continue
+			}
+			if m.applyBlock(i, all, out, m.reduce != nil && !together); b.full(out) {
+				canonicalise()
+				b.flush(out)
+				first = 0
+			}
+		}
+	}
+	canonicalise()
 }
 
 // applyBlock appends the successors that the vector finds under one block.
@@ -147,6 +178,7 @@ func (m *Machine) applyBlock(block int, all plane, out *model.Successors, canoni
 	for j := 0; canonicalise && j < len(sources); j++ {
 		m.reduce.Canonicalise(out.States[first+j*words:][:words], b.state(sources[j]), nil)
 	}
+	b.firedBlocks, b.firedStates = b.firedBlocks+1, b.firedStates+len(sources)
 	out.Enabled[fire.t] += uint64(len(sources))
 	out.Taken[fire.t] += uint64(len(sources))
 	if b.wantSources {
@@ -214,16 +246,20 @@ func (m *Machine) finishBatch(out *model.Successors) {
 			b.off[g], b.eachAside[g][i] = ^(b.allAside[g] | b.eachAside[g][i]), 0
 		}
 		m.expand(b.state(i), out, b.off)
-		b.attribute(out, i)
+		b.endState(out, i)
 	}
 	b.unfinished = plane{}
 	clear(b.allAside)
 }
 
-// attribute makes state i the source of the successors that have none yet.
-func (b *batch) attribute(out *model.Successors, i uint8) {
+// endState follows the expansion of state i alone. It is the source of the successors
+// that have none yet.
+func (b *batch) endState(out *model.Successors, i uint8) {
 	for b.wantSources && len(b.sources) < len(out.Instances) {
 		b.sources = append(b.sources, i)
+	}
+	if b.full(out) {
+		b.flush(out)
 	}
 }
 

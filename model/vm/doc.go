@@ -48,7 +48,7 @@
 // passed over, with Settle in [model.Evaluation] those of properties; Quiet there
 // says that no block had anything to say, so that nobody need look.
 //
-// [Machine.ExpandAll] runs each block on many states at once ([vector]), and uses
+// [Machine.ExpandStream] runs each block on many states at once ([vector]), and uses
 // the above only for the states that it sets aside.
 //
 // Where that is not too much code, every instance of a rule has code of its

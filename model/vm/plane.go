@@ -3,10 +3,12 @@ package vm
 import (
 	"encoding/binary"
 	"math/bits"
+
+	"lockcheck/model"
 )
 
 // batchStates is the number of bits in a plane.
-const batchStates = 256
+const batchStates = model.MaxStreamed
 
 // plane holds one bit of each state of a batch, or a set of these states. It is a
 // struct because the compiler would not keep an array in registers.

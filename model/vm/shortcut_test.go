@@ -202,7 +202,7 @@ rule x < 1000 & y < 1000 ==> begin x := (x * 7 + y) % 1001; y := (y + x) % 1001;
 }
 
 func TestBatchesShrinkWithManyInstances(t *testing.T) {
-	for instances, want := range map[string]int{"3": batchStates, "1000000": 1} {
+	for instances, want := range map[string]int{"3": batchStates, "100000": 1} {
 		p := load(t, "var x: boolean; startstate x := true end; ruleset i: 1.."+instances+" do rule begin x := !x end end;", Options{})
 		if got := newMachine(p).BatchSize(); got != want {
 			t.Errorf("%s instances: batches of %d, want %d", instances, got, want)

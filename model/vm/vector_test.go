@@ -12,25 +12,74 @@ func TestBatchesAgreeWithSingleStates(t *testing.T) {
 	for _, w := range workloads {
 		p, states := w.search(t, 3000)
 		m := newMachine(p)
-		step := func(out *model.Successors, source, i int) []uint64 {
-			return append([]uint64{uint64(source), uint64(out.Instances[i])}, out.States[i*p.Words():][:p.Words()]...)
+		for some := range slices.Chunk(states, batchStates) {
+			compareStream(t, w.name, m, some)
 		}
-		for some := range slices.Chunk(states, m.BatchSize()) {
-			var got, want [][]uint64
-			out := successorsOf(p)
-			out.WantPerms = false
-			for i, source := range m.ExpandEdges(slices.Concat(some...), out) {
-				got = append(got, step(out, int(source), i))
-			}
-			for source, s := range some {
-				out.Reset()
-				m.Expand(s, out)
-				for i := range out.Instances {
-					want = append(want, step(out, source, i))
-				}
-			}
-			if slices.SortFunc(got, slices.Compare); !slices.EqualFunc(got, want, slices.Equal) {
-				t.Fatalf("%s: the steps of a batch differ", w.name)
+	}
+}
+
+// compareStream compares the steps of a batch with those of its states, and returns
+// the words in its largest piece.
+func compareStream(t *testing.T, name string, m *Machine, states [][]uint64) (largest int) {
+	t.Helper()
+	var got, want [][]uint64
+	out, words := successorsOf(m.p), m.p.Words()
+	out.WantPerms = false
+	step := func(source, i int) []uint64 {
+		return append([]uint64{uint64(source), uint64(out.Instances[i])}, out.States[i*words:][:words]...)
+	}
+	m.ExpandStream(slices.Concat(states...), out, true, func(sources []uint8) {
+		largest = max(largest, len(out.States))
+		for i, source := range sources {
+			got = append(got, step(int(source), i))
+		}
+	})
+	for source, s := range states {
+		out.Reset()
+		m.Expand(s, out)
+		for i := range out.Instances {
+			want = append(want, step(source, i))
+		}
+	}
+	if slices.SortFunc(got, slices.Compare); !slices.EqualFunc(got, want, slices.Equal) {
+		t.Fatalf("%s: the steps of a batch differ", name)
+	}
+	return largest
+}
+
+// startBatch compiles a model with a start state for each x in a batch.
+func startBatch(t *testing.T, rules string) (*Machine, [][]uint64) {
+	t.Helper()
+	p := load(t, `
+type client: scalarset(2);
+var x: 0..255; y: array [client] of 0..199;
+ruleset i: 0..255 do startstate begin x := i; for c: client do y[c] := 100; end; end; end;
+`+rules, Options{})
+	m, starts := newMachine(p), successorsOf(p)
+	m.Starts(starts)
+	return m, slices.Collect(slices.Chunk(starts.States, p.Words()))
+}
+
+func TestManySuccessorsComeInPieces(t *testing.T) {
+	const rule = `ruleset c: client; i: 0..199 do rule begin %s y[c] := i; end; end;`
+	for name, rules := range map[string]string{
+		"vector":    fmt.Sprintf(rule, ""),
+		"set aside": fmt.Sprintf(rule, "x := -(-x);"),
+		"single":    fmt.Sprintf(rule, "") + "assume x >= 0;",
+	} {
+		m, states := startBatch(t, rules)
+		if n := compareStream(t, name, m, states); n < pieceWords || n > 2*pieceWords {
+			t.Errorf("%s: the largest piece has %d words, want about %d", name, n, pieceWords)
+		}
+	}
+}
+
+func TestSparseBatchesAreExpandedSingly(t *testing.T) {
+	for guard, skipped := range map[string]int{"x = i": skippedBatches, "x <= i": 0} {
+		m, states := startBatch(t, "ruleset i: 0..255 do rule "+guard+" ==> begin x := 255 - i; end; end;")
+		for _, want := range []int{skipped, max(skipped-1, 0)} {
+			if compareStream(t, guard, m, states); m.batched.skip != want {
+				t.Errorf("%s: %d batches will be skipped, want %d", guard, m.batched.skip, want)
 			}
 		}
 	}
@@ -41,9 +90,6 @@ func TestVectorRunsTheLibrary(t *testing.T) {
 	for _, w := range []workload{workloads[0], workloads[3], {name: "zkqueue", file: "zkqueue.murphi", params: "clients=4"}} {
 		p, states := w.search(t, 3000)
 		b := newBatch(p)
-		if b.size != batchStates {
-			t.Errorf("%s: batches have %d states, want %d", w.name, b.size, batchStates)
-		}
 		for some := range slices.Chunk(states, batchStates) {
 			all := b.load(slices.Concat(some...))
 			for _, bl := range p.main.chains[ruleChain].blocks {

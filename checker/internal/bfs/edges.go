@@ -5,6 +5,7 @@ import (
 	"sync"
 
 	"lockcheck/checker/internal/store"
+	"lockcheck/model"
 )
 
 // EdgeLog records every transition of a search by fingerprint, so that liveness
@@ -123,27 +124,46 @@ func (g *EdgeLog) record(l *local, state []uint64, first int, failed bool) {
 	}
 }
 
-// recordBatch buffers states and their successors, which are l.succ in any order.
-func (g *EdgeLog) recordBatch(l *local, states []uint64, words int, sources []uint8) {
-	var next [1 << 8]int // by source: the number of successors, then where the next goes
-	for _, i := range sources {
+// batchEdges holds the steps of a batch in the order in which they were found.
+type batchEdges struct {
+	successors []Entry
+	sources    []uint8 // by successor: the index of its source in the batch
+	failed     bool    // a rule has failed in some state
+}
+
+func (b *batchEdges) reset() {
+	*b = batchEdges{successors: b.successors[:0], sources: b.sources[:0]}
+}
+
+// recordPiece adds the steps in l.succ to l.batch.
+func (g *EdgeLog) recordPiece(l *local, words int, sources []uint8) {
+	fault, instances, entries := false, l.succ.Instances, l.batch.successors
+	for j, instance := range instances {
+		if g.markFaults && (j == 0 || instance != instances[j-1]) {
+			fault = l.IsFault(instance)
+		}
+		entries = append(entries, newEntry(l.succ.States[j*words:][:words], fault))
+	}
+	l.batch = batchEdges{entries, append(l.batch.sources, sources...), l.batch.failed || len(l.succ.Failures) > 0}
+}
+
+// appendTo appends the states of the batch, each followed by its successors.
+func (b *batchEdges) appendTo(edges []Entry, states []uint64, words int) []Entry {
+	var next [model.MaxStreamed]int // by source: the number of successors, then where the next goes
+	for _, i := range b.sources {
 		next[i]++
 	}
-	at, n := len(l.edges), len(states)/words
-	edges := slices.Grow(l.edges, n+len(sources))[:at+n+len(sources)]
+	at, n := len(edges), len(states)/words
+	edges = slices.Grow(edges, n+len(b.sources))[:at+n+len(b.sources)]
 	for i := range n {
-		edges[at] = newEntry(states[i*words:][:words], len(l.succ.Failures) > 0) | sourceFlag
+		edges[at] = newEntry(states[i*words:][:words], b.failed) | sourceFlag
 		next[i], at = at+1, at+1+next[i]
 	}
-	fault, instances, successors := false, l.succ.Instances, l.succ.States
-	for j, i := range sources {
-		if g.markFaults && (j == 0 || instances[j] != instances[j-1]) {
-			fault = l.IsFault(instances[j])
-		}
-		edges[next[i]] = newEntry(successors[j*words:][:words], fault)
+	for j, i := range b.sources {
+		edges[next[i]] = b.successors[j]
 		next[i]++
 	}
-	l.edges = edges
+	return edges
 }
 
 func newEntry(state []uint64, marked bool) Entry {

@@ -15,6 +15,7 @@ type local struct {
 	ev    model.Evaluation
 	found property.Findings
 	edges []Entry // of the current chunk
+	batch batchEdges
 
 	stepFails bool // the effect of some step has failed
 
@@ -24,7 +25,7 @@ type local struct {
 // batchSize is roughly how many successors are added to the store at once.
 const batchSize = 256
 
-// minBatch states repay the fixed cost of a call of a [model.Batcher].
+// minBatch states repay the fixed cost of a call of a [model.Streamer].
 const minBatch = 16
 
 // expandChunk adds the successors of one chunk to the store.
@@ -37,13 +38,10 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 }
 
 func (s *search) expandStates(l *local, depth int, states []uint64) (err error) {
-	batcher, ok := l.Batcher()
-	if s.Edges != nil {
-		_, ok = batcher.(model.EdgeBatcher)
-	}
+	batcher, _ := l.Batcher()
 	l.edges = l.edges[:0]
-	if ok && s.Table.DeadlockRow < 0 && min(len(states)/s.Words, batcher.BatchSize()) >= minBatch {
-		err = s.expandBatches(l, batcher, depth, states)
+	if streamer, ok := batcher.(model.Streamer); ok && s.Table.DeadlockRow < 0 && len(states) >= minBatch*s.Words {
+		err = s.expandBatches(l, streamer, depth, states)
 	} else {
 		err = s.expandEach(l, depth, states)
 	}
@@ -81,20 +79,25 @@ func (s *search) expandEach(l *local, depth int, states []uint64) error {
 }
 
 // expandBatches is faster than expandEach, but does not look for deadlocks.
-func (s *search) expandBatches(l *local, batcher model.Batcher, depth int, states []uint64) error {
-	for batch := range slices.Chunk(states, batcher.BatchSize()*s.Words) {
-		l.succ.Reset()
-		if s.Edges == nil {
-			batcher.ExpandAll(batch, &l.succ)
-		} else {
-			s.Edges.recordBatch(l, batch, s.Words, batcher.(model.EdgeBatcher).ExpandEdges(batch, &l.succ))
+func (s *search) expandBatches(l *local, streamer model.Streamer, depth int, states []uint64) (err error) {
+	store := func(sources []uint8) {
+		if err != nil || l.succ.NeedRoom {
+			return
 		}
-		if l.succ.NeedRoom {
-			return nil
+		if s.Edges != nil {
+			s.Edges.recordPiece(l, s.Words, sources)
 		}
 		s.recordFailures(l, depth)
-		if err := s.Store.Add(l.ID, l.succ.States); err != nil {
+		err = s.Store.Add(l.ID, l.succ.States)
+	}
+	l.succ.Reset()
+	for batch := range slices.Chunk(states, model.MaxStreamed*s.Words) {
+		l.batch.reset()
+		if streamer.ExpandStream(batch, &l.succ, s.Edges != nil, store); err != nil || l.succ.NeedRoom {
 			return err
+		}
+		if s.Edges != nil {
+			l.edges = l.batch.appendTo(l.edges, batch, s.Words)
 		}
 	}
 	return nil

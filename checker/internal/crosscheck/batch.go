@@ -14,8 +14,8 @@ import (
 // which the rest of the package compares with the interpreter.
 func (c *comparison) batches(states [][]uint64) error {
 	const stateWork = 500 // of the budget
-	b := c.machine.(model.EdgeBatcher)
-	for some := range slices.Chunk(states[:min(len(states), c.budget/stateWork)], b.BatchSize()) {
+	b := c.machine.(model.Streamer)
+	for some := range slices.Chunk(states[:min(len(states), c.budget/stateWork)], model.MaxStreamed) {
 		if err := errors.Join(c.batchSteps(b, some), c.batchProperties(b, some)); err != nil {
 			return err
 		}
@@ -23,30 +23,33 @@ func (c *comparison) batches(states [][]uint64) error {
 	return nil
 }
 
-func (c *comparison) batchSteps(b model.EdgeBatcher, states [][]uint64) error {
+func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
 	got, want, words := c.newSuccessors(), c.newSuccessors(), c.program.Words()
 	hash := func(out *model.Successors, i int) uint64 {
 		return store.Hash([]uint64{uint64(out.Instances[i]), store.Hash(out.States[i*words:][:words])})
 	}
 	sums := make([]uint64, len(states)) // of the steps of each state, whose order is unspecified
-	for i, source := range b.ExpandEdges(slices.Concat(states...), got) {
-		sums[source] += hash(got, i)
-	}
-	failures := 0
+	failures := 0                       // of the batch, less those of the single states
+	b.ExpandStream(slices.Concat(states...), got, true, func(sources []uint8) {
+		for i, source := range sources {
+			sums[source] += hash(got, i)
+		}
+		failures += len(got.Failures)
+	})
 	for source, s := range states {
 		want.Reset()
 		c.machine.Expand(s, want)
 		for i := range want.Instances {
 			sums[source] -= hash(want, i)
 		}
-		failures += len(want.Failures)
+		failures -= len(want.Failures)
 	}
 	switch i := slices.IndexFunc(sums, func(sum uint64) bool { return sum != 0 }); {
 	case got.NeedRoom && want.NeedRoom:
 		c.out.NeedRoom = true
 	case i >= 0:
 		return fmt.Errorf("a batch has other successors, in the state %v", c.program.Decode(states[i]))
-	case len(got.Failures) != failures, got.NeedRoom != want.NeedRoom, got.TopBit != want.TopBit,
+	case failures != 0, got.NeedRoom != want.NeedRoom, got.TopBit != want.TopBit,
 		!slices.Equal(got.Enabled, want.Enabled), !slices.Equal(got.Taken, want.Taken), !slices.Equal(got.CoverStmts, want.CoverStmts):
 		return errors.New("a batch has other failures or coverage")
 	}

@@ -17,12 +17,13 @@ type faultyMachine struct {
 	alwaysQuiet bool
 }
 
-func (m faultyMachine) ExpandEdges(states []uint64, out *model.Successors) []uint8 {
-	sources := m.Machine.ExpandEdges(states, out)
-	if m.corrupt != nil {
-		m.corrupt(out)
-	}
-	return sources
+func (m faultyMachine) ExpandStream(states []uint64, out *model.Successors, withSources bool, piece func([]uint8)) {
+	m.Machine.ExpandStream(states, out, withSources, func(sources []uint8) {
+		if m.corrupt != nil {
+			m.corrupt(out)
+		}
+		piece(sources)
+	})
 }
 
 func (m faultyMachine) AllQuiet(states []uint64, ev *model.Evaluation) bool {
