@@ -13,6 +13,16 @@ import (
 // which is unlimited, where that is unknown.
 func DefaultMemory() int64 { return totalMemory() / 4 * 3 }
 
+// defaultWorkers returns one worker per core, or fewer if their buffers would not fit
+// in memory. Two always fit in the process's overhead.
+func defaultWorkers(cores int, memory int64) int {
+	const workerBytes = 16 << 20
+	if memory == 0 {
+		return cores
+	}
+	return int(min(int64(cores), max(memory/workerBytes, 2)))
+}
+
 var totalMemory = sync.OnceValue(func() int64 {
 	if runtime.GOOS != "linux" {
 		return 0

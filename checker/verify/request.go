@@ -71,7 +71,7 @@ type Limits struct {
 	AllShortest bool  // count the shortest counterexamples
 	Next        int64 // return the counterexample this many places after the first
 
-	Workers  int64  // 0 is one per core; the result does not depend on it
+	Workers  int64  // 0 is one per core, as far as Memory allows; the result does not depend on it
 	Memory   int64  // bytes for states; 0 is [DefaultMemory]
 	InMemory bool   // stop at Memory instead of continuing in temporary files
 	RunDir   string // checkpoint the search in this directory

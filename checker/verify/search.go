@@ -113,7 +113,7 @@ func (p *Plan) options(l Limits) checker.Options {
 		opt.Memory = DefaultMemory()
 	}
 	if opt.Workers == 0 {
-		opt.Workers = runtime.GOMAXPROCS(0)
+		opt.Workers = defaultWorkers(runtime.GOMAXPROCS(0), opt.Memory)
 	}
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
