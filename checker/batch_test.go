@@ -34,13 +34,7 @@ liveness "ends" step = 2;
 		if err != nil {
 			t.Fatal(err)
 		}
-		got := map[string]int{}
-		for _, q := range r.Properties {
-			if q.Decision == checker.Violated {
-				got[q.Name] = q.Depth
-			}
-		}
-		if want := map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
+		if got, want := violationDepths(r), map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
 			t.Errorf("%T: violations and their depths: %v, want %v", sys, got, want)
 		}
 	}
@@ -58,14 +52,15 @@ func (s withoutStream) NewMachine() model.Machine {
 }
 
 // Each state has so many successors that a batch comes in pieces. The only step to the
-// goal is in the first piece.
+// goal and the failure precede the last piece, since the vector cannot negate.
 func TestEdgeLogOfPieces(t *testing.T) {
 	const text = `
 var x: 0..199; step: 0..2; wide: array [0..69] of boolean;
 ruleset i: 0..199 do startstate begin x := i; step := 0; clear wide; end; end;
 rule "Begin" step = 0 ==> begin step := 1; wide[x % 70] := true; end;
 rule "End" step = 1 ==> begin step := 2; end;
-ruleset i: 0..99 do rule "Stay" step = 1 ==> begin step := 1; end; end;
+rule "Fail" step = 1 & x = 30 ==> begin assert false "fails"; end;
+ruleset i: 0..99 do rule "Stay" step = 1 ==> begin x := -(-x); end; end;
 liveness "ends" step = 2;
 `
 	p, diags := vm.Load(fstest.MapFS{"m": {Data: []byte(text)}}, "m", vm.Options{})
@@ -76,7 +71,18 @@ liveness "ends" step = 2;
 	if err != nil {
 		t.Fatal(err)
 	}
-	if r.Verdict != checker.Safe || r.States != 600 || r.Transitions != 200*102 {
-		t.Errorf("%v with %d states and %d transitions", r.Verdict, r.States, r.Transitions)
+	if got, want := violationDepths(r), map[string]int{"fails": 2}; !maps.Equal(got, want) || r.Transitions != 200*102+1 {
+		t.Errorf("violations %v and %d transitions, want %v and %d", got, r.Transitions, want, 200*102+1)
 	}
+}
+
+// violationDepths returns the depth of each violated property.
+func violationDepths(r *checker.Result) map[string]int {
+	depths := map[string]int{}
+	for _, q := range r.Properties {
+		if q.Decision == checker.Violated {
+			depths[q.Name] = q.Depth
+		}
+	}
+	return depths
 }
