@@ -108,7 +108,7 @@ func (r *request) addBoundFlags(cmd *cobra.Command) {
 }
 
 func (r *request) addWorkersFlag(cmd *cobra.Command) {
-	cmd.Flags().Var(numberValue{&r.Workers, 1, 1024}, "workers", "parallel workers (default: one per core); the result does not depend on it")
+	cmd.Flags().Var(numberValue{&r.Workers, 1, 1024}, "workers", "parallel workers (default: one per core, as far as --memory allows); the result does not depend on it")
 }
 
 // plan applies the flags to the named protocol or file. Unless quiet, it prints
