@@ -12,20 +12,22 @@ import (
 
 // A user's copy of a released spec includes today's parts.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
-	specs, err := zip.OpenReader("../internal/recording/specs-0.2.0.zip")
-	noError(t, err)
-	names, err := fs.Glob(specs, "*.murphi")
-	if err != nil || len(names) == 0 {
-		t.Fatal("no spec in the archive: ", err)
-	}
-	for _, name := range names {
-		text, err := fs.ReadFile(specs, name)
+	for _, release := range []string{"0.2.0", "0.3.0"} {
+		specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
 		noError(t, err)
-		if _, err := verify.FromText(name, string(text)).Plan(verify.Request{Faults: "all"}); err != nil {
-			t.Errorf("%s: %v", name, err)
+		names, err := fs.Glob(specs, "*.murphi")
+		if err != nil || len(names) == 0 {
+			t.Fatal("no spec in the archive: ", err)
 		}
+		for _, name := range names {
+			text, err := fs.ReadFile(specs, name)
+			noError(t, err)
+			if _, err := verify.FromText(name, string(text)).Plan(verify.Request{Faults: "all"}); err != nil {
+				t.Errorf("%s of %s: %v", name, release, err)
+			}
+		}
+		noError(t, specs.Close())
 	}
-	noError(t, specs.Close())
 }
 
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.

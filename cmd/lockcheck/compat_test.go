@@ -86,6 +86,21 @@ func TestSecondReleaseFilesOpen(t *testing.T) {
 	}
 }
 
+func TestThirdReleaseFilesOpen(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	t.Chdir("testdata/compat/0.3.0")
+	for name := range readFiles(t, "*.json") {
+		args, want, text := "replay "+name, 1, "UNSAFE"
+		if name == "baseline.json" {
+			args, want, text = "compare suite.yaml --baseline "+name, 0, "4 checks"
+		}
+		if output, status := runProgram(t, args); status != want || !strings.Contains(output, text) {
+			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", args, status, want, text, output)
+		}
+	}
+}
+
 func TestReleaseReportsMatchSchemas(t *testing.T) {
 	inReleaseSamples(t)
 	shared, _ := runProgram(t, "schema result") // the others refer to it

@@ -13,9 +13,9 @@ func TestFromBuild(t *testing.T) {
 		"1.2.3":     own("v1.2.3"),
 		lastRelease: own("(devel)"),
 		lastRelease + "+20261130200452.80b6470aaaaa.dirty": own("v0.0.0-20261130200452-80b6470aaaaa+dirty"),
-		"0.3.0": {
+		"7.1.0": {
 			Main: debug.Module{Path: "service", Version: "v9.0.0"},
-			Deps: []*debug.Module{{Path: "lockcheck", Version: "v0.2.0", Replace: &debug.Module{Version: "v0.3.0"}}},
+			Deps: []*debug.Module{{Path: "lockcheck", Version: "v0.2.0", Replace: &debug.Module{Version: "v7.1.0"}}},
 		},
 	} {
 		if got := fromBuild(&info); got != want {
