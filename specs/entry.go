@@ -55,6 +55,9 @@ type Entry struct {
 	// RestrictedBy lists the flags that impose such a restriction. The first entry
 	// of a file states them for all.
 	RestrictedBy []Restriction `yaml:"restricted-by"`
+	// Caveats are shown beside a SAFE verdict; see [Entry.CaveatsFor]. A product has
+	// those of its base too.
+	Caveats []Caveat `yaml:"caveats"`
 
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
 	Assumes Assumption `yaml:"assumes"`
@@ -186,6 +189,7 @@ func (e Entry) inherit(base Entry) Entry {
 		}
 	}
 	e.RestrictedBy = base.RestrictedBy
+	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
 	e.Restriction = cmp.Or(e.Restriction, base.Restriction)
 	e.NotApplicable = overlay(base.NotApplicable, e.NotApplicable)
 	if e.NotModelled == nil {

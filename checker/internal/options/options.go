@@ -57,6 +57,8 @@ func (e *Error) Error() string { return e.Problem }
 type Settings struct {
 	Vocabulary
 	Echo []string // one line for each value that was translated
+	// Caveats holds what the given options imply for a SAFE verdict.
+	Caveats []specs.Caveat
 
 	flags   map[string]assignment
 	implied map[string]string

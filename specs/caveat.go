@@ -1,0 +1,43 @@
+package specs
+
+import "slices"
+
+// Caveat is something that a SAFE verdict rests on and that its reader would not expect.
+type Caveat struct {
+	Kind string `yaml:"kind"` // assumed, restricted, untested or ignored
+	Text string `yaml:"text"` // a whole sentence
+
+	// The remaining fields limit it to some checks. An empty one imposes no limit.
+	Faults     []string          `yaml:"faults"`     // one of these kinds is enabled
+	Properties []string          `yaml:"properties"` // one of these is checked
+	When       map[string]string `yaml:"when"`       // the parameters have all these values
+	Unless     map[string]string `yaml:"unless"`     // the parameters do not have all these values
+	Timed      bool              `yaml:"timed"`      // the check uses durations
+}
+
+// CaveatsFor returns the entry's caveats that apply to a check. params must hold the
+// value of every parameter that the entry does not set, the spec's defaults included.
+func (e Entry) CaveatsFor(params map[string]string, faults, properties []string, timed bool) []Caveat {
+	params = overlay(e.Params, params)
+	var applying []Caveat
+	for _, c := range e.Caveats {
+		if (timed || !c.Timed) && emptyOrShares(c.Faults, faults) && emptyOrShares(c.Properties, properties) &&
+			hasAll(params, c.When) && (len(c.Unless) == 0 || !hasAll(params, c.Unless)) {
+			applying = append(applying, c)
+		}
+	}
+	return applying
+}
+
+func emptyOrShares(wanted, present []string) bool {
+	return len(wanted) == 0 || slices.ContainsFunc(wanted, func(name string) bool { return slices.Contains(present, name) })
+}
+
+func hasAll(params, wanted map[string]string) bool {
+	for flag, value := range wanted {
+		if params[flag] != value {
+			return false
+		}
+	}
+	return true
+}
