@@ -1,9 +1,22 @@
 package specs
 
-import _ "embed"
+import (
+	"embed"
+	"io/fs"
+)
 
 // Starter is a small, commented model of a lease on a database row, for users to
 // edit. It is unsafe until its guard is switched on.
 //
 //go:embed starter/starter.murphi
 var Starter string
+
+//go:embed textbook/*.murphi
+var textbook embed.FS
+
+// Textbook returns the one-page models of the core protocols. Each is a single
+// file, named after the protocol whose verdicts it shares: "redlock.murphi".
+func Textbook() fs.FS {
+	dir, _ := fs.Sub(textbook, "textbook") // the name is valid
+	return dir
+}

@@ -2,9 +2,9 @@ package cli
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"slices"
 	"strings"
@@ -21,6 +21,7 @@ import (
 type initOptions struct {
 	force bool
 	model string
+	from  string
 }
 
 // usualSuite is the file that init writes unless another one is named.
@@ -29,22 +30,26 @@ const usualSuite = "lockcheck.yaml"
 func (a *app) initCommand() *cobra.Command {
 	o := &initOptions{}
 	cmd := &cobra.Command{
-		Use:   "init PROTOCOL [FILE] | --model FILE",
+		Use:   "init PROTOCOL [FILE] | --model FILE [--from NAME]",
 		Short: "Write a starter suite for CI, or a starter model",
 		Long: "init PROTOCOL writes a suite for `lockcheck compare`. It checks the protocol\n" +
 			"under its default faults and with its default durations, and expects today's\n" +
 			"verdicts. A protocol, unlike a product, is also checked without faults and under\n" +
 			"each fault that breaks it. FILE defaults to " + usualSuite + "; - is stdout.\n\n" +
 			"init --model FILE writes a small, commented model of a lease on a database row,\n" +
-			"to edit into your own protocol.",
-		Example: "  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi",
+			"to edit into your own protocol. --from copies the one-page model of a well-known\n" +
+			"lock instead.",
+		Example: "  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi\n" +
+			"  lockcheck init --model mine.murphi --from redlock",
 		Args: func(cmd *cobra.Command, args []string) error {
-			if o.model != "" && len(args) > 0 {
-				return errors.New("init --model takes no protocol; `lockcheck show PROTOCOL --source` prints a library spec")
-			} else if o.model != "" {
+			switch {
+			case o.model != "" && len(args) > 0:
+				return fmt.Errorf("init --model takes no protocol; --from copies %s, and `lockcheck show PROTOCOL --source` prints a library spec", phrase.Or(textbookNames()))
+			case o.model != "":
 				return nil
-			}
-			if len(args) > 2 {
+			case o.from != "":
+				return fmt.Errorf("--from needs the file to write: lockcheck init --model mine.murphi --from %s", o.from)
+			case len(args) > 2:
 				return fmt.Errorf("init takes one protocol and one file, not %s", strings.Join(args, " "))
 			}
 			return oneProtocol(cmd, args[:min(len(args), 1)])
@@ -67,17 +72,36 @@ func (a *app) initCommand() *cobra.Command {
 		},
 	}
 	cmd.Flags().StringVar(&o.model, "model", "", "write a starter model to `FILE` instead of a suite")
+	cmd.Flags().Var(choiceValue{&o.from, textbookNames()}, "from", "with --model, copy this one-page model")
+	fixedValues(cmd, "from", textbookNames()...)
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite an existing file")
 	return cmd
 }
 
+// textbookNames returns the protocols that have a one-page model.
+func textbookNames() []string {
+	names, _ := fs.Glob(specs.Textbook(), "*.murphi") // the pattern is valid
+	for i, name := range names {
+		names[i] = strings.TrimSuffix(name, ".murphi")
+	}
+	return names
+}
+
 func (a *app) runInitModel(o *initOptions) error {
+	text := specs.Starter
+	if o.from != "" {
+		source, err := fs.ReadFile(specs.Textbook(), o.from+".murphi")
+		if err != nil {
+			return err
+		}
+		text = string(source)
+	}
 	to, err := o.create(o.model)
 	if err != nil {
 		return err
 	}
 	defer to.discardIf()
-	return a.writeStarter(to, specs.Starter, "Wrote "+phrase.Quote(o.model)+". Next: lockcheck check "+phrase.Shell(o.model))
+	return a.writeStarter(to, text, "Wrote "+phrase.Quote(o.model)+". Next: lockcheck check "+phrase.Shell(o.model))
 }
 
 func (a *app) runInit(o *initOptions, name, file string) error {

@@ -38,6 +38,14 @@ var rumurChecks = []string{
 	"zkqueue --faults reap=1",
 	"chubby --faults none",
 	"redlock --nodes 3 --faults clock-jump=1",
+	textbookFile("ttl"),
+	textbookFile("ttl") + " --guard reject-lower",
+	textbookFile("ttl") + " --guard reject-lower --faults failover",
+	textbookFile("ttl") + " --expiry separate --faults crash",
+	textbookFile("redlock") + " --faults clock-jump",
+	textbookFile("redlock") + " --faults crash",
+	textbookFile("zkqueue"),
+	textbookFile("zkqueue") + " --guard reject-lower --faults pause",
 }
 
 // agreeWithRumur compares both checkers on one command line.
