@@ -20,6 +20,7 @@ type Entry struct {
 	Family   string   `yaml:"family"`   // kind of lock
 	Backend  string   `yaml:"backend"`  // system that stores the lock; `list` groups by it
 	Products []string `yaml:"products"` // systems that work this way, in prose
+	Keywords []string `yaml:"keywords"` // API names and symptoms that `list WORD` finds
 	Notes    []string `yaml:"notes"`    // where the product differs from the model
 	Omit     []string `yaml:"omit"`     // flags that the product has no setting for; `show` hides them
 

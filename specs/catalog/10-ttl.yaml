@@ -1,6 +1,7 @@
 name: ttl
 spec: ttl.murphi
 title: Lease lock without fencing
+keywords: [GC pause]
 family: single service
 backend: Redis
 products: ["Redis SET NX PX"]
@@ -87,6 +88,7 @@ weakened:
 name: ttl-failover
 spec: ttl.murphi
 title: Lease lock with an asynchronous replica
+keywords: [split brain, two leaders, Sentinel]
 family: single service
 backend: Redis
 products: ["Redis with asynchronous replication"]
@@ -181,6 +183,7 @@ repairs:
 name: ttl-zombie-renewal
 spec: ttl.murphi
 title: Watchdog that outlives its owner
+keywords: [stuck, deadlock, never released]
 family: single service
 backend: Redis
 products: ["Redisson before its watchdog ended with its thread"]
@@ -225,8 +228,10 @@ name: redis
 aliases: [valkey]
 base: ttl
 title: SET NX PX with compare-and-delete
+keywords: [SETNX, setIfAbsent]
 notes:
   - Redis has no default TTL.
+  - "SETNX followed by EXPIRE is a different lock: a crash between them leaves the key forever. To check it, run `lockcheck init --model mine.murphi --from ttl` and add --expiry separate."
   - "A client that resends SET NX after a lost response is denied by its own key, which then expires."
 versions: Redis 7.0
 run-against: Redis 7.0
@@ -280,6 +285,7 @@ assumes: {that: "storage checks the token from lockAndGetToken(), and no unlock 
 name: bullmq
 base: ttl-watchdog
 title: BullMQ job lock (Node.js)
+keywords: [runs twice, duplicate job]
 durations: {ttl: 30s, renew: ttl/2}
 sources:
   ttl: taskforcesh/bullmq src/classes/worker.ts

@@ -24,6 +24,7 @@ repairs:
 name: redlock-clock-jump
 spec: redlock.murphi
 title: Redlock with one clock jump
+keywords: [NTP, clock skew]
 family: quorum
 backend: Redlock (several Redis nodes)
 products: ["Kleppmann 2016, first counterexample"]
@@ -51,6 +52,7 @@ verdict: unsafe
 name: redlock-pause-after-check
 spec: redlock.murphi
 title: Redlock with a pause after the check
+keywords: [GC pause]
 family: quorum
 backend: Redlock (several Redis nodes)
 params: {pauses: after-check}

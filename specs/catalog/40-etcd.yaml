@@ -72,6 +72,7 @@ weakened:
 name: etcd-no-recheck
 spec: etcd.murphi
 title: etcd waiter does not recheck its key
+keywords: [Election.Campaign]
 family: queue
 backend: etcd
 products: ["etcd client v3, every 3.4 release"]
@@ -107,6 +108,7 @@ weakened:
 name: etcd-deposed-leader
 spec: etcd.murphi
 title: etcd with a deposed leader still serving
+keywords: [split brain, two leaders]
 family: queue
 backend: etcd
 products: ["etcd servers before 3.4.31 and 3.5.13"]
@@ -168,6 +170,7 @@ repairs:
 name: etcd-left-behind
 spec: etcd.murphi
 title: etcd session that outlives its client
+keywords: [stuck, deadlock, never released]
 family: queue
 backend: etcd
 products: ["etcd client v3, a Session that outlives its worker"]

@@ -72,6 +72,7 @@ repairs:
 name: zkqueue-herd
 spec: zkqueue.murphi
 title: Every waiter watches the parent znode
+keywords: [thundering herd]
 family: queue
 backend: ZooKeeper
 products: ["lock recipes without predecessor watches"]
@@ -85,6 +86,7 @@ repairs:
 name: zkqueue-orphan
 spec: zkqueue.murphi
 title: Znode orphaned by a lost response
+keywords: [stuck, deadlock, never released]
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator before CURATOR-79", "semaphores before CURATOR-335"]
@@ -98,6 +100,7 @@ repairs:
 name: zkqueue-interrupted
 spec: zkqueue.murphi
 title: Znode orphaned by an interrupted waiter
+keywords: [stuck, deadlock, never released]
 family: queue
 backend: ZooKeeper
 products: ["Apache Curator before CURATOR-79"]
@@ -112,6 +115,7 @@ repairs:
 name: zkqueue-release-forgotten
 spec: zkqueue.murphi
 title: Lost znode delete is not retried
+keywords: [stuck, deadlock, never released]
 family: queue
 backend: ZooKeeper
 params: {resend: "no", guard: reject-lower}

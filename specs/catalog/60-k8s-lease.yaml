@@ -1,8 +1,9 @@
 ---
 name: k8s-lease
-aliases: [kubernetes, k8s, client-go]
+aliases: [kubernetes, k8s, client-go, controller-runtime]
 spec: k8s-lease.murphi
 title: Leader election with a Lease (client-go)
+keywords: [split brain, two leaders]
 family: single service
 backend: Kubernetes
 products: [client-go leaderelection]

@@ -50,6 +50,7 @@ repairs:
 name: shedlock-jdbc
 base: row-lease
 title: ShedLock on JDBC, without usingDbTime()
+keywords: [NTP, clock skew]
 versions: ShedLock 7
 params: {clock: client, unlock: checked}
 sources:
@@ -70,6 +71,7 @@ repairs:
 name: liquibase
 base: row-lease
 title: Liquibase's lock row, which never expires
+keywords: [stuck, deadlock, never released, DATABASECHANGELOGLOCK]
 versions: Liquibase 4.33
 params: {expiry: never, unlock: unchecked}
 sources:

@@ -2,6 +2,7 @@
 name: cron-lock
 spec: cron-lock.murphi
 title: Scheduled job that must run only once
+keywords: [runs twice, duplicate job]
 family: single service
 backend: SQL databases
 products: [ShedLock lockAtLeastFor]

@@ -3,6 +3,7 @@ name: pg-advisory
 aliases: [postgres, postgresql]
 spec: pg-advisory.murphi
 title: PostgreSQL advisory lock
+keywords: [pg_try_advisory_lock]
 family: single service
 backend: SQL databases
 products: [pg_advisory_lock, pg_advisory_xact_lock, MySQL GET_LOCK]
@@ -41,6 +42,7 @@ name: pg-advisory-pooled
 aliases: [pgbouncer]
 spec: pg-advisory.murphi
 title: Session lock through a transaction pooler
+keywords: [stuck, deadlock, never released]
 family: single service
 backend: SQL databases
 products: [PgBouncer in transaction mode]

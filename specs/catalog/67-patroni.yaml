@@ -2,6 +2,7 @@
 name: patroni
 spec: patroni.murphi
 title: Patroni's leader key for PostgreSQL
+keywords: [split brain, two leaders]
 family: single service
 backend: SQL databases
 products: [Patroni]

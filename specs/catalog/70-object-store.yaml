@@ -3,6 +3,7 @@ name: object-store
 aliases: [s3, gcs]
 spec: object-store.murphi
 title: Lock object with conditional writes
+keywords: [stuck, deadlock, never released, If-None-Match]
 family: single service
 backend: Object stores
 products: [Amazon S3, Google Cloud Storage]
@@ -48,6 +49,7 @@ repairs:
 name: terraform
 base: object-store
 title: Terraform state lock on S3
+keywords: [stuck, deadlock, never released, force-unlock]
 versions: Terraform 1.15 with use_lockfile
 run-against: Terraform 1.15.5
 params: {release: get-then-delete, retry: gives-up}

@@ -2,6 +2,7 @@
 name: sqs
 spec: sqs.murphi
 title: Message hidden by a visibility timeout
+keywords: [runs twice, duplicate job]
 family: single service
 backend: Amazon SQS
 products: [Amazon SQS standard queues]

@@ -14,13 +14,15 @@ import (
 )
 
 func (a *app) listCommand() *cobra.Command {
-	format := "text"
+	format, all := "text", false
 	cmd := &cobra.Command{
 		Use:   "list [WORD]",
 		Short: "List the products and protocols that can be checked by name",
 		Long: "list prints the built-in library, grouped by the system that stores the lock,\n" +
-			"with each entry's default verdict. WORD selects the entries that mention it.",
-		Example:           "  lockcheck list\n  lockcheck list redis\n  lockcheck list --format md",
+			"with each entry's default verdict. WORD selects the entries that mention it: a\n" +
+			"store, a product, an API name or a symptom. On a terminal, list without WORD or\n" +
+			"--all prints only the names of the products and main protocols.",
+		Example:           "  lockcheck list\n  lockcheck list redis\n  lockcheck list stuck\n  lockcheck list --format md",
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(_ *cobra.Command, args []string) error {
@@ -32,11 +34,14 @@ func (a *app) listCommand() *cobra.Command {
 				return listMarkdown(a.env.Out, entries)
 			case format == "json":
 				return listJSON(a.env.Out, entries)
+			case a.env.OutTerminal && !all && len(args) == 0:
+				return listOverview(a.env.Out, entries)
 			}
 			return listText(a.env.Out, entries)
 		},
 	}
 	cmd.Flags().Var(choiceValue{&format, []string{"text", "md", "json"}}, "format", "output format")
+	cmd.Flags().BoolVar(&all, "all", false, "list every variant with its verdict (the default in a pipe)")
 	fixedValues(cmd, "format", "text", "md", "json")
 	return cmd
 }
@@ -57,7 +62,7 @@ func matchingEntries(word string) ([]specs.Entry, error) {
 	}
 	lower := strings.ToLower(word)
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool {
-		texts := slices.Concat([]string{e.Name, e.Title, e.Backend}, e.Aliases, e.Products)
+		texts := slices.Concat([]string{e.Name, e.Title, e.Backend}, e.Aliases, e.Products, e.Keywords)
 		return !strings.Contains(strings.ToLower(strings.Join(texts, "\n")), lower)
 	})
 	if len(entries) == 0 {
@@ -130,6 +135,39 @@ func listText(w io.Writer, entries []specs.Entry) error {
 	}
 	b.WriteString("Verdicts are those of `lockcheck check NAME`, under the entry's default faults.\n")
 	b.WriteString("`lockcheck list WORD` filters; `lockcheck show NAME` describes one entry.\n")
+	_, err := io.WriteString(w, b.String())
+	return err
+}
+
+// listOverview fits the library on a screen: the names of each store's main
+// protocols and products. A main protocol is the store's first of its spec.
+func listOverview(w io.Writer, entries []specs.Entry) error {
+	const column = 15
+	var b strings.Builder
+	variants := 0
+	for _, g := range byBackend(entries) {
+		var names []string
+		for i, e := range g.protocols {
+			if slices.ContainsFunc(g.protocols[:i], func(earlier specs.Entry) bool { return earlier.Spec == e.Spec }) {
+				variants++
+			} else {
+				names = append(names, e.Name)
+			}
+		}
+		for _, e := range g.products {
+			names = append(names, e.Name)
+		}
+		store, _, _ := strings.Cut(g.name, " (")
+		for _, line := range out.Wrap(strings.Join(names, ", "), 80-column-2) {
+			fmt.Fprintf(&b, "%-*s  %s\n", column, store, line)
+			store = ""
+		}
+	}
+	fmt.Fprintf(&b, `
+lockcheck check NAME  checks one, and lockcheck show NAME describes it
+lockcheck list WORD   finds a store, API name or symptom: redis, setnx, stuck
+lockcheck list --all  adds verdicts and %d variants, such as ttl-fencing
+`, variants)
 	_, err := io.WriteString(w, b.String())
 	return err
 }

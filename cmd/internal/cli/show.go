@@ -19,12 +19,13 @@ import (
 )
 
 func (a *app) showCommand() *cobra.Command {
-	var source bool
+	var source, all bool
 	cmd := &cobra.Command{
 		Use:   "show PROTOCOL|FILE",
 		Short: "Describe a protocol: steps, parameters, faults and properties",
 		Long: "show prints a protocol's pseudo-code, rules, parameters, faults, properties and\n" +
-			"assumptions. For a product it also gives the defaults and their sources.",
+			"assumptions. For a product it also gives the defaults and their sources. On a\n" +
+			"terminal it prints a summary, unless --all is given.",
 		Example:           "  lockcheck show redisson\n  lockcheck show ttl --source > mine.murphi\n  lockcheck show part/guard.murphi --source",
 		Args:              oneTarget,
 		ValidArgsFunction: completeTargets,
@@ -32,10 +33,11 @@ func (a *app) showCommand() *cobra.Command {
 			if source {
 				return a.showSource(args[0])
 			}
-			return a.runShow(args[0])
+			return a.runShow(args[0], a.env.OutTerminal && !all)
 		},
 	}
 	cmd.Flags().BoolVar(&source, "source", false, "print the Murphi source of a spec or library part")
+	cmd.Flags().BoolVar(&all, "all", false, "print the whole description (the default in a pipe)")
 	return cmd
 }
 
@@ -84,7 +86,7 @@ func entryFlags(t *verify.Target) (flags []string) {
 	return flags
 }
 
-func (a *app) runShow(name string) error {
+func (a *app) runShow(name string, summary bool) error {
 	t, err := a.resolve(name)
 	if err != nil {
 		return err
@@ -100,7 +102,12 @@ func (a *app) runShow(name string) error {
 	if t.Entry != nil {
 		s.entry = *t.Entry
 	}
-	s.write()
+	s.heading()
+	if summary {
+		s.summary(name)
+	} else {
+		s.details()
+	}
 	_, err = io.WriteString(a.env.Out, s.b.String())
 	return err
 }
@@ -153,8 +160,7 @@ func (s *sheet) list(title string, items []string) {
 	}
 }
 
-func (s *sheet) write() {
-	m := s.p.Model
+func (s *sheet) heading() {
 	r := s.p.Report()
 	head := r.Model.Name
 	if r.Model.Title != "" {
@@ -162,7 +168,13 @@ func (s *sheet) write() {
 	}
 	s.paragraph(head)
 	s.origin()
-	s.pseudoCode()
+}
+
+func (s *sheet) details() {
+	m := s.p.Model
+	s.defaults()
+	s.list("Notes", s.entry.Notes)
+	s.pseudoCode(m.Sources)
 	s.rules()
 	s.parameters()
 	s.durations()
@@ -199,6 +211,10 @@ func (s *sheet) origin() {
 	if e.Restriction != "" {
 		s.paragraph("Restricted: " + e.Restriction + ".")
 	}
+}
+
+func (s *sheet) defaults() {
+	e := s.entry
 	var defaults []string
 	for _, v := range e.Values() {
 		if _, fixed := e.Fixed(v.Flag); !fixed {
@@ -206,7 +222,6 @@ func (s *sheet) origin() {
 		}
 	}
 	s.list("Defaults and their sources", defaults)
-	s.list("Notes", e.Notes)
 }
 
 // label is a line of pseudo-code: "C1 the client asks".
@@ -217,13 +232,13 @@ var (
 
 // pseudoCode prints the labelled lines of the head comments, those of the
 // parts after the protocol's own.
-func (s *sheet) pseudoCode() {
+func (s *sheet) pseudoCode(sources []*murphi.Source) {
 	type block struct {
 		file  string
 		lines []string
 	}
 	var blocks []block
-	for _, src := range s.p.Model.Sources {
+	for _, src := range sources {
 		if lines := labelledLines(src); len(lines) > 0 {
 			blocks = append(blocks, block{src.Name, lines})
 		}
