@@ -72,11 +72,22 @@ func wantEntries(t *testing.T, dir string, n int) {
 func TestResumeAfterKill(t *testing.T) {
 	dir := t.TempDir()
 	killMidSearch(t, dir, t.TempDir())
+	wantKept := map[string]bool{"lock.murphi": true, "result-1.json": true, "segment-99999-0-1-000.run": false, "spool-99999": false}
+	for name := range wantKept {
+		if err := os.WriteFile(filepath.Join(dir, name), nil, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
 	checkGrid(t, Config{RunDir: dir, Resume: true}, func(p checker.Progress) {
 		if p.Phase == checker.PhaseSearch && p.Level == 0 {
 			t.Error("the search started over")
 		}
 	})
+	for name, want := range wantKept {
+		if _, err := os.Stat(filepath.Join(dir, name)); (err == nil) != want {
+			t.Errorf("%s: %v, want kept: %t", name, err, want)
+		}
+	}
 }
 
 func TestNextRunRemovesOnlyOrphans(t *testing.T) {

@@ -1,6 +1,7 @@
 package store
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -79,7 +80,11 @@ func (r *RunDir) readManifest() (*Manifest, error) {
 	return decodeManifest(data)
 }
 
-// removeUnlisted deletes files written after the last checkpoint.
+// searchFile matches the names of the files that a search writes besides its manifest.
+var searchFile = regexp.MustCompile(`^([a-z]+-\d{5,}(-\d+)+\.run|spool-\d{5,}|manifest\.next)$`)
+
+// removeUnlisted deletes the files that the search wrote after its last checkpoint.
+// It keeps what the user has put in the directory since, such as a report.
 func (r *RunDir) removeUnlisted(m *Manifest, names []string) error {
 	committed := map[string]bool{manifestName: true}
 	for _, level := range m.Levels {
@@ -93,7 +98,7 @@ func (r *RunDir) removeUnlisted(m *Manifest, names []string) error {
 		}
 	}
 	for _, n := range names {
-		if committed[n] {
+		if committed[n] || !searchFile.MatchString(n) {
 			continue
 		}
 		if err := r.Directory.Remove(n); err != nil {
