@@ -95,10 +95,12 @@ func (b *Baseline) Write(w io.Writer) error {
 func ReadBaseline(text []byte) (*Baseline, error) {
 	// The schema comes first: in another format, unknown fields are only a symptom.
 	var head struct{ Schema string }
-	if err := json.Unmarshal(text, &head); err != nil {
+	switch err := json.Unmarshal(text, &head); {
+	case err != nil && bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")):
 		return nil, invalidBaseline(text, err)
-	}
-	if head.Schema != BaselineSchema {
+	case !strings.HasPrefix(head.Schema, "lockcheck/"): // quote nothing: the file may hold secrets
+		return nil, fmt.Errorf("not a baseline, which is JSON with the schema %s", BaselineSchema)
+	case head.Schema != BaselineSchema:
 		return nil, fmt.Errorf("its schema is %q; this lockcheck reads %s", head.Schema, BaselineSchema)
 	}
 	dec := json.NewDecoder(bytes.NewReader(text))

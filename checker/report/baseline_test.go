@@ -8,8 +8,8 @@ import (
 func TestReadBaselineNamesCauseAndLine(t *testing.T) {
 	const head, check = `{"schema": "lockcheck/baseline/v1",` + "\n", `{"name": "a", "verdict": "safe"}`
 	for _, c := range []struct{ text, want string }{
-		{"", "line 1: invalid baseline: unexpected end"},
-		{"[]", "line 1: invalid baseline: unexpected array"},
+		{"{", "line 1: invalid baseline: unexpected end"},
+		{"[]", "not a baseline"},
 		{`{"schema": "lockcheck/result/v1", "tool": ""}`, "reads lockcheck/baseline/v1"},
 		{head + `"check": []}`, `line 2: invalid baseline: unknown field "check"`},
 		{head + "\"checks\": []}\n{}", "line 3: invalid baseline: invalid character '{'"},

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -13,6 +14,7 @@ import (
 
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
@@ -135,6 +137,20 @@ func (t *Target) Checksum() string {
 	return t.checksum
 }
 
+// Paths returns the user's files that the model was read from, including the parts
+// that it includes, as the user can open them.
+func (t *Target) Paths() (paths []string) {
+	if t.Entry != nil {
+		return nil
+	}
+	for _, s := range t.Peek().Sources {
+		if !s.Library {
+			paths = append(paths, t.Dir+s.Name)
+		}
+	}
+	return paths
+}
+
 // Default returns the default of a duration as it would be typed: "30s", or
 // "ttl/3" if it follows another duration.
 func (t *Target) Default(d murphi.DurationInfo) string {
@@ -205,6 +221,9 @@ func (t *Target) modelError(m *murphi.Model, diags murphi.Diagnostics) *ModelErr
 	}
 	e := &ModelError{}
 	for _, d := range diags {
+		if d.Code == syntax.NotModel && d.Span.Start.File == t.File {
+			d.Hint = "to read a product's settings from it, name the product and add --config " + phrase.Shell(cmp.Or(t.Argument, t.Name))
+		}
 		d.Span.Start.File = path(d.Span.Start.File)
 		e.Diagnostics = append(e.Diagnostics, d)
 	}

@@ -89,7 +89,7 @@ func TestLoadErrors(t *testing.T) {
 		"itself":           {map[string]string{"main": "--! include \"main\""}, "main:1:5: error: include cycle: main → main"},
 		"circle":           {map[string]string{"main": "--! include \"a\"", "a": "--! include \"b\"", "b": "--! include \"a\""}, "b:1:5: error: include cycle: a → b → a"},
 		"protocol":         {map[string]string{"main": "--! include \"a\"", "a": "--! protocol x \"y\""}, "a:1:5: error: an included file cannot declare a protocol (write the protocol annotation in the including file)"},
-		"syntax in a part": {map[string]string{"main": "--! include \"a\"", "a": "\nconst A = 1;"}, "a:2:9: error: expected `:` and the constant's value, found `=` (did you mean `:`?)"},
+		"syntax in a part": {map[string]string{"main": "--! include \"a.m\"", "a.m": "\nconst A = 1;"}, "a.m:2:9: error: expected `:` and the constant's value, found `=` (did you mean `:`?)"},
 		"inside a rule":    {map[string]string{"main": "rule begin\n--! include \"a\"\nend;"}, "main:2:5: error: `include` belongs to the whole file, not inside a rule (write it between declarations or rules)"},
 		"inside a ruleset": {map[string]string{"main": "ruleset i: t do\n--! include \"a\"\nend;"}, "main:2:5: error: an include cannot appear inside a declaration, function or rule (write it between them)"},
 		"unknown duration": {map[string]string{"main": "--! duration TTL 1s \"x\"\nrule --! delay [0, TLT]\nbegin end"}, "main:2:20: error: no duration is named TLT (did you mean TTL?)"},

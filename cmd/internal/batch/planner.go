@@ -102,13 +102,13 @@ func (pl *planner) put(c *suite.Check, p *verify.Plan) {
 // ModelFiles returns the paths of the user's models, their includes and config files.
 func (b *Batch) ModelFiles() []string {
 	files := map[string]bool{}
-	for _, j := range b.jobs {
-		if config := configPath(&b.checks[j.checks[0]]); config != "" {
+	for i := range b.checks {
+		if config := configPath(&b.checks[i]); config != "" {
 			files[config] = true
 		}
-		if t, err := b.planner.target(&b.checks[j.checks[0]]); err == nil && t.Entry == nil {
-			for _, s := range t.Peek().Sources {
-				files[t.Dir+s.Name] = true
+		if t, err := b.planner.target(&b.checks[i]); err == nil {
+			for _, path := range t.Paths() {
+				files[path] = true
 			}
 		}
 	}

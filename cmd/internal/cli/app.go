@@ -55,6 +55,7 @@ type app struct {
 	target     *verify.Target
 	targetErr  error
 
+	guard       fileGuard
 	progress    *progress
 	restoreHeap func() // undoes the heap limit that --memory set; may be nil
 }
@@ -165,6 +166,7 @@ func (a *app) root() *cobra.Command {
 			return cmd.Help()
 		},
 	}
+	root.PersistentPreRunE = a.protectFileFlags
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false
 	root.SetIn(a.env.In)

@@ -179,7 +179,7 @@ func TestWriteFile(t *testing.T) {
 	if err := os.Symlink("file", link); err != nil {
 		t.Fatal(err)
 	}
-	err := writeFile(link, func(w io.Writer) error {
+	err := new(fileGuard).writeFile(link, func(w io.Writer) error {
 		io.WriteString(w, "half of the ne")
 		return errors.New("out of ideas")
 	})
@@ -189,7 +189,7 @@ func TestWriteFile(t *testing.T) {
 	if text, _ := os.ReadFile(file); string(text) != "old" {
 		t.Errorf("after a failure the file holds %q", text)
 	}
-	if err := writeFile(link, func(w io.Writer) error { _, err := io.WriteString(w, "new"); return err }); err != nil {
+	if err := new(fileGuard).writeFile(link, func(w io.Writer) error { _, err := io.WriteString(w, "new"); return err }); err != nil {
 		t.Fatal(err)
 	}
 	text, _ := os.ReadFile(file)

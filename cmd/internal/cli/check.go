@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"github.com/spf13/cobra"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -57,7 +56,7 @@ func (a *app) checkCommand() *cobra.Command {
 
 // runCheck prints the verdict as soon as it is known, and then the details.
 func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
-	if err := o.resolveOutput(cmd.Flags().Changed("format"), name); err != nil {
+	if err := o.resolveOutput(cmd.Flags().Changed("format")); err != nil {
 		return err
 	}
 	o.Quick = o.verdictSuffices()
@@ -68,7 +67,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err != nil {
 		return err
 	}
-	reports, err := openFiles(o.reports, namesOf(formats), nil)
+	reports, err := a.guard.openFiles(o.reports, namesOf(formats), nil)
 	if err != nil {
 		return err
 	}
@@ -106,7 +105,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 }
 
 // resolveOutput turns --json into a format, and --output into a report.
-func (o *checkOptions) resolveOutput(formatGiven bool, model string) error {
+func (o *checkOptions) resolveOutput(formatGiven bool) error {
 	if o.json && formatGiven && o.format != "json" {
 		return fmt.Errorf("--json contradicts --format %s", o.format)
 	} else if o.json {
@@ -114,10 +113,6 @@ func (o *checkOptions) resolveOutput(formatGiven bool, model string) error {
 	}
 	if o.output == "" || o.output == "-" {
 		return nil
-	}
-	input, _ := os.Stat(model)
-	if output, _ := os.Stat(o.output); os.SameFile(input, output) {
-		return fmt.Errorf("%s is an input and would be overwritten", o.output)
 	}
 	if !formatGiven {
 		extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(o.output)), ".")

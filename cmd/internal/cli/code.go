@@ -148,7 +148,7 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 		if _, err := os.Lstat(path); !errors.Is(err, fs.ErrNotExist) && !force {
 			return fmt.Errorf("%s already exists; --force overwrites it", phrase.Quote(path))
 		}
-		p, err := create(path)
+		p, err := a.guard.create(path)
 		if err != nil {
 			return err
 		}

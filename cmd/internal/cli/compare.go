@@ -119,7 +119,7 @@ func (a *app) runCompare(o *compareOptions, args []string) error {
 	}
 	for _, name := range args {
 		if name == "-" || hasExtension(name, ".yaml", ".yml") {
-			return fmt.Errorf("compare takes one suite, not %d arguments; a suite can include others", len(args))
+			return fmt.Errorf("compare takes one suite, not %d arguments; a suite can include others, and --config FILE reads a product's settings", len(args))
 		}
 	}
 	o.matrix.Protocols = args

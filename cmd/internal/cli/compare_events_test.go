@@ -84,7 +84,7 @@ func TestPublishedFile(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		p, err := create(name)
+		p, err := new(fileGuard).create(name)
 		if err != nil {
 			t.Fatal(err)
 		}

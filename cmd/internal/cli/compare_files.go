@@ -18,8 +18,8 @@ type compareFiles struct {
 	baseline *pending // that is written anew; nil if none is
 }
 
-// open opens the output files, none of which may be one of the inputs.
-func (o *compareOptions) open(formats []form[compared], inputs []string) (_ *compareFiles, err error) {
+// open opens the output files.
+func (o *compareOptions) open(g *fileGuard, formats []form[compared]) (_ *compareFiles, err error) {
 	names := namesOf(formats)
 	if !slices.Contains(names, o.format) {
 		return nil, fmt.Errorf("--format %s does not apply to these arguments; possible: %s", o.format, strings.Join(names, ", "))
@@ -30,23 +30,23 @@ func (o *compareOptions) open(formats []form[compared], inputs []string) (_ *com
 			f.discard()
 		}
 	}()
-	if f.answer, err = createIf(o.output); err != nil {
+	if f.answer, err = g.createIf(o.output); err != nil {
 		return nil, err
 	}
-	if f.reports, err = openFiles(o.reports, names, f.answer); err != nil {
+	if f.reports, err = g.openFiles(o.reports, names, f.answer); err != nil {
 		return nil, err
 	}
 	if !o.update {
-		return f, f.protect(append([]string{o.baseline}, inputs...))
+		return f, nil
 	}
 	others := f.outputs()
-	if f.baseline, err = create(o.baseline); err != nil {
+	if f.baseline, err = g.create(o.baseline); err != nil {
 		return nil, err
 	}
 	if i := slices.IndexFunc(others, f.baseline.isSame); i >= 0 {
 		return nil, fmt.Errorf("--baseline: the baseline and a report would be written to one file, %s", others[i].name)
 	}
-	return f, f.protect(inputs)
+	return f, nil
 }
 
 // outputs lists the files; some may be nil.
@@ -56,16 +56,6 @@ func (f *compareFiles) outputs() []*pending {
 		all = append(all, r.file)
 	}
 	return all
-}
-
-// protect returns an error if an output file is one of the inputs.
-func (f *compareFiles) protect(inputs []string) error {
-	for _, output := range f.outputs() {
-		if i := slices.IndexFunc(inputs, output.isFile); i >= 0 {
-			return fmt.Errorf("%s is an input and would be overwritten by %s", phrase.Quote(inputs[i]), phrase.Quote(output.name))
-		}
-	}
-	return nil
 }
 
 // discard leaves everything that was not put in place as it was.

@@ -37,7 +37,7 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 		if file == filepath.ToSlash(name) {
 			return a.readInput(name, suite.MaxBytes)
 		}
-		return textfile.ReadFile(filepath.FromSlash(file), suite.MaxBytes)
+		return a.readFile(filepath.FromSlash(file), suite.MaxBytes)
 	}, filepath.ToSlash(name))
 	if err != nil {
 		return a.suiteError(err)
@@ -46,7 +46,7 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 	if err != nil {
 		return err
 	}
-	files, err := o.open(suiteFormats, s.Files)
+	files, err := o.open(&a.guard, suiteFormats)
 	if err != nil {
 		return err
 	}
@@ -56,7 +56,7 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 	if err := b.Validate(ctx); err != nil {
 		return a.suiteError(err)
 	}
-	if err := files.protect(b.ModelFiles()); err != nil {
+	if err := a.guard.protect(b.ModelFiles()...); err != nil {
 		return err
 	}
 	if !o.quiet {
@@ -101,7 +101,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 	if len(o.matrix.Protocols) > 0 {
 		formats = selectionFormats
 	}
-	files, err := o.open(formats, nil)
+	files, err := o.open(&a.guard, formats)
 	if err != nil {
 		return err
 	}
@@ -112,7 +112,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 	}
 	ctx, b, end := a.beginBatch(o, &t.Suite, files)
 	defer end()
-	if err := files.protect(b.ModelFiles()); err != nil {
+	if err := a.guard.protect(b.ModelFiles()...); err != nil {
 		return err
 	}
 	c := b.Comparison

@@ -63,7 +63,7 @@ func (a *app) runExport(cmd *cobra.Command, o *exportOptions, name string) error
 		return err
 	}
 	if o.output != "" && o.output != "-" {
-		return writeFile(o.output, write)
+		return a.guard.writeFile(o.output, write)
 	}
 	return write(a.env.Out)
 }

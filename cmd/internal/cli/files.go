@@ -25,10 +25,13 @@ type pending struct {
 }
 
 // create opens a file for writing without touching what it holds now. That it
-// cannot be written is found here, before any work is done.
-func create(name string) (*pending, error) {
+// cannot be written, or is an input, is found here, before any work is done.
+func (g *fileGuard) create(name string) (*pending, error) {
 	p := &pending{name: name, path: linked(name), mode: 0o644}
 	info, err := os.Stat(p.path)
+	if err := g.check(name, info); err != nil {
+		return nil, err
+	}
 	switch {
 	case err == nil && info.IsDir():
 		return nil, fmt.Errorf("cannot write %s: it is a directory", name)
@@ -51,7 +54,7 @@ func create(name string) (*pending, error) {
 	if err != nil {
 		return nil, fmt.Errorf("cannot write %s: %w", name, reason(err))
 	}
-	p.w = bufio.NewWriter(p.temp)
+	p.w, g.outputs = bufio.NewWriter(p.temp), append(g.outputs, p)
 	return p, nil
 }
 
@@ -98,15 +101,6 @@ func (p *pending) isSame(q *pending) bool {
 	x, errX := filepath.Abs(p.path)
 	y, errY := filepath.Abs(q.path)
 	return errX == nil && errY == nil && x == y || p.was != nil && q.was != nil && os.SameFile(p.was, q.was)
-}
-
-// isFile reports whether the file to be written is one that exists under a name.
-func (p *pending) isFile(name string) bool {
-	if p == nil || p.was == nil {
-		return false
-	}
-	info, err := os.Stat(name)
-	return err == nil && os.SameFile(p.was, info)
 }
 
 // publish puts the file in place as it is, and shows what is written from now on
@@ -162,8 +156,8 @@ func (p *pending) discard() {
 }
 
 // writeFile replaces a file's contents, whole or not at all.
-func writeFile(name string, write func(io.Writer) error) error {
-	p, err := create(name)
+func (g *fileGuard) writeFile(name string, write func(io.Writer) error) error {
+	p, err := g.create(name)
 	if err != nil {
 		return err
 	}
@@ -175,11 +169,11 @@ func writeFile(name string, write func(io.Writer) error) error {
 }
 
 // createIf opens a file for writing if one is named; nil stands for stdout.
-func createIf(name string) (*pending, error) {
+func (g *fileGuard) createIf(name string) (*pending, error) {
 	if name == "" || name == "-" {
 		return nil, nil
 	}
-	return create(name)
+	return g.create(name)
 }
 
 // discardIf is discard of a file that may be nil.
@@ -192,7 +186,7 @@ func (p *pending) discardIf() {
 // begin opens the output file, if one is named, and returns a context that a
 // signal cancels. end releases both.
 func (a *app) begin(output string) (ctx context.Context, file *pending, end func(), err error) {
-	if file, err = createIf(output); err != nil {
+	if file, err = a.guard.createIf(output); err != nil {
 		return nil, nil, nil, err
 	}
 	ctx, release := a.interruptible(stoppingWithAnswer, file.discardIf)

@@ -61,7 +61,8 @@ func (a *app) runFmt(o *fmtOptions, names []string) error {
 			fmt.Fprintln(a.env.Out, name)
 			a.exit = ExitUnsafe
 		case o.write && changed[i]:
-			err := writeFile(name, func(w io.Writer) error { _, err := io.WriteString(w, texts[i]); return err })
+			var unguarded fileGuard // rewriting the input is the purpose of -w
+			err := unguarded.writeFile(name, func(w io.Writer) error { _, err := io.WriteString(w, texts[i]); return err })
 			if err != nil {
 				return err
 			}

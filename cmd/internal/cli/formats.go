@@ -59,7 +59,7 @@ type reportFile struct {
 
 // openFiles reads FORMAT=FILE, of which names are the formats, and opens the
 // files, all or none. None may be that of the answer, if it has one.
-func openFiles(specs, names []string, answer *pending) (files []reportFile, err error) {
+func (g *fileGuard) openFiles(specs, names []string, answer *pending) (files []reportFile, err error) {
 	defer func() {
 		if err != nil {
 			for _, f := range files {
@@ -83,7 +83,7 @@ func openFiles(specs, names []string, answer *pending) (files []reportFile, err 
 		seen[file] = true
 		w := reportFile{format: name}
 		if file != "-" {
-			if w.file, err = create(file); err != nil {
+			if w.file, err = g.create(file); err != nil {
 				return files, err
 			}
 			for _, other := range append([]reportFile{{file: answer}}, files...) {

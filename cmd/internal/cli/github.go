@@ -83,19 +83,23 @@ func (a *app) reportToGitHub(o *compareOptions, files *compareFiles, c *report.C
 		}
 	}
 	if name := a.env.Getenv("GITHUB_STEP_SUMMARY"); name != "" {
-		if err := appendSummary(name, summary); err != nil {
+		if err := a.guard.appendSummary(name, summary); err != nil {
 			_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot write the job summary: %v\n", err)
 		}
 	}
 }
 
-func appendSummary(name string, write func(io.Writer) error) error {
+func (g *fileGuard) appendSummary(name string, write func(io.Writer) error) error {
 	const limit = 1 << 20 // GitHub drops a larger summary
 	var b bytes.Buffer
 	if err := write(&b); err != nil {
 		return err
 	}
-	if info, err := os.Stat(name); err == nil && info.Size()+int64(b.Len()) > limit {
+	info, err := os.Stat(name)
+	if err := g.check(name, info); err != nil {
+		return err
+	}
+	if err == nil && info.Size()+int64(b.Len()) > limit {
 		return errors.New("it would exceed GitHub's limit of 1 MiB")
 	}
 	f, err := os.OpenFile(name, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)

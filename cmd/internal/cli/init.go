@@ -96,7 +96,7 @@ func (a *app) runInitModel(o *initOptions) error {
 		}
 		text = string(source)
 	}
-	to, err := o.create(o.model)
+	to, err := o.create(&a.guard, o.model)
 	if err != nil {
 		return err
 	}
@@ -114,7 +114,7 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	} else if err != nil {
 		return err
 	}
-	to, err := o.create(file)
+	to, err := o.create(&a.guard, file)
 	if err != nil {
 		return err
 	}
@@ -135,14 +135,14 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 }
 
 // create opens a new file, or returns nil for stdout.
-func (o *initOptions) create(file string) (*pending, error) {
+func (o *initOptions) create(g *fileGuard, file string) (*pending, error) {
 	if file == "-" {
 		return nil, nil
 	}
 	if _, err := os.Lstat(file); err == nil && !o.force {
 		return nil, fmt.Errorf("%s already exists; --force overwrites it", phrase.Quote(file))
 	}
-	return create(file)
+	return g.create(file)
 }
 
 // writeStarter writes text and, unless it went to stdout, says what to run next.

@@ -14,7 +14,8 @@ import (
 
 const configUsage = "read the product's options from the deployed YAML, JSON or properties `FILE`"
 
-// fileValue rejects an empty name, which an unset variable in a CI script would give.
+// fileValue names an input file. It rejects an empty name, which an unset variable in
+// a CI script would give.
 type fileValue struct{ name *string }
 
 func (v fileValue) String() string { return *v.name }

@@ -80,7 +80,7 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 	if err != nil {
 		return err
 	}
-	reports, err := openFiles(o.reports, namesOf(formats), nil)
+	reports, err := a.guard.openFiles(o.reports, namesOf(formats), nil)
 	if err != nil {
 		return err
 	}
@@ -123,7 +123,16 @@ func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Tar
 // readInput reads a text file, or standard input for "-".
 func (a *app) readInput(name string, limit int64) ([]byte, error) {
 	if name == "-" {
+		a.guard.protectStdin(a.env.In)
 		return textfile.Read(a.env.In, "standard input", limit)
+	}
+	return a.readFile(name, limit)
+}
+
+// readFile reads a text file, which no output may then replace.
+func (a *app) readFile(name string, limit int64) ([]byte, error) {
+	if err := a.guard.protect(name); err != nil {
+		return nil, err
 	}
 	return textfile.ReadFile(name, limit)
 }

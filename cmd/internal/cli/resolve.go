@@ -1,13 +1,17 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/textfile"
 	"lockcheck/specs"
 )
@@ -25,8 +29,13 @@ func (a *app) resolve(name string) (*verify.Target, error) {
 
 func (a *app) openTarget(name string) (*verify.Target, error) {
 	if name != "-" {
-		return verify.Open(name)
+		t, err := verify.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		return t, a.guard.protect(t.Paths()...)
 	}
+	a.guard.protectStdin(a.env.In)
 	text, err := textfile.Read(a.env.In, "stdin", murphi.MaxSource)
 	if err != nil {
 		return nil, err
@@ -50,6 +59,17 @@ var (
 	oneProtocol = oneArgument("protocol")
 )
 
+// isOtherFile reports whether name is a readable file that is not a model.
+func isOtherFile(name string) bool {
+	t, err := verify.Open(name)
+	return err == nil && isNotModel(t.Err())
+}
+
+func isNotModel(err error) bool {
+	e, ok := errors.AsType[*verify.ModelError](err)
+	return ok && e.Diagnostics[0].Code == syntax.NotModel
+}
+
 func oneArgument(what string) cobra.PositionalArgs {
 	return func(cmd *cobra.Command, args []string) error {
 		switch len(args) {
@@ -59,7 +79,9 @@ func oneArgument(what string) cobra.PositionalArgs {
 			return fmt.Errorf("%s needs a %s, such as ttl; `lockcheck list` shows the protocols", cmd.Name(), what)
 		}
 		list := strings.Join(args, " ")
-		if cmd.Name() == "check" {
+		if i := slices.IndexFunc(args, isOtherFile); i > 0 && cmd.Flag("config") != nil {
+			list += "; to read settings from the file, write --config " + phrase.Shell(args[i])
+		} else if cmd.Name() == "check" {
 			list += "; for a table, run `lockcheck compare " + list + "`"
 		}
 		return fmt.Errorf("%s takes one %s, not %d: %s", cmd.Name(), what, len(args), list)

@@ -50,6 +50,9 @@ func (a *app) showSource(name string) error {
 		}
 		t = verify.FromFS(specs.Files(), name)
 	}
+	if isNotModel(t.Err()) {
+		return t.Err()
+	}
 	text, err := fs.ReadFile(t.Fsys, t.File)
 	if err != nil {
 		return err

@@ -50,8 +50,9 @@ func (a *app) runStep(cmd *cobra.Command, o *stepOptions, name string) error {
 	if err != nil {
 		return err
 	}
+	a.guard.protectStdin(a.env.In)
 	return stepper.Run(p, stepper.Options{
 		Start: int(o.start), In: a.env.In, Out: a.env.Out,
-		Prompt: a.env.OutTerminal, Colour: a.colour(o.colour), WriteFile: writeFile,
+		Prompt: a.env.OutTerminal, Colour: a.colour(o.colour), WriteFile: a.guard.writeFile,
 	})
 }

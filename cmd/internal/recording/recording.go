@@ -8,6 +8,7 @@
 package recording
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
@@ -30,7 +31,11 @@ const (
 	maxDigits = 200       // of one time stamp
 )
 
-var errNoTrace = errors.New("the file contains no trace")
+var (
+	errNoTrace = errors.New("the file contains no trace")
+	// errOtherFile quotes nothing, because the file may hold secrets.
+	errOtherFile = errors.New("not a lockcheck result (--format json) or an ITF trace")
+)
 
 // A Recording is a stored run.
 type Recording struct {
@@ -62,6 +67,9 @@ type Recording struct {
 // file has several traces, property selects one; "" selects the first.
 func Parse(name string, data []byte, property string) (*Recording, error) {
 	root, err := parseJSON(data)
+	if err != nil && len(data) > 0 && !bytes.HasPrefix(bytes.TrimSpace(data), []byte("{")) {
+		err = errOtherFile
+	}
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)
 	}
@@ -70,12 +78,12 @@ func Parse(name string, data []byte, property string) (*Recording, error) {
 	switch schema := root.field("schema"); {
 	case schema.value == out.Schema:
 		err = r.readResult(property)
-	case schema.exists() && schema.value != nil:
+	case strings.HasPrefix(fmt.Sprint(schema.value), "lockcheck/"):
 		err = schema.errorf("want %s, found %s", out.Schema, schema)
 	case hasStates:
 		err = r.readITF(property)
 	default:
-		err = errors.New("not a lockcheck result (--format json) or an ITF trace")
+		err = errOtherFile
 	}
 	if err = cmp.Or(*root.err, err, r.checkTimes()); err != nil {
 		return nil, fmt.Errorf("%s: %w", name, err)

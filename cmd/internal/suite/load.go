@@ -61,9 +61,15 @@ func (l *loader) root(r *reader, root *yaml.Node) {
 	keep := func(to **yaml.Node) func(key, value *yaml.Node) {
 		return func(_, value *yaml.Node) { *to = value }
 	}
+	before := len(l.errs)
 	if !r.object(root, "a suite", []field{
 		{"version", keep(&version)}, {"include", keep(&include)}, {"defaults", keep(&defaults)}, {"checks", keep(&checks)},
 	}) {
+		return
+	}
+	if checks == nil && len(l.errs) > before && (version == nil || version.Value != "1") {
+		l.errs = l.errs[:before] // they quote a file that may hold secrets
+		r.fail(root, "this is not a suite, which has the keys version: 1 and checks; --config FILE reads a product's settings")
 		return
 	}
 	if version == nil {

@@ -67,6 +67,8 @@ func diagnose(text []byte, err error) (line int, cause string) {
 		return i, noBreakSpace
 	case bytes.HasPrefix(lines[i], []byte("```")):
 		cause = "remove the Markdown code fence"
+	case strings.Contains(cause, "anchor '"): // the name may be a password that starts with *
+		cause = "unknown anchor; quote a value that starts with *"
 	case strings.Contains(cause, "expected key"), strings.Contains(cause, "'-' indicator"):
 		cause += "; check the indentation"
 	case strings.Contains(cause, "mapping values"):

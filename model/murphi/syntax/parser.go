@@ -86,6 +86,7 @@ func (p *parser) parseModel() {
 		p.model.Items = append(p.model.Items, p.topLevel()...)
 	}
 	p.attachAnnotations()
+	p.rejectOtherFile()
 }
 
 // kind is the kind of the next token.

@@ -1,0 +1,82 @@
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"slices"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"lockcheck/checker/report/phrase"
+)
+
+// A fileGuard keeps a command's outputs from replacing its inputs. Every output
+// file is opened by [fileGuard.create], and every input is passed to protect, in
+// either order. Files are compared by identity, so links and other spellings of a
+// name count.
+type fileGuard struct {
+	inputs  []input
+	outputs []*pending
+}
+
+type input struct {
+	name string
+	info os.FileInfo
+}
+
+// protect records input files. It fails if one of them is already an output.
+// Names of files that do not exist, such as "", are ignored.
+func (g *fileGuard) protect(names ...string) error {
+	for _, name := range names {
+		if info, err := os.Stat(name); err == nil {
+			g.inputs = append(g.inputs, input{name, info})
+		}
+	}
+	for _, p := range g.outputs {
+		if err := g.check(p.name, p.was); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// protectFileFlags records the files that flags such as --config name.
+func (a *app) protectFileFlags(cmd *cobra.Command, _ []string) error {
+	var names []string
+	cmd.Flags().Visit(func(f *pflag.Flag) {
+		if f.Value.Type() == (fileValue{}).Type() { // eachOnce has wrapped the value
+			names = append(names, f.Value.String())
+		}
+	})
+	if slices.Contains(names, "-") {
+		a.guard.protectStdin(a.env.In)
+	}
+	return a.guard.protect(names...)
+}
+
+// protectStdin records the file that standard input is redirected from, if any.
+func (g *fileGuard) protectStdin(in io.Reader) {
+	if f, ok := in.(*os.File); ok {
+		if info, err := f.Stat(); err == nil {
+			g.inputs = append(g.inputs, input{"standard input", info})
+		}
+	}
+}
+
+// check fails if an output is an input. info is nil if the output does not exist.
+func (g *fileGuard) check(output string, info os.FileInfo) error {
+	for _, in := range g.inputs {
+		switch {
+		case !os.SameFile(in.info, info) || !info.Mode().IsRegular():
+		case in.name == output:
+			return fmt.Errorf("%s is an input and would be overwritten", phrase.Quote(output))
+		case in.name == "standard input":
+			return fmt.Errorf("%s is standard input and would be overwritten", phrase.Quote(output))
+		default:
+			return fmt.Errorf("%s is an input and would be overwritten by %s", phrase.Quote(in.name), phrase.Quote(output))
+		}
+	}
+	return nil
+}

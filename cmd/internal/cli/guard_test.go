@@ -1,0 +1,225 @@
+package cli
+
+import (
+	"bytes"
+	"go/ast"
+	"go/parser"
+	"go/token"
+	"go/types"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/spf13/pflag"
+)
+
+// inputFiles are a user's files: a model in two parts, and what refers to it.
+var inputFiles = map[string]string{
+	"m.murphi": "--! protocol m \"M\"\n--! duration TTL 30s \"the lease\"\n--! duration WORK 1s \"the work\"\n--! include \"part.murphi\"\n" +
+		"startstate begin x := false; end;\n--! delay [TTL, TTL + WORK]\nrule \"Set\" !x ==> begin x := true; end;\ninvariant \"never\" !x;\n",
+	"part.murphi": "var x: boolean;\n",
+	"app.json":    `{"ttl": "10s"}`,
+	"suite.yaml":  "version: 1\ninclude: [more.yaml]\n",
+	"more.yaml":   "version: 1\nchecks:\n- {name: m, protocol: m.murphi, config: app.json, timing: bounded, expect: unsafe}\n",
+}
+
+// enterInputs makes a directory with the files the working directory, and returns a
+// function that fails the test if a command has changed one of them.
+func enterInputs(t *testing.T, files map[string]string) (unchanged func(command ...string)) {
+	t.Chdir(t.TempDir())
+	for name, text := range files {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return func(command ...string) {
+		t.Helper()
+		for name, want := range files {
+			if got, _ := os.ReadFile(name); string(got) != want {
+				t.Fatalf("%s changed %s", strings.Join(command, " "), name)
+			}
+		}
+	}
+}
+
+func TestOutputsDoNotReplaceInputs(t *testing.T) {
+	unchanged := enterInputs(t, inputFiles)
+	run(t, "check", "m.murphi", "--report", "json=race.json")
+	run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
+	const model, configured, suite = "m.murphi part.murphi", "m.murphi part.murphi app.json", "suite.yaml more.yaml m.murphi part.murphi app.json"
+	for command, inputs := range map[string]string{
+		"check m.murphi --config app.json --format json --output=":           configured,
+		"check m.murphi --config app.json --report=json=":                    configured,
+		"prove m.murphi --config app.json --report=json=":                    configured,
+		"simulate m.murphi --config app.json --report=json=":                 configured,
+		"graph m.murphi --config app.json --format dot --output=":            configured,
+		"export m.murphi --config app.json --output=":                        configured,
+		"explain m.murphi --config app.json --output=":                       configured,
+		"threshold m.murphi --config app.json --output=":                     configured,
+		"map m.murphi --x ttl=1s..2s --y work=1s..2s --output=":              model,
+		"replay race.json m.murphi --report=json=":                           "race.json " + model,
+		"compare m.murphi --config app.json --timing bounded --output=":      configured,
+		"compare m.murphi --config app.json --timing bounded --report=json=": configured,
+		"compare suite.yaml --baseline base.json --output=":                  "base.json " + suite,
+		"compare suite.yaml --baseline base.json --report=events=":           "base.json " + suite,
+		"compare suite.yaml --update-baseline --baseline=":                   suite,
+	} {
+		for input := range strings.FieldsSeq(inputs) {
+			dir := t.TempDir()
+			absolute, _ := filepath.Abs(input)
+			soft, hard := filepath.Join(dir, "soft"), filepath.Join(dir, "hard")
+			if os.Symlink(absolute, soft) != nil || os.Link(input, hard) != nil {
+				t.Fatal("cannot link to", input)
+			}
+			for _, output := range []string{input, soft, hard} {
+				args := strings.Fields(command + output)
+				if r := run(t, args...); r.exit != ExitUsage || !strings.Contains(r.err, input+" is an input and would be overwritten") {
+					t.Errorf("%s: exit %d: %s", args, r.exit, r.err)
+				}
+				unchanged(args...)
+			}
+		}
+	}
+	if left, _ := filepath.Glob(".*"); len(left) > 0 {
+		t.Errorf("temporary files remain: %s", left)
+	}
+}
+
+func TestOutputsDoNotReplaceStandardInput(t *testing.T) {
+	files := maps.Clone(inputFiles)
+	files["commands"] = "Set\nw commands\nw part.murphi\n"
+	files["plain.m"] = "var x: boolean;\nstartstate begin x := true; end;\nrule begin x := !x; end;\n"
+	unchanged := enterInputs(t, files)
+	for command, stdin := range map[string]string{
+		"export - -o plain.m":         "plain.m",
+		"compare - -o suite.yaml":     "suite.yaml",
+		"step m.murphi --color never": "commands",
+	} {
+		in, err := os.Open(stdin)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var output bytes.Buffer
+		Main(strings.Fields(command), Env{In: in, Out: &output, Err: &output, Getenv: func(string) string { return "" }})
+		if _ = in.Close(); !strings.Contains(output.String(), stdin+" is standard input and would be overwritten") {
+			t.Errorf("%s < %s: %s", command, stdin, &output)
+		}
+		unchanged(command)
+	}
+}
+
+// TestNoFlagReplacesTheModel gives every flag of every command the model's name, so
+// that it covers output flags that do not exist yet.
+func TestNoFlagReplacesTheModel(t *testing.T) {
+	unchanged := enterInputs(t, inputFiles)
+	refused := 0
+	for _, cmd := range new(app).root().Commands() {
+		if cmd.Name() == "studio" { // it takes no input, and would start a server
+			continue
+		}
+		cmd.Flags().VisitAll(func(f *pflag.Flag) {
+			if f.NoOptDefVal != "" {
+				return
+			}
+			for _, value := range []string{"m.murphi", "json=m.murphi"} {
+				args := []string{cmd.Name(), "m.murphi", "--" + f.Name, value}
+				refused += strings.Count(run(t, args...).err, "would be overwritten")
+				unchanged(args...)
+			}
+		})
+	}
+	if refused < 9 {
+		t.Errorf("only %d commands reached the guard", refused)
+	}
+}
+
+// TestOnlyTheGuardWritesFiles fails if a command opens an output by itself.
+func TestOnlyTheGuardWritesFiles(t *testing.T) {
+	names, _ := filepath.Glob("*.go")
+	guarded := 0
+	for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
+		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		receiver := ""
+		ast.Inspect(file, func(n ast.Node) bool {
+			switch n := n.(type) {
+			case *ast.FuncDecl:
+				if receiver = ""; n.Recv != nil {
+					receiver = types.ExprString(n.Recv.List[0].Type)
+				}
+			case *ast.SelectorExpr:
+				call := types.ExprString(n)
+				if !slices.Contains(strings.Fields("os.Create os.CreateTemp os.OpenFile os.WriteFile os.Rename os.Truncate os.CopyFS"), call) {
+					break
+				}
+				if guarded++; receiver != "*fileGuard" && receiver != "*pending" {
+					t.Errorf("%s calls %s; open outputs with fileGuard.create", name, call)
+				}
+			}
+			return true
+		})
+	}
+	if guarded == 0 {
+		t.Error("found no call that writes a file")
+	}
+}
+
+func TestOtherFilesAreNotQuoted(t *testing.T) {
+	secrets := map[string]string{
+		"app.properties": "db.password=Qz7\nredisson.lockWatchdogTimeout=45000\n",
+		"app.yaml":       "Qz7: Qz7\nversion: Qz7\n# assume role\n# by type\nmode: Qz7\n",
+		"star.yml":       "password: *Qz7\n",
+		"app.json":       `{"schema": "Qz7", "Qz7": 1}`,
+		"main.go":        "package main\n\nconst password = \"Qz7\"\n\nvar token = \"Qz7\"\n",
+		"flags":          "--password=Qz7\n",
+		"token":          "Qz7",
+		".env":           "type=Qz7\nrule=Qz7\n",
+	}
+	files := maps.Clone(secrets)
+	files["suite.yaml"] = "version: 1\nchecks:\n- {name: a, protocol: ttl, expect: unsafe}\n"
+	for name := range secrets {
+		files[name+".murphi"] = "--! include \"" + name + "\"\n"
+		files[name+".suite"] = "version: 1\nchecks:\n- {name: a, protocol: ./" + name + ", expect: safe}\n"
+		files[name+".includes"] = "version: 1\ninclude: [" + name + "]\n"
+	}
+	enterInputs(t, files)
+	commands := []string{"check @.murphi", "compare @.suite", "compare @.includes", "compare suite.yaml --baseline @", "show @ --source"}
+	for _, cmd := range new(app).root().Commands() {
+		if cmd.Annotations[takesParameters] != "" || slices.Contains([]string{"compare", "show", "fmt", "replay"}, cmd.Name()) {
+			commands = append(commands, cmd.Name()+" @", cmd.Name()+" redisson @")
+		}
+	}
+	for name := range secrets {
+		for _, command := range commands {
+			command = strings.ReplaceAll(command, "@", name)
+			if r := run(t, strings.Fields(command)...); r.exit != ExitUsage || strings.Contains(r.out+r.err, "Qz7") || strings.Contains(r.err, "'Q'") {
+				t.Errorf("%s: exit %d: %s%s", command, r.exit, r.out, r.err)
+			}
+		}
+		for _, command := range []string{"check", "threshold", "compare"} {
+			if r := run(t, command, "redisson", name); !strings.Contains(r.err, "--config") {
+				t.Errorf("%s redisson %s does not point to --config: %s", command, name, r.err)
+			}
+		}
+	}
+}
+
+func TestBrokenModelsOfAnyNameAreQuoted(t *testing.T) {
+	models := map[string]string{
+		"first.txt":     "var x: boolean;\nrule x ==> begin x = false; end;\n",
+		"rule.txt":      "vra x = false;\nstartstate begin x := true; end;\n",
+		"annotated.txt": "--! protocol m \"M\"\nx = false;\n",
+		"named.murphi":  "x = false;\n",
+	}
+	enterInputs(t, models)
+	for name := range models {
+		if r := run(t, "check", name); !strings.Contains(r.err, "x = false;") {
+			t.Errorf("%s: %s", name, r.err)
+		}
+	}
+}
