@@ -2,11 +2,11 @@ package timed
 
 import (
 	"context"
-	"errors"
 	"slices"
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/checker/zone"
 )
 
@@ -99,14 +99,10 @@ func (s *search) finish() {
 
 // interrupted is the limit that ends a search in the middle of a level.
 func (s *search) interrupted(depth int) *checker.Limit {
-	kind := checker.LimitMemory
-	switch {
-	case errors.Is(s.ctx.Err(), context.DeadlineExceeded):
-		kind = checker.LimitTime
-	case s.ctx.Err() != nil:
-		kind = checker.LimitInterrupt
+	if limit := bfs.Interrupted(s.ctx, depth-1); limit != nil {
+		return (*checker.Limit)(limit)
 	}
-	return &checker.Limit{Kind: kind, Depth: depth - 1}
+	return &checker.Limit{Kind: checker.LimitMemory, Value: strconv.FormatInt(s.g.opt.Memory, 10), Depth: depth - 1}
 }
 
 // ended reports whether there is no time left, or no memory for more bytes than

@@ -194,7 +194,7 @@ func TestLimits(t *testing.T) {
 	}{
 		{checker.Options{MaxDepth: &most}, checker.Limit{Kind: checker.LimitDepth, Value: "3", Depth: 3}},
 		{checker.Options{MaxStates: 5}, checker.Limit{Kind: checker.LimitStates, Value: "5", Depth: 3}},
-		{checker.Options{Memory: 1}, checker.Limit{Kind: checker.LimitMemory, Depth: -1}},
+		{checker.Options{Memory: 1}, checker.Limit{Kind: checker.LimitMemory, Value: "1", Depth: -1}},
 	} {
 		r := q.check(t, vm.On, tt.opt, "no-stale-write")
 		if r.Verdict != checker.Incomplete || r.Limit == nil || *r.Limit != tt.want {
