@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"os"
 	"runtime"
 	"strconv"
@@ -9,9 +10,9 @@ import (
 )
 
 // DefaultMemory returns the bytes that a search may use if [Limits.Memory] is
-// zero: three quarters of the container's or machine's memory. It returns 0,
-// which is unlimited, where that is unknown.
-func DefaultMemory() int64 { return totalMemory() / 4 * 3 }
+// zero: three quarters of the container's or machine's memory, or less under
+// ulimit -v or -d. It returns 0, which is unlimited, where that is unknown.
+func DefaultMemory() int64 { return defaultMemory() }
 
 // defaultWorkers returns one worker per core, or fewer if their buffers would not fit
 // in memory. Two always fit in the process's overhead.
@@ -23,17 +24,32 @@ func defaultWorkers(cores int, memory int64) int {
 	return int(min(int64(cores), max(memory/workerBytes, 2)))
 }
 
-var totalMemory = sync.OnceValue(func() int64 {
+var defaultMemory = sync.OnceValue(func() int64 {
 	if runtime.GOOS != "linux" {
 		return 0
 	}
+	memory := totalMemory() / 4 * 3
+	for limit, used := range map[string]string{"Max address space": "VmSize:", "Max data size": "VmData:"} {
+		if n := numberAfter("/proc/self/limits", limit); n > 0 {
+			// The runtime maps whole arenas and never unmaps them, so the heap needs
+			// more address space than it uses.
+			const arena, least = 64 << 20, 16 << 20
+			free := n - numberAfter("/proc/self/status", used)<<10
+			share := max((free-arena)/2&^(least-1), least)
+			memory = min(cmp.Or(memory, share), share)
+		}
+	}
+	return memory
+})
+
+func totalMemory() int64 {
 	for _, file := range []string{"/sys/fs/cgroup/memory.max", "/sys/fs/cgroup/memory/memory.limit_in_bytes"} {
 		if n := numberAfter(file, ""); n > 0 && n < 1<<50 { // larger values mean no limit
 			return n
 		}
 	}
 	return numberAfter("/proc/meminfo", "MemTotal:") << 10
-})
+}
 
 // numberAfter returns the number that follows label in a file, or 0.
 func numberAfter(file, label string) int64 {

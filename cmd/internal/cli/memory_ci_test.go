@@ -7,6 +7,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
@@ -107,4 +108,13 @@ func peakOf(t *testing.T, args ...string) (stdout string, peak int) {
 		t.Fatalf("peak %d KiB, %v: %s", peak, err, status)
 	}
 	return string(text), peak >> 10
+}
+
+// A timed search cannot continue on disk, so it ends at the default limit.
+func TestDefaultMemoryRespectsUlimit(t *testing.T) {
+	cmd := exec.Command("sh", "-c", `ulimit -v 1500000 && exec "$0" check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss`, os.Args[0])
+	cmd.Env = append(os.Environ(), statusFile+"="+filepath.Join(t.TempDir(), "status"))
+	if text, _ := cmd.CombinedOutput(); !regexp.MustCompile(`limit on memory was reached\s+\(\d+MiB\)`).Match(text) {
+		t.Errorf("exit status %d: %.2000s", cmd.ProcessState.ExitCode(), text)
+	}
 }

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"lockcheck/checker/storage"
+	"lockcheck/checker/verify"
 
 	"github.com/mattn/go-isatty"
 )
@@ -18,11 +19,15 @@ import (
 // System is the world as it is: the process's streams, environment and
 // signals.
 func System() Env {
+	program, _ := os.Executable()
+	saveAddressSpace(program)
 	// A reader that goes away is no reason to die before the exit status says
 	// what was found; see quietPipe.
 	signal.Ignore(syscall.SIGPIPE)
 	delayFirstGC()
-	program, _ := os.Executable()
+	if memory := verify.DefaultMemory(); memory > 0 && os.Getenv("GOMEMLIMIT") == "" {
+		storage.LimitHeap(memory) // or garbage could double it; --memory sets its own limit
+	}
 	cache, err := os.UserCacheDir()
 	if err == nil {
 		cache = filepath.Join(cache, "lockcheck")
