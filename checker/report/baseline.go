@@ -21,6 +21,10 @@ type Baseline struct {
 	Schema string          `json:"schema"`
 	Checks []BaselineCheck `json:"checks"` // sorted by name
 
+	// Uncompared names the checks whose states, transitions and depth were not
+	// compared, because they were counted on a slice and the stored ones may not be.
+	Uncompared []string `json:"-"`
+
 	byName map[string]*BaselineCheck // built on first use
 }
 
@@ -159,10 +163,24 @@ func (b *Baseline) CompareCheck(k *Compared, strict bool) {
 	case stored == nil:
 		k.Differences = append(k.Differences, Difference{Severity: Warning, From: "baseline", Kind: "missing"})
 	case stored.Verdict == k.Verdict():
-		k.Differences = append(k.Differences, diffCounts(stored.Counts, countsOf(k.Report.Result), strict)...)
+		now := countsOf(k.Report.Result)
+		if k.Report.Result.Sliced && mayBeWhole(stored.Counts, now, k.Report.Result.Limit != nil) {
+			now.States, now.Transitions, now.Depth = stored.Counts.States, stored.Counts.Transitions, stored.Counts.Depth
+			b.Uncompared = append(b.Uncompared, k.Name)
+		}
+		k.Differences = append(k.Differences, diffCounts(stored.Counts, now, strict)...)
 	case !k.Open():
 		k.Differences = append(k.Differences, Difference{Error, "baseline", "verdict", "", stored.Verdict, k.Verdict()})
 	}
+}
+
+// mayBeWhole reports whether stored counts could be those of the whole model that a
+// slice was taken from. The format does not record it. But only a model with more
+// than 500,000 states is sliced, and no complete slice is larger than its model.
+func mayBeWhole(stored, slice *BaselineCounts, limited bool) bool {
+	const minSliced = 500_000
+	return stored != nil && slice != nil && stored.States > minSliced &&
+		(stored.States > slice.States || limited && stored.States != slice.States)
 }
 
 // NoteSurplus records in c the checks that only the baseline has.

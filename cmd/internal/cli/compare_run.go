@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"strconv"
+	"strings"
 	"time"
 
 	"lockcheck/checker/report"
@@ -81,6 +82,10 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 	})
 	if err != nil {
 		return err
+	}
+	if baseline != nil && len(baseline.Uncompared) > 0 {
+		a.warn("the state counts of " + phrase.Quote(strings.Join(baseline.Uncompared, ", ")) + " were not compared: they now omit " +
+			"variables that cannot change the result, which those in the baseline may include; --update-baseline stores the new counts")
 	}
 	if a.exit = ofComparison(c); b.ModelError() != nil {
 		a.exit = ExitUsage
