@@ -25,7 +25,7 @@ import (
 	"lockcheck/cmd/internal/distributed/rundir"
 )
 
-const scheme = "s3://"
+const scheme, defaultRegion = "s3://", "us-east-1"
 
 // requestTimeout keeps a dead connection from blocking a task whose heartbeats
 // still arrive. Files are a few megabytes at most.
@@ -56,7 +56,7 @@ func (c Config) Open(ctx context.Context, location string) (*Store, error) {
 	}
 	httpClient := awshttp.NewBuildableClient().WithTimeout(requestTimeout).
 		WithTransportOptions(func(t *http.Transport) { t.MaxIdleConnsPerHost = t.MaxIdleConns })
-	cfg, err := config.LoadDefaultConfig(ctx, config.WithHTTPClient(httpClient), config.WithLogger(logging.Nop{}), config.WithDefaultRegion("us-east-1"))
+	cfg, err := config.LoadDefaultConfig(ctx, config.WithHTTPClient(httpClient), config.WithLogger(logging.Nop{}), config.WithDefaultRegion(defaultRegion))
 	if err != nil {
 		return nil, fmt.Errorf("invalid AWS configuration: %w", err)
 	}
@@ -68,10 +68,24 @@ func (c Config) Open(ctx context.Context, location string) (*Store, error) {
 			o.BaseEndpoint = &c.Endpoint
 		}
 		o.UsePathStyle = c.PathStyle && o.BaseEndpoint != nil
+		o.Retryer = throttleRetryer{o.Retryer}
 		// Files carry their own checksums, and not every server supports the SDK's.
 		o.RequestChecksumCalculation = aws.RequestChecksumCalculationWhenRequired
 		o.ResponseChecksumValidation = aws.ResponseChecksumValidationWhenRequired
 	})}, nil
+}
+
+// throttleRetryer also retries status 429, which some compatible servers send where
+// S3 sends 503.
+type throttleRetryer struct{ aws.Retryer }
+
+func (r throttleRetryer) IsErrorRetryable(err error) bool {
+	return isThrottled(err) || r.Retryer.IsErrorRetryable(err)
+}
+
+func isThrottled(err error) bool {
+	e, ok := errors.AsType[*awshttp.ResponseError](err)
+	return ok && e.HTTPStatusCode() == http.StatusTooManyRequests
 }
 
 func split(location string) (bucket, key *string) {
@@ -112,13 +126,16 @@ func (s *Store) Remove(ctx context.Context, location string) error {
 // List implements [rundir.Store].
 func (s *Store) List(ctx context.Context, location string) (names []string, err error) {
 	bucket, prefix := split(location + "/")
-	out, err := s.client.ListObjectsV2(ctx, &s3.ListObjectsV2Input{Bucket: bucket, Prefix: prefix, MaxKeys: aws.Int32(10)})
-	if err != nil {
-		return nil, translate(err)
-	}
-	for _, object := range out.Contents {
-		if name := strings.TrimPrefix(aws.ToString(object.Key), *prefix); name != "" { // not a folder marker
-			names = append(names, name)
+	pages := s3.NewListObjectsV2Paginator(s.client, &s3.ListObjectsV2Input{Bucket: bucket, Prefix: prefix, MaxKeys: aws.Int32(10)})
+	for len(names) == 0 && pages.HasMorePages() { // a page may be empty although more follow
+		page, err := pages.NextPage(ctx)
+		if err != nil {
+			return nil, translate(err)
+		}
+		for _, object := range page.Contents {
+			if name := strings.TrimPrefix(aws.ToString(object.Key), *prefix); name != "" { // not a folder marker
+				names = append(names, name)
+			}
 		}
 	}
 	return names, nil
@@ -140,10 +157,23 @@ func translate(err error) error {
 		return fs.ErrNotExist
 	}
 	text := strings.TrimRight(api.ErrorCode()+": "+api.ErrorMessage(), ".: ")
-	if retry.IsErrorRetryables(retry.DefaultRetryables).IsErrorRetryable(err).Bool() {
+	if isThrottled(err) || retry.IsErrorRetryables(retry.DefaultRetryables).IsErrorRetryable(err).Bool() {
 		return fmt.Errorf("%w: %s", rundir.ErrUnavailable, text)
 	}
+	if code := api.ErrorCode(); code == "PermanentRedirect" || code == "AuthorizationHeaderMalformed" {
+		return fmt.Errorf("%s (%s)", regionAdvice(err), text)
+	}
 	return errors.New(text)
+}
+
+// regionAdvice explains the response to a request that went to the wrong region.
+func regionAdvice(err error) string {
+	if e, ok := errors.AsType[*awshttp.ResponseError](err); ok {
+		if region := e.Response.Header.Get("X-Amz-Bucket-Region"); region != "" {
+			return fmt.Sprintf("the bucket is in the region %s; set AWS_REGION=%[1]s", region)
+		}
+	}
+	return "set AWS_REGION to the bucket's region; the default is " + defaultRegion
 }
 
 func rootCause(err error) error {
