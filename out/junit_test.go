@@ -19,7 +19,7 @@ func TestJUnitEscapes(t *testing.T) {
 	if err := xml.Unmarshal(text, &back); err != nil {
 		t.Fatalf("%v\n%s", err, text)
 	}
-	if len(back.Suites) != 2 || len(back.Suites[0].Cases) != 2 || len(back.Suites[1].Cases) != 1 {
+	if len(back.Suites) != 2 || len(back.Suites[0].Cases) != 2 || len(back.Suites[1].Cases) != 2 {
 		t.Fatalf("another structure:\n%s", text)
 	}
 	if f := back.Suites[0].Cases[0].Failure; f == nil || !strings.Contains(f.Text, "]]>") {
@@ -56,6 +56,11 @@ func TestJUnitCounts(t *testing.T) {
 		}
 		if len(times) > 1 || len(times) == 1 && (times[0] != s.Time || s.Cases[0].Time != s.Time) || len(times) == 0 && s.Time != "0.000" {
 			t.Errorf("suite %d took %s, its cases %v", i, s.Time, times)
+		}
+		// A reader of the XML alone must not take an undecided check for a success.
+		last, open := s.Cases[len(s.Cases)-1], c.Checks[i].Open() && failures == 0
+		if (last.Error != nil) != open || (s.Errors == 1) != open {
+			t.Errorf("suite %d: open is %v, and there are %d errors", i, open, s.Errors)
 		}
 		if failed := c.Checks[i].Failed(); failed != (failures > 0) {
 			t.Errorf("suite %d: failed is %v, and there are %d failures", i, failed, failures)

@@ -49,7 +49,7 @@ Again: lockcheck check ttl --faults pause,delay
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="five nodes" package="suite.yaml" id="2" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="0" skipped="2" time="600.000">
+  <testsuite name="five nodes" package="suite.yaml" id="2" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="3" failures="0" errors="1" skipped="2" time="600.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check redlock --nodes 5"></property>
@@ -65,16 +65,22 @@ Again: lockcheck check ttl --faults pause,delay
     <testcase name="recoverable" classname="suite.yaml.five nodes" time="0.000">
       <skipped message="the limit on states was reached (20000)"></skipped>
     </testcase>
+    <testcase name="the check is decided" classname="suite.yaml.five nodes" time="0.000">
+      <error message="not decided: the limit on states was reached (20000)" type="incomplete"></error>
+    </testcase>
     <system-out></system-out>
     <system-err></system-err>
   </testsuite>
-  <testsuite name="the last one" package="suite.yaml" id="3" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="1" failures="0" errors="0" skipped="1" time="0.000">
+  <testsuite name="the last one" package="suite.yaml" id="3" timestamp="2001-09-09T01:46:40" hostname="localhost" tests="2" failures="0" errors="1" skipped="1" time="0.000">
     <properties>
       <property name="tool" value="lockcheck test"></property>
       <property name="command" value="lockcheck check etcd"></property>
     </properties>
     <testcase name="whole check" classname="suite.yaml.the last one" time="0.000">
       <skipped message="interrupted before it began"></skipped>
+    </testcase>
+    <testcase name="the check is decided" classname="suite.yaml.the last one" time="0.000">
+      <error message="not decided: interrupted before it began" type="incomplete"></error>
     </testcase>
     <system-out></system-out>
     <system-err></system-err>

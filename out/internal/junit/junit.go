@@ -23,7 +23,8 @@ const MaxSteps = 200
 
 // Write writes a test suite for each check, with a test case for each property.
 // An error is a failure, an undecided property is skipped, and warnings are the
-// suite's output.
+// suite's output. A check that is unexpectedly undecided has a further case with an
+// error, because readers take skipped cases for a success.
 func Write(w io.Writer, c *report.Comparison) error {
 	if _, err := io.WriteString(w, xml.Header+"<testsuites>\n"); err != nil {
 		return err
@@ -67,6 +68,7 @@ type (
 		Class   string   `xml:"classname,attr"`
 		Time    string   `xml:"time,attr"`
 		Failure *failure `xml:"failure"`
+		Error   *failure `xml:"error"`
 		Skipped *skipped `xml:"skipped"`
 	}
 	failure struct {
@@ -91,8 +93,8 @@ func suiteOf(c *report.Comparison, i int) Suite {
 	}
 	// One search decides all properties. Only the first case carries its time,
 	// because readers add up the times of cases.
-	seconds := s.Time
-	for _, f := range finding.Of(check) {
+	seconds, findings := s.Time, finding.Of(check)
+	for _, f := range findings {
 		t := testCase{Name: cmp.Or(prose.OneLine(f.Name()), "property"), Class: s.Package + "." + s.Name, Time: seconds}
 		if f.Failed() {
 			t.Failure = failureOf(f.Unabridged())
@@ -102,6 +104,11 @@ func suiteOf(c *report.Comparison, i int) Suite {
 			s.Skipped++
 		}
 		s.Cases, seconds = append(s.Cases, t), "0.000"
+	}
+	if open := slices.IndexFunc(findings, func(f finding.Finding) bool { return f.Open() != "" }); open >= 0 && s.Failures == 0 {
+		reason := &failure{Message: "not decided: " + prose.Printable(findings[open].Open()), Type: "incomplete"}
+		s.Cases = append(s.Cases, testCase{Name: "the check is decided", Class: s.Package + "." + s.Name, Time: seconds, Error: reason})
+		s.Errors++
 	}
 	s.Tests = len(s.Cases)
 	if q := check.Qualifier(); q.Mark != "" {

@@ -119,6 +119,8 @@ func ruleOf(f finding.Finding) rule {
 
 func resultOf(c *report.Comparison, f finding.Finding, ruleIndex int) Result {
 	// The fingerprint ignores line numbers, so an alert survives edits to the suite.
+	// GitHub tracks alerts by primaryLocationLineHash alone: without ours, it would
+	// reopen existing alerts and confuse the checks that one line of a matrix makes.
 	fingerprint := hash(c.Suite, f.Check.Name, ruleID(f))
 	r := Result{
 		RuleID: ruleID(f), RuleIndex: ruleIndex, Level: "warning",
