@@ -138,15 +138,36 @@ ruleset i: 0..99 do
 end;`)
 }
 
+// The only violation is in each lane in turn, of a full and of a partial batch.
 func TestAllQuietReadsEveryState(t *testing.T) {
-	p := load(t, `
-var x: 0..599;
-ruleset i: 0..599 do startstate begin x := i; end; end;
-invariant x != 599;`, Options{})
-	m, starts := newMachine(p), successorsOf(p)
-	m.Starts(starts)
-	if m.AllQuiet(starts.States, &model.Evaluation{}) {
-		t.Error("the violation in the last state is missed")
+	m, states := startBatch(t, "invariant x != 255;")
+	quiet, bad := states[0], states[255]
+	for _, n := range []int{1, 63, 64, 65, batchStates - 1, batchStates, 2*batchStates + 100} {
+		batch := slices.Repeat(quiet, n)
+		if !m.AllQuiet(batch, &model.Evaluation{}) {
+			t.Fatalf("%d states without a violation are not quiet", n)
+		}
+		for lane := range n {
+			copy(batch[lane*len(bad):], bad)
+			if m.AllQuiet(batch, &model.Evaluation{}) {
+				t.Errorf("the violation in state %d of %d is missed", lane, n)
+			}
+			copy(batch[lane*len(bad):], quiet)
+		}
+	}
+}
+
+// The only state with a step is in each lane in turn.
+func TestBatchesExpandEveryState(t *testing.T) {
+	for name, effect := range map[string]string{"vector": "x := 1;", "set aside": "x := -(-x);"} {
+		m, states := startBatch(t, "rule x = 255 ==> begin "+effect+" end;")
+		for lane := range batchStates {
+			batch := slices.Repeat(states[:1], batchStates)
+			batch[lane] = states[255]
+			if compareStream(t, fmt.Sprint(name, ", lane ", lane), m, batch) == 0 {
+				t.Errorf("%s: state %d has no successor", name, lane)
+			}
+		}
 	}
 }
 
