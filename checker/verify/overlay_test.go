@@ -94,14 +94,39 @@ func behaviour(t *testing.T, p *Plan, clients int, restated bool) (states, viola
 // compareOverlay requires the restatement to reach every state of the spec, and to
 // violate the same properties.
 func compareOverlay(t *testing.T, p *Plan, clients int) {
+	if err := overlayDifference(t, p, clients); err != nil {
+		t.Error(err)
+	}
+}
+
+func overlayDifference(t *testing.T, p *Plan, clients int) error {
 	want, wantViolated := behaviour(t, p, clients, false)
 	got, violated := behaviour(t, p, clients, true)
 	if !maps.Equal(violated, wantViolated) {
-		t.Errorf("the restatement violates %v, the spec %v", violated, wantViolated)
+		return fmt.Errorf("the restatement violates %v, the spec %v", violated, wantViolated)
 	}
 	if maps.DeleteFunc(want, func(s string, _ bool) bool { return got[s] }); len(want) > 0 {
-		t.Errorf("the restatement lacks %d states of the spec", len(want))
+		return fmt.Errorf("the restatement lacks %d states of the spec", len(want))
 	}
+	return nil
+}
+
+// Only with four clients can a waiter have three entries before its own.
+func TestOverlaysAgreeWithFourClients(t *testing.T) {
+	for _, name := range []string{"zkqueue-fencing", "etcd-fencing"} {
+		t.Run(name, func(t *testing.T) { compareOverlay(t, proofPlan(t, name, Request{Faults: "none"}), 4) })
+	}
+	t.Run("planted bug", func(t *testing.T) {
+		if !allProofs {
+			t.Skip("needs -tags exhaustive")
+		}
+		const guard = "hears(c) & entry_before(at[c].key) = 0 ==>"
+		p := patchedPlan(t, proofPlan(t, "etcd-fencing", Request{Faults: "none"}), "etcd.murphi", guard,
+			"hears(c) & (entry_before(at[c].key) = 0 | entry_before(entry_before(entry_before(at[c].key))) != 0) ==>")
+		if overlayDifference(t, p, 4) == nil {
+			t.Error("a spec that skips a queue of three agrees with the restatement")
+		}
+	})
 }
 
 func TestOverlaysAgreeUnderEachFault(t *testing.T) {
@@ -182,6 +207,20 @@ func (p patchedFS) Open(name string) (fs.File, error) {
 	return p.FS.Open(name)
 }
 
+// patchedPlan returns p with a bug planted in one of its files.
+func patchedPlan(t *testing.T, p *Plan, file, correct, bug string) *Plan {
+	text, err := fs.ReadFile(p.Target.Fsys, file)
+	if err != nil || !strings.Contains(string(text), correct) {
+		t.Fatalf("%s lacks %q (error %v)", file, correct, err)
+	}
+	files := fstest.MapFS{file: {Data: []byte(strings.Replace(string(text), correct, bug, 1))}}
+	broken := &Target{Name: p.Target.Name, Fsys: patchedFS{p.Target.Fsys, files}, File: p.Target.File, Entry: p.Target.Entry}
+	if p, err = broken.Plan(p.Request); err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
 func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 	const guard = "part/guard.murphi"
 	for _, c := range []struct {
@@ -200,15 +239,7 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 			if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {
 				t.Fatalf("the correct lock is not proved (error %v)", err)
 			}
-			text, err := fs.ReadFile(p.Target.Fsys, c.file)
-			if err != nil {
-				t.Fatal(err)
-			}
-			files := fstest.MapFS{c.file: {Data: []byte(strings.Replace(string(text), c.correct, c.bug, 1))}}
-			broken := &Target{Name: c.name, Fsys: patchedFS{p.Target.Fsys, files}, File: p.Target.File, Entry: p.Target.Entry}
-			if p, err = broken.Plan(p.Request); err != nil {
-				t.Fatal(err)
-			}
+			p = patchedPlan(t, p, c.file, c.correct, c.bug)
 			if limit := requireNoProof(t, p); !strings.Contains(limit.Value, "may violate "+c.property) {
 				t.Errorf("the abstraction ends with %+v", limit)
 			}

@@ -13,7 +13,7 @@ func proofClaim(res *checker.Result) []string {
 	p := res.Proof
 	restated := ""
 	if p.Model != "" {
-		restated = "The model for the proof is " + p.Model + ", a more general form of the spec."
+		restated = "The model for the proof is " + p.Model + ". That it has every run of the spec is tested with up to 4 clients, not proved."
 	}
 	if res.Verdict == checker.Safe {
 		return nonEmpty(fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(res), Counts(res)), restated)
