@@ -156,9 +156,10 @@ type Trace struct {
 type Step struct {
 	Rule    string
 	Args    []Arg
-	Actor   string // a client's name, or "env"
-	Fault   string // the fault's kind, or ""
-	Line    string // pseudo-code label, or ""
+	Actor   string   // a client's name, or "env"
+	Fault   string   // the fault's kind, or ""
+	Line    string   // pseudo-code label, or ""
+	Roles   []string // of the rule
 	Say     string
 	Changes []Change
 	State   State           // after the step

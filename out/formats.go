@@ -26,7 +26,7 @@ func Formats() []Format {
 	return []Format{
 		{Name: "text", Write: Text, Repairs: true},
 		{Name: "json", Write: unstyled(JSON), Complete: true},
-		{Name: "svg", Write: picture(SVG), Repairs: true},
+		{Name: "svg", Write: picture(SVG)},
 		{Name: "html", Write: unstyled(HTML), Repairs: true},
 		{Name: "dot", Write: picture(DotTrace), Branches: true},
 		{Name: "dot-lanes", Write: picture(DotLanes)},

@@ -14,6 +14,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/out/internal/html"
 )
 
@@ -275,7 +276,7 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 			t.Errorf("starts with minted = %s", v.Value)
 		}
 	}
-	for _, want := range []string{"The run has 1,000 steps; the first 600 are left out here.", `data-from="1000"`, `<li id="step=601"`, ">601</text>"} {
+	for _, want := range []string{"The run has 1,000 steps; the first 600 are left out here.", `data-from="1000"`, `<li id="step=601"`, ">601. "} {
 		if !strings.Contains(text, want) {
 			t.Errorf("the page lacks %q", want)
 		}
@@ -333,4 +334,18 @@ func TestPagesWithoutACounterexampleSayWhatWasChecked(t *testing.T) {
 			t.Errorf("%s: the page has a script", name)
 		}
 	}
+}
+
+// halfway is a schedule that diverges in the middle.
+func halfway(r *report.Report) *report.Counterfactual {
+	c := &report.Counterfactual{Flags: "--guard reject-lower", Title: "storage refuses a token lower than one it has seen"}
+	steps := r.Violation().Trace.Steps
+	for i := range steps {
+		a := report.Altered{Step: &steps[i], Otherwise: i == len(steps)/2, Reason: "a is false: a = 1"}
+		if i == len(steps)/2+1 {
+			a.Step = nil
+		}
+		c.Steps = append(c.Steps, a)
+	}
+	return c
 }

@@ -36,7 +36,7 @@ func sceneText(s *scene.Scene) string {
 	for _, list := range []struct {
 		name string
 		all  []scene.Interval
-	}{{"pause", s.Pauses}, {"belief", s.Beliefs}, {"lease", s.Leases}} {
+	}{{"pause", s.Pauses}, {"belief", s.Beliefs}, {"key", s.Keys}} {
 		for _, x := range list.all {
 			fmt.Fprintf(&b, "%s at %d: %s after %d until %d, ended %v\n", list.name, x.Lane, x.Note, x.From, x.To, x.Ended)
 		}

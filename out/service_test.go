@@ -51,9 +51,6 @@ func TestALockThatNobodyHoldsNeedNotBeFree(t *testing.T) {
 	if want := "Real owner: A after 2, none but not free after 3"; !strings.Contains(strings.Join(rows, "\n"), want) {
 		t.Errorf("%q, want %q", rows, want)
 	}
-	if want := (scene.Interval{Lane: 1, From: 3, To: 3, Note: scene.Orphaned}); len(s.Leases) != 2 || s.Leases[1] != want {
-		t.Errorf("on record: %+v, want %+v at the end", s.Leases, want)
-	}
 }
 
 func TestWhoOnlyBelievesHasALane(t *testing.T) {

@@ -22,7 +22,8 @@ const (
 //  1. switches between clients least often,
 //  2. then has a client take the fewest steps right after a fault hits it,
 //  3. then leaves messages in flight, and ready clients idle, for the fewest steps,
-//  4. then lets each client get as far as possible before a fault or a switch.
+//  4. then lets each client get as far as possible before a fault or a switch,
+//  5. then takes the instances of a rule, such as one for each node, in the order of their names.
 //
 // A nil goal requires the same final state. If delay is not nil, the order must
 // also be possible in time, and the times are returned. Reorder reports false if
@@ -42,6 +43,7 @@ func (run *Run) Reorder(goal func(*Run) bool, delay func(*syntax.Rule) murphi.De
 	for _, f := range steps {
 		s.clients = append(s.clients, x.clientOf(f.step))
 	}
+	s.rankByName()
 	best := s.search(nil)
 	if delay == nil {
 		return best.order(), nil, best != nil
@@ -100,7 +102,32 @@ type reordering struct {
 	goal     func(*Run) bool
 	steps    []fired
 	clients  []clientID                // by step
+	ranks    []byte                    // by step: its position if nothing else decides
 	outcomes map[string][]*stepOutcome // by state and step; nil until tried
+}
+
+// rankByName ranks the steps by their old positions, except that a client's steps
+// of one rule share theirs out in the order of their arguments' display names.
+func (s *reordering) rankByName() {
+	names := func(i int) (all []string) {
+		for j, q := range s.steps[i].rule.Params {
+			if n := s.steps[i].step.Args[j]; q.Type.Decl != nil && 0 <= n && n < int64(len(q.Type.Decl.Names)) {
+				all = append(all, q.Type.Decl.Names[n])
+			}
+		}
+		return all
+	}
+	s.ranks = make([]byte, len(s.steps))
+	for i, f := range s.steps {
+		var alike []int
+		for j, g := range s.steps {
+			if g.rule == f.rule && s.clients[j] == s.clients[i] {
+				alike = append(alike, j)
+			}
+		}
+		byName := slices.SortedStableFunc(slices.Values(alike), func(a, b int) int { return slices.Compare(names(a), names(b)) })
+		s.ranks[i] = byte(alike[slices.Index(byName, i)])
+	}
 }
 
 // stepOutcome is the result of trying a step in a state.
@@ -121,7 +148,7 @@ type prefix struct {
 	schedule *timetable
 
 	switches, unaffected, waiting int
-	choices                       string // two bytes per step: its preference and its old position
+	choices                       string // two bytes per step: its preference and its rank
 }
 
 func (p *prefix) has(step int) bool { return p.taken>>step&1 != 0 }
@@ -215,7 +242,7 @@ func (s *reordering) expand(p *prefix, open *prefixHeap) {
 		case urgency(r) == 0 && !r.HasRole("acquire"):
 			preference = 2
 		}
-		next.choices = p.choices + string([]byte{preference, byte(i)})
+		next.choices = p.choices + string([]byte{preference, s.ranks[i]})
 		heap.Push(open, next)
 	}
 }

@@ -34,6 +34,7 @@ type RunStep struct {
 	Actor   string // a client, or "env"
 	Fault   string // the kind, or ""
 	Line    string
+	Roles   []string
 	Say     string
 	Changes []Change
 	State   State // after the step
@@ -180,6 +181,7 @@ func (run *Run) tell(all []fired) {
 			Args:    p.args(f),
 			Actor:   "env",
 			Line:    f.rule.Ann.Line,
+			Roles:   f.rule.Ann.Roles,
 			Say:     p.say(f),
 			Changes: p.changes(f.before, f.after),
 			State:   p.state(f.after),

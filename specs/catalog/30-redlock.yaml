@@ -14,7 +14,7 @@ restricted-by:
   - {params: {pauses: after-check, extend: owner}, text: no pause after the extension}
   - {params: {pauses: after-check, extend: reacquire}, text: no pause after the extension}
 verdict: unsafe
-remark: Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing.
+remark: "Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing. One node's clock jump breaks it too: check redlock-clock-jump."
 assumes: {that: the work finishes within the TTL}
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}

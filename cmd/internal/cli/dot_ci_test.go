@@ -4,12 +4,15 @@ package cli
 
 import (
 	"bytes"
+	"encoding/json"
+	"image"
 	"image/png"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -68,6 +71,71 @@ func TestPicturesFitASlide(t *testing.T) {
 	if got := run(t, "graph", "ttl", "--format", "pdf"); !strings.HasPrefix(got.out, "%PDF") {
 		t.Errorf("no PDF: %s", got.err)
 	}
+}
+
+// In Graphviz's layout no boxes overlap, and no arrow passes through one.
+func TestGraphvizCrossesNoText(t *testing.T) {
+	for _, args := range []string{
+		"ttl", "ttl --faults delay", "ttl-fencing --faults failover", "ttl --fair --faults none", "zkqueue", "zkqueue-orphan",
+		"etcd-no-recheck", "redlock-clock-jump", "redlock --nodes 3 --faults delay", "redlock --nodes 3 --faults duplicate",
+	} {
+		source := run(t, strings.Fields("graph --format dot "+args)...).out
+		laidOut, err := runGraphviz(strings.NewReader(source), "json0")
+		if err != nil {
+			t.Fatal(err)
+		}
+		var g struct {
+			Objects []struct{ Label, Pos, Width, Height string }
+			Edges   []struct{ Class, Pos string }
+		}
+		if err := json.Unmarshal(laidOut.Bytes(), &g); err != nil {
+			t.Fatal(err)
+		}
+		boxes := map[string]image.Rectangle{}
+		for _, n := range g.Objects {
+			if n.Pos == "" || n.Label == "" {
+				continue
+			}
+			v := numbers(n.Pos + "," + n.Width + "," + n.Height) // a centre in points, a size in inches
+			box := image.Rect(int(v[0]-36*v[2]), int(v[1]-36*v[3]), int(v[0]+36*v[2]), int(v[1]+36*v[3])).Inset(3)
+			for label, other := range boxes {
+				if box.Overlaps(other) {
+					t.Errorf("%s: %s overlaps %s", args, n.Label, label)
+				}
+			}
+			boxes[n.Label] = box
+		}
+		arrows := 0
+		for _, e := range g.Edges {
+			if !slices.Contains([]string{"prompt", "late", "harmful"}, e.Class) {
+				continue
+			}
+			arrows++
+			v := numbers(regexp.MustCompile(`[se],\S+`).ReplaceAllString(e.Pos, "")) // without the arrowhead
+			for ; len(v) >= 4; v = v[2:] {
+				for part := 0.0; part <= 1; part += 0.01 {
+					at := image.Pt(int(v[0]+(v[2]-v[0])*part), int(v[1]+(v[3]-v[1])*part))
+					for label, box := range boxes {
+						if at.In(box) {
+							t.Fatalf("%s: the arrow %s crosses %s", args, e.Pos, label)
+						}
+					}
+				}
+			}
+		}
+		if arrows == 0 || len(boxes) < 5 {
+			t.Errorf("%s: %d arrows and %d boxes", args, arrows, len(boxes))
+		}
+	}
+}
+
+// numbers reads the numbers of a Graphviz attribute.
+func numbers(text string) (all []float64) {
+	for field := range strings.FieldsSeq(strings.ReplaceAll(text, ",", " ")) {
+		v, _ := strconv.ParseFloat(field, 64)
+		all = append(all, v)
+	}
+	return all
 }
 
 // docs/race.svg has today's words. Its layout depends on Graphviz and the fonts.

@@ -186,8 +186,6 @@ func (o *graphOptions) drawTrace(ctx context.Context, w io.Writer, p *verify.Pla
 	switch {
 	case o.what == "trace":
 		draw, err = out.DotTrace, p.AddBranches(r)
-	case o.builtinSVG() && o.Cover == "":
-		draw, err = out.SVG, p.AddRepairs(ctx, r)
 	case o.builtinSVG():
 		draw = out.SVG
 	}

@@ -12,268 +12,242 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/sequence"
 )
 
-// The limits that keep the picture on a slide.
-const (
-	maxRows      = 22 // a longer trace is reduced to its most important steps
-	maxCardLanes = 5  // with more lanes or rows, the words move to a column of captions
-	maxCardRows  = 18
-	slideColumns = 136 // characters across all cards of a row
-)
-
-// font has the same metrics in Graphviz and in browsers on all common systems.
-const font = "Arial,Helvetica,sans-serif"
-
-// Colours. Whatever a colour says, a word or a line style says too.
-const (
-	ink   = "#1f2937"
-	muted = "#64748b"
-	faint = "#cbd5e1"
-	blue  = "#2563eb"
-	amber = "#b45309"
-	green = "#047857"
-	red   = "#c81e1e"
-)
-
-// lifeline is the look of a lane between two steps.
-type lifeline struct {
-	meaning, colour, style string
-	width                  float64 // in points
-}
-
-var (
-	idleLine  = lifeline{"", faint, "solid", 2}
-	markLines = map[string]lifeline{
-		scene.Owns:  {scene.MarkText[scene.Owns], "#93c5fd", "solid", 4},
-		scene.Holds: {scene.MarkText[scene.Holds], blue, "solid", 6},
-		scene.Stale: {scene.MarkText[scene.Stale], red, "solid", 8},
-	}
-)
+// maxRows keeps the picture on a slide: a longer trace is reduced to its most
+// important steps.
+const maxRows = 22
 
 // Lanes draws a trace as a sequence diagram for a slide: one lane per party,
 // steps in words, faults and the violation highlighted. If q is nil it draws the
 // report's own trace.
-//
-// dot has no sequence diagrams, so this is a grid: each step is a rank with one
-// node per lane, and heavy edges between the ranks keep the lanes straight.
 func Lanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	if q = cmp.Or(q, scene.Shown(r)); q == nil {
 		return writeVerdict(w, r)
 	}
-	d := &sequence{Scene: scene.Continued(r, q), g: dot.NewGraph(dot.Directed), nodes: map[int]dot.Node{}}
-	steps := d.Outline(maxRows)
-	d.cards = len(d.Parties) <= 2 || len(d.Parties) <= maxCardLanes && len(steps) <= maxCardRows
-	d.g.Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.1", "nodesep", "0.12", "pad", "0.3",
-		"bgcolor", "white", "labelloc", "t", "fontname", font, "fontcolor", ink)
-
-	d.addHeadings()
-	previous := 0
-	for _, step := range steps {
-		d.addStep(step, previous)
-		previous = step.Index
+	s := scene.Continued(r, q)
+	diagram, reduced := sequence.Outline(s, maxRows)
+	notes := sequence.Notes(r, q, s)
+	if reduced {
+		notes = append(notes, fmt.Sprintf("The %d most important steps are shown; --what trace shows all.", maxRows))
 	}
-	d.addMessages()
-	d.addLoop(steps)
-	d.g.Attr("label", d.title(r, q, len(steps)))
+	d := &grid{Diagram: diagram, g: dot.NewGraph(dot.Directed)}
+	d.g.Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.08", "nodesep", "0.08", "pad", "0.2",
+		"bgcolor", "white", "labelloc", "t", "fontname", sequence.Font, "fontcolor", sequence.Ink,
+		"label", d.title(r.Model.Name+": "+s.Title, notes))
+	d.addColumns()
+	d.addHeadings()
+	for _, row := range d.Rows {
+		d.addStep(row)
+	}
+	d.addArrows()
+	d.addLoop()
 	return write(w, d.g)
 }
 
-// sequence is a sequence diagram under construction.
-type sequence struct {
-	*scene.Scene
-	g      *dot.Graph
-	cards  bool             // steps are described in their lanes, not in captions
-	rows   [][]dot.Node     // the lanes, then the caption if there is one
-	nodes  map[int]dot.Node // by step
-	legend []lifeline
+// grid stands in for the sequence diagrams that dot lacks. Each row is a rank
+// with one node per column, and heavy edges between the ranks keep the columns
+// straight. Lines are those edges, made visible.
+type grid struct {
+	*sequence.Diagram
+	g       *dot.Graph
+	columns []column
+	nodes   [][]dot.Node // by row and column; row 0 has the headings
+	down    [][]dot.Edge // likewise: from the row above
+	across  [][]dot.Edge // likewise: from the column on the left
 }
 
-// addRow adds a rank of invisible nodes.
-func (d *sequence) addRow() []dot.Node {
-	rank := d.g.Subgraph(fmt.Sprintf("row%02d", len(d.rows)))
+// column is a lane, or with a side of -1 or 1 the gutter beside it. The captions
+// and the arrow of a loop follow as further lanes.
+type column struct{ lane, side int }
+
+func (d *grid) captions() column { return column{lane: len(d.Headings)} }
+func (d *grid) loop() column     { return column{lane: len(d.Headings) + 1} }
+
+func (d *grid) index(c column) int { return slices.Index(d.columns, c) }
+
+func (d *grid) addColumns() {
+	for lane := range d.Headings {
+		for side := -1; side <= 1; side++ {
+			if side == 0 || slices.ContainsFunc(d.Arrows, func(a sequence.Arrow) bool {
+				return a.Route == sequence.Elbow && d.Rows[a.From].Lane == lane && d.Side(a) == side
+			}) {
+				d.columns = append(d.columns, column{lane, side})
+			}
+		}
+	}
+	if !d.Cards {
+		d.columns = append(d.columns, d.captions())
+	}
+	if d.LoopRow >= 0 {
+		d.columns = append(d.columns, d.loop())
+	}
+}
+
+// addRow adds a rank of invisible nodes and edges, and returns its number.
+func (d *grid) addRow() int {
+	r, n := len(d.nodes), len(d.columns)
+	rank := d.g.Subgraph(fmt.Sprintf("row%02d", r))
 	rank.Delete("label")
 	rank.Attr("rank", "same")
-	row := make([]dot.Node, len(d.Parties))
-	if !d.cards {
-		row = append(row, dot.Node{})
-	}
-	for i := range row {
-		row[i] = rank.Node(fmt.Sprintf("r%02d-%03d", len(d.rows), i))
-		row[i].Attrs("label", "", "shape", "none", "width", "0", "height", "0", "group", strconv.Itoa(i))
+	nodes, down, across := make([]dot.Node, n), make([]dot.Edge, n), make([]dot.Edge, n)
+	for i := range nodes {
+		nodes[i] = rank.Node(fmt.Sprintf("r%02d-%03d", r, i))
+		nodes[i].Attrs("label", "", "shape", "none", "fixedsize", "true", "width", "0", "height", "0", "group", strconv.Itoa(i))
 		if i > 0 {
-			rank.Edge(row[i-1], row[i]).Attr("style", "invis")
+			across[i] = rank.Edge(nodes[i-1], nodes[i]).Attr("style", "invis")
+		}
+		if r > 0 {
+			down[i] = d.g.Edge(d.nodes[r-1][i], nodes[i]).Attr("style", "invis").Attr("weight", "1000")
 		}
 	}
-	d.rows = append(d.rows, row)
-	return row
+	d.nodes, d.down, d.across = append(d.nodes, nodes), append(d.down, down), append(d.across, across)
+	return r
 }
 
-// box turns a node into a rounded box.
-func box(n dot.Node, label, text, border, fill string) {
-	n.Attrs("label", dot.HTML(label), "shape", "box", "style", "rounded,filled", "margin", "0.1,0.05",
-		"fontname", font, "fontsize", "14", "fontcolor", text, "color", border, "fillcolor", fill)
-}
-
-// cardColumns returns the width of a card's text, in characters. A short trace
-// does not need the whole slide.
-func (d *sequence) cardColumns() int { return min(slideColumns/len(d.Parties), 28+6*len(d.Steps)) }
-
-func (d *sequence) addHeadings() {
-	row := d.addRow()
-	for lane, p := range d.Parties {
-		heading, width := d.Heading(p), 10/float64(len(d.Parties)) // inches
-		if p.Kind == scene.Client && slices.Contains(d.Belief.Clients, p.Name) {
-			heading = "client " + heading
-		}
-		if d.cards {
-			width = float64(d.cardColumns())*0.1 + 0.2
-		}
-		box(row[lane], "<B>"+escape(prose.Truncate(heading, 24))+"</B>", "white", ink, ink)
-		row[lane].Attrs("width", fmt.Sprintf("%.1f", width), "height", "0.36")
-	}
-}
-
-// addStep adds the row of a step, and the lifelines since the previous one.
-func (d *sequence) addStep(step *scene.Step, previous int) {
-	above := d.rows[len(d.rows)-1]
-	row := d.addRow()
-	for lane := range row {
-		e := d.g.Edge(above[lane], row[lane]).Attr("weight", "1000")
-		if lane == len(d.Parties) {
-			e.Attr("style", "invis")
-			continue
-		}
-		l := d.lifeline(lane, previous)
-		e.Attrs("dir", "none", "headclip", "false", "tailclip", "false", "color", l.colour, "style", l.style, "penwidth", fmt.Sprint(l.width))
-		if lane != step.Lane && l.style == "solid" { // dot leaves a gap where two edges meet
-			row[lane].Attrs("style", "filled", "fillcolor", l.colour, "fixedsize", "true", "width", fmt.Sprintf("%.3f", l.width/72), "height", "0.06")
-		}
-		if l != idleLine && !slices.Contains(d.legend, l) {
-			d.legend = append(d.legend, l)
-		}
-	}
-
-	text, border, fill := ink, faint, "white"
-	switch {
-	case step.Final && d.Outcome == scene.Violation:
-		text, border, fill = red, red, "#fee2e2"
-	case step.Outcome == scene.Survived:
-		text, border, fill = green, green, "#d1fae5"
-	case step.Fault != "":
-		text, border, fill = amber, amber, "#fef3c7"
-	case step.Key:
-		border, fill = blue, "#eff6ff"
-	}
-	n := row[step.Lane]
-	d.nodes[step.Index] = n
-	if step.Final || step.Fault != "" {
-		n.Attr("penwidth", "2")
-	}
-	if d.cards {
-		box(n, d.words(step, d.cardColumns()), text, border, fill)
-		return
-	}
-	box(n, fmt.Sprintf("<B>%d</B>", step.Index), text, border, fill)
-	row[len(d.Parties)].Attrs("shape", "plain", "fontname", font, "fontsize", "14", "fontcolor", text, "label", dot.HTML(
-		`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="480" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="`+fill+`">`+d.words(step, 62)+"</TD></TR></TABLE>"))
-}
-
-func (d *sequence) lifeline(lane, after int) lifeline {
-	if note := scene.NoteAfter(d.Pauses, lane, after); note != "" {
-		return lifeline{note, "#f59e0b", "dashed", 4}
-	}
-	return cmp.Or(markLines[scene.NoteAfter(d.Beliefs, lane, after)], idleLine)
-}
-
-// words describes a step: number, time, caption and token, below a bold line for
-// a fault or the outcome.
-func (d *sequence) words(step *scene.Step, columns int) string {
-	text := d.Caption(step)
-	if step.Time != "" {
-		text = "at " + step.Time + ": " + text
-	}
+// label formats the lines of a box.
+func label(b sequence.Box) string {
 	var lines []string
-	if step.Fault != "" {
-		lines = append(lines, "<B>FAULT: "+escape(prose.Truncate(step.Fault, columns))+"</B>")
-	}
-	if step.Final {
-		lines = append(lines, "<B>"+step.Outcome+"</B>")
-	}
-	for _, l := range balance(fmt.Sprintf("%d. %s", step.Index, text), columns) {
-		lines = append(lines, escape(l))
+	for _, l := range b.Lines {
+		if l.Bold {
+			lines = append(lines, "<B>"+escape(l.Text)+"</B>")
+		} else {
+			lines = append(lines, escape(l.Text))
+		}
 	}
 	return strings.Join(lines, "<BR/>")
 }
 
-// balance wraps text into a few lines of similar length.
-func balance(text string, columns int) []string {
-	const maxLines, minColumns = 4, 20
-	n := len(prose.Wrap(text, columns))
-	for n <= maxLines && columns > minColumns {
-		if narrower := prose.Wrap(text, columns-1); len(narrower) > n || strings.Join(narrower, " ") != text {
-			break
-		}
-		columns--
+// box turns a node into a rounded box.
+func box(n dot.Node, b sequence.Box) {
+	margin := "0.1,0.06"
+	if len(b.Lines) == 1 {
+		margin = "0.1,0.03"
 	}
-	return prose.WrapAtMost(text, columns, maxLines)
+	n.Attrs("label", dot.HTML(label(b)), "shape", "box", "fixedsize", "false", "style", "rounded,filled", "margin", margin,
+		"fontname", sequence.Font, "fontsize", "14", "fontcolor", b.Text, "color", b.Border, "fillcolor", b.Fill, "penwidth", fmt.Sprint(b.Width))
 }
 
-// addMessages draws the messages of which both ends are shown.
-func (d *sequence) addMessages() {
-	for _, m := range d.Messages {
-		from, sent := d.nodes[m.From]
-		to, received := d.nodes[m.To]
-		target := d.Steps[m.To-1].Lane
-		if !sent || !received || target == m.Source {
-			continue
-		}
-		e := d.g.Edge(from, to)
-		e.Attrs("constraint", "false", "weight", "0", "color", muted, "arrowsize", "0.7", "penwidth", "1.2")
-		if d.cards && m.Source < target {
-			e.Attrs("tailport", "e", "headport", "w")
-		} else if d.cards {
-			e.Attrs("tailport", "w", "headport", "e")
-		}
-		if m.Late || m.Lost {
-			e.Attrs("style", "dashed", "color", amber)
-		}
-		if m.Lost {
-			e.Attr("arrowhead", "tee")
-		}
-		if d.Steps[m.To-1].Final && d.Outcome == scene.Violation {
-			e.Attrs("color", red, "penwidth", "2")
+// show makes an edge a line.
+func show(e dot.Edge, s sequence.Stroke) dot.Edge {
+	style := "solid"
+	if s.Dashed {
+		style = "dashed"
+	}
+	e.Attrs("class", s.Name, "dir", "none", "color", s.Colour, "style", style, "penwidth", fmt.Sprint(s.Width))
+	return e
+}
+
+func (d *grid) addHeadings() {
+	r := d.addRow()
+	for lane, heading := range d.Headings {
+		n := d.nodes[r][d.index(column{lane: lane})]
+		box(n, heading)
+		if d.Cards {
+			n.Attrs("width", fmt.Sprintf("%.1f", float64(d.Columns)*0.1+0.3), "height", "0.36")
+		} else {
+			n.Attr("height", "0.56")
 		}
 	}
 }
 
-// title returns the heading, the summary and the legend.
-func (d *sequence) title(r *report.Report, q *checker.PropertyResult, shown int) dot.HTML {
+// addStep adds a row, and the lifelines since the previous one.
+func (d *grid) addStep(row sequence.Row) {
+	r := d.addRow()
+	for lane, s := range row.Above {
+		i := d.index(column{lane: lane})
+		show(d.down[r][i], s).Attrs("headclip", "false", "tailclip", "false")
+		if lane != row.Lane && !s.Dashed { // dot leaves a gap where two edges meet
+			d.nodes[r][i].Attrs("style", "filled", "fillcolor", s.Colour, "width", fmt.Sprintf("%.3f", s.Width/72), "height", "0.04")
+		}
+	}
+	box(d.nodes[r][d.index(column{lane: row.Lane})], row.Box)
+	if !d.Cards {
+		d.nodes[r][d.index(d.captions())].Attrs("shape", "plain", "fixedsize", "false", "fontname", sequence.Font, "fontsize", "14",
+			"fontcolor", row.Caption.Text, "label", dot.HTML(fmt.Sprintf(
+				`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="%d" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s">%s</TD></TR></TABLE>`,
+				d.Columns*15/2, row.Caption.Fill, label(row.Caption))))
+	}
+}
+
+func (d *grid) addArrows() {
+	for _, a := range d.Arrows {
+		from, to, side := a.From+1, a.To+1, d.Side(a)
+		source, target := d.index(column{lane: d.Rows[a.From].Lane}), d.index(column{lane: d.Rows[a.To].Lane})
+		var last dot.Edge
+		switch a.Route {
+		case sequence.Direct:
+			ports := map[int]string{1: "e", -1: "w"}
+			last = show(d.g.Edge(d.nodes[from][source], d.nodes[to][target]), a.Stroke)
+			last.Attrs("constraint", "false", "weight", "0", "tailport", ports[side], "headport", ports[-side])
+			side = 1 // the edge runs from the sender
+		case sequence.Elbow:
+			d.horizontal(from, source, source+side, a.Stroke)
+			d.vertical(source+side, from, to, a.Stroke)
+			last = d.horizontal(to, source+side, target, a.Stroke)
+		case sequence.Level:
+			d.nodes[to][source].Attrs("shape", "circle", "style", "filled", "color", a.Colour, "fillcolor", "white", "width", "0.11", "height", "0.11")
+			last = d.horizontal(to, source, target, a.Stroke)
+		}
+		point(last, side, a.Lost)
+	}
+}
+
+// point puts an arrowhead on the end of an edge, or with side -1 on its start.
+func point(e dot.Edge, side int, lost bool) {
+	e.Attrs("dir", map[int]string{1: "forward", -1: "back"}[side], "arrowsize", "0.7")
+	if lost {
+		e.Attrs("arrowhead", "tee", "arrowtail", "tee")
+	}
+}
+
+// horizontal draws a line along a row and returns the edge at its end.
+func (d *grid) horizontal(row, from, to int, s sequence.Stroke) (last dot.Edge) {
+	for side := cmp.Compare(to, from); from != to; from += side {
+		last = show(d.across[row][max(from, from+side)], s)
+	}
+	return last
+}
+
+// vertical draws a line down a column.
+func (d *grid) vertical(column, from, to int, s sequence.Stroke) {
+	for r := from + 1; r <= to; r++ {
+		show(d.down[r][column], s).Attrs("headclip", "false", "tailclip", strconv.FormatBool(r == from+1))
+	}
+}
+
+// addLoop leads an arrow from the last row back to the first that repeats, around
+// the right side of the picture.
+func (d *grid) addLoop() {
+	if d.LoopRow < 0 {
+		return
+	}
+	first, last, right := d.LoopRow+1, len(d.Rows), d.index(d.loop())
+	box(d.nodes[first][right], sequence.Loop)
+	d.horizontal(last, right-1, right, sequence.LoopStroke)
+	d.vertical(right, first, last, sequence.LoopStroke)
+	point(d.horizontal(first, right, right-1, sequence.LoopStroke).Attr("minlen", "4"), -1, false)
+}
+
+// title returns the heading, the notes and the legend.
+func (d *grid) title(title string, notes []string) dot.HTML {
 	var b strings.Builder
 	add := func(format, text string, columns int) {
-		for _, l := range prose.WrapAtMost(text, columns, 2) {
+		for _, l := range prose.WrapAtMost(text, columns, sequence.TitleLines) {
 			fmt.Fprintf(&b, "<TR><TD>"+format+"</TD></TR>", escape(l))
 		}
 	}
-	const small = `<FONT COLOR="` + muted + `">%s</FONT>`
-	add(`<FONT POINT-SIZE="20"><B>%s</B></FONT>`, r.Model.Name+": "+d.Title, 95)
-	add(small, d.Summary(), 130)
-	if d.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" || q.Trace.Loop != nil {
-		add(small, describe.Reason(q), 130)
+	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, title, sequence.TitleColumns)
+	for _, note := range notes {
+		add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, note, sequence.NoteColumns)
 	}
-	if shown < len(d.Steps) {
-		add(small, fmt.Sprintf("The %d most important steps are shown; --what trace shows all.", shown), 130)
-	}
-	if len(d.legend) > 0 {
+	if len(d.Legend) > 0 {
 		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
-		for _, l := range d.legend {
-			fmt.Fprintf(&b, `<TD ALIGN="RIGHT"><FONT COLOR="%s">&#9632;</FONT></TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">%s</FONT></TD>`, l.colour, l.meaning)
-		}
-		if slices.ContainsFunc(d.Messages, func(m scene.Message) bool { return m.Late || m.Lost }) {
-			b.WriteString(`<TD ALIGN="RIGHT">` + coloured("- - -", amber) + `</TD><TD ALIGN="LEFT"><FONT POINT-SIZE="12">delayed or lost</FONT></TD>`)
+		for _, m := range d.Legend {
+			fmt.Fprintf(&b, `<TD ALIGN="RIGHT"><FONT COLOR="%s">&#9632;</FONT></TD><TD ALIGN="LEFT">%s</TD>`, m.Colour, m.Text)
 		}
 		b.WriteString("</TR></TABLE></TD></TR>")
 	}

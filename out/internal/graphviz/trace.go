@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/sequence"
 )
 
 // Trace draws a trace in detail: a path of states with the variables that each
@@ -65,7 +66,8 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 		}
 	}
 	if t.Loop != nil {
-		loopEdge(g, states[len(t.Steps)], states[*t.Loop]).Attr("label", " repeats forever").Attr("constraint", "false")
+		g.Edge(states[len(t.Steps)], states[*t.Loop]).Attr("color", sequence.Red).Attr("fontcolor", sequence.Red).Attr("penwidth", "2").
+			Attr("label", " repeats forever").Attr("constraint", "false")
 	}
 	for i, others := range r.Branches {
 		if len(others) > 0 && i < len(states) {

@@ -111,12 +111,10 @@ func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps in
 			p.Broken = "Here " + q.Name + " is violated: " + reason + "."
 		}
 	}
-	opt := svg.Options{Embedded: true}
 	if c := r.Counterfactual; c != nil && s.Offset <= c.Divergence() && c.Divergence() < len(c.Steps) {
-		opt.Repaired = &report.Counterfactual{Flags: c.Flags, Title: c.Title, Steps: c.Steps[s.Offset:]}
 		p.Repaired = scheduleOf(c)
 	}
-	p.Lanes = template.HTML(svg.Draw(r.Model.Name, s, opt))
+	p.Lanes = template.HTML(svg.Draw(r.Model.Name, s, svg.Options{Embedded: true}))
 }
 
 func scheduleOf(c *report.Counterfactual) *schedule {

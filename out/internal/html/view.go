@@ -27,7 +27,7 @@ func Show(r *report.Report) (*Shown, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &Shown{View: view, SVG: svg.Draw(r.Model.Name, s, svg.Options{Embedded: true, Repaired: r.Counterfactual}), Story: scene.Story(q.Trace)}, nil
+	return &Shown{View: view, SVG: svg.Draw(r.Model.Name, s, svg.Options{Embedded: true}), Story: scene.Story(q.Trace)}, nil
 }
 
 // view is the JSON that a page's script steps through.

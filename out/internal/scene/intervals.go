@@ -82,27 +82,10 @@ func (s *Scene) addBeliefs() {
 	}
 }
 
-// Orphaned is the note of a lock that has no holder and is not free.
-const Orphaned = "(taken)"
-
-func (s *Scene) addLeases(r *report.Report) {
+func (s *Scene) addKeys(r *report.Report) {
 	for lane, p := range s.Parties {
-		switch p.Kind {
-		case Service:
-			s.Leases = s.appendIntervals(s.Leases, lane, func(step int) string {
-				var all []string
-				for _, c := range s.Belief.Clients {
-					if s.Belief.Holds[step][c] {
-						all = append(all, c)
-					}
-				}
-				if s.Belief.Taken(step) && !s.HasNodes() {
-					return Orphaned
-				}
-				return strings.Join(all, " ")
-			})
-		case Node:
-			s.Leases = s.appendIntervals(s.Leases, lane, func(step int) string { return s.keyOf(r, p.Name, step) })
+		if p.Kind == Node {
+			s.Keys = s.appendIntervals(s.Keys, lane, func(step int) string { return s.keyOf(r, p.Name, step) })
 		}
 	}
 }

@@ -25,7 +25,7 @@ type Scene struct {
 	Messages []Message  // in order of arrival
 	Pauses   []Interval // Note says how the client is stopped
 	Beliefs  []Interval // Note is the client's mark
-	Leases   []Interval // Note is whom the service or node regards as the holder
+	Keys     []Interval // Note is the client whose key a node has
 	Queues   []string   // the waiters after each step; nil without a queue
 	Cause    *Cause
 	Belief   *Belief
@@ -124,7 +124,7 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	s.addMessages(r.Owners)
 	s.addPauses()
 	s.addBeliefs()
-	s.addLeases(r)
+	s.addKeys(r)
 	s.addQueues(r.Queue)
 	return s
 }

@@ -1,6 +1,7 @@
 package scene
 
 import (
+	"cmp"
 	"fmt"
 	"math/big"
 	"slices"
@@ -74,6 +75,9 @@ func (s *Scene) Caption(step *Step) string {
 	if text == "" {
 		return assignments(step.Step)
 	}
+	if slices.Contains(step.Roles, "cleanup") {
+		text = cmp.Or(s.cleanup(step), text)
+	}
 	if step.Token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), step.Token) {
 		text += ", token " + step.Token
 	}
@@ -85,6 +89,30 @@ func (s *Scene) Caption(step *Step) string {
 		}
 	}
 	return text
+}
+
+// cleanup says whose key a step deletes, and why. The state may have forgotten
+// both, but the step that last changed the key tells: if the service took it, the
+// key has expired. It returns "" if there is no such step.
+func (s *Scene) cleanup(step *Step) string {
+	deletes := func(c checker.Change) bool {
+		return slices.ContainsFunc(step.Changes, func(d checker.Change) bool { return d.Path == c.Path })
+	}
+	for _, earlier := range slices.Backward(s.Steps[:step.Index-1]) {
+		if !slices.ContainsFunc(earlier.Changes, deletes) {
+			continue
+		}
+		i := slices.IndexFunc(earlier.Args, func(a checker.Arg) bool { return slices.Contains(s.Belief.Clients, a.Value) })
+		if i < 0 {
+			break
+		}
+		reason := "released"
+		if s.serves(earlier.Lane) {
+			reason = "expired"
+		}
+		return fmt.Sprintf("%s deletes %s's %s key", s.Heading(s.Parties[step.Lane]), earlier.Args[i].Value, reason)
+	}
+	return ""
 }
 
 func assignments(s *checker.Step) string {

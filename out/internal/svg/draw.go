@@ -1,267 +1,123 @@
 package svg
 
-import (
-	"slices"
-	"strconv"
-	"strings"
+import "lockcheck/out/internal/sequence"
 
-	"lockcheck/checker/report"
-	"lockcheck/out/internal/describe"
-	"lockcheck/out/internal/prose"
-	"lockcheck/out/internal/scene"
-)
+// baseline is the distance from the middle of a line of text to its baseline.
+const baseline = 5.0
 
-// draw paints the diagram and returns its height.
-func (p *diagram) draw(repaired *report.Counterfactual) float64 {
-	if p.embedded {
-		p.stepBands()
+// head paints the title, the notes and the legend.
+func (d *document) head(l *layout) {
+	y := margin
+	for _, line := range l.title {
+		d.text(l.width/2, y+titleSize-2, line, "title bold middle", sequence.Ink)
+		y += titleHeight
 	}
-	for i, l := range p.head {
-		p.d.text(margin, 24+lineHeight*float64(i), l, "prose bold")
+	for _, line := range l.notes {
+		d.text(l.width/2, y+fontSize-1, line, "note middle", sequence.Muted)
+		y += lineHeight + 3
 	}
-	for i, l := range p.subtitle {
-		p.d.text(margin, 24+lineHeight*float64(len(p.head)+i), l, "prose faint")
-	}
-	p.lanes()
-	p.bands()
-	p.bars()
-	p.arrows()
-	p.loop()
-	for i := range p.rows {
-		p.step(&p.rows[i])
-	}
-	y := p.bottom + 8
-	if repaired != nil {
-		y = p.counterfactual(repaired, y)
-	}
-	return p.legend(y) + margin
-}
-
-// loop paints an arrow from the last step of a lasso back to the first that repeats.
-func (p *diagram) loop() {
-	for _, row := range p.rows {
-		if scene.StartsLoop(p.Trace, row.step) {
-			x, y := p.width-margin, row.y-12
-			p.d.path("message cause", "M", x-20, p.bottom, "H", x+6, "V", y, "H", x-20)
-			p.d.text(x-24, y+3, "repeats forever", "small wrong end")
-		}
+	x, y := (l.width-l.legendWidth())/2, l.legendY()+lineHeight/2
+	for _, m := range l.Legend {
+		d.stroke("life", m.Stroke, x, y, x+swatch-padding, y)
+		d.text(x+swatch, y+baseline, m.Text, "legend", sequence.Ink)
+		x += itemWidth(m)
 	}
 }
 
-// stepBands paints an invisible band behind the start and each row.
-func (p *diagram) stepBands() {
-	p.d.rect(0, p.top-28, p.width, 40, "row", "data-from", p.Offset, "data-to", p.Offset)
-	for _, row := range p.rows {
-		from := p.Offset + row.step
-		p.d.rect(0, row.y-14, p.width, row.height, "row", "data-from", from, "data-to", from+row.more,
-			"data-at", p.lifeline(p.Steps[row.step-1].Lane))
+// bands paints an invisible band behind the start and each row, which a page can
+// highlight. offset is the number of steps before the first.
+func (d *document) bands(l *layout, offset int) {
+	top := l.legendY()
+	if len(l.headings) > 0 {
+		top = l.headings[0].y - l.headings[0].h/2 - rowGap/2
+		d.rect(frame{l.width / 2, l.headings[0].y, l.width, l.headings[0].h + rowGap}, "row", "data-from", offset, "data-to", offset)
+		top += l.headings[0].h + 2*rowGap
+	}
+	for i, row := range l.Rows {
+		f := l.boxes[i]
+		h := 2 * (f.y - top)
+		d.rect(frame{l.width / 2, f.y, l.width, h}, "row", "data-from", offset+row.First, "data-to", offset+row.Last, "data-at", f.x)
+		top += h
 	}
 }
 
-// lanes paints the headings and lifelines.
-func (p *diagram) lanes() {
-	for _, row := range p.rows {
-		p.d.line(margin, row.y, p.width-margin, row.y, "rule")
-	}
-	for i, party := range p.Parties {
-		w := laneWidth[party.Kind]
-		p.d.line(p.lifeline(i), p.top, p.lifeline(i), p.bottom, "life")
-		p.d.rect(p.x[i], p.top-22, w-8, 20, "head", "rx", headRounding[party.Kind])
-		p.d.text(p.x[i]+(w-8)/2, p.top-8, prose.Truncate(p.Heading(party), int((w-16)/monoWidth)), "middle bold")
-	}
-}
-
-var headRounding = map[scene.Kind]float64{scene.Client: 10, scene.Service: 2, scene.Node: 2, scene.Storage: 2}
-
-// bands paints the pauses.
-func (p *diagram) bands() {
-	for _, s := range p.Pauses {
-		p.d.rect(p.x[s.Lane], p.at[s.From], laneWidth[scene.Client]-8, p.until(s)-p.at[s.From], "band")
-	}
-}
-
-// bars paints beliefs and leases. A lease that expires tapers to a point.
-func (p *diagram) bars() {
-	class := map[string]string{scene.Holds: "holds", scene.Stale: "false", scene.Owns: "owes"}
-	for _, s := range p.Beliefs {
-		p.d.rect(p.lifeline(s.Lane)-barWidth/2, p.at[s.From], barWidth, p.until(s)-p.at[s.From], class[s.Note])
-	}
-	for _, s := range p.Leases {
-		x, y, end := p.x[s.Lane], p.at[s.From], p.until(s)
-		if s.Note == scene.Orphaned {
-			p.d.rect(x, y, takenWidth, end-y, "taken")
-			continue
-		}
-		last := takenWidth
-		if s.Ended && !p.arrives(s.To) && (p.HasNodes() || !p.Belief.Taken(s.To)) { // not released, so expired
-			last = 0
-		}
-		p.d.path("lease", "M", x, y, "H", x+12, "L", x+last, end, "H", x, "Z")
-		if end-y > 14 && !(p.embedded && p.folds(s.From)) { // the caption of a folded row is there
-			p.d.text(x, y+11, prose.Truncate(s.Note, noteLetters), "small")
-		}
-	}
-}
-
-// folds reports whether a step is part of a folded row.
-func (p *diagram) folds(step int) bool {
-	return slices.ContainsFunc(p.rows, func(r row) bool { return r.fold && r.step <= step && step <= r.step+r.more })
-}
-
-// arrives reports whether a step receives a message.
-func (p *diagram) arrives(step int) bool {
-	return slices.ContainsFunc(p.Messages, func(m scene.Message) bool { return m.To == step && !m.Lost })
-}
-
-// arrows paints the messages and the other causes of the violation.
-func (p *diagram) arrows() {
-	travels := map[scene.Link]bool{}
-	for _, m := range p.Messages {
-		travels[scene.Link{From: m.From, To: m.To}] = true
-		x1, y1, x2, y2 := p.lifeline(m.Source), p.at[m.From], p.lifeline(m.Target), p.at[m.To]
-		if y1 == y2 { // both ends are in one folded row
-			continue
-		}
-		class := "message"
-		for _, c := range []struct {
-			on    bool
-			class string
-		}{{m.Late, " late"}, {m.Lost, " lost"}, {m.Cause, " cause"}} {
-			if c.on {
-				class += c.class
+// lanes paints the lines, and then the boxes over them.
+func (d *document) lanes(l *layout) {
+	for lane, heading := range l.headings {
+		top := heading.y
+		for i, row := range l.Rows {
+			if i == len(l.Rows)-1 || l.Rows[i+1].Above[lane] != row.Above[lane] {
+				d.stroke("life", row.Above[lane], heading.x, top, heading.x, l.boxes[i].y)
+				top = l.boxes[i].y
 			}
 		}
-		if m.Lost {
-			x2 = (x1 + x2) / 2
-			p.d.path("cross", "M", x2-5, y2-5, "l", 10, 10, "m", 0, -10, "l", -10, 10)
-		} else if x2 > x1 {
-			x2 -= barWidth/2 + 1
-		} else {
-			x2 += barWidth/2 + 1
-		}
-		p.d.line(x1, y1, x2, y2, class)
 	}
-	for _, l := range p.Cause.Flows {
-		from, to := p.Steps[l.From-1].Lane, p.Steps[l.To-1].Lane
-		switch x1, y1, x2, y2 := p.lifeline(from), p.at[l.From], p.lifeline(to), p.at[l.To]; {
-		case travels[l] || y1 == y2:
-		case from == to:
-			p.d.line(x1, y1, x2, y2, "cause")
-		default:
-			p.d.path("cause leads", "M", x1, y1, "C", x1, (y1+y2)/2, x2, (y1+y2)/2, x2, y2)
+	for _, a := range l.Arrows {
+		d.message(l, a)
+	}
+	for _, a := range l.Arrows {
+		if a.Route == sequence.Level {
+			d.add("circle", "class", "origin "+a.Name, "cx", l.boxes[a.From].x, "cy", l.boxes[a.To].y, "r", 4, "fill", "#ffffff", "stroke", a.Colour)
+		}
+	}
+	d.loop(l)
+	for lane, heading := range l.Headings {
+		d.box(l.headings[lane], heading)
+	}
+	for i, row := range l.Rows {
+		d.box(l.boxes[i], row.Box)
+		if !l.Cards {
+			d.caption(l.captions[i], row.Caption)
 		}
 	}
 }
 
-func (p *diagram) step(row *row) {
-	if row.fold {
-		at := p.captions
-		if p.embedded {
-			at = p.x[0] + labelAt
-		}
-		p.d.text(at, row.y+4, row.captions[0], "prose faint")
-		p.d.text(margin+numberRoom-10, row.y+4, "...", "end faint")
+func (d *document) message(l *layout, a sequence.Arrow) {
+	from, to, side := l.boxes[a.From], l.boxes[a.To], l.Side(a)
+	var way []float64
+	switch a.Route {
+	case sequence.Direct:
+		way = []float64{from.edge(side), from.y}
+	case sequence.Level:
+		way = []float64{from.x, to.y}
+	case sequence.Elbow:
+		x := l.headings[l.Rows[a.From].Lane].edge(side) + float64(side)*l.gap/3
+		way = []float64{from.edge(side), from.y, x, from.y, x, to.y}
+	}
+	d.arrow(a.Stroke, a.Lost, append(way, to.edge(-side), to.y)...)
+}
+
+// loop leads an arrow from the last row back to the first that repeats.
+func (d *document) loop(l *layout) {
+	if l.LoopRow < 0 {
 		return
 	}
-	s := &p.Steps[row.step-1]
-	class := ""
-	switch {
-	case s.Outcome == scene.Survived:
-		class = "bold"
-	case s.Final:
-		class = "wrong"
-	case s.Fault != "":
-		class = "fault"
+	left, last := l.loop.edge(-1)-cardGap, l.boxes[len(l.boxes)-1]
+	if l.LoopRow < len(l.boxes)-1 {
+		d.stroke("arrow", sequence.LoopStroke, left, last.y, l.loop.x, last.y, l.loop.x, l.loop.y+l.loop.h/2)
 	}
-	p.d.text(margin+numberRoom-10, row.y+4, strconv.Itoa(p.Offset+s.Index), strings.TrimSpace("end "+class))
-	if s.Time != "" {
-		p.d.text(margin+numberRoom+timeRoom-10, row.y+4, s.Time, "end faint")
-	}
-	p.mark(p.lifeline(s.Lane), row.y, s)
-	for i, l := range row.label {
-		as := class
-		if i == 0 && as == "" && !s.External {
-			as = "bold"
-		}
-		p.d.text(p.x[s.Lane]+labelAt, row.y+4+lineHeight*float64(i), l, as)
-	}
-	for i, l := range row.captions {
-		p.d.text(p.captions, row.y+4+lineHeight*float64(i), l, "prose")
-	}
+	d.arrow(sequence.LoopStroke, false, l.loop.edge(-1), l.loop.y, left, l.loop.y)
+	d.box(l.loop, sequence.Loop)
 }
 
-// mark paints a step's marker: a dot for the protocol, a square for the
-// environment, a bolt for a fault, and a ring around the outcome.
-func (p *diagram) mark(x, y float64, s *scene.Step) {
-	switch {
-	case s.Fault != "":
-		p.d.path("bolt", "M", x+3, y-9, "L", x-6, y+2, "H", x-1, "L", x-3, y+9, "L", x+6, y-2, "H", x+1, "Z")
-	case s.Line == "":
-		p.d.rect(x-4, y-4, 8, 8, "outside")
-	default:
-		p.d.add("circle", "class", "dot", "cx", x, "cy", y, "r", 4.5)
-	}
-	if s.Final {
-		class := "ring"
-		if s.Outcome == scene.Survived {
-			class += " survived"
-		}
-		p.d.add("circle", "class", class, "cx", x, "cy", y, "r", 11.0)
-	}
+func (d *document) box(f frame, b sequence.Box) {
+	d.rect(f, "box "+b.Name, "rx", 8, "fill", b.Fill, "stroke", b.Border, "stroke-width", b.Width)
+	d.lines(f.x, f.y, b, " middle")
 }
 
-// counterfactual paints the schedule under a repair, from the step at which it
-// diverges. It returns the y at which it ends.
-func (p *diagram) counterfactual(c *report.Counterfactual, y float64) float64 {
-	from := c.Divergence()
-	if from == len(c.Steps) {
-		return y
-	}
-	y += 14
-	for _, l := range prose.Wrap(describe.CounterfactualTitle(c), int((p.width-2*margin)/headWidth)) {
-		p.d.text(margin, y, l, "prose bold")
-		y += lineHeight
-	}
-	if from > 0 {
-		p.d.text(margin, y, describe.SameSteps(p.Offset+1, p.Offset+from), "prose faint")
-		y += lineHeight
-	}
-	defer p.d.group("class", "faded")()
-	for i := from; i < len(c.Steps); i++ {
-		y = p.altered(i, &c.Steps[i], y)
-	}
-	return y
+func (d *document) caption(f frame, b sequence.Box) {
+	d.rect(f, "caption "+b.Name, "rx", 3, "fill", b.Fill)
+	d.lines(f.edge(-1)+padding, f.y, b, "")
 }
 
-// altered paints what becomes of the step at index i under the repair.
-func (p *diagram) altered(i int, a *report.Altered, y float64) float64 {
-	was := &p.Steps[i]
-	label, caption := []string{"disabled"}, describe.Impossible(was.Step, a)
-	if a.Step != nil {
-		label, caption = prose.Wrap(scene.WithArgs(a.Step.Rule, a.Step, p.Parties[was.Lane].Name), p.labelRoom(was.Lane)), a.Step.Say
-	}
-	lines := p.caption(caption)
-	height := lineHeight*float64(max(len(label), len(lines))) + 12
-	for lane := range p.Parties {
-		p.d.line(p.lifeline(lane), y, p.lifeline(lane), y+height, "life")
-	}
-	at := y + 14
-	x := p.lifeline(was.Lane)
-	if a.Step == nil {
-		p.d.path("gone", "M", x-5, at-5, "l", 10, 10, "m", 0, -10, "l", -10, 10)
-	} else {
-		p.d.add("circle", "class", "dot", "cx", x, "cy", at, "r", 4.5)
-	}
-	p.d.text(margin+numberRoom-10, at+4, strconv.Itoa(p.Offset+i+1), "end")
-	for j, l := range label {
-		class := ""
-		if a.Otherwise && j == 0 {
-			class = "bold"
+// lines paints the text of a box, centred on y.
+func (d *document) lines(x, y float64, b sequence.Box, anchor string) {
+	y -= lineHeight * float64(len(b.Lines)-1) / 2
+	for i, l := range b.Lines {
+		class := b.Name + anchor
+		if l.Bold {
+			class += " bold"
 		}
-		p.d.text(p.x[was.Lane]+labelAt, at+4+lineHeight*float64(j), l, class)
+		d.text(x, y+lineHeight*float64(i)+baseline, l.Text, class, b.Text)
 	}
-	for j, l := range lines {
-		p.d.text(p.captions, at+4+lineHeight*float64(j), l, "prose")
-	}
-	return y + height
 }

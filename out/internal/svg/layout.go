@@ -1,148 +1,193 @@
 package svg
 
 import (
-	"cmp"
+	"strings"
 
 	"lockcheck/out/internal/prose"
-	"lockcheck/out/internal/scene"
+	"lockcheck/out/internal/sequence"
 )
 
 // Sizes in pixels.
 const (
-	numberRoom   = 34.0
-	timeRoom     = 66.0
-	captionWidth = 330.0
-	minWidth     = 330.0 // without captions
-	margin       = 12.0
-	lifeAt       = 20.0 // offset of the lifeline in a lane
-	labelAt      = 34.0 // offset of the labels in a lane
-	barWidth     = 10.0
-	noteLetters  = 5   // characters of a lease's holder that fit before the labels
-	takenWidth   = 6.0 // of the bar of a lock that is not free
+	margin     = 14.0
+	fontSize   = 14.0
+	titleSize  = 18.0
+	lineHeight = 17.0
+	padding    = 7.0  // between a box and its text, at each side
+	rowGap     = 8.0  // between the boxes of two rows
+	cardGap    = 30.0 // between the widest cards of two lanes
+	markerGap  = 8.0  // the same for headings and step numbers
+	swatch     = 26.0 // of an item of the legend
 )
 
-var laneWidth = map[scene.Kind]float64{scene.Client: 140, scene.Service: 168, scene.Node: 100, scene.Storage: 132}
-
-// row is one step, or a run of irrelevant steps.
-type row struct {
-	step     int // the first one; from 1
-	more     int // further steps in the run
-	fold     bool
-	y        float64 // of its dot
-	label    []string
-	captions []string
-	height   float64
-}
-
-// diagram is a scene with coordinates.
-type diagram struct {
-	*scene.Scene
-	d        *document
-	x        []float64 // by lane: its left edge
-	rows     []row
-	at       []float64 // by step: the y of its row; 0 is the start
-	captions float64   // left edge of the captions
-	width    float64
-	top      float64 // of the lifelines
-	bottom   float64
-	head     []string
-	subtitle []string
-	embedded bool // see Options
-}
-
-func newDiagram(title string, s *scene.Scene, embedded bool) *diagram {
-	p := &diagram{Scene: s, d: &document{}, embedded: embedded}
-	x := margin + numberRoom
-	if s.Timed() {
-		x += timeRoom
-	}
-	for _, party := range s.Parties {
-		p.x = append(p.x, x)
-		x += laneWidth[party.Kind]
-	}
-	if embedded {
-		p.width = max(x+margin, minWidth)
-		p.top = margin + 24
-	} else {
-		p.captions = x + 6
-		p.width = p.captions + captionWidth + margin
-		p.head = prose.Wrap(title, int((p.width-2*margin)/headWidth))
-		if s.Outcome == scene.Survived {
-			p.subtitle = prose.Wrap(s.Summary(), int((p.width-2*margin)/proseWidth))
+// textWidth estimates the width of a text at fontSize. The viewer chooses the
+// font, so it allows for a wide one, DejaVu Sans.
+func textWidth(text string, bold bool) float64 {
+	ems := 0.0
+	for _, r := range text {
+		switch {
+		case strings.ContainsRune(" ',.:;|ijlI", r):
+			ems += 0.32
+		case strings.ContainsRune("()[]-/!frt", r):
+			ems += 0.41
+		case strings.ContainsRune("mMW@%", r), r > 0x2000:
+			ems += 1
+		case strings.ContainsRune("w=<>+&#~^", r):
+			ems += 0.84
+		case r >= 'A' && r <= 'Z':
+			ems += 0.74
+		default:
+			ems += 0.63
 		}
-		p.top = 26 + lineHeight*float64(len(p.head)+len(p.subtitle)) + 20
 	}
-	y := p.top + 12
-	p.at = append(make([]float64, 0, len(s.Steps)+1), p.top)
-	for i := 0; i < len(s.Steps); {
-		row := p.row(i)
-		row.y = y + 14
-		y += row.height
-		for range row.more + 1 {
-			p.at = append(p.at, row.y)
+	if bold {
+		ems *= 1.14
+	}
+	return ems * fontSize
+}
+
+// frame is a rectangle, by its centre.
+type frame struct{ x, y, w, h float64 }
+
+// edge returns the x of the right edge, or with side -1 of the left one.
+func (f frame) edge(side int) float64 { return f.x + float64(side)*f.w/2 }
+
+// sizeOf returns a frame that fits a box.
+func sizeOf(b sequence.Box) frame {
+	f := frame{h: lineHeight*float64(len(b.Lines)) + padding}
+	for _, l := range b.Lines {
+		f.w = max(f.w, textWidth(l.Text, l.Bold)+2*padding)
+	}
+	return f
+}
+
+// layout is a diagram with coordinates.
+type layout struct {
+	*sequence.Diagram
+	title, notes []string // in lines
+	headings     []frame  // by lane; each is as wide as the lane's widest box
+	boxes        []frame  // by row
+	captions     []frame  // by row; nil with cards
+	loop         frame
+	gap          float64 // between two lanes
+	width        float64
+	height       float64
+}
+
+// newLayout places a diagram. An empty title takes no room.
+func newLayout(d *sequence.Diagram, title string, notes []string) *layout {
+	l := &layout{Diagram: d, title: prose.WrapAtMost(title, sequence.TitleColumns, sequence.TitleLines), gap: markerGap}
+	for _, note := range notes {
+		l.notes = append(l.notes, prose.WrapAtMost(note, sequence.NoteColumns, sequence.TitleLines)...)
+	}
+	l.measure()
+	l.width = l.legendWidth()
+	for _, line := range l.title {
+		l.width = max(l.width, textWidth(line, true)*titleSize/fontSize)
+	}
+	for _, line := range l.notes {
+		l.width = max(l.width, textWidth(line, false))
+	}
+	lanes := l.placeLanes(0)
+	l.width = max(l.width, lanes) + 2*margin
+	l.placeLanes((l.width - lanes) / 2)
+	l.placeRows()
+	return l
+}
+
+// measure sizes the frames. All lanes with cards are equally wide.
+func (l *layout) measure() {
+	var widest, heading, caption frame
+	for _, b := range l.Headings {
+		f := sizeOf(b)
+		l.headings = append(l.headings, f)
+		widest.w, heading.h = max(widest.w, f.w), max(heading.h, f.h)
+	}
+	for _, row := range l.Rows {
+		f := sizeOf(row.Box)
+		l.boxes = append(l.boxes, f)
+		l.headings[row.Lane].w = max(l.headings[row.Lane].w, f.w)
+		widest.w, caption.w = max(widest.w, f.w), max(caption.w, sizeOf(row.Caption).w)
+	}
+	for i := range l.headings {
+		l.headings[i].h = heading.h
+		if l.Cards {
+			l.headings[i].w, l.gap = widest.w, cardGap
 		}
-		p.rows = append(p.rows, row)
-		i += row.more + 1
 	}
-	p.bottom = y + 6
-	return p
+	if !l.Cards {
+		for _, row := range l.Rows {
+			l.captions = append(l.captions, frame{w: caption.w, h: sizeOf(row.Caption).h})
+		}
+	}
+	l.loop = sizeOf(sequence.Loop)
 }
 
-// row lays out the step at index i, or the run of irrelevant steps starting there.
-func (p *diagram) row(i int) row {
-	step := &p.Steps[i]
-	if n := p.idleRun(i); n > 0 {
-		return row{step: i + 1, more: n - 1, fold: true, captions: []string{scene.IdleText(n, p.Offset+i+n)}, height: 28}
+// placeLanes sets every x, starting at left, and returns the right edge.
+func (l *layout) placeLanes(left float64) float64 {
+	x := left - l.gap
+	for i := range l.headings {
+		l.headings[i].x = x + l.gap + l.headings[i].w/2
+		x = l.headings[i].edge(1)
 	}
-	row := row{step: i + 1, label: p.label(step), captions: p.caption(step.Say)}
-	row.height = lineHeight*float64(max(len(row.label), len(row.captions), 1)) + 12
-	return row
+	right := x
+	for i, row := range l.Rows {
+		l.boxes[i].x = l.headings[row.Lane].x
+		if !l.Cards {
+			l.captions[i].x = x + l.gap + l.captions[i].w/2
+			right = l.captions[i].edge(1)
+		}
+	}
+	if l.LoopRow >= 0 {
+		l.loop.x = right + cardGap + l.loop.w/2
+		right = l.loop.edge(1)
+	}
+	return max(right, left)
 }
 
-func (p *diagram) caption(text string) []string {
-	if p.embedded {
-		return nil
+// placeRows sets every y.
+func (l *layout) placeRows() {
+	y := l.legendY() + rowGap
+	if len(l.Legend) > 0 {
+		y += lineHeight
 	}
-	return prose.Wrap(text, int(captionWidth/proseWidth))
+	for i := range l.headings {
+		l.headings[i].y = y + l.headings[i].h/2
+	}
+	if len(l.headings) > 0 {
+		y += l.headings[0].h + rowGap
+	}
+	for i := range l.Rows {
+		h := l.boxes[i].h
+		if !l.Cards {
+			h = max(h, l.captions[i].h)
+		}
+		if i == l.LoopRow {
+			h = max(h, l.loop.h)
+			l.loop.y = y + rowGap + h/2
+		}
+		l.boxes[i].y = y + rowGap + h/2
+		if !l.Cards {
+			l.captions[i].y = l.boxes[i].y
+		}
+		y += rowGap + h
+	}
+	l.height = y + margin
 }
 
-// idleRun counts the consecutive irrelevant steps from index i.
-func (p *diagram) idleRun(i int) int {
-	n := 0
-	for i+n < len(p.Steps) && p.Steps[i+n].Idle {
-		n++
-	}
-	return n
+const titleHeight = titleSize + 6
+
+// legendY returns the y of the legend's top.
+func (l *layout) legendY() float64 {
+	return margin + titleHeight*float64(len(l.title)) + (lineHeight+3)*float64(len(l.notes))
 }
 
-// label returns the lines beside a step's marker.
-func (p *diagram) label(s *scene.Step) []string {
-	room := p.labelRoom(s.Lane)
-	lines := prose.Wrap(scene.WithArgs(s.Name, s.Step, p.Parties[s.Lane].Name), room)
-	if s.Token != "" {
-		lines = append(lines, prose.Wrap("token "+s.Token, room)...)
+func (l *layout) legendWidth() float64 {
+	w := 0.0
+	for _, m := range l.Legend {
+		w += itemWidth(m)
 	}
-	if p.Queues != nil && p.Queues[s.Index] != p.Queues[s.Index-1] && p.Parties[s.Lane].Kind == scene.Service {
-		lines = append(lines, prose.Wrap("queue "+cmp.Or(p.Queues[s.Index], "empty"), room)...)
-	}
-	if s.Final {
-		lines = append(lines, prose.Wrap(s.Outcome, max(room, len(scene.Violation)))...)
-	}
-	return lines
+	return w
 }
 
-// labelRoom returns how many characters fit beside a lifeline.
-func (p *diagram) labelRoom(lane int) int {
-	return int((laneWidth[p.Parties[lane].Kind] - labelAt - 2) / monoWidth)
-}
-
-// lifeline returns the x of a lane's lifeline.
-func (p *diagram) lifeline(lane int) float64 { return p.x[lane] + lifeAt }
-
-// until returns the y at which an interval ends.
-func (p *diagram) until(s scene.Interval) float64 {
-	if s.Ended {
-		return p.at[s.To]
-	}
-	return p.bottom
-}
+func itemWidth(m sequence.Meaning) float64 { return swatch + textWidth(m.Text, false) + 2*padding }
