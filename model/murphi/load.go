@@ -40,9 +40,7 @@ func LoadWith(fsys fs.FS, name string, opt LoadOptions) (*syntax.Model, syntax.D
 	if m == nil {
 		m = &syntax.Model{}
 	}
-	for i, text := range opt.Invariants {
-		l.addInvariant(m, fmt.Sprintf("invariant-%d", i+1), text)
-	}
+	l.diags = append(l.diags, AddInvariants(m, opt.Invariants)...)
 	if !l.diags.HasErrors() {
 		l.diags = append(l.diags, checkDurations(m)...)
 	}
@@ -141,15 +139,17 @@ func similarFile(fsys fs.FS, name string) string {
 	return ""
 }
 
-// addInvariant parses text as one expression and appends it to m as an invariant.
-func (l *loader) addInvariant(m *syntax.Model, name, text string) {
-	src := &syntax.Source{Name: name, Text: text}
-	e, diags := syntax.ParseExpr(src)
-	if e != nil {
-		m.Items = append(m.Items, &syntax.Rule{Span: e.Place(), Kind: syntax.Property, Prop: syntax.Invariant, Name: name, Expr: e})
+// AddInvariants applies [LoadOptions.Invariants] to a model that is already loaded.
+func AddInvariants(m *syntax.Model, invariants []string) (all syntax.Diagnostics) {
+	for i, text := range invariants {
+		src := &syntax.Source{Name: fmt.Sprintf("invariant-%d", i+1), Text: text}
+		e, diags := syntax.ParseExpr(src)
+		if e != nil {
+			m.Items = append(m.Items, &syntax.Rule{Span: e.Place(), Kind: syntax.Property, Prop: syntax.Invariant, Name: src.Name, Expr: e})
+		}
+		m.Sources, all = append(m.Sources, src), append(all, diags...)
 	}
-	m.Sources = append(m.Sources, src)
-	l.diags = append(l.diags, diags...)
+	return all
 }
 
 // follow reads the parts that m includes and splices them in.
