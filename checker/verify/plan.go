@@ -73,7 +73,7 @@ func (p *Plan) configure() error {
 	if err := t.Err(); err != nil {
 		return err
 	}
-	m, diags := load(t.snapshot, t.File, req.Invariants)
+	m, diags := t.freshModel(req.Invariants)
 	if diags.HasErrors() {
 		return t.modelError(m, diags)
 	}

@@ -33,7 +33,8 @@ type Target struct {
 
 	once     sync.Once
 	parsed   *murphi.Model
-	snapshot fstest.MapFS // the files as first read
+	snapshot fstest.MapFS       // the files as first read
+	warnings murphi.Diagnostics // from parsing
 	checksum string
 	err      error
 	holding  sync.Map // see Plan.holding
@@ -112,7 +113,7 @@ func FromText(name, text string) *Target {
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
 		m, diags := loadShared(t.Fsys, t.File)
-		t.parsed, t.snapshot, t.checksum = m, fstest.MapFS{}, checksum(m)
+		t.parsed, t.warnings, t.snapshot, t.checksum = m, diags, fstest.MapFS{}, checksum(m)
 		for _, s := range m.Sources {
 			if !s.Library {
 				t.snapshot[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}
@@ -180,9 +181,15 @@ func (t *Target) FlagOf(role string) (flag string) {
 	return flag
 }
 
-// load parses a fresh copy of the model, because configuring one modifies it.
-func load(fsys fs.FS, file string, invariants []string) (*murphi.Model, murphi.Diagnostics) {
-	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files(), Invariants: invariants})
+// freshModel returns a copy of the model for one plan, because configuring modifies it.
+func (t *Target) freshModel(invariants []string) (*murphi.Model, murphi.Diagnostics) {
+	m := t.Peek().Clone()
+	return m, slices.Concat(t.warnings, murphi.AddInvariants(m, invariants)).Truncate()
+}
+
+// parse is a variable so that a test can count its calls.
+var parse = func(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
+	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files()})
 	if !diags.HasErrors() {
 		annotateReleasedFiles(m)
 	}
@@ -193,13 +200,12 @@ type loaded = func() (*murphi.Model, murphi.Diagnostics)
 
 var librarySpecs sync.Map // file name to loaded
 
-// loadShared is load for callers that only read. The entries of one library spec
-// share a copy, since a table opens them all.
+// loadShared parses a model. The entries of one library spec share the result.
 func loadShared(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
 	if fsys != specs.Files() {
-		return load(fsys, file, nil)
+		return parse(fsys, file)
 	}
-	spec, _ := librarySpecs.LoadOrStore(file, sync.OnceValues(func() (*murphi.Model, murphi.Diagnostics) { return load(fsys, file, nil) }))
+	spec, _ := librarySpecs.LoadOrStore(file, sync.OnceValues(func() (*murphi.Model, murphi.Diagnostics) { return parse(fsys, file) }))
 	return spec.(loaded)()
 }
 
