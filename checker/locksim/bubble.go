@@ -7,11 +7,10 @@ import (
 	"fmt"
 	"math/rand"
 	"os"
-	"regexp"
 	"runtime"
 	"runtime/debug"
 	"runtime/pprof"
-	"strconv"
+	"slices"
 	"strings"
 	"testing"
 	"testing/synctest"
@@ -23,6 +22,15 @@ const (
 	watchdogTick = 250 * time.Millisecond
 	mutexTicks   = 4
 	hangTicks    = 80
+)
+
+const leakText = "leaked goroutines: stop them in Release or World.Cleanup"
+
+var (
+	errMutex       = errors.New("waiting for a sync.Mutex stops virtual time")
+	errSteps       = fmt.Errorf("the limit of %d steps in one schedule was reached", maxSteps)
+	errCallBlocked = errors.New("a call of the lock outlived the run")
+	errDeadlock    = errors.New("the search cannot continue after a deadlock on a mutex")
 )
 
 // isolate makes the process repeatable, and returns a function that undoes that.
@@ -57,8 +65,10 @@ func runBubble(t *testing.T, w *World, setup Setup) error {
 	go pprof.Do(t.Context(), pprof.Labels(replayVariable, w.schedule.String()), func(context.Context) {
 		err := errors.New("the test failed during a schedule")
 		defer func() {
-			if p := recover(); p != nil {
-				err = fmt.Errorf("leaked goroutines: stop them in Release or World.Cleanup\n(%v)\n\n%s", p, bubbleStacks())
+			if p := recover(); p != nil && slices.ContainsFunc(w.clients, func(c *Client) bool { return c.currentCall().name != "" }) {
+				err = errCallBlocked
+			} else if p != nil {
+				err = fmt.Errorf("%s\n(%v)\n\n%s", leakText, p, strings.Join(bubbleStacks(), "\n\n"))
 			}
 			done <- err
 		}()
@@ -68,12 +78,6 @@ func runBubble(t *testing.T, w *World, setup Setup) error {
 	err := w.watch(done)
 	return cmp.Or(w.failure(), err)
 }
-
-var (
-	bubbleHeader = regexp.MustCompile(`^goroutine .*synctest bubble (\d+)`)
-	mutexHeader  = regexp.MustCompile(`(?m)^goroutine \d+ \[sync\.(RW)?Mutex`)
-	activeHeader = regexp.MustCompile(`(?m)^goroutine \d+ \[(runn|syscall)`)
-)
 
 // watch waits for done in real time, unless the scheduler stops making progress.
 func (w *World) watch(done <-chan error) error {
@@ -92,30 +96,20 @@ func (w *World) watch(done <-chan error) error {
 			continue
 		}
 		stacks := bubbleStacks()
-		active := activeHeader.MatchString(stacks)
+		active := slices.ContainsFunc(stacks, activeHeader.MatchString)
 		switch {
-		case !active && mutexHeader.MatchString(stacks):
-			return fmt.Errorf("a mutex is held across a gate or a sleep while another goroutine\n"+
-				"waits for it, so virtual time cannot advance\n\n%s", stacks)
+		case !active && slices.ContainsFunc(stacks, mutexHeader.MatchString):
+			mayUnlock := func(stack string) bool { return !mutexHeader.MatchString(stack) && !inHarness.MatchString(stack) }
+			if w.deadlocked = !slices.ContainsFunc(stacks, mayUnlock) && w.blameDeadlock(stacks); w.deadlocked {
+				return errDeadlock
+			}
+			return fmt.Errorf("%w.\nThe mutex is held across a request or a sleep, or it is never unlocked.\n"+
+				"To test this lock unchanged, on a real server, use \"lockcheck-live test\".\n%s", errMutex, blockedAt(stacks, mutexHeader))
 		case active && w.options.Replay != "": // perhaps stepping in a debugger
 		case idle >= hangTicks:
-			return fmt.Errorf("a goroutine spins or waits for real I/O, so virtual time cannot\nadvance\n\n%s", stacks)
+			return fmt.Errorf("a goroutine spins or waits for real I/O, so virtual time cannot\nadvance\n\n%s", strings.Join(stacks, "\n\n"))
 		}
 	}
-}
-
-// bubbleStacks returns the stacks in the newest bubble, without synctest's own.
-func bubbleStacks() string {
-	buf := make([]byte, 4<<20)
-	stacks, newest := map[int]string{}, 0
-	for stack := range strings.SplitSeq(string(buf[:runtime.Stack(buf, true)]), "\n\n") {
-		if m := bubbleHeader.FindStringSubmatch(stack); m != nil && !strings.Contains(stack, "\ntesting/synctest.") {
-			id, _ := strconv.Atoi(m[1])
-			stacks[id] += stack + "\n\n"
-			newest = max(newest, id)
-		}
-	}
-	return strings.TrimSpace(stacks[newest])
 }
 
 // protect runs the user's code, and turns a panic into a failure of the run.

@@ -21,10 +21,14 @@ type Client struct {
 	believes bool  // that it holds the lock
 	until    time.Time
 	lost     <-chan struct{}
-	owns     bool   // a majority of the records
-	grant    int    // orders the holders: the event at which it came to own the lock
-	evicted  bool   // it has lost the lock without releasing it
-	received *event // the request whose response it received last
+	owns     bool     // a majority of the records
+	grant    int      // orders the holders: the event at which it came to own the lock
+	evicted  bool     // it has lost the lock without releasing it
+	received *event   // the request whose response it received last
+	calling  lockCall // guarded by World.mu
+	token    *int64   // just returned by Token, and not yet checked
+	keeps    bool     // it has owned the lock ever since it called Release
+	released bool     // that call has succeeded
 }
 
 type phase int
@@ -41,7 +45,7 @@ func (w *World) addClient(newLock func(*Client) Lock) *Client {
 	c := &Client{Name: string(rune('A' + len(w.clients))), world: w, index: len(w.clients)}
 	w.clients = append(w.clients, c)
 	go w.protect(func() {
-		if c.turn(0) {
+		if c.turn(c.startDelay()) {
 			c.run(newLock(c))
 		}
 	})
@@ -81,8 +85,10 @@ func (c *Client) run(l Lock) {
 // round acquires, holds and releases the lock. It returns false if the run is over.
 func (c *Client) round(l Lock) bool {
 	w := c.world
-	until, err := l.Acquire(w.ctx)
-	for ; err != nil; until, err = l.Acquire(w.ctx) {
+	var until time.Time
+	var err error
+	acquire := func() { until, err = l.Acquire(w.ctx) }
+	for c.call("Acquire", acquire); err != nil; c.call("Acquire", acquire) {
 		c.err = err
 		// The intervals differ so that rivals who split a quorum do not do so forever.
 		if !c.turn(w.options.Lease * time.Duration(26-c.index) / 100) {
@@ -90,23 +96,25 @@ func (c *Client) round(l Lock) bool {
 		}
 	}
 	c.hold(l, until)
-	if c.turn(0) {
+	if c.turn(0) && (!w.prolongsOverlap() || c.turn(w.options.Lease)) {
 		c.phase, c.believes = releasing, false
+		c.keeps, c.released = c.owns, false
 		w.note(c, "release", c.Name+" calls Release")
 	}
 	// A crashed client gets here when the run is over, and stops its watchdog.
-	err = l.Release(w.ctx)
+	c.call("Release", func() { err = l.Release(w.ctx) })
 	if !c.turn(0) {
 		return false
 	}
 	c.checkWorks("Release", err)
+	c.released = err == nil
 	return true
 }
 
 // checkWorks fails the run if the rightful holder's call fails without a fault.
 // A call that never works does no harm either, so it would pass untested.
 func (c *Client) checkWorks(call string, err error) {
-	if w := c.world; err != nil && c.owns && len(w.schedule.choices) == 0 && len(w.violated) == 0 {
+	if w := c.world; err != nil && c.owns && w.schedule.plain() && !w.hasViolation() {
 		w.fail(fmt.Errorf("without any fault, %s's %s fails: %w", c.Name, call, err))
 	}
 }
@@ -115,9 +123,8 @@ func (c *Client) checkWorks(call string, err error) {
 func (c *Client) hold(l Lock, until time.Time) {
 	w := c.world
 	var lost <-chan struct{}
-	hold := cmp.Or(w.options.Hold, w.options.Lease*6/10)
 	if l.Lost != nil {
-		lost, hold = l.Lost(), cmp.Or(w.options.Hold, 2*w.options.Lease)
+		lost = l.Lost()
 		go func() {
 			select {
 			case <-lost:
@@ -130,10 +137,10 @@ func (c *Client) hold(l Lock, until time.Time) {
 		return
 	}
 	c.phase, c.lost, c.grant = working, lost, cmp.Or(c.grant, len(w.events))
-	w.acquired = true
+	w.acquired, w.hasValidity = true, w.hasValidity || !until.IsZero()
 	c.rely("Acquire", until)
 	if c.index == rivals {
-		<-w.ctx.Done()
+		c.turn(100 * maxDuration) // until awaitCalls or the end of the run
 		return
 	}
 	rival := w.clients[1-c.index]
@@ -142,12 +149,10 @@ func (c *Client) hold(l Lock, until time.Time) {
 		return
 	}
 	w.tookOver(c)
-	if rival.believes {
+	if rival.believes && !w.prolongsOverlap() {
 		rival.interrupt()
 	}
-	if c.work(l, hold/2) && c.renew(l) && c.work(l, hold/2) {
-		c.write(l)
-	}
+	c.perform(l)
 }
 
 // work lets d pass, and reports whether the client can continue. A rival's write
@@ -168,7 +173,7 @@ func (c *Client) work(l Lock, d time.Duration) bool {
 // interrupt ends the client's current sleep.
 func (c *Client) interrupt() {
 	for _, m := range c.world.queue {
-		if m.client == c {
+		if m.client == c && m.node == nil {
 			m.due = time.Time{}
 		}
 	}
@@ -178,7 +183,9 @@ func (c *Client) renew(l Lock) bool {
 	if l.Renew == nil {
 		return true
 	}
-	until, err := l.Renew(c.world.ctx)
+	var until time.Time
+	var err error
+	c.call("Renew", func() { until, err = l.Renew(c.world.ctx) })
 	if !c.turn(0) {
 		return false
 	}
@@ -199,8 +206,9 @@ func (c *Client) write(l Lock) bool {
 	}
 	w, grant, label, token := c.world, c.grant, "write", int64(0)
 	if l.Token != nil {
-		token = l.Token()
+		c.call("Token", func() { token = l.Token() })
 		label = fmt.Sprintf("write with token %d", token)
+		c.token = &token
 	}
 	ctx, cancel := context.WithTimeout(w.ctx, w.options.Lease)
 	defer cancel()

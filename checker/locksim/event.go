@@ -4,6 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 	"hash/crc32"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -31,27 +32,38 @@ type event struct {
 	fault  Fault
 	cause  *event // sent the message that arrives here
 	key    bool   // it belongs in the short trace
+	hangs  bool   // a holder's request that a partition or a stall keeps from returning
 
 	believes, owns [rivals + 1]bool
 	owners         []*Client // by node
 }
 
+// log adds e to the run and to its hash.
 func (w *World) log(e *event) *event {
+	identity := append(make([]byte, 0, 64), byte(e.kind), byte(e.client.index))
+	if i := slices.Index(w.nodes, e.node); i >= 0 {
+		identity = append(identity, byte(i))
+	}
+	// Arguments and results stay out of the hash, because lock values are random.
+	identity = binary.AppendVarint(append(identity, e.verb()...), int64(time.Since(w.start)))
+	w.hash = crc32.Update(w.hash, crc32.IEEETable, identity)
+	return w.add(e)
+}
+
+// remark adds a key step without changing the hash, which stored replay strings contain.
+func (w *World) remark(c *Client, label, text string) {
+	w.add(&event{client: c, label: label, text: text, key: true})
+}
+
+func (w *World) add(e *event) *event {
 	e.at = time.Since(w.start)
 	for i, c := range w.clients {
 		e.believes[i], e.owns[i] = c.believes, c.owns
 	}
-	identity := append(make([]byte, 0, 64), byte(e.kind), byte(e.client.index))
 	e.owners = make([]*Client, len(w.nodes))
 	for i, n := range w.nodes {
 		e.owners[i] = n.owner
-		if n == e.node {
-			identity = append(identity, byte(i))
-		}
 	}
-	// Arguments and results stay out of the hash, because lock values are random.
-	identity = binary.AppendVarint(append(identity, e.verb()...), int64(e.at))
-	w.hash = crc32.Update(w.hash, crc32.IEEETable, identity)
 	w.events = append(w.events, e)
 	return e
 }
@@ -71,6 +83,9 @@ func (e *event) String() string {
 	switch e.kind {
 	case sendEvent:
 		text = fmt.Sprintf("%s sends %s to %s", e.client.Name, e.verb(), e.node.name)
+		if e.hangs {
+			text = fmt.Sprintf("%s sends %s to %s, and the request hangs", e.client.Name, e.label, e.node.name)
+		}
 	case requestEvent:
 		text = fmt.Sprintf("%s runs %s's %s -> %s", e.node.name, e.client.Name, e.label, e.text)
 	case writeEvent:

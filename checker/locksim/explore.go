@@ -2,8 +2,10 @@ package locksim
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 )
@@ -12,6 +14,9 @@ const divergedText = `the same schedule ran differently a second time. Look for
 state shared between schedules, jitter from math/rand/v2 or crypto/rand, timers
 that fire together, or a change since the replay string was printed.`
 
+// maxBlockedRuns limits memory, since a run with a blocked goroutine is never freed.
+const maxBlockedRuns = 1000
+
 // explorer enumerates schedules by iterative deepening. It runs each from the
 // start, so it stores only the path to the current one.
 type explorer struct {
@@ -19,26 +24,38 @@ type explorer struct {
 	t       *testing.T
 	setup   Setup
 	stopped bool
+
+	abandoned                       []workload
+	standardRuns, standardTakeovers int
+	hasValidity                     bool   // Acquire has returned a time
+	blockedRuns                     int    // that ended with a call of the lock still running
+	leak                            string // the message about the first of them
 }
 
+// search runs the standard workload within all bounds. The other workloads get one
+// fault, or a short delay and then a fault, so they add little to a deep search.
 func (e *explorer) search() {
-	for faults := 0; faults <= e.options.Faults; faults++ {
-		if !e.level(faults, 0) {
-			break
-		}
+	for faults := 0; faults <= e.options.Faults && e.level(faults, 0); faults++ {
 		for reorders := 1; reorders <= e.options.Reorders; reorders++ {
 			if !e.level(faults, reorders) {
 				break
 			}
 		}
+		if faults == 1 {
+			e.extraLevel(0)
+		}
+		if faults == 1 || faults == 2 {
+			e.extraLevel(faults)
+		}
 	}
-	if e.Takeovers == 0 && e.Incomplete == "" {
+	e.reportBlockedCalls()
+	if e.standardTakeovers == 0 && e.Incomplete == "" {
 		e.Incomplete = "no takeover: in no schedule did a client acquire the lock after\n" +
 			"its rival's lease ran out. Check Options.Lease, or allow more or longer faults."
 	}
 }
 
-// level runs the schedules with exactly these counts, and reports whether any ran.
+// level runs the standard schedules with exactly these counts, and reports whether any ran.
 func (e *explorer) level(faults, reorders int) bool {
 	before := e.Schedules
 	for seed := 1; seed <= e.options.Seeds && !e.stopped; seed++ {
@@ -47,10 +64,22 @@ func (e *explorer) level(faults, reorders int) bool {
 	return e.Schedules > before
 }
 
+// extraLevel runs the other workloads with exactly that many faults.
+func (e *explorer) extraLevel(faults int) {
+	for _, load := range e.options.extraWorkloads(e.hasValidity) {
+		for seed := 1; seed <= e.options.Seeds && !e.stopped; seed++ {
+			if !slices.Contains(e.extras, load) {
+				e.extras = append(e.extras, load)
+			}
+			e.visit(schedule{seed: seed, workload: load}, faults, 0)
+		}
+	}
+}
+
 // visit runs every extension of s by exactly that many faults and reorderings.
 func (e *explorer) visit(s schedule, faults, reorders int) {
 	leaf := faults+reorders == 0
-	if leaf && e.Schedules == e.options.MaxSchedules {
+	if leaf && s.workload == standard && e.standardRuns == e.options.MaxSchedules {
 		e.stop("the limit Options.MaxSchedules was reached.")
 	}
 	w := e.run(s)
@@ -66,8 +95,8 @@ func (e *explorer) visit(s schedule, faults, reorders int) {
 		from = s.choices[n-1].point + 1
 	}
 	for i := from; i < len(w.points); i++ {
-		for _, c := range w.alternatives(i) {
-			next := schedule{s.seed, append(slices.Clip(s.choices), c), w.points[i].hash}
+		for _, c := range e.choices(w, i, faults) {
+			next := s.then(c, w.points[i].hash)
 			if c.action == reorder && reorders > 0 {
 				e.visit(next, faults, reorders-1)
 			} else if c.action != reorder && faults > 0 {
@@ -98,17 +127,72 @@ func (w *World) alternatives(i int) []choice {
 	return all
 }
 
+// choices lists what to try at a point of a finished run, with that many faults to go.
+func (e *explorer) choices(w *World, i, faults int) []choice {
+	if w.schedule.workload == standard || len(w.schedule.choices) > 0 {
+		return w.alternatives(i)
+	}
+	if w.points[i].alone { // timing matters only against a rival
+		return nil
+	}
+	var short []choice
+	if d := e.shortDelay(w, i); d > 0 {
+		short = []choice{{action: delayResponse, point: i, duration: d}, {action: delayRequest, point: i, duration: d}}
+	}
+	if faults > 1 {
+		return slices.DeleteFunc(short, func(c choice) bool { return c.action != delayResponse })
+	}
+	return append(w.alternatives(i), short...)
+}
+
+// shortDelay returns the longest delay with which the request at a point of a
+// finished run still succeeds, or 0 if it has no timeout within reach of a fault.
+func (e *explorer) shortDelay(w *World, i int) time.Duration {
+	p := w.points[i]
+	if !e.options.shortDelays() || p.write || p.repeat {
+		return 0
+	}
+	timeout := p.timeout
+	if timeout <= 0 { // the client may have a timer of its own: see when it gives up
+		if probe := e.run(w.schedule.then(choice{action: delayResponse, point: i, duration: takeoverLeases * e.options.Lease}, p.hash)); probe != nil {
+			timeout = probe.gaveUp
+		}
+	}
+	if timeout > takeoverLeases*e.options.Lease {
+		return 0
+	}
+	return justUnder(timeout)
+}
+
 // run runs one schedule. It returns nil if the search must stop.
 func (e *explorer) run(s schedule) *World {
 	if deadline, ok := e.t.Deadline(); ok && time.Until(deadline) < time.Second {
 		e.stop("the limit go test -timeout was reached.")
 	}
-	if e.stopped {
+	if e.stopped || slices.Contains(e.abandoned, s.workload) {
 		return nil
 	}
 	w := &World{options: e.options, schedule: s}
-	if err := runBubble(e.t, w, e.setup); err != nil {
-		e.stop(err.Error() + "\n" + e.replayLine(s.String()))
+	switch err := runBubble(e.t, w, e.setup); {
+	case errors.Is(err, errCallBlocked):
+		// The search goes on, since another schedule may show a violation as the cause.
+		if e.blockedRuns++; e.blockedRuns == 1 {
+			e.leak = leakText + "\n\n" + strings.Join(bubbleStacks(), "\n\n") + "\n" + e.replayLine(s.String())
+		} else if e.blockedRuns == maxBlockedRuns {
+			e.stop(fmt.Sprintf("%d schedules ended with a call of the lock still blocked.", maxBlockedRuns))
+		}
+	case errors.Is(err, errDeadlock):
+		e.record(s, w)
+		e.stop(err.Error())
+		return nil
+	case e.isExtra(s) && errors.Is(err, errMutex):
+		e.abandon(s, errMutex)
+		return nil
+	case e.isExtra(s) && errors.Is(err, errSteps):
+		e.abandon(s, errSteps)
+		return nil
+	case err != nil:
+		e.stop(strings.TrimSpace(err.Error()) + "\n" + e.replayLine(s.String()))
 		return nil
 	}
 	if n := len(s.choices); n > 0 && (w.chosen < n || w.points[s.choices[n-1].point].hash != s.hash) {
@@ -117,27 +201,84 @@ func (e *explorer) run(s schedule) *World {
 	return w
 }
 
-// record counts a run, and keeps the first violation of each property.
+// reportBlockedCalls treats calls that outlived their run as a leak, unless a
+// violation explains them.
+func (e *explorer) reportBlockedCalls() {
+	if e.leak != "" && e.Violations[CallsReturn] == nil {
+		e.Incomplete = e.leak
+	}
+}
+
+// record counts a run. For each property it keeps the first violation with the
+// fewest faults.
 func (e *explorer) record(s schedule, w *World) {
 	e.Schedules++
+	e.hasTokens = e.hasTokens || w.token.client != nil
 	if w.takeover {
 		e.Takeovers++
 	}
-	confirm := len(s.choices) == 0
-	for p, last := range w.violated {
-		if e.Violations[p] == nil {
-			e.Violations[p], confirm = w.violation(p, last), true
+	if s.workload == standard {
+		e.standardRuns++
+		e.hasValidity = e.hasValidity || w.hasValidity
+		if w.takeover {
+			e.standardTakeovers++
 		}
 	}
-	if confirm && e.options.Replay == "" {
+	confirm := len(s.choices) == 0
+	for _, p := range allProperties {
+		found := e.Violations
+		if p == ReleaseFrees && !slices.Contains(e.options.Require, p) {
+			found = e.Warnings
+		}
+		if last := w.violated[p]; last > 0 && (found[p] == nil || s.faults() < found[p].world.schedule.faults()) {
+			found[p], confirm = w.violation(p, last), true
+			e.inspect(found[p])
+		}
+	}
+	if confirm && e.options.Replay == "" && !w.deadlocked {
 		if again := e.run(s); again != nil && again.hash != w.hash {
 			e.diverged(s)
 		}
 	}
 }
 
+// inspect runs a violation's schedule again, for details that a search does not collect.
+func (e *explorer) inspect(v *Violation) {
+	if v.world.deadlocked || v.property != MutualExclusion && v.property != CallsReturn {
+		return
+	}
+	w := &World{options: e.options, schedule: v.world.schedule, inspecting: true}
+	if err := runBubble(e.t, w, e.setup); err != nil && !errors.Is(err, errCallBlocked) || w.violated[v.property] == 0 {
+		return
+	}
+	if v.property == CallsReturn {
+		v.blocked = w.blocked
+	} else {
+		v.longestOverlap = w.overlap()
+	}
+}
+
+// isExtra reports whether s belongs to an extra workload of a search. There, a limit
+// of the simulation is only a note, since the standard workload was fully checked.
+func (e *explorer) isExtra(s schedule) bool { return s.workload != standard && e.options.Replay == "" }
+
+func (e *explorer) abandon(s schedule, cause error) {
+	e.abandoned = append(e.abandoned, s.workload)
+	e.notePartial(s, cause.Error())
+}
+
+func (e *explorer) notePartial(s schedule, cause string) {
+	if e.partial[s.workload] == "" {
+		e.partial[s.workload] = fmt.Sprintf("%s, in schedule %s", cause, s)
+	}
+}
+
 // diverged does not stop the search: a violation in any run is still real.
 func (e *explorer) diverged(s schedule) {
+	if e.isExtra(s) {
+		e.notePartial(s, "a second run was different")
+		return
+	}
 	e.Incomplete = cmp.Or(e.Incomplete, fmt.Sprintf("%s\n%s", divergedText, e.replayLine(s.String())))
 }
 

@@ -11,15 +11,17 @@ const takeoverLeases = 3 // the longest that UntilTakeover lasts
 // outage is a fault in progress.
 type outage struct {
 	choice
-	client *Client
-	node   *Node
-	end    time.Time
+	client     *Client
+	node       *Node
+	start, end time.Time
+	message    *message // at which it began
+	call       lockCall // that the client was in
 }
 
 // inject applies a fault to the request that was about to be delivered.
 func (w *World) inject(ch choice, m *message) {
 	c := m.client
-	o := &outage{choice: ch, client: c, node: m.node, end: time.Now().Add(ch.duration)}
+	o := &outage{choice: ch, client: c, node: m.node, message: m, call: c.currentCall(), start: time.Now(), end: time.Now().Add(ch.duration)}
 	if ch.duration == UntilTakeover {
 		o.end = time.Now().Add(takeoverLeases * w.options.Lease)
 	}
@@ -47,9 +49,9 @@ func (w *World) inject(ch choice, m *message) {
 		w.execute(m)
 		m.delay, e.text = o, response+" is delayed"
 	case cutLink:
-		e.text = fmt.Sprintf("%s is cut off from %s, starting with %s", c.Name, m.node.name, m.label)
+		e.text = fmt.Sprintf("%s is cut off from %s, and its %s hangs", c.Name, m.node.name, m.label)
 	case cutAll:
-		e.text = fmt.Sprintf("%s is cut off from all nodes, starting with %s to %s", c.Name, m.label, m.node.name)
+		e.text = fmt.Sprintf("%s is cut off from all nodes, and its %s to %s hangs", c.Name, m.label, m.node.name)
 	case refuse:
 		e.text = fmt.Sprintf("%s's requests to %s fail at once, starting with %s", c.Name, m.node.name, m.label)
 	case stall:
@@ -80,6 +82,26 @@ func (w *World) partitioned(m *message, by ...*action) bool {
 	})
 }
 
+// noteHanging is called when time passes while m waits. It marks a holder's request
+// for the trace, unless the fault's own step names it.
+func (w *World) noteHanging(m *message) {
+	if m.node != nil && m.node != &w.storage.Node && !m.faulted && m.client.believes && !time.Now().Before(m.due) {
+		m.sent.hangs = true
+	}
+}
+
+// noteGivingUp records when a client first stops waiting for a delayed message:
+// it cancels the request, sends another to that node, or its call returns.
+func (w *World) noteGivingUp(inbox []*message) {
+	for _, o := range w.outages {
+		wentOn := func(m *message) bool { return m.client == o.client && m.node == o.node }
+		if o.kind == Delay && w.gaveUp == 0 &&
+			(o.message.ctx.Err() != nil || slices.ContainsFunc(inbox, wentOn) || o.call != lockCall{} && o.client.currentCall() != o.call) {
+			w.gaveUp = time.Since(o.start)
+		}
+	}
+}
+
 // endOutage ends one outage that is due, and reports whether there was one.
 func (w *World) endOutage() bool {
 	i := slices.IndexFunc(w.outages, func(o *outage) bool { return !time.Now().Before(o.end) })
@@ -106,6 +128,9 @@ func (w *World) endOutage() bool {
 // tookOver ends the outages that were waiting for c's first write. They last a
 // moment longer, or a wrong renewal would leave the new expiry unchanged.
 func (w *World) tookOver(c *Client) {
+	if w.prolongsOverlap() {
+		return
+	}
 	for _, o := range w.outages {
 		if o.duration == UntilTakeover && o.client != c {
 			o.end = time.Now().Add(time.Millisecond)

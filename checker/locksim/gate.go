@@ -49,7 +49,8 @@ var errConnection = fmt.Errorf("locksim: connection lost: %w", io.ErrUnexpectedE
 // Call sends a request from c to n and waits for the response or for ctx to end.
 // The function op is the server's side: it runs atomically, at most once, possibly
 // after Call has returned, and must not block. The label and the result appear in
-// traces. The label's first word must not be random.
+// traces. The label's first word must not be random. The deadline of ctx, if any,
+// is the request's timeout, and delays just short of it are tried.
 func Call[T any](ctx context.Context, c *Client, n *Node, label string, op func() (T, error)) (T, error) {
 	var result, zero T
 	if err := ctx.Err(); err != nil {
@@ -69,6 +70,7 @@ func Call[T any](ctx context.Context, c *Client, n *Node, label string, op func(
 		}
 		return result, m.err
 	case <-ctx.Done():
+		c.world.wakeUp() // for noteGivingUp
 		return zero, ctx.Err()
 	case <-c.world.ctx.Done():
 		return zero, errConnection
@@ -80,7 +82,7 @@ func Call[T any](ctx context.Context, c *Client, n *Node, label string, op func(
 type message struct {
 	client *Client
 	done   chan struct{}
-	due    time.Time // of a turn
+	due    time.Time // of a turn, or of a response with latency
 
 	ctx      context.Context
 	node     *Node
@@ -90,6 +92,7 @@ type message struct {
 	lost     bool
 	delay    *outage
 	faulted  bool
+	sent     *event
 	previous *event // the last thing that happened to it
 }
 

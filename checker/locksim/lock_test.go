@@ -29,16 +29,23 @@ func (r *row) holder() string {
 // rowLock is a correct fenced lock. Tests replace its parts to plant bugs.
 type rowLock struct {
 	locksim.Lock
-	world  *locksim.World
-	client *locksim.Client
-	row    *row
-	token  int64
+	world   *locksim.World
+	client  *locksim.Client
+	row     *row
+	token   int64
+	id      string
+	timeout time.Duration // of a request; 0 for none
 }
 
 const anyone = "anyone"
 
 // update applies change if the row has that holder, and returns the counter.
 func (l *rowLock) update(ctx context.Context, label, holder string, change func()) (int64, error) {
+	if l.timeout > 0 {
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, l.timeout)
+		defer cancel()
+	}
 	return locksim.Call(ctx, l.client, l.row.node, label, func() (int64, error) {
 		if holder != anyone && l.row.holder() != holder {
 			return 0, errTaken
@@ -49,7 +56,7 @@ func (l *rowLock) update(ctx context.Context, label, holder string, change func(
 }
 
 func (l *rowLock) grant() {
-	l.row.Value = l.client.Name
+	l.row.Value = l.id
 	l.row.counter++
 	l.extend()
 }
@@ -65,12 +72,12 @@ func (l *rowLock) acquire(ctx context.Context) (until time.Time, err error) {
 
 func (l *rowLock) renew(ctx context.Context) (time.Time, error) {
 	until := time.Now().Add(lease)
-	_, err := l.update(ctx, "UPDATE", l.client.Name, l.extend)
+	_, err := l.update(ctx, "UPDATE", l.id, l.extend)
 	return until, err
 }
 
 func (l *rowLock) release(ctx context.Context) error {
-	_, err := l.update(ctx, "DELETE", l.client.Name, l.free)
+	_, err := l.update(ctx, "DELETE", l.id, l.free)
 	return err
 }
 
@@ -79,7 +86,7 @@ func setup(edits ...func(*rowLock)) locksim.Setup {
 		r := &row{}
 		r.node = w.Node("db", func() locksim.Record { return r.Record })
 		return func(c *locksim.Client) locksim.Lock {
-			l := &rowLock{world: w, client: c, row: r}
+			l := &rowLock{world: w, client: c, row: r, id: c.Name}
 			l.Lock = locksim.Lock{Acquire: l.acquire, Renew: l.renew, Release: l.release, Token: func() int64 { return l.token }}
 			for _, edit := range edits {
 				edit(l)

@@ -3,6 +3,7 @@
 // It runs the code in virtual time, holds each request at a gate, and enumerates
 // schedules of faults, fewest first. Clients A and B each acquire, write, work,
 // renew, work, write and release. Client C then tests that the lock recovers.
+// The check is repeated with a late rival, a long hold and a brief one.
 // A pass covers only the schedules that ran. See docs/locksim.md.
 package locksim
 
@@ -33,18 +34,19 @@ type Lock struct {
 
 // Options are the bounds of a check. Only Lease is required.
 type Options struct {
-	Lease time.Duration // the lock's TTL
-	Hold  time.Duration // how long a holder works; default 0.6 leases, or 2 with Lock.Lost
-	Allow []Property    // violations that do not fail the test
+	Lease   time.Duration // the lock's TTL
+	Hold    time.Duration // how long a holder works; by default several holds are tried
+	Allow   []Property    // violations that do not fail the test
+	Require []Property    // warnings that do; only ReleaseFrees is one
 
 	Rounds    int             // how often each client acquires; default 1
 	Faults    int             // most faults in a schedule; default 1
 	Kinds     []Fault         // default all
-	Durations []time.Duration // of a fault; default 0.55 leases and UntilTakeover
+	Durations []time.Duration // of a fault; default 0.55 leases, UntilTakeover, and just under a timeout
 	Reorders  int             // most reorderings of simultaneous requests in a schedule
 	Seeds     int             // how many seeds of math/rand to try; default 1
 
-	MaxSchedules int    // a check that needs more is incomplete; default 100,000
+	MaxSchedules int    // of the standard workload; more make a check incomplete; default 100,000
 	Replay       string // run only this schedule; default $LOCKSIM_REPLAY
 }
 
@@ -73,11 +75,14 @@ const (
 	NoStaleWrite    Property = "no-stale-write"   // no old holder's write follows a newer holder's
 	NoWrongRelease  Property = "no-wrong-release" // no client ends or extends another's grant
 	Recoverable     Property = "recoverable"      // after the faults, a new client can acquire
+	TokensRise      Property = "tokens-rise"      // a holder's token is above those of earlier holders
+	CallsReturn     Property = "calls-return"     // after the faults, every call of the lock returns
+	ReleaseFrees    Property = "release-frees"    // a successful Release frees the lock; see Options.Require
 )
 
 var (
 	allFaults     = []Fault{Crash, Loss, Delay, Partition, Stall}
-	allProperties = []Property{MutualExclusion, NoStaleWrite, NoWrongRelease, Recoverable}
+	allProperties = []Property{MutualExclusion, NoStaleWrite, NoWrongRelease, Recoverable, TokensRise, CallsReturn, ReleaseFrees}
 )
 
 // Check fails the test if the check is incomplete, or finds a violation that is
@@ -99,20 +104,24 @@ func Check(t *testing.T, o Options, setup Setup) {
 // Explore is like [Check], but returns the result instead of judging it.
 func Explore(t *testing.T, o Options, setup Setup) *Result {
 	t.Helper()
-	o, err := o.withDefaults()
+	options, err := withDefaults(o)
 	if err != nil {
 		t.Fatal("locksim:", err)
 	}
 	defer isolate(t)()
-	e := explorer{t: t, setup: setup, Result: &Result{Violations: map[Property]*Violation{}, options: o, test: t.Name()}}
-	if o.Replay == "" {
+	e := explorer{t: t, setup: setup, Result: &Result{
+		Violations: map[Property]*Violation{}, Warnings: map[Property]*Violation{},
+		options: options, test: t.Name(), partial: map[workload]string{},
+	}}
+	if options.Replay == "" {
 		e.search()
 		return e.Result
 	}
-	s, err := parseSchedule(o.Replay)
+	s, err := parseSchedule(options.Replay)
 	if err != nil {
 		t.Fatal("locksim:", err)
 	}
 	e.visit(s, 0, 0)
+	e.reportBlockedCalls()
 	return e.Result
 }

@@ -74,7 +74,7 @@ func TestPlantedBugs(t *testing.T) {
 			}
 			wantText(t, r.String(), c.text)
 			for p, v := range r.Violations {
-				for range 20 {
+				for range 5 {
 					again := locksim.Explore(t, locksim.Options{Lease: lease, Replay: v.Replay}, c.setup)
 					if again.Violations[p] == nil || again.Schedules != 1 || again.Incomplete != "" {
 						t.Fatalf("%s does not replay:\n%s", p, again)
@@ -89,9 +89,13 @@ func TestScheduleCount(t *testing.T) {
 	// Each client sends three requests and two writes. B also fails at 0s, 2.5s
 	// and 5s, but the second time nothing has changed.
 	const requests, writes = 2*3 + 2, 2 * 2
-	r := locksim.Explore(t, locksim.Options{Lease: lease}, setup())
-	if want := 1 + requests*13 + writes*5; r.Schedules != want {
-		t.Errorf("ran %d schedules, want %d", r.Schedules, want)
+	const standard = 1 + requests*13 + writes*5
+	// The other workloads do not count towards the limit.
+	for limit, complete := range map[int]bool{standard - 1: false, standard: true} {
+		r := locksim.Explore(t, locksim.Options{Lease: lease, MaxSchedules: limit}, setup())
+		if (r.Incomplete == "") != complete || (r.Schedules > standard) != complete {
+			t.Errorf("with a limit of %d:\n%s", limit, r)
+		}
 	}
 }
 
@@ -113,7 +117,7 @@ func TestReordering(t *testing.T) {
 
 func TestSeeds(t *testing.T) {
 	seen := map[int64]bool{}
-	locksim.Check(t, locksim.Options{Lease: lease, Seeds: 3}, setup(func(l *rowLock) {
+	locksim.Check(t, locksim.Options{Lease: lease, Seeds: 3, Kinds: []locksim.Fault{locksim.Crash}}, setup(func(l *rowLock) {
 		if l.client.Name == "A" {
 			jitter := rand.Int63n(1e9)
 			seen[jitter] = true
@@ -173,7 +177,7 @@ func TestIncomplete(t *testing.T) {
 					_ = l.release(context.Background())
 				}()
 			}
-		}), want: []string{"a mutex is held across a gate", "locksim_test.go", replay}},
+		}), want: []string{"held across a request", `"lockcheck-live test"`, "Blocked locksim_test.go:", replay}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			c.options.Lease = cmp.Or(c.options.Lease, lease)

@@ -14,7 +14,17 @@ const (
 	maxDuration    = 365 * 24 * time.Hour // keeps multiples of a lease from overflowing
 )
 
-func (o Options) withDefaults() (Options, error) {
+// settings are Options with the defaults filled in.
+type settings struct {
+	Options
+	defaultDurations bool
+}
+
+// shortDelays reports whether to try delays that end just before a request's timeout.
+func (o settings) shortDelays() bool { return o.defaultDurations && slices.Contains(o.Kinds, Delay) }
+
+func withDefaults(given Options) (settings, error) {
+	o := settings{Options: given}
 	switch {
 	case o.Lease < time.Millisecond || o.Lease > maxDuration:
 		return o, fmt.Errorf("option Lease is %v: want the lock's TTL, from 1ms to a year", o.Lease)
@@ -37,9 +47,10 @@ func (o Options) withDefaults() (Options, error) {
 		o.Kinds = allFaults
 	}
 	if len(o.Durations) == 0 {
-		o.Durations = []time.Duration{o.Lease * 55 / 100, UntilTakeover}
+		o.Durations, o.defaultDurations = []time.Duration{o.Lease * 55 / 100, UntilTakeover}, true
 	}
-	return o, cmp.Or(checkNames("Kinds", o.Kinds, allFaults), checkNames("Allow", o.Allow, allProperties))
+	return o, cmp.Or(checkNames("Kinds", o.Kinds, allFaults), checkNames("Allow", o.Allow, allProperties),
+		checkNames("Require", o.Require, allProperties))
 }
 
 func checkNames[T ~string](option string, names, known []T) error {

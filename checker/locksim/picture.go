@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"maps"
 	"math/big"
 	"os"
 	"path/filepath"
@@ -19,14 +20,16 @@ import (
 
 // savePictures writes PROPERTY.svg and PROPERTY.dot for each violation.
 func (r *Result) savePictures(dir string) error {
-	for p, v := range r.Violations {
+	all := maps.Clone(r.Violations)
+	maps.Copy(all, r.Warnings)
+	for p, v := range all {
 		name := string(p)
 		q := checker.PropertyResult{Name: name, Decision: checker.Violated, Trace: v.trace()}
 		rep := &report.Report{
 			Model:    report.Model{Name: r.test},
 			Result:   &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{q}},
 			Owners:   report.Owners{"owner": report.Node},
-			Meanings: map[string]report.Meaning{name: {Broken: meanings[p]}},
+			Meanings: map[string]report.Meaning{name: {Broken: v.meaning()}},
 			Origin:   report.Replayed,
 		}
 		var svg, dot bytes.Buffer

@@ -3,6 +3,7 @@ package locksim
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 )
 
@@ -11,6 +12,12 @@ func (w *World) violate(p Property) {
 	if w.violated[p] == 0 {
 		w.violated[p] = len(w.events)
 	}
+}
+
+// hasViolation reports whether a property other than ReleaseFrees, which is
+// usually a warning, is violated.
+func (w *World) hasViolation() bool {
+	return slices.ContainsFunc(allProperties, func(p Property) bool { return p != ReleaseFrees && w.violated[p] > 0 })
 }
 
 // storage is the resource that the lock protects.
@@ -43,13 +50,72 @@ func (c *Client) rely(call string, until time.Time) {
 	}
 	e := w.note(c, call, text)
 	e.cause = c.received
-	if !c.believes && len(w.schedule.choices) == 0 {
+	if !c.believes && w.schedule.plain() {
 		w.fail(fmt.Errorf("without any fault, %s", text))
 	}
 	for _, other := range w.clients {
 		if other != c && other.believes && c.believes {
 			e.text += ", while " + other.Name + " relies on the lock"
 			w.violate(MutualExclusion)
+			if w.prolongsOverlap() {
+				for _, o := range w.outages {
+					o.end = time.Now().Add(w.options.Lease)
+				}
+			}
+		}
+	}
+}
+
+// prolongsOverlap reports whether the work and the faults go on for another lease.
+// Otherwise the takeover ends both, and the overlap says little about the lock.
+func (w *World) prolongsOverlap() bool { return w.inspecting && w.violated[MutualExclusion] > 0 }
+
+// overlap returns how long the first two clients that relied on the lock at once did so.
+func (w *World) overlap() time.Duration {
+	events := w.events[w.violated[MutualExclusion]-1:]
+	first := events[0]
+	for _, e := range events {
+		for i, believed := range first.believes {
+			if believed && !e.believes[i] {
+				return e.at - first.at
+			}
+		}
+	}
+	return events[len(events)-1].at - first.at
+}
+
+// grantedToken is a fencing token, and the hold in which it was used.
+type grantedToken struct {
+	client *Client
+	grant  int
+	value  int64
+}
+
+// checkToken compares c's token with those of earlier holders. Only tokens of a
+// client that has owned the lock throughout count, since others have no clear order.
+// A client may keep its token from one hold to the next. Lock.Token cannot return
+// an error, so a value below 1 stands for none.
+func (w *World) checkToken(c *Client, value int64) {
+	if !c.owns || c.evicted || value < 1 {
+		return
+	}
+	highest := w.token
+	if highest.client == nil || value > highest.value {
+		w.token = grantedToken{c, c.grant, value}
+	} else if highest.client != c || highest.grant != c.grant && value < highest.value {
+		w.remark(c, "token", fmt.Sprintf("%s has token %d, but %s had token %d in an earlier hold", c.Name, value, highest.client.Name, highest.value))
+		w.violate(TokensRise)
+	}
+}
+
+// checkReleases looks for a client that still owns the lock after a successful
+// Release. A release that is still on its way gets time to arrive.
+func (w *World) checkReleases() {
+	for _, c := range w.clients {
+		if c.released && c.keeps && !slices.ContainsFunc(w.queue, func(m *message) bool { return m.client == c && m.node != nil }) {
+			c.keeps = false
+			w.remark(c, "held", c.Name+"'s Release has succeeded, but "+c.Name+" still holds the lock")
+			w.violate(ReleaseFrees)
 		}
 	}
 }
@@ -75,6 +141,10 @@ func (w *World) observe() {
 		if c.believes && c.doubt() != "" {
 			c.believes = false
 			w.note(c, "stop", c.Name+" stops relying on the lock: "+c.doubt())
+		}
+		if c.token != nil {
+			w.checkToken(c, *c.token)
+			c.token = nil
 		}
 	}
 	for _, n := range w.nodes {
@@ -146,6 +216,6 @@ func (w *World) updateOwners(actor *Client) {
 			c.grant = len(w.events)
 		}
 		c.evicted = c.evicted || c.owns && !owns && c != actor
-		c.owns = owns
+		c.owns, c.keeps = owns, c.keeps && owns
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 )
 
 // Result is what a check found.
@@ -12,20 +13,27 @@ type Result struct {
 	Schedules  int                     // how many ran
 	Takeovers  int                     // in how many a client took the lock from its rival
 	Violations map[Property]*Violation // for each violated property, one with the fewest faults
+	Warnings   map[Property]*Violation // the same for ReleaseFrees, unless Options.Require names it
 	Incomplete string                  // why the other properties are undecided, or ""
 
-	options Options
-	test    string
+	options   settings
+	test      string
+	hasTokens bool
+	extras    []workload          // that ran after the standard one
+	partial   map[workload]string // why some of them did not run in full
 }
 
 // Violation is a schedule that violates a property.
 type Violation struct {
-	Replay string // for Options.Replay or $LOCKSIM_REPLAY
+	Replay  string        // for Options.Replay or $LOCKSIM_REPLAY
+	Overlap time.Duration // for MutualExclusion, how long both clients relied on the lock
 
-	property Property
-	world    *World
-	events   []*event // all, up to the violation
-	steps    []*event // the key events and their causes, as numbered in text and pictures
+	property       Property
+	world          *World
+	events         []*event      // all, up to the violation
+	steps          []*event      // the key events and their causes, as numbered in text and pictures
+	longestOverlap time.Duration // if neither the work nor the faults end at the takeover
+	blocked        string        // where a call that never returns waits
 }
 
 var meanings = map[Property]string{
@@ -33,11 +41,26 @@ var meanings = map[Property]string{
 	NoStaleWrite:    "storage accepted an old holder's write after a newer holder's",
 	NoWrongRelease:  "a release or renewal affected another client's grant",
 	Recoverable:     "the lock is stuck after all faults have ended",
+	TokensRise:      "a holder's fencing token is not above an earlier holder's",
+	CallsReturn:     "a call of the lock does not return",
+	ReleaseFrees:    "the lock is still held after a successful Release",
 }
 
 func (w *World) violation(p Property, last int) *Violation {
 	v := &Violation{Replay: w.schedule.String(), property: p, world: w, events: w.events[:last]}
-	causes := map[*event]bool{}
+	switch p {
+	case MutualExclusion:
+		v.Overlap = w.overlap()
+	case CallsReturn:
+		v.blocked = w.blocked
+	}
+	// Of the requests that hang, each client's first is shown.
+	causes, hung := map[*event]bool{}, map[*Client]bool{}
+	for _, e := range v.events {
+		if e.hangs && !hung[e.client] {
+			causes[e], hung[e.client] = true, true
+		}
+	}
 	for _, e := range slices.Backward(v.events) {
 		if e.key || causes[e] || e.kind == writeEvent && p == NoStaleWrite {
 			v.steps, causes[e.cause] = append(v.steps, e), true
@@ -62,7 +85,7 @@ func (v *Violation) String() string {
 		if i == len(v.events)-1 {
 			text += " [VIOLATION]"
 		}
-		if e.kind != sendEvent && (number != "" || v.world.options.Replay != "") {
+		if (e.kind != sendEvent || e.hangs) && (number != "" || v.world.options.Replay != "") {
 			steps = append(steps, wrap(fmt.Sprintf("%4s %8s  ", number, seconds(e.at)), text))
 		}
 	}
@@ -70,7 +93,33 @@ func (v *Violation) String() string {
 	if len(faults) > 0 {
 		with = fmt.Sprintf("with %s (%s)", plural(len(faults), "fault"), strings.Join(faults, ", "))
 	}
-	return fmt.Sprintf("%s is violated %s:\n%s.\n\n%s", v.property, with, meanings[v.property], strings.Join(steps, "\n"))
+	text := fmt.Sprintf("%s is violated %s:\n%s", v.property, with, wrap("", v.meaning()+"."))
+	if load := v.world.describe(); load != "" {
+		text += "\nIn this schedule, " + load + "."
+	}
+	return strings.TrimSpace(text + "\n\n" + strings.Join(steps, "\n") + "\n\n" + v.blocked)
+}
+
+func (v *Violation) meaning() string {
+	text := meanings[v.property]
+	if v.property == MutualExclusion {
+		text += ". The overlap is " + length(v.Overlap)
+		const prolonged = " if the work and any fault continue"
+		if lease := v.world.options.Lease; v.longestOverlap >= lease && v.Overlap < lease {
+			text += " here, and a lease or more" + prolonged
+		} else if v.longestOverlap > v.Overlap && v.Overlap < lease {
+			text += " here, and " + length(v.longestOverlap) + prolonged
+		}
+	}
+	return text
+}
+
+// length formats a duration as traces do, unless that would round it to zero.
+func length(d time.Duration) string {
+	if d < time.Millisecond {
+		return d.String()
+	}
+	return seconds(d)
 }
 
 func (r *Result) failed() bool {
@@ -100,16 +149,54 @@ func (r *Result) String() string {
 			details = append(details, "", v.String(), "", r.replayLine(v.Replay), "Picture add -v -artifacts")
 		case v != nil:
 			status = "violated, allowed"
+		case r.Warnings[p] != nil && slices.Contains(r.options.Allow, p):
+			status = "violated, allowed"
+		case r.Warnings[p] != nil:
+			status = "violated, a warning"
+			details = append(details, "", r.warning(r.Warnings[p]))
+		case p == TokensRise && !r.hasTokens && r.Incomplete == "":
+			status = "not checked: no token"
 		case r.Incomplete != "":
 			status = "undecided"
 		}
 		lines = append(lines, fmt.Sprintf("  %-17s %s", p, status))
 	}
 	lines = append(lines, wrap("Bounds  ", r.options.bounds()))
+	if len(r.extras) > 0 {
+		lines = append(lines, wrap("Also    ", r.extraBounds()))
+	}
+	for _, load := range r.extras {
+		if cause := r.partial[load]; cause != "" {
+			lines = append(lines, wrap("Note    ", workloadNames[load]+" was only partly checked: "+cause))
+		}
+	}
 	if r.Incomplete != "" {
 		details = append(details, "", "INCOMPLETE: "+r.Incomplete)
 	}
 	return strings.Join(append(lines, details...), "\n")
+}
+
+func (r *Result) warning(v *Violation) string {
+	with := "without any fault"
+	if n := v.world.schedule.faults(); n > 0 {
+		with = "with " + plural(n, "fault")
+	}
+	return wrap("Warning ", fmt.Sprintf("%s, %s. To see the steps and fail on it, add locksim.ReleaseFrees to Options.Require.", v.meaning(), with))
+}
+
+func (r *Result) extraBounds() string {
+	var loads []string
+	for _, load := range r.extras {
+		loads = append(loads, workloadNames[load])
+	}
+	text := strings.Join(loads, ", ") + ": at most 1 fault"
+	if r.options.shortDelays() {
+		text += ", which may be a delay just under a timeout"
+		if r.options.Faults > 1 {
+			text += ", or such a delay and then 1 fault"
+		}
+	}
+	return text
 }
 
 func (o Options) bounds() string {

@@ -33,10 +33,12 @@ var (
 
 // point is a moment at which a request is about to be delivered.
 type point struct {
-	hash   uint32 // of the run so far
-	ready  int    // requests that could be delivered
-	write  bool
-	repeat bool // a waiter polls again and nothing has changed
+	hash    uint32 // of the run so far
+	ready   int    // requests that could be delivered
+	write   bool
+	repeat  bool          // a waiter polls again and nothing has changed
+	alone   bool          // the rival has finished
+	timeout time.Duration // until the deadline of the request's context; 0 without one
 }
 
 // choice is the action taken at a point.
@@ -49,14 +51,39 @@ type choice struct {
 
 // schedule identifies a run by where it departs from the fault-free order.
 type schedule struct {
-	seed    int
-	choices []choice
-	hash    uint32 // expected at the last choice
+	seed     int
+	workload workload
+	choices  []choice
+	hash     uint32 // expected at the last choice
 }
 
-// String returns a replay string such as "1/4:stall:5.5s/9:crash@1c9d44e5".
+// then returns s with one more choice, made where the run's hash is as given.
+func (s schedule) then(c choice, hash uint32) schedule {
+	s.choices, s.hash = append(slices.Clip(s.choices), c), hash
+	return s
+}
+
+// plain reports whether s is the standard workload without faults, in which any
+// lock that is set up properly works.
+func (s schedule) plain() bool { return s.workload == standard && len(s.choices) == 0 }
+
+func (s schedule) faults() int {
+	n := 0
+	for _, c := range s.choices {
+		if c.action != reorder {
+			n++
+		}
+	}
+	return n
+}
+
+// String returns a replay string such as "1/4:stall:5.5s/9:crash@1c9d44e5", or
+// "1+late/4:crash@1c9d44e5" with another workload than the standard one.
 func (s schedule) String() string {
 	text := strconv.Itoa(s.seed)
+	if s.workload != standard {
+		text += "+" + string(s.workload)
+	}
 	for _, c := range s.choices {
 		text += fmt.Sprintf("/%d:%s", c.point, c.name)
 		switch {
@@ -76,9 +103,10 @@ func parseSchedule(text string) (schedule, error) {
 	body, suffix, _ := strings.Cut(text, "@")
 	parts := strings.Split(body, "/")
 	// The round trip at the end catches malformed numbers.
-	seed, _ := strconv.Atoi(parts[0])
+	number, load, _ := strings.Cut(parts[0], "+")
+	seed, _ := strconv.Atoi(number)
 	hash, _ := strconv.ParseUint(suffix, 16, 32)
-	s, previous := schedule{seed: seed, hash: uint32(hash)}, -1
+	s, previous := schedule{seed: seed, workload: workload(load), hash: uint32(hash)}, -1
 	for _, part := range parts[1:] {
 		at, rest, _ := strings.Cut(part, ":")
 		name, arg, _ := strings.Cut(rest, ":")
@@ -103,7 +131,7 @@ func parseSchedule(text string) (schedule, error) {
 		}
 		s.choices, previous = append(s.choices, c), c.point
 	}
-	if s.String() != text {
+	if s.String() != text || !slices.Contains(workloads, s.workload) {
 		return s, invalid
 	}
 	return s, nil

@@ -20,11 +20,12 @@ const (
 
 // World is the run of one schedule.
 type World struct {
-	options  Options
-	schedule schedule
-	ctx      context.Context // ends with the run
-	wake     chan struct{}
-	steps    atomic.Int64
+	options    settings
+	schedule   schedule
+	inspecting bool            // the run repeats a violation: an overlap is prolonged, and stacks are read
+	ctx        context.Context // ends with the run
+	wake       chan struct{}
+	steps      atomic.Int64
 
 	mu       sync.Mutex
 	inbox    []*message
@@ -48,6 +49,12 @@ type World struct {
 	recorded bool             // some node has had a record
 	acquired bool
 	takeover bool
+
+	hasValidity bool          // Acquire has returned a time
+	gaveUp      time.Duration // how long a client waited for a delayed message before it went on
+	token       grantedToken  // the highest that a rightful holder had
+	blocked     string        // where a call that never returns waits
+	deadlocked  bool
 }
 
 type poll struct {
@@ -80,7 +87,7 @@ func (w *World) run(setup Setup) {
 func (w *World) play(newLock func(*Client) Lock) {
 	a, b := w.addClient(newLock), w.addClient(newLock)
 	w.runUntil(func() bool { return a.phase >= finished && b.phase >= finished && len(w.outages) == 0 })
-	if len(w.schedule.choices) == 0 {
+	if w.schedule.plain() {
 		if !w.acquired {
 			w.fail(fmt.Errorf("no client acquires the lock, even without faults: %w", cmp.Or(a.err, errors.New("the call never returns"))))
 		} else if !w.recorded {
@@ -93,15 +100,20 @@ func (w *World) play(newLock func(*Client) Lock) {
 		w.note(c, "stuck", fmt.Sprintf("C, a new client, has not acquired the lock after %d leases", patienceLeases))
 		w.violate(Recoverable)
 	}
+	w.awaitCalls()
 }
 
 // runUntil schedules until nothing is ready and either done holds or the clients
 // are stuck. It wakes one goroutine at a time, which makes runs repeatable.
 func (w *World) runUntil(done func() bool) {
 	w.extendDeadline(0)
-	for synctest.Wait(); w.failure() == nil; synctest.Wait() {
-		if w.steps.Add(1) > maxSteps {
-			w.fail(fmt.Errorf("the limit of %d steps in one schedule was reached: does a\nclient retry without sleeping?", maxSteps))
+	for {
+		steps := w.steps.Add(1) // before the wait, so that the watchdog sees the last step's writes
+		if synctest.Wait(); w.failure() != nil {
+			return
+		}
+		if steps > maxSteps {
+			w.fail(fmt.Errorf("%w: does a\nclient retry without sleeping?", errSteps))
 			return
 		}
 		w.observe()
@@ -109,6 +121,7 @@ func (w *World) runUntil(done func() bool) {
 		if w.step() || w.endOutage() {
 			continue
 		}
+		w.checkReleases()
 		if done() || len(w.outages) == 0 && !time.Now().Before(w.deadline) {
 			return
 		}
@@ -140,9 +153,11 @@ func (w *World) collect() {
 		}
 		if m.op != nil {
 			m.previous = w.log(&event{kind: sendEvent, client: m.client, node: m.node, label: m.label})
+			m.sent = m.previous
 		}
 		w.queue = append(w.queue, m)
 	}
+	w.noteGivingUp(inbox)
 }
 
 // step handles one message, and reports whether any was ready. Requests come last,
@@ -177,7 +192,12 @@ func (w *World) decide(ready []*message) {
 		return
 	}
 	repeat := m.client.phase == waiting && w.polls[poll{m.client, m.node, m.label}]
-	w.points = append(w.points, point{w.hash, len(ready), m.node == &w.storage.Node, repeat})
+	p := point{hash: w.hash, ready: len(ready), write: m.node == &w.storage.Node, repeat: repeat}
+	p.alone = w.clients[1-m.client.index].phase >= finished
+	if deadline, ok := m.ctx.Deadline(); ok {
+		p.timeout = time.Until(deadline)
+	}
+	w.points = append(w.points, p)
 	rest := w.schedule.choices[w.chosen:]
 	if len(rest) == 0 || rest[0].point != len(w.points)-1 || rest[0].first >= len(ready) {
 		w.execute(m)
@@ -198,13 +218,16 @@ func (w *World) execute(m *message) {
 	e := &event{kind: requestEvent, client: c, node: m.node, label: m.label, text: fmt.Sprint(m.op()), cause: m.previous}
 	m.op, m.delay, m.previous = nil, nil, e
 	w.polls[poll{c, m.node, m.label}] = true
+	seized := m.node.owner != nil && m.node.owner != c && m.node.record.Expires.IsZero()
 	changed, harm := w.updateRecord(m.node, c)
 	e.text += harm
 	if m.node == &w.storage.Node {
 		e.kind = writeEvent
+	} else {
+		m.due = time.Now().Add(c.latency())
 	}
 	e.key = changed || m.faulted || c.phase == releasing
-	if last := c.received; changed && last != nil && last.node == m.node && last.at == e.cause.at {
+	if last := c.received; changed && last != nil && last.node == m.node && (seized || last.at+c.latency() == e.cause.at) {
 		last.key = true // probably the read that this write relies on
 	}
 	w.log(e)
@@ -238,6 +261,7 @@ func (w *World) sleep() {
 	consider(w.deadline)
 	for _, m := range w.queue {
 		consider(m.due)
+		w.noteHanging(m)
 	}
 	for _, o := range w.outages {
 		consider(o.end)

@@ -15,12 +15,12 @@ var workloads = map[string]struct {
 	options locksim.Options
 	setup   locksim.Setup
 }{
-	"redislock":          {locksim.Options{Lease: redislockLease}, redislockLock},
-	"redislock-2-faults": {locksim.Options{Lease: redislockLease, Faults: 2}, redislockLock},
-	"redsync":            {locksim.Options{Lease: redsyncLease}, redsyncLock},
-	"recipe":             {locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.setup},
-	"recipe-2-faults":    {locksim.Options{Lease: recipeLease, Faults: 2}, recipe{setNX, checkedRenew, checkedRelease}.setup},
-	"client-go":          {locksim.Options{Lease: clientGoLease}, clientGoLock(true, 0)},
+	"redislock":       {locksim.Options{Lease: redislockLease}, redislockLock},
+	"redsync":         {locksim.Options{Lease: redsyncLease}, redsyncLock},
+	"recipe":          {locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.setup},
+	"recipe-2-faults": {locksim.Options{Lease: recipeLease, Faults: 2}, recipe{setNX, checkedRenew, checkedRelease}.setup},
+	"recipe-watchdog": {locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.watchdog},
+	"client-go":       {locksim.Options{Lease: clientGoLease}, clientGoLock(true, 0)},
 }
 
 // BenchmarkExplore measures a child process, because synctest needs a testing.T.

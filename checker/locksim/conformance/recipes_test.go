@@ -33,6 +33,40 @@ func (r recipe) setup(w *locksim.World) func(*locksim.Client) locksim.Lock {
 	}
 }
 
+// watchdog renews in the background every third of the lease, and reports a loss
+// when a renewal fails or the validity ends.
+func (r recipe) watchdog(w *locksim.World) func(*locksim.Client) locksim.Lock {
+	newLock := r.setup(w)
+	return func(c *locksim.Client) locksim.Lock {
+		l := newLock(c)
+		held, stop := context.WithCancel(context.Background())
+		w.Cleanup(stop)
+		renew := func(until time.Time, err error) {
+			defer stop()
+			for err == nil {
+				expiry := time.AfterFunc(time.Until(until), stop)
+				time.Sleep(recipeLease / 3)
+				until, err = l.Renew(held)
+				expiry.Stop()
+			}
+		}
+		return locksim.Lock{
+			Acquire: func(ctx context.Context) (time.Time, error) {
+				until, err := l.Acquire(ctx)
+				if err == nil && time.Now().After(until) {
+					err = context.DeadlineExceeded
+				}
+				if err == nil {
+					go renew(until, nil)
+				}
+				return time.Time{}, err
+			},
+			Lost:    held.Done,
+			Release: func(ctx context.Context) error { stop(); return l.Release(ctx) },
+		}
+	}
+}
+
 func script(source string) operation {
 	return func(ctx context.Context, db *redis.Client, id string) error {
 		return redis.NewScript(source).Run(ctx, db, []string{"job"}, id, recipeLease.Milliseconds()).Err()
@@ -105,6 +139,36 @@ func TestRecipes(t *testing.T) {
 				t.Errorf("the report lacks %q", c.text)
 			}
 		})
+	}
+}
+
+func TestCorrectRecipeWithTwoFaults(t *testing.T) {
+	expect(t, locksim.Options{Lease: recipeLease, Faults: 2}, recipe{setNX, checkedRenew, checkedRelease}.setup, locksim.NoStaleWrite)
+}
+
+func TestCorrectWatchdog(t *testing.T) {
+	expect(t, locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.watchdog, locksim.NoStaleWrite)
+}
+
+// The validity counts from the response, less a margin that is just too small for
+// the client's timeout. Only the connection's deadline reveals that timeout.
+func TestReadTimeoutHidesNoBug(t *testing.T) {
+	r := expect(t, locksim.Options{Lease: recipeLease}, func(w *locksim.World) func(*locksim.Client) locksim.Lock {
+		server := redisgate.New(w, "redis", "job")
+		return func(c *locksim.Client) locksim.Lock {
+			db := redis.NewClient(&redis.Options{Addr: "127.0.0.1:0", Dialer: server.Dialer(c), ReadTimeout: 2 * time.Second})
+			w.Cleanup(func() { _ = db.Close() })
+			return locksim.Lock{
+				Acquire: func(ctx context.Context) (time.Time, error) {
+					err := setNX(ctx, db, c.Name)
+					return time.Now().Add(recipeLease - 1990*time.Millisecond), err
+				},
+				Release: func(ctx context.Context) error { return checkedRelease(ctx, db, c.Name) },
+			}
+		}
+	}, locksim.MutualExclusion, locksim.NoStaleWrite)
+	if replay := r.Violations[locksim.MutualExclusion].Replay; !strings.Contains(replay, ":delay-response:1.999s") {
+		t.Errorf("the schedule is %s, want a response just before the timeout", replay)
 	}
 }
 

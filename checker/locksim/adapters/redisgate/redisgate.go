@@ -10,6 +10,7 @@ import (
 	"net"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/alicebob/miniredis/v2"
@@ -59,10 +60,10 @@ func (s *Server) Dialer(c *locksim.Client) func(ctx context.Context, network, ad
 	return func(context.Context, string, string) (net.Conn, error) {
 		near, far := net.Pipe()
 		context.AfterFunc(closed, func() { _ = far.Close() })
-		session := &session{Server: s, client: c}
+		session := &session{Server: s, client: c, deadline: readDeadline{Context: context.Background()}}
 		session.peer = server.NewPeer(bufio.NewWriterSize(&session.output, 256))
 		go session.serve(far)
-		return skewedConn{near, skew}, nil
+		return skewedConn{near, skew, &session.deadline}, nil
 	}
 }
 
@@ -70,14 +71,34 @@ func (s *Server) Dialer(c *locksim.Client) func(ctx context.Context, network, ad
 // link. Simultaneous timeouts would draw their retry jitter in random order.
 type skewedConn struct {
 	net.Conn
-	skew time.Duration
+	skew     time.Duration
+	deadline *readDeadline
 }
 
 func (c skewedConn) SetReadDeadline(t time.Time) error {
+	c.deadline.at.Store(t)
 	if !t.IsZero() {
 		t = t.Add(c.skew)
 	}
 	return c.Conn.SetReadDeadline(t)
+}
+
+// SetDeadline is not skewed, which stored replay strings rely on.
+func (c skewedConn) SetDeadline(t time.Time) error {
+	c.deadline.at.Store(t)
+	return c.Conn.SetDeadline(t)
+}
+
+// readDeadline is the context of a connection's requests. It tells locksim the
+// client's timeout, but never ends: what was sent is executed in any case.
+type readDeadline struct {
+	context.Context
+	at atomic.Value // a time.Time
+}
+
+func (d *readDeadline) Deadline() (time.Time, bool) {
+	t, _ := d.at.Load().(time.Time)
+	return t, !t.IsZero()
 }
 
 // record also expires keys: locksim calls it whenever time has passed.

@@ -27,10 +27,11 @@ var (
 // session is the server's side of a connection.
 type session struct {
 	*Server
-	client *locksim.Client
-	peer   *server.Peer
-	output bytes.Buffer
-	queued []string // labels since MULTI
+	client   *locksim.Client
+	deadline readDeadline
+	peer     *server.Peer
+	output   bytes.Buffer
+	queued   []string // labels since MULTI
 }
 
 // serve runs commands in order. As on TCP, what was sent is still executed after
@@ -103,7 +104,7 @@ func (s *session) handle(args []string) (reply, error) {
 	if slices.Contains(ungated, command) {
 		return s.execute(args), nil
 	}
-	return locksim.Call(context.Background(), s.client, s.node, label, func() (reply, error) {
+	return locksim.Call(&s.deadline, s.client, s.node, label, func() (reply, error) {
 		r := s.execute(args)
 		r.text = s.describe(r.raw)
 		return r, nil
