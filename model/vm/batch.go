@@ -108,7 +108,7 @@ func (m *Machine) batch() *batch {
 func (m *Machine) expandBatch(states []uint64, out *model.Successors, wantSources bool, piece func([]uint8)) {
 	b, words := m.batch(), m.p.Words()
 	b.wantSources, b.sources, b.piece = wantSources, b.sources[:0], piece
-	if m.p.hasAssumes || m.p.main.chains[ruleChain].memos == nil || b.skip > 0 {
+	if m.p.hasAssumes || m.p.main.chains[ruleChain].keepsRanks == nil || b.skip > 0 {
 		b.skip = max(b.skip-1, 0)
 		for i := range len(states) / words {
 			m.Expand(states[i*words:][:words], out)
@@ -147,7 +147,7 @@ func (m *Machine) applyBlocks(keepRanks bool, all plane, out *model.Successors) 
 	for g := range ch.groups {
 		for blocks := ch.groups[g].blocks; blocks != 0; blocks &= blocks - 1 {
 			i := 64*g + bits.TrailingZeros64(blocks)
-			if ch.memos[i].keepsRanks != keepRanks {
+			if ch.keepsRanks[i] != keepRanks {
 				continue
 			}
 			if m.applyBlock(i, all, out, m.reduce != nil && !together); b.full(out) {

@@ -1,5 +1,7 @@
 package vm
 
+import "math/bits"
+
 // A chain is code that does something for each instance of some rules or
 // properties, in order. It consists of blocks: the code of one instance, or of
 // all instances of a rule. Each ends with opBlock, which goes on to the next.
@@ -16,7 +18,9 @@ type chain struct {
 	entry  int // an opBlock
 	blocks []block
 	groups []group
-	memos  []memo // by block; nil if no outcomes are cached
+	// keepsRanks says which blocks write no ordinal. It is nil if there are too many
+	// blocks for batches.
+	keepsRanks []bool
 }
 
 // chainNumber tells the chains of a bytecode apart.
@@ -89,6 +93,17 @@ func (p *chainPlace) advance(ch *chain, s *[maxWords]uint64) bool {
 		p.left = left
 	}
 	return true
+}
+
+// nextBlock continues a chain. It returns the entry of the next block to run, or -1.
+func (m *Machine) nextBlock(b *bytecode, number chainNumber) int {
+	at, ch := &m.places[number], &b.chains[number]
+	if at.left == 0 && !at.advance(ch, &m.work) {
+		return -1
+	}
+	i := bits.TrailingZeros64(at.left) & 63
+	at.left &= at.left - 1
+	return int(ch.groups[at.group-1].entries[i])
 }
 
 // without returns what switches the blocks off of those rules or properties of

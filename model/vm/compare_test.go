@@ -52,18 +52,8 @@ type sighting struct {
 
 func searchAll(t *testing.T, p *Program) *searcher { return searchWith(t, p, false) }
 
-// eagerMachine returns a machine that caches outcomes at first sight. Small models
-// would otherwise end before it does.
-func eagerMachine(p *Program) *Machine {
-	m := newMachine(p)
-	for i := range m.tables {
-		m.tables[i].credit = 1 << 60
-	}
-	return m
-}
-
 func searchWith(t *testing.T, p *Program, batched bool) *searcher {
-	s := &searcher{Program: p, Machine: eagerMachine(p), seen: map[string]bool{}, verdicts: map[string]int{}, covers: map[string]int{}}
+	s := &searcher{Program: p, Machine: newMachine(p), seen: map[string]bool{}, verdicts: map[string]int{}, covers: map[string]int{}}
 	s.out = model.Successors{Enabled: make([]uint64, len(p.rules)), Taken: make([]uint64, len(p.rules))}
 	s.out.CoverStmts = make([]bool, p.CoverStmts())
 	s.Starts(&s.out)

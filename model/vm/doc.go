@@ -40,9 +40,7 @@
 // ordinals, and functions that are really called.
 //
 // Most code is not run at all. Tests of a few bits rule out blocks whose guards
-// are false, 64 at a time ([chain]); and what a block does is cached, keyed by
-// the bits that it may read ([memo]). Code is what both are
-// made from, by a [tracer], and what is run where they do not apply. Loads that
+// are false, 64 at a time ([chain]). A [tracer] derives them from the code. Loads that
 // follow a test of the same leaf are not checked again (dropProven). Who needs
 // less says so: with NoFaults in [model.Successors] the blocks of faults are
 // passed over, with Settle in [model.Evaluation] those of properties; Quiet there
@@ -75,8 +73,6 @@
 //     under symmetry or ranks States are canonical (package symmetry).
 //   - Between instances the machine's work state equals the state at hand.
 //   - r[0] is 0 in the window of a rule.
-//   - A block that is ruled out, or whose outcome is looked up, does what its
-//     code would do.
-//   - A machine allocates nothing per transition, except for failures and for
-//     what it remembers, which is bounded.
+//   - A block that is ruled out would have done nothing.
+//   - A machine allocates nothing per transition, except for failures.
 package vm

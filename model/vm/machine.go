@@ -21,35 +21,30 @@ const (
 
 // Machine runs a Program. Between calls it holds nothing that matters.
 type Machine struct {
-	p           *Program
-	src         [maxWords]uint64 // the state at hand
-	work        [maxWords]uint64 // the copy that effects change
-	stack       []int64          // registers
-	frames      []callFrame
-	ticks       int
-	mode        mode
-	needRoom    bool
-	rejected    *trap // the assume that is broken, or what failed in one
-	out         *model.Successors
-	ev          *model.Evaluation
-	reduce      *symmetry.Scratch // nil: states are stored as they are
-	chosen      bool              // src is no canonical state, but one with room made in it
-	choices     []choice
-	vals        []int64
-	perm        []uint8
-	seen        []map[int64]bool // probing: the values of each leaf in the start states
-	moved       *bool            // see Moves
-	places      [chainNumbers]chainPlace
-	evaluated   *model.Evaluation // last
-	settled     *model.Evaluation // places[propertyChain].off is for it
-	changes     int               // as it was
-	tables      []memoTable       // by block of the rules
-	outcomes    int               // slots in all tables
-	extras      []extras
-	extrasIndex map[string]uint32
-	tracer      tracer
-	batched     *batch // nil until it is needed
-	covered     []int  // statements that held in the instance at work, if they are wanted
+	p         *Program
+	src       [maxWords]uint64 // the state at hand
+	work      [maxWords]uint64 // the copy that effects change
+	stack     []int64          // registers
+	frames    []callFrame
+	ticks     int
+	mode      mode
+	needRoom  bool
+	rejected  *trap // the assume that is broken, or what failed in one
+	out       *model.Successors
+	ev        *model.Evaluation
+	reduce    *symmetry.Scratch // nil: states are stored as they are
+	chosen    bool              // src is no canonical state, but one with room made in it
+	choices   []choice
+	vals      []int64
+	perm      []uint8
+	seen      []map[int64]bool // probing: the values of each leaf in the start states
+	moved     *bool            // see Moves
+	places    [chainNumbers]chainPlace
+	evaluated *model.Evaluation // last
+	settled   *model.Evaluation // places[propertyChain].off is for it
+	changes   int               // as it was
+	batched   *batch            // nil until it is needed
+	covered   []int             // statements that held in the instance at work, if they are wanted
 }
 
 // chain runs a chain on m.work.
@@ -71,14 +66,6 @@ func newMachine(p *Program) *Machine {
 		}
 	}
 	m.vals = make([]int64, n)
-	if p.main != nil {
-		memos := p.main.chains[ruleChain].memos
-		m.tables, m.extrasIndex = make([]memoTable, len(memos)), map[string]uint32{}
-		for i := range memos {
-			m.tables[i].memo = memos[i]
-		}
-		m.tracer = newTracer(p.main)
-	}
 	if p.packing != nil {
 		m.reduce = p.packing.NewScratch(p.main.layout.words)
 		m.perm = make([]uint8, p.reducer.PermSize())

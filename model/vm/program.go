@@ -316,7 +316,10 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 	}
 	ch := &p.main.chains[ruleChain]
 	if len(ch.blocks) <= p.opt.limits.blocks {
-		ch.memoize(p.main)
+		ch.keepsRanks = make([]bool, len(ch.blocks))
+		for i, bl := range ch.blocks {
+			ch.keepsRanks[i] = p.main.keepsRanks(int(ch.groups[i/64].entries[i%64]), bl.to)
+		}
 	}
 	p.faultBlocks = ch.without(func(rule int) bool { return p.Tree.Rules[rule].Ann.Fault != nil })
 	return nil

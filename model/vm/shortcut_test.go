@@ -161,46 +161,6 @@ invariant "y" `+tt.invariant+";\n", Options{})
 	}
 }
 
-// TestStepsAreRemembered: of the reference system, all of them.
-func TestStepsAreRemembered(t *testing.T) {
-	p, _ := workloads[0].search(t, 1)
-	ch := &p.main.chains[ruleChain]
-	if len(ch.memos) != 16 || slices.ContainsFunc(ch.memos, func(m memo) bool { return m.words == nil }) {
-		t.Errorf("got %+v, want 16 cacheable blocks", ch.memos)
-	}
-}
-
-// A block with more outcomes than its table holds still gives the right ones.
-func TestMemoEviction(t *testing.T) {
-	p := load(t, `
-var x: 0..1000; y: 0..1000;
-startstate begin x := 0; y := 0; end;
-rule x < 1000 & y < 1000 ==> begin x := (x * 7 + y) % 1001; y := (y + x) % 1001; end;
-`, Options{})
-	m := newMachine(p)
-	var out model.Successors
-	m.Starts(&out)
-	state := []uint64{out.States[0]}
-	l := p.main.layout
-	var work [maxWords]uint64
-	for i := range int64(100_000) {
-		x, y := i*31%1000, i*17%997
-		l.pack([]int64{x, y}, &work)
-		state[0] = work[0]
-		out.Reset()
-		m.Expand(state, &out)
-		x = (x*7 + y) % 1001
-		y = (y + x) % 1001
-		l.pack([]int64{x, y}, &work)
-		if len(out.States) != 1 || out.States[0] != work[0] {
-			t.Fatalf("step %d leads to %x, want %x", i, out.States, work[0])
-		}
-	}
-	if m.outcomes != 1<<maxMemoBits {
-		t.Errorf("the table has %d entries, want its maximum", m.outcomes)
-	}
-}
-
 func TestBatchesShrinkWithManyInstances(t *testing.T) {
 	for instances, want := range map[string]int{"3": batchStates, "100000": 1} {
 		p := load(t, "var x: boolean; startstate x := true end; ruleset i: 1.."+instances+" do rule begin x := !x end end;", Options{})

@@ -220,7 +220,7 @@ func TestBatchesWithOrdinals(t *testing.T) {
 	for _, rule := range []string{
 		// The guard is never true, but it can fail.
 		"ruleset t: token do rule t = last & n = 0 & false ==> begin held := t; end; end;",
-		// A loop hides from the outcome cache that the rule leaves a gap in the ranks.
+		// A loop hides from keepsRanks that the rule leaves a gap in the ranks.
 		"rule begin for i: 0..99 do if i = 7 & last = last & held = held & last >= held & held <= last & last != 0 then held := 0; end; end; end;",
 	} {
 		agree(t, `
