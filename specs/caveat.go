@@ -1,6 +1,9 @@
 package specs
 
-import "slices"
+import (
+	"slices"
+	"strings"
+)
 
 // Caveat is something that a SAFE verdict rests on and that its reader would not expect.
 type Caveat struct {
@@ -10,7 +13,7 @@ type Caveat struct {
 	// The remaining fields limit it to some checks. An empty one imposes no limit.
 	Faults     []string          `yaml:"faults"`     // one of these kinds is enabled
 	Properties []string          `yaml:"properties"` // one of these is checked
-	When       map[string]string `yaml:"when"`       // the parameters have all these values
+	When       map[string]string `yaml:"when"`       // the parameters have all these values; "a|b" is either
 	Unless     map[string]string `yaml:"unless"`     // the parameters do not have all these values
 	Timed      bool              `yaml:"timed"`      // the check uses durations
 }
@@ -35,7 +38,7 @@ func emptyOrShares(wanted, present []string) bool {
 
 func hasAll(params, wanted map[string]string) bool {
 	for flag, value := range wanted {
-		if params[flag] != value {
+		if !slices.Contains(strings.Split(value, "|"), params[flag]) {
 			return false
 		}
 	}

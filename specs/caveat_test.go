@@ -1,6 +1,13 @@
 package specs
 
-import "testing"
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/model/murphi"
+)
 
 func TestCaveatConditions(t *testing.T) {
 	type params = map[string]string
@@ -14,6 +21,7 @@ func TestCaveatConditions(t *testing.T) {
 		"property is checked":   {Caveat{Properties: []string{"recoverable"}}, true},
 		"property is not":       {Caveat{Properties: []string{"no-stale-write"}}, false},
 		"entry's own parameter": {Caveat{When: params{"scope": "session", "guard": "in-store"}}, true},
+		"one of several values": {Caveat{When: params{"guard": "seal|in-store"}}, true},
 		"overridden parameter":  {Caveat{When: params{"guard": "none"}}, false},
 		"all of unless":         {Caveat{Unless: params{"scope": "session", "guard": "in-store"}}, false},
 		"part of unless":        {Caveat{Unless: params{"scope": "session", "guard": "none"}}, true},
@@ -23,6 +31,48 @@ func TestCaveatConditions(t *testing.T) {
 		got := Entry{}.inherit(base).CaveatsFor(params{"guard": "in-store"}, []string{"crash"}, []string{"recoverable"}, false)
 		if (len(got) == 1) != c.applies {
 			t.Errorf("%s: got %v", name, got)
+		}
+	}
+}
+
+// A misspelt condition would hide its caveat, and a misspelt limit would not apply.
+func TestCaveatsAndLimitsMatchTheSpec(t *testing.T) {
+	entries, err := Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range entries {
+		m, _ := murphi.Load(Files(), e.Spec)
+		check := func(flag, values string) {
+			for value := range strings.SplitSeq(values, "|") {
+				if problem, _ := murphi.CheckParam(m, flag, value); problem != "" {
+					t.Errorf("%s: %s", e.Name, problem)
+				}
+			}
+		}
+		covered := map[string]bool{}
+		for _, l := range e.Limits {
+			check(l.Flag, cmp.Or(l.Value, "1s"))
+			covered[l.Flag] = true
+		}
+		for _, c := range e.Caveats {
+			if !slices.Contains([]string{"assumed", "restricted", "untested", "ignored"}, c.Kind) || !strings.HasSuffix(c.Text, ".") {
+				t.Errorf("%s: invalid caveat %v", e.Name, c)
+			}
+			for flag, values := range overlay(c.When, c.Unless) {
+				check(flag, values)
+				covered[flag] = true
+			}
+			for _, kind := range c.Faults {
+				if !slices.Contains(m.FaultKinds(), kind) {
+					t.Errorf("%s: the spec has no fault %s", e.Name, kind)
+				}
+			}
+		}
+		for _, flag := range e.CannotChange {
+			if !covered[flag] {
+				t.Errorf("%s: users cannot change --%s, but it has no limit or caveat", e.Name, flag)
+			}
 		}
 	}
 }

@@ -28,6 +28,12 @@ type Entry struct {
 	// users cannot make them.
 	CannotChange []string `yaml:"cannot-change"`
 
+	// Limits lists the values that the product clamps or refuses. A product has those of
+	// its base too.
+	Limits []Limit `yaml:"limits"`
+	// Recovery says in a clause what else decides how long a crash blocks the lock.
+	Recovery string `yaml:"recovery"`
+
 	// Versions names the releases that the entry describes: "client-go 0.34 to 0.36".
 	Versions string `yaml:"versions"`
 	// RunAgainst names the release whose behaviour was compared with the model's.
@@ -190,6 +196,8 @@ func (e Entry) inherit(base Entry) Entry {
 		}
 	}
 	e.RestrictedBy = base.RestrictedBy
+	e.Limits = slices.Concat(base.Limits, e.Limits)
+	e.Recovery = cmp.Or(e.Recovery, base.Recovery)
 	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
 	e.Restriction = cmp.Or(e.Restriction, base.Restriction)
 	e.NotApplicable = overlay(base.NotApplicable, e.NotApplicable)

@@ -18,6 +18,12 @@ type Option struct {
 	// Flag, they are the only values.
 	Values map[string]map[string]string `yaml:"values"`
 	Note   string                       `yaml:"note"` // shown with its value
+	// Times makes the option only a default of Flag: so many times its value.
+	Times int `yaml:"times"`
+	// Untested maps a value that the model does not cover to the sentence that says so.
+	Untested map[string]string `yaml:"untested"`
+	// LimitedBy names the option that caps this one, and so must rise with it.
+	LimitedBy string `yaml:"limited-by"`
 
 	// Generic marks a name that other software uses too. In a file it counts only at the
 	// top level, beside another option, or below a key that mentions a lock or one of Sections.

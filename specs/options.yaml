@@ -8,11 +8,12 @@
 - entries: [redisson, redisson-fenced]
   options:
     - {name: lockWatchdogTimeout, flag: ttl, unit: ms}
-    - {name: leaseTime, flag: ttl, sets: {renewal: "off"}, values: {"-1": {}}, generic: true}
+    - {name: leaseTime, flag: ttl, sets: {renewal: "off"}, values: {"-1": {}, "0": {}}, generic: true}
 - entries: [bullmq]
   options:
     - {name: lockDuration, flag: ttl, unit: ms}
     - {name: lockRenewTime, flag: renew, unit: ms}
+    - {name: stalledInterval, unit: ms, note: it delays the takeover after a crash and does not lengthen the lock}
     - {name: skipLockRenewal, values: {"true": {renewal: "off"}, "false": {renewal: checked}}}
 - entries: [shedlock-redis]
   options:
@@ -64,7 +65,7 @@
 - entries: [consul-go, consul, consul-check-session]
   sections: [consul]
   options:
-    - {name: SessionTTL, flag: lease, sets: {renew: lease/2, own-lease: 11*lease/15}, generic: true}
+    - {name: SessionTTL, flag: lease, sets: {renew: lease/2}, generic: true}
     - {name: LockDelay, flag: locked}
 
 - entries: [zookeeper, curator]
@@ -75,11 +76,15 @@
       flag: session-timeout
       unit: ms
       generic: true
-      note: the result holds only if the server grants that much (maxSessionTimeout is 40s with the sample configuration)
+      limited-by: maxSessionTimeout
+    - &max-session {name: maxSessionTimeout, flag: max-session-timeout, unit: ms, values: {"-1": {}}}
+    - &tick {name: tickTime, flag: max-session-timeout, unit: ms, times: 20}
 - entries: [kazoo]
   sections: [zookeeper, zk, kazoo]
   options:
-    - {name: session_timeout, also: [timeout], flag: session-timeout, unit: s, generic: true, note: the timeout argument of KazooClient; the server grants at most its maxSessionTimeout}
+    - {name: session_timeout, also: [timeout], flag: session-timeout, unit: s, generic: true, limited-by: maxSessionTimeout, note: the timeout argument of KazooClient}
+    - *max-session
+    - *tick
 
 - entries: [k8s-lease, k8s-lease-fencing, k8s-lease-early-release]
   options:
@@ -89,7 +94,6 @@
     - name: ReleaseOnCancel
       also: [LeaderElectionReleaseOnCancel, leader-elect-release-on-cancel]
       values: {"true": {release: after-stop}, "false": {release: never}}
-      note: "if true, the work must stop before you cancel the context; otherwise use --release before-stop"
     - {name: leader-elect, values: {"true": {}}, note: without it there is no lock}
 
 - entries: [dynamodb-lock, dynamodb-lock-in-store]
@@ -103,6 +107,9 @@
 - entries: [pg-advisory, pg-advisory-same-session]
   options:
     - {name: tcp_keepalives_idle, flag: tcp-keepalives-idle, unit: s, values: {"0": {}}}
+    - {name: tcp_user_timeout, flag: tcp-user-timeout, unit: ms, values: {"0": {}}}
+    - {name: idle_in_transaction_session_timeout, flag: idle-in-transaction, unit: ms, sets: {idle-transaction: ends}, values: {"0": {idle-transaction: stays}}}
+    - {name: transaction_timeout, flag: transaction-timeout, unit: ms, sets: {long-transaction: ends}, values: {"0": {long-transaction: stays}}}
     - {name: idle_session_timeout, flag: wait-timeout, unit: ms, sets: {idle-session: ends}, values: {"0": {idle-session: stays}}}
 - entries: [pg-advisory-pooled]
   options:
@@ -123,6 +130,9 @@
     - name: watchdog.mode
       values: {required: {watchdog: "on"}, automatic: &none {watchdog: "off"}, "off": *none, "false": *none}
       note: only the mode required guarantees a watchdog
+    - name: failsafe_mode
+      values: {"true": {}, "false": {}}
+      untested: {"true": "The model does not cover failsafe_mode, in which a leader that cannot reach the DCS may stay primary."}
 
 - entries: [mongodb, mongodb-no-index]
   options:
@@ -143,5 +153,5 @@
     - {name: cp-member-count, values: {"0": {mode: unsafe}, "3": &cp {mode: cp}, "4": *cp, "5": *cp, "6": *cp, "7": *cp}}
 - entries: [proper-lockfile]
   options:
-    - {name: stale, flag: stale, unit: ms, generic: true, note: the library uses at least 2s}
-    - {name: update, flag: update, unit: ms, generic: true, note: the library uses at least 1s and at most half of stale}
+    - {name: stale, flag: stale, unit: ms, generic: true}
+    - {name: update, flag: update, unit: ms, generic: true}

@@ -1,10 +1,16 @@
 package verify
 
 import (
+	"cmp"
+	"fmt"
+	"math/big"
 	"slices"
+	"time"
 
 	"lockcheck/checker/internal/options"
+	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
 
 // Config reads the product's options from a YAML, JSON or properties file.
@@ -34,6 +40,56 @@ func (t *Target) Resolve(req Request) (Request, error) {
 	}
 	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
 	return req, nil
+}
+
+// applyProduct applies what a library entry implies for the model and its params.
+func (p *Plan) applyProduct(params map[string]string) error {
+	if p.Target.Entry == nil {
+		return nil
+	}
+	if refused := options.ApplyLimits(p.Model, p.Target.Entry.Limits, params); refused != nil {
+		return &RequestError{refused.Name, params[refused.Name], refused}
+	}
+	if why := p.overrun(params); why != "" && !p.Request.Timed {
+		params["hold"] = "overruns"
+		if line := why + ", which without timing means --hold overruns"; !slices.Contains(p.Request.Origins, line) {
+			p.Request.Origins = append(slices.Clone(p.Request.Origins), line)
+		}
+	}
+	return nil
+}
+
+// overrun says how the durations contradict the default of an untimed check, that the
+// work fits in the lease. It returns "" if they do not.
+func (p *Plan) overrun(params map[string]string) string {
+	if p.defaults["hold"] != "fits" || params["hold"] != "" || cmp.Or(params["renewal"], params["extend"], "off") != "off" {
+		return ""
+	}
+	// A formula or an invalid value counts as none.
+	work, _ := time.ParseDuration(params["work"])
+	buffer, _ := time.ParseDuration(params["buffer"])
+	flag := p.Target.FlagOf("lease")
+	if lease, err := time.ParseDuration(params[flag]); err != nil || work < lease-buffer || params["expiry"] == "never" {
+		return ""
+	}
+	return fmt.Sprintf("the work can outlast --%s %s", flag, params[flag])
+}
+
+// leaseCap returns the option that caps the lease, such as a server's maximum.
+func (p *Plan) leaseCap() (o specs.Option, found bool) {
+	return p.Target.vocabulary().Find(p.optionFor(p.Target.FlagOf("lease")).LimitedBy)
+}
+
+// raiseCap adds the cap to the options for a lease, if that exceeds it.
+func (p *Plan) raiseCap(lease *report.Lease) {
+	o, capped := p.leaseCap()
+	value, _ := time.ParseDuration(lease.Value)
+	for _, d := range p.Settings.Durations {
+		if capped && d.Flag == o.Flag && d.Value.Cmp(big.NewRat(int64(value), 1)) < 0 {
+			unit, _ := time.ParseDuration("1" + o.Unit)
+			lease.Option += fmt.Sprintf(" --%s %d", o.Name, value/unit)
+		}
+	}
 }
 
 // Option looks up a product's option or a duration, in camel, snake or kebab case. It

@@ -121,6 +121,9 @@ func (p *Plan) applySettings() error {
 	if err != nil {
 		return err
 	}
+	if err := p.applyProduct(params); err != nil {
+		return err
+	}
 	faults, err := murphi.ParseFaultsFor(p.Model, cmp.Or(req.Faults, "default"))
 	if list := p.Target.entry().Faults; err == nil && faults.Mode == murphi.FaultsDefault && list != "" {
 		faults, err = murphi.ParseFaultsFor(p.Model, list)

@@ -77,7 +77,9 @@ func (s *toleranceSurvey) addFigures() error {
 			return err
 		}
 	}
-	s.Takeover = s.takeover()
+	if s.Takeover = s.takeover(); s.Takeover != "" && t.entry().Recovery != "" {
+		s.Request.Notes = append(s.Request.Notes, "after a crash: "+t.entry().Recovery)
+	}
 	return nil
 }
 
@@ -111,6 +113,9 @@ func (s *toleranceSurvey) classify(kind string) error {
 func (o *oracle) checkLongerLease() sweep.Answer {
 	lease, _ := o.p.duration("lease")
 	values := map[string]*big.Rat{lease.Flag: new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1))}
+	if limit, capped := o.p.leaseCap(); capped {
+		values[limit.Flag] = values[lease.Flag]
+	}
 	verdict := o.check(values)
 	for _, d := range o.p.Settings.Durations {
 		if !d.Given && d.Follows(lease.Ann.Name) {
@@ -174,6 +179,9 @@ func (s *toleranceSurvey) addLeases() error {
 			break
 		}
 		req := s.p.Request
+		if limit, capped := s.p.leaseCap(); capped {
+			Param(limit.Flag, s.p.Target.FlagOf("lease"))(&req)
+		}
 		if partition {
 			req.Faults = s.p.withOne(murphi.FaultSet{Mode: murphi.FaultsListed, List: s.p.Settings.Faults}, "partition").String()
 		}
@@ -186,6 +194,7 @@ func (s *toleranceSurvey) addLeases() error {
 			return err
 		}
 		lease := o.shortestLease()
+		s.p.raiseCap(&lease)
 		lease.Faults, lease.Partition = strings.Join(words, " and "), partition
 		if !partition || lease.Value != s.Leases[0].Value {
 			s.Leases = append(s.Leases, lease)

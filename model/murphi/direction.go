@@ -54,9 +54,12 @@ func (s Settings) directions(t *timing, v int) Direction {
 			free[d.Ann.Name] = i
 		}
 	}
+	inlined := map[string]*syntax.Bound{} // a default with min, max or floor is no ratio
 	for _, d := range t.order {
 		if i, ok := free[d.Name]; ok {
 			a.names[d.Name], a.touched[d.Name] = a.variable(i), i == v
+		} else if b := d.Default.Substitute(inlined); hasCall(b) {
+			inlined[d.Name] = b
 		} else {
 			a.names[d.Name], a.touched[d.Name] = a.of(d.Default), a.touches(d.Default)
 		}
@@ -71,13 +74,13 @@ func (s Settings) directions(t *timing, v int) Direction {
 		if d == nil || neverEnabled(r) {
 			return
 		}
-		slope := a.slope(d.Earliest)
+		slope := a.slope(d.Earliest.Substitute(inlined))
 		if slope == positive || slope == negative {
 			slope = -slope
 		}
 		note(slope)
 		if d.Latest != nil {
-			note(a.slope(d.Latest))
+			note(a.slope(d.Latest.Substitute(inlined)))
 		}
 	})
 	switch {

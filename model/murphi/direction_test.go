@@ -55,6 +55,7 @@ func TestDirections(t *testing.T) {
 		"derived, but it cancels":     {"a no effect, b shrinks", derived, nil, []string{"delay [0, A - 3*B + 1s]"}},
 		"derived in one way":          {"a unclear, b grows", derived, nil, []string{"delay [A, inf)", "delay [0, B]"}},
 		"derived, but given":          {"a shrinks, b grows", derived, map[string]string{"b": "9s"}, []string{"delay [A, inf)", "delay [0, B]"}},
+		"a clamped default":           {"a grows, r grows, b grows", rate + ` duration B min(A, 9s) "b"`, nil, []string{"delay [0, B/(1 - R)]"}},
 		"a rate":                      {"a shrinks, r grows", rate, nil, []string{"delay [A*(1 - R), inf)"}},
 		"a rate divides":              {"a shrinks, r grows", rate, nil, []string{"delay [A/(1 + R), inf)"}},
 		"a rate divides the latest":   {"a grows, r grows", rate, nil, []string{"delay [0, A/(1 - R)]"}},

@@ -148,7 +148,7 @@ func look(f code.File) string {
 var notInCode = []string{
 	"clients", "hold", "counter", "taken", "generators", "backwards", "ticks", "renewer-ends", "on-renewal-failure", "hold-count", // ttl
 	"straggler", "restart", "pauses", "check", "watch-validity", "value", // redlock
-	"hits", "interrupt", "lost", // zkqueue
+	"hits", "interrupt", "lost", "wake-up", // zkqueue
 	"leader-check", "release", "wait", // etcd
 	"jeopardy", "new-master", "epoch", "clock", "health-check", // chubby
 }

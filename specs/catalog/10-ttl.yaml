@@ -237,6 +237,11 @@ versions: Redis 7.0
 run-against: Redis 7.0
 verdict: unsafe
 remark: Fencing tokens are the model's addition. To use them, INCR a counter in the script that acquires the lock.
+caveats:
+  - &no-token
+    kind: assumed
+    when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
+    text: SAFE assumes a token that is issued only while the lock is yours. This lock has none; a bare INCR is --token second-command.
 ---
 name: redisson
 base: ttl-watchdog
@@ -259,6 +264,8 @@ run-against: Redisson 3.52.0
 restriction: no lock or unlock call times out in a delay or partition
 verdict: unsafe
 remark: "RLock has no fencing token. Use RFencedLock.lockAndGetToken(): see redisson-fenced."
+caveats:
+  - {<<: *no-token, text: "SAFE assumes the token of RFencedLock.lockAndGetToken(); RLock has none."}
 ---
 name: redisson-fenced
 base: ttl-fencing
@@ -296,6 +303,9 @@ notes:
 versions: BullMQ 6.9
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds job.token. A bare INCR is unsafe: --token second-command."
+caveats:
+  - *no-token
+recovery: the job also waits for two checks for stalled jobs, so one to two times stalledInterval (30s by default) if that is longer
 ---
 name: shedlock-redis
 base: ttl
@@ -312,6 +322,8 @@ remark: "The library has no fencing token. Fencing needs another acquire script:
 repairs:
   - {params: {release: compare, guard: reject-lower}, title: "safeUpdate is on, and storage rejects stale fencing tokens"}
   - {params: {release: compare}, title: safeUpdate is on}
+caveats:
+  - *no-token
 ---
 name: spring-redis
 base: ttl
@@ -330,6 +342,8 @@ repairs:
   - {params: {release: compare}, title: one script compares and deletes}
 verdict: unsafe
 remark: "The library has no fencing token. Fencing needs another acquire script: lockcheck code ttl-fencing."
+caveats:
+  - *no-token
 ---
 name: redis-py
 base: ttl
@@ -343,6 +357,10 @@ notes:
 versions: redis-py 8.2
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds the token passed to acquire(). A bare INCR is unsafe: --token second-command."
+caveats:
+  - *no-token
+limits:
+  - {flag: ttl, min: 1ms, refused: "0 means that the lock never expires; for such a lock, check row-lease --expiry never"}
 ---
 name: redislock
 base: ttl
@@ -357,6 +375,8 @@ versions: redislock 0.10
 run-against: redislock 0.10.0
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds Lock.Token(). A bare INCR is unsafe: --token second-command."
+caveats:
+  - *no-token
 ---
 name: redis-semaphore
 base: ttl-watchdog
@@ -371,6 +391,13 @@ notes:
 versions: redis-semaphore 5.8
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds mutex.identifier. A bare INCR is unsafe: --token second-command."
+caveats:
+  - *no-token
+  - &one-object
+    kind: assumed
+    when: {release: compare}
+    faults: [delay, partition, duplicate]
+    text: SAFE assumes a new lock object for each acquisition. If you reuse one, use --release compare-client.
 ---
 name: laravel
 base: ttl
@@ -384,6 +411,11 @@ notes:
 versions: Laravel 8.83
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds $lock->owner(). A bare INCR is unsafe: --token second-command."
+caveats:
+  - *one-object
+  - *no-token
+limits:
+  - {flag: ttl, min: 1ms, refused: "0 means that the lock never expires; for such a lock, check row-lease --expiry never"}
 ---
 name: symfony
 base: ttl
@@ -396,6 +428,9 @@ notes:
 versions: Symfony 5.4
 verdict: unsafe
 remark: "The library has no fencing token. Fencing needs another acquire script: lockcheck code ttl-fencing."
+caveats:
+  - *one-object
+  - *no-token
 ---
 name: python-etcd3
 base: ttl
@@ -418,3 +453,6 @@ not-applicable:
   renewal-stops: {reason: nothing renews the lock in the background, source: kragniz/python-etcd3 etcd3/locks.py}
 verdict: unsafe
 remark: "For a fencing token, get lock.key once and use its create_revision, but only if its value is lock.uuid."
+caveats:
+  - *one-object
+  - {kind: assumed, when: {acquire-error: fails}, text: "SAFE assumes that you check the result of acquire(). The with statement does not, and runs its body without the lock after 10s."}

@@ -115,7 +115,7 @@ notes:
   - "--renew stays at 7.5s when --lease changes. In the product consul-go it is half the lease."
   - "A session also ends when its machine fails the default health check, whatever the TTL. If a pause stops only your process, or the session has no checks, use --health-check off."
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, clock: monotonic, health-check: serf}
-durations: {lease: 15s, renew: 7.5s, locked: 15s, detection: 5s}
+durations: {lease: 15s, renew: 7.5s, own-lease: 11*lease/15, locked: 15s, detection: 5s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -134,6 +134,8 @@ repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {jeopardy: stops}, title: a holder that cannot renew stops working}
   - {params: {health-check: "off"}, title: the session has no health check}
+limits:
+  - {flag: locked, max: 60s}
 ---
 name: consul-check-session
 spec: chubby.murphi
@@ -142,7 +144,7 @@ family: single service
 backend: Consul
 products: ["Vault on Consul, repaired"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, clock: monotonic, health-check: serf, guard: in-store}
-durations: {lease: 15s, renew: 7.5s, locked: 15s, detection: 5s}
+durations: {lease: 15s, renew: 7.5s, own-lease: 11*lease/15, locked: 15s, detection: 5s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -161,6 +163,8 @@ repairs:
   - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
+limits:
+  - {flag: locked, max: 60s}
 ---
 name: consul-lock-index
 spec: chubby.murphi
@@ -169,7 +173,7 @@ family: single service
 backend: Consul
 products: ["Consul, behaviour delete"]
 params: {renewal: checked, release: session, new-master: forgets, lock-delay: messages, clock: monotonic, health-check: serf, guard: reject-lower, token: lock-index}
-durations: {lease: 15s, renew: 7.5s, locked: 15s, detection: 5s}
+durations: {lease: 15s, renew: 7.5s, own-lease: 11*lease/15, locked: 15s, detection: 5s}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -186,11 +190,13 @@ not-modelled: [stale-leader]
 verdict: unsafe
 repairs:
   - {params: {token: counter}, title: the token outlives the key (ModifyIndex)}
+limits:
+  - {flag: locked, max: 60s}
 ---
 name: consul-go
 base: consul
 title: Consul api.Lock (Go)
-durations: {renew: lease/2, own-lease: 11*lease/15}
+durations: {renew: lease/2}
 sources:
   lease: hashicorp/consul api/lock.go
   renew: hashicorp/consul api/session.go
@@ -205,3 +211,6 @@ notes:
 versions: Consul api 1.32
 verdict: unsafe
 remark: "Lock() returns no fencing token. Read the key once and use its ModifyIndex, but only if its Session is yours."
+limits:
+  - {flag: lease, min: 10s, max: 24h, refused: "Consul rejects this session TTL (if your servers lower session_ttl_min, check the protocol consul)"}
+recovery: if only the process stops, the server waits twice the TTL and then the lock-delay

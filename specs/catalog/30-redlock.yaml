@@ -168,6 +168,11 @@ repairs:
   - {params: {value: unique}, title: "call TryLock in your own loop, so that each attempt has a new value"}
 verdict: unsafe
 remark: "Redlock has no fencing token; etcd-fencing has one. Lock() also reuses its value for retries; TryLock() in your own loop does not: --value unique."
+caveats:
+  - kind: assumed
+    timed: true
+    faults: [delay, loss, partition]
+    text: SAFE assumes that requests time out after --max-wait. go-redis needs ContextTimeoutEnabled for that; otherwise give its read timeout.
 ---
 name: node-redlock
 base: redlock-no-release
@@ -178,6 +183,7 @@ sources:
   partial: mike-marcacci/node-redlock src/index.ts
   check: mike-marcacci/node-redlock src/index.ts
 notes:
+  - "Version 4 checks the validity and releases between retries: --check final --partial releases."
   - The caller chooses the TTL. Keys are released only after the last retry.
   - "acquire() returns the expiration without checking it. If your code does, use --check final."
   - "Retries share one value, but no release is sent between them."

@@ -201,6 +201,9 @@ notes:
 versions: etcd client 3.5 to 3.7, server from 3.5.13
 verdict: unsafe
 remark: "The fencing token is Mutex.Header().Revision. For data in etcd, put Mutex.IsOwner() in each transaction."
+caveats:
+  - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], text: "SAFE assumes a client from 3.5 on; for 3.4, use --recheck no."}
+  - {kind: assumed, when: {session: fresh}, faults: [delay, loss, partition], text: "SAFE assumes a new Session for each attempt; if you reuse one, use --session kept."}
 ---
 name: etcdctl
 base: etcd

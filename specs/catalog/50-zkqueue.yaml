@@ -186,9 +186,13 @@ name: zookeeper
 aliases: [zk]
 base: zkqueue
 title: ZooKeeper's lock recipe
+params: {wake-up: reconnects}
+durations: {max-session-timeout: 40s, reconnect: 2.1s}
 sources:
+  wake-up: apache/zookeeper ClientCnxn.java
+  reconnect: apache/zookeeper StaticHostProvider.java
   session-timeout: apache/zookeeper ZooKeeperServer.java
-notes: ["The client chooses the session timeout. The server allows at most 20 ticks: 40 s with the sample configuration, 60 s without."]
+notes: ["The client is the Java one. The server grants at most 20 ticks: 40 s with the sample configuration, 60 s without."]
 versions: ZooKeeper 3.9
 verdict: unsafe
 remark: "The fencing token is the czxid of your own znode, not its sequence number."
@@ -196,12 +200,15 @@ remark: "The fencing token is the czxid of your own znode, not its sequence numb
 name: curator
 base: zkqueue
 title: Curator InterProcessMutex (Java)
-durations: {session-timeout: 40s, renew: session-timeout/3}
+params: {wake-up: reconnects}
+durations: {session-timeout: 40s, max-session-timeout: 40s, renew: "min(session-timeout, max-session-timeout)/3", reconnect: 2.1s}
 sources:
+  wake-up: apache/zookeeper ClientCnxn.java
+  reconnect: apache/zookeeper StaticHostProvider.java
   session-timeout: apache/zookeeper ZooKeeperServer.java
   renew: apache/zookeeper ClientCnxn.java
 notes:
-  - "Curator requests a 60 s session (CuratorFrameworkFactory.java). A server with the sample configuration grants 40 s; without it, use --session-timeout 60s."
+  - "Curator requests a 60 s session (CuratorFrameworkFactory.java). A server with the sample configuration grants 40 s; without it, use --session-timeout 60s --max-session-timeout 60s."
   - "After a lost response, Curator finds its znode by a GUID, and it retries a delete until it succeeds."
 versions: Curator 5.7, ZooKeeper 3.9
 run-against: Curator 5.7.1
@@ -211,12 +218,15 @@ remark: "The fencing token is the czxid of your own znode. A subclass gets its p
 name: kazoo
 base: zkqueue
 title: kazoo Lock (Python)
-durations: {session-timeout: 10s, renew: session-timeout/3}
+durations: {session-timeout: 10s, max-session-timeout: 40s, renew: "min(session-timeout, max-session-timeout)/3"}
 sources:
   session-timeout: python-zk/kazoo kazoo/client.py
   renew: python-zk/kazoo kazoo/protocol/connection.py
+omit: [reconnect]
 notes:
   - "A retried acquire finds its znode by a GUID. release() retries without limit; if your command_retry can give up, use --resend no."
 versions: kazoo 2.11
 verdict: unsafe
 remark: "The fencing token is the czxid of your own znode, lock.node under lock.path."
+caveats:
+  - {kind: assumed, when: {resend: "yes"}, faults: [loss, partition], text: "SAFE assumes that release() retries without limit; if your command_retry can give up, use --resend no."}

@@ -30,6 +30,8 @@ repairs:
   - {params: {release-check: current-holder}, title: "use client-go 0.38, whose release checks the current holder"}
   - {params: {clock: monotonic}, title: time the Lease on the follower's monotonic clock}
   - {params: {update: conditional}, title: check the resourceVersion on takeover}
+caveats:
+  - {kind: assumed, when: {release: after-stop}, text: "SAFE assumes that the work stops before you cancel the context; otherwise use --release before-stop."}
 ---
 name: k8s-lease-fencing
 spec: k8s-lease.murphi

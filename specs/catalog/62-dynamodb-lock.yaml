@@ -21,11 +21,16 @@ notes:
   - A partition never gives two holders, but a write sent just before isExpired() turns true can land after the next holder's.
 assumes: {that: the holder stops as soon as isExpired() is true}
 repairs:
-  - {params: {guard: in-store}, title: write with TransactWriteItems and a ConditionCheck on the lock item}
+  - {params: {guard: in-store}, title: write with TransactWriteItems and a ConditionCheck that the lock item still has this acquisition's own ownerName}
   - {params: {guard: reject-lower}, title: "needs your own lock client: the acquiring put raises a counter that storage checks, and the item is never deleted"}
   - {params: {holder-timer: request}, title: start the holder's timer before the request}
   - {params: {waiter-timer: response}, title: start the waiter's timer after the response}
   - {params: {on-unavailable: expires}, title: turn holdLockOnServiceUnavailable off}
+caveats:
+  - kind: assumed
+    faults: [crash]
+    properties: [recoverable]
+    text: SAFE assumes that a caller waits a whole lease in acquireLock. One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.
 ---
 name: dynamodb-lock-in-store
 spec: dynamodb-lock.murphi
@@ -40,3 +45,8 @@ sources:
 verdict: safe
 weakened:
   - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
+caveats:
+  - kind: assumed
+    faults: [crash]
+    properties: [recoverable]
+    text: SAFE assumes that a caller waits a whole lease in acquireLock. One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.

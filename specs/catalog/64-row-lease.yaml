@@ -11,7 +11,7 @@ not-applicable:
 verdict: unsafe
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}}
 repairs:
-  - {params: {guard: in-store}, title: lock the row with SELECT FOR SHARE in each write's transaction}
+  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
   - {params: {guard: reject-lower}, title: storage checks an attempt number that the acquiring UPDATE returns}
   - {params: {unlock: checked}, title: unlock only where locked_by matches}
   - {params: {clock: database}, title: use the database's clock}
@@ -42,6 +42,7 @@ family: single service
 backend: SQL databases
 params: {guard: plain-check}
 durations: {lock-at-most-for: 30s}
+faults: "pause,delay,crash"
 verdict: unsafe
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}}
 repairs:
@@ -63,10 +64,11 @@ verdict: unsafe
 notes:
   - locked_by is the host name. For two runs on one host, or for ShedLock 6 and older, use --unlock unchecked.
   - The lease is not renewed, so pass the job's run time as --work.
-  - ShedLock's table has no attempt number, so --guard reject-lower needs your own lock provider.
 cannot-change: [guard]
 repairs:
-  - {params: {guard: in-store}, title: lock the row with SELECT FOR SHARE in each write's transaction}
+  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
+caveats:
+  - {kind: assumed, when: {guard: reject-lower}, text: "ShedLock's table has no attempt number, so SAFE assumes a lock provider of your own."}
 ---
 name: liquibase
 base: row-lease
@@ -81,6 +83,12 @@ omit: [lock-at-most-for, lock-at-least-for, clock, hold, max-skew, max-jump, dri
 cannot-change: [guard, unlock, clock]
 not-applicable:
   clock-jump: {reason: the lock never expires, source: *file}
+faults: "pause,delay,crash"
 verdict: unsafe
 assumes: {that: nobody runs release-locks during a migration}
 remark: After a crash, make sure that the migration has stopped and run liquibase release-locks. A session lock (pg-advisory, mysql) frees itself.
+repairs:
+  - {params: {row: present}, title: "on a new database, let one process finish a run before others start"}
+caveats:
+  - {kind: assumed, when: {row: present}, text: "SAFE assumes that the lock's row exists. For the first run on a new database, use --row missing."}
+  - {kind: assumed, unless: {guard: none, unlock: unchecked, expiry: never, clock: database}, text: "Liquibase has no such setting, so SAFE assumes that you change its code."}

@@ -19,11 +19,22 @@ notes:
   - A crash frees the lock at once, so a write in flight on another connection can land after the next holder's.
 repairs:
   - {params: {guard: same-session}, title: write through the connection that holds the lock}
-  - {params: {guard: reject-lower}, title: storage checks a counter that is incremented on the lock's connection}
-  - {params: {scope: transaction}, title: use pg_advisory_xact_lock}
+  - {params: {guard: reject-lower}, title: storage checks a counter that is incremented and committed on the lock's connection}
+  - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
   - {params: {pooler: session}, title: run the pooler in session mode}
   - {params: {nesting: balanced}, title: unlock once for each lock call}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
+recovery: a process frees the lock at once, but a dead machine keeps it until TCP keepalives fail, over 2h by default
+caveats:
+  - &open-transaction
+    kind: assumed
+    when: {scope: session, idle-transaction: ends}
+    text: SAFE assumes that no transaction is open on the lock's connection, since its timeout would end the session.
+  - {<<: *open-transaction, when: {scope: session, idle-transaction: stays, long-transaction: ends}}
+  - kind: assumed
+    when: {scope: transaction, long-transaction: ends}
+    timed: true
+    text: SAFE assumes no wait for the lock. transaction_timeout counts that wait too, so subtract it.
 ---
 name: pg-advisory-same-session
 spec: pg-advisory.murphi
@@ -50,7 +61,7 @@ params: {pooler: transaction}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {scope: transaction}, title: use pg_advisory_xact_lock}
+  - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
   - {params: {pooler: session}, title: run the pooler in session mode}
 ---
 name: mysql
@@ -62,7 +73,12 @@ params: {scope: session, idle-session: ends}
 durations: {wait-timeout: 8h}
 sources:
   wait-timeout: mysql/mysql-server include/mysql_com.h
+omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
 not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 assumes: {that: the work ends before the lock's connection has been idle for wait_timeout}
+limits:
+  - {flag: scope, value: transaction, refused: "GET_LOCK has no such scope: a commit or rollback does not release it"}
+  - {flag: idle-transaction, value: ends, refused: "this is a PostgreSQL setting; use --wait_timeout"}
+  - {flag: long-transaction, value: ends, refused: "this is a PostgreSQL setting; use --wait_timeout"}

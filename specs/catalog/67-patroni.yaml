@@ -7,6 +7,7 @@ family: single service
 backend: SQL databases
 products: [Patroni]
 versions: Patroni 4.1
+run-against: Patroni 4.1.5 with etcd 3.4
 durations: {ttl: 30s, loop-wait: 10s, retry-timeout: 10s, safety-margin: 5s}
 sources:
   ttl: &file patroni/patroni patroni/config.py
@@ -21,3 +22,6 @@ notes:
   - Clock jumps and failovers of the DCS depend on the store. See etcd, consul, zkqueue and k8s-lease.
 repairs:
   - {params: {watchdog: "on"}, title: "provide a watchdog device, and set watchdog.mode to required"}
+limits:
+  - {flag: ttl, min: 20s}
+  - {flag: retry-timeout, min: 3s}

@@ -17,8 +17,16 @@ verdict: unsafe
 assumes: {that: the lock's name has a unique index, unless: {index: none}}
 repairs:
   - {params: {index: unique}, title: create a unique index on the lock's name}
-  - {params: {guard: in-store, release: by-owner}, title: "store an owner, update that document in each write's transaction, and delete by owner"}
+  - {params: {guard: in-store, release: by-owner}, title: "store an owner and delete by owner; in each write's transaction, increment a field of that owner's document, and abort if none matches"}
   - {params: {write-concern: majority}, title: use the write concern majority}
+caveats:
+  - kind: assumed
+    when: {guard: in-store}
+    text: SAFE assumes that each transaction changes the lock document, as $inc does. An update to the same value takes no write lock.
+  - kind: assumed
+    when: {write-concern: majority}
+    faults: [failover]
+    text: "SAFE assumes the write concern majority. With an arbiter the default is w: 1; use --write-concern primary."
 ---
 name: mongodb-no-index
 spec: mongodb.murphi

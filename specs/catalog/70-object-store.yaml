@@ -14,7 +14,7 @@ verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
 repairs:
   - {params: {takeover: expired, guard: reject-lower}, title: take over expired locks and fence the writes}
-  - {params: {guard: reject-lower}, title: storage checks a counter that is kept in the lock object}
+  - {params: {guard: reject-lower}, title: "storage checks a counter in the lock object, which a release marks as free instead of deleting"}
   - {params: {conditional: enforced}, title: use a server that enforces preconditions}
   - {params: {acquire: if-none-match}, title: create the object with If-None-Match}
   - {params: {release: if-match}, title: delete the object with If-Match}
@@ -33,6 +33,8 @@ verdict: safe
 assumes: {that: every write goes to the leased blob and carries the lease ID}
 weakened:
   - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
+limits:
+  - {flag: lease-duration, min: 15s, max: 60s, refused: "Azure rejects this lease; it allows 15s to 60s, or -1 for no expiry"}
 ---
 name: azure-blob-lease
 aliases: [azure]
@@ -45,6 +47,8 @@ not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 repairs:
   - {params: {guard: in-store}, title: "write only to the leased blob, with the lease ID"}
+limits:
+  - {flag: lease-duration, min: 15s, max: 60s, refused: "Azure rejects this lease; it allows 15s to 60s, or -1 for no expiry"}
 ---
 name: terraform
 base: object-store
@@ -61,3 +65,5 @@ verdict: unsafe
 remark: Terraform has no setting for expiry, fencing or a conditional delete. To avoid overlapping runs, also serialize them in your CI system.
 repairs:
   - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "needs a change to Terraform: expire locks, fence the writes and delete with If-Match"}
+caveats:
+  - {kind: assumed, unless: {takeover: never, guard: none, release: get-then-delete, retry: gives-up}, text: "Terraform has no such setting, so SAFE assumes that you change its code."}

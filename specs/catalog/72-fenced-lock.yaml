@@ -11,6 +11,8 @@ durations: {session-ttl: 300s, heartbeat-interval: 5s}
 sources:
   session-ttl: &file hazelcast/hazelcast hazelcast/src/main/java/com/hazelcast/config/cp/CPSubsystemConfig.java
   heartbeat-interval: *file
+notes:
+  - From 5.5, FencedLock needs an Enterprise licence.
 verdict: unsafe
 repairs:
   - {params: {guard: reject-lower}, title: storage checks the fence from lockAndGetFence()}

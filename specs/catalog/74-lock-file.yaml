@@ -31,6 +31,7 @@ name: proper-lockfile
 base: lock-file
 title: proper-lockfile for Node.js
 versions: proper-lockfile 4
+run-against: proper-lockfile 4.1.2
 params: {break: two-step, release: blind}
 durations: {stale: 10s}
 sources:
@@ -41,3 +42,8 @@ cannot-change: [fence, break, release]
 verdict: unsafe
 repairs:
   - {params: {fence: breaker, break: atomic}, title: "needs a change to the library: stop the old holder, then break its lock atomically"}
+limits:
+  - {flag: stale, min: 2s}
+  - {flag: update, min: 1s, max: STALE/2}
+caveats:
+  - {kind: assumed, unless: {fence: never, break: two-step, release: blind, guard: none}, text: "proper-lockfile has no such setting, so SAFE assumes that you change its code."}

@@ -15,4 +15,6 @@ assumes: {that: buffering and work end within the visibility timeout, unless: {h
 remark: A standard queue can deliver a message twice whatever the timeout; see --faults duplicate.
 repairs:
   - {params: {handler: idempotent}, title: "store the message ID under a unique key, in the same transaction as the effect"}
-  - {params: {extend: from-receipt}, title: call ChangeMessageVisibility for buffered and running messages}
+  - {params: {extend: from-receipt}, title: "call ChangeMessageVisibility at every half of the timeout, for buffered and running messages"}
+caveats:
+  - {kind: assumed, when: {handler: plain}, text: "SAFE assumes that SQS delivers no copy of its own, which a standard queue may do: --faults duplicate."}

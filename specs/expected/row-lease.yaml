@@ -1,5 +1,5 @@
 row-lease:
-  - {verdict: unsafe, violated: [no-stale-write], length: 11, states: 33347, transitions: 211691, depth: 46, seconds: 0.1}
+  - {verdict: unsafe, violated: [no-stale-write], length: 9, states: 33347, transitions: 228364, depth: 42, seconds: 0.1}
   - {faults: none, verdict: safe, states: 14, transitions: 20, depth: 10, unreached: [a late write is attempted]}
   - {faults: crash, verdict: safe, states: 19, transitions: 35, depth: 10, unreached: [a late write is attempted]}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write], length: 9, states: 350, transitions: 953, depth: 27}
@@ -14,13 +14,14 @@ row-lease:
   - {faults: failover, verdict: unsafe, violated: [no-stale-write], length: 9, states: 350, transitions: 953, depth: 27}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 9, states: 350, transitions: 953, depth: 27}
   - {faults: failover, params: {replication: synchronous}, verdict: safe, states: 14, transitions: 30, depth: 10, unreached: [a late write is attempted]}
-  - {params: {guard: reject-lower}, verdict: safe, states: 19343, transitions: 122980, depth: 32}
+  - {params: {guard: reject-lower}, verdict: safe, states: 19343, transitions: 132651, depth: 30}
   - {faults: failover, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 4677, transitions: 12826, depth: 43}
   - {faults: reap, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 4677, transitions: 12826, depth: 43}
   - {faults: crash, params: {expiry: never}, verdict: unsafe, violated: [recoverable], length: 2, states: 19, transitions: 32, depth: 10}
   - {faults: loss, params: {expiry: never}, verdict: unsafe, violated: [recoverable], length: 2, states: 17, transitions: 25, depth: 10}
   - {faults: failover, params: {expiry: never}, verdict: unsafe, violated: [no-stale-write, recoverable], length: 9, states: 395, transitions: 1242, depth: 28}
   - {faults: pause, params: {expiry: never}, verdict: safe, states: 24, transitions: 42, depth: 10, unreached: [a late write is attempted]}
+  - {faults: none, params: {expiry: never, row: missing}, verdict: unsafe, violated: [no-stale-write], length: 12, states: 163, transitions: 353, depth: 20}
 
 row-lease-in-store:
   - {verdict: safe, states: 22499, transitions: 151164, depth: 35, seconds: 0.1}

@@ -60,6 +60,14 @@ func sum(parts []string) (string, error) {
 	return format(d), nil
 }
 
+func multiply(duration string, n int) (string, error) {
+	d, err := time.ParseDuration(duration)
+	if err != nil || d > math.MaxInt64/time.Duration(n) {
+		return "", errors.New("the duration is invalid or too long")
+	}
+	return format(d * time.Duration(n)), nil
+}
+
 // format writes 5m for 5m0s.
 func format(d time.Duration) string {
 	return strings.NewReplacer("h0m0s", "h", "m0s", "m", "µ", "u").Replace(d.String())

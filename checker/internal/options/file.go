@@ -47,7 +47,7 @@ func (s *Settings) ReadFile(path string) error {
 	}
 	var missing []string
 	for _, o := range s.Options {
-		if _, set := s.flags[o.Flag]; o.Flag != "" && !set {
+		if _, set := s.flags[o.Flag]; o.Flag != "" && o.Times == 0 && !set && s.implied[o.Flag] == "" {
 			missing = append(missing, o.Name)
 		}
 	}
@@ -85,7 +85,7 @@ func (s *Settings) addSetting(o specs.Option, place string, setting configfile.S
 	if other := s.assign(flags, origin, true); other != "" {
 		return fmt.Errorf("%s conflicts with %s; choose one with --%s", origin, other, o.Name)
 	}
-	s.record(origin, o, flags, implied)
+	s.record(origin, o, setting.Value, flags, implied)
 	return nil
 }
 

@@ -85,7 +85,7 @@ func (v Vocabulary) Translate(params map[string]string) (*Settings, *Error) {
 				return nil, &Error{name, fmt.Sprintf("%s: %v", origin, err)}
 			case err == nil && !maps.Equal(translated, flags):
 				flags, s.given[o.Name] = translated, origin
-				s.record(origin, o, flags, implied)
+				s.record(origin, o, value, flags, implied)
 			}
 		}
 		if other := s.assign(flags, origin, false); other != "" {
@@ -122,7 +122,12 @@ func (s *Settings) notGiven(implied map[string]string) map[string]string {
 	return implied
 }
 
-func (s *Settings) record(origin string, o specs.Option, flags, implied map[string]string) {
+func (s *Settings) record(origin string, o specs.Option, value string, flags, implied map[string]string) {
+	if text := o.Untested[strings.ToLower(value)]; text != "" {
+		s.addCaveat("untested", text)
+	} else if o.Flag == "" && o.Values == nil {
+		s.addCaveat("ignored", fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
+	}
 	implied = s.notGiven(implied)
 	maps.Copy(s.implied, implied)
 	line := origin + " is " + cmp.Or(strings.TrimSpace(phrase.Flags(flags)+" "+phrase.Flags(implied)), "not used")
@@ -132,6 +137,12 @@ func (s *Settings) record(origin string, o specs.Option, flags, implied map[stri
 	confirmsModel := len(flags) == 0 && o.Values != nil
 	if !confirmsModel && !slices.Contains(s.Echo, line) {
 		s.Echo = append(s.Echo, line)
+	}
+}
+
+func (s *Settings) addCaveat(kind, text string) {
+	if !slices.ContainsFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == text }) {
+		s.Caveats = append(s.Caveats, specs.Caveat{Kind: kind, Text: text})
 	}
 }
 
@@ -147,6 +158,10 @@ func meaning(o specs.Option, value string) (flags, implied map[string]string, er
 	duration, err := Duration(value, o.Unit)
 	if err != nil || o.Flag == "" {
 		return nil, nil, err
+	}
+	if o.Times > 0 {
+		duration, err = multiply(duration, o.Times)
+		return nil, map[string]string{o.Flag: duration}, err
 	}
 	return map[string]string{o.Flag: duration}, o.Sets, nil
 }

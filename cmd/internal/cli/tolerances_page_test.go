@@ -23,7 +23,7 @@ func TestTolerancesPage(t *testing.T) {
 	standalone := []string{"k8s-lease", "dynamodb-lock", "fenced-lock", "pg-advisory", "mongodb", "sqs", "patroni"}
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Base == "" && !slices.Contains(standalone, e.Name) })
 	page := readManualPage(t, "tolerances.md")
-	table := "| product | settings | work | pause | delay | drift | a crash blocks for | broken by one |\n|---|---|---|---|---|---|---|---|\n"
+	table := "| product | settings | work | pause | delay | drift | a crash blocks for at least | broken by one |\n|---|---|---|---|---|---|---|---|\n"
 	for i, e := range entries {
 		if *update {
 			table += toleranceRow(t, e.Name)
@@ -73,6 +73,7 @@ func toleranceRow(t *testing.T, name string) string {
 		settings = append(settings, flag+" "+value)
 	}
 	slices.Sort(settings)
+	found.Notes = slices.DeleteFunc(found.Notes, func(note string) bool { return strings.HasPrefix(note, "after a crash") })
 	return fmt.Sprintf("| `%s` | %s | %s | %s | %s | %s | %s | %s |\n", name, strings.Join(append(settings, found.Notes...), ", "), found.Work,
 		limits["pause"], limits["delay"], limits["drift"], strings.Replace(found.Takeover, "never", "over 24h", 1),
 		strings.Join(slices.Concat(found.Faults["fatal"], found.Faults["need_longer_lease"]), ", "))

@@ -87,7 +87,7 @@ func TestTolerances(t *testing.T) {
 		{"etcd-go", 60, 20 + 0.5, false},
 		{"etcdctl", 10, 10.0/3 + 0.5, false},
 		{"python-etcd3", 60, 0, false},
-		{"curator", 40, 40.0 / 3, false},
+		{"curator --wake-up pings", 40, 40.0 / 3, false},
 		{"kazoo", 10, 10.0 / 3, false},
 		{"consul --health-check off", 15, 7.5, false},
 	} {
@@ -123,7 +123,7 @@ func TestTolerances(t *testing.T) {
 		{"patroni", "partition=1", "shutdown", 30 - 10 - 10},
 		{"fenced-lock", "clock-jump", "max-jump", 300 - 5},
 		{"mongodb", "clock-jump", "max-jump", 30 - 6},
-		{"pg-advisory", "partition=1", "work", 7200},
+		{"pg-advisory", "partition=1", "work", 924},
 		{"proper-lockfile", "clock-jump", "max-skew", 10 - 5},
 		{"shedlock-jdbc", "clock-jump", "max-skew", 30},
 		{"redsync --nodes 3", "pause=1", "max-pause", 8 - 4.4},

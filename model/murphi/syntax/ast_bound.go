@@ -84,3 +84,17 @@ func (b *Bound) Leaves(visit func(*Bound)) {
 		b.Y.Leaves(visit)
 	}
 }
+
+// Substitute returns b with some durations replaced, by name. It does not modify b, which
+// may be nil.
+func (b *Bound) Substitute(by map[string]*Bound) *Bound {
+	switch {
+	case b == nil:
+		return nil
+	case b.X != nil:
+		return &Bound{Span: b.Span, Op: b.Op, Text: b.Text, X: b.X.Substitute(by), Y: b.Y.Substitute(by)}
+	case by[b.Name()] != nil:
+		return by[b.Name()]
+	}
+	return b
+}

@@ -61,7 +61,8 @@ func (d *queueDriver) actions() actions {
 	// These only read the queue, which is compared after every step, or are the
 	// library's own keep-alives.
 	return a.ignore("Learn", "Begin", "Trust", "Watch", "WatchLate", "SeeNone", "SeeExpired", "ListNone", "ListAgain", "Release",
-		"DeleteNothing", "End", "Interrupt", "LearnEnd", "Suspend", "SendKeepAlive", "KeepAlive", "KeepAliveLate", "Hear", "HearLate")
+		"DeleteNothing", "End", "Interrupt", "LearnEnd", "Suspend", "SendKeepAlive", "KeepAlive", "KeepAliveLate", "Hear", "HearLate",
+		"TimeOutRead", "Reconnect")
 }
 
 func (d *queueDriver) ask(ctx context.Context, c *client, s step) error {
