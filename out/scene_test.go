@@ -1,6 +1,7 @@
 package out
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 	"testing"
@@ -16,7 +17,7 @@ func sceneText(s *scene.Scene) string {
 		fmt.Fprintf(&b, "party %d: %s\n", i, p.Name)
 	}
 	for _, x := range s.Steps {
-		fmt.Fprintf(&b, "step %d at %d: %s", x.Index, x.Lane, x.Name)
+		fmt.Fprintf(&b, "step %d at %d: %s", x.Index, x.Lane, cmp.Or(x.Fault, x.Rule))
 		if x.Token != "" {
 			fmt.Fprintf(&b, ", token %s", x.Token)
 		}

@@ -16,7 +16,6 @@ type Message struct {
 	Target int  `json:"target"`
 	Lost   bool `json:"lost"`
 	Late   bool `json:"late"` // a fault delayed it
-	Cause  bool `json:"-"`    // the outcome depends on it
 }
 
 // addMessages turns the trace's data flows between parties into messages. Nodes
@@ -34,7 +33,7 @@ func (s *Scene) addMessages(owners report.Owners) {
 		if len(f.Paths) > 0 && !slices.ContainsFunc(f.Paths, travels) { // the steps only share the state of the service
 			continue
 		}
-		m := Message{From: f.From, To: f.To, Source: from.Lane, Target: to.Lane, Cause: from.Cause && to.Cause}
+		m := Message{From: f.From, To: f.To, Source: from.Lane, Target: to.Lane}
 		switch {
 		case to.Fault == "loss":
 			m.Lost, m.Target = true, s.addressee(from, to)

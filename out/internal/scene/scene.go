@@ -47,7 +47,6 @@ type Step struct {
 	*checker.Step
 	Index    int
 	Lane     int
-	Name     string // the rule, or the kind of a fault
 	Token    string // the fencing token that is granted, sent or checked, if any
 	Time     string // empty in an untimed trace
 	External bool   // see [External]
@@ -107,7 +106,7 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	for i := range t.Steps {
 		step := &t.Steps[i]
 		s.Steps = append(s.Steps, Step{
-			Step: step, Index: i + 1, Lane: s.Lane(lanes[i]), Name: cmp.Or(step.Fault, step.Rule),
+			Step: step, Index: i + 1, Lane: s.Lane(lanes[i]),
 			Token: s.tokenOf(i, clients), External: External(step), Final: s.Outcome != "" && i == len(t.Steps)-1,
 			Cause: s.Cause.steps[i+1], Idle: slices.Contains(t.Idle, i+1),
 		})

@@ -21,9 +21,6 @@ func Continued(r *report.Report, q *checker.PropertyResult) *Scene {
 	for i := range s.Steps {
 		s.Steps[i].Cause = i < n && s.Cause.steps[i+1]
 	}
-	for i, m := range s.Messages {
-		s.Messages[i].Cause = s.Steps[m.From-1].Cause && s.Steps[m.To-1].Cause
-	}
 	if n > 0 {
 		s.Steps[n-1].Final, s.Steps[n-1].Outcome = true, Violation
 	}
