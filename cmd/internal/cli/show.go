@@ -189,6 +189,7 @@ func (s *sheet) details() {
 	s.properties()
 	s.list("Assumptions", m.Head.Assumes)
 	s.list("Assumptions without --timing bounded", m.Head.Untimed)
+	s.caveats()
 	s.list("Left out", m.Head.LeavesOut)
 	s.list("Source", m.Head.Source)
 }
@@ -364,6 +365,14 @@ func (s *sheet) inapplicable() {
 		items = append(items, fmt.Sprintf("%s: %s (%s)", kind, x.Reason, x.Source))
 	}
 	s.list("Faults that cannot affect this lock (n/a)", items)
+}
+
+func (s *sheet) caveats() {
+	var items []string
+	for _, c := range s.entry.Caveats {
+		items = append(items, c.Text)
+	}
+	s.list("Caveats (a SAFE result shows those that apply)", items)
 }
 
 // weakened lists on what the safety of a protocol of the catalogue rests.

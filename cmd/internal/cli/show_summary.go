@@ -27,7 +27,7 @@ func (s *sheet) summary(name string) {
 
 func untimed(assumptions []string) (qualified []string) {
 	for _, text := range assumptions {
-		qualified = append(qualified, "untimed: "+text)
+		qualified = append(qualified, "without durations: "+text)
 	}
 	return qualified
 }
