@@ -24,7 +24,7 @@ func ExplainText(w io.Writer, e *report.Explanation, opt TextOptions) error {
 }
 
 // ExplainJSON writes an explanation as described by schema/explain.v1.json.
-func ExplainJSON(w io.Writer, e *report.Explanation) error { return jsonout.Explanation(w, e) }
+func ExplainJSON(w io.Writer, e *report.Explanation) error { return JSONVersion(1).Explanation(w, e) }
 
 // ThresholdText writes a threshold for a terminal.
 func ThresholdText(w io.Writer, t *report.Threshold, opt TextOptions) error {
@@ -32,7 +32,7 @@ func ThresholdText(w io.Writer, t *report.Threshold, opt TextOptions) error {
 }
 
 // ThresholdJSON writes a threshold as described by schema/threshold.v1.json.
-func ThresholdJSON(w io.Writer, t *report.Threshold) error { return jsonout.Threshold(w, t) }
+func ThresholdJSON(w io.Writer, t *report.Threshold) error { return JSONVersion(1).Threshold(w, t) }
 
 // TolerancesText writes what a lock survives, for a terminal.
 func TolerancesText(w io.Writer, t *report.Tolerances, opt TextOptions) error {
@@ -40,7 +40,7 @@ func TolerancesText(w io.Writer, t *report.Tolerances, opt TextOptions) error {
 }
 
 // TolerancesJSON writes tolerances as described by schema/tolerances.v1.json.
-func TolerancesJSON(w io.Writer, t *report.Tolerances) error { return jsonout.Tolerances(w, t) }
+func TolerancesJSON(w io.Writer, t *report.Tolerances) error { return JSONVersion(1).Tolerances(w, t) }
 
 // TolerancesMarkdown writes tolerances as a table.
 func TolerancesMarkdown(w io.Writer, t *report.Tolerances) error { return markdown.Tolerances(w, t) }
@@ -55,7 +55,7 @@ func MapText(w io.Writer, m *report.Map, opt TextOptions) error { return text.Ma
 func MapCSV(w io.Writer, m *report.Map) error { return text.MapCSV(w, m) }
 
 // MapJSON writes a map as described by schema/map.v1.json.
-func MapJSON(w io.Writer, m *report.Map) error { return jsonout.Map(w, m) }
+func MapJSON(w io.Writer, m *report.Map) error { return JSONVersion(1).Map(w, m) }
 
 // MapSVG draws a map as a picture.
 func MapSVG(w io.Writer, m *report.Map) error { return svg.Map(w, m) }

@@ -25,10 +25,10 @@ type EventStream = jsonout.EventStream
 
 // NewEventStream returns a stream that writes to w. Call Start, then Check for
 // each check in order, then End.
-func NewEventStream(w io.Writer) *EventStream { return jsonout.NewEventStream(w) }
+func NewEventStream(w io.Writer) *EventStream { return JSONVersion(1).NewEventStream(w) }
 
 // Events writes a comparison as JSON lines.
-func Events(w io.Writer, c *report.Comparison) error { return jsonout.Events(w, c) }
+func Events(w io.Writer, c *report.Comparison) error { return JSONVersion(1).Events(w, c) }
 
 // ComparisonText writes a table of the checks and a line for each difference.
 func ComparisonText(w io.Writer, c *report.Comparison, opt TextOptions) error {
@@ -36,7 +36,7 @@ func ComparisonText(w io.Writer, c *report.Comparison, opt TextOptions) error {
 }
 
 // ComparisonJSON writes a comparison with the full result of each check.
-func ComparisonJSON(w io.Writer, c *report.Comparison) error { return jsonout.Comparison(w, c) }
+func ComparisonJSON(w io.Writer, c *report.Comparison) error { return JSONVersion(1).Comparison(w, c) }
 
 // ComparisonHTML writes a comparison as a self-contained page of at most 8 MiB.
 func ComparisonHTML(w io.Writer, c *report.Comparison) error { return html.Comparison(w, c, 8<<20) }
@@ -63,7 +63,7 @@ func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error { return t
 func MatrixMarkdown(w io.Writer, m *report.Matrix) error { return markdown.Matrix(w, m) }
 
 // MatrixJSON writes a matrix as JSON.
-func MatrixJSON(w io.Writer, m *report.Matrix) error { return jsonout.Matrix(w, m) }
+func MatrixJSON(w io.Writer, m *report.Matrix) error { return JSONVersion(1).Matrix(w, m) }
 
 // MatrixHTML writes a matrix as a self-contained page.
 func MatrixHTML(w io.Writer, m *report.Matrix) error { return html.Matrix(w, m) }

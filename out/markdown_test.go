@@ -88,7 +88,7 @@ func TestMarkdownVerdicts(t *testing.T) {
 	r.Model.Name, r.Model.Title = "m", ""
 	r.Result = &checker.Result{Verdict: checker.Safe, States: 2, Properties: []checker.PropertyResult{{Name: "p", Decision: checker.Holds}},
 		Covers: []checker.CoverResult{{Name: "two believers"}}}
-	if text := markdownOf(t, r); !strings.HasPrefix(text, "### SAFE: m\n\np holds in every reachable state (2 states, 0 transitions, depth 0).\n\nBut never exercised: two believers\n") {
+	if text := markdownOf(t, r); !strings.HasPrefix(text, "### SAFE: m\n\np holds in every reachable state (2 states, 0 transitions, depth 0).\n") || !strings.Contains(text, "never reached: two believers") {
 		t.Error(text)
 	}
 	r.Result = &checker.Result{Verdict: checker.Incomplete, Limit: &checker.Limit{Kind: "states", Value: "5", Depth: 3}}

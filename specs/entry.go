@@ -59,6 +59,8 @@ type Entry struct {
 	// pause after the extension". It is shown beside every SAFE verdict, unless
 	// the check has the parameters of Assumes.Unless.
 	Restriction string `yaml:"restriction"`
+	// Restricts lists the fault kinds that Restriction concerns; empty: all.
+	Restricts []string `yaml:"restricts"`
 	// RestrictedBy lists the flags that impose such a restriction. The first entry
 	// of a file states them for all.
 	RestrictedBy []Restriction `yaml:"restricted-by"`
@@ -88,7 +90,7 @@ type Exemption struct {
 // overriding the entry's own.
 func (e Entry) Exempt(kind string, params map[string]string) bool {
 	x := e.NotApplicable[kind]
-	return Assumption{x.Reason, x.Unless}.Applies(overlay(e.Params, params))
+	return Assumption{That: x.Reason, Unless: x.Unless}.Applies(overlay(e.Params, params))
 }
 
 // Restriction says how some parameters weaken the faults.
@@ -114,6 +116,8 @@ func (e Entry) Basis() string {
 type Assumption struct {
 	That   string            `yaml:"that"`   // completes "SAFE assumes that ..."
 	Unless map[string]string `yaml:"unless"` // parameters that drop the assumption, if any do
+	// Untimed marks an assumption about timing, which a timed check replaces by durations.
+	Untimed bool `yaml:"untimed"`
 }
 
 // Applies reports whether a check with these parameters makes the assumption.
@@ -199,7 +203,9 @@ func (e Entry) inherit(base Entry) Entry {
 	e.Limits = slices.Concat(base.Limits, e.Limits)
 	e.Recovery = cmp.Or(e.Recovery, base.Recovery)
 	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
-	e.Restriction = cmp.Or(e.Restriction, base.Restriction)
+	if e.Restriction == "" {
+		e.Restriction, e.Restricts = base.Restriction, base.Restricts
+	}
 	e.NotApplicable = overlay(base.NotApplicable, e.NotApplicable)
 	if e.NotModelled == nil {
 		e.NotModelled = base.NotModelled

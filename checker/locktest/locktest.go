@@ -61,8 +61,8 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 		must(out.Text(&text, r, out.TextOptions{}))
 		t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(got.String()), strings.ToUpper(want.String()), &text)
 	}
-	if r.Vacuous != "" {
-		t.Log("warning: the result is vacuous:", r.Vacuous)
+	for _, c := range r.CaveatList {
+		t.Log("caveat:", c)
 	}
 	return r
 }

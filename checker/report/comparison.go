@@ -34,6 +34,11 @@ type Compared struct {
 	Differences []Difference
 	Seconds     float64 // wall time
 
+	// Caveats are those of the report, and those of its place in a table. With one of
+	// the kinds in FailOn, a SAFE counts as undecided.
+	Caveats CaveatList
+	FailOn  []CaveatKind
+
 	// Restore is set if Report was abridged to save memory. It then holds only
 	// the model's identity, verdicts and counts, and its traces have no steps.
 	// Restore returns the full report.
@@ -129,10 +134,18 @@ func (c *Compared) Qualifier() Qualifier {
 	return c.Report.Qualifier
 }
 
+// Rejected returns the caveats because of which a SAFE verdict is not accepted.
+func (c *Compared) Rejected() CaveatList {
+	if c.Verdict() != checker.Safe.String() {
+		return nil
+	}
+	return c.Caveats.Of(c.FailOn...)
+}
+
 // Open reports whether the check left undecided something that the suite expects
 // it to decide.
 func (c *Compared) Open() bool {
-	if c.Report == nil || c.Report.Result.Verdict == checker.Incomplete && c.Wanted.Verdict != c.Verdict() {
+	if c.Report == nil || c.Report.Result.Verdict == checker.Incomplete && c.Wanted.Verdict != c.Verdict() || len(c.Rejected()) > 0 {
 		return true
 	}
 	return slices.ContainsFunc(c.Wanted.Properties, func(w WantedProperty) bool { return c.decision(w.Name) == checker.Undecided })

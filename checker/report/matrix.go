@@ -20,6 +20,7 @@ type MatrixRow struct {
 	Protocol string
 	Guard    string // empty for the protocol's own
 	Cells    []MatrixCell
+	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
 }
 
 // MatrixCell is the result of one check.

@@ -34,6 +34,9 @@ type Report struct {
 	// undecided, such as "--property all". It is set only if the search stopped
 	// by itself after a violation, not at a limit of the user's.
 	DecideWith string
+	// CaveatList holds all that qualifies the verdict. Vacuous, Caveats and Qualifier
+	// are derived from it, for text.
+	CaveatList CaveatList
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string
@@ -50,6 +53,8 @@ type Report struct {
 	Counterfactual *Counterfactual
 	// Margin says, for a timed check, where the verdict flips. It may be nil.
 	Margin *Margin
+	// Work is how long the work may take under the faults of a timed SAFE. It may be nil.
+	Work *FaultLimit
 	// Single is the limit for a single fault, where the check allowed any number of
 	// them or any length. It may be nil.
 	Single *FaultLimit

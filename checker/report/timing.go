@@ -23,6 +23,8 @@ type Margin struct {
 	Budget *int   // how often the fault may occur; nil is unlimited
 	Per    string // "client" if the budget applies to each hold of a client
 
+	Work string // the work time that the search kept, if that matters: "--work 0s"
+
 	Checks  int
 	Unclear bool   // the verdict is not known to be monotone in Flag
 	Limit   string // why the search stopped early, if it did
@@ -48,6 +50,14 @@ type Threshold struct {
 	Before, Beyond        *Report
 	BeforeAt, BeyondAt    string
 	LastSafe, FirstUnsafe string // empty if there is none
+}
+
+// CaveatList returns the caveats of the safe side.
+func (t *Threshold) CaveatList() CaveatList {
+	if t.Before == nil {
+		return nil
+	}
+	return t.Before.CaveatList
 }
 
 // Effect is what increasing a duration does to the behaviours of a model.

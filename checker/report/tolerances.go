@@ -15,16 +15,22 @@ type Tolerances struct {
 	Unsafe bool // without any further fault; there are no figures then
 	Limits []FaultLimit
 	Leases []Lease // for a requested pause or delay
+	// WorkLimit is how long the work may take with the requested pause or delay, or nil.
+	WorkLimit *FaultLimit
 
 	// Takeover is the least time for which a holder that crashes just after
 	// acquiring blocks the others. It is "never" if that exceeds a day, and empty
 	// if the model cannot tell.
 	Takeover string
+	// TakeoverUndecided says that Takeover is empty because its search did not finish.
+	TakeoverUndecided bool
 
 	// The other fault kinds, by the effect of a single one. A Fatal kind also
-	// breaks the lock with a lease [LeaseFactor] times as long, if it has a lease.
+	// breaks the lock with LongerLease, if it has a lease.
 	Survived, NeedLongerLease, Fatal, Undecided []string
 	HasLease                                    bool
+	// LongerLease is [LeaseFactor] times the lease, or the longest that is valid.
+	LongerLease string
 
 	Limit *checker.Limit // the first that left something undecided, or nil
 }
@@ -34,7 +40,9 @@ const LeaseFactor = 10
 
 // FaultLimit is the size at which a fault starts to break a lock.
 type FaultLimit struct {
-	Fault     string // "pause", "freeze", "delay" or "drift"
+	Fault     string // "pause", "freeze", "delay", "drift", "clock-jump" or "work"
+	Flag      string // the duration that sets its size
+	Faults    string // the faults of its checks, as --faults takes them
 	Partition bool   // the fault occurs during a partition
 	// Either is empty if there is no such value. Unless Undecided, they are a
 	// millisecond or 0.01% apart.
@@ -48,7 +56,8 @@ type FaultLimit struct {
 type Lease struct {
 	Faults    string // "a pause of 45s"
 	Partition bool
-	Value     string // empty if no lease of up to a day does
+	Value     string // empty if no lease of up to Longest does
+	Longest   string // the longest valid lease, or a day
 	Option    string // Value as the product's own option: "--lockWatchdogTimeout 67501"
 	Any       bool   // no lease that was tried is unsafe
 	Undecided bool

@@ -45,6 +45,14 @@ func ExactDuration(d murphi.DurationSetting) string {
 	return d.Text
 }
 
+// LimitUndecided is the kind of a limit whose value is the reason, as a clause.
+const LimitUndecided = "undecided"
+
+// Undecided returns the limit of a side search that cannot go on for that reason.
+func Undecided(reason string) *checker.Limit {
+	return &checker.Limit{Kind: LimitUndecided, Value: reason, Depth: -1}
+}
+
 // LimitText says why a search ended early.
 func LimitText(l *checker.Limit) string {
 	value := l.Value
@@ -72,6 +80,8 @@ func LimitText(l *checker.Limit) string {
 		return "random walks prove nothing: a violation may exist that they missed"
 	case checker.LimitBudget:
 		return "stopped looking for further violations"
+	case LimitUndecided:
+		return l.Value
 	case checker.LimitUnsupported:
 		return "proofs do not support " + l.Value
 	case checker.LimitAbstraction:

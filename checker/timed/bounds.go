@@ -1,11 +1,16 @@
 package timed
 
 import (
+	"errors"
 	"fmt"
 	"math/big"
 
 	"lockcheck/checker/zone"
 )
+
+// ErrRange is wrapped by the error for delays that have no common unit of time within
+// 64 bits.
+var ErrRange = errors.New("the delays, in ns, span too wide a range")
 
 // bounds are the delays of a check in whole units, by number of the clock.
 type bounds struct {
@@ -46,7 +51,7 @@ func (g *Graph) newBounds(delays Delays) (*bounds, error) {
 	b := &bounds{}
 	var err error
 	if b.scale, err = zone.NewScale(all...); err != nil {
-		return nil, fmt.Errorf("the delays, in ns, span too wide a range; round the finest or shorten the longest: %w", err)
+		return nil, fmt.Errorf("%w; round the finest or shorten the longest: %w", ErrRange, err)
 	}
 	for i := range g.clocks {
 		low, err := b.scale.Int(earliest[i])
@@ -68,7 +73,7 @@ func (g *Graph) newBounds(delays Delays) (*bounds, error) {
 // exact is r as a fraction of 64 bits.
 func exact(r *big.Rat) (zone.Rat, error) {
 	if !r.Num().IsInt64() || !r.Denom().IsInt64() {
-		return zone.Rat{}, fmt.Errorf("is %s ns, a fraction beyond 64 bits", r.RatString())
+		return zone.Rat{}, fmt.Errorf("is %s ns, a fraction beyond 64 bits: %w", r.RatString(), ErrRange)
 	}
 	return zone.Fraction(r.Num().Int64(), r.Denom().Int64())
 }

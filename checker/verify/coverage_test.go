@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
@@ -53,8 +54,8 @@ func fires(t *testing.T, target *Target, kind string) bool {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if fired, _ := p.splitFaults(res); fired != nil || res.States <= states {
-			return fired != nil
+		if fired := caveat.Fired(p.Model, res, kind); fired || res.States <= states {
+			return fired
 		}
 	}
 	return false

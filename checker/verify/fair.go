@@ -204,18 +204,3 @@ func (f *fairness) describe(r *report.Report) {
 		r.Meanings[c.Name] = report.Meaning{Says: cmp.Or(c.Trigger.Ann.Means, says), Broken: c.Trigger.Ann.Violation}
 	}
 }
-
-// qualifyFair adjusts the warnings of a result that includes leads-to properties.
-func (p *Plan) qualifyFair(r *report.Report) {
-	r.Vacuous = "" // hazards are about safety, and starvation needs no fault
-	q := r.Violation()
-	if q == nil || q.Trace.Loop == nil || len(triggers(p.Model)) > 0 {
-		return
-	}
-	for _, step := range q.Trace.Instances[*q.Trace.Loop:] {
-		if rule := p.Model.Rules[step.Rule]; rule.HasRole("optional") {
-			r.Caveats = append(r.Caveats, "The loop has the optional step "+rule.Title+". A client that always gives up waiting counts as starved, even if the lock is fair.")
-			return
-		}
-	}
-}

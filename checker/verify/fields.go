@@ -26,7 +26,7 @@ var fields = []struct {
 	scope      scope
 }{
 	{"Variant", "--variant", settings},
-	{"Config", "--config", settings}, {"Origins", "", settings},
+	{"Config", "--config", settings}, {"Origins", "", settings}, {"Caveats", "", settings},
 	{"Params", "--", settings},
 	{"Fencing", "--fencing", settings},
 	{"Pause", "--pause", settings},

@@ -252,6 +252,7 @@ func (c *chart) toMap(g *sweep.Grid, why map[sweep.Cell]string) *report.Map {
 		Y: report.Axis{Flag: c.y.d.Flag, Help: c.y.d.Ann.Help, Values: c.y.texts(), Effect: c.y.effect},
 	}
 	m.Question.Command = c.p.command()
+	c.p.caveatCheck(m.X.Flag, m.Y.Flag).ApplyToFigures(m.Question, nil)
 	for i := range m.Question.Config.Durations {
 		d := &m.Question.Config.Durations[i]
 		d.Idle = d.Idle || d.Flag == m.X.Flag || d.Flag == m.Y.Flag
@@ -283,7 +284,8 @@ func (c *chart) trace(o *oracle, m *report.Map) error {
 				if err != nil {
 					return err
 				}
-				if q := r.Violation(); q != nil {
+				if r != nil && r.Violation() != nil {
+					q := r.Violation()
 					source.Property, source.Steps = q.Name, q.Depth
 				}
 			}

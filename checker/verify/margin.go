@@ -2,12 +2,10 @@ package verify
 
 import (
 	"context"
-	"errors"
 	"math/big"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 )
@@ -19,7 +17,10 @@ var margins = []struct{ fault, role string }{
 
 // duration returns the duration that has a role.
 func (p *Plan) duration(role string) (murphi.DurationSetting, bool) {
-	flag := p.Target.FlagOf(role)
+	return p.durationOf(p.Target.FlagOf(role))
+}
+
+func (p *Plan) durationOf(flag string) (murphi.DurationSetting, bool) {
 	for _, d := range p.Settings.Durations {
 		if d.Flag == flag {
 			return d, true
@@ -34,7 +35,11 @@ func (p *Plan) newMargin(d murphi.DurationSetting) *report.Margin {
 	for _, c := range margins {
 		for _, f := range faults {
 			if c.fault == f.Kind && p.Target.FlagOf(c.role) == d.Flag {
-				return &report.Margin{Flag: d.Flag, Fault: c.fault, Value: d.Text, Budget: f.Budget, Per: f.Per}
+				m := &report.Margin{Flag: d.Flag, Fault: c.fault, Value: d.Text, Budget: f.Budget, Per: f.Per}
+				if work, ok := p.duration("work"); ok && p.uses(work.Flag) {
+					m.Work = "--" + work.Flag + " " + work.Text
+				}
+				return m
 			}
 		}
 	}
@@ -153,7 +158,7 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 	if l.invalid(near) != nil && near < last {
 		near++
 	}
-	lo, hi := sweep.Ends(0, last, near, func(i int) bool { return l.invalid(i) == nil })
+	lo, hi := sweep.Ends(0, last, near, l.valid)
 	if verdict == checker.Unsafe && m.Budget == nil {
 		// Unlimited short faults make for the deepest searches. Skip them if the
 		// violation needs no such fault at all.
@@ -169,11 +174,28 @@ func (p *Plan) searchMargin(ctx context.Context, m *report.Margin, d murphi.Dura
 			m.Limit += ", and --faults " + m.Fault + "=1 is much faster"
 		}
 	}
-	if errors.As(l.err, new(*checker.SpecError)) { // the verdict for d's own value stands
-		m.Limit = "another value gave a model error: " + phrase.OneLine(l.err.Error())
+	limit, err := l.outcome()
+	if l.err != nil && limit != nil {
+		m.Limit = report.LimitText(limit)
+	}
+	return err
+}
+
+// addWorkLimit sets r.Work for a timed SAFE that depends on how long the work takes.
+func (p *Plan) addWorkLimit(ctx context.Context, r *report.Report) error {
+	work, ok := p.duration("work")
+	if !p.Request.Timed || r.Result.Verdict != checker.Safe || !ok || !p.uses(work.Flag) || ctx.Err() != nil {
 		return nil
 	}
-	return l.err
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	o, _, err := p.meteredOracle(ctx, quickMarginBudget, "work time")
+	if err != nil {
+		return err
+	}
+	r.Work = new(o.limitOf("work", work.Flag))
+	_, err = o.outcome()
+	return err
 }
 
 // threeDigits rounds down to three significant digits.

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/options"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
@@ -39,6 +40,7 @@ func (t *Target) Resolve(req Request) (Request, error) {
 		}
 	}
 	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
+	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(s.Caveats))
 	return req, nil
 }
 

@@ -3,12 +3,15 @@ package verify
 import (
 	"cmp"
 	"context"
+	"errors"
 	"math"
 	"math/big"
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
@@ -44,8 +47,11 @@ func (o *oracle) check(values map[string]*big.Rat) sweep.Answer {
 		return sweep.Refused
 	}
 	o.checks++
-	unsafe, limit, err := o.graph.Unsafe(o.ctx, s.Delay)
+	unsafe, limit, err := o.graph.UnsafeRounded(o.ctx, s.Delay)
 	switch {
+	case errors.Is(err, timed.ErrRange):
+		o.limit = cmp.Or(o.limit, report.Undecided("the durations span too wide a range; round the finest or shorten the longest"))
+		return sweep.Open
 	case err != nil:
 		o.err = err
 		return sweep.Open
@@ -58,7 +64,8 @@ func (o *oracle) check(values map[string]*big.Rat) sweep.Answer {
 	return sweep.Safe
 }
 
-// report is like check, but decides every property and builds the traces.
+// report is like check, but decides every property and builds the traces. It returns
+// nil for values that check can only decide by rounding.
 func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
 	p := *o.p
 	var err error
@@ -71,10 +78,31 @@ func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
 		}
 	}
 	res, err := o.graph.Check(o.ctx, p.Settings.Delay)
-	if err != nil {
+	if errors.Is(err, timed.ErrRange) {
+		return nil, nil
+	} else if err != nil {
 		return nil, err
 	}
 	return p.ReportOf(res), nil
+}
+
+// fires reports whether a fault of that kind occurs with the plan's durations, or
+// whether that is unknown.
+func (o *oracle) fires(kind string) bool {
+	res, err := o.graph.Check(o.ctx, o.p.Settings.Delay)
+	return err != nil || res.Verdict != checker.Safe || caveat.Fired(o.p.Model, res, kind)
+}
+
+// outcome returns what left a side search undecided. Only a bug in lockcheck is an
+// error: whatever else is wrong with other values, the verdict stands.
+func (o *oracle) outcome() (*checker.Limit, error) {
+	switch {
+	case errors.As(o.err, new(*checker.InternalError)):
+		return nil, o.err
+	case o.err != nil:
+		return report.Undecided("another value gave a model error: " + phrase.OneLine(o.err.Error())), nil
+	}
+	return o.limit, nil
 }
 
 // line is a sequence of values of one duration: first + i*step.
@@ -113,6 +141,8 @@ func (l *line) verdict(i int) sweep.Answer {
 	}
 	return l.check(l.at(i))
 }
+
+func (l *line) valid(i int) bool { return l.invalid(i) == nil }
 
 // invalid returns an error if value i contradicts the other durations.
 func (l *line) invalid(i int) error {

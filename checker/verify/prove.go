@@ -226,8 +226,6 @@ func (p *Plan) describeProof(r *report.Report) {
 		value = strconv.Itoa(r.Result.Proof.Clients)
 		// A property may apply to that number of clients but not to the file's.
 		r.Skipped = slices.DeleteFunc(slices.Clone(r.Skipped), func(s report.Skipped) bool { return violates(r.Result, s.Name) })
-	} else if p.given(c.flag()) {
-		r.Notes = append(r.Notes, "--"+c.flag()+" has no effect on a proof")
 	}
 	for i, param := range r.Config.Params {
 		if param.Flag == c.flag() {

@@ -7,12 +7,9 @@ import (
 	"maps"
 	"path/filepath"
 	"slices"
-	"strconv"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -31,7 +28,7 @@ func (p *Plan) Report() *report.Report {
 		Skipped:     p.skipped,
 		Library:     p.Target.Entry != nil,
 	}
-	if text := p.restriction(); text != "" {
+	if text := p.caveatCheck().Restriction(); text != "" {
 		r.Assumptions = append(r.Assumptions, text)
 	}
 	for _, v := range p.Model.Vars {
@@ -54,24 +51,12 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	p.sortBySeverity(res)
 	r := p.Report()
 	r.Result, r.Command = res, p.command()
-	switch {
-	case res.Verdict == checker.Safe:
-		r.Vacuous, r.Caveats = p.vacuity(res), p.caveats()
-		p.qualify(r)
-	case res.Limit == nil:
-	case res.Limit.Kind == checker.LimitBudget:
+	if res.Limit != nil && res.Limit.Kind == checker.LimitBudget {
 		r.DecideWith = "--property all"
-	case res.Limit.Kind == checker.LimitCovers && !p.Request.Strict:
-		r.Caveats = []string{"In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."}
 	}
+	p.caveatCheck().Apply(r)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {
 		r.Notes = append(r.Notes, v.Name+" holds without "+v.CausedBy)
-	}
-	if res.Sliced {
-		r.Notes = append(r.Notes, "states are counted without the variables that could no longer change the result")
-	}
-	if p.fairness != nil {
-		p.qualifyFair(r)
 	}
 	if res.Proof != nil {
 		p.describeProof(r)
@@ -80,68 +65,7 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	if remark := p.Target.entry().Remark; remark != "" && res.Verdict != checker.Incomplete {
 		r.Notes = append(r.Notes, remark)
 	}
-	if flags := p.givenDurations(); len(flags) > 0 && !p.Request.Timed && res.Verdict != checker.Unsafe {
-		r.Notes = append(r.Notes, strings.Join(flags, ", ")+": durations have no effect under --timing any; --timing bounded uses them")
-	}
 	return r
-}
-
-// vacuity says why a SAFE result means little, or returns "". That is so if the
-// model marks covers as hazards and the search reached none of them, unless
-// the protocol itself prevented them.
-func (p *Plan) vacuity(res *checker.Result) string {
-	var missed []string
-	for _, h := range murphi.Hazards(p.Model, p.Settings) {
-		if h.Vacuous {
-			continue
-		}
-		if slices.ContainsFunc(res.Covers, func(c checker.CoverResult) bool { return c.Name == h.Name && c.Reached }) {
-			return ""
-		}
-		missed = append(missed, strconv.Quote(h.Name))
-	}
-	if len(missed) == 0 || p.challenged(res) {
-		return ""
-	}
-	return "the search never reached " + phrase.Or(missed)
-}
-
-// challenged reports whether a fault occurred while several parties competed.
-func (p *Plan) challenged(res *checker.Result) bool {
-	struck := false
-	for i, count := range res.Rules {
-		r := p.Model.Rules[i]
-		if count.Taken == 0 {
-			continue
-		}
-		if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset && r.Params[0].Type.Size == 1 {
-			return false
-		}
-		struck = struck || r.Ann.Fault != nil
-	}
-	return struck
-}
-
-// caveats states the catalogue's main assumption behind an untimed SAFE. If the
-// request overrides a product's parameters, that may no longer fit, so it states
-// the model's own.
-func (p *Plan) caveats() []string {
-	if p.Request.Timed {
-		return nil
-	}
-	e := p.Target.entry()
-	a := e.Assumes
-	if e.Base != "" && !maps.Equal(merged(p.Settings.Params, e.Params), p.Settings.Params) {
-		a.That, a.Unless = strings.Join(p.Model.Head.Untimed, "; "), nil
-	}
-	if !a.Applies(p.Settings.Params) {
-		return nil
-	}
-	text := "SAFE assumes that " + a.That + "."
-	if len(a.Unless) > 0 {
-		text += " To drop this assumption, use " + phrase.Flags(a.Unless) + "."
-	}
-	return []string{text}
 }
 
 func (p *Plan) modelInfo() report.Model {

@@ -11,6 +11,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -35,6 +36,8 @@ type Request struct {
 	Config string
 	// Origins says how [Target.Resolve] read each such value. Results show it.
 	Origins []string
+	// Caveats holds what Resolve found of such values, such as that one has no effect.
+	Caveats report.CaveatList
 
 	// Pause, such as "15s", makes the check timed, with one pause of at most that
 	// length per hold. Delay does the same for one message. They add to Faults, which

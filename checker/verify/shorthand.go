@@ -5,9 +5,9 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -118,7 +118,7 @@ func (p *Plan) applyFencing() error {
 	}
 	why := p.Target.Name + " has no fencing guard"
 	leftOut, repairs := p.Model.Head.LeavesOut, p.declaredRepairs()
-	if i := slices.IndexFunc(leftOut, func(line string) bool { return strings.Contains(line, "fencing") }); i >= 0 {
+	if i := slices.IndexFunc(leftOut, func(line string) bool { return slices.Contains(caveat.Concerns(p.Model, line), "fencing") }); i >= 0 {
 		why += "; it leaves out " + leftOut[i]
 	} else if p.Target.Entry == nil {
 		why += ": no parameter with the role guard has the value reject-lower or fencing"

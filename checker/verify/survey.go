@@ -3,7 +3,6 @@ package verify
 import (
 	"cmp"
 	"context"
-	"errors"
 	"math/big"
 
 	"lockcheck/checker"
@@ -46,15 +45,21 @@ func (s *survey) under(kinds ...string) (*oracle, error) {
 }
 
 func (s *survey) oracle(p *Plan) (*oracle, error) {
-	o, _, err := p.meteredOracle(s.ctx, s.budget, "--faults "+murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String())
+	o, _, err := p.meteredOracle(s.ctx, s.budget, "--faults "+p.faultList())
 	s.oracles = append(s.oracles, o)
 	return o, err
 }
 
-// outcome returns the first limit and the first error of any check.
+// faultList returns the enabled faults as --faults takes them.
+func (p *Plan) faultList() string {
+	return murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String()
+}
+
+// outcome is [oracle.outcome] for the first check that has one.
 func (s *survey) outcome() (limit *checker.Limit, err error) {
 	for _, o := range s.oracles {
-		limit, err = cmp.Or(limit, o.limit), cmp.Or(err, o.err)
+		stopped, failed := o.outcome()
+		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
 	}
 	return limit, err
 }
@@ -95,14 +100,14 @@ func bisect(start, last int, verdict sweep.Asker) sweep.Flip {
 	return f
 }
 
-// limitOf finds the value at which the duration of a role breaks the lock.
-func (o *oracle) limitOf(fault, role string) report.FaultLimit {
-	d, ok := o.p.duration(role)
-	if !ok {
-		return report.FaultLimit{Fault: fault, Undecided: true}
-	}
+// limitOf finds the value at which a duration breaks the lock.
+func (o *oracle) limitOf(fault, flag string) report.FaultLimit {
+	d, _ := o.p.durationOf(flag)
 	direction := o.p.direction(d)
-	found := report.FaultLimit{Fault: fault, Sampled: direction != murphi.Grows && direction != murphi.NoEffect}
+	found := report.FaultLimit{
+		Fault: fault, Flag: flag, Faults: o.p.faultList(),
+		Sampled: direction != murphi.Grows && direction != murphi.NoEffect,
+	}
 	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: defaultStep[d.Dimension]}
 	last, _ := l.index(defaultEnd[d.Dimension])
 	start := last / 2
@@ -111,7 +116,7 @@ func (o *oracle) limitOf(fault, role string) report.FaultLimit {
 		last = max(last, 2*start)
 	}
 	if l.invalid(last) != nil {
-		_, last = sweep.Ends(0, last, 0, func(i int) bool { return l.invalid(i) == nil })
+		_, last = sweep.Ends(0, last, 0, l.valid)
 	}
 	f := bisect(min(start, last), last, l.verdict)
 	if found.Undecided = f.Open; f.HasSafe {
@@ -124,7 +129,8 @@ func (o *oracle) limitOf(fault, role string) report.FaultLimit {
 }
 
 // singleLimit returns the longest single pause or delay that the plan's settings
-// survive without other faults, or nil if a short search does not find it.
+// survive without other faults, or nil if they survive none. A short search may
+// leave it undecided.
 func (p *Plan) singleLimit(ctx context.Context, kind string) (*report.FaultLimit, error) {
 	flag := p.Target.boundFlag(kind)
 	if flag == "" || kind == "freeze" || p.Target.FlagOf(kind) != "" { // there is no flag --KIND to suggest
@@ -136,10 +142,10 @@ func (p *Plan) singleLimit(ctx context.Context, kind string) (*report.FaultLimit
 	if err != nil {
 		return nil, nil // the request has no timed counterpart
 	}
-	limit := o.limitOf(kind, "max-"+kind)
-	if errors.As(o.err, new(*checker.InternalError)) {
-		return nil, o.err
-	} else if limit.Undecided || limit.Sampled || limit.LastSafe == "" {
+	limit := o.limitOf(kind, flag)
+	if _, err := o.outcome(); err != nil || limit.Undecided {
+		return &limit, err
+	} else if limit.Sampled || limit.LastSafe == "" {
 		return nil, nil
 	}
 	req := Request{Variant: p.Request.Variant, Params: merged(p.Request.Params, nil), Properties: p.Request.Properties, Invariants: p.Request.Invariants}

@@ -38,7 +38,7 @@ func TestTakeover(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := p.newSurvey(t.Context(), marginBudget).takeover(); got != want {
+		if got, _ := p.newSurvey(t.Context(), marginBudget).takeover(); got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)
 		}
 	}

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -31,20 +32,20 @@ invariant "takeover-exclusive"
 
 // takeover returns [report.Tolerances.Takeover]. It needs an exclusive lock with
 // the observe function believes and a crash fault.
-func (s *survey) takeover() string {
-	after := s.takeoverAfter("crash")
+func (s *survey) takeover() (after string, undecided bool) {
+	after, undecided = s.takeoverAfter("crash")
 	if _, leased := s.p.duration("lease"); after == "0s" && leased {
 		// Some models drop a crashed client's timers, and let its lease end at any
 		// time. To the service, the crash is a pause that never ends.
 		return s.takeoverAfter("pause")
 	}
-	return after
+	return after, undecided
 }
 
-func (s *survey) takeoverAfter(fault string) string {
+func (s *survey) takeoverAfter(fault string) (after string, undecided bool) {
 	t, believes := s.p.Target, s.p.believes()
 	if believes == nil || believes.Params[0].Type.Size < 2 {
-		return ""
+		return "", false
 	}
 	released := "false"
 	if fault == "pause" { // a holder that resumes and releases is no crashed one
@@ -58,25 +59,24 @@ func (s *survey) takeoverAfter(fault string) string {
 		Param(flag, "1000h")(&p.Request)
 	}
 	p.edit = func(m *syntax.Model) error { return observeCrashes(m, client, fault) }
-	if p.configure() != nil {
-		return ""
+	if p.configure() != nil { // the model has no such fault of a client
+		return "", false
 	}
 	o, err := s.oracle(p)
 	if err != nil {
-		return ""
+		return "", true
 	}
 	limit := o.limitOf(fault, "takeover-window")
 	if limit.LastSafe == "" && !limit.Undecided {
-		shared, stopped, err := o.graph.Unsafe(o.ctx, p.Settings.Delay, "takeover-exclusive")
-		limit.Undecided = shared || stopped != nil || err != nil
+		shared, stopped, err := o.graph.UnsafeRounded(o.ctx, p.Settings.Delay, "takeover-exclusive")
+		if limit.Undecided = stopped != nil || err != nil; shared {
+			return "", false
+		}
 	}
-	switch {
-	case limit.Undecided:
-		return ""
-	case limit.FirstUnsafe == "":
-		return "never"
+	if limit.Undecided {
+		return "", true
 	}
-	return limit.FirstUnsafe
+	return cmp.Or(limit.FirstUnsafe, "never"), false
 }
 
 // observeCrashes makes each such fault of a client call takeover_crash, and moves the

@@ -216,7 +216,7 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 			return -1, -1, fmt.Errorf("--%s: no value from %s to %s is valid: %w", v.Flag, t.From, t.To, l.invalid(0))
 		}
 	}
-	lo, hi := sweep.Ends(0, last, near, func(i int) bool { return l.invalid(i) == nil })
+	lo, hi := sweep.Ends(0, last, near, l.valid)
 	if lo > 0 {
 		t.Refused = append(t.Refused, report.Refusal{From: text(0), To: text(lo - 1), Why: l.invalid(lo - 1).Error()})
 	}

@@ -38,11 +38,10 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 	}
 	s.Request = calm.p.Report()
 	s.Request.Command, s.Request.Notes = calm.p.command(), p.Settings.DurationNotes(p.Model)
-	if text := p.restriction(); text != "" {
-		s.Request.Notes = append(s.Request.Notes, "restricted: "+text)
-	}
 	_, s.HasLease = p.duration("lease")
-	if s.Unsafe = calm.check(nil) == sweep.Unsafe; !s.Unsafe {
+	if s.Unsafe = calm.check(nil) == sweep.Unsafe; calm.err != nil {
+		return nil, calm.err
+	} else if !s.Unsafe {
 		err = s.addFigures()
 	}
 	if err == nil {
@@ -50,6 +49,9 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 	}
 	if err == nil {
 		s.addDurations()
+		err = s.addCaveats()
+	}
+	if err == nil {
 		s.Limit, err = s.outcome()
 	}
 	return new(s.Tolerances), err
@@ -58,6 +60,7 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 type toleranceSurvey struct {
 	*survey
 	report.Tolerances
+	idle []string // the fault kinds that never fired
 }
 
 func (s *toleranceSurvey) addFigures() error {
@@ -77,13 +80,74 @@ func (s *toleranceSurvey) addFigures() error {
 			return err
 		}
 	}
-	if s.Takeover = s.takeover(); s.Takeover != "" && t.entry().Recovery != "" {
+	if s.Takeover, s.TakeoverUndecided = s.takeover(); s.Takeover != "" && t.entry().Recovery != "" {
 		s.Request.Notes = append(s.Request.Notes, "after a crash: "+t.entry().Recovery)
+	}
+	if err := s.addClockJumpLimits(); err != nil {
+		return err
+	}
+	return s.addWorkLimit()
+}
+
+// addClockJumpLimits finds how far a clock may jump. To survive the default size is then
+// no longer to survive any jump.
+func (s *toleranceSurvey) addClockJumpLimits() error {
+	const kind = "clock-jump"
+	if !slices.Contains(slices.Concat(s.Survived, s.NeedLongerLease, s.Fatal, s.idle), kind) {
+		return nil
+	}
+	o, err := s.under(kind)
+	if err != nil {
+		return err
+	}
+	for _, role := range []string{"max-jump", "max-skew"} {
+		if d, ok := o.p.duration(role); ok && o.p.uses(d.Flag) {
+			limit, isJump := o.limitOf(kind, d.Flag), func(k string) bool { return k == kind }
+			if limit.FirstUnsafe != "" || limit.Undecided {
+				s.Survived, s.idle = slices.DeleteFunc(s.Survived, isJump), slices.DeleteFunc(s.idle, isJump)
+			}
+			if !slices.Contains(s.idle, kind) {
+				s.Limits = append(s.Limits, limit)
+			}
+		}
 	}
 	return nil
 }
 
-// classify records what one fault of a kind does, unless it cannot occur.
+// addWorkLimit finds how long the work may take with the requested pause and delay.
+func (s *toleranceSurvey) addWorkLimit() error {
+	work, ok := s.p.duration("work")
+	if !ok || s.p.Request.singleFaults() == nil || !s.p.uses(work.Flag) {
+		return nil
+	}
+	o, err := s.oracle(s.p)
+	if err == nil {
+		s.WorkLimit = new(o.limitOf("work", work.Flag))
+	}
+	return err
+}
+
+// addCaveats qualifies the figures, which together involve every fault of the model.
+func (s *toleranceSurvey) addCaveats() error {
+	req := s.request()
+	req.Faults = "all"
+	p, err := s.p.Target.Plan(req)
+	if err != nil {
+		return err
+	}
+	var varied []string
+	for _, role := range []string{"max-pause", "max-delay", "max-jump", "max-skew"} {
+		varied = append(varied, p.Target.FlagOf(role))
+	}
+	c := p.caveatCheck(varied...)
+	c.Settings.Faults = slices.DeleteFunc(slices.Clone(c.Settings.Faults), func(f murphi.FaultBudget) bool { // nothing is claimed about these
+		return slices.Contains(s.Fatal, f.Kind) && !slices.ContainsFunc(s.Limits, func(l report.FaultLimit) bool { return l.Fault == f.Kind })
+	})
+	c.ApplyToFigures(s.Request, s.idle)
+	return nil
+}
+
+// classify records what one fault of a kind does, unless the lock is immune to it.
 func (s *toleranceSurvey) classify(kind string) error {
 	o, err := s.under(kind)
 	if err != nil {
@@ -91,12 +155,14 @@ func (s *toleranceSurvey) classify(kind string) error {
 	}
 	now, longer := o.check(nil), sweep.Unsafe
 	if now == sweep.Unsafe && s.HasLease {
-		longer = o.checkLongerLease()
+		longer, s.LongerLease = o.checkLongerLease()
 	}
 	switch {
 	case now == sweep.Safe:
-		if _, exempt := s.p.Target.entry().NotApplicable[kind]; !exempt {
+		if _, exempt := s.p.Target.entry().NotApplicable[kind]; !exempt && o.fires(kind) {
 			s.Survived = append(s.Survived, kind)
+		} else if !exempt {
+			s.idle = append(s.idle, kind)
 		}
 	case now == sweep.Unsafe && longer == sweep.Safe:
 		s.NeedLongerLease = append(s.NeedLongerLease, kind)
@@ -110,9 +176,12 @@ func (s *toleranceSurvey) classify(kind string) error {
 
 // checkLongerLease lengthens the lease, first with the durations that follow it,
 // such as the renewal interval, and then alone.
-func (o *oracle) checkLongerLease() sweep.Answer {
+func (o *oracle) checkLongerLease() (sweep.Answer, string) {
 	lease, _ := o.p.duration("lease")
-	values := map[string]*big.Rat{lease.Flag: new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1))}
+	l := &line{oracle: o, flag: lease.Flag, first: lease.Value, step: defaultStep[lease.Dimension]}
+	last, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
+	_, last = sweep.Ends(0, last, 0, l.valid)
+	values, text := l.at(last), lease.Dimension.Text(l.value(last))
 	if limit, capped := o.p.leaseCap(); capped {
 		values[limit.Flag] = values[lease.Flag]
 	}
@@ -123,9 +192,9 @@ func (o *oracle) checkLongerLease() sweep.Answer {
 		}
 	}
 	if verdict == sweep.Safe || len(values) == 1 {
-		return verdict
+		return verdict, text
 	}
-	return o.check(values)
+	return o.check(values), text
 }
 
 // addLimits finds the limit of each fault that has a size. It leaves out those of
@@ -135,7 +204,8 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 		{"pause", "max-pause", "pause"}, {"freeze", "max-pause", "pause"}, {"delay", "max-delay", "delay"}, {"drift", "drift", "drift"},
 	} {
 		kinds := during
-		if _, ok := s.p.duration(c.role); !ok {
+		d, ok := s.p.duration(c.role)
+		if !ok {
 			continue
 		} else if c.fault != "drift" {
 			if kinds = append([]string{c.fault}, during...); s.p.Target.boundFlag(c.fault) == "" || !slices.Contains(s.p.Target.FaultKinds(), c.fault) {
@@ -153,9 +223,12 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 			}
 		}
 		if known == nil || !o.survives(c.role, known.LastSafe) {
-			limit := o.limitOf(c.fault, c.role)
-			limit.Partition = during != nil
-			s.Limits = append(s.Limits, limit)
+			limit := o.limitOf(c.fault, d.Flag)
+			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.fires(c.fault) {
+				s.Limits = append(s.Limits, limit)
+			} else if during == nil {
+				s.idle = append(s.idle, c.fault)
+			}
 		}
 	}
 	return nil
@@ -172,7 +245,12 @@ func (o *oracle) survives(role, value string) bool {
 func (s *toleranceSurvey) addLeases() error {
 	var words []string
 	for _, f := range s.p.Request.singleFaults() {
-		words = append(words, "a "+f.kind+" of "+f.length)
+		i := slices.IndexFunc(s.p.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == f.kind })
+		if i >= 0 && s.p.Settings.Faults[i].Max > 1 {
+			words = append(words, fmt.Sprintf("%d %ss of %s", s.p.Settings.Faults[i].Max, f.kind, f.length))
+		} else {
+			words = append(words, "a "+f.kind+" of "+f.length)
+		}
 	}
 	for _, partition := range []bool{false, true} {
 		if words == nil || !s.HasLease || partition && !slices.Contains(s.Survived, "partition") {
@@ -216,6 +294,9 @@ func (o *oracle) shortestLease() report.Lease {
 	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: big.NewRat(int64(step), 1)}
 	last, _ := l.index(defaultEnd[d.Dimension])
 	near, _ := l.index(d.Value)
+	if near = max(near, 1); l.valid(near) { // the product may refuse long leases
+		_, last = sweep.Ends(near, max(last, near), near, l.valid)
+	}
 	matters := false
 	verdict := func(i int) sweep.Answer {
 		if a := l.verdict(i); a != sweep.Refused {
@@ -225,13 +306,13 @@ func (o *oracle) shortestLease() report.Lease {
 		return sweep.Unsafe
 	}
 	// Double instead of trying the longest lease, under which renewals make a deep search.
-	lo, hi := 1, max(near, 1)
+	lo, hi := 1, near
 	for hi < last && verdict(hi) == sweep.Unsafe {
 		lo, hi = hi, min(2*hi, last)
 	}
 	f := sweep.Search(lo, hi, hi, false, verdict)
 	if f.Open || !f.HasSafe {
-		return report.Lease{Undecided: f.Open}
+		return report.Lease{Undecided: f.Open, Longest: d.Dimension.Text(l.value(last))}
 	}
 	value := time.Duration(f.Safe) * step
 	lease := report.Lease{Any: !matters, Value: value.String(), Option: fmt.Sprintf("--%s %v", option.Name, value)}

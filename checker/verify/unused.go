@@ -34,6 +34,20 @@ func (p *Plan) uses(flag string) bool {
 	return slices.ContainsFunc(p.flagSettings(), func(s setting) bool { return s.flag == flag && s.matters(p.scenario(s.timed)) })
 }
 
+// usedDurations returns the durations that a timed check depends on.
+func (p *Plan) usedDurations() []murphi.DurationSetting {
+	live := p.scenario(true).LiveRules()
+	return slices.DeleteFunc(slices.Clone(p.Settings.Durations), func(d murphi.DurationSetting) bool { return !slices.ContainsFunc(live, p.delayUses(d)) })
+}
+
+// delayUses returns a test of whether a rule's delay depends on d.
+func (p *Plan) delayUses(d murphi.DurationSetting) func(*murphi.Rule) bool {
+	return func(r *murphi.Rule) bool {
+		delay := r.Ann.Delay
+		return delay != nil && (p.mentions(delay.Earliest, d.Ann.Name, map[string]bool{}) || p.mentions(delay.Latest, d.Ann.Name, map[string]bool{}))
+	}
+}
+
 // FlagWarnings returns a message for each requested parameter, duration and
 // fault that has no effect, with the flags that would give it one. A parameter
 // that is set to its default gets no warning.
@@ -72,10 +86,7 @@ func (p *Plan) flagSettings() []setting {
 		all = append(all, setting{info.Flag, value, p.Request.Timed, func(s relevance.Scenario) bool { return s.Depends(info.Const) }})
 	}
 	for _, d := range p.Settings.Durations {
-		all = append(all, setting{d.Flag, p.Request.Params[d.Flag], true, anyLiveRule(func(r *murphi.Rule) bool {
-			delay := r.Ann.Delay
-			return delay != nil && (p.mentions(delay.Earliest, d.Ann.Name, map[string]bool{}) || p.mentions(delay.Latest, d.Ann.Name, map[string]bool{}))
-		})})
+		all = append(all, setting{d.Flag, p.Request.Params[d.Flag], true, anyLiveRule(p.delayUses(d))})
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -45,7 +46,7 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 
 // Details selects the parts of a report that only some formats show.
 type Details struct {
-	Repairs  bool // and the limit for a single fault, which is advice too
+	Repairs  bool // and the limits for the work and for a single fault, which are advice too
 	Branches bool
 }
 
@@ -55,7 +56,7 @@ type Details struct {
 func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
 	err := p.AddMargin(ctx, r)
 	if err == nil && d.Repairs {
-		err = p.AddRepairs(ctx, r)
+		err = cmp.Or(p.addWorkLimit(ctx, r), p.AddRepairs(ctx, r))
 	}
 	if err == nil && d.Branches {
 		err = p.AddBranches(r)

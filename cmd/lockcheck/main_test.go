@@ -11,6 +11,8 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"lockcheck/out"
+
 	"github.com/rogpeppe/go-internal/testscript"
 	"github.com/santhosh-tekuri/jsonschema/v6"
 )
@@ -27,6 +29,14 @@ func TestScripts(t *testing.T) {
 	schemas, err := filepath.Abs("../../out/schema")
 	if err != nil {
 		t.Fatal(err)
+	}
+	version2 := t.TempDir()
+	for _, name := range out.Schemas() {
+		if text, ok := out.SchemaTextV2(name); ok {
+			if err := os.WriteFile(filepath.Join(version2, name+".v2.json"), []byte(text), 0o666); err != nil {
+				t.Fatal(err)
+			}
+		}
 	}
 	tiny, err := filepath.Abs("testdata/tiny.murphi")
 	if err != nil {
@@ -48,6 +58,7 @@ func TestScripts(t *testing.T) {
 			program, err := exec.LookPath("lockcheck")
 			env.Setenv("PROGRAM", program)
 			env.Setenv("SCHEMAS", schemas)
+			env.Setenv("SCHEMAS_V2", version2)
 			env.Setenv("TINY", tiny)
 			// No run uses the results of another one, unless a script is about that.
 			env.Setenv("XDG_CACHE_HOME", "none")
@@ -98,7 +109,7 @@ func files(ts *testscript.TestScript, neg bool, args []string) {
 }
 
 // valid FILE [KIND] wants a result, or a threshold, a map or an ITF trace, that
-// follows the schema.
+// follows the schema. A KIND such as result.v2 selects version 2.
 func valid(ts *testscript.TestScript, neg bool, args []string) {
 	if neg || len(args) < 1 || len(args) > 2 {
 		ts.Fatalf("usage: valid FILE [KIND]")
@@ -107,7 +118,11 @@ func valid(ts *testscript.TestScript, neg bool, args []string) {
 	if len(args) == 2 {
 		kind = args[1]
 	}
-	schema, err := jsonschema.NewCompiler().Compile(filepath.Join(ts.Getenv("SCHEMAS"), kind+".v1.json"))
+	file := filepath.Join(ts.Getenv("SCHEMAS"), kind+".v1.json")
+	if strings.HasSuffix(kind, ".v2") {
+		file = filepath.Join(ts.Getenv("SCHEMAS_V2"), kind+".json")
+	}
+	schema, err := jsonschema.NewCompiler().Compile(file)
 	ts.Check(err)
 	value, err := jsonschema.UnmarshalJSON(strings.NewReader(ts.ReadFile(args[0])))
 	ts.Check(err)

@@ -225,6 +225,7 @@ func mergeHead(h, part *syntax.Head) {
 	h.Assumes = append(h.Assumes, part.Assumes...)
 	h.Untimed = append(h.Untimed, part.Untimed...)
 	h.LeavesOut = append(h.LeavesOut, part.LeavesOut...)
+	h.Concerns = append(h.Concerns, part.Concerns...)
 	if h.DefaultFaults == nil {
 		h.DefaultFaults = part.DefaultFaults
 	}

@@ -9,7 +9,7 @@ durations: {ttl: 30s}
 not-applicable:
   renewal-stops: {reason: nothing renews the lock in the background, source: redis/docs content/develop/clients/patterns/distributed-locks.md}
 verdict: unsafe
-assumes: {that: the work finishes within the lease, unless: {hold: overruns}}
+assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
@@ -95,7 +95,7 @@ products: ["Redis with asynchronous replication"]
 durations: {ttl: 30s}
 faults: failover
 verdict: unsafe
-assumes: {that: the work finishes within the lease, unless: {hold: overruns}}
+assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
@@ -206,7 +206,7 @@ faults: "renewal-stops,loss"
 not-applicable: {renewal-stops: null}
 verdict: safe
 remark: The holder does not time its lease, so a grant or write that arrives late still breaks it (pause, delay, partition).
-assumes: {that: the holder notices a failed renewal and stops before the lease expires}
+assumes: {that: the holder notices a failed renewal and stops before the lease expires, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
 weakened:
@@ -262,6 +262,7 @@ notes:
 versions: Redisson 3.52
 run-against: Redisson 3.52.0
 restriction: no lock or unlock call times out in a delay or partition
+restricts: [delay, partition]
 verdict: unsafe
 remark: "RLock has no fencing token. Use RFencedLock.lockAndGetToken(): see redisson-fenced."
 caveats:
@@ -286,6 +287,7 @@ notes:
 not-applicable: {renewal-stops: null}
 versions: Redisson 3.52
 restriction: no lock or unlock call times out in a delay or partition
+restricts: [delay, partition]
 verdict: safe
 assumes: {that: "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"}
 ---

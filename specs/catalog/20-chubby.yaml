@@ -77,7 +77,7 @@ params: {renewal: checked, lock-delay: hold}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 restriction: the lock-delay outlasts every pause
 verdict: safe
-assumes: {that: the lock-delay outlasts every pause and delay}
+assumes: {that: the lock-delay outlasts every pause and delay, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {new-master: knows}, title: a new master keeps the lock-delay}
@@ -96,7 +96,7 @@ durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 faults: "delay,loss,crash"
 restriction: the lock-delay outlasts every message
 verdict: safe
-assumes: {that: the lock-delay outlasts every delayed message}
+assumes: {that: the lock-delay outlasts every delayed message, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {lock-delay: hold}, title: the lock-delay outlasts the old holder's work}

@@ -148,7 +148,7 @@ params: {suspended: stops-in-time}
 durations: {session-timeout: 40s}
 faults: partition
 verdict: safe
-assumes: {that: a disconnected holder stops before its session expires}
+assumes: {that: a disconnected holder stops before its session expires, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
 weakened:

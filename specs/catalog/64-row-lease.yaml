@@ -9,7 +9,7 @@ durations: {lock-at-most-for: 30s}
 not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: specs/row-lease.murphi}
 verdict: unsafe
-assumes: {that: the task finishes within the lease, unless: {hold: overruns}}
+assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
   - {params: {guard: reject-lower}, title: storage checks an attempt number that the acquiring UPDATE returns}
@@ -44,7 +44,7 @@ params: {guard: plain-check}
 durations: {lock-at-most-for: 30s}
 faults: "pause,delay,crash"
 verdict: unsafe
-assumes: {that: the task finishes within the lease, unless: {hold: overruns}}
+assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: in-store}, title: add FOR SHARE to the check}
 ---

@@ -77,7 +77,7 @@ omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
 not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
-assumes: {that: the work ends before the lock's connection has been idle for wait_timeout}
+assumes: {that: the work ends before the lock's connection has been idle for wait_timeout, untimed: true}
 limits:
   - {flag: scope, value: transaction, refused: "GET_LOCK has no such scope: a commit or rollback does not release it"}
   - {flag: idle-transaction, value: ends, refused: "this is a PostgreSQL setting; use --wait_timeout"}

@@ -11,7 +11,7 @@ durations: {visibility-timeout: 30s}
 sources:
   visibility-timeout: boto/botocore botocore/data/sqs/2012-11-05/service-2.json
 verdict: unsafe
-assumes: {that: buffering and work end within the visibility timeout, unless: {hold: overruns}}
+assumes: {that: buffering and work end within the visibility timeout, unless: {hold: overruns}, untimed: true}
 remark: A standard queue can deliver a message twice whatever the timeout; see --faults duplicate.
 repairs:
   - {params: {handler: idempotent}, title: "store the message ID under a unique key, in the same transaction as the effect"}

@@ -12,7 +12,7 @@ not-applicable:
 verdict: unsafe
 notes:
   - Unlike the exclusive locks, this checks mutual-exclusion by default. To compare it with them, pass --property mutual-exclusion.
-assumes: {that: the work finishes within the lease}
+assumes: {that: the work finishes within the lease, untimed: true}
 repairs:
   - {params: {reader-expiry: own}, title: give each reader its own lease}
   - {params: {waiters: expire}, title: let the entries of waiters expire}

@@ -12,6 +12,7 @@ import (
 	"path"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -31,6 +32,8 @@ type Options struct {
 	Timeout  time.Duration // of the caller's context, for messages
 	Cache    *Cache        // results of earlier runs, or nil
 	Progress *Progress     // nil is silent
+
+	FailOn []report.CaveatKind // for every check, beside its own
 
 	// Infer lets a check take the report of one of its [suite.Check.Subsets]. The verdict
 	// and the most severe violation are then its own, but counts and lengths are not.
@@ -89,6 +92,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 	for i := range s.Checks {
 		check := &s.Checks[i]
 		k := report.Compared{Name: check.Name, At: check.At, Command: command(check), Wanted: report.Wanted{Verdict: check.Expect.Text}}
+		k.FailOn = slices.Concat(check.FailOn, opt.FailOn)
 		for _, p := range check.ExpectProperties {
 			k.Wanted.Properties = append(k.Wanted.Properties, report.WantedProperty{Name: p.Name, Decision: p.Text, At: p.KeyAt})
 		}
@@ -173,6 +177,9 @@ func (b *Batch) record(i int) {
 	k.Report, k.Restore, k.Skipped = j.report, j.restore, j.skipped
 	if i == j.checks[0] {
 		k.Seconds = j.seconds
+	}
+	if j.report != nil {
+		k.Caveats = slices.Concat(b.checks[i].Caveats, j.report.CaveatList)
 	}
 	k.Judge()
 }

@@ -122,7 +122,7 @@ func (b *Batch) retain(r *report.Report, c *suite.Check, compact *checker.Result
 	if b.retained.Add(int64(size)) <= b.opt.spare() {
 		return r, nil
 	}
-	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, Result: compact}
+	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: intern(&b.lists, r.CaveatList), Result: compact}
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.planner.get(c)

@@ -7,6 +7,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -55,7 +56,9 @@ type app struct {
 	target     *verify.Target
 	targetErr  error
 
-	guard       fileGuard
+	guard fileGuard
+	caveatFlags
+
 	progress    *progress
 	restoreHeap func() // undoes the heap limit that --memory set; may be nil
 }
@@ -166,7 +169,9 @@ func (a *app) root() *cobra.Command {
 			return cmd.Help()
 		},
 	}
-	root.PersistentPreRunE = a.protectFileFlags
+	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
+		return cmp.Or(a.protectFileFlags(cmd, args), a.implyJSON(cmd))
+	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false
 	root.SetIn(a.env.In)
@@ -178,6 +183,7 @@ func (a *app) root() *cobra.Command {
 	addGroup(root, "Investigate a result", a.explainCommand(), a.proveCommand(), a.thresholdCommand(), a.mapCommand(), a.stepCommand(), a.simulateCommand(), a.replayCommand())
 	addGroup(root, "Write models and suites", a.initCommand(), a.fmtCommand(), a.exportCommand(), a.schemaCommand())
 	root.AddCommand(a.benchCommand(), a.versionCommand(), a.manCommand())
+	a.addCaveatFlags(root)
 	setUpHelp(root)
 	return root
 }

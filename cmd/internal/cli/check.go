@@ -3,12 +3,14 @@ package cli
 import (
 	"cmp"
 	"fmt"
-	"github.com/spf13/cobra"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
@@ -30,7 +32,7 @@ func (a *app) checkCommand() *cobra.Command {
 			"standard input.\n" +
 			"\n" +
 			"Once a violation is known, a large search stops early and lists the undecided\n" +
-			"properties. --property and the formats json and itf decide them all.\n" +
+			"properties. --property, ITF and JSON version 1 decide them all.\n" +
 			"\n" +
 			"A protocol's parameters are flags too: see `lockcheck check PROTOCOL --help`.",
 		Example: "  lockcheck check ttl\n" +
@@ -59,7 +61,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err := o.resolveOutput(cmd.Flags().Changed("format")); err != nil {
 		return err
 	}
-	o.Quick = o.verdictSuffices()
+	o.Quick = o.verdictSuffices(a.resultFormats())
 	if o.stats && !o.quiet {
 		o.CacheStats = a.env.Err
 	}
@@ -83,19 +85,19 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return a.specError(p, err)
 	}
 	a.exit = ofVerdict(r.Result.Verdict)
+	defer a.failOnCaveats(r.CaveatList) // its message comes last
 	if o.quiet && o.format == "text" && len(reports) == 0 {
 		return nil
 	}
-	if r.Vacuous != "" && o.format == "json" && !o.quiet { // its schema has no place for this
-		a.warn("the result is vacuous: " + r.Vacuous)
-	}
-	if r.Result.Sliced && o.format == "json" && !o.quiet {
-		a.warn("states are counted without the variables that could no longer change the result")
+	if o.format == "json" && a.jsonVersion < 2 && !o.quiet { // its schema has no place for them
+		for _, text := range r.CaveatList.Of(report.CaveatVacuous, report.CaveatUntested, report.CaveatRestricted, report.CaveatSliced).Texts() {
+			a.warn(out.Harmless(text))
+		}
 	}
 	if err := a.printVerdict(&o.display, r); err != nil {
 		return err
 	}
-	if err := p.Complete(ctx, r, o.needs(reports)); err != nil {
+	if err := p.Complete(ctx, r, o.needs(a.resultFormats(), reports)); err != nil {
 		return a.specError(p, err)
 	}
 	if err := a.print(&o.display, r); err != nil {
@@ -128,9 +130,9 @@ func (o *checkOptions) resolveOutput(formatGiven bool) error {
 }
 
 // verdictSuffices reports whether no flag asks for more than one violation.
-func (o *checkOptions) verdictSuffices() bool {
+func (o *checkOptions) verdictSuffices(known []out.Format) bool {
 	forPeople := func(name string) bool {
-		return slices.ContainsFunc(out.Formats(), func(f out.Format) bool { return f.Name == name && !f.Complete })
+		return slices.ContainsFunc(known, func(f out.Format) bool { return f.Name == name && !f.Complete })
 	}
 	return allFormats(o.format, o.reports, forPeople) && len(o.Properties)+len(o.Invariants) == 0 &&
 		!o.stats && !o.AllShortest && o.Next == 0 && o.RunDir == ""

@@ -21,14 +21,14 @@ type compared struct {
 var (
 	suiteFormats = slices.Concat([]form[compared]{
 		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.ComparisonText(w, c.suite, opt) }},
-		suiteFormat("json", out.ComparisonJSON),
+		{"json", versioned(func(v out.JSONVersion, w io.Writer, c compared) error { return v.Comparison(w, c.suite) })},
 		suiteFormat("md", out.Summary),
 		suiteFormat("html", out.ComparisonHTML),
 	}, ciFormats)
 	libraryFormats = []form[compared]{
 		{"text", func(w io.Writer, c compared, opt out.TextOptions) error { return out.MatrixText(w, c.matrix, opt) }},
 		matrixFormat("md", out.MatrixMarkdown),
-		matrixFormat("json", out.MatrixJSON),
+		{"json", versioned(func(v out.JSONVersion, w io.Writer, c compared) error { return v.Matrix(w, c.matrix) })},
 		matrixFormat("html", out.MatrixHTML),
 		matrixFormat("csv", out.MatrixCSV),
 	}
@@ -71,7 +71,7 @@ func allFormats(format string, reports []string, ok func(name string) bool) bool
 func (a *app) writeCompared(o *compareOptions, files *compareFiles, c compared) error {
 	var err error
 	if o.format != eventsFormat && (o.format != "text" || !o.quiet || files.answer != nil) {
-		err = a.deliver(files.answer, inForm(files.formats, o.format, c, out.TextOptions{Colour: files.answer == nil && a.colour(o.colour)}))
+		err = a.deliver(files.answer, inForm(files.formats, o.format, c, out.TextOptions{Colour: files.answer == nil && a.colour(o.colour), JSONVersion: int(a.jsonVersion)}))
 	}
 	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c))
 }

@@ -13,10 +13,12 @@ import (
 )
 
 // addTableParameters declares the parameters and durations of every compared
-// protocol. A model's own hides --config, --pause, --delay or --fencing, but no older flag.
+// protocol. A model's own hides --config, --pause, --delay, --fencing or a newer flag.
 func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 	flags := cmd.Flags()
-	hides := func(name string) bool { return slices.Contains([]string{"config", "pause", "delay", "fencing"}, name) }
+	hides := func(name string) bool {
+		return slices.Contains([]string{"config", "pause", "delay", "fencing", "fail-on", "json-version"}, name)
+	}
 	if !slices.ContainsFunc(args, func(arg string) bool {
 		name, _, _ := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
 		return strings.HasPrefix(arg, "--") && name != "help" && (hides(name) || flags.Lookup(name) == nil)

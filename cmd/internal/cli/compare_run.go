@@ -152,7 +152,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 // beginBatch returns the batch for a suite, and a context that an interrupt or
 // the timeout ends. The caller calls end when it is done with both.
 func (a *app) beginBatch(o *compareOptions, s *suite.Suite, files *compareFiles) (ctx context.Context, b *batch.Batch, end func()) {
-	opt := batch.Options{Jobs: int(o.jobs), Workers: int(o.workers), Memory: o.memory, Timeout: o.timeout, Infer: o.forPeople()}
+	opt := batch.Options{Jobs: int(o.jobs), Workers: int(o.workers), Memory: o.memory, Timeout: o.timeout, Infer: o.forPeople(), FailOn: a.failOn}
 	if a.env.Backend != nil {
 		opt.Remote = a.env.Backend.Check
 	}

@@ -33,7 +33,7 @@ func (s *appearance) addBriefFlag(cmd *cobra.Command) {
 // textOptions resolves the flags for output to stdout or to a file.
 func (a *app) textOptions(s *appearance, stdout, full bool) out.TextOptions {
 	byDefault := s.briefFlag != nil && !s.briefFlag.Changed && stdout && a.env.OutTerminal
-	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Full: full}
+	return out.TextOptions{Colour: stdout && a.colour(s.colour), Brief: s.brief || byDefault, Full: full, JSONVersion: int(a.jsonVersion)}
 }
 
 // document holds the output flags of a command that writes one text or file.
@@ -86,9 +86,20 @@ func (d *display) addFlags(cmd *cobra.Command, quietUsage string) {
 // silent reports whether nothing goes to stdout. --quiet suppresses only text.
 func (d *display) silent() bool { return d.format == "text" && d.quiet }
 
+// resultFormats is [out.Formats], where JSON version 2 needs what text does.
+func (a *app) resultFormats() []out.Format {
+	known := out.Formats()
+	for i, f := range known {
+		if f.Name == "json" && a.jsonVersion >= 2 {
+			known[i].Repairs, known[i].Complete = true, false
+		}
+	}
+	return known
+}
+
 // needs reports which optional parts of a result the selected formats show.
-func (d *display) needs(reports []reportFile) (need verify.Details) {
-	for _, f := range out.Formats() {
+func (d *display) needs(known []out.Format, reports []reportFile) (need verify.Details) {
+	for _, f := range known {
 		if f.Name == d.format && !d.silent() || slices.ContainsFunc(reports, func(r reportFile) bool { return r.format == f.Name }) {
 			need.Repairs, need.Branches = need.Repairs || f.Repairs, need.Branches || f.Branches
 		}

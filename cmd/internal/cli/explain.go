@@ -15,7 +15,7 @@ type explainOptions struct {
 	full bool
 }
 
-var explainFormats = []form[*out.Explanation]{{"text", out.ExplainText}, {"json", plain(out.ExplainJSON)}}
+var explainFormats = []form[*out.Explanation]{{"text", out.ExplainText}, {"json", versioned(out.JSONVersion.Explanation)}}
 
 // explainStates bounds each of the many searches, unless told otherwise.
 const explainStates = 2_000_000

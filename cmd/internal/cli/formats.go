@@ -35,6 +35,13 @@ func plain[T any](write func(io.Writer, T) error) func(io.Writer, T, out.TextOpt
 	return func(w io.Writer, answer T, _ out.TextOptions) error { return write(w, answer) }
 }
 
+// versioned is a JSON form, in the version that --json-version selects.
+func versioned[T any](write func(out.JSONVersion, io.Writer, T) error) func(io.Writer, T, out.TextOptions) error {
+	return func(w io.Writer, answer T, opt out.TextOptions) error {
+		return write(out.JSONVersion(opt.JSONVersion), w, answer)
+	}
+}
+
 // namesOf are the names of forms.
 func namesOf[T any](forms []form[T]) []string {
 	var names []string
@@ -119,7 +126,7 @@ func discardFiles(files []reportFile) {
 func deliverAll[T any](a *app, forms []form[T], files []reportFile, answer T) error {
 	var errs []error
 	for _, f := range files {
-		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{})))
+		errs = append(errs, a.deliver(f.file, inForm(forms, f.format, answer, out.TextOptions{JSONVersion: int(a.jsonVersion)})))
 	}
 	return errors.Join(errs...)
 }

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -12,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
@@ -128,7 +130,7 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	}
 	ctx, release := a.interruptible(stopping, to.discardIf)
 	defer release()
-	if err := first.decideTimed(ctx, t); err != nil {
+	if err := cmp.Or(first.decideTimed(ctx, t), first.allowCaveats(ctx, t)); err != nil {
 		return err
 	}
 	return a.writeStarter(to, first.String(), fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file)))
@@ -171,6 +173,8 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 	if err != nil {
 		return err
 	}
+	unused := p.UnusedFlags()
+	s.durations = slices.DeleteFunc(s.durations, func(d firstDuration) bool { return slices.Contains(unused, d.flag) })
 	r, err := p.Check(ctx)
 	switch {
 	case err != nil:
@@ -181,6 +185,31 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 		s.checks, s.untimed = slices.Delete(s.checks, i, i+1), true
 	default:
 		s.checks[i].verdict = r.Result.Verdict.String()
+	}
+	return nil
+}
+
+// allowCaveats exempts each SAFE check from the kinds of caveat that it has today, such
+// as a check without faults from being vacuous.
+func (s *firstSuite) allowCaveats(ctx context.Context, t *verify.Target) error {
+	for i, c := range s.checks {
+		if c.verdict != checker.Safe.String() {
+			continue
+		}
+		p, err := t.Plan(verify.Request{Faults: c.faults, Timed: c.bounded, Limits: verify.Limits{MaxStates: firstStates}})
+		if err != nil {
+			return err
+		}
+		r, err := p.Check(ctx)
+		if err != nil {
+			return err
+		} else if ctx.Err() != nil {
+			return errKilled
+		}
+		kinds := slices.DeleteFunc(slices.Clone(firstFailOn), func(kind string) bool { return len(r.CaveatList.Of(report.CaveatKind(kind))) > 0 })
+		if len(kinds) < len(firstFailOn) {
+			s.checks[i].failOn = kinds
+		}
 	}
 	return nil
 }

@@ -28,6 +28,7 @@ type firstCheck struct {
 	bounded            bool
 	verdict            string
 	violated           []string
+	failOn             []string // if the defaults' kinds would reject it
 }
 
 // firstDuration is a timing of the product.
@@ -35,6 +36,9 @@ type firstDuration struct {
 	flag, value, help string
 	derived           bool // it follows others, and is better left to that
 }
+
+// firstFailOn are the kinds of caveat that fail the suite.
+var firstFailOn = []string{"vacuous", "untested", "ignored"}
 
 // mostFirst is how many states a check may have that shows what breaks a
 // protocol.
@@ -116,6 +120,8 @@ func (s *firstSuite) String() string {
 	fmt.Fprintf(&b, "# `lockcheck show %s` lists its parameters, faults and properties;\n", name)
 	b.WriteString("# `lockcheck schema suite` prints the schema of this file.\nversion: 1\n\n")
 	fmt.Fprintf(&b, "defaults:\n  protocol: %s\n", name)
+	b.WriteString("  # Exit 3 if a SAFE has such a caveat. Add assumed once the durations are your own.\n")
+	fmt.Fprintf(&b, "  fail-on: [%s]\n", strings.Join(firstFailOn, ", "))
 	if s.clients != "" {
 		fmt.Fprintf(&b, "  params:\n    clients: %s # more clients take longer to check\n", s.clients)
 	}
@@ -130,6 +136,9 @@ func (s *firstSuite) String() string {
 		fmt.Fprintf(&b, "- name: %s\n  faults: %s\n", c.name, plainYAML(c.faults))
 		if c.bounded {
 			s.timing(&b)
+		}
+		if c.failOn != nil {
+			fmt.Fprintf(&b, "  fail-on: [%s] # it has a caveat of the other kinds\n", strings.Join(c.failOn, ", "))
 		}
 		c.expect(&b)
 	}

@@ -15,7 +15,7 @@ type mapOptions struct {
 }
 
 var mapFormats = []form[*out.Map]{
-	{"text", out.MapText}, {"svg", plain(out.MapSVG)}, {"csv", plain(out.MapCSV)}, {"json", plain(out.MapJSON)},
+	{"text", out.MapText}, {"svg", plain(out.MapSVG)}, {"csv", plain(out.MapCSV)}, {"json", versioned(out.JSONVersion.Map)},
 }
 
 func (a *app) mapCommand() *cobra.Command {

@@ -56,7 +56,13 @@ func (a *app) schemaCommand() *cobra.Command {
 			return nil
 		},
 		RunE: func(_ *cobra.Command, args []string) error {
-			text, _ := out.SchemaText(args[0])
+			text, ok := out.SchemaText(args[0])
+			if a.jsonVersion == 2 {
+				text, ok = out.SchemaTextV2(args[0])
+			}
+			if !ok {
+				return fmt.Errorf("%s has only version 1", args[0])
+			}
 			_, err := io.WriteString(a.env.Out, text)
 			return err
 		},

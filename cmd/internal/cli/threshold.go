@@ -19,17 +19,17 @@ type thresholdOptions struct {
 	full bool
 }
 
-var thresholdFormats = []form[*out.Threshold]{{"text", out.ThresholdText}, {"json", plain(out.ThresholdJSON)}}
+var thresholdFormats = []form[*out.Threshold]{{"text", out.ThresholdText}, {"json", versioned(out.JSONVersion.Threshold)}}
 
 var toleranceFormats = []form[*report.Tolerances]{
-	{"text", out.TolerancesText}, {"json", plain(out.TolerancesJSON)}, {"md", plain(out.TolerancesMarkdown)},
+	{"text", out.TolerancesText}, {"json", versioned(out.JSONVersion.Tolerances)}, {"md", plain(out.TolerancesMarkdown)},
 }
 
 func (a *app) thresholdCommand() *cobra.Command {
 	o := &thresholdOptions{}
 	cmd := &cobra.Command{
 		Use:   "threshold PROTOCOL|FILE [--vary DURATION]",
-		Short: "Find the pause, delay and drift that your settings survive",
+		Short: "Find the pause, delay and drift that are safe with your settings",
 		Long: "threshold shows the longest pause, delay and drift that a lock survives, how\n" +
 			"long a crash blocks it, and which other faults break it. With --pause or --delay\n" +
 			"it also finds the smallest lease that survives them.\n\n" +
@@ -92,6 +92,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 		if t.Limit != nil {
 			a.exit = ExitIncomplete
 		}
+		defer a.failOnCaveats(t.Request.CaveatList)
 		return deliverAs(a, &o.document, file, toleranceFormats, t, false)
 	}
 	found, err := p.Threshold(ctx, o.vary)
@@ -102,5 +103,6 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	if found.Limit != nil {
 		a.exit = ExitIncomplete
 	}
+	defer a.failOnCaveats(found.CaveatList())
 	return deliverAs(a, &o.document, file, thresholdFormats, found, o.full)
 }

@@ -51,9 +51,11 @@ func parseFaults(list string, targets []*verify.Target) (faultSets, error) {
 		modelled = append(modelled, t.FaultKinds()...)
 	}
 	slices.Sort(modelled)
+	some := sets.keywords != nil || slices.ContainsFunc(sets.kinds, func(f murphi.FaultBudget) bool { return slices.Contains(modelled, f.Kind) })
 	for _, f := range sets.kinds {
 		switch {
 		case slices.Contains(modelled, f.Kind):
+		case slices.Contains(murphi.FaultKinds, f.Kind) && some: // the cells have a caveat
 		case slices.Contains(murphi.FaultKinds, f.Kind):
 			return sets, fmt.Errorf("--faults: none of these protocols models %s", f.Kind)
 		default:
@@ -61,6 +63,11 @@ func parseFaults(list string, targets []*verify.Target) (faultSets, error) {
 		}
 	}
 	return sets, nil
+}
+
+// listed returns the kinds as --faults takes them.
+func (s faultSets) listed() string {
+	return murphi.FaultSet{Mode: murphi.FaultsListed, List: s.kinds}.String()
 }
 
 // of returns the sets that apply to a protocol with these fault kinds.

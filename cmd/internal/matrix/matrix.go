@@ -53,6 +53,8 @@ type Table struct {
 	targets []*verify.Target
 	faults  faultSets
 	params  map[*verify.Target]map[string]string // those of the request that apply
+	skipped map[*verify.Target][]string          // the settings that do not
+	caveats map[*verify.Target]report.CaveatList // of the products' options
 	reduced []string                             // protocols that have a small cluster
 }
 
@@ -182,9 +184,14 @@ func (t *Table) addRow(target *verify.Target, guard string) error {
 		if !t.req.Timed { // the deadline of a fault's rule can rule out runs
 			c.Subsets = set.subsets
 		}
+		kinds := missing(set.label, target, params, t.targets)
+		c.Caveats = slices.Concat(verify.TableCaveats(kinds, t.skipped[target]), t.caveats[target])
+		if len(sets) == len(t.faults.keywords) { // no row stands for the listed kinds
+			c.Caveats = append(c.Caveats, verify.TableCaveats(missing(t.faults.listed(), target, params, nil), nil)...)
+		}
 		t.Suite.Checks = append(t.Suite.Checks, c)
 		cell := report.MatrixCell{Faults: set.label}
-		if kinds := missing(set.label, target, params, t.targets); len(kinds) > 0 {
+		if len(kinds) > 0 {
 			cell.Qualifier = report.Qualifier{Mark: report.Partial, Why: "does not model " + strings.Join(kinds, ", ")}
 		}
 		row.Cells = append(row.Cells, cell)
@@ -227,9 +234,15 @@ func (t *Table) check(target *verify.Target, params map[string]string) suite.Che
 func (t *Table) Fill(c *report.Comparison) {
 	undecided := map[string][]string{} // names by reason
 	checks, requests := c.Checks, t.Suite.Checks
-	for _, row := range t.Rows {
+	for r, row := range t.Rows {
+		dropUsedElsewhere(checks[:len(row.Cells)])
+		t.Rows[r].Caveats = map[string]report.CaveatList{}
 		for i := range row.Cells {
 			cell := &row.Cells[i]
+			if cell.Faults == "none" { // the control row is not meant to reach a race
+				checks[i].Caveats = slices.DeleteFunc(checks[i].Caveats, func(c report.Caveat) bool { return c.Kind == report.CaveatVacuous })
+			}
+			t.Rows[r].Caveats[cell.Faults] = checks[i].Caveats
 			if fillCell(cell, &checks[i]); cell.Why != "" {
 				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
 			}
@@ -248,6 +261,21 @@ func (t *Table) Fill(c *report.Comparison) {
 	}
 	if n := c.Tally().Differ; n > 0 {
 		t.Notes = append(t.Notes, fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, n, len(c.Checks)))
+	}
+	for i := range c.Checks {
+		if k := &c.Checks[i]; len(k.Rejected()) > 0 {
+			t.Notes = append(t.Notes, fmt.Sprintf("FAILED: %s is SAFE with a caveat of --fail-on %s.", k.Name, k.Rejected()[0].Kind))
+		}
+	}
+}
+
+// dropUsedElsewhere removes the caveats about settings that another cell of the same
+// protocol does use.
+func dropUsedElsewhere(checks []report.Compared) {
+	for i := range checks {
+		checks[i].Caveats = slices.DeleteFunc(slices.Clone(checks[i].Caveats), func(c report.Caveat) bool {
+			return c.Kind == report.CaveatIgnored && slices.ContainsFunc(checks, func(k report.Compared) bool { return k.Report != nil && !slices.Contains(k.Caveats, c) })
+		})
 	}
 }
 

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
@@ -27,9 +28,13 @@ func (t *Table) addSingleFaults() {
 			continue
 		}
 		t.req.Timed = true
-		if !names(t.req.Faults, f.kind) {
-			t.req.Faults = strings.TrimPrefix(t.req.Faults+","+f.kind+"=1", ",")
+		items := strings.FieldsFunc(t.req.Faults, func(r rune) bool { return r == ',' })
+		if i := slices.IndexFunc(items, func(item string) bool { return strings.EqualFold(strings.TrimSpace(item), f.kind) }); i >= 0 {
+			items[i] = f.kind + "=1" // what the check allows
+		} else if !names(t.req.Faults, f.kind) {
+			items = append(items, f.kind+"=1")
 		}
+		t.req.Faults = strings.Join(items, ",")
 		t.Notes = append(t.Notes, fmt.Sprintf("Timed: a %s lasts at most %s.", f.kind, f.length))
 	}
 }
@@ -45,7 +50,7 @@ func lengthIn(faults string, target *verify.Target, kind, length string) string 
 // resolveSettings finds the requested parameters that apply to each protocol, and
 // notes the others. A setting that applies to none is an error.
 func (t *Table) resolveSettings() error {
-	t.params = map[*verify.Target]map[string]string{}
+	t.params, t.skipped, t.caveats = map[*verify.Target]map[string]string{}, map[*verify.Target][]string{}, map[*verify.Target]report.CaveatList{}
 	for _, target := range t.targets {
 		t.params[target] = map[string]string{}
 	}
@@ -107,7 +112,7 @@ func (t *Table) resolveOptions() error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
-		t.params[target] = req.Params
+		t.params[target], t.caveats[target] = req.Params, req.Caveats
 		for _, line := range req.Origins {
 			t.Notes = append(t.Notes, target.Name+": "+line+".")
 		}
@@ -131,6 +136,7 @@ func (t *Table) apply(setting string, set func(*verify.Target) error) error {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		} else if err != nil {
 			except, errs = append(except, target.Name), append(errs, err)
+			t.skipped[target] = append(t.skipped[target], setting)
 		}
 	}
 	switch len(except) {

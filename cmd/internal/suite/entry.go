@@ -6,6 +6,9 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+
 	"go.yaml.in/yaml/v3"
 )
 
@@ -26,6 +29,7 @@ type entry struct {
 	states                              int64
 	depth                               *int
 	timeout                             time.Duration
+	failOn                              []report.CaveatKind
 	matrix                              []axis
 }
 
@@ -66,6 +70,7 @@ func (e *entry) fields() []field {
 		{"prove", func(_, n *yaml.Node) { e.prove = new(r.truth(n, "prove")) }},
 		{"fair", func(_, n *yaml.Node) { e.fair = new(r.truth(n, "fair")) }},
 		{"strict", func(_, n *yaml.Node) { e.strict = new(r.truth(n, "strict")) }},
+		{"fail-on", func(_, n *yaml.Node) { e.failOn = r.caveatKinds(n) }},
 		{"limits", func(_, n *yaml.Node) { e.limits(n) }},
 		{"expect", func(_, n *yaml.Node) { e.expected(n) }},
 	}
@@ -127,6 +132,24 @@ func (r *reader) properties(n *yaml.Node) []Value {
 	}
 	if n.Kind == yaml.SequenceNode {
 		r.list(n, "properties", one)
+	} else {
+		one(n)
+	}
+	return all
+}
+
+// caveatKinds reads a list as --fail-on takes it, or a list of kinds.
+func (r *reader) caveatKinds(n *yaml.Node) []report.CaveatKind {
+	all := []report.CaveatKind{}
+	one := func(item *yaml.Node) {
+		v, ok := r.text(item, "fail-on", valuePattern, "kinds of caveat, all or none")
+		kinds, err := report.ParseFailOn(v.Text)
+		if all = append(all, kinds...); ok && err != nil {
+			r.beyond(item, "fail-on: %s", phrase.OneLine(err.Error()))
+		}
+	}
+	if n.Kind == yaml.SequenceNode {
+		r.list(n, "fail-on", one)
 	} else {
 		one(n)
 	}

@@ -84,6 +84,9 @@ func (e *entry) over(d *entry) Check {
 	for _, s := range e.durations {
 		c.Durations = with(c.Durations, s)
 	}
+	if c.FailOn = e.failOn; c.FailOn == nil {
+		c.FailOn = d.failOn
+	}
 	if c.Properties == nil {
 		c.Properties = d.properties
 	}

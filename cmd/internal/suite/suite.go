@@ -54,6 +54,11 @@ type Check struct {
 	// this one, because they have a subset of its faults. Only tables set it.
 	Subsets int
 
+	// FailOn lists the kinds of caveat with which a SAFE counts as undecided.
+	FailOn []report.CaveatKind
+	// Caveats are added to those of the result. Only tables set them.
+	Caveats report.CaveatList
+
 	Expect           Value     // a verdict; no text: any
 	ExpectProperties []Setting // what is expected of single properties
 }

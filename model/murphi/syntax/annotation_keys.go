@@ -25,7 +25,7 @@ func init() {
 		"source":          {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Source })},
 		"assumes":         {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Assumes })},
 		"assumes-untimed": {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Untimed })},
-		"leaves-out":      {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.LeavesOut })},
+		"leaves-out":      {kind: fileTarget, read: (*annScanner).leavesOut},
 		"default-faults":  {kind: fileTarget, read: (*annScanner).defaultFaults},
 		"include":         {kind: fileTarget, read: (*annScanner).include},
 		"variant":         {kind: fileTarget, read: (*annScanner).variant},
@@ -123,6 +123,18 @@ func headStrings(list func(*Head) *[]string) func(*annScanner, *annTarget, int) 
 		*l = append(*l, s.str("a text"))
 		for s.isString() {
 			*l = append(*l, s.str("a text"))
+		}
+	}
+}
+
+// leavesOut reads texts, each optionally followed by `concerns KIND,...`.
+func (s *annScanner) leavesOut(_ *annTarget, off int) {
+	for h, more := s.head(), true; more; more = s.isString() {
+		text := s.str("a text")
+		h.LeavesOut = append(h.LeavesOut, text)
+		if s.keyword("concerns") {
+			kinds := s.list("a fault kind, fencing or none")
+			h.Concerns = append(h.Concerns, &ConcernsAnn{Span: s.spanFrom(off), Text: text, Kinds: kinds})
 		}
 	}
 }

@@ -11,6 +11,8 @@ type Head struct {
 	// Untimed lists further assumptions of an untimed check.
 	Untimed   []string
 	LeavesOut []string
+	// Concerns holds the LeavesOut texts that name what they concern.
+	Concerns []*ConcernsAnn
 	// DefaultFaults are the kinds of fault that a check without a choice of
 	// faults uses; nil means all kinds of the model.
 	DefaultFaults []string
@@ -20,6 +22,23 @@ type Head struct {
 	Requires      []*RequiresAnn
 	Repairs       []*RepairAnn
 	FaultKinds    []*FaultKindAnn
+}
+
+// ConcernsAnn is `leaves-out "text" concerns KIND,...`.
+type ConcernsAnn struct {
+	Span
+	Text  string
+	Kinds []string // fault kinds, "fencing" or "none"
+}
+
+// ConcernsOf returns what a leaves-out text concerns, or nil if it does not say.
+func (h *Head) ConcernsOf(text string) (kinds []string) {
+	for _, c := range h.Concerns {
+		if c.Text == text {
+			kinds = append(kinds, c.Kinds...)
+		}
+	}
+	return kinds
 }
 
 // ProtocolAnn is `protocol NAME "title"`.

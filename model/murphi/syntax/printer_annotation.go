@@ -14,10 +14,13 @@ func (p *printer) head(h *Head) {
 	for _, list := range []struct {
 		key   string
 		texts []string
-	}{{"family", h.Family}, {"source", h.Source}, {"assumes", h.Assumes}, {"assumes-untimed", h.Untimed}, {"leaves-out", h.LeavesOut}} {
+	}{{"family", h.Family}, {"source", h.Source}, {"assumes", h.Assumes}, {"assumes-untimed", h.Untimed}} {
 		for _, text := range list.texts {
 			note(list.key, quote(text))
 		}
+	}
+	for _, text := range h.LeavesOut {
+		note("leaves-out", quote(text), listNote("concerns", h.ConcernsOf(text)...))
 	}
 	if h.DefaultFaults != nil {
 		note("default-faults", strings.Join(h.DefaultFaults, ","))

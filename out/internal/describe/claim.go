@@ -34,7 +34,7 @@ func Claim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), approximation(r, q.Trace), refutation(res.Proof))
+		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
@@ -66,41 +66,6 @@ func Scope(r *report.Report) string {
 
 func nonEmpty(texts ...string) []string {
 	return slices.DeleteFunc(texts, func(s string) bool { return s == "" })
-}
-
-// Warnings returns what weakens the verdict.
-func Warnings(r *report.Report) []string {
-	var missed string
-	if names := Covers(r.Result, false); names != "" && r.Result.Verdict == checker.Safe {
-		missed = "But never exercised: " + names
-	}
-	return append(nonEmpty(missed, ImpossibleFaults(r)), r.Caveats...)
-}
-
-// ImpossibleFaults names the enabled faults that a SAFE search never injected.
-func ImpossibleFaults(r *report.Report) string {
-	var kinds []string
-	for _, f := range r.Config.Faults {
-		injected := func(c checker.RuleCount) bool { return c.Enabled > 0 && slices.Contains(f.Rules, c.Name) }
-		if !slices.ContainsFunc(r.Result.Rules, injected) {
-			kinds = append(kinds, f.Kind)
-		}
-	}
-	if kinds == nil || r.Result.Verdict != checker.Safe {
-		return ""
-	}
-	return "With these parameters no fault of this kind can happen: " + strings.Join(kinds, ", ")
-}
-
-// approximation warns if a timed counterexample uses an over-approximated fault.
-func approximation(r *report.Report, t *checker.Trace) string {
-	kinds := slices.DeleteFunc([]string{"freeze", "clock-jump"}, func(kind string) bool {
-		return !slices.ContainsFunc(t.Steps, func(s checker.Step) bool { return s.Fault == kind })
-	})
-	if r.Config.Timing != "bounded" || len(kinds) == 0 {
-		return ""
-	}
-	return fmt.Sprintf("The model over-approximates %s, so this may be a false alarm.", strings.Join(kinds, " and "))
 }
 
 // boundedClaim states what a search that stopped at a limit has still shown.

@@ -219,6 +219,7 @@ func Coverage(r *report.Report, full bool) Facts {
 	if res.Verdict != checker.Safe {
 		return facts.With("Not (yet) exercised:", Covers(res, false))
 	}
+	facts = facts.With("Never reached", Covers(res, false))
 	done := map[string]bool{} // by name, which several rules may share
 	for _, c := range res.Rules {
 		done[c.Name] = done[c.Name] || c.Taken > 0

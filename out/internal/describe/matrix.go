@@ -58,22 +58,36 @@ func markNotes(m *report.Matrix, brief bool) []string {
 	var starred, exempt []string
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
-			note := "* " + row.Name() + ", " + c.Qualifier.String() + "."
 			if c.Qualifier.Mark == report.NotApplicable {
 				exempt = append(exempt, fmt.Sprintf("n/a for %s, %s: %s.", row.Name(), c.Faults, c.Qualifier.Why))
-			} else if c.Qualifier.Mark != "" && !slices.Contains(starred, note) {
-				starred = append(starred, note)
+			} else if c.Qualifier.Mark != "" {
+				starred = []string{"ok*: SAFE under a restriction, or without some of the faults; compare the protocols by name for details."}
 			}
 		}
 	}
-	if len(starred) > 0 && !m.Selected {
-		starred = []string{"ok*: SAFE under a restriction, or without some of the faults; compare the protocols by name for details."}
+	if m.Selected {
+		starred = caveatNotes(m)
 	}
 	const maxReasons = 3
 	if len(exempt) > maxReasons && (brief || !m.Selected) {
 		return append(starred, "n/a: not applicable. lockcheck show NAME says why, and what a SAFE assumes.")
 	}
 	return append(append(starred, exempt...), "SAFE holds within a model's size and assumptions, which lockcheck check lists.")
+}
+
+// caveatNotes gives each caveat of the SAFE cells once, with its protocols.
+func caveatNotes(m *report.Matrix) []string {
+	var caveats Shared
+	for _, row := range m.Rows {
+		for _, cell := range row.Cells {
+			for _, c := range row.Caveats[cell.Faults] {
+				if cell.Verdict == "safe" {
+					caveats.Add(row.Name(), c.Text)
+				}
+			}
+		}
+	}
+	return caveats.Sentences()
 }
 
 // MatrixNotes returns the paragraphs below a matrix; brief is for a terminal.

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"strings"
 
@@ -19,7 +20,7 @@ func MarginValues(m *report.Margin) string {
 	case m.Limit != "" && m.LastSafe != "" && m.FirstUnsafe != "":
 		return fmt.Sprintf("%s %s is safe and %s unsafe; then %s", m.Flag, m.LastSafe, m.FirstUnsafe, m.Limit)
 	case m.Limit != "":
-		return "not found: " + m.Limit
+		return "undecided: " + m.Limit
 	case m.FirstUnsafe == "":
 		return fmt.Sprintf("none: safe up to %s %s", m.Flag, m.End)
 	case m.LastSafe == "":
@@ -28,7 +29,7 @@ func MarginValues(m *report.Margin) string {
 	return fmt.Sprintf("last safe %s %s, first unsafe %s (to %s)", m.Flag, m.LastSafe, m.FirstUnsafe, m.Step)
 }
 
-// Tolerance says how long a fault the protocol survives, or "" if that is unknown.
+// Tolerance says up to which length a fault is safe, or "" if that is unknown.
 func Tolerance(m *report.Margin) string {
 	if m == nil || m.Unclear || m.Limit != "" {
 		return ""
@@ -56,10 +57,43 @@ func Tolerance(m *report.Margin) string {
 			per = fmt.Sprintf(" (at most %d per hold)", *m.Budget)
 		}
 	}
+	with := "With " + cmp.Or(m.Work, "these numbers") + ", the result is SAFE for "
 	if m.FirstUnsafe == "" {
-		return fmt.Sprintf("With these numbers you survive %s, up to %s%s%s.", often, m.End, each, per)
+		return fmt.Sprintf("%s%s, up to %s%s%s. The client may still lose the lock.", with, often, m.End, each, per)
 	}
-	return fmt.Sprintf("With these numbers you survive %s below %s%s%s.", often, spaced(m.Below), each, per)
+	return fmt.Sprintf("%s%s below %s%s%s.", with, often, spaced(m.Below), each, per)
+}
+
+// WorkTime says how long the work may take under the faults of a SAFE result, or "".
+func WorkTime(r *report.Report) string {
+	if r.Work == nil {
+		return ""
+	}
+	faults := "these faults"
+	if m := r.Margin; m != nil && m.Budget != nil && *m.Budget == 1 {
+		faults = "a " + m.Fault + " of " + m.Value
+	} else if len(r.Config.Faults) == 0 {
+		faults = "no fault"
+	}
+	return "With " + faults + ", " + workLimit(*r.Work) + "."
+}
+
+func workLimit(l report.FaultLimit) string {
+	mayBe, flag := "--"+l.Flag+" may be", ""
+	if l.Flag == "work" {
+		mayBe, flag = "the work may take", " (--work)"
+	}
+	switch {
+	case l.Undecided && l.LastSafe == "":
+		return "how long " + mayBe + " is undecided"
+	case l.Undecided:
+		return mayBe + " " + l.LastSafe + flag + "; more is undecided"
+	case l.LastSafe == "":
+		return "it is unsafe even with --" + l.Flag + " " + l.FirstUnsafe
+	case l.FirstUnsafe == "":
+		return mayBe + " " + l.LastSafe + flag + ", the most tried"
+	}
+	return mayBe + " up to " + l.LastSafe + flag
 }
 
 // spaced separates a simple value from its unit: "19.6 s".
@@ -98,5 +132,5 @@ func TimingClaim(r *report.Report) []string {
 	if b := r.Bounded; b != nil {
 		timed = "That is without time bounds. " + prose.Sentence(GivenDurations(&b.Config)+": "+Verdict(b)+"; see the end")
 	}
-	return nonEmpty(Single(r.Single), timed, MarginText(r))
+	return nonEmpty(WorkTime(r), Single(r.Single), timed, MarginText(r))
 }

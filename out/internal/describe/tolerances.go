@@ -2,6 +2,7 @@ package describe
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
@@ -29,6 +30,8 @@ func Single(l *report.FaultLimit) string {
 	switch {
 	case l == nil:
 		return ""
+	case l.Undecided:
+		return fmt.Sprintf("The limit for one %s is undecided; lockcheck threshold searches longer.", l.Fault)
 	case l.FirstUnsafe == "":
 		return fmt.Sprintf("One %s alone is safe, even one of %s.", l.Fault, l.LastSafe)
 	}
@@ -41,16 +44,19 @@ func Tolerances(t *report.Tolerances) Facts {
 	if t.Unsafe {
 		facts = facts.With("UNSAFE", "without any further fault: lockcheck check "+t.Request.Command)
 	}
-	for _, fault := range []string{"pause", "freeze", "delay", "drift"} {
+	facts = facts.With("Assuming", assumed("work time", t.Work)+", "+assumed("one-way latency", t.Latency))
+	for _, fault := range []string{"pause", "freeze", "delay", "drift", "clock-jump"} {
 		var texts []string
 		for _, l := range t.Limits {
 			if l.Fault == fault {
-				texts = append(texts, duringPartition(l.Partition)+FaultLimit(l))
+				texts = append(texts, duringPartition(l.Partition)+budget(t, l)+FaultLimit(l))
 			}
 		}
-		facts = facts.With(prose.Capitalize(fault), texts...)
+		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
 	}
-	facts = facts.With("Assuming", assumed("one-way latency", t.Latency)+", "+assumed("work time", t.Work))
+	if l := t.WorkLimit; l != nil && len(t.Leases) > 0 {
+		facts = facts.With("Work", "with "+t.Leases[0].Faults+", "+workLimit(*l))
+	}
 	var leases, settings []string
 	for _, l := range t.Leases {
 		leases = append(leases, duringPartition(l.Partition)+lease(l))
@@ -58,19 +64,39 @@ func Tolerances(t *report.Tolerances) Facts {
 	for _, d := range t.Settings {
 		settings = append(settings, d.Flag+" "+d.Value)
 	}
-	fatal := ""
+	fatal, crash := "", takeover(t.Takeover)
 	if t.HasLease {
-		fatal = fmt.Sprintf(" (even with %d times the lease)", report.LeaseFactor)
+		fatal = " (even with a lease of " + t.LongerLease + ")"
 	}
-	facts = facts.With("Lease", leases...).With("Crash", takeover(t.Takeover)).
-		With("Broken by one", kinds(t.Fatal, fatal), kinds(t.NeedLongerLease, " (a longer lease helps)")).
-		With("Survives one", kinds(t.Survived, " (safety only)")).With("Undecided", kinds(t.Undecided, "")).
+	if t.TakeoverUndecided {
+		crash = "undecided"
+	}
+	withoutLimit := func(kinds []string) []string {
+		return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
+			return slices.ContainsFunc(t.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
+		})
+	}
+	facts = facts.With("Lease", leases...).With("Crash", crash).
+		With("Broken by one", kinds(withoutLimit(t.Fatal), fatal), kinds(withoutLimit(t.NeedLongerLease), " (a longer lease helps)")).
+		With("Safe with one", kinds(withoutLimit(t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(t.Undecided, "")).
 		With("Settings", strings.Join(settings, ", ")).With("Options", t.Request.Origins...)
 	if c := t.Request.Config; len(c.Faults) > 0 {
 		c.FaultsOff = nil
 		facts = facts.With("Also allowed", Faults(&c))
 	}
-	return facts.With("Note", t.Request.Notes...)
+	return facts.With("Caveat", t.Request.Caveats...).With("Note", t.Request.Notes...)
+}
+
+// budget says how many faults a limit is for, if the request names that kind too.
+func budget(t *report.Tolerances, l report.FaultLimit) string {
+	if slices.ContainsFunc(t.Request.Config.Faults, func(f report.Fault) bool { return f.Kind == l.Fault }) {
+		for fault := range strings.SplitSeq(l.Faults, ",") {
+			if strings.HasPrefix(fault, l.Fault+"=") {
+				return fault + ": "
+			}
+		}
+	}
+	return ""
 }
 
 func duringPartition(partition bool) string {
@@ -99,11 +125,11 @@ func lease(l report.Lease) string {
 	case l.Undecided:
 		return "undecided"
 	case l.Any:
-		return "even the shortest survives " + l.Faults
+		return "even the shortest is safe with " + l.Faults
 	case l.Value == "":
-		return "none of up to 24h survives " + l.Faults
+		return "none of up to " + l.Longest + " is safe with " + l.Faults
 	}
-	return l.Option + " is the smallest that survives " + l.Faults + " (re-checked: SAFE)"
+	return l.Option + " is the smallest that is safe with " + l.Faults + " (re-checked: SAFE)"
 }
 
 func takeover(after string) string {

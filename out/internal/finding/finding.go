@@ -116,6 +116,12 @@ func (f Finding) Undecided() string {
 	case r == nil:
 		return cmp.Or(f.Check.Skipped, "the check did not run")
 	case f.Property != nil && f.Property.Decision != checker.Undecided:
+	case len(f.Check.Rejected()) > 0:
+		var texts []string
+		for _, c := range f.Check.Rejected() {
+			texts = append(texts, c.String())
+		}
+		return "fail-on " + strings.TrimSuffix(strings.Join(texts, " "), ".")
 	case r.Result.Limit != nil:
 		return report.LimitText(r.Result.Limit)
 	case f.Property != nil:

@@ -2,8 +2,10 @@ package finding
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
 )
@@ -62,10 +64,12 @@ func Surplus(c *report.Comparison) string {
 	return prose.Clip("only the baseline has " + prose.Plural(len(c.Surplus), "check") + ": " + strings.Join(c.Surplus, ", "))
 }
 
-// Caveat says why a check's SAFE shows less than was requested, or returns "".
-func Caveat(c *report.Compared) string {
-	if q := c.Qualifier(); q.Mark != "" && q.Mark != report.NotApplicable {
-		return "SAFE, but " + q.String()
+// Caveats says what a check's SAFE rests on, other than what leaves it undecided.
+func Caveats(c *report.Compared) (texts []string) {
+	for _, caveat := range c.Caveats {
+		if c.Verdict() == checker.Safe.String() && !slices.Contains(c.FailOn, caveat.Kind) {
+			texts = append(texts, caveat.String())
+		}
 	}
-	return ""
+	return texts
 }

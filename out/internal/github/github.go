@@ -32,9 +32,9 @@ func Annotations(w io.Writer, c *report.Comparison) error {
 		}
 	}
 	for i := range c.Checks {
-		if k := &c.Checks[i]; finding.Caveat(k) != "" {
+		if k := &c.Checks[i]; finding.Caveats(k) != nil {
 			if total++; total <= maxAnnotations {
-				b.WriteString(command("notice", k.At, "lockcheck: "+k.Name, finding.Caveat(k)))
+				b.WriteString(command("notice", k.At, "lockcheck: "+k.Name, strings.Join(finding.Caveats(k), "\n")))
 			}
 		}
 	}

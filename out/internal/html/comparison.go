@@ -83,6 +83,9 @@ func sectionOf(k *report.Compared, id string) section {
 	for _, f := range finding.Unexpected(k) {
 		s.Findings = append(s.Findings, prose.Clip(f.Sentence()))
 	}
+	for _, text := range finding.Caveats(k) {
+		s.Findings = append(s.Findings, prose.Clip(text))
+	}
 	if k.Report != nil {
 		var violated []string
 		for _, q := range k.Report.Result.Properties {

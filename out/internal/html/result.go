@@ -78,7 +78,7 @@ func verdictOf(r *report.Report) verdict {
 	}
 	return verdict{
 		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(),
-		Claim: append(describe.Claim(r), describe.TimingClaim(r)...), Warnings: describe.Warnings(r),
+		Claim: append(describe.Claim(r), describe.TimingClaim(r)...), Warnings: r.Caveats,
 		Facts: facts.With("Note", r.Notes...),
 	}
 }

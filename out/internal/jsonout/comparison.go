@@ -49,15 +49,15 @@ type (
 )
 
 // Comparison writes a comparison with the result of each check.
-func Comparison(w io.Writer, c *report.Comparison) error {
+func (v Version) Comparison(w io.Writer, c *report.Comparison) error {
 	j := jsonComparison{
-		Schema: ComparisonSchema, Tool: c.Tool, Suite: c.Suite, Baseline: Optional(c.Baseline),
+		Schema: v.schema(ComparisonSchema), Tool: c.Tool, Suite: c.Suite, Baseline: Optional(c.Baseline),
 		Surplus: append([]string{}, c.Surplus...), Tally: c.Tally(),
 	}
-	return EncodeStream(w, j, len(c.Checks), func(i int) any { return comparedOf(c.Checks[i].Unabridged()) })
+	return EncodeStream(w, j, len(c.Checks), func(i int) any { return v.comparedOf(c.Checks[i].Unabridged()) })
 }
 
-func comparedOf(k *report.Compared) *jsonCompared {
+func (v Version) comparedOf(k *report.Compared) *jsonCompared {
 	j := &jsonCompared{
 		Name: k.Name, At: jsonPlace(k.At), Command: k.Command,
 		Expect:  jsonWanted{Optional(k.Wanted.Verdict), map[string]string{}},
@@ -70,7 +70,7 @@ func comparedOf(k *report.Compared) *jsonCompared {
 		j.Differences = append(j.Differences, jsonDifference{d.Severity.String(), d.From, d.Kind, Optional(d.Name), d.Want, d.Got})
 	}
 	if k.Report != nil {
-		j.Result = ResultOf(k.Report)
+		j.Result = v.resultOf(k.Report)
 	}
 	return j
 }

@@ -21,6 +21,7 @@ type (
 		Complete    bool           `json:"complete"`
 		FaultSets   jsonFaultSets  `json:"fault_sets"`
 		Repairs     *jsonRepairs   `json:"repairs"`
+		*caveatKeys
 	}
 	jsonViolated struct {
 		Property string `json:"property"`
@@ -84,10 +85,10 @@ type (
 )
 
 // Explanation writes the minimal fault sets and the repairs.
-func Explanation(w io.Writer, e *report.Explanation) error {
+func (v Version) Explanation(w io.Writer, e *report.Explanation) error {
 	r := e.Report
 	j := &jsonExplanation{
-		Schema: ExplainSchema, Tool: r.Tool, Model: modelOf(r.Model),
+		Schema: v.schema(ExplainSchema), caveatKeys: v.caveats(r.CaveatList), Tool: r.Tool, Model: modelOf(r.Model),
 		Config: jsonConfigOf(&r.Config), Assumptions: append([]string{}, r.Assumptions...),
 		Verdict: r.Result.Verdict.String(), Violated: []jsonViolated{},
 		Complete: e.Complete(), FaultSets: faultSetsJSON(e.Sets),

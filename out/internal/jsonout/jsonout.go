@@ -86,5 +86,8 @@ func limitOf(l *checker.Limit) *Limit {
 	if l == nil {
 		return nil
 	}
+	if l.Kind == report.LimitUndecided { // the kinds of version 1 are closed
+		return &Limit{checker.LimitUnsupported, l.Value}
+	}
 	return &Limit{l.Kind, l.Value}
 }

@@ -10,17 +10,18 @@ import (
 
 type (
 	jsonMap struct {
-		Schema      string            `json:"schema"`
-		Tool        string            `json:"tool"`
-		Model       jsonModel         `json:"model"`
-		Config      jsonConfig        `json:"config"`
-		Assumptions []string          `json:"assumptions"`
-		X           jsonAxis          `json:"x"`
-		Y           jsonAxis          `json:"y"`
-		Border      bool              `json:"border"`
-		Checks      int               `json:"checks"`
-		Limit       *Limit            `json:"limit"`
-		Cells       []json.RawMessage `json:"cells"`
+		Schema      string     `json:"schema"`
+		Tool        string     `json:"tool"`
+		Model       jsonModel  `json:"model"`
+		Config      jsonConfig `json:"config"`
+		Assumptions []string   `json:"assumptions"`
+		*caveatKeys
+		X      jsonAxis          `json:"x"`
+		Y      jsonAxis          `json:"y"`
+		Border bool              `json:"border"`
+		Checks int               `json:"checks"`
+		Limit  *Limit            `json:"limit"`
+		Cells  []json.RawMessage `json:"cells"`
 	}
 	jsonAxis struct {
 		Flag   string        `json:"flag"`
@@ -40,10 +41,10 @@ type (
 )
 
 // Map writes a map of verdicts, each cell on its own line.
-func Map(w io.Writer, m *report.Map) error {
+func (v Version) Map(w io.Writer, m *report.Map) error {
 	r := m.Question
 	j := &jsonMap{
-		Schema: MapSchema, Tool: r.Tool, Model: modelOf(r.Model),
+		Schema: v.schema(MapSchema), caveatKeys: v.caveats(r.CaveatList), Tool: r.Tool, Model: modelOf(r.Model),
 		Config: jsonConfigOf(&r.Config), Assumptions: append([]string{}, r.Assumptions...),
 		X: jsonAxis{m.X.Flag, m.X.Effect, m.X.Values}, Y: jsonAxis{m.Y.Flag, m.Y.Effect, m.Y.Values},
 		Border: m.Border, Checks: m.Checks,

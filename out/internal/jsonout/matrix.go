@@ -31,21 +31,22 @@ type (
 		Property *string `json:"property"`
 		Why      *string `json:"why"`
 		Command  string  `json:"command"`
+		*caveatKeys
 	}
 )
 
 // Matrix writes the matrix as one JSON object; schema/matrix.v1.json
 // describes it.
-func Matrix(w io.Writer, m *report.Matrix) error {
+func (v Version) Matrix(w io.Writer, m *report.Matrix) error {
 	j := &jsonMatrix{
-		Schema: MatrixSchema, Tool: m.Tool, Properties: append([]string{}, m.Properties...),
+		Schema: v.schema(MatrixSchema), Tool: m.Tool, Properties: append([]string{}, m.Properties...),
 		Stopped: Optional(m.Stopped), Notes: append([]string{}, m.Notes...), Rows: []jsonMatrixRow{},
 	}
 	for i := range m.Rows {
 		r := jsonMatrixRow{Protocol: m.Rows[i].Protocol, Guard: Optional(m.Rows[i].Guard), Cells: []jsonMatrixCell{}}
 		for _, c := range m.Rows[i].Cells {
 			k := jsonMatrixCell{Faults: c.Faults, Verdict: Optional(c.Verdict), Property: Optional(c.Property), Why: Optional(cmp.Or(c.Why, c.Qualifier.String())), Command: c.Command}
-			if c.Verdict == "unsafe" {
+			if k.caveatKeys = v.caveats(m.Rows[i].Caveats[c.Faults]); c.Verdict == "unsafe" {
 				k.Steps = &c.Steps
 			}
 			r.Cells = append(r.Cells, k)

@@ -12,17 +12,18 @@ import (
 )
 
 // Result writes the result of a check.
-func Result(w io.Writer, r *report.Report) error { return Encode(w, ResultOf(r)) }
+func (v Version) Result(w io.Writer, r *report.Report) error { return Encode(w, v.resultOf(r)) }
 
 type (
 	// Document is the JSON form of a result.
 	Document struct {
-		Schema      string         `json:"schema"`
-		Tool        string         `json:"tool"`
-		Model       jsonModel      `json:"model"`
-		Config      jsonConfig     `json:"config"`
-		Assumptions []string       `json:"assumptions"`
-		Verdict     string         `json:"verdict"`
+		Schema      string     `json:"schema"`
+		Tool        string     `json:"tool"`
+		Model       jsonModel  `json:"model"`
+		Config      jsonConfig `json:"config"`
+		Assumptions []string   `json:"assumptions"`
+		Verdict     string     `json:"verdict"`
+		*caveatKeys
 		Limit       *Limit         `json:"limit"`
 		Properties  []jsonProperty `json:"properties"`
 		Covers      []jsonCover    `json:"covers"`
@@ -37,6 +38,7 @@ type (
 		Margin      *jsonMargin    `json:"margin,omitempty"`
 		Bounded     *Document      `json:"bounded,omitempty"`
 		Proof       *jsonProof     `json:"proof,omitempty"`
+		*resultKeys
 	}
 	jsonProof struct {
 		Type    string `json:"type"`
@@ -141,11 +143,11 @@ type (
 	}
 )
 
-// ResultOf converts a report, for formats that embed results.
-func ResultOf(r *report.Report) *Document {
+// resultOf converts a report, for formats that embed results.
+func (v Version) resultOf(r *report.Report) *Document {
 	res := r.Result
 	j := &Document{
-		Schema: ResultSchema, Tool: r.Tool,
+		Schema: v.schema(ResultSchema), Tool: r.Tool, caveatKeys: v.caveats(r.CaveatList), resultKeys: v.resultKeys(r),
 		Model:       modelOf(r.Model),
 		Config:      jsonConfigOf(&r.Config),
 		Assumptions: append([]string{}, r.Assumptions...),
@@ -188,7 +190,7 @@ func ResultOf(r *report.Report) *Document {
 		j.Margin = &jsonMargin{m.Flag, m.Step, Optional(m.LastSafe), Optional(m.FirstUnsafe), m.Checks, m.Limit == ""}
 	}
 	if r.Bounded != nil {
-		j.Bounded = ResultOf(r.Bounded)
+		j.Bounded = v.resultOf(r.Bounded)
 	}
 	return j
 }

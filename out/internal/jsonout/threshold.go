@@ -21,6 +21,7 @@ type (
 		Checks      int           `json:"checks"`
 		Before      *Document     `json:"before"`
 		Beyond      *Document     `json:"beyond"`
+		*caveatKeys
 	}
 	jsonVary struct {
 		Flag string `json:"flag"`
@@ -41,9 +42,9 @@ type (
 )
 
 // Threshold writes where the verdict flips.
-func Threshold(w io.Writer, t *report.Threshold) error {
+func (v Version) Threshold(w io.Writer, t *report.Threshold) error {
 	j := &jsonThreshold{
-		Schema: ThresholdSchema, Tool: t.Tool,
+		Schema: v.schema(ThresholdSchema), caveatKeys: v.caveats(t.CaveatList()), Tool: t.Tool,
 		Model: modelOf(t.Model),
 		Vary:  jsonVary{t.Flag, t.From, t.To, t.Step}, Effect: t.Effect,
 		LastSafe: Optional(t.LastSafe), FirstUnsafe: Optional(t.FirstUnsafe),
@@ -57,10 +58,10 @@ func Threshold(w io.Writer, t *report.Threshold) error {
 		j.Refused = append(j.Refused, jsonRefusal(r))
 	}
 	if t.Before != nil {
-		j.Before = ResultOf(t.Before)
+		j.Before = v.resultOf(t.Before)
 	}
 	if t.Beyond != nil {
-		j.Beyond = ResultOf(t.Beyond)
+		j.Beyond = v.resultOf(t.Beyond)
 	}
 	return Encode(w, j)
 }

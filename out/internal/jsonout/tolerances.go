@@ -22,6 +22,8 @@ type (
 		Takeover *string             `json:"takeover"`
 		Faults   map[string][]string `json:"faults"`
 		Notes    []string            `json:"notes"`
+		*caveatKeys
+		WorkLimit *jsonLimit `json:"work_limit,omitempty"`
 	}
 	jsonFaultLimit struct {
 		Fault       string  `json:"fault"`
@@ -39,7 +41,7 @@ type (
 )
 
 // Tolerances writes one object, which schema/tolerances.v1.json describes.
-func Tolerances(w io.Writer, t *report.Tolerances) error {
+func (v Version) Tolerances(w io.Writer, t *report.Tolerances) error {
 	list := func(items []string) []string { return append([]string{}, items...) }
 	value := func(d *report.Duration) *string {
 		if d == nil {
@@ -48,7 +50,8 @@ func Tolerances(w io.Writer, t *report.Tolerances) error {
 		return &d.Value
 	}
 	j := jsonTolerances{
-		Schema: "lockcheck/tolerances/v1", Tool: t.Request.Tool, Model: t.Request.Model.Name, Command: t.Request.Command,
+		Schema: v.schema("lockcheck/tolerances/v1"), caveatKeys: v.caveats(t.Request.CaveatList),
+		Tool: t.Request.Tool, Model: t.Request.Model.Name, Command: t.Request.Command,
 		Latency: value(t.Latency), Work: value(t.Work), Settings: map[string]string{}, Unsafe: t.Unsafe,
 		Limits: []jsonFaultLimit{}, Leases: []jsonLease{}, Takeover: Optional(t.Takeover), Notes: list(t.Request.Notes),
 		Faults: map[string][]string{
@@ -62,10 +65,21 @@ func Tolerances(w io.Writer, t *report.Tolerances) error {
 		j.Settings[d.Flag] = d.Value
 	}
 	for _, l := range t.Limits {
-		j.Limits = append(j.Limits, jsonFaultLimit{l.Fault, l.Partition, Optional(l.LastSafe), Optional(l.FirstUnsafe), !l.Undecided && !l.Sampled})
+		if v >= 2 || l.Fault != "clock-jump" {
+			j.Limits = append(j.Limits, faultLimitOf(l))
+		}
+	}
+	if v >= 2 {
+		j.WorkLimit = jsonLimitOf(t.WorkLimit)
+	} else if q := t.Request.Qualifier; q.Mark != "" {
+		j.Notes = append(j.Notes, q.String())
 	}
 	for _, l := range t.Leases {
 		j.Leases = append(j.Leases, jsonLease{l.Partition, Optional(l.Value), Optional(l.Option), !l.Undecided})
 	}
 	return Encode(w, j)
+}
+
+func faultLimitOf(l report.FaultLimit) jsonFaultLimit {
+	return jsonFaultLimit{l.Fault, l.Partition, Optional(l.LastSafe), Optional(l.FirstUnsafe), !l.Undecided && !l.Sampled}
 }

@@ -114,6 +114,9 @@ func suiteOf(c *report.Comparison, i int) Suite {
 	if q := check.Qualifier(); q.Mark != "" {
 		s.Out.Text = prose.Printable(q.String()) + "\n"
 	}
+	for _, caveat := range finding.Caveats(check) {
+		s.Out.Text += prose.Printable(caveat) + "\n"
+	}
 	for _, d := range check.Differences {
 		if d.Severity == report.Warning {
 			s.Out.Text += "warning: " + prose.Printable(d.String()) + "\n"

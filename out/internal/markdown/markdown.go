@@ -71,7 +71,7 @@ func (m *document) claim() {
 	} else {
 		claim = []string{strings.Join(claim, " ")}
 	}
-	for _, text := range append(claim, describe.Warnings(m.r)...) {
+	for _, text := range slices.Concat(claim, m.r.Caveats, describe.TimingClaim(m.r)) {
 		m.paragraph(Escape(text))
 	}
 }
@@ -182,6 +182,9 @@ func (m *document) request() {
 		}
 		facts := slices.Concat(describe.Request(m.r), describe.Skipped(m.r)).
 			With("assumes", m.r.Assumptions...).With("note", m.r.Notes...).With("search", describe.Counts(m.r.Result))
+		if m.r.Result.Verdict == checker.Safe {
+			facts = facts.With("never reached", describe.Covers(m.r.Result, false))
+		}
 		for _, f := range facts {
 			if f.Label == "Checked for" { // listed above, as flags
 				continue

@@ -29,19 +29,39 @@ func Summary(c *report.Comparison, maxBytes int) string {
 	if surplus := finding.Surplus(c); surplus != "" {
 		text += Escape(prose.Sentence(surplus)) + "\n\n"
 	}
+	caveats, omittedCaveats := caveatList(c, maxBytes/8)
+	text += caveats
 	findings := finding.ByUrgency(c)
 	sections, omittedTraces := fitSections(findings, maxBytes-footerBytes-len(text))
 	text += strings.Join(sections, "")
 	var omitted []string
-	for i, n := range []int{omittedRows, omittedTraces, len(findings) - len(sections)} {
+	for i, n := range []int{omittedRows, omittedCaveats, omittedTraces, len(findings) - len(sections)} {
 		if n > 0 {
-			omitted = append(omitted, prose.Plural(n, []string{"row", "trace", "finding"}[i]))
+			omitted = append(omitted, prose.Plural(n, []string{"row", "caveat", "trace", "finding"}[i]))
 		}
 	}
 	if omitted != nil {
 		text += "Left out to fit the size limit: " + strings.Join(omitted, ", ") + ".\n"
 	}
 	return text
+}
+
+// caveatList lists as many caveats of the SAFE checks as fit.
+func caveatList(c *report.Comparison, room int) (text string, omitted int) {
+	var b strings.Builder
+	for i := range c.Checks {
+		for _, caveat := range finding.Caveats(&c.Checks[i]) {
+			if item := "- " + Escape(prose.Clip(c.Checks[i].Name)+": "+prose.Clip(caveat)) + "\n"; b.Len()+len(item) < room {
+				b.WriteString(item)
+			} else {
+				omitted++
+			}
+		}
+	}
+	if b.Len() > 0 {
+		b.WriteString("\n")
+	}
+	return b.String(), omitted
 }
 
 // fitSections describes as many findings as fit, and then adds their traces

@@ -45,7 +45,7 @@ func Write(w io.Writer, c *report.Comparison) error {
 		if at := checkLocation(k).Physical; at != nil && at.Artifact.Base != "" {
 			run.Bases = library
 		}
-		if caveat := finding.Caveat(k); caveat != "" {
+		for _, caveat := range finding.Caveats(k) {
 			notes = append(notes, notification{"note", text(k.Name + ": " + caveat), []location{checkLocation(k)}})
 		}
 		for _, f := range finding.Unexpected(k) {

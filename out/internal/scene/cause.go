@@ -34,6 +34,14 @@ func CauseOf(t *checker.Trace) *Cause {
 			into[n] = append(into[n], step)
 		}
 	}
+	for fault := 1; fault < n && len(t.Times) == n; fault++ {
+		// A fault may enable nothing, and only let time pass until a later step is due.
+		for due := fault + 1; due <= n && t.Steps[fault-1].Fault != "" && !upstream[fault]; due++ {
+			if upstream[due] && t.Times[due-1].Cmp(t.Times[fault-1]) > 0 {
+				into[due], upstream[fault] = append(into[due], fault), true
+			}
+		}
+	}
 	for _, i := range turningPoints(t) {
 		if upstream[i+1] {
 			c.points = append(c.points, i+1)

@@ -21,6 +21,8 @@ type TextOptions struct {
 	Full   bool // list every step with all its changes
 	Stats  bool // list how often each rule was enabled and taken
 	Brief  bool // fit one screen; Full and Stats override it
+
+	JSONVersion int // for JSON formats; 0 is 1
 }
 
 // Style is a kind of emphasis. It never carries meaning that the words do not.

@@ -43,11 +43,13 @@ func (p *printer) briefVerdict(r *report.Report) {
 	for _, text := range claim {
 		blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(text) }))
 	}
-	for _, text := range r.Caveats {
-		blocks = append(blocks, p.block(essential, func(b *printer) { b.wrap("", text, term.Caution) }))
-	}
-	blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(productSentence(r.Product)) }))
 	p.fit(briefRows/2, blocks)
+	for _, text := range r.Caveats { // never dropped for lack of room
+		p.wrap("", text, term.Caution)
+	}
+	if r.Result.Verdict != checker.Safe {
+		p.fit(briefRows/2, []block{p.block(essential, func(b *printer) { b.paragraphs(productSentence(r.Product)) })})
+	}
 	if q == nil || len(q.Trace.Steps) == 0 {
 		return
 	}
@@ -120,6 +122,13 @@ func (p *printer) briefDetails(r *report.Report) {
 	add := func(priority int, label string, texts ...string) {
 		blocks = append(blocks, p.block(priority, func(b *printer) { b.field(label, texts...) }))
 	}
+	margin := cmp.Or(describe.MarginText(r), describe.MarginValues(r.Margin))
+	if r.Result.Verdict == checker.Safe { // the conditions of a SAFE continue its first lines
+		p.paragraphs(describe.WorkTime(r), describe.MarginText(r), productSentence(r.Product))
+		if describe.MarginText(r) != "" {
+			margin = ""
+		}
+	}
 	blocks = append(blocks, p.block(essential, func(b *printer) { b.paragraphs(describe.Single(r.Single)) }))
 	switch q := r.Violation(); {
 	case r.Walks != nil:
@@ -137,7 +146,6 @@ func (p *printer) briefDetails(r *report.Report) {
 		add(essential, "Skipped", briefSkipped(r))
 		add(important, "Checked for", briefParams(&r.Config))
 		add(essential, "Faults", briefFaults(r.Config))
-		add(important, "Warning", describe.ImpossibleFaults(r))
 		add(essential, "Timing", describe.Timing(&r.Config))
 		if !r.Library { // the catalogue states an entry's main assumption as a caveat
 			add(optional, "Assumes", r.Assumptions...)
@@ -150,7 +158,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		add(essential, "Timing", "UNSAFE without time bounds; "+describe.Verdict(b)+" "+describe.GivenDurations(&b.Config))
 		add(important, "Margin", describe.MarginText(b))
 	}
-	add(important, "Margin", cmp.Or(describe.MarginText(r), describe.MarginValues(r.Margin)))
+	add(important, "Margin", margin)
 	for _, note := range r.Notes {
 		add(important, "Note", note)
 	}

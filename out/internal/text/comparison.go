@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/term"
@@ -17,11 +18,28 @@ import (
 // begins with its position in the suite.
 func Comparison(w io.Writer, c *report.Comparison, opt term.TextOptions) error {
 	text := checkTable(c, opt.Colour) + "\n"
+	if lines := caveatLines(c); lines != nil {
+		text += strings.Join(lines, "\n") + "\n\n"
+	}
 	if lines := differenceLines(c, opt.Colour); lines != "" {
 		text += lines + "\n"
 	}
 	_, err := io.WriteString(w, term.Sanitize(text+finding.Totals(c)+"\n", opt.Colour))
 	return err
+}
+
+// caveatLines gives each caveat once, after the checks that have it.
+func caveatLines(c *report.Comparison) (lines []string) {
+	var caveats describe.Shared
+	for i := range c.Checks {
+		for _, text := range finding.Caveats(&c.Checks[i]) {
+			caveats.Add(c.Checks[i].Name, text)
+		}
+	}
+	for _, text := range caveats.Sentences() {
+		lines = append(lines, prose.Wrap(text, term.Width)...)
+	}
+	return lines
 }
 
 func styleOfVerdict(verdict string) term.Style {
@@ -76,9 +94,6 @@ func differenceLines(c *report.Comparison, colour bool) string {
 		k := &c.Checks[i]
 		for _, d := range k.Differences {
 			line(k.At, d.Severity.String(), k.Name, d.String())
-		}
-		if text := finding.Caveat(k); text != "" {
-			line(k.At, "note", k.Name, text)
 		}
 		if k.Report == nil {
 			line(k.At, finding.NotChecked, k.Name, k.Skipped)

@@ -35,7 +35,7 @@ func Map(w io.Writer, m *report.Map, opt term.TextOptions) error {
 	p.line(strings.Repeat(" ", left+2) + mapLegend(m))
 	p.blank()
 	p.facts(describe.MapFacts(m))
-	p.facts(describe.Request(r).With("Assumes", r.Assumptions...).With("One cell", describe.CellCommand(m)).With("Note", r.Notes...))
+	p.facts(describe.Request(r).With("Assumes", r.Assumptions...).With("One cell", describe.CellCommand(m)).With("Caveat", r.Caveats...).With("Note", r.Notes...))
 	return p.flush(w)
 }
 

@@ -48,12 +48,6 @@ func (p *printer) verdict(r *report.Report) {
 		return
 	}
 	p.claim(r)
-	if warnings := describe.Warnings(r); len(warnings) > 0 {
-		p.blank()
-		for _, text := range warnings {
-			p.wrap("", text, term.Caution)
-		}
-	}
 	q := scene.Shown(r)
 	if q == nil {
 		return
@@ -78,6 +72,9 @@ func (p *printer) verdictHeadline(r *report.Report) {
 func (p *printer) claim(r *report.Report) {
 	p.verdictHeadline(r)
 	p.paragraphs(describe.Claim(r)...)
+	for _, text := range r.Caveats {
+		p.wrap("", text, term.Caution)
+	}
 }
 
 func (p *printer) details(r *report.Report) {

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -44,7 +43,8 @@ func Threshold(w io.Writer, t *report.Threshold, opt term.TextOptions) error {
 			p.field("Options", r.Origins...)
 			p.field("Faults", briefFaults(r.Config))
 			p.field("Timing", describe.Timing(&r.Config))
-			p.field("Note", slices.Concat(r.Caveats, r.Notes)...)
+			p.field("Caveat", r.Caveats...)
+			p.field("Note", r.Notes...)
 		}
 		p.field("More", moreHint)
 		return p.flush(w)

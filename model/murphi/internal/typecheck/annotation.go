@@ -14,6 +14,7 @@ func (c *checker) annotations() {
 	c.flagAnnotations()
 	c.timingAnnotation()
 	c.faultKindAnnotations()
+	c.concernsAnnotations()
 	kinds := map[string]*syntax.Rule{}
 	for _, r := range c.model.Rules {
 		if r.Ann.Fault != nil {
@@ -131,6 +132,16 @@ func (c *checker) faultKindAnnotations() {
 			c.Errorf(k, "annotation", "", "fault kind %s is declared twice", k.Name)
 		}
 		seen[k.Name] = true
+	}
+}
+
+func (c *checker) concernsAnnotations() {
+	for _, a := range c.model.Head.Concerns {
+		for _, kind := range a.Kinds {
+			if kind != "none" && kind != "fencing" {
+				c.knownFault(a, kind)
+			}
+		}
 	}
 }
 

@@ -1,0 +1,100 @@
+package caveat
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// Restriction returns the restriction that the parameters impose, or else the entry's
+// own, unless the request lifts it.
+func (c Check) Restriction() string {
+	e, params := c.Entry, c.Settings.Params
+	for _, r := range e.RestrictedBy {
+		if c.hasParams(r.Params) && (!r.Untimed || !c.Timed) {
+			return r.Text
+		}
+	}
+	if len(e.Assumes.Unless) > 0 && !e.Assumes.Applies(params) {
+		return ""
+	}
+	return e.Restriction
+}
+
+// restricted is Restriction as a mark, unless it concerns only disabled faults.
+func (c Check) restricted() report.Qualifier {
+	text := c.Restriction()
+	if text == "" || text == c.Entry.Restriction && c.Entry.Restricts != nil && !c.enables(c.Entry.Restricts) {
+		return report.Qualifier{}
+	}
+	return report.Qualifier{Mark: report.Restricted, Why: text}
+}
+
+func (c Check) hasParams(params map[string]string) bool {
+	for flag, value := range params {
+		if c.Settings.Params[flag] != value {
+			return false
+		}
+	}
+	return true
+}
+
+func (c Check) assumptions() report.CaveatList {
+	declared := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Timed)
+	return slices.Concat(c.defaultDurations(), c.mainAssumption(), FromCatalogue(declared))
+}
+
+// mainAssumption states the catalogue's. If the request overrides a product's
+// parameters, that may no longer fit, so it states the model's own.
+func (c Check) mainAssumption() report.CaveatList {
+	a := c.Entry.Assumes
+	if c.Entry.Base != "" && !c.hasParams(c.Entry.Params) {
+		a.That, a.Unless, a.Untimed = strings.Join(c.Model.Head.Untimed, "; "), nil, true
+	}
+	switch text := "SAFE assumes that " + a.That + "."; {
+	case !a.Applies(c.Settings.Params) || a.Untimed && c.Timed:
+		return nil
+	case len(a.Unless) > 0:
+		return list(report.CaveatAssumed, text+" To drop this assumption, use "+phrase.Flags(a.Unless)+".")
+	case a.Untimed:
+		return list(report.CaveatAssumed, text)
+	default:
+		return list(report.CaveatPrecondition, text)
+	}
+}
+
+// defaultDurations lists the durations of a timed check that come neither from the user
+// nor from the product's source.
+func (c Check) defaultDurations() report.CaveatList {
+	if !c.Timed {
+		return nil
+	}
+	var flags []string
+	for _, d := range c.Defaults() {
+		if c.isExample(d) {
+			flags = append(flags, "--"+d.Flag+" "+d.Text)
+		}
+	}
+	if flags == nil {
+		return nil
+	}
+	return list(report.CaveatAssumed, "SAFE assumes values that you did not give: "+strings.Join(flags, ", ")+".")
+}
+
+func (c Check) isExample(d murphi.DurationSetting) bool {
+	value, listed := c.Entry.Durations[d.Flag]
+	if !listed {
+		value = d.Ann.Default.String()
+	}
+	_, formula := d.Parse(value)
+	return c.inLibrary(d.Ann.Start) && formula == nil && c.Entry.Sources[d.Flag] == ""
+}
+
+// inLibrary reports whether a declaration is the library's rather than the user's.
+func (c Check) inLibrary(at syntax.Pos) bool {
+	return c.Entry.Name != "" || slices.ContainsFunc(c.Model.Sources, func(s *syntax.Source) bool { return s.Library && s.Name == at.File })
+}

@@ -1,0 +1,167 @@
+package caveat
+
+import (
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// Fired reports whether a search of m took a fault of that kind.
+func Fired(m *murphi.Model, res *checker.Result, kind string) bool {
+	for i, count := range res.Rules {
+		if f := m.Rules[i].Ann.Fault; f != nil && f.Kind == kind && count.Taken > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// qualifyFaults marks a SAFE report whose faults did not all fire, and returns those
+// that could have affected the lock.
+func (c Check) qualifyFaults(r *report.Report) (untested []string) {
+	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return Fired(c.Model, r.Result, kind) })
+	fired := len(idle) < len(c.Settings.Faults)
+	var reasons []string
+	for _, kind := range append(idle, c.Immune...) {
+		if x, ok := c.Entry.NotApplicable[kind]; ok {
+			reasons, r.Notes = append(reasons, x.Reason), append(r.Notes, kind+" does not apply: "+x.Reason)
+		} else {
+			untested = append(untested, kind)
+		}
+	}
+	switch why := strings.Join(untested, ", ") + " never fired"; {
+	case untested != nil && fired:
+		r.Qualifier = report.Qualifier{Mark: report.Partial, Why: why}
+	case untested != nil:
+		r.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}
+	case reasons != nil && !fired:
+		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, Why: strings.Join(slices.Compact(reasons), "; ")}
+	}
+	return untested
+}
+
+func neverFired(kinds []string) report.CaveatList {
+	if len(kinds) == 0 {
+		return nil
+	}
+	return list(report.CaveatUntested, "Untested: "+strings.Join(kinds, ", ")+" never fired with these parameters.")
+}
+
+// NotModelled is the caveat for fault kinds that were asked about and have no rule.
+func NotModelled(kinds []string) report.Caveat {
+	return report.Caveat{Kind: report.CaveatUntested, Text: "Untested: the model has no " + phrase.Or(kinds) + " fault."}
+}
+
+// omissions returns what the model leaves out of the enabled faults. A text that
+// concerns nothing in particular may concern any check.
+func (c Check) omissions() report.CaveatList {
+	var texts []string
+	for _, text := range c.Model.Head.LeavesOut {
+		if kinds := Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
+			texts = append(texts, text)
+		}
+	}
+	if texts == nil {
+		return nil
+	}
+	return list(report.CaveatUntested, "The model leaves out "+strings.Join(texts, "; ")+".")
+}
+
+// faultWords are the words for a fault kind that do not contain its name.
+var faultWords = map[string][]string{"loss": {"lost", "loses"}, "freeze": {"frozen"}, "clock-jump": {"clock jump"}}
+
+// Concerns returns the fault kinds, or "fencing", that a leaves-out text is about. Models
+// that predate the keyword concerns only mention them.
+func Concerns(m *murphi.Model, text string) (kinds []string) {
+	if declared := m.Head.ConcernsOf(text); declared != nil {
+		return declared
+	}
+	for _, kind := range slices.Concat(murphi.FaultKinds, m.FaultKinds(), []string{"fencing"}) {
+		if slices.ContainsFunc(append([]string{kind}, faultWords[kind]...), func(word string) bool { return strings.Contains(" "+strings.ToLower(text), " "+word) }) {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+// vacuity says why a SAFE result means little, or returns "". That is so if the
+// model marks covers as hazards and the search reached none of them, unless
+// the protocol itself prevented them.
+func (c Check) vacuity(res *checker.Result) string {
+	var missed []string
+	for _, h := range murphi.Hazards(c.Model, c.Settings) {
+		if h.Vacuous {
+			continue
+		}
+		if slices.ContainsFunc(res.Covers, func(c checker.CoverResult) bool { return c.Name == h.Name && c.Reached }) {
+			return ""
+		}
+		missed = append(missed, strconv.Quote(h.Name))
+	}
+	if len(missed) == 0 || c.challenged(res) {
+		return ""
+	}
+	return "the search never reached " + phrase.Or(missed)
+}
+
+// missedCovers names the user's own covers that the search never reached. Those of the
+// library are for all configurations, and most checks miss some.
+func (c Check) missedCovers(res *checker.Result) report.CaveatList {
+	var names []string
+	for _, r := range c.Model.Properties {
+		applies, conditional := syntax.ConstValue(r.Ann.When)
+		missed := slices.ContainsFunc(res.Covers, func(q checker.CoverResult) bool { return q.Name == r.Title && !q.Reached })
+		if missed && !r.Ann.Hazard && (applies != 0 || !conditional) && !c.inLibrary(r.Start) {
+			names = append(names, r.Title)
+		}
+	}
+	if names == nil {
+		return nil
+	}
+	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))
+}
+
+// challenged reports whether a fault occurred while several parties competed.
+func (c Check) challenged(res *checker.Result) bool {
+	struck := false
+	for i, count := range res.Rules {
+		r := c.Model.Rules[i]
+		if count.Taken == 0 {
+			continue
+		}
+		if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset && r.Params[0].Type.Size == 1 {
+			return false
+		}
+		struck = struck || r.Ann.Fault != nil
+	}
+	return struck
+}
+
+// approximations says why a counterexample, which may be nil, could be a false alarm.
+func (c Check) approximations(q *checker.PropertyResult) report.CaveatList {
+	if q == nil {
+		return nil
+	}
+	kinds := slices.DeleteFunc([]string{"freeze", "clock-jump"}, func(kind string) bool {
+		return !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind })
+	})
+	if c.Timed && len(kinds) > 0 {
+		return list(report.CaveatApproximate, "The model over-approximates "+strings.Join(kinds, " and ")+", so this may be a false alarm.")
+	}
+	// Only the built-in starvation freedom counts a client that stops waiting.
+	if q.Trace.Loop == nil || slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == q.Name }) {
+		return nil
+	}
+	for _, step := range q.Trace.Instances[*q.Trace.Loop:] {
+		if rule := c.Model.Rules[step.Rule]; rule.HasRole("optional") {
+			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". A client that always gives up waiting counts as starved, even if the lock is fair.")
+		}
+	}
+	return nil
+}

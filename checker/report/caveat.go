@@ -1,0 +1,77 @@
+package report
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report/phrase"
+)
+
+// A Caveat is a condition or a gap that the reader of a verdict has to know.
+type Caveat struct {
+	Kind CaveatKind `json:"kind"`
+	Text string     `json:"text"` // one or more sentences
+}
+
+// String returns the kind and the text.
+func (c Caveat) String() string {
+	if label, rest, _ := strings.Cut(c.Text, ": "); strings.EqualFold(label, string(c.Kind)) {
+		return string(c.Kind) + ": " + rest
+	}
+	return string(c.Kind) + ": " + c.Text
+}
+
+// CaveatKind classifies a caveat.
+type CaveatKind string
+
+// The kinds, as JSON and --fail-on spell them.
+const (
+	CaveatVacuous      CaveatKind = "vacuous"      // the search never reached the dangerous situation
+	CaveatUntested     CaveatKind = "untested"     // a fault never fired, or is not modelled
+	CaveatRestricted   CaveatKind = "restricted"   // the parameters weaken the faults
+	CaveatIgnored      CaveatKind = "ignored"      // a setting was given and had no effect
+	CaveatAssumed      CaveatKind = "assumed"      // the verdict depends on a value that nobody gave
+	CaveatPrecondition CaveatKind = "precondition" // the real system must ensure something that no flag checks
+	CaveatSliced       CaveatKind = "sliced"       // the counts omit variables
+	CaveatApproximate  CaveatKind = "approximate"  // a counterexample may be a false alarm
+)
+
+// FailOnKinds returns the kinds of caveat that a SAFE verdict can have.
+func FailOnKinds() []CaveatKind {
+	return []CaveatKind{CaveatVacuous, CaveatUntested, CaveatRestricted, CaveatIgnored, CaveatAssumed, CaveatPrecondition, CaveatSliced}
+}
+
+// ParseFailOn reads a comma-separated list of kinds, "all" or "none".
+func ParseFailOn(list string) ([]CaveatKind, error) {
+	kinds, names := []CaveatKind{}, []string{"all", "none"}
+	for _, kind := range FailOnKinds() {
+		names = append(names, string(kind))
+	}
+	for name := range strings.SplitSeq(strings.ToLower(list), ",") {
+		switch name = strings.TrimSpace(name); {
+		case !slices.Contains(names, name):
+			return nil, phrase.Unknown("caveat kind", name, names)
+		case name == "all":
+			kinds = append(kinds, FailOnKinds()...)
+		case name != "none":
+			kinds = append(kinds, CaveatKind(name))
+		}
+	}
+	return kinds, nil
+}
+
+// CaveatList is the caveats of one result, the most serious first.
+type CaveatList []Caveat
+
+// Of returns the caveats that have one of the kinds.
+func (l CaveatList) Of(kinds ...CaveatKind) CaveatList {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !slices.Contains(kinds, c.Kind) })
+}
+
+// Texts returns the text of each caveat.
+func (l CaveatList) Texts() (texts []string) {
+	for _, c := range l {
+		texts = append(texts, c.Text)
+	}
+	return texts
+}

@@ -1,0 +1,76 @@
+package cli
+
+import (
+	"errors"
+	"slices"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"lockcheck/checker/report"
+	"lockcheck/out"
+)
+
+// caveatFlags let programs read the caveats of a result, or fail on them.
+type caveatFlags struct {
+	jsonVersion int64
+	failOn      []report.CaveatKind
+}
+
+// addCaveatFlags declares --json-version and --fail-on on the commands that take them.
+func (a *app) addCaveatFlags(root *cobra.Command) {
+	for _, cmd := range root.Commands() {
+		gates := slices.Contains([]string{"check", "prove", "compare", "threshold"}, cmd.Name())
+		if gates {
+			cmd.Flags().Var(failOnValue{&a.failOn}, "fail-on", "exit 3 if a SAFE has a caveat of one of these kinds: all, or a list of "+strings.Join(failOnNames(), ", "))
+			fixedValues(cmd, "fail-on", append(failOnNames(), "all")...)
+		}
+		if gates || slices.Contains([]string{"explain", "map", "simulate", "replay", "schema"}, cmd.Name()) {
+			cmd.Flags().Var(numberValue{&a.jsonVersion, 1, 2}, "json-version", "version of the JSON format: 1 (the default), or 2, which adds caveats and repairs")
+			fixedValues(cmd, "json-version", "1", "2")
+		}
+	}
+}
+
+// implyJSON makes --json-version select JSON, unless other flags say where output goes.
+func (a *app) implyJSON(cmd *cobra.Command) error {
+	f := cmd.Flags()
+	switch {
+	case a.jsonVersion == 0 || f.Lookup("format") == nil || f.Changed("report") || f.Changed("json"):
+	case !f.Changed("format"):
+		return f.Set("format", "json")
+	case !slices.Contains([]string{"json", eventsFormat}, cmd.Flag("format").Value.String()):
+		return errors.New("--json-version " + strconv.FormatInt(a.jsonVersion, 10) + " contradicts --format " + cmd.Flag("format").Value.String())
+	}
+	return nil
+}
+
+// failOnCaveats turns the exit status of a SAFE into INCOMPLETE if --fail-on says so.
+func (a *app) failOnCaveats(caveats report.CaveatList) {
+	if a.exit != ExitOK {
+		return
+	}
+	for _, c := range caveats.Of(a.failOn...) {
+		a.exit = ExitIncomplete
+		a.complain(errors.New("--fail-on " + out.Harmless(c.String())))
+	}
+}
+
+func failOnNames() (names []string) {
+	for _, kind := range report.FailOnKinds() {
+		names = append(names, string(kind))
+	}
+	return names
+}
+
+// failOnValue is a list of kinds of caveat.
+type failOnValue struct{ kinds *[]report.CaveatKind }
+
+func (v failOnValue) String() string { return "" }
+func (v failOnValue) Type() string   { return "KINDS" }
+
+func (v failOnValue) Set(list string) (err error) {
+	*v.kinds, err = report.ParseFailOn(list)
+	return err
+}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker/verify"
+	"lockcheck/specs"
+)
+
+// realisticFlags returns --drift, --travel and --work as far as an entry has them.
+func realisticFlags(target *verify.Target, drift string) (flags []string) {
+	for _, f := range [][2]string{{"drift", drift}, {"travel", "1ms"}, {"work", "250ms"}} {
+		if flag := target.FlagOf(f[0]); flag != "" {
+			flags = append(flags, "--"+flag, f[1])
+		}
+	}
+	return flags
+}
+
+// Small drifts beside long pauses once overflowed in the margin, and lost the verdict.
+func TestSideSearchesKeepTheVerdict(t *testing.T) {
+	entries, err := specs.Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range entries {
+		if len(e.Options()) == 0 && e.Base == "" || !everyProduct && e.Name != "redis" {
+			continue
+		}
+		t.Run(e.Name, func(t *testing.T) {
+			t.Parallel()
+			target, err := verify.Library(e.Name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			if target.FlagOf("max-pause") == "" {
+				return
+			}
+			args := append([]string{e.Name, "--pause", "1s"}, realisticFlags(target, "0.01%")...)
+			r := run(t, append([]string{"check", "--json-version", "2"}, args...)...)
+			if r.exit > ExitUnsafe || !strings.Contains(r.out, `"verdict"`) || strings.Contains(r.out, `"complete": false`) {
+				t.Errorf("check %v: exit %d: %s", args, r.exit, r.err)
+			}
+			if r := run(t, append([]string{"threshold"}, args...)...); r.exit != ExitOK {
+				t.Errorf("threshold %v: exit %d: %s%s", args, r.exit, r.out, r.err)
+			}
+		})
+	}
+}
+
+func TestThresholdFigures(t *testing.T) {
+	for command, want := range map[string]string{
+		"threshold proper-lockfile":                    "Clock jump last safe 4.999s, first unsafe 5s",
+		"threshold sqs --pause 9h":                     "--VisibilityTimeout 32401 is the smallest",
+		"threshold redis --drift 0.0007% --travel 1us": "Pause last safe 29.999s, first unsafe 30s",
+	} {
+		if r := run(t, strings.Fields(command)...); !strings.Contains(oneLine(r.out), want) {
+			t.Errorf("%s: no %q in\n%s%s", command, want, r.out, r.err)
+		}
+	}
+}

@@ -1,0 +1,5 @@
+//go:build ci
+
+package cli
+
+const everyProduct = true

@@ -1,0 +1,74 @@
+package jsonout
+
+import (
+	"strings"
+
+	"lockcheck/checker/report"
+)
+
+// Version is a version of the JSON formats; 0 is 1. Version 2 has all keys of version 1.
+type Version int
+
+// schema returns the identifier that replaces one of version 1.
+func (v Version) schema(id string) string {
+	if v < 2 {
+		return id
+	}
+	return strings.TrimSuffix(id, "/v1") + "/v2"
+}
+
+// caveatKeys is embedded in the objects that have caveats from version 2 on.
+type caveatKeys struct {
+	Caveats report.CaveatList `json:"caveats"`
+}
+
+func (v Version) caveats(list report.CaveatList) *caveatKeys {
+	if v < 2 {
+		return nil
+	}
+	return &caveatKeys{append(report.CaveatList{}, list...)}
+}
+
+type (
+	// resultKeys are the other keys that version 2 adds to a result.
+	resultKeys struct {
+		Command string       `json:"command"`
+		Options []string     `json:"options"`
+		Notes   []string     `json:"notes"`
+		Repairs []jsonRemedy `json:"repairs,omitempty"`
+		Work    *jsonLimit   `json:"work_limit,omitempty"`
+		Single  *jsonLimit   `json:"single_fault_limit,omitempty"`
+	}
+	jsonRemedy struct {
+		Flags    string   `json:"flags"`
+		Title    string   `json:"title"`
+		Verdict  string   `json:"verdict"`
+		Property string   `json:"property"`
+		Others   []string `json:"also_violated"`
+	}
+	jsonLimit struct {
+		Flag string `json:"flag"`
+		jsonFaultLimit
+	}
+)
+
+func (v Version) resultKeys(r *report.Report) *resultKeys {
+	if v < 2 {
+		return nil
+	}
+	j := &resultKeys{
+		Command: r.Command, Options: append([]string{}, r.Origins...), Notes: append([]string{}, r.Notes...),
+		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single),
+	}
+	for _, m := range r.Remedies {
+		j.Repairs = append(j.Repairs, jsonRemedy{m.Flags, m.Title, m.Verdict.String(), m.Property.String(), append([]string{}, m.Others...)})
+	}
+	return j
+}
+
+func jsonLimitOf(l *report.FaultLimit) *jsonLimit {
+	if l == nil {
+		return nil
+	}
+	return &jsonLimit{l.Flag, faultLimitOf(*l)}
+}
