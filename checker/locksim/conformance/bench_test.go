@@ -17,6 +17,7 @@ var workloads = map[string]struct {
 }{
 	"redislock":       {locksim.Options{Lease: redislockLease}, redislockLock},
 	"redsync":         {locksim.Options{Lease: redsyncLease}, redsyncLock},
+	"redsync-polling": {locksim.Options{Lease: redsyncLease}, pollingRedsync},
 	"recipe":          {locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.setup},
 	"recipe-2-faults": {locksim.Options{Lease: recipeLease, Faults: 2}, recipe{setNX, checkedRenew, checkedRelease}.setup},
 	"recipe-watchdog": {locksim.Options{Lease: recipeLease}, recipe{setNX, checkedRenew, checkedRelease}.watchdog},

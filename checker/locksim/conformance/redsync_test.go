@@ -22,12 +22,21 @@ func redsyncLock(w *locksim.World) func(*locksim.Client) locksim.Lock {
 
 // redsyncOn retries less often than by default, for speed.
 func redsyncOn(w *locksim.World, servers ...*redisgate.Server) func(*locksim.Client) locksim.Lock {
+	return redsyncWith(w, servers, redsync.WithRetryDelay(redsyncLease/4))
+}
+
+// pollingRedsync has one node and the default retry delay of 50 to 250 ms.
+func pollingRedsync(w *locksim.World) func(*locksim.Client) locksim.Lock {
+	return redsyncWith(w, []*redisgate.Server{redisgate.New(w, "redis", "job")})
+}
+
+func redsyncWith(w *locksim.World, servers []*redisgate.Server, options ...redsync.Option) func(*locksim.Client) locksim.Lock {
 	return func(c *locksim.Client) locksim.Lock {
 		var pools []redis.Pool
 		for _, s := range servers {
 			pools = append(pools, goredis.NewPool(connect(w, s, c)))
 		}
-		m := redsync.New(pools...).NewMutex("job", redsync.WithRetryDelay(redsyncLease/4))
+		m := redsync.New(pools...).NewMutex("job", options...)
 		return locksim.Lock{
 			Acquire: func(ctx context.Context) (time.Time, error) {
 				err := m.LockContext(ctx)
