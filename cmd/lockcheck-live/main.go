@@ -1,5 +1,6 @@
-// Command lockcheck-live replays lockcheck's counterexamples on real servers. It is a
-// separate module so that lockcheck does not depend on their client libraries.
+// Command lockcheck-live tests lock code and replays lockcheck's counterexamples on
+// real servers. It is a separate module so that lockcheck does not depend on their
+// client libraries.
 package main
 
 import (
@@ -29,15 +30,29 @@ func main() {
 	os.Exit(run(context.Background(), os.Args[1:], os.Stdout, os.Stderr))
 }
 
+// exitError ends the program with a status other than 2, and perhaps a message.
+type exitError struct {
+	status  int
+	message string
+}
+
+func (e *exitError) Error() string { return e.message }
+
 // run executes a command line and returns its exit status.
 func run(ctx context.Context, args []string, stdout, stderr io.Writer) int {
-	root := &cobra.Command{Use: "lockcheck-live", Short: "Replay counterexamples on real servers", SilenceErrors: true, SilenceUsage: true}
-	root.AddCommand(replayCommand())
+	root := &cobra.Command{Use: "lockcheck-live", Short: "Test locks and replay counterexamples on real servers", SilenceErrors: true, SilenceUsage: true}
+	root.AddCommand(testCommand(), replayCommand())
 	root.SetArgs(args)
 	root.SetOut(stdout)
 	err := root.ExecuteContext(ctx)
 	var divergence *replay.Divergence
+	var exit *exitError
 	switch {
+	case errors.As(err, &exit):
+		if exit.message != "" {
+			fmt.Fprintf(stderr, "lockcheck-live: %s\n", exit.message)
+		}
+		return exit.status
 	case errors.As(err, &divergence):
 		fmt.Fprintf(stdout, "\n%s\n", plainText(err.Error()))
 		return 1

@@ -13,6 +13,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -54,6 +55,8 @@ var Etcd = &Product{
 		s.args = []string{"--data-dir", "data", "--listen-client-urls", client, "--advertise-client-urls", client,
 			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer,
 			"--heartbeat-interval", "20", "--election-timeout", "200"}
+		// A busy disk would stall it for longer than a lease. Versions without the option ignore it.
+		s.env = []string{"ETCD_UNSAFE_NO_FSYNC=true"}
 		return s.requireVersion(3, 4, "--version")
 	},
 }
@@ -75,7 +78,7 @@ var ZooKeeper = &Product{
 			return append([]string{"-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath}, args...)
 		}
 		s.args = java("org.apache.zookeeper.server.ZooKeeperServerMain", "./zoo.cfg")
-		config := fmt.Sprintf("dataDir=./data\nclientPortAddress=%s\nclientPort=%s\ntickTime=100\nmaxSessionTimeout=600000\n"+
+		config := fmt.Sprintf("dataDir=./data\nclientPortAddress=%s\nclientPort=%s\ntickTime=100\nmaxSessionTimeout=600000\nmaxClientCnxns=0\n"+
 			"forceSync=no\npreAllocSize=1024\nadmin.enableServer=false\n", loopback, ports[0])
 		if err := os.WriteFile(filepath.Join(s.dir, "zoo.cfg"), []byte(config), 0o600); err != nil {
 			return err
@@ -121,6 +124,17 @@ func OpenPostgres(addr string) (*sql.DB, error) {
 	return sql.Open("postgres", "postgres://postgres:"+postgresPassword+"@"+addr+"/postgres?sslmode=disable&connect_timeout=10&hostaddr="+loopback)
 }
 
+// PostgresEnv replaces libpq's variables in env with the login of a [Postgres] server,
+// so that a client cannot end up at the user's own. at gives those for an address.
+func PostgresEnv(env []string) (login []string, at func(addr string) []string) {
+	login = slices.DeleteFunc(slices.Clone(env), func(v string) bool { return strings.HasPrefix(v, "PG") })
+	login = append(login, "PGUSER=postgres", "PGPASSWORD="+postgresPassword, "PGDATABASE=postgres", "PGSSLMODE=disable")
+	return login, func(addr string) []string {
+		host, port, _ := net.SplitHostPort(addr)
+		return []string{"PGHOST=" + host, "PGPORT=" + port}
+	}
+}
+
 // Consul is a single server that keeps its state across a restart.
 var Consul = &Product{
 	name: "Consul", program: "consul", install: "consul", stop: syscall.SIGKILL,
@@ -128,7 +142,7 @@ var Consul = &Product{
 	configure: func(s *Server, ports []string) error {
 		s.args = []string{"agent", "-server", "-bootstrap", "-node", "lockcheck", "-data-dir", "data", "-bind", loopback, "-client", loopback,
 			"-http-port", ports[0], "-server-port", ports[1], "-serf-lan-port", ports[2], "-serf-wan-port", "-1", "-dns-port", "-1",
-			"-hcl", "disable_update_check = true", "-hcl", "performance { raft_multiplier = 1 }"}
+			"-hcl", "disable_update_check = true", "-hcl", `session_ttl_min = "1s"`, "-hcl", "performance { raft_multiplier = 1 }"}
 		return s.requireVersion(1, 7, "version")
 	},
 }

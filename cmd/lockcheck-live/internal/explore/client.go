@@ -1,0 +1,186 @@
+package explore
+
+import (
+	"bytes"
+	"errors"
+	"fmt"
+	"slices"
+	"time"
+
+	"lockcheck/cmd/lockcheck-live/internal/command"
+	"lockcheck/cmd/lockcheck-live/internal/proxy"
+)
+
+// client is one process of the command, behind its own proxy.
+type client struct {
+	name, lock string
+	process    *command.Process
+	tap        *proxy.Tap
+	classifier *classifier
+	streams    map[*proxy.Conn]*stream
+	exchanges  []*exchange
+
+	phase      phase
+	traits     Traits
+	grant      *event        // nil before it has acquired
+	workFrom   time.Duration // when it acquired, was renewed on request, or resumed
+	until      time.Duration
+	lost       bool
+	paused     bool
+	hasRenewed bool
+	answered   time.Duration // when the server last responded to a new kind of request
+
+	cpuWaitBefore *time.Duration // the total when measureCPUWait first applied
+	cpuWait       time.Duration  // since then
+}
+
+func (c *client) holds() bool { return c.phase == holding || c.phase == renewing }
+
+func (c *client) acquires() bool { return c.phase == acquiring || c.phase == waiting }
+
+func (c *client) names(data []byte) bool { return bytes.Contains(data, []byte(c.lock)) }
+
+func (c *client) busy() bool { return c.phase != idle && c.phase != finished }
+
+func (r *run) relies(c *client) bool { return c.holds() && !c.lost && r.now() < c.until }
+
+func (r *run) shared(c *client) bool {
+	return slices.ContainsFunc(r.clients, func(other *client) bool { return other != c && r.relies(other) })
+}
+
+func (r *run) enter(c *client, p phase) { c.phase, r.progress = p, r.now() }
+
+func (r *run) acquire(c *client, p phase) {
+	if c.phase == idle {
+		r.log(c, toldAcquire, c.name+" is told to acquire")
+		r.enter(c, p)
+		c.process.Tell(command.Acquire)
+	}
+}
+
+func (r *run) release(c *client) {
+	if c.phase == holding {
+		r.log(c, toldRelease, c.name+" is told to release")
+		r.enter(c, releasing)
+		c.process.Tell(command.Release)
+	}
+}
+
+// work tells a holder to renew or release when that is due.
+func (r *run) work(c *client) {
+	r.measureCPUWait(c)
+	switch {
+	case c.phase != holding || c.paused:
+	case c.lost || r.now() >= r.endOfWork(c):
+		r.release(c)
+	case c.traits.Explicit && c == r.clients[0] && !c.hasRenewed && !r.network.hit() && r.relies(c) && r.now() >= c.workFrom+r.leases(0.3):
+		r.log(c, toldRenew, c.name+" is told to renew")
+		r.enter(c, renewing)
+		c.process.Tell(command.Renew)
+	}
+}
+
+// measureCPUWait finds out how late load may make a client in saying that it has lost a
+// lock that it shares, or in acquiring one that has been released.
+func (r *run) measureCPUWait(c *client) {
+	shares, follows := r.relies(c) && !c.paused && r.shared(c), r.schedule.workload == handover && c.acquires()
+	if !shares && !follows {
+		return
+	}
+	total := c.process.CPUWait()
+	if c.cpuWaitBefore == nil {
+		c.cpuWaitBefore = &total
+	}
+	c.cpuWait = max(c.cpuWait, total-*c.cpuWaitBefore)
+}
+
+// read handles a client's output.
+func (r *run) read(c *client, out command.Output) {
+	if out.Exit != "" {
+		r.exit(c, out.Exit)
+		return
+	}
+	m, err := command.Parse(out.Line, time.Now())
+	if err == nil && c.phase != finished {
+		err = r.apply(c, m)
+	}
+	if err != nil && r.err == nil {
+		r.err = fmt.Errorf("the command printed %.60q: %w", out.Line, err)
+	}
+}
+
+func (r *run) apply(c *client, m command.Message) error {
+	until := never
+	if !m.Until.IsZero() {
+		until = m.Until.Sub(r.start)
+	}
+	switch {
+	case m.Word == command.Ready && c.phase == starting:
+		c.traits.Explicit = m.Renews
+		c.process.Track()
+		r.enter(c, idle)
+	case m.Word == command.Acquired && c.acquires():
+		c.grant = r.log(c, acquired, c.name+" has acquired")
+		c.grant.until, c.grant.token = until, m.Token
+		c.traits.Validity, c.traits.Tokens = until != never, m.Token != nil
+		c.until, c.workFrom = until, c.grant.at
+		r.enter(c, holding)
+		if c == r.clients[0] && r.schedule.Point() == afterAcquired {
+			r.inject(nil)
+		}
+	case m.Word == command.Renewed && c.holds():
+		if c.traits.Validity && until == never {
+			return errors.New("renewed needs until=MS, because acquired had it")
+		}
+		r.log(c, renewed, c.name+" has renewed").until, c.until = until, until
+		if c.phase == renewing {
+			c.hasRenewed, c.workFrom = true, r.now()
+			r.enter(c, holding)
+		}
+	case m.Word == command.Lost && c.holds():
+		r.measureCPUWait(c)
+		r.log(c, lost, c.name+" reports the lock lost")
+		r.network.notice(r, c)
+		c.lost = true
+		r.enter(c, holding)
+	case m.Word == command.Released && c.phase == releasing:
+		r.log(c, released, c.name+" has released")
+		r.enter(c, finished)
+	case m.Word == command.Lost || m.Word == command.Renewed: // a background thread may be early or late
+	default:
+		return errors.New("expected " + c.expected())
+	}
+	return nil
+}
+
+// expected names the next line of a client.
+func (c *client) expected() string {
+	switch c.phase {
+	case starting:
+		return command.Ready
+	case idle:
+		return "it to wait for the line acquire"
+	case holding:
+		return "it to wait for the line release"
+	case renewing:
+		return "renewed or lost"
+	case releasing:
+		return command.Released
+	}
+	return command.Acquired
+}
+
+// exit handles the end of a process. After a fault, that is a way to handle an error.
+func (r *run) exit(c *client, status string) {
+	if c.phase == finished {
+		return
+	}
+	r.log(c, exited, fmt.Sprintf("%s exits (%s)", c.name, r.hide(c.lock).Replace(status)))
+	r.network.notice(r, c)
+	// A release may fail once the lease is over, as it is after a long hold.
+	excused := c == r.clients[0] && r.network.hit() || c.lost || c.phase == releasing && r.schedule.workload != handover
+	if !excused {
+		r.fail(fmt.Errorf("the command ended early (%s); expected %s", r.hide(c.lock).Replace(status), c.expected()))
+	}
+	r.enter(c, finished)
+}

@@ -1,0 +1,92 @@
+package explore
+
+import (
+	"fmt"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+)
+
+// history builds a run with a lease of 1s from events "MS CLIENT KIND [KEY=N ...]".
+func history(text string, lag time.Duration) *run {
+	r := &run{tester: &tester{Options: Options{Lease: time.Second}}, lag: lag}
+	for _, name := range []string{"A", "B", "C"} {
+		r.clients = append(r.clients, &client{name: name, lock: "name"})
+	}
+	for line := range strings.SplitSeq("0 A acquire, "+text+", 9000 A end, 9000 B end, 9000 C end", ", ") {
+		words := strings.Fields(line)
+		at, _ := strconv.Atoi(words[0])
+		e := &event{at: time.Duration(at) * time.Millisecond, client: words[1], kind: eventKind(words[2]), until: never}
+		for _, w := range words[3:] {
+			key, value, _ := strings.Cut(w, "=")
+			n, _ := strconv.ParseUint(value, 10, 64)
+			switch key {
+			case "until":
+				e.until = time.Duration(n) * time.Millisecond
+			case "starved":
+				e.cpuWait = time.Duration(n) * time.Millisecond
+			case "token":
+				e.token = &n
+			}
+		}
+		switch e.kind {
+		case delivered:
+			e.exchange = &exchange{request: []byte("DEL"), number: 1}
+		case paused, disrupted:
+			r.network.began = e
+		}
+		r.events = append(r.events, e)
+	}
+	return r
+}
+
+func TestJudge(t *testing.T) {
+	const ms = time.Millisecond
+	for name, c := range map[string]struct {
+		events string
+		lag    time.Duration
+		want   string
+	}{
+		"validity ends in time":        {"1 A acquired until=1000, 1005 B acquired until=2000", 0, ""},
+		"validity too long":            {"1 A acquired until=1100, 1005 B acquired until=2000", 0, "mutual-exclusion 95ms"},
+		"validities need no CPU":       {"1 A acquired until=1100, 1005 B acquired until=2000", 900 * ms, "mutual-exclusion 95ms"},
+		"late grant, no validity left": {"1 A fault, 1000 B acquired until=2000, 1001 A acquired until=1000", 0, ""},
+		"renewed after the takeover":   {"1 A acquired until=1000, 1005 B acquired until=2000, 1500 A renewed until=2400", 0, "mutual-exclusion 500ms"},
+		"loss reported at once":        {"1 A acquired, 1000 B acquired, 1050 A lost", 0, ""},
+		"loss reported late":           {"1 A acquired, 1000 B acquired, 1400 A lost", 0, "mutual-exclusion 400ms"},
+		"loss read late":               {"1 A acquired, 1000 B acquired, 1400 A lost", 160 * ms, "mutual-exclusion?"},
+		"holder had no CPU":            {"1 A acquired, 1000 B acquired, 1400 A lost starved=350", 0, "mutual-exclusion?"},
+		"paused time does not count":   {"1 A acquired, 2 A pause, 1000 B acquired, 1500 A resume, 1510 A lost", 0, ""},
+		"works on after a pause":       {"1 A acquired, 2 A pause, 1000 B acquired, 1500 A resume, 1900 A release", 0, "mutual-exclusion 400ms"},
+		"wrong release":                {"1000 B acquired until=2000, 1010 A request, 1100 C acquired until=2100", 0, "no-wrong-release 900ms"},
+		"A sent nothing":               {"1000 B acquired until=2000, 1100 C acquired until=2100", 0, "mutual-exclusion 900ms"},
+		"B's lease may have expired":   {"1000 B acquired until=2500, 1010 A request, 2000 C acquired until=3000", 0, "mutual-exclusion 500ms"},
+		"tokens rise":                  {"1 A acquired token=1 until=1000, 2 A pause, 1001 B acquired token=2 until=2000, 1002 A resume", 0, ""},
+		"token repeats after a pause":  {"1 A acquired token=1 until=1000, 2 A pause, 1001 B acquired token=1 until=2000, 1002 A resume", 0, "no-stale-write 0s tokens-rise 0s"},
+		"token falls after a release":  {"1 A acquired token=2, 600 A release, 601 B acquired token=1", 0, "tokens-rise 0s"},
+		"old grant printed late":       {"1 A fault, 1000 B acquired token=2, 1100 B release, 1200 A acquired token=1", 0, ""},
+	} {
+		j := history(c.events, c.lag).judge()
+		var got []string
+		for _, p := range Properties {
+			if v := j.violations[p]; v != nil {
+				got = append(got, fmt.Sprint(p, " ", v.Overlap))
+			} else if j.doubts[p] != "" {
+				got = append(got, string(p)+"?")
+			}
+		}
+		if text := strings.Join(got, " "); text != c.want {
+			t.Errorf("%s: got %q, want %q", name, text, c.want)
+		}
+	}
+}
+
+func TestOnlyAQuietRunIsConclusive(t *testing.T) {
+	for lag, want := range map[time.Duration]bool{50 * time.Millisecond: true, 300 * time.Millisecond: false} {
+		tr := &trial{suspects: map[Property]*Violation{}}
+		if tr.record(history("1 A acquired until=1000", lag)); (tr.problem == "") != want {
+			t.Errorf("with a lag of %v the problem is %q", lag, tr.problem)
+		}
+	}
+}

@@ -1,0 +1,118 @@
+package explore
+
+import (
+	"slices"
+	"time"
+)
+
+// Property is a guarantee of a lock. The names are those of package locksim.
+type Property string
+
+// The properties.
+const (
+	MutualExclusion Property = "mutual-exclusion"
+	NoStaleWrite    Property = "no-stale-write"
+	NoWrongRelease  Property = "no-wrong-release"
+	Recoverable     Property = "recoverable"
+	TokensRise      Property = "tokens-rise"
+	CallsReturn     Property = "calls-return"
+	ReleaseFrees    Property = "release-frees" // fails a test only if it is required
+)
+
+// Properties lists them in the order of a report.
+var Properties = []Property{MutualExclusion, NoStaleWrite, NoWrongRelease, Recoverable, TokensRise, CallsReturn, ReleaseFrees}
+
+// Status is what a test found out about a property.
+type Status string
+
+// The statuses.
+const (
+	NotFound   Status = "no-violation-found"
+	Violated   Status = "violated"
+	Allowed    Status = "allowed" // violated, which does not fail the test
+	Undecided  Status = "undecided"
+	NotChecked Status = "not-checked"
+)
+
+// Verdict is the outcome of a test.
+type Verdict string
+
+// The verdicts.
+const (
+	Passed     Verdict = "PASSED"
+	Failed     Verdict = "VIOLATED"
+	Incomplete Verdict = "INCOMPLETE"
+)
+
+// Result is what a test found.
+type Result struct {
+	Options    Options
+	Traits     Traits
+	Findings   []Finding  // one for each of Properties
+	Ran        []Schedule // with a conclusive run
+	NotReached []Schedule // their exchange did not occur again
+	Takeovers  int        // schedules in which a rival acquired a lock that A had not released
+	Retries    int        // runs that were repeated because they were inconclusive
+	Started    time.Time
+	Elapsed    time.Duration
+}
+
+// Traits is what the runs without a fault showed of the command.
+type Traits struct {
+	Validity   bool // it prints until=
+	Tokens     bool
+	Explicit   bool // it renews when told to
+	Background bool // it sends requests by itself while it holds the lock
+}
+
+// Finding is the result for one property.
+type Finding struct {
+	Property  Property
+	Status    Status
+	Reason    string     // why it is undecided or not checked
+	Violation *Violation // if it is undecided, only one run has shown it
+}
+
+// Violation is a run that violates a property.
+type Violation struct {
+	Schedule Schedule
+	Summary  string        // a sentence without a full stop
+	Overlap  time.Duration // how long two clients relied on the lock, or 0
+	Steps    []Step        // the last one is the violation
+}
+
+// Place is where a step happens.
+type Place int
+
+// The places.
+const (
+	AtClient Place = iota
+	AtServer
+	AtStorage
+)
+
+// Step is an event of a counterexample.
+type Step struct {
+	At      time.Duration
+	Client  string
+	Place   Place
+	Unasked bool   // no step of the client leads to it: a message that the server pushes, or an expiry
+	Label   string // one word
+	Text    string
+	Fault   string   // the kind of fault that starts here, or ""
+	Relying []string // the clients that rely on the lock after the step
+}
+
+// Verdict sums up the findings.
+func (r *Result) Verdict() Verdict {
+	has := func(s Status) bool {
+		return slices.ContainsFunc(r.Findings, func(f Finding) bool { return f.Status == s })
+	}
+	switch {
+	case has(Violated):
+		return Failed
+	case has(Undecided):
+		return Incomplete
+	}
+	return Passed
+}

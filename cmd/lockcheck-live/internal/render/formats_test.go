@@ -1,0 +1,61 @@
+package render
+
+import (
+	"encoding/json"
+	"encoding/xml"
+	"strings"
+	"testing"
+	"time"
+
+	"lockcheck/cmd/lockcheck-live/internal/explore"
+)
+
+// sample returns a report in which mutual exclusion has the given status.
+func sample(status explore.Status) *Report {
+	schedule, _ := explore.ParseSchedule("acquired:pause")
+	r := &Report{Server: "Redis 7", Flags: []string{"--target", "redis"}, Result: &explore.Result{
+		Options: explore.Options{Command: []string{"python3", "my lock.py"}, Server: "redis", Lease: time.Second},
+		Ran:     []explore.Schedule{schedule},
+	}}
+	for _, p := range explore.Properties {
+		r.Findings = append(r.Findings, explore.Finding{Property: p, Status: explore.NotFound})
+	}
+	r.Findings[0].Status, r.Findings[0].Reason = status, "the machine is slow"
+	if status == explore.Violated {
+		r.Findings[0].Violation = &explore.Violation{Schedule: schedule, Summary: "A and B both relied on the lock for 0.4s", Overlap: 400 * time.Millisecond, Steps: []explore.Step{
+			{Client: "A", Place: explore.AtServer, Label: "SET", Text: "redis gets <script>]]>\x1b[2J ##[error] " + strings.Repeat("long ", 30)},
+			{Client: "A", Label: "pause", Text: "A is paused", Fault: "pause"},
+			{Client: "B", Label: "acquired", Text: "B has acquired", At: time.Second, Relying: []string{"A", "B"}},
+		}}
+	}
+	return r
+}
+
+func TestFormats(t *testing.T) {
+	for status, want := range map[explore.Status]map[string]string{
+		explore.NotFound:  {"text": "can still write", "json": `"verdict": "passed"`, "junit": `failures="0" errors="0"`, "svg": "PASSED", "dot": "PASSED"},
+		explore.Undecided: {"text": "the machine is slow", "json": `"verdict": "incomplete"`, "junit": `errors="1"`, "svg": "INCOMPLETE", "dot": "INCOMPLETE"},
+		explore.Violated:  {"text": "--replay acquired:pause -- python3 'my lock.py'", "json": `"overlap_ms": 400`, "junit": `failures="1"`, "svg": "0.4s", "dot": "0.4s"},
+	} {
+		for name, format := range Formats {
+			var b strings.Builder
+			err := format.Write(&b, sample(status))
+			text := b.String()
+			switch {
+			case err != nil:
+			case name == "json":
+				err = json.Unmarshal([]byte(text), new(any))
+			case name == "junit" || name == "svg":
+				err = xml.Unmarshal([]byte(text), new(any))
+			}
+			if err != nil || !strings.Contains(text, want[name]) || strings.Contains(text, "SAFE") || strings.Contains(text, "\x1b") || name == "text" && strings.Contains(text, "##[") {
+				t.Errorf("%s, %s: %v, want %q in:\n%s", status, name, err, want[name], text)
+			}
+			for other, f := range Formats {
+				if f.Own.MatchString(text) != (other == name) {
+					t.Errorf("%s, %s: recognized as %s: %t", status, name, other, other != name)
+				}
+			}
+		}
+	}
+}

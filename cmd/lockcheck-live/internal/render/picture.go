@@ -1,0 +1,101 @@
+package render
+
+import (
+	"fmt"
+	"html"
+	"io"
+	"math/big"
+	"slices"
+	"strconv"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/trace"
+	"lockcheck/cmd/lockcheck-live/internal/explore"
+	"lockcheck/out"
+)
+
+// SVG draws the first violation. Without one it draws the verdict, so that the picture
+// of an earlier test does not stay.
+func SVG(w io.Writer, r *Report) error {
+	if model, q := r.picture(); q != nil {
+		return out.SVG(w, model, q)
+	}
+	_, err := fmt.Fprintf(w, `<svg xmlns="http://www.w3.org/2000/svg" width="640" height="48"><title>%s: no counterexample</title>`+
+		`<rect width="640" height="48" fill="white"/><text x="16" y="30" font-family="sans-serif">%s</text></svg>`+"\n", tool, html.EscapeString(r.headline()))
+	return err
+}
+
+// DOT is [SVG] for Graphviz.
+func DOT(w io.Writer, r *Report) error {
+	if model, q := r.picture(); q != nil {
+		return out.DotLanes(w, model, q)
+	}
+	_, err := fmt.Fprintf(w, "digraph {\n  verdict [shape=plain, label=%q]\n}\n", tool+": "+r.headline())
+	return err
+}
+
+// picture presents the first violation, or else the first allowed one, as that of a model.
+func (r *Report) picture() (*report.Report, *checker.PropertyResult) {
+	for _, status := range []explore.Status{explore.Violated, explore.Allowed} {
+		if i := slices.IndexFunc(r.Findings, func(f explore.Finding) bool { return f.Status == status }); i >= 0 {
+			name, v := string(r.Findings[i].Property), r.Findings[i].Violation
+			q := checker.PropertyResult{Name: name, Decision: checker.Violated, Trace: r.trace(v.Steps)}
+			return &report.Report{
+				Model:    report.Model{Name: tool},
+				Result:   &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{q}},
+				Owners:   report.Owners{"owner": report.Node},
+				Meanings: map[string]report.Meaning{name: {Broken: v.Summary}},
+				Origin:   report.Replayed,
+			}, &q
+		}
+	}
+	return nil, nil
+}
+
+// lines are the "line" annotations by which the renderers place a model's steps.
+var lines = map[explore.Place]string{explore.AtClient: "C", explore.AtServer: "S", explore.AtStorage: "D"}
+
+func (r *Report) trace(steps []explore.Step) *checker.Trace {
+	t := &checker.Trace{Start: r.state(nil)}
+	sender, response := map[string]int{}, map[string]int{} // by client: its latest step, and the server's
+	for i, s := range steps {
+		step := checker.Step{Rule: s.Label, Actor: s.Client, Args: []trace.Arg{{Name: "c", Value: s.Client}}, Fault: s.Fault, Say: harmless(s.Text), State: r.state(s.Relying)}
+		flow := func(from int) {
+			if from > 0 {
+				t.Flows = append(t.Flows, trace.Flow{From: from, To: i + 1, Taken: true})
+			}
+		}
+		switch {
+		case s.Fault != "" || s.Unasked && s.Place == explore.AtClient: // it does not end a pause
+		case s.Place == explore.AtClient:
+			step.Line = lines[s.Place]
+			flow(response[s.Client])
+			sender[s.Client], response[s.Client] = i+1, 0
+		case s.Place == explore.AtServer:
+			step.Line, step.Args = lines[s.Place], []trace.Arg{{Name: "n", Value: r.Options.Server}}
+			if response[s.Client] = i + 1; !s.Unasked {
+				flow(sender[s.Client])
+			}
+		default:
+			step.Line = lines[s.Place]
+			flow(sender[s.Client])
+		}
+		t.Steps = append(t.Steps, step)
+		t.Times = append(t.Times, big.NewRat(int64(s.At.Round(time.Millisecond)), 1))
+	}
+	return t
+}
+
+// state shows each client's own view. Whom the server regards as the holder is unknown,
+// so it is a node without a record.
+func (r *Report) state(relying []string) trace.State {
+	s := trace.State{Vars: []trace.Var{{Path: "owner[" + r.Options.Server + "]"}}}
+	for _, c := range []string{"A", "B", "C"} {
+		for _, name := range []string{"believes", "holds"} {
+			s.Observed = append(s.Observed, trace.Observation{Func: name, Arg: c, Value: strconv.FormatBool(slices.Contains(relying, c))})
+		}
+	}
+	return s
+}

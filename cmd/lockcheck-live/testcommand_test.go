@@ -1,0 +1,53 @@
+package main
+
+import (
+	"os"
+	"strings"
+	"testing"
+)
+
+func TestBadArguments(t *testing.T) {
+	t.Chdir(t.TempDir())
+	files := map[string]string{"lock.py": "import helper\n", "helper.py": "# for lockcheck-live: \n", "empty.conf": ""}
+	for name, text := range files {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if err := os.Symlink("lock.py", "link.json"); err != nil {
+		t.Fatal(err)
+	}
+	for args, want := range map[string]string{
+		"--target redis":    "needs a command",
+		"-- sh":             "either --target",
+		"sh --target redis": "before the command",
+		"--target redis --upstream 127.0.0.1:1 sh":             "either --target",
+		"--target mysql sh":                                    "use --upstream",
+		"--upstream 3306 sh":                                   "needs HOST:PORT",
+		"--target redis --lease 1ms sh":                        "--lease must be",
+		"--target redis --jobs 0 sh":                           "must be positive",
+		"--target redis --allow exclusion sh":                  "choose from mutual-exclusion",
+		"--target redis --replay 3:cut sh":                     "is not a schedule",
+		"--target redis --format xml sh":                       "choose text",
+		"--target redis ./lock.py":                             "cannot be run: permission denied",
+		"--target redis --report out.json sh":                  "FORMAT=FILE",
+		"--target redis --report json=lock.py sh ./lock.py":    "the command uses that file",
+		"--target redis --report json=link.json sh lock.py":    "the command uses that file",
+		"--target redis --report svg=empty.conf sh empty.conf": "the command uses that file",
+		"--target redis --report dot=helper.py sh lock.py":     "is not an earlier report",
+		"--target redis --report json=a --report svg=./a sh":   "another report",
+		"--target redis --report json=missing/a sh":            "cannot write in missing",
+		"--target redis --report json=. sh":                    "a directory",
+	} {
+		var output strings.Builder
+		status := run(t.Context(), strings.Fields("test "+args), &output, &output)
+		if status != 2 || !strings.Contains(output.String(), want) || strings.Count(output.String(), "\n") != 1 {
+			t.Errorf("%s: exit status %d and %q, want 2 and one line with %q", args, status, &output, want)
+		}
+	}
+	for name, want := range files {
+		if text, _ := os.ReadFile(name); string(text) != want {
+			t.Errorf("%s was changed", name)
+		}
+	}
+}
