@@ -13,7 +13,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        directory: [checker, specs, cmd, out, cmd/lockcheck-live]
+        directory: [checker, specs, cmd, out]
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
       - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
@@ -22,3 +22,14 @@ jobs:
       - run: .ci/run tools
       - run: go test -tags ci,exhaustive -count 1 -timeout 5h ./...
         working-directory: ${{ matrix.directory }}
+  live:
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    steps:
+      - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
+      - uses: actions/setup-go@44694675825211faa026b3c33043df3e48a5fa00 # v6.0.0
+        with:
+          go-version-file: go.mod
+      - run: .ci/run tools live
+        env:
+          LIVE_TAGS: exhaustive

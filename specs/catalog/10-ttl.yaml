@@ -303,6 +303,7 @@ sources:
 notes:
   - "Each fetch of a job has its own token, so a resent command cannot affect a later lock."
 versions: BullMQ 6.9
+run-against: BullMQ 6.9.0
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds job.token. A bare INCR is unsafe: --token second-command."
 caveats:
@@ -357,6 +358,7 @@ notes:
   - "--ttl is the timeout argument. Without one, the lock never expires."
   - "Each acquire() has a new value. A resent SET NX is denied by its own key, which then expires."
 versions: redis-py 8.2
+run-against: redis-py 8.2.1
 verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds the token passed to acquire(). A bare INCR is unsafe: --token second-command."
 caveats:

@@ -199,6 +199,7 @@ notes:
   - "The client does not resend a transaction or delete that may have reached the server."
   - "If you reuse a Session after a failed Unlock: --session kept."
 versions: etcd client 3.5 to 3.7, server from 3.5.13
+run-against: etcd client 3.7.3, server 3.4
 verdict: unsafe
 remark: "The fencing token is Mutex.Header().Revision. For data in etcd, put Mutex.IsOwner() in each transaction."
 caveats:

@@ -226,6 +226,7 @@ omit: [reconnect]
 notes:
   - "A retried acquire finds its znode by a GUID. release() retries without limit; if your command_retry can give up, use --resend no."
 versions: kazoo 2.11
+run-against: kazoo 2.11.0
 verdict: unsafe
 remark: "The fencing token is the czxid of your own znode, lock.node under lock.path."
 caveats:

@@ -1,0 +1,30 @@
+import java.util.Scanner;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.apache.curator.retry.RetryForever;
+
+/** Curator's InterProcessMutex, given up as soon as the connection is. Needs --target zookeeper. */
+public class CuratorLock {
+    public static void main(String[] args) throws Exception {
+        int session = Integer.parseInt(System.getenv("LOCK_TTL_MS"));
+        try (CuratorFramework client = CuratorFrameworkFactory.newClient(System.getenv("LOCK_ADDR"), session, session, new RetryForever(100))) {
+            client.getConnectionStateListenable().addListener((source, state) -> {
+                if (!state.isConnected()) {
+                    System.out.println("lost");
+                }
+            });
+            client.start();
+            client.blockUntilConnected();
+            InterProcessMutex lock = new InterProcessMutex(client, "/" + System.getenv("LOCK_NAME"));
+            Scanner lines = new Scanner(System.in);
+            System.out.println("ready");
+            lines.nextLine();
+            lock.acquire();
+            System.out.println("acquired");
+            lines.nextLine();
+            lock.release();
+            System.out.println("released");
+        }
+    }
+}

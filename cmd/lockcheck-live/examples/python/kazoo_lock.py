@@ -1,0 +1,24 @@
+"""kazoo's Lock, given up as soon as the connection is. Needs --target zookeeper."""
+
+import os
+
+from kazoo.client import KazooClient
+from kazoo.protocol.states import KazooState
+
+
+def on_state(state: str) -> None:
+    if state != KazooState.CONNECTED:
+        os.write(1, b"lost\n")  # one write, because another thread prints too
+
+
+client = KazooClient(os.environ["LOCK_ADDR"], timeout=int(os.environ["LOCK_TTL_MS"]) / 1000)
+client.start()
+client.add_listener(on_state)
+lock = client.Lock("/" + os.environ["LOCK_NAME"])
+print("ready")
+input()
+lock.acquire()
+os.write(1, b"acquired\n")
+input()
+lock.release()
+os.write(1, b"released\n")

@@ -1,0 +1,5 @@
+//go:build ci && exhaustive
+
+package main
+
+func init() { exhaustive = true }
