@@ -2,6 +2,7 @@ package specs
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 	"testing"
@@ -73,6 +74,25 @@ func TestCaveatsAndLimitsMatchTheSpec(t *testing.T) {
 			if !covered[flag] {
 				t.Errorf("%s: users cannot change --%s, but it has no limit or caveat", e.Name, flag)
 			}
+		}
+	}
+}
+
+func TestCaveatsOfProducts(t *testing.T) {
+	for _, c := range []struct{ entry, flag, value, fault, want string }{
+		{"dynamodb", "guard", "none", "crash", "waits a whole lease"},
+		{"dynamodb-lock-in-store", "guard", "in-store", "crash", "waits a whole lease"},
+		{"dynamodb", "guard", "none", "pause", ""},
+		{"liquibase", "row", "present", "pause", "--row missing"},
+		{"mongodb", "guard", "in-store", "pause", "$inc"},
+		{"mongodb", "write-concern", "majority", "failover", "arbiter"},
+		{"mongodb", "write-concern", "majority", "crash", ""},
+		{"ttl-fencing", "token", "counter", "pause", ""},
+	} {
+		e, _ := Find(c.entry)
+		got := fmt.Sprint(e.CaveatsFor(map[string]string{c.flag: c.value}, []string{c.fault}, []string{"recoverable"}, false))
+		if !strings.Contains(got, cmp.Or(c.want, "[]")) || c.want == "" && got != "[]" {
+			t.Errorf("%s --%s %s --faults %s: got %s, want %q", c.entry, c.flag, c.value, c.fault, got, c.want)
 		}
 	}
 }
