@@ -26,7 +26,7 @@ func (p *Plan) caveatCheck(varied ...string) caveat.Check {
 
 // ignored returns a caveat for each setting of the request that has no effect.
 func (p *Plan) ignored() report.CaveatList {
-	all := slices.Clone(p.Request.Caveats)
+	all := slices.Concat(p.Request.Caveats, p.clamped())
 	for _, s := range p.flagSettings() {
 		switch setting := "--" + s.flag + " " + phrase.Quote(s.value); {
 		case s.value == "":

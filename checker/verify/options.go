@@ -77,6 +77,17 @@ func (p *Plan) overrun(params map[string]string) string {
 	return fmt.Sprintf("the work can outlast --%s %s", flag, params[flag])
 }
 
+// clamped returns a caveat for each duration that the product does not use as given.
+func (p *Plan) clamped() (all report.CaveatList) {
+	if p.Target.Entry == nil || !p.Request.Timed {
+		return nil
+	}
+	for _, note := range p.Settings.DurationNotes(p.Model) {
+		all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: "Adjusted: " + note + "."})
+	}
+	return all
+}
+
 // leaseCap returns the option that caps the lease, such as a server's maximum.
 func (p *Plan) leaseCap() (o specs.Option, found bool) {
 	return p.Target.vocabulary().Find(p.optionFor(p.Target.FlagOf("lease")).LimitedBy)

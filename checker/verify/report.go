@@ -61,7 +61,9 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	if res.Proof != nil {
 		p.describeProof(r)
 	}
-	r.Notes = append(r.Notes, p.Settings.DurationNotes(p.Model)...)
+	if res.Verdict != checker.Safe || p.clamped() == nil { // otherwise they are caveats
+		r.Notes = append(r.Notes, p.Settings.DurationNotes(p.Model)...)
+	}
 	if remark := p.Target.entry().Remark; remark != "" && res.Verdict != checker.Incomplete {
 		r.Notes = append(r.Notes, remark)
 	}

@@ -14,7 +14,6 @@ not-applicable:
     unless: {idle-session: ends}
   renewal-stops: *no-lease
 verdict: unsafe
-assumes: {that: no idle timeout or pool ends the holder's session, unless: {idle-session: ends}}
 notes:
   - A crash frees the lock at once, so a write in flight on another connection can land after the next holder's.
 repairs:
@@ -26,6 +25,12 @@ repairs:
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 recovery: a process frees the lock at once, but a dead machine keeps it until TCP keepalives fail, over 2h by default
 caveats:
+  - kind: assumed
+    when: {scope: session, idle-session: stays}
+    text: SAFE assumes that no idle timeout or pool ends the holder's session. To drop this assumption, use --idle-session ends.
+  - kind: assumed
+    when: {scope: transaction, idle-transaction: stays, long-transaction: stays}
+    text: SAFE assumes that no timeout ends the holder's transaction. Give --idle_in_transaction_session_timeout or --transaction_timeout if the server has one.
   - &open-transaction
     kind: assumed
     when: {scope: session, idle-transaction: ends}

@@ -103,6 +103,11 @@ func TestProductLimitsInOutput(t *testing.T) {
 		{"check proper-lockfile --update 100 --faults none", 0, "replaces --update 100ms by 1s"},
 		{"check patroni --ttl 10 --faults none", 0, "runs with loop_wait 1s and retry_timeout 9s"},
 		{"check curator --sessionTimeoutMs 60000 --faults none", 0, "grants a session of 40s"},
+		{"check proper-lockfile --update 100 --pause 1s --fail-on ignored", 3, "Adjusted: the product replaces --update"},
+		{"check proper-lockfile --update 2000 --pause 1s --fail-on ignored", 0, "SAFE"},
+		{"check pg-advisory --scope transaction --pause 1h", 0, "no timeout ends the holder's transaction"},
+		{"check dynamodb --faults crash", 0, "waits a whole lease"},
+		{"compare mongodb --faults failover", 0, "With an arbiter"},
 		{"check liquibase --row missing --faults pause,delay", 1, "--row present"},
 		{"check mongodb", 1, "increment a field"},
 

@@ -84,7 +84,9 @@ func Tolerances(t *report.Tolerances) Facts {
 		c.FaultsOff = nil
 		facts = facts.With("Also allowed", Faults(&c))
 	}
-	return facts.With("Caveat", t.Request.Caveats...).With("Note", t.Request.Notes...)
+	caveats := strings.Join(t.Request.Caveats, "\n")
+	notes := slices.DeleteFunc(slices.Clone(t.Request.Notes), func(note string) bool { return strings.Contains(caveats, note) })
+	return facts.With("Caveat", t.Request.Caveats...).With("Note", notes...)
 }
 
 // budget says how many faults a limit is for, if the request names that kind too.
