@@ -26,7 +26,7 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 		report.CaveatIgnored:      {"ttl", "crash", "durations", "ttl", "5s", "5s has no effect"},
 		report.CaveatAssumed:      {"ttl", "crash", "params", "clients", "2", "the work finishes within the lease"},
 		report.CaveatPrecondition: {"ttl-fencing", "crash", "params", "clients", "2", "checks the token atomically"},
-		report.CaveatSliced:       {model, "none", "params", "size", "1000000", "counted without the variables"},
+		report.CaveatSliced:       {model, "none", "params", "size", "20", "counted without the variables"},
 	}
 	for _, kind := range report.FailOnKinds() {
 		c := cases[kind]
