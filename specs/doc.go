@@ -5,8 +5,9 @@
 //	proof/                replacements for the declarations that proofs do not support
 //	catalog/NN-NAME.yaml  its named protocols and products (see [Entry]), in the order of NN
 //	expected/NAME.yaml    the results that tests expect (see [Expect])
+//	options.yaml          the products' own option names (see [Option])
 //
-// Adding a protocol takes one file of each kind but the parts, and no Go.
+// Adding a protocol or a product takes no Go; docs/contributing.md has the steps.
 //
 // # Writing a spec
 //

@@ -40,7 +40,7 @@ func TestDocsShowCurrentOutput(t *testing.T) {
 		if *update {
 			noError(t, os.WriteFile(page, []byte(current), 0o644))
 		} else if diff := cmp.Diff(text, current); diff != "" {
-			t.Errorf("%s is out of date; run this test with -update (-page +program):\n%s", page, diff)
+			t.Errorf("%s is out of date; run go generate ./cmd/lockcheck (-page +program):\n%s", page, diff)
 		}
 	}
 }

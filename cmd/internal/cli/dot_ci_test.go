@@ -141,6 +141,9 @@ func numbers(text string) (all []float64) {
 // docs/race.svg has today's words. Its layout depends on Graphviz and the fonts.
 func TestReadmePicture(t *testing.T) {
 	const file = "../../../docs/race.svg"
+	if _, err := exec.LookPath("dot"); err != nil && *update {
+		t.Skip("docs/race.svg is left as it is: drawing it needs Graphviz")
+	}
 	picture, err := runGraphviz(strings.NewReader(run(t, "graph", "ttl", "--format", "dot").out), "svg")
 	if err != nil {
 		t.Fatal(err)
@@ -156,6 +159,6 @@ func TestReadmePicture(t *testing.T) {
 		return slices.Sorted(slices.Values(regexp.MustCompile(`[^>]*</text>`).FindAllString(picture, -1)))
 	}
 	if diff := cmp.Diff(labels(string(stored)), labels(picture.String())); diff != "" {
-		t.Errorf("%s is out of date; run this test with -update:\n%s", file, diff)
+		t.Errorf("%s is out of date; run go generate ./cmd/lockcheck:\n%s", file, diff)
 	}
 }
