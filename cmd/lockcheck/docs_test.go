@@ -5,6 +5,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -48,7 +49,7 @@ func TestDocsShowCurrentOutput(t *testing.T) {
 // TestDocsVerdicts runs each example on a library protocol whose comment starts
 // with a verdict.
 func TestDocsVerdicts(t *testing.T) {
-	example := regexp.MustCompile(`(?m)^lockcheck ((?:check|explain) [\w-]+ [^#'"\n]*)# (SAFE|UNSAFE)`)
+	example := regexp.MustCompile(`(?m)^lockcheck ((?:check|explain|prove) [\w-]+ [^#'"\n]*)# (SAFE|UNSAFE)`)
 	pages := manual(t)
 	t.Chdir(t.TempDir())
 	found := 0
@@ -69,18 +70,55 @@ func TestDocsVerdicts(t *testing.T) {
 	}
 }
 
+// The README's speed figures are copies of those in docs/performance.md.
+func TestDocsSpeedFigures(t *testing.T) {
+	pages := manual(t)
+	_, section, _ := strings.Cut(pages["../../README.md"], "\n## Speed\n")
+	section, _, _ = strings.Cut(section, "\n## ")
+	number := regexp.MustCompile(`\d+(?:[.,]\d+)*`)
+	measured := number.FindAllString(pages["../../docs/performance.md"], -1)
+	figures := number.FindAllString(section, -1)
+	if len(figures) == 0 {
+		t.Error("no figures found")
+	}
+	for _, figure := range figures {
+		if !slices.Contains(measured, figure) {
+			t.Errorf("README.md says %s, which is not in docs/performance.md", figure)
+		}
+	}
+}
+
 func TestDocsLinks(t *testing.T) {
 	code := regexp.MustCompile("(?s)```.*?```|`[^`\n]*`")
-	link := regexp.MustCompile(`\]\(([^):#]+)(?:#[^)]*)?\)`)
+	link := regexp.MustCompile(`\]\(([^):#]*)(?:#([^)]*))?\)`)
 	pages := manual(t)
 	for page, text := range pages {
 		for _, match := range link.FindAllStringSubmatch(code.ReplaceAllString(text, ""), -1) {
-			if _, err := os.Stat(filepath.Join(filepath.Dir(page), match[1])); err != nil {
+			target := page
+			if match[1] != "" {
+				target = filepath.ToSlash(filepath.Join(filepath.Dir(page), match[1]))
+			}
+			if _, err := os.Stat(target); err != nil {
 				t.Errorf("%s: broken link: %v", page, err)
+			}
+			if text, ok := pages[target]; ok && match[2] != "" && !hasHeading(text, match[2]) {
+				t.Errorf("%s: %s has no heading #%s", page, target, match[2])
 			}
 		}
 		if name := filepath.Base(page); name != "README.md" && !strings.Contains(pages["../../README.md"], "(docs/"+name+")") {
 			t.Errorf("README.md does not link to %s", page)
 		}
 	}
+}
+
+// hasHeading reports whether a page has a heading to which GitHub gives this anchor.
+func hasHeading(page, anchor string) bool {
+	punctuation := regexp.MustCompile(`[^\w -]`)
+	for line := range strings.Lines(strings.ToLower(page)) {
+		title := strings.TrimSpace(punctuation.ReplaceAllString(line, ""))
+		if strings.HasPrefix(line, "#") && strings.ReplaceAll(title, " ", "-") == anchor {
+			return true
+		}
+	}
+	return false
 }

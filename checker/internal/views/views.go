@@ -8,7 +8,7 @@
 // cheaper method that needs no wider states: see effect.
 //
 // A static analysis bounds how much wider these states must be, and rejects models
-// for which it finds no bound. docs/proofs.md has the soundness argument.
+// for which it finds no bound. README.md has the soundness argument.
 package views
 
 import (
