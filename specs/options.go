@@ -29,6 +29,10 @@ type Option struct {
 	// top level, beside another option, or below a key that mentions a lock or one of Sections.
 	Generic  bool     `yaml:"generic"`
 	Sections []string `yaml:"-"`
+	// OnlyUnder replaces those places: the name counts only just below a key with one of these words.
+	OnlyUnder []string `yaml:"only-under"`
+	// Unset is the caveat for files that do not set the option, which is usually set in code.
+	Unset string `yaml:"unset"`
 	// NotAfter lists words that, before the name in a file, make it another setting.
 	NotAfter []string `yaml:"not-after"`
 }

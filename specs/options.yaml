@@ -6,6 +6,7 @@
     - {name: PX, flag: ttl, unit: ms, generic: true}
     - {name: EX, flag: ttl, unit: s, generic: true}
 - entries: [redisson, redisson-fenced]
+  sections: [redisson]
   options:
     - {name: lockWatchdogTimeout, flag: ttl, unit: ms}
     - {name: leaseTime, flag: ttl, sets: {renewal: "off"}, values: {"-1": {}, "0": {}}, generic: true}
@@ -59,7 +60,7 @@
     - {name: ttl, flag: ttl, unit: ms, generic: true}
 
 - entries: [etcd-go, etcdctl, python-etcd3]
-  sections: [etcd, args, command]
+  sections: [etcd, concurrency, args, command]
   options:
     - {name: ttl, also: [WithTTL], flag: ttl, unit: s, generic: true}
 - entries: [consul-go, consul, consul-check-session]
@@ -87,6 +88,7 @@
     - *tick
 
 - entries: [k8s-lease, k8s-lease-fencing, k8s-lease-early-release]
+  sections: [leader, elect]
   options:
     - {name: leader-elect-lease-duration, also: [leaseDuration, leader-election-lease-duration], flag: lease-duration}
     - {name: leader-elect-renew-deadline, also: [renewDeadline, leader-election-renew-deadline], flag: renew-deadline}
@@ -94,7 +96,8 @@
     - name: ReleaseOnCancel
       also: [LeaderElectionReleaseOnCancel, leader-elect-release-on-cancel]
       values: {"true": {release: after-stop}, "false": {release: never}}
-    - {name: leader-elect, values: {"true": {}}, note: without it there is no lock}
+      unset: "This assumes that ReleaseOnCancel is off. If your code turns it on, a partition or a lost call can leave two leaders; check with --ReleaseOnCancel true."
+    - {name: leader-elect, also: [leader-election, leaderElection.enabled], values: {"true": {}}, note: without it there is no lock}
 
 - entries: [dynamodb-lock, dynamodb-lock-in-store]
   sections: [dynamo]
@@ -116,7 +119,7 @@
     - {name: pool_mode, values: {session: {pooler: session}, transaction: {pooler: transaction}}}
 - entries: [mysql]
   options:
-    - {name: wait_timeout, flag: wait-timeout, unit: s, not-after: [lock]}
+    - {name: wait_timeout, flag: wait-timeout, unit: s, not-after: [lock, mysqlx]}
 - entries: [liquibase]
   options:
     - {name: changelogLockWaitTimeInMinutes, unit: m, note: &waits it limits the wait and never frees the lock}
@@ -140,6 +143,7 @@
 - entries: [sqs]
   options:
     - {name: VisibilityTimeout, also: [visibility_timeout_seconds], flag: visibility-timeout, unit: s}
+    - {name: function-timeout, also: [timeout], flag: work, unit: s, generic: true, only-under: [function, lambda, provider], note: the timeout of the Lambda function that consumes the queue}
 - entries: [azure-blob-lease, object-store-lease]
   options:
     - {name: x-ms-lease-duration, also: [lease_duration], flag: lease-duration, unit: s, values: {"-1": {takeover: never}}}

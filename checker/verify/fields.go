@@ -26,7 +26,7 @@ var fields = []struct {
 	scope      scope
 }{
 	{"Variant", "--variant", settings},
-	{"Config", "--config", settings}, {"Origins", "", settings}, {"Caveats", "", settings},
+	{"Config", "--config", settings}, {"ConfigFiles", "--config", settings}, {"Origins", "", settings}, {"Caveats", "", settings},
 	{"Params", "--", settings},
 	{"Fencing", "--fencing", settings},
 	{"Pause", "--pause", settings},
@@ -70,6 +70,10 @@ func (r Request) Command(target string) string {
 		case map[string]string:
 			if len(value) > 0 {
 				words = append(words, phrase.Flags(value))
+			}
+		case []ConfigFile:
+			for _, file := range value {
+				words = append(words, f.flag, phrase.Shell(file.Name))
 			}
 		case []string:
 			for _, item := range value {

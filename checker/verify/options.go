@@ -5,7 +5,9 @@ import (
 	"fmt"
 	"math/big"
 	"slices"
+	"strings"
 	"time"
+	"unicode"
 
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/options"
@@ -14,12 +16,19 @@ import (
 	"lockcheck/specs"
 )
 
-// Config reads the product's options from a YAML, JSON or properties file.
+// Config reads the product's options from a deployed file or source code.
 func Config(path string) Option {
 	return func(r *Request) { r.Config = path }
 }
 
-// Resolve replaces a request's Config, and the product's own names and units in its
+// ConfigFile is a deployed file or source code with a product's options.
+type ConfigFile struct {
+	Name string // its extension selects the format
+	Text []byte // if nil, the named file is read
+}
+
+// Resolve replaces a request's Config and ConfigFiles,
+// and the product's own names and units in its
 // Params, by the model's flags. [Target.Plan] does this itself.
 func (t *Target) Resolve(req Request) (Request, error) {
 	for _, length := range []*string{&req.Pause, &req.Delay} {
@@ -27,18 +36,26 @@ func (t *Target) Resolve(req Request) (Request, error) {
 			*length = text
 		}
 	}
-	if len(req.Params) == 0 && req.Config == "" || t.Err() != nil {
+	var files []options.File
+	if req.Config != "" {
+		files = append(files, options.File{Name: req.Config})
+	}
+	for _, f := range req.ConfigFiles {
+		files = append(files, options.File(f))
+	}
+	if len(req.Params) == 0 && files == nil || t.Err() != nil {
 		return req, t.Err()
 	}
 	s, invalid := t.vocabulary().Translate(req.Params)
 	if invalid != nil {
 		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
 	}
-	if req.Config != "" {
-		if err := s.ReadFile(req.Config); err != nil {
-			return req, &RequestError{"config", req.Config, err}
+	if files != nil {
+		if err := s.ReadFiles(files); err != nil {
+			return req, &RequestError{"config", files[0].Name, err}
 		}
 	}
+	req.ConfigFiles = nil
 	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
 	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(s.Caveats))
 	return req, nil
@@ -59,6 +76,22 @@ func (p *Plan) applyProduct(params map[string]string) error {
 		}
 	}
 	return nil
+}
+
+// nameDefaults returns the end of an error about a combination of durations: which of
+// them nobody gave. It is empty unless options were translated.
+func (p *Plan) nameDefaults(message string) string {
+	var flags []string
+	words := strings.FieldsFunc(message, func(r rune) bool { return r != '_' && !unicode.IsLetter(r) })
+	for _, flag := range p.Target.vocabulary().Durations {
+		if p.Request.Params[flag] == "" && slices.Contains(words, strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))) {
+			flags = append(flags, "--"+flag)
+		}
+	}
+	if flags == nil || len(p.Request.Origins) == 0 {
+		return ""
+	}
+	return "; not given, so the default: " + strings.Join(flags, ", ")
 }
 
 // overrun says how the durations contradict the default of an untimed check, that the
@@ -113,7 +146,7 @@ func (t *Target) Option(name string) (flag string, found bool) {
 }
 
 func (t *Target) vocabulary() options.Vocabulary {
-	v := options.Vocabulary{Options: t.entry().Options()}
+	v := options.Vocabulary{Options: t.entry().Options(), Preset: t.entry().Params}
 	for _, p := range murphi.Params(t.Peek()) {
 		v.Params = append(v.Params, p.Flag)
 	}

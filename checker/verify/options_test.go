@@ -46,7 +46,7 @@ func TestConfig(t *testing.T) {
 		{"redisson", "secret.lock-watchdog-timeout=9000", "", "--ttl 9s\n"},
 		{"redisson", "a: &t 9000\nLOCK_WATCHDOG_TIMEOUT: *t\n---\nlockWatchdogTimeout: PT9S", "", "--ttl 9s\n"},
 		{"redisson", "lockWatchdogTimeout: 1\n---\nlockWatchdogTimeout: 2", "", "c:3: lockWatchdogTimeout 2 conflicts with c:1:"},
-		{"redisson", "lockWatchdogTimeout: ${secret:1}", "", "c:1: lockWatchdogTimeout is an unresolved placeholder"},
+		{"redisson", "lockWatchdogTimeout: ${secret}", "", "c:1: lockWatchdogTimeout is an unresolved placeholder"},
 		{"redisson", "lockWatchdogTimeout: ${secret:1}", "5s", "--ttl 5s\nc:1: lockWatchdogTimeout is overridden"},
 		{"redisson", "lockWatchdogTimeout: secret", "", "c:1: lockWatchdogTimeout: want a number of ms"},
 		{"redisson", "lockWatchdogTimeout:", "", "c:1: lockWatchdogTimeout: want"},

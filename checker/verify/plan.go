@@ -142,7 +142,7 @@ func (p *Plan) applySettings() error {
 	}
 	var lines []string
 	for _, d := range diags {
-		lines = append(lines, strings.TrimSpace(d.Message+"\n"+d.Hint))
+		lines = append(lines, strings.TrimSpace(d.Message+p.nameDefaults(d.Message)+"\n"+d.Hint))
 	}
 	return fmt.Errorf("%s: %s", p.Target.Name, strings.Join(lines, "\n"))
 }

@@ -34,6 +34,8 @@ type Request struct {
 	// Config names a deployed file with the product's options. Params override it, and
 	// may use the product's names and units too.
 	Config string
+	// ConfigFiles are further such files. All are read as one.
+	ConfigFiles []ConfigFile
 	// Origins says how [Target.Resolve] read each such value. Results show it.
 	Origins []string
 	// Caveats holds what Resolve found of such values, such as that one has no effect.

@@ -6,8 +6,6 @@ import (
 	"testing"
 )
 
-func isTTL(path []string) bool { return strings.EqualFold(path[len(path)-1], "ttl") }
-
 var cases = []struct{ name, text, want string }{
 	{"nested.yaml", "a:\n  ttl: '5s' # short\n", "2 a.ttl=5s"},
 	{"documents.yaml", "---\n---\nx: 1\n---\nttl: 5s\n", "5 ttl=5s"},
@@ -16,10 +14,10 @@ var cases = []struct{ name, text, want string }{
 	{"args.yaml", "args:\n- --v=2\n- --ttl=5s\n- --ttl\n- 6s\n", "3 args.ttl=5s, 4 args.ttl=6s"},
 	{"command.yaml", "command: run --ttl \"5s\" -Dlock.ttl=6s\n", "1 command.ttl=5s, 1 command.lock.ttl=6s"},
 	{"script.yaml", "args:\n- |\n  # --ttl=1s\n  exec run \\\n    --ttl=5s \\\n    --v=2\n", "5 args.ttl=5s"},
-	{"env.yaml", "env:\n- name: LOCK_TTL\n  value: '5'\n- name: TTL\n  valueFrom: {}\n", "3 env.LOCK.TTL=5, 4 env.TTL=?"},
+	{"env.yaml", "env:\n- name: LOCK_TTL\n  value: '5'\n- name: TTL\n  valueFrom: {}\n", "3 env.LOCK_TTL=5, 5 env.TTL=?"},
 	{"compose.yaml", "env: [TTL=5, OPTS=-Dttl=6]", "1 env.TTL=5, 1 env.ttl=6"},
 	{"configmap.yaml", "a: |\n  b:\n    ttl: 5s\nc: |\n  x=1\n  ttl=6s\nd: \"x: 1\\nttl: 7s\\n\"\n", "3 a.b.ttl=5s, 6 c.ttl=6s, 7 d.ttl=7s"},
-	{"placeholders.yaml", "- ttl: {{ .Values.ttl }}\n- ttl: ${TTL:5}\n- ttl: !Ref T\n- --ttl=$(TTL)\n", "1 ttl=?, 2 ttl=?, 3 ttl=?, 4 ttl=?"},
+	{"placeholders.yaml", "- ttl: {{ .Values.ttl }}\n- ttl: ${TTL:5}\n- ttl: !Ref T\n- --ttl=$(TTL)\n", "1 ttl=?, 2 ttl=5?, 3 ttl=T?, 4 ttl=?"},
 	{"escapes.json", "{\n\t\"x\": \"\\/\\ud83d\\ude00\",\n\t\"ttl\": 30000000\n}", "3 ttl=30000000"},
 	{"a.properties", "#ttl=1\n!ttl=2\na.ttl = 5 s\nb.ttl: 6\nc.ttl=\\\n  7\nd.ttl=8 s\n", "3 a.ttl=5 s, 4 b.ttl=6, 5 c.ttl=7, 7 d.ttl=8 s"},
 	{"my.cnf", "[a]\nttl=5 # short\n", "2 a.ttl=5"},
@@ -28,20 +26,35 @@ var cases = []struct{ name, text, want string }{
 	{"value.properties", "cache.spec=ttl=5", "1 cache.spec.ttl=5"},
 	{"inline.yaml", "a: 1\nb: '{\"ttl\": 5}'", "2 b.ttl=5"},
 	{"no-extension", "x=1\nttl=5\n", "2 ttl=5"},
-	{"broken.yaml", "a: 1\nb: *secret\n", "broken.yaml: invalid YAML or JSON"},
-	{"tab.yaml", "a:\n\tsecret: 1\n", "tab.yaml:2: invalid YAML or JSON"},
-	{"cycle.yaml", "a: &a [*a, *a]", "cycle.yaml: more than 1000000 values or 100 levels of nesting"},
+	{"a.toml", "[a.b]\nx = 1\nttl = 5_000 # ms\nc = {ttl = '6s'}\n", "3 a.b.ttl=5_000, 4 a.b.c.ttl=6s"},
+	{"bad.toml", "a = 1\nb = secret\n", "bad.toml:2: invalid TOML"},
+	{"a.xml", "<a>\n<!-- <ttl>1</ttl> -->\n<ttl>5</ttl>\n<p name='ttl' value='6'/>\n</a>", "3 a.ttl=5, 4 a.p.ttl=6"},
+	{"bad.xml", "<a>\n</secret>", "bad.xml:2: invalid XML"},
+	{"a.tf", "r \"q\" {\n  ttl = 5\n  x_ttl = var.t\n}\nvariable \"ttl\" {\n  default = \"6\"\n}\n", "2 r.q.ttl=5, 3 r.q.x_ttl=var.t?, 6 variable.ttl=6?"},
+	{"bad.tf", "a = 1\nb secret = 2\n", "bad.tf:2: invalid HCL"},
+	{"comments.json", "{\n// \"ttl\": 1\n\"ttl\": 5,\n}", "3 ttl=5"},
+	{"helm.yaml", "{{- if .Values.on }}\nname: {{ .Name }}-x\nttl: 5s\n{{- end }}\n", "3 ttl=5s"},
+	{"a.go", "// TTL: 1\nx := O{TTL: time.Minute * 2, MaxTTL: 2 * n}", "2 .O.TTL=2m, 2 .O.MaxTTL=?"},
+	{"A.java", "b.withTtl(Duration.ofSeconds(5));\nint ttl = 5\n * 60;", "1 .b.withTtl=5s, 2 .ttl=?"},
+	{"a.py", "# ttl = 1\nttl: int = 5\nr.lock('a', ttl=timedelta(minutes=2))", "2 .ttl=5, 3 .r.lock.ttl=2m"},
+	{"a.js", "f(a ? ttl : 1, {ttl: 5_000})", "1 .f.ttl=5_000"},
+	{"broken.yaml", "a: 1\nb: *secret\n", "broken.yaml: invalid YAML: an alias has no anchor"},
+	{"tab.yaml", "a:\n\tsecret: 1\n", "tab.yaml:2: invalid YAML: a tab in the indentation; use spaces"},
+	{"cycle.yaml", "a: &a [*a, *a]", "cycle.yaml: its aliases expand too far, or it has more than 100 levels of nesting"},
 }
 
 func TestParse(t *testing.T) {
 	for _, c := range cases {
-		settings, err := Parse(c.name, c.text, isTTL)
+		document, err := Parse(c.name, c.text)
 		var got []string
-		for _, s := range settings {
-			if s.Unresolved {
-				s.Value = "?"
+		for _, s := range document.Settings {
+			if !strings.HasSuffix(strings.ToLower(s.Key.Name), "ttl") || s.Kind == Collection {
+				continue
 			}
-			got = append(got, fmt.Sprintf("%d %s=%s", s.Line, strings.Join(s.Path, "."), s.Value))
+			if s.Kind != Literal {
+				s.Value += "?"
+			}
+			got = append(got, fmt.Sprintf("%d %s=%s", s.Line, strings.Join(s.Key.Path(9), "."), s.Value))
 		}
 		if err != nil {
 			got = []string{err.Error()}
@@ -57,13 +70,13 @@ func FuzzParse(f *testing.F) {
 		f.Add(c.text)
 	}
 	f.Fuzz(func(t *testing.T, text string) {
-		for _, name := range []string{"a", "a.yaml", "a.properties"} {
-			settings, err := Parse(name, text, isTTL)
+		for _, name := range []string{"a", "a.yaml", "a.properties", "a.json", "a.toml", "a.xml", "a.tf", "a.go", "a.py"} {
+			document, err := Parse(name, text)
 			if err != nil && strings.Contains(err.Error(), "secret") {
 				t.Errorf("the error quotes the file: %v", err)
 			}
-			for _, s := range settings {
-				if s.Line < 1 || !isTTL(s.Path) {
+			for _, s := range document.Settings {
+				if s.Line < 1 || s.Key == nil {
 					t.Errorf("%+v", s)
 				}
 			}

@@ -1,15 +1,14 @@
 package configfile
 
-import (
-	"regexp"
-	"strings"
-)
+import "strings"
 
 var (
-	section  = regexp.MustCompile(`^\[+([^\]]*)\]+$`)
-	property = regexp.MustCompile(`^(?:export\s+)?"?(\w[^\s=:"]*)"?\s*([=:\s])\s*(.*)$`)
-	opening  = regexp.MustCompile(`^(\S.*?)[\s=:]*[{:]$`)
-	comment  = regexp.MustCompile(`^([#!;]|//).*|\s#($|[^{].*)|\s//.*`)
+	section  = pattern(`^\[+([^\]]*)\]+$`)
+	property = pattern(`^(?:(?:export|ENV|ARG)\s+)?"?(\w[^\s=:"]*)"?\s*([=:]|\s)\s*(.*?)[,;]?$`)
+	opening  = pattern(`^(\S.*?)[\s=:]*[{:]$`)
+	comment  = pattern(`^([#!;]|//|-- ).*|\s#($|[^{].*)|\s//.*`)
+	remark   = pattern(`\s;.*|#[^{].*`)
+	includes = pattern(`^(?:[!.]?include(?:dir|_dir|_if_exists)?|source|spring\.config\.import)[\s=]`)
 )
 
 // block is a key whose settings are indented below it, as in HOCON or a YAML template.
@@ -18,17 +17,20 @@ type block struct {
 	indent int
 }
 
-// properties reads KEY=VALUE lines, with the sections of an INI file and the command
-// lines of a script.
-func (p *parser) properties(text string, file place) {
+// lines reads the formats with one KEY=VALUE on a line: properties, .env, INI and .conf.
+// It also reads the command lines of a script.
+func (p *parser) lines(text string, file place) {
 	open, lines := []block{{file, -1}}, strings.Split(text, "\n")
 	for i := 0; i < len(lines); {
 		var joined strings.Builder
 		var args []word
 		first, indent := i+1, len(lines[i])-len(strings.TrimLeft(lines[i], " \t"))
+		if includes().MatchString(lines[i][indent:]) {
+			p.include(file.line(first))
+		}
 		for continued := true; continued && i < len(lines); i++ {
 			var line string
-			line, continued = strings.CutSuffix(comment.ReplaceAllString(strings.TrimSpace(lines[i]), ""), `\`)
+			line, continued = strings.CutSuffix(comment().ReplaceAllString(strings.TrimSpace(lines[i]), ""), `\`)
 			joined.WriteString(line)
 			args = append(args, words(line, i+1)...)
 		}
@@ -36,21 +38,34 @@ func (p *parser) properties(text string, file place) {
 		for line != "" && open[len(open)-1].indent >= indent {
 			open = open[:len(open)-1]
 		}
-		at := open[len(open)-1].place
-		if match := section.FindStringSubmatch(line); match != nil {
+		at, code := open[len(open)-1].place, strings.TrimSpace(remark().ReplaceAllString(line, ""))
+		if match := section().FindStringSubmatch(code); match != nil {
 			open = []block{{file.below(match[1]), -1}}
-		} else if match := opening.FindStringSubmatch(line); match != nil {
+		} else if match := opening().FindStringSubmatch(code); match != nil {
 			open = append(open, block{at.below(strings.Trim(match[1], `"`)), indent})
-		} else if match := property.FindStringSubmatch(line); match != nil {
-			p.add(at.below(match[1]), first, match[3], false)
-			// The key is no argument, but its value may be the first: OPTS=-Dttl=5s.
-			_, args[0].text, _ = strings.Cut(args[0].text, "=")
-			if strings.ContainsAny(match[2], "=:") {
-				at = at.below(match[1])
+		} else if match := property().FindStringSubmatch(code); match != nil {
+			key := at.below(match[1])
+			p.add(key, first, match[3], Literal)
+			if strings.ContainsAny(match[2], "=:") || strings.HasPrefix(match[3], "{") {
+				at, args = key, afterKey(args, match[2])
+			}
+			if strings.HasPrefix(line, "ENV ") && match[2] == "=" { // may set several
+				at = open[len(open)-1].place
 			}
 		}
 		p.arguments(args, at)
 	}
+}
+
+// afterKey returns the words of a line's value, which may be arguments: OPTS=-Dttl=5s.
+func afterKey(args []word, separator string) []word {
+	for i, arg := range args {
+		if _, rest, found := strings.Cut(arg.text, separator); found {
+			args[i].text = rest
+			return args[i:]
+		}
+	}
+	return args
 }
 
 type word struct {
@@ -58,7 +73,12 @@ type word struct {
 	line int
 }
 
+var templated = pattern(`\{\{.*?\}\}|<%.*?%>`)
+
 func words(text string, line int) []word {
+	if strings.Contains(text, "{{") || strings.Contains(text, "<%") {
+		text = templated().ReplaceAllLiteralString(text, "{{}}")
+	}
 	var all []word
 	for field := range strings.FieldsSeq(text) {
 		all = append(all, word{field, line})
@@ -66,23 +86,27 @@ func words(text string, line int) []word {
 	return all
 }
 
-// arguments reads --key=value, --key value, -Dkey=value and KEY=value. A flag without
-// a value is true.
+// arguments reads --key=value, --key value, -Dkey=value, KEY=value and key = value.
+// A flag without a value is true.
 func (p *parser) arguments(args []word, at place) {
 	for i, arg := range args {
-		key, value, assigned := strings.Cut(strings.Trim(arg.text, `"';`), "=")
+		key, value, assigned := strings.Cut(strings.Trim(arg.text, `"';,[]`), "=")
 		if nested := strings.TrimLeft(value, `"'`); strings.HasPrefix(nested, "-") && strings.Contains(nested, "=") {
 			key, value, _ = strings.Cut(nested, "=") // JAVA_OPTS=-Dttl=5s
 		}
 		switch {
+		case key == "":
+			continue
 		case assigned:
+		case i+2 < len(args) && args[i+1].text == "=":
+			value = args[i+2].text
 		case !strings.HasPrefix(key, "-"):
 			continue
-		case i+1 < len(args) && !strings.HasPrefix(args[i+1].text, "-"):
-			value = strings.TrimSuffix(args[i+1].text, ";")
+		case i+1 < len(args) && !strings.HasPrefix(strings.TrimLeft(args[i+1].text, `"'`), "-"):
+			value = args[i+1].text
 		default:
 			value = "true"
 		}
-		p.add(at.below(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")), arg.line, value, false)
+		p.add(at.below(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-")), arg.line, strings.TrimRight(value, ";,]"), Literal)
 	}
 }

@@ -1,125 +1,118 @@
 package configfile
 
 import (
+	"cmp"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
-	"regexp"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
 )
 
-var errorLine = regexp.MustCompile(`^yaml: line (\d+)`)
+// Every structured format is converted to YAML's nodes, which this file walks.
 
-// yamlTrees returns the root of each document. Its error continues a file name.
-func yamlTrees(text string) ([]*yaml.Node, error) {
-	var roots []*yaml.Node
-	for d := yaml.NewDecoder(strings.NewReader(text)); ; {
-		var document yaml.Node
-		err := d.Decode(&document)
-		if errors.Is(err, io.EOF) {
-			return roots, nil
-		}
-		if err != nil {
-			line, hint := "", ""
-			if match := errorLine.FindStringSubmatch(err.Error()); match != nil {
-				line = ":" + match[1]
-			}
-			if strings.Contains(text, "{{") {
-				hint = "; if it is a template, resolve its placeholders first"
-			}
-			return nil, fmt.Errorf("%s: invalid YAML or JSON%s", line, hint)
-		}
-		roots = append(roots, document.Content...)
-	}
+// computedTag marks a node that stands for an expression.
+const computedTag = "!computed"
+
+func scalar(value string, line int) *yaml.Node {
+	return &yaml.Node{Kind: yaml.ScalarNode, Value: value, Line: line}
 }
 
-// jsonTree converts valid JSON, some of whose escapes the YAML parser rejects.
-func jsonTree(text string) *yaml.Node {
-	d := json.NewDecoder(strings.NewReader(text))
-	d.UseNumber()
-	open, line, counted := []*yaml.Node{{}}, 1, int64(0)
-	for {
-		token, err := d.Token()
-		if err != nil {
-			return open[0].Content[0]
-		}
-		line, counted = line+strings.Count(text[counted:d.InputOffset()], "\n"), d.InputOffset()
-		parent, n := open[len(open)-1], &yaml.Node{Kind: yaml.ScalarNode, Line: line}
-		switch token {
-		case json.Delim('}'), json.Delim(']'):
-			open = open[:len(open)-1]
-			continue
-		case json.Delim('{'):
-			n.Kind, open = yaml.MappingNode, append(open, n)
-		case json.Delim('['):
-			n.Kind, open = yaml.SequenceNode, append(open, n)
-		default:
-			n.Value = fmt.Sprint(token)
-		}
-		parent.Content = append(parent.Content, n)
-	}
+func mapping(line int) *yaml.Node { return &yaml.Node{Kind: yaml.MappingNode, Line: line} }
+
+func put(m *yaml.Node, key string, value *yaml.Node) {
+	m.Content = append(m.Content, scalar(key, value.Line), value)
 }
 
 func isCollection(n *yaml.Node) bool {
 	return n.Kind == yaml.MappingNode || n.Kind == yaml.SequenceNode
 }
 
-func dereference(n *yaml.Node) *yaml.Node {
-	if n.Alias != nil {
-		return n.Alias
+func dereference(n *yaml.Node) *yaml.Node { return cmp.Or(n.Alias, n) }
+
+func kindOf(n *yaml.Node) Kind {
+	switch {
+	case n.Tag == computedTag:
+		return Computed
+	case strings.HasPrefix(n.Tag, "!") && !strings.HasPrefix(n.Tag, "!!"): // such as !Ref
+		return Placeholder
+	case isCollection(n):
+		return Collection
 	}
-	return n
+	return Literal
 }
 
-// visit charges a node to the limits, and reports whether they still hold.
+// visit charges a node to the budget, and reports whether any is left.
 func (p *parser) visit(n *yaml.Node, at place) bool {
-	p.nodes += 1 + len(n.Value)/64
-	p.tooLarge = p.tooLarge || p.nodes > maxNodes || at.depth > maxDepth
-	return !p.tooLarge
+	if p.budget -= 1 + len(n.Value); at.depth > maxDepth {
+		p.budget = -1
+	}
+	return p.budget >= 0
 }
 
 func (p *parser) node(n *yaml.Node, at place) {
 	n = dereference(n)
-	at.depth++
-	switch {
-	case !p.visit(n, at):
-	case n.Kind == yaml.MappingNode:
+	if at.depth++; !p.visit(n, at) {
+		return
+	}
+	p.add(at, n.Line, n.Value, kindOf(n))
+	switch n.Kind {
+	case yaml.MappingNode:
 		p.mapping(n, at)
-	case n.Kind == yaml.SequenceNode:
+	case yaml.SequenceNode:
 		p.sequence(n, at)
 	default:
-		custom := strings.HasPrefix(n.Tag, "!") && !strings.HasPrefix(n.Tag, "!!") // such as !Ref
-		p.add(at, n.Line, n.Value, custom)
-		p.text(n, at)
+		p.text(n, "", at)
 	}
 }
 
 func (p *parser) mapping(n *yaml.Node, at place) {
 	fields := map[string]*yaml.Node{}
 	for i := 0; i+1 < len(n.Content); i += 2 {
-		key, value := dereference(n.Content[i]), n.Content[i+1]
-		fields[key.Value] = dereference(value)
-		switch {
-		case !p.visit(key, at):
+		key := dereference(n.Content[i])
+		if !p.visit(key, at) {
 			return
+		}
+		fields[strings.TrimPrefix(strings.ToLower(key.Value), "parameter")] = dereference(n.Content[i+1])
+	}
+	inner := at
+	if kind := fields["type"]; kind != nil && strings.HasPrefix(kind.Value, "AWS::") { // says more than the resource's name
+		inner = at.below(kind.Value)
+	}
+	for i := 0; i+1 < len(n.Content); i += 2 {
+		switch key, value := dereference(n.Content[i]), dereference(n.Content[i+1]); {
 		case isCollection(key), key.Value == "Ref": // {{ .Values.ttl }}, and CloudFormation
-			p.add(at, n.Line, "", true)
+			p.add(at, n.Line, "", Placeholder)
 		case key.Value == "<<":
 			p.node(value, at)
+		case strings.Contains(value.Value, "\n") && strings.Contains(key.Value, ".") && p.visit(value, at):
+			p.add(inner.below(key.Value), value.Line, value.Value, kindOf(value))
+			p.text(value, key.Value, inner.below(key.Value))
 		default:
-			p.node(value, at.below(key.Value))
+			if strings.HasPrefix(key.Value, "Fn::") {
+				p.add(at, n.Line, "", Placeholder)
+			} else if key.Value == "envFrom" {
+				p.include(at.line(key.Line))
+			}
+			p.node(value, inner.below(key.Value))
 		}
 	}
-	// An entry of a container's env.
-	if name := fields["name"]; name != nil {
-		if value := fields["value"]; value != nil {
-			p.add(at.below(name.Value), value.Line, value.Value, isCollection(value))
-		} else if fields["valueFrom"] != nil {
-			p.add(at.below(name.Value), name.Line, "", true)
-		}
+	p.declaration(fields, at)
+}
+
+// declaration reads a mapping that describes one setting, such as an entry of a
+// container's env, a property in XML or a Terraform variable.
+func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
+	if name := cmp.Or(fields["name"], fields["key"]); name != nil && !isCollection(name) {
+		at = at.below(name.Value)
+	}
+	if value := fields["value"]; value != nil && isCollection(value) {
+		p.add(at, value.Line, "", Placeholder)
+	} else if value != nil && p.visit(value, at) {
+		p.add(at, value.Line, value.Value, kindOf(value))
+	} else if from := cmp.Or(fields["valuefrom"], fields["ref"]); from != nil {
+		p.add(at, from.Line, "", Placeholder)
+	} else if value := fields["default"]; value != nil && kindOf(value) == Literal && p.visit(value, at) {
+		p.add(at, value.Line, value.Value, Fallback)
 	}
 }
 
@@ -137,12 +130,14 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 }
 
 // text looks inside a string, which may be a command line or, as in a ConfigMap, a file.
-func (p *parser) text(n *yaml.Node, at place) {
+func (p *parser) text(n *yaml.Node, name string, at place) {
 	isObject := strings.HasPrefix(n.Value, "{") && json.Valid([]byte(n.Value))
 	if !isObject && !strings.Contains(n.Value, "\n") {
 		p.arguments(words(n.Value, n.Line), at)
 		return
 	}
 	at.offset, at.inline = at.line(n.Line), at.inline || n.Style&(yaml.LiteralStyle|yaml.FoldedStyle) == 0
-	_ = p.document("", n.Value, at) // only a named format can be invalid
+	if at.depth++; p.document(name, n.Value, at) != nil { // a string need not be valid in any format
+		p.lines(n.Value, at)
+	}
 }

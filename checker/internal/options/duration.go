@@ -25,6 +25,9 @@ func Duration(text, unit string) (string, error) {
 	if number, suffix, _ := strings.Cut(text, " "); !strings.ContainsAny(suffix, "0123456789") && isNumber(number) {
 		text = number + suffix
 	}
+	if number := strings.TrimRight(text, "abcdefghijklmnopqrstuvwxyz"); isNumber(number) && unitWords[text[len(number):]] != "" {
+		text = number + unitWords[text[len(number):]] // 30 seconds
+	}
 	if isGoDuration(text) {
 		return text, nil
 	}

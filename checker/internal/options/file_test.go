@@ -42,7 +42,7 @@ func TestReadFile(t *testing.T) {
 		if invalid != nil {
 			t.Fatal(invalid)
 		}
-		err := s.ReadFile("c")
+		err := s.ReadFiles([]File{{Name: "c"}})
 		got := phrase.Flags(s.Flags()) + "\n" + strings.Join(s.Echo, "\n") + "\n"
 		if err != nil {
 			got = err.Error()

@@ -17,6 +17,7 @@ import (
 type Vocabulary struct {
 	Params, Durations []string // the model's flags
 	Options           []specs.Option
+	Preset            map[string]string // the parameters that the library entry sets
 }
 
 // Fold makes camel, snake and kebab case equal.

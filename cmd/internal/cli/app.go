@@ -170,7 +170,7 @@ func (a *app) root() *cobra.Command {
 		},
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
-		return cmp.Or(a.protectFileFlags(cmd, args), a.implyJSON(cmd))
+		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd))
 	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false

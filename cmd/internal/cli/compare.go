@@ -70,7 +70,7 @@ func (a *app) compareCommand() *cobra.Command {
 	f := cmd.Flags()
 	f.SortFlags = false
 	f.StringVar(&o.matrix.Faults, "faults", "", "table: check each fault in `LIST` alone, then all of them together; also none, default or all")
-	f.Var(fileValue{&o.matrix.Config}, "config", "table: "+configUsage)
+	f.Var(configValue{&o.matrix.ConfigFiles}, "config", "table: "+configUsage)
 	f.Var(lengthValue{&o.matrix.Pause}, "pause", "table: check with the durations and one pause of at most this length per hold")
 	f.Var(lengthValue{&o.matrix.Delay}, "delay", "table: check with the durations and one message delayed by at most this")
 	f.BoolVar(&o.matrix.Fencing, "fencing", false, "table: let storage check fencing tokens")
@@ -157,7 +157,7 @@ func (o *compareOptions) validateForSuite() error {
 		return useKey("expect", "expect")
 	case m.MaxStates > 0:
 		return useKey("max-states", "limits")
-	case m.Config != "":
+	case m.ConfigFiles != nil:
 		return useKey("config", "config")
 	case m.Pause != "":
 		return useKey("pause", "pause")

@@ -4,10 +4,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"slices"
-
-	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report/phrase"
 )
@@ -40,20 +36,6 @@ func (g *fileGuard) protect(names ...string) error {
 		}
 	}
 	return nil
-}
-
-// protectFileFlags records the files that flags such as --config name.
-func (a *app) protectFileFlags(cmd *cobra.Command, _ []string) error {
-	var names []string
-	cmd.Flags().Visit(func(f *pflag.Flag) {
-		if f.Value.Type() == (fileValue{}).Type() { // eachOnce has wrapped the value
-			names = append(names, f.Value.String())
-		}
-	})
-	if slices.Contains(names, "-") {
-		a.guard.protectStdin(a.env.In)
-	}
-	return a.guard.protect(names...)
 }
 
 // protectStdin records the file that standard input is redirected from, if any.

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"errors"
 	"maps"
 	"slices"
 	"strings"
@@ -11,22 +10,6 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 )
-
-const configUsage = "read the product's options from the deployed YAML, JSON or properties `FILE`"
-
-// fileValue names an input file. It rejects an empty name, which an unset variable in
-// a CI script would give.
-type fileValue struct{ name *string }
-
-func (v fileValue) String() string { return *v.name }
-func (v fileValue) Type() string   { return "FILE" }
-
-func (v fileValue) Set(s string) error {
-	if *v.name = s; s == "" {
-		return errors.New("want the name of a file")
-	}
-	return nil
-}
 
 // addOptionFlags declares the product's options as args spell them, since each has too
 // many spellings to declare all.

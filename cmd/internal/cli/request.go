@@ -44,7 +44,7 @@ func (r *request) addCommonFlags(cmd *cobra.Command) {
 	f.SortFlags = false
 	f.StringVar(&r.Variant, "variant", "", "use the protocol's variant `NAME`; lockcheck show lists them")
 	f.StringVar(&r.Faults, "faults", "default", "faults to inject: default, none, all, or a `LIST` of KIND[=N]; see lockcheck help faults")
-	f.Var(fileValue{&r.Config}, "config", configUsage)
+	f.Var(configValue{&r.ConfigFiles}, "config", configUsage)
 	f.Var(lengthValue{&r.Pause}, "pause", "check with the durations and one pause of at most this length per hold")
 	f.Var(lengthValue{&r.Delay}, "delay", "check with the durations and one message delayed by at most this")
 	f.BoolVar(&r.Fencing, "fencing", false, "let storage check the protocol's fencing tokens")

@@ -48,7 +48,7 @@ func loadPlan(b checker.Bucket, name string) (*verify.Plan, error) {
 	if err := json.Unmarshal(data, &s); err != nil {
 		return nil, err
 	}
-	s.Config, s.RunDir, s.Resume = "", "", false // a spec must not name files on a worker
+	s.Config, s.ConfigFiles, s.RunDir, s.Resume = "", nil, "", false // a spec must not name files on a worker
 	t, err := s.target()
 	if err != nil {
 		return nil, err

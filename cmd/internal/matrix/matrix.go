@@ -35,7 +35,7 @@ type Request struct {
 
 	// These are as in verify.Request, for the protocols that they apply to.
 	Params         map[string]string
-	Config         string
+	ConfigFiles    []verify.ConfigFile
 	Pause, Delay   string
 	Timed, Fencing bool
 }

@@ -108,7 +108,7 @@ func (t *Table) resolveSettings() error {
 // resolveOptions translates the products' own options, and reads the config file for each.
 func (t *Table) resolveOptions() error {
 	for _, target := range t.targets {
-		req, err := target.Resolve(verify.Request{Params: t.params[target], Config: t.req.Config})
+		req, err := target.Resolve(verify.Request{Params: t.params[target], ConfigFiles: t.req.ConfigFiles})
 		if err != nil {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
@@ -117,7 +117,7 @@ func (t *Table) resolveOptions() error {
 			t.Notes = append(t.Notes, target.Name+": "+line+".")
 		}
 	}
-	if t.req.Config != "" && !t.req.Timed {
+	if t.req.ConfigFiles != nil && !t.req.Timed {
 		t.Notes = append(t.Notes, "The durations of --config have no effect without --pause, --delay or --timing bounded.")
 	}
 	return nil

@@ -1,0 +1,69 @@
+package options
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/checker/internal/configfile"
+)
+
+// variables indexes all settings by their folded last key, to look up ${a.b}.
+type variables map[string][]located
+
+// located is a setting and its file.
+type located struct {
+	configfile.Setting
+	in *file
+}
+
+func indexVariables(files []*file) variables {
+	v := variables{}
+	for _, f := range files {
+		for _, s := range f.Settings {
+			if s.Kind != configfile.Collection && s.Kind != configfile.Call {
+				v[Fold(s.Key.Name)] = append(v[Fold(s.Key.Name)], located{s, f})
+			}
+		}
+	}
+	return v
+}
+
+// resolve replaces a placeholder by the value that the files give its variable. A
+// variable's default applies only if they do not mention it.
+func (v variables) resolve(s configfile.Setting) configfile.Setting {
+	if s.Variable == "" || s.Kind == configfile.Computed {
+		return s
+	}
+	var values []string
+	known := true
+	for _, d := range v.definitions(s.Variable) {
+		if d.Variable != s.Variable { // TTL: ${TTL:-30} only passes it on
+			known = known && d.Kind == configfile.Literal && !d.in.Code
+			values = append(values, d.Value)
+		}
+	}
+	if values = slices.Compact(values); known && len(values) == 1 {
+		s.Kind, s.Value = configfile.Literal, values[0]
+	} else if len(values) > 0 {
+		s.Kind, s.Value = configfile.Placeholder, ""
+	}
+	return s
+}
+
+// definitions returns the settings whose path ends in the name. APP_TTL and app.ttl are
+// the same, as in Spring.
+func (v variables) definitions(name string) (all []located) {
+	words := splitWords(name)
+	for start := range words {
+		for _, d := range v[strings.Join(words[start:], "")] {
+			path := d.Key.Path(maxNameKeys)
+			for i := range path {
+				// ${ttl} is not cache.ttl, but ${TTL} may be in any list of variables.
+				if (i == 0 || len(words) > 1 || d.Key.Name == strings.ToUpper(name)) && Fold(strings.Join(path[i:], "")) == Fold(name) {
+					all = append(all, d)
+				}
+			}
+		}
+	}
+	return all
+}
