@@ -82,6 +82,7 @@ type parser struct {
 // Parse reads a file whose text is UTF-8 with LF line ends. The name's extension selects
 // the format, or else the text does.
 func Parse(name, text string) (Document, error) {
+	text = strings.ReplaceAll(text, "\u00a0", " ") // pasted from a web page, it would hide a key
 	p := &parser{budget: 1<<20 + 5*len(text)}
 	if err := p.document(name, text, place{}); err != nil {
 		return Document{}, fmt.Errorf("%s%w", name, err)

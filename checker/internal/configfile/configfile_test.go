@@ -38,6 +38,7 @@ var cases = []struct{ name, text, want string }{
 	{"A.java", "b.withTtl(Duration.ofSeconds(5));\nint ttl = 5\n * 60;", "1 .b.withTtl=5s, 2 .ttl=?"},
 	{"a.py", "# ttl = 1\nttl: int = 5\nr.lock('a', ttl=timedelta(minutes=2))", "2 .ttl=5, 3 .r.lock.ttl=2m"},
 	{"a.js", "f(a ? ttl : 1, {ttl: 5_000})", "1 .f.ttl=5_000"},
+	{"pasted.yaml", "a:\n  ttl:\u00a05\n", "2 a.ttl=5"},
 	{"broken.yaml", "a: 1\nb: *secret\n", "broken.yaml: invalid YAML: an alias has no anchor"},
 	{"tab.yaml", "a:\n\tsecret: 1\n", "tab.yaml:2: invalid YAML: a tab in the indentation; use spaces"},
 	{"cycle.yaml", "a: &a [*a, *a]", "cycle.yaml: its aliases expand too far, or it has more than 100 levels of nesting"},
