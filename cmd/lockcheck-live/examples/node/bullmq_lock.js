@@ -8,14 +8,16 @@ const [host, port] = LOCK_ADDR.split(":");
 const connection = { host, port: Number(port) };
 const queue = new Queue(LOCK_NAME, { connection });
 
-async function hold() {
+/** @type {import("bullmq").Processor} */
+async function hold(job, token) {
   console.log("acquired");
   await lines.next();
-  await queue.add("job", {}); // for the next holder
-  void worker.close().then(() => {
-    console.log("released");
-    process.exit(0);
+  await job.moveToWait(token).catch((error) => {
+    console.error(error);
+    process.exit(1);
   });
+  console.log("released");
+  process.exit(0);
 }
 
 const options = { connection, autorun: false, lockDuration: Number(LOCK_TTL_MS), stalledInterval: 50, maxStalledCount: 100 };

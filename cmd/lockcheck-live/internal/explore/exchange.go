@@ -121,12 +121,12 @@ var (
 
 // readable shortens bytes to a line of text, without the framing of Redis and HTTP.
 func readable(data []byte, hide *strings.Replacer, width int) string {
-	text := hide.Replace(string(data))
+	text := lengthLine.ReplaceAllString(hide.Replace(string(data)), "")
 	if isBinary(data) {
 		text = strings.Join(textRun.FindAllString(text, -1), " ")
 	} else {
 		text = httpHeader.ReplaceAllString(text, "$1 ")
-		text = typePrefix.ReplaceAllString(nullLine.ReplaceAllString(lengthLine.ReplaceAllString(text, ""), "nil"), "")
+		text = typePrefix.ReplaceAllString(nullLine.ReplaceAllString(text, "nil"), "")
 	}
 	text = randomWord.ReplaceAllStringFunc(text, func(w string) string {
 		if !strings.ContainsAny(w, "0123456789") {
