@@ -156,3 +156,19 @@ func decimalText(v *big.Rat) string {
 }
 
 func isDigit(c byte) bool { return c >= '0' && c <= '9' }
+
+// Evaluate returns the value of an expression such as "min(TTL/3, 10s)", given the values
+// of the names in it.
+func Evaluate(expression string, names map[string]*big.Rat) (*big.Rat, error) {
+	b := syntax.ParseBound(expression)
+	valid := b != nil
+	if valid {
+		b.Leaves(func(leaf *syntax.Bound) { valid = valid && (leaf.Name() == "" || names[leaf.Name()] != nil) })
+	}
+	if valid {
+		if v, err := evalBound(b, names); err == nil {
+			return v, nil
+		}
+	}
+	return nil, fmt.Errorf("cannot evaluate %q", expression)
+}

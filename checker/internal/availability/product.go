@@ -1,0 +1,173 @@
+// Package availability finds the outage that a lock's holder survives and the time that a
+// takeover needs, and recommends settings. It checks the small models in specs/loop, whose
+// timers are exact. Those of the safety specs may fire early.
+package availability
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+	"sync"
+	"time"
+
+	"go.yaml.in/yaml/v3"
+
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// Product is a library entry with the settings in effect.
+type Product struct {
+	Name     string
+	Entry    specs.Entry // empty for a user's model
+	Model    *murphi.Model
+	Settings murphi.Settings
+	Defaults map[string]string // of the spec's parameters
+	Options  map[string]string // durations that only the loops use, by the product's name
+}
+
+// A group is the entries that share their loops.
+type group struct {
+	Entries []string
+	Source  string
+	// Least holds, by flag, the values below which the product behaves differently.
+	Least map[string]time.Duration
+	// Options holds the defaults of [Product.Options].
+	Options          map[string]string
+	Outage, Failover loop
+	Tune             tuning
+}
+
+// A loop configures one model.
+type loop struct {
+	Model, Assumes string
+	Durations      map[string]string
+	// Params holds plain values, or tests of the entry's parameters: "health-check=serf".
+	Params map[string]string
+}
+
+var groups = sync.OnceValue(func() (all []group) {
+	text, _ := fs.ReadFile(specs.Loops(), "loop/products.yaml") // embedded
+	d := yaml.NewDecoder(strings.NewReader(string(text)))
+	d.KnownFields(true)
+	if err := d.Decode(&all); err != nil {
+		panic(err) // any test finds this
+	}
+	return all
+})
+
+// unrelated lists the parameters of the safety specs that change no loop.
+var unrelated = strings.Fields("clients guard token workload release release-check health-check watchdog")
+
+// ErrNeverRenews means that a lock has no renewal loop.
+var ErrNeverRenews = errors.New("the lock never renews")
+
+// group returns the product's loops. Its error is a clause that says why there are none.
+func (p Product) group() (*group, error) {
+	params := p.Settings.Params
+	if p.Entry.Name != "" && cmp.Or(params["renewal"], params["extend"]) == "off" {
+		return nil, ErrNeverRenews
+	}
+	i := slices.IndexFunc(groups(), func(g group) bool { return slices.Contains(g.Entries, p.Entry.Name) })
+	if i < 0 {
+		return nil, fmt.Errorf("not modelled for %s", p.Name)
+	}
+	for _, flag := range slices.Sorted(maps.Keys(params)) {
+		if params[flag] != cmp.Or(p.Entry.Params[flag], p.Defaults[flag]) && !slices.Contains(unrelated, flag) {
+			return nil, fmt.Errorf("not modelled with --%s %s", flag, params[flag])
+		}
+	}
+	g := &groups()[i]
+	for _, d := range p.Settings.Durations {
+		if least := g.Least[d.Flag]; d.Value.Cmp(nanoseconds(least)) < 0 {
+			return nil, fmt.Errorf("not modelled with --%s below %v", d.Flag, least)
+		}
+	}
+	return g, nil
+}
+
+// A Setup is a loop model with the values of one product.
+type Setup struct {
+	File    string // in [specs.Loops]
+	Params  map[string]string
+	Assumes string // what the product adds to the model's assumptions, or ""
+}
+
+// Setups returns the models of the holder's renewals and of the takeover. Its error is a
+// clause that says why there are none.
+func (p Product) Setups() (outage, failover Setup, err error) {
+	g, err := p.group()
+	if err != nil {
+		return outage, failover, err
+	}
+	values, err := p.values(g)
+	if err == nil {
+		outage, err = g.Outage.setup(values, p.Settings.Params)
+	}
+	if err == nil {
+		failover, err = g.Failover.setup(values, p.Settings.Params)
+	}
+	return outage, failover, err
+}
+
+// values returns the durations as the product clamps them, by their names in expressions.
+func (p Product) values(g *group) (values map[string]*big.Rat, err error) {
+	values = map[string]*big.Rat{}
+	for _, d := range p.Settings.Durations {
+		values[d.Ann.Name] = d.Value
+	}
+	for name, value := range g.Options {
+		d, err := time.ParseDuration(cmp.Or(p.Options[name], value))
+		if err != nil || d <= 0 {
+			return nil, fmt.Errorf("not modelled with --%s %s", name, phrase.Quote(p.Options[name]))
+		}
+		values[strings.ToUpper(name)] = nanoseconds(d)
+	}
+	for _, l := range p.Entry.Limits {
+		if name := strings.ToUpper(strings.ReplaceAll(l.Flag, "-", "_")); l.Value == "" {
+			clamped := fmt.Sprintf("max(min(%s, %s), %s)", name, cmp.Or(l.Max, name), cmp.Or(l.Min, "0s"))
+			if values[name], err = murphi.Evaluate(clamped, values); err != nil {
+				return nil, err
+			}
+		}
+	}
+	return values, nil
+}
+
+func (l loop) setup(values map[string]*big.Rat, params map[string]string) (Setup, error) {
+	s := Setup{File: "loop/" + l.Model + ".murphi", Params: map[string]string{}, Assumes: l.Assumes}
+	for flag, value := range l.Params {
+		if name, wanted, isTest := strings.Cut(value, "="); isTest {
+			value = fmt.Sprint(params[name] == wanted)
+		}
+		s.Params[flag] = value
+	}
+	for flag, expression := range l.Durations {
+		v, err := murphi.Evaluate(expression, values)
+		if err != nil {
+			return s, err
+		}
+		ns, _ := v.Float64()
+		if ns > float64(longest) {
+			return s, fmt.Errorf("not modelled with a duration above %s", text(longest))
+		}
+		s.Params[flag] = text((time.Duration(ns) + resolution - 1).Truncate(resolution))
+	}
+	return s, nil
+}
+
+// The figures are multiples of resolution, and loops have no duration above longest.
+const (
+	resolution = time.Millisecond
+	longest    = 1000 * time.Hour
+)
+
+func nanoseconds(d time.Duration) *big.Rat { return big.NewRat(int64(d), 1) }
+
+func text(d time.Duration) string { return murphi.TimeSpan.Text(nanoseconds(d)) }

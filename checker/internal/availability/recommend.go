@@ -1,0 +1,231 @@
+package availability
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed/sweep"
+	"lockcheck/specs"
+)
+
+// A Lock is a product whose safety can be checked under the requested faults.
+type Lock interface {
+	Product() Product
+	// With returns the lock with some of the product's own options replaced.
+	With(options map[string]string) (Lock, error)
+	// Check checks safety under the requested faults, or else under one partition.
+	Check(ctx context.Context, partition bool) (*checker.Result, error)
+}
+
+// tuning names the options that a recommendation sets. Only Lease is required.
+type tuning struct {
+	Interval string // between attempts; shorter is better, so it is set to a second
+	Deadline string // the least that outlasts the outage
+	Lease    string // the least that then meets all requirements
+	// Partition says that suitable settings make the lock safe in a partition. An outage is
+	// one, so a recommendation must keep that.
+	Partition bool
+}
+
+// roundValues are the values that are recommended, up to a day.
+var roundValues = func() (all []time.Duration) {
+	d := time.Duration(0)
+	for _, r := range []struct{ step, end time.Duration }{
+		{time.Second, 2 * time.Minute}, {5 * time.Second, 10 * time.Minute}, {30 * time.Second, time.Hour}, {5 * time.Minute, 24 * time.Hour},
+	} {
+		for d < r.end {
+			d += r.step
+			all = append(all, d)
+		}
+	}
+	return all
+}()
+
+// Recommend completes r with the round settings that have the shortest failover among those
+// that meet its other requirements. It returns the lock with them, or nil if there are none.
+func Recommend(ctx context.Context, lock Lock, r *report.Recommendation) (Lock, *checker.Limit, error) {
+	p := lock.Product()
+	g, err := p.group()
+	if err != nil {
+		return nil, nil, err
+	}
+	setup, _, err := p.Setups()
+	if err != nil {
+		return nil, nil, err
+	}
+	t := &tuner{survey: &survey{ctx: ctx}, lock: lock, product: p, tuning: g.Tune, outage: r.Outage}
+	t.renewals = t.oracle(setup, "outage,hang", KeepsLock)
+	chosen, obstacle := t.choose()
+	if r.Undecided = t.limit != nil; r.Undecided || t.err != nil {
+		return nil, t.limit, t.err
+	} else if r.Obstacle = obstacle; obstacle != "" {
+		return nil, nil, nil
+	}
+	options := t.options(chosen)
+	if lock, err = lock.With(options); err != nil {
+		return nil, nil, err
+	}
+	if r.Availability, t.limit, err = Measure(ctx, lock.Product()); err != nil || t.limit != nil {
+		r.Undecided = true
+		return nil, t.limit, err
+	}
+	if r.Outage != "" && (exceeds(r.Outage, r.Availability.Failing.LastSafe) || exceeds(r.Outage, r.Availability.Hanging.LastSafe)) {
+		return nil, nil, &checker.InternalError{Model: p.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
+	}
+	var words []string
+	for _, name := range []string{t.Lease, t.option(t.Lease).LimitedBy, t.Deadline, t.Interval} {
+		if options[name] != "" {
+			words = append(words, "--"+name, options[name])
+		}
+	}
+	r.Options, r.Conflict = strings.Join(words, " "), r.MaxFailover != "" && exceeds(r.Availability.Longest, r.MaxFailover)
+	return lock, nil, nil
+}
+
+func exceeds(a, b string) bool {
+	x, _ := time.ParseDuration(a)
+	y, _ := time.ParseDuration(b)
+	return x > y
+}
+
+type tuner struct {
+	*survey
+	tuning
+	lock     Lock
+	product  Product
+	outage   string
+	renewals *oracle
+}
+
+// A choice holds values by the name of their option.
+type choice map[string]time.Duration
+
+func (c choice) with(option string, d time.Duration) choice {
+	c = maps.Clone(c)
+	c[option] = d
+	return c
+}
+
+// choose returns the shortest settings, or else the obstacle.
+func (t *tuner) choose() (choice, string) {
+	c, last := choice{}, len(roundValues)-1
+	outage, _ := time.ParseDuration(t.outage)
+	start, _ := slices.BinarySearch(roundValues, outage)
+	if t.Interval != "" {
+		c[t.Interval] = time.Second
+	}
+	if t.Deadline != "" {
+		i, found := least(start, last, func(i int) sweep.Answer {
+			ample := 3*roundValues[i] + time.Minute // a lease that is not the obstacle
+			return t.keepsLock(c.with(t.Deadline, roundValues[i]).with(t.Lease, ample))
+		})
+		if !found {
+			return nil, fmt.Sprintf("no --%s of up to 24h outlasts the outage", t.Deadline)
+		}
+		c[t.Deadline] = roundValues[i]
+	}
+	safe, found := least(max(start, 30), last, func(i int) sweep.Answer { return t.safe(c.with(t.Lease, roundValues[i])) })
+	if !found {
+		return nil, fmt.Sprintf("no --%s of up to 24h is safe", t.Lease)
+	}
+	// A longer lease can move a retry to a worse time, so try each in turn.
+	first := min(max(start, safe), last)
+	limit := min(10*roundValues[first]+time.Minute, roundValues[last])
+	for _, lease := range roundValues[first:] {
+		if lease > limit || t.limit != nil || t.err != nil {
+			break
+		} else if c[t.Lease] = lease; t.keepsLock(c) == sweep.Safe && t.safe(c) == sweep.Safe {
+			return c, ""
+		}
+	}
+	return nil, fmt.Sprintf("no --%s of up to %s keeps the lock through the outage", t.Lease, text(limit))
+}
+
+// option returns one of the product's options. An entry without any has its spec's flags.
+func (t *tuner) option(name string) specs.Option {
+	options := t.product.Entry.Options()
+	if i := slices.IndexFunc(options, func(o specs.Option) bool { return o.Name == name }); i >= 0 {
+		return options[i]
+	}
+	return specs.Option{Name: name, Flag: name}
+}
+
+// capped adds the option that limits the lease, if it has to rise.
+func (t *tuner) capped(c choice) choice {
+	limit := t.option(t.option(t.Lease).LimitedBy)
+	for _, d := range t.product.Settings.Durations {
+		if d.Flag == limit.Flag && d.Value.Cmp(nanoseconds(c[t.Lease])) < 0 {
+			return c.with(limit.Name, c[t.Lease])
+		}
+	}
+	return c
+}
+
+// options writes a choice in the product's units.
+func (t *tuner) options(c choice) map[string]string {
+	options := map[string]string{}
+	for name, d := range t.capped(c) {
+		options[name] = fmt.Sprintf("%ds", d/time.Second)
+		if unit, err := time.ParseDuration("1" + t.option(name).Unit); err == nil {
+			options[name] = fmt.Sprint(int64(d / unit))
+		}
+	}
+	return options
+}
+
+// configured returns the product with a choice, unless it would refuse or adjust the values.
+func (t *tuner) configured(c choice) (outage Setup, ok bool) {
+	p, values := t.product, map[string]*big.Rat{}
+	for name, d := range t.capped(c) {
+		values[t.option(name).Flag] = nanoseconds(d)
+	}
+	var err error
+	if p.Settings, err = p.Settings.WithDurations(p.Model, values); err != nil || len(p.Settings.DurationNotes(p.Model)) > 0 {
+		return outage, false
+	}
+	outage, _, err = p.Setups()
+	return outage, err == nil
+}
+
+func (t *tuner) keepsLock(c choice) sweep.Answer {
+	setup, ok := t.configured(c)
+	if !ok {
+		return sweep.Unsafe
+	} else if t.outage == "" {
+		return sweep.Safe
+	}
+	setup.Params["outage"] = t.outage
+	return t.renewals.check(setup.Params)
+}
+
+// safe checks a choice as the user would give it.
+func (t *tuner) safe(c choice) sweep.Answer {
+	if _, ok := t.configured(c); !ok {
+		return sweep.Unsafe
+	}
+	lock, err := t.lock.With(t.options(c))
+	if err != nil {
+		return sweep.Unsafe
+	}
+	for _, partition := range slices.Compact([]bool{false, t.Partition}) {
+		switch res, err := lock.Check(t.ctx, partition); {
+		case err != nil:
+			t.err = cmp.Or(t.err, err)
+			return sweep.Open
+		case res.Verdict == checker.Unsafe:
+			return sweep.Unsafe
+		case res.Verdict != checker.Safe:
+			t.limit = cmp.Or(t.limit, res.Limit)
+			return sweep.Open
+		}
+	}
+	return sweep.Safe
+}
