@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/gen"
+	"lockcheck/checker/internal/proof"
 )
 
 // TestProofsOfGeneratedModels covers the whole language, where the random models
@@ -22,7 +23,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 			continue
 		}
 		res := &checker.Result{Proof: &checker.Proof{}}
-		if err := p.abstract(t.Context(), limits, res); err != nil {
+		if err := proof.Abstract(t.Context(), p.subject(), p.proofOptions(limits), res); err != nil {
 			t.Fatalf("seed %d: %v", seed, err)
 		}
 		if res.Verdict != checker.Safe {
@@ -30,7 +31,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 			continue
 		}
 		outcomes["proved"]++
-		if err := p.refute(t.Context(), limits, res, 1, 6); err != nil || res.Verdict != checker.Safe {
+		if err := proof.Refute(t.Context(), p.subject(), p.proofOptions(limits), res, 1, 6); err != nil || res.Verdict != checker.Safe {
 			t.Fatalf("seed %d is proved, but %v with %d clients (error %v)", seed, res.Verdict, res.Proof.Clients, err)
 		}
 	}

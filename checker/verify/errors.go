@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 )
 
@@ -57,10 +58,10 @@ func (t *Target) blame(req Request, err error) *RequestError {
 	}
 	blamed := &RequestError{Err: err}
 	for _, s := range suspects[:min(len(suspects), maxSuspects)] {
-		p := &Plan{Target: t, Request: req}
-		p.Request.Params = maps.Clone(req.Params)
-		s.remove(&p.Request)
-		other := p.configure()
+		without := req
+		without.Params = maps.Clone(req.Params)
+		s.remove(&without)
+		_, other := t.newPlan(without, subject.Change{})
 		if other == nil {
 			return &RequestError{s.flag, s.value, err}
 		}

@@ -9,12 +9,11 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
-
-// starvationFreedom is the leads-to property of a lock that declares none.
-const starvationFreedom = "starvation-freedom"
 
 // Fair also decides starvation freedom, or the model's own leads-to properties,
 // under weak fairness.
@@ -43,40 +42,10 @@ type fairness struct {
 	claims []checker.LeadsTo
 }
 
-// triggers returns the covers that declare a leads-to property.
-func triggers(m *syntax.Model) []*syntax.Rule {
-	return slices.DeleteFunc(slices.Clone(m.Properties), func(r *syntax.Rule) bool {
-		applies, conditional := syntax.ConstValue(r.Ann.When)
-		return r.Ann.LeadsTo == nil || conditional && applies == 0
-	})
-}
-
-// leadsToNames returns the leads-to properties that can be requested.
-func (p *Plan) leadsToNames() []string {
-	var names []string
-	for _, r := range triggers(p.Model) {
-		names = append(names, r.Title)
-	}
-	if names == nil && p.believes() != nil {
-		return []string{starvationFreedom}
-	}
-	return names
-}
-
-// believes returns the function that says whether a client has the lock, or nil.
-func (p *Plan) believes() *syntax.Func {
-	for _, f := range p.Model.Funcs {
-		if f.Observe && f.Name == "believes" && len(f.Params) == 1 {
-			return f
-		}
-	}
-	return nil
-}
-
 // selectLeadsTo sets p.fairness, or records what is skipped. named are the
 // properties that the request names.
 func (p *Plan) selectLeadsTo(named []string) error {
-	declared, names := triggers(p.Model), p.leadsToNames()
+	declared, names := subject.Triggers(p.Model), subject.LeadsToNames(p.Model)
 	invalid := func(why string) error { return &RequestError{Flag: "fair", Err: errors.New("--fair: " + why)} }
 	switch {
 	case !p.Request.Fair:
@@ -86,24 +55,24 @@ func (p *Plan) selectLeadsTo(named []string) error {
 		return nil
 	case names == nil:
 		return invalid(p.Target.Name + " has neither a leads-to property nor an observe function believes(c); see docs/fairness.md")
-	case len(declared) == 0 && p.config().Rounds != "":
-		return invalid(starvationFreedom + " is about clients that keep requesting the lock; use --rounds 0")
+	case len(declared) == 0 && cmp.Or(p.Settings.Params["rounds"], "0") != "0":
+		return invalid(subject.StarvationFreedom + " is about clients that keep requesting the lock; use --rounds 0")
 	}
-	q := &Plan{Target: p.Target, Request: p.Request, task: "fairness"}
-	q.Request.Fair, q.Request.NoSymmetry, q.Request.Properties = false, true, nil
-	q.edit = func(m *syntax.Model) error {
+	req := p.Request
+	req.Fair, req.NoSymmetry, req.Properties = false, true, nil
+	q, err := p.Target.newPlan(req, subject.Change{Task: "fairness", Edit: func(m *syntax.Model, _ *murphi.Settings) error {
 		if len(declared) == 0 {
-			m.Items = append(m.Items, starvationProperty(p.believes()))
+			m.Items = append(m.Items, subject.StarvationProperty(subject.Believes(p.Model)))
 		}
-		m.Items = withGoals(m.Items)
+		m.Items = subject.WithGoals(m.Items)
 		return nil
-	}
-	if err := q.configure(); err != nil {
+	}})
+	if err != nil {
 		return err
 	}
 	q.Properties, p.fairness = []string{}, &fairness{plan: q}
-	for i, r := range triggers(q.Model) {
-		if len(p.Request.Properties) == 0 || p.allProperties() || slices.Contains(named, names[i]) {
+	for i, r := range subject.Triggers(q.Model) {
+		if len(p.Request.Properties) == 0 || p.Request.allProperties() || slices.Contains(named, names[i]) {
 			p.fairness.claims = append(p.fairness.claims, checker.LeadsTo{Name: names[i], Trigger: r, Goal: q.Model.Properties[r.Index+1]})
 		} else {
 			p.skipped = append(p.skipped, report.Skipped{Name: names[i], Reason: "not requested"})
@@ -113,44 +82,6 @@ func (p *Plan) selectLeadsTo(named []string) error {
 		return invalid("--property selects no leads-to property; add --property " + names[0])
 	}
 	return nil
-}
-
-// starvationProperty returns "for each client, true leads to believes(c)". Fairness
-// makes an idle client request the lock, so no state needs to be exempt.
-func starvationProperty(believes *syntax.Func) syntax.Item {
-	at := believes.Span
-	return &syntax.Ruleset{
-		Span:   at,
-		Params: []*syntax.Quantifier{{Span: at, Name: "c", TypeExpr: &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}}},
-		Items: []syntax.Item{&syntax.Rule{
-			Span: at, Kind: syntax.Property, Prop: syntax.Cover, Name: starvationFreedom, Expr: &syntax.Ident{Span: at, Name: "true"},
-			Ann: syntax.RuleAnn{
-				LeadsTo:   &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}},
-				Means:     "every client keeps getting the lock",
-				Violation: "from some point on, a client never gets the lock",
-			},
-		}},
-	}
-}
-
-// withGoals follows each trigger with a cover for its goal, so that goals are
-// type-checked and compiled like any other property.
-func withGoals(items []syntax.Item) []syntax.Item {
-	var all []syntax.Item
-	for _, item := range items {
-		all = append(all, item)
-		switch item := item.(type) {
-		case *syntax.Ruleset:
-			item.Items = withGoals(item.Items)
-		case *syntax.AliasRule:
-			item.Items = withGoals(item.Items)
-		case *syntax.Rule:
-			if goal := item.Ann.LeadsTo; goal != nil {
-				all = append(all, &syntax.Rule{Span: goal.Place(), Kind: syntax.Property, Prop: syntax.Cover, Expr: goal})
-			}
-		}
-	}
-	return all
 }
 
 // searchFair runs the ordinary search, and then decides the leads-to properties.
@@ -179,7 +110,7 @@ func (p *Plan) searchFair(ctx context.Context, l Limits) (*checker.Result, error
 	if err != nil && !errors.Is(err, ctx.Err()) {
 		return nil, err
 	} else if err != nil {
-		limit = p.interruption(ctx)
+		limit = p.config().Interruption(ctx)
 	}
 	if anyHolds(decided) {
 		if err := q.crossCheck(res.Transitions); err != nil {
@@ -203,4 +134,21 @@ func (f *fairness) describe(r *report.Report) {
 		says := fmt.Sprintf("%s leads to %s", syntax.PrintExpr(c.Trigger.Expr), syntax.PrintExpr(c.Goal.Expr))
 		r.Meanings[c.Name] = report.Meaning{Says: cmp.Or(c.Trigger.Ann.Means, says), Broken: c.Trigger.Ann.Violation}
 	}
+}
+
+// claim returns the selected leads-to property of that name, or nil. f may be nil.
+func (f *fairness) claim(name string) *checker.LeadsTo {
+	if f != nil {
+		if i := slices.IndexFunc(f.claims, func(c checker.LeadsTo) bool { return c.Name == name }); i >= 0 {
+			return &f.claims[i]
+		}
+	}
+	return nil
+}
+
+func (f *fairness) confirmLoop(property string, t *checker.Trace) (*checker.Trace, error) {
+	if c := f.claim(property); c != nil && t != nil {
+		return c.Confirm(*t, f.plan.Model, f.plan.Ranks)
+	}
+	return nil, errors.New(property + " is not a leads-to property with a trace")
 }

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"strings"
 
+	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/report/phrase"
 )
 
@@ -97,7 +98,7 @@ func (p *Plan) command() string {
 // Key holds everything that a reproducible result of [Plan.Check] depends on,
 // other than the build of lockcheck.
 func (p *Plan) Key() string {
-	key := p.key(resultOnly) + fmt.Sprint(p.suspects())
+	key := p.key(resultOnly) + fmt.Sprint(advice.Suspects(p.config()))
 	for _, s := range p.Model.Sources { // results name them
 		key += fmt.Sprintf(" %q", s.Name)
 	}

@@ -3,7 +3,6 @@ package verify
 import (
 	"cmp"
 	"fmt"
-	"math/big"
 	"slices"
 	"strings"
 	"time"
@@ -11,9 +10,6 @@ import (
 
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/options"
-	"lockcheck/checker/report"
-	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
 
 // Config reads the product's options from a deployed file or source code.
@@ -46,7 +42,7 @@ func (t *Target) Resolve(req Request) (Request, error) {
 	if len(req.Params) == 0 && files == nil || t.Err() != nil {
 		return req, t.Err()
 	}
-	s, invalid := t.vocabulary().Translate(req.Params)
+	s, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
 	if invalid != nil {
 		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
 	}
@@ -69,7 +65,7 @@ func (p *Plan) applyProduct(params map[string]string) error {
 	if refused := options.ApplyLimits(p.Model, p.Target.Entry.Limits, params); refused != nil {
 		return &RequestError{refused.Name, params[refused.Name], refused}
 	}
-	if why := p.overrun(params); why != "" && !p.Request.Timed {
+	if why := overrun(params, p.Target.FlagOf("lease")); why != "" && !p.Request.Timed && p.defaults["hold"] == "fits" {
 		params["hold"] = "overruns"
 		if line := why + ", which without timing means --hold overruns"; !slices.Contains(p.Request.Origins, line) {
 			p.Request.Origins = append(slices.Clone(p.Request.Origins), line)
@@ -83,7 +79,7 @@ func (p *Plan) applyProduct(params map[string]string) error {
 func (p *Plan) nameDefaults(message string) string {
 	var flags []string
 	words := strings.FieldsFunc(message, func(r rune) bool { return r != '_' && !unicode.IsLetter(r) })
-	for _, flag := range p.Target.vocabulary().Durations {
+	for _, flag := range options.Of(p.Model, p.Target.entry()).Durations {
 		if p.Request.Params[flag] == "" && slices.Contains(words, strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))) {
 			flags = append(flags, "--"+flag)
 		}
@@ -96,64 +92,22 @@ func (p *Plan) nameDefaults(message string) string {
 
 // overrun says how the durations contradict the default of an untimed check, that the
 // work fits in the lease. It returns "" if they do not.
-func (p *Plan) overrun(params map[string]string) string {
-	if p.defaults["hold"] != "fits" || params["hold"] != "" || cmp.Or(params["renewal"], params["extend"], "off") != "off" {
+func overrun(params map[string]string, leaseFlag string) string {
+	if params["hold"] != "" || cmp.Or(params["renewal"], params["extend"], "off") != "off" {
 		return ""
 	}
 	// A formula or an invalid value counts as none.
 	work, _ := time.ParseDuration(params["work"])
 	buffer, _ := time.ParseDuration(params["buffer"])
-	flag := p.Target.FlagOf("lease")
-	if lease, err := time.ParseDuration(params[flag]); err != nil || work < lease-buffer || params["expiry"] == "never" {
+	if lease, err := time.ParseDuration(params[leaseFlag]); err != nil || work < lease-buffer || params["expiry"] == "never" {
 		return ""
 	}
-	return fmt.Sprintf("the work can outlast --%s %s", flag, params[flag])
-}
-
-// clamped returns a caveat for each duration that the product does not use as given.
-func (p *Plan) clamped() (all report.CaveatList) {
-	if p.Target.Entry == nil || !p.Request.Timed {
-		return nil
-	}
-	for _, note := range p.Settings.DurationNotes(p.Model) {
-		all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: "Adjusted: " + note + "."})
-	}
-	return all
-}
-
-// leaseCap returns the option that caps the lease, such as a server's maximum.
-func (p *Plan) leaseCap() (o specs.Option, found bool) {
-	return p.Target.vocabulary().Find(p.optionFor(p.Target.FlagOf("lease")).LimitedBy)
-}
-
-// raiseCap adds the cap to the options for a lease, if that exceeds it.
-func (p *Plan) raiseCap(lease *report.Lease) {
-	o, capped := p.leaseCap()
-	value, _ := time.ParseDuration(lease.Value)
-	for _, d := range p.Settings.Durations {
-		if capped && d.Flag == o.Flag && d.Value.Cmp(big.NewRat(int64(value), 1)) < 0 {
-			unit, _ := time.ParseDuration("1" + o.Unit)
-			lease.Option += fmt.Sprintf(" --%s %d", o.Name, value/unit)
-		}
-	}
+	return fmt.Sprintf("the work can outlast --%s %s", leaseFlag, params[leaseFlag])
 }
 
 // Option looks up a product's option or a duration, in camel, snake or kebab case. It
 // returns the flag of the duration that it sets, if any.
 func (t *Target) Option(name string) (flag string, found bool) {
-	o, found := t.vocabulary().Find(name)
+	o, found := options.Of(t.Peek(), t.entry()).Find(name)
 	return o.Flag, found
-}
-
-func (t *Target) vocabulary() options.Vocabulary {
-	v := options.Vocabulary{Options: t.entry().Options(), Preset: t.entry().Params}
-	for _, p := range murphi.Params(t.Peek()) {
-		v.Params = append(v.Params, p.Flag)
-	}
-	for _, d := range murphi.Durations(t.Peek()) {
-		if d.Dimension != murphi.Percentage {
-			v.Durations = append(v.Durations, d.Flag)
-		}
-	}
-	return v
 }

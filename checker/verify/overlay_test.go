@@ -12,6 +12,8 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/proof"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -38,11 +40,8 @@ func proofPlan(t *testing.T, name string, req Request) *Plan {
 // behaviour returns the reachable states of a spec or its restatement, in a form
 // that both share, and the violated properties.
 func behaviour(t *testing.T, p *Plan, clients int, restated bool) (states, violated map[string]bool) {
-	q, err := p.withClients(clients, restated)
-	if err == nil {
-		err = q.Compile()
-	}
-	if err != nil {
+	q := planOf(must(proof.WithClients(p.subject(), clients, restated)))
+	if err := q.Compile(); err != nil {
 		t.Fatal(err)
 	}
 	space, err := checker.Explore(t.Context(), q.System, q.options(Limits{Workers: 1}), 5_000_000)
@@ -158,9 +157,9 @@ func TestOverlaysAgreeForEachParameter(t *testing.T) {
 					continue
 				}
 				t.Run(name+"/"+param.Flag+"="+value, func(t *testing.T) {
-					params := merged(map[string]string{"guard": "reject-lower", "generators": "1"}, map[string]string{param.Flag: value})
+					params := subject.Merged(map[string]string{"guard": "reject-lower", "generators": "1"}, map[string]string{param.Flag: value})
 					p := proofPlan(t, name, Request{Faults: "partition,crash", Params: params, NoSymmetry: value == "token-owner"})
-					if p.overlay() != "" {
+					if proof.Overlay(p.subject()) != "" {
 						t.Run("2", func(t *testing.T) { compareOverlay(t, p, 2) })
 						t.Run("3", func(t *testing.T) {
 							compareOverlay(t, proofPlan(t, name, Request{Faults: "none", Params: params, NoSymmetry: !p.Symmetry}), 3)
@@ -179,7 +178,7 @@ func TestOverlaysStayWithinTheirAssumptions(t *testing.T) {
 		"etcd-shared-session": {},
 		"etcd-in-store":       {Invariants: []string{"true"}},
 	} {
-		if p := proofPlan(t, name, req); p.overlay() != "" || p.ProofObstacle() == "" {
+		if p := proofPlan(t, name, req); proof.Overlay(p.subject()) != "" || p.ProofObstacle() == "" {
 			t.Errorf("%s with %+v is not rejected", name, req)
 		}
 	}
@@ -188,7 +187,7 @@ func TestOverlaysStayWithinTheirAssumptions(t *testing.T) {
 // requireNoProof runs the abstraction alone, without the searches that precede it.
 func requireNoProof(t *testing.T, p *Plan) *checker.Limit {
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	if err := p.abstract(t.Context(), Limits{}, res); err != nil || res.Verdict == checker.Safe {
+	if err := proof.Abstract(t.Context(), p.subject(), p.proofOptions(Limits{}), res); err != nil || res.Verdict == checker.Safe {
 		t.Fatalf("the abstraction gives %v, error %v", res.Verdict, err)
 	}
 	return res.Limit
@@ -247,7 +246,7 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if res := r.Result; !violates(res, c.property) || res.Proof.Clients != c.clients {
+			if res := r.Result; !subject.Violates(res, c.property) || res.Proof.Clients != c.clients {
 				t.Errorf("%v with %d clients, want a violation with %d", res.Verdict, res.Proof.Clients, c.clients)
 			}
 		})

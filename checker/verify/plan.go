@@ -9,12 +9,13 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
-	"lockcheck/specs"
 )
 
 // Plan is a target with a request applied: validated, type-checked and ready to
@@ -38,8 +39,7 @@ type Plan struct {
 	fairness *fairness         // nil unless the request is Fair
 	sampling *sampling         // of System
 	skipped  []report.Skipped
-	task     string                    // see Progress.Task
-	edit     func(*murphi.Model) error // if set, changes the model before it is type-checked
+	task     string // see Progress.Task
 
 	inapplicable []string // requested fault kinds that the lock is immune to
 	requested    Limits   // see command
@@ -56,8 +56,7 @@ func (t *Target) Plan(req Request) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{Target: t, Request: req, requested: req.Limits}
-	switch err := p.configure(); {
+	switch p, err := t.newPlan(req, subject.Change{}); {
 	case err == nil:
 		return p, nil
 	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
@@ -67,8 +66,14 @@ func (t *Target) Plan(req Request) (*Plan, error) {
 	}
 }
 
+// newPlan makes every plan. Of the change, only the task and the edits of the model count.
+func (t *Target) newPlan(req Request, c subject.Change) (*Plan, error) {
+	p := &Plan{Target: t, Request: req, requested: req.Limits, task: c.Task}
+	return p, p.configure(c)
+}
+
 // configure fills in a plan from its target and request.
-func (p *Plan) configure() error {
+func (p *Plan) configure(c subject.Change) error {
 	t, req := p.Target, &p.Request
 	if err := t.Err(); err != nil {
 		return err
@@ -76,6 +81,11 @@ func (p *Plan) configure() error {
 	m, diags := t.freshModel(req.Invariants)
 	if diags.HasErrors() {
 		return t.modelError(m, diags)
+	}
+	if c.Extend != nil {
+		if err := c.Extend(m); err != nil {
+			return err
+		}
 	}
 	req.normalize(m)
 	p.Model, p.Ranks, p.Symmetry = m, !req.NoRanks, !req.NoSymmetry
@@ -91,8 +101,8 @@ func (p *Plan) configure() error {
 	if err := p.applySettings(); err != nil {
 		return err
 	}
-	if p.edit != nil {
-		if err := p.edit(m); err != nil {
+	if c.Edit != nil {
+		if err := c.Edit(m, &p.Settings); err != nil {
 			return err
 		}
 	}
@@ -147,69 +157,44 @@ func (p *Plan) applySettings() error {
 	return fmt.Errorf("%s: %s", p.Target.Name, strings.Join(lines, "\n"))
 }
 
+// dropInapplicable moves to p.inapplicable the requested faults that the model
+// has no rule for because they cannot affect the lock.
+func (p *Plan) dropInapplicable(set *murphi.FaultSet) {
+	set.List = slices.DeleteFunc(set.List, func(b murphi.FaultBudget) bool {
+		drop := p.Target.entry().Exempt(b.Kind, subject.Merged(p.Request.variantParams(p.Model), p.Request.Params))
+		if drop = drop && !slices.Contains(p.Model.FaultKinds(), b.Kind); drop && b.Max != 0 {
+			p.inapplicable = append(p.inapplicable, b.Kind)
+		}
+		return drop
+	})
+}
+
 // params merges the requested parameters and durations with the catalogue's.
 func (p *Plan) params() (map[string]string, error) {
 	entry, given := p.Target.entry(), p.Request.Params
 	for _, flag := range slices.Sorted(maps.Keys(given)) {
-		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !p.isRepair(flag, given[flag]) {
+		if fixed, ok := entry.Fixed(flag); ok && fixed != given[flag] && !p.config().IsRepair(flag, given[flag]) {
 			err := fmt.Errorf("--%s %s contradicts %s, which means --%s %s", flag, phrase.Quote(given[flag]), p.Target.Name, flag, fixed)
 			return nil, &RequestError{flag, given[flag], err}
 		}
 	}
-	defaults := merged(entry.Params, entry.Durations)
-	for flag := range p.variantParams() {
+	defaults := subject.Merged(entry.Params, entry.Durations)
+	for flag := range p.Request.variantParams(p.Model) {
 		if _, fixed := entry.Fixed(flag); !fixed {
 			delete(defaults, flag)
 		}
 	}
-	return merged(defaults, given), nil
-}
-
-// isRepair reports whether a declared repair sets flag to value. Such a value may
-// override the catalogue, so that a suggested repair works as typed.
-func (p *Plan) isRepair(flag, value string) bool {
-	return value != "" && slices.ContainsFunc(p.declaredRepairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
+	return subject.Merged(defaults, given), nil
 }
 
 // variantParams returns the parameters that the requested variant sets.
-func (p *Plan) variantParams() map[string]string {
-	for _, v := range p.Model.Head.Variants {
-		if v.Name == p.Request.Variant {
-			return paramMap(v.Params)
+func (r *Request) variantParams(m *syntax.Model) map[string]string {
+	for _, v := range m.Head.Variants {
+		if v.Name == r.Variant {
+			return subject.ParamMap(v.Params)
 		}
 	}
 	return nil
-}
-
-func paramMap(list []murphi.ParamValue) map[string]string {
-	params := map[string]string{}
-	for _, v := range list {
-		params[v.Flag] = v.Value
-	}
-	return params
-}
-
-// given reports whether the request sets a parameter or duration.
-func (p *Plan) given(flag string) bool {
-	_, ok := p.Request.Params[flag]
-	return ok || slices.ContainsFunc(p.Request.singleFaults(), func(f singleFault) bool { return p.Target.boundFlag(f.kind) == flag })
-}
-
-// withFaults returns a plan that differs from p in its faults.
-func (p *Plan) withFaults(list string) (*Plan, error) {
-	q := &Plan{Target: p.Target, Request: p.Request, task: "--faults " + list}
-	q.Request.Faults = list
-	return q, q.configure()
-}
-
-// withRepair returns a plan that differs from p in some parameters. Default
-// properties are selected anew, so that storage which rejects every write does
-// not pass as a repair.
-func (p *Plan) withRepair(change map[string]string) (*Plan, error) {
-	q := &Plan{Target: p.Target, Request: p.Request, task: phrase.Flags(change)}
-	q.Request.Variant = ""
-	q.Request.Params = merged(merged(p.variantParams(), p.Request.Params), change)
-	return q, q.configure()
 }
 
 // Compile sets p.System. The methods that search call it themselves.

@@ -6,9 +6,11 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // selectProperties decides which properties are checked and records why the
@@ -49,7 +51,7 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 		skip.Reason, skip.Flags = "not checked in bounded time", "--timing any"
 	case p.Request.Prove && q.Rule.Prop == murphi.Liveness:
 		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
-	case p.allProperties() || slices.Contains(named, q.Name):
+	case p.Request.allProperties() || slices.Contains(named, q.Name):
 	case len(p.Request.Properties) > 0:
 		skip.Reason = "not requested"
 	case len(named) > 0 || !q.Default:
@@ -58,8 +60,8 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 	return skip
 }
 
-func (p *Plan) allProperties() bool {
-	return slices.Contains(p.Request.Properties, "all")
+func (r *Request) allProperties() bool {
+	return slices.Contains(r.Properties, "all")
 }
 
 // noDeadlock is the implicit property that deadlock detection decides.
@@ -99,9 +101,9 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			}
 		}
 		return promised, nil
-	case p.allProperties() && len(requested) > 1:
+	case p.Request.allProperties() && len(requested) > 1:
 		return nil, &RequestError{"property", "all", errors.New("--property all cannot be combined with other properties")}
-	case p.allProperties():
+	case p.Request.allProperties():
 		return nil, nil
 	}
 	implicit := []string{"no-run-time-error", noDeadlock}
@@ -110,7 +112,7 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 	}
 	var named []string
 	for _, typed := range requested {
-		name := respell(typed, slices.Concat(names, implicit, p.leadsToNames()))
+		name := respell(typed, slices.Concat(names, implicit, subject.LeadsToNames(p.Model)))
 		var err error
 		switch i := slices.Index(names, name); {
 		case i >= 0 && declared[i].Vacuous:
@@ -119,13 +121,13 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			err = fmt.Errorf("%s: %s is a liveness property, and those are not checked in bounded time; omit it, or use --timing any", p.Target.Name, name)
 		case i >= 0 && p.Request.Prove && declared[i].Rule.Prop == murphi.Liveness:
 			err = fmt.Errorf("%s: %s is a liveness property, and a proof covers safety only", p.Target.Name, name)
-		case i >= 0, p.Request.Fair && slices.Contains(p.leadsToNames(), name):
+		case i >= 0, p.Request.Fair && slices.Contains(subject.LeadsToNames(p.Model), name):
 			named = append(named, name)
-		case slices.Contains(p.leadsToNames(), name):
+		case slices.Contains(subject.LeadsToNames(p.Model), name):
 			err = fmt.Errorf("%s is a leads-to property; it needs check --fair", name)
 		case name == noDeadlock && p.Deadlock == checker.DeadlockOff:
 			err = fmt.Errorf("%s cannot be checked with --deadlock off, with --timing bounded or in a proof", name)
-		case slices.Contains(p.covers(), name):
+		case slices.Contains(coverNames(p.Model), name):
 			err = fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
 		case !slices.Contains(implicit, name):
 			err = fmt.Errorf("%s has %w", p.Target.Name, phrase.Unknown("property", name, names))
@@ -137,9 +139,9 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 	return named, nil
 }
 
-func (p *Plan) covers() []string {
+func coverNames(m *syntax.Model) []string {
 	var names []string
-	for _, r := range p.Model.Properties {
+	for _, r := range m.Properties {
 		if r.Prop == murphi.Cover {
 			names = append(names, r.Title)
 		}
@@ -150,7 +152,7 @@ func (p *Plan) covers() []string {
 // selectCover makes the negation of the requested cover the only property, so
 // that its counterexample is a shortest trace to the cover.
 func (p *Plan) selectCover() error {
-	covers := p.covers()
+	covers := coverNames(p.Model)
 	name := respell(p.Request.Cover, covers)
 	if !slices.Contains(covers, name) {
 		return &RequestError{"cover", name, fmt.Errorf("%s has %w", p.Target.Name, phrase.Unknown("cover", name, covers))}
@@ -180,12 +182,4 @@ func position(names []string, name string) int {
 		return i
 	}
 	return len(names)
-}
-
-func violates(res *checker.Result, name string) bool { return decided(res, name, checker.Violated) }
-
-func decided(res *checker.Result, name string, d checker.Decision) bool {
-	return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool {
-		return q.Name == name && q.Decision == d
-	})
 }

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/proof"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
@@ -78,7 +79,7 @@ func proofRow(t *testing.T, name string) string {
 		return row("unsupported", "")
 	}
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	if err := p.abstract(t.Context(), Limits{}, res); err != nil {
+	if err := proof.Abstract(t.Context(), p.subject(), p.proofOptions(Limits{}), res); err != nil {
 		t.Fatal(err)
 	}
 	switch {

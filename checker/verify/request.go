@@ -159,11 +159,3 @@ func respell(name string, known []string) string {
 func fold(name string) string {
 	return strings.Join(strings.Fields(strings.ReplaceAll(strings.ToLower(name), "_", " ")), "-")
 }
-
-// merged returns a new map with the entries of both; those of over win.
-func merged(under, over map[string]string) map[string]string {
-	all := map[string]string{}
-	maps.Copy(all, under)
-	maps.Copy(all, over)
-	return all
-}

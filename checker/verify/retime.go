@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 )
 
@@ -13,25 +14,25 @@ import (
 // those that p's sets. It is usually much cheaper than [Target.Plan], because it
 // shares p's model and, if p is compiled, its system.
 func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
-	q := *p
-	q.Request.Params = merged(p.Request.Params, durations)
+	params := subject.Merged(p.Request.Params, durations)
 	for _, d := range p.Settings.Durations {
 		if _, ok := durations[d.Flag]; !ok {
-			delete(q.Request.Params, d.Flag)
+			delete(params, d.Flag)
 		}
 	}
-	var ok bool
-	if q.Settings, ok = p.retimedSettings(durations); !ok {
+	s, ok := p.retimedSettings(durations)
+	q := p.withSettings(s, params)
+	if !ok {
 		return p.Target.Plan(q.Request)
 	}
-	return &q, nil
+	return q, nil
 }
 
 // retimedSettings reports false if the durations are invalid, or if a variant or
 // a change of formula requires configuring the model again.
 func (p *Plan) retimedSettings(durations map[string]string) (s murphi.Settings, ok bool) {
 	defaults := p.Target.entry().Durations
-	before, after := merged(defaults, p.Request.Params), merged(defaults, durations)
+	before, after := subject.Merged(defaults, p.Request.Params), subject.Merged(defaults, durations)
 	s = p.Settings
 	s.Durations = slices.Clone(s.Durations)
 	values, handled := map[string]*big.Rat{}, 0

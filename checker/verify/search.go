@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/proof"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 	"lockcheck/model"
@@ -37,7 +39,7 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 	defer cancel()
 	res, err := p.search(ctx, p.Request.Limits)
 	if err == nil {
-		err = p.attribute(ctx, res)
+		err = advice.Attribute(ctx, p.subject(), res)
 	}
 	if err != nil {
 		return nil, err
@@ -60,7 +62,9 @@ func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 	case p.Request.Timed:
 		run = p.searchTimed
 	case p.Request.Prove:
-		run = p.prove
+		run = func(ctx context.Context, l Limits) (*checker.Result, error) {
+			return proof.Prove(ctx, p.subject(), p.proofOptions(l))
+		}
 	case p.fairness != nil:
 		run = p.searchFair
 	}
@@ -137,7 +141,7 @@ func (p *Plan) options(l Limits) checker.Options {
 // Decisive returns the property whose violation a report shows whatever else is
 // violated, or "" if there is none.
 func (p *Plan) Decisive() string {
-	if len(p.Properties) == 0 || p.suspects() != nil {
+	if len(p.Properties) == 0 || advice.Suspects(p.config()) != nil {
 		return ""
 	}
 	return p.Properties[0]
@@ -148,13 +152,13 @@ func (p *Plan) Decisive() string {
 // the request names the properties to check or removes faults.
 func (p *Plan) coversRequired() bool {
 	return !p.Model.Annotated() && p.Request.Cover == "" && len(p.Settings.Faults) == len(p.Model.FaultKinds()) &&
-		(len(p.Request.Properties) == 0 || p.allProperties())
+		(len(p.Request.Properties) == 0 || p.Request.allProperties())
 }
 
 // AsTimed returns the timed counterpart of an untimed plan whose request
 // sets durations, and nil for any other plan.
 func (p *Plan) AsTimed() (*Plan, error) {
-	if p.Request.Timed || p.Request.Prove || p.Request.Fair || len(p.givenDurations()) == 0 {
+	if p.Request.Timed || p.Request.Prove || p.Request.Fair || !slices.ContainsFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool { return p.config().Given(d.Flag) }) {
 		return nil, nil
 	}
 	req := p.Request
@@ -173,16 +177,4 @@ func (p *Plan) AsTimed() (*Plan, error) {
 		q.requested = p.requested
 	}
 	return q, err
-}
-
-// interruption returns the limit that stands for the end of ctx.
-func (p *Plan) interruption(ctx context.Context) *checker.Limit {
-	if !errors.Is(ctx.Err(), context.DeadlineExceeded) {
-		return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
-	}
-	l := &checker.Limit{Kind: checker.LimitTime, Depth: -1}
-	if p.Request.Timeout > 0 {
-		l.Value = p.Request.Timeout.String()
-	}
-	return l
 }

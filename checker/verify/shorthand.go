@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -27,27 +28,13 @@ func Fencing() Option {
 	return func(r *Request) { r.Fencing = true }
 }
 
-// singleFault is a request's Pause or Delay.
-type singleFault struct{ kind, length string }
-
-func (r *Request) singleFaults() (all []singleFault) {
-	for _, f := range []singleFault{{"pause", r.Pause}, {"delay", r.Delay}} {
-		if f.length != "" {
+func (r *Request) singleFaults() (all []subject.SingleFault) {
+	for _, f := range []subject.SingleFault{{Kind: "pause", Length: r.Pause}, {Kind: "delay", Length: r.Delay}} {
+		if f.Length != "" {
 			all = append(all, f)
 		}
 	}
 	return all
-}
-
-// boundFlag returns the flag of the duration that bounds a kind of fault, or ""
-// if the model lacks either.
-func (t *Target) boundFlag(kind string) string {
-	for _, m := range margins {
-		if m.fault == kind && slices.Contains(t.Peek().FaultKinds(), kind) {
-			return t.FlagOf(m.role)
-		}
-	}
-	return ""
 }
 
 // applySingleFaults adds the request's Pause and Delay to the faults and params.
@@ -57,42 +44,25 @@ func (p *Plan) applySingleFaults(faults *murphi.FaultSet, params map[string]stri
 	}
 	durations := murphi.Durations(p.Model)
 	for _, f := range p.Request.singleFaults() {
-		flag := p.Target.boundFlag(f.kind)
+		flag := subject.BoundFlag(p.Model, f.Kind)
 		var err error
 		switch i := slices.IndexFunc(durations, func(d murphi.DurationInfo) bool { return d.Flag == flag }); {
 		case i < 0:
-			err = fmt.Errorf("--%s: %s has no fault %[1]s with a duration max-%[1]s", f.kind, p.Target.Name)
+			err = fmt.Errorf("--%s: %s has no fault %[1]s with a duration max-%[1]s", f.Kind, p.Target.Name)
 		case p.Request.Params[flag] != "":
-			err = fmt.Errorf("--%s sets --%s; give only one of them", f.kind, flag)
-		case slices.Contains(faults.List, murphi.FaultBudget{Kind: f.kind}):
-			err = fmt.Errorf("--%s contradicts --faults %[1]s=0", f.kind)
+			err = fmt.Errorf("--%s sets --%s; give only one of them", f.Kind, flag)
+		case slices.Contains(faults.List, murphi.FaultBudget{Kind: f.Kind}):
+			err = fmt.Errorf("--%s contradicts --faults %[1]s=0", f.Kind)
 		default:
-			_, err = parseValue(murphi.DurationSetting{DurationInfo: durations[i]}, f.kind, f.length)
+			durations[i].Flag = f.Kind // for the error
+			_, err = durations[i].Parse(f.Length)
 		}
 		if err != nil {
-			return &RequestError{f.kind, f.length, err}
+			return &RequestError{f.Kind, f.Length, err}
 		}
-		params[flag], *faults = f.length, p.withOne(*faults, f.kind)
+		params[flag], *faults = f.Length, subject.WithOne(p.Model, *faults, f.Kind)
 	}
 	return nil
-}
-
-// withOne returns a set in which a kind occurs once, unless the set has a number
-// for it.
-func (p *Plan) withOne(set murphi.FaultSet, kind string) murphi.FaultSet {
-	list := slices.Clone(set.List)
-	for _, k := range p.Model.FaultKinds() {
-		defaults := p.Model.Head.DefaultFaults
-		if set.Mode == murphi.FaultsAll || set.Mode == murphi.FaultsDefault && (defaults == nil || slices.Contains(defaults, k)) {
-			list = append(list, murphi.FaultBudget{Kind: k, Max: murphi.Unbounded})
-		}
-	}
-	if i := slices.IndexFunc(list, func(b murphi.FaultBudget) bool { return b.Kind == kind }); i < 0 {
-		list = append(list, murphi.FaultBudget{Kind: kind, Max: 1})
-	} else if list[i].Max < 1 {
-		list[i].Max = 1
-	}
-	return murphi.FaultSet{Mode: murphi.FaultsListed, List: list}
 }
 
 // fencingGuards are the values of a guard that compare tokens, the usual one first.
@@ -101,11 +71,11 @@ var fencingGuards = []string{"reject-lower", "fencing", "token-sequence", "token
 // applyFencing replaces the request's Fencing by the parameter that it stands for.
 func (p *Plan) applyFencing() error {
 	req, flag := &p.Request, p.Target.FlagOf("guard")
-	if req.Fencing = false; slices.Contains(fencingGuards, cmp.Or(req.Params[flag], p.variantParams()[flag], p.defaultOf(flag))) {
+	if req.Fencing = false; slices.Contains(fencingGuards, cmp.Or(req.Params[flag], p.Request.variantParams(p.Model)[flag], p.config().DefaultOf(flag))) {
 		return nil
 	}
 	refuse := func(why string) error { return &RequestError{Flag: "fencing", Err: errors.New("--fencing: " + why)} }
-	if value, fixed := p.Target.entry().Fixed(flag); fixed || p.given(flag) {
+	if value, fixed := p.Target.entry().Fixed(flag); fixed || p.config().Given(flag) {
 		return refuse(fmt.Sprintf("%s is checked with --%s %s, which uses no token", p.Target.Name, flag, cmp.Or(req.Params[flag], value)))
 	}
 	for _, info := range murphi.Params(p.Model) {
@@ -117,7 +87,7 @@ func (p *Plan) applyFencing() error {
 		}
 	}
 	why := p.Target.Name + " has no fencing guard"
-	leftOut, repairs := p.Model.Head.LeavesOut, p.declaredRepairs()
+	leftOut, repairs := p.Model.Head.LeavesOut, p.config().Repairs()
 	if i := slices.IndexFunc(leftOut, func(line string) bool { return slices.Contains(caveat.Concerns(p.Model, line), "fencing") }); i >= 0 {
 		why += "; it leaves out " + leftOut[i]
 	} else if p.Target.Entry == nil {

@@ -5,25 +5,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/timed/sweep"
 )
-
-func TestBisectFindsEveryLimit(t *testing.T) {
-	const last = 3210
-	for _, start := range []int{0, 1, 1500, last} {
-		for limit := range last + 2 {
-			f := bisect(start, last, func(i int) sweep.Answer {
-				if i < limit {
-					return sweep.Safe
-				}
-				return sweep.Unsafe
-			})
-			if want := (sweep.Flip{Safe: limit - 1, Unsafe: limit, HasSafe: limit > 0, HasUnsafe: limit <= last}); f != want {
-				t.Fatalf("from %d: got %+v, want %+v", start, f, want)
-			}
-		}
-	}
-}
 
 // The expected times are the leases, plus Chubby's lock-delay.
 func TestTakeover(t *testing.T) {
@@ -38,7 +20,7 @@ func TestTakeover(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got, _ := p.newSurvey(t.Context(), marginBudget).takeover(); got != want {
+		if got := must(p.Tolerances(t.Context())).Takeover; got != want {
 			t.Errorf("%s: got %q, want %q", name, got, want)
 		}
 	}

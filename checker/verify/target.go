@@ -12,6 +12,7 @@ import (
 	"sync"
 	"testing/fstest"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -37,7 +38,7 @@ type Target struct {
 	warnings murphi.Diagnostics // from parsing
 	checksum string
 	err      error
-	holding  sync.Map // see Plan.holding
+	holding  sync.Map // see package advice
 }
 
 // Open returns the library protocol or product of that name, or else the model
@@ -161,25 +162,18 @@ func (t *Target) Default(d murphi.DurationInfo) string {
 	return phrase.FlagNames(d.Ann.Default.String())
 }
 
-// leaseNames are the other conventional names of a lease.
-var leaseNames = []string{"ttl", "lease-duration", "session-timeout", "session-ttl", "lock-at-most-for", "stale"}
+// FaultKinds returns the kinds of fault that a check of the target can speak for:
+// those that it models, then those that cannot affect the real lock.
+func (t *Target) FaultKinds() []string { return t.FaultKindsWith(nil) }
+
+// FaultKindsWith is like FaultKinds for a check that sets parameters.
+func (t *Target) FaultKindsWith(params map[string]string) []string {
+	return subject.FaultKinds(t.Peek(), t.entry(), params)
+}
 
 // FlagOf returns the flag of the parameter or duration that has a role, or else
 // of the one that is named after the role. It returns "" if there is none.
-func (t *Target) FlagOf(role string) (flag string) {
-	consider := func(name, declared string) {
-		if declared == role || flag == "" && (name == role || role == "lease" && slices.Contains(leaseNames, name)) {
-			flag = name
-		}
-	}
-	for _, p := range murphi.Params(t.Peek()) {
-		consider(p.Flag, p.Const.Role)
-	}
-	for _, d := range murphi.Durations(t.Peek()) {
-		consider(d.Flag, d.Ann.Role)
-	}
-	return flag
-}
+func (t *Target) FlagOf(role string) (flag string) { return subject.FlagOf(t.Peek(), role) }
 
 // freshModel returns a copy of the model for one plan, because configuring modifies it.
 func (t *Target) freshModel(invariants []string) (*murphi.Model, murphi.Diagnostics) {

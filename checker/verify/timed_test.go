@@ -25,17 +25,16 @@ func TestInterruptedSweeps(t *testing.T) {
 }
 
 func TestBisectedMapEqualsFullMap(t *testing.T) {
-	c := must(plan("ttl-watchdog", Timed(), Faults("pause=1")).newChart(Grid{X: "ttl=1s..60s:5", Y: "max-pause=0s..60s:10"}))
-	bisected := must(c.solve(t.Context()))
-	c.y.effect = report.NotKnown
-	full := must(c.solve(t.Context()))
-	if bisected.Checks >= full.Checks {
-		t.Errorf("%d checks by bisection, %d for all cells", bisected.Checks, full.Checks)
+	p := plan("ttl-watchdog", Timed(), Faults("pause=1"))
+	m := must(p.Map(t.Context(), Grid{X: "ttl=1s..60s:5", Y: "max-pause=0s..60s:10"}))
+	if m.Checks >= 5*10 {
+		t.Errorf("%d checks by bisection", m.Checks)
 	}
-	for y, row := range full.Cells {
-		for x, want := range row {
-			if got := bisected.Cells[y][x]; got.Answer != want.Answer {
-				t.Errorf("cell %d,%d is %s, want %s", x, y, got.Answer, want.Answer)
+	for y, row := range m.Cells {
+		for x, got := range row {
+			cell := must(p.Retime(map[string]string{"ttl": m.X.Values[x], "max-pause": m.Y.Values[y]}))
+			if want := must(cell.Check(t.Context())).Result.Verdict.String(); got.Answer != want {
+				t.Errorf("cell %d,%d is %s, want %s", x, y, got.Answer, want)
 			}
 		}
 	}

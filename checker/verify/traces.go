@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 )
@@ -23,7 +24,7 @@ func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.R
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}
-	res, walks, err := checker.Simulate(ctx, p.System, p.traceOptions(), opt)
+	res, walks, err := checker.Simulate(ctx, p.System, p.config().TraceOptions(), opt)
 	if err != nil {
 		return nil, err
 	}
@@ -33,14 +34,10 @@ func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.R
 	return r, nil
 }
 
-func (p *Plan) traceOptions() checker.Options {
-	return checker.Options{Tree: p.Model, Ranks: p.Ranks, Deadlock: p.Deadlock}
-}
-
 // NewJudge returns a judge that evaluates the plan's properties on single
 // traces, such as recordings. It does not compile the model.
 func (p *Plan) NewJudge() *checker.Judge {
-	return checker.NewRunJudge(p.Properties, p.traceOptions())
+	return checker.NewRunJudge(p.Properties, p.config().TraceOptions())
 }
 
 // MostSevere returns the one of a judge's rows that a check would report first.
@@ -65,7 +62,7 @@ func (p *Plan) TraceReport(judge *checker.Judge, t *checker.Trace, row int, orig
 	name, kind := judge.Claim(row)
 	violation := checker.PropertyResult{Name: name, Kind: kind, Decision: checker.Violated, Depth: len(t.Steps), Trace: t}
 	r.Result = &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{violation}}
-	p.caveatCheck().Apply(r)
+	caveat.Apply(p.config(), r)
 	return r
 }
 
@@ -73,37 +70,20 @@ func (p *Plan) TraceReport(judge *checker.Judge, t *checker.Trace, row int, orig
 // unless the trace is a weakly fair run that violates the named leads-to property,
 // which the request must select.
 func (p *Plan) LoopReport(property string, t *checker.Trace) (*report.Report, error) {
-	t, err := p.confirmLoop(property, t)
+	t, err := p.fairness.confirmLoop(property, t)
 	if err != nil {
 		return nil, err
 	}
 	violation := checker.PropertyResult{Name: property, Kind: checker.KindLeadsTo, Decision: checker.Violated, Depth: len(t.Steps), Trace: t}
 	r := p.Report()
 	r.Origin, r.Result = report.Replayed, &checker.Result{Verdict: checker.Unsafe, Properties: []checker.PropertyResult{violation}}
-	p.caveatCheck().Apply(r)
+	caveat.Apply(p.config(), r)
 	return r, nil
-}
-
-// leadsTo returns the selected leads-to property of that name, or nil.
-func (p *Plan) leadsTo(name string) *checker.LeadsTo {
-	if p.fairness != nil {
-		if i := slices.IndexFunc(p.fairness.claims, func(c checker.LeadsTo) bool { return c.Name == name }); i >= 0 {
-			return &p.fairness.claims[i]
-		}
-	}
-	return nil
-}
-
-func (p *Plan) confirmLoop(property string, t *checker.Trace) (*checker.Trace, error) {
-	if c := p.leadsTo(property); c != nil && t != nil {
-		return c.Confirm(*t, p.fairness.plan.Model, p.Ranks)
-	}
-	return nil, errors.New(property + " is not a leads-to property with a trace")
 }
 
 // Decides reports whether the plan's result includes a property.
 func (p *Plan) Decides(property string) bool {
-	return p.NewJudge().Row(property) >= 0 || p.leadsTo(property) != nil
+	return p.NewJudge().Row(property) >= 0 || p.fairness.claim(property) != nil
 }
 
 // Restore rebuilds a stored result whose traces hold only their rule instances,
@@ -119,7 +99,7 @@ func (p *Plan) Restore(stored *checker.Result) (*checker.Result, error) {
 		if q.Kind != checker.KindLeadsTo {
 			err = (&checker.Result{Properties: res.Properties[i : i+1]}).Again(judge, p.Settings.Delay)
 		} else if q.Decision == checker.Violated {
-			res.Properties[i].Trace, err = p.confirmLoop(q.Name, q.Trace)
+			res.Properties[i].Trace, err = p.fairness.confirmLoop(q.Name, q.Trace)
 		}
 		if err != nil {
 			break

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 )
 
@@ -77,7 +78,7 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 				if !slices.Contains(unused, info.Flag) || value == p.Settings.Params[info.Flag] {
 					continue
 				}
-				got := must(must(p.withRepair(map[string]string{info.Flag: value})).Check(t.Context())).Result
+				got := must(must(p.with(subject.Change{Params: map[string]string{info.Flag: value}})).Check(t.Context())).Result
 				if confirmed++; got.Verdict != want.Verdict || got.States != want.States || !reflect.DeepEqual(got.Rules, want.Rules) {
 					t.Errorf("%s: --%s %s changes the search", name, info.Flag, value)
 				}

@@ -1,16 +1,13 @@
 package verify
 
 import (
-	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"time"
 
-	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/internal/version"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 )
 
 var (
@@ -44,47 +41,6 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 	return r, nil
 }
 
-// Details selects the parts of a report that only some formats show.
-type Details struct {
-	Repairs  bool // and the limits for the work and for a single fault, which are advice too
-	Branches bool
-}
-
-// Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
-// the selected details and, after an untimed UNSAFE for which durations were
-// given, the timed result.
-func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
-	err := p.AddMargin(ctx, r)
-	if err == nil && d.Repairs {
-		err = cmp.Or(p.addWorkLimit(ctx, r), p.AddRepairs(ctx, r))
-	}
-	if err == nil && d.Branches {
-		err = p.AddBranches(r)
-	}
-	if err == nil && r.Result.Verdict == checker.Unsafe {
-		err = p.addTimedResult(ctx, r, d)
-	}
-	if err == nil && d.Repairs {
-		err = p.addSingleLimit(ctx, r)
-	}
-	return err
-}
-
-func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
-	timed, err := p.AsTimed()
-	if timed != nil {
-		r.Bounded, err = timed.Check(ctx)
-	}
-	switch {
-	case r.Bounded != nil:
-		return timed.Complete(ctx, r.Bounded, d)
-	case err != nil && !errors.As(err, new(*checker.InternalError)): // the untimed verdict stands
-		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
-		return nil
-	}
-	return err
-}
-
 // An Option changes a request. For a field that has no option here, pass a
 // function literal.
 type Option func(*Request)
@@ -106,7 +62,7 @@ func Faults(list string) Option {
 // Param sets a parameter or duration of the model, named by its flag. The value
 // is a string, a number, a bool or a [time.Duration].
 func Param(name string, value any) Option {
-	return func(r *Request) { r.Params = merged(r.Params, map[string]string{name: fmt.Sprint(value)}) }
+	return func(r *Request) { r.Params = subject.Merged(r.Params, map[string]string{name: fmt.Sprint(value)}) }
 }
 
 // Properties checks the named properties instead of the default ones.

@@ -11,6 +11,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
@@ -45,7 +46,7 @@ func TestNamesDecideNothing(t *testing.T) {
 	for name := range plan("ttl").Report().Meanings {
 		for _, head := range []string{"", header} {
 			r := check(t, head+counter+`invariant "z" x < 2; invariant "`+name+`" x <= 1;`)
-			if !violates(r.Result, name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1"}) {
+			if !subject.Violates(r.Result, name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1"}) {
 				t.Errorf("%s: properties %+v, meaning %q", name, r.Result.Properties, r.Meanings[name])
 			}
 		}
@@ -219,7 +220,7 @@ func TestNewJudge(t *testing.T) {
 		if err := p.Compile(); err != nil {
 			t.Fatal(err)
 		}
-		got, want := p.NewJudge(), checker.NewJudge(p.System, p.traceOptions())
+		got, want := p.NewJudge(), checker.NewJudge(p.System, p.config().TraceOptions())
 		if !slices.Equal(claims(got), claims(want)) || got.Covers() != want.Covers() || got.Statement(0) != want.Statement(0) {
 			t.Errorf("%q: rows %q, want %q", properties, claims(got), claims(want))
 		}
@@ -241,7 +242,7 @@ func BenchmarkPlan(b *testing.B) {
 
 func TestRequestedDeadlockIsChecked(t *testing.T) {
 	const stuck = header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
-	if r := check(t, stuck, Properties(noDeadlock)); !violates(r.Result, noDeadlock) {
+	if r := check(t, stuck, Properties(noDeadlock)); !subject.Violates(r.Result, noDeadlock) {
 		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
 	}
 	for _, off := range []Option{Timed(), func(r *Request) { r.Deadlock = new(checker.DeadlockOff) }} {

@@ -4,18 +4,19 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/relevance"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
-// Restriction returns the restriction that the parameters impose, or else the entry's
+// restriction returns the restriction that the parameters impose, or else the entry's
 // own, unless the request lifts it.
-func (c Check) Restriction() string {
+func (c check) restriction() string {
 	e, params := c.Entry, c.Settings.Params
 	for _, r := range e.RestrictedBy {
-		if c.hasParams(r.Params) && (!r.Untimed || !c.Timed) {
+		if c.hasParams(r.Params) && (!r.Untimed || !c.Asked.Timed) {
 			return r.Text
 		}
 	}
@@ -25,16 +26,16 @@ func (c Check) Restriction() string {
 	return e.Restriction
 }
 
-// restricted is Restriction as a mark, unless it concerns only disabled faults.
-func (c Check) restricted() report.Qualifier {
-	text := c.Restriction()
+// restricted is restriction as a mark, unless it concerns only disabled faults.
+func (c check) restricted() report.Qualifier {
+	text := c.restriction()
 	if text == "" || text == c.Entry.Restriction && c.Entry.Restricts != nil && !c.enables(c.Entry.Restricts) {
 		return report.Qualifier{}
 	}
 	return report.Qualifier{Mark: report.Restricted, Why: text}
 }
 
-func (c Check) hasParams(params map[string]string) bool {
+func (c check) hasParams(params map[string]string) bool {
 	for flag, value := range params {
 		if c.Settings.Params[flag] != value {
 			return false
@@ -43,20 +44,20 @@ func (c Check) hasParams(params map[string]string) bool {
 	return true
 }
 
-func (c Check) assumptions() report.CaveatList {
-	declared := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Timed)
+func (c check) assumptions() report.CaveatList {
+	declared := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed)
 	return slices.Concat(c.defaultDurations(), c.mainAssumption(), FromCatalogue(declared))
 }
 
 // mainAssumption states the catalogue's. If the request overrides a product's
 // parameters, that may no longer fit, so it states the model's own.
-func (c Check) mainAssumption() report.CaveatList {
+func (c check) mainAssumption() report.CaveatList {
 	a := c.Entry.Assumes
 	if c.Entry.Base != "" && !c.hasParams(c.Entry.Params) {
 		a.That, a.Unless, a.Untimed = strings.Join(c.Model.Head.Untimed, "; "), nil, true
 	}
 	switch text := "SAFE assumes that " + a.That + "."; {
-	case !a.Applies(c.Settings.Params) || a.Untimed && c.Timed:
+	case !a.Applies(c.Settings.Params) || a.Untimed && c.Asked.Timed:
 		return nil
 	case len(a.Unless) > 0:
 		return list(report.CaveatAssumed, text+" To drop this assumption, use "+phrase.Flags(a.Unless)+".")
@@ -69,13 +70,15 @@ func (c Check) mainAssumption() report.CaveatList {
 
 // defaultDurations lists the durations of a timed check that come neither from the user
 // nor from the product's source.
-func (c Check) defaultDurations() report.CaveatList {
-	if !c.Timed {
+func (c check) defaultDurations() report.CaveatList {
+	if !c.Asked.Timed {
 		return nil
 	}
 	var flags []string
-	for _, d := range c.Defaults() {
-		if c.isExample(d) {
+	for _, d := range relevance.UsedDurations(c.Config) {
+		_, faultOn := c.BoundedFault(d.Flag)
+		boundsFault := d.Flag == c.BoundFlag("pause") || d.Flag == c.BoundFlag("delay")
+		if c.isExample(d) && !c.Given(d.Flag) && (faultOn || !boundsFault) {
 			flags = append(flags, "--"+d.Flag+" "+d.Text)
 		}
 	}
@@ -85,7 +88,7 @@ func (c Check) defaultDurations() report.CaveatList {
 	return list(report.CaveatAssumed, "SAFE assumes values that you did not give: "+strings.Join(flags, ", ")+".")
 }
 
-func (c Check) isExample(d murphi.DurationSetting) bool {
+func (c check) isExample(d murphi.DurationSetting) bool {
 	value, listed := c.Entry.Durations[d.Flag]
 	if !listed {
 		value = d.Ann.Default.String()
@@ -95,6 +98,6 @@ func (c Check) isExample(d murphi.DurationSetting) bool {
 }
 
 // inLibrary reports whether a declaration is the library's rather than the user's.
-func (c Check) inLibrary(at syntax.Pos) bool {
-	return c.Entry.Name != "" || slices.ContainsFunc(c.Model.Sources, func(s *syntax.Source) bool { return s.Library && s.Name == at.File })
+func (c check) inLibrary(at syntax.Pos) bool {
+	return c.Library || slices.ContainsFunc(c.Model.Sources, func(s *syntax.Source) bool { return s.Library && s.Name == at.File })
 }

@@ -6,41 +6,32 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/proof"
+	"lockcheck/checker/internal/relevance"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
-// Check is a model with a request applied.
-type Check struct {
-	Model    *murphi.Model
-	Settings murphi.Settings
-	Entry    specs.Entry // empty for a user's model
-
-	Timed, Fair, Strict bool
-	Properties          []string
-	Immune              []string // requested fault kinds that cannot affect the lock and have no rule
-
-	// Defaults returns the durations that the request does not set, and that a timed
-	// check depends on.
-	Defaults func() []murphi.DurationSetting
-	// Ignored returns what the request sets to no effect.
-	Ignored func() report.CaveatList
-}
+// check gives the configuration the methods of this package.
+type check struct{ *subject.Config }
 
 // Apply sets the caveats of a report that has a result.
-func (c Check) Apply(r *report.Report) {
+func Apply(config *subject.Config, r *report.Report) {
+	c := check{config}
 	switch res := r.Result; {
 	case res.Verdict == checker.Safe:
 		c.qualifySafe(r)
 	case res.Verdict == checker.Unsafe:
 		r.CaveatList = c.approximations(r.Violation())
 		r.Caveats = r.CaveatList.Texts()
-	case res.Limit != nil && res.Limit.Kind == checker.LimitCovers && !c.Strict:
+	case res.Limit != nil && res.Limit.Kind == checker.LimitCovers && !c.Asked.Strict:
 		r.CaveatList = list(report.CaveatUntested, "In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers.")
 		r.Caveats = r.CaveatList.Texts()
 	}
-	rest := c.Ignored()
+	rest := c.ignored()
 	if r.Result.Sliced {
 		rest = slices.Concat(rest, list(report.CaveatSliced, "States are counted without the variables that could no longer change the result."))
 	}
@@ -53,14 +44,21 @@ func (c Check) Apply(r *report.Report) {
 }
 
 // ApplyToFigures sets the caveats of a report that stands for many timed checks. idle
-// are the fault kinds that never fired in them.
-func (c Check) ApplyToFigures(r *report.Report, idle []string) {
-	r.CaveatList = slices.Concat(neverFired(idle), c.conditions(), c.Ignored())
+// are the fault kinds that never fired in them, and fatal those that break the lock. A
+// varied duration is not assumed.
+func ApplyToFigures(config *subject.Config, r *report.Report, idle, fatal []string, varied ...string) {
+	c := check{new(*config)}
+	c.Settings.Faults = slices.DeleteFunc(slices.Clone(c.Settings.Faults), func(f murphi.FaultBudget) bool { return slices.Contains(fatal, f.Kind) })
+	c.Asked.Params = subject.Merged(c.Asked.Params, nil)
+	for _, flag := range varied {
+		c.Asked.Params[flag] = ""
+	}
+	r.CaveatList = slices.Concat(neverFired(idle), c.conditions(), check{config}.ignored())
 	r.Qualifier = c.restricted()
 	r.Caveats = r.CaveatList.Texts()
 }
 
-func (c Check) qualifySafe(r *report.Report) {
+func (c check) qualifySafe(r *report.Report) {
 	untested := c.qualifyFaults(r)
 	if r.Qualifier.Mark == report.NotApplicable { // there is no race to miss, and no fault to restrict
 		r.CaveatList = c.assumptions()
@@ -71,7 +69,7 @@ func (c Check) qualifySafe(r *report.Report) {
 	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.conditions())
 	r.Caveats = r.CaveatList.Texts()
 	// Hazards are about safety, and starvation needs no fault.
-	if r.Vacuous = c.vacuity(r.Result); c.Fair {
+	if r.Vacuous = c.vacuity(r.Result); c.Asked.Fair {
 		r.Vacuous = ""
 	} else if r.Vacuous != "" { // text has it in the headline
 		r.CaveatList = slices.Concat(list(report.CaveatVacuous, "Vacuous: "+r.Vacuous+"."), r.CaveatList)
@@ -79,7 +77,7 @@ func (c Check) qualifySafe(r *report.Report) {
 }
 
 // conditions returns the caveats of a SAFE verdict that are known before the search.
-func (c Check) conditions() (all report.CaveatList) {
+func (c check) conditions() (all report.CaveatList) {
 	if q := c.restricted(); q.Mark != "" {
 		all = list(report.CaveatRestricted, "Restricted: "+q.Why+".")
 	}
@@ -94,6 +92,37 @@ func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 	return all
 }
 
+// ignored returns a caveat for each setting of the request that has no effect.
+func (c check) ignored() report.CaveatList {
+	all := slices.Concat(c.Asked.Caveats, c.clamped())
+	for _, s := range relevance.Settings(c.Config) {
+		switch setting := "--" + s.Flag + " " + phrase.Quote(s.Value); {
+		case s.Value == "":
+		case s.Timed && !c.Asked.Timed:
+			all = append(all, NoEffect(setting, "without --pause, --delay or --timing bounded"))
+		case !s.Matters(c.Config):
+			all = append(all, NoEffect(setting, "with these parameters and faults"))
+		}
+	}
+	if c.Asked.Prove {
+		if flag := proof.ClientsFlag(c.Model); c.Given(flag) {
+			all = append(all, NoEffect("--"+flag, "on a proof"))
+		}
+	}
+	return all
+}
+
+// clamped returns a caveat for each duration that the product does not use as given.
+func (c check) clamped() (all report.CaveatList) {
+	if !c.Library || !c.Asked.Timed {
+		return nil
+	}
+	for _, note := range c.Settings.DurationNotes(c.Model) {
+		all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: "Adjusted: " + note + "."})
+	}
+	return all
+}
+
 // NoEffect is the caveat for a setting, such as "--ttl 10s", that changed nothing.
 // where continues the sentence.
 func NoEffect(setting, where string) report.Caveat {
@@ -104,7 +133,7 @@ func list(kind report.CaveatKind, text string) report.CaveatList {
 	return report.CaveatList{{Kind: kind, Text: text}}
 }
 
-func (c Check) faultKinds() (kinds []string) {
+func (c check) faultKinds() (kinds []string) {
 	for _, f := range c.Settings.Faults {
 		kinds = append(kinds, f.Kind)
 	}
@@ -112,6 +141,6 @@ func (c Check) faultKinds() (kinds []string) {
 }
 
 // enables reports whether one of the fault kinds is enabled.
-func (c Check) enables(kinds []string) bool {
+func (c check) enables(kinds []string) bool {
 	return slices.ContainsFunc(c.faultKinds(), func(kind string) bool { return slices.Contains(kinds, kind) })
 }

@@ -24,7 +24,7 @@ func Fired(m *murphi.Model, res *checker.Result, kind string) bool {
 
 // qualifyFaults marks a SAFE report whose faults did not all fire, and returns those
 // that could have affected the lock.
-func (c Check) qualifyFaults(r *report.Report) (untested []string) {
+func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return Fired(c.Model, r.Result, kind) })
 	fired := len(idle) < len(c.Settings.Faults)
 	var reasons []string
@@ -60,7 +60,7 @@ func NotModelled(kinds []string) report.Caveat {
 
 // omissions returns what the model leaves out of the enabled faults. A text that
 // concerns nothing in particular may concern any check.
-func (c Check) omissions() report.CaveatList {
+func (c check) omissions() report.CaveatList {
 	var texts []string
 	for _, text := range c.Model.Head.LeavesOut {
 		if kinds := Concerns(c.Model, text); kinds == nil || c.enables(kinds) {
@@ -93,7 +93,7 @@ func Concerns(m *murphi.Model, text string) (kinds []string) {
 // vacuity says why a SAFE result means little, or returns "". That is so if the
 // model marks covers as hazards and the search reached none of them, unless
 // the protocol itself prevented them.
-func (c Check) vacuity(res *checker.Result) string {
+func (c check) vacuity(res *checker.Result) string {
 	var missed []string
 	for _, h := range murphi.Hazards(c.Model, c.Settings) {
 		if h.Vacuous {
@@ -112,7 +112,7 @@ func (c Check) vacuity(res *checker.Result) string {
 
 // missedCovers names the user's own covers that the search never reached. Those of the
 // library are for all configurations, and most checks miss some.
-func (c Check) missedCovers(res *checker.Result) report.CaveatList {
+func (c check) missedCovers(res *checker.Result) report.CaveatList {
 	var names []string
 	for _, r := range c.Model.Properties {
 		applies, conditional := syntax.ConstValue(r.Ann.When)
@@ -128,7 +128,7 @@ func (c Check) missedCovers(res *checker.Result) report.CaveatList {
 }
 
 // challenged reports whether a fault occurred while several parties competed.
-func (c Check) challenged(res *checker.Result) bool {
+func (c check) challenged(res *checker.Result) bool {
 	struck := false
 	for i, count := range res.Rules {
 		r := c.Model.Rules[i]
@@ -144,14 +144,14 @@ func (c Check) challenged(res *checker.Result) bool {
 }
 
 // approximations says why a counterexample, which may be nil, could be a false alarm.
-func (c Check) approximations(q *checker.PropertyResult) report.CaveatList {
+func (c check) approximations(q *checker.PropertyResult) report.CaveatList {
 	if q == nil {
 		return nil
 	}
 	kinds := slices.DeleteFunc([]string{"freeze", "clock-jump"}, func(kind string) bool {
 		return !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind })
 	})
-	if c.Timed && len(kinds) > 0 {
+	if c.Asked.Timed && len(kinds) > 0 {
 		return list(report.CaveatApproximate, "The model over-approximates "+strings.Join(kinds, " and ")+", so this may be a false alarm.")
 	}
 	// Only the built-in starvation freedom counts a client that stops waiting.

@@ -10,6 +10,8 @@ import (
 	"strings"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
 
@@ -18,6 +20,20 @@ type Vocabulary struct {
 	Params, Durations []string // the model's flags
 	Options           []specs.Option
 	Preset            map[string]string // the parameters that the library entry sets
+}
+
+// Of returns the vocabulary of a model and its catalogue entry, which may be empty.
+func Of(m *syntax.Model, e specs.Entry) Vocabulary {
+	v := Vocabulary{Options: e.Options(), Preset: e.Params}
+	for _, p := range murphi.Params(m) {
+		v.Params = append(v.Params, p.Flag)
+	}
+	for _, d := range murphi.Durations(m) {
+		if d.Dimension != murphi.Percentage {
+			v.Durations = append(v.Durations, d.Flag)
+		}
+	}
+	return v
 }
 
 // Fold makes camel, snake and kebab case equal.

@@ -72,14 +72,27 @@ type Flip struct {
 // there in steps that double, so that the end may be far away. After the first
 // answer that is Open it asks no more.
 func Search(lo, hi, near int, grows bool, ask Asker) Flip {
-	return search(lo, hi, near, grows, true, ask)
+	return EndFirst.Search(lo, hi, near, grows, ask)
 }
 
-// search is Search; without endFirst it goes towards the end in steps that
-// double before it asks there, which is less where the change is near.
-func search(lo, hi, near int, grows, endFirst bool, ask Asker) Flip {
+// Strategy is the order in which a search tries values.
+type Strategy uint8
+
+// The strategies.
+const (
+	// EndFirst tries the far end second, which is all where nothing changes.
+	EndFirst Strategy = iota
+	// NearFirst tries the far end last, which is less where the change is near.
+	NearFirst
+	// RoundFirst doubles the distance from lo, and then prefers multiples of 1000 and 100
+	// and the values just below them, where limits usually are.
+	RoundFirst
+)
+
+// Search is the function [Search] with this strategy.
+func (s Strategy) Search(lo, hi, near int, grows bool, ask Asker) Flip {
 	if !grows { // it grows if one counts from the other end
-		f := search(-hi, -lo, -near, true, endFirst, func(i int) Answer { return ask(-i) })
+		f := s.Search(-hi, -lo, -near, true, func(i int) Answer { return ask(-i) })
 		f.Safe, f.Unsafe = -f.Safe, -f.Unsafe
 		return f
 	}
@@ -101,13 +114,17 @@ func search(lo, hi, near int, grows, endFirst bool, ask Asker) Flip {
 	if try(near) {
 		end, away = lo, -1
 	}
-	if endFirst && !f.Open && end != near { // where nothing changes this is all that is asked
+	if s == EndFirst && !f.Open && end != near { // where nothing changes this is all that is asked
 		try(end)
 		if f.HasSafe != f.HasUnsafe {
 			return f
 		}
 	}
-	for i := near + away; !f.Open && (i-end)*away < 0; i = near + (i-near)*2 {
+	stride, grids := 1, []int{1}
+	if s == RoundFirst {
+		stride, grids = max(near-lo, 1), []int{1000, 100, 1}
+	}
+	for i := near + away*stride; !f.Open && (i-end)*away < 0; i = near + (i-near)*2 {
 		if try(i) != (away < 0) {
 			break
 		}
@@ -115,8 +132,18 @@ func search(lo, hi, near int, grows, endFirst bool, ask Asker) Flip {
 	if !f.Open && end != near && f.HasSafe != f.HasUnsafe {
 		try(end)
 	}
-	for f.HasSafe && f.HasUnsafe && !f.Open && f.Unsafe-f.Safe > 1 {
-		try(f.Safe + (f.Unsafe-f.Safe)/2)
+	open := func() bool { return f.HasSafe && f.HasUnsafe && !f.Open && f.Unsafe-f.Safe > 1 }
+	for _, grid := range grids {
+		if s == RoundFirst && open() {
+			try(f.Unsafe - 1)
+		}
+		for open() {
+			first, last := (f.Safe-lo)/grid+1, (f.Unsafe-1-lo)/grid // the grid points in between
+			if first > last {
+				break
+			}
+			try(lo + (first+last)/2*grid)
+		}
 	}
 	return f
 }

@@ -1,4 +1,4 @@
-package verify
+package advice
 
 import (
 	"cmp"
@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/faultsets"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -16,8 +17,8 @@ import (
 //
 // The search relies on monotonicity: enabling a fault only adds behaviours, and
 // can add a default property but never remove one.
-func (p *Plan) faultSets(ctx context.Context) (*report.FaultSets, error) {
-	all, err := p.withFaults(cmp.Or(p.Request.Faults, "all"))
+func faultSets(ctx context.Context, p subject.Check) (*report.FaultSets, error) {
+	all, err := withFaults(p, cmp.Or(p.Asked.Faults, "all"))
 	if err != nil {
 		return nil, err
 	}
@@ -33,7 +34,7 @@ func (p *Plan) faultSets(ctx context.Context) (*report.FaultSets, error) {
 		return nil, o.err
 	}
 	sets := &report.FaultSets{Properties: all.Properties, Asked: found.Asked, Limit: o.limit}
-	sets.Kinds, _ = all.faults()
+	sets.Kinds, _ = all.Faults()
 	for _, s := range found.Minimal {
 		r, err := o.report(s.Vector)
 		if err != nil {
@@ -63,7 +64,7 @@ func budgetsOf(v faultsets.Vector) report.Budgets {
 // faultOracle checks vectors of fault budgets, indexed like the plan's faults.
 type faultOracle struct {
 	ctx  context.Context
-	plan *Plan // with every fault under consideration
+	plan subject.Check // with every fault under consideration
 
 	witnesses map[string]*checker.Result // one violation each, by the faults it needs
 	limit     *checker.Limit             // the first that stopped a search
@@ -84,18 +85,18 @@ func (o *faultOracle) faultSet(v faultsets.Vector) murphi.FaultSet {
 }
 
 // search runs up to the first violation with the faults of v.
-func (o *faultOracle) search(v faultsets.Vector) (*Plan, *checker.Result, error) {
-	p, err := o.plan.withFaults(o.faultSet(v).String())
+func (o *faultOracle) search(v faultsets.Vector) (subject.Check, *checker.Result, error) {
+	p, err := withFaults(o.plan, o.faultSet(v).String())
 	if err != nil {
-		return nil, nil, err
+		return p, nil, err
 	}
-	res, err := p.search(o.ctx, p.explainLimits(true))
+	res, err := p.Search(o.ctx, subject.Effort{First: true})
 	return p, res, err
 }
 
 func (o *faultOracle) check(v faultsets.Vector) faultsets.Answer {
 	if o.err != nil || o.ctx.Err() != nil {
-		o.limit = cmp.Or(o.limit, o.plan.interruption(o.ctx))
+		o.limit = cmp.Or(o.limit, o.plan.Interruption(o.ctx))
 		return faultsets.Answer{Verdict: faultsets.Open}
 	}
 	_, res, err := o.search(v)
@@ -141,45 +142,38 @@ func (o *faultOracle) needed(q checker.PropertyResult, allowed faultsets.Vector)
 			}
 		}
 	}
-	if !o.skips(q.Name, v) {
+	if !o.plan.Skips(q.Name, o.faultSet(v).List) {
 		return v, total
 	}
 	for i := range v {
 		more := slices.Clone(v)
 		more[i] = 1
-		if v[i] == 0 && allowed[i] > 0 && !o.skips(q.Name, more) {
+		if v[i] == 0 && allowed[i] > 0 && !o.plan.Skips(q.Name, o.faultSet(more).List) {
 			return more, total + 1
 		}
 	}
 	return v, total
 }
 
-// skips reports whether a check with the faults of v omits a property.
-func (o *faultOracle) skips(name string, v faultsets.Vector) bool {
-	p := *o.plan
-	p.Settings.Faults = o.faultSet(v).List
-	return p.selectProperties() == nil && slices.ContainsFunc(p.skipped, func(s report.Skipped) bool { return s.Name == name })
-}
-
 // report checks a minimal vector far enough to know its most severe violation.
 // If a limit comes first, it falls back on the vector's witness.
 func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	p, res, err := o.search(v)
-	if err == nil && (len(p.Properties) == 0 || !violates(res, p.Properties[0])) {
-		res, err = p.search(o.ctx, p.explainLimits(false))
+	if err == nil && (len(p.Properties) == 0 || !subject.Violates(res, p.Properties[0])) {
+		res, err = p.Search(o.ctx, subject.Effort{})
 	}
 	if err != nil {
 		return nil, err
 	}
-	r := p.Report()
-	r.Result = res
+	r := p.Report(nil)
+	r.Result, r.Command = res, ""
 	if len(v) > 0 {
-		r.Command = " --faults " + p.Request.Faults
+		r.Command = " --faults " + p.Asked.Faults
 	}
 	if res.Verdict != checker.Unsafe || res.Limit != nil {
-		r.Result = o.witnesses[p.Request.Faults]
+		r.Result = o.witnesses[p.Asked.Faults]
 		r.Command += " --first"
-		if len(p.Request.Properties) == 0 {
+		if len(p.Asked.Properties) == 0 {
 			r.Command += " --property " + phrase.Shell(r.Result.Properties[0].Name)
 		}
 	}

@@ -1,4 +1,4 @@
-package verify
+package advice
 
 import (
 	"context"
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -21,43 +22,51 @@ type suspect struct {
 // suspects returns the choices that the request changes. Sizes, declared repairs
 // and flags that drop an assumption are not among them: undoing those would hide
 // a violation instead of fixing it.
-func (p *Plan) suspects() (all []suspect) {
+func suspects(p *subject.Config) (all []suspect) {
 	for _, info := range murphi.Params(p.Model) {
 		flag, value := info.Flag, p.Settings.Params[info.Flag]
-		dropsAssumption := p.Target.entry().Assumes.Unless[flag] == value && !p.isRepair(flag, p.defaultOf(flag))
-		if info.Values != nil && value != p.defaultOf(flag) && !p.isRepair(flag, value) && !dropsAssumption {
-			all = append(all, suspect{"--" + flag + " " + value, map[string]string{flag: p.defaultOf(flag)}})
+		dropsAssumption := p.Entry.Assumes.Unless[flag] == value && !p.IsRepair(flag, p.DefaultOf(flag))
+		if info.Values != nil && value != p.DefaultOf(flag) && !p.IsRepair(flag, value) && !dropsAssumption {
+			all = append(all, suspect{"--" + flag + " " + value, map[string]string{flag: p.DefaultOf(flag)}})
 		}
 	}
 	return all
+}
+
+// Suspects returns the flags, with their values, that [Attribute] may blame.
+func Suspects(p *subject.Config) (flags []string) {
+	for _, s := range suspects(p) {
+		flags = append(flags, s.flag)
+	}
+	return flags
 }
 
 func (s suspect) remedy() report.Remedy {
 	return report.Remedy{Flags: phrase.Flags(s.undo), Params: s.undo, Title: "undo " + s.flag}
 }
 
-// attribute finds, among several violations, the earliest one that disappears
+// Attribute finds, among several violations, the earliest one that disappears
 // when a flag is undone. Otherwise the generic race of an unfenced lock would hide
 // the bug that the user asked about.
-func (p *Plan) attribute(ctx context.Context, res *checker.Result) error {
+func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error {
 	var violated []*checker.PropertyResult
 	for i, q := range res.Properties {
 		if q.Decision == checker.Violated {
 			violated = append(violated, &res.Properties[i])
 		}
 	}
-	req := &p.Request
-	if len(violated) < 2 || req.Prove || len(req.Invariants) > 0 || len(req.Properties) > 0 && !p.allProperties() {
+	req := &p.Asked
+	if len(violated) < 2 || req.Prove || len(req.Invariants) > 0 || len(req.Properties) > 0 && !slices.Contains(req.Properties, "all") {
 		return nil
 	}
 	slices.SortStableFunc(violated, func(a, b *checker.PropertyResult) int { return a.Depth - b.Depth })
 	best, cause := len(violated), ""
-	for _, s := range p.suspects() {
-		q, err := p.withRepair(s.undo)
+	for _, s := range suspects(p.Config) {
+		q, err := withRepair(p, s.undo)
 		if err != nil || best == 0 {
 			continue
 		}
-		holding, err := q.holding(ctx)
+		holding, err := holding(ctx, q)
 		if errors.As(err, new(*checker.InternalError)) {
 			return err
 		} else if err != nil {
@@ -75,23 +84,23 @@ func (p *Plan) attribute(ctx context.Context, res *checker.Result) error {
 
 // holdsWithoutFaults reports whether a quick search shows that only a fault can
 // violate a property.
-func (p *Plan) holdsWithoutFaults(ctx context.Context, property string) (bool, error) {
-	q, err := p.withFaults("none")
+func holdsWithoutFaults(ctx context.Context, p subject.Check, property string) (bool, error) {
+	q, err := withFaults(p, "none")
 	if err != nil {
 		return false, nil // the request needs its faults, for a property perhaps
 	}
-	res, err := q.searchFor(ctx, p.sideLimits(minRepairStates), property)
-	return err == nil && decided(res, property, checker.Holds), err
+	res, err := searchFor(ctx, q, subject.Effort{States: minRepairStates}, property)
+	return err == nil && subject.Decided(res, property, checker.Holds), err
 }
 
 // holding returns the properties that a limited search shows to hold. The target
 // caches them, because many checks of a table undo their flags to the same plan.
-func (p *Plan) holding(ctx context.Context) (names []string, err error) {
+func holding(ctx context.Context, p subject.Check) (names []string, err error) {
 	key := p.Key()
-	if cached, ok := p.Target.holding.Load(key); ok {
+	if cached, ok := p.Cache.Load(key); ok {
 		return cached.([]string), nil
 	}
-	res, err := p.search(ctx, p.sideLimits(maxRepairStates))
+	res, err := p.Search(ctx, subject.Effort{States: maxRepairStates})
 	if err != nil {
 		return nil, err
 	}
@@ -101,7 +110,7 @@ func (p *Plan) holding(ctx context.Context) (names []string, err error) {
 		}
 	}
 	if report.Reproducible(res) {
-		p.Target.holding.Store(key, names)
+		p.Cache.Store(key, names)
 	}
 	return names, nil
 }

@@ -1,30 +1,31 @@
-package verify
+package relevance
 
 import (
 	"slices"
 	"sync"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
-// minorParams returns the parameters that a summary can omit. It keeps those that
+// MinorParams returns the parameters that a summary can omit. It keeps those that
 // were requested or differ from the model's default, the sizes that bound the
 // verdict, and the choice that the first repair changes.
-func (p *Plan) minorParams() (flags []string) {
+func MinorParams(p *subject.Config) (flags []string) {
 	const few = 4
 	params := murphi.Params(p.Model)
 	if len(params) <= few {
 		return nil
 	}
 	var repair map[string]string
-	if repairs := p.declaredRepairs(); len(repairs) > 0 {
+	if repairs := p.Repairs(); len(repairs) > 0 {
 		repair = repairs[0].Params
 	}
-	live := sync.OnceValue(p.scenario(p.Request.Timed).LiveRules)
+	live := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
 	for _, info := range params {
 		switch flag := info.Flag; {
-		case p.given(flag) || p.Settings.Params[flag] != p.defaults[flag] || repair[flag] != "":
+		case p.Given(flag) || p.Settings.Params[flag] != p.Defaults[flag] || repair[flag] != "":
 		case info.Values != nil || countsParties(info.Const, p.Model.Rules) && !countsParties(info.Const, live()):
 			flags = append(flags, flag)
 		}

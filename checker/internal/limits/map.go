@@ -1,4 +1,4 @@
-package verify
+package limits
 
 import (
 	"cmp"
@@ -9,6 +9,8 @@ import (
 	"strings"
 	"sync"
 
+	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
@@ -22,28 +24,20 @@ const (
 	maxCells = 10_000
 )
 
-// Grid is a pair of durations to vary.
+// Grid is a pair of durations to vary, each as FLAG=FROM..TO[:COUNT|:STEP].
 type Grid struct {
-	// X and Y have the form FLAG=FROM..TO, optionally followed by :COUNT or :STEP,
-	// as in "ttl=1s..60s:500ms".
-	X, Y string
-	// Traces adds the violated property and its depth to each unsafe cell.
+	X, Y   string
 	Traces bool
-	// OnCell, if set, receives the verdict of each cell that is checked, as
-	// [report.MapCell] spells it. Calls do not overlap.
 	OnCell func(x, y int, answer string)
 }
 
-// Map returns the verdict of a timed plan for every cell of a grid. Where the
-// verdict is provably monotone, it checks only the cells near the border.
-func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
-	c, err := p.newChart(g)
+// Map returns the verdict for every cell of a grid.
+func Map(ctx context.Context, p subject.Check, g Grid, workers int) (*report.Map, error) {
+	c, err := newChart(p, g)
 	if err != nil {
 		return nil, err
 	}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
-	return c.solve(ctx)
+	return c.solve(ctx, workers)
 }
 
 // axis is a duration and its values.
@@ -54,13 +48,13 @@ type axis struct {
 }
 
 // newAxis parses an axis of a [Grid].
-func (p *Plan) newAxis(flag, text string) (*axis, error) {
+func newAxis(p subject.Check, flag, text string) (*axis, error) {
 	name, span, ok := strings.Cut(text, "=")
 	first, last, ok2 := strings.Cut(span, "..")
 	if text != "" && (!ok || !ok2) {
 		return nil, fmt.Errorf("--%s %s: want a duration and its range, such as ttl=1s..60s", flag, phrase.Quote(text))
 	}
-	d, err := p.varied(name, "--"+flag)
+	d, err := varied(p, name, "--"+flag)
 	if err != nil {
 		return nil, err
 	}
@@ -76,7 +70,7 @@ func (p *Plan) newAxis(flag, text string) (*axis, error) {
 	if from.Cmp(to) >= 0 {
 		return nil, fmt.Errorf("--%s %s: the range must be ascending", flag, text)
 	}
-	x := &axis{d: d, effect: effects[p.direction(d)]}
+	x := &axis{d: d, effect: effects[direction(p, d)]}
 	n, err := strconv.Atoi(every)
 	switch {
 	case !spaced:
@@ -143,23 +137,23 @@ func (x *axis) texts() []string {
 
 // chart computes a map.
 type chart struct {
-	p    *Plan
+	p    subject.Check
 	grid Grid
 	x, y *axis
 	mu   sync.Mutex // serialises grid.OnCell
 }
 
-func (p *Plan) newChart(g Grid) (*chart, error) {
+func newChart(p subject.Check, g Grid) (*chart, error) {
 	c := &chart{p: p, grid: g}
 	var err error
-	if c.x, err = p.newAxis("x", g.X); err != nil {
-		return nil, &RequestError{"x", g.X, err}
+	if c.x, err = newAxis(p, "x", g.X); err != nil {
+		return nil, &InputError{"x", g.X, err}
 	}
-	if c.y, err = p.newAxis("y", g.Y); err != nil {
-		return nil, &RequestError{"y", g.Y, err}
+	if c.y, err = newAxis(p, "y", g.Y); err != nil {
+		return nil, &InputError{"y", g.Y, err}
 	}
 	if err := c.validate(); err != nil {
-		return nil, &RequestError{"x", g.X, err}
+		return nil, &InputError{"x", g.X, err}
 	}
 	return c, nil
 }
@@ -194,7 +188,7 @@ func (c *chart) notify(cell sweep.Cell, a sweep.Answer) sweep.Answer {
 	return a
 }
 
-func (c *chart) solve(ctx context.Context) (*report.Map, error) {
+func (c *chart) solve(ctx context.Context, workers int) (*report.Map, error) {
 	why := map[sweep.Cell]string{}
 	g := sweep.NewGrid(len(c.x.values), len(c.y.values))
 	g.Refuse(func(cell sweep.Cell) bool {
@@ -204,14 +198,13 @@ func (c *chart) solve(ctx context.Context) (*report.Map, error) {
 		}
 		return err != nil
 	})
-	workers := 1
-	if !c.lines() {
-		workers = c.p.options(c.p.Request.Limits).Workers
+	if c.lines() {
+		workers = 1
 	}
 	var oracles []*oracle
 	var checks []func(sweep.Cell) sweep.Answer
 	for range workers {
-		o, err := c.p.newOracle(ctx, nil)
+		o, err := newOracle(ctx, c.p, nil)
 		if err != nil {
 			return nil, err
 		}
@@ -247,12 +240,11 @@ func (c *chart) solve(ctx context.Context) (*report.Map, error) {
 // toMap converts a solved grid. why explains its invalid cells.
 func (c *chart) toMap(g *sweep.Grid, why map[sweep.Cell]string) *report.Map {
 	m := &report.Map{
-		Question: c.p.Report(), Border: c.border(),
+		Question: c.p.Report(nil), Border: c.border(),
 		X: report.Axis{Flag: c.x.d.Flag, Help: c.x.d.Ann.Help, Values: c.x.texts(), Effect: c.x.effect},
 		Y: report.Axis{Flag: c.y.d.Flag, Help: c.y.d.Ann.Help, Values: c.y.texts(), Effect: c.y.effect},
 	}
-	m.Question.Command = c.p.command()
-	c.p.caveatCheck(m.X.Flag, m.Y.Flag).ApplyToFigures(m.Question, nil)
+	caveat.ApplyToFigures(c.p.Config, m.Question, nil, nil, m.X.Flag, m.Y.Flag)
 	for i := range m.Question.Config.Durations {
 		d := &m.Question.Config.Durations[i]
 		d.Idle = d.Idle || d.Flag == m.X.Flag || d.Flag == m.Y.Flag
@@ -291,7 +283,7 @@ func (c *chart) trace(o *oracle, m *report.Map) error {
 			}
 			cell.Property, cell.Steps = source.Property, source.Steps
 			if cell.Property == "" && o.ctx.Err() != nil {
-				m.Limit = cmp.Or(m.Limit, c.p.interruption(o.ctx))
+				m.Limit = cmp.Or(m.Limit, c.p.Interruption(o.ctx))
 			}
 		}
 	}

@@ -1,4 +1,4 @@
-package verify
+package proof
 
 import (
 	"errors"
@@ -6,7 +6,9 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/internal/views"
+	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -62,18 +64,23 @@ func (c clientType) flag() string {
 	return c.size.Param.Flag
 }
 
-// withClients returns a plan for n clients, even beyond the parameter's range.
+// ClientsFlag returns the parameter that sets a model's number of clients, or "".
+func ClientsFlag(m *syntax.Model) string {
+	c, _ := findClients(m)
+	return c.flag()
+}
+
+// WithClients returns a check for n clients, even beyond the parameter's range.
 // If isolate is set, it is for the abstraction: the overlay applies, and any other
 // use of that number is a model error.
-func (p *Plan) withClients(n int, isolate bool) (*Plan, error) {
-	q := &Plan{Target: p.Target, Request: p.Request, task: strconv.Itoa(n) + " clients"}
-	q.edit = func(m *syntax.Model) error {
+func WithClients(p subject.Check, n int, isolate bool) (subject.Check, error) {
+	edit := func(m *syntax.Model, settings *murphi.Settings) error {
 		c, err := findClients(m)
 		if err != nil {
 			return err
 		}
 		if c.flag() != "" {
-			q.Settings.Params[c.flag()] = strconv.Itoa(n)
+			settings.Params[c.flag()] = strconv.Itoa(n)
 		}
 		if len(c.decl.Names) < n {
 			c.decl.Names = nil
@@ -95,12 +102,13 @@ func (p *Plan) withClients(n int, isolate bool) (*Plan, error) {
 			}
 		})
 		if isolate {
-			return p.applyOverlay(m)
+			return applyOverlay(p, m)
 		}
 		return nil
 	}
-	if err := q.configure(); err != nil {
-		return nil, err
+	q, err := p.With(subject.Change{Task: strconv.Itoa(n) + " clients", Edit: edit})
+	if err != nil {
+		return q, err
 	}
 	// A proof does not decide liveness, but must find the run-time errors in it.
 	for i, r := range q.Model.Properties {
@@ -111,8 +119,8 @@ func (p *Plan) withClients(n int, isolate bool) (*Plan, error) {
 	return q, nil
 }
 
-// ownCovers removes the liveness properties from the covers of q, which withClients made.
-func (p *Plan) ownCovers(q *Plan, covers []checker.CoverResult) (own []checker.CoverResult) {
+// ownCovers removes the liveness properties from the covers of q, which WithClients made.
+func ownCovers(p subject.Check, q subject.Check, covers []checker.CoverResult) (own []checker.CoverResult) {
 	for i, r := range q.Model.Properties {
 		if p.Model.Properties[i].Prop == syntax.Cover {
 			own = append(own, covers[0])
@@ -125,9 +133,9 @@ func (p *Plan) ownCovers(q *Plan, covers []checker.CoverResult) (own []checker.C
 }
 
 // loadClients implements [views.Problem.Load].
-func (p *Plan) loadClients(n int) (*syntax.Model, *syntax.Type, error) {
-	q, err := p.withClients(n, true)
-	if e, ok := errors.AsType[*ModelError](err); ok {
+func loadClients(p subject.Check, n int) (*syntax.Model, *syntax.Type, error) {
+	q, err := WithClients(p, n, true)
+	if e, ok := errors.AsType[*subject.ModelError](err); ok {
 		d := e.Diagnostics[slices.IndexFunc(e.Diagnostics, func(d syntax.Diagnostic) bool { return d.Severity == syntax.Error })]
 		return nil, nil, &views.Unsupported{At: d.Span, What: "code or a type that depends on the number of clients"}
 	} else if err != nil {
@@ -145,10 +153,8 @@ func (p *Plan) loadClients(n int) (*syntax.Model, *syntax.Type, error) {
 	}
 	if client.Asymmetric {
 		u := &views.Unsupported{What: "code that depends on the order of the clients"}
-		if q.Warnings != nil {
-			if i := slices.IndexFunc(q.Warnings.Diagnostics, func(d syntax.Diagnostic) bool { return d.Code == "symmetry" }); i >= 0 {
-				u.At = q.Warnings.Diagnostics[i].Span
-			}
+		if i := slices.IndexFunc(q.Warnings, func(d syntax.Diagnostic) bool { return d.Code == "symmetry" }); i >= 0 {
+			u.At = q.Warnings[i].Span
 		}
 		return nil, nil, u
 	}

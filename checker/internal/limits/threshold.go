@@ -1,4 +1,4 @@
-package verify
+package limits
 
 import (
 	"context"
@@ -8,6 +8,9 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
+	"lockcheck/checker/internal/options"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
@@ -17,27 +20,24 @@ import (
 // maxScanned is the largest number of values that are checked one by one.
 const maxScanned = 5000
 
-// Range is the values of one duration. All fields but Flag are optional.
-type Range struct {
-	Flag           string // "max-pause"
-	From, To, Step string // by default from 0 to 24h in steps of 1ms
-}
+// Range is the values of one duration. All fields but Flag may be empty.
+type Range struct{ Flag, From, To, Step string }
 
-// Threshold finds the value of a duration at which the verdict of a timed plan
-// flips. It bisects if the verdict is provably monotone in that duration, and
-// otherwise checks every value.
-func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
-	v, err := p.varied(r.Flag, "--vary")
+// Threshold finds the value of a duration at which the verdict flips.
+func Threshold(ctx context.Context, p subject.Check, r Range) (*report.Threshold, error) {
+	v, err := varied(p, r.Flag, "--vary")
 	if err != nil {
-		return nil, &RequestError{"vary", r.Flag, err}
+		return nil, &InputError{"vary", r.Flag, err}
 	}
-	l, last, err := p.newLine(v, r)
+	l, last, err := newLine(p, v, r)
 	if err != nil {
-		return nil, &RequestError{Err: err}
+		return nil, &InputError{Err: err}
 	}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
-	if l.oracle, err = p.newOracle(ctx, p.options(Limits{}).Progress); err != nil {
+	var progress func(checker.Progress)
+	if p.Progress != nil {
+		progress = func(s checker.Progress) { p.Progress(s, "") }
+	}
+	if l.oracle, err = newOracle(ctx, p, progress); err != nil {
 		return nil, err
 	}
 	if r.Step == "" && r.From == "" && r.To == "" && l.coarsen(v) {
@@ -45,7 +45,7 @@ func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error
 	}
 	t, err := l.threshold(v, last)
 	if err == nil && noMargin(t.Margin) {
-		t.Single, err = p.singleLimit(ctx, t.Margin.Fault)
+		t.Single, err = singleLimit(ctx, p, t.Margin.Fault)
 	}
 	return t, err
 }
@@ -55,8 +55,8 @@ func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error
 // show nothing more.
 func (l *line) coarsen(v murphi.DurationSetting) bool {
 	const longLease, faultsPerLease = 60_000, 200 // in steps
-	lease, ok := l.p.duration("lease")
-	if m := l.p.newMargin(v); !ok || m == nil || m.Budget != nil {
+	lease, ok := l.p.Duration("lease")
+	if m := newMargin(l.p, v); !ok || m == nil || m.Budget != nil {
 		return false
 	}
 	steps, _ := l.index(lease.Value)
@@ -72,24 +72,24 @@ func (l *line) coarsen(v murphi.DurationSetting) bool {
 }
 
 // varied returns the duration called name, which the given flag varies.
-func (p *Plan) varied(name, flag string) (murphi.DurationSetting, error) {
-	if !p.Request.Timed {
+func varied(p subject.Check, name, flag string) (murphi.DurationSetting, error) {
+	if !p.Asked.Timed {
 		return murphi.DurationSetting{}, fmt.Errorf("%s needs --timing bounded", flag)
 	}
 	var flags []string
 	for _, d := range p.Settings.Durations {
 		flags = append(flags, d.Flag)
-		if flag, _ := p.Target.Option(name); d.Flag == flag || d.Flag == strings.TrimPrefix(fold(name), "--") {
-			if p.given(d.Flag) {
+		if o, _ := options.Of(p.Model, p.Entry).Find(name); d.Flag == o.Flag || options.Fold(d.Flag) == options.Fold(strings.Join(strings.Fields(name), "")) {
+			if p.Given(d.Flag) {
 				return d, fmt.Errorf("--%s is varied, so it cannot also be set; omit it", d.Flag)
 			}
 			return d, nil
 		}
 	}
 	if name == "" {
-		return murphi.DurationSetting{}, fmt.Errorf("%s needs a duration of %s\npossible: %s", flag, p.Target.Name, strings.Join(flags, ", "))
+		return murphi.DurationSetting{}, fmt.Errorf("%s needs a duration of %s\npossible: %s", flag, p.Name, strings.Join(flags, ", "))
 	}
-	return murphi.DurationSetting{}, fmt.Errorf("%s: %s has %w", flag, p.Target.Name, phrase.Unknown("duration", name, flags))
+	return murphi.DurationSetting{}, fmt.Errorf("%s: %s has %w", flag, p.Name, phrase.Unknown("duration", name, flags))
 }
 
 // parseValue parses a value for d. Errors name the given flag.
@@ -100,7 +100,7 @@ func parseValue(d murphi.DurationSetting, flag, text string) (*big.Rat, error) {
 }
 
 // newLine returns the values of v in a range, and the index of the last one.
-func (p *Plan) newLine(v murphi.DurationSetting, r Range) (l *line, last int, err error) {
+func newLine(p subject.Check, v murphi.DurationSetting, r Range) (l *line, last int, err error) {
 	l = &line{flag: v.Flag, first: new(big.Rat), step: defaultStep[v.Dimension]}
 	end := defaultEnd[v.Dimension]
 	for _, f := range []struct {
@@ -124,13 +124,13 @@ func (p *Plan) newLine(v murphi.DurationSetting, r Range) (l *line, last int, er
 	if !ok {
 		return nil, 0, fmt.Errorf("--step %s: too many steps from %s to %s", v.Dimension.Text(l.step), v.Dimension.Text(l.first), v.Dimension.Text(end))
 	}
-	if p.direction(v) != murphi.Unclear {
+	if direction(p, v) != murphi.Unclear {
 		return l, last, nil
 	}
 	const why = "the verdict is not known to be monotone in --%s, so every step is checked: "
 	switch {
 	case r.From == "" || r.To == "":
-		return nil, 0, fmt.Errorf(why+"set --from and --to%s", v.Flag, p.followers(v))
+		return nil, 0, fmt.Errorf(why+"set --from and --to%s", v.Flag, followers(p, v))
 	case last >= maxScanned:
 		return nil, 0, fmt.Errorf(why+"%s values exceed the limit of %s; use a larger --step than %s", v.Flag, report.Number(int64(last)+1), report.Number(maxScanned), v.Dimension.Text(l.step))
 	}
@@ -138,7 +138,7 @@ func (p *Plan) newLine(v murphi.DurationSetting, r Range) (l *line, last int, er
 }
 
 // followers suggests setting the durations whose defaults depend on v.
-func (p *Plan) followers(v murphi.DurationSetting) string {
+func followers(p subject.Check, v murphi.DurationSetting) string {
 	var flags []string
 	for _, d := range p.Settings.Durations {
 		if !d.Given && d.Follows(v.Ann.Name) {
@@ -151,7 +151,7 @@ func (p *Plan) followers(v murphi.DurationSetting) string {
 	return fmt.Sprintf("; or set %s, which by default follows --%s", strings.Join(flags, " and "), v.Flag)
 }
 
-func (p *Plan) direction(v murphi.DurationSetting) murphi.Direction {
+func direction(p subject.Check, v murphi.DurationSetting) murphi.Direction {
 	i := slices.IndexFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool { return d.Flag == v.Flag })
 	return p.Settings.Directions(p.Model)[i]
 }
@@ -163,9 +163,10 @@ var effects = map[murphi.Direction]report.Effect{
 // threshold finds where the verdict flips between value 0 and the last one.
 func (l *line) threshold(v murphi.DurationSetting, last int) (*report.Threshold, error) {
 	text := func(i int) string { return v.Dimension.Text(l.value(i)) }
+	about := l.p.Report(nil)
 	t := &report.Threshold{
-		Tool: Tool, Model: l.p.modelInfo(), Flag: v.Flag, Step: v.Dimension.Text(l.step),
-		From: text(0), To: text(last), Effect: effects[l.p.direction(v)],
+		Tool: about.Tool, Model: about.Model, Flag: v.Flag, Step: v.Dimension.Text(l.step),
+		From: text(0), To: text(last), Effect: effects[direction(l.p, v)],
 	}
 	if t.Effect == report.NoEffect {
 		return t, nil
@@ -216,20 +217,16 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 			return -1, -1, fmt.Errorf("--%s: no value from %s to %s is valid: %w", v.Flag, t.From, t.To, l.invalid(0))
 		}
 	}
-	lo, hi := sweep.Ends(0, last, near, l.valid)
+	grows := t.Effect == report.Harms
+	t.Margin = newMargin(l.p, v)
+	s := l.find(sweep.EndFirst, 0, near, last, grows, grows && t.Margin != nil && t.Margin.Budget == nil)
+	lo, hi := s.lo, s.hi
 	if lo > 0 {
 		t.Refused = append(t.Refused, report.Refusal{From: text(0), To: text(lo - 1), Why: l.invalid(lo - 1).Error()})
 	}
 	if hi < last {
 		t.Refused = append(t.Refused, report.Refusal{From: text(hi + 1), To: text(last), Why: l.invalid(hi + 1).Error()})
 	}
-	grows := t.Effect == report.Harms
-	if m := l.p.newMargin(v); m != nil && m.Budget == nil && grows { // as in searchMargin
-		if l.known = (map[int]sweep.Answer{lo: l.verdict(lo)}); l.known[lo] == sweep.Unsafe {
-			near = lo
-		}
-	}
-	s := sweep.Search(lo, hi, near, grows, l.verdict)
 	a, b := report.Stretch{From: text(lo), To: text(s.Safe), Answer: "safe"}, report.Stretch{From: text(s.Unsafe), To: text(hi), Answer: "unsafe"}
 	if !grows {
 		a, b = report.Stretch{From: text(lo), To: text(s.Unsafe), Answer: "unsafe"}, report.Stretch{From: text(s.Safe), To: text(hi), Answer: "safe"}
@@ -246,8 +243,8 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 	if s.HasUnsafe {
 		unsafe = s.Unsafe
 	}
-	if t.Margin = l.p.newMargin(v); t.Margin != nil && grows {
-		l.fill(t.Margin, s, hi, text)
+	if t.Margin != nil && grows {
+		l.fill(t.Margin, s, text)
 	}
 	return safe, unsafe, nil
 }

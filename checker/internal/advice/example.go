@@ -1,4 +1,4 @@
-package verify
+package advice
 
 import (
 	"context"
@@ -8,54 +8,47 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
-// Example returns a run that illustrates the SAFE result r, as a property of kind
-// [report.Example], or nil if it finds none. It prefers the race that breaks the
-// protocol without its safeguard, and falls back on a shortest run to a cover.
-func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.PropertyResult, error) {
+// Example returns a run that illustrates a SAFE result, or nil.
+func Example(ctx context.Context, p subject.Check, r *report.Report) (*checker.PropertyResult, error) {
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
 	}
-	req := p.Request
-	req.Prove, req.Fair = false, false
-	req.Limits = Limits{Quick: true, MaxStates: max(2*r.Result.States, quickStates), Workers: req.Workers, Memory: req.Memory, InMemory: req.InMemory}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
-	if p.Request.Fair {
-		req.Properties = nil
-	}
-	p, err := p.Target.Plan(req)
+	effort := subject.Effort{States: max(2*r.Result.States, maxRepairStates), Quick: true}
+	p, err := p.With(subject.Change{Safety: true})
 	if err != nil {
 		return nil, err
 	}
-	for _, change := range p.weakenings() {
+	for _, change := range weakenings(p) {
 		// A change may be invalid with the other parameters.
-		if example, err := p.survivedRace(ctx, change); example != nil || errors.As(err, new(*checker.InternalError)) {
+		if example, err := survivedRace(ctx, p, change, effort); example != nil || errors.As(err, new(*checker.InternalError)) {
 			return example, err
 		}
 	}
-	return p.coverExample(ctx, r.Result.Covers)
+	return coverExample(ctx, p, r.Result.Covers, effort)
 }
 
 // weakenings lists the changes of one choice that may remove a safeguard: back to
 // the model's default or, if a repair is the default or none is declared, to another
 // value. Those that undo a repair come first.
-func (p *Plan) weakenings() []map[string]string {
+func weakenings(p subject.Check) []map[string]string {
 	repaired := map[string]bool{}
 	for _, r := range p.Model.Head.Repairs {
-		for flag, value := range paramMap(r.Params) {
+		for flag, value := range subject.ParamMap(r.Params) {
 			repaired[flag] = repaired[flag] || p.Settings.Params[flag] == value
 		}
 	}
 	var first, reverted, others []map[string]string
 	for _, info := range murphi.Params(p.Model) {
 		flag := info.Flag
-		current, standard := p.Settings.Params[flag], p.defaults[flag]
+		current, standard := p.Settings.Params[flag], p.Defaults[flag]
 		for _, value := range info.Values {
 			switch change := (map[string]string{flag: value}); {
 			case value == current:
@@ -71,30 +64,16 @@ func (p *Plan) weakenings() []map[string]string {
 	return slices.Concat(first, reverted, others)
 }
 
-// weakened is like withRepair, but may contradict the catalogue entry.
-func (p *Plan) weakened(change map[string]string) (*Plan, error) {
-	q := *p
-	if t := p.Target; t.Entry != nil {
-		q.Target = &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: new(*t.Entry)}
-		q.Target.Entry.Params = merged(t.Entry.Params, change)
-	}
-	return q.withRepair(change)
-}
-
 // survivedRace runs the counterexample of a weakened protocol on p. It returns nil
 // if there is none, or if p's run would end before it shows a difference.
-func (p *Plan) survivedRace(ctx context.Context, change map[string]string) (*checker.PropertyResult, error) {
-	weak, err := p.weakened(change)
+func survivedRace(ctx context.Context, p subject.Check, change map[string]string, effort subject.Effort) (*checker.PropertyResult, error) {
+	weak, err := p.With(subject.Change{Task: phrase.Flags(change), Params: change, Force: true})
 	if err != nil {
 		return nil, err
 	}
-	r, err := weak.Check(ctx)
-	if err != nil {
-		return nil, err
-	}
-	race := r.Violation()
+	race, err := shownViolation(ctx, weak, effort)
 	if race == nil || race.Kind == "liveness" { // the same steps would not show the recovery
-		return nil, nil
+		return nil, err
 	}
 	run, err := race.Trace.Replay(weak.Model, weak.Ranks)
 	if err != nil {
@@ -129,29 +108,40 @@ func (p *Plan) survivedRace(ctx context.Context, change map[string]string) (*che
 		safeguard[flag] = p.Settings.Params[flag]
 	}
 	name := fmt.Sprintf("without %s, the same race violates %s", phrase.Flags(safeguard), race.Name)
-	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: n, Trace: p.NewJudge().Tell(run, times)}, nil
+	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: n, Trace: checker.NewRunJudge(p.Properties, p.TraceOptions()).Tell(run, times)}, nil
 }
 
 // coverExample returns a shortest run to the deepest cover that was reached.
-func (p *Plan) coverExample(ctx context.Context, covers []checker.CoverResult) (*checker.PropertyResult, error) {
-	req, depth := p.Request, 0
+func coverExample(ctx context.Context, p subject.Check, covers []checker.CoverResult, effort subject.Effort) (*checker.PropertyResult, error) {
+	name, depth := "", 0
 	for _, c := range covers {
-		if c.Reached && c.Depth > depth && slices.Contains(p.covers(), c.Name) {
-			req.Cover, depth = c.Name, c.Depth
+		declared := slices.ContainsFunc(p.Model.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Cover && r.Title == c.Name })
+		if c.Reached && c.Depth > depth && declared {
+			name, depth = c.Name, c.Depth
 		}
 	}
 	if depth == 0 {
 		return nil, nil
 	}
-	req.Properties, req.Invariants = nil, nil
-	q, err := p.Target.Plan(req)
+	q, err := p.With(subject.Change{Cover: name})
 	if err != nil {
 		return nil, err
 	}
-	r, err := q.Check(ctx)
-	if err != nil || r.Violation() == nil {
+	run, err := shownViolation(ctx, q, effort)
+	if run == nil {
 		return nil, err
 	}
-	t := r.Violation().Trace
-	return &checker.PropertyResult{Name: "it reaches " + strconv.Quote(req.Cover), Kind: report.Example, Depth: len(t.Steps), Trace: t}, nil
+	return &checker.PropertyResult{Name: "it reaches " + strconv.Quote(name), Kind: report.Example, Depth: len(run.Trace.Steps), Trace: run.Trace}, nil
+}
+
+// shownViolation returns the violation that a check would show, or nil.
+func shownViolation(ctx context.Context, p subject.Check, effort subject.Effort) (*checker.PropertyResult, error) {
+	res, err := p.Search(ctx, effort)
+	if err == nil {
+		err = Attribute(ctx, p, res)
+	}
+	if err != nil {
+		return nil, err
+	}
+	return (&report.Report{Result: res}).Violation(), nil
 }

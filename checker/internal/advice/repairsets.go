@@ -1,4 +1,4 @@
-package verify
+package advice
 
 import (
 	"cmp"
@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
@@ -17,14 +18,14 @@ const maxRepairs = 3
 
 // repairSets finds the minimal sets of declared repairs that make an unsafe plan
 // safe. It returns nil for a safe plan, and for a user's model without repairs.
-func (p *Plan) repairSets(ctx context.Context, r *report.Report) (*report.Repairs, error) {
+func repairSets(ctx context.Context, p subject.Check, r *report.Report) (*report.Repairs, error) {
 	violation := r.Violation()
-	if violation == nil || p.Target.Entry == nil && len(p.Model.Head.Repairs) == 0 {
+	if violation == nil || !p.Library && len(p.Model.Head.Repairs) == 0 {
 		return nil, nil
 	}
 	s := &repairSearch{plan: p, violation: violation, Repairs: report.Repairs{Property: violation.Name, Most: maxRepairs}}
-	for _, remedy := range p.repairCandidates() {
-		if _, err := p.withRepair(remedy.Params); err == nil {
+	for _, remedy := range repairCandidates(p) {
+		if _, err := withRepair(p, remedy.Params); err == nil {
 			s.Changes = append(s.Changes, report.Change{Remedy: remedy})
 		}
 	}
@@ -41,7 +42,7 @@ func (p *Plan) repairSets(ctx context.Context, r *report.Report) (*report.Repair
 // indices into Changes.
 type repairSearch struct {
 	report.Repairs
-	plan      *Plan
+	plan      subject.Check
 	violation *checker.PropertyResult
 	undecided []int // changes in a set whose search reached a limit
 }
@@ -56,8 +57,8 @@ func (s *repairSearch) extend(ctx context.Context, set []int, params map[string]
 		if len(set) > 0 && i <= set[len(set)-1] {
 			continue
 		}
-		both := merged(params, c.Params)
-		if !maps.Equal(both, merged(c.Params, params)) {
+		both := subject.Merged(params, c.Params)
+		if !maps.Equal(both, subject.Merged(c.Params, params)) {
 			continue // they set a parameter to different values
 		}
 		if err := s.extend(ctx, append(slices.Clip(set), i), both, size); err != nil {
@@ -75,18 +76,18 @@ func (s *repairSearch) check(ctx context.Context, set []int, params map[string]s
 		}
 	}
 	if ctx.Err() != nil {
-		s.leaveUndecided(set, s.plan.interruption(ctx))
+		s.leaveUndecided(set, s.plan.Interruption(ctx))
 		return nil
 	}
-	repaired, err := s.plan.withRepair(params)
+	repaired, err := withRepair(s.plan, params)
 	if err != nil {
 		return nil // the repairs cannot be combined
 	}
 	var res *checker.Result
 	if len(set) == 1 {
-		res, err = repaired.searchFor(ctx, s.plan.explainLimits(false), s.Property)
+		res, err = searchFor(ctx, repaired, subject.Effort{}, s.Property)
 	} else {
-		res, err = repaired.search(ctx, s.plan.explainLimits(true))
+		res, err = repaired.Search(ctx, subject.Effort{First: true})
 	}
 	if err != nil {
 		return err
@@ -98,7 +99,7 @@ func (s *repairSearch) check(ctx context.Context, set []int, params map[string]s
 	case checker.Incomplete:
 		s.leaveUndecided(set, res.Limit)
 	case checker.Safe:
-		c, err := s.plan.counterfactual(s.violation.Trace, repaired, report.Remedy{})
+		c, err := counterfactual(s.plan, s.violation.Trace, repaired, report.Remedy{})
 		if err != nil {
 			return err
 		}
@@ -133,7 +134,7 @@ func (s *repairSearch) classify(original *checker.Result) {
 			c.Use = report.Useless
 		}
 		for _, name := range c.Others {
-			if !violates(original, name) {
+			if !subject.Violates(original, name) {
 				c.Opened = append(c.Opened, name)
 			}
 		}

@@ -1,27 +1,37 @@
-package verify
+// Package limits finds the durations at which the verdict of a timed check changes:
+// margins, thresholds, maps, tolerances and the time to take over.
+package limits
 
 import (
 	"cmp"
 	"context"
 	"errors"
-	"math"
 	"math/big"
-	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed"
 	"lockcheck/checker/timed/sweep"
-	"lockcheck/model/murphi"
 )
+
+// InputError is an invalid range or axis.
+type InputError struct {
+	Flag, Value string
+	Err         error
+}
+
+func (e *InputError) Error() string { return e.Err.Error() }
 
 // oracle checks a timed plan with different durations, reusing one state graph.
 type oracle struct {
 	ctx   context.Context
-	p     *Plan
+	p     subject.Check
 	graph *timed.Graph
+
+	observed bool // the model has the takeover observer
 
 	checks int
 	limit  *checker.Limit // the first that stopped a check
@@ -29,17 +39,15 @@ type oracle struct {
 }
 
 // newOracle returns an oracle with a graph of its own. progress may be nil.
-func (p *Plan) newOracle(ctx context.Context, progress func(checker.Progress)) (*oracle, error) {
-	opt := p.options(Limits{MaxStates: p.Request.MaxStates, MaxDepth: p.Request.MaxDepth, Memory: p.Request.Memory})
-	opt.Progress, opt.Strict = progress, false
-	graph, err := p.newGraph(opt)
+func newOracle(ctx context.Context, p subject.Check, progress func(checker.Progress)) (*oracle, error) {
+	graph, err := p.Graph(progress)
 	return &oracle{ctx: ctx, p: p, graph: graph}, err
 }
 
 // check returns the verdict with some durations replaced, by flag.
 func (o *oracle) check(values map[string]*big.Rat) sweep.Answer {
 	if o.err != nil || o.ctx.Err() != nil {
-		o.limit = cmp.Or(o.limit, o.p.interruption(o.ctx))
+		o.limit = cmp.Or(o.limit, o.p.Interruption(o.ctx))
 		return sweep.Open
 	}
 	s, err := o.p.Settings.WithDurations(o.p.Model, values)
@@ -67,15 +75,9 @@ func (o *oracle) check(values map[string]*big.Rat) sweep.Answer {
 // report is like check, but decides every property and builds the traces. It returns
 // nil for values that check can only decide by rounding.
 func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
-	p := *o.p
-	var err error
-	if p.Settings, err = p.Settings.WithDurations(p.Model, values); err != nil {
+	p, err := o.p.WithDurations(values)
+	if err != nil {
 		return nil, err
-	}
-	for _, d := range p.Settings.Durations {
-		if values[d.Flag] != nil {
-			Param(d.Flag, d.Text)(&p.Request)
-		}
 	}
 	res, err := o.graph.Check(o.ctx, p.Settings.Delay)
 	if errors.Is(err, timed.ErrRange) {
@@ -83,7 +85,7 @@ func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
 	} else if err != nil {
 		return nil, err
 	}
-	return p.ReportOf(res), nil
+	return p.Report(res), nil
 }
 
 // fires reports whether a fault of that kind occurs with the plan's durations, or
@@ -104,60 +106,3 @@ func (o *oracle) outcome() (*checker.Limit, error) {
 	}
 	return o.limit, nil
 }
-
-// line is a sequence of values of one duration: first + i*step.
-type line struct {
-	*oracle
-	flag        string
-	first, step *big.Rat
-	known       map[int]sweep.Answer // verdicts that need no check
-}
-
-func (l *line) value(i int) *big.Rat {
-	v := new(big.Rat).SetInt64(int64(i))
-	return v.Mul(v, l.step).Add(v, l.first)
-}
-
-func (l *line) at(i int) map[string]*big.Rat { return map[string]*big.Rat{l.flag: l.value(i)} }
-
-// index returns the greatest i whose value is at most v, or false on overflow.
-func (l *line) index(v *big.Rat) (int, bool) {
-	q := new(big.Rat).Sub(v, l.first)
-	q.Quo(q, l.step)
-	i := new(big.Int).Div(q.Num(), q.Denom()) // rounds down
-	const most = math.MaxInt / 4
-	if i.CmpAbs(big.NewInt(most)) > 0 {
-		return most, false
-	}
-	return int(i.Int64()), true
-}
-
-// is reports whether value i is exactly v.
-func (l *line) is(i int, v *big.Rat) bool { return l.value(i).Cmp(v) == 0 }
-
-func (l *line) verdict(i int) sweep.Answer {
-	if a, ok := l.known[i]; ok {
-		return a
-	}
-	return l.check(l.at(i))
-}
-
-func (l *line) valid(i int) bool { return l.invalid(i) == nil }
-
-// invalid returns an error if value i contradicts the other durations.
-func (l *line) invalid(i int) error {
-	_, err := l.p.Settings.WithDurations(l.p.Model, l.at(i))
-	return err
-}
-
-// The default resolution and upper end of a sweep.
-var (
-	defaultStep = map[murphi.Dimension]*big.Rat{
-		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(time.Millisecond)),
-		murphi.Percentage: big.NewRat(1, 10_000),
-	}
-	defaultEnd = map[murphi.Dimension]*big.Rat{
-		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(24 * time.Hour)),
-		murphi.Percentage: big.NewRat(9_999, 10_000),
-	}
-)

@@ -1,28 +1,30 @@
-package verify
+package proof
 
 import (
+	"errors"
 	"io/fs"
 	"slices"
 	"strings"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
-// overlay returns the file that restates a library spec for proofs, or "".
+// Overlay returns the file that restates a library spec for proofs, or "".
 //
 // It preserves the runs and properties of that spec only. So it does not apply to
 // a user's copy, nor with added invariants, which may call a function that it replaces.
-func (p *Plan) overlay() string {
-	if p.Target.Entry == nil || len(p.Request.Invariants) > 0 {
+func Overlay(p subject.Check) string {
+	if !p.Library || len(p.Asked.Invariants) > 0 {
 		return ""
 	}
 	// The restated queues assume that a holder has checked an entry of its own.
 	if params := p.Settings.Params; params["recheck"] == "no" || params["session"] == "shared-by-all" {
 		return ""
 	}
-	name := "proof/" + strings.TrimSuffix(p.Target.File, ".murphi") + "-unbounded.murphi"
-	if _, err := fs.Stat(p.Target.Fsys, name); err != nil {
+	name := "proof/" + strings.TrimSuffix(p.File, ".murphi") + "-unbounded.murphi"
+	if _, err := fs.Stat(p.Fsys, name); err != nil {
 		return ""
 	}
 	return name
@@ -31,14 +33,14 @@ func (p *Plan) overlay() string {
 // applyOverlay merges the overlay, if there is one, into an unchecked model.
 // Functions and properties replace their namesakes in place, preceded by any new
 // declarations before them. Rules replace theirs at the end of the model.
-func (p *Plan) applyOverlay(m *syntax.Model) error {
-	name := p.overlay()
+func applyOverlay(p subject.Check, m *syntax.Model) error {
+	name := Overlay(p)
 	if name == "" {
 		return nil
 	}
-	overlay, diags := murphi.Load(p.Target.Fsys, name)
+	overlay, diags := murphi.Load(p.Fsys, name)
 	if diags.HasErrors() {
-		return p.Target.modelError(overlay, diags)
+		return subject.InvalidModel(errors.New(diags[0].String()), diags)
 	}
 	m.Sources = append(m.Sources, overlay.Sources...)
 	var added []syntax.Item

@@ -1,25 +1,26 @@
-package verify
+package limits
 
 import (
 	"cmp"
 	"errors"
 	"fmt"
-	"maps"
 	"slices"
-	"testing/fstest"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi/syntax"
 )
 
-// takeoverObserver is appended to a model. Its invariant fails if another client
-// gets the lock of a crashed holder within TAKEOVER_WINDOW of the start. The
-// earliest such run acquires and crashes at once, with a whole lease left.
-const takeoverObserver = `
+// The observer's invariant fails if another client gets the lock of a crashed holder
+// within TAKEOVER_WINDOW of the start. The earliest such run acquires and crashes at
+// once, with a whole lease left. Its types refer to the model's type of clients.
+const (
+	observerDeclarations = `
 --! duration TAKEOVER_WINDOW 0s "time since the start"
 var takeover_victim: %[1]s;
 var takeover_late: boolean;
 procedure takeover_crash(c: %[1]s);
-begin assume believes(c) & isundefined(takeover_victim); takeover_victim := c; end;
+begin assume believes(c) & isundefined(takeover_victim); takeover_victim := c; end;`
+	observerRules = `
 rule "TakeoverWindowEnds"  --! delay [0, TAKEOVER_WINDOW]
   isundefined(takeover_late) ==> begin takeover_late := true; end;
 invariant "takeover-blocked"
@@ -27,14 +28,14 @@ invariant "takeover-blocked"
   | forall c: %[1]s do believes(c) -> c = takeover_victim end;
 invariant "takeover-exclusive"
   !isundefined(takeover_victim) | !isundefined(takeover_late)
-  | forall c: %[1]s do forall d: %[1]s do believes(c) & believes(d) -> c = d end end;
-`
+  | forall c: %[1]s do forall d: %[1]s do believes(c) & believes(d) -> c = d end end;`
+)
 
 // takeover returns [report.Tolerances.Takeover]. It needs an exclusive lock with
 // the observe function believes and a crash fault.
 func (s *survey) takeover() (after string, undecided bool) {
 	after, undecided = s.takeoverAfter("crash")
-	if _, leased := s.p.duration("lease"); after == "0s" && leased {
+	if _, leased := s.p.Duration("lease"); after == "0s" && leased {
 		// Some models drop a crashed client's timers, and let its lease end at any
 		// time. To the service, the crash is a pause that never ends.
 		return s.takeoverAfter("pause")
@@ -43,29 +44,25 @@ func (s *survey) takeover() (after string, undecided bool) {
 }
 
 func (s *survey) takeoverAfter(fault string) (after string, undecided bool) {
-	t, believes := s.p.Target, s.p.believes()
+	believes := subject.Believes(s.p.Model)
 	if believes == nil || believes.Params[0].Type.Size < 2 {
 		return "", false
 	}
-	released := "false"
-	if fault == "pause" { // a holder that resumes and releases is no crashed one
-		released = "!believes(takeover_victim)"
+	change := s.with()
+	change.Faults, change.Properties = fault+"=1", []string{"takeover-blocked", "takeover-exclusive"}
+	if flag := s.p.BoundFlag(fault); flag != "" {
+		change.Durations = map[string]string{flag: "1000h"}
 	}
-	files, client := maps.Clone(t.snapshot), believes.Params[0].Type.String()
-	files[t.File] = &fstest.MapFile{Data: fmt.Appendf(slices.Clone(files[t.File].Data), takeoverObserver, client, released)}
-	p := &Plan{Target: &Target{Name: t.Name, Fsys: files, File: t.File, Entry: t.Entry}, Request: s.request()}
-	p.Request.Faults, p.Request.Properties, p.Request.Invariants = fault+"=1", []string{"takeover-blocked", "takeover-exclusive"}, nil
-	if flag := t.boundFlag(fault); flag != "" {
-		Param(flag, "1000h")(&p.Request)
-	}
-	p.edit = func(m *syntax.Model) error { return observeCrashes(m, client, fault) }
-	if p.configure() != nil { // the model has no such fault of a client
+	change.Extend = func(m *syntax.Model) error { return addObserver(m, believes.Params[0].Type.String(), fault) }
+	p, err := s.p.With(change)
+	if err != nil { // the model has no such fault of a client
 		return "", false
 	}
 	o, err := s.oracle(p)
 	if err != nil {
 		return "", true
 	}
+	o.observed = true
 	limit := o.limitOf(fault, "takeover-window")
 	if limit.LastSafe == "" && !limit.Undecided {
 		shared, stopped, err := o.graph.UnsafeRounded(o.ctx, p.Settings.Delay, "takeover-exclusive")
@@ -79,9 +76,9 @@ func (s *survey) takeoverAfter(fault string) (after string, undecided bool) {
 	return cmp.Or(limit.FirstUnsafe, "never"), false
 }
 
-// observeCrashes makes each such fault of a client call takeover_crash, and moves the
-// observer's declarations before the first of them.
-func observeCrashes(m *syntax.Model, client, fault string) error {
+// addObserver makes each such fault of a client call takeover_crash, and declares that
+// before the first of them.
+func addObserver(m *syntax.Model, client, fault string) error {
 	first := -1
 	for i := range slices.Backward(m.Items) {
 		syntax.InspectRules(m.Items[i:i+1], nil, func(r *syntax.Rule, params []*syntax.Quantifier) {
@@ -97,8 +94,13 @@ func observeCrashes(m *syntax.Model, client, fault string) error {
 	if first < 0 {
 		return errors.New("no client crashes")
 	}
-	const declarations, rules = 3, 3 // of takeoverObserver
-	end := len(m.Items) - rules
-	m.Items = slices.Concat(m.Items[:first], m.Items[end-declarations:end], m.Items[first:end-declarations], m.Items[end:])
+	released := "false"
+	if fault == "pause" { // a holder that resumes and releases is no crashed one
+		released = "!believes(takeover_victim)"
+	}
+	declarations, _ := syntax.Parse(&syntax.Source{Name: "takeover", Text: fmt.Sprintf(observerDeclarations, client)})
+	rules, _ := syntax.Parse(&syntax.Source{Name: "takeover", Text: fmt.Sprintf(observerRules, client, released)})
+	m.Head.Durations = append(m.Head.Durations, declarations.Head.Durations...)
+	m.Items = append(slices.Insert(m.Items, first, declarations.Items...), rules.Items...)
 	return nil
 }

@@ -1,4 +1,4 @@
-package verify
+package advice
 
 import (
 	"context"
@@ -7,35 +7,29 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/specs"
 )
 
-// Each search in [Plan.AddRepairs] may grow as large as the one that found the
+// Each search in [AddRepairs] may grow as large as the one that found the
 // violation, within these bounds.
 const minRepairStates, maxRepairStates = 20_000, 100_000
 
-// AddRepairs checks again without faults, without each flag that may have caused
-// the violation, and with each repair that the model or the catalogue declares.
-// It sets r.Remedies and r.Counterfactual. Each search
-// has a small state budget; [Plan.Explain] decides what that leaves open. It
-// does nothing if r has no counterexample, or for a proof.
-func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
+// AddRepairs tries each declared repair, and undoing each suspect flag, within a small budget.
+func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 	violation := r.Violation()
-	if violation == nil || p.Request.Prove {
+	if violation == nil || p.Asked.Prove {
 		return nil
 	}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
 	var candidates []report.Remedy
 	if violation.Kind != checker.KindLeadsTo { // declared repairs are for safety
-		candidates = p.repairCandidates()
+		candidates = repairCandidates(p)
 	}
 	speculative := map[string]bool{} // worth showing only if they help
 	undoes := map[string]bool{}
-	for _, s := range slices.Backward(p.suspects()) {
+	for _, s := range slices.Backward(suspects(p.Config)) {
 		undo := s.remedy()
 		undoes[undo.Flags] = true
 		if i := slices.IndexFunc(candidates, func(c report.Remedy) bool { return c.Flags == undo.Flags }); i >= 0 {
@@ -48,26 +42,26 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	}
 	faulty := slices.ContainsFunc(violation.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" })
 	// --faults none would not switch off the fault of --pause or --delay.
-	if faulty && p.Request.singleFaults() == nil {
+	if faulty && p.Asked.Single == nil {
 		candidates = slices.Insert(candidates, 0, report.Remedy{Flags: "--faults none"})
 	}
-	limits := p.sideLimits(min(max(r.Result.States, minRepairStates), maxRepairStates))
+	limits := subject.Effort{States: min(max(r.Result.States, minRepairStates), maxRepairStates)}
 	for _, remedy := range candidates {
 		if ctx.Err() != nil {
 			break
 		}
-		q, err := p.withRemedy(remedy)
+		q, err := withRemedy(p, remedy)
 		var res *checker.Result
 		if err == nil {
-			res, err = q.searchFor(ctx, limits, violation.Name)
+			res, err = searchFor(ctx, q, limits, violation.Name)
 		}
-		if err == nil && !faulty && undoes[remedy.Flags] && violates(res, violation.Name) {
-			remedy.NeedsFault, err = q.holdsWithoutFaults(ctx, violation.Name)
+		if err == nil && !faulty && undoes[remedy.Flags] && subject.Violates(res, violation.Name) {
+			remedy.NeedsFault, err = holdsWithoutFaults(ctx, q, violation.Name)
 		}
 		if errors.As(err, new(*checker.InternalError)) {
 			return err
 		}
-		if speculative[remedy.Flags] && !remedy.NeedsFault && (err != nil || !decided(res, violation.Name, checker.Holds)) {
+		if speculative[remedy.Flags] && !remedy.NeedsFault && (err != nil || !subject.Decided(res, violation.Name, checker.Holds)) {
 			continue
 		}
 		if err != nil { // the verdict stands, whatever is wrong with a repair
@@ -77,7 +71,7 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 		recordOutcome(&remedy, res, violation.Name)
 		r.Remedies = append(r.Remedies, remedy)
 		if r.Counterfactual == nil && remedy.Params != nil && res.Verdict == checker.Safe {
-			if r.Counterfactual, err = p.counterfactual(violation.Trace, q, remedy); err != nil {
+			if r.Counterfactual, err = counterfactual(p, violation.Trace, q, remedy); err != nil {
 				return err
 			}
 		}
@@ -85,47 +79,41 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	return nil
 }
 
-// sideLimits returns the limits of a search that only adds detail to a result.
-func (p *Plan) sideLimits(states int64) Limits {
-	return Limits{MaxStates: states, Workers: p.Request.Workers, Memory: p.Request.Memory, InMemory: p.Request.InMemory}
-}
-
 // searchFor decides one property, and stops early if that is the first to fail.
-func (p *Plan) searchFor(ctx context.Context, l Limits, property string) (*checker.Result, error) {
+func searchFor(ctx context.Context, p subject.Check, l subject.Effort, property string) (*checker.Result, error) {
 	l.First = true
-	res, err := p.search(ctx, l)
-	if err != nil || res.Verdict != checker.Unsafe || violates(res, property) {
+	res, err := p.Search(ctx, l)
+	if err != nil || res.Verdict != checker.Unsafe || subject.Violates(res, property) {
 		return res, err
 	}
 	l.First = false
-	return p.search(ctx, l)
+	return p.Search(ctx, l)
 }
 
-func (p *Plan) withRemedy(remedy report.Remedy) (*Plan, error) {
+func withFaults(p subject.Check, list string) (subject.Check, error) {
+	return p.With(subject.Change{Task: "--faults " + list, Faults: list})
+}
+
+// withRepair selects the default properties anew, so that storage which rejects every
+// write does not pass as a repair.
+func withRepair(p subject.Check, params map[string]string) (subject.Check, error) {
+	return p.With(subject.Change{Task: phrase.Flags(params), Params: params})
+}
+
+func withRemedy(p subject.Check, remedy report.Remedy) (subject.Check, error) {
 	if remedy.Params == nil {
-		return p.withFaults("none")
+		return withFaults(p, "none")
 	}
-	return p.withRepair(remedy.Params)
-}
-
-// declaredRepairs returns the catalogue entry's repairs, or else the model's.
-func (p *Plan) declaredRepairs() (repairs []specs.Repair) {
-	if listed := p.Target.entry().Repairs; len(listed) > 0 {
-		return listed
-	}
-	for _, r := range p.Model.Head.Repairs {
-		repairs = append(repairs, specs.Repair{Params: paramMap(r.Params), Title: r.Title})
-	}
-	return repairs
+	return withRepair(p, remedy.Params)
 }
 
 // repairCandidates returns the declared repairs that are not yet in effect.
-func (p *Plan) repairCandidates() []report.Remedy {
-	current := p.values()
+func repairCandidates(p subject.Check) []report.Remedy {
+	current := p.Values()
 	var candidates []report.Remedy
-	for _, r := range p.declaredRepairs() {
+	for _, r := range p.Repairs() {
 		listed := slices.ContainsFunc(candidates, func(c report.Remedy) bool { return maps.Equal(c.Params, r.Params) })
-		if !listed && !maps.Equal(merged(current, r.Params), current) {
+		if !listed && !maps.Equal(subject.Merged(current, r.Params), current) {
 			candidates = append(candidates, report.Remedy{Flags: phrase.Flags(r.Params), Params: r.Params, Title: r.Title})
 		}
 	}
@@ -147,7 +135,7 @@ func recordOutcome(remedy *report.Remedy, res *checker.Result, property string) 
 
 // counterfactual replays the schedule of a counterexample on a repaired model.
 // It returns nil if the schedule does not fit that model at all.
-func (p *Plan) counterfactual(t *checker.Trace, repaired *Plan, remedy report.Remedy) (*report.Counterfactual, error) {
+func counterfactual(p subject.Check, t *checker.Trace, repaired subject.Check, remedy report.Remedy) (*report.Counterfactual, error) {
 	run, err := t.Replay(p.Model, p.Ranks)
 	if err != nil {
 		return nil, err

@@ -1,0 +1,138 @@
+package limits
+
+import (
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker/internal/options"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed/sweep"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// addLeases finds the shortest lease that survives the requested pause and delay.
+func (s *toleranceSurvey) addLeases() error {
+	var words []string
+	for _, f := range s.p.Asked.Single {
+		i := slices.IndexFunc(s.p.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == f.Kind })
+		if i >= 0 && s.p.Settings.Faults[i].Max > 1 {
+			words = append(words, fmt.Sprintf("%d %ss of %s", s.p.Settings.Faults[i].Max, f.Kind, f.Length))
+		} else {
+			words = append(words, "a "+f.Kind+" of "+f.Length)
+		}
+	}
+	for _, partition := range []bool{false, true} {
+		if words == nil || !s.HasLease || partition && !slices.Contains(s.Survived, "partition") {
+			break
+		}
+		var change subject.Change
+		if limit, capped := leaseCap(s.p); capped {
+			change.Durations = map[string]string{limit.Flag: s.p.FlagOf("lease")}
+		}
+		if partition {
+			change.Faults = subject.WithOne(s.p.Model, murphi.FaultSet{Mode: murphi.FaultsListed, List: s.p.Settings.Faults}, "partition").String()
+		}
+		p, err := s.p.With(change)
+		if err != nil {
+			return err
+		}
+		o, err := s.oracle(p)
+		if err != nil {
+			return err
+		}
+		lease := o.shortestLease()
+		raiseCap(s.p, &lease)
+		lease.Faults, lease.Partition = strings.Join(words, " and "), partition
+		if !partition || lease.Value != s.Leases[0].Value {
+			s.Leases = append(s.Leases, lease)
+		}
+	}
+	if option := optionFor(s.p, s.p.FlagOf("lease")); s.Leases != nil && option.Note != "" {
+		s.Request.Notes = append(s.Request.Notes, option.Name+": "+option.Note)
+	}
+	return nil
+}
+
+// shortestLease bisects although the verdict need not be monotone in the lease,
+// which other durations follow. The lease that it returns was itself checked.
+func (o *oracle) shortestLease() report.Lease {
+	d, _ := o.p.Duration("lease")
+	option := optionFor(o.p, d.Flag)
+	unit, _ := time.ParseDuration("1" + option.Unit)
+	step := max(unit, time.Millisecond)
+	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: big.NewRat(int64(step), 1)}
+	last, _ := l.index(defaultEnd[d.Dimension])
+	near, _ := l.index(d.Value)
+	if near = max(near, 1); !l.valid(near) { // rounded down to the option's unit
+		near++
+	}
+	// Not the longest lease first, under which renewals make a deep search.
+	f := l.find(sweep.NearFirst, 1, near, max(last, near), false, false)
+	if f.Open || !f.HasSafe {
+		return report.Lease{Undecided: f.Open, Longest: d.Dimension.Text(l.value(f.hi))}
+	}
+	value := time.Duration(f.Safe) * step
+	lease := report.Lease{Any: !f.HasUnsafe, Value: value.String(), Option: fmt.Sprintf("--%s %v", option.Name, value)}
+	if unit > 0 {
+		lease.Option = fmt.Sprintf("--%s %d", option.Name, value/unit)
+	}
+	return lease
+}
+
+// checkLongerLease lengthens the lease, first with the durations that follow it,
+// such as the renewal interval, and then alone.
+func (o *oracle) checkLongerLease() (sweep.Answer, string) {
+	lease, _ := o.p.Duration("lease")
+	l := &line{oracle: o, flag: lease.Flag, first: lease.Value, step: defaultStep[lease.Dimension]}
+	last, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
+	_, last = sweep.Ends(0, last, 0, l.valid)
+	values, text := l.at(last), lease.Dimension.Text(l.value(last))
+	if limit, capped := leaseCap(o.p); capped {
+		values[limit.Flag] = values[lease.Flag]
+	}
+	verdict := o.check(values)
+	for _, d := range o.p.Settings.Durations {
+		if !d.Given && d.Follows(lease.Ann.Name) {
+			values[d.Flag] = d.Value
+		}
+	}
+	if verdict == sweep.Safe || len(values) == 1 {
+		return verdict, text
+	}
+	return o.check(values), text
+}
+
+// optionFor returns the product's option that sets a flag and changes nothing else
+// in the plan. Of several, it takes the most specific.
+func optionFor(p subject.Check, flag string) specs.Option {
+	best, most, current := specs.Option{Name: flag}, -1, p.Values()
+	for _, o := range p.Entry.Options() {
+		if o.Flag == flag && len(o.Sets) > most && maps.Equal(subject.Merged(current, o.Sets), current) {
+			best, most = o, len(o.Sets)
+		}
+	}
+	return best
+}
+
+// leaseCap returns the option that caps the lease, such as a server's maximum.
+func leaseCap(p subject.Check) (specs.Option, bool) {
+	return options.Of(p.Model, p.Entry).Find(optionFor(p, p.FlagOf("lease")).LimitedBy)
+}
+
+// raiseCap adds the cap to the options for a lease, if that exceeds it.
+func raiseCap(p subject.Check, lease *report.Lease) {
+	o, capped := leaseCap(p)
+	value, _ := time.ParseDuration(lease.Value)
+	for _, d := range p.Settings.Durations {
+		if capped && d.Flag == o.Flag && d.Value.Cmp(big.NewRat(int64(value), 1)) < 0 {
+			unit, _ := time.ParseDuration("1" + o.Unit)
+			lease.Option += fmt.Sprintf(" --%s %d", o.Name, value/unit)
+		}
+	}
+}

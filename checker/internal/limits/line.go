@@ -1,0 +1,101 @@
+package limits
+
+import (
+	"math"
+	"math/big"
+	"time"
+
+	"lockcheck/checker/timed/sweep"
+	"lockcheck/model/murphi"
+)
+
+// line is a sequence of values of one duration: first + i*step.
+type line struct {
+	*oracle
+	flag        string
+	first, step *big.Rat
+	known       map[int]sweep.Answer // verdicts that need no check
+}
+
+// lineOf returns the values of d from zero in default steps, and the index of the last.
+func (o *oracle) lineOf(d murphi.DurationSetting) (l *line, last int) {
+	l = &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: defaultStep[d.Dimension]}
+	last, _ = l.index(defaultEnd[d.Dimension])
+	return l, last
+}
+
+// A flip is where the verdict changes among the valid values from lo to hi.
+type flip struct {
+	sweep.Flip
+	lo, hi int
+}
+
+// find searches the valid values around index near, from first to last. If grows is set,
+// a larger value is never safer. With repeats, it first tries the smallest value: unlimited
+// short faults make for the deepest searches, and the violation may need none.
+func (l *line) find(how sweep.Strategy, first, near, last int, grows, repeats bool) flip {
+	lo, hi := sweep.Ends(first, last, near, l.valid)
+	if repeats {
+		smallest := l.verdict(lo)
+		if l.remember(lo, smallest); smallest == sweep.Unsafe {
+			near = lo
+		}
+	}
+	return flip{how.Search(lo, hi, near, grows, l.verdict), lo, hi}
+}
+
+func (l *line) remember(i int, a sweep.Answer) {
+	if l.known == nil {
+		l.known = map[int]sweep.Answer{}
+	}
+	l.known[i] = a
+}
+
+func (l *line) value(i int) *big.Rat {
+	v := new(big.Rat).SetInt64(int64(i))
+	return v.Mul(v, l.step).Add(v, l.first)
+}
+
+func (l *line) at(i int) map[string]*big.Rat { return map[string]*big.Rat{l.flag: l.value(i)} }
+
+// index returns the greatest i whose value is at most v, or false on overflow.
+func (l *line) index(v *big.Rat) (int, bool) {
+	q := new(big.Rat).Sub(v, l.first)
+	q.Quo(q, l.step)
+	i := new(big.Int).Div(q.Num(), q.Denom()) // rounds down
+	const most = math.MaxInt / 4
+	if i.CmpAbs(big.NewInt(most)) > 0 {
+		return most, false
+	}
+	return int(i.Int64()), true
+}
+
+// is reports whether value i is exactly v.
+func (l *line) is(i int, v *big.Rat) bool { return l.value(i).Cmp(v) == 0 }
+
+func (l *line) verdict(i int) sweep.Answer {
+	if a, ok := l.known[i]; ok {
+		return a
+	}
+	return l.check(l.at(i))
+}
+
+func (l *line) valid(i int) bool { return l.invalid(i) == nil }
+
+// invalid returns an error if value i contradicts the other durations.
+func (l *line) invalid(i int) error {
+	_, err := l.p.Settings.WithDurations(l.p.Model, l.at(i))
+	return err
+}
+
+// The default resolution and upper end of a sweep.
+var (
+	defaultStep = map[murphi.Dimension]*big.Rat{
+		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(time.Millisecond)),
+		murphi.Percentage: big.NewRat(1, 10_000),
+	}
+	defaultEnd = map[murphi.Dimension]*big.Rat{
+		murphi.TimeSpan:   new(big.Rat).SetInt64(int64(24 * time.Hour)),
+		murphi.Percentage: big.NewRat(9_999, 10_000),
+	}
+)

@@ -1,0 +1,68 @@
+package subject
+
+import (
+	"slices"
+
+	"lockcheck/model/murphi/syntax"
+)
+
+// Triggers returns the covers that declare a leads-to property.
+func Triggers(m *syntax.Model) []*syntax.Rule {
+	return slices.DeleteFunc(slices.Clone(m.Properties), func(r *syntax.Rule) bool {
+		applies, conditional := syntax.ConstValue(r.Ann.When)
+		return r.Ann.LeadsTo == nil || conditional && applies == 0
+	})
+}
+
+// LeadsToNames returns the leads-to properties that can be requested.
+func LeadsToNames(m *syntax.Model) []string {
+	var names []string
+	for _, r := range Triggers(m) {
+		names = append(names, r.Title)
+	}
+	if names == nil && Believes(m) != nil {
+		return []string{StarvationFreedom}
+	}
+	return names
+}
+
+// StarvationProperty returns "for each client, true leads to believes(c)". Fairness
+// makes an idle client request the lock, so no state needs to be exempt.
+func StarvationProperty(believes *syntax.Func) syntax.Item {
+	at := believes.Span
+	return &syntax.Ruleset{
+		Span:   at,
+		Params: []*syntax.Quantifier{{Span: at, Name: "c", TypeExpr: &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}}},
+		Items: []syntax.Item{&syntax.Rule{
+			Span: at, Kind: syntax.Property, Prop: syntax.Cover, Name: StarvationFreedom, Expr: &syntax.Ident{Span: at, Name: "true"},
+			Ann: syntax.RuleAnn{
+				LeadsTo:   &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}},
+				Means:     "every client keeps getting the lock",
+				Violation: "from some point on, a client never gets the lock",
+			},
+		}},
+	}
+}
+
+// WithGoals follows each trigger with a cover for its goal, so that goals are
+// type-checked and compiled like any other property.
+func WithGoals(items []syntax.Item) []syntax.Item {
+	var all []syntax.Item
+	for _, item := range items {
+		all = append(all, item)
+		switch item := item.(type) {
+		case *syntax.Ruleset:
+			item.Items = WithGoals(item.Items)
+		case *syntax.AliasRule:
+			item.Items = WithGoals(item.Items)
+		case *syntax.Rule:
+			if goal := item.Ann.LeadsTo; goal != nil {
+				all = append(all, &syntax.Rule{Span: goal.Place(), Kind: syntax.Property, Prop: syntax.Cover, Expr: goal})
+			}
+		}
+	}
+	return all
+}
+
+// StarvationFreedom is the leads-to property of a lock that declares none.
+const StarvationFreedom = "starvation-freedom"

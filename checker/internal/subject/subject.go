@@ -1,0 +1,76 @@
+// Package subject is a check as the analyses see it: its configuration, and an
+// interface to derive and run related checks. Package verify implements that, so
+// timing limits, advice and proofs need not import it.
+package subject
+
+import (
+	"context"
+	"math/big"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// Check is a model with a request applied.
+type Check struct {
+	*Config
+	Runner
+}
+
+// Runner searches a check, and derives others from it.
+type Runner interface {
+	// With returns the check with a change.
+	With(Change) (Check, error)
+	// WithDurations returns the check with other durations, by flag. It shares the model.
+	WithDurations(map[string]*big.Rat) (Check, error)
+	// Search decides the properties.
+	Search(context.Context, Effort) (*checker.Result, error)
+	// Graph returns a state graph for timed checks that differ only in durations.
+	Graph(progress func(checker.Progress)) (*timed.Graph, error)
+	// Report describes the check and its result, which may be nil.
+	Report(*checker.Result) *report.Report
+	// Skips reports whether the check would omit a property under other faults.
+	Skips(property string, faults []murphi.FaultBudget) bool
+	// Key holds everything that the result depends on.
+	Key() string
+}
+
+// Change says how a derived check differs. Zero fields change nothing.
+type Change struct {
+	Task string // names it in progress reports
+
+	Faults    string            // as --faults takes them
+	Durations map[string]string // by flag
+	Params    map[string]string // by flag, over those of the request and its variant
+	Force     bool              // Params may contradict the catalogue entry
+
+	Timed      bool     // use the durations, with no fault but Faults
+	Safety     bool     // neither a proof nor fairness
+	Properties []string // instead of the request's properties and invariants
+	Cover      string   // search for this cover instead
+
+	// Extend changes the model before the request is applied, and Edit after that.
+	Extend func(*syntax.Model) error
+	Edit   func(*syntax.Model, *murphi.Settings) error
+}
+
+// Effort says how far a search goes.
+type Effort struct {
+	States int64 // 0: within the request's own limits
+	First  bool  // stop after the first level with a violation
+	Quick  bool  // stop soon after a violation
+}
+
+// ModelError is the error of a derived check whose model is invalid.
+type ModelError struct {
+	error
+	Diagnostics syntax.Diagnostics
+}
+
+// InvalidModel returns err with its diagnostics.
+func InvalidModel(err error, diags syntax.Diagnostics) error { return &ModelError{err, diags} }
+
+func (e *ModelError) Unwrap() error { return e.error }

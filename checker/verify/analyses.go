@@ -1,0 +1,187 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/limits"
+	"lockcheck/checker/internal/relevance"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+)
+
+// Details selects the parts of a report that only some formats show.
+type Details struct {
+	Repairs  bool // and the limits for the work and for a single fault, which are advice too
+	Branches bool
+}
+
+// Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
+// the selected details and, after an untimed UNSAFE for which durations were
+// given, the timed result.
+func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
+	err := p.AddMargin(ctx, r)
+	if err == nil && d.Repairs {
+		err = cmp.Or(p.extend(ctx, r, limits.AddWorkLimit), p.AddRepairs(ctx, r))
+	}
+	if err == nil && d.Branches {
+		err = p.AddBranches(r)
+	}
+	if err == nil && r.Result.Verdict == checker.Unsafe {
+		err = p.addTimedResult(ctx, r, d)
+	}
+	if err == nil && d.Repairs {
+		err = p.extend(ctx, r, limits.AddSingleLimit)
+		p.suggestCommand(r.Single)
+	}
+	return err
+}
+
+func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
+	timed, err := p.AsTimed()
+	if timed != nil {
+		r.Bounded, err = timed.Check(ctx)
+	}
+	switch {
+	case r.Bounded != nil:
+		return timed.Complete(ctx, r.Bounded, d)
+	case err != nil && !errors.As(err, new(*checker.InternalError)): // the untimed verdict stands
+		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
+		return nil
+	}
+	return err
+}
+
+// extend runs an analysis that adds to a report, within the request's timeout.
+func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return add(ctx, p.subject(), r)
+}
+
+// AddMargin sets r.Margin to the longest pause or delay that a timed plan
+// tolerates. If the work budget runs out, the margin holds the bounds found so
+// far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
+// INCOMPLETE result.
+func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
+	return p.extend(ctx, r, limits.AddMargin)
+}
+
+// AddRepairs checks again without faults, without each flag that may have caused
+// the violation, and with each repair that the model or the catalogue declares.
+// It sets r.Remedies and r.Counterfactual. Each search
+// has a small state budget; [Plan.Explain] decides what that leaves open. It
+// does nothing if r has no counterexample, or for a proof.
+func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
+	return p.extend(ctx, r, advice.AddRepairs)
+}
+
+// Example returns a run that illustrates the SAFE result r, as a property of kind
+// [report.Example], or nil if it finds none. It prefers the race that breaks the
+// protocol without its safeguard, and falls back on a shortest run to a cover.
+func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.PropertyResult, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return advice.Example(ctx, p.subject(), r)
+}
+
+// Explain checks an untimed plan, finds the minimal sets of faults that make it
+// unsafe and, if it is unsafe, the minimal sets of repairs. It considers the
+// request's faults, or all of the model's if the request leaves Faults empty.
+//
+// The timeout covers all searches together; the other limits apply to each. The
+// Command of each fault set's report holds only the flags to append to the
+// caller's command.
+func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
+	if p.Request.Timed {
+		return nil, &RequestError{"timing", "bounded", errors.New("explain works with --timing any; for specific durations use check --timing bounded, or threshold")}
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return advice.Explain(ctx, p.subject())
+}
+
+// Tolerances finds what the durations of a timed plan survive: the longest pause,
+// delay and drift, and each other fault once. Faults that the request lists
+// accompany every check. For its Pause and Delay, it finds the shortest lease.
+func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
+	if !p.Request.Timed {
+		return nil, &RequestError{"timing", "any", errors.New("tolerances need --timing bounded")}
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return limits.Tolerances(ctx, p.subject())
+}
+
+// Range is the values of one duration. All fields but Flag are optional.
+type Range struct {
+	Flag           string // "max-pause"
+	From, To, Step string // by default from 0 to 24h in steps of 1ms
+}
+
+// Threshold finds the value of a duration at which the verdict of a timed plan
+// flips. It bisects if the verdict is provably monotone in that duration, and
+// otherwise checks every value.
+func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	t, err := limits.Threshold(ctx, p.subject(), limits.Range(r))
+	if t != nil {
+		p.suggestCommand(t.Single)
+	}
+	return t, asRequestError(err)
+}
+
+// Grid is a pair of durations to vary.
+type Grid struct {
+	// X and Y have the form FLAG=FROM..TO, optionally followed by :COUNT or :STEP,
+	// as in "ttl=1s..60s:500ms".
+	X, Y string
+	// Traces adds the violated property and its depth to each unsafe cell.
+	Traces bool
+	// OnCell, if set, receives the verdict of each cell that is checked, as
+	// [report.MapCell] spells it. Calls do not overlap.
+	OnCell func(x, y int, answer string)
+}
+
+// Map returns the verdict of a timed plan for every cell of a grid. Where the
+// verdict is provably monotone, it checks only the cells near the border.
+func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), p.options(p.Request.Limits).Workers)
+	return m, asRequestError(err)
+}
+
+func asRequestError(err error) error {
+	if e, ok := errors.AsType[*limits.InputError](err); ok {
+		return (*RequestError)(e)
+	}
+	return err
+}
+
+// suggestCommand gives the limit for a single fault, which may be nil, the command that
+// checks such a fault.
+func (p *Plan) suggestCommand(l *report.FaultLimit) {
+	if l == nil || l.Undecided || l.Command != "" {
+		return
+	}
+	req := Request{Variant: p.Request.Variant, Params: subject.Merged(p.Request.Params, nil), Properties: p.Request.Properties, Invariants: p.Request.Invariants}
+	req.Params[l.Fault] = cmp.Or(req.Params[l.Flag], l.FirstUnsafe, l.LastSafe)
+	delete(req.Params, l.Flag)
+	l.Command = req.Command(cmp.Or(p.Target.Argument, p.Target.Name))
+}
+
+// UnusedFlags returns the parameters and durations that provably cannot affect
+// the check, whether or not the request sets them. A duration counts as used if
+// a timed check would use it.
+func (p *Plan) UnusedFlags() []string { return relevance.UnusedFlags(p.config()) }
+
+// FlagWarnings returns a message for each requested parameter, duration and
+// fault that has no effect, with the flags that would give it one. A parameter
+// that is set to its default gets no warning.
+func (p *Plan) FlagWarnings() []string { return relevance.FlagWarnings(p.config()) }

@@ -1,0 +1,134 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"math/big"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed"
+	"lockcheck/model/murphi"
+)
+
+// with returns a plan for p's target, with the request changed. All derived checks are
+// made here.
+func (p *Plan) with(c subject.Change) (*Plan, error) {
+	t, req := p.Target, p.Request
+	if c.Timed {
+		req.Timed, req.Pause, req.Delay, req.Deadlock = true, "", "", nil
+		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
+	}
+	if c.Safety && req.Fair {
+		req.Properties = nil
+	}
+	if c.Safety {
+		req.Prove, req.Fair = false, false
+	}
+	if c.Properties != nil || c.Cover != "" {
+		req.Properties, req.Invariants, req.Cover = c.Properties, nil, c.Cover
+	}
+	if c.Params != nil {
+		req.Variant, req.Params = "", subject.Merged(subject.Merged(p.Request.variantParams(p.Model), req.Params), c.Params)
+	}
+	if c.Force && t.Entry != nil {
+		t = &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: new(*t.Entry)}
+		t.Entry.Params = subject.Merged(t.Entry.Params, c.Params)
+	}
+	req.Faults, req.Params = cmp.Or(c.Faults, req.Faults), subject.Merged(req.Params, c.Durations)
+	if err := req.validate(); err != nil {
+		return nil, err
+	}
+	return t.newPlan(req, c)
+}
+
+// withSettings returns a copy of p that shares its model and compiled system.
+func (p *Plan) withSettings(s murphi.Settings, params map[string]string) *Plan {
+	q := *p
+	q.Settings, q.Request.Params = s, params
+	return &q
+}
+
+// config describes the plan to the packages that analyse it.
+func (p *Plan) config() *subject.Config {
+	t, req := p.Target, &p.Request
+	c := &subject.Config{
+		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: &t.holding,
+		Model: p.Model, Settings: p.Settings, Defaults: p.defaults, Properties: p.Properties, Immune: p.inapplicable,
+		Deadlock: p.Deadlock, Ranks: p.Ranks,
+		Asked: subject.Request{
+			Params: req.Params, Variant: p.Request.variantParams(p.Model), Faults: req.Faults, Single: req.singleFaults(),
+			Properties: req.Properties, Invariants: req.Invariants, Caveats: req.Caveats, Timeout: req.Timeout,
+			Timed: req.Timed, Prove: req.Prove, Fair: req.Fair, Strict: req.Strict, Quick: req.Quick,
+		},
+	}
+	if p.Warnings != nil {
+		c.Warnings = p.Warnings.Diagnostics
+	}
+	if show := req.Progress; show != nil {
+		c.Progress = func(s checker.Progress, task string) { show(Progress{s, task}) }
+	}
+	return c
+}
+
+func (p *Plan) subject() subject.Check { return subject.Check{Config: p.config(), Runner: runner{p}} }
+
+// runner implements [subject.Runner].
+type runner struct{ *Plan }
+
+func planOf(c subject.Check) *Plan { return c.Runner.(runner).Plan }
+
+func (r runner) With(c subject.Change) (subject.Check, error) {
+	q, err := r.with(c)
+	if e, ok := errors.AsType[*ModelError](err); ok {
+		err = subject.InvalidModel(err, e.Diagnostics)
+	}
+	if err != nil {
+		return subject.Check{}, err
+	}
+	return q.subject(), nil
+}
+
+func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error) {
+	s, err := r.Settings.WithDurations(r.Model, values)
+	params := subject.Merged(r.Request.Params, nil)
+	for _, d := range s.Durations {
+		if values[d.Flag] != nil {
+			params[d.Flag] = d.Text
+		}
+	}
+	return r.withSettings(s, params).subject(), err
+}
+
+func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, error) {
+	l := r.Request.Limits
+	if e.States > 0 {
+		l = Limits{MaxStates: e.States, Workers: l.Workers, Memory: l.Memory, InMemory: l.InMemory}
+	}
+	l.First, l.Quick, l.RunDir, l.Resume = e.First, e.Quick, "", false
+	return r.search(ctx, l)
+}
+
+func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
+	opt := r.options(Limits{MaxStates: r.Request.MaxStates, MaxDepth: r.Request.MaxDepth, Memory: r.Request.Memory})
+	opt.Progress, opt.Strict = progress, false
+	return r.newGraph(opt)
+}
+
+func (r runner) Report(res *checker.Result) *report.Report {
+	if res != nil {
+		return r.ReportOf(res)
+	}
+	about := r.Plan.Report()
+	about.Command = r.command()
+	return about
+}
+
+func (r runner) Skips(property string, faults []murphi.FaultBudget) bool {
+	q := r.withSettings(r.Settings, r.Request.Params)
+	q.Settings.Faults = faults
+	return q.selectProperties() == nil && slices.ContainsFunc(q.skipped, func(s report.Skipped) bool { return s.Name == property })
+}
