@@ -34,7 +34,7 @@ func BenchmarkVerdict(b *testing.B) {
 		{args: "check ttl", verdict: "UNSAFE"},
 		{args: "check ttl-fencing --faults all", verdict: "UNSAFE"},
 		{args: "check redlock --clients 3", verdict: "UNSAFE"},
-		{args: "compare ttl ttl-fencing redlock zkqueue --no-cache"},
+		{args: "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache"},
 		{args: "list"},
 	})
 }

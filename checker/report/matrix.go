@@ -1,6 +1,10 @@
 package report
 
-import "slices"
+import (
+	"slices"
+
+	"lockcheck/checker"
+)
 
 // Matrix holds the verdicts of several protocols under several sets of faults.
 type Matrix struct {
@@ -12,6 +16,8 @@ type Matrix struct {
 	// Selected says that the user named the protocols. Such a matrix is small
 	// enough to spell out every verdict and violated property.
 	Selected bool
+	// EveryFault says that each protocol has a cell for each of its faults alone.
+	EveryFault bool
 }
 
 // MatrixRow is one protocol, optionally with a different storage guard.
@@ -21,6 +27,15 @@ type MatrixRow struct {
 	Guard    string // empty for the protocol's own
 	Cells    []MatrixCell
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
+
+	// Worst is the most severe property that is checked. If empty, all count alike.
+	Worst string
+	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
+	// Like Fencing, it is only for people, and has no part in an exit status.
+	SlowWork *MatrixCell
+	// Fencing says what becomes of Worst with --fencing, by the faults that violate it. It
+	// is nil if that was not tried, and empty if the protocol has no fencing token.
+	Fencing map[string]checker.Decision
 }
 
 // MatrixCell is the result of one check.
@@ -32,7 +47,8 @@ type MatrixCell struct {
 	Why      string // the reason for "incomplete", or that Steps and Command are those of fewer faults
 	Command  string // the arguments of "lockcheck check" that repeat the check
 
-	Qualifier Qualifier // of a "safe"
+	Qualifier Qualifier        // of a "safe"
+	Worst     checker.Decision // for [MatrixRow.Worst]
 }
 
 // Name returns the protocol and any guard, as on a command line.

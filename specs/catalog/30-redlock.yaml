@@ -15,7 +15,9 @@ restricted-by:
   - {params: {pauses: after-check, extend: reacquire}, text: no pause after the extension}
 verdict: unsafe
 remark: "Redlock has no fencing token, so storage cannot reject a late write. For a lock that has one, check etcd-fencing. One node's clock jump breaks it too: check redlock-clock-jump."
-assumes: {that: the work finishes within the TTL, untimed: true}
+assumes: {that: the work finishes within the lease, untimed: true}
+caveats:
+  - {kind: assumed, faults: [partition], unless: {check: none}, text: "SAFE in a partition is due to the client's deadline, not the quorum."}
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
@@ -73,7 +75,7 @@ params: {restart: delayed}
 faults: restart
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
-assumes: {that: the work finishes within the TTL, untimed: true}
+assumes: {that: the work finishes within the lease, untimed: true}
 weakened:
   - {params: {restart: at-once}, title: a restarted node serves requests at once, violated: [no-stale-write, grant-exclusion]}
 ---
@@ -87,7 +89,7 @@ params: {partial: leaves}
 faults: none
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
-assumes: {that: the work finishes within the TTL, untimed: true}
+assumes: {that: the work finishes within the lease, untimed: true}
 repairs:
   - {params: {partial: releases}, title: a failed attempt releases its keys}
 weakened:
@@ -102,7 +104,7 @@ params: {straggler: late}
 faults: none
 properties: [no-stale-write, grant-exclusion, no-false-start, recoverable]
 verdict: safe
-assumes: {that: the work finishes within the TTL, untimed: true}
+assumes: {that: the work finishes within the lease, untimed: true}
 repairs:
   - {params: {straggler: dropped}, title: a release never overtakes its SET}
 weakened:

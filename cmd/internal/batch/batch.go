@@ -58,7 +58,7 @@ type Batch struct {
 	jobOf   []*job // by check
 	planner *planner
 
-	searches sync.Map     // request key to *search
+	searches *sync.Map    // request key to *search
 	lists    sync.Map     // see intern
 	retained atomic.Int64 // estimated bytes of all reports, if none were abridged
 }
@@ -87,7 +87,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 	if s.File != "" {
 		c.Suite = path.Base(s.File)
 	}
-	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, planner: newPlanner(opt.spare())}
+	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, planner: newPlanner(opt.spare()), searches: &sync.Map{}}
 	byCommand := map[string]*job{}
 	for i := range s.Checks {
 		check := &s.Checks[i]
@@ -104,6 +104,13 @@ func New(s *suite.Suite, opt Options) *Batch {
 		c.Checks[i], j.checks, b.jobOf = k, append(j.checks, i), append(b.jobOf, j)
 	}
 	return b
+}
+
+// Sibling returns a batch for another suite that reuses the models and results of b.
+func (b *Batch) Sibling(s *suite.Suite) *Batch {
+	sibling := New(s, b.opt)
+	sibling.planner, sibling.searches = b.planner, b.searches
+	return sibling
 }
 
 // spare returns the bytes that idle plans may take, and likewise full reports.

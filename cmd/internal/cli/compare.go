@@ -50,8 +50,8 @@ func (a *app) compareCommand() *cobra.Command {
 			"fails if a verdict is not the expected one. `lockcheck init` writes a suite.\n" +
 			"A baseline also records state counts, which change when a model does.\n\n" +
 			"Without arguments, compare checks the whole library with each storage guard.\n" +
-			"That takes minutes the first time; results are cached.",
-		Example: "  lockcheck compare ttl ttl-fencing redlock zkqueue\n" +
+			"That takes a minute the first time; results are cached.",
+		Example: "  lockcheck compare ttl ttl-fencing redlock zkqueue zkqueue-fencing\n" +
 			"  lockcheck compare ttl-fencing mine.murphi --faults pause,crash --expect safe\n" +
 			"  lockcheck compare locks.yaml --report junit=locks.xml\n" +
 			"  lockcheck compare locks.yaml --baseline locks.json --update-baseline",

@@ -58,6 +58,15 @@ func (o *compareOptions) forPeople() bool {
 	})
 }
 
+// showsTable reports whether some output is for people.
+func (o *compareOptions) showsTable() bool {
+	format := o.format
+	if format == "text" && o.quiet && o.output == "" {
+		format = ""
+	}
+	return !allFormats(format, o.reports, func(name string) bool { return name != "text" && name != "md" && name != "html" })
+}
+
 // allFormats reports whether ok holds for --format and the format of each --report.
 func allFormats(format string, reports []string, ok func(name string) bool) bool {
 	return ok(format) && !slices.ContainsFunc(reports, func(r string) bool {

@@ -132,6 +132,14 @@ func (a *app) runMatrix(o *compareOptions) error {
 		return err
 	}
 	t.Fill(c)
+	if t.Selected && o.showsTable() {
+		followUp := t.FollowUp()
+		more := b.Sibling(&followUp.Suite)
+		if err := more.Run(ctx, nil); err != nil {
+			return err
+		}
+		followUp.Fill(more.Comparison)
+	}
 	switch ctx.Err() {
 	case context.Canceled:
 		t.Stopped = "the run was interrupted"

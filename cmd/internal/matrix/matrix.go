@@ -66,6 +66,7 @@ func New(req Request) (*Table, error) {
 		return nil, err
 	}
 	t.addSingleFaults()
+	t.EveryFault = t.req.Faults == ""
 	if t.faults, err = parseFaults(t.req.Faults, targets); err != nil {
 		return nil, err
 	}
@@ -236,6 +237,9 @@ func (t *Table) Fill(c *report.Comparison) {
 	checks, requests := c.Checks, t.Suite.Checks
 	for r, row := range t.Rows {
 		dropUsedElsewhere(checks[:len(row.Cells)])
+		if t.Selected {
+			t.Rows[r].Worst = t.worst(t.targets[r], checks[:len(row.Cells)])
+		}
 		t.Rows[r].Caveats = map[string]report.CaveatList{}
 		for i := range row.Cells {
 			cell := &row.Cells[i]
@@ -247,6 +251,9 @@ func (t *Table) Fill(c *report.Comparison) {
 				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
 			}
 			inherit(cell, checks[i].Report, row.Cells[i-requests[i].Subsets:i])
+			if cell.Worst = decision(&checks[i], t.Rows[r].Worst); cell.Verdict == "unsafe" && cell.Property == t.Rows[r].Worst {
+				cell.Worst = checker.Violated
+			}
 		}
 		checks, requests = checks[len(row.Cells):], requests[len(row.Cells):]
 	}

@@ -38,8 +38,12 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 	switch {
 	case c == nil:
 		return "-"
+	case c.Qualifier.Mark == report.NotApplicable && m.Selected:
+		return "immune"
 	case c.Qualifier.Mark == report.NotApplicable:
 		return string(report.NotApplicable)
+	case Lesser(c) && m.Selected:
+		return "lesser"
 	case c.Qualifier.Mark != "" && !m.Selected:
 		return "ok*"
 	case c.Qualifier.Mark == report.Restricted:
@@ -59,29 +63,37 @@ func markNotes(m *report.Matrix, brief bool) []string {
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
 			if c.Qualifier.Mark == report.NotApplicable {
-				exempt = append(exempt, fmt.Sprintf("n/a for %s, %s: %s.", row.Name(), c.Faults, c.Qualifier.Why))
+				exempt = append(exempt, fmt.Sprintf("%s is immune to %s: %s.", row.Name(), c.Faults, c.Qualifier.Why))
 			} else if c.Qualifier.Mark != "" {
 				starred = []string{"ok*: SAFE under a restriction, or without some of the faults; compare the protocols by name for details."}
 			}
 		}
 	}
 	if m.Selected {
-		starred = caveatNotes(m)
+		starred = caveatNotes(m, brief && Grouped(m))
+	}
+	if brief && Grouped(m) { // the legend points to the rest
+		return starred
 	}
 	const maxReasons = 3
 	if len(exempt) > maxReasons && (brief || !m.Selected) {
-		return append(starred, "n/a: not applicable. lockcheck show NAME says why, and what a SAFE assumes.")
+		return append(starred, Cell(m, &report.MatrixCell{Qualifier: report.Qualifier{Mark: report.NotApplicable}})+": by design. lockcheck show NAME says why, and what a SAFE assumes.")
 	}
 	return append(append(starred, exempt...), "SAFE holds within a model's size and assumptions, which lockcheck check lists.")
 }
 
-// caveatNotes gives each caveat of the SAFE cells once, with its protocols.
-func caveatNotes(m *report.Matrix) []string {
+// caveatNotes gives each caveat of the SAFE cells once, with its protocols. If short,
+// it gives only the first sentence, and no precondition or omission of an unmarked cell.
+func caveatNotes(m *report.Matrix, short bool) []string {
 	var caveats Shared
 	for _, row := range m.Rows {
 		for _, cell := range row.Cells {
 			for _, c := range row.Caveats[cell.Faults] {
-				if cell.Verdict == "safe" {
+				minor := c.Kind == report.CaveatPrecondition || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
+				if first, _, more := strings.Cut(c.Text, ". "); short && more {
+					c.Text = first + "."
+				}
+				if cell.Verdict == "safe" && !(short && minor) {
 					caveats.Add(row.Name(), c.Text)
 				}
 			}
@@ -92,7 +104,7 @@ func caveatNotes(m *report.Matrix) []string {
 
 // MatrixNotes returns the paragraphs below a matrix; brief is for a terminal.
 func MatrixNotes(m *report.Matrix, brief bool) []string {
-	notes := markNotes(m, brief)
+	notes := append(legend(m, brief), markNotes(m, brief)...)
 	if !m.Selected {
 		notes = append(notes, "ok: SAFE. A number: UNSAFE, after that many steps. ?: INCOMPLETE. A dot: not checked.")
 	}
@@ -115,7 +127,7 @@ func MatrixNotes(m *report.Matrix, brief bool) []string {
 	if m.Stopped != "" {
 		notes = append(notes, fmt.Sprintf("PARTIAL: %s; %s not checked.", m.Stopped, prose.Plural(unchecked, "cell")))
 	}
-	return notes
+	return append(notes, conclusion(m)...)
 }
 
 // A Grid is a matrix laid out as one table.
@@ -128,6 +140,7 @@ type Grid struct {
 // A GridRow is a heading and its cells, some of which may be nil.
 type GridRow struct {
 	Heading string
+	Group   string // what fails; set on the first row of a group
 	Cells   []*report.MatrixCell
 }
 
@@ -145,6 +158,9 @@ func GridOf(m *report.Matrix) Grid {
 			byFault.Rows[i].Cells = append(byFault.Rows[i].Cells, protocol.Cell(faults))
 		}
 		byProtocol.Rows, byFault.Columns = append(byProtocol.Rows, row), append(byFault.Columns, row.Heading)
+	}
+	if Grouped(m) {
+		byFault.Rows = grouped(m, byFault.Rows)
 	}
 	if m.Selected {
 		return byFault

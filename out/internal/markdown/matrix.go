@@ -21,6 +21,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	}
 	b.WriteString(tableRow(header) + "|---|" + strings.Repeat(align, len(grid.Columns)) + "\n")
 	for _, row := range grid.Rows {
+		if row.Group != "" {
+			b.WriteString("| **" + row.Group + "** |" + strings.Repeat(" |", len(row.Cells)) + "\n")
+		}
 		cells := []string{Code(row.Heading)}
 		for _, c := range row.Cells {
 			text := strings.ReplaceAll(describe.Cell(m, c), "*", `\*`)

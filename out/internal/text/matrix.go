@@ -17,16 +17,18 @@ import (
 // Matrix writes a matrix as tables that fit a terminal.
 func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	t := &matrixPrinter{m: m, colour: opt.Colour}
-	if m.Selected {
+	if describe.Grouped(m) {
+		t.groups()
+	} else if m.Selected {
 		t.selection()
 	} else {
 		t.library()
 	}
-	for _, note := range describe.MatrixNotes(m, true) {
-		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
-	}
 	if c := firstUnsafe(m); c != nil && m.Selected {
 		t.add("See a counterexample: lockcheck check " + c.Command)
+	}
+	for _, note := range describe.MatrixNotes(m, true) {
+		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
 	}
 	_, err := io.WriteString(w, term.Sanitize(strings.TrimRight(strings.Join(t.lines, "\n"), "\n")+"\n", opt.Colour))
 	return err
@@ -60,7 +62,9 @@ func (t *matrixPrinter) heading(text string, width int) string {
 
 func (t *matrixPrinter) cell(c *report.MatrixCell, width int) string {
 	text, style := describe.Cell(t.m, c), term.Plain
-	if c != nil && c.Qualifier.Mark == "" {
+	if c != nil && t.m.Selected && describe.Lesser(c) {
+		style = term.Caution
+	} else if c != nil && c.Qualifier.Mark == "" {
 		style = styleOfVerdict(c.Verdict)
 	} else if c != nil && c.Qualifier.Mark != report.NotApplicable {
 		style = term.Caution
@@ -98,6 +102,35 @@ func (t *matrixPrinter) selection() {
 				line += t.cell(row.Cells[i], widths[i])
 			}
 			t.addViolations(line, prose.Columns(header), grid.Columns[from:to], row.Cells[from:to])
+		}
+		t.add("")
+	}
+}
+
+// groups writes a row for each fault, grouped by what fails. The legend names the
+// violated properties.
+func (t *matrixPrinter) groups() {
+	const gap, group, label = 2, 9, 15
+	grid := describe.GridOf(t.m)
+	var widths []int
+	for i, name := range grid.Columns {
+		widths = append(widths, prose.Columns(name)+gap)
+		for _, row := range grid.Rows {
+			widths[i] = max(widths[i], len(describe.Cell(t.m, row.Cells[i]))+gap)
+		}
+	}
+	for from, to := 0, 0; from < len(widths); from = to {
+		header := prose.Pad("", group) + prose.Pad(grid.Corner, label)
+		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]-gap <= term.Width); to++ {
+			header += prose.Pad(grid.Columns[to], widths[to])
+		}
+		t.add(term.Paint(strings.TrimRight(header, " "), term.Bold, t.colour))
+		for _, row := range grid.Rows {
+			line := t.heading(prose.Pad(row.Group, group)+row.Heading, group+label)
+			for i := from; i < to; i++ {
+				line += t.cell(row.Cells[i], widths[i])
+			}
+			t.add(line)
 		}
 		t.add("")
 	}

@@ -1,0 +1,125 @@
+package matrix
+
+import (
+	"cmp"
+	"maps"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+	"lockcheck/model/murphi/syntax"
+)
+
+// followUpStates limits each follow-up check, unless the request has a limit.
+const followUpStates = 5_000_000
+
+// A FollowUp is the further checks that the conclusion of a filled table needs.
+type FollowUp struct {
+	Suite  suite.Suite
+	record []func(*report.Compared) // by check
+}
+
+// Fill copies the results of f.Suite into the table.
+func (f *FollowUp) Fill(c *report.Comparison) {
+	for i, record := range f.record {
+		record(&c.Checks[i])
+	}
+}
+
+// FollowUp decides the most severe property where a search stopped at a lesser one. For a
+// table of all faults it also lets the work outlast the lease, and tries --fencing.
+func (t *Table) FollowUp() *FollowUp {
+	f, checks := &FollowUp{}, t.Suite.Checks
+	add := func(c suite.Check, record func(*report.Compared)) {
+		c.Expect, c.Subsets, c.Limits.States = suite.Value{}, 0, cmp.Or(t.req.MaxStates, followUpStates)
+		f.Suite.Checks, f.record = append(f.Suite.Checks, c), append(f.record, record)
+	}
+	for r := range t.Rows {
+		row, target := &t.Rows[r], t.targets[r]
+		everyFault := t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
+		fenceable := everyFault && t.prepareFencing(row, target)
+		for i := range row.Cells {
+			cell, c := &row.Cells[i], checks[i]
+			switch {
+			case cell.Verdict == "unsafe" && cell.Worst == checker.Undecided:
+				c.Properties = []suite.Value{{Text: row.Worst}}
+				add(c, func(k *report.Compared) { cell.Worst = decision(k, row.Worst) })
+			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
+				c.Fencing = true // with all properties, so that a fenced column shares the search
+				add(c, func(k *report.Compared) { row.Fencing[cell.Faults] = decision(k, row.Worst) })
+			}
+		}
+		if c, ok := t.slowWork(target, checks); ok && everyFault {
+			add(c, func(k *report.Compared) {
+				if k.Report != nil { // otherwise the model refuses such work
+					row.SlowWork = &report.MatrixCell{Worst: decision(k, row.Worst)}
+					fillCell(row.SlowWork, k)
+				}
+			})
+		}
+		checks = checks[len(row.Cells):]
+	}
+	return f
+}
+
+// prepareFencing sets row.Fencing, and reports whether --fencing changes the protocol.
+func (t *Table) prepareFencing(row *report.MatrixRow, target *verify.Target) bool {
+	p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
+	if err == nil && maps.Equal(p.Request.Params, t.params[target]) { // it is fenced already
+		return false
+	}
+	row.Fencing = map[string]checker.Decision{}
+	return err == nil
+}
+
+// slowWork turns the first check of a row, which has no faults, into one whose work takes
+// up to twice the lease. The time to shut down is not work that a lease has to cover.
+func (t *Table) slowWork(target *verify.Target, checks []suite.Check) (suite.Check, bool) {
+	work, lease := target.FlagOf("work"), target.FlagOf("lease")
+	if len(checks) == 0 || work == "" || work == "shutdown" || lease == "" || t.params[target][work] != "" {
+		return suite.Check{}, false
+	}
+	c := checks[0]
+	c.Timing.Text = "bounded"
+	c.Durations = append([]suite.Setting{{Name: work, Value: suite.Value{Text: "2*" + lease}}}, c.Durations...)
+	return c, true
+}
+
+// worst returns the most severe property of a row's checks, or "" if the model does not
+// rank its properties or the request chooses them.
+func (t *Table) worst(target *verify.Target, checks []report.Compared) string {
+	if len(checks) == 0 || len(t.req.Properties) > 0 {
+		return ""
+	}
+	r := checks[len(checks)-1].Report // more faults can only add properties
+	if r == nil || len(r.Result.Properties) == 0 {
+		return ""
+	}
+	name, ranked := r.Result.Properties[0].Name, false
+	syntax.InspectRules(target.Peek().Items, nil, func(q *syntax.Rule, _ []*syntax.Quantifier) {
+		ranked = ranked || q.Name == name && q.Ann.Severity > 0
+	})
+	if !ranked {
+		return ""
+	}
+	return name
+}
+
+// decision returns what a check says of a property; "" stands for all of them.
+func decision(k *report.Compared, property string) checker.Decision {
+	switch {
+	case k.Report == nil:
+		return checker.Undecided
+	case k.Report.Result.Verdict == checker.Safe:
+		return checker.Holds
+	case k.Report.Result.Verdict == checker.Unsafe && property == "":
+		return checker.Violated
+	}
+	for _, p := range k.Report.Result.Properties {
+		if p.Name == property {
+			return p.Decision
+		}
+	}
+	return checker.Undecided
+}
