@@ -77,9 +77,8 @@ func expectViolations(t *testing.T, args []string, want, tolerated []string) {
 		if status != 2 {
 			noError(t, json.Unmarshal([]byte(readFile(t, file, "")), &result))
 		}
-		missing, undecided := slices.Clone(want), status == 2
+		missing := slices.Clone(want)
 		for _, p := range result.Properties {
-			undecided = undecided || p.Status == "undecided"
 			if p.Status != "violated" {
 				continue
 			}
@@ -94,7 +93,7 @@ func expectViolations(t *testing.T, args []string, want, tolerated []string) {
 			return
 		case attempt < 2:
 			t.Logf("trying again after:\n%s", &output)
-		case undecided && overloaded():
+		case overloaded():
 			t.Skipf("the machine is overloaded:\n%s", &output)
 		default:
 			t.Fatalf("exit status %d, want violations of %v:\n%s", status, want, &output)

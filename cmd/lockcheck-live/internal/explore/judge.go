@@ -100,7 +100,7 @@ func (r *run) judgeOverlaps(j *judgement) {
 	for i, y := range relied {
 		for _, x := range relied[:i] {
 			overlap := min(x.to, y.to) - y.from.at
-			tolerance, doubt := r.leases(0.02), time.Duration(0)
+			tolerance, doubt := min(r.leases(0.02), 20*time.Millisecond), time.Duration(0)
 			if !x.exact || !y.exact {
 				tolerance, doubt = r.leases(0.1), 2*r.lag+x.end.cpuWait+y.end.cpuWait
 			}
