@@ -42,7 +42,7 @@ const LeaseFactor = 10
 type FaultLimit struct {
 	Fault     string // "pause", "freeze", "delay", "drift", "clock-jump" or "work"
 	Flag      string // the duration that sets its size
-	Faults    string // the faults of its checks, as --faults takes them
+	Faults    string // those of its checks, as --faults takes them, if the request lists Fault too
 	Partition bool   // the fault occurs during a partition
 	// Either is empty if there is no such value. Unless Undecided, they are a
 	// millisecond or 0.01% apart.

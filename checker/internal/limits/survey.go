@@ -67,7 +67,7 @@ func (o *oracle) limitOf(fault, flag string) report.FaultLimit {
 	d, _ := o.p.DurationOf(flag)
 	direction := direction(o.p, d)
 	found := report.FaultLimit{
-		Fault: fault, Flag: flag, Faults: faultList(o.p),
+		Fault: fault, Flag: flag,
 		Sampled: direction != murphi.Grows && direction != murphi.NoEffect,
 	}
 	l, last := o.lineOf(d)

@@ -188,6 +188,9 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 		}
 		if known == nil || !o.survives(c.role, known.LastSafe) {
 			limit := o.limitOf(c.fault, d.Flag)
+			if s.p.Asked.Faults != "" && slices.ContainsFunc(s.p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == c.fault }) {
+				limit.Faults = faultList(o.p)
+			}
 			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.fires(c.fault) {
 				s.Limits = append(s.Limits, limit)
 			} else if during == nil {

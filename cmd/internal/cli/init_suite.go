@@ -34,7 +34,7 @@ type firstCheck struct {
 // firstDuration is a timing of the product.
 type firstDuration struct {
 	flag, value, help string
-	derived           bool // it follows others, and is better left to that
+	derived           bool // it follows others or is zero, and stays a default until the user knows better
 }
 
 // firstFailOn are the kinds of caveat that fail the suite.
@@ -55,8 +55,8 @@ func firstSuiteOf(t *verify.Target, file string) (*firstSuite, error) {
 	s := &firstSuite{file: file, protocol: *t.Entry}
 	for _, d := range murphi.Durations(model) {
 		value := t.Default(d)
-		_, notLiteral := d.Parse(value)
-		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, notLiteral != nil})
+		v, notLiteral := d.Parse(value)
+		s.durations = append(s.durations, firstDuration{d.Flag, value, d.Ann.Help, notLiteral != nil || v.Sign() == 0})
 	}
 	kinds := model.FaultKinds()
 	p, err := t.Plan(verify.Request{})

@@ -114,11 +114,15 @@ func conclusion(m *report.Matrix) []string {
 
 // summarise returns a sentence about one protocol, and a rank that is 0 for the best.
 func summarise(row *report.MatrixRow) (text string, rank int) {
-	var failing, remaining []string
+	var failing, remaining, lesser []string
 	undecided, partial, unknown := false, false, false
 	for _, c := range row.Cells {
 		undecided = undecided || c.Worst == checker.Undecided
 		partial = partial || c.Qualifier.Mark != "" && c.Qualifier.Mark != report.NotApplicable
+		partial = partial || len(row.Caveats[c.Faults].Of(report.CaveatVacuous)) > 0
+		if Lesser(&c) && !slices.Contains(lesser, c.Property) {
+			lesser = append(lesser, c.Property)
+		}
 		if c.Worst != checker.Violated || c.Faults == "all" {
 			continue
 		}
@@ -128,6 +132,10 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 		}
 	}
 	slow := row.SlowWork != nil && row.SlowWork.Worst == checker.Violated
+	end := "."
+	if lesser != nil {
+		end = "; " + strings.Join(lesser, ", ") + prose.Verb(len(lesser), " fails.", " fail.")
+	}
 	switch name := row.Name(); {
 	case slices.Contains(failing, "none"):
 		text = name + ": " + harm(row) + " even without a fault"
@@ -138,16 +146,16 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slow:
 		return name + ": " + harm(row) + " only if the work outlasts the lease.", 3
 	case undecided:
-		return name + ": no " + harm(row) + " found, but some cells are undecided.", 2
+		return name + ": no " + harm(row) + " found, but some cells are undecided" + end, 2
 	case partial:
-		return name + ": no " + harm(row) + " under the faults that were tested.", 1
+		return name + ": no " + harm(row) + " found, but some faults are vacuous, restricted or untested" + end, 1
 	default:
-		return name + ": no " + harm(row) + " under any fault that it models.", 0
+		return name + ": no " + harm(row) + " under any fault here" + end, 0
 	}
 	switch {
 	case row.Fencing == nil:
 	case len(row.Fencing) == 0:
-		text += "; --fencing does not apply"
+		text += "; no fencing token (check lists repairs)"
 	case unknown:
 		text += "; --fencing is undecided"
 	case remaining == nil:

@@ -49,7 +49,7 @@ func Tolerances(t *report.Tolerances) Facts {
 		var texts []string
 		for _, l := range t.Limits {
 			if l.Fault == fault {
-				texts = append(texts, duringPartition(l.Partition)+budget(t, l)+FaultLimit(l))
+				texts = append(texts, duringPartition(l.Partition)+budget(l)+FaultLimit(l))
 			}
 		}
 		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
@@ -89,13 +89,11 @@ func Tolerances(t *report.Tolerances) Facts {
 	return facts.With("Caveat", t.Request.Caveats...).With("Note", notes...)
 }
 
-// budget says how many faults a limit is for, if the request names that kind too.
-func budget(t *report.Tolerances, l report.FaultLimit) string {
-	if slices.ContainsFunc(t.Request.Config.Faults, func(f report.Fault) bool { return f.Kind == l.Fault }) {
-		for fault := range strings.SplitSeq(l.Faults, ",") {
-			if strings.HasPrefix(fault, l.Fault+"=") {
-				return fault + ": "
-			}
+// budget says how many faults of its kind a limit is for, if the limit records that.
+func budget(l report.FaultLimit) string {
+	for fault := range strings.SplitSeq(l.Faults, ",") {
+		if strings.HasPrefix(fault, l.Fault+"=") {
+			return fault + ": "
 		}
 	}
 	return ""
