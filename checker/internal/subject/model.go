@@ -15,9 +15,11 @@ var leaseNames = []string{"ttl", "lease-duration", "session-timeout", "session-t
 // FlagOf returns the flag of the parameter or duration that has a role, or else
 // of the one that is named after the role. It returns "" if there is none.
 func FlagOf(m *syntax.Model, role string) (flag string) {
+	byRole := false
 	consider := func(name, declared string) {
-		if declared == role || flag == "" && (name == role || role == "lease" && slices.Contains(leaseNames, name)) {
-			flag = name
+		// A model's own duration takes the role from a part's that is named after it.
+		if declared == role && (name != role || !byRole) || flag == "" && (name == role || role == "lease" && slices.Contains(leaseNames, name)) {
+			flag, byRole = name, declared == role
 		}
 	}
 	for _, p := range murphi.Params(m) {

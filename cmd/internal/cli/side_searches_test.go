@@ -52,6 +52,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 func TestThresholdFigures(t *testing.T) {
 	for command, want := range map[string]string{
 		"threshold proper-lockfile":                    "Clock jump last safe 4.999s, first unsafe 5s",
+		"threshold redsync --nodes 3":                  "work time 4s (--max-hold)",
 		"threshold sqs --pause 9h":                     "--VisibilityTimeout 32401 is the smallest",
 		"threshold redis --drift 0.0007% --travel 1us": "Pause last safe 29.999s, first unsafe 30s",
 	} {
