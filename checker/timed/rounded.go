@@ -1,17 +1,18 @@
 package timed
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"math/big"
-	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/zone"
 	"lockcheck/model/murphi"
 )
 
 // UnsafeRounded is [Graph.Unsafe], also for delays that fail with [ErrRange], as a small
-// drift does beside a long pause. It rounds them to microseconds: outwards, which only
+// drift does beside a long pause. It rounds them to a coarser unit: outwards, which only
 // adds runs, to show SAFE, and inwards, which only removes runs, to show UNSAFE. If
 // neither does, the error stands.
 func (g *Graph) UnsafeRounded(ctx context.Context, delays Delays, properties ...string) (unsafe bool, limit *checker.Limit, err error) {
@@ -19,10 +20,11 @@ func (g *Graph) UnsafeRounded(ctx context.Context, delays Delays, properties ...
 	if !errors.Is(err, ErrRange) {
 		return unsafe, limit, err
 	}
-	if unsafe, limit, wideErr := g.Unsafe(ctx, rounded(delays, true), properties...); wideErr == nil && !unsafe {
+	unit := g.finestUnit(delays)
+	if unsafe, limit, wideErr := g.Unsafe(ctx, rounded(delays, unit, true), properties...); wideErr == nil && !unsafe {
 		return false, limit, nil
 	}
-	narrow := rounded(delays, false)
+	narrow := rounded(delays, unit, false)
 	for _, c := range g.clocks {
 		if d := narrow(g.opt.Tree.Rules[c.Rule]); d.Latest != nil && d.Earliest.Cmp(d.Latest) > 0 {
 			return false, nil, err
@@ -34,18 +36,29 @@ func (g *Graph) UnsafeRounded(ctx context.Context, delays Delays, properties ...
 	return false, nil, err
 }
 
-func rounded(delays Delays, outwards bool) Delays {
+// finestUnit returns the least power of ten nanoseconds in which all delays fit.
+func (g *Graph) finestUnit(delays Delays) *big.Rat {
+	unit, most := big.NewRat(1, 1), big.NewRat(zone.MaxConstant-1, 1)
+	for _, c := range g.clocks {
+		d := delays(g.opt.Tree.Rules[c.Rule])
+		for new(big.Rat).Quo(cmp.Or(d.Latest, d.Earliest), unit).Cmp(most) > 0 {
+			unit.Mul(unit, big.NewRat(10, 1))
+		}
+	}
+	return unit
+}
+
+func rounded(delays Delays, unit *big.Rat, outwards bool) Delays {
 	return func(r *murphi.Rule) murphi.Delay {
 		d := delays(r)
-		if d.Earliest = roundToMicrosecond(d.Earliest, !outwards); d.Latest != nil {
-			d.Latest = roundToMicrosecond(d.Latest, outwards)
+		if d.Earliest = roundTo(unit, d.Earliest, !outwards); d.Latest != nil {
+			d.Latest = roundTo(unit, d.Latest, outwards)
 		}
 		return d
 	}
 }
 
-func roundToMicrosecond(ns *big.Rat, up bool) *big.Rat {
-	unit := big.NewRat(int64(time.Microsecond), 1)
+func roundTo(unit, ns *big.Rat, up bool) *big.Rat {
 	q := new(big.Rat).Quo(ns, unit)
 	whole := new(big.Int).Div(q.Num(), q.Denom()) // rounds down
 	if up && !q.IsInt() {
