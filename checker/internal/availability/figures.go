@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"math"
 	"math/big"
 	"slices"
 	"time"
@@ -121,7 +122,7 @@ func (o *oracle) check(durations map[string]string) sweep.Answer {
 // values must give too.
 func (o *oracle) first(flag string, answer sweep.Answer, setup Setup) (time.Duration, bool) {
 	lease, _ := time.ParseDuration(setup.Params["lease"])
-	i, found := least(int(lease/resolution), int(4*longest/resolution), func(i int) sweep.Answer {
+	i, found := least(int(lease/resolution), int(min(4*longest/resolution, math.MaxInt/2)), func(i int) sweep.Answer {
 		switch o.check(map[string]string{flag: text(time.Duration(i) * resolution)}) {
 		case answer:
 			return sweep.Safe
