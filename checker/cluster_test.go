@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/gen"
+	"lockcheck/checker/internal/grammar"
 	"lockcheck/model/vm"
 )
 
@@ -94,7 +94,7 @@ func (c *serialCluster) mustEqualLocal(t *testing.T) {
 func TestClusterEqualsLocalSearch(t *testing.T) {
 	for seed := range max(checker.Effort(10, 60, 1000), *randomCount) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
-			c := newCluster(t, gen.Model(uint64(seed)), 1+seed%5)
+			c := newCluster(t, grammar.Model(uint64(seed), grammar.Options{Varied: true}), 1+seed%5)
 			if c == nil {
 				return
 			}

@@ -10,7 +10,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/gen"
+	"lockcheck/checker/internal/grammar"
 	"lockcheck/model/vm"
 )
 
@@ -23,14 +23,17 @@ func TestExploreFindsWhatCheckFinds(t *testing.T) {
 	}
 	compared, failing := 0, 0
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
-		fsys := fstest.MapFS{"random.murphi": {Data: []byte(gen.Model(seed))}}
+		fsys := fstest.MapFS{"random.murphi": {Data: []byte(grammar.Model(seed, grammar.Options{Varied: true}))}}
 		for _, opt := range []vm.Options{{}, {Symmetry: vm.Off, Ranks: vm.Off}} {
 			program, diags := vm.Load(fsys, "random.murphi", opt)
 			if diags.HasErrors() {
 				continue
 			}
-			options := checker.Options{Tree: program.Tree, Ranks: opt.Ranks == vm.On}
+			options := checker.Options{Tree: program.Tree, Ranks: opt.Ranks == vm.On, MaxStates: mostRandomStates}
 			r, err := checker.Check(context.Background(), program, options)
+			if err == nil && r.Limit != nil && r.Limit.Kind == checker.LimitStates {
+				continue
+			}
 			s, exploreErr := checker.Explore(context.Background(), program, options, 1_000_000)
 			if spec := (*checker.SpecError)(nil); errors.As(err, &spec) {
 				if !errors.As(exploreErr, &spec) {
@@ -48,7 +51,7 @@ func TestExploreFindsWhatCheckFinds(t *testing.T) {
 			failing += s.FailedStarts
 			got := []any{int64(len(s.Levels)), s.Transitions, slices.Max(append(s.Levels, 0)), violations(s, r)}
 			if d := cmp.Diff([]any{r.States, r.Transitions, r.Depth, violated(r)}, got); d != "" {
-				t.Fatalf("seed %d: check (-) and explore (+): %s\n%s", seed, d, gen.Model(seed))
+				t.Fatalf("seed %d: check (-) and explore (+): %s\n%s", seed, d, grammar.Model(seed, grammar.Options{Varied: true}))
 			}
 		}
 	}

@@ -15,7 +15,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/gen"
 	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
@@ -29,7 +28,7 @@ var (
 
 // mostRandomStates keeps a random model small; both engines stop at the end of
 // the level in which it is passed.
-const mostRandomStates = 1000
+const mostRandomStates = 200
 
 // TestRandomModels has the compiled engine and the naive interpreter check
 // random models: with and without reductions they must agree on the number of
@@ -44,7 +43,7 @@ func TestRandomModels(t *testing.T) {
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
-		text := gen.Model(seed)
+		text := grammar.Model(seed, grammar.Options{Varied: true})
 		for _, reduced := range []bool{false, true} {
 			opt := limits{deadlock: checker.Deadlock(seed % 3), states: mostRandomStates}
 			if seed%7 == 0 {

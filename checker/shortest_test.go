@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/gen"
+	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
@@ -133,7 +133,7 @@ func TestShortestRunsOfRandomModels(t *testing.T) {
 	}
 	violated, many := 0, 0
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
-		fsys := fstest.MapFS{"random.murphi": {Data: []byte(gen.Model(seed))}}
+		fsys := fstest.MapFS{"random.murphi": {Data: []byte(grammar.Model(seed, grammar.Options{Varied: true}))}}
 		for _, opt := range []vm.Options{{}, {Symmetry: vm.Off}, {Symmetry: vm.Off, Ranks: vm.Off}} {
 			program, diags := vm.Load(fsys, "random.murphi", opt)
 			if diags.HasErrors() {
@@ -147,7 +147,7 @@ func TestShortestRunsOfRandomModels(t *testing.T) {
 				many++
 			}
 			if t.Failed() {
-				t.Fatalf("seed %d, %+v:\n%s", seed, opt, gen.Model(seed))
+				t.Fatalf("seed %d, %+v:\n%s", seed, opt, grammar.Model(seed, grammar.Options{Varied: true}))
 			}
 		}
 	}

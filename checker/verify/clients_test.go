@@ -4,7 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/gen"
+	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/internal/proof"
 )
 
@@ -18,7 +18,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 	limits := Limits{MaxStates: 5000, Workers: 1, InMemory: true}
 	outcomes := map[string]int{}
 	for seed := range uint64(300) {
-		p, err := FromText("m.murphi", gen.Model(seed)).Plan(Request{Prove: true})
+		p, err := FromText("m.murphi", grammar.Model(seed, grammar.Options{Varied: true, Careful: true})).Plan(Request{Prove: true})
 		if err != nil {
 			continue
 		}

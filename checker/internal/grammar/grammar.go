@@ -1,5 +1,5 @@
 // Package grammar generates random models that use every construct of the language
-// in every position, for tests. Package gen varies the shape of the state instead.
+// in every position, for tests.
 //
 // A model has a few plain rules that reach many states, and a little arbitrary code.
 // Variables and functions are declared when that code first needs them. Each model
@@ -20,6 +20,7 @@ type Options struct {
 	Portable bool // avoid what Rumur rejects or defines differently
 	Timed    bool // add delays of whole seconds
 	Fair     bool // add a leads-to property, and invariants named trigger and goal for its parts
+	Varied   bool // add random types, and more plain rules and properties, for tests of whole searches
 	Rewrite  Rewrite
 }
 
@@ -42,6 +43,7 @@ type generator struct {
 	chooses bool // rulesets choose tokens, instead of a counter issuing them
 	fuel    int  // compound constructs that the current rule may still have
 
+	types     []*typ
 	globals   []variable
 	functions []*function
 	declared  []string // the text of the functions, callees first
@@ -59,10 +61,14 @@ type context struct {
 
 // Model returns the model of a seed. Its clients are `scalarset(N)`.
 func Model(seed uint64, opt Options) string {
-	g := &generator{Options: opt, random: rand.New(rand.NewPCG(seed, 0x6a3)), weights: map[string]int{}}
+	g := &generator{Options: opt, types: types, random: rand.New(rand.NewPCG(seed, 0x6a3)), weights: map[string]int{}}
 	g.Careful = g.chance(40) || g.Careful
 	g.chooses = g.chance(40)
 	add := func(item string) { g.items = append(g.items, item) }
+	declarations := typeDeclarations
+	if g.Varied {
+		declarations += g.shapes()
+	}
 	rules := pick(g, 0, 1, 1, 1, 1, 2)
 	if g.Timed {
 		rules = max(rules, 1)
@@ -71,17 +77,25 @@ func Model(seed uint64, opt Options) string {
 		add(g.item(g.rule))
 	}
 	add(g.item(g.topProperty))
+	if g.Varied {
+		add(fmt.Sprintf("%s %q !%s;", pick(g, "invariant", "cover"), g.name("P"), g.plainCondition(3)))
+		add(fmt.Sprintf("%s %q %s;", pick(g, "cover", "liveness"), g.name("P"), g.plainCondition(2)))
+	}
 	if g.Fair {
 		add(g.leadsTo())
 	}
 	if !g.Portable && g.chance(10) {
 		add(g.unusedDeclarations())
 	}
-	add(g.startState())
+	if add(g.startState()); g.Varied && g.chance(40) {
+		add(g.startState())
+	}
 	vars := []string{"var issued: token; seen: boolean;"}
 	clients, moving := pick(g, 2, 2, 3), len(g.globals)
 	if g.Timed || g.Fair { // their references need the whole state space
 		clients, moving = 2, 2
+	} else if g.Varied {
+		moving = variedMovers
 	}
 	for i, v := range g.globals {
 		vars = append(vars, fmt.Sprintf("var %s: %s;", v.name, v.typ.name))
@@ -93,7 +107,10 @@ func Model(seed uint64, opt Options) string {
 		slices.Reverse(vars)
 		slices.Reverse(g.items)
 	}
-	head := fmt.Sprintf("const N: %d;%s", clients, typeDeclarations)
+	head := fmt.Sprintf("const N: %d;%s", clients, declarations)
+	if g.Varied && g.chance(30) {
+		head = "--! protocol random \"random model\"\n" + head
+	}
 	return strings.Join(slices.Concat([]string{head}, vars, g.declared, g.items, []string{""}), "\n")
 }
 

@@ -29,7 +29,7 @@ func (g *generator) inspect(x string, t *typ) string {
 	case t.index == client:
 		i := g.name("i")
 		return fmt.Sprintf("(%s %s: client do %s end)", pick(g, "forall", "exists"), i, g.inspect(x+"["+i+"]", p.typ))
-	case g.chance(30):
+	case t.index != small && t.index != boolean, g.chance(30):
 		return g.inspect(x+"["+g.expr(t.index)+"]", p.typ)
 	}
 	index := g.search(g.disturbance("", boolean))

@@ -37,6 +37,9 @@ func (g *generator) ruleset(t *typ) string {
 
 func (g *generator) rule() string {
 	if g.chooses && !g.Portable && !g.Timed && g.chance(30) {
+		if g.Varied && g.chance(50) {
+			return g.ruleset(token) + g.ruleset(token) + g.simpleRule() + " end; end;"
+		}
 		return g.ruleset(token) + g.simpleRule() + " end;"
 	}
 	return g.simpleRule()
@@ -129,14 +132,18 @@ func (g *generator) startState() string {
 	if !g.Careful {
 		at = g.random.IntN(at + 1)
 	}
-	return "ruleset first: client do startstate begin issued := 0; seen := false; " + strings.Join(slices.Insert(list, at, code), " ") + " end; end;"
+	head := "ruleset first: client do startstate begin "
+	if g.Varied {
+		head = "ruleset first: client; other: node do startstate begin home := other; leader := first; "
+	}
+	return head + "issued := 0; seen := false; " + strings.Join(slices.Insert(list, at, code), " ") + " end; end;"
 }
 
 func (g *generator) initialise(x string, t *typ) (text string) {
 	switch {
 	case t == client:
 		return x + " := first;"
-	case !t.has(client) && g.chance(60):
+	case !t.has(client) && !t.has(node) && g.chance(60):
 		return "clear " + x + ";"
 	case t.simple():
 		return x + " := " + pick(g, t.literals...) + ";"
@@ -170,19 +177,27 @@ func (g *generator) mover(v variable) string {
 		}
 		t = p.typ
 	}
-	guard, body, delay := "true", "", ""
+	guard, body, annotation := "true", "", ""
 	switch {
 	case t == token && !g.chooses:
 		guard, body = "issued < TOP", "issued := issued + 1; "+x+" := issued"
-	case t == token, t == client, g.chance(50):
+	case t == token, t == client, t == node, g.chance(50):
 		body = x + " := " + parameter(t)
+	case g.Varied && t != boolean && t != colour: // a counter makes runs long
+		guard, body = x+" < "+t.literals[len(t.literals)-1], x+" := "+x+" + 1"
 	default:
 		body = x + " := " + t.literals[len(t.literals)-1]
 	}
-	if g.Timed && len(params) == 0 {
-		delay = " --! delay [2s, inf)"
+	if g.Varied && g.chance(40) {
+		guard += " & (" + g.plainCondition(1) + pick(g, " | ", " -> ") + g.plainCondition(1) + ")"
 	}
-	rule := fmt.Sprintf("rule %q%s\n  %s ==> begin %s; end;", g.name("M"), delay, guard, body)
+	if g.Varied && g.chance(25) {
+		annotation = " --! fault " + pick(g, "pause", "crash")
+	}
+	if g.Timed && len(params) == 0 {
+		annotation = " --! delay [2s, inf)"
+	}
+	rule := fmt.Sprintf("rule %q%s\n  %s ==> begin %s; end;", g.name("M"), annotation, guard, body)
 	if !g.Careful && g.chance(35) {
 		rule += fmt.Sprintf("\nrule %q begin undefine %s; end;", g.name("U"), x)
 	}

@@ -88,13 +88,13 @@ func (g *generator) typeWith(match func(*typ) bool) *typ {
 		}
 	}
 	names := ""
-	for _, t := range append([]*typ{boolean, small, row, row}, types...) {
+	for _, t := range append([]*typ{boolean, small, row, row}, g.types...) {
 		if match(t) && (!g.Portable || !t.has(token)) {
 			names += " " + t.name
 		}
 	}
 	name := g.choose(names)
-	return types[slices.IndexFunc(types, func(t *typ) bool { return t.name == name })]
+	return g.types[slices.IndexFunc(g.types, func(t *typ) bool { return t.name == name })]
 }
 
 func (g *generator) anyType() *typ    { return g.typeWith(func(*typ) bool { return true }) }
