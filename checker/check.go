@@ -131,7 +131,8 @@ func (c *pipeline) searchOptions(m *store.Manifest) bfs.Options {
 	return bfs.Options{
 		Store:    store.Config{Memory: o.Memory, Spill: o.Spill, Run: o.Run, Cache: o.Cache, Tuning: o.tuning},
 		Manifest: m, Cluster: o.Cluster, Layout: c.restarts, Edges: c.edgeLimits(),
-		First: o.First, Decisive: o.Decisive, ViolationBudget: o.ViolationBudget, MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
+		First: o.First, Decisive: o.Decisive, ViolationBudget: o.ViolationBudget, Awaited: o.Awaited,
+		MaxStates: o.MaxStates, MaxDepth: o.MaxDepth,
 		Progress: func(s *bfs.Result, level int, frontier int64, newRatio float64) {
 			c.report(s, Progress{Phase: PhaseSearch, Level: level, Frontier: frontier, NewRatio: newRatio})
 		},

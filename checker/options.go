@@ -58,7 +58,9 @@ type Options struct {
 	// result is Unsafe with a [LimitBudget], and the remaining properties are
 	// Undecided. It never stops a search without a violation. 0 means no budget.
 	ViolationBudget int64
-	Deadlock        Deadlock
+	// Awaited names properties that must all be violated before ViolationBudget applies.
+	Awaited  []string
+	Deadlock Deadlock
 	// Decisive names a property whose violation ends an untimed search as First
 	// does, because no other violation would be shown in its place.
 	Decisive string

@@ -34,6 +34,8 @@ func BenchmarkVerdict(b *testing.B) {
 		{args: "check ttl", verdict: "UNSAFE"},
 		{args: "check ttl-fencing --faults all", verdict: "UNSAFE"},
 		{args: "check redlock --clients 3", verdict: "UNSAFE"},
+		{args: "check redlock --nodes 3 --faults all --property no-stale-write", status: 1},
+		{args: "check redlock --nodes 3 --faults all --property no-stale-write --quiet", status: 1},
 		{args: "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache"},
 		{args: "list"},
 	})

@@ -182,7 +182,8 @@ func (s *search) enough() bool {
 	if !s.breaks(nil) {
 		return false
 	}
-	if n := s.g.opt.ViolationBudget; !s.g.opt.First && n > 0 && s.result.Zones > n {
+	undecided := func(name string) bool { return !s.breaks([]string{name}) }
+	if n := s.g.opt.ViolationBudget; !s.g.opt.First && n > 0 && s.result.Zones > n && !slices.ContainsFunc(s.g.opt.Awaited, undecided) {
 		s.result.Limit = &checker.Limit{Kind: checker.LimitBudget, Value: strconv.FormatInt(n, 10), Depth: s.result.Depth}
 		return true
 	}

@@ -108,7 +108,7 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	if e.States > 0 {
 		l = Limits{MaxStates: e.States, Workers: l.Workers, Memory: l.Memory, InMemory: l.InMemory}
 	}
-	l.First, l.Quick, l.RunDir, l.Resume = e.First, e.Quick, "", false
+	l.First, l.Quick, l.Selected, l.RunDir, l.Resume = e.First, e.Quick, false, "", false
 	return r.search(ctx, l)
 }
 

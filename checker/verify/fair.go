@@ -86,7 +86,7 @@ func (p *Plan) selectLeadsTo(named []string) error {
 
 // searchFair runs the ordinary search, and then decides the leads-to properties.
 func (p *Plan) searchFair(ctx context.Context, l Limits) (*checker.Result, error) {
-	l.Quick = false
+	l.Quick, l.Selected = false, false
 	res, err := p.searchUntimed(ctx, l)
 	if err != nil {
 		return nil, err

@@ -46,7 +46,8 @@ var fields = []struct {
 	{"Fair", "--fair", resultOnly},
 	{"Prove", "--prove", stateSpace},
 	{"Strict", "--strict", resultOnly},
-	{"Quick", "", resultOnly}, {"Headline", "", resultOnly}, {"AllShortest", "", resultOnly}, {"Next", "", resultOnly},
+	{"Quick", "", resultOnly}, {"Selected", "", resultOnly}, {"Headline", "", resultOnly},
+	{"AllShortest", "", resultOnly}, {"Next", "", resultOnly},
 	{"Timeout", "", resources}, {"Workers", "", resources}, {"Memory", "", resources}, {"InMemory", "", resources},
 	{"RunDir", "", resources}, {"Resume", "", resources}, {"CacheStats", "", resources}, {"Progress", "", resources},
 }

@@ -39,7 +39,8 @@ type Plan struct {
 	fairness *fairness         // nil unless the request is Fair
 	sampling *sampling         // of System
 	skipped  []report.Skipped
-	task     string // see Progress.Task
+	implicit []string // requested assertions, no-run-time-error and no-deadlock
+	task     string   // see Progress.Task
 
 	inapplicable []string // requested fault kinds that the lock is immune to
 	requested    Limits   // see command

@@ -85,7 +85,8 @@ func (p *Plan) addedInvariants() []string {
 }
 
 // namedProperties validates and returns the properties that the request names,
-// or else those that the catalogue entry names.
+// or else those that the catalogue entry names. Those that the model does not
+// declare go to p.implicit.
 func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error) {
 	var names []string
 	for _, q := range declared {
@@ -111,6 +112,7 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 		implicit = append(implicit, a.Message)
 	}
 	var named []string
+	p.implicit = nil
 	for _, typed := range requested {
 		name := respell(typed, slices.Concat(names, implicit, subject.LeadsToNames(p.Model)))
 		var err error
@@ -131,6 +133,8 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 			err = fmt.Errorf("%q is a cover, not a property; covers are always evaluated", name)
 		case !slices.Contains(implicit, name):
 			err = fmt.Errorf("%s has %w", p.Target.Name, phrase.Unknown("property", name, names))
+		default:
+			p.implicit = append(p.implicit, name)
 		}
 		if err != nil {
 			return nil, &RequestError{"property", typed, err}

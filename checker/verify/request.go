@@ -69,6 +69,11 @@ type Limits struct {
 	// number of states. The verdict is the same, but other properties may be left
 	// undecided.
 	Quick bool
+	// Selected stops a search as Quick does, but only once every selected property
+	// is violated. It leaves undecided only what the request does not name:
+	// assertions, run-time errors, deadlocks and covers. It has no effect on a
+	// request for "all" properties.
+	Selected bool
 	// Headline stops a search as soon as [report.Report.Violation] is known.
 	Headline bool
 	Strict   bool // report INCOMPLETE instead of SAFE if a cover is never reached

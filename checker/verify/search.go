@@ -126,10 +126,13 @@ func (p *Plan) options(l Limits) checker.Options {
 	if l.Headline {
 		opt.Decisive = p.Decisive()
 	}
-	if l.Quick {
+	if l.Quick || l.Selected && !p.Request.allProperties() {
 		opt.ViolationBudget = quickStates
 		if p.Request.Timed {
 			opt.ViolationBudget = quickZones
+		}
+		if !l.Quick {
+			opt.Awaited = slices.Concat(p.Properties, p.implicit)
 		}
 	}
 	if show := p.Request.Progress; show != nil {

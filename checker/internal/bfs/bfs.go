@@ -32,6 +32,7 @@ type Options struct {
 	First           bool
 	Decisive        string
 	ViolationBudget int64
+	Awaited         []string
 	MaxStates       int64
 	MaxDepth        *int
 

@@ -48,16 +48,14 @@ func (s *search) stopped() bool { return s.ctx.Err() != nil }
 // stopBefore reports whether to stop instead of expanding a level. It sets
 // s.Limit if a limit is the reason.
 func (s *search) stopBefore(depth int, inspect func(depth int) (bool, error)) (bool, error) {
-	for i, row := range s.Table.Rows {
-		if s.opt.Decisive != "" && row.Name == s.opt.Decisive && s.Found.Violated[i] != property.Never {
-			return true, nil
-		}
+	if s.opt.Decisive != "" && !s.undecided(s.opt.Decisive) {
+		return true, nil
 	}
 	var limit *Limit
 	switch opt, found := &s.opt, &s.Found; {
 	case opt.First && found.Any(), found.Violated[s.Table.SpecRow] != property.Never, s.Table.AllViolated(found):
 		return true, nil
-	case opt.ViolationBudget > 0 && s.States > opt.ViolationBudget && found.Any():
+	case opt.ViolationBudget > 0 && s.States > opt.ViolationBudget && found.Any() && !slices.ContainsFunc(opt.Awaited, s.undecided):
 		s.Limit = &Limit{LimitBudget, strconv.FormatInt(opt.ViolationBudget, 10), depth - 1}
 		return true, nil
 	case opt.MaxStates > 0 && s.States > opt.MaxStates:
@@ -72,6 +70,16 @@ func (s *search) stopBefore(depth int, inspect func(depth int) (bool, error)) (b
 		s.Limit = limit
 	}
 	return more, err
+}
+
+// undecided reports whether no property of that name is violated yet.
+func (s *search) undecided(name string) bool {
+	for i, row := range s.Table.Rows {
+		if row.Name == name && s.Found.Violated[i] != property.Never {
+			return false
+		}
+	}
+	return true
 }
 
 // inspect checks the last permitted level for deadlocks and failing guards, and

@@ -32,7 +32,8 @@ func (a *app) checkCommand() *cobra.Command {
 			"standard input.\n" +
 			"\n" +
 			"Once a violation is known, a large search stops early and lists the undecided\n" +
-			"properties. --property, ITF and JSON version 1 decide them all.\n" +
+			"properties. Those that --property names are always decided. --property all, ITF\n" +
+			"and JSON version 1 decide everything.\n" +
 			"\n" +
 			"A protocol's parameters are flags too: see `lockcheck check PROTOCOL --help`.",
 		Example: "  lockcheck check ttl\n" +
@@ -61,7 +62,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if err := o.resolveOutput(cmd.Flags().Changed("format")); err != nil {
 		return err
 	}
-	o.Quick = o.verdictSuffices(a.resultFormats())
+	o.allowEarlyStop(a.resultFormats())
 	if o.stats && !o.quiet {
 		o.CacheStats = a.env.Err
 	}
@@ -129,11 +130,21 @@ func (o *checkOptions) resolveOutput(formatGiven bool) error {
 	return nil
 }
 
-// verdictSuffices reports whether no flag asks for more than one violation.
-func (o *checkOptions) verdictSuffices(known []out.Format) bool {
-	forPeople := func(name string) bool {
-		return slices.ContainsFunc(known, func(f out.Format) bool { return f.Name == name && !f.Complete })
+// allowEarlyStop lets a large search end once all that the flags ask for is decided.
+func (o *checkOptions) allowEarlyStop(known []out.Format) {
+	forPeople := func(formats []out.Format) bool {
+		return allFormats(o.format, o.reports, func(name string) bool {
+			return slices.ContainsFunc(formats, func(f out.Format) bool { return f.Name == name && !f.Complete })
+		})
 	}
-	return allFormats(o.format, o.reports, forPeople) && len(o.Properties)+len(o.Invariants) == 0 &&
-		!o.stats && !o.AllShortest && o.Next == 0 && o.RunDir == ""
+	switch {
+	case o.RunDir != "":
+	case o.silent() && len(o.reports) == 0: // any violation decides the exit status
+		o.Quick = true
+	case o.stats || o.AllShortest || o.Next > 0:
+	case len(o.Properties)+len(o.Invariants) == 0:
+		o.Quick = forPeople(known)
+	default: // JSON of either version stays complete
+		o.Selected = forPeople(out.Formats())
+	}
 }

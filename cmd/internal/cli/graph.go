@@ -116,6 +116,7 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, name string) error {
 		a.warn(fmt.Sprintf("the extension %q selects no format (.dot, .gv, .svg, .png, .pdf); writing %s", extension, strings.ToUpper(o.format)))
 	}
 	o.Quick = len(o.Properties)+len(o.Invariants) == 0
+	o.Selected = !o.Quick
 	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {
 		return err
