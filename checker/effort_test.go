@@ -2,12 +2,7 @@
 
 package checker
 
-import "testing"
+import "lockcheck/internal/effort"
 
-// Effort picks the size of a sweep: for -short, by default, or for -tags exhaustive.
-func Effort(short, normal, _ int) int {
-	if testing.Short() {
-		return short
-	}
-	return normal
-}
+// Effort picks the size of a sweep: every day and for -short, for -tags ci, or for -tags exhaustive.
+func Effort(everyday, ci, _ int) int { return effort.Pick(everyday, ci) }

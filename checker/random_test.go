@@ -38,12 +38,12 @@ const mostRandomStates = 200
 func TestRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(20, 80, 2000)
+		n = checker.Effort(40, 80, 2000)
 	}
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
-		text := grammar.Model(seed, grammar.Options{Varied: true})
+		text := grammar.Model(seed, grammar.Options{Varied: true, Careful: seed%2 == 0})
 		for _, reduced := range []bool{false, true} {
 			opt := limits{deadlock: checker.Deadlock(seed % 3), states: mostRandomStates}
 			if seed%7 == 0 {
@@ -74,7 +74,7 @@ func TestRandomModels(t *testing.T) {
 func TestGrammarModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(20, 250, 5000)
+		n = checker.Effort(40, 250, 5000)
 	}
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
 		text := grammar.Model(seed, grammar.Options{})

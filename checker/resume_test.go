@@ -11,6 +11,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/internal/effort"
 )
 
 // smallRun is a search of a few hundred states that is kept in files.
@@ -128,6 +130,7 @@ func ended(t *testing.T, n int) *MemDir {
 
 // Whatever happens to a file, it is noticed and named, or makes no difference.
 func TestDamagedFiles(t *testing.T) {
+	effort.Slow(t)
 	want := check(t, smallLease, Options{Workers: 1})
 	whole := ended(t, 200)
 	names, _ := whole.List()

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker/internal/bfs"
 	"lockcheck/checker/internal/store"
+	"lockcheck/internal/effort"
 	"lockcheck/model"
 )
 
@@ -88,6 +89,9 @@ func TestEveryTierHasTheSameResult(t *testing.T) {
 		{clients: 3, rounds: 1, fencing: true, liveness: true, words: 3},
 		{clients: 3, rounds: 1, liveness: true, words: 5},
 	} {
+		if sys.clients > 2 && !effort.Full() {
+			continue
+		}
 		for j, opt := range []Options{
 			{},
 			{Deadlock: DeadlockStuck},

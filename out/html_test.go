@@ -15,6 +15,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/internal/effort"
 	"lockcheck/out/internal/html"
 )
 
@@ -287,6 +288,7 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 }
 
 func TestAPageStaysBelowItsSize(t *testing.T) {
+	effort.Slow(t)
 	r := longRace(html.MaxSteps)
 	for _, most := range []int{2 << 20, 200_000, 100_000} {
 		var b bytes.Buffer

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/out/internal/markdown"
 )
 
@@ -43,6 +44,7 @@ func TestSummaryEscapes(t *testing.T) {
 // However much there is to tell, a summary is shown, and says what it leaves out.
 // What differs is left out last.
 func TestSummaryStaysBelowOneMiB(t *testing.T) {
+	effort.Slow(t)
 	many := manyChecks(300, 60)
 	text := string(written(t, Summary, many))
 	if len(text) >= 1<<20 {

@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 )
 
 // TestIndependentModelsAgree compares two specs, property by property, with second
@@ -33,7 +34,7 @@ func TestIndependentModelsAgree(t *testing.T) {
 			}
 		}
 		for _, params := range c.variants {
-			for _, faults := range grid {
+			for _, faults := range effort.Names(t, grid, "none", "pause") {
 				request := verify.Request{Params: params, Faults: faults, Properties: c.properties}
 				got, want := decisionsOf(t, c.name, request), decisionsOf(t, "testdata/independent/"+c.name+".murphi", request)
 				if !maps.Equal(got, want) {

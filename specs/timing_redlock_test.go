@@ -1,6 +1,10 @@
 package specs
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/internal/effort"
+)
 
 // held is the latest time since its request at which a Redlock client that
 // nothing disturbs writes: it waits A for replies, reads them and its clock in
@@ -24,6 +28,7 @@ func unchecked(s seconds) int64 { return s["max-wait"] + 2*s["work"] + s["max-ho
 // TestRedlockFormulas says when a timing of Redlock is unsafe: if the last
 // write can come when the keys may have run out, TTL after the request.
 func TestRedlockFormulas(t *testing.T) {
+	effort.Slow(t)
 	for _, f := range redlockFormulas {
 		f.spec, f.params = "redlock", "nodes=3 watch-validity=on "+f.params
 		t.Run(f.params+" "+f.faults+" "+f.property, func(t *testing.T) {

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/timed"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -34,8 +35,11 @@ type formula struct {
 // TestFormulas compares each formula with the checker on both sides of a
 // threshold, or with -tags exhaustive for all valid values of its durations.
 func TestFormulas(t *testing.T) {
-	for _, f := range formulas {
-		t.Run(strings.Join([]string{f.spec, f.params, f.faults, f.property}, " "), func(t *testing.T) {
+	name := func(f formula) string {
+		return strings.TrimSpace(strings.Join([]string{f.spec, f.params, f.faults, f.property}, " "))
+	}
+	for _, f := range effort.Rows(t, formulas, name, "ttl renew=0.5s pause=1", "ttl renew=0.5s max-pause=0s delay=1") {
+		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			f.check(t)
 		})

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker/locksim"
+	"lockcheck/internal/effort"
 )
 
 // findByDefault checks that the default options report a planted bug, and that it replays.
@@ -90,6 +91,7 @@ func TestShortDelay(t *testing.T) {
 // A holder whose deadline counts from the response, with a margin for ordinary
 // latency, fails only if a slow response is followed by another fault.
 func TestShortDelayAndThenAFault(t *testing.T) {
+	effort.Slow(t)
 	lock := styles["background+timeout"].setup(func(l *rowLock) {
 		l.Acquire = func(ctx context.Context) (time.Time, error) {
 			_, err := l.acquire(ctx)

@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"lockcheck/checker/locksim"
+	"lockcheck/internal/effort"
 )
 
 func violated(r *locksim.Result) string {
@@ -41,12 +42,13 @@ func wantText(t *testing.T, text string, phrases ...string) {
 func TestPlantedBugs(t *testing.T) {
 	only := func(kinds ...locksim.Fault) locksim.Options { return locksim.Options{Kinds: kinds} }
 	lasting := func(d time.Duration) locksim.Options { return locksim.Options{Durations: []time.Duration{d}} }
-	for _, c := range []struct {
+	type row struct {
 		name       string
 		setup      locksim.Setup
 		options    locksim.Options
 		want, text string
-	}{
+	}
+	rows := []row{
 		{"correct", setup(), locksim.Options{Faults: 2}, "", "at most 2 faults"},
 		{"two rounds", setup(), locksim.Options{Rounds: 2}, "", "2 rounds"},
 		{"stalled write", setup(unfenced), only(locksim.Stall), "no-stale-write", "10.001s A resumes"},
@@ -65,7 +67,15 @@ func TestPlantedBugs(t *testing.T) {
 		{"watchdog", setup(watchdog(lease / 3)), only(locksim.Partition, locksim.Crash), "", "PASSED"},
 		{"two believers write", setup(unfenced, watchdog(lease)), only(locksim.Partition), "mutual-exclusion no-stale-write", "10s A's write is accepted"},
 		{"slow watchdog", setup(watchdog(lease)), only(locksim.Partition), "mutual-exclusion", "A is cut off from db"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.name },
+		"stalled write",
+		"below the tolerance",
+		"above the tolerance",
+		"blind renewal",
+		"crash before expiry is set",
+		"two believers write",
+	) {
 		t.Run(c.name, func(t *testing.T) {
 			c.options.Lease = lease
 			r := locksim.Explore(t, c.options, c.setup)
@@ -187,6 +197,7 @@ func TestIncomplete(t *testing.T) {
 }
 
 func TestMemoryDoesNotGrow(t *testing.T) {
+	effort.Slow(t)
 	var heap []int64
 	runs, lock := 0, setup(unfenced)
 	locksim.Explore(t, locksim.Options{Lease: lease, Faults: 2, MaxSchedules: 2500}, func(w *locksim.World) func(*locksim.Client) locksim.Lock {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -16,7 +17,9 @@ var update = flag.Bool("update", false, "write testdata/*.txt anew")
 
 // Every family, safe, in a race and fenced. What each run shows stands in
 // testdata, a line for each step: its number, its time and what happens.
-var played = []struct{ file, spec, params, faults, script string }{
+type playedRow struct{ file, spec, params, faults, script string }
+
+var played = []playedRow{
 	{"ttl-safe", "ttl", "ttl=10s", "pause", "pause 5s"},
 	{"ttl-race", "ttl", "ttl=10s max-pause=15s", "pause", "pause 15s"},
 	{"ttl-exactly", "ttl", "ttl=10s", "pause", "pause 10s"},
@@ -57,7 +60,8 @@ var played = []struct{ file, spec, params, faults, script string }{
 }
 
 func TestPlayed(t *testing.T) {
-	for _, r := range played {
+	for _, r := range effort.Rows(t, played, func(r playedRow) string { return r.file },
+		"ttl-race", "ttl-delay", "ttl-freeze", "zkqueue-herd", "etcd-fenced", "chubby-lock-delay", "redlock-jump") {
 		t.Run(r.file, func(t *testing.T) {
 			s := ready(t, r.spec, r.params, r.faults)
 			p, err := Play(s.model, s.settings, true, read(r.script))
@@ -111,12 +115,7 @@ func TestEveryProtocol(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if testing.Short() {
-		all = slices.DeleteFunc(all, func(e specs.Entry) bool {
-			return !strings.Contains(e.Name, "second") && !strings.Contains(e.Name, "recheck")
-		})
-	}
-	for _, e := range all {
+	for _, e := range effort.Rows(t, all, func(e specs.Entry) string { return e.Name }, "ttl-watchdog", "etcd-recheck") {
 		if !slices.Contains(scripted, strings.TrimSuffix(e.Spec, ".murphi")) {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/timed"
+	"lockcheck/internal/effort"
 )
 
 // families are specs with choices to draw from; the first of the flags is the
@@ -30,6 +31,7 @@ var families = []struct {
 // Whatever a scripted run breaks, an exhaustive check with the same numbers finds
 // broken. And the same script gives the same run.
 func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
+	effort.Slow(t)
 	rounds := 12
 	if testing.Short() {
 		rounds = 6

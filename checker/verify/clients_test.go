@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/grammar"
 	"lockcheck/checker/internal/proof"
+	"lockcheck/internal/effort"
 )
 
 // TestProofsOfGeneratedModels covers the whole language, where the random models
@@ -17,7 +18,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 	}
 	limits := Limits{MaxStates: 5000, Workers: 1, InMemory: true}
 	outcomes := map[string]int{}
-	for seed := range uint64(300) {
+	for seed := range effort.Pick[uint64](75, 300) {
 		p, err := FromText("m.murphi", grammar.Model(seed, grammar.Options{Varied: true, Careful: true})).Plan(Request{Prove: true})
 		if err != nil {
 			continue

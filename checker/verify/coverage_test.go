@@ -7,11 +7,9 @@ import (
 
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/report"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
-
-// entryStride samples the catalogue. With the tag ci it is 1.
-var entryStride = 7
 
 // For each entry and kind, the fault fires, or it is declared inapplicable, or it
 // is not modelled. A kind without a rule cannot fire and needs no search.
@@ -20,13 +18,14 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i := 0; i < len(entries); i += entryStride {
-		e := entries[i]
+	for _, e := range entries {
+		if e.Base != "" && e.Versions == "" {
+			t.Errorf("the product %s names no versions", e.Name)
+		}
+	}
+	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "ttl", "redisson", "etcd", "row-lease") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
-			if e.Base != "" && e.Versions == "" {
-				t.Error("the product names no versions")
-			}
 			target, err := Library(e.Name)
 			if err != nil {
 				t.Fatal(err)

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 )
 
 func randomFairModel(seed uint64) string {
@@ -89,10 +90,7 @@ func starves(g *naive.Graph) bool {
 }
 
 func TestFairAgreesWithNaiveSearch(t *testing.T) {
-	models := uint64(300)
-	if testing.Short() {
-		models = 40
-	}
+	models := effort.Pick[uint64](40, 300)
 	verdicts := map[checker.Verdict]uint64{}
 	for seed := range models {
 		text := randomFairModel(seed)

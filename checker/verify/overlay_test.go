@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/proof"
 	"lockcheck/checker/internal/subject"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -132,8 +133,9 @@ func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 	if testing.Short() {
 		t.Skip("single-threaded and slow")
 	}
-	for _, name := range queueLocks {
-		for _, faults := range append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...) {
+	for _, name := range effort.Names(t, queueLocks, "zkqueue-fencing", "etcd-in-store") {
+		kinds := append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...)
+		for _, faults := range effort.Names(t, kinds, "none", "reap") {
 			for clients := 1; clients <= 3; clients++ {
 				if clients == 3 && faults == "default" || !allProofs && clients != 2 && faults != "crash" {
 					continue
@@ -222,17 +224,19 @@ func patchedPlan(t *testing.T, p *Plan, file, correct, bug string) *Plan {
 
 func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 	const guard = "part/guard.murphi"
-	for _, c := range []struct {
+	type row struct {
 		name, file, correct, bug, property string
 		clients                            int
-	}{
+	}
+	rows := []row{
 		{"zkqueue-fencing", guard, "mark[r] := t;", "", "no-stale-write", 2},
 		{"etcd-fencing", guard, "mark[r] := t;", "", "no-stale-write", 2},
 		{"zkqueue-in-store", guard, "return is_current(c, g);", "return t != 0;", "no-stale-write", 2},
 		{"etcd-in-store", guard, "return is_current(c, g);", "return g != 0;", "no-stale-write", 2},
 		{"zkqueue-fencing", "part/zkqueue-helpers.murphi", "at[c].ahead = g", "at[c].ahead >= g", "no-herd", 3},
 		{"etcd-in-store", "etcd.murphi", "at[c].phase = checking & hears(c) & has_session(c)", "reads(c) & has_session(c)", "fifo", 2},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.name + "/" + c.property }, "zkqueue-in-store/no-stale-write") {
 		t.Run(c.name+"/"+c.property, func(t *testing.T) {
 			p := proofPlan(t, c.name, Request{Faults: "reap", Properties: []string{c.property}})
 			if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {

@@ -12,13 +12,15 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/proof"
 	"lockcheck/checker/report"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
 var updateDocs = flag.Bool("update", false, "rewrite the table in docs/proofs.md")
 
 // TestTableOfProofs compares the manual with the proofs of the library's safe
-// protocols. Ordinarily it repeats only those of the queues.
+// protocols. An everyday run only looks for each row, and the tag ci repeats the proofs
+// of the queues.
 func TestTableOfProofs(t *testing.T) {
 	if testing.Short() {
 		t.Skip("slow")
@@ -36,7 +38,7 @@ func TestTableOfProofs(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			row := ""
-			if allProofs || *updateDocs || slices.Contains(queueLocks, name) {
+			if allProofs || *updateDocs || effort.Full() && slices.Contains(queueLocks, name) {
 				row = proofRow(t, name)
 			}
 			const page = "../../docs/proofs.md"

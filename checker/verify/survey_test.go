@@ -5,10 +5,12 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/internal/effort"
 )
 
 // The expected times are the leases, plus Chubby's lock-delay.
 func TestTakeover(t *testing.T) {
+	effort.Slow(t)
 	for name, want := range map[string]string{
 		"ttl": "30s", "curator": "40s", "chubby": "1m12s", "liquibase": "never", "pg-advisory": "0s", "semaphore": "",
 	} {

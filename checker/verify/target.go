@@ -34,7 +34,6 @@ type Target struct {
 
 	once     sync.Once
 	parsed   *murphi.Model
-	snapshot fstest.MapFS       // the files as first read
 	warnings murphi.Diagnostics // from parsing
 	checksum string
 	err      error
@@ -114,12 +113,7 @@ func FromText(name, text string) *Target {
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
 		m, diags := loadShared(t.Fsys, t.File)
-		t.parsed, t.warnings, t.snapshot, t.checksum = m, diags, fstest.MapFS{}, checksum(m)
-		for _, s := range m.Sources {
-			if !s.Library {
-				t.snapshot[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}
-			}
-		}
+		t.parsed, t.warnings, t.checksum = m, diags, checksum(m)
 		if diags.HasErrors() {
 			t.err = t.modelError(m, diags)
 		}

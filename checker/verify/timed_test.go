@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/internal/effort"
 )
 
 func TestInterruptedSweeps(t *testing.T) {
@@ -25,6 +26,7 @@ func TestInterruptedSweeps(t *testing.T) {
 }
 
 func TestBisectedMapEqualsFullMap(t *testing.T) {
+	effort.Slow(t)
 	p := plan("ttl-watchdog", Timed(), Faults("pause=1"))
 	m := must(p.Map(t.Context(), Grid{X: "ttl=1s..60s:5", Y: "max-pause=0s..60s:10"}))
 	if m.Checks >= 5*10 {
@@ -60,6 +62,7 @@ func TestRetimeEqualsPlan(t *testing.T) {
 
 // Unlimited pauses of 1ms take millions of steps to outlast this lease.
 func TestMarginBudget(t *testing.T) {
+	effort.Slow(t)
 	if testing.Short() {
 		t.Skip("spends the whole budget twice")
 	}

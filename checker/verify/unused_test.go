@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/internal/subject"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 )
 
@@ -69,7 +70,7 @@ func TestUnusedFlagsChangeNothing(t *testing.T) {
 		t.Skip("runs many searches")
 	}
 	confirmed := 0
-	for _, name := range []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"} {
+	for _, name := range effort.Names(t, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}, "ttl", "etcd") {
 		base := []Option{Faults("pause=1"), MaxStates(1500)}
 		p := plan(name, base...)
 		want, unused := must(p.Check(t.Context())).Result, p.UnusedFlags()

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 )
 
 // A user's copy of a released spec includes today's parts.
@@ -32,6 +33,7 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
 func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
+	effort.Slow(t)
 	specs, err := zip.OpenReader("../internal/recording/specs-0.1.0.zip")
 	noError(t, err)
 	t.Chdir(t.TempDir())

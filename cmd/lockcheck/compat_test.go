@@ -14,6 +14,8 @@ import (
 	"testing"
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
+
+	"lockcheck/internal/effort"
 )
 
 // inReleaseSamples changes to a copy of the files that lockcheck 0.1.0 wrote.
@@ -72,6 +74,7 @@ func TestReleaseFilesOpen(t *testing.T) {
 
 // The my-* models include library parts, so they depend on the names in those.
 func TestSecondReleaseFilesOpen(t *testing.T) {
+	effort.Slow(t)
 	t.Chdir("testdata/compat/0.2.0")
 	for name := range readFiles(t, "*") {
 		args := "replay " + name

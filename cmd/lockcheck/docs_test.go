@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/internal/effort"
 )
 
 // manual returns the text of the README and of each page in docs, by path.
@@ -49,6 +51,7 @@ func TestDocsShowCurrentOutput(t *testing.T) {
 // TestDocsVerdicts runs each example on a library protocol whose comment starts
 // with a verdict.
 func TestDocsVerdicts(t *testing.T) {
+	effort.Slow(t)
 	example := regexp.MustCompile(`(?m)^lockcheck ((?:check|explain|prove) [\w-]+ [^#'"\n]*)# (SAFE|UNSAFE)`)
 	pages := manual(t)
 	t.Chdir(t.TempDir())

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
+	"lockcheck/internal/effort"
 	"lockcheck/out"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -46,6 +47,13 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
+		// "[!ci] skip" keeps the rest of a script out of everyday runs.
+		Condition: func(name string) (bool, error) {
+			if name != "ci" {
+				return false, fmt.Errorf("unknown condition %q", name)
+			}
+			return effort.Full(), nil
+		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"status": status,
 			"files":  files,

@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // packer packs the states of a shape, for tests.
@@ -79,11 +81,7 @@ func (s *Scratch) canonise(state []uint64, perm []uint8) { s.Canonicalise(state,
 
 // TestLawsOnRandomShapes: the laws hold wherever slots lie.
 func TestLawsOnRandomShapes(t *testing.T) {
-	shapes := 250
-	if testing.Short() {
-		shapes = 80
-	}
-	for seed := range uint64(shapes) {
+	for seed := range effort.Pick[uint64](80, 250) {
 		rng := rand.New(rand.NewPCG(seed, 4))
 		o := newOracle(randomShape(rng))
 		r := mustNew(t, o.shape)

@@ -5,12 +5,13 @@ import (
 	"slices"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model"
 )
 
 func TestBatchesAgreeWithSingleStates(t *testing.T) {
 	for _, w := range workloads {
-		p, states := w.search(t, 3000)
+		p, states := w.search(t, effort.Pick(300, 3000))
 		m := newMachine(p)
 		for some := range slices.Chunk(states, batchStates) {
 			compareStream(t, w.name, m, some)

@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out/code"
 )
@@ -69,7 +70,7 @@ func whole(files []code.File) string {
 // all of it is Go as gofmt writes it, or is refused by the name of a choice.
 func TestEveryCombination(t *testing.T) {
 	seen := map[string]bool{} // texts that were looked at
-	for _, spec := range specs {
+	for _, spec := range effort.Names(t, specs, "redlock", "etcd") {
 		t.Run(spec, func(t *testing.T) {
 			base, rendered := question(t, spec, nil), 0
 			for _, params := range product(load(t, spec), "guard", "workload", "reads", "registers", "renewal", "extend", "suspended", "token") {

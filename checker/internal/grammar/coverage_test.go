@@ -12,6 +12,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -97,6 +98,7 @@ var restrictions = []struct{ positions, kinds string }{
 // TestEveryNodeInEveryPosition measures the valid models among those of TestStepsAgree.
 // It also checks that the shared traversal visits all their code.
 func TestEveryNodeInEveryPosition(t *testing.T) {
+	effort.Slow(t)
 	if testing.Short() {
 		t.Skip("needs all seeds")
 	}

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/internal/effort"
 	"lockcheck/model/vm"
 )
 
@@ -22,8 +23,8 @@ var (
 func eachSeed(t *testing.T, n uint64, wanted string, test func(seed uint64) string) {
 	if *seedCount > 0 {
 		n = *seedCount
-	} else if testing.Short() {
-		n /= 10
+	} else {
+		n = effort.Pick(n/10, n)
 	}
 	outcomes := map[string]uint64{}
 	for i := range n {

@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/grammar"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/model/vm"
@@ -130,10 +131,7 @@ func confirm(t *testing.T, p *prover, n, maxStates int) error {
 var randomModels uint64 = 150
 
 func TestRandomModels(t *testing.T) {
-	models, proved := randomModels, uint64(0)
-	if testing.Short() {
-		models = 12
-	}
+	models, proved := effort.Pick(24, randomModels), uint64(0)
 	for seed := range models {
 		text := randomModel(seed)
 		p, err := solve(t.Context(), problemOf(t, text))
@@ -155,10 +153,7 @@ func TestRandomModels(t *testing.T) {
 
 // TestGrammarModels is TestRandomModels for models that use every construct.
 func TestGrammarModels(t *testing.T) {
-	models, proved := randomModels, uint64(0)
-	if testing.Short() {
-		models = 30
-	}
+	models, proved := effort.Pick(30, randomModels), uint64(0)
 	for seed := range models {
 		text := strings.ReplaceAll(grammar.Model(seed, grammar.Options{Careful: true}), "liveness", "cover")
 		text = strings.ReplaceAll(text, "invariant", "cover") // so that most proofs succeed

@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
+	"lockcheck/internal/effort"
 	"lockcheck/out"
 )
 
@@ -155,6 +156,7 @@ func sweep(n int, format string) []string {
 }
 
 func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
+	effort.Slow(t)
 	heap := func() int64 {
 		var m runtime.MemStats
 		runtime.GC()

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 var (
@@ -22,21 +24,15 @@ func readManualPage(t *testing.T, name string) string {
 	return string(text)
 }
 
-// sampled reports whether the i-th of many similar checks runs. All do under
-// the tags ci and exhaustive.
-func sampled(i int) bool {
-	if testing.Short() {
-		return i == 0
-	}
-	return i%catalogueStride == 0
-}
-
 // TestRealBugs runs the commands of docs/real-bugs.md.
 func TestRealBugs(t *testing.T) {
-	for i, m := range caseCommand.FindAllStringSubmatch(readManualPage(t, "real-bugs.md"), -1) {
-		if !sampled(i) {
-			continue
-		}
+	commands := caseCommand.FindAllStringSubmatch(readManualPage(t, "real-bugs.md"), -1)
+	for _, m := range effort.Rows(t, commands, func(m []string) string { return m[4] },
+		"ttl --faults pause --property no-stale-write",
+		"ttl-watchdog --faults renewal-stops --property no-stale-write",
+		"ttl-fencing --faults reap --property no-stale-write",
+		"sqs --timing bounded --faults none --buffer 20s --work 20s",
+	) {
 		want, via, args := m[1]+m[2], m[3], m[4]
 		t.Run(args, func(t *testing.T) {
 			v := verdictOf(t, strings.Fields(args+" --first")...)

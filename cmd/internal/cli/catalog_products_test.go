@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -32,7 +33,8 @@ func TestProductVerdicts(t *testing.T) {
 // TestProductDefaults checks the pause that each product tolerates: its lease
 // less its renewal interval, or for Redlock less the time to acquire and work.
 func TestProductDefaults(t *testing.T) {
-	for _, c := range []struct{ args, safe, unsafe string }{
+	type row struct{ args, safe, unsafe string }
+	rows := []row{
 		{"redisson", "19.999s", "20s"},
 		{"bullmq", "14.999s", "15s"},
 		{"bullmq --ttl 60s", "29.999s", "30s"},
@@ -43,7 +45,8 @@ func TestProductDefaults(t *testing.T) {
 		{"redsync --nodes 3", "3.599s", "3.6s"},
 		{"ttl --ttl 10s --work 500ms", "9.499s", "9.5s"},
 		{"etcd --ttl 10s --renew 3s --travel 1s", "4.999s", "5s"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args }, "redisson", "kazoo") {
 		if !due(0) {
 			continue
 		}

@@ -11,6 +11,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -85,6 +86,8 @@ func (v *verdict) measured(row specs.Expect) specs.Expect {
 	return row
 }
 
+func entryName(e specs.Entry) string { return e.Name }
+
 // dues counts what due was asked, with go test -short.
 var dues int
 
@@ -98,20 +101,22 @@ func due(states int64) bool {
 	return states <= largestCatalogueRow
 }
 
-// TestCatalogue checks the rows of specs/expected. A plain run takes the small
-// default rows and a sample of the other small ones; the tags ci and
+// TestCatalogue checks the rows of specs/expected. An everyday run takes the small
+// default rows, and the other small rows of a few protocols; the tags ci and
 // exhaustive take more. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for n, e := range entries {
+	name := func(e specs.Measured) string { return e.Name }
+	whole := effort.Rows(t, entries, name, "ttl", "row-lease")
+	for _, e := range entries {
+		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
 			missing := row.Transitions == 0 || row.Sized() && row.Seconds == 0
-			sampled := *update || row.Sized() || (n+i)%catalogueStride == 0
-			if run := missing || sampled && due(row.States); !run {
+			if run := missing || (everyRow || row.Sized()) && due(row.States); !run {
 				continue
 			}
 			args := arguments(e.Entry, row)

@@ -9,6 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"
@@ -21,10 +22,7 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if testing.Short() {
-		entries = entries[:2]
-	}
-	for _, e := range entries {
+	for _, e := range effort.Rows(t, entries, entryName, "ttl", "redisson", "zkqueue-fencing") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}

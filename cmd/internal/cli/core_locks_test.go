@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -59,6 +60,7 @@ func expectViolation(t *testing.T, args []string, want string) {
 
 // TestCoreProducts pairs each behaviour of a product with a control that lacks it.
 func TestCoreProducts(t *testing.T) {
+	effort.Slow(t)
 	const (
 		redsync = "redsync --nodes 3 --property grant-exclusion --first "
 		late    = redsync + "--timing bounded --faults delay=1 --max-delay "

@@ -14,6 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -73,10 +74,7 @@ func flagOf(faults map[string]*int) string {
 
 // explainedProtocols are those whose explanation is held to a table.
 func explainedProtocols() []string {
-	if testing.Short() {
-		return []string{"lease"}
-	}
-	names := []string{"ttl", "lease"}
+	names := effort.Pick([]string{"lease"}, []string{"ttl", "lease"})
 	if everything {
 		names = append(names, "etcd", "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
 	}

@@ -12,12 +12,16 @@ import (
 
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio/engine"
+	"lockcheck/internal/effort"
 	"lockcheck/out"
 )
 
 func TestFrontEndsAgree(t *testing.T) {
-	for _, c := range []struct{ ttl, timing, detail string }{{"10s", "any", "bounded"}, {"10s", "bounded", "margin"}, {"1m", "bounded", "margin"}} {
-		t.Run(c.ttl+" "+c.timing, func(t *testing.T) {
+	type row struct{ ttl, timing, detail string }
+	rows := []row{{"10s", "any", "bounded"}, {"10s", "bounded", "margin"}, {"1m", "bounded", "margin"}}
+	name := func(c row) string { return c.ttl + " " + c.timing }
+	for _, c := range effort.Rows(t, rows, name, "10s any") {
+		t.Run(name(c), func(t *testing.T) {
 			must := func(err error) {
 				t.Helper()
 				if err != nil {

@@ -9,11 +9,13 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/batch"
 	"lockcheck/cmd/internal/suite"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
 // The suite for one protocol and one product of each spec fits its model.
 func TestInitWritesValidSuites(t *testing.T) {
+	effort.Slow(t)
 	seen := map[string]bool{}
 	for _, name := range specs.KnownNames() {
 		target, err := verify.Library(name)

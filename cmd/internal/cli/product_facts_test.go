@@ -3,11 +3,14 @@ package cli
 import (
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // TestProductFacts compares results with what the products do according to
 // their source, a run of them or a public report.
 func TestProductFacts(t *testing.T) {
+	effort.Slow(t)
 	const (
 		timed   = " --timing bounded"
 		leaders = timed + " --property mutual-exclusion"
@@ -104,6 +107,7 @@ func TestProductFacts(t *testing.T) {
 }
 
 func TestProductWording(t *testing.T) {
+	effort.Slow(t)
 	for _, c := range []struct{ args, has, lacks string }{
 		{"k8s --faults none --update conditional", "SAFE", "vacuous"},
 		{"k8s --faults none --update unconditional", "Would stop: --update conditional", "acquired (re-checked: SAFE"},

@@ -5,12 +5,15 @@ import (
 	"os"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // TestMeasuredPatroniDemotion holds the model to runs of Patroni 4.1.5 on etcd 3.4, in
 // which the leader was cut off just after a renewal. The model gives an upper bound on the
 // last commit, which a real server exceeds by up to half a second while it stops.
 func TestMeasuredPatroniDemotion(t *testing.T) {
+	effort.Slow(t)
 	for _, c := range []struct {
 		ttl, loopWait, retryTimeout, lastCommit, bound float64
 	}{
@@ -49,7 +52,8 @@ func TestProductLimits(t *testing.T) {
 		}
 	}
 	const transaction = "pg-advisory --scope transaction "
-	for _, c := range []struct{ args, flag, safe, unsafe string }{
+	type row struct{ args, flag, safe, unsafe string }
+	rows := []row{
 		// The Java client lost a 40s session after 25.7s, and a 6s one after 3.7s.
 		{"curator", "pause", "24.566s", "24.567s"},
 		{"zookeeper", "pause", "24.566s", "25.7s"},
@@ -77,7 +81,9 @@ func TestProductLimits(t *testing.T) {
 		{"pg-advisory --faults partition=1 --tcp_user_timeout 5000", "work", "4.999s", "5s"},
 		{transaction + "--transaction_timeout 9000 --idle_session_timeout 1000", "pause", "8.999s", "9s"},
 		{"pg-advisory --transaction_timeout 1000 --idle_session_timeout 9000", "pause", "8.999s", "9s"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args },
+		"proper-lockfile --config lock.json", "pg-advisory --faults partition=1 --tcp_user_timeout 5000") {
 		for value, want := range map[string]string{c.safe: "safe", c.unsafe: "unsafe"} {
 			args := c.args + " --timing bounded --first --" + c.flag + " " + value
 			if got := verdictOf(t, strings.Fields(args)...).Verdict; got != want {
@@ -88,11 +94,12 @@ func TestProductLimits(t *testing.T) {
 }
 
 func TestProductLimitsInOutput(t *testing.T) {
-	for _, c := range []struct {
+	type row struct {
 		args string
 		exit Exit
 		has  string
-	}{
+	}
+	rows := []row{
 		{"check azure --x-ms-lease-duration 120", 2, "Azure rejects this lease"},
 		{"check azure --lease-duration 14s", 2, "Azure rejects this lease"},
 		{"check azure --x-ms-lease-duration -1 --faults none", 0, "SAFE"},
@@ -130,7 +137,12 @@ func TestProductLimitsInOutput(t *testing.T) {
 		{"check sqs --work 4h --hold fits --faults none", 0, "SAFE"},
 
 		{"check row-lease --clock client --timing bounded --max-skew 60s --max-pause 0s --max-delay 0s", 1, "clock is ahead"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args },
+		"check azure --x-ms-lease-duration 120",
+		"check proper-lockfile --update 100 --faults none",
+		"check sqs --visibility-timeout 1h --work 4h",
+	) {
 		got := run(t, strings.Fields(c.args)...)
 		if text := strings.Join(strings.Fields(got.out+got.err), " "); got.exit != c.exit || !strings.Contains(text, c.has) {
 			t.Errorf("%s: exit status %d, want %d and %q in\n%s%s", c.args, got.exit, c.exit, c.has, got.out, got.err)

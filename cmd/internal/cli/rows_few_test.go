@@ -5,6 +5,5 @@ package cli
 // How much of the catalogue the tests cover under these build tags.
 const (
 	largestCatalogueRow = 10_000 // states
-	catalogueStride     = 11     // one row in so many
 	everything          = false  // whether sweeps run in full
 )

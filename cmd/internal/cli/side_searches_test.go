@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -24,8 +25,8 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range entries {
-		if len(e.Options()) == 0 && e.Base == "" || !everyProduct && e.Name != "redis" {
+	for _, e := range effort.Rows(t, entries, entryName, "redis") {
+		if len(e.Options()) == 0 && e.Base == "" {
 			continue
 		}
 		t.Run(e.Name, func(t *testing.T) {
@@ -50,6 +51,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 }
 
 func TestThresholdFigures(t *testing.T) {
+	effort.Slow(t)
 	for command, want := range map[string]string{
 		"threshold proper-lockfile":                    "Clock jump last safe 4.999s, first unsafe 5s",
 		"threshold redsync --nodes 3":                  "work time 4s (--max-hold)",

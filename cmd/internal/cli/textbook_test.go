@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -36,6 +37,7 @@ func TestTextbookSpecsFitAPage(t *testing.T) {
 // The textbook and the library were written independently. Under each fault of a
 // textbook spec, both must give the same verdict for the same reason.
 func TestTextbookAgreesWithTheLibrary(t *testing.T) {
+	effort.Slow(t)
 	for _, c := range []struct {
 		name  string
 		flags []string

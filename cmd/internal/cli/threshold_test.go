@@ -4,13 +4,16 @@ import (
 	"encoding/json"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // TestThresholdFormulas: threshold reproduces to the millisecond what can be
 // worked out by hand. P is the pause, D a delay, n the number of pauses of a
 // hold.
 func TestThresholdFormulas(t *testing.T) {
-	for _, c := range []struct{ formula, command, safe, unsafe string }{
+	type row struct{ formula, command, safe, unsafe string }
+	rows := []row{
 		{"no renewal: P >= TTL", "ttl --vary max-pause --faults pause=1", "29.999s", "30s"},
 		{"no renewal: P >= TTL", "ttl --vary ttl --faults pause=1 --max-pause 12s", "12.001s", "12s"},
 		{"no renewal, drift: P >= TTL/(1 + d)", "ttl --vary max-pause --faults pause=1 --drift 1%", "29.702s", "29.703s"},
@@ -26,7 +29,9 @@ func TestThresholdFormulas(t *testing.T) {
 		{"delays: P + D >= TTL - R", "ttl-watchdog --vary max-pause --faults pause=1,delay=1 --ttl 30s --renew 10s --max-delay 1500ms", "18.499s", "18.5s"},
 		{"delays of reply and write: P + 2D >= TTL - R", "ttl-watchdog --vary max-pause --faults pause=1,delay=2 --ttl 30s --renew 10s --max-delay 1500ms", "16.999s", "17s"},
 		{"delays of reply and write: P + 2D >= TTL - R", "ttl-watchdog --vary max-delay --faults pause=1,delay=2 --ttl 30s --renew 10s --max-pause 12s", "3.999s", "4s"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.command },
+		"ttl --vary max-pause --faults pause=1 --drift 1%", "ttl --vary ttl --faults pause=1 --max-pause 12s") {
 		t.Run(c.command, func(t *testing.T) {
 			t.Parallel()
 			got := run(t, append([]string{"threshold"}, strings.Fields(c.command+" --format json")...)...)

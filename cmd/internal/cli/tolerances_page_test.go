@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -24,17 +25,20 @@ func TestTolerancesPage(t *testing.T) {
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Base == "" && !slices.Contains(standalone, e.Name) })
 	page := readManualPage(t, "tolerances.md")
 	table := "| product | settings | work | pause | delay | drift | a crash blocks for at least | broken by one |\n|---|---|---|---|---|---|---|---|\n"
-	for i, e := range entries {
-		if *update {
-			table += toleranceRow(t, e.Name)
-		} else if sampled(i) {
-			if row := toleranceRow(t, e.Name); !strings.Contains(page, row) {
-				t.Errorf("run this test with -update; tolerances.md lacks the row\n%s", row)
-			}
+	for _, e := range effort.Rows(t, entries, entryName, "redisson") {
+		row := toleranceRow(t, e.Name)
+		if table += row; !*update && !strings.Contains(page, row) {
+			t.Errorf("run go generate ./cmd/lockcheck; tolerances.md lacks the row\n%s", row)
+		}
+	}
+	generated := regexp.MustCompile(`\| product \| settings (.+\n)+`)
+	for _, e := range entries {
+		if !*update && !strings.Contains(generated.FindString(page), "\n| `"+e.Name+"` |") {
+			t.Errorf("run go generate ./cmd/lockcheck; tolerances.md has no row for %s", e.Name)
 		}
 	}
 	if *update {
-		page = regexp.MustCompile(`\| product \| settings (.+\n)+`).ReplaceAllLiteralString(page, table)
+		page = generated.ReplaceAllLiteralString(page, table)
 		if err := os.WriteFile("../../../docs/tolerances.md", []byte(page), 0o644); err != nil {
 			t.Fatal(err)
 		}

@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 const holderSafety = " --property mutual-exclusion --property no-stale-write"
@@ -153,9 +155,13 @@ func TestTolerances(t *testing.T) {
 		limits = append(limits, firstUnsafe{args, "max-pause", r.pause})
 	}
 
-	for i, f := range limits {
-		if sampled(i) {
-			t.Run(strings.TrimSuffix(f.args, holderSafety)+" "+f.flag, f.confirm)
-		}
+	name := func(f firstUnsafe) string { return strings.TrimSuffix(f.args, holderSafety) + " " + f.flag }
+	for _, f := range effort.Rows(t, limits, name,
+		"redisson --faults pause=1 max-pause",
+		"etcd-go --faults none drift",
+		"k8s-lease --faults partition=1 shutdown",
+		"shedlock-jdbc --faults clock-jump max-skew",
+	) {
+		t.Run(name(f), f.confirm)
 	}
 }

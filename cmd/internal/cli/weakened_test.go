@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -21,13 +22,14 @@ func TestWeakened(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	checked := effort.Rows(t, entries, func(m specs.Measured) string { return m.Name }, "ttl-fencing", "zkqueue-fencing")
 	for _, m := range entries {
 		e := m.Entry
 		if e.Verdict == "safe" && len(e.Weakened) == 0 {
 			t.Errorf("%s is safe, and the catalogue does not say which weakened guard or dropped check would turn it unsafe", e.Name)
 		}
 		for _, w := range e.Weakened {
-			if !due(4 * m.Default().States) { // a weakened protocol has more states
+			if !slices.ContainsFunc(checked, func(c specs.Measured) bool { return c.Name == e.Name }) || !due(4*m.Default().States) { // a weakened protocol has more states
 				continue
 			}
 			t.Run(e.Name+"/"+w.Title, func(t *testing.T) {

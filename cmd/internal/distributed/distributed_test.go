@@ -17,6 +17,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/distributed/rundir"
+	"lockcheck/internal/effort"
 )
 
 // inProcess is an engine whose workers take turns on the driver's goroutine.
@@ -87,6 +88,7 @@ func TestWorkersDownloadEachFileOnce(t *testing.T) {
 
 // One slot's share of the memory is too little for the suite's timed checks.
 func TestSuite(t *testing.T) {
+	effort.Slow(t)
 	const args = "compare testdata/suite.yaml"
 	dir := t.TempDir()
 	mustEqualLocal(t, &inProcess{workers: []*Worker{{Memory: 1 << 30, Slots: 1 << 16}}}, args, "--run-dir", dir)

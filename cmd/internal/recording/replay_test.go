@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 	"lockcheck/out"
 )
 
@@ -102,6 +103,7 @@ func TestChangedModel(t *testing.T) {
 }
 
 func TestReleasedRecordings(t *testing.T) {
+	effort.Slow(t)
 	for file, protocol := range map[string]string{
 		"ttl-work": "ttl", "snowflake": "ttl-snowflake", "chubby": "chubby", "redlock": "redlock-clock-jump",
 		"etcd": "etcd", "orphan": "zkqueue-orphan", "lease": "lease",

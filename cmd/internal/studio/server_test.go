@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"lockcheck/cmd/internal/studio/engine"
+	"lockcheck/internal/effort"
 )
 
 // serve starts a server on loopback, with a secret or without.
@@ -259,6 +260,7 @@ func TestWhoGoesAwayIsNotWorkedFor(t *testing.T) {
 
 // Concurrent clients each get the results of their own requests.
 func TestManyClients(t *testing.T) {
+	effort.Slow(t)
 	_, url := serve(t, "")
 	want := map[string]string{}
 	bodies := []string{}

@@ -6,6 +6,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // prelude declares what the table tests use.
@@ -149,7 +151,7 @@ func TestDialect(t *testing.T) {
 		if ours := !ds.HasErrors(); ours != (who == "both" || who == "we") {
 			t.Errorf("%s: accepted by us: %v %v", entry, ours, ds)
 		}
-		if rumur == "" {
+		if rumur == "" || !effort.Full() {
 			continue
 		}
 		file := filepath.Join(dir, "m.m")

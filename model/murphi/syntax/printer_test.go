@@ -8,6 +8,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"lockcheck/internal/effort"
 )
 
 // sameTree compares trees: places, and what Check sets in, do not count.
@@ -32,7 +34,7 @@ func mustParse(t *testing.T, name, text string) *Model {
 func sampleModels(t testing.TB) map[string]string {
 	t.Helper()
 	texts := map[string]string{}
-	for _, pattern := range []string{"testdata/models/*.murphi", "../../../specs/*.murphi", "../../../specs/part/*.murphi"} {
+	for _, pattern := range []string{"testdata/models/*.murphi", effort.Pick("../../../specs/ttl.murphi", "../../../specs/*.murphi"), "../../../specs/part/*.murphi"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

@@ -3,6 +3,8 @@ package engine
 import (
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 func TestVacuousVerdictSaysSo(t *testing.T) {
@@ -13,6 +15,7 @@ func TestVacuousVerdictSaysSo(t *testing.T) {
 }
 
 func TestBreakingChangesLeadToCounterexamples(t *testing.T) {
+	effort.Slow(t)
 	for first, req := range map[string]CheckRequest{
 		"--max-pause 10s": {Setup: ttl("10s", "5s", "none"), Timing: "bounded"},
 		"--guard none":    {Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}},

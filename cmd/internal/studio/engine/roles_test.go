@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -47,13 +48,15 @@ func renamed(t *testing.T, spec, prefix string) string {
 func panels(r *Run) []any { return []any{r.Intro, r.Moments, r.Writes, r.Violations, r.Ends} }
 
 func TestNamesDoNotMatter(t *testing.T) {
-	for _, c := range []struct{ spec, params, script string }{
+	type row struct{ spec, params, script string }
+	rows := []row{
 		{"ttl", "", "pause 45s"},
 		{"ttl", "guard=reject-lower workload=two-resources", "delay 45s"},
 		{"zkqueue", "clients=3", "pause 60s"},
 		{"redlock", "nodes=3", "pause 3s jump 6s x2"},
 		{"k8s-lease", "", "pause 20s"},
-	} {
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.spec }, "zkqueue") {
 		run := func(s Setup) []any {
 			s.Params = words(c.params)
 			r, err := new(Engine).run(&RunRequest{s, read(c.script)})
@@ -69,6 +72,7 @@ func TestNamesDoNotMatter(t *testing.T) {
 }
 
 func TestRenamedTTLHasTheSameResult(t *testing.T) {
+	effort.Slow(t)
 	check := func(s Setup) *Check {
 		s.Faults = "pause=1"
 		c, err := new(Engine).check(t.Context(), &CheckRequest{Setup: s, Timing: "bounded", Explain: true}, func(any) {})

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
 
@@ -192,7 +193,8 @@ func quorumText(q *Quorum) string {
 // Every family, safe, in a race and fenced, with all that the page shows beside
 // the lanes.
 func TestScripted(t *testing.T) {
-	for _, r := range []struct{ file, spec, params, script string }{
+	type row struct{ file, spec, params, script string }
+	rows := []row{
 		{"ttl-safe", "ttl", "ttl=10s", "pause 5s"},
 		{"ttl-race", "ttl", "ttl=10s", "pause 15s"},
 		{"ttl-fenced", "ttl", "ttl=10s guard=reject-lower", "pause 15s"},
@@ -211,7 +213,9 @@ func TestScripted(t *testing.T) {
 		{"redlock-safe", "redlock", "nodes=3", "pause 5s"},
 		{"redlock-race", "redlock", "nodes=5", "pause 10s"},
 		{"redlock-jump", "redlock", "nodes=5", "pause 3s jump 6s x3"},
-	} {
+	}
+	for _, r := range effort.Rows(t, rows, func(r row) string { return r.file },
+		"ttl-race", "ttl-fenced", "zkqueue-herd", "k8s-lease-race", "redlock-jump") {
 		t.Run(r.file, func(t *testing.T) {
 			s, v, script := scripted(t, r.spec, r.params, r.script)
 			got := r.spec + " " + r.params + ": " + r.script + "\n\n" + s.told(v, script)
@@ -269,6 +273,7 @@ func TestSafeRaceAndFenced(t *testing.T) {
 
 // With n clients a hand-over of the herd wakes all that wait, else only one.
 func TestWokenPerHandOver(t *testing.T) {
+	effort.Slow(t)
 	for watch, want := range map[string]string{"before": "[1 1 1]", "parent": "[3 2 1]"} {
 		for _, script := range []string{"none", "pause 50s"} {
 			_, v, _ := scripted(t, "zkqueue", "clients=4 watch="+watch, script)

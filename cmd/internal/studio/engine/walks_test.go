@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/cmd/internal/replay"
+	"lockcheck/internal/effort"
 )
 
 // walk takes steps by chance, faults now and then.
@@ -77,6 +78,7 @@ var watched = []struct{ spec, params, faults string }{
 // The page derives staleness from observed grants, and the specs record it in their
 // history. The two must agree, and a client that is called fenced off is rejected.
 func TestWhatStorageSays(t *testing.T) {
+	effort.Slow(t)
 	seen := map[string]int{}
 	for _, q := range watched {
 		s := set(t, q.spec, words(q.params), q.faults, false)

@@ -1,5 +1,0 @@
-//go:build ci
-
-package verify
-
-func init() { entryStride = 1 }

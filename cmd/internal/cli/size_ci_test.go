@@ -1,5 +1,0 @@
-//go:build ci
-
-package cli
-
-const everyProduct = true

@@ -1,0 +1,5 @@
+//go:build ci || exhaustive || race
+
+package effort
+
+const tagged = true
