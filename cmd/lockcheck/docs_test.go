@@ -31,6 +31,9 @@ func TestDocsShowCurrentOutput(t *testing.T) {
 	for page, text := range manual(t) {
 		current := block.ReplaceAllStringFunc(text, func(old string) string {
 			match := block.FindStringSubmatch(old)
+			if strings.HasPrefix(match[2], "compare ") && !effort.Full() {
+				return old // a table takes dozens of checks
+			}
 			output, status := runProgram(t, match[2])
 			if output == "" {
 				t.Errorf("%s: lockcheck %s: exit status %d and no output", page, match[2], status)

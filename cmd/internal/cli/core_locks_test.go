@@ -3,6 +3,7 @@ package cli
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -18,9 +19,12 @@ func TestCoreLocks(t *testing.T) {
 		t.Fatal(err)
 	}
 	row := regexp.MustCompile(`(?m)^\| ([\w-]+) \| (SAFE|UNSAFE|n/a) \| ([\w-]*) ?\| \S`)
+	sections := strings.Split(string(page), "\n## `")[1:]
+	protocol := func(section string) string { return strings.Split(section, "`")[0] }
+	checked := effort.Rows(t, sections, protocol, "ttl")
 	cells := 0
-	for _, section := range strings.Split(string(page), "\n## `")[1:] {
-		name, _, _ := strings.Cut(section, "`")
+	for _, section := range sections {
+		name := protocol(section)
 		entry, _ := specs.Find(name)
 		for _, cell := range row.FindAllStringSubmatch(section, -1) {
 			cells++
@@ -28,7 +32,7 @@ func TestCoreLocks(t *testing.T) {
 			if _, exempt := entry.NotApplicable[fault]; exempt != (want == "n/a") {
 				t.Errorf("%s, %s: not applicable is %v, want %s", name, fault, exempt, want)
 			}
-			if want == "n/a" {
+			if want == "n/a" || !slices.Contains(checked, section) {
 				continue
 			}
 			args := []string{name, "--faults", fault}

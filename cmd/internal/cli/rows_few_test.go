@@ -4,6 +4,6 @@ package cli
 
 // How much of the catalogue the tests cover under these build tags.
 const (
-	largestCatalogueRow = 10_000 // states
-	everything          = false  // whether sweeps run in full
+	largestCatalogueRow = 3_000 // states
+	everything          = false // whether sweeps run in full
 )

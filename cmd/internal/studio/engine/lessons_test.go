@@ -5,6 +5,8 @@ import (
 	"encoding/json"
 	"slices"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // ask asks an engine, and fails the test if it does not answer.
@@ -27,6 +29,7 @@ func askFor[T any](t *testing.T, op string, body any) *T {
 
 // TestLessons makes every check that an explanation rests on.
 func TestLessons(t *testing.T) {
+	effort.Slow(t)
 	seen := map[string]bool{}
 	for _, l := range lessons {
 		if len(l.Text) == 0 || len(l.Claims) < 2 {
