@@ -27,7 +27,7 @@ redlock:
   - {faults: restart, params: {nodes: "3"}, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 15, states: 3421, transitions: 15026, depth: 46}
   - {faults: none, params: {nodes: "7"}, verdict: safe, states: 234, transitions: 1214, depth: 15, unreached: [second client acquires after expiry, two believers, a late write is attempted]}
   - {faults: none, params: {clients: "3", nodes: "3"}, verdict: safe, states: 85, transitions: 382, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted]}
-  - {params: {clients: "3", nodes: "3"}, verdict: unsafe, violated: [no-stale-write], length: 17, states: 863990, transitions: 7403137, depth: 48, seconds: 10}
+  - {params: {clients: "3", nodes: "3"}, verdict: unsafe, violated: [no-stale-write], length: 17, states: 123829, transitions: 1080508, depth: 36, seconds: 1}
   - {faults: pause, params: {check: none}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 22087, transitions: 103109, depth: 67, note: "not distinguished: without real time the check proves nothing"}
   - {faults: pause, params: {check: late-timer}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 28724, transitions: 140577, depth: 72, note: "not distinguished"}
   - {faults: pause, params: {margin-sign: added}, verdict: unsafe, violated: [no-stale-write], length: 20, states: 28724, transitions: 140577, depth: 72, note: "not distinguished"}

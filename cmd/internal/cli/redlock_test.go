@@ -38,3 +38,25 @@ func TestRedlockAbstractions(t *testing.T) {
 		})
 	}
 }
+
+// had_majority stands in for a test of the history. While the two agree, the spec has
+// exactly the states and runs that it would have with that test.
+func TestRedlockMajorityFlagFollowsTheHistory(t *testing.T) {
+	const agree = "forall c: client do had_majority[c] = (note[c][own].grant != 0) end"
+	for i, flags := range []string{
+		"--faults delay=1,crash=1", "--faults duplicate=1,reap=1", "--faults pause=1 --extend reacquire",
+		"--faults delay,loss --extend owner", "--faults clock-jump,restart --restart delayed",
+		"--faults freeze,partition --check none", "--faults delay=1,duplicate=1 --value reused",
+		"--faults pause=1 --release blind --straggler late", "--faults pause=1 --clients 3", "--pause 10s --delay 10s",
+	} {
+		if i > 2 && !everything {
+			break
+		}
+		t.Run(flags, func(t *testing.T) {
+			args := append(strings.Fields("redlock --nodes 3 --property no-run-time-error "+flags), "--invariant", agree)
+			if v := verdictOf(t, args...); v.Verdict != "safe" {
+				t.Errorf("the verdict is %s; violated: %q", v.Verdict, v.violated())
+			}
+		})
+	}
+}
