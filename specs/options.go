@@ -22,6 +22,8 @@ type Option struct {
 	Times int `yaml:"times"`
 	// Untested maps a value that the model does not cover to the sentence that says so.
 	Untested map[string]string `yaml:"untested"`
+	// Loop marks a duration that only the outage and the failover depend on.
+	Loop bool `yaml:"loop"`
 	// LimitedBy names the option that caps this one, and so must rise with it.
 	LimitedBy string `yaml:"limited-by"`
 

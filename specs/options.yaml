@@ -14,7 +14,7 @@
   options:
     - {name: lockDuration, flag: ttl, unit: ms}
     - {name: lockRenewTime, flag: renew, unit: ms}
-    - {name: stalledInterval, unit: ms, note: it delays the takeover after a crash and does not lengthen the lock}
+    - {name: stalledInterval, unit: ms, loop: true, note: it delays the takeover after a crash and does not lengthen the lock}
     - {name: skipLockRenewal, values: {"true": {renewal: "off"}, "false": {renewal: checked}}}
 - entries: [shedlock-redis]
   options:

@@ -83,6 +83,16 @@ func BenchmarkTolerances(b *testing.B) {
 	benchmarkCommands(b, commands)
 }
 
+// BenchmarkRecommendation measures the search for settings. The goal is 5 CPU seconds, and 2
+// for each summary of BenchmarkTolerances.
+func BenchmarkRecommendation(b *testing.B) {
+	var commands []command
+	for _, name := range strings.Fields("k8s etcd-go curator kazoo consul-go redisson bullmq patroni dynamodb") {
+		commands = append(commands, command{args: "threshold " + name + " --pause 20s --outage 60s"})
+	}
+	benchmarkCommands(b, commands)
+}
+
 // ttlSweep returns a suite of n timed checks that differ in their TTL.
 func ttlSweep(n int) string {
 	var s strings.Builder

@@ -34,3 +34,32 @@ type Recommendation struct {
 	Obstacle  string
 	Undecided bool
 }
+
+// OutageText says, as a clause, which outages the holder survives.
+func (a *Availability) OutageText() string {
+	failing, hanging := a.Failing.FirstUnsafe, a.Hanging.FirstUnsafe
+	switch {
+	case a.NeverRenews:
+		return "the lock never renews, so it lasts for its lease with or without an outage"
+	case a.Gap != "":
+		return a.Gap
+	case a.Failing.Undecided || a.Hanging.Undecided:
+		return "the longest outage is undecided"
+	case a.Failing.LastSafe == "":
+		return "the holder can lose the lock in any outage in which calls fail (from " + hanging + " if they hang)"
+	}
+	return "the holder keeps the lock through an outage shorter than " + failing + " if calls fail, or " + hanging + " if they hang"
+}
+
+// FailoverText says, as a clause, how long a takeover needs.
+func (a *Availability) FailoverText() string {
+	switch {
+	case a.NeverRenews:
+		return "not modelled; it depends on how often your clients retry"
+	case a.Gap != "":
+		return a.Gap
+	case a.Longest == "":
+		return "the failover time is undecided"
+	}
+	return "a waiting client takes over " + a.Shortest + " to " + a.Longest + " after the holder dies"
+}

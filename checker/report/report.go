@@ -46,6 +46,9 @@ type Report struct {
 	// Qualifier marks a SAFE verdict in tables, which have no room for caveats.
 	Qualifier Qualifier
 
+	// Requirements says, in sentences, whether the requested outage and failover are met.
+	Requirements []string
+
 	// Remedies are the candidate repairs, each checked again.
 	Remedies []Remedy
 	// Counterfactual is the counterexample replayed under the first repair that

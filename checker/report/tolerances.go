@@ -2,8 +2,8 @@ package report
 
 import "lockcheck/checker"
 
-// Tolerances says what a lock survives with one set of durations. It is about
-// safety properties only.
+// Tolerances says what a lock survives with one set of durations. Except for
+// Availability, it is about safety properties only.
 type Tolerances struct {
 	Request *Report // it has no result; its faults accompany every check
 
@@ -31,6 +31,10 @@ type Tolerances struct {
 	HasLease                                    bool
 	// LongerLease is [LeaseFactor] times the lease, or the longest that is valid.
 	LongerLease string
+
+	Availability *Availability
+	// Recommendation is nil unless an outage or a failover time was requested.
+	Recommendation *Recommendation
 
 	Limit *checker.Limit // the first that left something undecided, or nil
 }

@@ -76,6 +76,8 @@ type Settings struct {
 	Echo []string // one line for each value that was translated
 	// Caveats holds what the given options imply for a SAFE verdict.
 	Caveats []specs.Caveat
+	// LoopOptions holds the given options that [specs.Option.Loop] marks.
+	LoopOptions map[string]string
 
 	flags   map[string]assignment
 	implied map[string]string
@@ -142,6 +144,13 @@ func (s *Settings) notGiven(implied map[string]string) map[string]string {
 func (s *Settings) record(origin string, o specs.Option, value string, flags, implied map[string]string) {
 	if text := o.Untested[strings.ToLower(value)]; text != "" {
 		s.addCaveat("untested", text)
+	} else if o.Loop {
+		if s.LoopOptions == nil {
+			s.LoopOptions = map[string]string{}
+		}
+		s.LoopOptions[o.Name], _ = Duration(value, o.Unit) // meaning has validated it
+		s.Echo = append(s.Echo, origin+" counts only for the failover time; "+o.Note)
+		return
 	} else if o.Flag == "" && o.Values == nil {
 		s.addCaveat("ignored", fmt.Sprintf("%s has no effect on the result: %s.", o.Name, o.Note))
 	}

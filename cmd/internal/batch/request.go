@@ -40,6 +40,7 @@ func request(c *suite.Check) verify.Request {
 		Variant: c.Variant.Text, Faults: c.Faults.Text, Params: byName(slices.Concat(c.Params, c.Durations)),
 		Prove: c.Prove, Fair: c.Fair, Timed: c.Timing.Text == "bounded", NoRanks: c.Ranks.Text == "off", NoSymmetry: c.Symmetry.Text == "off",
 		Config: configPath(c), Pause: c.Pause.Text, Delay: c.Delay.Text, Fencing: c.Fencing,
+		Outage: c.Outage.Text, MaxFailover: c.MaxFailover.Text,
 		Limits: verify.Limits{First: c.Limits.First, Strict: c.Strict, MaxStates: c.Limits.States, MaxDepth: c.Limits.Depth, Timeout: c.Limits.Timeout},
 	}
 	req.Headline, req.Quick = c.Limits.Headline, c.Limits.Headline && len(c.Properties) == 0
@@ -67,6 +68,7 @@ func flags(c *suite.Check) []suite.Setting {
 		list{{Name: "variant", Value: c.Variant}}, c.Params,
 		list{{Name: "faults", Value: c.Faults}, {Name: "timing", Value: c.Timing}}, c.Durations,
 		list{{Name: "config", Value: c.Config}, {Name: "pause", Value: c.Pause}, {Name: "delay", Value: c.Delay}},
+		list{{Name: "outage", Value: c.Outage}, {Name: "max-failover", Value: c.MaxFailover}},
 	)
 	for _, p := range c.Properties {
 		all = append(all, suite.Setting{Name: "property", Value: p})

@@ -24,6 +24,10 @@ type search struct {
 // result returns the report of a plan and its compacted result. It searches only
 // if neither this run nor the cache has the result.
 func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *checker.Result, error) {
+	if p.Request.Outage+p.Request.MaxFailover != "" { // several models decide it, so it has no compact form
+		r, err := p.Check(ctx)
+		return r, nil, err
+	}
 	key := p.Key()
 	entry, _ := b.searches.LoadOrStore(sha256.Sum256([]byte(key)), &search{})
 	s := entry.(*search)
@@ -91,7 +95,7 @@ func intern[T any](pool *sync.Map, list []T) []T {
 
 // withSources adds to r its command line and the positions of its rules.
 func withSources(r *report.Report, p *verify.Plan, c *suite.Check) *report.Report {
-	r.Command = command(c)
+	p, r.Command = p.PlanOf(r), command(c)
 	dir := p.Target.Dir
 	if r.Library {
 		dir = "specs/"
@@ -119,7 +123,7 @@ func (b *Batch) retain(r *report.Report, c *suite.Check, compact *checker.Result
 			size += (len(t.Steps) + 1) * len(t.Start.Vars) * variableBytes
 		}
 	}
-	if b.retained.Add(int64(size)) <= b.opt.spare() {
+	if b.retained.Add(int64(size)) <= b.opt.spare() || compact == nil {
 		return r, nil
 	}
 	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: intern(&b.lists, r.CaveatList), Result: compact}

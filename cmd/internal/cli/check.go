@@ -43,6 +43,7 @@ func (a *app) checkCommand() *cobra.Command {
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCheck(cmd, o, args[0]) },
 	}
 	o.addModelFlags(cmd)
+	o.addRequirementFlags(cmd)
 	o.addLimitFlags(cmd)
 	f := cmd.Flags()
 	f.Var(directoryValue{&o.RunDir}, "run-dir", "checkpoint a large search in DIR, so that it can be resumed")

@@ -61,6 +61,7 @@ DOT, and lanes as SVG, need no other program; the others need Graphviz.`,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runGraph(cmd, o, args[0]) },
 	}
 	o.addModelFlags(cmd)
+	o.addRequirementFlags(cmd)
 	o.addLimitFlags(cmd)
 	f := cmd.Flags()
 	f.Var(choiceValue{&o.what, graphViews}, "what", withChoices("what to draw", graphViews))
@@ -146,6 +147,8 @@ func (o *graphOptions) draw(ctx context.Context, w io.Writer, p *verify.Plan) er
 	switch {
 	case o.drawsTrace():
 		return o.drawTrace(ctx, w, p)
+	case o.Outage+o.MaxFailover != "":
+		return fmt.Errorf("--outage and --max-failover draw a trace; omit --what %s", o.what)
 	case o.what == "states":
 		g, err := stategraph.Whole(p)
 		if err != nil {
@@ -166,6 +169,7 @@ func (o *graphOptions) drawTrace(ctx context.Context, w io.Writer, p *verify.Pla
 	if err != nil {
 		return err
 	}
+	p = p.PlanOf(r)
 	q, res := r.Violation(), r.Result
 	if q == nil && o.Cover == "" {
 		if q, err = p.Example(ctx, r); err != nil {

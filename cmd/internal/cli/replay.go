@@ -113,6 +113,9 @@ func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Tar
 	if rec.Model == "" {
 		return nil, fmt.Errorf("%s does not name its model; add a protocol or a Murphi file to the command", args[0])
 	}
+	if t := rec.Loop(); t != nil {
+		return t, nil
+	}
 	if _, ok := specs.Find(rec.Model); !ok {
 		return nil, fmt.Errorf("%s was recorded with %s, which is not in the library; name its Murphi file: lockcheck replay %s FILE.murphi",
 			args[0], phrase.Quote(rec.Model), phrase.Shell(args[0]))

@@ -57,6 +57,13 @@ func (r *request) addCommonFlags(cmd *cobra.Command) {
 	fixedValues(cmd, "faults", "default", "none", "all")
 }
 
+// addRequirementFlags declares the requirements on availability.
+func (r *request) addRequirementFlags(cmd *cobra.Command) {
+	f := cmd.Flags()
+	f.Var(lengthValue{&r.Outage}, "outage", "require that the holder keeps the lock through an outage of the store of this length")
+	f.Var(lengthValue{&r.MaxFailover}, "max-failover", "require that a waiting client takes over from a dead holder within this time")
+}
+
 // applyImplied sets what follows from flags that were, or were not, given.
 func (r *request) applyImplied(cmd *cobra.Command) error {
 	if !cmd.Flags().Changed("faults") {

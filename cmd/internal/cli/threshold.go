@@ -30,13 +30,15 @@ func (a *app) thresholdCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "threshold PROTOCOL|FILE [--vary DURATION]",
 		Short: "Find the pause, delay and drift that are safe with your settings",
-		Long: "threshold shows the longest pause, delay and drift that a lock survives, how\n" +
-			"long a crash blocks it, and which other faults break it. With --pause or --delay\n" +
-			"it also finds the smallest lease that survives them.\n\n" +
+		Long: "threshold shows the longest pause, delay and drift that is safe, the outage that\n" +
+			"the holder survives, the failover time, and which other faults break the lock.\n" +
+			"With --pause or --delay it finds the smallest lease that survives them. With\n" +
+			"--outage or --max-failover it recommends the settings that fail over fastest.\n\n" +
 			"--vary finds where one duration flips the verdict, with the counterexample. It\n" +
 			"bisects if the verdict is monotone; otherwise it checks every step from --from\n" +
 			"to --to. The durations are flags: see `lockcheck show PROTOCOL`.",
 		Example: "  lockcheck threshold redisson --pause 45s\n" +
+			"  lockcheck threshold k8s --pause 20s --outage 60s\n" +
 			"  lockcheck threshold ttl --vary max-pause --faults pause=1\n" +
 			"  lockcheck threshold ttl-watchdog --vary ttl --renew 10s --faults pause=1",
 		Args: oneTarget,
@@ -49,6 +51,7 @@ func (a *app) thresholdCommand() *cobra.Command {
 	f.StringVar(&o.vary.To, "to", "", "the last `VALUE` (default: 24h or 99.99%)")
 	f.StringVar(&o.vary.Step, "step", "", "the resolution, as a `VALUE` (default: 1ms or 0.01%)")
 	o.addTimedFlags(cmd)
+	o.addRequirementFlags(cmd)
 	o.addBoundFlags(cmd)
 	o.document.addFlags(cmd, namesOf(toleranceFormats), "output format; md only without --vary")
 	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with its state changes")
@@ -74,6 +77,11 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	summary := o.vary == verify.Range{} && !cmd.Flags().Changed("vary")
 	if !summary && o.format == "md" {
 		return errors.New("--format md is for the summary; omit --vary, or use text or json")
+	}
+	if o.Outage+o.MaxFailover != "" && !summary {
+		return errors.New("--outage and --max-failover are for the summary; omit --vary")
+	} else if o.Outage+o.MaxFailover != "" && o.format == "json" && a.jsonVersion < 2 {
+		return errors.New("JSON version 1 has no place for a recommendation; add --json-version 2")
 	}
 	p, err := a.plan(cmd, name, &o.request, o.quiet)
 	if err != nil {

@@ -21,6 +21,7 @@ type entry struct {
 	name, protocol, variant, faults     Value
 	config                              Value
 	timing, symmetry, ranks, deadlock   Value
+	outage, maxFailover                 Value
 	pause, delay                        Value
 	params, durations, expectProperties []Setting
 	properties                          []Value
@@ -61,6 +62,8 @@ func (e *entry) fields() []field {
 		{"config", func(_, n *yaml.Node) { e.config, _ = r.text(n, "config", valuePattern, "the name of a file") }},
 		{"pause", func(_, n *yaml.Node) { e.pause, _ = r.text(n, "pause", valuePattern, lengthWanted) }},
 		{"delay", func(_, n *yaml.Node) { e.delay, _ = r.text(n, "delay", valuePattern, lengthWanted) }},
+		{"outage", func(_, n *yaml.Node) { e.outage, _ = r.text(n, "outage", valuePattern, lengthWanted) }},
+		{"max-failover", func(_, n *yaml.Node) { e.maxFailover, _ = r.text(n, "max-failover", valuePattern, lengthWanted) }},
 		{"fencing", func(_, n *yaml.Node) { e.fencing = new(r.truth(n, "fencing")) }},
 		choice(&e.timing, "timing", "any", "bounded"),
 		choice(&e.symmetry, "symmetry", "on", "off"),

@@ -74,6 +74,7 @@ func (e *entry) over(d *entry) Check {
 		Params: d.params, Durations: d.durations, Faults: or(e.faults, d.faults), Timing: or(e.timing, d.timing),
 		Symmetry: or(e.symmetry, d.symmetry), Ranks: or(e.ranks, d.ranks), Deadlock: or(e.deadlock, d.deadlock),
 		Properties: e.properties, Strict: is(e.strict, d.strict), Prove: is(e.prove, d.prove), Fair: is(e.fair, d.fair),
+		Outage: or(e.outage, d.outage), MaxFailover: or(e.maxFailover, d.maxFailover),
 		Config: or(e.config, d.config), Pause: or(e.pause, d.pause), Delay: or(e.delay, d.delay), Fencing: is(e.fencing, d.fencing),
 		Limits: Limits{States: cmp.Or(e.states, d.states), Depth: cmp.Or(e.depth, d.depth), Timeout: cmp.Or(e.timeout, d.timeout), First: is(e.first, d.first)},
 		Expect: e.expect, ExpectProperties: e.expectProperties,

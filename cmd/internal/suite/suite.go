@@ -26,22 +26,24 @@ type Suite struct {
 // Check is one check, with the defaults of its file and one choice of each list
 // of its matrix.
 type Check struct {
-	Name       string
-	At         report.Place // of the entry in the list of checks
-	Protocol   Value        // a name of the catalogue, or a file beside the suite
-	Variant    Value
-	Params     []Setting
-	Durations  []Setting
-	Faults     Value // as --faults takes them; no text: the protocol's own
-	Config     Value // a file, relative to the suite
-	Pause      Value
-	Delay      Value
-	Fencing    bool
-	Timing     Value
-	Symmetry   Value
-	Ranks      Value
-	Deadlock   Value
-	Properties []Value // empty: the protocol's own
+	Name        string
+	At          report.Place // of the entry in the list of checks
+	Protocol    Value        // a name of the catalogue, or a file beside the suite
+	Variant     Value
+	Params      []Setting
+	Durations   []Setting
+	Faults      Value // as --faults takes them; no text: the protocol's own
+	Config      Value // a file, relative to the suite
+	Outage      Value
+	MaxFailover Value
+	Pause       Value
+	Delay       Value
+	Fencing     bool
+	Timing      Value
+	Symmetry    Value
+	Ranks       Value
+	Deadlock    Value
+	Properties  []Value // empty: the protocol's own
 
 	// Strict has a check without violation that never exercised a cover be
 	// incomplete.

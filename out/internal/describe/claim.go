@@ -26,7 +26,9 @@ func Subtitle(r *report.Report) string {
 }
 
 // Claim states the verdict in sentences. It needs neither repairs nor margin.
-func Claim(r *report.Report) []string {
+func Claim(r *report.Report) []string { return append(verdictClaim(r), r.Requirements...) }
+
+func verdictClaim(r *report.Report) []string {
 	res := r.Result
 	switch q := r.Violation(); {
 	case q != nil:

@@ -44,7 +44,6 @@ func Tolerances(t *report.Tolerances) Facts {
 	if t.Unsafe {
 		facts = facts.With("UNSAFE", "without any further fault: lockcheck check "+t.Request.Command)
 	}
-	facts = facts.With("Assuming", assumed("work time", t.Work)+", "+assumed("one-way latency", t.Latency))
 	for _, fault := range []string{"pause", "freeze", "delay", "drift", "clock-jump"} {
 		var texts []string
 		for _, l := range t.Limits {
@@ -53,6 +52,9 @@ func Tolerances(t *report.Tolerances) Facts {
 			}
 		}
 		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
+		if fault == "pause" {
+			facts = withAvailability(facts, t).With("Assuming", assumptions(t)...)
+		}
 	}
 	if l := t.WorkLimit; l != nil && len(t.Leases) > 0 {
 		facts = facts.With("Work", "with "+t.Leases[0].Faults+", "+workLimit(*l))
@@ -70,6 +72,12 @@ func Tolerances(t *report.Tolerances) Facts {
 	}
 	if t.TakeoverUndecided {
 		crash = "undecided"
+	}
+	if a := t.Availability; a != nil && a.Gap == "" { // the failover says more
+		crash = ""
+	}
+	if t.Recommendation != nil { // these leases ignore the outage
+		leases = nil
 	}
 	withoutLimit := func(kinds []string) []string {
 		return slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool {
