@@ -1,0 +1,65 @@
+package verify_test
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	"lockcheck/checker/verify"
+)
+
+func TestRequirements(t *testing.T) {
+	const ms = time.Millisecond
+	type options = []verify.Option
+	for i, c := range []struct {
+		name, violated string
+		options        options
+	}{
+		{"k8s", "", options{verify.Outage(7999 * ms), verify.MaxFailover(23800 * ms), verify.Pause(time.Second)}},
+		{"k8s", "keeps-lock", options{verify.Outage(8000 * ms), verify.Pause(time.Second)}},
+		{"k8s", "fails-over", options{verify.Outage(ms), verify.MaxFailover(23799 * ms)}},
+		{"k8s", "no-stale-write", options{verify.Outage(time.Minute), verify.Pause(time.Minute)}},
+		{"bullmq", "fails-over", options{verify.MaxFailover(35 * time.Second)}},
+		{"bullmq", "", options{verify.MaxFailover(35 * time.Second), verify.Param("stalledInterval", 5000)}},
+	} {
+		r, err := verify.Check(t.Context(), c.name, c.options...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		violated := ""
+		if v := r.Violation(); v != nil {
+			violated = v.Name
+		}
+		if violated != c.violated || violated == "" && r.Result.Verdict.String() != "safe" {
+			t.Errorf("case %d: %s with %q violated, want %q", i, r.Result.Verdict, violated, c.violated)
+		}
+	}
+	if _, err := verify.Check(t.Context(), "mongodb", verify.Outage(ms)); err == nil || !strings.Contains(err.Error(), "not modelled") {
+		t.Errorf("an outage of mongodb: got %v", err)
+	}
+}
+
+func TestRecommendation(t *testing.T) {
+	const k8s = "--leader-elect-lease-duration 64s --leader-elect-renew-deadline 62s --leader-elect-retry-period 1s"
+	for _, c := range []struct {
+		name, options string
+		failover      time.Duration
+		conflict      bool
+	}{{"k8s", k8s, 69 * time.Second, false}, {"k8s", k8s, 68 * time.Second, true}, {"consul-go", "", time.Hour, false}} {
+		target, err := verify.Open(c.name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		p, err := target.Plan(verify.NewRequest(verify.Pause(2*time.Second), verify.Outage(time.Minute), verify.MaxFailover(c.failover)))
+		if err != nil {
+			t.Fatal(err)
+		}
+		found, err := p.Tolerances(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r := found.Recommendation; r.Options != c.options || r.Conflict != c.conflict || r.Undecided {
+			t.Errorf("%s: got %+v, want %q and conflict %t", c.name, r, c.options, c.conflict)
+		}
+	}
+}
