@@ -1,5 +1,7 @@
 package report
 
+import "lockcheck/checker"
+
 // Availability says how long an outage of the store the holder survives, and how long a
 // takeover from a dead holder takes. It makes no claim about safety.
 type Availability struct {
@@ -17,6 +19,26 @@ type Availability struct {
 	Shortest, Longest string
 
 	Assumptions []string
+}
+
+// Requirement is the result for a requested outage or failover time.
+type Requirement struct {
+	Flag, Value string // "outage" or "max-failover", as requested
+	Property    string
+	Verdict     checker.Verdict // Safe if it is met
+	Figure      string          // the lock's own limit, as a clause
+}
+
+// String says whether the requirement is met, as a sentence.
+func (q Requirement) String() string {
+	text := "--" + q.Flag + " " + q.Value
+	switch q.Verdict {
+	case checker.Safe:
+		return text + " is met: " + q.Figure + "."
+	case checker.Unsafe:
+		return text + " is missed: " + q.Figure + "."
+	}
+	return text + " is undecided."
 }
 
 // Recommendation holds the settings with the shortest failover that meet some requirements.

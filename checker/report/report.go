@@ -46,8 +46,10 @@ type Report struct {
 	// Qualifier marks a SAFE verdict in tables, which have no room for caveats.
 	Qualifier Qualifier
 
-	// Requirements says, in sentences, whether the requested outage and failover are met.
-	Requirements []string
+	// Requirements says whether the requested outage and failover time are met.
+	Requirements []Requirement
+	// SafetyUnchecked says that the verdict is about Requirements alone.
+	SafetyUnchecked bool
 
 	// Remedies are the candidate repairs, each checked again.
 	Remedies []Remedy

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/availability"
 	"lockcheck/checker/internal/limits"
 	"lockcheck/checker/internal/relevance"
 	"lockcheck/checker/internal/subject"
@@ -31,7 +32,7 @@ func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error 
 	if err == nil && d.Branches {
 		err = p.AddBranches(r)
 	}
-	if err == nil && r.Result.Verdict == checker.Unsafe {
+	if err == nil && r.Result.Verdict == checker.Unsafe && !p.Request.HasRequirements() {
 		err = p.addTimedResult(ctx, r, d)
 	}
 	if err == nil && d.Repairs {
@@ -58,6 +59,9 @@ func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) 
 
 // extend runs an analysis that adds to a report, within the request's timeout.
 func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
+	if p.PlanOf(r) != p { // margins and repairs are about safety
+		return nil
+	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	return add(ctx, p.subject(), r)
@@ -86,7 +90,7 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.PropertyResult, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	return advice.Example(ctx, p.subject(), r)
+	return advice.Example(ctx, p.PlanOf(r).subject(), r)
 }
 
 // Explain checks an untimed plan, finds the minimal sets of faults that make it
@@ -97,6 +101,9 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 // Command of each fault set's report holds only the flags to append to the
 // caller's command.
 func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
+	if err := p.Request.refuseRequirements("explain"); err != nil {
+		return nil, err
+	}
 	if p.Request.Timed {
 		return nil, &RequestError{"timing", "bounded", errors.New("explain works with --timing any; for specific durations use check --timing bounded, or threshold")}
 	}
@@ -107,14 +114,19 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 
 // Tolerances finds what the durations of a timed plan survive: the longest pause,
 // delay and drift, and each other fault once. Faults that the request lists
-// accompany every check. For its Pause and Delay, it finds the shortest lease.
+// accompany every check. For its Pause and Delay, it finds the shortest lease. It adds
+// the outage and the failover time, and recommends settings for Outage and MaxFailover.
 func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 	if !p.Request.Timed {
 		return nil, &RequestError{"timing", "any", errors.New("tolerances need --timing bounded")}
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	return limits.Tolerances(ctx, p.subject())
+	t, err := limits.Tolerances(ctx, p.subject())
+	if err != nil {
+		return nil, err
+	}
+	return t, availability.AddFigures(ctx, p.subject(), t)
 }
 
 // Range is the values of one duration. All fields but Flag are optional.
@@ -127,6 +139,9 @@ type Range struct {
 // flips. It bisects if the verdict is provably monotone in that duration, and
 // otherwise checks every value.
 func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
+	if err := p.Request.refuseRequirements("--vary"); err != nil {
+		return nil, err
+	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	t, err := limits.Threshold(ctx, p.subject(), limits.Range(r))
@@ -151,6 +166,9 @@ type Grid struct {
 // Map returns the verdict of a timed plan for every cell of a grid. Where the
 // verdict is provably monotone, it checks only the cells near the border.
 func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	if err := p.Request.refuseRequirements("a map"); err != nil {
+		return nil, err
+	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), p.options(p.Request.Limits).Workers)
@@ -184,4 +202,9 @@ func (p *Plan) UnusedFlags() []string { return relevance.UnusedFlags(p.config())
 // FlagWarnings returns a message for each requested parameter, duration and
 // fault that has no effect, with the flags that would give it one. A parameter
 // that is set to its default gets no warning.
-func (p *Plan) FlagWarnings() []string { return relevance.FlagWarnings(p.config()) }
+func (p *Plan) FlagWarnings() []string {
+	if p.Request.HasRequirements() && !p.Request.Timed { // the loops use the durations
+		return nil
+	}
+	return relevance.FlagWarnings(p.config())
+}

@@ -12,12 +12,25 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
 
 // with returns a plan for p's target, with the request changed. All derived checks are
 // made here.
 func (p *Plan) with(c subject.Change) (*Plan, error) {
 	t, req := p.Target, p.Request
+	if c.Loop != "" {
+		return FromFS(specs.Loops(), c.Loop).Plan(Request{Params: c.Durations, Faults: c.Faults, Timed: true})
+	}
+	if c.Options != nil {
+		changed, err := t.Resolve(Request{Params: c.Options, LoopOptions: req.LoopOptions})
+		if err != nil {
+			return nil, err
+		}
+		req.Params, req.LoopOptions = subject.Merged(req.Params, changed.Params), changed.LoopOptions
+	} else { // only other settings are held to the requirements
+		req.Outage, req.MaxFailover = "", ""
+	}
 	if c.Timed {
 		req.Timed, req.Pause, req.Delay, req.Deadlock = true, "", "", nil
 		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
@@ -62,6 +75,7 @@ func (p *Plan) config() *subject.Config {
 		Asked: subject.Request{
 			Params: req.Params, Variant: p.Request.variantParams(p.Model), Faults: req.Faults, Single: req.singleFaults(),
 			Properties: req.Properties, Invariants: req.Invariants, Caveats: req.Caveats, Timeout: req.Timeout,
+			MaxStates: req.MaxStates, Outage: req.Outage, MaxFailover: req.MaxFailover, LoopOptions: req.LoopOptions,
 			Timed: req.Timed, Prove: req.Prove, Fair: req.Fair, Strict: req.Strict, Quick: req.Quick,
 		},
 	}
@@ -125,6 +139,15 @@ func (r runner) Report(res *checker.Result) *report.Report {
 	about := r.Plan.Report()
 	about.Command = r.command()
 	return about
+}
+
+func (r runner) Command(purpose subject.Purpose) string {
+	req := r.Request
+	req.Limits, req.Timed = Limits{}, purpose == subject.Requirements && req.Faults != ""
+	if purpose == subject.Figures {
+		req.Faults, req.Properties, req.Invariants, req.Fair, req.Deadlock = "", nil, nil, false, nil
+	}
+	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
 }
 
 func (r runner) Skips(property string, faults []murphi.FaultBudget) bool {

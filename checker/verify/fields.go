@@ -32,6 +32,9 @@ var fields = []struct {
 	{"Fencing", "--fencing", settings},
 	{"Pause", "--pause", settings},
 	{"Delay", "--delay", settings},
+	{"LoopOptions", "--", resultOnly},
+	{"Outage", "--outage", resultOnly},
+	{"MaxFailover", "--max-failover", resultOnly},
 	{"Faults", "--faults", settings},
 	{"Timed", "--timing bounded", stateSpace},
 	{"Properties", "--property", resultOnly},
@@ -100,6 +103,9 @@ func (p *Plan) command() string {
 // other than the build of lockcheck.
 func (p *Plan) Key() string {
 	key := p.key(resultOnly) + fmt.Sprint(advice.Suspects(p.config()))
+	if p.Request.HasRequirements() { // the loops use the durations even if safety does not
+		key += fmt.Sprintf(" %q %q", p.Target.Name, p.config().Values())
+	}
 	for _, s := range p.Model.Sources { // results name them
 		key += fmt.Sprintf(" %q", s.Name)
 	}

@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/internal/options"
+	"lockcheck/checker/internal/subject"
 )
 
 // Config reads the product's options from a deployed file or source code.
@@ -27,7 +28,7 @@ type ConfigFile struct {
 // and the product's own names and units in its
 // Params, by the model's flags. [Target.Plan] does this itself.
 func (t *Target) Resolve(req Request) (Request, error) {
-	for _, length := range []*string{&req.Pause, &req.Delay} {
+	for _, length := range []*string{&req.Pause, &req.Delay, &req.Outage, &req.MaxFailover} {
 		if text, err := options.Duration(*length, ""); err == nil {
 			*length = text
 		}
@@ -53,6 +54,9 @@ func (t *Target) Resolve(req Request) (Request, error) {
 	}
 	req.ConfigFiles = nil
 	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
+	if s.LoopOptions != nil {
+		req.LoopOptions = subject.Merged(req.LoopOptions, s.LoopOptions)
+	}
 	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(s.Caveats))
 	return req, nil
 }

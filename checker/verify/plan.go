@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/availability"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -59,6 +60,9 @@ func (t *Target) Plan(req Request) (*Plan, error) {
 	}
 	switch p, err := t.newPlan(req, subject.Change{}); {
 	case err == nil:
+		if flag, value, err := availability.Validate(p.config()); err != nil {
+			return nil, &RequestError{flag, value, err}
+		}
 		return p, nil
 	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
 		return nil, err

@@ -45,6 +45,14 @@ type Request struct {
 	// length per hold. Delay does the same for one message. They add to Faults, which
 	// then means none if it is empty.
 	Pause, Delay string
+	// Outage requires that the holder keeps the lock through an outage of the store of
+	// that length, and MaxFailover that a waiting client takes over from a dead holder
+	// within it. With either, safety is checked only if the request is timed or names
+	// faults or properties.
+	Outage, MaxFailover string
+	// LoopOptions holds the product's options that only those two depend on.
+	// [Target.Resolve] moves them here from Params.
+	LoopOptions map[string]string
 	// Fencing selects the protocol's fencing guard.
 	Fencing bool
 
@@ -112,6 +120,8 @@ func (r *Request) validate() error {
 		return invalid("run-dir", "--run-dir and --resume are for --timing any: a timed search stays in memory")
 	case r.Timed && (r.AllShortest || r.Next > 0):
 		return invalid("all-shortest", "--all-shortest and --next are for --timing any: a timed trace has infinitely many timings")
+	case r.HasRequirements() && (r.Cover != "" || r.Prove || r.RunDir != "" || r.AllShortest || r.Next > 0):
+		return r.refuseRequirements("--cover, --prove, --run-dir, --all-shortest or --next")
 	case r.Resume && r.RunDir == "":
 		return invalid("resume", "--resume needs --run-dir, the directory of the search")
 	}

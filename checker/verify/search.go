@@ -37,6 +37,9 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
+	if p.Request.HasRequirements() {
+		return checkRequirements(ctx, p)
+	}
 	res, err := p.search(ctx, p.Request.Limits)
 	if err == nil {
 		err = advice.Attribute(ctx, p.subject(), res)

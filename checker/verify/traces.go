@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/availability"
 	"lockcheck/checker/internal/caveat"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
@@ -16,6 +17,8 @@ import (
 // concrete states.
 func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.Report, error) {
 	switch {
+	case p.Request.HasRequirements():
+		return nil, p.Request.refuseRequirements("a simulation")
 	case p.Request.Timed:
 		return nil, &RequestError{"timing", "bounded", errors.New("simulate ignores clocks; omit --timing bounded, or use `lockcheck check`")}
 	case p.Symmetry:
@@ -83,7 +86,7 @@ func (p *Plan) LoopReport(property string, t *checker.Trace) (*report.Report, er
 
 // Decides reports whether the plan's result includes a property.
 func (p *Plan) Decides(property string) bool {
-	return p.NewJudge().Row(property) >= 0 || p.fairness.claim(property) != nil
+	return p.NewJudge().Row(property) >= 0 || p.fairness.claim(property) != nil || availability.Decides(p.config(), property)
 }
 
 // Restore rebuilds a stored result whose traces hold only their rule instances,
@@ -115,7 +118,7 @@ func (p *Plan) AddBranches(r *report.Report) error {
 	if violation == nil {
 		return nil
 	}
-	p, err := p.TracePlan(r.Result)
+	p, err := p.PlanOf(r).TracePlan(r.Result)
 	if err != nil {
 		return err
 	}

@@ -95,7 +95,7 @@
     model: stalled
     assumes: the job has not stalled before, and waits for two checks that are stalledInterval apart
     durations: {lease: TTL, renew: RENEW, interval: STALLEDINTERVAL}
-  tune: {lease: lockDuration}
+  tune: {interval: stalledInterval, lease: lockDuration}
 
 - entries: [patroni]
   source: patroni/patroni patroni/ha.py, patroni/utils.py, patroni/dcs/etcd.py

@@ -22,30 +22,30 @@ import (
 
 // The properties of the loop models.
 const (
-	KeepsLock = "keeps-lock"
-	FailsOver = "fails-over"
+	keepsLock = "keeps-lock"
+	failsOver = "fails-over"
 	blocked   = "blocked"
 )
 
-// MaxZones bounds each check of a loop. Only thousands of retries within a lease reach it.
-const MaxZones = 20_000
+// maxZones bounds each check of a loop. Only thousands of retries within a lease reach it.
+const maxZones = 20_000
 
-// Measure finds the figures of a product, or says why there are none. The limit is what
+// measure finds the figures of a product, or says why there are none. The limit is what
 // left a figure undecided, if anything did.
-func Measure(ctx context.Context, p Product) (*report.Availability, *checker.Limit, error) {
-	outage, failover, err := p.Setups()
+func measure(ctx context.Context, p product) (*report.Availability, *checker.Limit, error) {
+	outage, failover, err := p.setups()
 	if err != nil {
-		return &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, ErrNeverRenews)}, nil, nil
+		return &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}, nil, nil
 	}
-	s := &survey{ctx: ctx}
+	v := &survey{ctx: ctx}
 	a := &report.Availability{
-		Failing: s.outageLimit(outage, "outage"), Hanging: s.outageLimit(outage, "hang"),
-		Assumptions: slices.DeleteFunc([]string{outage.Assumes, failover.Assumes}, func(text string) bool { return text == "" }),
+		Failing: v.outageLimit(outage, "outage"), Hanging: v.outageLimit(outage, "hang"),
+		Assumptions: slices.DeleteFunc([]string{outage.assumes, failover.assumes}, func(text string) bool { return text == "" }),
 	}
-	if shortest, longest, ok := s.failover(failover); ok {
+	if shortest, longest, ok := v.failover(failover); ok {
 		a.Shortest, a.Longest = text(shortest), text(longest)
 	}
-	return a, s.limit, s.err
+	return a, v.limit, v.err
 }
 
 // A survey checks loop models, and keeps what first went wrong.
@@ -63,20 +63,20 @@ type oracle struct {
 	graph    *timed.Graph
 }
 
-func (s *survey) oracle(setup Setup, faults, property string) *oracle {
-	o := &oracle{survey: s}
-	if err := o.compile(setup, faults, property); err != nil {
-		s.err = cmp.Or[error](s.err, &checker.InternalError{Model: setup.File, Reason: err.Error()})
+func (v *survey) oracle(s setup, faults, property string) *oracle {
+	o := &oracle{survey: v}
+	if err := o.compile(s, faults, property); err != nil {
+		v.err = cmp.Or[error](v.err, &checker.InternalError{Model: s.file, Reason: err.Error()})
 	}
 	return o
 }
 
-func (o *oracle) compile(setup Setup, faults, property string) error {
-	m, diags := murphi.Load(specs.Loops(), setup.File)
+func (o *oracle) compile(s setup, faults, property string) error {
+	m, diags := murphi.Load(specs.Loops(), s.file)
 	set, err := murphi.ParseFaultsFor(m, faults)
 	if !diags.HasErrors() && err == nil {
 		o.model = m
-		o.settings, diags = murphi.Configure(m, murphi.Config{Params: setup.Params, Faults: set, Bounded: true})
+		o.settings, diags = murphi.Configure(m, murphi.Config{Params: s.params, Faults: set, Bounded: true})
 		diags = append(diags, murphi.Check(m, murphi.CheckOptions{Symmetry: true})...)
 	}
 	if diags.HasErrors() || err != nil {
@@ -84,7 +84,7 @@ func (o *oracle) compile(setup Setup, faults, property string) error {
 	}
 	var program model.System
 	if program, err = vm.Compile(m, vm.Options{Properties: []string{property}, Bounded: true}); err == nil {
-		o.graph = timed.NewGraph(program.(model.Timed), checker.Options{Tree: m, Ranks: true, MaxStates: MaxZones, Workers: 1})
+		o.graph = timed.NewGraph(program.(model.Timed), checker.Options{Tree: m, Ranks: true, MaxStates: maxZones, Workers: 1})
 	}
 	return err
 }
@@ -120,34 +120,24 @@ func (o *oracle) check(durations map[string]string) sweep.Answer {
 
 // first returns the least value of a duration that gives the answer, which all larger
 // values must give too.
-func (o *oracle) first(flag string, answer sweep.Answer, setup Setup) (time.Duration, bool) {
-	lease, _ := time.ParseDuration(setup.Params["lease"])
-	i, found := least(int(lease/resolution), int(min(4*longest/resolution, math.MaxInt/2)), func(i int) sweep.Answer {
+func (o *oracle) first(flag string, answer sweep.Answer, s setup) (time.Duration, bool) {
+	lease, _ := time.ParseDuration(s.params["lease"])
+	last := int(min(4*longest/resolution, math.MaxInt/2))
+	f := sweep.RoundFirst.Search(0, last, int(lease/resolution), true, func(i int) sweep.Answer {
 		switch o.check(map[string]string{flag: text(time.Duration(i) * resolution)}) {
 		case answer:
-			return sweep.Safe
+			return sweep.Unsafe
 		case sweep.Open:
 			return sweep.Open
 		}
-		return sweep.Unsafe
+		return sweep.Safe
 	})
-	return time.Duration(i) * resolution, found
+	return time.Duration(f.Unsafe) * resolution, f.HasUnsafe && !f.Open
 }
 
-// least returns the first number up to last that is Safe, if all later ones are. It doubles
-// from a guess, because large values make deep searches.
-func least(guess, last int, ask sweep.Asker) (int, bool) {
-	lo, hi := 0, min(max(guess, 1), last)
-	for hi < last && ask(hi) == sweep.Unsafe {
-		lo, hi = hi, min(2*hi, last)
-	}
-	f := sweep.Search(lo, hi, hi, false, ask)
-	return f.Safe, f.HasSafe && !f.Open
-}
-
-func (s *survey) outageLimit(setup Setup, fault string) report.FaultLimit {
+func (v *survey) outageLimit(s setup, fault string) report.FaultLimit {
 	limit := report.FaultLimit{Fault: fault, Flag: "outage", Faults: fault}
-	d, found := s.oracle(setup, fault, KeepsLock).first("outage", sweep.Unsafe, setup)
+	d, found := v.oracle(s, fault, keepsLock).first("outage", sweep.Unsafe, s)
 	if limit.Undecided = !found; found {
 		if limit.FirstUnsafe = text(d); d > 0 {
 			limit.LastSafe = text(d - resolution)
@@ -156,9 +146,9 @@ func (s *survey) outageLimit(setup Setup, fault string) report.FaultLimit {
 	return limit
 }
 
-func (s *survey) failover(setup Setup) (shortest, longest time.Duration, ok bool) {
-	longest, ok = s.oracle(setup, "crash", FailsOver).first("max-failover", sweep.Safe, setup)
-	shortest, found := s.oracle(setup, "crash", blocked).first("max-failover", sweep.Unsafe, setup)
+func (v *survey) failover(s setup) (shortest, longest time.Duration, ok bool) {
+	longest, ok = v.oracle(s, "crash", failsOver).first("max-failover", sweep.Safe, s)
+	shortest, found := v.oracle(s, "crash", blocked).first("max-failover", sweep.Unsafe, s)
 	if shortest > 0 {
 		shortest += resolution // the model's time is up that much after max-failover
 	}

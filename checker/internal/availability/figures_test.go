@@ -10,18 +10,19 @@ import (
 	"testing"
 
 	"lockcheck/checker/internal/options"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
-// product configures an entry with flags such as "ttl=6s".
-func product(t *testing.T, name string, flags ...string) Product {
+// configured configures an entry with flags such as "ttl=6s".
+func configured(t *testing.T, name string, flags ...string) product {
 	t.Helper()
 	e, ok := specs.Find(name)
 	if !ok {
 		t.Fatalf("there is no entry %s", name)
 	}
-	p := Product{Name: name, Entry: e, Defaults: map[string]string{}, Options: map[string]string{}}
+	p := product{Config: &subject.Config{Name: name, Entry: e, Defaults: map[string]string{}}, options: map[string]string{}}
 	p.Model, _ = murphi.Load(specs.Files(), e.Spec)
 	for _, info := range murphi.Params(p.Model) {
 		p.Defaults[info.Flag] = info.Default
@@ -31,7 +32,7 @@ func product(t *testing.T, name string, flags ...string) Product {
 	maps.Copy(params, e.Durations)
 	for _, flag := range flags {
 		if name, value, _ := strings.Cut(flag, "="); name == "stalledInterval" {
-			p.Options[name] = value
+			p.options[name] = value
 		} else {
 			params[name] = value
 		}
@@ -40,7 +41,7 @@ func product(t *testing.T, name string, flags ...string) Product {
 		t.Fatal(refused)
 	}
 	var diags murphi.Diagnostics
-	if p.Settings, diags = murphi.Configure(p.Model, murphi.Config{Params: params, Bounded: true}); diags.HasErrors() {
+	if p.settings, diags = murphi.Configure(p.Model, murphi.Config{Params: params, Bounded: true}); diags.HasErrors() {
 		t.Fatal(diags)
 	}
 	return p
@@ -81,7 +82,7 @@ func TestFigures(t *testing.T) {
 		{"dynamodb on-unavailable=keeps-lock", "not modelled with --on-unavailable keeps-lock"},
 	} {
 		words := strings.Fields(c.settings)
-		a, limit, err := Measure(t.Context(), product(t, words[0], words[1:]...))
+		a, limit, err := measure(t.Context(), configured(t, words[0], words[1:]...))
 		if err != nil || limit != nil {
 			t.Fatalf("%s: %v %v", c.settings, limit, err)
 		}
@@ -95,11 +96,11 @@ func TestEveryEntryAndModelIsUsed(t *testing.T) {
 	unused, _ := fs.Glob(specs.Loops(), "loop/*.murphi")
 	for _, g := range groups() {
 		for _, name := range g.Entries {
-			outage, failover, err := product(t, name).Setups()
+			outage, failover, err := configured(t, name).setups()
 			if err != nil || g.Source == "" || g.Tune.Lease == "" {
 				t.Errorf("%s: %v; it needs a source and an option for the lease", name, err)
 			}
-			unused = slices.DeleteFunc(unused, func(file string) bool { return file == outage.File || file == failover.File })
+			unused = slices.DeleteFunc(unused, func(file string) bool { return file == outage.file || file == failover.file })
 		}
 	}
 	for _, file := range unused {

@@ -17,20 +17,20 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
-// Product is a library entry with the settings in effect.
-type Product struct {
-	Name     string
-	Entry    specs.Entry // empty for a user's model
-	Model    *murphi.Model
-	Settings murphi.Settings
-	Defaults map[string]string // of the spec's parameters
-	Options  map[string]string // durations that only the loops use, by the product's name
+// A product is a lock with the settings in effect. Tuning changes a copy of them.
+type product struct {
+	*subject.Config
+	settings murphi.Settings
+	options  map[string]string // durations that only the loops use, by the product's name
 }
+
+func productOf(c *subject.Config) product { return product{c, c.Settings, c.Asked.LoopOptions} }
 
 // A group is the entries that share their loops.
 type group struct {
@@ -38,7 +38,7 @@ type group struct {
 	Source  string
 	// Least holds, by flag, the values below which the product behaves differently.
 	Least map[string]time.Duration
-	// Options holds the defaults of [Product.Options].
+	// Options holds the defaults of those that only the loops use.
 	Options          map[string]string
 	Outage, Failover loop
 	Tune             tuning
@@ -65,26 +65,31 @@ var groups = sync.OnceValue(func() (all []group) {
 // unrelated lists the parameters of the safety specs that change no loop.
 var unrelated = strings.Fields("clients guard token workload release release-check health-check watchdog")
 
-// ErrNeverRenews means that a lock has no renewal loop.
-var ErrNeverRenews = errors.New("the lock never renews")
+var (
+	errNeverRenews = errors.New("the lock never renews")
+	errNoLoops     = errors.New("not modelled")
+)
+
+// covered names one entry of each group.
+const covered = "k8s, etcd-go, curator, kazoo, consul-go, redisson, bullmq, patroni and dynamodb"
 
 // group returns the product's loops. Its error is a clause that says why there are none.
-func (p Product) group() (*group, error) {
-	params := p.Settings.Params
+func (p product) group() (*group, error) {
+	params := p.settings.Params
 	if p.Entry.Name != "" && cmp.Or(params["renewal"], params["extend"]) == "off" {
-		return nil, ErrNeverRenews
+		return nil, errNeverRenews
 	}
 	i := slices.IndexFunc(groups(), func(g group) bool { return slices.Contains(g.Entries, p.Entry.Name) })
 	if i < 0 {
-		return nil, fmt.Errorf("not modelled for %s", p.Name)
+		return nil, fmt.Errorf("%w for %s", errNoLoops, p.Name)
 	}
 	for _, flag := range slices.Sorted(maps.Keys(params)) {
-		if params[flag] != cmp.Or(p.Entry.Params[flag], p.Defaults[flag]) && !slices.Contains(unrelated, flag) {
+		if params[flag] != p.DefaultOf(flag) && !slices.Contains(unrelated, flag) {
 			return nil, fmt.Errorf("not modelled with --%s %s", flag, params[flag])
 		}
 	}
 	g := &groups()[i]
-	for _, d := range p.Settings.Durations {
+	for _, d := range p.settings.Durations {
 		if least := g.Least[d.Flag]; d.Value.Cmp(nanoseconds(least)) < 0 {
 			return nil, fmt.Errorf("not modelled with --%s below %v", d.Flag, least)
 		}
@@ -92,40 +97,40 @@ func (p Product) group() (*group, error) {
 	return g, nil
 }
 
-// A Setup is a loop model with the values of one product.
-type Setup struct {
-	File    string // in [specs.Loops]
-	Params  map[string]string
-	Assumes string // what the product adds to the model's assumptions, or ""
+// A setup is a loop model with the values of one product.
+type setup struct {
+	file    string // in [specs.Loops]
+	params  map[string]string
+	assumes string // what the product adds to the model's assumptions, or ""
 }
 
-// Setups returns the models of the holder's renewals and of the takeover. Its error is a
+// setups returns the models of the holder's renewals and of the takeover. Its error is a
 // clause that says why there are none.
-func (p Product) Setups() (outage, failover Setup, err error) {
+func (p product) setups() (outage, failover setup, err error) {
 	g, err := p.group()
 	if err != nil {
 		return outage, failover, err
 	}
 	values, err := p.values(g)
 	if err == nil {
-		outage, err = g.Outage.setup(values, p.Settings.Params)
+		outage, err = g.Outage.configure(values, p.settings.Params)
 	}
 	if err == nil {
-		failover, err = g.Failover.setup(values, p.Settings.Params)
+		failover, err = g.Failover.configure(values, p.settings.Params)
 	}
 	return outage, failover, err
 }
 
 // values returns the durations as the product clamps them, by their names in expressions.
-func (p Product) values(g *group) (values map[string]*big.Rat, err error) {
+func (p product) values(g *group) (values map[string]*big.Rat, err error) {
 	values = map[string]*big.Rat{}
-	for _, d := range p.Settings.Durations {
+	for _, d := range p.settings.Durations {
 		values[d.Ann.Name] = d.Value
 	}
 	for name, value := range g.Options {
-		d, err := time.ParseDuration(cmp.Or(p.Options[name], value))
+		d, err := time.ParseDuration(cmp.Or(p.options[name], value))
 		if err != nil || d <= 0 {
-			return nil, fmt.Errorf("not modelled with --%s %s", name, phrase.Quote(p.Options[name]))
+			return nil, fmt.Errorf("not modelled with --%s %s", name, phrase.Quote(p.options[name]))
 		}
 		values[strings.ToUpper(name)] = nanoseconds(d)
 	}
@@ -140,13 +145,13 @@ func (p Product) values(g *group) (values map[string]*big.Rat, err error) {
 	return values, nil
 }
 
-func (l loop) setup(values map[string]*big.Rat, params map[string]string) (Setup, error) {
-	s := Setup{File: "loop/" + l.Model + ".murphi", Params: map[string]string{}, Assumes: l.Assumes}
+func (l loop) configure(values map[string]*big.Rat, params map[string]string) (setup, error) {
+	s := setup{file: "loop/" + l.Model + ".murphi", params: map[string]string{}, assumes: l.Assumes}
 	for flag, value := range l.Params {
 		if name, wanted, isTest := strings.Cut(value, "="); isTest {
 			value = fmt.Sprint(params[name] == wanted)
 		}
-		s.Params[flag] = value
+		s.params[flag] = value
 	}
 	for flag, expression := range l.Durations {
 		v, err := murphi.Evaluate(expression, values)
@@ -157,7 +162,7 @@ func (l loop) setup(values map[string]*big.Rat, params map[string]string) (Setup
 		if ns > float64(longest) {
 			return s, fmt.Errorf("not modelled with a duration above %s", text(longest))
 		}
-		s.Params[flag] = text((time.Duration(ns) + resolution - 1).Truncate(resolution))
+		s.params[flag] = text((time.Duration(ns) + resolution - 1).Truncate(resolution))
 	}
 	return s, nil
 }

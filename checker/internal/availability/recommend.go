@@ -11,19 +11,11 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/specs"
 )
-
-// A Lock is a product whose safety can be checked under the requested faults.
-type Lock interface {
-	Product() Product
-	// With returns the lock with some of the product's own options replaced.
-	With(options map[string]string) (Lock, error)
-	// Check checks safety under the requested faults, or else under one partition.
-	Check(ctx context.Context, partition bool) (*checker.Result, error)
-}
 
 // tuning names the options that a recommendation sets. Only Lease is required.
 type tuning struct {
@@ -49,33 +41,37 @@ var roundValues = func() (all []time.Duration) {
 	return all
 }()
 
-// Recommend completes r with the round settings that have the shortest failover among those
-// that meet its other requirements. It returns the lock with them, or nil if there are none.
-func Recommend(ctx context.Context, lock Lock, r *report.Recommendation) (Lock, *checker.Limit, error) {
-	p := lock.Product()
+// recommend returns the round settings that have the shortest failover among those that meet
+// the check's other requirements.
+func recommend(ctx context.Context, c subject.Check) (*report.Recommendation, *checker.Limit, error) {
+	r := &report.Recommendation{Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover}
+	for _, f := range c.Asked.Single {
+		*map[string]*string{"pause": &r.Pause, "delay": &r.Delay}[f.Kind] = f.Length
+	}
+	p := productOf(c.Config)
 	g, err := p.group()
 	if err != nil {
 		return nil, nil, err
 	}
-	setup, _, err := p.Setups()
+	renewals, _, err := p.setups()
 	if err != nil {
 		return nil, nil, err
 	}
-	t := &tuner{survey: &survey{ctx: ctx}, lock: lock, product: p, tuning: g.Tune, outage: r.Outage}
-	t.renewals = t.oracle(setup, "outage,hang", KeepsLock)
+	t := &tuner{survey: &survey{ctx: ctx}, lock: c, tuning: g.Tune}
+	t.renewals = t.oracle(renewals, "outage,hang", keepsLock)
 	chosen, obstacle := t.choose()
 	if r.Undecided = t.limit != nil; r.Undecided || t.err != nil {
-		return nil, t.limit, t.err
+		return r, t.limit, t.err
 	} else if r.Obstacle = obstacle; obstacle != "" {
-		return nil, nil, nil
+		return r, nil, nil
 	}
 	options := t.options(chosen)
-	if lock, err = lock.With(options); err != nil {
+	if c, err = c.With(subject.Change{Options: options}); err != nil {
 		return nil, nil, err
 	}
-	if r.Availability, t.limit, err = Measure(ctx, lock.Product()); err != nil || t.limit != nil {
+	if r.Availability, t.limit, err = measure(ctx, productOf(c.Config)); err != nil || t.limit != nil {
 		r.Undecided = true
-		return nil, t.limit, err
+		return r, t.limit, err
 	}
 	if r.Outage != "" && (exceeds(r.Outage, r.Availability.Failing.LastSafe) || exceeds(r.Outage, r.Availability.Hanging.LastSafe)) {
 		return nil, nil, &checker.InternalError{Model: p.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
@@ -87,7 +83,17 @@ func Recommend(ctx context.Context, lock Lock, r *report.Recommendation) (Lock, 
 		}
 	}
 	r.Options, r.Conflict = strings.Join(words, " "), r.MaxFailover != "" && exceeds(r.Availability.Longest, r.MaxFailover)
-	return lock, nil, nil
+	if !r.Conflict {
+		r.Command = c.Command(subject.Requirements)
+	}
+	return r, nil, nil
+}
+
+// least returns the first of the roundValues that is Safe, if all later ones are.
+func least(guess int, ask sweep.Asker) (int, bool) {
+	// Not the longest first, which makes a deep search.
+	f := sweep.NearFirst.Search(0, len(roundValues)-1, guess, false, ask)
+	return f.Safe, f.HasSafe && !f.Open
 }
 
 func exceeds(a, b string) bool {
@@ -99,9 +105,7 @@ func exceeds(a, b string) bool {
 type tuner struct {
 	*survey
 	tuning
-	lock     Lock
-	product  Product
-	outage   string
+	lock     subject.Check
 	renewals *oracle
 }
 
@@ -117,22 +121,22 @@ func (c choice) with(option string, d time.Duration) choice {
 // choose returns the shortest settings, or else the obstacle.
 func (t *tuner) choose() (choice, string) {
 	c, last := choice{}, len(roundValues)-1
-	outage, _ := time.ParseDuration(t.outage)
+	outage, _ := time.ParseDuration(t.lock.Asked.Outage)
 	start, _ := slices.BinarySearch(roundValues, outage)
 	if t.Interval != "" {
 		c[t.Interval] = time.Second
 	}
 	if t.Deadline != "" {
-		i, found := least(start, last, func(i int) sweep.Answer {
+		i, found := least(start, func(i int) sweep.Answer {
 			ample := 3*roundValues[i] + time.Minute // a lease that is not the obstacle
-			return t.keepsLock(c.with(t.Deadline, roundValues[i]).with(t.Lease, ample))
+			return t.outlasts(c.with(t.Deadline, roundValues[i]).with(t.Lease, ample))
 		})
 		if !found {
 			return nil, fmt.Sprintf("no --%s of up to 24h outlasts the outage", t.Deadline)
 		}
 		c[t.Deadline] = roundValues[i]
 	}
-	safe, found := least(max(start, 30), last, func(i int) sweep.Answer { return t.safe(c.with(t.Lease, roundValues[i])) })
+	safe, found := least(max(start, 30), func(i int) sweep.Answer { return t.safe(c.with(t.Lease, roundValues[i])) })
 	if !found {
 		return nil, fmt.Sprintf("no --%s of up to 24h is safe", t.Lease)
 	}
@@ -142,7 +146,7 @@ func (t *tuner) choose() (choice, string) {
 	for _, lease := range roundValues[first:] {
 		if lease > limit || t.limit != nil || t.err != nil {
 			break
-		} else if c[t.Lease] = lease; t.keepsLock(c) == sweep.Safe && t.safe(c) == sweep.Safe {
+		} else if c[t.Lease] = lease; t.outlasts(c) == sweep.Safe && t.safe(c) == sweep.Safe {
 			return c, ""
 		}
 	}
@@ -151,7 +155,7 @@ func (t *tuner) choose() (choice, string) {
 
 // option returns one of the product's options. An entry without any has its spec's flags.
 func (t *tuner) option(name string) specs.Option {
-	options := t.product.Entry.Options()
+	options := t.lock.Entry.Options()
 	if i := slices.IndexFunc(options, func(o specs.Option) bool { return o.Name == name }); i >= 0 {
 		return options[i]
 	}
@@ -161,7 +165,7 @@ func (t *tuner) option(name string) specs.Option {
 // capped adds the option that limits the lease, if it has to rise.
 func (t *tuner) capped(c choice) choice {
 	limit := t.option(t.option(t.Lease).LimitedBy)
-	for _, d := range t.product.Settings.Durations {
+	for _, d := range t.lock.Settings.Durations {
 		if d.Flag == limit.Flag && d.Value.Cmp(nanoseconds(c[t.Lease])) < 0 {
 			return c.with(limit.Name, c[t.Lease])
 		}
@@ -182,28 +186,30 @@ func (t *tuner) options(c choice) map[string]string {
 }
 
 // configured returns the product with a choice, unless it would refuse or adjust the values.
-func (t *tuner) configured(c choice) (outage Setup, ok bool) {
-	p, values := t.product, map[string]*big.Rat{}
+func (t *tuner) configured(c choice) (outage setup, ok bool) {
+	p, values := productOf(t.lock.Config), map[string]*big.Rat{}
 	for name, d := range t.capped(c) {
-		values[t.option(name).Flag] = nanoseconds(d)
+		if flag := t.option(name).Flag; flag != "" {
+			values[flag] = nanoseconds(d)
+		}
 	}
 	var err error
-	if p.Settings, err = p.Settings.WithDurations(p.Model, values); err != nil || len(p.Settings.DurationNotes(p.Model)) > 0 {
+	if p.settings, err = p.settings.WithDurations(p.Model, values); err != nil || len(p.settings.DurationNotes(p.Model)) > 0 {
 		return outage, false
 	}
-	outage, _, err = p.Setups()
+	outage, _, err = p.setups()
 	return outage, err == nil
 }
 
-func (t *tuner) keepsLock(c choice) sweep.Answer {
-	setup, ok := t.configured(c)
+func (t *tuner) outlasts(c choice) sweep.Answer {
+	s, ok := t.configured(c)
 	if !ok {
 		return sweep.Unsafe
-	} else if t.outage == "" {
+	} else if t.lock.Asked.Outage == "" {
 		return sweep.Safe
 	}
-	setup.Params["outage"] = t.outage
-	return t.renewals.check(setup.Params)
+	s.params["outage"] = t.lock.Asked.Outage
+	return t.renewals.check(s.params)
 }
 
 // safe checks a choice as the user would give it.
@@ -211,12 +217,17 @@ func (t *tuner) safe(c choice) sweep.Answer {
 	if _, ok := t.configured(c); !ok {
 		return sweep.Unsafe
 	}
-	lock, err := t.lock.With(t.options(c))
-	if err != nil {
-		return sweep.Unsafe
+	changes := []subject.Change{{Faults: cmp.Or(t.lock.Asked.Faults, "none")}}
+	if t.Partition {
+		changes = append(changes, subject.Change{Timed: true, Faults: "partition=1"})
 	}
-	for _, partition := range slices.Compact([]bool{false, t.Partition}) {
-		switch res, err := lock.Check(t.ctx, partition); {
+	for _, change := range changes {
+		change.Options, change.Task = t.options(c), "settings"
+		lock, err := t.lock.With(change)
+		if err != nil { // the product refuses them
+			return sweep.Unsafe
+		}
+		switch res, err := lock.Search(t.ctx, subject.Effort{First: true}); {
 		case err != nil:
 			t.err = cmp.Or(t.err, err)
 			return sweep.Open

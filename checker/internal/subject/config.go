@@ -48,6 +48,10 @@ type Request struct {
 	Properties, Invariants []string
 	Caveats                report.CaveatList // of the product's options
 	Timeout                time.Duration
+	MaxStates              int64
+
+	Outage, MaxFailover string            // required of the product's loops
+	LoopOptions         map[string]string // durations that only the loops use, by the product's name
 
 	Timed, Prove, Fair, Strict, Quick bool
 }

@@ -36,7 +36,18 @@ type Runner interface {
 	Skips(property string, faults []murphi.FaultBudget) bool
 	// Key holds everything that the result depends on.
 	Key() string
+	// Command returns the arguments of a command about the same lock and requirements.
+	Command(Purpose) string
 }
+
+// Purpose selects the command for [Runner.Command].
+type Purpose int
+
+// The purposes.
+const (
+	Requirements Purpose = iota // "lockcheck check", for a check derived in a survey of tolerances
+	Figures                     // "lockcheck threshold"
+)
 
 // Change says how a derived check differs. Zero fields change nothing.
 type Change struct {
@@ -46,6 +57,11 @@ type Change struct {
 	Durations map[string]string // by flag
 	Params    map[string]string // by flag, over those of the request and its variant
 	Force     bool              // Params may contradict the catalogue entry
+	Options   map[string]string // in the product's own names and units
+
+	// Loop names a file of specs.Loops to check instead, in time. Of the rest only Faults
+	// and Durations count, which may hold its parameters too.
+	Loop string
 
 	Timed      bool     // use the durations, with no fault but Faults
 	Safety     bool     // neither a proof nor fairness

@@ -66,7 +66,7 @@ func (pl *planner) get(c *suite.Check) (*verify.Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	if req.Origins == nil && req.Outage+req.MaxFailover == "" { // a product's option can set more than a duration
+	if req.Origins == nil && !req.HasRequirements() { // a product's option can set more than a duration
 		if p := pl.take(planKey(c)); p != nil {
 			p.Request.Limits = req.Limits
 			return p.Retime(byName(c.Durations))

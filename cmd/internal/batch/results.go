@@ -24,7 +24,7 @@ type search struct {
 // result returns the report of a plan and its compacted result. It searches only
 // if neither this run nor the cache has the result.
 func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *checker.Result, error) {
-	if p.Request.Outage+p.Request.MaxFailover != "" { // several models decide it, so it has no compact form
+	if p.Request.HasRequirements() { // several models decide it, so it has no compact form
 		r, err := p.Check(ctx)
 		return r, nil, err
 	}

@@ -147,7 +147,7 @@ func (o *graphOptions) draw(ctx context.Context, w io.Writer, p *verify.Plan) er
 	switch {
 	case o.drawsTrace():
 		return o.drawTrace(ctx, w, p)
-	case o.Outage+o.MaxFailover != "":
+	case o.HasRequirements():
 		return fmt.Errorf("--outage and --max-failover draw a trace; omit --what %s", o.what)
 	case o.what == "states":
 		g, err := stategraph.Whole(p)

@@ -78,9 +78,7 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	if !summary && o.format == "md" {
 		return errors.New("--format md is for the summary; omit --vary, or use text or json")
 	}
-	if o.Outage+o.MaxFailover != "" && !summary {
-		return errors.New("--outage and --max-failover are for the summary; omit --vary")
-	} else if o.Outage+o.MaxFailover != "" && o.format == "json" && a.jsonVersion < 2 {
+	if o.HasRequirements() && summary && o.format == "json" && a.jsonVersion < 2 {
 		return errors.New("JSON version 1 has no place for a recommendation; add --json-version 2")
 	}
 	p, err := a.plan(cmd, name, &o.request, o.quiet)

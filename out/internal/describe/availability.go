@@ -6,6 +6,17 @@ import (
 	"lockcheck/checker/report"
 )
 
+// Requirements says whether the requested outage and failover time are met.
+func Requirements(r *report.Report) (sentences []string) {
+	for _, q := range r.Requirements {
+		sentences = append(sentences, q.String())
+	}
+	if r.SafetyUnchecked {
+		sentences = append(sentences, "Safety was not checked; add --pause or --faults for that.")
+	}
+	return sentences
+}
+
 func withAvailability(facts Facts, t *report.Tolerances) Facts {
 	if a := t.Availability; a != nil {
 		facts = facts.With("Outage", a.OutageText()).With("Failover", a.FailoverText())

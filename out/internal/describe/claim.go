@@ -26,7 +26,7 @@ func Subtitle(r *report.Report) string {
 }
 
 // Claim states the verdict in sentences. It needs neither repairs nor margin.
-func Claim(r *report.Report) []string { return append(verdictClaim(r), r.Requirements...) }
+func Claim(r *report.Report) []string { return append(verdictClaim(r), Requirements(r)...) }
 
 func verdictClaim(r *report.Report) []string {
 	res := r.Result

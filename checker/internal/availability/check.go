@@ -1,0 +1,176 @@
+package availability
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/report"
+)
+
+// A requirement is a requested outage or failover time, which a model of a loop decides.
+type requirement struct{ flag, value, faults, property string }
+
+func requirements(c *subject.Config) []requirement {
+	return slices.DeleteFunc([]requirement{
+		{"outage", c.Asked.Outage, "outage,hang", keepsLock}, {"max-failover", c.Asked.MaxFailover, "crash", failsOver},
+	}, func(q requirement) bool { return q.value == "" })
+}
+
+// Decides reports whether a requirement of the check is about a property.
+func Decides(c *subject.Config, property string) bool {
+	return slices.ContainsFunc(requirements(c), func(q requirement) bool { return q.property == property })
+}
+
+// Validate returns the first requirement that cannot be decided for a lock, and why.
+func Validate(c *subject.Config) (flag, value string, err error) {
+	for _, q := range requirements(c) {
+		if d, invalid := time.ParseDuration(q.value); invalid != nil || d < 0 || d > 24*time.Hour {
+			err = errors.New("want a duration of at most 24h with its unit, such as 30s")
+		} else if _, _, err = productOf(c).setups(); errors.Is(err, errNeverRenews) {
+			err = fmt.Errorf("%s never renews its lock, and how clients retry is not modelled", c.Name)
+		} else if errors.Is(err, errNoLoops) {
+			err = fmt.Errorf("%w; the products with such a model are %s", err, covered)
+		}
+		if err != nil {
+			return q.flag, q.value, fmt.Errorf("--%s: %w", q.flag, err)
+		}
+	}
+	return "", "", nil
+}
+
+func (q requirement) setup(c *subject.Config) (setup, error) {
+	outage, failover, err := productOf(c).setups()
+	if q.property == failsOver {
+		return failover, err
+	}
+	return outage, err
+}
+
+func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
+	return c.With(subject.Change{Loop: s.file, Faults: q.faults, Durations: subject.Merged(s.params, map[string]string{q.flag: q.value})})
+}
+
+// LoopOf returns the check of the loop whose result a report of [Check] shows.
+func LoopOf(c subject.Check, r *report.Report) (subject.Check, bool) {
+	for _, q := range requirements(c.Config) {
+		if s, err := q.setup(c.Config); err == nil && path.Base(s.file) == r.Model.File {
+			loop, err := q.loop(c, s)
+			return loop, err == nil
+		}
+	}
+	return c, false
+}
+
+// Check decides the requested outage and failover time. safety is the report about safety, or
+// nil if that was not requested. It returns the report with the worst verdict, to which it
+// adds what the others decided.
+func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report.Report, error) {
+	figures, _, err := measure(ctx, productOf(c.Config))
+	if err != nil {
+		return nil, err
+	}
+	var reports []*report.Report
+	if safety != nil {
+		reports = append(reports, safety)
+	}
+	about := c.Report(nil)
+	var decided []report.Requirement
+	for _, q := range requirements(c.Config) {
+		r, err := q.check(ctx, c)
+		if err != nil {
+			return nil, err
+		}
+		r.Model.Name, r.Model.Title, r.Library, r.Origins = about.Model.Name, about.Model.Title, true, about.Origins
+		reports, decided = append(reports, r), append(decided, q.result(r.Result.Verdict, figures))
+	}
+	r := merge(reports)
+	r.Command, r.Requirements, r.SafetyUnchecked = about.Command, decided, safety == nil
+	if r != safety {
+		addCaveats(r, c.Asked.Caveats...)
+		if r.Result.Verdict == checker.Unsafe {
+			r.Notes = append(r.Notes, "for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
+		}
+	}
+	for _, role := range []string{"travel", "drift"} {
+		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 {
+			addCaveats(r, report.Caveat{Kind: report.CaveatIgnored, Text: fmt.Sprintf("The outage and the failover were checked without --%s.", d.Flag)})
+		}
+	}
+	return r, nil
+}
+
+func addCaveats(r *report.Report, caveats ...report.Caveat) {
+	r.CaveatList = append(r.CaveatList, caveats...)
+	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
+}
+
+func (q requirement) check(ctx context.Context, c subject.Check) (*report.Report, error) {
+	s, err := q.setup(c.Config)
+	if err != nil {
+		return nil, err
+	}
+	loop, err := q.loop(c, s)
+	if err != nil {
+		return nil, err
+	}
+	res, err := loop.Search(ctx, subject.Effort{States: cmp.Or(c.Asked.MaxStates, maxZones)})
+	if err != nil {
+		return nil, err
+	}
+	r := loop.Report(res)
+	if r.Skipped = nil; s.assumes != "" {
+		r.Assumptions = append([]string{s.assumes}, r.Assumptions...)
+	}
+	return r, nil
+}
+
+// result says whether a requirement is met, and gives the figure.
+func (q requirement) result(verdict checker.Verdict, a *report.Availability) report.Requirement {
+	r := report.Requirement{Flag: q.flag, Value: q.value, Property: q.property, Verdict: verdict, Figure: a.FailoverText()}
+	if q.property == keepsLock {
+		r.Figure = a.OutageText()
+	}
+	return r
+}
+
+// merge returns the first report with the worst verdict. It adds the properties that hold in
+// the other models, and what those assume.
+func merge(reports []*report.Report) *report.Report {
+	severity := map[checker.Verdict]int{checker.Incomplete: 1, checker.Unsafe: 2}
+	r := slices.MaxFunc(reports, func(a, b *report.Report) int { return severity[a.Result.Verdict] - severity[b.Result.Verdict] })
+	for _, other := range reports {
+		if other == r || other.Result.Verdict != checker.Safe {
+			continue
+		}
+		for _, q := range other.Result.Properties {
+			if !slices.ContainsFunc(r.Result.Properties, func(own checker.PropertyResult) bool { return own.Name == q.Name }) {
+				r.Result.Properties, r.Meanings[q.Name] = append(r.Result.Properties, q), other.Meanings[q.Name]
+			}
+		}
+		for _, text := range other.Assumptions {
+			if !slices.Contains(r.Assumptions, text) {
+				r.Assumptions = append(r.Assumptions, text)
+			}
+		}
+	}
+	return r
+}
+
+// AddFigures adds the outage and the failover time to the tolerances of a lock and, if the
+// check has requirements, the settings that meet them.
+func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
+	a, limit, err := measure(ctx, productOf(c.Config))
+	if t.Availability, t.Limit = a, cmp.Or(t.Limit, limit); err != nil || len(requirements(c.Config)) == 0 {
+		return err
+	}
+	t.Recommendation, limit, err = recommend(ctx, c)
+	t.Limit = cmp.Or(t.Limit, limit)
+	return err
+}
