@@ -50,6 +50,7 @@ type Recommendation struct {
 	Options      string
 	Availability *Availability // with Options
 	Command      string        // the arguments of "lockcheck check" that confirm them
+	Caution      string        // what the settings do not cover, as a clause, or empty
 	// Conflict says that even with Options the failover exceeds MaxFailover.
 	Conflict bool
 	// Obstacle says why Options is empty, as a clause.
@@ -70,14 +71,14 @@ func (a *Availability) OutageText() string {
 	case a.Failing.LastSafe == "":
 		return "the holder can lose the lock in any outage in which calls fail (from " + hanging + " if they hang)"
 	}
-	return "the holder keeps the lock through an outage shorter than " + failing + " if calls fail, or " + hanging + " if they hang"
+	return "the holder keeps the lock if the store is down for less than " + failing + " and calls fail, or less than " + hanging + " and they hang"
 }
 
 // FailoverText says, as a clause, how long a takeover needs.
 func (a *Availability) FailoverText() string {
 	switch {
 	case a.NeverRenews:
-		return "not modelled; it depends on how often your clients retry"
+		return "not modelled: it depends on how often your clients retry"
 	case a.Gap != "":
 		return a.Gap
 	case a.Longest == "":

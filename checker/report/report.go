@@ -48,8 +48,6 @@ type Report struct {
 
 	// Requirements says whether the requested outage and failover time are met.
 	Requirements []Requirement
-	// SafetyUnchecked says that the verdict is about Requirements alone.
-	SafetyUnchecked bool
 
 	// Remedies are the candidate repairs, each checked again.
 	Remedies []Remedy

@@ -31,6 +31,8 @@ type Tolerances struct {
 	HasLease                                    bool
 	// LongerLease is [LeaseFactor] times the lease, or the longest that is valid.
 	LongerLease string
+	// LongerLeaseFlags holds, for each kind of NeedLongerLease, the flags with which it is safe.
+	LongerLeaseFlags map[string]string
 
 	Availability *Availability
 	// Recommendation is nil unless an outage or a failover time was requested.
@@ -38,6 +40,9 @@ type Tolerances struct {
 
 	Limit *checker.Limit // the first that left something undecided, or nil
 }
+
+// RecoveryNote begins the note on what else decides how long a crash blocks a lock.
+const RecoveryNote = "after a crash: "
 
 // LeaseFactor is how much longer a lease is made to see whether that helps.
 const LeaseFactor = 10

@@ -46,6 +46,9 @@ func checkRequirements(ctx context.Context, p *Plan) (r *report.Report, err erro
 	if req := p.Request; req.Timed || req.Fair || req.Faults != "" || len(req.Properties)+len(req.Invariants) > 0 {
 		safety := *p
 		safety.Request.Outage, safety.Request.MaxFailover = "", ""
+		if req.MaxFailover != "" { // so they are not ignored
+			safety.Request.LoopOptions = nil
+		}
 		if r, err = safety.Check(ctx); err != nil {
 			return nil, err
 		}

@@ -308,7 +308,7 @@ verdict: unsafe
 remark: "The library has no fencing token. To get one, run a script that INCRs a counter only if the key still holds job.token. A bare INCR is unsafe: --token second-command."
 caveats:
   - *no-token
-recovery: the job also waits for two checks for stalled jobs, so one to two times stalledInterval (30s by default) if that is longer
+recovery: the job also waits for two checks for stalled jobs, so up to three times stalledInterval (30s by default) if that is longer
 ---
 name: shedlock-redis
 base: ttl

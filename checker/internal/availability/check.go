@@ -91,7 +91,10 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 		reports, decided = append(reports, r), append(decided, q.result(r.Result.Verdict, figures))
 	}
 	r := merge(reports)
-	r.Command, r.Requirements, r.SafetyUnchecked = about.Command, decided, safety == nil
+	r.Command, r.Requirements = about.Command, decided
+	if safety == nil && r.Result.Verdict == checker.Safe {
+		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety was not checked; add --pause or --faults for that."})
+	}
 	if r != safety {
 		addCaveats(r, c.Asked.Caveats...)
 		if r.Result.Verdict == checker.Unsafe {
@@ -140,22 +143,20 @@ func (q requirement) result(verdict checker.Verdict, a *report.Availability) rep
 	return r
 }
 
-// merge returns the first report with the worst verdict. It adds the properties that hold in
-// the other models, and what those assume.
+// merge returns the first report with the worst verdict. It adds the properties of the other
+// models, without their traces, and to a SAFE what they assume.
 func merge(reports []*report.Report) *report.Report {
 	severity := map[checker.Verdict]int{checker.Incomplete: 1, checker.Unsafe: 2}
 	r := slices.MaxFunc(reports, func(a, b *report.Report) int { return severity[a.Result.Verdict] - severity[b.Result.Verdict] })
 	for _, other := range reports {
-		if other == r || other.Result.Verdict != checker.Safe {
-			continue
-		}
 		for _, q := range other.Result.Properties {
 			if !slices.ContainsFunc(r.Result.Properties, func(own checker.PropertyResult) bool { return own.Name == q.Name }) {
+				q.Trace = nil
 				r.Result.Properties, r.Meanings[q.Name] = append(r.Result.Properties, q), other.Meanings[q.Name]
 			}
 		}
 		for _, text := range other.Assumptions {
-			if !slices.Contains(r.Assumptions, text) {
+			if r.Result.Verdict == checker.Safe && !slices.Contains(r.Assumptions, text) {
 				r.Assumptions = append(r.Assumptions, text)
 			}
 		}

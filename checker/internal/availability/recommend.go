@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
+	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
 
@@ -83,6 +84,9 @@ func recommend(ctx context.Context, c subject.Check) (*report.Recommendation, *c
 		}
 	}
 	r.Options, r.Conflict = strings.Join(words, " "), r.MaxFailover != "" && exceeds(r.Availability.Longest, r.MaxFailover)
+	if t.Partition && c.Asked.Single != nil && !slices.ContainsFunc(c.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == "partition" }) {
+		r.Caution = "a " + c.Asked.Single[0].Kind + " during an outage may be unsafe; add --faults partition=1 for settings that cover it"
+	}
 	if !r.Conflict {
 		r.Command = c.Command(subject.Requirements)
 	}

@@ -3,6 +3,7 @@
 package caveat
 
 import (
+	"maps"
 	"slices"
 
 	"lockcheck/checker"
@@ -53,7 +54,9 @@ func ApplyToFigures(config *subject.Config, r *report.Report, idle, fatal []stri
 	for _, flag := range varied {
 		c.Asked.Params[flag] = ""
 	}
-	r.CaveatList = slices.Concat(neverFired(idle), c.conditions(), check{config}.ignored())
+	given := check{new(*config)}
+	given.Asked.LoopOptions = nil // the failover uses them
+	r.CaveatList = slices.Concat(neverFired(idle), c.conditions(), given.ignored())
 	r.Qualifier = c.restricted()
 	r.Caveats = r.CaveatList.Texts()
 }
@@ -95,6 +98,9 @@ func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 // ignored returns a caveat for each setting of the request that has no effect.
 func (c check) ignored() report.CaveatList {
 	all := slices.Concat(c.Asked.Caveats, c.clamped())
+	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
+		all = append(all, NoEffect("--"+name, "without --max-failover"))
+	}
 	for _, s := range relevance.Settings(c.Config) {
 		switch setting := "--" + s.Flag + " " + phrase.Quote(s.Value); {
 		case s.Value == "":

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/internal/options"
 	"lockcheck/checker/internal/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -85,27 +86,42 @@ func (o *oracle) shortestLease() report.Lease {
 	return lease
 }
 
-// checkLongerLease lengthens the lease, first with the durations that follow it,
-// such as the renewal interval, and then alone.
-func (o *oracle) checkLongerLease() (sweep.Answer, string) {
+// checkLongerLease lengthens the lease, first with the durations that follow it, such as the
+// renewal interval, and then without those that a user can keep as they are. It returns the
+// lease, and the flags of the last check.
+func (o *oracle) checkLongerLease() (verdict sweep.Answer, length, flags string) {
 	lease, _ := o.p.Duration("lease")
 	l := &line{oracle: o, flag: lease.Flag, first: lease.Value, step: defaultStep[lease.Dimension]}
 	last, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
 	_, last = sweep.Ends(0, last, 0, l.valid)
-	values, text := l.at(last), lease.Dimension.Text(l.value(last))
+	values, length := l.at(last), lease.Dimension.Text(l.value(last))
+	flags = "--" + lease.Flag + " " + length
 	if limit, capped := leaseCap(o.p); capped {
-		values[limit.Flag] = values[lease.Flag]
+		values[limit.Flag], flags = values[lease.Flag], flags+" --"+limit.Flag+" "+length
 	}
-	verdict := o.check(values)
+	if verdict = o.check(values); verdict == sweep.Safe {
+		return verdict, length, flags
+	}
+	changed := len(values)
 	for _, d := range o.p.Settings.Durations {
-		if !d.Given && d.Follows(lease.Ann.Name) {
-			values[d.Flag] = d.Value
+		if !d.Given && d.Follows(lease.Ann.Name) && adjustable(o.p, d.Flag) {
+			text := strings.TrimPrefix(phrase.RoundDuration(d.Dimension.Text(d.Value)), "about ")
+			if v, err := d.Parse(text); err == nil {
+				values[d.Flag], flags = v, flags+" --"+d.Flag+" "+text
+			}
 		}
 	}
-	if verdict == sweep.Safe || len(values) == 1 {
-		return verdict, text
+	if len(values) > changed {
+		verdict = o.check(values)
 	}
-	return o.check(values), text
+	return verdict, length, flags
+}
+
+// adjustable reports whether a user can set a duration: it is false if the product's
+// options are known, and none sets it.
+func adjustable(p subject.Check, flag string) bool {
+	known := p.Entry.Options()
+	return len(known) == 0 || slices.ContainsFunc(known, func(o specs.Option) bool { return o.Flag == flag })
 }
 
 // optionFor returns the product's option that sets a flag and changes nothing else

@@ -71,7 +71,7 @@ func (s *toleranceSurvey) addFigures() error {
 		}
 	}
 	if s.Takeover, s.TakeoverUndecided = s.takeover(); s.Takeover != "" && t.Entry.Recovery != "" {
-		s.Request.Notes = append(s.Request.Notes, "after a crash: "+t.Entry.Recovery)
+		s.Request.Notes = append(s.Request.Notes, report.RecoveryNote+t.Entry.Recovery)
 	}
 	if err := s.addClockJumpLimits(); err != nil {
 		return err
@@ -140,9 +140,9 @@ func (s *toleranceSurvey) classify(kind string) error {
 	if err != nil {
 		return err
 	}
-	now, longer := o.check(nil), sweep.Unsafe
+	now, longer, flags := o.check(nil), sweep.Unsafe, ""
 	if now == sweep.Unsafe && s.HasLease {
-		longer, s.LongerLease = o.checkLongerLease()
+		longer, s.LongerLease, flags = o.checkLongerLease()
 	}
 	switch {
 	case now == sweep.Safe:
@@ -153,6 +153,7 @@ func (s *toleranceSurvey) classify(kind string) error {
 		}
 	case now == sweep.Unsafe && longer == sweep.Safe:
 		s.NeedLongerLease = append(s.NeedLongerLease, kind)
+		s.LongerLeaseFlags = subject.Merged(s.LongerLeaseFlags, map[string]string{kind: flags})
 	case now == sweep.Unsafe && longer != sweep.Open:
 		s.Fatal = append(s.Fatal, kind)
 	default:

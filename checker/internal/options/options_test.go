@@ -12,7 +12,6 @@ func TestOptionCaveats(t *testing.T) {
 		{"patroni", "failsafe_mode", "True", "untested: The model does not cover failsafe_mode"},
 		{"patroni", "failsafe_mode", "false", ""},
 		{"patroni", "loop_wait", "5", ""},
-		{"bullmq", "stalledInterval", "5000", "ignored: stalledInterval has no effect"},
 		{"shedlock-redis", "lockAtLeastFor", "5s", "ignored: lockAtLeastFor has no effect"},
 	} {
 		entry, _ := specs.Find(c.product)

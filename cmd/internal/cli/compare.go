@@ -73,6 +73,8 @@ func (a *app) compareCommand() *cobra.Command {
 	f.Var(configValue{&o.matrix.ConfigFiles}, "config", "table: "+configUsage)
 	f.Var(lengthValue{&o.matrix.Pause}, "pause", "table: check with the durations and one pause of at most this length per hold")
 	f.Var(lengthValue{&o.matrix.Delay}, "delay", "table: check with the durations and one message delayed by at most this")
+	f.Var(lengthValue{&o.matrix.Outage}, "outage", "instead of a table, exit 1 if a product can lose the lock in an outage of this length")
+	f.Var(lengthValue{&o.matrix.MaxFailover}, "max-failover", "instead of a table, exit 1 if a product can take longer to fail over")
 	f.BoolVar(&o.matrix.Fencing, "fencing", false, "table: let storage check fencing tokens")
 	f.Var(switchValue{&o.matrix.Timed, "any", "bounded"}, "timing", "table: bounded uses each protocol's durations")
 	f.StringArrayVar(&o.matrix.Properties, "property", nil, "table: check property `NAME` instead of the default ones (repeatable)")
@@ -122,7 +124,9 @@ func (a *app) runCompare(o *compareOptions, args []string) error {
 			return fmt.Errorf("compare takes one suite, not %d arguments; a suite can include others, and --config FILE reads a product's settings", len(args))
 		}
 	}
-	o.matrix.Protocols = args
+	if o.matrix.Protocols = args; o.matrix.Outage != "" || o.matrix.MaxFailover != "" {
+		return a.runRequirements(o)
+	}
 	return a.runMatrix(o)
 }
 
@@ -163,6 +167,10 @@ func (o *compareOptions) validateForSuite() error {
 		return useKey("pause", "pause")
 	case m.Delay != "":
 		return useKey("delay", "delay")
+	case m.Outage != "":
+		return useKey("outage", "outage")
+	case m.MaxFailover != "":
+		return useKey("max-failover", "max-failover")
 	case m.Fencing:
 		return useKey("fencing", "fencing")
 	case m.Timed:

@@ -43,6 +43,29 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 	if err != nil {
 		return a.suiteError(err)
 	}
+	return a.runChecks(o, s)
+}
+
+// runRequirements holds products to an outage and a failover time.
+func (a *app) runRequirements(o *compareOptions) error {
+	if o.baseline != "" || o.update || o.strict {
+		return errBaselineNeedsSuite
+	}
+	s, notes, err := matrix.Requirements(o.matrix)
+	if err != nil {
+		return err
+	}
+	if !o.quiet {
+		for _, note := range notes {
+			_, _ = fmt.Fprintln(a.env.Err, out.Harmless(note))
+		}
+	}
+	return a.runChecks(o, s)
+}
+
+var errBaselineNeedsSuite = errors.New("a baseline is for a suite; name one, such as locks.yaml")
+
+func (a *app) runChecks(o *compareOptions, s *suite.Suite) error {
 	baseline, err := a.readBaseline(o)
 	if err != nil {
 		return err
@@ -100,7 +123,7 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 // runMatrix checks protocols under each fault and prints the table.
 func (a *app) runMatrix(o *compareOptions) error {
 	if o.baseline != "" || o.update || o.strict {
-		return errors.New("a baseline is for a suite; name one, such as locks.yaml")
+		return errBaselineNeedsSuite
 	}
 	formats := libraryFormats
 	if len(o.matrix.Protocols) > 0 {

@@ -107,14 +107,17 @@ func (a *app) runReplay(o *replayOptions, args []string) error {
 
 // replayTarget opens the model that was named, or else the recorded protocol.
 func (a *app) replayTarget(rec *recording.Recording, args []string) (*verify.Target, error) {
+	loop := rec.Loop()
 	if len(args) == 2 {
-		return a.resolve(args[1])
+		if t, err := a.resolve(args[1]); err != nil || loop == nil || t.Name != rec.Model {
+			return t, err
+		}
 	}
 	if rec.Model == "" {
 		return nil, fmt.Errorf("%s does not name its model; add a protocol or a Murphi file to the command", args[0])
 	}
-	if t := rec.Loop(); t != nil {
-		return t, nil
+	if loop != nil {
+		return loop, nil
 	}
 	if _, ok := specs.Find(rec.Model); !ok {
 		return nil, fmt.Errorf("%s was recorded with %s, which is not in the library; name its Murphi file: lockcheck replay %s FILE.murphi",

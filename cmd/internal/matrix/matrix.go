@@ -38,6 +38,8 @@ type Request struct {
 	ConfigFiles    []verify.ConfigFile
 	Pause, Delay   string
 	Timed, Fencing bool
+
+	Outage, MaxFailover string // only for [Requirements]
 }
 
 // smallCluster is the number of nodes unless Request.Full is set. With 5, a few

@@ -113,6 +113,7 @@ func (t *Table) resolveOptions() error {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
 		t.params[target], t.caveats[target] = req.Params, req.Caveats
+		maps.Copy(req.Params, req.LoopOptions)
 		for _, line := range req.Origins {
 			t.Notes = append(t.Notes, target.Name+": "+line+".")
 		}

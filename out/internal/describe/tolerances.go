@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -38,13 +39,20 @@ func Single(l *report.FaultLimit) string {
 	return fmt.Sprintf("One %s is unsafe from %s. Try lockcheck check %s", l.Fault, l.FirstUnsafe, l.Command)
 }
 
-// Tolerances lists what a lock survives, and what that assumes.
-func Tolerances(t *report.Tolerances) Facts {
-	var facts Facts
+// MainTolerances lists the safe pause, the outage and the failover, and what they assume.
+func MainTolerances(t *report.Tolerances) (facts Facts) {
 	if t.Unsafe {
 		facts = facts.With("UNSAFE", "without any further fault: lockcheck check "+t.Request.Command)
 	}
-	for _, fault := range []string{"pause", "freeze", "delay", "drift", "clock-jump"} {
+	facts = withLimits(facts, t, "pause", "freeze")
+	if t.Availability != nil {
+		facts = facts.With("Outage", t.Availability.OutageText())
+	}
+	return facts.With("Failover", failover(t)...).With("Assuming", assumptions(t)...)
+}
+
+func withLimits(facts Facts, t *report.Tolerances, faults ...string) Facts {
+	for _, fault := range faults {
 		var texts []string
 		for _, l := range t.Limits {
 			if l.Fault == fault {
@@ -52,10 +60,13 @@ func Tolerances(t *report.Tolerances) Facts {
 			}
 		}
 		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
-		if fault == "pause" {
-			facts = withAvailability(facts, t).With("Assuming", assumptions(t)...)
-		}
 	}
+	return facts
+}
+
+// Tolerances lists what a lock survives with its settings, and what that assumes.
+func Tolerances(t *report.Tolerances) Facts {
+	facts := withLimits(MainTolerances(t), t, "delay", "drift", "clock-jump")
 	if l := t.WorkLimit; l != nil && len(t.Leases) > 0 {
 		facts = facts.With("Work", "with "+t.Leases[0].Faults+", "+workLimit(*l))
 	}
@@ -64,17 +75,11 @@ func Tolerances(t *report.Tolerances) Facts {
 		leases = append(leases, duringPartition(l.Partition)+lease(l))
 	}
 	for _, d := range t.Settings {
-		settings = append(settings, d.Flag+" "+d.Value)
+		settings = append(settings, d.Flag+" "+phrase.RoundDuration(d.Value))
 	}
-	fatal, crash := "", takeover(t.Takeover)
+	fatal := ""
 	if t.HasLease {
 		fatal = " (even with a lease of " + t.LongerLease + ")"
-	}
-	if t.TakeoverUndecided {
-		crash = "undecided"
-	}
-	if a := t.Availability; a != nil && a.Gap == "" { // the failover says more
-		crash = ""
 	}
 	if t.Recommendation != nil { // these leases ignore the outage
 		leases = nil
@@ -84,8 +89,11 @@ func Tolerances(t *report.Tolerances) Facts {
 			return slices.ContainsFunc(t.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
 		})
 	}
-	facts = facts.With("Lease", leases...).With("Crash", crash).
-		With("Broken by one", kinds(withoutLimit(t.Fatal), fatal), kinds(withoutLimit(t.NeedLongerLease), " (a longer lease helps)")).
+	broken := []string{kinds(withoutLimit(t.Fatal), fatal)}
+	for _, kind := range withoutLimit(t.NeedLongerLease) {
+		broken = append(broken, kind+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
+	}
+	facts = facts.With("Lease", leases...).With("Broken by one", broken...).
 		With("Safe with one", kinds(withoutLimit(t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(t.Undecided, "")).
 		With("Settings", strings.Join(settings, ", ")).With("Options", t.Request.Origins...)
 	if c := t.Request.Config; len(c.Faults) > 0 {
@@ -93,7 +101,10 @@ func Tolerances(t *report.Tolerances) Facts {
 		facts = facts.With("Also allowed", Faults(&c))
 	}
 	caveats := strings.Join(t.Request.Caveats, "\n")
-	notes := slices.DeleteFunc(slices.Clone(t.Request.Notes), func(note string) bool { return strings.Contains(caveats, note) })
+	notes := slices.DeleteFunc(slices.Clone(t.Request.Notes), func(note string) bool {
+		hasFailover := t.Availability != nil && t.Availability.Gap == ""
+		return strings.Contains(caveats, note) || hasFailover && strings.HasPrefix(note, report.RecoveryNote)
+	})
 	return facts.With("Caveat", t.Request.Caveats...).With("Note", notes...)
 }
 

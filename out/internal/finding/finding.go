@@ -177,7 +177,22 @@ func (f Finding) Sentence() string {
 	if reason := f.Open(); reason != "" {
 		parts = append(parts, "not decided: "+reason)
 	}
-	return strings.Join(parts, "; ") + "."
+	return strings.TrimSpace(strings.Join(parts, "; ") + ". " + f.Missed())
+}
+
+// Missed explains a missed outage or failover time, so that it is not read as harm to data.
+// It returns "" for any other finding.
+func (f Finding) Missed() string {
+	if f.Property == nil || f.Property.Decision != checker.Violated {
+		return ""
+	}
+	r := f.Check.Report
+	for _, q := range r.Requirements {
+		if q.Property == f.Property.Name {
+			return prose.Sentence(r.Meanings[q.Property].Broken) + " " + q.String()
+		}
+	}
+	return ""
 }
 
 func expectation(d report.Difference) string {

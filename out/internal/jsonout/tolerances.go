@@ -40,6 +40,7 @@ type (
 		Options      *string           `json:"options"`
 		Command      *string           `json:"command"`
 		Obstacle     *string           `json:"obstacle"`
+		Caution      *string           `json:"caution"`
 		Conflict     bool              `json:"conflict"`
 		Complete     bool              `json:"complete"`
 		Availability *jsonAvailability `json:"availability,omitempty"`
@@ -92,7 +93,7 @@ func (v Version) Tolerances(w io.Writer, t *report.Tolerances) error {
 		j.WorkLimit, j.Availability = jsonLimitOf(t.WorkLimit), availabilityOf(t.Availability)
 		if r := t.Recommendation; r != nil {
 			j.Recommendation = &jsonRecommendation{
-				Optional(r.Options), Optional(r.Command), Optional(r.Obstacle), r.Conflict, !r.Undecided, availabilityOf(r.Availability),
+				Optional(r.Options), Optional(r.Command), Optional(r.Obstacle), Optional(r.Caution), r.Conflict, !r.Undecided, availabilityOf(r.Availability),
 			}
 		}
 	} else if q := t.Request.Qualifier; q.Mark != "" {

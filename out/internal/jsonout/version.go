@@ -38,6 +38,14 @@ type (
 		Repairs []jsonRemedy `json:"repairs,omitempty"`
 		Work    *jsonLimit   `json:"work_limit,omitempty"`
 		Single  *jsonLimit   `json:"single_fault_limit,omitempty"`
+
+		Requirements []jsonRequirement `json:"requirements,omitempty"`
+	}
+	jsonRequirement struct {
+		Flag     string `json:"flag"`
+		Value    string `json:"value"`
+		Property string `json:"property"`
+		Text     string `json:"text"`
 	}
 	jsonRemedy struct {
 		Flags    string   `json:"flags"`
@@ -59,6 +67,9 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 	j := &resultKeys{
 		Command: r.Command, Options: append([]string{}, r.Origins...), Notes: append([]string{}, r.Notes...),
 		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single),
+	}
+	for _, q := range r.Requirements {
+		j.Requirements = append(j.Requirements, jsonRequirement{q.Flag, q.Value, q.Property, q.String()})
 	}
 	for _, m := range r.Remedies {
 		j.Repairs = append(j.Repairs, jsonRemedy{m.Flags, m.Title, m.Verdict.String(), m.Property.String(), append([]string{}, m.Others...)})

@@ -34,6 +34,7 @@ func (p *printer) briefVerdict(r *report.Report) {
 	switch {
 	case r.Result.Verdict == checker.Safe && r.Result.Proof == nil:
 		claim = []string{fmt.Sprintf("%s in %s (%s).", describe.AllHold(r.Result), describe.Scope(r), prose.Plural(r.Result.States, "state"))}
+		claim = append(claim, describe.Requirements(r)...)
 	case q != nil && q.Kind == "deadlock":
 		claim = append(claim, "No step leads to another state. If a run may end here, use --deadlock off.")
 	case q != nil && (r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil || q.Trace.Loop != nil):

@@ -88,12 +88,20 @@ func differenceLines(c *report.Comparison, colour bool) string {
 		if level == report.Error.String() {
 			style = term.Bad
 		}
-		fmt.Fprintf(&b, "%s: %s: %s\n", at, term.Paint(level, style, colour), strings.ReplaceAll(check+": "+text, "\n", " "))
+		if at.File != "" { // a check that flags made has no place
+			fmt.Fprintf(&b, "%s: ", at)
+		}
+		fmt.Fprintf(&b, "%s: %s\n", term.Paint(level, style, colour), strings.ReplaceAll(check+": "+text, "\n", " "))
 	}
 	for i := range c.Checks {
 		k := &c.Checks[i]
 		for _, d := range k.Differences {
 			line(k.At, d.Severity.String(), k.Name, d.String())
+		}
+		for _, f := range finding.Unexpected(k) {
+			if text := f.Missed(); text != "" {
+				line(k.At, "note", k.Name, text)
+			}
 		}
 		if k.Report == nil {
 			line(k.At, finding.NotChecked, k.Name, k.Skipped)

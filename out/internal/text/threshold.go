@@ -64,6 +64,16 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p.analysisHeadline("THRESHOLD", t.Request.Model, t.Limit)
 	p.blank()
 	p.facts(describe.Tolerances(t))
+	if t.Recommendation != nil {
+		p.blank()
+	}
+	for _, f := range describe.Recommendation(t.Recommendation) {
+		if f.Label == describe.ConfirmLabel {
+			p.command(f.Label, f.Texts[0])
+		} else {
+			p.field(f.Label, f.Texts...)
+		}
+	}
 	return p.flush(w)
 }
 

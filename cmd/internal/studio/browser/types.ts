@@ -48,13 +48,14 @@ interface Check {
 }
 interface Break extends CheckRequest { flags: string; title: string; property: string }
 interface Breaks { breaks: Break[]; tried: number; undecided: number }
+interface Tolerances { figures: { label: string; texts: string[] }[]; command: string }
 interface Explanation { fault_sets?: { minimal?: { faults: Record<string, number | null> }[] } }
 interface Diagnostic { from: number; to: number; line: number; severity: 'error' | 'warning'; message: string }
 interface Inspection { diagnostics: Diagnostic[]; protocol?: Protocol; inactive: string[] }
 interface TextFile { name: string; type: string; text: string }
 
 /** The result of each operation. */
-interface Results { run: Run; check: Check; breaks: Breaks; faults: Explanation; inspect: Inspection; source: TextFile; export: TextFile }
+interface Results { run: Run; check: Check; breaks: Breaks; tolerances: Tolerances; faults: Explanation; inspect: Inspection; source: TextFile; export: TextFile }
 interface Progress { depth: number; states: number }
 interface EngineError extends Error { field?: string }
 interface Backend {

@@ -14,16 +14,17 @@ const Schema = "lockcheck/studio/v1"
 
 // The operations, with the types of body and answer.
 const (
-	OpCatalog = "catalog" // none -> Catalog
-	OpRun     = "run"     // RunRequest -> Run
-	OpCheck   = "check"   // CheckRequest -> Check
-	OpMap     = "map"     // MapRequest -> Map, with MapSpot for each pair as it is checked
-	OpFaults  = "faults"  // FaultsRequest -> lockcheck/explain/v1
-	OpCode    = "code"    // CodeRequest -> Code
-	OpExport  = "export"  // ExportRequest -> File
-	OpBreaks  = "breaks"  // CheckRequest -> Breaks
-	OpInspect = "inspect" // CheckRequest -> Inspection
-	OpSource  = "source"  // SourceRequest -> File
+	OpCatalog    = "catalog"    // none -> Catalog
+	OpRun        = "run"        // RunRequest -> Run
+	OpCheck      = "check"      // CheckRequest -> Check
+	OpMap        = "map"        // MapRequest -> Map, with MapSpot for each pair as it is checked
+	OpFaults     = "faults"     // FaultsRequest -> lockcheck/explain/v1
+	OpCode       = "code"       // CodeRequest -> Code
+	OpExport     = "export"     // ExportRequest -> File
+	OpBreaks     = "breaks"     // CheckRequest -> Breaks
+	OpTolerances = "tolerances" // CheckRequest -> Tolerances
+	OpInspect    = "inspect"    // CheckRequest -> Inspection
+	OpSource     = "source"     // SourceRequest -> File
 )
 
 // Error is the answer where there is no other.
@@ -192,6 +193,18 @@ type Check struct {
 
 	Meanings map[string]string `json:"meanings"` // of the checked properties, by name
 	Caveats  []string          `json:"caveats"`  // what the verdict does not cover
+}
+
+// Tolerances holds the safe pause, the outage and the failover of a setup.
+type Tolerances struct {
+	Figures []Figure `json:"figures"`
+	Command string   `json:"command"`
+}
+
+// Figure is a row of `lockcheck threshold`.
+type Figure struct {
+	Label string   `json:"label"`
+	Texts []string `json:"texts"`
 }
 
 // Breaks lists the single changes that make a safe setup unsafe.

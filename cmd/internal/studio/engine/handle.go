@@ -96,6 +96,8 @@ func (e *Engine) answer(ctx context.Context, op string, body []byte, progress fu
 		return decoded(body, func(r *ExportRequest) (any, error) { return e.export(ctx, r) })
 	case OpBreaks:
 		return decoded(body, func(r *CheckRequest) (any, error) { return e.breaks(ctx, r) })
+	case OpTolerances:
+		return decoded(body, func(r *CheckRequest) (any, error) { return e.tolerances(ctx, r) })
 	case OpInspect:
 		return decoded(body, func(r *CheckRequest) (any, error) { return e.inspect(r) })
 	case OpSource:

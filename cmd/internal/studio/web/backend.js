@@ -131,7 +131,7 @@ class Desk {
 // kind of long search one of its own; or one for all searches where there are few
 // cores, so that one is left for the page.
 const few = (navigator.hardwareConcurrency || 2) <= 2;
-const deskOf = few ? { check: 'check', breaks: 'check', faults: 'check', map: 'check' } : { check: 'check', breaks: 'check', faults: 'faults', map: 'map' };
+const deskOf = few ? { check: 'check', breaks: 'check', faults: 'check', map: 'check', tolerances: 'check' } : { check: 'check', breaks: 'check', faults: 'faults', map: 'map', tolerances: 'faults' };
 
 // browserBackend answers in workers of this page.
 export async function browserBackend(file) {

@@ -13,6 +13,7 @@ import { Controls, usePlayer } from './player.js';
 import { Settings } from './settings.js';
 import { useShare } from './share.js';
 import { boundOf, checkRequest, ofCheck, paramOf, pastLease, protocolOf, runRequest, valueOf, withParams } from './state.js';
+import { Tolerances } from './tolerances.js';
 
 /**
  * Plays the schedule with the selected guard and, for comparison, with the opposite.
@@ -85,6 +86,7 @@ export function RaceTab(props) {
       ${run && html`<${Disclosure} id="inspector" title="State after step ${player.now}"><${Inspector} run=${run} now=${player.now} /><//>`}
       <${Explanation} ...${{ backend, check, request, protocol }} onBreak=${(/** @type {Break} */ b) => open(ofCheck(b, catalog))}
         onRepair=${(/** @type {Remedy} */ r) => open({ ...withParams(state, catalog, r.params), ...(r.faults ? { faults: r.faults, stop: 'none', jump: '' } : {}) })} />
+      ${protocol.lease && html`<${Disclosure} id="tolerances" title="Safe pause, outage and failover with these settings"><${Tolerances} ...${{ backend, request }} /><//>`}
       ${protocol.lease && boundOf(state, protocol) && html`<${Disclosure} id="map" title="Map: which ${protocol.lease} survives which ${state.stop}?"><${PhaseMap} ...${props} /><//>`}
     </div>
   </div>`;

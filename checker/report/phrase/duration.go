@@ -1,0 +1,16 @@
+package phrase
+
+import (
+	"strings"
+	"time"
+)
+
+// RoundDuration shortens a duration that is not exact, such as "about 3.333333333s", to
+// milliseconds. It returns any other text unchanged.
+func RoundDuration(text string) string {
+	value, inexact := strings.CutPrefix(text, "about ")
+	if d, err := time.ParseDuration(value); inexact && err == nil && d >= time.Second {
+		return "about " + d.Round(time.Millisecond).String()
+	}
+	return text
+}
