@@ -46,14 +46,7 @@ func TestRecommendation(t *testing.T) {
 		failover      time.Duration
 		conflict      bool
 	}{{"k8s", k8s, 69 * time.Second, false}, {"k8s", k8s, 68 * time.Second, true}, {"consul-go", "", time.Hour, false}} {
-		target, err := verify.Open(c.name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		p, err := target.Plan(verify.NewRequest(verify.Pause(2*time.Second), verify.Outage(time.Minute), verify.MaxFailover(c.failover)))
-		if err != nil {
-			t.Fatal(err)
-		}
+		p := planFor(t, c.name, verify.Pause(2*time.Second), verify.Outage(time.Minute), verify.MaxFailover(c.failover))
 		found, err := p.Tolerances(t.Context())
 		if err != nil {
 			t.Fatal(err)
@@ -61,5 +54,45 @@ func TestRecommendation(t *testing.T) {
 		if r := found.Recommendation; r.Options != c.options || r.Conflict != c.conflict || r.Undecided {
 			t.Errorf("%s: got %+v, want %q and conflict %t", c.name, r, c.options, c.conflict)
 		}
+	}
+}
+
+func planFor(t *testing.T, name string, options ...verify.Option) *verify.Plan {
+	t.Helper()
+	target, err := verify.Open(name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	p, err := target.Plan(verify.NewRequest(options...))
+	if err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+func TestOtherAnalysesRefuseRequirements(t *testing.T) {
+	p := planFor(t, "k8s", verify.Timed(), verify.Outage(time.Minute))
+	_, threshold := p.Threshold(t.Context(), verify.Range{Flag: "max-pause"})
+	_, chart := p.Map(t.Context(), verify.Grid{X: "max-pause=1s..2s", Y: "max-delay=1s..2s"})
+	_, explain := planFor(t, "k8s", verify.Outage(time.Minute)).Explain(t.Context())
+	for i, err := range []error{threshold, chart, explain} {
+		if err == nil || !strings.Contains(err.Error(), "--outage and --max-failover cannot") {
+			t.Errorf("analysis %d: got %v", i, err)
+		}
+	}
+}
+
+func TestKeyHoldsRequirements(t *testing.T) {
+	seen := map[string]bool{}
+	for i, options := range [][]verify.Option{
+		{}, {verify.Outage(time.Second)}, {verify.Outage(time.Minute)}, {verify.MaxFailover(time.Minute)},
+		{verify.MaxFailover(time.Minute), verify.Param("stalledInterval", 5000)},
+		{verify.MaxFailover(time.Minute), verify.Param("ttl", "1m")},
+	} {
+		key := planFor(t, "bullmq", options...).Key()
+		if seen[key] {
+			t.Errorf("case %d shares its key", i)
+		}
+		seen[key] = true
 	}
 }

@@ -98,7 +98,7 @@ func TestThresholdsHoldForRealLibraries(t *testing.T) {
 	}
 	concurrently(t, 3, names, func(t *testing.T, name string) {
 		p, limits := products[name], thresholds(t, name)
-		e := experiment{p, example(t, p.example), startServer(t, p.server).Addr}
+		e := experiment{p, example(t, p.example), startServer(t, p.server).Addr, productLease}
 		phases := []float64{0.97} // the worst: just before a renewal
 		if exhaustive {
 			phases = append(phases, 0.01, 0.25, 0.5, 0.75, 0.9, 0.99)
@@ -123,6 +123,7 @@ type experiment struct {
 	product
 	argv     []string
 	upstream string
+	lease    time.Duration
 }
 
 // check fails if the lock is lost twice in runs that were on time. Some losses depend on
@@ -169,7 +170,7 @@ func (e experiment) start(t *testing.T, addr, lock string) participant {
 	startups <- struct{}{}
 	defer func() { <-startups }()
 	p := participant{ready: make(chan time.Time, 1), acquired: make(chan time.Time, 1)}
-	env := append(os.Environ(), "LOCK_ADDR="+addr, "LOCK_NAME="+lock, fmt.Sprint("LOCK_TTL_MS=", productLease.Milliseconds()), "PYTHONUNBUFFERED=1")
+	env := append(os.Environ(), "LOCK_ADDR="+addr, "LOCK_NAME="+lock, fmt.Sprint("LOCK_TTL_MS=", e.lease.Milliseconds()), "PYTHONUNBUFFERED=1")
 	var err error
 	p.Process, err = command.Start(e.argv, env, func(out command.Output) {
 		word, _, _ := strings.Cut(out.Line, " ")
@@ -201,6 +202,16 @@ func expect(t *testing.T, c chan time.Time, what string) time.Time {
 		t.Fatalf("no %s within %v", what, longWait)
 		return time.Time{}
 	}
+}
+
+// nextRenewal waits for the holder's next renewal, and returns its time.
+func (e experiment) nextRenewal(t *testing.T, renewals chan time.Time) time.Time {
+	time.Sleep(e.lease / 10) // skips the rest of a burst
+	select {
+	case <-renewals:
+	default:
+	}
+	return expect(t, renewals, "renewal")
 }
 
 // run returns how long after the start of the fault the rival acquired, or 0 if it did
@@ -242,15 +253,7 @@ func (e experiment) run(t *testing.T, d disturbance) (lostAfter, late time.Durat
 	rival.Tell(command.Acquire)
 	watch := d.length // an unrenewed lease expires right after the fault
 	if e.renews {
-		next := func() time.Time {
-			time.Sleep(productLease / 10) // skips the rest of a burst
-			select {
-			case <-renewals:
-			default:
-			}
-			return expect(t, renewals, "renewal")
-		}
-		first, second := next(), next()
+		first, second := e.nextRenewal(t, renewals), e.nextRenewal(t, renewals)
 		start, watch = second.Add(time.Duration(d.phase*float64(second.Sub(first)))), max(d.length, productLease+time.Second)
 		time.Sleep(time.Until(start))
 	}

@@ -10,7 +10,7 @@
     durations: {lease: "floor(LEASE_DURATION, 1s)", renew: RETRY_PERIOD, retry: RETRY_PERIOD, deadline: RENEW_DEADLINE}
   failover:
     model: poll
-    durations: {lease: "floor(LEASE_DURATION, 1s)", renew: RETRY_PERIOD, poll-min: RETRY_PERIOD, poll: 2.2*RETRY_PERIOD}
+    durations: {lease: "floor(LEASE_DURATION, 1s)", renew: RETRY_PERIOD, poll: 2.2*RETRY_PERIOD}
   tune: {interval: leader-elect-retry-period, deadline: leader-elect-renew-deadline, lease: leader-elect-lease-duration, partition: true}
 
 - entries: [etcd, etcd-go, etcdctl]

@@ -168,6 +168,9 @@ func merge(reports []*report.Report) *report.Report {
 // check has requirements, the settings that meet them.
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, productOf(c.Config))
+	if ctx.Err() == nil { // the figure says that it is undecided, and those about safety stand
+		limit = nil
+	}
 	if t.Availability, t.Limit = a, cmp.Or(t.Limit, limit); err != nil || len(requirements(c.Config)) == 0 {
 		return err
 	}

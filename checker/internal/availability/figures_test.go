@@ -69,6 +69,7 @@ func TestFigures(t *testing.T) {
 		// Attempts to reconnect come at 10.078s and 18.181s. A failover takes up to three checks.
 		{"bullmq", "10.078s 15s 15s 1m30s"},
 		{"bullmq stalledInterval=5s", "10.078s 15s 15s 35s"},
+		{"bullmq stalledInterval=50ms", "10.078s 15s 15s 30.05s"},
 		// A retry can fail for the last time 17s after the first attempt, and reconnecting takes up to 10.1s.
 		{"redisson", "6.9s 19.9s 19.9s 30s"},
 		{"patroni", "7.2s 9s 20s 40.5s"},

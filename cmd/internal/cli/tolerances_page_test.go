@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report/phrase"
 	"lockcheck/internal/effort"
 	"lockcheck/specs"
 )
@@ -24,7 +25,7 @@ func TestTolerancesPage(t *testing.T) {
 	standalone := []string{"k8s-lease", "dynamodb-lock", "fenced-lock", "pg-advisory", "mongodb", "sqs", "patroni"}
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Base == "" && !slices.Contains(standalone, e.Name) })
 	page := readManualPage(t, "tolerances.md")
-	table := "| product | settings | work | pause | delay | drift | a crash blocks for at least | broken by one |\n|---|---|---|---|---|---|---|---|\n"
+	table := "| product | settings | work | pause | outage | failover | delay | drift | broken by one |\n|---|---|---|---|---|---|---|---|---|\n"
 	for _, e := range effort.Rows(t, entries, entryName, "redisson") {
 		row := toleranceRow(t, e.Name)
 		if table += row; !*update && !strings.Contains(page, row) {
@@ -46,18 +47,27 @@ func TestTolerancesPage(t *testing.T) {
 }
 
 func toleranceRow(t *testing.T, name string) string {
+	type limit struct {
+		Fault               string
+		Partition, Complete bool
+		FirstUnsafe         string `json:"first_unsafe"`
+	}
 	var found struct {
 		Work, Takeover string
 		Settings       map[string]string
 		Faults         map[string][]string
 		Notes          []string
-		Limits         []struct {
-			Fault               string
-			Partition, Complete bool
-			FirstUnsafe         string `json:"first_unsafe"`
+		Caveats        []struct{ Kind, Text string }
+		Availability   struct {
+			Gap      string
+			Failing  limit  `json:"outage_failing"`
+			Hanging  limit  `json:"outage_hanging"`
+			Shortest string `json:"failover_shortest"`
+			Longest  string `json:"failover_longest"`
 		}
+		Limits []limit
 	}
-	got := run(t, "threshold", name, "--format", "json")
+	got := run(t, "threshold", name, "--format", "json", "--json-version", "2")
 	if err := json.Unmarshal([]byte(got.out), &found); err != nil || got.exit != ExitOK {
 		t.Fatalf("%s: exit status %d: %v %s", name, got.exit, err, got.err)
 	}
@@ -74,11 +84,22 @@ func toleranceRow(t *testing.T, name string) string {
 	}
 	var settings []string
 	for flag, value := range found.Settings {
-		settings = append(settings, flag+" "+value)
+		settings = append(settings, flag+" "+phrase.RoundDuration(value))
 	}
 	slices.Sort(settings)
 	found.Notes = slices.DeleteFunc(found.Notes, func(note string) bool { return strings.HasPrefix(note, "after a crash") })
-	return fmt.Sprintf("| `%s` | %s | %s | %s | %s | %s | %s | %s |\n", name, strings.Join(append(settings, found.Notes...), ", "), found.Work,
-		limits["pause"], limits["delay"], limits["drift"], strings.Replace(found.Takeover, "never", "over 24h", 1),
+	for _, c := range found.Caveats {
+		if c.Kind == "restricted" {
+			found.Notes = append(found.Notes, strings.TrimSuffix(strings.Replace(c.Text, "Restricted", "restricted", 1), "."))
+		}
+	}
+	outage, failover := "", strings.Replace(found.Takeover, "never", "24h", 1)
+	if a := found.Availability; a.Gap == "" {
+		outage, failover = a.Failing.FirstUnsafe+" / "+a.Hanging.FirstUnsafe, a.Shortest+" to "+a.Longest
+	} else if failover != "" {
+		failover = "≥ " + failover
+	}
+	return fmt.Sprintf("| `%s` | %s | %s | %s | %s | %s | %s | %s | %s |\n", name, strings.Join(append(settings, found.Notes...), ", "), found.Work,
+		limits["pause"], outage, failover, limits["delay"], limits["drift"],
 		strings.Join(slices.Concat(found.Faults["fatal"], found.Faults["need_longer_lease"]), ", "))
 }

@@ -151,3 +151,12 @@ func TestProductsAndTheirSettings(t *testing.T) {
 	b.says(".command", "lockcheck check k8s-lease")
 	b.until(`$(".row.bad") && $(".timeline") && !$(".error")`)
 }
+
+func TestThreeFigures(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&protocol=k8s-lease", usual)
+	b.click("#tolerances summary")
+	b.says(".figures", "down for less than 8s")
+	b.says(".figures", "13s to 23.8s")
+	b.eval(`$("#tolerances").scrollIntoView()`)
+	b.shoot("tolerances")
+}

@@ -1,0 +1,58 @@
+package cli
+
+import (
+	"encoding/json"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// followRecommendation gives check the recommended options, and the command that is printed.
+func followRecommendation(t *testing.T, product, requirements string) {
+	t.Helper()
+	args := product + " " + requirements
+	got := run(t, strings.Fields("threshold --format json --json-version 2 "+args)...)
+	var found struct {
+		Recommendation struct {
+			Options, Command string
+			Availability     struct {
+				Longest string `json:"failover_longest"`
+			}
+		}
+	}
+	r := &found.Recommendation
+	if err := json.Unmarshal([]byte(got.out), &found); err != nil || got.exit != ExitOK || r.Options == "" {
+		t.Fatalf("%s: exit status %d: %v %s%s", args, got.exit, err, got.err, got.out)
+	}
+	for _, check := range []string{r.Command, args + " " + r.Options + " --max-failover " + r.Availability.Longest} {
+		if got := run(t, strings.Fields("check --quiet "+check)...); got.exit != ExitOK {
+			t.Errorf("check %s: exit status %d %s", check, got.exit, got.err)
+		}
+	}
+}
+
+func TestRecommendationPassesCheck(t *testing.T) {
+	followRecommendation(t, "k8s", "--pause 20s --outage 60s")
+}
+
+func TestConflictingRequirements(t *testing.T) {
+	got := run(t, strings.Fields("threshold k8s --outage 60s --max-failover 30s")...)
+	if text := strings.Join(strings.Fields(got.out), " "); !strings.Contains(text, "fail over within 30s; the best need 1m8.4s") || strings.Contains(text, "Recommended") {
+		t.Errorf("got %s%s", got.out, got.err)
+	}
+}
+
+func TestLongerLeaseWorksWhenFollowed(t *testing.T) {
+	advice := regexp.MustCompile(`loss \(re-checked: SAFE with (.*)\)`)
+	flags := advice.FindStringSubmatch(run(t, "threshold", "bullmq").out)
+	if flags == nil {
+		t.Fatal("bullmq has no advice for a lost message")
+	}
+	if got := run(t, strings.Fields("check bullmq --quiet --timing bounded --faults loss=1 "+flags[1])...); got.exit != ExitOK {
+		t.Errorf("%s: exit status %d %s", flags[1], got.exit, got.err)
+	}
+	// It always renews at half of the lease.
+	if got := run(t, "threshold", "consul-go"); got.exit != ExitOK || advice.MatchString(got.out) {
+		t.Errorf("consul-go: got %s%s", got.out, got.err)
+	}
+}
