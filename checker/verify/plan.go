@@ -139,10 +139,7 @@ func (p *Plan) applySettings() error {
 	if err := p.applyProduct(params); err != nil {
 		return err
 	}
-	faults, err := murphi.ParseFaultsFor(p.Model, cmp.Or(req.Faults, "default"))
-	if list := p.Target.entry().Faults; err == nil && faults.Mode == murphi.FaultsDefault && list != "" {
-		faults, err = murphi.ParseFaultsFor(p.Model, list)
-	}
+	faults, err := p.faults()
 	if err != nil {
 		return &RequestError{"faults", req.Faults, fmt.Errorf("--faults: %w", err)}
 	}
@@ -160,6 +157,31 @@ func (p *Plan) applySettings() error {
 		lines = append(lines, strings.TrimSpace(d.Message+p.nameDefaults(d.Message)+"\n"+d.Hint))
 	}
 	return fmt.Errorf("%s: %s", p.Target.Name, strings.Join(lines, "\n"))
+}
+
+// faults parses the requested faults, with the catalogue's as the default.
+func (p *Plan) faults() (murphi.FaultSet, error) {
+	faults, err := murphi.ParseFaultsFor(p.Model, cmp.Or(p.Request.Faults, "default"))
+	if list := p.Target.entry().Faults; err == nil && faults.Mode == murphi.FaultsDefault && list != "" {
+		return murphi.ParseFaultsFor(p.Model, list)
+	}
+	return faults, err
+}
+
+// SwitchFaults returns a plan for p's request with other Faults. It is usually much
+// cheaper than [Target.Plan], because it takes over p's model. Neither p nor a plan
+// that shares its model may be used afterwards.
+func (p *Plan) SwitchFaults(list string) (*Plan, error) {
+	q := *p
+	q.Request.Faults, q.System, q.sampling, q.inapplicable = list, nil, nil, nil
+	if faults, err := q.faults(); err == nil && q.Request.singleFaults() == nil && q.Request.Cover == "" {
+		q.dropInapplicable(&faults)
+		if s, ok := murphi.SwitchFaults(q.Model, q.Settings, faults); ok {
+			q.Settings = s
+			return &q, q.selectProperties()
+		}
+	}
+	return p.Target.Plan(q.Request)
 }
 
 // dropInapplicable moves to p.inapplicable the requested faults that the model

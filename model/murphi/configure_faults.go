@@ -172,6 +172,20 @@ func (c *configurer) budgets(set FaultSet) []FaultBudget {
 	return list
 }
 
+// SwitchFaults turns a model that was configured with s into the one with another set
+// of faults. [Check] need not run again, because it treats all rules alike. A budget
+// adds code to a model, so with one before or after, or with an invalid set,
+// SwitchFaults changes nothing and reports false.
+func SwitchFaults(m *syntax.Model, s Settings, set FaultSet) (Settings, bool) {
+	c := &configurer{model: m, settings: s}
+	bounded := func(b FaultBudget) bool { return b.Max != Unbounded }
+	if slices.ContainsFunc(slices.Concat(s.Faults, c.budgets(set)), bounded) || c.diags.HasErrors() {
+		return s, false
+	}
+	c.setFaults(set)
+	return c.settings, true
+}
+
 // setFaults switches rules off and writes budgets into the model.
 func (c *configurer) setFaults(set FaultSet) {
 	c.settings.Faults = c.budgets(set)

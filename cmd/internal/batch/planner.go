@@ -14,7 +14,7 @@ const planBytes = 2 << 20
 
 // A planner makes the plans for checks. Type-checking and compiling a model
 // costs more than a small search, so it reuses recent plans for checks that
-// differ only in durations and limits.
+// differ only in durations and limits, or for the cells in a row of a table.
 type planner struct {
 	capacity int
 
@@ -49,10 +49,16 @@ func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
 	return t, err
 }
 
-// planKey is equal for checks that can share a compiled model.
+// planKey is equal for checks that can take over each other's plan. A table never
+// returns to a set of faults. A suite may, and then needs the compiled model again.
 func planKey(c *suite.Check) string {
 	shared := *c
-	shared.Durations, shared.Limits, shared.Strict = nil, suite.Limits{}, false
+	shared.Limits, shared.Strict = suite.Limits{}, false
+	if c.Limits.Headline {
+		shared.Faults = suite.Value{}
+		return "row " + command(&shared)
+	}
+	shared.Durations = nil
 	return command(&shared)
 }
 
@@ -68,7 +74,9 @@ func (pl *planner) get(c *suite.Check) (*verify.Plan, error) {
 	}
 	if req.Origins == nil && !req.HasRequirements() { // a product's option can set more than a duration
 		if p := pl.take(planKey(c)); p != nil {
-			p.Request.Limits = req.Limits
+			if p.Request.Limits = req.Limits; c.Limits.Headline {
+				return p.SwitchFaults(req.Faults)
+			}
 			return p.Retime(byName(c.Durations))
 		}
 	}
