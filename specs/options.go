@@ -36,6 +36,7 @@ type Option struct {
 	// Unset is the caveat for files that do not set the option, which is usually set in code.
 	Unset string `yaml:"unset"`
 	// NotAfter lists words that, before the name in a file, make it another setting.
+	// In the form word.name, that holds for only one of the names.
 	NotAfter []string `yaml:"not-after"`
 }
 

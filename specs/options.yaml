@@ -83,7 +83,7 @@
 - entries: [kazoo]
   sections: [zookeeper, zk, kazoo]
   options:
-    - {name: session_timeout, also: [timeout], flag: session-timeout, unit: s, generic: true, limited-by: maxSessionTimeout, note: the timeout argument of KazooClient}
+    - {name: session_timeout, also: [timeout], flag: session-timeout, unit: s, generic: true, limited-by: maxSessionTimeout, not-after: [lock.timeout], note: the timeout argument of KazooClient}
     - *max-session
     - *tick
 

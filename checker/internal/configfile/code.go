@@ -1,11 +1,15 @@
 package configfile
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // source finds the values that stand beside a name in Go, Java, Python, JavaScript and
 // languages like them. It needs only tokens and brackets, so a fragment will do.
 type source struct {
 	*parser
+	syntax *syntax
 	tokens []token
 	file   place
 }
@@ -21,9 +25,9 @@ const maxExpression = 40
 
 // code adds the settings in source code. The key of each is its name, below the call or
 // object literal that holds it.
-func (p *parser) code(text string, s syntax, at place) {
+func (p *parser) code(text string, s *syntax, at place) {
 	p.Code = p.Code || at.key == nil
-	c, block := source{p, tokenize(text, s), at}, at.key.below("") // a variable is not a top-level key
+	c, block := source{p, s, tokenize(text, s), at}, at.key.below("") // a variable is not a top-level key
 	open := []bracket{{scope: block}}
 	var name *Key
 	for i, t := range c.tokens {
@@ -42,7 +46,10 @@ func (p *parser) code(text string, s syntax, at place) {
 			} else if t.is("{") && !previous.is("(", ",", "[") {
 				b.scope = block
 			}
-			open = append(open, b)
+			if open = append(open, b); len(open) > maxDepth {
+				p.budget = -1
+				return
+			}
 		case t.is(")", "]", "}") && len(open) > 1:
 			if open = open[:len(open)-1]; !previous.isString() || !t.is("]") {
 				name = in.outer
@@ -74,6 +81,8 @@ func (c source) setting(i int, key *Key, in bracket) {
 		if value := c.expression(i + 2); !typeName().MatchString(value) {
 			c.assign(key, t.line, value, Literal)
 		}
+	case t.isName() && in.text == "{" && previous.is("{", ",") && next.is(",", "}") && c.syntax != python:
+		c.assign(key, t.line, t.text, Literal) // JavaScript's {ttl} is {ttl: ttl}
 	case t.isName() && next.is("(") && !previous.is("def", "func", "function", "fun", "void"):
 		c.call(i, key)
 	case t.isString() && next.is(",") && in.text == "(" && !strings.ContainsAny(t.text, " %{"):
@@ -84,17 +93,31 @@ func (c source) setting(i int, key *Key, in bracket) {
 			c.assign(key, t.line, c.expression(i+2), Fallback)
 		}
 	case t.isString():
-		for _, match := range assignment().FindAllStringSubmatch(t.text, -1) {
-			c.add(place{key: in.scope.below(match[1]), offset: c.file.offset, inline: c.file.inline}, t.line, match[2], Literal)
-		}
+		c.quoted(t, in.scope)
+	}
+}
+
+// quoted reads a string that consists of settings, such as a URL or SET wait_timeout = 600.
+// Any other string, such as a message or an embedded file, only mentions them.
+func (c source) quoted(t token, scope *Key) {
+	matches := assignment().FindAllStringSubmatchIndex(t.text, -1)
+	if matches == nil {
+		return
+	}
+	at, ends := c.file, indexLines(t.text)
+	prose := at.prose || !onlySettings().MatchString(t.unquoted())
+	for _, m := range matches {
+		at.key, at.prose = scope.below(t.text[m[2]:m[3]]), prose || t.text[m[4]] == ':'
+		c.add(at, t.line+ends.line(m[0])-1, t.text[m[6]:m[7]], Literal)
 	}
 }
 
 var (
-	typeName   = pattern(`^(?:number|string|boolean|int|float|str|bool|Int|Long|Duration|timedelta|Optional\[.*)(?:\|\w+)*$`)
-	setter     = pattern(`^(?:put|set|setproperty|setenv)$`)
-	getter     = pattern(`^(?:get|env|duration|int|bool|string|setdefault)`)
-	assignment = pattern(`([A-Za-z][\w.-]*) ?= ?'?(\d[\w.]*)`) // in a string: SET wait_timeout = 600
+	typeName     = pattern(`^(?:number|string|boolean|int|float|str|bool|Int|Long|Duration|timedelta|Optional\[.*)(?:\|\w+)*$`)
+	setter       = pattern(`^(?:put|set|setproperty|setenv)$`)
+	getter       = pattern(`^(?:get|env|duration|int|bool|string|setdefault)`)
+	assignment   = pattern(`([A-Za-z][\w.-]*)\\?"? ?([=:]) ?\\?['"]?((?:PT)?\d[\w.]*)`)
+	onlySettings = pattern(`^\s*(?:(?:\S+ ?= ?\S+|-\S+|(?i:set|session|global|local))\s*)+$`)
 )
 
 // afterType returns the index of the value in "ttl: int = 5" or "var ttl int = 5", or 0.
@@ -128,17 +151,50 @@ func (c source) call(i int, key *Key) {
 		}
 	}
 	t := c.at(i)
+	name, value := c.positional(t.text, args)
 	switch {
 	case len(args) == 0:
 		c.assign(key, t.line, "true", Call)
-	case len(args) == 2 && t.is("lock", "lockInterruptibly"), len(args) == 3 && t.is("tryLock"):
-		// In Java's lock interfaces the lease has no name, only a position before the unit.
-		if last := args[len(args)-1]; strings.Contains(last, "Unit") || last == strings.ToUpper(last) {
-			c.assign(key.below("leaseTime"), t.line, strings.Join(args[len(args)-2:], ","), Literal)
+	case name != "":
+		c.assign(key.below(name), t.line, value, Literal)
+	case len(args) > 2 && strings.HasPrefix(args[0], "&") && flagDefinition().MatchString(t.text):
+		// Go's DurationVar(&ttl, "name", default, usage); DurationVarP has a short name too.
+		value = args[2]
+		if strings.HasSuffix(t.text, "P") {
+			value = args[len(args)-1]
 		}
+		c.assign(c.file.key.below("").below(args[0][1:]), t.line, value, Fallback)
 	case !strings.HasPrefix(strings.ToLower(t.text), "get"):
 		c.assign(key, t.line, strings.Join(args, ","), Literal)
 	}
+}
+
+var (
+	flagDefinition = pattern(`^(?:Duration|Bool|Int|Int64|String)VarP?$`)
+	javaLock       = pattern(`^(?:lock|tryLock)(?:Interruptibly|AndGetToken)?(?:Async)?$`)
+	timeUnit       = pattern(`(?i:unit)|^[A-Z]+$`)
+	keyword        = pattern(`^(?:\*|\w+=)`)
+)
+
+// positional returns the name and value of an option that a call gives only by position.
+func (c source) positional(callee string, args []string) (name, value string) {
+	switch {
+	case len(args) < 2 || keyword().MatchString(args[1]):
+	case c.syntax == python && slices.Contains([]string{"lock", "KazooClient"}, callee):
+		return "timeout", args[1]
+	case callee == "newClient" && len(args) > 3, callee == "ZooKeeper" && len(args) > 2:
+		return "sessionTimeoutMs", args[1]
+	case callee == "RedisLockRegistry" && len(args) > 2:
+		return "expireAfter", args[2]
+	case javaLock().MatchString(callee):
+		if callee[0] == 't' {
+			args = args[1:] // the time to wait
+		}
+		if len(args) > 1 && timeUnit().MatchString(args[1]) {
+			return "leaseTime", args[0] + "," + args[1]
+		}
+	}
+	return "", ""
 }
 
 func (c source) assign(key *Key, line int, expr string, kind Kind) {

@@ -54,6 +54,7 @@ const (
 	Computed                // an expression in code
 	Collection              // a list or mapping, whose members are settings too
 	Call                    // a call without arguments, as in usingDbTime()
+	Mention                 // in a description or message, which may or may not set it
 )
 
 // Setting is one key with its value.
@@ -85,6 +86,9 @@ func Parse(name, text string) (Document, error) {
 	text = strings.ReplaceAll(text, "\u00a0", " ") // pasted from a web page, it would hide a key
 	p := &parser{budget: 1<<20 + 5*len(text)}
 	if err := p.document(name, text, place{}); err != nil {
+		if span := fence().FindStringIndex(text); span != nil {
+			err = syntaxError(indexLines(text).line(span[0]), "a Markdown code fence; keep only the text inside it")
+		}
 		return Document{}, fmt.Errorf("%s%w", name, err)
 	}
 	if p.budget < 0 {
@@ -93,6 +97,8 @@ func Parse(name, text string) (Document, error) {
 	slices.SortStableFunc(p.Settings, func(a, b Setting) int { return a.Line - b.Line })
 	return p.Document, nil
 }
+
+var fence = pattern("(?m)^(?:```|~~~)")
 
 // syntaxError continues a file's name. The line is 0 if it is unknown.
 func syntaxError(line int, cause string) error {
@@ -107,6 +113,7 @@ type place struct {
 	key    *Key
 	offset int  // lines before the embedded document
 	inline bool // the embedded document is a quoted string on line offset
+	prose  bool // the text is meant for people
 	depth  int
 }
 
@@ -164,6 +171,9 @@ func (p *parser) add(at place, line int, value string, kind Kind) {
 				s.Kind, s.Value = Fallback, strings.Trim(match[2], " \"'")
 			}
 		}
+	}
+	if at.prose {
+		s.Kind = Mention
 	}
 	p.Settings = append(p.Settings, s)
 }

@@ -24,10 +24,10 @@ func (p *parser) document(name, text string, at place) error {
 	switch extension(name) {
 	case ".properties", ".env", ".cfg", ".cnf", ".ini", ".sh", ".sql":
 		p.lines(text, at)
-	case ".go", ".java", ".kt", ".scala", ".groovy", ".cs", ".js", ".mjs", ".cjs", ".ts", ".mts":
-		p.code(text, slashComments, at)
+	case ".go", ".java", ".kt", ".kts", ".scala", ".groovy", ".cs", ".php", ".js", ".jsx", ".mjs", ".cjs", ".ts", ".tsx", ".mts":
+		p.code(text, cLike, at)
 	case ".py":
-		p.code(text, hashComments, at)
+		p.code(text, python, at)
 	case ".yaml", ".yml":
 		roots, err = p.yamlOrTemplate(text, at)
 	case ".json", ".jsonc":
@@ -75,9 +75,9 @@ func (p *parser) guess(name, text string, at place) ([]*yaml.Node, error) {
 	case looksLikeHCL().MatchString(text):
 		return hclTree(text)
 	case looksLikePython().MatchString(text):
-		p.code(text, hashComments, at)
+		p.code(text, python, at)
 	case looksLikeCode().MatchString(text):
-		p.code(text, slashComments, at)
+		p.code(text, cLike, at)
 	default:
 		p.lines(text, at)
 	}

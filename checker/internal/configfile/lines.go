@@ -8,7 +8,9 @@ var (
 	opening  = pattern(`^(\S.*?)[\s=:]*[{:]$`)
 	comment  = pattern(`^([#!;]|//|-- ).*|\s#($|[^{].*)|\s//.*`)
 	remark   = pattern(`\s;.*|#[^{].*`)
-	includes = pattern(`^(?:[!.]?include(?:dir|_dir|_if_exists)?|source|spring\.config\.import)[\s=]`)
+	// Only a comment that begins its line: elsewhere /* is likely part of a path.
+	blockComment = pattern(`(?m)^[ \t]*/\*+\s(?s:.*?)\*/`)
+	includes     = pattern(`^(?:[!.]?include(?:dir|_dir|_if_exists)?|source|spring\.config\.import)[\s=]`)
 )
 
 // block is a key whose settings are indented below it, as in HOCON or a YAML template.
@@ -20,6 +22,9 @@ type block struct {
 // lines reads the formats with one KEY=VALUE on a line: properties, .env, INI and .conf.
 // It also reads the command lines of a script.
 func (p *parser) lines(text string, file place) {
+	if strings.Contains(text, "*/") {
+		text = blockComment().ReplaceAllStringFunc(text, lineEnds)
+	}
 	open, lines := []block{{file, -1}}, strings.Split(text, "\n")
 	for i := 0; i < len(lines); {
 		var joined strings.Builder

@@ -25,21 +25,26 @@ func (t token) unquoted() string { return strings.Trim(t.text, "\"'`") }
 
 // A syntax matches the next token, or a comment as its first group. An unterminated
 // string or comment also matches, so that no text is scanned twice.
-type syntax func() *regexp.Regexp
+type syntax struct{ next func() *regexp.Regexp }
 
 const tokenSyntax = `"""(?s:.*?)(?:"""|\z)|'''(?s:.*?)(?:'''|\z)|"(?:[^"\\\n]|\\.)*"?|'(?:[^'\\\n]|\\.)*'?|` +
 	"`[^`]*`?" + `|\d[\w.]*|\w+|=>|->|[=!<>]=+|[-+*/:|&?]+=|(?s:.)`
 
 var (
-	slashComments syntax = pattern(`^(?:(\s+|//.*|/\*(?s:.*?)(?:\*/|\z))|` + tokenSyntax + `)`)
-	hashComments  syntax = pattern(`^(?:(\s+|#.*|\\\n)|` + tokenSyntax + `)`)
+	cLike  = &syntax{pattern(`^(?:(\s+|//.*|/\*(?s:.*?)(?:\*/|\z))|` + tokenSyntax + `)`)}
+	python = &syntax{pattern(`^(?:(\s+|#.*|\\\n)|` + tokenSyntax + `)`)}
+	// JavaScript's /.../ may hold a quote or /*, which would hide the code after it.
+	regexpLiteral = pattern(`^/(?:[^/\\\n[]|\\.|\[(?:[^]\\\n]|\\.)*\]?)*/?`)
 )
 
-func tokenize(text string, s syntax) (tokens []token) {
+func tokenize(text string, s *syntax) (tokens []token) {
 	for line, spaced := 1, false; text != ""; {
-		match := s().FindStringSubmatchIndex(text)
+		match := s.next().FindStringSubmatchIndex(text)
 		next := text[:match[1]]
 		if match[2] < 0 {
+			if n := len(tokens); s == cLike && next[0] == '/' && n > 0 && tokens[n-1].is("(", ",", "=", ":", "[", "!", "&", "|", "?", "=>", "return") {
+				next = regexpLiteral().FindString(text)
+			}
 			tokens = append(tokens, token{next, line, spaced})
 		}
 		text, line, spaced = text[len(next):], line+strings.Count(next, "\n"), match[2] >= 0

@@ -3,6 +3,7 @@ package configfile
 import (
 	"cmp"
 	"encoding/json"
+	"slices"
 	"strings"
 
 	"go.yaml.in/yaml/v3"
@@ -104,6 +105,8 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 func (p *parser) declaration(fields map[string]*yaml.Node, at place) {
 	if name := cmp.Or(fields["name"], fields["key"]); name != nil && !isCollection(name) {
 		at = at.below(name.Value)
+	} else if path := fields["path"]; path != nil && fields["op"] != nil { // a JSON patch
+		at = at.below(strings.ReplaceAll(path.Value[max(0, len(path.Value)-maxKeyLength):], "/", "."))
 	}
 	if value := fields["value"]; value != nil && isCollection(value) {
 		p.add(at, value.Line, "", Placeholder)
@@ -129,8 +132,13 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 	p.arguments(args, at)
 }
 
+var proseKeys = strings.Fields("comment _comment description doc help message note notes summary usage")
+
 // text looks inside a string, which may be a command line or, as in a ConfigMap, a file.
 func (p *parser) text(n *yaml.Node, name string, at place) {
+	if at.key != nil && slices.Contains(proseKeys, strings.ToLower(at.key.Name)) {
+		at.prose = true
+	}
 	isObject := strings.HasPrefix(n.Value, "{") && json.Valid([]byte(n.Value))
 	if !isObject && !strings.Contains(n.Value, "\n") {
 		p.arguments(words(n.Value, n.Line), at)

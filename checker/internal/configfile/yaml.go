@@ -9,7 +9,11 @@ import (
 	"go.yaml.in/yaml/v3"
 )
 
-var errorLine = pattern(`^yaml: line (\d+): (.*)`)
+var (
+	errorLine = pattern(`^yaml: line (\d+): (.*)`)
+	// The parser leaves out the number of the first line.
+	firstLineError = pattern(`^yaml: ((?:found|did not find|mapping values|block sequence) .*)`)
+)
 
 // yamlTrees returns the root of each document.
 func yamlTrees(text string) ([]*yaml.Node, error) {
@@ -37,6 +41,8 @@ func yamlError(text string, err error) error {
 		cause += ": " + match[2]
 	} else if strings.Contains(err.Error(), "unknown anchor") {
 		cause += ": an alias has no anchor"
+	} else if match := firstLineError().FindStringSubmatch(err.Error()); match != nil {
+		line, cause = 1, cause+": "+match[1]
 	}
 	if strings.Contains(cause, "tab character") || strings.Contains(cause, "cannot start any token") {
 		// The parser may name the line on which the previous value began.

@@ -72,7 +72,8 @@ type reader struct {
 	siblings map[string]string // by prefix, an option that is certainly the product's
 	parents  map[*configfile.Key]bool
 	seen     map[sighting]bool
-	read     map[string]bool // options, by name
+	read     map[string]bool    // options, by name
+	readings map[string]reading // the first of each option
 }
 
 type sighting struct {
@@ -88,6 +89,7 @@ func (s *Settings) ReadFiles(files []File) error {
 	r := reader{
 		Settings: s, matcher: newMatcher(wanted),
 		siblings: map[string]string{}, parents: map[*configfile.Key]bool{}, seen: map[sighting]bool{}, read: map[string]bool{},
+		readings: map[string]reading{},
 	}
 	var names []string
 	for _, f := range files {
@@ -165,7 +167,7 @@ func (r *reader) readOptions() error {
 // hasValue is false for what only shares an option's name, such as a section or a getter.
 func (c candidate) hasValue() bool {
 	switch c.Kind {
-	case configfile.Collection:
+	case configfile.Collection, configfile.Mention:
 		return false
 	case configfile.Call:
 		return !isDuration(*c.option) && c.option.Values["true"] != nil && Fold(c.Key.Name) == Fold(c.name)
@@ -179,8 +181,8 @@ func (c candidate) hasValue() bool {
 // option, as in "LeaseDuration: leaseDuration".
 func (c candidate) passesOn(named []candidate) bool {
 	return c.Kind == configfile.Computed && slices.ContainsFunc(named, func(d candidate) bool {
-		return d.in == c.in && d.option == c.option && d.certain && d.Key.Name == c.Variable && d.Kind == configfile.Literal &&
-			(d.unit == "" || d.unit == cmp.Or(c.unit, c.option.Unit))
+		return d.in == c.in && d.option == c.option && d.certain && d.Key.Name == c.Variable &&
+			(d.Kind == configfile.Literal || d.Kind == configfile.Fallback) && (d.unit == "" || d.unit == cmp.Or(c.unit, c.option.Unit))
 	})
 }
 
@@ -213,7 +215,7 @@ func (r *reader) add(o specs.Option, c candidate) error {
 		return fmt.Errorf("%s: %w", place, err)
 	}
 	origin := place + " " + value
-	if other := r.assign(flags, origin, true); other != "" {
+	if other := cmp.Or(r.assign(flags, origin, true), r.contradicts(o, reading{origin, flags, implied})); other != "" {
 		return fmt.Errorf("%s conflicts with %s; choose one with --%s", origin, other, o.Name)
 	}
 	if !known {
@@ -221,6 +223,24 @@ func (r *reader) add(o specs.Option, c candidate) error {
 	}
 	r.record(origin, o, value, flags, implied)
 	return nil
+}
+
+// A reading is what one value of an option means.
+type reading struct {
+	origin         string
+	flags, implied map[string]string
+}
+
+// contradicts returns the origin of an earlier value of the option that means something
+// else. Unlike assign, it also compares values that set no flag, such as 0 for "off".
+func (r *reader) contradicts(o specs.Option, now reading) string {
+	old, ok := r.readings[o.Name]
+	if !ok {
+		r.readings[o.Name] = now
+	} else if !maps.EqualFunc(old.flags, now.flags, sameValue) || !maps.EqualFunc(old.implied, now.implied, sameValue) {
+		return old.origin
+	}
+	return ""
 }
 
 // overridden reports whether the request sets the option, and echoes that.

@@ -42,7 +42,28 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"shedlock-jdbc", "a.yml", "lock-at-most-for: ${job.limit:PT2M}\njob: {limit: PT9S}", "--lock-at-most-for 9s;"},
 		{"shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtMostFor = "PT9S") void run() {}`, "--lock-at-most-for 9s;"},
 		{"redis-py", "a.py", "get(url, timeout=1)\nwith r.lock('a', timeout=9, blocking_timeout=2): pass", "--ttl 9s;"},
+		{"k8s-lease", "a.go", `fs.DurationVar(&leaseDuration, "d", time.Minute, "help"); c := C{LeaseDuration: &leaseDuration}`, "--lease-duration 1m; a.go:1: leaseDuration 1m is only a default"},
+		{"bullmq", "a.js", "const lockDuration = 9 * 1000\nnew Worker(q, f, {lockDuration})", "--ttl 9s;"},
 
+		// Options that have only a position.
+		{"curator", "A.java", `CuratorFrameworkFactory.newClient(hosts, 9000, 1000, retry);`, "--session-timeout 9s;"},
+		{"zookeeper", "A.java", `new ZooKeeper(hosts, 9000, watcher);`, "--session-timeout 9s;"},
+		{"kazoo", "a.py", "LOCK_TIMEOUT = 1\nKazooClient(hosts, 9)", "--session-timeout 9s;"},
+		{"kazoo", "a.yml", "lock: {session_timeout: 9}", "--session-timeout 9s;"},
+		{"redis-py", "a.py", "r.lock('a', 9)\nr.lock('a', blocking=False)", "--ttl 9s;"},
+		{"spring-redis", "A.java", `new RedisLockRegistry(factory, "a", 9000L);`, "--ttl 9s;"},
+		{"redisson", "A.java", "lock.tryLockAsync(1, 9, SECONDS, thread); lock.tryLock(2, SECONDS);", "--renewal off --ttl 9s;"},
+		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nlock.lock(lease, unit);", "A.java:2: leaseTime is computed"},
+
+		// Text for people sets nothing, but may hold the value.
+		{"k8s-lease", "a.yaml", "description: try leaseDuration=9s\nleaseDuration: 60s", "--lease-duration 60s;"},
+		{"k8s-lease", "a.go", "log.Print(\"try leaseDuration=9s\")\nretryPeriod := time.Second", "a.go:1: leaseDuration resembles"},
+
+		{"bullmq", "a.js", "new Worker(q, f, {lockDuration, lockRenewTime: 1000})", "a.js:1: lockDuration is computed"},
+		{"curator", "a.yml", "zookeeper: {tickTime: 3000, timeout: 5000}", "a.yml:1: timeout resembles sessionTimeoutMs"},
+		{"consul-go", "a.go", `e := api.SessionEntry{TTL: "10s", LockDelay: time.Second}`, "a.go:1: TTL resembles SessionTTL"},
+		{"curator", "a.yml", "tickTime: 500\n---\ntickTime: 3000", "a.yml:3: tickTime 3000 conflicts with a.yml:1: tickTime 500"},
+		{"pg-advisory", "a.conf", "tcp_user_timeout = 9000\ntcp_user_timeout = 0", "a.conf:2: tcp_user_timeout 0 conflicts with a.conf:1"},
 		{"bullmq", "a.js", "new Worker(q, f, {\nlockDuration: 5 * minute })", "a.js:2: lockDuration is computed, not a plain literal; give the value with --lockDuration"},
 		{"k8s-lease", "a.yaml", "x: {leaseDuration: 60s, renewInterval: 40s}", "a.yaml:1: renewInterval resembles leader-elect-renew-deadline"},
 		{"k8s-lease", "a.yaml", "leaseDuraton: 60s", "a.yaml:1: leaseDuraton resembles"},

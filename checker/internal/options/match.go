@@ -123,8 +123,8 @@ func (m matcher) matchBefore(k key, end int, in *file) match {
 		}
 		if before > 0 {
 			word := k.words[before-1]
-			found.other = slices.Contains(o.NotAfter, word) || o.Generic && slices.Contains(qualifiers, word) ||
-				!k.first[before] && slices.Contains(bounds, word)
+			found.other = slices.Contains(o.NotAfter, word) || slices.Contains(o.NotAfter, word+"."+found.name) ||
+				o.Generic && slices.Contains(qualifiers, word) || !k.first[before] && slices.Contains(bounds, word)
 			found.negated = !k.first[before] && (word == "disable" || word == "no")
 		}
 		found.prefix = strings.Join(k.words[:before], " ")

@@ -39,10 +39,16 @@ func (l likeness) resembles(c candidate, beside bool) bool {
 	if c.Kind == configfile.Collection {
 		return c.certain && c.option.Name == o.Name && !o.Generic
 	}
+	if c.Kind == configfile.Mention {
+		return c.certain && c.option.Name == o.Name && startsLikeDuration(c.Value)
+	}
 	if !plausible(o, c.Setting) || c.certain {
 		return false
 	}
 	last := c.key.words[c.key.keyStart(len(c.key.words)-1):]
+	if l.abbreviates(c.key, last) {
+		return true
+	}
 	if o.OnlyUnder != nil || c.in.Code && o.Generic { // too common to judge by the enclosing keys
 		return concernsLock(o, last...) && slices.ContainsFunc(o.Names(), func(name string) bool { return l.paraphrases(last, name, false) })
 	}
@@ -57,11 +63,27 @@ func plausible(o specs.Option, s configfile.Setting) bool {
 	switch s.Kind {
 	case configfile.Literal, configfile.Fallback:
 		_, special := o.Values[strings.ToLower(s.Value)]
-		return special || o.Flag != "" && strings.IndexAny(strings.TrimPrefix(s.Value, "PT"), "0123456789") == 0
+		return special || o.Flag != "" && startsLikeDuration(s.Value)
 	case configfile.Placeholder:
 		return true
 	}
 	return false // code computes much from an option, such as a deadline
+}
+
+func startsLikeDuration(value string) bool {
+	return strings.IndexAny(strings.TrimPrefix(value, "PT"), "0123456789") == 0
+}
+
+// abbreviates reports whether a key keeps only the second word of a generic name, and its
+// parent names the product or the first word: zookeeper.timeout or SessionEntry.TTL.
+func (l likeness) abbreviates(k key, last []string) bool {
+	o, name := l.option, splitWords(l.option.Name)
+	if !o.Generic || o.OnlyUnder != nil || len(name) < 2 || len(k.path) < 2 || !slices.Equal(last, name[1:2]) {
+		return false
+	}
+	return slices.ContainsFunc(splitWords(k.path[len(k.path)-2]), func(word string) bool {
+		return word == name[0] || slices.Contains(o.Sections, word)
+	})
 }
 
 // extends reports whether the words hold the name and more, as leaseDurationOverride does.

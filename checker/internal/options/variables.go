@@ -20,7 +20,7 @@ func indexVariables(files []*file) variables {
 	v := variables{}
 	for _, f := range files {
 		for _, s := range f.Settings {
-			if s.Kind != configfile.Collection && s.Kind != configfile.Call {
+			if s.Kind != configfile.Collection && s.Kind != configfile.Call && s.Kind != configfile.Mention {
 				v[Fold(s.Key.Name)] = append(v[Fold(s.Key.Name)], located{s, f})
 			}
 		}
