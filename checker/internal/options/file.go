@@ -128,8 +128,11 @@ func (r *reader) candidates(yield func(candidate) bool) {
 }
 
 func (r *reader) readOptions() error {
-	var named []candidate
+	var named, mentions []candidate
 	for c := range r.candidates {
+		if c.Kind == configfile.Mention && c.certain && c.option.Flag != "" && startsLikeDuration(c.Value) && len(mentions) < maxValues {
+			mentions = append(mentions, c)
+		}
 		if c.option == nil || c.other || !c.hasValue() {
 			continue
 		}
@@ -160,6 +163,21 @@ func (r *reader) readOptions() error {
 			return err
 		}
 		r.read[o.Name] = true
+	}
+	return r.reportMentions(mentions)
+}
+
+// reportMentions handles values in free text, which may be a message but also a query.
+func (r *reader) reportMentions(mentions []candidate) error {
+	for _, c := range mentions {
+		o := *c.option
+		if !r.isSet(o) {
+			return fmt.Errorf("%s: %s is only mentioned in a string; give the value, even if it is the default, with --%s", c.place(), c.name, o.Name)
+		}
+		flags, _, _ := meaning(o, c.Value+c.unit) // an invalid value differs too
+		if a := r.flags[o.Flag]; a.fromFile && !sameValue(a.value, flags[o.Flag]) {
+			r.addCaveat("assumed", fmt.Sprintf("%s: a string mentions another value of %s. The result assumes that it does not set it.", c.place(), c.name))
+		}
 	}
 	return nil
 }

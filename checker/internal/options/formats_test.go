@@ -56,8 +56,8 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"redisson", "A.java", "c.setLockWatchdogTimeout(9000);\nlock.lock(lease, unit);", "A.java:2: leaseTime is computed"},
 
 		// Text for people sets nothing, but may hold the value.
-		{"k8s-lease", "a.yaml", "description: try leaseDuration=9s\nleaseDuration: 60s", "--lease-duration 60s;"},
-		{"k8s-lease", "a.go", "log.Print(\"try leaseDuration=9s\")\nretryPeriod := time.Second", "a.go:1: leaseDuration resembles"},
+		{"k8s-lease", "a.yaml", "description: try leaseDuration=9s\nleaseDuration: 60s", "--lease-duration 60s; a.yaml:1: a string mentions another value"},
+		{"k8s-lease", "a.go", "log.Print(\"try leaseDuration=9s\")\nretryPeriod := time.Second", "a.go:1: leaseDuration is only mentioned in a string"},
 
 		{"bullmq", "a.js", "new Worker(q, f, {lockDuration, lockRenewTime: 1000})", "a.js:1: lockDuration is computed"},
 		{"curator", "a.yml", "zookeeper: {tickTime: 3000, timeout: 5000}", "a.yml:1: timeout resembles sessionTimeoutMs"},

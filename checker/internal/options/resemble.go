@@ -39,9 +39,6 @@ func (l likeness) resembles(c candidate, beside bool) bool {
 	if c.Kind == configfile.Collection {
 		return c.certain && c.option.Name == o.Name && !o.Generic
 	}
-	if c.Kind == configfile.Mention {
-		return c.certain && c.option.Name == o.Name && startsLikeDuration(c.Value)
-	}
 	if !plausible(o, c.Setting) || c.certain {
 		return false
 	}
