@@ -1,6 +1,7 @@
 package checker_test
 
 import (
+	"fmt"
 	"maps"
 	"testing"
 	"testing/fstest"
@@ -36,6 +37,40 @@ liveness "ends" step = 2;
 		}
 		if got, want := violationDepths(r), map[string]int{"ends": 0, "fails": 3}; !maps.Equal(got, want) {
 			t.Errorf("%T: violations and their depths: %v, want %v", sys, got, want)
+		}
+	}
+}
+
+// Each state of a level of more than one batch is in turn the only deadlock. A fault
+// leaves it, and with stuttering so does a step that changes nothing.
+func TestDeadlockInEveryLane(t *testing.T) {
+	const text = `
+var x: 0..299; stuck: 0..299; done: boolean;
+ruleset i: 0..299 do startstate begin x := i; stuck := %d; done := false; end; end;
+rule "Move" x != stuck ==> begin done := !done; end;
+rule "Stutter" %t ==> begin x := x; end;
+--! fault crash
+rule "Crash" x = stuck ==> begin x := (x + 1) %% 300; end;
+`
+	for stuck := range 300 {
+		for _, tt := range []struct {
+			stutters bool
+			kind     checker.Deadlock
+			want     checker.Verdict
+		}{
+			{false, checker.DeadlockStuck, checker.Unsafe},
+			{true, checker.DeadlockStuck, checker.Safe},
+			{true, checker.DeadlockStuttering, checker.Unsafe},
+		} {
+			files := fstest.MapFS{"m": {Data: fmt.Appendf(nil, text, stuck, tt.stutters)}}
+			p, diags := vm.Load(files, "m", vm.Options{Faults: murphi.FaultSet{Mode: murphi.FaultsAll}})
+			if err := diags.Err(); err != nil {
+				t.Fatal(err)
+			}
+			r, err := checker.Check(t.Context(), p, checker.Options{Tree: p.Tree, Deadlock: tt.kind, First: true, MaxDepth: new(2)})
+			if err != nil || r.Verdict != tt.want || tt.want == checker.Unsafe && violationDepths(r)["no-deadlock"] != 0 {
+				t.Fatalf("x = %d, %+v: got %+v, %v", stuck, tt, r, err)
+			}
 		}
 	}
 }

@@ -115,6 +115,9 @@ type Successors struct {
 	// NoFaults says that steps that are faults are not wanted: a Machine may
 	// leave them out, with what they count and cover.
 	NoFaults bool
+	// Moved, if set, is a bit set in which a [Streamer] may mark the states of a batch
+	// that a step other than a fault changes, as [Mover] defines it.
+	Moved *[MaxStreamed / 64]uint64
 	// Failures are instances that failed: in the guard (then the failure
 	// belongs to s) or in the effect (then to the successor that never was).
 	Failures []InstanceFailure
@@ -178,6 +181,15 @@ type Streamer interface {
 	// calls piece and then resets out, once or more. If withSources is set, it fills
 	// out.Instances, and passes for each successor the index of its source in states.
 	ExpandStream(states []uint64, out *Successors, withSources bool, piece func(sources []uint8))
+}
+
+// Inspector is a Machine that is faster when it gets many states at once, and still
+// tells their results apart.
+type Inspector interface {
+	// InspectEach expands and evaluates at most MaxStreamed states. For each in turn it
+	// resets out and its TopBit, fills out and ev, and calls done with the state's index.
+	// The order of the successors is unspecified. out must have no counters and no NoFaults.
+	InspectEach(states []uint64, out *Successors, ev *Evaluation, done func(i int))
 }
 
 // Reset empties the lists of s; counts, covers and marks go on.

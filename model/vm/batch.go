@@ -28,7 +28,9 @@ type batch struct {
 	firedBlocks, firedStates int // in this batch
 	skip                     int // batches to expand one state at a time
 
-	changed        column
+	outcomes outcomes // see InspectEach
+
+	patched        column
 	listed, differ [batchStates]uint8
 }
 
@@ -57,6 +59,7 @@ func (b *batch) load(states []uint64) plane {
 		b.words[w].transpose(&b.src[w])
 	}
 	copy(b.work, b.src)
+	b.firedBlocks, b.firedStates = 0, 0
 	return firstStates(len(states) / words)
 }
 
@@ -108,31 +111,39 @@ func (m *Machine) batch() *batch {
 func (m *Machine) expandBatch(states []uint64, out *model.Successors, wantSources bool, piece func([]uint8)) {
 	b, words := m.batch(), m.p.Words()
 	b.wantSources, b.sources, b.piece = wantSources, b.sources[:0], piece
-	if m.p.hasAssumes || m.p.main.chains[ruleChain].keepsRanks == nil || b.skip > 0 {
-		b.skip = max(b.skip-1, 0)
+	if !m.useVector() {
 		for i := range len(states) / words {
+			m.watchMoves(out)
 			m.Expand(states[i*words:][:words], out)
-			b.endState(out, uint8(i))
+			m.endState(out, uint8(i))
 		}
 		return
 	}
 	all := b.load(states)
-	b.firedBlocks, b.firedStates = 0, 0
 	m.applyBlocks(true, all, out)
 	m.applyBlocks(false, all, out)
 	m.finishBatch(out)
-	if b.sparse() {
-		b.skip = skippedBatches
+	b.judgeDensity()
+}
+
+// useVector reports whether to run the next batch on the vector.
+func (m *Machine) useVector() bool {
+	if b := m.batched; b.skip > 0 {
+		b.skip--
+		return false
 	}
+	return !m.p.hasAssumes && m.p.main.chains[ruleChain].keepsRanks != nil
 }
 
 // skippedBatches follow a sparse batch before the vector is tried again.
 const skippedBatches = 32
 
-// sparse reports whether many blocks fired in about one state each, as in a
-// transition table. The guard filter is then faster than the vector.
-func (b *batch) sparse() bool {
-	return b.firedBlocks >= batchStates/2 && b.firedStates < 2*b.firedBlocks
+// judgeDensity skips the next batches if many blocks fired in about one state each, as
+// in a transition table. The guard filter is then faster than the vector.
+func (b *batch) judgeDensity() {
+	if b.firedBlocks >= batchStates/2 && b.firedStates < 2*b.firedBlocks {
+		b.skip = skippedBatches
+	}
 }
 
 // applyBlocks runs the blocks that keep the ranks of ordinals, or else the others.
@@ -162,23 +173,19 @@ func (m *Machine) applyBlocks(keepRanks bool, all plane, out *model.Successors) 
 
 // applyBlock appends the successors that the vector finds under one block.
 func (m *Machine) applyBlock(block int, all plane, out *model.Successors, canonicalise bool) {
-	b, words := m.batched, m.p.Words()
-	fire := b.run(&b.code.chains[ruleChain].blocks[block], all, out.CoverStmts)
-	if !b.aside.empty() {
-		b.postpone(block, all)
-	}
+	b, words, first := m.batched, m.p.Words(), len(out.States)
+	fire, sources := b.apply(block, all, out.CoverStmts, &out.States)
 	if fire == nil {
 		return
 	}
-	first, sources := len(out.States), b.fired.list(&b.listed)
-	out.States = slices.Grow(out.States, len(sources)*words)[:first+len(sources)*words]
-	for w := range words {
-		b.write(out.States[first+w:], w, sources)
+	if out.Moved != nil && m.p.Tree.Rules[fire.t].Ann.Fault == nil {
+		for k, set := range b.changed().words() {
+			out.Moved[k] |= set
+		}
 	}
 	for j := 0; canonicalise && j < len(sources); j++ {
 		m.reduce.Canonicalise(out.States[first+j*words:][:words], b.state(sources[j]), nil)
 	}
-	b.firedBlocks, b.firedStates = b.firedBlocks+1, b.firedStates+len(sources)
 	out.Enabled[fire.t] += uint64(len(sources))
 	out.Taken[fire.t] += uint64(len(sources))
 	if b.wantSources {
@@ -189,6 +196,26 @@ func (m *Machine) applyBlock(block int, all plane, out *model.Successors, canoni
 		}
 		out.Instances = instances
 	}
+}
+
+// apply runs a rule's block, and appends its successors as the effect left them. It
+// returns the block's opFire and their sources, or nil.
+func (b *batch) apply(block int, all plane, covers []bool, successors *[]uint64) (fire *instr, sources []uint8) {
+	fire = b.run(&b.code.chains[ruleChain].blocks[block], all, covers)
+	if !b.aside.empty() {
+		b.postpone(block, all)
+	}
+	if fire == nil {
+		return nil, nil
+	}
+	first, words := len(*successors), len(b.words)
+	sources = b.fired.list(&b.listed)
+	*successors = slices.Grow(*successors, len(sources)*words)[:first+len(sources)*words]
+	for w := range words {
+		b.write((*successors)[first+w:], w, sources)
+	}
+	b.firedBlocks, b.firedStates = b.firedBlocks+1, b.firedStates+len(sources)
+	return fire, sources
 }
 
 // write writes word w of each successor. Few bits change, most of them to the same
@@ -205,11 +232,11 @@ func (b *batch) write(dst []uint64, w int, sources []uint8) {
 		case ones == b.fired:
 			set |= bit
 		default:
-			if values != &b.changed {
-				b.changed, values = *values, &b.changed
+			if values != &b.patched {
+				b.patched, values = *values, &b.patched
 			}
 			for _, state := range differ.list(&b.differ) {
-				b.changed[state] ^= bit
+				b.patched[state] ^= bit
 			}
 		}
 	}
@@ -242,19 +269,33 @@ func (b *batch) postpone(block int, all plane) {
 func (m *Machine) finishBatch(out *model.Successors) {
 	b := m.batched
 	for _, i := range b.unfinished.list(&b.listed) {
-		for g := range b.off {
-			b.off[g], b.eachAside[g][i] = ^(b.allAside[g] | b.eachAside[g][i]), 0
-		}
-		m.expand(b.state(i), out, b.off)
-		b.endState(out, i)
+		m.watchMoves(out)
+		m.finishState(i, out)
+		m.endState(out, i)
 	}
 	b.unfinished = plane{}
 	clear(b.allAside)
 }
 
+func (m *Machine) finishState(i uint8, out *model.Successors) {
+	b := m.batched
+	for g := range b.off {
+		b.off[g], b.eachAside[g][i] = ^(b.allAside[g] | b.eachAside[g][i]), 0
+	}
+	m.expand(b.state(i), out, b.off)
+}
+
+// watchMoves precedes the expansion of one state alone.
+func (m *Machine) watchMoves(out *model.Successors) { m.awaitsMove = out.Moved != nil }
+
 // endState follows the expansion of state i alone. It is the source of the successors
 // that have none yet.
-func (b *batch) endState(out *model.Successors, i uint8) {
+func (m *Machine) endState(out *model.Successors, i uint8) {
+	b := m.batched
+	if out.Moved != nil && !m.awaitsMove {
+		out.Moved[i/64] |= 1 << (i % 64)
+	}
+	m.awaitsMove = false
 	for b.wantSources && len(b.sources) < len(out.Instances) {
 		b.sources = append(b.sources, i)
 	}
@@ -263,7 +304,7 @@ func (b *batch) endState(out *model.Successors, i uint8) {
 	}
 }
 
-// AllQuiet implements [model.Batcher]. A verdict sets a state aside, as a failure does.
+// AllQuiet implements [model.Batcher].
 func (m *Machine) AllQuiet(states []uint64, ev *model.Evaluation) bool {
 	m.settle(ev)
 	b, ch := m.batch(), &m.p.main.chains[propertyChain]
@@ -271,7 +312,7 @@ func (m *Machine) AllQuiet(states []uint64, ev *model.Evaluation) bool {
 		all := b.load(some)
 		for g, off := range m.places[propertyChain].off {
 			for blocks := ch.groups[g].blocks &^ off; blocks != 0; blocks &= blocks - 1 {
-				if b.run(&ch.blocks[64*g+bits.TrailingZeros64(blocks)], all, nil); !b.aside.empty() {
+				if b.run(&ch.blocks[64*g+bits.TrailingZeros64(blocks)], all, nil) != nil || !b.aside.empty() {
 					return false
 				}
 			}

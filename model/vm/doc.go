@@ -46,8 +46,8 @@
 // passed over, with Settle in [model.Evaluation] those of properties; Quiet there
 // says that no block had anything to say, so that nobody need look.
 //
-// [Machine.ExpandStream] runs each block on many states at once ([vector]), and uses
-// the above only for the states that it sets aside.
+// [Machine.ExpandStream] and [Machine.InspectEach] run each block on many states at once
+// ([vector]), and use the above only for the states that it sets aside.
 //
 // Where that is not too much code, every instance of a rule has code of its
 // own, with its parameters as constants; short loops and quantifiers are

@@ -21,30 +21,30 @@ const (
 
 // Machine runs a Program. Between calls it holds nothing that matters.
 type Machine struct {
-	p         *Program
-	src       [maxWords]uint64 // the state at hand
-	work      [maxWords]uint64 // the copy that effects change
-	stack     []int64          // registers
-	frames    []callFrame
-	ticks     int
-	mode      mode
-	needRoom  bool
-	rejected  *trap // the assume that is broken, or what failed in one
-	out       *model.Successors
-	ev        *model.Evaluation
-	reduce    *symmetry.Scratch // nil: states are stored as they are
-	chosen    bool              // src is no canonical state, but one with room made in it
-	choices   []choice
-	vals      []int64
-	perm      []uint8
-	seen      []map[int64]bool // probing: the values of each leaf in the start states
-	moved     *bool            // see Moves
-	places    [chainNumbers]chainPlace
-	evaluated *model.Evaluation // last
-	settled   *model.Evaluation // places[propertyChain].off is for it
-	changes   int               // as it was
-	batched   *batch            // nil until it is needed
-	covered   []int             // statements that held in the instance at work, if they are wanted
+	p          *Program
+	src        [maxWords]uint64 // the state at hand
+	work       [maxWords]uint64 // the copy that effects change
+	stack      []int64          // registers
+	frames     []callFrame
+	ticks      int
+	mode       mode
+	needRoom   bool
+	rejected   *trap // the assume that is broken, or what failed in one
+	out        *model.Successors
+	ev         *model.Evaluation
+	reduce     *symmetry.Scratch // nil: states are stored as they are
+	chosen     bool              // src is no canonical state, but one with room made in it
+	choices    []choice
+	vals       []int64
+	perm       []uint8
+	seen       []map[int64]bool // probing: the values of each leaf in the start states
+	awaitsMove bool             // cleared by a step that Moves would report
+	places     [chainNumbers]chainPlace
+	evaluated  *model.Evaluation // last
+	settled    *model.Evaluation // places[propertyChain].off is for it
+	changes    int               // as it was
+	batched    *batch            // nil until it is needed
+	covered    []int             // statements that held in the instance at work, if they are wanted
 }
 
 // chain runs a chain on m.work.
@@ -118,10 +118,10 @@ func (m *Machine) expand(s []uint64, out *model.Successors, off []uint64) {
 func (m *Machine) Moves(s []uint64) bool {
 	var out model.Successors
 	out.CoverStmts = make([]bool, m.p.CoverStmts())
-	moved := false
-	m.moved = &moved
+	m.awaitsMove = true
 	m.Expand(s, &out)
-	m.moved = nil
+	moved := !m.awaitsMove
+	m.awaitsMove = false
 	return moved
 }
 
@@ -210,8 +210,8 @@ func (m *Machine) fireRule(b *bytecode, rule int, instance uint32, base int) {
 	if out.Enabled != nil {
 		out.Enabled[rule]++
 	}
-	if m.moved != nil && m.p.Tree.Rules[rule].Ann.Fault == nil && m.work != m.src {
-		*m.moved = true
+	if m.awaitsMove && m.p.Tree.Rules[rule].Ann.Fault == nil && m.work != m.src {
+		m.awaitsMove = false
 	}
 	if m.p.hasAssumes && !m.assumed(base+b.frame) {
 		if m.rejected.kind != murphi.AssumeFailedAtStart {

@@ -32,6 +32,9 @@ func (p plane) or(q plane) plane     { return plane{p.a | q.a, p.b | q.b, p.c | 
 func (p plane) xor(q plane) plane    { return plane{p.a ^ q.a, p.b ^ q.b, p.c ^ q.c, p.d ^ q.d} }
 func (p plane) empty() bool          { return p.a|p.b|p.c|p.d == 0 }
 
+func (p plane) words() [4]uint64 { return [...]uint64{p.a, p.b, p.c, p.d} }
+func (p plane) has(i uint8) bool { return p.words()[i/64]>>(i%64)&1 != 0 }
+
 // assign copies the bits of some states from q.
 func (p *plane) assign(q, states plane) {
 	p.a ^= (p.a ^ q.a) & states.a
@@ -44,7 +47,7 @@ func (p *plane) assign(q, states plane) {
 func (p plane) list(buf *[batchStates]uint8) []uint8 {
 	const eachByte = 0x0101010101010101
 	n := 0
-	for k, set := range [...]uint64{p.a, p.b, p.c, p.d} {
+	for k, set := range p.words() {
 		for first := uint64(64*k) * eachByte; set != 0; set, first = set>>8, first+8*eachByte {
 			binary.LittleEndian.PutUint64(buf[n:], first+bitIndexes[uint8(set)])
 			n += bits.OnesCount8(uint8(set))

@@ -44,7 +44,7 @@ func (v *vector) spend() bool {
 }
 
 // run divides states into v.fired, v.aside and those in which the block does nothing.
-// It returns the block's opFire, if any has reached it.
+// It returns the block's opFire or opVerdict, if any has reached it.
 func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 	code := v.code.code[bl.entry:bl.to]
 	v.running, v.fired, v.aside, v.budget = states, plane{}, plane{}, vectorBudget
@@ -61,7 +61,7 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 			if v.repeats(in) && v.spend() {
 				at = to - 1
 			}
-		case in.op == opFire && in.a == 0: // the block's only instance
+		case (in.op == opFire || in.op == opVerdict) && in.a == 0: // the block's only instance
 			fire, v.fired, v.running = in, v.running, plane{}
 		case in.op == opCover && covers != nil:
 			covers[in.x] = true
@@ -71,6 +71,17 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 		}
 	}
 	return fire
+}
+
+// changed returns the fired states that the last effect has changed.
+func (v *vector) changed() (states plane) {
+	for w, set := range v.written {
+		for ; set != 0; set &= set - 1 {
+			i := bits.TrailingZeros64(set)
+			states = states.or(v.work[w][i].xor(v.src[w][i]))
+		}
+	}
+	return states.and(v.fired)
 }
 
 // prepare undoes the last effect, and makes room for a block of n instructions.

@@ -233,3 +233,29 @@ rule last < TOP ==> begin held := last; last := last + 1; n := 0; end;
 `+rule)
 	}
 }
+
+// The only state with a step and a violation is in each lane in turn.
+func TestInspectionAndMovesOfEveryLane(t *testing.T) {
+	for name, value := range map[string]string{"vector": "x", "set aside": "-(-x)"} {
+		m, states := startBatch(t, fmt.Sprintf(`
+ruleset c: client do rule x = 255 ==> begin y[c] := %s - 250; end; end;
+rule "Stutter" begin x := x; end;
+invariant %[1]s != 255;`, value))
+		for lane := range batchStates {
+			batch := slices.Repeat(states[:1], batchStates)
+			batch[lane] = states[255]
+			out, ev := &model.Successors{WantPerms: true}, &model.Evaluation{}
+			m.InspectEach(slices.Concat(batch...), out, ev, func(i int) {
+				if (len(out.Instances) == 3) != (i == lane) || ev.Values[0] == (i == lane) || len(out.Perms) != 2*len(out.Instances) {
+					t.Fatalf("%s, lane %d: state %d has the steps %v and the values %v", name, lane, i, out.Instances, ev.Values)
+				}
+			})
+			var moved, want [batchStates / 64]uint64
+			out = successorsOf(m.p)
+			out.WantPerms, out.Moved, want[lane/64] = false, &moved, 1<<(lane%64)
+			if m.ExpandStream(slices.Concat(batch...), out, false, func([]uint8) {}); moved != want {
+				t.Fatalf("%s, lane %d: the states %x moved", name, lane, moved)
+			}
+		}
+	}
+}

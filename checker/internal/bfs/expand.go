@@ -1,6 +1,7 @@
 package bfs
 
 import (
+	"math/bits"
 	"slices"
 
 	"lockcheck/checker/internal/property"
@@ -16,6 +17,7 @@ type local struct {
 	found property.Findings
 	edges []Entry // of the current chunk
 	batch batchEdges
+	moved [model.MaxStreamed / 64]uint64
 
 	stepFails bool // the effect of some step has failed
 
@@ -40,7 +42,7 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 func (s *search) expandStates(l *local, depth int, states []uint64) (err error) {
 	batcher, _ := l.Batcher()
 	l.edges = l.edges[:0]
-	if streamer, ok := batcher.(model.Streamer); ok && s.Table.DeadlockRow < 0 && len(states) >= minBatch*s.Words {
+	if streamer, ok := batcher.(model.Streamer); ok && len(states) >= minBatch*s.Words {
 		err = s.expandBatches(l, streamer, depth, states)
 	} else {
 		err = s.expandEach(l, depth, states)
@@ -78,7 +80,7 @@ func (s *search) expandEach(l *local, depth int, states []uint64) error {
 	return nil
 }
 
-// expandBatches is faster than expandEach, but does not look for deadlocks.
+// expandBatches is a faster expandEach for many states.
 func (s *search) expandBatches(l *local, streamer model.Streamer, depth int, states []uint64) (err error) {
 	store := func(sources []uint8) {
 		if err != nil || l.succ.NeedRoom {
@@ -91,16 +93,38 @@ func (s *search) expandBatches(l *local, streamer model.Streamer, depth int, sta
 		err = s.Store.Add(l.ID, l.succ.States)
 	}
 	l.succ.Reset()
+	if s.Table.DeadlockRow >= 0 {
+		l.succ.Moved = &l.moved
+	}
 	for batch := range slices.Chunk(states, model.MaxStreamed*s.Words) {
 		l.batch.reset()
+		clear(l.moved[:])
 		if streamer.ExpandStream(batch, &l.succ, s.Edges != nil, store); err != nil || l.succ.NeedRoom {
 			return err
 		}
 		if s.Edges != nil {
 			l.edges = l.batch.appendTo(l.edges, batch, s.Words)
 		}
+		if s.Table.DeadlockRow >= 0 {
+			s.findDeadlock(l, depth, batch)
+		}
 	}
 	return nil
+}
+
+// findDeadlock looks at the states of a batch that the machine has not seen move.
+func (s *search) findDeadlock(l *local, depth int, batch []uint64) {
+	for k, moved := range l.moved {
+		for still := ^moved; still != 0 && l.found.Violated[s.Table.DeadlockRow] > depth; still &= still - 1 {
+			at := (64*k + bits.TrailingZeros64(still)) * s.Words
+			if at >= len(batch) {
+				return
+			}
+			if state := batch[at:][:s.Words]; l.Deadlocked(state, l.Successors(state)) {
+				l.found.Violate(s.Table.DeadlockRow, depth)
+			}
+		}
+	}
 }
 
 // recordFailures attributes a failing guard to the expanded state, and a

@@ -16,7 +16,7 @@ func (c *comparison) batches(states [][]uint64) error {
 	const stateWork = 500 // of the budget
 	b := c.machine.(model.Streamer)
 	for some := range slices.Chunk(states[:min(len(states), c.budget/stateWork)], model.MaxStreamed) {
-		if err := errors.Join(c.batchSteps(b, some), c.batchProperties(b, some)); err != nil {
+		if err := errors.Join(c.batchSteps(b, some), c.batchProperties(b, some), c.batchInspection(some)); err != nil {
 			return err
 		}
 	}
@@ -30,6 +30,7 @@ func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
 	}
 	sums := make([]uint64, len(states)) // of the steps of each state, whose order is unspecified
 	failures := 0                       // of the batch, less those of the single states
+	got.Moved = new([model.MaxStreamed / 64]uint64)
 	b.ExpandStream(slices.Concat(states...), got, true, func(sources []uint8) {
 		for i, source := range sources {
 			sums[source] += hash(got, i)
@@ -43,6 +44,9 @@ func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
 			sums[source] -= hash(want, i)
 		}
 		failures -= len(want.Failures)
+		if got.Moved[source/64]>>(source%64)&1 != 0 && !want.NeedRoom && !c.moves(s, want) {
+			return fmt.Errorf("a batch misses a deadlock, in the state %v", c.program.Decode(s))
+		}
 	}
 	switch i := slices.IndexFunc(sums, func(sum uint64) bool { return sum != 0 }); {
 	case got.NeedRoom && want.NeedRoom:
@@ -54,6 +58,54 @@ func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
 		return errors.New("a batch has other failures or coverage")
 	}
 	return nil
+}
+
+// moves reports whether a step other than a fault changes a state with these successors.
+func (c *comparison) moves(s []uint64, out *model.Successors) bool {
+	for i, id := range out.Instances {
+		if !slices.Equal(s, out.States[i*len(s):][:len(s)]) && !c.program.Rules()[c.program.Instance(id).Rule].Fault {
+			return true
+		}
+	}
+	return c.machine.(model.Mover).Moves(s)
+}
+
+// batchInspection compares the entry point of timed searches.
+func (c *comparison) batchInspection(states [][]uint64) (err error) {
+	if len(c.program.Clocks()) == 0 {
+		return nil
+	}
+	newOutput := func() *model.Successors {
+		return &model.Successors{WantPerms: true, WantCoverings: true, CoverStmts: make([]bool, len(c.out.CoverStmts))}
+	}
+	got, want, single := newOutput(), newOutput(), c.program.NewMachine()
+	var gotEv, wantEv model.Evaluation
+	c.machine.(model.Inspector).InspectEach(slices.Concat(states...), got, &gotEv, func(i int) {
+		want.Reset()
+		want.TopBit = false
+		single.Expand(states[i], want)
+		single.Evaluate(states[i], &wantEv)
+		same := got.NeedRoom == want.NeedRoom && (got.NeedRoom ||
+			c.sumOfSteps(got) == c.sumOfSteps(want) && got.TopBit == want.TopBit && len(got.Failures) == len(want.Failures) &&
+				slices.Equal(got.Coverings, want.Coverings) && slices.Equal(got.GuardCovers, want.GuardCovers))
+		if err == nil && (!same || !slices.Equal(gotEv.Values, wantEv.Values) || len(gotEv.Failures) != len(wantEv.Failures)) {
+			err = fmt.Errorf("a timed batch has other results, in the state %v", c.program.Decode(states[i]))
+		}
+	})
+	return err
+}
+
+// sumOfSteps hashes successors with their instances and permutations, in any order.
+func (c *comparison) sumOfSteps(out *model.Successors) (sum uint64) {
+	words, size := c.program.Words(), c.program.PermSize()
+	for i, id := range out.Instances {
+		h := store.Hash([]uint64{uint64(id), store.Hash(out.States[i*words:][:words])})
+		for _, image := range out.Perms[i*size:][:size] {
+			h = store.Hash([]uint64{h, uint64(image)})
+		}
+		sum += h
+	}
+	return sum
 }
 
 // batchProperties checks that a batch is not quiet if one of its states is not. As a
