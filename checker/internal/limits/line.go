@@ -44,11 +44,12 @@ func (l *line) find(how sweep.Strategy, first, near, last int, grows, repeats bo
 	return flip{how.Search(lo, hi, near, grows, l.verdict), lo, hi}
 }
 
-func (l *line) remember(i int, a sweep.Answer) {
+func (l *line) remember(i int, a sweep.Answer) sweep.Answer {
 	if l.known == nil {
 		l.known = map[int]sweep.Answer{}
 	}
 	l.known[i] = a
+	return a
 }
 
 func (l *line) value(i int) *big.Rat {

@@ -151,7 +151,7 @@ func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error 
 	if err != nil {
 		return err
 	}
-	r.Work = new(o.limitOf("work", work.Flag))
+	r.Work = new(o.findLimit("work", work.Flag, true)) // most locks renew while they work
 	_, err = o.outcome()
 	return err
 }

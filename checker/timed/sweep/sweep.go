@@ -80,7 +80,8 @@ type Strategy uint8
 
 // The strategies.
 const (
-	// EndFirst tries the far end second, which is all where nothing changes.
+	// EndFirst tries the far end second, which is all where nothing changes. Its first
+	// step is half the distance from lo.
 	EndFirst Strategy = iota
 	// NearFirst tries the far end last, which is less where the change is near.
 	NearFirst
@@ -121,7 +122,10 @@ func (s Strategy) Search(lo, hi, near int, grows bool, ask Asker) Flip {
 		}
 	}
 	stride, grids := 1, []int{1}
-	if s == RoundFirst {
+	switch s {
+	case EndFirst:
+		stride = max((near-lo)/2, 1)
+	case RoundFirst:
 		stride, grids = max(near-lo, 1), []int{1000, 100, 1}
 	}
 	for i := near + away*stride; !f.Open && (i-end)*away < 0; i = near + (i-near)*2 {
