@@ -12,22 +12,24 @@ import (
 // 64 bits.
 var ErrRange = errors.New("the delays, in ns, span too wide a range")
 
-// bounds are the delays of a check in whole units, by number of the clock.
+// bounds are the delays of a check in whole units, by number of the rule.
 type bounds struct {
 	scale zone.Scale
 	// lower is the earliest, upper the latest bound; upper is NoBound if there
 	// is none.
 	lower, upper []int64
-	// counts marks the clocks that zones track. The delays [0, inf) and [0, 0]
-	// need no clock value.
-	counts []bool
+	atLower      []zone.Bound // a clock with this upper bound can have reached lower
 }
 
 func (g *Graph) newBounds(delays Delays) (*bounds, error) {
-	earliest, latest := make([]zone.Rat, len(g.clocks)), make([]*zone.Rat, len(g.clocks))
+	earliest, latest := make([]zone.Rat, len(g.rules)), make([]*zone.Rat, len(g.rules))
 	var all []zone.Rat
-	for i, c := range g.clocks {
-		r := g.opt.Tree.Rules[c.Rule]
+	for k, c := range g.clocks {
+		i := c.Rule
+		if k > 0 && g.clocks[k-1].Rule == i {
+			continue
+		}
+		r := g.opt.Tree.Rules[i]
 		d := delays(r)
 		a, err := exact(d.Earliest)
 		if err != nil {
@@ -53,7 +55,7 @@ func (g *Graph) newBounds(delays Delays) (*bounds, error) {
 	if b.scale, err = zone.NewScale(all...); err != nil {
 		return nil, fmt.Errorf("%w; round the finest or shorten the longest: %w", ErrRange, err)
 	}
-	for i := range g.clocks {
+	for i := range g.rules {
 		low, err := b.scale.Int(earliest[i])
 		if err != nil {
 			return nil, err
@@ -65,7 +67,7 @@ func (g *Graph) newBounds(delays Delays) (*bounds, error) {
 			}
 		}
 		b.lower, b.upper = append(b.lower, low), append(b.upper, up)
-		b.counts = append(b.counts, low > 0 || up > 0)
+		b.atLower = append(b.atLower, zone.LE(low))
 	}
 	return b, nil
 }

@@ -96,6 +96,9 @@ func (g *Graph) guarded(f func() error) (err error) {
 		if p := recover(); p != nil {
 			err = &checker.InternalError{Reason: fmt.Sprint(p), Stack: debug.Stack()}
 		}
+		if errors.As(err, new(*checker.InternalError)) { // a batch may be half done
+			g.begin(g.sys)
+		}
 	}()
 	for range mostRestarts {
 		if err = f(); err != errNeedRoom {

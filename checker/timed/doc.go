@@ -16,11 +16,12 @@
 // fewer, is dropped (aLU subsumption). The number of zones kept in a level does
 // not depend on the order in which they were found.
 //
-// Read in this order: graph.go has the states, their steps and clocks, none of
-// which depends on durations; bounds.go the durations, in whole units; zones.go
-// what a step and a wait do to a zone; subsume.go which zones are kept; search.go
-// the levels; lookahead.go when they can end early; timelock.go the check that
-// time can advance; walk.go the counterexample and its times; check.go puts it
+// Read in this order: graph.go has the states, their steps and clocks, which
+// checks with other durations share; extend.go and builder.go how workers add to
+// them; bounds.go the durations, in whole units; zones.go what a step and a wait do
+// to a zone; cache.go how nodes share zones; subsume.go which zones are kept;
+// search.go the levels; lookahead.go when they can end early; timelock.go the check
+// that time can advance; walk.go the counterexample and its times; check.go puts it
 // together.
 //
 // # Why it is right
@@ -41,8 +42,11 @@
 //
 // # Known limits
 //
-// Liveness and deadlocks are not decided. A check has one goroutine and keeps all
-// zones in memory. Where faults may strike any number of times, zones multiply:
+// Liveness and deadlocks are not decided. A check keeps all states and zones in
+// memory. Workers run the model, but one goroutine does the work on zones, which
+// is about a third of a large check.
+//
+// Where faults may strike any number of times, zones multiply:
 // pauses of 12 s and delays of 1 s add up to the length of a lease in many ways.
 //
 // # Traces

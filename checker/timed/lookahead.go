@@ -13,8 +13,11 @@ import "container/heap"
 // covers.
 type lookahead struct {
 	*search
-	rank  map[int32]int // by node: its index in fresh
-	queue rankHeap      // of the nodes with pending zones
+	rank    paged[int32] // by node: its index in fresh
+	ranked  int          // how many of fresh have a rank
+	next    int          // index in fresh of the first node that was never expanded
+	scanned int          // and of the first that upcoming has not listed
+	again   rankHeap     // the nodes before next that have pending zones
 }
 
 const (
@@ -33,7 +36,8 @@ func (s *search) lookAhead(enough func(*search) bool) (finished bool, err error)
 		if !slow || s.keepLeast || s.g.opt.MaxDepth != nil {
 			return false, nil
 		}
-		s.ahead = &lookahead{search: s.g.newSearch(s.ctx, s.bounds), rank: map[int32]int{}}
+		s.ahead = &lookahead{search: newSearch(s.ctx, s.zoneCache), rank: paged[int32]{width: 1}}
+		s.ahead.upcoming = s.ahead.following
 		if err := s.ahead.begin(); err != nil {
 			return false, err
 		}
@@ -43,11 +47,9 @@ func (s *search) lookAhead(enough func(*search) bool) (finished bool, err error)
 		quota = min(quota, n)
 	}
 	for !a.complete && a.result.Zones <= quota && !enough(a.search) && !s.ended(0) {
-		before := a.bytes
 		if err := a.step(); err != nil {
 			return false, err
 		}
-		s.bytes += a.bytes - before
 	}
 	if s.verdictOnly && (a.complete || enough(a.search)) {
 		s.broken = a.broken
@@ -64,28 +66,48 @@ func (s *search) lookAhead(enough func(*search) bool) (finished bool, err error)
 
 // step expands the pending zones of one node.
 func (a *lookahead) step() error {
-	for i := len(a.rank); i < len(a.fresh); i++ {
-		a.rank[a.fresh[i]] = i
-		a.arrive(a.fresh[i], 0)
+	a.rank.extend(a.visited.first.len)
+	for ; a.ranked < len(a.fresh); a.ranked++ {
+		*a.rank.at(a.fresh[a.ranked]) = int32(a.ranked)
+		a.arrive(a.fresh[a.ranked], 0)
 	}
 	for _, n := range a.touched {
-		heap.Push(&a.queue, a.rank[n])
+		if rank := *a.rank.at(n); int(rank) < a.next {
+			a.again.push(rank)
+		}
 	}
 	a.touched = a.touched[:0]
-	if a.complete = len(a.queue) == 0; a.complete {
+	var n int32
+	switch {
+	case len(a.again) > 0:
+		n = a.fresh[a.again.pop()]
+	case a.next < len(a.fresh):
+		n = a.fresh[a.next]
+		a.next++
+	default:
+		a.complete = true
 		return nil
 	}
-	n := a.fresh[heap.Pop(&a.queue).(int)]
-	zones := a.visited[n].pending
-	a.visited[n].pending = nil
-	for _, z := range zones {
-		if err := a.expand(visit{n, z}, 0); err != nil {
+	a.level = a.visited.pending(a.level[:0], n, true)
+	for _, v := range a.level {
+		if err := a.expand(v, 0); err != nil {
 			return err
 		}
 	}
-	a.result.Zones += int64(len(zones))
-	a.spare = append(a.spare, zones...)
+	a.result.Zones += int64(len(a.level))
 	return nil
+}
+
+// following appends the pending zones of the next nodes, unless it has listed these before.
+func (a *lookahead) following(list []visit) []visit {
+	if a.scanned > a.next {
+		return list
+	}
+	a.scanned = min(a.next+prefetchVisits, len(a.fresh))
+	for _, n := range a.fresh[a.next:a.scanned] {
+		list = a.visited.pending(list, n, false)
+	}
+	return list
 }
 
 // sameFindings reports whether two lists of depths agree on what was found.
@@ -99,15 +121,23 @@ func sameFindings(a, b []int) bool {
 }
 
 // rankHeap is a min-heap.
-type rankHeap []int
+type rankHeap []int32
 
 func (h rankHeap) Len() int           { return len(h) }
 func (h rankHeap) Less(i, j int) bool { return h[i] < h[j] }
 func (h rankHeap) Swap(i, j int)      { h[i], h[j] = h[j], h[i] }
-func (h *rankHeap) Push(x any)        { *h = append(*h, x.(int)) }
 
-func (h *rankHeap) Pop() any {
-	last := (*h)[len(*h)-1]
-	*h = (*h)[:len(*h)-1]
-	return last
+// Push and Pop pass no values, which would each be allocated.
+func (h *rankHeap) Push(any) {}
+func (h *rankHeap) Pop() any { *h = (*h)[:len(*h)-1]; return nil }
+
+func (h *rankHeap) push(rank int32) {
+	*h = append(*h, rank)
+	heap.Push(h, nil)
+}
+
+func (h *rankHeap) pop() int32 {
+	least := (*h)[0]
+	heap.Pop(h)
+	return least
 }

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"math/big"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -80,6 +81,9 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 		}
 		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true, MaxStates: mostModelStates})
 		g.alwaysLookAhead = i == 2
+		if i == 1 {
+			g.batch = 5 // so that the batch engine runs
+		}
 		if want == nil {
 			want, err = naive.NewTicks(p.Tree, true, nil).Check(p.Settings.Delay, big.NewRat(tick, 1), tickStates)
 			if err != nil {
@@ -113,6 +117,9 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 			return "", fmt.Errorf("symmetry %v: %s, but unsafe %t, %v, %v", symmetry, r.Verdict, unsafe, limit, err)
 		}
 		results[i] = r
+		if err := compareTuning(t, g, p.Settings.Delay, r); err != nil {
+			return "", fmt.Errorf("symmetry %v: %w", symmetry, err)
+		}
 	}
 	if off, on := answer(results[0]), answer(results[1]); off != on {
 		return "", fmt.Errorf("without symmetry %s\nwith symmetry    %s", off, on)
@@ -121,6 +128,24 @@ func compareWithTicks(t *testing.T, text, list string, tick int64, tickStates in
 		return "", fmt.Errorf("without lookahead %s\nwith lookahead    %s", plain, ahead)
 	}
 	return results[0].Verdict.String(), nil
+}
+
+// compareTuning checks that the whole result is the same with other workers, batches
+// and cache size, on a graph that was first used for delays of other kinds.
+func compareTuning(t *testing.T, g *Graph, delays Delays, want *checker.Result) error {
+	opt := g.opt
+	opt.Workers = 3
+	other := NewGraph(g.sys, opt)
+	other.tuning = tuning{batch: 1, leastSweep: 0, alwaysLookAhead: g.alwaysLookAhead}
+	if want.States%2 == 0 {
+		latest := []*big.Rat{nil, new(big.Rat)}[want.States/2%2]
+		_, _, _ = other.Unsafe(t.Context(), func(*murphi.Rule) murphi.Delay { return murphi.Delay{Earliest: new(big.Rat), Latest: latest} })
+	}
+	got, err := other.Check(t.Context(), delays)
+	if err != nil || !reflect.DeepEqual(got, want) {
+		return fmt.Errorf("with tiny sizes: %+v, %w\nwant %+v", got, err, want)
+	}
+	return nil
 }
 
 // refusal is why a model was refused, unless such reasons are expected.

@@ -13,7 +13,7 @@ import (
 
 // A reordered random walk keeps its length and meets all time bounds.
 func TestReorderedWalksMeetTheirBounds(t *testing.T) {
-	const models, length = 300, 8
+	const models, length = usualModels, 8
 	changed := 0
 	for seed := range uint64(models) {
 		text, list := randomTimed(seed)

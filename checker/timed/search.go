@@ -13,21 +13,24 @@ import (
 // search is one check. Level d holds the zones that some run of d steps
 // reaches and that are not within one reached by as few.
 type search struct {
-	passage
+	*zoneCache
 	ctx     context.Context
-	visited []antichain // by node
-	level   []visit     // the last complete level
-	touched []int32     // nodes with pending zones, in order of discovery
-	fresh   []int32     // those of them that had no zone before
-	spare   []*zone.DBM // zones of expanded levels, for reuse
+	visited *antichains
+	level   []visit // the last complete level
+	touched []int32 // nodes with pending zones, in order of discovery
+	fresh   []int32 // those of them that had no zone before
+
+	// upcoming appends to a list some visits that will follow the current one.
+	upcoming   func([]visit) []visit
+	prefetched []visit
+	unlinked   []outgoing
 
 	broken, reached []int   // the least depth; -1: never
 	rules           []int64 // by rule: how often a step was possible in time
 	failed          []int64 // of these, how often it failed
 	result          checker.Result
 	complete        bool
-	topBit          bool // see node
-	bytes           int64
+	topBit          bool // see findings
 
 	ahead       *lookahead // nil until it is needed
 	verdictOnly bool       // depths and covers are not needed
@@ -36,17 +39,21 @@ type search struct {
 // visit is a zone of a node.
 type visit struct {
 	node int32
-	zone *zone.DBM
+	zone *sharedZone
 }
 
 func (g *Graph) newSearch(ctx context.Context, b *bounds) *search {
-	s := &search{
-		passage: passage{g: g, bounds: b},
-		ctx:     ctx,
-		broken:  nevers(g.judge.Rows()), reached: nevers(g.judge.Covers()),
+	g.admit(b)
+	return newSearch(ctx, newZoneCache(g, b, false))
+}
+
+func newSearch(ctx context.Context, zones *zoneCache) *search {
+	g := zones.g
+	return &search{
+		zoneCache: zones, ctx: ctx, visited: newAntichains(),
+		broken: nevers(g.judge.Rows()), reached: nevers(g.judge.Covers()),
 		rules: make([]int64, len(g.rules)), failed: make([]int64, len(g.rules)),
 	}
-	return s
 }
 
 func nevers(n int) []int { return slices.Repeat([]int{-1}, n) }
@@ -57,6 +64,8 @@ func (s *search) run(enough func(*search) bool) error {
 	if err := s.begin(); err != nil {
 		return err
 	}
+	var left []visit // of the level
+	s.upcoming = func(list []visit) []visit { return append(list, left[:min(len(left), prefetchVisits)]...) }
 	for depth := 0; ; depth++ {
 		s.settle(depth)
 		switch {
@@ -78,6 +87,7 @@ func (s *search) run(enough func(*search) bool) error {
 				limit = s.interrupted(depth)
 				break
 			}
+			left = s.level[i+1:]
 			if err := s.expand(v, depth); err != nil {
 				return err
 			}
@@ -108,7 +118,16 @@ func (s *search) interrupted(depth int) *checker.Limit {
 // ended reports whether there is no time left, or no memory for more bytes than
 // what was found takes.
 func (s *search) ended(more int64) bool {
-	return s.ctx.Err() != nil || s.g.opt.Memory > 0 && s.bytes+s.g.bytes()+more > s.g.opt.Memory
+	return s.ctx.Err() != nil || s.g.opt.Memory > 0 && s.memory()+more > s.g.opt.Memory
+}
+
+// memory is about what the search and its graph take.
+func (s *search) memory() int64 {
+	n := s.g.bytes() + s.zoneCache.bytes + s.visited.bytes() + 16*int64(cap(s.level))
+	if a := s.ahead; a != nil {
+		n += a.visited.bytes() + 4*int64(int(a.rank.len)+len(a.fresh))
+	}
+	return n
 }
 
 // begin finds the zones of the start states.
@@ -124,104 +143,101 @@ func (s *search) begin() error {
 			s.violate(st.row, 0)
 			continue
 		}
-		to, err := s.g.node(st.to)
-		if err != nil {
-			return err
-		}
-		s.passage.begin(to)
-		s.stay(to, func(z *zone.DBM, _ bool) { s.offer(st.to, z) })
+		l := s.placement(s.g.node(st.to).timers).location
+		s.passage.begin(l, func(z *zone.DBM, _ bool) { s.offer(st.to, s.share(z, l)) })
 	}
 	return nil
 }
 
 // expand takes every step that is possible in time from a zone.
 func (s *search) expand(v visit, depth int) error {
-	x, err := s.g.node(v.node)
-	if err != nil {
+	if err := v.zone.Err(); err != nil {
 		return err
 	}
-	s.from(x)
-	s.topBit = s.topBit || x.topBit
-	for _, c := range x.guardCovers {
+	x, found := s.g.node(v.node), s.g.findingsOf(v.node)
+	s.topBit = s.topBit || found.topBit
+	for _, c := range found.guardCovers {
 		s.cover(c, depth+1)
 	}
-	edges := x.edges
-	for i := range edges {
-		e := &edges[i]
-		if !s.fire(v.zone, e) {
+	slots := s.placement(x.timers).slots
+	for i := range x.edges {
+		e := &x.edges[i]
+		st := s.g.stepOf(e)
+		if !s.possible(&v.zone.DBM, slots, st) {
 			continue
 		}
-		if err := s.fired.Err(); err != nil {
-			return err
-		}
-		for _, c := range e.covers {
+		for _, c := range st.covers {
 			s.cover(c, depth+1)
 		}
-		if e.to < 0 && e.row < 0 {
+		if e.to < 0 && st.row < 0 {
 			continue
 		}
-		s.rules[e.rule]++
+		s.rules[st.rule]++
 		s.result.Transitions++
 		if e.to < 0 {
-			s.failed[e.rule]++
-			s.violate(e.row, depth+1)
+			s.failed[st.rule]++
+			s.violate(st.row, depth+1)
 			continue
 		}
-		to, err := s.g.follow(v.node, i)
-		if err != nil {
-			return err
+		if e.link == unlinked {
+			if err := s.prefetch(v); err != nil {
+				return err
+			}
 		}
-		s.enter(e, to)
-		s.stay(to, func(z *zone.DBM, _ bool) { s.offer(e.to, z) })
+		next := s.after(v.zone, e.link)
+		if s.offer(e.to, next[0]); next[1] != nil {
+			s.offer(e.to, next[1])
+		}
 	}
 	return nil
 }
 
-// offer adds a zone of node n to the next level, unless another subsumes it.
-func (s *search) offer(n int32, z *zone.DBM) {
-	for int(n) >= len(s.visited) {
-		s.visited = append(s.visited, antichain{})
+// A prefetch is large enough to keep the workers busy, and small enough to notice a
+// limit soon.
+const prefetchVisits, prefetchEdges = 8192, 1 << 15
+
+// prefetch extends the graph by the steps that are possible from v and from the
+// visits after it. Running the model is most of a search's work, and this is what
+// makes it parallel.
+func (s *search) prefetch(v visit) error {
+	const listed = unlinked - 1
+	s.prefetched, s.unlinked = s.upcoming(append(s.prefetched[:0], v)), s.unlinked[:0]
+	for _, v := range s.prefetched {
+		x := s.g.node(v.node)
+		slots := s.placement(x.timers).slots
+		for i := range x.edges {
+			if e := &x.edges[i]; e.link == unlinked && e.to >= 0 && s.possible(&v.zone.DBM, slots, s.g.stepOf(e)) {
+				e.link, s.unlinked = listed, append(s.unlinked, outgoing{v.node, e})
+			}
+		}
+		if len(s.unlinked) >= prefetchEdges {
+			break
+		}
 	}
-	set, sig := &s.visited[n], s.signature(z)
-	if set.subsumes(sig) {
-		return
-	}
-	if set.size == 0 {
-		s.fresh = append(s.fresh, n)
-	}
-	if len(set.pending) == 0 {
-		s.touched = append(s.touched, n)
-	}
-	before := cap(set.signatures)
-	set.add(sig, s.clone(z), &s.spare)
-	s.bytes += int64(cap(set.signatures)-before) * 8
+	return s.g.follow(s.unlinked)
 }
 
-// clone returns an extrapolated copy of z. Subsumption alone ends the search;
-// extrapolation keeps the bounds from overflowing on long paths.
-func (s *search) clone(z *zone.DBM) *zone.DBM {
-	if len(s.spare) == 0 {
-		s.spare = append(s.spare, new(zone.DBM))
-		s.bytes += int64(z.Clocks()+1)*int64(z.Clocks()+1)*8 + 128
+// offer adds a zone of node n to the next level, unless another subsumes it.
+func (s *search) offer(n int32, z *sharedZone) {
+	set := s.visited
+	set.first.extend(n + 1)
+	if set.subsumes(n, z) {
+		return
 	}
-	c := s.spare[len(s.spare)-1]
-	s.spare = s.spare[:len(s.spare)-1]
-	c.Copy(z)
-	c.Extrapolate(s.low, s.up)
-	return c
+	if !set.has(n) {
+		s.fresh = append(s.fresh, n)
+	}
+	if !set.hasPending(n) {
+		s.touched = append(s.touched, n)
+	}
+	set.add(n, z)
 }
 
 // settle makes the pending zones the next level.
 func (s *search) settle(depth int) {
-	for _, v := range s.level {
-		s.spare = append(s.spare, v.zone)
-	}
 	s.level = s.level[:0]
 	for _, n := range s.touched {
-		for _, z := range s.visited[n].pending {
-			s.level = append(s.level, visit{n, z})
-		}
-		s.visited[n].pending = nil
+		s.level = s.visited.pending(s.level, n, true)
 	}
 	for _, n := range s.fresh {
 		s.arrive(n, depth)
@@ -233,7 +249,7 @@ func (s *search) settle(depth int) {
 
 // arrive notes what the state of a node, reached for the first time, means.
 func (s *search) arrive(n int32, depth int) {
-	x := &s.g.nodes[n]
+	x := s.g.findingsOf(n)
 	for _, row := range x.broken {
 		s.violate(row, depth)
 	}
@@ -279,6 +295,6 @@ func (s *search) progress(depth int) {
 	}
 	s.g.opt.Progress(checker.Progress{
 		Phase: checker.PhaseSearch, Level: depth, States: s.result.Zones, Transitions: s.result.Transitions,
-		Frontier: int64(len(s.level)), Memory: s.bytes + s.g.bytes(), Violated: violated,
+		Frontier: int64(len(s.level)), Memory: s.memory(), Violated: violated,
 	})
 }

@@ -2,6 +2,8 @@ package timed
 
 import (
 	"math"
+	"math/bits"
+	"slices"
 
 	"lockcheck/checker/zone"
 )
@@ -19,17 +21,17 @@ import (
 // is sound only because every guard is closed: x >= L, never x > L.
 type signature []zone.Bound
 
-// signature returns the signature of z, a zone of the node last entered. The
-// result is valid until the next call.
-func (p *passage) signature(z *zone.DBM) signature {
+// signature returns the signature of z, a zone at l. The result is
+// valid until the next call.
+func (p *passage) signature(z *zone.DBM, l *location) signature {
 	sig := p.sig[:0]
-	for x, up := range p.up {
+	for x, up := range l.up {
 		if up == zone.NoBound {
 			continue
 		}
 		least := z.At(0, x)
 		overdue := least < zone.LE(-up) // then the value of x no longer matters
-		for y, low := range p.low {
+		for y, low := range l.low {
 			switch {
 			case low == zone.NoBound || x == y:
 			case overdue:
@@ -43,7 +45,7 @@ func (p *passage) signature(z *zone.DBM) signature {
 	return sig
 }
 
-// subsumedBy reports whether s is at most the signature at the start of other.
+// subsumedBy reports whether s is at most other.
 func (s signature) subsumedBy(other signature) bool {
 	other = other[:len(s)]
 	for i, b := range s {
@@ -54,41 +56,80 @@ func (s signature) subsumedBy(other signature) bool {
 	return true
 }
 
-// antichain holds the maximal zones of one node.
-type antichain struct {
-	signatures signature   // concatenated, oldest first
-	size       int         // number of signatures
-	pending    []*zone.DBM // the zones of the newest ones, which belong to the next level
+func (s signature) hash() (h uint64) {
+	for _, b := range s {
+		h = (bits.RotateLeft64(h, 29) ^ uint64(b)) * 0x9e3779b97f4a7c15
+	}
+	return h
 }
 
-// subsumes reports whether a member subsumes sig. Recent members are likeliest to.
-func (a *antichain) subsumes(sig signature) bool {
-	for i := a.size - 1; i >= 0; i-- {
-		if sig.subsumedBy(a.signatures[i*len(sig):]) {
+// antichains holds the maximal zones of each node, as linked lists with the newest first.
+type antichains struct {
+	first   paged[int32]  // by node
+	members paged[member] // number 0 ends a list
+	free    int32         // list of unused members
+}
+
+type member struct {
+	zone    *sharedZone
+	next    int32
+	pending bool // not expanded yet; these come first
+}
+
+func newAntichains() *antichains {
+	a := &antichains{first: paged[int32]{width: 1}, members: paged[member]{width: 1}}
+	a.members.grow()
+	return a
+}
+
+func (a *antichains) bytes() int64 { return 4*int64(a.first.len) + 16*int64(a.members.len) }
+
+// has reports whether a node has a zone.
+func (a *antichains) has(n int32) bool { return n < a.first.len && *a.first.at(n) != 0 }
+
+func (a *antichains) hasPending(n int32) bool { return a.members.at(*a.first.at(n)).pending }
+
+// subsumes reports whether a zone of node n subsumes z. Recent ones are likeliest to.
+func (a *antichains) subsumes(n int32, z *sharedZone) bool {
+	for i := *a.first.at(n); i != 0; {
+		m := a.members.at(i)
+		if m.zone == z || z.sig.subsumedBy(m.zone.sig) {
 			return true
 		}
+		i = m.next
 	}
 	return false
 }
 
-// add inserts z as pending, and drops the members that it subsumes. The zones of
-// pending ones go to spare.
-func (a *antichain) add(sig signature, z *zone.DBM, spare *[]*zone.DBM) {
-	signatures, pending, size := a.signatures[:0], a.pending[:0], 0
-	for i := range a.size {
-		member := a.signatures[i*len(sig):][:len(sig)]
-		k := i - (a.size - len(a.pending))
-		if member.subsumedBy(sig) {
-			if k >= 0 {
-				*spare = append(*spare, a.pending[k])
-			}
+// add inserts z as pending, and drops the zones of node n that it subsumes.
+func (a *antichains) add(n int32, z *sharedZone) {
+	for at := a.first.at(n); *at != 0; {
+		i := *at
+		m := a.members.at(i)
+		if !m.zone.sig.subsumedBy(z.sig) {
+			at = &m.next
 			continue
 		}
-		signatures = append(signatures, member...)
-		size++
-		if k >= 0 {
-			pending = append(pending, a.pending[k])
-		}
+		m.zone.uses--
+		*at, *m, a.free = m.next, member{next: a.free}, i
 	}
-	*a = antichain{append(signatures, sig...), size + 1, append(pending, z)}
+	if a.free == 0 {
+		a.free = a.members.len
+		a.members.grow()
+	}
+	i := a.free
+	m := a.members.at(i)
+	a.free, *m, *a.first.at(n) = m.next, member{z, *a.first.at(n), true}, i
+	z.uses++
+}
+
+// pending appends the pending zones of node n to list, oldest first. With take, they
+// stop being pending.
+func (a *antichains) pending(list []visit, n int32, take bool) []visit {
+	before := len(list)
+	for m := a.members.at(*a.first.at(n)); m.pending; m = a.members.at(m.next) {
+		list, m.pending = append(list, visit{n, m.zone}), !take
+	}
+	slices.Reverse(list[before:])
+	return list
 }

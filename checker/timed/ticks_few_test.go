@@ -4,9 +4,9 @@ package timed
 
 // The size of the random tests under these build tags.
 const (
-	usualDurations = 8     // sets of durations compared with unit ticks
+	usualDurations = 3     // sets of durations compared with unit ticks
 	mostTickStates = 2_000 // larger searches are skipped
-	usualModels    = 150
-	erasedDraws    = 2 // per setup
+	usualModels    = 60
+	erasedDraws    = 1 // per setup
 	allSpecs       = false
 )

@@ -144,7 +144,7 @@ func everyRun(t *testing.T, w *walk, depth int) (found []*way) {
 		level = next
 	}
 	for _, y := range level {
-		if y.node < 0 || slices.Contains(w.g.nodes[y.node].broken, w.row) {
+		if y.node < 0 || slices.Contains(w.g.findingsOf(y.node).broken, w.row) {
 			found = append(found, y)
 		}
 	}
@@ -228,7 +228,7 @@ func TestRunsHaveLimits(t *testing.T) {
 	if depth < 0 {
 		t.Fatal("no violation to show")
 	}
-	g.opt.Memory = s.bytes + g.bytes() + 1000
+	g.opt.Memory = s.memory() + 1000
 	if _, err := s.trace(row, p.Settings.Delay); !errors.Is(err, errEnded) {
 		t.Errorf("without memory: %v", err)
 	}

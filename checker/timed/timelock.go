@@ -30,11 +30,10 @@ func (s *search) timelock() (*checker.SpecError, error) {
 	// A suspect may still be left by a rule whose lower bound has already
 	// passed. The first search has forgotten how small clocks can be.
 	var found *checker.SpecError
-	again := s.g.newSearch(s.ctx, s.bounds)
-	again.keepLeast = true
+	again := newSearch(s.ctx, newZoneCache(s.g, s.bounds, true))
 	err := again.run(func(*search) bool {
 		for _, v := range again.level {
-			if suspect[v.node] && !s.escapes(v, suspect) {
+			if suspect[v.node] && !again.escapes(v, suspect) {
 				found = s.timelockError(v.node)
 				return true
 			}
@@ -47,40 +46,53 @@ func (s *search) timelock() (*checker.SpecError, error) {
 
 // urgent returns a step of node n that must be taken before time advances, or nil.
 func (s *search) urgent(n int32) *edge {
-	x := &s.g.nodes[n]
-	for i := range x.edges {
-		if e := &x.edges[i]; e.to >= 0 && e.at >= 0 && s.upper[e.clock] == 0 {
-			return e
+	edges := s.g.node(n).edges
+	for i := range edges {
+		if st := s.g.stepOf(&edges[i]); edges[i].to >= 0 && st.runs && s.upper[st.rule] == 0 {
+			return &edges[i]
 		}
 	}
 	return nil
 }
 
 // immediate reports whether a step has no lower bound.
-func (s *search) immediate(e *edge) bool { return e.clock < 0 || s.lower[e.clock] == 0 }
+func (s *search) immediate(st *step) bool { return s.lower[st.rule] == 0 }
 
 // suspects marks the visited nodes from which immediate steps other than faults
 // lead only to urgent nodes.
 func (s *search) suspects() []bool {
-	suspect := make([]bool, len(s.visited))
-	sources := make([][]int32, len(s.visited))
-	var cleared []int32
-	for n := range int32(len(s.visited)) {
-		if suspect[n] = s.visited[n].size > 0 && s.urgent(n) != nil; !suspect[n] {
-			cleared = append(cleared, n)
+	suspect := make([]bool, s.g.nodes.len)
+	for n := range s.g.nodes.len {
+		suspect[n] = s.visited.has(n) && s.placement(s.g.node(n).timers).urgent
+	}
+	// Most steps lead to later nodes, so going backwards leaves few to look at again.
+	type waiter struct{ node, next int32 }
+	waiters, first := paged[waiter]{width: 1}, make([]int32, len(suspect)) // linked lists, by the suspect they lead to
+	waiters.grow()                                                         // 0 ends a list
+	var cleared, targets []int32
+	for n := s.g.nodes.len - 1; n >= 0; n-- {
+		if !suspect[n] {
 			continue
 		}
-		for i := range s.g.nodes[n].edges {
-			if e := &s.g.nodes[n].edges[i]; e.to >= 0 && !e.fault && s.immediate(e) {
-				sources[e.to] = append(sources[e.to], n)
+		targets = targets[:0]
+		for _, e := range s.g.node(n).edges {
+			if st := s.g.stepOf(&e); e.to >= 0 && !st.fault && s.immediate(st) {
+				targets = append(targets, e.to)
 			}
 		}
-	}
-	for i := 0; i < len(cleared); i++ {
-		for _, n := range sources[cleared[i]] {
-			if suspect[n] {
-				suspect[n] = false
-				cleared = append(cleared, n)
+		if s.urgent(n) != nil && !slices.ContainsFunc(targets, func(to int32) bool { return !suspect[to] }) {
+			for _, to := range targets {
+				waiters.grow()
+				*waiters.at(waiters.len - 1), first[to] = waiter{n, first[to]}, waiters.len-1
+			}
+			continue
+		}
+		for suspect[n], cleared = false, append(cleared[:0], n); len(cleared) > 0; {
+			i := first[cleared[len(cleared)-1]]
+			for cleared = cleared[:len(cleared)-1]; i != 0; i = waiters.at(i).next {
+				if w := waiters.at(i).node; suspect[w] {
+					suspect[w], cleared = false, append(cleared, w)
+				}
 			}
 		}
 	}
@@ -94,11 +106,11 @@ func (s *search) escapes(v visit, suspect []bool) bool {
 		node  int32
 		ready string // by running clock: 1 if it has reached its lower bound
 	}
-	x := &s.g.nodes[v.node]
-	s.from(x)
-	ready := make([]byte, len(x.running))
-	for i, r := range x.running {
-		if low := s.lower[r.clock]; low > 0 && v.zone.At(0, s.slots[i]) <= zone.LE(-low) {
+	timers := s.g.node(v.node).timers
+	slots := s.placement(timers).slots
+	ready := make([]byte, len(slots))
+	for i, t := range s.g.timers.values[timers].list {
+		if low := s.lower[t.rule]; low > 0 && v.zone.At(0, slots[i]) <= zone.LE(-low) {
 			ready[i] = 1
 		}
 	}
@@ -109,13 +121,15 @@ func (s *search) escapes(v visit, suspect []bool) bool {
 		if !suspect[p.node] {
 			return true
 		}
-		for _, e := range s.g.nodes[p.node].edges {
-			possible := s.immediate(&e) || e.at >= 0 && p.ready[e.at] == 1
-			if e.to < 0 || e.fault || !possible {
+		for _, e := range s.g.node(p.node).edges {
+			st := s.g.stepOf(&e)
+			possible := s.immediate(st) || st.at >= 0 && p.ready[st.at] == 1
+			if e.to < 0 || st.fault || !possible {
 				continue
 			}
-			ready := make([]byte, len(e.keep))
-			for i, k := range e.keep {
+			keep := s.g.links.values[e.link].keep
+			ready := make([]byte, len(keep))
+			for i, k := range keep {
 				if k >= 0 {
 					ready[i] = p.ready[k]
 				}
@@ -134,7 +148,7 @@ func (s *search) timelockError(n int32) *checker.SpecError {
 	for seen := map[int32]bool{}; !seen[n]; n = s.urgent(n).to {
 		seen[n] = true
 	}
-	r := s.g.opt.Tree.Rules[s.g.clocks[s.urgent(n).clock].Rule]
+	r := s.g.opt.Tree.Rules[s.g.stepOf(s.urgent(n)).rule]
 	return &checker.SpecError{Failure: murphi.Failure{
 		At:     r.Span,
 		Detail: fmt.Sprintf("rule %q stops time: it repeats forever with a delay of 0; give it a positive upper bound", r.Title),

@@ -22,7 +22,7 @@ import (
 // from a violation by steps alone are left out, too, and so are those that a
 // shorter way subsumes: they cannot be part of a shortest run.
 type walk struct {
-	passage
+	*passage
 	ended func(more int64) bool // whether a limit leaves no time, or no memory for more bytes
 	bytes int64                 // of the ways of the levels before
 	row   int32
@@ -64,16 +64,16 @@ var errEnded = errors.New("a limit was reached before the run was found")
 var errLost = errors.New("no run leads to the violation again")
 
 func newWalk(s *search, row int32) *walk {
-	w := &walk{passage: passage{g: s.g, bounds: s.bounds}, ended: s.ended, row: row, sizes: s.g.sys.PermBlocks()}
+	w := &walk{passage: &s.passage, ended: s.ended, row: row, sizes: s.g.sys.PermBlocks()}
 	w.measure()
 	return w
 }
 
 // measure fills far.
 func (w *walk) measure() {
-	nodes := w.g.nodes
-	w.far = slices.Repeat([]int32{tooFar}, len(nodes))
-	back := make([][]int32, len(nodes))
+	g := w.g
+	w.far = slices.Repeat([]int32{tooFar}, int(g.nodes.len))
+	first, sources := g.reversed()
 	var queue []int32
 	reach := func(n, d int32) {
 		if d < w.far[n] {
@@ -81,25 +81,20 @@ func (w *walk) measure() {
 			queue = append(queue, n)
 		}
 	}
-	for n := range nodes {
-		for i := range nodes[n].edges {
-			if to := nodes[n].edges[i].to; to >= 0 {
-				back[to] = append(back[to], int32(n))
-			}
-		}
-		if slices.Contains(nodes[n].broken, w.row) {
-			reach(int32(n), 0)
+	for n := range g.nodes.len {
+		if g.node(n).edges != nil && slices.Contains(g.findingsOf(n).broken, w.row) {
+			reach(n, 0)
 		}
 	}
-	for n := range nodes {
-		if slices.ContainsFunc(nodes[n].edges, func(e edge) bool { return e.to < 0 && e.row == w.row }) {
-			reach(int32(n), 1)
+	for n := range g.nodes.len {
+		if slices.ContainsFunc(g.node(n).edges, func(e edge) bool { return e.to < 0 && g.stepOf(&e).row == w.row }) {
+			reach(n, 1)
 		}
 	}
 	for len(queue) > 0 {
 		n := queue[0]
 		queue = queue[1:]
-		for _, from := range back[n] {
+		for _, from := range sources[first[n]:first[n+1]] {
 			reach(from, w.far[n]+1)
 		}
 	}
@@ -130,7 +125,7 @@ func (w *walk) run(depth int) (*way, error) {
 		return nil, err
 	}
 	for _, y := range level { // the cheapest first
-		if y.node < 0 || slices.Contains(w.g.nodes[y.node].broken, w.row) {
+		if y.node < 0 || slices.Contains(w.g.findingsOf(y.node).broken, w.row) {
 			return y, nil
 		}
 	}
@@ -173,11 +168,10 @@ func (w *walk) beginning(depth int) []*way {
 		if w.far[st.to] > int32(depth) {
 			continue
 		}
-		to := &w.g.nodes[st.to]
-		w.begin(to)
-		w.stay(to, func(z *zone.DBM, waits bool) {
+		l := w.placement(w.g.node(st.to).timers).location
+		w.begin(l, func(z *zone.DBM, waits bool) {
 			here := y
-			here.keep(z, w.signature(z), waits)
+			here.keep(z, w.signature(z, l), waits)
 			all = append(all, &here)
 		})
 	}
@@ -193,18 +187,14 @@ func (y *way) keep(z *zone.DBM, sig signature, waits bool) {
 // expand appends to next the ways that go on from y and have a violation in
 // reach of left more steps.
 func (w *walk) expand(y *way, left int32, next *[]*way) error {
-	x, err := w.g.node(y.node)
-	if err != nil {
-		return err
-	}
-	w.from(x)
-	edges := x.edges
-	for i := range edges {
-		e := &edges[i]
-		switch {
-		case e.to < 0 && (left > 0 || e.row != w.row), e.to >= 0 && w.distance(e.to) > left:
+	x := w.g.node(y.node)
+	slots := w.placement(x.timers).slots
+	for i := range x.edges {
+		e := &x.edges[i]
+		switch st := w.g.stepOf(e); {
+		case e.to < 0 && (left > 0 || st.row != w.row), e.to >= 0 && w.distance(e.to) > left:
 			continue
-		case !w.fire(y.zone, e):
+		case !w.possible(y.zone, slots, st):
 			continue
 		}
 		if e.to < 0 {
@@ -212,13 +202,14 @@ func (w *walk) expand(y *way, left int32, next *[]*way) error {
 			*next = append(*next, &on)
 			continue
 		}
-		to, err := w.g.follow(y.node, i)
-		if err != nil {
-			return err
+		if e.link == unlinked {
+			if err := w.g.follow([]outgoing{{y.node, e}}); err != nil {
+				return err
+			}
 		}
-		w.enter(e, to)
-		w.stay(to, func(z *zone.DBM, waits bool) {
-			if sig := w.signature(z); !slices.ContainsFunc(w.earlier[e.to], sig.subsumedBy) {
+		m := w.move(e.link)
+		w.cross(y.zone, m, func(z *zone.DBM, waits bool) {
+			if sig := w.signature(z, m.to); !slices.ContainsFunc(w.earlier[e.to], sig.subsumedBy) {
 				here := w.step(y, e)
 				here.keep(z, sig, waits)
 				*next = append(*next, &here)
@@ -238,29 +229,30 @@ func (w *walk) distance(n int32) int32 {
 
 // step is the way from y over an edge, without a zone.
 func (w *walk) step(y *way, e *edge) way {
-	on := way{before: y, edge: e, start: y.start, node: e.to, faults: y.faults, changes: y.changes, rank: y.rank, id: e.instance}
+	st := w.g.stepOf(e)
+	on := way{before: y, edge: e, start: y.start, node: e.to, faults: y.faults, changes: y.changes, rank: y.rank, id: st.instance}
 	if len(y.frame) > 0 {
 		inverse := make([]uint8, len(y.frame))
 		symmetry.Invert(inverse, y.frame, w.sizes)
-		on.id = w.g.sys.MapInstance(e.instance, inverse)
+		on.id = w.g.sys.MapInstance(st.instance, inverse)
 	}
-	if e.fault {
+	if st.fault {
 		on.faults++
 	}
-	here, there := w.actor(e)
+	here, there := w.actor(st)
 	if y.last != nobody && here != y.last {
 		on.changes++
 	}
 	on.last = there
 	if e.to >= 0 && len(y.frame) > 0 {
 		on.frame = make([]uint8, len(y.frame))
-		symmetry.Compose(on.frame, y.frame, e.perm, w.sizes)
+		symmetry.Compose(on.frame, y.frame, st.perm, w.sizes)
 	}
 	return on
 }
 
 // actor returns who takes an edge, as its node and as its successor name it.
-func (w *walk) actor(e *edge) (here, there actor) {
+func (w *walk) actor(e *step) (here, there actor) {
 	inst := w.g.sys.Instance(e.instance)
 	r := w.g.rules[inst.Rule]
 	if r.Actor < 0 {
@@ -335,35 +327,32 @@ func (w *walk) times(last *way) ([]*big.Rat, error) {
 	}
 	slices.Reverse(run)
 	var s zone.Schedule
-	since := map[int32]int{} // by clock of the node at hand: the event that set it to 0
+	var since []int // by timer of the node at hand: the event that set it to 0
 	if run[0].node >= 0 {
-		for _, r := range w.g.nodes[run[0].node].running {
-			since[r.clock] = 0
-		}
+		since = make([]int, len(w.g.timers.values[w.g.node(run[0].node).timers].list))
 	}
 	for k, y := range run[1:] {
-		from, e := &w.g.nodes[run[k].node], y.edge
-		event := s.Event()
+		st, event := w.g.stepOf(y.edge), s.Event()
 		if !run[k].waits {
 			s.AtMost(event-1, event, 0)
 		} else {
-			for _, r := range from.running {
-				if up := w.upper[r.clock]; r.enabled && up != zone.NoBound {
-					s.AtMost(since[r.clock], event, up)
+			for i, t := range w.g.timers.values[w.g.node(run[k].node).timers].list {
+				if up := w.upper[t.rule]; t.enabled && up != zone.NoBound {
+					s.AtMost(since[i], event, up)
 				}
 			}
 		}
-		if e.clock >= 0 && w.lower[e.clock] > 0 {
-			s.AtLeast(since[e.clock], event, w.lower[e.clock])
+		if low := w.lower[st.rule]; low > 0 {
+			s.AtLeast(since[st.at], event, low)
 		}
 		if y.node < 0 {
 			break
 		}
-		now := map[int32]int{}
-		for i, r := range w.g.nodes[y.node].running {
-			now[r.clock] = event
-			if k := e.keep[i]; k >= 0 {
-				now[r.clock] = since[from.running[k].clock]
+		keep := w.g.links.values[y.edge.link].keep
+		now := slices.Repeat([]int{event}, len(keep))
+		for i, k := range keep {
+			if k >= 0 {
+				now[i] = since[k]
 			}
 		}
 		since = now

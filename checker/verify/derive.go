@@ -127,7 +127,7 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 }
 
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
-	opt := r.options(Limits{MaxStates: r.Request.MaxStates, MaxDepth: r.Request.MaxDepth, Memory: r.Request.Memory})
+	opt := r.options(Limits{MaxStates: r.Request.MaxStates, MaxDepth: r.Request.MaxDepth, Memory: r.Request.Memory, Workers: r.Request.Workers})
 	opt.Progress, opt.Strict = progress, false
 	return r.newGraph(opt)
 }

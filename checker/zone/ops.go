@@ -76,8 +76,8 @@ func (d *DBM) Remove(x int) {
 }
 
 // Select makes d the zone e with its clocks in another order: clock i of d is
-// clock p[i] of e. p has no number twice, and p[0] is 0. Clocks that p leaves
-// out are removed. d is not e.
+// clock p[i] of e. p[0] is 0, and any other 0 makes a clock that is reset. Clocks
+// that p leaves out are removed. d is not e.
 func (d *DBM) Select(e *DBM, p []int) {
 	d.size(len(p) - 1)
 	d.over = e.over

@@ -1,0 +1,79 @@
+package timed
+
+import (
+	"os"
+	"reflect"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/model/vm"
+)
+
+func fischer(t testing.TB, params map[string]string) *vm.Program {
+	t.Helper()
+	p, diags := vm.Load(os.DirFS("testdata"), "fischer.murphi", vm.Options{Params: params, Bounded: true, Symmetry: vm.Off})
+	if err := diags.Err(); err != nil {
+		t.Fatal(err)
+	}
+	return p
+}
+
+// TChecker 0.8 stores 81,035 zones and visits 135,485.
+func TestFischerHasTheCountsOfTChecker(t *testing.T) {
+	p := fischer(t, map[string]string{"clients": "9"})
+	r, err := NewGraph(p, checker.Options{Tree: p.Tree, Workers: 3}).Check(t.Context(), p.Settings.Delay)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r.Verdict != checker.Safe || r.States != 81_035 || r.Zones != 135_485 {
+		t.Errorf("got %s, %d states, %d zones", r.Verdict, r.States, r.Zones)
+	}
+}
+
+// The searches have traces and a lookahead, and one ends at the memory limit.
+func TestResultDoesNotDependOnWorkers(t *testing.T) {
+	unsafe := fischer(t, map[string]string{"clients": "6", "wait": "10s"})
+	pauses := question{"ttl", "pause", map[string]string{"max-pause": "2s"}}.load(t, vm.On)
+	for i, tt := range []struct {
+		p      *vm.Program
+		memory int64
+	}{{unsafe, 0}, {pauses, 0}, {unsafe, 400 << 10}} {
+		var want *checker.Result
+		for _, workers := range []int{1, 2, 7} {
+			g := NewGraph(tt.p, checker.Options{Tree: tt.p.Tree, Ranks: true, Workers: workers, Memory: tt.memory})
+			g.batch = 32
+			got, err := g.Check(t.Context(), tt.p.Settings.Delay)
+			if err != nil || (got.Limit != nil) != (tt.memory > 0) {
+				t.Fatalf("case %d: %+v, %v", i, got, err)
+			}
+			if want == nil {
+				want = got
+			} else if !reflect.DeepEqual(got, want) {
+				t.Errorf("case %d: %d workers give\n%+v\nand one\n%+v", i, workers, got, want)
+			}
+		}
+	}
+}
+
+// Each short pause widens a zone, and makes the narrower one useless.
+func TestCacheDropsUnusedZones(t *testing.T) {
+	p := question{"ttl", "pause", map[string]string{"max-pause": "200ms"}}.load(t, vm.On, "no-stale-write")
+	var sizes []int64
+	for _, leastSweep := range []int64{1 << 40, 1} {
+		g := NewGraph(p, checker.Options{Tree: p.Tree, Ranks: true})
+		g.leastSweep = leastSweep
+		b, err := g.newBounds(p.Settings.Delay)
+		if err != nil {
+			t.Fatal(err)
+		}
+		s := g.newSearch(t.Context(), b)
+		s.verdictOnly = true
+		if err := s.run(func(s *search) bool { return s.breaks(nil) }); err != nil {
+			t.Fatal(err)
+		}
+		sizes = append(sizes, int64(len(s.zones)))
+	}
+	if sizes[1] > sizes[0]/3 {
+		t.Errorf("the cache has %d zones, and %d if it keeps all", sizes[1], sizes[0])
+	}
+}
