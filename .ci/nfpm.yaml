@@ -11,6 +11,7 @@ contents:
   - {src: lockcheck, dst: /usr/bin/lockcheck}
   - {src: README.md, dst: /usr/share/doc/lockcheck/README.md}
   - {src: LICENSE, dst: /usr/share/doc/lockcheck/copyright}
+  - {src: THIRD-PARTY-LICENSES, dst: /usr/share/doc/lockcheck/THIRD-PARTY-LICENSES}
   - {src: docs, dst: /usr/share/doc/lockcheck/docs, type: tree}
   - {src: ../man/*, dst: /usr/share/man/man1/}
   - {src: ../completion.bash, dst: /usr/share/bash-completion/completions/lockcheck}
