@@ -75,6 +75,27 @@ rule "Crash" x = stuck ==> begin x := (x + 1) %% 300; end;
 	}
 }
 
+// One-word states have no edge log, so the counterexample is found by expanding the
+// levels again. Each lane in turn has the only step towards the violation.
+func TestTraceThroughEveryLane(t *testing.T) {
+	const text = `
+var x: 0..299; step: 0..2;
+ruleset i: 0..299 do startstate begin x := i; step := 0; end; end;
+rule "Begin" step = 0 ==> begin step := 1; end;
+rule "End" step = 1 ==> begin step := 2; assert x != %d "fails"; end;
+`
+	for x := range 300 {
+		p, diags := vm.Load(fstest.MapFS{"m": {Data: fmt.Appendf(nil, text, x)}}, "m", vm.Options{})
+		if err := diags.Err(); err != nil {
+			t.Fatal(err)
+		}
+		r, err := checker.Check(t.Context(), p, checker.Options{Tree: p.Tree})
+		if err != nil || violationDepths(r)["fails"] != 2 {
+			t.Fatalf("x = %d: got %+v, %v", x, r, err)
+		}
+	}
+}
+
 // withoutStream has machines that implement Batcher but not Streamer.
 type withoutStream struct{ model.System }
 

@@ -49,10 +49,11 @@ over() { awk -v a="$1" -v b="$2" 'BEGIN {if (b > 0) printf "%.2f", a / b; else p
 thousands() { sed -e :a -e 's/\([0-9]\)\([0-9]\{3\}\)\($\|,\)/\1,\2\3/' -e ta <<<"$1"; }
 
 # counts_of KIND FILE: "states transitions" in what a checker printed. Spin
-# counts the initial state as a transition.
+# counts the initial state as a transition. A deadlock does not end lockcheck's search.
 counts_of() {
 	case $1 in
-	lockcheck) awk -F'[:,]' '/^  "states":/ {s = $2 + 0} /^  "transitions":/ {t = $2 + 0} /^  "verdict":/ {v = $2} END {if (v ~ /"safe"/) print s, t}' OFMT=%.0f "$2" ;;
+	lockcheck) awk -F'[:,]' '/^  "states":/ {s = $2 + 0} /^  "transitions":/ {t = $2 + 0} /^      "name":/ {name = $2}
+		/^      "verdict":/ && !/"holds"/ && name !~ /"no-deadlock"/ {bad = 1} END {if (!bad && s) print s, t}' OFMT=%.0f "$2" ;;
 	rumur) awk '/No error found/ {ok = 1} /states, .* rules fired in/ {s = $1; t = $3} END {if (ok) print s, t}' "$2" ;;
 	spin) awk '/errors: 0$/ {ok = 1} /states, stored/ {s = $1} /transitions \(= stored/ {t = $1 - 1} /too small/ {ok = 0} END {if (ok) print s, t}' OFMT=%.0f "$2" ;;
 	esac

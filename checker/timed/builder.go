@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockcheck/checker/internal/bfs"
 	"lockcheck/model"
 )
 
@@ -64,12 +65,9 @@ func newBuilder(g *Graph, m model.Machine) *builder {
 	return b
 }
 
-// minBatch nodes repay the fixed cost of a call of a [model.Inspector].
-const minBatch = 24
-
 // expand fills in some nodes. The edges to states that are not in the graph yet go to found.
 func (b *builder) expand(nodes []int32, found *successors) error {
-	if inspector, ok := b.machine.(model.Inspector); ok && len(nodes) >= min(minBatch, b.g.batch) {
+	if inspector, ok := b.machine.(model.Inspector); ok && len(nodes) >= min(bfs.MinBatch, b.g.batch) {
 		b.states = b.states[:0]
 		for _, n := range nodes {
 			b.states = append(b.states, b.g.states.rows.row(n)...)

@@ -27,8 +27,8 @@ type local struct {
 // batchSize is roughly how many successors are added to the store at once.
 const batchSize = 256
 
-// minBatch states repay the fixed cost of a call of a [model.Streamer].
-const minBatch = 16
+// MinBatch states repay the fixed cost of a call of the batch engine.
+const MinBatch = 16
 
 // expandChunk adds the successors of one chunk to the store.
 func (s *search) expandChunk(l *local, depth, chunk int) error {
@@ -42,7 +42,7 @@ func (s *search) expandChunk(l *local, depth, chunk int) error {
 func (s *search) expandStates(l *local, depth int, states []uint64) (err error) {
 	batcher, _ := l.Batcher()
 	l.edges = l.edges[:0]
-	if streamer, ok := batcher.(model.Streamer); ok && len(states) >= minBatch*s.Words {
+	if streamer, ok := batcher.(model.Streamer); ok && len(states) >= MinBatch*s.Words {
 		err = s.expandBatches(l, streamer, depth, states)
 	} else {
 		err = s.expandEach(l, depth, states)
@@ -144,7 +144,7 @@ func (s *search) recordFailures(l *local, depth int) {
 // evaluate checks the properties on new states.
 func (s *search) evaluate(l *local, states []uint64, depth int) {
 	s.Table.SkipDecided(&l.ev, depth, &l.found)
-	if batcher, ok := l.Batcher(); ok && len(states) >= minBatch*s.Words && batcher.AllQuiet(states, &l.ev) {
+	if batcher, ok := l.Batcher(); ok && len(states) >= MinBatch*s.Words && batcher.AllQuiet(states, &l.ev) {
 		return
 	}
 	for words := s.Words; len(states) > 0; states = states[words:] {

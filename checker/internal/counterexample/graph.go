@@ -166,7 +166,7 @@ func Build(cfg Config, row int) (*Graph, error) {
 	var err error
 	g.layers[g.depth], err = g.layer(g.depth, nil, g.violating)
 	for d := g.depth - 1; d >= 0 && err == nil; d-- {
-		var candidates filter
+		var candidates preselection
 		if candidates, err = g.candidates(d); err == nil {
 			g.layers[d], err = g.layer(d, candidates, g.predecessors)
 		}
@@ -175,7 +175,7 @@ func Build(cfg Config, row int) (*Graph, error) {
 }
 
 // layer collects the states of a level that pick takes.
-func (g *Graph) layer(d int, candidates filter, pick picker) (*layer, error) {
+func (g *Graph) layer(d int, candidates preselection, pick picker) (*layer, error) {
 	if d >= g.Store.Levels() {
 		return newLayer(g.Words, nil), nil
 	}
@@ -185,7 +185,10 @@ func (g *Graph) layer(d int, candidates filter, pick picker) (*layer, error) {
 		if err != nil {
 			return err
 		}
-		return pick(w, candidates.apply(all, g.Words), d, func(st []uint64, moves []move) {
+		if candidates != nil {
+			all = candidates(w, all)
+		}
+		return pick(w, all, d, func(st []uint64, moves []move) {
 			found[w.ID] = append(found[w.ID], layerState{slices.Clone(st), moves})
 		})
 	})
