@@ -68,6 +68,26 @@ func BenchmarkLargeCheck(b *testing.B) {
 	})
 }
 
+// BenchmarkTimed measures large timed checks. The last includes its margin.
+func BenchmarkTimed(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check ../timed/testdata/fischer.murphi --clients 10 --symmetry off --timing bounded"},
+		{args: "check etcd-fencing --pause 100s --clients 3 --quiet"},
+		{args: "check zkqueue --pause 5s --clients 3"},
+	})
+}
+
+// BenchmarkDeadlock measures what deadlock detection costs. The last check finds one,
+// so it also builds a trace of 54 steps.
+func BenchmarkDeadlock(b *testing.B) {
+	const lease = "check lease --clients 3 --rounds 6 --symmetry off --ranks off --format json"
+	benchmarkCommands(b, []command{
+		{args: lease + " --max-depth 53 --deadlock off", status: 3},
+		{args: lease + " --max-depth 53 --deadlock stuttering", status: 3},
+		{args: lease + " --deadlock stuttering", status: 1},
+	})
+}
+
 // BenchmarkTolerances measures the summary of each product's settings.
 func BenchmarkTolerances(b *testing.B) {
 	entries, err := specs.Entries()
