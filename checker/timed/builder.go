@@ -48,12 +48,12 @@ func newBuilder(g *Graph, m model.Machine) *builder {
 	}
 	for i, c := range g.clocks {
 		switch g.kinds[c.Rule] {
-		case tracked:
+		case trackedDelay:
 			b.tracked.add(int32(i))
-		case urgent:
+		case zeroDelay:
 			b.urgent.add(int32(i))
 		}
-		if c.Condition >= 0 && g.kinds[c.Rule] == free {
+		if c.Condition >= 0 && g.kinds[c.Rule] == freeDelay {
 			b.ev.Settle(c.Condition)
 		} else if c.Condition >= 0 {
 			b.conditional = append(b.conditional, int32(i))

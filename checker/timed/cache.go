@@ -1,7 +1,6 @@
 package timed
 
 import (
-	"maps"
 	"slices"
 
 	"lockcheck/checker/zone"
@@ -62,8 +61,10 @@ func (c *zoneCache) after(from *sharedZone, link int32) arrivals {
 		c.sweep()
 	}
 	c.cross(&from.DBM, m, func(z *zone.DBM, _ bool) { next[bit(next[0] != nil)] = c.share(z, m.to) })
-	from.after = append(from.after, successor{m, next})
-	c.bytes += successorBytes
+	if from.uses > 0 { // otherwise no sweep may find it again
+		from.after = append(from.after, successor{m, next})
+		c.bytes += successorBytes
+	}
 	return next
 }
 
@@ -88,11 +89,14 @@ func (z *sharedZone) size() int64 { return int64(8*((z.Clocks()+1)*(z.Clocks()+1
 // sweep forgets the zones that no node has, and all successors. A loop that widens a
 // zone in many small rounds leaves many such zones behind.
 func (c *zoneCache) sweep() {
-	maps.DeleteFunc(c.zones, func(_ zoneKey, z *sharedZone) bool { return z.uses == 0 })
 	c.bytes = 0
-	for _, z := range c.zones {
-		z.after = nil
-		c.bytes += z.size()
+	for k, z := range c.zones {
+		z.after = nil // or one stale pointer would keep a whole chain of zones alive
+		if z.uses == 0 {
+			delete(c.zones, k)
+		} else {
+			c.bytes += z.size()
+		}
 	}
 	c.sweepAt = max(c.sweepAt, 2*c.bytes)
 }

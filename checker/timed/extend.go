@@ -69,6 +69,7 @@ func (g *Graph) expand(list []int32) error {
 		return err
 	}
 	words := g.sys.Words()
+	g.expanded += int64(len(nodes))
 	for _, found := range g.unnumbered[:tasks] {
 		for i, e := range found.edges {
 			e.to = g.number(found.states[i*words:][:words], found.hashes[i])
@@ -80,6 +81,9 @@ func (g *Graph) expand(list []int32) error {
 
 // parallel runs tasks on the workers' builders.
 func (g *Graph) parallel(tasks int, run func(b *builder, task int) error) error {
+	if tasks > 1 && len(g.pool.Workers) < g.opt.Workers { // most graphs never need more than one
+		g.pool = worker.NewPool(g.sys, nil, g.opt.Workers, false)
+	}
 	err := g.pool.Run(tasks, nil, func(w *worker.Worker, task int) error {
 		if g.builders[w.ID] == nil {
 			g.builders[w.ID] = newBuilder(g, w.Machine)

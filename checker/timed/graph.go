@@ -16,7 +16,8 @@ type Delays func(*murphi.Rule) murphi.Delay
 
 // Graph holds the states of a model as far as checks in real time have visited
 // them, with their steps and running clocks. Checks that differ in durations alone
-// share one. It is not safe for concurrent use.
+// share one, which starts again if a rule's delay changes its [delayKind]. It is not
+// safe for concurrent use.
 type Graph struct {
 	sys    model.Timed
 	opt    checker.Options
@@ -25,10 +26,10 @@ type Graph struct {
 	clocks []model.Clock
 	kinds  []delayKind // by rule; nil before the first check
 
-	states    stateTable  // numbers the nodes
-	nodes     paged[node] // by number
-	running   paged[uint64]
-	edgeCount int64
+	states              stateTable  // numbers the nodes
+	nodes               paged[node] // by number
+	running             paged[uint64]
+	expanded, edgeCount int64
 
 	// Few of these are distinct, so nodes and edges hold their numbers. Which number
 	// one gets depends on the workers' timing, and no result may depend on it.
@@ -143,7 +144,7 @@ func (g *Graph) begin(sys model.Timed) {
 	*g = Graph{
 		sys: sys, opt: g.opt, judge: checker.NewJudge(sys, g.opt), rules: sys.Rules(), clocks: clocks,
 		states: newStateTable(sys.Words()), nodes: paged[node]{width: 1}, running: paged[uint64]{width: (len(clocks) + 63) / 64},
-		pool: worker.NewPool(sys, nil, g.opt.Workers, false), builders: make([]*builder, g.opt.Workers),
+		pool: worker.NewPool(sys, nil, 1, false), builders: make([]*builder, g.opt.Workers),
 		kinds: g.kinds, tuning: g.tuning,
 	}
 }
@@ -153,9 +154,9 @@ func (g *Graph) begin(sys model.Timed) {
 type delayKind uint8
 
 const (
-	free    delayKind = iota // [0, inf): nothing
-	urgent                   // [0, 0]: whether any is due
-	tracked                  // any delay
+	freeDelay    delayKind = iota // [0, inf): nothing
+	zeroDelay                     // [0, 0]: whether any is due
+	trackedDelay                  // any delay
 )
 
 // admit makes the graph fit a check's bounds. If a rule's delay is of another kind
@@ -165,12 +166,12 @@ func (g *Graph) admit(b *bounds) {
 	for r := range kinds {
 		switch {
 		case b.lower[r] > 0 || b.upper[r] > 0:
-			kinds[r] = tracked
+			kinds[r] = trackedDelay
 		case b.upper[r] == 0:
-			kinds[r] = urgent
+			kinds[r] = zeroDelay
 		}
 		if g.kinds != nil && g.kinds[r] != kinds[r] {
-			kinds[r] = tracked
+			kinds[r] = trackedDelay
 		}
 	}
 	if g.kinds != nil && !slices.Equal(g.kinds, kinds) {

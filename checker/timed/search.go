@@ -194,13 +194,14 @@ func (s *search) expand(v visit, depth int) error {
 
 // A prefetch is large enough to keep the workers busy, and small enough to notice a
 // limit soon.
-const prefetchVisits, prefetchEdges = 8192, 1 << 15
+const prefetchVisits, prefetchSuccessors = 8192, 1 << 18
 
 // prefetch extends the graph by the steps that are possible from v and from the
 // visits after it. Running the model is most of a search's work, and this is what
 // makes it parallel.
 func (s *search) prefetch(v visit) error {
 	const listed = unlinked - 1
+	degree := 1 + s.g.edgeCount/s.g.expanded
 	s.prefetched, s.unlinked = s.upcoming(append(s.prefetched[:0], v)), s.unlinked[:0]
 	for _, v := range s.prefetched {
 		x := s.g.node(v.node)
@@ -210,7 +211,7 @@ func (s *search) prefetch(v visit) error {
 				e.link, s.unlinked = listed, append(s.unlinked, outgoing{v.node, e})
 			}
 		}
-		if len(s.unlinked) >= prefetchEdges {
+		if int64(len(s.unlinked))*degree >= prefetchSuccessors {
 			break
 		}
 	}

@@ -147,11 +147,12 @@ func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error 
 	if !p.Asked.Timed || r.Result.Verdict != checker.Safe || !ok || !relevance.Uses(p.Config, work.Flag) || ctx.Err() != nil {
 		return nil
 	}
-	o, _, err := meteredOracle(ctx, p, quickMarginBudget, "work time")
+	o, meter, err := meteredOracle(ctx, p, quickMarginBudget, "work time")
 	if err != nil {
 		return err
 	}
-	r.Work = new(o.findLimit("work", work.Flag, true)) // most locks renew while they work
+	// Most locks renew while they work, and have no limit. Trying that has a budget of its own.
+	r.Work = new(o.findLimit("work", work.Flag, func() { meter.left = quickMarginBudget }))
 	_, err = o.outcome()
 	return err
 }

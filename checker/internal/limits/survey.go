@@ -63,13 +63,11 @@ func (s *survey) outcome() (limit *checker.Limit, err error) {
 }
 
 // limitOf finds the value at which a duration breaks the lock.
-func (o *oracle) limitOf(fault, flag string) report.FaultLimit {
-	return o.findLimit(fault, flag, false)
-}
+func (o *oracle) limitOf(fault, flag string) report.FaultLimit { return o.findLimit(fault, flag, nil) }
 
-// findLimit is limitOf. With endFirst it first tries the largest value, which is
-// faster where there is no limit.
-func (o *oracle) findLimit(fault, flag string, endFirst bool) report.FaultLimit {
+// findLimit is limitOf. If endTried is set, it first tries the largest value, which is
+// faster where there is no limit, and then calls endTried.
+func (o *oracle) findLimit(fault, flag string, endTried func()) report.FaultLimit {
 	d, _ := o.p.DurationOf(flag)
 	direction := direction(o.p, d)
 	found := report.FaultLimit{
@@ -83,8 +81,11 @@ func (o *oracle) findLimit(fault, flag string, endFirst bool) report.FaultLimit 
 		last = max(last, 2*start)
 	}
 	_, last = sweep.Ends(0, last, 0, l.valid)
-	if endFirst && !found.Sampled && l.remember(last, l.verdict(last)) == sweep.Safe {
-		start = last
+	if endTried != nil && !found.Sampled {
+		if l.remember(last, l.verdict(last)) == sweep.Safe {
+			start = last
+		}
+		endTried()
 	}
 	f := l.find(sweep.RoundFirst, 0, min(start, last), last, true, false)
 	if found.Undecided = f.Open; f.HasSafe {

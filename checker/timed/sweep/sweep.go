@@ -81,7 +81,7 @@ type Strategy uint8
 // The strategies.
 const (
 	// EndFirst tries the far end second, which is all where nothing changes. Its first
-	// step is half the distance from lo.
+	// step is half the distance from the safe end.
 	EndFirst Strategy = iota
 	// NearFirst tries the far end last, which is less where the change is near.
 	NearFirst
