@@ -80,12 +80,14 @@
       limited-by: maxSessionTimeout
     - &max-session {name: maxSessionTimeout, flag: max-session-timeout, unit: ms, values: {"-1": {}}}
     - &tick {name: tickTime, flag: max-session-timeout, unit: ms, times: 20}
+    - &min-session {name: minSessionTimeout, unit: ms, note: the server lengthens a shorter session to it; give that length as the session timeout}
 - entries: [kazoo]
   sections: [zookeeper, zk, kazoo]
   options:
     - {name: session_timeout, also: [timeout], flag: session-timeout, unit: s, generic: true, limited-by: maxSessionTimeout, not-after: [lock.timeout], note: the timeout argument of KazooClient}
     - *max-session
     - *tick
+    - *min-session
 
 - entries: [k8s-lease, k8s-lease-fencing, k8s-lease-early-release]
   sections: [leader, elect]

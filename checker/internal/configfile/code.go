@@ -50,6 +50,8 @@ func (p *parser) code(text string, s *syntax, at place) {
 				p.budget = -1
 				return
 			}
+		case previous.is("{", ",", "(") && (in.text == "{" && c.join(i, i+3) == "..." || c.syntax == python && c.join(i, i+2) == "**"):
+			c.include(t.line) // a spread may hold any option
 		case t.is(")", "]", "}") && len(open) > 1:
 			if open = open[:len(open)-1]; !previous.isString() || !t.is("]") {
 				name = in.outer

@@ -36,8 +36,8 @@ var cases = []struct{ name, text, want string }{
 	{"helm.yaml", "{{- if .Values.on }}\nname: {{ .Name }}-x\nttl: 5s\n{{- end }}\n", "3 ttl=5s"},
 	{"a.go", "// TTL: 1\nx := O{TTL: time.Minute * 2, MaxTTL: 2 * n}", "2 .O.TTL=2m, 2 .O.MaxTTL=?"},
 	{"A.java", "b.withTtl(Duration.ofSeconds(5));\nint ttl = 5\n * n;", "1 .b.withTtl=5s, 2 .ttl=?"},
-	{"product.js", "f({ttl: 5 * 60 * 1_000}, {ttl: 2 ** 3}, {ttl: 1.5 * 2}, {ttl: 1 + 2 * 3}, {ttl: 65536 * 65536})", "1 .f.ttl=300000" + strings.Repeat(", 1 .f.ttl=?", 4)},
-	{"product.go", "ttl := 2 * 60 * time.Second", "1 .ttl=120s"},
+	{"product.js", "f({ttl: 5 * 60 * 1_000}, {ttl: 2 ** 3}, {ttl: 1.5 * 2}, {ttl: 1 + 2 * 3}, {ttl: 65536 * 65536})", "1 .f.ttl=?" + strings.Repeat(", 1 .f.ttl=?", 4)},
+	{"product.go", "ttl := 2 * 60 * time.Second", "1 .ttl=?"},
 	{"regexp.js", "s.replace(/\\/*$/, /[/`]/)\nttl = 5\nx = a / b; ttl = 6 // a/b", "2 .ttl=5, 3 .ttl=6"},
 	{"strings.go", "f(\"SET ttl = 5\", \"db?a=b&ttl=6\")\nf(\"try ttl=7\")\nf(`\nttl: 8`)", "1 .f.ttl=5, 1 .f.ttl=6, 2 .f.ttl=7?, 4 .f.ttl=8?"},
 	{"a.kt", `f(ttl = "\${T:5}")`, "1 .f.ttl=5?"},
@@ -94,4 +94,15 @@ func FuzzParse(f *testing.F) {
 			}
 		}
 	})
+}
+
+func TestSpreadsAreIncludes(t *testing.T) {
+	for name, text := range map[string]string{
+		"a.js": "f(...args)\nnew Worker(q, f, {ttl: 5, ...options})",
+		"a.py": "x = 2 ** n\nr.lock(name, **options)",
+	} {
+		if d, err := Parse(name, text); err != nil || d.Include != 2 {
+			t.Errorf("%s: got line %d, %v", name, d.Include, err)
+		}
+	}
 }

@@ -2,8 +2,6 @@ package configfile
 
 import (
 	"cmp"
-	"math"
-	"strconv"
 	"strings"
 )
 
@@ -21,7 +19,6 @@ var (
 	// The spellings of a duration in Go, Java, Python, .NET and the AWS CDK.
 	numberFirst = pattern(`^(?:time\.Duration\()?` + number + `\)?(?:\*time\.|,(?:TimeUnit\.|ChronoUnit\.)?)` + unit + `$`)
 	unitFirst   = pattern(`^(?:time\.|(?:\w+\.)*(?:Duration\.(?:of)?|TimeSpan\.From|timedelta\())` + unit + `(?:[*(=]` + number + `\)?)?$`)
-	product     = pattern(`[\w.]+(?:\*\d[\w.]*)+`)
 	reference   = pattern(`^(?:&|this\.|self\.)?([A-Za-z_]\w*)$`)
 )
 
@@ -33,8 +30,6 @@ func literal(expr string) (value string, ok bool) {
 	}
 	if strings.ContainsAny(expr, "\"'`") {
 		expr = strings.ReplaceAll(expr, `\$`, "$") // Kotlin's spelling of a placeholder
-	} else if strings.Contains(expr, "*") {
-		expr = product().ReplaceAllStringFunc(expr, multiply)
 	}
 	if match := plain().FindStringSubmatch(expr); match != nil {
 		return strings.Join(match[1:], ""), true
@@ -46,19 +41,6 @@ func literal(expr string) (value string, ok bool) {
 		return withUnit(cmp.Or(match[2], "1"), match[1]), true
 	}
 	return "", false
-}
-
-// multiply evaluates 5*60*1000, the usual spelling of five minutes. It returns any other
-// product unchanged, and one that would overflow Java's int.
-func multiply(expr string) string {
-	result := int64(1)
-	for factor := range strings.SplitSeq(expr, "*") {
-		n, err := strconv.ParseInt(strings.TrimRight(factor, "Ll"), 0, 32)
-		if result *= n; err != nil || result > math.MaxInt32 {
-			return expr
-		}
-	}
-	return strconv.FormatInt(result, 10)
 }
 
 func withUnit(number, unit string) string {

@@ -43,7 +43,7 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"shedlock-jdbc", "A.java", `@SchedulerLock(name = "a", lockAtMostFor = "PT9S") void run() {}`, "--lock-at-most-for 9s;"},
 		{"redis-py", "a.py", "get(url, timeout=1)\nwith r.lock('a', timeout=9, blocking_timeout=2): pass", "--ttl 9s;"},
 		{"k8s-lease", "a.go", `fs.DurationVar(&leaseDuration, "d", time.Minute, "help"); c := C{LeaseDuration: &leaseDuration}`, "--lease-duration 1m; a.go:1: leaseDuration 1m is only a default"},
-		{"bullmq", "a.js", "const lockDuration = 9 * 1000\nnew Worker(q, f, {lockDuration})", "--ttl 9s;"},
+		{"bullmq", "a.js", "const lockDuration = 9000\nnew Worker(q, f, {lockDuration})", "--ttl 9s;"},
 
 		// Options that have only a position.
 		{"curator", "A.java", `CuratorFrameworkFactory.newClient(hosts, 9000, 1000, retry);`, "--session-timeout 9s;"},
