@@ -74,14 +74,18 @@ func TestOutageAndFailoverOfRealLibraries(t *testing.T) {
 		"bullmq":   {[]string{"bullmq", "--stalledInterval", "50"}, 30 * time.Second}, // as in its example
 	}, func(t *testing.T, s setting) {
 		p, f := products[s.args[0]], availability(t, s.args...)
-		if s.args[0] == "redisson" { // it also pings, every 30s
+		usual := f.hanging // the lease that is left at a renewal
+		switch s.args[0] {
+		case "redisson": // it also pings, every 30s
 			p.renewalHas = "lock"
+		case "bullmq": // the model lets it skip every other tick of its timer
+			usual += s.lease / 4
 		}
 		e := experiment{p, example(t, p.example), startServer(t, p.server).Addr, s.lease}
 		trials := map[string]incident{}
 		for _, i := range []incident{
-			{"failing", f.failing - slack, false, "kept"}, {"failing", f.hanging - slack, false, ""},
-			{"hanging", f.hanging - slack, false, "kept"}, {"hanging", f.hanging + beyond, false, "lost"},
+			{"failing", f.failing - slack, false, "kept"}, {"failing", usual - slack, false, ""},
+			{"hanging", f.hanging - slack, false, "kept"}, {"hanging", usual + beyond, false, "lost"},
 			{"death", 0, false, "lost"}, {"death", 0, true, "lost"},
 		} {
 			trials[fmt.Sprint(i.kind, " ", i.length, " ", i.afterRenewal)] = i

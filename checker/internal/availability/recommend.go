@@ -124,7 +124,7 @@ func (c choice) with(option string, d time.Duration) choice {
 
 // choose returns the shortest settings, or else the obstacle.
 func (t *tuner) choose() (choice, string) {
-	c, last := choice{}, len(roundValues)-1
+	c := choice{}
 	outage, _ := time.ParseDuration(t.lock.Asked.Outage)
 	start, _ := slices.BinarySearch(roundValues, outage)
 	if t.Interval != "" {
@@ -140,21 +140,36 @@ func (t *tuner) choose() (choice, string) {
 		}
 		c[t.Deadline] = roundValues[i]
 	}
+	// The outage usually needs the longer lease, and is much cheaper to check than safety.
+	if i, found := t.firstLease(c, start, t.outlasts); found && t.safe(c.with(t.Lease, roundValues[i])) == sweep.Safe {
+		return c.with(t.Lease, roundValues[i]), ""
+	}
 	safe, found := least(max(start, 30), func(i int) sweep.Answer { return t.safe(c.with(t.Lease, roundValues[i])) })
 	if !found {
 		return nil, fmt.Sprintf("no --%s of up to 24h is safe", t.Lease)
 	}
-	// A longer lease can move a retry to a worse time, so try each in turn.
-	first := min(max(start, safe), last)
-	limit := min(10*roundValues[first]+time.Minute, roundValues[last])
-	for _, lease := range roundValues[first:] {
-		if lease > limit || t.limit != nil || t.err != nil {
-			break
-		} else if c[t.Lease] = lease; t.outlasts(c) == sweep.Safe && t.safe(c) == sweep.Safe {
-			return c, ""
+	i, found := t.firstLease(c, max(start, safe), func(c choice) sweep.Answer {
+		if answer := t.outlasts(c); answer != sweep.Safe {
+			return answer
+		}
+		return t.safe(c)
+	})
+	if !found {
+		return nil, fmt.Sprintf("no --%s of up to %s keeps the lock through the outage", t.Lease, text(roundValues[i]))
+	}
+	return c.with(t.Lease, roundValues[i]), ""
+}
+
+// firstLease returns the first of the roundValues from an index on that is Safe as the lease,
+// or else the last that it tried. It tries each in turn, up to about ten times the first,
+// because a longer lease can move a retry to a worse time.
+func (t *tuner) firstLease(c choice, from int, ask func(choice) sweep.Answer) (int, bool) {
+	for i := from; ; i++ {
+		answer := ask(c.with(t.Lease, roundValues[i]))
+		if answer != sweep.Unsafe || i+1 == len(roundValues) || roundValues[i+1] > 10*roundValues[from]+time.Minute {
+			return i, answer == sweep.Safe
 		}
 	}
-	return nil, fmt.Sprintf("no --%s of up to %s keeps the lock through the outage", t.Lease, text(limit))
 }
 
 // option returns one of the product's options. An entry without any has its spec's flags.

@@ -11,6 +11,7 @@ import (
 
 	"k8s.io/client-go/tools/leaderelection"
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
+	"k8s.io/klog/v2"
 
 	"lockcheck/checker/verify"
 )
@@ -67,7 +68,7 @@ func (c candidate) Describe() string   { return c.name }
 
 // elect runs client-go until stop is called, and closes the channels as it starts and stops leading.
 func elect(t *testing.T, config leaderelection.LeaderElectionConfig, c candidate) (started, stopped chan struct{}, stop func()) {
-	ctx, stop := context.WithCancel(t.Context())
+	ctx, stop := context.WithCancel(klog.NewContext(t.Context(), klog.Logger{})) // which discards
 	started, stopped = make(chan struct{}), make(chan struct{})
 	config.Lock, config.Callbacks = c, leaderelection.LeaderCallbacks{
 		OnStartedLeading: func(context.Context) { close(started) }, OnStoppedLeading: func() { close(stopped) },
@@ -78,8 +79,9 @@ func elect(t *testing.T, config leaderelection.LeaderElectionConfig, c candidate
 
 func TestClientGoOutageAndFailover(t *testing.T) {
 	const ms = time.Millisecond
-	for _, s := range [][3]time.Duration{{15, 10, 2}, {60, 40, 10}, {137, 107, 26}} {
-		config := leaderelection.LeaderElectionConfig{LeaseDuration: s[0] * time.Second, RenewDeadline: s[1] * time.Second, RetryPeriod: s[2] * time.Second}
+	seconds := func(n int) time.Duration { return time.Duration(n) * time.Second }
+	for _, s := range [][3]int{{15, 10, 2}, {60, 40, 10}, {137, 107, 26}} {
+		config := leaderelection.LeaderElectionConfig{LeaseDuration: seconds(s[0]), RenewDeadline: seconds(s[1]), RetryPeriod: seconds(s[2])}
 		target, err := verify.Open("k8s")
 		if err != nil {
 			t.Fatal(err)

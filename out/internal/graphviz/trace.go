@@ -25,7 +25,11 @@ func Trace(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 		return writeVerdict(w, r)
 	}
 	t := q.Trace
-	g := newGraph(r.Model.Name + ": " + outcome(q) + " after " + prose.Plural(len(t.Steps), "step"))
+	title := outcome(q)
+	if q.Kind == report.Example && r.Requirements != nil { // safety may not have been checked
+		title = "an example run that meets the requirements"
+	}
+	g := newGraph(r.Model.Name + ": " + title + " after " + prose.Plural(len(t.Steps), "step"))
 	colours := actorColours(t.Steps)
 	belief := scene.BeliefOf(t)
 	states := make([]dot.Node, len(t.Steps)+1)
