@@ -82,10 +82,14 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	}
 	about := c.Report(nil)
 	var decided []report.Requirement
+	var conditions report.CaveatList
 	for _, q := range requirements(c.Config) {
-		r, err := q.check(ctx, c)
+		r, assumes, err := q.check(ctx, c)
 		if err != nil {
 			return nil, err
+		}
+		if assumes != "" {
+			conditions = append(conditions, report.Caveat{Kind: report.CaveatPrecondition, Text: fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)})
 		}
 		r.Model.Name, r.Model.Title, r.Library, r.Origins = about.Model.Name, about.Model.Title, true, about.Origins
 		reports, decided = append(reports, r), append(decided, q.result(r.Result.Verdict, figures))
@@ -95,6 +99,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	if safety == nil && r.Result.Verdict == checker.Safe {
 		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety was not checked; add --pause or --faults for that."})
 	}
+	addCaveats(r, conditions...)
 	if r != safety {
 		addCaveats(r, c.Asked.Caveats...)
 		if r.Result.Verdict == checker.Unsafe {
@@ -114,24 +119,23 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
 }
 
-func (q requirement) check(ctx context.Context, c subject.Check) (*report.Report, error) {
+// check returns the report of the loop, and what the product adds to its assumptions.
+func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Report, assumes string, err error) {
 	s, err := q.setup(c.Config)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	loop, err := q.loop(c, s)
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
 	res, err := loop.Search(ctx, subject.Effort{States: cmp.Or(c.Asked.MaxStates, maxZones)})
 	if err != nil {
-		return nil, err
+		return nil, "", err
 	}
-	r := loop.Report(res)
-	if r.Skipped = nil; s.assumes != "" {
-		r.Assumptions = append([]string{s.assumes}, r.Assumptions...)
-	}
-	return r, nil
+	r = loop.Report(res)
+	r.Skipped = nil
+	return r, s.assumes, nil
 }
 
 // result says whether a requirement is met, and gives the figure.

@@ -124,7 +124,7 @@ func TestProductLimitsInOutput(t *testing.T) {
 		{"threshold proper-lockfile --update 100 --pause 2s", 0, "--stale 3001 is"},
 		// A stopped machine blocked for 20.4s, and a BullMQ worker for 60.2s.
 		{"threshold consul-go", 0, "takes over 20s to 50s after"},
-		{"threshold bullmq --lockDuration 4000", 0, "2s to 1m30s after the holder dies"},
+		{"threshold bullmq --lockDuration 4000", 0, "28s to 1m30s after the holder dies"},
 
 		// Durations that break the lease without a fault also count in an untimed check.
 		{"check sqs --visibility-timeout 1h --work 4h", 1, "without any fault"},
