@@ -103,7 +103,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	if r != safety {
 		addCaveats(r, c.Asked.Caveats...)
 		if r.Result.Verdict == checker.Unsafe {
-			r.Notes = append(r.Notes, "for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
+			r.Notes = append(r.Notes, "to search for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
 		}
 	}
 	for _, role := range []string{"travel", "drift"} {
