@@ -49,7 +49,7 @@ var fields = []struct {
 	{"Fair", "--fair", resultOnly},
 	{"Prove", "--prove", stateSpace},
 	{"Strict", "--strict", resultOnly},
-	{"Quick", "", resultOnly}, {"Selected", "", resultOnly}, {"Headline", "", resultOnly},
+	{"Quick", "", resultOnly}, {"Selected", "", resultOnly}, {"Headline", "", resultOnly}, {"SliceAfter", "", resultOnly},
 	{"AllShortest", "", resultOnly}, {"Next", "", resultOnly},
 	{"Timeout", "", resources}, {"Workers", "", resources}, {"Memory", "", resources}, {"InMemory", "", resources},
 	{"RunDir", "", resources}, {"Resume", "", resources}, {"CacheStats", "", resources}, {"Progress", "", resources},

@@ -84,7 +84,10 @@ type Limits struct {
 	Selected bool
 	// Headline stops a search as soon as [report.Report.Violation] is known.
 	Headline bool
-	Strict   bool // report INCOMPLETE instead of SAFE if a cover is never reached
+	// SliceAfter is the number of states beyond which a search may drop the variables
+	// that no undecided property depends on. It changes only counts. 0 is 500,000.
+	SliceAfter int64
+	Strict     bool // report INCOMPLETE instead of SAFE if a cover is never reached
 
 	AllShortest bool  // count the shortest counterexamples
 	Next        int64 // return the counterexample this many places after the first

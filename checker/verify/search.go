@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"runtime"
@@ -124,7 +125,7 @@ func (p *Plan) options(l Limits) checker.Options {
 	}
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
-		opt.SliceAfter = sliceStates
+		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)
 	}
 	if l.Headline {
 		opt.Decisive = p.Decisive()

@@ -44,6 +44,7 @@ func request(c *suite.Check) verify.Request {
 		Limits: verify.Limits{First: c.Limits.First, Strict: c.Strict, MaxStates: c.Limits.States, MaxDepth: c.Limits.Depth, Timeout: c.Limits.Timeout},
 	}
 	req.Headline, req.Quick = c.Limits.Headline, c.Limits.Headline && len(c.Properties) == 0
+	req.SliceAfter = c.Limits.SliceAfter
 	if d, err := checker.ParseDeadlock(c.Deadlock.Text); err == nil {
 		req.Deadlock = &d
 	}

@@ -14,6 +14,9 @@ import (
 // followUpStates limits each follow-up check, unless the request has a limit.
 const followUpStates = 5_000_000
 
+// followUpSlice makes a check of one property slice early: nobody sees its counts.
+const followUpSlice = 50_000
+
 // A FollowUp is the further checks that the conclusion of a filled table needs.
 type FollowUp struct {
 	Suite  suite.Suite
@@ -43,7 +46,7 @@ func (t *Table) FollowUp() *FollowUp {
 			cell, c := &row.Cells[i], checks[i]
 			switch {
 			case cell.Verdict == "unsafe" && cell.Worst == checker.Undecided:
-				c.Properties = []suite.Value{{Text: row.Worst}}
+				c.Properties, c.Limits.SliceAfter = []suite.Value{{Text: row.Worst}}, followUpSlice
 				add(c, func(k *report.Compared) { cell.Worst = decision(k, row.Worst) })
 			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
 				c.Fencing = true // with all properties, so that a fenced column shares the search

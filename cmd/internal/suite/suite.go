@@ -74,6 +74,8 @@ type Limits struct {
 	// Headline searches only for the violation that "lockcheck check" shows. Tables
 	// set it; it is not a key of suite files.
 	Headline bool
+	// SliceAfter is as in verify.Limits. Only tables set it.
+	SliceAfter int64
 }
 
 // Value is a text and where it stands.
