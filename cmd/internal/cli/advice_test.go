@@ -24,7 +24,8 @@ func followRecommendation(t *testing.T, product, requirements string) {
 	if err := json.Unmarshal([]byte(got.out), &found); err != nil || got.exit != ExitOK || r.Options == "" {
 		t.Fatalf("%s: exit status %d: %v %s%s", args, got.exit, err, got.err, got.out)
 	}
-	for _, check := range []string{r.Command, args + " " + r.Options + " --max-failover " + r.Availability.Longest} {
+	others, _, _ := strings.Cut(args, " --max-failover")
+	for _, check := range []string{r.Command, others + " " + r.Options + " --max-failover " + r.Availability.Longest} {
 		if got := run(t, strings.Fields("check --quiet "+check)...); got.exit != ExitOK {
 			t.Errorf("check %s: exit status %d %s", check, got.exit, got.err)
 		}
