@@ -43,7 +43,7 @@ func (l likeness) resembles(c candidate, beside bool) bool {
 		return false
 	}
 	last := c.key.words[c.key.keyStart(len(c.key.words)-1):]
-	if l.abbreviates(c.key, last) {
+	if l.abbreviates(c, last) {
 		return true
 	}
 	if o.OnlyUnder != nil || c.in.Code && o.Generic { // too common to judge by the enclosing keys
@@ -73,13 +73,14 @@ func startsLikeDuration(value string) bool {
 
 // abbreviates reports whether a key keeps only the second word of a generic name, and its
 // parent names the product or the first word: zookeeper.timeout or SessionEntry.TTL.
-func (l likeness) abbreviates(k key, last []string) bool {
-	o, name := l.option, splitWords(l.option.Name)
+func (l likeness) abbreviates(c candidate, last []string) bool {
+	o, k, name := l.option, c.key, splitWords(l.option.Name)
 	if !o.Generic || o.OnlyUnder != nil || len(name) < 2 || len(k.path) < 2 || !slices.Equal(last, name[1:2]) {
 		return false
 	}
+	own := c.in.Code || len(k.path) == 2 || concernsLock(o, k.path...) // unlike server.servlet.session.timeout
 	return slices.ContainsFunc(splitWords(k.path[len(k.path)-2]), func(word string) bool {
-		return word == name[0] || slices.Contains(o.Sections, word)
+		return own && word == name[0] || slices.Contains(o.Sections, word)
 	})
 }
 
