@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
 
@@ -18,6 +19,7 @@ func TestRequirements(t *testing.T) {
 		{"k8s", "", options{verify.Outage(7999 * ms), verify.MaxFailover(23800 * ms), verify.Pause(time.Second)}},
 		{"k8s", "keeps-lock", options{verify.Outage(8000 * ms), verify.Pause(time.Second)}},
 		{"k8s", "fails-over", options{verify.Outage(ms), verify.MaxFailover(23799 * ms)}},
+		{"k8s", "fails-over", options{verify.MaxFailover(23800*ms - time.Microsecond)}},
 		{"k8s", "no-stale-write", options{verify.Outage(time.Minute), verify.Pause(time.Minute)}},
 		{"bullmq", "fails-over", options{verify.MaxFailover(35 * time.Second)}},
 		{"bullmq", "", options{verify.MaxFailover(35 * time.Second), verify.Param("stalledInterval", 5000)}},
@@ -54,6 +56,44 @@ func TestRecommendation(t *testing.T) {
 		if r := found.Recommendation; r.Options != c.options || r.Conflict != c.conflict || r.Undecided {
 			t.Errorf("%s: got %+v, want %q and conflict %t", c.name, r, c.options, c.conflict)
 		}
+	}
+}
+
+func TestFailoverNamesOptionsThatPreventIt(t *testing.T) {
+	r, err := verify.Check(t.Context(), "bullmq", verify.MaxFailover(time.Hour))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, option := range []string{"skipStalledCheck", "maxStalledCount"} {
+		if !strings.Contains(strings.Join(r.Caveats, " "), option) {
+			t.Errorf("no caveat names %s: %q", option, r.Caveats)
+		}
+	}
+}
+
+func recommendationFor(t *testing.T, name string, options ...verify.Option) *report.Recommendation {
+	t.Helper()
+	found, err := planFor(t, name, append(options, verify.Timed())...).Tolerances(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return found.Recommendation
+}
+
+func TestRecommendationForFailoverAlone(t *testing.T) {
+	r := recommendationFor(t, "dynamodb", verify.MaxFailover(time.Minute))
+	if want := "--leaseDuration 10"; r.Options != want {
+		t.Errorf("got %q, want %q: the client refuses less than two heartbeat periods", r.Options, want)
+	}
+	if !strings.Contains(r.Caution, "no pause or outage") {
+		t.Errorf("got the caution %q, want one about the lack of margin", r.Caution)
+	}
+}
+
+func TestRecommendationConfirmsPropertyAsChecked(t *testing.T) {
+	r := recommendationFor(t, "k8s", verify.Outage(time.Second), verify.Properties("mutual-exclusion"))
+	if want := "--faults none --timing bounded --property mutual-exclusion"; !strings.HasSuffix(r.Command, want) {
+		t.Errorf("got %q, want it to end with %q", r.Command, want)
 	}
 }
 

@@ -143,6 +143,9 @@ func (r runner) Report(res *checker.Result) *report.Report {
 
 func (r runner) Command(purpose subject.Purpose) string {
 	req := r.Request
+	if req.Faults == "" && req.singleFaults() == nil && len(req.Properties)+len(req.Invariants) > 0 {
+		req.Faults = "none" // as in the recommendation; check would add its default faults
+	}
 	req.Limits, req.Timed = Limits{}, purpose == subject.Requirements && req.Faults != ""
 	if purpose == subject.Figures {
 		req.Faults, req.Properties, req.Invariants, req.Fair, req.Deadlock = "", nil, nil, false, nil

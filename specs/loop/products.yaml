@@ -93,7 +93,7 @@
     durations: {lease: TTL, renew-min: RENEW/2, renew: RENEW, wait1: 1s, wait7: 1.097s, wait8: 2.981s, wait9: 8.103s, wait10: 20s}
   failover:
     model: stalled
-    assumes: the job has not stalled before, and waits for two checks that are stalledInterval apart
+    assumes: skipStalledCheck is off, and the job is within maxStalledCount and waits for two checks that are stalledInterval apart
     durations: {lease: TTL, renew: RENEW, interval: STALLEDINTERVAL}
   tune: {interval: stalledInterval, lease: lockDuration}
 
@@ -126,4 +126,5 @@
     model: poll
     assumes: refreshPeriod is 1s, its default
     durations: {lease: LEASE_DURATION, renew: HEARTBEAT_PERIOD, poll: 1s}
-  tune: {lease: leaseDuration, partition: true}
+  # The client refuses to start its heartbeat thread with a lease shorter than two periods.
+  tune: {lease: leaseDuration, renewals: 2, partition: true}

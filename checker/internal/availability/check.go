@@ -54,7 +54,11 @@ func (q requirement) setup(c *subject.Config) (setup, error) {
 }
 
 func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
-	return c.With(subject.Change{Loop: s.file, Faults: q.faults, Durations: subject.Merged(s.params, map[string]string{q.flag: q.value})})
+	value := q.value
+	if d, _ := time.ParseDuration(value); q.property == failsOver && d%resolution != 0 {
+		value = text(d.Truncate(resolution)) // the model allows any takeover less than 1ms late
+	}
+	return c.With(subject.Change{Loop: s.file, Faults: q.faults, Durations: subject.Merged(s.params, map[string]string{q.flag: value})})
 }
 
 // LoopOf returns the check of the loop whose result a report of [Check] shows.

@@ -23,6 +23,8 @@ type tuning struct {
 	Interval string // between attempts; shorter is better, so it is set to a second
 	Deadline string // the least that outlasts the outage
 	Lease    string // the least that then meets all requirements
+	// Renewals is how many intervals between renewals the product requires a lease to last.
+	Renewals int
 	// Partition says that suitable settings make the lock safe in a partition. An outage is
 	// one, so a recommendation must keep that.
 	Partition bool
@@ -86,6 +88,8 @@ func recommend(ctx context.Context, c subject.Check) (*report.Recommendation, *c
 	r.Options, r.Conflict = strings.Join(words, " "), r.MaxFailover != "" && exceeds(r.Availability.Longest, r.MaxFailover)
 	if t.Partition && c.Asked.Single != nil && !slices.ContainsFunc(c.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == "partition" }) {
 		r.Caution = "a " + c.Asked.Single[0].Kind + " during an outage may be unsafe; add --faults partition=1 for settings that cover it"
+	} else if r.Outage == "" && c.Asked.Single == nil {
+		r.Caution = "they allow for no pause or outage; add --pause and --outage for settings that do"
 	}
 	if !r.Conflict {
 		r.Command = c.Command(subject.Requirements)
@@ -217,7 +221,8 @@ func (t *tuner) configured(c choice) (outage setup, ok bool) {
 		return outage, false
 	}
 	outage, _, err = p.setups()
-	return outage, err == nil
+	renew, _ := time.ParseDuration(outage.params["renew"])
+	return outage, err == nil && c[t.Lease] >= time.Duration(t.Renewals)*renew
 }
 
 func (t *tuner) outlasts(c choice) sweep.Answer {
