@@ -7,6 +7,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/internal/effort"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
@@ -52,7 +53,7 @@ rule "Stutter" %t ==> begin x := x; end;
 --! fault crash
 rule "Crash" x = stuck ==> begin x := (x + 1) %% 300; end;
 `
-	for stuck := range 300 {
+	for _, stuck := range lanes() {
 		for _, tt := range []struct {
 			stutters bool
 			kind     checker.Deadlock
@@ -84,7 +85,7 @@ ruleset i: 0..299 do startstate begin x := i; step := 0; end; end;
 rule "Begin" step = 0 ==> begin step := 1; end;
 rule "End" step = 1 ==> begin step := 2; assert x != %d "fails"; end;
 `
-	for x := range 300 {
+	for _, x := range lanes() {
 		p, diags := vm.Load(fstest.MapFS{"m": {Data: fmt.Appendf(nil, text, x)}}, "m", vm.Options{})
 		if err := diags.Err(); err != nil {
 			t.Fatal(err)
@@ -94,6 +95,14 @@ rule "End" step = 1 ==> begin step := 2; assert x != %d "fails"; end;
 			t.Fatalf("x = %d: got %+v, %v", x, r, err)
 		}
 	}
+}
+
+// lanes returns the numbers below 300, or in an everyday run those at the ends of words.
+func lanes() (all []int) {
+	for i := range 300 {
+		all = append(all, i)
+	}
+	return effort.Pick([]int{0, 63, 64, 127, 128, 191, 192, 255, 256, 299}, all)
 }
 
 // withoutStream has machines that implement Batcher but not Streamer.

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
@@ -19,6 +20,7 @@ import (
 // only real time has and for the order that replayUntimed speaks of. So what is safe for
 // any timing is safe for these numbers.
 func TestErasedTimes(t *testing.T) {
+	effort.Slow(t)
 	replayed, draws := map[string]int{}, erasedDraws
 	for i, s := range sampledSetups() {
 		a := newArena(t, s)

@@ -12,6 +12,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -121,6 +122,7 @@ func (a *arena) draw(r *rand.Rand) (murphi.Settings, string) {
 // agree on what is violated and what is reached, and on the fewest steps to it,
 // under random durations.
 func TestUnitTicks(t *testing.T) {
+	effort.Slow(t)
 	t.Logf("first seed %d", *ticksSeed)
 	all := sampledSetups()
 	if testing.Short() {

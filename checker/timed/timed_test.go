@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/internal/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 	"lockcheck/specs"
@@ -40,6 +41,7 @@ func answer(r *checker.Result) string {
 // TestSymmetry: client symmetry changes the numbers of states and zones, and
 // not a byte of the answer, traces and times included.
 func TestSymmetry(t *testing.T) {
+	effort.Slow(t)
 	most := deep
 	smaller := 0
 	for _, q := range questions() {

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/internal/effort"
 )
 
 func TestRequirements(t *testing.T) {
@@ -42,6 +43,7 @@ func TestRequirements(t *testing.T) {
 }
 
 func TestRecommendation(t *testing.T) {
+	effort.Slow(t)
 	const k8s = "--leader-elect-lease-duration 64s --leader-elect-renew-deadline 62s --leader-elect-retry-period 1s"
 	for _, c := range []struct {
 		name, options string

@@ -3,6 +3,8 @@ package verify
 import (
 	"reflect"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 func TestSwitchFaultsEqualsPlan(t *testing.T) {
@@ -10,7 +12,7 @@ func TestSwitchFaultsEqualsPlan(t *testing.T) {
 		"ttl":     {"duplicate", "renewal-stops", "none", "pause=1", "crash", "crash=0,delay", "default"},
 		"redlock": {"restart", "failover", "loss"},
 	} {
-		for _, option := range []Option{func(*Request) {}, Timed()} {
+		for _, option := range effort.Pick([]Option{func(*Request) {}}, []Option{func(*Request) {}, Timed()}) {
 			small := func(r *Request) { r.MaxStates = 1000 }
 			p := plan(name, Faults("none"), option, small)
 			must(p.Check(t.Context()))

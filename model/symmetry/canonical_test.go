@@ -5,6 +5,8 @@ import (
 	"math/rand/v2"
 	"slices"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 func mustNew(t testing.TB, shape Shape) *Reducer {
@@ -57,6 +59,7 @@ func every(shape Shape, undefined bool, f func(vals []int64)) {
 // TestPatternCounts counts the canonical forms of all states of shapes whose
 // numbers of classes are known in print.
 func TestPatternCounts(t *testing.T) {
+	effort.Slow(t)
 	relation := array{over: []int{0, 0}, kind: Plain, hi: 1}
 	matrix := array{over: []int{0, 1}, kind: Plain, hi: 1}
 	function := array{over: []int{0}, kind: Scalar}

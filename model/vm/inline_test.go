@@ -5,6 +5,8 @@ import (
 	"runtime"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // largeProcedure returns a model whose rule calls a procedure above limits.unroll.
@@ -19,6 +21,7 @@ ruleset i: 1..%[1]d do rule x = i %% 4 ==> var b: array [1..%[2]d] of boolean; b
 }
 
 func TestInliningKeepsCodePerInstance(t *testing.T) {
+	effort.Slow(t)
 	text := largeProcedure(256, 1)
 	b := load(t, text, Options{}).main
 	if blocks := len(b.chains[ruleChain].blocks); blocks != 256 || len(b.funcs) != 1 {

@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/internal/effort"
 )
 
 // followRecommendation gives check the recommended options, and the command that is printed.
@@ -44,6 +46,7 @@ func TestConflictingRequirements(t *testing.T) {
 }
 
 func TestLongerLeaseWorksWhenFollowed(t *testing.T) {
+	effort.Slow(t)
 	advice := regexp.MustCompile(`loss \(re-checked: SAFE with (.*)\)`)
 	flags := advice.FindStringSubmatch(run(t, "threshold", "bullmq").out)
 	if flags == nil {

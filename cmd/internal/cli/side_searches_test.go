@@ -21,6 +21,7 @@ func realisticFlags(target *verify.Target, drift string) (flags []string) {
 
 // Small drifts beside long pauses once overflowed in the margin, and lost the verdict.
 func TestSideSearchesKeepTheVerdict(t *testing.T) {
+	effort.Slow(t)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
