@@ -16,6 +16,9 @@
     - {name: lockRenewTime, flag: renew, unit: ms}
     - {name: stalledInterval, unit: ms, loop: true, note: it delays the takeover after a crash and does not lengthen the lock}
     - {name: skipLockRenewal, values: {"true": {renewal: "off"}, "false": {renewal: checked}}}
+    - name: skipStalledCheck
+      values: {"true": {}, "false": {}}
+      untested: {"true": "The model does not cover skipStalledCheck, with which this worker never takes over a dead worker's job."}
 - entries: [shedlock-redis]
   options:
     - {name: lockAtMostFor, also: [defaultLockAtMostFor], flag: ttl, unit: ms}

@@ -88,6 +88,13 @@ func (p product) group() (*group, error) {
 			return nil, fmt.Errorf("not modelled with --%s %s", flag, params[flag])
 		}
 	}
+	for _, o := range p.Entry.Options() {
+		for value, caveat := range o.Untested {
+			if slices.Contains(p.Asked.Caveats.Texts(), caveat) {
+				return nil, fmt.Errorf("not modelled with --%s %s", o.Name, value)
+			}
+		}
+	}
 	g := &groups()[i]
 	for _, d := range p.settings.Durations {
 		if least := g.Least[d.Flag]; d.Value.Cmp(nanoseconds(least)) < 0 {
