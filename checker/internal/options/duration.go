@@ -8,16 +8,19 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+	"sync"
 	"time"
 )
 
 // forms capture days, hours, minutes and seconds: ISO 8601, .NET's TimeSpan, and the
 // units of Spring and PostgreSQL that Go lacks.
-var forms = []string{
-	`(?i)^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?)?$`,
-	`^(?:(\d+)\.)?([01]?\d|2[0-3]):([0-5]\d):([0-5]\d(?:\.\d+)?)$`,
-	`^(?:(\d+)d)?()(?:(\d+)min)?()$`,
-}
+var forms = sync.OnceValue(func() []*regexp.Regexp {
+	return []*regexp.Regexp{
+		regexp.MustCompile(`(?i)^P(?:(\d+)D)?(?:T(?:(\d+)H)?(?:(\d+)M)?(?:([\d.]+)S)?)?$`),
+		regexp.MustCompile(`^(?:(\d+)\.)?([01]?\d|2[0-3]):([0-5]\d):([0-5]\d(?:\.\d+)?)$`),
+		regexp.MustCompile(`^(?:(\d+)d)?()(?:(\d+)min)?()$`),
+	}
+})
 
 // Duration rewrites a duration in Go's syntax. A bare number has the given unit, if any.
 func Duration(text, unit string) (string, error) {
@@ -36,8 +39,8 @@ func Duration(text, unit string) (string, error) {
 			return format(d), nil
 		}
 	}
-	for _, form := range forms {
-		if parts := regexp.MustCompile(form).FindStringSubmatch(text); parts != nil && strings.Join(parts[1:], "") != "" {
+	for _, form := range forms() {
+		if parts := form.FindStringSubmatch(text); parts != nil && strings.Join(parts[1:], "") != "" {
 			return sum(parts[1:])
 		}
 	}
