@@ -40,9 +40,10 @@ type taken struct {
 
 func newBuilder(g *Graph, m model.Machine) *builder {
 	newSet := func() clockSet { return make(clockSet, g.running.width, g.running.width+8) } // padded against false sharing
+	covers := g.sys.CoverStmts()
 	b := &builder{
 		g: g, machine: m, enabled: newSet(), running: newSet(), tracked: newSet(), urgent: newSet(),
-		out:   model.Successors{WantPerms: true, CoverStmts: make([]bool, g.sys.CoverStmts(), g.sys.CoverStmts()+64), WantCoverings: true},
+		out:   model.Successors{WantPerms: true, WantCoverings: true, CoverStmts: make([]bool, covers, covers+64)},
 		steps: numbers{}, links: numbers{}, timers: numbers{}, findings: numbers{},
 		clockOf: map[uint32]int32{}, renamed: map[string][]int32{},
 	}

@@ -22,7 +22,7 @@
 // to a zone; cache.go how nodes share zones; subsume.go which zones are kept;
 // search.go the levels; lookahead.go when they can end early; timelock.go the check
 // that time can advance; walk.go the counterexample and its times; check.go puts it
-// together.
+// together. states.go, paged.go, interned.go and clockset.go are containers.
 //
 // # Why it is right
 //
@@ -44,7 +44,7 @@
 //
 // Liveness and deadlocks are not decided. A check keeps all states and zones in
 // memory. Workers run the model, but one goroutine does the work on zones, which
-// is about a third of a large check.
+// is a third or more of a large check.
 //
 // Where faults may strike any number of times, zones multiply:
 // pauses of 12 s and delays of 1 s add up to the length of a lease in many ways.
