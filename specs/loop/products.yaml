@@ -74,7 +74,7 @@
   # Its timers fire up to 100ms late.
   outage:
     model: retry
-    assumes: retryAttempts, retryDelay and reconnectionDelay have the defaults of Redisson 3.52
+    assumes: the retry and reconnection options have the defaults of 3.52
     durations:
       {lease: TTL, renew-min: RENEW, renew: RENEW + 100ms, first-retry-min: 500ms, first-retry: 1.1s, retry-min: 1s, retry: 2.1s,
        rest-min: RENEW, rest: RENEW + 2.2s, backoff: 200ms, backoff-max: 10.1s}
