@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -70,7 +71,9 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	if of := cmd.Annotations[paramOf]; of != "" {
 		text = fmt.Sprintf("%s has no parameter --%s, and %s has no such flag", of, name, cmd.Name())
 	}
-	if s := murphi.Suggest(name, flags); s != "" {
+	if slices.Contains(flags, "max-"+name) {
+		text += fmt.Sprintf("; did you mean --max-%s?", name)
+	} else if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if name == "json" && cmd.Flag("format") != nil {
 		text += "; did you mean --format json?"
