@@ -92,14 +92,20 @@ func TestSecondReleaseFilesOpen(t *testing.T) {
 func TestLaterReleaseFilesOpen(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
-	for _, release := range []string{"0.3.0", "0.4.0"} {
+	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0"} {
 		t.Run(release, func(t *testing.T) {
 			t.Chdir("testdata/compat/" + release)
 			for name := range readFiles(t, "*") {
 				args, want, text := "replay "+name, 1, "UNSAFE"
 				switch {
 				case name == "baseline.json":
-					args, want, text = "compare suite.yaml --baseline "+name, 0, " checks"
+					suite := "suite.yaml"
+					if _, err := os.Stat(suite); err != nil {
+						suite = "lockcheck.yaml"
+					}
+					args, want, text = "compare "+suite+" --baseline "+name, 0, " check"
+				case strings.HasPrefix(name, "my-") && filepath.Ext(name) == ".json":
+					args += " " + strings.TrimSuffix(name, ".json") + ".murphi"
 				case filepath.Ext(name) == ".murphi":
 					args = "check --brief " + name
 				case filepath.Ext(name) == ".yaml":
