@@ -7,8 +7,8 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/internal/effort"
 	"lockcheck/model"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )

@@ -8,12 +8,12 @@ import (
 	"math/big"
 	"runtime/debug"
 
-	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/counterexample"
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/store"
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/counterexample"
+	"lockcheck/checker/internal/search/liveness"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/search/store"
+	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
 

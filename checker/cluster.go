@@ -3,9 +3,9 @@ package checker
 import (
 	"context"
 
-	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/store"
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/store"
+	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
 

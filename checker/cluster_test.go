@@ -15,7 +15,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
+	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/model/vm"
 )
 

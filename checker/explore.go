@@ -6,9 +6,9 @@ import (
 	"fmt"
 	"slices"
 
-	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/search/store"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )

@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"lockcheck/checker/internal/fair"
+	"lockcheck/checker/internal/search/fair"
 	"lockcheck/checker/naive"
 	"lockcheck/model"
 	"lockcheck/model/murphi"

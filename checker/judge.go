@@ -6,8 +6,8 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/counterexample"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/search/counterexample"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )

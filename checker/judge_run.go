@@ -4,7 +4,7 @@ import (
 	"math/big"
 	"slices"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 )

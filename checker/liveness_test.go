@@ -3,7 +3,7 @@ package checker
 import (
 	"testing"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/search/property"
 )
 
 // slowLiveness decides from which states the predicate can be reached by steps

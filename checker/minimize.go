@@ -4,7 +4,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/trace"
 )

@@ -6,8 +6,8 @@ import (
 	"runtime"
 	"strings"
 
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/search/liveness"
+	"lockcheck/checker/internal/search/store"
 	"lockcheck/model/murphi"
 )
 

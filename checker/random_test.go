@@ -14,8 +14,8 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
-	"lockcheck/checker/internal/liveness"
+	"lockcheck/checker/internal/search/grammar"
+	"lockcheck/checker/internal/search/liveness"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

@@ -3,8 +3,8 @@ package checker
 import (
 	"slices"
 
-	"lockcheck/checker/internal/counterexample"
-	"lockcheck/checker/internal/property"
+	"lockcheck/checker/internal/search/counterexample"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/naive"
 	"lockcheck/model"
 	"lockcheck/model/murphi"

@@ -4,7 +4,7 @@ import (
 	"math/big"
 	"strings"
 
-	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/search/bfs"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )

@@ -12,7 +12,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // smallRun is a search of a few hundred states that is kept in files.

@@ -12,7 +12,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
+	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

@@ -7,10 +7,10 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/counterexample"
-	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/counterexample"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
 

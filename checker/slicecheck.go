@@ -6,8 +6,8 @@ import (
 	"math/rand/v2"
 	"slices"
 
-	"lockcheck/checker/internal/bfs"
-	"lockcheck/checker/internal/store"
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/store"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )

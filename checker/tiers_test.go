@@ -6,10 +6,10 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"lockcheck/checker/internal/liveness"
-	"lockcheck/checker/internal/store"
-	"lockcheck/internal/effort"
+	"lockcheck/checker/internal/search/liveness"
+	"lockcheck/checker/internal/search/store"
 	"lockcheck/model"
+	"lockcheck/model/effort"
 )
 
 // tiny makes a model of a few hundred states meet every mechanism: the

@@ -15,7 +15,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/html"
 )
 

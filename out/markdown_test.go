@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/markdown"
 )
 

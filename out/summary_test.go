@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/markdown"
 )
 

@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // TestIndependentModelsAgree compares two specs, property by property, with second

@@ -3,7 +3,7 @@ package specs
 import (
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // held is the latest time since its request at which a Redlock client that

@@ -10,7 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/timed"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )

@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker/locksim"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // findByDefault checks that the default options report a planted bug, and that it replays.

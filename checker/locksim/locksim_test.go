@@ -18,7 +18,7 @@ import (
 	"time"
 
 	"lockcheck/checker/locksim"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func violated(r *locksim.Result) string {

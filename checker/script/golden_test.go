@@ -9,7 +9,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

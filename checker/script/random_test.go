@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/timed"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // families are specs with choices to draw from; the first of the flags is the

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"slices"
 
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
 

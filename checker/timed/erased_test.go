@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

@@ -4,7 +4,7 @@ import (
 	"errors"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/worker"
 )
 
 // The graph grows in batches. Workers run the model and look states up, and one

@@ -6,7 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/worker"
+	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )

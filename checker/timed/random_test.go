@@ -13,7 +13,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
+	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"

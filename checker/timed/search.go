@@ -6,7 +6,7 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/bfs"
+	"lockcheck/checker/internal/search/bfs"
 	"lockcheck/checker/zone"
 )
 

@@ -10,7 +10,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 	"lockcheck/specs"

@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // The cell with duplicate has another property, a budget needs its own model, and the last

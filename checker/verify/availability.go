@@ -7,8 +7,8 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/availability"
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 )

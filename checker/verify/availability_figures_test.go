@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/availability"
+	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/report"
 )
 

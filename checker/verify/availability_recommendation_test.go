@@ -12,9 +12,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
-	"lockcheck/internal/request"
+	"lockcheck/model/effort"
 )
 
 // parseCommand returns the plan for the arguments of a printed command, with further options.

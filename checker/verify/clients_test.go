@@ -4,9 +4,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/grammar"
-	"lockcheck/checker/internal/proof"
-	"lockcheck/internal/effort"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/search/grammar"
+	"lockcheck/model/effort"
 )
 
 // TestProofsOfGeneratedModels covers the whole language, where the random models

@@ -5,9 +5,9 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -5,7 +5,7 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/crosscheck"
+	"lockcheck/checker/internal/search/crosscheck"
 	"lockcheck/model/vm"
 )
 

@@ -9,7 +9,7 @@ import (
 	"sync"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 	"lockcheck/model/murphi"

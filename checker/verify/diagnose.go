@@ -3,7 +3,7 @@ package verify
 import (
 	"context"
 
-	"lockcheck/checker/internal/diagnose"
+	"lockcheck/checker/internal/advice/diagnose"
 	"lockcheck/checker/report"
 )
 

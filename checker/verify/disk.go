@@ -8,8 +8,8 @@ import (
 	"fmt"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/storage"
-	"lockcheck/internal/request"
 )
 
 // searchUntimed searches in memory and continues in files when that is full.

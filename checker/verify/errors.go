@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/murphi"
 )
 

@@ -8,8 +8,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

@@ -11,7 +11,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func randomFairModel(seed uint64) string {

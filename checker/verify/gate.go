@@ -5,7 +5,7 @@ import (
 	"maps"
 	"slices"
 
-	"lockcheck/checker/internal/options"
+	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )

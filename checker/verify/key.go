@@ -5,7 +5,7 @@ import (
 	"fmt"
 
 	"lockcheck/checker/internal/advice"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 )
 
 // command repeats the request as the user made it. What has changed in p.Request since is

@@ -3,7 +3,7 @@ package verify
 import (
 	"testing"
 
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 	"lockcheck/specs"
 )
 

@@ -10,9 +10,9 @@ import (
 	"time"
 	"unicode"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/options"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 )
 

@@ -12,9 +12,9 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/proof"
-	"lockcheck/checker/internal/subject"
-	"lockcheck/internal/effort"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )

@@ -9,9 +9,9 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/availability"
-	"lockcheck/checker/internal/options"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed"

@@ -6,9 +6,9 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/availability"
-	"lockcheck/checker/internal/property"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"

@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/proof"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/advice/subject"
 )
 
 // Prove decides the safety properties for any number of clients, as "lockcheck

@@ -10,9 +10,9 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/proof"
+	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

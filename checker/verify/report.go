@@ -6,11 +6,11 @@ import (
 	"encoding/hex"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/proof"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
-	"lockcheck/internal/roles"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 )
 
 // Report describes the model and the request. Its Result is nil.

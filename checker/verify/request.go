@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )

@@ -9,7 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/proof"
+	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed"
 	"lockcheck/model"

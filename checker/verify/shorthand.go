@@ -7,8 +7,8 @@ import (
 	"slices"
 	"time"
 
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

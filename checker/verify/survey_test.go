@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // The expected times are the leases, plus Chubby's lock-delay.

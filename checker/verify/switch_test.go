@@ -4,7 +4,7 @@ import (
 	"reflect"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func TestSwitchFaultsEqualsPlan(t *testing.T) {

@@ -11,7 +11,7 @@ import (
 	"sync"
 	"testing/fstest"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"

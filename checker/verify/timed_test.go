@@ -8,7 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func TestInterruptedSweeps(t *testing.T) {

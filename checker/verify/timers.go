@@ -7,13 +7,13 @@ import (
 	"time"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/caveat"
-	"lockcheck/checker/internal/relevance"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/roles"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 

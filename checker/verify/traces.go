@@ -6,8 +6,8 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/availability"
-	"lockcheck/checker/internal/caveat"
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 )

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/subject"
-	"lockcheck/internal/effort"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
 

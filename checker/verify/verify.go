@@ -5,7 +5,7 @@ import (
 	"fmt"
 	"time"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/version"
 	"lockcheck/checker/report"
 )

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )

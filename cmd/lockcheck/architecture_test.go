@@ -25,13 +25,23 @@ func TestArchitecture(t *testing.T) {
 		return from == to || slices.ContainsFunc(arrows[from], func(next string) bool { return reaches(next, to) })
 	}
 	imports := moduleImports(t)
-	layer := map[string]string{}
+	listed := map[string]string{}
 	for _, row := range regexp.MustCompile(`(?m)^\| (\w+) \|.*\|(.*)\|$`).FindAllStringSubmatch(page, -1) {
 		for _, m := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(row[2], -1) {
-			layer[m[1]] = row[1]
-			if _, ok := imports[m[1]]; !ok {
+			listed[m[1]] = row[1]
+			if _, err := os.Stat("../../" + strings.TrimSuffix(m[1], "/...")); err != nil {
 				t.Errorf("the table lists %s, which does not exist", m[1])
 			}
+		}
+	}
+	layer := map[string]string{}
+	for pkg := range imports {
+		layer[pkg] = listed[pkg]
+		for dir := pkg; dir != "." && layer[pkg] == ""; dir = path.Dir(dir) {
+			layer[pkg] = listed[dir+"/..."]
+		}
+		if top, _, _ := strings.Cut(pkg, "/"); !slices.Contains([]string{"cmd", "model", "checker", "specs", "out"}, top) {
+			t.Errorf("%s is outside the five code folders", pkg)
 		}
 	}
 	// The rest of the code runs in a browser too, and knows no command line.

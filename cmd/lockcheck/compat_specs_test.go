@@ -8,7 +8,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // A user's copy of a released spec includes today's parts.

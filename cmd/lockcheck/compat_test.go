@@ -15,7 +15,7 @@ import (
 
 	"github.com/santhosh-tekuri/jsonschema/v6"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // inReleaseSamples changes to a copy of the files that lockcheck 0.1.0 wrote.

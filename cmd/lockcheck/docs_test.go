@@ -13,7 +13,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // manual returns the text of the README and of each page in docs, by path.

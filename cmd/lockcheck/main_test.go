@@ -11,7 +11,7 @@ import (
 	"testing"
 	"unicode/utf8"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out"
 
 	"github.com/rogpeppe/go-internal/testscript"

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func mustNew(t testing.TB, shape Shape) *Reducer {

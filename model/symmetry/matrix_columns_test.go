@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // matrixSample is some states of a matrix shape, with their canonical forms as the

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // packer packs the states of a shape, for tests.

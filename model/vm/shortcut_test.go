@@ -7,8 +7,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"lockcheck/internal/effort"
 	"lockcheck/model"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
 

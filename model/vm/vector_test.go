@@ -5,8 +5,8 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/internal/effort"
 	"lockcheck/model"
+	"lockcheck/model/effort"
 )
 
 func TestBatchesAgreeWithSingleStates(t *testing.T) {

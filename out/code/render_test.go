@@ -11,7 +11,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out/code"
 )

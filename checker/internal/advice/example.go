@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"

@@ -5,7 +5,7 @@ package advice
 import (
 	"context"
 
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 )
 

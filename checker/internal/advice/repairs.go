@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/subject"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"unicode"
 
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 )
 

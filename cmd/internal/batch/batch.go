@@ -21,9 +21,9 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/internal/request"
 )
 
 // Options say which resources a batch may use. The zero value uses the machine.

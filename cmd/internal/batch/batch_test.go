@@ -16,7 +16,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out"
 )
 

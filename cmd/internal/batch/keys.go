@@ -8,9 +8,9 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/internal/request"
 	"lockcheck/model/murphi"
 )
 

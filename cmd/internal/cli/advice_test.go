@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // followRecommendation gives check the recommended options, and the command that is printed.

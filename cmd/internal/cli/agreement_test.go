@@ -14,9 +14,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
-	"lockcheck/internal/request"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"

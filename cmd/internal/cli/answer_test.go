@@ -8,9 +8,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
-	"lockcheck/internal/words"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 	"lockcheck/specs"

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 	"lockcheck/out"
 )
 

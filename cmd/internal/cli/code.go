@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 	"lockcheck/out/code"
 )
 

@@ -13,9 +13,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/matrix"
-	"lockcheck/internal/request"
 	"lockcheck/specs"
 )
 

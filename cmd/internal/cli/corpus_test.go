@@ -18,8 +18,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 )
 
 // TestCorpus checks every model of testdata/corpus as a user would, and holds

@@ -10,7 +10,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 	"lockcheck/out"
 )
 

@@ -14,7 +14,7 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -10,8 +10,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 	"lockcheck/model/murphi"
 )
 

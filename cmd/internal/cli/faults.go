@@ -5,7 +5,7 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 )
 
 // reservedFaults are standard kinds that no model of the library has.

@@ -12,7 +12,7 @@ import (
 
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/studio/engine"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out"
 )
 

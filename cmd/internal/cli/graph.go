@@ -15,9 +15,9 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/stategraph"
-	"lockcheck/internal/request"
 	"lockcheck/out"
 )
 

@@ -8,8 +8,8 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 )
 
 // Help lists commands in the order in which root adds them.

@@ -18,9 +18,9 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/internal/request"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )

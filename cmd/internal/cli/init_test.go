@@ -9,7 +9,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/batch"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -9,7 +9,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/out"
 	"lockcheck/specs"
 )

@@ -3,8 +3,8 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 	"lockcheck/out"
 )
 

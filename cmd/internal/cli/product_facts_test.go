@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // TestProductFacts compares results with what the products do according to

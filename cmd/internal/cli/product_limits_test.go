@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // TestMeasuredPatroniDemotion holds the model to runs of Patroni 4.1.5 on etcd 3.4, in

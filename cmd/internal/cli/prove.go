@@ -3,7 +3,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 )
 
 func (a *app) proveCommand() *cobra.Command {

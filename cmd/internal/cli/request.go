@@ -10,9 +10,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
+	"lockcheck/checker/request"
 	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 	"lockcheck/out"
 )
 

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -4,7 +4,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 )
 
 // simulateOptions are the flags of simulate.

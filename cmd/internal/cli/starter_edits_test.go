@@ -13,7 +13,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // starterFiles are the models that users are invited to edit. Each has a table of edits

@@ -5,8 +5,8 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"lockcheck/checker/request"
 	"lockcheck/cmd/internal/stepper"
-	"lockcheck/internal/request"
 )
 
 // stepOptions are the flags of step.

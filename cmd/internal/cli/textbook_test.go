@@ -6,7 +6,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )

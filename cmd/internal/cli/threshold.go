@@ -6,8 +6,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/request"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // TestThresholdFormulas: threshold reproduces to the millisecond what can be

@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -7,7 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 const heartbeatFile = "../../../specs/starter/heartbeat.murphi"

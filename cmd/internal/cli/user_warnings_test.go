@@ -9,7 +9,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func editNamed(t *testing.T, file, name string) starterEdit {

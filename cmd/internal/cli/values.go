@@ -11,7 +11,7 @@ import (
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 )
 
 // The flag values below complain about themselves in one clear line and

@@ -10,7 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 

@@ -17,7 +17,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/distributed/rundir"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // inProcess is an engine whose workers take turns on the driver's goroutine.

@@ -17,7 +17,7 @@ import (
 	"time"
 
 	"lockcheck/cmd/internal/studio/engine"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // serve starts a server on loopback, with a secret or without.

@@ -8,7 +8,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 
 	"go.yaml.in/yaml/v3"
 )

@@ -14,7 +14,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 )
 
 // Suite is what a file and those that it includes ask for.

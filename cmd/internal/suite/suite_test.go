@@ -7,7 +7,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/request"
+	"lockcheck/checker/request"
 
 	"github.com/google/go-cmp/cmp"
 )

@@ -9,7 +9,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // sameTree compares trees: places, and what Check sets in, do not count.

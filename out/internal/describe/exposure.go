@@ -8,7 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 

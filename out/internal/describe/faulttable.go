@@ -6,7 +6,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 

@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 )
 
 type (

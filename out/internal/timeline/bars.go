@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"lockcheck/checker/report"
-	"lockcheck/internal/words"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 )

@@ -10,7 +10,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 	"lockcheck/out/internal/scene"
 	"lockcheck/specs"
 )

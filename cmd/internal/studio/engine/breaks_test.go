@@ -4,7 +4,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 func TestVacuousVerdictSaysSo(t *testing.T) {

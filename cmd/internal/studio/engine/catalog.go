@@ -7,10 +7,10 @@ import (
 	"strings"
 	"sync"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
-	"lockcheck/internal/roles"
-	"lockcheck/internal/words"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/specs"
 )
 

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // ask asks an engine, and fails the test if it does not answer.

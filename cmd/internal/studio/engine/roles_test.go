@@ -8,8 +8,8 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/internal/effort"
-	"lockcheck/internal/roles"
+	"lockcheck/model/effort"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 

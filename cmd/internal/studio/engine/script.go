@@ -9,8 +9,8 @@ import (
 	"lockcheck/checker/script"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
-	"lockcheck/internal/roles"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 

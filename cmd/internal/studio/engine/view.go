@@ -10,7 +10,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/trace"
 	"lockcheck/cmd/internal/replay"
-	"lockcheck/internal/roles"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"
 )

@@ -5,7 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/cmd/internal/replay"
-	"lockcheck/internal/effort"
+	"lockcheck/model/effort"
 )
 
 // walk takes steps by chance, faults now and then.

@@ -1,0 +1,169 @@
+package availability
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed/sweep"
+)
+
+// The properties of the loop models.
+const (
+	keepsLock = "keeps-lock"
+	failsOver = "fails-over"
+	blocked   = "blocked"
+)
+
+// AddFigures adds the outage and the failover time to the tolerances of a lock.
+func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
+	a, limit, err := measure(ctx, c)
+	if t.Availability = a; ctx.Err() != nil { // otherwise the figure says that it is undecided, and those about safety stand
+		t.Limit = cmp.Or(t.Limit, limit)
+	}
+	return err
+}
+
+// measure finds the figures of a lock, or says why there are none. The limit is what
+// left a figure undecided, if anything did.
+func measure(ctx context.Context, c subject.Check) (*report.Availability, *checker.Limit, error) {
+	p, err := ProductOf(c.Config)
+	if err != nil {
+		return &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}, nil, nil
+	}
+	v := NewSurvey(ctx, c)
+	a := v.Figures(p)
+	limit, err := v.Outcome()
+	return a, limit, err
+}
+
+// A Survey checks the loop models of a lock, with its own settings or others.
+type Survey struct {
+	ctx     context.Context
+	lock    subject.Check
+	oracles map[string]*limits.Oracle // by model, parameters, faults and property
+	order   []*limits.Oracle
+	err     error
+}
+
+// NewSurvey returns a survey within the limits of a check.
+func NewSurvey(ctx context.Context, c subject.Check) *Survey {
+	return &Survey{ctx: ctx, lock: c, oracles: map[string]*limits.Oracle{}}
+}
+
+// Outcome returns what first left a check undecided.
+func (v *Survey) Outcome() (limit *checker.Limit, err error) {
+	err = v.err
+	for _, o := range v.order {
+		stopped, failed := o.Outcome()
+		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
+	}
+	if limit != nil && v.ctx.Err() == nil && v.lock.Asked.MaxStates == 0 && v.lock.Asked.MaxDepth == nil {
+		limit = report.Undecided("the lease is too long for the interval between retries or polls")
+	}
+	return limit, err
+}
+
+// oracle returns the oracle for one property of a loop, or nil after an error.
+func (v *Survey) oracle(s setup, faults, property string) *limits.Oracle {
+	key := fmt.Sprint(s.file, s.params, slices.Sorted(maps.Keys(s.durations)), faults, property)
+	if v.oracles[key] == nil && v.err == nil {
+		loop, err := v.lock.With(subject.Change{Loop: s.file, Faults: faults, Properties: []string{property}, Durations: subject.Merged(s.params, s.durations)})
+		var o *limits.Oracle
+		if err == nil {
+			o, err = limits.NewOracle(v.ctx, loop)
+		}
+		if v.err = err; err == nil {
+			v.oracles[key], v.order = o, append(v.order, o)
+		}
+	}
+	return v.oracles[key]
+}
+
+func (v *Survey) check(s setup, faults, property, flag string, d time.Duration) sweep.Answer {
+	o := v.oracle(s, faults, property)
+	if o == nil {
+		return sweep.Open
+	}
+	return o.Check(subject.Merged(s.durations, map[string]string{flag: text(d)}))
+}
+
+// Outlasts checks whether the holder keeps the lock through an outage.
+func (v *Survey) Outlasts(p *Product, outage time.Duration, kind report.OutageKind) sweep.Answer {
+	return v.check(p.outage, faultsOf(kind), keepsLock, "outage", outage)
+}
+
+// FailsOver checks whether a waiting client takes over in time.
+func (v *Survey) FailsOver(p *Product, within time.Duration) sweep.Answer {
+	return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
+}
+
+// faultsOf returns the faults of the loop models for some kinds of outage.
+func faultsOf(kinds ...report.OutageKind) string {
+	var faults []string
+	for _, kind := range kinds {
+		if kind == report.OutageFail {
+			kind = "outage"
+		}
+		faults = append(faults, string(kind))
+	}
+	return strings.Join(faults, ",")
+}
+
+// Figures finds the outages that the holder survives, and the failover time.
+func (v *Survey) Figures(p *Product) *report.Availability {
+	a := &report.Availability{
+		Failing: v.outageLimit(p, report.OutageFail), Hanging: v.outageLimit(p, report.OutageHang),
+		Silent: v.outageLimit(p, report.OutageSilent), LostResponse: v.outageLimit(p, report.OutageLostResponse),
+		Remedies: map[report.OutageKind]report.OutageRemedy{}, RenewedBy: p.group.RenewedBy,
+		Assumptions: slices.DeleteFunc([]string{p.outage.assumes, p.failover.assumes}, func(text string) bool { return text == "" }),
+	}
+	for _, kind := range report.OutageKinds() {
+		remedy, ok := p.Remedy(string(kind), parse(a.Outage(kind).FirstUnsafe))
+		if !ok {
+			remedy.Option = limits.OptionFor(v.lock, cmp.Or(p.holderLimit(), v.lock.FlagOf("lease"))).Name
+		}
+		a.Remedies[kind] = remedy
+	}
+	longest, ok := v.first(p.failover, "crash", failsOver, "max-failover", sweep.Safe)
+	shortest, found := v.first(p.failover, "crash", blocked, "max-failover", sweep.Unsafe)
+	if shortest > 0 {
+		shortest += resolution // the model's time is up that much after max-failover
+	}
+	if ok && found {
+		a.Shortest, a.Longest = text(shortest), text(longest)
+	}
+	return a
+}
+
+// first returns the least value of a duration that gives the answer, which all larger
+// values must give too.
+func (v *Survey) first(s setup, faults, property, flag string, answer sweep.Answer) (time.Duration, bool) {
+	o := v.oracle(s, faults, property)
+	if o == nil {
+		return 0, false
+	}
+	return o.Least(s.durations, flag, answer, 4*longest)
+}
+
+func (v *Survey) outageLimit(p *Product, kind report.OutageKind) report.FaultLimit {
+	fault := faultsOf(kind)
+	d, found := v.first(p.outage, fault, keepsLock, "outage", sweep.Unsafe)
+	limit := report.FaultLimit{Fault: fault, Flag: "outage", Faults: fault, Undecided: !found}
+	if found {
+		limit.FirstUnsafe = text(d)
+	}
+	if found && d > 0 {
+		limit.LastSafe = text(d - resolution)
+	}
+	return limit
+}

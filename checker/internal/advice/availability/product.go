@@ -1,0 +1,225 @@
+package availability
+
+import (
+	"cmp"
+	"errors"
+	"fmt"
+	"maps"
+	"math/big"
+	"slices"
+	"strings"
+	"time"
+
+	"lockcheck/checker/internal/advice/relevance"
+	"lockcheck/checker/internal/advice/subject"
+	productoptions "lockcheck/checker/internal/config/options"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+)
+
+// A Product is a lock whose loops are modelled, with the settings in effect.
+type Product struct {
+	config   *subject.Config
+	group    *group
+	settings murphi.Settings
+	options  map[string]string   // all of group.Options, by the product's name
+	values   map[string]*big.Rat // durations and options as the product clamps them, by their names in expressions
+
+	outage, failover setup
+}
+
+// A setup is a loop model with the values of one product.
+type setup struct {
+	file              string // in [specs.Loops]
+	durations, params map[string]string
+	uses              []string // the flags and options that those depend on
+	assumes           string   // what the product adds to the model's assumptions, or ""
+}
+
+// unrelated lists the parameters of the safety specs that change no loop: they concern
+// storage, the number of waiters, or what happens after the holder has given up.
+var unrelated = strings.Fields("clients guard token workload release release-check")
+
+var (
+	errNeverRenews = errors.New("the lock never renews")
+	errNoLoops     = errors.New("not modelled")
+)
+
+// covered names one entry of each group.
+const covered = "k8s, etcd-go, curator, kazoo, consul-go, redisson, bullmq, patroni and dynamodb"
+
+// ProductOf returns the product of a check. Its error is a clause that says why the loops are
+// not modelled.
+func ProductOf(c *subject.Config) (*Product, error) {
+	params := c.Settings.Params
+	if c.Entry.Name != "" && cmp.Or(params["renewal"], params["extend"]) == "off" {
+		return nil, errNeverRenews
+	}
+	g := groupOf(c.Entry.Name)
+	if g == nil {
+		return nil, fmt.Errorf("%w for %s", errNoLoops, c.Name)
+	}
+	for _, flag := range slices.Sorted(maps.Keys(params)) {
+		if params[flag] != c.DefaultOf(flag) && !slices.Contains(unrelated, flag) && !g.tests(flag) {
+			return nil, notModelled(flag, params[flag])
+		}
+	}
+	options := subject.Merged(g.Options, nil)
+	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
+		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
+			return nil, fmt.Errorf("not modelled without the value of %s, which a file sets; give it with --%[1]s", name)
+		} else if options[name] != "" {
+			options[name] = value
+		} else if value != g.Only[name] {
+			return nil, notModelled(name, value)
+		}
+	}
+	return (&Product{config: c, group: g, options: options}).With(c.Settings, nil)
+}
+
+func notModelled(name, value string) error {
+	return fmt.Errorf("not modelled with --%s %s", name, phrase.Quote(value))
+}
+
+// With returns the product with other durations, and with some of the options that only the
+// loops use replaced. Its error is like that of [ProductOf].
+func (p *Product) With(settings murphi.Settings, options map[string]string) (*Product, error) {
+	q := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options)}
+	err := q.evaluate()
+	if err == nil {
+		q.outage, err = q.configure(q.group.Outage)
+	}
+	if err == nil {
+		q.failover, err = q.configure(q.group.Failover)
+	}
+	return q, err
+}
+
+// Option returns the value of an option that only the loops use, or "".
+func (p *Product) Option(name string) string { return p.options[name] }
+
+// InEffect returns the value that the product makes of a duration, if it may adjust that.
+func (p *Product) InEffect(flag string) (d time.Duration, adjusts bool) {
+	expression, adjusts := p.group.Tune.InEffect[flag]
+	if !adjusts {
+		return 0, false
+	}
+	d, err := p.length(expression)
+	return d, err == nil
+}
+
+// Renewal returns the longest time between two renewals.
+func (p *Product) Renewal() time.Duration { return parse(p.outage.durations["renew"]) }
+
+// Uses returns the flags and options that the outage depends on, or else the failover.
+func (p *Product) Uses(outage bool) []string {
+	if outage {
+		return p.outage.uses
+	}
+	return p.failover.uses
+}
+
+// identifier returns the name of a flag or option in expressions.
+func identifier(name string) string { return strings.ToUpper(separators.Replace(name)) }
+
+var separators = strings.NewReplacer("-", "_", ".", "_")
+
+// evaluate sets p.values.
+func (p *Product) evaluate() (err error) {
+	p.values = map[string]*big.Rat{}
+	for _, d := range p.settings.Durations {
+		p.values[d.Ann.Name] = d.Value
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.options)) {
+		if p.values[identifier(name)], err = murphi.Evaluate(p.options[name], nil); err != nil {
+			return notModelled(name, p.options[name])
+		}
+	}
+	for _, l := range p.config.Entry.Limits {
+		if name := identifier(l.Flag); l.Value == "" {
+			clamped := fmt.Sprintf("max(min(%s, %s), %s)", name, cmp.Or(l.Max, name), cmp.Or(l.Min, "0s"))
+			if p.values[name], err = murphi.Evaluate(clamped, p.values); err != nil {
+				return err
+			}
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(p.group.Least)) {
+		if least := p.group.Least[name]; p.values[identifier(name)].Cmp(nanoseconds(least)) < 0 {
+			return fmt.Errorf("not modelled with --%s below %v", name, least)
+		}
+	}
+	return nil
+}
+
+// holds reports whether the product meets a condition.
+func (p *Product) holds(c condition) bool {
+	value := func(name string) string { return cmp.Or(p.options[name], p.settings.Params[name]) }
+	for name, wanted := range c.When {
+		if value(name) != wanted {
+			return false
+		}
+	}
+	for name, excluded := range c.Unless {
+		if value(name) == excluded {
+			return false
+		}
+	}
+	return true
+}
+
+func (p *Product) configure(l loop) (setup, error) {
+	s := setup{file: "loop/" + l.Model + ".murphi", durations: map[string]string{}, params: l.Params, assumes: l.Assumes}
+	expressions := l.Durations
+	for _, c := range l.Cases {
+		s.uses = slices.Concat(s.uses, slices.Collect(maps.Keys(c.When)), slices.Collect(maps.Keys(c.Unless)))
+		if p.holds(c.condition) {
+			expressions, s.params, s.assumes = subject.Merged(expressions, c.Durations), subject.Merged(s.params, c.Params), cmp.Or(c.Assumes, s.assumes)
+		}
+	}
+	for flag, expression := range expressions {
+		d, err := p.length(expression)
+		if err != nil {
+			return s, err
+		}
+		s.durations[flag] = text(d)
+		s.uses = append(s.uses, relevance.DurationsIn(p.config, expression)...)
+		for name := range p.options {
+			if strings.Contains(expression, identifier(name)) {
+				s.uses = append(s.uses, name)
+			}
+		}
+	}
+	s.uses = slices.AppendSeq(s.uses, maps.Keys(p.group.Only))
+	slices.Sort(s.uses)
+	s.uses = slices.Compact(s.uses)
+	return s, nil
+}
+
+// length evaluates an expression, and rounds it up to the resolution.
+func (p *Product) length(expression string) (time.Duration, error) {
+	v, err := murphi.Evaluate(expression, p.values)
+	if err != nil {
+		return 0, err
+	}
+	ns, _ := v.Float64()
+	if ns > float64(longest) {
+		return 0, fmt.Errorf("not modelled with a duration above %s", text(longest))
+	}
+	return max(0, time.Duration(ns)+resolution-1).Truncate(resolution), nil
+}
+
+// The figures are multiples of resolution, and loops have no duration above longest.
+const (
+	resolution = time.Millisecond
+	longest    = 1000 * time.Hour
+)
+
+func nanoseconds(d time.Duration) *big.Rat { return big.NewRat(int64(d), 1) }
+
+func text(d time.Duration) string { return murphi.TimeSpan.Text(nanoseconds(d)) }
+
+// parse reads a duration that is known to be valid. It returns 0 for "".
+func parse(text string) time.Duration {
+	d, _ := time.ParseDuration(text)
+	return d
+}

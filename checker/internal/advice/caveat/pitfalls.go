@@ -1,0 +1,218 @@
+package caveat
+
+import (
+	"context"
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/pitfall"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi/syntax"
+)
+
+// AddWarnings adds those that a SAFE of the check would have to a report that calls some of its
+// faults or repairs safe.
+func AddWarnings(ctx context.Context, config *subject.Config, r *report.Report) {
+	for _, w := range (check{config}).pitfalls(ctx, nil) {
+		if !slices.Contains(r.Caveats, w.Text) {
+			r.CaveatList, r.Caveats = append(r.CaveatList, w), append(r.Caveats, w.Text)
+		}
+	}
+}
+
+// AddRunTimeError warns of a step that fails in one of the checks behind some figures, and
+// reports whether there is one.
+func AddRunTimeError(config *subject.Config, figures *report.Report, res *checker.Result) bool {
+	for _, q := range res.Properties {
+		if q.Kind != "run-time" || q.Trace == nil || q.Trace.Why.Failure == nil {
+			continue
+		}
+		const fix = "Correct the model before you rely on these figures."
+		failure := q.Trace.Why.Failure
+		at := failure.At.Start
+		text := fmt.Sprintf("The model has a run-time error, which counts as unsafe (%s): %s. %s", check{config}.line(at), failure.Detail, fix)
+		warning := report.Caveat{Kind: report.CaveatApproximate, Text: text, Step: report.RunTimeError, File: at.File, Line: at.Line, Fix: fix}
+		figures.CaveatList, figures.Caveats = slices.Insert(figures.CaveatList, 0, warning), slices.Insert(figures.Caveats, 0, text)
+		return true
+	}
+	return false
+}
+
+// pitfalls returns the caveats about likely mistakes in a user's model. res is nil for figures,
+// which claim safety up to their limits.
+func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.CaveatList) {
+	if c.Library {
+		return nil
+	}
+	if c.Asked.Timeout > 0 { // not every caller's context has it
+		var cancel context.CancelFunc
+		ctx, cancel = context.WithTimeout(ctx, c.Asked.Timeout)
+		defer cancel()
+	}
+	safe := res == nil || res.Verdict == checker.Safe
+	violates := func(kind string) bool {
+		return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Kind == kind && q.Decision == checker.Violated })
+	}
+	stuck := !safe && violates("liveness") && !violates("run-time") // a step that fails is a dead end too
+	found := pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: c.Properties})
+	if found.Interrupted && safe {
+		const fix = "Allow more time with --timeout."
+		return report.CaveatList{{Kind: report.CaveatUntested, Text: "Untested: the search for common mistakes in the model did not finish. " + fix, Fix: fix}}
+	}
+	for _, x := range found.Inert {
+		all = append(all, c.inert(x))
+	}
+	// These make a SAFE wrong outright, whereas a gap often lies before a harmless step.
+	for _, x := range found.CheckedWrites {
+		all = append(all, c.checkedWrite(x))
+	}
+	for _, x := range found.LateStarts {
+		all = append(all, c.lateStart(x, safe))
+	}
+	for _, x := range found.Unconditional {
+		all = append(all, c.unconditional(x))
+	}
+	for _, x := range found.Unexpired {
+		all = append(all, c.unexpired(x))
+	}
+	for _, x := range found.Gaps {
+		all = append(all, c.pauseGap(x, found.States))
+	}
+	for _, x := range found.Restarts {
+		all = append(all, c.timerRestart(x, safe))
+	}
+	for _, x := range found.Overdue {
+		all = append(all, c.overdue(x))
+	}
+	for _, x := range found.DeadEnds {
+		all = append(all, c.deadEnd(x))
+	}
+	return all
+}
+
+func (c check) inert(x pitfall.Inert) report.Caveat {
+	problem := fmt.Sprintf("Vacuous: no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
+	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
+}
+
+func (c check) checkedWrite(x pitfall.CheckedWrite) report.Caveat {
+	switch {
+	case x.InStorage:
+		problem := "SAFE assumes that the check of the lock in " + c.locate(x.Check) + " and the write are one atomic step, as in one transaction."
+		return aboutRule(report.CaveatPrecondition, x.Check, problem, "If the client makes the check, move it to one of the client's steps.")
+	case x.Delivery != nil:
+		problem := fmt.Sprintf("Untested: %s checks the lock, and no pause can come between that check and the write in %s.", c.locate(x.Check), c.locate(x.Delivery))
+		return aboutRule(report.CaveatUntested, x.Check, problem, "A real client can pause there, so move the check to a step of its own, and let a pause follow it.")
+	}
+	problem := "Untested: " + c.locate(x.Check) + " checks the lock and writes in one atomic step, so no pause comes between the two."
+	return aboutRule(report.CaveatUntested, x.Check, problem,
+		"Move the check to an earlier step, or mark the rule `--! atomic` if storage makes the check as part of the write.")
+}
+
+func (c check) lateStart(x pitfall.LateStart, safe bool) report.Caveat {
+	problem := fmt.Sprintf("The timer of %s starts only with a fault, such as %s, so the time before does not count.", c.locate(x.Timer), c.locate(x.Pause))
+	if x.Timer.Ann.Delay.While != nil {
+		problem = fmt.Sprintf("Even when its time is up, %s waits for a fault, such as %s.", c.locate(x.Timer), c.locate(x.Pause))
+	}
+	fix := "A lease ends with or without a fault, so remove the test for the fault from the guard"
+	if x.While != nil {
+		fix = fmt.Sprintf("A lease runs `while %s` and ends with or without a fault, so change the guard to `%s`", syntax.PrintExpr(x.While), syntax.PrintExpr(x.Guard))
+		if x.Declare {
+			fix += ", and add the constant `TIMED: false;  --! timing`"
+		}
+	}
+	kind := report.CaveatUntested
+	if !safe { // the margin beside the counterexample is too high
+		kind = report.CaveatApproximate
+	}
+	return aboutRule(kind, x.Timer, problem, fix+".")
+}
+
+func (c check) unconditional(x pitfall.Unconditional) report.Caveat {
+	problem := fmt.Sprintf("Untested: %s tests `%s` in its body, but restarts the timer of %s whenever it fires, so a renewal that fails still renews.",
+		c.locate(x.Renewal), x.Tested.Name, c.locate(x.Timer))
+	return aboutRule(report.CaveatUntested, x.Renewal, problem, "Move the test to its guard, and give a failure a rule of its own if it has an effect.")
+}
+
+func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
+	problem := fmt.Sprintf("Untested: the fault %s holds up %s, but %s cannot fire meanwhile, so the lease never runs out.",
+		x.Fault.Ann.Fault.Kind, c.locate(x.Blocked), c.locate(x.Expiry))
+	fix := "Let its guard accept this fault as it does a pause."
+	if x.Guard != nil {
+		fix = fmt.Sprintf("Change the guard of %s to `%s`.", x.Expiry.Title, syntax.PrintExpr(x.Guard))
+	}
+	return aboutRule(report.CaveatUntested, x.Expiry, problem, fix)
+}
+
+func (c check) overdue(x pitfall.Overdue) report.Caveat {
+	problem := fmt.Sprintf("SAFE assumes that %s, once overdue, succeeds as soon as the fault %s ends.", c.locate(x.Renewal), x.Fault.Ann.Fault.Kind)
+	fix := "make its `while` false during the fault"
+	if x.While != nil {
+		fix = fmt.Sprintf("change its condition to `while %s`", syntax.PrintExpr(x.While))
+	}
+	return aboutRule(report.CaveatPrecondition, x.Renewal, problem, "If an attempt that fails is repeated only an interval later, "+fix+".")
+}
+
+func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
+	problem := fmt.Sprintf("This may be a false alarm: after %s a client does nothing more, but still counts as using the lock, so %s never fires.",
+		c.locate(x.Step), c.locate(x.Expiry))
+	fix := fmt.Sprintf("If it has stopped there, exclude that phase in %s (%s).", x.Believes.Name, c.line(x.Believes.Start))
+	return aboutRule(report.CaveatApproximate, x.Step, problem, fix)
+}
+
+func (c check) pauseGap(gap pitfall.Gap, examined int) report.Caveat {
+	problem := "Untested: a pause never comes directly before " + c.locate(gap.Step) + "."
+	if examined > 0 {
+		problem = fmt.Sprintf("Possibly untested: in the first %d states, a pause never comes directly before %s.", examined, c.locate(gap.Step))
+	}
+	fix := "Let " + c.locate(gap.Pause) + " strike there too"
+	if gap.Diverted {
+		fix = "Let a client resume where " + c.locate(gap.Pause) + " stopped it"
+	}
+	return aboutRule(report.CaveatUntested, gap.Step, problem, fix+", or mark the step `--! atomic` if no real pause can come there.")
+}
+
+func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat {
+	// A restart adds runs in which the rule fires late. If the rule has to wait, it also
+	// removes those in which it fires soon after the fault.
+	kind := report.CaveatApproximate
+	if claimsSafety && c.Settings.Delay(r.Timer).Earliest.Sign() > 0 {
+		kind = report.CaveatUntested
+	}
+	fault := r.Fault.Ann.Fault.Kind
+	problem := fmt.Sprintf("The fault %s restarts the timer of %s, only because it disables the rule.", fault, c.locate(r.Timer))
+	fix := "To keep the timer running, add `while` and a condition that stays true in a pause after its delay."
+	switch {
+	case r.Timer.Ann.Delay.While != nil:
+		problem = fmt.Sprintf("The fault %s restarts the timer of %s, because it makes the `while` false.", fault, c.locate(r.Timer))
+		fix = "To keep the timer running, remove the test for the pause from the `while`."
+		if r.While != nil {
+			fix = fmt.Sprintf("To keep the timer running, change it to `while %s`.", syntax.PrintExpr(r.While))
+		}
+	case r.While == nil:
+	case fault == "pause":
+		fix = fmt.Sprintf("To keep the timer running, add `while %s` after its delay.", syntax.PrintExpr(r.While))
+	default:
+		// A call that fails in a partition is retried an interval later, which a timer that
+		// keeps running would miss.
+		fix = fmt.Sprintf("If an overdue step happens as soon as the fault ends, add `while %s` after its delay. "+
+			"If it can take another full delay, as a retry does, add `while %s`.", syntax.PrintExpr(r.While), syntax.PrintExpr(r.Timer.GuardWithoutTop()))
+	}
+	return aboutRule(kind, r.Timer, problem, fix)
+}
+
+func aboutRule(kind report.CaveatKind, r *syntax.Rule, problem, fix string) report.Caveat {
+	return report.Caveat{Kind: kind, Text: problem + " " + fix, Step: r.Title, File: r.Start.File, Line: r.Start.Line, Fix: fix}
+}
+
+// locate names a rule and its line.
+func (c check) locate(r *syntax.Rule) string { return r.Describe() + " (" + c.line(r.Start) + ")" }
+
+func (c check) line(at syntax.Pos) string {
+	if at.File != c.File {
+		return fmt.Sprintf("%s:%d", at.File, at.Line)
+	}
+	return fmt.Sprintf("line %d", at.Line)
+}

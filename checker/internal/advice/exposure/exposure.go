@@ -1,0 +1,52 @@
+// Package exposure finds what a check did not ask: which other faults break the lock, and
+// which faults a repair leaves. Its searches share a budget that counts states, so the
+// outcome is reproducible.
+package exposure
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+)
+
+// Add sets r.Exposure. For a SAFE it tries each fault that was left out, and looks for a repair
+// of those that break the lock. For an UNSAFE it checks the best of r.Remedies under every fault.
+func Add(ctx context.Context, p subject.Check, r *report.Report) error {
+	if len(p.Properties) == 0 || r.Result.Verdict == checker.Incomplete {
+		return nil
+	}
+	s := newSurvey(ctx, p, checkBudget)
+	e := s.newExposure()
+	if r.Result.Verdict == checker.Safe {
+		_, off := p.Faults()
+		e.Faults = s.effects(p, slices.DeleteFunc(s.kinds(), func(kind string) bool { return !slices.Contains(off, kind) }), p.Settings.Faults)
+		s.findFix(e, p.Settings.Faults)
+		e.Faults = append(e.Faults, s.unmodelled()...)
+	} else {
+		s.checkRemedy(e, r.Remedies)
+	}
+	r.Exposure = e
+	return s.err
+}
+
+// Table checks each of some faults alone, with and without the best repair.
+func Table(ctx context.Context, p subject.Check, kinds []string) (*report.Exposure, error) {
+	if len(p.Properties) == 0 {
+		return nil, nil
+	}
+	s := newSurvey(ctx, p, tableBudget)
+	e := s.newExposure()
+	if kinds == nil {
+		kinds = s.kinds()
+	}
+	e.Faults = s.effects(p, kinds, nil)
+	s.findFix(e, nil)
+	return e, s.err
+}
+
+func (s *survey) newExposure() *report.Exposure {
+	return &report.Exposure{Property: s.property, Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == ""}
+}

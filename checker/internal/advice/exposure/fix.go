@@ -1,0 +1,119 @@
+package exposure
+
+import (
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+)
+
+// findFix sets e.Fix to the first declared repair that stops one of the faults that break the
+// lock. The catalogue lists the repair that most users can make first.
+func (s *survey) findFix(e *report.Exposure, beside []murphi.FaultBudget) {
+	broken := report.WithOutcome(e.Faults, report.Breaks)
+	if len(broken) == 0 {
+		return
+	}
+	e.FencingFails, s.left = s.p.Fenced(s.p.Settings.Params), s.budget.alone
+	for _, remedy := range s.candidates() {
+		q, err := advice.WithRepair(s.p, remedy.Params)
+		if err != nil {
+			continue
+		}
+		switch s.stopsAny(q, remedy, broken, beside) {
+		case report.Harmless:
+			var kinds []string
+			for _, f := range e.Faults { // not only the broken ones: a repair can open a hole of its own
+				kinds = append(kinds, f.Kind)
+			}
+			e.Fix, e.FixUndecided, e.FencingFails = s.fix(remedy, q, kinds, beside), false, false
+			return
+		case report.NotDecided:
+			e.FixUndecided = true
+		default:
+			e.FencingFails = e.FencingFails || s.p.Fenced(remedy.Params)
+		}
+	}
+}
+
+// candidates returns the declared repairs. A protocol that shows one bug declares only the repair
+// of that, so fencing is added. A product's users may be unable to add it.
+func (s *survey) candidates() []report.Remedy {
+	all, guard := advice.Candidates(s.p), s.p.FencingGuard()
+	declared := slices.ContainsFunc(all, func(m report.Remedy) bool { return s.p.Fenced(m.Params) })
+	if !s.p.Library || s.p.Entry.Base != "" || guard == "" || declared || s.p.Fenced(s.p.Settings.Params) {
+		return all
+	}
+	params := map[string]string{s.p.FlagOf("guard"): guard}
+	return append(all, report.Remedy{Flags: phrase.Flags(params), Params: params, Title: "storage rejects stale fencing tokens"})
+}
+
+// stopsAny returns Harmless if one of the faults is so with a repair.
+func (s *survey) stopsAny(q subject.Check, remedy report.Remedy, broken []report.FaultEffect, beside []murphi.FaultBudget) report.Outcome {
+	outcome := report.Breaks
+	for _, f := range broken {
+		if slices.Contains(remedy.NotFor, f.Kind) {
+			continue
+		}
+		e := s.alone(q, f.Kind)
+		if f.Combined {
+			s.combine(q, &e, beside)
+		}
+		switch e.Outcome {
+		case report.Harmless, report.Minor:
+			return report.Harmless
+		case report.NotDecided:
+			outcome = report.NotDecided
+		}
+	}
+	return outcome
+}
+
+// checkRemedy sets e.Fix to the first remedy that makes the check SAFE, or else stops its violation.
+func (s *survey) checkRemedy(e *report.Exposure, remedies []report.Remedy) {
+	remedies = slices.DeleteFunc(slices.Clone(remedies), func(m report.Remedy) bool { return m.Params == nil }) // --faults none repairs nothing
+	i := slices.IndexFunc(remedies, func(m report.Remedy) bool { return m.Verdict == checker.Safe })
+	if i < 0 {
+		i = slices.IndexFunc(remedies, func(m report.Remedy) bool { return m.Property == checker.Holds || m.NeedsFault })
+	}
+	if i < 0 {
+		e.FencingFails = s.p.Fenced(s.p.Settings.Params)
+		for _, m := range remedies {
+			e.FencingFails = e.FencingFails || m.Property == checker.Violated && s.p.Fenced(m.Params)
+			e.FixUndecided = e.FixUndecided || m.Property == checker.Undecided
+		}
+		return
+	}
+	q, err := advice.WithRepair(s.p, remedies[i].Params)
+	if err != nil {
+		return
+	}
+	beside := s.p.Settings.Faults
+	if remedies[i].Verdict != checker.Safe { // its own faults would be blamed on every other
+		beside = nil
+	}
+	e.Fix = s.fix(remedies[i], q, s.kinds(), beside)
+}
+
+// fix checks a repair under each kind of fault.
+func (s *survey) fix(m report.Remedy, repaired subject.Check, kinds []string, beside []murphi.FaultBudget) *report.Fix {
+	fix := &report.Fix{Flags: m.Flags, Title: m.Title, Command: repaired.Report(nil).Command, Faults: s.repairedEffects(repaired, kinds, beside)}
+	for i, f := range fix.Faults {
+		if slices.Contains(m.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
+			fix.Faults[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}
+		}
+	}
+	if !s.p.Fenced(m.Params) || len(m.Params) > 1 {
+		return fix
+	}
+	guard := s.p.FlagOf("guard")
+	_, fixed := s.p.Entry.Fixed(guard)
+	if m.Params[guard] == s.p.FencingGuard() && !fixed && !s.p.Given(guard) && !s.p.Fenced(s.p.Settings.Params) {
+		fix.Flags, fix.Command, fix.Token = "--fencing", s.p.Report(nil).Command+" --fencing", s.p.Entry.Token
+	}
+	return fix
+}

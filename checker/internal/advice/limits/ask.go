@@ -1,0 +1,72 @@
+package limits
+
+import (
+	"context"
+	"math"
+	"math/big"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/timed/sweep"
+)
+
+// askBudget is the work for one question to an [Oracle], in the unit of marginBudget. Its models
+// are tiny, and reach it only with thousands of retries in a row.
+const askBudget = 400_000
+
+// An Oracle lets another analysis check a timed model with different durations. It answers
+// nothing more once a question was undecided.
+type Oracle struct {
+	o     *oracle
+	meter *workMeter
+}
+
+// NewOracle returns an oracle for p.
+func NewOracle(ctx context.Context, p subject.Check) (*Oracle, error) {
+	o, meter, err := meteredOracle(ctx, p, askBudget, "availability")
+	return &Oracle{o, meter}, err
+}
+
+// Outcome returns what left a question undecided.
+func (x *Oracle) Outcome() (*checker.Limit, error) { return x.o.outcome() }
+
+// begin starts a question about some durations, which it parses.
+func (x *Oracle) begin(durations map[string]string) map[string]*big.Rat {
+	x.meter.left = askBudget
+	if x.o.limit != nil {
+		x.meter.left = -1
+	}
+	values := map[string]*big.Rat{}
+	for _, d := range x.o.p.Settings.Durations {
+		if text, given := durations[d.Flag]; given {
+			values[d.Flag], _ = d.Parse(text) // the caller has formatted it
+		}
+	}
+	return values
+}
+
+// Check returns the verdict with some durations replaced, by flag.
+func (x *Oracle) Check(durations map[string]string) sweep.Answer {
+	return x.o.check(x.begin(durations))
+}
+
+// Least returns the least value of a duration, up to most, that gives the answer with the
+// other durations. All larger values must give it too.
+func (x *Oracle) Least(durations map[string]string, flag string, answer sweep.Answer, most time.Duration) (time.Duration, bool) {
+	values := x.begin(durations)
+	d, _ := x.o.p.DurationOf(flag)
+	l, _ := x.o.lineOf(d)
+	near, _ := l.index(values[x.o.p.FlagOf("lease")])
+	f := sweep.RoundFirst.Search(0, int(min(most/time.Millisecond, math.MaxInt/2)), near, true, func(i int) sweep.Answer {
+		values[flag] = l.value(i)
+		switch x.o.check(values) {
+		case answer:
+			return sweep.Unsafe
+		case sweep.Open:
+			return sweep.Open
+		}
+		return sweep.Safe
+	})
+	return time.Duration(f.Unsafe) * time.Millisecond, f.HasUnsafe && !f.Open
+}

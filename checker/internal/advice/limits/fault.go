@@ -1,0 +1,35 @@
+package limits
+
+import (
+	"context"
+
+	"lockcheck/checker/internal/advice/relevance"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+)
+
+// SizeOf returns the flag of the duration that gives a fault of a timed check its size, or "".
+func SizeOf(p subject.Check, kind string) string {
+	flags := []string{p.BoundFlag(kind)}
+	if kind == "clock-jump" {
+		flags = []string{p.FlagOf("max-jump"), p.FlagOf("max-skew")}
+	}
+	for _, flag := range flags {
+		if p.Asked.Timed && flag != "" && relevance.Uses(p.Config, flag) {
+			return flag
+		}
+	}
+	return ""
+}
+
+// OfFault finds the size from which a fault violates a timed check, within a budget of
+// transitions. It also returns how many it spent.
+func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int64) (report.FaultLimit, int64, error) {
+	o, meter, err := meteredOracle(ctx, p, budget, "--faults "+kind)
+	if err != nil {
+		return report.FaultLimit{Undecided: true}, 0, err
+	}
+	limit := o.findLimit(kind, flag, func() {})
+	_, err = o.outcome()
+	return limit, budget - meter.left, err
+}

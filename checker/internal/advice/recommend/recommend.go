@@ -1,0 +1,182 @@
+// Package recommend finds settings that meet a check's requirements with headroom. It starts
+// from the present settings and keeps their margins, because the fastest settings lie on the
+// model's boundary, where a small error in the model loses data.
+package recommend
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/timed/sweep"
+)
+
+// Add sets t.Recommendation, if the check has something to meet and a lease to meet it with.
+// survey is the one that found t.
+func Add(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.Tolerances) error {
+	r := requirementsOf(c)
+	asked := isAsked(r)
+	inNeed := t.Unsafe || availability.TuningOf(c.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
+	if !c.Asked.HasRequirements() && (!t.HasLease || !asked && !inNeed) {
+		return nil
+	}
+	if t.Limit != nil { // there are no margins to compare with
+		if r.Undecided = true; asked {
+			t.Recommendation = r
+		}
+		return nil
+	}
+	if name, value := untestedOption(c); name != "" && availability.TuningOf(c.Entry.Name).Partition {
+		if r.Obstacle = "the model does not cover --" + name + " " + value; asked {
+			t.Recommendation = r
+		}
+		return nil
+	}
+	j, err := newJudge(ctx, c, survey, t)
+	if err != nil {
+		return err
+	}
+	if err := fill(j, r); err != nil {
+		return err
+	}
+	limit, err := j.outcome()
+	if limit != nil {
+		r = requirementsOf(c)
+		r.Undecided = true
+	}
+	if asked {
+		t.Recommendation, t.Limit = r, limit
+	} else if r.Options != "" {
+		t.Recommendation = r
+	}
+	return err
+}
+
+func isAsked(r *report.Recommendation) bool {
+	return r.Pause+r.Delay+r.Work+r.Outage+r.MaxFailover != ""
+}
+
+// untestedOption returns a given option with a value that the model does not cover, if there is one.
+func untestedOption(c subject.Check) (name, value string) {
+	for _, o := range c.Entry.Options() {
+		if value := c.Asked.LoopOptions[o.Name]; o.Untested[value] != "" {
+			return o.Name, value
+		}
+	}
+	return "", ""
+}
+
+// requirementsOf returns a recommendation that holds only what the check asks for.
+func requirementsOf(c subject.Check) *report.Recommendation {
+	r := &report.Recommendation{
+		Pause: c.Asked.Pause, Delay: c.Asked.Delay, Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover,
+		RecommendationDetails: &report.RecommendationDetails{ModelOnly: c.Entry.RunAgainst == ""},
+	}
+	if work, ok := c.Duration("work"); ok && c.Given(work.Flag) && work.Value.Sign() > 0 {
+		r.Work = work.Text
+	}
+	return r
+}
+
+// fill searches, and describes what it finds.
+func fill(j *judge, r *report.Recommendation) error {
+	chosen, found, fast := choose(j)
+	if !found && j.partition != nil && !j.tuning.Partition { // only a product's tuning promises that
+		j.dropPartition()
+		chosen, found, fast = choose(j)
+	}
+	r.Varied, r.Fixed = j.varied(), j.fixed()
+	if j.undecided {
+		return nil
+	} else if !found {
+		r.Obstacle, r.Remedy = obstacle(j)
+		return nil
+	}
+	r.Conflict, r.Keep = !fast, chosen == j.present && j.enabled == nil
+	r.Settings = j.changes(chosen)
+	options, words := map[string]string{}, []string{}
+	for _, o := range r.Settings {
+		if words = append(words, "--"+o.Name, o.After); !r.Keep {
+			options[o.Name] = o.After
+		}
+	}
+	r.Options = strings.Join(words, " ")
+	if r.Partition = j.partition == j.safety; !r.Partition && j.partition != nil {
+		r.Caution = j.tuning.PartitionCaution
+	}
+	confirmed := subject.Change{Options: options}
+	if !isAsked(r) && r.Partition && j.lock.Asked.Faults == "" { // which is then the reason for it
+		confirmed.Faults = "partition=1"
+	}
+	c, err := j.lock.With(confirmed)
+	if err != nil {
+		return err
+	}
+	if !r.Conflict {
+		r.Command = c.Command(subject.Requirements)
+	}
+	if err := compare(j, chosen, r); err != nil {
+		return err
+	}
+	r.Shorter = chosen.below(j.present)
+	r.Trade = r.Shorter || r.NoLongerSurvived != nil ||
+		slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
+	return recheck(j, options)
+}
+
+// recheck checks the options as the user will give them, apart from the search's shortcuts.
+func recheck(j *judge, options map[string]string) error {
+	change := subject.Change{Options: options, Task: "settings"}
+	if j.lock.Single() == nil {
+		change.Faults = cmp.Or(j.lock.Asked.Faults, "none")
+	}
+	c, err := j.lock.With(change)
+	if err != nil {
+		return err
+	}
+	res, err := c.Search(j.ctx, subject.Effort{First: true})
+	if err != nil {
+		return err
+	}
+	j.limit = cmp.Or(j.limit, res.Limit)
+	failed := res.Verdict == checker.Unsafe
+	if p, err := availability.ProductOf(c.Config); err == nil {
+		failed = failed || j.productOutlasts(p) == sweep.Unsafe
+	}
+	if failed {
+		return &checker.InternalError{Model: c.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
+	}
+	return nil
+}
+
+// obstacle says, as a clause, which requirement no settings meet, and what would help.
+func obstacle(j *judge) (string, report.OutageRemedy) {
+	c := j.present
+	if j.deadline != nil {
+		c.deadline = j.longestDeadline()
+	}
+	c = j.withAmpleLease(c)
+	if p := j.trial(c).product; p != nil {
+		for _, kind := range j.kinds {
+			if remedy, known := p.Remedy(string(kind), j.outage); known && j.loops.Outlasts(p, j.outage, kind) == sweep.Unsafe {
+				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
+			}
+		}
+		if remedy, known := p.Remedy("pause", withHeadroom(parse(j.lock.Asked.Pause))); known && j.lock.Asked.Pause != "" {
+			return "no durations make the pause safe", remedy
+		}
+	}
+	leases := j.leases(j.present, roundValues())
+	why := fmt.Sprintf("no %s of up to %s is enough", j.lease.Name, text(leases[len(leases)-1]))
+	if faults := j.lock.Asked.Faults; faults != "" && faults != "none" {
+		why += " with --faults " + faults
+	}
+	return why, report.OutageRemedy{}
+}

@@ -1,0 +1,47 @@
+package relevance
+
+import (
+	"slices"
+	"sync"
+
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// MinorParams returns the parameters that a summary can omit. It keeps those that
+// were requested or differ from the model's default, the sizes that bound the
+// verdict, and the choice that the first repair changes.
+func MinorParams(p *subject.Config) (flags []string) {
+	const few = 4
+	params := murphi.Params(p.Model)
+	if len(params) <= few {
+		return nil
+	}
+	var repair map[string]string
+	if repairs := p.Repairs(); len(repairs) > 0 {
+		repair = repairs[0].Params
+	}
+	live := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
+	for _, info := range params {
+		switch flag := info.Flag; {
+		case p.Given(flag) || p.Settings.Params[flag] != p.Defaults[flag] || repair[flag] != "":
+		case info.Values != nil || countsParties(info.Const, p.Model.Rules) && !countsParties(info.Const, live()):
+			flags = append(flags, flag)
+		}
+	}
+	return flags
+}
+
+// countsParties reports whether c is the size of a scalarset that one of the rules
+// has as a parameter.
+func countsParties(c *syntax.ConstDecl, rules []*syntax.Rule) bool {
+	sized := func(q *syntax.Quantifier) bool {
+		if q.Type.Decl == nil {
+			return false
+		}
+		set, ok := q.Type.Decl.Expr.(*syntax.ScalarsetExpr)
+		return ok && syntax.PrintExpr(set.Size) == c.Name
+	}
+	return slices.ContainsFunc(rules, func(r *syntax.Rule) bool { return slices.ContainsFunc(r.Params, sized) })
+}

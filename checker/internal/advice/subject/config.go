@@ -1,0 +1,213 @@
+package subject
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"io/fs"
+	"maps"
+	"slices"
+	"sync"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
+)
+
+// Config is what is known of a check before it runs. It must not be modified.
+type Config struct {
+	Name    string      // of the protocol or file, as the user wrote it
+	Fsys    fs.FS       // holds the model
+	File    string      // in Fsys
+	Library bool        // the model is the library's
+	Entry   specs.Entry // empty unless it is
+
+	Model      *syntax.Model
+	Warnings   syntax.Diagnostics
+	Settings   murphi.Settings
+	Defaults   map[string]string // parameter values in the source
+	Properties []string          // those that are checked, the most severe first
+	Immune     []string          // requested fault kinds that cannot affect the lock and have no rule
+	Deadlock   checker.Deadlock
+	Ranks      bool
+
+	Asked   request.Request   // with the product's options translated into flags
+	Variant map[string]string // the parameters that Asked.Variant sets
+	// Used lists the flags that something other than the search reads, such as a loop model.
+	Used []string
+	// Implied says that the user gave only requirements on availability. The model is then
+	// timed and has no faults, and only a violation in it is reported.
+	Implied bool
+
+	Progress func(s checker.Progress, task string) // may be nil
+	Cache    *sync.Map                             // shared by all checks of the model
+}
+
+// SingleFault is the fault of --pause or --delay.
+type SingleFault struct{ Kind, Length string }
+
+// SingleFaults returns those of a request.
+func SingleFaults(r *request.Request) (all []SingleFault) {
+	for _, f := range []SingleFault{{"pause", r.Pause}, {"delay", r.Delay}} {
+		if f.Length != "" {
+			all = append(all, f)
+		}
+	}
+	return all
+}
+
+// Single returns the faults of --pause and --delay.
+func (c *Config) Single() []SingleFault { return SingleFaults(&c.Asked) }
+
+// FlagOf is the function [FlagOf] for the check's model.
+func (c *Config) FlagOf(role string) string { return FlagOf(c.Model, role) }
+
+// BoundFlag is the function [BoundFlag] for the check's model.
+func (c *Config) BoundFlag(kind string) string { return BoundFlag(c.Model, kind) }
+
+// Duration returns the duration that has a role.
+func (c *Config) Duration(role string) (murphi.DurationSetting, bool) {
+	return c.DurationOf(c.FlagOf(role))
+}
+
+// DurationOf returns the duration that a flag sets.
+func (c *Config) DurationOf(flag string) (murphi.DurationSetting, bool) {
+	for _, d := range c.Settings.Durations {
+		if d.Flag == flag {
+			return d, true
+		}
+	}
+	return murphi.DurationSetting{}, false
+}
+
+// Given reports whether the request sets a parameter or duration.
+func (c *Config) Given(flag string) bool {
+	_, ok := c.Asked.Params[flag]
+	return ok || slices.ContainsFunc(c.Single(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
+}
+
+// DefaultOf returns the value that a parameter has unless the request sets it.
+func (c *Config) DefaultOf(flag string) string { return cmp.Or(c.Entry.Params[flag], c.Defaults[flag]) }
+
+// Values returns every parameter and duration in effect, by flag.
+func (c *Config) Values() map[string]string {
+	values := maps.Clone(c.Settings.Params)
+	for _, d := range c.Settings.Durations {
+		values[d.Flag] = d.Text
+	}
+	return values
+}
+
+// Faults splits the model's fault kinds into the enabled and the disabled.
+func (c *Config) Faults() (on []report.Fault, off []string) {
+	for _, kind := range c.Model.FaultKinds() {
+		i := slices.IndexFunc(c.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == kind })
+		if i < 0 {
+			off = append(off, kind)
+			continue
+		}
+		fault := report.Fault{Kind: kind}
+		if n := c.Settings.Faults[i].Max; n != murphi.Unbounded {
+			fault.Budget = &n
+		}
+		if d, ok := c.DurationOf(c.BoundFlag(kind)); ok && c.Asked.Timed {
+			fault.Length = d.Text
+		}
+		for _, r := range c.Model.Rules {
+			if f := r.Ann.Fault; f != nil && f.Kind == kind {
+				fault.Rules = append(fault.Rules, r.Name)
+				if f.Per != "" {
+					fault.Per = "client"
+				}
+			}
+		}
+		on = append(on, fault)
+	}
+	return on, off
+}
+
+// BoundedFault returns the enabled fault whose length a duration bounds.
+func (c *Config) BoundedFault(flag string) (report.Fault, bool) {
+	faults, _ := c.Faults()
+	for _, b := range Bounds {
+		if i := slices.IndexFunc(faults, func(f report.Fault) bool { return f.Kind == b.Fault }); i >= 0 && c.FlagOf(b.Role) == flag {
+			return faults[i], true
+		}
+	}
+	return report.Fault{}, false
+}
+
+// Repairs returns the catalogue entry's repairs, or else the model's.
+func (c *Config) Repairs() (repairs []specs.Repair) {
+	if len(c.Entry.Repairs) > 0 {
+		return c.Entry.Repairs
+	}
+	for _, r := range c.Model.Head.Repairs {
+		repairs = append(repairs, specs.Repair{Params: ParamMap(r.Params), Title: r.Title})
+	}
+	return repairs
+}
+
+// IsRepair reports whether a declared repair sets flag to value. Such a value may
+// override the catalogue, so that a suggested repair works as typed.
+func (c *Config) IsRepair(flag, value string) bool {
+	return value != "" && slices.ContainsFunc(c.Repairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
+}
+
+// fencingGuards are the values of a guard that compare tokens, the usual one first.
+var fencingGuards = []string{"reject-lower", "fencing", "token-sequence", "token-owner", "reject-lower-or-equal", "seal"}
+
+// Fenced reports whether some parameters make storage compare fencing tokens.
+func (c *Config) Fenced(params map[string]string) bool {
+	return slices.Contains(fencingGuards, params[c.FlagOf("guard")])
+}
+
+// FencingGuard returns the value of the model's guard that --fencing selects, or "".
+func (c *Config) FencingGuard() string {
+	for _, info := range murphi.Params(c.Model) {
+		for _, guard := range fencingGuards {
+			if info.Flag == c.FlagOf("guard") && slices.Contains(info.Values, guard) {
+				return guard
+			}
+		}
+	}
+	return ""
+}
+
+// TraceOptions returns the options for evaluating single traces.
+func (c *Config) TraceOptions() checker.Options {
+	return checker.Options{Tree: c.Model, Ranks: c.Ranks, Deadlock: c.Deadlock}
+}
+
+// Interruption returns the limit that stands for the end of ctx.
+func (c *Config) Interruption(ctx context.Context) *checker.Limit {
+	if !errors.Is(ctx.Err(), context.DeadlineExceeded) {
+		return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
+	}
+	l := &checker.Limit{Kind: checker.LimitTime, Depth: -1}
+	if c.Asked.Timeout > 0 {
+		l.Value = c.Asked.Timeout.String()
+	}
+	return l
+}
+
+// Merged returns a new map with the entries of both; those of over win.
+func Merged(under, over map[string]string) map[string]string {
+	all := map[string]string{}
+	maps.Copy(all, under)
+	maps.Copy(all, over)
+	return all
+}
+
+// Violates reports whether a result violates a property.
+func Violates(res *checker.Result, name string) bool { return Decided(res, name, checker.Violated) }
+
+// Decided reports whether a result has that decision for a property.
+func Decided(res *checker.Result, name string, d checker.Decision) bool {
+	return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool {
+		return q.Name == name && q.Decision == d
+	})
+}

@@ -1,0 +1,98 @@
+package options
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report/phrase"
+)
+
+// A value may be read correctly and still not be the only one that is deployed. Where the
+// files do not prove that, this file adds an untested caveat instead of refusing them.
+
+func (v *view) warnOfDoubts() {
+	v.warnOfEmptyMappings()
+	for _, first := range v.firstOfEachOption() {
+		if len(flagsOf(*first.option)) == 0 {
+			continue
+		}
+		settings := slices.DeleteFunc(slices.Clone(v.kept), func(c candidate) bool { return subjectOf(c) != subjectOf(first) })
+		v.warnOfReplacement(settings)
+		if !v.isDefault(first) && !slices.ContainsFunc(settings, v.selection.hasLine) {
+			v.warnOfLoggedConstant(settings)
+			v.warnOfOtherCreations(settings)
+		}
+	}
+}
+
+// warnOfEmptyMappings handles "leaderElection: {}" beside a component that fills it in. Charts
+// write that as a stub, also for a component that does not run.
+func (v *view) warnOfEmptyMappings() {
+	components := v.components()
+	empty := v.emptySections(components, func(s *configfile.Setting) bool { return s.EmptyMapping })
+	if empty == nil {
+		return
+	}
+	if err := v.findGap(slices.Concat(components, empty), func(lacking, _ *configuration) bool { return lacking.witness != nil }, site.passesTo); err != nil {
+		v.addCaveat("untested", err.Error()+".")
+	}
+}
+
+var replacements = map[configfile.Cause]string{configfile.LaterSpread: "a later spread", configfile.StarImport: "import *"}
+
+// warnOfReplacement names the first of an option's settings that later code may replace.
+func (v *view) warnOfReplacement(settings []candidate) {
+	for _, c := range settings {
+		if cause := replacements[c.Doubt.Cause]; cause != "" {
+			v.addCaveat("untested", fmt.Sprintf("%s:%d: %s may replace %s%s of line %d. The result assumes that it does not; give the deployed value with --%s.",
+				c.in.name, c.Doubt.Line, cause, c.keyName(), c.shown(), c.Line, c.option.Name))
+			return
+		}
+	}
+}
+
+// warnOfLoggedConstant is the doubtful case of rejectUnusedConstants: another file may use it.
+func (v *view) warnOfLoggedConstant(settings []candidate) {
+	isLogged := func(c candidate) bool { return c.Doubt.Cause == configfile.OnlyLogged }
+	i := slices.IndexFunc(settings, isLogged)
+	if i < 0 || slices.ContainsFunc(settings, func(c candidate) bool { return !isLogged(c) && c.Binding < configfile.Unused }) {
+		return
+	}
+	if c := settings[i]; !v.selection.pointsAtKey(c) {
+		v.addCaveat("untested", fmt.Sprintf("%s is only logged, on line %d, so the default may apply. The result assumes that another file passes it to the lock.", c.origin(), c.Doubt.Line))
+	}
+}
+
+// warnOfOtherCreations handles a second new Worker(...) that lacks an option of the first.
+func (v *view) warnOfOtherCreations(settings []candidate) {
+	direct, objects := map[*configfile.Creation]bool{}, map[string]bool{}
+	for _, c := range settings {
+		direct[c.Creation], objects[c.Object] = true, true
+	}
+	hasOption, others := map[string]bool{}, map[string][]located{} // by the name of the class or method
+	var names []string
+	for _, f := range v.files {
+		for _, creation := range f.Creations {
+			name, at := creation.Key.String(), located{&creation.Setting, f}
+			if direct[creation] || slices.ContainsFunc(creation.Arguments, func(variable string) bool { return objects[variable] }) {
+				if !hasOption[name] {
+					hasOption[name], names = true, append(names, name)
+				}
+			} else if v.selection.keeps(candidate{located: at}) {
+				others[name] = append(others[name], at)
+			}
+		}
+	}
+	for _, name := range names[:min(len(names), maxChoices)] {
+		var places []string
+		for _, at := range others[name][:min(len(others[name]), maxChoices)] {
+			places = append(places, at.place())
+		}
+		if c := settings[0]; places != nil {
+			v.addCaveat("untested", fmt.Sprintf("%s: another %s has no %s that lockcheck can read, so it may run with the default. The result covers only %s.",
+				strings.Join(slices.Compact(places), ", "), phrase.Quote(name[strings.LastIndexByte(name, '.')+1:]), c.keyName(), c.origin()))
+		}
+	}
+}

@@ -1,0 +1,372 @@
+package options
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"sync"
+
+	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
+)
+
+// Reading has five steps:
+//
+//   - candidate.go finds the settings that have an option's name;
+//   - selection.go, profile.go and layers.go keep those that the user selects and no later file overrides;
+//   - precedence.go drops those that another one takes precedence over;
+//   - this file applies the rest, and conflict.go says how to choose if they disagree;
+//   - gap.go, overlay.go and unread.go reject values that agree, but may not be the deployed ones,
+//     and doubt.go warns of the less certain cases.
+
+// maxValues is the number of different values of options that the files may hold.
+const maxValues = 100
+
+// reader applies files to the settings.
+type reader struct {
+	*Settings
+	matcher
+	wanted    []specs.Option
+	files     []*file
+	variables func() variables
+	profiles  []string // that the files name
+	platforms []string // likewise
+	selection selection
+
+	vocabulary []string // the words in the names of the options
+	sites      map[*configfile.Key]site
+	namespaces map[string]string // the first of each resource
+
+	named    []candidate // the product's options, selected or not
+	doubtful []candidate // generic names that may be the product's; see [specs.Option.Beside]
+	mentions []candidate
+	parents  map[*configfile.Key]bool // of the options
+
+	read map[string]bool // options, by name
+}
+
+// selected returns a reader that has found and selected the options of some files.
+func (s *Settings) selected(given []File) (*reader, error) {
+	files, err := parseFiles(given, s.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	wanted := s.FileOptions()
+	r := &reader{
+		Settings: s, matcher: newMatcher(wanted), wanted: wanted, files: files,
+		profiles:   namesIn(files, configfile.Outline.Profiles, defaultProfile),
+		platforms:  namesIn(files, configfile.Outline.Platforms, noPlatform),
+		vocabulary: newLikeness(specs.Option{}, wanted).product, sites: map[*configfile.Key]site{}, namespaces: map[string]string{},
+		variables: sync.OnceValue(func() variables { return indexVariables(files) }),
+		parents:   map[*configfile.Key]bool{}, read: map[string]bool{},
+	}
+	return r, r.findAndSelect()
+}
+
+// ReadFiles adds the options in deployed files. Flags that are already set win. Of the
+// files' values, only valid ones of options reach Echo, Caveats, Sources or an error.
+// An error about a setting is a [*report.SourceError].
+func (s *Settings) ReadFiles(given []File) error {
+	r, err := s.selected(given)
+	if err != nil {
+		return err
+	}
+	v, err := r.agreedView()
+	if err != nil {
+		return err
+	}
+	if err := r.apply(v); err != nil {
+		return err
+	}
+	if err := v.checkUnreadFiles(); err != nil {
+		return err
+	}
+	if err := r.reportMentions(v); err != nil {
+		return err
+	}
+	unset := slices.DeleteFunc(slices.Clone(r.wanted), r.isSet)
+	if err := r.rejectLookalikes(v, unset); err != nil {
+		return err
+	}
+	if found := r.readLenient(v); !found && !v.reverts && !slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return r.read[o.Name] && isSetting(o) }) {
+		return r.noOptions()
+	}
+	if err := r.reportOtherDurations(v, unset); err != nil {
+		return err
+	}
+	r.reportUnread(v)
+	if s.Options != nil {
+		r.reportDefaults(unset)
+	}
+	return nil
+}
+
+func (r *reader) apply(v *view) error {
+	values := distinct(v.kept)
+	if len(values) > maxValues {
+		c := values[maxValues]
+		return c.errorf("%s: the options have more than %d different values", c.place(), maxValues)
+	}
+	for i, c := range values {
+		for _, earlier := range values[:i] {
+			if c.isValid() && earlier.isValid() && !r.isGiven(*c.option) && clash(c, earlier) {
+				return r.conflict(v, c, earlier)
+			}
+		}
+	}
+	for _, c := range values {
+		if err := r.add(c); err != nil {
+			return c.errorf("%w%s", err, r.alternatives(v, c))
+		}
+		r.read[c.option.Name] = true
+	}
+	for _, w := range append([]*view{v}, v.others...) {
+		for _, reject := range []func() error{w.rejectPatches, w.rejectLostSwitches, w.rejectUnselectedOverlays, w.rejectUnusedConstants, w.rejectGaps} {
+			if err := reject(); err != nil {
+				return err
+			}
+		}
+		w.warnOfDoubts()
+	}
+	for _, c := range v.kept {
+		if c.isValid() && !r.isGiven(*c.option) && len(r.Sources) < maxValues {
+			r.addSource(c.source())
+		}
+	}
+	for _, n := range v.notes {
+		if !r.isGiven(*n.option) {
+			r.addEcho(n.echo)
+			r.addCaveat("assumed", n.caveat)
+		}
+	}
+	return nil
+}
+
+func (r *reader) add(c candidate) error {
+	o, place := *c.option, c.place()+": "+c.keyName()
+	if r.overridden(o, place) {
+		return nil
+	}
+	known := c.Kind == configfile.Literal || c.Kind == configfile.Call
+	switch {
+	case !known && o.Loop:
+		r.setLoopOption(o.Name, Unknown)
+		return nil
+	case !known && o.Flag == "" && o.Values == nil:
+		return nil // no value of it has an effect
+	case !known && !isSetting(o) && o.Values["true"] != nil:
+		r.addCaveat("assumed", fmt.Sprintf("%s is set elsewhere. %s", place, cmp.Or(o.Untested["true"], "The result assumes that it is true.")))
+		if o.Untested["true"] != "" {
+			r.setLoopOption(o.Name, "true")
+		}
+		return nil
+	case c.Kind == configfile.Placeholder:
+		return fmt.Errorf("%s is an unresolved placeholder; resolve it, or give the value with --%s", place, o.Name)
+	case c.Kind == configfile.Computed:
+		return fmt.Errorf("%s is computed, not a plain literal; give the value with --%s", place, o.Name)
+	}
+	m := c.meaning()
+	if m.err != nil {
+		return fmt.Errorf("%s: %w", place, m.err)
+	}
+	origin := c.origin() + c.provenance()
+	r.assign(m.flags, origin, true) // apply has ruled out conflicts
+	if !known {
+		r.addCaveat("assumed", fmt.Sprintf("%s is only a default, which a variable or flag can override. Give the deployed value with --%s.", origin, o.Name))
+	}
+	r.record(origin, o, m.value, m.flags, m.implied)
+	return nil
+}
+
+// reportMentions handles values in free text, which may be a message but also a query.
+func (r *reader) reportMentions(v *view) error {
+	for _, c := range r.mentions {
+		if !v.includes(c) {
+			continue
+		}
+		o := *c.option
+		if !r.isSet(o) {
+			return c.errorf("%s: %s is only mentioned in a string; give the value, even if it is the default, with --%s", c.place(), c.keyName(), o.Name)
+		}
+		if a := r.flags[o.Flag]; a.fromFile && !sameValue(a.value, c.meaning().flags[o.Flag]) { // an invalid value differs too
+			r.addCaveat("assumed", fmt.Sprintf("%s: a string mentions another value of %s. The result assumes that it does not set it.", c.place(), c.keyName()))
+		}
+	}
+	return nil
+}
+
+// isGiven reports whether the request sets the option, so that the files do not matter.
+func (s *Settings) isGiven(o specs.Option) bool {
+	return s.given[o.Name] != "" || slices.ContainsFunc(flagsOf(o), func(flag string) bool {
+		a, set := s.flags[flag]
+		return set && !a.fromFile
+	})
+}
+
+// overridden reports whether the request sets the option, and echoes that.
+func (s *Settings) overridden(o specs.Option, place string) bool {
+	if origin, ok := s.given[o.Name]; ok {
+		s.Echo = append(s.Echo, place+" is overridden by "+origin)
+		return true
+	}
+	for _, flag := range flagsOf(o) {
+		if a, ok := s.flags[flag]; ok && !a.fromFile {
+			// Only the value is replaced: a lock with a leaseTime still does not renew.
+			line := place + " is overridden by " + a.origin
+			if implied := s.notGiven(o.Sets); len(implied) > 0 {
+				maps.Copy(s.implied, implied)
+				line += ", but still means " + phrase.Flags(implied)
+			}
+			s.Echo = append(s.Echo, line)
+			return true
+		}
+	}
+	return false
+}
+
+// isSet is false for an option whose default the check would use.
+func (r *reader) isSet(o specs.Option) bool {
+	flags := flagsOf(o)
+	return r.read[o.Name] || r.given[o.Name] != "" || len(flags) == 0 || slices.ContainsFunc(flags, func(flag string) bool {
+		_, set := r.flags[flag]
+		return set || r.implied[flag] != "" || o.Flag == "" && r.Preset[flag] != ""
+	})
+}
+
+func (r *reader) rejectLookalikes(v *view, unset []specs.Option) error {
+	var likenesses []likeness
+	for _, o := range unset {
+		likenesses = append(likenesses, newLikeness(o, r.wanted))
+	}
+	if likenesses == nil {
+		return nil
+	}
+	accounted := r.accounted()
+	for c := range r.candidates {
+		for _, l := range likenesses {
+			if o := l.option; !accounted[c.Key] && l.resembles(c, c.Key.Parent != nil && r.parents[c.Key.Parent]) && v.includes(c) && !v.isOtherServicesVariable(c) {
+				return c.errorf("%s: %s resembles %s but cannot be read as it; give the value, even if it is the default, with --%s%s",
+					c.place(), phrase.Quote(c.Key.Name), o.Name, o.Name, r.exclusion(v, c))
+			}
+		}
+	}
+	return nil
+}
+
+// accounted returns the keys that are options, or that give one its value.
+func (r *reader) accounted() map[*configfile.Key]bool {
+	accounted := map[*configfile.Key]bool{}
+	for _, c := range r.named {
+		accounted[c.Key] = true
+		for _, key := range c.uses() {
+			accounted[key] = true
+		}
+	}
+	return accounted
+}
+
+// reportUnread warns of each option that keeps its default although the files have its name.
+func (r *reader) reportUnread(v *view) {
+	reported := map[*specs.Option]bool{}
+	report := func(candidates []candidate, format string) {
+		for _, c := range candidates {
+			if !reported[c.option] && !r.isSet(*c.option) {
+				reported[c.option] = true
+				r.addCaveat("assumed", fmt.Sprintf(format, c.place(), c.path(), c.option.Name))
+			}
+		}
+	}
+	report(v.outside, "%s: %s is outside the selection. The result assumes that it does not set %s.")
+	report(slices.DeleteFunc(slices.Clone(r.doubtful), func(c candidate) bool { return !v.includes(c) }),
+		"%s: %s seems to belong to other software. The result assumes that it does not set %s.")
+}
+
+// reportDefaults says which options the files leave open, and where else they may be set.
+func (r *reader) reportDefaults(unset []specs.Option) {
+	var missing []string
+	for _, o := range unset {
+		if o.Unset != "" {
+			r.addCaveat("assumed", o.Unset)
+		}
+		if o.Flag != "" && o.OnlyUnder == nil {
+			missing = append(missing, o.Name)
+		}
+	}
+	if missing == nil {
+		return
+	}
+	verb := "does"
+	if len(r.files) > 1 {
+		verb = "do"
+	}
+	r.Echo = append(r.Echo, fmt.Sprintf("%s %s not set %s, so the default applies", r.fileLabels(), verb, phrase.Or(missing)))
+	for _, f := range r.files {
+		if f.Include > 0 {
+			r.addCaveat("assumed", fmt.Sprintf("%s:%d includes settings that were not followed. The result assumes that they do not set %s.", f.name, f.Include, phrase.Or(missing)))
+		} else if f.Code {
+			r.Echo = append(r.Echo, f.name+" is code, of which only the values beside an option's name are read")
+		}
+	}
+}
+
+// isSetting is false for an option that only confirms the model, such as leader-elect.
+func isSetting(o specs.Option) bool { return o.Values == nil || len(flagsOf(o)) > 0 }
+
+// flagsOf returns the flags that override an option.
+func flagsOf(o specs.Option) []string {
+	if o.Flag != "" {
+		return []string{o.Flag}
+	}
+	var all []string
+	for _, flags := range o.Values {
+		for flag := range flags {
+			all = append(all, flag)
+		}
+	}
+	slices.Sort(all)
+	return all
+}
+
+// FileOptions returns the product's options, or else the model's own settings.
+func (v Vocabulary) FileOptions() []specs.Option {
+	if v.Options != nil {
+		return slices.DeleteFunc(slices.Clone(v.Options), func(o specs.Option) bool { return o.Lenient }) // see readLenient
+	}
+	var all []specs.Option
+	for _, flag := range v.Durations {
+		all = append(all, specs.Option{Name: flag, Also: v.roleName(flag), Flag: flag, Generic: true})
+	}
+	return append(all, v.own...)
+}
+
+func (r *reader) fileLabels() string {
+	var labels []string
+	for _, f := range r.files {
+		labels = append(labels, f.label())
+	}
+	return strings.Join(labels, ", ")
+}
+
+func (r *reader) noOptions() error {
+	path := r.fileLabels()
+	var names []string
+	hint := ""
+	for _, o := range r.wanted {
+		if isSetting(o) {
+			names = append(names, o.Name)
+		}
+		if o.Generic && o.OnlyUnder == nil && hint == "" {
+			hint = fmt.Sprintf(" (%s counts at the top level or under %s)", o.Name, phrase.Or(sections(o)))
+		}
+	}
+	if names == nil {
+		return fmt.Errorf("%s: the model has no durations to read", path)
+	}
+	if hint != "" {
+		hint += "; to read it elsewhere, point to its parent with --config FILE#PATH"
+	}
+	return fmt.Errorf("%s: no option found; looked for %s%s", path, phrase.Or(names), hint)
+}

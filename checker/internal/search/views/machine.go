@@ -1,0 +1,260 @@
+package views
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"math/bits"
+	"slices"
+
+	"lockcheck/checker/internal/search/crosscheck"
+	"lockcheck/model"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/model/vm"
+)
+
+// compiled is the model for one number of clients. Workers share it.
+type compiled struct {
+	client     *syntax.Type
+	initial    *vm.Program
+	properties []model.PropertyInfo
+	traps      map[syntax.Pos]string
+	leaves     []leaf
+
+	offered int
+	sample  [][]int64 // some of the states that it has run on
+}
+
+// machine runs a compiled model on states.
+type machine struct {
+	*compiled
+	prover    *prover
+	program   *vm.Program // initial, or a copy with room for more tokens
+	vm        model.Machine
+	instances map[uint32]instance
+
+	out    model.Successors
+	ev     model.Evaluation
+	values []int64 // the leaves, then the pins
+	pins   []int64 // before the step; see addPins
+	packed []uint64
+	result state
+}
+
+type instance struct {
+	rule  *syntax.Rule
+	actor int
+}
+
+// machineKey is a number of clients, and how many of them exceed a view.
+type machineKey struct{ clients, extra int }
+
+func (w *worker) machine(key machineKey) (*machine, error) {
+	if m := w.machines[key]; m != nil {
+		return m, nil
+	}
+	c, err := w.compile(key)
+	if err != nil {
+		return nil, err
+	}
+	m := &machine{compiled: c, prover: w.prover, result: make(state, w.size(key.clients))}
+	m.use(c.initial)
+	if w.effects != nil {
+		m.pins = make([]int64, len(w.ordinals))
+	}
+	m.values = make([]int64, len(c.leaves)+len(m.pins))
+	m.out.CoverStmts = make([]bool, c.initial.CoverStmts())
+	w.machines[key] = m
+	return m, nil
+}
+
+// compile returns a model that has only the rules that need the extra clients.
+func (p *prover) compile(key machineKey) (*compiled, error) {
+	p.compiling.Lock()
+	defer p.compiling.Unlock()
+	if c := p.programs[key]; c != nil {
+		return c, nil
+	}
+	tree, client, err := p.Load(key.clients)
+	if err != nil {
+		return nil, err
+	}
+	c := &compiled{client: client, traps: trapFlags(tree, p.Properties)}
+	for i, r := range tree.Rules {
+		// A step that depends on its actor alone is also taken in a view, which comes first.
+		unused := p.bounds.solo && key.extra > 0 && p.stats.Taken[i] == 0
+		r.Off = r.Off || unused || p.bounds.rules[i] < key.extra
+	}
+	_, c.leaves = layOut(tree, client)
+	if p.effects != nil {
+		addPins(tree)
+	}
+	c.initial, err = vm.Compile(tree, vm.Options{Open: true, Symmetry: vm.Off, Properties: p.Properties})
+	if err != nil {
+		return nil, &Unsupported{What: fmt.Sprintf("this model with %d clients: %v", key.clients, err)}
+	}
+	c.properties, p.programs[key] = c.initial.Properties(), c
+	return c, nil
+}
+
+// addPins adds a variable of each ordinal type, which holds the highest token from
+// before a step. It reveals the two cases in which a code would stand for different
+// tokens before and after: reissuing a dropped token's code now fails, and making
+// room for a chosen token moves the pin.
+func addPins(m *syntax.Model) {
+	for i, t := range m.Ordinals {
+		pin := &syntax.VarDecl{Name: fmt.Sprint("pin ", i), Type: t, Slot: len(m.Vars)}
+		m.AssignNumber(pin)
+		m.Vars = append(m.Vars, pin)
+	}
+}
+
+// renumbered reports whether a pin has moved in the last successor.
+func (m *machine) renumbered() bool { return !slices.Equal(m.pins, m.values[len(m.leaves):]) }
+
+// took counts steps, and discards the machines that omitted their rule as unused.
+func (p *prover) took(rule int, steps uint64) {
+	if steps > 0 && p.stats.Taken[rule] == 0 && p.bounds.solo && p.bounds.rules[rule] > 0 {
+		maps.DeleteFunc(p.programs, func(key machineKey, _ *compiled) bool { return key.extra > 0 })
+		for _, w := range p.workers {
+			maps.DeleteFunc(w.machines, func(key machineKey, _ *machine) bool { return key.extra > 0 })
+		}
+	}
+	p.stats.Taken[rule] += steps
+}
+
+func (m *machine) use(p *vm.Program) {
+	m.program, m.vm, m.packed = p, p.NewMachine(), make([]uint64, p.Words())
+	m.instances = map[uint32]instance{}
+}
+
+func (m *machine) makeRoom() {
+	m.prover.compiling.Lock()
+	defer m.prover.compiling.Unlock()
+	m.use(m.program.WithRoom().(*vm.Program))
+}
+
+// run sets m.out to the successors of s, or to the start states if s is nil.
+func (m *machine) run(s state) error {
+	m.out.Reset()
+	if s == nil {
+		m.vm.Starts(&m.out)
+	} else {
+		m.pack(s)
+		m.vm.Expand(m.packed, &m.out)
+	}
+	if m.out.NeedRoom {
+		m.out.NeedRoom = false
+		m.makeRoom()
+		return m.run(s)
+	}
+	if len(m.out.Failures) == 0 {
+		return nil
+	}
+	f := m.out.Failures[0]
+	alarm := &Alarm{Effect: m.describe(f.Failure)}
+	if s != nil {
+		alarm.Rule, _ = m.instance(f.Instance)
+	}
+	return alarm
+}
+
+// instance returns the rule of an instance, and its first client argument or -1.
+func (m *machine) instance(id uint32) (r *syntax.Rule, actor int) {
+	if in, ok := m.instances[id]; ok {
+		return in.rule, in.actor
+	}
+	in := m.program.Instance(id)
+	r, actor = m.program.Tree.Rules[in.Rule], -1
+	if i := slices.IndexFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type == m.client }); i >= 0 {
+		actor = int(in.Args[i])
+	}
+	m.instances[id] = instance{r, actor}
+	return r, actor
+}
+
+func (m *machine) describe(f murphi.Failure) string {
+	if property, ok := m.traps[f.At.Start]; ok {
+		return "violate " + property
+	}
+	return (&Unsupported{f.At, "cause a failed assertion or a run-time error"}).Error()
+}
+
+// violation says what is wrong in s, as an [Alarm.Effect], or returns "".
+func (m *machine) violation(s state) string {
+	m.pack(s)
+	m.vm.Evaluate(m.packed, &m.ev)
+	if len(m.ev.Failures) > 0 {
+		return m.describe(m.ev.Failures[0])
+	}
+	values := m.ev.Values
+	for _, p := range m.properties {
+		if p.Kind == syntax.Invariant && slices.Contains(values[:p.Instances], false) {
+			return "violate " + p.Name
+		}
+		values = values[p.Instances:]
+	}
+	return ""
+}
+
+func (m *machine) pack(s state) {
+	for i := range m.leaves {
+		l := &m.leaves[i]
+		m.values[i] = vm.Undefined
+		if code := s[l.offset]; code != 0 {
+			m.values[i] = int64(code) + l.bias
+		}
+	}
+	for t := range m.pins {
+		m.pins[t] = int64(bits.OnesCount64(m.prover.tokens(s, t)))
+	}
+	copy(m.values[len(m.leaves):], m.pins)
+	if !m.program.Pack(m.values, m.packed) {
+		panic("a view does not fit the state layout")
+	}
+}
+
+// successor returns state i of m.out. It is valid until the next call.
+func (m *machine) successor(i int) (state, error) {
+	words := len(m.packed)
+	m.program.Unpack(m.out.States[i*words:(i+1)*words], m.values)
+	for i, v := range m.values[:len(m.leaves)] {
+		l := &m.leaves[i]
+		code := v - l.bias
+		if v == vm.Undefined {
+			code = 0
+		} else if code < 1 || code > l.limit {
+			return nil, &Unsupported{l.in, fmt.Sprintf("%s, which goes beyond the first %d values of its type", l.in.Name, l.limit)}
+		}
+		m.result[l.offset] = byte(code)
+	}
+	return m.result, nil
+}
+
+// sample keeps ever fewer of the states that m has just run on, for the cross-check.
+func (w *worker) sample(m *machine) {
+	if w.out.runs++; w.out.runs&(w.out.runs-1) != 0 {
+		return
+	}
+	values := slices.Clone(m.values)
+	w.later(func() {
+		if m.offered++; m.offered < 8 || m.offered&(m.offered-1) == 0 {
+			m.sample = append(m.sample, values)
+		}
+	})
+}
+
+// crossCheck compares the machines with the interpreter on some of the states that
+// they expanded, the latest first.
+func (p *prover) crossCheck() error {
+	keys := slices.SortedFunc(maps.Keys(p.programs), func(a, b machineKey) int { return cmp.Or(a.clients-b.clients, a.extra-b.extra) })
+	for _, key := range keys {
+		m := p.programs[key]
+		slices.Reverse(m.sample)
+		if _, err := crosscheck.States(m.initial, true, crosscheck.Budget(p.stats.States*int64(len(p.stats.Taken)))/len(keys), m.sample); err != nil {
+			return err
+		}
+	}
+	return nil
+}

@@ -1,0 +1,113 @@
+// Package request defines what a user can ask of a check: the [Request], and the table
+// of its [Settings]. Flags, the keys of a suite, printed commands and cache keys are all
+// derived from that table, so they cannot disagree. Package verify exports the types.
+//
+// It supports lockcheck's own packages and is no part of the API: any release may change it.
+package request
+
+import (
+	"io"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// Request says what to check about a target. The zero value requests the
+// target's default faults and properties, arbitrary timing and no limits.
+type Request struct {
+	Variant    string            // a named set of parameters that the model declares
+	Params     map[string]string // parameters and durations, by flag name
+	Faults     string            // "default", "none", "all" or KIND[=N],...
+	Properties []string          // checked instead of the defaults; or just "all"
+	Invariants []string          // Murphi expressions, checked in addition
+	Cover      string            // search for a trace to this cover instead of a violation
+	Timed      bool              // use the durations (--timing bounded)
+	Prove      bool              // decide safety for any number of clients
+	Fair       bool              // also decide leads-to properties, under weak fairness
+	NoRanks    bool              // keep token values, not only their order
+	NoSymmetry bool              // keep states that differ only in client names
+
+	// Config names a deployed file with the product's options. Params override it, and
+	// may use the product's names and units too.
+	Config string
+	// ConfigFiles are further such files. A later one overrides the same key of an earlier one.
+	ConfigFiles []ConfigFile
+	// Origins says how Target.Resolve read each such value. Results show it.
+	Origins []string
+	// Sources holds the places in those files of the values in effect.
+	Sources []report.Source
+	// Caveats holds what Resolve found of such values, such as that one has no effect.
+	Caveats report.CaveatList
+
+	// Pause, such as "15s", makes the check timed, with one pause of at most that
+	// length per hold. Delay does the same for one message. They add to Faults, which
+	// then means none if it is empty.
+	Pause, Delay string
+	// Outage requires that the holder keeps the lock through an outage of the store of
+	// that length, and MaxFailover that a waiting client takes over from a dead holder
+	// within it. With either, and neither timing, faults nor properties, safety is
+	// checked only without faults.
+	Outage, MaxFailover string
+	// OutageKind selects what happens to calls during the Outage: "fail", "hang", "silent",
+	// "lost-response" or "all". Empty means the first two.
+	OutageKind string
+	// LoopOptions holds the product's options that only Outage and MaxFailover depend on.
+	// Target.Resolve moves them here from Params.
+	LoopOptions map[string]string
+	// Fencing selects the protocol's fencing guard.
+	Fencing bool
+
+	// Deadlock says which states are deadlocks. If nil, a protocol has none and a
+	// plain Murphi model has those that Rumur reports.
+	Deadlock *checker.Deadlock
+
+	Limits
+
+	// Progress, if set, is called periodically during every search.
+	Progress func(Progress) `json:"-"`
+}
+
+// Limits say how far a search goes and which resources it may use.
+type Limits struct {
+	MaxStates int64         // stop after the level that exceeds this; 0 is unlimited
+	MaxDepth  *int          // the last level to visit; nil is unlimited
+	Timeout   time.Duration // 0 is unlimited
+
+	First bool // stop after the first level with a violation
+	// Quick stops a search that has found a violation once it exceeds a fixed
+	// number of states. The verdict is the same, but other properties may be left
+	// undecided.
+	Quick bool
+	// Selected stops a search as Quick does, but only once every selected property
+	// is violated. It leaves undecided only what the request does not name:
+	// assertions, run-time errors, deadlocks and covers. It has no effect on a
+	// request for "all" properties.
+	Selected bool
+	// Headline stops a search as soon as [report.Report.Violation] is known.
+	Headline bool
+	// SliceAfter is the number of states beyond which a search may drop the variables
+	// that no undecided property depends on. It changes only counts. 0 is 500,000.
+	SliceAfter int64
+	Strict     bool // report INCOMPLETE instead of SAFE if a cover is never reached
+
+	AllShortest bool  // count the shortest counterexamples
+	Next        int64 // return the counterexample this many places after the first
+
+	Workers  int64  // 0 is one per core, as far as Memory allows; the result does not depend on it
+	Memory   int64  // bytes for states; 0 is verify.DefaultMemory
+	InMemory bool   // stop at Memory instead of continuing in temporary files
+	RunDir   string // checkpoint the search in this directory
+	Resume   bool   // continue from the checkpoint in RunDir, if there is one
+
+	CacheStats io.Writer // if set, receives the hit rate of the block cache
+}
+
+// Progress reports how far a search has come.
+type Progress struct {
+	checker.Progress
+	Task string // names a secondary search: "margin", "--faults pause"
+}
+
+// HasRequirements reports whether the request sets Outage or MaxFailover.
+func (r *Request) HasRequirements() bool { return r.Outage != "" || r.MaxFailover != "" }

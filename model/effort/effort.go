@@ -1,0 +1,53 @@
+// Package effort keeps the everyday tests quick. Slow tests and whole sweeps run with
+// the build tags ci and exhaustive, with the race detector, and with -update.
+//
+// It supports lockcheck's own packages and is no part of the API: any release may change it.
+package effort
+
+import (
+	"flag"
+	"slices"
+	"testing"
+)
+
+// Full reports whether slow tests run. They do with -update, so that it reaches every
+// golden file.
+func Full() bool {
+	update := flag.Lookup("update")
+	return tagged || update != nil && update.Value.String() == "true"
+}
+
+// Slow skips the test in an everyday run.
+func Slow(t testing.TB) {
+	t.Helper()
+	if !Full() {
+		t.Skip("slow; needs -tags ci")
+	}
+}
+
+// Pick returns the size of a sweep. With -short it is the everyday one.
+func Pick[T any](everyday, full T) T {
+	if Full() && !testing.Short() {
+		return full
+	}
+	return everyday
+}
+
+// Rows returns all rows of a sweep, or in an everyday run and with -short the named ones.
+// A name that matches no row fails the test.
+func Rows[T any](t testing.TB, all []T, name func(T) string, everyday ...string) []T {
+	t.Helper()
+	for _, want := range everyday {
+		if !slices.ContainsFunc(all, func(row T) bool { return name(row) == want }) {
+			t.Fatalf("no row is named %q", want)
+		}
+	}
+	named := slices.DeleteFunc(slices.Clone(all), func(row T) bool { return !slices.Contains(everyday, name(row)) })
+	return Pick(named, all)
+}
+
+// Names is [Rows] for rows that are their own names.
+func Names(t testing.TB, all []string, everyday ...string) []string {
+	t.Helper()
+	return Rows(t, all, func(name string) string { return name }, everyday...)
+}
