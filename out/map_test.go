@@ -21,10 +21,11 @@ func mapped() *Map {
 		X: Axis{Flag: "ttl", Help: "how long <a lease> lasts", Values: []string{"1s", "2s", "3s"}, Effect: Helps},
 		Y: Axis{Flag: "max-pause", Help: "longest pause", Values: []string{"0s", "1s"}, Effect: Harms},
 	}
-	const why = "a renewal must come before the lease ends: RENEW < TTL is false with 1s and 1s"
+	const rule = "a renewal must come before the lease ends: RENEW < TTL"
+	const why = rule + " is false with 1s and 1s"
 	m.Cells = [][]MapCell{
-		{{Answer: "refused", Why: why}, {Answer: "safe", X: 1, Y: 0}, {Answer: "safe", X: 1, Y: 0}},
-		{{Answer: "refused", Why: why}, {Answer: "unsafe", X: 1, Y: 1, Property: "no-stale-write", Steps: 7}, {Answer: "undecided", X: 2, Y: 1}},
+		{{Answer: "refused", Why: why, Rule: rule}, {Answer: "safe", X: 1, Y: 0}, {Answer: "safe", X: 1, Y: 0}},
+		{{Answer: "refused", Why: why, Rule: rule}, {Answer: "unsafe", X: 1, Y: 1, Property: "no-stale-write", Steps: 7}, {Answer: "undecided", X: 2, Y: 1}},
 	}
 	return m
 }

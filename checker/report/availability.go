@@ -32,7 +32,7 @@ func (k OutageKind) Clause() string {
 // Availability says how long an outage of the store the holder survives, and how long a
 // takeover from a dead holder takes. It makes no claim about safety.
 type Availability struct {
-	// Gap says why there are no figures, as a clause: "not modelled for redlock". It is
+	// Gap says why there are no figures, or only those of a takeover, as a clause: "not modelled for redlock". It is
 	// empty if there are.
 	Gap string
 	// NeverRenews says that the lock is not renewed, so that no outage shortens it.
@@ -167,7 +167,7 @@ func (a *Availability) FailoverText() string {
 	switch {
 	case a.NeverRenews:
 		return "not modelled: it depends on how often your clients retry"
-	case a.Gap != "":
+	case a.Gap != "" && a.Longest == "":
 		return a.Gap
 	case a.Longest == "":
 		return "the failover time is undecided"

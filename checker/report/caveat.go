@@ -47,10 +47,12 @@ const (
 	CaveatAssumed      CaveatKind = "assumed"      // the verdict depends on a value that nobody gave
 	CaveatPrecondition CaveatKind = "precondition" // the real system must ensure something that no flag checks
 	CaveatSliced       CaveatKind = "sliced"       // the counts omit variables
+	CaveatConfig       CaveatKind = "config"       // the program may get other settings than those that were read
 	CaveatApproximate  CaveatKind = "approximate"  // a counterexample may be a false alarm
 )
 
-// FailOnKinds returns the kinds of caveat that a SAFE verdict can have.
+// FailOnKinds returns the kinds of caveat that "all" stands for. A SAFE verdict can also have
+// [CaveatConfig], which fails only if it is named.
 func FailOnKinds() []CaveatKind {
 	return []CaveatKind{CaveatVacuous, CaveatUntested, CaveatRestricted, CaveatIgnored, CaveatAssumed, CaveatPrecondition, CaveatSliced}
 }
@@ -58,7 +60,7 @@ func FailOnKinds() []CaveatKind {
 // ParseFailOn reads a comma-separated list of kinds, "all" or "none".
 func ParseFailOn(list string) ([]CaveatKind, error) {
 	kinds, names := []CaveatKind{}, []string{"all", "none"}
-	for _, kind := range FailOnKinds() {
+	for _, kind := range append(FailOnKinds(), CaveatConfig) {
 		names = append(names, string(kind))
 	}
 	for name := range strings.SplitSeq(strings.ToLower(list), ",") {

@@ -54,6 +54,10 @@ type Problem struct {
 	By        *Setting // that gives Required, if a config file does
 
 	Reason string // why the value is rejected or the check invalid, as a clause
+	// Involved holds the other values in the files on which the problem depends. The one that has
+	// just changed may be among them.
+	Involved []Setting
+	Choices  [][]string // see [SourceError]
 }
 
 // Invalid reports whether the check could not run.

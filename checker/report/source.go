@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"lockcheck/checker/report/phrase"
 )
 
 // Source is the place in a deployed file or in source code that gives an option its value.
@@ -84,8 +86,42 @@ func (n Notation) Write(d time.Duration) (string, bool) {
 type SourceError struct {
 	// Sources holds at least one place. The first is the likeliest one to need a change.
 	Sources []Source
-	Err     error // its text begins with that place
+	Err     error // its text begins with that place, and names none of the ways out below
+
+	// Choices holds the ways to select one of several locks. Each lists all files, as FILE or FILE#PATH.
+	Choices [][]string
+	// Option is the one whose flag would take the place of the files' value, if any.
+	Option string
 }
 
-func (e *SourceError) Error() string { return e.Err.Error() }
+// Error spells the ways out as flags.
+func (e *SourceError) Error() string {
+	text := e.Err.Error() + e.Selections(ConfigFlags)
+	if e.Option != "" {
+		text += ", or give the value with --" + e.Option
+	}
+	return text
+}
+
+// Selections returns the clause that offers the Choices in the words of a front end, or "".
+func (e *SourceError) Selections(spell func(files []string) string) string {
+	var choices []string
+	for _, files := range e.Choices {
+		choices = append(choices, spell(files))
+	}
+	if choices == nil {
+		return ""
+	}
+	return "; select one with " + strings.Join(choices, " or ")
+}
+
 func (e *SourceError) Unwrap() error { return e.Err }
+
+// ConfigFlags returns the flags that give some files.
+func ConfigFlags(files []string) string {
+	var flags []string
+	for _, file := range files {
+		flags = append(flags, "--config "+phrase.Shell(file))
+	}
+	return strings.Join(flags, " ")
+}

@@ -100,6 +100,7 @@ type Axis struct {
 type MapCell struct {
 	Answer   string // "safe", "unsafe", "refused" or "undecided"
 	Why      string // the reason for "refused"
+	Rule     string // the same without the cell's own values, if Why has them
 	X, Y     int    // the checked cell that implies this verdict, possibly itself
 	Property string // the violated property, if known
 	Steps    int    // of its counterexample

@@ -8,12 +8,12 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
 )
 
 // Config reads the product's options from a deployed file or source code. The path may be
@@ -118,20 +118,37 @@ func (p *Plan) applyOverrun(params map[string]string) {
 // UsesUntimed reports whether a duration affects the plan even without timing.
 func (p *Plan) UsesUntimed(flag string) bool { return slices.Contains(p.used, flag) }
 
-// nameDefaults returns the end of an error about a combination of durations: which of
-// them nobody gave. It is empty unless options were translated.
-func (p *Plan) nameDefaults(message string) string {
-	var flags []string
-	words := strings.FieldsFunc(message, func(r rune) bool { return r != '_' && !unicode.IsLetter(r) })
+// A settingsError is the failure to configure a model.
+type settingsError struct {
+	text      string
+	durations *murphi.DurationError // nil if it is about something else
+}
+
+func (e *settingsError) Error() string { return e.text }
+
+func (e *settingsError) Unwrap() error {
+	if e.durations == nil {
+		return nil
+	}
+	return e.durations
+}
+
+// settingsError adds to an error about translated options which of its durations nobody gave.
+func (p *Plan) settingsError(invalid murphi.Diagnostics) error {
+	var lines, defaults []string
+	cause := p.Settings.Invalid
 	for _, flag := range options.Of(p.Model, p.Target.entry()).Durations {
-		if p.Request.Params[flag] == "" && slices.Contains(words, strings.ToUpper(strings.ReplaceAll(flag, "-", "_"))) {
-			flags = append(flags, "--"+flag)
+		if cause != nil && len(p.Request.Origins) > 0 && p.Request.Params[flag] == "" && slices.Contains(cause.Flags, flag) {
+			defaults = append(defaults, "--"+flag)
 		}
 	}
-	if flags == nil || len(p.Request.Origins) == 0 {
-		return ""
+	for i, d := range invalid {
+		if i == 0 && defaults != nil {
+			d.Message += "; not given, so the default: " + strings.Join(defaults, ", ")
+		}
+		lines = append(lines, strings.TrimSpace(d.Message+"\n"+d.Hint))
 	}
-	return "; not given, so the default: " + strings.Join(flags, ", ")
+	return &settingsError{p.Target.Name + ": " + strings.Join(lines, "\n"), cause}
 }
 
 // overrun says how the durations contradict the default of an untimed check, that the

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
@@ -184,11 +183,7 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	}
 	var invalid murphi.Diagnostics
 	if p.Settings, invalid = murphi.Configure(m, r.Config); invalid.HasErrors() {
-		var lines []string
-		for _, d := range invalid {
-			lines = append(lines, strings.TrimSpace(d.Message+p.nameDefaults(d.Message)+"\n"+d.Hint))
-		}
-		return fmt.Errorf("%s: %s", t.Name, strings.Join(lines, "\n"))
+		return p.settingsError(invalid)
 	}
 	if edit != nil {
 		if err := edit(m, &p.Settings); err != nil {

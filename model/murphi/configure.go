@@ -28,6 +28,7 @@ type Settings struct {
 	Params    map[string]string // every parameter's flag and value
 	Faults    []FaultBudget     // the kinds that are on, in the model's order
 	Durations []DurationSetting // all of the model's, in file order
+	Invalid   *DurationError    // the first error of [Configure], if it is about the durations' values
 	delays    map[*syntax.Rule]Delay
 }
 

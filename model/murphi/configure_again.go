@@ -59,7 +59,7 @@ func (s Settings) WithDurations(m *syntax.Model, values map[string]*big.Rat) (Se
 	}
 	settled, err := t.settle(given)
 	if err != nil {
-		return s, errors.New(err.message)
+		return s, err
 	}
 	again.delays = settled.delays
 	for i := range again.Durations {

@@ -124,6 +124,7 @@ func (c *configurer) setDurations(params map[string]string) {
 			with = " (with " + strings.Join(flags, ", ") + ")"
 		}
 		c.fail(err.hint, "%s%s", err.message, with)
+		c.settings.Invalid = err
 		return
 	}
 	c.settings.delays = s.delays

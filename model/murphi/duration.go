@@ -144,7 +144,7 @@ func checkDurations(m *syntax.Model) syntax.Diagnostics {
 		return t.diags
 	}
 	if _, err := t.settle(nil); err != nil {
-		t.report(err)
+		t.report(&err.boundError)
 	}
 	return t.diags
 }
@@ -191,9 +191,40 @@ type Delay struct {
 	Latest   *big.Rat // nil: never forced
 }
 
+// A DurationError says that the values of some durations do not fit together.
+type DurationError struct {
+	boundError
+	Flags []string // of those durations, in the order in which the model's text names them
+	Unmet *Unmet   // nil unless a `requires` is false
+}
+
+func (e *DurationError) Error() string { return e.message }
+
+// Unmet is a `requires` that is false.
+type Unmet struct {
+	*syntax.RequiresAnn
+	Left, Right string // the values of its sides; empty for a constant
+}
+
+// Rule returns the requirement and its reason, without the values.
+func (u *Unmet) Rule() string { return fmt.Sprintf("%s: %s %s %s", u.Why, u.X, u.Op, u.Y) }
+
+// about attributes an error to the durations in some expressions, which may be nil.
+func (t *timing) about(err *boundError, bounds ...*syntax.Bound) *DurationError {
+	e := &DurationError{boundError: *err}
+	for _, b := range slices.DeleteFunc(bounds, func(b *syntax.Bound) bool { return b == nil }) {
+		b.Leaves(func(leaf *syntax.Bound) {
+			if d := t.decls[leaf.Name()]; d != nil && !slices.Contains(e.Flags, d.Flag()) {
+				e.Flags = append(e.Flags, d.Flag())
+			}
+		})
+	}
+	return e
+}
+
 // settle gives every duration its value, those given instead of defaults, and
 // checks what must hold of them. The model has no other faults.
-func (t *timing) settle(given map[string]*big.Rat) (*settled, *boundError) {
+func (t *timing) settle(given map[string]*big.Rat) (*settled, *DurationError) {
 	s := &settled{map[string]*big.Rat{}, map[*syntax.Rule]Delay{}}
 	for _, d := range t.order {
 		if v := given[d.Name]; v != nil {
@@ -202,10 +233,11 @@ func (t *timing) settle(given map[string]*big.Rat) (*settled, *boundError) {
 		}
 		v, err := evalBound(d.Default, s.values)
 		if err != nil {
-			return nil, err
+			return nil, t.about(err, d.Default)
 		}
 		if problem := outside(v, t.dims[d.Name]); problem != "" {
-			return nil, &boundError{at: d.Span, message: fmt.Sprintf("%s is %s, which %s", d.Name, quantityText(v, t.dims[d.Name]), problem)}
+			err = &boundError{at: d.Span, message: fmt.Sprintf("%s is %s, which %s", d.Name, quantityText(v, t.dims[d.Name]), problem)}
+			return nil, t.about(err, syntax.ParseBound(d.Name), d.Default)
 		}
 		s.values[d.Name] = v
 	}
@@ -214,13 +246,16 @@ func (t *timing) settle(given map[string]*big.Rat) (*settled, *boundError) {
 			return nil, err
 		}
 	}
-	var err *boundError
+	var failure *DurationError
 	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-		if d := r.Ann.Delay; d != nil && err == nil {
-			s.delays[r], err = resolveDelay(d, r, s.values)
+		if d := r.Ann.Delay; d != nil && failure == nil {
+			var err *boundError
+			if s.delays[r], err = resolveDelay(d, r, s.values); err != nil {
+				failure = t.about(err, d.Earliest, d.Latest)
+			}
 		}
 	})
-	return s, err
+	return s, failure
 }
 
 // outside says what is wrong with the value of a duration, if anything.
@@ -236,14 +271,14 @@ func outside(v *big.Rat, d Dimension) string {
 	return ""
 }
 
-func (t *timing) required(r *syntax.RequiresAnn, values map[string]*big.Rat) *boundError {
+func (t *timing) required(r *syntax.RequiresAnn, values map[string]*big.Rat) *DurationError {
 	x, err := evalBound(r.X, values)
 	if err != nil {
-		return err
+		return t.about(err, r.X)
 	}
 	y, err := evalBound(r.Y, values)
 	if err != nil {
-		return err
+		return t.about(err, r.Y)
 	}
 	c := x.Cmp(y)
 	if map[syntax.Op]bool{syntax.Lt: c < 0, syntax.Le: c <= 0, syntax.Gt: c > 0, syntax.Ge: c >= 0}[r.Op] {
@@ -254,14 +289,19 @@ func (t *timing) required(r *syntax.RequiresAnn, values map[string]*big.Rat) *bo
 	if dim, _ := combined(syntax.Sub, dx, dy); dim != nothing {
 		dx, dy = dim, dim
 	}
+	u := &Unmet{RequiresAnn: r}
 	var with []string // constants are read as they stand
 	if hasNames(r.X) {
-		with = append(with, quantityText(x, dx))
+		u.Left = quantityText(x, dx)
+		with = append(with, u.Left)
 	}
 	if hasNames(r.Y) {
-		with = append(with, quantityText(y, dy))
+		u.Right = quantityText(y, dy)
+		with = append(with, u.Right)
 	}
-	return &boundError{at: r.Span, message: fmt.Sprintf("%s: %s %s %s is false with %s", r.Why, r.X, r.Op, r.Y, strings.Join(with, " and "))}
+	e := t.about(&boundError{at: r.Span, message: u.Rule() + " is false with " + strings.Join(with, " and ")}, r.X, r.Y)
+	e.Unmet = u
+	return e
 }
 
 func resolveDelay(d *syntax.DelayAnn, r *syntax.Rule, values map[string]*big.Rat) (Delay, *boundError) {

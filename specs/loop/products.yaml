@@ -149,6 +149,7 @@
   source: redisson/redisson RenewalTask.java, RedisExecutor.java, BaseConfig.java, PingConnectionHandler.java, RedissonLock.java
   options: {pingConnectionInterval: 30s}
   only: {retryAttempts: "4"}
+  outage-only: [retryAttempts, retryInterval, retryDelay, reconnectionDelay]
   # Its timers fire up to 100ms late.
   outage:
     model: retry

@@ -249,7 +249,7 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	started, check := time.Now(), &b.checks[j.checks[0]]
 	p, err := b.plan(j)
 	if err != nil {
-		j.skipped, j.invalid = b.inKeys(check, phrase.OneLine(err.Error())), true
+		j.skipped, j.invalid = phrase.OneLine(suiteText(check, err)), true
 		return nil
 	}
 	if subset := b.implying(ctx, j, p); subset != nil {

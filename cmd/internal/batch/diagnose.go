@@ -45,7 +45,7 @@ func (b *Batch) Diagnose(ctx context.Context) {
 			continue
 		}
 		for n := range d.Problems {
-			d.Problems[n].Reason = b.inKeys(&b.checks[indexes[i]], d.Problems[n].Reason)
+			d.Problems[n].Reason += selections(&b.checks[indexes[i]], d.Problems[n].Choices)
 		}
 	}
 }

@@ -120,10 +120,5 @@ func (b *Batch) Origins() (lines []string) {
 			}
 		}
 	}
-	// A default that one check leaves out may have a check of its own.
-	all := slices.Clone(lines)
-	return slices.DeleteFunc(lines, func(line string) bool {
-		setting, _, unchecked := strings.Cut(line, " is the default, and was not checked")
-		return unchecked && slices.ContainsFunc(all, func(other string) bool { return strings.HasPrefix(other, setting+" is --") })
-	})
+	return lines
 }

@@ -47,7 +47,7 @@ func (b *Batch) UncheckedJobs() (warnings []string) {
 				if at := (report.Place{File: s.File, Line: s.Line}); !read[at] {
 					read[at] = true
 					warnings = append(warnings, fmt.Sprintf("%s:%d: no check reads %s (%s); add one with %s",
-						s.File, s.Line, phrase.Quote(s.Key), job.Name, configKey(storedNames(c.At, job.ConfigFiles))))
+						s.File, s.Line, phrase.Quote(s.Key), job.Name, configKey(c.At, arguments(job.ConfigFiles))))
 				}
 			}
 		}
@@ -55,9 +55,9 @@ func (b *Batch) UncheckedJobs() (warnings []string) {
 	return warnings
 }
 
-func storedNames(at report.Place, files []verify.ConfigFile) (names []string) {
+func arguments(files []verify.ConfigFile) (names []string) {
 	for _, f := range files {
-		names = append(names, fromSuite(at, f.String()))
+		names = append(names, f.String())
 	}
 	return names
 }

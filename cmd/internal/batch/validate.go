@@ -25,9 +25,6 @@ func (b *Batch) Validate(ctx context.Context) error {
 	err := b.forEach(ctx, b.jobs, func(j *job) error {
 		for _, i := range j.checks {
 			found[i] = b.validate(j, &b.checks[i])
-			for _, e := range found[i] {
-				e.Text = b.inKeys(&b.checks[i], e.Text)
-			}
 		}
 		return nil
 	})
@@ -169,11 +166,11 @@ func locate(c *suite.Check, err error) *suite.Error {
 	if e, ok := errors.AsType[*verify.RequestError](err); ok {
 		for _, f := range c.Settings {
 			if f.Name == e.Flag && (f.Name != "property" || f.Text == e.Value) {
-				return errorAt(cmp.Or(f.KeyAt, f.At), err.Error())
+				return errorAt(cmp.Or(f.KeyAt, f.At), suiteText(c, err))
 			}
 		}
 	}
-	return errorAt(c.At, err.Error())
+	return errorAt(c.At, suiteText(c, err))
 }
 
 // validateExpected reports expectations about properties that are not checked.

@@ -58,7 +58,7 @@ func (a *app) failOnCaveats(caveats report.CaveatList) {
 }
 
 func failOnNames() (names []string) {
-	for _, kind := range report.FailOnKinds() {
+	for _, kind := range append(report.FailOnKinds(), report.CaveatConfig) {
 		names = append(names, string(kind))
 	}
 	return names

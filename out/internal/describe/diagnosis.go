@@ -63,6 +63,11 @@ func (d Diagnosed) Problem(p report.Problem) string {
 	return fmt.Sprintf("%s tolerates %s, but %s %s.", subjectOf(s), strings.TrimSpace(toleratedBy(p)+" "+p.Condition), required, p.Required)
 }
 
+// Involved says that a problem also depends on a setting.
+func (d Diagnosed) Involved(p report.Problem, s report.Setting) string {
+	return setting(s) + " is also involved in the error at " + cmp.Or(d.Line(p.Setting.At), "this check") + "."
+}
+
 // toleratedBy names the pauses, delays, outages or work below the limit of a problem.
 func toleratedBy(p report.Problem) string {
 	switch {

@@ -1,9 +1,9 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
@@ -33,8 +33,7 @@ func mapRefusals(m *report.Map) []string {
 	var all []string
 	for _, row := range m.Cells {
 		for _, c := range row {
-			why, _, _ := strings.Cut(c.Why, " is false with ") // drop the cell's own values
-			if c.Why != "" && !slices.Contains(all, why) {
+			if why := cmp.Or(c.Rule, c.Why); why != "" && !slices.Contains(all, why) {
 				all = append(all, why)
 			}
 		}

@@ -98,3 +98,29 @@ func InRepository(c *report.Comparison, at report.Place) report.Place {
 	}
 	return at
 }
+
+// A Note is a remark about a line.
+type Note struct {
+	At   report.Place
+	Text string
+}
+
+// Involved returns a note for each value that a check's problems depend on, but do not blame.
+// A pull request shows only the lines that it changes, and the changed one may be among these.
+func Involved(c *report.Compared, path func(string) string) (notes []Note) {
+	if c.Diagnosis == nil {
+		return nil
+	}
+	seen := map[report.Place]bool{}
+	for _, p := range c.Diagnosis.Problems {
+		seen[p.Setting.At] = true
+	}
+	for _, p := range c.Diagnosis.Problems {
+		for _, s := range p.Involved {
+			if !seen[s.At] {
+				seen[s.At], notes = true, append(notes, Note{s.At, Diagnosed(c, path).Involved(p, s)})
+			}
+		}
+	}
+	return notes
+}

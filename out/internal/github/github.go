@@ -26,6 +26,13 @@ func Annotations(w io.Writer, c *report.Comparison) error {
 		}
 		b.WriteString(command(level, finding.InRepository(c, f.At()), "lockcheck: "+f.Check.Name, message(c, f)))
 	}
+	for i := range c.Checks {
+		for _, n := range finding.Involved(&c.Checks[i], c.RepositoryPath) {
+			if total++; total <= maxAnnotations {
+				b.WriteString(command("warning", finding.InRepository(c, n.At), "lockcheck: "+c.Checks[i].Name, n.Text))
+			}
+		}
+	}
 	if text := finding.Surplus(c); text != "" {
 		if total++; total <= maxAnnotations {
 			b.WriteString(command("warning", finding.InRepository(c, report.Place{File: c.Baseline}), "lockcheck", text))

@@ -99,6 +99,9 @@ func differenceLines(c *report.Comparison, colour bool) string {
 			for _, p := range k.Diagnosis.Problems {
 				line(finding.PlaceOf(k, p), report.Error.String(), k.Name, finding.Diagnosed(k, nil).Problem(p))
 			}
+			for _, n := range finding.Involved(k, nil) {
+				line(n.At, "note", k.Name, n.Text)
+			}
 		}
 		for _, d := range k.Differences {
 			text, level := d.String(), d.Severity.String()

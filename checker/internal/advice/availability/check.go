@@ -62,7 +62,7 @@ func Validate(c *subject.Config) (flag, value string, err error) {
 	for _, q := range requirements(&c.Asked) {
 		if d, invalid := time.ParseDuration(q.value); invalid != nil || d < 0 || d > 24*time.Hour {
 			err = errors.New("want a duration of at most 24h with its unit, such as 30s")
-		} else if _, err = ProductOf(c); errors.Is(err, errNeverRenews) {
+		} else if _, err = q.setup(c); errors.Is(err, errNeverRenews) {
 			err = fmt.Errorf("%s never renews its lock, and how clients retry is not modelled", c.Name)
 		} else if errors.Is(err, errNoLoops) {
 			err = fmt.Errorf("%w; the products with such a model are %s", err, covered)
@@ -75,7 +75,7 @@ func Validate(c *subject.Config) (flag, value string, err error) {
 }
 
 func (q requirement) setup(c *subject.Config) (setup, error) {
-	p, err := ProductOf(c)
+	p, err := productOf(c, q.property == failsOver)
 	switch {
 	case err != nil:
 		return setup{}, err

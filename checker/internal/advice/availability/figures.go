@@ -36,11 +36,16 @@ func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) erro
 // measure finds the figures of a lock, or says why there are none. The limit is what
 // left a figure undecided, if anything did.
 func measure(ctx context.Context, c subject.Check) (*report.Availability, *checker.Limit, error) {
+	v := NewSurvey(ctx, c)
 	p, err := ProductOf(c.Config)
 	if err != nil {
-		return &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}, nil, nil
+		a := &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}
+		if p, err := productOf(c.Config, true); err == nil {
+			v.addFailover(a, p)
+		}
+		limit, err := v.Outcome()
+		return a, limit, err
 	}
-	v := NewSurvey(ctx, c)
 	a := v.Figures(p)
 	limit, err := v.Outcome()
 	return a, limit, err
@@ -134,6 +139,11 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 		}
 		a.Remedies[kind] = remedy
 	}
+	v.addFailover(a, p)
+	return a
+}
+
+func (v *Survey) addFailover(a *report.Availability, p *Product) {
 	longest, ok := v.first(p.failover, "crash", failsOver, "max-failover", sweep.Safe)
 	shortest, found := v.first(p.failover, "crash", blocked, "max-failover", sweep.Unsafe)
 	if shortest > 0 {
@@ -142,7 +152,6 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 	if ok && found {
 		a.Shortest, a.Longest = text(shortest), text(longest)
 	}
-	return a
 }
 
 // first returns the least value of a duration that gives the answer, which all larger

@@ -25,6 +25,8 @@ type group struct {
 	Least map[string]time.Duration
 	// Only holds further options, with the one value that is modelled. Any other that is set is not.
 	Only map[string]string
+	// OutageOnly lists the options that matter only if calls fail, which none does in a takeover.
+	OutageOnly []string `yaml:"outage-only"`
 
 	Outage, Failover loop
 	RenewedBy        string `yaml:"renewed-by"` // see report.Availability

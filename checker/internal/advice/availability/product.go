@@ -50,7 +50,10 @@ const covered = "k8s, etcd-go, curator, kazoo, consul-go, redisson, bullmq, patr
 
 // ProductOf returns the product of a check. Its error is a clause that says why the loops are
 // not modelled.
-func ProductOf(c *subject.Config) (*Product, error) {
+func ProductOf(c *subject.Config) (*Product, error) { return productOf(c, false) }
+
+// productOf returns a product that, if failoverOnly is set, may be wrong about outages.
+func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 	params := c.Settings.Params
 	if c.Entry.Name != "" && cmp.Or(params["renewal"], params["extend"]) == "off" {
 		return nil, errNeverRenews
@@ -66,6 +69,9 @@ func ProductOf(c *subject.Config) (*Product, error) {
 	}
 	options := subject.Merged(g.Options, nil)
 	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
+		if failoverOnly && slices.Contains(g.OutageOnly, name) {
+			continue
+		}
 		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
 			return nil, fmt.Errorf("not modelled without the value of %s, which a file sets; give it with --%[1]s", name)
 		} else if options[name] != "" {

@@ -6,7 +6,6 @@ import (
 	"fmt"
 	"maps"
 	"strings"
-	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
@@ -99,7 +98,7 @@ func (m *member) stretched(req request.Request) request.Request {
 		if parse(length) <= 0 {
 			return length
 		}
-		return withHeadroom(parse(length)).String()
+		return subject.WithHeadroom(parse(length)).String()
 	}
 	req.Pause, req.Delay, req.Outage, req.Params = stretch(req.Pause), stretch(req.Delay), stretch(req.Outage), maps.Clone(req.Params)
 	for _, role := range demands {
@@ -109,8 +108,6 @@ func (m *member) stretched(req request.Request) request.Request {
 	}
 	return req
 }
-
-func withHeadroom(d time.Duration) time.Duration { return d / 100 * (100 + report.HeadroomPercent) }
 
 func (m *member) needsHeadroom() bool {
 	req, _ := m.resolve(patch{}) // the caller has seen it succeed

@@ -5,9 +5,7 @@ import (
 	"context"
 	"errors"
 	"math/big"
-	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
@@ -18,6 +16,10 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/model/textfile"
+	"lockcheck/specs"
 )
 
 // A miss is a problem, and the flag or option that its requirement depends on most.
@@ -180,27 +182,37 @@ func (m *member) exceeds(ctx context.Context, c Plan, d demand, without []demand
 	return p, true
 }
 
-// invalid returns the problem of files that cannot be read. The error names the place itself.
+// invalid returns the problem of files that cannot be read.
 func (m *member) invalid(err error) report.Problem {
 	p := report.Problem{Kind: report.ProblemInvalid, Reason: phrase.OneLine(err.Error())}
-	for _, f := range m.Request.ConfigFiles {
-		if place := regexp.MustCompile(`^` + regexp.QuoteMeta(f.Name) + `:(\d+): `).FindStringSubmatch(p.Reason); place != nil {
-			line, _ := strconv.Atoi(place[1])
-			p.Setting = report.Setting{From: report.FromFile, At: report.Place{File: f.Name, Line: line}}
-			p.Reason = p.Reason[len(place[0]):]
-			break
-		}
+	if e, ok := errors.AsType[*textfile.Error](err); ok && e.Line > 0 {
+		p.Setting = report.Setting{From: report.FromFile, At: report.Place{File: e.Name, Line: e.Line}}
+		p.Reason = phrase.OneLine(e.Err.Error())
 	}
-	if e, ok := errors.AsType[*report.SourceError](err); ok && e.Sources[0].File == p.Setting.At.File && e.Sources[0].Line == p.Setting.At.Line {
-		p.Setting = slotAt(e.Sources[0]).Setting
+	if e, ok := errors.AsType[*report.SourceError](err); ok {
+		if e.Sources[0].File == p.Setting.At.File && e.Sources[0].Line == p.Setting.At.Line {
+			p.Setting = slotAt(e.Sources[0]).Setting
+		}
+		p.Involved, p.Choices = involved(p.Setting, e.Sources), e.Choices
 	}
 	return p
+}
+
+// involved returns the settings of some sources, except the one that is blamed.
+func involved(blamed report.Setting, sources []report.Source) (all []report.Setting) {
+	for _, source := range sources {
+		if s := slotAt(source).Setting; s.At != blamed.At {
+			all = append(all, s)
+		}
+	}
+	return all
 }
 
 // refused returns the problem of values that can be read, but not checked.
 func (m *member) refused(err error, fix patch) report.Problem {
 	if e, ok := errors.AsType[*report.SourceError](err); ok {
-		return report.Problem{Kind: report.ProblemRejected, Setting: slotAt(e.Sources[0]).Setting, Reason: m.rejection(e)}
+		blamed := slotAt(e.Sources[0]).Setting
+		return report.Problem{Kind: report.ProblemRejected, Setting: blamed, Reason: m.rejection(e), Involved: involved(blamed, e.Sources)}
 	}
 	p := report.Problem{Kind: report.ProblemInvalid, Reason: phrase.OneLine(err.Error())}
 	if len(fix.edits) > 0 {
@@ -209,48 +221,40 @@ func (m *member) refused(err error, fix patch) report.Problem {
 	return p
 }
 
-// requirement matches the error of a model's requirement: its reason, the two sides and their values.
-var requirement = regexp.MustCompile(`^(?:\S+: )?(.*): (.+) ([<>]=?) (.+) is false with (\S+)(?: and ([^\s;]+))?`)
-
-// durationName matches a duration in a requirement.
-var durationName = regexp.MustCompile(`[A-Z][A-Z_]+`)
-
 // rejection says in the file's own names what the product demands.
 func (m *member) rejection(e *report.SourceError) string {
-	reason := phrase.OneLine(cmp.Or(errors.Unwrap(e.Err), e.Err).Error())
-	parts := requirement.FindStringSubmatch(reason)
-	if parts == nil {
-		return reason
+	cause, ok := errors.AsType[*murphi.DurationError](e)
+	if !ok || cause.Unmet == nil {
+		return phrase.OneLine(cmp.Or(errors.Unwrap(e.Err), e.Err).Error())
 	}
-	named := func(expression string) string {
-		return durationName.ReplaceAllStringFunc(strings.ReplaceAll(expression, "*", " times "), func(name string) string {
-			name = phrase.FlagNames(name)
-			for _, o := range m.Entry.Options() {
-				if o.Flag != name {
-					continue
-				}
-				s := m.slots(o)[0]
-				if s.From == report.FromDefault {
-					return "the default " + s.Name
-				}
-				return m.optionName(s)
+	u, names := cause.Unmet, map[string]*syntax.Bound{}
+	for _, d := range murphi.Durations(m.Model) {
+		name := d.Flag
+		if i := slices.IndexFunc(m.Entry.Options(), func(o specs.Option) bool { return o.Flag == d.Flag }); i >= 0 {
+			if s := m.slots(m.Entry.Options()[i])[0]; s.From == report.FromDefault {
+				name = "the default " + s.Name
+			} else {
+				name = m.optionName(s)
 			}
-			return name
-		})
+		}
+		names[d.Ann.Name] = &syntax.Bound{Text: name}
 	}
-	left, right := named(parts[2]), strings.Join(strings.Fields(named(parts[4])), " ")
-	if blamed, _ := m.option(e.Sources[0].Option); blamed.Flag == phrase.FlagNames(parts[2]) && left == e.Sources[0].Key {
+	named := func(b *syntax.Bound) string {
+		return strings.Join(strings.Fields(strings.ReplaceAll(b.Substitute(names).String(), "*", " times ")), " ")
+	}
+	left, right := named(u.X), named(u.Y)
+	if blamed, _ := m.option(e.Sources[0].Option); blamed.Flag == phrase.FlagNames(u.X.Name()) && left == e.Sources[0].Key {
 		left = "it"
 	} else {
-		left += " " + parts[5]
+		left = strings.TrimSpace(left + " " + u.Left)
 	}
 	switch {
-	case parts[6] == "": // a constant
+	case u.Right == "": // a constant
 	case strings.Contains(right, " "):
-		right = parts[6] + ", which is " + right
+		right = u.Right + ", which is " + right
 	default:
-		right += " " + parts[6]
+		right += " " + u.Right
 	}
-	comparison := map[string]string{"<": "shorter than", "<=": "at most", ">": "longer than", ">=": "at least"}[parts[3]]
-	return left + " must be " + comparison + " " + right + " (" + parts[1] + ")"
+	comparison := map[syntax.Op]string{syntax.Lt: "shorter than", syntax.Le: "at most", syntax.Gt: "longer than", syntax.Ge: "at least"}[u.Op]
+	return left + " must be " + comparison + " " + right + " (" + u.Why + ")"
 }

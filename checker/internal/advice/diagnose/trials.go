@@ -21,23 +21,15 @@ import (
 
 // This file varies one option at a time, where there is no recommendation to follow.
 
-// roundValues are the durations to try, in ascending order.
-var roundValues = func() (all []time.Duration) {
-	for _, seconds := range []time.Duration{
-		1, 2, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 35, 40, 45, 50, 60, 70, 80, 90, 100, 120, 150, 180, 240, 300, 420,
-		600, 900, 1200, 1800, 2700, 3600, 2 * 3600, 3 * 3600, 6 * 3600, 12 * 3600, 24 * 3600,
-	} {
-		all = append(all, seconds*time.Second)
-	}
-	return all
-}()
+// coarsening makes the trials of a duration skip ever more round values, since each is a search.
+const coarsening = 12
 
 // nearest returns the round values, those that change d by the least factor first.
 func nearest(d time.Duration) []time.Duration {
 	distance := func(other time.Duration) float64 {
 		return math.Abs(math.Log(float64(other) / float64(max(d, time.Millisecond))))
 	}
-	return slices.SortedStableFunc(slices.Values(roundValues), func(a, b time.Duration) int { return cmp.Compare(distance(a), distance(b)) })
+	return slices.SortedStableFunc(slices.Values(subject.RoundValues()), func(a, b time.Duration) int { return cmp.Compare(distance(a), distance(b)) })
 }
 
 // planWith returns the plan of a resolved request with another duration.
@@ -135,7 +127,7 @@ func (m *member) nearestValid(req request.Request, flag string) (found time.Dura
 		if _, valid := m.planWith(req, flag, d); !valid {
 			continue
 		}
-		closer := withHeadroom(d)
+		closer := subject.WithHeadroom(d)
 		if d > present {
 			closer = d / (100 + report.HeadroomPercent) * 100
 		}
@@ -155,7 +147,7 @@ func (m *member) leastDeadline(ctx context.Context, p patch, c Plan, o specs.Opt
 	outlasts := func(c Plan) bool {
 		product, err := availability.ProductOf(c.Config)
 		return err == nil && !slices.ContainsFunc(availability.Kinds(&c.Asked), func(kind report.OutageKind) bool {
-			return survey.Outlasts(product, withHeadroom(parse(req.Outage)), kind) != sweep.Safe
+			return survey.Outlasts(product, subject.WithHeadroom(parse(req.Outage)), kind) != sweep.Safe
 		})
 	}
 	if req.Outage == "" || outlasts(c) {
@@ -166,8 +158,9 @@ func (m *member) leastDeadline(ctx context.Context, p patch, c Plan, o specs.Opt
 		longer, valid := m.planWith(req, o.Flag, d)
 		return longer, valid && len(longer.Settings.DurationNotes(longer.Model)) == 0
 	}
-	from, _ := slices.BinarySearch(roundValues, valueOf(c, o.Flag)+1)
-	values := roundValues[from:]
+	from, _ := slices.BinarySearch(subject.RoundValues(), valueOf(c, o.Flag)+1)
+	to, _ := slices.BinarySearch(subject.RoundValues(), 24*time.Hour+1)
+	values := subject.RoundValues()[from:max(from, to)]
 	i := sort.Search(len(values), func(i int) bool {
 		longer, ok := accepted(values[i])
 		return !ok || outlasts(longer)
@@ -183,7 +176,9 @@ func (m *member) leastDeadline(ctx context.Context, p patch, c Plan, o specs.Opt
 func (m *member) tryEachDuration(ctx context.Context, p patch, c Plan) (patch, *obstacle) {
 	for _, o := range m.tunable(m.latestFirst()) {
 		present := valueOf(c, o.Flag)
-		for _, d := range nearest(present) {
+		values := nearest(present)
+		for i := 0; i < len(values); i += 1 + i/coarsening {
+			d := values[i]
 			changed := m.set(p, o, d, d < present, "")
 			if why := m.verify(ctx, changed, true); why == nil || why.undecided {
 				return changed, why

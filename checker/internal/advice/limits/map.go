@@ -3,6 +3,7 @@ package limits
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"math/big"
 	"strconv"
@@ -202,14 +203,11 @@ func (c *chart) solve(ctx context.Context, workers int) (*report.Map, error) {
 		oracles = append(oracles, o)
 		checks = append(checks, func(cell sweep.Cell) sweep.Answer { return c.notify(cell, o.check(c.at(cell))) })
 	}
-	why := map[sweep.Cell]string{}
+	why := map[sweep.Cell]error{}
 	g := sweep.NewGrid(len(c.x.values), len(c.y.values))
 	g.Refuse(func(cell sweep.Cell) bool {
-		err := oracles[0].invalid(c.at(cell))
-		if err != nil {
-			why[cell] = err.Error()
-		}
-		return err != nil
+		why[cell] = oracles[0].invalid(c.at(cell))
+		return why[cell] != nil
 	})
 	switch {
 	case c.border():
@@ -239,7 +237,7 @@ func (c *chart) solve(ctx context.Context, workers int) (*report.Map, error) {
 }
 
 // toMap converts a solved grid. why explains its invalid cells.
-func (c *chart) toMap(ctx context.Context, g *sweep.Grid, why map[sweep.Cell]string) *report.Map {
+func (c *chart) toMap(ctx context.Context, g *sweep.Grid, why map[sweep.Cell]error) *report.Map {
 	m := &report.Map{
 		Question: c.p.Report(nil), Border: c.border(),
 		X: report.Axis{Flag: c.x.d.Flag, Help: c.x.d.Ann.Help, Values: c.x.texts(), Effect: c.x.effect},
@@ -255,7 +253,14 @@ func (c *chart) toMap(ctx context.Context, g *sweep.Grid, why map[sweep.Cell]str
 		for x := range g.Width {
 			cell := sweep.Cell{X: x, Y: y}
 			by := g.By(cell)
-			row = append(row, report.MapCell{Answer: g.At(cell).String(), Why: why[cell], X: by.X, Y: by.Y})
+			result := report.MapCell{Answer: g.At(cell).String(), X: by.X, Y: by.Y}
+			if why[cell] != nil {
+				result.Why = why[cell].Error()
+			}
+			if e, ok := errors.AsType[*murphi.DurationError](why[cell]); ok && e.Unmet != nil {
+				result.Rule = e.Unmet.Rule()
+			}
+			row = append(row, result)
 		}
 		m.Cells = append(m.Cells, row)
 	}

@@ -19,10 +19,6 @@ import (
 
 var headroom = big.NewRat(100+report.HeadroomPercent, 100)
 
-func withHeadroom(d time.Duration) time.Duration {
-	return (d/100*(100+report.HeadroomPercent) + time.Millisecond - 1).Truncate(time.Millisecond)
-}
-
 // A judge decides whether a choice meets the requirements, and whether it keeps the margins.
 type judge struct {
 	*knobs
@@ -46,7 +42,7 @@ type judge struct {
 func newJudge(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.Tolerances) (*judge, error) {
 	j := &judge{
 		knobs: newKnobs(c), ctx: ctx, before: t, safety: survey, loops: availability.NewSurvey(ctx, c),
-		outage: withHeadroom(parse(c.Asked.Outage)), kinds: availability.Kinds(&c.Asked), safe: map[string]sweep.Answer{},
+		outage: subject.WithHeadroom(parse(c.Asked.Outage)), kinds: availability.Kinds(&c.Asked), safe: map[string]sweep.Answer{},
 	}
 	// Calls that fail are retried, so they make the longest search. Another kind may decide first.
 	slices.Reverse(j.kinds)

@@ -169,11 +169,11 @@ func obstacle(j *judge) (string, report.OutageRemedy) {
 				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
 			}
 		}
-		if remedy, known := p.Remedy("pause", withHeadroom(parse(j.lock.Asked.Pause))); known && j.lock.Asked.Pause != "" {
+		if remedy, known := p.Remedy("pause", subject.WithHeadroom(parse(j.lock.Asked.Pause))); known && j.lock.Asked.Pause != "" {
 			return "no durations make the pause safe", remedy
 		}
 	}
-	leases := j.leases(j.present, roundValues())
+	leases := j.leases(j.present, subject.RoundValues())
 	why := fmt.Sprintf("no %s of up to %s is enough", j.lease.Name, text(leases[len(leases)-1]))
 	if faults := j.lock.Asked.Faults; faults != "" && faults != "none" {
 		why += " with --faults " + faults

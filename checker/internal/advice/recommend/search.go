@@ -4,9 +4,9 @@ import (
 	"cmp"
 	"math"
 	"slices"
-	"sync"
 	"time"
 
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/timed/sweep"
 )
 
@@ -64,10 +64,10 @@ func grow(j *judge, c choice) (choice, bool) {
 	}
 	// The margins take many checks, and the lease that meets the requirements usually keeps them.
 	meets := j.all(j.outlasts, j.isSafe)
-	if c, ok = withLeastLease(j, c, roundValues(), meets); !ok {
+	if c, ok = withLeastLease(j, c, subject.RoundValues(), meets); !ok {
 		return c, false
 	}
-	return withLeastLease(j, c, roundValues(), j.all(meets, j.keepsOutages, j.keepsSafety))
+	return withLeastLease(j, c, subject.RoundValues(), j.all(meets, j.keepsOutages, j.keepsSafety))
 }
 
 // shorten returns the choice nearest to the present one that is no longer than c and fails over
@@ -127,7 +127,7 @@ func fastest(j *judge) (choice, bool) {
 	if !ok {
 		return c, false
 	}
-	return withLeastLease(j, c, fineValues(), j.all(j.outlasts, j.isSafe))
+	return withLeastLease(j, c, subject.FineValues(), j.all(j.outlasts, j.isSafe))
 }
 
 // distance adds up the relative changes between two choices.
@@ -217,35 +217,10 @@ func (j *judge) leases(c choice, values []time.Duration) []time.Duration {
 // paces returns the present interval or wait, and then shorter ones.
 func (j *judge) paces() []time.Duration {
 	all := []time.Duration{j.present.pace}
-	for _, d := range slices.Backward(fineValues()) {
-		if j.pace != nil && d < j.present.pace && d >= j.pace.floor && (d <= time.Minute || slices.Contains(roundValues(), d)) {
+	for _, d := range slices.Backward(subject.FineValues()) {
+		if j.pace != nil && d < j.present.pace && d >= j.pace.floor && (d <= time.Minute || slices.Contains(subject.RoundValues(), d)) {
 			all = append(all, d)
 		}
 	}
 	return all
 }
-
-// A stretch of values has one step up to its end.
-type stretch struct{ step, end time.Duration }
-
-func series(stretches ...stretch) (all []time.Duration) {
-	d := time.Duration(0)
-	for _, s := range stretches {
-		for d < s.end {
-			d += s.step
-			all = append(all, d)
-		}
-	}
-	return all
-}
-
-// roundValues are the leases that are recommended, unless a failover time needs fineValues.
-var (
-	roundValues = sync.OnceValue(func() []time.Duration {
-		return series(stretch{time.Second, 20 * time.Second}, stretch{5 * time.Second, 2 * time.Minute}, stretch{10 * time.Second, 5 * time.Minute},
-			stretch{30 * time.Second, 10 * time.Minute}, stretch{time.Minute, time.Hour}, stretch{10 * time.Minute, 6 * time.Hour}, stretch{time.Hour, 30 * day})
-	})
-	fineValues = sync.OnceValue(func() []time.Duration {
-		return series(stretch{time.Second, time.Hour}, stretch{time.Minute, day}, stretch{time.Hour, 30 * day})
-	})
-)

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
+
+	"lockcheck/model/textfile"
 )
 
 // source finds the values that stand beside a name in Go, Java, Python, JavaScript and
@@ -59,7 +61,7 @@ const maxExpression = 40
 // object literal that holds it.
 func (p *parser) code(text string, l *language, at place) error {
 	if !l.isSupported() {
-		return fmt.Errorf(": %s source %w", l.name, errLanguage)
+		return &textfile.Error{Err: fmt.Errorf("%s source %w", l.name, errLanguage)}
 	}
 	p.Code = p.Code || at.key == nil
 	c := &source{parser: p, language: l, text: text, tokens: tokenize(text, l), file: p.begin(at, nil), byToken: map[int]*assignment{}}

@@ -6,11 +6,14 @@
 package configfile
 
 import (
+	"errors"
 	"fmt"
 	"regexp"
 	"slices"
 	"strings"
 	"sync"
+
+	"lockcheck/model/textfile"
 )
 
 // MaxSize is the largest file that callers should read, in bytes.
@@ -113,7 +116,10 @@ func Parse(name, text string) (Document, error) {
 		if span := fence().FindStringIndex(text); span != nil {
 			err = syntaxError(indexLines(text).line(span[0]), "a Markdown code fence; keep only the text inside it")
 		}
-		return Document{}, fmt.Errorf("%s%w", name, err)
+		if e, ok := errors.AsType[*textfile.Error](err); ok {
+			e.Name = name
+		}
+		return Document{}, err
 	}
 	if p.budget < 0 {
 		return Document{}, fmt.Errorf("%s: its aliases expand too far, or it has more than %d levels of nesting", name, maxDepth)
@@ -124,12 +130,9 @@ func Parse(name, text string) (Document, error) {
 
 var fence = pattern("(?m)^(?:```|~~~)")
 
-// syntaxError continues a file's name. The line is 0 if it is unknown.
+// syntaxError returns an error to which Parse adds the file's name. The line is 0 if it is unknown.
 func syntaxError(line int, cause string) error {
-	if line == 0 {
-		return fmt.Errorf(": %s", cause)
-	}
-	return fmt.Errorf(":%d: %s", line, cause)
+	return &textfile.Error{Line: line, Err: errors.New(cause)}
 }
 
 // lineIndex holds the offsets of a text's line ends.

@@ -62,7 +62,7 @@ func (r *reader) find(pointedAt func(candidate) bool) error {
 			continue
 		}
 		if len(all) == maxCandidates {
-			return c.errorf("%s: the options are set more than %d times", c.place(), maxCandidates)
+			return c.errorf("the options are set more than %d times", maxCandidates)
 		}
 		if !slices.Contains(names[c.prefix], c.option) {
 			names[c.prefix] = append(names[c.prefix], c.option)

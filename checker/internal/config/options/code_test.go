@@ -33,7 +33,7 @@ func TestSourceCode(t *testing.T) {
 		one(k8s, "a.go", "o := O{LeaseDuration: time.Minute}\nfs.DurationVar(&o.LeaseDuration, \"d\", o.LeaseDuration, \"\")", "--lease-duration 1m"),
 		one(k8s, "a.go", "n := flag.Int(\"lease-duration\", 45, \"\")\nc := C{LeaseDuration: time.Duration(*n) * time.Second}", "--lease-duration 45s"),
 		one(k8s, "a.go", "const flagLeaseDuration = \"my-lease-duration\"\nfs.DurationVar(&o.LeaseDuration, flagLeaseDuration, time.Minute, \"\")", "--lease-duration 1m"),
-		one(k8s, "a.go", "c := C{LeaderElect: false, LeaseDuration: time.Minute}", "a.go:1: LeaderElect: want true | give --leader-elect true"),
+		one(k8s, "a.go", "c := C{LeaderElect: false, LeaseDuration: time.Minute}", "a.go:1: LeaderElect: want true | with --leader-elect"),
 
 		// Anything else is computed, above all a name that may have another value.
 		js("f({lockDuration: 1000 + 2 * 3})", "a.ts:1:"+computed),
@@ -78,11 +78,11 @@ func TestSourceCode(t *testing.T) {
 		one(k8s, "a.go", "const T = time.Minute\nfunc (s *S) f(T time.Duration) { run(C{LeaseDuration: T}) }", "a.go:2:"+computed),
 
 		// A constant whose option was deleted sets nothing.
-		one(k8s, "a.go", "var leaseDuration = time.Minute\nvar c = C{LeaderElection: true}", "a.go:1: nothing in the file uses leaseDuration | --leader-elect-lease-duration"),
-		one(k8s, "a.go", "var leaseDuration time.Duration\nfs.DurationVar(&leaseDuration, \"d\", time.Minute, \"\")\nrun(C{RetryPeriod: time.Second})", "a.go:2: nothing in the file uses"),
+		one(k8s, "a.go", "var leaseDuration = time.Minute\nvar c = C{LeaderElection: true}", "?a.go:1: nothing in the file uses leaseDuration"),
+		one(k8s, "a.go", "var leaseDuration time.Duration\nfs.DurationVar(&leaseDuration, \"d\", time.Minute, \"\")\nrun(C{RetryPeriod: time.Second})", "?a.go:2: nothing in the file uses"),
 		one(k8s, "a.go", "const LeaseDuration = time.Minute\nconst RetryPeriod = time.Second", "--lease-duration 1m --retry-period 1s"),
 		one(k8s, "a.go", "const LeaseDuration = time.Minute\nvar c = C{LeaseDuration: time.Minute}", "--lease-duration 1m"),
-		js("import {Worker} from 'bullmq'\nconst LOCK_DURATION = 9000\nnew Worker(q, f)", "a.ts:2: nothing in the file uses LOCK_DURATION"),
+		js("import {Worker} from 'bullmq'\nconst LOCK_DURATION = 9000\nnew Worker(q, f)", "?a.ts:2: nothing in the file uses LOCK_DURATION"),
 		js("import x from 'x'\nexport const LOCK_DURATION = 9000", "--ttl 9s"),
 		js("import x from 'x'\nconst LOCK_DURATION = 9000\nexport {LOCK_DURATION}", "--ttl 9s"),
 

@@ -1,78 +1,25 @@
 package options
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
-	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 )
 
 // maxChoices is the number of alternatives that a message lists.
 const maxChoices = 12
 
-func (r *reader) conflict(v *view, c, earlier candidate) error {
-	describe := func(c candidate) string { return c.place() + ": " + c.path() + c.shown() }
-	remedy := "give the value with --" + c.option.Name
-	paths, lines := v.choices(c, earlier)
-	if paths != nil {
-		remedy = "select one with " + listed(paths, nil, " or ") + ", or " + remedy
-	} else {
-		remedy = "remove one of them, or " + remedy
-	}
+func (v *view) conflict(c, earlier candidate) error {
+	remedy, choices := "; remove one of them", v.choices(c, earlier)
 	if c.in != earlier.in && c.Address.String() == earlier.Address.String() && c.in.keepsDots() && !sameKey(c.located, earlier.in, earlier.Address) {
-		remedy, lines = "Helm does not split a key at its dots, so nest both alike, or give the value with --"+c.option.Name, nil
+		remedy, choices = "; Helm does not split a key at its dots, so nest both alike", nil
+	} else if choices != nil {
+		remedy = ""
 	}
-	remedy += byLine(lines)
-	return &report.SourceError{
-		Sources: []report.Source{c.errorSource(), earlier.errorSource()},
-		Err:     fmt.Errorf("%s conflicts with %s; %s", describe(c), describe(earlier), remedy),
-	}
-}
-
-// byLine offers the lines last, because an edit above one moves it to another setting.
-func byLine(choices []string) string {
-	if choices == nil {
-		return ""
-	}
-	return ". For a single run, select a line with " + listed(choices, nil, " or ")
-}
-
-// alternatives returns the end of an error about a setting, which says how else to avoid it.
-func (r *reader) alternatives(v *view, c candidate) string {
-	if !isSetting(*c.option) {
-		if c.option.Values["true"] != nil {
-			return fmt.Sprintf(". If it is turned on elsewhere, give --%s true", c.option.Name)
-		}
-		return ""
-	}
-	paths, lines := v.choices(c, c)
-	if paths == nil {
-		return byLine(lines)
-	}
-	return ", or select another with " + listed(paths, nil, " or ") + byLine(lines)
-}
-
-// exclusion returns the end of an error about a setting that is no option, if a selector
-// leaves it out and keeps all options.
-func (r *reader) exclusion(v *view, c candidate) string {
-	var texts []string
-	for _, option := range v.kept {
-		if option.in != c.in || slices.ContainsFunc(texts, func(text string) bool { return r.selector(c.in, text).matches(option.Setting) }) {
-			continue
-		}
-		text := r.selectorFor(option, []candidate{c}, false)
-		if text == "" || len(texts) == maxChoices {
-			return ""
-		}
-		texts = append(texts, text)
-	}
-	if texts == nil {
-		return ""
-	}
-	return ", or leave it out with " + arguments(c.in, append(r.retained(c.in, []candidate{c}), texts...))
+	e := c.refuse(c.option, "%s%s conflicts with %s: %s%s%s", c.path(), c.shown(), earlier.place(), earlier.path(), earlier.shown(), remedy)
+	e.Sources, e.Choices = append(e.Sources, earlier.errorSource()), choices
+	return e
 }
 
 func (v *view) rivals(c candidate) []candidate {
@@ -85,59 +32,42 @@ func (v *view) rivals(c candidate) []candidate {
 	})
 }
 
-// choices returns, for each value of two clashing settings' options, the arguments that select
-// it by its path, or else by its line.
-func (v *view) choices(a, b candidate) (paths, lines []string) {
-	tried := 0
-	for _, c := range v.kept {
-		if c.option != a.option && c.option != b.option || !c.isValid() {
+// choices returns the files that select each value of two clashing settings' options. It has none
+// if one program may get both values, because a selector would then hide one that is deployed.
+func (v *view) choices(a, b candidate) (all [][]string) {
+	for _, c := range v.kept[:min(len(v.kept), maxValues)] {
+		if c.option != a.option && c.option != b.option || !c.isValid() || len(all) == maxChoices {
 			continue
-		}
-		tried++
-		if len(paths)+len(lines) > maxChoices || tried > maxValues {
-			break
 		}
 		rivals := v.rivals(c)
-		list, choice := &paths, v.chooseByPath(c, rivals, true)
-		if choice == "" {
-			list, choice = &lines, chooseByLine(c, rivals)
-		}
-		if choice != "" && !slices.Contains(*list, choice) {
-			*list = append(*list, choice)
-		}
-	}
-	return paths, lines
-}
-
-// chooseByPath returns the arguments that keep c and leave out its rivals, or "". They take the
-// place of those for the same files, and name c's own key only if ownKey allows that.
-func (v *view) chooseByPath(c candidate, rivals []candidate, ownKey bool) string {
-	if len(rivals) == 0 || slices.ContainsFunc(rivals, func(d candidate) bool { return v.shadows(d, c) }) {
-		return ""
-	}
-	for _, leaf := range []bool{false, true} {
-		text := v.selectorFor(c, rivals, leaf)
-		if text == "" || leaf && (!ownKey || c.in.Code) {
+		if slices.ContainsFunc(rivals, func(d candidate) bool { return v.mayShareProgram(c, d) }) {
 			continue
 		}
-		if texts, ok := v.complete(c, text, rivals); ok {
-			var words []string
-			for _, f := range v.files {
-				if texts[f] != nil {
-					words = append(words, arguments(f, texts[f]))
-				}
-			}
-			return strings.Join(words, " ")
+		if choice := v.choose(c, rivals); choice != nil && !slices.ContainsFunc(all, func(known []string) bool { return slices.Equal(known, choice) }) {
+			all = append(all, choice)
 		}
 	}
-	return ""
+	return all
 }
 
-func chooseByLine(c candidate, rivals []candidate) string {
-	if len(rivals) == 0 || slices.ContainsFunc(rivals, func(d candidate) bool { return d.in == c.in && d.Line == c.Line }) {
-		return ""
+func (v *view) mayShareProgram(c, d candidate) bool {
+	s, t := v.site(c), v.site(d)
+	if s.component == t.component {
+		return (c.in != d.in || c.Part == d.Part) && (s.prefix == t.prefix || s.prefix == "" || t.prefix == "")
 	}
-	return arguments(c.in, append(slices.Clone(c.in.selectors), fmt.Sprintf("L%d", c.Line)))
+	return s.passesTo(t) || t.passesTo(s)
+}
+
+// choose returns the files with the selectors that keep c and leave out its rivals, or nil.
+func (v *view) choose(c candidate, rivals []candidate) []string {
+	for _, leaf := range []bool{false, true} {
+		if text := v.selectorFor(c, rivals, leaf); len(rivals) > 0 && text != "" && (!leaf || !c.in.Code) {
+			if texts, ok := v.complete(c, text, rivals); ok {
+				return v.arguments(texts)
+			}
+		}
+	}
+	return nil
 }
 
 // replacing returns the selectors of the files that need text in order to keep c and leave
@@ -300,15 +230,23 @@ func (c candidate) selectors(leaf bool) (all []string) {
 	return slices.DeleteFunc(append(all, keys...), func(text string) bool { return len(configfile.Steps(text)) == 0 })
 }
 
-// arguments returns the flags that give a file with its selectors.
-func arguments(f *file, selectors []string) string {
-	var words []string
-	for _, text := range selectors {
-		if word := "--config " + phrase.Shell(f.argument+"#"+text); !slices.Contains(words, word) {
-			words = append(words, word)
+// arguments returns all files as FILE or FILE#PATH, some of them with other selectors.
+func (r *reader) arguments(changed map[*file][]string) (all []string) {
+	for _, f := range r.files {
+		texts := changed[f]
+		if texts == nil {
+			texts = f.selectors
+		}
+		if texts == nil {
+			all = append(all, f.argument)
+		}
+		for _, text := range texts {
+			if !slices.Contains(all, f.argument+"#"+text) {
+				all = append(all, f.argument+"#"+text)
+			}
 		}
 	}
-	return strings.Join(words, " ")
+	return all
 }
 
 // listed joins the first items of a list, each formatted if format is set.

@@ -6,13 +6,20 @@ import (
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
 )
 
 // A value may be read correctly and still not be the only one that is deployed. Where the
 // files do not prove that, this file adds an untested caveat instead of refusing them.
 
 func (v *view) warnOfDoubts() {
+	for _, doubt := range []error{v.gaps(), v.unusedConstant()} {
+		if doubt != nil {
+			v.warn(doubt.Error()+".", "Select the part that you deploy, as FILE#PATH.")
+		}
+	}
 	v.warnOfEmptyMappings()
 	for _, first := range v.firstOfEachOption() {
 		if len(flagsOf(*first.option)) == 0 {
@@ -53,7 +60,7 @@ func (v *view) warnOfReplacement(settings []candidate) {
 	}
 }
 
-// warnOfLoggedConstant is the doubtful case of rejectUnusedConstants: another file may use it.
+// warnOfLoggedConstant is the doubtful case of unusedConstant: another file may use it.
 func (v *view) warnOfLoggedConstant(settings []candidate) {
 	isLogged := func(c candidate) bool { return c.Doubt.Cause == configfile.OnlyLogged }
 	i := slices.IndexFunc(settings, isLogged)
@@ -94,5 +101,12 @@ func (v *view) warnOfOtherCreations(settings []candidate) {
 			v.addCaveat("untested", fmt.Sprintf("%s: another %s has no %s that lockcheck can read, so it may run with the default. The result covers only %s.",
 				strings.Join(slices.Compact(places), ", "), phrase.Quote(name[strings.LastIndexByte(name, '.')+1:]), c.keyName(), c.origin()))
 		}
+	}
+}
+
+// warn adds a caveat that the answer shows first, because another value may be deployed.
+func (s *Settings) warn(text, fix string) {
+	if caveat := (specs.Caveat{Kind: string(report.CaveatConfig), Text: text, Fix: fix}); !slices.ContainsFunc(s.Caveats, func(c specs.Caveat) bool { return c.Text == text }) {
+		s.Caveats = append(s.Caveats, caveat)
 	}
 }

@@ -67,7 +67,7 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"consul-go", "a.go", `e := api.SessionEntry{TTL: "10s", LockDelay: time.Second}`, "a.go:1: TTL resembles SessionTTL"},
 		{"curator", "a.yml", "tickTime: 500\n---\ntickTime: 3000", "a.yml:3: tickTime 3000 conflicts with a.yml:1: tickTime 500"},
 		{"pg-advisory", "a.conf", "tcp_user_timeout = 9000\ntcp_user_timeout = 0", "a.conf:2: tcp_user_timeout 0 conflicts with a.conf:1"},
-		{"bullmq", "a.js", "new Worker(q, f, {\nlockDuration: 5 * minute })", "a.js:2: lockDuration is computed, not a plain literal; give the value with --lockDuration"},
+		{"bullmq", "a.js", "new Worker(q, f, {\nlockDuration: 5 * minute })", "a.js:2: lockDuration is computed, not a plain literal; write a literal, or give the value with --lockDuration"},
 		{"k8s-lease", "a.yaml", "x: {leaseDuration: 60s, renewInterval: 40s}", "a.yaml:1: renewInterval resembles leader-elect-renew-deadline"},
 		{"k8s-lease", "a.yaml", "leaseDuraton: 60s", "a.yaml:1: leaseDuraton resembles"},
 		{"k8s-lease", "a.yaml", "leaseDuration: [60s]", "a.yaml:1: leaseDuration resembles"},

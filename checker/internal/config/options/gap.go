@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
-	"lockcheck/checker/report"
 )
 
 // Files may configure several components, such as a controller and a webhook. Where both set
@@ -62,8 +61,8 @@ func (v *view) components() []*configuration {
 	return configurations(v, v.effective(), func(s site) component { return s.component })
 }
 
-// rejectGaps returns an error if the kept settings are not one complete configuration.
-func (v *view) rejectGaps() error {
+// gaps returns an error if the kept settings are not one complete configuration.
+func (v *view) gaps() error {
 	components := v.components()
 	all := slices.Concat(components, v.bareComponents(components))
 	if err := v.findGap(all, func(_, _ *configuration) bool { return true }, site.passesTo); err != nil {
@@ -213,35 +212,12 @@ func (v *view) gap(c, witness candidate, owner, lacking *configuration) error {
 	if disjoint && (sameSection && owner.prefix == "" || !sameSection && len(lacking.settings) < len(owner.settings)) {
 		c, witness, owner, lacking = witness, c, lacking, owner // the longer or lone key is the doubtful one
 	}
-	other, remedy := witness.place()+": "+witness.path(), "set it there too"
+	other := witness.place() + ": " + witness.path()
 	problem := "is not set beside " + other + ", where the default may apply"
 	if witness.option == nil {
 		problem = "is not set for " + other + ", which runs the same program"
+	} else if lacking.witness == nil && sameSection && lacking.prefix == "" {
+		problem = fmt.Sprintf("only ends like %s, which is not set beside %s", c.name, other)
 	}
-	var choices []string
-	switch {
-	case lacking.witness != nil:
-		choices = []string{v.chooseByPath(c, []candidate{witness}, false)}
-	case sameSection && lacking.prefix == "":
-		problem, remedy = fmt.Sprintf("only ends like %s, which is not set beside %s", c.name, other), "rename it"
-	default:
-		choices = []string{v.chooseByPath(c, lacking.settings, false), v.chooseByPath(witness, owner.settings, false)}
-	}
-	choices = slices.DeleteFunc(choices, func(text string) bool { return text == "" })
-	if disjoint && !sameSection && len(choices) < 2 && len(v.files) == 1 && !c.in.Code { // one section holds the other
-		var paths []string
-		for _, d := range slices.Concat(owner.settings, lacking.settings) {
-			paths = append(paths, d.Address.String())
-		}
-		remedy += ", confirm that your program reads both places with " + arguments(c.in, paths)
-	} else if len(choices) > 0 {
-		remedy += ", select one with " + strings.Join(choices, " or ")
-		if disjoint && len(choices) == 2 {
-			remedy += " (both if they belong together)"
-		}
-	}
-	return &report.SourceError{
-		Sources: []report.Source{c.errorSource(), witness.errorSource()},
-		Err:     fmt.Errorf("%s: %s%s %s; %s, or give the value with --%s", c.place(), c.path(), c.shown(), problem, remedy, c.option.Name),
-	}
+	return c.errorf("%s%s %s", c.path(), c.shown(), problem)
 }

@@ -1,6 +1,7 @@
 package options
 
 import (
+	"slices"
 	"testing"
 
 	"lockcheck/specs"
@@ -12,27 +13,27 @@ func TestComponentsAreNotMerged(t *testing.T) {
 	const nested = "w: {lockDuration: 9000, settings: {lockRenewTime: 1000}}"
 	const all = "--lease-duration 70s --renew-deadline 30s --retry-period 4s"
 	for _, s := range []scenario{
-		one(k8s, "a.yml", "api: {election: {"+rest+"}}\nweb: {election: {leaseDuration: 70s, "+rest+"}}", "a.yml:2: web.election.leaseDuration 70s is not set beside a.yml:1: api.election.renewDeadline"),
-		one(k8s, "a.yml", "election: {"+rest+"}\nweb: {election: {leaseDuration: 70s}}", "a.yml:2:"+lacks+" | both if they belong together"),
-		one(k8s, "a.yml", "api: {leaderElection: {enabled: true}}\nweb: {leaderElection: {enabled: true, leaseDuration: 70s}}", "a.yml:2:"+lacks),
-		one(k8s, "a.yml", "api:\n  leaderElection:\nweb: {leaderElection: {leaseDuration: 70s}}", "a.yml:3:"+lacks+" a.yml:2: api.leaderElection | 'a.yml#web'"),
+		one(k8s, "a.yml", "api: {election: {"+rest+"}}\nweb: {election: {leaseDuration: 70s, "+rest+"}}", "?a.yml:2: web.election.leaseDuration 70s is not set beside a.yml:1: api.election.renewDeadline"),
+		one(k8s, "a.yml", "election: {"+rest+"}\nweb: {election: {leaseDuration: 70s}}", "?a.yml:2:"+lacks),
+		one(k8s, "a.yml", "api: {leaderElection: {enabled: true}}\nweb: {leaderElection: {enabled: true, leaseDuration: 70s}}", "?a.yml:2:"+lacks),
+		one(k8s, "a.yml", "api:\n  leaderElection:\nweb: {leaderElection: {leaseDuration: 70s}}", "?a.yml:3:"+lacks+" a.yml:2: api.leaderElection"),
 		one(k8s, "a.yml#web", "api:\n  leaderElection:\nweb: {leaderElection: {leaseDuration: 70s}}", "--lease-duration 70s"),
 		one(k8s, "a.yml", "api:\n  config:\nweb: {config: {leaseDuration: 70s}}", "--lease-duration 70s"),
-		one(k8s, "a.yml", deployment("a", "{name: m, args: [--leader-elect]}")+"---\n"+deployment("b", "{name: m, args: [--lease-duration=70s]}"), "a.yml:9:"+lacks),
-		one(k8s, "a.yml", deployment("a", "{name: m, args: [--retry-period=4s]}, {name: n, args: [--lease-duration=70s]}"), "a.yml:4:"+lacks),
-		one(k8s, "a.env", "A_LEASE_DURATION=70s\nA_RETRY_PERIOD=4s\nB_RETRY_PERIOD=4s", "a.env:1:"+lacks),
-		two(k8s, ".yml", "api: {leaseDuration: 70s, "+rest+"}\nweb: {leaseDuration: 70s, "+rest+"}", "api: {leaseDuration: null}", "a.yml:2:"+lacks),
-		one("patroni", "a.yml", "services:\n  a: {image: p, environment: [PATRONI_TTL=50]}\n  b: {image: p}", "a.yml:2: | is not set for a.yml:3: services.b, which runs the same program"),
-		one("patroni", "a.yml", "x-p: &p {ttl: 50, loop_wait: 5}\nservices: {a: {dcs: *p}, b: {dcs: {loop_wait: 5}}}", "a.yml:1:"+lacks),
-		one("patroni", "a.yml", "services:\n  a: {dcs: {ttl: 50}, watchdog: {mode: required}}\n  b: {dcs: {ttl: 50}}", "a.yml:2: services.a.watchdog.mode required"+lacks),
-		one("bullmq", "a.js", "new Worker(a, f, {lockDuration: 9000, lockRenewTime: 100})\nnew Worker(b, f, {lockRenewTime: 100})", "a.js:1:"+lacks),
-		one("shedlock-jdbc", "A.java", "@SchedulerLock(name = \"a\", lockAtMostFor = \"9m\", lockAtLeastFor = \"1m\")\n@SchedulerLock(name = \"b\", lockAtMostFor = \"9m\")", "A.java:1:"+lacks),
+		one(k8s, "a.yml", deployment("a", "{name: m, args: [--leader-elect]}")+"---\n"+deployment("b", "{name: m, args: [--lease-duration=70s]}"), "?a.yml:9:"+lacks),
+		one(k8s, "a.yml", deployment("a", "{name: m, args: [--retry-period=4s]}, {name: n, args: [--lease-duration=70s]}"), "?a.yml:4:"+lacks),
+		one(k8s, "a.env", "A_LEASE_DURATION=70s\nA_RETRY_PERIOD=4s\nB_RETRY_PERIOD=4s", "?a.env:1:"+lacks),
+		two(k8s, ".yml", "api: {leaseDuration: 70s, "+rest+"}\nweb: {leaseDuration: 70s, "+rest+"}", "api: {leaseDuration: null}", "?a.yml:2:"+lacks),
+		one("patroni", "a.yml", "services:\n  a: {image: p, environment: [PATRONI_TTL=50]}\n  b: {image: p}", "?a.yml:2: | is not set for a.yml:3: services.b, which runs the same program"),
+		one("patroni", "a.yml", "x-p: &p {ttl: 50, loop_wait: 5}\nservices: {a: {dcs: *p}, b: {dcs: {loop_wait: 5}}}", "?a.yml:1:"+lacks),
+		one("patroni", "a.yml", "services:\n  a: {dcs: {ttl: 50}, watchdog: {mode: required}}\n  b: {dcs: {ttl: 50}}", "?a.yml:2: services.a.watchdog.mode required"+lacks),
+		one("bullmq", "a.js", "new Worker(a, f, {lockDuration: 9000, lockRenewTime: 100})\nnew Worker(b, f, {lockRenewTime: 100})", "?a.js:1:"+lacks),
+		one("shedlock-jdbc", "A.java", "@SchedulerLock(name = \"a\", lockAtMostFor = \"9m\", lockAtLeastFor = \"1m\")\n@SchedulerLock(name = \"b\", lockAtMostFor = \"9m\")", "?A.java:1:"+lacks),
 
 		// A key that was renamed or has lost its indentation.
-		one(k8s, "a.yml", "election: {oldLeaseDuration: 70s, "+rest+"}", "a.yml:1: election.oldLeaseDuration 70s only ends like leaseDuration | !--config"),
-		one(k8s, "a.yml", "election: {"+rest+", oldLeaseDuration: 70s}", "a.yml:1: election.oldLeaseDuration 70s only ends like"),
-		one(k8s, "a.env", "RETRY_PERIOD=4s\nOLD_LEASE_DURATION=70s", "a.env:2: OLD_LEASE_DURATION 70s only ends like"),
-		one(k8s, "a.yml", "leaseDuration: 70s\nelection: {"+rest+"}", "a.yml:1:"+lacks),
+		one(k8s, "a.yml", "election: {oldLeaseDuration: 70s, "+rest+"}", "?a.yml:1: election.oldLeaseDuration 70s only ends like leaseDuration | !--config"),
+		one(k8s, "a.yml", "election: {"+rest+", oldLeaseDuration: 70s}", "?a.yml:1: election.oldLeaseDuration 70s only ends like"),
+		one(k8s, "a.env", "RETRY_PERIOD=4s\nOLD_LEASE_DURATION=70s", "?a.env:2: OLD_LEASE_DURATION 70s only ends like"),
+		one(k8s, "a.yml", "leaseDuration: 70s\nelection: {"+rest+"}", "?a.yml:1:"+lacks),
 
 		// One configuration may stand in several places.
 		one(k8s, "a.yml", "api: {leaseDuration: 70s, "+rest+"}\nweb: {leaseDuration: 70s, "+rest+"}", all),
@@ -44,9 +45,9 @@ func TestComponentsAreNotMerged(t *testing.T) {
 		{k8s, map[string]string{"a.yml": "api: {" + rest + "}\ntimes: {leaseDuration: 70s}"}, "a.yml#api a.yml#times", all},
 		one(k8s, "a.yml", "leaderElection: {"+rest+"}\nmanager: {extraArgs: [--lease-duration=70s]}", all),
 		one(k8s, "a.yml", "leaderElection: {"+rest+"}\ncontrollerManager: {manager: {env: {LEASE_DURATION: 70s}}}", all),
-		one(k8s, "a.yml", "leaderElection: {"+rest+"}\nwebhook: {extraArgs: [--lease-duration=70s]}", "a.yml:2:"+lacks),
-		one(k8s, "a.yml", "leaderElection: {"+rest+"}\nmanager: {args: [--lease-duration=70s]}\ncontroller: {args: [--retry-period=4s]}", "a.yml:2:"+lacks),
-		one("bullmq", "a.yml", nested, "a.yml:1: | both places with --config 'a.yml#w.lockDuration' --config 'a.yml#w.settings.lockRenewTime'"),
+		one(k8s, "a.yml", "leaderElection: {"+rest+"}\nwebhook: {extraArgs: [--lease-duration=70s]}", "?a.yml:2:"+lacks),
+		one(k8s, "a.yml", "leaderElection: {"+rest+"}\nmanager: {args: [--lease-duration=70s]}\ncontroller: {args: [--retry-period=4s]}", "?a.yml:2:"+lacks),
+		one("bullmq", "a.yml", nested, "?a.yml:1: | --renew 1s --ttl 9s"),
 		{"bullmq", map[string]string{"a.yml": nested}, "a.yml#w.lockDuration a.yml#w.settings.lockRenewTime", "--renew 1s --ttl 9s"},
 		one(k8s, "a.yml", "services:\n  a: {image: p, environment: [LEASE_DURATION=70s]}\n  b: {image: q, environment: [LEASE_RENEW_INTERVAL]}", "--lease-duration 70s"),
 		one(k8s, "a.yml", "services:\n  a: {image: p, environment: [LEASE_DURATION=70s, LEASE_RENEW_INTERVAL]}", "a.yml:2: LEASE_RENEW_INTERVAL resembles"),
@@ -74,8 +75,8 @@ func TestGapIsSettledByDefaultOrFlag(t *testing.T) {
 		v := Vocabulary{Options: specs.Entry{Name: "k8s-lease"}.Options(), defaults: map[string]string{"lease-duration": "15s"}}
 		s, _ := v.Translate(c.params)
 		err := s.ReadFiles([]File{{Name: "a.yml", Text: []byte("api: {retryPeriod: 4s}\nweb: {" + c.web + "}")}})
-		if (err == nil) != c.want {
-			t.Errorf("%+v: got %v", c, err)
+		if err != nil || slices.ContainsFunc(s.Caveats, func(c specs.Caveat) bool { return c.Fix != "" }) == c.want {
+			t.Errorf("%+v: got %v, %v", c, s.Caveats, err)
 		}
 	}
 }

@@ -72,7 +72,7 @@ func (r *reader) newView(profiles []string) (*view, error) {
 			c = v.resolve(c, resolved)
 		}
 		if len(resolved) > maxValues {
-			return nil, c.errorf("%s: the options have more than %d different variables", c.place(), maxValues)
+			return nil, c.errorf("the options have more than %d different variables", maxValues)
 		}
 		v.kept = append(v.kept, c)
 	}
@@ -205,11 +205,9 @@ func (v *view) noteOverride(c candidate, by located) error {
 	case same && !by.Null:
 		v.note(c, fmt.Sprintf("%s is overridden by %s", c.origin(), by.place()), "")
 	case by.Empty && !v.isGiven(*c.option) && (c.Whole == nil || by.Address.String() != c.Whole.String()):
-		return candidate{located: by}.errorf("%s: %s is empty, which removes %s in Helm but not in Compose or Spring; write null, or delete the line",
-			by.place(), by.path(), c.origin())
+		return candidate{located: by}.errorf("%s is empty, which removes %s in Helm but not in Compose or Spring; write null, or delete the line", by.path(), c.origin())
 	case by.Kind == configfile.Placeholder && by.Variable != "" && !v.isGiven(*c.option):
-		return candidate{located: by}.errorf("%s: %s is an unresolved placeholder, and replaces %s; resolve it, or give the value with --%s",
-			by.place(), by.path(), c.origin(), c.option.Name)
+		return candidate{located: by}.refuse(c.option, "%s is an unresolved placeholder, and replaces %s; resolve it", by.path(), c.origin())
 	default:
 		v.reverts = v.reverts || isSetting(*c.option)
 		if c.isRequired() && c.isValid() && !v.isGiven(*c.option) && len(v.lostSwitches) < maxValues {

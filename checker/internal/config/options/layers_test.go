@@ -1,6 +1,7 @@
 package options
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -14,7 +15,7 @@ type scenario struct {
 	files   map[string]string
 	args    string
 	// want is the flags or the start of the error, then texts that the rest must hold,
-	// divided by " | ". A text after "!" must be absent.
+	// divided by " | ". A text after "!" must be absent. After "?" comes the start of a warning.
 	want string
 }
 
@@ -36,9 +37,13 @@ func (s scenario) check(t *testing.T) {
 		got += "\ncaveat: " + c.Text
 	}
 	wants := strings.Split(s.want, " | ")
-	if err != nil {
+	doubt := slices.IndexFunc(settings.Caveats, func(c specs.Caveat) bool { return c.Kind == "config" && c.Fix != "" })
+	switch {
+	case err != nil:
 		got = err.Error()
-	} else {
+	case doubt >= 0:
+		got = "?" + settings.Caveats[doubt].Text + "\n" + got
+	default:
 		wants[0] += ";"
 	}
 	ok := strings.HasPrefix(got, wants[0]) && !strings.Contains(got, "hunter2")
@@ -99,7 +104,7 @@ func TestLayers(t *testing.T) {
 		// Helm does not split a dotted key. Spring does, and ignores case and dashes.
 		two(k8s, ".yaml", base, "election.leaseDuration: 90s", "b.yaml:1: | Helm does not split a key at its dots | !#L"),
 		two(k8s, ".yaml", "election.leaseDuration: 20s", "election: {leaseDuration: 90s}", "b.yaml:1: | Helm does not split"),
-		two(k8s, ".yaml", "election: {renewDeadline: 9s}", "election.leaseDuration: 90s", "a.yaml:1: | is not set beside b.yaml:1"),
+		two(k8s, ".yaml", "election: {renewDeadline: 9s}", "election.leaseDuration: 90s", "?a.yaml:1: | is not set beside b.yaml:1"),
 		two(k8s, ".yaml", "election.leaseDuration: 20s", "election.leaseDuration: 90s", "--lease-duration 90s"),
 		two("redisson", ".yml", "spring: {a: 1}\nr: {lockWatchdogTimeout: 9000}", "r.lock_watchdog_timeout: 1000", "--ttl 1s | 9000 is overridden by b.yml:1"),
 		{"redisson", map[string]string{"application.yml": "myApp: {lockWatchdogTimeout: 9000}", "application-eu.properties": "my-app.lock-watchdog-timeout=1000"},
@@ -155,12 +160,12 @@ func TestPrecedence(t *testing.T) {
 		one("symfony", "a.yml", "lock: &l {ttl: 20}\ncache: {<<: *l, ttl: 900}", "--ttl 20s"),
 
 		// A job and its default.
-		one("shedlock-jdbc", "A.kt", jobs+"}", "--lock-at-most-for 2h | of the job backup | defaultLockAtMostFor 10m is the default, and was not checked | !caveat"),
+		one("shedlock-jdbc", "A.kt", jobs+"}", "--lock-at-most-for 2h | of the job backup | defaultLockAtMostFor 10m is the default, which the job backup overrides | !caveat"),
 		one("shedlock-jdbc", "A.kt", jobs+"  @SchedulerLock(name = \"mail\")\n  fun b() {}\n}", "--lock-at-most-for 2h | use the default lockAtMostFor: mail. Check them with --config 'A.kt#EnableSchedulerLock'"),
 		one("shedlock-jdbc", "A.kt#mail", jobs+"  @SchedulerLock(name = \"mail\")\n  fun b() { c.usingDbTime() }\n}", "--clock database --lock-at-most-for 10m"),
 		one("shedlock-jdbc", "A.kt#EnableSchedulerLock", jobs+"}", "--lock-at-most-for 10m"),
 		two("shedlock-redis", ".java", `@EnableSchedulerLock(defaultLockAtMostFor = "10m")`, `@SchedulerLock(name = "x", lockAtMostFor = "1m")`, "--ttl 1m | a.java:1: defaultLockAtMostFor 10m is the default"),
-		one("shedlock-jdbc", "a.yml", "shedlock: {defaults: {lock-at-most-for: 10m}}\nmail: {lock-at-most-for: 1m}", "--lock-at-most-for 1m | the job mail overrides it"),
+		one("shedlock-jdbc", "a.yml", "shedlock: {defaults: {lock-at-most-for: 10m}}\nmail: {lock-at-most-for: 1m}", "--lock-at-most-for 1m | the job mail overrides"),
 		one("sqs", "a.yml", "provider: {timeout: 6}\nfunctions: {f: {timeout: 20, events: [{sqs: {maximumBatchingWindow: 3}}]}}", "--buffer 3s --work 20s | timeout 6 is the default"),
 		one("sqs", "a.tf", "resource \"aws_lambda_event_source_mapping\" \"m\" {\n  maximum_batching_window_in_seconds = 3\n}", "--buffer 3s"),
 

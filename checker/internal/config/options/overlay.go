@@ -35,8 +35,8 @@ func (v *view) rejectLostSwitches() error {
 			return isSetting(*d.option) && !configured[s.component] && !t.passesTo(s) && !s.passesTo(t) && (t.container || t.path != "")
 		})
 		if !restored[s.component] && !elsewhere {
-			return candidate{located: lost.by}.errorf("%s: %s drops %s of %s, without which there may be no lock; repeat it, or if it is on by default, give --%s true",
-				lost.by.place(), phrase.Quote(lost.by.Address.Name), c.keyName(), c.place(), c.option.Name)
+			return candidate{located: lost.by}.refuse(c.option, "%s drops %s of %s, without which there may be no lock; repeat it",
+				phrase.Quote(lost.by.Address.Name), c.keyName(), c.place())
 		}
 	}
 	return nil
@@ -72,11 +72,9 @@ func (v *view) rejectUnselectedOverlays() error {
 		hidden := !v.selection.keeps(d) && (isSet && v.shadows(d, c) || !isSet && slices.ContainsFunc(values, func(c candidate) bool { return v.shadows(d, c) }))
 		switch {
 		case hidden && isSet:
-			return d.errorf("%s: %s%s is outside the selection, but may override %s; set it in one place, or give the value with --%s",
-				d.place(), d.path(), d.shown(), c.origin(), d.option.Name)
+			return d.refuse(d.option, "%s%s is outside the selection, but may override %s; set it in one place", d.path(), d.shown(), c.origin())
 		case hidden:
-			return d.errorf("%s: %s%s is outside the selection, but belongs to the same component; add %s, or give the value with --%s",
-				d.place(), d.path(), d.shown(), arguments(d.in, []string{d.Address.String()}), d.option.Name)
+			return d.refuse(d.option, "%s%s is outside the selection, but belongs to the same component; select it too", d.path(), d.shown())
 		case isSet && d.in != c.in && !v.apart(c, d) && d.Job == "":
 			v.note(d, "", fmt.Sprintf("%s: %s is outside the selection. The result assumes that it does not override %s.", d.place(), d.path(), c.origin()))
 		}
@@ -120,8 +118,7 @@ func (v *view) rejectPatches() error {
 				positions := layers == 1 && (shifts == 0 || shifts == 1 && patch.Shifts) // as they are in c's file
 				if (patch.Part == nil || patch.Part.SameResource(c.Part)) && patch.Touches(address, positions) {
 					at := candidate{located: located{&configfile.Setting{Key: c.Key, Address: c.Address, Line: patch.Line}, f}}
-					return at.errorf("%s: the patch may remove or replace %s; give the output of `kustomize build` instead, or the value with --%s",
-						at.place(), c.origin(), c.option.Name)
+					return at.refuse(c.option, "the patch may remove or replace %s; check the output of `kustomize build` instead", c.origin())
 				}
 			}
 		}

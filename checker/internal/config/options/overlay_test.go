@@ -32,7 +32,7 @@ func TestPatches(t *testing.T) {
 		deployment("b", "{name: m, $patch: delete}"):                                                read,
 		deployment("b", "{name: m, image: j, args: [--v=2]}"):                                       read,
 
-		deployment("a", "{name: m, args: [--lease-duration=70s]}"):                 "b.yml:4: args drops leader-elect of a.yml:4 | give --leader-elect true",
+		deployment("a", "{name: m, args: [--lease-duration=70s]}"):                 "b.yml:4: args drops leader-elect of a.yml:4 | with --leader-elect",
 		deployment("a", "{name: m, args: [--v=2]}"):                                "b.yml:4: args drops leader-elect",
 		deployment("a", "{name: m, args: [--leader-elect, --lease-duration=70s]}"): read,
 	} {
@@ -48,13 +48,13 @@ func TestOverlayDoesNotLoseSilently(t *testing.T) {
 	for _, s := range []scenario{
 		two(k8s, ".yml", "leaseDuration: 70s", "env: {SHOP_LEASE_DURATION: 20s}", "b.yml:1: env.SHOP_LEASE_DURATION 20s conflicts"),
 		two(k8s, ".yml", "leaseDuration: 70s\nshopLeaseDuration: 70s", "shopLeaseDuration: 20s", "b.yml:1: shopLeaseDuration 20s conflicts"),
-		two(k8s, ".yml", "e: {retryPeriod: 4s}", "shopLeaseDuration: 20s", "a.yml:1: | is not set beside b.yml:1"),
+		two(k8s, ".yml", "e: {retryPeriod: 4s}", "shopLeaseDuration: 20s", "?a.yml:1: | is not set beside b.yml:1"),
 		two(k8s, ".yml", "e: {retryPeriod: 4s}\nprobeRetryPeriod: 9s", "probeRetryPeriod: 1s", "--retry-period 4s"),
 
 		two(k8s, ".yml", "api: {leaseDuration: 70s}\nweb: {args: [--leader-elect]}", "web: {args: []}", "--lease-duration 70s"),
 
 		selected("api: {extraArgs: [--lease-duration=20s]}", "b.yml:1: api.extraArgs.lease-duration 20s is outside the selection, but may override a.yml:1"),
-		selected("api: {extraArgs: [--retry-period=9s]}", "b.yml:1: | add --config 'b.yml#api.extraArgs.retry-period'"),
+		selected("api: {extraArgs: [--retry-period=9s]}", "b.yml:1: | select it too"),
 		selected("api: {extraArgs: [--lease-duration=70s]}", "--lease-duration 70s | !b.yml:1"),
 		selected("extraArgs: [--lease-duration=20s]", "--lease-duration 70s | caveat: b.yml:1: extraArgs.lease-duration is outside the selection"),
 		selected("web: {election: {leaseDuration: 20s}}", "--lease-duration 70s | !b.yml:1"),

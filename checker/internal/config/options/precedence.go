@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/specs"
 )
@@ -76,9 +77,9 @@ func (v *view) dropConstants() {
 	})
 }
 
-// rejectUnusedConstants handles a constant that is left over after its option was deleted.
+// unusedConstant handles a constant that is left over after its option was deleted.
 // In a file of only constants, such as Django's settings, other code uses them.
-func (v *view) rejectUnusedConstants() error {
+func (v *view) unusedConstant() error {
 	passes := map[*file]bool{} // options to a call
 	for _, c := range v.kept {
 		passes[c.in] = passes[c.in] || c.in.Code && c.Binding == configfile.Undeclared
@@ -88,7 +89,7 @@ func (v *view) rejectUnusedConstants() error {
 		_, isSet := ofOption(used, c.option)
 		if unused := c.Binding == configfile.Unreachable || c.Binding == configfile.Unused && passes[c.in]; unused && !isSet &&
 			!v.isGiven(*c.option) && !v.isDefault(c) && !v.selection.hasLine(c) && !v.selection.pointsAtKey(c) {
-			return c.errorf("%s: nothing in the file uses %s, so the default may apply; pass it to the lock, or give the value with --%s", c.place(), c.keyName(), c.option.Name)
+			return c.errorf("nothing in the file uses %s, so the default may apply", c.keyName())
 		}
 	}
 	return nil
@@ -142,7 +143,7 @@ func (v *view) dropMergedKeys() {
 		caveat := ""
 		if name := c.Address.Names()[0]; c.Override.Doubtful {
 			caveat = fmt.Sprintf("%s: the result assumes that %s is only a template. If it is deployed too, check it with %s.",
-				c.place(), phrase.Quote(name), arguments(c.in, []string{name}))
+				c.place(), phrase.Quote(name), report.ConfigFlags([]string{c.in.argument + "#" + name}))
 		}
 		v.note(c, fmt.Sprintf("%s is overridden by %s:%d", c.origin(), c.in.name, c.Override.Line), caveat)
 		return true
@@ -170,7 +171,7 @@ func (v *view) noteDefault(c, job candidate) {
 	if name := job.jobName(); name != "" {
 		by = "the job " + phrase.Quote(name)
 	}
-	echo := fmt.Sprintf("%s is the default, and was not checked: %s overrides it", c.origin(), by)
+	echo := fmt.Sprintf("%s is the default, which %s overrides", c.origin(), by)
 	hasOwn := map[string]bool{"": true}
 	for _, d := range v.kept {
 		hasOwn[d.Job] = hasOwn[d.Job] || d.option == c.option
@@ -186,8 +187,8 @@ func (v *view) noteDefault(c, job candidate) {
 	caveat := ""
 	if users != nil {
 		caveat = fmt.Sprintf("The result does not cover the jobs that use the default %s: %s.", c.option.Name, listed(users, phrase.Quote, ", "))
-		if choice := cmp.Or(v.chooseByPath(c, v.rivals(c), true), chooseByLine(c, v.rivals(c))); choice != "" {
-			caveat += " Check them with " + choice + "."
+		if choice := v.choose(c, v.rivals(c)); choice != nil {
+			caveat += " Check them with " + report.ConfigFlags(choice) + "."
 		}
 	}
 	v.note(c, echo, caveat)

@@ -51,8 +51,7 @@ func (r *reader) activate(profiles []string) ([]string, error) {
 		i := slices.IndexFunc(r.named, func(c candidate) bool { return !c.Part.Applies(active) && !r.isGiven(*c.option) })
 		if unknown != "" && i >= 0 {
 			c := r.named[i]
-			return nil, c.errorf("%s: %s%s applies if the placeholder at %s turns on its profile; resolve it, or give the value with --%s",
-				c.place(), c.path(), c.shown(), unknown, c.option.Name)
+			return nil, c.refuse(c.option, "%s%s applies if the placeholder at %s turns on its profile; resolve it", c.path(), c.shown(), unknown)
 		}
 		return active, nil
 	}
@@ -108,7 +107,7 @@ func (r *reader) agreedView() (*view, error) {
 	profiles = r.withSettings(profiles, func(p *configfile.Part) bool { return p.Conditional() && p.Profiles() != nil })
 	platforms = r.withSettings(platforms, func(p *configfile.Part) bool { return p.Platforms() != nil })
 	if max(1, len(profiles))*max(1, len(platforms)) > maxValues {
-		return nil, fmt.Errorf("%s: more than %d profiles; select one with --config FILE#PROFILE", r.fileLabels(), maxValues)
+		return nil, fmt.Errorf("%s: more than %d profiles; select one, as FILE#PROFILE", r.fileLabels(), maxValues)
 	}
 	var views []*view
 	for i := range max(1, len(platforms)) {
@@ -161,6 +160,9 @@ func (r *reader) profileConflict(c candidate, where string, names []string) erro
 	if !c.Part.Conditional() {
 		f = r.files[slices.IndexFunc(r.files, func(f *file) bool { return f.outline.Profiles() != nil || f.outline.Platforms() != nil })]
 	}
-	choices := listed(names, func(name string) string { return arguments(f, append([]string{name}, f.selectors...)) }, " or ")
-	return c.errorf("%s: %s%s does not hold %s; select one with %s, or give the value with --%s", c.place(), c.path(), c.shown(), where, choices, c.option.Name)
+	e := c.refuse(c.option, "%s%s does not hold %s", c.path(), c.shown(), where)
+	for _, name := range names[:min(len(names), maxChoices)] {
+		e.Choices = append(e.Choices, r.arguments(map[*file][]string{f: append([]string{name}, f.selectors...)}))
+	}
+	return e
 }

@@ -80,17 +80,19 @@ func TestRandomLayers(t *testing.T) {
 		for step := 0; outcome(s) == "conflict"; step++ {
 			_, err := s.read(strings.Fields(s.args))
 			choices := suggestions(err)
-			if len(choices) < 2 || step == 2 { // there are two options
+			if len(choices) == 0 {
+				break // one program may get both values
+			} else if step == 2 { // there are two options
 				t.Fatalf("%q with %s: %v", s.files, s.args, err)
 			}
-			s.args = strings.Join(s.following(choices[r.IntN(len(choices))]), " ")
+			s.args = strings.Join(choices[r.IntN(len(choices))], " ")
 			if outcome(s) == "" {
 				t.Fatalf("%q with %s gives no values", s.files, s.args)
 			}
 			conflicts++
 		}
 	}
-	if conflicts < 50 {
+	if conflicts < 10 {
 		t.Errorf("only %d conflicts", conflicts)
 	}
 }

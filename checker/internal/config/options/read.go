@@ -108,23 +108,23 @@ func (r *reader) apply(v *view) error {
 	values := distinct(v.kept)
 	if len(values) > maxValues {
 		c := values[maxValues]
-		return c.errorf("%s: the options have more than %d different values", c.place(), maxValues)
+		return c.errorf("the options have more than %d different values", maxValues)
 	}
 	for i, c := range values {
 		for _, earlier := range values[:i] {
 			if c.isValid() && earlier.isValid() && !r.isGiven(*c.option) && clash(c, earlier) {
-				return r.conflict(v, c, earlier)
+				return v.conflict(c, earlier)
 			}
 		}
 	}
 	for _, c := range values {
 		if err := r.add(c); err != nil {
-			return c.errorf("%w%s", err, r.alternatives(v, c))
+			return err
 		}
 		r.read[c.option.Name] = true
 	}
 	for _, w := range append([]*view{v}, v.others...) {
-		for _, reject := range []func() error{w.rejectPatches, w.rejectLostSwitches, w.rejectUnselectedOverlays, w.rejectUnusedConstants, w.rejectGaps} {
+		for _, reject := range []func() error{w.rejectPatches, w.rejectLostSwitches, w.rejectUnselectedOverlays} {
 			if err := reject(); err != nil {
 				return err
 			}
@@ -164,13 +164,15 @@ func (r *reader) add(c candidate) error {
 		}
 		return nil
 	case c.Kind == configfile.Placeholder:
-		return fmt.Errorf("%s is an unresolved placeholder; resolve it, or give the value with --%s", place, o.Name)
+		return c.refuse(c.option, "%s is an unresolved placeholder; resolve it", c.keyName())
 	case c.Kind == configfile.Computed:
-		return fmt.Errorf("%s is computed, not a plain literal; give the value with --%s", place, o.Name)
+		return c.refuse(c.option, "%s is computed, not a plain literal; write a literal", c.keyName())
 	}
 	m := c.meaning()
-	if m.err != nil {
-		return fmt.Errorf("%s: %w", place, m.err)
+	if m.err != nil && c.isRequired() { // it may be turned on elsewhere
+		return c.refuse(c.option, "%s: %w; turn it on", c.keyName(), m.err)
+	} else if m.err != nil {
+		return c.errorf("%s: %w", c.keyName(), m.err)
 	}
 	origin := c.origin() + c.provenance()
 	r.assign(m.flags, origin, true) // apply has ruled out conflicts
@@ -189,7 +191,7 @@ func (r *reader) reportMentions(v *view) error {
 		}
 		o := *c.option
 		if !r.isSet(o) {
-			return c.errorf("%s: %s is only mentioned in a string; give the value, even if it is the default, with --%s", c.place(), c.keyName(), o.Name)
+			return c.refuse(c.option, "%s is only mentioned in a string; set it", c.keyName())
 		}
 		if a := r.flags[o.Flag]; a.fromFile && !sameValue(a.value, c.meaning().flags[o.Flag]) { // an invalid value differs too
 			r.addCaveat("assumed", fmt.Sprintf("%s: a string mentions another value of %s. The result assumes that it does not set it.", c.place(), c.keyName()))
@@ -248,8 +250,7 @@ func (r *reader) rejectLookalikes(v *view, unset []specs.Option) error {
 	for c := range r.candidates {
 		for _, l := range likenesses {
 			if o := l.option; !accounted[c.Key] && l.resembles(c, c.Key.Parent != nil && r.parents[c.Key.Parent]) && v.includes(c) && !v.isOtherServicesVariable(c) {
-				return c.errorf("%s: %s resembles %s but cannot be read as it; give the value, even if it is the default, with --%s%s",
-					c.place(), phrase.Quote(c.Key.Name), o.Name, o.Name, r.exclusion(v, c))
+				return c.refuse(&o, "%s resembles %s but cannot be read as it; correct the name", phrase.Quote(c.Key.Name), o.Name)
 			}
 		}
 	}
@@ -366,7 +367,7 @@ func (r *reader) noOptions() error {
 		return fmt.Errorf("%s: the model has no durations to read", path)
 	}
 	if hint != "" {
-		hint += "; to read it elsewhere, point to its parent with --config FILE#PATH"
+		hint += "; to read it elsewhere, name its parent after the file, as FILE#PATH"
 	}
 	return fmt.Errorf("%s: no option found; looked for %s%s", path, phrase.Or(names), hint)
 }

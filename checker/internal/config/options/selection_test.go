@@ -1,12 +1,11 @@
 package options
 
 import (
-	"maps"
-	"regexp"
-	"slices"
+	"errors"
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
 
@@ -43,7 +42,7 @@ func TestSelectors(t *testing.T) {
 		{k8s, overlay, "a.yml#web b.yml", "--lease-duration 45s"},
 
 		// Pointing makes a generic name count.
-		one("symfony", "a.yml", "report: {ttl: 20, cache: {ttl: 900}}", "a.yml: no option found | --config FILE#PATH"),
+		one("symfony", "a.yml", "report: {ttl: 20, cache: {ttl: 900}}", "a.yml: no option found | FILE#PATH"),
 		one("symfony", "a.yml#report", "report: {ttl: 20, cache: {ttl: 900}}", "--ttl 20s"),
 		one("symfony", "a.yml#report.cache.ttl", "report: {ttl: 20, cache: {ttl: 900}}", "--ttl 15m"),
 
@@ -84,18 +83,18 @@ func TestSelectors(t *testing.T) {
 		one("redisson", "a.yml#prod", profiles+onKubernetes, "a.yml:10: | does not hold on every cloud platform"),
 		one("redisson", "a.yml#kubernetes", onKubernetes+"---\nspring.profiles: dev\nlockWatchdogTimeout: 1000", "a.yml:6: | does not hold in every profile"),
 
-		// Other errors name a selector too.
-		one(k8s, "a.yml", "a: {leaseDuration: 30s}\nb: {leaseDuration: '${X}'}", "a.yml:2: | or select another with --config 'a.yml#a'"),
-		one(k8s, "a.yml", "a: {leaseDuration: 30s}\nb: {renewDeadlin: 5s}", "a.yml:2: | or leave it out with --config 'a.yml#a'"),
+		// No selector is offered if one program may get both values.
+		one(k8s, "a.yml", "election: {leaseDuration: 20s}\nargs: [--lease-duration=30s]", "a.yml:2: | remove one of them | !--config"),
+		one(k8s, "a.conf", "leaseDuration=20s\nleaseDuration=30s", "a.conf:2: | remove one of them | !--config"),
+		two(k8s, ".yml", "leaderElection: {renewDeadline: 50s}", "controller: {extraArgs: [--leader-elect-renew-deadline=10s]}", "b.yml:1: | remove one of them | !--config"),
+		// A choice keeps every file.
+		two(k8s, ".yml", "leaderElection: {retryPeriod: 5s}\nmetricsPush: {retryPeriod: 9s}", "leaderElection: {leaseDuration: 4s}", "a.yml:2: | --config 'a.yml#leaderElection' --config b.yml"),
 	} {
 		s.check(t)
 	}
 }
 
-var suggestion = regexp.MustCompile(`(?:--config '[^']+' ?)+`)
-
-// TestSuggestionsSettleConflicts follows every suggestion. Its arguments replace those for
-// the same files.
+// TestSuggestionsSettleConflicts follows every suggestion.
 func TestSuggestionsSettleConflicts(t *testing.T) {
 	const k8s = "k8s-lease"
 	job := func(name, limit string) string {
@@ -111,9 +110,6 @@ func TestSuggestionsSettleConflicts(t *testing.T) {
 		two(k8s, ".yml", components, strings.ReplaceAll(components, "0s", "5s"), "a.yml#api b.yml#api: --lease-duration 65s --retry-period 5s | a.yml#web b.yml#web: --lease-duration 35s"),
 		one(k8s, "a.yml", "leaseDuration: 20s\n---\nleaseDuration: 30s", "a.yml#1: --lease-duration 20s | a.yml#2: --lease-duration 30s"),
 		one(k8s, "a.env", "A_LEASE_DURATION=20s\nA_RETRY_PERIOD=1s\nB_LEASE_DURATION=30s", "a.env#A: --lease-duration 20s --retry-period 1s | a.env#B: --lease-duration 30s"),
-		one(k8s, "a.conf", "leaseDuration=20s\nretryPeriod=1s\nleaseDuration=30s", "a.conf#L1: --lease-duration 20s --retry-period 1s | a.conf#L3: --lease-duration 30s --retry-period 1s"),
-		one(k8s, "a.toml", "[[e]]\nleaseDuration='20s'\nretryPeriod='1s'\n[[e]]\nleaseDuration='30s'", "a.toml#L2: --lease-duration 20s --retry-period 1s | a.toml#L5: --lease-duration 30s"),
-		two(k8s, ".yml", "leaseDuration: 20s", "LEASE_DURATION: 30s", "a.yml#LEASE_DURATION b.yml#LEASE_DURATION: --lease-duration 30s | a.yml#L1: --lease-duration 20s"),
 		one(k8s, "a.go", "func (s *S) fast() {\n\trun(C{LeaseDuration: time.Second})\n}\nfunc slow() {\n\trun(C{LeaseDuration: time.Hour})\n}", "a.go#fast: --lease-duration 1s | a.go#slow: --lease-duration 1h"),
 		one("bullmq", "a.ts", "const mail = new Worker(q, f, {\n  lockDuration: 1000,\n})\nconst video = new Worker(q, f, {lockDuration: 9000})", "a.ts#mail: --ttl 1s | a.ts#video: --ttl 9s"),
 		one("redis-py", "a.py", "def a():\n    r.lock('a', timeout=5)\ndef b():\n    r.lock('b', timeout=9)", "a.py#a: --ttl 5s | a.py#b: --ttl 9s"),
@@ -126,11 +122,7 @@ func TestSuggestionsSettleConflicts(t *testing.T) {
 			"a.yml#q a.yml#a: --visibility-timeout 1m --work 5s | a.yml#q a.yml#b: --visibility-timeout 1m --work 9s"),
 		one("redisson", "a.yml", "spring.profiles: jobs\njobs: {a: {lockWatchdogTimeout: 1000}, b: {lockWatchdogTimeout: 2000}}", "a.yml#jobs.a: --ttl 1s | a.yml#jobs.b: --ttl 2s"),
 		one(k8s, "a.yml", "leaseDuration: 20s\nretryPeriod: 1s\nweb: {leaseDuration: 30s}", "a.yml#leaseDuration: --lease-duration 20s --retry-period 1s | a.yml#web: --lease-duration 30s"),
-		one(k8s, "a.yml", "election: {leaseDuration: 20s, retryPeriod: 1s}\nargs: [--lease-duration=30s]",
-			"a.yml#election: --lease-duration 20s --retry-period 1s | a.yml#args a.yml#election.retryPeriod: --lease-duration 30s --retry-period 1s"),
 		one(k8s, "a.yml", components+"cron: {renewDeadline: 20s}", "a.yml#api: --lease-duration 60s --retry-period 5s | a.yml#web: --lease-duration 30s"),
-		one(k8s, "a.yml", "api: {retryPeriod: 5s}\nweb: {leaseDuration: 30s, retryPeriod: 5s}", "a.yml#web: --lease-duration 30s --retry-period 5s | a.yml#api: --retry-period 5s"),
-		one("patroni", "a.yml", "services:\n  a: {image: p, environment: [PATRONI_TTL=50]}\n  b: {image: p}", "a.yml#services.a: --ttl 50s"),
 		one("redisson", "a.yml#prod", profiles+onKubernetes, "a.yml#kubernetes a.yml#prod: --ttl 2s | a.yml#none a.yml#prod: --ttl 9s"),
 		one("redisson", "a.yml", profiles, "a.yml#dev: --ttl 10m | a.yml#eu-west: --ttl 9s | a.yml#prod: --ttl 9s | a.yml#default: --ttl 9s"),
 		one("redisson", "a.yml#dev", "spring.profiles: dev\na.lockWatchdogTimeout: 1000\nb.lockWatchdogTimeout: 2000\n---\nspring.profiles: x", "a.yml#dev a.yml#a: --ttl 1s | a.yml#dev a.yml#b: --ttl 2s"),
@@ -142,7 +134,7 @@ func TestSuggestionsSettleConflicts(t *testing.T) {
 		}
 		var got []string
 		for _, args := range suggestions(err) {
-			settings, err := s.read(s.following(args))
+			settings, err := s.read(args)
 			if err != nil {
 				t.Errorf("%q with %s: %v", s.files, args, err)
 			}
@@ -154,28 +146,9 @@ func TestSuggestionsSettleConflicts(t *testing.T) {
 	}
 }
 
-func suggestions(err error) (all [][]string) {
-	for _, text := range suggestion.FindAllString(err.Error(), -1) {
-		var args []string
-		for i, part := range strings.Split(text, "'") {
-			if i%2 == 1 {
-				args = append(args, part)
-			}
-		}
-		all = append(all, args)
+func suggestions(err error) [][]string {
+	if e, ok := errors.AsType[*report.SourceError](err); ok {
+		return e.Choices
 	}
-	return all
-}
-
-// following returns the arguments of the scenario after a suggestion is followed.
-func (s scenario) following(suggested []string) (args []string) {
-	for _, name := range slices.Sorted(maps.Keys(s.files)) {
-		other := func(arg string) bool { return !strings.HasPrefix(arg+"#", name+"#") }
-		own := slices.DeleteFunc(slices.Clone(suggested), other)
-		if len(own) == 0 {
-			own = slices.DeleteFunc(strings.Fields(s.args), other)
-		}
-		args = append(args, own...)
-	}
-	return args
+	return nil
 }

@@ -2,6 +2,7 @@ package options
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"math/big"
@@ -9,17 +10,26 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 	"unicode/utf8"
 
 	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/textfile"
+	"lockcheck/specs"
 )
 
-// errorf returns an error that carries the setting's position.
-func (c candidate) errorf(format string, args ...any) error {
-	return &report.SourceError{Sources: []report.Source{c.errorSource()}, Err: fmt.Errorf(format, args...)}
+// errorf returns an error at the setting's line.
+func (c candidate) errorf(format string, args ...any) *report.SourceError {
+	return &report.SourceError{Sources: []report.Source{c.errorSource()}, Err: &textfile.Error{Name: c.in.name, Line: c.Line, Err: fmt.Errorf(format, args...)}}
+}
+
+// refuse is like errorf, for an error that the flag of an option avoids.
+func (c candidate) refuse(o *specs.Option, format string, args ...any) *report.SourceError {
+	e := c.errorf(format, args...)
+	e.Option = o.Name
+	return e
 }
 
 // errorSource is like source, but points at the key of a value that is not valid.
@@ -35,14 +45,11 @@ func (c candidate) errorSource() report.Source {
 }
 
 // Blame returns the error with the sources of the values that it is about, or nil if no
-// file gives any of them. A model's requirement names its durations in upper case. If the
-// error names none, it is about the flag.
+// file gives any of them. Unless the error says which durations it is about, that is the flag.
 func Blame(sources []report.Source, flag string, err error) *report.SourceError {
 	var flags []string
-	for word := range strings.FieldsFuncSeq(err.Error(), func(r rune) bool { return r != '_' && !unicode.IsLetter(r) }) {
-		if len(word) > 1 && word == strings.ToUpper(word) {
-			flags = append(flags, phrase.FlagNames(word))
-		}
+	if e, ok := errors.AsType[*murphi.DurationError](err); ok {
+		flags = slices.Clone(e.Flags)
 	}
 	var blamed []report.Source
 	for _, flag := range append(flags, flag) {

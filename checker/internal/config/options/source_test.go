@@ -124,7 +124,7 @@ func FuzzReadFiles(f *testing.F) {
 					continue
 				}
 				for _, args := range suggestions(err) {
-					if _, next := s.read(s.following(args)); next != nil && (next.Error() == err.Error() || strings.Contains(next.Error(), "has that name")) {
+					if _, next := s.read(args); next != nil && (next.Error() == err.Error() || strings.Contains(next.Error(), "has that name")) {
 						t.Errorf("after %v\n%q gives %v", err, args, next)
 					}
 				}

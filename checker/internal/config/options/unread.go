@@ -173,7 +173,7 @@ func (v *view) warnUnread(ref reference) {
 
 // rejectChanges returns an error if a loaded file gives an option, or its variable, another value.
 func (v *view) rejectChanges(ref reference, loaded *file) error {
-	remedy := "add --config " + phrase.Shell(loaded.argument)
+	remedy := "add " + phrase.Quote(loaded.name) + " to the files"
 	if slices.Contains(v.files, loaded) {
 		remedy = "move " + phrase.Quote(loaded.name)
 	}
@@ -190,14 +190,14 @@ func (v *view) rejectChanges(ref reference, loaded *file) error {
 		}
 		for _, d := range defined.definitions(c.Variable) {
 			if c.sees(d) && (d.Kind != configfile.Literal || d.Value != c.Value && d.Value != "") {
-				return c.errorf("%s: %s takes its value from %s, which is not read; %s, or give the value with --%s", c.place(), c.keyName(), d.place(), remedy, c.option.Name)
+				return c.refuse(c.option, "%s takes its value from %s, which is not read; %s", c.keyName(), d.place(), remedy)
 			}
 		}
 	}
 	for i := 0; i < len(loaded.Settings) && ref.loader != dotEnv; i++ {
 		s := &loaded.Settings[i]
 		if c := (candidate{located: located{s, loaded}, match: v.match(newKey(s.Key), loaded)}); v.wouldChange(ref, c) {
-			return ref.errorf("%s loads %s, which may change %s; %s, or give the value with --%s", ref.place(), c.place(), c.option.Name, remedy, c.option.Name)
+			return ref.refuse(c.option, "this loads %s, which may change %s; %s", c.place(), c.option.Name, remedy)
 		}
 	}
 	return nil

@@ -9,7 +9,7 @@ import (
 
 func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 	const k8s, app, low = "k8s-lease", "application.yml", "r: {lockWatchdogTimeout: 1000}"
-	const asks, warns = "application.yml:2 loads lock.yml:1, which may change lockWatchdogTimeout; add --config lock.yml directly after", "--ttl 9s; application.yml:2: spring.config.import loads"
+	const asks, warns = "application.yml:2: this loads lock.yml:1, which may change lockWatchdogTimeout; add lock.yml to the files directly after", "--ttl 9s; application.yml:2: spring.config.import loads"
 	imports := func(location string, others ...string) []string {
 		return append([]string{app, "r: {lockWatchdogTimeout: 9000}\nspring: {config: {import: " + location + "}}"}, others...)
 	}
@@ -27,10 +27,10 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		{"redisson", imports("'optional:file:./lock.yml'", "lock.yml", low), "$", asks},
 		{"redisson", imports("['vault://a', 'classpath:/lock.yml']", "lock.yml", low), "$", asks},
 		{"redisson", imports("'db.yml, lock.yml'", "lock.yml", low), "$", asks},
-		{"redisson", imports("db.yml", "db.yml", "spring.config.import: [lock.yml, db.yml]", "lock.yml", low), "$", "db.yml:1 loads lock.yml:1"},
+		{"redisson", imports("db.yml", "db.yml", "spring.config.import: [lock.yml, db.yml]", "lock.yml", low), "$", "db.yml:1: this loads lock.yml:1"},
 		{"redisson", imports("db.yml", "db.yml", "spring.config.import: db.yml"), "$", "--ttl 9s;!"},
 		{"redisson", imports("lock.yml", "lock.yml", low), "$ lock.yml", "--ttl 1s;!"},
-		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", "application.yml:2 loads lock.yml:1, which may change lockWatchdogTimeout; move"},
+		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", "application.yml:2: this loads lock.yml:1, which may change lockWatchdogTimeout; move"},
 		{"redisson", imports("lock.yml", "lock.yml", "r: {lockWatchdogTimeout: 9000}"), "$", "--ttl 9s;!"},
 		{"redisson", imports("'file:/etc/shop/lock.yml'", "ops/lock.yml", low), "$ ops/lock.yml", "--ttl 1s;!"},
 		{"redisson", imports("'optional:lock.yml'"), "$", warns},
@@ -39,13 +39,13 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		{"redisson", []string{"a.properties", "r.lockWatchdogTimeout=${T:9000}\nspring.config.import=optional:file:.env[.properties]", ".env", "T=1000"}, "$",
 			"a.properties:1: lockWatchdogTimeout takes its value from .env:1"},
 
-		{k8s, compose(variable, "d/.env", "T=20s"), "$", "d/c.yml:3: LEASE_DURATION takes its value from d/.env:1, which is not read; add --config d/.env"},
+		{k8s, compose(variable, "d/.env", "T=20s"), "$", "d/c.yml:3: LEASE_DURATION takes its value from d/.env:1, which is not read; add d/.env"},
 		{k8s, compose(variable, "d/.env", "T=20s"), "$ d/.env", "--lease-duration 20s;"},
 		{k8s, compose(variable, "d/.env", "T=20s", "prod.env", "T=30s"), "$ prod.env", "--lease-duration 30s;"},
 		{k8s, compose(variable, "d/.env", "T=60s\nRETRY_PERIOD=9s"), "$", plain},
 		{k8s, compose(variable, ".env", "T=20s"), "$", plain},
-		{k8s, compose("{env_file: [w.env], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3 loads d/w.env:1"},
-		{k8s, compose("{env_file: [{path: w.env}], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3 loads d/w.env:1"},
+		{k8s, compose("{env_file: [w.env], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3: this loads d/w.env:1"},
+		{k8s, compose("{env_file: [{path: w.env}], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3: this loads d/w.env:1"},
 		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}", "d/w.env", "LEASE_DURATION=9s\nTZ=UTC"), "$", plain + " This assumes"},
 		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}"), "$", plain + " d/c.yml:3: env_file names a file that was not read"},
 	} {
