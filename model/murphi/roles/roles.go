@@ -7,6 +7,7 @@ package roles
 import (
 	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/model/murphi/syntax"
 )
@@ -22,6 +23,11 @@ var conventional = map[string][]string{
 
 	"lease":     {"TTL", "SESSION_TIMEOUT", "LEASE", "LEASE_DURATION", "LOCK_AT_MOST_FOR", "SESSION_TTL", "STALE"},
 	"max-pause": {"MAX_PAUSE"}, "max-delay": {"MAX_DELAY"}, "max-jump": {"MAX_JUMP"}, "drift": {"DRIFT"},
+}
+
+// FlagImplies reports whether a parameter or duration has a role by the name of its flag alone.
+func FlagImplies(flag, role string) bool {
+	return flag == role || slices.Contains(conventional[role], strings.ToUpper(strings.ReplaceAll(flag, "-", "_")))
 }
 
 // DurationFlag returns the flag of the duration with a role, or "".

@@ -5,12 +5,10 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
-
-// leaseNames are the other conventional names of a lease.
-var leaseNames = []string{"ttl", "lease-duration", "session-timeout", "session-ttl", "lock-at-most-for", "stale"}
 
 // FlagOf returns the flag of the parameter or duration that has a role, or else
 // of the one that is named after the role. It returns "" if there is none.
@@ -18,7 +16,7 @@ func FlagOf(m *syntax.Model, role string) (flag string) {
 	byRole := false
 	consider := func(name, declared string) {
 		// A model's own duration takes the role from a part's that is named after it.
-		if declared == role && (name != role || !byRole) || flag == "" && (name == role || role == "lease" && slices.Contains(leaseNames, name)) {
+		if declared == role && (name != role || !byRole) || flag == "" && roles.FlagImplies(name, role) {
 			flag, byRole = name, declared == role
 		}
 	}
