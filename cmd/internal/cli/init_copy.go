@@ -177,7 +177,7 @@ func (c *specCopy) describe(params map[string]string) {
 	var properties []string
 	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { properties = append(properties, r.Name) })
 	for _, caveat := range e.CaveatsFor(params, c.model.FaultKinds(), properties, true) {
-		notes = append(notes, "assumes "+strconv.Quote(strings.TrimSuffix(strings.TrimPrefix(caveat.Text, "SAFE assumes that "), ".")))
+		notes = append(notes, "assumes "+strconv.Quote(caveat.Text))
 	}
 	for _, r := range e.Repairs {
 		notes = append(notes, fmt.Sprintf("repair %s %q", paramList(r.Params), r.Title))
