@@ -49,6 +49,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 	checks := []string{
 		"etcd-recheck", "redlock-extend", "zkqueue-fencing", "redisson-fenced --faults delay", "redisson-fenced --faults crash",
 		"etcd-recheck --hits anyone --faults crash", "etcd-fencing --hits waiters --faults crash", "patroni --pause 1s", "k8s-lease-fencing",
+		"ttl-in-store --faults pause", "rwlock --faults crash",
 	}
 	checks = effort.Names(t, checks, "redlock-extend")
 	if everything {
@@ -72,7 +73,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 			if diff := cmp.Diff(want.Caveats.Of(report.CaveatRestricted), got.Caveats.Of(report.CaveatRestricted)); diff != "" || got.Verdict != "safe" {
 				t.Errorf("%s (-library, +copy):\n%s", got.Verdict, diff)
 			}
-			if warnings := got.Caveats.Warnings().Of(report.FailOnKinds()...); len(warnings) > len(warnings.Of(report.CaveatPrecondition)) {
+			if warnings := got.aboutSteps(); warnings != nil {
 				t.Errorf("got %v", warnings)
 			}
 		})

@@ -102,7 +102,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		restarts = `restarts "Expire"(c)`
 		first    = "[0, inf) " // before that of Acquire
 		constant = "  TOP: 7;"
-		guard    = "(TIMED | paused[c] | !renews(c))"
+		guard    = "(believes(c) ? !renews(c) : !in_flight(c))"
 		skew     = "SKEW 2s"
 	)
 	for _, c := range [][3]string{
@@ -133,7 +133,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{skew, "SKEW 2sec", "the units are"},
 		{`rule "Work"`, "rule Work", `rule "Work"`},
 		{"version := version + 1;", "version += 1;", "x := x + 1"},
-		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 40), test it first"},
+		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 42), test it first"},
 	} {
 		got := run(t, "check", editedFile(t, heartbeatFile, [2]string{c[0], c[1]}))
 		if got.exit != ExitUsage || strings.Count(got.err, "error:") != 1 || !strings.Contains(got.err, c[2]) {

@@ -25,11 +25,11 @@ func TestFollowingAWarning(t *testing.T) {
 		file, edit, old string
 		want            editCheck
 	}{
-		{starterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | !believes(c))", editCheck{Limit: "8s"}},
-		{heartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | !renews(c))", editCheck{Limit: "18s"}},
-		{starterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | !believes(c))",
+		{starterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))", editCheck{Limit: "8s"}},
+		{heartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
+		{starterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))",
 			editCheck{Flags: "--faults delay", Violates: "no-stale-write"}},
-		{heartbeatFile, "add a partition to the condition of Heartbeat", "holds(c) & (TIMED | paused[c] | !renews(c))",
+		{heartbeatFile, "add a partition to the condition of Heartbeat", "holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))",
 			editCheck{Flags: "--faults partition", Violates: "no-stale-write"}},
 		{heartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
 			editCheck{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},
@@ -54,6 +54,34 @@ func TestWarnsOfACheckInAnOldCopy(t *testing.T) {
 		r := resultOf(t, "check", editedFile(t, old, [2]string{"runs(c, working) ==> begin phase", "runs(c, working) & " + c[1] + " ==> begin phase"}), "--faults", "pause")
 		if got := r.aboutSteps(); r.Verdict != "safe" || len(got) == 0 || got[0].Step != "Write" || got[0].Kind != report.CaveatUntested {
 			t.Errorf("%s: %s, %v", c[0], r.Verdict, got)
+		}
+	}
+}
+
+// Edited starters of release 0.5.0 keep their wrong SAFE, and the result names the step to blame.
+func TestWarnsOfEditsToOldStarters(t *testing.T) {
+	const old = "../../lockcheck/testdata/compat/"
+	for _, c := range []struct {
+		file    string
+		replace [][2]string
+		want    editCheck
+	}{
+		{"0.5.0/my-heartbeat.murphi", [][2]string{
+			{`while renews(c) restarts`, `while renews(c) restarts "Deadline"(c) restarts`},
+			{`  rule "Work"`, "rule \"Deadline\"  --! role timer delay [TTL - 2*SKEW, TTL - 2*SKEW]\n believes(c) ==> begin phase[c] := done; end;\n rule \"Work\""},
+		}, editCheck{Flags: "--pause 60s", Warns: "Deadline"}},
+		{"0.5.0/my-heartbeat.murphi", [][2]string{
+			{"begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); end; end;"},
+		}, editCheck{Flags: "--faults pause", Warns: "Resume"}},
+		{"0.5.0/my-ttl.murphi", [][2]string{
+			{"writing, done }", "writing, done, flushing }"},
+			{"phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", `phase[c] := flushing; leased[c] := false; end;
+				rule "Flush"  --! line D2 role deliver,accept
+				runs(c, flushing) ==> begin highest := token[c]; last_writer := turn[c]; phase[c] := idle; token[c] := 0; turn[c] := 0; end;`},
+		}, editCheck{Flags: "--fencing --faults pause", Warns: "Flush"}},
+	} {
+		if got := c.want.run(t, editedFile(t, old+c.file, c.replace...)); got != c.want {
+			t.Errorf("%s: got %+v, want %+v", c.file, got, c.want)
 		}
 	}
 }

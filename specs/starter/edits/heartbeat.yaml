@@ -16,7 +16,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["phase[c] = ready & !paused[c] ==>", "phase[c] = checked & !paused[c] ==>"]
+    - ["phase[c] = ready & !paused[c] &", "phase[c] = checked & !paused[c] &"]
     - - "  rule \"Release\""
       - |-
         rule "Recheck"  --! line C6 delay [0, inf)
@@ -36,7 +36,7 @@
 - name: check the row in the write's own statement
   why: If the data is in the same database, the statement locks the row and writes, so only the holder writes.
   replace:
-    - ["if GUARD = none | token[c] >= newest then", "if holds(c) then"]
+    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
   checks:
     - {flags: "", limit: none, warns: Accept}
 
@@ -112,7 +112,7 @@
 - name: check the row in the condition of Write
   why: The client can pause between that check and the arrival of its write.
   replace:
-    - ["phase[c] = ready & !paused[c] ==>", "phase[c] = ready & !paused[c] & holds(c) ==>"]
+    - ["phase[c] = ready & !paused[c] &", "phase[c] = ready & !paused[c] & holds(c) &"]
   checks:
     - {flags: "", limit: 18s}
 
@@ -234,3 +234,18 @@
     - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults none}
+
+- name: give up at a local deadline
+  why: The deadline passes 26 s after the last heartbeat, but a write that was sent before it still arrives.
+  replace:
+    - ["while renews(c) restarts \"Expire\"(c)", "while renews(c) restarts \"Expire\"(c) restarts \"Deadline\"(c)"]
+    - - "  rule \"Work\""
+      - |-
+        --! delay [TTL - 2*SKEW, TTL - 2*SKEW]
+        rule "Deadline"  --! role timer
+          believes(c) ==> begin phase[c] := done; end;
+        rule "Work"
+  checks:
+    - {flags: --pause 60s, violates: no-stale-write}
+    - {flags: --pause 15s}
+    - {flags: --pause 60s --fencing}

@@ -5,7 +5,7 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["phase[c] = ready & !paused[c] ==>", "phase[c] = checked & !paused[c] ==>"]
+    - ["phase[c] = ready & !paused[c] &", "phase[c] = checked & !paused[c] &"]
     - - "  rule \"Release\""
       - |-
         rule "Recheck"  --! line C5
@@ -25,7 +25,7 @@
 - name: check the row in the write's own statement
   why: If the data is in the same database, the statement locks the row and writes, so only the holder writes. The result says that it assumes so.
   replace:
-    - ["if GUARD = none | token[c] >= newest then", "if holds(c) then"]
+    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
   checks:
     - {flags: "", warns: Accept}
     - {flags: --clients 3, warns: Accept}
@@ -48,7 +48,7 @@
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - ["newest := token[c]; ", ""]
+    - ["newest := its_token; ", ""]
   checks:
     - {flags: --fencing, violates: no-stale-write}
 
@@ -87,7 +87,7 @@
   why: The newer holder can write between the two statements.
   replace:
     - ["begin phase[c] := ready; end;", "begin phase[c] := token[c] >= newest ? ready : done; end;"]
-    - ["if GUARD = none | token[c] >= newest then", "if true then"]
+    - ["if GUARD = none | sent[c].token >= newest then", "if true then"]
   checks:
     - {flags: "", violates: no-stale-write}
 
@@ -95,7 +95,7 @@
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
     - ["writing, done", "writing, between, done"]
-    - ["    phase[c] := done;", "    phase[c] := between;"]
+    - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
         rule "Again"  --! line C5
@@ -124,14 +124,14 @@
 - name: check the row in the condition of Write
   why: The client can pause between that check and the arrival of its write.
   replace:
-    - ["phase[c] = ready & !paused[c] ==>", "phase[c] = ready & !paused[c] & holds(c) ==>"]
+    - ["phase[c] = ready & !paused[c] &", "phase[c] = ready & !paused[c] & holds(c) &"]
   checks:
     - {flags: "", violates: no-stale-write, steps: 11}
 
 - name: check the row in the condition of Accept, on purpose
   why: Storage makes the check, and the mark says that the user means it.
   replace:
-    - ["phase[c] = writing & !paused[c] ==>", "phase[c] = writing & !paused[c] & holds(c) ==>"]
+    - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & holds(c) ==>"]
     - ["line D1", "line D1 atomic"]
   checks:
     - {flags: ""}
@@ -185,17 +185,17 @@
   checks:
     - {flags: --fencing, violates: no-run-time-error}
 
-- name: rewrite Accept and leave out the comparison of the turns
+- name: rewrite apply and leave out the comparison of the turns
   why: Nothing can set stale any more, so the SAFE must be marked.
   replace:
-    - ["      if turn[c] < last_writer then stale := true; end;\n", ""]
+    - ["  if its_turn < last_writer then stale := true; end;\n", ""]
   checks:
     - {flags: "", warns: no-stale-write}
 
-- name: rewrite Accept and do not record the writer
+- name: rewrite apply and do not record the writer
   why: No turn is below 0, so the SAFE must be marked.
   replace:
-    - [" last_writer := turn[c];", ""]
+    - [" last_writer := its_turn;", ""]
   checks:
     - {flags: "", warns: no-stale-write}
 
@@ -219,7 +219,7 @@
   replace:
     - ["  stale: boolean;", "  slow: array [client] of boolean;\n  stale: boolean;"]
     - ["reset(c); paused[c] := false;", "reset(c); paused[c] := false; slow[c] := false;"]
-    - ["phase[c] = writing & !paused[c] ==>", "phase[c] = writing & !paused[c] & !slow[c] ==>"]
+    - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & !slow[c] ==>"]
     - - "  rule \"Resume\""
       - |-
         rule "Slow"  --! fault delay
@@ -228,3 +228,48 @@
         rule "Resume"
   checks:
     - {flags: --faults delay, warns: Expire}
+
+- name: give up after a pause if the lease is lost
+  why: The write may have been sent before the pause, and still arrives.
+  replace:
+    - ["begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); end; end;"]
+  checks:
+    - {flags: "", violates: no-stale-write}
+    - {flags: --fencing}
+
+- name: give up after a pause, and cancel the write
+  why: No client can take back a write that it has sent, so the SAFE must be marked.
+  replace:
+    - ["begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); clear sent[c]; end; end;"]
+  checks:
+    - {flags: "", warns: Resume}
+
+- name: release without waiting for the response
+  why: The next holder can write first, without any fault.
+  replace:
+    - ["send(c); phase[c] := writing;", "send(c); phase[c] := done;"]
+  checks:
+    - {flags: --faults none, violates: no-stale-write}
+    - {flags: --fencing}
+
+- name: lose a write
+  why: A lost write overwrites nothing.
+  replace:
+    - - "  rule \"Resume\""
+      - |-
+        rule "Lose"  --! fault loss
+          in_flight(c) ==> begin clear sent[c]; phase[c] := done; end;
+        rule "Resume"
+  checks:
+    - {flags: --faults loss}
+
+- name: send a write again before the first has arrived
+  why: The second would replace the first in sent, so the model must say what is missing.
+  replace:
+    - - "  rule \"Release\""
+      - |-
+        rule "Resend"  --! line C5
+          phase[c] = writing & !paused[c] ==> begin send(c); end;
+        rule "Release"
+  checks:
+    - {flags: --fencing, violates: no-run-time-error}

@@ -5,9 +5,9 @@
   why: The pause can come between the check and the write.
   replace:
     - ["working, writing", "working, checked, writing"]
-    - - "    runs(c, working) ==> begin phase[c] := writing; end;"
+    - - "    runs(c, working) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;"
       - |-
-        runs(c, checked) ==> begin phase[c] := writing; end;
+        runs(c, checked) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;
         rule "Recheck"  --! line C5
           runs(c, working) ==> begin phase[c] := holds(c) & valid[c] ? checked : done; end;
   checks:
@@ -17,7 +17,7 @@
 - name: check the validity time in the step that starts the write
   why: The client can still pause before storage has the write.
   replace:
-    - ["begin phase[c] := writing; end;", "begin phase[c] := valid[c] ? writing : done; end;"]
+    - ["send(c); phase[c] := writing;", "if valid[c] then send(c); phase[c] := writing; else phase[c] := done; end;"]
   checks:
     - {flags: --faults pause, violates: no-stale-write}
 
@@ -77,7 +77,7 @@
 - name: storage checks a token from one counter
   why: A counter outside Redis orders the holders, so storage can reject the older one. Two clients can still both hold the lock.
   replace:
-    - ["    if turn[c] < last_writer then stale := true; end;\n    last_writer := turn[c]; phase[c] := done;", "    if turn[c] >= last_writer then if turn[c] < last_writer then stale := true; end; last_writer := turn[c]; end; phase[c] := done;"]
+    - ["apply(sent[c]);", "if sent[c] >= last_writer then apply(sent[c]); end;"]
   checks:
     - {flags: --faults pause}
     - {flags: --faults clock-jump, violates: grant-exclusion}
@@ -85,7 +85,7 @@
 - name: storage checks the keys as part of the write
   why: A client whose keys have expired can no longer write, and nobody acquires while it has a majority.
   replace:
-    - ["    if turn[c] < last_writer then stale := true; end;\n    last_writer := turn[c];", "    if holds(c) then if turn[c] < last_writer then stale := true; end; last_writer := turn[c]; end;"]
+    - ["apply(sent[c]);", "if holds(c) then apply(sent[c]); end;"]
   checks:
     - {flags: --faults pause, warns: Accept}
 

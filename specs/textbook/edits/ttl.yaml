@@ -5,9 +5,9 @@
   why: The pause can come between the check and the write.
   replace:
     - ["working, writing", "working, checked, writing"]
-    - - "    runs(c, working) ==> begin phase[c] := writing; end;"
+    - - "    runs(c, working) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;"
       - |-
-        runs(c, checked) ==> begin phase[c] := writing; end;
+        runs(c, checked) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;
         rule "Recheck"  --! line C1
           runs(c, working) ==> begin phase[c] := holds(c) ? checked : done; end;
   checks:
@@ -18,7 +18,7 @@
 - name: check the lock in the step that starts the write
   why: The client can still pause, or its write be delayed, before storage has it.
   replace:
-    - ["begin phase[c] := writing; end;", "begin phase[c] := holds(c) ? writing : done; end;"]
+    - ["send(c); phase[c] := writing;", "if holds(c) then send(c); phase[c] := writing; else phase[c] := done; end;"]
   checks:
     - {flags: --faults pause, violates: no-stale-write, steps: 9}
     - {flags: --faults delay, violates: no-stale-write, steps: 9}
@@ -64,7 +64,7 @@
 - name: send the newest token
   why: An old holder that reads the counter again gets its successor's token, which storage accepts.
   replace:
-    - ["begin phase[c] := writing; end;", "begin token[c] := counter; phase[c] := writing; end;"]
+    - ["begin send(c);", "begin token[c] := counter; send(c);"]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
@@ -72,7 +72,7 @@
   why: A client that pauses between SET and INCR gets a higher token than its successor.
   replace:
     - ["idle, setting_ttl,", "idle, counting, setting_ttl,"]
-    - ["    if !rolled_back then counter := counter + 1; end;\n    rolled_back := false; token[c] := counter;\n", ""]
+    - ["    if repeated = 0 then counter := counter + 1; end;\n    token[c] := repeated = 0 ? counter : repeated; repeated := 0;\n", ""]
     - ["isundefined(key) & counter < TOP", "isundefined(key)"]
     - ["EXPIRY = atomic ? working : setting_ttl", "counting"]
     - - "  rule \"SetTTL\""
@@ -88,15 +88,15 @@
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - ["    if FENCED then highest := token[c]; end;\n", ""]
+    - [" if FENCED then highest := its_token; end;", ""]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
 - name: storage checks the key as part of the write
   why: If the data is in the same Redis, one script can check and write. Only the holder then writes, even after a failover.
   replace:
-    - ["(!FENCED | token[c] >= highest)", "holds(c)"]
-    - ["FENCED & token[c] < highest", "!holds(c)"]
+    - ["(!FENCED | sent[c].token >= highest)", "holds(c)"]
+    - ["FENCED & sent[c].token < highest", "!holds(c)"]
   checks:
     - {flags: "", warns: Accept}
     - {flags: --faults all --property no-stale-write, warns: Accept}
@@ -105,7 +105,7 @@
   why: The second write has the same token, which storage accepts until it has seen a higher one.
   replace:
     - ["writing, done }", "writing, between, done }"]
-    - ["last_writer := turn[c]; phase[c] := done;", "last_writer := turn[c]; phase[c] := between;"]
+    - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
         rule "Again"  --! line C1
@@ -177,4 +177,40 @@
         rule "Release"
   checks:
     - {flags: --faults none}
+    - {flags: --fencing}
+
+- name: flush a buffered write after the release
+  why: It bypasses the fence, and the next holder can write first.
+  replace:
+    - ["writing, done }", "writing, done, flushing }"]
+    - ["    phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", "    phase[c] := flushing; leased[c] := false;\n  end;"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Flush"  --! line D2 role deliver,accept
+          runs(c, flushing) ==> begin apply(token[c], turn[c]); phase[c] := idle; token[c] := 0; turn[c] := 0; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing --faults pause, violates: no-stale-write}
+
+- name: flush a buffered write, and bypass apply
+  why: The invariant does not see that write, so the SAFE must be marked.
+  replace:
+    - ["writing, done }", "writing, done, flushing }"]
+    - ["    phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", "    phase[c] := flushing; leased[c] := false;\n  end;"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Flush"  --! line D2 role deliver,accept
+          runs(c, flushing) ==> begin last_writer := turn[c]; phase[c] := idle; token[c] := 0; turn[c] := 0; end;
+        rule "Release"
+  checks:
+    - {flags: --faults none, warns: Flush}
+
+- name: storage also rejects an equal token
+  why: A restart can lose several grants, so a new holder gets a lower token than an old one that has yet to write.
+  replace:
+    - ["sent[c].token >= highest", "sent[c].token > highest"]
+    - ["sent[c].token < highest", "sent[c].token <= highest"]
+  checks:
+    - {flags: --fencing --faults restart --property no-stale-write, violates: no-stale-write}
+    - {flags: --fencing --faults failover=1 --property no-stale-write, violates: no-stale-write}
     - {flags: --fencing}

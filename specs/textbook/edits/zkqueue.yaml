@@ -5,9 +5,9 @@
   why: The pause can come between the check and the write.
   replace:
     - ["working, writing", "working, checked, writing"]
-    - - "    runs(c, working) ==> begin phase[c] := writing; end;"
+    - - "    runs(c, working) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;"
       - |-
-        runs(c, checked) ==> begin phase[c] := writing; end;
+        runs(c, checked) & !in_flight(c) ==> begin send(c); phase[c] := writing; end;
         rule "Recheck"  --! line C4
           runs(c, working) & connected[c] & holds(c) ==> begin phase[c] := checked; end;
   checks:
@@ -18,14 +18,14 @@
 - name: send the newest token
   why: An old holder that reads the counter again gets its successor's token, which storage accepts.
   replace:
-    - ["begin phase[c] := writing; end;", "begin token[c] := counter; phase[c] := writing; end;"]
+    - ["begin send(c);", "begin token[c] := counter; send(c);"]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
 - name: write only while connected
   why: The connection can be lost after the write has started.
   replace:
-    - ["runs(c, working) ==>", "runs(c, working) & connected[c] & holds(c) ==>"]
+    - ["runs(c, working) &", "runs(c, working) & connected[c] & holds(c) &"]
   checks:
     - {flags: --faults partition, violates: no-stale-write}
     - {flags: --faults pause, violates: no-stale-write}
@@ -65,7 +65,7 @@
 - name: use a persistent znode
   why: No session expires under a paused holder, but a crashed one blocks the queue forever.
   replace:
-    - ["znode[c] != 0 & (status[c] != running | !connected[c]) ==>", "false ==>"]
+    - ["znode[c] != 0 & (stalled(c) | !connected[c] | status[c] = crashed & !in_flight(c)) ==>", "false ==>"]
   checks:
     - {flags: "--faults pause,partition"}
     - {flags: --faults crash, violates: recoverable}
@@ -73,15 +73,15 @@
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - ["    if FENCED then highest := token[c]; end;\n", ""]
+    - [" if FENCED then highest := its_token; end;", ""]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
 - name: storage checks the znode as part of the write
   why: If the data is in ZooKeeper, one multi() can check the znode and write, so only the holder writes.
   replace:
-    - ["(!FENCED | token[c] >= highest)", "holds(c)"]
-    - ["FENCED & token[c] < highest", "!holds(c)"]
+    - ["(!FENCED | sent[c].token >= highest)", "holds(c)"]
+    - ["FENCED & sent[c].token < highest", "!holds(c)"]
   checks:
     - {flags: "--faults pause,partition", warns: Accept}
 
@@ -103,7 +103,7 @@
 - name: release before the write is acknowledged
   why: The next holder can write first, without any fault. Fencing then rejects the late write, but two clients still work at once.
   replace:
-    - ["begin phase[c] := writing; end;", "begin phase[c] := writing; znode[c] := 0; end;"]
+    - ["phase[c] := writing;", "phase[c] := writing; znode[c] := 0;"]
   checks:
     - {flags: --faults none, violates: no-stale-write}
     - {flags: --faults none --fencing}

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/pitfall"
@@ -64,9 +65,18 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 	for _, x := range found.Inert {
 		all = append(all, c.inert(x))
 	}
+	for _, x := range found.Unjudged {
+		all = append(all, c.unjudged(x))
+	}
+	for _, x := range found.Withdrawn {
+		all = append(all, c.withdrawn(x))
+	}
 	// These make a SAFE wrong outright, whereas a gap often lies before a harmless step.
 	for _, x := range found.CheckedWrites {
-		all = append(all, c.checkedWrite(x))
+		// Such a guard says that storage checks the lock on purpose.
+		if !x.InStorage || !strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], "in-store") {
+			all = append(all, c.checkedWrite(x))
+		}
 	}
 	for _, x := range found.LateStarts {
 		all = append(all, c.lateStart(x, safe))
@@ -95,6 +105,18 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 func (c check) inert(x pitfall.Inert) report.Caveat {
 	problem := fmt.Sprintf("Vacuous: no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
 	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
+}
+
+func (c check) unjudged(x pitfall.Unjudged) report.Caveat {
+	problem := fmt.Sprintf("Untested: %s writes to storage but never sets `%s`, so the invariant %s does not see that write.", c.locate(x.Write), x.Variable.Name, x.Property.Title)
+	return aboutRule(report.CaveatUntested, x.Write, problem, "Apply it with the same code as the other writes.")
+}
+
+func (c check) withdrawn(x pitfall.Withdrawn) report.Caveat {
+	problem := fmt.Sprintf("Untested: by changing `%s`, %s cancels a write that is already on its way to %s. A real write would still arrive.",
+		x.Message.Name, c.locate(x.Step), c.locate(x.Delivery))
+	return aboutRule(report.CaveatUntested, x.Step, problem,
+		"Keep a sent write in a variable that only its delivery or loss clears, or mark the rule `--! atomic` if it makes storage abort the write.")
 }
 
 func (c check) checkedWrite(x pitfall.CheckedWrite) report.Caveat {
@@ -149,8 +171,8 @@ func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
 func (c check) overdue(x pitfall.Overdue) report.Caveat {
 	problem := fmt.Sprintf("SAFE assumes that %s, once overdue, succeeds as soon as the fault %s ends.", c.locate(x.Renewal), x.Fault.Ann.Fault.Kind)
 	fix := "make its `while` false during the fault"
-	if x.While != nil {
-		fix = fmt.Sprintf("change its condition to `while %s`", syntax.PrintExpr(x.While))
+	if x.Test != nil {
+		fix = fmt.Sprintf("change its condition to `while %s`", syntax.PrintExpr(x.While()))
 	}
 	return aboutRule(report.CaveatPrecondition, x.Renewal, problem, "If an attempt that fails is repeated only an interval later, "+fix+".")
 }
@@ -183,7 +205,7 @@ func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat 
 	}
 	fault := r.Fault.Ann.Fault.Kind
 	problem := fmt.Sprintf("The fault %s restarts the timer of %s, only because it disables the rule.", fault, c.locate(r.Timer))
-	fix := "To keep the timer running, add `while` and a condition that stays true in a pause after its delay."
+	fix := "To keep the timer running, add `while` and a condition that stays true during the fault after its delay."
 	switch {
 	case r.Timer.Ann.Delay.While != nil:
 		problem = fmt.Sprintf("The fault %s restarts the timer of %s, because it makes the `while` false.", fault, c.locate(r.Timer))

@@ -3,9 +3,55 @@ package pitfall
 import (
 	"maps"
 	"slices"
+	"strings"
 
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
+
+// code answers what can be read off a model's source, and caches the answers.
+type code struct {
+	model  *syntax.Model
+	roles  map[string][]*syntax.Rule
+	bodies map[*syntax.Rule]*access
+	calls  map[*syntax.Func]*access
+
+	read     variables // see onlyRecords
+	verdicts variables // see judged
+}
+
+func newCode(m *syntax.Model) *code {
+	return &code{model: m, roles: map[string][]*syntax.Rule{}, bodies: map[*syntax.Rule]*access{}, calls: map[*syntax.Func]*access{}}
+}
+
+// is reports whether a rule has a role.
+func (c *code) is(r *syntax.Rule, role string) bool {
+	if _, known := c.roles[role]; !known {
+		c.roles[role] = roles.Rules(c.model, role)
+	}
+	return slices.Contains(c.roles[role], r)
+}
+
+// delivers reports whether a rule is the arrival of a request at storage.
+func (c *code) delivers(r *syntax.Rule) bool {
+	return !isFault(r) && (c.is(r, "deliver") || strings.HasPrefix(r.Ann.Line, "D"))
+}
+
+// body returns the access of a rule's body.
+func (c *code) body(r *syntax.Rule) *access {
+	if c.bodies[r] == nil {
+		c.bodies[r] = newAccess(c.calls)
+		c.bodies[r].stmts(r.Body)
+	}
+	return c.bodies[r]
+}
+
+// reads returns the variables of an expression, which may be nil.
+func (c *code) reads(e syntax.Expr) variables {
+	a := newAccess(c.calls)
+	a.expr(e)
+	return a.reads
+}
 
 // variables is a set of state variables.
 type variables map[*syntax.VarDecl]bool
@@ -20,45 +66,22 @@ func (vs variables) first(matches func(*syntax.VarDecl) bool) (first *syntax.Var
 	return first
 }
 
-func (vs variables) overlaps(other variables) bool {
-	return vs.first(func(v *syntax.VarDecl) bool { return other[v] }) != nil
-}
+func (vs variables) any(matches func(*syntax.VarDecl) bool) bool { return vs.first(matches) != nil }
+
+func (vs variables) has(v *syntax.VarDecl) bool { return vs[v] }
+
+func inStorage(v *syntax.VarDecl) bool { return v.Owner == syntax.OwnerStorage }
 
 // access says which variables some code uses, in the functions that it calls too. It leaves
 // out the code that the values of the constants switch off.
 type access struct {
 	reads, writes variables
 	tests         variables // read by its conditions
-	decisions     []decision
 	calls         map[*syntax.Func]*access
 }
 
-// decision is a condition in a body, and what depends on it.
-type decision struct{ tests, writes variables }
-
 func newAccess(calls map[*syntax.Func]*access) *access {
-	return &access{reads: variables{}, writes: variables{}, tests: variables{}, calls: calls}
-}
-
-// bodyOf returns the access of a rule's body.
-func bodyOf(r *syntax.Rule) *access {
-	a := newAccess(map[*syntax.Func]*access{})
-	a.stmts(r.Body)
-	return a
-}
-
-// readBy returns the access of an expression, which may be nil.
-func readBy(e syntax.Expr) *access {
-	a := newAccess(map[*syntax.Func]*access{})
-	a.expr(e)
-	return a
-}
-
-func (a *access) add(b *access) {
-	maps.Copy(a.reads, b.reads)
-	maps.Copy(a.writes, b.writes)
-	maps.Copy(a.tests, b.tests)
-	a.decisions = append(a.decisions, b.decisions...)
+	return &access{variables{}, variables{}, variables{}, calls}
 }
 
 func (a *access) expr(e syntax.Expr) {
@@ -85,31 +108,24 @@ func (a *access) expr(e syntax.Expr) {
 	})
 }
 
+func (a *access) test(e syntax.Expr) {
+	(&access{a.tests, a.writes, a.tests, a.calls}).expr(e)
+	maps.Copy(a.reads, a.tests)
+}
+
 func (a *access) call(f *syntax.Func, args []syntax.Expr) {
 	if a.calls[f] == nil { // otherwise it is known, or the call is recursive
 		a.calls[f] = newAccess(a.calls)
 		a.calls[f].stmts(f.Body)
-		// A function's own conditions are merged, or nested calls would multiply them.
-		a.calls[f].decisions = merged(a.calls[f].decisions)
 	}
-	a.add(a.calls[f])
+	maps.Copy(a.reads, a.calls[f].reads)
+	maps.Copy(a.writes, a.calls[f].writes)
+	maps.Copy(a.tests, a.calls[f].tests)
 	for i, p := range f.Params {
 		if p.Var {
 			a.write(args[i])
 		}
 	}
-}
-
-// merged joins the decisions about the same variables.
-func merged(all []decision) (joined []decision) {
-	for _, d := range all {
-		i := slices.IndexFunc(joined, func(other decision) bool { return maps.Equal(other.writes, d.writes) })
-		if i < 0 {
-			i, joined = len(joined), append(joined, decision{variables{}, d.writes})
-		}
-		maps.Copy(joined[i].tests, d.tests)
-	}
-	return joined
 }
 
 func (a *access) write(designator syntax.Expr) {
@@ -120,49 +136,42 @@ func (a *access) write(designator syntax.Expr) {
 
 func (a *access) stmts(list []syntax.Stmt) {
 	for _, s := range list {
-		tests, effects := newAccess(a.calls), newAccess(a.calls)
 		switch s := s.(type) {
 		case *syntax.Assign:
-			effects.write(s.Dst)
+			a.write(s.Dst)
 			if choice, ok := s.Src.(*syntax.Cond); ok {
-				tests.expr(choice.C)
+				a.test(choice.C)
 			}
-			effects.expr(s.Src)
+			a.expr(s.Src)
 		case *syntax.ClearStmt:
-			effects.write(s.X)
+			a.write(s.X)
 		case *syntax.UndefineStmt:
-			effects.write(s.X)
+			a.write(s.X)
 		case *syntax.IfStmt:
 			for _, clause := range s.Clauses {
 				taken, fixed := constant(clause.Cond)
-				if tests.expr(clause.Cond); taken || !fixed {
-					effects.stmts(clause.Body)
+				if a.test(clause.Cond); taken || !fixed {
+					a.stmts(clause.Body)
 				}
 				if taken {
 					break
 				}
 			}
 		case *syntax.SwitchStmt:
-			tests.expr(s.X)
+			a.test(s.X)
 			for _, body := range possibleCases(s) {
-				effects.stmts(body)
+				a.stmts(body)
 			}
 		default:
 			if f, args := syntax.Callee(s); f != nil {
-				effects.call(f, args)
+				a.call(f, args)
 			}
 			for _, e := range syntax.StmtExprs(s) {
-				effects.expr(e)
+				a.expr(e)
 			}
 			for _, body := range syntax.Bodies(s) {
-				effects.stmts(body)
+				a.stmts(body)
 			}
-		}
-		a.add(tests)
-		a.add(effects)
-		maps.Copy(a.tests, tests.reads)
-		if len(tests.reads) > 0 && len(effects.writes) > 0 {
-			a.decisions = append(a.decisions, decision{tests.reads, effects.writes})
 		}
 	}
 }
@@ -218,4 +227,35 @@ func stateVariable(designator syntax.Expr) *syntax.VarDecl {
 		return v
 	}
 	return nil
+}
+
+func conjuncts(e syntax.Expr) []syntax.Expr { return operands(syntax.And, e) }
+
+// operands splits a chain such as a & b & c. A nil expression has none.
+func operands(op syntax.Op, e syntax.Expr) []syntax.Expr {
+	if b, ok := e.(*syntax.Binary); ok && b.Op == op {
+		return append(operands(op, b.X), operands(op, b.Y)...)
+	} else if e == nil {
+		return nil
+	}
+	return []syntax.Expr{e}
+}
+
+// join is the opposite of operands. It skips nil parts, and its result is only for printing.
+func join(op syntax.Op, parts ...syntax.Expr) (e syntax.Expr) {
+	for _, part := range parts {
+		if e == nil {
+			e = part
+		} else if part != nil {
+			e = &syntax.Binary{Op: op, X: e, Y: part}
+		}
+	}
+	return e
+}
+
+func negation(e syntax.Expr) syntax.Expr {
+	if not, ok := e.(*syntax.Unary); ok && not.Op == syntax.Not {
+		return not.X
+	}
+	return &syntax.Unary{Op: syntax.Not, X: e}
 }

@@ -4,6 +4,7 @@ import (
 	"context"
 	"iter"
 	"slices"
+	"sync"
 
 	"lockcheck/checker/internal/search/store"
 	"lockcheck/checker/naive"
@@ -12,23 +13,25 @@ import (
 	"lockcheck/model/vm"
 )
 
-// graph holds the canonical states of a model and the steps between them.
+// graph holds a sample of a model's canonical states, and the steps between them.
 type graph struct {
-	ctx     context.Context // once it ends, the results mean nothing
-	program *vm.Program
-	probe   *naive.Probe // evaluates parts of rules
-	states  *store.Index
-	starts  int      // the first states are the start states
-	edges   [][]edge // by state; nil until it is expanded
-	partial bool     // some states were not expanded
+	*code
+	ctx        context.Context // once it ends, the results mean nothing
+	program    *vm.Program
+	machine    model.Machine
+	successors model.Successors    // if they need room, the results mean nothing either
+	probe      func() *naive.Probe // evaluates parts of rules
+	states     *store.Index
+	starts     int      // the first states are the start states
+	edges      [][]edge // by state; nil until it is expanded
 
-	visited   []int32 // the expanded states, those that need no fault first
+	visited   []int32 // the sample, the states that need no fault first
 	faultFree int     // how many of them need none
-	// ordinary holds the rules that can fire in a run without faults.
+	partial   bool    // the sample is not the whole graph
+	// ordinary holds the rules that fire in a run without faults.
 	ordinary map[*syntax.Rule]bool
-	fires    map[*syntax.Rule]bool // in any run
-	changing variables             // see marksFault
-	cells    []*syntax.VarDecl     // see cellVariables
+	sites    map[*syntax.Rule][]site // where each rule is enabled, in the order of the sample
+	changing variables               // see changes
 
 	steps     map[uint32]*step
 	renamings map[string]*renaming
@@ -48,67 +51,95 @@ type step struct {
 	args []int64
 }
 
-type renaming struct{ images []uint8 }
-
-// explore expands states breadth-first until it has seen about limit edges.
-func explore(ctx context.Context, p *vm.Program, ranks bool, limit int) *graph {
-	for ; ; p = p.WithRoom().(*vm.Program) {
-		g := &graph{
-			ctx: ctx, program: p, probe: naive.NewProbe(p.Tree, ranks), states: store.NewIndex(p.Words()),
-			ordinary: map[*syntax.Rule]bool{}, fires: map[*syntax.Rule]bool{},
-			steps: map[uint32]*step{}, renamings: map[string]*renaming{}, offsets: map[*syntax.Type]int{},
-		}
-		offset := 0
-		for _, t := range p.PermTypes() {
-			g.offsets[t] = offset
-			offset += int(t.Size)
-		}
-		if g.fill(limit) {
-			return g
-		}
-	}
+// site is a state, and a step whose party is being followed through it.
+type site struct {
+	state int32
+	*step
 }
 
-// fill reports false if the program's states have too little room for tokens.
-func (g *graph) fill(limit int) bool {
-	machine := g.program.NewMachine()
-	out := model.Successors{WantPerms: true, CoverStmts: make([]bool, g.program.CoverStmts())}
-	machine.Starts(&out)
-	var queue, afterFault []int32
-	for s := range slices.Chunk(out.States, g.program.Words()) {
-		queue = append(queue, g.add(s))
+type renaming struct{ images []uint8 }
+
+// sample expands states until it has about size edges, of which at most half need no fault.
+func sample(ctx context.Context, c *code, p *vm.Program, ranks bool, size int) *graph {
+	g := &graph{
+		code: c, ctx: ctx, program: p, machine: p.NewMachine(), states: store.NewIndex(p.Words()),
+		successors: model.Successors{WantPerms: true, CoverStmts: make([]bool, p.CoverStmts())},
+		probe:      sync.OnceValue(func() *naive.Probe { return naive.NewProbe(p.Tree, ranks) }),
+		ordinary:   map[*syntax.Rule]bool{}, sites: map[*syntax.Rule][]site{},
+		steps: map[uint32]*step{}, renamings: map[string]*renaming{}, offsets: map[*syntax.Type]int{},
+	}
+	offset := 0
+	for _, t := range p.PermTypes() {
+		g.offsets[t] = offset
+		offset += int(t.Size)
+	}
+	open, afterFault := &frontier{seen: map[uint64]int{}}, &frontier{seen: map[uint64]int{}}
+	g.machine.Starts(&g.successors)
+	for s := range slices.Chunk(g.successors.States, p.Words()) {
+		open.push(0, g.add(s))
 	}
 	g.starts = g.states.Len()
-	for _, faultFree := range []bool{true, false} {
-		for ; len(queue) > 0 && !out.NeedRoom; queue = queue[1:] {
-			n := queue[0]
-			if g.edges[n] != nil {
-				continue
-			} else if limit <= 0 || g.ctx.Err() != nil {
-				g.partial = true
-				break
-			}
-			out.Reset()
-			machine.Expand(g.states.State(int(n)), &out)
-			edges := g.edgesOf(&out)
-			g.edges[n], g.visited = edges, append(g.visited, n)
-			limit -= 1 + len(edges)
-			for _, e := range edges {
-				if faultFree && isFault(e.rule) {
-					afterFault = append(afterFault, e.to)
-					continue
-				}
-				queue = append(queue, e.to)
-				if faultFree {
-					g.ordinary[e.rule] = true
-				}
-			}
+	size -= g.visit(open, afterFault, size/2)
+	g.faultFree = len(g.visited)
+	g.visit(afterFault, afterFault, size)
+	g.partial = open.size+afterFault.size > 0
+	return g
+}
+
+// visit adds open states to the sample, and returns the number of their edges.
+func (g *graph) visit(open, afterFault *frontier, size int) (added int) {
+	for open.size > 0 && added < size && g.ctx.Err() == nil {
+		n := open.pop()
+		if g.edges[n] != nil {
+			continue
 		}
-		if faultFree {
-			g.faultFree, queue = len(g.visited), append(queue, afterFault...)
+		edges := g.from(n)
+		g.visited, added = append(g.visited, n), added+1+len(edges)
+		for _, e := range edges {
+			g.sites[e.rule] = append(g.sites[e.rule], site{n, e.step})
+			if isFault(e.rule) || open == afterFault {
+				afterFault.push(situation(edges, e), e.to)
+				continue
+			}
+			g.ordinary[e.rule] = true
+			open.push(situation(edges, e), e.to)
 		}
 	}
-	return !out.NeedRoom
+	return added
+}
+
+// situation hashes the rule of an edge with the others that its party could take instead.
+func situation(edges []edge, e edge) uint64 {
+	hash := uint64(e.rule.Index + 1)
+	for _, other := range edges {
+		if !isFault(other.rule) && sameParty(other.step, e.step) {
+			hash = hash*1_000_003 + uint64(other.rule.Index+1)
+		}
+	}
+	return hash
+}
+
+// frontier holds the states to expand, those after the rarest situation first. A small sample
+// then reaches every step of a client, where a breadth-first one interleaves only the early steps.
+type frontier struct {
+	seen   map[uint64]int
+	queues [][]int32 // by how often the situation had been seen
+	size   int
+}
+
+func (f *frontier) push(situation uint64, state int32) {
+	const common = 32
+	rank := min(f.seen[situation], common)
+	if f.seen[situation]++; rank == len(f.queues) {
+		f.queues = append(f.queues, nil)
+	}
+	f.queues[rank], f.size = append(f.queues[rank], state), f.size+1
+}
+
+func (f *frontier) pop() (state int32) {
+	rank := slices.IndexFunc(f.queues, func(q []int32) bool { return len(q) > 0 })
+	state, f.queues[rank], f.size = f.queues[rank][0], f.queues[rank][1:], f.size-1
+	return state
 }
 
 func (g *graph) add(state []uint64) int32 {
@@ -119,7 +150,16 @@ func (g *graph) add(state []uint64) int32 {
 	return int32(n)
 }
 
-func (g *graph) edgesOf(out *model.Successors) []edge {
+// from returns the edges of a state, which it expands if the sample has not.
+func (g *graph) from(state int32) []edge {
+	out := &g.successors
+	if g.edges[state] != nil || out.NeedRoom {
+		return g.edges[state]
+	}
+	out.Reset()
+	if g.machine.Expand(g.states.State(int(state)), out); out.NeedRoom {
+		return nil
+	}
 	words, size := g.program.Words(), g.program.PermSize()
 	edges := make([]edge, len(out.Instances))
 	for i, id := range out.Instances {
@@ -130,8 +170,8 @@ func (g *graph) edgesOf(out *model.Successors) []edge {
 			g.renamings[string(images)] = rename
 		}
 		edges[i] = edge{g.step(id), g.add(out.States[i*words:][:words]), rename}
-		g.fires[edges[i].rule] = true
 	}
+	g.edges[state] = edges
 	return edges
 }
 
@@ -139,38 +179,71 @@ func (g *graph) step(id uint32) *step {
 	s := g.steps[id]
 	if s == nil {
 		instance := g.program.Instance(id)
-		s = &step{id, g.program.Tree.Rules[instance.Rule], instance.Args}
+		s = &step{id, g.model.Rules[instance.Rule], instance.Args}
 		g.steps[id] = s
 	}
 	return s
 }
 
-// each returns some states, until the context ends.
-func (g *graph) each(states []int32) iter.Seq[int32] {
-	return func(yield func(int32) bool) {
-		for _, n := range states {
-			if g.ctx.Err() != nil || !yield(n) {
+// after follows a site across an edge, which may rename its party.
+func (g *graph) after(at site, e edge) site {
+	return site{e.to, g.step(g.program.MapInstance(at.id, e.rename.images))}
+}
+
+// moves returns the edges of a site's party, each with the site that it leads to.
+func (g *graph) moves(at site) iter.Seq2[edge, site] {
+	return func(yield func(edge, site) bool) {
+		for _, e := range g.from(at.state) {
+			if sameParty(e.step, at.step) && !yield(e, g.after(at, e)) {
 				return
 			}
 		}
 	}
 }
 
-// across returns a step of an edge's source as its target names it.
-func (g *graph) across(e edge, s *step) *step {
-	return g.step(g.program.MapInstance(s.id, e.rename.images))
+// can reports whether a site's party has a step of a matching rule.
+func (g *graph) can(at site, matches func(*syntax.Rule) bool) bool {
+	return slices.ContainsFunc(g.from(at.state), func(e edge) bool { return matches(e.rule) && sameParty(e.step, at.step) })
 }
 
-func (g *graph) enabled(state int32, s *step) bool {
-	return slices.ContainsFunc(g.edges[state], func(e edge) bool { return e.step == s })
+func (g *graph) enabled(at site) bool {
+	return slices.ContainsFunc(g.from(at.state), func(e edge) bool { return e.step == at.step })
 }
 
-// enabledBy returns the edges that become possible when e is taken from a state.
-func (g *graph) enabledBy(state int32, e edge) []edge {
-	fresh := slices.Clone(g.edges[e.to])
-	for _, before := range g.edges[state] {
-		old := g.across(e, before.step)
-		fresh = slices.DeleteFunc(fresh, func(next edge) bool { return next.step == old })
+// around returns a site, and the nearest ones that its party reaches by the steps that follow accepts.
+func (g *graph) around(start site, follow func(from site, e edge) bool) iter.Seq[site] {
+	const nearest = 32
+	return func(yield func(site) bool) {
+		found := []site{start}
+		for i := 0; i < min(len(found), nearest) && yield(found[i]); i++ {
+			for e, next := range g.moves(found[i]) {
+				if !slices.Contains(found, next) && follow(found[i], e) {
+					found = append(found, next)
+				}
+			}
+		}
 	}
-	return fresh
 }
+
+// sameParty reports whether two steps can concern one party: they do not name different
+// clients, or different nodes.
+func sameParty(a, b *step) bool {
+	for i, q := range a.rule.Params {
+		isFirst := slices.IndexFunc(a.rule.Params, func(p *syntax.Quantifier) bool { return sameType(p.Type, q.Type) }) == i
+		j := slices.IndexFunc(b.rule.Params, func(p *syntax.Quantifier) bool { return sameType(p.Type, q.Type) })
+		if isFirst && j >= 0 && !q.Type.Ordinal && a.args[i] != b.args[j] {
+			return false
+		}
+	}
+	return true
+}
+
+func sameType(a, b *syntax.Type) bool {
+	return a == b || a != nil && b != nil && a.Kind == syntax.Range && b.Kind == syntax.Range && a.Lo == b.Lo && a.Hi == b.Hi && !a.Ordinal && !b.Ordinal
+}
+
+// few returns the first of some sites. The order of the sample makes them differ.
+func few(sites []site) []site { return sites[:min(len(sites), maxTried)] }
+
+// maxTried bounds how often a test tries one rule, or one rule with one fault.
+const maxTried = 4

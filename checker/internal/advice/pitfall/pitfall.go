@@ -1,19 +1,19 @@
 // Package pitfall finds mistakes in a model that change its verdict without showing in a
-// counterexample:
+// counterexample. It tests five things that are true of every real lock:
 //
-//   - gaps.go: a step that no pause can precede;
-//   - writes.go: a write that is one step with a check of the lock;
-//   - restarts.go: a timer that a fault restarts by accident;
-//   - expiry.go: a lease that cannot expire when the real one would;
-//   - renewals.go: a renewal that succeeds when the real one would fail;
-//   - properties.go: an invariant that no rule can break.
+//   - pauses.go: a pause can come before any step of a client, and between a check and a write;
+//   - timers.go: a timer keeps running in a pause, and only a renewal that succeeds restarts it;
+//   - lease.go: a lease expires once nothing keeps it;
+//   - writes.go: a client cannot take back a write that it has sent;
+//   - properties.go: the invariants see every write.
 //
-// They are read off the model's state graph without its clocks (graph.go), which timing
-// only removes runs from, and off the variables that each rule uses (access.go).
+// The tests use roles, the variables that each rule reads and writes (access.go), and a sample
+// of the state graph without its clocks (graph.go), which timing only removes runs from.
 package pitfall
 
 import (
 	"context"
+	"reflect"
 	"slices"
 
 	"lockcheck/model/murphi"
@@ -21,20 +21,26 @@ import (
 	"lockcheck/model/vm"
 )
 
-// maxEdges bounds the time and memory of the analysis.
-const maxEdges = 1_000_000
+// The size of the sample, in edges. The first is small, because most models have no mistake.
+const (
+	firstSample   = 1_000
+	largestSample = 512_000
+	sampleGrowth  = 8
+)
 
 // Findings are the pitfalls of a model, each kind in the order of its rules.
 type Findings struct {
 	Inert         []Inert
+	Unjudged      []Unjudged
+	Withdrawn     []Withdrawn
 	Gaps          []Gap
 	CheckedWrites []CheckedWrite
 	Restarts      []Restart
+	Unconditional []Unconditional
+	Overdue       []Overdue
 	LateStarts    []LateStart
 	Unexpired     []Unexpired
 	DeadEnds      []DeadEnd
-	Unconditional []Unconditional
-	Overdue       []Overdue
 	// States is the number of states examined if that is not all of them, and otherwise 0.
 	// A further state could close a gap.
 	States int
@@ -55,34 +61,56 @@ type Options struct {
 // Find analyses a configured and checked model. A model that does not compile has no
 // findings, since its check reports that.
 func Find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options) Findings {
-	return find(ctx, m, s, opt, maxEdges)
+	return find(ctx, m, s, opt, largestSample)
 }
 
 func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, limit int) (found Findings) {
-	if opt.Safe {
-		found.Inert = inert(m, opt.Properties)
+	c := newCode(m)
+	faulty := slices.ContainsFunc(m.Rules, suspends) || slices.ContainsFunc(m.Rules, stalls)
+	if faulty && (opt.Safe || opt.Timed || opt.Stuck) || opt.Safe && slices.ContainsFunc(m.Rules, c.delivers) {
+		found = c.testSamples(ctx, s, opt, limit)
 	}
-	// The other mistakes are all about faults, and about a pause even if it is switched off.
-	suspended := slices.ContainsFunc(m.Rules, suspends)
-	timed := opt.Timed && (suspended || slices.ContainsFunc(m.Rules, stalls))
-	if !timed && !(opt.Safe && suspended) && !(opt.Stuck && slices.ContainsFunc(m.Rules, stalls)) {
-		return found
+	if opt.Safe && !found.Interrupted {
+		found.Inert, found.Unjudged = c.inert(opt.Properties), c.unjudged(opt.Properties)
 	}
+	return found
+}
+
+// testSamples tests larger and larger samples until one has no findings or confirms those of
+// the last. Only the whole graph confirms a gap, which says that something never happens.
+func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, limit int) (last Findings) {
 	compile := vm.Options{Properties: []string{}}
 	if !opt.Ranks {
 		compile.Ranks = vm.Off
 	}
-	program, err := vm.Compile(m, compile)
+	program, err := vm.Compile(c.model, compile)
 	if err != nil {
-		return found
+		return Findings{}
 	}
-	g := explore(ctx, program, opt.Ranks, limit)
-	if g.partial {
-		found.States = len(g.visited)
+	for size := min(firstSample, limit); ; {
+		g := sample(ctx, c, program, opt.Ranks, size)
+		switch found := g.test(s, opt); {
+		case ctx.Err() != nil:
+			return Findings{Interrupted: true}
+		case g.successors.NeedRoom:
+			program = program.WithRoom().(*vm.Program)
+		case !g.partial || found.Gaps == nil && reflect.DeepEqual(found, last):
+			return found
+		case size >= limit:
+			found.Gaps = slices.DeleteFunc(found.Gaps, func(gap Gap) bool { return gap.Diverted })
+			found.States = len(g.visited)
+			return found
+		default:
+			last, size = found, min(size*sampleGrowth, limit)
+		}
 	}
+}
+
+func (g *graph) test(s murphi.Settings, opt Options) (found Findings) {
 	expiries := g.expiries()
 	if opt.Safe {
-		found.Gaps, found.CheckedWrites, found.Unconditional = g.gaps(s), g.checkedWrites(expiries), g.unconditional(expiries)
+		found.Gaps, found.CheckedWrites = g.gaps(s), g.checkedWrites(expiries)
+		found.Withdrawn, found.Unconditional = g.withdrawn(), g.unconditional(expiries)
 	}
 	if opt.Stuck {
 		found.DeadEnds = g.deadEnds(expiries)
@@ -95,22 +123,5 @@ func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, 
 	} else if opt.Safe {
 		found.Unexpired = g.unexpired(expiries)
 	}
-	if ctx.Err() != nil {
-		return Findings{Interrupted: true}
-	}
 	return found
-}
-
-func isFault(r *syntax.Rule) bool { return r.Ann.Fault != nil }
-
-func isPause(r *syntax.Rule) bool { return isFault(r) && !r.Off && r.Ann.Fault.Kind == "pause" }
-
-// stalls reports whether a rule stops a whole client, whether or not it is switched on.
-func stalls(r *syntax.Rule) bool {
-	return isFault(r) && (r.Ann.Fault.Kind == "pause" || r.Ann.Fault.Kind == "freeze")
-}
-
-// restartsTimer reports whether firing a rule sets the timer of another to 0.
-func restartsTimer(r, timer *syntax.Rule) bool {
-	return slices.ContainsFunc(r.Ann.Restarts, func(a *syntax.RestartAnn) bool { return a.Rule == timer.Name })
 }

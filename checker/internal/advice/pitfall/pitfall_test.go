@@ -54,6 +54,7 @@ end;
 const (
 	everyPhase = "phase[c] != idle & status[c] = running ==>"
 	notChecked = "phase[c] != checked & " + everyPhase
+	spelledOut = "phase[c] = checked & status[c] = running ==>"
 	slowWrite  = "line C3 delay [0, 2s]"
 	freeWrite  = "line C3 delay [0, inf)"
 	retry      = `rule "Lost"
@@ -105,11 +106,11 @@ func TestFind(t *testing.T) {
 			"-- more", "rule \"Wake\"  --! line C4 delay [0, 0]\n status[c] = down ==> begin status[c] := running; end;",
 		}, ""},
 
-		{"a pause restarts a timer", "pause", []string{freeWrite, slowWrite}, "pause restarts Write while phase[c] = checked"},
-		{"the pause is preferred", "all", []string{freeWrite, slowWrite}, "pause restarts Write while phase[c] = checked"},
-		{"a partition restarts a timer", "partition", []string{freeWrite, slowWrite}, "partition restarts Write while phase[c] = checked"},
+		{"a pause restarts a timer", "pause", []string{freeWrite, slowWrite, "runs(c, checked) ==>", spelledOut}, "pause restarts Write while phase[c] = checked"},
+		{"the pause is preferred", "all", []string{freeWrite, slowWrite}, "pause restarts Write"},
+		{"a partition restarts a timer", "partition", []string{freeWrite, slowWrite, "runs(c, checked) ==>", spelledOut}, "partition restarts Write while phase[c] = checked"},
 		{"a guard with alternatives", "pause", []string{freeWrite, slowWrite, "runs(c, checked) ==>", "runs(c, checked) | runs(c, done) & holds(c) ==>"},
-			"pause restarts Write while phase[c] = checked | phase[c] = done & holds(c)"},
+			"pause restarts Write"},
 		{"a guard that cannot be split", "pause", []string{freeWrite, slowWrite, "runs(c, checked) ==>", "(status[c] = running ? phase[c] = checked : false) ==>"},
 			"pause restarts Write"},
 		{"the timer has a condition", "all", []string{freeWrite, slowWrite + " while phase[c] = checked"}, ""},
@@ -141,6 +142,12 @@ var (
 	inFlight   = []string{"runs(c, checked) ==> begin phase[c] := done;", `runs(c, checked) ==> begin phase[c] := stopped; end;
 		rule "Arrive"  --! line D1
 		phase[c] = stopped ==> begin phase[c] := done;`}
+	delivered = slices.Concat(withData, inFlight, []string{"stopped ==> begin", "stopped ==> begin data := true;"})
+	givesUp   = []string{"-- more", "rule \"GiveUp\"  --! role optional\n phase[c] != idle ==> begin phase[c] := done; end;"}
+	flushed   = []string{
+		"holder: client;\n", "holder: client;\n bad: boolean;  --! history\n", "clear status;", "clear status; bad := false;", "data := true;", "data := true; bad := !holds(c);",
+		"-- more", "rule \"Flush\"  --! line D2\n runs(c, done) ==> begin data := false; end;\n invariant \"clean\" !bad;",
+	}
 	gated   = []string{"holds(c) ==> begin undefine", "holds(c) & status[c] = paused ==> begin undefine"}
 	renewed = []string{"  holder: client;", "holder: client; lossy: array [client] of boolean;", "clear phase;", "clear phase; clear lossy;", "-- more", `
 		rule "Renew"  --! delay [9s, 9s] while phase[c] != idle restarts "Expire"(c)
@@ -173,6 +180,16 @@ func TestOtherPitfalls(t *testing.T) {
 		{"a write in flight", "pause", timed, [][]string{inFlight}, ""},
 		{"a check as the write is sent", "pause", timed, [][]string{inFlight, checks}, "checked Write before Arrive"},
 		{"a pause can hold up that write", "pause", timed, [][]string{inFlight, checks, {"phase[c] = stopped ==>", "runs(c, stopped) ==>"}}, ""},
+
+		{"a client gives up its write", "none", untimed, [][]string{delivered, givesUp}, "GiveUp withdraws phase"},
+		{"storage aborts it", "none", untimed, [][]string{delivered, givesUp, {"role optional", "atomic"}}, ""},
+		{"it is lost", "loss", untimed, [][]string{delivered, givesUp, {"role optional", "fault loss"}}, ""},
+		{"it waits for a pause to end", "all", untimed, [][]string{delivered, {"phase[c] = stopped ==>", "runs(c, stopped) ==>"}}, ""},
+		{"it is dropped when a pause ends", "pause", untimed, [][]string{delivered, {"phase[c] = stopped ==>", "runs(c, stopped) ==>",
+			"paused ==> begin status", "paused ==> begin if !holds(c) then phase[c] := idle; end; status"}}, "Resume withdraws phase"},
+		{"an expiry cancels it", "none", untimed, [][]string{delivered, {"holds(c) ==> begin undefine", "holds(c) ==> begin phase[c] := idle; undefine"}}, "Expire withdraws phase"},
+		{"a second write that the invariant does not see", "none", untimed, [][]string{delivered, flushed}, "unjudged Flush"},
+		{"a second write that it sees", "none", untimed, [][]string{delivered, flushed, {"data := false; end;", "data := false; bad := !holds(c); end;"}}, ""},
 
 		{"a lease that a pause starts", "pause", timed, [][]string{gated}, "late Expire: holds(c) & (TIMED | status[c] = paused)"},
 		{"the same without faults", "none", timed, [][]string{gated}, "late Expire: holds(c) & (TIMED | status[c] = paused)"},
@@ -289,7 +306,13 @@ func describe(found Findings) string {
 		all = append(all, "unconditional "+x.Renewal.Name+" "+x.Tested.Name)
 	}
 	for _, x := range found.Overdue {
-		add("overdue "+x.Renewal.Name, " while ", x.While)
+		add("overdue "+x.Renewal.Name, " while ", x.While())
+	}
+	for _, x := range found.Withdrawn {
+		all = append(all, x.Step.Name+" withdraws "+x.Message.Name)
+	}
+	for _, x := range found.Unjudged {
+		all = append(all, "unjudged "+x.Write.Name)
 	}
 	for _, x := range found.Inert {
 		all = append(all, "inert "+x.Property.Name+" "+x.Variable.Name)

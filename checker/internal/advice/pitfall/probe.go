@@ -9,11 +9,7 @@ import (
 )
 
 // The graph shows what a model does. The interpreter answers what it would do after a step
-// that the model does not allow there.
-
-// maxProbed bounds the states in which the interpreter looks for a fact about a rule. It is
-// slow, and the first states of a search already have every phase of a hold.
-const maxProbed = 2000
+// that the model does not allow there. It is slow, so the tests first rule out what they can.
 
 func (g *graph) values(state int32) (values naive.Values) {
 	for _, v := range g.program.Decode(g.states.State(int(state))) {
@@ -22,22 +18,27 @@ func (g *graph) values(state int32) (values naive.Values) {
 	return values
 }
 
-// enter moves the probe to a state.
-func (g *graph) enter(state int32) { g.probe.Enter(g.values(state), nil) }
-
 // cellVariables returns the variable that each value of a state is part of.
-func (g *graph) cellVariables() []*syntax.VarDecl {
-	if vars := g.program.Tree.Vars; g.cells == nil && g.starts > 0 {
-		for _, value := range g.program.Decode(g.states.State(0)) {
-			name := value.Path[:strings.IndexAny(value.Path+".", "[.")]
-			g.cells = append(g.cells, vars[slices.IndexFunc(vars, func(v *syntax.VarDecl) bool { return v.Name == name })])
-		}
+func (g *graph) cellVariables() (cells []*syntax.VarDecl) {
+	for _, value := range g.program.Decode(g.states.State(0)) {
+		name := value.Path[:strings.IndexAny(value.Path+".", "[.")]
+		cells = append(cells, g.model.Vars[slices.IndexFunc(g.model.Vars, func(v *syntax.VarDecl) bool { return v.Name == name })])
 	}
-	return g.cells
+	return cells
 }
 
-// forced returns a rule that can always fire: it is switched on, and has no guard or budget.
-func forced(rule *syntax.Rule) *syntax.Rule {
+// holds evaluates a condition in the scope of a site's step.
+func (g *graph) holds(e syntax.Expr, at site) bool { return g.holdsIn(g.values(at.state), e, at.step) }
+
+func (g *graph) holdsIn(state naive.Values, e syntax.Expr, s *step) bool {
+	g.probe().Enter(state, nil)
+	holds, _ := g.probe().Evaluate(e, s.rule, s.args, false)
+	return holds
+}
+
+// force returns the states that a rule leads to if it ignores its guard, its budget and --faults.
+// It hits the party of a step, or any party if that is nil.
+func (g *graph) force(state naive.Values, rule *syntax.Rule, of *step) (next []naive.Values) {
 	r := *rule
 	r.Guard, r.TopConjuncts, r.Off = nil, nil, false
 	r.Body = slices.DeleteFunc(slices.Clone(r.Body), func(s syntax.Stmt) bool {
@@ -49,18 +50,10 @@ func forced(rule *syntax.Rule) *syntax.Rule {
 		v, ok := root.(*syntax.VarDecl)
 		return ok && v.Budget != ""
 	})
-	return &r
-}
-
-// forcedFrom returns the states that some rules lead to when they hit the party of a step.
-// If the step is nil, they may hit any party.
-func (g *graph) forcedFrom(state naive.Values, rules []*syntax.Rule, of *step) (next []naive.Values) {
-	g.probe.Enter(state, nil)
-	for _, r := range rules {
-		for a := range g.probe.Attempts([]*syntax.Rule{r}) {
-			if a.Next != nil && (of == nil || sameParty(&step{rule: r, args: a.Args}, of)) {
-				next = append(next, a.Next)
-			}
+	g.probe().Enter(state, nil)
+	for a := range g.probe().Attempts([]*syntax.Rule{&r}) {
+		if a.Next != nil && (of == nil || sameParty(&step{rule: rule, args: a.Args}, of)) {
+			next = append(next, a.Next)
 		}
 	}
 	return next
@@ -68,8 +61,8 @@ func (g *graph) forcedFrom(state naive.Values, rules []*syntax.Rule, of *step) (
 
 // attempt tries a step in a state.
 func (g *graph) attempt(state naive.Values, s *step) naive.Attempt {
-	g.probe.Enter(state, nil)
-	for a := range g.probe.Attempts([]*syntax.Rule{s.rule}) {
+	g.probe().Enter(state, nil)
+	for a := range g.probe().Attempts([]*syntax.Rule{s.rule}) {
 		if slices.Equal(a.Args, s.args) {
 			return a
 		}

@@ -7,6 +7,56 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
+// judged returns the variables in which the invariants look for a bad write.
+func (c *code) judged() variables {
+	if c.verdicts == nil {
+		c.verdicts = variables{}
+		for _, p := range c.model.Properties {
+			if p.Prop == syntax.Invariant {
+				maps.Copy(c.verdicts, c.reads(p.Expr))
+			}
+		}
+		maps.DeleteFunc(c.verdicts, func(v *syntax.VarDecl, _ bool) bool { return !v.History && !inStorage(v) && !c.onlyRecords(v) })
+	}
+	return c.verdicts
+}
+
+// invariants returns those with some titles.
+func (c *code) invariants(titles []string) []*syntax.Rule {
+	return slices.DeleteFunc(slices.Clone(c.model.Properties), func(p *syntax.Rule) bool {
+		return p.Prop != syntax.Invariant || !slices.Contains(titles, p.Title)
+	})
+}
+
+// Unjudged is a write to storage that the invariant about writes cannot see, because its code
+// assigns no variable that an invariant reads.
+type Unjudged struct {
+	Write, Property *syntax.Rule
+	Variable        *syntax.VarDecl // what the other writes set for the property
+}
+
+func (c *code) unjudged(checked []string) (all []Unjudged) {
+	isWrite := func(r *syntax.Rule) bool {
+		return !isFault(r) && !c.is(r, "acquire") && (c.is(r, "accept") || c.body(r).writes.any(inStorage))
+	}
+	// Where no write sets the variable, the invariant is inert or not about writes.
+	setByWrite := func(v *syntax.VarDecl) bool {
+		return c.judged()[v] && slices.ContainsFunc(c.model.Rules, func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
+	}
+	for _, r := range c.model.Rules {
+		if !c.delivers(r) && !c.is(r, "write") || !isWrite(r) || c.body(r).writes.any(c.judged().has) {
+			continue
+		}
+		for _, p := range c.invariants(checked) {
+			if v := c.reads(p.Expr).first(setByWrite); v != nil {
+				all = append(all, Unjudged{r, p, v})
+				break
+			}
+		}
+	}
+	return all
+}
+
 // Inert is an invariant that cannot fail, because no rule sets a variable that records the
 // run for it. Rewriting a rule easily drops such an assignment.
 type Inert struct {
@@ -14,26 +64,21 @@ type Inert struct {
 	Variable *syntax.VarDecl
 }
 
-func inert(m *syntax.Model, checked []string) (all []Inert) {
-	rules := newAccess(map[*syntax.Func]*access{})
-	assigned := variables{}
-	for _, r := range m.Rules {
-		rules.stmts(r.Body)
-		collectAssigned(r.Body, assigned, map[*syntax.Func]bool{})
+func (c *code) inert(checked []string) (all []Inert) {
+	assigned, seen := variables{}, map[*syntax.Func]bool{}
+	for _, r := range c.model.Rules {
+		collectAssigned(r.Body, assigned, seen)
 	}
-	for _, p := range m.Properties {
-		if p.Prop != syntax.Invariant || !slices.Contains(checked, p.Title) {
-			continue
-		}
-		own := readBy(p.Expr).reads
+	for _, p := range c.invariants(checked) {
+		own := c.reads(p.Expr)
 		records := maps.Clone(own)
-		for _, d := range rules.decisions {
-			if d.writes.first(func(v *syntax.VarDecl) bool { return !v.History }) == nil && d.writes.overlaps(own) {
-				maps.Copy(records, d.tests)
+		for _, r := range c.model.Rules {
+			if c.body(r).writes.any(func(v *syntax.VarDecl) bool { return own[v] && v.History }) {
+				maps.Copy(records, c.body(r).tests)
 			}
 		}
 		unset := records.first(func(v *syntax.VarDecl) bool {
-			return !assigned[v] && (!own.overlaps(assigned) || !own[v] && v.Owner == syntax.OwnerEnvironment)
+			return !assigned[v] && (own[v] && !own.any(assigned.has) || !own[v] && v.Owner == syntax.OwnerEnvironment)
 		})
 		if unset != nil {
 			all = append(all, Inert{p, unset})

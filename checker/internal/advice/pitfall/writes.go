@@ -9,6 +9,73 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
+// Withdrawn is a step that makes a sent write disappear, although it is no delivery and no fault.
+// Such a model is safe if a client merely gives up in time.
+type Withdrawn struct {
+	Step, Delivery *syntax.Rule
+	Message        *syntax.VarDecl // holds the write on its way
+}
+
+func (g *graph) withdrawn() (all []Withdrawn) {
+	// Where nothing sends a write, a step of storage is the whole write, which a client may skip.
+	sends := slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return g.is(r, "write") && !g.delivers(r) })
+	done := map[*syntax.Rule]bool{}
+	for _, delivery := range g.model.Rules {
+		if !g.delivers(delivery) || !g.changesData(delivery) || !sends && !delivery.HasRole("deliver") {
+			continue
+		}
+		// The message is what the delivery waits for and then consumes.
+		awaited := g.reads(delivery.Guard)
+		message := func(v *syntax.VarDecl) bool { return awaited[v] && g.body(delivery).writes[v] && !inStorage(v) }
+		suspect := func(r *syntax.Rule) bool {
+			return !done[r] && !g.delivers(r) && (!isFault(r) || stalls(r)) && !r.Ann.Atomic && g.body(r).writes.any(message)
+		}
+		if !slices.ContainsFunc(g.model.Rules, suspect) {
+			continue
+		}
+		keepsWrite := func(from site, e edge) bool {
+			return !g.delivers(e.rule) && (!isFault(e.rule) || g.lasts(e.rule)) &&
+				(!g.body(e.rule).writes.any(message) || g.arrives(g.after(from, e)))
+		}
+		for _, sent := range few(g.sites[delivery]) {
+			for at := range g.around(sent, keepsWrite) {
+				for e, next := range g.moves(at) {
+					// A write that storage already refuses is not on its way, unlike one that waits for a fault to end.
+					if suspect(e.rule) && (g.recovers(e.rule) || g.arrives(at)) && !g.arrives(next) {
+						all, done[e.rule] = append(all, Withdrawn{e.rule, delivery, g.body(e.rule).writes.first(message)}), true
+					}
+				}
+			}
+		}
+	}
+	return all
+}
+
+// lasts reports whether a fault only marks a party, so that a write can outlast it.
+func (g *graph) lasts(fault *syntax.Rule) bool {
+	return stalls(fault) || suspends(fault) && !g.body(fault).writes.any(g.changes)
+}
+
+// arrives reports whether a site's party has a write that arrives, at the latest when its faults end.
+func (g *graph) arrives(at site) bool { return g.reaches(at, g.delivers) }
+
+func (g *graph) reaches(during site, matches func(*syntax.Rule) bool) bool {
+	for at := range g.recovery(during) {
+		if g.can(at, matches) {
+			return true
+		}
+	}
+	return false
+}
+
+// changesData reports whether a rule changes the data that the lock protects, or its record
+// for the invariants.
+func (c *code) changesData(r *syntax.Rule) bool {
+	writes := c.body(r).writes
+	return !c.is(r, "acquire") && // it may tell storage of the new token
+		(writes.any(inStorage) || (c.delivers(r) || c.is(r, "write")) && writes.any(c.judged().has))
+}
+
 // A CheckedWrite is a step that checks the lock, and after which no pause can hold up the
 // write. The model is then safe whatever happens to the lease.
 type CheckedWrite struct {
@@ -20,92 +87,64 @@ type CheckedWrite struct {
 }
 
 func (g *graph) checkedWrites(expiries []expiry) (all []CheckedWrite) {
-	rules := g.program.Tree.Rules
-	if !slices.ContainsFunc(rules, isPause) {
+	if !slices.ContainsFunc(g.model.Rules, isPause) {
 		return nil
 	}
-	w, sent, inStorage := newWriting(g, expiries), g.deliveries(), false
-	for _, r := range rules {
+	// A timer that waits for its client to resume is a step of its own, which a pause can follow.
+	ends := slices.DeleteFunc(slices.Clone(g.model.Rules), func(r *syntax.Rule) bool {
+		waits := slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == r })
+		return g.sites[r] == nil || isFault(r) || !g.endsLease(r) && !waits || g.pauseBlocks(r)
+	})
+	inStorage := false
+	for _, r := range g.model.Rules {
 		found := CheckedWrite{Check: r}
 		switch {
-		case isFault(r) || isExpiry(r) || r.HasRole("reject"): // accepting and rejecting are one check
+		case isFault(r) || g.is(r, "expire") || g.is(r, "reject"): // accepting and rejecting are one check
 			continue
-		case isDelivery(r) || w.writes(r):
-			if found.InStorage = isDelivery(r) || strings.HasPrefix(r.Ann.Line, "S"); r.Ann.Atomic || found.InStorage && inStorage {
+		case g.delivers(r) || g.changesData(r):
+			if found.InStorage = g.delivers(r) || strings.HasPrefix(r.Ann.Line, "S"); r.Ann.Atomic || found.InStorage && inStorage {
 				continue
 			}
 		default:
-			if found.Delivery = sent[r]; found.Delivery == nil || found.Delivery.Ann.Atomic || g.partial || g.pauseBlocks(found.Delivery) {
+			if found.Delivery = g.sentBy(r); found.Delivery == nil || found.Delivery.Ann.Atomic || g.pauseBlocks(found.Delivery) {
 				continue
 			}
 		}
-		if w.checksLock(r) {
+		if slices.ContainsFunc(ends, func(end *syntax.Rule) bool { return g.dependsOn(r, end) }) {
 			all, inStorage = append(all, found), inStorage || found.InStorage
 		}
 	}
 	return all
 }
 
-// writing knows which rules end a lease, and which variables are the data.
-type writing struct {
-	*graph
-	ends    []*syntax.Rule // without their guards
-	read    variables      // by any rule; the rest only serves properties
-	claimed variables      // read by an invariant
-	ghost   []bool         // by value of a state: only properties care about it
-}
-
-func newWriting(g *graph, expiries []expiry) *writing {
-	m := g.program.Tree
-	w := &writing{graph: g, read: variables{}, claimed: variables{}}
-	for _, r := range m.Rules {
-		maps.Copy(w.read, bodyOf(r).reads)
-		maps.Copy(w.read, readBy(r.Guard).reads)
-		waits := slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == r })
-		// A timer that waits for its client to resume is a step of its own, which a pause can follow.
-		if g.fires[r] && !isFault(r) && (isExpiry(r) || waits || r.HasRole("validity")) && !g.pauseBlocks(r) {
-			w.ends = append(w.ends, forced(r))
+// sentBy returns the delivery that a rule enables in a run without faults, or nil.
+func (g *graph) sentBy(r *syntax.Rule) *syntax.Rule {
+	for _, at := range few(g.sites[r]) {
+		for _, e := range g.edges[at.state] {
+			if e.step != at.step || !g.ordinary[r] || g.can(at, g.delivers) {
+				continue
+			}
+			for next := range g.moves(g.after(at, e)) {
+				if g.delivers(next.rule) {
+					return next.rule
+				}
+			}
 		}
 	}
-	for _, p := range m.Properties {
-		if p.Prop == syntax.Invariant {
-			maps.Copy(w.claimed, readBy(p.Expr).reads)
-		}
-	}
-	for _, v := range g.cellVariables() {
-		w.ghost = append(w.ghost, v.History || !w.read[v] && v.Owner != syntax.OwnerStorage)
-	}
-	return w
+	return nil
 }
 
-// writes reports whether a rule changes the data that the lock protects.
-func (w *writing) writes(r *syntax.Rule) bool {
-	if isAcquire(r) { // it may tell storage of the new token
+// dependsOn reports whether a step would be disabled, or do something else, had its lease just ended.
+func (g *graph) dependsOn(r, end *syntax.Rule) bool {
+	if ended := g.body(end).writes; !g.reads(r.Guard).any(ended.has) && !g.body(r).reads.any(ended.has) {
 		return false
 	}
-	named := r.HasRole("write") || r.Name == "Write"
-	return bodyOf(r).writes.first(func(v *syntax.VarDecl) bool {
-		return v.Owner == syntax.OwnerStorage || named && w.claimed[v] && (v.History || !w.read[v])
-	}) != nil
-}
-
-// checksLock reports whether a step would be disabled, or do something else, had its lease
-// just ended.
-func (w *writing) checksLock(r *syntax.Rule) bool {
-	left := maxProbed
-	for n := range w.each(w.visited[:w.faultFree]) {
-		for _, e := range w.edges[n] {
-			if e.rule != r {
-				continue
-			} else if left--; left < 0 {
-				return false
-			}
-			before := w.values(n)
-			usual := w.attempt(before, e.step)
-			for _, expired := range w.forcedFrom(before, w.ends, e.step) {
-				if usual.Next != nil && w.differs(before, usual.Next, expired, w.attempt(expired, e.step)) {
-					return true
-				}
+	for _, at := range few(g.sites[r]) {
+		before := g.values(at.state)
+		usual := g.attempt(before, at.step)
+		for _, expired := range g.force(before, end, at.step) {
+			if usual.Next != nil && g.differs(before, usual.Next, expired, g.attempt(expired, at.step)) {
+				return true
 			}
 		}
 	}
@@ -113,53 +152,31 @@ func (w *writing) checksLock(r *syntax.Rule) bool {
 }
 
 // differs compares a step before and after the end of a lease.
-func (w *writing) differs(before, usual, expired naive.Values, late naive.Attempt) bool {
+func (g *graph) differs(before, usual, expired naive.Values, late naive.Attempt) bool {
 	if late.Next == nil {
 		return !late.Enabled && late.Failure == nil
 	}
-	for i, v := range w.program.Decode(w.states.State(0)) {
+	cells := g.cellVariables()
+	for i, v := range g.program.Decode(g.states.State(0)) {
 		same := usual[i] == late.Next[i]
 		if v.Type.Ordinal { // ranks shift when the lease's token goes
 			same = (usual[i] == 0) == (late.Next[i] == 0)
 		}
-		if !same && !w.ghost[i] && before[i] == expired[i] {
+		if !same && before[i] == expired[i] && !g.onlyRecords(cells[i]) {
 			return true
 		}
 	}
 	return false
 }
 
-func isDelivery(r *syntax.Rule) bool {
-	return r.HasRole("deliver") || strings.HasPrefix(r.Ann.Line, "D")
-}
-
-// deliveries returns the rule that delivers a write, by the rule that sends it without a fault.
-func (g *graph) deliveries() map[*syntax.Rule]*syntax.Rule {
-	sent := map[*syntax.Rule]*syntax.Rule{}
-	delivery := func(state int32, of *step) *syntax.Rule {
-		for _, e := range g.edges[state] {
-			if isDelivery(e.rule) && sameParty(e.step, of) {
-				return e.rule
-			}
-		}
-		return nil
-	}
-	for n := range g.each(g.visited[:g.faultFree]) {
-		for _, e := range g.edges[n] {
-			if sent[e.rule] == nil && delivery(n, e.step) == nil {
-				sent[e.rule] = delivery(e.to, g.across(e, e.step))
-			}
+// onlyRecords reports whether only properties care about a variable.
+func (c *code) onlyRecords(v *syntax.VarDecl) bool {
+	if c.read == nil {
+		c.read = variables{}
+		for _, r := range c.model.Rules {
+			maps.Copy(c.read, c.body(r).reads)
+			maps.Copy(c.read, c.reads(r.Guard))
 		}
 	}
-	return sent
-}
-
-// pauseBlocks reports whether a pause can disable a rule.
-func (g *graph) pauseBlocks(r *syntax.Rule) bool {
-	for x := range g.strikes(r) {
-		if isPause(x.fault.rule) && g.edges[x.fault.to] != nil && !g.enabled(x.fault.to, g.across(x.fault, x.step)) {
-			return true
-		}
-	}
-	return false
+	return v.History || !c.read[v] && !inStorage(v)
 }

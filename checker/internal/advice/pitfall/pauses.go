@@ -3,6 +3,7 @@ package pitfall
 import (
 	"slices"
 
+	"lockcheck/checker/naive"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -37,16 +38,17 @@ func (g *graph) gaps(s murphi.Settings) (all []Gap) {
 			continue
 		}
 		first := p.firstSteps()
-		for _, r := range g.program.Tree.Rules {
-			if !p.own[r] || preceded[r] || first[r] || r.Ann.Atomic || r.HasRole("deliver") {
+		for _, r := range g.model.Rules {
+			if !p.own[r] || preceded[r] || first[r] || r.Ann.Atomic || g.is(r, "deliver") {
 				continue
 			}
-			// With a limit on pauses, a step that follows a fault may find them used up.
-			if !g.ordinary[r] && (limited || g.endsFault(r)) {
+			// With a limit on pauses, a step that follows a fault may find them used up. One that the
+			// fault itself enables is no step in a client's program, unlike a retry.
+			if !g.ordinary[r] && (limited || slices.ContainsFunc(g.model.Rules, func(f *syntax.Rule) bool { return isFault(f) && g.enables(f, r) })) {
 				continue
 			}
-			// Only a pause that lasts has a place to resume at, and a partial graph may lack it.
-			if diverted := p.strikesBefore(r); !diverted || lasting && !g.partial && !resumed[r] {
+			// Only a pause that lasts has a place to resume at.
+			if diverted := slices.ContainsFunc(g.sites[r], func(at site) bool { return g.can(at, isPause) }); !diverted || lasting && !resumed[r] {
 				all = append(all, Gap{r, p.pauses[0], diverted})
 			}
 		}
@@ -56,7 +58,7 @@ func (g *graph) gaps(s murphi.Settings) (all []Gap) {
 
 // pausings groups the pause rules by the type of their first parameter.
 func (g *graph) pausings() (all []*pausing) {
-	for _, r := range g.program.Tree.Rules {
+	for _, r := range g.model.Rules {
 		if !isPause(r) {
 			continue
 		}
@@ -79,43 +81,27 @@ func (g *graph) pausings() (all []*pausing) {
 // findOwnSteps fills own. A label such as S1 does not tell a client's call from the
 // service's own step, but only the call has to wait for a pause to end.
 func (p *pausing) findOwnSteps() {
-	m := p.program.Tree
-	for n := range p.each(p.visited) {
-		for _, e := range p.edges[n] {
-			r := e.rule
-			if _, known := p.own[r]; known || isFault(r) {
-				continue
-			}
-			party, concerned := p.partyOf(e.step)
-			labelled := m.Annotated() && r.ActorParam() >= 0 && sameType(r.Params[r.ActorParam()].Type, p.party)
-			timeout := r.HasRole("expire") || r.HasRole("timer") // in the client's lane, but it may run by itself
-			p.own[r] = concerned && (labelled && !timeout || p.wouldBlock(n, e.step, party))
+	for r, sites := range p.sites {
+		if _, concerned := p.partyOf(sites[0].step); concerned && !isFault(r) {
+			labelled := p.model.Annotated() && r.ActorParam() >= 0 && sameType(r.Params[r.ActorParam()].Type, p.party)
+			timeout := p.is(r, "expire") || p.is(r, "timer") // in the client's lane, but it may run by itself
+			p.own[r] = labelled && !timeout || p.wouldBlock(sites[0])
 		}
 	}
 }
 
-// wouldBlock reports whether a pause of a party would disable a step, if its guard let it
-// strike in that state.
-func (p *pausing) wouldBlock(state int32, s *step, party int64) bool {
-	if s.rule.GuardWithoutTop() == nil {
-		return false
-	}
-	for _, pause := range p.pauses {
-		p.enter(state)
-		for _, a := range slices.Collect(p.probe.Attempts([]*syntax.Rule{forced(pause)})) {
-			if a.Next != nil && p.concerns(&step{rule: pause, args: a.Args}, party) {
-				p.probe.Enter(a.Next, nil)
-				if enabled, _ := p.probe.Evaluate(s.rule.GuardWithoutTop(), s.rule, s.args, true); !enabled {
-					return true
-				}
+// wouldBlock reports whether a pause would disable a step, if its guard let it strike there.
+func (p *pausing) wouldBlock(at site) bool {
+	guard := at.rule.GuardWithoutTop()
+	return slices.ContainsFunc(p.pauses, func(pause *syntax.Rule) bool {
+		for e, during := range p.moves(at) {
+			if e.rule == pause {
+				return !p.enabled(during)
 			}
 		}
-	}
-	return false
-}
-
-func sameType(a, b *syntax.Type) bool {
-	return a == b || a != nil && b != nil && a.Kind == syntax.Range && b.Kind == syntax.Range && a.Lo == b.Lo && a.Hi == b.Hi && !a.Ordinal && !b.Ordinal
+		return p.reads(guard).any(p.body(pause).writes.has) &&
+			slices.ContainsFunc(p.force(p.values(at.state), pause, at.step), func(paused naive.Values) bool { return !p.holdsIn(paused, guard, at.step) })
+	})
 }
 
 // param returns the index of the parameter that names a rule's party, or -1.
@@ -136,8 +122,8 @@ func (p *pausing) concerns(s *step, party int64) bool {
 	return ok && who == party
 }
 
-// after follows a party across an edge, which may rename it.
-func (p *pausing) after(e edge, party int64) position {
+// follow takes a party across an edge, which may rename it.
+func (p *pausing) follow(e edge, party int64) position {
 	if offset, symmetric := p.offsets[p.party]; symmetric {
 		party = int64(e.rename.images[offset+int(party)])
 	}
@@ -160,7 +146,7 @@ func (p *pausing) nextSteps(open []position, passes func(position, *syntax.Rule)
 				met[e.rule] = true
 			}
 			if !mine || passes(at, e.rule) {
-				open = append(open, p.after(e, at.party))
+				open = append(open, p.follow(e, at.party))
 			}
 		}
 	}
@@ -171,15 +157,22 @@ func (p *pausing) nextSteps(open []position, passes func(position, *syntax.Rule)
 // there is no pause, and those that can be if a renewal may come first. A pause is lasting if
 // a step of its own ends it.
 func (p *pausing) afterPause() (next, afterRenewal map[*syntax.Rule]bool, lasting bool) {
+	for _, r := range p.model.Rules { // complete the pauses that the sample cuts short
+		for x := range p.strikes(r, isPause) {
+			if !p.own[r] || p.reaches(x.during, func(next *syntax.Rule) bool { return next == r }) {
+				break
+			}
+		}
+	}
 	var paused []position
 	unblocked := map[*syntax.Rule]bool{} // such as the expiry of the party's lease
-	for n := range p.each(p.visited) {
+	for _, n := range p.visited {
 		for _, e := range p.edges[n] {
 			if !slices.Contains(p.pauses, e.rule) {
 				continue
 			}
 			party, _ := p.partyOf(e.step)
-			at := p.after(e, party)
+			at := p.follow(e, party)
 			paused = append(paused, at)
 			for _, then := range p.edges[at.state] {
 				if p.concerns(then.step, at.party) {
@@ -218,30 +211,4 @@ func (p *pausing) firstSteps() map[*syntax.Rule]bool {
 
 func (p *pausing) canPause(at position) bool {
 	return slices.ContainsFunc(p.edges[at.state], func(e edge) bool { return slices.Contains(p.pauses, e.rule) && p.concerns(e.step, at.party) })
-}
-
-// strikesBefore reports whether a party can pause in a state in which it could take r.
-func (p *pausing) strikesBefore(r *syntax.Rule) bool {
-	for n := range p.each(p.visited) {
-		for _, e := range p.edges[n] {
-			if party, _ := p.partyOf(e.step); e.rule == r && p.canPause(position{n, party}) {
-				return true
-			}
-		}
-	}
-	return false
-}
-
-// endsFault reports whether a fault itself enables a rule, as a delay does the end of the
-// delay. That is no step in a client's program, unlike a retry that the fault leads to.
-func (g *graph) endsFault(r *syntax.Rule) bool {
-	isRule := func(e edge) bool { return e.rule == r }
-	for n := range g.each(g.visited) {
-		for _, e := range g.edges[n] {
-			if isFault(e.rule) && slices.ContainsFunc(g.edges[e.to], isRule) && slices.ContainsFunc(g.enabledBy(n, e), isRule) {
-				return true
-			}
-		}
-	}
-	return false
 }
