@@ -44,6 +44,17 @@ func TestWrapperErrorsAreNamed(t *testing.T) {
 	})
 }
 
+func TestRefusedLeaseIsUntried(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --faults none", goProgram(t, "planted", "-bug", "ttl-must-be-whole"), 0, `Untried .* a lease of 1.4s, with which .* must be whole seconds`)
+}
+
+// A holds for less than a lease, so no rival overlaps it. Its counter of tokens never expires.
+func TestClaimIsCheckedWithoutARival(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --replay plain", goProgram(t, "planted", "-bug", "validity-too-long", "-renewal", "none"), 1, `claims the lock until \S+ after its key expires`)
+}
+
 func TestLauncherIsToldToBeSilent(t *testing.T) {
 	t.Parallel()
 	dir := t.TempDir()

@@ -76,6 +76,7 @@ func needExhaustive(t *testing.T) {
 type liveTest struct {
 	flags           string
 	lease           time.Duration // 0 is one second
+	omitsLease      bool          // in every attempt; with the tag exhaustive, the first attempt omits one second too
 	command         []string
 	want, tolerated []string
 }
@@ -90,7 +91,10 @@ func (test liveTest) check(t *testing.T) string {
 	file, lease := filepath.Join(t.TempDir(), "result.json"), cmp.Or(test.lease, time.Second)
 	for attempt := 1; ; attempt++ {
 		var output strings.Builder
-		args := []string{"test", "--report", "json=" + file, "--timeout", longWait.String(), "--lease", lease.String()}
+		args := []string{"test", "--report", "json=" + file, "--timeout", longWait.String()}
+		if !test.omitsLease && (!exhaustive || lease != time.Second) {
+			args = append(args, "--lease", lease.String())
+		}
 		status := run(t.Context(), slices.Concat(args, strings.Fields(test.flags), test.command), &output, &output)
 		if status == 0 && len(test.want) > 0 {
 			t.Fatalf("want violations of %v:\n%s", test.want, &output)

@@ -4,6 +4,8 @@ package main
 
 import (
 	"path/filepath"
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -17,7 +19,7 @@ const (
 // the default faults.
 type plantedCase struct {
 	violates string // the properties that must be reported
-	quick    string // the faults to try without that tag; "" skips the case
+	quick    string // the faults, or the schedule, to try without that tag; "" skips the case
 }
 
 // plantedBugs is keyed by the bug, the renewal, and further flags of testdata/planted.
@@ -34,6 +36,7 @@ var plantedBugs = map[string]plantedCase{
 	"validity-from-checked-response none":              {exclusion, "delay"},
 	"validity-from-first-attempt none":                 {"valid-on-acquire", "pause"},
 	"validity-too-long none":                           {exclusion, ""},
+	"ttl-is-rounded-down none":                         {exclusion, ""},
 	"release-does-not-compare none":                    {wrongRelease, ""},
 	"release-does-not-compare none -starve-third":      {wrongRelease, "delay"},
 	"release-does-not-compare watchdog -timeout":       {wrongRelease, "delay"},
@@ -83,6 +86,11 @@ var redlockBugs = map[string]plantedCase{
 	"renewal-needs-one-node -parallel":               {exclusion, "loss,crash"},
 	"renewal-cleans-up-after-error":                  {exclusion, ""},
 	"renewal-sets-missing-keys -parallel":            {exclusion, ""},
+	"renewal-rounds-ttl-down -parallel":              {exclusion, "none"},
+	"drift-is-added -parallel":                       {exclusion, ""},
+	"old-key-counts-as-vote -parallel":               {exclusion, "acquire.1:lose-response@2,3:400ms+refuse"},
+	"cleanup-in-background -parallel":                {exclusion, "wait.2:delay-request@2,3:acquired"},
+	"error-fails-attempt -parallel":                  {"recoverable", "ready:refuse@3"},
 	"correct":                                        {},
 	"correct -parallel":                              {quick: "default"},
 }
@@ -108,9 +116,17 @@ func goProgram(t *testing.T, name string, args ...string) []string {
 	return append([]string{filepath.Join(goPrograms(t), name)}, args...)
 }
 
+// Such a bug shows only with the leases that the test chooses itself.
+var roundsTTL = regexp.MustCompile(`round.*ttl|ttl.*round`)
+
 func (c plantedCase) check(t *testing.T, test liveTest) {
 	test.flags += " --require release-frees"
-	if !exhaustive {
+	test.omitsLease = slices.ContainsFunc(test.command, roundsTTL.MatchString)
+	switch {
+	case exhaustive:
+	case strings.Contains(c.quick, ":"):
+		test.flags += " --replay " + c.quick
+	default:
 		test.flags += " --faults " + c.quick
 	}
 	test.want = strings.Fields(c.violates)

@@ -10,6 +10,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/redis/go-redis/v9"
+
 	"lockcheck/cmd/lockcheck-live/internal/explore"
 	"lockcheck/cmd/lockcheck-live/internal/render"
 	"lockcheck/cmd/lockcheck-live/internal/server"
@@ -86,16 +88,55 @@ func (f *testFlags) selectFaults() error {
 }
 
 // nodes are the servers of a target.
-type nodes []*server.Server
+type nodes []targetServer
+
+type targetServer struct {
+	*server.Server
+	client *redis.Client // connects when it is first used, so only to Redis
+}
+
+func (n *nodes) close() {
+	for _, node := range *n {
+		_ = node.client.Close()
+	}
+}
+
+// expiries returns the name and the expiry, in milliseconds since 1970, of each key that
+// matches a pattern in any database. It reads the clock last, so it errs on the late side.
+// A key without a TTL gets one of a year.
+const expiries = `
+local found = {}
+for db = 0, 15 do
+	redis.call('SELECT', db)
+	for _, key in ipairs(redis.call('KEYS', ARGV[1])) do
+		local ttl = redis.call('PTTL', key)
+		local now = redis.call('TIME')
+		if ttl == -1 then ttl = 365 * 86400000 end
+		if ttl >= 0 then
+			table.insert(found, key)
+			table.insert(found, string.format('%.0f', now[1] * 1000 + now[2] / 1000 + ttl))
+		end
+	end
+end
+return found`
+
+func (n nodes) Expiries(ctx context.Context, node int, lock string) (map[string]time.Time, error) {
+	found, err := n[node].client.Eval(ctx, expiries, nil, "*"+lock+"*").StringSlice()
+	keys := map[string]time.Time{}
+	for pair := range slices.Chunk(found, 2) {
+		ms, _ := strconv.ParseInt(pair[1], 10, 64)
+		keys[pair[0]] = time.UnixMilli(ms)
+	}
+	return keys, err
+}
 
 func (n nodes) StepClock(node int, by time.Duration) error { return n[node].StepClock(by) }
 
 func (n nodes) Restart(node int) error { return n[node].Restart() }
 
 // startTarget starts the servers of --target, and enters them in the options and the report.
-func (f *testFlags) startTarget(group *server.Group, opt *explore.Options, report *render.Report) error {
+func (f *testFlags) startTarget(group *server.Group, started *nodes, opt *explore.Options, report *render.Report) error {
 	product := targets[f.target]
-	var started nodes
 	for range f.nodes {
 		s, err := group.Start(product)
 		if err != nil {
@@ -108,14 +149,16 @@ func (f *testFlags) startTarget(group *server.Group, opt *explore.Options, repor
 				return errors.New("the fault clock-jump needs the package libfaketime; restart shows the same race without it")
 			}
 		}
-		started, opt.Upstreams = append(started, s), append(opt.Upstreams, s.Addr)
+		client := redis.NewClient(&redis.Options{Addr: s.Addr, Protocol: 2, DisableIdentity: true, ReadTimeout: opt.Timeout})
+		*started, opt.Upstreams = append(*started, targetServer{s, client}), append(opt.Upstreams, s.Addr)
 	}
-	opt.Server, report.Server, report.Flags = f.target, started[0].Version, []string{"--target", f.target}
+	opt.Server, report.Server, report.Flags = f.target, (*started)[0].Version, []string{"--target", f.target}
+	opt.Fractions = product != server.Etcd && product != server.Consul
 	switch product {
 	case server.Postgres:
 		opt.Env, opt.ClientEnv = server.PostgresEnv(opt.Env)
 	case server.Redis:
-		opt.Server, opt.Servers = "redis", started
+		opt.Server, opt.Servers = "redis", *started
 	}
 	if f.target == redlock {
 		report.Flags = append(report.Flags, "--nodes", strconv.Itoa(f.nodes))

@@ -96,7 +96,7 @@ Exit status: 0 PASSED, 1 VIOLATED, 2 cannot be tested, 3 INCOMPLETE.`,
 	f.StringVar(&flags.target, "target", "", "start `SERVER`: redis, redlock, etcd, zookeeper,\npostgres or consul")
 	f.IntVar(&flags.nodes, "nodes", defaultNodes, "start `N` Redis servers for redlock")
 	f.StringVar(&flags.upstream, "upstream", "", "use your own test server at `HOST:PORT`, or\nseveral, separated by commas")
-	f.DurationVar(&flags.Lease, "lease", time.Second, "the lock's TTL")
+	f.DurationVar(&flags.Lease, "lease", time.Second, "the lock's TTL; unless you set it, two schedules\nuse "+explore.FractionalLease.String()+" to find a rounded TTL")
 	f.StringSliceVar(&flags.faults, "faults", []string{"default"}, "try these `KINDS`, or default, all or none\n")
 	f.StringSliceVar(&flags.allow, "allow", nil, "do not fail on a violation of `PROPERTY`")
 	f.StringSliceVar(&flags.require, "require", nil, "fail on the `PROPERTY` release-frees too")
@@ -126,6 +126,7 @@ func (f *testFlags) validate(given func(flag string) bool) error {
 	case render.Formats[f.format].Write == nil:
 		return fmt.Errorf("--format %s: choose %s", f.format, formatNames)
 	}
+	f.VaryLease = !given("lease")
 	var err error
 	if f.Allow, err = properties("--allow", f.allow); err != nil {
 		return err
@@ -173,7 +174,9 @@ func (f *testFlags) run(ctx context.Context, progress *progress) (*render.Report
 		var group *server.Group
 		group, ctx = server.NewGroup(ctx, opt.Timeout)
 		defer group.Close()
-		err = f.startTarget(group, &opt, report)
+		var started nodes
+		defer started.close()
+		err = f.startTarget(group, &started, &opt, report)
 	} else {
 		err = f.checkUpstreams(ctx, &opt, report)
 	}

@@ -72,6 +72,9 @@ func (r *run) playSolo(a, b *client) {
 		late := r.clients[slices.IndexFunc(r.clients, func(c *client) bool { return c.phase != finished })]
 		r.fail(&hang{fmt.Sprintf("the command did not print %s within %v", late.expected(), r.Timeout)})
 	}
+	if r.Servers != nil && !r.aborted() {
+		r.operate(func() error { return r.learnOtherKeys(a) })
+	}
 }
 
 func (x *exchange) acquires() bool { return x.phase == acquiring && x.kind == wire.Operation }
@@ -93,6 +96,7 @@ func (r *run) slowCall(c *client) string {
 
 func (r *run) soloTraits(c *client) Traits {
 	traits := c.traits
+	traits.otherKeys = r.otherKeys
 	if traits.Validity {
 		traits.TTL = (c.grant.until - c.grant.at).Round(100 * time.Millisecond)
 	}

@@ -152,6 +152,7 @@ func (r *run) apply(c *client, m command.Message) error {
 		c.traits.Validity, c.traits.Tokens = until != never, m.Token != nil
 		c.until, c.workFrom = until, c.grant.at
 		r.enter(c, holding)
+		r.checkClaim(c, c.grant, m.Until)
 		if c == r.clients[0] && r.schedule.Point() == afterAcquired {
 			r.inject(nil)
 		}
@@ -159,7 +160,9 @@ func (r *run) apply(c *client, m command.Message) error {
 		if c.traits.Validity && until == never {
 			return errors.New("renewed needs until=MS, because acquired had it")
 		}
-		r.log(c, renewed, c.name+" has renewed").until, c.until = until, until
+		e := r.log(c, renewed, c.name+" has renewed")
+		e.until, c.until = until, until
+		r.checkClaim(c, e, m.Until)
 		if c.phase == renewing {
 			c.hasRenewed, c.workFrom = true, r.now()
 			r.enter(c, holding)

@@ -44,11 +44,12 @@ func (t *tester) nextCandidate(p Property, trials []*trial, round int) *trial {
 	if len(suspects) == 0 || round >= max(attempts, t.Runs/2) {
 		return nil
 	}
-	if i := slices.IndexFunc(suspects, func(tr *trial) bool { return tr.misses[p] == 0 }); i >= 0 {
-		if suspects[i].seen[p] >= reliableRuns {
+	if steady := slices.DeleteFunc(slices.Clone(suspects), func(tr *trial) bool { return tr.misses[p] > 0 }); len(steady) > 0 {
+		best := slices.MinFunc(steady, func(a, b *trial) int { return slices.Compare(t.drawbacks(p, a), t.drawbacks(p, b)) })
+		if best.seen[p] >= reliableRuns {
 			return nil
 		}
-		return suspects[i]
+		return best
 	}
 	if suspects[0].seen[p] > 1 {
 		return nil
@@ -60,17 +61,21 @@ func (t *tester) nextCandidate(p Property, trials []*trial, round int) *trial {
 func (t *tester) suspects(p Property, trials []*trial) []*trial {
 	suspects := slices.DeleteFunc(slices.Clone(trials), func(tr *trial) bool { return tr.suspects[p] == nil })
 	rank := func(tr *trial) []int {
-		s, v := tr.schedule, tr.suspects[p]
-		return []int{
-			count(tr.seen[p] < 2), tr.misses[p], -min(tr.seen[p], reliableRuns),
-			count(0 < v.Overlap && v.Overlap < t.leases(0.15)),         // a slower rival would miss it
-			count(p == CallsReturn && !s.outlastsHold),                 // another client's release could end the wait
-			count(p == NoWrongRelease && tr.seen[MutualExclusion] > 0), // the first overlap leaves C little time
-			len(s.Faults()),
-		}
+		return append([]int{count(tr.seen[p] < 2), tr.misses[p], -min(tr.seen[p], reliableRuns)}, t.drawbacks(p, tr)...)
 	}
 	slices.SortStableFunc(suspects, func(a, b *trial) int { return slices.Compare(rank(a), rank(b)) })
 	return suspects
+}
+
+// drawbacks lists what makes a trial a poor example of a violation, the worst first.
+func (t *tester) drawbacks(p Property, tr *trial) []int {
+	s, margin := tr.schedule, max(tr.suspects[p].Overlap, tr.suspects[p].excess)
+	return []int{
+		count(0 < margin && margin < t.leases(0.15)),               // a slower run would miss it
+		count(p == CallsReturn && !s.outlastsHold),                 // another client's release could end the wait
+		count(p == NoWrongRelease && tr.seen[MutualExclusion] > 0), // the first overlap leaves C little time
+		len(s.Faults()),
+	}
 }
 
 func count(b bool) int {

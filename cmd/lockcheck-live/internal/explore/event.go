@@ -19,6 +19,7 @@ const (
 	released    eventKind = "released"
 	exited      eventKind = "exit"
 	delivered   eventKind = "request" // it reaches the server
+	held        eventKind = "held"    // a request, by a partition
 	pushed      eventKind = "message" // the server sends it by itself
 	disrupted   eventKind = "fault"   // of the network
 	healed      eventKind = "heal"
@@ -39,7 +40,7 @@ type event struct {
 	client   string
 	kind     eventKind
 	text     string
-	exchange *exchange     // that is delivered or pushed
+	exchange *exchange     // that is delivered, held or pushed
 	fault    fault         // that starts here
 	about    *exchange     // at which it starts; see requestMark
 	until    time.Duration // of acquired and renewed; never if there is no validity

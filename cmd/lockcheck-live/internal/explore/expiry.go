@@ -62,7 +62,7 @@ func (r *run) sendPunctualRival(a, b *client) bool {
 	c := r.clients[2]
 	r.acquire(c, acquiring)
 	if !r.awaitAttempt(c, a, nil) && r.now() > expiry+r.leases(0.15) {
-		r.inconclusive = "A stopped relying on the lock before C had tried to acquire it; use a longer --lease or fewer --jobs"
+		r.inconclusive = lateProbe(a)
 	}
 	r.observe(a, b)
 	r.observe(a, c)

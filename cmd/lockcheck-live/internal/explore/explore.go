@@ -4,8 +4,9 @@
 // A test first runs the command without faults (calibrate.go) to learn its exchanges
 // (exchange.go) and plans the schedules (plan.go). A run (run.go) plays one (workload.go)
 // with up to three processes (client.go) behind proxies (traffic.go, network.go), and is
-// then judged by the times of its events (judge.go). Runs are repeated until they are
-// conclusive (trial.go), and to confirm a violation (decide.go).
+// then judged by the times of its events (judge.go) and by the expiry of its keys
+// (claim.go). Runs are repeated until they are conclusive (trial.go), and to confirm a
+// violation (decide.go).
 package explore
 
 import (
@@ -26,7 +27,7 @@ type Options struct {
 	ClientEnv func(addr string) []string // more variables, given a client's proxy; may be nil
 	Upstreams []string                   // host:port of each server
 	Server    string                     // their name in steps
-	Servers   Servers                    // nil if they cannot have faults
+	Servers   Servers                    // nil unless the test has started Redis servers
 	Faults    []string                   // the kinds to try
 	Lease     time.Duration
 	Timeout   time.Duration // for the command to start, and for its first calls
@@ -36,10 +37,15 @@ type Options struct {
 	Replay    *Schedule      // run only this one
 	Runs      int            // of that one, until it violates a property
 	Progress  func(Progress) // called after each run; may be nil
+
+	Fractions bool // the server allows a lease that is no whole number of seconds
+	VaryLease bool // some schedules may use such a lease instead of Lease
 }
 
-// Servers causes the faults of [ServerFaults].
+// Servers reads the servers' keys, and causes the faults of [ServerFaults].
 type Servers interface {
+	// Expiries returns the latest time at which each key with lock in its name can expire.
+	Expiries(ctx context.Context, node int, lock string) (map[string]time.Time, error)
 	StepClock(node int, by time.Duration) error
 	Restart(node int) error
 }
@@ -65,22 +71,28 @@ func (o *Options) ServerName(node int) string {
 	return fmt.Sprint(o.Server, node+1)
 }
 
+// tester is what the runs of a test share. A run with its own lease has a copy.
 type tester struct {
 	Options
 	lexicon   *lexicon
-	scripts   wire.Scripts
+	scripts   *wire.Scripts
 	traits    Traits
 	reference map[phase][]point
 
 	spawning chan struct{} // has a slot for the run that is starting its clients
 	startups chan struct{} // has one for each process that may use a CPU to start
 
-	finished, planned, retries int
+	*runCounts
 }
+
+type runCounts struct{ finished, planned, retries int }
 
 // Run tests a command. An error means that it could not be tested.
 func Run(ctx context.Context, opt Options) (*Result, error) {
-	t := &tester{Options: opt, lexicon: &lexicon{}, spawning: make(chan struct{}, 1), startups: make(chan struct{}, runtime.GOMAXPROCS(0))}
+	t := &tester{
+		Options: opt, lexicon: &lexicon{}, scripts: &wire.Scripts{}, runCounts: &runCounts{},
+		spawning: make(chan struct{}, 1), startups: make(chan struct{}, runtime.GOMAXPROCS(0)),
+	}
 	result := &Result{Options: opt, Started: time.Now()}
 	trials, undecided, err := t.explore(ctx)
 	if err == nil {
@@ -94,7 +106,9 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 			result.Replays = tr.runs
 		}
 		switch s := tr.schedule; {
-		case tr.missed() && (s.exchange > 1 || s.nodes != 0) && opt.Replay == nil:
+		case tr.refusesLease() && opt.Replay == nil:
+			result.LeaseRefusal = cmp.Or(result.LeaseRefusal, tr.problem)
+		case tr.missed() && (s.exchange > 1 || s.nodes != 0 || tr.run.unreached) && opt.Replay == nil:
 			result.NotReached = append(result.NotReached, s)
 		case tr.violations[ValidOnAcquire] != nil:
 			result.Ran, undecided = append(result.Ran, s), cmp.Or(undecided, tr.problem)
@@ -103,6 +117,7 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 		default:
 			result.Ran = append(result.Ran, s)
 			result.Takeovers += count(tr.takeover)
+			result.Claims += len(tr.run.claims)
 		}
 	}
 	if opt.Replay == nil && undecided == "" {
@@ -201,7 +216,10 @@ func (tr *trial) suspected() bool {
 // coverageGap explains why conclusive runs still say little about the lock, or returns "".
 func (t *tester) coverageGap(trials []*trial) string {
 	takeover := func(tr *trial) bool { return tr.takeover }
-	lasts := func(tr *trial) bool { return tr.schedule.fault.lasts() && tr.schedule.ServerFault() == "" }
+	lasts := func(tr *trial) bool {
+		s := tr.schedule
+		return s.fault.lasts() && s.ServerFault() == "" && !s.MinorityDown()
+	}
 	for _, tr := range trials {
 		if tr.schedule != holderCrash || tr.run.expiryTime() == never {
 			continue

@@ -85,6 +85,7 @@ func (r *run) judge() judgement {
 	j := judgement{violations: map[Property]*Violation{}, doubts: map[Property]string{}}
 	r.judgeOverlaps(&j)
 	r.judgeContinuity(&j)
+	r.judgeClaims(&j)
 	r.judgeValidity(&j)
 	r.judgeTokens(&j)
 	r.judgeCalls(&j)
@@ -189,7 +190,9 @@ func (r *run) judgeCalls(j *judgement) {
 		return
 	}
 	p, summary := CallsReturn, "a call of "+e.client+" does not return"
-	if r.client(e.client).acquires() && (e.client != "A" || !r.network.hit()) {
+	if r.schedule.MinorityDown() && r.clients[0].grant == nil {
+		p, summary = Recoverable, "A cannot acquire a free lock without "+r.serverNames(r.schedule.nodes)+", although a majority of the servers is up"
+	} else if r.client(e.client).acquires() && (e.client != "A" || !r.network.hit()) {
 		p, summary = Recoverable, e.client+" cannot acquire, although no client relies on the lock"
 	} else if r.client(e.client).phase == waiting && r.schedule.outlastsHold {
 		summary = "A missed B's release, and keeps waiting for a lock that is free"
@@ -206,7 +209,8 @@ func (r *run) judgeCalls(j *judgement) {
 func (r *run) timesOut(c *client, since time.Duration) bool {
 	slow := func(x *exchange) bool {
 		blocks := slices.ContainsFunc(r.reference[waiting], func(p point) bool { return p.shape == x.shape && p.blocks })
-		return x.sent > since && !blocks && cmp.Or(x.answered, r.stuck.at)-x.sent > r.leases(0.05)
+		down := r.schedule.MinorityDown() && r.schedule.nodes.has(x.node)
+		return x.sent > since && !blocks && !down && cmp.Or(x.answered, r.stuck.at)-x.sent > r.leases(0.05)
 	}
 	return c.lastClose > since && (r.lag > r.leases(0.05) || slices.ContainsFunc(c.exchanges, slow))
 }

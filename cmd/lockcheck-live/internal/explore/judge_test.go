@@ -10,7 +10,7 @@ import (
 
 // history builds a run with a lease of 1s from events "MS CLIENT KIND [KEY=N ...]".
 func history(text string, lag time.Duration) *run {
-	r := &run{tester: &tester{Options: Options{Lease: time.Second}, lexicon: &lexicon{}}, lag: lag}
+	r := &run{tester: &tester{Options: Options{Lease: time.Second, Upstreams: []string{""}}, lexicon: &lexicon{}}, lag: lag}
 	for _, name := range []string{"A", "B", "C"} {
 		r.clients = append(r.clients, &client{name: name, lock: "name"})
 	}
@@ -127,6 +127,20 @@ func TestTimeoutsUnderLoadAreNoStuckLock(t *testing.T) {
 		b.exchanges = []*exchange{{sent: 8 * time.Second, answered: 8*time.Second + c.latency}}
 		if j := r.judge(); (j.violations[Recoverable] != nil) != c.violated || (j.doubts[Recoverable] != "") == c.violated {
 			t.Errorf("%s: got %v and %v", name, j.violations, j.doubts)
+		}
+	}
+}
+
+// The requests to a server that is down have no response, which is no sign of load.
+func TestRedlockMustAcquireWithoutAMinority(t *testing.T) {
+	for slowNode, violated := range map[int]bool{2: true, 0: false} {
+		r := history("1 A fault, 8900 A blocked", 0)
+		r.Upstreams, r.schedule = make([]string, 3), Schedule{phase: idle, fault: refuse, nodes: nodeRange(2, 3)}
+		a := r.clients[0]
+		r.stuck, a.phase, a.lastClose = r.find("A", blocked), acquiring, 8*time.Second
+		a.exchanges = []*exchange{{node: slowNode, sent: 8 * time.Second}}
+		if j := r.judge(); (j.violations[Recoverable] != nil) != violated || (j.doubts[Recoverable] != "") == violated {
+			t.Errorf("without a response from server %d: got %v and %v", slowNode+1, j.violations, j.doubts)
 		}
 	}
 }

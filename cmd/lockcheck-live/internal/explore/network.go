@@ -16,7 +16,8 @@ type network struct {
 	began   *event
 	second  *event // the start of the fault that follows
 	active  bool
-	over    bool // no fault may start any more, because nothing would end it
+	refused [MaxNodes]bool // servers to which A's connections fail since a response was lost
+	over    bool           // no fault may start any more, because nothing would end it
 
 	delayed, cutOff []packet      // they wait for the fault to end
 	gaveUp          time.Duration // how long into the fault A stopped waiting, or 0
@@ -49,13 +50,16 @@ func (r *run) route(c *client, p packet) {
 	hit := n.active && s.nodes.has(p.stream.node)
 	switch {
 	case p.stream.broken:
-	case hit && s.fault == refuse:
+	case hit && (s.fault == refuse || n.refused[p.stream.node]):
 		p.stream.broken = true
 		p.Conn.Reset()
 	case p.stream.delayed && p.Request != s.fault.hitsResponse():
 		n.delayed = append(n.delayed, p)
 	case hit && s.fault == partition, s.then == partition && n.second != nil:
 		n.cutOff = append(n.cutOff, p)
+		if p.Request && p.starts != nil {
+			r.log(c, held, "").exchange = p.starts
+		}
 	default:
 		r.deliver(c, p)
 	}
@@ -86,6 +90,9 @@ func (r *run) strike(p packet) {
 	case "loss":
 		p.stream.broken = true
 		p.Conn.Close()
+		if n.refused[p.stream.node] = s.then == refuse; s.then == refuse && n.second == nil {
+			n.second, n.active = r.logFault(refuse, s.nodes, nil), true
+		}
 	case "delay":
 		p.stream.delayed = s.duration == 0 || r.now() < n.began.at+s.duration
 	}

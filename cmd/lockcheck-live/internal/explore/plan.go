@@ -68,6 +68,9 @@ func (x *exchange) periodic() bool { return x.kind == wire.KeepAlive || x.kind =
 // holderCrash shows how long the lock of a dead holder lasts.
 var holderCrash = Schedule{phase: holding, fault: crash}
 
+// FractionalLease shows a TTL that is rounded to whole seconds, down or to the nearest.
+const FractionalLease = 1400 * time.Millisecond
+
 // nodeSets are the servers that a fault hits. With one server, all are empty. Clients
 // often ask the servers in order, and then a slow one matters most if it comes last.
 type nodeSets struct {
@@ -91,6 +94,13 @@ func newNodeSets(n int) nodeSets {
 func (t *tester) plan() []Schedule {
 	sets := newNodeSets(len(t.Upstreams))
 	all := t.planIdle(sets)
+	if t.Fractions && t.VaryLease { // A relies on all of a renewal, and of an acquisition
+		all = append(all, Schedule{workload: longHold, lease: FractionalLease}, Schedule{phase: holding, fault: partition, lease: FractionalLease})
+	}
+	if n := len(t.Upstreams); n > 2 && (t.Servers != nil || t.traits.Nodes > 1) { // a Redlock
+		down := Schedule{phase: idle}
+		all = append(all, down.with(refuse, sets.minority), down.with(refuse, nodeRange(0, (n-1)/2)))
+	}
 	for _, p := range exchangePhases {
 		for i, x := range t.reference[p] {
 			for _, s := range t.planExchange(Schedule{phase: p, exchange: i + 1}, x, sets) {
@@ -163,9 +173,18 @@ func (t *tester) planExchange(at Schedule, x point, sets nodeSets) []Schedule {
 	add(sets.majority, loseRequest, loseResponse, delayRequest, delayResponse, partition)
 	all = append(all, t.shortDelays(at.with(delayResponse, sets.majority), t.Lease/2)...)
 	add(sets.deciding, pause, crash)
-	// B acquires at once, which would end the fault before A's request times out.
-	if at.phase == acquiring {
+	switch at.phase {
+	case acquiring:
+		// B acquires at once, which would end the fault before A's request times out.
 		all = append(all, at.with(partition, sets.majority).lasting(t.Lease*4/5))
+		// A cannot clean up after the failed attempt, so a later one meets its old key.
+		failed := at.with(loseResponse, sets.majority).lasting(t.Lease * 2 / 5)
+		failed.then = refuse
+		all = append(all, failed)
+	case waiting: // the request of a failed attempt may undo a later one
+		late := at.with(delayRequest, sets.majority)
+		late.outlastsWait = true
+		all = append(all, late)
 	}
 	// After a rival has come and gone, a late request may renew a free lock, or reuse a token.
 	if at.phase == holding || at.phase == renewing || at.phase != waiting && t.traits.Tokens {

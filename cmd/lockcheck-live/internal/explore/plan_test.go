@@ -13,6 +13,7 @@ import (
 // planner returns a tester for a lock with one exchange in each phase.
 func planner(nodes int, traits Traits, faults ...string) *tester {
 	t := &tester{Options: Options{Lease: time.Second, Upstreams: make([]string, nodes), Faults: faults}, traits: traits, reference: map[phase][]point{}}
+	t.traits.Nodes, t.Fractions, t.VaryLease = nodes, true, nodes != 5
 	for _, p := range exchangePhases {
 		t.reference[p] = []point{{nodes: nodeRange(0, nodes), contested: p == waiting}}
 	}
@@ -27,9 +28,12 @@ func TestPlan(t *testing.T) {
 		"one server": {planner(1, Traits{Background: true}, DefaultFaults...),
 			"acquired:reset acquired:pause:released hold.1:delay-request:released wait.1:delay-request:released wait.1:delay-response:released " +
 				"hold.1:delay-response:500ms+partition acquire.1:delay-response:500ms+partition", "@ restart clock-jump"},
-		"no renewal": {planner(1, Traits{}, DefaultFaults...), "acquired:reset acquire.1:partition:800ms", "+ acquired:pause:released"},
+		"no renewal": {planner(1, Traits{}, DefaultFaults...),
+			"acquired:reset acquire.1:partition:800ms acquire.1:lose-response:400ms+refuse wait.1:delay-request:acquired long-hold/1.4s acquired:partition/1.4s",
+			"+partition acquired:pause:released ready"},
+		"two nodes": {planner(2, Traits{}, DefaultFaults...), "acquire.1:refuse@2", "ready"},
 		"five nodes": {planner(5, Traits{}, DefaultFaults...),
-			"acquire.1:delay-response@5 acquire.1:partition@4,5 acquire.1:partition@3,4,5 acquire.1:refuse@1,2,3 acquire.1:pause@3", "restart clock-jump"},
+			"acquire.1:delay-response@5 acquire.1:partition@4,5 acquire.1:partition@3,4,5 acquire.1:refuse@1,2,3 acquire.1:pause@3 ready:refuse@4,5 ready:refuse@1,2", "restart clock-jump /"},
 		"selected":     {planner(3, Traits{Background: true}, "delay"), "wait.1:delay-request@2,3", "partition crash lose"},
 		"server fault": {planner(3, Traits{}, Restart), "acquired:restart@3 acquire.1:refuse@3+restart@2", "clock-jump delay"},
 	} {
@@ -81,7 +85,8 @@ func FuzzSchedule(f *testing.F) {
 		}
 	}
 	for text := range strings.FieldsSeq(`acquired:lose-request hold.0:pause hold.1:reset hold.1:crash:1s hold.1:pause: hold.1:pause:-1s hold.1:pause@0
-		hold.1:pause@ hold.1:pause@3,2 hold.1:pause+ hold.1:pause+partition hold.1:delay-response+partition acquired:restart@1,2 wait.1:refuse@3+restart@2`) {
+		hold.1:pause@ hold.1:pause@3,2 hold.1:pause+ hold.1:pause+partition hold.1:delay-response+partition acquired:restart@1,2 wait.1:refuse@3+restart@2
+		ready:refuse ready:pause@1 ready:refuse@1:1s hold.1:delay-request:acquired acquire.1:lose-response+refuse plain/ plain/1ms`) {
 		if s, err := ParseSchedule(text); err == nil {
 			f.Errorf("%s is read as %v", text, s)
 		}

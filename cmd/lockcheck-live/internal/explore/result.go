@@ -57,6 +57,9 @@ type Result struct {
 	Replays    int        // how often the schedule of Options.Replay ran
 	Started    time.Time
 	Elapsed    time.Duration
+
+	Claims       int    // validities that were compared with the expiry of their keys
+	LeaseRefusal string // how the command failed with [FractionalLease], or ""
 }
 
 // Traits is what the runs without a fault showed of the command.
@@ -70,6 +73,7 @@ type Traits struct {
 	Retry      time.Duration // between the attempts of a waiter that polls, or 0
 
 	start      startCost
+	otherKeys  []string      // see learnOtherKeys
 	printDelay time.Duration // from the last response to acquired
 }
 
@@ -91,6 +95,8 @@ type Violation struct {
 	Scripts  []Script
 
 	Seen, Missed int // how many conclusive runs of the schedule showed it, and how many did not
+
+	excess time.Duration // of a validity over its key, if that is the violation
 }
 
 // Script is a Lua script or a long SQL statement, which steps refer to by name.
@@ -117,6 +123,7 @@ type Step struct {
 	Text    string
 	Fault   string   // the kind of fault that starts here, or ""
 	Relying []string // the clients that rely on the lock after the step
+	Parts   []Step   // if it stands for the same request to several servers, one for each
 }
 
 // Verdict sums up the findings.

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"crypto/rand"
 	"errors"
@@ -20,6 +21,9 @@ type run struct {
 	clients  []*client // A, which suffers the fault, then B and C
 	events   []*event
 	network  network
+	claims   []claim
+
+	otherKeys []string // see learnOtherKeys
 
 	progress  time.Duration // when a client last changed its phase, or the fault ended
 	windsDown bool          // holders release at once
@@ -105,9 +109,14 @@ func newLockName() string { return "lockcheck" + strings.ToLower(rand.Text()[:12
 
 // execute runs a schedule, once a slot of playing is free, and leaves no process behind.
 func (t *tester) execute(ctx context.Context, s Schedule, playing chan struct{}) *run {
+	if s.lease > 0 {
+		own := *t
+		own.Lease, t = s.lease, &own
+	}
 	r := &run{tester: t, ctx: ctx, schedule: s, inbox: make(chan func(), 64), closed: make(chan struct{}), start: time.Now()}
 	defer func() {
 		close(r.closed)
+		r.blameLease()
 		for _, c := range r.clients {
 			r.stopClient(c)
 		}
@@ -130,14 +139,33 @@ func (t *tester) execute(ctx context.Context, s Schedule, playing chan struct{})
 	return r
 }
 
+// blameLease turns each way in which a command can refuse a schedule's own lease into a
+// failure of the run, so that it neither ends the test nor counts as a violation.
+func (r *run) blameLease() {
+	if r.schedule.lease == 0 || r.ctx.Err() != nil {
+		return
+	}
+	switch {
+	case r.aborted():
+		r.failure, r.err = cmp.Or(r.failure, r.err), nil
+	case r.clients[0].grant == nil:
+		r.stuck = nil
+		r.fail(errors.New("the command did not acquire a free lock"))
+	case r.schedule.workload == longHold && r.traits.Explicit && !r.clients[0].hasRenewed:
+		r.fail(errors.New("the command did not renew its lock"))
+	}
+}
+
 // locks returns the lock of each client that a schedule needs.
 func (t *tester) locks(s Schedule) []string {
 	lock := newLockName()
 	switch {
 	case s.workload == solo:
 		return []string{lock, newLockName()}
+	case s.MinorityDown():
+		return []string{lock}
 	case s.outlastsHold && s.phase == releasing: // C's token shows what the late release did
-	case s.fault.kind() == "partition" && s.duration > 0 && s.phase != waiting: // it uses up B's lease
+	case s.fault.kind() == "partition" && s.duration > 0 && s.phase != waiting, s.then == refuse: // it uses up B's lease
 		return []string{lock, lock}
 	case s.fault == "", s.outlastsHold, s.ServerFault() != "", s.fault == crash && s.phase != waiting: // a dead client harms nobody later
 		return []string{lock, lock}

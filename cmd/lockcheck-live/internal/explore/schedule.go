@@ -36,24 +36,31 @@ const (
 )
 
 const (
+	afterReady    = "ready"    // the point before A's first call
 	afterAcquired = "acquired" // the point at which A prints that it has the lock
 	untilReleased = "released" // the duration of a fault that outlasts B's hold
+	untilAcquired = "acquired" // that of one that outlasts A's wait
 )
 
 // Schedule is a workload without a fault, or a fault at one point, which a second may follow.
 type Schedule struct {
 	workload string
 	phase    phase
-	exchange int // counts the distinct exchanges of the phase from 1; 0 is afterAcquired
+	exchange int // counts the distinct exchanges of the phase from 1; 0 is afterReady or afterAcquired
 	fault    fault
 	nodes    nodeSet
 
-	// Without either of these, a fault lasts until the rival has acquired.
+	// Without one of these, a fault lasts until the rival has acquired.
 	duration     time.Duration
 	outlastsHold bool // it lasts until B has released
+	outlastsWait bool // it lasts until A has acquired
 
-	then      fault // a partition at A's next renewal, or a server's fault once A has acquired
+	// A partition at A's next renewal, connections that fail for the duration, or a
+	// server's fault once A has acquired.
+	then      fault
 	thenNodes nodeSet
+
+	lease time.Duration // replaces that of the test, unless it is 0
 }
 
 // Faults returns lockcheck's names for the schedule's faults.
@@ -88,11 +95,19 @@ func (s Schedule) serverFault() (f fault, node int) {
 // Nodes returns how many servers the schedule needs.
 func (s Schedule) Nodes() int { return max(1, bits.Len(uint(s.nodes|s.thenNodes))) }
 
+// Lease returns the schedule's own lease, or 0 if it has that of the test.
+func (s Schedule) Lease() time.Duration { return s.lease }
+
+// MinorityDown reports whether A has to acquire without some servers.
+func (s Schedule) MinorityDown() bool { return s.phase == idle }
+
 // Point names the exchange or moment at which the fault starts, or is "".
 func (s Schedule) Point() string {
 	switch {
 	case s.fault == "":
 		return ""
+	case s.MinorityDown():
+		return afterReady
 	case s.exchange == 0:
 		return afterAcquired
 	}
@@ -101,53 +116,75 @@ func (s Schedule) Point() string {
 
 // String returns the text that [ParseSchedule] reads.
 func (s Schedule) String() string {
-	if s.fault == "" {
-		return s.workload
+	text := s.workload
+	if s.fault != "" {
+		text = fmt.Sprintf("%s:%s%v", s.Point(), s.fault, s.nodes)
 	}
-	text := fmt.Sprintf("%s:%s%v", s.Point(), s.fault, s.nodes)
-	if s.outlastsHold {
+	switch {
+	case s.outlastsHold:
 		text += ":" + untilReleased
-	} else if s.duration > 0 {
+	case s.outlastsWait:
+		text += ":" + untilAcquired
+	case s.duration > 0:
 		text += ":" + s.duration.String()
 	}
 	if s.then != "" {
 		text += fmt.Sprintf("+%s%v", s.then, s.thenNodes)
 	}
+	if s.lease > 0 {
+		text += "/" + s.lease.String()
+	}
 	return text
 }
 
 // ParseSchedule reads a workload's name or POINT:FAULT[@NODES][:DURATION][+FAULT[@NODE]].
+// Either may end with a slash and [FractionalLease].
 func ParseSchedule(text string) (Schedule, error) {
-	if slices.Contains([]string{plain, contended, longHold, handover}, text) {
-		return Schedule{workload: text}, nil
+	var lease time.Duration
+	body, hasLease := strings.CutSuffix(text, "/"+FractionalLease.String())
+	if hasLease {
+		lease = FractionalLease
 	}
-	first, second, hasSecond := strings.Cut(text, "+")
+	if slices.Contains([]string{plain, contended, longHold, handover}, body) {
+		return Schedule{workload: body, lease: lease}, nil
+	}
+	first, second, hasSecond := strings.Cut(body, "+")
 	point, rest, _ := strings.Cut(first, ":")
 	name, duration, hasDuration := strings.Cut(rest, ":")
-	s := Schedule{phase: holding, outlastsHold: duration == untilReleased}
+	s := Schedule{phase: holding, outlastsHold: duration == untilReleased, outlastsWait: duration == untilAcquired, lease: lease}
 	s.fault, s.nodes = parseFault(name)
 	s.then, s.thenNodes = parseFault(second)
 	s.duration, _ = time.ParseDuration(duration)
-	if point != afterAcquired {
+	if point == afterReady {
+		s.phase = idle
+	} else if point != afterAcquired {
 		name, number, _ := strings.Cut(point, ".")
 		s.phase = phase(name)
 		s.exchange, _ = strconv.Atoi(number)
 	}
-	wellFormed := (point == afterAcquired || s.exchange > 0) && name == string(s.fault)+s.nodes.String() && second == string(s.then)+s.thenNodes.String() &&
-		hasSecond == (s.then != "") && hasDuration == (s.duration > 0 || s.outlastsHold)
+	wellFormed := (point == afterReady || point == afterAcquired || s.exchange > 0) && name == string(s.fault)+s.nodes.String() && second == string(s.then)+s.thenNodes.String() &&
+		hasSecond == (s.then != "") && hasDuration == s.timed()
 	if !wellFormed || !s.playable() {
 		return Schedule{}, fmt.Errorf("%q is not a schedule; a report prints one, such as release.1:delay-request", text)
 	}
 	return s, nil
 }
 
+func (s Schedule) timed() bool { return s.duration > 0 || s.outlastsHold || s.outlastsWait }
+
 func (s Schedule) playable() bool {
-	timed, single := s.duration > 0 || s.outlastsHold, func(nodes nodeSet) bool { return len(nodes.members()) <= 1 }
+	timed, single := s.timed(), func(nodes nodeSet) bool { return len(nodes.members()) <= 1 }
 	switch {
 	case s.exchange == 0 && !slices.Contains(idleFaults, s.fault):
 		return false
 	case s.exchange > 0 && !(slices.Contains(exchangePhases, s.phase) && slices.Contains(exchangeFaults, s.fault)):
 		return false
+	case s.MinorityDown():
+		return s == Schedule{phase: idle, fault: refuse, nodes: s.nodes} && s.nodes != 0
+	case s.outlastsWait && (s.phase != waiting || s.fault != delayRequest), s.lease > 0 && s.phase == waiting:
+		return false
+	case s.then == refuse:
+		return s.phase == acquiring && s.fault == loseResponse && s.duration > 0 && s.thenNodes == 0
 	case timed && !s.fault.lasts(), s.fault.hitsServer() && !single(s.nodes):
 		return false
 	case s.then == partition:

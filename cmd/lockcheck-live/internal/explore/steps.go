@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"regexp"
@@ -25,9 +26,9 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 	events = events[slices.IndexFunc(events, func(e *event) bool { return e.kind == toldAcquire }):]
 	origin := events[0].at
 
-	var steps []Step
-	counts := map[int]int{}   // by step
-	first := map[string]int{} // the step that stands for repetitions, until something else happens
+	var shown []*event
+	counts := map[*event]int{}
+	first := map[string]*event{} // the event that stands for repetitions, until something else happens
 	lastRenewal := map[string]*event{}
 	for _, e := range events {
 		if e.kind == renewed {
@@ -35,31 +36,66 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 		}
 	}
 	for _, e := range events {
-		if x := e.exchange; x != nil && (x.handshake || x.kind == wire.Ping && !x.faulted) || e.kind == renewed && e != lastRenewal[e.client] {
+		if x := e.exchange; x != nil && (x.handshake || x.kind == wire.Ping && !x.faulted && e.kind != held) || e.kind == renewed && e != lastRenewal[e.client] {
 			continue
 		}
 		if x := e.exchange; x != nil && !x.faulted {
-			key := fmt.Sprint(e.client, x.node, x.shape, "\n", outline(x.response))
-			if i, seen := first[key]; seen {
-				counts[i]++
+			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", outline(x.response))
+			if first[key] != nil {
+				counts[first[key]]++
 				continue
 			}
-			first[key] = len(steps)
+			first[key] = e
 		} else if x != nil || slices.Contains([]eventKind{acquired, toldRelease, healed, arrived, resumed}, e.kind) {
 			clear(first)
 		}
-		step := r.step(e, origin, words)
+		shown, counts[e] = append(shown, e), 1
+	}
+	tell := func(group []*event) Step {
+		step := r.step(group, origin, words)
 		for _, s := range relied {
-			if s.from.at <= e.at && e.at < s.to {
+			if s.from.at <= group[0].at && group[0].at < s.to {
 				step.Relying = append(step.Relying, s.from.client)
 			}
 		}
+		byCount := func(a, b *event) int { return counts[a] - counts[b] }
+		if least, most := counts[slices.MinFunc(group, byCount)], counts[slices.MaxFunc(group, byCount)]; least < most {
+			step.Text += fmt.Sprintf(" (%d to %d times)", least, most)
+		} else if most > 1 {
+			step.Text += fmt.Sprintf(" (%d times)", most)
+		}
+		return step
+	}
+	var steps []Step
+	for _, group := range groupRequests(shown) {
+		step := tell(group)
+		for i := 0; i < len(group) && len(group) > 1; i++ {
+			step.Parts = append(step.Parts, tell(group[i:i+1]))
+		}
 		steps = append(steps, step)
 	}
-	for i, n := range counts {
-		steps[i].Text += fmt.Sprintf(" (%d times)", n+1)
-	}
 	return steps, words.scripts
+}
+
+// groupRequests joins a client's identical requests to different servers. A request moves
+// only past those to other servers, so the order at each server stays as it was.
+func groupRequests(events []*event) [][]*event {
+	var groups [][]*event
+next:
+	for _, e := range events {
+		for i := len(groups) - 1; i >= 0 && e.exchange != nil; i-- {
+			x, head := e.exchange, groups[i][0]
+			if slices.ContainsFunc(groups[i], func(other *event) bool { return other.exchange == nil || other.exchange.node == x.node }) {
+				break
+			}
+			if e.kind != pushed && e.kind == head.kind && e.client == head.client && bytes.Equal(x.request, head.exchange.request) {
+				groups[i] = append(groups[i], e)
+				continue next
+			}
+		}
+		groups = append(groups, []*event{e})
+	}
+	return groups
 }
 
 var (
@@ -75,7 +111,9 @@ func outline(response []byte) string {
 	return number.ReplaceAllString(string(response), "N")
 }
 
-func (r *run) step(e *event, origin time.Duration, words *wording) Step {
+// step tells an event, or a group of requests.
+func (r *run) step(group []*event, origin time.Duration, words *wording) Step {
+	e := group[0]
 	s := Step{At: e.at - origin, Client: e.client, Label: string(e.kind), Text: e.text, Fault: e.fault.kind()}
 	if e.about != nil {
 		s.Text = strings.Replace(s.Text, requestMark, words.request(e.about, shortText), 1)
@@ -85,16 +123,23 @@ func (r *run) step(e *event, origin time.Duration, words *wording) Step {
 		_, s.Node = r.schedule.serverFault()
 	}
 	switch x := e.exchange; e.kind {
+	case held:
+		s.Unasked = true
+		s.Text = fmt.Sprintf("the partition holds %s's %s", e.client, words.request(x, longText))
+		if len(r.Upstreams) > 1 {
+			s.Text += " to " + r.serverNames(nodesOf(group))
+		}
 	case delivered:
-		request, late := words.request(x, longText), ""
-		if x.faulted && r.schedule.fault == delayRequest {
+		request, gets, late := words.request(x, longText), "gets", ""
+		if len(group) > 1 {
+			gets = "get"
+		}
+		if r.schedule.fault == delayRequest && !slices.ContainsFunc(group, func(e *event) bool { return !e.exchange.faulted }) {
 			late = "late "
 		}
-		s.Place, s.Node, s.Text = AtServer, x.node, fmt.Sprintf("%s gets %s's %s%s", r.ServerName(x.node), e.client, late, request)
+		s.Place, s.Node = AtServer, x.node
+		s.Text = fmt.Sprintf("%s %s %s's %s%s%s", r.serverNames(nodesOf(group)), gets, e.client, late, request, words.responses(group))
 		s.Label = cmp.Or(verb.FindString(request), s.Label)
-		if x.response != nil {
-			s.Text += " -> " + words.readable(x.response, mediumText)
-		}
 	case pushed:
 		s.Unasked = true
 		s.Place, s.Node, s.Text = AtServer, x.node, fmt.Sprintf("%s sends %s %s", r.ServerName(x.node), e.client, words.readable(x.response, mediumText))
@@ -113,4 +158,11 @@ func (r *run) step(e *event, origin time.Duration, words *wording) Step {
 		}
 	}
 	return s
+}
+
+func nodesOf(requests []*event) (nodes nodeSet) {
+	for _, e := range requests {
+		nodes |= 1 << e.exchange.node
+	}
+	return nodes
 }

@@ -33,6 +33,36 @@ func TestStepsNameScriptsAndValues(t *testing.T) {
 	}
 }
 
+func TestStepsJoinServersAndShowHeldRequests(t *testing.T) {
+	r := history("1 A request, 2 B request, 3 A request, 4 A request, 5 B request, 6 A fault, 7 A held, 8 A held, 9 A held, 10 A held", 0)
+	r.Server, r.Upstreams = "redis", make([]string, 3)
+	for i, x := range []exchange{
+		{node: 0, request: []byte("SET a"), response: []byte("OK")},
+		{node: 2, request: []byte("SET b"), response: []byte("OK")},
+		{node: 1, request: []byte("SET a"), response: []byte("OK")},
+		{node: 2, request: []byte("SET a"), response: []byte("nil")}, // B was first, and that must stay visible
+		{node: 0, request: []byte("SET b"), response: []byte("nil")},
+	} {
+		r.events[i+1].exchange = &x
+	}
+	r.events[6].text = "A is cut off"
+	for i, e := range r.events[7:11] {
+		e.exchange = &exchange{node: i % 2, request: []byte("PING"), kind: wire.Ping}
+	}
+	steps, _ := r.steps(r.events[10], nil)
+	var texts []string
+	for _, s := range steps[1:] {
+		texts = append(texts, s.Text)
+	}
+	want := []string{
+		"redis1 and redis2 get A's SET a -> OK", "redis1 and redis3 get B's SET b -> nil, OK", "redis3 gets A's SET a -> nil",
+		"A is cut off", "the partition holds A's PING to redis1 and redis2 (2 times)",
+	}
+	if !slices.Equal(texts, want) || len(steps[1].Parts) != 2 || steps[1].Parts[1].Node != 1 {
+		t.Errorf("got %q, and the parts %+v", texts, steps[1].Parts)
+	}
+}
+
 func TestUnknownProtocolsAreReadable(t *testing.T) {
 	words := &wording{hide: (&tester{Options: Options{Env: []string{"DB_PASSWORD=hunter2"}}}).hide("lockA")}
 	for data, want := range map[string]string{

@@ -42,7 +42,7 @@ func (r *run) receive(c *client, node int, chunk proxy.Chunk) {
 	}
 	s := c.streams[chunk.Conn]
 	if s == nil {
-		s = &stream{node: node, decoder: wire.NewDecoder(&r.scripts), pending: map[*wire.Message]*exchange{}}
+		s = &stream{node: node, decoder: wire.NewDecoder(r.scripts), pending: map[*wire.Message]*exchange{}}
 		c.streams[chunk.Conn] = s
 	}
 	if s.broken {

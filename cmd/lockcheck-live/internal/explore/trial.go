@@ -65,11 +65,17 @@ func (t *tester) needsAnotherRun(tr *trial, all []*trial) bool {
 // it pointless to try faults.
 func (tr *trial) obstacle() Property {
 	for _, p := range []Property{MutualExclusion, Recoverable, CallsReturn, ValidOnAcquire} {
-		if tr.schedule.fault == "" && tr.violations[p] != nil && (tr.schedule.workload != longHold || p == ValidOnAcquire) {
+		if tr.schedule.fault == "" && tr.witnessed(p) && (tr.schedule.workload != longHold || p == ValidOnAcquire) {
 			return p
 		}
 	}
 	return ""
+}
+
+// witnessed reports whether the clients of the latest run violated a property by what they
+// did. A validity that merely outlasts its key leaves the run as useful as any other.
+func (tr *trial) witnessed(p Property) bool {
+	return tr.violations[p] != nil && tr.violations[p].excess == 0
 }
 
 // runAll runs each trial once. All runs share the servers, so those that harm one come last, each alone.
@@ -163,7 +169,7 @@ func (tr *trial) findProblem() string {
 		return "a lock that has already expired shows nothing about the other properties"
 	case len(expired) > 0:
 		return r.explainExpiredGrant(expired[0])
-	case tr.violations[MutualExclusion] != nil || tr.violations[NoWrongRelease] != nil || tr.doubts[MutualExclusion] != "":
+	case tr.witnessed(MutualExclusion) || tr.witnessed(NoWrongRelease) || tr.doubts[MutualExclusion] != "":
 		return "" // watching the overlap has used up the holder's time
 	}
 	return r.inconclusive
@@ -185,6 +191,11 @@ func (r *run) explainExpiredGrant(c *client) string {
 func (tr *trial) missed() bool {
 	r := tr.run
 	return tr.schedule.fault != "" && (!r.network.hit() || r.unreached) && !r.disturbed() && r.failure == nil && r.stuck == nil
+}
+
+// refusesLease reports whether the command failed with the schedule's own lease.
+func (tr *trial) refusesLease() bool {
+	return tr.schedule.lease > 0 && tr.run.failure != nil && !tr.run.disturbed()
 }
 
 func (tr *trial) progress(finished, planned int) Progress {

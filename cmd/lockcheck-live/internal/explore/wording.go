@@ -74,6 +74,27 @@ func (w *wording) request(x *exchange, width int) string {
 	return w.readable([]byte(text), width)
 }
 
+// responses lists those to a group of requests in the order of the servers, or only one
+// if they agree.
+func (w *wording) responses(requests []*event) string {
+	const none = "no response"
+	var texts []string
+	for _, e := range slices.SortedFunc(slices.Values(requests), func(a, b *event) int { return a.exchange.node - b.exchange.node }) {
+		text := none
+		if e.exchange.response != nil {
+			text = w.readable(e.exchange.response, mediumText)
+		}
+		texts = append(texts, text)
+	}
+	switch {
+	case len(slices.Compact(slices.Clone(texts))) > 1:
+		return " -> " + strings.Join(texts, ", ")
+	case texts[0] != none:
+		return " -> " + texts[0]
+	}
+	return ""
+}
+
 var (
 	nonText    = regexp.MustCompile(`[^!-~]+`)
 	httpHeader = regexp.MustCompile(`(?s) HTTP/1\.\d\r\n.*?\r\n\r\n|^HTTP/1\.\d (\d+).*?\r\n\r\n`)

@@ -8,8 +8,10 @@ import (
 
 // play directs the clients through the run's schedule.
 func (r *run) play() {
-	a, b := r.clients[0], r.clients[1]
+	a, b := r.clients[0], r.clients[min(1, len(r.clients)-1)]
 	switch s := r.schedule; {
+	case s.MinorityDown():
+		r.playMinorityDown(a)
 	case s.workload == solo:
 		r.playSolo(a, b)
 		return
@@ -35,6 +37,16 @@ func (r *run) play() {
 	r.heal()
 	r.network.over, r.windsDown = true, true
 	r.awaitCall(nil, func() bool { return !slices.ContainsFunc(r.clients, (*client).busy) })
+}
+
+// playMinorityDown lets A acquire a free lock without some servers. To exit instead is
+// as bad as to wait for them.
+func (r *run) playMinorityDown(a *client) {
+	r.acquire(a, acquiring)
+	r.inject(nil) // before any of A's traffic is handled
+	if !r.awaitGrant(a) && r.stuck == nil {
+		r.stuck = r.find(a.name, exited)
+	}
 }
 
 // playHolder plays the rest of a schedule whose fault hits A as it acquires, holds or releases.
@@ -112,21 +124,43 @@ func (r *run) playWaiter(a, b *client) {
 		r.heal()
 		r.awaitGrant(a)
 		return
+	case r.schedule.outlastsWait:
+		r.playLateRequest(a, b, r.clients[2])
+		return
 	}
 	// If A harms B's grant as it handles the fault, A or C acquires beside B.
-	c, held := r.clients[2], r.relies(b)
+	c, holds := r.clients[2], r.relies(b)
 	r.acquire(c, acquiring)
 	if f := r.schedule.fault; f.kind() == "loss" || f == refuse {
 		r.awaitSettled(a, r.leases(0.1), func() bool { return !a.acquires() || !r.relies(b) })
 		c.activity.restart(r.now())
 	}
-	if !r.awaitAttempt(c, b, nil) && held {
-		r.inconclusive = lateProbe
+	if !r.awaitAttempt(c, b, nil) && holds {
+		r.inconclusive = lateProbe(b)
 	}
 	r.observe(b, c)
 	r.observe(b, a)
 	r.release(b)
 	r.playFault(a, c)
+}
+
+// playLateRequest delivers a waiter's request once it has acquired without it. If the
+// request harms A's own grant, C acquires beside A.
+func (r *run) playLateRequest(a, b, c *client) {
+	r.dismiss(b)
+	r.await(r.leases(2), func() bool { return !a.acquires() })
+	r.heal()
+	if a.grant == nil { // it waits for the response, so nothing overtakes the request
+		return
+	}
+	if r.unreached = !r.hasTimeLeft(a); r.unreached {
+		return
+	}
+	r.acquire(c, acquiring)
+	if !r.awaitAttempt(c, a, nil) {
+		r.inconclusive = lateProbe(a)
+	}
+	r.observe(a, c)
 }
 
 // dismiss makes a holder release while a fault lasts. Its release may have to wait for a
@@ -170,7 +204,7 @@ func (r *run) playFault(a, rival *client) {
 		if r.leavesLeaseToExpire() && s.duration > 0 {
 			r.awaitPromptTakeover(a, rival)
 		}
-		if s.duration == 0 || s.then != "" {
+		if s.duration == 0 || s.then == partition {
 			r.awaitTakeover(a, rival)
 		}
 	}
@@ -214,8 +248,7 @@ func (r *run) playServerFault(a, b *client) {
 	f, node := r.schedule.serverFault()
 	if r.schedule.then != "" {
 		r.await(r.leases(takeoverLeases), func() bool { return !a.acquires() })
-		if !r.relies(a) || a.until < r.now()+r.leases(0.4) {
-			r.unreached = true
+		if r.unreached = !r.hasTimeLeft(a); r.unreached {
 			return
 		}
 		r.network.second = r.logFault(f, r.schedule.thenNodes, nil)
@@ -233,6 +266,9 @@ func (r *run) playServerFault(a, b *client) {
 	r.observe(a, b)
 }
 
+// hasTimeLeft reports whether a rival can try to acquire while a client relies on the lock.
+func (r *run) hasTimeLeft(c *client) bool { return r.relies(c) && c.until >= r.now()+r.leases(0.4) }
+
 // operate acts on a server while the run goes on handling traffic.
 func (r *run) operate(action func() error) {
 	done := make(chan error, 1)
@@ -243,7 +279,9 @@ func (r *run) operate(action func() error) {
 	}
 }
 
-const lateProbe = "B stopped relying on the lock before C had tried to acquire it; use a longer --lease or fewer --jobs"
+func lateProbe(holder *client) string {
+	return holder.name + " stopped relying on the lock before C had tried to acquire it; use a longer --lease or fewer --jobs"
+}
 
 // probe lets C try while B holds. If A has harmed B's grant, C acquires beside B.
 func (r *run) probe(a, b *client) {
@@ -253,7 +291,7 @@ func (r *run) probe(a, b *client) {
 	c := r.clients[2]
 	r.acquire(c, acquiring)
 	if !r.awaitAttempt(c, b, nil) {
-		r.inconclusive = lateProbe
+		r.inconclusive = lateProbe(b)
 	}
 	r.observe(b, c)
 }
@@ -283,6 +321,6 @@ func (r *run) awaitCall(c *client, done func() bool) bool {
 		}
 		c = r.clients[i]
 	}
-	r.stuck = r.log(c, blocked, fmt.Sprintf("%s has not printed %s after %v without a fault or a holder", c.name, c.expected(), r.patience()))
+	r.stuck = r.log(c, blocked, fmt.Sprintf("%s has not printed %s after %v, although nobody holds the lock", c.name, c.expected(), r.patience()))
 	return false
 }

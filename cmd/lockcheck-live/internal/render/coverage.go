@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"lockcheck/cmd/lockcheck-live/internal/explore"
 )
@@ -15,6 +16,9 @@ func (r *Report) scope() string {
 		text += fmt.Sprintf(" (%d nodes)", n)
 	}
 	text += fmt.Sprintf(", lease %v, ", r.Options.Lease)
+	if n := r.fractionalSchedules(); n > 0 {
+		text = fmt.Sprintf("%s (%v in %s), ", strings.TrimSuffix(text, ", "), explore.FractionalLease, plural(n, "schedule"))
+	}
 	var points []string
 	pairs := 0
 	for _, s := range r.Ran {
@@ -34,10 +38,17 @@ func (r *Report) scope() string {
 			text += ", and two in " + plural(pairs, "schedule")
 		}
 	}
+	if r.Claims > 0 {
+		text += "; until compared with the key's expiry " + plural(r.Claims, "time")
+	}
 	if r.Retries > 0 {
 		text += "; " + plural(r.Retries, "inconclusive run") + " repeated"
 	}
 	return text
+}
+
+func (r *Report) fractionalSchedules() int {
+	return len(slices.DeleteFunc(slices.Clone(r.Ran), func(s explore.Schedule) bool { return s.Lease() == 0 }))
 }
 
 // faults returns the kinds that ran. The partition before a server's fault only sets that up.
@@ -72,6 +83,14 @@ func (r *Report) untried() string {
 		parts = append(parts, fmt.Sprintf("%s (--faults all)", strings.Join(kinds, ", ")))
 	}
 	parts = append(parts, never, "clock drift", "a reset that only the server sees", "most pairs of faults")
+	if r.LeaseRefusal != "" {
+		parts = append(parts, fmt.Sprintf("a lease of %v, with which %s", explore.FractionalLease, r.LeaseRefusal))
+	} else if o := r.Options; o.Fractions && !o.VaryLease && o.Lease%time.Second == 0 {
+		parts = append(parts, "a lease that is no whole number of seconds (omit --lease)")
+	}
+	if r.Traits.Validity && r.Claims == 0 {
+		parts = append(parts, "comparing until with the expiry on the server")
+	}
 	if retry := r.Traits.Retry; retry > r.Options.Lease*3/10 {
 		parts = append(parts, fmt.Sprintf("most overlaps below %.1fs, which is how long a waiter sleeps (retry sooner, or use a longer --lease)", retry.Seconds()))
 	}
@@ -111,6 +130,9 @@ func (r *Report) notes() []string {
 	}
 	if violated(explore.Recoverable) && r.Traits.TTL == 0 && slices.Contains(r.finding(explore.Recoverable).Violation.Schedule.Faults(), "crash") {
 		notes = append(notes, "A lock also seems stuck if the command ignores LOCK_TTL_MS and uses a longer TTL.")
+	}
+	if violated(explore.Recoverable) && r.finding(explore.Recoverable).Violation.Schedule.MinorityDown() {
+		notes = append(notes, "A Redlock must count a server that is down as one missing vote, and give up on it well within the lease. If your lock needs every server by design, pass --allow recoverable.")
 	}
 	if violated(explore.ValidOnAcquire) {
 		notes = append(notes, "If until comes from the library, the library returned an expired lock. If your wrapper computes it before a call that retries, make single attempts instead.")

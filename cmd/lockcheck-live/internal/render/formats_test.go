@@ -3,6 +3,7 @@ package render
 import (
 	"encoding/json"
 	"encoding/xml"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -46,11 +47,11 @@ func TestReportSaysWhatItCovers(t *testing.T) {
 		}
 	}
 	r, slow := sample(explore.Violated), sample(explore.NotFound)
-	slow.Traits.Retry = 800 * time.Millisecond
+	slow.Traits, slow.Options.Fractions = explore.Traits{Retry: 800 * time.Millisecond, Validity: true}, true
 	r.Findings[0].Violation.Missed, r.Findings[0].Others = 3, r.Ran
 	for report, wanted := range map[*Report][]string{
 		r:                         {"in 3 of 6 runs", "--runs 20 --", "also violated in acquired:pause", "<script 1> is\n    if x then\n      : :error::y"},
-		slow:                      {"0.8s"},
+		slow:                      {"0.8s", "--lease)", "comparing"},
 		sample(explore.Undecided): {"undecided: violated once, in schedule acquired:pause", "\nRetry "},
 		sample(explore.Allowed):   {"violated once, in schedule acquired:pause, and allowed"},
 	} {
@@ -60,6 +61,20 @@ func TestReportSaysWhatItCovers(t *testing.T) {
 			if !strings.Contains(b.String(), want) {
 				t.Errorf("want %q in:\n%s", want, &b)
 			}
+		}
+	}
+}
+
+func TestTraceIsPrintedOnce(t *testing.T) {
+	r := sample(explore.Violated)
+	longer := *r.Findings[0].Violation
+	longer.Steps = append(slices.Clone(longer.Steps), explore.Step{Client: "C", Text: "C has acquired", At: 2 * time.Second})
+	r.Findings[2].Status, r.Findings[2].Violation = explore.Violated, &longer
+	var b strings.Builder
+	_ = Text(&b, r)
+	for _, want := range []string{"A is paused", "<script 1> is", "Steps 1 to 3 are those of mutual-exclusion above.\n  4. ", "C has acquired [VIOLATION]"} {
+		if strings.Count(b.String(), want) != 1 {
+			t.Errorf("want %q once in:\n%s", want, &b)
 		}
 	}
 }

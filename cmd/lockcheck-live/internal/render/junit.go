@@ -56,12 +56,12 @@ func JUnit(w io.Writer, r *Report) error {
 		c := junitCase{Name: string(f.Property), Class: tool + "." + suite.Name, Time: seconds}
 		switch f.Status {
 		case explore.Violated:
-			c.Failure = &junitDetail{f.Violation.Summary, "violated", r.counterexample(f)}
+			c.Failure = &junitDetail{f.Violation.Summary, "violated", r.counterexample(f, nil)}
 			suite.Failures++
 		case explore.Undecided:
 			c.Error = &junitDetail{Message: f.Reason, Type: "incomplete"}
 			if f.Violation != nil {
-				c.Error.Text = r.counterexample(f)
+				c.Error.Text = r.counterexample(f, nil)
 			}
 			suite.Errors++
 		case explore.Allowed, explore.NotChecked:

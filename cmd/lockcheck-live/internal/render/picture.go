@@ -1,6 +1,7 @@
 package render
 
 import (
+	"cmp"
 	"fmt"
 	"html"
 	"io"
@@ -71,9 +72,16 @@ func (r *Report) picture() (*report.Report, *checker.PropertyResult) {
 var lines = map[explore.Place]string{explore.AtClient: "C", explore.AtServer: "S", explore.AtStorage: "D"}
 
 func (r *Report) trace(steps []explore.Step) *checker.Trace {
+	var drawn []explore.Step // each server has its own lane
+	for _, s := range steps {
+		if drawn = append(drawn, s.Parts...); s.Parts == nil {
+			drawn = append(drawn, s)
+		}
+	}
+	slices.SortStableFunc(drawn, func(a, b explore.Step) int { return cmp.Compare(a.At, b.At) })
 	t := &checker.Trace{Start: r.state(nil)}
 	sender, response := map[string]int{}, map[string]int{} // by client: its latest step, and the server's
-	for i, s := range steps {
+	for i, s := range drawn {
 		step := checker.Step{Rule: s.Label, Actor: s.Client, Args: []trace.Arg{{Name: "c", Value: s.Client}}, Fault: s.Fault, Say: harmless(s.Text), State: r.state(s.Relying)}
 		flow := func(from int) {
 			if from > 0 {

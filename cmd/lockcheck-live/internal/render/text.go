@@ -43,9 +43,10 @@ func Text(w io.Writer, r *Report) error {
 	for _, reason := range reasons {
 		lines = append(lines, hang("Why     ", reason))
 	}
+	var shown []explore.Finding
 	for _, f := range r.Findings {
 		if f.Violation != nil && (f.Status != explore.Allowed || r.Options.Replay != nil) {
-			lines = append(lines, "", r.counterexample(f))
+			lines, shown = append(lines, "", r.counterexample(f, shown)), append(shown, f)
 		}
 	}
 	_, err := fmt.Fprintln(w, strings.Join(lines, "\n"))
@@ -87,18 +88,33 @@ func (r *Report) finding(p explore.Property) explore.Finding {
 	return r.Findings[slices.Index(explore.Properties, p)]
 }
 
-func (r *Report) counterexample(f explore.Finding) string {
+// counterexample leaves out the steps and scripts that the findings above it have shown.
+func (r *Report) counterexample(f explore.Finding, above []explore.Finding) string {
 	v := f.Violation
 	with := "without any fault"
 	if faults := v.Schedule.Faults(); faults != nil {
 		with = fmt.Sprintf("with %s (%s)", plural(len(faults), "fault"), strings.Join(faults, ", "))
+	}
+	if lease := v.Schedule.Lease(); lease > 0 {
+		with += fmt.Sprintf(", at a lease of %v", lease)
 	}
 	heading, label := fmt.Sprintf("%s is violated %s, in %d of %s:", f.Property, with, v.Seen, plural(v.Seen+v.Missed, "run")), "Replay  "
 	if v.Seen == 1 {
 		label = "Retry   " // it may well pass
 	}
 	lines := []string{hang("", heading), hang("", v.Summary+"."), ""}
-	for i, s := range v.Steps {
+	skipped, source, scripts := 0, explore.Property(""), slices.Clone(v.Scripts)
+	for _, other := range above {
+		if n := sharedSteps(v, other.Violation); n > max(1, skipped) {
+			skipped, source = n, other.Property
+		}
+		scripts = slices.DeleteFunc(scripts, func(s explore.Script) bool { return slices.Contains(other.Violation.Scripts, s) })
+	}
+	if skipped > 0 {
+		lines = append(lines, fmt.Sprintf("Steps 1 to %d are those of %s above.", skipped, source))
+	}
+	for i := skipped; i < len(v.Steps); i++ {
+		s := v.Steps[i]
 		text := s.Text
 		if s.Fault != "" {
 			text += " [fault: " + s.Fault + "]"
@@ -108,10 +124,24 @@ func (r *Report) counterexample(f explore.Finding) string {
 		}
 		lines = append(lines, hang(fmt.Sprintf("%3d. %7.3fs  ", i+1, s.At.Seconds()), text))
 	}
-	for _, script := range v.Scripts {
+	for _, script := range scripts {
 		lines = append(append(lines, "", script.Name+" is"), listing(script.Source)...)
 	}
-	return strings.Join(append(lines, "", label+r.replay(f), "Picture add --report svg=race.svg before the --"), "\n")
+	lines = append(lines, "", label+r.replay(f))
+	if above == nil {
+		lines = append(lines, "Picture add --report svg=race.svg before the --")
+	}
+	return strings.Join(lines, "\n")
+}
+
+// sharedSteps counts the steps before its violation that v has in common with another
+// trace. Their times are equal only if both are of the same run.
+func sharedSteps(v, other *explore.Violation) int {
+	n := 0
+	for n < min(len(v.Steps)-1, len(other.Steps)) && v.Steps[n].At == other.Steps[n].At && v.Steps[n].Label == other.Steps[n].Label {
+		n++
+	}
+	return n
 }
 
 // listing indents the lines of a script, and wraps the long ones.

@@ -39,7 +39,11 @@ const (
 )
 
 func eval(script string) (int64, error) {
-	return db.Eval(ctx, script, []string{name, name + ":token"}, id, ttl.Milliseconds()).Int64()
+	expiry := ttl
+	if *bug == "ttl-is-rounded-down" {
+		expiry = ttl.Truncate(time.Second)
+	}
+	return db.Eval(ctx, script, []string{name, name + ":token"}, id, expiry.Milliseconds()).Int64()
 }
 
 // try returns a token, or 0 if the lock is taken.
@@ -183,6 +187,8 @@ func main() {
 	ttl = time.Duration(ms) * time.Millisecond
 	if *bug == "ttl-is-fixed" {
 		ttl *= 4
+	} else if *bug == "ttl-must-be-whole" && ttl%time.Second != 0 {
+		log.Fatal("error: the TTL must be whole seconds")
 	}
 	options := &redis.Options{Addr: os.Getenv("LOCK_ADDR"), MaxRetries: -1, ReadTimeout: -1}
 	if *timeout {

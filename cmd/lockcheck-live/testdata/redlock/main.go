@@ -67,11 +67,24 @@ func ask(script string) (t tally) {
 
 func isMajority(votes int) bool { return votes > len(nodes)/2 }
 
+// deadline returns the end of a lease that is requested now.
+func deadline() time.Time {
+	if *bug == "drift-is-added" {
+		return time.Now().Add(ttl + ttl/100 + 2*time.Millisecond)
+	}
+	return time.Now().Add(ttl)
+}
+
 func acquire() time.Time {
 	for earlierVotes := 0; ; time.Sleep(ttl/40 + mathrand.N(ttl/20)) {
-		id = rand.Text()
-		until := time.Now().Add(ttl)
-		t := ask(acquireScript)
+		if id == "" || *bug != "cleanup-in-background" && *bug != "old-key-counts-as-vote" {
+			id = rand.Text()
+		}
+		until, script := deadline(), acquireScript
+		if *bug == "old-key-counts-as-vote" {
+			script = `if redis.call('GET', KEYS[1]) == ARGV[1] then return 1 end ` + script
+		}
+		t := ask(script)
 		won := isMajority(t.yes)
 		switch *bug {
 		case "timeout-counts-as-vote":
@@ -85,6 +98,8 @@ func acquire() time.Time {
 		case "votes-of-earlier-attempts":
 			earlierVotes += t.yes
 			won = isMajority(earlierVotes)
+		case "error-fails-attempt":
+			won = won && t.errors == 0
 		case "validity-ignores-time-taken":
 			until = time.Now().Add(ttl)
 		}
@@ -93,6 +108,8 @@ func acquire() time.Time {
 		}
 		if *bug == "cleanup-after-error-does-not-compare" && t.errors+t.timeouts > 0 {
 			ask(deleteScript)
+		} else if *bug == "cleanup-in-background" {
+			go ask(releaseScript)
 		} else {
 			ask(releaseScript)
 		}
@@ -101,9 +118,12 @@ func acquire() time.Time {
 
 // renew returns the new validity, or the zero time if the lock is lost.
 func renew() time.Time {
-	until, script := time.Now().Add(ttl), renewScript
-	if *bug == "renewal-sets-missing-keys" {
+	until, script := deadline(), renewScript
+	switch *bug {
+	case "renewal-sets-missing-keys":
 		script = `redis.call('SET', KEYS[1], ARGV[1], 'NX') ` + renewScript
+	case "renewal-rounds-ttl-down":
+		script = `return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('EXPIRE', KEYS[1], math.floor(ARGV[2] / 1000)) or 0`
 	}
 	t := ask(script)
 	if *bug == "renewal-cleans-up-after-error" && t.errors+t.timeouts > 0 {
