@@ -107,8 +107,7 @@ func decodeEntries(file, text string) ([]Entry, error) {
 			}
 			e = e.inherit(all[i])
 		} else if len(all) > 0 {
-			e.NotApplicable = overlay(all[0].NotApplicable, e.NotApplicable)
-			e.RestrictedBy = all[0].RestrictedBy
+			e.shareWithFamily(all[0])
 		}
 		for kind, x := range e.NotApplicable {
 			if x.Reason == "" && x.Source == "" {

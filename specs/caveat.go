@@ -8,7 +8,7 @@ import (
 
 // Caveat is something that a SAFE verdict rests on and that its reader would not expect.
 type Caveat struct {
-	Kind string `yaml:"kind"` // assumed, restricted, untested or ignored
+	Kind string `yaml:"kind"` // assumed, precondition, restricted, untested or ignored
 	Text string `yaml:"text"` // a whole sentence
 	// Fix follows Text, and says what to give. It makes the caveat a warning, which every format shows.
 	Fix string `yaml:"fix"`

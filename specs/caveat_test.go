@@ -57,7 +57,7 @@ func TestCaveatsAndLimitsMatchTheSpec(t *testing.T) {
 			covered[l.Flag] = true
 		}
 		for _, c := range e.Caveats {
-			if !slices.Contains([]string{"assumed", "restricted", "untested", "ignored"}, c.Kind) || !strings.HasSuffix(c.Text, ".") {
+			if !slices.Contains([]string{"assumed", "precondition", "restricted", "untested", "ignored"}, c.Kind) || !strings.HasSuffix(c.Text, ".") {
 				t.Errorf("%s: invalid caveat %v", e.Name, c)
 			}
 			for flag, values := range overlay(c.When, c.Unless) {

@@ -74,15 +74,31 @@ type Entry struct {
 	// Token says how the product's users get a fencing token, as sentences. It is shown where fencing helps.
 	Token   string   `yaml:"token"`
 	Repairs []Repair `yaml:"repairs"` // candidates; each is checked before it is suggested
+	// Recipe names the entry whose recipe is this one's own or the nearest, so that
+	// `lockcheck code RECIPE --part recipe` prints it. It is empty if none is near. A protocol
+	// inherits it from the first entry in its file, and a product from its base.
+	Recipe string `yaml:"recipe"`
+	// Replacement is inherited like Recipe.
+	Replacement Replacement `yaml:"replacement"`
 	// Weakened lists changes that each make a safe protocol unsafe. Every safe
 	// protocol has at least one.
 	Weakened []Weakening `yaml:"weakened"`
+}
+
+// Replacement is another lock, for the faults that no repair of this one stops.
+type Replacement struct {
+	Faults []string `yaml:"faults"` // the kinds that it cures; the entry's Recipe is never offered against them
+	Title  string   `yaml:"title"`  // an imperative clause, with its condition
+	Recipe string   `yaml:"recipe"` // as in [Entry.Recipe]
 }
 
 // Exemption says why a kind of fault cannot affect a lock.
 type Exemption struct {
 	Reason string `yaml:"reason"` // a clause: "etcd's leases use a monotonic clock"
 	Source string `yaml:"source"` // as in [Entry.Sources], or a document
+	// ActsAs names a kind of fault that this one can still cause: an election loses no
+	// write, but it can cut off the holder like a partition.
+	ActsAs string `yaml:"acts-as"`
 	// Unless holds parameters with which the reason is false. It is needed only if
 	// the spec has no rule for the fault; otherwise the search shows it.
 	Unless map[string]string `yaml:"unless"`
@@ -204,14 +220,13 @@ func (e Entry) inherit(base Entry) Entry {
 			e.Repairs = append(e.Repairs, r)
 		}
 	}
-	e.RestrictedBy = base.RestrictedBy
+	e.shareWithFamily(base)
 	e.Limits = slices.Concat(base.Limits, e.Limits)
 	e.Recovery = cmp.Or(e.Recovery, base.Recovery)
 	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
 	if e.Restriction == "" {
 		e.Restriction, e.Restricts = base.Restriction, base.Restricts
 	}
-	e.NotApplicable = overlay(base.NotApplicable, e.NotApplicable)
 	if e.NotModelled == nil {
 		e.NotModelled = base.NotModelled
 	}
@@ -222,6 +237,16 @@ func (e Entry) inherit(base Entry) Entry {
 		e.Assumes = base.Assumes
 	}
 	return e
+}
+
+// shareWithFamily copies the fields that hold for all entries of a spec.
+func (e *Entry) shareWithFamily(from Entry) {
+	e.NotApplicable = overlay(from.NotApplicable, e.NotApplicable)
+	e.RestrictedBy = from.RestrictedBy
+	e.Recipe = cmp.Or(e.Recipe, from.Recipe)
+	if e.Replacement.Recipe == "" {
+		e.Replacement = from.Replacement
+	}
 }
 
 func overlay[V any](under, over map[string]V) map[string]V {

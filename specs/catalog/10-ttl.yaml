@@ -9,13 +9,29 @@ durations: {ttl: 30s}
 not-applicable:
   renewal-stops: {reason: nothing renews the lock in the background, source: redis/docs content/develop/clients/patterns/distributed-locks.md}
 verdict: unsafe
+recipe: redisson
+replacement:
+  faults: [failover, restart, stale-leader]
+  title: if the data is in PostgreSQL, take its advisory lock in the job's own transaction instead
+  recipe: pg-advisory
+caveats:
+  - &evicts
+    kind: precondition
+    when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter|second-command, service: redis}
+    faults: [reap]
+    text: SAFE assumes that storage checks the token atomically, and that its counter is never evicted, as it is under allkeys-lru.
+  - &one-grant
+    kind: precondition
+    when: {guard: reject-lower|seal, token: counter, service: redis}
+    faults: [failover, stale-leader]
+    properties: [no-wrong-refusal]
+    text: SAFE assumes that a new primary lacks at most one grant. If it lacks more, storage can reject the current holder.
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
-  # A real failover can lose several grants, and committed data with them. The model's loses one grant.
-  # Data in the lock's store is lost in a restart too.
-  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number, not-for: &rollbacks [failover, stale-leader]}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
+  # These faults also lose data in the lock's store, which the model leaves out.
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
 ---
@@ -28,10 +44,13 @@ products: ["Redis with a counter as token and a conditional write"]
 params: {guard: reject-lower}
 durations: {ttl: 30s}
 verdict: safe
+caveats:
+  - &keeps-counter {<<: *evicts, text: "SAFE assumes that the token's counter is never evicted, as it is under allkeys-lru."}
+  - *one-grant
 assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number, not-for: *rollbacks}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
   - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
 weakened:
@@ -48,10 +67,11 @@ products: ["Redis with a counter as token and a write that must raise it"]
 params: {guard: reject-lower-or-equal}
 durations: {ttl: 30s}
 verdict: safe
+caveats: [*keeps-counter]
 assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number, not-for: *rollbacks}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {faults: duplicate, params: {guard: reject-lower}, title: storage accepts an equal token again, violated: [applied-in-order]}
@@ -66,9 +86,10 @@ params: {renewal: checked}
 durations: {ttl: 30s}
 not-applicable: {renewal-stops: null}
 verdict: unsafe
+caveats: [*evicts, *one-grant]
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
-  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number, not-for: *rollbacks}
+  - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
 ---
@@ -100,7 +121,6 @@ verdict: unsafe
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
-  - {params: {guard: token-owner}, title: "storage rejects an equal token from another client, which helps only if a failover loses a single grant"}
   - {params: {counter: durable}, title: the counter survives a restart}
 ---
 name: ttl-fencing-failover
@@ -116,8 +136,8 @@ properties: [no-stale-write, no-false-start, no-wrong-release, recoverable]
 restriction: two grants at once are not checked
 verdict: unsafe
 repairs:
-  - {params: {guard: token-owner}, title: "storage rejects an equal token from another client, which helps only if a failover loses a single grant"}
-  - {params: {guard: reject-lower-or-equal}, title: "storage accepts each token once, which helps only if a failover loses a single grant"}
+  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
+  - {params: {guard: reject-lower-or-equal}, title: storage accepts each token once}
 ---
 name: ttl-fencing-restart
 spec: ttl.murphi
@@ -266,7 +286,7 @@ run-against: Redisson 3.52.0
 restriction: no lock or unlock call times out in a delay or partition
 restricts: [delay, partition]
 verdict: unsafe
-token: Use RFencedLock.lockAndGetToken().
+token: Use RFencedLock.lockAndGetToken(), and no allkeys eviction policy.
 caveats:
   - {<<: *no-token, text: "SAFE assumes the token of RFencedLock.lockAndGetToken(); RLock has none."}
 ---
@@ -458,6 +478,7 @@ not-applicable:
   stale-leader: {reason: etcd confirms its leadership from 3.4.31 and 3.5.13, source: etcd-io/etcd server/etcdserver/server.go}
   renewal-stops: {reason: nothing renews the lock in the background, source: kragniz/python-etcd3 etcd3/locks.py}
 verdict: unsafe
+recipe: etcd-go
 token: Get lock.key once and, if its value is lock.uuid, use its create_revision as the token.
 caveats:
   - *one-object

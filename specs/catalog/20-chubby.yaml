@@ -14,6 +14,7 @@ restricted-by:
   - {params: {lock-delay: hold}, text: the lock-delay outlasts every pause, untimed: true}
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
 verdict: unsafe
+recipe: consul-go
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}
@@ -207,11 +208,14 @@ omit: [own-lease, grace]
 notes:
   - "The server expires a session after twice its TTL but promises only the TTL, which the model uses."
   - "A session also ends when its machine fails the default health check, whatever the TTL. If a pause stops only your process, or the session has no checks, use --health-check off."
+  - "api.Lock hides its session, and the one in the key may already be the next holder's. To check it, create your own and pass it as LockOptions.Session."
   - "A repeated acquire by the session that holds the lock succeeds, and needs no second release."
 versions: Consul api 1.32
 run-against: Consul api 1.34.5, agent 1.7.3
 verdict: unsafe
-token: Read the key once and, if its Session is yours, use its ModifyIndex as the token.
+token: Create the session and pass it as LockOptions.Session. Read the key once and, if it has that session, use its ModifyIndex as the token.
+repairs:
+  - {params: {guard: in-store}, title: "keep the data in Consul, pass a session of your own as LockOptions.Session, and check it with KVCheckSession in each write's transaction"}
 limits:
   - {flag: lease, min: 10s, max: 24h, refused: "Consul rejects this session TTL (if your servers lower session_ttl_min, check the protocol consul)"}
 recovery: if only the process stops, the server waits twice the TTL and then the lock-delay

@@ -14,6 +14,7 @@ restricted-by:
   - {params: {pauses: after-check, extend: owner}, text: no pause after the extension}
   - {params: {pauses: after-check, extend: reacquire}, text: no pause after the extension}
 verdict: unsafe
+recipe: pg-advisory
 remark: "One node's clock jump breaks it too: `check redlock-clock-jump`."
 assumes: {that: the work finishes within the lease, untimed: true}
 caveats:

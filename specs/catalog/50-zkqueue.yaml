@@ -12,6 +12,7 @@ not-applicable:
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 verdict: unsafe
+recipe: curator
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
@@ -217,7 +218,7 @@ limits:
 versions: Curator 5.7, ZooKeeper 3.9
 run-against: Curator 5.7.1
 verdict: unsafe
-token: Use the czxid of your own znode, at getLockPath(), as the token.
+token: Use the czxid of your own znode as the token; a subclass can get its path from the protected getLockPath().
 ---
 name: kazoo
 base: zkqueue

@@ -18,11 +18,12 @@ not-applicable:
     reason: the lock client uses a monotonic clock
     source: awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/util/LockClientUtils.java
 verdict: unsafe
+recipe: row-lease
 notes:
   - A partition never gives two holders, but a write sent just before isExpired() turns true can land after the next holder's.
 assumes: {that: the holder stops as soon as isExpired() is true}
 repairs:
-  - {params: {guard: in-store}, title: write with TransactWriteItems and a ConditionCheck that the lock item still has this acquisition's own ownerName}
+  - {params: {guard: in-store}, title: "put a new random value in withAdditionalAttributes for each acquisition, and write with TransactWriteItems and a ConditionCheck that the lock item still has it"}
   - {params: {guard: reject-lower}, title: "needs your own lock client: the acquiring put raises a counter that storage checks, and the item is never deleted"}
   - {params: {holder-timer: request}, title: start the holder's timer before the request}
   - {params: {waiter-timer: response}, title: start the waiter's timer after the response}
@@ -30,6 +31,9 @@ repairs:
 limits:
   - {flag: lease-duration, min: 2*HEARTBEAT_PERIOD, refused: "the lock client rejects a lease of less than two heartbeat periods"}
 caveats:
+  - kind: precondition
+    when: {guard: in-store}
+    text: SAFE assumes that each write checks a value that is new for each acquisition. ownerName is the same for all holds of a client.
   - kind: assumed
     faults: [crash]
     properties: [recoverable]
@@ -46,6 +50,7 @@ sources:
   lease-duration: &file awslabs/amazon-dynamodb-lock-client src/main/java/com/amazonaws/services/dynamodbv2/AmazonDynamoDBLockClientOptions.java
   heartbeat-period: *file
 verdict: safe
+remark: ownerName is the same for all holds of a client, so check a random value that each acquisition puts in withAdditionalAttributes.
 weakened:
   - {params: {guard: none}, title: storage accepts every write, violated: [no-stale-write]}
 limits:

@@ -9,10 +9,12 @@ durations: {lock-at-most-for: 30s}
 not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: specs/row-lease.murphi}
 verdict: unsafe
+recipe: row-lease
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
   - {params: {guard: reject-lower}, title: storage checks an attempt number that the acquiring UPDATE returns}
+  - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {unlock: checked}, title: unlock only where locked_by matches}
   - {params: {clock: database}, title: use the database's clock}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
@@ -65,11 +67,11 @@ notes:
   - Each host uses its own clock, unless the provider is configured with usingDbTime(), which is --clock database.
   - locked_by is the host name. For two runs on one host, or for ShedLock 6 and older, use --unlock unchecked.
   - The lease is not renewed, so pass the job's run time as --work.
-cannot-change: [guard]
+cannot-change: [guard, reads]
 repairs:
   - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
 caveats:
-  - {kind: assumed, when: {guard: reject-lower}, text: "ShedLock's table has no attempt number, so SAFE assumes a lock provider of your own."}
+  - {kind: assumed, when: {guard: reject-lower, reads: plain|fenced}, text: "ShedLock's table has no attempt number, so SAFE assumes a lock provider of your own."}
 ---
 name: liquibase
 base: row-lease
@@ -81,15 +83,16 @@ sources:
   expiry: &file liquibase/liquibase liquibase-standard/src/main/java/liquibase/sqlgenerator/core/LockDatabaseChangeLogGenerator.java
   unlock: liquibase/liquibase liquibase-standard/src/main/java/liquibase/sqlgenerator/core/UnlockDatabaseChangeLogGenerator.java
 omit: [lock-at-most-for, lock-at-least-for, clock, hold, max-skew, max-jump, drift]
-cannot-change: [guard, unlock, clock]
+cannot-change: [guard, reads, unlock, clock]
 not-applicable:
   clock-jump: {reason: the lock never expires, source: *file}
 faults: "pause,delay,crash"
 verdict: unsafe
+recipe: pg-advisory
 assumes: {that: nobody runs release-locks during a migration}
 remark: After a crash, make sure that the migration has stopped and run liquibase release-locks. A session lock (pg-advisory, mysql) frees itself.
 repairs:
   - {params: {row: present}, title: "on a new database, let one process finish a run before others start"}
 caveats:
   - {kind: assumed, when: {row: present}, text: "SAFE assumes that the lock's row exists. For the first run on a new database, use --row missing."}
-  - {kind: assumed, unless: {guard: none, unlock: unchecked, expiry: never, clock: database}, text: "Liquibase has no such setting, so SAFE assumes that you change its code."}
+  - {kind: assumed, unless: {guard: none, reads: plain, unlock: unchecked, expiry: never, clock: database}, text: "Liquibase has no such setting, so SAFE assumes that you change its code."}

@@ -14,17 +14,23 @@ not-applicable:
     unless: {idle-session: ends}
   renewal-stops: *no-lease
 verdict: unsafe
+recipe: pg-advisory
 notes:
   - A crash frees the lock at once, so a write in flight on another connection can land after the next holder's.
 repairs:
   - {params: {guard: same-session}, title: write through the connection that holds the lock}
   - {params: {guard: reject-lower}, title: storage checks a counter that is incremented and committed on the lock's connection}
+  - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
   - {params: {pooler: session}, title: run the pooler in session mode}
   - {params: {nesting: balanced}, title: unlock once for each lock call}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 recovery: a process frees the lock at once, but a dead machine keeps it until TCP keepalives fail, over 2h by default
 caveats:
+  - &lock-first
+    kind: precondition
+    when: {workload: rmw}
+    text: SAFE assumes that the read sees every earlier commit, as it does under READ COMMITTED if the lock comes first.
   - kind: assumed
     when: {scope: session, idle-session: stays}
     text: SAFE assumes that no idle timeout or pool ends the holder's session. To drop this assumption, use --idle-session ends.
@@ -49,6 +55,7 @@ family: single service
 backend: SQL databases
 params: {guard: same-session}
 verdict: safe
+caveats: [*lock-first]
 assumes: {that: the driver never reconnects silently during a hold}
 repairs:
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}

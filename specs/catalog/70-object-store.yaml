@@ -45,6 +45,7 @@ params: {takeover: expired}
 durations: {lease-duration: 60s}
 not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
+recipe: row-lease
 repairs:
   - {params: {guard: in-store}, title: "write only to the leased blob, with the lease ID"}
 limits:

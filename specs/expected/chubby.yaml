@@ -77,8 +77,8 @@ chubby-lock-delay-messages:
   - {faults: failover, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: stale-leader, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: unsafe, violated: [no-stale-write], length: 14, states: 26770, transitions: 172426, depth: 46, seconds: 0.1}
-  - {faults: delay, params: {jeopardy: stops}, verdict: safe, states: 4304, transitions: 20530, depth: 30, unreached: [a late write is attempted, a write is refused], note: "what is sent in time arrives in time, and nothing is sent late"}
-  - {faults: "delay,failover", params: {jeopardy: stops, new-master: forgets}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 22654, transitions: 135527, depth: 47}
+  - {faults: delay, params: {jeopardy: stops}, verdict: safe, states: 1874, transitions: 7422, depth: 29, unreached: [two believers, a late write is attempted, a write is refused], note: "what is sent in time arrives in time, and nothing is sent late"}
+  - {faults: "delay,failover", params: {jeopardy: stops, new-master: forgets}, verdict: unsafe, violated: [no-stale-write], length: 15, states: 8062, transitions: 38648, depth: 49}
   - {faults: pause, params: {jeopardy: stops}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 15310, transitions: 70090, depth: 49}
 
 chubby-lock-delay-hold:
@@ -107,7 +107,7 @@ chubby-quiesce:
   - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 14, states: 15310, transitions: 70090, depth: 49}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 14, states: 15310, transitions: 70090, depth: 49}
   - {faults: crash, verdict: safe, states: 129, transitions: 453, depth: 16, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: delay, verdict: safe, states: 4304, transitions: 20530, depth: 30, unreached: [a late write is attempted, a write is refused]}
+  - {faults: delay, verdict: safe, states: 1874, transitions: 7422, depth: 29, unreached: [two believers, a late write is attempted, a write is refused]}
   - {faults: loss, verdict: safe, states: 1346, transitions: 5617, depth: 33, unreached: [two believers, a late write is attempted, a write is refused]}
   - {faults: duplicate, verdict: unsafe, violated: [no-stale-write, applied-in-order], length: 14, states: 2666, transitions: 11578, depth: 40}
   - {faults: partition, verdict: safe, states: 3760, transitions: 18107, depth: 31, unreached: [two believers, a late write is attempted, a write is refused]}
@@ -116,7 +116,8 @@ chubby-quiesce:
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 12, states: 7680, transitions: 32707, depth: 41}
   - {faults: failover, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: stale-leader, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {verdict: safe, states: 38442, transitions: 322623, depth: 36, seconds: 0.2, unreached: [a late write is attempted, a write is refused]}
+  - {verdict: safe, states: 13366, transitions: 94059, depth: 37, seconds: 0.2, unreached: [two believers, a late write is attempted, a write is refused]}
+  - {params: {writes: "2"}, verdict: safe, states: 36150, transitions: 258375, depth: 42, unreached: [two believers, a late write is attempted, a write is refused]}
 
 consul:
   - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
@@ -133,8 +134,8 @@ consul:
   - {faults: failover, verdict: safe, states: 32, transitions: 110, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: stale-leader, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: unsafe, violated: [no-stale-write], length: 14, states: 26770, transitions: 172426, depth: 46, seconds: 0.2}
-  - {faults: delay, params: {jeopardy: stops}, verdict: safe, states: 4304, transitions: 20530, depth: 30, unreached: [a late write is attempted, a write is refused], note: "the lock-delay is enough for a holder that stops in time"}
-  - {faults: "delay,failover", params: {jeopardy: stops}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 22654, transitions: 135527, depth: 47, note: "the new leader does not know of the lock-delay"}
+  - {faults: delay, params: {jeopardy: stops}, verdict: safe, states: 1874, transitions: 7422, depth: 29, unreached: [two believers, a late write is attempted, a write is refused], note: "the lock-delay is enough for a holder that stops in time"}
+  - {faults: "delay,failover", params: {jeopardy: stops}, verdict: unsafe, violated: [no-stale-write], length: 15, states: 8062, transitions: 38648, depth: 49, note: "the new leader does not know of the lock-delay"}
 
 consul-check-session:
   - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

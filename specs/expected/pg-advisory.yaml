@@ -23,6 +23,10 @@ pg-advisory:
   - {faults: none, params: {idle-session: ends}, verdict: safe, states: 32, transitions: 62, depth: 12, unreached: [a late write is attempted]}
   - {faults: failover, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 5839, transitions: 16483, depth: 39}
   - {faults: failover, params: {guard: reject-lower, replication: synchronous}, verdict: safe, states: 248, transitions: 694, depth: 16}
+  - {faults: restart, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 11, states: 1382, transitions: 4222, depth: 32}
+  - {faults: restart, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 11, states: 726, transitions: 2220, depth: 32}
+  - {faults: "crash,restart", params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 4075, transitions: 22365, depth: 32}
+  - {faults: "reap,restart", params: {guard: reject-lower, scope: transaction}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 5839, transitions: 18387, depth: 39}
 
 pg-advisory-same-session:
   - {verdict: safe, states: 15503, transitions: 102401, depth: 28, seconds: 0.1}
@@ -35,6 +39,7 @@ pg-advisory-same-session:
   - {faults: failover, verdict: unsafe, violated: [no-lost-write], length: 5, states: 534, transitions: 1452, depth: 19}
   - {faults: reap, verdict: safe, states: 336, transitions: 908, depth: 18}
   - {faults: failover, params: {replication: synchronous}, verdict: safe, states: 336, transitions: 908, depth: 18}
+  - {faults: "pause,restart", params: {idle-transaction: ends, scope: transaction, workload: rmw}, verdict: safe, states: 1430, transitions: 4666, depth: 22}
 
 pg-advisory-pooled:
   - {verdict: unsafe, violated: [no-stale-write, recoverable], length: 8, states: 671, transitions: 1717, depth: 26, seconds: 0.1}

@@ -22,6 +22,10 @@ row-lease:
   - {faults: failover, params: {expiry: never}, verdict: unsafe, violated: [no-stale-write, recoverable], length: 9, states: 395, transitions: 1242, depth: 28}
   - {faults: pause, params: {expiry: never}, verdict: safe, states: 24, transitions: 42, depth: 10, unreached: [a late write is attempted]}
   - {faults: none, params: {expiry: never, row: missing}, verdict: unsafe, violated: [no-stale-write], length: 12, states: 163, transitions: 353, depth: 20}
+  - {faults: none, params: {workload: rmw}, verdict: safe, states: 16, transitions: 24, depth: 11, unreached: [a late write is attempted]}
+  - {faults: clock-jump, params: {workload: rmw}, verdict: unsafe, violated: [no-stale-write, no-lost-update], length: 11, states: 1167, transitions: 3521, depth: 32}
+  - {faults: clock-jump, params: {guard: reject-lower, workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 11, states: 609, transitions: 1839, depth: 32}
+  - {faults: "pause,delay", params: {guard: reject-lower, reads: fenced, workload: rmw}, verdict: safe, states: 5046, transitions: 16678, depth: 27}
 
 row-lease-in-store:
   - {verdict: safe, states: 22499, transitions: 151164, depth: 35, seconds: 0.1}
@@ -35,6 +39,7 @@ row-lease-in-store:
   - {faults: failover, verdict: unsafe, violated: [no-lost-write], length: 6, states: 379, transitions: 973, depth: 20}
   - {faults: reap, verdict: safe, states: 138, transitions: 334, depth: 18, unreached: [a late write is attempted]}
   - {faults: failover, params: {replication: synchronous}, verdict: safe, states: 23, transitions: 53, depth: 13, unreached: [a late write is attempted]}
+  - {faults: "pause,delay", params: {workload: rmw}, verdict: safe, states: 2392, transitions: 7735, depth: 27, unreached: [a late write is attempted]}
 
 row-lease-plain-check:
   - {verdict: unsafe, violated: [no-stale-write], length: 13, states: 44851, transitions: 284690, depth: 51, seconds: 0.1}

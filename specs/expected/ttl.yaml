@@ -18,7 +18,7 @@ ttl:
   - {faults: pause, params: {guard: seal}, verdict: safe, states: 985, transitions: 2950, depth: 29}
   - {faults: pause, params: {guard: seal, workload: two-resources}, verdict: safe, states: 3228, transitions: 9661, depth: 63}
   - {faults: pause, params: {guard: seal, workload: rmw}, verdict: safe, states: 1723, transitions: 5148, depth: 35}
-  - {faults: failover, params: {guard: token-owner}, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 919, transitions: 2253, depth: 33, note: "whoever writes first keeps the other out"}
+  - {faults: failover, params: {guard: token-owner}, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 9256, transitions: 26184, depth: 40}
   - {faults: duplicate, params: {guard: in-store-sequence}, verdict: safe, states: 810, transitions: 3192, depth: 30, unreached: [two believers]}
   - {params: {guard: seal, workload: two-resources}, verdict: safe, states: 52894, transitions: 266841, depth: 60}
   - {params: {guard: seal, workload: rmw}, verdict: safe, states: 10998, transitions: 55502, depth: 38, note: "a sealed mark protects a read, too"}
@@ -84,13 +84,14 @@ ttl-fencing-strict:
   - {faults: partition, verdict: safe, states: 969, transitions: 3797, depth: 24}
   - {faults: clock-jump, verdict: unsafe, violated: [grant-exclusion], length: 5, states: 181, transitions: 442, depth: 19}
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 4272, transitions: 12259, depth: 40}
-  - {faults: failover, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 769, transitions: 1898, depth: 32}
-  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion, tokens-increase, no-wrong-refusal], length: 5, states: 769, transitions: 1898, depth: 32}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 6978, transitions: 19700, depth: 40}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 11, states: 6978, transitions: 19700, depth: 40}
   - {faults: reap, verdict: safe, states: 158, transitions: 386, depth: 19}
   - {verdict: safe, states: 2533, transitions: 13217, depth: 24, seconds: 0.1}
   - {faults: none, params: {writes: "2"}, verdict: unsafe, violated: [no-wrong-refusal], length: 7, states: 32, transitions: 68, depth: 16, note: "the second write of the holder itself is refused"}
   - {params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 17, states: 9438, transitions: 47823, depth: 50}
   - {params: {workload: rmw, reads: fenced}, verdict: safe, states: 8863, transitions: 45508, depth: 35, note: "reads raise a mark of their own"}
+  - {faults: "pause,failover", properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 11, states: 33730, transitions: 123376, depth: 42}
 
 ttl-watchdog:
   - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

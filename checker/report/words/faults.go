@@ -62,8 +62,8 @@ type store struct {
 
 var redisFaults = []Fault{
 	{Kind: "renewal-stops", Name: "a stopped watchdog", Plural: "stopped watchdogs", What: "the watchdog stops while the work continues"},
-	{Kind: "reap", Name: "a deleted key", Plural: "deleted keys", What: "the key is deleted or evicted"},
-	{Kind: "restart", Name: "a Redis restart", Plural: "Redis restarts", What: "Redis restarts and loses recent writes"},
+	{Kind: "reap", Name: "a deleted key", Plural: "deleted keys", What: "only the lock's key is deleted or evicted"},
+	{Kind: "restart", Name: "a Redis restart", Plural: "Redis restarts", What: "Redis loses its keys by restart or eviction"},
 	{Kind: "failover", Name: "a Redis failover (Sentinel, Cluster)", Plural: "Redis failovers", What: "Sentinel or Cluster promotes a stale replica"},
 	{Kind: "stale-leader", Name: "a replaced primary that still serves", Plural: "replaced primaries that still serve", What: "a replaced primary keeps answering requests"},
 }
