@@ -7,5 +7,7 @@
 // that compares nothing, a token that is looked up before the write. Such a choice
 // is there so that a check can show what it breaks, and Render refuses it by name.
 //
+// [Recipe] returns a plain file instead, which uses a product's own client.
+//
 // The files in snippet are text/template sources, with « and » as delimiters.
 package code

@@ -71,7 +71,8 @@ func (f *family) values(q Question) (values, error) {
 		return otherwise
 	}
 	v := values{"guard": get("guard", "none"), "work": get("workload", "write"), "W": "W2", "D": "D2"}
-	v.flag("fenced", get("reads", "plain") == "fenced" && v["guard"] != "none")
+	// Without a fenced read, a guard that compares tokens loses updates.
+	v.flag("fenced", sqlGuard(v["guard"]) || get("reads", "plain") == "fenced" && v["guard"] != "none")
 	v.flag("renews", get("renewal", "checked") == "checked")
 	v.flag("shared", get("registers", "each") == "shared" && v["work"] == "two-resources" && sqlGuard(v["guard"]))
 	v.flag("marked", v["guard"] != "none")

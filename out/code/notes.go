@@ -27,7 +27,6 @@ func (f *family) notes(q Question, v values) []string {
 	add(v.guardIs("reject-lower", "token-owner", "seal"),
 		"A duplicated write is accepted twice, and writes of one hold can be reordered: wait for each response before sending the next write.")
 	add(v["versioned"] != "", "The number of a write is the version of what it overwrites: stricter than the model, which lets the holder count.")
-	add(v["marks"] != "" && v["fenced"] == "", "Reads are not fenced: a late write of an old holder may be accepted after the new holder has read and before it writes. Where a write depends on a read choose --reads fenced.")
 	add(v["work"] == "two-resources" && v["marks"] != "" && v["shared"] == "" && !v.guardIs("seal"),
 		"Each row tracks its own highest token, so a row that the new holder has not written yet accepts a stale write. --registers shared or --guard seal prevents this.")
 	add(v["marked"] != "", "The guard covers this storage only: mails, payments and processes that a late holder starts are not stopped by it.")

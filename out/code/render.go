@@ -27,6 +27,9 @@ func Render(q Question) (files []File, notes []string, err error) {
 	if err != nil {
 		return nil, nil, err
 	}
+	if v["marks"] != "" && v["work"] == "rmw" && q.Params["reads"] != "fenced" {
+		q.Check += " --reads fenced" // as the code's are
+	}
 	for _, p := range f.parts(v) {
 		text, err := snippets.ReadFile("snippet/" + p.snippet + ".txt")
 		if err != nil {
@@ -62,10 +65,7 @@ func (f *family) parts(v values) []part {
 }
 
 func mediaOf(name string) string {
-	if path.Ext(name) == ".sql" {
-		return "application/sql"
-	}
-	return "text/x-go"
+	return map[string]string{".go": "text/x-go", ".java": "text/x-java", ".py": "text/x-python", ".sql": "application/sql"}[path.Ext(name)]
 }
 
 // heading says at the top of a file what it is and which check judges it.

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/out/code"
+	"lockcheck/specs"
 )
 
 // codeOptions are the flags of code.
@@ -28,16 +29,21 @@ func (a *app) codeCommand() *cobra.Command {
 	o := &codeOptions{part: "all"}
 	cmd := &cobra.Command{
 		Use:   "code PROTOCOL",
-		Short: "Generate a Go lock client and its storage guard",
-		Long: "code generates Go for a protocol: a lock client for Redis, ZooKeeper, etcd or\n" +
-			"Consul, the storage guard, and the durations as constants. Comments refer to\n" +
-			"the steps of the protocol. Configurations that are known to be wrong are\n" +
-			"rejected. Without --output it prints notes and then each file under its name.\n" +
+		Short: "Print a repair as code, or generate a Go lock client",
+		Long: "With --part recipe, code prints a short program that uses a product's own\n" +
+			"client to protect a job that reads and then writes. It opens with its\n" +
+			"conditions. A product without a recipe gets the nearest one.\n" +
+			"\n" +
+			"Otherwise it generates Go for a protocol: a lock client for Redis, ZooKeeper,\n" +
+			"etcd or Consul, the storage guard, and the durations as constants. It rejects\n" +
+			"configurations that are known to be wrong. Without --output it prints notes and\n" +
+			"then each file under its name.\n" +
 			"\n" +
 			"Parameters and durations are flags: see `lockcheck code PROTOCOL --help`. code\n" +
 			"runs no check; flags such as --faults go into the check command that the\n" +
 			"generated files quote.",
-		Example: "  lockcheck code ttl-fencing --ttl 10s --renewal checked -o lock\n" +
+		Example: "  lockcheck code redisson --part recipe\n" +
+			"  lockcheck code ttl-fencing --ttl 10s --renewal checked -o lock\n" +
 			"  lockcheck code etcd --guard in-store",
 		Args: oneProtocol,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCode(cmd, o, args[0]) },
@@ -45,7 +51,7 @@ func (a *app) codeCommand() *cobra.Command {
 	o.addRequestFlags(cmd, request.Model)
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write the files into the directory `DIR`")
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite existing files")
-	cmd.Flags().Var(choiceValue{&o.part, []string{"all", "guard", "scripts"}}, "part", "guard: only the SQL; scripts: only the Lua for Redis")
+	cmd.Flags().Var(choiceValue{&o.part, []string{"all", "guard", "scripts", "recipe"}}, "part", "recipe: a repair for the product's own client; guard: only the SQL; scripts: only the Lua for Redis")
 	_ = cmd.MarkFlagDirname("output")
 	return cmd
 }
@@ -62,6 +68,9 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	if err != nil {
 		return err
 	}
+	if o.part == "recipe" {
+		return a.writeRecipe(o, t.Entry)
+	}
 	q := code.Ask(p.Model, p.Settings)
 	q.Name, q.Product, q.Backend = t.Name, t.Entry.Base != "", t.Entry.Backend
 	q.Check = "lockcheck check " + o.Command(name)
@@ -71,6 +80,9 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	}
 	if o.part != "all" {
 		notes = nil // they are about the Go code, and would not be valid SQL or Lua
+	}
+	if err != nil && t.Entry.Recipe == t.Entry.Name {
+		return fmt.Errorf("%s: %w; --part recipe prints its recipe", name, err)
 	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
@@ -91,6 +103,26 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	fmt.Fprintf(&b, "%s has %s\n\n", phrase.Quote(o.output), fileNames(files))
 	writeNotes(&b, notes)
 	_, err = io.WriteString(a.env.Out, strings.TrimRight(b.String(), "\n")+"\n")
+	return err
+}
+
+// writeRecipe keeps standard output to the recipe alone, so that it compiles when redirected.
+func (a *app) writeRecipe(o *codeOptions, e *specs.Entry) error {
+	file, found := code.Recipe(e.Recipe)
+	if !found {
+		return fmt.Errorf("%s: no recipe is near this lock; `lockcheck check %[1]s` names its repair", e.Name)
+	}
+	if e.Recipe != e.Name {
+		fmt.Fprintln(a.env.Err, code.Wrap(strings.TrimSpace(fmt.Sprintf("%s has no recipe of its own. This is the nearest, for %s. %s", e.Name, e.Recipe, e.Token))))
+	}
+	if o.output == "" {
+		_, err := io.WriteString(a.env.Out, file.Text)
+		return err
+	}
+	if err := a.writeDirectory(o.output, []code.File{file}, o.force); err != nil {
+		return err
+	}
+	_, err := fmt.Fprintf(a.env.Out, "%s has %s\n", phrase.Quote(o.output), file.Name)
 	return err
 }
 

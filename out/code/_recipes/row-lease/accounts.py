@@ -1,0 +1,49 @@
+"""Updates a balance under a lease row in PostgreSQL, with psycopg 3.
+
+It suits a job that is too long for one transaction. Conditions:
+- The data is in the lease's database, and every write checks the lease.
+- The connection is READ COMMITTED, with autocommit=True.
+- The lease outlasts the job; it is not renewed. A late job gets LockLost.
+- Against a failover of PostgreSQL, commits wait for a synchronous standby.
+
+  CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL);
+  CREATE TABLE leases (id bigint PRIMARY KEY, locked_by uuid NOT NULL,
+                       lock_until timestamptz NOT NULL);
+"""
+
+import contextlib
+import time
+import uuid
+from collections.abc import Callable
+from datetime import timedelta
+
+import psycopg
+
+ACQUIRE = """INSERT INTO leases VALUES (%(id)s, %(me)s, now() + %(lease)s)
+  ON CONFLICT (id) DO UPDATE SET locked_by = %(me)s,
+    lock_until = excluded.lock_until WHERE leases.lock_until <= now()"""
+READ = "SELECT balance FROM accounts WHERE id = %(id)s"
+# FOR SHARE makes a takeover wait until this write has committed.
+WRITE = """UPDATE accounts SET balance = %(balance)s WHERE id = %(id)s
+  AND EXISTS (SELECT FROM leases WHERE id = %(id)s AND locked_by = %(me)s
+    AND lock_until > now() FOR SHARE)"""
+RELEASE = "DELETE FROM leases WHERE id = %(id)s AND locked_by = %(me)s"
+
+
+class LockLost(Exception):
+    """The job wrote nothing. After another error, it may have."""
+
+
+def update(
+    db: psycopg.Connection, id: int, lease: timedelta, job: Callable[[int], int]
+) -> None:
+    args = {"id": id, "me": uuid.uuid4(), "lease": lease}  # new for each hold
+    while db.execute(ACQUIRE, args).rowcount == 0:
+        time.sleep(0.1)
+    try:
+        [(balance,)] = db.execute(READ, args)
+        if db.execute(WRITE, args | {"balance": job(balance)}).rowcount == 0:
+            raise LockLost
+    finally:
+        with contextlib.suppress(psycopg.Error):  # the lease expires anyway
+            db.execute(RELEASE, args)
