@@ -1,0 +1,242 @@
+//go:build ci
+
+package main
+
+import (
+	"context"
+	"database/sql"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/go-zookeeper/zk"
+	"github.com/hashicorp/consul/api"
+	"github.com/redis/go-redis/v9"
+	clientv3 "go.etcd.io/etcd/client/v3"
+
+	"lockcheck/cmd/lockcheck-live/internal/server"
+)
+
+// recipeCase says how to run one recipe of `lockcheck code --part recipe`.
+type recipeCase struct {
+	worker  string          // the file in testdata/recipes that calls it
+	service *server.Product // nil: the lock is in PostgreSQL
+	// expire returns a function that takes an account's lock from its holder, as the
+	// service does when a lease ends. Leases are long, so that load cannot end one.
+	expire func(t *testing.T, r *recipeRun) func(id int) error
+	guards map[string][2]string // by name, the replacement that removes a guard
+}
+
+var javaTokenGuards = map[string][2]string{
+	"read guard":  {`SET max_token = ?"`, `SET max_token = least(max_token, ?)"`},
+	"write guard": {"?, max_token = ?\"\n      + \" WHERE id = ? AND max_token <= ?", "?, max_token = ?\" + \" WHERE id = ? AND 0 <= ?"},
+}
+
+var recipeCases = map[string]recipeCase{
+	"pg-advisory": {"AdvisoryWorker.java", nil,
+		expireBySQL("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objid = $1"),
+		map[string][2]string{"shared transaction": {`query(tx, "UPDATE`, `query(db.getConnection(), "UPDATE`}}},
+	"row-lease": {"lease_worker.py", nil,
+		expireBySQL("UPDATE leases SET lock_until = '-infinity' WHERE id = $1"),
+		map[string][2]string{"write guard": {"AND EXISTS (", "AND NULL IS DISTINCT FROM EXISTS ("}}},
+	"redisson": {"RedissonWorker.java", server.Redis, expireRedisKey, javaTokenGuards},
+	"curator":  {"CuratorWorker.java", server.ZooKeeper, expireZnodes, javaTokenGuards},
+	"etcd-go": {"etcd/worker.go", server.Etcd, expireEtcdLeases, map[string][2]string{
+		"read guard":  {"SET max_token = $2", "SET max_token = least(max_token, $2)"},
+		"write guard": {"$3, max_token = $2\n\t\tWHERE id = $1 AND max_token <= $2", "$3, max_token = $2 WHERE id = $1"}}},
+	"consul-go": {"consul/worker.go", server.Consul, expireConsulSessions,
+		map[string][2]string{"session check": {"{Verb: api.KVCheckSession, Key: lockKey, Session: session},", ""}}},
+}
+
+// TestRecipes interrupts a job at each of its steps, while a second job updates the same
+// balance. The recipe must lose no update, and without any one of its guards it must.
+func TestRecipes(t *testing.T) {
+	t.Parallel()
+	concurrently(t, 2, recipeCases, func(t *testing.T, c recipeCase) {
+		if _, err := exec.LookPath("consul"); err != nil && c.service == server.Consul {
+			t.Skip(err)
+		}
+		dir := t.TempDir()
+		noError(t, runIn(".", program, "code", filepath.Base(t.Name()), "--part", "recipe", "-o", dir))
+		files, err := os.ReadDir(dir)
+		noError(t, err)
+		file, text := files[0].Name(), readFile(t, dir, files[0].Name())
+		r := newRecipeRun(t, c, text)
+		t.Run("as printed", func(t *testing.T) {
+			noError(t, r.everyTrial(t, buildRecipe(t, c.worker, file, text, true)))
+		})
+		for name, edit := range c.guards {
+			t.Run("without the "+name, func(t *testing.T) {
+				if strings.Count(text, edit[0]) != 1 {
+					t.Fatalf("the recipe does not contain %q once", edit[0])
+				}
+				err := r.everyTrial(t, buildRecipe(t, c.worker, file, strings.Replace(text, edit[0], edit[1], 1), false))
+				if !errors.Is(err, errLostUpdate) {
+					t.Fatalf("got %v, want a lost update", err)
+				}
+				t.Log(err)
+			})
+		}
+	})
+}
+
+var recipeJars = fixture("recipe-jars", `cp testdata/recipes/pom.xml "$OUT"
+	cd "$OUT"
+	mvn -q -B dependency:copy-dependencies`)
+
+// buildRecipe compiles a recipe with its worker, and returns the command that runs them.
+func buildRecipe(t *testing.T, worker, file, text string, lint bool) []string {
+	dir := t.TempDir()
+	write := func(name, text string) string {
+		noError(t, os.WriteFile(filepath.Join(dir, name), []byte(text), 0o644))
+		return filepath.Join(dir, name)
+	}
+	add := func(name string) string { return write(filepath.Base(name), readFile(t, "testdata/recipes", name)) }
+	sources := []string{add(worker), write(file, strings.Replace(text, "\npackage accounts\n", "\npackage main\n", 1))}
+	switch filepath.Ext(file) {
+	case ".java":
+		classPath := dir + ":" + recipeJars(t) + "/lib/*"
+		noError(t, runIn(dir, append([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-Xlint:all,-auxiliaryclass", "-Werror", "-cp", classPath, add("Worker.java")}, sources...)...))
+		return []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath, strings.TrimSuffix(worker, ".java")}
+	case ".py":
+		bin := python(t) + "/venv/bin/"
+		if lint {
+			noError(t, runIn(dir, bin+"ruff", "check", "--select", "E,F,W,I,B,UP,SIM", "."))
+			noError(t, runIn(dir, bin+"mypy", "--strict", "."))
+		}
+		return []string{bin + "python", sources[0]}
+	default:
+		sources = append(sources, add("serve.go"))
+		if lint {
+			noError(t, runIn(".", append([]string{"go", "vet"}, sources...)...))
+		}
+		noError(t, runIn(".", append([]string{"go", "build", "-ldflags=-w", "-o", dir + "/worker"}, sources...)...))
+		return []string{dir + "/worker"}
+	}
+}
+
+// recipeRun is the servers of one recipe.
+type recipeRun struct {
+	storage, service string // addresses; service is "" if storage has the lock too
+	db               *sql.DB
+	consul           *api.Client // instead of db
+	expire           func(id int) error
+	accounts         int // each trial has its own
+}
+
+func newRecipeRun(t *testing.T, c recipeCase, recipe string) *recipeRun {
+	r := &recipeRun{}
+	var err error
+	if c.service == server.Consul {
+		r.storage = startServer(t, c.service).Addr
+		r.consul, err = api.NewClient(&api.Config{Address: r.storage, Scheme: "http"})
+		noError(t, err)
+	} else {
+		r.storage = startServer(t, server.Postgres).Addr
+		r.db, err = server.OpenPostgres(r.storage)
+		noError(t, err)
+		t.Cleanup(func() { _ = r.db.Close() })
+		for _, table := range strings.Split(recipe, "CREATE TABLE")[1:] { // from its opening comment
+			table, _, _ = strings.Cut(strings.ReplaceAll(table, "//", ""), ";")
+			_, err = r.db.Exec("CREATE TABLE" + table)
+			noError(t, err)
+		}
+		if c.service != nil {
+			r.service = startServer(t, c.service).Addr
+		}
+	}
+	r.expire = c.expire(t, r)
+	return r
+}
+
+// openAccount returns a new account with a balance of 0.
+func (r *recipeRun) openAccount(t *testing.T) int {
+	r.accounts++
+	var err error
+	if r.consul != nil {
+		_, err = r.consul.KV().Put(&api.KVPair{Key: strconv.Itoa(r.accounts), Value: []byte("0")}, nil)
+	} else {
+		_, err = r.db.Exec("INSERT INTO accounts (id, balance) VALUES ($1, 0)", r.accounts)
+	}
+	noError(t, err)
+	return r.accounts
+}
+
+func (r *recipeRun) balance(t *testing.T, id int) (balance int) {
+	if r.consul == nil {
+		noError(t, r.db.QueryRow("SELECT balance FROM accounts WHERE id = $1", id).Scan(&balance))
+		return balance
+	}
+	pair, _, err := r.consul.KV().Get(strconv.Itoa(id), nil)
+	noError(t, err)
+	balance, err = strconv.Atoi(string(pair.Value))
+	noError(t, err)
+	return balance
+}
+
+func expireBySQL(statement string) func(*testing.T, *recipeRun) func(int) error {
+	return func(_ *testing.T, r *recipeRun) func(int) error {
+		return func(id int) error {
+			_, err := r.db.Exec(statement, id)
+			return err
+		}
+	}
+}
+
+func expireRedisKey(t *testing.T, r *recipeRun) func(int) error {
+	client := redis.NewClient(&redis.Options{Addr: r.service, ReadTimeout: recipePatience})
+	t.Cleanup(func() { _ = client.Close() })
+	return func(id int) error { return client.PExpire(t.Context(), fmt.Sprint("account:", id), time.Millisecond).Err() }
+}
+
+func expireZnodes(t *testing.T, r *recipeRun) func(int) error {
+	conn, _, err := zk.Connect([]string{r.service}, recipePatience, zk.WithLogInfo(false))
+	noError(t, err)
+	t.Cleanup(conn.Close)
+	return func(id int) error {
+		parent := fmt.Sprint("/accounts/", id)
+		children, _, err := conn.Children(parent)
+		for _, child := range children {
+			err = conn.Delete(parent+"/"+child, -1)
+		}
+		if errors.Is(err, zk.ErrNoNode) {
+			return nil
+		}
+		return err
+	}
+}
+
+func expireEtcdLeases(t *testing.T, r *recipeRun) func(int) error {
+	client, err := clientv3.New(clientv3.Config{Endpoints: []string{r.service}})
+	noError(t, err)
+	t.Cleanup(func() { _ = client.Close() })
+	return func(id int) error {
+		ctx, cancel := context.WithTimeout(t.Context(), recipePatience)
+		defer cancel()
+		keys, err := client.Get(ctx, fmt.Sprint("/accounts/", id, "/"), clientv3.WithPrefix())
+		if err != nil {
+			return err
+		}
+		for _, key := range keys.Kvs {
+			_, _ = client.Revoke(ctx, clientv3.LeaseID(key.Lease)) // the holder's own revoke may come first
+		}
+		return nil
+	}
+}
+
+func expireConsulSessions(_ *testing.T, r *recipeRun) func(int) error {
+	return func(int) error {
+		sessions, _, err := r.consul.Session().List(nil)
+		for _, s := range sessions {
+			_, destroyErr := r.consul.Session().Destroy(s.ID, nil)
+			err = errors.Join(err, destroyErr)
+		}
+		return err
+	}
+}
