@@ -116,7 +116,7 @@ func (c *pipeline) run(ctx context.Context, m *store.Manifest) (*Result, error) 
 	}
 	r := c.result()
 	for row := range r.Properties {
-		if p := &r.Properties[row]; p.Decision == Violated {
+		if p := &r.Properties[row]; p.Decision == Violated && !c.opt.NoTraces {
 			if err := c.addTrace(ctx, p, row); err != nil {
 				return nil, err
 			}

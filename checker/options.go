@@ -63,7 +63,8 @@ type Options struct {
 	Awaited  []string
 	Deadlock Deadlock
 	// Decisive names a property whose violation ends an untimed search as First
-	// does, because no other violation would be shown in its place.
+	// does, because no other violation would be shown in its place. With NoTraces
+	// it also ends a timed search.
 	Decisive string
 	// Strict makes a result without violation incomplete when a cover was
 	// never reached.
@@ -74,6 +75,8 @@ type Options struct {
 	// Cluster or DeadlockStuttering.
 	SliceAfter int64
 
+	// NoTraces leaves out the counterexamples, which can cost more than a small search.
+	NoTraces bool
 	// NaturalOrder reorders the steps of each counterexample for a reader: see
 	// [lockcheck/checker/naive.Run.Reorder].
 	NaturalOrder bool

@@ -48,14 +48,14 @@ func AnswerOf(r *report.Report) Answer {
 		if r.Exposure != nil {
 			facts = facts.With("Also", describe.LesserHarm(r, r.Exposure.Faults)...)
 			if len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
-				a.Except = strings.TrimPrefix(a.Except+"; some other faults are not decided", "; ")
+				a.Except = strings.Join(slices.DeleteFunc([]string{a.Except, "some other faults are not decided"}, isEmpty), "; ")
 			}
 		}
 		facts = facts.With("Left out", describe.Unmodelled(r)).With("Untested", describe.Unchecked(r)).With("Checked", describe.Searched(r))
 	case checker.Incomplete:
 		sentences = append(sentences, describe.Claim(r)...)
 	}
-	a.Sentences = append(a.Sentences, slices.DeleteFunc(sentences, func(s string) bool { return s == "" })...)
+	a.Sentences = append(a.Sentences, slices.DeleteFunc(sentences, isEmpty)...)
 	for _, f := range facts {
 		if i := slices.IndexFunc(a.Facts, func(other AnswerFact) bool { return other.Label == f.Label }); i >= 0 {
 			a.Facts[i].Texts = slices.Concat(a.Facts[i].Texts, f.Texts)
@@ -127,3 +127,5 @@ func Wrap(s string, n int) []string { return prose.Wrap(s, n) }
 
 // Harmless replaces the characters that a terminal would interpret.
 func Harmless(s string) string { return prose.Printable(s) }
+
+func isEmpty(s string) bool { return s == "" }

@@ -41,6 +41,19 @@ func BenchmarkVerdict(b *testing.B) {
 	})
 }
 
+// BenchmarkAnswer measures everyday commands with all their advice, and users' copies of two
+// library models, which also get the search for common mistakes unless they are --quiet.
+func BenchmarkAnswer(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check ttl", status: 1},
+		{args: "check zkqueue-fencing"},
+		{args: "check redisson --pause 15s"},
+		{args: "explain redisson", status: 1},
+		{args: "check ../../specs/zkqueue.murphi --pause 5s --quiet"},
+		{args: "check ../../specs/etcd.murphi --guard reject-lower --pause 100s --clients 3 --quiet"},
+	})
+}
+
 // BenchmarkFullCheck measures checks that decide every default property.
 func BenchmarkFullCheck(b *testing.B) {
 	benchmarkCommands(b, []command{

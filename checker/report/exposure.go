@@ -5,7 +5,8 @@ import "slices"
 // Exposure says what the faults that a check did not ask about do to the lock, and what a
 // repair leaves. It never affects the verdict.
 type Exposure struct {
-	// Property is the check's most severe. A fault that violates it breaks the lock.
+	// Property is the check's most severe. A fault breaks the lock if it violates this, or
+	// another property that stands for lost data.
 	Property string
 	// Faults are those that a SAFE check left out, or all of them in an [Explanation].
 	Faults []FaultEffect
@@ -34,7 +35,8 @@ type Fix struct {
 type FaultEffect struct {
 	Kind    string
 	Outcome Outcome
-	// Property is the violated one, for a [Minor] outcome.
+	// Property is the most severe one that is violated. For [Breaks] it may be empty, and is then
+	// that of the [Exposure].
 	Property string
 	// From is the length or size from which the fault breaks the lock. It is empty if the
 	// check is untimed, or the size does not matter.
@@ -43,14 +45,25 @@ type FaultEffect struct {
 	Combined bool
 	// Reason says why the lock is immune.
 	Reason string
+	// Trial says what was tried. It is set if the fault spares the most severe property.
+	Trial *Trial
 }
+
+// A Trial is what the checks of one fault covered and found.
+type Trial struct {
+	UpTo     string   // the largest size that was tried, if the fault has one
+	Violated []string // every violated property, the most severe first
+}
+
+// Spares reports whether the fault occurs, and the most severe property holds.
+func (e FaultEffect) Spares() bool { return e.Outcome == Harmless || e.Outcome == Minor }
 
 // Outcome classifies a [FaultEffect].
 type Outcome string
 
 // The outcomes, as JSON spells them.
 const (
-	Breaks      Outcome = "breaks"       // it violates the most severe property
+	Breaks      Outcome = "breaks"       // it violates the most severe property, or loses data
 	Minor       Outcome = "lesser"       // alone it does not, but it violates another
 	Harmless    Outcome = "harmless"     // alone it does not, and no other violation was found
 	Immune      Outcome = "immune"       // it cannot affect the real lock

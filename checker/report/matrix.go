@@ -13,6 +13,7 @@ type Matrix struct {
 	Rows       []MatrixRow
 	Notes      []string // full sentences: what was left out, assumed or undecided
 	Stopped    string   // why some cells were not checked, or empty
+	Failed     bool     // a cell differs from --expect, or has a caveat of --fail-on; Notes say which
 	// Selected says that the user named the protocols. Such a matrix is small
 	// enough to spell out every verdict and violated property.
 	Selected bool
@@ -30,6 +31,7 @@ type MatrixRow struct {
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
 
 	// Worst is the most severe property that is checked. If empty, all count alike.
+	// Every property that stands for lost data counts as it does.
 	Worst string
 	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
 	// Like Fencing, it is only for people, and has no part in an exit status.
@@ -50,6 +52,7 @@ type MatrixCell struct {
 
 	Qualifier Qualifier        // of a "safe"
 	Worst     checker.Decision // for [MatrixRow.Worst]
+	Harm      string           // the property that makes Worst violated
 }
 
 // Name returns the protocol and any guard, as on a command line.

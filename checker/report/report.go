@@ -191,6 +191,7 @@ type Param struct{ Flag, Value, Default string }
 type Duration struct {
 	Flag, Value string
 	Exact       string // "40/3s" where Value is "about 13.333333333s"
+	Short       string // "about 13.333s" then
 	Default     bool   // the user did not set it
 	Idle        bool   // no enabled rule depends on it
 }

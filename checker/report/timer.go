@@ -25,7 +25,10 @@ type Timer struct {
 }
 
 // TimerSetting is a duration or rate that a timer depends on.
-type TimerSetting struct{ Flag, Value, Help string }
+type TimerSetting struct {
+	Flag, Value, Help string
+	Rounded           string // Value as its flag takes it
+}
 
 // TimerKind says what a timer measures.
 type TimerKind string

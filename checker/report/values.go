@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"math/big"
 	"strconv"
-	"strings"
+	"time"
 
 	"lockcheck/checker"
 	"lockcheck/model/murphi"
@@ -36,10 +36,31 @@ func ExactSeconds(ns *big.Rat) string {
 	return seconds.FloatString(digits) + "s"
 }
 
+// Rounded returns a duration that is not exact to the millisecond, as a flag takes it, and any
+// other as it is.
+func Rounded(d murphi.DurationSetting) string {
+	if d.Dimension != murphi.TimeSpan || d.Value.IsInt() {
+		return d.Text
+	}
+	ns, _ := d.Value.Float64()
+	if time.Duration(ns) < time.Second {
+		return time.Duration(ns).String()
+	}
+	return time.Duration(ns).Round(time.Millisecond).String()
+}
+
+// Approximate is [Rounded], and says so if the duration is not exact.
+func Approximate(d murphi.DurationSetting) string {
+	if rounded := Rounded(d); rounded != d.Text {
+		return "about " + rounded
+	}
+	return d.Text
+}
+
 // ExactDuration returns the text of a duration or rate, or its exact value if
 // that text is rounded.
 func ExactDuration(d murphi.DurationSetting) string {
-	if d.Dimension == murphi.TimeSpan && strings.HasPrefix(d.Text, "about ") {
+	if d.Dimension == murphi.TimeSpan && !d.Value.IsInt() {
 		return ExactSeconds(d.Value)
 	}
 	return d.Text

@@ -162,7 +162,7 @@ func (s *search) traces(delays Delays) (map[int]*checker.Trace, error) {
 	all := map[int]*checker.Trace{}
 	spec := s.g.judge.SpecRow() // the last one
 	for row, depth := range slices.Backward(s.broken) {
-		if depth < 0 || all[spec] != nil {
+		if depth < 0 || all[spec] != nil || s.g.opt.NoTraces && row != spec {
 			continue
 		}
 		t, err := s.trace(row, delays)
@@ -195,7 +195,7 @@ func (s *search) enough() bool {
 		s.result.Limit = &checker.Limit{Kind: checker.LimitBudget, Value: strconv.FormatInt(n, 10), Depth: s.result.Depth}
 		return true
 	}
-	return s.g.opt.First
+	return s.g.opt.First || s.g.opt.NoTraces && s.g.opt.Decisive != "" && !undecided(s.g.opt.Decisive)
 }
 
 // trace finds the run that shows a violation best, with its times.

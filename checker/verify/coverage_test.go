@@ -5,7 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -53,7 +53,7 @@ func fires(t *testing.T, target *Target, kind string) bool {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if fired := caveat.Fired(p.Model, res, kind); fired || res.States <= states {
+		if fired := probe.Of(p.Model, res).Fired(kind); fired || res.States <= states {
 			return fired
 		}
 	}

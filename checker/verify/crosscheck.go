@@ -9,26 +9,27 @@ import (
 	"lockcheck/model/vm"
 )
 
-// sampling is the cross-check of one compiled model. Plans that share the model share it.
-type sampling struct {
-	once sync.Once
-	err  error
+// compiled is a program and its cross-check. Plans that share the program share both.
+type compiled struct {
+	program *vm.Program
+	once    sync.Once
+	err     error
 }
 
 // crossCheck compares the compiled model with the interpreter on a sample of states,
 // whose size grows with the transitions searched. Call it before reporting that a
 // property holds.
 func (p *Plan) crossCheck(transitions int64) error {
-	program, ok := p.System.(*vm.Program)
-	if !ok || p.sampling == nil || p.advisory { // without sampling, the caller supplied its own system
+	c := p.compiled
+	if c == nil || p.advisory { // without a program, the caller supplied its own system
 		return nil
 	}
-	p.sampling.once.Do(func() {
-		if _, err := crosscheck.Reachable(program, p.Ranks, crosscheck.Budget(transitions)); err != nil {
-			p.sampling.err = &checker.InternalError{Model: p.Target.Name, Reason: err.Error()}
+	c.once.Do(func() {
+		if _, err := crosscheck.Reachable(c.program, p.Ranks, crosscheck.Budget(transitions)); err != nil {
+			c.err = &checker.InternalError{Model: p.Target.Name, Reason: err.Error()}
 		}
 	})
-	return p.sampling.err
+	return c.err
 }
 
 func anyHolds(properties []checker.PropertyResult) bool {

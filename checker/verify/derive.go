@@ -68,7 +68,16 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 	if err := validate(&req); err != nil {
 		return nil, err
 	}
-	return t.newPlan(req, c)
+	if c.Extend != nil || c.Edit != nil {
+		return t.newPlan(req, c)
+	}
+	q := &Plan{Target: t, Request: req, task: c.Task, relatives: p.relatives, probe: c.Probe, advisory: c.Advisory}
+	err := q.configure(c, (*Plan).adoptRelative)
+	q.varies = c.Faults != "" && (c.Probe || !slices.ContainsFunc(q.Settings.Faults, hasBudget))
+	if p.asked.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
+		q.asked.MaxStates = p.asked.MaxStates
+	}
+	return q, err
 }
 
 // withSettings returns a copy of p that shares its model and compiled system.
@@ -83,7 +92,7 @@ func (p *Plan) withSettings(s murphi.Settings, params map[string]string) *Plan {
 func (p *Plan) config() *subject.Config {
 	t, req := p.Target, &p.Request
 	c := &subject.Config{
-		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: &t.holding,
+		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: &t.answers,
 		Model: p.Model, Settings: p.Settings, Defaults: p.defaults, Properties: p.Properties, Immune: p.inapplicable,
 		Deadlock: p.Deadlock, Ranks: p.Ranks,
 		Asked: *req, Variant: p.variantParams(), Used: p.used, Implied: p.implied,
@@ -133,6 +142,8 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	}
 	l.First, l.Quick, l.Selected, l.RunDir, l.Resume = e.First, e.Quick, false, "", false
 	l.Headline = l.Headline || e.Headline
+	r.noTraces = e.NoTraces
+	defer func() { r.noTraces = false }()
 	return r.search(ctx, l)
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing/fstest"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/effort"
@@ -250,7 +251,7 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if res := r.Result; !subject.Violates(res, c.property) || res.Proof.Clients != c.clients {
+			if res := r.Result; !probe.Of(nil, res).Violates(c.property) || res.Proof.Clients != c.clients {
 				t.Errorf("%v with %d clients, want a violation with %d", res.Verdict, res.Proof.Clients, c.clients)
 			}
 		})

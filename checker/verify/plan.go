@@ -39,8 +39,8 @@ type Plan struct {
 
 	defaults map[string]string // parameter values in the source
 	fairness *fairness         // nil unless the request is Fair
-	sampling *sampling         // of System
-	shared   *allFaults        // see searchShared
+	compiled *compiled         // that System is, or is a restriction of
+	family   *family           // of Model
 	graph    *timed.Graph      // of the last timed search, until an analysis takes it
 	skipped  []report.Skipped
 	implicit []string // requested assertions, no-run-time-error and no-deadlock
@@ -51,8 +51,14 @@ type Plan struct {
 	structural   map[string]string // see structure
 	inapplicable []string          // requested fault kinds that the lock is immune to
 	used         []string          // see subject.Config
-	advisory     bool              // see subject.Change
 	implied      bool              // likewise
+
+	// Of a derived plan:
+	relatives *[]*Plan // the plans of the same origin whose models it may adopt
+	varies    bool     // its family is likely to be searched under further faults
+	probe     bool     // see subject.Change
+	advisory  bool     // likewise
+	noTraces  bool     // set during a search
 
 	cluster checker.Cluster // set during [Plan.CheckOn]
 }
@@ -80,7 +86,7 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{Target: t, Request: req}
+	p := &Plan{Target: t, Request: req, relatives: new([]*Plan)}
 	switch err := p.configure(subject.Change{}, reuse); {
 	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
 		return nil, withSources(err, req.Sources)
@@ -94,9 +100,9 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	return p, nil
 }
 
-// newPlan makes a derived plan. Of the change, only the task and the edits of the model count.
+// newPlan makes a plan that shares nothing. Of the change, only the task and the edits of the model count.
 func (t *Target) newPlan(req Request, c subject.Change) (*Plan, error) {
-	p := &Plan{Target: t, Request: req, task: c.Task, advisory: c.Advisory}
+	p := &Plan{Target: t, Request: req, task: c.Task, relatives: new([]*Plan)}
 	return p, p.configure(c, nil)
 }
 
@@ -170,7 +176,8 @@ func (p *Plan) resolve() error {
 // build makes the model of the recipe, and checks its types.
 func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	t, r := p.Target, p.recipe
-	if p.Model == t.Peek() { // configuring modifies a model
+	extended := p.Model != t.Peek()
+	if !extended { // configuring modifies a model
 		p.Model = p.Model.Clone()
 	}
 	m := p.Model
@@ -196,6 +203,10 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	}
 	if len(diags) > 0 {
 		p.Warnings = t.modelError(m, diags)
+	}
+	p.family = &family{faults: everyFault(m, p.Settings.Faults, murphi.Unbounded), programs: map[string]*compiled{}}
+	if edit == nil && !extended {
+		*p.relatives = append(*p.relatives, new(*p))
 	}
 	return nil
 }
@@ -252,14 +263,14 @@ func (p *Plan) variantParams() map[string]string {
 
 // Compile sets p.System. The methods that search call it themselves.
 func (p *Plan) Compile() error {
-	if p.System != nil {
+	if p.System != nil || p.varies && p.Request.Timed && p.useSharedProgram() {
 		return nil
 	}
 	program, err := vm.Compile(p.Model, p.compileOptions())
 	if err != nil {
 		return fmt.Errorf("%s: %w", p.Target.Name, err)
 	}
-	p.System, p.sampling = program, &sampling{}
+	p.System, p.compiled = program, &compiled{program: program}
 	return nil
 }
 

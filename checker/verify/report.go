@@ -31,10 +31,15 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	return p.reportOf(context.Background(), res)
 }
 
-func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report {
+func (p *Plan) resultOnly(res *checker.Result) *report.Report {
 	p.sortBySeverity(res)
 	r := p.Report()
 	r.Result, r.Command = res, p.command()
+	return r
+}
+
+func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report {
+	r := p.resultOnly(res)
 	if res.Limit != nil && res.Limit.Kind == checker.LimitBudget {
 		r.DecideWith = "--property all"
 	}

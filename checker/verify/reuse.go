@@ -42,7 +42,7 @@ func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
 func (pl *Planner) Release(p *Plan) {
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
-	p.graph = nil // it may be large
+	p.graph, *p.relatives = nil, nil // they may be large
 	pl.idle = append(pl.idle, p)
 	if len(pl.idle) > pl.Capacity {
 		pl.idle = slices.Delete(pl.idle, 0, 1)
@@ -63,8 +63,7 @@ func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
 }
 
 // SwitchFaults returns a plan for p's request with other Faults. It is usually much
-// cheaper than [Target.Plan], because it takes over p's model. Neither p nor a plan
-// that shares its model may be used afterwards.
+// cheaper than [Target.Plan], because it shares most of p's model.
 func (p *Plan) SwitchFaults(list string) (*Plan, error) {
 	req := p.current()
 	req.Faults = list
@@ -94,8 +93,8 @@ func (t *Target) planFrom(req Request, find func(resolved *Plan) *Plan) (*Plan, 
 		donor = find(p)
 		return donor != nil && p.adopt(donor)
 	})
-	if err == nil && donor != nil && p.Model == donor.Model && p.hasFaultsOf(donor) && reflect.DeepEqual(p.compileOptions(), donor.compileOptions()) {
-		p.System, p.sampling = donor.System, donor.sampling
+	if err == nil && donor != nil && p.Model == donor.Model && reflect.DeepEqual(p.compileOptions(), donor.compileOptions()) {
+		p.System, p.compiled = donor.System, donor.compiled
 	}
 	return p, err
 }
@@ -130,19 +129,19 @@ func (p *Plan) structure() map[string]string {
 	return p.structural
 }
 
-func (p *Plan) hasFaultsOf(donor *Plan) bool {
-	return reflect.DeepEqual(p.recipe.Faults, donor.recipe.Faults)
-}
-
 // adopt gives p the model of a plan that fits. It fails if the durations or the faults need
 // a model of their own, or are invalid.
 func (p *Plan) adopt(donor *Plan) bool {
-	s, ok := murphi.Retime(donor.Model, donor.Settings, p.recipe.Config)
-	if ok && !p.hasFaultsOf(donor) {
-		s, ok = murphi.SwitchFaults(donor.Model, s, p.recipe.Faults)
+	m := donor.Model
+	s, ok := murphi.Retime(m, donor.Settings, p.recipe.Config)
+	if ok && !reflect.DeepEqual(p.recipe.Faults, donor.recipe.Faults) {
+		m, s, ok = murphi.WithFaults(m, s, p.recipe.Faults)
 	}
-	if ok {
-		p.Model, p.Settings, p.Warnings, p.shared = donor.Model, s, donor.Warnings, donor.shared
+	// A trace would show the counter of a budget that the plan does not have.
+	unused := func(f murphi.FaultBudget) bool { return hasBudget(f) && !slices.Contains(s.Faults, f) }
+	if !ok || !p.probe && slices.ContainsFunc(donor.family.faults.List, unused) {
+		return false
 	}
-	return ok
+	p.Model, p.Settings, p.Warnings, p.family = m, s, donor.Warnings, donor.family
+	return true
 }

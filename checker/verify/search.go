@@ -32,7 +32,13 @@ const sliceStates = 500_000
 // before a violation is found, the verdict is INCOMPLETE.
 //
 // [Plan.Complete] is a separate step, so that a caller can show the verdict first.
-func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
+func (p *Plan) Check(ctx context.Context) (*report.Report, error) { return p.check(ctx, true) }
+
+// Search is [Plan.Check] for a caller that needs only the result. It skips the analyses that
+// qualify one, so the report may lack caveats, and names no flag as the cause of a violation.
+func (p *Plan) Search(ctx context.Context) (*report.Report, error) { return p.check(ctx, false) }
+
+func (p *Plan) check(ctx context.Context, qualify bool) (*report.Report, error) {
 	if err := validate(&p.Request); err != nil {
 		return nil, err
 	}
@@ -42,7 +48,9 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 		return checkRequirements(ctx, p)
 	}
 	res, err := p.search(ctx, p.Request.Limits)
-	if err == nil {
+	if err == nil && !qualify {
+		return p.resultOnly(res), nil
+	} else if err == nil {
 		err = advice.Attribute(ctx, p.subject(), res)
 	}
 	if err != nil {
@@ -56,8 +64,8 @@ func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
 // search runs the timed or the untimed engine. searchUntimed is in disk.go, and
 // in disk_js.go for the browser.
 func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
-	if res, err := p.searchShared(ctx, l); res != nil || err != nil {
-		return res, err
+	if res := p.searchShared(ctx, l); res != nil {
+		return res, nil
 	}
 	if err := p.Compile(); err != nil {
 		return nil, err
@@ -118,7 +126,7 @@ func (p *Plan) options(l Limits) checker.Options {
 		Tree: p.Model, Ranks: p.Ranks, Deadlock: p.Deadlock,
 		First: l.First, Strict: l.Strict || p.coversRequired(),
 		MaxStates: l.MaxStates, MaxDepth: l.MaxDepth,
-		AllShortest: l.AllShortest, Next: int(l.Next), NaturalOrder: p.Model.Annotated(),
+		AllShortest: l.AllShortest, Next: int(l.Next), NaturalOrder: p.Model.Annotated(), NoTraces: p.noTraces,
 		Memory: l.Memory, Workers: int(l.Workers), Cluster: p.cluster,
 	}
 	if opt.Memory == 0 {
@@ -152,7 +160,7 @@ func (p *Plan) options(l Limits) checker.Options {
 // Decisive returns the property whose violation a report shows whatever else is
 // violated, or "" if there is none.
 func (p *Plan) Decisive() string {
-	if len(p.Properties) == 0 || advice.Suspects(p.config()) != nil {
+	if len(p.Properties) == 0 || !p.noTraces && advice.Suspects(p.config()) != nil {
 		return ""
 	}
 	return p.Properties[0]

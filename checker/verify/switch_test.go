@@ -28,7 +28,7 @@ func TestSwitchFaultsEqualsPlan(t *testing.T) {
 
 func TestSwitchFaultsReusesTheModel(t *testing.T) {
 	p := plan("ttl", Faults("none"))
-	if model := p.Model; must(p.SwitchFaults("pause")).Model != model {
+	if must(p.SwitchFaults("pause")).family != p.family {
 		t.Error("the model was checked again")
 	}
 	for _, invalid := range []string{"paws", "pause,pause"} {

@@ -36,7 +36,7 @@ type Target struct {
 	warnings murphi.Diagnostics // from parsing
 	checksum string
 	err      error
-	holding  sync.Map // see package advice
+	answers  sync.Map // see package probe
 }
 
 // Open returns the library protocol or product of that name, or else the model

@@ -3,7 +3,6 @@ package verify
 import (
 	"math/big"
 	"slices"
-	"strings"
 	"time"
 
 	"lockcheck/checker"
@@ -99,7 +98,7 @@ func (p *Plan) renewalInterval(rules []*syntax.Rule) *big.Rat {
 		}
 	}
 	if r := caveat.Renewal(p.config()); r != nil {
-		if d, err := time.ParseDuration(strings.TrimPrefix(r.Every, "about ")); err == nil && d > 0 {
+		if d, err := time.ParseDuration(r.Every); err == nil && d > 0 {
 			return big.NewRat(int64(d), 1)
 		}
 	}
@@ -141,7 +140,7 @@ func durationsOf(rule *syntax.Rule) (flags []string) {
 func (p *Plan) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
 	for _, flag := range durationsOf(rule) {
 		if d, ok := p.config().DurationOf(flag); ok && d.Value.Sign() > 0 {
-			all = append(all, report.TimerSetting{Flag: flag, Value: phrase.RoundDuration(d.Text), Help: d.Ann.Help})
+			all = append(all, report.TimerSetting{Flag: flag, Value: report.Approximate(d), Rounded: report.Rounded(d), Help: d.Ann.Help})
 		}
 	}
 	return all

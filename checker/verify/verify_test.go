@@ -11,7 +11,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 	"lockcheck/specs"
 )
@@ -46,7 +46,7 @@ func TestNamesDecideNothing(t *testing.T) {
 	for name := range plan("ttl").Report().Meanings {
 		for _, head := range []string{"", header} {
 			r := check(t, head+counter+`invariant "z" x < 2; invariant "`+name+`" x <= 1;`)
-			if !subject.Violates(r.Result, name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1", Expression: true}) {
+			if !probe.Of(nil, r.Result).Violates(name) || r.Violation().Name != "z" || r.Meanings[name] != (report.Meaning{Says: "x <= 1", Expression: true}) {
 				t.Errorf("%s: properties %+v, meaning %v", name, r.Result.Properties, r.Meanings[name])
 			}
 		}
@@ -242,7 +242,7 @@ func BenchmarkPlan(b *testing.B) {
 
 func TestRequestedDeadlockIsChecked(t *testing.T) {
 	const stuck = header + "var x: 0..1; startstate begin x := 0; end; rule x = 0 ==> begin x := 1; end;"
-	if r := check(t, stuck, Properties(noDeadlock)); !subject.Violates(r.Result, noDeadlock) {
+	if r := check(t, stuck, Properties(noDeadlock)); !probe.Of(nil, r.Result).Violates(noDeadlock) {
 		t.Errorf("a model that gets stuck is %s", r.Result.Verdict)
 	}
 	for _, off := range []Option{Timed(), func(r *Request) { r.Deadlock = new(checker.DeadlockOff) }} {

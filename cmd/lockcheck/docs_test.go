@@ -29,6 +29,7 @@ var manualRoot = flag.String("manual", "../..", "the `folder` with README.md and
 // TestDocsShowCurrentOutput compares each marked block with what its command
 // prints. With -update it rewrites the blocks.
 func TestDocsShowCurrentOutput(t *testing.T) {
+	effort.Slow(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	block := regexp.MustCompile(`(?ms)^(<!-- begin: lockcheck ([^\n]*) -->\n).*?<!-- end -->`)

@@ -29,7 +29,8 @@ type Settings struct {
 	Faults    []FaultBudget     // the kinds that are on, in the model's order
 	Durations []DurationSetting // all of the model's, in file order
 	Invalid   *DurationError    // the first error of [Configure], if it is about the durations' values
-	delays    map[*syntax.Rule]Delay
+	delays    map[*syntax.DelayAnn]Delay
+	counted   []FaultBudget // the budgets that are written into the model
 }
 
 // ParamInfo describes a parameter of a model.

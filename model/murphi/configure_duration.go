@@ -21,7 +21,7 @@ type DurationSetting struct {
 // Delay returns when a rule of the configured model may fire and when it
 // must; a rule that states no delay may fire at any time.
 func (s Settings) Delay(r *syntax.Rule) Delay {
-	if d, ok := s.delays[r]; ok {
+	if d, ok := s.delays[r.Ann.Delay]; ok {
 		return d
 	}
 	return Delay{Earliest: new(big.Rat)}

@@ -177,18 +177,55 @@ func (c *configurer) budgets(set FaultSet) []FaultBudget {
 	return list
 }
 
-// SwitchFaults turns a model that was configured with s into the one with another set
-// of faults. [Check] need not run again, because it treats all rules alike. A budget
-// adds code to a model, so with one before or after, or with an invalid set,
-// SwitchFaults changes nothing and reports false.
+// WithFaults returns the model that was configured with s, and its settings, for another set
+// of faults. It copies only the rules of faults, and m is not modified. [Check] need not run
+// again, because it treats all rules alike. A budget is code in the model, so WithFaults
+// reports false if a kind of the set has another budget than it was configured with, and for
+// an invalid set.
+func WithFaults(m *syntax.Model, s Settings, set FaultSet) (*syntax.Model, Settings, bool) {
+	c, view := &configurer{model: m}, *m
+	s.Faults = c.budgets(set)
+	for _, b := range s.Faults {
+		counted := slices.ContainsFunc(s.counted, func(o FaultBudget) bool { return o.Kind == b.Kind })
+		if (counted || b.Max != Unbounded) && !slices.Contains(s.counted, b) {
+			return nil, s, false
+		}
+	}
+	view.Rules = slices.Clone(m.Rules)
+	var switched func(items []syntax.Item) []syntax.Item
+	switched = func(items []syntax.Item) []syntax.Item {
+		items = slices.Clone(items)
+		for i, item := range items {
+			switch it := item.(type) {
+			case *syntax.Ruleset:
+				items[i] = &syntax.Ruleset{Span: it.Span, Params: it.Params, Items: switched(it.Items)}
+			case *syntax.AliasRule:
+				items[i] = &syntax.AliasRule{Span: it.Span, Aliases: it.Aliases, Items: switched(it.Items)}
+			case *syntax.Rule:
+				if f := it.Ann.Fault; f != nil {
+					r := *it
+					r.Off = !slices.ContainsFunc(s.Faults, func(b FaultBudget) bool { return b.Kind == f.Kind })
+					if items[i] = &r; view.Rules != nil { // nil before Check
+						view.Rules[r.Index] = &r
+					}
+				}
+			}
+		}
+		return items
+	}
+	view.Items = switched(m.Items)
+	return &view, s, !c.diags.HasErrors()
+}
+
+// SwitchFaults is [WithFaults] in place, for a model and a set without budgets. If it reports
+// false, it has changed nothing.
 func SwitchFaults(m *syntax.Model, s Settings, set FaultSet) (Settings, bool) {
-	c := &configurer{model: m, settings: s}
-	bounded := func(b FaultBudget) bool { return b.Max != Unbounded }
-	if slices.ContainsFunc(slices.Concat(s.Faults, c.budgets(set)), bounded) || c.diags.HasErrors() {
+	view, switched, ok := WithFaults(m, s, set)
+	if !ok || s.counted != nil {
 		return s, false
 	}
-	c.setFaults(set)
-	return c.settings, true
+	*m = *view
+	return switched, true
 }
 
 // setFaults switches rules off and writes budgets into the model.
@@ -206,6 +243,7 @@ func (c *configurer) setFaults(set FaultSet) {
 	})
 	for _, b := range c.settings.Faults {
 		if b.Max != Unbounded {
+			c.settings.counted = append(c.settings.counted, b)
 			c.budget(b)
 		}
 	}

@@ -180,7 +180,7 @@ func (t *timing) comparable(r *syntax.RequiresAnn) {
 // settled are the values of a model's durations, and what follows from them.
 type settled struct {
 	values map[string]*big.Rat
-	delays map[*syntax.Rule]Delay
+	delays map[*syntax.DelayAnn]Delay
 }
 
 // Delay says when an instance of a rule may fire and when it must: its clock
@@ -225,7 +225,7 @@ func (t *timing) about(err *boundError, bounds ...*syntax.Bound) *DurationError 
 // settle gives every duration its value, those given instead of defaults, and
 // checks what must hold of them. The model has no other faults.
 func (t *timing) settle(given map[string]*big.Rat) (*settled, *DurationError) {
-	s := &settled{map[string]*big.Rat{}, map[*syntax.Rule]Delay{}}
+	s := &settled{map[string]*big.Rat{}, map[*syntax.DelayAnn]Delay{}}
 	for _, d := range t.order {
 		if v := given[d.Name]; v != nil {
 			s.values[d.Name] = v
@@ -250,7 +250,7 @@ func (t *timing) settle(given map[string]*big.Rat) (*settled, *DurationError) {
 	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if d := r.Ann.Delay; d != nil && failure == nil {
 			var err *boundError
-			if s.delays[r], err = resolveDelay(d, r, s.values); err != nil {
+			if s.delays[d], err = resolveDelay(d, r, s.values); err != nil {
 				failure = t.about(err, d.Earliest, d.Latest)
 			}
 		}

@@ -6,23 +6,32 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// Restrict returns the program without the rules of p.Tree that have been switched off
-// since it was compiled, or nil if one has been switched on. It has the same states and
-// steps as a program compiled now, and costs almost nothing to make. But its states
-// may be wider and its code slower, so it suits small searches.
-//
-// Clocks are numbered for the rules that are on, so a timed program cannot be restricted.
-func (p *Program) Restrict() *Program {
-	rules := p.Tree.Rules
-	if p.opt.Bounded || slices.ContainsFunc(p.omitted, func(rule int) bool { return !rules[rule].Off }) {
+// Restrict is [Program.RestrictTo] for p.Tree, after rules have been switched off in it.
+func (p *Program) Restrict() *Program { return p.RestrictTo(p.Tree) }
+
+// RestrictTo returns the program for m, which must be p.Tree with other rules switched off, as
+// murphi.WithFaults makes it. It returns nil if m has a rule that p lacks. The result has the
+// same states, steps and clocks as a program compiled from m, and costs almost nothing to
+// make. But its states may be wider and its code slower, so it suits small searches.
+func (p *Program) RestrictTo(m *syntax.Model) *Program {
+	if slices.ContainsFunc(p.omitted, func(rule int) bool { return !m.Rules[rule].Off }) {
 		return nil
 	}
 	q, main := *p, *p.main
-	q.main, q.omitted = &main, rulesOff(p.Tree)
+	q.Tree, q.main, q.omitted = m, &main, rulesOff(m)
 	ch := &main.chains[ruleChain]
 	ch.groups = slices.Clone(ch.groups)
-	for g, off := range ch.without(func(rule int) bool { return rules[rule].Off }) {
+	for g, off := range ch.without(func(rule int) bool { return m.Rules[rule].Off }) {
 		ch.groups[g].blocks &^= off
+	}
+	q.clocks = make([]*clocks, len(p.clocks))
+	next := uint32(0)
+	for i, c := range p.clocks { // only the rules that are on have clocks
+		if c != nil && !m.Rules[i].Off {
+			t := *c.table
+			t.first, next = next, next+t.count
+			q.clocks[i] = &clocks{&t, c.condition}
+		}
 	}
 	return &q
 }

@@ -23,7 +23,7 @@ func (p *Program) Rules() []model.RuleInfo {
 	var infos []model.RuleInfo
 	for _, t := range p.rules {
 		r := t.rule
-		info := model.RuleInfo{Name: r.Title, Fault: r.Ann.Fault != nil, Off: r.Off, Actor: r.ActorParam(), ActorOffset: -1}
+		info := model.RuleInfo{Name: r.Title, Fault: r.Ann.Fault != nil, Off: p.Tree.Rules[t.index].Off, Actor: r.ActorParam(), ActorOffset: -1}
 		if info.Actor >= 0 {
 			info.ActorOffset = t.params[info.Actor].offset
 		}

@@ -2,11 +2,10 @@ package advice
 
 import (
 	"context"
-	"errors"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -66,13 +65,11 @@ func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error 
 		if err != nil || best == 0 {
 			continue
 		}
-		holding, err := holding(ctx, q)
-		if errors.As(err, new(*checker.InternalError)) {
+		undone, err := probe.Decide(ctx, q, subject.Effort{States: maxRepairStates})
+		if probe.Bug(err) != nil {
 			return err
-		} else if err != nil {
-			continue // the verdict stands, whatever is wrong with another configuration
 		}
-		if i := slices.IndexFunc(violated[:best], func(v *checker.PropertyResult) bool { return slices.Contains(holding, v.Name) }); i >= 0 {
+		if i := slices.IndexFunc(violated[:best], func(v *checker.PropertyResult) bool { return undone.Holds(v.Name) }); i >= 0 {
 			best, cause = i, s.flag
 		}
 	}
@@ -89,28 +86,6 @@ func holdsWithoutFaults(ctx context.Context, p subject.Check, property string) (
 	if err != nil {
 		return false, nil // the request needs its faults, for a property perhaps
 	}
-	res, err := searchFor(ctx, q, subject.Effort{States: minRepairStates}, property)
-	return err == nil && subject.Decided(res, property, checker.Holds), err
-}
-
-// holding returns the properties that a limited search shows to hold. The target
-// caches them, because many checks of a table undo their flags to the same plan.
-func holding(ctx context.Context, p subject.Check) (names []string, err error) {
-	key := p.Key()
-	if cached, ok := p.Cache.Load(key); ok {
-		return cached.([]string), nil
-	}
-	res, err := p.Search(ctx, subject.Effort{States: maxRepairStates})
-	if err != nil {
-		return nil, err
-	}
-	for _, q := range res.Properties {
-		if q.Decision == checker.Holds {
-			names = append(names, strings.Clone(q.Name)) // or it keeps the source alive
-		}
-	}
-	if report.Reproducible(res) {
-		p.Cache.Store(key, names)
-	}
-	return names, nil
+	a, err := probe.DecideFor(ctx, q, minRepairStates, property)
+	return a.Holds(property), err
 }

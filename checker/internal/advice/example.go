@@ -2,12 +2,12 @@ package advice
 
 import (
 	"context"
-	"errors"
 	"fmt"
 	"slices"
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
@@ -28,7 +28,7 @@ func Example(ctx context.Context, p subject.Check, r *report.Report) (*checker.P
 	}
 	for _, change := range weakenings(p) {
 		// A change may be invalid with the other parameters.
-		if example, err := survivedRace(ctx, p, change, effort); example != nil || errors.As(err, new(*checker.InternalError)) {
+		if example, err := survivedRace(ctx, p, change, effort); example != nil || probe.Bug(err) != nil {
 			return example, err
 		}
 	}

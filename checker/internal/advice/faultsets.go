@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/faultsets"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -175,7 +176,7 @@ func (o *faultOracle) needed(q checker.PropertyResult, allowed faultsets.Vector)
 // If a limit comes first, it falls back on the vector's witness.
 func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	p, res, err := o.search(v)
-	if err == nil && (len(p.Properties) == 0 || !subject.Violates(res, p.Properties[0])) {
+	if err == nil && (len(p.Properties) == 0 || !probe.Of(p.Model, res).Violates(p.Properties[0])) {
 		res, err = p.Search(o.ctx, subject.Effort{})
 	}
 	if err != nil {

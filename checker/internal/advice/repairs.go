@@ -2,11 +2,11 @@ package advice
 
 import (
 	"context"
-	"errors"
 	"maps"
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
@@ -17,6 +17,10 @@ import (
 // Each search in [AddRepairs] may grow as large as the one that found the
 // violation, within these bounds.
 const minRepairStates, maxRepairStates = 20_000, 100_000
+
+// A search that finds no violation must visit every state, so the first repair that looks
+// promising gets more.
+const bestRepairStates = 200_000
 
 // AddRepairs tries each declared repair, and undoing each suspect flag, within a small budget.
 func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
@@ -46,23 +50,28 @@ func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 	if faulty && p.Single() == nil {
 		candidates = slices.Insert(candidates, 0, report.Remedy{Flags: "--faults none"})
 	}
-	limits := subject.Effort{States: min(max(r.Result.States, minRepairStates), maxRepairStates)}
+	states := min(max(r.Result.States, minRepairStates), maxRepairStates)
+	extended := false
 	for _, remedy := range candidates {
 		if ctx.Err() != nil {
 			break
 		}
 		q, err := withRemedy(p, remedy)
-		var res *checker.Result
+		var res probe.Answer
 		if err == nil {
-			res, err = searchFor(ctx, q, limits, violation.Name)
+			res, err = probe.DecideFor(ctx, q, states, violation.Name)
 		}
-		if err == nil && !faulty && undoes[remedy.Flags] && subject.Violates(res, violation.Name) {
+		if err == nil && res.Verdict == checker.Incomplete && remedy.Params != nil && !extended && r.Counterfactual == nil {
+			extended = true
+			res, err = probe.DecideFor(ctx, q, bestRepairStates, violation.Name)
+		}
+		if err == nil && !faulty && undoes[remedy.Flags] && res.Violates(violation.Name) {
 			remedy.NeedsFault, err = holdsWithoutFaults(ctx, q, violation.Name)
 		}
-		if errors.As(err, new(*checker.InternalError)) {
+		if probe.Bug(err) != nil {
 			return err
 		}
-		if speculative[remedy.Flags] && !remedy.NeedsFault && (err != nil || !subject.Decided(res, violation.Name, checker.Holds)) {
+		if speculative[remedy.Flags] && !remedy.NeedsFault && (err != nil || !res.Holds(violation.Name)) {
 			continue
 		}
 		if err != nil { // the verdict stands, whatever is wrong with a repair
@@ -78,17 +87,6 @@ func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 		}
 	}
 	return nil
-}
-
-// searchFor decides one property, and stops early if that is the first to fail.
-func searchFor(ctx context.Context, p subject.Check, l subject.Effort, property string) (*checker.Result, error) {
-	l.First = true
-	res, err := p.Search(ctx, l)
-	if err != nil || res.Verdict != checker.Unsafe || subject.Violates(res, property) {
-		return res, err
-	}
-	l.First = false
-	return p.Search(ctx, l)
 }
 
 func withFaults(p subject.Check, list string) (subject.Check, error) {
@@ -124,7 +122,7 @@ func Candidates(p subject.Check) []report.Remedy {
 }
 
 // recordOutcome notes what a repair did to the violated property and the others.
-func recordOutcome(remedy *report.Remedy, res *checker.Result, property string) {
+func recordOutcome(remedy *report.Remedy, res probe.Answer, property string) {
 	remedy.Verdict, remedy.States = res.Verdict, res.States
 	for _, q := range res.Properties {
 		switch {

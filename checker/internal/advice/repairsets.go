@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -83,11 +84,11 @@ func (s *repairSearch) check(ctx context.Context, set []int, params map[string]s
 	if err != nil {
 		return nil // the repairs cannot be combined
 	}
-	var res *checker.Result
+	var res probe.Answer
 	if len(set) == 1 {
-		res, err = searchFor(ctx, repaired, subject.Effort{}, s.Property)
+		res, err = probe.DecideFor(ctx, repaired, 0, s.Property)
 	} else {
-		res, err = repaired.Search(ctx, subject.Effort{First: true})
+		res, err = probe.Decide(ctx, repaired, subject.Effort{First: true})
 	}
 	if err != nil {
 		return err
@@ -134,7 +135,7 @@ func (s *repairSearch) classify(original *checker.Result) {
 			c.Use = report.Useless
 		}
 		for _, name := range c.Others {
-			if !subject.Violates(original, name) {
+			if !probe.Of(s.plan.Model, original).Violates(name) {
 				c.Opened = append(c.Opened, name)
 			}
 		}

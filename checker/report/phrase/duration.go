@@ -7,6 +7,7 @@ import (
 
 // RoundDuration shortens a duration that is not exact, such as "about 3.333333333s", to
 // milliseconds. It returns any other text unchanged.
+// It is for text from elsewhere; report.Approximate does the same for a value.
 func RoundDuration(text string) string {
 	value, inexact := strings.CutPrefix(text, "about ")
 	if d, err := time.ParseDuration(value); inexact && err == nil && d >= time.Second {

@@ -14,44 +14,48 @@ import (
 type Fault struct {
 	Kind   string // as --faults takes it
 	Group  string // what fails: "client", "network" or "service"
-	Name   string // with its article: "a client pause"
+	Noun   string // "client pause"
 	Plural string // "client pauses"
 	What   string // a clause that says what happens
 	// Keywords are what a user may call it instead, in lower case.
 	Keywords []string
+
+	Name  string // Short and Aside
+	Short string // with its article, if it takes one: "a client pause"
+	Aside string // the product's own terms for it, in parentheses after a space
 }
 
 // faults are the standard kinds. {store} stands for the system that holds the lock.
 var faults = []Fault{
-	{"pause", "client", "a client pause", "client pauses", "the client stalls, as in garbage collection",
-		[]string{"gc", "gc-pause", "garbage-collection", "stop-the-world", "stw", "swap", "stall", "sigstop", "throttling"}},
-	{"freeze", "client", "a suspended VM", "suspended VMs", "the client's VM stops, and its clock too",
-		[]string{"suspend", "vm", "vm-suspend", "live-migration", "hibernate"}},
-	{"crash", "client", "a client crash", "client crashes", "the client dies without releasing the lock",
-		[]string{"kill", "sigkill", "oom", "oomkill", "die"}},
-	{"renewal-stops", "client", "a stopped renewal", "stopped renewals", "renewals stop while the work continues",
-		[]string{"watchdog", "heartbeat", "keepalive", "keep-alive"}},
-	{"delay", "network", "a delayed message", "delayed messages", "a request, write or response arrives late",
-		[]string{"latency", "slow-network", "late"}},
-	{"loss", "network", "a lost message", "lost messages", "a request, write or response is dropped",
-		[]string{"drop", "packet-loss", "lost"}},
-	{"duplicate", "network", "a repeated request", "repeated requests", "a retry delivers a request or write twice",
-		[]string{"retry", "retries", "resend", "redelivery", "duplication"}},
-	{"reorder", "network", "reordered messages", "reordered messages", "a message overtakes an earlier one", nil},
-	{"partition", "network", "a network partition", "network partitions", "the client reaches the data but not the lock",
-		[]string{"netsplit", "network-partition", "disconnect", "unreachable"}},
-	{"clock-jump", "service", "a clock jump", "clock jumps", "a wall clock steps, as when NTP corrects it",
-		[]string{"ntp", "clock", "skew", "clock-skew", "leap-second", "time-jump"}},
-	{"drift", "service", "clock drift", "clock drift", "clocks run at different rates", nil},
-	{"reap", "service", "a deleted lock", "deleted locks", "an operator or cleanup job deletes the lock",
-		[]string{"delete", "eviction", "evict", "maxmemory", "flush", "flushall", "force-unlock"}},
-	{"session-late", "service", "a late session expiry", "late session expiries", "a client learns late that its session ended", nil},
-	{"restart", "service", "a restart of {store}", "restarts of {store}", "a server restarts and loses recent writes",
-		[]string{"reboot", "persistence", "aof", "rdb", "fsync", "power-loss"}},
-	{"failover", "service", "a failover of {store}", "failovers of {store}", "a replica takes over without recent writes",
-		[]string{"sentinel", "cluster", "replica", "replication", "standby", "promotion", "elasticache", "switchover"}},
-	{"stale-leader", "service", "a replaced leader that still serves", "replaced leaders that still serve", "a replaced leader keeps answering requests",
-		[]string{"split-brain", "old-primary", "old-leader", "zombie"}},
+	{Kind: "pause", Group: "client", Noun: "client pause", Plural: "client pauses", What: "the client stalls, as in garbage collection",
+		Keywords: []string{"gc", "gc-pause", "garbage-collection", "stop-the-world", "stw", "swap", "stall", "sigstop", "throttling"}},
+	{Kind: "freeze", Group: "client", Noun: "suspended VM", Plural: "suspended VMs", What: "the client's VM stops, and its clock too",
+		Keywords: []string{"suspend", "vm", "vm-suspend", "live-migration", "hibernate"}},
+	{Kind: "crash", Group: "client", Noun: "client crash", Plural: "client crashes", What: "the client dies without releasing the lock",
+		Keywords: []string{"kill", "sigkill", "oom", "oomkill", "die"}},
+	{Kind: "renewal-stops", Group: "client", Noun: "stopped renewal", Plural: "stopped renewals", What: "renewals stop while the work continues",
+		Keywords: []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}},
+	{Kind: "delay", Group: "network", Noun: "delayed message", Plural: "delayed messages", What: "a request, write or response arrives late",
+		Keywords: []string{"latency", "slow-network", "late"}},
+	{Kind: "loss", Group: "network", Noun: "lost message", Plural: "lost messages", What: "a request, write or response is dropped",
+		Keywords: []string{"drop", "packet-loss", "lost"}},
+	{Kind: "duplicate", Group: "network", Noun: "repeated request", Plural: "repeated requests", What: "a retry delivers a request or write twice",
+		Keywords: []string{"retry", "retries", "resend", "redelivery", "duplication"}},
+	{Kind: "reorder", Group: "network", Noun: "reordered messages", Plural: "reordered messages", What: "a message overtakes an earlier one"},
+	{Kind: "partition", Group: "network", Noun: "network partition", Plural: "network partitions", What: "the client reaches the data but not the lock",
+		Keywords: []string{"netsplit", "network-partition", "disconnect", "unreachable"}},
+	{Kind: "clock-jump", Group: "service", Noun: "clock jump", Plural: "clock jumps", What: "a wall clock steps, as when NTP corrects it",
+		Keywords: []string{"ntp", "clock", "skew", "clock-skew", "leap-second", "time-jump"}},
+	{Kind: "drift", Group: "service", Noun: "clock drift", Plural: "clock drift", What: "clocks run at different rates"},
+	{Kind: "reap", Group: "service", Noun: "deleted lock", Plural: "deleted locks", What: "an operator or cleanup job deletes the lock",
+		Keywords: []string{"delete", "eviction", "evict", "maxmemory", "flush", "flushall", "force-unlock"}},
+	{Kind: "session-late", Group: "service", Noun: "late session expiry", Plural: "late session expiries", What: "a client learns late that its session ended"},
+	{Kind: "restart", Group: "service", Noun: "restart of {store}", Plural: "restarts of {store}", What: "a server restarts and loses recent writes",
+		Keywords: []string{"reboot", "persistence", "aof", "rdb", "fsync", "power-loss"}},
+	{Kind: "failover", Group: "service", Noun: "failover of {store}", Plural: "failovers of {store}", What: "a replica takes over without recent writes",
+		Keywords: []string{"sentinel", "cluster", "replica", "replication", "standby", "promotion", "elasticache", "switchover"}},
+	{Kind: "stale-leader", Group: "service", Noun: "replaced leader that still serves", Plural: "replaced leaders that still serve", What: "a replaced leader keeps answering requests",
+		Keywords: []string{"split-brain", "old-primary", "old-leader", "zombie"}},
 }
 
 // A store is the system that holds a lock, with its own terms for some faults.
@@ -61,11 +65,11 @@ type store struct {
 }
 
 var redisFaults = []Fault{
-	{Kind: "renewal-stops", Name: "a stopped watchdog", Plural: "stopped watchdogs", What: "the watchdog stops while the work continues"},
-	{Kind: "reap", Name: "a deleted key", Plural: "deleted keys", What: "only the lock's key is deleted or evicted"},
-	{Kind: "restart", Name: "a Redis restart", Plural: "Redis restarts", What: "Redis loses its keys by restart or eviction"},
-	{Kind: "failover", Name: "a Redis failover (Sentinel, Cluster)", Plural: "Redis failovers", What: "Sentinel or Cluster promotes a stale replica"},
-	{Kind: "stale-leader", Name: "a replaced primary that still serves", Plural: "replaced primaries that still serve", What: "a replaced primary keeps answering requests"},
+	{Kind: "renewal-stops", Noun: "stopped watchdog", Plural: "stopped watchdogs", What: "the watchdog stops while the work continues"},
+	{Kind: "reap", Noun: "deleted key", Plural: "deleted keys", What: "only the lock's key is deleted or evicted"},
+	{Kind: "restart", Noun: "Redis restart", Plural: "Redis restarts", What: "Redis loses its keys by restart or eviction"},
+	{Kind: "failover", Noun: "Redis failover", Aside: " (Sentinel, Cluster)", Plural: "Redis failovers", What: "Sentinel or Cluster promotes a stale replica"},
+	{Kind: "stale-leader", Noun: "replaced primary that still serves", Plural: "replaced primaries that still serve", What: "a replaced primary keeps answering requests"},
 }
 
 // stores are by the backend of a catalogue entry.
@@ -75,15 +79,15 @@ var stores = map[string]store{
 	"etcd":                          {name: "etcd"},
 	"Chubby":                        {name: "Chubby"},
 	"Consul":                        {name: "Consul"},
-	"ZooKeeper":                     {"ZooKeeper", []Fault{{Kind: "reap", Name: "a deleted znode", Plural: "deleted znodes"}}},
-	"Kubernetes":                    {"the API server", []Fault{{Kind: "reap", Name: "a deleted Lease", Plural: "deleted Leases", What: "an operator or cleanup job deletes the Lease"}}},
+	"ZooKeeper":                     {"ZooKeeper", []Fault{{Kind: "reap", Noun: "deleted znode", Plural: "deleted znodes"}}},
+	"Kubernetes":                    {"the API server", []Fault{{Kind: "reap", Noun: "deleted Lease", Plural: "deleted Leases", What: "an operator or cleanup job deletes the Lease"}}},
 	"DynamoDB":                      {name: "DynamoDB"},
 	"SQL databases":                 {name: "the database"},
 	"MongoDB":                       {name: "MongoDB"},
 	"Object stores":                 {name: "the object store"},
 	"Hazelcast":                     {name: "Hazelcast"},
 	"File systems":                  {name: "the file server"},
-	"Amazon SQS":                    {"SQS", []Fault{{Kind: "duplicate", Name: "a second delivery by SQS", Plural: "second deliveries by SQS", What: "a standard queue delivers a second copy"}}},
+	"Amazon SQS":                    {"SQS", []Fault{{Kind: "duplicate", Noun: "second delivery by SQS", Plural: "second deliveries by SQS", What: "a standard queue delivers a second copy"}}},
 }
 
 // Store names the system that holds the lock, for a backend of the catalogue or "".
@@ -96,10 +100,14 @@ func Faults(backend string) []Fault {
 		f := &all[i]
 		for _, own := range stores[backend].faults {
 			if own.Kind == f.Kind {
-				f.Name, f.Plural, f.What = own.Name, own.Plural, cmp.Or(own.What, f.What)
+				f.Noun, f.Aside, f.Plural, f.What = own.Noun, own.Aside, own.Plural, cmp.Or(own.What, f.What)
 			}
 		}
-		f.Name, f.Plural = strings.ReplaceAll(f.Name, "{store}", Store(backend)), strings.ReplaceAll(f.Plural, "{store}", Store(backend))
+		f.Noun, f.Plural = strings.ReplaceAll(f.Noun, "{store}", Store(backend)), strings.ReplaceAll(f.Plural, "{store}", Store(backend))
+		if f.Short = f.Noun; f.Noun != f.Plural {
+			f.Short = "a " + f.Noun
+		}
+		f.Name = f.Short + f.Aside
 	}
 	return all
 }
@@ -111,7 +119,8 @@ func FaultOf(backend, kind string) Fault {
 			return f
 		}
 	}
-	return Fault{Kind: kind, Group: "other", Name: "the fault " + kind, Plural: "the fault " + kind}
+	name := "the fault " + kind
+	return Fault{Kind: kind, Group: "other", Noun: "fault " + kind, Plural: name, Name: name, Short: name}
 }
 
 // Hint returns a clause that leads from a user's word, such as "Sentinel" or "redis-failover",

@@ -1,5 +1,7 @@
 package words
 
+import "slices"
+
 // A Property says what one of the library's properties means for the user, in clauses.
 type Property struct {
 	Holds, Fails string
@@ -63,3 +65,22 @@ func PropertyOf(spec, name string) (Property, bool) {
 	}
 	return p, ok
 }
+
+// Severe returns those of a check's properties, the most severe first, whose violation breaks
+// the lock: the first, and every other that stands for lost data.
+func Severe(properties []string) (severe []string) {
+	for i, name := range properties {
+		if i == 0 || LosesData(name) {
+			severe = append(severe, name)
+		}
+	}
+	return severe
+}
+
+// LosesData reports whether the violation of a property means that data is lost.
+func LosesData(property string) bool {
+	return slices.Contains([]string{"no-stale-write", "no-lost-update", "no-lost-write", "no-cross-resource-stale-write"}, property)
+}
+
+// NeedsToken reports whether the remedy is a better fencing token.
+func (p Property) NeedsToken() bool { return p.Remedy == consensusToken }

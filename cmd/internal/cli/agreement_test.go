@@ -308,6 +308,7 @@ func agreeInSuites(t *testing.T, random *rand.Rand, entries []string, draws []dr
 // Each base is checked beside every request that differs from it in one setting. That shows
 // a setting which a key forgets only if it changes some result, so the test requires that too.
 func TestEverySettingAgrees(t *testing.T) {
+	effort.Slow(t)
 	const own = "testdata/agreement.murphi"
 	bases := []draw{
 		{protocol: own, flags: map[string]string{}},

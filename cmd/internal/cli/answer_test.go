@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"regexp"
 	"slices"
 	"strings"
@@ -92,7 +93,11 @@ func TestOtherFaultsAgreeWithTheirChecks(t *testing.T) {
 				if f.Outcome == report.NotDecided || f.Combined {
 					continue
 				}
-				got := run(t, slices.Concat([]string{"check", c.name, "--quiet", "--faults", f.Kind, "--property", e.Property}, flags)...)
+				property := e.Property
+				if f.Outcome == report.Breaks {
+					property = cmp.Or(f.Property, property)
+				}
+				got := run(t, slices.Concat([]string{"check", c.name, "--quiet", "--faults", f.Kind, "--property", property}, flags)...)
 				if f.Outcome == report.NotModelled && strings.Contains(got.err, "is not modelled") {
 					continue
 				}

@@ -175,7 +175,7 @@ func (a *app) root() *cobra.Command {
 		},
 	}
 	root.PersistentPreRunE = func(cmd *cobra.Command, args []string) error {
-		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd))
+		return cmp.Or(a.readConfigFiles(cmd, args), a.implyJSON(cmd), formatByExtension(cmd))
 	}
 	root.Flags().BoolVar(&version, "version", false, "print the version")
 	root.CompletionOptions.HiddenDefaultCmd = false

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -11,6 +12,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
 
@@ -75,13 +77,17 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if obstacle := p.ProofObstacle(); obstacle != "" && !o.quiet {
 		a.warn("proofs do not support " + obstacle + "; the result cannot be SAFE")
 	}
-	r, err := a.runPlan(ctx, p)
+	statusOnly, run := o.silent() && len(reports) == 0, a.runPlan
+	if statusOnly && len(a.failOn) == 0 && a.env.Backend == nil {
+		run = func(ctx context.Context, p *verify.Plan) (*report.Report, error) { return p.Search(ctx) }
+	}
+	r, err := run(ctx, p)
 	if err != nil {
 		return a.specError(p, err)
 	}
 	a.exit = ofVerdict(r.Result.Verdict)
 	defer a.failOnCaveats(r.CaveatList) // its message comes last
-	if o.quiet && o.format == "text" && len(reports) == 0 {
+	if statusOnly {
 		return nil
 	}
 	if o.format == "json" && a.jsonVersion < 2 && !o.quiet { // its schema has no place for them

@@ -1,12 +1,16 @@
 package cli
 
 import (
+	"fmt"
+	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
@@ -131,4 +135,21 @@ func (a *app) print(d *display, r *report.Report) error {
 		return out.TextDetails(a.env.Out, r, a.resultOptions(d))
 	}
 	return inForm(formats, d.format, r, a.resultOptions(d))(a.env.Out)
+}
+
+// formatByExtension lets the name of an output file select the format of a command that
+// otherwise writes text. It refuses the name of a picture, which no viewer could open.
+func formatByExtension(cmd *cobra.Command) error {
+	formats := map[string][]string{"compare": namesOf(selectionFormats), "explain": namesOf(explainFormats), "threshold": namesOf(thresholdFormats)}[cmd.Name()]
+	if formats == nil || cmd.Flags().Changed("format") {
+		return nil
+	}
+	name := cmd.Flag("output").Value.String()
+	switch extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(name)), "."); {
+	case slices.Contains(formats, extension):
+		return cmd.Flags().Set("format", extension)
+	case slices.Contains([]string{"png", "svg", "pdf", "jpg", "jpeg", "gif", "webp", "dot", "gv"}, extension):
+		return fmt.Errorf("-o %s: %s draws no picture; its formats are %s", phrase.Quote(name), cmd.Name(), phrase.And(formats))
+	}
+	return nil
 }

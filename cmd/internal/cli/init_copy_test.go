@@ -14,6 +14,7 @@ import (
 
 // A copy, alone in a folder, is checked as its library entry is, with and without time.
 func TestInitCopiesTheLibrary(t *testing.T) {
+	effort.Slow(t)
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(textbookNames(), name) })
 	// These have durations other than their spec's, a formula, limits, faults with a number, and
 	// properties that are on request.

@@ -7,6 +7,7 @@ import (
 	"path/filepath"
 	"runtime"
 	"runtime/debug"
+	"runtime/metrics"
 	"syscall"
 	"time"
 
@@ -24,7 +25,9 @@ func System() Env {
 	// A reader that goes away is no reason to die before the exit status says
 	// what was found; see quietPipe.
 	signal.Ignore(syscall.SIGPIPE)
-	delayFirstGC()
+	if os.Getenv("GOGC") == "" {
+		keepHeapRoom(struct{}{})
+	}
 	if memory := verify.DefaultMemory(); memory > 0 && os.Getenv("GOMEMLIMIT") == "" {
 		storage.LimitHeap(memory) // or garbage could double it; --memory sets its own limit
 	}
@@ -46,12 +49,14 @@ func System() Env {
 	}
 }
 
-// delayFirstGC raises the heap size of the first collection from 4 to 32 MiB.
-// Most checks end before that, and collecting costs them a fifth of their time.
-func delayFirstGC() {
-	if os.Getenv("GOGC") == "" {
-		runtime.AddCleanup(new([64]byte), func(percent int) { debug.SetGCPercent(percent) }, debug.SetGCPercent(800))
-	}
+// keepHeapRoom lets a small heap grow to about 48 MiB before each collection. Everyday checks
+// keep little alive, and collecting at twice that costs them a fifth of their time.
+func keepHeapRoom(struct{}) {
+	const room, least = 48 << 20, 6 << 20
+	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
+	metrics.Read(live)
+	debug.SetGCPercent(max(100, int(100*room/max(live[0].Value.Uint64(), least))-100))
+	runtime.AddCleanup(new([64]byte), keepHeapRoom, struct{}{}) // again after the next collection
 }
 
 // openBrowser starts the browser of the desktop, and does not wait for it.

@@ -3,16 +3,18 @@ package matrix
 import (
 	"cmp"
 	"maps"
+	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi/syntax"
 )
 
 // followUpStates limits each follow-up check, unless the request has a limit.
-const followUpStates = 5_000_000
+const followUpStates = 20_000_000
 
 // followUpSlice makes a check of one property slice early: nobody sees its counts.
 const followUpSlice = 5_000
@@ -39,24 +41,28 @@ func (t *Table) FollowUp() *FollowUp {
 		f.Suite.Checks, f.record = append(f.Suite.Checks, c), append(f.record, record)
 	}
 	for r := range t.Rows {
-		row, target := &t.Rows[r], t.targets[r]
+		row, target, severe := &t.Rows[r], t.targets[r], t.severeOf[r]
 		everyFault := t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
 		fenceable := everyFault && t.prepareFencing(row, target)
 		for i := range row.Cells {
 			cell, c := &row.Cells[i], checks[i]
 			switch {
-			case cell.Verdict == "unsafe" && cell.Worst == checker.Undecided:
-				c.Request.Properties, c.Request.SliceAfter, c.Request.Quick = []string{row.Worst}, followUpSlice, false
-				add(c, func(k *report.Compared) { cell.Worst = decision(k, row.Worst) })
+			case cell.Verdict == "unsafe" && cell.Worst == checker.Undecided && severe != nil:
+				c.Request.Properties, c.Request.SliceAfter, c.Request.Quick = severe[:1], followUpSlice, false
+				if p, err := target.Plan(checks[i].Request); err == nil { // its faults may lack some
+					c.Request.Properties = words.Severe(p.Properties)
+				}
+				add(c, func(k *report.Compared) { cell.Worst, cell.Harm = decision(k, severe) })
 			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
 				c.Request.Fencing = true // with all properties, so that a fenced column shares the search
-				add(c, func(k *report.Compared) { row.Fencing[cell.Faults] = decision(k, row.Worst) })
+				add(c, func(k *report.Compared) { row.Fencing[cell.Faults], _ = decision(k, severe) })
 			}
 		}
 		if c, ok := t.slowWork(target, checks); ok && everyFault {
 			add(c, func(k *report.Compared) {
 				if k.Report != nil { // otherwise the model refuses such work
-					row.SlowWork = &report.MatrixCell{Worst: decision(k, row.Worst)}
+					row.SlowWork = &report.MatrixCell{}
+					row.SlowWork.Worst, row.SlowWork.Harm = decision(k, severe)
 					fillCell(row.SlowWork, k)
 				}
 			})
@@ -89,40 +95,49 @@ func (t *Table) slowWork(target *verify.Target, checks []suite.Check) (suite.Che
 	return c, true
 }
 
-// worst returns the most severe property of a row's checks, or "" if the model does not
-// rank its properties or the request chooses them.
-func (t *Table) worst(target *verify.Target, checks []report.Compared) string {
+// severe returns the properties whose violation breaks the lock of a row, or nil if the model
+// does not rank its properties or the request chooses them.
+func (t *Table) severe(target *verify.Target, checks []report.Compared) []string {
 	if len(checks) == 0 || len(t.req.Properties) > 0 {
-		return ""
+		return nil
 	}
 	r := checks[len(checks)-1].Report // more faults can only add properties
 	if r == nil || len(r.Result.Properties) == 0 {
-		return ""
+		return nil
 	}
-	name, ranked := r.Result.Properties[0].Name, false
+	var names []string
+	for _, q := range r.Result.Properties {
+		names = append(names, q.Name)
+	}
+	ranked := false
 	syntax.InspectRules(target.Peek().Items, nil, func(q *syntax.Rule, _ []*syntax.Quantifier) {
-		ranked = ranked || q.Name == name && q.Ann.Severity > 0
+		ranked = ranked || q.Name == names[0] && q.Ann.Severity > 0
 	})
 	if !ranked {
-		return ""
+		return nil
 	}
-	return name
+	return words.Severe(names)
 }
 
-// decision returns what a check says of a property; "" stands for all of them.
-func decision(k *report.Compared, property string) checker.Decision {
+// decision returns what a check says of the severe properties, or of all if those are nil, and
+// the one that is violated.
+func decision(k *report.Compared, severe []string) (d checker.Decision, violated string) {
 	switch {
 	case k.Report == nil:
-		return checker.Undecided
+		return checker.Undecided, ""
 	case k.Report.Result.Verdict == checker.Safe:
-		return checker.Holds
-	case k.Report.Result.Verdict == checker.Unsafe && property == "":
-		return checker.Violated
+		return checker.Holds, ""
+	case k.Report.Result.Verdict == checker.Unsafe && severe == nil:
+		return checker.Violated, ""
 	}
 	for _, p := range k.Report.Result.Properties {
-		if p.Name == property {
-			return p.Decision
+		switch {
+		case !slices.Contains(severe, p.Name):
+		case p.Decision == checker.Violated:
+			return checker.Violated, p.Name
+		case p.Decision == checker.Holds: // only a complete search says so, and it decides them all
+			d = checker.Holds
 		}
 	}
-	return checker.Undecided
+	return d, ""
 }

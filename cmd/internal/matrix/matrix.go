@@ -54,6 +54,7 @@ type Table struct {
 	skipped   map[*verify.Target][]string          // the settings that do not
 	resolved  map[*verify.Target]verify.Request    // has the caveats and sources of the products' options
 	durations []string                             // the flags of the request that only a timed check uses
+	severeOf  [][]string                           // by row; see severe
 	reduced   []string                             // protocols that have a small cluster
 }
 
@@ -240,8 +241,12 @@ func (t *Table) Fill(c *report.Comparison) {
 	checks, requests := c.Checks, t.Suite.Checks
 	for r, row := range t.Rows {
 		dropUsedElsewhere(checks[:len(row.Cells)])
+		var severe []string
 		if t.Selected {
-			t.Rows[r].Worst = t.worst(t.targets[r], checks[:len(row.Cells)])
+			severe = t.severe(t.targets[r], checks[:len(row.Cells)])
+		}
+		if t.severeOf = append(t.severeOf, severe); severe != nil {
+			t.Rows[r].Worst = severe[0]
 		}
 		t.Rows[r].Caveats = map[string]report.CaveatList{}
 		for i := range row.Cells {
@@ -254,8 +259,8 @@ func (t *Table) Fill(c *report.Comparison) {
 				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
 			}
 			inherit(cell, checks[i].Report, row.Cells[i-requests[i].Subsets:i])
-			if cell.Worst = decision(&checks[i], t.Rows[r].Worst); cell.Verdict == "unsafe" && cell.Property == t.Rows[r].Worst {
-				cell.Worst = checker.Violated
+			if cell.Worst, cell.Harm = decision(&checks[i], severe); cell.Verdict == "unsafe" && slices.Contains(severe, cell.Property) {
+				cell.Worst, cell.Harm = checker.Violated, cell.Property
 			}
 		}
 		checks, requests = checks[len(row.Cells):], requests[len(row.Cells):]
@@ -270,10 +275,12 @@ func (t *Table) Fill(c *report.Comparison) {
 		t.Notes = append(t.Notes, fmt.Sprintf("INCOMPLETE: %s: %s.", list, why))
 	}
 	if n := c.Tally().Differ; n > 0 {
+		t.Failed = true
 		t.Notes = append(t.Notes, fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, n, len(c.Checks)))
 	}
 	for i := range c.Checks {
 		if k := &c.Checks[i]; len(k.Rejected()) > 0 {
+			t.Failed = true
 			t.Notes = append(t.Notes, fmt.Sprintf("FAILED: %s is SAFE with a caveat of --fail-on %s.", k.Name, k.Rejected()[0].Kind))
 		}
 	}

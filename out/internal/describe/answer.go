@@ -63,6 +63,11 @@ func Failing(r *report.Report, q *checker.PropertyResult) string {
 	return prose.OneLine(wording(r, q.Name).Fails)
 }
 
+// MissesRequirement reports whether the violation that a report shows is one of availability.
+func MissesRequirement(r *report.Report) bool {
+	return r.Violation() != nil && requirementOf(r, r.Violation().Name) != nil
+}
+
 func requirementOf(r *report.Report, property string) *report.Requirement {
 	if i := slices.IndexFunc(r.Requirements, func(q report.Requirement) bool { return q.Property == property }); i >= 0 {
 		return &r.Requirements[i]
@@ -98,6 +103,9 @@ func safeScope(r *report.Report) string {
 		covered = slices.Concat(checkedFaults(r), covered)
 	}
 	scope := "for " + phrase.And(covered)
+	if r.Result.Proof != nil {
+		scope = "with " + phrase.And(covered)
+	}
 	switch {
 	case len(c.Faults) > 0:
 	case len(c.FaultsOff) == 0:
@@ -106,7 +114,7 @@ func safeScope(r *report.Report) string {
 		scope = "when nothing fails"
 	}
 	if r.Result.Proof != nil {
-		scope = "for any number of clients, " + strings.Replace(scope, "for ", "with ", 1)
+		scope = "for any number of clients, " + scope
 	}
 	switch mark := r.Qualifier.Mark; {
 	case r.Vacuous != "":
@@ -126,7 +134,7 @@ func checkedFaults(r *report.Report) (names []string) {
 		w := faultOf(r, f.Kind)
 		name := w.Plural
 		if f.Budget != nil && *f.Budget == 1 {
-			name = "one " + withoutArticle(w.Name)
+			name = "one " + w.Noun + w.Aside
 		} else if f.Budget != nil {
 			name = fmt.Sprintf("up to %d %s", *f.Budget, w.Plural)
 		}
@@ -136,10 +144,6 @@ func checkedFaults(r *report.Report) (names []string) {
 		names = append(names, name)
 	}
 	return names
-}
-
-func withoutArticle(name string) string {
-	return strings.TrimPrefix(strings.TrimPrefix(name, "a "), "the ")
 }
 
 // faultOf describes a fault in the terms of a report's lock.

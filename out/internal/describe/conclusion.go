@@ -131,6 +131,9 @@ func Conclusion(m *report.Matrix) []string {
 	return texts
 }
 
+// everyday are the faults that every deployment has, so that even a lesser harm from them counts.
+var everyday = []string{"none", "pause", "crash", "delay"}
+
 // summarise returns what follows a protocol's name, and a rank that is 0 for the best.
 func summarise(row *report.MatrixRow) (text string, rank int) {
 	var failing []string
@@ -144,34 +147,57 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 		}
 	}
 	slow := row.SlowWork != nil && row.SlowWork.Worst == checker.Violated
-	harm := rowWording(row, row.Worst).Harm
-	good, weak := "is good where correctness matters", "is good only for avoiding duplicate work"
+	harm := rowHarm(row, failing...)
+	lesser := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return Lesser(&c) && slices.Contains(everyday, c.Faults) })
 	switch {
 	case slices.Contains(failing, "none"):
-		return "can " + harm + " even when nothing fails." + withFencing(row, failing), 6
+		return "can " + rowHarm(row, "none") + " even when nothing fails." + withFencing(row, failing), 7
+	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):
+		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + "." + withFencing(row, failing), 6
 	case slices.Contains(failing, "pause"):
-		return weak + ": a client pause can " + harm + "." + withFencing(row, failing), 5
-	case failing != nil && serviceOnly && !slow && !undecided:
+		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + withFencing(row, failing), 6
+	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
 		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 3
 	case failing != nil:
-		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 4
+		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 5
+	case lesser >= 0:
+		c, cause := row.Cells[lesser], "even when nothing fails"
+		if c.Faults != "none" {
+			cause = "after " + faultList(row, []string{c.Faults})
+		}
+		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + ".", 4
 	case row.Cell("all").Worst == checker.Violated:
-		return "withstands each fault alone, but together they can " + harm + ".", 3
+		return "withstands each fault alone, but together they can " + rowHarm(row, "all") + ".", 3
 	case slow:
 		return "is safe only while the work ends within the lease; slower work can " + harm + ".", 3
 	case undecided:
 		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish.", 2
+	case row.Cell("pause") == nil:
+		return "is only partly tested: its model has no client pause, the fault that breaks most locks.", 1
 	case partial:
 		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats.", 1
 	}
-	return good + ": no fault here can " + harm + ", alone or together.", 0
+	return "is good where correctness matters: no fault here can " + harm + ", alone or together.", 0
+}
+
+// rowHarm says what the faults of some cells can do, after "can".
+func rowHarm(row *report.MatrixRow, faults ...string) string {
+	property := row.Worst
+	for i, f := range faults {
+		harm := cmp.Or(row.Cell(f).Harm, row.Worst)
+		if i > 0 && harm != property {
+			return "lose data"
+		}
+		property = harm
+	}
+	return rowWording(row, property).Harm
 }
 
 // withFencing says what fencing does about the faults that break a protocol.
 func withFencing(row *report.MatrixRow, failing []string) string {
 	remaining := slices.DeleteFunc(slices.Clone(failing), func(kind string) bool { return row.Fencing[kind] == checker.Holds })
 	switch {
-	case row.Fencing == nil:
+	case row.Fencing == nil, len(row.Fencing) == 0 && row.Cell(failing[0]).Harm == "no-lost-write": // no token saves a lost commit
 		return ""
 	case len(row.Fencing) == 0:
 		return " It has no fencing token."
@@ -188,8 +214,7 @@ func withFencing(row *report.MatrixRow, failing []string) string {
 func faultList(row *report.MatrixRow, kinds []string) string {
 	var names []string
 	for _, kind := range kinds {
-		name, _, _ := strings.Cut(words.FaultOf(row.Backend, kind).Name, " (")
-		names = append(names, name)
+		names = append(names, words.FaultOf(row.Backend, kind).Short)
 	}
 	return phrase.Or(names)
 }

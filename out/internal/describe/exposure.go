@@ -30,6 +30,20 @@ func breaking(effects []report.FaultEffect) []report.FaultEffect {
 	})
 }
 
+// harmOf says what some faults that break the lock can do, after "can".
+func harmOf(r *report.Report, effects []report.FaultEffect) string {
+	properties := map[string]bool{}
+	property := r.Exposure.Property
+	for _, e := range effects {
+		property = cmp.Or(e.Property, r.Exposure.Property)
+		properties[property] = true
+	}
+	if len(properties) > 1 {
+		return "lose data"
+	}
+	return wording(r, property).Harm
+}
+
 // faultNames names faults. Those with a size come first, and those that need the check's own
 // faults last, so that neither qualifier seems to apply to its neighbours.
 func faultNames(r *report.Report, effects []report.FaultEffect) []string {
@@ -41,18 +55,19 @@ func faultNames(r *report.Report, effects []report.FaultEffect) []string {
 		name := faultOf(r, e.Kind).Name
 		switch {
 		case e.From != "":
+			same := []string{name}
 			effects = slices.DeleteFunc(effects, func(other report.FaultEffect) bool {
-				same := other.From == e.From && other.Combined == e.Combined
-				if same {
-					name += " or " + withoutArticle(faultOf(r, other.Kind).Name)
+				if other.From == e.From && other.Combined == e.Combined {
+					same = append(same, faultOf(r, other.Kind).Noun)
+					return true
 				}
-				return same
+				return false
 			})
-			name += " of " + e.From + " or more"
+			name = phrase.Or(same) + " of " + e.From + " or more"
 			if own := ownFaults(r, e.Kind); e.Combined {
 				name += " on top of " + own
 			} else if own != "" {
-				name += " (less on top of " + own + ")"
+				name += " (or shorter, with " + own + ")"
 			}
 			sized = append(sized, name)
 		case e.Combined:
@@ -91,11 +106,14 @@ func Except(r *report.Report) string {
 
 func shortNames(r *report.Report, effects []report.FaultEffect) (names []string) {
 	for _, f := range effects {
-		name, _, _ := strings.Cut(faultOf(r, f.Kind).Name, " (")
-		if f.From != "" {
-			name = "a long " + withoutArticle(name)
+		switch w := faultOf(r, f.Kind); {
+		case f.From == "":
+			names = append(names, w.Short)
+		case f.Kind == "delay":
+			names = append(names, "a long delay")
+		default:
+			names = append(names, "a long "+w.Noun)
 		}
-		names = append(names, strings.Replace(name, "long delayed message", "long delay", 1))
 	}
 	return names
 }
@@ -122,8 +140,8 @@ func Exposed(r *report.Report) (heading string, items []string) {
 	if e == nil || r.Result.Verdict != checker.Safe || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)) {
 		return "", nil
 	}
-	harm := wording(r, e.Property).Harm
 	broken, open := breaking(e.Faults), report.WithOutcome(e.Faults, report.NotDecided)
+	harm := harmOf(r, broken)
 	if len(broken)+len(open) == 0 {
 		return "No other single fault in the model can " + harm + ".", nil
 	}
@@ -133,7 +151,7 @@ func Exposed(r *report.Report) (heading string, items []string) {
 		}
 	}
 	left := slices.DeleteFunc(slices.Clone(broken), func(f report.FaultEffect) bool {
-		return e.Fix != nil && slices.Contains([]report.Outcome{report.Harmless, report.Minor}, report.EffectOf(e.Fix.Faults, f.Kind).Outcome)
+		return e.Fix != nil && report.EffectOf(e.Fix.Faults, f.Kind).Spares()
 	})
 	if len(left) == len(broken) {
 		item(broken, noFix(r))
@@ -177,13 +195,8 @@ func Unmodelled(r *report.Report) string {
 
 // LesserHarm says what the faults do that spare the most severe property.
 func LesserHarm(r *report.Report, effects []report.FaultEffect) (sentences []string) {
-	minor := report.WithOutcome(effects, report.Minor)
-	for len(minor) > 0 {
-		property := minor[0].Property
-		other := func(e report.FaultEffect) bool { return e.Property != property }
-		same := slices.DeleteFunc(slices.Clone(minor), other)
-		sentences = append(sentences, "After "+phrase.Or(faultNames(r, same))+", "+wording(r, property).Fails+".")
-		minor = slices.DeleteFunc(minor, func(e report.FaultEffect) bool { return !other(e) })
+	for _, same := range groupBy(report.WithOutcome(effects, report.Minor), func(e report.FaultEffect) string { return e.Property }) {
+		sentences = append(sentences, "After "+phrase.Or(faultNames(r, same))+", "+wording(r, same[0].Property).Fails+".")
 	}
 	return sentences
 }
@@ -251,7 +264,7 @@ func evenThen(r *report.Report, left []report.FaultEffect) string {
 	if len(left) == 0 {
 		return ""
 	}
-	return "Even then, " + phrase.Or(faultNames(r, left)) + " can " + wording(r, r.Exposure.Property).Harm + "."
+	return "Even then, " + phrase.Or(faultNames(r, left)) + " can " + harmOf(r, left) + "."
 }
 
 // remedy says what stops the faults that the best repair leaves, if a better token would.
@@ -294,9 +307,13 @@ func noFix(r *report.Report) string {
 		property = q.Name
 	}
 	remedy := wording(r, property).Remedy
+	promising := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Incomplete })
 	switch {
-	case e.NoToken && strings.Contains(remedy, "fencing token"):
+	case e.NoToken && wording(r, property).NeedsToken():
 		return "This lock has no fencing token. " + remedy
+	case e.FixUndecided && promising >= 0:
+		m := r.Remedies[promising]
+		return "Try " + m.Flags + ": " + m.Title + ". A quick search found no violation with it, but did not finish."
 	case e.FixUndecided:
 		return strings.TrimSpace("A quick search found no repair; `lockcheck explain` searches longer. " + remedy)
 	case e.FencingFails && property == e.Property:

@@ -64,7 +64,7 @@ func ExceptTogether(e *report.Explanation) string {
 
 // FaultTableCaption says how to read a [FaultTable].
 func FaultTableCaption(r *report.Report) string {
-	text := "UNSAFE below means that this fault alone can " + wording(r, r.Exposure.Property).Harm
+	text := "UNSAFE below means that this fault alone can " + harmOf(r, breaking(r.Exposure.Faults))
 	switch {
 	case !r.Exposure.Timed:
 		return text + "."
@@ -81,7 +81,7 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	minor := report.WithOutcome(x.Faults, report.Minor)
 	if x.Fix != nil {
 		for _, f := range report.WithOutcome(x.Fix.Faults, report.Minor) {
-			if !slices.Contains(minor, f) {
+			if report.EffectOf(minor, f.Kind).Property != f.Property {
 				minor = append(minor, f)
 			}
 		}

@@ -181,13 +181,13 @@ func FigureChanges(r *report.Recommendation) (lines []string) {
 		return f
 	}) {
 		f := same[0]
-		remark := "now " + strings.TrimPrefix(limit(f, f.Before), "under ")
+		remark := "now " + limit(f, "", f.Before)
 		if f.Before == f.After {
 			remark = "as now"
 		} else if f.Worse {
 			remark += "; worse"
 		}
-		lines = append(lines, figureName(r, same)+": "+limit(f, f.After)+" ("+remark+")")
+		lines = append(lines, figureName(r, same)+": "+limit(f, "under ", f.After)+" ("+remark+")")
 	}
 	if r.NoLongerSurvived != nil {
 		lines = append(lines, "no longer safe from: "+strings.Join(r.NoLongerSurvived, ", ")+" (worse)")
@@ -219,7 +219,7 @@ func figureName(r *report.Recommendation, same []report.FigureChange) string {
 	return "safe " + series(faults, " or ")
 }
 
-func limit(f report.FigureChange, value string) string {
+func limit(f report.FigureChange, under, value string) string {
 	switch {
 	case f.Figure == "failover":
 		return value
@@ -228,7 +228,7 @@ func limit(f report.FigureChange, value string) string {
 	case value == "0s" || value == "0%":
 		return "none"
 	}
-	return "under " + value
+	return under + value
 }
 
 // leaseLimit gives the exact lease that some faults need. It is no advice, so it has no flag.

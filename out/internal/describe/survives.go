@@ -173,10 +173,10 @@ func limitsText(r *report.Report, same []report.FaultLimit) string {
 	l := same[0]
 	var names []string
 	for _, each := range same {
-		names = append(names, withoutArticle(faultOf(r, each.Fault).Name))
+		names = append(names, faultOf(r, each.Fault).Noun)
 	}
 	text := "a " + phrase.Or(names)
-	if count := strings.Trim(strings.TrimPrefix(budget(l), l.Fault), "=: "); count != "" && count != "1" {
+	if count := budget(l); count != "" && count != "1" {
 		text = "up to " + count + " " + faultOf(r, l.Fault).Plural + ", each"
 	}
 	switch drift := l.Fault == "drift"; {

@@ -46,7 +46,7 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	case m.Below == "0s":
 		return fmt.Sprintf("It is unsafe however short the %s is.", name)
 	case m.FirstUnsafe == "":
-		return fmt.Sprintf("The length of a %s does not matter, though the client may lose the lock.", name)
+		return fmt.Sprintf("Even a %s of %s is safe, though the client may lose the lock.", name, m.End)
 	}
 	faults := "a " + name + " under " + m.Below + " is safe"
 	if m.Budget == nil {
@@ -75,7 +75,7 @@ func LeaseText(r *report.Renewal) string {
 		text = "a session timeout of " + r.Lease
 	}
 	if r.Every != "" {
-		text += ", renewed every " + strings.TrimPrefix(r.Every, "about ")
+		text += ", renewed every " + r.Every
 	}
 	return text
 }
@@ -105,9 +105,9 @@ func workLimit(l report.FaultLimit) string {
 	case l.LastSafe == "":
 		return "it is unsafe however short " + work + " is"
 	case l.FirstUnsafe == "" && l.Flag == "shutdown":
-		return "under these faults, " + work + " may take any time"
+		return "under these faults, " + work + " may take even " + l.LastSafe
 	case l.FirstUnsafe == "":
-		return "the length of " + work + " does not matter"
+		return work + " may take even " + l.LastSafe
 	}
 	return "under these faults, " + work + " must take less than " + l.FirstUnsafe
 }

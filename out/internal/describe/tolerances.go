@@ -1,12 +1,12 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -56,7 +56,11 @@ func withLimits(facts Facts, t *report.Tolerances, faults ...string) Facts {
 		var texts []string
 		for _, l := range t.Limits {
 			if l.Fault == fault {
-				texts = append(texts, duringPartition(l.Partition)+budget(l)+FaultLimit(l))
+				counted := ""
+				if n := budget(l); n != "" {
+					counted = l.Fault + "=" + n + ": "
+				}
+				texts = append(texts, duringPartition(l.Partition)+counted+FaultLimit(l))
 			}
 		}
 		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
@@ -75,7 +79,7 @@ func Tolerances(t *report.Tolerances) Facts {
 		leases = append(leases, leaseLimit(l))
 	}
 	for _, d := range t.Settings {
-		settings = append(settings, d.Flag+" "+phrase.RoundDuration(d.Value))
+		settings = append(settings, d.Flag+" "+cmp.Or(d.Short, d.Value))
 	}
 	fatal := ""
 	if t.HasLease {
@@ -112,8 +116,8 @@ func withoutLimit(t *report.Tolerances, kinds []string) (rest []string) {
 // budget says how many faults of its kind a limit is for, if the limit records that.
 func budget(l report.FaultLimit) string {
 	for fault := range strings.SplitSeq(l.Faults, ",") {
-		if strings.HasPrefix(fault, l.Fault+"=") {
-			return fault + ": "
+		if count, ok := strings.CutPrefix(fault, l.Fault+"="); ok {
+			return count
 		}
 	}
 	return ""

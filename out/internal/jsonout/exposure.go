@@ -26,6 +26,8 @@ type (
 		Violated    *string        `json:"violated"`
 		From        *string        `json:"from"`
 		Combined    bool           `json:"combined"`
+		UpTo        string         `json:"up_to,omitempty"`
+		AllViolated []string       `json:"all_violated,omitempty"`
 	}
 )
 
@@ -38,10 +40,11 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		all := []jsonEffect{}
 		for _, f := range faults {
 			if f.Outcome == report.Breaks {
-				f.Property = e.Property
+				f.Property = cmp.Or(f.Property, e.Property)
 			}
+			trial := cmp.Or(f.Trial, &report.Trial{})
 			what := cmp.Or(r.OwnFaults[f.Kind], words.FaultOf(r.Backend, f.Kind).What)
-			all = append(all, jsonEffect{f.Kind, what, f.Outcome, Optional(f.Property), Optional(f.From), f.Combined})
+			all = append(all, jsonEffect{f.Kind, what, f.Outcome, Optional(f.Property), Optional(f.From), f.Combined, trial.UpTo, trial.Violated})
 		}
 		return all
 	}

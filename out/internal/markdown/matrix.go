@@ -2,7 +2,6 @@ package markdown
 
 import (
 	"io"
-	"slices"
 	"strings"
 
 	"lockcheck/checker/report"
@@ -53,7 +52,7 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		b.WriteString("- " + Escape(text) + "\n")
 	}
 	// A failed expectation or a stopped run must not be folded away.
-	folded := described && m.Stopped == "" && !slices.ContainsFunc(m.Notes, func(note string) bool { return strings.HasPrefix(note, "FAILED") })
+	folded := described && m.Stopped == "" && !m.Failed
 	if folded {
 		b.WriteString("\n<details><summary>What lesser and n/a mean, and what each SAFE assumes</summary>\n")
 	}

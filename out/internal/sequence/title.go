@@ -40,7 +40,7 @@ func WrapTitle(title string) []string {
 // Verdict returns the answer of a report as a heading, and what a SAFE does not cover.
 func Verdict(r *report.Report) (title string, notes []string) {
 	answer, separator := describe.Answer(r), ": "
-	if r.Result.Verdict == checker.Safe || strings.HasPrefix(answer, "for ") {
+	if r.Result.Verdict == checker.Safe || describe.MissesRequirement(r) {
 		separator = " "
 	}
 	if r.Result.Verdict == checker.Safe {

@@ -208,7 +208,7 @@ func (f *finder) settingOf(t report.Timer) (report.TimerSetting, bool) {
 
 // isLength reports whether a setting has a value. A model may add 1ms to exclude the bound itself.
 func isLength(s report.TimerSetting, length nanos) bool {
-	d, err := time.ParseDuration(strings.TrimPrefix(s.Value, "about "))
+	d, err := time.ParseDuration(cmp.Or(s.Rounded, s.Value))
 	return err == nil && (d-time.Duration(length)).Abs() <= time.Millisecond
 }
 

@@ -153,6 +153,7 @@ func otherValues(p *Product) map[string][]string {
 }
 
 func TestEverySettingReachesALoopOrCannotMatter(t *testing.T) {
+	effort.Slow(t)
 	loops := func(p *Product) string {
 		return fmt.Sprint(p.outage.durations, p.outage.params, p.failover.durations, p.failover.params)
 	}

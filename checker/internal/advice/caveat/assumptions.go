@@ -119,8 +119,10 @@ func (c check) defaultDurations() report.CaveatList {
 	if flags == nil {
 		return nil
 	}
-	if len(clauses) > 1 { // the result has a sentence on how long the work may take
-		clauses = slices.DeleteFunc(clauses, func(clause string) bool { return clause == "instant work (--work)" })
+	if len(clauses) > 1 && !c.Survey { // the result has a sentence on how long the work may take
+		if i := slices.Index(flags, "--work 0s"); i >= 0 {
+			clauses = slices.Delete(clauses, i, i+1)
+		}
 	}
 	text := "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "."
 	return report.CaveatList{{Kind: report.CaveatAssumed, Text: text, Brief: strings.Join(clauses, ", ")}}

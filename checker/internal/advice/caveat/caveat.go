@@ -52,7 +52,7 @@ func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Report, idle, fatal []string, varied ...string) {
 	c := check{new(*config)}
 	c.Settings.Faults = slices.DeleteFunc(slices.Clone(c.Settings.Faults), func(f murphi.FaultBudget) bool { return slices.Contains(fatal, f.Kind) })
-	c.Asked.Params = subject.Merged(c.Asked.Params, nil)
+	c.Asked.Params, c.Survey = subject.Merged(c.Asked.Params, nil), true
 	for _, flag := range varied {
 		c.Asked.Params[flag] = ""
 	}

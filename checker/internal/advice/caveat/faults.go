@@ -6,26 +6,17 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
-// Fired reports whether a search of m took a fault of that kind.
-func Fired(m *murphi.Model, res *checker.Result, kind string) bool {
-	for i, count := range res.Rules {
-		if f := m.Rules[i].Ann.Fault; f != nil && f.Kind == kind && count.Taken > 0 {
-			return true
-		}
-	}
-	return false
-}
-
 // qualifyFaults marks a SAFE report whose faults did not all fire, and returns those
 // that could have affected the lock.
 func (c check) qualifyFaults(r *report.Report) (untested []string) {
-	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return Fired(c.Model, r.Result, kind) })
+	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return probe.Of(c.Model, r.Result).Fired(kind) })
 	fired := len(idle) < len(c.Settings.Faults)
 	var reasons []string
 	for _, kind := range append(idle, c.Immune...) {

@@ -8,7 +8,6 @@ import (
 	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
@@ -103,7 +102,7 @@ func config(p *subject.Config) report.Config {
 	directions := p.Settings.Directions(m)
 	for i, d := range p.Settings.Durations {
 		c.Durations = append(c.Durations, report.Duration{
-			Flag: d.Flag, Value: d.Text, Exact: report.ExactDuration(d),
+			Flag: d.Flag, Value: d.Text, Exact: report.ExactDuration(d), Short: report.Approximate(d),
 			Default: !p.Given(d.Flag), Idle: directions[i] == murphi.NoEffect,
 		})
 	}
@@ -150,7 +149,7 @@ func Renewal(p *subject.Config) *report.Renewal {
 	}
 	r := &report.Renewal{Lease: used[lease].Text, Session: strings.HasPrefix(used[lease].Flag, "session")}
 	if i := slices.IndexFunc(used, func(d murphi.DurationSetting) bool { return slices.Contains(renewalFlags, d.Flag) }); i >= 0 {
-		r.Every = phrase.RoundDuration(used[i].Text)
+		r.Every = report.Rounded(used[i])
 	}
 	return r
 }

@@ -92,7 +92,7 @@ func (m *member) blame(c Plan, suspect string, fix patch) report.Setting {
 		}
 	}
 	if d, isFlag := c.DurationOf(o.Flag); isFlag {
-		s.Text = phrase.RoundDuration(d.Text)
+		s.Text = report.Approximate(d)
 	} else if product, err := availability.ProductOf(c.Config); err == nil && parse(product.Option(o.Name)) > 0 {
 		s.Text = product.Option(o.Name)
 	}

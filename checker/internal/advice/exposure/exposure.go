@@ -48,5 +48,5 @@ func Table(ctx context.Context, p subject.Check, kinds []string) (*report.Exposu
 }
 
 func (s *survey) newExposure() *report.Exposure {
-	return &report.Exposure{Property: s.property, Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == ""}
+	return &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == ""}
 }

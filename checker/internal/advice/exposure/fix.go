@@ -18,7 +18,7 @@ func (s *survey) findFix(e *report.Exposure, beside []murphi.FaultBudget) {
 	if len(broken) == 0 {
 		return
 	}
-	e.FencingFails, s.left = s.p.Fenced(s.p.Settings.Params), s.budget.alone
+	e.FencingFails, s.left = s.p.Fenced(s.p.Settings.Params), s.budget
 	for _, remedy := range s.candidates() {
 		q, err := advice.WithRepair(s.p, remedy.Params)
 		if err != nil {
@@ -59,14 +59,14 @@ func (s *survey) stopsAny(q subject.Check, remedy report.Remedy, broken []report
 		if slices.Contains(remedy.NotFor, f.Kind) {
 			continue
 		}
-		e := s.alone(q, f.Kind)
-		if f.Combined {
-			s.combine(q, &e, beside)
+		with := beside
+		if !f.Combined {
+			with = nil
 		}
-		switch e.Outcome {
-		case report.Harmless, report.Minor:
+		switch e := s.effect(q, f.Kind, with); {
+		case e.Spares():
 			return report.Harmless
-		case report.NotDecided:
+		case e.Outcome == report.NotDecided:
 			outcome = report.NotDecided
 		}
 	}
@@ -101,7 +101,7 @@ func (s *survey) checkRemedy(e *report.Exposure, remedies []report.Remedy) {
 
 // fix checks a repair under each kind of fault.
 func (s *survey) fix(m report.Remedy, repaired subject.Check, kinds []string, beside []murphi.FaultBudget) *report.Fix {
-	fix := &report.Fix{Flags: m.Flags, Title: m.Title, Command: repaired.Report(nil).Command, Faults: s.repairedEffects(repaired, kinds, beside)}
+	fix := &report.Fix{Flags: m.Flags, Title: m.Title, Command: repaired.Report(nil).Command, Faults: s.effects(repaired, kinds, beside)}
 	for i, f := range fix.Faults {
 		if slices.Contains(m.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
 			fix.Faults[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}

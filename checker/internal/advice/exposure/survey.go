@@ -3,12 +3,11 @@ package exposure
 import (
 	"cmp"
 	"context"
-	"errors"
 	"slices"
+	"sync"
 
-	"lockcheck/checker"
-	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
@@ -28,16 +27,15 @@ const zoneCost, transitionsPerState = 4, 2
 
 // A survey checks one lock under different faults and repairs.
 type survey struct {
-	ctx      context.Context
-	p        subject.Check
-	property string
-	budget   budget
-	left     int64 // of the current round
-	err      error // the first bug in lockcheck; whatever else goes wrong leaves a fault undecided
+	ctx    context.Context
+	p      subject.Check
+	budget budget
+	left   budget // of the current round
+	err    error  // the first bug in lockcheck; whatever else goes wrong leaves a fault undecided
 }
 
 func newSurvey(ctx context.Context, p subject.Check, b budget) *survey {
-	return &survey{ctx: ctx, p: p, property: p.Properties[0], budget: b}
+	return &survey{ctx: ctx, p: p, budget: b}
 }
 
 // kinds returns the faults that the model has rules for, then those that cannot affect the lock.
@@ -60,34 +58,76 @@ func (s *survey) unmodelled() (absent []report.FaultEffect) {
 // reservedKinds have standard names, but only users' models have rules for them.
 var reservedKinds = []string{"reorder", "drift", "session-late"}
 
-// effects checks each kind alone and then, if that is harmless, beside the given faults. All
-// come alone first, because those searches are the small ones.
-func (s *survey) effects(p subject.Check, kinds []string, beside []murphi.FaultBudget) []report.FaultEffect {
-	var all []report.FaultEffect
-	s.left = s.budget.alone
+// effects finds what each kind of fault does, alone and beside the given faults.
+func (s *survey) effects(p subject.Check, kinds []string, beside []murphi.FaultBudget) (all []report.FaultEffect) {
+	s.left = s.budget
 	for _, kind := range kinds {
-		all = append(all, s.alone(p, kind))
-	}
-	s.left = s.budget.combined
-	for i := range all {
-		s.combine(p, &all[i], beside)
-		s.shorten(p, &all[i], beside)
+		all = append(all, s.effect(p, kind, beside))
 	}
 	return all
+}
+
+func (s *survey) effect(p subject.Check, kind string, beside []murphi.FaultBudget) report.FaultEffect {
+	if !slices.Contains(p.Model.FaultKinds(), kind) {
+		return unfired(p, kind)
+	}
+	together := sync.OnceValue(func() report.FaultEffect { return s.decide(p, kind, beside, &s.left.combined) })
+	if !p.Asked.Timed && together().Spares() { // without timers, fewer faults only mean fewer runs
+		return together()
+	}
+	e := s.alone(p, kind)
+	switch {
+	case len(beside) == 0:
+	case e.Outcome == report.Breaks:
+		s.shorten(p, &e, beside)
+	case together().Outcome == report.Breaks:
+		e = together()
+		e.Combined = true
+	case together().Outcome == report.Minor && e.Spares():
+		e.Outcome, e.Property, e.Trial.Violated = report.Minor, together().Property, together().Trial.Violated
+	}
+	return e
+}
+
+// unfired is the effect of a fault that never occurs in the model.
+func unfired(p subject.Check, kind string) report.FaultEffect {
+	if p.Entry.Exempt(kind, p.Settings.Params) {
+		return report.FaultEffect{Kind: kind, Outcome: report.Immune, Reason: p.Entry.NotApplicable[kind].Reason}
+	}
+	return report.FaultEffect{Kind: kind, Outcome: report.NotModelled}
+}
+
+// alone finds what a fault does by itself. One that has a size is tried at every size.
+func (s *survey) alone(p subject.Check, kind string) report.FaultEffect {
+	limit, sized := s.limit(p, kind, nil, &s.left.alone)
+	switch {
+	case limit.Undecided:
+		return report.FaultEffect{Kind: kind, Outcome: report.NotDecided}
+	case limit.FirstUnsafe != "" && limit.LastSafe == "":
+		return report.FaultEffect{Kind: kind, Outcome: report.Breaks}
+	case limit.FirstUnsafe != "":
+		return report.FaultEffect{Kind: kind, Outcome: report.Breaks, From: limit.FirstUnsafe}
+	}
+	e := s.decide(p, kind, nil, &s.left.alone)
+	if sized && e.Outcome == report.NotModelled { // a small clock jump ends no lease, so its rule never fires
+		if largest, err := p.With(subject.Change{Durations: map[string]string{limit.Flag: limit.LastSafe}}); err == nil {
+			e = s.decide(largest, kind, nil, &s.left.alone)
+		}
+	}
+	if sized && e.Spares() {
+		e.Trial.UpTo = limit.LastSafe
+	}
+	return e
 }
 
 // shorten replaces the size from which a fault breaks the lock alone by the size beside other
 // faults: Kubernetes survives a pause of 13s, but only one of 3s during a partition. It leaves
 // out faults that have a size themselves, since the sizes add up.
 func (s *survey) shorten(p subject.Check, e *report.FaultEffect, beside []murphi.FaultBudget) {
-	if e.From == "" || len(beside) == 0 || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return limits.SizeOf(p, f.Kind) != "" }) {
+	if e.From == "" || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return limits.SizeOf(p, f.Kind) != "" }) {
 		return
 	}
-	q, ok := s.under(p, e.Kind, beside, true)
-	if !ok {
-		return
-	}
-	if limit := s.limit(q, e.Kind, limits.SizeOf(q, e.Kind)); !limit.Undecided && limit.FirstUnsafe != "" {
+	if limit, _ := s.limit(p, e.Kind, beside, &s.left.combined); !limit.Undecided && limit.FirstUnsafe != "" {
 		e.From, e.Combined = limit.FirstUnsafe, true
 		if limit.LastSafe == "" {
 			e.From = ""
@@ -95,100 +135,57 @@ func (s *survey) shorten(p subject.Check, e *report.FaultEffect, beside []murphi
 	}
 }
 
-// repairedEffects is effects for a lock that probably withstands most faults. One search beside
-// the given faults shows that, and only the other kinds need a second.
-func (s *survey) repairedEffects(p subject.Check, kinds []string, beside []murphi.FaultBudget) []report.FaultEffect {
-	var all []report.FaultEffect
-	alone, combined := s.budget.alone, s.budget.combined
-	for _, kind := range kinds {
-		e := report.FaultEffect{Kind: kind, Outcome: report.Harmless}
-		s.left = combined
-		sized := p.Asked.Timed && (p.BoundFlag(kind) != "" || kind == "clock-jump") // one size proves nothing
-		holds := slices.Contains(p.Model.FaultKinds(), kind) && !sized && s.combine(p, &e, beside)
-		combined = s.left
-		if !holds {
-			s.left = alone
-			if single := s.alone(p, kind); single.Outcome != report.Harmless && (single.Outcome != report.NotDecided || !e.Combined) {
-				e = single
-			}
-			alone = s.left
-		}
-		all = append(all, e)
+// limit finds the size from which a fault breaks the lock, if it has a size. It spends from left.
+func (s *survey) limit(p subject.Check, kind string, beside []murphi.FaultBudget, left *int64) (limit report.FaultLimit, sized bool) {
+	if !p.Asked.Timed {
+		return limit, false
 	}
-	return all
+	q, ok := s.under(p, kind, beside)
+	if !ok {
+		return report.FaultLimit{Undecided: true}, false
+	}
+	flag := limits.SizeOf(q, kind)
+	if flag == "" {
+		return limit, false
+	}
+	limit, spent, err := limits.OfFault(s.ctx, q, kind, flag, min(s.budget.each, *left)*transitionsPerState, words.Severe(q.Properties)...)
+	*left, s.err = *left-spent/transitionsPerState, cmp.Or(s.err, err)
+	return limit, true
 }
 
-// alone decides the survey's property under one kind of fault.
-func (s *survey) alone(p subject.Check, kind string) report.FaultEffect {
+// decide checks all properties under a fault, at its present size, beside others. It spends from left.
+func (s *survey) decide(p subject.Check, kind string, beside []murphi.FaultBudget, left *int64) report.FaultEffect {
 	e := report.FaultEffect{Kind: kind, Outcome: report.NotDecided}
-	exempt := p.Entry.Exempt(kind, p.Settings.Params)
-	if exempt && !slices.Contains(p.Model.FaultKinds(), kind) {
-		return report.FaultEffect{Kind: kind, Outcome: report.Immune, Reason: p.Entry.NotApplicable[kind].Reason}
-	}
-	q, ok := s.under(p, kind, nil, true)
-	if !ok {
+	q, ok := s.under(p, kind, beside)
+	if !ok || *left <= 0 {
 		return e
 	}
-	// A suspended VM lasts as long as the pause that the user gave.
-	if flag := limits.SizeOf(q, kind); flag != "" && (kind != "freeze" || s.budget == tableBudget || !p.Given(flag)) {
-		switch limit := s.limit(q, kind, flag); {
-		case limit.Undecided:
-			return e
-		case limit.FirstUnsafe != "":
-			e.Outcome = report.Breaks
-			if limit.LastSafe != "" {
-				e.From = limit.FirstUnsafe
-			}
-			return e
-		}
+	cost := int64(1)
+	if p.Asked.Timed {
+		cost = zoneCost
 	}
-	switch res := s.search(q, subject.Effort{First: true}); {
-	case res == nil:
-	case subject.Violates(res, s.property):
-		e.Outcome = report.Breaks
-	case !subject.Decided(res, s.property, checker.Holds):
-	case caveat.Fired(q.Model, res, kind):
-		e.Outcome = report.Harmless
-	case exempt:
-		e.Outcome, e.Reason = report.Immune, p.Entry.NotApplicable[kind].Reason
+	a, err := probe.Decide(s.ctx, q, subject.Effort{States: max(min(s.budget.each, *left)/cost, 1), Headline: true})
+	*left, s.err = *left-a.Size()*cost, cmp.Or(s.err, probe.Bug(err))
+	severe := words.Severe(q.Properties)
+	if i := slices.IndexFunc(severe, a.Violates); i >= 0 {
+		return report.FaultEffect{Kind: kind, Outcome: report.Breaks, Property: severe[i]}
+	}
+	switch {
+	case slices.ContainsFunc(severe, func(name string) bool { return !a.Holds(name) }), a.Violates(report.RunTimeError): // a step that fails ends its run
+	case !a.Fired(kind):
+		return unfired(p, kind)
+	case a.Violated() != nil:
+		e.Outcome, e.Property, e.Trial = report.Minor, a.Violated()[0], &report.Trial{Violated: a.Violated()}
 	default:
-		e.Outcome = report.NotModelled
+		e.Outcome, e.Trial = report.Harmless, &report.Trial{}
 	}
 	return e
 }
 
-func (s *survey) limit(p subject.Check, kind, flag string) report.FaultLimit {
-	limit, spent, err := limits.OfFault(s.ctx, p, kind, flag, min(s.budget.each, s.left)*transitionsPerState)
-	s.left, s.err = s.left-spent/transitionsPerState, cmp.Or(s.err, err)
-	return limit
-}
-
-// combine checks all properties under a harmless fault together with others. It reports whether
-// the fault fired and the survey's property holds.
-func (s *survey) combine(p subject.Check, e *report.FaultEffect, beside []murphi.FaultBudget) bool {
-	if e.Outcome != report.Harmless {
-		return false
-	}
-	q, ok := s.under(p, e.Kind, beside, false)
-	if !ok {
-		return false
-	}
-	res := s.search(q, subject.Effort{Headline: true})
-	if res == nil {
-		return false
-	}
-	if subject.Violates(res, s.property) {
-		e.Outcome, e.Combined = report.Breaks, true
-	} else if i := slices.IndexFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Decision == checker.Violated }); i >= 0 {
-		e.Outcome, e.Property = report.Minor, res.Properties[i].Name
-	}
-	return subject.Decided(res, s.property, checker.Holds) && caveat.Fired(q.Model, res, e.Kind)
-}
-
 // under returns the check with a kind of fault beside others. A timed check gets one fault of
 // that kind, because any number of short ones add up to any length.
-func (s *survey) under(p subject.Check, kind string, beside []murphi.FaultBudget, onlyProperty bool) (subject.Check, bool) {
-	if s.left <= 0 || s.ctx.Err() != nil {
+func (s *survey) under(p subject.Check, kind string, beside []murphi.FaultBudget) (subject.Check, bool) {
+	if s.ctx.Err() != nil {
 		return p, false
 	}
 	faults := murphi.FaultSet{Mode: murphi.FaultsListed, List: slices.Clone(beside)}
@@ -198,28 +195,7 @@ func (s *survey) under(p subject.Check, kind string, beside []murphi.FaultBudget
 		faults.List = append(faults.List, murphi.FaultBudget{Kind: kind, Max: murphi.Unbounded})
 	}
 	change := subject.WithFaults(p.Config, faults.String())
-	change.Task, change.Safety, change.Advisory = "--faults "+kind, true, s.budget == checkBudget
-	if onlyProperty && len(p.Asked.Invariants) == 0 {
-		change.Properties = []string{s.property}
-	}
+	change.Task, change.Safety, change.Probe, change.Advisory = "--faults "+kind, true, true, s.budget == checkBudget
 	q, err := p.With(change)
 	return q, err == nil
-}
-
-// search returns nil if the model has an error under these faults.
-func (s *survey) search(p subject.Check, e subject.Effort) *checker.Result {
-	cost := int64(1)
-	if p.Asked.Timed {
-		cost = zoneCost
-	}
-	e.States = max(min(s.budget.each, s.left)/cost, 1)
-	res, err := p.Search(s.ctx, e)
-	if errors.As(err, new(*checker.InternalError)) {
-		s.err = cmp.Or(s.err, err)
-	}
-	if err != nil {
-		return nil
-	}
-	s.left -= max(res.States, res.Zones) * cost
-	return res
 }

@@ -17,28 +17,25 @@ const askBudget = 400_000
 
 // An Oracle lets another analysis check a timed model with different durations. It answers
 // nothing more once a question was undecided.
-type Oracle struct {
-	o     *oracle
-	meter *workMeter
-}
+type Oracle struct{ o *oracle }
 
 // NewOracle returns an oracle for p.
 func NewOracle(ctx context.Context, p subject.Check) (*Oracle, error) {
-	o, meter, err := meteredOracle(ctx, p, askBudget, "availability")
-	return &Oracle{o, meter}, err
+	o, err := newOracle(ctx, p, askBudget, "availability")
+	return &Oracle{o}, err
 }
 
 // Outcome returns what left a question undecided.
-func (x *Oracle) Outcome() (*checker.Limit, error) { return x.o.outcome() }
+func (x *Oracle) Outcome() (*checker.Limit, error) { return x.o.Outcome() }
 
 // begin starts a question about some durations, which it parses.
 func (x *Oracle) begin(durations map[string]string) map[string]*big.Rat {
-	x.meter.left = askBudget
-	if x.o.limit != nil {
-		x.meter.left = -1
+	x.o.Left = askBudget
+	if x.o.Limit != nil {
+		x.o.Left = -1
 	}
 	values := map[string]*big.Rat{}
-	for _, d := range x.o.p.Settings.Durations {
+	for _, d := range x.o.Settings.Durations {
 		if text, given := durations[d.Flag]; given {
 			values[d.Flag], _ = d.Parse(text) // the caller has formatted it
 		}
@@ -48,19 +45,19 @@ func (x *Oracle) begin(durations map[string]string) map[string]*big.Rat {
 
 // Check returns the verdict with some durations replaced, by flag.
 func (x *Oracle) Check(durations map[string]string) sweep.Answer {
-	return x.o.check(x.begin(durations))
+	return x.o.At(x.begin(durations))
 }
 
 // Least returns the least value of a duration, up to most, that gives the answer with the
 // other durations. All larger values must give it too.
 func (x *Oracle) Least(durations map[string]string, flag string, answer sweep.Answer, most time.Duration) (time.Duration, bool) {
 	values := x.begin(durations)
-	d, _ := x.o.p.DurationOf(flag)
+	d, _ := x.o.DurationOf(flag)
 	l, _ := x.o.lineOf(d)
-	near, _ := l.index(values[x.o.p.FlagOf("lease")])
+	near, _ := l.index(values[x.o.FlagOf("lease")])
 	f := sweep.RoundFirst.Search(0, int(min(most/time.Millisecond, math.MaxInt/2)), near, true, func(i int) sweep.Answer {
 		values[flag] = l.value(i)
-		switch x.o.check(values) {
+		switch x.o.At(values) {
 		case answer:
 			return sweep.Unsafe
 		case sweep.Open:

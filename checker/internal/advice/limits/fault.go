@@ -23,13 +23,14 @@ func SizeOf(p subject.Check, kind string) string {
 }
 
 // OfFault finds the size from which a fault violates a timed check, within a budget of
-// transitions. It also returns how many it spent.
-func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int64) (report.FaultLimit, int64, error) {
-	o, meter, err := meteredOracle(ctx, p, budget, "--faults "+kind)
+// transitions. It also returns how many it spent. Without properties, all count.
+func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int64, properties ...string) (report.FaultLimit, int64, error) {
+	o, err := newOracle(ctx, p, budget, "--faults "+kind)
 	if err != nil {
 		return report.FaultLimit{Undecided: true}, 0, err
 	}
+	o.properties = properties
 	limit := o.findLimit(kind, flag, func() {})
-	_, err = o.outcome()
-	return limit, budget - meter.left, err
+	_, err = o.Outcome()
+	return limit, budget - o.Left, err
 }

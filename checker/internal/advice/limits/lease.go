@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -60,8 +59,8 @@ func (s *toleranceSurvey) addLeases() error {
 // shortestLease bisects although the verdict need not be monotone in the lease,
 // which other durations follow. The lease that it returns was itself checked.
 func (o *oracle) shortestLease() report.Lease {
-	d, _ := o.p.Duration("lease")
-	option := OptionFor(o.p, d.Flag)
+	d, _ := o.Duration("lease")
+	option := OptionFor(o.Check, d.Flag)
 	unit, _ := time.ParseDuration("1" + option.Unit)
 	step := max(unit, time.Millisecond)
 	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: big.NewRat(int64(step), 1)}
@@ -87,29 +86,29 @@ func (o *oracle) shortestLease() report.Lease {
 // renewal interval, and then without those that a user can keep as they are. It returns the
 // lease, and the flags of the last check.
 func (o *oracle) checkLongerLease() (verdict sweep.Answer, length, flags string) {
-	lease, _ := o.p.Duration("lease")
+	lease, _ := o.Duration("lease")
 	l := &line{oracle: o, flag: lease.Flag, first: lease.Value, step: defaultStep[lease.Dimension]}
 	last, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
 	_, last = sweep.Ends(0, last, 0, l.valid)
 	values, length := l.at(last), lease.Dimension.Text(l.value(last))
 	flags = "--" + lease.Flag + " " + length
-	if limit, capped := LeaseCap(o.p); capped {
+	if limit, capped := LeaseCap(o.Check); capped {
 		values[limit.Flag], flags = values[lease.Flag], flags+" --"+limit.Flag+" "+length
 	}
-	if verdict = o.check(values); verdict == sweep.Safe {
+	if verdict = o.At(values); verdict == sweep.Safe {
 		return verdict, length, flags
 	}
 	changed := len(values)
-	for _, d := range o.p.Settings.Durations {
-		if !d.Given && d.Follows(lease.Ann.Name) && adjustable(o.p, d.Flag) {
-			text := strings.TrimPrefix(phrase.RoundDuration(d.Dimension.Text(d.Value)), "about ")
+	for _, d := range o.Settings.Durations {
+		if !d.Given && d.Follows(lease.Ann.Name) && adjustable(o.Check, d.Flag) {
+			text := report.Rounded(d)
 			if v, err := d.Parse(text); err == nil {
 				values[d.Flag], flags = v, flags+" --"+d.Flag+" "+text
 			}
 		}
 	}
 	if len(values) > changed {
-		verdict = o.check(values)
+		verdict = o.At(values)
 	}
 	return verdict, length, flags
 }

@@ -17,11 +17,25 @@ type line struct {
 	known       map[int]sweep.Answer // verdicts that need no check
 }
 
-// lineOf returns the values of d from zero in default steps, and the index of the last.
+// lineOf returns the values of d from zero in default steps, and the index of the last. For a
+// time, that is twice the lease, or enough days to outlast all the lock's durations in a row.
 func (o *oracle) lineOf(d murphi.DurationSetting) (l *line, last int) {
 	l = &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: defaultStep[d.Dimension]}
-	last, _ = l.index(defaultEnd[d.Dimension])
-	return l, last
+	end, _ := l.index(defaultEnd[d.Dimension])
+	if d.Dimension != murphi.TimeSpan {
+		return l, end
+	}
+	sum := new(big.Rat)
+	for _, other := range o.Settings.Durations {
+		if _, boundsFault := o.BoundedFault(other.Flag); other.Dimension == murphi.TimeSpan && !boundsFault {
+			sum.Add(sum, other.Value)
+		}
+		if steps, _ := l.index(other.Value); other.Flag == o.FlagOf("lease") {
+			last = 2 * steps
+		}
+	}
+	steps, _ := l.index(sum)
+	return l, max(last, (steps/end+1)*end)
 }
 
 // A flip is where the verdict changes among the valid values from lo to hi.
@@ -78,13 +92,13 @@ func (l *line) verdict(i int) sweep.Answer {
 	if a, ok := l.known[i]; ok {
 		return a
 	}
-	return l.check(l.at(i))
+	return l.At(l.at(i), l.properties...)
 }
 
 func (l *line) valid(i int) bool { return l.invalid(i) == nil }
 
 // invalid returns the reason if value i is refused.
-func (l *line) invalid(i int) error { return l.oracle.invalid(l.at(i)) }
+func (l *line) invalid(i int) error { return l.Invalid(l.at(i)) }
 
 // The default resolution and upper end of a sweep.
 var (

@@ -194,19 +194,21 @@ func (c *chart) solve(ctx context.Context, workers int) (*report.Map, error) {
 		workers = 1
 	}
 	var oracles []*oracle
+	silent := subject.Check{Config: new(*c.p.Config), Runner: c.p.Runner} // the oracles run in parallel
+	silent.Progress = nil
 	var checks []func(sweep.Cell) sweep.Answer
 	for range workers {
-		o, err := newOracle(ctx, c.p, nil)
+		o, err := newOracle(ctx, silent, unlimited, "")
 		if err != nil {
 			return nil, err
 		}
 		oracles = append(oracles, o)
-		checks = append(checks, func(cell sweep.Cell) sweep.Answer { return c.notify(cell, o.check(c.at(cell))) })
+		checks = append(checks, func(cell sweep.Cell) sweep.Answer { return c.notify(cell, o.At(c.at(cell))) })
 	}
 	why := map[sweep.Cell]error{}
 	g := sweep.NewGrid(len(c.x.values), len(c.y.values))
 	g.Refuse(func(cell sweep.Cell) bool {
-		why[cell] = oracles[0].invalid(c.at(cell))
+		why[cell] = oracles[0].Invalid(c.at(cell))
 		return why[cell] != nil
 	})
 	switch {
@@ -222,16 +224,16 @@ func (c *chart) solve(ctx context.Context, workers int) (*report.Map, error) {
 	m := c.toMap(ctx, g, why)
 	warnOfRunTimeError(m.Question, oracles)
 	for _, o := range oracles {
-		if o.err != nil {
-			return nil, o.err
+		if o.Err != nil {
+			return nil, o.Err
 		}
-		m.Checks += o.checks
+		m.Checks += o.Checks
 		if m.Limit == nil {
-			m.Limit = o.limit
+			m.Limit = o.Limit
 		}
 	}
 	if c.grid.Traces {
-		return m, c.trace(oracles[0], m)
+		return m, c.trace(ctx, oracles[0], m)
 	}
 	return m, nil
 }
@@ -269,7 +271,7 @@ func (c *chart) toMap(ctx context.Context, g *sweep.Grid, why map[sweep.Cell]err
 
 // trace finds the violated property of each unsafe cell. A cell whose verdict
 // was inferred shares the counterexample of the cell that implies it.
-func (c *chart) trace(o *oracle, m *report.Map) error {
+func (c *chart) trace(ctx context.Context, o *oracle, m *report.Map) error {
 	for _, row := range m.Cells {
 		for x := range row {
 			cell := &row[x]
@@ -277,7 +279,7 @@ func (c *chart) trace(o *oracle, m *report.Map) error {
 				continue
 			}
 			source := &m.Cells[cell.Y][cell.X]
-			if source.Property == "" && o.ctx.Err() == nil {
+			if source.Property == "" && !o.Stopped() {
 				r, err := o.report(c.at(sweep.Cell{X: cell.X, Y: cell.Y}))
 				if err != nil {
 					return err
@@ -288,8 +290,8 @@ func (c *chart) trace(o *oracle, m *report.Map) error {
 				}
 			}
 			cell.Property, cell.Steps = source.Property, source.Steps
-			if cell.Property == "" && o.ctx.Err() != nil {
-				m.Limit = cmp.Or(m.Limit, c.p.Interruption(o.ctx))
+			if cell.Property == "" && o.Stopped() {
+				m.Limit = cmp.Or(m.Limit, c.p.Interruption(ctx))
 			}
 		}
 	}

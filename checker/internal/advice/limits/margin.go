@@ -27,7 +27,7 @@ func newMargin(p subject.Check, d murphi.DurationSetting) *report.Margin {
 
 // fill records the flip that was found in a line.
 func (l *line) fill(m *report.Margin, f flip, text func(int) string) {
-	m.Step, m.Checks, m.End = text(1), l.checks, text(f.hi)
+	m.Step, m.Checks, m.End = text(1), l.Checks, text(f.hi)
 	if f.HasSafe {
 		m.Adds = f.HasUnsafe && l.value(f.Safe).Cmp(l.step) <= 0
 		m.LastSafe, m.Below = text(f.Safe), murphi.TimeSpan.Text(threeDigits(l.value(f.Safe)))
@@ -38,15 +38,15 @@ func (l *line) fill(m *report.Margin, f flip, text func(int) string) {
 			m.Below = m.FirstUnsafe
 		}
 	}
-	if f.Open && l.limit != nil {
-		m.Limit = report.LimitText(l.limit)
+	if f.Open && l.Limit != nil {
+		m.Limit = report.LimitText(l.Limit)
 	}
 }
 
 // safeBefore reports whether the value a nanosecond less than v is safe: then
 // "below v" is as good as exact.
 func (l *line) safeBefore(v *big.Rat) bool {
-	return l.check(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
+	return l.At(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
 }
 
 // The transitions that the checks for one margin may take together, with and
@@ -73,48 +73,13 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 	return nil
 }
 
-// workMeter is a context that ends once the searches it observes have spent a
-// budget. Timed searches report once per level, so the cut is reproducible.
-type workMeter struct {
-	context.Context
-	left int64
-	last checker.Progress
-}
-
-func (w *workMeter) observe(s checker.Progress) {
-	if s.Level > w.last.Level { // otherwise a new search has begun
-		w.left -= (s.Transitions - w.last.Transitions) * int64(min(1+s.Level/32, 8))
-	}
-	w.last = s
-}
-
-// Err implements [context.Context]. Timed searches poll it and never wait.
-func (w *workMeter) Err() error {
-	if w.left < 0 {
-		return context.Canceled
-	}
-	return w.Context.Err()
-}
-
-// meteredOracle returns an oracle whose checks share a work budget.
-func meteredOracle(ctx context.Context, p subject.Check, budget int64, task string) (*oracle, *workMeter, error) {
-	meter := &workMeter{Context: ctx, left: budget}
-	o, err := newOracle(meter, p, func(s checker.Progress) {
-		meter.observe(s)
-		if p.Progress != nil {
-			p.Progress(s, task)
-		}
-	})
-	return o, meter, err
-}
-
 // searchMargin fills in m by bisection, given the verdict at d's own value.
 func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murphi.DurationSetting, verdict checker.Verdict) error {
 	budget := int64(marginBudget)
 	if p.Asked.Quick {
 		budget = quickMarginBudget
 	}
-	o, meter, err := meteredOracle(ctx, p, budget, "margin")
+	o, err := newOracle(ctx, p, budget, "margin")
 	if err != nil {
 		return err
 	}
@@ -128,14 +93,14 @@ func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murp
 	}
 	f := l.find(sweep.EndFirst, 0, near, last, true, verdict == checker.Unsafe && m.Budget == nil)
 	l.fill(m, f, func(i int) string { return d.Dimension.Text(l.value(i)) })
-	if m.Limit != "" && meter.left < 0 {
+	if m.Limit != "" && o.Left < 0 {
 		m.Limit = "the work budget ran out; `lockcheck threshold --vary " + d.Flag + "` has none"
 		if m.Budget == nil {
 			m.Limit += ", and --faults " + m.Fault + "=1 is much faster"
 		}
 	}
-	limit, err := l.outcome()
-	if l.err != nil && limit != nil {
+	limit, err := l.Outcome()
+	if l.Err != nil && limit != nil {
 		m.Limit = report.LimitText(limit)
 	}
 	return err
@@ -147,13 +112,13 @@ func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error 
 	if !p.Asked.Timed || r.Result.Verdict != checker.Safe || !ok || !relevance.Uses(p.Config, work.Flag) || ctx.Err() != nil {
 		return nil
 	}
-	o, meter, err := meteredOracle(ctx, p, quickMarginBudget, "work time")
+	o, err := newOracle(ctx, p, quickMarginBudget, "work time")
 	if err != nil {
 		return err
 	}
 	// Most locks renew while they work, and have no limit. Trying that has a budget of its own.
-	r.Work = new(o.findLimit("work", work.Flag, func() { meter.left = quickMarginBudget }))
-	_, err = o.outcome()
+	r.Work = new(o.findLimit("work", work.Flag, func() { o.Left = quickMarginBudget }))
+	_, err = o.Outcome()
 	return err
 }
 

@@ -34,7 +34,7 @@ func (v *Survey) answer(o *oracle, err error, values map[string]*big.Rat) sweep.
 		v.err = cmp.Or(v.err, err)
 		return sweep.Open
 	}
-	return o.check(values)
+	return o.At(values)
 }
 
 // MeetsRequest checks other durations, by flag, under the request's faults, and a partition if that is set.

@@ -35,7 +35,7 @@ func (s *survey) with(kinds ...string) subject.Change {
 	for _, kind := range kinds {
 		faults = subject.WithOne(s.p.Model, faults, kind)
 	}
-	return subject.Change{Timed: true, Faults: faults.String()}
+	return subject.Change{Timed: true, Faults: faults.String(), Probe: len(kinds) > 0}
 }
 
 // under returns an oracle for one fault of each kind.
@@ -68,14 +68,14 @@ func (s *survey) derive(key string, change subject.Change) (*oracle, error) {
 	if err != nil {
 		return nil, err
 	}
-	p, err := lender.p.WithDurations(s.values)
-	o := &oracle{ctx: lender.ctx, p: p, graph: lender.graph}
+	retimed, err := lender.Retimed(s.values)
+	o := &oracle{Oracle: retimed}
 	s.oracles = append(s.oracles, o)
 	return o, err
 }
 
 func (s *survey) oracle(p subject.Check) (*oracle, error) {
-	o, _, err := meteredOracle(s.ctx, p, s.budget, "--faults "+faultList(p))
+	o, err := newOracle(s.ctx, p, s.budget, "--faults "+faultList(p))
 	s.oracles = append(s.oracles, o)
 	return o, err
 }
@@ -85,10 +85,10 @@ func faultList(p subject.Check) string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String()
 }
 
-// outcome is [oracle.outcome] for the first check that has one.
+// outcome is [probe.Oracle.Outcome] for the first check that has one.
 func (s *survey) outcome() (limit *checker.Limit, err error) {
 	for _, o := range s.oracles {
-		stopped, failed := o.outcome()
+		stopped, failed := o.Outcome()
 		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
 	}
 	return limit, err
@@ -100,17 +100,16 @@ func (o *oracle) limitOf(fault, flag string) report.FaultLimit { return o.findLi
 // findLimit is limitOf. If endTried is set, it first tries the largest value, which is
 // faster where there is no limit, and then calls endTried.
 func (o *oracle) findLimit(fault, flag string, endTried func()) report.FaultLimit {
-	d, _ := o.p.DurationOf(flag)
-	direction := direction(o.p, d)
+	d, _ := o.DurationOf(flag)
+	direction := direction(o.Check, d)
 	found := report.FaultLimit{
 		Fault: fault, Flag: flag,
 		Sampled: direction != murphi.Grows && direction != murphi.NoEffect,
 	}
 	l, last := o.lineOf(d)
 	start := last / 2
-	if lease, ok := o.p.Duration("lease"); ok && lease.Dimension == d.Dimension {
+	if lease, ok := o.Duration("lease"); ok && lease.Dimension == d.Dimension {
 		start, _ = l.index(lease.Value)
-		last = max(last, 2*start)
 	}
 	_, last = sweep.Ends(0, last, 0, l.valid)
 	if endTried != nil && !found.Sampled {
@@ -142,7 +141,7 @@ func singleLimit(ctx context.Context, p subject.Check, kind string) (*report.Fau
 		return nil, nil // the request has no timed counterpart
 	}
 	limit := o.limitOf(kind, flag)
-	if _, err := o.outcome(); err != nil || limit.Undecided {
+	if _, err := o.Outcome(); err != nil || limit.Undecided {
 		return &limit, err
 	} else if limit.Sampled || limit.LastSafe == "" {
 		return nil, nil

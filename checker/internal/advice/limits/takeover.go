@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -65,8 +66,8 @@ func (s *survey) takeoverAfter(fault string) (after string, undecided bool) {
 	o.observed = true
 	limit := o.limitOf(fault, "takeover-window")
 	if limit.LastSafe == "" && !limit.Undecided {
-		shared, stopped, err := o.graph.UnsafeRounded(o.ctx, p.Settings.Delay, "takeover-exclusive")
-		if limit.Undecided = stopped != nil || err != nil; shared {
+		exclusive := o.At(nil, "takeover-exclusive")
+		if limit.Undecided = exclusive != sweep.Safe; exclusive == sweep.Unsafe {
 			return "", false
 		}
 	}

@@ -8,7 +8,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
@@ -19,6 +18,14 @@ import (
 
 // maxScanned is the largest number of values that are checked one by one.
 const maxScanned = 5000
+
+// InputError is an invalid range or axis.
+type InputError struct {
+	Flag, Value string
+	Err         error
+}
+
+func (e *InputError) Error() string { return e.Err.Error() }
 
 // Range is the values of one duration. All fields but Flag may be empty.
 type Range struct{ Flag, From, To, Step string }
@@ -33,11 +40,7 @@ func Threshold(ctx context.Context, p subject.Check, r Range) (*report.Threshold
 	if err != nil {
 		return nil, &InputError{Err: err}
 	}
-	var progress func(checker.Progress)
-	if p.Progress != nil {
-		progress = func(s checker.Progress) { p.Progress(s, "") }
-	}
-	if l.oracle, err = newOracle(ctx, p, progress); err != nil {
+	if l.oracle, err = newOracle(ctx, p, unlimited, ""); err != nil {
 		return nil, err
 	}
 	if r.Step == "" && r.From == "" && r.To == "" && l.coarsen(v) {
@@ -55,8 +58,8 @@ func Threshold(ctx context.Context, p subject.Check, r Range) (*report.Threshold
 // show nothing more.
 func (l *line) coarsen(v murphi.DurationSetting) bool {
 	const longLease, faultsPerLease = 60_000, 200 // in steps
-	lease, ok := l.p.Duration("lease")
-	if m := newMargin(l.p, v); !ok || m == nil || m.Budget != nil {
+	lease, ok := l.Duration("lease")
+	if m := newMargin(l.Check, v); !ok || m == nil || m.Budget != nil {
 		return false
 	}
 	steps, _ := l.index(lease.Value)
@@ -163,29 +166,29 @@ var effects = map[murphi.Direction]report.Effect{
 // threshold finds where the verdict flips between value 0 and the last one.
 func (l *line) threshold(v murphi.DurationSetting, last int) (*report.Threshold, error) {
 	text := func(i int) string { return v.Dimension.Text(l.value(i)) }
-	about := l.p.Report(nil)
+	about := l.Report(nil)
 	t := &report.Threshold{
 		Tool: about.Tool, Model: about.Model, Flag: v.Flag, Step: v.Dimension.Text(l.step),
-		From: text(0), To: text(last), Effect: effects[direction(l.p, v)],
+		From: text(0), To: text(last), Effect: effects[direction(l.Check, v)],
 	}
 	if t.Effect == report.NoEffect {
 		return t, nil
 	}
 	safe, unsafe, err := l.flip(t, v, last, text)
 	if err == nil {
-		err = l.err
+		err = l.Err
 	}
 	if err != nil {
 		return nil, err
 	}
-	t.Checks, t.Limit = l.checks, l.limit
+	t.Checks, t.Limit = l.Checks, l.Limit
 	if safe >= 0 {
 		t.LastSafe = text(safe)
 	}
 	if unsafe >= 0 {
 		t.FirstUnsafe = text(unsafe)
 	}
-	if l.ctx.Err() != nil {
+	if l.Stopped() {
 		return t, nil
 	}
 	if safe >= 0 {
@@ -218,7 +221,7 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 		}
 	}
 	grows := t.Effect == report.Harms
-	t.Margin = newMargin(l.p, v)
+	t.Margin = newMargin(l.Check, v)
 	s := l.find(sweep.EndFirst, 0, near, last, grows, grows && t.Margin != nil && t.Margin.Budget == nil)
 	lo, hi := s.lo, s.hi
 	if lo > 0 {

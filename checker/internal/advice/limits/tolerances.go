@@ -2,7 +2,6 @@ package limits
 
 import (
 	"context"
-	"math"
 	"math/big"
 	"slices"
 
@@ -23,7 +22,7 @@ type Survey struct {
 
 // NewSurvey returns the survey of a timed check.
 func NewSurvey(ctx context.Context, p subject.Check) *Survey {
-	s := newSurvey(ctx, p, math.MaxInt64)
+	s := newSurvey(ctx, p, unlimited)
 	if p.Asked.Faults != "" {
 		s.background.List = slices.DeleteFunc(slices.Clone(p.Settings.Faults), func(b murphi.FaultBudget) bool {
 			return slices.ContainsFunc(p.Single(), func(f subject.SingleFault) bool { return f.Kind == b.Kind })
@@ -39,14 +38,14 @@ func (v *Survey) Tolerances() (*report.Tolerances, error) {
 	if err != nil {
 		return nil, err
 	}
-	s.Request = calm.p.Report(nil)
+	s.Request = calm.Report(nil)
 	if s.Request.Notes = p.Settings.DurationNotes(p.Model); !p.Library { // otherwise they are caveats
 		s.Notes = slices.Clone(s.Request.Notes)
 	}
-	s.Request.Renewal = caveat.Renewal(calm.p.Config)
+	s.Request.Renewal = caveat.Renewal(calm.Config)
 	_, s.HasLease = p.Duration("lease")
-	if s.Unsafe = calm.check(nil) == sweep.Unsafe; calm.err != nil {
-		return nil, calm.err
+	if s.Unsafe = calm.At(nil) == sweep.Unsafe; calm.Err != nil {
+		return nil, calm.Err
 	} else if !s.Unsafe {
 		err = s.addFigures()
 	}
@@ -113,7 +112,7 @@ func (s *toleranceSurvey) addClockJumpLimits() error {
 		return err
 	}
 	for _, role := range []string{"max-jump", "max-skew"} {
-		if d, ok := o.p.Duration(role); ok && relevance.Uses(o.p.Config, d.Flag) {
+		if d, ok := o.Duration(role); ok && relevance.Uses(o.Config, d.Flag) {
 			limit, isJump := o.limitOf(kind, d.Flag), func(k string) bool { return k == kind }
 			if limit.FirstUnsafe != "" || limit.Undecided {
 				s.Survived, s.idle = slices.DeleteFunc(s.Survived, isJump), slices.DeleteFunc(s.idle, isJump)
@@ -163,13 +162,13 @@ func (s *toleranceSurvey) classify(kind string) error {
 	if err != nil {
 		return err
 	}
-	now, longer, flags := o.check(nil), sweep.Unsafe, ""
+	now, longer, flags := o.At(nil), sweep.Unsafe, ""
 	if now == sweep.Unsafe && s.HasLease {
 		longer, s.LongerLease, flags = o.checkLongerLease()
 	}
 	switch {
 	case now == sweep.Safe:
-		if _, exempt := s.p.Entry.NotApplicable[kind]; !exempt && o.fires(kind) {
+		if _, exempt := s.p.Entry.NotApplicable[kind]; !exempt && o.Fires(kind) {
 			s.Survived = append(s.Survived, kind)
 		} else if !exempt {
 			s.idle = append(s.idle, kind)
@@ -213,9 +212,9 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 		if known == nil || !o.survives(c.role, known.LastSafe) {
 			limit := o.limitOf(c.fault, d.Flag)
 			if s.p.Asked.Faults != "" && slices.ContainsFunc(s.p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == c.fault }) {
-				limit.Faults = faultList(o.p)
+				limit.Faults = faultList(o.Check)
 			}
-			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.fires(c.fault) {
+			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.Fires(c.fault) {
 				s.Limits = append(s.Limits, limit)
 			} else if during == nil {
 				s.idle = append(s.idle, c.fault)
@@ -227,16 +226,16 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 
 // survives reports whether the lock is safe with a value for the duration of a role.
 func (o *oracle) survives(role, value string) bool {
-	d, _ := o.p.Duration(role)
+	d, _ := o.Duration(role)
 	v, err := d.Parse(value)
-	return err == nil && o.check(map[string]*big.Rat{d.Flag: v}) == sweep.Safe
+	return err == nil && o.At(map[string]*big.Rat{d.Flag: v}) == sweep.Safe
 }
 
 // addDurations lists the durations that the figures depend on.
 func (s *toleranceSurvey) addDurations() {
 	t := s.p
 	for i, d := range s.Request.Config.Durations {
-		used := slices.ContainsFunc(s.oracles, func(o *oracle) bool { return !o.observed && relevance.Uses(o.p.Config, d.Flag) })
+		used := slices.ContainsFunc(s.oracles, func(o *oracle) bool { return !o.observed && relevance.Uses(o.Config, d.Flag) })
 		switch {
 		case !used || d.Flag == t.FlagOf("max-pause") || d.Flag == t.FlagOf("max-delay"):
 			s.HasLease = s.HasLease && d.Flag != t.FlagOf("lease")

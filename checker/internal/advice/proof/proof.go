@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/crosscheck"
 	"lockcheck/checker/internal/search/property"
@@ -184,7 +185,7 @@ func Describe(m *syntax.Model, r *report.Report) {
 	if r.Result.Verdict == checker.Unsafe {
 		value = strconv.Itoa(r.Result.Proof.Clients)
 		// A property may apply to that number of clients but not to the file's.
-		r.Skipped = slices.DeleteFunc(slices.Clone(r.Skipped), func(s report.Skipped) bool { return subject.Violates(r.Result, s.Name) })
+		r.Skipped = slices.DeleteFunc(slices.Clone(r.Skipped), func(s report.Skipped) bool { return probe.Of(m, r.Result).Violates(s.Name) })
 	}
 	for i, param := range r.Config.Params {
 		if param.Flag == c.flag() {

@@ -146,8 +146,9 @@ func (j *judge) isSafe(c choice) sweep.Answer {
 // stretched returns the durations of a choice, and the given pause, delay and work with headroom.
 func (j *judge) stretched(c choice) map[string]*big.Rat {
 	values := maps.Clone(j.trial(c).values)
+	lock, err := j.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
 	for _, role := range []string{"max-pause", "max-delay", "work"} {
-		if d, ok := j.lock.Duration(role); ok && j.lock.Given(d.Flag) {
+		if d, ok := lock.Duration(role); ok && err == nil && j.lock.Given(d.Flag) {
 			values[d.Flag] = new(big.Rat).Mul(d.Value, headroom)
 		}
 	}

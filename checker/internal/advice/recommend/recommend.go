@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
@@ -141,7 +142,7 @@ func recheck(j *judge, options map[string]string) error {
 	if err != nil {
 		return err
 	}
-	res, err := c.Search(j.ctx, subject.Effort{First: true})
+	res, err := probe.Decide(j.ctx, c, subject.Effort{First: true})
 	if err != nil {
 		return err
 	}

@@ -41,9 +41,11 @@ type Config struct {
 	// Implied says that the user gave only requirements on availability. The model is then
 	// timed and has no faults, and only a violation in it is reported.
 	Implied bool
+	// Survey says that the check stands for the many checks of "lockcheck threshold".
+	Survey bool
 
 	Progress func(s checker.Progress, task string) // may be nil
-	Cache    *sync.Map                             // shared by all checks of the model
+	Cache    *sync.Map                             // the probe's, shared by all checks of the model
 }
 
 // SingleFault is the fault of --pause or --delay.
@@ -200,14 +202,4 @@ func Merged(under, over map[string]string) map[string]string {
 	maps.Copy(all, under)
 	maps.Copy(all, over)
 	return all
-}
-
-// Violates reports whether a result violates a property.
-func Violates(res *checker.Result, name string) bool { return Decided(res, name, checker.Violated) }
-
-// Decided reports whether a result has that decision for a property.
-func Decided(res *checker.Result, name string, d checker.Decision) bool {
-	return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool {
-		return q.Name == name && q.Decision == d
-	})
 }

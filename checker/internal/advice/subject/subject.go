@@ -63,6 +63,8 @@ type Change struct {
 	// Properties and Durations count, which may hold its parameters too.
 	Loop string
 
+	// Probe says that no trace of the check is shown, so its model may have unused variables.
+	Probe bool
 	// Advisory skips the cross-check, which costs more than a small search. It is for checks
 	// whose outcome is only advice beside a verdict of the same model.
 	Advisory bool
@@ -93,6 +95,7 @@ type Effort struct {
 	First    bool  // stop after the first level with a violation
 	Quick    bool  // stop soon after a violation
 	Headline bool  // stop once the most severe property is violated
+	NoTraces bool  // only decide the properties
 }
 
 // ModelError is the error of a derived check whose model is invalid.

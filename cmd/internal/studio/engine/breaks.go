@@ -32,7 +32,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 		return nil, err
 	}
 	result := &Breaks{Breaks: []Break{}}
-	base, err := p.Check(ctx)
+	base, err := p.Search(ctx)
 	if err != nil || base.Result.Verdict != checker.Safe {
 		return result, err
 	}
@@ -61,7 +61,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 			cost = timedStateCost
 		}
 		q.Request.MaxStates = min(q.Request.MaxStates, statesPerChange/cost)
-		changed, err := q.Check(ctx)
+		changed, err := q.Search(ctx)
 		if err != nil {
 			return nil, err
 		}

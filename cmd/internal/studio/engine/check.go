@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"context"
 	"encoding/json"
-	"fmt"
 	"io"
 	"strings"
 
@@ -27,9 +26,6 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		Verdict: r.Result.Verdict.String(), Says: strings.Join(out.Said(r), " "), Margin: out.MarginText(r), Text: text.String(),
 		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
 		Answer: out.AnswerOf(r),
-	}
-	for _, f := range c.Answer.Facts { // the engine's own limit is no part of a command to copy
-		f.Texts[0] = strings.Replace(f.Texts[0], fmt.Sprintf(" --max-states %d", p.Request.MaxStates), "", 1)
 	}
 	if r.Vacuous != "" {
 		c.Says = "Vacuous: " + r.Vacuous + ". " + c.Says

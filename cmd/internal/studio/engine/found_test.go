@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/cmd/internal/replay"
+	"lockcheck/model/effort"
 )
 
 // found checks a setup, and returns the views of its counterexamples by property.
@@ -29,6 +30,7 @@ func (s *stage) found(t *testing.T) map[string]*view {
 
 // The views are not of scripted runs only: counterexamples have them, too.
 func TestCounterexamplesHaveViews(t *testing.T) {
+	effort.Slow(t)
 	for _, q := range []struct {
 		spec, params, faults string
 		bounded              bool

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"strings"
@@ -44,7 +45,7 @@ func (e *Engine) chart(ctx context.Context, r *MapRequest, progress func(any)) (
 	}})
 	if err != nil {
 		field := "x"
-		if strings.HasPrefix(err.Error(), "--y") {
+		if invalid, ok := errors.AsType[*verify.RequestError](err); ok && invalid.Flag == "y" {
 			field = "y"
 		}
 		return nil, refuse(field, "%s", strings.TrimPrefix(err.Error(), "--"))

@@ -49,6 +49,7 @@ func renamed(t *testing.T, spec, prefix string) string {
 func panels(r *Run) []any { return []any{r.Intro, r.Moments, r.Writes, r.Violations, r.Ends} }
 
 func TestNamesDoNotMatter(t *testing.T) {
+	effort.Slow(t)
 	type row struct{ spec, params, script string }
 	rows := []row{
 		{"ttl", "", "pause 45s"},

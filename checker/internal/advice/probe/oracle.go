@@ -1,0 +1,180 @@
+package probe
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"math/big"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/timed"
+	"lockcheck/checker/timed/sweep"
+)
+
+// An Oracle checks a timed check with different durations, on one state graph.
+type Oracle struct {
+	subject.Check
+	*Meter
+
+	Checks     int                  // that were asked for
+	Limit      *checker.Limit       // the first that stopped a check
+	Err        error                // the first; nothing is checked after it
+	LastUnsafe *map[string]*big.Rat // the values of that check, or nil
+
+	graph *timed.Graph
+	known map[string]sweep.Answer // of the graph, by the values of all durations
+}
+
+// A Meter is a context that ends once the searches of an oracle have spent their budget.
+type Meter struct {
+	ctx context.Context
+	// Left is in transitions. Those in deep levels count up to eight times, because each is
+	// compared with more zones.
+	Left int64
+	last checker.Progress
+}
+
+// observe is called once per level, so the cut is reproducible.
+func (m *Meter) observe(s checker.Progress) {
+	if s.Level > m.last.Level { // otherwise a new search has begun
+		m.Left -= (s.Transitions - m.last.Transitions) * int64(min(1+s.Level/32, 8))
+	}
+	m.last = s
+}
+
+// Stopped reports whether the budget is spent, or the context has ended.
+func (m *Meter) Stopped() bool { return metered{m.ctx, m}.Err() != nil }
+
+type metered struct {
+	context.Context
+	meter *Meter
+}
+
+// Err implements [context.Context]. Timed searches poll it and never wait.
+func (m metered) Err() error {
+	if m.meter.Left < 0 {
+		return context.Canceled
+	}
+	return m.Context.Err()
+}
+
+// NewOracle returns an oracle whose checks share a budget. task names them in progress reports.
+func NewOracle(ctx context.Context, c subject.Check, budget int64, task string) (*Oracle, error) {
+	o := &Oracle{Check: c, Meter: &Meter{ctx: ctx, Left: budget}, known: map[string]sweep.Answer{}}
+	var err error
+	o.graph, err = c.Graph(func(s checker.Progress) {
+		if o.observe(s); c.Progress != nil {
+			c.Progress(s, task)
+		}
+	})
+	return o, err
+}
+
+// Retimed returns an oracle with other durations as its own. It shares o's graph and budget.
+func (o *Oracle) Retimed(values map[string]*big.Rat) (*Oracle, error) {
+	c, err := o.WithDurations(values)
+	return &Oracle{Check: c, Meter: o.Meter, graph: o.graph, known: o.known}, err
+}
+
+func (o *Oracle) context() context.Context { return metered{o.ctx, o.Meter} }
+
+// At returns the verdict with some durations replaced, by flag. It is about the named
+// properties, or else all.
+func (o *Oracle) At(values map[string]*big.Rat, properties ...string) sweep.Answer {
+	if o.Err != nil || o.Stopped() {
+		o.Limit = cmp.Or(o.Limit, o.Interruption(o.context()))
+		return sweep.Open
+	}
+	s, err := o.Settings.WithDurations(o.Model, values)
+	if err != nil {
+		return sweep.Refused
+	}
+	o.Checks++
+	key := fmt.Append(nil, properties)
+	for _, d := range s.Durations {
+		key = fmt.Append(key, " ", d.Value)
+	}
+	a := o.known[string(key)]
+	if a == sweep.Unasked || a == sweep.Open {
+		a = o.search(s.Delay, hasZero(values), properties)
+		o.known[string(key)] = a
+	}
+	if a == sweep.Unsafe {
+		o.LastUnsafe = new(maps.Clone(values))
+	}
+	return a
+}
+
+func (o *Oracle) search(delays timed.Delays, zero bool, properties []string) sweep.Answer {
+	unsafe, limit, err := o.graph.UnsafeRounded(o.context(), delays, properties...)
+	switch {
+	case errors.Is(err, timed.ErrRange):
+		limit = report.Undecided("the durations span too wide a range; round the finest or shorten the longest")
+	case timed.IsTimelock(err) && zero:
+		return sweep.Refused
+	case err != nil:
+		o.Err = err
+	case unsafe:
+		return sweep.Unsafe
+	case limit == nil:
+		return sweep.Safe
+	}
+	o.Limit = cmp.Or(o.Limit, limit)
+	return sweep.Open
+}
+
+// Invalid returns an error if some durations contradict the others, or if one is an interval
+// of 0. The library refuses those itself; in a user's model they stop time.
+func (o *Oracle) Invalid(values map[string]*big.Rat) error {
+	s, err := o.Settings.WithDurations(o.Model, values)
+	if err != nil || o.Library || !hasZero(values) {
+		return err
+	}
+	if _, _, err := o.graph.UnsafeRounded(o.context(), s.Delay); timed.IsTimelock(err) {
+		return errors.New("a duration of 0 makes a rule repeat without delay, which stops time")
+	}
+	return nil
+}
+
+func hasZero(values map[string]*big.Rat) bool {
+	for _, v := range values {
+		if v.Sign() == 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// Result is like At, but decides every property and builds the traces. It also returns the
+// check with those durations. The result is nil for values that At can only decide by rounding.
+func (o *Oracle) Result(values map[string]*big.Rat) (subject.Check, *checker.Result, error) {
+	c, err := o.WithDurations(values)
+	if err != nil {
+		return c, nil, err
+	}
+	res, err := o.graph.Check(o.context(), c.Settings.Delay)
+	if errors.Is(err, timed.ErrRange) {
+		err = nil
+	}
+	return c, res, err
+}
+
+// Fires reports whether a fault of that kind occurs with the check's durations, or
+// whether that is unknown.
+func (o *Oracle) Fires(kind string) bool {
+	_, res, _ := o.Result(nil)
+	return res == nil || res.Verdict != checker.Safe || Of(o.Model, res).Fired(kind)
+}
+
+// Outcome returns what left a check undecided. Its error is a [Bug].
+func (o *Oracle) Outcome() (*checker.Limit, error) {
+	if o.Err != nil && Bug(o.Err) == nil {
+		return report.Undecided("another value gave a model error: " + phrase.OneLine(o.Err.Error())), nil
+	}
+	return o.Limit, o.Err
+}

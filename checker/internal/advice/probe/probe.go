@@ -1,0 +1,114 @@
+// Package probe answers the question behind all advice: does the lock hold under this change?
+// [Decide] answers it for a check, and an [Oracle] for a timed check with other durations.
+// Answers are facts without counterexamples, and are cached. Budgets count states or
+// transitions, never time, so an answer is reproducible.
+package probe
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
+)
+
+// An Answer is a result without counterexamples. Other callers may have it too, so it must
+// not be modified.
+type Answer struct {
+	*checker.Result
+	model *murphi.Model
+}
+
+// Of returns the answer that a result of a model gives.
+func Of(m *murphi.Model, res *checker.Result) Answer { return Answer{res, m} }
+
+// Decision returns what is known of a property.
+func (a Answer) Decision(property string) checker.Decision {
+	if i := slices.IndexFunc(a.Properties, func(q checker.PropertyResult) bool { return q.Name == property }); i >= 0 {
+		return a.Properties[i].Decision
+	}
+	return checker.Undecided
+}
+
+// Holds reports whether a property holds in every reachable state.
+func (a Answer) Holds(property string) bool { return a.Decision(property) == checker.Holds }
+
+// Violates reports whether a property is violated.
+func (a Answer) Violates(property string) bool { return a.Decision(property) == checker.Violated }
+
+// Violated lists the violated properties, the most severe first.
+func (a Answer) Violated() (names []string) {
+	for _, q := range a.Properties {
+		if q.Decision == checker.Violated {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// Fired reports whether the search took a fault of that kind.
+func (a Answer) Fired(kind string) bool {
+	for i, count := range a.Rules {
+		if f := a.model.Rules[i].Ann.Fault; f != nil && f.Kind == kind && count.Taken > 0 {
+			return true
+		}
+	}
+	return false
+}
+
+// Size is what [subject.Effort.States] limits: the states, or the zones of a timed check.
+func (a Answer) Size() int64 { return max(a.States, a.Zones) }
+
+// Decide searches a check, unless its model has the answer in its cache. A cached answer is
+// the one that the search would give, so nothing depends on what was asked before. After an
+// error, the answer decides nothing.
+func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
+	// A search that ends within its limit gives the same answer under every higher one. If it
+	// finds no violation, it also does not matter at which one it would have stopped.
+	unlimited := e
+	unlimited.States = min(e.States, 1)
+	safeKey := fmt.Sprint(c.Key(), unlimited.States)
+	finishedKey, limitedKey := fmt.Sprint(safeKey, unlimited), fmt.Sprint(safeKey, e, "limited")
+	for _, key := range []string{safeKey, finishedKey, limitedKey} {
+		if cached, ok := c.Cache.Load(key); ok {
+			if a := Of(c.Model, cached.(*checker.Result)); key == limitedKey || e.States == 0 || a.Size() <= e.States {
+				return a, nil
+			}
+		}
+	}
+	e.NoTraces = true
+	res, err := c.Search(ctx, e)
+	switch {
+	case err != nil:
+		return Of(c.Model, &checker.Result{Verdict: checker.Incomplete}), err
+	case res.Verdict == checker.Safe:
+		c.Cache.Store(safeKey, res)
+	case res.Limit == nil:
+		c.Cache.Store(finishedKey, res)
+	case report.Reproducible(res):
+		c.Cache.Store(limitedKey, res)
+	}
+	return Of(c.Model, res), nil
+}
+
+// DecideFor decides one property, and stops early if that is the first to fail.
+func DecideFor(ctx context.Context, c subject.Check, states int64, property string) (Answer, error) {
+	a, err := Decide(ctx, c, subject.Effort{States: states, First: true})
+	if err != nil || a.Verdict != checker.Unsafe || a.Violates(property) {
+		return a, err
+	}
+	return Decide(ctx, c, subject.Effort{States: states})
+}
+
+// Bug returns err if it is a bug in lockcheck, and otherwise nil. Whatever else is wrong with
+// a changed check only leaves advice undecided; the verdict stands.
+func Bug(err error) error {
+	if errors.As(err, new(*checker.InternalError)) {
+		return err
+	}
+	return nil
+}
