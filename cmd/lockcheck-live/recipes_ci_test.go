@@ -192,7 +192,9 @@ func expireBySQL(statement string) func(*testing.T, *recipeRun) func(int) error 
 func expireRedisKey(t *testing.T, r *recipeRun) func(int) error {
 	client := redis.NewClient(&redis.Options{Addr: r.service, ReadTimeout: recipePatience})
 	t.Cleanup(func() { _ = client.Close() })
-	return func(id int) error { return client.PExpire(t.Context(), fmt.Sprint("account:", id), time.Millisecond).Err() }
+	return func(id int) error {
+		return client.PExpire(t.Context(), fmt.Sprint("account:", id), time.Millisecond).Err()
+	}
 }
 
 func expireZnodes(t *testing.T, r *recipeRun) func(int) error {

@@ -57,7 +57,7 @@ func purpose(statement string) string {
 	case strings.HasPrefix(statement, "UPDATE fence"):
 		return "Run first in the transaction, and roll back if no row changes"
 	case strings.Contains(statement, "RETURNING"):
-		return "Read. A plain SELECT would let an old holder write after it"
+		return "Read with this, not with a SELECT"
 	case strings.Contains(statement, "SET body"):
 		return "Write"
 	}

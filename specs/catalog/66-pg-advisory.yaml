@@ -16,7 +16,7 @@ not-applicable:
 verdict: unsafe
 recipe: pg-advisory
 notes:
-  - A crash frees the lock at once, so a write in flight on another connection can land after the next holder's.
+  - A crash can free the lock at once, so a write in flight on another connection can land after the next holder's.
 repairs:
   - {params: {guard: same-session}, title: write through the connection that holds the lock}
   - {params: {guard: reject-lower}, title: storage checks a counter that is incremented and committed on the lock's connection}
@@ -25,7 +25,7 @@ repairs:
   - {params: {pooler: session}, title: run the pooler in session mode}
   - {params: {nesting: balanced}, title: unlock once for each lock call}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
-recovery: a process frees the lock at once, but a dead machine keeps it until TCP keepalives fail, over 2h by default
+recovery: a process frees the lock at once unless it dies during a query, but a dead machine keeps it until TCP keepalives fail, over 2h by default
 caveats:
   - &lock-first
     kind: precondition
@@ -88,6 +88,8 @@ sources:
   wait-timeout: mysql/mysql-server include/mysql_com.h
 omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
+repairs:
+  - {params: {guard: same-session}, title: "read and write through the connection that called GET_LOCK, with the driver's reconnecting off"}
 not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 assumes: {that: the work ends before the lock's connection has been idle for wait_timeout, untimed: true}

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -113,7 +114,8 @@ func (a *app) writeRecipe(o *codeOptions, e *specs.Entry) error {
 		return fmt.Errorf("%s: no recipe is near this lock; `lockcheck check %[1]s` names its repair", e.Name)
 	}
 	if e.Recipe != e.Name {
-		fmt.Fprintln(a.env.Err, code.Wrap(strings.TrimSpace(fmt.Sprintf("%s has no recipe of its own. This is the nearest, for %s. %s", e.Name, e.Recipe, e.Token))))
+		ownAPI := cmp.Or(e.Token, "`lockcheck check "+e.Name+"` names its own repair.")
+		fmt.Fprintln(a.env.Err, code.Wrap(e.Name+" has no recipe of its own. This is the nearest, for "+e.Recipe+". "+ownAPI))
 	}
 	if o.output == "" {
 		_, err := io.WriteString(a.env.Out, file.Text)

@@ -40,6 +40,17 @@ func TestRace(t *testing.T) {
 	})
 }
 
+// TestLateWriteAfterRead: if A could still write after B's read, B's write would lose that update.
+func TestLateWriteAfterRead(t *testing.T) {
+	each(t, func(t *testing.T, g guard, p *product) {
+		a, b := p.handOver()
+		stored(t, b)
+		if err := a.write(1, "A"); !errors.Is(err, g.refused) {
+			t.Errorf("the late write: %v", err)
+		}
+	})
+}
+
 // TestAgain: under some guards the holder may write as often as it likes; under
 // others the same write is not applied twice.
 func TestAgain(t *testing.T) {
