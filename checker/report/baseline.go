@@ -170,7 +170,7 @@ func (b *Baseline) CompareCheck(k *Compared, strict bool) {
 		}
 		k.Differences = append(k.Differences, diffCounts(stored.Counts, now, strict)...)
 	case !k.Open():
-		k.Differences = append(k.Differences, Difference{Error, "baseline", "verdict", "", stored.Verdict, k.Verdict()})
+		k.Differences = append(k.Differences, Difference{Severity: Error, From: "baseline", Kind: "verdict", Want: stored.Verdict, Got: k.Verdict()})
 	}
 }
 
@@ -208,7 +208,7 @@ func diffCounts(stored, now *BaselineCounts, strict bool) []Difference {
 	var all []Difference
 	compare := func(kind, name string, want, got any) {
 		if want != got {
-			all = append(all, Difference{severity, "baseline", kind, name, fmt.Sprint(want), fmt.Sprint(got)})
+			all = append(all, Difference{Severity: severity, From: "baseline", Kind: kind, Name: name, Want: fmt.Sprint(want), Got: fmt.Sprint(got)})
 		}
 	}
 	compare("states", "", stored.States, now.States)
@@ -218,7 +218,7 @@ func diffCounts(stored, now *BaselineCounts, strict bool) []Difference {
 	for _, name := range union(slices.Collect(maps.Keys(stored.Traces)), slices.Collect(maps.Keys(now.Traces))) {
 		want, was := stored.Traces[name]
 		if got, is := now.Traces[name]; was != is {
-			all = append(all, Difference{Error, "baseline", "property", name, violated[was], violated[is]})
+			all = append(all, Difference{Severity: Error, From: "baseline", Kind: "property", Name: name, Want: violated[was], Got: violated[is]})
 		} else {
 			compare("trace", name, stepCount(want), stepCount(got))
 		}

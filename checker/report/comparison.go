@@ -81,11 +81,14 @@ type Difference struct {
 	Severity Severity
 	From     string // "suite" or "baseline"
 	// Kind is "verdict", "property", "states", "transitions", "depth", "trace",
-	// "rules", or "missing" for a check that the baseline lacks.
+	// "rules", "missing" for a check that the baseline lacks, or "pin".
 	Kind string
 	Name string // of the property or rule; empty for the whole check
 	Want string
 	Got  string
+	// At is set for a pin. It is the place that differs, or its pin if that place is gone. Name is
+	// then the file and key, Want the pin or empty, and Got the pin that fits, "new" or "gone".
+	At Place
 }
 
 // String describes the difference in one line.
@@ -94,6 +97,8 @@ func (d Difference) String() string {
 	switch d.Kind {
 	case "missing":
 		return "the baseline has no such check"
+	case "pin":
+		return d.pinText()
 	case "rules":
 		return fmt.Sprintf("rule %s is %s, the baseline has it %s", d.Name, got, want)
 	case "property":
@@ -107,6 +112,22 @@ func (d Difference) String() string {
 		return fmt.Sprintf("%s: %s, expected %s", what, got, want)
 	}
 	return fmt.Sprintf("%s: %s, in the baseline %s", what, got, want)
+}
+
+// What a pin can find in place of its value.
+const (
+	PinNew  = "new"
+	PinGone = "gone"
+)
+
+func (d Difference) pinText() string {
+	switch d.Got {
+	case PinNew:
+		return d.Name + " is new"
+	case PinGone:
+		return d.Name + " is gone"
+	}
+	return fmt.Sprintf("%s is pinned as %q, but is now %q", d.Name, d.Want, d.Got)
 }
 
 // Unabridged returns the check with its full report. It does not change c, so
@@ -165,11 +186,11 @@ func (c *Compared) Judge() {
 		return
 	}
 	if w := c.Wanted.Verdict; w != "" && w != c.Verdict() && c.Report.Result.Verdict != checker.Incomplete {
-		c.Differences = append(c.Differences, Difference{Error, "suite", "verdict", "", w, c.Verdict()})
+		c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "verdict", Want: w, Got: c.Verdict()})
 	}
 	for _, w := range c.Wanted.Properties {
 		if got := c.decision(w.Name); got != checker.Undecided && got.String() != w.Decision {
-			c.Differences = append(c.Differences, Difference{Error, "suite", "property", w.Name, w.Decision, got.String()})
+			c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "property", Name: w.Name, Want: w.Decision, Got: got.String()})
 		}
 	}
 }

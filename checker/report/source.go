@@ -125,3 +125,17 @@ func ConfigFlags(files []string) string {
 	}
 	return strings.Join(flags, " ")
 }
+
+// An Occurrence is a place where the name of an option occurs, which a gate pins.
+type Occurrence struct {
+	File string
+	// Key is the path of keys, with the resource before it and the enclosing conditions after it.
+	Key  string
+	Line int
+	// Value changes when the place's value does. It is a digest unless that is surely no secret.
+	Value string
+
+	Selected bool // a check has its file, and no selector leaves it out
+	Read     bool // its value reaches a check, unless a later file overrides it
+	Template bool // a template fills it in, so no check can read it
+}

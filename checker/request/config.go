@@ -7,6 +7,9 @@ type ConfigFile struct {
 	// Selector is the PATH of FILE#PATH, which selects a subtree, document, profile or job.
 	// Without it and Text, Name may be FILE#PATH.
 	Selector string
+	// Pins says, by [report.Occurrence.Key], whether the program reads a place. It is nil unless a
+	// gate has pinned the file.
+	Pins map[string]bool
 }
 
 // String returns FILE#PATH, or the name if there is no selector.

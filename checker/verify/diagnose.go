@@ -26,6 +26,9 @@ func Diagnose(ctx context.Context, checks ...Checked) []*report.Diagnosis {
 		t, req := c.Target, c.Request
 		req.Config, req.ConfigFiles = "", nil
 		for _, f := range configFiles(&c.Request) {
+			if f.Pins == nil { // each trial would otherwise search the neighbouring files
+				f.Pins = map[string]bool{}
+			}
 			req.ConfigFiles = append(req.ConfigFiles, SplitConfig(f))
 		}
 		req.RunDir, req.Resume, req.AllShortest, req.Next, req.CacheStats = "", false, false, 0, nil

@@ -62,6 +62,23 @@ func (t *Target) WithoutLines(req Request) ([]ConfigFile, error) {
 	return asConfigFiles(files), nil
 }
 
+// Occurrences returns the places where the names of the target's options occur: in the config files
+// of some requests, beside those, and below dir, except in the excluded files and folders.
+func (t *Target) Occurrences(dir string, exclude []string, reqs ...Request) ([]report.Occurrence, error) {
+	var checks []options.Reading
+	for _, req := range reqs {
+		if s, files := t.readerOf(req); s != nil {
+			checks = append(checks, options.Reading{Settings: s, Files: files})
+		} else if _, err := t.Resolve(req); err != nil {
+			return nil, err
+		}
+	}
+	if checks == nil {
+		return nil, nil
+	}
+	return options.Occurrences(checks, options.Folder{Dir: dir, Exclude: exclude})
+}
+
 func sameLine(a, b report.Source) bool { return a.File == b.File && a.Line == b.Line }
 
 // readerOf returns nil for a request without files, or with an error that [Target.Resolve] reports.

@@ -34,7 +34,7 @@ func SplitConfig(f ConfigFile) ConfigFile {
 	}
 	for end := strings.LastIndexByte(f.Name, '#'); end > 0; end = strings.LastIndexByte(f.Name[:end], '#') {
 		if info, err := os.Stat(f.Name[:end]); err == nil && !info.IsDir() || f.Name[:end] == "-" {
-			return ConfigFile{Name: f.Name[:end], Selector: f.Name[end+1:]}
+			return ConfigFile{Name: f.Name[:end], Selector: f.Name[end+1:], Pins: f.Pins}
 		}
 	}
 	return f

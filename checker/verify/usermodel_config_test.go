@@ -42,8 +42,8 @@ func TestConfigWithOtherNames(t *testing.T) {
 		got := "ttl=" + req.Params["ttl"]
 		if err != nil {
 			got = err.Error()
-		} else if len(req.Caveats) > 0 {
-			got = req.Caveats[0].Text
+		} else if assumed := req.Caveats.Of("assumed"); len(assumed) > 0 {
+			got = assumed[0].Text
 		}
 		if !strings.Contains(got, want) {
 			t.Errorf("%s: got %q, want %q", text, got, want)

@@ -56,6 +56,7 @@ type Batch struct {
 
 	opt     Options
 	checks  []suite.Check
+	gates   []suite.Gate
 	jobs    []*job // in the order of their first checks
 	jobOf   []*job // by check
 	planner *planner
@@ -92,7 +93,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 	if s.File != "" {
 		c.Suite = path.Base(s.File)
 	}
-	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, planner: newPlanner(opt.spare()), searches: &sync.Map{}}
+	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, gates: s.Gates, planner: newPlanner(opt.spare()), searches: &sync.Map{}}
 	byRequest := map[[sha256.Size]byte]*job{}
 	for i := range s.Checks {
 		check := &s.Checks[i]
@@ -102,6 +103,9 @@ func New(s *suite.Suite, opt Options) *Batch {
 			k.Wanted.Properties = append(k.Wanted.Properties, report.WantedProperty{Name: p.Name, Decision: p.Text, At: p.KeyAt})
 		}
 		name, _ := targetName(check)
+		if check.Request.ConfigFiles != nil { // each file of a suite has its own pins
+			name += "\n" + check.At.File + "\n" + check.Protocol.Text
+		}
 		key := sha256.Sum256([]byte(name + "\n" + request.Key(&check.Request, request.Resources)))
 		j := byRequest[key]
 		if j == nil {

@@ -19,7 +19,7 @@ func (b *Batch) Diagnose(ctx context.Context) {
 	for i := range b.checks {
 		c, k := &b.checks[i], &b.Comparison.Checks[i]
 		fails := b.jobOf[i].badFiles || k.Verdict() == checker.Unsafe.String() && shouldBeSafe(k)
-		if c.Request.ConfigFiles == nil || !fails && (k.Verdict() != checker.Safe.String() || k.Failed()) {
+		if c.Request.ConfigFiles == nil || !fails && (k.Verdict() != checker.Safe.String() || slices.ContainsFunc(k.Differences, failsOnResult)) {
 			continue
 		}
 		t, err := b.planner.target(c)
@@ -49,6 +49,8 @@ func (b *Batch) Diagnose(ctx context.Context) {
 		}
 	}
 }
+
+func failsOnResult(d report.Difference) bool { return d.Severity == report.Error && d.Kind != "pin" }
 
 // shouldBeSafe reports whether the suite or the baseline wants a SAFE that the check did not get.
 func shouldBeSafe(k *report.Compared) bool {

@@ -17,10 +17,13 @@ import (
 )
 
 // Validate finds, without searching, the checks that do not fit their models. It
-// returns all of their errors as a [suite.ErrorList].
+// returns all of their errors as a [suite.ErrorList]. It also compares the pins.
 func (b *Batch) Validate(ctx context.Context) error {
 	b.opt.Progress.begin("checks validated", len(b.checks))
 	defer b.opt.Progress.clear()
+	if errs := b.comparePins(); errs != nil {
+		return errs
+	}
 	found := make([]suite.ErrorList, len(b.checks))
 	err := b.forEach(ctx, b.jobs, func(j *job) error {
 		for _, i := range j.checks {

@@ -16,6 +16,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/matrix"
+	"lockcheck/cmd/internal/suite"
 	"lockcheck/specs"
 )
 
@@ -27,6 +28,7 @@ type compareOptions struct {
 	update   bool
 	strict   bool
 	ifExists bool
+	pins     string // what --update-pins does with new places, or ""
 
 	jobs, workers, memory int64
 	timeout               time.Duration
@@ -77,6 +79,8 @@ func (a *app) compareCommand() *cobra.Command {
 	f.BoolVar(&o.matrix.Full, "full", false, "table: 5 Redlock nodes instead of 3; for the library, every guard for every protocol")
 	f.StringVar(&o.baseline, "baseline", "", "suite: compare with the results stored in `FILE`")
 	f.BoolVar(&o.update, "update-baseline", false, "suite: rewrite the baseline instead of comparing with it")
+	f.Var(choiceValue{&o.pins, []string{suite.Read, suite.Ignored, noNewPlaces}}, "update-pins", "suite: accept the places where the options occur today; =read or =ignored says what the new ones are")
+	f.Lookup("update-pins").NoOptDefVal = noNewPlaces
 	f.BoolVar(&o.strict, "strict-counts", false, "suite: fail if a count differs from the baseline")
 	f.BoolVar(&o.ifExists, "if-exists", false, "suite: run the first named file that exists; succeed if none does")
 	f.Var(numberValue{&o.jobs, 1, 1024}, "jobs", "checks to run at once (default: one per worker); results do not depend on it")
@@ -113,10 +117,16 @@ func (a *app) runCompare(o *compareOptions, args []string) error {
 	if args = splitNames(args); len(args) == 1 && isSuite(args[0]) {
 		return a.runSuite(o, args[0])
 	}
+	if o.pins == noNewPlaces && (slices.Contains(args, suite.Read) || slices.Contains(args, suite.Ignored)) {
+		return errors.New("write --update-pins=read or --update-pins=ignored, with the equals sign")
+	}
 	for _, name := range args {
 		if name == "-" || hasExtension(name, ".yaml", ".yml") {
 			return fmt.Errorf("compare takes one suite, not %d arguments; a suite can include others, and --config FILE reads a product's settings", len(args))
 		}
+	}
+	if o.pins != "" {
+		return errors.New("--update-pins is for a suite; name one, such as lockcheck.yaml")
 	}
 	o.matrix.Protocols, o.matrix.ReadTimeout = args, o.timeout
 	if o.matrix.HasRequirements() {

@@ -43,6 +43,13 @@ func (a *app) runSuite(o *compareOptions, name string) error {
 	if err != nil {
 		return a.suiteError(err)
 	}
+	if choice := o.pins; choice != "" {
+		if err := a.updatePins(s, choice); err != nil {
+			return a.suiteError(err)
+		}
+		o.pins = ""
+		return a.runSuite(o, name)
+	}
 	return a.runChecks(o, s)
 }
 
@@ -91,6 +98,9 @@ func (a *app) runChecks(o *compareOptions, s *suite.Suite) error {
 	if !o.quiet {
 		for _, line := range b.Origins() {
 			fmt.Fprintln(a.env.Err, line)
+		}
+		if files := b.Unpinned(); files != nil && s.File != "-" {
+			_, _ = fmt.Fprintln(a.env.Err, out.Harmless("To notice a new overlay or a renamed key too, pin the suite: lockcheck compare "+phrase.Shell(s.File)+" --update-pins"))
 		}
 	}
 	for _, warning := range b.UncheckedJobs() {

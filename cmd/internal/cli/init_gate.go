@@ -20,6 +20,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/batch"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -61,6 +62,9 @@ func refuseStreams(protocol string, files []verify.ConfigFile) error {
 }
 
 func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string) error {
+	if path, _ := repositoryOf(file).path(file); strings.Contains(path, "${{") {
+		return fmt.Errorf("%s: GitHub would evaluate the ${{ in this name; choose another", phrase.Quote(path))
+	}
 	t, err := a.resolve(name)
 	if err != nil {
 		return err
@@ -83,12 +87,16 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err != nil {
 		return err
 	}
+	text, pins, unpinned := g.pinned(text)
 	c, origins, err := a.tryGate(g.file, text, to)
 	if err != nil {
 		return err
 	}
 	if err := a.deliver(to, func(w io.Writer) error { _, err := w.Write(text); return err }); err != nil {
 		return err
+	}
+	if unpinned != nil {
+		a.warn("the gate has no pins: " + unpinned.Error() + "; list the folders that are not deployed under exclude, and run compare with --update-pins")
 	}
 	for _, warning := range g.warnings() {
 		a.warn(warning)
@@ -102,8 +110,48 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err := out.GateText(said, c, origins, out.TextOptions{Colour: to != nil && a.colour("auto")}); err != nil {
 		return err
 	}
-	_, err = io.WriteString(said, out.Harmless(jobsFor(g.file)))
+	_, err = io.WriteString(said, out.Harmless(review(g.file, pins)+jobsFor(g.file)))
 	return err
+}
+
+// pinned adds the proposed pins to the text of the suite. After an error it returns the text as it is.
+func (g *gate) pinned(text []byte) ([]byte, []suite.Pin, error) {
+	s, err := suite.Load(func(string) ([]byte, error) { return text, nil }, filepath.ToSlash(g.file))
+	if err != nil || g.request.ConfigFiles == nil {
+		return text, nil, err
+	}
+	pins, err := batch.New(s, batch.Options{}).Repin(s.Gates[0], "")
+	if err != nil {
+		return text, nil, err
+	}
+	withPins, err := suite.WithPins(text, pins)
+	if err == nil && len(withPins) > suite.MaxBytes {
+		err = errors.New("the options' names occur too often")
+	}
+	if err != nil {
+		return text, nil, err
+	}
+	return withPins, pins, nil
+}
+
+// review asks the user to confirm the pins, which are only a guess.
+func review(file string, pins []suite.Pin) string {
+	if pins == nil {
+		return ""
+	}
+	ignored := slices.DeleteFunc(slices.Clone(pins), func(p suite.Pin) bool { return p.Text == suite.Read })
+	text := fmt.Sprintf("\nReview the pins in %s: %d read, %d ignored. They say which keys\nyour program reads, which lockcheck can only guess.\n",
+		phrase.Quote(file), len(pins)-len(ignored), len(ignored))
+	var files []string
+	for _, p := range ignored {
+		if name := phrase.Quote(p.File); !slices.Contains(files, name) {
+			files = append(files, name)
+		}
+	}
+	if files != nil {
+		text += "These files have values that no check reads:\n  " + strings.Join(files, "\n  ") + "\n"
+	}
+	return text
 }
 
 const jobsRemark = "Each job has a check. When you add a job with its own values, add one for it."
@@ -339,6 +387,8 @@ func (g *gate) warnings() (all []string) {
 	for _, f := range g.request.ConfigFiles {
 		if _, inside := root.path(f.Name); root != "" && !inside {
 			all = append(all, phrase.Quote(f.Name)+" is outside the repository, so a CI job will not find it")
+		} else if strings.HasPrefix(g.fromSuite(f.Name), "../") {
+			all = append(all, phrase.Quote(f.Name)+" is not below the suite, so the gate will not notice a change to the templates or overlays in its subfolders")
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(g.request.Params)) {

@@ -8,7 +8,7 @@ import (
 )
 
 // configEcho matches the lines in which a suite says what it read from a file.
-var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n`)
+var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n`)
 
 func TestTutorial(t *testing.T) {
 	for _, page := range []string{"check-your-settings.md", "model-your-lock.md", "model-your-clocks.md"} {

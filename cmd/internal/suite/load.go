@@ -18,6 +18,7 @@ type loader struct {
 	read    func(name string) ([]byte, error)
 	errs    ErrorList
 	checks  []Check
+	gates   []Gate
 	names   map[string]report.Place // of the checks
 	files   map[string]bool         // that were read
 	open    []string                // that include the one being read, outermost first
@@ -41,7 +42,7 @@ func Load(read func(name string) ([]byte, error), file string) (*Suite, error) {
 	if len(l.errs) > 0 {
 		return nil, l.errs
 	}
-	return &Suite{File: file, Files: slices.Sorted(maps.Keys(l.files)), Checks: l.checks}, nil
+	return &Suite{File: file, Files: slices.Sorted(maps.Keys(l.files)), Checks: l.checks, Gates: l.gates}, nil
 }
 
 // load reads one file.
@@ -61,9 +62,10 @@ func (l *loader) root(r *reader, root *yaml.Node) {
 	keep := func(to **yaml.Node) func(key, value *yaml.Node) {
 		return func(_, value *yaml.Node) { *to = value }
 	}
-	before := len(l.errs)
+	before, gate := len(l.errs), Gate{File: r.file}
 	if !r.object(root, "a suite", []field{
 		{"version", keep(&version)}, {"include", keep(&include)}, {"defaults", keep(&defaults)}, {"checks", keep(&checks)},
+		{"exclude", gate.readExclude(r)}, {"pins", gate.readPins(r)},
 	}) {
 		return
 	}
@@ -80,6 +82,7 @@ func (l *loader) root(r *reader, root *yaml.Node) {
 	if include != nil {
 		r.list(include, "include", func(n *yaml.Node) { l.include(r, n) })
 	}
+	l.gates = append(l.gates, gate)
 	d := &entry{r: r}
 	if defaults != nil {
 		r.object(defaults, "defaults", d.fields())

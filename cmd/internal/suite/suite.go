@@ -22,6 +22,7 @@ type Suite struct {
 	File   string
 	Files  []string // File and everything that it includes
 	Checks []Check  // in order: those of included files first
+	Gates  []Gate   // of each file
 }
 
 // Check is one check, with the defaults of its file and one choice of each list

@@ -228,7 +228,7 @@ func Conditions(r *report.Report) Facts {
 			continue
 		}
 		switch c.Kind {
-		case report.CaveatAssumed, report.CaveatPrecondition, report.CaveatRestricted:
+		case report.CaveatAssumed, report.CaveatPrecondition, report.CaveatRestricted, report.CaveatConfig:
 			label, text = "Assumes", cmp.Or(c.Brief, trimPrefixes(text, "This assumes that ", "SAFE assumes that ", "SAFE assumes ", "Restricted: "))
 		case report.CaveatUntested:
 			label, text = "Untested", trimPrefixes(text, "Untested: ")

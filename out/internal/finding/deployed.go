@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/describe"
 )
 
@@ -15,7 +16,24 @@ func Diagnosed(c *report.Compared, path func(string) string) describe.Diagnosed 
 }
 
 // Invalid reports whether the check could not run because of its config files.
-func (f Finding) Invalid() bool { return f.Check.Report == nil && f.Check.Diagnosis != nil }
+func (f Finding) Invalid() bool {
+	return f.Check.Report == nil && f.Check.Diagnosis != nil && !f.IsPin()
+}
+
+// IsPin reports whether f is about one place that differs from its pin.
+func (f Finding) IsPin() bool { return len(f.Differences) == 1 && f.Differences[0].Kind == "pin" }
+
+// Accept says how to accept the places that differ from a check's pins, or returns "".
+func Accept(c *report.Compared) string {
+	command := "lockcheck compare " + phrase.Shell(c.At.File) + " --update-pins"
+	switch {
+	case slices.ContainsFunc(c.Differences, func(d report.Difference) bool { return d.Kind == "pin" && d.Got == report.PinNew }):
+		return "If the change is intended, say whether your program reads the new keys:\n" + command + "=read\n" + command + "=ignored"
+	case slices.ContainsFunc(c.Differences, func(d report.Difference) bool { return d.Kind == "pin" }):
+		return "If the change is intended, accept it:\n" + command
+	}
+	return ""
+}
 
 // Problems returns the problems of the check's config files that account for f. They have one place.
 func (f Finding) Problems() []report.Problem {
@@ -35,6 +53,9 @@ func (f Finding) Problems() []report.Problem {
 
 // At returns the deployed line that is at fault, or else the check's place in its suite.
 func (f Finding) At() report.Place {
+	if f.IsPin() {
+		return f.Differences[0].At
+	}
 	if all := f.Problems(); len(all) > 0 {
 		return PlaceOf(f.Check, all[0])
 	}

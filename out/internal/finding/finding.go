@@ -23,9 +23,21 @@ type Finding struct {
 
 // Of returns a finding for each property of a check. One for the whole check
 // comes first if something differs or is undecided that no property accounts for.
-func Of(c *report.Compared) []Finding {
+func Of(c *report.Compared) (all []Finding) {
+	var others []report.Difference
+	for _, d := range c.Differences {
+		if d.Kind == "pin" { // each has a place of its own
+			all = append(all, Finding{Check: c, Differences: []report.Difference{d}})
+		} else {
+			others = append(others, d)
+		}
+	}
+	return append(all, ofResult(c, others)...)
+}
+
+func ofResult(c *report.Compared, differences []report.Difference) []Finding {
 	if c.Report == nil {
-		return []Finding{{Check: c, Differences: c.Differences}}
+		return []Finding{{Check: c, Differences: differences}}
 	}
 	var all []Finding
 	undecided := false
@@ -34,7 +46,7 @@ func Of(c *report.Compared) []Finding {
 		undecided = undecided || p.Decision == checker.Undecided
 	}
 	whole := Finding{Check: c}
-	for _, d := range c.Differences {
+	for _, d := range differences {
 		attributed := false
 		for i := range all {
 			if causes(all[i].Property, d) {
@@ -141,6 +153,9 @@ func (f Finding) Open() string {
 
 // Name returns the property's name, or "whole check".
 func (f Finding) Name() string {
+	if f.IsPin() {
+		return f.Differences[0].Name
+	}
 	if f.Property == nil {
 		return "whole check"
 	}
@@ -161,6 +176,9 @@ func (f Finding) Counterexample() *checker.PropertyResult {
 // Sentence says what was found and what was expected. It is not capitalized,
 // because it may begin with a name.
 func (f Finding) Sentence() string {
+	if f.IsPin() {
+		return f.Differences[0].String() + ". " + Accept(f.Check)
+	}
 	var parts []string
 	if p := f.Property; p != nil && p.Decision == checker.Violated {
 		full := f.Unabridged()

@@ -92,11 +92,14 @@ func hash(parts ...string) string {
 
 // The rules for findings about a whole check.
 const verdictRule, countsRule, settingsRule = "lockcheck/verdict", "lockcheck/counts", "lockcheck/settings"
+const pinsRule = "lockcheck/pins"
 
 func ruleID(f finding.Finding) string {
 	switch {
 	case f.Property != nil:
 		return prose.Printable(cmp.Or(f.Property.Name, "property"))
+	case f.IsPin():
+		return pinsRule
 	case f.Invalid():
 		return settingsRule
 	case f.Failed() && f.Differences[0].Kind == "verdict":
@@ -111,6 +114,8 @@ func ruleOf(f finding.Finding) rule {
 		short, violation = cmp.Or(describe.Meaning(f.Check.Report, *p), p.Name), f.Check.Report.Meanings[p.Name].Broken
 	} else if ruleID(f) == verdictRule {
 		short = "the verdict of a check is the expected one"
+	} else if f.IsPin() {
+		short = "the options occur where the suite has pinned them"
 	} else if f.Invalid() {
 		short = "the deployed settings can be read, and the product accepts them"
 	}
@@ -127,6 +132,9 @@ func resultOf(c *report.Comparison, f finding.Finding, ruleIndex int) Result {
 	// GitHub tracks alerts by primaryLocationLineHash alone: without ours, it would
 	// reopen existing alerts and confuse the checks that one line of a matrix makes.
 	fingerprint := hash(c.Suite, f.Check.Name, ruleID(f))
+	if f.IsPin() {
+		fingerprint = hash(fingerprint, f.Name())
+	}
 	r := Result{
 		RuleID: ruleID(f), RuleIndex: ruleIndex, Level: "warning",
 		Message:      text(f.Check.Name + ": " + f.Message(c.RepositoryPath)),

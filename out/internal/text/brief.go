@@ -77,7 +77,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		}
 		blocks = append(blocks, p.block(optional, (*printer).blank))
 	}
-	add(always, describe.Conditions(r))
+	add(always, describe.Conditions(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
 		field(important, "Assumes", r.Assumptions...)
 		field(important, "Holds", describe.Names(r, checker.Holds))

@@ -112,7 +112,10 @@ func differenceLines(c *report.Comparison, colour bool) string {
 			if k.Diagnosis != nil && d.Kind == "verdict" {
 				level = "note"
 			}
-			line(k.At, level, k.Name, text)
+			line(cmp.Or(d.At, k.At), level, k.Name, text)
+		}
+		for text := range strings.Lines(finding.Accept(k)) {
+			b.WriteString("    " + strings.TrimSpace(text) + "\n")
 		}
 		if k.Diagnosis != nil {
 			b.WriteString(adviceLines(finding.Diagnosed(k, nil).Advice()))

@@ -21,7 +21,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 	p.headlineOf(r)
 	p.faultTable(e)
 	if p.opt.Brief {
-		p.facts(describe.Conditions(r).With("Options", r.Origins...))
+		p.facts(describe.Conditions(withoutDoubts(r)).With("Options", r.Origins...))
 		p.fit(briefRows, []block{p.block(optional, func(b *printer) { b.field("More", moreHint) })})
 		return p.flush(w)
 	}

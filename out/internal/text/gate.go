@@ -5,6 +5,7 @@ import (
 	"io"
 	"slices"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
@@ -40,7 +41,7 @@ func Gate(w io.Writer, suite *report.Comparison, origins []string, opt term.Text
 		}
 		p.gateCheck(c)
 		if c.Report != nil && !c.Failed() {
-			conditions = merged(conditions, describe.Conditions(c.Report))
+			conditions = merged(conditions, describe.Conditions(withoutDoubts(c.Report)))
 		}
 	}
 	if len(suite.Checks) > 1 {
@@ -82,4 +83,19 @@ func merged(all, more describe.Facts) describe.Facts {
 		}
 	}
 	return all
+}
+
+// doubts returns the warnings that other values may be deployed. They follow the headline of a SAFE or of figures.
+func doubts(r *report.Report) report.CaveatList {
+	if r.Result != nil && r.Result.Verdict != checker.Safe {
+		return nil
+	}
+	return r.CaveatList.Of(report.CaveatConfig).Warnings()
+}
+
+// withoutDoubts returns a report without the caveats that its headline has given.
+func withoutDoubts(r *report.Report) *report.Report {
+	rest := *r
+	rest.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), func(c report.Caveat) bool { return slices.Contains(doubts(r), c) })
+	return &rest
 }

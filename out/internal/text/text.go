@@ -77,6 +77,9 @@ func (p *printer) headlineOf(r *report.Report) {
 		style = term.Caution
 	}
 	p.hang(word, style, word+"  ", describe.Answer(r), term.Plain)
+	for _, text := range doubts(r).Texts() {
+		p.wrap(prose.Pad("", len("SAFE  ")), text, term.Caution)
+	}
 }
 
 // safeSentences continues the answer of a SAFE.

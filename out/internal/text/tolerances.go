@@ -13,6 +13,9 @@ import (
 func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p := newPrinter(opt)
 	p.thresholdHeadline(describe.TolerancesAnswer(t), t.Limit)
+	for _, text := range doubts(t.Request).Texts() {
+		p.wrap(prose.Pad("", len("THRESHOLD  ")), text, term.Caution)
+	}
 	p.wrap(prose.Pad("", len("THRESHOLD  ")), describe.TolerancesExcept(t), term.Caution)
 	if p.opt.Brief {
 		p.briefTolerances(t)
@@ -48,7 +51,9 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 		p.recommendation(r)
 	}
 	p.blank()
-	p.facts(describe.ToleranceConditions(t))
+	rest := *t
+	rest.Request = withoutDoubts(t.Request)
+	p.facts(describe.ToleranceConditions(&rest))
 	p.field("More", moreHint)
 }
 

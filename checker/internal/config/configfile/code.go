@@ -2,10 +2,7 @@ package configfile
 
 import (
 	"cmp"
-	"fmt"
 	"strings"
-
-	"lockcheck/model/textfile"
 )
 
 // source finds the values that stand beside a name in Go, Java, Python, JavaScript and
@@ -60,10 +57,14 @@ const maxExpression = 40
 // code adds the settings in source code. The key of each is its name, below the call or
 // object literal that holds it.
 func (p *parser) code(text string, l *language, at place) error {
-	if !l.isSupported() {
-		return &textfile.Error{Err: fmt.Errorf("%s source %w", l.name, errLanguage)}
+	if at.key == nil {
+		p.Code, p.language = true, l
 	}
-	p.Code = p.Code || at.key == nil
+	if !l.isSupported() && at.key != nil {
+		return errLanguage
+	} else if !l.isSupported() {
+		p.Foreign, p.language, l = l.name, foreign, foreign
+	}
 	c := &source{parser: p, language: l, text: text, tokens: tokenize(text, l), file: p.begin(at, nil), byToken: map[int]*assignment{}}
 	if c.scan() {
 		c.labels, c.names = c.label(), c.declarations()

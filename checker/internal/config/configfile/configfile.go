@@ -62,6 +62,12 @@ type Setting struct {
 	EmptyMapping        bool // it is {}
 	// Override is set in an anchored mapping if another one merges it and replaces this key.
 	Override *Override
+	// Rival is the line of a repeated key or a late merge key. Parsers differ on whether that
+	// replaces this setting. It is 0 if there is none.
+	Rival int
+
+	// Patches is set in an instruction of Kustomize or kubectl. It is the path that this removes or replaces.
+	Patches []string
 
 	Argument bool   // it is part of a command line
 	Program  string // of a Compose service: its image and command, without flags
@@ -92,11 +98,14 @@ type Document struct {
 	Include  int       // the first line that brings in text from elsewhere, or 0
 	Parts    int       // the number of documents in the file
 	// Nested says that the file is YAML or JSON, where a dot in a key is an ordinary character.
-	Nested  bool
-	Patches []Patch
+	Nested bool
 	// JSONPatch says that the file has operations of a JSON patch, even if they only add.
 	JSONPatch bool
 	Creations []*Creation // in file order
+	// Foreign names the language of code whose comments and strings were only guessed.
+	Foreign string
+
+	language *language // of code
 }
 
 type parser struct {
@@ -105,6 +114,7 @@ type parser struct {
 	// aliases expand exponentially or refer to themselves.
 	budget    int
 	templates map[templateKey]template
+	branches  bool // it has kept all branches of a template, which may repeat a key
 }
 
 // Parse reads a file whose text is UTF-8 with LF line ends. The name's extension selects

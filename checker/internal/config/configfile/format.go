@@ -19,6 +19,14 @@ func extension(name string) string {
 	return filepath.Ext(name)
 }
 
+// IsConfiguration reports whether a file's name is that of a configuration file, a script or a template.
+func IsConfiguration(name string) bool {
+	ext, base := extension(name), strings.ToLower(filepath.Base(name))
+	_, hasLines := lineFormats[ext]
+	return hasLines || slices.Contains(strings.Fields(".yaml .yml .json .jsonc .toml .xml .tf .tfvars .hcl .nomad .conf"), ext) ||
+		strings.HasSuffix(base, ".tpl") || strings.HasPrefix(base, ".env") || strings.HasPrefix(base, "dockerfile")
+}
+
 // lineFormats holds the formats that [parser.lines] reads, each with a pattern for the
 // comments that only it has. The pattern's first group is not part of the comment.
 var lineFormats = map[string]struct {

@@ -73,6 +73,10 @@ var (
 		quotes:  []quote{{open: `"`, close: `"`, multiline: true, embeds: "#{"}, longSingle, {open: "`", close: "`", multiline: true}},
 		heredoc: pattern(`^<<(?:[-~]["']?(\w+)["']?|["']?([A-Z_]+)["']?)`),
 	}
+	// foreign reads any other language. Since it cannot tell them apart, it skips the comments of all.
+	foreign = &language{name: "code", blocks: true, nested: true, quotes: []quote{tripleDouble, double}, comment: pattern(
+		`^(?:--\[=*\[(?s:.*?)(?:\]=*\]|\z)|\{-(?s:.*?)(?:-\}|\z)|\(\*\s(?s:.*?)(?:\*\)|\z)|#if 0(?s:.*?)(?:#endif|\z)|` +
+			`\n=\w(?s:.*?)(?:\n=cut|\z)|(?://|#|--|%[ %]|;;|\n[ \t]*[;']).*)`)}
 	// anyC reads code of the C family that has no extension and no sign of its language.
 	anyC = &language{name: "code", comment: pattern(`^(?://|#[ !]).*`), blocks: true, regexps: true, quotes: []quote{
 		tripleDouble, double, single, {open: "`", close: "`", multiline: true, raw: true},
@@ -86,7 +90,7 @@ var languages = map[string]*language{
 	".ts": javascript, ".tsx": javascript, ".mts": javascript, ".cts": javascript,
 }
 
-// unsupported names the languages whose comments could be mistaken for settings.
+// unsupported names the languages that are read as [foreign].
 var unsupported = map[string]string{
 	".c": "C", ".h": "C", ".cc": "C++", ".cpp": "C++", ".cxx": "C++", ".hh": "C++", ".hpp": "C++", ".m": "Objective-C", ".mm": "Objective-C",
 	".clj": "Clojure", ".cljc": "Clojure", ".cljs": "Clojure", ".edn": "Clojure", ".coffee": "CoffeeScript", ".cr": "Crystal", ".cue": "CUE",
@@ -96,8 +100,7 @@ var unsupported = map[string]string{
 	".swift": "Swift", ".tcl": "Tcl", ".vb": "Visual Basic", ".vue": "Vue", ".zig": "Zig",
 }
 
-var errLanguage = errors.New("is not supported; give the values as flags. The supported languages are " +
-	"C#, Go, Groovy, Java, JavaScript, Kotlin, PHP, Python, Ruby, Scala and TypeScript")
+var errLanguage = errors.New("the language of an embedded document is not supported")
 
 // languageOf returns the language that an extension or an opening tag names, or nil. One
 // that is not supported has only its name.

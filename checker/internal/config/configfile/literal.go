@@ -89,6 +89,11 @@ func (c *source) evaluate(s span, depth int) (value, bool) {
 		}
 		return c.inUnit(parts[0], match[1], depth)
 	}
+	if fallback, ok := c.afterVariable(s); ok {
+		v, ok := c.evaluate(fallback, depth)
+		v.kind = Fallback
+		return v, ok
+	}
 	if factors := c.split(s, "*"); len(factors) > 1 {
 		return c.product(factors, depth)
 	}
@@ -117,6 +122,19 @@ func (c *source) evaluate(s span, depth int) (value, bool) {
 		}
 	}
 	return c.named(s, depth)
+}
+
+// afterVariable returns the default in "process.env.TTL || 5", and likewise after ?? or "or".
+func (c *source) afterVariable(s span) (span, bool) {
+	for _, operator := range []string{"|", "?", "or"} {
+		parts := c.split(s, operator)
+		last := parts[len(parts)-1]
+		if (operator == "or" && len(parts) == 2 || len(parts) == 3 && parts[1].start == parts[1].end) &&
+			slices.ContainsFunc(c.tokens[s.start:parts[0].end], func(t token) bool { return t.is("env", "ENV", "environ", "getenv") }) {
+			return last, true
+		}
+	}
+	return s, false
 }
 
 // split divides a span at an operator between two operands, outside brackets.

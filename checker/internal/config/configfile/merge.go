@@ -18,30 +18,31 @@ type Override struct {
 type pair struct {
 	key, value *yaml.Node
 	from       []*yaml.Node // the mappings that it was merged through
+	rival      int          // see [Setting.Rival]
 }
 
 // pairs returns a mapping's entries as YAML defines them: its own keys override those that
 // "<<" merges, and an earlier merged mapping overrides a later one.
 func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 	var merged []*yaml.Node
+	own, beforeMerge, mergeLine := map[string]int{}, 0, 0
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		switch key, value := dereference(n.Content[i]), dereference(n.Content[i+1]); {
 		case !p.visit(key, at):
 			return nil
 		case key.Value != "<<":
-			all = append(all, pair{key: key, value: n.Content[i+1]})
+			// Other formats repeat a name to make a list.
+			if j, repeated := own[key.Value]; repeated && !p.branches && (key.Column > 0 || p.Nested && at.offset == 0) {
+				all[j].rival = at.line(key.Line)
+			}
+			own[key.Value], all = len(all), append(all, pair{key: key, value: n.Content[i+1]})
+			continue
 		case value.Kind == yaml.SequenceNode:
 			merged = append(merged, value.Content...)
 		default:
 			merged = append(merged, value)
 		}
-	}
-	if merged == nil {
-		return all
-	}
-	lines := map[string]int{}
-	for _, own := range all {
-		lines[own.key.Value] = own.key.Line
+		beforeMerge, mergeLine = len(all), at.line(n.Content[i].Line)
 	}
 	at.depth++
 	for _, source := range merged {
@@ -54,11 +55,16 @@ func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 		}
 		for _, entry := range p.pairs(source, at) {
 			entry.from = append(slices.Clip(entry.from), source)
-			if line, overridden := lines[entry.key.Value]; overridden {
-				p.override(entry, at.address, at.line(line))
-			} else {
-				all, lines[entry.key.Value] = append(all, entry), entry.key.Line
+			j, overridden := own[entry.key.Value]
+			if !overridden {
+				own[entry.key.Value], all = len(all), append(all, entry)
+				continue
 			}
+			rival := 0
+			if mine, theirs := dereference(all[j].value), dereference(entry.value); j < beforeMerge && (isCollection(mine) || mine.Value != theirs.Value) {
+				all[j].rival, rival = mergeLine, at.line(all[j].key.Line) // Helm lets a later merge win
+			}
+			p.override(entry, Override{Mapping: at.address, Line: at.line(all[j].key.Line)}, rival)
 		}
 	}
 	return all
@@ -89,13 +95,13 @@ func (p *parser) noteTemplate(n *yaml.Node, name string, start int, at place) {
 	}
 }
 
-func (p *parser) override(entry pair, mapping *Key, line int) {
+func (p *parser) override(entry pair, by Override, rival int) {
 	for _, source := range entry.from {
 		id := templateKey{source, entry.key.Value}
 		t := p.templates[id]
 		delete(p.templates, id)
 		for i := t.start; i < t.end; i++ {
-			p.Settings[i].Override = &Override{mapping, line, t.doubtful}
+			p.Settings[i].Override, p.Settings[i].Rival = &Override{by.Mapping, by.Line, t.doubtful}, rival
 		}
 	}
 }

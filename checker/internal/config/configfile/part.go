@@ -3,6 +3,7 @@ package configfile
 import (
 	"cmp"
 	"go/build/constraint"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -101,6 +102,11 @@ func (p *Part) forProfile(names string) *Part {
 
 // Conditional reports whether the part applies only to some profiles.
 func (p *Part) Conditional() bool { return p.conditions != nil }
+
+// Condition returns the profiles and cloud platforms for which the part applies, as the file writes them.
+func (p *Part) Condition() string {
+	return strings.Join(slices.Sorted(maps.Values(p.conditions)), " and ")
+}
 
 // Profiles returns the profiles in the part's condition, and the groups that it defines, sorted.
 func (p *Part) Profiles() []string {

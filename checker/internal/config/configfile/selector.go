@@ -61,14 +61,20 @@ func (o Outline) names(of func(*Part) []string) (names []string) {
 // IsTopLevel reports whether a name is a key at the top level, in upper or lower case.
 func (o Outline) IsTopLevel(name string) bool { return o.topLevel[strings.ToLower(name)] }
 
-// PartNames returns the selectors of a part: its resource, if it has a name, and its number.
-func (o Outline) PartNames(p *Part) (names []string) {
+// ResourceNames returns the selectors of a part's resource, if it has a name.
+func (p *Part) ResourceNames() (names []string) {
 	if p.Kind != "" && !placeholder().MatchString(p.Name) {
 		names = append(names, strings.TrimSuffix(p.Kind+"/"+p.Name, "/"))
 		if p.Namespace != "" && !placeholder().MatchString(p.Namespace) {
 			names = append(names, p.Kind+"/"+p.Namespace+"/"+p.Name)
 		}
 	}
+	return names
+}
+
+// PartNames returns the selectors of a part: those of its resource, and its number.
+func (o Outline) PartNames(p *Part) []string {
+	names := p.ResourceNames()
 	if o.numbered {
 		names = append(names, strconv.Itoa(p.Number))
 	}

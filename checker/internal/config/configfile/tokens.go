@@ -133,7 +133,7 @@ func (x *lexer) commentLength(rest string) int {
 		}
 		return len(rest)
 	}
-	if !strings.Contains("/#?\\\n", rest[:1]) {
+	if !strings.Contains("/#?\\\n", rest[:1]) && x.language != foreign {
 		return 0
 	}
 	return len(x.comment().FindString(rest))

@@ -114,6 +114,9 @@ func (p *parser) mapping(n *yaml.Node, at place) {
 			}
 			p.node(pair.value, below)
 		}
+		for i := start; i < len(p.Settings) && pair.rival > 0; i++ {
+			p.Settings[i].Rival = pair.rival
+		}
 		p.noteTemplate(n, pair.key.Value, start, at)
 	}
 	p.declaration(fields, at)
@@ -189,7 +192,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 				list = at.inside()
 			}
 			list = list.item(cmp.Or(name, strconv.Itoa(i)))
-			list.address.items = [2]int{i + 1, i + 1}
+			list.address.item = true
 			list.address.single = name == "" && value.Kind == yaml.MappingNode && len(value.Content) == 2
 			p.node(item, list)
 		case !p.visit(value, at):
@@ -198,7 +201,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 		default:
 			at.noteProfile(value.Value, value.Line)
 			for _, w := range words(value.Value, value.Line) {
-				w.item = i + 1
+				w.item = true
 				args = append(args, w)
 			}
 		}

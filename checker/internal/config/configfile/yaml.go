@@ -73,6 +73,7 @@ func (p *parser) yamlOrTemplate(text string, at place) ([]*yaml.Node, error) {
 		return roots, nil
 	}
 	ends := indexLines(text)
+	p.branches = true
 	for _, span := range directive().FindAllStringIndex(text, -1) {
 		if inserts().MatchString(text[span[0]:span[1]]) {
 			p.include(at.line(ends.line(span[0])))

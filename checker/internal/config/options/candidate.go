@@ -72,7 +72,7 @@ func (r *reader) find(pointedAt func(candidate) bool) error {
 	siblings := map[string][]*specs.Option{} // by prefix, the options that are certainly the product's
 	for i := range all {
 		c := &all[i]
-		c.certain = c.certain || pointedAt(*c) || c.option.Beside != nil && (accompanied[c.prefix] || len(names[c.prefix]) > 1 || c.inProductsSection())
+		c.certain = c.certain || c.in.confirmed[c.Key] || pointedAt(*c) || c.option.Beside != nil && (accompanied[c.prefix] || len(names[c.prefix]) > 1 || c.inProductsSection())
 		if c.certain {
 			r.parents[c.Key.Parent] = true
 			if !slices.Contains(siblings[c.prefix], c.option) {

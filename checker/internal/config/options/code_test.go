@@ -86,8 +86,8 @@ func TestSourceCode(t *testing.T) {
 		js("import x from 'x'\nexport const LOCK_DURATION = 9000", "--ttl 9s"),
 		js("import x from 'x'\nconst LOCK_DURATION = 9000\nexport {LOCK_DURATION}", "--ttl 9s"),
 
-		one("redisson", "a.rs", "let lock_watchdog_timeout = 9000;", "a.rs: Rust source is not supported"),
-		one("redisson", "a", "use std::time;\nlet lock_watchdog_timeout = 9000;", "a: Rust source is not supported"),
+		one("redisson", "a.rs", "let lock_watchdog_timeout = 9000;", "?a.rs: lockcheck does not know Rust | --ttl 9s"),
+		one("redisson", "a", "use std::time;\nlet lock_watchdog_timeout = 9000;", "?a: lockcheck does not know Rust"),
 		one("redisson", "a.yml", "a.lua: |\n  --[[\n  lockWatchdogTimeout = 9000\n  ]]", "a.yml:3: lockWatchdogTimeout is only mentioned"),
 	} {
 		s.check(t)

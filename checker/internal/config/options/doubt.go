@@ -15,11 +15,18 @@ import (
 // files do not prove that, this file adds an untested caveat instead of refusing them.
 
 func (v *view) warnOfDoubts() {
-	for _, doubt := range []error{v.gaps(), v.unusedConstant()} {
-		if doubt != nil {
-			v.warn(doubt.Error()+".", "Select the part that you deploy, as FILE#PATH.")
+	if doubt := v.gaps(); doubt != nil {
+		v.warn(doubt.Error()+".", "If these are different locks, check each as FILE#PATH.")
+	}
+	if doubt := v.unusedConstant(); doubt != nil {
+		v.warn(doubt.Error()+".", "Make sure that the lock gets it.")
+	}
+	for _, f := range v.files {
+		if f.Foreign != "" {
+			v.warn(fmt.Sprintf("%s: lockcheck does not know %s, and may have mistaken a comment or a string for a setting.", f.name, f.Foreign), "Compare the values that it read with the file.")
 		}
 	}
+	v.warnOfPatches()
 	v.warnOfEmptyMappings()
 	for _, first := range v.firstOfEachOption() {
 		if len(flagsOf(*first.option)) == 0 {

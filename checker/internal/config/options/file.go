@@ -17,8 +17,9 @@ import (
 // File is a deployed file or source code.
 type File struct {
 	Name     string
-	Text     []byte // if nil, the file is read
-	Selector string // the PATH of FILE#PATH
+	Text     []byte          // if nil, the file is read
+	Selector string          // the PATH of FILE#PATH
+	Pins     map[string]bool // whether each place is read, by its key; nil without a gate
 }
 
 type file struct {
@@ -32,6 +33,12 @@ type file struct {
 	mentioned  map[string]bool
 	parsed     map[string]selector
 	slots      map[slot][]*configfile.Setting // see settingsAt
+	invalid    bool                           // it was not named, and cannot be parsed
+
+	pins       map[string]bool
+	confirmed  map[*configfile.Key]bool   // the settings that the pins say are read
+	keys       map[*configfile.Key]string // see placeKeys
+	conditions map[int][]string
 }
 
 // parseFiles reads each file once. One that is given with several selectors has all of them.
@@ -69,7 +76,7 @@ func (f File) parse() (_ *file, err error) {
 	document, err := configfile.Parse(f.Name, string(text))
 	parsed := &file{
 		Document: document, name: f.Name, argument: f.Name, text: string(text), outline: document.Outline(),
-		mentioned: map[string]bool{}, parsed: map[string]selector{},
+		pins: f.Pins, mentioned: map[string]bool{}, parsed: map[string]selector{},
 	}
 	base := strings.ToLower(filepath.Base(f.Name))
 	parsed.spring = !parsed.Code && !parsed.outline.IsTopLevel("quarkus") &&

@@ -16,7 +16,9 @@ func readText(product string, files ...File) string {
 	}
 	got := phrase.Flags(s.Flags()) + ";"
 	for _, c := range s.Caveats {
-		got += " " + c.Text
+		if !isAssumption(c) {
+			got += " " + c.Text
+		}
 	}
 	return got
 }

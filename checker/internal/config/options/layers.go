@@ -21,6 +21,7 @@ type view struct {
 
 	otherSwitches []candidate // see dropOtherSwitches
 	lostSwitches  []lostSwitch
+	setAside      map[slot]bool // the settings that seem to be meant for something else
 
 	overlays map[*file][]*file // of a file, those that override one of its options
 	// reverts says that the options keep their defaults on purpose, because a later file
@@ -65,6 +66,9 @@ func (r *reader) newView(profiles []string) (*view, error) {
 			}
 			continue
 		}
+		if c.Rival > 0 && !r.isGiven(*c.option) && !v.isRepeated(c) {
+			return nil, c.refuse(c.option, "%s%s may be replaced by line %d, on which YAML parsers differ; write each key once, and << first", c.path(), c.shown(), c.Rival)
+		}
 		if c.Null && c.in != r.files[0] { // an overlay's null removes the key
 			continue
 		}
@@ -78,6 +82,16 @@ func (r *reader) newView(profiles []string) (*view, error) {
 	}
 	v.applyPrecedence()
 	return v, nil
+}
+
+// isRepeated reports whether the last occurrence of a repeated key has the same value.
+func (v *view) isRepeated(c candidate) bool {
+	for _, d := range slices.Backward(v.named) {
+		if d.Rival == 0 && d.Part == c.Part && d.option == c.option && d.Address.String() == c.Address.String() {
+			return !clash(c, d)
+		}
+	}
+	return false
 }
 
 // resolve looks up a variable once, however often the files use it.

@@ -34,7 +34,9 @@ func (s scenario) check(t *testing.T) {
 	settings, err := s.read(strings.Fields(s.args))
 	got := phrase.Flags(settings.Flags()) + ";\n" + strings.Join(settings.Echo, "\n")
 	for _, c := range settings.Caveats {
-		got += "\ncaveat: " + c.Text
+		if !isAssumption(c) {
+			got += "\ncaveat: " + c.Text
+		}
 	}
 	wants := strings.Split(s.want, " | ")
 	doubt := slices.IndexFunc(settings.Caveats, func(c specs.Caveat) bool { return c.Kind == "config" && c.Fix != "" })
@@ -55,6 +57,9 @@ func (s scenario) check(t *testing.T) {
 		t.Errorf("%s --config %s with %q:\ngot  %s\nwant %s", s.product, s.args, s.files, got, s.want)
 	}
 }
+
+// isAssumption reports whether a caveat is the one that every result without pins has.
+func isAssumption(c specs.Caveat) bool { return c.Kind == "config" && c.Fix == "" }
 
 func one(product, name, text, want string) scenario {
 	file, _, _ := strings.Cut(name, "#")
@@ -149,7 +154,7 @@ func TestPrecedence(t *testing.T) {
 	const jobs = "@EnableSchedulerLock(defaultLockAtMostFor = \"10m\")\nclass A {\n  @SchedulerLock(lockAtMostFor = \"2h\", name = \"backup\")\n  fun a() {}\n"
 	for _, s := range []scenario{
 		// Merge keys.
-		one("patroni", "a.yml", "x-dcs: &d {ttl: 25, loop_wait: 5}\ndcs: {ttl: 70, <<: *d}", "--loop-wait 5s --ttl 1m10s | a.yml:1: ttl 25 is overridden by a.yml:2 | !template"),
+		one("patroni", "a.yml", "x-dcs: &d {ttl: 25, loop_wait: 5}\ndcs: {<<: *d, ttl: 70}", "--loop-wait 5s --ttl 1m10s | a.yml:1: ttl 25 is overridden by a.yml:2 | !template"),
 		one(k8s, "a.yml", "web: &w {leaseDuration: 20s}\napi: {<<: *w, leaseDuration: 90s}", "--lease-duration 90s | assumes that web is only a template | 'a.yml#web'"),
 		one(k8s, "a.yml#web", "web: &w {leaseDuration: 20s}\napi: {<<: *w, leaseDuration: 90s}", "--lease-duration 20s"),
 		one(k8s, "a.yml", "_a: &a {leaseDuration: 20s}\n_b: &b {leaseDuration: 30s}\nc: {<<: [*a, *b]}", "--lease-duration 20s"),

@@ -65,23 +65,16 @@ func (r *reader) readLenient(v *view) (found bool) {
 	wanted := slices.DeleteFunc(slices.Clone(r.Options), func(o specs.Option) bool {
 		return !o.Lenient || r.given[o.Name] != "" || o.Flag != "" && r.isGiven(o)
 	})
-	if len(wanted) == 0 {
-		return false
-	}
-	names, named, sections := newMatcher(wanted), map[string][]candidate{}, map[string][]candidate{}
-	for c := range r.candidates {
-		if c.match = names.match(c.key, c.in); c.option != nil {
-			if len(named[c.option.Name]) < maxValues && r.isLenientOption(c) && v.includes(c) {
-				named[c.option.Name] = append(named[c.option.Name], c)
-			}
-		} else if choice, ok := bySection(c, wanted); ok && sections[choice.option.Name] == nil && v.includes(c) {
-			sections[choice.option.Name] = []candidate{choice}
+	named := map[string][]candidate{}
+	for _, c := range r.lenientOptions() {
+		if len(named[c.option.Name]) < maxValues && v.includes(c) {
+			named[c.option.Name] = append(named[c.option.Name], c)
 		}
 	}
 	for _, o := range wanted {
 		settings := named[o.Name]
 		if o.BySection && !slices.ContainsFunc(settings, candidate.isValid) {
-			settings = sections[o.Name]
+			settings = v.bySection(&o)
 		}
 		if settings != nil {
 			r.addLenient(o, settings)
@@ -94,23 +87,45 @@ func (r *reader) readLenient(v *view) (found bool) {
 	return found
 }
 
+// lenientOptions returns the settings of the options that [specs.Option.Lenient] marks.
+func (r *reader) lenientOptions() (all []candidate) {
+	wanted := slices.DeleteFunc(slices.Clone(r.Options), func(o specs.Option) bool { return !o.Lenient })
+	if len(wanted) == 0 {
+		return nil
+	}
+	names := newMatcher(wanted)
+	for c := range r.candidates {
+		if c.match = names.match(c.key, c.in); c.option != nil && len(all) < maxCandidates && r.isLenientOption(c) {
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
 // bySection turns a setting in a section such as consul.host, or PATRONI_CONSUL_HOST, into the
-// value of the option that the section chooses.
-func bySection(c candidate, wanted []specs.Option) (candidate, bool) {
-	i := slices.IndexFunc(wanted, func(o specs.Option) bool { return o.BySection })
-	if i < 0 || c.Kind == configfile.Mention {
-		return c, false
+// value of the option that the section chooses. A section of the modelled value wins.
+func (v *view) bySection(o *specs.Option) (chosen []candidate) {
+	modelled := false
+	for c := range v.candidates {
+		words := slices.DeleteFunc(slices.Clone(c.key.words), func(word string) bool { return slices.Contains(structural, word) })
+		words = words[slices.IndexFunc(words, func(word string) bool { return slices.Contains(o.Sections, word) })+1:]
+		if len(words) < 2 || o.Values[words[0]] == nil || c.Kind == configfile.Mention || !v.includes(c) {
+			continue
+		}
+		if o.Untested[words[0]] == "" {
+			modelled = true
+		} else if chosen == nil {
+			s := *c.Setting
+			s.Kind, s.Value = configfile.Literal, words[0]
+			c.Setting, c.match = &s, match{option: o, name: o.Name, keys: 2}
+			chosen = []candidate{c}
+		}
 	}
-	o := &wanted[i]
-	words := slices.DeleteFunc(slices.Clone(c.key.words), func(word string) bool { return slices.Contains(structural, word) })
-	words = words[slices.IndexFunc(words, func(word string) bool { return slices.Contains(o.Sections, word) })+1:]
-	if len(words) < 2 || o.Untested[words[0]] == "" {
-		return c, false
+	if modelled && chosen != nil {
+		v.warn(fmt.Sprintf("%s: the result assumes that %s does not choose the %s.", chosen[0].place(), chosen[0].path(), o.Name), "If it does, give --"+o.Name+" "+chosen[0].Value+".")
+		return nil
 	}
-	chosen := *c.Setting
-	chosen.Kind, chosen.Value = configfile.Literal, words[0]
-	c.Setting, c.match = &chosen, match{option: o, name: o.Name, keys: 2}
-	return c, true
+	return chosen
 }
 
 func (r *reader) isLenientOption(c candidate) bool {

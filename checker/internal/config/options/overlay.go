@@ -3,9 +3,7 @@ package options
 import (
 	"fmt"
 	"slices"
-	"strings"
 
-	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
 )
 
@@ -82,76 +80,25 @@ func (v *view) rejectUnselectedOverlays() error {
 	return nil
 }
 
-// maxPatches is the number of operations that a file's patches may have.
-const maxPatches = 1000
-
-// rejectPatches handles the patches that only Kustomize can apply, because their effect
-// depends on the kustomization.
-func (v *view) rejectPatches() error {
-	resources := slices.DeleteFunc(slices.Clone(v.kept), func(c candidate) bool { return c.Part.Kind == "" || v.isGiven(*c.option) })
-	if len(resources) == 0 || len(v.files) == 1 {
-		return nil
-	}
-	shifts, layers := 0, 0
-	for _, f := range v.files {
-		for _, patch := range f.Patches {
-			if patch.Shifts {
-				shifts++
-			}
-		}
-		if slices.ContainsFunc(f.outline.Parts(), func(p *configfile.Part) bool { return p.Kind == resources[0].Part.Kind }) {
-			layers++
-		}
-	}
-	for _, f := range v.files {
-		patches := slices.Concat(f.Patches, v.untargetedPatches(f))
-		if len(patches) > maxPatches {
-			return fmt.Errorf("%s: more than %d patches; give the output of `kustomize build` instead", f.name, maxPatches)
-		}
-		own := v.where(func(d candidate) bool { return d.in == f })
-		for _, c := range resources {
-			if d, repeated := ofOption(own, c.option); c.in == f || repeated && !clash(c, d) {
-				continue
-			}
-			address := c.Address.Segments()
-			for _, patch := range patches {
-				positions := layers == 1 && (shifts == 0 || shifts == 1 && patch.Shifts) // as they are in c's file
-				if (patch.Part == nil || patch.Part.SameResource(c.Part)) && patch.Touches(address, positions) {
-					at := candidate{located: located{&configfile.Setting{Key: c.Key, Address: c.Address, Line: patch.Line}, f}}
-					return at.refuse(c.option, "the patch may remove or replace %s; check the output of `kustomize build` instead", c.origin())
-				}
-			}
-		}
-	}
-	return nil
-}
-
-// untargetedPatches returns the command lines and nulls of the strategic merge patches whose
-// name does not say what they apply to: those inside a kustomization, and those that have
-// neither an image nor a resource of their name in an earlier file.
-func (v *view) untargetedPatches(f *file) (patches []configfile.Patch) {
-	complete := map[*configfile.Part]bool{}
+// patchesOf returns the operations in a file that may remove or replace one of some settings.
+// Only Kustomize knows their target, so lockcheck does not apply them.
+func patchesOf(f *file, settings []candidate) (all []candidate) {
 	for i := range f.Settings {
 		s := &f.Settings[i]
-		complete[s.Part] = complete[s.Part] || s.Key.Name == "image" || s.Key.Name == "selector"
-	}
-	named := map[string]bool{}
-	for _, earlier := range v.files[:slices.Index(v.files, f)] {
-		for _, part := range earlier.outline.Parts() {
-			named[part.Kind+"/"+part.Name] = true
-		}
-	}
-	for i := range f.Settings {
-		s := &f.Settings[i]
-		if !s.Null && s.Key.Name != "args" && s.Key.Name != "command" {
+		if s.Patches == nil {
 			continue
 		}
-		embedded := strings.HasPrefix(s.Address.String(), "patches")
-		if embedded || f.later && s.Part.Kind != "" && !complete[s.Part] && !named[s.Part.Kind+"/"+s.Part.Name] {
-			if path := configfile.ResourcePath(s.Address); len(path) > 0 {
-				patches = append(patches, configfile.Patch{Path: path, Line: s.Line})
-			}
+		if n := slices.IndexFunc(settings, func(c candidate) bool { return c.in != f && c.Part.Kind != "" && s.Touches(c.Setting) }); n >= 0 {
+			all = append(all, candidate{located: located{s, f}, match: match{option: settings[n].option}})
 		}
 	}
-	return patches
+	return all
+}
+
+func (v *view) warnOfPatches() {
+	for _, f := range v.files {
+		if patches := patchesOf(f, v.kept[:min(len(v.kept), maxValues)]); patches != nil && !v.isGiven(*patches[0].option) {
+			v.warn(fmt.Sprintf("%s: the patch may remove or replace %s.", patches[0].place(), patches[0].option.Name), "Check the output of `kustomize build` instead.")
+		}
+	}
 }

@@ -3,34 +3,30 @@ package options
 import "testing"
 
 func TestPatches(t *testing.T) {
-	const containers, refused, read = "/spec/template/spec/containers", "b.yml: | the patch may remove or replace a.yml:4", "--lease-duration 70s"
+	const containers, doubted, read = "/spec/template/spec/containers", "?b.yml: | the patch may remove or replace", "--lease-duration 70s"
 	base := deployment("a", "{name: proxy, args: [--v=1]}, {name: m, image: i, args: [--v=1, --leader-elect, --lease-duration, 70s]}")
 	op := func(op, path string) string { return "- {op: " + op + ", path: " + containers + path + ", value: x}\n" }
 	for patch, want := range map[string]string{
-		op("replace", "/1/args"):                      refused,
-		op("add", "/1/args"):                          refused,
-		op("remove", "/1"):                            refused,
-		op("remove", "/1/args/1"):                     refused + " | --leader-elect",
-		op("remove", "/1/args/2"):                     refused,
-		op("replace", "/1/args/3"):                    refused,
-		op("remove", "/0") + op("replace", "/0/args"): refused,
-		"- {op: move, from: " + containers + "/1/args, path: /spec/unused}": refused,
-		"patches:\n- patch: |\n    " + op("remove", "/1/args"):              refused,
+		op("replace", "/1/args"):                      doubted,
+		op("add", "/1/args"):                          doubted,
+		op("remove", "/1"):                            doubted,
+		op("remove", "/1/args/1"):                     doubted,
+		op("remove", "/1/args/2"):                     doubted,
+		op("replace", "/1/args/3"):                    doubted,
+		op("remove", "/0") + op("replace", "/0/args"): doubted,
+		"- {op: move, from: " + containers + "/1/args, path: /spec/unused}": doubted,
+		"patches:\n- patch: |\n    " + op("remove", "/1/args"):              doubted,
 
-		op("replace", "/1/image") + op("replace", "/0/args") + op("replace", "/1/args/0"): read,
-		op("remove", "/1/args/0"):                 read,
+		op("replace", "/1/image"):                 read,
 		op("add", "/1/args/-") + op("test", "/1"): read,
 		op("add", "/1/args/2"):                    read,
 
-		deployment("a", "{name: m, $patch: replace, image: j}"):                                     refused,
-		deployment("a", "{name: m, $patch: delete}"):                                                refused,
-		deployment("a", "{$patch: replace}, {name: n}"):                                             refused,
-		deployment("a", "") + "$patch: delete":                                                      refused,
-		deployment("any", "{name: m, args: [--leader-elect]}"):                                      refused,
-		"patches:\n- patch: |\n    spec: {template: {spec: {containers: [{name: m, args: []}]}}}\n": refused,
-		deployment("a", "{name: proxy, $patch: delete}"):                                            read,
-		deployment("b", "{name: m, $patch: delete}"):                                                read,
-		deployment("b", "{name: m, image: j, args: [--v=2]}"):                                       read,
+		deployment("a", "{name: m, $patch: replace, image: j}"): doubted,
+		deployment("a", "{name: m, $patch: delete}"):            doubted,
+		deployment("a", "{$patch: replace}, {name: n}"):         doubted,
+		deployment("a", "") + "$patch: delete":                  doubted,
+		deployment("a", "{name: proxy, $patch: delete}"):        read,
+		deployment("b", "{name: m, image: j, args: [--v=2]}"):   read,
 
 		deployment("a", "{name: m, args: [--lease-duration=70s]}"):                 "b.yml:4: args drops leader-elect of a.yml:4 | with --leader-elect",
 		deployment("a", "{name: m, args: [--v=2]}"):                                "b.yml:4: args drops leader-elect",

@@ -18,9 +18,16 @@ func (v *view) applyPrecedence() {
 	v.dropConstants()
 	v.dropUnselectedLines()
 	v.dropMergedKeys()
+	v.setAside = map[slot]bool{}
+	for _, c := range v.kept {
+		v.setAside[slotOf(c.Part, c.Address)] = true
+	}
 	v.dropJobDefaults()
 	v.dropLongerKeys()
 	v.dropOtherSwitches()
+	for _, c := range v.kept {
+		delete(v.setAside, slotOf(c.Part, c.Address))
+	}
 }
 
 // drop removes settings. The function sees all of them in v.kept.
@@ -137,11 +144,12 @@ func (v *view) dropMergedKeys() {
 		}
 	}
 	v.drop(func(c candidate) bool {
-		if c.Override == nil || !inUse[c.Override.Mapping] {
+		if c.Override == nil || c.Override.Doubtful && !inUse[c.Override.Mapping] {
 			return false
 		}
+		v.reverts = v.reverts || isSetting(*c.option) // a merge is shallow, so nothing need take its place
 		caveat := ""
-		if name := c.Address.Names()[0]; c.Override.Doubtful {
+		if name := c.Address.Names()[0]; c.Override.Doubtful || !inUse[c.Override.Mapping] && !v.site(c).template {
 			caveat = fmt.Sprintf("%s: the result assumes that %s is only a template. If it is deployed too, check it with %s.",
 				c.place(), phrase.Quote(name), report.ConfigFlags([]string{c.in.argument + "#" + name}))
 		}
@@ -215,7 +223,7 @@ func (v *view) dropLongerKeys() {
 	v.drop(func(c candidate) bool {
 		winner, hasExact := ofOption(exact, c.option)
 		switch {
-		case c.extra == "" || c.negated || isNew(c):
+		case c.extra == "" || c.negated || isNew(c) || c.in.confirmed[c.Key]:
 			return false
 		case hasExact && (!clash(c, winner) || !isForeign(c) && !isCamel(c)):
 			return false

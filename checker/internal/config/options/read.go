@@ -19,8 +19,10 @@ import (
 //   - selection.go, profile.go and layers.go keep those that the user selects and no later file overrides;
 //   - precedence.go drops those that another one takes precedence over;
 //   - this file applies the rest, and conflict.go says how to choose if they disagree;
-//   - gap.go, overlay.go and unread.go reject values that agree, but may not be the deployed ones,
-//     and doubt.go warns of the less certain cases.
+//   - overlay.go rejects values that a later file may replace, and gap.go, doubt.go and folder.go
+//     warn of others that may not be the deployed ones.
+//
+// These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
 
 // maxValues is the number of different values of options that the files may hold.
 const maxValues = 100
@@ -48,14 +50,9 @@ type reader struct {
 	read map[string]bool // options, by name
 }
 
-// selected returns a reader that has found and selected the options of some files.
-func (s *Settings) selected(given []File) (*reader, error) {
-	files, err := parseFiles(given, s.Timeout)
-	if err != nil {
-		return nil, err
-	}
+func (s *Settings) newReader(files []*file) *reader {
 	wanted := s.FileOptions()
-	r := &reader{
+	return &reader{
 		Settings: s, matcher: newMatcher(wanted), wanted: wanted, files: files,
 		profiles:   namesIn(files, configfile.Outline.Profiles, defaultProfile),
 		platforms:  namesIn(files, configfile.Outline.Platforms, noPlatform),
@@ -63,7 +60,25 @@ func (s *Settings) selected(given []File) (*reader, error) {
 		variables: sync.OnceValue(func() variables { return indexVariables(files) }),
 		parents:   map[*configfile.Key]bool{}, read: map[string]bool{},
 	}
+}
+
+// unpinned returns a reader that has found and selected the options of some files.
+func (s *Settings) unpinned(given []File) (*reader, error) {
+	files, err := parseFiles(given, s.Timeout)
+	if err != nil {
+		return nil, err
+	}
+	r := s.newReader(files)
 	return r, r.findAndSelect()
+}
+
+// selected is like unpinned, without the settings that a gate ignores.
+func (s *Settings) selected(given []File) (*reader, error) {
+	r, err := s.unpinned(given)
+	if err != nil {
+		return nil, err
+	}
+	return r.applyPins(), nil
 }
 
 // ReadFiles adds the options in deployed files. Flags that are already set win. Of the
@@ -81,9 +96,6 @@ func (s *Settings) ReadFiles(given []File) error {
 	if err := r.apply(v); err != nil {
 		return err
 	}
-	if err := v.checkUnreadFiles(); err != nil {
-		return err
-	}
 	if err := r.reportMentions(v); err != nil {
 		return err
 	}
@@ -98,6 +110,12 @@ func (s *Settings) ReadFiles(given []File) error {
 		return err
 	}
 	r.reportUnread(v)
+	if slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return isSetting(o) && !r.isGiven(o) }) {
+		v.warnOfImports()
+		if r.files[0].pins == nil {
+			v.warnOfUnnamedFiles()
+		}
+	}
 	if s.Options != nil {
 		r.reportDefaults(unset)
 	}
@@ -124,7 +142,7 @@ func (r *reader) apply(v *view) error {
 		r.read[c.option.Name] = true
 	}
 	for _, w := range append([]*view{v}, v.others...) {
-		for _, reject := range []func() error{w.rejectPatches, w.rejectLostSwitches, w.rejectUnselectedOverlays} {
+		for _, reject := range []func() error{w.rejectLostSwitches, w.rejectUnselectedOverlays} {
 			if err := reject(); err != nil {
 				return err
 			}
@@ -343,6 +361,13 @@ func (v Vocabulary) FileOptions() []specs.Option {
 	return append(all, v.own...)
 }
 
+func (r *reader) fileNames() (names []string) {
+	for _, f := range r.files {
+		names = append(names, f.name)
+	}
+	return slices.Compact(names)
+}
+
 func (r *reader) fileLabels() string {
 	var labels []string
 	for _, f := range r.files {
@@ -353,6 +378,9 @@ func (r *reader) fileLabels() string {
 
 func (r *reader) noOptions() error {
 	path := r.fileLabels()
+	if slices.ContainsFunc(r.files, func(f *file) bool { return len(f.pins) > 0 }) {
+		return fmt.Errorf("%s: no option is pinned as read", path)
+	}
 	var names []string
 	hint := ""
 	for _, o := range r.wanted {

@@ -9,7 +9,8 @@ import (
 
 func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 	const k8s, app, low = "k8s-lease", "application.yml", "r: {lockWatchdogTimeout: 1000}"
-	const asks, warns = "application.yml:2: this loads lock.yml:1, which may change lockWatchdogTimeout; add lock.yml to the files directly after", "--ttl 9s; application.yml:2: spring.config.import loads"
+	const other = "A file that was not checked has another value: "
+	const asks, warns = "--ttl 9s; " + other + "lock.yml:1: lockWatchdogTimeout 1000.", "--ttl 9s; application.yml:2: spring.config.import loads"
 	imports := func(location string, others ...string) []string {
 		return append([]string{app, "r: {lockWatchdogTimeout: 9000}\nspring: {config: {import: " + location + "}}"}, others...)
 	}
@@ -21,32 +22,38 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		product string
 		files   []string // names and texts
 		args    string   // $ is the first file
-		want    string   // the start, or all of it if it ends in !
+		want    string   // a part of the result, which ends in !
 	}{
 		{"redisson", imports("lock.yml", "lock.yml", low), "$", asks},
 		{"redisson", imports("'optional:file:./lock.yml'", "lock.yml", low), "$", asks},
-		{"redisson", imports("['vault://a', 'classpath:/lock.yml']", "lock.yml", low), "$", asks},
-		{"redisson", imports("'db.yml, lock.yml'", "lock.yml", low), "$", asks},
-		{"redisson", imports("db.yml", "db.yml", "spring.config.import: [lock.yml, db.yml]", "lock.yml", low), "$", "db.yml:1: this loads lock.yml:1"},
+		{"redisson", imports("['vault://a', 'classpath:/lock.yml']", "lock.yml", low), "$", warns},
+		{"redisson", imports("'db.yml, lock.yml'", "lock.yml", low, "db.yml", ""), "$", asks},
+		{"redisson", imports("db.yml", "db.yml", "spring.config.import: [lock.yml, db.yml]", "lock.yml", low), "$", asks},
 		{"redisson", imports("db.yml", "db.yml", "spring.config.import: db.yml"), "$", "--ttl 9s;!"},
 		{"redisson", imports("lock.yml", "lock.yml", low), "$ lock.yml", "--ttl 1s;!"},
-		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", "application.yml:2: this loads lock.yml:1, which may change lockWatchdogTimeout; move"},
+		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", warns},
 		{"redisson", imports("lock.yml", "lock.yml", "r: {lockWatchdogTimeout: 9000}"), "$", "--ttl 9s;!"},
 		{"redisson", imports("'file:/etc/shop/lock.yml'", "ops/lock.yml", low), "$ ops/lock.yml", "--ttl 1s;!"},
 		{"redisson", imports("'optional:lock.yml'"), "$", warns},
 		{"redisson", imports("'configserver:http://u:hunter2@h'"), "$", warns},
 		{"redisson", imports("'${MORE}'"), "$", warns},
 		{"redisson", []string{"a.properties", "r.lockWatchdogTimeout=${T:9000}\nspring.config.import=optional:file:.env[.properties]", ".env", "T=1000"}, "$",
-			"a.properties:1: lockWatchdogTimeout takes its value from .env:1"},
+			other + ".env:1: T 1000"},
 
-		{k8s, compose(variable, "d/.env", "T=20s"), "$", "d/c.yml:3: LEASE_DURATION takes its value from d/.env:1, which is not read; add d/.env"},
+		{k8s, compose(variable, "d/.env", "T=20s"), "$", other + "d/.env:1: T 20s"},
+		{k8s, []string{"a.yml", "e: {leaseDuration: 60s}", "b.yml", "e: null"}, "$", other + "b.yml:1: e."},
+		{k8s, []string{"a.yml", "args: [--lease-duration=60s]", "b.yml", "args: [--v=2]"}, "$", other + "b.yml:1: args."},
+		{k8s, []string{"a.yml", deployment("a", "{name: m, args: [--lease-duration=60s]}"), "b.yml", "- {op: remove, path: /spec/template/spec/containers/0/args}"}, "$", other + "b.yml:1: patch."},
+		{"redisson", []string{"a.yml", "lockWatchdogTimeout: 9000", "below/b.yml", low, "notes.md", low,
+			"suite.yml", "version: 1\nchecks: [{protocol: redisson, durations: {lockWatchdogTimeout: 1000}}]",
+			"result.json", `{"schema": "lockcheck/result/v1", "lockWatchdogTimeout": 1000}`}, "$", "--ttl 9s;!"},
 		{k8s, compose(variable, "d/.env", "T=20s"), "$ d/.env", "--lease-duration 20s;"},
 		{k8s, compose(variable, "d/.env", "T=20s", "prod.env", "T=30s"), "$ prod.env", "--lease-duration 30s;"},
 		{k8s, compose(variable, "d/.env", "T=60s\nRETRY_PERIOD=9s"), "$", plain},
 		{k8s, compose(variable, ".env", "T=20s"), "$", plain},
-		{k8s, compose("{env_file: [w.env], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3: this loads d/w.env:1"},
-		{k8s, compose("{env_file: [{path: w.env}], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", "d/c.yml:3: this loads d/w.env:1"},
-		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}", "d/w.env", "LEASE_DURATION=9s\nTZ=UTC"), "$", plain + " This assumes"},
+		{k8s, compose("{env_file: [w.env], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", other + "d/w.env:1"},
+		{k8s, compose("{env_file: [{path: w.env}], environment: [LEASE_DURATION=60s]}", "d/w.env", "RETRY_PERIOD=9s"), "$", other + "d/w.env:1"},
+		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}", "d/w.env", "LEASE_DURATION=9s\nTZ=UTC"), "$", other + "d/w.env:1: LEASE_DURATION 9s"},
 		{k8s, compose("{env_file: w.env, environment: [LEASE_DURATION=60s]}"), "$", plain + " d/c.yml:3: env_file names a file that was not read"},
 	} {
 		t.Chdir(t.TempDir())
@@ -62,7 +69,7 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		for name := range strings.FieldsSeq(strings.ReplaceAll(c.args, "$", c.files[0])) {
 			files = append(files, File{Name: name})
 		}
-		if got := filepath.ToSlash(readText(c.product, files...)) + "!"; !strings.HasPrefix(got, c.want) || strings.Contains(got, "hunter2") {
+		if got := filepath.ToSlash(readText(c.product, files...)) + "!"; !strings.Contains(got, c.want) || strings.Contains(got, "hunter2") {
 			t.Errorf("%q, --config %s:\ngot  %s\nwant %s", c.files, c.args, got, c.want)
 		}
 	}

@@ -1,0 +1,244 @@
+package options
+
+import (
+	"cmp"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
+	"lockcheck/specs"
+)
+
+// The other files of this package guess which keys a program reads. A gate records the user's
+// answer for each place where an option's name occurs, and this file lists those places.
+
+// A Reading is the settings and the files of one check.
+type Reading struct {
+	*Settings
+	Files []File
+}
+
+// Occurrences returns the places in the files of some checks of one product, then those in the
+// files beside these and below a folder.
+func Occurrences(checks []Reading, below Folder) (all []report.Occurrence, err error) {
+	var given []*file
+	var read []candidate
+	var r *reader
+	index := map[[2]string]int{}
+	for _, check := range checks {
+		if r, err = check.unpinned(check.Files); err != nil {
+			return nil, err
+		}
+		given = append(given, r.files...)
+		places, named := r.occurrences(), r.named
+		isRead := r.applyPins().isRead()
+		for _, c := range named {
+			if isRead(c) {
+				read = append(read, c)
+			}
+		}
+		for _, p := range places {
+			id := [2]string{p.File, p.Key}
+			if _, known := index[id]; !known {
+				index[id], all = len(all), append(all, p.Occurrence)
+			}
+			o := &all[index[id]]
+			o.Selected, o.Read = o.Selected || p.Selected, o.Read || p.Selected && isRead(p.candidate)
+		}
+	}
+	others, err := r.unnamedFiles(given, read, below)
+	for _, f := range others {
+		for _, p := range r.unnamed(f, read).occurrences() {
+			p.Selected = false
+			all = append(all, p.Occurrence)
+		}
+	}
+	return all, err
+}
+
+// applyPins returns a reader without the settings that the files' pins ignore.
+func (r *reader) applyPins() *reader {
+	if r.files[0].pins == nil {
+		return r
+	}
+	for _, f := range r.files {
+		keys := f.placeKeys()
+		f.confirmed, f.slots = map[*configfile.Key]bool{}, nil
+		f.Settings = slices.DeleteFunc(slices.Clone(f.Settings), func(s configfile.Setting) bool {
+			read, pinned := f.pins[keys[s.Key]]
+			f.confirmed[s.Key] = read
+			return pinned && !read
+		})
+	}
+	pinned := r.newReader(r.files)
+	_ = pinned.findAndSelect() // the selectors were valid for the whole files
+	return pinned
+}
+
+// isRead returns a test for the settings whose values reach the check, unless a later file overrides them.
+func (r *reader) isRead() func(candidate) bool {
+	read := map[*configfile.Key]bool{}
+	for _, c := range slices.Concat(r.named, r.lenientOptions()) {
+		read[c.Key] = r.isSelected(c)
+	}
+	v, err := r.agreedView()
+	return func(c candidate) bool {
+		return c.Setting != nil && read[c.Key] && (err != nil || !v.setAside[slotOf(c.Part, c.Address)])
+	}
+}
+
+func (r *reader) isSelected(c candidate) bool {
+	active, _ := r.activate(r.selection.profiles)
+	open := c.Part.Profiles() != nil && r.unselected(r.profiles) != nil || c.Part.Platforms() != nil && r.unselected(r.platforms) != nil
+	return r.selection.keeps(c) && (open || c.Part.Applies(active))
+}
+
+// A place is an occurrence, and its setting if it has one.
+type place struct {
+	report.Occurrence
+	candidate candidate
+}
+
+// occurrences returns the places in the reader's files, each file's by line.
+func (r *reader) occurrences() (all []place) {
+	settings := slices.Concat(r.named, r.doubtful, r.mentions, r.lenientOptions(), r.misspelled())
+	for _, f := range r.files {
+		var own []place
+		settings = append(settings, patchesOf(f, r.named[:min(len(r.named), maxValues)])...)
+		keys, lines, seen := f.placeKeys(), strings.Split(f.text, "\n"), map[string]bool{}
+		for _, c := range settings {
+			if key := keys[c.Key]; c.in == f && !seen[key] {
+				seen[key] = true
+				o := report.Occurrence{File: f.name, Key: key, Line: c.Line, Selected: r.isSelected(c)}
+				o.Value, o.Template = c.fingerprint(lines[min(c.Line, len(lines))-1])
+				own = append(own, place{o, c})
+			}
+		}
+		own = append(own, r.inText(f, lines, own)...)
+		slices.SortStableFunc(own, func(a, b place) int { return a.Line - b.Line })
+		all = append(all, own...)
+	}
+	return all
+}
+
+// misspelled returns the keys that are nearly the name of a duration.
+func (r *reader) misspelled() (all []candidate) {
+	for c := range r.candidates {
+		if c.option != nil || len(c.key.words) == 0 {
+			continue
+		}
+		last := c.key.words[c.key.keyStart(len(c.key.words)-1):]
+		if i := slices.IndexFunc(r.wanted, func(o specs.Option) bool {
+			return !o.Generic && o.Flag != "" && plausible(o, *c.Setting) &&
+				slices.ContainsFunc(o.Names(), func(name string) bool { return extends(last, name) || misspells(last, name) })
+		}); i >= 0 {
+			c.option = &r.wanted[i]
+			all = append(all, c)
+		}
+	}
+	return all
+}
+
+var (
+	action     = regexp.MustCompile(`\{\{.*?\}\}|<%.*?%>`)
+	plainValue = regexp.MustCompile(`^\{\{-?\s*([$\w.]+)\s*(?:\|\s*quote\s*)?-?\}\}$`)
+	opensBlock = regexp.MustCompile(`^\{\{-?\s*(?:if|else|with|range|/\*)`)
+	dottedName = regexp.MustCompile(`[A-Za-z][\w.-]*`)
+)
+
+// fingerprint returns a text that changes with the setting's value, and shows it only if it is
+// no secret. It also reports whether a template fills the value in.
+func (c candidate) fingerprint(line string) (value string, templated bool) {
+	actions := action.FindAllString(line, -1)
+	switch {
+	case c.isValid() && !c.option.Anything && (c.Kind != configfile.Fallback || c.Variable == ""):
+		return cmp.Or(c.duration(), c.Value), false
+	case c.Null || c.Empty:
+		return "null", false
+	case c.Kind == configfile.Placeholder && c.Variable != "":
+		return "$" + c.Variable, false
+	case c.Kind == configfile.Placeholder && len(actions) == 1 && plainValue.MatchString(actions[0]) && strings.HasSuffix(strings.TrimRight(line, `"' `), actions[0]):
+		return plainValue.FindStringSubmatch(actions[0])[1], true
+	case c.Value != "" || c.Strings != nil:
+		return configfile.Digest(fmt.Sprint(c.Variable, c.Value, c.Strings)), false
+	}
+	return digestOfLine(line), actions != nil
+}
+
+func digestOfLine(line string) string {
+	return configfile.Digest(strings.Join(strings.Fields(line), ""))
+}
+
+// inText returns the names that are in no setting, because they are inside a template's action
+// or in a file that cannot be parsed.
+func (r *reader) inText(f *file, lines []string, known []place) (all []place) {
+	count := map[string]int{}
+	for i, line := range lines {
+		text := line
+		if !f.invalid {
+			text = strings.Join(slices.DeleteFunc(action.FindAllString(line, -1), opensBlock.MatchString), " ")
+		}
+		if text == "" || f.Code || strings.HasPrefix(strings.TrimSpace(line), "#") || slices.ContainsFunc(known, func(p place) bool { return p.Line == i+1 }) {
+			continue
+		}
+		for _, name := range dottedName.FindAllString(text, -1) {
+			if r.match(newKey(&configfile.Key{Name: name}), f).certain {
+				all = append(all, place{Occurrence: report.Occurrence{File: f.name, Key: numbered(count, name+f.conditionsAt(i+1)), Line: i + 1, Value: digestOfLine(line), Template: true}})
+				break
+			}
+		}
+	}
+	return all
+}
+
+// placeKeys names each setting by its resource, its keys and its conditions. No name holds a
+// line or a position in a list, so it outlasts edits elsewhere.
+func (f *file) placeKeys() map[*configfile.Key]string {
+	if f.keys != nil {
+		return f.keys
+	}
+	f.keys = map[*configfile.Key]string{}
+	values, collections := map[string]int{}, map[string]int{}
+	for _, s := range f.Settings {
+		var names []string
+		for _, segment := range s.Address.Segments() {
+			if segment.Name != "" && (!segment.Item || !isNumber(segment.Name)) {
+				names = append(names, segment.Name)
+			}
+		}
+		if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name
+			names = append(slices.DeleteFunc(slices.Clone(names[:last]), func(name string) bool { return name == names[last] }), names[last])
+		}
+		key := strings.Join(names, ".")
+		if s.Part.Kind != "" {
+			key = cmp.Or(append(s.Part.ResourceNames(), s.Part.Kind)...) + " " + strings.TrimPrefix(key, "spec.template.spec.")
+		}
+		if condition := s.Part.Condition(); condition != "" {
+			key += ", for " + condition
+		}
+		if key += f.conditionsAt(s.Line); s.Kind == configfile.Collection {
+			f.keys[s.Key] = numbered(collections, key+" (all)")
+		} else {
+			f.keys[s.Key] = numbered(values, key)
+		}
+	}
+	return f.keys
+}
+
+func (f *file) conditionsAt(line int) string {
+	if f.conditions == nil {
+		f.conditions = f.Conditions(f.text)
+	}
+	return strings.Join(append([]string{""}, f.conditions[line]...), ", ")
+}
+
+// numbered tells the repetitions of a key apart.
+func numbered(count map[string]int, key string) string {
+	if count[key]++; count[key] > 1 {
+		return fmt.Sprintf("%s (%d)", key, count[key])
+	}
+	return key
+}

@@ -1,0 +1,90 @@
+package options
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockcheck/specs"
+)
+
+func listOccurrences(t *testing.T, product string, in Folder, files ...File) string {
+	t.Helper()
+	s, _ := Vocabulary{Options: specs.Entry{Name: product}.Options()}.Translate(nil)
+	found, err := Occurrences([]Reading{{s, files}}, in)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var lines []string
+	for _, o := range found {
+		if o.Read {
+			o.Value = "read"
+		}
+		lines = append(lines, o.Key+" = "+o.Value)
+	}
+	return strings.Join(lines, "; ")
+}
+
+func TestOccurrences(t *testing.T) {
+	const k8s = "k8s-lease"
+	for _, c := range []struct{ product, name, text, want string }{
+		{k8s, "a.yml", "all: [{e: {leaseDuration: 9s}}, {e: {leaseDuration: 9s}}]", "all.e.leaseDuration = read; all.e.leaseDuration (2) = read"},
+		{k8s, "a.yml", "e: {retryPeriod: 4s, probeRetryPeriod: 1m, leaseDuraton: 9s}", "e.retryPeriod = read; e.probeRetryPeriod = 1m; e.leaseDuraton = 9s"},
+		{k8s, "a.yml#a", "a: {retryPeriod: 4s}\nb: {retryPeriod: hunter2}", "a.retryPeriod = read; b.retryPeriod = sha256:"},
+		{"redisson", "a.yml#default", "lockWatchdogTimeout: 9000\n---\nspring.profiles: dev\nlockWatchdogTimeout: 1000", "lockWatchdogTimeout = read; lockWatchdogTimeout, for dev = 1s"},
+		{"redisson", "a.yml", "redisson: {lockWatchdogTimeout: 9000, retryAttempts: 4}\nhttp: {retryAttempts: 2}", "redisson.lockWatchdogTimeout = read; redisson.retryAttempts = read"},
+
+		{k8s, "a.go", "if slow &&\n\tbig {\n\to.LeaseDuration = time.Hour\n} else {\n\to.RetryPeriod = time.Second\n}\no.RenewDeadline = time.Minute",
+			"o.LeaseDuration, if slow&&big = read; o.RetryPeriod, if slow&&big else = read; o.RenewDeadline = read"},
+		{k8s, "a.go", "switch size {\ncase 1:\ncase 2:\n\to.LeaseDuration = time.Hour\n}", "o.LeaseDuration, switch size case 2 = read"},
+		{"redis-py", "a.py", "if key == 'hunter2':\n    r.lock('a', timeout=9)", "r.lock.timeout, if key==sha256:f52fbd32 = read"},
+		{"bullmq", "a.js", "if (slow) o.lockDuration = 9000", "o.lockDuration, if (slow) = read"},
+		{"bullmq", "a.js", "f({...(slow ? {lockDuration: 9000} : {})})", "lockDuration, slow ? = read"},
+
+		{k8s, "a.yml", "args:\n{{- if .a }}\n{{- else }}\n- --lease-duration=9s\n{{- end }}\n- --retry-period=1s\nx: {{ .Values.renewDeadline }}",
+			"args.lease-duration, if .a else = read; args.retry-period = read; Values.renewDeadline = sha256:"},
+	} {
+		name, selector, _ := strings.Cut(c.name, "#")
+		got := listOccurrences(t, c.product, Folder{Dir: t.TempDir()}, File{Name: name, Text: []byte(c.text), Selector: selector})
+		if !strings.HasPrefix(got, c.want) || strings.Count(got, ";") != strings.Count(c.want, ";") || strings.Contains(got, "hunter2") {
+			t.Errorf("%q:\ngot  %s\nwant %s", c.text, got, c.want)
+		}
+	}
+}
+
+func TestSearchStaysInItsFolder(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, name := range []string{"in/a.yml", "in/deep/er/b.yml", "in/old/c.yml", "in/node_modules/d.yml", "out/e.yml"} {
+		if err := os.MkdirAll(filepath.Dir(name), 0o700); err != nil {
+			t.Fatal(err)
+		}
+		if err := os.WriteFile(name, []byte(filepath.Base(name)[:1]+": {leaseDuration: 9s}"), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for link, target := range map[string]string{"in/folder": "../out", "in/file.yml": "../out/e.yml"} {
+		if err := os.Symlink(target, link); err != nil {
+			t.Skip(err)
+		}
+	}
+	const want = "a.leaseDuration = read; b.leaseDuration = 9s"
+	if got := listOccurrences(t, "k8s-lease", Folder{Dir: "in", Exclude: []string{"in/old"}}, File{Name: "in/a.yml"}); got != want {
+		t.Errorf("got %s, want %s", got, want)
+	}
+}
+
+func TestValuesThatDependOnTheParser(t *testing.T) {
+	const k8s = "k8s-lease"
+	for _, s := range []scenario{
+		one(k8s, "a.yml", "e: {leaseDuration: 90s}\nn: 2\ne: {enabled: true}", "a.yml:1: | line 3, on which YAML parsers differ"),
+		one(k8s, "a.json", "{\"e\": {\"leaseDuration\": \"90s\"},\n\"e\": {}}", "a.json:1: | line 2"),
+		one(k8s, "a.yml", "x: &x {leaseDuration: 20s}\ne:\n  leaseDuration: 90s\n  <<: *x", "a.yml:1: | line 3"),
+		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 20s}}\ne:\n  env: {}\n  <<: *x", "a.yml:1: | line 3"),
+		one(k8s, "a.yml", "e: {leaseDuration: 90s}\ne: {leaseDuration: 90s}\nn: 1\nn: 2", "--lease-duration 90s"),
+		one(k8s, "a.yml", "x-a: &x {retryPeriod: 4s}\ne:\n  leaseDuration: 90s\n  <<: *x", "--lease-duration 90s --retry-period 4s"),
+		one(k8s, "a.yml", "x-a: &x {env: {LEASE_DURATION: 90s}}\ne: {<<: *x, env: {TZ: UTC}}", " | so the default applies"),
+	} {
+		s.check(t)
+	}
+}

@@ -1,0 +1,117 @@
+package suite
+
+import (
+	"bytes"
+	"errors"
+	"path"
+	"regexp"
+	"slices"
+	"strings"
+
+	"go.yaml.in/yaml/v3"
+)
+
+// A Gate is what one file of a suite records about the config files of its own checks.
+type Gate struct {
+	File    string
+	Exclude []string // with paths that begin as File does
+	Pinned  bool
+	Pins    []Pin
+}
+
+// A Pin records a place where the name of an option occurs.
+type Pin struct {
+	Protocol, File, Key string // File is relative to the suite
+	Value                      // [Read], or [Ignored] and what stands there
+}
+
+// The words with which a pin begins.
+const (
+	Read    = "read"
+	Ignored = "ignored"
+)
+
+var pinPattern = regexp.MustCompile(`^(read|ignored( [^\n]*)?)$`)
+
+func (g *Gate) readExclude(r *reader) func(_, n *yaml.Node) {
+	return func(_, n *yaml.Node) {
+		r.list(n, "exclude", func(item *yaml.Node) {
+			if v, ok := r.text(item, "exclude", valuePattern, "the name of a folder or file"); ok {
+				g.Exclude = append(g.Exclude, path.Join(path.Dir(r.file), v.Text))
+			}
+		})
+	}
+}
+
+func (g *Gate) readPins(r *reader) func(_, n *yaml.Node) {
+	return func(_, n *yaml.Node) {
+		g.Pinned = r.mapping(n, "pins", func(protocol, files *yaml.Node) {
+			r.mapping(files, "pins", func(file, keys *yaml.Node) {
+				r.mapping(keys, "pins", func(key, value *yaml.Node) {
+					if v, ok := r.text(value, "pins", pinPattern, "read or ignored"); ok {
+						g.Pins = append(g.Pins, Pin{protocol.Value, file.Value, key.Value, Value{v.Text, r.at(key)}})
+					}
+				})
+			})
+		})
+	}
+}
+
+const pinsComment = `# Each place where the name of an option occurs. The checks use the values that
+# are read. The gate fails if a place appears or disappears, or an ignored one changes.
+`
+
+// WithPins returns the text of a valid suite with other pins. The rest keeps its bytes.
+func WithPins(text []byte, pins []Pin) ([]byte, error) {
+	docs, err := parse(text)
+	if err != nil || len(docs) != 1 || docs[0].Content[0].Style == yaml.FlowStyle || docs[0].Content[0].Column != 1 {
+		return nil, errors.New("the pins can be written only into a suite whose top-level keys each begin a line")
+	}
+	block := &yaml.Node{Kind: yaml.MappingNode}
+	below(block, "pins")
+	for _, p := range pins {
+		*below(block, "pins", p.Protocol, p.File, p.Key) = yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: p.Text}
+	}
+	var encoded bytes.Buffer
+	e := yaml.NewEncoder(&encoded)
+	e.SetIndent(2)
+	if err := errors.Join(e.Encode(block), e.Close()); err != nil {
+		return nil, err
+	}
+	lines, written := strings.SplitAfter(strings.TrimSuffix(string(text), "\n")+"\n", "\n"), encoded.String()
+	start, end := len(lines), len(lines)
+	keys := docs[0].Content[0].Content
+	for i := 0; i < len(keys); i += 2 {
+		if keys[i].Value == "pins" {
+			start = keys[i].Line - 1
+			if i+2 < len(keys) {
+				end = keys[i+2].Line - 1
+			}
+		}
+	}
+	for end > start+1 && (strings.TrimSpace(lines[end-1]) == "" || lines[end-1][0] == '#') { // these belong to the next key
+		end--
+	}
+	if start == len(lines) {
+		written = "\n" + pinsComment + written
+	}
+	if bytes.Contains(text, []byte("\r\n")) {
+		written = strings.ReplaceAll(written, "\n", "\r\n")
+	}
+	return []byte(strings.Join(slices.Replace(lines, start, end, written), "")), nil
+}
+
+// below returns the node at some keys, and adds the mappings that are missing.
+func below(n *yaml.Node, keys ...string) *yaml.Node {
+	for _, key := range keys {
+		i := 0
+		for i < len(n.Content) && n.Content[i].Value != key {
+			i += 2
+		}
+		if i == len(n.Content) {
+			n.Content = append(n.Content, &yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: key}, &yaml.Node{Kind: yaml.MappingNode})
+		}
+		n = n.Content[i+1]
+	}
+	return n
+}
