@@ -100,6 +100,9 @@ func decodeEntries(file, text string) ([]Entry, error) {
 		} else if err != nil {
 			return nil, yamlError(file, err)
 		}
+		for i := range e.Caveats {
+			e.Caveats[i].completeText()
+		}
 		if e.Base != "" {
 			i := slices.IndexFunc(all, func(base Entry) bool { return base.Name == e.Base && base.Base == "" })
 			if i < 0 {

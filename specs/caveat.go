@@ -9,7 +9,11 @@ import (
 // Caveat is something that a SAFE verdict rests on and that its reader would not expect.
 type Caveat struct {
 	Kind string `yaml:"kind"` // assumed, precondition, restricted, untested or ignored
-	Text string `yaml:"text"` // a whole sentence
+	// Assumes, if set, completes "SAFE assumes that ...". A catalogue's text then holds only
+	// further sentences, which loading moves to More.
+	Assumes string `yaml:"assumes"`
+	More    string `yaml:"-"`
+	Text    string `yaml:"text"` // whole sentences
 	// Fix follows Text, and says what to give. It makes the caveat a warning, which every format shows.
 	Fix string `yaml:"fix"`
 
@@ -24,6 +28,13 @@ type Caveat struct {
 	// to those that give, or do not give, these flags. [Entry.CaveatsFor] omits such a caveat.
 	Below map[string]time.Duration `yaml:"below"`
 	Given map[string]bool          `yaml:"given"`
+}
+
+// completeText makes the text of a loaded caveat begin with its assumption.
+func (c *Caveat) completeText() {
+	if c.Assumes != "" {
+		c.More, c.Text = c.Text, strings.TrimSpace("SAFE assumes that "+c.Assumes+". "+c.Text)
+	}
 }
 
 // CaveatsFor returns the entry's caveats that apply to a check. params must hold the

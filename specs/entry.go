@@ -87,7 +87,7 @@ type Entry struct {
 
 // Replacement is another lock, for the faults that no repair of this one stops.
 type Replacement struct {
-	Faults []string `yaml:"faults"` // the kinds that it cures; the entry's Recipe is never offered against them
+	Faults []string `yaml:"faults"` // the kinds that it cures, or none for all; the entry's Recipe is never offered against them
 	Title  string   `yaml:"title"`  // an imperative clause, with its condition
 	Recipe string   `yaml:"recipe"` // as in [Entry.Recipe]
 }

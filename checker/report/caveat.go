@@ -13,12 +13,28 @@ type Caveat struct {
 	Text string     `json:"text"` // one or more sentences
 	// Brief is the same as a clause without flags' values, if Text does not read as one.
 	Brief string `json:"-"`
+	// Condition is what an assumption requires, as a clause that can follow "if".
+	Condition string `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name
 	File string `json:"file,omitempty"`
 	Line int    `json:"line,omitempty"`
 	Fix  string `json:"fix,omitempty"` // what to change, in one or more sentences
+}
+
+// Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.
+func Assumption(kind CaveatKind, condition, more string) Caveat {
+	c := Caveat{Kind: kind, Text: "SAFE assumes that " + condition + ".", Brief: condition, Condition: condition}
+	if more != "" {
+		c.Text, c.Brief = c.Text+" "+more, c.Brief+". "+more
+	}
+	return c
+}
+
+// Labelled returns the caveat whose text is its kind, a colon and some sentences.
+func Labelled(kind CaveatKind, text string) Caveat {
+	return Caveat{Kind: kind, Text: strings.ToUpper(string(kind[:1])) + string(kind[1:]) + ": " + text, Brief: text}
 }
 
 // String returns the kind and the text.

@@ -20,6 +20,25 @@ type Exposure struct {
 	NoToken bool
 	// FixUndecided says that Fix is nil although a repair that was not decided might help.
 	FixUndecided bool
+	// Reading is for the lock as it is. It is nil beside an UNSAFE, or if the lock protects no data.
+	Reading *ReadingJob
+	// Recipe is the name for "lockcheck code NAME --part recipe", or empty.
+	Recipe string
+	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.
+	Replacement *Replacement
+}
+
+// ReadingJob is what becomes of a job that reads a value and writes it back.
+type ReadingJob struct {
+	Outcome Outcome // [Breaks] if it can lose an update; else [Harmless], [NotModelled] or [NotDecided]
+	Flags   string  // that it needs to be safe: "--reads fenced"; empty if none are needed or known
+}
+
+// Replacement is a lock to use instead.
+type Replacement struct {
+	Faults []string // the kinds that it withstands; none stands for all
+	Title  string   // an imperative clause, with its condition
+	Recipe string   // as in [Exposure]
 }
 
 // Fix is a repair, checked under every fault.
@@ -29,6 +48,10 @@ type Fix struct {
 	Token   string // for fencing, how to get the product's token, as sentences; or empty
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
+	// Fencing says that Flags begin with --fencing.
+	Fencing bool
+	// Reading may be nil. If such a job is safe, Flags include its flags, and Command checks it.
+	Reading *ReadingJob
 }
 
 // FaultEffect is what one kind of fault does.
@@ -45,6 +68,8 @@ type FaultEffect struct {
 	Combined bool
 	// Reason says why the lock is immune.
 	Reason string
+	// ActsAs is the kind of fault that this one can still cause, although the lock is immune.
+	ActsAs string
 	// Trial says what was tried. It is set if the fault spares the most severe property.
 	Trial *Trial
 }

@@ -3,8 +3,9 @@ package report
 // A Qualifier says why a SAFE verdict shows less than it seems to. The zero
 // value stands for an unqualified verdict.
 type Qualifier struct {
-	Mark Mark
-	Why  string // a clause: "pause never fired"
+	Mark   Mark
+	ActsAs string // for [NotApplicable], a kind of fault that the checked ones can still cause
+	Why    string // a clause: "pause never fired"
 }
 
 // Mark classifies a qualified SAFE verdict.

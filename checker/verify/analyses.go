@@ -98,6 +98,12 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	return p.extend(ctx, r, advice.AddRepairs)
 }
 
+// ReadingJob finds out whether a job that reads and then writes can lose an update after a long
+// pause, and which flags prevent that. It returns nil if the lock protects no data.
+func (p *Plan) ReadingJob(ctx context.Context) (*report.ReadingJob, error) {
+	return exposure.Reading(ctx, p.subject())
+}
+
 // Example returns a run that illustrates the SAFE result r, as a property of kind
 // [report.Example], or nil if it finds none. It prefers the race that breaks the
 // protocol without its safeguard, and falls back on a shortest run to a cover. It

@@ -44,8 +44,8 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 	} else { // only other settings are held to the requirements
 		req.Outage, req.OutageKind, req.MaxFailover = "", "", ""
 	}
-	if c.Timed {
-		req.Timed, req.Pause, req.Delay, req.Deadlock = true, "", "", nil
+	if c.Timed || c.Untimed {
+		req.Timed, req.Pause, req.Delay, req.Deadlock = c.Timed, "", "", nil
 		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
 	}
 	if c.Safety && req.Fair {
@@ -177,6 +177,18 @@ func (r runner) Command(purpose subject.Purpose) string {
 		req.Faults, req.Properties, req.Invariants, req.Fair, req.Deadlock = "", nil, nil, false, nil
 	}
 	req.Limits, req.Timed = Limits{}, purpose == subject.Requirements && req.Faults != ""
+	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
+}
+
+func (r runner) CommandWith(params map[string]string, properties ...string) string {
+	req := r.asked
+	if selects := len(req.Properties)+len(r.Target.entry().Properties) > 0; selects && !r.allProperties() && len(req.Invariants) == 0 {
+		if added := slices.DeleteFunc(slices.Clone(properties), func(name string) bool { return slices.Contains(r.Properties, name) }); len(added) > 0 {
+			req.Properties = slices.Concat(r.Properties, added)
+		}
+	}
+	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
+	req.Variant, req.Params = "", subject.Merged(subject.Merged(r.variantParams(), req.Params), params)
 	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
 }
 

@@ -12,20 +12,21 @@ verdict: unsafe
 recipe: redisson
 replacement:
   faults: [failover, restart, stale-leader]
-  title: if the data is in PostgreSQL, take its advisory lock in the job's own transaction instead
+  title: use etcd or ZooKeeper or, for data in PostgreSQL, its advisory lock in the job's own transaction
   recipe: pg-advisory
 caveats:
   - &evicts
     kind: precondition
     when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter|second-command, service: redis}
     faults: [reap]
-    text: SAFE assumes that storage checks the token atomically, and that its counter is never evicted, as it is under allkeys-lru.
+    assumes: storage checks the token atomically, and its counter is never evicted (no allkeys-lru)
   - &one-grant
     kind: precondition
     when: {guard: reject-lower|seal, token: counter, service: redis}
     faults: [failover, stale-leader]
     properties: [no-wrong-refusal]
-    text: SAFE assumes that a new primary lacks at most one grant. If it lacks more, storage can reject the current holder.
+    assumes: a new primary lacks at most one grant
+    text: If it lacks more, storage can reject the current holder.
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
@@ -45,7 +46,7 @@ params: {guard: reject-lower}
 durations: {ttl: 30s}
 verdict: safe
 caveats:
-  - &keeps-counter {<<: *evicts, text: "SAFE assumes that the token's counter is never evicted, as it is under allkeys-lru."}
+  - &keeps-counter {<<: *evicts, assumes: "the token's counter is never evicted (no allkeys-lru)"}
   - *one-grant
 assumes: {that: storage checks the token atomically with every write}
 repairs:
@@ -263,7 +264,8 @@ caveats:
   - &no-token
     kind: assumed
     when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
-    text: SAFE assumes a token that is issued only while the lock is yours. This lock has none; a bare INCR is --token second-command.
+    assumes: the token is issued only while the lock is yours
+    text: This lock has none; a bare INCR is --token second-command.
 ---
 name: redisson
 base: ttl-watchdog
@@ -288,7 +290,7 @@ restricts: [delay, partition]
 verdict: unsafe
 token: Use RFencedLock.lockAndGetToken(), and no allkeys eviction policy.
 caveats:
-  - {<<: *no-token, text: "SAFE assumes the token of RFencedLock.lockAndGetToken(); RLock has none."}
+  - {<<: *no-token, assumes: you use the token of RFencedLock.lockAndGetToken(), text: RLock has none.}
 ---
 name: redisson-fenced
 base: ttl-fencing
@@ -423,7 +425,8 @@ caveats:
     kind: assumed
     when: {release: compare}
     faults: [delay, partition, duplicate]
-    text: SAFE assumes a new lock object for each acquisition. If you reuse one, use --release compare-client.
+    assumes: each acquisition has a new lock object
+    text: If you reuse one, use --release compare-client.
 ---
 name: laravel
 base: ttl
@@ -482,4 +485,4 @@ recipe: etcd-go
 token: Get lock.key once and, if its value is lock.uuid, use its create_revision as the token.
 caveats:
   - *one-object
-  - {kind: assumed, when: {acquire-error: fails}, text: "SAFE assumes that you check the result of acquire(). The with statement does not, and runs its body without the lock after 10s."}
+  - {kind: assumed, when: {acquire-error: fails}, assumes: you check the result of acquire(), text: "The with statement does not, and runs its body without the lock after 10s."}

@@ -15,6 +15,9 @@ restricted-by:
   - {params: {pauses: after-check, extend: reacquire}, text: no pause after the extension}
 verdict: unsafe
 recipe: pg-advisory
+replacement:
+  title: use etcd or ZooKeeper or, for data in PostgreSQL, its advisory lock in the job's own transaction
+  recipe: pg-advisory
 remark: "One node's clock jump breaks it too: `check redlock-clock-jump`."
 assumes: {that: the work finishes within the lease, untimed: true}
 caveats:
@@ -173,7 +176,8 @@ caveats:
   - kind: assumed
     timed: true
     faults: [delay, loss, partition]
-    text: SAFE assumes that requests time out after --max-wait. go-redis needs ContextTimeoutEnabled for that; otherwise give its read timeout.
+    assumes: requests time out after --max-wait
+    text: go-redis needs ContextTimeoutEnabled for that; otherwise give its read timeout.
 ---
 name: node-redlock
 base: redlock-no-release

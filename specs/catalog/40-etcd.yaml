@@ -207,8 +207,8 @@ run-against: etcd client 3.7.3, server 3.4
 verdict: unsafe
 token: Use Mutex.Header().Revision as the token; for data in etcd, put Mutex.IsOwner() in each transaction.
 caveats:
-  - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], text: "SAFE assumes a client from 3.5 on; for 3.4, use --recheck no."}
-  - {kind: assumed, when: {session: fresh}, faults: [delay, loss, partition], text: "SAFE assumes a new Session for each attempt; if you reuse one, use --session kept."}
+  - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], assumes: the client is 3.5 or later, text: "For 3.4, use --recheck no."}
+  - {kind: assumed, when: {session: fresh}, faults: [delay, loss, partition], assumes: each attempt has a new Session, text: "If you reuse one, use --session kept."}
 ---
 name: etcdctl
 base: etcd

@@ -237,4 +237,4 @@ run-against: kazoo 2.11.0
 verdict: unsafe
 token: Use the czxid of your own znode, lock.node under lock.path, as the token.
 caveats:
-  - {kind: assumed, when: {resend: "yes"}, faults: [loss, partition], text: "SAFE assumes that release() retries without limit; if your command_retry can give up, use --resend no."}
+  - {kind: assumed, when: {resend: "yes"}, faults: [loss, partition], assumes: release() retries without limit, text: "If your command_retry can give up, use --resend no."}

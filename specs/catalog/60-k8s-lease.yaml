@@ -33,7 +33,7 @@ repairs:
   - {params: {clock: monotonic}, title: time the Lease on the follower's monotonic clock}
   - {params: {update: conditional}, title: check the resourceVersion on takeover}
 caveats:
-  - {kind: assumed, when: {release: after-stop}, text: "SAFE assumes that the work stops before you cancel the context; otherwise use --release before-stop."}
+  - {kind: assumed, when: {release: after-stop}, assumes: the work stops before you cancel the context, text: Otherwise use --release before-stop.}
 ---
 name: k8s-lease-fencing
 spec: k8s-lease.murphi

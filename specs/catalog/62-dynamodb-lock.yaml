@@ -33,11 +33,13 @@ limits:
 caveats:
   - kind: precondition
     when: {guard: in-store}
-    text: SAFE assumes that each write checks a value that is new for each acquisition. ownerName is the same for all holds of a client.
+    assumes: each write checks a value that is new for each acquisition
+    text: ownerName is the same for all holds of a client.
   - kind: assumed
     faults: [crash]
     properties: [recoverable]
-    text: SAFE assumes that a caller waits a whole lease in acquireLock. One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.
+    assumes: a caller waits a whole lease in acquireLock
+    text: One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.
 ---
 name: dynamodb-lock-in-store
 spec: dynamodb-lock.murphi
@@ -59,4 +61,5 @@ caveats:
   - kind: assumed
     faults: [crash]
     properties: [recoverable]
-    text: SAFE assumes that a caller waits a whole lease in acquireLock. One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.
+    assumes: a caller waits a whole lease in acquireLock
+    text: One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.

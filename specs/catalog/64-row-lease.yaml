@@ -94,5 +94,5 @@ remark: After a crash, make sure that the migration has stopped and run liquibas
 repairs:
   - {params: {row: present}, title: "on a new database, let one process finish a run before others start"}
 caveats:
-  - {kind: assumed, when: {row: present}, text: "SAFE assumes that the lock's row exists. For the first run on a new database, use --row missing."}
+  - {kind: assumed, when: {row: present}, assumes: the lock's row exists, text: "For the first run on a new database, use --row missing."}
   - {kind: assumed, unless: {guard: none, reads: plain, unlock: unchecked, expiry: never, clock: database}, text: "Liquibase has no such setting, so SAFE assumes that you change its code."}

@@ -30,22 +30,25 @@ caveats:
   - &lock-first
     kind: precondition
     when: {workload: rmw}
-    text: SAFE assumes that the read sees every earlier commit, as it does under READ COMMITTED if the lock comes first.
+    assumes: the read sees every earlier commit, as it does under READ COMMITTED if the lock comes first
   - kind: assumed
     when: {scope: session, idle-session: stays}
-    text: SAFE assumes that no idle timeout or pool ends the holder's session. To drop this assumption, use --idle-session ends.
+    assumes: no idle timeout or pool ends the holder's session
+    text: To drop this assumption, use --idle-session ends.
   - kind: assumed
     when: {scope: transaction, idle-transaction: stays, long-transaction: stays}
-    text: SAFE assumes that no timeout ends the holder's transaction. Give --idle_in_transaction_session_timeout or --transaction_timeout if the server has one.
+    assumes: no timeout ends the holder's transaction
+    text: Give --idle_in_transaction_session_timeout or --transaction_timeout if the server has one.
   - &open-transaction
     kind: assumed
     when: {scope: session, idle-transaction: ends}
-    text: SAFE assumes that no transaction is open on the lock's connection, since its timeout would end the session.
+    assumes: no transaction is open on the lock's connection, since its timeout would end the session
   - {<<: *open-transaction, when: {scope: session, idle-transaction: stays, long-transaction: ends}}
   - kind: assumed
     when: {scope: transaction, long-transaction: ends}
     timed: true
-    text: SAFE assumes no wait for the lock. transaction_timeout counts that wait too, so subtract it.
+    assumes: nobody waits for the lock
+    text: transaction_timeout counts that wait too, so subtract it.
 ---
 name: pg-advisory-same-session
 spec: pg-advisory.murphi

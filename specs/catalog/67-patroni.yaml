@@ -25,11 +25,12 @@ caveats:
   - kind: assumed
     below: {retry-timeout: 7s}
     given: {etcd-round: false}
-    text: SAFE assumes that etcd has no more addresses than retry_timeout has seconds. Each further one delays the demotion, so give their number with --etcd-addresses.
+    assumes: etcd has no more addresses than retry_timeout has seconds
+    text: Each further one delays the demotion, so give their number with --etcd-addresses.
   - kind: assumed
     below: {retry-timeout: 7s}
     given: {etcd-round: true}
-    text: SAFE assumes that --etcd-addresses also counts each address that etcd advertises and hosts does not list.
+    assumes: "--etcd-addresses also counts each address that etcd advertises and hosts does not list"
 repairs:
   - {params: {watchdog: "on"}, title: "provide a watchdog device, and set watchdog.mode to required"}
 limits:

@@ -23,11 +23,13 @@ repairs:
 caveats:
   - kind: assumed
     when: {guard: in-store}
-    text: SAFE assumes that each transaction changes the lock document, as $inc does. An update to the same value takes no write lock.
+    assumes: each transaction changes the lock document, as $inc does
+    text: An update to the same value takes no write lock.
   - kind: assumed
     when: {write-concern: majority}
     faults: [failover]
-    text: "SAFE assumes the write concern majority. With an arbiter the default is w: 1; use --write-concern primary."
+    assumes: the write concern is majority
+    text: "With an arbiter the default is w: 1; use --write-concern primary."
 ---
 name: mongodb-no-index
 spec: mongodb.murphi

@@ -17,4 +17,4 @@ repairs:
   - {params: {handler: idempotent}, title: "store the message ID under a unique key, in the same transaction as the effect"}
   - {params: {extend: from-receipt}, title: "call ChangeMessageVisibility at every half of the timeout, for buffered and running messages"}
 caveats:
-  - {kind: assumed, when: {handler: plain}, text: "SAFE assumes that SQS delivers no copy of its own, which a standard queue may do: --faults duplicate."}
+  - {kind: assumed, when: {handler: plain}, assumes: "SQS delivers no copy of its own, which a standard queue may do: --faults duplicate"}

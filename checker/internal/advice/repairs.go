@@ -114,11 +114,21 @@ func Candidates(p subject.Check) []report.Remedy {
 	for _, r := range p.Repairs() {
 		listed := slices.ContainsFunc(candidates, func(c report.Remedy) bool { return maps.Equal(c.Params, r.Params) })
 		flattered := slices.ContainsFunc(p.Settings.Faults, func(f murphi.FaultBudget) bool { return slices.Contains(r.NotFor, f.Kind) })
-		if !listed && !flattered && !maps.Equal(subject.Merged(current, r.Params), current) {
+		idle := !p.Reads() && maps.Equal(r.Params, FencedReads(p)) // a blind write reads nothing
+		if !listed && !flattered && !idle && !maps.Equal(subject.Merged(current, r.Params), current) {
 			candidates = append(candidates, report.Remedy{Flags: phrase.Flags(r.Params), Params: r.Params, Title: r.Title, NotFor: r.NotFor})
 		}
 	}
 	return candidates
+}
+
+// FencedReads returns the parameter that makes storage check the token on reads too, or nil
+// if the model lacks it or has it on.
+func FencedReads(p subject.Check) map[string]string {
+	if flag := p.FlagOf("reads"); p.Offers(flag, "fenced") && p.Settings.Params[flag] != "fenced" {
+		return map[string]string{flag: "fenced"}
+	}
+	return nil
 }
 
 // recordOutcome notes what a repair did to the violated property and the others.

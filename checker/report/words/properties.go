@@ -12,7 +12,7 @@ type Property struct {
 
 // A token fetched apart from the grant does not order the holders (see ttl-second-command),
 // so the advice is to move both.
-const consensusToken = "Take the lock and its fencing token from etcd, ZooKeeper or the database that you write to."
+const consensusToken = "Take the lock and its fencing token from etcd or ZooKeeper."
 
 const uniqueKey = "Make the work idempotent: record it under a unique key, in the same transaction as its effect."
 
@@ -34,7 +34,7 @@ var properties = map[string]Property{
 	"recoverable":                {"the lock never gets stuck", "the lock can get stuck for good", "leave the lock stuck", ""},
 	"mutual-exclusion":           {"two clients never act as holder at once", "two clients can act as holder at once", "give two holders", ""},
 	"no-write-after-newer-grant": {"no write lands after the lock has moved on", "a write can land after the lock has moved on", "let such a write land", ""},
-	"no-lost-write":              {"a committed write is never lost", "a committed write can be lost", "lose a committed write", ""},
+	"no-lost-write":              {"a committed write is never lost", "a committed write can be lost", "lose a committed write", "Let each commit wait for a synchronous standby."},
 	"no-orphan-key":              {"a release leaves no key behind", "a node can keep a key that no release deletes", "leave a key behind", ""},
 	"fifo":                       {"waiters get the lock in the order in which they asked", "a waiter can overtake an earlier one", "let a waiter overtake", ""},
 	"no-herd":                    {"a release wakes only the next waiter", "a release can wake several waiters", "wake several waiters", ""},

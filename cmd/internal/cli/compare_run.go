@@ -183,6 +183,9 @@ func (a *app) runMatrix(o *compareOptions) error {
 			return err
 		}
 		followUp.Fill(more.Comparison)
+		if err := t.AddReadingJobs(ctx); err != nil {
+			return err
+		}
 	}
 	switch ctx.Err() {
 	case context.Canceled:

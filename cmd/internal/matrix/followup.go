@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"cmp"
+	"context"
 	"maps"
 	"slices"
 
@@ -42,7 +43,7 @@ func (t *Table) FollowUp() *FollowUp {
 	}
 	for r := range t.Rows {
 		row, target, severe := &t.Rows[r], t.targets[r], t.severeOf[r]
-		everyFault := t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
+		everyFault := t.concludes(row)
 		fenceable := everyFault && t.prepareFencing(row, target)
 		for i := range row.Cells {
 			cell, c := &row.Cells[i], checks[i]
@@ -55,6 +56,9 @@ func (t *Table) FollowUp() *FollowUp {
 				add(c, func(k *report.Compared) { cell.Worst, cell.Harm = decision(k, severe) })
 			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
 				c.Request.Fencing = true // with all properties, so that a fenced column shares the search
+				if c.Request.Params[target.FlagOf("workload")] == "rmw" && target.FlagOf("reads") != "" {
+					verify.Param(target.FlagOf("reads"), "fenced")(&c.Request)
+				}
 				add(c, func(k *report.Compared) { row.Fencing[cell.Faults], _ = decision(k, severe) })
 			}
 		}
@@ -70,6 +74,29 @@ func (t *Table) FollowUp() *FollowUp {
 		checks = checks[len(row.Cells):]
 	}
 	return f
+}
+
+// AddReadingJobs tries a job that reads and then writes in each row of a table of all faults.
+func (t *Table) AddReadingJobs(ctx context.Context) error {
+	checks := t.Suite.Checks
+	for r := range t.Rows {
+		row := &t.Rows[r]
+		if t.concludes(row) && row.Cell("pause") != nil {
+			p, err := t.targets[r].Plan(checks[len(row.Cells)-1].Request)
+			if err == nil {
+				row.Reading, err = p.ReadingJob(ctx)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		checks = checks[len(row.Cells):]
+	}
+	return nil
+}
+
+func (t *Table) concludes(row *report.MatrixRow) bool {
+	return t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
 }
 
 // prepareFencing sets row.Fencing, and reports whether --fencing changes the protocol.

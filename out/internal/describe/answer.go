@@ -119,6 +119,8 @@ func safeScope(r *report.Report) string {
 	switch mark := r.Qualifier.Mark; {
 	case r.Vacuous != "":
 		return scope + ", but vacuous: no race ever occurs"
+	case mark == report.NotApplicable && r.Qualifier.ActsAs != "":
+		return "unless the fault also causes " + faultOf(r, r.Qualifier.ActsAs).Name + ", which it can"
 	case mark == report.NotApplicable:
 		return "because these faults cannot affect this lock"
 	case mark == report.Untested || mark == report.Partial:
@@ -196,6 +198,9 @@ func Promise(r *report.Report) []string {
 		return []string{AllHold(r.Result) + "."}
 	}
 	sentences := nonEmpty(prose.Sentence(strings.Join(holds, ", and ")))
+	if r.Exposure != nil && r.Exposure.Reading != nil && r.Exposure.Reading.Outcome == report.Breaks {
+		sentences = append(sentences, lostUpdate(r.Exposure.Reading))
+	}
 	if slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }) {
 		sentences = append(sentences, "Two clients can still both act as holder, so an email could be sent twice.")
 	}
@@ -224,7 +229,7 @@ func Conditions(r *report.Report) Facts {
 		if c.Kind == report.CaveatIgnored && r.Bounded != nil { // the timed result uses the durations
 			continue
 		}
-		if c.Kind == report.CaveatRestricted && r.Result != nil && strings.HasSuffix(Answer(r)+".", trimPrefixes(text, "Restricted: ")) {
+		if c.Kind == report.CaveatRestricted && r.Result != nil && r.Result.Verdict == checker.Safe && r.Vacuous == "" && r.Qualifier.Mark == report.Restricted && !onlyAvailability(r) {
 			continue
 		}
 		switch c.Kind {
@@ -285,6 +290,9 @@ func Searched(r *report.Report) string {
 	if sizes != nil {
 		text += " for " + phrase.And(sizes)
 	}
+	if e := r.Exposure; e != nil && e.Reading != nil && (e.Reading.Outcome == report.NotModelled || e.Reading.Outcome == report.NotDecided) {
+		text += " that write without reading"
+	}
 	if r.Config.Rounds != "" {
 		text += ", with at most " + r.Config.Rounds + " acquisitions each"
 	}
@@ -302,7 +310,7 @@ func Opening(r *report.Report) (sentences []string, facts Facts) {
 		facts = facts.With("Risk", prose.Capitalize(item))
 	}
 	if r.Exposure != nil {
-		facts = facts.With("Also", LesserHarm(r, r.Exposure.Faults)...).With("Left out", Unmodelled(r))
+		facts = facts.With("Also", LesserHarm(r, r.Exposure.Faults)...).With("Left out", Unmodelled(r)).With(CodeLabel, Recipes(r)...)
 	}
 	return nonEmpty(append(sentences, heading)...), facts
 }

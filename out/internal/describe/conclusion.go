@@ -13,13 +13,16 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// slowWork heads the row in which the work outlasts the lease.
-const slowWork = "slow work"
+// The headings of the rows that change the job instead of adding a fault.
+const (
+	slowWork   = "slow work"
+	readingJob = "reading job"
+)
 
 // faultGroups orders the rows of a table by what fails.
 var faultGroups = []struct{ name, faults string }{
 	{"", "none"},
-	{"client", slowWork + ",pause,freeze,crash,renewal-stops"},
+	{"client", slowWork + ",pause," + readingJob + ",freeze,crash,renewal-stops"},
 	{"network", "delay,loss,duplicate,reorder,partition"},
 	{"service", "clock-jump,drift,reap,session-late,restart,failover,stale-leader"},
 }
@@ -31,12 +34,15 @@ func Grouped(m *report.Matrix) bool {
 }
 
 func grouped(m *report.Matrix, rows []GridRow) (all []GridRow) {
-	slow := GridRow{Heading: slowWork}
+	slow, reading := GridRow{Heading: slowWork}, GridRow{Heading: readingJob}
+	verdicts := map[report.Outcome]*report.MatrixCell{report.Breaks: {Verdict: "unsafe"}, report.Harmless: {Verdict: "safe"}, report.NotDecided: {Verdict: "incomplete"}}
 	for _, row := range m.Rows {
-		slow.Cells = append(slow.Cells, row.SlowWork)
+		slow.Cells, reading.Cells = append(slow.Cells, row.SlowWork), append(reading.Cells, verdicts[cmp.Or(row.Reading, &report.ReadingJob{}).Outcome])
 	}
-	if slices.ContainsFunc(slow.Cells, func(c *report.MatrixCell) bool { return c != nil }) {
-		rows = slices.Insert(rows, 0, slow)
+	for _, extra := range []GridRow{slow, reading} {
+		if slices.ContainsFunc(extra.Cells, func(c *report.MatrixCell) bool { return c != nil }) {
+			rows = slices.Insert(rows, 0, extra)
+		}
 	}
 	for _, g := range faultGroups {
 		name := g.name
@@ -71,7 +77,7 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 func FaultMeaning(heading string) string {
 	kind, _, _ := strings.Cut(heading, "=")
 	return cmp.Or(map[string]string{
-		slowWork: "the work outlasts the lease", "none": "nothing fails", "all": "all of these together",
+		slowWork: "the work outlasts the lease", readingJob: "a job reads, pauses, then writes back", "none": "nothing fails", "all": "all of these together",
 	}[heading], words.FaultOf("", kind).What)
 }
 
@@ -98,6 +104,17 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 		if brief && slices.Contains(MatrixFaults(m.Rows), kind) {
 			terms = append(terms, kind+": "+words.FaultOf("", kind).Name+".")
 		}
+	}
+	if brief && Grouped(m) && slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.Reading != nil }) {
+		terms = append(terms, readingJob+": it reads, pauses and writes back.")
+	}
+	if Grouped(m) && slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool {
+		return row.Reading != nil && row.Reading.Outcome == report.NotModelled
+	}) &&
+		slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool {
+			return row.Reading != nil && row.Reading.Outcome != report.NotModelled
+		}) {
+		terms = append(terms, "-: not modelled.")
 	}
 	if lesser != nil {
 		terms = append(terms, fmt.Sprintf("lesser: the fault cannot %s, but %s.", phrase.Or(harms), strings.Join(lesser, ", or ")))
@@ -157,7 +174,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "pause"):
 		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + withFencing(row, failing), 6
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
-		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 3
+		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing) + forReadingJob(row), 3
 	case failing != nil:
 		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 5
 	case lesser >= 0:
@@ -177,7 +194,40 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case partial:
 		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats.", 1
 	}
-	return "is good where correctness matters: no fault here can " + harm + ", alone or together.", 0
+	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
+		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
+	}
+	return "is good where correctness matters" + conditions(row) + ": no fault here can " + harm + ", alone or together." + forReadingJob(row), 0
+}
+
+// conditions returns what the real system must ensure for every cell to be right, as a clause.
+func conditions(row *report.MatrixRow) string {
+	var all []string
+	for _, c := range row.Cells {
+		for _, caveat := range row.Caveats[c.Faults].Of(report.CaveatPrecondition, report.CaveatAssumed) {
+			if !slices.Contains(all, caveat.Condition) && caveat.Condition != "" {
+				all = append(all, caveat.Condition)
+			}
+		}
+	}
+	if all == nil {
+		return ""
+	}
+	return " if " + strings.Join(all, ", and if ")
+}
+
+// forReadingJob says what a job that reads first needs, as a sentence after a space, or returns "".
+func forReadingJob(row *report.MatrixRow) string {
+	switch job := row.Reading; {
+	case job == nil || job.Outcome == report.Harmless:
+		return ""
+	case job.Outcome != report.Breaks:
+		return " A job that reads first is untested."
+	case job.Flags == "":
+		return " A job that reads first can lose an update."
+	default:
+		return " A reading job also needs " + job.Flags + "."
+	}
 }
 
 // rowHarm says what the faults of some cells can do, after "can".
@@ -195,6 +245,12 @@ func rowHarm(row *report.MatrixRow, faults ...string) string {
 
 // withFencing says what fencing does about the faults that break a protocol.
 func withFencing(row *report.MatrixRow, failing []string) string {
+	flags := "--fencing"
+	if row.Reading != nil && row.Reading.Flags != "" {
+		if flags = row.Reading.Flags; row.Fencing == nil && row.Cell("pause").Harm == "no-lost-update" { // its writes are fenced already
+			return " Let storage check the token on reads too (" + flags + ")."
+		}
+	}
 	remaining := slices.DeleteFunc(slices.Clone(failing), func(kind string) bool { return row.Fencing[kind] == checker.Holds })
 	switch {
 	case row.Fencing == nil, len(row.Fencing) == 0 && row.Cell(failing[0]).Harm == "no-lost-write": // no token saves a lost commit
@@ -204,11 +260,11 @@ func withFencing(row *report.MatrixRow, failing []string) string {
 	case slices.ContainsFunc(remaining, func(kind string) bool { return row.Fencing[kind] == checker.Undecided }):
 		return " The effect of --fencing is undecided."
 	case len(remaining) == 0:
-		return " With --fencing, no single fault here can."
+		return " With " + flags + ", no single fault here can."
 	case len(remaining) == len(failing):
 		return " --fencing does not help."
 	}
-	return " With --fencing, only " + faultList(row, remaining) + " can."
+	return " With " + flags + ", only " + faultList(row, remaining) + " can."
 }
 
 func faultList(row *report.MatrixRow, kinds []string) string {

@@ -101,7 +101,11 @@ func Except(r *report.Report) string {
 	if r.Exposure == nil || r.Result.Verdict != checker.Safe {
 		return ""
 	}
-	return notFor("NOT for ", shortNames(r, breaking(r.Exposure.Faults)), len("SAFE  "))
+	names := shortNames(r, breaking(r.Exposure.Faults))
+	if job := r.Exposure.Reading; job != nil && job.Outcome == report.Breaks {
+		names = slices.Insert(names, 0, "a job that reads first")
+	}
+	return notFor("NOT for ", names, len("SAFE  "))
 }
 
 func shortNames(r *report.Report, effects []report.FaultEffect) (names []string) {
@@ -154,16 +158,20 @@ func Exposed(r *report.Report) (heading string, items []string) {
 		return e.Fix != nil && report.EffectOf(e.Fix.Faults, f.Kind).Spares()
 	})
 	if len(left) == len(broken) {
-		item(broken, noFix(r))
+		item(broken, noFix(r, broken))
 	} else {
 		stopped := slices.DeleteFunc(slices.Clone(broken), func(f report.FaultEffect) bool { return slices.Contains(left, f) })
 		opened := slices.DeleteFunc(breaking(e.Fix.Faults), func(f report.FaultEffect) bool { return report.EffectOf(e.Faults, f.Kind).Outcome == report.Breaks })
-		item(stopped, "Fix: "+fixText(e.Fix, true), evenThen(r, opened))
+		item(stopped, "Fix: "+fixText(e.Fix, true), readingGap(e.Fix), evenThen(r, opened))
 		verb := "does not stop"
 		if slices.ContainsFunc(left, func(f report.FaultEffect) bool { return report.EffectOf(e.Fix.Faults, f.Kind).Outcome != report.Breaks }) {
 			verb = "may not stop"
 		}
-		item(left, "That fix "+verb+prose.Verb(len(left), " it.", " these."), remedy(r, left, ""))
+		if replaces(e, left) { // a SAFE has no room for the title, and the recipe opens with its conditions
+			item(left, "That fix "+verb+prose.Verb(len(left), " it", " these")+"; see `"+recipeCommand(e.Replacement.Recipe)+"`.")
+		} else {
+			item(left, "That fix "+verb+prose.Verb(len(left), " it.", " these."), remedy(r, left, ""))
+		}
 	}
 	heading = "You did not ask about these faults, and each of them can " + harm + ":"
 	if len(broken) == 0 {
@@ -199,131 +207,4 @@ func LesserHarm(r *report.Report, effects []report.FaultEffect) (sentences []str
 		sentences = append(sentences, "After "+phrase.Or(faultNames(r, same))+", "+wording(r, same[0].Property).Fails+".")
 	}
 	return sentences
-}
-
-// Fix says what to do about an UNSAFE, and what that leaves.
-func Fix(r *report.Report) Facts { return append(Deployed(r), repair(r)...) }
-
-func repair(r *report.Report) Facts {
-	if q := r.Violation(); q == nil || q.Kind == "run-time" { // no setting repairs a bug in the model
-		return nil
-	}
-	if r.Exposure != nil {
-		return fixFacts(r)
-	}
-	for _, m := range r.Remedies { // a program added only these
-		if m.Params != nil && m.Verdict == checker.Safe {
-			return Facts{}.With("Fix", fixText(&report.Fix{Flags: m.Flags, Title: m.Title}, true)+" It was checked only under these faults.")
-		}
-	}
-	return nil
-}
-
-// VerifyLabel marks the fact whose text is a command.
-const VerifyLabel = "Verify"
-
-func fixFacts(r *report.Report) Facts {
-	e := r.Exposure
-	if e.Fix == nil {
-		return Facts{}.With("Fix", noFix(r))
-	}
-	left, open := breaking(e.Fix.Faults), report.WithOutcome(e.Fix.Faults, report.NotDecided)
-	sentences := append([]string{fixText(e.Fix, r.Command == "")}, stillViolated(r, r.Violation().Name)...)
-	switch {
-	case len(left) > 0:
-		sentences = append(sentences, evenThen(r, left), remedy(r, left, ""))
-	case len(open) == 0 && len(e.Fix.Faults) > 0:
-		sentences = append(sentences, "Then no single fault in the model can "+wording(r, e.Property).Harm+".")
-	}
-	if len(open) > 0 {
-		sentences = append(sentences, "Its effect on "+phrase.Or(faultNames(r, open))+" is not decided.")
-	}
-	facts := Facts{}.With("Fix", strings.Join(nonEmpty(sentences...), " "))
-	if r.Command != "" {
-		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
-	}
-	return facts
-}
-
-// fixText describes a repair in the product's terms.
-func fixText(fix *report.Fix, withFlags bool) string {
-	text := prose.Capitalize(fix.Title)
-	if fix.Token != "" {
-		text = fix.Token + " Let storage reject older tokens"
-	} else if fix.Flags == "--fencing" {
-		text = "Make sure that " + fix.Title
-	}
-	if withFlags {
-		text += " (" + fix.Flags + ")"
-	}
-	return strings.TrimSpace(text) + "."
-}
-
-// evenThen names the faults that a repair leaves, or returns "".
-func evenThen(r *report.Report, left []report.FaultEffect) string {
-	if len(left) == 0 {
-		return ""
-	}
-	return "Even then, " + phrase.Or(faultNames(r, left)) + " can " + harmOf(r, left) + "."
-}
-
-// remedy says what stops the faults that the best repair leaves, if a better token would.
-// It calls them object, or else uses a pronoun.
-func remedy(r *report.Report, left []report.FaultEffect, object string) string {
-	e := r.Exposure
-	text := wording(r, e.Property).Remedy
-	if text == "" || len(left) == 0 || e.Fix.Flags != "--fencing" && !e.NoToken {
-		return ""
-	}
-	return "To stop " + cmp.Or(object, prose.Verb(len(left), "it", "them")) + ", " + prose.Uncapitalize(text)
-}
-
-// stillViolated says what the best repair leaves of the check itself, if it does not make it SAFE.
-func stillViolated(r *report.Report, property string) (sentences []string) {
-	if slices.ContainsFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Safe }) {
-		return nil
-	}
-	for _, m := range r.Remedies {
-		if m.Title != r.Exposure.Fix.Title {
-			continue
-		}
-		for _, name := range m.Others[:min(len(m.Others), 1)] {
-			if name != r.Exposure.Property { // the faults that it leaves say that
-				sentences = append(sentences, "That stops this violation, but "+wording(r, name).Fails+".")
-			}
-		}
-		if m.NeedsFault {
-			sentences = append(sentences, "Then it takes a fault before "+wording(r, property).Fails+".")
-		}
-	}
-	return sentences
-}
-
-// noFix says what helps where no repair does.
-func noFix(r *report.Report) string {
-	e := r.Exposure
-	property := e.Property
-	if q := r.Violation(); q != nil {
-		property = q.Name
-	}
-	remedy := wording(r, property).Remedy
-	promising := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Incomplete })
-	switch {
-	case e.NoToken && wording(r, property).NeedsToken():
-		return "This lock has no fencing token. " + remedy
-	case e.FixUndecided && promising >= 0:
-		m := r.Remedies[promising]
-		return "Try " + m.Flags + ": " + m.Title + ". A quick search found no violation with it, but did not finish."
-	case e.FixUndecided:
-		return strings.TrimSpace("A quick search found no repair; `lockcheck explain` searches longer. " + remedy)
-	case e.FencingFails && property == e.Property:
-		return strings.TrimSpace("This lock's own fencing token does not help. " + remedy)
-	case r.Diagnosis != nil && r.Diagnosis.Edits != nil: // they are the settings that help
-		return remedy
-	case e.Timed && r.Renewal != nil:
-		return strings.TrimSpace("`lockcheck threshold` shows whether a longer lease helps. " + remedy)
-	case r.Library || len(r.Remedies) > 1:
-		return strings.TrimSpace("No known setting of this lock helps. " + remedy)
-	}
-	return ""
 }

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -26,6 +27,13 @@ func FaultTable(r *report.Report) (rows [][]string) {
 	}
 	if rows == nil {
 		return nil
+	}
+	if e.Reading != nil {
+		row := []string{readingJob, FaultMeaning(readingJob), effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
+		if e.Fix != nil {
+			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(e.Fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
+		}
+		rows = append(rows, row)
 	}
 	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", "with fix"}[:len(rows[0])])
 }
@@ -91,9 +99,21 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	case x.Fix != nil: // the table shows what it leaves
 		facts = facts.With("Fix", strings.TrimSpace(fixText(x.Fix, true)+" "+remedy(r, breaking(x.Fix.Faults), "the rest")))
 	case len(breaking(x.Faults)) > 0:
-		facts = facts.With("Fix", noFix(r))
+		facts = facts.With("Fix", noFix(r, breaking(x.Faults)))
 	}
-	if immune := faultNames(r, report.WithOutcome(x.Faults, report.Immune)); immune != nil {
+	if x.Fix == nil && x.Reading != nil && x.Reading.Outcome == report.Breaks {
+		facts = facts.With("Reads", lostUpdate(x.Reading))
+	}
+	facts = facts.With(CodeLabel, Recipes(r)...)
+	var immune []string
+	for _, f := range report.WithOutcome(x.Faults, report.Immune) {
+		if f.ActsAs == "" {
+			immune = append(immune, faultOf(r, f.Kind).Name)
+		} else {
+			facts = facts.With("Note", f.Reason)
+		}
+	}
+	if immune != nil {
 		facts = facts.With("No effect", prose.Sentence(phrase.And(immune)+" cannot affect this lock; `lockcheck show` says why"))
 	}
 	return facts

@@ -92,15 +92,15 @@ func markNotes(m *report.Matrix, brief bool) []string {
 }
 
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
-// short, it gives only the first sentence, and no precondition or omission of an unmarked cell.
+// short, it gives only the condition of an assumption, and no precondition or omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
 	var caveats Shared
 	for _, row := range m.Rows {
 		for _, cell := range row.Cells {
 			for _, c := range row.Caveats[cell.Faults] {
 				minor := c.Kind == report.CaveatPrecondition || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
-				if first, _, more := strings.Cut(c.Text, ". "); short && more {
-					c.Text = first + "."
+				if short && c.Condition != "" {
+					c.Text = report.Assumption(c.Kind, c.Condition, "").Text
 				}
 				if c.IsWarning() || cell.Verdict == "safe" && !(short && minor) {
 					caveats.Add(row.Name(), c.Text)

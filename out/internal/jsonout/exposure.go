@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/out/internal/describe"
 )
 
 type (
@@ -12,12 +13,19 @@ type (
 		Property string       `json:"property"`
 		Faults   []jsonEffect `json:"faults"`
 		Fix      *jsonFix     `json:"fix"`
+		Reading  *jsonReading `json:"reading_job,omitempty"`
+		Recipes  []string     `json:"recipes,omitempty"`
 	}
 	jsonFix struct {
 		Flags   string       `json:"flags"`
 		Title   string       `json:"title"`
 		Command string       `json:"command"`
 		Faults  []jsonEffect `json:"faults"`
+		Reading *jsonReading `json:"reading_job,omitempty"`
+	}
+	jsonReading struct {
+		Outcome report.Outcome `json:"outcome"`
+		Flags   string         `json:"flags"`
 	}
 	jsonEffect struct {
 		Fault       string         `json:"fault"`
@@ -28,6 +36,7 @@ type (
 		Combined    bool           `json:"combined"`
 		UpTo        string         `json:"up_to,omitempty"`
 		AllViolated []string       `json:"all_violated,omitempty"`
+		ActsAs      string         `json:"acts_as,omitempty"`
 	}
 )
 
@@ -44,13 +53,13 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 			}
 			trial := cmp.Or(f.Trial, &report.Trial{})
 			what := cmp.Or(r.OwnFaults[f.Kind], words.FaultOf(r.Backend, f.Kind).What)
-			all = append(all, jsonEffect{f.Kind, what, f.Outcome, Optional(f.Property), Optional(f.From), f.Combined, trial.UpTo, trial.Violated})
+			all = append(all, jsonEffect{f.Kind, what, f.Outcome, Optional(f.Property), Optional(f.From), f.Combined, trial.UpTo, trial.Violated, f.ActsAs})
 		}
 		return all
 	}
-	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults)}
+	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: (*jsonReading)(e.Reading), Recipes: describe.Recipes(r)}
 	if fix := e.Fix; fix != nil {
-		j.Fix = &jsonFix{fix.Flags, fix.Title, fix.Command, effects(fix.Faults)}
+		j.Fix = &jsonFix{fix.Flags, fix.Title, fix.Command, effects(fix.Faults), (*jsonReading)(fix.Reading)}
 	}
 	return j
 }

@@ -65,8 +65,11 @@ func (m *document) opening() {
 	}
 	for _, f := range facts {
 		text := Escape(strings.Join(f.Texts, " "))
-		if f.Label == describe.VerifyLabel {
+		if f.Label == describe.VerifyLabel || f.Label == describe.CodeLabel {
 			text = Code(f.Texts[0])
+			for _, command := range f.Texts[1:] {
+				text += " or " + Code(command)
+			}
 		}
 		m.paragraph("**" + f.Label + ":** " + text)
 	}

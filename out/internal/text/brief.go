@@ -37,7 +37,7 @@ func (p *printer) briefVerdict(r *report.Report) {
 	if q != nil && len(q.Trace.Steps) > 0 {
 		rows := briefRows - briefDetails
 		if r.Product != nil || r.Config.Timing == "bounded" { // they get a limit too
-			rows -= 2
+			rows -= 3
 		}
 		p.story(scene.Continued(r, q), rows)
 	}
@@ -69,7 +69,14 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Violated", describe.Hits(r.Walks.Violated, r.Walks.Runs)...)
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
-		add(always, describe.Fix(r))
+		for _, f := range describe.Fix(r) {
+			if f.Label != describe.CodeLabel {
+				add(always, describe.Facts{f})
+				continue
+			}
+			field(always, f.Label, f.Texts[0])
+			field(essential, "", f.Texts[1:]...)
+		}
 	case r.Exposure != nil && len(r.Exposure.Faults) > 0:
 		blocks = append(blocks, p.block(always, func(b *printer) { b.exposed(r) }))
 		for _, text := range describe.LesserHarm(r, r.Exposure.Faults) {
@@ -84,6 +91,9 @@ func (p *printer) briefDetails(r *report.Report) {
 	}
 	field(important, "Left out", describe.Unmodelled(r))
 	field(important, "Untested", describe.Unchecked(r))
+	if r.Result.Verdict == checker.Safe {
+		field(important, describe.CodeLabel, describe.Recipes(r)...)
+	}
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
 	field(important, "Fairness", describe.Fairness(&r.Config))

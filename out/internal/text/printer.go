@@ -77,8 +77,10 @@ func (p *printer) field(label string, texts ...string) {
 
 func (p *printer) facts(facts describe.Facts) {
 	for _, f := range facts {
-		if f.Label == describe.VerifyLabel {
-			p.command(f.Label, f.Texts[0])
+		if f.Label == describe.VerifyLabel || f.Label == describe.CodeLabel {
+			for i, command := range f.Texts {
+				p.command(map[bool]string{true: f.Label}[i == 0], command)
+			}
 		} else {
 			p.field(f.Label, f.Texts...)
 		}

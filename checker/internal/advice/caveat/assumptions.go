@@ -63,7 +63,7 @@ func (c check) assumptions() report.CaveatList {
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
 	guard := c.FlagOf("guard")
 	if c.Library && c.Fenced(c.Settings.Params) && c.Settings.Params[guard] != c.DefaultOf(guard) && len(all.Of(report.CaveatPrecondition)) == 0 {
-		all = append(all, list(report.CaveatPrecondition, "SAFE assumes that storage checks the token atomically with every write.")...)
+		all = append(all, report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", ""))
 	}
 	return all
 }
@@ -90,16 +90,16 @@ func (c check) mainAssumption() report.CaveatList {
 	if c.Entry.Base != "" && !c.hasParams(c.Entry.Params) {
 		a.That, a.Unless, a.Untimed = strings.Join(c.Model.Head.Untimed, "; "), nil, true
 	}
-	switch text := "SAFE assumes that " + a.That + "."; {
+	kind, more := report.CaveatAssumed, ""
+	switch {
 	case !a.Applies(c.Settings.Params) || a.Untimed && c.Asked.Timed:
 		return nil
 	case len(a.Unless) > 0:
-		return list(report.CaveatAssumed, text+" To drop this assumption, use "+phrase.Flags(a.Unless)+".")
-	case a.Untimed:
-		return list(report.CaveatAssumed, text)
-	default:
-		return list(report.CaveatPrecondition, text)
+		more = "To drop this assumption, use " + phrase.Flags(a.Unless) + "."
+	case !a.Untimed:
+		kind = report.CaveatPrecondition
 	}
+	return report.CaveatList{report.Assumption(kind, a.That, more)}
 }
 
 // defaultDurations lists the durations of a timed check that come neither from the user

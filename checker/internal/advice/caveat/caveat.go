@@ -77,14 +77,14 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 	if r.Vacuous = c.vacuity(r.Result); c.Asked.Fair {
 		r.Vacuous = ""
 	} else if r.Vacuous != "" { // text has it in the headline
-		r.CaveatList = slices.Concat(list(report.CaveatVacuous, "Vacuous: "+r.Vacuous+"."), r.CaveatList)
+		r.CaveatList = slices.Concat(labelled(report.CaveatVacuous, r.Vacuous), r.CaveatList)
 	}
 }
 
 // conditions returns the caveats of a SAFE verdict that are known before the search.
 func (c check) conditions() (all report.CaveatList) {
 	if q := c.restricted(); q.Mark != "" {
-		all = list(report.CaveatRestricted, "Restricted: "+q.Why+".")
+		all = labelled(report.CaveatRestricted, q.Why)
 	}
 	return slices.Concat(all, c.assumptions(), c.omissions())
 }
@@ -92,7 +92,12 @@ func (c check) conditions() (all report.CaveatList) {
 // FromCatalogue converts the caveats that an entry or its options declare.
 func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 	for _, d := range declared {
-		all = append(all, report.Caveat{Kind: report.CaveatKind(d.Kind), Text: strings.TrimSpace(d.Text + " " + d.Fix), Fix: d.Fix})
+		c := report.Caveat{Kind: report.CaveatKind(d.Kind), Text: strings.TrimSpace(d.Text + " " + d.Fix)}
+		if d.Assumes != "" {
+			c = report.Assumption(c.Kind, d.Assumes, strings.TrimSpace(d.More+" "+d.Fix))
+		}
+		c.Fix = d.Fix
+		all = append(all, c)
 	}
 	return all
 }
@@ -150,6 +155,10 @@ func NoEffect(setting, where string) report.Caveat {
 
 func list(kind report.CaveatKind, text string) report.CaveatList {
 	return report.CaveatList{{Kind: kind, Text: text}}
+}
+
+func labelled(kind report.CaveatKind, clause string) report.CaveatList {
+	return report.CaveatList{report.Labelled(kind, clause+".")}
 }
 
 func (c check) faultKinds() (kinds []string) {

@@ -1,6 +1,7 @@
 package caveat
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -19,9 +20,11 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return probe.Of(c.Model, r.Result).Fired(kind) })
 	fired := len(idle) < len(c.Settings.Faults)
 	var reasons []string
+	actsAs := ""
 	for _, kind := range append(idle, c.Immune...) {
 		if x, ok := c.Entry.NotApplicable[kind]; ok {
 			reasons, r.Notes = append(reasons, x.Reason), append(r.Notes, kind+" does not apply: "+x.Reason)
+			actsAs = cmp.Or(actsAs, x.ActsAs)
 		} else {
 			untested = append(untested, kind)
 		}
@@ -32,7 +35,7 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	case untested != nil:
 		r.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}
 	case reasons != nil && !fired:
-		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, Why: strings.Join(slices.Compact(reasons), "; ")}
+		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(reasons), "; ")}
 	}
 	return untested
 }
@@ -41,12 +44,12 @@ func neverFired(kinds []string) report.CaveatList {
 	if len(kinds) == 0 {
 		return nil
 	}
-	return list(report.CaveatUntested, "Untested: "+strings.Join(kinds, ", ")+" never fired with these parameters.")
+	return labelled(report.CaveatUntested, strings.Join(kinds, ", ")+" never fired with these parameters")
 }
 
 // NotModelled is the caveat for fault kinds that were asked about and have no rule.
 func NotModelled(kinds []string) report.Caveat {
-	return report.Caveat{Kind: report.CaveatUntested, Text: "Untested: the model has no " + phrase.Or(kinds) + " fault."}
+	return report.Labelled(report.CaveatUntested, "the model has no "+phrase.Or(kinds)+" fault.")
 }
 
 // omissions returns what the model leaves out of the enabled faults. A text that

@@ -24,7 +24,7 @@ func Add(ctx context.Context, p subject.Check, r *report.Report) error {
 		_, off := p.Faults()
 		e.Faults = s.effects(p, slices.DeleteFunc(s.kinds(), func(kind string) bool { return !slices.Contains(off, kind) }), p.Settings.Faults)
 		s.findFix(e, p.Settings.Faults)
-		e.Faults = append(e.Faults, s.unmodelled()...)
+		e.Faults, e.Reading = append(e.Faults, s.unmodelled()...), s.reading(p, safeScenario(p))
 	} else {
 		s.checkRemedy(e, r.Remedies)
 	}
@@ -42,11 +42,15 @@ func Table(ctx context.Context, p subject.Check, kinds []string) (*report.Exposu
 	if kinds == nil {
 		kinds = s.kinds()
 	}
-	e.Faults = s.effects(p, kinds, nil)
+	e.Faults, e.Reading = s.effects(p, kinds, nil), s.reading(p, longPause)
 	s.findFix(e, nil)
 	return e, s.err
 }
 
 func (s *survey) newExposure() *report.Exposure {
-	return &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == ""}
+	e := &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == "", Recipe: s.p.Entry.Recipe}
+	if other := s.p.Entry.Replacement; other.Recipe != "" {
+		e.Replacement = &report.Replacement{Faults: other.Faults, Title: other.Title, Recipe: other.Recipe}
+	}
+	return e
 }

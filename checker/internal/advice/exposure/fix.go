@@ -1,7 +1,9 @@
 package exposure
 
 import (
+	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
@@ -20,7 +22,7 @@ func (s *survey) findFix(e *report.Exposure, beside []murphi.FaultBudget) {
 	}
 	e.FencingFails, s.left = s.p.Fenced(s.p.Settings.Params), s.budget
 	for _, remedy := range s.candidates() {
-		q, err := advice.WithRepair(s.p, remedy.Params)
+		q, err := s.repaired(remedy)
 		if err != nil {
 			continue
 		}
@@ -30,7 +32,7 @@ func (s *survey) findFix(e *report.Exposure, beside []murphi.FaultBudget) {
 			for _, f := range e.Faults { // not only the broken ones: a repair can open a hole of its own
 				kinds = append(kinds, f.Kind)
 			}
-			e.Fix, e.FixUndecided, e.FencingFails = s.fix(remedy, q, kinds, beside), false, false
+			e.Fix, e.FixUndecided, e.FencingFails = s.fix(remedy, q, kinds, beside, longPause), false, false
 			return
 		case report.NotDecided:
 			e.FixUndecided = true
@@ -76,7 +78,11 @@ func (s *survey) stopsAny(q subject.Check, remedy report.Remedy, broken []report
 // checkRemedy sets e.Fix to the first remedy that makes the check SAFE, or else stops its violation.
 func (s *survey) checkRemedy(e *report.Exposure, remedies []report.Remedy) {
 	remedies = slices.DeleteFunc(slices.Clone(remedies), func(m report.Remedy) bool { return m.Params == nil }) // --faults none repairs nothing
-	i := slices.IndexFunc(remedies, func(m report.Remedy) bool { return m.Verdict == checker.Safe })
+	i := slices.IndexFunc(remedies, func(m report.Remedy) bool {
+		onlyReads := m.Property == checker.Holds && slices.Equal(m.Others, []string{"no-lost-update"}) && s.readsRepair(m) != nil
+		return m.Verdict == checker.Safe || onlyReads
+	})
+	works := i >= 0
 	if i < 0 {
 		i = slices.IndexFunc(remedies, func(m report.Remedy) bool { return m.Property == checker.Holds || m.NeedsFault })
 	}
@@ -88,32 +94,60 @@ func (s *survey) checkRemedy(e *report.Exposure, remedies []report.Remedy) {
 		}
 		return
 	}
-	q, err := advice.WithRepair(s.p, remedies[i].Params)
+	q, err := s.repaired(remedies[i])
 	if err != nil {
 		return
 	}
 	beside := s.p.Settings.Faults
-	if remedies[i].Verdict != checker.Safe { // its own faults would be blamed on every other
+	if !works { // its own faults would be blamed on every other
 		beside = nil
 	}
-	e.Fix = s.fix(remedies[i], q, s.kinds(), beside)
+	e.Fix = s.fix(remedies[i], q, s.kinds(), beside, subject.Change{})
 }
 
-// fix checks a repair under each kind of fault.
-func (s *survey) fix(m report.Remedy, repaired subject.Check, kinds []string, beside []murphi.FaultBudget) *report.Fix {
-	fix := &report.Fix{Flags: m.Flags, Title: m.Title, Command: repaired.Report(nil).Command, Faults: s.effects(repaired, kinds, beside)}
+// readsRepair returns what a repair needs in addition to protect a job that reads, or nil.
+func (s *survey) readsRepair(m report.Remedy) map[string]string {
+	if params := subject.Merged(s.p.Settings.Params, m.Params); !s.p.Fenced(params) || params[s.p.FlagOf("reads")] == "fenced" {
+		return nil
+	}
+	return advice.FencedReads(s.p)
+}
+
+// repaired returns the check with a repair, and with fenced reads if its job needs them.
+func (s *survey) repaired(m report.Remedy) (subject.Check, error) {
+	if s.p.Reads() {
+		return advice.WithRepair(s.p, subject.Merged(m.Params, s.readsRepair(m)))
+	}
+	return advice.WithRepair(s.p, m.Params)
+}
+
+// fix checks a repair under each kind of fault, and for a reading job under a change.
+func (s *survey) fix(m report.Remedy, repaired subject.Check, kinds []string, beside []murphi.FaultBudget, scenario subject.Change) *report.Fix {
+	fix := &report.Fix{Flags: m.Flags, Title: m.Title, Faults: s.effects(repaired, kinds, beside)}
 	for i, f := range fix.Faults {
 		if slices.Contains(m.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
 			fix.Faults[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}
 		}
 	}
-	if !s.p.Fenced(m.Params) || len(m.Params) > 1 {
-		return fix
+	params, reads := m.Params, s.readsRepair(m)
+	var properties []string
+	if fix.Reading = s.readingWith(repaired, scenario, reads); fix.Reading != nil && fix.Reading.Outcome == report.Harmless {
+		fix.Reading.Flags = phrase.Flags(reads)
+		params = subject.Merged(subject.Merged(params, reads), map[string]string{s.p.FlagOf("workload"): "rmw"})
+		properties = []string{"no-lost-update"}
 	}
 	guard := s.p.FlagOf("guard")
 	_, fixed := s.p.Entry.Fixed(guard)
-	if m.Params[guard] == s.p.FencingGuard() && !fixed && !s.p.Given(guard) && !s.p.Fenced(s.p.Settings.Params) {
-		fix.Flags, fix.Command, fix.Token = "--fencing", s.p.Report(nil).Command+" --fencing", s.p.Entry.Token
+	fix.Fencing = len(m.Params) == 1 && s.p.Fenced(m.Params) && m.Params[guard] == s.p.FencingGuard() && !fixed && !s.p.Given(guard) && !s.p.Fenced(s.p.Settings.Params)
+	if fix.Command = s.p.CommandWith(params, properties...); fix.Fencing { // its users know that flag, not the guard's value
+		fix.Flags, fix.Token, params = "--fencing", s.p.Entry.Token, maps.Clone(params)
+		delete(params, guard)
+		if !slices.ContainsFunc(slices.Collect(maps.Keys(params)), s.p.Given) {
+			fix.Command = strings.TrimSpace(s.p.CommandWith(nil, properties...) + " --fencing " + phrase.Flags(params))
+		}
+	}
+	if fix.Reading != nil && fix.Reading.Flags != "" {
+		fix.Flags += " " + fix.Reading.Flags
 	}
 	return fix
 }

@@ -91,8 +91,8 @@ func (s *survey) effect(p subject.Check, kind string, beside []murphi.FaultBudge
 
 // unfired is the effect of a fault that never occurs in the model.
 func unfired(p subject.Check, kind string) report.FaultEffect {
-	if p.Entry.Exempt(kind, p.Settings.Params) {
-		return report.FaultEffect{Kind: kind, Outcome: report.Immune, Reason: p.Entry.NotApplicable[kind].Reason}
+	if x := p.Entry.NotApplicable[kind]; p.Entry.Exempt(kind, p.Settings.Params) {
+		return report.FaultEffect{Kind: kind, Outcome: report.Immune, Reason: x.Reason, ActsAs: x.ActsAs}
 	}
 	return report.FaultEffect{Kind: kind, Outcome: report.NotModelled}
 }
@@ -127,7 +127,7 @@ func (s *survey) shorten(p subject.Check, e *report.FaultEffect, beside []murphi
 	if e.From == "" || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return limits.SizeOf(p, f.Kind) != "" }) {
 		return
 	}
-	if limit, _ := s.limit(p, e.Kind, beside, &s.left.combined); !limit.Undecided && limit.FirstUnsafe != "" {
+	if limit, _ := s.limit(p, e.Kind, beside, &s.left.combined); !limit.Undecided && limit.FirstUnsafe != "" && limit.FirstUnsafe != e.From {
 		e.From, e.Combined = limit.FirstUnsafe, true
 		if limit.LastSafe == "" {
 			e.From = ""

@@ -167,13 +167,20 @@ func (c *Config) Fenced(params map[string]string) bool {
 	return slices.Contains(fencingGuards, params[c.FlagOf("guard")])
 }
 
+// Offers reports whether the model has a parameter that can take a value.
+func (c *Config) Offers(flag, value string) bool {
+	return slices.ContainsFunc(murphi.Params(c.Model), func(p murphi.ParamInfo) bool { return p.Flag == flag && slices.Contains(p.Values, value) })
+}
+
+// Reads reports whether the check's job reads before it writes.
+func (c *Config) Reads() bool { return c.Settings.Params[c.FlagOf("workload")] == "rmw" }
+
 // FencingGuard returns the value of the model's guard that --fencing selects, or "".
 func (c *Config) FencingGuard() string {
-	for _, info := range murphi.Params(c.Model) {
-		for _, guard := range fencingGuards {
-			if info.Flag == c.FlagOf("guard") && slices.Contains(info.Values, guard) {
-				return guard
-			}
+	flag := c.FlagOf("guard")
+	for _, guard := range fencingGuards {
+		if c.Offers(flag, guard) {
+			return guard
 		}
 	}
 	return ""

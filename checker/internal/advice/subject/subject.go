@@ -38,6 +38,9 @@ type Runner interface {
 	Key() string
 	// Command returns the arguments of a command about the same lock and requirements.
 	Command(Purpose) string
+	// CommandWith returns the arguments of "lockcheck check" with further parameters. If the
+	// check selects its properties, it adds these.
+	CommandWith(params map[string]string, properties ...string) string
 }
 
 // Purpose selects the command for [Runner.Command].
@@ -70,6 +73,7 @@ type Change struct {
 	Advisory bool
 
 	Timed      bool     // use the durations, with no fault but Faults
+	Untimed    bool     // ignore them, likewise
 	Safety     bool     // neither a proof nor fairness
 	Properties []string // instead of the request's properties and invariants
 	Cover      string   // search for this cover instead

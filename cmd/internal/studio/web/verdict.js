@@ -98,6 +98,6 @@ export function Advice({ check }) {
     ${answer.exposed && html`<p>${answer.exposed}</p>`}
     ${answer.risks.length > 0 && html`<ul>${answer.risks.map((text) => html`<li>${withCode(capital(text))}</li>`)}</ul>`}
     <dl class="figures">${answer.facts.map(({ label, texts }) => html`<dt>${label}</dt>
-      <dd>${texts.map((text) => html`<div>${label === 'Verify' ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
+      <dd>${texts.map((text) => html`<div>${label === 'Verify' || label === 'Code' ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
   </div>`;
 }
