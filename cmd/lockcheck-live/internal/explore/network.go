@@ -50,7 +50,7 @@ func (r *run) route(c *client, p packet) {
 	hit := n.active && s.nodes.has(p.stream.node)
 	switch {
 	case p.stream.broken:
-	case hit && (s.fault == refuse || n.refused[p.stream.node]):
+	case hit && (s.fault == refuse || r.refusesAfterLoss(p)):
 		p.stream.broken = true
 		p.Conn.Reset()
 	case p.stream.delayed && p.Request != s.fault.hitsResponse():
@@ -63,6 +63,23 @@ func (r *run) route(c *client, p packet) {
 	default:
 		r.deliver(c, p)
 	}
+}
+
+// refusesAfterLoss reports whether a packet's connection fails because a response of its
+// server was lost. The first request to get through again is A's retry, because a clean-up
+// that slipped in before it would hide the old key.
+func (r *run) refusesAfterLoss(p packet) bool {
+	switch n, x := &r.network, p.starts; {
+	case !n.refused[p.stream.node]:
+		return false
+	case r.now() < n.began.at+r.schedule.duration:
+		return true
+	case x == nil || !p.Request || x.handshake:
+		return false
+	case x.shape == n.shape:
+		r.heal()
+	}
+	return r.network.active
 }
 
 // strike starts the schedule's faults if a packet of A is their point.
@@ -90,7 +107,8 @@ func (r *run) strike(p packet) {
 	case "loss":
 		p.stream.broken = true
 		p.Conn.Close()
-		if n.refused[p.stream.node] = s.then == refuse; s.then == refuse && n.second == nil {
+		n.refused[p.stream.node] = s.then == refuse
+		if s.then == refuse && n.second == nil {
 			n.second, n.active = r.logFault(refuse, s.nodes, nil), true
 		}
 	case "delay":

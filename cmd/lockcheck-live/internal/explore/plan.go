@@ -167,24 +167,24 @@ func (t *tester) planExchange(at Schedule, x point, sets nodeSets) []Schedule {
 			all = append(all, at.with(f, nodes))
 		}
 	}
+	if at.phase == waiting { // the request of a failed attempt may undo a later one
+		late := at.with(delayRequest, sets.majority)
+		late.outlastsWait = true
+		all = append(all, late)
+	}
 	if x.contested { // a waiter that misses the release has nobody to wake it
 		all = append(all, at.with(delayRequest, 0).untilReleased(), at.with(delayResponse, 0).untilReleased())
 	}
 	add(sets.majority, loseRequest, loseResponse, delayRequest, delayResponse, partition)
 	all = append(all, t.shortDelays(at.with(delayResponse, sets.majority), t.Lease/2)...)
 	add(sets.deciding, pause, crash)
-	switch at.phase {
-	case acquiring:
+	if at.phase == acquiring {
 		// B acquires at once, which would end the fault before A's request times out.
 		all = append(all, at.with(partition, sets.majority).lasting(t.Lease*4/5))
 		// A cannot clean up after the failed attempt, so a later one meets its old key.
 		failed := at.with(loseResponse, sets.majority).lasting(t.Lease * 2 / 5)
 		failed.then = refuse
 		all = append(all, failed)
-	case waiting: // the request of a failed attempt may undo a later one
-		late := at.with(delayRequest, sets.majority)
-		late.outlastsWait = true
-		all = append(all, late)
 	}
 	// After a rival has come and gone, a late request may renew a free lock, or reuse a token.
 	if at.phase == holding || at.phase == renewing || at.phase != waiting && t.traits.Tokens {

@@ -36,7 +36,7 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 		}
 	}
 	for _, e := range events {
-		if x := e.exchange; x != nil && (x.handshake || x.kind == wire.Ping && !x.faulted && e.kind != held) || e.kind == renewed && e != lastRenewal[e.client] {
+		if x := e.exchange; x != nil && e.kind != held && (x.handshake || x.kind == wire.Ping && !x.faulted) || e.kind == renewed && e != lastRenewal[e.client] {
 			continue
 		}
 		if x := e.exchange; x != nil && !x.faulted {
@@ -124,8 +124,11 @@ func (r *run) step(group []*event, origin time.Duration, words *wording) Step {
 	}
 	switch x := e.exchange; e.kind {
 	case held:
-		s.Unasked = true
-		s.Text = fmt.Sprintf("the partition holds %s's %s", e.client, words.request(x, longText))
+		request := "new connection" // its handshake may contain a password
+		if !x.handshake {
+			request = words.request(x, longText)
+		}
+		s.Unasked, s.Text = true, fmt.Sprintf("the partition holds %s's %s", e.client, request)
 		if len(r.Upstreams) > 1 {
 			s.Text += " to " + r.serverNames(nodesOf(group))
 		}

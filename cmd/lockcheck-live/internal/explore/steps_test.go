@@ -34,7 +34,7 @@ func TestStepsNameScriptsAndValues(t *testing.T) {
 }
 
 func TestStepsJoinServersAndShowHeldRequests(t *testing.T) {
-	r := history("1 A request, 2 B request, 3 A request, 4 A request, 5 B request, 6 A fault, 7 A held, 8 A held, 9 A held, 10 A held", 0)
+	r := history("1 A request, 2 B request, 3 A request, 4 A request, 5 B request, 6 A fault, 7 A held, 8 A held, 9 A held, 10 A held, 11 A held", 0)
 	r.Server, r.Upstreams = "redis", make([]string, 3)
 	for i, x := range []exchange{
 		{node: 0, request: []byte("SET a"), response: []byte("OK")},
@@ -49,14 +49,15 @@ func TestStepsJoinServersAndShowHeldRequests(t *testing.T) {
 	for i, e := range r.events[7:11] {
 		e.exchange = &exchange{node: i % 2, request: []byte("PING"), kind: wire.Ping}
 	}
-	steps, _ := r.steps(r.events[10], nil)
+	r.events[11].exchange = &exchange{node: 2, request: []byte("login hunter2"), handshake: true}
+	steps, _ := r.steps(r.events[11], nil)
 	var texts []string
 	for _, s := range steps[1:] {
 		texts = append(texts, s.Text)
 	}
 	want := []string{
 		"redis1 and redis2 get A's SET a -> OK", "redis1 and redis3 get B's SET b -> nil, OK", "redis3 gets A's SET a -> nil",
-		"A is cut off", "the partition holds A's PING to redis1 and redis2 (2 times)",
+		"A is cut off", "the partition holds A's PING to redis1 and redis2 (2 times)", "the partition holds A's new connection to redis3",
 	}
 	if !slices.Equal(texts, want) || len(steps[1].Parts) != 2 || steps[1].Parts[1].Node != 1 {
 		t.Errorf("got %q, and the parts %+v", texts, steps[1].Parts)

@@ -148,7 +148,9 @@ func (r *run) playWaiter(a, b *client) {
 // request harms A's own grant, C acquires beside A.
 func (r *run) playLateRequest(a, b, c *client) {
 	r.dismiss(b)
-	r.await(r.leases(2), func() bool { return !a.acquires() })
+	r.await(r.leases(takeoverLeases), func() bool {
+		return !a.acquires() || r.network.gaveUp == 0 && r.now() > r.network.began.at+r.leases(1.2)
+	})
 	r.heal()
 	if a.grant == nil { // it waits for the response, so nothing overtakes the request
 		return
@@ -197,6 +199,9 @@ func (r *run) playFault(a, rival *client) {
 		if s.duration > 0 {
 			r.sleep(r.network.began.at + s.duration - r.now())
 			r.endDelay()
+		}
+		if s.then == refuse { // A's retry ends it
+			r.await(r.leases(0.2), func() bool { return !r.network.active })
 		}
 		if r.leavesLeaseToExpire() && r.sendPunctualRival(a, rival) {
 			return
