@@ -1,5 +1,5 @@
 # Edits that a user might make to heartbeat.murphi, each with the result that it must have.
-# TestStarterEdits explains the fields. Write a row's expectations before you run it.
+# cmd/internal/cli/starter_edits_test.go explains the fields. Write a row's expectations before you run it.
 
 - name: no edit
   why: The last heartbeat can be HEARTBEAT old when the pause begins, and the row can expire TTL - SKEW after it.

@@ -1,5 +1,5 @@
 # Edits that a user might make to zkqueue.murphi, each with the result that it must have.
-# TestStarterEdits explains the fields. Write a row's expectations before you run it.
+# cmd/internal/cli/starter_edits_test.go explains the fields. Write a row's expectations before you run it.
 
 - name: check the znode again before writing
   why: The pause can come between the check and the write.

@@ -21,6 +21,7 @@ type pausing struct {
 	*graph
 	party  *syntax.Type // nil if the pause names nobody
 	pauses []*syntax.Rule
+	spare  int                   // how many states beyond the sample it may still expand
 	own    map[*syntax.Rule]bool // the steps that a party takes itself
 }
 
@@ -30,9 +31,19 @@ type position struct {
 	party int64
 }
 
-func (g *graph) gaps(s murphi.Settings) (all []Gap) {
+// gaps looks further after the pauses if it finds one, since the missing step may need those of others.
+func (g *graph) gaps(s murphi.Settings) []Gap {
+	all := g.gapsWithin(s, 0)
+	if all != nil && g.partial {
+		return g.gapsWithin(s, 4*min(len(g.visited), firstSample))
+	}
+	return all
+}
+
+func (g *graph) gapsWithin(s murphi.Settings, spare int) (all []Gap) {
 	limited := slices.ContainsFunc(s.Faults, func(b murphi.FaultBudget) bool { return b.Kind == "pause" && b.Max != murphi.Unbounded })
 	for _, p := range g.pausings() {
+		p.spare = spare
 		preceded, resumed, lasting := p.afterPause()
 		if preceded == nil { // the result says that no pause fired
 			continue
@@ -135,11 +146,15 @@ func (p *pausing) follow(e edge, party int64) position {
 func (p *pausing) nextSteps(open []position, passes func(position, *syntax.Rule) bool) map[*syntax.Rule]bool {
 	met, seen := map[*syntax.Rule]bool{}, map[position]bool{}
 	for len(open) > 0 && p.ctx.Err() == nil {
-		at := open[len(open)-1]
-		if open = open[:len(open)-1]; seen[at] {
+		at := open[0]
+		if open = open[1:]; seen[at] {
 			continue
 		}
 		seen[at] = true
+		if p.edges[at.state] == nil && p.spare > 0 {
+			p.spare--
+			p.from(at.state)
+		}
 		for _, e := range p.edges[at.state] {
 			mine := p.concerns(e.step, at.party)
 			if mine {
