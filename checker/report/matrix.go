@@ -33,6 +33,9 @@ type MatrixRow struct {
 	// Worst is the most severe property that is checked. If empty, all count alike.
 	// Every property that stands for lost data counts as it does.
 	Worst string
+	// Timed is the result with the durations of a user's model, if the cells ignore them and
+	// one is unsafe. It is for one pause, if the model bounds that, and otherwise for no faults.
+	Timed *Report
 	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
 	// Like Fencing, it is only for people, and has no part in an exit status.
 	SlowWork *MatrixCell

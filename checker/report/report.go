@@ -31,6 +31,8 @@ type Report struct {
 	// the variable that has the role "phase", if any. Both include conventional names.
 	Roles map[string][]int
 	Phase string
+	// IgnoredTimers says that the check leaves out the timers of a user's model.
+	IgnoredTimers bool
 	// Timers returns those of one of the report's traces, or nil if no time passes in it. It
 	// replays the trace, which only a picture is worth. It is nil without a timed trace.
 	Timers func(*checker.Trace) []Timer `json:"-"`

@@ -23,6 +23,7 @@ type Request struct {
 	Invariants []string          // Murphi expressions, checked in addition
 	Cover      string            // search for a trace to this cover instead of a violation
 	Timed      bool              // use the durations (--timing bounded)
+	Untimed    bool              // unless Timed, ignore them even in a model that is timed by default (--timing any)
 	Prove      bool              // decide safety for any number of clients
 	Fair       bool              // also decide leads-to properties, under weak fairness
 	NoRanks    bool              // keep token values, not only their order

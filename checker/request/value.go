@@ -72,6 +72,9 @@ func (s *Setting) Set(r *Request, text string) (err error) {
 	case *bool:
 		if s.Words != nil {
 			*field = text == s.Words[1]
+			if field == &r.Timed {
+				r.Untimed = !r.Timed
+			}
 		} else {
 			*field, err = strconv.ParseBool(text)
 		}
@@ -96,7 +99,9 @@ func (s *Setting) Set(r *Request, text string) (err error) {
 // Values returns what to pass to Set to get the setting's value in r: nothing for the default.
 func (s *Setting) Values(r *Request) (values []string) {
 	v := reflect.ValueOf(s.field(r)).Elem()
-	if v.IsZero() {
+	if s.field(r) == any(&r.Timed) && r.Untimed && !r.Timed {
+		return s.Words[:1]
+	} else if v.IsZero() {
 		return nil
 	}
 	switch value := reflect.Indirect(v).Interface().(type) {
@@ -119,7 +124,7 @@ func (s *Setting) Values(r *Request) (values []string) {
 // a protocol or file. It leaves out resources, such as workers and the timeout.
 func (r Request) Command(target string) string {
 	if r.Pause+r.Delay != "" { // leave out what is implied
-		r.Timed = false
+		r.Timed, r.Untimed = false, false
 	} else if r.Faults == "default" && !r.HasRequirements() {
 		r.Faults = ""
 	}

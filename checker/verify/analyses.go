@@ -27,7 +27,7 @@ type Details struct {
 
 // Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
 // the selected details and, after an untimed UNSAFE for which durations were
-// given, the timed result.
+// given or of a user's model with timers, the timed result.
 func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
 	return p.complete(ctx, r, d, d.Repairs)
 }
@@ -57,7 +57,7 @@ func (p *Plan) complete(ctx context.Context, r *report.Report, d Details, otherF
 }
 
 func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
-	timed, err := p.AsTimed()
+	timed, err := p.timedAfter(r)
 	if timed != nil {
 		r.Bounded, err = timed.Check(ctx)
 	}

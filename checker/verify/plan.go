@@ -78,7 +78,7 @@ func (t *Target) Plan(req Request) (*Plan, error) { return t.plan(req, nil) }
 // plan is Plan. It first offers the resolved plan to reuse, if that is set, which reports
 // whether it supplied the model.
 func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
-	req.Timed = req.Timed || subject.SingleFaults(&req) != nil
+	t.applyDefaultTiming(&req)
 	if err := validate(&req); err != nil {
 		return nil, err
 	}

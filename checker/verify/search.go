@@ -180,7 +180,11 @@ func (p *Plan) AsTimed() (*Plan, error) {
 	if p.Request.Timed || p.Request.Prove || p.Request.Fair || !slices.ContainsFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool { return p.config().Given(d.Flag) }) {
 		return nil, nil
 	}
-	req := p.Request
+	return p.timedPlan(p.Request)
+}
+
+// timedPlan plans a variation of p's request, without what a timed check cannot do.
+func (p *Plan) timedPlan(req Request) (*Plan, error) {
 	req.Timed, req.Deadlock, req.Outage, req.OutageKind, req.MaxFailover = true, nil, "", "", ""
 	req.RunDir, req.Resume, req.AllShortest, req.Next = "", false, false, 0
 	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool {

@@ -230,6 +230,7 @@ func mergeHead(h, part *syntax.Head) {
 	if h.DefaultFaults == nil {
 		h.DefaultFaults = part.DefaultFaults
 	}
+	h.TimedByDefault = h.TimedByDefault || part.TimedByDefault
 	h.Variants = append(h.Variants, part.Variants...)
 	h.Durations = append(h.Durations, part.Durations...)
 	h.Requires = append(h.Requires, part.Requires...)

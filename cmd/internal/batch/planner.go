@@ -46,8 +46,10 @@ func targetName(c *suite.Check) (name string, isFile bool) {
 
 // command returns the arguments of "lockcheck check" that repeat a check.
 func command(c *suite.Check) string {
-	name, _ := targetName(c)
-	text := c.Request.Command(name)
+	name, isFile := targetName(c)
+	req := c.Request
+	req.Untimed = req.Untimed && isFile // only a user's model can be timed by default
+	text := req.Command(name)
 	if c.Request.Timeout > 0 { // a suite may expect the INCOMPLETE that it causes
 		text += " --timeout " + c.Request.Timeout.String()
 	}

@@ -110,6 +110,8 @@ func (o *graphOptions) validate(terminal bool) error {
 		return fmt.Errorf("--what %s draws all states, not a counterexample; leave --prove and --fair out", o.what)
 	case o.Timed:
 		return fmt.Errorf("--what %s draws states without their clocks; leave --timing bounded out", o.what)
+	default:
+		o.Untimed = true
 	}
 	if _, err := exec.LookPath("dot"); err != nil && o.needsGraphviz() {
 		return fmt.Errorf("--format %s needs Graphviz, and there is no `dot` on the PATH; install graphviz, or use --format dot", o.format)

@@ -71,10 +71,12 @@ func (v settingValue) Type() string {
 
 // applyImplied sets what follows from flags that were, or were not, given.
 func (r *requestFlags) applyImplied(cmd *cobra.Command) error {
+	hasClocks := slices.Contains([]string{"check", "graph", "explain", "threshold", "map", "code"}, cmd.Name())
+	r.Untimed = r.Untimed || !hasClocks
 	if r.Pause+r.Delay == "" {
 		return nil
 	}
-	if !slices.Contains([]string{"check", "graph", "explain", "threshold", "map", "code"}, cmd.Name()) {
+	if !hasClocks {
 		return fmt.Errorf("--pause and --delay need a timed check, which %s does not make; use --faults pause or --faults delay", cmd.Name())
 	}
 	if !r.Timed && cmd.Flags().Changed("timing") || r.Fair || r.Prove {

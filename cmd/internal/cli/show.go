@@ -94,7 +94,7 @@ func (a *app) runShow(name string, summary bool) error {
 	if err != nil {
 		return err
 	}
-	p, err := t.Plan(verify.Request{NoSymmetry: true})
+	p, err := t.Plan(verify.Request{NoSymmetry: true, Untimed: true})
 	if err == nil && p.Warnings != nil {
 		err = p.Warnings.Render(a.env.Err)
 	}

@@ -3,6 +3,7 @@ package matrix
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"maps"
 	"slices"
 
@@ -16,6 +17,9 @@ import (
 
 // followUpStates limits each follow-up check, unless the request has a limit.
 const followUpStates = 20_000_000
+
+// followUpZones limits a timed one that an untimed one backs up. Zones are slow, and cannot be sliced.
+const followUpZones = 50_000
 
 // followUpSlice makes a check of one property slice early: nobody sees its counts.
 const followUpSlice = 5_000
@@ -38,7 +42,7 @@ func (f *FollowUp) Fill(c *report.Comparison) {
 func (t *Table) FollowUp() *FollowUp {
 	f, checks := &FollowUp{}, t.Suite.Checks
 	add := func(c suite.Check, record func(*report.Compared)) {
-		c.Expect, c.Subsets, c.Request.MaxStates = suite.Value{}, 0, cmp.Or(t.req.MaxStates, followUpStates)
+		c.Expect, c.Subsets, c.Request.MaxStates = suite.Value{}, 0, cmp.Or(c.Request.MaxStates, followUpStates)
 		f.Suite.Checks, f.record = append(f.Suite.Checks, c), append(f.record, record)
 	}
 	for r := range t.Rows {
@@ -53,7 +57,21 @@ func (t *Table) FollowUp() *FollowUp {
 				if p, err := target.Plan(checks[i].Request); err == nil { // its faults may lack some
 					c.Request.Properties = words.Severe(p.Properties)
 				}
-				add(c, func(k *report.Compared) { cell.Worst, cell.Harm = decision(k, severe) })
+				record := func(k *report.Compared) { cell.Worst, cell.Harm = decision(k, severe) }
+				if !t.untimedCovers(row, target) {
+					add(c, record)
+					continue
+				}
+				untimed := c
+				untimed.Request.Timed, c.Request.MaxStates = false, cmp.Or(t.req.MaxStates, followUpZones)
+				add(c, record)
+				add(untimed, func(k *report.Compared) {
+					// A restriction may assume of the untimed model what the durations do not ensure.
+					if d, _ := decision(k, severe); d == checker.Holds && cell.Worst == checker.Undecided && k.Qualifier().Mark != report.Restricted {
+						cell.Worst = d
+						t.Notes = append(t.Notes, fmt.Sprintf("%s --faults %s: the timed search is too large, so lesser rests on the untimed check.", row.Name(), cell.Faults))
+					}
+				})
 			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
 				c.Request.Fencing = true // with all properties, so that a fenced column shares the search
 				if c.Request.Params[target.FlagOf("workload")] == "rmw" && target.FlagOf("reads") != "" {
@@ -70,6 +88,9 @@ func (t *Table) FollowUp() *FollowUp {
 					fillCell(row.SlowWork, k)
 				}
 			})
+		}
+		if slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" }) && target.IgnoresOwnTimers(&t.req.Request) {
+			add(withDurations(target, checks[0]), func(k *report.Compared) { row.Timed = k.Report })
 		}
 		checks = checks[len(row.Cells):]
 	}
@@ -97,6 +118,24 @@ func (t *Table) AddReadingJobs(ctx context.Context) error {
 
 func (t *Table) concludes(row *report.MatrixRow) bool {
 	return t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
+}
+
+// untimedCovers reports whether an untimed check may stand in for a timed one. A library model then
+// allows any timing in which the lock works without faults, and its own durations must be such.
+func (t *Table) untimedCovers(row *report.MatrixRow, target *verify.Target) bool {
+	none := row.Cell("none")
+	given := t.req.Pause+t.req.Delay != "" || slices.ContainsFunc(slices.Collect(maps.Keys(t.params[target])), func(flag string) bool { return isDuration(target, flag) })
+	return t.req.Timed && target.Entry != nil && !given && none != nil && none.Verdict == "safe"
+}
+
+// withDurations turns a check into a timed one with one pause, or without faults if the model
+// does not bound a pause.
+func withDurations(target *verify.Target, c suite.Check) suite.Check {
+	c.Request.Timed, c.Request.Faults = true, "none"
+	if target.FlagOf("max-pause") != "" && slices.Contains(target.FaultKinds(), "pause") {
+		c.Request.Faults = "pause=1"
+	}
+	return c
 }
 
 // prepareFencing sets row.Fencing, and reports whether --fencing changes the protocol.

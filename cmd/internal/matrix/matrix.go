@@ -178,7 +178,7 @@ func (t *Table) addRow(target *verify.Target, guard string) error {
 		}
 		t.durations = slices.DeleteFunc(t.durations, func(flag string) bool {
 			sets, _ := target.Option(flag)
-			return p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
+			return t.declaredTimed(target) || p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
 		})
 		for _, note := range slices.Concat(p.Request.Origins, p.Settings.DurationNotes(p.Model)) {
 			t.Notes = append(t.Notes, row.Name()+": "+note)
@@ -187,7 +187,7 @@ func (t *Table) addRow(target *verify.Target, guard string) error {
 	for _, set := range sets {
 		c := t.cell(target, params, set.flag)
 		c.Name = row.Name() + " --faults " + set.label
-		if !t.req.Timed { // the deadline of a fault's rule can rule out runs
+		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
 			c.Subsets = set.subsets
 		}
 		kinds := missing(set.label, target, params, t.targets)
@@ -203,10 +203,18 @@ func (t *Table) addRow(target *verify.Target, guard string) error {
 		row.Cells = append(row.Cells, cell)
 	}
 	t.Rows = append(t.Rows, row)
+	if t.declaredTimed(target) {
+		t.Notes = append(t.Notes, row.Name()+" is checked with its durations, because it is timed by default.")
+	}
 	if reduced && guard == "" {
 		t.reduced = append(t.reduced, target.Name)
 	}
 	return nil
+}
+
+// declaredTimed reports whether a protocol is timed in a table that is not.
+func (t *Table) declaredTimed(target *verify.Target) bool {
+	return target.TimedByDefault() && !t.req.Timed && !t.req.Untimed
 }
 
 // cell returns the check of a protocol under one set of faults.

@@ -101,7 +101,7 @@ func (r *Recording) readHead() {
 	}
 	r.durations = config.field("timing").field("durations").scalars()
 	r.request = verify.Request{
-		Params: config.field("params").scalars(), Faults: faultList(config.field("faults")), Timed: mode.text() == "bounded",
+		Params: config.field("params").scalars(), Faults: faultList(config.field("faults")), Timed: mode.text() == "bounded", Untimed: mode.text() == "any",
 		NoSymmetry: !as[bool](config.field("symmetry"), "true or false"), NoRanks: !as[bool](config.field("ranks"), "true or false"),
 	}
 	if invariants := config.field("invariants"); invariants.exists() {

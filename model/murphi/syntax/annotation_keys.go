@@ -28,6 +28,7 @@ func init() {
 		"assumes-untimed":    {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Untimed })},
 		"leaves-out":         {kind: fileTarget, read: (*annScanner).leavesOut},
 		"default-faults":     {kind: fileTarget, read: (*annScanner).defaultFaults},
+		"timed-by-default":   {kind: fileTarget, unreserved: true, read: func(s *annScanner, _ *annTarget, _ int) { s.head().TimedByDefault = true }},
 		"include":            {kind: fileTarget, read: (*annScanner).include},
 		"variant":            {kind: fileTarget, read: (*annScanner).variant},
 		"duration":           {kind: fileTarget, read: (*annScanner).duration},

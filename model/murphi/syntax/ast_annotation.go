@@ -18,12 +18,14 @@ type Head struct {
 	// DefaultFaults are the kinds of fault that a check without a choice of
 	// faults uses; nil means all kinds of the model.
 	DefaultFaults []string
-	Includes      []*IncludeAnn
-	Variants      []*VariantAnn
-	Durations     []*DurationAnn
-	Requires      []*RequiresAnn
-	Repairs       []*RepairAnn
-	FaultKinds    []*FaultKindAnn
+	// TimedByDefault says that a check without a choice of timing uses the durations.
+	TimedByDefault bool
+	Includes       []*IncludeAnn
+	Variants       []*VariantAnn
+	Durations      []*DurationAnn
+	Requires       []*RequiresAnn
+	Repairs        []*RepairAnn
+	FaultKinds     []*FaultKindAnn
 }
 
 // ConcernsAnn is `leaves-out "text" concerns KIND,...`.

@@ -28,6 +28,9 @@ func (p *printer) head(h *Head) {
 	if h.DefaultFaults != nil {
 		note("default-faults", strings.Join(h.DefaultFaults, ","))
 	}
+	if h.TimedByDefault {
+		note("timed-by-default")
+	}
 	for _, v := range h.Variants {
 		note("variant", v.Name, printParams(v.Params), quote(v.Title))
 	}

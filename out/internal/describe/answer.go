@@ -177,7 +177,9 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 			names = append(names, fmt.Sprintf("%d %s", count[kind], f.Plural))
 		}
 	}
-	if names == nil {
+	if names == nil && r.IgnoredTimers {
+		return "This needs no fault if the model's timers may fire at any time."
+	} else if names == nil {
 		return "This happens without any fault."
 	}
 	return "All it takes is " + phrase.And(names) + "."

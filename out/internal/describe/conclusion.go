@@ -167,6 +167,8 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	harm := rowHarm(row, failing...)
 	lesser := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return Lesser(&c) && slices.Contains(everyday, c.Faults) })
 	switch {
+	case slices.Contains(failing, "none") && row.Timed != nil && row.Timed.Result.Verdict == checker.Safe:
+		return "relies on its durations, which this table ignores. To compare it, add `--! timed-by-default` to the model.", 2
 	case slices.Contains(failing, "none"):
 		return "can " + rowHarm(row, "none") + " even when nothing fails." + withFencing(row, failing), 7
 	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):

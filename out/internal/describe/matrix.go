@@ -132,6 +132,11 @@ func MatrixNotes(m *report.Matrix, brief bool) []string {
 	if len(m.Properties) > 0 {
 		notes = append(notes, "Properties: "+strings.Join(m.Properties, ", ")+".")
 	}
+	for _, row := range m.Rows {
+		if row.Timed != nil {
+			notes = append(notes, "This table ignores the durations of "+row.Name()+". "+withOwnDurations(row.Timed))
+		}
+	}
 	notes = append(notes, m.Notes...)
 	if m.Stopped != "" {
 		notes = append(notes, fmt.Sprintf("PARTIAL: %s; %s not checked.", m.Stopped, prose.Plural(unchecked, "cell")))

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -137,7 +138,7 @@ func GivenDurations(c *report.Config) string {
 			given = append(given, d.Flag+" "+d.Value)
 		}
 	}
-	return "with " + strings.Join(given, ", ")
+	return "with " + cmp.Or(strings.Join(given, ", "), "the model's durations")
 }
 
 // TimingClaim says how the verdict depends on the durations.
@@ -145,6 +146,9 @@ func TimingClaim(r *report.Report) []string {
 	var timed string
 	if b := r.Bounded; b != nil {
 		timed = "This check lets any step take any time. " + prose.Sentence(GivenDurations(&b.Config)+" and --timing bounded, it is "+Verdict(b))
+		if !slices.ContainsFunc(b.Config.Durations, func(d report.Duration) bool { return !d.Default }) {
+			timed = "This check ignores the model's durations. " + withOwnDurations(b)
+		}
 		if r.Single == nil {
 			timed = strings.TrimSpace(timed + " " + MarginText(b))
 		}
@@ -157,6 +161,21 @@ func TimingClaim(r *report.Report) []string {
 		timed = "This check lets any step take any time. To use the lock's durations, add --timing bounded."
 	}
 	return nonEmpty(timed, MarginText(r), WorkTime(r), single)
+}
+
+// withOwnDurations answers with the timed result of a model whose timers a check ignored.
+func withOwnDurations(b *report.Report) string {
+	text := "With them (--timing bounded), "
+	switch faults := checkedFaults(b); {
+	case b.Result.Verdict == checker.Incomplete:
+		return text + "a quick search could not decide."
+	case faults == nil:
+		return text + "it is " + strings.ToUpper(b.Result.Verdict.String()) + " without faults."
+	case b.Result.Verdict == checker.Unsafe:
+		return text + "it is UNSAFE for " + phrase.And(faults) + "."
+	default:
+		return text + "it is SAFE without faults and for " + phrase.And(faults) + "."
+	}
 }
 
 // deadlineMayHelp reports whether a step is a fault that a holder can notice in time.

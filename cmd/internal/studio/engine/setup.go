@@ -68,7 +68,9 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	if err := r.validate(maxStates); err != nil {
 		return nil, err
 	}
-	p, err := t.Plan(r.request())
+	req := r.request()
+	req.Untimed = r.Timing == "any"
+	p, err := t.Plan(req)
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
 	}
