@@ -16,6 +16,8 @@ type Exposure struct {
 	Fix *Fix
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
 	FencingFails bool
+	// Fenced says that storage checks one already.
+	Fenced bool
 	// NoToken says that the lock has no fencing token.
 	NoToken bool
 	// FixUndecided says that Fix is nil although a repair that was not decided might help.
@@ -32,6 +34,11 @@ type Exposure struct {
 type ReadingJob struct {
 	Outcome Outcome // [Breaks] if it can lose an update; else [Harmless], [NotModelled] or [NotDecided]
 	Flags   string  // that it needs to be safe: "--reads fenced"; empty if none are needed or known
+}
+
+// Untested reports whether nothing is known of the job. It is false for nil.
+func (j *ReadingJob) Untested() bool {
+	return j != nil && (j.Outcome == NotModelled || j.Outcome == NotDecided)
 }
 
 // Replacement is a lock to use instead.
@@ -76,7 +83,7 @@ type FaultEffect struct {
 
 // A Trial is what the checks of one fault covered and found.
 type Trial struct {
-	UpTo     string   // the largest size that was tried, if the fault has one
+	UpTo     string   // the largest size at which every property was decided, if the fault has one
 	Violated []string // every violated property, the most severe first
 }
 

@@ -50,6 +50,9 @@ func confirmAdvice(t *testing.T, target *Target, req Request) {
 		if value != "" {
 			direct.Params[flag] = value
 		}
+		if flag != base.config().BoundFlag("pause") && p.Request.Pause != "" {
+			direct.Params[base.config().BoundFlag("pause")] = p.Request.Pause
+		}
 		direct.Params = onlyChanged(base, direct.Params)
 		direct.Properties = words.Severe(must(target.Plan(direct)).Properties)
 		got := must(must(target.Plan(direct)).Search(t.Context())).Result.Verdict
@@ -76,6 +79,9 @@ func confirmAdvice(t *testing.T, target *Target, req Request) {
 			}
 			if e.Kind == "clock-jump" {
 				size = cmp.Or(target.FlagOf("max-jump"), target.FlagOf("max-skew"))
+			}
+			if e.Spares() && p.Request.Timed && e.Kind == "delay" && base == p { // it was tried beside the pause too
+				expect(false, base, faults+",pause=1", size, "200h")
 			}
 			switch {
 			case e.Spares() && size != "" && p.Request.Timed:

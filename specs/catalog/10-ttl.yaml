@@ -104,6 +104,8 @@ params: {guard: in-store}
 durations: {ttl: 30s}
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
+caveats:
+  - {kind: precondition, assumes: Redis loses no write, text: A failover or restart can also lose the data beside the lock.}
 repairs:
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
 weakened:

@@ -31,6 +31,9 @@ caveats:
     kind: precondition
     when: {workload: rmw}
     assumes: the read sees every earlier commit, as it does under READ COMMITTED if the lock comes first
+  - kind: precondition
+    when: {guard: reject-lower}
+    assumes: storage checks the token atomically, and each token is committed before use and comes from no cached sequence
   - kind: assumed
     when: {scope: session, idle-session: stays}
     assumes: no idle timeout or pool ends the holder's session

@@ -140,13 +140,13 @@ func (a *app) print(d *display, r *report.Report) error {
 // formatByExtension lets the name of an output file select the format of a command that
 // otherwise writes text. It refuses the name of a picture, which no viewer could open.
 func formatByExtension(cmd *cobra.Command) error {
-	formats := map[string][]string{"compare": namesOf(selectionFormats), "explain": namesOf(explainFormats), "threshold": namesOf(thresholdFormats)}[cmd.Name()]
+	formats := map[string][]string{"compare": namesOf(selectionFormats), "explain": namesOf(explainFormats), "threshold": namesOf(toleranceFormats)}[cmd.Name()]
 	if formats == nil || cmd.Flags().Changed("format") {
 		return nil
 	}
 	name := cmd.Flag("output").Value.String()
 	switch extension := strings.TrimPrefix(strings.ToLower(filepath.Ext(name)), "."); {
-	case slices.Contains(formats, extension):
+	case extension == "json", cmd.Name() == "compare" && (extension == "md" || extension == "html"): // any arguments allow these
 		return cmd.Flags().Set("format", extension)
 	case slices.Contains([]string{"png", "svg", "pdf", "jpg", "jpeg", "gif", "webp", "dot", "gv"}, extension):
 		return fmt.Errorf("-o %s: %s draws no picture; its formats are %s", phrase.Quote(name), cmd.Name(), phrase.And(formats))

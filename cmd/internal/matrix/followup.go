@@ -47,7 +47,7 @@ func (t *Table) FollowUp() *FollowUp {
 	}
 	for r := range t.Rows {
 		row, target, severe := &t.Rows[r], t.targets[r], t.severeOf[r]
-		everyFault := t.concludes(row)
+		everyFault := t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
 		fenceable := everyFault && t.prepareFencing(row, target)
 		for i := range row.Cells {
 			cell, c := &row.Cells[i], checks[i]
@@ -97,12 +97,12 @@ func (t *Table) FollowUp() *FollowUp {
 	return f
 }
 
-// AddReadingJobs tries a job that reads and then writes in each row of a table of all faults.
+// AddReadingJobs tries a job that reads and then writes in each row that has a pause.
 func (t *Table) AddReadingJobs(ctx context.Context) error {
 	checks := t.Suite.Checks
 	for r := range t.Rows {
 		row := &t.Rows[r]
-		if t.concludes(row) && row.Cell("pause") != nil {
+		if !t.req.Timed && len(t.req.Properties) == 0 && row.Cell("pause") != nil {
 			p, err := t.targets[r].Plan(checks[len(row.Cells)-1].Request)
 			if err == nil {
 				row.Reading, err = p.ReadingJob(ctx)
@@ -114,10 +114,6 @@ func (t *Table) AddReadingJobs(ctx context.Context) error {
 		checks = checks[len(row.Cells):]
 	}
 	return nil
-}
-
-func (t *Table) concludes(row *report.MatrixRow) bool {
-	return t.EveryFault && t.req.Expect == "" && !t.req.Timed && len(row.Cells) > 0
 }
 
 // untimedCovers reports whether an untimed check may stand in for a timed one. A library model then

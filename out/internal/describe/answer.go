@@ -200,10 +200,13 @@ func Promise(r *report.Report) []string {
 		return []string{AllHold(r.Result) + "."}
 	}
 	sentences := nonEmpty(prose.Sentence(strings.Join(holds, ", and ")))
-	if r.Exposure != nil && r.Exposure.Reading != nil && r.Exposure.Reading.Outcome == report.Breaks {
-		sentences = append(sentences, lostUpdate(r.Exposure.Reading))
-	}
-	if slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }) {
+	job := cmp.Or(cmp.Or(r.Exposure, &report.Exposure{}).Reading, &report.ReadingJob{})
+	switch {
+	case job.Outcome == report.Breaks:
+		sentences = append(sentences, lostUpdate(job))
+	case job.Untested() && r.Exposure.Fenced:
+		sentences = append(sentences, "A job that reads first is untested, and needs the token checked on reads too.")
+	case slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }):
 		sentences = append(sentences, "Two clients can still both act as holder, so an email could be sent twice.")
 	}
 	return sentences
@@ -292,7 +295,7 @@ func Searched(r *report.Report) string {
 	if sizes != nil {
 		text += " for " + phrase.And(sizes)
 	}
-	if e := r.Exposure; e != nil && e.Reading != nil && (e.Reading.Outcome == report.NotModelled || e.Reading.Outcome == report.NotDecided) {
+	if e := r.Exposure; e != nil && e.Reading.Untested() && !e.Fenced { // [Promise] says so of a fenced lock
 		text += " that write without reading"
 	}
 	if r.Config.Rounds != "" {

@@ -135,7 +135,7 @@ func Conclusion(m *report.Matrix) []string {
 	var all []summary
 	for _, row := range m.Rows {
 		if !m.Selected || !m.EveryFault || row.Cell("all") == nil {
-			return nil
+			return readingJobs(m)
 		}
 		text, rank := summarise(&row)
 		all = append(all, summary{prose.OneLine(row.Name() + " " + text), rank})
@@ -144,6 +144,17 @@ func Conclusion(m *report.Matrix) []string {
 	var texts []string
 	for _, s := range all {
 		texts = append(texts, s.text)
+	}
+	return texts
+}
+
+// readingJobs is the conclusion of a table of some faults: where a SAFE misleads about reads.
+func readingJobs(m *report.Matrix) (texts []string) {
+	for _, row := range m.Rows {
+		allSafe := !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict != "safe" })
+		if text := forReadingJob(&row); text != "" && allSafe {
+			texts = append(texts, prose.OneLine(row.Name()+":"+text))
+		}
 	}
 	return texts
 }
@@ -157,7 +168,8 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	undecided, partial, serviceOnly := false, false, true
 	for _, c := range row.Cells {
 		undecided = undecided || c.Worst == checker.Undecided
-		partial = partial || c.Qualifier.Mark != "" && c.Qualifier.Mark != report.NotApplicable
+		// "all" is also marked for the faults that only its neighbours in the table have.
+		partial = partial || c.Qualifier.Mark != "" && c.Qualifier.Mark != report.NotApplicable && (c.Faults != "all" || c.Qualifier.Mark != report.Partial)
 		partial = partial || len(row.Caveats[c.Faults].Of(report.CaveatVacuous)) > 0
 		if c.Worst == checker.Violated && c.Faults != "all" {
 			failing, serviceOnly = append(failing, c.Faults), serviceOnly && words.FaultOf("", c.Faults).Group == "service"
@@ -199,7 +211,11 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
 		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
 	}
-	return "is good where correctness matters" + conditions(row) + ": no fault here can " + harm + ", alone or together." + forReadingJob(row), 0
+	text = "is good where correctness matters" + conditions(row) + ": no fault here can " + harm + ", alone or together."
+	if all := row.Cell("all").Qualifier; all.Mark == report.Partial {
+		text += " Caveat: " + all.Why + "."
+	}
+	return text + forReadingJob(row), 0
 }
 
 // conditions returns what the real system must ensure for every cell to be right, as a clause.
@@ -211,6 +227,9 @@ func conditions(row *report.MatrixRow) string {
 				all = append(all, caveat.Condition)
 			}
 		}
+	}
+	if row.Backend == "" {
+		all = append(all, "your code does what the model does")
 	}
 	if all == nil {
 		return ""

@@ -43,51 +43,43 @@ func Recipes(r *report.Report) (commands []string) {
 	if e == nil || q != nil && !words.LosesData(q.Name) {
 		return nil
 	}
-	left := violationFaults(r)
-	if q == nil {
-		left = breaking(e.Faults)
-	}
-	own := e.Recipe != "" && left != nil && !replaces(e, left)
+	asked := askedFaults(r)
+	left := slices.Concat(asked, breaking(e.Faults))
 	if e.Fix != nil {
-		left, own = breaking(e.Fix.Faults), e.Recipe != "" && (q == nil || !replaces(e, left))
+		left = slices.Concat(asked, breaking(e.Fix.Faults))
 	}
-	if own || e.Recipe != "" && e.Reading != nil && e.Reading.Flags != "" {
+	helps := e.Fix != nil || q != nil || e.Reading != nil && e.Reading.Flags != "" || len(breaking(e.Faults)) > 0 && !replaces(e, breaking(e.Faults))
+	if e.Recipe != "" && helps && !replaces(e, asked) {
 		commands = append(commands, recipeCommand(e.Recipe))
 	}
-	if (q != nil || e.Fix == nil) && replaces(e, left) { // a SAFE names it beside those faults
+	if (q != nil || e.Fix == nil) && replaces(e, left) && (q != nil || len(breaking(e.Faults)) > 0) { // a SAFE with a fix names it beside those faults
 		commands = append(commands, recipeCommand(e.Replacement.Recipe))
 	}
-	return slices.Compact(commands)
+	return commands
 }
 
 func recipeCommand(name string) string { return "lockcheck code " + name + " --part recipe" }
 
-// violationFaults returns the faults of the counterexample that a report shows.
-func violationFaults(r *report.Report) (faults []report.FaultEffect) {
-	if q := r.Violation(); q != nil {
-		for _, s := range q.Trace.Steps {
-			if s.Fault != "" {
-				faults = append(faults, report.FaultEffect{Kind: s.Fault})
-			}
-		}
+// askedFaults returns the faults of the check itself.
+func askedFaults(r *report.Report) (faults []report.FaultEffect) {
+	for _, f := range r.Config.Faults {
+		faults = append(faults, report.FaultEffect{Kind: f.Kind})
 	}
 	return faults
 }
 
 // replaces reports whether the lock's replacement is the cure for one of some faults.
 func replaces(e *report.Exposure, faults []report.FaultEffect) bool {
-	return e.Replacement != nil && slices.ContainsFunc(faults, func(f report.FaultEffect) bool {
-		return e.Replacement.Faults == nil || slices.Contains(e.Replacement.Faults, f.Kind)
-	})
+	cured := func(f report.FaultEffect) bool { return slices.Contains(e.Replacement.Faults, f.Kind) }
+	return e.Replacement != nil && (e.Replacement.Faults == nil || slices.ContainsFunc(faults, cured))
 }
 
-// lostUpdate says that a job which reads is not safe, and what to add.
+// lostUpdate says that a job which reads is not safe, and what to add. It fits on one line.
 func lostUpdate(job *report.ReadingJob) string {
-	const text = "A job that reads and then writes can still lose an update"
 	if job.Flags == "" {
-		return text + " (--workload rmw)."
+		return "A job that reads first can still lose an update (--workload rmw)."
 	}
-	return text + ", unless storage checks the token on reads too (" + job.Flags + ")."
+	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
 }
 
 // readingGap says what a repair is not known to do for a job that reads, or returns "".
@@ -104,7 +96,7 @@ func readingGap(fix *report.Fix) string {
 func fixFacts(r *report.Report) Facts {
 	e := r.Exposure
 	if e.Fix == nil {
-		return Facts{}.With("Fix", noFix(r, violationFaults(r))).With(CodeLabel, Recipes(r)...)
+		return Facts{}.With("Fix", noFix(r, askedFaults(r))).With(CodeLabel, Recipes(r)...)
 	}
 	left, open := breaking(e.Fix.Faults), report.WithOutcome(e.Fix.Faults, report.NotDecided)
 	sentences := append([]string{fixText(e.Fix, r.Command == "")}, stillViolated(r, r.Violation().Name)...)
@@ -160,8 +152,8 @@ func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 	text := wording(r, e.Property).Remedy
 	if replaces(e, left) {
 		text = e.Replacement.Title + "."
-	} else if len(left) == 1 && left[0].Property == "no-lost-write" {
-		text = wording(r, left[0].Property).Remedy
+	} else if len(left) == 1 && report.EffectOf(e.Fix.Faults, left[0].Kind).Property == "no-lost-write" {
+		text = wording(r, "no-lost-write").Remedy
 	} else if text == "" || len(left) == 0 || !e.Fix.Fencing && !e.NoToken {
 		return ""
 	}

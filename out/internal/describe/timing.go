@@ -124,7 +124,7 @@ func MarginText(r *report.Report) string {
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
 		text += " Yours can last " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " `lockcheck threshold` shows if a longer lease helps."
+			text += " For a lease, run `lockcheck threshold`."
 		}
 	}
 	return text
@@ -160,7 +160,11 @@ func TimingClaim(r *report.Report) []string {
 	if q := r.Violation(); q != nil && timed+single == "" && r.Renewal != nil && r.Config.Timing != "bounded" && slices.ContainsFunc(q.Trace.Steps, deadlineMayHelp) {
 		timed = "This check lets any step take any time. To use the lock's durations, add --timing bounded."
 	}
-	return nonEmpty(timed, MarginText(r), WorkTime(r), single)
+	work := WorkTime(r)
+	if m, w := r.Margin, r.Work; w != nil && w.FirstUnsafe == "" && !w.Undecided && m != nil && m.FirstUnsafe == "" && MarginText(r) != "" {
+		work = "" // slow work is no worse than a pause of any length
+	}
+	return nonEmpty(timed, MarginText(r), work, single)
 }
 
 // withOwnDurations answers with the timed result of a model whose timers a check ignored.

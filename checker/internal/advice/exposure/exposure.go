@@ -48,7 +48,10 @@ func Table(ctx context.Context, p subject.Check, kinds []string) (*report.Exposu
 }
 
 func (s *survey) newExposure() *report.Exposure {
-	e := &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == "", Recipe: s.p.Entry.Recipe}
+	e := &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == "", Fenced: s.p.Fenced(s.p.Settings.Params)}
+	if s.p.Entry.Recipe != "" { // under the lock's own name, the command says if the recipe is only the nearest
+		e.Recipe = s.p.Entry.Name
+	}
 	if other := s.p.Entry.Replacement; other.Recipe != "" {
 		e.Replacement = &report.Replacement{Faults: other.Faults, Title: other.Title, Recipe: other.Recipe}
 	}

@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/model/murphi"
 )
 
 // A model's job is one blind write by default, but a real job reads a balance and writes it
@@ -47,7 +46,9 @@ func (s *survey) reading(p subject.Check, change subject.Change) *report.Reading
 func (s *survey) readingWith(p subject.Check, change subject.Change, repair map[string]string) *report.ReadingJob {
 	workload := p.FlagOf("workload")
 	switch {
-	case len(p.Properties) == 0 || !words.LosesData(p.Properties[0]) || !p.Offers(workload, "rmw") && !p.Library:
+	case len(p.Properties) == 0 || !words.LosesData(p.Properties[0]) && (p.Library || p.FencingGuard() == ""):
+		return nil
+	case !p.Offers(workload, "rmw") && slices.Contains(p.Properties, "no-lost-update"): // its job always reads
 		return nil
 	case !p.Offers(workload, "rmw"):
 		return &report.ReadingJob{Outcome: report.NotModelled}
@@ -74,8 +75,7 @@ func (s *survey) readingWith(p subject.Check, change subject.Change, repair map[
 // safeScenario returns the faults under which a reading job is tried beside a SAFE. The reader
 // of a fenced lock's SAFE expects it to withstand any pause.
 func safeScenario(p subject.Check) subject.Change {
-	paused := slices.ContainsFunc(p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == "pause" })
-	if p.Fenced(p.Settings.Params) && (p.Asked.Timed || !paused) {
+	if p.Fenced(p.Settings.Params) && (p.Asked.Timed || advice.FencedReads(p) != nil) {
 		return longPause
 	}
 	return subject.Change{}

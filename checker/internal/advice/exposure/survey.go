@@ -3,6 +3,7 @@ package exposure
 import (
 	"cmp"
 	"context"
+	"math/big"
 	"slices"
 	"sync"
 
@@ -71,16 +72,17 @@ func (s *survey) effect(p subject.Check, kind string, beside []murphi.FaultBudge
 	if !slices.Contains(p.Model.FaultKinds(), kind) {
 		return unfired(p, kind)
 	}
-	together := sync.OnceValue(func() report.FaultEffect { return s.decide(p, kind, beside, &s.left.combined) })
+	together := sync.OnceValue(func() report.FaultEffect { return s.measure(p, kind, beside, &s.left.combined) })
 	if !p.Asked.Timed && together().Spares() { // without timers, fewer faults only mean fewer runs
 		return together()
 	}
-	e := s.alone(p, kind)
+	e := s.measure(p, kind, nil, &s.left.alone)
+	hasSize := func(f murphi.FaultBudget) bool { return limits.SizeOf(p, f.Kind) != "" }
 	switch {
 	case len(beside) == 0:
-	case e.Outcome == report.Breaks:
-		s.shorten(p, &e, beside)
-	case together().Outcome == report.Breaks:
+	case e.Outcome == report.Breaks && (e.From == "" || slices.ContainsFunc(beside, hasSize)): // sizes add up
+	case together().Outcome == report.Breaks && (e.Outcome != report.Breaks || together().From != e.From):
+		// Kubernetes survives a pause of 13s, but only one of 3s during a partition.
 		e = together()
 		e.Combined = true
 	case together().Outcome == report.Minor && e.Spares():
@@ -97,9 +99,19 @@ func unfired(p subject.Check, kind string) report.FaultEffect {
 	return report.FaultEffect{Kind: kind, Outcome: report.NotModelled}
 }
 
-// alone finds what a fault does by itself. One that has a size is tried at every size.
-func (s *survey) alone(p subject.Check, kind string) report.FaultEffect {
-	limit, sized := s.limit(p, kind, nil, &s.left.alone)
+// measure finds what a fault does beside others, and spends from left. A fault that has a size
+// is tried at every size, unless the same duration bounds one of the others.
+func (s *survey) measure(p subject.Check, kind string, beside []murphi.FaultBudget, left *int64) report.FaultEffect {
+	q, ok := s.under(p, kind, beside)
+	if !ok || *left <= 0 {
+		return report.FaultEffect{Kind: kind, Outcome: report.NotDecided}
+	}
+	flag := limits.SizeOf(q, kind)
+	if flag == "" || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return p.BoundFlag(f.Kind) == flag }) {
+		return s.decide(q, kind, left)
+	}
+	limit, spent, err := limits.OfFault(s.ctx, q, kind, flag, min(s.budget.each, *left)*transitionsPerState, words.Severe(q.Properties)...)
+	*left, s.err = *left-spent/transitionsPerState, cmp.Or(s.err, err)
 	switch {
 	case limit.Undecided:
 		return report.FaultEffect{Kind: kind, Outcome: report.NotDecided}
@@ -108,65 +120,31 @@ func (s *survey) alone(p subject.Check, kind string) report.FaultEffect {
 	case limit.FirstUnsafe != "":
 		return report.FaultEffect{Kind: kind, Outcome: report.Breaks, From: limit.FirstUnsafe}
 	}
-	e := s.decide(p, kind, nil, &s.left.alone)
-	if sized && e.Outcome == report.NotModelled { // a small clock jump ends no lease, so its rule never fires
-		if largest, err := p.With(subject.Change{Durations: map[string]string{limit.Flag: limit.LastSafe}}); err == nil {
-			e = s.decide(largest, kind, nil, &s.left.alone)
-		}
+	// Lesser properties may fail only at a larger size too, and a small clock jump never fires.
+	e := report.FaultEffect{Outcome: report.NotDecided}
+	d, _ := q.DurationOf(flag)
+	size, _ := d.Parse(limit.LastSafe)
+	if largest, err := q.WithDurations(map[string]*big.Rat{flag: size}); err == nil {
+		e = s.decide(largest, kind, left)
 	}
-	if sized && e.Spares() {
+	if e.Spares() {
 		e.Trial.UpTo = limit.LastSafe
+	} else if e.Outcome == report.NotDecided { // with a small drift, that size needs rounding
+		e = s.decide(q, kind, left)
 	}
 	return e
 }
 
-// shorten replaces the size from which a fault breaks the lock alone by the size beside other
-// faults: Kubernetes survives a pause of 13s, but only one of 3s during a partition. It leaves
-// out faults that have a size themselves, since the sizes add up.
-func (s *survey) shorten(p subject.Check, e *report.FaultEffect, beside []murphi.FaultBudget) {
-	if e.From == "" || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return limits.SizeOf(p, f.Kind) != "" }) {
-		return
-	}
-	if limit, _ := s.limit(p, e.Kind, beside, &s.left.combined); !limit.Undecided && limit.FirstUnsafe != "" && limit.FirstUnsafe != e.From {
-		e.From, e.Combined = limit.FirstUnsafe, true
-		if limit.LastSafe == "" {
-			e.From = ""
-		}
-	}
-}
-
-// limit finds the size from which a fault breaks the lock, if it has a size. It spends from left.
-func (s *survey) limit(p subject.Check, kind string, beside []murphi.FaultBudget, left *int64) (limit report.FaultLimit, sized bool) {
-	if !p.Asked.Timed {
-		return limit, false
-	}
-	q, ok := s.under(p, kind, beside)
-	if !ok {
-		return report.FaultLimit{Undecided: true}, false
-	}
-	flag := limits.SizeOf(q, kind)
-	if flag == "" {
-		return limit, false
-	}
-	limit, spent, err := limits.OfFault(s.ctx, q, kind, flag, min(s.budget.each, *left)*transitionsPerState, words.Severe(q.Properties)...)
-	*left, s.err = *left-spent/transitionsPerState, cmp.Or(s.err, err)
-	return limit, true
-}
-
-// decide checks all properties under a fault, at its present size, beside others. It spends from left.
-func (s *survey) decide(p subject.Check, kind string, beside []murphi.FaultBudget, left *int64) report.FaultEffect {
+// decide checks all properties of a check that has a fault of some kind. It spends from left.
+func (s *survey) decide(p subject.Check, kind string, left *int64) report.FaultEffect {
 	e := report.FaultEffect{Kind: kind, Outcome: report.NotDecided}
-	q, ok := s.under(p, kind, beside)
-	if !ok || *left <= 0 {
-		return e
-	}
 	cost := int64(1)
 	if p.Asked.Timed {
 		cost = zoneCost
 	}
-	a, err := probe.Decide(s.ctx, q, subject.Effort{States: max(min(s.budget.each, *left)/cost, 1), Headline: true})
+	a, err := probe.Decide(s.ctx, p, subject.Effort{States: max(min(s.budget.each, *left)/cost, 1), Headline: true})
 	*left, s.err = *left-a.Size()*cost, cmp.Or(s.err, probe.Bug(err))
-	severe := words.Severe(q.Properties)
+	severe := words.Severe(p.Properties)
 	if i := slices.IndexFunc(severe, a.Violates); i >= 0 {
 		return report.FaultEffect{Kind: kind, Outcome: report.Breaks, Property: severe[i]}
 	}

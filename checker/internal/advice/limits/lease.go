@@ -28,7 +28,7 @@ func (s *toleranceSurvey) addLeases() error {
 		}
 	}
 	if work, ok := s.p.Duration("work"); ok && words == nil && s.Unsafe && s.p.Given(work.Flag) {
-		words = append(words, "work that takes "+work.Text)
+		words = append(words, "work that takes "+s.p.AsGiven(work))
 	}
 	for _, partition := range []bool{false, true} {
 		if words == nil || !s.HasLease || partition && !slices.Contains(s.Survived, "partition") {

@@ -81,7 +81,7 @@ func requirementsOf(c subject.Check) *report.Recommendation {
 		RecommendationDetails: &report.RecommendationDetails{ModelOnly: c.Entry.RunAgainst == ""},
 	}
 	if work, ok := c.Duration("work"); ok && c.Given(work.Flag) && work.Value.Sign() > 0 {
-		r.Work = work.Text
+		r.Work = c.AsGiven(work)
 	}
 	return r
 }

@@ -91,6 +91,16 @@ func (c *Config) Given(flag string) bool {
 	return ok || slices.ContainsFunc(c.Single(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
 }
 
+// AsGiven returns the text of a duration, or the formula that the request gives for it.
+func (c *Config) AsGiven(d murphi.DurationSetting) string {
+	if text, given := c.Asked.Params[d.Flag]; given {
+		if _, err := d.Parse(text); err != nil {
+			return text
+		}
+	}
+	return d.Text
+}
+
 // DefaultOf returns the value that a parameter has unless the request sets it.
 func (c *Config) DefaultOf(flag string) string { return cmp.Or(c.Entry.Params[flag], c.Defaults[flag]) }
 

@@ -4,6 +4,7 @@
 // Conditions:
 // - Every writer uses this lock and these two statements, with autocommit.
 // - ZooKeeper keeps its data. A new or restored ensemble issues lower tokens.
+// - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          max_token bigint NOT NULL DEFAULT 0);

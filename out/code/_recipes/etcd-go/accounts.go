@@ -5,6 +5,7 @@
 //   - Every writer uses this lock and these two statements.
 //   - The etcd client is 3.5 or later. Earlier ones do not recheck their key.
 //   - etcd keeps its data. A new or restored cluster issues lower tokens.
+//   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 // Schema:
 //

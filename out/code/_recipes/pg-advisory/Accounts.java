@@ -4,8 +4,12 @@
 // Conditions:
 // - The data is in this database, and every writer takes this lock.
 // - The transaction is READ COMMITTED, and locks before any read.
-// - maxIdle exceeds the job's longest step. It ends a paused holder's session.
+// - maxIdle exceeds the job's longest step, as 30 s does for most requests.
+//   It ends a paused holder's session.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
+//
+// Verify: lockcheck check pg-advisory --scope transaction --faults all \
+//           --guard same-session --replication synchronous --workload rmw
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL);
 import java.sql.Connection;
@@ -15,9 +19,15 @@ import java.util.function.LongUnaryOperator;
 import javax.sql.DataSource;
 
 final class Accounts {
-  /** Only an error from commit() leaves it unknown whether the job wrote. */
+  /** The job may have written, so a retry could apply it twice. */
+  static final class OutcomeUnknown extends SQLException {
+    OutcomeUnknown(SQLException cause) { super(cause); }
+  }
+
+  /** After any other error than OutcomeUnknown, the job wrote nothing. */
   static void update(DataSource db, long id, Duration maxIdle,
       LongUnaryOperator job) throws SQLException {
+    boolean committing = false;
     try (Connection tx = db.getConnection()) { // closing it rolls back
       tx.setTransactionIsolation(Connection.TRANSACTION_READ_COMMITTED);
       tx.setAutoCommit(false);
@@ -29,7 +39,10 @@ final class Accounts {
       long balance = query(tx, "SELECT balance FROM accounts WHERE id = ?", id);
       query(tx, "UPDATE accounts SET balance = ? WHERE id = ? RETURNING 1",
           job.applyAsLong(balance), id);
+      committing = true;
       tx.commit(); // also releases the lock
+    } catch (SQLException e) {
+      throw committing ? new OutcomeUnknown(e) : e;
     }
   }
 

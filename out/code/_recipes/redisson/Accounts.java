@@ -5,6 +5,7 @@
 //   restart or an allkeys eviction policy can, and then data can be lost. If
 //   one can happen, use instead: lockcheck code pg-advisory --part recipe
 // - Every writer uses this lock and these two statements, with autocommit.
+// - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          max_token bigint NOT NULL DEFAULT 0);
