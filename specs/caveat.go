@@ -14,6 +14,7 @@ type Caveat struct {
 	Assumes string `yaml:"assumes"`
 	More    string `yaml:"-"`
 	Text    string `yaml:"text"` // whole sentences
+	Brief   string `yaml:"-"`    // the same as a clause after the label "Assumes", or empty
 	// Fix follows Text, and says what to give. It makes the caveat a warning, which every format shows.
 	Fix string `yaml:"fix"`
 

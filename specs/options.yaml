@@ -132,7 +132,7 @@
     - name: ReleaseOnCancel
       also: [LeaderElectionReleaseOnCancel, leader-elect-release-on-cancel]
       values: {"true": {release: after-stop}, "false": {release: never}}
-      unset: "This assumes that ReleaseOnCancel is off. If your code turns it on, a partition or a lost call can leave two leaders; check with --ReleaseOnCancel true."
+      unset: "ReleaseOnCancel is taken to be off. If your code turns it on, a partition or a lost call can leave two leaders; check with --ReleaseOnCancel true."
     - {name: leader-elect, also: [leader-election, leaderElection.enabled], values: {"true": {}}, note: without it there is no lock}
     - {name: rest.Config.Timeout, loop: true, lenient: true, note: "it ends a call that is never answered, and belongs on a copy of the config that only the lock uses; NewFromKubeconfig sets it there, to half the renew deadline"}
 

@@ -39,8 +39,8 @@ func Labelled(kind CaveatKind, text string) Caveat {
 
 // String returns the kind and the text.
 func (c Caveat) String() string {
-	if label, rest, _ := strings.Cut(c.Text, ": "); strings.EqualFold(label, string(c.Kind)) {
-		return string(c.Kind) + ": " + rest
+	if c.Kind != "" && c.Text == Labelled(c.Kind, c.Brief).Text {
+		return string(c.Kind) + ": " + c.Brief
 	}
 	return string(c.Kind) + ": " + c.Text
 }

@@ -151,7 +151,10 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 	if b.retained.Add(int64(size)) <= b.opt.spare() || compact == nil {
 		return r, nil
 	}
-	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: intern(&b.lists, r.CaveatList), Result: compact}
+	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, Result: compact}
+	for _, c := range r.CaveatList {
+		abridged.CaveatList = append(abridged.CaveatList, unique.Make(c).Value())
+	}
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.plan(j)

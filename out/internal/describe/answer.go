@@ -230,7 +230,7 @@ func Conditions(r *report.Report) Facts {
 		}
 	}
 	for _, c := range list {
-		label, text := "Note", c.Text
+		label, text := "Note", cmp.Or(c.Brief, c.Text)
 		if c.Kind == report.CaveatIgnored && r.Bounded != nil { // the timed result uses the durations
 			continue
 		}
@@ -239,13 +239,11 @@ func Conditions(r *report.Report) Facts {
 		}
 		switch c.Kind {
 		case report.CaveatAssumed, report.CaveatPrecondition, report.CaveatRestricted, report.CaveatConfig:
-			label, text = "Assumes", cmp.Or(c.Brief, trimPrefixes(text, "This assumes that ", "SAFE assumes that ", "SAFE assumes ", "Restricted: "))
+			label = "Assumes"
 		case report.CaveatUntested:
-			label, text = "Untested", trimPrefixes(text, "Untested: ")
+			label = "Untested"
 		case report.CaveatVacuous:
-			label, text = "Vacuous", trimPrefixes(text, "Vacuous: ")
-		case report.CaveatApproximate:
-			text = strings.Replace(text, "over-approximates", "exaggerates", 1)
+			label = "Vacuous"
 		case report.CaveatIgnored:
 			label = "Ignored"
 		case report.CaveatSliced: // about the counts, which only the long result has
@@ -261,13 +259,6 @@ func Conditions(r *report.Report) Facts {
 		facts = facts.With(label, texts[label]...)
 	}
 	return facts
-}
-
-func trimPrefixes(text string, prefixes ...string) string {
-	for _, prefix := range prefixes {
-		text = strings.TrimPrefix(text, prefix)
-	}
-	return text
 }
 
 // Unchecked names what a timed SAFE or a proof cannot decide, or returns "".

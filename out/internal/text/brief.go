@@ -89,7 +89,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Assumes", r.Assumptions...)
 		field(important, "Holds", describe.Names(r, checker.Holds))
 	}
-	field(important, "Left out", describe.Unmodelled(r))
+	field(essential, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
 	field(important, "Untested", describe.Unchecked(r))
 	if r.Result.Verdict == checker.Safe {
 		field(important, describe.CodeLabel, describe.Recipes(r)...)

@@ -92,7 +92,7 @@ func (c check) conditions() (all report.CaveatList) {
 // FromCatalogue converts the caveats that an entry or its options declare.
 func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 	for _, d := range declared {
-		c := report.Caveat{Kind: report.CaveatKind(d.Kind), Text: strings.TrimSpace(d.Text + " " + d.Fix)}
+		c := report.Caveat{Kind: report.CaveatKind(d.Kind), Text: strings.TrimSpace(d.Text + " " + d.Fix), Brief: d.Brief}
 		if d.Assumes != "" {
 			c = report.Assumption(c.Kind, d.Assumes, strings.TrimSpace(d.More+" "+d.Fix))
 		}

@@ -146,7 +146,8 @@ func (c check) approximations(q *checker.PropertyResult) report.CaveatList {
 		return !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind })
 	})
 	if c.Asked.Timed && len(kinds) > 0 {
-		return list(report.CaveatApproximate, "The model over-approximates "+strings.Join(kinds, " and ")+", so this may be a false alarm.")
+		rest := strings.Join(kinds, " and ") + ", so this may be a false alarm."
+		return report.CaveatList{{Kind: report.CaveatApproximate, Text: "The model over-approximates " + rest, Brief: "The model exaggerates " + rest}}
 	}
 	// Only the built-in starvation freedom counts a client that stops waiting.
 	if q.Trace.Loop == nil || slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == q.Name }) {

@@ -60,7 +60,9 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 	found := pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: c.Properties})
 	if found.Interrupted && safe {
 		const fix = "Allow more time with --timeout."
-		return report.CaveatList{{Kind: report.CaveatUntested, Text: "Untested: the search for common mistakes in the model did not finish. " + fix, Fix: fix}}
+		unfinished := report.Labelled(report.CaveatUntested, "the search for common mistakes in the model did not finish. "+fix)
+		unfinished.Fix = fix
+		return report.CaveatList{unfinished}
 	}
 	for _, x := range found.Inert {
 		all = append(all, c.inert(x))
@@ -103,17 +105,17 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 }
 
 func (c check) inert(x pitfall.Inert) report.Caveat {
-	problem := fmt.Sprintf("Vacuous: no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
+	problem := fmt.Sprintf("no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
 	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
 }
 
 func (c check) unjudged(x pitfall.Unjudged) report.Caveat {
-	problem := fmt.Sprintf("Untested: %s writes to storage but never sets `%s`, so the invariant %s does not see that write.", c.locate(x.Write), x.Variable.Name, x.Property.Title)
+	problem := fmt.Sprintf("%s writes to storage but never sets `%s`, so the invariant %s does not see that write.", c.locate(x.Write), x.Variable.Name, x.Property.Title)
 	return aboutRule(report.CaveatUntested, x.Write, problem, "Apply it with the same code as the other writes.")
 }
 
 func (c check) withdrawn(x pitfall.Withdrawn) report.Caveat {
-	problem := fmt.Sprintf("Untested: by changing `%s`, %s cancels a write that is already on its way to %s. A real write would still arrive.",
+	problem := fmt.Sprintf("by changing `%s`, %s cancels a write that is already on its way to %s. A real write would still arrive.",
 		x.Message.Name, c.locate(x.Step), c.locate(x.Delivery))
 	return aboutRule(report.CaveatUntested, x.Step, problem,
 		"Keep a sent write in a variable that only its delivery or loss clears, or mark the rule `--! atomic` if it makes storage abort the write.")
@@ -122,13 +124,13 @@ func (c check) withdrawn(x pitfall.Withdrawn) report.Caveat {
 func (c check) checkedWrite(x pitfall.CheckedWrite) report.Caveat {
 	switch {
 	case x.InStorage:
-		problem := "SAFE assumes that the check of the lock in " + c.locate(x.Check) + " and the write are one atomic step, as in one transaction."
+		problem := "the check of the lock in " + c.locate(x.Check) + " and the write are one atomic step, as in one transaction"
 		return aboutRule(report.CaveatPrecondition, x.Check, problem, "If the client makes the check, move it to one of the client's steps.")
 	case x.Delivery != nil:
-		problem := fmt.Sprintf("Untested: %s checks the lock, and no pause can come between that check and the write in %s.", c.locate(x.Check), c.locate(x.Delivery))
+		problem := fmt.Sprintf("%s checks the lock, and no pause can come between that check and the write in %s.", c.locate(x.Check), c.locate(x.Delivery))
 		return aboutRule(report.CaveatUntested, x.Check, problem, "A real client can pause there, so move the check to a step of its own, and let a pause follow it.")
 	}
-	problem := "Untested: " + c.locate(x.Check) + " checks the lock and writes in one atomic step, so no pause comes between the two."
+	problem := c.locate(x.Check) + " checks the lock and writes in one atomic step, so no pause comes between the two."
 	return aboutRule(report.CaveatUntested, x.Check, problem,
 		"Move the check to an earlier step, or mark the rule `--! atomic` if storage makes the check as part of the write.")
 }
@@ -149,17 +151,17 @@ func (c check) lateStart(x pitfall.LateStart, safe bool) report.Caveat {
 	if !safe { // the margin beside the counterexample is too high
 		kind = report.CaveatApproximate
 	}
-	return aboutRule(kind, x.Timer, problem, fix+".")
+	return located(report.Caveat{Kind: kind, Text: problem + " " + fix + "."}, x.Timer, fix+".")
 }
 
 func (c check) unconditional(x pitfall.Unconditional) report.Caveat {
-	problem := fmt.Sprintf("Untested: %s tests `%s` in its body, but restarts the timer of %s whenever it fires, so a renewal that fails still renews.",
+	problem := fmt.Sprintf("%s tests `%s` in its body, but restarts the timer of %s whenever it fires, so a renewal that fails still renews.",
 		c.locate(x.Renewal), x.Tested.Name, c.locate(x.Timer))
 	return aboutRule(report.CaveatUntested, x.Renewal, problem, "Move the test to its guard, and give a failure a rule of its own if it has an effect.")
 }
 
 func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
-	problem := fmt.Sprintf("Untested: the fault %s holds up %s, but %s cannot fire meanwhile, so the lease never runs out.",
+	problem := fmt.Sprintf("the fault %s holds up %s, but %s cannot fire meanwhile, so the lease never runs out.",
 		x.Fault.Ann.Fault.Kind, c.locate(x.Blocked), c.locate(x.Expiry))
 	fix := "Let its guard accept this fault as it does a pause."
 	if x.Guard != nil {
@@ -169,7 +171,7 @@ func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
 }
 
 func (c check) overdue(x pitfall.Overdue) report.Caveat {
-	problem := fmt.Sprintf("SAFE assumes that %s, once overdue, succeeds as soon as the fault %s ends.", c.locate(x.Renewal), x.Fault.Ann.Fault.Kind)
+	problem := fmt.Sprintf("%s, once overdue, succeeds as soon as the fault %s ends", c.locate(x.Renewal), x.Fault.Ann.Fault.Kind)
 	fix := "make its `while` false during the fault"
 	if x.Test != nil {
 		fix = fmt.Sprintf("change its condition to `while %s`", syntax.PrintExpr(x.While()))
@@ -181,13 +183,13 @@ func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
 	problem := fmt.Sprintf("This may be a false alarm: after %s a client does nothing more, but still counts as using the lock, so %s never fires.",
 		c.locate(x.Step), c.locate(x.Expiry))
 	fix := fmt.Sprintf("If it has stopped there, exclude that phase in %s (%s).", x.Believes.Name, c.line(x.Believes.Start))
-	return aboutRule(report.CaveatApproximate, x.Step, problem, fix)
+	return located(report.Caveat{Kind: report.CaveatApproximate, Text: problem + " " + fix}, x.Step, fix)
 }
 
 func (c check) pauseGap(gap pitfall.Gap, examined int) report.Caveat {
-	problem := "Untested: a pause never comes directly before " + c.locate(gap.Step) + "."
+	problem := "a pause never comes directly before " + c.locate(gap.Step) + "."
 	if examined > 0 {
-		problem = fmt.Sprintf("Possibly untested: in the first %d states, a pause never comes directly before %s.", examined, c.locate(gap.Step))
+		problem = fmt.Sprintf("in the first %d states, a pause never comes directly before %s.", examined, c.locate(gap.Step))
 	}
 	fix := "Let " + c.locate(gap.Pause) + " strike there too"
 	if gap.Diverted {
@@ -222,11 +224,20 @@ func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat 
 		fix = fmt.Sprintf("If an overdue step happens as soon as the fault ends, add `while %s` after its delay. "+
 			"If it can take another full delay, as a retry does, add `while %s`.", syntax.PrintExpr(r.While), syntax.PrintExpr(r.Timer.GuardWithoutTop()))
 	}
-	return aboutRule(kind, r.Timer, problem, fix)
+	return located(report.Caveat{Kind: kind, Text: problem + " " + fix}, r.Timer, fix)
 }
 
+// aboutRule returns a warning whose problem is a clause: for a precondition, the condition.
 func aboutRule(kind report.CaveatKind, r *syntax.Rule, problem, fix string) report.Caveat {
-	return report.Caveat{Kind: kind, Text: problem + " " + fix, Step: r.Title, File: r.Start.File, Line: r.Start.Line, Fix: fix}
+	if kind == report.CaveatPrecondition {
+		return located(report.Assumption(kind, problem, fix), r, fix)
+	}
+	return located(report.Labelled(kind, problem+" "+fix), r, fix)
+}
+
+func located(c report.Caveat, r *syntax.Rule, fix string) report.Caveat {
+	c.Step, c.File, c.Line, c.Fix = r.Title, r.Start.File, r.Start.Line, fix
+	return c
 }
 
 // locate names a rule and its line.

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/textfile"
+	"lockcheck/specs"
 )
 
 // lockcheck cannot know which files a program loads. So one rule covers all that the user has not
@@ -159,7 +160,8 @@ func (v *view) warnOfUnnamedFiles() {
 		v.warn("A file that was not checked has another value: "+strings.Join(others, "; ")+".", "If you deploy that file, check it too.")
 	}
 	if len(v.Sources) > 0 {
-		v.addCaveat(string(report.CaveatConfig), "This assumes that your program reads the keys in "+phrase.And(v.fileNames())+", and that nothing overrides them.")
+		clause := "your program reads the keys in " + phrase.And(v.fileNames()) + ", and that nothing overrides them"
+		v.Caveats = append(v.Caveats, specs.Caveat{Kind: string(report.CaveatConfig), Text: "This assumes that " + clause + ".", Brief: clause})
 	}
 }
 

@@ -26,7 +26,7 @@ func readText(product string, files ...File) string {
 func TestFilesAsPeopleWriteThem(t *testing.T) {
 	const k8s = "--lease-duration 60s --renew-deadline 40s --retry-period 5s;"
 	for _, c := range []struct{ product, name, text, want string }{
-		{"k8s-lease", "a.yaml", "l2: {leaseDuration: 60s, leaseRenewDeadline: 40s, leaseRetryPeriod: 5s}", k8s + " This assumes that ReleaseOnCancel is off"},
+		{"k8s-lease", "a.yaml", "l2: {leaseDuration: 60s, leaseRenewDeadline: 40s, leaseRetryPeriod: 5s}", k8s + " ReleaseOnCancel is taken to be off"},
 		{"k8s-lease", "a.yaml", "leaseDurationSeconds: 60", "--lease-duration 60s;"},
 		{"k8s-lease", "a.go", "c := C{\nLeaseDuration: 60 * time.Second,\nReleaseOnCancel: true,\n}", "--lease-duration 60s --release after-stop;"},
 		{"k8s-lease", "a.go", "leaseDuration := time.Minute\nc := C{LeaseDuration: &leaseDuration}", "--lease-duration 1m;"},
