@@ -17,7 +17,8 @@ func readCoreCells(t *testing.T) []coreCell {
 	t.Helper()
 	var cells []coreCell
 	var header []string
-	for line := range strings.Lines(readManualPage(t, "core-locks.md")) {
+	_, page, _ := strings.Cut(readManualPage(t, "core-locks.md"), "<!-- end -->") // the generated table comes first
+	for line := range strings.Lines(page) {
 		if !strings.HasPrefix(line, "| ") {
 			continue
 		}

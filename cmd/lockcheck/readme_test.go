@@ -1,0 +1,62 @@
+package main
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/model/effort"
+	"lockcheck/out/code"
+)
+
+// TestReadmeTable checks each cell of the README's table. With -update it rewrites the table.
+func TestReadmeTable(t *testing.T) {
+	effort.Slow(t)
+	const fenced = " --workload rmw --reads fenced --property no-lost-update"
+	locks := [][2]string{
+		{"one Redis key", "ttl"}, {"with fencing", "ttl-fencing" + fenced}, {"Redlock", "redlock --nodes 3"},
+		{"ZooKeeper", "zkqueue"}, {"with fencing", "zkqueue-fencing" + fenced},
+	}
+	table := "| what happens |"
+	for _, lock := range locks {
+		table += " " + lock[0] + " |"
+	}
+	table += "\n" + strings.Repeat("|---", len(locks)+1) + "|\n"
+	for _, row := range [][2]string{
+		{"the holder crashes", "crash"}, {"the holder pauses past its lease", "pause"}, {"a write arrives late", "delay"},
+		{"a server's clock jumps", "clock-jump"}, {"the lock's server restarts or fails over", "restart,failover"},
+	} {
+		table += "| " + row[0] + " |"
+		for _, lock := range locks {
+			_, status := runProgram(t, "check "+lock[1]+" --quiet --property no-stale-write --faults "+row[1])
+			table += map[int]string{0: " safe |", 1: " **data lost** |"}[status]
+			if status > 1 {
+				t.Errorf("%s with %s: exit status %d", lock[1], row[1], status)
+			}
+		}
+		table += "\n"
+	}
+	text := manual(t)["../../README.md"]
+	current := regexp.MustCompile(`(?s)(<!-- begin: core locks -->\n).*?(<!-- end -->)`).ReplaceAllString(text, "${1}"+table+"${2}")
+	if *update {
+		noError(t, os.WriteFile("../../README.md", []byte(current), 0o644))
+	} else if !strings.Contains(text, table) {
+		t.Errorf("README.md is out of date; run go generate ./cmd/lockcheck. The table is:\n%s", table)
+	}
+}
+
+// The README's SQL is that of a recipe, which CI runs on real servers.
+func TestReadmeSQLIsTheRecipes(t *testing.T) {
+	recipe, _ := code.Recipe("etcd-go")
+	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
+	statements := regexp.MustCompile(`(?s)UPDATE .*?RETURNING balance`).FindAllString(manual(t)["../../README.md"], -1)
+	if len(statements) != 2 {
+		t.Errorf("found %d statements, want a read and a write", len(statements))
+	}
+	for _, statement := range statements {
+		if !strings.Contains(oneLine(recipe.Text), oneLine(statement)) {
+			t.Errorf("the recipe lacks %q", statement)
+		}
+	}
+}
