@@ -31,7 +31,10 @@ type Entry struct {
 	// Limits lists the values that the product clamps or refuses. A product has those of
 	// its base too.
 	Limits []Limit `yaml:"limits"`
-	// Recovery says in a clause what else decides how long a crash blocks the lock.
+	// Takeover says how long the lock is blocked after its holder stops. A protocol inherits it
+	// from the first entry in its file, and a product from its base.
+	Takeover Takeover `yaml:"takeover"`
+	// Deprecated: No entry has Recovery any more; see Takeover.
 	Recovery string `yaml:"recovery"`
 
 	// Versions names the releases that the entry describes: "client-go 0.34 to 0.36".
@@ -222,7 +225,6 @@ func (e Entry) inherit(base Entry) Entry {
 	}
 	e.shareWithFamily(base)
 	e.Limits = slices.Concat(base.Limits, e.Limits)
-	e.Recovery = cmp.Or(e.Recovery, base.Recovery)
 	e.Caveats = slices.Concat(base.Caveats, e.Caveats)
 	if e.Restriction == "" {
 		e.Restriction, e.Restricts = base.Restriction, base.Restricts
@@ -243,6 +245,7 @@ func (e Entry) inherit(base Entry) Entry {
 func (e *Entry) shareWithFamily(from Entry) {
 	e.NotApplicable = overlay(from.NotApplicable, e.NotApplicable)
 	e.RestrictedBy = from.RestrictedBy
+	e.Takeover.inherit(from.Takeover)
 	e.Recipe = cmp.Or(e.Recipe, from.Recipe)
 	if e.Replacement.Recipe == "" {
 		e.Replacement = from.Replacement

@@ -151,6 +151,9 @@
   options:
     - {name: tcp_keepalives_idle, flag: tcp-keepalives-idle, unit: s, values: {"0": {}}}
     - {name: tcp_user_timeout, flag: tcp-user-timeout, unit: ms, values: {"0": {}}}
+    - {name: tcp_keepalives_interval, unit: s, loop: true, lenient: true, values: {"0": {}}, note: it is the wait between keepalives}
+    - {name: tcp_keepalives_count, count: true, loop: true, lenient: true, note: that many keepalives must fail}
+    - {name: client_connection_check_interval, unit: ms, loop: true, lenient: true, note: it finds a dead client during a query}
     - {name: idle_in_transaction_session_timeout, flag: idle-in-transaction, unit: ms, sets: {idle-transaction: ends}, values: {"0": {idle-transaction: stays}}}
     - {name: transaction_timeout, flag: transaction-timeout, unit: ms, sets: {long-transaction: ends}, values: {"0": {long-transaction: stays}}}
     - {name: idle_session_timeout, flag: wait-timeout, unit: ms, sets: {idle-session: ends}, values: {"0": {idle-session: stays}}}

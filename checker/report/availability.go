@@ -1,7 +1,9 @@
 package report
 
 import (
+	"cmp"
 	"strings"
+	"time"
 
 	"lockcheck/checker"
 )
@@ -47,13 +49,66 @@ type Availability struct {
 	Remedies map[OutageKind]OutageRemedy
 
 	// Shortest and Longest bound the time from the holder's death to the takeover. They
-	// are empty if a search did not finish.
+	// are empty if it has no known bound, and Shortest is unless a model of the loops gives it.
 	Shortest, Longest string
+	// Waits covers each way for the holder to stop once, in the order of [Stops].
+	Waits []Wait
+	// OwnRetry says that the application retries, so its interval adds to each of Waits.
+	OwnRetry bool
+	// Shortenings lists the settings that shorten some of Waits.
+	Shortenings []Shortening
 	// RenewedBy names what renews the dead holder's lease and so prolongs the takeover:
 	// "an election or restart of etcd". It is empty if nothing does.
 	RenewedBy string
 
 	Assumptions []string
+}
+
+// Stop is a way for a holder to stop.
+type Stop string
+
+// The ways, as declarations and JSON spell them.
+const (
+	StopExit    Stop = "exit"    // it shuts down as its library intends
+	StopKill    Stop = "kill"    // its process ends at once, and the kernel closes its connections
+	StopMachine Stop = "machine" // its machine dies, and sends nothing more
+)
+
+// Stops returns all ways.
+func Stops() []Stop { return []Stop{StopExit, StopKill, StopMachine} }
+
+// Wait is how long a lock is blocked after its holder stops. It has one of Longest, Never and Unknown.
+type Wait struct {
+	After             []Stop
+	Shortest, Longest string // Shortest is empty unless a model of the loops gives it
+	Plus              string // what adds to Longest and has no known length: "the rest of a running query"
+	Never             bool   // until someone deletes the lock
+	Unknown           string // why, as a clause
+}
+
+// Shortening is a setting that shortens the wait after some stops.
+type Shortening struct {
+	After  []Stop
+	Option string // in the product's terms
+	To     string // the wait with it, or empty
+	// Price says what it costs, as a clause. It is empty if Option is the lease, which has to
+	// cover the work, or the pauses of a holder that renews it.
+	Price string
+}
+
+// WorstWait returns the longest of Waits. One that is unknown counts only if all are.
+func (a *Availability) WorstWait() (worst Wait) {
+	most := time.Duration(-1)
+	for _, w := range a.Waits {
+		if w.Never {
+			return w
+		} else if d, err := time.ParseDuration(w.Longest); err == nil && d >= most {
+			worst, most = w, d
+		} else if most < 0 {
+			worst = w
+		}
+	}
+	return worst
 }
 
 // OutageRemedy says how a holder can survive longer outages of some kind.
@@ -164,13 +219,16 @@ func (a *Availability) ProlongedText() string {
 
 // FailoverText says, as a clause, how long a takeover needs.
 func (a *Availability) FailoverText() string {
-	switch {
-	case a.NeverRenews:
-		return "not modelled: it depends on how often your clients retry"
-	case a.Gap != "" && a.Longest == "":
-		return a.Gap
-	case a.Longest == "":
-		return "the failover time is undecided"
+	switch w := a.WorstWait(); {
+	case a.Shortest != "":
+		return "a waiting client takes over " + a.Shortest + " to " + a.Longest + " after the holder dies"
+	case w.Never:
+		return "after the holder dies, the lock stays blocked until someone deletes it"
+	case w.Longest == "":
+		return "the failover time is unknown: " + cmp.Or(w.Unknown, a.Gap)
+	case w.Plus != "":
+		return "after the holder dies, the lock can be blocked for " + w.Longest + " plus " + w.Plus
+	default:
+		return "after the holder dies, the lock can be blocked for " + w.Longest
 	}
-	return "a waiting client takes over " + a.Shortest + " to " + a.Longest + " after the holder dies"
 }

@@ -14,7 +14,8 @@ type Recommendation struct {
 	// Options holds the settings in the product's terms: "--lockDuration 45000". It is
 	// empty if none of those that were tried meet Pause, Delay, Work and Outage.
 	Options string
-	// Keep says that the present settings already do, so Options only repeats them.
+	// Keep says that the present settings already do, so Options only repeats them, or is empty
+	// for a lock without a lease.
 	Keep bool
 	// Trade says that MaxFailover forced a shorter duration, or a worse figure.
 	Trade bool
@@ -54,6 +55,18 @@ type RecommendationDetails struct {
 	// Varied names the options that the search varied, and Fixed those that the outage or
 	// the failover also depend on.
 	Varied, Fixed []string
+
+	// Concession is nil unless only lockcheck's own conditions rule out all settings.
+	Concession *Concession
+}
+
+// Concession holds settings that meet the user's requirements, but not a condition that every
+// recommendation keeps. They are a trade to consider, and no advice.
+type Concession struct {
+	Headroom  bool // they have less than [HeadroomPercent] to spare
+	Partition bool // they are unsafe in a partition
+	Settings  []OptionChange
+	Command   string // the arguments of "lockcheck check" that confirm them
 }
 
 // WithDetails returns r, or a copy with empty details if a program has made it without any.

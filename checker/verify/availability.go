@@ -3,6 +3,7 @@ package verify
 import (
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"time"
 
@@ -52,7 +53,8 @@ func (p *Plan) PlanOf(r *report.Report) *Plan {
 // it asks nothing about safety, that is a check of its durations without any fault.
 func (p *Plan) applyRequirements() error {
 	req := &p.Request
-	if !req.HasRequirements() || !availability.HasLoops(p.Target.entry().Name) { // which is refused later
+	entry := p.Target.entry()
+	if !req.HasRequirements() || !availability.HasLoops(entry.Name) && (req.Outage != "" || !availability.Declares(entry, p.Model)) { // which is refused later
 		return nil
 	}
 	named := req.Properties
@@ -73,6 +75,9 @@ func (p *Plan) applyRequirements() error {
 
 // checkRequirements is [Plan.Check] for a request with Outage or MaxFailover.
 func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
+	if err := availability.Confirm(ctx, p.subject()); err != nil {
+		return nil, &RequestError{"max-failover", p.Request.MaxFailover, fmt.Errorf("--max-failover: %w", err)}
+	}
 	safety := *p
 	safety.Request.Outage, safety.Request.OutageKind, safety.Request.MaxFailover = "", "", ""
 	safety.Request.Strict = p.Request.Strict && !p.implied

@@ -132,6 +132,11 @@ func checkDurations(m *syntax.Model) syntax.Diagnostics {
 	for _, r := range m.Head.Requires {
 		t.comparable(r)
 	}
+	for _, a := range m.Head.Takeovers {
+		if a.Within != nil {
+			t.isTime(a.Within, "the latest takeover")
+		}
+	}
 	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		if d := r.Ann.Delay; d != nil {
 			t.isTime(d.Earliest, "the earliest delay")

@@ -234,6 +234,7 @@ func mergeHead(h, part *syntax.Head) {
 	h.Variants = append(h.Variants, part.Variants...)
 	h.Durations = append(h.Durations, part.Durations...)
 	h.Requires = append(h.Requires, part.Requires...)
+	h.Takeovers = append(h.Takeovers, part.Takeovers...)
 	h.Repairs = append(h.Repairs, part.Repairs...)
 	h.FaultKinds = append(h.FaultKinds, part.FaultKinds...)
 }

@@ -35,6 +35,12 @@ repairs:
   # These faults also lose data in the lock's store, which the model leaves out.
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
+takeover:
+  waits:
+    - {within: TTL}
+    - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {service: etcd}, within: "max(TTL, 2s) + 500ms"}
+    - {after: [exit, kill], when: {renewer-ends: never}, unless: {renewal: "off"}, unknown: "the watchdog outlives its owner, and renews until it is stopped too"}
 ---
 name: ttl-fencing
 spec: ttl.murphi
@@ -293,6 +299,7 @@ verdict: unsafe
 token: Use RFencedLock.lockAndGetToken(), and no allkeys eviction policy.
 caveats:
   - {<<: *no-token, assumes: you use the token of RFencedLock.lockAndGetToken(), text: RLock has none.}
+takeover: {retry: 0s}
 ---
 name: redisson-fenced
 base: ttl-fencing
@@ -316,6 +323,7 @@ restriction: no lock or unlock call times out in a delay or partition
 restricts: [delay, partition]
 verdict: safe
 assumes: {that: "storage checks the token from lockAndGetToken(), and no unlock arrives after the same thread's next lock"}
+takeover: {retry: 0s}
 ---
 name: bullmq
 base: ttl-watchdog
@@ -334,7 +342,11 @@ verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds job.token; a bare INCR is unsafe."
 caveats:
   - *no-token
-recovery: the job also waits for two checks for stalled jobs, so up to three times stalledInterval (30s by default) if that is longer
+takeover:
+  retry: 0s
+  waits:
+    - {unknown: the checks for stalled jobs are modelled only for a lock that is renewed}
+    - {after: [exit], within: 0s}
 ---
 name: shedlock-redis
 base: ttl
@@ -373,6 +385,7 @@ verdict: unsafe
 token: "The library has no token, so acquire with the script of `lockcheck code ttl-fencing`."
 caveats:
   - *no-token
+takeover: {retry: 100ms}
 ---
 name: redis-py
 base: ttl
@@ -391,6 +404,7 @@ caveats:
   - *no-token
 limits:
   - {flag: ttl, min: 1ms, refused: "0 means that the lock never expires; for such a lock, check row-lease --expiry never"}
+takeover: {retry: 100ms}
 ---
 name: redislock
 base: ttl
@@ -429,6 +443,7 @@ caveats:
     faults: [delay, partition, duplicate]
     assumes: each acquisition has a new lock object
     text: If you reuse one, use --release compare-client.
+takeover: {retry: 10ms}
 ---
 name: laravel
 base: ttl
@@ -447,6 +462,7 @@ caveats:
   - *no-token
 limits:
   - {flag: ttl, min: 1ms, refused: "0 means that the lock never expires; for such a lock, check row-lease --expiry never"}
+takeover: {retry: 250ms}
 ---
 name: symfony
 base: ttl
@@ -462,6 +478,7 @@ token: "The library has no token, so acquire with the script of `lockcheck code 
 caveats:
   - *one-object
   - *no-token
+takeover: {retry: 110ms}
 ---
 name: python-etcd3
 base: ttl

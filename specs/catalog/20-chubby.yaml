@@ -22,6 +22,11 @@ repairs:
   - {params: {jeopardy: stops}, title: a holder that cannot renew stops working}
   - {params: {epoch: compared}, title: a master rejects calls meant for an earlier one}
   - {params: {lock-delay: messages}, title: the lock-delay outlasts just the old holder's messages}
+takeover:
+  waits:
+    - {within: LEASE + LOCKED}
+    - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {lock-delay: absent}, within: LEASE}
 ---
 name: chubby-sequencer
 spec: chubby.murphi
@@ -137,6 +142,12 @@ repairs:
   - {params: {health-check: "off"}, title: the session has no health check}
 limits:
   - {flag: locked, max: 60s}
+takeover:
+  # The server waits twice the TTL. A waiter that the lock-delay refuses retries after 5s.
+  retry: 0s
+  waits:
+    - {within: 2*LEASE + LOCKED + 5s}
+    - {after: [exit], within: 0s}
 ---
 name: consul-check-session
 spec: chubby.murphi
@@ -166,6 +177,11 @@ weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
 limits:
   - {flag: locked, max: 60s}
+takeover:
+  retry: 0s
+  waits:
+    - {within: 2*LEASE + LOCKED + 5s}
+    - {after: [exit], within: 0s}
 ---
 name: consul-lock-index
 spec: chubby.murphi
@@ -193,6 +209,11 @@ repairs:
   - {params: {token: counter}, title: the token outlives the key (ModifyIndex)}
 limits:
   - {flag: locked, max: 60s}
+takeover:
+  retry: 0s
+  waits:
+    - {within: 2*LEASE + LOCKED + 5s}
+    - {after: [exit], within: 0s}
 ---
 name: consul-go
 base: consul
@@ -218,4 +239,3 @@ repairs:
   - {params: {guard: in-store}, title: "keep the data in Consul, pass a session of your own as LockOptions.Session, and check it with KVCheckSession in each write's transaction"}
 limits:
   - {flag: lease, min: 10s, max: 24h, refused: "Consul rejects this session TTL (if your servers lower session_ttl_min, check the protocol consul)"}
-recovery: if only the process stops, the server waits twice the TTL and then the lock-delay

@@ -26,6 +26,10 @@ repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
   - {params: {watch-validity: "on"}, title: the holder stops when its validity ends}
+takeover:
+  waits:
+    - {within: TTL}
+    - {after: [exit], within: 0s}
 ---
 name: redlock-clock-jump
 spec: redlock.murphi
@@ -178,6 +182,7 @@ caveats:
     faults: [delay, loss, partition]
     assumes: requests time out after --max-wait
     text: go-redis needs ContextTimeoutEnabled for that; otherwise give its read timeout.
+takeover: {retry: 250ms}
 ---
 name: node-redlock
 base: redlock-no-release
@@ -197,6 +202,7 @@ faults: "pause,delay,crash"
 versions: node-redlock 5.0.0-beta.2
 restriction: requests to the nodes time out
 verdict: unsafe
+takeover: {retry: 300ms}
 ---
 name: redlock-rb
 base: redlock
@@ -210,3 +216,4 @@ notes:
   - "Each retry has a new value."
 versions: redlock-rb at commit 023ec5c
 verdict: unsafe
+takeover: {retry: 250ms}

@@ -26,6 +26,14 @@ repairs:
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
   - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
   - {params: {release: by-revision}, title: the delete compares the key's revision}
+takeover:
+  # etcd grants at least 2s, and looks for expired leases every 500ms.
+  retry: 0s
+  waits:
+    - {within: "max(TTL, 2s) + 500ms"}
+    - {after: [exit], within: 0s}
+    - {after: [exit, kill], when: {exit: leaves}, unknown: "the session outlives its client, and is renewed until it is closed"}
+    - {after: [exit, kill], when: {session: shared-by-all}, unknown: the other clients keep the shared session alive}
 ---
 name: etcd-fencing
 spec: etcd.murphi

@@ -18,6 +18,11 @@ repairs:
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}
   - {params: {suspended: stops-in-time}, title: a disconnected holder stops before its session can expire}
+takeover:
+  retry: 0s
+  waits:
+    - {within: "max(min(SESSION_TIMEOUT, MAX_SESSION_TIMEOUT), MIN_SESSION_TIMEOUT) + max(TICK, MAX_SESSION_TIMEOUT/20)"}
+    - {after: [exit], within: 0s}
 ---
 name: zkqueue-fencing
 spec: zkqueue.murphi

@@ -34,6 +34,12 @@ repairs:
   - {params: {update: conditional}, title: check the resourceVersion on takeover}
 caveats:
   - {kind: assumed, when: {release: after-stop}, assumes: the work stops before you cancel the context, text: Otherwise use --release before-stop.}
+takeover:
+  retry: 2.2*RETRY_PERIOD
+  waits:
+    - {after: [exit], unless: {release: never}, within: 0s}
+  shorten:
+    - {after: [exit], when: {release: never}, option: ReleaseOnCancel, to: 2.2*RETRY_PERIOD, price: a partition can then leave two leaders}
 ---
 name: k8s-lease-fencing
 spec: k8s-lease.murphi

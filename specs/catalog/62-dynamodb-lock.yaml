@@ -40,6 +40,10 @@ caveats:
     properties: [recoverable]
     assumes: a caller waits a whole lease in acquireLock
     text: One that gives up sooner, as with shouldSkipBlockingWait, may never get a crashed holder's lock.
+takeover:
+  retry: REFRESHPERIOD
+  waits:
+    - {after: [exit], within: 0s}
 ---
 name: dynamodb-lock-in-store
 spec: dynamodb-lock.murphi

@@ -18,6 +18,12 @@ repairs:
   - {params: {unlock: checked}, title: unlock only where locked_by matches}
   - {params: {clock: database}, title: use the database's clock}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
+takeover:
+  waits:
+    - {within: "max(LOCK_AT_MOST_FOR, LOCK_AT_LEAST_FOR)"}
+    - {after: [machine], when: {guard: in-store}, within: "max(LOCK_AT_MOST_FOR, LOCK_AT_LEAST_FOR)", plus: the time until the server ends a write's open transaction}
+    - {when: {expiry: never}, never: true}
+    - {after: [exit], within: LOCK_AT_LEAST_FOR}
 ---
 name: row-lease-in-store
 spec: row-lease.murphi
@@ -96,3 +102,6 @@ repairs:
 caveats:
   - {kind: assumed, when: {row: present}, assumes: the lock's row exists, text: "For the first run on a new database, use --row missing."}
   - {kind: assumed, unless: {guard: none, reads: plain, unlock: unchecked, expiry: never, clock: database}, text: "Liquibase has no such setting, so SAFE assumes that you change its code."}
+takeover:
+  retry: 10s
+  assumes: changelogLockPollRate has its default

@@ -11,3 +11,6 @@ notes:
   - lockAtLeastFor is a matter of durations, so it takes effect only with --timing bounded.
 repairs:
   - {params: {key: firing}, title: insert a unique row per scheduled time}
+takeover:
+  waits:
+    - {unknown: "this model has no expiry; see shedlock-jdbc"}

@@ -25,7 +25,6 @@ repairs:
   - {params: {pooler: session}, title: run the pooler in session mode}
   - {params: {nesting: balanced}, title: unlock once for each lock call}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
-recovery: a process frees the lock at once unless it dies during a query, but a dead machine keeps it until TCP keepalives fail, over 2h by default
 caveats:
   - &lock-first
     kind: precondition
@@ -52,6 +51,26 @@ caveats:
     timed: true
     assumes: nobody waits for the lock
     text: transaction_timeout counts that wait too, so subtract it.
+takeover:
+  retry: 0s
+  polls: {wait: polls}
+  options: {tcp_keepalives_interval: 1m15s, tcp_keepalives_count: "9", client_connection_check_interval: 0s}
+  assumes: the server runs on Linux, and no timeout ends the session first
+  waits:
+    - {after: [kill], within: CLIENT_CONNECTION_CHECK_INTERVAL}
+    # Keepalives fail after their count, or at the first probe after tcp_user_timeout. A query can
+    # end just before that, and its response is then retransmitted for tcp_user_timeout. Linux
+    # fires a timer up to an eighth late.
+    - after: [machine]
+      within: &keepalives "floor(9/8*(max(TCP_KEEPALIVES_IDLE + TCP_KEEPALIVES_COUNT*TCP_KEEPALIVES_INTERVAL, max(TCP_KEEPALIVES_IDLE, TCP_USER_TIMEOUT) + TCP_KEEPALIVES_INTERVAL) + TCP_USER_TIMEOUT), 1s) + 1s + CLIENT_CONNECTION_CHECK_INTERVAL"
+    - {after: [kill], when: &unchecked {client_connection_check_interval: 0s}, within: 0s, plus: &query the rest of a running query}
+    - {after: [machine], when: *unchecked, within: *keepalives, plus: *query}
+    - {unless: {pooler: none}, unknown: the pooler decides when the server session ends}
+    - {after: [exit], within: 0s}
+    - {when: {pooler: transaction, scope: session}, unknown: the lock stays with a pooled session until the pooler closes that}
+  shorten:
+    - {after: [kill, machine], when: {client_connection_check_interval: 0s, pooler: none}, option: client_connection_check_interval, price: each query then polls its socket}
+    - {after: [machine], when: {pooler: none}, option: lowering tcp_keepalives_idle and tcp_user_timeout, price: a shorter partition then costs the lock}
 ---
 name: pg-advisory-same-session
 spec: pg-advisory.murphi
@@ -103,3 +122,11 @@ limits:
   - {flag: scope, value: transaction, refused: "GET_LOCK has no such scope: a commit or rollback does not release it"}
   - {flag: idle-transaction, value: ends, refused: "this is a PostgreSQL setting; use --wait_timeout"}
   - {flag: long-transaction, value: ends, refused: "this is a PostgreSQL setting; use --wait_timeout"}
+takeover:
+  assumes: the server's TCP keepalives do not end the session first
+  waits:
+    - {after: [kill], when: {pooler: none}, within: 0s, plus: &query the rest of a running query}
+    - {after: [machine], unknown: "without wait_timeout, the server's TCP keepalives decide"}
+    - {after: [machine], when: {idle-session: ends, pooler: none}, within: WAIT_TIMEOUT, plus: *query}
+  shorten:
+    - {after: [machine], option: lowering wait_timeout, price: a holder that is idle for that long loses the lock}

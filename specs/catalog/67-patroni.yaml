@@ -36,3 +36,7 @@ repairs:
 limits:
   - {flag: ttl, min: 20s}
   - {flag: retry-timeout, min: 3s}
+takeover:
+  retry: "max(1s, min(LOOP_WAIT, TTL - 2*RETRY_TIMEOUT))"
+  waits:
+    - {after: [exit], within: 0s}

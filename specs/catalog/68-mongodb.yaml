@@ -30,6 +30,11 @@ caveats:
     faults: [failover]
     assumes: the write concern is majority
     text: "With an arbiter the default is w: 1; use --write-concern primary."
+takeover:
+  assumes: waiters delete an expired document; a TTL index would add up to 60s
+  waits:
+    - {within: LIFETIME}
+    - {after: [exit], within: 0s}
 ---
 name: mongodb-no-index
 spec: mongodb.murphi

@@ -19,6 +19,11 @@ repairs:
   - {params: {acquire: if-none-match}, title: create the object with If-None-Match}
   - {params: {release: if-match}, title: delete the object with If-Match}
   - {params: {retry: checks-owner}, title: read the lock ID back when a retry fails}
+takeover:
+  waits:
+    - {within: LEASE_DURATION}
+    - {when: {takeover: never}, never: true}
+    - {after: [exit], within: 0s}
 ---
 name: object-store-lease
 spec: object-store.murphi

@@ -20,6 +20,14 @@ repairs:
   - {params: {guard: reject-lower}, title: storage checks the fence from lockAndGetFence()}
   - {params: {retry: same-id}, title: leave retries to the client library}
   - {params: {mode: cp}, title: set cp-member-count to 3 or more}
+takeover:
+  # The leader looks for expired sessions every second.
+  retry: 0s
+  polls: {wait: polls}
+  assumes: the CP group keeps its leader
+  waits:
+    - {within: SESSION_TTL + 1s}
+    - {after: [exit], within: 0s}
 ---
 name: fenced-lock-checked
 spec: fenced-lock.murphi

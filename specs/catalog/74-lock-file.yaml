@@ -13,6 +13,11 @@ repairs:
   - {params: {break: atomic}, title: check and remove a stale file in one operation}
   - {params: {release: compare}, title: remove only the client's own file}
   - {params: {refresh: "on"}, title: refresh the file while working}
+takeover:
+  waits:
+    - {within: STALE}
+    - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {fence: breaker}, within: STALE, plus: the time to fence the old holder}
 ---
 name: lock-file-fenced
 spec: lock-file.murphi
@@ -47,3 +52,7 @@ limits:
   - {flag: update, min: 1s, max: STALE/2}
 caveats:
   - {kind: assumed, unless: {fence: never, break: two-step, release: blind, guard: none}, text: "proper-lockfile has no such setting, so SAFE assumes that you change its code."}
+takeover:
+  # To probe the file system's precision, it dates a new lock up to 1.005s ahead.
+  waits:
+    - {after: [kill, machine], unless: {fence: breaker}, within: STALE + 1.005s}

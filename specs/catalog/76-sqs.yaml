@@ -18,3 +18,6 @@ repairs:
   - {params: {extend: from-receipt}, title: "call ChangeMessageVisibility at every half of the timeout, for buffered and running messages"}
 caveats:
   - {kind: assumed, when: {handler: plain}, assumes: "SQS delivers no copy of its own, which a standard queue may do: --faults duplicate"}
+takeover:
+  waits:
+    - {within: VISIBILITY_TIMEOUT}

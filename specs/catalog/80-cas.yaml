@@ -17,3 +17,8 @@ repairs:
 weakened:
   - {params: {write: unconditional}, title: writes ignore the version, violated: [no-lost-update]}
   - {params: {retry: reapplies}, title: a lost response counts as a failure, violated: [applied-once]}
+takeover:
+  waits:
+    - {within: TTL}
+    - {after: [exit], within: 0s}
+    - {when: {lock: none}, within: 0s}

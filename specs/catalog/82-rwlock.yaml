@@ -17,3 +17,8 @@ repairs:
   - {params: {reader-expiry: own}, title: give each reader its own lease}
   - {params: {waiters: expire}, title: let the entries of waiters expire}
   - {params: {guard: in-store}, title: each write checks the write lock}
+takeover:
+  waits:
+    - {within: TTL}
+    - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {reader-expiry: never}, never: true}

@@ -17,3 +17,8 @@ repairs:
   - {params: {expiry: lease}, title: give each permit a lease that ends with its release}
   - {params: {expiry: never}, title: do not let permits expire}
   - {params: {release: by-id}, title: release a permit by its ID}
+takeover:
+  waits:
+    - {within: TTL}
+    - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {expiry: never}, never: true}

@@ -233,6 +233,9 @@
     interval: loop-wait
     deadline: retry-timeout
     floors: {loop-wait: 2s}
+    instead:
+      option: failsafe_mode
+      advice: With failsafe_mode, which is not modelled, a primary that reaches all members rides out an outage of the DCS without a longer ttl.
     in-effect: {ttl: TTL, loop-wait: *loop-wait, retry-timeout: "min(RETRY_TIMEOUT, floor((TTL - 1s)/2, 1s))"}
     cautious: {deadline: 7s, unless: etcd-round, why: "it allows for seven etcd addresses, unless you give --etcd-addresses"}
     partition: true

@@ -53,17 +53,20 @@ func toleranceRow(t *testing.T, name string) string {
 		FirstUnsafe         string `json:"first_unsafe"`
 	}
 	var found struct {
-		Work, Takeover string
-		Settings       map[string]string
-		Faults         map[string][]string
-		Notes          []string
-		Caveats        []struct{ Kind, Text string }
-		Availability   struct {
+		Work         string
+		Settings     map[string]string
+		Faults       map[string][]string
+		Notes        []string
+		Caveats      []struct{ Kind, Text string }
+		Availability struct {
 			Gap      string
-			Failing  limit  `json:"outage_failing"`
-			Hanging  limit  `json:"outage_hanging"`
-			Shortest string `json:"failover_shortest"`
-			Longest  string `json:"failover_longest"`
+			Failing  limit `json:"outage_failing"`
+			Hanging  limit `json:"outage_hanging"`
+			OwnRetry bool  `json:"plus_own_retry"`
+			Waits    []struct {
+				Shortest, Longest, Plus string
+				Never                   bool `json:"until_deleted"`
+			}
 		}
 		Limits []limit
 	}
@@ -87,17 +90,26 @@ func toleranceRow(t *testing.T, name string) string {
 		settings = append(settings, flag+" "+phrase.RoundDuration(value))
 	}
 	slices.Sort(settings)
-	found.Notes = slices.DeleteFunc(found.Notes, func(note string) bool { return strings.HasPrefix(note, "after a crash") })
 	for _, c := range found.Caveats {
 		if c.Kind == "restricted" {
 			found.Notes = append(found.Notes, strings.TrimSuffix(strings.Replace(c.Text, "Restricted", "restricted", 1), "."))
 		}
 	}
-	outage, failover := "", strings.Replace(found.Takeover, "never", "24h", 1)
-	if a := found.Availability; a.Gap == "" {
-		outage, failover = a.Failing.FirstUnsafe+" / "+a.Hanging.FirstUnsafe, a.Shortest+" to "+a.Longest
-	} else if failover != "" {
-		failover = "≥ " + failover
+	a, outage := found.Availability, ""
+	if a.Gap == "" {
+		outage = a.Failing.FirstUnsafe + " / " + a.Hanging.FirstUnsafe
+	}
+	machine := a.Waits[len(a.Waits)-1]
+	failover := machine.Longest
+	switch {
+	case machine.Never:
+		failover = "until deleted"
+	case machine.Shortest != "":
+		failover = machine.Shortest + " to " + failover
+	case machine.Plus != "":
+		failover += " + query"
+	case a.OwnRetry:
+		failover += " + retry"
 	}
 	return fmt.Sprintf("| `%s` | %s | %s | %s | %s | %s | %s | %s | %s |\n", name, strings.Join(append(settings, found.Notes...), ", "), found.Work,
 		limits["pause"], outage, failover, limits["delay"], limits["drift"],

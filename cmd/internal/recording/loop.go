@@ -24,8 +24,12 @@ func (r *Recording) Loop() *verify.Target {
 // loopIn returns the recorded loop model of a library, or nil.
 func (r *Recording) loopIn(library fs.FS) *verify.Target {
 	_, isEntry := specs.Find(r.Model)
-	if info, err := fs.Stat(library, "loop/"+r.file); err != nil || info.IsDir() || !isEntry {
+	if info, err := fs.Stat(library, "loop/"+r.file); err != nil || info.IsDir() {
 		return nil
 	}
-	return verify.FromFS(library, "loop/"+r.file)
+	// A user's model may have the same file name, or else declare its takeover.
+	if t := verify.FromFS(library, "loop/"+r.file); isEntry || t.Checksum() == r.checksum {
+		return t
+	}
+	return nil
 }

@@ -37,6 +37,7 @@ func init() {
 		"repair":             {kind: fileTarget, unreserved: true, read: (*annScanner).repair},
 		"restricted":         {kind: fileTarget, unreserved: true, read: restriction(false)},
 		"restricted-untimed": {kind: fileTarget, unreserved: true, read: restriction(true)},
+		"takeover":           {kind: fileTarget, unreserved: true, read: (*annScanner).takeover},
 		"fault-kind":         {kind: fileTarget, unreserved: true, read: (*annScanner).faultKind},
 		"param":              {kind: constTarget, read: (*annScanner).param},
 		"timing":             {kind: constTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.eachConst(func(d *ConstDecl) { d.Timing = true }) }},
@@ -226,6 +227,26 @@ func (s *annScanner) duration(_ *annTarget, off int) {
 	}
 	d.Span = s.spanFrom(off)
 	s.head().Durations = append(s.head().Durations, d)
+}
+
+// takeover reads `X "why" [after STOP,...]`, where X may be inf.
+func (s *annScanner) takeover(_ *annTarget, off int) {
+	a := &TakeoverAnn{}
+	if !s.keyword("inf") {
+		a.Within = s.bound("the latest takeover", `"`)
+	}
+	a.Why = s.str("the reason")
+	if s.keyword("after") {
+		start := s.off
+		a.After = s.list("exit, kill or machine")
+		for _, stop := range a.After {
+			if stop != "exit" && stop != "kill" && stop != "machine" {
+				s.failAt(start, s.off, stop+" is no way for a holder to stop", "write exit, kill or machine")
+			}
+		}
+	}
+	a.Span = s.spanFrom(off)
+	s.head().Takeovers = append(s.head().Takeovers, a)
 }
 
 // expects reads `X < Y "note"`.

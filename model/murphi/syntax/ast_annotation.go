@@ -26,6 +26,17 @@ type Head struct {
 	Requires       []*RequiresAnn
 	Repairs        []*RepairAnn
 	FaultKinds     []*FaultKindAnn
+
+	Takeovers []*TakeoverAnn // of those about one way to stop, the last counts
+}
+
+// TakeoverAnn is `takeover X "why" [after STOP,...]`: the latest time after its holder stops at
+// which another client can acquire the lock.
+type TakeoverAnn struct {
+	Span
+	Within *Bound // nil for inf: until someone deletes the lock
+	Why    string
+	After  []string // exit, kill or machine; nil means all three
 }
 
 // ConcernsAnn is `leaves-out "text" concerns KIND,...`.

@@ -50,6 +50,13 @@ func (p *printer) head(h *Head) {
 		}
 		note(key, r.X.String(), r.Op.String(), r.Y.String(), quote(r.Why))
 	}
+	for _, a := range h.Takeovers {
+		within := "inf"
+		if a.Within != nil {
+			within = a.Within.String()
+		}
+		note("takeover", within, quote(a.Why), listNote("after", a.After...))
+	}
 }
 
 func constNote(d *ConstDecl) string {

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -29,9 +30,12 @@ func RequirementFigures(r *report.Report) (sentences []string) {
 			sentences = append(sentences, prose.Sentence(q.Figure)+" Your outage lasts "+q.Value+".")
 		default:
 			sentences = append(sentences, prose.Sentence(q.Figure)+" You allow "+q.Value+".")
+			if a := q.Availability; a != nil && a.Gap != "" { // for the others, threshold finds settings
+				sentences = append(sentences, strings.Join(shortenings(a), " "))
+			}
 		}
 	}
-	return sentences
+	return nonEmpty(sentences...)
 }
 
 // Outages says which outages of the store the holder survives, and what helps against those
@@ -91,31 +95,74 @@ func groupBy[T any, K comparable](items []T, key func(T) K) (groups [][]T) {
 	return groups
 }
 
-// Takeover says how long another client needs to take over from a dead holder. Without a model
-// of the loops, the safety spec still gives a lower bound.
-func Takeover(t *report.Tolerances) []string {
-	crash := takeover(t.Takeover)
-	if t.TakeoverUndecided {
-		crash = "undecided"
+// Takeover says how long the lock is blocked after each way in which its holder can stop. Where
+// that is unknown, the safety spec still gives a lower bound.
+func Takeover(t *report.Tolerances) (sentences []string) {
+	a := cmp.Or(t.Availability, &report.Availability{})
+	for _, w := range a.Waits {
+		sentences = append(sentences, "After "+stopNames(w.After)+", "+waitText(w, a.OwnRetry)+".")
 	}
-	switch a := t.Availability; {
-	case a == nil:
-		return []string{crash}
-	case a.Gap == "" && a.Longest == "":
-		return []string{prose.Sentence(a.FailoverText())}
-	case a.Gap == "":
-		return []string{"If the holder dies, another client takes over after " + a.Shortest + " to " + a.Longest + ".", a.ProlongedText()}
-	case t.TakeoverUndecided:
-		return []string{a.FailoverText(), "the least time for which a crash blocks the others is undecided"}
-	default:
-		return []string{a.FailoverText(), crash}
+	if worst := a.WorstWait(); worst.Longest == "" && !worst.Never {
+		sentences = append(sentences, prose.Sentence(takeover(t.Takeover)))
 	}
+	return nonEmpty(append(sentences, strings.Join(nonEmpty(append(shortenings(a), a.ProlongedText())...), " "))...)
+}
+
+func stopNames(stops []report.Stop) string {
+	names := map[report.Stop]string{report.StopExit: "clean exit", report.StopKill: "kill", report.StopMachine: "dead machine"}
+	var all []string
+	for _, stop := range stops {
+		all = append(all, names[stop])
+	}
+	return "a " + series(all, " or ")
+}
+
+func waitText(w report.Wait, ownRetry bool) string {
+	var parts []string
+	switch {
+	case w.Never:
+		return "the lock stays blocked until someone deletes it"
+	case w.Unknown != "":
+		return "the wait is unknown: " + w.Unknown
+	case w.Shortest != "":
+		return "another client takes over after " + w.Shortest + " to " + w.Longest
+	case w.Longest != "0s":
+		parts = append(parts, w.Longest)
+	}
+	if parts = nonEmpty(append(parts, w.Plus)...); ownRetry {
+		parts = append(parts, "your retry interval")
+	}
+	if len(parts) == 0 {
+		return "another client takes over at once"
+	}
+	return "the wait is up to " + strings.Join(parts, " plus ")
+}
+
+// shortenings names the settings that shorten a takeover, and their prices.
+func shortenings(a *report.Availability) (sentences []string) {
+	for _, s := range a.Shortenings {
+		switch {
+		case s.Price == "" && a.Gap != "":
+			sentences = append(sentences, "A lower --"+s.Option+" shortens the wait, but must cover work and pauses.")
+		case s.Price == "":
+			sentences = append(sentences, "A lower --"+s.Option+" shortens the wait, but must cover pauses.")
+		case s.To != "":
+			sentences = append(sentences, s.Option+" cuts it to "+s.To+" after "+stopNames(s.After)+", but "+s.Price+".")
+		default:
+			sentences = append(sentences, "After "+stopNames(s.After)+", "+s.Option+" shortens it, but "+s.Price+".")
+		}
+	}
+	return sentences
 }
 
 func assumptions(t *report.Tolerances) []string {
 	all := []string{assumed("work time", t.Work) + ", " + assumed("one-way latency", t.Latency)}
-	if a := t.Availability; a != nil && a.Gap == "" {
+	switch a := t.Availability; {
+	case a == nil:
+	case a.Gap == "":
 		all = append(append(all, "no latency or drift in outage and failover; leases keep running"), a.Assumptions...)
+	case a.WorstWait().Longest != "":
+		all = append(append(all, "no latency, drift or clock skew in the failover"), a.Assumptions...)
 	}
 	return all
 }

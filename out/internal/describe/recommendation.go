@@ -27,18 +27,22 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 	switch {
 	case r.Undecided:
 		return facts.With(label, "undecided")
+	case r.Concession != nil:
+		return concessionFacts(r)
+	case r.Options == "" && r.Keep:
+		return facts.With(label, keep(r))
 	case r.Options == "" && r.Varied == nil:
 		return facts.With(label, "Nothing, because "+r.Obstacle+".")
 	case r.Options == "":
 		return facts.With(label, "No setting meets "+requirements(r)+": "+r.Obstacle+".", r.Remedy.Advice, varied(r))
 	case r.Conflict:
-		return facts.With("Conflict", conflict(r), varied(r))
+		return facts.With("Conflict", conflict(r), r.Remedy.Advice, varied(r))
 	case r.Keep:
 		facts = facts.With(label, keep(r), partition(r))
 	case r.Trade:
-		facts = facts.With("Trade", slices.Concat([]string{trade(r)}, optionChanges(r), []string{partition(r)})...)
+		facts = facts.With("Trade", slices.Concat([]string{trade(r)}, optionChanges(r.Settings), []string{partition(r)})...)
 	default:
-		facts = facts.With(label, slices.Concat([]string{"For " + requirements(r) + ", use:"}, optionChanges(r),
+		facts = facts.With(label, slices.Concat([]string{"For " + requirements(r) + ", use:"}, optionChanges(r.Settings),
 			[]string{strings.TrimSpace(partition(r) + " No safety figure gets worse.")})...)
 	}
 	if r.ModelOnly {
@@ -48,6 +52,27 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 		facts = facts.With("Effect", FigureChanges(r)...)
 	}
 	return facts.With("Still at risk", risks(r)...).With(ConfirmLabel, "lockcheck check "+r.Command)
+}
+
+// concession says which of lockcheck's own conditions the requirements rule out.
+func concession(r *report.Recommendation) string {
+	var costs []string
+	if r.Concession.Headroom {
+		costs = append(costs, fmt.Sprintf("have less than %d%% to spare", report.HeadroomPercent))
+	}
+	if r.Concession.Partition {
+		costs = append(costs, "are unsafe in a partition")
+	}
+	return "only settings that " + series(costs, " and ") + " meet " + requirementsWith(r, "")
+}
+
+func concessionFacts(r *report.Recommendation) Facts {
+	why := "Otherwise, " + r.Obstacle + "."
+	if r.Conflict {
+		why = "Otherwise, a takeover can need " + r.Availability.Longest + "."
+	}
+	lines := slices.Concat([]string{"If you accept that, use:"}, optionChanges(r.Concession.Settings), []string{why, r.Remedy.Advice})
+	return Facts{}.With("Trade", lines...).With(ConfirmLabel, "lockcheck check "+r.Concession.Command)
 }
 
 // risks says what the settings do not cover.
@@ -100,13 +125,16 @@ func trade(r *report.Recommendation) string {
 
 // requirements names what was asked: "a pause of 5s with 20% to spare, and a takeover within 1m".
 func requirements(r *report.Recommendation) string {
+	return requirementsWith(r, fmt.Sprintf(" with %d%% to spare", report.HeadroomPercent))
+}
+
+func requirementsWith(r *report.Recommendation, spare string) string {
 	var wanted []string
 	for _, w := range [][2]string{{"a pause of ", r.Pause}, {"a delay of ", r.Delay}, {"work that takes ", r.Work}, {"an outage of ", r.Outage}} {
 		if w[1] != "" {
 			wanted = append(wanted, w[0]+w[1])
 		}
 	}
-	spare := fmt.Sprintf(" with %d%% to spare", report.HeadroomPercent)
 	switch {
 	case wanted == nil && r.MaxFailover == "" && r.Partition:
 		return "safety in a partition"
@@ -151,8 +179,8 @@ func varied(r *report.Recommendation) string {
 	return text + "."
 }
 
-func optionChanges(r *report.Recommendation) (lines []string) {
-	for _, o := range r.Settings {
+func optionChanges(settings []report.OptionChange) (lines []string) {
+	for _, o := range settings {
 		remark := "now " + o.Before
 		if o.InEffect != "" {
 			remark += ", which runs as " + o.InEffect

@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/out/internal/prose"
 )
 
 // This file answers the question of threshold in the user's words: what does my lock survive?
@@ -46,6 +45,12 @@ func requirementsAnswer(r *report.Recommendation) string {
 	switch wanted := requirements(r); {
 	case r.Undecided:
 		return "it is undecided which settings meet " + wanted
+	case r.Concession != nil:
+		return concession(r)
+	case r.Keep && r.Options == "":
+		return "your settings meet " + wanted
+	case r.Varied == nil && r.Pause+r.Delay+r.Work+r.Outage == "":
+		return "your settings do not meet " + wanted
 	case r.Varied == nil:
 		return "no settings can be recommended for " + wanted
 	case r.Options == "" || r.Conflict:
@@ -151,7 +156,7 @@ func UnsafeFrom(t *report.Tolerances) List {
 		if t.HasLease {
 			text += ", even with a lease of " + t.LongerLease
 		}
-		items = append(items, text+". `lockcheck explain` shows the harm and what helps.")
+		items = append(items, text+". See `lockcheck explain`.")
 	}
 	return List{"With your settings, it is not safe from:", items}
 }
@@ -211,14 +216,10 @@ func namesOf(r *report.Report, kinds []string) (names []string) {
 
 // Downtime says which outage the holder survives, and how long a takeover needs.
 func Downtime(t *report.Tolerances) (paragraphs []string) {
-	a := t.Availability
-	if a != nil && a.Gap == "" {
-		return []string{strings.Join(Outages(a), " "), strings.Join(nonEmpty(Takeover(t)...), " ")}
+	if a := t.Availability; a != nil && a.Gap == "" {
+		paragraphs = append(paragraphs, strings.Join(Outages(a), " "))
 	}
-	if a != nil && a.NeverRenews {
-		paragraphs = append(paragraphs, prose.Sentence(a.OutageText()))
-	}
-	return append(paragraphs, prose.Sentence(strings.Join(nonEmpty(takeover(t.Takeover), t.Recovery), "; ")))
+	return append(paragraphs, Takeover(t)...)
 }
 
 // ToleranceConditions returns what the figures of a brief summary rest on, and what it left open.
@@ -230,8 +231,14 @@ func ToleranceConditions(t *report.Tolerances) Facts {
 		}
 	}
 	r := *t.Request
-	if a := t.Availability; a != nil && a.Gap == "" {
-		for _, text := range append([]string{"no latency or drift in an outage or takeover"}, a.Assumptions...) {
+	if a := t.Availability; a != nil {
+		assumed := a.Assumptions
+		if slices.ContainsFunc(r.Config.Durations, func(d report.Duration) bool {
+			return (d.Flag == "travel" || d.Flag == "drift") && d.Value != "0s" && d.Value != "0%"
+		}) { // otherwise a caveat says that of all figures
+			assumed = append([]string{"no latency or drift in an outage or takeover"}, assumed...)
+		}
+		for _, text := range assumed {
 			r.CaveatList = append(slices.Clip(r.CaveatList), report.Caveat{Kind: report.CaveatAssumed, Text: text})
 		}
 	}

@@ -96,11 +96,7 @@ func Tolerances(t *report.Tolerances) Facts {
 		c.FaultsOff = nil
 		facts = facts.With("Also allowed", Faults(&c))
 	}
-	notes := t.Notes
-	if hasFailover := t.Availability != nil && t.Availability.Gap == ""; t.Recovery != "" && !hasFailover {
-		notes = append([]string{report.RecoveryNote + t.Recovery}, notes...)
-	}
-	return facts.With("Caveat", t.Request.Caveats...).With("Note", notes...)
+	return facts.With("Caveat", t.Request.Caveats...).With("Note", t.Notes...)
 }
 
 // withoutLimit returns those of some fault kinds that have no limit to speak for them.

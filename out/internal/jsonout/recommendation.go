@@ -13,6 +13,30 @@ type (
 		Longest      *string    `json:"failover_longest"`
 		RenewedBy    string     `json:"leases_renewed_by,omitempty"`
 		Assumptions  []string   `json:"assumptions"`
+
+		Waits       []jsonWait       `json:"waits,omitempty"`
+		OwnRetry    bool             `json:"plus_own_retry,omitempty"`
+		Shortenings []jsonShortening `json:"shortenings,omitempty"`
+	}
+	jsonWait struct {
+		After    []report.Stop `json:"after"`
+		Shortest string        `json:"shortest,omitempty"`
+		Longest  string        `json:"longest,omitempty"`
+		Plus     string        `json:"plus,omitempty"`
+		Never    bool          `json:"until_deleted,omitempty"`
+		Unknown  string        `json:"unknown,omitempty"`
+	}
+	jsonShortening struct {
+		After  []report.Stop `json:"after"`
+		Option string        `json:"option"`
+		To     string        `json:"to,omitempty"`
+		Price  string        `json:"price,omitempty"`
+	}
+	jsonConcession struct {
+		Headroom  bool         `json:"without_headroom"`
+		Partition bool         `json:"unsafe_in_partition"`
+		Settings  []jsonOption `json:"settings"`
+		Command   string       `json:"command"`
 	}
 	jsonRecommendation struct {
 		Options      *string           `json:"options"`
@@ -35,6 +59,8 @@ type (
 		Fixed            []string     `json:"not_varied"`
 		Remedy           *string      `json:"remedy"`
 		Risks            []jsonRisk   `json:"risks"`
+
+		Concession *jsonConcession `json:"concession,omitempty"`
 	}
 	jsonOption struct {
 		Name     string  `json:"name"`
@@ -67,7 +93,13 @@ func availabilityOf(a *report.Availability) *jsonAvailability {
 	}
 	j := &jsonAvailability{
 		Gap: Optional(a.Gap), Shortest: Optional(a.Shortest), Longest: Optional(a.Longest), RenewedBy: a.RenewedBy,
-		Assumptions: append([]string{}, a.Assumptions...),
+		Assumptions: append([]string{}, a.Assumptions...), OwnRetry: a.OwnRetry,
+	}
+	for _, w := range a.Waits {
+		j.Waits = append(j.Waits, jsonWait(w))
+	}
+	for _, s := range a.Shortenings {
+		j.Shortenings = append(j.Shortenings, jsonShortening(s))
 	}
 	if a.Gap == "" {
 		j.Failing, j.Hanging, j.Silent, j.LostResponse = jsonLimitOf(&a.Failing), jsonLimitOf(&a.Hanging), jsonLimitOf(&a.Silent), jsonLimitOf(&a.LostResponse)
@@ -84,16 +116,24 @@ func recommendationOf(r *report.Recommendation) *jsonRecommendation {
 		Options: Optional(r.Options), Command: Optional(r.Command), Obstacle: Optional(r.Obstacle), Caution: Optional(r.Caution),
 		Conflict: r.Conflict, Complete: !r.Undecided, Availability: availabilityOf(r.Availability),
 		ModelOnly: r.ModelOnly, Keep: r.Keep, Trade: r.Trade, Partition: r.Partition, Headroom: report.HeadroomPercent,
-		Settings: []jsonOption{}, Figures: []jsonFigure{}, NoLongerSurvived: append([]string{}, r.NoLongerSurvived...),
+		Settings: optionsOf(r.Settings), Figures: []jsonFigure{}, NoLongerSurvived: append([]string{}, r.NoLongerSurvived...),
 		Varied: append([]string{}, r.Varied...), Fixed: append([]string{}, r.Fixed...), Remedy: Optional(r.Remedy.Advice), Risks: risksOf(r.Risks),
 	}
-	for _, o := range r.Settings {
-		j.Settings = append(j.Settings, jsonOption{o.Name, Optional(o.Flag), o.Before, o.InEffect, o.After, Optional(o.Unit), Optional(o.Note)})
+	if c := r.Concession; c != nil {
+		j.Concession = &jsonConcession{c.Headroom, c.Partition, optionsOf(c.Settings), c.Command}
 	}
 	for _, f := range r.Figures {
 		j.Figures = append(j.Figures, jsonFigure{f.Figure, f.Partition, f.Kind, Optional(f.Before), Optional(f.After), f.Worse})
 	}
 	return j
+}
+
+func optionsOf(settings []report.OptionChange) []jsonOption {
+	all := []jsonOption{}
+	for _, o := range settings {
+		all = append(all, jsonOption{o.Name, Optional(o.Flag), o.Before, o.InEffect, o.After, Optional(o.Unit), Optional(o.Note)})
+	}
+	return all
 }
 
 func risksOf(risks []report.OutageRisk) []jsonRisk {

@@ -2,6 +2,7 @@ package text
 
 import (
 	"io"
+	"slices"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
@@ -42,10 +43,12 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 	if compared := asked && r.Options != "" && !r.Keep && !r.Conflict; compared {
 		p.bullets(describe.UnsafeFrom(t))
 	} else if !t.Unsafe {
-		p.bullets(describe.SafeFrom(t))
-		p.bullets(describe.UnsafeFrom(t))
+		p.bullets(describe.SafeFrom(t), describe.UnsafeFrom(t))
 		p.blank()
 		p.paragraphs(describe.Downtime(t)...)
+	} else {
+		p.blank()
+		p.paragraphs(describe.Takeover(t)...)
 	}
 	if !asked {
 		p.recommendation(r)
@@ -57,14 +60,15 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 	p.field("More", moreHint)
 }
 
-func (p *printer) bullets(l describe.List) {
-	if l.Items == nil {
-		return
-	}
-	p.blank()
-	p.paragraphs(l.Heading)
-	for _, item := range l.Items {
-		p.wrap("- ", item, term.Plain)
+func (p *printer) bullets(lists ...describe.List) {
+	for i, l := range slices.DeleteFunc(lists, func(l describe.List) bool { return l.Items == nil }) {
+		if i == 0 {
+			p.blank()
+		}
+		p.paragraphs(l.Heading)
+		for _, item := range l.Items {
+			p.wrap("- ", item, term.Plain)
+		}
 	}
 }
 

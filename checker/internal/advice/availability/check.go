@@ -63,7 +63,7 @@ func Validate(c *subject.Config) (flag, value string, err error) {
 		if d, invalid := time.ParseDuration(q.value); invalid != nil || d < 0 || d > 24*time.Hour {
 			err = errors.New("want a duration of at most 24h with its unit, such as 30s")
 		} else if _, err = q.setup(c); errors.Is(err, errNeverRenews) {
-			err = fmt.Errorf("%s never renews its lock, and how clients retry is not modelled", c.Name)
+			err = fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)
 		} else if errors.Is(err, errNoLoops) {
 			err = fmt.Errorf("%w; the products with such a model are %s", err, covered)
 		}
@@ -75,14 +75,21 @@ func Validate(c *subject.Config) (flag, value string, err error) {
 }
 
 func (q requirement) setup(c *subject.Config) (setup, error) {
-	p, err := productOf(c, q.property == failsOver)
-	switch {
-	case err != nil:
-		return setup{}, err
-	case q.property == failsOver:
-		return p.failover, nil
+	if q.property == keepsLock {
+		p, err := ProductOf(c)
+		if err != nil {
+			return setup{}, err
+		}
+		return p.outage, nil
 	}
-	return p.outage, nil
+	p, err := TakeoverOf(c)
+	if err != nil {
+		return setup{}, err
+	}
+	if !p.hasLoops() {
+		_, err = p.meets(parse(q.value))
+	}
+	return p.failover, err
 }
 
 func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
@@ -164,6 +171,10 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
 }
 
+// verdictZones bounds the one search that decides a requirement. A figure takes dozens of
+// searches, which therefore have a lower limit.
+const verdictZones = 100_000
+
 // check returns the report of the loop, and what the product adds to its assumptions.
 func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Report, assumes string, err error) {
 	s, err := q.setup(c.Config)
@@ -174,7 +185,11 @@ func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Repo
 	if err != nil {
 		return nil, "", err
 	}
-	res, err := loop.Search(ctx, subject.Effort{First: c.Asked.First})
+	effort := subject.Effort{First: c.Asked.First}
+	if c.Asked.MaxStates == 0 && c.Asked.MaxDepth == nil {
+		effort.States = verdictZones
+	}
+	res, err := loop.Search(ctx, effort)
 	if err != nil {
 		return nil, "", err
 	}
@@ -206,6 +221,9 @@ func limitations(q report.Requirement) (all report.CaveatList) {
 	}
 	if text := q.Availability.ProlongedText(); text != "" && q.Property == failsOver && q.Verdict == checker.Safe {
 		all = append(all, report.Caveat{Kind: report.CaveatPrecondition, Text: text})
+	}
+	if q.Availability.OwnRetry && q.Property == failsOver && q.Verdict == checker.Safe {
+		all = append(all, report.Caveat{Kind: report.CaveatPrecondition, Text: "The result for --max-failover leaves out the interval at which your application retries."})
 	}
 	return all
 }

@@ -27,6 +27,9 @@ const (
 // AddFigures adds the outage and the failover time to the tolerances of a lock.
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
+	if wrong := refuted(a, t.Takeover); wrong != nil && !c.Library {
+		setUnknown(a, wrong)
+	}
 	if t.Availability = a; ctx.Err() != nil { // otherwise the figure says that it is undecided, and those about safety stand
 		t.Limit = cmp.Or(t.Limit, limit)
 	}
@@ -40,8 +43,10 @@ func measure(ctx context.Context, c subject.Check) (*report.Availability, *check
 	p, err := ProductOf(c.Config)
 	if err != nil {
 		a := &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}
-		if p, err := productOf(c.Config, true); err == nil {
-			v.addFailover(a, p)
+		if p, err := TakeoverOf(c.Config); err == nil {
+			v.AddFailover(a, p)
+		} else {
+			setUnknown(a, err)
 		}
 		limit, err := v.Outcome()
 		return a, limit, err
@@ -109,6 +114,10 @@ func (v *Survey) Outlasts(p *Product, outage time.Duration, kind report.OutageKi
 
 // FailsOver checks whether a waiting client takes over in time.
 func (v *Survey) FailsOver(p *Product, within time.Duration) sweep.Answer {
+	if !p.hasLoops() {
+		met, _ := p.meets(within)
+		return map[bool]sweep.Answer{true: sweep.Safe, false: sweep.Unsafe}[met]
+	}
 	return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
 }
 
@@ -129,8 +138,10 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 	a := &report.Availability{
 		Failing: v.outageLimit(p, report.OutageFail), Hanging: v.outageLimit(p, report.OutageHang),
 		Silent: v.outageLimit(p, report.OutageSilent), LostResponse: v.outageLimit(p, report.OutageLostResponse),
-		Remedies: map[report.OutageKind]report.OutageRemedy{}, RenewedBy: p.group.RenewedBy,
-		Assumptions: slices.DeleteFunc([]string{p.outage.assumes, p.failover.assumes}, func(text string) bool { return text == "" }),
+		Remedies: map[report.OutageKind]report.OutageRemedy{},
+	}
+	if p.outage.assumes != "" {
+		a.Assumptions = []string{p.outage.assumes}
 	}
 	for _, kind := range report.OutageKinds() {
 		remedy, ok := p.Remedy(string(kind), parse(a.Outage(kind).FirstUnsafe))
@@ -139,19 +150,29 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 		}
 		a.Remedies[kind] = remedy
 	}
-	v.addFailover(a, p)
+	v.AddFailover(a, p)
 	return a
 }
 
-func (v *Survey) addFailover(a *report.Availability, p *Product) {
+// AddFailover adds the takeover times of a product to a.
+func (v *Survey) AddFailover(a *report.Availability, p *Product) {
+	if a.RenewedBy = p.group.RenewedBy; p.failover.assumes != "" {
+		a.Assumptions = append(a.Assumptions, p.failover.assumes)
+	}
+	if !p.hasLoops() {
+		p.addWaits(a, report.Wait{})
+		return
+	}
 	longest, ok := v.first(p.failover, "crash", failsOver, "max-failover", sweep.Safe)
 	shortest, found := v.first(p.failover, "crash", blocked, "max-failover", sweep.Unsafe)
 	if shortest > 0 {
 		shortest += resolution // the model's time is up that much after max-failover
 	}
+	loop := report.Wait{Unknown: "its search did not finish"}
 	if ok && found {
-		a.Shortest, a.Longest = text(shortest), text(longest)
+		loop = report.Wait{Shortest: text(shortest), Longest: text(longest)}
 	}
+	p.addWaits(a, loop)
 }
 
 // first returns the least value of a duration that gives the answer, which all larger

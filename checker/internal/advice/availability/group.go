@@ -1,6 +1,6 @@
 // Package availability finds the outage that a lock's holder survives and the time that a
 // takeover needs. It checks the small models in specs/loop, whose timers are exact. Those of
-// the safety specs may fire early.
+// the safety specs may fire early. A lock without such a model declares its latest takeover.
 package availability
 
 import (
@@ -80,6 +80,8 @@ type Tuning struct {
 		Deadline    time.Duration
 		Unless, Why string
 	}
+	// Instead names an option that is not modelled, and may help against an outage that no durations cover.
+	Instead struct{ Option, Advice string }
 	// Renewals is how many intervals between renewals a recommended lease lasts, if more than two.
 	Renewals int
 

@@ -17,7 +17,8 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// A Product is a lock whose loops are modelled, with the settings in effect.
+// A Product is a lock with the settings in effect. Its loops are modelled, unless it is from
+// [TakeoverOf] and only declares its takeover.
 type Product struct {
 	config   *subject.Config
 	group    *group
@@ -52,6 +53,24 @@ const covered = "k8s, etcd-go, curator, kazoo, consul-go, redisson, bullmq, patr
 // not modelled.
 func ProductOf(c *subject.Config) (*Product, error) { return productOf(c, false) }
 
+// TakeoverOf returns a product that answers for the takeover, but may be wrong about outages.
+// Its error is a clause that says why the takeover is unknown.
+func TakeoverOf(c *subject.Config) (*Product, error) {
+	p, err := productOf(c, true)
+	if !errors.Is(err, errNeverRenews) && !errors.Is(err, errNoLoops) {
+		return p, err
+	}
+	options := subject.Merged(c.Entry.Takeover.Options, nil)
+	for _, name := range slices.Sorted(maps.Keys(options)) {
+		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
+			return nil, unreadable(name)
+		} else if value != "" && value != "0" { // a count of 0 selects the default
+			options[name] = value
+		}
+	}
+	return (&Product{config: c, group: &group{}, options: options}).With(c.Settings, nil)
+}
+
 // productOf returns a product that, if failoverOnly is set, may be wrong about outages.
 func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 	params := c.Settings.Params
@@ -73,7 +92,7 @@ func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 			continue
 		}
 		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
-			return nil, fmt.Errorf("not modelled without the value of %s, which a file sets; give it with --%[1]s", name)
+			return nil, unreadable(name)
 		} else if options[name] != "" {
 			options[name] = value
 		} else if value != g.Only[name] {
@@ -81,6 +100,10 @@ func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 		}
 	}
 	return (&Product{config: c, group: g, options: options}).With(c.Settings, nil)
+}
+
+func unreadable(name string) error {
+	return fmt.Errorf("not modelled without the value of %s, which a file sets; give it with --%[1]s", name)
 }
 
 func notModelled(name, value string) error {
@@ -92,6 +115,10 @@ func notModelled(name, value string) error {
 func (p *Product) With(settings murphi.Settings, options map[string]string) (*Product, error) {
 	q := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options)}
 	err := q.evaluate()
+	if err == nil && !q.hasLoops() {
+		q.failover = q.declaredSetup()
+		return q, nil
+	}
 	if err == nil {
 		q.outage, err = q.configure(q.group.Outage)
 	}
@@ -100,6 +127,8 @@ func (p *Product) With(settings murphi.Settings, options map[string]string) (*Pr
 	}
 	return q, err
 }
+
+func (p *Product) hasLoops() bool { return p.group.Failover.Model != "" }
 
 // Option returns the value of an option that only the loops use, or "".
 func (p *Product) Option(name string) string { return p.options[name] }
@@ -188,17 +217,23 @@ func (p *Product) configure(l loop) (setup, error) {
 			return s, err
 		}
 		s.durations[flag] = text(d)
-		s.uses = append(s.uses, relevance.DurationsIn(p.config, expression)...)
-		for name := range p.options {
-			if strings.Contains(expression, identifier(name)) {
-				s.uses = append(s.uses, name)
-			}
-		}
+		s.uses = append(s.uses, p.namesIn(expression)...)
 	}
 	s.uses = slices.AppendSeq(s.uses, maps.Keys(p.group.Only))
 	slices.Sort(s.uses)
 	s.uses = slices.Compact(s.uses)
 	return s, nil
+}
+
+// namesIn returns the flags and options that an expression depends on.
+func (p *Product) namesIn(expression string) []string {
+	names := relevance.DurationsIn(p.config, expression)
+	for name := range p.options {
+		if strings.Contains(expression, identifier(name)) {
+			names = append(names, name)
+		}
+	}
+	return names
 }
 
 // length evaluates an expression, and rounds it up to the resolution.

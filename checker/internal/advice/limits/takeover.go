@@ -2,6 +2,7 @@ package limits
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"slices"
@@ -31,6 +32,12 @@ invariant "takeover-exclusive"
   !isundefined(takeover_victim) | !isundefined(takeover_late)
   | forall c: %[1]s do forall d: %[1]s do believes(c) & believes(d) -> c = d end end;`
 )
+
+// EarliestTakeover returns [report.Tolerances.Takeover] alone.
+func EarliestTakeover(ctx context.Context, c subject.Check) string {
+	after, _ := newSurvey(ctx, c, unlimited).takeover()
+	return after
+}
 
 // takeover returns [report.Tolerances.Takeover]. It needs an exclusive lock with
 // the observe function believes and a crash fault.

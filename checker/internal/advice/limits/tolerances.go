@@ -77,10 +77,7 @@ func (s *toleranceSurvey) addFigures() error {
 			}
 		}
 	}
-	if s.Takeover, s.TakeoverUndecided = s.takeover(); s.Takeover != "" && t.Entry.Recovery != "" {
-		s.Recovery = t.Entry.Recovery
-		s.Request.Notes = append(s.Request.Notes, report.RecoveryNote+s.Recovery)
-	}
+	s.Takeover, s.TakeoverUndecided = s.takeover()
 	return s.addAllLimits()
 }
 

@@ -33,6 +33,11 @@ func compare(j *judge, c choice, r *report.Recommendation) (err error) {
 		}
 	}
 	if j.product == nil {
+		if t := j.trial(c).takeover; t != nil {
+			r.Availability = &report.Availability{Gap: before.Availability.Gap, NeverRenews: before.Availability.NeverRenews}
+			j.loops.AddFailover(r.Availability, t)
+			r.Figures = append(r.Figures, availabilityChanges(before.Availability, r.Availability)...)
+		}
 		return nil
 	}
 	if r.Availability = before.Availability; !r.Keep {

@@ -17,8 +17,6 @@ import (
 	"lockcheck/checker/timed/sweep"
 )
 
-var headroom = big.NewRat(100+report.HeadroomPercent, 100)
-
 // A judge decides whether a choice meets the requirements, and whether it keeps the margins.
 type judge struct {
 	*knobs
@@ -31,8 +29,9 @@ type judge struct {
 	partition *limits.Survey
 	loops     *availability.Survey
 
-	outage time.Duration // with headroom
-	kinds  []report.OutageKind
+	headroom *big.Rat      // the factor by which the requirements are exceeded
+	outage   time.Duration // with headroom
+	kinds    []report.OutageKind
 
 	safe      map[string]sweep.Answer // by durations
 	undecided bool                    // an answer that the search needed is missing
@@ -42,8 +41,9 @@ type judge struct {
 func newJudge(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.Tolerances) (*judge, error) {
 	j := &judge{
 		knobs: newKnobs(c), ctx: ctx, before: t, safety: survey, loops: availability.NewSurvey(ctx, c),
-		outage: subject.WithHeadroom(parse(c.Asked.Outage)), kinds: availability.Kinds(&c.Asked), safe: map[string]sweep.Answer{},
+		kinds: availability.Kinds(&c.Asked), safe: map[string]sweep.Answer{},
 	}
+	j.setHeadroom(true)
 	// Calls that fail are retried, so they make the longest search. Another kind may decide first.
 	slices.Reverse(j.kinds)
 	if j.tuning.Partition || slices.Contains(t.Survived, "partition") {
@@ -57,6 +57,13 @@ func newJudge(ctx context.Context, c subject.Check, survey *limits.Survey, t *re
 		j.partition = limits.NewSurvey(ctx, repaired)
 	}
 	return j, nil
+}
+
+func (j *judge) setHeadroom(on bool) {
+	if j.headroom, j.outage = big.NewRat(1, 1), parse(j.lock.Asked.Outage); on {
+		j.headroom, j.outage = big.NewRat(100+report.HeadroomPercent, 100), subject.WithHeadroom(j.outage)
+	}
+	clear(j.safe)
 }
 
 func (j *judge) dropPartition() {
@@ -123,7 +130,7 @@ func (j *judge) failsOver(c choice) sweep.Answer {
 	if j.lock.Asked.MaxFailover == "" {
 		return sweep.Safe
 	}
-	return j.loops.FailsOver(j.trial(c).product, parse(j.lock.Asked.MaxFailover))
+	return j.loops.FailsOver(cmp.Or(j.trial(c).product, j.trial(c).takeover), parse(j.lock.Asked.MaxFailover))
 }
 
 // isSafe tests the required pause, delay and work, in a partition too if the lock can be safe in one.
@@ -149,7 +156,7 @@ func (j *judge) stretched(c choice) map[string]*big.Rat {
 	lock, err := j.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
 	for _, role := range []string{"max-pause", "max-delay", "work"} {
 		if d, ok := lock.Duration(role); ok && err == nil && j.lock.Given(d.Flag) {
-			values[d.Flag] = new(big.Rat).Mul(d.Value, headroom)
+			values[d.Flag] = new(big.Rat).Mul(d.Value, j.headroom)
 		}
 	}
 	return values
@@ -165,7 +172,7 @@ func (j *judge) stopsInTime(c choice) sweep.Answer {
 	if drift, ok := j.lock.Duration("drift"); ok {
 		one := big.NewRat(1, 1)
 		slower := new(big.Rat).Quo(new(big.Rat).Add(one, drift.Value), new(big.Rat).Sub(one, drift.Value))
-		slower.Mul(slower, headroom)
+		slower.Mul(slower, j.headroom)
 		values[drift.Flag] = new(big.Rat).Quo(new(big.Rat).Sub(slower, one), new(big.Rat).Add(slower, one))
 	}
 	return j.partition.Survives(values, "partition")

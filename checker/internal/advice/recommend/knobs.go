@@ -38,6 +38,8 @@ type knobs struct {
 	lock    subject.Check
 	tuning  availability.Tuning
 	product *availability.Product // nil if the loops are not modelled
+	// takeover replaces a product that is nil, for the failover. It is nil if that is unknown.
+	takeover *availability.Product
 
 	lease    *knob
 	deadline *knob  // see [availability.Tuning]; may be nil
@@ -56,6 +58,8 @@ func newKnobs(c subject.Check) *knobs {
 	k := &knobs{lock: c, tuning: availability.TuningOf(c.Entry.Name), trials: map[choice]trial{}}
 	if p, err := availability.ProductOf(c.Config); err == nil {
 		k.product, k.enabled = p, p.Needs(availability.Kinds(&c.Asked))
+	} else if p, err := availability.TakeoverOf(c.Config); err == nil {
+		k.takeover = p
 	}
 	k.lease, k.deadline, k.pace = k.knob(c.FlagOf("lease")), k.knob(k.tuning.Deadline), k.knob(cmp.Or(k.tuning.Interval, k.tuning.Wait))
 	if o, capped := limits.LeaseCap(c); capped {
@@ -190,13 +194,13 @@ func (k *knobs) fixed() (names []string) {
 		used = append(used, k.product.Uses(true)...)
 	}
 	if k.lock.Asked.MaxFailover != "" {
-		used = append(used, k.product.Uses(false)...)
+		used = append(used, cmp.Or(k.product, k.takeover).Uses(false)...)
 	}
 	for _, o := range k.lock.Entry.Options() {
 		if !slices.Contains(used, cmp.Or(o.Flag, o.Name)) || o.Flag == k.lease.Flag {
 			continue
 		}
-		if isOff := o.Loop && parse(k.product.Option(o.Name)) == 0; !isOff && !slices.Contains(k.varied(), o.Name) && k.enabled[o.Name] == "" {
+		if isOff := o.Loop && parse(cmp.Or(k.product, k.takeover).Option(o.Name)) == 0; !isOff && !slices.Contains(k.varied(), o.Name) && k.enabled[o.Name] == "" {
 			names = append(names, o.Name)
 		}
 	}
@@ -205,8 +209,8 @@ func (k *knobs) fixed() (names []string) {
 
 // A trial is a choice as the models take it. It is zero if the product would refuse or adjust it.
 type trial struct {
-	values  map[string]*big.Rat // by flag
-	product *availability.Product
+	values            map[string]*big.Rat // by flag
+	product, takeover *availability.Product
 }
 
 func (k *knobs) trial(c choice) trial {
@@ -238,6 +242,11 @@ func (k *knobs) newTrial(c choice) trial {
 	}
 	if k.product != nil {
 		if t.product, err = k.product.With(settings, loopOptions); err != nil {
+			return trial{}
+		}
+	}
+	if k.takeover != nil {
+		if t.takeover, err = k.takeover.With(settings, nil); err != nil {
 			return trial{}
 		}
 	}

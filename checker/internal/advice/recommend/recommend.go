@@ -28,6 +28,10 @@ func Add(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.
 	if !c.Asked.HasRequirements() && (!t.HasLease || !asked && !inNeed) {
 		return nil
 	}
+	if c.Asked.MaxFailover != "" && t.Availability.Gap != "" && (!t.HasLease || t.Availability.Longest == "") {
+		t.Recommendation = withoutSearch(c, t.Availability)
+		return nil
+	}
 	if t.Limit != nil { // there are no margins to compare with
 		if r.Undecided = true; asked {
 			t.Recommendation = r
@@ -58,6 +62,15 @@ func Add(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.
 		t.Recommendation = r
 	}
 	return err
+}
+
+// withoutSearch answers for the failover time of a lock whose lease, if it has one, does not bound that.
+func withoutSearch(c subject.Check, a *report.Availability) *report.Recommendation {
+	r := &report.Recommendation{MaxFailover: c.Asked.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
+	if r.Keep = a.Longest != "" && parse(a.Longest) <= parse(r.MaxFailover); !r.Keep {
+		r.Obstacle = "no lease bounds the takeover: " + a.FailoverText()
+	}
+	return r
 }
 
 func isAsked(r *report.Recommendation) bool {
@@ -98,7 +111,7 @@ func fill(j *judge, r *report.Recommendation) error {
 		return nil
 	} else if !found {
 		r.Obstacle, r.Remedy = obstacle(j)
-		return nil
+		return concede(j, r)
 	}
 	r.Conflict, r.Keep = !fast, chosen == j.present && j.enabled == nil
 	r.Settings = j.changes(chosen)
@@ -129,7 +142,44 @@ func fill(j *judge, r *report.Recommendation) error {
 	r.Shorter = chosen.below(j.present)
 	r.Trade = r.Shorter || r.NoLongerSurvived != nil ||
 		slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
-	return recheck(j, options)
+	if err := recheck(j, options); err != nil || !r.Conflict {
+		return err
+	}
+	return concede(j, r)
+}
+
+// concede looks for settings that meet the user's requirements without one of our own
+// conditions, or without both. Safety in a partition goes last, so settings without it really lack it.
+func concede(j *judge, r *report.Recommendation) error {
+	if r.Outage != "" && r.Remedy.Advice == "" {
+		r.Remedy = report.OutageRemedy(j.tuning.Instead)
+	}
+	partition, undecided := j.partition, j.undecided
+	defer func() { j.partition, j.undecided = partition, undecided }() // the answer with our conditions stands
+	for _, c := range []report.Concession{{Headroom: true}, {Partition: true}, {Headroom: true, Partition: true}} {
+		if j.undecided || !isAsked(r) || c.Partition && partition == nil {
+			break
+		}
+		if j.setHeadroom(!c.Headroom); c.Partition {
+			j.dropPartition()
+		}
+		chosen, _, fast := choose(j)
+		if !fast || j.undecided {
+			continue
+		}
+		options := map[string]string{}
+		c.Settings = j.changes(chosen)
+		for _, o := range c.Settings {
+			options[o.Name] = o.After
+		}
+		confirmed, err := j.lock.With(subject.Change{Options: options})
+		if err != nil {
+			return err
+		}
+		c.Command, r.Concession = confirmed.Command(subject.Requirements), &c
+		return recheck(j, options)
+	}
+	return nil
 }
 
 // recheck checks the options as the user will give them, apart from the search's shortcuts.

@@ -1,0 +1,111 @@
+package verify
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/model/effort"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+func waitsOf(t *testing.T, name string, options ...Option) (*Plan, *report.Availability) {
+	t.Helper()
+	p := must(must(Library(name)).Plan(NewRequest(append(options, Timed())...)))
+	product, err := availability.TakeoverOf(p.config())
+	if err != nil {
+		t.Fatalf("%s: %v", name, err)
+	}
+	a := &report.Availability{}
+	availability.NewSurvey(t.Context(), p.subject()).AddFailover(a, product)
+	return p, a
+}
+
+func TestEveryEntryAnswersNoEarlierThanItsSafetyModel(t *testing.T) {
+	effort.Slow(t)
+	unknown := []string{"ttl-zombie-renewal", "etcd-shared-session", "etcd-left-behind", "cron-lock", "pg-advisory-pooled"}
+	for _, e := range must(specs.Entries()) {
+		if e.Name == "lease" { // it has no durations, so threshold refuses it
+			continue
+		}
+		p, a := waitsOf(t, e.Name)
+		var stops []report.Stop
+		for _, w := range a.Waits {
+			stops = append(stops, w.After...)
+		}
+		isUnknown := slices.ContainsFunc(a.Waits, func(w report.Wait) bool { return w.Unknown != "" })
+		if len(stops) != len(report.Stops()) || isUnknown != slices.Contains(unknown, e.Name) {
+			t.Errorf("%s: got %+v", e.Name, a.Waits)
+		}
+		if a.Longest == "" || e.Name == "cas" { // without a lock, nobody is blocked
+			continue
+		}
+		earliest := limits.EarliestTakeover(t.Context(), p.subject())
+		if least, _ := time.ParseDuration(earliest); earliest == "never" || must(time.ParseDuration(a.Longest)) < least {
+			t.Errorf("%s: the takeover is declared within %s, but the model's earliest is %s", e.Name, a.Longest, earliest)
+		}
+	}
+}
+
+// A declaration whose parameter or value is misspelt would silently never apply.
+func TestDeclaredCasesExist(t *testing.T) {
+	effort.Slow(t)
+	for _, e := range must(specs.Entries()) {
+		cases := []specs.Case{{When: e.Takeover.Polls}}
+		for _, w := range e.Takeover.Waits {
+			cases = append(cases, w.Case)
+		}
+		for _, s := range e.Takeover.Shorten {
+			cases = append(cases, s.Case)
+		}
+		values := map[string][]string{}
+		for _, info := range murphi.Params(must(Library(e.Name)).Peek()) {
+			values[info.Flag] = info.Values
+		}
+		for _, c := range cases {
+			for flag, value := range subject.Merged(c.When, c.Unless) {
+				if !slices.Contains(values[flag], value) && e.Takeover.Options[flag] == "" {
+					t.Errorf("%s has no --%s %s", e.Name, flag, value)
+				}
+			}
+			if slices.ContainsFunc(c.After, func(stop string) bool { return !slices.Contains(report.Stops(), report.Stop(stop)) }) {
+				t.Errorf("%s: unknown stop in %v", e.Name, c.After)
+			}
+		}
+	}
+}
+
+func TestWaits(t *testing.T) {
+	for _, c := range []struct {
+		name    string
+		options []Option
+		want    string // after an exit, a kill and a dead machine
+	}{
+		{"laravel", []Option{Param("seconds", 60)}, "250ms 1m0.25s 1m0.25s"},
+		{"redisson", []Option{Param("leaseTime", "10s")}, "0s 10s 10s"},
+		{"k8s", nil, "23.8s 23.8s 23.8s"},
+		{"k8s", []Option{Param("ReleaseOnCancel", true)}, "4.4s 23.8s 23.8s"},
+		{"shedlock-jdbc", []Option{Param("lockAtLeastFor", "5s")}, "5s 30s 30s"},
+		{"consul-lock-index", nil, "0s 50s 50s"},
+		{"liquibase", nil, "10s never never"},
+		{"postgres", nil, "0s 0s+ 2h44m59s+"},
+		{"postgres", []Option{Param("client_connection_check_interval", 1000), Param("tcp_keepalives_count", 0)}, "0s 1s 2h45m"},
+	} {
+		_, a := waitsOf(t, c.name, c.options...)
+		var got []string
+		for _, stop := range report.Stops() {
+			w := a.Waits[slices.IndexFunc(a.Waits, func(w report.Wait) bool { return slices.Contains(w.After, stop) })]
+			got = append(got, cmp.Or(w.Longest, w.Unknown, "never")+strings.Repeat("+", min(len(w.Plus), 1)))
+		}
+		if strings.Join(got, " ") != c.want {
+			t.Errorf("%s: got %v, want %s", c.name, got, c.want)
+		}
+	}
+}
