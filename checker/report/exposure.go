@@ -14,6 +14,8 @@ type Exposure struct {
 	Timed bool
 	// Fix is the most useful repair, or nil if none is needed or none helps.
 	Fix *Fix
+	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
+	Lease *LongerLease
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
 	FencingFails bool
 	// Fenced says that storage checks one already.
@@ -28,6 +30,14 @@ type Exposure struct {
 	Recipe string
 	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.
 	Replacement *Replacement
+}
+
+// LongerLease is a lease that covers the work, and the requested pause and delay, with headroom.
+// It was checked with no other fault.
+type LongerLease struct {
+	Option, Value string // the product's name for the lease, and a duration
+	Work          string
+	StopsRenewal  bool // the product renews the lock unless Option is set
 }
 
 // ReadingJob is what becomes of a job that reads a value and writes it back.

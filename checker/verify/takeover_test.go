@@ -44,7 +44,8 @@ func TestEveryEntryAnswersNoEarlierThanItsSafetyModel(t *testing.T) {
 		if len(stops) != len(report.Stops()) || isUnknown != slices.Contains(unknown, e.Name) {
 			t.Errorf("%s: got %+v", e.Name, a.Waits)
 		}
-		if a.Longest == "" || e.Name == "cas" { // without a lock, nobody is blocked
+		// In those variants no fault hits a holder, so their models have no takeover.
+		if a.Longest == "" || e.Params["hits"] == "waiters" || e.Params["pauses"] == "at-replies" {
 			continue
 		}
 		earliest := limits.EarliestTakeover(t.Context(), p.subject())

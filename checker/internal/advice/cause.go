@@ -40,8 +40,15 @@ func Suspects(p *subject.Config) (flags []string) {
 	return flags
 }
 
-func (s suspect) remedy() report.Remedy {
-	return report.Remedy{Flags: phrase.Flags(s.undo), Params: s.undo, Title: "undo " + s.flag}
+// remedy undoes the flag. If one of the product's options implies that, the user knows only the option.
+func (s suspect) remedy(p *subject.Config) report.Remedy {
+	title := "undo " + s.flag
+	for _, o := range p.Entry.Options() {
+		if phrase.Flags(o.Sets) == s.flag {
+			title = "omit " + o.Name
+		}
+	}
+	return report.Remedy{Flags: phrase.Flags(s.undo), Params: s.undo, Title: title}
 }
 
 // Attribute finds, among several violations, the earliest one that disappears

@@ -35,7 +35,7 @@ func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 	speculative := map[string]bool{} // worth showing only if they help
 	undoes := map[string]bool{}
 	for _, s := range slices.Backward(suspects(p.Config)) {
-		undo := s.remedy()
+		undo := s.remedy(p.Config)
 		undoes[undo.Flags] = true
 		if i := slices.IndexFunc(candidates, func(c report.Remedy) bool { return c.Flags == undo.Flags }); i >= 0 {
 			undo = candidates[i]

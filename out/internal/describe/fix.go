@@ -20,7 +20,7 @@ func repair(r *report.Report) Facts {
 		return nil
 	}
 	if r.Exposure != nil {
-		return fixFacts(r)
+		return append(leaseFirst(r.Exposure.Lease), fixFacts(r)...)
 	}
 	for _, m := range r.Remedies { // a program added only these
 		if m.Params != nil && m.Verdict == checker.Safe {
@@ -28,6 +28,18 @@ func repair(r *report.Report) Facts {
 		}
 	}
 	return nil
+}
+
+// leaseFirst says which lease the work needs, because no other repair lets such a job finish.
+func leaseFirst(l *report.LongerLease) Facts {
+	if l == nil {
+		return nil
+	}
+	text := "Your work of " + l.Work + " outlasts the lease. Raise " + l.Option + " to " + l.Value
+	if l.StopsRenewal {
+		text += ", or omit it so that the lock is renewed"
+	}
+	return Facts{}.With("First", text+". Faults need the fix below too.")
 }
 
 // The labels of the facts whose texts are commands.

@@ -27,6 +27,10 @@ func Add(ctx context.Context, p subject.Check, r *report.Report) error {
 		e.Faults, e.Reading = append(e.Faults, s.unmodelled()...), s.reading(p, safeScenario(p))
 	} else {
 		s.checkRemedy(e, r.Remedies)
+		var err error
+		if e.Lease, err = longerLease(ctx, p); err != nil {
+			return err
+		}
 	}
 	r.Exposure = e
 	return s.err
