@@ -173,6 +173,7 @@ func TestTakeoverOnPostgres(t *testing.T) {
 				if c.query > 0 {
 					holder.Frontend().Send(&pgproto3.Query{String: fmt.Sprintf("SELECT pg_sleep(%f)", c.query.Seconds())})
 					noError(t, holder.Frontend().Flush())
+					time.Sleep(200 * time.Millisecond) // for the ACK, without which a dead machine would retransmit
 				}
 				stopped := stopHolder(t, holder.Conn(), c.stop)
 				_, err = db.ExecContext(ctx, "SELECT pg_advisory_xact_lock(7)")

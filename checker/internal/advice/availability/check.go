@@ -171,8 +171,9 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
 }
 
-// verdictZones bounds the one search that decides a requirement. A figure takes dozens of
-// searches, which therefore have a lower limit.
+// verdictZones bounds the one search that decides an outage for a holder with a deadline, which
+// needs a zone for each retry. A figure takes dozens of searches, and the zones of the other
+// loops cost far more, so those keep the lower limit.
 const verdictZones = 100_000
 
 // check returns the report of the loop, and what the product adds to its assumptions.
@@ -186,7 +187,7 @@ func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Repo
 		return nil, "", err
 	}
 	effort := subject.Effort{First: c.Asked.First}
-	if c.Asked.MaxStates == 0 && c.Asked.MaxDepth == nil {
+	if s.file == "loop/deadline.murphi" && c.Asked.MaxStates == 0 && c.Asked.MaxDepth == nil {
 		effort.States = verdictZones
 	}
 	res, err := loop.Search(ctx, effort)
