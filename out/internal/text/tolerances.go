@@ -44,7 +44,6 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 		p.bullets(describe.UnsafeFrom(t))
 	} else if !t.Unsafe {
 		p.bullets(describe.SafeFrom(t), describe.UnsafeFrom(t))
-		p.blank()
 		p.paragraphs(describe.Downtime(t)...)
 	} else {
 		p.blank()
