@@ -14,6 +14,10 @@ import (
 // rounding covers the whole milliseconds in which clients and servers count.
 const rounding = 3 * time.Millisecond
 
+// persistent is more than any lease. A lock whose key lasts longer keeps its deadline
+// elsewhere, such as in the key's value.
+const persistent = 30 * 24 * time.Hour
+
 // claim is a validity that was compared with the servers.
 type claim struct {
 	event *event
@@ -79,7 +83,7 @@ func (r *run) recordClaim(e *event, until time.Time, servers []map[string]time.T
 				latest = expiry
 			}
 		}
-		if !latest.IsZero() {
+		if !latest.IsZero() && latest.Sub(until) < persistent {
 			excess[node], found = until.Sub(latest), true
 		}
 	}

@@ -44,6 +44,14 @@ func TestClaimIsComparedWithTheMajority(t *testing.T) {
 	}
 }
 
+func TestKeyWithoutTTLIsNotCompared(t *testing.T) {
+	r, now := history("1 A acquired until=1000", 0), time.Now()
+	r.recordClaim(r.find("A", acquired), now, []map[string]time.Time{{"": now.AddDate(1, 0, 0)}})
+	if len(r.claims) > 0 {
+		t.Error("the report would say that until was compared with an expiry")
+	}
+}
+
 func TestRefusedLeaseIsNoViolation(t *testing.T) {
 	for name, refuse := range map[string]func(*run){
 		"prints an error": func(r *run) { r.err = errors.New("unexpected line") },

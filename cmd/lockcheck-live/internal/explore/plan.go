@@ -43,6 +43,7 @@ func (t *tester) points(r *run, p phase) []point {
 // outside a hold only if they are part of the call.
 func (t *tester) learnPoints(plain, contended, handover *run) {
 	t.reference = map[phase][]point{}
+	first := t.firstShape(slices.Concat(plain.clients, contended.clients, handover.clients))
 	for _, p := range exchangePhases {
 		source, call := plain, p
 		if p == waiting {
@@ -59,8 +60,31 @@ func (t *tester) learnPoints(plain, contended, handover *run) {
 				periodic = append(periodic, x)
 			}
 		}
+		if i := slices.IndexFunc(operations, func(x point) bool { return x.shape == first }); i > 0 && call == acquiring {
+			operations = slices.Concat(operations[i:i+1], operations[:i], operations[i+1:])
+		}
 		t.reference[p] = append(operations, periodic...)
 	}
+}
+
+// firstShape returns the request with which most clients begin to acquire, or "". If load
+// makes a client time out as it connects, it begins with the clean-up of that attempt
+// instead, which must not change the numbers of the exchanges.
+func (t *tester) firstShape(clients []*client) string {
+	votes := map[string]int{}
+	for _, c := range clients {
+		classifier := newClassifier(t.lexicon, c.lock)
+		for _, recorded := range c.exchanges {
+			x := *recorded // the lexicon has grown since the run
+			if classifier.classify(&x); !x.handshake && !x.periodic() {
+				if votes[x.shape]++; 2*votes[x.shape] > len(clients) {
+					return x.shape
+				}
+				break
+			}
+		}
+	}
+	return ""
 }
 
 func (x *exchange) periodic() bool { return x.kind == wire.KeepAlive || x.kind == wire.Ping }

@@ -100,6 +100,24 @@ func FuzzSchedule(f *testing.F) {
 	})
 }
 
+func TestCleanUpAfterATimeoutIsNotTheFirstExchange(t *testing.T) {
+	sends := func(p phase, requests ...string) *client {
+		c := &client{lock: "name"}
+		for _, request := range requests {
+			c.exchanges = append(c.exchanges, &exchange{phase: p, request: []byte(request), kind: wire.Operation})
+		}
+		return c
+	}
+	withRival := func(a *client) *run { return &run{clients: []*client{a, sends(acquiring, "SET name")}} }
+	tester := &tester{lexicon: &lexicon{locks: map[string][]string{"SET": {"x", "y"}, "DEL": {"x", "y"}}}}
+	tester.learnPoints(withRival(sends(acquiring, "DEL name", "SET name")), withRival(sends(waiting, "DEL name", "SET name")), withRival(sends(acquiring, "SET name")))
+	for _, p := range []phase{acquiring, waiting} {
+		if got := tester.reference[p]; len(got) != 2 || got[0].shape != "SET <lock>" {
+			t.Errorf("%s: got %+v", p, got)
+		}
+	}
+}
+
 // A fault keeps its request when a timer changes the order.
 func TestFaultFindsItsRequest(t *testing.T) {
 	r := history("0 A acquire", 0)

@@ -133,7 +133,7 @@ func (t *tester) execute(ctx context.Context, s Schedule, playing chan struct{})
 	}
 	// A command computes its validity from the wall clock.
 	if step := time.Now().Round(0).Sub(r.start.Round(0)) - r.now(); step.Abs() > t.leases(0.02)+r.lag {
-		r.events, r.stuck = nil, nil
+		r.events, r.claims, r.stuck = nil, nil, nil
 		r.fail(errors.New("the system clock was stepped"))
 	}
 	return r

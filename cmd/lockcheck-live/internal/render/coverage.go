@@ -128,6 +128,10 @@ func (r *Report) notes() []string {
 	} else if violated(explore.MutualExclusion) && !r.Traits.Validity {
 		notes = append(notes, "The command prints no validity, so it relies on the lock until it prints lost or is told to release. If your code stops at a deadline, print acquired until=MS.")
 	}
+	if f := r.finding(explore.MutualExclusion); f.Status == explore.Violated && f.Violation.Schedule.Lease() > 0 &&
+		!slices.ContainsFunc(f.Others, func(s explore.Schedule) bool { return s.Lease() == 0 }) {
+		notes = append(notes, fmt.Sprintf("The violation showed only with a lease of %v. If the library takes whole seconds, round the TTL up, or count until from the rounded TTL.", f.Violation.Schedule.Lease()))
+	}
 	if violated(explore.Recoverable) && r.Traits.TTL == 0 && slices.Contains(r.finding(explore.Recoverable).Violation.Schedule.Faults(), "crash") {
 		notes = append(notes, "A lock also seems stuck if the command ignores LOCK_TTL_MS and uses a longer TTL.")
 	}

@@ -49,7 +49,10 @@ func TestReportSaysWhatItCovers(t *testing.T) {
 	r, slow := sample(explore.Violated), sample(explore.NotFound)
 	slow.Traits, slow.Options.Fractions = explore.Traits{Retry: 800 * time.Millisecond, Validity: true}, true
 	r.Findings[0].Violation.Missed, r.Findings[0].Others = 3, r.Ran
+	rounded := sample(explore.Violated)
+	rounded.Findings[0].Violation.Schedule, _ = explore.ParseSchedule("long-hold/1.4s")
 	for report, wanted := range map[*Report][]string{
+		rounded:                   {"only with a lease of 1.4s"},
 		r:                         {"in 3 of 6 runs", "--runs 20 --", "also violated in acquired:pause", "<script 1> is\n    if x then\n      : :error::y"},
 		slow:                      {"0.8s", "--lease)", "comparing"},
 		sample(explore.Undecided): {"undecided: violated once, in schedule acquired:pause", "\nRetry "},
