@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/request"
 	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
 
@@ -134,6 +135,9 @@ func (a *app) specError(p *verify.Plan, err error) error {
 		what = p.Target.Name + ":" + place // the file as the user wrote it
 	} else {
 		what = p.Target.Name + ": " + what
+	}
+	if spec.Failure.Kind == murphi.MintBelowLive {
+		what += "\nto model a counter that starts again, leave it as it is, and let a ruleset choose an earlier token"
 	}
 	return fmt.Errorf("%s\nthis is an error in the model, so its properties are undecided", what)
 }

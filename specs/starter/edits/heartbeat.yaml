@@ -249,3 +249,20 @@
     - {flags: --pause 60s, violates: no-stale-write}
     - {flags: --pause 15s}
     - {flags: --pause 60s --fencing}
+
+- name: a watchdog kills a process that stalls for 15s
+  why: The process is gone 3 s before its row can expire.
+  replace:
+    - ["--! duration SKEW", "--! duration DOG 15s \"watchdog\"\n--! duration SKEW"]
+    - ["  rule \"Release\"", "  rule \"Kill\" --! delay [DOG, DOG]\n paused[c] ==> begin reset(c); paused[c] := false; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --pause 60s}
+    - {flags: --pause 60s --dog 19s, violates: no-stale-write}
+
+- name: a synchronous renewal just before the write
+  why: The renewal buys one lease, and a longer pause can still hold up the write.
+  replace:
+    - ["line C4 delay [0, inf)", "line C4 delay [0, inf) restarts \"Expire\"(c)"]
+    - ["begin send(c); phase[c] := writing; end;", "begin if holds(c) then send(c); phase[c] := writing; else phase[c] := done; end; end;"]
+  checks:
+    - {flags: --pause 40s, violates: no-stale-write}

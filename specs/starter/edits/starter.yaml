@@ -273,3 +273,56 @@
         rule "Release"
   checks:
     - {flags: --fencing, violates: no-run-time-error}
+
+- name: release deletes the row, so the version starts again
+  why: Ranks cannot follow a counter that is reset, so the error must say how to model it.
+  replace:
+    - ["if holds(c) then undefine holder; end; reset", "if holds(c) then undefine holder; version := 0; end; reset"]
+  checks:
+    - {flags: --fencing, error: choose an earlier token}
+
+- name: the write joins on the owner only, and can time out
+  why: The client can acquire the row again while its old write is on the way, and the owner then matches.
+  replace:
+    - ["if GUARD = none | sent[c].token >= newest then apply(sent[c].token, sent[c].turn); end;", "if holds(c) then apply(sent[c].token, sent[c].turn); end;"]
+    - ["  rule \"Release\"", "  rule \"Timeout\" phase[c] = writing & !paused[c] ==> begin phase[c] := done; end;\n  rule \"Release\""]
+  checks:
+    - {flags: "", violates: no-stale-write}
+
+- name: a write-behind queue after the token check
+  why: The next holder can write before the queue is flushed.
+  replace:
+    - ["  stale: boolean; ", "  queued: array [client] of write_t;\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; clear queued;"]
+    - ["if GUARD = none | sent[c].token >= newest then apply(sent[c].token, sent[c].turn); end;", "if GUARD = none | sent[c].token >= newest then newest := sent[c].token; queued[c] := sent[c]; end;"]
+    - ["  rule \"Release\"", "  rule \"Flush\" queued[c].turn != 0 ==> begin apply(queued[c].token, queued[c].turn); clear queued[c]; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --fencing --faults none, violates: no-stale-write}
+
+- name: an upload after the fenced write, if still the holder
+  why: A real client can pause between its check and the upload. The test must see that, although the upload repeats the last token.
+  replace:
+    - ["writing, done }", "writing, done, uploading }"]
+    - ["then phase[c] := done; end;  --", "then phase[c] := uploading; end;  --"]
+    - ["  rule \"Release\"", "  rule \"Upload\" phase[c] = uploading & !paused[c] ==> begin if holds(c) then apply(token[c], turn[c]); end; phase[c] := done; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --fencing, warns: Upload}
+
+- name: the client polls the row, and the write waits for a good poll
+  why: The write stays in its variable but can never arrive, which is the same as cancelling it.
+  replace:
+    - ["    in_flight(c) & !paused[c] ==>", "    in_flight(c) & !paused[c] & phase[c] = writing ==>"]
+    - ["paused[c] ==> begin paused[c] := false; end;", "paused[c] ==> begin paused[c] := false; if believes(c) & !holds(c) then phase[c] := done; end; end;"]
+  checks:
+    - {flags: "", warns: Resume}
+
+- name: a cache is filled after the fenced write
+  why: An old holder can overwrite the cache, which the invariant does not see. The rule has no role that marks it as a write.
+  replace:
+    - ["writing, done }", "writing, done, caching }"]
+    - ["  stale: boolean; ", "  cache: token_t; --! owner storage\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; cache := 0;"]
+    - ["then phase[c] := done; end;  --", "then phase[c] := caching; end;  --"]
+    - ["  rule \"Release\"", "  rule \"Cache\" phase[c] = caching & !paused[c] ==> begin cache := token[c]; phase[c] := done; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --fencing, warns: Cache}

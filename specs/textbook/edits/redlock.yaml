@@ -144,3 +144,20 @@
     - ["phase[c] := done;", "phase[c] := gone;"]
   checks:
     - {flags: --faults none, violates: recoverable, warns: Accept}
+
+- name: the write has the remaining validity as its client-side timeout
+  why: A timeout does not stop a write that was sent. The model says that storage checks it, and so must the result.
+  replace:
+    - ["in_flight(c) & !stalled(c) ==> begin apply(sent[c]); respond", "in_flight(c) & !stalled(c) ==> begin if valid[c] then apply(sent[c]); end; respond"]
+  checks:
+    - {flags: --faults pause, warns: Accept}
+
+- name: upload after the write, if still the holder
+  why: The second write has no role and no variable in storage, but it sets the same record as the first.
+  replace:
+    - ["writing, done }", "writing, done, uploading }"]
+    - ["begin apply(sent[c]); respond", "begin if holds(c) then apply(sent[c]); end; respond"]
+    - ["then phase[c] := done; end; end;", "then phase[c] := uploading; end; end;"]
+    - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then apply(turn[c]); end; phase[c] := done; end;\n  rule \"Release\""]
+  checks:
+    - {flags: --faults pause, warns: Accept Upload}

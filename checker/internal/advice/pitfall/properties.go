@@ -43,8 +43,14 @@ func (c *code) unjudged(checked []string) (all []Unjudged) {
 	setByWrite := func(v *syntax.VarDecl) bool {
 		return c.judged()[v] && slices.ContainsFunc(c.model.Rules, func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
 	}
+	// A step without a role may only prepare a write, unless it changes data that no delivery uses.
+	separate := func(v *syntax.VarDecl) bool {
+		return inStorage(v) && !slices.ContainsFunc(c.model.Rules, func(r *syntax.Rule) bool {
+			return c.delivers(r) && (c.body(r).reads[v] || c.body(r).writes[v] || c.reads(r.Guard)[v])
+		})
+	}
 	for _, r := range c.model.Rules {
-		if !c.delivers(r) && !c.is(r, "write") || !isWrite(r) || c.body(r).writes.any(c.judged().has) {
+		if !c.delivers(r) && !c.is(r, "write") && !c.body(r).writes.any(separate) || !isWrite(r) || c.body(r).writes.any(c.judged().has) {
 			continue
 		}
 		for _, p := range c.invariants(checked) {

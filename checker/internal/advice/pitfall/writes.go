@@ -72,8 +72,15 @@ func (g *graph) reaches(during site, matches func(*syntax.Rule) bool) bool {
 // for the invariants.
 func (c *code) changesData(r *syntax.Rule) bool {
 	writes := c.body(r).writes
-	return !c.is(r, "acquire") && // it may tell storage of the new token
-		(writes.any(inStorage) || (c.delivers(r) || c.is(r, "write")) && writes.any(c.judged().has))
+	if c.is(r, "acquire") { // it may tell storage of the new token
+		return false
+	}
+	// A step without a role is a write if it sets all that a delivery sets for the invariants.
+	imitates := func(d *syntax.Rule) bool {
+		set := c.body(d).writes
+		return c.delivers(d) && set.any(c.judged().has) && !set.any(func(v *syntax.VarDecl) bool { return c.judged()[v] && !writes[v] })
+	}
+	return writes.any(inStorage) || writes.any(c.judged().has) && (c.is(r, "write") || slices.ContainsFunc(c.model.Rules, imitates))
 }
 
 // A CheckedWrite is a step that checks the lock, and after which no pause can hold up the
@@ -140,15 +147,28 @@ func (g *graph) dependsOn(r, end *syntax.Rule) bool {
 		return false
 	}
 	for _, at := range few(g.sites[r]) {
-		before := g.values(at.state)
-		usual := g.attempt(before, at.step)
-		for _, expired := range g.force(before, end, at.step) {
-			if usual.Next != nil && g.differs(before, usual.Next, expired, g.attempt(expired, at.step)) {
-				return true
+		for _, before := range []naive.Values{g.values(at.state), g.unwritten(at)} {
+			usual := g.attempt(before, at.step)
+			for _, expired := range g.force(before, end, at.step) {
+				if usual.Next != nil && g.differs(before, usual.Next, expired, g.attempt(expired, at.step)) {
+					return true
+				}
 			}
 		}
 	}
 	return false
+}
+
+// unwritten returns a site's state, with the data and the records that its step assigns as they
+// were at the start. A holder's second write would otherwise change nothing, and look skipped.
+func (g *graph) unwritten(at site) naive.Values {
+	values, start := slices.Clone(g.values(at.state)), g.values(0)
+	for i, v := range g.cellVariables() {
+		if g.body(at.rule).writes[v] && (inStorage(v) || v.Owner == syntax.OwnerEnvironment) {
+			values[i] = start[i]
+		}
+	}
+	return values
 }
 
 // differs compares a step before and after the end of a lease.

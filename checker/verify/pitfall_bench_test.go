@@ -1,0 +1,45 @@
+package verify
+
+import (
+	"io/fs"
+	"testing"
+	"time"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/pitfall"
+	"lockcheck/specs"
+)
+
+// BenchmarkPitfalls reports what the tests for mistakes in a user's model add to a SAFE check of
+// it on one worker, from its source to its advice. The target is at most 50%.
+func BenchmarkPitfalls(b *testing.B) {
+	textbook := func(name string) string { return string(must(fs.ReadFile(specs.Textbook(), name+".murphi"))) }
+	for _, c := range []struct {
+		name, text string
+		req        Request
+	}{
+		{"starter", specs.Starter, Request{Fencing: true}},
+		{"heartbeat", specs.HeartbeatStarter, Request{Pause: "8s"}},
+		{"ttl", textbook("ttl"), Request{Fencing: true}},
+		{"redlock", textbook("redlock"), Request{Faults: "crash"}},
+		{"zkqueue", textbook("zkqueue"), Request{Fencing: true}},
+	} {
+		b.Run(c.name, func(b *testing.B) {
+			var whole, tests time.Duration
+			c.req.Workers = 1
+			for b.Loop() {
+				start := time.Now()
+				p := must(FromText("mine.murphi", c.text).Plan(c.req))
+				r := must(p.Check(b.Context()))
+				if err := p.Complete(b.Context(), r, Details{Repairs: true}); err != nil || r.Result.Verdict != checker.Safe {
+					b.Fatal(r.Result.Verdict, err)
+				}
+				whole += time.Since(start)
+				start = time.Now()
+				pitfall.Find(b.Context(), p.Model, p.Settings, pitfall.Options{Safe: true, Timed: p.Request.Timed, Ranks: p.Ranks, Properties: p.Properties})
+				tests += time.Since(start)
+			}
+			b.ReportMetric(100*float64(tests)/float64(whole-tests), "%added")
+		})
+	}
+}
