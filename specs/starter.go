@@ -20,7 +20,7 @@ var HeartbeatStarter string
 //go:embed textbook/*.murphi
 var textbook embed.FS
 
-// Textbook returns the one-page models of the core protocols. Each is a single
+// Textbook returns the short models of the core protocols. Each is a single
 // file, named after the protocol whose verdicts it shares: "redlock.murphi".
 func Textbook() fs.FS {
 	dir, _ := fs.Sub(textbook, "textbook") // the name is valid

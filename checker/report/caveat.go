@@ -106,6 +106,12 @@ func (l CaveatList) Warnings() CaveatList {
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !c.IsWarning() })
 }
 
+// HidesRuns reports whether a warning says that a user's model may miss a violation. A SAFE
+// then supports no claim beyond what was asked.
+func (l CaveatList) HidesRuns() bool {
+	return slices.ContainsFunc(l.Of(CaveatUntested, CaveatVacuous), func(c Caveat) bool { return c.Step != "" })
+}
+
 // Texts returns the text of each caveat.
 func (l CaveatList) Texts() (texts []string) {
 	for _, c := range l {

@@ -84,9 +84,13 @@ func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Co
 // AddMargin sets r.Margin to the longest pause or delay that a timed plan
 // tolerates. If the work budget runs out, the margin holds the bounds found so
 // far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
-// INCOMPLETE result.
+// INCOMPLETE result, and does not call every length safe if the model may miss a violation.
 func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
-	return p.extend(ctx, r, limits.AddMargin)
+	err := p.extend(ctx, r, limits.AddMargin)
+	if r.Margin != nil && r.Margin.FirstUnsafe == "" && r.CaveatList.HidesRuns() {
+		r.Margin = nil
+	}
+	return err
 }
 
 // AddRepairs checks again without faults, without each flag that may have caused

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -183,7 +184,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 			return err
 		}
 		followUp.Fill(more.Comparison)
-		if err := t.AddReadingJobs(ctx); err != nil {
+		if err := cmp.Or(t.AddReadingJobs(ctx), t.AddMargins(ctx)); err != nil {
 			return err
 		}
 	}

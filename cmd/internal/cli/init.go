@@ -47,7 +47,7 @@ func (a *app) initCommand() *cobra.Command {
 			"product, is also checked without faults and under each fault that breaks it.\n\n" +
 			"init --model FILE writes a small, commented model of a lease on a database row,\n" +
 			"to edit into your own protocol. --from heartbeat writes one with clocks, and\n" +
-			"ttl, redlock or zkqueue the one-page model of that lock. Any other name from\n" +
+			"ttl, redlock or zkqueue the textbook model of that lock. Any other name from\n" +
 			"`lockcheck list` copies the library's detailed model with its defaults.",
 		Example: "  lockcheck init k8s --config values.yaml --pause 20s --outage 30s\n" +
 			"  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi\n" +

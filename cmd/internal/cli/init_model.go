@@ -14,7 +14,7 @@ import (
 // heartbeatStarter is the name of the starter that has clocks.
 const heartbeatStarter = "heartbeat"
 
-// textbookNames returns the protocols that have a one-page model.
+// textbookNames returns the protocols that have a short model.
 func textbookNames() []string {
 	names, _ := fs.Glob(specs.Textbook(), "*.murphi") // the pattern is valid
 	for i, name := range names {
@@ -23,7 +23,7 @@ func textbookNames() []string {
 	return names
 }
 
-// starterNames returns the values of --from that give a one-page model.
+// starterNames returns the values of --from that give a short model.
 func starterNames() []string { return append([]string{heartbeatStarter}, textbookNames()...) }
 
 // firstModel is what init --model writes, and how to check it.
@@ -33,7 +33,7 @@ type firstModel struct {
 	flags   string // follow the file; empty or with a leading space
 }
 
-// firstModelOf returns the one-page model of that name, or else a copy of the library's.
+// firstModelOf returns the short model of that name, or else a copy of the library's.
 func firstModelOf(name string) (firstModel, error) {
 	switch folded := strings.ToLower(name); {
 	case name == "":

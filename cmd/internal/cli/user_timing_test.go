@@ -34,6 +34,7 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 		{"check FILE --brief --faults pause", ExitUnsafe, "it is UNSAFE for client pauses", ""},
 		{"check FILE --format json", ExitUnsafe, `"bounded": {`, ""},
 		{"compare FILE --no-cache --faults none,crash", ExitOK, safe, ""},
+		{"compare FILE --no-cache --faults none", ExitOK, "pause under 18s is safe", "has a warning"},
 		{"compare FILE --no-cache", ExitOK, "relies on its durations", "even when nothing fails"},
 		{"check ttl --brief", ExitUnsafe, "", "ignores the model's durations"},
 	}
@@ -42,6 +43,23 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 	}
 	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})
 	timingCase{"check FILE --brief", ExitUnsafe, "it is UNSAFE for one client pause", "it is SAFE"}.check(t, slow)
+}
+
+// A SAFE that may miss a violation makes no further claims, and is not quoted without its warning.
+func TestWarningLimitsClaims(t *testing.T) {
+	file := editedFile(t, heartbeatFile, restsOnTimers, [2]string{`  rule "Work"`, `--! delay [TTL - 2*SKEW, TTL - 2*SKEW]
+		rule "Deadline" believes(c) ==> begin clear sent[c]; phase[c] := done; end;
+		rule "Work"`})
+	cases := []timingCase{
+		{"check FILE --pause 60s", ExitOK, "cancels a write", "24h"},
+		{"check FILE --brief", ExitUnsafe, "That SAFE has a warning", "24h"},
+		{"check FILE --pause 60s --brief --fencing", ExitOK, "may miss a violation", "No other single fault"},
+		{"check FILE --pause 60s --format json", ExitOK, "cancels a write", `"margin"`},
+		{"compare FILE --no-cache --faults none", ExitOK, "That SAFE has a warning", "24h"},
+	}
+	for _, c := range effort.Pick(cases[:2], cases) {
+		c.check(t, file)
+	}
 }
 
 // The timed search of all faults together does not end in minutes.

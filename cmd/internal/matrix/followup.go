@@ -58,7 +58,7 @@ func (t *Table) FollowUp() *FollowUp {
 					c.Request.Properties = words.Severe(p.Properties)
 				}
 				record := func(k *report.Compared) { cell.Worst, cell.Harm = decision(k, severe) }
-				if !t.untimedCovers(row, target) {
+				if !t.untimedCovers(row, cell, target) {
 					add(c, record)
 					continue
 				}
@@ -116,12 +116,36 @@ func (t *Table) AddReadingJobs(ctx context.Context) error {
 	return nil
 }
 
-// untimedCovers reports whether an untimed check may stand in for a timed one. A library model then
-// allows any timing in which the lock works without faults, and its own durations must be such.
-func (t *Table) untimedCovers(row *report.MatrixRow, target *verify.Target) bool {
+// AddMargins finds the longest safe pause of each model that is SAFE with the durations that the table ignores.
+func (t *Table) AddMargins(ctx context.Context) error {
+	checks := t.Suite.Checks
+	for r, row := range t.Rows {
+		if row.Timed != nil && row.Timed.Result.Verdict == checker.Safe {
+			p, err := t.targets[r].Plan(withDurations(t.targets[r], checks[0]).Request)
+			if err == nil {
+				err = p.AddMargin(ctx, row.Timed)
+			}
+			if err != nil {
+				return err
+			}
+		}
+		checks = checks[len(row.Cells):]
+	}
+	return nil
+}
+
+// untimedCovers reports whether an untimed check may stand in for a timed one. An untimed model
+// assumes some orders of events that durations need not ensure. So the data must be safe because
+// of tokens: the lock is fenced, and all faults together, pauses among them, are checked.
+func (t *Table) untimedCovers(row *report.MatrixRow, cell *report.MatrixCell, target *verify.Target) bool {
+	if !t.req.Timed || target.Entry == nil || cell.Faults != "all" || row.Cell("pause") == nil ||
+		slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Worst == checker.Violated }) {
+		return false
+	}
+	fenced, _ := t.fencing(target)
 	none := row.Cell("none")
 	given := t.req.Pause+t.req.Delay != "" || slices.ContainsFunc(slices.Collect(maps.Keys(t.params[target])), func(flag string) bool { return isDuration(target, flag) })
-	return t.req.Timed && target.Entry != nil && !given && none != nil && none.Verdict == "safe"
+	return fenced && !given && none != nil && none.Verdict == "safe"
 }
 
 // withDurations turns a check into a timed one with one pause, or without faults if the model
@@ -136,12 +160,17 @@ func withDurations(target *verify.Target, c suite.Check) suite.Check {
 
 // prepareFencing sets row.Fencing, and reports whether --fencing changes the protocol.
 func (t *Table) prepareFencing(row *report.MatrixRow, target *verify.Target) bool {
-	p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
-	if err == nil && maps.Equal(p.Request.Params, t.params[target]) { // it is fenced already
-		return false
+	already, possible := t.fencing(target)
+	if !already {
+		row.Fencing = map[string]checker.Decision{}
 	}
-	row.Fencing = map[string]checker.Decision{}
-	return err == nil
+	return possible && !already
+}
+
+// fencing reports whether a protocol is fenced already, and whether it accepts --fencing.
+func (t *Table) fencing(target *verify.Target) (already, possible bool) {
+	p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
+	return err == nil && maps.Equal(p.Request.Params, t.params[target]), err == nil
 }
 
 // slowWork turns the first check of a row, which has no faults, into one whose work takes

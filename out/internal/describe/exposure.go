@@ -147,6 +147,9 @@ func Exposed(r *report.Report) (heading string, items []string) {
 	broken, open := breaking(e.Faults), report.WithOutcome(e.Faults, report.NotDecided)
 	harm := harmOf(r, broken)
 	if len(broken)+len(open) == 0 {
+		if r.CaveatList.HidesRuns() {
+			return "The model may miss a violation, so resolve its warning first.", nil
+		}
 		return "No other single fault in the model can " + harm + ".", nil
 	}
 	item := func(faults []report.FaultEffect, advice ...string) {

@@ -134,7 +134,8 @@ func MatrixNotes(m *report.Matrix, brief bool) []string {
 	}
 	for _, row := range m.Rows {
 		if row.Timed != nil {
-			notes = append(notes, "This table ignores the durations of "+row.Name()+". "+withOwnDurations(row.Timed))
+			notes = append(notes, strings.Join(nonEmpty("This table ignores the durations of "+row.Name()+".",
+				withOwnDurations(row.Timed), MarginText(row.Timed), timedWarning(row.Timed)), " "))
 		}
 	}
 	notes = append(notes, m.Notes...)

@@ -152,6 +152,7 @@ func TimingClaim(r *report.Report) []string {
 		if r.Single == nil {
 			timed = strings.TrimSpace(timed + " " + MarginText(b))
 		}
+		timed = strings.TrimSpace(timed + " " + timedWarning(b))
 	}
 	single := Single(r.Single, r.Renewal)
 	if q := r.Violation(); q != nil && single != "" && !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == r.Single.Fault }) {
@@ -180,6 +181,14 @@ func withOwnDurations(b *report.Report) string {
 	default:
 		return text + "it is SAFE without faults and for " + phrase.And(faults) + "."
 	}
+}
+
+// timedWarning qualifies a timed SAFE that another result quotes without its caveats, or is "".
+func timedWarning(b *report.Report) string {
+	if b.Result.Verdict != checker.Safe || !b.CaveatList.HidesRuns() {
+		return ""
+	}
+	return "That SAFE has a warning about the model, which a timed check shows."
 }
 
 // deadlineMayHelp reports whether a step is a fault that a holder can notice in time.
