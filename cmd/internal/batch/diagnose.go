@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -45,7 +46,7 @@ func (b *Batch) Diagnose(ctx context.Context) {
 			continue
 		}
 		for n := range d.Problems {
-			d.Problems[n].Reason += selections(&b.checks[indexes[i]], d.Problems[n].Choices)
+			d.Problems[n].Reason += selections(&b.checks[indexes[i]], cmp.Or(d.Problems[n].Related, &report.Related{}).Choices)
 		}
 	}
 }

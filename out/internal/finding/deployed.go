@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -137,7 +138,7 @@ func Involved(c *report.Compared, path func(string) string) (notes []Note) {
 		seen[p.Setting.At] = true
 	}
 	for _, p := range c.Diagnosis.Problems {
-		for _, s := range p.Involved {
+		for _, s := range cmp.Or(p.Related, &report.Related{}).Involved {
 			if !seen[s.At] {
 				seen[s.At], notes = true, append(notes, Note{s.At, Diagnosed(c, path).Involved(p, s)})
 			}

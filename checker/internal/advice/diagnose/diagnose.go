@@ -112,7 +112,7 @@ func (m *member) diagnose(ctx context.Context, members []*member) {
 	for _, p := range misses {
 		if p.Kind != report.ProblemFaults || why == nil { // otherwise nothing shows that a setting is at fault
 			p.Setting = m.blame(c, p.suspect, own)
-			p.Involved = involved(p.Setting, slices.DeleteFunc(slices.Clone(m.sources()), func(s report.Source) bool { return m.tunable([]report.Source{s}) == nil }))
+			p.Related = &report.Related{Involved: involved(p.Setting, slices.DeleteFunc(slices.Clone(m.sources()), func(s report.Source) bool { return m.tunable([]report.Source{s}) == nil }))}
 		}
 		d.Problems = append(d.Problems, p.Problem)
 	}

@@ -193,7 +193,7 @@ func (m *member) invalid(err error) report.Problem {
 		if e.Sources[0].File == p.Setting.At.File && e.Sources[0].Line == p.Setting.At.Line {
 			p.Setting = slotAt(e.Sources[0]).Setting
 		}
-		p.Involved, p.Choices = involved(p.Setting, e.Sources), e.Choices
+		p.Related = &report.Related{Involved: involved(p.Setting, e.Sources), Choices: e.Choices}
 	}
 	return p
 }
@@ -212,7 +212,7 @@ func involved(blamed report.Setting, sources []report.Source) (all []report.Sett
 func (m *member) refused(err error, fix patch) report.Problem {
 	if e, ok := errors.AsType[*report.SourceError](err); ok {
 		blamed := slotAt(e.Sources[0]).Setting
-		return report.Problem{Kind: report.ProblemRejected, Setting: blamed, Reason: m.rejection(e), Involved: involved(blamed, e.Sources)}
+		return report.Problem{Kind: report.ProblemRejected, Setting: blamed, Reason: m.rejection(e), Related: &report.Related{Involved: involved(blamed, e.Sources)}}
 	}
 	p := report.Problem{Kind: report.ProblemInvalid, Reason: phrase.OneLine(err.Error())}
 	if len(fix.edits) > 0 {
