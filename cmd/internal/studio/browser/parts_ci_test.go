@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -15,7 +16,8 @@ func TestTabsKeepTheirSettings(t *testing.T) {
 
 	b.click(`[data-tab="queue"]`)
 	b.says("#tally tbody td:nth-child(3)", "1 | 3")
-	b.until(`$$(".entry.woken").length === 4`)
+	b.click(`[data-go="next"]`)
+	b.says(".entry.woken", "B woken")
 
 	b.click(`[data-tab="redlock"]`)
 	b.until(`$$(".node").length === 5 && $$(".node.jumped").length === 1`)
@@ -31,8 +33,40 @@ func TestTabsKeepTheirSettings(t *testing.T) {
 	b.exists(`[name="jumps"][value="0"]:checked`)
 }
 
+func TestEachTabOpensOnItsLesson(t *testing.T) {
+	for _, width := range []int64{1280, 390} {
+		b := open(t, inProgram(), "", look{width, "light"})
+		for _, c := range []struct{ tab, ready, says, never, lesson string }{
+			{"race", ".other .write.fenced", "stale write accepted", "vacuous", "longer-ttl"},
+			{"queue", ".queue:has(.watch)", "The next step wakes B, C, D.", "vacuous", "queue"},
+			{"redlock", ".row.fault", "clock jumps ahead", "false alarm", "redlock"},
+			{"code", "pre.code", "only the nearest recipe", "Storage checks nothing", "fencing"},
+		} {
+			b.click(`[data-tab="` + c.tab + `"]`)
+			b.eval("scrollTo(0, 0)")
+			b.says("main", c.says)
+			b.until(`!$(".stale, .checking, .busy")`)
+			b.shoot(fmt.Sprintf("%s-%d", c.tab, width))
+			b.inView(c.ready, ".lesson-link")
+			if text := b.text("main"); strings.Contains(text, c.never) {
+				t.Errorf("%s says %q: %s", c.tab, c.never, text)
+			}
+			if width == 390 {
+				b.until(`$$(".lanes").every((e) => e.scrollHeight <= e.clientHeight + 1 && e.scrollWidth <= e.clientWidth)`)
+			}
+			b.click(".lesson-link")
+			b.inView("#lesson-" + c.lesson)
+		}
+	}
+}
+
 func TestCodeAndLessons(t *testing.T) {
 	b := open(t, inBrowser(), "#v=1&protocol=ttl&tab=code", usual)
+	b.says("pre.code", "--guard reject-lower")
+	b.click(`[name="fence"][value="false"]`)
+	b.says(".notes", "Storage checks nothing")
+	b.click("#recipe button")
+	b.says("pre.code", "Redisson")
 	b.click("[role=tab]:nth-child(2)")
 	b.eval(`navigator.clipboard.writeText = async (text) => { window.copied = text; }`)
 	b.click(".file-buttons button")

@@ -15,7 +15,7 @@ interface Protocol {
 }
 interface Preset { id: string; title: string; text: string; setup: Setup; script: Script }
 interface Catalog {
-  tool: string; protocols: Protocol[]; presets: Preset[]; lessons: { id: string }[]; properties: { name: string }[];
+  tool: string; protocols: Protocol[]; presets: Preset[]; lessons: { id: string; title: string }[]; properties: { name: string }[];
   starter: string; maxSource: number;
 }
 
@@ -94,5 +94,5 @@ interface State {
 }
 
 /** What every tab gets. push adds an entry to the browser's history. */
-interface TabProps { backend: Backend; catalog: Catalog; state: State; onState(state: State, push?: boolean): void }
+interface TabProps { backend: Backend; catalog: Catalog; state: State; onState(state: State, push?: boolean): void; openTab(tab: string, lesson?: string): void }
 interface Player { now: number; playing: boolean; goto(step: number | null): void; actions: Record<string, () => void> }

@@ -312,8 +312,15 @@ type CodeRequest struct {
 
 // Code is a set of files.
 type Code struct {
-	Files []File   `json:"files"`
-	Notes []string `json:"notes"`
+	Files  []File   `json:"files"`
+	Notes  []string `json:"notes"`
+	Recipe *Recipe  `json:"recipe,omitempty"`
+}
+
+// Recipe says which of the files is a recipe.
+type Recipe struct {
+	File string `json:"file"`
+	For  string `json:"for"` // another protocol if the recipe is only the nearest
 }
 
 // File is something to copy or download.

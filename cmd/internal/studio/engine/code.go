@@ -1,10 +1,12 @@
 package engine
 
 import (
+	"slices"
+
 	"lockcheck/out/code"
 )
 
-// code renders the lock and the guard of a setup.
+// code renders the lock and the guard of a setup, and adds its recipe.
 func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	if r.Setup.Source != "" {
 		return nil, refuse("setup.source", "code is generated only for library protocols")
@@ -18,15 +20,25 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	q.Name, q.Product, q.Backend = p.Target.Name, p.Target.Entry.Base != "", p.Target.Entry.Backend
 	q.Check = "lockcheck check " + req.arguments()
 	files, notes, err := code.Render(q)
-	if err != nil {
+	a := &Code{Files: []File{}, Notes: append([]string{}, notes...)}
+	entry := p.Target.Entry
+	recipe, found := code.Recipe(entry.Recipe)
+	switch {
+	case err != nil && !found:
 		return nil, &refusal{"setup", err}
+	case err != nil:
+		a.Notes = []string{"No client is generated for " + q.Name + ": " + err.Error() + "."}
 	}
-	a := &Code{Files: []File{}, Notes: notes}
+	if found {
+		a.Recipe = &Recipe{File: recipe.Name, For: entry.Recipe}
+		at := len(files)
+		if entry.Recipe == entry.Name { // a product's own API serves its users best
+			at = 0
+		}
+		files = slices.Insert(files, at, recipe)
+	}
 	for _, f := range files {
 		a.Files = append(a.Files, File{Name: f.Name, Type: f.Media, Text: f.Text})
-	}
-	if a.Notes == nil {
-		a.Notes = []string{}
 	}
 	return a, nil
 }

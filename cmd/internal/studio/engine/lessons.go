@@ -51,6 +51,21 @@ var lessons = []Lesson{
 		},
 	},
 	{
+		ID: "queue", Title: "What a queue solves, and what it does not",
+		Text: []string{
+			"In ZooKeeper and etcd, each client adds a numbered entry to a queue, and the lowest holds the lock. A waiting client does not poll: it sets a watch, and the service wakes it.",
+			"If all waiters watch the lock's node, every release wakes them all: a thundering herd. So each watches only the entry before its own. That entry may belong to a waiter that crashed, so a client that is woken must list the entries again.",
+			"The queue orders the clients, but an entry expires with its session, as a lease does. A paused holder still needs fencing.",
+		},
+		Claims: []Claim{
+			{ID: "queue-order", Text: "Each waiter watches its predecessor, and a client may crash: clients acquire in queue order, and are woken one at a time.", Setup: zkqueue("watch", "before", "crash=1"), Timing: "any", Properties: []string{"fifo", "no-herd"}, Verdict: "safe"},
+			{ID: "queue-herd", Text: "All watch the lock's node: one release wakes several clients.", Setup: zkqueue("watch", "parent", "none"), Timing: "any", Properties: []string{"no-herd"}, Verdict: "unsafe", Violated: []string{"no-herd"}},
+			{ID: "queue-recheck", Text: "A woken client does not list again: after a waiter crashes, it acquires out of turn.", Setup: zkqueue("recheck", "no", "crash=1"), Timing: "any", Properties: []string{"fifo"}, Verdict: "unsafe", Violated: []string{"fifo"}},
+			{ID: "queue-pause", Text: "The holder pauses until its session expires: a stale write is accepted.", Setup: zkqueue("guard", "none", "pause=1"), Timing: "any", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
+			{ID: "queue-fenced", Text: "With fencing, the same pause causes no stale write.", Setup: zkqueue("guard", "reject-lower", "pause=1"), Timing: "any", Verdict: "safe"},
+		},
+	},
+	{
 		ID: "redlock", Title: "When Redlock is good enough, and when not",
 		Text: []string{
 			"A lock for efficiency only avoids duplicate work, so it may fail occasionally. Redlock is good enough for that, and so is a single Redis.",
@@ -85,6 +100,11 @@ var lessons = []Lesson{
 // ttl is a lease with one pause.
 func ttl(lease, pause, guard string) Setup {
 	return Setup{Protocol: "ttl", Params: map[string]string{"ttl": lease, "max-pause": pause, "guard": guard}, Faults: "pause=1"}
+}
+
+// zkqueue has three clients, the fewest that make a herd.
+func zkqueue(flag, value, faults string) Setup {
+	return Setup{Protocol: "zkqueue", Params: map[string]string{"clients": "3", flag: value}, Faults: faults}
 }
 
 // redlock is Redlock with three nodes: five say the same, and take longer.

@@ -45,10 +45,10 @@ function useLink(catalog) {
     remember();
     set(stateOf(location.hash, catalog));
   });
-  const openTab = (/** @type {string} */ tab) => {
+  const openTab = (/** @type {string} */ tab, lesson = '') => {
     remember();
     const saved = session.get(ownerOf(tab));
-    onState({ ...(saved ? stateOf(saved, catalog).state : initial(catalog, tab)), tab }, true);
+    onState({ ...(saved ? stateOf(saved, catalog).state : initial(catalog, tab)), tab, lesson }, true);
   };
   return { state, ignored, onState, openTab };
 }
@@ -79,7 +79,7 @@ export function App({ places, catalog, first }) {
     setBackend(next);
   }, setSwitchError);
   if (error) return html`<${Broken} error=${error} again=${() => { onState(initial(catalog), true); resetError(); }} />`;
-  const props = { backend, catalog, state, onState };
+  const props = { backend, catalog, state, onState, openTab };
   return html`<${ShareContext.Provider} value=${shown}>
     <header class="top">
       <h1>lockcheck <span>studio</span></h1>

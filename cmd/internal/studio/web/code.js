@@ -1,25 +1,39 @@
 // The code panel: code of the lock and of the guard, for what is chosen.
 
 import { html, useState } from './vendor/preact.js';
-import { Busy, CopyButton, ErrorNote, download } from './parts.js';
+import { Busy, Choice, CopyButton, ErrorNote, download } from './parts.js';
 import { useQuery } from './hooks.js';
-import { checkRequest, protocolOf } from './state.js';
+import { LessonLink } from './lessons.js';
+import { checkRequest, paramOf, protocolOf, valueOf, withParams } from './state.js';
 
-export function CodeTab({ backend, state, catalog }) {
-  const asked = useQuery(backend, 'code', { setup: checkRequest(state, protocolOf(catalog, state.protocol), 'bounded').setup }, {});
+export function CodeTab({ backend, state, catalog, openTab }) {
+  // The Race tab opens without fencing to show the bug, which is not the code to copy.
+  const [fence, setFence] = useState(true);
+  const protocol = protocolOf(catalog, state.protocol);
+  const unfenced = valueOf(state, protocol, 'guard') === 'none' && paramOf(protocol, 'guard')?.values?.includes('reject-lower');
+  const shown = unfenced && fence ? withParams(state, catalog, { guard: 'reject-lower' }) : state;
+  const asked = useQuery(backend, 'code', { setup: checkRequest(shown, protocolOf(catalog, shown.protocol), 'bounded').setup }, {});
   const [name, setName] = useState('');
-  const files = (asked.result && asked.result.files) || [];
+  const { files = [], notes = [], recipe } = asked.result ?? {};
   const file = files.find((f) => f.name === name) || files[0];
-  return html`<p class="lead">Code for <strong>${state.protocol}</strong>, with the guard and durations of the Race tab.</p>
+  // Without a guard, the notes are a warning and come first.
+  const guarded = !['', 'none'].includes(valueOf(shown, protocol, 'guard'));
+  const noteList = !asked.error && html`<ul class="notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`;
+  return html`<p class="intro">Code for <strong>${state.protocol}</strong>, with the settings of the Race tab${unfenced && fence && ' plus fencing: the client sends a token with each write, and storage rejects a stale one'}.
+      ${' '}<${LessonLink} id="fencing" ...${{ catalog, openTab }} /></p>
+    ${unfenced && html`<div class="toolbar"><${Choice} legend="Client" name="fence" value=${fence} onPick=${setFence} options=${[[true, 'With fencing'], [false, 'Without']]} /></div>`}
     <${ErrorNote} error=${asked.error} />
     ${asked.busy && !file && html`<${Busy} what="Generating" />`}
-    ${!asked.error && asked.result && html`<ul class="notes">${asked.result.notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`}
+    ${!guarded && noteList}
+    ${!asked.error && recipe && html`<p class="lead" id="recipe"><button class="link" onClick=${() => setName(recipe.file)}>${recipe.file}</button>${' '}
+      is ${recipe.for === shown.protocol ? 'the recipe' : 'only the nearest recipe'}: a job that reads and then writes, for ${recipe.for}. The settings do not change it.</p>`}
     ${!asked.error && file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${setName} />
       <div role="tabpanel" id="file-panel" aria-label=${file.name}>
         <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />
           <button type="button" onClick=${() => download(file)}>Download</button></div>
         <pre class="code" tabindex="0" role="region" aria-label=${'Text of ' + file.name}><code>${file.text}</code></pre>
-      </div>`}`;
+      </div>`}
+    ${guarded && noteList}`;
 }
 
 // Tabs is a list of tabs in which the arrow keys move.

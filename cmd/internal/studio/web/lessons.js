@@ -5,6 +5,10 @@ import { html, useEffect, useRef, useState } from './vendor/preact.js';
 import { Busy, ErrorNote, Verdict, sentence } from './parts.js';
 import { ofCheck } from './state.js';
 
+/** A link from a tab to its lesson. @param {{id: string} & Pick<TabProps, 'catalog' | 'openTab'>} props */
+export const LessonLink = ({ id, catalog, openTab }) => html`<button class="link lesson-link" onClick=${() => openTab('lessons', id)}>
+  Lesson: ${catalog.lessons.find((l) => l.id === id)?.title}</button>`;
+
 export function LessonsTab({ backend, state, catalog, onState }) {
   const lessons = catalog.lessons || [];
   const at = useRef(null);

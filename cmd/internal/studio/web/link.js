@@ -7,7 +7,7 @@ import { bounds, flagsOf, hasFault, initial, paramOf, problemOf, protocolOf, wit
 const version = '1';
 const maxLength = 120_000; // fits the largest playground text, even if it does not compress
 
-export const tabs = ['race', 'playground', 'queue', 'redlock', 'code', 'lessons'];
+export const tabs = ['race', 'lessons', 'queue', 'redlock', 'code', 'playground'];
 
 // A parameter is written as "p.flag" if its flag is one of these keys, or is a user's own.
 const reserved = ['v', 'protocol', 'faults', 'stop', 'for', 'jump', 'jumps', 'properties', 'timing', 'show', 'pair', 'lesson', 'step', 'tab', 'src'];

@@ -6,13 +6,14 @@
 import { html, useState } from './vendor/preact.js';
 import { useQuery } from './hooks.js';
 import { inPageWords } from './labels.js';
+import { LessonLink } from './lessons.js';
 import { outcomeOf, stepIn } from './outcome.js';
 import { Pane } from './pane.js';
 import { Choice } from './parts.js';
 import { Controls, stepText, usePlayer } from './player.js';
 import { ProtocolPicker } from './settings.js';
 import { useShare } from './share.js';
-import { checkRequest, coversSchedule, initial, paramOf, pastLease, protocolOf, runRequest, withSchedule } from './state.js';
+import { checkRequest, coversSchedule, initial, paramOf, pastLease, protocolOf, runRequest, unpaused, withSchedule } from './state.js';
 import { durationOf, formatNanos, spaced } from './time.js';
 import { Advice, Unplayable, VerdictBar, evidenceOf, useCheck, useShown } from './verdict.js';
 
@@ -22,7 +23,7 @@ const isQueue = (protocol) => protocol.scripted && protocol.family === 'queue';
 const crowd = 4; // clients
 
 /** @param {TabProps} props */
-export function QueueTab({ backend, state: linked, catalog, onState }) {
+export function QueueTab({ backend, state: linked, catalog, onState, openTab }) {
   const state = isQueue(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'queue');
   const protocol = protocolOf(catalog, state.protocol);
   const watches = Boolean(paramOf(protocol, 'watch')) && !protocol.fixed.watch;
@@ -39,12 +40,13 @@ export function QueueTab({ backend, state: linked, catalog, onState }) {
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(crowded('before')) });
   const pane = { run, stale, step: player.now, onStep: player.goto, evidence: { ...evidenceOf(check), excluded: !coversSchedule(state, protocol) } };
   const queue = run && html`<${QueueView} run=${run} now=${player.now} name="own" />`;
-  return html`<p class="intro">Each client creates a numbered entry under the lock’s node, and the lowest holds the lock. Who is woken when it releases?</p>
+  return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it.
+      ${' '}<${LessonLink} id="queue" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols.filter(isQueue)} value=${protocol.name}
         onPick=${(/** @type {string} */ name) => onState({ ...state, protocol: name, params: {}, step: null }, true)} />
       <${Choice} legend="The first client" name="queue-stop" value=${state.stop === 'none' ? 'none' : 'pause'}
-        onPick=${(/** @type {string} */ stop) => onState(withSchedule(state, { stop, for: pause }), true)}
+        onPick=${(/** @type {string} */ stop) => onState(stop === 'none' ? { ...state, ...unpaused } : withSchedule(state, { stop, for: pause, timing: 'bounded' }), true)}
         options=${[['none', 'Never pauses'], ['pause', `Pauses for ${spaced(pause)}`]]} />
     </div>
     <${VerdictBar} check=${check} error=${inPageWords(shown.error ?? herd.error, protocol)} more="advice" />
@@ -61,12 +63,13 @@ export function QueueTab({ backend, state: linked, catalog, onState }) {
 }
 
 /**
- * Steps through a run, which opens on its violation or else on its first hand-over.
- * @param {Run | undefined} run @param {State['step']} step @param {(step: State['step']) => void} onStep @param {boolean} shortcuts
+ * Steps through a run, which opens just before its first hand-over, with all watches set. The selected run has
+ * the keys, and opens on its violation if it has one.
+ * @param {Run | undefined} run @param {State['step']} step @param {(step: State['step']) => void} onStep @param {boolean} selected
  */
-function useQueuePlayer(run, step, onStep, shortcuts) {
-  const opening = run && outcomeOf(run).tone !== 'bad' ? handOvers(run)[0]?.step : undefined;
-  return usePlayer(run, step ?? opening ?? null, (n) => onStep(n ?? (run ? stepIn(run, null) : null)), shortcuts);
+function useQueuePlayer(run, step, onStep, selected) {
+  const opening = run && (!selected || outcomeOf(run).tone !== 'bad') ? handOvers(run)[0] : undefined;
+  return usePlayer(run, step ?? (opening ? opening.step - 1 : null), (n) => onStep(n ?? (run ? stepIn(run, null) : null)), selected);
 }
 
 /** @param {{run: Run, stale: boolean}} props */
@@ -90,6 +93,8 @@ function QueueView({ run, now, name }) {
   const { queue, leases = [] } = run.moments[now - run.view.first] ?? {};
   if (!queue) return html`<p class="soft">There is no queue in this run.</p>`;
   const { nodes, woken } = queue;
+  const next = run.moments[now + 1 - run.view.first]?.queue?.woken ?? [];
+  const wakes = woken.length > 0 ? `Woken by this step: ${woken.join(', ')}.` : next.length > 0 && `The next step wakes ${next.join(', ')}.`;
   const width = left(Math.max(crowd, nodes.length)) - 5;
   const words = nodes.map((n, i) => `${i + 1}. ${n.name} of ${n.client}${n.orphan ? ', orphaned' : ''}; session ${n.session}${n.watches ? `; watches ${n.watches}` : ''}`);
   return html`<div class="queue-box">
@@ -108,7 +113,7 @@ function QueueView({ run, now, name }) {
         })}
       </svg>
       <p>${stepText(run, now)}</p>
-      <p class="woken">${woken.length > 0 ? html`<strong>Woken by this step: ${woken.join(', ')}.</strong>` : 'This step wakes nobody.'} <span class="soft">Wake-ups so far: ${queue.total}.</span></p>
+      <p class="woken">${wakes ? html`<strong>${wakes}</strong>` : 'This step wakes nobody.'} <span class="soft">Wake-ups so far: ${queue.total}.</span></p>
     </div>`;
 }
 

@@ -7,6 +7,7 @@ import { InvalidFields } from './fields.js';
 import { useQuery } from './hooks.js';
 import { Inspector } from './inspector.js';
 import { inPageWords, mainLabels } from './labels.js';
+import { LessonLink } from './lessons.js';
 import { PhaseMap } from './map.js';
 import { Pane } from './pane.js';
 import { Disclosure } from './parts.js';
@@ -39,7 +40,7 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
 
 /** @param {TabProps} props */
 export function RaceTab(props) {
-  const { backend, catalog, state, onState } = props;
+  const { backend, catalog, state, onState, openTab } = props;
   const protocol = protocolOf(catalog, state.protocol);
   const [invalid, setInvalid] = useState(0);
   const comparable = Boolean(paramOf(protocol, 'guard')?.values?.includes('reject-lower'));
@@ -71,6 +72,7 @@ export function RaceTab(props) {
   const switchTo = alone ? (own.missed ? comparable && 'Compare with fencing' : 'Back to the schedule') : !own.isFound && 'Shortest counterexample';
   return html`<div class="race ${timeline ? '' : 'steps-only'}">
     <div class="stage">
+      <p class="start"><${LessonLink} id=${fenced ? 'fencing' : 'longer-ttl'} ...${{ catalog, openTab }} /></p>
       <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="explanation">${check.result?.run && own.playable && switchTo && html`<button
         class="small" id="switch-run" onClick=${() => open({ ...state, show: alone ? 'schedule' : 'every' })}>${switchTo}</button>`}<//>
       ${run && !own.isFound && html`<p class="intro">${run.intro}</p>`}

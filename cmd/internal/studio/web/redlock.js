@@ -6,6 +6,7 @@ import { html, useState } from './vendor/preact.js';
 import { Duration, InvalidFields, errorAt } from './fields.js';
 import { useQuery } from './hooks.js';
 import { inPageWords, mainLabels } from './labels.js';
+import { LessonLink } from './lessons.js';
 import { Pane } from './pane.js';
 import { Choice } from './parts.js';
 import { Controls, usePlayer } from './player.js';
@@ -24,7 +25,7 @@ const nodeSigns = { free: '○', held: '●', ending: '◐', away: '✗' };
 const nodeStates = { free: 'free', held: 'held', ending: 'expiring', away: 'down' };
 
 /** @param {TabProps} props */
-export function RedlockTab({ backend, state: linked, catalog, onState }) {
+export function RedlockTab({ backend, state: linked, catalog, onState, openTab }) {
   const state = isQuorum(protocolOf(catalog, linked.protocol)) ? linked : initial(catalog, 'redlock');
   const protocol = protocolOf(catalog, state.protocol);
   const [invalid, setInvalid] = useState(0);
@@ -36,14 +37,15 @@ export function RedlockTab({ backend, state: linked, catalog, onState }) {
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(state) });
   const counts = Array.from({ length: Number(valueOf(state, protocol, 'nodes')) + 1 }, (_, n) => [n, n]);
-  return html`<p class="intro">A client holds the lock while a majority of nodes hold its key. A node whose clock jumps expires the key early, so a second client can get a majority too.</p>
+  return html`<p class="intro">Kleppmann’s race: a client holds the lock while a majority of nodes hold its key. A node whose clock jumps expires the key early, so a second client can get a majority too.
+      ${' '}<${LessonLink} id="redlock" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols.filter(isQuorum)} value=${protocol.name}
         onPick=${(/** @type {string} */ name) => onState({ ...state, protocol: name, params: {}, step: null }, true)} />
       <${Choice} legend="Clocks that jump" name="jumps" value=${state.jump ? state.jumps || 1 : 0} options=${counts}
-        onPick=${(/** @type {number} */ jumps) => onState(withSchedule(state, { jumps, jump: jumps ? state.jump || '10s' : '' }), true)} />
+        onPick=${(/** @type {number} */ jumps) => onState(withSchedule(state, { jumps, jump: jumps ? state.jump || '10s' : '', timing: jumps ? 'any' : 'bounded' }), true)} />
       ${state.jump && html`<${InvalidFields.Provider} value=${setInvalid}><${Duration} id="jump" label="Jump length" value=${state.jump}
-        onChange=${(/** @type {string} */ jump) => onState(withSchedule(state, { jump }))} error=${errorAt([error], 'jump', 'max-jump')} /><//>`}
+        onChange=${(/** @type {string} */ jump) => onState(withSchedule(state, { jump, timing: 'bounded' }))} error=${errorAt([error], 'jump', 'max-jump')} /><//>`}
     </div>
     <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="advice" />
     <${Unplayable} reason=${shown.unplayable} />

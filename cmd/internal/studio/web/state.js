@@ -119,15 +119,18 @@ export function ofProtocol(name, catalog) {
   return isAboutPauses(protocolOf(catalog, name)) ? { ...state, show: 'schedule' } : state;
 }
 
+/** A queue without a pause. Its check allows a crash, because without any fault SAFE would be vacuous. */
+export const unpaused = { stop: 'none', faults: 'crash=1', timing: 'any', step: null };
+
 /** The state in which a tab first opens. @param {Catalog} catalog @returns {State} */
 export function initial(catalog, tab = 'race') {
   switch (tab) {
     case 'playground':
       return { ...blank, tab, timing: 'any' };
     case 'queue':
-      return { ...blank, tab, protocol: 'zkqueue', faults: 'none' };
-    case 'redlock': // one jump is enough, though no simple schedule shows it
-      return withSchedule({ ...ofPreset(catalog.presets.find((p) => p.setup.protocol === tab) ?? catalog.presets[0]), tab }, { jumps: 1 });
+      return { ...blank, tab, protocol: 'zkqueue', ...unpaused };
+    case 'redlock': // One jump is enough, though no simple schedule shows it. Only a timed check exaggerates a jump.
+      return withSchedule({ ...ofPreset(catalog.presets.find((p) => p.setup.protocol === tab) ?? catalog.presets[0]), tab }, { jumps: 1, timing: 'any' });
     default:
       return { ...ofPreset(catalog.presets[0]), tab };
   }

@@ -1,0 +1,16 @@
+package engine
+
+import "testing"
+
+func TestCodeIncludesTheRecipe(t *testing.T) {
+	for protocol, want := range map[string]struct{ first, recipeFor string }{
+		"ttl-fencing": {"lock.go", "redisson"},
+		"curator":     {"Accounts.java", "curator"},
+		"pg-advisory": {"Accounts.java", "pg-advisory"}, // has no generated client
+	} {
+		c := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}})
+		if c.Files[0].Name != want.first || c.Recipe == nil || *c.Recipe != (Recipe{"Accounts.java", want.recipeFor}) {
+			t.Errorf("%s: first file %s, recipe %v; want %v", protocol, c.Files[0].Name, c.Recipe, want)
+		}
+	}
+}
