@@ -4,6 +4,7 @@ import (
 	"context"
 	"crypto/sha256"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"sync"
@@ -118,6 +119,15 @@ func intern[T any](pool *sync.Map, list []T) []T {
 	return copied
 }
 
+// internCaveats is [intern] for caveats, which have fields that JSON omits.
+func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList) {
+	for _, c := range list {
+		copied = append(copied, unique.Make(c).Value())
+	}
+	shared, _ := b.lists.LoadOrStore(sha256.Sum256(fmt.Appendf(nil, "%#v", copied)), copied)
+	return shared.(report.CaveatList)
+}
+
 // withSources adds to r its command line and the positions of its rules.
 func withSources(r *report.Report, p *verify.Plan, c *suite.Check) *report.Report {
 	p, r.Command = p.PlanOf(r), command(c)
@@ -151,10 +161,7 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 	if b.retained.Add(int64(size)) <= b.opt.spare() || compact == nil {
 		return r, nil
 	}
-	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, Result: compact}
-	for _, c := range r.CaveatList {
-		abridged.CaveatList = append(abridged.CaveatList, unique.Make(c).Value())
-	}
+	abridged := &report.Report{Tool: r.Tool, Model: unique.Make(r.Model).Value(), Library: r.Library, Qualifier: r.Qualifier, CaveatList: b.internCaveats(r.CaveatList), Result: compact}
 	return abridged, func() *report.Report {
 		// Both calls succeeded before, and a target reads its files only once.
 		p, err := b.plan(j)
