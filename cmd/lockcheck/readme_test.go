@@ -15,8 +15,8 @@ func TestReadmeTable(t *testing.T) {
 	effort.Slow(t)
 	const fenced = " --workload rmw --reads fenced --property no-lost-update"
 	locks := [][2]string{
-		{"one Redis key", "ttl"}, {"with fencing", "ttl-fencing" + fenced}, {"Redlock", "redlock --nodes 3"},
-		{"ZooKeeper", "zkqueue"}, {"with fencing", "zkqueue-fencing" + fenced},
+		{"one Redis key", "ttl"}, {"Redis, fenced", "ttl-fencing" + fenced}, {"Redlock", "redlock --nodes 3"},
+		{"ZooKeeper", "zkqueue"}, {"ZooKeeper, fenced", "zkqueue-fencing" + fenced},
 	}
 	table := "| what happens |"
 	for _, lock := range locks {

@@ -13,8 +13,8 @@ var lessons = []Lesson{
 		Claims: []Claim{
 			{ID: "ttl-10-9", Text: "TTL 10 s, one pause of at most 9 s: nothing goes wrong.", Setup: ttl("10s", "9s", "none"), Timing: "bounded", Verdict: "safe"},
 			{ID: "ttl-10-15", Text: "TTL 10 s, one pause of at most 15 s: a stale write is accepted.", Setup: ttl("10s", "15s", "none"), Timing: "bounded", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
-			{ID: "ttl-60-15", Text: "TTL 60 s survives that pause ...", Setup: ttl("60s", "15s", "none"), Timing: "bounded", Verdict: "safe"},
-			{ID: "ttl-60-61", Text: "... and not one of 61 s.", Setup: ttl("60s", "61s", "none"), Timing: "bounded", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
+			{ID: "ttl-60-15", Text: "TTL 60 s, one pause of at most 15 s: nothing goes wrong.", Setup: ttl("60s", "15s", "none"), Timing: "bounded", Verdict: "safe"},
+			{ID: "ttl-60-61", Text: "TTL 60 s, one pause of at most 61 s: a stale write is accepted.", Setup: ttl("60s", "61s", "none"), Timing: "bounded", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
 			{ID: "ttl-watchdog", Text: "A watchdog that renews the lease does not help either: it pauses with its client.", Setup: Setup{Protocol: "ttl-watchdog", Faults: "pause=1"}, Timing: "any", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
 		},
 	},
