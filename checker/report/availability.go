@@ -81,7 +81,7 @@ func Stops() []Stop { return []Stop{StopExit, StopKill, StopMachine} }
 type Wait struct {
 	After             []Stop
 	Shortest, Longest string // Shortest is empty unless a model of the loops gives it
-	Plus              string // what adds to Longest and has no known length: "the rest of a running query"
+	Plus              string // what adds to Longest and has no known length: "a query's remaining time"
 	Never             bool   // until someone deletes the lock
 	Unknown           string // why, as a clause
 }

@@ -39,17 +39,15 @@ type Tolerances struct {
 	// a work time, an outage or a failover time for it to meet.
 	Recommendation *Recommendation
 
-	// Deprecated: Recovery is always empty; see [Availability.Waits].
+	// Recovery says in a clause what else decides how long a crash blocks the lock. Notes
+	// holds the notes of Request that repeat neither it nor a caveat.
 	Recovery string
-	// Notes holds the notes of Request that repeat no caveat.
-	Notes []string
+	Notes    []string
 
 	Limit *checker.Limit // the first that left something undecided, or nil
 }
 
 // RecoveryNote begins the note on what else decides how long a crash blocks a lock.
-//
-// Deprecated: No note begins with it any more; see [Availability.Waits].
 const RecoveryNote = "after a crash: "
 
 // LeaseFactor is how much longer a lease is made to see whether that helps.

@@ -83,16 +83,21 @@ func stopHolder(t *testing.T, conn net.Conn, stop string) time.Time {
 	return stopped
 }
 
-// expectWait requires a measured wait from least to most. Load can distort one, so it tries again.
+// expectWait requires a measured wait from least to most.
 func expectWait(t *testing.T, least, most time.Duration, measure func() time.Duration) {
-	for range 8 {
+	for range 4 { // the load average shows a burst only later
 		wait := measure()
 		t.Logf("waited %v; printed %v", wait.Round(time.Millisecond), most)
 		if least <= wait && wait <= most+roundTrips {
 			return
 		}
 	}
-	t.Errorf("no wait was from %v to %v", least, most)
+	despiteLoad(t, func() error {
+		if wait := measure(); wait < least || wait > most+roundTrips {
+			return fmt.Errorf("waited %v; want %v to %v", wait, least, most)
+		}
+		return nil
+	})
 }
 
 func TestTakeoverOnRedis(t *testing.T) {

@@ -342,6 +342,7 @@ verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds job.token; a bare INCR is unsafe."
 caveats:
   - *no-token
+recovery: the job also waits for two checks for stalled jobs, so up to three times stalledInterval (30s by default) if that is longer
 takeover:
   retry: 0s
   waits:
@@ -365,6 +366,8 @@ repairs:
   - {params: {release: compare}, title: safeUpdate is on}
 caveats:
   - *no-token
+takeover:
+  assumes: no lockAtLeastFor keeps the lock after a clean exit
 ---
 name: spring-redis
 base: ttl
@@ -443,7 +446,11 @@ caveats:
     faults: [delay, partition, duplicate]
     assumes: each acquisition has a new lock object
     text: If you reuse one, use --release compare-client.
-takeover: {retry: 10ms}
+takeover:
+  # acquire() polls every 10ms but gives up after 10s, so the application must retry too.
+  waits:
+    - {after: [kill, machine], when: {service: redis, renewer-ends: with-owner}, within: TTL + 10ms}
+    - {after: [exit], when: {renewer-ends: with-owner}, within: 10ms}
 ---
 name: laravel
 base: ttl

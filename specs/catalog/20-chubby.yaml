@@ -27,6 +27,7 @@ takeover:
     - {within: LEASE + LOCKED}
     - {after: [exit], within: 0s}
     - {after: [kill, machine], when: {lock-delay: absent}, within: LEASE}
+    - {after: [exit, kill], when: {renewer-ends: never}, unless: {renewal: "off"}, unknown: "the watchdog outlives its owner, and renews until it is stopped too"}
 ---
 name: chubby-sequencer
 spec: chubby.murphi
@@ -214,6 +215,7 @@ takeover:
   waits:
     - {within: 2*LEASE + LOCKED + 5s}
     - {after: [exit], within: 0s}
+    - {after: [exit, kill], when: {renewer-ends: never}, unless: {renewal: "off"}, unknown: "the watchdog outlives its owner, and renews until it is stopped too"}
 ---
 name: consul-go
 base: consul
@@ -239,3 +241,4 @@ repairs:
   - {params: {guard: in-store}, title: "keep the data in Consul, pass a session of your own as LockOptions.Session, and check it with KVCheckSession in each write's transaction"}
 limits:
   - {flag: lease, min: 10s, max: 24h, refused: "Consul rejects this session TTL (if your servers lower session_ttl_min, check the protocol consul)"}
+recovery: if only the process stops, the server waits twice the TTL and then the lock-delay

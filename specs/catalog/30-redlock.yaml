@@ -182,7 +182,11 @@ caveats:
     faults: [delay, loss, partition]
     assumes: requests time out after --max-wait
     text: go-redis needs ContextTimeoutEnabled for that; otherwise give its read timeout.
-takeover: {retry: 250ms}
+takeover:
+  # Lock() gives up after 32 tries, 50ms to 250ms apart, so the application must retry too.
+  waits:
+    - {within: TTL + 250ms}
+    - {after: [exit], within: 250ms}
 ---
 name: node-redlock
 base: redlock-no-release
@@ -202,7 +206,11 @@ faults: "pause,delay,crash"
 versions: node-redlock 5.0.0-beta.2
 restriction: requests to the nodes time out
 verdict: unsafe
-takeover: {retry: 300ms}
+takeover:
+  # acquire() gives up after 10 retries, up to 300ms apart, so the application must retry too.
+  waits:
+    - {within: TTL + 300ms}
+    - {after: [exit], within: 300ms}
 ---
 name: redlock-rb
 base: redlock
@@ -216,4 +224,8 @@ notes:
   - "Each retry has a new value."
 versions: redlock-rb at commit 023ec5c
 verdict: unsafe
-takeover: {retry: 250ms}
+takeover:
+  # lock gives up after 3 retries, up to 250ms apart, so the application must retry too.
+  waits:
+    - {within: TTL + 250ms}
+    - {after: [exit], within: 250ms}

@@ -21,7 +21,7 @@ repairs:
 takeover:
   waits:
     - {within: "max(LOCK_AT_MOST_FOR, LOCK_AT_LEAST_FOR)"}
-    - {after: [machine], when: {guard: in-store}, within: "max(LOCK_AT_MOST_FOR, LOCK_AT_LEAST_FOR)", plus: the time until the server ends a write's open transaction}
+    - {after: [kill, machine], when: {guard: in-store}, within: "max(LOCK_AT_MOST_FOR, LOCK_AT_LEAST_FOR)", plus: the time until the server ends a write's open transaction}
     - {when: {expiry: never}, never: true}
     - {after: [exit], within: LOCK_AT_LEAST_FOR}
 ---

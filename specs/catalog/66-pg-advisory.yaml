@@ -25,6 +25,7 @@ repairs:
   - {params: {pooler: session}, title: run the pooler in session mode}
   - {params: {nesting: balanced}, title: unlock once for each lock call}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
+recovery: a process frees the lock at once unless it dies during a query, but a dead machine keeps it until TCP keepalives fail, over 2h by default
 caveats:
   - &lock-first
     kind: precondition
@@ -63,14 +64,14 @@ takeover:
     # fires a timer up to an eighth late.
     - after: [machine]
       within: &keepalives "floor(9/8*(max(TCP_KEEPALIVES_IDLE + TCP_KEEPALIVES_COUNT*TCP_KEEPALIVES_INTERVAL, max(TCP_KEEPALIVES_IDLE, TCP_USER_TIMEOUT) + TCP_KEEPALIVES_INTERVAL) + TCP_USER_TIMEOUT), 1s) + 1s + CLIENT_CONNECTION_CHECK_INTERVAL"
-    - {after: [kill], when: &unchecked {client_connection_check_interval: 0s}, within: 0s, plus: &query the rest of a running query}
+    - {after: [kill], when: &unchecked {client_connection_check_interval: 0s}, within: 0s, plus: &query a query's remaining time}
     - {after: [machine], when: *unchecked, within: *keepalives, plus: *query}
     - {unless: {pooler: none}, unknown: the pooler decides when the server session ends}
     - {after: [exit], within: 0s}
     - {when: {pooler: transaction, scope: session}, unknown: the lock stays with a pooled session until the pooler closes that}
   shorten:
-    - {after: [kill, machine], when: {client_connection_check_interval: 0s, pooler: none}, option: client_connection_check_interval, price: each query then polls its socket}
-    - {after: [machine], when: {pooler: none}, option: lowering tcp_keepalives_idle and tcp_user_timeout, price: a shorter partition then costs the lock}
+    - {after: [kill, machine], when: {client_connection_check_interval: 0s, pooler: none}, option: client_connection_check_interval, price: queries then poll}
+    - {after: [machine], when: {pooler: none}, option: lower tcp_keepalives_idle and tcp_user_timeout, price: short partitions then cost the lock}
 ---
 name: pg-advisory-same-session
 spec: pg-advisory.murphi
@@ -125,8 +126,8 @@ limits:
 takeover:
   assumes: the server's TCP keepalives do not end the session first
   waits:
-    - {after: [kill], when: {pooler: none}, within: 0s, plus: &query the rest of a running query}
+    - {after: [kill], when: {pooler: none}, within: 0s, plus: &query a query's remaining time}
     - {after: [machine], unknown: "without wait_timeout, the server's TCP keepalives decide"}
     - {after: [machine], when: {idle-session: ends, pooler: none}, within: WAIT_TIMEOUT, plus: *query}
   shorten:
-    - {after: [machine], option: lowering wait_timeout, price: a holder that is idle for that long loses the lock}
+    - {after: [machine], option: a lower wait_timeout, price: an idle holder loses the lock sooner}

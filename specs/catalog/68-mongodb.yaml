@@ -35,6 +35,7 @@ takeover:
   waits:
     - {within: LIFETIME}
     - {after: [exit], within: 0s}
+    - {after: [kill, machine], when: {guard: in-store}, within: LIFETIME, plus: the time until the server ends a write's open transaction}
 ---
 name: mongodb-no-index
 spec: mongodb.murphi

@@ -24,7 +24,6 @@ takeover:
   # The leader looks for expired sessions every second.
   retry: 0s
   polls: {wait: polls}
-  assumes: the CP group keeps its leader
   waits:
     - {within: SESSION_TTL + 1s}
     - {after: [exit], within: 0s}

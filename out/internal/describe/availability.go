@@ -140,17 +140,21 @@ func waitText(w report.Wait, ownRetry bool) string {
 
 // shortenings names the settings that shorten a takeover, and their prices.
 func shortenings(a *report.Availability) (sentences []string) {
+	var others []string
 	for _, s := range a.Shortenings {
 		switch {
 		case s.Price == "" && a.Gap != "":
-			sentences = append(sentences, "A lower --"+s.Option+" shortens the wait, but must cover work and pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover work and pauses.")
 		case s.Price == "":
-			sentences = append(sentences, "A lower --"+s.Option+" shortens the wait, but must cover pauses.")
+			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover pauses.")
 		case s.To != "":
 			sentences = append(sentences, s.Option+" cuts it to "+s.To+" after "+stopNames(s.After)+", but "+s.Price+".")
 		default:
-			sentences = append(sentences, "After "+stopNames(s.After)+", "+s.Option+" shortens it, but "+s.Price+".")
+			others = append(others, s.Option+" ("+s.Price+")")
 		}
+	}
+	if others != nil {
+		sentences = append(sentences, "To wait less, use "+series(others, " and ")+".")
 	}
 	return sentences
 }
@@ -162,7 +166,7 @@ func assumptions(t *report.Tolerances) []string {
 	case a.Gap == "":
 		all = append(append(all, "no latency or drift in outage and failover; leases keep running"), a.Assumptions...)
 	case a.WorstWait().Longest != "":
-		all = append(append(all, "no latency, drift or clock skew in the failover"), a.Assumptions...)
+		all = append(append(all, "no latency, drift, clock skew or election in the failover"), a.Assumptions...)
 	}
 	return all
 }

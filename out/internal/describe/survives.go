@@ -151,14 +151,15 @@ func UnsafeFrom(t *report.Tolerances) List {
 		}
 		items = append(items, phrase.Or(namesOf(t.Request, kinds))+". "+advice)
 	}
+	heading := "With your settings, it is not safe from:"
 	if fatal := faultNames(t.Request, unsafeKinds(t, withoutLimit(t, t.Fatal))); fatal != nil {
 		text := phrase.Or(fatal)
 		if t.HasLease {
 			text += ", even with a lease of " + t.LongerLease
 		}
-		items = append(items, text+". See `lockcheck explain`.")
+		heading, items = "With your settings (see `lockcheck explain`), it is not safe from:", append(items, text)
 	}
-	return List{"With your settings, it is not safe from:", items}
+	return List{heading, items}
 }
 
 // limitGroups collects the selected limits that one clause can state.
@@ -231,7 +232,7 @@ func ToleranceConditions(t *report.Tolerances) Facts {
 		}
 	}
 	r := *t.Request
-	if a := t.Availability; a != nil {
+	if a := t.Availability; a != nil && (a.Gap == "" || a.Longest != "") { // only a bound rests on them
 		assumed := a.Assumptions
 		if slices.ContainsFunc(r.Config.Durations, func(d report.Duration) bool {
 			return (d.Flag == "travel" || d.Flag == "drift") && d.Value != "0s" && d.Value != "0%"

@@ -10,11 +10,18 @@ import (
 
 type (
 	jsonExposure struct {
-		Property string       `json:"property"`
-		Faults   []jsonEffect `json:"faults"`
-		Fix      *jsonFix     `json:"fix"`
-		Reading  *jsonReading `json:"reading_job,omitempty"`
-		Recipes  []string     `json:"recipes,omitempty"`
+		Property string           `json:"property"`
+		Faults   []jsonEffect     `json:"faults"`
+		Fix      *jsonFix         `json:"fix"`
+		Reading  *jsonReading     `json:"reading_job,omitempty"`
+		Recipes  []string         `json:"recipes,omitempty"`
+		Lease    *jsonLongerLease `json:"longer_lease,omitempty"`
+	}
+	jsonLongerLease struct {
+		Option       string `json:"option"`
+		Value        string `json:"value"`
+		Work         string `json:"work"`
+		StopsRenewal bool   `json:"option_stops_renewal"`
 	}
 	jsonFix struct {
 		Flags   string       `json:"flags"`
@@ -58,6 +65,7 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		return all
 	}
 	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: (*jsonReading)(e.Reading), Recipes: describe.Recipes(r)}
+	j.Lease = (*jsonLongerLease)(e.Lease)
 	if fix := e.Fix; fix != nil {
 		j.Fix = &jsonFix{fix.Flags, fix.Title, fix.Command, effects(fix.Faults), (*jsonReading)(fix.Reading)}
 	}

@@ -77,7 +77,10 @@ func (s *toleranceSurvey) addFigures() error {
 			}
 		}
 	}
-	s.Takeover, s.TakeoverUndecided = s.takeover()
+	if s.Takeover, s.TakeoverUndecided = s.takeover(); s.Takeover != "" && t.Entry.Recovery != "" {
+		s.Recovery = t.Entry.Recovery
+		s.Request.Notes = append(s.Request.Notes, report.RecoveryNote+s.Recovery)
+	}
 	return s.addAllLimits()
 }
 
