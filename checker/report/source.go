@@ -137,5 +137,5 @@ type Occurrence struct {
 
 	Selected bool // a check has its file, and no selector leaves it out
 	Read     bool // its value reaches a check, unless a later file overrides it
-	Template bool // a template fills it in, so no check can read it
+	Template bool // a template fills it in or tests it, so no check can read it
 }

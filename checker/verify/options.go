@@ -2,6 +2,7 @@ package verify
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"os"
@@ -9,6 +10,7 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/config/options"
@@ -42,7 +44,8 @@ func SplitConfig(f ConfigFile) ConfigFile {
 
 // Resolve replaces a request's Config and ConfigFiles,
 // and the product's own names and units in its
-// Params, by the model's flags. [Target.Plan] does this itself.
+// Params, by the model's flags. [Target.Plan] does this itself. If the files leave
+// a value in doubt, Resolve runs the check with each, and fails if only the one that it read passes.
 func (t *Target) Resolve(req Request) (Request, error) {
 	for _, length := range []*string{&req.Pause, &req.Delay, &req.Outage, &req.MaxFailover} {
 		if text, err := options.Duration(*length, ""); err == nil {
@@ -67,13 +70,45 @@ func (t *Target) Resolve(req Request) (Request, error) {
 			return req, &RequestError{"config", given[blamedFile(files, err)].String(), err}
 		}
 	}
+	unresolved := req
 	req.ConfigFiles, req.Sources = nil, slices.Concat(req.Sources, s.Sources)
 	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
 	if s.LoopOptions != nil {
 		req.LoopOptions = subject.Merged(req.LoopOptions, s.LoopOptions)
 	}
 	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(s.Caveats))
+	if err := t.unsettled(req, unresolved.LoopOptions, s.Alternatives()); err != nil {
+		return unresolved, &RequestError{"config", given[blamedFile(files, err)].String(), err}
+	}
 	return req, nil
+}
+
+// unsettled returns the reason for an alternative that may fail a check which the values that were
+// read pass. A CI job sees only the exit status, so such a doubt cannot stay a caveat.
+func (t *Target) unsettled(req Request, loopOptions map[string]string, alternatives []options.Alternative) error {
+	req.Limits, req.Progress = Limits{Timeout: req.Timeout, Workers: req.Workers, Memory: req.Memory, MaxStates: req.MaxStates, First: true}, nil
+	verdict := func(req Request) checker.Verdict {
+		p, err := t.Plan(req)
+		if err != nil {
+			return checker.Unsafe // the product rejects these values
+		}
+		r, err := p.Search(context.Background())
+		if err != nil {
+			return checker.Incomplete
+		}
+		return r.Result.Verdict
+	}
+	for _, a := range alternatives {
+		other := req
+		other.Params, other.LoopOptions = a.Flags, subject.Merged(loopOptions, a.LoopOptions)
+		if a.Flags == nil || verdict(other) != checker.Safe {
+			if verdict(req) == checker.Unsafe {
+				return nil
+			}
+			return a.Reason
+		}
+	}
+	return nil
 }
 
 // configFiles returns all files of a request, in the order of their layers.

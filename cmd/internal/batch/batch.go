@@ -70,6 +70,7 @@ type Batch struct {
 type job struct {
 	checks   []int
 	resolved *verify.Request // with its config files read, or nil
+	command  string          // if the pins need another one than the check has
 	origins  []string
 	badFiles bool          // its config files make it invalid
 	ran      chan struct{} // closed after the first attempt
@@ -195,6 +196,7 @@ func (j *job) outOfMemory() bool {
 func (b *Batch) record(i int) {
 	j, k := b.jobOf[i], &b.Comparison.Checks[i]
 	k.Report, k.Restore, k.Skipped = j.report, j.restore, j.skipped
+	k.Command = cmp.Or(j.command, k.Command)
 	if i == j.checks[0] {
 		k.Seconds = j.seconds
 	}
@@ -272,7 +274,7 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	if l := r.Result.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil {
 		l.Value = b.opt.Timeout.String()
 	}
-	j.report, j.restore = b.retain(withSources(r, p, check), j, compact)
+	j.report, j.restore = b.retain(withSources(r, p, cmp.Or(j.command, command(check))), j, compact)
 	j.seconds = time.Since(started).Seconds()
 	b.planner.Release(p)
 	return nil

@@ -56,6 +56,26 @@ func command(c *suite.Check) string {
 	return text
 }
 
+// pinnedCommand returns a command that gives the values as flags, if the pins make the check read
+// its files otherwise than "lockcheck check" would. If not, it returns "".
+func pinnedCommand(c *suite.Check, t *verify.Target, resolved verify.Request) string {
+	if !slices.ContainsFunc(c.Request.ConfigFiles, func(f verify.ConfigFile) bool { return len(f.Pins) > 0 }) {
+		return ""
+	}
+	plain := *c
+	plain.Request.ConfigFiles = slices.Clone(c.Request.ConfigFiles)
+	for i := range plain.Request.ConfigFiles {
+		plain.Request.ConfigFiles[i].Pins = map[string]bool{}
+	}
+	if guessed, err := t.Resolve(plain.Request); err == nil && maps.Equal(guessed.Params, resolved.Params) && maps.Equal(guessed.LoopOptions, resolved.LoopOptions) {
+		return ""
+	}
+	plain.Request = resolved
+	plain.Request.Params, plain.Request.LoopOptions = maps.Clone(resolved.Params), nil
+	maps.Copy(plain.Request.Params, resolved.LoopOptions)
+	return command(&plain)
+}
+
 // target opens the model of a check.
 func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
 	name, isFile := targetName(c)
@@ -89,7 +109,7 @@ func (b *Batch) plan(j *job) (*verify.Plan, error) {
 				return nil, err
 			}
 			resolved.Timeout = c.Request.Timeout
-			j.resolved = &resolved
+			j.resolved, j.command = &resolved, pinnedCommand(c, t, resolved)
 		}
 		req = *j.resolved
 	}

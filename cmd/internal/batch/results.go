@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"cmp"
 	"context"
 	"crypto/sha256"
 	"encoding/json"
@@ -13,7 +14,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/suite"
 )
 
 // A search is shared by requests that are equivalent but spelled differently.
@@ -129,8 +129,8 @@ func (b *Batch) internCaveats(list report.CaveatList) (copied report.CaveatList)
 }
 
 // withSources adds to r its command line and the positions of its rules.
-func withSources(r *report.Report, p *verify.Plan, c *suite.Check) *report.Report {
-	p, r.Command = p.PlanOf(r), command(c)
+func withSources(r *report.Report, p *verify.Plan, command string) *report.Report {
+	p, r.Command = p.PlanOf(r), command
 	dir := p.Target.Dir
 	if r.Library {
 		dir = "specs/"
@@ -173,6 +173,6 @@ func (b *Batch) retain(r *report.Report, j *job, compact *checker.Result) (*repo
 		if err != nil {
 			panic(err)
 		}
-		return withSources(p.ReportOf(res), p, &b.checks[j.checks[0]])
+		return withSources(p.ReportOf(res), p, cmp.Or(j.command, command(&b.checks[j.checks[0]])))
 	}
 }

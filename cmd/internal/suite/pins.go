@@ -63,7 +63,7 @@ const pinsComment = `# Each place where the name of an option occurs. The checks
 
 // WithPins returns the text of a valid suite with other pins. The rest keeps its bytes.
 func WithPins(text []byte, pins []Pin) ([]byte, error) {
-	docs, err := parse(text)
+	docs, err := parse(bytes.ReplaceAll(text, []byte("\r\n"), []byte("\n")))
 	if err != nil || len(docs) != 1 || docs[0].Content[0].Style == yaml.FlowStyle || docs[0].Content[0].Column != 1 {
 		return nil, errors.New("the pins can be written only into a suite whose top-level keys each begin a line")
 	}
@@ -72,6 +72,8 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 	for _, p := range pins {
 		*below(block, "pins", p.Protocol, p.File, p.Key) = yaml.Node{Kind: yaml.ScalarNode, Tag: "!!str", Value: p.Text}
 	}
+	keepComments(block, docs[0].Content[0])
+	block.Content[0].HeadComment = "" // it stays where it is
 	var encoded bytes.Buffer
 	e := yaml.NewEncoder(&encoded)
 	e.SetIndent(2)
@@ -79,7 +81,11 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 		return nil, err
 	}
 	lines, written := strings.SplitAfter(strings.TrimSuffix(string(text), "\n")+"\n", "\n"), encoded.String()
-	start, end := len(lines), len(lines)
+	last := len(lines)
+	if i := slices.IndexFunc(lines, func(line string) bool { return strings.TrimSpace(line) == "..." && line[0] == '.' }); i >= 0 { // it ends the document
+		last = i
+	}
+	start, end := last, last
 	keys := docs[0].Content[0].Content
 	for i := 0; i < len(keys); i += 2 {
 		if keys[i].Value == "pins" {
@@ -89,16 +95,33 @@ func WithPins(text []byte, pins []Pin) ([]byte, error) {
 			}
 		}
 	}
-	for end > start+1 && (strings.TrimSpace(lines[end-1]) == "" || lines[end-1][0] == '#') { // these belong to the next key
+	for end > start+1 && (strings.TrimSpace(lines[end-1]) == "" || strings.TrimSpace(lines[end-1])[0] == '#') { // these belong to the next key
 		end--
 	}
-	if start == len(lines) {
+	if start == last {
 		written = "\n" + pinsComment + written
 	}
 	if bytes.Contains(text, []byte("\r\n")) {
 		written = strings.ReplaceAll(written, "\n", "\r\n")
 	}
+	if start == 0 && bytes.HasPrefix(text, []byte("\ufeff")) {
+		written = "\ufeff" + written
+	}
 	return []byte(strings.Join(slices.Replace(lines, start, end, written), "")), nil
+}
+
+// keepComments copies the comments above and beside the keys that two mappings share.
+func keepComments(to, from *yaml.Node) {
+	old := map[string][]*yaml.Node{}
+	for i := 0; i+1 < len(from.Content); i += 2 {
+		old[from.Content[i].Value] = from.Content[i : i+2]
+	}
+	for i := 0; i < len(to.Content); i += 2 {
+		if pair, key, value := old[to.Content[i].Value], to.Content[i], to.Content[i+1]; pair != nil {
+			key.HeadComment, key.LineComment, value.LineComment = pair[0].HeadComment, pair[0].LineComment, pair[1].LineComment
+			keepComments(value, pair[1])
+		}
+	}
 }
 
 // below returns the node at some keys, and adds the mappings that are missing.

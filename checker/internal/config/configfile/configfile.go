@@ -68,6 +68,7 @@ type Setting struct {
 
 	// Patches is set in an instruction of Kustomize or kubectl. It is the path that this removes or replaces.
 	Patches []string
+	Shifts  bool // the patch moves the items of a list
 
 	Argument bool   // it is part of a command line
 	Program  string // of a Compose service: its image and command, without flags
@@ -101,6 +102,7 @@ type Document struct {
 	Nested bool
 	// JSONPatch says that the file has operations of a JSON patch, even if they only add.
 	JSONPatch bool
+	Shifts    int         // the number of those that move the items of a list
 	Creations []*Creation // in file order
 	// Foreign names the language of code whose comments and strings were only guessed.
 	Foreign string

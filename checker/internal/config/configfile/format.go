@@ -13,7 +13,7 @@ import (
 // extension returns the one that names the format: .yml for app.yml.j2.
 func extension(name string) string {
 	name = strings.ToLower(name)
-	for _, suffix := range []string{".txt", ".j2", ".tmpl", ".tpl", ".template", ".erb", ".example", ".sample", ".dist"} {
+	for _, suffix := range []string{".txt", ".j2", ".gotmpl", ".tmpl", ".tpl", ".template", ".erb", ".example", ".sample", ".dist"} {
 		name = strings.TrimSuffix(name, suffix)
 	}
 	return filepath.Ext(name)
@@ -23,8 +23,9 @@ func extension(name string) string {
 func IsConfiguration(name string) bool {
 	ext, base := extension(name), strings.ToLower(filepath.Base(name))
 	_, hasLines := lineFormats[ext]
-	return hasLines || slices.Contains(strings.Fields(".yaml .yml .json .jsonc .toml .xml .tf .tfvars .hcl .nomad .conf"), ext) ||
-		strings.HasSuffix(base, ".tpl") || strings.HasPrefix(base, ".env") || strings.HasPrefix(base, "dockerfile")
+	return hasLines || slices.Contains(strings.Fields(".yaml .yml .json .jsonc .toml .xml .tf .tfvars .hcl .nomad .conf .mk .service"), ext) ||
+		strings.HasSuffix(base, ".tpl") || strings.HasPrefix(base, ".env") || strings.HasPrefix(base, "dockerfile") ||
+		slices.Contains(strings.Fields("containerfile justfile makefile procfile"), base)
 }
 
 // lineFormats holds the formats that [parser.lines] reads, each with a pattern for the
@@ -47,7 +48,7 @@ var (
 	goComment    = pattern(`\{\{-? ?/\*(?s:.*?)(?:\*/ ?-?\}\}|\z)`)
 	// templateComments holds the comments of a template, by its extension.
 	templateComments = map[string]func() *regexp.Regexp{
-		".j2": pattern(`(\$\{#)|\{#(?s:.*?)(?:#\}|\z)`), ".erb": pattern(`<%#(?s:.*?)(?:%>|\z)`), ".tmpl": goComment, ".tpl": goComment,
+		".j2": pattern(`(\$\{#)|\{#(?s:.*?)(?:#\}|\z)`), ".erb": pattern(`<%#(?s:.*?)(?:%>|\z)`), ".gotmpl": goComment, ".tmpl": goComment, ".tpl": goComment,
 	}
 )
 

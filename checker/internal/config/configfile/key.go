@@ -12,9 +12,9 @@ type Key struct {
 	Name   string
 	depth  int // 1 at the top level
 
-	joined bool // a dot divides it from its parent
-	item   bool // see Segment
-	single bool // see IsSingleEntry
+	joined bool   // a dot divides it from its parent
+	items  [2]int // see Segment
+	single bool   // see IsSingleEntry
 }
 
 // IsSingleEntry reports whether k is an item of a list such as [{a: 1}, {b: 2}], which stands for one mapping.
@@ -23,13 +23,15 @@ func (k *Key) IsSingleEntry() bool { return k != nil && k.single }
 // A Segment is a key as the file writes it, which may have dots.
 type Segment struct {
 	Name string
-	Item bool // it stands for an item of a list
+	// First and Last are the positions, from 1, of the list items that it stands for, or 0.
+	// A flag and its value may be two items.
+	First, Last int
 }
 
 // Segments returns the whole path without splitting it at dots.
 func (k *Key) Segments() (path []Segment) {
 	for ; k != nil; k = k.Parent {
-		s := Segment{k.Name, k.item}
+		s := Segment{k.Name, k.items[0], k.items[1]}
 		for k.joined && k.Parent != nil {
 			k = k.Parent
 			s.Name = k.Name + "." + s.Name

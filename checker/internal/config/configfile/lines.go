@@ -83,7 +83,7 @@ func afterKey(args []word, separator string) []word {
 type word struct {
 	text string
 	line int
-	item bool // it is in a list
+	item int // its position in a list, from 1, or 0
 }
 
 var templated = pattern(`\{\{.*?\}\}|<%.*?%>`)
@@ -104,6 +104,7 @@ func words(text string, line int) []word {
 func (p *parser) arguments(args []word, at place) {
 	at.command = true
 	for i, arg := range args {
+		last := arg
 		key, value, assigned := strings.Cut(strings.Trim(arg.text, `"';,[]`), "=")
 		if nested := strings.TrimLeft(value, `"'`); strings.HasPrefix(nested, "-") && strings.Contains(nested, "=") {
 			key, value, _ = strings.Cut(nested, "=") // JAVA_OPTS=-Dttl=5s
@@ -113,17 +114,17 @@ func (p *parser) arguments(args []word, at place) {
 			continue
 		case assigned:
 		case i+2 < len(args) && args[i+1].text == "=":
-			value = args[i+2].text
+			value, last = args[i+2].text, args[i+2]
 		case !strings.HasPrefix(key, "-"):
 			continue
 		case i+1 < len(args) && !strings.HasPrefix(strings.TrimLeft(args[i+1].text, `"'`), "-"):
-			value = args[i+1].text
+			value, last = args[i+1].text, args[i+1]
 		default:
 			value = "true"
 		}
 		below := at.below(strings.TrimLeft(strings.TrimPrefix(key, "-D"), "-"))
 		if below.address != at.address {
-			below.address.item = arg.item
+			below.address.items = [2]int{arg.item, last.item}
 		}
 		p.add(below, arg.line, strings.TrimRight(value, ";,]"), Literal)
 	}

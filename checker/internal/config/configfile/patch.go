@@ -13,10 +13,11 @@ var pointerEscapes = strings.NewReplacer("~1", "/", "~0", "~")
 
 // notePatch adds a setting for a mapping that is an operation of a JSON patch, or has a $patch directive.
 func (p *parser) notePatch(fields map[string]*yaml.Node, at place) {
-	add := func(n *yaml.Node, path []string) {
+	add := func(n *yaml.Node, path []string) *Setting {
 		at.key, at.address = at.key.below("patch"), at.address.below("patch")
 		s := p.add(at, n.Line, "", Computed)
 		s.Patches, s.Strings = append([]string{}, path...), path
+		return s
 	}
 	if op, path := fields["op"], fields["path"]; op != nil && path != nil && op.Value != "test" {
 		p.JSONPatch = true
@@ -25,29 +26,55 @@ func (p *parser) notePatch(fields map[string]*yaml.Node, at place) {
 		for i := range steps {
 			steps[i] = pointerEscapes.Replace(steps[i])
 		}
-		if last := steps[len(steps)-1]; p.visit(pointer, at) && (op.Value != "add" || last != "-" && !isPosition(last)) { // which inserts
-			add(pointer, steps)
+		last := steps[len(steps)-1]
+		shifts := op.Value != "replace" && position(last) > 0
+		if shifts {
+			p.Shifts++
+		}
+		if p.visit(pointer, at) && (op.Value != "add" || last != "-" && !shifts) { // which inserts
+			add(pointer, steps).Shifts = shifts
 		}
 	} else if directive := fields["$patch"]; directive != nil && directive.Value != "merge" {
-		var path []string
-		for _, s := range at.address.Segments() {
-			path = append(path, s.Name)
+		address := at.address
+		if len(fields) == 1 && address != nil && address.items[0] > 0 { // an item of its own is about the list
+			address = address.Parent
 		}
-		if len(fields) == 1 && len(path) > 0 && isPosition(path[len(path)-1]) { // an item of its own is about the list
-			path = path[:len(path)-1]
-		}
-		add(directive, path[max(0, slices.Index(path, "spec")):]) // a kustomization may embed it
+		add(directive, ResourcePath(address))
 	}
 }
 
-func isPosition(step string) bool {
-	_, err := strconv.ParseUint(step, 10, 16)
-	return err == nil
+// ResourcePath returns the path of an address in its resource, which a kustomization may embed.
+func ResourcePath(address *Key) (path []string) {
+	for _, s := range address.Segments() {
+		path = append(path, s.Name)
+	}
+	switch {
+	case len(path) > 2 && path[0] == "patches":
+		return path[3:]
+	case len(path) > 1 && path[0] == "patchesStrategicMerge":
+		return path[2:]
+	}
+	return path
 }
 
-// Touches reports whether a patch may change a setting. A position in a list stands for any item.
-func (s *Setting) Touches(other *Setting) bool {
+// position returns the item, from 1, that a step of a JSON pointer names, or 0.
+func position(step string) int {
+	n, err := strconv.ParseUint(step, 10, 16)
+	if err != nil {
+		return 0
+	}
+	return int(n) + 1
+}
+
+// Touches reports whether a patch may change a setting. Unless positions is set, a position in
+// a list stands for any item.
+func (s *Setting) Touches(other *Setting, positions bool) bool {
 	address := other.Address.Segments()
 	n := min(len(s.Patches), len(address))
-	return slices.EqualFunc(s.Patches[:n], address[:n], func(step string, key Segment) bool { return step == key.Name || key.Item && isPosition(step) })
+	return slices.EqualFunc(s.Patches[:n], address[:n], func(step string, key Segment) bool {
+		if i := position(step); i > 0 && key.First > 0 {
+			return !positions || key.First <= i && i <= key.Last
+		}
+		return step == key.Name
+	})
 }

@@ -192,7 +192,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 				list = at.inside()
 			}
 			list = list.item(cmp.Or(name, strconv.Itoa(i)))
-			list.address.item = true
+			list.address.items = [2]int{i + 1, i + 1}
 			list.address.single = name == "" && value.Kind == yaml.MappingNode && len(value.Content) == 2
 			p.node(item, list)
 		case !p.visit(value, at):
@@ -201,7 +201,7 @@ func (p *parser) sequence(n *yaml.Node, at place) {
 		default:
 			at.noteProfile(value.Value, value.Line)
 			for _, w := range words(value.Value, value.Line) {
-				w.item = true
+				w.item = i + 1
 				args = append(args, w)
 			}
 		}

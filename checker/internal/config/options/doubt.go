@@ -2,6 +2,7 @@ package options
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -12,21 +13,31 @@ import (
 )
 
 // A value may be read correctly and still not be the only one that is deployed. Where the
-// files do not prove that, this file adds an untested caveat instead of refusing them.
+// files do not prove that, this file adds a caveat instead of refusing them.
 
 func (v *view) warnOfDoubts() {
-	if doubt := v.gaps(); doubt != nil {
-		v.warn(doubt.Error()+".", "If these are different locks, check each as FILE#PATH.")
+	v.warnOfPatches()
+	for i, g := range v.gaps() {
+		if i == 0 {
+			v.warn(g.reason().Error()+".", "If these are different locks, check each as FILE#PATH.")
+		}
+		v.doubt(g.missing, nil, func() *report.SourceError {
+			return withRemedy(g.reason(), "if these are different locks, check each as FILE#PATH")
+		})
 	}
-	if doubt := v.unusedConstant(); doubt != nil {
-		v.warn(doubt.Error()+".", "Make sure that the lock gets it.")
+	if unused := v.unusedConstants(); unused != nil {
+		c := unused[0]
+		reason := c.errorf("nothing in the file uses %s, so the default may apply", c.keyName())
+		v.warn(reason.Error()+".", "Make sure that the lock gets it.")
+		v.doubt(unused, nil, func() *report.SourceError {
+			return withRemedy(reason, "pass it to the lock or, if another file does, select it as FILE#"+c.keyName())
+		})
 	}
 	for _, f := range v.files {
 		if f.Foreign != "" {
-			v.warn(fmt.Sprintf("%s: lockcheck does not know %s, and may have mistaken a comment or a string for a setting.", f.name, f.Foreign), "Compare the values that it read with the file.")
+			v.warnOfLanguage(f)
 		}
 	}
-	v.warnOfPatches()
 	v.warnOfEmptyMappings()
 	for _, first := range v.firstOfEachOption() {
 		if len(flagsOf(*first.option)) == 0 {
@@ -41,6 +52,27 @@ func (v *view) warnOfDoubts() {
 	}
 }
 
+func withRemedy(e *report.SourceError, remedy string) *report.SourceError {
+	return &report.SourceError{Sources: e.Sources, Err: fmt.Errorf("%w; %s", e.Err, remedy)}
+}
+
+// foreignComment matches what begins a comment or a long string in the languages that lockcheck does not know.
+var foreignComment = regexp.MustCompile(`--|\(\*|\{-|#[=|_\[]|\[=*\[|"""|r#*"|(?m:^\s*(?:[%;'!]|=\w))|\s[%;]`)
+
+func (v *view) warnOfLanguage(f *file) {
+	problem := "lockcheck does not know " + f.Foreign + ", and may have mistaken a comment or a string for a setting"
+	v.warn(f.name+": "+problem+".", "Compare the values that it read with the file.")
+	if at := foreignComment.FindStringIndex(f.text); at != nil {
+		line := 1 + strings.Count(f.text[:at[1]], "\n")
+		lost := slices.DeleteFunc(v.firstOfEachOption(), func(c candidate) bool { return c.in != f || c.Line < line || v.selection.hasLine(c) })
+		for i, c := range lost {
+			reason := func() *report.SourceError { return c.refuse(c.option, "%s; move it to a configuration file", problem) }
+			v.doubt(lost[i:i+1], nil, reason)
+			v.doubt(lost, nil, reason)
+		}
+	}
+}
+
 // warnOfEmptyMappings handles "leaderElection: {}" beside a component that fills it in. Charts
 // write that as a stub, also for a component that does not run.
 func (v *view) warnOfEmptyMappings() {
@@ -49,8 +81,8 @@ func (v *view) warnOfEmptyMappings() {
 	if empty == nil {
 		return
 	}
-	if err := v.findGap(slices.Concat(components, empty), func(lacking, _ *configuration) bool { return lacking.witness != nil }, site.passesTo); err != nil {
-		v.addCaveat("untested", err.Error()+".")
+	if gaps := v.findGaps(slices.Concat(components, empty), func(lacking, _ *configuration) bool { return lacking.witness != nil }, site.passesTo); gaps != nil {
+		v.addCaveat("untested", gaps[0].reason().Error()+".")
 	}
 }
 
@@ -67,7 +99,7 @@ func (v *view) warnOfReplacement(settings []candidate) {
 	}
 }
 
-// warnOfLoggedConstant is the doubtful case of unusedConstant: another file may use it.
+// warnOfLoggedConstant is the doubtful case of unusedConstants: another file may use it.
 func (v *view) warnOfLoggedConstant(settings []candidate) {
 	isLogged := func(c candidate) bool { return c.Doubt.Cause == configfile.OnlyLogged }
 	i := slices.IndexFunc(settings, isLogged)

@@ -36,7 +36,7 @@ type Folder struct {
 func (in Folder) files(words []string) (all []*file, err error) {
 	names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
 		if isFolder {
-			return !slices.Contains(in.Exclude, name) && !in.flat && !slices.Contains(thirdParty, path.Base(name))
+			return !slices.Contains(in.Exclude, name) && !in.flat && !slices.Contains(thirdParty, path.Base(name)) && !strings.HasSuffix("/"+name, "/build/resources")
 		}
 		return !slices.Contains(in.Exclude, name) && configfile.IsConfiguration(name)
 	})
@@ -66,9 +66,10 @@ var ownReport = sync.OnceValue(func() *regexp.Regexp {
 	return regexp.MustCompile(`"schema":\s*"lockcheck/|"(?:name|tool)":\s*"lockcheck\b|<testsuites\b`)
 })
 
-// unnamedFiles returns the other files beside the given ones, and those in some folders.
-func (r *reader) unnamedFiles(given []*file, read []candidate, below ...Folder) (all []*file, err error) {
-	words := []string{"op:", `"op"`, "$patch"}
+// unnamedFiles returns the other files beside the given ones, and those in some folders, that may
+// have an option, a setting that is read, or one of some more names.
+func (r *reader) unnamedFiles(given []*file, read []candidate, more []string, below ...Folder) (all []*file, err error) {
+	words := []string{"op:", `"op"`, "patch"}
 	for _, o := range slices.Concat(r.wanted, r.Options) {
 		for _, name := range o.Names() {
 			words = append(words, splitWords(name)[:min(1, len(splitWords(name)))]...)
@@ -77,6 +78,9 @@ func (r *reader) unnamedFiles(given []*file, read []candidate, below ...Folder) 
 	for _, c := range read {
 		names := c.Address.Names()
 		words = append(words, strings.ToLower(cmp.Or(c.Variable, names[0])), strings.ToLower(names[max(0, len(names)-2)]))
+	}
+	for _, name := range more {
+		words = append(words, strings.ToLower(name[strings.LastIndexByte(name, '.')+1:]))
 	}
 	slices.Sort(words)
 	words = slices.Compact(words)
@@ -118,6 +122,9 @@ func (r *reader) unnamed(f *file, read []candidate) *reader {
 			other.named = append(other.named, candidate{located: located{s, f}, match: match{option: c.option, unit: c.unit}})
 		}
 	}
+	repeats := func(s *configfile.Setting, c candidate) bool {
+		return slices.ContainsFunc(other.named, func(d candidate) bool { return d.option.Name == c.option.Name && d.Address.Within(s.Address) })
+	}
 	read = read[:min(len(read), maxValues)]
 	for _, c := range read {
 		for _, d := range defined.definitions(c.Variable) {
@@ -127,21 +134,26 @@ func (r *reader) unnamed(f *file, read []candidate) *reader {
 		}
 		for address := c.Address.Parent; address != nil && c.in.isLayer(); address = address.Parent {
 			for _, s := range f.settingsAt(c.Part, address) {
-				repeats := slices.ContainsFunc(other.named, func(d candidate) bool { return d.option.Name == c.option.Name && d.Address.Within(s.Address) })
-				if (s.Clears || s.Empty || address == c.Whole) && !repeats {
+				if (s.Clears || s.Empty || address == c.Whole) && !repeats(s, c) {
 					add(s, c)
 				}
 			}
 		}
 	}
-	other.named = append(other.named, patchesOf(f, read)...)
+	for _, s := range f.patches() {
+		for _, c := range read {
+			if f.patchTouches(s, c, false) && !repeats(s, c) {
+				add(s, c)
+			}
+		}
+	}
 	return other
 }
 
 // warnOfUnnamedFiles says what a result assumes if no gate has pinned its keys.
 func (v *view) warnOfUnnamedFiles() {
 	read := slices.DeleteFunc(slices.Clone(v.kept), func(c candidate) bool { return v.isGiven(*c.option) })
-	files, err := v.unnamedFiles(v.files, read)
+	files, err := v.unnamedFiles(v.files, read, nil)
 	if err != nil {
 		v.addCaveat(string(report.CaveatConfig), "The files beside these were not searched: "+err.Error()+".")
 	}
@@ -181,28 +193,4 @@ func (v *view) changesResult(c candidate) bool {
 	}
 	c.option = v.kept[i].option
 	return clash(c, v.kept[i])
-}
-
-// warnOfImports names a Spring import or a Compose env_file that is neither given nor beside a given file.
-func (v *view) warnOfImports() {
-	for c := range v.candidates {
-		key := strings.ToLower(strings.Join(c.key.words, "."))
-		kind, text := "untested", "spring.config.import loads settings that were not read. They override this file, and the result assumes that they change no option."
-		if c.in.isCompose() && (c.Key.Name == "env_file" || strings.HasSuffix(key, "env.file.path")) && v.includes(c) {
-			kind, text = "assumed", "env_file names a file that was not read. The result assumes that it sets no option."
-		} else if c.in.Code || !strings.HasSuffix(strings.TrimRight(key, ".0123456789"), "spring.config.import") || !c.Part.Applies(v.active) {
-			continue
-		}
-		for target := range strings.FieldsFuncSeq(strings.Join(append([]string{c.Value}, c.Strings...), ","), func(r rune) bool { return r == ',' || r == ' ' }) {
-			target, _, _ = strings.Cut(target[strings.LastIndexByte(target, ':')+1:], "[") // as in optional:file:.env[.properties]
-			isBeside := path.Dir(path.Join("/", target)) == "/" && textfile.IsRegular(c.in.name) && textfile.IsRegular(filepath.Join(filepath.Dir(c.in.name), target))
-			given := slices.IndexFunc(v.files, func(f *file) bool { return f != c.in && filepath.Base(f.name) == path.Base(target) })
-			if given < 0 && !isBeside || given >= 0 && given < slices.Index(v.files, c.in) && kind == "untested" { // an import overrides its importer
-				v.addCaveat(kind, c.place()+": "+text) // without the target, since an address may hold a password
-			}
-		}
-		if c.Kind == configfile.Placeholder {
-			v.addCaveat(kind, c.place()+": "+text)
-		}
-	}
 }

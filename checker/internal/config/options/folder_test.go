@@ -31,7 +31,7 @@ func TestFilesThatAreLoadedButNotGiven(t *testing.T) {
 		{"redisson", imports("db.yml", "db.yml", "spring.config.import: [lock.yml, db.yml]", "lock.yml", low), "$", asks},
 		{"redisson", imports("db.yml", "db.yml", "spring.config.import: db.yml"), "$", "--ttl 9s;!"},
 		{"redisson", imports("lock.yml", "lock.yml", low), "$ lock.yml", "--ttl 1s;!"},
-		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", warns},
+		{"redisson", imports("lock.yml", "lock.yml", low), "lock.yml $", "application.yml loads another value: lock.yml:1"},
 		{"redisson", imports("lock.yml", "lock.yml", "r: {lockWatchdogTimeout: 9000}"), "$", "--ttl 9s;!"},
 		{"redisson", imports("'file:/etc/shop/lock.yml'", "ops/lock.yml", low), "$ ops/lock.yml", "--ttl 1s;!"},
 		{"redisson", imports("'optional:lock.yml'"), "$", warns},

@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
 )
 
 // Files may configure several components, such as a controller and a webhook. Where both set
@@ -61,27 +62,32 @@ func (v *view) components() []*configuration {
 	return configurations(v, v.effective(), func(s site) component { return s.component })
 }
 
-// gaps returns an error if the kept settings are not one complete configuration.
-func (v *view) gaps() error {
+// A gap is the options that one configuration lacks, and others set.
+type gap struct {
+	missing []candidate
+	reason  func() *report.SourceError
+}
+
+// gaps returns the ways in which the kept settings are not one complete configuration.
+func (v *view) gaps() []gap {
 	components := v.components()
 	all := slices.Concat(components, v.bareComponents(components))
-	if err := v.findGap(all, func(_, _ *configuration) bool { return true }, site.passesTo); err != nil {
-		return err
-	}
+	gaps := v.findGaps(all, func(_, _ *configuration) bool { return true }, site.passesTo)
 	type section struct {
 		component
 		section, prefix string
 	}
 	sections := configurations(v, v.effective(), func(s site) section { return section{s.component, s.section, s.prefix} })
-	return v.findGap(sections, func(lacking, owner *configuration) bool {
+	return append(gaps, v.findGaps(sections, func(lacking, owner *configuration) bool {
 		// An argument may complete a section, and a longer key may repeat an exact one.
 		repeats := lacking.prefix != "" && owner.prefix == "" && !slices.ContainsFunc(lacking.settings, func(c candidate) bool { return !owner.has(c) })
 		return lacking.component == owner.component && !repeats && (lacking.section == owner.section || !lacking.external && !owner.external)
-	}, func(s, t site) bool { return s.global && s.component != t.component })
+	}, func(s, t site) bool { return s.global && s.component != t.component })...)
 }
 
-// findGap looks for an option that one configuration sets and a comparable one lacks.
-func (v *view) findGap(all []*configuration, compares func(lacking, owner *configuration) bool, passes func(from, to site) bool) error {
+// findGaps looks for the options that one configuration sets and a comparable one lacks.
+func (v *view) findGaps(all []*configuration, compares func(lacking, owner *configuration) bool, passes func(from, to site) bool) (gaps []gap) {
+	index := map[*configuration]int{}
 	for _, option := range v.firstOfEachOption() {
 		owners := slices.DeleteFunc(slices.Clone(all), func(g *configuration) bool { return !g.has(option) })
 		// All give it one value, so a few owners stand for the rest.
@@ -98,12 +104,17 @@ func (v *view) findGap(all []*configuration, compares func(lacking, owner *confi
 					continue
 				}
 				if witness, ok := v.needs(lacking, owner, owner.get(option)); ok {
-					return v.gap(owner.get(option), witness, owner, lacking)
+					if _, known := index[lacking]; !known {
+						index[lacking] = len(gaps)
+						gaps = append(gaps, gap{reason: func() *report.SourceError { return gapError(owner.get(option), witness, owner, lacking) }})
+					}
+					gaps[index[lacking]].missing = append(gaps[index[lacking]].missing, option)
+					break
 				}
 			}
 		}
 	}
-	return nil
+	return gaps
 }
 
 func (v *view) firstOfEachOption() []candidate {
@@ -205,8 +216,8 @@ func (v *view) bareComponents(others []*configuration) (all []*configuration) {
 	return all
 }
 
-// gap returns the error for c, which the configuration of the witness lacks.
-func (v *view) gap(c, witness candidate, owner, lacking *configuration) error {
+// gapError returns the error for c, which the configuration of the witness lacks.
+func gapError(c, witness candidate, owner, lacking *configuration) *report.SourceError {
 	sameSection := owner.component == lacking.component && owner.section == lacking.section
 	disjoint := lacking.witness == nil && !owner.has(witness)
 	if disjoint && (sameSection && owner.prefix == "" || !sameSection && len(lacking.settings) < len(owner.settings)) {

@@ -97,6 +97,7 @@ type Settings struct {
 	// LoopOptions holds the given options that [specs.Option.Loop] marks, and those whose value is Untested.
 	LoopOptions map[string]string
 
+	doubts  []doubt
 	flags   map[string]assignment
 	implied map[string]string
 	params  map[string]string // of the request

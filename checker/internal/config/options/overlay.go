@@ -3,7 +3,10 @@ package options
 import (
 	"fmt"
 	"slices"
+	"strings"
 
+	"lockcheck/checker/internal/config/configfile"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
 
@@ -83,22 +86,79 @@ func (v *view) rejectUnselectedOverlays() error {
 // patchesOf returns the operations in a file that may remove or replace one of some settings.
 // Only Kustomize knows their target, so lockcheck does not apply them.
 func patchesOf(f *file, settings []candidate) (all []candidate) {
-	for i := range f.Settings {
-		s := &f.Settings[i]
-		if s.Patches == nil {
-			continue
-		}
-		if n := slices.IndexFunc(settings, func(c candidate) bool { return c.in != f && c.Part.Kind != "" && s.Touches(c.Setting) }); n >= 0 {
+	for _, s := range f.patches() {
+		if n := slices.IndexFunc(settings, func(c candidate) bool { return f.patchTouches(s, c, false) }); n >= 0 {
 			all = append(all, candidate{located: located{s, f}, match: match{option: settings[n].option}})
 		}
 	}
 	return all
 }
 
+func isEmbedded(s *configfile.Setting) bool { return strings.HasPrefix(s.Address.String(), "patches") }
+
+// patches returns the operations and directives, and the command lines and nulls of the strategic
+// merge patches: those inside a kustomization, and resources without an image.
+func (f *file) patches() (all []*configfile.Setting) {
+	complete := map[*configfile.Part]bool{}
+	for i := range f.Settings {
+		s := &f.Settings[i]
+		complete[s.Part] = complete[s.Part] || s.Key.Name == "image" || s.Key.Name == "selector"
+	}
+	for i := range f.Settings {
+		s := &f.Settings[i]
+		if s.Patches != nil {
+			all = append(all, s)
+		} else if (s.Null || s.Key.Name == "args" || s.Key.Name == "command") && (isEmbedded(s) || f.later && s.Part.Kind != "" && !complete[s.Part]) {
+			patch := *s
+			if patch.Patches = configfile.ResourcePath(s.Address); len(patch.Patches) > 0 {
+				all = append(all, &patch)
+			}
+		}
+	}
+	return all
+}
+
+func (f *file) patchTouches(s *configfile.Setting, c candidate, positions bool) bool {
+	return c.in != f && c.Part.Kind != "" && s.Touches(c.Setting, positions)
+}
+
 func (v *view) warnOfPatches() {
+	shifts, layers := 0, map[*file]bool{}
+	settings := slices.DeleteFunc(slices.Clone(v.kept[:min(len(v.kept), maxValues)]), func(c candidate) bool { return c.Part.Kind == "" || v.isGiven(*c.option) })
+	if len(settings) == 0 || len(v.files) == 1 {
+		return
+	}
+	resources := map[[2]string]*file{} // the first file of each
+	for _, f := range slices.Backward(v.files) {
+		shifts += f.Shifts
+		for _, part := range f.outline.Parts() {
+			resources[[2]string{part.Kind, part.Name}] = f
+			if part.Kind == settings[0].Part.Kind {
+				layers[f] = true
+			}
+		}
+	}
 	for _, f := range v.files {
-		if patches := patchesOf(f, v.kept[:min(len(v.kept), maxValues)]); patches != nil && !v.isGiven(*patches[0].option) {
-			v.warn(fmt.Sprintf("%s: the patch may remove or replace %s.", patches[0].place(), patches[0].option.Name), "Check the output of `kustomize build` instead.")
+		var lost []candidate
+		var first candidate
+		own := v.where(func(c candidate) bool { return c.in == f })
+		for _, s := range f.patches() {
+			positions := len(layers) == 1 && (shifts == 0 || shifts == 1 && s.Shifts) // as they are in the setting's file
+			// Unless a patch names its resource, the kustomization chooses that.
+			named := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
+			for _, c := range settings {
+				if _, repeated := ofOption(slices.Concat(own, lost), c.option); !repeated && f.patchTouches(s, c, positions) && (!named || s.Part.SameResource(c.Part)) {
+					if lost = append(lost, c); len(lost) == 1 {
+						first = candidate{located: located{s, f}, match: match{option: c.option}}
+					}
+				}
+			}
+		}
+		if lost != nil {
+			reason := first.errorf("the patch may remove or replace %s", lost[0].origin())
+			v.warn(reason.Error()+".", "Check the output of `kustomize build` instead.")
+			// A patch may also put in a value that lockcheck cannot attribute to the option.
+			v.doubt(lost, []candidate{first}, func() *report.SourceError { return withRemedy(reason, "check the output of `kustomize build` instead") })
 		}
 	}
 }

@@ -32,8 +32,11 @@ func Occurrences(checks []Reading, below Folder) (all []report.Occurrence, err e
 		if r, err = check.unpinned(check.Files); err != nil {
 			return nil, err
 		}
-		given = append(given, r.files...)
 		places, named := r.occurrences(), r.named
+		for _, f := range r.files {
+			whole := *f // applyPins removes settings
+			given = append(given, &whole)
+		}
 		isRead := r.applyPins().isRead()
 		for _, c := range named {
 			if isRead(c) {
@@ -49,14 +52,52 @@ func Occurrences(checks []Reading, below Folder) (all []report.Occurrence, err e
 			o.Selected, o.Read = o.Selected || p.Selected, o.Read || p.Selected && isRead(p.candidate)
 		}
 	}
-	others, err := r.unnamedFiles(given, read, below)
+	others, err := r.unnamedFiles(given, read, nil, below)
 	for _, f := range others {
 		for _, p := range r.unnamed(f, read).occurrences() {
 			p.Selected = false
 			all = append(all, p.Occurrence)
 		}
 	}
+	if names := conditionNames(slices.Concat(given, others), all); names != nil && err == nil {
+		others, err = r.unnamedFiles(given, nil, names, below)
+		all = withSwitches(all, slices.Concat(given, others), names)
+	}
 	return all, err
+}
+
+// conditionNames returns the dotted names in the conditions around the places in templates.
+func conditionNames(files []*file, places []report.Occurrence) (names []string) {
+	for _, f := range files {
+		for _, o := range places {
+			if o.File == f.name && !f.Code {
+				names = append(names, dottedName.FindAllString(f.conditionsAt(o.Line), -1)...)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.DeleteFunc(slices.Compact(names), func(name string) bool { return !strings.Contains(name, ".") })
+}
+
+// withSwitches adds the booleans that some names of conditions end in, as Values.a.on does in a.on.
+// One of those can turn an option off without touching its place.
+func withSwitches(all []report.Occurrence, files []*file, names []string) []report.Occurrence {
+	known := map[[2]string]bool{}
+	for _, o := range all {
+		known[[2]string{o.File, o.Key}] = true
+	}
+	for _, f := range files {
+		for _, s := range f.Settings {
+			id, value := [2]string{f.name, f.placeKeys()[s.Key]}, cmp.Or(strings.ToLower(s.Value), "null")
+			if isSwitch := s.Null || value == "true" || value == "false"; isSwitch && !known[id] && slices.ContainsFunc(names, func(name string) bool {
+				_, path, _ := strings.Cut(name, ".")
+				return path == s.Address.String()
+			}) {
+				known[id], all = true, append(all, report.Occurrence{File: f.name, Key: id[1] + ", as a condition", Line: s.Line, Value: value, Template: true})
+			}
+		}
+	}
+	return all
 }
 
 // applyPins returns a reader without the settings that the files' pins ignore.
@@ -107,7 +148,8 @@ func (r *reader) occurrences() (all []place) {
 	settings := slices.Concat(r.named, r.doubtful, r.mentions, r.lenientOptions(), r.misspelled())
 	for _, f := range r.files {
 		var own []place
-		settings = append(settings, patchesOf(f, r.named[:min(len(r.named), maxValues)])...)
+		// The command line of a given resource is no place, since a pin must not undo what it overrides.
+		settings = append(settings, slices.DeleteFunc(patchesOf(f, r.named[:min(len(r.named), maxValues)]), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
 		keys, lines, seen := f.placeKeys(), strings.Split(f.text, "\n"), map[string]bool{}
 		for _, c := range settings {
 			if key := keys[c.Key]; c.in == f && !seen[key] {
@@ -143,15 +185,17 @@ func (r *reader) misspelled() (all []candidate) {
 }
 
 var (
-	action     = regexp.MustCompile(`\{\{.*?\}\}|<%.*?%>`)
-	plainValue = regexp.MustCompile(`^\{\{-?\s*([$\w.]+)\s*(?:\|\s*quote\s*)?-?\}\}$`)
-	opensBlock = regexp.MustCompile(`^\{\{-?\s*(?:if|else|with|range|/\*)`)
-	dottedName = regexp.MustCompile(`[A-Za-z][\w.-]*`)
+	action      = regexp.MustCompile(`\{\{.*?\}\}|<%.*?%>`)
+	plainValue  = regexp.MustCompile(`^\{\{-?\s*([$\w.]+)\s*(?:\|\s*quote\s*)?-?\}\}$`)
+	opensBlock  = regexp.MustCompile(`^\{\{-?\s*(?:if|else|with|range|/\*)`)
+	lineComment = regexp.MustCompile(`\s+#\s[^"'{}]*$`)
+	dottedName  = regexp.MustCompile(`[A-Za-z][\w.-]*`)
 )
 
 // fingerprint returns a text that changes with the setting's value, and shows it only if it is
 // no secret. It also reports whether a template fills the value in.
 func (c candidate) fingerprint(line string) (value string, templated bool) {
+	line = lineComment.ReplaceAllString(line, "")
 	actions := action.FindAllString(line, -1)
 	switch {
 	case c.isValid() && !c.option.Anything && (c.Kind != configfile.Fallback || c.Variable == ""):
@@ -205,8 +249,8 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 	for _, s := range f.Settings {
 		var names []string
 		for _, segment := range s.Address.Segments() {
-			if segment.Name != "" && (!segment.Item || !isNumber(segment.Name)) {
-				names = append(names, segment.Name)
+			if segment.Name != "" && (segment.First == 0 || !isNumber(segment.Name)) {
+				names = append(names, withoutSecret(segment.Name))
 			}
 		}
 		if last := len(names) - 1; f.Code && last > 0 { // the label of "o.ttl = 5" repeats its name
@@ -226,6 +270,14 @@ func (f *file) placeKeys() map[*configfile.Key]string {
 		}
 	}
 	return f.keys
+}
+
+// withoutSecret replaces a key that is an address, which may hold a password or a token.
+func withoutSecret(name string) string {
+	if i := strings.LastIndexAny(name, "?&@"); i > 0 && strings.ContainsAny(name[:i], ":=/") {
+		return configfile.Digest(name[:i]) + name[i:]
+	}
+	return name
 }
 
 func (f *file) conditionsAt(line int) string {

@@ -34,6 +34,8 @@ func TestOccurrences(t *testing.T) {
 		{k8s, "a.yml#a", "a: {retryPeriod: 4s}\nb: {retryPeriod: hunter2}", "a.retryPeriod = read; b.retryPeriod = sha256:"},
 		{"redisson", "a.yml#default", "lockWatchdogTimeout: 9000\n---\nspring.profiles: dev\nlockWatchdogTimeout: 1000", "lockWatchdogTimeout = read; lockWatchdogTimeout, for dev = 1s"},
 		{"redisson", "a.yml", "redisson: {lockWatchdogTimeout: 9000, retryAttempts: 4}\nhttp: {retryAttempts: 2}", "redisson.lockWatchdogTimeout = read; redisson.retryAttempts = read"},
+		{k8s, "a.yml", "'https://u:hunter2@h': {retryPeriod: 4s}", "sha256:"},
+		{k8s, "a.yml#b", "b: {leaseDuration: 9s}\nargs:\n- --retry-period={{ .Values.a }} # why", "b.leaseDuration = read; args.retry-period = .Values.a"},
 
 		{k8s, "a.go", "if slow &&\n\tbig {\n\to.LeaseDuration = time.Hour\n} else {\n\to.RetryPeriod = time.Second\n}\no.RenewDeadline = time.Minute",
 			"o.LeaseDuration, if slow&&big = read; o.RetryPeriod, if slow&&big else = read; o.RenewDeadline = read"},

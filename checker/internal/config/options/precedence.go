@@ -84,9 +84,9 @@ func (v *view) dropConstants() {
 	})
 }
 
-// unusedConstant handles a constant that is left over after its option was deleted.
+// unusedConstants handles a constant that is left over after its option was deleted.
 // In a file of only constants, such as Django's settings, other code uses them.
-func (v *view) unusedConstant() error {
+func (v *view) unusedConstants() (all []candidate) {
 	passes := map[*file]bool{} // options to a call
 	for _, c := range v.kept {
 		passes[c.in] = passes[c.in] || c.in.Code && c.Binding == configfile.Undeclared
@@ -96,10 +96,10 @@ func (v *view) unusedConstant() error {
 		_, isSet := ofOption(used, c.option)
 		if unused := c.Binding == configfile.Unreachable || c.Binding == configfile.Unused && passes[c.in]; unused && !isSet &&
 			!v.isGiven(*c.option) && !v.isDefault(c) && !v.selection.hasLine(c) && !v.selection.pointsAtKey(c) {
-			return c.errorf("nothing in the file uses %s, so the default may apply", c.keyName())
+			all = append(all, c)
 		}
 	}
-	return nil
+	return all
 }
 
 // A group is the settings that stand together in one mapping or call.

@@ -13,14 +13,15 @@ import (
 	"lockcheck/specs"
 )
 
-// Reading has five steps:
+// Reading has these steps:
 //
 //   - candidate.go finds the settings that have an option's name;
 //   - selection.go, profile.go and layers.go keep those that the user selects and no later file overrides;
 //   - precedence.go drops those that another one takes precedence over;
 //   - this file applies the rest, and conflict.go says how to choose if they disagree;
 //   - overlay.go rejects values that a later file may replace, and gap.go, doubt.go and folder.go
-//     warn of others that may not be the deployed ones.
+//     warn of others that may not be the deployed ones;
+//   - alternative.go lists what may be deployed instead, which a SAFE must cover too.
 //
 // These steps only guess what a program reads. In a gate, the pins of pins.go overrule them.
 
@@ -111,7 +112,7 @@ func (s *Settings) ReadFiles(given []File) error {
 	}
 	r.reportUnread(v)
 	if slices.ContainsFunc(r.wanted, func(o specs.Option) bool { return isSetting(o) && !r.isGiven(o) }) {
-		v.warnOfImports()
+		v.doubtLoadedFiles()
 		if r.files[0].pins == nil {
 			v.warnOfUnnamedFiles()
 		}
