@@ -63,7 +63,7 @@ func (p *Plan) applyReleasedConditions(declared []murphi.PropertyInfo) {
 	for _, f := range p.Settings.Faults {
 		faults = append(faults, f.Kind)
 	}
-	released := releasedSources(p.Model)
+	released := p.Target.released
 	for i := range declared {
 		if q := &declared[i]; released[q.Rule.Start.File] {
 			q.Default = specs.Default(q.Name, p.Settings.Params, faults)

@@ -35,6 +35,7 @@ type Target struct {
 	parsed   *murphi.Model
 	warnings murphi.Diagnostics // from parsing
 	checksum string
+	released map[string]bool // see releasedSources
 	err      error
 	answers  sync.Map // see package probe
 }
@@ -112,7 +113,7 @@ func FromText(name, text string) *Target {
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
 		m, diags := loadShared(t.Fsys, t.File)
-		t.parsed, t.warnings, t.checksum = m, diags, checksum(m)
+		t.parsed, t.warnings, t.checksum, t.released = m, diags, checksum(m), releasedSources(m)
 		if diags.HasErrors() {
 			t.err = t.modelError(m, diags)
 		}

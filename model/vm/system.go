@@ -20,7 +20,7 @@ func (p *Program) NewMachine() model.Machine { return newMachine(p) }
 
 // Rules implements [model.System].
 func (p *Program) Rules() []model.RuleInfo {
-	var infos []model.RuleInfo
+	infos := make([]model.RuleInfo, 0, len(p.rules))
 	for _, t := range p.rules {
 		r := t.rule
 		info := model.RuleInfo{Name: r.Title, Fault: r.Ann.Fault != nil, Off: p.Tree.Rules[t.index].Off, Actor: r.ActorParam(), ActorOffset: -1}
