@@ -229,6 +229,7 @@ func TestHeldAfterRelease(t *testing.T) {
 }
 
 func TestCallsThatNeverReturn(t *testing.T) {
+	effort.Slow(t)
 	for name, c := range map[string]struct {
 		edit func(*rowLock)
 		want string
@@ -290,6 +291,7 @@ func TestStoredReplayStrings(t *testing.T) {
 
 // The mutex is contended only if the holder is still working at 8s.
 func TestLimitInAnExtraWorkloadIsANote(t *testing.T) {
+	effort.Slow(t)
 	r := locksim.Explore(t, locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Crash}}, setup(func(l *rowLock) {
 		l.Renew = func(ctx context.Context) (time.Time, error) {
 			if time.Until(l.row.Expires) < 2*time.Second {

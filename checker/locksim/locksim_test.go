@@ -140,6 +140,7 @@ func TestSeeds(t *testing.T) {
 }
 
 func TestIncomplete(t *testing.T) {
+	effort.Slow(t)
 	var shared time.Duration
 	acquire := func(until time.Time, err error) locksim.Setup {
 		return setup(func(l *rowLock) { l.Acquire = func(context.Context) (time.Time, error) { return until, err } })

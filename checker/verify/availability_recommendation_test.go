@@ -53,6 +53,7 @@ func isSafe(t *testing.T, command string) bool {
 }
 
 func TestRecommendations(t *testing.T) {
+	effort.Slow(t)
 	type row struct{ request, want string }
 	for _, c := range effort.Rows(t, []row{
 		{"k8s --outage 60s", "leader-elect-lease-duration 15s>150s, leader-elect-renew-deadline 10s>100s, leader-elect-retry-period 2s>20s"},
@@ -223,6 +224,7 @@ var recommendationDraws = 2
 // The recommendation's own account of the figures is not used: check and a second threshold
 // see only the options that it prints.
 func TestRecommendationsKeepTheMargins(t *testing.T) {
+	effort.Slow(t)
 	products := strings.Fields("k8s patroni dynamodb etcd-go etcdctl curator kazoo consul-go redisson bullmq symfony redis-py")
 	for i, product := range products {
 		t.Run(product, func(t *testing.T) {
@@ -369,6 +371,7 @@ func worseFigures(t *testing.T, before, after *report.Tolerances) (worse []strin
 
 // A printed command must give the same result, also for options that set no flag of the model.
 func TestPrintedCommandsKeepOptions(t *testing.T) {
+	effort.Slow(t)
 	for _, command := range []string{
 		"consul-go --MonitorRetries 3 --MonitorRetryTime 1s --LockDelay 0 --outage 2s --outage-kind fail",
 		"etcd-go --DialKeepAliveTime 10s --DialKeepAliveTimeout 3s --outage 2s --outage-kind all",

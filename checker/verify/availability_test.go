@@ -8,9 +8,11 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 func TestRequirements(t *testing.T) {
+	effort.Slow(t)
 	const ms = time.Millisecond
 	type options = []verify.Option
 	for i, c := range []struct {

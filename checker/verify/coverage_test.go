@@ -14,6 +14,7 @@ import (
 // For each entry and kind, the fault fires, or it is declared inapplicable, or it
 // is not modelled. A kind without a rule cannot fire and needs no search.
 func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
+	effort.Slow(t)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)

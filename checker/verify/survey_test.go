@@ -29,6 +29,7 @@ func TestTakeover(t *testing.T) {
 }
 
 func TestShorthandOptions(t *testing.T) {
+	effort.Slow(t)
 	for want, option := range map[checker.Verdict]Option{checker.Safe: Fencing(), checker.Unsafe: Faults("crash")} {
 		r, err := Check(t.Context(), "ttl", Pause(20*time.Second), Delay(10*time.Second), option)
 		if err != nil {

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -82,6 +83,7 @@ func TestDirections(t *testing.T) {
 // TestDirectionsAgainstNumbers: what is said of random bounds holds between
 // random points. A follows from B where it is not given.
 func TestDirectionsAgainstNumbers(t *testing.T) {
+	effort.Slow(t)
 	r := rand.New(rand.NewPCG(7, 1001))
 	zero := fraction{n: new(big.Int), d: big.NewInt(1)}
 	names := map[string]fraction{"A": zero, "B": zero, "R": zero}

@@ -355,6 +355,7 @@ func TestEverySettingAgrees(t *testing.T) {
 }
 
 func TestRandomRequestsAgree(t *testing.T) {
+	effort.Slow(t)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)

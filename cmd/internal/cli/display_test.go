@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -33,6 +34,7 @@ func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
 
 // With -tags exhaustive this covers every protocol and product.
 func TestBriefFitsTheScreen(t *testing.T) {
+	effort.Slow(t)
 	targets := []string{
 		"ttl", "ttl-fencing", "ttl --clients 1", "ttl --max-states 100", "zkqueue-orphan",
 		"ttl --timing bounded --faults pause=1 --max-pause 40s",

@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 // grid has more states than a quick search visits. Its violations come one after
@@ -39,6 +40,7 @@ func (s *reportSpy) Check(ctx context.Context, p *verify.Plan) (_ *report.Report
 }
 
 func TestCheckStopsOnceItsOutputIsDecided(t *testing.T) {
+	effort.Slow(t)
 	file := filepath.Join(t.TempDir(), "grid.murphi")
 	if err := os.WriteFile(file, []byte(grid), 0o644); err != nil {
 		t.Fatal(err)

@@ -17,6 +17,7 @@ import (
 )
 
 func TestFrontEndsAgree(t *testing.T) {
+	effort.Slow(t)
 	type row struct{ ttl, timing, detail string }
 	rows := []row{{"10s", "any", "bounded"}, {"10s", "bounded", "margin"}, {"1m", "bounded", "margin"}}
 	name := func(c row) string { return c.ttl + " " + c.timing }

@@ -5,6 +5,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // galleryEntry matches a picture in docs/reference/pictures.md and the command below it.
@@ -12,6 +14,7 @@ var galleryEntry = regexp.MustCompile("\\]\\(\\.\\./(gallery/[^)]*)\\)\n\n`lockc
 
 // TestGallery redraws the pictures in the docs. Run it with -update to rewrite them.
 func TestGallery(t *testing.T) {
+	effort.Slow(t)
 	t.Chdir("../../..")
 	page, err := os.ReadFile("docs/reference/pictures.md")
 	if err != nil {

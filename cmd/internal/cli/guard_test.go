@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/model/effort"
+
 	"github.com/spf13/pflag"
 )
 
@@ -170,6 +172,7 @@ func TestOnlyTheGuardWritesFiles(t *testing.T) {
 }
 
 func TestOtherFilesAreNotQuoted(t *testing.T) {
+	effort.Slow(t)
 	secrets := map[string]string{
 		"app.properties": "db.password=Qz7\nredisson.lockWatchdogTimeout=45000\n",
 		"app.yaml":       "Qz7: Qz7\nversion: Qz7\n# assume role\n# by type\nmode: Qz7\n",

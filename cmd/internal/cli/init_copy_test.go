@@ -47,6 +47,7 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 
 // A copy has the restriction of its entry, and no warning about the library's own steps.
 func TestCopiesKeepTheirCaveats(t *testing.T) {
+	effort.Slow(t)
 	checks := []string{
 		"etcd-recheck", "redlock-extend", "zkqueue-fencing", "redisson-fenced --faults delay", "redisson-fenced --faults crash",
 		"etcd-recheck --hits anyone --faults crash", "etcd-fencing --hits waiters --faults crash", "patroni --pause 1s", "k8s-lease-fencing",

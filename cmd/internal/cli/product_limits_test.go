@@ -99,6 +99,7 @@ func TestProductLimits(t *testing.T) {
 }
 
 func TestProductLimitsInOutput(t *testing.T) {
+	effort.Slow(t)
 	type row struct {
 		args string
 		exit Exit

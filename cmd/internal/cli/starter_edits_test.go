@@ -97,6 +97,7 @@ func readEdits(t *testing.T, file string) (edits []starterEdit) {
 // TestStarterEdits makes the edits that a user might make. A wrong repair must stay
 // UNSAFE, and a right one must become SAFE.
 func TestStarterEdits(t *testing.T) {
+	effort.Slow(t)
 	for _, file := range starterFiles {
 		edits := slices.DeleteFunc(readEdits(t, file), func(e starterEdit) bool { return e.Why == "" || e.Checks == nil })
 		if len(edits) < 10 {

@@ -5,12 +5,15 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // configEcho matches the lines in which a suite says what it read from a file.
 var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n`)
 
 func TestTutorial(t *testing.T) {
+	effort.Slow(t)
 	for _, page := range []string{"check-your-settings.md", "model-your-lock.md", "model-your-clocks.md"} {
 		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/guides/"+page) })
 	}

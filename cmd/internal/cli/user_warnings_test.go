@@ -88,6 +88,7 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 
 // Only events of version 1, and the CSV and ShiViz of an UNSAFE, have no place for a warning.
 func TestEveryFormatHasTheWarnings(t *testing.T) {
+	effort.Slow(t)
 	file := editedFile(t, heartbeatFile, [2]string{" while renews(c)", ""})
 	suite := filepath.Join(filepath.Dir(file), "suite.yaml")
 	if err := os.WriteFile(suite, []byte("version: 1\nchecks:\n- {name: too long, protocol: mine.murphi, pause: 15s}\n"), 0o644); err != nil {

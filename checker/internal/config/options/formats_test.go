@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -24,6 +25,7 @@ func readText(product string, files ...File) string {
 }
 
 func TestFilesAsPeopleWriteThem(t *testing.T) {
+	effort.Slow(t)
 	const k8s = "--lease-duration 60s --renew-deadline 40s --retry-period 5s;"
 	for _, c := range []struct{ product, name, text, want string }{
 		{"k8s-lease", "a.yaml", "l2: {leaseDuration: 60s, leaseRenewDeadline: 40s, leaseRetryPeriod: 5s}", k8s + " ReleaseOnCancel is taken to be off"},
