@@ -485,7 +485,12 @@ token: "The library has no token, so acquire with the script of `lockcheck code 
 caveats:
   - *one-object
   - *no-token
-takeover: {retry: 110ms}
+takeover:
+  retry: 110ms
+  # acquire() stores the key with initialTtl, and sets the lock's own TTL in a second command.
+  waits:
+    - {after: [kill, machine], when: {service: redis, renewer-ends: with-owner}, within: "max(TTL, 300s)"}
+  assumes: the store's initialTtl is 300s, which applies until acquire() returns
 ---
 name: python-etcd3
 base: ttl
