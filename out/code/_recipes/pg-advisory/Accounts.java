@@ -20,6 +20,7 @@ import javax.sql.DataSource;
 
 final class Accounts {
   /** The job may have written, so a retry could apply it twice. */
+  @SuppressWarnings("serial")
   static final class OutcomeUnknown extends SQLException {
     OutcomeUnknown(SQLException cause) { super(cause); }
   }
