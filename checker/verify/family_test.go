@@ -21,7 +21,7 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 			shared bool
 		}{
 			{"none", true}, {"pause", true}, {"failover", true}, {"duplicate", true}, {"crash", true}, {"pause=1", true},
-			{"loss", true}, {"pause,freeze,delay,loss,crash,partition,reap,clock-jump,restart,failover", false},
+			{"loss", true}, {"pause,freeze,delay,loss,crash,partition,reap,clock-jump,duplicate", false},
 		} {
 			if !tt.shared && effort.Pick(true, false) {
 				continue
