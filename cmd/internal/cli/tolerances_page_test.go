@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -90,6 +91,7 @@ func toleranceRow(t *testing.T, name string) string {
 		settings = append(settings, flag+" "+phrase.RoundDuration(value))
 	}
 	slices.Sort(settings)
+	found.Notes = slices.DeleteFunc(found.Notes, func(note string) bool { return strings.HasPrefix(note, report.RecoveryNote) })
 	for _, c := range found.Caveats {
 		if c.Kind == "restricted" {
 			found.Notes = append(found.Notes, strings.TrimSuffix(strings.Replace(c.Text, "Restricted", "restricted", 1), "."))
