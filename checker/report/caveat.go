@@ -15,6 +15,8 @@ type Caveat struct {
 	Brief string `json:"-"`
 	// Condition is what an assumption requires, as a clause that can follow "if".
 	Condition string `json:"-"`
+	// Advice is the end of Text, if that says what would lift the caveat.
+	Advice string `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name

@@ -2,6 +2,7 @@ package main
 
 import (
 	"flag"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -86,15 +87,17 @@ func TestDocsSpeedFigures(t *testing.T) {
 	pages := manual(t)
 	_, section, _ := strings.Cut(pages["../../README.md"], "\n## Speed\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	number := regexp.MustCompile(`\d+(?:[.,]\d+)*`)
-	measured := number.FindAllString(pages["../../docs/internals/performance.md"], -1)
-	figures := number.FindAllString(section, -1)
-	if len(figures) == 0 {
-		t.Error("no figures found")
+	rows := regexp.MustCompile(`(?m)^\| (.+) \| ([\d.]+(?: to \d+)?) \|$`).FindAllStringSubmatch(pages["../../docs/internals/performance.md"], -1)
+	measured := map[string]string{}
+	for _, row := range slices.Backward(rows) { // the first table with a command has its verdict
+		measured[row[1]] = row[2]
 	}
-	for _, figure := range figures {
-		if !slices.Contains(measured, figure) {
-			t.Errorf("README.md says %s, which is not in docs/internals/performance.md", figure)
+	for row, claim := range map[string]string{
+		"`check ttl`": "verdict in %s CPU", "Rumur": "Rumur takes about %s times", "Spin": "Spin takes %s times",
+		"Spin with partial-order reduction": "or %s times with partial", "TChecker, on Fischer's protocol and CSMA/CD": "TChecker takes about %s times",
+	} {
+		if want := fmt.Sprintf(claim, measured[row]); !strings.Contains(section, want) {
+			t.Errorf("README.md does not say %q, as the row %s of docs/internals/performance.md does", want, row)
 		}
 	}
 }

@@ -105,7 +105,7 @@ func heading(q Question, v values, p part, f *family) string {
 		line("This file " + p.says + ": see lock.go.")
 		line("")
 	}
-	line("The choice of protocol, guard and numbers is judged by")
+	line("To check this protocol with these settings, run")
 	line("")
 	command(q.Check)
 	line("")

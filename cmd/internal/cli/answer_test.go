@@ -2,6 +2,7 @@ package cli
 
 import (
 	"cmp"
+	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -37,8 +38,10 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 				req.Pause = "1s"
 			}
 			p, err := target.Plan(req)
-			if err != nil {
+			if invalid, ok := errors.AsType[*verify.RequestError](err); ok && invalid.Flag == "pause" {
 				t.Skip("it has no pause")
+			} else if err != nil {
+				t.Fatal(err)
 			}
 			r, err := p.Check(t.Context())
 			if err != nil {

@@ -12,10 +12,12 @@ import (
 	"fmt"
 	"io"
 	"runtime/debug"
+	"strings"
 	"syscall"
 	"time"
 
 	"lockcheck/checker/verify"
+	"lockcheck/out"
 
 	"github.com/spf13/cobra"
 )
@@ -114,7 +116,23 @@ func (a *app) execute(args []string) (err error) {
 	return root.Execute()
 }
 
-func (a *app) warn(text string) { _, _ = fmt.Fprintln(a.env.Err, "lockcheck: warning:", text) }
+func (a *app) warn(text string) { a.message("warning: " + text) }
+
+// message writes to stderr. A terminal would break a long line in the middle of a word, so it
+// gets the line wrapped; a program that reads stderr gets it whole.
+func (a *app) message(text string) {
+	for line := range strings.SplitSeq("lockcheck: "+text, "\n") {
+		if width := terminalWidth; a.env.ErrTerminal && len(line) > width && line[0] != ' ' {
+			for word := range strings.FieldsSeq(line) {
+				width = max(width, len(word)) // a path stays in one piece
+			}
+			line = strings.Join(out.Wrap(line, width), "\n")
+		}
+		_, _ = fmt.Fprintln(a.env.Err, line)
+	}
+}
+
+const terminalWidth = 80
 
 // complain writes an error to stderr: one message, without the usage.
 func (a *app) complain(err error) {
@@ -123,7 +141,7 @@ func (a *app) complain(err error) {
 		_ = model.Render(a.env.Err)
 		return
 	}
-	fmt.Fprintf(a.env.Err, "lockcheck: %s\n", err)
+	a.message(err.Error())
 	var panicked *panicError
 	if errors.As(err, &panicked) {
 		fmt.Fprintf(a.env.Err, "This is a bug in lockcheck. Please report it with the command and this text:\n%s", panicked.stack)

@@ -2,7 +2,9 @@ package cli
 
 import (
 	"bytes"
+	"io"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -54,6 +56,22 @@ func TestBriefFitsTheScreen(t *testing.T) {
 		complete := regexp.MustCompile(`\n(Next|Draw|Verify|Checked) `).MatchString(got) && !strings.Contains(got, "...\n")
 		if strings.Count(got, "\n") > 23 || tooWide.MatchString(got) || variable.MatchString(got) || !complete {
 			t.Errorf("check %s is too large, is cut short or shows variables:\n%s", target, got)
+		}
+	}
+}
+
+func TestErrorsWrapBetweenWordsOnlyOnATerminal(t *testing.T) {
+	path := strings.Repeat("folder/", 15) + "values.yaml"
+	for _, args := range [][]string{{"check", "shedlock"}, {"check", "ttl", "--nonsense"}, {"check", "k8s", "--config", path}} {
+		var stderr strings.Builder
+		Main(args, Env{Out: io.Discard, Err: &stderr, ErrTerminal: true, Getenv: func(string) string { return "" }, Now: stoppedClock})
+		if piped := run(t, args...).err; piped == stderr.String() || !slices.Equal(strings.Fields(piped), strings.Fields(stderr.String())) {
+			t.Errorf("a terminal gets\n%s\nand a pipe\n%s", &stderr, piped)
+		}
+		for line := range strings.Lines(stderr.String()) {
+			if len(line) > terminalWidth+1 && !strings.Contains(line, path) {
+				t.Errorf("too wide: %s", line)
+			}
 		}
 	}
 }

@@ -49,6 +49,18 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
+// flagWithValue returns the first flag whose completions include a value, or "".
+func flagWithValue(cmd *cobra.Command, value string) (name string) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if complete, ok := cmd.GetFlagCompletionFunc(f.Name); ok && name == "" && !f.Hidden {
+			if values, _ := complete(cmd, nil, ""); slices.Contains(values, value) {
+				name = f.Name
+			}
+		}
+	})
+	return name
+}
+
 // unknownFlag says which parameters the protocol has, if one was named.
 func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	// The flag may well belong to the model that could not be loaded.
@@ -80,8 +92,8 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return errors.New(text + "; " + hint)
 	} else if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
-	} else if name == "json" && cmd.Flag("format") != nil {
-		text += "; did you mean --format json?"
+	} else if flag := flagWithValue(cmd, name); flag != "" {
+		return fmt.Errorf("%s; did you mean --%s %s?", text, flag, name)
 	} else if cmd.Name() == "compare" && len(params) == 0 {
 		text += "; a suite sets parameters with its keys params and durations"
 	}

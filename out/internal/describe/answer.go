@@ -199,7 +199,11 @@ func Promise(r *report.Report) []string {
 	if !r.Library && (holds == nil || r.Model.Title == "") { // plain Murphi has only expressions
 		return []string{AllHold(r.Result) + "."}
 	}
-	sentences := nonEmpty(prose.Sentence(strings.Join(holds, ", and ")))
+	promise := strings.Join(holds, ", and ")
+	if promise != "" && Except(r) != "" { // it follows the exceptions, which it must not seem to deny
+		promise = "SAFE means that " + promise
+	}
+	sentences := nonEmpty(prose.Sentence(promise))
 	job := cmp.Or(cmp.Or(r.Exposure, &report.Exposure{}).Reading, &report.ReadingJob{})
 	switch {
 	case job.Outcome == report.Breaks:

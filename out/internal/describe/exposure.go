@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -128,7 +129,7 @@ func notFor(opening string, names []string, indent int) string {
 	for n := len(names); n > 0; n-- {
 		text := opening + phrase.Or(names[:n])
 		if n < len(names) {
-			text = opening + phrase.And(append(names[:n:n], "others below"))
+			text = opening + phrase.And(append(names[:n:n], fmt.Sprint(len(names)-n, " more")))
 		}
 		if indent+len(text) <= width || n == 1 {
 			return text

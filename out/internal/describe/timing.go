@@ -116,6 +116,10 @@ func workLimit(l report.FaultLimit) string {
 // MarginText is the [Tolerance] of a report, compared with the checked value.
 func MarginText(r *report.Report) string {
 	m := r.Margin
+	if q := r.Violation(); m != nil && m.LastSafe == "" && m.Budget == nil && q != nil &&
+		!slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
+		return "" // it needs no fault, so repeated faults are not the cause
+	}
 	if w := r.Work; m != nil && w != nil && w.Flag == "work" && !w.Undecided && w.FirstUnsafe == "" {
 		anyWork := *m
 		anyWork.Work, m = "", &anyWork
@@ -124,7 +128,7 @@ func MarginText(r *report.Report) string {
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
 		text += " Yours can last " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " For a lease, run `lockcheck threshold`."
+			text += " `lockcheck threshold` finds a long enough lease."
 		}
 	}
 	return text

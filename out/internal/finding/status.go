@@ -34,10 +34,14 @@ func Status(c *report.Compared) string {
 	return AsExpected
 }
 
-// Title says how many checks are not as expected.
+// Title says how many checks differ or, if none does, how many are as expected.
 func Title(c *report.Comparison) string {
 	t := c.Tally()
-	return fmt.Sprintf("lockcheck: %s of %s %s", report.Number(int64(t.Differ)), prose.Plural(t.Checks, "check"), prose.Verb(t.Differ, "differs", "differ")) +
+	n, status := t.Differ, prose.Verb(t.Differ, "differs", "differ")
+	if n == 0 {
+		n, status = t.Expected+t.Changed, AsExpected
+	}
+	return fmt.Sprintf("lockcheck: %s of %s %s", report.Number(int64(n)), prose.Plural(t.Checks, "check"), status) +
 		count(t.Open-t.Skipped, NotDecided) + count(t.Skipped, NotChecked)
 }
 
@@ -69,7 +73,8 @@ func Surplus(c *report.Comparison) string {
 func Caveats(c *report.Compared) (texts []string) {
 	for _, caveat := range c.Caveats {
 		if safe := c.Verdict() == checker.Safe.String(); safe && !slices.Contains(c.FailOn, caveat.Kind) || !safe && caveat.IsWarning() {
-			texts = append(texts, caveat.String())
+			// Every passing run repeats these texts, so their advice is left to the command check.
+			texts = append(texts, strings.TrimSpace(strings.TrimSuffix(caveat.String(), caveat.Advice)))
 		}
 	}
 	return texts

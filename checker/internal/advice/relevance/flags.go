@@ -54,9 +54,9 @@ func FlagWarnings(p *subject.Config) []string {
 		if s.Value == "" || s.Matters(p) {
 			continue
 		}
-		text := fmt.Sprintf("--%s %s has no effect", s.Flag, phrase.Quote(s.Value))
+		text := fmt.Sprintf("--%s %s makes no difference", s.Flag, phrase.Quote(s.Value))
 		if hints := enablers(p, s); len(hints) > 0 {
-			text += " without " + phrase.Or(hints)
+			text += " here, but would with " + phrase.Or(hints)
 		} else {
 			text += ": nothing uses it with these parameters and faults"
 		}
