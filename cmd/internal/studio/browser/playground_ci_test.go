@@ -36,7 +36,7 @@ func (b *tab) editorHas(text string) {
 func TestPlaygroundChecksASpec(t *testing.T) {
 	b := open(t, inBrowser(), "", usual)
 	b.click(`[data-tab="playground"]`)
-	b.says("#problems", "No errors")
+	b.says("#problems", "No syntax or type errors")
 	b.until(`new Set([...` + editor + `?.querySelectorAll(".cm-line span") ?? []].map((e) => getComputedStyle(e).color)).size >= 3`)
 	b.click("#check")
 	b.verdict("unsafe")

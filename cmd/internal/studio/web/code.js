@@ -1,7 +1,7 @@
 // The code panel: code of the lock and of the guard, for what is chosen.
 
 import { html, useState } from './vendor/preact.js';
-import { Busy, Choice, CopyButton, ErrorNote, download } from './parts.js';
+import { Busy, Choice, CopyButton, Disclosure, ErrorNote, download } from './parts.js';
 import { useQuery } from './hooks.js';
 import { LessonLink } from './lessons.js';
 import { checkRequest, paramOf, protocolOf, valueOf, withParams } from './state.js';
@@ -16,24 +16,23 @@ export function CodeTab({ backend, state, catalog, openTab }) {
   const [name, setName] = useState('');
   const { files = [], notes = [], recipe } = asked.result ?? {};
   const file = files.find((f) => f.name === name) || files[0];
-  // Without a guard, the notes are a warning and come first.
+  // Without a guard, the notes are a warning and stay open.
   const guarded = !['', 'none'].includes(valueOf(shown, protocol, 'guard'));
   const noteList = !asked.error && html`<ul class="notes">${notes.map((note) => html`<li key=${note}>${note}</li>`)}</ul>`;
-  return html`<p class="intro">Code for <strong>${state.protocol}</strong>, with the settings of the Race tab${unfenced && fence && ' plus fencing: the client sends a token with each write, and storage rejects a stale one'}.
+  return html`<p class="intro">Code for <strong>${state.protocol}</strong>, with the settings of the Race tab${unfenced && fence && ' plus fencing: the client sends a token with each read and write, and storage rejects a stale one'}.
       ${' '}<${LessonLink} id="fencing" ...${{ catalog, openTab }} /></p>
     ${unfenced && html`<div class="toolbar"><${Choice} legend="Client" name="fence" value=${fence} onPick=${setFence} options=${[[true, 'With fencing'], [false, 'Without']]} /></div>`}
     <${ErrorNote} error=${asked.error} />
     ${asked.busy && !file && html`<${Busy} what="Generating" />`}
-    ${!guarded && noteList}
-    ${!asked.error && recipe && html`<p class="lead" id="recipe"><button class="link" onClick=${() => setName(recipe.file)}>${recipe.file}</button>${' '}
-      is ${recipe.for === shown.protocol ? 'the recipe' : 'only the nearest recipe'}: a job that reads and then writes, for ${recipe.for}. The settings do not change it.</p>`}
+    ${!asked.error && recipe && html`<p class="lead" id="recipe">${files.length > 1 && 'The Go package is a lock client. '}For a whole job that reads and then writes, see${' '}
+      <button class="link" onClick=${() => setName(recipe.file)}>${recipe.file}</button>, the recipe for ${recipe.for}, which these settings do not change.</p>`}
+    ${guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="What fencing does not stop, and other conditions">${noteList}<//>` : noteList}
     ${!asked.error && file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${setName} />
       <div role="tabpanel" id="file-panel" aria-label=${file.name}>
         <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />
           <button type="button" onClick=${() => download(file)}>Download</button></div>
         <pre class="code" tabindex="0" role="region" aria-label=${'Text of ' + file.name}><code>${file.text}</code></pre>
-      </div>`}
-    ${guarded && noteList}`;
+      </div>`}`;
 }
 
 // Tabs is a list of tabs in which the arrow keys move.

@@ -25,7 +25,7 @@ export function outcomeOf({ violations, writes, view }) {
   if (rejected) {
     return { tone: 'fenced', step: rejected.step, title: `${rejected.stale ? 'stale ' : ''}write rejected`, text: `Storage rejects ${rejected.client}'s write: ${rejected.reason}.` };
   }
-  return { tone: 'good', step: writes.at(-1)?.step ?? view.steps.length, title: 'no stale write', text: 'This schedule violates no property.' };
+  return { tone: 'good', step: writes.at(-1)?.step ?? view.steps.length, title: 'no stale write', text: 'This schedule violates no property.', uneventful: true };
 }
 
 /**

@@ -21,7 +21,7 @@ export function Pane({ run, title, step, onStep, stale, evidence, role = '', spa
     <div class="summary">
       <h2><span>${title}: <span class=${outcome.tone}><span aria-hidden="true">${'sign' in outcome ? outcome.sign : signs[outcome.tone]} </span>${outcome.title}</span></span>
         ${stale ? html`<${OutOfDate} />` : role === 'selected' && html`<span class="badge">selected</span>`}</h2>
-      <p><button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button> ${outcome.text}</p>
+      <p>${!outcome.uneventful && html`<button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button> `}${outcome.text}</p>
       <p class="scope">${outcome.scope}</p>
       ${span && timed ? html`<${Timeline} ...${{ run, now, span }} />` : null}
     </div>

@@ -33,7 +33,7 @@ function Editor(props) {
   useLayoutEffect(() => diagnostics && editor?.mark(diagnostics), [editor, diagnostics]);
   return html`<div class="editor" ref=${host}></div>
     <div id="problems" role="status"><${ErrorNote} error=${inspection.error} />
-      ${diagnostics?.length === 0 && html`<p class="soft">No errors.</p>`}
+      ${diagnostics?.length === 0 && html`<p class="soft">No syntax or type errors.</p>`}
       ${inspection.result?.diagnostics.map((d) => html`<p class=${d.severity === 'error' ? 'bad' : 'caveat'}>
         <button class="link" onClick=${() => editor?.goto(d.from)}>Line ${d.line}</button> ${d.message}</p>`)}
     </div>`;
@@ -64,8 +64,9 @@ function Options(props) {
 const Guide = () => html`<div class="guide"><h2>Check your own protocol</h2>
   <p>Press <b>Check</b> to try every order in which the rules can fire. If one violates an invariant, you get the shortest counterexample to step through.</p>
   <dl>
-    <dt><code>${'rule "Name" guard ==> begin … end;'}</code></dt><dd>One atomic step of a client or server.</dd>
+    <dt><code>${'rule "Name" condition ==> begin … end;'}</code></dt><dd>One atomic step, possible while its condition is true.</dd>
     <dt><code>invariant "name" condition;</code></dt><dd>What must hold in every state.</dd>
+    <dt><code>scalarset(2)</code>, <code>--! ordinal</code></dt><dd>Two interchangeable clients; tokens, of which only the order matters.</dd>
     <dt><code>--! say "{c} acquires the lock"</code></dt><dd>The rule’s sentence in the diagram.</dd>
     <dt><code>--! fault pause</code></dt><dd>Marks a rule as a fault that you can turn off.</dd>
   </dl>

@@ -36,15 +36,16 @@ export function RedlockTab({ backend, state: linked, catalog, onState, openTab }
   const error = inPageWords(shown.error, protocol, mainLabels(state, protocol));
   const player = usePlayer(run, state.step, (step) => onState({ ...state, step }));
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(state) });
+  const ttl = valueOf(state, protocol, 'ttl');
   const counts = Array.from({ length: Number(valueOf(state, protocol, 'nodes')) + 1 }, (_, n) => [n, n]);
-  return html`<p class="intro">Kleppmann’s race: a client holds the lock while a majority of nodes hold its key. A node whose clock jumps expires the key early, so a second client can get a majority too.
+  return html`<p class="intro">Kleppmann’s race: client c1 has its key on a majority of the Redis nodes. One node’s clock jumps and expires the key, so c2 gets a majority too.
       ${' '}<${LessonLink} id="redlock" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols.filter(isQuorum)} value=${protocol.name}
         onPick=${(/** @type {string} */ name) => onState({ ...state, protocol: name, params: {}, step: null }, true)} />
       <${Choice} legend="Clocks that jump" name="jumps" value=${state.jump ? state.jumps || 1 : 0} options=${counts}
         onPick=${(/** @type {number} */ jumps) => onState(withSchedule(state, { jumps, jump: jumps ? state.jump || '10s' : '', timing: jumps ? 'any' : 'bounded' }), true)} />
-      ${state.jump && html`<${InvalidFields.Provider} value=${setInvalid}><${Duration} id="jump" label="Jump length" value=${state.jump}
+      ${state.jump && html`<${InvalidFields.Provider} value=${setInvalid}><${Duration} id="jump" label=${ttl ? `Jump (TTL ${ttl})` : 'Jump length'} value=${state.jump}
         onChange=${(/** @type {string} */ jump) => onState(withSchedule(state, { jump, timing: 'bounded' }))} error=${errorAt([error], 'jump', 'max-jump')} /><//>`}
     </div>
     <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="advice" />

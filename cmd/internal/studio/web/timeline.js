@@ -57,12 +57,13 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
     const own = writes.filter((w) => w.client === client);
     return own.find((w) => toneOf(w) !== 'good') ?? own.at(-1) ?? [];
   }).sort((p, q) => p.step - q.step);
-  // The first label ends at its arrow and the second starts at its own, so they cannot overlap.
+  // A label starts at its arrow, but the first moves left as far as it would overlap the second.
   const split = shown.length > 0 && `clamp(4.6rem, ${x(shown[0].step)} + .7rem, 100% - .7rem)`;
+  const arrows = shown.map((w, i) => (i === 0 ? `min(${x(w.step)}, ${split} - .7rem)` : `max(${x(w.step)}, ${split} + .8rem)`));
   const arrivals = shown.map((w, i) => {
-    const arrow = i === 0 ? `min(${x(w.step)}, ${split} - .7rem)` : `max(${x(w.step)}, ${split} + .8rem)`;
-    return html`<span class="arrow ${w.client === a ? 'down' : 'up'} ${toneOf(w)} ${later(w.step)}" style=${{ left: arrow }}></span>
-      <span class="write ${toneOf(w)} ${later(w.step)}" data-client=${w.client} style=${{ left: i === 0 ? `calc(${split} - 5rem)` : `calc(${arrow} - .7rem)` }}>
+    const left = arrows[i + 1] ? `min(${arrows[i]} - .7rem, ${arrows[i + 1]} - 5.8rem)` : `calc(${arrows[i]} - .7rem)`;
+    return html`<span class="arrow ${w.client === a ? 'down' : 'up'} ${toneOf(w)} ${later(w.step)}" style=${{ left: arrows[i] }}></span>
+      <span class="write ${toneOf(w)} ${later(w.step)}" data-client=${w.client} style=${{ left }}>
         ${signs[toneOf(w)]} ${w.token ? `token ${w.token}` : 'write'}</span>`;
   });
 
