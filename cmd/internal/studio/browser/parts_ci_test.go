@@ -40,7 +40,7 @@ func TestEachTabOpensOnItsLesson(t *testing.T) {
 			{"race", ".other .write.fenced", "stale write accepted", "vacuous", "longer-ttl"},
 			{"queue", ".queue:has(.watch)", "The next step wakes B, C, D.", "vacuous", "queue"},
 			{"redlock", ".row.fault", "clock jumps ahead", "false alarm", "redlock"},
-			{"code", "pre.code", "the recipe for redisson", "Storage checks nothing", "fencing"},
+			{"code", "#code-warning", "the recipe for redisson", "Storage checks nothing", "fencing"},
 		} {
 			b.click(`[data-tab="` + c.tab + `"]`)
 			b.eval("scrollTo(0, 0)")

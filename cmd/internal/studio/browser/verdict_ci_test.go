@@ -98,7 +98,7 @@ func TestGreenEndsWithTheSettingsThatEarnedIt(t *testing.T) {
 	b.eval(`window.sawGreen = false; $("#for-text").value = "25s"; $("#for-text").dispatchEvent(new Event("input"))`)
 	b.verdict("unsafe")
 	b.says(".selected h2", "stale write accepted")
-	b.says(".other .scope", "Every schedule is SAFE for one client pause of up to 25s")
+	b.says(".other .scope", "Every schedule is SAFE, but only for the selected faults")
 	if value[bool](b, "sawGreen") {
 		t.Error("the page stayed green for a pause of 25s")
 	}

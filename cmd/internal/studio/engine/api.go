@@ -315,6 +315,8 @@ type Code struct {
 	Files  []File   `json:"files"`
 	Notes  []string `json:"notes"`
 	Recipe *Recipe  `json:"recipe,omitempty"`
+	// Warning names the faults that need another lock, whatever the code does.
+	Warning string `json:"warning,omitempty"`
 }
 
 // Recipe says which of the files is a recipe.

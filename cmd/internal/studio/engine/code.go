@@ -3,6 +3,8 @@ package engine
 import (
 	"slices"
 
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/code"
 )
 
@@ -36,6 +38,15 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 			at = 0
 		}
 		files = slices.Insert(files, at, recipe)
+	}
+	var fatal []string
+	for _, kind := range entry.Replacement.Faults {
+		if !entry.Exempt(kind, p.Settings.Params) {
+			fatal = append(fatal, words.FaultOf(entry.Backend, kind).Name)
+		}
+	}
+	if fatal != nil {
+		a.Warning = "Even with fencing, " + phrase.Or(fatal) + " can lose data. Where that matters, " + entry.Replacement.Title + "."
 	}
 	for _, f := range files {
 		a.Files = append(a.Files, File{Name: f.Name, Type: f.Media, Text: f.Text})

@@ -1,6 +1,9 @@
 package engine
 
-import "testing"
+import (
+	"strings"
+	"testing"
+)
 
 func TestCodeIncludesTheRecipe(t *testing.T) {
 	for protocol, want := range map[string]struct{ first, recipeFor string }{
@@ -11,6 +14,15 @@ func TestCodeIncludesTheRecipe(t *testing.T) {
 		c := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}})
 		if c.Files[0].Name != want.first || c.Recipe == nil || *c.Recipe != (Recipe{"Accounts.java", want.recipeFor}) {
 			t.Errorf("%s: first file %s, recipe %v; want %v", protocol, c.Files[0].Name, c.Recipe, want)
+		}
+	}
+}
+
+func TestCodeWarnsOfAFailover(t *testing.T) {
+	for protocol, want := range map[string]bool{"ttl-fencing": true, "redisson": true, "python-etcd3": false, "etcd-go": false} {
+		warning := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}}).Warning
+		if want && !strings.Contains(warning, "a Redis failover") || !want && warning != "" {
+			t.Errorf("%s: %q", protocol, warning)
 		}
 	}
 }

@@ -14,7 +14,7 @@ export function CodeTab({ backend, state, catalog, openTab }) {
   const shown = unfenced && fence ? withParams(state, catalog, { guard: 'reject-lower' }) : state;
   const asked = useQuery(backend, 'code', { setup: checkRequest(shown, protocolOf(catalog, shown.protocol), 'bounded').setup }, {});
   const [name, setName] = useState('');
-  const { files = [], notes = [], recipe } = asked.result ?? {};
+  const { files = [], notes = [], recipe, warning } = asked.result ?? {};
   const file = files.find((f) => f.name === name) || files[0];
   // Without a guard, the notes are a warning and stay open.
   const guarded = !['', 'none'].includes(valueOf(shown, protocol, 'guard'));
@@ -24,9 +24,10 @@ export function CodeTab({ backend, state, catalog, openTab }) {
     ${unfenced && html`<div class="toolbar"><${Choice} legend="Client" name="fence" value=${fence} onPick=${setFence} options=${[[true, 'With fencing'], [false, 'Without']]} /></div>`}
     <${ErrorNote} error=${asked.error} />
     ${asked.busy && !file && html`<${Busy} what="Generating" />`}
+    ${!asked.error && warning && html`<p class="lead caveat" id="code-warning">${warning}</p>`}
     ${!asked.error && recipe && html`<p class="lead" id="recipe">${files.length > 1 && 'The Go package is a lock client. '}For a whole job that reads and then writes, see${' '}
-      <button class="link" onClick=${() => setName(recipe.file)}>${recipe.file}</button>, the recipe for ${recipe.for}, which these settings do not change.</p>`}
-    ${guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="What fencing does not stop, and other conditions">${noteList}<//>` : noteList}
+      <button class="link" onClick=${() => setName(recipe.file)}>${recipe.file}</button>, the recipe for ${recipe.for}${recipe.for !== shown.protocol && ', a similar lock'}. These settings do not change it.</p>`}
+    ${guarded ? notes.length > 0 && html`<${Disclosure} id="limits" title="Conditions of this client">${noteList}<//>` : noteList}
     ${!asked.error && file && html`<${Tabs} label="Files" names=${files.map((f) => f.name)} value=${file.name} onPick=${setName} />
       <div role="tabpanel" id="file-panel" aria-label=${file.name}>
         <div class="buttons file-buttons"><${CopyButton} text=${file.text} label=${'Copy ' + file.name} />

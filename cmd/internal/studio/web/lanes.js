@@ -87,7 +87,7 @@ export function Lanes({ run, now, label, onStep }) {
   return html`<div class="lanes" ref=${box} tabindex="0" role="region" aria-label=${label}>
     <div class="heads" aria-hidden="true"><span class="when"></span>
       ${layout(run.view).lanes.map((lane) => html`<b style=${{ width: lane.size }}>${lane.label}</b>`)}
-      <span class="key">${run.view.clients.length > 0 && html`<span><i class="holding"></i>holds</span><span><i class="mistaken"></i>only believes it holds</span>`}</span></div>
+      <span class="key">${run.view.clients.length > 0 && html`<span><i class="holding"></i>holds</span><span><i class="mistaken"></i>only believes it holds</span>`}<span>→ arrives</span></span></div>
     <ol start=${from + 1}>${steps.slice(from, from + maxRows).map((step) => html`<${Row} key=${step.number} ...${{ run, step, now, onStep }} />`)}</ol>
   </div>`;
 }

@@ -43,7 +43,7 @@ export function judge(run, { result, busy, excluded, aside }) {
   const outcome = outcomeOf(run);
   if (outcome.tone === 'bad') return { ...outcome, scope: run === result?.run ? 'The shortest schedule that fails.' : 'One schedule that fails.' };
   if (result?.verdict === 'safe' && !excluded) {
-    return { ...outcome, tone: aside ? 'fenced' : outcome.tone, sign: signs[outcome.tone], scope: `Every schedule is SAFE ${result.answer.clause}.` };
+    return { ...outcome, tone: aside ? 'fenced' : outcome.tone, sign: signs[outcome.tone], scope: aside ? 'Every schedule is SAFE, but only for the selected faults.' : `Every schedule is SAFE ${result.answer.clause}.` };
   }
   const others = busy ? 'The others are still being checked.' : excluded ? 'The check of all others leaves out its fault.' : 'Others may fail.';
   return { ...outcome, ...(outcome.tone === 'good' && { tone: 'open', title: 'not decided' }), scope: `This is one schedule. ${others}` };

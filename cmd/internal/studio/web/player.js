@@ -82,6 +82,6 @@ const help = {
 
 export function Shortcuts() {
   useWindow('keydown', (event) => event.key === '?' && !isTaken(event) && document.getElementById('keys-menu')?.togglePopover());
-  return html`<button id="keys" popovertarget="keys-menu">Keys</button>
+  return html`<button id="keys" popovertarget="keys-menu">Shortcuts</button>
     <dl id="keys-menu" popover="auto">${Object.entries(help).map(([what, names]) => html`<div><dt>${what}</dt><dd>${names.map((k) => html`<kbd>${k}</kbd>`)}</dd></div>`)}</dl>`;
 }

@@ -40,7 +40,7 @@ export function QueueTab({ backend, state: linked, catalog, onState, openTab }) 
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(crowded('before')) });
   const pane = { run, stale, step: player.now, onStep: player.goto, evidence: { ...evidenceOf(check), excluded: !coversSchedule(state, protocol) } };
   const queue = run && html`<${QueueView} run=${run} now=${player.now} name="own" />`;
-  return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it.
+  return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it. The queue orders them, but only fencing protects the data.
       ${' '}<${LessonLink} id="queue" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols.filter(isQueue)} value=${protocol.name}
@@ -102,7 +102,7 @@ function QueueView({ run, now, name }) {
         <defs><marker id=${'watch-' + name} markerWidth="8" markerHeight="8" refX="7" refY="4" orient="auto"><path class="watch-tip" d="M0 0L8 4L0 8Z" /></marker></defs>
         ${nodes.length === 0 && html`<text x="1" y=${top + 30}>The queue is empty.</text>`}
         <line class="parent" x1="1" y1="16" x2=${width - 1} y2="16" /><text class="faint" x="1" y="10">the lock’s node</text>
-        <text class="faint" x=${width - 1} y="10" text-anchor="end">bar: session time left</text>
+        <text class="faint" x=${width - 1} y="10" text-anchor="end">blue bar: session left</text>
         ${nodes.map((n, i) => html`<${Entry} key=${n.name} ...${{ n, i }} lease=${leases.find((l) => l.client === n.client)} woken=${woken.includes(n.client)} />`)}
         ${nodes.map((n, i) => {
           const to = nodes.findIndex((m) => m.name === n.watches);
