@@ -7,7 +7,8 @@
 //	expected/NAME.yaml    the results that tests expect (see [Expect])
 //	options.yaml          the products' own option names (see [Option])
 //
-// Adding a protocol or a product takes no Go; docs/internals/contributing.md has the steps.
+// A product takes no Go, and a protocol only the words for a new property.
+// docs/internals/contributing.md has the steps.
 //
 // # Writing a spec
 //

@@ -58,7 +58,7 @@ func TestConfig(t *testing.T) {
 		{"bullmq", `{"lockRenewTime": 500}`, "", "--renew 500ms\nc:1: lockRenewTime 500 is --renew 500ms\nc does not set lockDuration"},
 		{"k8s", "args: [--leader-elect, --leader-elect-lease-duration, 20s]", "", "--lease-duration 20s\n"},
 		{"k8s", "args: [--leader-elect]", "", "c: no option found"},
-		{"k8s", "{leaderElect: false, leaseDuration: 20s}", "", "c:1: leaderElect: want true; without it there is no lock"},
+		{"k8s", "{leaderElect: false, leaseDuration: 20s}", "", "c:1: leaderElect: must be true, because without it there is no lock"},
 		{"patroni", "watchdog: {mode: required, safety_margin: -1}", "", "--safety-margin ttl/2 --watchdog on\n"},
 	} {
 		if err := os.WriteFile("c", []byte(c.text), 0o600); err != nil {

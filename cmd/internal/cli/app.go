@@ -7,17 +7,18 @@
 package cli
 
 import (
+	"bytes"
 	"cmp"
 	"errors"
 	"fmt"
 	"io"
+	"regexp"
 	"runtime/debug"
-	"strings"
 	"syscall"
 	"time"
+	"unicode/utf8"
 
 	"lockcheck/checker/verify"
-	"lockcheck/out"
 
 	"github.com/spf13/cobra"
 )
@@ -121,18 +122,22 @@ func (a *app) warn(text string) { a.message("warning: " + text) }
 // message writes to stderr. A terminal would break a long line in the middle of a word, so it
 // gets the line wrapped; a program that reads stderr gets it whole.
 func (a *app) message(text string) {
-	for line := range strings.SplitSeq("lockcheck: "+text, "\n") {
-		if width := terminalWidth; a.env.ErrTerminal && len(line) > width && line[0] != ' ' {
-			for word := range strings.FieldsSeq(line) {
-				width = max(width, len(word)) // a path stays in one piece
+	line := []byte("lockcheck: " + text)
+	if a.env.ErrTerminal {
+		for _, at := range unbreakable.FindAllIndex(line, -1) {
+			start := bytes.LastIndexByte(line[:at[0]], '\n') + 1
+			if at[0] > start && utf8.RuneCount(line[start:at[1]]) > terminalWidth {
+				line[at[0]-1] = '\n'
 			}
-			line = strings.Join(out.Wrap(line, width), "\n")
 		}
-		_, _ = fmt.Fprintln(a.env.Err, line)
 	}
+	_, _ = fmt.Fprintf(a.env.Err, "%s\n", line)
 }
 
 const terminalWidth = 80
+
+// unbreakable matches a word, together with quoted text and runs of spaces, which may be the user's.
+var unbreakable = regexp.MustCompile("(?:`[^`\n]*`|\"[^\"\n]*\"|--\\S+ '[^'\n]*'|[^ \n]|  +)+")
 
 // complain writes an error to stderr: one message, without the usage.
 func (a *app) complain(err error) {

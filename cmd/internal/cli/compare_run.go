@@ -251,7 +251,7 @@ func (a *app) closeCache(cache *batch.Cache, quiet bool) {
 		_, _ = fmt.Fprintf(a.env.Err, "%d of %d results are from earlier runs; --no-cache checks them again\n", hits, lookups)
 	}
 	if err := cache.Close(); err != nil && !quiet {
-		_, _ = fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot cache results: %v\n", err)
+		a.warn("cannot cache results: " + err.Error())
 	}
 }
 

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"io"
 	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
@@ -62,10 +61,11 @@ func TestBriefFitsTheScreen(t *testing.T) {
 
 func TestErrorsWrapBetweenWordsOnlyOnATerminal(t *testing.T) {
 	path := strings.Repeat("folder/", 15) + "values.yaml"
-	for _, args := range [][]string{{"check", "shedlock"}, {"check", "ttl", "--nonsense"}, {"check", "k8s", "--config", path}} {
+	for _, args := range [][]string{{"check", "shedlock"}, {"check", "ttl", "--nonsense"}, {"check", "k8s", "--config", path},
+		{"check", "k8s", "--config", "two  spaces/" + path}} {
 		var stderr strings.Builder
 		Main(args, Env{Out: io.Discard, Err: &stderr, ErrTerminal: true, Getenv: func(string) string { return "" }, Now: stoppedClock})
-		if piped := run(t, args...).err; piped == stderr.String() || !slices.Equal(strings.Fields(piped), strings.Fields(stderr.String())) {
+		if piped := run(t, args...).err; piped == stderr.String() || strings.ReplaceAll(piped, "\n", " ") != strings.ReplaceAll(stderr.String(), "\n", " ") {
 			t.Errorf("a terminal gets\n%s\nand a pipe\n%s", &stderr, piped)
 		}
 		for line := range strings.Lines(stderr.String()) {

@@ -49,16 +49,16 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 	return err
 }
 
-// flagWithValue returns the first flag whose completions include a value, or "".
-func flagWithValue(cmd *cobra.Command, value string) (name string) {
-	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if complete, ok := cmd.GetFlagCompletionFunc(f.Name); ok && name == "" && !f.Hidden {
+// flagWithValue returns the flag that a value was most likely meant for, or "".
+func flagWithValue(cmd *cobra.Command, value string) string {
+	for _, flag := range []string{"format", "part", "what"} {
+		if complete, ok := cmd.GetFlagCompletionFunc(flag); ok {
 			if values, _ := complete(cmd, nil, ""); slices.Contains(values, value) {
-				name = f.Name
+				return flag
 			}
 		}
-	})
-	return name
+	}
+	return ""
 }
 
 // unknownFlag says which parameters the protocol has, if one was named.
@@ -90,10 +90,10 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return fmt.Errorf("%s; its lease is --%s", text, lease)
 	} else if hint := words.Hint(name); hint != "" && cmd.Flag("faults") != nil && !isTypo(name, flags) {
 		return errors.New(text + "; " + hint)
-	} else if s := murphi.Suggest(name, flags); s != "" {
-		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if flag := flagWithValue(cmd, name); flag != "" {
 		return fmt.Errorf("%s; did you mean --%s %s?", text, flag, name)
+	} else if s := murphi.Suggest(name, flags); s != "" {
+		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if cmd.Name() == "compare" && len(params) == 0 {
 		text += "; a suite sets parameters with its keys params and durations"
 	}

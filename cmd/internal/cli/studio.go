@@ -97,7 +97,7 @@ func (a *app) runStudio(o *studioOptions, chosen bool) error {
 	fmt.Fprintln(a.env.Err, "Press Ctrl-C to stop.")
 	if a.env.Open != nil && !o.noOpen {
 		if err := a.env.Open(urls[0]); err != nil {
-			fmt.Fprintf(a.env.Err, "lockcheck: warning: cannot start a browser (%v); open the URL yourself\n", err)
+			a.warn(fmt.Sprintf("cannot start a browser (%v); open the URL yourself", err))
 		}
 	}
 	failed := make(chan error, 1)

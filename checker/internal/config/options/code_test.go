@@ -33,7 +33,7 @@ func TestSourceCode(t *testing.T) {
 		one(k8s, "a.go", "o := O{LeaseDuration: time.Minute}\nfs.DurationVar(&o.LeaseDuration, \"d\", o.LeaseDuration, \"\")", "--lease-duration 1m"),
 		one(k8s, "a.go", "n := flag.Int(\"lease-duration\", 45, \"\")\nc := C{LeaseDuration: time.Duration(*n) * time.Second}", "--lease-duration 45s"),
 		one(k8s, "a.go", "const flagLeaseDuration = \"my-lease-duration\"\nfs.DurationVar(&o.LeaseDuration, flagLeaseDuration, time.Minute, \"\")", "--lease-duration 1m"),
-		one(k8s, "a.go", "c := C{LeaderElect: false, LeaseDuration: time.Minute}", "a.go:1: LeaderElect: want true | with --leader-elect"),
+		one(k8s, "a.go", "c := C{LeaderElect: false, LeaseDuration: time.Minute}", "a.go:1: LeaderElect: must be true | with --leader-elect"),
 
 		// Anything else is computed, above all a name that may have another value.
 		js("f({lockDuration: 1000 + 2 * 3})", "a.ts:1:"+computed),

@@ -76,7 +76,7 @@ func TestFilesAsPeopleWriteThem(t *testing.T) {
 		{"k8s-lease", "a.yaml", "leaseDuraton: 60s", "a.yaml:1: leaseDuraton resembles"},
 		{"k8s-lease", "a.yaml", "leaseDuration: [60s]", "a.yaml:1: leaseDuration resembles"},
 		{"k8s-lease", "a.yaml", "leaseDuration: 60s\ncache: {ttl: 5s}\nhttp: {retryInterval: 1s}", "--lease-duration 60s;"},
-		{"k8s-lease", "a.yaml", "leaderElection: {enabled: false, leaseDuration: 60s}", "a.yaml:1: leaderElection.enabled: want true"},
+		{"k8s-lease", "a.yaml", "leaderElection: {enabled: false, leaseDuration: 60s}", "a.yaml:1: leaderElection.enabled: must be true"},
 		{"redisson", "a.yml", "x: &x |\n" + strings.Repeat("  k=v\n", 999) + "y: [" + strings.Repeat("*x,", 999) + "]", "a.yml: its aliases expand too far"},
 	} {
 		if got := readText(c.product, File{Name: c.name, Text: []byte(c.text)}); !strings.HasPrefix(got, c.want) {

@@ -184,9 +184,9 @@ func TestPrecedence(t *testing.T) {
 		// A switch belongs to its component.
 		one(k8s, "a.yml", "a: {leaderElection: {leaseDuration: 60s}}\nb: {leaderElection: {enabled: false}}", "--lease-duration 60s | b.leaderElection.enabled is another component's switch"),
 		one(k8s, "a.yml", deployment("a", "{args: [--lease-duration=60s]}")+"---\n"+deployment("b", "{args: [--leader-elect=false]}"), "--lease-duration 60s"),
-		one(k8s, "a.yml", "a: {args: [--leader-elect=false], config: {leaseDuration: 60s}}", "a.yml:1: leader-elect: want true"),
-		one(k8s, "a.yml", "leaderElect: false\na: {leaseDuration: 60s}", "a.yml:1: leaderElect: want true"),
-		one(k8s, "a.yml", "leaderElection: {leaseDuration: 60s}\ncontroller: {leaderElection: {enabled: false}}", "a.yml:2: leaderElection.enabled: want true"),
+		one(k8s, "a.yml", "a: {args: [--leader-elect=false], config: {leaseDuration: 60s}}", "a.yml:1: leader-elect: must be true"),
+		one(k8s, "a.yml", "leaderElect: false\na: {leaseDuration: 60s}", "a.yml:1: leaderElect: must be true"),
+		one(k8s, "a.yml", "leaderElection: {leaseDuration: 60s}\ncontroller: {leaderElection: {enabled: false}}", "a.yml:2: leaderElection.enabled: must be true"),
 		one(k8s, "a.yml", "leaderElection: {leaseDuration: 60s}\nwebhook: {leaderElection: {enabled: false}}", "--lease-duration 60s"),
 
 		// Other software has ticks and session limits too.

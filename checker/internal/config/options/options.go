@@ -207,6 +207,9 @@ func meaning(o specs.Option, value string) (flags, implied map[string]string, er
 	}
 	if o.Flag == "" && o.Values != nil {
 		want := phrase.Or(slices.Sorted(maps.Keys(o.Values)))
+		if want == "true" && o.Note != "" {
+			return nil, nil, errors.New("must be true, because " + o.Note)
+		}
 		return nil, nil, fmt.Errorf("want %s", strings.TrimSuffix(want+"; "+o.Note, "; "))
 	}
 	if isRate(o, value) {

@@ -189,7 +189,7 @@ func (r *reader) add(c candidate) error {
 	}
 	m := c.meaning()
 	if m.err != nil && c.isRequired() { // it may be turned on elsewhere
-		return c.refuse(c.option, "%s is not true, and %s; turn it on", c.keyName(), c.option.Note)
+		return c.refuse(c.option, "%s: %w; turn it on", c.keyName(), m.err)
 	} else if m.err != nil {
 		return c.errorf("%s: %w", c.keyName(), m.err)
 	}

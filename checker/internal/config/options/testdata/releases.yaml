@@ -239,7 +239,7 @@
     0.4.0: {dynamodb-lock: "--lease-duration 60s", k8s-lease: "--lease-duration 60s", object-store-lease: "--lease-duration 60s"}
 - name: a.yaml
   text: "leaderElection: {enabled: false, leaseDuration: 60s}"
-  now: {k8s-lease: "a.yaml:1: leaderElection.enabled: want true"}
+  now: {k8s-lease: "a.yaml:1: leaderElection.enabled: must be true"}
   reads:
     0.3.0: {dynamodb-lock: "--lease-duration 60s", k8s-lease: "--lease-duration 60s", object-store-lease: "--lease-duration 60s"}
     0.4.0: {dynamodb-lock: "--lease-duration 60s", object-store-lease: "--lease-duration 60s"}
