@@ -102,7 +102,7 @@ function QueueView({ run, now, name }) {
         <defs><marker id=${'watch-' + name} markerWidth="8" markerHeight="8" refX="7" refY="4" orient="auto"><path class="watch-tip" d="M0 0L8 4L0 8Z" /></marker></defs>
         ${nodes.length === 0 && html`<text x="1" y=${top + 30}>The queue is empty.</text>`}
         <line class="parent" x1="1" y1="16" x2=${width - 1} y2="16" /><text class="faint" x="1" y="10">the lock’s node</text>
-        <text class="faint" x=${width - 1} y="10" text-anchor="end">blue bar: session left</text>
+        <text class="faint" x=${width - 1} y="10" text-anchor="end">blue: session time left</text>
         ${nodes.map((n, i) => html`<${Entry} key=${n.name} ...${{ n, i }} lease=${leases.find((l) => l.client === n.client)} woken=${woken.includes(n.client)} />`)}
         ${nodes.map((n, i) => {
           const to = nodes.findIndex((m) => m.name === n.watches);

@@ -64,7 +64,7 @@ export function Settings(props) {
     ${paramOf(protocol, 'guard')?.values?.includes('reject-lower') && html`<div><${Choice} legend="Fencing" name="guard"
       value=${guard === 'none' ? 'none' : 'reject-lower'} options=${[['none', 'Off'], ['reject-lower', 'On']]}
       onPick=${(/** @type {string} */ v) => onState(withParams(state, catalog, { guard: v }), true)} />
-      <p class="hint">${['none', 'reject-lower'].includes(guard) ? 'Each grant has a token. With fencing, storage rejects older tokens.' : `Storage uses the guard ${guard}.`}</p></div>`}
+      <p class="hint">${['none', 'reject-lower'].includes(guard) ? 'Each grant has a token. With fencing, storage rejects older tokens. The verdict then names the faults that remain.' : `Storage uses the guard ${guard}.`}</p></div>`}
     ${kinds.length > 1 && html`<div><${Choice} legend="Fault of the holder" name="stop" value=${state.stop} options=${kinds.map((kind) => [kind, labelOf(kind)])}
       onPick=${(/** @type {string} */ stop) => onState(withSchedule(state, { stop }), true)} /><p class="hint">${sentence(protocol.faults.find((f) => f.kind === state.stop)?.help ?? '')}</p></div>`}
     <${Timing} ...${props} protocol=${protocol} />
