@@ -82,6 +82,7 @@ func TestExamples(t *testing.T) {
 		"redsync, 5 nodes":  {"redsync.go", "--target redlock --nodes 5", 1, "", "-"},
 		"PostgreSQL":        {"postgres_lock.py", "--target postgres", 1, "", "renew.1:delay-request"},
 		"kazoo":             {"kazoo_lock.py", "--target zookeeper", 2, "", "acquired:pause"},
+		"kazoo, early loss": {"kazoo_lock.py", "--target zookeeper --replay acquire.5:pause --runs 25", 1, "", "-"},
 		"ioredis upstream":  {"redis_lock.js", "--upstream", 1, "", "release.1:delay-request"},
 		"BullMQ":            {"bullmq_lock.js", "--target redis", 2, exclusion, "-"},
 		"Redisson":          {"RedissonLock.java", "--target redis", 3, exclusion, "-"},

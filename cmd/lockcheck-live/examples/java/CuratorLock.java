@@ -22,6 +22,9 @@ public class CuratorLock {
             lines.nextLine();
             lock.acquire();
             System.out.println("acquired");
+            if (!client.getZookeeperClient().isConnected()) { // the listener may have run before that line
+                System.out.println("lost");
+            }
             lines.nextLine();
             lock.release();
             System.out.println("released");

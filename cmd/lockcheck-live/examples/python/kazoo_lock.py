@@ -19,6 +19,7 @@ print("ready")
 input()
 lock.acquire()
 os.write(1, b"acquired\n")
+on_state(client.state)  # the connection may have broken before that line
 input()
 lock.release()
 os.write(1, b"released\n")

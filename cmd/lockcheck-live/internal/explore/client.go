@@ -176,6 +176,8 @@ func (r *run) apply(c *client, m command.Message) error {
 	case m.Word == command.Released && c.phase == releasing:
 		r.log(c, released, c.name+" has released")
 		r.enter(c, finished)
+	case m.Word == command.Lost && c.acquires() && r.find(c.name, lostEarly) == nil:
+		r.log(c, lostEarly, c.name+" prints lost before acquired, which does not count")
 	case m.Word == command.Lost || m.Word == command.Renewed: // a background thread may be early or late
 	default:
 		return errors.New("expected " + c.expected())

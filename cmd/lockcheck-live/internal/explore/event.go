@@ -16,6 +16,7 @@ const (
 	acquired    eventKind = "acquired"
 	renewed     eventKind = "renewed"
 	lost        eventKind = "lost"
+	lostEarly   eventKind = "early-lost" // printed before acquired, so it does not count
 	released    eventKind = "released"
 	exited      eventKind = "exit"
 	delivered   eventKind = "request" // it reaches the server

@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/lockcheck-live/internal/command"
 	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
@@ -77,5 +78,21 @@ func TestUnknownProtocolsAreReadable(t *testing.T) {
 		if got := words.readable([]byte(data), 40); got != want {
 			t.Errorf("%q: got %q, want %q", data, got, want)
 		}
+	}
+}
+
+func TestStepsShowALossThatWasPrintedTooEarly(t *testing.T) {
+	r := history("1 B acquired", 0)
+	a := r.clients[0]
+	a.phase = acquiring
+	for range 2 {
+		if err := r.apply(a, command.Message{Word: command.Lost}); err != nil || a.lost {
+			t.Fatalf("error %v, lost %v", err, a.lost)
+		}
+	}
+	steps, _ := r.steps(r.events[len(r.events)-1], nil)
+	early := slices.DeleteFunc(steps, func(s Step) bool { return !strings.Contains(s.Text, "A prints lost before acquired") })
+	if len(early) != 1 {
+		t.Errorf("got %+v, want one step", early)
 	}
 }
