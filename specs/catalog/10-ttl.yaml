@@ -12,7 +12,7 @@ verdict: unsafe
 recipe: redisson
 replacement:
   faults: [failover, restart, stale-leader]
-  title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, take its advisory lock in the job's transaction
+  title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, lock in the job's own transaction
   recipe: pg-advisory
 caveats:
   - &evicts

@@ -16,7 +16,7 @@ restricted-by:
 verdict: unsafe
 recipe: pg-advisory
 replacement:
-  title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, take its advisory lock in the job's transaction
+  title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, lock in the job's own transaction
   recipe: pg-advisory
 remark: "One node's clock jump breaks it too: `check redlock-clock-jump`."
 assumes: {that: the work finishes within the lease, untimed: true}

@@ -52,7 +52,9 @@ func (a *app) codeCommand() *cobra.Command {
 	o.addRequestFlags(cmd, request.Model)
 	cmd.Flags().StringVarP(&o.output, "output", "o", "", "write the files into the directory `DIR`")
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite existing files")
-	cmd.Flags().Var(choiceValue{&o.part, []string{"all", "guard", "scripts", "recipe"}}, "part", "recipe: a repair for the product's own client; guard: only the SQL; scripts: only the Lua for Redis")
+	parts := []string{"all", "guard", "scripts", "recipe"}
+	cmd.Flags().Var(choiceValue{&o.part, parts}, "part", "recipe: a repair for the product's own client; guard: only the SQL; scripts: only the Lua for Redis")
+	fixedValues(cmd, "part", parts...)
 	_ = cmd.MarkFlagDirname("output")
 	return cmd
 }

@@ -128,7 +128,7 @@ func MarginText(r *report.Report) string {
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
 		text += " Yours can last " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " If you cannot fence, `lockcheck threshold` finds a lease for it."
+			text += " If you cannot fence, run `lockcheck threshold`."
 		}
 	}
 	return text
