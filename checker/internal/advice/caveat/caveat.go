@@ -125,7 +125,7 @@ func (c check) ignored() report.CaveatList {
 		case s.Timed && !c.Asked.Timed:
 			all = append(all, NoEffect(setting, "without --pause, --delay or --timing bounded"))
 		case !s.Matters(c.Config):
-			all = append(all, NoEffect(setting, "here, so the result is the same without it"))
+			all = append(all, NoEffect(setting, "here, so the verdict is the same without it"))
 		}
 	}
 	if c.Asked.Prove {

@@ -56,7 +56,7 @@ func FlagWarnings(p *subject.Config) []string {
 		}
 		text := fmt.Sprintf("--%s %s makes no difference", s.Flag, phrase.Quote(s.Value))
 		if hints := enablers(p, s); len(hints) > 0 {
-			text += " here, but would with " + phrase.Or(hints)
+			text += " here, but may with " + phrase.Or(hints)
 		} else {
 			text += ": nothing uses it with these parameters and faults"
 		}
