@@ -35,7 +35,7 @@ type Lock struct {
 // Options are the bounds of a check. Only Lease is required.
 type Options struct {
 	Lease   time.Duration // the lock's TTL
-	Hold    time.Duration // how long a holder works; default 0.6 leases, or 2 with Lost, and further holds
+	Hold    time.Duration // how long a holder works; default 0.6 leases (2 with Lost), plus a long and a brief hold
 	Allow   []Property    // violations that do not fail the test
 	Require []Property    // warnings that do; only ReleaseFrees is one
 
