@@ -40,7 +40,7 @@ export function QueueTab({ backend, state: linked, catalog, onState, openTab }) 
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(crowded('before')) });
   const pane = { run, stale, step: player.now, onStep: player.goto, evidence: { ...evidenceOf(check), excluded: !coversSchedule(state, protocol) } };
   const queue = run && html`<${QueueView} run=${run} now=${player.now} name="own" />`;
-  return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it. The queue orders them, but only fencing protects the data.
+  return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it. The queue alone does not protect the data.
       ${' '}<${LessonLink} id="queue" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
       <${ProtocolPicker} protocols=${catalog.protocols.filter(isQueue)} value=${protocol.name}
