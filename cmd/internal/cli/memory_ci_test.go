@@ -110,11 +110,29 @@ func peakOf(t *testing.T, args ...string) (stdout string, peak int) {
 	return string(text), peak >> 10
 }
 
+// underUlimit returns a command that runs lockcheck with that much address space.
+func underUlimit(t *testing.T, kib int, args string) *exec.Cmd {
+	t.Helper()
+	cmd := exec.Command("sh", "-c", fmt.Sprintf(`ulimit -v %d && exec "$0" %s`, kib, args), os.Args[0])
+	// Each thread reserves a stack, so the outcome would depend on the number of cores.
+	cmd.Env = append(os.Environ(), "GOMAXPROCS=2", statusFile+"="+filepath.Join(t.TempDir(), "status"))
+	return cmd
+}
+
 // A timed search cannot continue on disk, so it ends at the default limit.
 func TestDefaultMemoryRespectsUlimit(t *testing.T) {
-	cmd := exec.Command("sh", "-c", `ulimit -v 1500000 && exec "$0" check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss`, os.Args[0])
-	cmd.Env = append(os.Environ(), statusFile+"="+filepath.Join(t.TempDir(), "status"))
+	cmd := underUlimit(t, 1_600_000, "check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss")
 	if text, _ := cmd.CombinedOutput(); !regexp.MustCompile(`limit on memory was reached\s+\(\d+MiB\)`).Match(text) {
 		t.Errorf("exit status %d: %.2000s", cmd.ProcessState.ExitCode(), text)
+	}
+}
+
+// With a malloc arena per thread only some starts fail, because the threads race the
+// Go heap for address space.
+func TestEveryStartSucceedsUnderUlimit(t *testing.T) {
+	for start := range 200 {
+		if text, err := underUlimit(t, 1_600_000, "version").CombinedOutput(); err != nil {
+			t.Fatalf("start %d: %v: %.200s", start+1, err, text)
+		}
 	}
 }

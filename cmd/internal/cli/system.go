@@ -21,7 +21,6 @@ import (
 // signals.
 func System() Env {
 	program, _ := os.Executable()
-	saveAddressSpace(program)
 	// A reader that goes away is no reason to die before the exit status says
 	// what was found; see quietPipe.
 	signal.Ignore(syscall.SIGPIPE)
