@@ -52,6 +52,19 @@ func TestKeyWithoutTTLIsNotCompared(t *testing.T) {
 	}
 }
 
+func TestSteppedClockDiscardsAFalseClaim(t *testing.T) {
+	for step, suspected := range map[time.Duration]bool{time.Millisecond: true, time.Second: false, -time.Second: false} {
+		r, now := history("1 A acquired until=1000", 0), time.Now()
+		r.Upstreams = make([]string, 1)
+		r.recordClaim(r.find("A", acquired), now.Add(time.Second), []map[string]time.Time{{"": now}})
+		r.discardIfStepped(step)
+		tr := newTrials(Schedule{workload: plain})[0]
+		if tr.record(r); tr.suspected() != suspected || (r.failure == nil) != suspected {
+			t.Errorf("step of %v: got %v and the failure %v", step, tr.violations, r.failure)
+		}
+	}
+}
+
 func TestRefusedLeaseIsNoViolation(t *testing.T) {
 	for name, refuse := range map[string]func(*run){
 		"prints an error": func(r *run) { r.err = errors.New("unexpected line") },

@@ -131,12 +131,17 @@ func (t *tester) execute(ctx context.Context, s Schedule, playing chan struct{})
 	for _, c := range r.clients {
 		r.log(c, ended, "")
 	}
-	// A command computes its validity from the wall clock.
-	if step := time.Now().Round(0).Sub(r.start.Round(0)) - r.now(); step.Abs() > t.leases(0.02)+r.lag {
+	r.discardIfStepped(time.Now().Round(0).Sub(r.start.Round(0)) - r.now())
+	return r
+}
+
+// discardIfStepped drops the evidence of a run during which the wall clock gained step on the
+// monotonic one, because a command computes its validity from the wall clock.
+func (r *run) discardIfStepped(step time.Duration) {
+	if step.Abs() > r.leases(0.02)+r.lag {
 		r.events, r.claims, r.stuck = nil, nil, nil
 		r.fail(errors.New("the system clock was stepped"))
 	}
-	return r
 }
 
 // blameLease turns each way in which a command can refuse a schedule's own lease into a
