@@ -30,8 +30,9 @@ export function outcomeOf({ violations, writes, view }) {
 
 /**
  * What the exhaustive check says about the settings of a run. result is undefined until it is up
- * to date. excluded: the check lacks the run's fault. aside: these are not the selected settings.
- * @typedef {{result?: Check, busy: boolean, excluded?: boolean, aside?: boolean}} Evidence
+ * to date. except names the other faults that break a SAFE. excluded: the check lacks the run's
+ * fault. aside: these are not the selected settings, so no verdict bar qualifies them.
+ * @typedef {{result?: Check, except?: string, busy: boolean, excluded?: boolean, aside?: boolean}} Evidence
  */
 
 /**
@@ -39,11 +40,13 @@ export function outcomeOf({ violations, writes, view }) {
  * green only if the check of the selected settings is SAFE.
  * @param {Run} run @param {Evidence} evidence
  */
-export function judge(run, { result, busy, excluded, aside }) {
+export function judge(run, { result, except, busy, excluded, aside }) {
   const outcome = outcomeOf(run);
   if (outcome.tone === 'bad') return { ...outcome, scope: run === result?.run ? 'The shortest schedule that fails.' : 'One schedule that fails.' };
   if (result?.verdict === 'safe' && !excluded) {
-    return { ...outcome, tone: aside ? 'fenced' : outcome.tone, sign: signs[outcome.tone], scope: aside ? 'Every schedule is SAFE, but only for the selected faults.' : `Every schedule is SAFE ${result.answer.clause}.` };
+    if (!aside) return { ...outcome, scope: `Every schedule is SAFE ${result.answer.clause}.` };
+    const scope = except ? `SAFE for the selected faults, but ${except}.` : 'Every schedule is SAFE, but only for the selected faults.';
+    return { ...outcome, tone: 'fenced', sign: signs[outcome.tone], scope };
   }
   const others = busy ? 'The others are still being checked.' : excluded ? 'The check of all others leaves out its fault.' : 'Others may fail.';
   return { ...outcome, ...(outcome.tone === 'good' && { tone: 'open', title: 'not decided' }), scope: `This is one schedule. ${others}` };

@@ -31,7 +31,7 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
   // When the page opens, the selected schedule has the engine to itself.
   const [started, setStarted] = useState(false);
   useLayoutEffect(() => setStarted(started || !selected || !schedule.busy), [schedule.busy]);
-  const check = useCheck(backend, state && started ? checkRequest(state, protocol) : null, invalid, !selected);
+  const check = useCheck(backend, state && started ? checkRequest(state, protocol) : null, invalid, selected ? undefined : ['safe']);
   const shown = useShown(schedule, check, invalid, !protocol.scripted || state?.show === 'every');
   const playable = protocol.scripted && !shown.unplayable;
   const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded: Boolean(state && !coversSchedule(state, protocol)) };

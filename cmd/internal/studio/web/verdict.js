@@ -9,21 +9,20 @@ import { Busy, ErrorNote, OutOfDate, QueryStatus, Verdict, capital } from './par
 /** @typedef {ReturnType<typeof useCheck>} CheckState */
 
 /**
- * Requests the verdict first. Unless `brief` is set, the limit, the repairs and the effect of
- * other faults follow.
+ * Requests the verdict first. For the verdicts in `explained`, the limit, the repairs and the
+ * effect of other faults follow.
  * @param {Backend} backend
  * @param {CheckRequest | null} request
  * @param {boolean} invalid a field holds a value that the request does not reflect
  */
-export function useCheck(backend, request, invalid, brief = false) {
+export function useCheck(backend, request, invalid, explained = ['safe', 'unsafe']) {
   const query = useQuery(backend, 'check', request && { ...request, brief: true }, { wait: 150 });
-  const decided = ['safe', 'unsafe'].includes(fresh(query)?.verdict ?? '');
-  const details = useQuery(backend, 'check', decided && !brief ? { ...request, brief: true, explain: true } : null);
+  const details = useQuery(backend, 'check', explained.includes(fresh(query)?.verdict ?? '') ? { ...request, brief: true, explain: true } : null);
   return { query, details, result: query.result, stale: query.stale || invalid };
 }
 
 /** @param {CheckState} check @returns {import('./outcome.js').Evidence} */
-export const evidenceOf = ({ query, result, stale }) => ({ result: stale ? undefined : result, busy: query.busy });
+export const evidenceOf = ({ query, details, result, stale }) => ({ result: stale ? undefined : result, except: fresh(details)?.answer.except, busy: query.busy });
 
 /**
  * Chooses between a schedule and the counterexample of the same settings. The counterexample
