@@ -14,20 +14,23 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/server"
 )
 
-// The examples with their pinned libraries.
+// The examples with their pinned libraries. The slow variants wait before they print acquired,
+// so that after a pause the library has time to lose its session and to open a new one.
 var (
 	python = fixture("python", `cp examples/python/*.py "$OUT"
 		python3 -m venv "$OUT/venv"
 		"$OUT/venv/bin/pip" install -q -r examples/python/requirements.txt
 		"$OUT/venv/bin/pip" install -q --no-compile -r testdata/lint-requirements.txt
 		"$OUT/venv/bin/pip" install -q --target "$OUT/venv/old" redis==2.10.6
-		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"`)
+		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"
+		sed 's/^lock.acquire()/&; import time; [time.sleep(0.1) for _ in range(15)]/' "$OUT/kazoo_lock.py" >"$OUT/venv/slow_kazoo.py"`)
 	node = fixture("node", `cp examples/node/*.js* "$OUT"
 		cd "$OUT"
 		npm ci --ignore-scripts --no-audit --no-fund --prefer-offline`)
 	java = fixture("java", `cp examples/java/*.* "$OUT"
 		cd "$OUT"
 		mvn -q -B dependency:copy-dependencies
+		sed 's/CuratorLock/SlowCurator/; s/lock.acquire();/& for (int i = 0; i < 25; i++) Thread.sleep(100);/' CuratorLock.java >SlowCurator.java
 		javac -Xlint:all -Werror -cp 'lib/*' *.java`)
 )
 
@@ -73,22 +76,23 @@ func TestExamples(t *testing.T) {
 		schedule    string // the only one to run without the tag exhaustive; "-" is none
 	}
 	concurrently(t, 2, map[string]exampleCase{
-		"redis-py":          {"redis_lock.py", "--target redis", 1, "", ""},
-		"redis-py blocking": {"redis_blocking_lock.py", "--target redis", 1, "", "-"},
-		"redis-py 2.10.6":   {"venv/old/without_lua.py", "--target redis", 1, wrongRelease + " recoverable", "release.2:delay-response"},
-		"Pottery":           {"pottery_lock.py", "--target redlock", 1, "", "renew.1:delay-request@2,3"},
-		"Pottery, restart":  {"pottery_lock.py", "--target redlock --faults restart", 1, exclusion, "-"},
-		"redsync":           {"redsync.go", "--target redlock", 1, "", "-"},
-		"redsync, 5 nodes":  {"redsync.go", "--target redlock --nodes 5", 1, "", "-"},
-		"PostgreSQL":        {"postgres_lock.py", "--target postgres", 1, "", "renew.1:delay-request"},
-		"kazoo":             {"kazoo_lock.py", "--target zookeeper", 2, "", "acquired:pause"},
-		"kazoo, early loss": {"kazoo_lock.py", "--target zookeeper --replay acquire.5:pause --runs 25", 1, "", "-"},
-		"ioredis upstream":  {"redis_lock.js", "--upstream", 1, "", "release.1:delay-request"},
-		"BullMQ":            {"bullmq_lock.js", "--target redis", 2, exclusion, "-"},
-		"Redisson":          {"RedissonLock.java", "--target redis", 3, exclusion, "-"},
-		"Curator":           {"CuratorLock.java", "--target zookeeper", 3, "", "acquired:partition"},
-		"etcd":              {"etcd.go", "--target etcd", 2, exclusion, "acquired:crash"},
-		"Consul":            {"consul_lock.py", "--target consul", 1, "", "-"},
+		"redis-py":            {"redis_lock.py", "--target redis", 1, "", ""},
+		"redis-py blocking":   {"redis_blocking_lock.py", "--target redis", 1, "", "-"},
+		"redis-py 2.10.6":     {"venv/old/without_lua.py", "--target redis", 1, wrongRelease + " recoverable", "release.2:delay-response"},
+		"Pottery":             {"pottery_lock.py", "--target redlock", 1, "", "renew.1:delay-request@2,3"},
+		"Pottery, restart":    {"pottery_lock.py", "--target redlock --faults restart", 1, exclusion, "-"},
+		"redsync":             {"redsync.go", "--target redlock", 1, "", "-"},
+		"redsync, 5 nodes":    {"redsync.go", "--target redlock --nodes 5", 1, "", "-"},
+		"PostgreSQL":          {"postgres_lock.py", "--target postgres", 1, "", "renew.1:delay-request"},
+		"kazoo":               {"kazoo_lock.py", "--target zookeeper", 2, "", "acquired:pause"},
+		"kazoo, early loss":   {"venv/slow_kazoo.py", "--target zookeeper --runs 1 --replay acquire.5:pause", 2, "", ""},
+		"ioredis upstream":    {"redis_lock.js", "--upstream", 1, "", "release.1:delay-request"},
+		"BullMQ":              {"bullmq_lock.js", "--target redis", 2, exclusion, "-"},
+		"Redisson":            {"RedissonLock.java", "--target redis", 3, exclusion, "-"},
+		"Curator":             {"CuratorLock.java", "--target zookeeper", 3, "", "acquired:partition"},
+		"Curator, early loss": {"SlowCurator.java", "--target zookeeper --runs 1 --replay acquire.5:pause", 3, "", "-"},
+		"etcd":                {"etcd.go", "--target etcd", 2, exclusion, "acquired:crash"},
+		"Consul":              {"consul_lock.py", "--target consul", 1, "", "-"},
 	}, func(t *testing.T, c exampleCase) {
 		if c.schedule == "-" {
 			needExhaustive(t)

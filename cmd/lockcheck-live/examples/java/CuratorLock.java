@@ -6,11 +6,14 @@ import org.apache.curator.retry.RetryForever;
 
 /** Curator's InterProcessMutex, given up as soon as the connection is. Needs --target zookeeper. */
 public class CuratorLock {
+    private static volatile boolean disconnected;
+
     public static void main(String[] args) throws Exception {
         int session = Integer.parseInt(System.getenv("LOCK_TTL_MS"));
         try (CuratorFramework client = CuratorFrameworkFactory.newClient(System.getenv("LOCK_ADDR"), session, session, new RetryForever(100))) {
             client.getConnectionStateListenable().addListener((source, state) -> {
                 if (!state.isConnected()) {
+                    disconnected = true;
                     System.out.println("lost");
                 }
             });
@@ -22,7 +25,7 @@ public class CuratorLock {
             lines.nextLine();
             lock.acquire();
             System.out.println("acquired");
-            if (!client.getZookeeperClient().isConnected()) { // the listener may have run before that line
+            if (disconnected) { // the listener may have run before that line
                 System.out.println("lost");
             }
             lines.nextLine();

@@ -1,13 +1,17 @@
 """kazoo's Lock, given up as soon as the connection is. Needs --target zookeeper."""
 
 import os
+import threading
 
 from kazoo.client import KazooClient
 from kazoo.protocol.states import KazooState
 
+disconnected = threading.Event()
+
 
 def on_state(state: str) -> None:
     if state != KazooState.CONNECTED:
+        disconnected.set()
         os.write(1, b"lost\n")  # one write, because another thread prints too
 
 
@@ -19,7 +23,8 @@ print("ready")
 input()
 lock.acquire()
 os.write(1, b"acquired\n")
-on_state(client.state)  # the connection may have broken before that line
+if disconnected.is_set():  # the listener may have run before that line
+    os.write(1, b"lost\n")
 input()
 lock.release()
 os.write(1, b"released\n")
