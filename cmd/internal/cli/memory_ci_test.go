@@ -110,10 +110,11 @@ func peakOf(t *testing.T, args ...string) (stdout string, peak int) {
 	return string(text), peak >> 10
 }
 
-// underUlimit returns a command that runs lockcheck with that much address space.
-func underUlimit(t *testing.T, kib int, args string) *exec.Cmd {
+// underUlimit returns a command that runs lockcheck with little address space. Below
+// about 1,400,000 KiB the Go runtime itself sometimes cannot start.
+func underUlimit(t *testing.T, args string) *exec.Cmd {
 	t.Helper()
-	cmd := exec.Command("sh", "-c", fmt.Sprintf(`ulimit -v %d && exec "$0" %s`, kib, args), os.Args[0])
+	cmd := exec.Command("sh", "-c", `ulimit -v 1600000 && exec "$0" `+args, os.Args[0])
 	// Each thread reserves a stack, so the outcome would depend on the number of cores.
 	cmd.Env = append(os.Environ(), "GOMAXPROCS=2", statusFile+"="+filepath.Join(t.TempDir(), "status"))
 	return cmd
@@ -121,7 +122,7 @@ func underUlimit(t *testing.T, kib int, args string) *exec.Cmd {
 
 // A timed search cannot continue on disk, so it ends at the default limit.
 func TestDefaultMemoryRespectsUlimit(t *testing.T) {
-	cmd := underUlimit(t, 1_600_000, "check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss")
+	cmd := underUlimit(t, "check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss")
 	if text, _ := cmd.CombinedOutput(); !regexp.MustCompile(`limit on memory was reached\s+\(\d+MiB\)`).Match(text) {
 		t.Errorf("exit status %d: %.2000s", cmd.ProcessState.ExitCode(), text)
 	}
@@ -129,9 +130,9 @@ func TestDefaultMemoryRespectsUlimit(t *testing.T) {
 
 // With a malloc arena per thread only some starts fail, because the threads race the
 // Go heap for address space.
-func TestEveryStartSucceedsUnderUlimit(t *testing.T) {
+func TestStartsReliablyUnderUlimit(t *testing.T) {
 	for start := range 200 {
-		if text, err := underUlimit(t, 1_600_000, "version").CombinedOutput(); err != nil {
+		if text, err := underUlimit(t, "version").CombinedOutput(); err != nil {
 			t.Fatalf("start %d: %v: %.200s", start+1, err, text)
 		}
 	}
