@@ -31,10 +31,13 @@ function useSide({ backend, catalog }, state, { invalid, selected }) {
   // When the page opens, the selected schedule has the engine to itself.
   const [started, setStarted] = useState(false);
   useLayoutEffect(() => setStarted(started || !selected || !schedule.busy), [schedule.busy]);
-  const check = useCheck(backend, state && started ? checkRequest(state, protocol) : null, invalid, selected ? undefined : ['safe']);
+  const excluded = Boolean(state && !coversSchedule(state, protocol));
+  // The other side has no verdict bar, and only shows the exceptions to a SAFE.
+  const explained = selected ? undefined : excluded ? [] : ['safe'];
+  const check = useCheck(backend, state && started ? checkRequest(state, protocol) : null, invalid, explained);
   const shown = useShown(schedule, check, invalid, !protocol.scripted || state?.show === 'every');
   const playable = protocol.scripted && !shown.unplayable;
-  const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded: Boolean(state && !coversSchedule(state, protocol)) };
+  const evidence = { ...evidenceOf(check), busy: check.query.busy || !started, excluded };
   return { ...shown, run: playable || shown.isFound ? shown.run : undefined, check, evidence, started, playable };
 }
 
