@@ -30,7 +30,7 @@ var (
 	java = fixture("java", `cp examples/java/*.* "$OUT"
 		cd "$OUT"
 		mvn -q -B dependency:copy-dependencies
-		sed 's/CuratorLock/SlowCurator/; s/lock.acquire();/& for (int i = 0; i < 25; i++) Thread.sleep(100);/' CuratorLock.java >SlowCurator.java
+		sed 's/CuratorLock/SlowCurator/; s/lock.acquire();/& for (int i = 0; i < 50; i++) Thread.sleep(100);/' CuratorLock.java >SlowCurator.java
 		javac -Xlint:all -Werror -cp 'lib/*' *.java`)
 )
 
