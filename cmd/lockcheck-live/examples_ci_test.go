@@ -23,14 +23,14 @@ var (
 		"$OUT/venv/bin/pip" install -q --no-compile -r testdata/lint-requirements.txt
 		"$OUT/venv/bin/pip" install -q --target "$OUT/venv/old" redis==2.10.6
 		sed 's,ttl_ms / 1000,&\, lock_class=redis.lock.Lock,' "$OUT/redis_lock.py" >"$OUT/venv/old/without_lua.py"
-		sed 's/^lock.acquire()/&; import time; [time.sleep(0.1) for _ in range(15)]/' "$OUT/kazoo_lock.py" >"$OUT/venv/slow_kazoo.py"`)
+		sed '/"acquired/i import time; [time.sleep(0.1) for _ in range(15)]' "$OUT/kazoo_lock.py" >"$OUT/venv/slow_kazoo.py"`)
 	node = fixture("node", `cp examples/node/*.js* "$OUT"
 		cd "$OUT"
 		npm ci --ignore-scripts --no-audit --no-fund --prefer-offline`)
 	java = fixture("java", `cp examples/java/*.* "$OUT"
 		cd "$OUT"
 		mvn -q -B dependency:copy-dependencies
-		sed 's/CuratorLock/SlowCurator/; s/lock.acquire();/& for (int i = 0; i < 50; i++) Thread.sleep(100);/' CuratorLock.java >SlowCurator.java
+		sed 's/CuratorLock/SlowCurator/; /"acquired/i for (int i = 0; i < 50; i++) Thread.sleep(100);' CuratorLock.java >SlowCurator.java
 		javac -Xlint:all -Werror -cp 'lib/*' *.java`)
 )
 

@@ -6,12 +6,13 @@ import threading
 from kazoo.client import KazooClient
 from kazoo.protocol.states import KazooState
 
-disconnected = threading.Event()
+expired = threading.Event()
 
 
 def on_state(state: str) -> None:
+    if state == KazooState.LOST:
+        expired.set()
     if state != KazooState.CONNECTED:
-        disconnected.set()
         os.write(1, b"lost\n")  # one write, because another thread prints too
 
 
@@ -22,9 +23,13 @@ lock = client.Lock("/" + os.environ["LOCK_NAME"])
 print("ready")
 input()
 lock.acquire()
+while expired.is_set():  # the lock may belong to the old session
+    expired.clear()
+    lock.release()
+    lock.acquire()
 os.write(1, b"acquired\n")
-if disconnected.is_set():  # the listener may have run before that line
-    os.write(1, b"lost\n")
+if client.state != KazooState.CONNECTED or expired.is_set():
+    os.write(1, b"lost\n")  # the listener may have run before the line above
 input()
 lock.release()
 os.write(1, b"released\n")
