@@ -7,13 +7,13 @@ var lessons = []Lesson{
 		ID: "longer-ttl", Title: "Why a longer TTL is not a fix",
 		Text: []string{
 			"A lease expires at the lock service, and its holder is not told. A client that pauses for longer than the rest of its lease resumes as if nothing had happened. Garbage collection, a VM migration or a sleeping laptop can cause that, and a delayed packet has the same effect.",
-			"A longer TTL only moves the threshold: one TTL tolerates a pause of 9 seconds, another 59, and nothing bounds a pause. It also makes every client wait longer after a holder crashes.",
+			"A longer TTL only moves the threshold: the pause and the work together must fit into the lease, and nothing bounds a pause. It also makes every client wait longer after a holder crashes.",
 			"Checking the clock before the write does not help: the pause can come between the check and the write.",
 		},
 		Claims: []Claim{
-			{ID: "ttl-10-9", Text: "TTL 10 s, one pause of at most 9 s: nothing goes wrong.", Setup: ttl("10s", "9s", "none"), Timing: "bounded", Verdict: "safe"},
+			{ID: "ttl-10-9", Text: "TTL 10 s, one pause of at most 9 s: no stale write, if the work takes no time.", Setup: ttl("10s", "9s", "none"), Timing: "bounded", Verdict: "safe"},
 			{ID: "ttl-10-15", Text: "TTL 10 s, one pause of at most 15 s: a stale write is accepted.", Setup: ttl("10s", "15s", "none"), Timing: "bounded", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
-			{ID: "ttl-60-15", Text: "TTL 60 s, one pause of at most 15 s: nothing goes wrong.", Setup: ttl("60s", "15s", "none"), Timing: "bounded", Verdict: "safe"},
+			{ID: "ttl-60-15", Text: "TTL 60 s, one pause of at most 15 s: no stale write, if the work takes no time.", Setup: ttl("60s", "15s", "none"), Timing: "bounded", Verdict: "safe"},
 			{ID: "ttl-60-61", Text: "TTL 60 s, one pause of at most 61 s: a stale write is accepted.", Setup: ttl("60s", "61s", "none"), Timing: "bounded", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
 			{ID: "ttl-watchdog", Text: "A watchdog that renews the lease does not help either: it pauses with its client.", Setup: Setup{Protocol: "ttl-watchdog", Faults: "pause=1"}, Timing: "any", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
 		},
