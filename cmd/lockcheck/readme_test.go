@@ -60,3 +60,18 @@ func TestReadmeSQLIsTheRecipes(t *testing.T) {
 		}
 	}
 }
+
+// Users copy the gate, so it must cover a job that reads, and fail if that job's reads are not fenced.
+func TestReadmeGateCoversAReadingJob(t *testing.T) {
+	text := strings.ReplaceAll(manual(t)[*manualRoot+"/README.md"], "\\\n", "")
+	gate := regexp.MustCompile(`(?m)^lockcheck (compare .* --expect safe)$`).FindStringSubmatch(text)
+	if gate == nil {
+		t.Fatal("the README has no gate")
+	}
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	for want, args := range []string{gate[1], strings.Replace(gate[1], "--reads fenced", "--reads plain", 1)} {
+		if _, status := runProgram(t, args); status != want {
+			t.Errorf("%s: exit status %d, want %d", args, status, want)
+		}
+	}
+}
