@@ -45,8 +45,8 @@ export function judge(run, { result, except, busy, excluded, aside }) {
   if (outcome.tone === 'bad') return { ...outcome, scope: run === result?.run ? 'The shortest schedule that fails.' : 'One schedule that fails.' };
   if (result?.verdict === 'safe' && !excluded) {
     if (!aside) return { ...outcome, scope: `Every schedule is SAFE ${result.answer.clause}.` };
-    const scope = except ? `SAFE for the selected faults, but ${except}.` : 'Every schedule is SAFE, but only for the selected faults.';
-    return { ...outcome, tone: 'fenced', sign: signs[outcome.tone], scope };
+    const scope = except ? 'SAFE for the selected faults, but' : 'Every schedule is SAFE, but only for the selected faults.';
+    return { ...outcome, tone: 'fenced', sign: signs[outcome.tone], scope, except };
   }
   const others = busy ? 'The others are still being checked.' : excluded ? 'The check of all others leaves out its fault.' : 'Others may fail.';
   return { ...outcome, ...(outcome.tone === 'good' && { tone: 'open', title: 'not decided' }), scope: `This is one schedule. ${others}` };
