@@ -62,7 +62,9 @@ func TestEachTabOpensOnItsLesson(t *testing.T) {
 
 func TestCodeAndLessons(t *testing.T) {
 	b := open(t, inBrowser(), "#v=1&protocol=ttl&tab=code", usual)
-	b.says("pre.code", "--guard reject-lower")
+	for _, flag := range []string{"--guard reject-lower", "--reads fenced", "--workload rmw"} {
+		b.says("pre.code", flag)
+	}
 	b.click(`[name="fence"][value="false"]`)
 	b.says(".notes", "Storage checks nothing")
 	b.click("#recipe button")

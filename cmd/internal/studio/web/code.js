@@ -11,7 +11,9 @@ export function CodeTab({ backend, state, catalog, openTab }) {
   const [fence, setFence] = useState(true);
   const protocol = protocolOf(catalog, state.protocol);
   const unfenced = valueOf(state, protocol, 'guard') === 'none' && paramOf(protocol, 'guard')?.values?.includes('reject-lower');
-  const shown = unfenced && fence ? withParams(state, catalog, { guard: 'reject-lower' }) : state;
+  // The client fences its reads, so its sample job and its check command should read too.
+  const reading = ['write', 'rmw'].includes(valueOf(state, protocol, 'workload')) && { workload: 'rmw', reads: 'fenced' };
+  const shown = unfenced && fence ? withParams(state, catalog, { guard: 'reject-lower', ...reading }) : state;
   const asked = useQuery(backend, 'code', { setup: checkRequest(shown, protocolOf(catalog, shown.protocol), 'bounded').setup }, {});
   const [name, setName] = useState('');
   const { files = [], notes = [], recipe, warning } = asked.result ?? {};
