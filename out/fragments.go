@@ -26,7 +26,7 @@ type Answer struct {
 	Except    string       `json:"except"`    // continues that of a SAFE: "NOT for a Redis failover"
 	Sentences []string     `json:"sentences"` // the cause or the promise, and the limit
 	Exposed   string       `json:"exposed"`   // says what the faults that a SAFE left out do, or introduces Risks
-	Risks     []string     `json:"risks"`     // each lists such faults, and then what helps
+	Risks     []string     `json:"risks"`     // each names a harm, with the flags that show it
 	Facts     []AnswerFact `json:"facts"`     // the fix, the assumptions, and what was checked
 }
 
@@ -43,13 +43,13 @@ func AnswerOf(r *report.Report) Answer {
 	sentences := slices.Concat([]string{describe.Cause(r, r.Violation())}, describe.Promise(r), describe.TimingClaim(r))
 	switch r.Result.Verdict {
 	case checker.Safe:
-		heading, items := describe.Exposed(r)
-		a.Exposed, a.Risks = heading, append(a.Risks, items...)
-		if r.Exposure != nil {
-			facts = facts.With("Also", describe.LesserHarm(r, r.Exposure.Faults)...)
-			if len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
-				a.Except = strings.Join(slices.DeleteFunc([]string{a.Except, "some other faults are not decided"}, isEmpty), "; ")
-			}
+		heading, risks := describe.Exposed(r)
+		a.Exposed = heading
+		for _, risk := range risks {
+			a.Risks = append(a.Risks, risk.String())
+		}
+		if r.Exposure != nil && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
+			a.Except = strings.Join(slices.DeleteFunc([]string{a.Except, "some other faults are not decided"}, isEmpty), "; ")
 		}
 		facts = facts.With("Left out", describe.Unmodelled(r)).With("Untested", describe.Unchecked(r)).With("Checked", describe.Searched(r))
 	case checker.Incomplete:

@@ -111,7 +111,7 @@ const VersionCheck = "version-check"
 type Replacement struct {
 	Faults []string `yaml:"faults"` // the kinds that it cures, or none for all; the entry's Recipe is never offered against them
 	Title  string   `yaml:"title"`  // an imperative clause, with its condition
-	Recipe string   `yaml:"recipe"` // as in [Entry.Recipe]
+	Recipe string   `yaml:"recipe"` // as in [Entry.Recipe]; empty if Title is advice that needs no code
 }
 
 // Exemption says why a kind of fault cannot affect a lock.
@@ -286,7 +286,7 @@ func (e *Entry) shareWithFamily(from Entry) {
 	e.Takeover.inherit(from.Takeover)
 	e.Recipe = cmp.Or(e.Recipe, from.Recipe)
 	e.Language = cmp.Or(e.Language, from.Language)
-	if e.Replacement.Recipe == "" {
+	if e.Replacement.Title == "" {
 		e.Replacement = from.Replacement
 	}
 }

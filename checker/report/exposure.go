@@ -1,6 +1,10 @@
 package report
 
-import "slices"
+import (
+	"slices"
+
+	"lockcheck/checker"
+)
 
 // Exposure says what the faults that a check did not ask about do to the lock, and what a
 // repair leaves. It never affects the verdict.
@@ -12,8 +16,13 @@ type Exposure struct {
 	Faults []FaultEffect
 	// Timed says that they were checked with the durations, one fault at a time.
 	Timed bool
-	// Fix is the most useful repair, or nil if none is needed or none helps.
+	// Fix is the most useful repair of the lock itself, or nil if none is needed or none helps.
 	Fix *Fix
+	// Version is the version check, which protects one record under any lock. It is set if Fix can
+	// leave data at risk, or has no recipe.
+	Version *Fix
+	// VersionFirst says that Version is the better repair, because the lock has no token or its token can fail.
+	VersionFirst bool
 	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
 	Lease *LongerLease
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
@@ -32,6 +41,14 @@ type Exposure struct {
 	VersionCheck bool
 	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.
 	Replacement *Replacement
+}
+
+// Best returns the repair that every command names first, or nil.
+func (e *Exposure) Best() *Fix {
+	if e.VersionFirst {
+		return e.Version
+	}
+	return e.Fix
 }
 
 // LongerLease is a lease that covers the work, and the requested pause and delay, with headroom.
@@ -71,6 +88,15 @@ type Fix struct {
 	Fencing bool
 	// Reading may be nil. If such a job is safe, Flags include its flags, and Command checks it.
 	Reading *ReadingJob
+	// After is the title of another repair that this one needs, or empty. Flags and Command include it.
+	After string
+	// Leaves is a property that the check still violates with the repair, or empty. Command then
+	// selects the property that the repair restores.
+	Leaves string
+	// NeedsFault says that the repair only stops the violation that happens without any fault.
+	NeedsFault bool
+	// Unverified says that Command is not known to be SAFE.
+	Unverified bool
 }
 
 // FaultEffect is what one kind of fault does.
@@ -85,6 +111,8 @@ type FaultEffect struct {
 	From string
 	// Combined says that it breaks the lock, or does so from that size, only together with the check's own faults.
 	Combined bool
+	// Flags make "lockcheck check" show a harm, in place of the check's own faults. They may be empty.
+	Flags string
 	// Reason says why the lock is immune.
 	Reason string
 	// ActsAs is the kind of fault that this one can still cause, although the lock is immune.
@@ -114,6 +142,31 @@ const (
 	NotModelled Outcome = "not-modelled" // the model has no rule for it, or it never fired
 	NotDecided  Outcome = "undecided"    // a budget ran out
 )
+
+// Classify says what the faults of a search do: [Breaks] if it violates one of the severe
+// properties, [Minor] if it violates only others, [Harmless] or [NotDecided]. Every command
+// judges a search with it. The effect has no Kind.
+func Classify(res *checker.Result, severe []string) FaultEffect {
+	var violated []string
+	holds, open := false, false
+	for _, q := range res.Properties { // the most severe first
+		switch isSevere := slices.Contains(severe, q.Name); {
+		case q.Decision == checker.Violated && isSevere:
+			return FaultEffect{Outcome: Breaks, Property: q.Name}
+		case q.Decision == checker.Violated:
+			violated = append(violated, q.Name)
+		case isSevere:
+			holds, open = true, open || q.Decision != checker.Holds
+		}
+	}
+	switch {
+	case open, !holds && res.Verdict != checker.Safe, slices.Contains(violated, RunTimeError): // a step that fails ends its run
+		return FaultEffect{Outcome: NotDecided}
+	case violated != nil:
+		return FaultEffect{Outcome: Minor, Property: violated[0], Trial: &Trial{Violated: violated}}
+	}
+	return FaultEffect{Outcome: Harmless, Trial: &Trial{}}
+}
 
 // WithOutcome returns the effects that have an outcome.
 func WithOutcome(effects []FaultEffect, o Outcome) []FaultEffect {

@@ -38,13 +38,7 @@ func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error 
 func (p *Plan) complete(ctx context.Context, r *report.Report, d Details, otherFaults bool) error {
 	err := p.AddMargin(ctx, r)
 	if err == nil && d.Repairs {
-		err = cmp.Or(p.extend(ctx, r, limits.AddWorkLimit), p.AddRepairs(ctx, r))
-		if p.PlanOf(r) == p {
-			r.Renewal = caveat.Renewal(p.config())
-		}
-	}
-	if err == nil && otherFaults {
-		err = p.extend(ctx, r, exposure.Add)
+		err = p.addAdvice(ctx, r, otherFaults)
 	}
 	if err == nil && d.Branches {
 		err = p.AddBranches(r)
@@ -57,6 +51,21 @@ func (p *Plan) complete(ctx context.Context, r *report.Report, d Details, otherF
 		p.suggestCommand(r.Single)
 	}
 	return err
+}
+
+// addAdvice runs the analyses side by side. They set different fields of the report.
+func (p *Plan) addAdvice(ctx context.Context, r *report.Report, otherFaults bool) error {
+	if p.PlanOf(r) == p {
+		r.Renewal = caveat.Renewal(p.config())
+	}
+	var exposureErr, repairErr error
+	workErr := p.extend(ctx, r, limits.AddWorkLimit)
+	subject.Together(p.config(), func() {
+		if otherFaults {
+			exposureErr = p.extend(ctx, r, exposure.Add)
+		}
+	}, func() { repairErr = p.AddRepairs(ctx, r) })
+	return cmp.Or(workErr, repairErr, exposureErr)
 }
 
 func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
@@ -109,7 +118,22 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 // pause or a fault that spares a blind write, and which flags prevent that. It returns nil if
 // the lock protects no data.
 func (p *Plan) ReadingJob(ctx context.Context) (*report.ReadingJob, error) {
-	return exposure.Reading(ctx, p.subject())
+	e, err := exposure.Survey(ctx, p.subject(), exposure.Query{Reading: true, Thorough: true})
+	return cmp.Or(e, &report.Exposure{}).Reading, err
+}
+
+// Advise returns what a table of faults or of limits needs beside its own results: the effect of
+// each of some kinds of fault, what those and a pause do to a job that reads first and, if repair
+// is not nil, the repairs that a check of that plan gives. It returns nil for a plan without
+// properties.
+func (p *Plan) Advise(ctx context.Context, kinds []string, repair *Plan) (*report.Exposure, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	q := exposure.Query{Kinds: append([]string{}, kinds...), Reading: true}
+	if repair != nil {
+		q.RepairOf = new(repair.subject())
+	}
+	return exposure.Survey(ctx, p.subject(), q)
 }
 
 // Example returns a run that illustrates the SAFE result r, as a property of kind
@@ -145,10 +169,6 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 			p = p.PlanOf(r)
 		}
 	}
-	e, err := advice.Explain(ctx, p.subject())
-	if err != nil {
-		return nil, err
-	}
 	var kinds []string
 	if p.Request.Faults != "" {
 		kinds = []string{}
@@ -160,9 +180,17 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	if timed, _ := p.AsTimed(); timed != nil { // the user gave durations, and wants to know what they withstand
 		table = timed
 	}
-	e.Report.Renewal = caveat.Renewal(table.config())
-	if e.Report.Exposure, err = exposure.Table(ctx, table.subject(), kinds); err != nil || p.Target.Entry != nil {
-		return e, err
+	var e *report.Explanation
+	var effects *report.Exposure
+	var err, tableErr error
+	subject.Together(p.config(), func() { e, err = advice.Explain(ctx, p.subject()) }, func() {
+		effects, tableErr = exposure.Survey(ctx, table.subject(), exposure.Query{Kinds: kinds, Reading: true, RepairOf: new(table.subject()), Thorough: true})
+	})
+	if err = cmp.Or(err, tableErr); err != nil {
+		return nil, err
+	}
+	if e.Report.Renewal, e.Report.Exposure = caveat.Renewal(table.config()), effects; p.Target.Entry != nil {
+		return e, nil
 	}
 	for _, q := range slices.Compact([]*Plan{p, table}) {
 		if kinds == nil { // every fault was tried

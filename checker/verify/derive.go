@@ -35,6 +35,13 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 		loop.MaxStates = cmp.Or(loop.MaxStates, loopZones)
 		return loopTarget(c.Loop).Plan(loop)
 	}
+	if c.Protocol != "" {
+		other, err := Library(c.Protocol)
+		if err != nil {
+			return nil, err
+		}
+		return other.Plan(Request{Limits: Limits{Workers: req.Workers, Memory: req.Memory}})
+	}
 	if c.Options != nil {
 		changed, err := t.Resolve(Request{Params: c.Options, LoopOptions: req.LoopOptions})
 		if err != nil {
@@ -95,13 +102,10 @@ func (p *Plan) config() *subject.Config {
 		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: &t.answers,
 		Model: p.Model, Settings: p.Settings, Defaults: p.defaults, Properties: p.Properties, Immune: p.inapplicable,
 		Deadlock: p.Deadlock, Ranks: p.Ranks,
-		Asked: *req, Variant: p.variantParams(), Used: p.used, Implied: p.implied,
+		Asked: *req, Variant: p.variantParams(), Used: p.used, Implied: p.implied, Progress: p.showProgress(),
 	}
 	if p.Warnings != nil {
 		c.Warnings = p.Warnings.Diagnostics
-	}
-	if show := req.Progress; show != nil {
-		c.Progress = func(s checker.Progress, task string) { show(Progress{Progress: s, Task: task}) }
 	}
 	return c
 }
@@ -182,10 +186,8 @@ func (r runner) Command(purpose subject.Purpose) string {
 
 func (r runner) CommandWith(params map[string]string, properties ...string) string {
 	req := r.asked
-	if selects := len(req.Properties)+len(r.Target.entry().Properties) > 0; selects && !r.allProperties() && len(req.Invariants) == 0 {
-		if added := slices.DeleteFunc(slices.Clone(properties), func(name string) bool { return slices.Contains(r.Properties, name) }); len(added) > 0 {
-			req.Properties = slices.Concat(r.Properties, added)
-		}
+	if properties != nil {
+		req.Properties, req.Invariants = properties, nil
 	}
 	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
 	req.NoFencing = req.NoFencing && params[r.Target.FlagOf("guard")] == ""

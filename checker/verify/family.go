@@ -40,11 +40,42 @@ func everyFault(m *murphi.Model, faults []murphi.FaultBudget, budget int) murphi
 
 func hasBudget(f murphi.FaultBudget) bool { return f.Max != murphi.Unbounded }
 
+// relatives are the plans that derive from one request. They may be made and searched concurrently.
+type relatives struct {
+	lineages sync.Map   // *lineage, by what a type-checked model depends on apart from faults
+	progress sync.Mutex // keeps the reports of their searches from overlapping
+}
+
+// A lineage holds the plans whose models a relative may adopt. It is locked while a model is
+// chosen or built, so that concurrent probes of one repair type-check it once.
+type lineage struct {
+	sync.Mutex
+	plans []*Plan
+}
+
+func (p *Plan) lineage() *lineage {
+	l, _ := p.relatives.lineages.LoadOrStore(fmt.Sprintf("%q %q %t", p.recipe.Variant, p.structure(), p.recipe.Bounded), &lineage{})
+	return l.(*lineage)
+}
+
+// showProgress returns the request's progress function for a task, or nil.
+func (p *Plan) showProgress() func(s checker.Progress, task string) {
+	show, shared := p.Request.Progress, p.relatives
+	if show == nil {
+		return nil
+	}
+	return func(s checker.Progress, task string) {
+		shared.progress.Lock()
+		defer shared.progress.Unlock()
+		show(Progress{Progress: s, Task: task})
+	}
+}
+
 // adoptRelative gives a derived plan the model of an earlier one, if it can. A budget is a
 // counter in the model, so a probe's model gets one for every kind. The probes of the other
 // kinds then fit it too, and the counters that they do not use stay constant.
 func (p *Plan) adoptRelative() bool {
-	for _, donor := range slices.Backward(*p.relatives) {
+	for _, donor := range slices.Backward(p.lineage().plans) {
 		if p.fits(donor, true) && p.adopt(donor) {
 			return true
 		}

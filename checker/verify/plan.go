@@ -54,11 +54,11 @@ type Plan struct {
 	implied      bool              // likewise
 
 	// Of a derived plan:
-	relatives *[]*Plan // the plans of the same origin whose models it may adopt
-	varies    bool     // its family is likely to be searched under further faults
-	probe     bool     // see subject.Change
-	advisory  bool     // likewise
-	noTraces  bool     // set during a search
+	relatives *relatives
+	varies    bool // its family is likely to be searched under further faults
+	probe     bool // see subject.Change
+	advisory  bool // likewise
+	noTraces  bool // set during a search
 
 	cluster checker.Cluster // set during [Plan.CheckOn]
 }
@@ -86,7 +86,7 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{Target: t, Request: req, relatives: new([]*Plan)}
+	p := &Plan{Target: t, Request: req, relatives: new(relatives)}
 	switch err := p.configure(subject.Change{}, reuse); {
 	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
 		return nil, withSources(err, req.Sources)
@@ -105,7 +105,7 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 
 // newPlan makes a plan that shares nothing. Of the change, only the task and the edits of the model count.
 func (t *Target) newPlan(req Request, c subject.Change) (*Plan, error) {
-	p := &Plan{Target: t, Request: req, task: c.Task, relatives: new([]*Plan)}
+	p := &Plan{Target: t, Request: req, task: c.Task, relatives: new(relatives)}
 	return p, p.configure(c, nil)
 }
 
@@ -125,10 +125,8 @@ func (p *Plan) configure(c subject.Change, reuse func(*Plan) bool) error {
 	if err := p.resolve(); err != nil {
 		return err
 	}
-	if reuse == nil || !reuse(p) {
-		if err := p.build(c.Edit); err != nil {
-			return err
-		}
+	if err := p.reuseOrBuild(reuse, c.Edit); err != nil {
+		return err
 	}
 	if why := subject.Refusal(p.Model); why != "" {
 		return fmt.Errorf("%s: %s", t.Name, phrase.OneLine(why))
@@ -182,7 +180,17 @@ func (p *Plan) resolve() error {
 	return nil
 }
 
-// build makes the model of the recipe, and checks its types.
+func (p *Plan) reuseOrBuild(reuse func(*Plan) bool, edit func(*syntax.Model, *murphi.Settings) error) error {
+	l := p.lineage()
+	l.Lock()
+	defer l.Unlock()
+	if reuse != nil && reuse(p) {
+		return nil
+	}
+	return p.build(edit)
+}
+
+// build makes the model of the recipe, and checks its types. The plan's lineage must be locked.
 func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	t, r := p.Target, p.recipe
 	extended := p.Model != t.Peek()
@@ -221,7 +229,8 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	}
 	p.family = &family{faults: everyFault(m, p.Settings.Faults, murphi.Unbounded), programs: map[string]*compiled{}}
 	if edit == nil && !extended {
-		*p.relatives = append(*p.relatives, new(*p))
+		l := p.lineage()
+		l.plans = append(l.plans, new(*p))
 	}
 	return nil
 }

@@ -42,7 +42,8 @@ func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
 func (pl *Planner) Release(p *Plan) {
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
-	p.graph, *p.relatives = nil, nil // they may be large
+	p.graph = nil // it and the relatives may be large
+	p.relatives.lineages.Clear()
 	pl.idle = append(pl.idle, p)
 	if len(pl.idle) > pl.Capacity {
 		pl.idle = slices.Delete(pl.idle, 0, 1)

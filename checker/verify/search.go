@@ -152,8 +152,8 @@ func (p *Plan) options(l Limits) checker.Options {
 			opt.Awaited = slices.Concat(p.Properties, p.implicit)
 		}
 	}
-	if show := p.Request.Progress; show != nil {
-		opt.Progress = func(s checker.Progress) { show(Progress{Progress: s, Task: p.task}) }
+	if show := p.showProgress(); show != nil {
+		opt.Progress = func(s checker.Progress) { show(s, p.task) }
 	}
 	return opt
 }

@@ -148,7 +148,7 @@ properties: [no-stale-write, no-lost-update, grant-exclusion, no-false-start, re
 restriction: no pause after the extension
 verdict: unsafe
 repairs:
-  - {params: {extend: owner}, title: "the holder extends its own keys before it writes, and never pauses after that"}
+  - {params: {extend: owner}, title: an extension only prolongs keys that are still the holder's}
 ---
 name: redlock-blind-release
 spec: redlock.murphi
@@ -209,6 +209,9 @@ notes:
 faults: "pause,delay,crash"
 versions: node-redlock 5.0.0-beta.2
 language: javascript
+repairs:
+  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {check: final}, title: your code checks the returned expiration before it starts}
 restriction: requests to the nodes time out
 verdict: unsafe
 takeover:

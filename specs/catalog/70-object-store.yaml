@@ -74,7 +74,8 @@ sources:
   retry: *file
 cannot-change: [takeover, guard, release, retry]
 verdict: unsafe
-remark: Terraform has no setting for expiry, fencing or a conditional delete. To avoid overlapping runs, also serialize them in your CI system.
+remark: Terraform has no setting for expiry, fencing or a conditional delete.
+replacement: {title: "serialize the runs in your CI system, so that no two overlap"}
 repairs:
   - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "needs a change to Terraform: expire locks, fence the writes and delete with If-Match"}
 caveats:

@@ -45,6 +45,7 @@ sources:
   break: *file
   release: *file
 cannot-change: [fence, break, release]
+replacement: {title: "no option makes it safe. Use it only to avoid duplicate work, and set stale well above your longest pause"}
 verdict: unsafe
 repairs:
   - {params: {fence: breaker, break: atomic}, title: "needs a change to the library: stop the old holder, then break its lock atomically"}

@@ -89,9 +89,9 @@ func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error 
 	return nil
 }
 
-// holdsWithoutFaults reports whether a quick search shows that only a fault can
+// HoldsWithoutFaults reports whether a quick search shows that only a fault can
 // violate a property.
-func holdsWithoutFaults(ctx context.Context, p subject.Check, property string) (bool, error) {
+func HoldsWithoutFaults(ctx context.Context, p subject.Check, property string) (bool, error) {
 	q, err := withFaults(p, "none")
 	if err != nil {
 		return false, nil // the request needs its faults, for a property perhaps

@@ -18,9 +18,39 @@ import (
 // violation, within these bounds.
 const minRepairStates, maxRepairStates = 20_000, 100_000
 
-// A search that finds no violation must visit every state, so the first repair that looks
-// promising gets more.
-const bestRepairStates = 200_000
+// BestRepairStates is the budget of the first repair that looks promising. It is larger, because
+// a search that finds no violation must visit every state.
+const BestRepairStates = 200_000
+
+// A Candidate is a repair to try against a violation.
+type Candidate struct {
+	report.Remedy
+	Undoes      bool // it undoes a flag of the request
+	Speculative bool // no one declared it, so it is worth showing only if it helps
+}
+
+// CandidatesFor returns the repairs to try against a violation: undoing each suspect flag, and
+// then the declared ones.
+func CandidatesFor(p subject.Check, violation *checker.PropertyResult) (all []Candidate) {
+	if violation.Kind != checker.KindLeadsTo { // declared repairs are for safety
+		for _, remedy := range Candidates(p) {
+			all = append(all, Candidate{Remedy: remedy})
+		}
+	}
+	job := p.JobTime()
+	for _, s := range slices.Backward(suspects(p.Config)) {
+		if p.Asked.Timed && job != nil && job.Sign() > 0 && s.undo[p.FlagOf("workload")] != "" {
+			continue // another job would pass only because it has fewer steps
+		}
+		undo := Candidate{Remedy: s.remedy(p.Config), Undoes: true, Speculative: true}
+		if i := slices.IndexFunc(all, func(c Candidate) bool { return c.Flags == undo.Flags }); i >= 0 {
+			undo.Remedy, undo.Speculative = all[i].Remedy, false
+			all = slices.Delete(all, i, i+1)
+		}
+		all = slices.Insert(all, 0, undo)
+	}
+	return all
+}
 
 // AddRepairs tries each declared repair, and undoing each suspect flag, within a small budget.
 func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
@@ -28,53 +58,40 @@ func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 	if violation == nil || p.Asked.Prove {
 		return nil
 	}
-	var candidates []report.Remedy
-	if violation.Kind != checker.KindLeadsTo { // declared repairs are for safety
-		candidates = Candidates(p)
-	}
-	speculative := map[string]bool{} // worth showing only if they help
-	undoes := map[string]bool{}
-	for _, s := range slices.Backward(suspects(p.Config)) {
-		if r.Job != nil && r.Job.Time != "0s" && s.undo[p.FlagOf("workload")] != "" {
-			continue // another job would pass only because it has fewer steps
-		}
-		undo := s.remedy(p.Config)
-		undoes[undo.Flags] = true
-		if i := slices.IndexFunc(candidates, func(c report.Remedy) bool { return c.Flags == undo.Flags }); i >= 0 {
-			undo = candidates[i]
-			candidates = slices.Delete(candidates, i, i+1)
-		} else {
-			speculative[undo.Flags] = true
-		}
-		candidates = slices.Insert(candidates, 0, undo)
-	}
+	candidates := CandidatesFor(p, violation)
 	faulty := slices.ContainsFunc(violation.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" })
 	// --faults none would not switch off the fault of --pause or --delay.
 	if faulty && p.Single() == nil {
-		candidates = slices.Insert(candidates, 0, report.Remedy{Flags: "--faults none"})
+		candidates = slices.Insert(candidates, 0, Candidate{Remedy: report.Remedy{Flags: "--faults none"}})
 	}
-	states := min(max(r.Result.States, minRepairStates), maxRepairStates)
+	type trial struct {
+		check  subject.Check
+		answer probe.Answer
+		err    error
+	}
+	trials := subject.Map(p.Config, candidates, func(c Candidate) (t trial) {
+		if t.check, t.err = withRemedy(p, c.Remedy); t.err == nil && ctx.Err() == nil {
+			t.answer, t.err = probe.DecideFor(ctx, t.check, min(max(r.Result.States, minRepairStates), maxRepairStates), violation.Name)
+		}
+		return t
+	})
 	extended := false
-	for _, remedy := range candidates {
+	for i, c := range candidates {
 		if ctx.Err() != nil {
 			break
 		}
-		q, err := withRemedy(p, remedy)
-		var res probe.Answer
-		if err == nil {
-			res, err = probe.DecideFor(ctx, q, states, violation.Name)
-		}
+		remedy, q, res, err := c.Remedy, trials[i].check, trials[i].answer, trials[i].err
 		if err == nil && res.Verdict == checker.Incomplete && remedy.Params != nil && !extended && r.Counterfactual == nil {
 			extended = true
-			res, err = probe.DecideFor(ctx, q, bestRepairStates, violation.Name)
+			res, err = probe.DecideFor(ctx, q, BestRepairStates, violation.Name)
 		}
-		if err == nil && !faulty && undoes[remedy.Flags] && res.Violates(violation.Name) {
-			remedy.NeedsFault, err = holdsWithoutFaults(ctx, q, violation.Name)
+		if err == nil && !faulty && c.Undoes && res.Violates(violation.Name) {
+			remedy.NeedsFault, err = HoldsWithoutFaults(ctx, q, violation.Name)
 		}
 		if probe.Bug(err) != nil {
 			return err
 		}
-		if speculative[remedy.Flags] && !remedy.NeedsFault && (err != nil || !res.Holds(violation.Name)) {
+		if c.Speculative && !remedy.NeedsFault && (err != nil || !res.Holds(violation.Name)) {
 			continue
 		}
 		if err != nil { // the verdict stands, whatever is wrong with a repair

@@ -204,14 +204,13 @@ func Promise(r *report.Report) []string {
 		return []string{AllHold(r.Result) + "."}
 	}
 	promise := strings.Join(holds, ", and ")
-	if promise != "" && Except(r) != "" { // it follows the exceptions, which it must not seem to deny
+	if promise != "" && Except(r) != "" { // it must not seem to deny the exceptions
 		promise = "SAFE means that " + promise
 	}
 	sentences := nonEmpty(prose.Sentence(promise))
 	job := cmp.Or(cmp.Or(r.Exposure, &report.Exposure{}).Reading, &report.ReadingJob{})
 	switch {
-	case job.Outcome == report.Breaks:
-		sentences = append(sentences, lostUpdate(job))
+	case job.Outcome == report.Breaks: // [Exposed] has a graver warning
 	case job.Untested() && r.Exposure.Fenced:
 		sentences = append(sentences, "A job that reads first is untested, and needs the token checked on reads too.")
 	case slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }):
@@ -309,12 +308,10 @@ func Opening(r *report.Report) (sentences []string, facts Facts) {
 		return nonEmpty(Cause(r, r.Violation()), strings.Join(TimingClaim(r), " ")), Fix(r)
 	}
 	sentences = slices.Concat([]string{prose.Sentence(Except(r))}, Promise(r), []string{strings.Join(TimingClaim(r), " ")})
-	heading, items := Exposed(r)
-	for _, item := range items {
-		facts = facts.With("Risk", prose.Capitalize(item))
+	heading, risks := Exposed(r)
+	for _, risk := range risks {
+		facts = facts.With("Risk", prose.Sentence(risk.String()))
 	}
-	if r.Exposure != nil {
-		facts = facts.With("Also", LesserHarm(r, r.Exposure.Faults)...).With("Left out", Unmodelled(r)).With(CodeLabel, Recipes(r)...)
-	}
+	facts = append(facts, Fix(r)...).With("Left out", Unmodelled(r))
 	return nonEmpty(append(sentences, heading)...), facts
 }

@@ -11,7 +11,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/out/internal/prose"
 )
 
 func byProminence(effects []report.FaultEffect) []report.FaultEffect {
@@ -136,53 +135,50 @@ func notFor(opening string, names []string, indent int) string {
 	return ""
 }
 
-// Exposed says which of the faults that a SAFE left out break the lock. Each item lists some of
-// them, and then what helps.
-func Exposed(r *report.Report) (heading string, items []string) {
+// A Risk is a harm that a SAFE does not cover, as a clause, with the flags that show it.
+type Risk struct{ Text, Flags string }
+
+func (r Risk) String() string {
+	if r.Flags == "" {
+		return r.Text
+	}
+	return r.Text + " (" + r.Flags + ")"
+}
+
+// Exposed says what the jobs and the faults do that a SAFE left out, the worst harm first.
+func Exposed(r *report.Report) (heading string, risks []Risk) {
 	e := r.Exposure
-	if e == nil || r.Result.Verdict != checker.Safe || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)) {
+	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
 	}
+	if e.Reading != nil && e.Reading.Outcome == report.Breaks {
+		risks = append(risks, Risk{"a job that reads first can lose an update", "--workload rmw"})
+	}
 	broken, open := breaking(e.Faults), report.WithOutcome(e.Faults, report.NotDecided)
-	harm := harmOf(r, broken)
-	if len(broken)+len(open) == 0 {
-		if r.CaveatList.HidesRuns() {
-			return "The model may miss a violation, so resolve its warning first.", nil
+	for _, f := range slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor)) {
+		name := faultOf(r, f.Kind).Short
+		if f.From != "" {
+			name += " of " + f.From
 		}
-		return "No other single fault in the model can " + harm + ".", nil
-	}
-	item := func(faults []report.FaultEffect, advice ...string) {
-		if len(faults) > 0 {
-			items = append(items, strings.Join(nonEmpty(append([]string{phrase.Or(faultNames(r, faults)) + "."}, advice...)...), " "))
+		if f.Combined {
+			name += ", with " + cmp.Or(ownFaults(r, f.Kind), "your faults") + ","
 		}
-	}
-	left := slices.DeleteFunc(slices.Clone(broken), func(f report.FaultEffect) bool {
-		return e.Fix != nil && report.EffectOf(e.Fix.Faults, f.Kind).Spares()
-	})
-	if len(left) == len(broken) {
-		item(broken, noFix(r, broken))
-	} else {
-		stopped := slices.DeleteFunc(slices.Clone(broken), func(f report.FaultEffect) bool { return slices.Contains(left, f) })
-		opened := slices.DeleteFunc(breaking(e.Fix.Faults), func(f report.FaultEffect) bool { return report.EffectOf(e.Faults, f.Kind).Outcome == report.Breaks })
-		item(stopped, "Fix: "+fixText(e.Fix, true), readingGap(e.Fix), evenThen(r, opened))
-		verb := "does not stop"
-		if slices.ContainsFunc(left, func(f report.FaultEffect) bool { return report.EffectOf(e.Fix.Faults, f.Kind).Outcome != report.Breaks }) {
-			verb = "may not stop"
-		}
-		if replaces(e, left) { // a SAFE has no room for the title, and the recipe opens with its conditions
-			item(left, "That fix "+verb+prose.Verb(len(left), " it", " these")+"; see `"+recipeCommand(e.Replacement.Recipe)+"`.")
-		} else {
-			item(left, "That fix "+verb+prose.Verb(len(left), " it.", " these."), remedy(r, left, ""))
-		}
-	}
-	heading = "You did not ask about these faults, and each of them can " + harm + ":"
-	if len(broken) == 0 {
-		heading = "You did not ask about these faults, and they may " + harm + ":"
+		risks = append(risks, Risk{name + " can " + wording(r, cmp.Or(f.Property, e.Property)).Harm, f.Flags})
 	}
 	if len(open) > 0 {
-		items = append(items, "perhaps "+phrase.Or(faultNames(r, open))+". That is undecided; `lockcheck explain` searches longer.")
+		risks = append(risks, Risk{Text: "not decided: " + phrase.And(shortNames(r, open)) + "; `lockcheck explain` searches longer"})
 	}
-	return heading, items
+	switch {
+	case len(broken)+len(open) > 0 || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)):
+	case r.CaveatList.HidesRuns():
+		heading = "The model may miss a violation, so resolve its warning first."
+	default:
+		heading = "No other single fault in the model can " + harmOf(r, nil) + "."
+	}
+	if risks != nil {
+		heading = strings.TrimSpace(heading + " But outside this check:")
+	}
+	return heading, risks
 }
 
 // Unmodelled names the faults about which a SAFE can say nothing, or returns "".

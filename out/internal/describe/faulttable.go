@@ -15,13 +15,17 @@ import (
 // happens, its effect and, if there is a repair, its effect with that.
 func FaultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
+	fix, column := e.Best(), "with fix"
+	if fix != nil && fix.Faults == nil { // a model of its own showed that the version check holds
+		fix, column = e.Fix, "with Or"
+	}
 	for _, f := range byGroup(e.Faults) {
 		if f.Outcome == report.Immune {
 			continue
 		}
 		row := []string{f.Kind, faultOf(r, f.Kind).What, effectCell(f)}
-		if e.Fix != nil {
-			row = append(row, effectCell(report.EffectOf(e.Fix.Faults, f.Kind)))
+		if fix != nil {
+			row = append(row, effectCell(report.EffectOf(fix.Faults, f.Kind)))
 		}
 		rows = append(rows, row)
 	}
@@ -30,12 +34,12 @@ func FaultTable(r *report.Report) (rows [][]string) {
 	}
 	if e.Reading != nil {
 		row := []string{readingJob, FaultMeaning(readingJob), effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
-		if e.Fix != nil {
-			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(e.Fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
+		if fix != nil {
+			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
 		}
 		rows = append(rows, row)
 	}
-	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", "with fix"}[:len(rows[0])])
+	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", column}[:len(rows[0])])
 }
 
 // byGroup orders faults as the help does. A model's own come last.
@@ -87,8 +91,8 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	r := e.Report
 	x := r.Exposure
 	minor := report.WithOutcome(x.Faults, report.Minor)
-	if x.Fix != nil {
-		for _, f := range report.WithOutcome(x.Fix.Faults, report.Minor) {
+	if fix := x.Best(); fix != nil {
+		for _, f := range report.WithOutcome(fix.Faults, report.Minor) {
 			if report.EffectOf(minor, f.Kind).Property != f.Property {
 				minor = append(minor, f)
 			}
@@ -96,15 +100,19 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	}
 	facts := Facts{}.With("Also", LesserHarm(r, minor)...).With("Together", combinations(e))
 	switch {
+	case x.VersionFirst:
+		facts = append(facts, versionFirst(r, false)...)
 	case x.Fix != nil: // the table shows what it leaves
-		facts = facts.With("Fix", strings.TrimSpace(fixText(x.Fix, true)+" "+remedy(r, breaking(x.Fix.Faults), "the rest")))
+		facts = facts.With("Fix", joined(fixText(x.Fix, true), remedy(r, breaking(x.Fix.Faults), "the rest")))
 	case len(breaking(x.Faults)) > 0:
 		facts = facts.With("Fix", noFix(r, breaking(x.Faults)))
 	}
-	if x.Fix == nil && x.Reading != nil && x.Reading.Outcome == report.Breaks {
+	if x.Best() == nil && x.Reading != nil && x.Reading.Outcome == report.Breaks {
 		facts = facts.With("Reads", lostUpdate(x.Reading))
 	}
-	facts = facts.With(CodeLabel, Recipes(r)...)
+	if !x.VersionFirst {
+		facts = append(facts.With(CodeLabel, lockCode(r)...), versionSecond(x)...)
+	}
 	var immune []string
 	for _, f := range report.WithOutcome(x.Faults, report.Immune) {
 		if f.ActsAs == "" {

@@ -12,22 +12,22 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// Fix says what to do about an UNSAFE, and what that leaves.
-func Fix(r *report.Report) Facts { return append(Deployed(r), repair(r)...) }
-
-func repair(r *report.Report) Facts {
-	if q := r.Violation(); q == nil || q.Kind == "run-time" { // no setting repairs a bug in the model
-		return nil
-	}
-	if r.Exposure != nil {
-		return append(leaseFirst(r.Exposure.Lease), fixFacts(r)...)
+// Fix says what to do about an UNSAFE, or about the risks beside a SAFE, and what that leaves.
+func Fix(r *report.Report) Facts {
+	switch q := r.Violation(); {
+	case r.Result.Verdict == checker.Safe && r.Exposure != nil:
+		return riskFix(r)
+	case q == nil || q.Kind == "run-time": // no setting repairs a bug in the model
+		return Deployed(r)
+	case r.Exposure != nil:
+		return slices.Concat(Deployed(r), leaseFirst(r.Exposure.Lease), violationFix(r))
 	}
 	for _, m := range r.Remedies { // a program added only these
 		if m.Params != nil && m.Verdict == checker.Safe {
-			return Facts{}.With("Fix", fixText(&report.Fix{Flags: m.Flags, Title: m.Title}, true)+" It was checked only under these faults.")
+			return Deployed(r).With("Fix", fixText(&report.Fix{Flags: m.Flags, Title: m.Title}, true)+" It was checked only under these faults.")
 		}
 	}
-	return nil
+	return Deployed(r)
 }
 
 // leaseFirst says which lease the work needs, because no other repair lets such a job finish.
@@ -48,11 +48,22 @@ const (
 	CodeLabel   = "Code"
 )
 
-// Recipes returns the commands that print code for the repairs of a result that loses data.
-// The lock's own recipe is never offered against a fault that only its replacement withstands.
-func Recipes(r *report.Report) (commands []string) {
+// Recipes returns the commands that print code for the repairs of a result, the best repair first.
+func Recipes(r *report.Report) []string {
+	e := r.Exposure
+	if e == nil {
+		return nil
+	} else if e.VersionFirst {
+		return append(versionCode(e), lockCode(r)...)
+	}
+	return append(lockCode(r), versionCode(e)...)
+}
+
+// lockCode returns the commands for the repairs other than the version check, if data is at
+// stake. The lock's own recipe is never offered against a fault that only its replacement withstands.
+func lockCode(r *report.Report) (commands []string) {
 	e, q := r.Exposure, r.Violation()
-	if e == nil || q != nil && !words.LosesData(q.Name) {
+	if q != nil && !words.LosesData(q.Name) {
 		return nil
 	}
 	asked := askedFaults(r)
@@ -60,15 +71,11 @@ func Recipes(r *report.Report) (commands []string) {
 	if e.Fix != nil {
 		left = slices.Concat(asked, breaking(e.Fix.Faults))
 	}
-	helps := e.Fix != nil || q != nil || e.Reading != nil && e.Reading.Flags != "" || len(breaking(e.Faults)) > 0 && !replaces(e, breaking(e.Faults))
-	switch {
-	case e.Recipe == "" || !helps || replaces(e, asked):
-	case e.VersionCheck: // under this name it cannot be taken for the code of a fencing fix
-		commands = append(commands, "lockcheck code "+e.Recipe+" --part version-check")
-	default:
+	helps := e.Fix != nil || e.Reading != nil && e.Reading.Flags != ""
+	if e.Recipe != "" && !e.VersionCheck && helps && !replaces(e, asked) {
 		commands = append(commands, recipeCommand(e.Recipe))
 	}
-	if (q != nil || e.Fix == nil) && replaces(e, left) && (q != nil || len(breaking(e.Faults)) > 0) { // a SAFE with a fix names it beside those faults
+	if e.Version == nil && replaces(e, left) && e.Replacement.Recipe != "" && (q != nil || len(breaking(e.Faults)) > 0) {
 		commands = append(commands, recipeCommand(e.Replacement.Recipe))
 	}
 	return commands
@@ -109,13 +116,17 @@ func readingGap(fix *report.Fix) string {
 	return "A job that reads first is untested."
 }
 
-func fixFacts(r *report.Report) Facts {
+func violationFix(r *report.Report) Facts {
 	e := r.Exposure
-	if e.Fix == nil {
-		return Facts{}.With("Fix", noFix(r, askedFaults(r))).With(CodeLabel, Recipes(r)...)
+	switch {
+	case e.VersionFirst:
+		return versionFirst(r, r.Command != "")
+	case e.Fix == nil:
+		return Facts{}.With("Fix", noFix(r, askedFaults(r))).With(CodeLabel, lockCode(r)...)
 	}
 	left, open := breaking(e.Fix.Faults), report.WithOutcome(e.Fix.Faults, report.NotDecided)
-	sentences := append([]string{fixText(e.Fix, r.Command == "")}, stillViolated(r, r.Violation().Name)...)
+	verified := r.Command != "" && !e.Fix.Unverified
+	sentences := append([]string{fixText(e.Fix, !verified)}, stillViolated(r)...)
 	switch {
 	case len(left) > 0:
 		sentences = append(sentences, evenThen(r, left), remedy(r, left, ""))
@@ -125,12 +136,44 @@ func fixFacts(r *report.Report) Facts {
 	if len(open) > 0 {
 		sentences = append(sentences, "Its effect on "+phrase.Or(faultNames(r, open))+" is not decided.")
 	}
-	facts := Facts{}.With("Fix", strings.Join(nonEmpty(append(sentences, readingGap(e.Fix))...), " "))
-	if r.Command != "" {
+	facts := Facts{}.With("Fix", joined(append(sentences, readingGap(e.Fix))...))
+	if verified {
 		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
 	}
-	return facts.With(CodeLabel, Recipes(r)...)
+	return append(facts.With(CodeLabel, lockCode(r)...), versionSecond(e)...)
 }
+
+// riskFix says what helps against the risks that [Exposed] lists.
+func riskFix(r *report.Report) Facts {
+	e := r.Exposure
+	broken := breaking(e.Faults)
+	if e.VersionFirst {
+		return versionFirst(r, false)
+	}
+	var texts []string
+	if job := e.Reading; job != nil && job.Outcome == report.Breaks && job.Flags != "" && e.Fix == nil {
+		texts = append(texts, "Let storage check the token on reads too ("+job.Flags+").")
+	}
+	if e.Fix != nil {
+		left := breaking(e.Fix.Faults)
+		open := slices.DeleteFunc(report.WithOutcome(e.Fix.Faults, report.NotDecided), func(f report.FaultEffect) bool {
+			return report.EffectOf(broken, f.Kind).Outcome == ""
+		})
+		text := joined(fixText(e.Fix, true), readingGap(e.Fix), evenThen(r, left))
+		if len(left) > 0 {
+			text = joined(text, remedy(r, left, ""))
+		}
+		if len(open) > 0 {
+			text += " It may not stop " + phrase.Or(shortNames(r, open)) + "."
+		}
+		texts = append(texts, text)
+	} else if len(broken) > 0 {
+		texts = append(texts, noFix(r, broken))
+	}
+	return append(Facts{}.With("Fix", texts...).With(CodeLabel, lockCode(r)...), versionSecond(e)...)
+}
+
+func joined(sentences ...string) string { return strings.Join(nonEmpty(sentences...), " ") }
 
 // fixText describes a repair in the product's terms.
 func fixText(fix *report.Fix, withFlags bool) string {
@@ -146,6 +189,9 @@ func fixText(fix *report.Fix, withFlags bool) string {
 		text += ", on reads too"
 	default:
 		text += ". Let storage check the token on reads too"
+	}
+	if fix.After != "" {
+		text = prose.Sentence(fix.After) + " " + text
 	}
 	if withFlags {
 		text += " (" + fix.Flags + ")"
@@ -166,10 +212,12 @@ func evenThen(r *report.Report, left []report.FaultEffect) string {
 func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 	e := r.Exposure
 	text := wording(r, e.Property).Remedy
-	if replaces(e, left) {
-		text = e.Replacement.Title + "."
-	} else if len(left) == 1 && report.EffectOf(e.Fix.Faults, left[0].Kind).Property == "no-lost-write" {
+	if len(left) == 1 && report.EffectOf(e.Fix.Faults, left[0].Kind).Property == "no-lost-write" {
 		text = wording(r, "no-lost-write").Remedy
+	} else if e.Version != nil { // it follows
+		return ""
+	} else if replaces(e, left) {
+		text = e.Replacement.Title + "."
 	} else if text == "" || len(left) == 0 || !e.Fix.Fencing && !e.NoToken {
 		return ""
 	}
@@ -177,22 +225,13 @@ func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 }
 
 // stillViolated says what the best repair leaves of the check itself, if it does not make it SAFE.
-func stillViolated(r *report.Report, property string) (sentences []string) {
-	if slices.ContainsFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Safe }) {
-		return nil
+func stillViolated(r *report.Report) (sentences []string) {
+	e := r.Exposure
+	if name := e.Fix.Leaves; name != "" && !words.LosesData(name) && name != e.Property { // the faults that it leaves say that
+		sentences = append(sentences, "That stops this violation, but "+wording(r, name).Fails+".")
 	}
-	for _, m := range r.Remedies {
-		if m.Title != r.Exposure.Fix.Title {
-			continue
-		}
-		for _, name := range m.Others[:min(len(m.Others), 1)] {
-			if !words.LosesData(name) && name != r.Exposure.Property { // the faults that it leaves say that
-				sentences = append(sentences, "That stops this violation, but "+wording(r, name).Fails+".")
-			}
-		}
-		if m.NeedsFault {
-			sentences = append(sentences, "Then it takes a fault before "+wording(r, property).Fails+".")
-		}
+	if e.Fix.NeedsFault {
+		sentences = append(sentences, "Then it takes a fault before "+wording(r, r.Violation().Name).Fails+".")
 	}
 	return sentences
 }
@@ -210,6 +249,8 @@ func noFix(r *report.Report, faults []report.FaultEffect) string {
 	}
 	promising := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Incomplete })
 	switch {
+	case replaces(e, faults) && e.Replacement.Recipe == "": // the product has no setting that helps
+		return prose.Sentence(e.Replacement.Title)
 	case e.NoToken && wording(r, property).NeedsToken():
 		return "This lock has no fencing token. " + remedy
 	case e.FixUndecided && promising >= 0:

@@ -10,12 +10,13 @@ import (
 
 type (
 	jsonExposure struct {
-		Property string           `json:"property"`
-		Faults   []jsonEffect     `json:"faults"`
-		Fix      *jsonFix         `json:"fix"`
-		Reading  *jsonReading     `json:"reading_job,omitempty"`
-		Recipes  []string         `json:"recipes,omitempty"`
-		Lease    *jsonLongerLease `json:"longer_lease,omitempty"`
+		Property string            `json:"property"`
+		Faults   []jsonEffect      `json:"faults"`
+		Fix      *jsonFix          `json:"fix"`
+		Version  *jsonVersionCheck `json:"version_check,omitempty"`
+		Reading  *jsonReading      `json:"reading_job,omitempty"`
+		Recipes  []string          `json:"recipes,omitempty"`
+		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
 	}
 	jsonLongerLease struct {
 		Option       string `json:"option"`
@@ -29,6 +30,10 @@ type (
 		Command string       `json:"command"`
 		Faults  []jsonEffect `json:"faults"`
 		Reading *jsonReading `json:"reading_job,omitempty"`
+	}
+	jsonVersionCheck struct {
+		jsonFix
+		First bool `json:"first"`
 	}
 	jsonReading struct {
 		Outcome report.Outcome `json:"outcome"`
@@ -66,8 +71,18 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 	}
 	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: (*jsonReading)(e.Reading), Recipes: describe.Recipes(r)}
 	j.Lease = (*jsonLongerLease)(e.Lease)
-	if fix := e.Fix; fix != nil {
-		j.Fix = &jsonFix{fix.Flags, fix.Title, fix.Command, effects(fix.Faults), (*jsonReading)(fix.Reading)}
+	repair := func(fix *report.Fix) *jsonFix {
+		title := fix.Title
+		if fix.After != "" {
+			title = fix.After + ", and " + title
+		}
+		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), (*jsonReading)(fix.Reading)}
+	}
+	if e.Fix != nil {
+		j.Fix = repair(e.Fix)
+	}
+	if e.Version != nil {
+		j.Version = &jsonVersionCheck{*repair(e.Version), e.VersionFirst}
 	}
 	return j
 }

@@ -61,14 +61,14 @@ func Verdict(r *report.Report) (title string, notes []string) {
 
 // uncovered says which faults a SAFE must not be taken to cover.
 func uncovered(r *report.Report) []string {
-	heading, items := describe.Exposed(r)
-	for i, item := range items { // each lists faults, and then says what helps
-		list, _, _ := strings.Cut(item, ". ")
-		items[i] = strings.TrimSuffix(list, ".")
-	}
+	heading, risks := describe.Exposed(r)
 	switch {
-	case items != nil:
-		return []string{"NOT for " + strings.Join(items, "; nor for ") + "."}
+	case risks != nil:
+		var texts []string
+		for _, risk := range risks {
+			texts = append(texts, risk.Text)
+		}
+		return []string{"Outside this check, " + strings.Join(texts, "; ") + "."}
 	case heading != "":
 		return []string{heading}
 	case len(r.Config.FaultsOff) > 0:

@@ -69,20 +69,15 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Violated", describe.Hits(r.Walks.Violated, r.Walks.Runs)...)
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
-		for _, f := range describe.Fix(r) {
-			if f.Label != describe.CodeLabel {
-				add(always, describe.Facts{f})
-				continue
-			}
-			field(always, f.Label, f.Texts[0])
-			field(essential, "", f.Texts[1:]...)
+	case r.Result.Verdict == checker.Safe:
+		blocks = append(blocks, p.block(always, func(b *printer) { b.exposed(r) }), p.block(optional, (*printer).blank))
+	}
+	priority := always
+	for _, f := range describe.Fix(r) {
+		if f.Label == describe.OrLabel { // this and what follows is the second choice
+			priority = map[bool]int{true: important, false: always}[r.Result.Verdict == checker.Safe]
 		}
-	case r.Exposure != nil && len(r.Exposure.Faults) > 0:
-		blocks = append(blocks, p.block(always, func(b *printer) { b.exposed(r) }))
-		for _, text := range describe.LesserHarm(r, r.Exposure.Faults) {
-			blocks = append(blocks, p.block(important, func(b *printer) { b.paragraphs(text) }))
-		}
-		blocks = append(blocks, p.block(optional, (*printer).blank))
+		add(priority, describe.Facts{f})
 	}
 	add(always, describe.Conditions(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
@@ -91,9 +86,6 @@ func (p *printer) briefDetails(r *report.Report) {
 	}
 	field(essential, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
 	field(important, "Untested", describe.Unchecked(r))
-	if r.Result.Verdict == checker.Safe {
-		field(important, describe.CodeLabel, describe.Recipes(r)...)
-	}
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
 	field(important, "Fairness", describe.Fairness(&r.Config))

@@ -84,7 +84,9 @@ func (p *printer) headlineOf(r *report.Report) {
 
 // safeSentences continues the answer of a SAFE.
 func (p *printer) safeSentences(r *report.Report) {
-	p.wrap(prose.Pad("", len("SAFE  ")), describe.Except(r), term.Caution)
+	if !p.opt.Brief { // there, the risks follow at once
+		p.wrap(prose.Pad("", len("SAFE  ")), describe.Except(r), term.Caution)
+	}
 	p.paragraphs(describe.Promise(r)...)
 	p.paragraphs(strings.Join(describe.TimingClaim(r), " "))
 	if p.opt.Brief {
@@ -94,12 +96,29 @@ func (p *printer) safeSentences(r *report.Report) {
 	}
 }
 
-// exposed lists the faults that a SAFE left out, and that break the lock.
+// exposed lists what a SAFE left out, each in a row with its flags.
 func (p *printer) exposed(r *report.Report) {
-	heading, items := describe.Exposed(r)
+	heading, risks := describe.Exposed(r)
 	p.paragraphs(heading)
-	for _, item := range items {
-		p.wrap("- ", item, term.Plain)
+	width := 0
+	fits := func(risk describe.Risk, width int) bool {
+		return width+len("    ")+prose.Columns(risk.Flags) <= term.Width
+	}
+	for _, risk := range risks {
+		if w := prose.Columns(risk.Text); risk.Flags != "" && fits(risk, w) {
+			width = max(width, w)
+		}
+	}
+	for _, risk := range risks {
+		switch own := prose.Columns(risk.Text); {
+		case risk.Flags == "":
+			p.wrap("  ", risk.Text, term.Plain)
+		case fits(risk, own):
+			p.line("  " + prose.Pad(risk.Text, min(width, term.Width-len("    ")-prose.Columns(risk.Flags))) + "  " + risk.Flags)
+		default:
+			p.wrap("  ", risk.Text, term.Plain)
+			p.wrap("      ", risk.Flags, term.Plain)
+		}
 	}
 }
 
@@ -187,7 +206,7 @@ func (p *printer) searchDetails(r *report.Report) {
 		p.safeSentences(r)
 		if r.Exposure != nil {
 			p.exposed(r)
-			p.paragraphs(describe.LesserHarm(r, r.Exposure.Faults)...)
+			p.facts(describe.Fix(r))
 		}
 		p.claim(r)
 	}

@@ -166,7 +166,7 @@ func (m *member) exceeds(ctx context.Context, c Plan, d demand, without []demand
 	if err != nil {
 		return report.Problem{}, false
 	}
-	limit, _, err := limits.OfFault(ctx, alone, string(d.kind), d.flag, limitBudget)
+	limit, err := limits.OfFault(ctx, alone, string(d.kind), d.flag, limitBudget)
 	if err != nil || limit.Undecided || limit.LastSafe == "" || limit.FirstUnsafe == "" || parse(limit.LastSafe) >= valueOf(c, d.flag) {
 		return report.Problem{}, false
 	}

@@ -1,6 +1,5 @@
-// Package exposure finds what a check did not ask: which other faults break the lock, and
-// which faults a repair leaves. Its searches share a budget that counts states, so the
-// outcome is reproducible.
+// Package exposure finds what each fault does to a lock, and which repair is best. All commands
+// take both from its table, so they agree. Budgets count states, so the outcome is reproducible.
 package exposure
 
 import (
@@ -14,54 +13,83 @@ import (
 )
 
 // Add sets r.Exposure. For a SAFE it tries each fault that was left out, and looks for a repair
-// of those that break the lock. For an UNSAFE it checks the best of r.Remedies under every fault.
-func Add(ctx context.Context, p subject.Check, r *report.Report) error {
+// of those that break the lock. For an UNSAFE it looks for a repair of the violation.
+func Add(ctx context.Context, p subject.Check, r *report.Report) (err error) {
 	if len(p.Properties) == 0 || r.Result.Verdict == checker.Incomplete {
 		return nil
 	}
-	s := newSurvey(ctx, p, checkBudget)
-	e := s.newExposure()
+	t := newTable(ctx, p, checkBudget, true)
+	e := t.newExposure()
 	if r.Result.Verdict == checker.Safe {
 		_, off := p.Faults()
-		e.Faults = s.effects(p, slices.DeleteFunc(s.kinds(), func(kind string) bool { return !slices.Contains(off, kind) }), p.Settings.Faults)
-		s.findFix(e, p.Settings.Faults)
-		e.Faults, e.Reading = append(e.Faults, s.unmodelled()...), s.reading(p, safeScenarios(p))
-		if e.Reading.Untested() && p.Reads() && slices.Contains(p.Properties, "no-lost-update") { // the verdict is about that job
+		t.kinds = slices.DeleteFunc(t.kinds, func(kind string) bool { return !slices.Contains(off, kind) })
+		subject.Together(p.Config,
+			func() { t.repairFaults(e) },
+			func() { e.Reading = t.readingAdvice(t.besideSafe(nil)) })
+		e.Faults = append(t.effects(nil, t.kinds), t.unmodelled()...)
+		if e.Reading.Untested() && p.Reads() && slices.Contains(p.Properties, lostUpdate) { // the verdict is about that job
 			e.Reading.Outcome = report.Harmless
 		}
-	} else {
-		s.checkRemedy(e, r.Remedies)
-		var err error
+	} else if violation := r.Violation(); violation != nil {
+		t.repairViolation(e, violation)
 		if e.Lease, err = longerLease(ctx, p); err != nil {
 			return err
 		}
 	}
 	r.Exposure = e
-	return s.err
+	return t.failure()
 }
 
-// Table checks each of some faults alone, with and without the best repair.
-func Table(ctx context.Context, p subject.Check, kinds []string) (*report.Exposure, error) {
+// A Query selects the parts of a [Survey].
+type Query struct {
+	Kinds   []string // the faults to try, each alone; nil stands for all
+	Reading bool     // try a job that reads first, under a pause and those of the faults that spare a blind write
+	// RepairOf is the check whose best repair is wanted, or nil. It has the same model.
+	RepairOf *subject.Check
+	// Thorough gives each search a larger budget, and tries the repairs under each of Kinds.
+	Thorough bool
+}
+
+// Survey answers a query about a lock, whatever its own verdict. It returns nil for a check
+// without properties.
+func Survey(ctx context.Context, p subject.Check, q Query) (*report.Exposure, error) {
 	if len(p.Properties) == 0 {
 		return nil, nil
 	}
-	s := newSurvey(ctx, p, tableBudget)
-	e := s.newExposure()
-	if kinds == nil {
-		kinds = s.kinds()
+	b := checkBudget
+	if q.Thorough {
+		b = thoroughBudget
 	}
-	e.Faults = s.effects(p, kinds, nil)
-	e.Reading = s.reading(p, tableScenarios(p, e.Faults))
-	s.findFix(e, nil)
-	return e, s.err
+	t := newTable(ctx, p, b, false)
+	if q.Kinds != nil {
+		t.kinds = q.Kinds
+	}
+	e := t.newExposure()
+	subject.Together(p.Config, func() {
+		if q.RepairOf == nil {
+			return
+		}
+		repairs := newTable(ctx, *q.RepairOf, b, false)
+		if q.Thorough {
+			repairs.kinds = t.kinds
+		}
+		repairs.repair(e)
+		t.note(repairs.failure())
+	}, func() {
+		if e.Faults = t.effects(nil, t.kinds); q.Reading {
+			e.Reading = t.readingAdvice(eachFault(spared(e.Faults)))
+		}
+	})
+	return e, t.failure()
 }
 
-func (s *survey) newExposure() *report.Exposure {
-	e := &report.Exposure{Property: s.p.Properties[0], Timed: s.p.Asked.Timed, NoToken: s.p.FencingGuard() == "", Fenced: s.p.Fenced(s.p.Settings.Params)}
-	if s.p.Entry.Recipe != "" {
-		e.Recipe, e.VersionCheck = s.p.Entry.Name, s.p.Entry.Recipe == specs.VersionCheck
+func (t *table) newExposure() *report.Exposure {
+	p := t.p
+	e := &report.Exposure{Property: p.Properties[0], Timed: p.Asked.Timed, NoToken: p.FencingGuard() == "", Fenced: p.Fenced(p.Settings.Params)}
+	if p.Entry.Recipe != "" {
+		e.Recipe, e.VersionCheck = p.Entry.Name, p.Entry.Recipe == specs.VersionCheck
 	}
-	if other := s.p.Entry.Replacement; other.Recipe != "" {
+	if other := p.Entry.Replacement; other.Title != "" {
 		e.Replacement = &report.Replacement{Faults: other.Faults, Title: other.Title, Recipe: other.Recipe}
 	}
 	return e

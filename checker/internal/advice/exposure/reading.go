@@ -1,8 +1,6 @@
 package exposure
 
 import (
-	"cmp"
-	"context"
 	"slices"
 
 	"lockcheck/checker/internal/advice"
@@ -17,123 +15,105 @@ import (
 // back. Fenced writes do not protect such a job: two holders can read the same value, and
 // then write with their tokens in order.
 
-// Reading finds what a long pause does to a job that reads and then writes, and what helps. A
-// job that survives the pause is also tried under each other fault that spares a blind write.
-func Reading(ctx context.Context, p subject.Check) (*report.ReadingJob, error) {
-	s := newSurvey(ctx, p, tableBudget)
-	job := s.reading(p, []subject.Change{longPause})
-	if job != nil && job.Outcome == report.Harmless {
-		job = s.reading(p, eachAlone(p, spared(s.effects(p, s.kinds(), nil))))
+const lostUpdate, staleWrite = "no-lost-update", "no-stale-write"
+
+// ownFaults stands for the check's own faults, together, in a list of kinds.
+const ownFaults = ""
+
+// eachFault returns some kinds and a pause, which is the fault that a fencing token is for.
+func eachFault(kinds []string) []string {
+	return append([]string{"pause"}, slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return kind == "pause" })...)
+}
+
+// besideSafe returns the faults under which a SAFE is taken to cover a job that reads. The reader
+// of a fenced lock's SAFE also expects it to withstand any pause. That lock's own faults are
+// tried one by one, because together they can take millions of states.
+func (t *table) besideSafe(repair params) []string {
+	values := subject.Merged(t.p.Settings.Params, repair)
+	if !t.p.Fenced(values) || !t.p.Asked.Timed && t.fencedReads(repair) == nil {
+		return []string{ownFaults}
 	}
-	return job, s.err
-}
-
-// longPause is the fault that a fencing token is for.
-var longPause = subject.Change{Untimed: true, Faults: "pause", Probe: true}
-
-// eachAlone returns a scenario for each kind of fault. A lock whose storage checks its writes
-// must not depend on durations, so its scenarios are untimed.
-func eachAlone(p subject.Check, kinds []string) (scenarios []subject.Change) {
-	guard := cmp.Or(p.Settings.Params[p.FlagOf("guard")], "none")
-	for _, kind := range kinds {
-		change := subject.Change{Untimed: true, Faults: kind}
-		if p.Asked.Timed && guard == "none" {
-			change = subject.WithFaults(p.Config, kind+"=1")
-		}
-		change.Probe = true
-		scenarios = append(scenarios, change)
+	var kinds []string
+	for _, f := range t.p.Settings.Faults {
+		kinds = append(kinds, f.Kind)
 	}
-	return scenarios
+	return eachFault(kinds)
 }
 
-// spared returns the kinds of fault that occur and lose no data.
-func spared(effects []report.FaultEffect) (kinds []string) {
-	for _, e := range effects {
-		if e.Spares() {
-			kinds = append(kinds, e.Kind)
-		}
+// fencedReads returns what a fencing repair needs in addition to protect a job that reads, or nil.
+func (t *table) fencedReads(repair params) params {
+	if values := subject.Merged(t.p.Settings.Params, repair); !t.p.Fenced(values) || values[t.p.FlagOf("reads")] == "fenced" {
+		return nil
 	}
-	return kinds
+	return advice.FencedReads(t.p)
 }
 
-// tableScenarios returns the scenarios of the row for a reading job in a table of faults.
-func tableScenarios(p subject.Check, effects []report.FaultEffect) []subject.Change {
-	return append([]subject.Change{longPause}, eachAlone(p, spared(effects))...)
-}
-
-// reading decides a reading job in some scenarios, as the lock is and then with fenced reads. It
-// returns nil if the lock protects no data, or the check has a workload of its own.
-func (s *survey) reading(p subject.Check, scenarios []subject.Change) *report.ReadingJob {
-	job := s.readingWith(p, scenarios, nil)
-	if job == nil || job.Outcome != report.Breaks || advice.FencedReads(p) == nil || !p.Fenced(p.Settings.Params) && p.FencingGuard() == "" {
+// readingAdvice decides a job that reads under some faults, as the lock is and then with fenced
+// reads. It returns nil if the lock protects no data, or the check has a workload of its own.
+func (t *table) readingAdvice(kinds []string) *report.ReadingJob {
+	p := t.p
+	job, repair := t.reading(nil, kinds), advice.FencedReads(p)
+	if job == nil || job.Outcome != report.Breaks || repair == nil || !p.Fenced(p.Settings.Params) && p.FencingGuard() == "" {
 		return job
 	}
-	repair, flags := advice.FencedReads(p), phrase.Flags(advice.FencedReads(p))
+	flags := phrase.Flags(repair)
 	if !p.Fenced(p.Settings.Params) {
 		repair[p.FlagOf("guard")], flags = p.FencingGuard(), "--fencing "+flags
 	}
-	if s.readingWith(p, scenarios, repair).Outcome == report.Harmless {
+	if t.reading(repair, kinds).Outcome == report.Harmless {
 		job.Flags = flags
 	}
 	return job
 }
 
-// readingWith returns the worst outcome of the scenarios.
-func (s *survey) readingWith(p subject.Check, scenarios []subject.Change, repair map[string]string) *report.ReadingJob {
+// reading returns the worst that some faults, each alone, do to a job that reads.
+func (t *table) reading(repair params, kinds []string) *report.ReadingJob {
+	p := t.p
 	workload := p.FlagOf("workload")
 	switch {
-	case len(p.Properties) == 0 || !words.LosesData(p.Properties[0]) && (p.Library || p.FencingGuard() == ""):
+	case !words.LosesData(p.Properties[0]) && (p.Library || p.FencingGuard() == ""):
 		return nil
-	case !p.Offers(workload, "rmw") && slices.Contains(p.Properties, "no-lost-update"): // its job always reads
+	case !p.Offers(workload, "rmw") && slices.Contains(p.Properties, lostUpdate): // its job always reads
 		return nil
 	case !p.Offers(workload, "rmw"):
 		return &report.ReadingJob{Outcome: report.NotModelled}
 	case p.Settings.Params[workload] != "write" && !p.Reads():
 		return nil
 	}
-	job := &report.ReadingJob{Outcome: report.Harmless}
-	for _, change := range scenarios {
-		if outcome := s.readingOutcome(p, change, repair); outcome != report.Harmless {
-			job.Outcome = outcome
-		}
-		if job.Outcome == report.Breaks {
-			break
+	s := scenario{fault: kinds[0], reads: true, repair: repair}
+	if t.effect(s).Outcome == report.Breaks { // most locks fail at once, under a pause
+		return &report.ReadingJob{Outcome: report.Breaks}
+	}
+	effects := t.column(s, kinds)
+	for _, worst := range []report.Outcome{report.Breaks, report.NotDecided} {
+		if len(report.WithOutcome(effects, worst)) > 0 {
+			return &report.ReadingJob{Outcome: worst}
 		}
 	}
-	return job
+	return &report.ReadingJob{Outcome: report.Harmless}
 }
 
-func (s *survey) readingOutcome(p subject.Check, change subject.Change, repair map[string]string) report.Outcome {
-	workload := p.FlagOf("workload")
-	change.Params = subject.Merged(repair, map[string]string{workload: "rmw"})
-	change.Task, change.Safety, change.Advisory = "--"+workload+" rmw", true, true
-	change.Properties = []string{"no-lost-update", "no-stale-write"}
-	if !slices.Contains(p.Properties, "no-stale-write") {
-		change.Properties = change.Properties[:1]
+// searchReading decides whether a job that reads can lose data. A lock whose storage checks its
+// writes must not depend on durations, so it is checked untimed, like a pause of any length.
+func (t *table) searchReading(s scenario) report.FaultEffect {
+	var c subject.Change
+	switch {
+	case s.fault == ownFaults:
+	case t.p.Asked.Timed && !t.guarded(s.repair) && s.fault != "pause":
+		c = subject.WithFaults(t.p.Config, s.fault+"=1")
+	default:
+		c = subject.Change{Untimed: true, Faults: s.fault}
 	}
-	q, err := p.With(change)
+	c.Properties = []string{lostUpdate}
+	if slices.Contains(t.p.Properties, staleWrite) {
+		c.Properties = append(c.Properties, staleWrite)
+	}
+	s.repair = subject.Merged(s.repair, params{t.p.FlagOf("workload"): "rmw"})
+	q, err := t.derive(s, c)
 	if err != nil {
-		return report.NotDecided
+		return undecided
 	}
-	a, err := probe.Decide(s.ctx, q, subject.Effort{States: s.budget.combined, First: true})
-	if s.err = cmp.Or(s.err, probe.Bug(err)); a.Violated() != nil {
-		return report.Breaks
-	} else if a.Holds("no-lost-update") {
-		return report.Harmless
-	}
-	return report.NotDecided
-}
-
-// safeScenarios returns the scenarios of a reading job beside a SAFE. The reader of a fenced
-// lock's SAFE also expects it to withstand any pause. That lock's own faults are tried one by
-// one, because together they can take millions of states.
-func safeScenarios(p subject.Check) []subject.Change {
-	if !p.Fenced(p.Settings.Params) || !p.Asked.Timed && advice.FencedReads(p) == nil {
-		return []subject.Change{{}}
-	}
-	kinds := []string{"pause"}
-	for _, f := range p.Settings.Faults {
-		kinds = append(kinds, f.Kind)
-	}
-	return eachAlone(p, kinds)
+	a, err := probe.Decide(t.ctx, q, subject.Effort{States: t.budget.reading, First: true})
+	t.note(err)
+	return report.Classify(a.Result, q.Properties)
 }

@@ -23,14 +23,14 @@ func SizeOf(p subject.Check, kind string) string {
 }
 
 // OfFault finds the size from which a fault violates a timed check, within a budget of
-// transitions. It also returns how many it spent. Without properties, all count.
-func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int64, properties ...string) (report.FaultLimit, int64, error) {
+// transitions. Without properties, all count.
+func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int64, properties ...string) (report.FaultLimit, error) {
 	o, err := newOracle(ctx, p, budget, "--faults "+kind)
 	if err != nil {
-		return report.FaultLimit{Undecided: true}, 0, err
+		return report.FaultLimit{Undecided: true}, err
 	}
 	o.properties = properties
 	limit := o.findLimit(kind, flag, func() {})
 	_, err = o.Outcome()
-	return limit, budget - o.Left, err
+	return limit, err
 }

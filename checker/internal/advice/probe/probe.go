@@ -9,6 +9,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
@@ -72,6 +73,9 @@ func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, err
 	unlimited := e
 	unlimited.States = min(e.States, 1)
 	safeKey := fmt.Sprint(c.Key(), unlimited.States)
+	lock, _ := c.Cache.LoadOrStore(safeKey+"lock", new(sync.Mutex)) // a concurrent caller waits for the answer
+	lock.(*sync.Mutex).Lock()
+	defer lock.(*sync.Mutex).Unlock()
 	finishedKey, limitedKey := fmt.Sprint(safeKey, unlimited), fmt.Sprint(safeKey, e, "limited")
 	for _, key := range []string{safeKey, finishedKey, limitedKey} {
 		if cached, ok := c.Cache.Load(key); ok {

@@ -166,10 +166,13 @@ func (c *Config) Repairs() (repairs []specs.Repair) {
 	return repairs
 }
 
-// IsRepair reports whether a declared repair sets flag to value. Such a value may
-// override the catalogue, so that a suggested repair works as typed.
+// VersionGuard is the value of a guard that accepts a write only if the record is unchanged since its read.
+const VersionGuard = "compare-version"
+
+// IsRepair reports whether a declared repair, or the version check, sets flag to value. Such a
+// value may override the catalogue, so that a suggested repair works as typed.
 func (c *Config) IsRepair(flag, value string) bool {
-	return value != "" && slices.ContainsFunc(c.Repairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
+	return value == VersionGuard || value != "" && slices.ContainsFunc(c.Repairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
 }
 
 // fencingGuards are the values of a guard that compare tokens, the usual one first.

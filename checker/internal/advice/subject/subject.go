@@ -20,7 +20,8 @@ type Check struct {
 	Runner
 }
 
-// Runner searches a check, and derives others from it.
+// Runner searches a check, and derives others from it. Checks may be derived concurrently, and
+// different checks searched concurrently.
 type Runner interface {
 	// With returns the check with a change.
 	With(Change) (Check, error)
@@ -38,8 +39,8 @@ type Runner interface {
 	Key() string
 	// Command returns the arguments of a command about the same lock and requirements.
 	Command(Purpose) string
-	// CommandWith returns the arguments of "lockcheck check" with further parameters. If the
-	// check selects its properties, it adds these.
+	// CommandWith returns the arguments of "lockcheck check" with further parameters, and with
+	// other properties if any are given.
 	CommandWith(params map[string]string, properties ...string) string
 }
 
@@ -65,6 +66,8 @@ type Change struct {
 	// Loop names a file of specs.Loops to check instead, in time. Of the rest only Faults,
 	// Properties and Durations count, which may hold its parameters too.
 	Loop string
+	// Protocol names a protocol of the library to check instead, as it is.
+	Protocol string
 
 	// Probe says that no trace of the check is shown, so its model may have unused variables.
 	Probe bool

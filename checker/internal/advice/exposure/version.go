@@ -1,0 +1,69 @@
+package exposure
+
+import (
+	"slices"
+
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+)
+
+// versionProtocol is the library's model of a version check on its own. Its clients interleave in
+// every way, so it covers any lock whose model has no such guard.
+const versionProtocol = "cas"
+
+// addVersion offers the version check where a lock can lose data, and its own repair (c, which
+// may be nil) leaves that possible or has no recipe. broken is what the lock suffers as it is.
+func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultEffect) {
+	p := t.p
+	guard, workload := p.FlagOf("guard"), p.FlagOf("workload")
+	job := p.Settings.Params[workload]
+	chosenProperties := len(p.Asked.Properties)+len(p.Asked.Invariants) > 0 && !slices.Contains(p.Asked.Properties, "all")
+	if p.Entry.Recipe == "" || p.Settings.Params[guard] == subject.VersionGuard || job != "" && job != "write" && job != "rmw" || chosenProperties || p.Asked.Prove || p.Asked.Fair {
+		return
+	}
+	left := broken
+	if c != nil {
+		left = e.Fix.Faults
+	}
+	left = slices.DeleteFunc(slices.Clone(left), func(f report.FaultEffect) bool { return !t.losesData(f) })
+	if len(left) == 0 && (!e.VersionCheck || !slices.ContainsFunc(broken, t.losesData)) {
+		return
+	}
+	if e.Version = t.version(left); e.Version != nil {
+		// A flag that broke the lock is undone first, and a lock that needs no token keeps its own repair.
+		e.VersionFirst = len(left) > 0 && (c == nil || c.after == nil && !c.Undoes && (p.Fenced(c.Params) || !c.works() && p.Entry.Base != ""))
+	}
+}
+
+// version returns the version check, if it is SAFE under the check's faults and withstands those
+// that other repairs leave.
+func (t *table) version(left []report.FaultEffect) *report.Fix {
+	p := t.p
+	fix := &report.Fix{Title: "storage accepts a write only if the record's version is still the one that was read", Reading: &report.ReadingJob{Outcome: report.Harmless}}
+	if !p.Offers(p.FlagOf("guard"), subject.VersionGuard) {
+		if q, err := p.With(subject.Change{Protocol: versionProtocol}); err != nil || !t.safe(q) {
+			return nil
+		}
+		fix.Command = versionProtocol
+		return fix
+	}
+	repair := params{p.FlagOf("guard"): subject.VersionGuard, p.FlagOf("workload"): "rmw"}
+	fix.Flags, repair = phrase.Flags(repair), subject.Merged(repair, t.smallCluster())
+	kinds := t.kinds
+	if t.budget == checkBudget {
+		kinds = slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return report.EffectOf(left, kind).Outcome == "" })
+	}
+	safe := false
+	subject.Together(p.Config, func() {
+		q, err := p.With(subject.Change{Task: fix.Flags, Params: repair})
+		safe = err == nil && t.safe(q)
+	}, func() {
+		fix.Faults = t.column(scenario{repair: t.unrestricted(repair)}, kinds)
+	})
+	if !safe || len(report.WithOutcome(fix.Faults, report.Breaks)) > 0 {
+		return nil
+	}
+	fix.Command = p.CommandWith(repair)
+	return fix
+}
