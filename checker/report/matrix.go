@@ -43,12 +43,13 @@ type MatrixRow struct {
 	// one is unsafe. It is for one pause, if the model bounds that, and otherwise for no faults.
 	Timed *Report
 	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
-	// Like Fencing, it is only for people, and has no part in an exit status.
+	// It is only for people, and has no part in an exit status.
 	SlowWork *MatrixCell
 	// Reading is what single faults do to a job that reads and then writes, or nil. It is for people too.
 	Reading *ReadingJob
-	// Fencing says what becomes of Worst with --fencing, by the faults that violate it. It
-	// is nil if that was not tried, and empty if the protocol has no fencing token.
+	// Advice has the repairs that a check of the protocol gives, or is nil. It is for people too.
+	Advice *Exposure
+	// Deprecated: it is never set. Advice has the best repair, and what that leaves.
 	Fencing map[string]checker.Decision
 }
 

@@ -1,6 +1,10 @@
 package report
 
-import "lockcheck/checker"
+import (
+	"slices"
+
+	"lockcheck/checker"
+)
 
 // Tolerances says what a lock survives with one set of durations. Except for
 // Availability, it is about safety properties only.
@@ -34,6 +38,9 @@ type Tolerances struct {
 	// LongerLeaseFlags holds, for each kind of NeedLongerLease, the flags with which it is safe.
 	LongerLeaseFlags map[string]string
 
+	// Exposure has the harm of each of [Tolerances.UnsafeKinds], and the best repair. It may be nil.
+	Exposure *Exposure
+
 	Availability *Availability
 	// Recommendation is nil unless the lock has a lease, and the request has a pause, a delay,
 	// a work time, an outage or a failover time for it to meet.
@@ -45,6 +52,17 @@ type Tolerances struct {
 	Notes    []string
 
 	Limit *checker.Limit // the first that left something undecided, or nil
+}
+
+// UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on.
+func (t *Tolerances) UnsafeKinds() []string {
+	kinds := append(append([]string{}, t.Fatal...), t.NeedLongerLease...)
+	for _, l := range t.Limits {
+		if l.FirstUnsafe != "" && !l.Partition && l.Fault != "drift" && !slices.Contains(kinds, l.Fault) {
+			kinds = append(kinds, l.Fault)
+		}
+	}
+	return kinds
 }
 
 // RecoveryNote begins the note on what else decides how long a crash blocks a lock.

@@ -122,14 +122,13 @@ func (p *Plan) ReadingJob(ctx context.Context) (*report.ReadingJob, error) {
 	return cmp.Or(e, &report.Exposure{}).Reading, err
 }
 
-// Advise returns what a table of faults or of limits needs beside its own results: the effect of
-// each of some kinds of fault, what those and a pause do to a job that reads first and, if repair
-// is not nil, the repairs that a check of that plan gives. It returns nil for a plan without
-// properties.
-func (p *Plan) Advise(ctx context.Context, kinds []string, repair *Plan) (*report.Exposure, error) {
+// Advise returns what a table of faults needs beside its own results. If spared is not nil, it
+// says what a pause and those kinds of fault do to a job that reads first. If repair is not nil, it
+// has the repairs that a check of that plan gives. It returns nil for a plan without properties.
+func (p *Plan) Advise(ctx context.Context, spared []string, repair *Plan) (*report.Exposure, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	q := exposure.Query{Kinds: append([]string{}, kinds...), Reading: true}
+	q := exposure.Query{Kinds: []string{}, Reading: spared != nil, Spared: spared}
 	if repair != nil {
 		q.RepairOf = new(repair.subject())
 	}
@@ -222,6 +221,34 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 		return nil, err
 	}
 	return t, recommend.Add(ctx, p.subject(), survey, t)
+}
+
+// AdvisedTolerances is [Plan.Tolerances] with the harm of each fault that is unsafe, and the
+// repair that a check with the same flags gives.
+func (p *Plan) AdvisedTolerances(ctx context.Context) (t *report.Tolerances, err error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	check, checkErr := p.with(subject.Change{Untimed: p.Request.Pause+p.Request.Delay == "" && !p.Target.TimedByDefault()})
+	var harms, repairs *report.Exposure
+	var repairErr error
+	subject.Together(p.config(), func() {
+		if t, err = p.Tolerances(ctx); err != nil || t.Unsafe {
+			return
+		}
+		q := exposure.Query{Kinds: t.UnsafeKinds(), Beside: p.Request.Faults != "", Reading: true, Spared: t.Survived}
+		harms, err = exposure.Survey(ctx, p.subject(), q)
+	}, func() {
+		if checkErr == nil { // otherwise the model has only a timed meaning
+			repairs, repairErr = check.Advise(ctx, nil, check)
+		}
+	})
+	if err = cmp.Or(err, repairErr); err != nil {
+		return nil, err
+	}
+	if t.Exposure = cmp.Or(repairs, harms); harms != nil {
+		t.Exposure.Faults, t.Exposure.Reading = harms.Faults, harms.Reading
+	}
+	return t, nil
 }
 
 // Range is the values of one duration. All fields but Flag are optional.

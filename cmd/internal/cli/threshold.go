@@ -91,7 +91,11 @@ func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string)
 	}
 	defer end()
 	if summary {
-		t, err := p.Tolerances(ctx)
+		tolerances := p.AdvisedTolerances
+		if o.format == "json" { // it has no place for advice
+			tolerances = p.Tolerances
+		}
+		t, err := tolerances(ctx)
 		if err != nil {
 			return a.specError(p, err)
 		}

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -38,7 +39,7 @@ func (f *FollowUp) Fill(c *report.Comparison) {
 }
 
 // FollowUp decides the most severe property where a search stopped at a lesser one. For a
-// table of all faults it also lets the work outlast the lease, and tries --fencing.
+// table of all faults it also lets the work outlast the lease.
 func (t *Table) FollowUp() *FollowUp {
 	f, checks := &FollowUp{}, t.Suite.Checks
 	add := func(c suite.Check, record func(*report.Compared)) {
@@ -48,11 +49,9 @@ func (t *Table) FollowUp() *FollowUp {
 	for r := range t.Rows {
 		row, target, severe := &t.Rows[r], t.targets[r], t.severeOf[r]
 		everyFault := t.EveryFault && t.req.Expect == "" && !t.req.Baseline && !t.req.Timed && len(row.Cells) > 0
-		fenceable := everyFault && t.prepareFencing(row, target)
 		for i := range row.Cells {
 			cell, c := &row.Cells[i], checks[i]
-			switch {
-			case cell.Verdict == "unsafe" && cell.Worst == checker.Undecided && severe != nil:
+			if cell.Verdict == "unsafe" && cell.Worst == checker.Undecided && severe != nil {
 				c.Request.Properties, c.Request.SliceAfter, c.Request.Quick = severe[:1], followUpSlice, false
 				if p, err := target.Plan(checks[i].Request); err == nil { // its faults may lack some
 					c.Request.Properties = words.Severe(p.Properties)
@@ -72,12 +71,6 @@ func (t *Table) FollowUp() *FollowUp {
 						t.Notes = append(t.Notes, fmt.Sprintf("%s --faults %s: the timed search is too large, so that cell rests on the untimed check.", row.Name(), cell.Faults))
 					}
 				})
-			case fenceable && cell.Worst == checker.Violated && cell.Faults != "all":
-				c.Request.Fencing = true // with all properties, so that a fenced column shares the search
-				if c.Request.Params[target.FlagOf("workload")] == "rmw" && target.FlagOf("reads") != "" {
-					verify.Param(target.FlagOf("reads"), "fenced")(&c.Request)
-				}
-				add(c, func(k *report.Compared) { row.Fencing[cell.Faults], _ = decision(k, severe) })
 			}
 		}
 		if c, ok := t.slowWork(target, checks); ok && everyFault {
@@ -97,23 +90,52 @@ func (t *Table) FollowUp() *FollowUp {
 	return f
 }
 
-// AddReadingJobs tries a job that reads and then writes in each row that has a pause.
-func (t *Table) AddReadingJobs(ctx context.Context) error {
-	checks := t.Suite.Checks
+// AddAdvice tries a job that reads first in each row that has a pause. In a table of all faults,
+// it also gives each row that a fault breaks the repair that a check of its protocol gives.
+func (t *Table) AddAdvice(ctx context.Context) error {
+	errs, checks := make([]error, len(t.Rows)), t.Suite.Checks
 	for r := range t.Rows {
-		row := &t.Rows[r]
-		if !t.req.Timed && len(t.req.Properties) == 0 && row.Cell("pause") != nil {
-			p, err := t.targets[r].Plan(checks[len(row.Cells)-1].Request)
-			if err == nil {
-				row.Reading, err = p.ReadingJob(ctx)
-			}
-			if err != nil {
-				return err
-			}
+		row, own := &t.Rows[r], checks[:len(t.Rows[r].Cells)]
+		if checks = checks[len(own):]; len(own) > 0 && len(t.req.Properties) == 0 {
+			errs[r] = t.advise(ctx, row, t.targets[r], own[len(own)-1].Request)
 		}
-		checks = checks[len(row.Cells):]
 	}
-	return nil
+	return cmp.Or(errs...)
+}
+
+// advise adds the advice to one row. req is that of its last cell.
+func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verify.Target, req verify.Request) error {
+	var spared []string
+	pause, broken := false, false
+	for _, c := range row.Cells {
+		kind, _, _ := strings.Cut(c.Faults, "=")
+		single := !strings.Contains(c.Faults, ",") && slices.Contains(target.FaultKinds(), kind)
+		if single && c.Worst == checker.Holds && c.Qualifier.Mark != report.NotApplicable {
+			spared = append(spared, kind)
+		}
+		pause, broken = pause || single && kind == "pause", broken || c.Verdict == "unsafe" && c.Faults != "all"
+	}
+	if spared = append([]string{}, spared...); !pause {
+		spared = nil
+	}
+	req.Headline, req.Quick = false, false
+	p, err := target.Plan(req)
+	if err != nil {
+		return err
+	}
+	var check *verify.Plan
+	if broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline {
+		if check, err = p.SwitchFaults(""); err != nil {
+			return err
+		}
+	}
+	advice, err := p.Advise(ctx, spared, check)
+	if advice != nil {
+		if row.Reading = advice.Reading; check != nil {
+			row.Advice = advice
+		}
+	}
+	return err
 }
 
 // AddMargins finds the longest safe pause of each model that is SAFE with the durations that the table ignores.
@@ -142,7 +164,8 @@ func (t *Table) untimedCovers(row *report.MatrixRow, cell *report.MatrixCell, ta
 		slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Worst == checker.Violated }) {
 		return false
 	}
-	fenced, _ := t.fencing(target)
+	p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
+	fenced := err == nil && maps.Equal(p.Request.Params, t.params[target])
 	none := row.Cell("none")
 	given := t.req.Pause+t.req.Delay != "" || slices.ContainsFunc(slices.Collect(maps.Keys(t.params[target])), func(flag string) bool { return isDuration(target, flag) })
 	return fenced && !given && none != nil && none.Verdict == "safe"
@@ -156,21 +179,6 @@ func withDurations(target *verify.Target, c suite.Check) suite.Check {
 		c.Request.Faults = "pause=1"
 	}
 	return c
-}
-
-// prepareFencing sets row.Fencing, and reports whether --fencing changes the protocol.
-func (t *Table) prepareFencing(row *report.MatrixRow, target *verify.Target) bool {
-	already, possible := t.fencing(target)
-	if !already {
-		row.Fencing = map[string]checker.Decision{}
-	}
-	return possible && !already
-}
-
-// fencing reports whether a protocol is fenced already, and whether it accepts --fencing.
-func (t *Table) fencing(target *verify.Target) (already, possible bool) {
-	p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
-	return err == nil && maps.Equal(p.Request.Params, t.params[target]), err == nil && (target.Entry == nil || !target.Entry.NoToken)
 }
 
 // slowWork turns the first check of a row, which has no faults, into one whose work takes
@@ -221,14 +229,11 @@ func decision(k *report.Compared, severe []string) (d checker.Decision, violated
 	case k.Report.Result.Verdict == checker.Unsafe && severe == nil:
 		return checker.Violated, ""
 	}
-	for _, p := range k.Report.Result.Properties {
-		switch {
-		case !slices.Contains(severe, p.Name):
-		case p.Decision == checker.Violated:
-			return checker.Violated, p.Name
-		case p.Decision == checker.Holds: // only a complete search says so, and it decides them all
-			d = checker.Holds
-		}
+	switch e := report.Classify(k.Report.Result, severe); e.Outcome {
+	case report.Breaks:
+		return checker.Violated, e.Property
+	case report.NotDecided:
+		return checker.Undecided, ""
 	}
-	return d, ""
+	return checker.Holds, ""
 }

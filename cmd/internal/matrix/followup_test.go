@@ -20,30 +20,30 @@ func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 		t.Fatal(err)
 	}
 	followUp.Fill(b.Comparison)
-	if err := table.AddReadingJobs(t.Context()); err != nil {
+	if err := table.AddAdvice(t.Context()); err != nil {
 		t.Fatal(err)
 	}
 	return &table.Rows[0]
 }
 
-// matchFencedReads tests the single faults that a conclusion calls harmless "with --fencing
-// --reads fenced", since compare itself tries a reading job only against a pause.
+// matchFencedReads checks directly, for a job that reads, each fault that a conclusion calls harmless
+// with fenced reads.
 func matchFencedReads(t *testing.T, protocols ...string) {
 	t.Helper()
 	compared := 0
 	for _, name := range protocols {
 		writes := conclude(t, name, verify.Request{})
-		if writes.Reading == nil || writes.Reading.Flags == "" {
+		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing --reads fenced" {
 			continue
 		}
 		reads := conclude(t, name, verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}})
-		for _, c := range writes.Cells {
-			if c.Faults == "all" || c.Worst != checker.Holds && writes.Fencing[c.Faults] != checker.Holds {
+		for _, e := range writes.Advice.Fix.Faults {
+			if !e.Spares() {
 				continue
 			}
 			compared++
-			if got := reads.Cell(c.Faults); got.Worst != checker.Holds {
-				t.Errorf("%s --faults %s, for a reading job: %v %s", name, c.Faults, got.Worst, got.Harm)
+			if got := reads.Cell(e.Kind); got.Worst != checker.Holds {
+				t.Errorf("%s --faults %s, for a reading job: %v %s", name, e.Kind, got.Worst, got.Harm)
 			}
 		}
 	}

@@ -189,21 +189,21 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "none") && row.Timed != nil && row.Timed.Result.Verdict == checker.Safe:
 		return "relies on its durations, which this table ignores. To compare it, add `--! timed-by-default` to the model.", 2
 	case slices.Contains(failing, "none"):
-		return "can " + rowHarm(row, "none") + " even when nothing fails." + withFencing(row, failing), 7
+		return "can " + rowHarm(row, "none") + " even when nothing fails." + repairText(row), 7
 	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):
-		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + "." + withFencing(row, failing), 6
+		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
 	case slices.Contains(failing, "pause"):
-		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + withFencing(row, failing), 6
+		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
-		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing) + forReadingJob(row), 3
+		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + repairText(row) + forReadingJob(row), 3
 	case failing != nil:
-		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + withFencing(row, failing), 5
+		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + repairText(row), 5
 	case lesser >= 0:
 		c, cause := row.Cells[lesser], "even when nothing fails"
 		if c.Faults != "none" {
 			cause = "after " + faultList(row, []string{c.Faults})
 		}
-		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + ".", 4
+		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row), 4
 	case row.Cell("all").Worst == checker.Violated:
 		return "withstands each fault alone, but together they can " + rowHarm(row, "all") + ".", 3
 	case slow:
@@ -271,28 +271,27 @@ func rowHarm(row *report.MatrixRow, faults ...string) string {
 	return rowWording(row, property).Harm
 }
 
-// withFencing says what fencing does about the faults that break a protocol.
-func withFencing(row *report.MatrixRow, failing []string) string {
-	flags := "--fencing"
-	if row.Reading != nil && row.Reading.Flags != "" {
-		if flags = row.Reading.Flags; row.Fencing == nil && row.Cell("pause").Harm == "no-lost-update" { // its writes are fenced already
-			return " Let storage check the token on reads too (" + flags + ")."
-		}
-	}
-	remaining := slices.DeleteFunc(slices.Clone(failing), func(kind string) bool { return row.Fencing[kind] == checker.Holds })
-	switch {
-	case row.Fencing == nil, len(row.Fencing) == 0 && row.Cell(failing[0]).Harm == "no-lost-write": // no token saves a lost commit
+// repairText names the best repair of a protocol and what that leaves, as sentences after a space.
+func repairText(row *report.MatrixRow) string {
+	e := row.Advice
+	if e == nil {
 		return ""
-	case len(row.Fencing) == 0:
-		return " It has no fencing token."
-	case slices.ContainsFunc(remaining, func(kind string) bool { return row.Fencing[kind] == checker.Undecided }):
-		return " The effect of --fencing is undecided."
-	case len(remaining) == 0:
-		return " With " + flags + ", no single fault here can."
-	case len(remaining) == len(failing):
-		return " --fencing does not help."
 	}
-	return " With " + flags + ", only " + faultList(row, remaining) + " can."
+	text := ShortRepair(e)
+	switch {
+	case text == "":
+		return ""
+	case e.VersionFirst || e.Fix == nil:
+		return " Fix: " + text + "."
+	}
+	var left []string
+	for _, f := range breaking(e.Fix.Faults) {
+		left = append(left, f.Kind)
+	}
+	if left != nil {
+		text += ", which fails after " + faultList(row, left)
+	}
+	return " Fix: " + text + "."
 }
 
 func faultList(row *report.MatrixRow, kinds []string) string {

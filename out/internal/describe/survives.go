@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/out/internal/prose"
 )
 
 // This file answers the question of threshold in the user's words: what does my lock survive?
@@ -79,7 +80,58 @@ func TolerancesExcept(t *report.Tolerances) string {
 	if !HasRequirements(t) { // recommended settings may stop the others
 		kinds = unsafeKinds(t, slices.Concat(t.Fatal, t.NeedLongerLease))
 	}
-	return notFor("NOT safe from ", shortNames(t.Request, kinds), len("THRESHOLD  "))
+	names := shortNames(t.Request, slices.DeleteFunc(kinds, func(e report.FaultEffect) bool { return effectOf(t, e.Kind).Outcome == report.Minor }))
+	if readingBreaks(t) {
+		names = slices.Insert(names, 0, "a job that reads first")
+	}
+	return notFor("NOT safe from ", names, len("THRESHOLD  "))
+}
+
+func effectOf(t *report.Tolerances, kind string) report.FaultEffect {
+	return report.EffectOf(cmp.Or(t.Exposure, &report.Exposure{}).Faults, kind)
+}
+
+// harmFrom says what an unsafe fault can do, after "can", or returns "" if that is not known.
+func harmFrom(t *report.Tolerances, kind string) string {
+	if e := effectOf(t, kind); e.Outcome == report.Breaks || e.Outcome == report.Minor {
+		return wording(t.Request, cmp.Or(e.Property, t.Exposure.Property)).Harm
+	}
+	return ""
+}
+
+// byHarm splits some kinds of fault into those that do the same harm, and gives each group a clause.
+func byHarm(t *report.Tolerances, kinds []string, name func([]string) string) (items []string) {
+	for _, same := range groupBy(kinds, func(kind string) string { return harmFrom(t, kind) }) {
+		if text, harm := name(same), harmFrom(t, same[0]); harm == "" {
+			items = append(items, text)
+		} else {
+			items = append(items, text+" can "+harm)
+		}
+	}
+	return items
+}
+
+// readingBreaks reports whether a job that reads first can lose an update in a pause that is safe
+// for a blind write. Where a long pause loses data anyway, the limit speaks for both jobs.
+func readingBreaks(t *report.Tolerances) bool {
+	e := t.Exposure
+	return e != nil && e.Reading != nil && e.Reading.Outcome == report.Breaks && effectOf(t, "pause").Outcome != report.Breaks
+}
+
+// ToleranceFix names the best repair, if a fault or a job can break the lock.
+func ToleranceFix(t *report.Tolerances) Facts {
+	e := t.Exposure
+	if e == nil {
+		return nil
+	}
+	var texts []string
+	if text := ShortRepair(e); text != "" && (t.Unsafe || len(breaking(e.Faults)) > 0) {
+		texts = append(texts, prose.Sentence(text))
+	}
+	if readingBreaks(t) && (texts == nil || e.Best() == nil || e.Best().Reading == nil || e.Best().Reading.Outcome != report.Harmless) {
+		texts = append(texts, lostUpdate(e.Reading))
+	}
+	return Facts{}.With("Fix", texts...)
 }
 
 // unsafeKinds returns those of some kinds that have no limit to speak for them, and the
@@ -144,22 +196,33 @@ func UnsafeFrom(t *report.Tolerances) List {
 	for _, same := range limitGroups(t, func(l report.FaultLimit) bool { return l.LastSafe == "" && !l.Undecided }) {
 		items = append(items, limitsText(t.Request, same))
 	}
-	if kinds := withoutLimit(t, t.NeedLongerLease); kinds != nil {
-		advice := "A lease of " + t.LongerLease + " would be safe."
-		if t.Recommendation != nil { // a second figure would compete with its lease
-			advice = "A longer lease helps."
-		}
-		items = append(items, phrase.Or(namesOf(t.Request, kinds))+". "+advice)
+	advice := "A lease of " + t.LongerLease + " would be safe."
+	if t.Recommendation != nil { // a second figure would compete with its lease
+		advice = "A longer lease helps."
 	}
-	heading := "With your settings, it is not safe from:"
-	if fatal := faultNames(t.Request, unsafeKinds(t, withoutLimit(t, t.Fatal))); fatal != nil {
-		text := phrase.Or(fatal)
+	name := func(kinds []string) string { return phrase.Or(namesOf(t.Request, kinds)) }
+	for _, text := range byHarm(t, withoutLimit(t, t.NeedLongerLease), name) {
+		items = append(items, text+". "+advice)
+	}
+	var fatal []string
+	for _, e := range unsafeKinds(t, withoutLimit(t, t.Fatal)) {
+		fatal = append(fatal, e.Kind)
+	}
+	for _, text := range byHarm(t, fatal, name) {
 		if t.HasLease {
 			text += ", even with a lease of " + t.LongerLease
 		}
-		heading, items = "With your settings (see `lockcheck explain`), it is not safe from:", append(items, text)
+		items = append(items, text)
 	}
-	return List{heading, items}
+	for _, l := range t.Limits { // the others lose data, as the reader expects
+		if l.LastSafe != "" && !l.Partition && effectOf(t, l.Fault).Outcome == report.Minor {
+			items = append(items, "a "+faultOf(t.Request, l.Fault).Noun+" of "+l.FirstUnsafe+" can "+harmFrom(t, l.Fault))
+		}
+	}
+	if readingBreaks(t) {
+		items = append(items, "a job that reads first can lose an update (--workload rmw)")
+	}
+	return List{"With your settings, these can do harm:", items}
 }
 
 // limitGroups collects the selected limits that one clause can state.

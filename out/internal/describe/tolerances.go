@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -60,7 +61,11 @@ func withLimits(facts Facts, t *report.Tolerances, faults ...string) Facts {
 				if n := budget(l); n != "" {
 					counted = l.Fault + "=" + n + ": "
 				}
-				texts = append(texts, duringPartition(l.Partition)+counted+FaultLimit(l))
+				text := duringPartition(l.Partition) + counted + FaultLimit(l)
+				if !l.Partition && effectOf(t, fault).Outcome == report.Minor {
+					text += ", which can " + harmFrom(t, fault)
+				}
+				texts = append(texts, text)
 			}
 		}
 		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
@@ -85,18 +90,28 @@ func Tolerances(t *report.Tolerances) Facts {
 	if t.HasLease {
 		fatal = " (even with a lease of " + t.LongerLease + ")"
 	}
-	broken := []string{kinds(withoutLimit(t, t.Fatal), fatal)}
-	for _, kind := range withoutLimit(t, t.NeedLongerLease) {
-		broken = append(broken, kind+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
+	var broken []string
+	for _, text := range byHarm(t, withoutLimit(t, t.Fatal), func(same []string) string { return kinds(same, "") }) {
+		broken = append(broken, text+fatal)
 	}
-	facts = facts.With("Lease", leases...).With("Broken by one", broken...).
+	for _, kind := range withoutLimit(t, t.NeedLongerLease) {
+		broken = append(broken, byHarm(t, []string{kind}, phrase.Or)[0]+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
+	}
+	facts = facts.With("Lease", leases...).With("Broken by one", broken...).With("Reading job", readingText(t)).
 		With("Safe with one", kinds(withoutLimit(t, t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(t.Undecided, "")).
 		With("Settings", strings.Join(settings, ", ")).With("Options", t.Request.Origins...)
 	if c := t.Request.Config; len(c.Faults) > 0 {
 		c.FaultsOff = nil
 		facts = facts.With("Also allowed", Faults(&c))
 	}
-	return facts.With("Caveat", t.Request.Caveats...).With("Note", t.Notes...)
+	return append(facts, ToleranceFix(t)...).With("Caveat", t.Request.Caveats...).With("Note", t.Notes...)
+}
+
+func readingText(t *report.Tolerances) string {
+	if !readingBreaks(t) {
+		return ""
+	}
+	return "can lose an update (--workload rmw)"
 }
 
 // withoutLimit returns those of some fault kinds that have no limit to speak for them.

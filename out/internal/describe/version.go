@@ -67,13 +67,17 @@ func versionSecond(e *report.Exposure) Facts {
 // ShortRepair names the best repair in a few words, for a table. It returns "" if there is none.
 func ShortRepair(e *report.Exposure) string {
 	switch fix := e.Best(); {
+	case fix == nil && e.Replacement != nil:
+		return prose.Uncapitalize(e.Replacement.Title)
 	case fix == nil:
 		return ""
 	case e.VersionFirst:
-		return "a version check in storage"
+		return "a version check in storage, for a job on one record"
 	case fix.Fencing && fix.After == "":
 		return "fencing tokens (" + fix.Flags + ")"
+	case fix.After != "":
+		return prose.Uncapitalize(fix.After) + ", and " + prose.Uncapitalize(fix.Title) + " (" + fix.Flags + ")"
 	default:
-		return fix.Flags
+		return prose.Uncapitalize(fix.Title) + " (" + fix.Flags + ")"
 	}
 }

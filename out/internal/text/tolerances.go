@@ -55,7 +55,7 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 	p.blank()
 	rest := *t
 	rest.Request = withoutDoubts(t.Request)
-	p.facts(describe.ToleranceConditions(&rest))
+	p.facts(append(describe.ToleranceFix(t), describe.ToleranceConditions(&rest)...))
 	p.field("More", moreHint)
 }
 

@@ -43,7 +43,9 @@ func Add(ctx context.Context, p subject.Check, r *report.Report) (err error) {
 // A Query selects the parts of a [Survey].
 type Query struct {
 	Kinds   []string // the faults to try, each alone; nil stands for all
-	Reading bool     // try a job that reads first, under a pause and those of the faults that spare a blind write
+	Beside  bool     // the check's own faults accompany each of them
+	Reading bool     // try a job that reads first, under a pause and the faults that spare a blind write
+	Spared  []string // more such faults, which the caller has tried
 	// RepairOf is the check whose best repair is wanted, or nil. It has the same model.
 	RepairOf *subject.Check
 	// Thorough gives each search a larger budget, and tries the repairs under each of Kinds.
@@ -60,7 +62,7 @@ func Survey(ctx context.Context, p subject.Check, q Query) (*report.Exposure, er
 	if q.Thorough {
 		b = thoroughBudget
 	}
-	t := newTable(ctx, p, b, false)
+	t := newTable(ctx, p, b, q.Beside)
 	if q.Kinds != nil {
 		t.kinds = q.Kinds
 	}
@@ -77,7 +79,7 @@ func Survey(ctx context.Context, p subject.Check, q Query) (*report.Exposure, er
 		t.note(repairs.failure())
 	}, func() {
 		if e.Faults = t.effects(nil, t.kinds); q.Reading {
-			e.Reading = t.readingAdvice(eachFault(spared(e.Faults)))
+			e.Reading = t.readingAdvice(eachFault(append(spared(e.Faults), q.Spared...)))
 		}
 	})
 	return e, t.failure()

@@ -41,6 +41,10 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 	if err := p.AddMargin(ctx, base); err != nil {
 		return nil, err
 	}
+	var held []string
+	for _, q := range base.Result.Properties {
+		held = append(held, q.Name)
+	}
 	budget, broken := int64(statesForAll), map[string]bool{}
 	for _, c := range singleChanges(p, r, base.Margin) {
 		if broken[c.param] {
@@ -66,7 +70,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 			return nil, err
 		}
 		budget -= changed.Result.States * cost
-		if c.Property = lostProperty(base.Result, changed.Result); c.Property != "" {
+		if c.Property = report.Classify(changed.Result, held).Property; slices.Contains(held, c.Property) {
 			c.Answer = out.AnswerOf(changed).Clause
 			result.Breaks = append(result.Breaks, c)
 			broken[c.param] = c.param != ""
@@ -75,16 +79,6 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 		}
 	}
 	return result, nil
-}
-
-// lostProperty returns the most severe property of a safe result that another violates.
-func lostProperty(safe, changed *checker.Result) string {
-	for _, q := range changed.Properties {
-		if q.Decision == checker.Violated && slices.ContainsFunc(safe.Properties, func(p checker.PropertyResult) bool { return p.Name == q.Name }) {
-			return q.Name
-		}
-	}
-	return ""
 }
 
 // singleChanges lists the changes to try, the most telling first: crossing the margin,
