@@ -49,6 +49,9 @@ func Remedy(m report.Remedy, property string) (Stops, string) {
 func Remedies(r *report.Report, property string) Facts {
 	groups := map[Stops][]string{}
 	for _, m := range r.Remedies {
+		if m.Flags == "--faults none" { // it shows that a fault is to blame, but nobody can deploy it
+			continue
+		}
 		stops, text := Remedy(m, property)
 		groups[stops] = append(groups[stops], text)
 	}

@@ -221,7 +221,9 @@ func (p *printer) set(f *report.FaultSets, s *report.FaultSet) {
 	p.line("    lockcheck check " + s.Report.Command) // unwrapped, so that it can be copied
 	if p.opt.Full {
 		lanes := newPrinter(term.TextOptions{Colour: p.opt.Colour})
-		lanes.counterexample(s.Report, q)
+		lanes.blank()
+		lanes.trace(s.Report, scene.Continued(s.Report, q))
+		lanes.group(func() { lanes.reason(s.Report, q) })
 		p.lines = append(p.lines, lanes.lines...)
 	}
 }

@@ -45,6 +45,15 @@ func (p *printer) line(text string)                 { p.lines = append(p.lines, 
 func (p *printer) blank()                           { p.line("") }
 func (p *printer) styled(text string, s term.Style) { p.line(term.Paint(text, s, p.opt.Colour)) }
 
+// group sets off what write adds by a blank line, unless it adds nothing.
+func (p *printer) group(write func()) {
+	start := len(p.lines)
+	p.blank()
+	if write(); len(p.lines) == start+1 {
+		p.lines = p.lines[:start]
+	}
+}
+
 // hang wraps text after a prefix, with a hanging indent. The prefix starts with
 // label, which has its own style.
 func (p *printer) hang(label string, labelStyle term.Style, prefix, text string, s term.Style) {

@@ -60,7 +60,8 @@ func (p *printer) verdict(r *report.Report) {
 		p.blank()
 		p.field("In short:", story)
 	}
-	p.counterexample(r, q)
+	p.blank()
+	p.trace(r, scene.Continued(r, q))
 }
 
 var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, checker.Unsafe: term.Bad, checker.Incomplete: term.Caution}
@@ -84,9 +85,6 @@ func (p *printer) headlineOf(r *report.Report) {
 
 // safeSentences continues the answer of a SAFE.
 func (p *printer) safeSentences(r *report.Report) {
-	if !p.opt.Brief { // there, the risks follow at once
-		p.wrap(prose.Pad("", len("SAFE  ")), describe.Except(r), term.Caution)
-	}
 	p.paragraphs(describe.Promise(r)...)
 	p.paragraphs(strings.Join(describe.TimingClaim(r), " "))
 	if p.opt.Brief {
@@ -159,17 +157,18 @@ func (p *printer) details(r *report.Report) {
 	}
 }
 
+// violationDetails follows a counterexample: first what to do, then the evidence.
 func (p *printer) violationDetails(r *report.Report, q *checker.PropertyResult) {
-	p.facts(describe.Fix(r))
-	p.facts(describe.Remedies(r, q.Name))
-	if r.Command != "" {
-		p.command("Again:", describe.Command(r))
-		p.command("Draw it:", drawCommand(r))
-	}
-	if timing := describe.TimingClaim(r); len(timing) > 0 {
-		p.blank()
-		p.paragraphs(timing...)
-	}
+	p.group(func() { p.paragraphs(describe.TimingClaim(r)...) })
+	p.group(func() { p.facts(describe.Fix(r)) })
+	p.group(func() {
+		p.reason(r, q)
+		p.facts(describe.Remedies(r, q.Name))
+		if r.Command != "" {
+			p.command("Again:", describe.Command(r))
+			p.command("Draw it:", drawCommand(r))
+		}
+	})
 	p.blank()
 	p.request(r)
 	if r.Config.Timing == "bounded" {
@@ -205,8 +204,8 @@ func (p *printer) searchDetails(r *report.Report) {
 	if r.Result.Verdict == checker.Safe {
 		p.safeSentences(r)
 		if r.Exposure != nil {
-			p.exposed(r)
-			p.facts(describe.Fix(r))
+			p.group(func() { p.exposed(r) })
+			p.group(func() { p.facts(describe.Fix(r)) })
 		}
 		p.claim(r)
 	}

@@ -28,11 +28,9 @@ func Steps(w io.Writer, t *checker.Trace) error {
 	return p.flush(w)
 }
 
-// counterexample writes a trace and, if it violates its property, the reason.
-func (p *printer) counterexample(r *report.Report, q *checker.PropertyResult) {
+// reason says why a trace violates its property, if it does.
+func (p *printer) reason(r *report.Report, q *checker.PropertyResult) {
 	s := scene.Continued(r, q)
-	p.blank()
-	p.trace(r, s)
 	if s.Outcome == "" {
 		return
 	}
@@ -44,7 +42,6 @@ func (p *printer) counterexample(r *report.Report, q *checker.PropertyResult) {
 		}
 		chains = append(chains, strings.Join(points, " -> "))
 	}
-	p.blank()
 	p.facts(describe.Why(r, q, p.opt.Full).With("Cause:", chains...))
 }
 
