@@ -1,0 +1,435 @@
+package bfs_test
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
+	"slices"
+	"sync"
+	"testing"
+	"testing/fstest"
+
+	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/internal/search/store"
+	"lockcheck/checker/internal/search/worker"
+	"lockcheck/model"
+	"lockcheck/model/vm"
+)
+
+// cube counts from (0, 0, 0) to (7, 7, 7), so a state's depth is the sum of its coordinates.
+// Its first levels are expanded state by state, and the wide ones in batches. No rule is
+// enabled where halts is true.
+func cube(halts, rest string) string {
+	return `
+var x, y, z: 0..7;
+function at(a, b, c: 0..7): boolean; begin return x = a & y = b & z = c; end;
+function halts(): boolean; begin return ` + halts + `; end;
+startstate begin x := 0; y := 0; z := 0; end;
+rule "X" x < 7 & !halts() ==> begin x := x + 1; end;
+rule "Y" y < 7 & !halts() ==> begin y := y + 1; end;
+rule "Z" z < 7 & !halts() ==> begin z := z + 1; end;
+rule "Again" at(7, 7, 7) & !halts() ==> begin x := 0; y := 0; z := 0; end;
+` + rest
+}
+
+const cubeStates, cubeDepth = 512, 21
+
+// wide has states of three words, and its start states lie at different distances from each other.
+const wide = `
+var a: array [0..5] of 0..4000000000;
+ruleset i: 0..5 do
+  startstate begin clear a; if i > 2 then a[i] := 2000000000; end; end;
+  rule "Raise" a[i] < 4000000000 ==> begin a[i] := a[i] + 2000000000; end;
+end;
+`
+
+func load(t *testing.T, text string) *vm.Program {
+	t.Helper()
+	p, diags := vm.Load(fstest.MapFS{"m.murphi": {Data: []byte(text)}}, "m.murphi", vm.Options{})
+	if diags.HasErrors() {
+		t.Fatal(diags)
+	}
+	return p
+}
+
+// tiny makes a few hundred states fill several chunks, rounds and sorted runs.
+var tiny = store.Tuning{
+	MinHashed: 20, MaxHashed: 20, ChunkStates: 4, RoundChunks: 2, RecentBytes: 256, MinBuffer: 16, MaxBuffer: 64,
+	BlockKeys: 8, PartBlocks: 4, MinTaskBlocks: 1, MaxTaskBlocks: 2, NarrowShare: 4, MaxRuns: 3, MinMerged: 2, SampleStates: 400,
+}
+
+// A search is a program and a way to run it.
+type search struct {
+	*vm.Program
+	bfs.Options
+	workers, partitions int
+	deadlock            bool
+}
+
+func (s search) pool(workers int) *worker.Pool {
+	return worker.NewPool(s.Program, property.NewTable(s.Program, s.Tree, s.deadlock), max(workers, 1), false)
+}
+
+func (s search) try(ctx context.Context) (*bfs.Result, error) {
+	if s.Progress == nil {
+		s.Progress = func(*bfs.Result, int, int64, float64) {}
+	}
+	if s.partitions > 0 {
+		s.Cluster = &cluster{search: s}
+	}
+	return bfs.Run(ctx, s.pool(s.workers), s.Options)
+}
+
+func (s search) run(t *testing.T) *bfs.Result {
+	t.Helper()
+	r, err := s.try(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// everyWay runs a test on hash tables, on sorted runs and on a cluster.
+func everyWay(t *testing.T, text string, test func(*testing.T, search)) {
+	t.Helper()
+	p, small := load(t, text), bfs.Options{Store: store.Config{Tuning: &tiny}}
+	t.Run("hashed", func(t *testing.T) { test(t, search{Program: p}) })
+	t.Run("sorted", func(t *testing.T) { test(t, search{Program: p, Options: small, workers: 3}) })
+	t.Run("cluster", func(t *testing.T) { test(t, search{Program: p, Options: small, partitions: 2}) })
+}
+
+// plainSearch is the reference: the states of each level, and how often each rule was enabled.
+func plainSearch(sys model.System) (levels [][]string, enabled []uint64) {
+	m, seen := sys.NewMachine(), map[string]bool{}
+	out := model.Successors{Enabled: make([]uint64, len(sys.Rules())), Taken: make([]uint64, len(sys.Rules()))}
+	var starts model.Successors
+	m.Starts(&starts)
+	for next := starts.States; ; next = slices.Clone(out.States) {
+		var level []string
+		out.Reset()
+		for state := range slices.Chunk(next, sys.Words()) {
+			if key := fmt.Sprint(state); !seen[key] {
+				seen[key], level = true, append(level, key)
+				m.Expand(state, &out)
+			}
+		}
+		if level == nil {
+			return levels, out.Enabled
+		}
+		slices.Sort(level)
+		levels = append(levels, level)
+	}
+}
+
+func levelsOf(t *testing.T, r *bfs.Result) [][]string {
+	t.Helper()
+	levels := make([][]string, r.Store.Levels())
+	for d := range levels {
+		for chunk := range r.Store.Chunks(d) {
+			states, err := r.Store.Read(0, d, chunk)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for state := range slices.Chunk(states, r.Words) {
+				levels[d] = append(levels[d], fmt.Sprint(state))
+			}
+		}
+		slices.Sort(levels[d])
+	}
+	return levels
+}
+
+func mustEqualPlainSearch(t *testing.T, r *bfs.Result) {
+	t.Helper()
+	levels, enabled := plainSearch(r.System)
+	var transitions int64
+	for _, n := range enabled {
+		transitions += int64(n)
+	}
+	if !r.Complete || r.Limit != nil || r.TopBit {
+		t.Errorf("complete %t, limit %v, out of tokens %t", r.Complete, r.Limit, r.TopBit)
+	}
+	if states := int64(len(slices.Concat(levels...))); r.States != states || r.Transitions != transitions {
+		t.Errorf("%d states and %d transitions, want %d and %d", r.States, r.Transitions, states, transitions)
+	}
+	if !slices.Equal(r.Enabled, enabled) || !slices.Equal(r.Taken, enabled) {
+		t.Errorf("rules were enabled %v and taken %v times, want %v", r.Enabled, r.Taken, enabled)
+	}
+	if got := levelsOf(t, r); !slices.EqualFunc(got, levels, slices.Equal) {
+		t.Errorf("the %d levels differ from the reference's %d", len(got), len(levels))
+	}
+}
+
+func TestLevelsEqualAPlainSearch(t *testing.T) {
+	const keepsAllLevels = `liveness "a cluster fetches every level for this" true;`
+	for name, text := range map[string]string{"cube": cube("false", ""), "wide": wide, "one state": "var x: 0..1; startstate x := 1; end;"} {
+		t.Run(name, func(t *testing.T) {
+			everyWay(t, text+keepsAllLevels, func(t *testing.T, s search) { mustEqualPlainSearch(t, s.run(t)) })
+		})
+	}
+}
+
+// depthOf returns the depth at which a property is violated or a cover reached.
+func depthOf(r *bfs.Result, name string) int {
+	if i := slices.IndexFunc(r.Table.Rows, func(row property.Row) bool { return row.Name == name }); i >= 0 {
+		return r.Found.Violated[i]
+	}
+	return r.Found.Reached[slices.IndexFunc(r.Table.Covers, func(c property.Cover) bool { return c.Name == name })]
+}
+
+// A finding of a state has that state's depth, and a finding of a step is one deeper. A limit
+// on the depth hides exactly the findings beyond it.
+func TestFindingsHaveTheirLeastDepth(t *testing.T) {
+	for _, spot := range [][3]int{{0, 0, 0}, {0, 1, 0}, {0, 3, 7}, {7, 3, 0}} {
+		here := fmt.Sprintf("at(%d, %d, %d) | at(7, 6, 6)", spot[0], spot[1], spot[2])
+		for _, c := range []struct {
+			name, halts, rest string
+			steps             int
+		}{
+			{"invariant", "false", `invariant "invariant" !(` + here + `);`, 0},
+			{"cover", "false", `cover "cover" ` + here + `;`, 0},
+			{"no-deadlock", here, "", 0},
+			{"no-run-time-error", "false", `rule "Divide" (` + here + `) & 1 / (x - x) = 1 ==> begin x := 0; end;`, 0},
+			{"assertion", "false", `rule "Assert" ` + here + ` ==> begin assert false "assertion"; end;`, 1},
+			{"statement", "false", `rule "Cover" ` + here + ` ==> begin cover true "statement"; end;`, 1},
+		} {
+			t.Run(fmt.Sprint(c.name, spot), func(t *testing.T) {
+				everyWay(t, cube(c.halts, c.rest), func(t *testing.T, s search) {
+					depth := spot[0] + spot[1] + spot[2] + c.steps
+					s.deadlock = c.name == "no-deadlock"
+					for limit, want := range map[int]int{depth - 1: property.Never, depth: depth, depth + 1: depth} {
+						if s.MaxDepth = &limit; limit < 0 {
+							continue
+						}
+						if got := depthOf(s.run(t), c.name); got != want {
+							t.Errorf("up to level %d: found at depth %d, want %d", limit, got, want)
+						}
+					}
+				})
+			})
+		}
+	}
+}
+
+func TestFailingStartStateIsAtDepthZero(t *testing.T) {
+	everyWay(t, cube("false", `startstate begin assert false "start"; end;`), func(t *testing.T, s search) {
+		if r := s.run(t); depthOf(r, "start") != 0 || r.States != cubeStates {
+			t.Errorf("depth %d with %d states", depthOf(r, "start"), r.States)
+		}
+	})
+}
+
+func TestWhereASearchStops(t *testing.T) {
+	// Levels 0 to 4 have 1, 4, 10, 20 and 35 states in all.
+	text := cube("false", `invariant "near" !at(1, 1, 0); invariant "far" !at(2, 1, 1); invariant "holds" true;`)
+	limit := func(kind, value string, depth int) *bfs.Limit {
+		return &bfs.Limit{Kind: kind, Value: value, Depth: depth}
+	}
+	everyWay(t, text, func(t *testing.T, s search) {
+		for name, c := range map[string]struct {
+			bfs.Options
+			states int64
+			limit  *bfs.Limit
+		}{
+			"depth 0":                  {bfs.Options{MaxDepth: new(0)}, 1, limit(bfs.LimitDepth, "0", 0)},
+			"before the last level":    {bfs.Options{MaxDepth: new(cubeDepth - 1)}, cubeStates - 1, limit(bfs.LimitDepth, "20", cubeDepth-1)},
+			"at the last level":        {bfs.Options{MaxDepth: new(cubeDepth)}, cubeStates, nil},
+			"one state too many":       {bfs.Options{MaxStates: 9}, 10, limit(bfs.LimitStates, "9", 2)},
+			"exactly the states":       {bfs.Options{MaxStates: 10}, 20, limit(bfs.LimitStates, "10", 3)},
+			"nothing beyond the limit": {bfs.Options{MaxStates: cubeStates - 1}, cubeStates, nil},
+			"first":                    {bfs.Options{First: true}, 10, nil},
+			"decisive":                 {bfs.Options{Decisive: "far"}, 35, nil},
+			"decisive holds":           {bfs.Options{Decisive: "holds"}, cubeStates, nil},
+			"budget needs a violation": {bfs.Options{ViolationBudget: 1}, 10, limit(bfs.LimitBudget, "1", 1)},
+			"exactly the budget":       {bfs.Options{ViolationBudget: 10}, 20, limit(bfs.LimitBudget, "10", 2)},
+			"budget awaits":            {bfs.Options{ViolationBudget: 1, Awaited: []string{"near", "far"}}, 35, limit(bfs.LimitBudget, "1", 3)},
+		} {
+			c.Store = s.Store
+			s.Options = c.Options
+			r := s.run(t)
+			if r.States != c.states || fmt.Sprint(r.Limit) != fmt.Sprint(c.limit) || r.Complete != (c.states == cubeStates) {
+				t.Errorf("%s: %d states, limit %v, complete %t; want %d and %v", name, r.States, r.Limit, r.Complete, c.states, c.limit)
+			}
+		}
+	})
+}
+
+// The step is beyond the limit although it leads to no state, so the search must not claim to be complete.
+func TestLimitThatHidesOnlyAFailingStep(t *testing.T) {
+	everyWay(t, cube("false", `rule "Fail" at(7, 7, 7) ==> begin error "late"; end;`), func(t *testing.T, s search) {
+		s.MaxDepth = new(cubeDepth)
+		if r := s.run(t); r.Complete || r.Limit == nil || r.Found.Any() {
+			t.Errorf("complete %t, limit %v, findings %v", r.Complete, r.Limit, r.Found)
+		}
+	})
+}
+
+func TestShortcutEndsTheSearch(t *testing.T) {
+	s := search{Program: load(t, cube("false", ""))}
+	s.Shortcut = func(_ *bfs.Result, depth int) (bool, error) { return depth == 2, nil }
+	if r := s.run(t); r.States != 10 || r.Complete || r.Limit != nil {
+		t.Errorf("%d states, complete %t, limit %v", r.States, r.Complete, r.Limit)
+	}
+	s.Shortcut = func(*bfs.Result, int) (bool, error) { return false, fs.ErrInvalid }
+	if _, err := s.try(t.Context()); !errors.Is(err, fs.ErrInvalid) {
+		t.Errorf("error %v", err)
+	}
+}
+
+func TestInterruptionReportsOnlyCheckedLevels(t *testing.T) {
+	everyWay(t, cube("false", `invariant "near" !at(1, 1, 0);`), func(t *testing.T, s search) {
+		ctx, cancel := context.WithCancel(t.Context())
+		defer cancel()
+		s.Progress = func(_ *bfs.Result, level int, _ int64, _ float64) {
+			if level == 5 {
+				cancel()
+			}
+		}
+		r, err := s.try(ctx)
+		if err != nil || r.Complete || *r.Limit != (bfs.Limit{Kind: bfs.LimitInterrupt, Depth: 4}) {
+			t.Fatalf("error %v, complete %t, limit %v", err, r.Complete, r.Limit)
+		}
+		if levels := levelsOf(t, r); len(levels) < 6 || len(levels[2]) != 6 {
+			t.Errorf("the levels of the counterexample are gone: %v", levels)
+		}
+	})
+	ctx, cancel := context.WithTimeout(t.Context(), 0)
+	defer cancel()
+	if l := bfs.Interrupted(ctx, 3); *l != (bfs.Limit{Kind: bfs.LimitTime, Depth: 3}) {
+		t.Errorf("a deadline gives the limit %v", l)
+	}
+}
+
+func TestProgressCountsWhatIsLeftOfALevel(t *testing.T) {
+	s := search{Program: load(t, cube("false", ""))}
+	s.Store.Tuning = new(store.DefaultTuning)
+	s.Store.Tuning.ChunkStates, s.Store.Tuning.RoundChunks, s.MaxDepth = 1, 1, new(2)
+	var left []int64
+	var ratio float64
+	s.Progress = func(_ *bfs.Result, _ int, frontier int64, newRatio float64) {
+		left, ratio = append(left, frontier), newRatio
+	}
+	// The nine steps from level 1 lead to six states.
+	if s.run(t); !slices.Equal(left, []int64{0, 2, 1, 0}) || ratio != 6.0/9 {
+		t.Errorf("states left %v, last ratio %v", left, ratio)
+	}
+}
+
+// The result at a limit must not depend on how far the workers came in the last level.
+func mustEndAtAWholeLevel(t *testing.T, r *bfs.Result, kind string) {
+	t.Helper()
+	if r.Limit == nil || r.Limit.Kind != kind || r.Complete {
+		t.Fatalf("limit %v, complete %t", r.Limit, r.Complete)
+	}
+	levels, _ := plainSearch(r.System)
+	levels = levels[:r.Limit.Depth+2]
+	if want := int64(len(slices.Concat(levels...))); r.States != want || r.Store.Levels() != len(levels) {
+		t.Errorf("%d states in %d levels at the limit %v, want %d in %d", r.States, r.Store.Levels(), r.Limit, want, len(levels))
+	}
+}
+
+func TestMemoryLimit(t *testing.T) {
+	s := search{Program: load(t, cube("false", ""))}
+	s.Store.Tuning, s.Store.Memory = &tiny, 400
+	mustEndAtAWholeLevel(t, s.run(t), bfs.LimitMemory)
+	s.Store.Spill = func() (store.Directory, error) { return &files{}, nil }
+	mustEqualPlainSearch(t, s.run(t))
+}
+
+func TestResumeAfterAFullDisk(t *testing.T) {
+	p := load(t, cube("false", `invariant "near" !at(1, 1, 0); cover "early" at(1, 0, 0);`))
+	open := func(p *vm.Program, dir *files) search {
+		s := search{Program: p}
+		s.Store = store.Config{Tuning: &tiny, Run: &store.RunDir{Directory: dir, Resume: true}}
+		var err error
+		if s.Manifest, err = store.OpenRun(s.Store.Run, p.Words()); err != nil {
+			t.Fatal(err)
+		}
+		return s
+	}
+	dir := &files{}
+	s := open(p, dir)
+	s.Progress = func(_ *bfs.Result, level int, _ int64, _ float64) { dir.full = level >= 8 }
+	mustEndAtAWholeLevel(t, s.run(t), bfs.LimitDisk)
+
+	dir.full = false
+	if _, err := open(load(t, cube("false", "")), dir).try(t.Context()); !errors.Is(err, store.ErrMismatch) {
+		t.Errorf("resuming with other properties: error %v", err)
+	}
+	s = open(p, dir)
+	s.Progress = func(_ *bfs.Result, level int, _ int64, _ float64) {
+		if level < 8 {
+			t.Errorf("level %d is expanded again", level)
+		}
+	}
+	r := s.run(t)
+	mustEqualPlainSearch(t, r)
+	if depthOf(r, "near") != 2 || depthOf(r, "early") != 1 {
+		t.Errorf("the findings before the checkpoint are now %v", r.Found)
+	}
+}
+
+// files is a directory and a bucket in memory.
+type files struct {
+	data sync.Map
+	full bool
+}
+
+func (f *files) Put(name string, data []byte) error {
+	if f.full {
+		return store.ErrFull
+	}
+	f.data.Store(name, slices.Clone(data))
+	return nil
+}
+
+func (f *files) Get(name string) ([]byte, error) {
+	if data, ok := f.data.Load(name); ok {
+		return data.([]byte), nil
+	}
+	return nil, fs.ErrNotExist
+}
+
+func (f *files) ReadAt(name string, p []byte, at int64) error {
+	data, err := f.Get(name)
+	if err == nil {
+		copy(p, data[at:])
+	}
+	return err
+}
+
+func (f *files) Size(name string) (int64, error) {
+	data, err := f.Get(name)
+	return int64(len(data)), err
+}
+
+func (f *files) List() (names []string, err error) {
+	for name := range maps.Collect(f.data.Range) {
+		names = append(names, name.(string))
+	}
+	return names, nil
+}
+
+func (f *files) Write(name string, data []byte) error   { return f.Put(name, data) }
+func (f *files) Replace(name string, data []byte) error { return f.Put(name, data) }
+func (f *files) Remove(name string) error               { f.data.Delete(name); return nil }
+func (f *files) Sync([]string) error                    { return nil }
+
+// cluster runs each task when it is awaited.
+type cluster struct {
+	search search
+	files
+}
+
+func (c *cluster) Partitions() int { return c.search.partitions }
+func (c *cluster) Stop()           {}
+
+func (c *cluster) Await(ctx context.Context, t bfs.Task) ([]byte, error) {
+	if err := bfs.RunTask(ctx, c.search.pool(1), c.search.Store, c, t); err != nil {
+		return nil, err
+	}
+	return c.Get(t.Manifest())
+}
