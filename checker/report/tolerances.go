@@ -2,6 +2,7 @@ package report
 
 import (
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 )
@@ -63,6 +64,23 @@ func (t *Tolerances) UnsafeKinds() []string {
 		}
 	}
 	return kinds
+}
+
+// Known lists the faults that are decided, one on each line, for a progress report.
+func (t *Tolerances) Known() string {
+	var lines []string
+	for _, kind := range t.Survived {
+		lines = append(lines, kind+": safe")
+	}
+	for _, kind := range slices.Concat(t.NeedLongerLease, t.Fatal) {
+		lines = append(lines, kind+": violates a property")
+	}
+	for _, l := range t.Limits {
+		if !l.Undecided && !l.Partition && l.LastSafe != "" {
+			lines = append(lines, l.Fault+": safe up to "+l.LastSafe)
+		}
+	}
+	return strings.Join(lines, "\n")
 }
 
 // RecoveryNote begins the note on what else decides how long a crash blocks a lock.

@@ -110,6 +110,8 @@ type Limits struct {
 type Progress struct {
 	checker.Progress
 	Task string // names a secondary search: "margin", "--faults pause"
+	// Known has what an analysis of many searches has decided so far, a line for each fault.
+	Known string
 }
 
 // HasRequirements reports whether the request sets Outage or MaxFailover.

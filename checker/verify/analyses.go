@@ -213,6 +213,8 @@ func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	survey := limits.NewSurvey(ctx, p.subject())
+	survey.OnFigure = func(t *report.Tolerances) { p.relatives.setKnown(t.Known()) }
+	defer p.relatives.setKnown("")
 	t, err := survey.Tolerances()
 	if err != nil {
 		return nil, err

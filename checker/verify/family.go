@@ -44,6 +44,13 @@ func hasBudget(f murphi.FaultBudget) bool { return f.Max != murphi.Unbounded }
 type relatives struct {
 	lineages sync.Map   // *lineage, by what a type-checked model depends on apart from faults
 	progress sync.Mutex // keeps the reports of their searches from overlapping
+	known    string     // see [Progress]; guarded by progress
+}
+
+func (r *relatives) setKnown(lines string) {
+	r.progress.Lock()
+	defer r.progress.Unlock()
+	r.known = lines
 }
 
 // A lineage holds the plans whose models a relative may adopt. It is locked while a model is
@@ -67,7 +74,7 @@ func (p *Plan) showProgress() func(s checker.Progress, task string) {
 	return func(s checker.Progress, task string) {
 		shared.progress.Lock()
 		defer shared.progress.Unlock()
-		show(Progress{Progress: s, Task: task})
+		show(Progress{Progress: s, Task: task, Known: shared.known})
 	}
 }
 

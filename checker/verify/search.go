@@ -27,6 +27,9 @@ const (
 // starts again from the first level.
 const sliceStates = 500_000
 
+// selectedSliceStates replaces it for selected properties, whose slice omits much more.
+const selectedSliceStates = 20_000
+
 // Check searches the state space and returns the verdict, with a shortest
 // counterexample for each violated property. If ctx ends or a limit is reached
 // before a violation is found, the verdict is INCOMPLETE. If an untimed check is SAFE but
@@ -138,7 +141,9 @@ func (p *Plan) options(l Limits) checker.Options {
 	}
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
-		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)
+		if opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates); l.SliceAfter == 0 && !p.noTraces && len(p.Request.Properties) > 0 && !p.allProperties() {
+			opt.SliceAfter = selectedSliceStates
+		}
 	}
 	if l.Headline {
 		opt.Decisive = p.Decisive()

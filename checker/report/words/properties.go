@@ -24,6 +24,7 @@ var properties = map[string]Property{
 		"an old holder never writes one resource after a newer holder wrote the other",
 		"an old holder can write one resource after a newer holder wrote the other", "cause such a write", "",
 	},
+	"no-reverted-write":          {"a holder's later write is never undone", "a copy of a holder's earlier write can overwrite its later one", "overwrite data", ""},
 	"grant-exclusion":            {"the lock is never granted to two clients at once", "the lock can be granted to two clients at once", "grant the lock twice", ""},
 	"tokens-increase":            {"each fencing token is higher than all earlier ones", "a fencing token can repeat or go back", "make a token repeat", ""},
 	"no-wrong-refusal":           {"storage never rejects the current holder", "storage can reject the current holder", "lock the holder out", ""},
@@ -79,7 +80,7 @@ func Severe(properties []string) (severe []string) {
 
 // LosesData reports whether the violation of a property means that data is lost.
 func LosesData(property string) bool {
-	return slices.Contains([]string{"no-stale-write", "no-lost-update", "no-lost-write", "no-cross-resource-stale-write"}, property)
+	return slices.Contains([]string{"no-stale-write", "no-lost-update", "no-lost-write", "no-reverted-write", "no-cross-resource-stale-write"}, property)
 }
 
 // NeedsToken reports whether the remedy is a better fencing token.

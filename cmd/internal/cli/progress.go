@@ -3,6 +3,8 @@ package cli
 import (
 	"fmt"
 	"io"
+	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -10,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
+	"lockcheck/out"
 )
 
 // progress reports a search on stderr. On a terminal it redraws one line;
@@ -21,8 +24,9 @@ type progress struct {
 
 	mu          sync.Mutex
 	start, last time.Time
-	drawn       bool // the line is on the screen
-	announced   bool // a line has named a violation
+	drawn       bool     // the line is on the screen
+	announced   bool     // a line has named a violation
+	known       []string // the lines of [verify.Progress.Known] that were printed
 }
 
 const (
@@ -56,6 +60,9 @@ func (p *progress) show(s verify.Progress) {
 		return
 	}
 	p.last, p.announced = t, p.announced || violation
+	if t.Sub(p.start) >= plainPause {
+		p.showKnown(s.Known)
+	}
 	line := progressLine(s, t.Sub(p.start))
 	if !p.terminal {
 		_, _ = fmt.Fprintln(p.w, line)
@@ -63,6 +70,24 @@ func (p *progress) show(s verify.Progress) {
 	}
 	_, _ = fmt.Fprintf(p.w, eraseLine+noWrap+"%.*s"+wrapAgain, progressWidth, line)
 	p.drawn = true
+}
+
+// showKnown prints what a long analysis has decided, each line once.
+func (p *progress) showKnown(known string) {
+	for line := range strings.SplitSeq(known, "\n") {
+		if line == "" || slices.Contains(p.known, line) {
+			continue
+		}
+		if p.drawn {
+			_, _ = io.WriteString(p.w, eraseLine)
+			p.drawn = false
+		}
+		if p.known == nil {
+			_, _ = fmt.Fprintln(p.w, "Known so far (Ctrl-C stops, and prints the partial result):")
+		}
+		p.known = append(p.known, line)
+		_, _ = fmt.Fprintln(p.w, "  "+out.Harmless(line))
+	}
 }
 
 // erase removes the line from a terminal.

@@ -24,6 +24,7 @@ var witnesses = map[string]witness{
 	"tokens-increase":               {settings: "token=random"},
 	"no-wrong-refusal":              {settings: "token=random guard=reject-lower"},
 	"applied-in-order":              {settings: "faults=duplicate"},
+	"no-reverted-write":             {settings: "faults=duplicate writes=2"},
 	"grant-exclusion":               {settings: "faults=clock-jump"},
 	"no-wrong-release":              {settings: "faults=pause release=blind"},
 

@@ -37,7 +37,7 @@ func (c *choice) works() bool { return c.answer.Result == nil || c.answer.Verdic
 
 // repair sets the repairs of e to those that [Add] finds for the table's check.
 func (t *table) repair(e *report.Exposure) {
-	own, err := t.p.With(subject.Change{}) // the caller may be searching t.p
+	own, err := t.p.With(subject.Change{Task: "repairs"}) // the caller may be searching t.p
 	if err != nil {
 		return
 	}

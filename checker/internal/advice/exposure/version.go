@@ -54,16 +54,21 @@ func (t *table) version(left []report.FaultEffect) *report.Fix {
 	if t.budget == checkBudget {
 		kinds = slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return report.EffectOf(left, kind).Outcome == "" })
 	}
+	var properties []string
 	safe := false
 	subject.Together(p.Config, func() {
 		q, err := p.With(subject.Change{Task: fix.Flags, Params: repair})
-		safe = err == nil && t.safe(q)
+		if safe = err == nil && t.safe(q); !safe && err == nil && slices.Contains(q.Properties, lostUpdate) {
+			properties = []string{lostUpdate} // it protects the data even if the lock itself is broken
+			q, err = p.With(subject.Change{Task: fix.Flags, Params: repair, Properties: properties})
+			safe = err == nil && t.safe(q)
+		}
 	}, func() {
 		fix.Faults = t.column(scenario{repair: t.unrestricted(repair)}, kinds)
 	})
 	if !safe || len(report.WithOutcome(fix.Faults, report.Breaks)) > 0 {
 		return nil
 	}
-	fix.Command = p.CommandWith(repair)
+	fix.Command = p.CommandWith(repair, properties...)
 	return fix
 }

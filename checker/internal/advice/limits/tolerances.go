@@ -18,6 +18,9 @@ import (
 type Survey struct {
 	lock *survey
 	err  error // the first in deriving a check
+
+	// OnFigure, if set, receives the tolerances whenever another fault has been tried.
+	OnFigure func(*report.Tolerances)
 }
 
 // NewSurvey returns the survey of a timed check.
@@ -33,7 +36,7 @@ func NewSurvey(ctx context.Context, p subject.Check) *Survey {
 
 // Tolerances finds the limit of each fault that has a size, and the effect of the others.
 func (v *Survey) Tolerances() (*report.Tolerances, error) {
-	s, p := &toleranceSurvey{survey: v.lock}, v.lock.p
+	s, p := &toleranceSurvey{survey: v.lock, onFigure: v.OnFigure}, v.lock.p
 	calm, err := s.under()
 	if err != nil {
 		return nil, err
@@ -66,6 +69,14 @@ type toleranceSurvey struct {
 	*survey
 	report.Tolerances
 	idle []string // the fault kinds that never fired
+
+	onFigure func(*report.Tolerances)
+}
+
+func (s *toleranceSurvey) announce() {
+	if s.onFigure != nil {
+		s.onFigure(&s.Tolerances)
+	}
 }
 
 func (s *toleranceSurvey) addFigures() error {
@@ -181,6 +192,7 @@ func (s *toleranceSurvey) classify(kind string) error {
 	default:
 		s.Undecided = append(s.Undecided, kind)
 	}
+	s.announce()
 	return nil
 }
 
@@ -216,6 +228,7 @@ func (s *toleranceSurvey) addLimits(during ...string) error {
 			}
 			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.Fires(c.fault) {
 				s.Limits = append(s.Limits, limit)
+				s.announce()
 			} else if during == nil {
 				s.idle = append(s.idle, c.fault)
 			}
