@@ -17,6 +17,8 @@ type Fault struct {
 	Noun   string // "client pause"
 	Plural string // "client pauses"
 	What   string // a clause that says what happens
+	// Label is What in about two words, to fit before Kind in a table. It is empty if Kind says as much.
+	Label string
 	// Keywords are what a user may call it instead, in lower case.
 	Keywords []string
 
@@ -25,7 +27,6 @@ type Fault struct {
 	Rank      int
 	AtService bool // a picture shows it in the service's lane, whichever client it affects
 	OfStore   bool // a server of the lock's store fails
-	Obscure   bool // a table's legend has to explain Kind
 	Reserved  bool // only users' models have rules for it
 
 	Name  string // Short and Aside
@@ -35,28 +36,28 @@ type Fault struct {
 
 // faults are the standard kinds. {store} stands for the system that holds the lock.
 var faults = []Fault{
-	{Kind: "pause", Group: "client", Rank: 2,
+	{Kind: "pause", Label: "client stalls", Group: "client", Rank: 2,
 		Noun: "client pause", Plural: "client pauses", What: "the client stalls, as in garbage collection",
 		Keywords: []string{"gc", "gc-pause", "garbage-collection", "stop-the-world", "stw", "swap", "stall", "sigstop", "throttling"}},
-	{Kind: "freeze", Group: "client", Obscure: true,
+	{Kind: "freeze", Label: "VM suspended", Group: "client",
 		Noun: "suspended VM", Plural: "suspended VMs", What: "the client's VM stops, and its clock too",
 		Keywords: []string{"suspend", "vm", "vm-suspend", "live-migration", "hibernate"}},
-	{Kind: "crash", Group: "client", Noun: "client crash", Plural: "client crashes", What: "the client dies without releasing the lock",
+	{Kind: "crash", Label: "client dies", Group: "client", Noun: "client crash", Plural: "client crashes", What: "the client dies without releasing the lock",
 		Keywords: []string{"kill", "sigkill", "oom", "oomkill", "die"}},
-	{Kind: "renewal-stops", Group: "client", Obscure: true,
+	{Kind: "renewal-stops", Group: "client",
 		Noun: "stopped renewal", Plural: "stopped renewals", What: "renewals stop while the work continues",
 		Keywords: []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}},
-	{Kind: "delay", Group: "network", Rank: 5,
+	{Kind: "delay", Label: "late message", Group: "network", Rank: 5,
 		Noun: "delayed message", Plural: "delayed messages", What: "a request, write or response arrives late",
 		Keywords: []string{"latency", "slow-network", "late"}},
-	{Kind: "loss", Group: "network", Noun: "lost message", Plural: "lost messages", What: "a request, write or response is dropped",
+	{Kind: "loss", Label: "lost message", Group: "network", Noun: "lost message", Plural: "lost messages", What: "a request, write or response is dropped",
 		Keywords: []string{"drop", "packet-loss", "lost"}},
-	{Kind: "duplicate", Group: "network", Obscure: true,
+	{Kind: "duplicate", Label: "sent twice", Group: "network",
 		Noun: "repeated request", Plural: "repeated requests", What: "a retry delivers a request or write twice",
 		Keywords: []string{"retry", "retries", "resend", "redelivery", "duplication"}},
 	{Kind: "reorder", Group: "network", Reserved: true,
 		Noun: "reordered messages", Plural: "reordered messages", What: "a message overtakes an earlier one"},
-	{Kind: "partition", Group: "network", Rank: 3,
+	{Kind: "partition", Label: "network cut", Group: "network", Rank: 3,
 		Noun: "network partition", Plural: "network partitions", What: "the client reaches the data but not the lock",
 		Keywords: []string{"netsplit", "network-partition", "disconnect", "unreachable"}},
 	{Kind: "clock-jump", Group: "service", Rank: 6, AtService: true,
@@ -64,18 +65,18 @@ var faults = []Fault{
 		Keywords: []string{"ntp", "clock", "skew", "clock-skew", "leap-second", "time-jump"}},
 	{Kind: "drift", Group: "service", Reserved: true,
 		Noun: "clock drift", Plural: "clock drift", What: "clocks run at different rates"},
-	{Kind: "reap", Group: "service", AtService: true, Obscure: true,
+	{Kind: "reap", Label: "lock deleted", Group: "service", AtService: true,
 		Noun: "deleted lock", Plural: "deleted locks", What: "an operator or cleanup job deletes the lock",
 		Keywords: []string{"delete", "eviction", "evict", "maxmemory", "flush", "flushall", "force-unlock"}},
 	{Kind: "session-late", Group: "service", Reserved: true,
 		Noun: "late session expiry", Plural: "late session expiries", What: "a client learns late that its session ended"},
-	{Kind: "restart", Group: "service", Rank: 4, AtService: true, OfStore: true,
+	{Kind: "restart", Label: "server reboots", Group: "service", Rank: 4, AtService: true, OfStore: true,
 		Noun: "restart of {store}", Plural: "restarts of {store}", What: "a server restarts: downtime or lost writes",
 		Keywords: []string{"reboot", "persistence", "aof", "rdb", "fsync", "power-loss"}},
-	{Kind: "failover", Group: "service", Rank: 1, AtService: true, OfStore: true,
+	{Kind: "failover", Label: "new leader", Group: "service", Rank: 1, AtService: true, OfStore: true,
 		Noun: "failover of {store}", Plural: "failovers of {store}", What: "the leader changes: downtime or lost writes",
 		Keywords: []string{"sentinel", "cluster", "replica", "replication", "standby", "promotion", "elasticache", "switchover"}},
-	{Kind: "stale-leader", Group: "service", AtService: true, OfStore: true, Obscure: true,
+	{Kind: "stale-leader", Label: "2 leaders", Group: "service", AtService: true, OfStore: true,
 		Noun: "replaced leader that still serves", Plural: "replaced leaders that still serve", What: "a replaced leader keeps answering requests",
 		Keywords: []string{"split-brain", "old-primary", "old-leader", "zombie"}},
 }

@@ -39,7 +39,7 @@ type compareOptions struct {
 	output  string
 	reports []string
 	quiet   bool
-	colour  string
+	appearance
 }
 
 var expectChoices = []string{"safe", "unsafe", report.NoDataLoss}
@@ -47,7 +47,7 @@ var expectChoices = []string{"safe", "unsafe", report.NoDataLoss}
 const expectHelp = "table: exit 1 unless every cell has this `RESULT`: safe, unsafe or no-data-loss"
 
 func (a *app) compareCommand() *cobra.Command {
-	o := &compareOptions{format: "text", colour: "auto"}
+	o := &compareOptions{format: "text"}
 	cmd := &cobra.Command{
 		Use:   "compare [PROTOCOL|FILE]... | SUITE",
 		Short: "Compare protocols under each fault, or run a suite of checks in CI",
@@ -93,10 +93,10 @@ func (a *app) compareCommand() *cobra.Command {
 	f.StringVarP(&o.output, "output", "o", "", "write to `FILE` instead of stdout")
 	f.StringArrayVar(&o.reports, "report", nil, "also write a report, as `FORMAT=FILE` (repeatable; - is stdout)")
 	f.BoolVar(&o.quiet, "quiet", false, "print no progress and no text; only set the exit status")
-	f.Var(choiceValue{&o.colour, []string{"auto", "always", "never"}}, "color", "when to use colour")
+	o.addBriefFlag(cmd)
+	o.addColourFlag(cmd)
 	fixedValues(cmd, "expect", expectChoices...)
 	fixedValues(cmd, "format", namesOf(selectionFormats)...)
-	fixedValues(cmd, "color", "auto", "always", "never")
 	return cmd
 }
 

@@ -90,7 +90,7 @@ func allFormats(format string, reports []string, ok func(name string) bool) bool
 func (a *app) writeCompared(o *compareOptions, files *compareFiles, c compared) error {
 	var err error
 	if o.format != eventsFormat && (o.format != "text" || !o.quiet || files.answer != nil) {
-		err = a.deliver(files.answer, inForm(files.formats, o.format, c, out.TextOptions{Colour: files.answer == nil && a.colour(o.colour), JSONVersion: int(a.jsonVersion)}))
+		err = a.deliver(files.answer, inForm(files.formats, o.format, c, a.textOptions(&o.appearance, files.answer == nil, false)))
 	}
 	return errors.Join(err, deliverAll(a, files.formats, withoutEvents(files.reports), c))
 }

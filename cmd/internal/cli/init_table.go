@@ -57,7 +57,7 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, list, file string
 	if err := o.mayWrite(file); err != nil {
 		return err
 	}
-	compare := &compareOptions{baseline: file, update: true, format: "text", colour: "auto"}
+	compare := &compareOptions{baseline: file, update: true, format: "text", appearance: appearance{colour: "auto", brief: true}}
 	compare.matrix.Request, compare.matrix.Expect = o.Request, o.expect
 	if err := a.runCompare(cmd, compare, names); err != nil {
 		return err

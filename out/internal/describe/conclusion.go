@@ -15,7 +15,7 @@ import (
 // The headings of the rows that change the job instead of adding a fault.
 const (
 	slowWork   = "slow work"
-	readingJob = "reading job"
+	readingJob = "reads first"
 )
 
 // rowOrder returns the rows that a table can have, grouped by what fails.
@@ -37,7 +37,9 @@ func Grouped(m *report.Matrix) bool {
 	return m.Selected && m.EveryFault && len(MatrixFaults(m.Rows)) > few
 }
 
-func grouped(m *report.Matrix, rows []GridRow) (all []GridRow) {
+// grouped adds the rows that change the job, and orders all by what fails. A brief table leaves a job
+// that reads to the text around it, and omits the row without faults if that is SAFE throughout.
+func grouped(m *report.Matrix, rows []GridRow, brief bool) (all []GridRow) {
 	slow, reading := GridRow{Heading: slowWork}, GridRow{Heading: readingJob}
 	verdicts := map[report.Outcome]*report.MatrixCell{report.Breaks: {Verdict: "unsafe"}, report.Harmless: {Verdict: "safe"}, report.NotDecided: {Verdict: "incomplete"}}
 	for _, row := range m.Rows {
@@ -48,6 +50,10 @@ func grouped(m *report.Matrix, rows []GridRow) (all []GridRow) {
 			rows = slices.Insert(rows, 0, extra)
 		}
 	}
+	rows = slices.DeleteFunc(rows, func(r GridRow) bool {
+		notSafe := func(c *report.MatrixCell) bool { return Cell(m, c) != "SAFE" }
+		return brief && (r.Heading == readingJob || r.Heading == "none" && !slices.ContainsFunc(r.Cells, notSafe))
+	})
 	group := ""
 	for _, f := range rowOrder() {
 		if i := slices.IndexFunc(rows, func(r GridRow) bool { return r.Heading == f.Kind }); i >= 0 {
@@ -85,82 +91,139 @@ func FaultMeaning(heading string) string {
 	}[heading], words.FaultOf("", kind).What)
 }
 
-// legend explains the cells of selected protocols and, on a terminal, the less obvious faults.
+// IsFaults reports whether --faults takes the row's heading.
+func (r GridRow) IsFaults() bool { return r.Heading != slowWork && r.Heading != readingJob }
+
+// Meaning is the row's [FaultMeaning].
+func (r GridRow) Meaning() string {
+	if strings.Contains(r.Heading, ",") {
+		return "these faults together"
+	}
+	return FaultMeaning(r.Heading)
+}
+
+// Label says what happens in a row and what --faults calls it, in the 24 columns that five locks leave.
+func (r GridRow) Label() string {
+	kind, _, _ := strings.Cut(r.Heading, "=")
+	label := cmp.Or(map[string]string{
+		slowWork: "job outlasts the lease", readingJob: "job reads, then writes", "none": "nothing fails", "all": "faults together",
+	}[kind], words.FaultOf("", kind).Label)
+	switch {
+	case !r.IsFaults():
+		return label
+	case label == "" || strings.Contains(r.Heading, ","):
+		return r.Heading
+	}
+	return label + " (" + r.Heading + ")"
+}
+
+// legend explains the cells of selected protocols.
 func legend(m *report.Matrix, brief bool) (parts []string) {
 	if !m.Selected {
 		return nil
 	}
-	var spared, harms, terms []string
-	add := func(list *[]string, text string) {
-		if !slices.Contains(*list, text) {
-			*list = append(*list, text)
-		}
-	}
+	var severe, spared, harms, terms []string
+	short := brief && Grouped(m) // a smaller table has room for the whole legend
+	exempt, absent := false, false
 	for _, row := range m.Rows {
 		for _, c := range append(slices.Clip(row.Cells), *cmp.Or(row.SlowWork, &report.MatrixCell{})) {
-			if Lesser(&c) {
-				add(&spared, cmp.Or(rowWording(&row, row.Worst).Holds, row.Worst+" holds"))
-				add(&harms, Cell(m, &c)+": "+rowWording(&row, c.Property).Fails+".")
+			exempt = exempt || c.Qualifier.Mark == report.NotApplicable
+			switch w := rowWording(&row, c.Property); {
+			case Lesser(&c) && short:
+				harms = appendNew(harms, Cell(m, &c)+" (can "+w.Harm+")")
+			case Lesser(&c):
+				spared = appendNew(spared, cmp.Or(rowWording(&row, row.Worst).Holds, row.Worst+" holds"))
+				harms = appendNew(harms, Cell(m, &c)+": "+w.Fails+".")
+			case c.Verdict == "unsafe":
+				severe = appendNew(severe, cellHarm(&row, &c))
 			}
 		}
 	}
-	for _, f := range words.Faults("") {
-		if brief && f.Obscure && slices.Contains(MatrixFaults(m.Rows), f.Kind) {
-			terms = append(terms, f.Kind+": "+f.Name+".")
-		}
+	for _, row := range GridOf(m, brief).Rows {
+		absent = absent || slices.Contains(row.Cells, nil)
 	}
-	if brief && Grouped(m) && slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.Reading != nil }) {
-		terms = append(terms, readingJob+": it reads, and later writes back.")
+	if severe != nil && Grouped(m) { // other tables name the violated property
+		terms = append(terms, "UNSAFE: can "+phrase.Or(severe)+".")
 	}
-	if Grouped(m) && slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool {
-		return row.Reading != nil && row.Reading.Outcome == report.NotModelled
-	}) &&
-		slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool {
-			return row.Reading != nil && row.Reading.Outcome != report.NotModelled
-		}) {
-		terms = append(terms, "-: not modelled.")
-	}
-	if harms != nil {
+	if harms != nil && short {
+		terms = append(terms, "Less severe: "+strings.Join(harms, ", ")+".")
+	} else if harms != nil {
 		terms = append(terms, strings.Join(harms, " "), "In those cells, "+phrase.And(spared)+".")
 	}
-	if brief && Grouped(m) {
-		terms = append(terms, "n/a: this lock has no such fault; --format md says why.")
+	if exempt && short { // otherwise each has its reason
+		terms = append(terms, "n/a: the fault cannot affect this lock.")
+	}
+	if absent {
+		terms = append(terms, "A dash: not modelled, so nothing is known.")
 	}
 	return nonEmpty(strings.Join(terms, " "))
 }
 
-// Conclusion says what each protocol of a table of all faults is good for, the best first. It
-// never counts faults: one client pause matters more than several rare faults.
-func Conclusion(m *report.Matrix) []string {
-	type summary struct {
-		text string
-		rank int
+func appendNew(list []string, text string) []string {
+	if slices.Contains(list, text) {
+		return list
 	}
-	var all []summary
-	for _, row := range m.Rows {
-		if !m.Selected || !m.EveryFault || row.Cell("all") == nil {
-			return readingJobs(m)
-		}
-		text, rank := summarise(&row)
-		all = append(all, summary{prose.OneLine(row.Name() + " " + text), rank})
-	}
-	slices.SortStableFunc(all, func(a, b summary) int { return a.rank - b.rank })
-	var texts []string
-	for _, s := range all {
-		texts = append(texts, s.text)
-	}
-	return texts
+	return append(list, text)
 }
 
-// readingJobs is the conclusion of a table of some faults: where a SAFE misleads about reads.
-func readingJobs(m *report.Matrix) (texts []string) {
-	for _, row := range m.Rows {
-		allSafe := !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict != "safe" })
-		if text := forReadingJob(&row); text != "" && allSafe {
-			texts = append(texts, prose.OneLine(row.Name()+":"+text))
+// The ranks of [summarise] that other code tells apart.
+const (
+	rankGood      = 0
+	rankUndecided = 2 // this and the better ones are not known to be broken
+	rankUnusable  = 4
+)
+
+// A summary says what one protocol is good for.
+type summary struct {
+	row  *report.MatrixRow
+	text string
+	rank int
+}
+
+// summaries returns those of a table of all faults, the best first, or nil for any other table.
+// It never counts faults: one client pause matters more than several rare faults.
+func summaries(m *report.Matrix) (all []summary) {
+	for i := range m.Rows {
+		row := &m.Rows[i]
+		if !m.Selected || !m.EveryFault || row.Cell("all") == nil {
+			return nil
+		}
+		text, rank := summarise(row)
+		all = append(all, summary{row, prose.OneLine(row.Name() + " " + text), rank})
+	}
+	slices.SortStableFunc(all, func(a, b summary) int { return a.rank - b.rank })
+	return all
+}
+
+// Assessments says for each protocol what [Conclusion] leaves out. If brief, it leaves out what the cells
+// show, and gives repairs only if no protocol is good as it is.
+func Assessments(m *report.Matrix, brief bool) (texts []string) {
+	all := summaries(m)
+	if len(all) == 1 { // its first sentence is the conclusion
+		_, rest, _ := strings.Cut(all[0].text, ". ")
+		return nonEmpty(rest)
+	}
+	var fixes, reads Shared
+	for _, s := range all {
+		switch {
+		case !brief || s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable:
+			texts = append(texts, s.text)
+		case all[0].rank != rankGood:
+			fixes.Add(s.row.Name(), strings.TrimPrefix(repairText(s.row), " Fix: "))
+			if survivesPause(s.row) {
+				reads.Add(s.row.Name(), strings.TrimSpace(forReadingJob(s.row)))
+			}
 		}
 	}
-	return texts
+	for _, row := range m.Rows {
+		if all == nil && !slices.ContainsFunc(row.Cells, breaks) { // its SAFE would mislead about reads
+			reads.Add(row.Name(), strings.TrimSpace(forReadingJob(&row)))
+		}
+	}
+	for _, text := range fixes.Sentences() {
+		texts = append(texts, "Fix for "+text)
+	}
+	return append(texts, reads.Sentences()...)
 }
 
 // everyday are the faults that every deployment has, so that even a lesser harm from them counts.
@@ -187,7 +250,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	})
 	switch {
 	case slices.Contains(failing, "none") && row.Timed != nil && row.Timed.Result.Verdict == checker.Safe:
-		return "relies on its durations, which this table ignores. To compare it, add `--! timed-by-default` to the model.", 2
+		return "relies on its durations, which this table ignores. To compare it, add `--! timed-by-default` to the model.", rankUndecided
 	case slices.Contains(failing, "none"):
 		return "can " + rowHarm(row, "none") + " even when nothing fails." + repairText(row), 7
 	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):
@@ -195,7 +258,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "pause"):
 		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
-		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + repairText(row) + forReadingJob(row), 3
+		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + forReadingJob(row) + repairText(row), 3
 	case failing != nil:
 		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + repairText(row), 5
 	case lesser >= 0:
@@ -203,13 +266,13 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 		if c.Faults != "none" {
 			cause = "after " + faultList(row, []string{c.Faults})
 		}
-		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row), 4
+		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row), rankUnusable
 	case row.Cell("all").Worst == checker.Violated:
 		return "withstands each fault alone, but together they can " + rowHarm(row, "all") + ".", 3
 	case slow:
 		return "is safe only while the work ends within the lease; slower work can " + harm + ".", 3
 	case undecided:
-		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish.", 2
+		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish.", rankUndecided
 	case row.Cell("pause") == nil:
 		return "is only partly tested: its model has no client pause, the fault that breaks most locks.", 1
 	case partial:
@@ -218,30 +281,34 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
 		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
 	}
-	text = "is good where correctness matters" + conditions(row) + ": no fault here can " + harm + ", alone or together."
+	text = "is good where correctness matters" + provided(conditions(row)) + ": no fault here can " + harm + ", alone or together."
 	if all := row.Cell("all").Qualifier; all.Mark == report.Partial {
 		text += " Caveat: " + all.Why + "."
 	}
-	return text + forReadingJob(row), 0
+	return text + forReadingJob(row), rankGood
 }
 
-// conditions returns what the real system must ensure for every cell to be right, as a clause.
-func conditions(row *report.MatrixRow) string {
-	var all []string
+// conditions returns what the real system must ensure for every cell to be right, as clauses.
+func conditions(row *report.MatrixRow) (all []string) {
 	for _, c := range row.Cells {
 		for _, caveat := range row.Caveats[c.Faults].Of(report.CaveatPrecondition, report.CaveatAssumed) {
-			if !slices.Contains(all, caveat.Condition) && caveat.Condition != "" {
-				all = append(all, caveat.Condition)
+			if caveat.Condition != "" {
+				all = appendNew(all, caveat.Condition)
 			}
 		}
 	}
 	if row.Backend == "" {
 		all = append(all, "your code does what the model does")
 	}
-	if all == nil {
+	return all
+}
+
+// provided joins conditions into a clause after a space, or returns "".
+func provided(conditions []string) string {
+	if conditions == nil {
 		return ""
 	}
-	return " if " + strings.Join(all, ", and if ")
+	return " if " + strings.Join(conditions, ", and ")
 }
 
 // forReadingJob says what a job that reads first needs, as a sentence after a space, or returns "".
@@ -254,7 +321,7 @@ func forReadingJob(row *report.MatrixRow) string {
 	case job.Flags == "":
 		return " A job that reads first can lose an update."
 	default:
-		return " A reading job also needs " + job.Flags + "."
+		return " A job that reads first also needs " + job.Flags + "."
 	}
 }
 

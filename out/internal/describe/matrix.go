@@ -93,13 +93,16 @@ func markNotes(m *report.Matrix, brief bool) []string {
 }
 
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
-// short, it gives only the condition of an assumption, and no precondition or omission of an unmarked cell.
+// short, it gives only the condition of an assumption, and no omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
 	var caveats Shared
+	all := summaries(m)
 	for _, row := range m.Rows {
+		// The conclusion states the preconditions of a good protocol, but not those of the next best.
+		favourite := all != nil && all[0].rank != rankGood && survivesPause(&row)
 		for _, cell := range row.Cells {
 			for _, c := range row.Caveats[cell.Faults] {
-				minor := c.Kind == report.CaveatPrecondition || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
+				minor := c.Kind == report.CaveatPrecondition && !favourite || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
 				if short && c.Condition != "" {
 					c.Text = report.Assumption(c.Kind, c.Condition, "").Text
 				}
@@ -112,7 +115,7 @@ func caveatNotes(m *report.Matrix, short bool) []string {
 	return caveats.Sentences()
 }
 
-// MatrixNotes returns the small print of a matrix; brief is for a terminal.
+// MatrixNotes returns the small print of a matrix; brief is for one screen.
 func MatrixNotes(m *report.Matrix, brief bool) []string {
 	notes := append(legend(m, brief), markNotes(m, brief)...)
 	if !m.Selected {
@@ -127,7 +130,7 @@ func MatrixNotes(m *report.Matrix, brief bool) []string {
 			}
 		}
 	}
-	if gaps {
+	if gaps && !m.Selected { // otherwise the legend says so
 		notes = append(notes, "A dash: the protocol does not model that fault; combinations leave it out.")
 	}
 	if len(m.Properties) > 0 {
@@ -173,7 +176,7 @@ type GridRow struct {
 
 // GridOf lays out a matrix. A few selected protocols are the columns, and the
 // library's many protocols are the rows.
-func GridOf(m *report.Matrix) Grid {
+func GridOf(m *report.Matrix, brief bool) Grid {
 	byProtocol, byFault := Grid{Corner: "protocol", Columns: MatrixFaults(m.Rows)}, Grid{Corner: "faults", Details: map[int][]string{}}
 	for _, faults := range byProtocol.Columns {
 		byFault.Rows = append(byFault.Rows, GridRow{Heading: faults})
@@ -190,7 +193,7 @@ func GridOf(m *report.Matrix) Grid {
 		byProtocol.Rows, byFault.Columns = append(byProtocol.Rows, row), append(byFault.Columns, row.Heading)
 	}
 	if Grouped(m) {
-		byFault.Rows = grouped(m, byFault.Rows)
+		byFault.Rows = grouped(m, byFault.Rows, brief)
 	}
 	if m.Selected {
 		return byFault

@@ -12,8 +12,11 @@ type Shared struct {
 	names map[string][]string // by text
 }
 
-// Add records that a statement applies to name.
+// Add records that a statement applies to name. It ignores an empty statement.
 func (s *Shared) Add(name, text string) {
+	if text == "" {
+		return
+	}
 	if s.names == nil {
 		s.names = map[string][]string{}
 	}

@@ -93,3 +93,14 @@ func TestPolicyAllowsEachStyleAndNoScript(t *testing.T) {
 		inOrder(t, page, "script-src &#39;none&#39;", base64.StdEncoding.EncodeToString(sum[:]))
 	}
 }
+
+func TestTableStartsWithItsConclusion(t *testing.T) {
+	row := report.MatrixRow{Protocol: "a", Family: "ttl", Backend: "Redis", Cells: []report.MatrixCell{
+		{Faults: "pause", Verdict: "unsafe", Property: "no-stale-write", Worst: checker.Violated},
+	}}
+	var b strings.Builder
+	if err := html.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}); err != nil {
+		t.Fatal(err)
+	}
+	inOrder(t, b.String(), "<strong>In these checks, a can overwrite data.</strong>", "what happens", "<code>pause</code></th><td>the client stalls", "❌", "SAFE holds within")
+}

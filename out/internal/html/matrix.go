@@ -19,7 +19,7 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	gate := finding.GateOf(m)
 	data := map[string]any{
 		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell, "Conclusion": describe.Conclusion(m),
-		"Matrix": m, "Grid": describe.GridOf(m), "Notes": describe.MatrixNotes(m, false), "Cell": describe.Cell,
+		"Matrix": m, "Grid": describe.GridOf(m, false), "Advice": describe.Assessments(m, false), "Notes": describe.MatrixNotes(m, false), "Cell": describe.Cell,
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()

@@ -49,7 +49,7 @@ func TestFailedTableStartsWithItsCell(t *testing.T) {
 	if err := markdown.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}, Gate: gate}); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "FAILED", "x under pause", "```mermaid", "| faults | &lt;i&gt;\\|x |", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
+	inOrder(t, b.String(), "FAILED", "x under pause", "```mermaid", "| faults | what happens | &lt;i&gt;\\|x |", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
 	if strings.Count(b.String(), "🚩") != 1 || strings.Contains(b.String(), "<i>") {
 		t.Errorf("want one flagged cell and an escaped name:\n%s", &b)
 	}
@@ -91,4 +91,15 @@ func TestSummaryHasFailuresFirstAndOnce(t *testing.T) {
 			t.Fatalf("a summary of at most %d bytes must fit, and say whether it is cut:\n%s", limit, got)
 		}
 	}
+}
+
+func TestTableStartsWithItsConclusion(t *testing.T) {
+	row := report.MatrixRow{Protocol: "a", Family: "ttl", Backend: "Redis", Cells: []report.MatrixCell{
+		{Faults: "pause", Verdict: "unsafe", Property: "no-stale-write", Worst: checker.Violated},
+	}}
+	var b strings.Builder
+	if err := markdown.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}}); err != nil {
+		t.Fatal(err)
+	}
+	inOrder(t, b.String(), "**In these checks, a can overwrite data.**", "| what happens |", "`pause` | the client stalls", "❌", "SAFE holds within")
 }

@@ -17,13 +17,13 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	if gate != nil {
 		writeGate(&b, gate)
 	}
-	for _, text := range describe.Conclusion(m) {
-		b.WriteString(Escape(text) + "\n\n")
+	if text := describe.Conclusion(m); text != "" {
+		b.WriteString("**" + Escape(text) + "**\n\n")
 	}
-	grid := describe.GridOf(m)
+	grid := describe.GridOf(m, false)
 	header, align := []string{grid.Corner}, "---:|"
-	described := describe.Grouped(m)
-	if described {
+	grouped := describe.Grouped(m)
+	if m.Selected {
 		header = append(header, "what happens")
 	}
 	for _, name := range grid.Headings() {
@@ -38,17 +38,20 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 			b.WriteString("| **" + row.Group + "** |" + strings.Repeat(" |", len(header)-1) + "\n")
 		}
 		cells := []string{Code(row.Heading)}
-		if described {
-			cells = append(cells, Escape(describe.FaultMeaning(row.Heading)))
+		if !row.IsFaults() {
+			cells[0] = row.Heading
+		}
+		if m.Selected {
+			cells = append(cells, Escape(row.Meaning()))
 		}
 		for _, c := range row.Cells {
 			text := strings.ReplaceAll(describe.Cell(m, c), "*", `\*`)
 			if c != nil && describe.Lesser(c) { // it may be the name of a user's property
 				text = Escape(describe.Cell(m, c))
 			}
-			if c != nil && c.Verdict == "unsafe" && !(described && describe.Lesser(c)) {
+			if c != nil && c.Verdict == "unsafe" && !(grouped && describe.Lesser(c)) {
 				text = "**" + text + "**"
-				if m.Selected && !described {
+				if m.Selected && !grouped {
 					text += " " + Escape(c.Property)
 				}
 			}
@@ -62,7 +65,10 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		}
 		b.WriteString(tableRow(cells))
 	}
-	folded := described && m.Stopped == "" // a stopped run must not be folded away
+	for _, text := range describe.Assessments(m, false) {
+		b.WriteString("\n" + Escape(text) + "\n")
+	}
+	folded := grouped && m.Stopped == "" // a stopped run must not be folded away
 	if folded {
 		b.WriteString("\n<details><summary>What the cells mean, and what each SAFE assumes</summary>\n")
 	}

@@ -70,7 +70,9 @@ func (p *printer) briefDetails(r *report.Report) {
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
 	case r.Result.Verdict == checker.Safe:
-		blocks = append(blocks, p.block(always, func(b *printer) { b.exposed(r) }), p.block(optional, (*printer).blank))
+		if risks := p.block(always, func(b *printer) { b.exposed(r) }); risks.rows() > 0 {
+			blocks = append(blocks, risks, p.block(optional, (*printer).blank))
+		}
 	}
 	priority := always
 	for _, f := range describe.Fix(r) {

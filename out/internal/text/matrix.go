@@ -14,9 +14,15 @@ import (
 	"lockcheck/out/internal/term"
 )
 
-// Matrix writes a matrix as tables that fit a terminal.
+// Matrix writes a matrix as tables that fit a terminal, after its conclusion.
 func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
-	t := &matrixPrinter{m: m, colour: opt.Colour}
+	t := &matrixPrinter{m: m, colour: opt.Colour, brief: opt.Brief && m.Selected}
+	if text := describe.Conclusion(m); text != "" {
+		for _, line := range prose.Wrap(text, term.Width) {
+			t.add(term.Paint(line, term.Bold, t.colour))
+		}
+		t.add("")
+	}
 	if describe.Grouped(m) {
 		t.groups()
 	} else if m.Selected {
@@ -24,20 +30,35 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	} else {
 		t.library()
 	}
-	if c := firstUnsafe(m); c != nil && m.Selected && !m.Failed {
-		t.add("See a counterexample: lockcheck check " + c.Command)
+	advice := describe.Assessments(m, t.brief)
+	for _, text := range advice {
+		t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
 	}
-	for _, note := range describe.MatrixNotes(m, true) {
+	if advice != nil && !t.brief {
+		t.add("")
+	}
+	for _, note := range describe.MatrixNotes(m, t.brief) {
 		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
 	}
-	if conclusion := describe.Conclusion(m); conclusion != nil {
-		t.add("")
-		for _, text := range conclusion {
-			t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
-		}
-	}
+	t.next()
 	_, err := io.WriteString(w, term.Sanitize(strings.TrimRight(strings.Join(t.lines, "\n"), "\n")+"\n", opt.Colour))
 	return err
+}
+
+// next says what to run for more. The command comes last on its line, so that it can be copied.
+func (t *matrixPrinter) next() {
+	more := ""
+	if t.brief && describe.Grouped(t.m) {
+		more = "More: compare --brief=false. "
+	}
+	switch c := firstUnsafe(t.m); {
+	case c == nil || !t.m.Selected || t.m.Failed:
+		t.add(more)
+	case more == "":
+		t.add("See a counterexample: lockcheck check " + c.Command)
+	default:
+		t.add(more + "See why: lockcheck check " + c.Command)
+	}
 }
 
 func firstUnsafe(m *report.Matrix) *report.MatrixCell {
@@ -52,9 +73,13 @@ func firstUnsafe(m *report.Matrix) *report.MatrixCell {
 	return nil
 }
 
+// corner heads the labels of the rows.
+const corner = "what happens (--faults)"
+
 type matrixPrinter struct {
 	m      *report.Matrix
 	colour bool
+	brief  bool
 	lines  []string
 }
 
@@ -107,30 +132,30 @@ func (t *matrixPrinter) details(grid describe.Grid, indent int, widths []int, fi
 // selection writes a row for each set of faults, with as many protocols side by
 // side as leave room for the violated property.
 func (t *matrixPrinter) selection() {
-	const gap, maxLabel, lastHeading = 2, 20, "violated property"
-	grid := describe.GridOf(t.m)
-	label, property := len(grid.Corner)+gap, len(lastHeading)
+	const gap, maxLabel, lastHeading = 2, 24, "violated property"
+	grid := describe.GridOf(t.m, t.brief)
+	label, property := len(corner)+gap, len("no-stale-write")
 	var widths []int
 	for i := range grid.Columns {
 		widths = append(widths, headingWidth(grid, i)+gap)
 	}
 	for _, row := range grid.Rows {
-		if len(row.Heading) <= maxLabel {
-			label = max(label, len(row.Heading)+gap)
+		if len(row.Label()) <= maxLabel {
+			label = max(label, len(row.Label())+gap)
 		}
 		for i, c := range row.Cells {
 			widths[i] = max(widths[i], len(describe.Cell(t.m, c))+gap)
 		}
 	}
 	for from, to := 0, 0; from < len(widths); from = to {
-		header := prose.Pad(grid.Corner, label)
+		header := prose.Pad(corner, label)
 		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]+property <= term.Width); to++ {
 			header += prose.Pad(grid.Columns[to], widths[to])
 		}
-		t.add(term.Paint(header+lastHeading, term.Bold, t.colour))
+		t.add(term.Paint(header+prose.Wrap(lastHeading, max(term.Width-prose.Columns(header), property))[0], term.Bold, t.colour))
 		t.details(grid, label, widths[:to], from)
 		for _, row := range grid.Rows {
-			line := t.heading(row.Heading, label)
+			line := t.heading(row.Label(), label)
 			for i := from; i < to; i++ {
 				line += t.cell(row.Cells[i], widths[i])
 			}
@@ -140,11 +165,11 @@ func (t *matrixPrinter) selection() {
 	}
 }
 
-// groups writes a row for each fault, grouped by what fails. The legend names the
+// groups writes a row for each fault, ordered by what fails. The legend names the
 // violated properties.
 func (t *matrixPrinter) groups() {
-	const gap, group, label = 2, 9, 15
-	grid := describe.GridOf(t.m)
+	const gap, label = 2, 26
+	grid := describe.GridOf(t.m, t.brief)
 	var widths []int
 	for i := range grid.Columns {
 		widths = append(widths, headingWidth(grid, i)+gap)
@@ -153,14 +178,14 @@ func (t *matrixPrinter) groups() {
 		}
 	}
 	for from, to := 0, 0; from < len(widths); from = to {
-		header := prose.Pad("", group) + prose.Pad(grid.Corner, label)
+		header := prose.Pad(corner, label)
 		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]-gap <= term.Width); to++ {
 			header += prose.Pad(grid.Columns[to], widths[to])
 		}
 		t.add(term.Paint(strings.TrimRight(header, " "), term.Bold, t.colour))
-		t.details(grid, group+label, widths[:to], from)
+		t.details(grid, label, widths[:to], from)
 		for _, row := range grid.Rows {
-			line := t.heading(prose.Pad(row.Group, group)+row.Heading, group+label)
+			line := t.heading(row.Label(), label)
 			for i := from; i < to; i++ {
 				line += t.cell(row.Cells[i], widths[i])
 			}

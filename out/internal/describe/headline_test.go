@@ -1,0 +1,50 @@
+package describe
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// lock returns a row with a cell for pause, crash and all: s is SAFE, U loses data, r repeats a write, ? is undecided.
+func lock(name, cells string) report.MatrixRow {
+	row := report.MatrixRow{Protocol: name, Family: "ttl", Backend: "Redis", Worst: "no-stale-write"}
+	for i, faults := range []string{"pause", "crash", "all"} {
+		c := map[byte]report.MatrixCell{
+			's': {Verdict: "safe", Worst: checker.Holds},
+			'U': {Verdict: "unsafe", Property: "no-stale-write", Worst: checker.Violated},
+			'r': {Verdict: "unsafe", Property: "applied-in-order", Worst: checker.Holds},
+			'?': {Verdict: "incomplete", Worst: checker.Undecided},
+		}[cells[i]]
+		c.Faults = faults
+		row.Cells = append(row.Cells, c)
+	}
+	return row
+}
+
+func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
+	reading := lock("a", "sss")
+	reading.Reading = &report.ReadingJob{Outcome: report.Breaks, Flags: "--reads fenced"}
+	for _, c := range []struct {
+		everyFault bool
+		a, b       report.MatrixRow
+		want       string
+	}{
+		{true, lock("a", "UsU"), lock("b", "ssr"), "Only b keeps data safe under every fault here."},
+		{true, lock("a", "ss?"), lock("b", "sss"), "b keeps data safe under every fault here."},
+		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here, if reads are fenced (--reads fenced)."},
+		{true, lock("a", "UsU"), lock("b", "UUU"), "No lock here is safe under every fault. A client pause breaks each of them."},
+		{true, lock("a", "UsU"), lock("b", "ssU"), "No lock here is safe under every fault. Only b withstands a client pause."},
+		{true, lock("a", "UsU"), lock("b", "sUU"), "No lock here is safe under every fault."},
+		{true, lock("a", "UsU"), lock("b", "???"), "No lock here is known to be safe under every fault."},
+		{false, lock("a", "rsU"), lock("b", "sss"), "In these checks, b is SAFE; a can overwrite data."},
+		{false, lock("a", "rsr"), lock("b", "ss?"), "In these checks, a can repeat a write, but not overwrite data; b is not fully checked."},
+		{false, lock("a", "rs?"), lock("b", "rs?"), "In these checks, a and b can repeat a write."},
+	} {
+		m := &report.Matrix{Selected: true, EveryFault: c.everyFault, Rows: []report.MatrixRow{c.a, c.b}}
+		if got := Conclusion(m); got != c.want {
+			t.Errorf("got  %s\nwant %s", got, c.want)
+		}
+	}
+}
