@@ -128,6 +128,7 @@ params: {pooler: transaction}
 faults: none
 verdict: unsafe
 repairs:
+  - {params: {scope: transaction, guard: same-session}, title: "use pg_advisory_xact_lock, and read and write in its transaction"}
   - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
   - {params: {pooler: session}, title: run the pooler in session mode}
 ---

@@ -35,7 +35,7 @@ var properties = map[string]Property{
 	"recoverable":                {"the lock never gets stuck", "the lock can get stuck for good", "leave the lock stuck", ""},
 	"mutual-exclusion":           {"two clients never act as holder at once", "two clients can act as holder at once", "give two holders", ""},
 	"no-write-after-newer-grant": {"no write lands after the lock has moved on", "a write can land after the lock has moved on", "let such a write land", ""},
-	"no-lost-write":              {"a committed write is never lost", "a committed write can be lost", "lose a committed write", "Let each commit wait for a synchronous standby."},
+	"no-lost-write":              {"a committed write is never lost", "a committed write can be lost", "lose a committed write", "Use synchronous replication."},
 	"no-orphan-key":              {"a release leaves no key behind", "a node can keep a key that no release deletes", "leave a key behind", ""},
 	"fifo":                       {"waiters get the lock in the order in which they asked", "a waiter can overtake an earlier one", "let a waiter overtake", ""},
 	"no-herd":                    {"a release wakes only the next waiter", "a release can wake several waiters", "wake several waiters", ""},

@@ -59,29 +59,19 @@ func Recipes(r *report.Report) []string {
 	return append(lockCode(r), versionCode(e)...)
 }
 
-// lockCode returns the commands for the repairs other than the version check, if data is at
-// stake. The lock's own recipe is never offered against a fault that only its replacement withstands.
-func lockCode(r *report.Report) (commands []string) {
+// lockCode returns the command for the lock's own recipe, if data is at stake and the text names
+// a repair of this lock. It is never offered against a fault that only a replacement withstands.
+func lockCode(r *report.Report) []string {
 	e, q := r.Exposure, r.Violation()
-	if q != nil && !words.LosesData(q.Name) {
+	named := e.Fix != nil || e.Reading != nil && e.Reading.Flags != ""
+	if e.VersionFirst {
+		named = fixesBlindWrites(e)
+	}
+	if !named || e.Recipe == "" || e.VersionCheck || q != nil && !words.LosesData(q.Name) || replaces(e, askedFaults(r)) {
 		return nil
 	}
-	asked := askedFaults(r)
-	left := slices.Concat(asked, breaking(e.Faults))
-	if e.Fix != nil {
-		left = slices.Concat(asked, breaking(e.Fix.Faults))
-	}
-	helps := e.Fix != nil || e.Reading != nil && e.Reading.Flags != ""
-	if e.Recipe != "" && !e.VersionCheck && helps && !replaces(e, asked) {
-		commands = append(commands, recipeCommand(e.Recipe))
-	}
-	if e.Version == nil && replaces(e, left) && e.Replacement.Recipe != "" && (q != nil || len(breaking(e.Faults)) > 0) {
-		commands = append(commands, recipeCommand(e.Replacement.Recipe))
-	}
-	return commands
+	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
 }
-
-func recipeCommand(name string) string { return "lockcheck code " + name + " --part recipe" }
 
 // askedFaults returns the faults of the check itself.
 func askedFaults(r *report.Report) (faults []report.FaultEffect) {
@@ -122,7 +112,7 @@ func violationFix(r *report.Report) Facts {
 	case e.VersionFirst:
 		return versionFirst(r, r.Command != "")
 	case e.Fix == nil:
-		return Facts{}.With("Fix", noFix(r, askedFaults(r))).With(CodeLabel, lockCode(r)...)
+		return Facts{}.With("Fix", noFix(r, askedFaults(r)))
 	}
 	left, open := breaking(e.Fix.Faults), report.WithOutcome(e.Fix.Faults, report.NotDecided)
 	verified := r.Command != "" && !e.Fix.Unverified
@@ -213,7 +203,7 @@ func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 	e := r.Exposure
 	text := wording(r, e.Property).Remedy
 	if len(left) == 1 && report.EffectOf(e.Fix.Faults, left[0].Kind).Property == "no-lost-write" {
-		text = wording(r, "no-lost-write").Remedy
+		text = synchronousReplication(r)
 	} else if e.Version != nil { // it follows
 		return ""
 	} else if replaces(e, left) {
@@ -222,6 +212,16 @@ func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 		return ""
 	}
 	return "To stop " + cmp.Or(object, prose.Verb(len(left), "it", "them")) + ", " + prose.Uncapitalize(text)
+}
+
+// synchronousReplication says how to keep committed writes in a failover, in the product's terms.
+func synchronousReplication(r *report.Report) string {
+	for _, m := range r.Remedies {
+		if len(m.Params) == 1 && m.Params["replication"] == "synchronous" {
+			return prose.Sentence(m.Title)
+		}
+	}
+	return wording(r, "no-lost-write").Remedy
 }
 
 // stillViolated says what the best repair leaves of the check itself, if it does not make it SAFE.

@@ -49,9 +49,21 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 		facts = facts.With("Untested", "This comes from the model alone, because no test runs a real client of this lock. Try it before you rely on it.")
 	}
 	if !r.Keep {
-		facts = facts.With("Effect", FigureChanges(r)...).With("Also", append(shortenings(r.Shortenings, true), r.Remedy.Advice)...)
+		facts = facts.With("Effect", FigureChanges(r)...).With("Also", append(alternatives(r), r.Remedy.Advice)...)
 	}
 	return facts.With("Still at risk", risks(r)...).With(ConfirmLabel, "lockcheck check "+r.Command)
+}
+
+// alternatives names the other ways to shorten a takeover. Their figures are for the present
+// settings, unlike the figures above them.
+func alternatives(r *report.Recommendation) []string {
+	all := slices.Clone(r.Shortenings)
+	for i, s := range all {
+		if s.To != "" {
+			all[i].Option = "With your present settings, " + prose.Uncapitalize(s.Option)
+		}
+	}
+	return shortenings(all, true)
 }
 
 // concession says which of lockcheck's own conditions the requirements rule out.

@@ -34,11 +34,16 @@ func versionFirst(r *report.Report, verify bool) Facts {
 	return facts.With(CodeLabel, versionCode(e)...).With(OrLabel, blindWrites(r)).With(CodeLabel, lockCode(r)...)
 }
 
+// fixesBlindWrites reports whether the lock's own repair protects the writes that depend on no read.
+func fixesBlindWrites(e *report.Exposure) bool {
+	return e.Fix != nil && (e.Fix.Fencing || !e.NoToken && !e.Fenced)
+}
+
 // blindWrites says how to fence the writes that depend on no read.
 func blindWrites(r *report.Report) string {
 	const opening = "For writes that depend on no read, "
 	e := r.Exposure
-	if e.Fix != nil && (e.Fix.Fencing || !e.NoToken && !e.Fenced) {
+	if fixesBlindWrites(e) {
 		blind := *e.Fix
 		if blind.Reading = nil; blind.Fencing {
 			blind.Flags = "--fencing"

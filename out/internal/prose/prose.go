@@ -102,9 +102,13 @@ func Capitalize(s string) string {
 	return s
 }
 
-// Uncapitalize lowers the first letter, which must not begin a name.
+// Uncapitalize lowers the first letter, unless its word has another capital, as INCR and
+// ReleaseOnCancel do. It cannot recognize other names.
 func Uncapitalize(s string) string {
 	r, n := utf8.DecodeRuneInString(s)
+	if rest, _, _ := strings.Cut(s[n:], " "); n == 0 || strings.ContainsFunc(rest, unicode.IsUpper) {
+		return s
+	}
 	return string(unicode.ToLower(r)) + s[n:]
 }
 
