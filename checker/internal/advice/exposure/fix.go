@@ -78,10 +78,12 @@ func (t *table) verifyReading(repair params) (verified params, properties []stri
 	return reading, properties
 }
 
-func (t *table) safe(q subject.Check) bool {
+func (t *table) safe(q subject.Check) bool { return t.verdict(q) == checker.Safe }
+
+func (t *table) verdict(q subject.Check) checker.Verdict {
 	a, err := probe.Decide(t.ctx, q, subject.Effort{States: advice.BestRepairStates, First: true})
 	t.note(err)
-	return a.Verdict == checker.Safe
+	return a.Verdict
 }
 
 // narrow records what a repair leaves of the check, and returns the property that it restores, if any.

@@ -3,6 +3,7 @@ package exposure
 import (
 	"slices"
 
+	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -41,12 +42,15 @@ func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultE
 func (t *table) version(left []report.FaultEffect) *report.Fix {
 	p := t.p
 	fix := &report.Fix{Title: "storage accepts a write only if the record's version is still the one that was read", Reading: &report.ReadingJob{Outcome: report.Harmless}}
-	if !p.Offers(p.FlagOf("guard"), subject.VersionGuard) {
+	underAnyLock := func() *report.Fix {
 		if q, err := p.With(subject.Change{Protocol: versionProtocol}); err != nil || !t.safe(q) {
 			return nil
 		}
 		fix.Command = versionProtocol
 		return fix
+	}
+	if !p.Offers(p.FlagOf("guard"), subject.VersionGuard) {
+		return underAnyLock()
 	}
 	repair := params{p.FlagOf("guard"): subject.VersionGuard, p.FlagOf("workload"): "rmw"}
 	fix.Flags, repair = phrase.Flags(repair), subject.Merged(repair, t.smallCluster())
@@ -54,21 +58,20 @@ func (t *table) version(left []report.FaultEffect) *report.Fix {
 	if t.budget == checkBudget {
 		kinds = slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return report.EffectOf(left, kind).Outcome == "" })
 	}
-	var properties []string
-	safe := false
+	verdict := checker.Unsafe
 	subject.Together(p.Config, func() {
-		q, err := p.With(subject.Change{Task: fix.Flags, Params: repair})
-		if safe = err == nil && t.safe(q); !safe && err == nil && slices.Contains(q.Properties, lostUpdate) {
-			properties = []string{lostUpdate} // it protects the data even if the lock itself is broken
-			q, err = p.With(subject.Change{Task: fix.Flags, Params: repair, Properties: properties})
-			safe = err == nil && t.safe(q)
+		if q, err := p.With(subject.Change{Task: fix.Flags, Params: repair}); err == nil {
+			verdict = t.verdict(q)
 		}
 	}, func() {
 		fix.Faults = t.column(scenario{repair: t.unrestricted(repair)}, kinds)
 	})
-	if !safe || len(report.WithOutcome(fix.Faults, report.Breaks)) > 0 {
+	switch {
+	case verdict == checker.Unsafe || len(report.WithOutcome(fix.Faults, report.Breaks)) > 0:
 		return nil
+	case verdict == checker.Incomplete: // this lock has too many states
+		return underAnyLock()
 	}
-	fix.Command = p.CommandWith(repair, properties...)
+	fix.Command = p.CommandWith(repair)
 	return fix
 }

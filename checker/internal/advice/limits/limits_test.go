@@ -232,7 +232,7 @@ func TestThreshold(t *testing.T) {
 func TestThresholdOfADurationThatHelps(t *testing.T) {
 	p := plan(t, edited(t, "TTL/(1 - DRIFT)]", "inf)"), "pause=1")
 	for r, want := range map[verify.Range]string{
-		{Flag: "ttl"}:                        "[helps [{1s 7s unsafe} {7.001s 1h safe}] [0s 999ms 1h0.001s 24h]]",
+		{Flag: "ttl"}:                        "[helps [{1s 7s unsafe} {7.001s 1h safe}] [0s 999ms 1h0m0.001s 24h]]",
 		{Flag: "ttl", To: "5s", Step: "1s"}:  "[helps [{1s 5s unsafe}] [0s 0s]]",
 		{Flag: "ttl", From: "8s", To: "60m"}: "[helps [{8s 1h safe}] []]",
 	} {
