@@ -3,9 +3,9 @@ package cli
 import (
 	"slices"
 	"strings"
+	"sync/atomic"
 	"testing"
 
-	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
@@ -21,6 +21,12 @@ func TestVerifyCommandsCoverAReadingJob(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Verdict == "safe" })
+	var confirmed atomic.Int64
+	t.Cleanup(func() {
+		if confirmed.Load() == 0 {
+			t.Error("no protocol has a repair")
+		}
+	})
 	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "row-lease") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
@@ -28,19 +34,23 @@ func TestVerifyCommandsCoverAReadingJob(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if r.Exposure == nil || r.Exposure.Fix == nil {
-				t.Skip("it has no fix")
+			fix, answer := r.Exposure.Best(), out.AnswerOf(r)
+			if fix == nil || fix.Unverified {
+				if i := slices.IndexFunc(answer.Facts, func(f out.Fact) bool { return f.Label == "Verify" }); i >= 0 {
+					t.Errorf("no repair is confirmed, but the answer has %v", answer.Facts[i])
+				}
+				return
 			}
-			fix, answer := r.Exposure.Fix, out.AnswerOf(r)
+			confirmed.Add(1)
 			got := run(t, slices.Concat([]string{"check", "--format", "json"}, strings.Fields(fix.Command))...)
-			works := slices.ContainsFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Safe })
-			if got.exit != ExitOK && (works || got.exit != ExitUnsafe) {
+			if got.exit != ExitOK {
 				t.Errorf("check %s exits %d:\n%s%s", fix.Command, got.exit, got.out, got.err)
 			}
 			switch job := fix.Reading; {
 			case job == nil: // the lock protects no data
 			case job.Outcome == report.Harmless:
-				if !strings.Contains(fix.Command, "--workload rmw") || !strings.Contains(got.out, "no-lost-update") && got.exit == ExitOK {
+				reads := strings.Contains(fix.Command, "--workload rmw") || fix.Command == "cas" // its job always reads
+				if fix.Leaves == "" && !fix.NeedsFault && (!reads || !strings.Contains(got.out, "no-lost-update")) {
 					t.Errorf("check %s does not cover a reading job:\n%s", fix.Command, got.out)
 				}
 			case !strings.Contains(answer.Facts[0].Texts[0], "A job that reads"):

@@ -182,9 +182,9 @@ func TestUnusedFlagsAndDurations(t *testing.T) {
 		request.Request
 		want string // unused flags, used durations, minor parameters
 	}{
-		{request.Request{}, "[wide deep kept idle away] [ttl renew] [nodes mode wide deep idle]"},
-		{request.Request{Timed: true, Params: params("renew", "1s", "idle", "false")}, "[wide deep idle ttl away] [renew] [nodes mode wide deep]"},
-		{request.Request{Faults: "restart,crash", Params: params("mode", "c")}, "[kept idle] [ttl renew away] [wide deep idle]"},
+		{request.Request{}, "[mode wide deep kept idle away] [ttl renew] [nodes mode wide deep idle]"},
+		{request.Request{Timed: true, Params: params("renew", "1s", "idle", "false")}, "[mode wide deep idle ttl away] [renew] [nodes mode wide deep]"},
+		{request.Request{Faults: "restart,crash", Params: params("mode", "c")}, "[mode kept idle] [ttl renew away] [wide deep idle]"},
 	} {
 		p := config(t, lock, c.Request)
 		var used []string

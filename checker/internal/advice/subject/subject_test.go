@@ -35,7 +35,7 @@ function believes(c: client): boolean;  --! observe
 begin return up[c]; end;
 startstate begin clear up; end;
 ruleset c: client do
-  rule "Acquire"  --! delay [0, TTL + STEP + MAX_PAUSE + MAX_DELAY]
+  rule "Acquire"  --! delay [TTL, TTL + STEP + MAX_PAUSE + MAX_DELAY]
     true ==> begin up[c] := true; end;
   rule "Pause"  --! fault pause per c until "Acquire"
     true ==> begin up[c] := false; end;
