@@ -141,7 +141,7 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 			t.Fatal(err)
 		}
 		plain := flagsAndCommands.ReplaceAllString(strings.Join(strings.Fields(text.String()), " "), "")
-		safe, unsafe, _ := strings.Cut(plain, "it is not safe from:")
+		safe, unsafe, _ := strings.Cut(plain, "these can do harm:")
 		for _, l := range found.Limits {
 			if l.LastSafe != "" && !strings.Contains(safe, l.FirstUnsafe) {
 				t.Errorf("%s: the limit %+v is missing:\n%s", name, l, &text)

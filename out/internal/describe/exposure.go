@@ -155,7 +155,7 @@ func Exposed(r *report.Report) (heading string, risks []Risk) {
 		risks = append(risks, Risk{"a job that reads first can lose an update", "--workload rmw"})
 	}
 	broken, open := breaking(e.Faults), report.WithOutcome(e.Faults, report.NotDecided)
-	for _, f := range slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor)) {
+	row := func(f report.FaultEffect) {
 		name := faultOf(r, f.Kind).Short
 		if f.From != "" {
 			name += " of " + f.From
@@ -164,6 +164,20 @@ func Exposed(r *report.Report) (heading string, risks []Risk) {
 			name += ", with " + cmp.Or(ownFaults(r, f.Kind), "your faults") + ","
 		}
 		risks = append(risks, Risk{name + " can " + wording(r, cmp.Or(f.Property, e.Property)).Harm, f.Flags})
+	}
+	const maxRows = 4 // of faults that lose data; the less likely ones share the last row
+	own := len(broken)
+	if own > maxRows {
+		own = maxRows - 1
+	}
+	for _, f := range broken[:own] {
+		row(f)
+	}
+	if rest := broken[own:]; len(rest) > 0 {
+		risks = append(risks, Risk{Text: phrase.Or(faultNames(r, rest)) + " can " + harmOf(r, rest)})
+	}
+	for _, f := range report.WithOutcome(e.Faults, report.Minor) {
+		row(f)
 	}
 	if len(open) > 0 {
 		risks = append(risks, Risk{Text: "not decided: " + phrase.And(shortNames(r, open)) + "; `lockcheck explain` searches longer"})

@@ -22,7 +22,8 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 			t.Errorf("%s: the answer lacks %q: %s", pause, want, all)
 		}
 		for _, part := range parts {
-			if !strings.Contains(terminal, part) {
+			// The terminal has the risks as rows, with their flags in a column, and so no summary of them.
+			if row := strings.Replace(part, "(--", "--", 1); part != a.Except && !strings.Contains(terminal, strings.TrimSuffix(row, ")")) && !strings.Contains(terminal, part) {
 				t.Errorf("%s: the terminal does not say %q", pause, part)
 			}
 		}
