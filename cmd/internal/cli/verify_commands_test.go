@@ -36,7 +36,7 @@ func TestVerifyCommandsCoverAReadingJob(t *testing.T) {
 			}
 			fix, answer := r.Exposure.Best(), out.AnswerOf(r)
 			if fix == nil || fix.Unverified {
-				if i := slices.IndexFunc(answer.Facts, func(f out.Fact) bool { return f.Label == "Verify" }); i >= 0 {
+				if i := slices.IndexFunc(answer.Facts, func(f out.AnswerFact) bool { return f.Label == "Verify" }); i >= 0 {
 					t.Errorf("no repair is confirmed, but the answer has %v", answer.Facts[i])
 				}
 				return
