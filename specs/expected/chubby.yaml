@@ -38,7 +38,7 @@ chubby-sequencer:
   - {faults: reap, verdict: safe, states: 1482, transitions: 5622, depth: 24}
   - {faults: stale-leader, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 17499, transitions: 116558, depth: 28, seconds: 0.1}
-  - {faults: duplicate, params: {writes: "2"}, verdict: unsafe, violated: [applied-in-order], length: 7, states: 2903, transitions: 13112, depth: 37}
+  - {faults: duplicate, params: {writes: "2"}, verdict: unsafe, violated: [no-reverted-write, applied-in-order], length: 9, states: 4163, transitions: 18855, depth: 46}
   - {faults: stale-leader, params: {epoch: ignored}, verdict: safe, states: 1805, transitions: 8293, depth: 28}
   - {faults: pause, params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 18, states: 19793, transitions: 87075, depth: 58, note: "a sequencer on the write does not protect a read without one"}
   - {faults: pause, params: {workload: rmw, reads: fenced}, verdict: safe, states: 9772, transitions: 43119, depth: 36}

@@ -70,7 +70,7 @@ ttl-fencing:
   - {params: {clients: "4"}, verdict: safe, states: 792076, transitions: 8040660, depth: 42, seconds: 5}
   - {params: {workload: rmw}, verdict: unsafe, violated: [no-lost-update], length: 17, states: 9438, transitions: 47823, depth: 50, note: "fenced writes do not protect an unfenced read"}
   - {params: {workload: rmw, reads: fenced}, verdict: safe, states: 7338, transitions: 37572, depth: 34}
-  - {faults: duplicate, params: {writes: "2"}, verdict: unsafe, violated: [applied-in-order], length: 7, states: 3111, transitions: 12158, depth: 38, note: "an equal token is let in again"}
+  - {faults: duplicate, params: {writes: "2"}, verdict: unsafe, violated: [no-reverted-write, applied-in-order], length: 9, states: 4407, transitions: 17235, depth: 45, note: "an equal token is let in again"}
   - {params: {release: blind}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 103681, transitions: 658354, depth: 59}
   - {params: {release: two-step}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 16, states: 115356, transitions: 733890, depth: 72}
   - {faults: pause, params: {release: compare-client}, verdict: safe, states: 461, transitions: 1378, depth: 23}

@@ -54,5 +54,5 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 
 func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
 	effort.Slow(t)
-	matchFencedReads(t, "ttl", "redisson")
+	matchFencedReads(t, "ttl", "etcd")
 }
