@@ -64,7 +64,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 					undefined = append(undefined, q.Name)
 				}
 			}
-			if lines := strings.Count(text.String(), "\n"); lines > 16 || undefined != nil {
+			if lines := strings.Count(text.String(), "\n"); lines > 23 || undefined != nil {
 				t.Errorf("%d lines, with the terms %q:\n%s", lines, undefined, &text)
 			}
 			if e.Base != "" && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 2 {

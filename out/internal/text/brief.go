@@ -13,7 +13,7 @@ import (
 // The limits of the brief result, in screen rows.
 const (
 	briefRows      = term.Height - 1 // the next prompt takes one
-	briefSafeRows  = 16
+	briefSafeRows  = 20
 	briefParagraph = 6
 	briefDetails   = 9 // reserved for what follows the story
 	maxStory       = 9 // steps
@@ -86,7 +86,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Assumes", r.Assumptions...)
 		field(important, "Holds", describe.Names(r, checker.Holds))
 	}
-	field(essential, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
+	field(always, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
 	field(important, "Untested", describe.Unchecked(r))
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them

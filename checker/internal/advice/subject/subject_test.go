@@ -153,7 +153,7 @@ func TestFaults(t *testing.T) {
 			equal(t, flag, fmt.Sprintf("%s %t", f.Kind, ok), want)
 		}
 	}
-	entry := specs.Entry{NotApplicable: map[string]specs.Exemption{"drift": {}, "crash": {}}, NotModelled: []string{"restart"}}
+	entry := specs.Entry{NotApplicable: map[string]specs.Exemption{"drift": {Reason: "no clock"}, "crash": {Reason: "no state"}}, NotModelled: []string{"restart"}}
 	equal(t, "kinds", subject.FaultKinds(config(t, lock, request.Request{}).Model, entry, nil), "[pause crash drift]")
 }
 
@@ -164,7 +164,7 @@ func TestWhatTheRequestGives(t *testing.T) {
 	for _, d := range c.Settings.Durations[:3] {
 		texts = append(texts, c.AsGiven(d))
 	}
-	equal(t, "as given", texts, "[1m ttl/3 1s]")
+	equal(t, "as given", texts, "[60s ttl/3 1s]")
 	change := subject.WithFaults(c, "crash")
 	equal(t, "change", []any{change.Faults, change.Timed, change.Durations}, "[crash true map[max-pause:5s]]")
 	equal(t, "merged", subject.Merged(map[string]string{"a": "1", "b": "1"}, map[string]string{"b": "2"}), "map[a:1 b:2]")
