@@ -87,7 +87,7 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Holds", describe.Names(r, checker.Holds))
 	}
 	field(always, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
-	field(important, "Untested", describe.Unchecked(r))
+	field(always, "Untested", describe.Unchecked(r))
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
 	field(important, "Fairness", describe.Fairness(&r.Config))
