@@ -47,7 +47,7 @@ func TestConflictingRequirements(t *testing.T) {
 
 func TestLongerLeaseWorksWhenFollowed(t *testing.T) {
 	effort.Slow(t)
-	advice := regexp.MustCompile(`loss \(re-checked: SAFE with (.*)\)`)
+	advice := regexp.MustCompile(`loss[a-z ]* \(re-checked: SAFE with ([^)]*)\)`)
 	flags := advice.FindStringSubmatch(run(t, "threshold", "bullmq").out)
 	if flags == nil {
 		t.Fatal("bullmq has no advice for a lost message")

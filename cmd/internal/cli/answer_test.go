@@ -21,7 +21,7 @@ import (
 // privateTerms are words of the model checker that a brief result may use only inside a flag.
 var privateTerms = regexp.MustCompile(`(?i)\b(reap|freeze|stale-leader|renewal-stops|clock-jump|lesser|immune|guard|travel|per hold|modelled as|states|zones?|invariant|liveness|symmetry|ranks|bounded)\b|=1\b`)
 
-var flagsAndCommands = regexp.MustCompile("--[a-z-]+([ =][a-z0-9,=-]+)?|`[^`]*`")
+var flagsAndCommands = regexp.MustCompile("lockcheck code [a-z0-9-]+|--[a-z-]+([ =][a-z0-9,=-]+)?|`[^`]*`")
 
 // The brief SAFE of an entry that is UNSAFE by default is the one for a short pause.
 func TestBriefSafeIsShortAndPlain(t *testing.T) {
