@@ -27,9 +27,6 @@ const (
 // starts again from the first level.
 const sliceStates = 500_000
 
-// selectedSliceStates replaces it for selected properties, whose slice omits much more.
-const selectedSliceStates = 20_000
-
 // Check searches the state space and returns the verdict, with a shortest
 // counterexample for each violated property. If ctx ends or a limit is reached
 // before a violation is found, the verdict is INCOMPLETE. If an untimed check is SAFE but
@@ -141,9 +138,7 @@ func (p *Plan) options(l Limits) checker.Options {
 	}
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
-		if opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates); l.SliceAfter == 0 && !p.noTraces && len(p.Request.Properties) > 0 && !p.allProperties() {
-			opt.SliceAfter = selectedSliceStates
-		}
+		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)
 	}
 	if l.Headline {
 		opt.Decisive = p.Decisive()
