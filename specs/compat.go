@@ -26,7 +26,8 @@ var sharedProperties = sync.OnceValue(func() []Property {
 	for _, spec := range []string{"zkqueue.murphi", "redlock.murphi"} {
 		m, _ := murphi.Load(files, spec)
 		for _, item := range m.Items {
-			if r, ok := item.(*murphi.Rule); ok && r.Ann.Severity > 0 {
+			// [Property.Default] can state only one condition.
+			if r, ok := item.(*murphi.Rule); ok && r.Ann.Severity > 0 && (r.Ann.When == nil || r.Ann.WhenFault == nil) {
 				rules = append(rules, r)
 			}
 		}

@@ -83,7 +83,7 @@ func TestPropertiesAreDescribed(t *testing.T) {
 }
 
 func TestDefault(t *testing.T) {
-	if all := Properties(); len(all) != 16 || all[0].Name != "no-stale-write" || all[2].Default != "workload=two-resources" {
+	if all := Properties(); len(all) != 15 || all[0].Name != "no-stale-write" || all[2].Default != "workload=two-resources" {
 		t.Errorf("got %v", all)
 	}
 	for _, c := range []struct {
