@@ -36,6 +36,9 @@ func TestSliceIsNotComparedWithWholeModel(t *testing.T) {
 		{stored: 9_000_000, now: 40_000, sliced: true, unrelated: true},
 		{stored: 600_000, now: 700_000, sliced: true, limited: true, unrelated: true},
 		{stored: 700_000, now: 700_000, sliced: true},
+		{stored: 700_000, now: 700_000, sliced: true, limited: true},
+		{stored: 500_001, now: 40_000, sliced: true, unrelated: true},
+		{stored: 500_000, now: 40_000, sliced: true, differs: true},
 		{stored: 9_000_000, now: 40_000, differs: true},
 		{stored: 41_000, now: 40_000, sliced: true, differs: true},   // a whole model this small is not sliced
 		{stored: 600_000, now: 700_000, sliced: true, differs: true}, // a slice is not larger than the whole

@@ -1,0 +1,153 @@
+package report_test
+
+import (
+	"fmt"
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+func stopped(kind string) *checker.Result {
+	return with(result(), func(r *checker.Result) {
+		r.Verdict, r.Limit, r.Properties[0].Decision = checker.Incomplete, &checker.Limit{Kind: kind}, checker.Undecided
+	})
+}
+
+func TestEveryVerdictAgainstEveryExpectation(t *testing.T) {
+	for wanted, tallies := range map[string][3]report.Tally{
+		"":           {passes, passes, open},
+		"safe":       {passes, fails, open},
+		"unsafe":     {fails, passes, open},
+		"incomplete": {fails, fails, passes},
+	} {
+		for i, res := range []*checker.Result{result(), result("p"), stopped(checker.LimitStates)} {
+			c := comparison(res)
+			c.Checks[0].Wanted.Verdict = wanted
+			if c.Checks[0].Judge(); c.Tally() != tallies[i] {
+				t.Errorf("%v where %q is expected: got %+v, want %+v", res.Verdict, wanted, c.Tally(), tallies[i])
+			}
+		}
+	}
+}
+
+func TestExpectedProperties(t *testing.T) {
+	for wanted, want := range map[report.WantedProperty]report.Tally{
+		{Name: "p", Decision: "violated"}:             passes,
+		{Name: "p", Decision: "holds"}:                fails,
+		{Name: "no-lost-write", Decision: "holds"}:    passes,
+		{Name: "no-lost-write", Decision: "violated"}: fails,
+		{Name: "unchecked", Decision: "holds"}:        open,
+	} {
+		c := comparison(result("p"))
+		c.Checks[0].Wanted.Properties = []report.WantedProperty{wanted}
+		if c.Checks[0].Judge(); c.Tally() != want {
+			t.Errorf("%+v: got %+v, want %+v", wanted, c.Tally(), want)
+		}
+	}
+}
+
+func TestOnlyANamedCaveatLeavesASafeOpen(t *testing.T) {
+	for _, c := range []struct {
+		res    *checker.Result
+		failOn report.CaveatKind
+		want   report.Tally
+	}{{result(), report.CaveatUntested, open}, {result(), report.CaveatVacuous, passes}, {result("p"), report.CaveatUntested, passes}} {
+		got := comparison(c.res)
+		got.Checks[0].Caveats, got.Checks[0].FailOn = report.CaveatList{{Kind: report.CaveatUntested}}, []report.CaveatKind{c.failOn}
+		if got.Tally() != c.want {
+			t.Errorf("%v with --fail-on %s: got %+v", c.res.Verdict, c.failOn, got.Tally())
+		}
+	}
+}
+
+func TestCheckWithoutAResultNeverPassesOrIsStored(t *testing.T) {
+	skipped := &report.Comparison{Checks: []report.Compared{{Name: "a", Wanted: report.Wanted{Verdict: "safe"}}}}
+	skipped.Checks[0].Judge()
+	if got := skipped.Tally(); got != (report.Tally{Checks: 1, Open: 1, Skipped: 1}) || skipped.Checks[0].Qualifier().Mark != "" {
+		t.Errorf("got %+v", got)
+	}
+	for _, c := range []*report.Comparison{skipped, comparison(stopped(checker.LimitInterrupt))} {
+		if b, err := report.BaselineOf(c); err == nil {
+			t.Errorf("stored %+v", b)
+		}
+		if b, err := report.BaselineOfTable(&report.Matrix{}, c); err == nil {
+			t.Errorf("stored the table %+v", b)
+		}
+	}
+}
+
+func TestCountsAreComparedOnlyIfBothAreReproducible(t *testing.T) {
+	for kind, want := range map[string]report.Tally{checker.LimitStates: fails, checker.LimitTime: passes, checker.LimitMemory: passes, checker.LimitDisk: passes} {
+		b, err := report.BaselineOf(comparison(with(result("p"), func(r *checker.Result) { r.States, r.Limit = 5, &checker.Limit{Kind: kind} })))
+		if err != nil {
+			t.Fatal(err)
+		}
+		now := comparison(result("p"))
+		if b.Compare(now, true); now.Tally() != want {
+			t.Errorf("after the limit %s: got %+v, want %+v", kind, now.Tally(), want)
+		}
+	}
+}
+
+func TestDifferencesNameWhatChanged(t *testing.T) {
+	before, now := result("p", "q"), result("p", "r")
+	before.Rules = []checker.RuleCount{{Name: "Kept", Taken: 1}, {Name: "Lost", Taken: 1}, {Name: "New"}}
+	now.Rules = []checker.RuleCount{{Name: "Kept", Taken: 2}, {Name: "Lost"}, {Name: "New", Taken: 1}}
+	now.Depth, now.Properties[1].Depth = 4, 1
+	b, err := report.BaselineOf(comparison(before))
+	if err != nil {
+		t.Fatal(err)
+	}
+	b.Checks = append(b.Checks, report.BaselineCheck{Name: "removed"})
+	c := comparison(now)
+	c.Checks = append(c.Checks, report.Compared{Name: "added", Report: c.Checks[0].Report, Wanted: report.Wanted{Verdict: "safe"}})
+	c.Checks[1].Judge()
+	b.Compare(c, false)
+	var got []string
+	for _, d := range slices.Concat(c.Checks[0].Differences, c.Checks[1].Differences) {
+		got = append(got, fmt.Sprint(d.Severity, " ", d))
+	}
+	want := []string{
+		"warning depth: 4, in the baseline 0",
+		"warning shortest trace of p: 1 step, in the baseline 3 steps",
+		"error q: not violated, in the baseline violated",
+		"error r: violated, in the baseline not violated",
+		"warning rule Lost is never taken, the baseline has it taken",
+		"warning rule New is taken, the baseline has it never taken",
+		"error verdict: UNSAFE, expected SAFE",
+		"warning the baseline has no such check",
+	}
+	if !slices.Equal(got, want) || !slices.Equal(c.Surplus, []string{"removed"}) {
+		t.Errorf("got %q and the surplus %q, want %q", got, c.Surplus, want)
+	}
+}
+
+// A search can find a violation and still stop before it knows the most severe one.
+func TestUndecidedCellFailsOnlyIfItIsNewlyUnsafe(t *testing.T) {
+	for _, c := range []struct {
+		was, now string
+		want     report.Tally
+	}{{"SAFE", "unsafe", fails}, {"UNSAFE (p)", "unsafe", open}, {"SAFE", "incomplete", open}} {
+		b, got := &report.Baseline{Checks: []report.BaselineCheck{{Name: "a", Cell: c.was}}}, comparison(stopped(checker.LimitStates))
+		if b.CompareTable(&report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{{Verdict: c.now}}}}}, got); got.Tally() != c.want {
+			t.Errorf("%s to %s: got %+v, want %+v", c.was, c.now, got.Tally(), c.want)
+		}
+	}
+}
+
+func TestFailedStepOrRequirementCountsAsDataLoss(t *testing.T) {
+	for _, kind := range []string{"assert", "run-time", "liveness"} {
+		for _, required := range []bool{false, true} {
+			c := comparison(with(result("own"), func(r *checker.Result) { r.Properties[1].Kind = kind }))
+			k := &c.Checks[0]
+			if k.Wanted.NoDataLoss = true; required {
+				k.Report.Requirements = []report.Requirement{{Property: "own"}}
+			}
+			if k.Judge(); k.Failed() != (required || kind != "liveness") {
+				t.Errorf("a violated %s, required %t: %v", kind, required, k.Differences)
+			}
+		}
+	}
+}
