@@ -35,6 +35,8 @@ type BaselineCheck struct {
 	Counts  *BaselineCounts `json:"counts"` // nil unless the result is [Reproducible]
 	// Cell is set for a table: the verdict, with the violated property or the mark of a SAFE.
 	Cell string `json:"cell,omitempty"`
+	// Holds lists, separated by commas, the properties on which the cell of a table rests.
+	Holds string `json:"holds,omitempty"`
 }
 
 // BaselineCounts are the statistics of a search.

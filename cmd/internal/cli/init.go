@@ -121,7 +121,7 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	t, err := verify.Library(name)
 	if err != nil && hasExtension(name, ".murphi", ".m") {
 		if _, err := os.Stat(name); err == nil {
-			return fmt.Errorf("init PROTOCOL takes a library name; to check your model in CI, run `lockcheck compare %s --expect safe`", phrase.Shell(name))
+			return fmt.Errorf("init PROTOCOL takes a library name; to check your model in CI, run `lockcheck init %s --expect safe`", phrase.Shell(name))
 		}
 		return fmt.Errorf("init PROTOCOL takes a library name; `lockcheck init --model %s` writes a new model", phrase.Shell(name))
 	} else if err != nil {

@@ -329,7 +329,7 @@ func forReadingJob(row *report.MatrixRow) string {
 func rowHarm(row *report.MatrixRow, faults ...string) string {
 	property := row.Worst
 	for i, f := range faults {
-		harm := cmp.Or(row.Cell(f).Harm, row.Worst)
+		harm := cmp.Or(row.Cell(f).Harm, row.Worst, row.Cell(f).Property)
 		if i > 0 && harm != property {
 			return "lose data"
 		}

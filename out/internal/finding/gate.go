@@ -56,7 +56,7 @@ func GateOf(m *report.Matrix) *Gate {
 	slices.SortStableFunc(g.Failures, func(a, b Failure) int { return a.rank() - b.rank() })
 	g.Title = gateTitle(m.Gate, differ["suite"], differ["baseline"])
 	if differ["baseline"] > 0 {
-		g.Notes = append(g.Notes, "If the change is intended, run the same command with --update-baseline, and commit "+phrase.Quote(m.Gate.Baseline)+".")
+		g.Notes = append(g.Notes, "If the change is intended, run this `lockcheck compare` again with --update-baseline, and commit "+phrase.Quote(m.Gate.Baseline)+".")
 	}
 	if m.Gate.Expect == report.NoDataLoss && g.Level == Good {
 		g.Notes = append(g.Notes, uncovered(m)...)

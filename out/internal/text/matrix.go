@@ -34,7 +34,7 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	for _, text := range advice {
 		t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
 	}
-	if advice != nil && !t.brief {
+	if len(advice) > 0 && !t.brief {
 		t.add("")
 	}
 	for _, note := range describe.MatrixNotes(m, t.brief) {
