@@ -3,7 +3,6 @@ package out
 import (
 	"io"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -23,7 +22,7 @@ func Said(r *report.Report) []string { return describe.Claim(r) }
 // Answer is what every format opens with, in the order of the brief result.
 type Answer struct {
 	Clause    string       `json:"clause"`    // follows the verdict
-	Except    string       `json:"except"`    // continues that of a SAFE: "NOT for a Redis failover"
+	Except    string       `json:"except"`    // continues that of a SAFE with the first of Risks, if one loses data
 	Sentences []string     `json:"sentences"` // the cause or the promise, and the limit
 	Exposed   string       `json:"exposed"`   // says what the faults that a SAFE left out do, or introduces Risks
 	Risks     []string     `json:"risks"`     // each names a harm, with the flags that show it
@@ -38,18 +37,23 @@ type AnswerFact struct {
 
 // AnswerOf returns the answer of a report, with what Plan.Complete has added to it.
 func AnswerOf(r *report.Report) Answer {
-	a := Answer{Clause: describe.Answer(r), Except: describe.Except(r), Sentences: []string{}, Risks: []string{}, Facts: []AnswerFact{}}
+	a := Answer{Clause: describe.Answer(r), Sentences: []string{}, Risks: []string{}, Facts: []AnswerFact{}}
 	facts := slices.Concat(describe.Fix(r), describe.Conditions(r))
 	sentences := slices.Concat([]string{describe.Cause(r, r.Violation())}, describe.Promise(r), describe.TimingClaim(r))
 	switch r.Result.Verdict {
 	case checker.Safe:
-		heading, risks := describe.Exposed(r)
+		heading, risks := describe.Exposed(r, 0)
 		a.Exposed = heading
 		for _, risk := range risks {
 			a.Risks = append(a.Risks, risk.String())
 		}
-		if r.Exposure != nil && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
-			a.Except = strings.Join(slices.DeleteFunc([]string{a.Except, "some other faults are not decided"}, isEmpty), "; ")
+		if describe.Except(r) != "" {
+			a.Except = "outside this check, " + risks[0].Text
+			if n := len(risks) - 1; n > 0 {
+				a.Except += " (and " + prose.Plural(n, "more risk") + ")"
+			}
+		} else if r.Exposure != nil && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
+			a.Except = "some other faults are not decided"
 		}
 		facts = facts.With("Left out", describe.Unmodelled(r)).With("Untested", describe.Unchecked(r)).With("Checked", describe.Searched(r))
 	case checker.Incomplete:

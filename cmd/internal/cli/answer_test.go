@@ -2,7 +2,6 @@ package cli
 
 import (
 	"cmp"
-	"errors"
 	"regexp"
 	"slices"
 	"strings"
@@ -23,12 +22,19 @@ var privateTerms = regexp.MustCompile(`(?i)\b(reap|freeze|stale-leader|renewal-s
 
 var flagsAndCommands = regexp.MustCompile("lockcheck code [a-z0-9-]+|--[a-z-]+([ =][a-z0-9,=-]+)?|`[^`]*`")
 
+// notSafeInAPause are the entries that have no pause, or that a short one breaks.
+var notSafeInAPause = []string{
+	"cron-lock", "etcd-mixed-revisions", "etcd-shared-session", "k8s-lease-early-release", "mongodb-no-index",
+	"pg-advisory-pooled", "redlock-blind-release", "ttl-snowflake", "zkqueue-herd", "zkqueue-sequence-token",
+}
+
 // The brief SAFE of an entry that is UNSAFE by default is the one for a short pause.
 func TestBriefSafeIsShortAndPlain(t *testing.T) {
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
 	}
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
 	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
@@ -38,9 +44,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 				req.Pause = "1s"
 			}
 			p, err := target.Plan(req)
-			if invalid, ok := errors.AsType[*verify.RequestError](err); ok && invalid.Flag == "pause" {
-				t.Skip("it has no pause")
-			} else if err != nil {
+			if err != nil {
 				t.Fatal(err)
 			}
 			r, err := p.Check(t.Context())
@@ -48,7 +52,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 				t.Fatal(err)
 			}
 			if r.Result.Verdict != checker.Safe {
-				t.Skip("it is not SAFE even then")
+				t.Fatalf("it is %v, so there is no SAFE to measure", r.Result.Verdict)
 			}
 			var text strings.Builder
 			if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil || out.Text(&text, r, out.TextOptions{Brief: true}) != nil {
@@ -64,13 +68,33 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 					undefined = append(undefined, q.Name)
 				}
 			}
-			if lines := strings.Count(text.String(), "\n"); lines > 23 || undefined != nil {
+			if lines := strings.Count(text.String(), "\n"); lines > 20 || undefined != nil {
 				t.Errorf("%d lines, with the terms %q:\n%s", lines, undefined, &text)
 			}
 			if e.Base != "" && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 2 {
 				t.Errorf("too much is undecided for a product:\n%s", &text)
 			}
 		})
+	}
+}
+
+// However many warnings share a row, each fault that loses data is among the flags, and the flags work.
+func TestBriefSafeGivesEveryWarningItsFlag(t *testing.T) {
+	for _, name := range effort.Pick([]string{"ttl"}, []string{"ttl", "redisson", "patroni", "ttl-two-resources"}) {
+		brief, long := run(t, "check", name, "--pause", "1s", "--brief").out, run(t, "check", name, "--pause", "1s").out
+		shared := regexp.MustCompile(`(?s)\d more faults can [a-z ]+?\s+(--faults .*?)\n+\S`).FindStringSubmatch(brief)
+		rows := regexp.MustCompile(`(?m)  --faults ([a-z-]+)=1`).FindAllStringSubmatch(long, -1)
+		if shared == nil || len(rows) < 3 || strings.Contains(long, "more faults") {
+			t.Fatalf("want a shared row only in the brief result:\n%s\n%s", brief, long)
+		}
+		for _, row := range rows {
+			if !regexp.MustCompile(`--faults (\S+,)?` + row[1] + `\b`).MatchString(brief) {
+				t.Errorf("%s has no flag:\n%s", row[1], brief)
+			}
+		}
+		if got := run(t, append([]string{"check", name, "--quiet", "--timing", "bounded"}, strings.Fields(shared[1])...)...); got.exit != ExitUnsafe {
+			t.Errorf("%s %s exits %d: %s", name, shared[1], got.exit, got.err)
+		}
 	}
 }
 

@@ -307,8 +307,8 @@ func Opening(r *report.Report) (sentences []string, facts Facts) {
 	if r.Result.Verdict != checker.Safe {
 		return nonEmpty(Cause(r, r.Violation()), strings.Join(TimingClaim(r), " ")), Fix(r)
 	}
-	sentences = slices.Concat([]string{prose.Sentence(Except(r))}, Promise(r), []string{strings.Join(TimingClaim(r), " ")})
-	heading, risks := Exposed(r)
+	sentences = append(Promise(r), strings.Join(TimingClaim(r), " "))
+	heading, risks := Exposed(r, 0)
 	for _, risk := range risks {
 		facts = facts.With("Risk", prose.Sentence(risk.String()))
 	}

@@ -145,8 +145,9 @@ func (r Risk) String() string {
 	return r.Text + " (" + r.Flags + ")"
 }
 
-// Exposed says what the jobs and the faults do that a SAFE left out, the worst harm first.
-func Exposed(r *report.Report) (heading string, risks []Risk) {
+// Exposed says what the jobs and the faults do that a SAFE left out, the worst harm first. To save
+// rows, up to fold of the faults that lose data share one.
+func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
@@ -165,16 +166,23 @@ func Exposed(r *report.Report) (heading string, risks []Risk) {
 		}
 		risks = append(risks, Risk{name + " can " + wording(r, cmp.Or(f.Property, e.Property)).Harm, f.Flags})
 	}
-	const maxRows = 4 // of faults that lose data; the less likely ones share the last row
-	own := len(broken)
-	if own > maxRows {
-		own = maxRows - 1
+	folded := foldable(broken)
+	if folded = folded[max(len(folded)-fold, 0):]; len(folded) == 1 {
+		folded = nil
 	}
-	for _, f := range broken[:own] {
-		row(f)
+	var kinds, sizes []string
+	for _, f := range broken {
+		if report.EffectOf(folded, f.Kind).Outcome == "" {
+			row(f)
+		} else if rest, listed := strings.CutPrefix(f.Flags, "--faults "); listed {
+			kinds, sizes = append(kinds, f.Kind), append(sizes, strings.Fields(rest)[1:]...)
+		} else {
+			sizes = append(sizes, f.Flags)
+		}
 	}
-	if rest := broken[own:]; len(rest) > 0 {
-		risks = append(risks, Risk{Text: phrase.Or(faultNames(r, rest)) + " can " + harmOf(r, rest)})
+	if kinds != nil {
+		flags := append([]string{"--faults", strings.Join(kinds, ",")}, sizes...)
+		risks = append(risks, Risk{fmt.Sprint(len(folded), " more faults can ", harmOf(r, folded)), strings.Join(flags, " ")})
 	}
 	for _, f := range report.WithOutcome(e.Faults, report.Minor) {
 		row(f)
@@ -193,6 +201,22 @@ func Exposed(r *report.Report) (heading string, risks []Risk) {
 		heading = strings.TrimSpace(heading + " But outside this check:")
 	}
 	return heading, risks
+}
+
+// foldable returns the faults whose flags can be joined, the first to fold last. Those with a size
+// keep their rows longest, because the size is news. A pause and the most likely fault always do.
+func foldable(broken []report.FaultEffect) []report.FaultEffect {
+	var sized, plain []report.FaultEffect
+	for i, f := range broken {
+		switch {
+		case i == 0 || f.Kind == "pause" || f.Combined || f.Flags == "":
+		case f.From != "":
+			sized = append(sized, f)
+		default:
+			plain = append(plain, f)
+		}
+	}
+	return append(sized, plain...)
 }
 
 // Unmodelled names the faults about which a SAFE can say nothing, or returns "".

@@ -61,7 +61,7 @@ func Verdict(r *report.Report) (title string, notes []string) {
 
 // uncovered says which faults a SAFE must not be taken to cover.
 func uncovered(r *report.Report) []string {
-	heading, risks := describe.Exposed(r)
+	heading, risks := describe.Exposed(r, 0)
 	switch {
 	case risks != nil:
 		var texts []string

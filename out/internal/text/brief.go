@@ -1,6 +1,7 @@
 package text
 
 import (
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -14,6 +15,7 @@ import (
 const (
 	briefRows      = term.Height - 1 // the next prompt takes one
 	briefSafeRows  = 20
+	briefLimitRows = 21 // of threshold
 	briefParagraph = 6
 	briefDetails   = 9 // reserved for what follows the story
 	maxStory       = 9 // steps
@@ -69,10 +71,6 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(important, "Violated", describe.Hits(r.Walks.Violated, r.Walks.Runs)...)
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
-	case r.Result.Verdict == checker.Safe:
-		if risks := p.block(always, func(b *printer) { b.exposed(r) }); risks.rows() > 0 {
-			blocks = append(blocks, risks, p.block(optional, (*printer).blank))
-		}
 	}
 	priority := always
 	for _, f := range describe.Fix(r) {
@@ -99,7 +97,22 @@ func (p *printer) briefDetails(r *report.Report) {
 	}
 	blocks = append(blocks, p.block(essential, func(b *printer) { b.next(r) }))
 	field(optional, "More", moreHint)
+	const blanks = 2 // around the risks
+	if risks := p.risksWithin(r, rows-p.rows()-rowsOf(blocks, essential)-blanks); risks.rows() > 0 {
+		blocks = slices.Insert(blocks, 1, risks, p.block(important, (*printer).blank))
+	}
 	p.fit(rows, blocks)
+}
+
+// risksWithin lists what a SAFE left out. It folds as few faults into one row as make the list fit.
+func (p *printer) risksWithin(r *report.Report, rows int) block {
+	best := p.block(always, func(b *printer) { b.exposed(r, 0) })
+	for fold := 2; best.rows() > max(rows, 0) && fold <= len(r.Exposure.Faults); fold++ {
+		if shorter := p.block(always, func(b *printer) { b.exposed(r, fold) }); shorter.rows() < best.rows() {
+			best = shorter
+		}
+	}
+	return best
 }
 
 // limitHints says how to get past each kind of limit.

@@ -37,3 +37,13 @@ func (p *printer) fit(rows int, blocks []block) {
 		}
 	}
 }
+
+// rowsOf counts the rows of the blocks that have at least some priority.
+func rowsOf(blocks []block, priority int) (rows int) {
+	for _, b := range blocks {
+		if b.priority <= priority {
+			rows += b.rows()
+		}
+	}
+	return rows
+}

@@ -95,8 +95,8 @@ func (p *printer) safeSentences(r *report.Report) {
 }
 
 // exposed lists what a SAFE left out, each in a row with its flags.
-func (p *printer) exposed(r *report.Report) {
-	heading, risks := describe.Exposed(r)
+func (p *printer) exposed(r *report.Report, fold int) {
+	heading, risks := describe.Exposed(r, fold)
 	p.paragraphs(heading)
 	width := 0
 	fits := func(risk describe.Risk, width int) bool {
@@ -204,7 +204,7 @@ func (p *printer) searchDetails(r *report.Report) {
 	if r.Result.Verdict == checker.Safe {
 		p.safeSentences(r)
 		if r.Exposure != nil {
-			p.group(func() { p.exposed(r) })
+			p.group(func() { p.exposed(r, 0) })
 			p.group(func() { p.facts(describe.Fix(r)) })
 		}
 		p.claim(r)

@@ -31,6 +31,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 
 // briefTolerances puts the recommendation first if the user asked for one.
 func (p *printer) briefTolerances(t *report.Tolerances) {
+	const maxSqueezed = 2 // blank lines that may go; a longer text needs them
 	r, asked := t.Recommendation, describe.HasRequirements(t)
 	p.paragraphs(describe.LockText(t.Request))
 	if t.Unsafe {
@@ -56,7 +57,12 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 	rest := *t
 	rest.Request = withoutDoubts(t.Request)
 	p.facts(append(describe.ToleranceFix(t), describe.ToleranceConditions(&rest)...))
-	p.field("More", moreHint)
+	p.fit(briefLimitRows, []block{p.block(optional, func(b *printer) { b.field("More", moreHint) })})
+	if p.rows() <= briefLimitRows+maxSqueezed {
+		for i := slices.Index(p.lines, ""); i >= 0 && p.rows() > briefLimitRows; i = slices.Index(p.lines, "") {
+			p.lines = slices.Delete(p.lines, i, i+1)
+		}
+	}
 }
 
 func (p *printer) bullets(lists ...describe.List) {

@@ -92,13 +92,13 @@ func TestGreenEndsWithTheSettingsThatEarnedIt(t *testing.T) {
 	b.eval(watchGreen)
 	b.exists(`.selected[data-outcome="good"]`)
 	b.says("#verdict", "for one client pause of up to 8s")
-	b.says("#verdict", "NOT for a Redis failover")
-	b.says("#advice", "Redis failover (Sentinel, Cluster)")
+	b.says("#verdict", "outside this check, a Redis failover can overwrite data")
+	b.says("#advice", "Redis failover can overwrite data (--faults failover=1)")
 
 	b.eval(`window.sawGreen = false; $("#for-text").value = "25s"; $("#for-text").dispatchEvent(new Event("input"))`)
 	b.verdict("unsafe")
 	b.says(".selected h2", "stale write accepted")
-	b.says(".other .scope", "SAFE for the selected faults, but NOT for a job that reads first, a Redis failover")
+	b.says(".other .scope", "SAFE for the selected faults, but outside this check, a job that reads first can lose an update")
 	if value[bool](b, "sawGreen") {
 		t.Error("the page stayed green for a pause of 25s")
 	}
