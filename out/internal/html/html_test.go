@@ -48,11 +48,14 @@ func TestFailedTableStartsWithItsCell(t *testing.T) {
 		{Faults: "restart", Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}},
 	}}
 	gate := &report.Gate{Expect: "safe", Comparison: &report.Comparison{Checks: []report.Compared{unsafe(t, row.CheckName("pause"))}}}
+	gate.Baseline = "stored.json"
+	gate.Checks[0].Differences = []report.Difference{{Severity: report.Error, From: "baseline", Kind: "cell", Name: "no-stale-write", Want: "SAFE", Got: "UNSAFE"}}
 	var b strings.Builder
 	if err := html.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}, Gate: gate}); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "FAILED", "x under pause", "<svg", "<table>", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
+	inOrder(t, b.String(), "FAILED", "x under pause", "was SAFE, now UNSAFE", "<svg", "lockcheck check m", "commit stored.json",
+		"<table>", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
 	if strings.Count(b.String(), "🚩") != 1 || strings.Contains(b.String(), "<i>") {
 		t.Errorf("want one flagged cell and an escaped name:\n%s", &b)
 	}
@@ -103,4 +106,17 @@ func TestTableStartsWithItsConclusion(t *testing.T) {
 		t.Fatal(err)
 	}
 	inOrder(t, b.String(), "<strong>In these checks, a can overwrite data.</strong>", "what happens", "<code>pause</code></th><td>the client stalls", "❌", "SAFE holds within")
+}
+
+func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {
+	r, err := verify.Check(t.Context(), "ttl-fencing")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := html.Result(&b, r, nil, 1<<22); err != nil {
+		t.Fatal(err)
+	}
+	inOrder(t, b.String(), "SAFE", "outside this check", "can lose an update", "workload rmw", "failover can overwrite data", "faults failover",
+		"can repeat a write", "faults duplicate", "Fix")
 }

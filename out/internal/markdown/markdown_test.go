@@ -45,11 +45,14 @@ func TestFailedTableStartsWithItsCell(t *testing.T) {
 		{Faults: "restart", Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}},
 	}}
 	gate := &report.Gate{Expect: "safe", Comparison: &report.Comparison{Checks: []report.Compared{unsafe(t, row.CheckName("pause"))}}}
+	gate.Baseline = "stored.json"
+	gate.Checks[0].Differences = []report.Difference{{Severity: report.Error, From: "baseline", Kind: "cell", Name: "no-stale-write", Want: "SAFE", Got: "UNSAFE"}}
 	var b strings.Builder
 	if err := markdown.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}, Gate: gate}); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "FAILED", "x under pause", "```mermaid", "| faults | what happens | &lt;i&gt;\\|x |", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
+	inOrder(t, b.String(), "FAILED", "x under pause", "was SAFE, now UNSAFE", "```mermaid", "lockcheck check m", "commit stored.json",
+		"| faults | what happens | &lt;i&gt;\\|x |", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
 	if strings.Count(b.String(), "🚩") != 1 || strings.Contains(b.String(), "<i>") {
 		t.Errorf("want one flagged cell and an escaped name:\n%s", &b)
 	}
@@ -102,4 +105,17 @@ func TestTableStartsWithItsConclusion(t *testing.T) {
 		t.Fatal(err)
 	}
 	inOrder(t, b.String(), "**In these checks, a can overwrite data.**", "| what happens |", "`pause` | the client stalls", "❌", "SAFE holds within")
+}
+
+func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {
+	r, err := verify.Check(t.Context(), "ttl-fencing")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var b strings.Builder
+	if err := markdown.Result(&b, r); err != nil {
+		t.Fatal(err)
+	}
+	inOrder(t, b.String(), "SAFE", "outside this check", "can lose an update", "workload rmw", "failover can overwrite data", "faults failover",
+		"can repeat a write", "faults duplicate", "Fix")
 }
