@@ -229,7 +229,11 @@ func point(e dot.Edge, side int, lost bool) {
 // horizontal draws a line along a row and returns the edge at its end.
 func (d *grid) horizontal(row, from, to int, s sequence.Stroke) (last dot.Edge) {
 	for side := cmp.Compare(to, from); from != to; from += side {
-		last = show(d.across[row][max(from, from+side)], s)
+		// A step can send along the edge on which it received, which must keep its arrowhead.
+		last = d.across[row][max(from, from+side)]
+		if dir := last.Value("dir"); dir == nil || dir == "none" {
+			show(last, s)
+		}
 	}
 	return last
 }

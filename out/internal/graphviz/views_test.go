@@ -1,0 +1,280 @@
+package graphviz_test
+
+import (
+	"fmt"
+	"io"
+	"math"
+	"math/big"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/graphviz"
+	"lockcheck/out/internal/sequence"
+)
+
+func (e element) attribute(name string) string {
+	if m := regexp.MustCompile(`(?:^|,)` + name + `="(.*?)"`).FindStringSubmatch(e.attributes); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+var tag = regexp.MustCompile(`<[A-Z/][^<>]*>`)
+
+// says wants some words in a picture, or with a leading "!" wants them absent.
+func says[T any](t *testing.T, view func(io.Writer, *report.Report, T) error, r *report.Report, subject T, wanted ...string) {
+	t.Helper()
+	var b strings.Builder
+	if err := view(&b, r, subject); err != nil {
+		t.Fatal(err)
+	}
+	text := strings.Join(strings.Fields(tag.ReplaceAllString(b.String(), " ")), " ")
+	for _, want := range wanted {
+		if words, absent := strings.CutPrefix(want, "!"); strings.Contains(text, words) == absent {
+			t.Errorf("want %q in %.1500s", want, text)
+		}
+	}
+}
+
+func safe() *report.Report {
+	return &report.Report{Model: report.Model{Name: "counter"}, Result: &checker.Result{Verdict: checker.Safe}}
+}
+
+// segments returns the visible edges of a sequence diagram that have a class, as "row,column>row,column".
+// The nodes of such a diagram form a grid, and their group is the column.
+func segments(all []element, class string) string {
+	at, rows := map[string]string{}, map[string]int{}
+	for _, e := range all {
+		if column := e.attribute("group"); e.to == "" {
+			at[e.from] = fmt.Sprint(rows[column], ",", column)
+			rows[column]++
+		}
+	}
+	var found []string
+	for _, e := range having(all, `class="`+class+`"`) {
+		way := map[string]string{"none": "-", "forward": ">", "back": "<"}[e.attribute("dir")]
+		if e.attribute("arrowhead") == "tee" {
+			way += "|"
+		}
+		found = append(found, at[e.from]+way+at[e.to])
+	}
+	slices.Sort(found)
+	return strings.Join(found, " ")
+}
+
+func TestArrowsOfLanesLeadFromSenderToReceiver(t *testing.T) {
+	r, q := violation("requests", "grants", "acquires", "requests too", "is lost", "overwrites")
+	steps := q.Trace.Steps
+	steps[1].Line, steps[3].Actor, steps[4].Fault, steps[5].Line = "S1", "B", "loss", "D1"
+	q.Trace.Flows = []checker.Flow{{From: 1, To: 2, Taken: true}, {From: 2, To: 3, Taken: true}, {From: 4, To: 5, Taken: true}, {From: 3, To: 6, Taken: true}}
+	arrows := func() []string {
+		all := draw(t, graphviz.Lanes, r, q)
+		return []string{segments(all, "prompt"), segments(all, "late"), segments(all, "harmful")}
+	}
+	// The columns are A, its gutter, the service, B and storage.
+	want := []string{"1,0>2,2 2,2>3,0", "4,3>|5,2", "3,0-3,1 3,1-4,1 4,1-5,1 5,1-6,1 6,1-6,2 6,2-6,3 6,3>6,4"}
+	if got := arrows(); !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+	says(t, graphviz.Lanes, r, q, "1. requests", "FAULT: loss", "!most important")
+
+	// A node's column follows that of the service, and its messages run along the receiver's row.
+	r.Owners, q.Trace.Start.Vars = report.Owners{"key": report.Node}, []checker.Var{{Path: "key[n1]"}}
+	steps[1].Args = []checker.Arg{{Value: "n1"}}
+	if got, want := arrows()[0], "2,0-2,1 2,1-2,2 2,2>2,3 3,0<3,1 3,1-3,2 3,2-3,3"; got != want {
+		t.Errorf("with a node: got %q, want %q", got, want)
+	}
+	says(t, graphviz.Lanes, r, q, "1. requests", "node n1")
+}
+
+func TestLoopOfLanesLeadsAroundTheRightSide(t *testing.T) {
+	for first, want := range []string{"1,0<1,1 1,1-2,1 2,1-3,1 3,0-3,1", "2,0<2,1 2,1-3,1 3,0-3,1", "3,0<3,1"} {
+		r, q := violation("enters", "waits", "retries")
+		q.Trace.Loop = &first
+		if got := segments(draw(t, graphviz.Lanes, r, q), "harmful"); got != want {
+			t.Errorf("from step %d on: got %q, want %q", first+1, got, want)
+		}
+	}
+}
+
+func TestRowsOfATimeAxisAreEquallyWide(t *testing.T) {
+	r, q := violation("enters", "waits", "fails")
+	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1), big.NewRat(4e9, 1)}
+	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
+	var widths []int
+	for row := range strings.Lines(find(t, draw(t, graphviz.Lanes, r, q), "enters").attributes) {
+		sum := 0
+		for _, cell := range regexp.MustCompile(`<TD WIDTH="(-?\d+)"`).FindAllStringSubmatch(row, -1) {
+			width, _ := strconv.Atoi(cell[1])
+			if sum += width; width <= 0 {
+				t.Errorf("a cell has the width %d", width)
+			}
+		}
+		if sum > 0 {
+			widths = append(widths, sum)
+		}
+	}
+	if len(widths) < 3 || slices.Min(widths) != slices.Max(widths) {
+		t.Errorf("the rows have the widths %v", widths)
+	}
+}
+
+func TestTraceListsWhatMatters(t *testing.T) {
+	r, q := violation("first", "second", "third")
+	r.Owners, q.Trace.Why.Values = report.Owners{"read": report.History, "unread": report.History}, []checker.Change{{Path: "read"}}
+	for _, path := range []string{"read", "unread", strings.Repeat("w", 40)} {
+		q.Trace.Steps[0].Changes = append(q.Trace.Steps[0].Changes, checker.Change{Path: path, From: new("0"), To: new("1")})
+	}
+	says(t, graphviz.Trace, r, q, "n: 0 → 1; read: 0 → 1 www", "!unread", "!possible instead", "!the lock afterwards", "3. VIOLATION: third", "!FAULT")
+
+	r.Branches, q.Trace.Steps[1].Fault = report.Branches{{"A", "B"}, {"C", "D", "E"}}, "pause"
+	q.Trace.Start.Observed = []checker.Observation{{Func: "believes", Arg: "A", Value: "false"}, {Func: "holds", Arg: "A", Value: "false"}}
+	q.Trace.Steps[0].State.Observed = []checker.Observation{{Func: "believes", Arg: "A", Value: "true"}, {Func: "holds", Arg: "A", Value: "true"}}
+	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1), big.NewRat(4e9, 1)}
+	says(t, graphviz.Trace, r, q, "A holds the lock A, B", "!+0", "2. FAULT: second at 1s n: 1 → 2 C, D +1 other step")
+}
+
+func TestStatesShowOnlyWhatChanges(t *testing.T) {
+	state := func(depth int, n, seen string) report.GraphState {
+		return report.GraphState{Depth: depth, Start: depth == 0, State: checker.State{Vars: []checker.Var{
+			{Path: "fixed", Value: "7", Defined: true}, {Path: "n", Value: n, Defined: n != ""}, {Path: "seen", Value: seen, Defined: true},
+		}}}
+	}
+	edge := func(from, to int, rule, fault string) report.GraphEdge {
+		return report.GraphEdge{From: from, To: to, Step: checker.Step{Rule: rule, Fault: fault, Line: map[string]string{"": "C1"}[fault]}}
+	}
+	r := safe()
+	r.Owners = report.Owners{"seen": report.History}
+	all := draw(t, graphviz.States, r, &report.StateGraph{
+		States: []report.GraphState{state(0, "0", "false"), state(1, "0", "true"), state(1, "", "0")},
+		Edges:  []report.GraphEdge{edge(0, 1, "Up", ""), edge(0, 1, "Jump", "pause"), edge(0, 2, "Crash", "crash"), edge(1, 2, "Clear", ""), edge(2, 0, "Reset", "")},
+	})
+	var got []string
+	for _, e := range all {
+		got = append(got, strings.Join(strings.Fields(fmt.Sprintln(e.from, e.to, e.text, e.attribute("style"), e.attribute("constraint"))), " "))
+	}
+	want := []string{
+		"n1 START n = 0 rounded,filled", "n2 n = 0; seen = true rounded,filled", "n3 nothing is set rounded,filled",
+		"n1 n2 Up or Jump solid", "n1 n3 Crash dashed", "n2 n3 Clear solid false", "n3 n1 Reset solid false",
+	}
+	if !slices.Equal(got, want) {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
+
+func TestCaptionsClaimOnlyWhatWasChecked(t *testing.T) {
+	const clean, elsewhere = "None of these states has a violation", "NOT in this picture"
+	none := &report.StateGraph{}
+	says(t, graphviz.States, safe(), none, "counter is SAFE", clean, "!A box stands for", "!Durations are ignored", "!cut off")
+	says(t, graphviz.States, &report.Report{}, none, "!"+clean)
+	r, q := violation("first")
+	says(t, graphviz.States, r, none, "counter is UNSAFE", "!"+clean, "!"+elsewhere)
+	q.Trace.Times, r.Config.Timing = []*big.Rat{new(big.Rat)}, "any"
+	says(t, graphviz.States, r, none, elsewhere, "Durations are ignored")
+	says(t, graphviz.Folded, r, &report.Fold{Bounded: true}, "counter is UNSAFE", "cut off at the largest token", "!other steps")
+	says(t, graphviz.Lanes, safe(), nil, "counter is SAFE")
+	says(t, graphviz.Trace, safe(), nil, "counter is SAFE")
+
+	for want, config := range map[string]report.Config{
+		"only in client or node names,":                     {Symmetry: true, Ranks: true},
+		"only in token numbering,":                          {Ranks: true, Unbounded: true},
+		"only in client or node names and token numbering,": {Symmetry: true, Ranks: true, Unbounded: true},
+	} {
+		says(t, graphviz.States, &report.Report{Config: config}, none, want)
+	}
+
+	dots, band := report.SearchLevel{States: 1, Parents: []int{0}}, report.SearchLevel{States: 9}
+	says(t, graphviz.Search, safe(), &report.SearchTree{Levels: []report.SearchLevel{dots, dots}},
+		"All 2 reachable states", "not to scale", "a dot is", "!a band is", "after 1 step", "!Deeper rows", "!count as one")
+	says(t, graphviz.Search, safe(), &report.SearchTree{Levels: []report.SearchLevel{band, band}, Partial: true},
+		"The 18 states within 1 step of", "Widths are to scale", "!a dot is", "a band is", "Deeper rows")
+	r, q = violation("first", "second")
+	says(t, graphviz.Search, r, &report.SearchTree{Levels: []report.SearchLevel{dots, band}, Shown: q},
+		"The 10 states within", "1. first", "2. VIOLATION: second", "the step that does the damage")
+}
+
+func position(e element) (x, y float64) {
+	_, _ = fmt.Sscanf(e.attribute("pos"), "%g,%g", &x, &y)
+	return x, y
+}
+
+func TestSearchSpreadsEachLevelAroundTheMiddle(t *testing.T) {
+	levels := []report.SearchLevel{{States: 1, Parents: []int{0}}, {States: 2, Parents: []int{0, 0}}, {States: 3, Parents: []int{0, 1, 1}}, {States: 300}, {States: 9000}}
+	all := draw(t, graphviz.Search, safe(), &report.SearchTree{Levels: levels})
+	dots, bands := having(all, `"point"`), having(all, `"band"`)
+	var xs, ys []float64
+	for _, e := range slices.Concat(dots, bands) {
+		x, y := position(e)
+		xs, ys = append(xs, x), append(ys, y)
+	}
+	if xs[0] != 0 || xs[1] >= 0 || xs[2] != -xs[1] || xs[3] >= xs[1] || xs[4] != 0 || xs[5] != -xs[3] || ys[1] >= ys[0] || ys[0]-ys[1] != ys[3]-ys[6] {
+		t.Errorf("the dots and bands are at %v, %v", xs, ys)
+	}
+	narrow, _ := strconv.ParseFloat(bands[0].attribute("width"), 64)
+	wide, _ := strconv.ParseFloat(bands[1].attribute("width"), 64)
+	countX, countY := position(find(t, all, "9,000"))
+	captionX, captionY := position(find(t, all, "after 4 steps"))
+	if half := wide * 72 / 2; narrow*72/2 <= xs[5] || wide <= narrow || math.Round(half) != 340 || countX+45 > -half || captionX-71 < half || countY != ys[7] || captionY != ys[7] {
+		t.Errorf("bands of %v and %v inches lie between %v and %v", narrow, wide, countX, captionX)
+	}
+	for child, parent := range []int{1: 0, 2: 0, 3: 1, 4: 2, 5: 2} {
+		if child > 0 && !slices.ContainsFunc(all, func(e element) bool { return e.from == dots[parent].from && e.to == dots[child].from }) {
+			t.Errorf("no line leads from state %d to state %d", parent, child)
+		}
+	}
+}
+
+func TestDeepSearchLosesItsMiddle(t *testing.T) {
+	deep := func(n int) *report.SearchTree {
+		return &report.SearchTree{Levels: slices.Repeat([]report.SearchLevel{{States: 1}}, n)}
+	}
+	says(t, graphviz.Search, safe(), deep(72), "!left out", "after 36 steps", "after 71 steps", "!after 72 steps")
+	says(t, graphviz.Search, safe(), deep(73), "after 35 steps", "!after 36 steps", "2 rows are left out", "!after 37 steps", "after 38 steps", "after 72 steps")
+}
+
+// star has a start class with an edge to each of n others. Later edges are travelled more.
+func star(n int) *report.Fold {
+	f := &report.Fold{Classes: []report.FoldClass{{Start: true}}}
+	for i := 1; i <= n; i++ {
+		f.Classes = append(f.Classes, report.FoldClass{Lines: []string{fmt.Sprint("(class ", i, ")")}})
+		f.Edges = append(f.Edges, report.FoldEdge{To: i, Rules: []report.Tallied{{Name: fmt.Sprint("(rule ", i, ")"), Count: i}}})
+	}
+	return f
+}
+
+func TestLargeFoldSaysWhatItLeavesOut(t *testing.T) {
+	const some, onlyRun = "Some steps are left out", "Only the steps of this run"
+	says(t, graphviz.Folded, safe(), star(12), "(class 1)", "(rule 12)", "!"+some, "!situations are shown", "other steps")
+	says(t, graphviz.Folded, safe(), star(13), "(class 1)", "(class 13)", some)
+
+	r, q := violation("first", "second")
+	f := star(15)
+	f.Shown, f.Path = q, []int{0, 1}
+	says(t, graphviz.Folded, r, f, "(class 1)", "!(class 3)", "(class 4)", "(rule 15)", some, "14 of 16 situations")
+	for i := range f.Edges {
+		f.Edges[i].From, f.Edges[i].To = f.Edges[i].To, 0
+	}
+	says(t, graphviz.Folded, r, f, onlyRun, "2 of 16 situations")
+	f.Shown, f.Path = nil, nil
+	says(t, graphviz.Folded, safe(), f, some, "1 of 16 situations")
+}
+
+func TestFoldShortensLongLabels(t *testing.T) {
+	r, q := violation(strings.Fields("a b c d e f g h i j")...)
+	f := star(2)
+	f.Shown, f.Path = q, make([]int, 10)
+	f.Edges[0].Sentences, f.Edges[1].Sentences = []string{"one", "two"}, []string{"three", "four", "five"}
+	f.Edges = append(f.Edges, report.FoldEdge{From: 1, To: -1, Sentences: []string{"fails"}, Faults: true}, report.FoldEdge{From: 2, Sentences: []string{"returns"}})
+	says(t, graphviz.Folded, r, f, "one, or two", "three, or another step", "4. d ... 7. g 8. h 9. i", "10. VIOLATION: j")
+	all := draw(t, graphviz.Folded, r, f)
+	for text, want := range map[string]string{"fails": sequence.Red + "dashed", "returns": sequence.OtherStroke.Colour + "solid"} {
+		if e := find(t, all, text); e.attribute("color")+e.attribute("style") != want {
+			t.Errorf("got %v, want %s", e, want)
+		}
+	}
+}
