@@ -4,6 +4,7 @@ import (
 	"reflect"
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/model/effort"
 )
 
@@ -71,5 +72,21 @@ func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
 	must(p.Check(t.Context()))
 	if (&Planner{Capacity: 1}).Release(p); p.graph != nil {
 		t.Error("a released plan keeps its graph")
+	}
+}
+
+// The shared program stops at sharedStates, which is no limit of the request.
+func TestSearchThatOutgrowsTheSharedProgramGoesOn(t *testing.T) {
+	const side = 317 // its square is just above sharedStates
+	const grid = header + `var x, y: 0..316; startstate begin x := 0; y := 0; end;
+rule x < 316 ==> begin x := x + 1; end;
+rule begin y := (y + 1) % 317; end;
+invariant "inside" x + y <= 632;`
+	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * sharedStates: checker.Safe, 1000: checker.Incomplete} {
+		p := plan(grid, func(r *Request) { r.Headline, r.MaxStates = true, limit })
+		res := must(p.Check(t.Context())).Result
+		if shared := p.System == nil; res.Verdict != want || shared != (limit == 1000) || !shared && res.States != side*side {
+			t.Errorf("with the limit %d: %v after %d states, shared is %t", limit, res.Verdict, res.States, shared)
+		}
 	}
 }

@@ -1,0 +1,30 @@
+package specs_test
+
+import (
+	"strconv"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/verify"
+)
+
+// Half of an even number of nodes is no majority: two clients could each have one half.
+func TestRedlockWithAnEvenNumberOfNodesIsSafeWithoutFaults(t *testing.T) {
+	redlock, err := verify.Library("redlock")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, nodes := range []int{2, 4} {
+		p, err := redlock.Plan(verify.NewRequest(verify.Faults("none"), verify.Param("nodes", strconv.Itoa(nodes))))
+		if err != nil {
+			t.Fatal(err)
+		}
+		r, err := p.Check(t.Context())
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r.Result.Verdict != checker.Safe {
+			t.Errorf("%d nodes are %v", nodes, r.Result.Verdict)
+		}
+	}
+}
