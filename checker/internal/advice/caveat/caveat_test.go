@@ -1,0 +1,157 @@
+package caveat_test
+
+import (
+	"fmt"
+	"os"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/specs"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// edited returns a model with pairs of old and new text replaced.
+func edited(text string, pairs ...string) *verify.Target {
+	return verify.FromText("m.murphi", strings.NewReplacer(pairs...).Replace(text))
+}
+
+// plan takes words such as "faults=pause", "timed" and "clients=1". Only package verify can make
+// a check that runs, so the tests use its thin wrappers.
+func plan(target *verify.Target, words string) *verify.Plan {
+	req := verify.Request{Params: map[string]string{}}
+	for word := range strings.FieldsSeq(words) {
+		switch flag, value, _ := strings.Cut(word, "="); flag {
+		case "faults":
+			req.Faults = value
+		case "pause":
+			req.Pause = value
+		case "timed":
+			req.Timed = true
+		default:
+			req.Params[flag] = value
+		}
+	}
+	return must(target.Plan(req))
+}
+
+// says wants each text among the verdict, caveats and notes, or with a leading "!" wants it absent.
+func says(t *testing.T, target *verify.Target, words string, wanted ...string) {
+	t.Helper()
+	r := must(plan(target, words).Check(t.Context()))
+	got := fmt.Sprintf("(%v) mark(%s) %q %q %q", r.Result.Verdict, r.Qualifier, r.CaveatList, r.Notes, r.Assumptions)
+	got = strings.ReplaceAll(got, `\"`, `"`)
+	for _, want := range wanted {
+		if text, absent := strings.CutPrefix(want, "!"); strings.Contains(got, text) == absent {
+			t.Errorf("%s: want %q in %s", words, want, got)
+		}
+	}
+}
+
+const small = `--! protocol small "Small"
+--! leaves-out "lost responses"
+--! leaves-out "slow disks" concerns crash
+--! restricted clients=3 "three only" concerns crash
+const
+  CLIENTS: 2;  --! param clients 1..3 "number of clients"
+  NODES: 1;  --! param nodes 1..5 "number of nodes"
+  QUORUM: NODES / 2 + 1;  --! role quorum
+  SPARE: false;  --! param spare "has no effect"
+type client: scalarset(CLIENTS);
+var down: array [client] of boolean;
+startstate begin clear down; end;
+ruleset c: client do
+  rule "Crash"  --! fault crash
+    !down[c] ==> begin down[c] := true; end;
+  rule "Run" true ==> begin down[c] := false; end;
+  rule "Lose"  --! fault loss
+    false ==> begin end;
+end;
+invariant "sane" forall c: client do down[c] | !down[c] end;
+cover "danger" false;  --! hazard
+cover "someone is down" exists c: client do down[c] end;
+`
+
+func TestSafeIsMarkedByTheFaultsThatFired(t *testing.T) {
+	m := edited(small)
+	says(t, m, "faults=crash", "(safe) mark()", "!vacuous", "leaves out slow disks.", "!lost responses", "!three only")
+	says(t, m, "faults=loss", "mark(untested: loss never fired)", "loss never fired with", "leaves out lost responses.", "!slow disks")
+	says(t, m, "faults=crash,loss", "mark(partial: loss never fired)", "lost responses; slow disks")
+	says(t, m, "faults=crash clients=3", "mark(restricted: three only)")
+	says(t, m, "faults=loss clients=3", "!three only")
+	says(t, must(verify.Library("zkqueue")), "faults=clock-jump", "mark(n/a: ", "!never fired")
+}
+
+func TestSafeIsVacuousWithoutAFaultOrARival(t *testing.T) {
+	const vacuous, missed = `never reached "danger"`, "never exercised: someone is down"
+	says(t, edited(small), "faults=none", vacuous, missed)
+	says(t, edited(small), "faults=crash clients=1", vacuous, "!"+missed)
+	says(t, edited(small, `"danger" false`, `"danger" true`), "faults=none", "!"+vacuous)
+}
+
+func TestQuorumNoteCountsTheNodesThatMayBeDown(t *testing.T) {
+	for nodes, want := range []string{"1 of 1 node, so none", "2 of 2 nodes, so none", "2 of 3 nodes, so 1", "3 of 4 nodes, so 1", "3 of 5 nodes, so 2"} {
+		says(t, edited(small), fmt.Sprint("faults=none nodes=", nodes+1), "A client needs "+want+" may be down.")
+	}
+	says(t, edited(small, "--! role quorum", "--! role token-bound"), "faults=crash nodes=4", "mark(restricted: 4 nodes and tokens up to 3)", "!may be down")
+}
+
+func TestSettingWithoutAnEffectIsNamed(t *testing.T) {
+	says(t, edited(small), "faults=crash spare=true", "--spare true has no effect here", "!--clients")
+}
+
+func TestOnlyAnExaggeratedFaultIsCalledAFalseAlarm(t *testing.T) {
+	lease := verify.FromFS(os.DirFS("../testdata"), "lease.murphi")
+	says(t, lease, "timed faults=clock-jump=1 max-jump=5s", "(unsafe)", "over-approximates clock-jump, so", "!each timer drifts")
+	says(t, lease, "pause=5s drift=1%", "(unsafe)", "!over-approximates", "each timer drifts on its own, by up to 1%")
+}
+
+func TestAssumptionsEndWhereTheRequestLiftsThem(t *testing.T) {
+	const inTime, atomic, defaults = "assumes that the work finishes within the lease", "storage checks the token atomically", "values that you did not give"
+	ttl := must(verify.Library("ttl"))
+	says(t, ttl, "faults=none", inTime, "use --hold overruns", "!"+atomic, "!"+defaults)
+	says(t, ttl, "faults=none hold=overruns guard=reject-lower", "!"+inTime, atomic)
+	says(t, ttl, "pause=1s", defaults+": --ttl ", "!--max-pause", "!--max-delay")
+	says(t, ttl, "pause=1s ttl=20s", defaults, "!--ttl")
+}
+
+func TestScopeDescribesTheRequest(t *testing.T) {
+	scope := func(name, words string) *report.Report { return plan(must(verify.Library(name)), words).Report() }
+	if c := scope("ttl-fencing", "").Config; c.Timing != "any" || !c.Unbounded || c.Durations != nil {
+		t.Errorf("untimed: %+v", c)
+	}
+	for words, want := range map[string]report.Job{
+		"pause=1s ttl=10s work=9s":              {Time: "9s", Steps: 1, Flag: "work", Step: "9s"},
+		"pause=1s ttl=10s work=10s":             {Time: "10s", Steps: 1, Flag: "work", Step: "10s", Outlasts: "10s"},
+		"pause=1s ttl=10s work=6s workload=rmw": {Time: "12s", Steps: 2, Flag: "work", Step: "6s", Outlasts: "10s"},
+	} {
+		if r := scope("ttl", words); *r.Job != want || r.Config.Timing != "bounded" || r.Product != nil {
+			t.Errorf("%s: got %+v, want %+v", words, r.Job, want)
+		}
+	}
+	plain, changed := scope("redisson", ""), scope("redisson", "ttl=1m release=blind")
+	if strings.HasSuffix(plain.Model.Title, "modified") || !strings.HasSuffix(changed.Model.Title, ", modified") ||
+		!strings.Contains(fmt.Sprint(plain.Product.Values), "{ttl ") || strings.Contains(fmt.Sprint(changed.Product.Values), "{ttl ") {
+		t.Errorf("%q has %v, and %q has %v", plain.Model.Title, plain.Product, changed.Model.Title, changed.Product)
+	}
+}
+
+func TestMistakeInAModelGetsAWarningWithItsFix(t *testing.T) {
+	const accept = "if GUARD = none | sent[c].token >= newest then"
+	starter := func(pairs ...string) *verify.Target { return edited(specs.HeartbeatStarter, pairs...) }
+	says(t, starter(), "pause=1s", "(safe)", "!(line ")
+	says(t, starter(accept, "if sent[c].token < newest then"), "faults=pause", "storage never accepts a write", "rule Accept (line ")
+	says(t, starter(accept, "if holds(c) then"), "faults=pause", "precondition: SAFE assumes that the check of the lock in rule Accept")
+	says(t, starter(" while renews(c)", ""), "pause=1s", "untested: The fault pause restarts the timer of rule Heartbeat", "running, add `while renews(c)`")
+	says(t, starter(" while renews(c)", ""), "pause=1m", "approximate: The fault pause restarts")
+	says(t, starter("(TIMED | paused[c]", "(paused[c]"), "pause=1s", "untested: The timer of rule Expire", "change the guard to `")
+	says(t, starter("!paused[c] ==> begin paused[c] := true", "phase[c] = idle & !paused[c] ==> begin paused[c] := true"), "faults=pause",
+		"a pause never comes directly before", "strike there too", "!in the first")
+}
