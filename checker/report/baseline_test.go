@@ -19,6 +19,7 @@ func TestReadBaselineNamesCauseAndLine(t *testing.T) {
 		{head + "\"checks\": []}\n{}", "line 3: invalid baseline: invalid character '{'"},
 		{head + `"checks": [{"name": "a", "verdict": "sure"}]}`, `the verdict "sure"`},
 		{head + `"checks": [` + check + "," + check + "]}", `duplicate check "a"`},
+		{head + "\"checks\": 1\n}", "line 2: invalid baseline: checks: unexpected number"},
 		{head + `"checks": [{"counts": {"states": "many"}}]}`, "line 2: invalid baseline: checks.counts.states: unexpected string"},
 	} {
 		if _, err := report.ReadBaseline([]byte(c.text)); err == nil || !strings.Contains(err.Error(), c.want) {

@@ -151,3 +151,24 @@ func TestFailedStepOrRequirementCountsAsDataLoss(t *testing.T) {
 		}
 	}
 }
+
+// Beside a violation, a search may stop before it decides the properties that are less severe.
+func TestCellRecordsThePropertiesThatAreSureToHold(t *testing.T) {
+	for property, want := range map[string]string{"": "fifo,no-lost-write", "recoverable": "no-lost-write", "no-stale-write": ""} {
+		res, cell := result(), report.MatrixCell{Verdict: "safe"}
+		if property != "" {
+			res, cell = result(property), report.MatrixCell{Verdict: "unsafe", Property: property}
+		}
+		res.Properties = append(res.Properties, checker.PropertyResult{Name: "fifo", Decision: checker.Holds})
+		table := &report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{cell}}}}
+		b, err := report.BaselineOfTable(table, comparison(res))
+		if err != nil {
+			t.Fatal(err)
+		}
+		res.Properties = res.Properties[1:]
+		now := comparison(res)
+		if b.CompareTable(table, now); b.Checks[0].Holds != want || now.Checks[0].Failed() != (want != "") {
+			t.Errorf("%+v records %q, and without no-lost-write differs in %v", cell, b.Checks[0].Holds, now.Checks[0].Differences)
+		}
+	}
+}

@@ -117,6 +117,15 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 	}
 }
 
+func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
+	text := strings.NewReplacer(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;").Replace(string(must(os.ReadFile("testdata/dam.murphi"))))
+	p := must(verify.FromText("dam.murphi", text).Plan(verify.Request{Faults: "delay=2", Params: map[string]string{"leak": "true"}}))
+	r := must(p.Check(t.Context()))
+	if err := p.AddRepairs(t.Context(), r); err != nil || r.Remedies[0].Flags != "--leak false" || !r.Remedies[0].NeedsFault {
+		t.Errorf("got %+v: %v", r.Remedies, err)
+	}
+}
+
 // The flood is found first, and needs no flag.
 func TestViolationThatAFlagCausesIsShown(t *testing.T) {
 	for want, properties := range map[string][]string{"[dry --leak true]": nil, "[no-flood ]": {"no-flood", "dry"}} {

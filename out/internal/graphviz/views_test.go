@@ -219,7 +219,7 @@ func TestSearchSpreadsEachLevelAroundTheMiddle(t *testing.T) {
 	wide, _ := strconv.ParseFloat(bands[1].attribute("width"), 64)
 	countX, countY := position(find(t, all, "9,000"))
 	captionX, captionY := position(find(t, all, "after 4 steps"))
-	if half := wide * 72 / 2; narrow*72/2 <= xs[5] || wide <= narrow || math.Round(half) != 340 || countX+45 > -half || captionX-71 < half || countY != ys[7] || captionY != ys[7] {
+	if half := wide * 72 / 2; narrow*72/2 <= xs[5] || wide <= narrow || wide > 2*narrow || math.Round(half) != 340 || countX+45 > -half || captionX-71 < half || countY != ys[7] || captionY != ys[7] {
 		t.Errorf("bands of %v and %v inches lie between %v and %v", narrow, wide, countX, captionX)
 	}
 	for child, parent := range []int{1: 0, 2: 0, 3: 1, 4: 2, 5: 2} {

@@ -403,6 +403,9 @@ func TestMapHasEachCellAtItsValues(t *testing.T) {
 				t.Errorf("%v is not beside row %d", label, y)
 			}
 		}
+		if ticks, want := len(p.all("path", "")), map[int]int{2: 2 + 3, 13: 5 + 4}[size.x]; ticks != want {
+			t.Errorf("%d ticks, want %d", ticks, want)
+		}
 		mustExplainMap(t, p, grid)
 		want := fmt.Sprintf("ttl from 0s to %ds to the right, pause from 0m to %dm upwards; of %d cells: ", size.x-1, size.y-1, size.x*size.y)
 		if desc := p.all("desc", "")[0].Words; desc != want+map[int]string{2: "1 safe, 5 unsafe.", 13: "63 safe, 28 unsafe."}[size.x] {
