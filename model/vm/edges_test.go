@@ -122,3 +122,24 @@ end;`, Options{Bounded: true})
 		}
 	}
 }
+
+func TestInspectionNamesTheFailingInstanceOfEachWideState(t *testing.T) {
+	for _, lim := range []limits{defaultLimits, general} {
+		p := load(t, `var id: 0..2; a: array [0..3] of 0..4000000000;
+ruleset i: 0..2 do
+  startstate begin id := i; clear a; end;
+  rule begin a[i] := 4000000000; a[3] := 4000000000; assert i != id; end;
+end;`, Options{limits: lim})
+		m, starts, out := newMachine(p), &model.Successors{}, &model.Successors{}
+		m.Starts(starts)
+		var failed []uint32
+		m.InspectEach(starts.States, out, &model.Evaluation{}, func(int) {
+			for _, f := range out.Failures {
+				failed = append(failed, f.Instance)
+			}
+		})
+		if p.Words() < 2 || !slices.Equal(failed, []uint32{0, 1, 2}) {
+			t.Errorf("in states of %d words, the instances %v fail", p.Words(), failed)
+		}
+	}
+}

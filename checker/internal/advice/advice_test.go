@@ -139,6 +139,7 @@ func TestExampleIsTheRaceThatARepairSurvivesOrTheDeepestCover(t *testing.T) {
 	for want, p := range map[string]*verify.Plan{
 		"without --wall high, the same race violates no-flood: Storm Hold": plan("crash=1", "wall=high"),
 		`it reaches "deep water": Shower Shower`:                           plan("delay=2"),
+		`it reaches "some water": Shower`:                                  plan("delay=1", "wall=high"),
 		"":                                                                 plan("none"),
 	} {
 		got := ""

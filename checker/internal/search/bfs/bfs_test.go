@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 	"testing"
 	"testing/fstest"
@@ -211,6 +212,19 @@ func TestFindingsHaveTheirLeastDepth(t *testing.T) {
 				})
 			})
 		}
+	}
+}
+
+// The deadlock is in a level that is expanded in batches.
+func TestDeadlockAmongStatesOfSeveralWords(t *testing.T) {
+	const big = "2000000000"
+	for _, halts := range []string{"a[0] = 4000000000 & a[3] = 4000000000 & a[5] = " + big, "a[1] = 4000000000 & a[2] = " + big + " & a[4] = 4000000000"} {
+		everyWay(t, strings.Replace(wide, `"Raise"`, `"Raise" !(`+halts+`) &`, 1), func(t *testing.T, s search) {
+			s.deadlock = true
+			if got := depthOf(s.run(t), "no-deadlock"); got != 4 {
+				t.Errorf("%s: found at depth %d, want 4", halts, got)
+			}
+		})
 	}
 }
 

@@ -156,6 +156,20 @@ func level(t *testing.T, r *bfs.Result, depth int) (all []uint64) {
 	return all
 }
 
+// The first level has more open states than one batch, and each takes several words.
+func TestStuckStatesOfSeveralWords(t *testing.T) {
+	r := explore(t, load(t, `
+var id: 0..599; a: array [0..3] of 0..4000000000;
+ruleset i: 0..599 do startstate begin id := i; clear a; end; end;
+rule id % 100 != 7 & a[0] = 0 ==> begin for j: 0..3 do a[j] := 4000000000 - id; end; end;
+liveness "filled" a[3] != 0;
+`, 0), 1, 1024)
+	var stuck int64
+	if _, err := liveness.Decide(t.Context(), r, ample, func(_ int, n int64) { stuck = n }); err != nil || r.Words < 2 || stuck != 6 {
+		t.Errorf("%d states of %d words are stuck, want 6: %v", stuck, r.Words, err)
+	}
+}
+
 // With more tokens, the last state could go on to the goal.
 func TestRunningOutOfTokensIsNotBeingStuck(t *testing.T) {
 	r := explore(t, load(t, `
