@@ -93,6 +93,7 @@ func TestSafeIsVacuousWithoutAFaultOrARival(t *testing.T) {
 	const vacuous, missed = `never reached "danger"`, "never exercised: someone is down"
 	says(t, edited(small), "faults=none", vacuous, missed)
 	says(t, edited(small), "faults=crash clients=1", vacuous, "!"+missed)
+	says(t, edited(small, "--! fault loss", "--! role accept"), "faults=crash", report.NoWrite)
 	says(t, edited(small, `"danger" false`, `"danger" true`), "faults=none", "!"+vacuous)
 }
 

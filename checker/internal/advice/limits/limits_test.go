@@ -115,6 +115,9 @@ func TestShortestLease(t *testing.T) {
 		{"", []string{"work=9s"}, "[]", ""},
 	} {
 		got := tolerances(t, plan(t, lease, c.faults, c.params...))
+		if r := got.Recommendation; r != nil && slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" }) {
+			t.Errorf("%v: the revised figures of a longer lease are worse: %+v", c.params, r.Figures)
+		}
 		var leases []string
 		for i, l := range got.Leases {
 			if l.Value == "" {

@@ -33,7 +33,7 @@ ruleset c: client; i: 0..1 do startstate begin clear at; clear up; at[c] := i; x
 `)
 	effect := func() string { return fmt.Sprintf("x := (x * %d + %d) %% 11;", 1+n(3), n(3)) }
 	for i := range 5 {
-		fault := []string{"", "", "--! fault crash"}[n(3)]
+		fault := []string{"--! line C1", "--! line C2", "--! fault crash"}[n(3)] // only a rule with a client's line has an actor
 		switch i {
 		case 0, 1, 2:
 			fmt.Fprintf(&b, "ruleset c: client do rule \"Client%d\" %s\n at[c] = %d ==> begin at[c] := %d; %s end; end;\n", i, fault, i, (i+1)%3, effect())
@@ -43,7 +43,7 @@ ruleset c: client; i: 0..1 do startstate begin clear at; clear up; at[c] := i; x
 			fmt.Fprintf(&b, "rule \"Tick\" %s\n x %% 2 = %d ==> begin %s end;\n", fault, n(2), effect())
 		}
 	}
-	fmt.Fprintf(&b, "ruleset c: client do rule \"Assert\" x = %d & at[c] = %d ==> begin assert false \"effect\"; end; end;\n", n(11), n(3))
+	fmt.Fprintf(&b, "ruleset c: client do rule \"Assert\" --! line C3\n x = %d & at[c] = %d ==> begin assert false \"effect\"; end; end;\n", n(11), n(3))
 	fmt.Fprintf(&b, "rule \"Guard\" 1 / (x - %d) = 2 ==> begin x := 0; end;\n", n(11))
 	fmt.Fprintf(&b, "invariant \"state\" x != %d | forall c: client do at[c] != %d end;\n", n(11), n(3))
 	b.WriteString("invariant \"holds\" true;\n")
