@@ -30,6 +30,9 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 		if slices.ContainsFunc(a.Facts, func(f out.AnswerFact) bool { return strings.Contains(f.Texts[0], "--max-states") }) {
 			t.Errorf("%s: a command has the engine's limit: %v", pause, a.Facts)
 		}
+		if c.Run != nil && (len(c.Remedies) == 0 || slices.ContainsFunc(c.Remedies, func(m Remedy) bool { return m.Flags == "--faults none" })) {
+			t.Errorf("want only repairs that can be deployed: %+v", c.Remedies)
+		}
 		if c.Run != nil && !slices.ContainsFunc(c.Run.Bars, func(b out.Bar) bool { return b.Track == "lease" && b.End == 10 }) {
 			t.Errorf("the counterexample has the bars %+v", c.Run.Bars)
 		}

@@ -38,7 +38,9 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 	}
 	if q := r.Violation(); q != nil {
 		for _, m := range r.Remedies {
-			c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
+			if m.Flags != "--faults none" { // nobody can deploy that
+				c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
+			}
 		}
 		c.Run, err = counterexample(p, r)
 	}
