@@ -371,10 +371,10 @@ versions: ShedLock 6.10
 recipe: version-check
 language: java
 verdict: unsafe
-token: "The library has no token, so acquire with the script of `lockcheck code ttl-fencing`."
+token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 repairs:
-  - {params: {release: compare, guard: reject-lower}, title: "safeUpdate is on, and storage rejects stale fencing tokens"}
-  - {params: {release: compare}, title: safeUpdate is on}
+  - {params: {release: compare, guard: reject-lower}, title: "turn on safeUpdate, add a fencing token of your own, and let storage reject older tokens"}
+  - {params: {release: compare}, title: turn on safeUpdate}
 caveats:
   - *no-token
 takeover:
@@ -398,7 +398,7 @@ restriction: no unlock arrives after the registry's next lock
 repairs:
   - {params: {release: compare}, title: one script compares and deletes}
 verdict: unsafe
-token: "The library has no token, so acquire with the script of `lockcheck code ttl-fencing`."
+token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 caveats:
   - *no-token
 takeover: {retry: 100ms, assumes: the registry polls at its default interval}
@@ -507,7 +507,7 @@ versions: Symfony 5.4
 recipe: version-check
 language: python
 verdict: unsafe
-token: "The library has no token, so acquire with the script of `lockcheck code ttl-fencing`."
+token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 caveats:
   - *one-object
   - *no-token

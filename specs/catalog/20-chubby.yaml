@@ -12,7 +12,7 @@ restricted-by:
   - {params: {lock-delay: hold}, text: the lock-delay outlasts every pause, untimed: true}
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
 verdict: unsafe
-recipe: consul-go
+recipe: version-check
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}
@@ -131,6 +131,7 @@ not-applicable:
   clock-jump: {reason: expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
   stale-leader: null
 not-modelled: [stale-leader]
+recipe: consul-go
 verdict: unsafe
 repairs:
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}
@@ -164,6 +165,7 @@ not-applicable:
   clock-jump: {reason: expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
   stale-leader: null
 not-modelled: [stale-leader]
+recipe: consul-go
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
 repairs:

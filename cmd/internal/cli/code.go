@@ -120,7 +120,7 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 // writeRecipe keeps standard output to the recipe alone, so that it compiles when redirected.
 func (a *app) writeRecipe(o *codeOptions, e *specs.Entry) error {
 	if e.Recipe == "" && o.part == "recipe" {
-		return fmt.Errorf("%s: no recipe is near this lock; `lockcheck check %[1]s` names its repair", e.Name)
+		return fmt.Errorf("%s: no recipe suits this lock; `lockcheck check %[1]s` names its repair", e.Name)
 	}
 	language := cmp.Or(o.language, e.Language)
 	file, found := code.RecipeIn(e.Recipe, language)

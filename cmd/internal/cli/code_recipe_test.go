@@ -1,12 +1,45 @@
 package cli
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 
 	"lockcheck/out/code"
 	"lockcheck/specs"
 )
+
+// The Code line of a result is one of these commands.
+func TestEveryCodeLinePrintsARecipe(t *testing.T) {
+	entries, err := specs.Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range entries {
+		if e.Recipe == "" {
+			continue
+		}
+		for part, name := range map[string]string{"recipe": e.Recipe, specs.VersionCheck: specs.VersionCheck} {
+			want, _ := code.RecipeIn(name, e.Language)
+			if got := run(t, "code", e.Name, "--part", part); got.exit != 0 || got.err != "" || got.out != want.Text {
+				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.exit, got.err, name)
+			}
+		}
+	}
+}
+
+func TestCommandsInRecipesSucceed(t *testing.T) {
+	command := regexp.MustCompile(`lockcheck ((?:check|code) .*)`)
+	for _, name := range []string{"pg-advisory", "redis", "redisson"} {
+		file, _ := code.Recipe(name)
+		match := command.FindStringSubmatch(strings.ReplaceAll(file.Text, "\\\n//", ""))
+		if match == nil {
+			t.Errorf("the recipe %s quotes no command", name)
+		} else if got := run(t, strings.Fields(match[1])...); got.exit != 0 {
+			t.Errorf("%s: exit status %v\n%s", match[0], got.exit, got.err)
+		}
+	}
+}
 
 // Answers point to `lockcheck code NAME --part recipe` for these names.
 func TestCatalogueNamesRecipesThatExist(t *testing.T) {

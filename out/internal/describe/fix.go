@@ -67,10 +67,23 @@ func lockCode(r *report.Report) []string {
 	if e.VersionFirst {
 		named = fixesBlindWrites(e)
 	}
-	if !named || e.Recipe == "" || e.VersionCheck || q != nil && !words.LosesData(q.Name) || replaces(e, askedFaults(r)) {
+	if !named || e.Recipe == "" || e.VersionCheck || q != nil && !words.LosesData(q.Name) || replaces(e, askedFaults(r)) || beyondRecipes(r) {
 		return nil
 	}
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
+}
+
+// beyondRecipes reports whether the repair needs more than a recipe shows. A recipe guards one
+// record, and sends no sequence number.
+func beyondRecipes(r *report.Report) bool {
+	return addsSequence(r.Exposure.Fix) || slices.ContainsFunc(r.Config.Params, func(p report.Param) bool {
+		return p.Value == "two-resources" || p.Value == "token-sequence"
+	})
+}
+
+// addsSequence reports whether a repair, which may be nil, numbers the writes of one holder.
+func addsSequence(fix *report.Fix) bool {
+	return fix != nil && strings.Contains(fix.Flags, "--guard token-sequence")
 }
 
 // askedFaults returns the faults of the check itself.

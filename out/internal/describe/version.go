@@ -1,6 +1,8 @@
 package describe
 
 import (
+	"strings"
+
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
@@ -36,19 +38,24 @@ func versionFirst(r *report.Report, verify bool) Facts {
 
 // fixesBlindWrites reports whether the lock's own repair protects the writes that depend on no read.
 func fixesBlindWrites(e *report.Exposure) bool {
-	return e.Fix != nil && (e.Fix.Fencing || !e.NoToken && !e.Fenced)
+	return e.Fix != nil && (e.Fix.Fencing || addsSequence(e.Fix) || !e.NoToken && !e.Fenced)
 }
 
 // blindWrites says how to fence the writes that depend on no read.
 func blindWrites(r *report.Report) string {
-	const opening = "For writes that depend on no read, "
+	const opening = "For writes that depend on no read"
 	e := r.Exposure
 	if fixesBlindWrites(e) {
 		blind := *e.Fix
-		if blind.Reading = nil; blind.Fencing {
-			blind.Flags = "--fencing"
+		if blind.Reading != nil && blind.Reading.Flags != "" {
+			blind.Flags = strings.Replace(blind.Flags, " "+blind.Reading.Flags, "", 1)
 		}
-		text := opening + prose.Uncapitalize(fixText(&blind, true))
+		blind.Reading = nil
+		separator := ", "
+		if !blind.Fencing { // its title may be a statement, which cannot continue the sentence
+			separator = ": "
+		}
+		text := opening + separator + prose.Uncapitalize(fixText(&blind, true))
 		if left := breaking(e.Fix.Faults); len(left) > 0 {
 			text += " That fails after " + phrase.Or(shortNames(r, left)) + "."
 		}
@@ -58,7 +65,7 @@ func blindWrites(r *report.Report) string {
 	if stale.Remedy == "" {
 		return ""
 	}
-	return opening + prose.Uncapitalize(stale.Remedy)
+	return opening + ", " + prose.Uncapitalize(stale.Remedy)
 }
 
 // versionSecond gives the version check after a lock's own repair.
