@@ -39,15 +39,19 @@ func (r *recipeRun) everyCaller(t *testing.T, command []string) {
 		caller string
 		jobs   int
 		want   []string // nil: any outcome
+		notIn  []string // the extensions of the languages that have no such caller
 	}{
-		{"manual", 1, []string{"refused", "acknowledged"}},
-		{"transaction", 1, []string{"refused"}},
-		{"throws", 1, []string{"thrown"}},
-		{"cancelled", 1, nil},
-		{"threads", 8, []string{"acknowledged"}},
+		// A pgx pool and Consul's client always commit.
+		{"manual", 1, []string{"refused", "acknowledged"}, []string{".go"}},
+		{"transaction", 1, []string{"refused"}, []string{".go"}},
+		{"throws", 1, []string{"thrown"}, nil},
+		{"cancelled", 1, nil, nil},
+		{"ended", 1, nil, []string{".py", ".mjs"}},
+		{"careless", 1, []string{"refused"}, []string{".go", ".java", ".py"}},
+		{"threads", 8, []string{"acknowledged"}, nil},
 	} {
-		if r.inGo && slices.Contains(c.want, "refused") {
-			continue // a pgx pool and Consul's client always commit
+		if slices.Contains(c.notIn, r.extension) {
+			continue
 		}
 		id := r.openAccount(t)
 		if call(a, c.caller, id, c.want...); a.outcome != "acknowledged" {

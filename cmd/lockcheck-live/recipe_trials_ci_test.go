@@ -148,6 +148,8 @@ func (r *recipeRun) trial(t *testing.T, gate *stepGate, a, b *recipeWorker, step
 //	transaction  has begun a transaction
 //	throws       has a job that fails
 //	cancelled    is cancelled or interrupted during the job
+//	ended        is cancelled or interrupted before the call (Go and Java)
+//	careless     has a lock without a release method (JavaScript)
 //	impatient    waits 200 ms for the lock
 //	threads      runs two jobs in each of four threads, without printing "read"
 type recipeWorker struct {

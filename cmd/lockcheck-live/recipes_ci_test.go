@@ -159,13 +159,13 @@ type recipeRun struct {
 	db               *sql.DB
 	consul           *api.Client // instead of db
 	expire           func(id int) error
-	accounts         int  // each trial has its own
-	versioned        bool // the recipe is a version check
-	inGo             bool
+	accounts         int    // each trial has its own
+	versioned        bool   // the recipe is a version check
+	extension        string // of its file
 }
 
 func newRecipeRun(t *testing.T, c recipeCase, recipe string) *recipeRun {
-	r := &recipeRun{versioned: strings.Contains(recipe, "version + 1"), inGo: filepath.Ext(c.worker) == ".go"}
+	r := &recipeRun{versioned: strings.Contains(recipe, "version + 1"), extension: filepath.Ext(c.worker)}
 	var err error
 	if c.service == server.Consul {
 		r.storage = startServer(t, c.service).Addr

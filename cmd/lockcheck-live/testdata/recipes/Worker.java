@@ -89,10 +89,13 @@ final class Worker {
             if (caller.equals("threads")) {
                 for (var done : Executors.newFixedThreadPool(4).invokeAll(Collections.nCopies(8, call))) done.get();
             } else {
+                if (caller.equals("ended")) Thread.currentThread().interrupt();
                 call.call();
             }
         } finally {
-            if (Thread.interrupted() != caller.equals("cancelled")) throw new AssertionError("the interrupt was lost");
+            if (Thread.interrupted() != caller.equals("cancelled") && !caller.equals("ended")) {
+                throw new AssertionError("the interrupt was lost");
+            }
             eachConnection(c -> {
                 if (c.getAutoCommit() != autoCommit || c.getTransactionIsolation() != Connection.TRANSACTION_REPEATABLE_READ) {
                     throw new AssertionError("the connection was not restored");

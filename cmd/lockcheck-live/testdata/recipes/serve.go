@@ -64,6 +64,9 @@ func serve(errRejected error, update func(context.Context, call) error) {
 			c.db = must(pgxpool.New(ctx, ""))
 			errs[0] = update(ctx, c)
 			c.db.Close()
+		case "ended":
+			cancel()
+			errs[0] = update(ctx, c)
 		case "impatient":
 			MaxWait = 200 * time.Millisecond
 			fallthrough

@@ -30,6 +30,9 @@ async function run(line) {
   const call = (db) => update(acquire, db, Number(id), job, caller === "impatient" ? 200 : 45_000);
   if (caller === "threads") {
     await Promise.all([1, 2, 3, 4].map(() => call(shared).then(() => call(shared))));
+  } else if (caller === "careless") {
+    // @ts-expect-error The acquire() of redis-semaphore returns nothing either.
+    await update(async () => {}, shared, Number(id), job);
   } else if (caller === "fresh") {
     const db = newPool();
     await call(db).finally(() => db.end());

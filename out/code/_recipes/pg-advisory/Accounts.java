@@ -4,13 +4,17 @@
 // Conditions:
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - The data is in this database, and every writer takes this lock.
+// - The job has no effects outside the transaction. The lock does not stop a
+//   former holder from sending a mail or calling another service.
 // - The transaction is READ COMMITTED, and locks before any read.
 // - maxIdle exceeds the job's longest step, as 30 s does for most requests.
-//   It ends a paused holder's session.
+//   It ends a paused holder's session. A dead machine can block the lock for
+//   maxIdle once for each of its connections that holds or waits for it.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 // Verify: lockcheck check pg-advisory --scope transaction --faults all \
-//           --guard same-session --replication synchronous --workload rmw
+//           --guard same-session --replication synchronous --workload rmw \
+//           --idle-transaction ends
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL);
 import java.sql.Connection;

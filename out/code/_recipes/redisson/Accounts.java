@@ -35,8 +35,10 @@ final class Accounts {
   static void update(RedissonClient redis, DataSource db, long id,
       LongUnaryOperator job) throws SQLException, TimeoutException {
     var lock = redis.getFencedLock("account:" + id);
-    Long token = // a later getToken() may return a successor's
-        lock.tryLockAndGetToken(maxWait.toMillis(), TimeUnit.MILLISECONDS);
+    // join() ignores an interrupt, which could leave the lock held and renewed.
+    Long token = lock // a later getToken() may return a successor's
+        .tryLockAndGetTokenAsync(maxWait.toMillis(), TimeUnit.MILLISECONDS)
+        .toCompletableFuture().join();
     if (token == null) throw new TimeoutException("lock not acquired");
     try {
       long balance = fenced(db, id, READ, token, id, token);

@@ -19,6 +19,9 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.NoSuchElementException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.locks.Lock;
@@ -41,24 +44,26 @@ final class Accounts {
 
   /** After any other error than OutcomeUnknown, the job wrote nothing. */
   static void update(Lock lock, DataSource db, long id, LongUnaryOperator job)
-      throws SQLException, TimeoutException, InterruptedException {
-    if (!lock.tryLock(maxWait.toMillis(), TimeUnit.MILLISECONDS)) {
-      throw new TimeoutException("lock not acquired");
-    }
+      throws SQLException, TimeoutException, InterruptedException,
+          ExecutionException {
+    // The lock gets a thread that nobody interrupts. Redisson can grant an
+    // interrupted request, and then renews a lock that nobody releases.
+    var owner = Executors.newSingleThreadExecutor();
+    var acquired = owner.submit(
+        () -> lock.tryLock(maxWait.toMillis(), TimeUnit.MILLISECONDS));
     try {
+      if (!acquired.get()) throw new TimeoutException("lock not acquired");
       compareAndSet(db, id, job);
     } finally {
-      boolean interrupted = Thread.interrupted(); // it would abort the release
-      try {
-        lock.unlock();
-      } catch (RuntimeException e) {
-        // The lease has expired or will; the write's outcome stands.
-      }
-      if (interrupted) Thread.currentThread().interrupt();
+      owner.submit(() -> { // if this fails, the write's outcome stands
+        if (acquired.get()) lock.unlock();
+        return null;
+      });
+      CompletableFuture.runAsync(owner::shutdown, owner).join(); // awaits it
     }
   }
 
-  /** The same as update, for a caller that has its lock, as with ShedLock. */
+  /** Use this if you hold the lock already, as with ShedLock. */
   static void compareAndSet(DataSource db, long id, LongUnaryOperator job)
       throws SQLException {
     boolean writing = false;

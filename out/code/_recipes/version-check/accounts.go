@@ -13,7 +13,7 @@
 //	CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //	                       version bigint NOT NULL DEFAULT 0);
 //
-// With redsync:
+// With rs from redsync.New, and pool from pgxpool.New:
 //
 //	err := accounts.Update(ctx, rs.NewMutex("account:1"), pool, 1,
 //		func(balance int64) (int64, error) { return balance + 10, nil })

@@ -15,6 +15,8 @@
 //
 //   await update(() => redlock.acquire(["account:1"], 30_000), pool, 1,
 //     (balance) => balance + 10n);
+//
+// With redis-semaphore, acquire is () => mutex.acquire().then(() => mutex).
 
 /** @import { Pool } from "pg" */
 /** @typedef {(balance: bigint) => bigint | Promise<bigint>} Job */
@@ -50,6 +52,9 @@ export async function update(acquire, db, id, job, maxWaitMs = 10_000) {
   } catch (cause) {
     void release(); // the lock may still be granted
     throw new NotAcquired("lock not acquired", { cause });
+  }
+  if (typeof (await lock)?.release !== "function") {
+    throw new TypeError("acquire must return an object with release()");
   }
   try {
     await compareAndSet(db, id, job);

@@ -13,8 +13,8 @@ rare. Conditions:
 
 With redis-py (kazoo and python-etcd3 call the limit timeout):
 
-  db = psycopg.connect(autocommit=True)
-  lock = client.lock("account:1", timeout=30)
+  db = psycopg.connect("postgresql://localhost/bank", autocommit=True)
+  lock = redis.Redis().lock("account:1", timeout=30)
   update(lambda wait: lock.acquire(blocking_timeout=wait), lock.release,
          db, 1, lambda balance: balance + 10)
 """
