@@ -208,11 +208,11 @@ func (t *table) smallCluster() params {
 	return params{flag: strconv.Itoa(nodes)}
 }
 
-// possible reports whether users can make a repair. They cannot change their product's code, nor
-// meet a restriction on the faults, such as that a holder never pauses after some step.
+// possible reports whether users can make a repair. They cannot change their job or their product's
+// code, nor meet a restriction on the faults, such as that a holder never pauses after some step.
 func (t *table) possible(repair params) bool {
 	for flag, value := range repair {
-		if slices.Contains(t.p.Entry.CannotChange, flag) && value != t.p.DefaultOf(flag) {
+		if flag == t.p.FlagOf("workload") || slices.Contains(t.p.Entry.CannotChange, flag) && value != t.p.DefaultOf(flag) {
 			return false
 		}
 	}

@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
 )
 
 // versionProtocol is the library's model of a version check on its own. Its clients interleave in
@@ -16,11 +17,7 @@ const versionProtocol = "cas"
 // addVersion offers the version check where a lock can lose data, and its own repair (c, which
 // may be nil) leaves that possible or has no recipe. broken is what the lock suffers as it is.
 func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultEffect) {
-	p := t.p
-	guard, workload := p.FlagOf("guard"), p.FlagOf("workload")
-	job := p.Settings.Params[workload]
-	chosenProperties := len(p.Asked.Properties)+len(p.Asked.Invariants) > 0 && !slices.Contains(p.Asked.Properties, "all")
-	if p.Entry.Recipe == "" || p.Settings.Params[guard] == subject.VersionGuard || job != "" && job != "write" && job != "rmw" || chosenProperties || p.Asked.Prove || p.Asked.Fair {
+	if !t.suitsVersion() {
 		return
 	}
 	left := broken
@@ -31,10 +28,23 @@ func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultE
 	if len(left) == 0 && (!e.VersionCheck || !slices.ContainsFunc(broken, t.losesData)) {
 		return
 	}
-	if e.Version = t.version(left); e.Version != nil {
-		// A flag that broke the lock is undone first, and a lock that needs no token keeps its own repair.
-		e.VersionFirst = len(left) > 0 && (c == nil || c.after == nil && !c.Undoes && (p.Fenced(c.Params) || !c.works() && p.Entry.Base != ""))
+	if e.Version = t.version(left); e.Version == nil || len(left) == 0 {
+		return
 	}
+	// A flag that broke the lock is undone first, and a lock that needs no token keeps its own repair.
+	partial := c != nil && (!c.works() || slices.ContainsFunc(broken, func(f report.FaultEffect) bool { return report.EffectOf(left, f.Kind).Outcome != "" }))
+	e.VersionFirst = c == nil || c.after == nil && !c.Undoes && (t.p.Fenced(c.Params) || partial && t.p.Entry.Base != "")
+}
+
+// suitsVersion reports whether a version check can answer the check. The job must be one write
+// or one update, in the user's own code: a tool such as Liquibase makes its writes itself.
+func (t *table) suitsVersion() bool {
+	p := t.p
+	guard, job := p.FlagOf("guard"), p.Settings.Params[p.FlagOf("workload")]
+	ownCode := p.Entry.Recipe == specs.VersionCheck || p.Entry.Recipe != "" && !slices.Contains(p.Entry.CannotChange, guard)
+	chosenProperties := len(p.Asked.Properties)+len(p.Asked.Invariants) > 0 && !slices.Contains(p.Asked.Properties, "all")
+	return ownCode && p.Settings.Params[guard] != subject.VersionGuard && slices.Contains([]string{"", "write", "rmw"}, job) &&
+		!chosenProperties && !p.Asked.Prove && !p.Asked.Fair
 }
 
 // version returns the version check, if it is SAFE under the check's faults and withstands those
