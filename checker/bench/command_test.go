@@ -75,6 +75,7 @@ func BenchmarkFullCheck(b *testing.B) {
 func BenchmarkLargeCheck(b *testing.B) {
 	benchmarkCommands(b, []command{
 		{args: "check etcd-fencing --faults all --property no-stale-write"},
+		{args: "check zkqueue-fencing --faults all --property no-stale-write"},
 		{args: "check redlock --nodes 3 --faults all --format json", status: 1},
 		{args: "check zkqueue-fencing --clients 4"},
 		{args: "check ttl-fencing --clients 5 --property no-stale-write"},

@@ -35,7 +35,13 @@ func plan(t *testing.T, name string, req verify.Request) *verify.Plan {
 
 func TestCommandsAgreeOnHarmAndRepair(t *testing.T) {
 	products := []string{"terraform", "redisson", "redisson-fenced", "kazoo", "pg-advisory", "k8s-lease"}
-	for _, name := range effort.Rows(t, products, func(name string) string { return name }, "terraform", "pg-advisory") {
+	matchCommands(t, effort.Names(t, products, "terraform", "pg-advisory"))
+}
+
+// matchCommands compares the harms and the repair that check, compare, explain and threshold give.
+func matchCommands(t *testing.T, products []string) {
+	t.Helper()
+	for _, name := range products {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			checked, err := verify.Check(t.Context(), name)

@@ -17,7 +17,9 @@ func FaultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
 	fix, column := e.Best(), "with fix"
 	if fix != nil && fix.Faults == nil { // a model of its own showed that the version check holds
-		fix, column = e.Fix, "with Or"
+		if fix, column = e.Fix, "2nd fix"; fix != nil && fix.Fencing {
+			column = "fenced"
+		}
 	}
 	for _, f := range byGroup(e.Faults) {
 		if f.Outcome == report.Immune {
@@ -102,6 +104,9 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	switch {
 	case x.VersionFirst:
 		facts = append(facts, versionFirst(r, false)...)
+		if x.Version.Faults != nil { // its column does not test who holds the lock
+			facts = facts.With("Note", "With the fix, the job reads first. The lock can still have 2 holders.")
+		}
 	case x.Fix != nil: // the table shows what it leaves
 		facts = facts.With("Fix", joined(fixText(x.Fix, true), remedy(r, breaking(x.Fix.Faults), "the rest")))
 	case len(breaking(x.Faults)) > 0:

@@ -72,12 +72,16 @@ func (p *printer) briefDetails(r *report.Report) {
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
 	}
-	priority := always
-	for _, f := range describe.Fix(r) {
-		if f.Label == describe.OrLabel { // this and what follows is the second choice
-			priority = map[bool]int{true: important, false: always}[r.Result.Verdict == checker.Safe]
-		}
-		add(priority, describe.Facts{f})
+	fix := describe.Fix(r)
+	switch or := slices.IndexFunc(fix, func(f describe.Fact) bool { return f.Label == describe.OrLabel }); {
+	case or < 0:
+		add(always, fix)
+	case r.Result.Verdict == checker.Safe: // one block, or the second repair's code could pass for the first's
+		add(always, fix[:or])
+		blocks = append(blocks, p.block(important, func(b *printer) { b.facts(fix[or:]) }))
+	default:
+		add(always, fix[:or+1])
+		add(essential, fix[or+1:])
 	}
 	add(always, describe.Conditions(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat

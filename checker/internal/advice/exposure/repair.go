@@ -109,7 +109,12 @@ func (t *table) declared() []report.Remedy {
 func (t *table) repairViolation(e *report.Exposure, violation *checker.PropertyResult) {
 	var tried []*choice
 	var best *choice
-	for _, candidate := range advice.CandidatesFor(t.p, violation) {
+	candidates := advice.CandidatesFor(t.p, violation)
+	if reads := t.fencedReads(nil); reads != nil && violation.Name == lostUpdate { // every other repair would need it too
+		remedy := report.Remedy{Flags: phrase.Flags(reads), Params: reads, Title: "let storage check the token on reads too"}
+		candidates = slices.Insert(candidates, 0, advice.Candidate{Remedy: remedy, Speculative: true})
+	}
+	for _, candidate := range candidates {
 		c := &choice{Candidate: candidate}
 		if t.p.Asked.Prove || !t.possible(c.Params) || !t.try(c, violation.Name) {
 			continue

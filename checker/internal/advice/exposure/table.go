@@ -21,7 +21,7 @@ import (
 type budget struct{ alone, beside, reading int64 }
 
 var (
-	checkBudget    = budget{alone: 60_000, beside: 40_000, reading: 120_000}
+	checkBudget    = budget{alone: 60_000, beside: 40_000, reading: 200_000}
 	thoroughBudget = budget{alone: 1_000_000, beside: 1_000_000, reading: 2_000_000}
 )
 
