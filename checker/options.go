@@ -74,6 +74,9 @@ type Options struct {
 	// counts, but no decision or trace. It has no effect if it is 0, or with Run,
 	// Cluster or DeadlockStuttering.
 	SliceAfter int64
+	// SliceEarly tries the slice once long before SliceAfter, if the search grows fast. That
+	// slice ends the search only if it exceeds SliceAfter itself, so smaller searches keep their counts.
+	SliceEarly bool
 
 	// NoTraces leaves out the counterexamples, which can cost more than a small search.
 	NoTraces bool

@@ -18,6 +18,7 @@ type slicing struct {
 	opt        Options
 	violations int         // known at the last attempt
 	retry      int64       // states beyond which to try again without a new violation
+	triedEarly bool        // see [Options.SliceEarly]
 	result     *bfs.Result // of the slice that finished the search
 }
 
@@ -25,14 +26,21 @@ type slicing struct {
 func (s *slicing) attempt(ctx context.Context, main *bfs.Result, depth int) (bool, error) {
 	slicer, ok := main.System.(model.Slicer)
 	// A slice has no checkpoints, and cannot tell whether a step changes the state.
-	if o := &s.opt; !ok || o.SliceAfter == 0 || main.States <= o.SliceAfter || o.Run != nil || o.Deadlock == DeadlockStuttering {
+	if o := &s.opt; !ok || o.SliceAfter == 0 || o.Run != nil || o.Deadlock == DeadlockStuttering {
 		return false, nil
 	}
 	decided, violations := main.Table.Decided(&main.Found)
-	if violations == s.violations && main.States <= s.retry {
+	early := main.States <= s.opt.SliceAfter
+	switch {
+	case early && (s.triedEarly || !s.headsPastThreshold(main, depth)):
 		return false, nil
+	case early:
+		s.triedEarly = true
+	case violations == s.violations && main.States <= s.retry:
+		return false, nil
+	default:
+		s.violations, s.retry = violations, 4*main.States
 	}
-	s.violations, s.retry = violations, 4*main.States
 	slice := slicer.Slice(decided)
 	if slice == nil {
 		return false, nil
@@ -40,17 +48,30 @@ func (s *slicing) attempt(ctx context.Context, main *bfs.Result, depth int) (boo
 	if gains, err := shrinks(main, depth, slice); !gains {
 		return false, err
 	}
-	s.retry = math.MaxInt64
+	if !early {
+		s.retry = math.MaxInt64
+	}
 	if agrees, err := compareSlice(main, slice, decided, modelName(s.opt.Tree)); !agrees {
 		return false, err
 	}
 	r, err := s.search(ctx, main, slice)
-	if err != nil || r.Found.Any() || r.Limit != nil && !r.Complete && r.Limit.Depth < depth {
+	if err != nil || r.Found.Any() || r.Limit != nil && !r.Complete && r.Limit.Depth < depth || early && r.States <= s.opt.SliceAfter {
 		return false, err
 	}
 	r.Found.Merge(&main.Found)
 	s.result = r
 	return true, nil
+}
+
+// headsPastThreshold guesses whether a search without a violation will exceed [Options.SliceAfter].
+// A wrong guess costs the search of one slice.
+func (s *slicing) headsPastThreshold(main *bfs.Result, depth int) bool {
+	const fraction, minGrowthPercent = 25, 30
+	o := &s.opt
+	if !o.SliceEarly || main.States <= o.SliceAfter/fraction || depth == 0 || main.Found.Any() || o.MaxStates > 0 && o.MaxStates <= o.SliceAfter {
+		return false
+	}
+	return 100*main.Store.LevelLen(depth) >= (100+minGrowthPercent)*main.Store.LevelLen(depth-1)
 }
 
 // search explores a slice up to its first violation.

@@ -97,3 +97,34 @@ func TestWrongSliceIsAnInternalError(t *testing.T) {
 		t.Errorf("got %+v, %v", r, err)
 	}
 }
+
+// The model has 1,023 states in its slice, and about ten times as many in all.
+func TestEarlySliceSavesWorkButChangesNoResult(t *testing.T) {
+	for _, c := range []struct {
+		after      int64
+		bound      int
+		savesWork  bool
+		wantSliced bool
+	}{{1000, 1024, true, true}, {1023, 1024, false, true}, {20_000, 1024, false, false}, {1000, 1000, false, true}} {
+		p, diags := vm.Load(fstest.MapFS{"m": {Data: fmt.Appendf(nil, `var unread: 0..9; n: 1..1023;
+			startstate unread := 0; n := 1; end;
+			ruleset i: 0..9 do rule true ==> unread := i; end; end;
+			ruleset i: 0..1 do rule n < 512 ==> n := 2 * n + i; end; end;
+			invariant n < %d;`, c.bound)}}, "m", vm.Options{})
+		if err := diags.Err(); err != nil {
+			t.Fatal(err)
+		}
+		check := func(early bool) (r *Result, levels int) {
+			r, err := Check(t.Context(), p, Options{SliceAfter: c.after, SliceEarly: early, Progress: func(Progress) { levels++ }})
+			if err != nil {
+				t.Fatal(err)
+			}
+			return r, levels
+		}
+		want, lateLevels := check(false)
+		got, earlyLevels := check(true)
+		if !reflect.DeepEqual(got, want) || got.Sliced != c.wantSliced || earlyLevels < lateLevels != c.savesWork {
+			t.Errorf("%+v: %d levels gave\n%+v\nbut %d gave\n%+v", c, earlyLevels, got, lateLevels, want)
+		}
+	}
+}
