@@ -6,16 +6,14 @@ import (
 	"strconv"
 	"strings"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi/internal/diag"
 	"lockcheck/model/murphi/internal/typecheck"
 	"lockcheck/model/murphi/syntax"
 )
 
 // FaultKinds are the kinds of fault, each named the same in every model.
-var FaultKinds = []string{
-	"pause", "freeze", "crash", "delay", "loss", "duplicate", "reorder", "renewal-stops",
-	"partition", "clock-jump", "drift", "restart", "failover", "session-late", "reap", "stale-leader",
-}
+var FaultKinds = words.Kinds()
 
 // knownFaultKinds returns the standard fault kinds and those that m declares.
 func knownFaultKinds(m *syntax.Model) []string {

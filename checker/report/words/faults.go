@@ -34,7 +34,7 @@ type Fault struct {
 	Aside string // the product's own terms for it, in parentheses after a space
 }
 
-// faults are the standard kinds. {store} stands for the system that holds the lock.
+// faults declares the standard kinds, for the language too. {store} stands for the system that holds the lock.
 var faults = []Fault{
 	{Kind: "pause", Label: "client stalls", Group: "client", Rank: 2,
 		Noun: "client pause", Plural: "client pauses", What: "the client stalls, as in garbage collection",
@@ -79,6 +79,14 @@ var faults = []Fault{
 	{Kind: "stale-leader", Label: "2 leaders", Group: "service", AtService: true, OfStore: true,
 		Noun: "replaced leader that still serves", Plural: "replaced leaders that still serve", What: "a replaced leader keeps answering requests",
 		Keywords: []string{"split-brain", "old-primary", "old-leader", "zombie"}},
+}
+
+// Kinds returns the names of the standard kinds.
+func Kinds() (kinds []string) {
+	for _, f := range faults {
+		kinds = append(kinds, f.Kind)
+	}
+	return kinds
 }
 
 // A store is the system that holds a lock, with its own terms for some faults.
