@@ -25,7 +25,8 @@ const (
 )
 
 // breaks finds single changes that violate a property of a safe setup. It reports one
-// value per parameter.
+// value per parameter. The table of faults cannot answer this, because most changes are to
+// parameters, and each needs the counterexample that its sentence describes.
 func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 	p, err := e.plan(r)
 	if err != nil {

@@ -1,6 +1,8 @@
 package engine
 
 import (
+	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,6 +13,29 @@ func TestVacuousVerdictSaysSo(t *testing.T) {
 	c := askFor[Check](t, OpCheck, CheckRequest{Setup: Setup{Protocol: "ttl", Params: map[string]string{"clients": "1"}}})
 	if c.Verdict != "safe" || !strings.HasPrefix(c.Says, "Vacuous: ") {
 		t.Errorf("%s: %s", c.Verdict, c.Says)
+	}
+}
+
+// The search for breaking changes is its own, because it varies parameters too. On faults it agrees with check.
+func TestBreakingFaultsAreThoseOfCheck(t *testing.T) {
+	effort.Slow(t)
+	lastKind := regexp.MustCompile(`--faults (?:\S+,)?([a-z-]+)`)
+	for _, setup := range []Setup{{Protocol: "ttl-fencing", Faults: "pause=1"}, {Protocol: "ttl", Faults: "none"}} {
+		var broken, warned []string
+		for _, b := range askFor[Breaks](t, OpBreaks, CheckRequest{Setup: setup}).Breaks {
+			if m := lastKind.FindStringSubmatch(b.Flags); m != nil && b.Property == "no-stale-write" && m[1] != "freeze" { // check counts it as a pause
+				broken = append(broken, m[1])
+			}
+		}
+		for _, risk := range askFor[Check](t, OpCheck, CheckRequest{Setup: setup, Explain: true}).Answer.Risks {
+			if strings.Contains(risk, "can overwrite data") {
+				warned = append(warned, lastKind.FindStringSubmatch(risk)[1])
+			}
+		}
+		slices.Sort(broken)
+		if slices.Sort(warned); broken == nil || !slices.Equal(broken, warned) {
+			t.Errorf("%s: the breaking faults are %v, but check warns of %v", setup.Protocol, broken, warned)
+		}
 	}
 }
 
