@@ -47,12 +47,10 @@ func AnswerOf(r *report.Report) Answer {
 		for _, risk := range risks {
 			a.Risks = append(a.Risks, risk.String())
 		}
-		if describe.Except(r) != "" {
-			a.Except = "outside this check, " + risks[0].Text
-			if n := len(risks) - 1; n > 0 {
-				a.Except += " (and " + prose.Plural(n, "more risk") + ")"
-			}
-		} else if r.Exposure != nil && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
+		var more int
+		if a.Except, more = describe.Except(r); more > 0 {
+			a.Except += " (and " + prose.Plural(more, "more risk") + ")"
+		} else if a.Except == "" && r.Exposure != nil && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 0 {
 			a.Except = "some other faults are not decided"
 		}
 		facts = facts.With("Left out", describe.Unmodelled(r)).With("Untested", describe.Unchecked(r)).With("Checked", describe.Searched(r))

@@ -18,6 +18,9 @@ type Tolerances struct {
 	Settings      []Duration
 
 	Unsafe bool // without any further fault; there are no figures then
+	// Violated is the most severe property that an Unsafe lock violates, or empty if that is undecided.
+	Violated string
+
 	Limits []FaultLimit
 	Leases []Lease // for a requested pause, delay or work time
 	// WorkLimit is how long the work may take with the requested pause or delay, or nil.

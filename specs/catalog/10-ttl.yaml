@@ -59,7 +59,7 @@ assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
-  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
+  - {params: {release: compare}, title: release the lock only if it is still this acquisition's}
   - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
@@ -187,7 +187,7 @@ params: {token: snowflake, guard: reject-lower}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {generators: "1", backwards: waits}, title: "one generator, whose ids never decrease"}
+  - {params: {generators: "1", backwards: waits}, title: "use one generator, whose ids never decrease"}
 ---
 name: ttl-two-resources
 spec: ttl.murphi
@@ -396,7 +396,7 @@ recipe: version-check
 language: java
 restriction: no unlock arrives after the registry's next lock
 repairs:
-  - {params: {release: compare}, title: one script compares and deletes}
+  - {params: {release: compare}, title: compare and delete in one script}
 verdict: unsafe
 token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 caveats:

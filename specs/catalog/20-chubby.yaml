@@ -169,7 +169,7 @@ recipe: consul-go
 verdict: safe
 assumes: {that: every write checks the lock in the same transaction}
 repairs:
-  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
+  - {params: {release: compare}, title: release the lock only if it is still this acquisition's}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
 limits:

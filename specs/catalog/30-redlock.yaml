@@ -48,7 +48,7 @@ verdict: unsafe
 repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
-  - {params: {nodes: "7"}, title: more nodes}
+  - {params: {nodes: "7"}, title: add more nodes}
 ---
 name: redlock-replies-after-pause
 spec: redlock.murphi
@@ -160,7 +160,7 @@ faults: none
 properties: [no-stale-write, no-lost-update, grant-exclusion, no-false-start, no-wrong-release, recoverable]
 verdict: unsafe
 repairs:
-  - {params: {release: compare}, title: release checks that the lock is still this acquisition's}
+  - {params: {release: compare}, title: release the lock only if it is still this acquisition's}
 ---
 name: redsync
 base: redlock

@@ -45,7 +45,7 @@ repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
-  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {session: fresh}, title: use one session per attempt}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-false-start]}
@@ -67,7 +67,7 @@ assumes: {that: every write checks the lock in the same transaction}
 repairs:
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
   - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
-  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {session: fresh}, title: use one session per attempt}
   - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
@@ -141,8 +141,8 @@ faults: none
 properties: [no-stale-write, no-lost-update, no-cross-resource-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion]
 verdict: unsafe
 repairs:
-  - {params: {session: fresh}, title: one session per attempt}
-  - {params: {session: kept}, title: one session per client}
+  - {params: {session: fresh}, title: use one session per attempt}
+  - {params: {session: kept}, title: use one session per client}
 ---
 name: etcd-kept-session
 spec: etcd.murphi
@@ -156,7 +156,7 @@ sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: delay
 verdict: unsafe
 repairs:
-  - {params: {session: fresh}, title: one session per attempt}
+  - {params: {session: fresh}, title: use one session per attempt}
   - {params: {release: by-revision}, title: the delete compares the key's revision}
 ---
 name: etcd-mixed-revisions

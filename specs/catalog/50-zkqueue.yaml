@@ -115,7 +115,7 @@ faults: none
 verdict: unsafe
 repairs:
   - {params: {interrupt: deletes}, title: an interrupted waiter deletes its znode}
-  - {params: {interrupt: never}, title: waiters are never interrupted}
+  - {params: {interrupt: never}, title: never interrupt a waiter}
 ---
 name: zkqueue-release-forgotten
 spec: zkqueue.murphi

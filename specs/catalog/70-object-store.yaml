@@ -77,7 +77,7 @@ verdict: unsafe
 remark: Terraform has no setting for expiry, fencing or a conditional delete.
 replacement: {title: "serialize the runs in your CI system, so that no two overlap"}
 repairs:
-  - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "needs a change to Terraform: expire locks, fence the writes and delete with If-Match"}
+  - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "change Terraform itself: expire locks, fence the writes and delete with If-Match"}
 caveats:
   - {kind: assumed, unless: {takeover: never, guard: none, release: get-then-delete, retry: gives-up}, text: "Terraform has no such setting, so SAFE assumes that you change its code."}
 # With -lock-timeout, a waiter doubles its delay from 1s to 16s.

@@ -48,7 +48,7 @@ cannot-change: [fence, break, release]
 replacement: {title: "no option makes it safe. Use it only to avoid duplicate work, and set stale well above your longest pause"}
 verdict: unsafe
 repairs:
-  - {params: {fence: breaker, break: atomic}, title: "needs a change to the library: stop the old holder, then break its lock atomically"}
+  - {params: {fence: breaker, break: atomic}, title: "change the library itself: stop the old holder, then break its lock atomically"}
 limits:
   - {flag: stale, min: 2s}
   - {flag: update, min: 1s, max: STALE/2}

@@ -204,7 +204,7 @@ func Promise(r *report.Report) []string {
 		return []string{AllHold(r.Result) + "."}
 	}
 	promise := strings.Join(holds, ", and ")
-	if promise != "" && Except(r) != "" { // it must not seem to deny the exceptions
+	if except, _ := Except(r); promise != "" && except != "" { // it must not seem to deny the exceptions
 		promise = "SAFE means that " + promise
 	}
 	sentences := nonEmpty(prose.Sentence(promise))

@@ -53,7 +53,7 @@ func Outages(a *report.Availability) (sentences []string) {
 	}) {
 		switch l := a.Outage(kinds[0]); {
 		case l.Undecided:
-			fatal = append(fatal, "The limit is undecided if "+outageKinds(kinds)+".")
+			fatal = append(fatal, "It is undecided how long an outage may last if "+outageKinds(kinds)+".")
 		case l.LastSafe == "":
 			fatal = append(fatal, strings.TrimSpace("Any outage can cost the lock if "+outageKinds(kinds)+". "+a.Remedies[kinds[0]].Advice))
 		default:

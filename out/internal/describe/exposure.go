@@ -94,16 +94,15 @@ func ownFaults(r *report.Report, except string) string {
 	return "your faults"
 }
 
-// Except continues the [Answer] of a SAFE with the faults that it must not be taken to cover.
-func Except(r *report.Report) string {
-	if r.Exposure == nil || r.Result.Verdict != checker.Safe {
-		return ""
+// Except continues the [Answer] of a SAFE with the worst harm that it must not be taken to cover,
+// and counts the other risks. It returns "" if no fault or job is known to break the lock.
+func Except(r *report.Report) (clause string, more int) {
+	e := r.Exposure
+	if e == nil || r.Result.Verdict != checker.Safe || len(breaking(e.Faults)) == 0 && (e.Reading == nil || e.Reading.Outcome != report.Breaks) {
+		return "", 0
 	}
-	names := shortNames(r, breaking(r.Exposure.Faults))
-	if job := r.Exposure.Reading; job != nil && job.Outcome == report.Breaks {
-		names = slices.Insert(names, 0, "a job that reads first")
-	}
-	return notFor("NOT for ", names, len("SAFE  "))
+	_, risks := Exposed(r, 0)
+	return "outside this check, " + risks[0].Text, len(risks) - 1
 }
 
 func shortNames(r *report.Report, effects []report.FaultEffect) (names []string) {
@@ -118,21 +117,6 @@ func shortNames(r *report.Report, effects []report.FaultEffect) (names []string)
 		}
 	}
 	return names
-}
-
-// notFor names as many faults as fit on one indented line.
-func notFor(opening string, names []string, indent int) string {
-	const width = 78
-	for n := len(names); n > 0; n-- {
-		text := opening + phrase.Or(names[:n])
-		if n < len(names) {
-			text = opening + phrase.And(append(names[:n:n], fmt.Sprint(len(names)-n, " more")))
-		}
-		if indent+len(text) <= width || n == 1 {
-			return text
-		}
-	}
-	return ""
 }
 
 // A Risk is a harm that a SAFE does not cover, as a clause, with the flags that show it.

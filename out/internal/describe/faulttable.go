@@ -64,15 +64,18 @@ func effectCell(e report.FaultEffect) string {
 	}[e.Outcome]
 }
 
-// ExceptTogether is [Except] for an explanation, which also knows the faults that only break the lock together.
+// ExceptTogether is [Except] as a sentence above a [FaultTable]. An explanation also knows the
+// faults that only break the lock together.
 func ExceptTogether(e *report.Explanation) string {
-	switch except := Except(e.Report); {
-	case combinations(e) == "":
-		return except
+	switch except, more := Except(e.Report); {
+	case except == "" && combinations(e) == "":
+		return ""
 	case except == "":
-		return "NOT for some faults together"
+		return "But outside this check, some faults together can break the lock."
+	case more > 0 || combinations(e) != "":
+		return "But " + except + "; more below."
 	default:
-		return except + ", nor for some faults together"
+		return "But " + except + "."
 	}
 }
 

@@ -136,7 +136,7 @@ func violationFix(r *report.Report) Facts {
 	case len(open) == 0 && len(e.Fix.Faults) > 0:
 		sentences = append(sentences, "Then no single fault in the model can "+wording(r, e.Property).Harm+".")
 	}
-	if len(open) > 0 {
+	if name := r.Violation().Name; len(open) > 0 && (name == e.Property || words.LosesData(name)) { // they are open only as to that harm
 		sentences = append(sentences, "Its effect on "+phrase.Or(faultNames(r, open))+" is not decided.")
 	}
 	facts := Facts{}.With("Fix", joined(append(sentences, readingGap(e.Fix))...))
@@ -178,13 +178,23 @@ func riskFix(r *report.Report) Facts {
 
 func joined(sentences ...string) string { return strings.Join(nonEmpty(sentences...), " ") }
 
+// subjects are the words that begin a title which states what is true after a repair.
+var subjects = []string{"a", "an", "the", "each", "every", "both", "your", "storage", "reads", "writes"}
+
+// instruction turns the title of a repair into something to do. A model may declare either form:
+// "use the database's clock", or "each waiter watches the znode before its own".
+func instruction(title string) string {
+	if first, _, _ := strings.Cut(title, " "); slices.Contains(subjects, strings.ToLower(first)) {
+		return "make sure that " + strings.ToLower(first) + title[len(first):]
+	}
+	return title
+}
+
 // fixText describes a repair in the product's terms.
 func fixText(fix *report.Fix, withFlags bool) string {
-	text := prose.Capitalize(fix.Title)
+	text := prose.Capitalize(instruction(fix.Title))
 	if fix.Token != "" {
 		text = fix.Token + " Let storage reject older tokens"
-	} else if fix.Fencing {
-		text = "Make sure that " + fix.Title
 	}
 	switch {
 	case fix.Reading == nil || fix.Reading.Flags == "":
@@ -194,7 +204,7 @@ func fixText(fix *report.Fix, withFlags bool) string {
 		text += ". Let storage check the token on reads too"
 	}
 	if fix.After != "" {
-		text = prose.Sentence(fix.After) + " " + text
+		text = prose.Sentence(instruction(fix.After)) + " " + text
 	}
 	if withFlags {
 		text += " (" + fix.Flags + ")"
@@ -231,7 +241,7 @@ func remedy(r *report.Report, left []report.FaultEffect, object string) string {
 func synchronousReplication(r *report.Report) string {
 	for _, m := range r.Remedies {
 		if len(m.Params) == 1 && m.Params["replication"] == "synchronous" {
-			return prose.Sentence(m.Title)
+			return prose.Sentence(instruction(m.Title))
 		}
 	}
 	return wording(r, "no-lost-write").Remedy

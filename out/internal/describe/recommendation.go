@@ -14,9 +14,9 @@ import (
 const ConfirmLabel = "Confirm"
 
 // Recommendation gives the settings that meet some requirements and what they change, or says
-// why there are none.
+// why there are none. If that is undecided, the summary lists it with all else that is.
 func Recommendation(r *report.Recommendation) (facts Facts) {
-	if r == nil {
+	if r == nil || r.Undecided {
 		return nil
 	}
 	r = r.WithDetails()
@@ -25,8 +25,6 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 		label = "Suggested"
 	}
 	switch {
-	case r.Undecided:
-		return facts.With(label, "undecided")
 	case r.Concession != nil:
 		return concessionFacts(r)
 	case r.Options == "" && r.Keep:

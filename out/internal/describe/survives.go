@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -71,9 +72,12 @@ func requirementsAnswer(r *report.Recommendation) string {
 	}
 }
 
-// TolerancesExcept continues the answer with the faults that no lease stops, or returns "".
+// TolerancesExcept continues the answer with the harm of unsafe settings, or else with the faults
+// that no lease stops. It may return "".
 func TolerancesExcept(t *report.Tolerances) string {
-	if t.Unsafe {
+	if t.Violated != "" {
+		return wording(t.Request, t.Violated).Fails
+	} else if t.Unsafe {
 		return ""
 	}
 	kinds := unsafeKinds(t, t.Fatal)
@@ -84,7 +88,14 @@ func TolerancesExcept(t *report.Tolerances) string {
 	if readingBreaks(t) {
 		names = slices.Insert(names, 0, "a job that reads first")
 	}
-	return notFor("NOT safe from ", names, len("THRESHOLD  "))
+	const opening, room = "NOT safe from ", 78 - len("THRESHOLD  ")
+	text := ""
+	for n := len(names); n > 0 && (text == "" || len(text) > room); n-- { // name as many as fit on one line
+		if text = opening + phrase.Or(names); n < len(names) {
+			text = opening + phrase.And(append(names[:n:n], fmt.Sprint(len(names)-n, " more")))
+		}
+	}
+	return text
 }
 
 func effectOf(t *report.Tolerances, kind string) report.FaultEffect {
@@ -126,6 +137,9 @@ func ToleranceFix(t *report.Tolerances) Facts {
 	}
 	var texts []string
 	if text := ShortRepair(e); text != "" && (t.Unsafe || len(breaking(e.Faults)) > 0) {
+		if e.VersionFirst || e.Fix != nil && e.Fix.Fencing && e.Fix.After == "" { // the text is a noun
+			text = "use " + text
+		}
 		texts = append(texts, prose.Sentence(text))
 	}
 	if readingBreaks(t) && (texts == nil || e.Best() == nil || e.Best().Reading == nil || e.Best().Reading.Outcome != report.Harmless) {
@@ -286,6 +300,14 @@ func Downtime(t *report.Tolerances) (paragraphs []string) {
 	return append(paragraphs, Takeover(t)...)
 }
 
+// openSettings names the recommendation if it is undecided.
+func openSettings(t *report.Tolerances) []string {
+	if r := t.Recommendation; r != nil && r.Undecided {
+		return []string{"which settings to use"}
+	}
+	return nil
+}
+
 // ToleranceConditions returns what the figures of a brief summary rest on, and what it left open.
 func ToleranceConditions(t *report.Tolerances) Facts {
 	open := namesOf(t.Request, t.Undecided)
@@ -294,6 +316,7 @@ func ToleranceConditions(t *report.Tolerances) Facts {
 			open = append(open, duringPartition(l.Partition)+faultOf(t.Request, l.Fault).Name)
 		}
 	}
+	open = append(open, openSettings(t)...)
 	r := *t.Request
 	if a := t.Availability; a != nil && (a.Gap == "" || a.Longest != "") { // only a bound rests on them
 		assumed := a.Assumptions

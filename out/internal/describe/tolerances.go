@@ -98,7 +98,7 @@ func Tolerances(t *report.Tolerances) Facts {
 		broken = append(broken, byHarm(t, []string{kind}, phrase.Or)[0]+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
 	}
 	facts = facts.With("Lease", leases...).With("Broken by one", broken...).With("Reading job", readingText(t)).
-		With("Safe with one", kinds(withoutLimit(t, t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(t.Undecided, "")).
+		With("Safe with one", kinds(withoutLimit(t, t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(slices.Concat(t.Undecided, openSettings(t)), "")).
 		With("Settings", strings.Join(settings, ", ")).With("Options", t.Request.Origins...)
 	if c := t.Request.Config; len(c.Faults) > 0 {
 		c.FaultsOff = nil

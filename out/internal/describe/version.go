@@ -51,11 +51,7 @@ func blindWrites(r *report.Report) string {
 			blind.Flags = strings.Replace(blind.Flags, " "+blind.Reading.Flags, "", 1)
 		}
 		blind.Reading = nil
-		separator := ", "
-		if !blind.Fencing { // its title may be a statement, which cannot continue the sentence
-			separator = ": "
-		}
-		text := opening + separator + prose.Uncapitalize(fixText(&blind, true))
+		text := opening + ", " + prose.Uncapitalize(fixText(&blind, true))
 		if left := breaking(e.Fix.Faults); len(left) > 0 {
 			text += " That fails after " + phrase.Or(shortNames(r, left)) + "."
 		}
@@ -88,8 +84,8 @@ func ShortRepair(e *report.Exposure) string {
 	case fix.Fencing && fix.After == "":
 		return "fencing tokens (" + fix.Flags + ")"
 	case fix.After != "":
-		return prose.Uncapitalize(fix.After) + ", and " + prose.Uncapitalize(fix.Title) + " (" + fix.Flags + ")"
+		return prose.Uncapitalize(instruction(fix.After)) + ", and " + prose.Uncapitalize(instruction(fix.Title)) + " (" + fix.Flags + ")"
 	default:
-		return prose.Uncapitalize(fix.Title) + " (" + fix.Flags + ")"
+		return prose.Uncapitalize(instruction(fix.Title)) + " (" + fix.Flags + ")"
 	}
 }

@@ -58,7 +58,7 @@ func (p *printer) faultTable(e *report.Explanation) {
 		return
 	}
 	if r.Result.Verdict == checker.Safe {
-		p.wrap(prose.Pad("", len("SAFE  ")), describe.ExceptTogether(e), term.Caution)
+		p.wrap("", describe.ExceptTogether(e), term.Caution)
 	}
 	rows := describe.FaultTable(r)
 	if rows != nil {

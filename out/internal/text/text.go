@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -94,29 +95,33 @@ func (p *printer) safeSentences(r *report.Report) {
 	}
 }
 
-// exposed lists what a SAFE left out, each in a row with its flags.
+// exposed lists what a SAFE left out, each in a row with its flags. The flags form one column, placed
+// so that most rows fit on one line. The other rows have their flags below.
 func (p *printer) exposed(r *report.Report, fold int) {
 	heading, risks := describe.Exposed(r, fold)
 	p.paragraphs(heading)
-	width := 0
 	fits := func(risk describe.Risk, width int) bool {
-		return width+len("    ")+prose.Columns(risk.Flags) <= term.Width
+		return risk.Flags != "" && prose.Columns(risk.Text) <= width && width+len("    ")+prose.Columns(risk.Flags) <= term.Width
 	}
-	for _, risk := range risks {
-		if w := prose.Columns(risk.Text); risk.Flags != "" && fits(risk, w) {
-			width = max(width, w)
+	width, most := 0, 0
+	for _, widest := range risks {
+		w := prose.Columns(widest.Text)
+		if n := len(slices.DeleteFunc(slices.Clone(risks), func(risk describe.Risk) bool { return !fits(risk, w) })); n > most || n == most && w > width {
+			width, most = w, n
 		}
 	}
 	for _, risk := range risks {
-		switch own := prose.Columns(risk.Text); {
-		case risk.Flags == "":
-			p.wrap("  ", risk.Text, term.Plain)
-		case fits(risk, own):
-			p.line("  " + prose.Pad(risk.Text, min(width, term.Width-len("    ")-prose.Columns(risk.Flags))) + "  " + risk.Flags)
-		default:
-			p.wrap("  ", risk.Text, term.Plain)
-			p.wrap("      ", risk.Flags, term.Plain)
+		if fits(risk, width) {
+			p.line("  " + prose.Pad(risk.Text, width) + "  " + risk.Flags)
+			continue
 		}
+		const indent = "      "
+		p.wrap("  ", risk.Text, term.Plain)
+		if i := strings.Index(risk.Flags, " --"); i > 0 && prose.Columns(indent+risk.Flags) > term.Width { // keep a flag with its value
+			p.wrap(indent, risk.Flags[:i], term.Plain)
+			risk.Flags = risk.Flags[i:]
+		}
+		p.wrap(indent, risk.Flags, term.Plain)
 	}
 }
 

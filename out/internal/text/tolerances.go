@@ -78,13 +78,14 @@ func (p *printer) bullets(lists ...describe.List) {
 }
 
 func (p *printer) recommendation(r *report.Recommendation) {
-	if r == nil {
+	facts := describe.Recommendation(r)
+	if len(facts) == 0 {
 		return
 	}
 	p.blank()
 	width := p.labelWidth
 	p.labelWidth = labelWidth // its labels are long
-	for _, f := range describe.Recommendation(r) {
+	for _, f := range facts {
 		if f.Label == describe.ConfirmLabel {
 			p.command(f.Label, f.Texts[0])
 		} else {

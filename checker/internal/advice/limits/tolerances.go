@@ -6,15 +6,21 @@ import (
 	"slices"
 
 	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 )
 
+// harmBudget bounds the zones of the search that names the harm of unsafe settings.
+const harmBudget = 50_000
+
 // A Survey finds what a lock tolerates. It keeps its state graphs, so that other durations are
-// cheap to try afterwards.
+// cheap to try afterwards. A fault is unsafe here if it violates any property. Package exposure
+// says which harm it does.
 type Survey struct {
 	lock *survey
 	err  error // the first in deriving a check
@@ -49,7 +55,10 @@ func (v *Survey) Tolerances() (*report.Tolerances, error) {
 	_, s.HasLease = p.Duration("lease")
 	if s.Unsafe = calm.At(nil) == sweep.Unsafe; calm.Err != nil {
 		return nil, calm.Err
-	} else if !s.Unsafe {
+	} else if s.Unsafe {
+		a, failed := probe.Decide(s.ctx, calm.Check, subject.Effort{States: harmBudget, Headline: true})
+		s.Violated, err = report.Classify(a.Result, words.Severe(calm.Properties)).Property, probe.Bug(failed)
+	} else {
 		err = s.addFigures()
 	}
 	if err == nil {

@@ -1,0 +1,44 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/report"
+	"lockcheck/specs"
+)
+
+func TestFixSaysWhatToDo(t *testing.T) {
+	for _, c := range []struct {
+		fix  report.Fix
+		want string
+	}{
+		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
+		{report.Fix{Title: "add fencing tokens", Fencing: true}, "Add fencing tokens."},
+		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
+		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
+	} {
+		if got := fixText(&c.fix, false); got != c.want {
+			t.Errorf("got %q, want %q", got, c.want)
+		}
+	}
+}
+
+// A new title that begins with another verb needs that verb here.
+func TestEveryRepairOfTheCatalogueIsAnInstruction(t *testing.T) {
+	verbs := strings.Fields(`acquire add call change check commit compare create delete do fail give insert keep leave let lock look make never
+		provide put read refresh release remove run set start stop store take time turn unlock use write`)
+	for _, name := range specs.KnownNames() {
+		e, _ := specs.Find(name)
+		for _, r := range e.Repairs {
+			text := instruction(r.Title)
+			if strings.HasPrefix(text, "in ") || strings.HasPrefix(text, "on ") { // a circumstance comes first
+				_, text, _ = strings.Cut(text, ", ")
+			}
+			if verb, _, _ := strings.Cut(text, " "); !slices.Contains(verbs, verb) {
+				t.Errorf("%s: %q is nothing to do", name, text)
+			}
+		}
+	}
+}
