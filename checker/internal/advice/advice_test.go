@@ -3,38 +3,22 @@ package advice_test
 import (
 	"context"
 	"fmt"
-	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
 
-// Only package verify can make a check that runs, so the tests use its thin wrappers.
-var dam = verify.FromFS(os.DirFS("testdata"), "dam.murphi")
+var (
+	plan, equal = advicetest.Plan, advicetest.Equal
+	dam         = editedDam()
+)
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
-func plan(faults string, params ...string) *verify.Plan {
-	req := verify.Request{Faults: faults, Params: map[string]string{}}
-	for _, p := range params {
-		flag, value, _ := strings.Cut(p, "=")
-		req.Params[flag] = value
-	}
-	return must(dam.Plan(req))
-}
-
-func equal(t *testing.T, what string, got any, want string) {
-	t.Helper()
-	if fmt.Sprint(got) != want {
-		t.Errorf("%s:\n got %v\nwant %s", what, got, want)
-	}
+func editedDam(pairs ...string) *verify.Target {
+	return advicetest.Model("dam", pairs...)
 }
 
 func TestMinimalFaultSetsJustExceedTheWall(t *testing.T) {
@@ -42,12 +26,12 @@ func TestMinimalFaultSetsJustExceedTheWall(t *testing.T) {
 		plan          *verify.Plan
 		minimal, safe string
 	}{
-		{plan(""), "[--faults crash=1: no-flood; --faults delay=3: no-flood;]", "[[2 0 -1]]"},
-		{plan("delay=2,crash=1", "sandbags=true"), "[--faults delay=1,crash=1: no-flood;]", "[[0 1] [2 0]]"},
-		{plan("delay=2"), "[]", "[[2]]"},
-		{plan("delay", "leak=true"), "[--faults none: dry;]", "[]"},
+		{plan(dam, ""), "[--faults crash=1: no-flood; --faults delay=3: no-flood;]", "[[2 0 -1]]"},
+		{plan(dam, "faults=delay=2,crash=1 sandbags=true"), "[--faults delay=1,crash=1: no-flood;]", "[[0 1] [2 0]]"},
+		{plan(dam, "faults=delay=2"), "[]", "[[2]]"},
+		{plan(dam, "faults=delay leak=true"), "[--faults none: dry;]", "[]"},
 	} {
-		e := must(c.plan.Explain(t.Context()))
+		e := advicetest.Must(c.plan.Explain(t.Context()))
 		var minimal []string
 		for _, s := range e.Sets.Minimal {
 			minimal = append(minimal, strings.TrimSpace(s.Report.Command)+": "+s.Report.Violation().Name+";")
@@ -65,12 +49,12 @@ func TestMinimalRepairSetsJustReachTheLevel(t *testing.T) {
 		plan       *verify.Plan
 		sets, uses string
 	}{
-		{plan("delay=3"), "[--wall high; --sandbags true; --planks true;]", "[enough enough enough useless]"},
-		{plan("delay=2,crash=1"), "[--wall high; --planks true --sandbags true;]", "[enough part part useless]"},
-		{plan("delay=2,crash=1", "planks=true"), "[--wall high; --sandbags true;]", "[enough enough useless]"},
-		{plan("crash=1", "leak=true"), "[]", "[mends mends mends useless]"},
+		{plan(dam, "faults=delay=3"), "[--wall high; --sandbags true; --planks true;]", "[enough enough enough useless]"},
+		{plan(dam, "faults=delay=2,crash=1"), "[--wall high; --planks true --sandbags true;]", "[enough part part useless]"},
+		{plan(dam, "faults=delay=2,crash=1 planks=true"), "[--wall high; --sandbags true;]", "[enough enough useless]"},
+		{plan(dam, "faults=crash=1 leak=true"), "[]", "[mends mends mends useless]"},
 	} {
-		repairs := must(c.plan.Explain(t.Context())).Repairs
+		repairs := advicetest.Must(c.plan.Explain(t.Context())).Repairs
 		var sets []string
 		for _, s := range repairs.Sets {
 			sets = append(sets, s.Flags+";")
@@ -84,14 +68,14 @@ func TestMinimalRepairSetsJustReachTheLevel(t *testing.T) {
 		equal(t, "sets", sets, c.sets)
 		equal(t, "uses", uses, c.uses)
 	}
-	instead := must(plan("crash=1").Explain(t.Context())).Repairs.Sets[0].Instead
+	instead := advicetest.Must(plan(dam, "faults=crash=1").Explain(t.Context())).Repairs.Sets[0].Instead
 	equal(t, "divergence", []any{instead.Step, instead.Was, instead.Now}, "[2 it spills it holds]")
 }
 
 func TestInterruptedExplanationClaimsNothing(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if e := must(plan("crash=1").Explain(ctx)); e.Complete() || e.Sets.Limit == nil || len(e.Sets.Minimal)+len(e.Sets.Safe) > 0 {
+	if e := advicetest.Must(plan(dam, "faults=crash=1").Explain(ctx)); e.Complete() || e.Sets.Limit == nil || len(e.Sets.Minimal)+len(e.Sets.Safe) > 0 {
 		t.Errorf("got %+v", e.Sets)
 	}
 }
@@ -101,10 +85,10 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 		plan               *verify.Plan
 		remedies, replayed string
 	}{
-		{plan("delay=1,crash=1", "paint=true"), "[--faults none safe; --wall high safe; --sandbags true unsafe; --planks true safe;]", "--wall high"},
-		{plan("none", "leak=true", "wall=high"), "[--leak false safe; --sandbags true unsafe; --planks true unsafe; --paint true unsafe;]", "--leak false"},
+		{plan(dam, "faults=delay=1,crash=1 paint=true"), "[--faults none safe; --wall high safe; --sandbags true unsafe; --planks true safe;]", "--wall high"},
+		{plan(dam, "faults=none leak=true wall=high"), "[--leak false safe; --sandbags true unsafe; --planks true unsafe; --paint true unsafe;]", "--leak false"},
 	} {
-		r := must(c.plan.Check(t.Context()))
+		r := advicetest.Must(c.plan.Check(t.Context()))
 		if err := c.plan.AddRepairs(t.Context(), r); err != nil {
 			t.Fatal(err)
 		}
@@ -118,9 +102,8 @@ func TestEachRepairIsTriedAgainstTheViolation(t *testing.T) {
 }
 
 func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
-	text := strings.NewReplacer(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;").Replace(string(must(os.ReadFile("testdata/dam.murphi"))))
-	p := must(verify.FromText("dam.murphi", text).Plan(verify.Request{Faults: "delay=2", Params: map[string]string{"leak": "true"}}))
-	r := must(p.Check(t.Context()))
+	p := plan(editedDam(`"dry" !wet`, `"dry" !wet & level < 2`, "drops = 3;", "true;"), "faults=delay=2 leak=true")
+	r := advicetest.Must(p.Check(t.Context()))
 	if err := p.AddRepairs(t.Context(), r); err != nil || r.Remedies[0].Flags != "--leak false" || !r.Remedies[0].NeedsFault {
 		t.Errorf("got %+v: %v", r.Remedies, err)
 	}
@@ -129,26 +112,96 @@ func TestUndoingAFlagCanLeaveAViolationThatNeedsAFault(t *testing.T) {
 // The flood is found first, and needs no flag.
 func TestViolationThatAFlagCausesIsShown(t *testing.T) {
 	for want, properties := range map[string][]string{"[dry --leak true]": nil, "[no-flood ]": {"no-flood", "dry"}} {
-		p := must(dam.Plan(verify.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
-		q := must(p.Check(t.Context())).Violation()
+		p := advicetest.Must(dam.Plan(verify.Request{Faults: "crash=1", Params: map[string]string{"leak": "true"}, Properties: properties}))
+		q := advicetest.Must(p.Check(t.Context())).Violation()
 		equal(t, fmt.Sprint(properties), []string{q.Name, q.CausedBy}, want)
 	}
 }
 
-func TestExampleIsTheRaceThatARepairSurvivesOrTheDeepestCover(t *testing.T) {
-	for want, p := range map[string]*verify.Plan{
-		"without --wall high, the same race violates no-flood: Storm Hold": plan("crash=1", "wall=high"),
-		`it reaches "deep water": Shower Shower`:                           plan("delay=2"),
-		`it reaches "some water": Shower`:                                  plan("delay=1", "wall=high"),
-		"":                                                                 plan("none"),
+// A fault set's command must reproduce the violation that its report shows.
+func TestFaultSetShowsItsMostSevereViolationOrElseAWitness(t *testing.T) {
+	// In both, the ground gets wet before the dam spills.
+	early := editedDam(`"dry" !wet`, `"dry" level < 3`)
+	onlyWithLoss := editedDam(`"dry" !wet;`, "\"dry\" --! when-fault loss\n level < 1;")
+	for _, c := range []struct {
+		plan *verify.Plan
+		want string
+	}{
+		{plan(early, "faults=crash=1"), "[ --faults crash=1: no-flood;]"},
+		{plan(early, "faults=crash=1 max-states=1"), "[ --faults crash=1 --first --property dry: dry;]"},
+		{plan(early, "faults=crash=1 max-states=1 property=no-flood property=dry"), "[ --faults crash=1 --first: dry;]"},
+		{plan(onlyWithLoss, "faults=delay=2,loss"), "[ --faults delay=1,loss=1: dry;]"},
+		{plan(onlyWithLoss, "faults=delay=2"), "[]"},
+		{plan(editedDam("--! fault delay", "--", "--! fault crash", "--", "--! fault loss", "--"), ""), "[: no-flood;]"},
 	} {
-		got := ""
-		if q := must(p.Example(t.Context(), must(p.Check(t.Context())))); q != nil {
-			got = q.Name + ":"
-			for _, s := range q.Trace.Steps {
-				got += " " + s.Rule
-			}
+		var got []string
+		for _, s := range advicetest.Must(c.plan.Explain(t.Context())).Sets.Minimal {
+			got = append(got, s.Report.Command+": "+s.Report.Violation().Name+";")
 		}
-		equal(t, "example", got, want)
+		equal(t, c.plan.Request.Faults, got, c.want)
 	}
+}
+
+func example(t *testing.T, p *verify.Plan) string {
+	t.Helper()
+	q := advicetest.Must(p.Example(t.Context(), advicetest.Must(p.Check(t.Context()))))
+	if q == nil {
+		return ""
+	}
+	text := q.Name + ":"
+	for i, s := range q.Trace.Steps {
+		if text += " " + s.Rule; q.Trace.Times != nil {
+			text += "@" + q.Trace.Times[i].RatString()
+		}
+	}
+	return text
+}
+
+func TestExampleIsTheRaceThatARepairSurvivesOrTheDeepestCover(t *testing.T) {
+	for words, want := range map[string]string{
+		"faults=crash=1 wall=high": "without --wall high, the same race violates no-flood: Storm Hold",
+		"faults=delay=2":           `it reaches "deep water": Shower Shower`,
+		"faults=delay=1 wall=high": `it reaches "some water": Shower`,
+		"faults=none":              "",
+		"faults=crash=1":           "", // it is unsafe
+	} {
+		equal(t, words, example(t, plan(dam, words)), want)
+	}
+	equal(t, "of two equally deep covers", example(t, plan(editedDam("level > 1;", "level = 1;"), "faults=delay=1")), `it reaches "some water": Shower`)
+	equal(t, "beside a deeper cover statement", example(t, plan(editedDam("begin inspected", `begin cover true "dry"; inspected`), "faults=delay=1")), `it reaches "some water": Shower`)
+}
+
+func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
+	const cover, wall, sandbags = `it reaches "some water"`, "without --wall high,", "without --sandbags true,"
+	highByDefault, undeclared := []string{"WALL: low", "WALL: high"}, []string{"--! repair wall", "-- "}
+	lower := []string{"? 5 : 2", "? 3 : 2"}
+	for _, c := range []struct {
+		edits       []string
+		words, want string
+	}{
+		{highByDefault, "faults=crash=1", wall},
+		{undeclared, "faults=crash=1 wall=high", wall},
+		{slices.Concat(highByDefault, undeclared), "faults=crash=1", cover},
+		{slices.Concat(highByDefault, []string{"--! repair", "-- "}), "faults=crash=1", wall},
+		{lower, "faults=crash=1,delay=1 wall=high sandbags=true", wall},
+		{slices.Concat(lower, undeclared), "faults=crash=1,delay=1 wall=high sandbags=true", sandbags},
+	} {
+		if got := example(t, plan(editedDam(c.edits...), c.words)); !strings.HasPrefix(got, c.want) {
+			t.Errorf("%q with %s: got %s, want %s", c.edits, c.words, got, c.want)
+		}
+	}
+}
+
+func TestExampleEndsAtTheLastStepThatDiffers(t *testing.T) {
+	const race, cover = "without --wall high, the same race violates no-flood:", `it reaches "some water": Storm`
+	// After the spill, a step that is possible in both runs precedes one that is not.
+	longer := []string{
+		"flooded := true;", "drops := 1;", "inspected := level = 5;", "drops := 2;",
+		`rule "Wait" true ==> begin end;`, `rule "Look" drops > 0 ==> begin inspected := true; end; rule "Drown" drops = 1 & inspected ==> begin flooded := true; end;`,
+	}
+	equal(t, "a longer race", example(t, plan(editedDam(longer...), "faults=crash=1 wall=high")), race+" Storm Hold")
+	equal(t, "no other step fits", example(t, plan(editedDam(`line S1 say "it holds"`, "line S2"), "faults=crash=1 wall=high")), cover)
+	equal(t, "the first step does not fit", example(t, plan(editedDam("level < 3", "WALL = low & level < 3"), "faults=crash=1 wall=high")), "")
+	timed := editedDam("line S1", "delay [2ns, 2ns] line S1")
+	equal(t, "timed", example(t, plan(timed, "timed faults=crash=1 wall=high")), race+" Storm@0 Hold@2")
 }

@@ -2,50 +2,21 @@ package caveat_test
 
 import (
 	"fmt"
-	"os"
 	"strings"
 	"testing"
 
+	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
 )
 
-func must[T any](v T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return v
-}
-
-// edited returns a model with pairs of old and new text replaced.
-func edited(text string, pairs ...string) *verify.Target {
-	return verify.FromText("m.murphi", strings.NewReplacer(pairs...).Replace(text))
-}
-
-// plan takes words such as "faults=pause", "timed" and "clients=1". Only package verify can make
-// a check that runs, so the tests use its thin wrappers.
-func plan(target *verify.Target, words string) *verify.Plan {
-	req := verify.Request{Params: map[string]string{}}
-	for word := range strings.FieldsSeq(words) {
-		switch flag, value, _ := strings.Cut(word, "="); flag {
-		case "faults":
-			req.Faults = value
-		case "pause":
-			req.Pause = value
-		case "timed":
-			req.Timed = true
-		default:
-			req.Params[flag] = value
-		}
-	}
-	return must(target.Plan(req))
-}
+var plan, edited, library = advicetest.Plan, advicetest.Text, advicetest.Library
 
 // says wants each text among the verdict, caveats and notes, or with a leading "!" wants it absent.
 func says(t *testing.T, target *verify.Target, words string, wanted ...string) {
 	t.Helper()
-	r := must(plan(target, words).Check(t.Context()))
+	r := advicetest.Must(plan(target, words).Check(t.Context()))
 	got := fmt.Sprintf("(%v) mark(%s) %q %q %q", r.Result.Verdict, r.Qualifier, r.CaveatList, r.Notes, r.Assumptions)
 	got = strings.ReplaceAll(got, `\"`, `"`)
 	for _, want := range wanted {
@@ -86,7 +57,7 @@ func TestSafeIsMarkedByTheFaultsThatFired(t *testing.T) {
 	says(t, m, "faults=crash,loss", "mark(partial: loss never fired)", "lost responses; slow disks")
 	says(t, m, "faults=crash clients=3", "mark(restricted: three only)")
 	says(t, m, "faults=loss clients=3", "!three only")
-	says(t, must(verify.Library("zkqueue")), "faults=clock-jump", "mark(n/a: ", "!never fired")
+	says(t, library("zkqueue"), "faults=clock-jump", "mark(n/a: ", "!never fired")
 }
 
 func TestSafeIsVacuousWithoutAFaultOrARival(t *testing.T) {
@@ -109,14 +80,14 @@ func TestSettingWithoutAnEffectIsNamed(t *testing.T) {
 }
 
 func TestOnlyAnExaggeratedFaultIsCalledAFalseAlarm(t *testing.T) {
-	lease := verify.FromFS(os.DirFS("../testdata"), "lease.murphi")
+	lease := advicetest.Model("lease")
 	says(t, lease, "timed faults=clock-jump=1 max-jump=5s", "(unsafe)", "over-approximates clock-jump, so", "!each timer drifts")
 	says(t, lease, "pause=5s drift=1%", "(unsafe)", "!over-approximates", "each timer drifts on its own, by up to 1%")
 }
 
 func TestAssumptionsEndWhereTheRequestLiftsThem(t *testing.T) {
 	const inTime, atomic, defaults = "assumes that the work finishes within the lease", "storage checks the token atomically", "values that you did not give"
-	ttl := must(verify.Library("ttl"))
+	ttl := library("ttl")
 	says(t, ttl, "faults=none", inTime, "use --hold overruns", "!"+atomic, "!"+defaults)
 	says(t, ttl, "faults=none hold=overruns guard=reject-lower", "!"+inTime, atomic)
 	says(t, ttl, "pause=1s", defaults+": --ttl ", "!--max-pause", "!--max-delay")
@@ -124,7 +95,7 @@ func TestAssumptionsEndWhereTheRequestLiftsThem(t *testing.T) {
 }
 
 func TestScopeDescribesTheRequest(t *testing.T) {
-	scope := func(name, words string) *report.Report { return plan(must(verify.Library(name)), words).Report() }
+	scope := func(name, words string) *report.Report { return plan(library(name), words).Report() }
 	if c := scope("ttl-fencing", "").Config; c.Timing != "any" || !c.Unbounded || c.Durations != nil {
 		t.Errorf("untimed: %+v", c)
 	}
@@ -155,4 +126,20 @@ func TestMistakeInAModelGetsAWarningWithItsFix(t *testing.T) {
 	says(t, starter("(TIMED | paused[c]", "(paused[c]"), "pause=1s", "untested: The timer of rule Expire", "change the guard to `")
 	says(t, starter("!paused[c] ==> begin paused[c] := true", "phase[c] = idle & !paused[c] ==> begin paused[c] := true"), "faults=pause",
 		"a pause never comes directly before", "strike there too", "!in the first")
+}
+
+func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
+	starter := func(pairs ...string) *verify.Target { return edited(specs.HeartbeatStarter, pairs...) }
+	const late, expiry = "(TIMED | paused[c]", "[TTL - SKEW, TTL + SKEW]"
+	says(t, starter("while renews(c)", "while renews(c) & !paused[c]"), "pause=1s clients=1", "makes the `while` false", "change it to `while renews(c)`")
+	says(t, starter(" while renews(c)", "", "[HEARTBEAT, HEARTBEAT]", "[0, HEARTBEAT]"), "pause=1s clients=1", "approximate: The fault pause restarts")
+	says(t, starter(late, "(paused[c]"), "pause=1s clients=1", "starts only with a fault", "!Even when")
+	says(t, starter(late, "(paused[c]", expiry, expiry+" while holds(c)"), "pause=1s clients=1", "Even when its time is up")
+	says(t, starter(late, "(paused[c]"), "pause=1m", "(unsafe)", "approximate: The timer of rule Expire")
+}
+
+func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
+	m := edited(specs.HeartbeatStarter, "writing, done }", "writing, done, dead }", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
+		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>", "!stale;", "!stale;\nliveness \"recovers\" isundefined(holder);")
+	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more")
 }

@@ -3,55 +3,35 @@ package limits_test
 import (
 	"context"
 	"fmt"
-	"os"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
 
-// The lease is 10s and the work takes 6s. Only package verify can make a check that runs,
-// so the tests use its thin wrappers.
-var lease = verify.FromFS(os.DirFS("../testdata"), "lease.murphi")
-
-func plan(t *testing.T, target *verify.Target, faults string, params ...string) *verify.Plan {
-	t.Helper()
-	req := verify.Request{Timed: true, Faults: faults, Params: map[string]string{}}
-	for _, p := range params {
-		switch flag, value, _ := strings.Cut(p, "="); flag {
-		case "pause":
-			req.Pause = value
-		case "delay":
-			req.Delay = value
-		default:
-			req.Params[flag] = value
-		}
-	}
-	p, err := target.Plan(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return p
-}
+var (
+	equal = advicetest.Equal
+	lease = edited() // of 10s, with work that takes 6s
+)
 
 // edited returns the lease with pairs of old and new text replaced.
-func edited(t *testing.T, pairs ...string) *verify.Target {
-	t.Helper()
-	text, err := os.ReadFile("../testdata/lease.murphi")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return verify.FromText("lease.murphi", strings.NewReplacer(pairs...).Replace(string(text)))
+func edited(pairs ...string) *verify.Target {
+	return advicetest.Model("lease", pairs...)
 }
 
-func equal(t *testing.T, what string, got any, want string) {
-	t.Helper()
-	if fmt.Sprint(got) != want {
-		t.Errorf("%s:\n got %v\nwant %s", what, got, want)
-	}
+// only is like edited, but keeps only some of the lease's faults.
+func only(kinds string, pairs ...string) *verify.Target {
+	others := slices.DeleteFunc(slices.Clone(lease.FaultKinds()), func(kind string) bool { return strings.Contains(kinds, kind) })
+	return edited(append(pairs, advicetest.WithoutFaults(others...)...)...)
+}
+
+// plan plans a timed check.
+func plan(target *verify.Target, faults string, words ...string) *verify.Plan {
+	return advicetest.Plan(target, "timed faults="+faults+" "+strings.Join(words, " "))
 }
 
 func tolerances(t *testing.T, p *verify.Plan) *report.Tolerances {
@@ -78,7 +58,7 @@ func figures(limits ...report.FaultLimit) (all []string) {
 }
 
 func TestTolerancesEqualTheClosedForm(t *testing.T) {
-	got := tolerances(t, plan(t, lease, ""))
+	got := tolerances(t, plan(lease, ""))
 	equal(t, "limits", figures(got.Limits...), "[pause 3.999s..4s; delay 3.499s..3.5s; drift 66.66%..66.67%; "+
 		"pause 2.999s..3s partition; delay 2.499s..2.5s partition; drift 42.85%..42.86% partition; clock-jump 3.999s..4s;]")
 	equal(t, "survived, need a longer lease, fatal, undecided", [][]string{got.Survived, got.NeedLongerLease, got.Fatal, got.Undecided},
@@ -101,7 +81,10 @@ func TestTolerancesEqualTheClosedForm(t *testing.T) {
 	}
 }
 
+var noDrift = []string{"--! duration DRIFT", "--", "TTL/(1 + DRIFT), TTL/(1 - DRIFT)", "TTL, TTL"}
+
 func TestShortestLease(t *testing.T) {
+	target := only("pause delay partition", noDrift...)
 	for _, c := range []struct {
 		faults       string
 		params       []string
@@ -114,7 +97,7 @@ func TestShortestLease(t *testing.T) {
 		{"", []string{"work=10s"}, "[10.001s]", ""},
 		{"", []string{"work=9s"}, "[]", ""},
 	} {
-		got := tolerances(t, plan(t, lease, c.faults, c.params...))
+		got := tolerances(t, plan(target, c.faults, c.params...))
 		if r := got.Recommendation; r != nil && slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" }) {
 			t.Errorf("%v: the revised figures of a longer lease are worse: %+v", c.params, r.Figures)
 		}
@@ -134,16 +117,16 @@ func TestShortestLease(t *testing.T) {
 }
 
 func TestListedFaultsAccompanyEveryCheck(t *testing.T) {
-	got := tolerances(t, plan(t, lease, "delay=1"))
+	got := tolerances(t, plan(only("pause delay"), "delay=1"))
 	equal(t, "limits", figures(got.Limits[:2]...), "[pause 2.499s..2.5s; delay 3.499s..3.5s;]")
 	equal(t, "faults", []string{got.Limits[0].Faults, got.Limits[1].Faults}, "[ delay=1]")
 }
 
 func TestTakeover(t *testing.T) {
 	for want, p := range map[string]*verify.Plan{
-		"8s":    plan(t, lease, "", "drift=25%"),
-		"never": plan(t, edited(t, "holds(c) ==> begin undefine", "holds(c) & phase[c] != crashed ==> begin undefine"), ""),
-		"":      plan(t, edited(t, "scalarset(2)", "scalarset(1)"), ""),
+		"8s":    plan(only("crash"), "", "drift=25%"),
+		"never": plan(only("crash", "holds(c) ==> begin undefine", "holds(c) & phase[c] != crashed ==> begin undefine"), ""),
+		"":      plan(only("crash", "scalarset(2)", "scalarset(1)"), ""),
 	} {
 		equal(t, "takeover", tolerances(t, p).Takeover, want)
 	}
@@ -166,7 +149,7 @@ func TestMargin(t *testing.T) {
 		{"pause", []string{"work=9.99s"}, "[pause 0s 1ms 0s true]"},
 		{"pause=1", []string{"work=10s"}, "[pause  0s  false]"},
 	} {
-		p := plan(t, lease, c.faults, c.params...)
+		p := plan(lease, c.faults, c.params...)
 		r, err := p.Search(t.Context())
 		if err == nil {
 			err = p.AddMargin(t.Context(), r)
@@ -190,12 +173,12 @@ func TestLimitsBesideAVerdict(t *testing.T) {
 		}
 		return r
 	}
-	if r := complete(plan(t, lease, "partition=1")); r.Margin != nil || r.Single != nil || r.Work == nil {
+	if r := complete(plan(lease, "partition=1")); r.Margin != nil || r.Single != nil || r.Work == nil {
 		t.Errorf("a SAFE without a pause has the margin %v, the single limit %v and the work limit %v", r.Margin, r.Single, r.Work)
 	} else {
 		equal(t, "work", figures(*r.Work), "[work 8.999s..9s;]")
 	}
-	if r := complete(plan(t, lease, "pause", "work=9.99s")); r.Work != nil || r.Single == nil {
+	if r := complete(plan(lease, "pause", "work=9.99s")); r.Work != nil || r.Single == nil {
 		t.Errorf("pauses that add up have the single limit %v and the work limit %v", r.Single, r.Work)
 	} else {
 		equal(t, "one pause", figures(*r.Single), "[pause 9ms..10ms;]")
@@ -203,8 +186,8 @@ func TestLimitsBesideAVerdict(t *testing.T) {
 }
 
 // In this lease, more work also makes the lease longer, so no direction is known.
-func tied(t *testing.T) *verify.Target {
-	return edited(t, `TTL 10s`, `TTL 2*WORK+MAX_PAUSE`)
+func tied() *verify.Target {
+	return edited(`TTL 10s`, `TTL 2*WORK+MAX_PAUSE`)
 }
 
 func TestThreshold(t *testing.T) {
@@ -220,10 +203,10 @@ func TestThreshold(t *testing.T) {
 		{lease, verify.Range{Flag: "max-pause", From: "3s", To: "4s", Step: "1s"}, "[harms 3s 4s [{3s 3s safe} {4s 4s unsafe}] []]"},
 		{lease, verify.Range{Flag: "drift"}, "[harms 42.85% 42.86% [{0% 42.85% safe} {42.86% 99.99% unsafe}] []]"},
 		{lease, verify.Range{Flag: "unused"}, "[none   [] []]"},
-		{tied(t), verify.Range{Flag: "work", From: "0s", To: "2s", Step: "1s"}, "[unclear 1s 0s [{0s 0s unsafe} {1s 2s safe}] []]"},
-		{edited(t, "TTL 10s", "TTL 4s+WORK/2"), verify.Range{Flag: "work", From: "0s", To: "8s", Step: "1s"}, "[unclear 5s 6s [{0s 5s safe} {6s 8s unsafe}] []]"},
+		{tied(), verify.Range{Flag: "work", From: "0s", To: "2s", Step: "1s"}, "[unclear 1s 0s [{0s 0s unsafe} {1s 2s safe}] []]"},
+		{edited("TTL 10s", "TTL 4s+WORK/2"), verify.Range{Flag: "work", From: "0s", To: "8s", Step: "1s"}, "[unclear 5s 6s [{0s 5s safe} {6s 8s unsafe}] []]"},
 	} {
-		got, err := plan(t, c.target, "pause=1").Threshold(t.Context(), c.Range)
+		got, err := plan(c.target, "pause=1").Threshold(t.Context(), c.Range)
 		if err != nil {
 			t.Fatal(c.Range, err)
 		}
@@ -236,7 +219,7 @@ func TestThreshold(t *testing.T) {
 }
 
 func TestThresholdOfADurationThatHelps(t *testing.T) {
-	p := plan(t, edited(t, "TTL/(1 - DRIFT)]", "inf)"), "pause=1")
+	p := plan(edited("TTL/(1 - DRIFT)]", "inf)"), "pause=1")
 	for r, want := range map[verify.Range]string{
 		{Flag: "ttl"}:                        "[helps [{1s 7s unsafe} {7.001s 1h safe}] [0s 999ms 1h0m0.001s 24h]]",
 		{Flag: "ttl", To: "5s", Step: "1s"}:  "[helps [{1s 5s unsafe}] [0s 0s]]",
@@ -255,7 +238,7 @@ func TestThresholdOfADurationThatHelps(t *testing.T) {
 }
 
 func TestInvalidRanges(t *testing.T) {
-	p := plan(t, tied(t), "pause=1", "travel=1s")
+	p := plan(tied(), "pause=1", "travel=1s")
 	for r, want := range map[verify.Range]string{
 		{}:                                    "needs a duration",
 		{Flag: "travel"}:                      "cannot also be set",
@@ -287,7 +270,7 @@ func TestInvalidRanges(t *testing.T) {
 
 // A map infers most cells from its border or from lines, depending on the known directions.
 func TestEveryCellOfAMap(t *testing.T) {
-	helps := edited(t, "TTL/(1 - DRIFT)]", "inf)")
+	helps := edited("TTL/(1 - DRIFT)]", "inf)")
 	for _, c := range []struct {
 		target *verify.Target
 		x, y   string
@@ -299,10 +282,10 @@ func TestEveryCellOfAMap(t *testing.T) {
 		{helps, "max-pause=0s..4s:3", "ttl=0s..12s:2s", true, func(x, y float64) bool { return 6+x < y }},
 		{lease, "ttl=0s..12s:2s", "max-pause=0s..4s:3", false, func(x, y float64) bool { return 6+y < x }},
 		{lease, "max-pause=0s..4s:3", "ttl=0s..12s:2s", false, func(x, y float64) bool { return 6+x < y }},
-		{tied(t), "work=0s..2s:3", "max-pause=1s..2s:2", false, func(x, _ float64) bool { return x > 0 }},
+		{tied(), "work=0s..2s:3", "max-pause=1s..2s:2", false, func(x, _ float64) bool { return x > 0 }},
 	} {
 		checked := 0
-		m, err := plan(t, c.target, "pause=1").Map(t.Context(), verify.Grid{X: c.x, Y: c.y, Traces: true, OnCell: func(int, int, string) { checked++ }})
+		m, err := plan(c.target, "pause=1").Map(t.Context(), verify.Grid{X: c.x, Y: c.y, Traces: true, OnCell: func(int, int, string) { checked++ }})
 		if err != nil || m.Limit != nil || m.Border != c.border || checked == 0 || m.Checks == 0 {
 			t.Fatalf("%s by %s: error %v, %d cells checked in %+v", c.x, c.y, err, checked, m)
 		}
@@ -332,7 +315,7 @@ func TestAxesKeepTheirEndsAndRoundTheRest(t *testing.T) {
 		"drift=0%..10%:4":      "[0% 3.3% 6.7% 10%]",
 		"max-delay=1s..1.2s:2": "[1s 1.2s]",
 	} {
-		m, err := plan(t, lease, "pause=1").Map(t.Context(), verify.Grid{X: axis, Y: "max-pause=0s..1s:2"})
+		m, err := plan(lease, "pause=1").Map(t.Context(), verify.Grid{X: axis, Y: "max-pause=0s..1s:2"})
 		if err != nil {
 			t.Fatal(axis, err)
 		}
@@ -343,7 +326,7 @@ func TestAxesKeepTheirEndsAndRoundTheRest(t *testing.T) {
 func TestInterruptionClaimsNothing(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	p := plan(t, edited(t), "pause=1")
+	p := plan(edited(), "pause=1")
 	if got, err := p.Threshold(ctx, verify.Range{Flag: "max-pause"}); err != nil || got.Limit == nil || got.Stretches != nil {
 		t.Errorf("threshold: error %v in %+v", err, got)
 	}

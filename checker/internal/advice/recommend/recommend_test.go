@@ -1,33 +1,36 @@
 package recommend_test
 
 import (
+	"context"
 	"fmt"
-	"os"
+	"slices"
 	"strings"
 	"testing"
 
+	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
 
-// The lease is 10s, the work takes 6s, and a partition adds 1s. Only package verify can make a
-// check that runs, so the tests use its thin wrappers.
-var lease = verify.FromFS(os.DirFS("../testdata"), "lease.murphi")
+// lease returns a lease of 10s without some faults. The work takes 6s, and a partition adds 1s.
+func lease(without string, pairs ...string) *verify.Target {
+	return advicetest.Model("lease", append(pairs, advicetest.WithoutFaults(strings.Fields(without)...)...)...)
+}
 
-func recommendation(t *testing.T, target *verify.Target, req verify.Request) *report.Recommendation {
+const allButPauseAndPartition = "delay failover crash clock-jump restart loss"
+
+var noDrift = []string{"--! duration DRIFT", "--", "TTL/(1 + DRIFT), TTL/(1 - DRIFT)", "TTL, TTL"}
+
+func recommendation(t *testing.T, target *verify.Target, words string) *report.Recommendation {
 	t.Helper()
-	req.Timed = true
-	p, err := target.Plan(req)
-	if err != nil {
-		t.Fatal(err)
-	}
-	found, err := p.Tolerances(t.Context())
+	found, err := advicetest.Plan(target, "timed "+words).Tolerances(t.Context())
 	if err != nil || found.Limit != nil {
 		t.Fatal(err, found)
 	}
 	return found.Recommendation
 }
 
+// summary has the options, the flags that are set, and the figures that get worse.
 func summary(r *report.Recommendation) string {
 	if r == nil {
 		return "none"
@@ -43,6 +46,9 @@ func summary(r *report.Recommendation) string {
 			words = append(words, f.Figure+":"+f.Before+">"+f.After)
 		}
 	}
+	for _, kind := range r.NoLongerSurvived {
+		words = append(words, "loses "+kind)
+	}
 	if c := r.Concession; c != nil {
 		words = append(words, fmt.Sprintf("or %s without headroom %t, partition %t", c.Settings[0].After, c.Headroom, c.Partition))
 	}
@@ -51,50 +57,107 @@ func summary(r *report.Recommendation) string {
 
 // With a fifth of headroom, a pause P in a partition needs a lease above 7s + 1.2 P.
 func TestLeaseEqualsTheClosedForm(t *testing.T) {
-	const figuresOf8s = "pause:4s>2s delay:3.5s>1.5s drift:66.67%>33.34% clock-jump:4s>2s"
+	plain, drifting := lease(allButPauseAndPartition, noDrift...), lease(allButPauseAndPartition)
 	for _, c := range []struct {
-		req  verify.Request
-		want string
+		target      *verify.Target
+		words, want string
 	}{
-		{verify.Request{}, "none"},
-		{verify.Request{Pause: "2.499s"}, "--ttl 10s keep partition"},
-		{verify.Request{Pause: "2.5s"}, "--ttl 11s partition failover:10s>11s"},
-		{verify.Request{Pause: "1h"}, "no ttl of up to 1h is enough unconfirmed"},
-		{verify.Request{Params: map[string]string{"work": "20s"}}, "--ttl 25s failover:10s>25s"},
-		{verify.Request{MaxFailover: "10s"}, "--ttl 10s keep partition"},
-		{verify.Request{MaxFailover: "8s"}, "--ttl 8s trade shorter partition " + figuresOf8s},
-		{verify.Request{MaxFailover: "7s"}, "--ttl 8s trade shorter conflict partition unconfirmed " + figuresOf8s + " or 7s without headroom false, partition true"},
-		{verify.Request{MaxFailover: "6s"}, "--ttl 8s trade shorter conflict partition unconfirmed " + figuresOf8s},
-		{verify.Request{Pause: "1s", Faults: "restart=1"}, "no ttl of up to 1h is enough with --faults restart=1 unconfirmed"},
+		{plain, "", "none"},
+		{plain, "pause=2.499s", "--ttl 10s keep partition"},
+		{plain, "pause=2.5s", "--ttl 11s partition failover:10s>11s"},
+		{plain, "pause=1h", "no ttl of up to 1h is enough unconfirmed"},
+		{plain, "work=0s", "none"},
+		{plain, "work=20s", "--ttl 25s failover:10s>25s"},
+		{plain, "ttl=5s", "--ttl 7s failover:5s>7s"}, // nothing is required, but it is unsafe
+		{plain, "max-failover=10s", "--ttl 10s keep partition"},
+		{plain, "pause=2s max-failover=9s", "--ttl 10s keep conflict partition unconfirmed or 9s without headroom false, partition true"},
+		{plain, "pause=1.9s max-failover=9s", "--ttl 10s keep conflict partition unconfirmed or 9s without headroom true, partition false"},
+		{plain, "pause=1.9s max-failover=8s", "--ttl 10s keep conflict partition unconfirmed or 8s without headroom true, partition true"},
+		{lease("failover crash restart loss"), "max-failover=8s", "--ttl 8s trade shorter partition pause:4s>2s delay:3.5s>1.5s drift:66.67%>33.34% clock-jump:4s>2s"},
+		{drifting, "max-failover=6s", "--ttl 8s trade shorter conflict partition unconfirmed pause:4s>2s drift:66.67%>33.34%"},
+		{lease("delay failover crash clock-jump loss"), "pause=1s faults=restart=1", "no ttl of up to 1h is enough with --faults restart=1 unconfirmed"},
+		{lease("pause delay crash clock-jump restart loss partition", "[0, 50s]", "[0, 3s]"), "max-failover=8s", "--ttl 8s trade shorter drift:66.67%>33.34% loses failover"},
 	} {
-		if got := summary(recommendation(t, lease, c.req)); got != c.want {
-			t.Errorf("pause %q, failover %q, %v:\n got %s\nwant %s", c.req.Pause, c.req.MaxFailover, c.req.Params, got, c.want)
-		}
+		advicetest.Equal(t, c.words, summary(recommendation(t, c.target, c.words)), c.want)
 	}
+}
+
+func TestFiguresAreComparedInOrder(t *testing.T) {
+	var got []string
+	for _, f := range recommendation(t, lease(allButPauseAndPartition), "pause=3s").Figures {
+		got = append(got, fmt.Sprint(f.Figure, " ", f.Partition, " ", f.Before, ">", f.After, ";"))
+	}
+	advicetest.Equal(t, "from 10s to 11s", got,
+		"[pause false 4s>5s; pause true 3s>4s; work false 7s>8s; drift false 66.67%>83.34%; drift true 42.86%>57.15%; failover false 10s>11s;]")
+}
+
+func TestFailoverThatNoLeaseBoundsIsOnlyJudged(t *testing.T) {
+	unleased := lease("pause partition "+allButPauseAndPartition, "--! takeover TTL", "--! takeover 10s", "TTL", "HOLD")
+	advicetest.Equal(t, "in time", summary(recommendation(t, unleased, "max-failover=10s")), "keep unconfirmed")
+	if r := recommendation(t, unleased, "max-failover=9s"); r.Keep || !strings.HasPrefix(r.Obstacle, "no lease bounds the takeover") {
+		t.Errorf("too slow: got %s", summary(r))
+	}
+}
+
+func TestInterruptedSearchRecommendsNothing(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	found := advicetest.Must(advicetest.Plan(lease(allButPauseAndPartition), "pause=3s").Tolerances(ctx))
+	advicetest.Equal(t, "interrupted", summary(found.Recommendation), "undecided unconfirmed")
+}
+
+// settings lists each option's value before, in effect and after, with a "*" if it has a note.
+func settings(r *report.Recommendation) (all []string) {
+	for _, o := range r.Settings {
+		all = append(all, strings.TrimSuffix(o.Before+"="+o.InEffect, "=")+">"+o.After+strings.Repeat("*", min(len(o.Note), 1)))
+	}
+	return all
 }
 
 // A product has a deadline and an interval besides its lease. The slow tests of package verify
 // check such settings independently.
 func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
-	k8s, err := verify.Library("k8s")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range []struct {
-		req  verify.Request
-		want string
-	}{
-		{verify.Request{Outage: "60s"}, "[15s>150s 10s>100s 2s>20s] false"},
-		{verify.Request{Outage: "60s", MaxFailover: "120s"}, "[15s>100s 10s>75s 2s>2s] false"},
-		{verify.Request{MaxFailover: "20s"}, "[15s>15s 10s>10s 2s>1s] true"},
+	for words, want := range map[string]string{
+		"outage=20s outage-kind=silent": "[15s>120s 10s>80s 2s>16s 0s>5s*] false 0", // it needs a timeout for calls too
+		"outage=60s max-failover=120s":  "[15s>100s 10s>75s 2s>2s] false 0",
+		"max-failover=20s":              "[15s>15s 10s>10s 2s>1s] true 1",
 	} {
-		r := recommendation(t, k8s, c.req)
-		var changes []string
-		for _, o := range r.Settings {
-			changes = append(changes, o.Before+o.InEffect+">"+o.After)
+		r := recommendation(t, advicetest.Library("k8s"), words)
+		if got := fmt.Sprint(settings(r), r.Trade, len(r.Shortenings)); got != want || len(r.Varied) != 3 || r.Command == "" || r.Caution != "" {
+			t.Errorf("%s: got %s after varying %v, want %s", words, got, r.Varied, want)
 		}
-		if got := fmt.Sprint(changes, r.Trade); got != c.want || len(r.Varied) != 3 || r.Command == "" {
-			t.Errorf("outage %q, failover %q: got %s after varying %v, want %s", c.req.Outage, c.req.MaxFailover, got, r.Varied, c.want)
+	}
+}
+
+func TestProductsRulesLimitItsSettings(t *testing.T) {
+	for _, c := range []struct{ product, words, want string }{
+		// The lease lasts for at least four heartbeats.
+		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
+		// The deadline is a number of retries.
+		{"consul", "outage=5s health-check=off", "[15s>15s 0>4] 2 [MonitorRetryTime]"},
+		// Nothing is required, but a partition is unsafe. The deadline allows for seven addresses.
+		{"patroni", "ttl=20 retry_timeout=10", "[20>60 10=9>9 10=1>1] 1 []"},
+		{"patroni", "retry_timeout=4 outage=1s", "[30>50 4>7* 10>15] 3 []"},
+	} {
+		r := recommendation(t, advicetest.Library(c.product), c.words)
+		advicetest.Equal(t, c.product+" "+c.words, fmt.Sprint(settings(r), len(r.Varied), r.Fixed), c.want)
+		worse := slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure == "outage" })
+		if worse != r.Trade || (r.Remedy.Advice != "") != (c.product == "patroni" && r.Outage != "") {
+			t.Errorf("%s %s: %s, with the remedy %v", c.product, c.words, summary(r), r.Remedy)
+		}
+		if asked := r.Outage+r.MaxFailover != ""; strings.Contains(r.Command, "--faults partition=1") == asked {
+			t.Errorf("%s %s is confirmed by %s", c.product, c.words, r.Command)
+		}
+	}
+}
+
+func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
+	for _, c := range []struct{ product, words, obstacle, option string }{
+		{"consul", "pause=60s", "no durations make the pause safe", "health-check"},
+		{"patroni", "failsafe_mode=true pause=1s", "the model does not cover --failsafe_mode true", ""},
+	} {
+		if r := recommendation(t, advicetest.Library(c.product), c.words); r.Options != "" || r.Obstacle != c.obstacle || r.Remedy.Option != c.option {
+			t.Errorf("%s %s: got %s, with the remedy %v", c.product, c.words, summary(r), r.Remedy)
 		}
 	}
 }

@@ -236,3 +236,14 @@ func TestMap(t *testing.T) {
 	defer func() { equal(t, "the caller recovers", recover(), "failed") }()
 	subject.Together(c, func() { meeting <- true; panic("failed") }, func() { <-meeting; panic("failed") })
 }
+
+func TestBelievesMustBeObserved(t *testing.T) {
+	for header, want := range map[string]bool{
+		"believes(c: client): boolean;  --! observe": true,
+		"believes(c: client): boolean;":              false,
+		"holds(c: client): boolean;  --! observe":    false,
+	} {
+		m := config(t, "type client: scalarset(2); var x: boolean;\nfunction "+header+"\nbegin return x; end;\nstartstate x := false; end;", request.Request{}).Model
+		equal(t, header, subject.Believes(m) != nil, fmt.Sprint(want))
+	}
+}

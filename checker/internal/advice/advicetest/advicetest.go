@@ -1,0 +1,93 @@
+// Package advicetest plans checks for the tests of the advice packages. Only package verify
+// can make a check that runs, so those tests go through its thin wrappers.
+package advicetest
+
+import (
+	"embed"
+	"fmt"
+	"strconv"
+	"strings"
+	"sync"
+	"testing"
+
+	"lockcheck/checker/verify"
+)
+
+// Must panics on an error, and otherwise returns v.
+func Must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// Equal reports an error unless got prints as want.
+func Equal(t *testing.T, what string, got any, want string) {
+	t.Helper()
+	if fmt.Sprint(got) != want {
+		t.Errorf("%s:\n got %v\nwant %s", what, got, want)
+	}
+}
+
+var library sync.Map
+
+// Library returns a protocol or product of the library. It opens each only once.
+func Library(name string) *verify.Target {
+	target, ok := library.Load(name)
+	if !ok {
+		target, _ = library.LoadOrStore(name, Must(verify.Library(name)))
+	}
+	return target.(*verify.Target)
+}
+
+//go:embed testdata
+var models embed.FS
+
+// Model is [Text] for one of the models in testdata, whose results are known in closed form.
+func Model(name string, pairs ...string) *verify.Target {
+	return Text(string(Must(models.ReadFile("testdata/"+name+".murphi"))), pairs...)
+}
+
+// Text returns a model with pairs of old and new text replaced. It panics if an old text is missing.
+func Text(text string, pairs ...string) *verify.Target {
+	for i := 0; i < len(pairs); i += 2 {
+		if !strings.Contains(text, pairs[i]) {
+			panic("the model lacks " + strconv.Quote(pairs[i]))
+		}
+	}
+	return verify.FromText("m.murphi", strings.NewReplacer(pairs...).Replace(text))
+}
+
+// Plan plans a check with flags that are written as words: "timed faults=pause=1 clients=3".
+func Plan(target *verify.Target, words string) *verify.Plan {
+	req := verify.Request{Params: map[string]string{}}
+	texts := map[string]*string{
+		"faults": &req.Faults, "pause": &req.Pause, "delay": &req.Delay,
+		"outage": &req.Outage, "outage-kind": &req.OutageKind, "max-failover": &req.MaxFailover,
+	}
+	switches := map[string]*bool{"timed": &req.Timed, "fair": &req.Fair, "prove": &req.Prove, "no-fencing": &req.NoFencing}
+	for word := range strings.FieldsSeq(words) {
+		switch flag, value, _ := strings.Cut(word, "="); {
+		case texts[flag] != nil:
+			*texts[flag] = value
+		case switches[flag] != nil:
+			*switches[flag] = true
+		case flag == "property":
+			req.Properties = append(req.Properties, value)
+		case flag == "max-states":
+			req.MaxStates = Must(strconv.ParseInt(value, 10, 64))
+		default:
+			req.Params[flag] = value
+		}
+	}
+	return Must(target.Plan(req))
+}
+
+// WithoutFaults returns the pairs for [Text] that disable the rules of some kinds of fault. A survey
+// of tolerances compiles the model once for each kind, so it is then much faster.
+func WithoutFaults(kinds ...string) (pairs []string) {
+	for _, kind := range kinds {
+		pairs = append(pairs, "--! fault "+kind, "\n false &")
+	}
+	return pairs
+}
