@@ -18,6 +18,8 @@ func TestReadBaselineNamesCauseAndLine(t *testing.T) {
 		{head + `"check": []}`, `line 2: invalid baseline: unknown field "check"`},
 		{head + "\"checks\": []}\n{}", "line 3: invalid baseline: invalid character '{'"},
 		{head + `"checks": [{"name": "a", "verdict": "sure"}]}`, `the verdict "sure"`},
+		{head + `"checks": [` + check + ", {}]}", "check 2 has no name"},
+		{head + "\"checks\": \"a\n\"}", "line 2: invalid baseline: invalid character"},
 		{head + `"checks": [` + check + "," + check + "]}", `duplicate check "a"`},
 		{head + "\"checks\": 1\n}", "line 2: invalid baseline: checks: unexpected number"},
 		{head + `"checks": [{"counts": {"states": "many"}}]}`, "line 2: invalid baseline: checks.counts.states: unexpected string"},

@@ -172,3 +172,48 @@ func TestCellRecordsThePropertiesThatAreSureToHold(t *testing.T) {
 		}
 	}
 }
+
+func TestCellSaysIfItIsVacuous(t *testing.T) {
+	vacuous := report.CaveatList{{Kind: report.CaveatVacuous}}
+	cases := []struct {
+		report.MatrixCell
+		caveats   report.CaveatList
+		why, want string
+	}{
+		{report.MatrixCell{Verdict: "safe"}, nil, "", "SAFE"},
+		{report.MatrixCell{Verdict: "safe"}, vacuous, "", "SAFE (vacuous)"},
+		{report.MatrixCell{Verdict: "safe"}, nil, report.NoWrite, "SAFE (vacuous)"},
+		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.Untested}}, vacuous, "", "SAFE (untested, vacuous)"},
+		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}}, vacuous, "", "SAFE (n/a)"},
+		{report.MatrixCell{Verdict: "unsafe", Property: "p"}, vacuous, "", "UNSAFE (p)"},
+	}
+	table, checks := &report.Matrix{}, &report.Comparison{}
+	for i, c := range cases {
+		table.Rows = append(table.Rows, report.MatrixRow{Cells: []report.MatrixCell{c.MatrixCell}})
+		checks.Checks = append(checks.Checks, report.Compared{Name: fmt.Sprint(i), Caveats: c.caveats, Report: &report.Report{Result: result(), Vacuous: c.why}})
+	}
+	b, err := report.BaselineOfTable(table, checks)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, c := range cases {
+		if got := b.Checks[i].Cell; got != c.want {
+			t.Errorf("got %s, want %s", got, c.want)
+		}
+	}
+}
+
+func TestUnabridgedRestoresACopy(t *testing.T) {
+	short, full := &report.Report{}, &report.Report{}
+	whole, abridged := &report.Compared{Report: full}, &report.Compared{Report: short, Restore: func() *report.Report { return full }}
+	if whole.Unabridged() != whole || abridged.Unabridged().Report != full || abridged.Report != short {
+		t.Error("want the full report, and the check unchanged")
+	}
+}
+
+func TestSliceIsNotComparedWithABaselineWithoutCounts(t *testing.T) {
+	b, c := &report.Baseline{Checks: []report.BaselineCheck{{Name: "a", Verdict: "safe"}}}, comparison(with(result(), func(r *checker.Result) { r.Sliced = true }))
+	if b.Compare(c, true); c.Tally() != passes || b.Uncompared != nil {
+		t.Errorf("got %+v, without comparing %v", c.Tally(), b.Uncompared)
+	}
+}

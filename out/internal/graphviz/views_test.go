@@ -278,3 +278,35 @@ func TestFoldShortensLongLabels(t *testing.T) {
 		}
 	}
 }
+
+func TestTimeAxisDrawsItsLinesAndBoxesWithinTheirCells(t *testing.T) {
+	r, q := violation("enters", "waits", "fails")
+	q.Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1), big.NewRat(4e9, 1)}
+	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
+	picture := find(t, draw(t, graphviz.Lanes, r, q), "enters").attributes
+	lines := regexp.MustCompile(`<TD WIDTH="(\d+)"[^>]*><TABLE[^>]* FIXEDSIZE="TRUE" WIDTH="(\d+)" HEIGHT="(\d+)"`).FindAllStringSubmatch(picture, -1)
+	for _, m := range lines {
+		if m[1] != m[2] || m[3] == "0" {
+			t.Errorf("a cell of width %s has a line of %s by %s", m[1], m[2], m[3])
+		}
+	}
+	if len(lines) == 0 || !strings.Contains(picture, "ROUNDED") || !strings.Contains(picture, `BALIGN="LEFT"`) || strings.Contains(picture, `=""`) {
+		t.Errorf("want lines, boxes and aligned text, and no empty attribute, in %s", picture)
+	}
+}
+
+func TestOnlyAFaultOnAnEdgeHasABackground(t *testing.T) {
+	r, q := violation("acquires", "stalls", "overwrites")
+	q.Trace.Steps[1].Fault = "pause"
+	f := star(2)
+	f.Shown, f.Path = q, []int{0, 1, 2}
+	all := draw(t, graphviz.Folded, r, f)
+	for text, want := range map[string]bool{"acquires": false, "stalls": true} {
+		if e := find(t, all, text); strings.Contains(e.attributes, `BGCOLOR="#`) != want || strings.Contains(e.attributes, `BGCOLOR=""`) {
+			t.Errorf("got %v", e)
+		}
+	}
+	if first := find(t, all, "acquires"); first.from != find(t, all, "START").from {
+		t.Errorf("the run starts at %s", first.from)
+	}
+}

@@ -195,7 +195,7 @@ func TestFindingsHaveTheirLeastDepth(t *testing.T) {
 			{"no-deadlock", here, "", 0},
 			{"no-run-time-error", "false", `rule "Divide" (` + here + `) & 1 / (x - x) = 1 ==> begin x := 0; end;`, 0},
 			{"assertion", "false", `rule "Assert" ` + here + ` ==> begin assert false "assertion"; end;`, 1},
-			{"statement", "false", `rule "Cover" ` + here + ` ==> begin cover true "statement"; end;`, 1},
+			{"statement", "false", `rule "Cover" ` + here + ` ==> begin cover false "other"; cover true "statement"; end;`, 1},
 		} {
 			t.Run(fmt.Sprint(c.name, spot), func(t *testing.T) {
 				everyWay(t, cube(c.halts, c.rest), func(t *testing.T, s search) {
@@ -347,8 +347,11 @@ func mustEndAtAWholeLevel(t *testing.T, r *bfs.Result, kind string) {
 
 func TestMemoryLimit(t *testing.T) {
 	s := search{Program: load(t, cube("false", ""))}
-	s.Store.Tuning, s.Store.Memory = &tiny, 400
-	mustEndAtAWholeLevel(t, s.run(t), bfs.LimitMemory)
+	s.Store.Tuning, s.Store.Memory = &tiny, 1000
+	r := s.run(t)
+	if mustEndAtAWholeLevel(t, r, bfs.LimitMemory); r.Limit.Depth < 1 {
+		t.Errorf("the memory suffices for the first levels, but the limit is %v", r.Limit)
+	}
 	s.Store.Spill = func() (store.Directory, error) { return &files{}, nil }
 	mustEqualPlainSearch(t, s.run(t))
 }
@@ -384,6 +387,39 @@ func TestResumeAfterAFullDisk(t *testing.T) {
 	if depthOf(r, "near") != 2 || depthOf(r, "early") != 1 {
 		t.Errorf("the findings before the checkpoint are now %v", r.Found)
 	}
+}
+
+func TestCheckpointWithOtherCountersIsRejected(t *testing.T) {
+	s := search{Program: load(t, cube("false", `cover "early" at(1, 0, 0);`))}
+	s.Store, s.MaxDepth = store.Config{Tuning: &tiny, Run: &store.RunDir{Directory: &files{}, Resume: true}}, new(0)
+	var err error
+	if s.Manifest, err = store.OpenRun(s.Store.Run, s.Words()); err != nil {
+		t.Fatal(err)
+	}
+	s.run(t)
+	intact := string(s.Manifest.Tally)
+	for _, list := range []string{"Enabled", "Taken", "Violated", "Reached"} {
+		s.Manifest.Tally = []byte(strings.Replace(intact, list+`":[`, list+`":[0,`, 1))
+		if _, err := s.try(t.Context()); !errors.Is(err, store.ErrMismatch) {
+			t.Errorf("with one more of %s: error %v", list, err)
+		}
+	}
+}
+
+func TestRunningOutOfTokensIsReported(t *testing.T) {
+	const text = "const TOP: 2;\ntype token: 0..TOP;  --! ordinal\nvar last: token; startstate last := 0; end; rule last < TOP ==> last := last + 1; end;"
+	p, _ := vm.Load(fstest.MapFS{"m.murphi": {Data: []byte(text)}}, "m.murphi", vm.Options{Ranks: vm.Off})
+	for partitions := range 3 {
+		if r := (search{Program: p, workers: 2, partitions: partitions}).run(t); !r.TopBit || r.States != 3 {
+			t.Errorf("%d partitions: out of tokens %t after %d states", partitions, r.TopBit, r.States)
+		}
+	}
+}
+
+func TestEveryStartStateReachesItsPartition(t *testing.T) {
+	everyWay(t, `var x: 0..999; ruleset i: 0..49 do startstate x := 20 * i; end; end; liveness "keeps the level" true;`, func(t *testing.T, s search) {
+		mustEqualPlainSearch(t, s.run(t))
+	})
 }
 
 // files is a directory and a bucket in memory.
@@ -435,11 +471,17 @@ func (f *files) Sync([]string) error                    { return nil }
 // cluster runs each task when it is awaited.
 type cluster struct {
 	search search
+	onStop func() // may be nil
 	files
 }
 
 func (c *cluster) Partitions() int { return c.search.partitions }
-func (c *cluster) Stop()           {}
+
+func (c *cluster) Stop() {
+	if c.onStop != nil {
+		c.onStop()
+	}
+}
 
 func (c *cluster) Await(ctx context.Context, t bfs.Task) ([]byte, error) {
 	if err := bfs.RunTask(ctx, c.search.pool(1), c.search.Store, c, t); err != nil {

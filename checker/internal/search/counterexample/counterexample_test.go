@@ -50,11 +50,20 @@ ruleset c: client; i: 0..1 do startstate begin clear at; clear up; at[c] := i; x
 	return b.String()
 }
 
+// padded makes the states of a model with a variable x several words long.
+func padded(text string) string {
+	return strings.NewReplacer("\nvar ", "\nvar padding: array [0..2] of 0..1000000000; ", "startstate begin", "startstate begin for k: 0..2 do padding[k] := 1 + k; end;").Replace(text) +
+		"\nrule \"Pad\" padding[0] = 0 ==> begin for k: 0..2 do padding[k] := 1000000000 - x; end; end;"
+}
+
 func explore(t *testing.T, text string, symmetry vm.Switch, deadlock bool) counterexample.Config {
 	t.Helper()
 	p, diags := vm.Load(fstest.MapFS{"m.murphi": {Data: []byte(text)}}, "m.murphi", vm.Options{Faults: murphi.FaultSet{Mode: murphi.FaultsAll}, Symmetry: symmetry})
 	if diags.HasErrors() {
 		t.Fatal(diags)
+	}
+	if strings.Contains(text, "padding") && p.Words() < 2 {
+		t.Fatal("the padding takes no room")
 	}
 	pool := worker.NewPool(p, property.NewTable(p, p.Tree, deadlock), 2, false)
 	r, err := bfs.Run(t.Context(), pool, bfs.Options{Progress: func(*bfs.Result, int, int64, float64) {}})
@@ -187,7 +196,11 @@ func runOf(p *counterexample.Path) run { return append(run{p.Start}, p.Steps...)
 func TestRunsEqualAnEnumeration(t *testing.T) {
 	compared := 0
 	for seed := range uint64(20) {
-		t.Run(fmt.Sprint(seed), func(t *testing.T) { compared += mustEqualAllRuns(t, randomModel(seed), false, 4) })
+		text := randomModel(seed)
+		if seed%2 == 1 {
+			text = padded(text)
+		}
+		t.Run(fmt.Sprint(seed), func(t *testing.T) { compared += mustEqualAllRuns(t, text, false, 4) })
 	}
 	if compared < 30 {
 		t.Errorf("only %d violations were shallow enough to compare", compared)
@@ -214,21 +227,38 @@ func TestRunsAtTheEdges(t *testing.T) {
 		"fails in a wide level": fmt.Sprintf(start, "") + fan + `rule "Fail" x = 39 ==> begin error "late"; end;`,
 	} {
 		t.Run(name, func(t *testing.T) {
-			if mustEqualAllRuns(t, clients+text, name == "deadlock", 2) != 1 {
+			if mustEqualAllRuns(t, padded(clients+text), name == "deadlock", 2) != 1 {
 				t.Error("want one violation")
 			}
 		})
 	}
 }
 
+func TestFailuresOfDifferentPropertiesStayApart(t *testing.T) {
+	const start = "ruleset c: client; i: 0..1 do startstate begin clear done; x := 0; %s end; end;\n"
+	const step = `ruleset c: client do rule "Step" x < 2 ==> begin %s x := x + 1; done[c] := true; end; end;` + "\n"
+	for name, text := range map[string]string{
+		"two in start states":      fmt.Sprintf(start, `assert i = 0 "first"; assert i = 1 "second";`),
+		"a start state and a step": fmt.Sprintf(start, `assert i = 1 "start";`) + fmt.Sprintf(step, `assert x = 0 "step";`),
+		"two in steps":             fmt.Sprintf(start, "") + fmt.Sprintf(step, `assert !done[c] "again"; assert x = 0 "other";`),
+		"an invariant that fails":  fmt.Sprintf(start, "") + fmt.Sprintf(step, "") + `invariant "divides" 1 / (2 - x) >= 0; invariant "small" x < 1;`,
+	} {
+		t.Run(name, func(t *testing.T) {
+			if mustEqualAllRuns(t, clients+text, false, 2) < 2 {
+				t.Error("want two violations")
+			}
+		})
+	}
+}
+
 func TestRunToAStuckState(t *testing.T) {
-	c := explore(t, `
+	c := explore(t, padded(`
 var x: 0..5;
 startstate begin x := 0; end;
 ruleset n: 1..3 do rule "Leave" x = 0 ==> begin x := n; end; end;
 rule "Return" x != 2 ==> begin x := 0; end;
 liveness "returns" x = 0;
-`, vm.Off, false)
+`), vm.Off, false)
 	var err error
 	if c.Liveness, err = liveness.Decide(t.Context(), c.Result, liveness.Limits{}, func(int, int64) {}); err != nil {
 		t.Fatal(err)

@@ -2,7 +2,9 @@ package liveness_test
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"io/fs"
 	"math/rand/v2"
 	"slices"
 	"strings"
@@ -156,17 +158,35 @@ func level(t *testing.T, r *bfs.Result, depth int) (all []uint64) {
 	return all
 }
 
-// The first level has more open states than one batch, and each takes several words.
+// The first level has more open states than one batch, and more successors than one lookup.
 func TestStuckStatesOfSeveralWords(t *testing.T) {
-	r := explore(t, load(t, `
+	p := load(t, `
 var id: 0..599; a: array [0..3] of 0..4000000000;
 ruleset i: 0..599 do startstate begin id := i; clear a; end; end;
-rule id % 100 != 7 & a[0] = 0 ==> begin for j: 0..3 do a[j] := 4000000000 - id; end; end;
+ruleset k: 0..2 do rule id % 100 != 7 & a[0] = 0 ==> begin for j: 0..3 do a[j] := 4000000000 - id; end; end; end;
+invariant "first" true;
+cover "second" true;
 liveness "filled" a[3] != 0;
-`, 0), 1, 1024)
-	var stuck int64
-	if _, err := liveness.Decide(t.Context(), r, ample, func(_ int, n int64) { stuck = n }); err != nil || r.Words < 2 || stuck != 6 {
-		t.Errorf("%d states of %d words are stuck, want 6: %v", stuck, r.Words, err)
+`, 0)
+	for _, chunkStates := range []int{1024, 5} { // in batches, and singly
+		for _, limits := range []liveness.Limits{ample, {}} {
+			r := explore(t, p, 1, chunkStates)
+			a, err := liveness.Decide(t.Context(), r, limits, func(int, int64) {})
+			if err != nil || r.Words < 2 {
+				t.Fatal(err, r.Words)
+			}
+			states := level(t, r, 0)
+			stuck, err := a.Stuck(r.Workers[0], 1, states)
+			if err != nil || len(stuck) != 600 {
+				t.Fatal(err, len(stuck))
+			}
+			values := make([]int64, 5)
+			for i, got := range stuck {
+				if p.Unpack(states[i*r.Words:][:r.Words], values); got != (values[0]%100 == 7) {
+					t.Errorf("chunks of %d, %+v: state %d is stuck: %t", chunkStates, limits, values[0], got)
+				}
+			}
+		}
 	}
 }
 
@@ -183,6 +203,71 @@ liveness "acquires again" busy;
 `, vm.Off), 1, 256)
 	if _, err := liveness.Decide(t.Context(), r, ample, func(int, int64) {}); err != nil || !r.TopBit || r.Found.Any() {
 		t.Errorf("error %v, out of tokens %t, findings %v", err, r.TopBit, r.Found)
+	}
+}
+
+func TestStuckStateIsFoundAlthoughOthersRunOutOfTokens(t *testing.T) {
+	r := explore(t, load(t, `
+const TOP: 3;
+type token: 0..TOP;  --! ordinal
+var issued: token; dead: boolean;
+startstate begin issued := 0; dead := false; end;
+rule "Acquire" !dead & issued < TOP ==> begin issued := issued + 1; end;
+rule "Die" issued = 0 ==> begin dead := true; end;
+liveness "lives" !dead;
+`, vm.Off), 1, 256)
+	if _, err := liveness.Decide(t.Context(), r, ample, func(int, int64) {}); err != nil || !r.TopBit || r.Found.Violated[0] != 1 {
+		t.Errorf("error %v, out of tokens %t, findings %v", err, r.TopBit, r.Found)
+	}
+}
+
+// spy counts how often the store numbers states, and can fail to.
+type spy struct {
+	store.Store
+	lookups, failAt int
+}
+
+func (s *spy) Locate(worker int, states []uint64, numbers []int64) error {
+	if s.lookups++; s.lookups == s.failAt {
+		return fs.ErrInvalid
+	}
+	return s.Store.Locate(worker, states, numbers)
+}
+
+// decideWithSpy analyses a model in which some states are stuck.
+func decideWithSpy(t *testing.T, p *vm.Program, limits func(states int64) liveness.Limits, failAt int) (lookups int, err error) {
+	t.Helper()
+	r := explore(t, p, 1, 256)
+	s := &spy{Store: r.Store, failAt: failAt}
+	r.Store = s
+	_, err = liveness.Decide(t.Context(), r, limits(r.States), func(int, int64) {})
+	return s.lookups, err
+}
+
+func TestMemoryIsUsedIfItSuffices(t *testing.T) {
+	p := load(t, randomModel(0), 0)
+	lookups := func(missing, cache int64) int {
+		n, err := decideWithSpy(t, p, func(states int64) liveness.Limits {
+			return liveness.Limits{IndexBytes: 16*states - missing, CacheBytes: cache}
+		}, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return n
+	}
+	if indexed, cached, neither := lookups(0, 0), lookups(1, 1<<20), lookups(1, 0); indexed != 0 || cached == 0 || cached >= neither {
+		t.Errorf("the store numbers states %d times with an index, %d with a cache, and %d with neither", indexed, cached, neither)
+	}
+}
+
+func TestEveryErrorOfTheStoreIsReturned(t *testing.T) {
+	p := load(t, `var x: 0..3; startstate x := 0; end; rule x < 3 ==> x := x + 1; end; liveness "early" x = 2;`, 0)
+	none := func(int64) liveness.Limits { return liveness.Limits{} }
+	lookups, _ := decideWithSpy(t, p, none, 0)
+	for failAt := 1; failAt <= lookups; failAt++ {
+		if _, err := decideWithSpy(t, p, none, failAt); !errors.Is(err, fs.ErrInvalid) {
+			t.Errorf("lookup %d of %d fails, but the error is %v", failAt, lookups, err)
+		}
 	}
 }
 
