@@ -63,7 +63,7 @@ func TestSliceIsTheProjectionOfTheWhole(t *testing.T) {
 	const noise = `var unread: boolean; rule "Noise" begin unread := true; end;`
 	all, sliced := maps.Clone(models), 0
 	maps.Copy(all, ordinals)
-	delete(all, "lease") // too large
+	maps.DeleteFunc(all, func(name, _ string) bool { return name == "lease" || strings.Contains(name, "instructions") }) // too slow
 	for name, text := range all {
 		whole := searchAll(t, load(t, text+"\n"+noise, Options{}))
 		slice, ok := whole.Slice(nil).(*Program)

@@ -132,6 +132,8 @@ func TestFaultSetShowsItsMostSevereViolationOrElseAWitness(t *testing.T) {
 		{plan(early, "faults=crash=1 max-states=1 property=no-flood property=dry"), "[ --faults crash=1 --first: dry;]"},
 		{plan(onlyWithLoss, "faults=delay=2,loss"), "[ --faults delay=1,loss=1: dry;]"},
 		{plan(onlyWithLoss, "faults=delay=2"), "[]"},
+		{plan(editedDam(`"dry" !wet;`, "\"dry\" --! when-fault crash,loss\n level != 1;", "level > HEIGHT", "false"), "faults=delay=1,crash=1,loss=1"),
+			"[ --faults delay=1,crash=1: dry;  --faults delay=1,loss=1: dry;]"},
 		{plan(editedDam("--! fault delay", "--", "--! fault crash", "--", "--! fault loss", "--"), ""), "[: no-flood;]"},
 	} {
 		var got []string
@@ -190,6 +192,12 @@ func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
 			t.Errorf("%q with %s: got %s, want %s", c.edits, c.words, got, c.want)
 		}
 	}
+}
+
+func TestExampleIsTheViolationThatACheckWithoutTheSafeguardShows(t *testing.T) {
+	// Without the wall, the flood comes first, but only the wet ground is due to a flag.
+	m := editedDam("LEAK & drops < 3", "LEAK & level > HEIGHT & drops < 3", "--! line S1 say \"it spills\"", "--! line S1", `"Drip"`, "\"Drip\" --! line S1\n")
+	equal(t, "example", example(t, plan(m, "faults=crash=1 wall=high leak=true")), "without --wall high, the same race violates dry: Storm Hold Hold Hold")
 }
 
 func TestExampleEndsAtTheLastStepThatDiffers(t *testing.T) {

@@ -310,3 +310,65 @@ func TestOnlyAFaultOnAnEdgeHasABackground(t *testing.T) {
 		t.Errorf("the run starts at %s", first.from)
 	}
 }
+
+func number(text string) float64 {
+	n, _ := strconv.ParseFloat(text, 64)
+	return n
+}
+
+var cellWidth = regexp.MustCompile(`<TD WIDTH="(\d+)"`)
+
+// A character takes about 7 points.
+func TestCellsAreAboutAsWideAsTheirLongestLine(t *testing.T) {
+	r, q := violation(strings.Repeat("word ", 40), "ends")
+	r.Owners, q.Trace.Start.Vars = report.Owners{"key": report.Node}, []checker.Var{{Path: "key[n1]"}} // with nodes, lanes have captions
+	q.Trace.Steps[1].Line, q.Trace.Steps[1].Args = "S1", []checker.Arg{{Value: "n1"}}
+	for name, all := range map[string][]element{
+		"lanes": draw(t, graphviz.Lanes, r, q), "trace": draw(t, graphviz.Trace, r, q), "search": draw(t, graphviz.Search, r, &report.SearchTree{Shown: q}),
+	} {
+		cell := find(t, having(all, "<TD"), "word word").attributes
+		longest := len(slices.MaxFunc(tag.Split(cell[strings.Index(cell, "<TD"):strings.Index(cell, "</TD")], -1), func(a, b string) int { return len(a) - len(b) }))
+		if perCharacter := number(cellWidth.FindStringSubmatch(cell)[1]) / float64(longest); perCharacter < 7 || perCharacter > 10.5 {
+			t.Errorf("%s: %.1f points for each of %d characters", name, perCharacter, longest)
+		}
+	}
+}
+
+func TestCaptionsOfASearchStayBesideItAndWithinItsHeight(t *testing.T) {
+	r, q := violation(slices.Repeat([]string{strings.Repeat("word ", 40)}, 70)...)
+	levels := slices.Repeat([]report.SearchLevel{{States: 1}}, 71)
+	all := draw(t, graphviz.Search, r, &report.SearchTree{Levels: levels, Shown: q, Path: make([]int, 71)})
+	_, top := position(find(t, all, "1. word"))
+	last := find(t, all, "70. ")
+	x, bottom := position(last)
+	if gap := x - number(cellWidth.FindStringSubmatch(last.attributes)[1])/2 - 340; gap < 0 || gap > 20 || top-bottom > 1400 || strings.Contains(last.attributes, "<BR") {
+		t.Errorf("the captions run from %v to %v, %v points from the tree, and end with %v", top, bottom, gap, last)
+	}
+}
+
+func TestLifelineHasNoGapBesideAStep(t *testing.T) {
+	r, q := violation("enters", "waits", "fails")
+	q.Trace.Steps[1].Actor = "B"
+	q.Trace.Start.Observed = []checker.Observation{{Func: "believes", Arg: "A", Value: "true"}, {Func: "believes", Arg: "B", Value: "false"}}
+	for i := range q.Trace.Steps {
+		q.Trace.Steps[i].State.Observed = q.Trace.Start.Observed
+	}
+	joints := having(draw(t, graphviz.Lanes, r, q), `height="0.04"`)
+	columns := ""
+	for _, e := range joints {
+		if number(e.attribute("width")) < 0.2 {
+			columns += e.attribute("group")
+		}
+	}
+	if columns != "101" {
+		t.Errorf("want a small joint in the other client's column at each step: %v", joints)
+	}
+	says(t, graphviz.Trace, r, q, "!the lock afterwards") // it is not known who holds it
+}
+
+func TestFoldOmitsARunThatItCannotPlace(t *testing.T) {
+	r, q := violation("first", "second", "third")
+	f := star(1)
+	f.Shown, f.Path = q, []int{0}
+	says(t, graphviz.Folded, r, f, "!1. first")
+}

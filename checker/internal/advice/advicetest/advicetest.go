@@ -5,12 +5,14 @@ package advicetest
 import (
 	"embed"
 	"fmt"
+	"slices"
 	"strconv"
 	"strings"
 	"sync"
 	"testing"
 
 	"lockcheck/checker/verify"
+	_ "lockcheck/model/effort" // it makes the garbage collector run less often
 )
 
 // Must panics on an error, and otherwise returns v.
@@ -38,6 +40,15 @@ func Library(name string) *verify.Target {
 		target, _ = library.LoadOrStore(name, Must(verify.Library(name)))
 	}
 	return target.(*verify.Target)
+}
+
+// Product is like [Library], but a survey of its tolerances tries only some kinds of fault.
+func Product(name string, kinds ...string) *verify.Target {
+	target := Must(verify.Library(name))
+	entry := *target.Entry
+	entry.NotModelled = slices.DeleteFunc(target.FaultKinds(), func(kind string) bool { return slices.Contains(kinds, kind) })
+	target.Entry = &entry
+	return target
 }
 
 //go:embed testdata

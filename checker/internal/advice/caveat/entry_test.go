@@ -224,3 +224,48 @@ func TestRunTimeErrorBehindFiguresNamesItsLine(t *testing.T) {
 		}
 	}
 }
+
+func TestProductWithOtherParametersStatesTheModelsAssumption(t *testing.T) {
+	e := specs.Entry{Params: map[string]string{"nodes": "1"}, Assumes: specs.Assumption{That: "the product works"}}
+	untimed := []string{`--! leaves-out "lost responses"`, `--! assumes-untimed "the model works"`}
+	says(t, listed(e, small, untimed...), "faults=crash", "SAFE assumes that the product works")
+	e.Base = "small"
+	says(t, listed(e, small, untimed...), "faults=crash", "SAFE assumes that the product works")
+	says(t, listed(e, small, untimed...), "faults=crash nodes=2", "SAFE assumes that the model works", "!the product works")
+}
+
+func TestOnlyTheLibrarysFencingByAFlagAddsAPrecondition(t *testing.T) {
+	const atomic = "storage checks the token atomically"
+	guarded := []string{"const\n", "type guard_t: enum { none, fencing, other };\nconst\n  GUARD: none;  --! param guard \"a check\"\n"}
+	says(t, listed(specs.Entry{}, small, guarded...), "faults=crash guard=fencing", atomic)
+	says(t, listed(specs.Entry{}, small, guarded...), "faults=crash guard=other", "!"+atomic)
+	says(t, edited(small, guarded...), "faults=crash guard=fencing", "!"+atomic)
+}
+
+func TestVacuityCountsOnlyWhatCouldHappen(t *testing.T) {
+	const vacuous, missed = `never reached "danger"`, "never exercised"
+	says(t, edited(small, `"Run" true`, "\"Run\" --! role accept\n true"), "faults=crash", "!"+report.NoWrite)
+	says(t, edited(small, `cover "someone is down"`, "cover \"someone is down\" --! when SPARE\n"), "faults=none", "!"+missed)
+	says(t, edited(small, `cover "someone is down"`, "cover \"someone is down\" --! when SPARE\n"), "faults=none spare=true", missed)
+	// Neither a rule without a client nor one with a single number shows that a client is alone.
+	says(t, edited(small, `invariant "sane"`, "rule true ==> begin end;\nruleset i: 0..0 do rule true ==> begin end; end;\ninvariant \"sane\""), "faults=crash", "!"+vacuous)
+}
+
+func TestIgnoredSettingIsNotShownBesideACounterexample(t *testing.T) {
+	for invariant, want := range map[string]bool{"down[c] | !down[c]": true, "!down[c]": false} {
+		r := advicetest.Must(plan(edited(small, "down[c] | !down[c]", invariant), "faults=crash spare=true").Check(t.Context()))
+		if len(r.CaveatList.Of(report.CaveatIgnored)) != 1 || strings.Contains(fmt.Sprint(r.Caveats), "no effect") != want {
+			t.Errorf("%v: %q of %q", r.Result.Verdict, r.Caveats, r.CaveatList)
+		}
+	}
+}
+
+func TestScopeExplainsTheModel(t *testing.T) {
+	m := edited(small, "var down", "var line: 0..1;  --! role queue\n  down", `cover "danger"`, "--! means \"all is well\"\ninvariant \"told\" true;\ncover \"danger\"")
+	r := plan(m, "faults=crash clients=3").Report()
+	advicetest.Equal(t, "scope", []any{r.Queue, r.Assumptions, r.Meanings["sane"].Expression, r.Meanings["told"].Expression}, "[line [three only] true false]")
+	p := plan(edited(small), "")
+	if r := caveat.Renewal(&subject.Config{Model: p.Model, Settings: p.Settings}); r != nil {
+		t.Errorf("a model without a lease renews it: %v", r)
+	}
+}

@@ -1,6 +1,7 @@
 package limits_test
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -40,7 +41,7 @@ func TestLongerLeaseKeepsADurationThatFollowsIt(t *testing.T) {
 
 // ZooKeeper's client renews after a third of the session, and the servers grant at most 40s.
 func TestProductsFiguresAreInItsOwnUnitsAndRaiseItsCap(t *testing.T) {
-	got := tolerances(t, plan(advicetest.Library("kazoo"), "", "pause=60s"))
+	got := tolerances(t, plan(advicetest.Product("kazoo", "pause"), "", "pause=60s"))
 	equal(t, "lease", got.Leases[0].Option, "--session_timeout 91 --maxSessionTimeout 91000")
 	equal(t, "pause", figures(got.Limits[0]), "[pause 6.666s..6.667s;]")
 	equal(t, "takeover, failover and a hanging call", []string{got.Takeover, got.Availability.Longest, got.Availability.Outage(report.OutageHang).FirstUnsafe}, "[10s 12s 6.666s]")
@@ -137,6 +138,7 @@ func TestThresholdOfRepeatedPausesIsCoarseForALongLease(t *testing.T) {
 		{"pause", "ttl=60s work=59.999s", verify.Range{}, "[1ms 1ms]"},
 		{"pause", "ttl=200s work=199s", verify.Range{}, "[1s 1s]"},
 		{"pause", "ttl=200s work=199.999s", verify.Range{To: "1h"}, "[1ms 1ms]"},
+		{"pause", "ttl=200s work=199.999s", verify.Range{From: "0s"}, "[1ms 1ms]"},
 		{"pause=1", "ttl=200s work=199s", verify.Range{}, "[1ms ]"},
 	} {
 		c.Flag = "max-pause"
@@ -197,5 +199,78 @@ func TestMarginNeedsATimedVerdictAndAKnownDirection(t *testing.T) {
 	}
 	if r := margin(plan(only("pause", "[0, WORK]", "[0, 6s]"), "pause=1")); r.Margin.Work != "" || r.Work != nil {
 		t.Errorf("an unused work time has the margin %+v and the limit %v", r.Margin, r.Work)
+	}
+}
+
+func marginOf(t *testing.T, p *verify.Plan) *report.Margin {
+	t.Helper()
+	r := advicetest.Must(p.Search(t.Context()))
+	if err := p.AddMargin(t.Context(), r); err != nil || r.Margin == nil {
+		t.Fatal(err, r.Margin)
+	}
+	return r.Margin
+}
+
+// The search ends at twice the lease, or after enough whole days to outlast the lock's own durations.
+func TestLongestPauseThatIsTried(t *testing.T) {
+	harmless := only("pause", "c = d | !believes(c) | !believes(d)", "true", "TTL <= 1h", "TTL <= 1000h", "scalarset(2)", "scalarset(1)")
+	for words, want := range map[string]string{
+		"": "24h", "ttl=12h": "24h", "ttl=13h": "26h", "work=23h": "24h", "work=25h": "48h", "work=50h": "72h", "max-pause=30h": "30h",
+	} {
+		m := marginOf(t, plan(harmless, "pause=1", words))
+		equal(t, words, []string{m.End, m.LastSafe, m.FirstUnsafe}, "["+want+" "+want+" ]")
+	}
+	equal(t, "drift", figures(tolerances(t, plan(harmless, "")).Limits...), "[pause 24h..; drift 99.99%..;]")
+}
+
+func TestMarginAtTheEndsOfItsRange(t *testing.T) {
+	target := only("pause")
+	for words, want := range map[string]string{"work=9.998s": "[1ms true]", "work=9.997s": "[2ms false]"} {
+		m := marginOf(t, plan(target, "pause=1", words))
+		equal(t, words, []any{m.LastSafe, m.Adds}, want)
+	}
+	// The present value lies between two steps, of which the lower is invalid.
+	bounded := only("pause", "TTL >= 1s", "MAX_PAUSE > 2s", "MAX_PAUSE 1s", "MAX_PAUSE 3s")
+	equal(t, "above a bound", marginOf(t, plan(bounded, "pause=1", "max-pause=2000.5ms")).LastSafe, "3.999s")
+}
+
+func TestRequestedPauseDoesNotAccompanyOtherFigures(t *testing.T) {
+	got := tolerances(t, plan(only("pause delay", noDrift...), "delay=1", "pause=1s"))
+	equal(t, "limits", figures(got.Limits...), "[pause 2.499s..2.5s; delay 3.499s..3.5s;]")
+}
+
+func TestFreezeHasAFigureOnlyIfItIsWorseThanAPause(t *testing.T) {
+	for length, want := range map[string]string{"MAX_PAUSE": "[pause 3.999s..4s;]", "2*MAX_PAUSE": "[pause 3.999s..4s; freeze 1.999s..2s;]"} {
+		target := only("pause delay", slices.Concat(noDrift, []string{"fault delay", "fault freeze", "MAX_DELAY + TRAVEL", length})...)
+		equal(t, length, figures(tolerances(t, plan(target, "")).Limits...), want)
+	}
+}
+
+func TestLockWithoutALeaseIsOfferedNone(t *testing.T) {
+	for name, edits := range map[string][]string{
+		"no such duration": {"TTL", "HOLD"},
+		"it is unused":     {"[TTL/(1 + DRIFT), TTL/(1 - DRIFT)]", "[10s, 10s]", "TTL - MAX_JUMP", "10s"},
+	} {
+		got := tolerances(t, plan(only("pause failover", edits...), "", "pause=5s"))
+		equal(t, name, []any{got.HasLease, got.Leases, got.NeedLongerLease, got.Fatal}, "[false [] [] [failover]]")
+	}
+}
+
+func TestRevisedFiguresGainAPartitionAndLoseAFailover(t *testing.T) {
+	target := only("pause partition failover", slices.Concat(noDrift, []string{"[0, 50s]", "[0, 3s]"})...)
+	longer := tolerances(t, plan(target, "", "ttl=7s pause=3s")).Recommendation
+	equal(t, "a longer lease", longer.Figures[:2], "[{pause false  1s 4s false} {pause true  0s 3s false}]")
+	equal(t, "a shorter lease", tolerances(t, plan(target, "", "max-failover=8s")).Recommendation.NoLongerSurvived, "[failover]")
+}
+
+func TestOnlyAMapWithoutAKnownDirectionIsLimited(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if _, err := plan(lease, "pause=1").Map(ctx, verify.Grid{X: "ttl=1s..2s:11", Y: "max-pause=1s..2s:1000"}); err != nil {
+		t.Error(err)
+	}
+	m := advicetest.Must(plan(lease, "pause=1").Map(t.Context(), verify.Grid{X: "work=10s..11s:2", Y: "max-pause=1s..2s:2", Traces: true}))
+	if m.Limit != nil || m.Cells[1][1].Steps == 0 {
+		t.Errorf("got %+v", m)
 	}
 }

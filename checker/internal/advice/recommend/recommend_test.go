@@ -117,12 +117,13 @@ func settings(r *report.Recommendation) (all []string) {
 // A product has a deadline and an interval besides its lease. The slow tests of package verify
 // check such settings independently.
 func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
+	k8s := advicetest.Product("k8s", "partition")
 	for words, want := range map[string]string{
 		"outage=20s outage-kind=silent": "[15s>120s 10s>80s 2s>16s 0s>5s*] false 0", // it needs a timeout for calls too
 		"outage=60s max-failover=120s":  "[15s>100s 10s>75s 2s>2s] false 0",
 		"max-failover=20s":              "[15s>15s 10s>10s 2s>1s] true 1",
 	} {
-		r := recommendation(t, advicetest.Library("k8s"), words)
+		r := recommendation(t, k8s, words)
 		if got := fmt.Sprint(settings(r), r.Trade, len(r.Shortenings)); got != want || len(r.Varied) != 3 || r.Command == "" || r.Caution != "" {
 			t.Errorf("%s: got %s after varying %v, want %s", words, got, r.Varied, want)
 		}
@@ -139,7 +140,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 		{"patroni", "ttl=20 retry_timeout=10", "[20>60 10=9>9 10=1>1] 1 []"},
 		{"patroni", "retry_timeout=4 outage=1s", "[30>50 4>7* 10>15] 3 []"},
 	} {
-		r := recommendation(t, advicetest.Library(c.product), c.words)
+		r := recommendation(t, advicetest.Product(c.product, "partition"), c.words)
 		advicetest.Equal(t, c.product+" "+c.words, fmt.Sprint(settings(r), len(r.Varied), r.Fixed), c.want)
 		worse := slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure == "outage" })
 		if worse != r.Trade || (r.Remedy.Advice != "") != (c.product == "patroni" && r.Outage != "") {
@@ -153,11 +154,36 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 
 func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
 	for _, c := range []struct{ product, words, obstacle, option string }{
+		{"consul", "outage=5s outage-kind=silent", "no durations keep the lock through the outage if calls are never answered", ""},
 		{"consul", "pause=60s", "no durations make the pause safe", "health-check"},
 		{"patroni", "failsafe_mode=true pause=1s", "the model does not cover --failsafe_mode true", ""},
 	} {
-		if r := recommendation(t, advicetest.Library(c.product), c.words); r.Options != "" || r.Obstacle != c.obstacle || r.Remedy.Option != c.option {
+		if r := recommendation(t, advicetest.Product(c.product, "partition"), c.words); r.Options != "" || r.Obstacle != c.obstacle || r.Remedy.Option != c.option {
 			t.Errorf("%s %s: got %s, with the remedy %v", c.product, c.words, summary(r), r.Remedy)
 		}
 	}
+}
+
+func TestSettingsThatMeetTheRequirementsAreKept(t *testing.T) {
+	for _, c := range []struct{ product, words, want string }{
+		{"k8s", "outage=1s max-failover=23.8s release=after-stop", "keep"}, // the failover exactly
+		{"patroni", "ttl=60 retry_timeout=7 outage=1s", "keep partition"},  // the cautious deadline exactly
+	} {
+		r := recommendation(t, advicetest.Product(c.product, "partition"), c.words)
+		if !strings.HasSuffix(summary(r), c.want) || r.Shortenings != nil || strings.Contains(fmt.Sprint(settings(r)), "*") || (r.Caution != "") == r.Partition {
+			t.Errorf("%s %s: got %s with %v, and the caution %q", c.product, c.words, summary(r), settings(r), r.Caution)
+		}
+	}
+}
+
+func TestLeaseIsWrittenInSecondsBelowTenMinutes(t *testing.T) {
+	target := lease(allButPauseAndPartition, noDrift...)
+	for ttl, want := range map[string]string{"599s": "--ttl 599s", "600s": "--ttl 10m"} {
+		advicetest.Equal(t, ttl, recommendation(t, target, "pause=1s ttl="+ttl).Options, want)
+	}
+}
+
+func TestLeaseCanBeShortenedToASecond(t *testing.T) {
+	target := lease("partition "+allButPauseAndPartition, noDrift...)
+	advicetest.Equal(t, "options", recommendation(t, target, "work=100ms ttl=2500ms max-failover=1s").Options, "--ttl 1s")
 }

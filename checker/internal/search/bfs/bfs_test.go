@@ -11,6 +11,7 @@ import (
 	"sync"
 	"testing"
 	"testing/fstest"
+	"time"
 
 	"lockcheck/checker/internal/search/bfs"
 	"lockcheck/checker/internal/search/property"
@@ -420,6 +421,33 @@ func TestEveryStartStateReachesItsPartition(t *testing.T) {
 	everyWay(t, `var x: 0..999; ruleset i: 0..49 do startstate x := 20 * i; end; end; liveness "keeps the level" true;`, func(t *testing.T, s search) {
 		mustEqualPlainSearch(t, s.run(t))
 	})
+}
+
+func TestFullDiskAtTheLastCheckpointLeavesTheResult(t *testing.T) {
+	dir := &files{}
+	s := search{Program: load(t, cube("false", ""))}
+	s.Store = store.Config{Tuning: &tiny, Run: &store.RunDir{Directory: dir, Resume: true, Every: time.Hour}}
+	var err error
+	if s.Manifest, err = store.OpenRun(s.Store.Run, s.Words()); err != nil {
+		t.Fatal(err)
+	}
+	s.Progress = func(_ *bfs.Result, level int, _ int64, _ float64) { dir.full = level == cubeDepth }
+	mustEqualPlainSearch(t, s.run(t))
+}
+
+func TestInterruptionLeavesNoEmptyLevel(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s := search{Program: load(t, cube("false", ""))}
+	s.Shortcut = func(_ *bfs.Result, depth int) (bool, error) {
+		if depth == 2 {
+			cancel()
+		}
+		return false, nil
+	}
+	if r, err := s.try(ctx); err != nil || r.Store.Levels() != 3 || r.States != 10 {
+		t.Errorf("%d states in %d levels: %v", r.States, r.Store.Levels(), err)
+	}
 }
 
 // files is a directory and a bucket in memory.
