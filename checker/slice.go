@@ -6,14 +6,15 @@ import (
 	"slices"
 
 	"lockcheck/checker/internal/search/bfs"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/internal/search/store"
 	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
 
 // slicing tries to finish a large search on a slice of the system: one without the
-// variables that no undecided property depends on. A slice only shows that
-// properties hold. If it has a violation, the main search goes on and finds it.
+// variables that no undecided property depends on. A slice has the same violations,
+// but not their traces. If those are wanted, the main search continues and finds them.
 type slicing struct {
 	opt        Options
 	violations int         // known at the last attempt
@@ -55,12 +56,18 @@ func (s *slicing) attempt(ctx context.Context, main *bfs.Result, depth int) (boo
 		return false, err
 	}
 	r, err := s.search(ctx, main, slice)
-	if err != nil || r.Found.Any() || r.Limit != nil && !r.Complete && r.Limit.Depth < depth || early && r.States <= s.opt.SliceAfter {
+	if err != nil || s.needsTrace(r) || r.Limit != nil && !r.Complete && r.Limit.Depth < depth || early && r.States <= s.opt.SliceAfter {
 		return false, err
 	}
 	r.Found.Merge(&main.Found)
 	s.result = r
 	return true, nil
+}
+
+// needsTrace reports whether the search of a slice found something that the result must show a
+// trace of. An error in the model always has one.
+func (s *slicing) needsTrace(r *bfs.Result) bool {
+	return r.Found.Any() && (!s.opt.NoTraces || r.Found.Violated[r.Table.SpecRow] != property.Never)
 }
 
 // headsPastThreshold guesses whether a search without a violation will exceed [Options.SliceAfter].
@@ -74,10 +81,10 @@ func (s *slicing) headsPastThreshold(main *bfs.Result, depth int) bool {
 	return 100*main.Store.LevelLen(depth) >= (100+minGrowthPercent)*main.Store.LevelLen(depth-1)
 }
 
-// search explores a slice up to its first violation.
+// search explores a slice. Where a violation needs a trace, it stops at the first.
 func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.System) (r *bfs.Result, err error) {
 	opt := s.opt
-	opt.First, opt.SliceAfter, opt.Cache = true, 0, nil
+	opt.First, opt.SliceAfter, opt.Cache = opt.First || !opt.NoTraces, 0, nil
 	opt.Memory = max(opt.Memory-main.Store.Resident(), (opt.Memory+3)/4)
 	if opt.Progress != nil {
 		opt.Progress = func(p Progress) {
@@ -95,12 +102,12 @@ func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.Syst
 	return r, err
 }
 
-// shrinks guesses whether a slice is worth a new search. After a violation it is,
-// because states recur with the violation on record. Otherwise it must merge a few
-// states of the first levels; it merges far more in later ones.
+// shrinks guesses whether a slice is worth a new search. It is if the search has barely begun,
+// and after a violation, because states recur with the violation on record. Otherwise it must
+// merge a few states of the first levels; it merges far more in later ones.
 func shrinks(main *bfs.Result, depth int, slice model.Slice) (bool, error) {
-	const minSample, maxSample, minPercent = 1 << 16, 1 << 20, 5
-	if main.Found.Any() {
+	const fewStates, minSample, maxSample, minPercent = 100, 1 << 16, 1 << 20, 5
+	if main.States < fewStates || main.Found.Any() {
 		return true, nil
 	}
 	room := min(max(main.States/3, minSample), maxSample)

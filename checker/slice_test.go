@@ -46,6 +46,25 @@ func TestSlicedLocksKeepTheirResults(t *testing.T) {
 	}
 }
 
+// Without traces, a slice also decides the properties that are violated.
+func TestSliceWithoutTracesDecidesAsTheWholeSystem(t *testing.T) {
+	const text = `rule true ==> m := n; end; invariant "late" m < 9; invariant "early" m != 4; invariant "holds" m != 5;`
+	for _, p := range []*vm.Program{sliceable(t, text), sliceable(t, text+`liveness "returns" m = 0;`)} {
+		for _, opt := range []Options{{}, {First: true}, {Decisive: "early"}, {Decisive: "holds"}} {
+			opt.NoTraces = true
+			whole, wholeErr := Check(t.Context(), p, opt)
+			opt.SliceAfter = 1
+			sliced, err := Check(t.Context(), p, opt)
+			if err := errors.Join(wholeErr, err); err != nil {
+				t.Fatal(err)
+			}
+			if !sliced.Sliced || sliced.States >= whole.States || sliced.Verdict != Unsafe || !reflect.DeepEqual(sliced.Properties, whole.Properties) {
+				t.Errorf("%+v: the slice gives\n%+v\ninstead of\n%+v", opt, sliced, whole)
+			}
+		}
+	}
+}
+
 // sliceable returns a model with an unread variable, and a counter that only the
 // given text may depend on.
 func sliceable(t *testing.T, text string) *vm.Program {

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"slices"
+	"sync"
 
 	"lockcheck/model"
 	"lockcheck/model/murphi"
@@ -69,7 +70,9 @@ type Program struct {
 	mutable    map[syntax.Decl]bool // see compiler
 	// faultBlocks switches the blocks of faults off.
 	faultBlocks []uint64
-	omitted     []int // the rules that are switched off
+	omitted     []int     // the rules that are switched off
+	whole       *Program  // the program that this one is restricted from, or nil
+	slices      *sync.Map // see sharedSlice
 }
 
 var (
@@ -120,7 +123,7 @@ func Compile(m *syntax.Model, opt Options) (*Program, error) {
 }
 
 func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
-	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits.unroll), mutable: assigned(m)}
+	p := &Program{Tree: m, opt: opt, room: room, costs: newCosts(opt.limits.unroll), mutable: assigned(m), slices: new(sync.Map)}
 	p.omitted = rulesOff(m)
 	p.findSymmetric()
 	leaves, err := unfold(m)

@@ -1,7 +1,9 @@
 package vm
 
 import (
+	"fmt"
 	"maps"
+	"sync"
 
 	"lockcheck/model"
 )
@@ -11,6 +13,25 @@ var _ model.Slicer = (*Program)(nil)
 // Slice implements [model.Slicer]. An erased leaf takes no bits: it reads as the
 // least value of its type, and ignores writes.
 func (p *Program) Slice(decided []int) model.Slice {
+	var sliced *Program
+	if p.whole == nil {
+		sliced = p.slice(decided)
+	} else if shared := p.whole.sharedSlice(decided); shared != nil {
+		sliced = shared.RestrictTo(p.Tree)
+	}
+	if sliced == nil {
+		return nil
+	}
+	return sliced
+}
+
+// sharedSlice compiles each slice once for all the programs that are restricted from p.
+func (p *Program) sharedSlice(decided []int) *Program {
+	slice, _ := p.slices.LoadOrStore(fmt.Sprint(decided), sync.OnceValue(func() *Program { return p.slice(decided) }))
+	return slice.(func() *Program)()
+}
+
+func (p *Program) slice(decided []int) *Program {
 	opt := p.opt
 	opt.decided = map[int]bool{}
 	maps.Copy(opt.decided, p.opt.decided)
