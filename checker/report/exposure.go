@@ -84,6 +84,8 @@ type Fix struct {
 	Token   string // for fencing, how to get the product's token, as sentences; or empty
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
+	// Params are the parameters that the repair changes, by flag, without those for a job that reads.
+	Params map[string]string
 	// Fencing says that Flags begin with --fencing.
 	Fencing bool
 	// Reading may be nil. If such a job is safe, Flags include its flags, and Command checks it.

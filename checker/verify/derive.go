@@ -146,8 +146,8 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	}
 	l.First, l.Quick, l.Selected, l.RunDir, l.Resume = e.First, e.Quick, false, "", false
 	l.Headline = l.Headline || e.Headline
-	r.noTraces = e.NoTraces
-	defer func() { r.noTraces = false }()
+	r.noTraces, r.sliced = e.NoTraces, e.Sliced
+	defer func() { r.noTraces, r.sliced = false, false }()
 	return r.search(ctx, l)
 }
 

@@ -121,17 +121,22 @@ func (p *Plan) useSharedProgram() bool {
 // does not apply, or if the search is larger or fails; the plan's own program then decides.
 func (p *Plan) searchShared(ctx context.Context, l Limits) *checker.Result {
 	r := &p.Request
-	if !l.Headline && !p.varies || p.System != nil || r.Timed || r.Prove || r.Fair || l.SliceAfter > 0 || l.RunDir != "" || p.cluster != nil {
+	if !l.Headline && !p.varies && !p.sliced || p.System != nil || r.Timed || r.Prove || r.Fair || l.SliceAfter > 0 || l.RunDir != "" || p.cluster != nil {
 		return nil
 	}
 	q, allowed := *p, l.MaxStates
 	if !q.useSharedProgram() {
 		return nil
 	}
-	l.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
-	res, err := q.search(ctx, l)
-	if err != nil || res.Limit != nil && (res.Limit.Kind != checker.LimitStates || l.MaxStates != allowed) {
-		return nil
+	if !p.sliced { // otherwise it continues on a slice, which the family shares too
+		l.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
 	}
-	return res
+	res, err := q.search(ctx, l)
+	switch {
+	case err != nil:
+		return nil
+	case res.Limit == nil, res.Limit.Kind == checker.LimitBudget, res.Limit.Kind == checker.LimitStates && l.MaxStates == allowed:
+		return res // the plan's own program would stop at the same level
+	}
+	return nil
 }

@@ -2,9 +2,11 @@ package verify
 
 import (
 	"reflect"
+	"slices"
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/effort"
 )
 
@@ -39,6 +41,21 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 			if shared := p.System == nil; shared != tt.shared && token == "counter" {
 				t.Errorf("--faults %s: shared is %t after %d states", tt.faults, shared, got.Result.States)
 			}
+		}
+	}
+}
+
+// The cells share one slice, so each must still switch off the faults that it lacks.
+func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
+	p := plan("ttl", func(r *Request) { r.Params = map[string]string{"guard": "compare-version", "workload": "rmw"} })
+	for _, faults := range []string{"none", "restart", "duplicate", "pause"} {
+		decide := func(e subject.Effort) *checker.Result {
+			return must(must(p.subject().With(subject.Change{Faults: faults, Probe: true})).Search(t.Context(), e))
+		}
+		got, want := decide(subject.Effort{NoTraces: true, Sliced: true}), decide(subject.Effort{NoTraces: true})
+		sameRules := slices.EqualFunc(got.Rules, want.Rules, func(a, b checker.RuleCount) bool { return (a.Taken > 0) == (b.Taken > 0) })
+		if !got.Sliced || got.States > want.States || !sameRules || !reflect.DeepEqual(got.Properties, want.Properties) {
+			t.Errorf("--faults %s: got %+v, want %+v", faults, got, want)
 		}
 	}
 }

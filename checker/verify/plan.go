@@ -59,6 +59,7 @@ type Plan struct {
 	probe     bool // see subject.Change
 	advisory  bool // likewise
 	noTraces  bool // set during a search
+	sliced    bool // likewise
 
 	cluster checker.Cluster // set during [Plan.CheckOn]
 }

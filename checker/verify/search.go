@@ -139,6 +139,9 @@ func (p *Plan) options(l Limits) checker.Options {
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
 		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)
+		if p.sliced {
+			opt.SliceAfter = 1
+		}
 		// A slice for selected properties omits much more. Advice has its own, smaller budgets.
 		opt.SliceEarly = l.SliceAfter == 0 && !p.noTraces && len(p.Request.Properties) > 0 && !p.allProperties()
 	}

@@ -97,7 +97,7 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 	if r.Faults == "" && cmd.Flags().Changed("faults") {
 		return nil, errors.New("--faults is empty; write none, or a list such as pause,crash")
 	}
-	r.Params = givenParams(cmd.Flags())
+	r.Params, r.ShortAdvice = givenParams(cmd.Flags()), a.jsonVersion < 2
 	p, err := t.Plan(r.Request)
 	if err != nil {
 		return nil, invariantError(t, r.Invariants, err)

@@ -5,8 +5,11 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"runtime"
+	"runtime/debug"
 	"slices"
 	"strings"
+	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -93,18 +96,33 @@ func (t *Table) FollowUp() *FollowUp {
 // AddAdvice tries a job that reads first in each row that has a pause. In a table of all faults,
 // it also gives each row that a fault breaks the repair that a check of its protocol gives.
 func (t *Table) AddAdvice(ctx context.Context) error {
-	errs, checks := make([]error, len(t.Rows)), t.Suite.Checks
+	workers := cmp.Or(int(t.req.Workers), runtime.GOMAXPROCS(0))
+	if t.req.Memory > 0 { // each search may use all of it
+		workers = 1
+	}
+	var running sync.WaitGroup
+	errs, checks, slots := make([]error, len(t.Rows)), t.Suite.Checks, make(chan struct{}, workers)
 	for r := range t.Rows {
 		row, own := &t.Rows[r], checks[:len(t.Rows[r].Cells)]
 		if checks = checks[len(own):]; len(own) > 0 && len(t.req.Properties) == 0 {
-			errs[r] = t.advise(ctx, row, t.targets[r], own[len(own)-1].Request)
+			slots <- struct{}{}
+			running.Go(func() {
+				defer func() { <-slots }()
+				errs[r] = t.advise(ctx, row, t.targets[r], own[len(own)-1].Request)
+			})
 		}
 	}
+	running.Wait()
 	return cmp.Or(errs...)
 }
 
 // advise adds the advice to one row. req is that of its last cell.
-func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verify.Target, req verify.Request) error {
+func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verify.Target, req verify.Request) (err error) {
+	defer func() { // the command recovers only on its own goroutine
+		if r := recover(); r != nil {
+			err = &checker.InternalError{Model: row.Name(), Reason: fmt.Sprint(r), Stack: debug.Stack()}
+		}
+	}()
 	var spared []string
 	pause, broken := false, false
 	for _, c := range row.Cells {
@@ -118,7 +136,7 @@ func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verif
 	if spared = append([]string{}, spared...); !pause {
 		spared = nil
 	}
-	req.Headline, req.Quick = false, false
+	req.Headline, req.Quick, req.ShortAdvice = false, false, true
 	p, err := target.Plan(req)
 	if err != nil {
 		return err

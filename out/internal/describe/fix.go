@@ -83,7 +83,7 @@ func beyondRecipes(r *report.Report) bool {
 
 // addsSequence reports whether a repair, which may be nil, numbers the writes of one holder.
 func addsSequence(fix *report.Fix) bool {
-	return fix != nil && strings.Contains(fix.Flags, "--guard token-sequence")
+	return fix != nil && fix.Params["guard"] == "token-sequence"
 }
 
 // askedFaults returns the faults of the check itself.

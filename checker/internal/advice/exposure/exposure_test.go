@@ -8,8 +8,7 @@ import (
 	"lockcheck/checker/verify"
 )
 
-// explain returns the table of a protocol for some faults.
-func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure {
+func plan(t *testing.T, protocol string, req verify.Request) *verify.Plan {
 	t.Helper()
 	target, err := verify.Open(protocol)
 	if err != nil {
@@ -19,7 +18,27 @@ func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure
 	if err != nil {
 		t.Fatal(err)
 	}
-	e, err := p.Explain(t.Context())
+	return p
+}
+
+// check returns the report of a protocol, with its advice.
+func check(t *testing.T, protocol string, req verify.Request) *report.Report {
+	t.Helper()
+	p := plan(t, protocol, req)
+	r, err := p.Check(t.Context())
+	if err == nil {
+		err = p.Complete(t.Context(), r, verify.Details{Repairs: true})
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// explain returns the table of a protocol for some faults.
+func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure {
+	t.Helper()
+	e, err := plan(t, protocol, req).Explain(t.Context())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -58,5 +77,32 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 		if got := with(workers); !reflect.DeepEqual(got, want) {
 			t.Errorf("%d workers: got %+v, want %+v", workers, got, want)
 		}
+	}
+}
+
+func TestShortAdviceOmitsOnlyTheReadingJobOfASecondRepair(t *testing.T) {
+	for protocol, second := range map[string]bool{"ttl": true, "zkqueue": false} {
+		got, want := check(t, protocol, verify.Request{ShortAdvice: true}).Exposure, check(t, protocol, verify.Request{}).Exposure
+		if want.VersionFirst != second || want.Fix.Reading == nil || (got.Fix.Reading == nil) != second {
+			t.Fatalf("%s: the repair is %+v, and in full %+v", protocol, got.Fix, want.Fix)
+		}
+		if second {
+			want.Fix.Reading, want.Fix.Flags, want.Fix.Command = nil, "--fencing", got.Fix.Command
+		}
+		if !reflect.DeepEqual(got, want) {
+			t.Errorf("%s: got %+v, want %+v", protocol, got, want)
+		}
+	}
+}
+
+// A check shows the violation that a flag causes, although the lock's own race is more severe.
+func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
+	req := verify.Request{Faults: "pause", Params: map[string]string{"release": "two-step"}}
+	r := check(t, "ttl", req)
+	if r.Violation().CausedBy == "" {
+		t.Fatal("no flag is blamed")
+	}
+	if got, want := explain(t, "ttl", req).Fix, r.Exposure.Fix; got.Flags != want.Flags || got.Title != want.Title {
+		t.Errorf("explain gives %+v, and check %+v", got, want)
 	}
 }

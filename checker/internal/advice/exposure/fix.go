@@ -14,27 +14,35 @@ import (
 	"lockcheck/checker/report/words"
 )
 
-// fix checks a repair under every fault, because it can open a hole of its own. The violated
-// property is empty beside a SAFE.
-func (t *table) fix(c *choice, violated string) *report.Fix {
-	fix := &report.Fix{Flags: c.Flags, Title: c.Title, NeedsFault: c.NeedsFault}
+// offer sets the repairs of e: the lock's own (c, which may be nil) and the version check. broken
+// is what the lock suffers as it is. The violated property is empty beside a SAFE.
+func (t *table) offer(e *report.Exposure, c *choice, violated string, broken []report.FaultEffect) {
+	t.addVersion(e, c, broken)
+	if c != nil {
+		e.Fix = t.fix(c, violated, !e.VersionFirst || !t.p.Asked.ShortAdvice)
+	}
+}
+
+// effectsWith checks a repair under every fault, because it can open a hole of its own.
+func (t *table) effectsWith(c *choice) []report.FaultEffect {
+	repair := t.forJob(c.params())
+	// If the repair fails under the check's own faults, those would be blamed on every other.
+	effects := t.column(scenario{repair: t.unrestricted(repair), beside: t.beside && c.works() && t.restrictions(repair) == nil}, t.kinds)
+	for i, f := range effects {
+		if slices.Contains(c.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
+			effects[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}
+		}
+	}
+	return effects
+}
+
+// fix describes a repair: what each fault does with it, and the command that verifies it.
+func (t *table) fix(c *choice, violated string, tryReading bool) *report.Fix {
+	fix := &report.Fix{Flags: c.Flags, Params: c.params(), Title: c.Title, NeedsFault: c.NeedsFault, Faults: t.effectsWith(c)}
 	repair := t.forJob(c.params())
 	protectsData := violated == "" || words.LosesData(violated) || !t.guarded(nil) || t.p.Reads()
 	reads := t.fencedReads(c.params())
-	subject.Together(t.p.Config, func() {
-		// If the repair fails under the check's own faults, those would be blamed on every other.
-		fix.Faults = t.column(scenario{repair: t.unrestricted(repair), beside: t.beside && c.works() && t.restrictions(repair) == nil}, t.kinds)
-		for i, f := range fix.Faults {
-			if slices.Contains(c.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
-				fix.Faults[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}
-			}
-		}
-	}, func() {
-		if protectsData && violated != "" && c.works() { // the table needs it below
-			t.reading(subject.Merged(repair, reads), []string{ownFaults})
-		}
-	})
-	if kinds := t.claimed(c, fix.Faults, violated); protectsData && kinds != nil {
+	if kinds := t.claimed(c, fix.Faults, violated); tryReading && protectsData && kinds != nil {
 		fix.Reading = t.reading(subject.Merged(repair, reads), kinds)
 	}
 	var properties []string
@@ -42,7 +50,7 @@ func (t *table) fix(c *choice, violated string) *report.Fix {
 	case !c.works():
 		properties = t.narrow(fix, c, violated)
 	case fix.Reading != nil && fix.Reading.Outcome == report.Harmless:
-		repair, properties = t.verifyReading(subject.Merged(repair, reads))
+		repair, properties, _ = t.verifyReading(subject.Merged(repair, reads))
 	}
 	if fix.Reading != nil && fix.Reading.Outcome == report.Harmless || t.p.Reads() && fix.Reading != nil {
 		fix.Reading.Flags = phrase.Flags(reads)
@@ -65,7 +73,7 @@ func (t *table) claimed(c *choice, effects []report.FaultEffect, violated string
 
 // verifyReading adds a job that reads to a repair, if the whole check is SAFE with it. It also
 // returns the properties to select, if the check's own omit a lost update.
-func (t *table) verifyReading(repair params) (verified params, properties []string) {
+func (t *table) verifyReading(repair params) (verified params, properties []string, safe bool) {
 	reading := subject.Merged(repair, params{t.p.FlagOf("workload"): "rmw"})
 	q, err := advice.WithRepair(t.p, reading)
 	if err == nil && !slices.Contains(q.Properties, lostUpdate) {
@@ -73,15 +81,15 @@ func (t *table) verifyReading(repair params) (verified params, properties []stri
 		q, err = t.p.With(subject.Change{Params: reading, Properties: properties})
 	}
 	if err != nil || !t.safe(q) {
-		return repair, nil
+		return repair, nil, false
 	}
-	return reading, properties
+	return reading, properties, true
 }
 
 func (t *table) safe(q subject.Check) bool { return t.verdict(q) == checker.Safe }
 
 func (t *table) verdict(q subject.Check) checker.Verdict {
-	a, err := probe.Decide(t.ctx, q, subject.Effort{States: advice.BestRepairStates, First: true})
+	a, err := probe.Decide(t.ctx, q, subject.Effort{States: advice.BestRepairStates, First: true, Sliced: comparesVersion(q)})
 	t.note(err)
 	return a.Verdict
 }

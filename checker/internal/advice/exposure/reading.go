@@ -99,6 +99,12 @@ func (t *table) searchReading(s scenario) report.FaultEffect {
 	var c subject.Change
 	switch {
 	case s.fault == ownFaults:
+		if s.repair == nil || t.p.Asked.Prove || t.p.Asked.Fair {
+			break
+		}
+		if _, _, safe := t.verifyReading(s.repair); safe { // the repair's Verify needs that search anyway
+			return report.FaultEffect{Outcome: report.Harmless}
+		}
 	case t.p.Asked.Timed && !t.guarded(s.repair) && s.fault != "pause":
 		c = subject.WithFaults(t.p.Config, s.fault+"=1")
 	default:

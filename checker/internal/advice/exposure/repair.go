@@ -41,10 +41,19 @@ func (t *table) repair(e *report.Exposure) {
 	if err != nil {
 		return
 	}
-	a, err := probe.Decide(t.ctx, own, subject.Effort{States: advice.BestRepairStates, Headline: true})
+	blames := advice.Suspects(own.Config) != nil // then a less severe violation may be the one shown
+	a, err := probe.Decide(t.ctx, own, subject.Effort{States: advice.BestRepairStates, Headline: !blames, Quick: blames})
 	t.note(err)
-	if i := slices.IndexFunc(a.Properties, func(q checker.PropertyResult) bool { return q.Decision == checker.Violated }); i >= 0 {
-		t.repairViolation(e, &a.Properties[i])
+	res := &checker.Result{Properties: slices.Clone(a.Properties)}
+	t.note(advice.Attribute(t.ctx, own, res))
+	var shown *checker.PropertyResult
+	for i, q := range res.Properties {
+		if q.Decision == checker.Violated && (shown == nil || q.CausedBy != "") {
+			shown = &res.Properties[i]
+		}
+	}
+	if shown != nil {
+		t.repairViolation(e, shown)
 	} else {
 		t.repairFaults(e)
 	}
@@ -63,9 +72,9 @@ func (t *table) repairFaults(e *report.Exposure) {
 		c = t.firstThatStops(e, broken)
 	}
 	if c != nil {
-		e.Fix, e.FixUndecided, e.FencingFails = t.fix(c, ""), false, false
+		e.FixUndecided, e.FencingFails = false, false
 	}
-	t.addVersion(e, c, broken)
+	t.offer(e, c, "", broken)
 }
 
 func (t *table) firstThatStops(e *report.Exposure, broken []report.FaultEffect) *choice {
@@ -127,13 +136,11 @@ func (t *table) repairViolation(e *report.Exposure, violation *checker.PropertyR
 	if best == nil {
 		best = t.partial(tried, violation)
 	}
-	if best != nil {
-		e.Fix = t.fix(best, violation.Name)
-	} else {
+	if best == nil {
 		e.FencingFails = e.Fenced || slices.ContainsFunc(tried, func(c *choice) bool { return c.answer.Violates(violation.Name) && t.p.Fenced(c.Params) })
 		e.FixUndecided = slices.ContainsFunc(tried, func(c *choice) bool { return !c.Speculative && c.answer.Decision(violation.Name) == checker.Undecided })
 	}
-	t.addVersion(e, best, []report.FaultEffect{{Kind: ownFaults, Outcome: report.Breaks, Property: violation.Name}})
+	t.offer(e, best, violation.Name, []report.FaultEffect{{Kind: ownFaults, Outcome: report.Breaks, Property: violation.Name}})
 }
 
 func (t *table) partial(tried []*choice, violation *checker.PropertyResult) *choice {

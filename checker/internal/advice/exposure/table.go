@@ -226,7 +226,7 @@ func (t *table) decide(q subject.Check, s scenario, states int64) report.FaultEf
 	if q.Asked.Timed {
 		states /= zoneCost
 	}
-	a, err := probe.Decide(t.ctx, q, subject.Effort{States: states, Headline: true})
+	a, err := probe.Decide(t.ctx, q, subject.Effort{States: states, Headline: true, Sliced: comparesVersion(q)})
 	t.note(err)
 	e := report.Classify(a.Result, words.Severe(q.Properties))
 	if e.Spares() && !a.Fired(s.fault) {

@@ -14,6 +14,12 @@ import (
 // every way, so it covers any lock whose model has no such guard.
 const versionProtocol = "cas"
 
+// comparesVersion reports whether storage makes the version check. That ignores tokens and the
+// order of grants, and without those variables a search has about a third of the states.
+func comparesVersion(q subject.Check) bool {
+	return q.Settings.Params[q.FlagOf("guard")] == subject.VersionGuard
+}
+
 // addVersion offers the version check where a lock can lose data, and its own repair (c, which
 // may be nil) leaves that possible or has no recipe. broken is what the lock suffers as it is.
 func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultEffect) {
@@ -22,18 +28,30 @@ func (t *table) addVersion(e *report.Exposure, c *choice, broken []report.FaultE
 	}
 	left := broken
 	if c != nil {
-		left = e.Fix.Faults
+		left = t.effectsWith(c)
 	}
 	left = slices.DeleteFunc(slices.Clone(left), func(f report.FaultEffect) bool { return !t.losesData(f) })
 	if len(left) == 0 && (!e.VersionCheck || !slices.ContainsFunc(broken, t.losesData)) {
 		return
 	}
-	if e.Version = t.version(left); e.Version == nil || len(left) == 0 {
-		return
+	e.Version = t.version(left)
+	e.VersionFirst = e.Version != nil && len(left) > 0 && t.yieldsToVersion(c, broken, left)
+}
+
+// yieldsToVersion reports whether the version check ranks above the lock's own repair, which
+// still loses data under the faults that are left.
+func (t *table) yieldsToVersion(c *choice, broken, left []report.FaultEffect) bool {
+	switch {
+	case c == nil:
+		return true
+	case c.Undoes || c.after != nil: // what broke the lock is undone first
+		return false
+	case t.p.Fenced(c.Params): // both change storage, and only the token can fail
+		return true
 	}
-	// A flag that broke the lock is undone first, and a lock that needs no token keeps its own repair.
-	partial := c != nil && (!c.works() || slices.ContainsFunc(broken, func(f report.FaultEffect) bool { return report.EffectOf(left, f.Kind).Outcome != "" }))
-	e.VersionFirst = c == nil || c.after == nil && !c.Undoes && (t.p.Fenced(c.Params) || partial && t.p.Entry.Base != "")
+	// A product's own setting comes first if it stops all that was found.
+	remains := func(f report.FaultEffect) bool { return report.EffectOf(left, f.Kind).Outcome != "" }
+	return t.p.Entry.Base != "" && (!c.works() || slices.ContainsFunc(broken, remains))
 }
 
 // suitsVersion reports whether a version check can answer the check. The job must be one write

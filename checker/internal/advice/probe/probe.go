@@ -70,8 +70,11 @@ func (a Answer) Size() int64 { return max(a.States, a.Zones) }
 func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
 	// A search that ends within its limit gives the same answer under every higher one. If it
 	// finds no violation, it also does not matter at which one it would have stopped.
+	// The size of a slice does not tell which limits its search fits.
 	unlimited := e
-	unlimited.States = min(e.States, 1)
+	if !e.Sliced {
+		unlimited.States = min(e.States, 1)
+	}
 	safeKey := fmt.Sprint(c.Key(), unlimited.States)
 	lock, _ := c.Cache.LoadOrStore(safeKey+"lock", new(sync.Mutex)) // a concurrent caller waits for the answer
 	lock.(*sync.Mutex).Lock()
@@ -79,7 +82,7 @@ func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, err
 	finishedKey, limitedKey := fmt.Sprint(safeKey, unlimited), fmt.Sprint(safeKey, e, "limited")
 	for _, key := range []string{safeKey, finishedKey, limitedKey} {
 		if cached, ok := c.Cache.Load(key); ok {
-			if a := Of(c.Model, cached.(*checker.Result)); key == limitedKey || e.States == 0 || a.Size() <= e.States {
+			if a := Of(c.Model, cached.(*checker.Result)); key == limitedKey || e.Sliced || e.States == 0 || a.Size() <= e.States {
 				return a, nil
 			}
 		}

@@ -103,6 +103,7 @@ type Effort struct {
 	Quick    bool  // stop soon after a violation
 	Headline bool  // stop once the most severe property is violated
 	NoTraces bool  // only decide the properties
+	Sliced   bool  // drop the variables that no property depends on, even in a small search
 }
 
 // ModelError is the error of a derived check whose model is invalid.
