@@ -2,6 +2,7 @@ package store_test
 
 import (
 	"bytes"
+	"encoding/binary"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -43,8 +44,15 @@ func (f files) ReadAt(name string, p []byte, at int64) error {
 // cache keeps every block.
 type cache map[uint64]any
 
-func (c cache) Get(block uint64) (any, bool)             { keys, ok := c[block]; return keys, ok }
-func (c cache) Set(block uint64, keys any, _ int64) bool { c[block] = keys; return true }
+func (c cache) Get(block uint64) (any, bool) { keys, ok := c[block]; return keys, ok }
+
+func (c cache) Set(block uint64, keys any, bytes int64) bool {
+	if int64(binary.Size(keys)) != bytes {
+		panic("the size of a block is wrong")
+	}
+	c[block] = keys
+	return true
+}
 
 // config returns a store that uses hash tables up to a number of states, and whose
 // buffers, blocks and parts are so small that a hundred states fill several.
