@@ -143,3 +143,25 @@ end;`, Options{limits: lim})
 		}
 	}
 }
+
+// Sparse batches make the machine expand the states of later ones singly.
+func TestBatchOfWideStatesEqualsSingleExpansions(t *testing.T) {
+	for _, lim := range []limits{defaultLimits, general} {
+		p := load(t, `var id: 0..99; a: array [0..3] of 0..4000000000;
+ruleset i: 0..99 do
+  startstate begin id := i; clear a; end;
+  rule id = i ==> begin for j: 0..3 do a[j] := 4000000000 - i; end; end;
+end;`, Options{limits: lim})
+		m, starts, want := newMachine(p), &model.Successors{}, &model.Successors{}
+		m.Starts(starts)
+		for state := range slices.Chunk(starts.States, p.Words()) {
+			m.Expand(state, want)
+		}
+		for round := range 4 {
+			got := &model.Successors{Enabled: []uint64{0}, Taken: []uint64{0}}
+			if m.ExpandAll(starts.States, got); p.Words() < 2 || !slices.Equal(slices.Sorted(slices.Values(got.States)), slices.Sorted(slices.Values(want.States))) {
+				t.Fatalf("batch %d of states of %d words differs", round, p.Words())
+			}
+		}
+	}
+}

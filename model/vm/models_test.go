@@ -314,6 +314,43 @@ ruleset i: n; j: c do
   rule "Move" !isundefined(last) & !isundefined(home[j]) & home[j] = i & last != i ==> begin last := home[j]; undefine who; end;
 end;`,
 
+	"operands that only touch a range may fit": `
+var low: 0..2; high: 4..6; x: 2..4;
+startstate begin low := 2; high := 4; x := 3; end;
+rule "Low" true ==> begin x := low; low := 1; end;
+rule "High" true ==> begin x := high; high := 5; end;`,
+
+	"a sum can overflow at either end": `
+var x: -2..2;
+startstate begin x := 0; end;
+ruleset i: -2..2 do rule begin x := i; end; end;
+rule "Up" x + 9223372036854775806 > 0 ==> begin end;
+rule "Down" x - 9223372036854775807 < 0 ==> begin end;
+rule "Both" x * 4611686018427387904 + x < 0 ==> begin end;`,
+
+	"a constant is added, subtracted or multiplied": `
+var x: -9..9;
+startstate begin x := 1; end;
+rule x < 3 & x > -3 ==> begin x := x * 3; end;
+rule x > 0 ==> begin x := x - 2; end;
+rule x < 0 ==> begin x := x + 1; end;`,
+
+	"a loop may step in either direction, but not away from its end": `
+var first, last: 0..2; step: -1..1; sum: 0..3;
+ruleset f: 0..2; t: 0..2; s: -1..1 do startstate begin first := f; last := t; step := s; sum := 0; end; end;
+rule sum = 0 ==> begin for i := first to last by step do sum := sum + 1; end; end;`,
+
+	"a reference may mean the first local variable, or either of two variables": `
+var x, y: 0..2; pick: boolean;
+procedure bump(var n: 0..2); begin n := (n + 1) % 3; end;
+procedure drop(var n: 0..2); begin undefine n; end;
+procedure pass(var n: 0..2); begin drop(n); end;
+startstate begin x := 0; y := 0; pick := false; end;
+rule !isundefined(x) ==> var local: 0..2; begin local := x; bump(local); x := local; end;
+rule begin pick := !pick; end;
+rule pick ==> begin pass(y); end;
+rule !pick ==> begin y := 1; end;`,
+
 	"a state of several words": `
 type ix: 0..40;
 var a: array [ix] of 0..1000000; n: ix;

@@ -11,12 +11,12 @@ import (
 
 // The invariant reads only the target. Every other variable changes, and so takes bits.
 const sliceable = `type digit: 0..2; pair: record left, right: digit; end;
-var target, source, index, noise: digit; unset: digit; row: array [digit] of digit; one, two: pair;
+var target, source, index, noise: digit; unset: digit; row: array [digit] of digit; one, two: pair; gaps: array [digit] of digit;
 function same(x: digit): digit; begin return x; end;
 procedure put_into(var x: digit; y: digit); begin x := y; end;
 startstate begin target := 0; source := 0; index := 0; noise := 0; clear row; clear one; clear two; end;
-rule begin source := 1; index := 1; noise := 1; unset := 1; row[1] := 1; one.left := 1; one.right := 1; two.left := 1; two.right := 1; end;
-rule var local: digit; begin %s end;
+rule begin source := 1; index := 1; noise := 1; unset := 1; gaps[1] := 1; row[1] := 1; one.left := 1; one.right := 1; two.left := 1; two.right := 1; end;
+rule var local: digit; pairs: pair; begin %s end;
 invariant target < 2;`
 
 func TestSliceKeepsWhatFlowsIntoAPropertyOrCanFail(t *testing.T) {
@@ -32,6 +32,9 @@ func TestSliceKeepsWhatFlowsIntoAPropertyOrCanFail(t *testing.T) {
 		"if index = 1 then noise := source; end; target := 1;":                     "target",
 		"noise := source + 1; target := 1;":                                        "source target", // it can overflow
 		"noise := unset; target := 1;":                                             "target unset",
+		"undefine pairs; pairs.right := source; target := pairs.right;":            "source target",
+		"noise := gaps[index]; target := 1;":                                       "gaps index target",
+		"for i: digit do if i = index then target := source; end; end;":            "index source target",
 		"assert source != index; target := 1;":                                     "index source target",
 		"local := 0; while local < index do local := local + 1; end; target := 1;": "index target",
 		"put_into(local, source); target := local;":                                "source target",

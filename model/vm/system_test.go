@@ -95,6 +95,36 @@ func TestMapInstanceRenamesArguments(t *testing.T) {
 	}
 }
 
+// The rule's instances do not start at 0, nor do the values of its parameter.
+func TestInstancesAndClocksOfALaterRuleAreRenamed(t *testing.T) {
+	p := load(t, `--! protocol later "Later"
+type id: scalarset(3); var on: array [id] of boolean;
+startstate begin clear on; end;
+rule "First" false ==> begin end;
+ruleset c: id; i := 3 to 7 by 4 do
+  rule "Timer"  --! delay [1s, 1s] restarts "Timer"(c, 7)
+    !on[c] ==> begin on[c] := true; end;
+end;`, Options{Bounded: true})
+	perm := []uint8{2, 0, 1}
+	for id := uint32(1); id <= 6; id++ {
+		args := p.Instance(id).Args
+		renamed, restarted := p.Instance(p.MapInstance(id, perm)).Args, p.Restarts(nil, id)
+		if !slices.Equal(renamed, []int64{int64(perm[args[0]]), args[1]}) || !slices.Equal(p.Clocks()[p.ClockOf(id)].Args, args) ||
+			len(restarted) != 1 || !slices.Equal(p.Clocks()[restarted[0]].Args, []int64{args[0], 7}) {
+			t.Errorf("instance %v is renamed to %v, has clock %d and restarts %v", args, renamed, p.ClockOf(id), restarted)
+		}
+	}
+}
+
+func TestLivenessOfEachClientRulesOutSymmetry(t *testing.T) {
+	const text = "type id: scalarset(2); var on: array [id] of boolean; startstate clear on; end;\n"
+	for property, want := range map[string]int{"liveness exists c: id do on[c] end;": 2, "ruleset c: id do liveness on[c]; end;": 0} {
+		if got := load(t, text+property, Options{}).PermSize(); got != want {
+			t.Errorf("%s: a permutation has %d values, want %d", property, got, want)
+		}
+	}
+}
+
 func TestRulesNameTheirActors(t *testing.T) {
 	p := load(t, pair, Options{})
 	want := []model.RuleInfo{

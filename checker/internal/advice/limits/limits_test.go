@@ -244,7 +244,7 @@ func TestInvalidRanges(t *testing.T) {
 		{Flag: "travel"}:                      "cannot also be set",
 		{Flag: "drift", Step: "0%"}:           "above zero",
 		{Flag: "drift", From: "2%", To: "1%"}: "beyond",
-		{Flag: "work", From: "0s"}:            "or set --ttl",
+		{Flag: "work", From: "0s"}:            "or set --ttl, which",
 		{Flag: "work", From: "0s", To: "5s"}:  "5,001 values",
 	} {
 		if _, err := p.Threshold(t.Context(), r); err == nil || !strings.Contains(err.Error(), want) {
@@ -296,6 +296,7 @@ func TestEveryCellOfAMap(t *testing.T) {
 				want := "[unsafe one-holder false]"
 				if m.X.Flag == "ttl" && x == 0 || m.Y.Flag == "ttl" && y == 0 {
 					want = "[refused  true]"
+					equal(t, "rule", cell.Rule != "", "true")
 				} else if c.safe(x.Seconds(), y.Seconds()) {
 					want = "[safe  false]"
 				}

@@ -1,6 +1,7 @@
 package limits_test
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -37,12 +38,14 @@ func TestLongerLeaseKeepsADurationThatFollowsIt(t *testing.T) {
 	follows := slices.Concat(noDrift, []string{"--! duration UNUSED 1s", "--! duration ELECTION TTL+1s", "[0, 50s]", "[0, ELECTION]"})
 	target := only("failover", follows...)
 	equal(t, "flags", tolerances(t, plan(target, "")).LongerLeaseFlags, "map[failover:--ttl 1m40s --election 11s]")
+	equal(t, "a product with an option for it", tolerances(t, plan(advicetest.Product("bullmq", "loss"), "")).LongerLeaseFlags, "map[loss:--ttl 5m --renew 15s]")
 }
 
 // ZooKeeper's client renews after a third of the session, and the servers grant at most 40s.
 func TestProductsFiguresAreInItsOwnUnitsAndRaiseItsCap(t *testing.T) {
 	got := tolerances(t, plan(advicetest.Product("kazoo", "pause"), "", "pause=60s"))
 	equal(t, "lease", got.Leases[0].Option, "--session_timeout 91 --maxSessionTimeout 91000")
+	equal(t, "recommended", got.Recommendation.Options, "--session_timeout 110 --maxSessionTimeout 110000")
 	equal(t, "pause", figures(got.Limits[0]), "[pause 6.666s..6.667s;]")
 	equal(t, "takeover, failover and a hanging call", []string{got.Takeover, got.Availability.Longest, got.Availability.Outage(report.OutageHang).FirstUnsafe}, "[10s 12s 6.666s]")
 	if len(got.Notes) != 1 || !strings.HasPrefix(got.Notes[0], "session_timeout: ") {
@@ -157,6 +160,8 @@ func TestThresholdSearchesARangeThatExcludesThePresentValue(t *testing.T) {
 	if _, err := p.Threshold(t.Context(), verify.Range{Flag: "work", To: "4s"}); err == nil || !strings.Contains(err.Error(), "no value from 0s to 4s is valid") {
 		t.Errorf("a range without a valid value: error %v", err)
 	}
+	got := advicetest.Must(p.Threshold(t.Context(), verify.Range{Flag: "work", To: "400s", Step: "4s"}))
+	equal(t, "steps that miss the present value", got.Stretches, "[{8s 8s safe} {12s 20s unsafe}]")
 }
 
 func TestThresholdThatIsScannedReportsItsFirstFlip(t *testing.T) {
@@ -266,11 +271,66 @@ func TestRevisedFiguresGainAPartitionAndLoseAFailover(t *testing.T) {
 func TestOnlyAMapWithoutAKnownDirectionIsLimited(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	cancel()
-	if _, err := plan(lease, "pause=1").Map(ctx, verify.Grid{X: "ttl=1s..2s:11", Y: "max-pause=1s..2s:1000"}); err != nil {
+	if _, err := plan(lease, "pause=1").Map(ctx, verify.Grid{X: "ttl=1s..2s:11", Y: "max-pause=1ms..1s:1ms"}); err != nil {
 		t.Error(err)
 	}
 	m := advicetest.Must(plan(lease, "pause=1").Map(t.Context(), verify.Grid{X: "work=10s..11s:2", Y: "max-pause=1s..2s:2", Traces: true}))
 	if m.Limit != nil || m.Cells[1][1].Steps == 0 {
 		t.Errorf("got %+v", m)
 	}
+}
+
+func TestWhichResultsGetTheLimitOfOnePause(t *testing.T) {
+	product := func(pairs ...string) *verify.Target {
+		target := only("pause", pairs...)
+		target.Entry = &specs.Entry{Name: "product", Base: "lease"}
+		return target
+	}
+	for name, c := range map[string]struct {
+		plan *verify.Plan
+		want string
+	}{
+		"an untimed product":   {advicetest.Plan(product(), "faults=pause"), "4s"},
+		"a timed product":      {plan(product(), "pause=1", "max-pause=5s"), ""},
+		"a safe product":       {advicetest.Plan(product("c = d | !believes(c) | !believes(d)", "true"), "faults=pause"), ""},
+		"no pause is safe":     {advicetest.Plan(product("WORK 6s", "WORK 11s"), "faults=pause"), ""},
+		"an unknown direction": {advicetest.Plan(product("TTL 10s", "TTL 9s+MAX_PAUSE/2"), "faults=pause"), ""},
+		"a user's model":       {advicetest.Plan(only("pause"), "faults=pause"), "4s"}, // from its timed result
+		"freezes that add up":  {plan(only("pause", "fault pause", "fault freeze"), "freeze", "work=9.99s"), ""},
+	} {
+		r, got := advicetest.Must(c.plan.Search(t.Context())), ""
+		if err := c.plan.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+			t.Fatal(name, err)
+		}
+		if r.Single != nil {
+			got = cmp.Or(r.Single.FirstUnsafe, "none")
+		}
+		equal(t, name, got, c.want)
+	}
+}
+
+// A limit on the states can suffice to find a violation, but not to show that a shorter pause is safe.
+func TestMarginNamesTheLimitThatStoppedIt(t *testing.T) {
+	target, stopped := only("pause"), 0
+	for states := 2; states < 40; states += 3 {
+		p := plan(target, "pause=3", fmt.Sprint("max-pause=5s max-states=", states))
+		r := advicetest.Must(p.Search(t.Context()))
+		if err := p.AddMargin(t.Context(), r); err != nil {
+			t.Fatal(err)
+		}
+		if m := r.Margin; m != nil && m.FirstUnsafe != "1.334s" {
+			if stopped++; !strings.Contains(m.Limit, "states") || m.Below == m.FirstUnsafe {
+				t.Errorf("up to %d states: %+v", states, m)
+			}
+		}
+	}
+	if stopped == 0 {
+		t.Error("no limit stopped only the margin")
+	}
+}
+
+func TestOnlyAClientsCrashStartsATakeover(t *testing.T) {
+	const extra = "rule \"Reboot\" --! fault crash\n true ==> begin end;\nruleset n: node do rule \"Down\" --! fault crash\n true ==> begin end; end;\n"
+	target := only("crash", slices.Concat(noDrift, []string{`rule "Jump"`, extra + `rule "Jump"`, "type client", "type node: scalarset(2); client"})...)
+	equal(t, "takeover", tolerances(t, plan(target, "")).Takeover, "10s")
 }

@@ -66,6 +66,9 @@ func TestLeaseEqualsTheClosedForm(t *testing.T) {
 		{plain, "pause=2.499s", "--ttl 10s keep partition"},
 		{plain, "pause=2.5s", "--ttl 11s partition failover:10s>11s"},
 		{plain, "pause=1h", "no ttl of up to 1h is enough unconfirmed"},
+		{plain, "pause=2994.5s", "--ttl 1h failover:10s>1h"}, // the longest lease is too short for a partition too
+		{lease(allButPauseAndPartition, slices.Concat(noDrift, []string{"TTL <= 1h", "TTL <= 999h"})...), "pause=30h", "--ttl 37h partition failover:10s>37h"},
+		{plain, "ttl=7s", "none"}, // only a product promises safety in a partition
 		{plain, "work=0s", "none"},
 		{plain, "work=20s", "--ttl 25s failover:10s>25s"},
 		{plain, "ttl=5s", "--ttl 7s failover:5s>7s"}, // nothing is required, but it is unsafe
@@ -89,6 +92,16 @@ func TestFiguresAreComparedInOrder(t *testing.T) {
 	}
 	advicetest.Equal(t, "from 10s to 11s", got,
 		"[pause false 4s>5s; pause true 3s>4s; work false 7s>8s; drift false 66.67%>83.34%; drift true 42.86%>57.15%; failover false 10s>11s;]")
+}
+
+// The figure of a freeze or a partition is left out while it repeats that of a pause.
+func TestFigureThatRepeatedAnotherIsComparedWithThatOne(t *testing.T) {
+	edits := []string{"fault delay", "fault freeze", "MAX_DELAY + TRAVEL", "MAX_PAUSE + TTL/2 - 5s", "[0, 1s]", "[0, TTL/2 - 5s]", "TTL >= 1s", "TTL >= 10s"}
+	var got []string
+	for _, f := range recommendation(t, lease("failover crash clock-jump restart loss", slices.Concat(noDrift, edits)...), "pause=4s").Figures[:3] {
+		got = append(got, fmt.Sprint(f.Figure, " ", f.Partition, " ", f.Before, ">", f.After, ";"))
+	}
+	advicetest.Equal(t, "from 10s to 12s", got, "[pause false 4s>6s; pause true 4s>5s; freeze false 4s>5s;]")
 }
 
 func TestFailoverThatNoLeaseBoundsIsOnlyJudged(t *testing.T) {
@@ -124,7 +137,7 @@ func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 		"max-failover=20s":              "[15s>15s 10s>10s 2s>1s] true 1",
 	} {
 		r := recommendation(t, k8s, words)
-		if got := fmt.Sprint(settings(r), r.Trade, len(r.Shortenings)); got != want || len(r.Varied) != 3 || r.Command == "" || r.Caution != "" {
+		if got := fmt.Sprint(settings(r), r.Trade, len(r.Shortenings)); got != want || len(r.Varied) != 3 || r.Command == "" || r.Caution != "" || r.ModelOnly {
 			t.Errorf("%s: got %s after varying %v, want %s", words, got, r.Varied, want)
 		}
 	}
@@ -136,8 +149,10 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
 		// The deadline is a number of retries.
 		{"consul", "outage=5s health-check=off", "[15s>15s 0>4] 2 [MonitorRetryTime]"},
-		// Nothing is required, but a partition is unsafe. The deadline allows for seven addresses.
+		// Nothing is required, but a partition is unsafe.
 		{"patroni", "ttl=20 retry_timeout=10", "[20>60 10=9>9 10=1>1] 1 []"},
+		// The deadline allows for seven addresses.
+		{"patroni", "ttl=60 retry_timeout=4 pause=1s", "[60>105 4>7* 10>10] 1 []"}, // the lease grows to keep the margins
 		{"patroni", "retry_timeout=4 outage=1s", "[30>50 4>7* 10>15] 3 []"},
 	} {
 		r := recommendation(t, advicetest.Product(c.product, "partition"), c.words)
@@ -146,7 +161,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 		if worse != r.Trade || (r.Remedy.Advice != "") != (c.product == "patroni" && r.Outage != "") {
 			t.Errorf("%s %s: %s, with the remedy %v", c.product, c.words, summary(r), r.Remedy)
 		}
-		if asked := r.Outage+r.MaxFailover != ""; strings.Contains(r.Command, "--faults partition=1") == asked {
+		if asked := r.Pause+r.Outage+r.MaxFailover != ""; strings.Contains(r.Command, "--faults partition=1") == asked {
 			t.Errorf("%s %s is confirmed by %s", c.product, c.words, r.Command)
 		}
 	}
