@@ -1,8 +1,9 @@
-package analysis
+package analysis_test
 
 import (
 	"testing"
 
+	"lockcheck/model/murphi/internal/analysis"
 	"lockcheck/model/murphi/internal/diag"
 	"lockcheck/model/murphi/internal/typecheck"
 	"lockcheck/model/murphi/syntax"
@@ -18,7 +19,7 @@ func TestUnknownNodeTurnsSymmetryOff(t *testing.T) {
 		r := &diag.Reporter{}
 		info := typecheck.Check(m, typecheck.Options{}, r)
 		plant(m.Rules[0])
-		if Run(m, info, true, r); m.Scalarsets[0].Asymmetric != (name != "nothing") {
+		if analysis.Run(m, info, true, r); m.Scalarsets[0].Asymmetric != (name != "nothing") {
 			t.Errorf("%s: %v", name, r.Diagnostics)
 		}
 	}

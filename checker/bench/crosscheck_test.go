@@ -1,4 +1,4 @@
-package crosscheck_test
+package bench_test
 
 import (
 	"path"
@@ -22,7 +22,7 @@ func BenchmarkCrossCheck(b *testing.B) {
 		{"zkqueue-fencing", verify.Request{}},
 		{"redlock", verify.Request{Faults: "none"}},
 		{"etcd-fencing", verify.NewRequest(verify.Param("clients", 3))},
-		{"../../../../specs/lease.murphi", verify.Request{NoSymmetry: true, NoRanks: true, Params: map[string]string{"clients": "3", "rounds": "6"}}},
+		{"../../specs/lease.murphi", verify.Request{NoSymmetry: true, NoRanks: true, Params: map[string]string{"clients": "3", "rounds": "6"}}},
 	} {
 		target, err := verify.Open(c.name)
 		if err != nil {

@@ -1,4 +1,4 @@
-package specs_test
+package regression_test
 
 import (
 	"cmp"
@@ -40,7 +40,7 @@ func readRelease(t *testing.T, version string) (release, upgradeTable) {
 	if err == nil {
 		err = yaml.Unmarshal(text, &r)
 	}
-	page, pageErr := os.ReadFile("../docs/reference/compatibility.md")
+	page, pageErr := os.ReadFile("../../../docs/reference/compatibility.md")
 	if err = cmp.Or(err, pageErr); err != nil || len(r.Entries) == 0 {
 		t.Fatalf("release %s is not recorded (%v); see docs/internals/contributing.md", version, err)
 	}

@@ -1,4 +1,4 @@
-package specs_test
+package regression_test
 
 import (
 	"maps"

@@ -1,6 +1,6 @@
 //go:build ci
 
-package specs_test
+package regression_test
 
 import (
 	"flag"
