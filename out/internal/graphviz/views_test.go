@@ -215,6 +215,9 @@ func TestSearchSpreadsEachLevelAroundTheMiddle(t *testing.T) {
 	if xs[0] != 0 || xs[1] >= 0 || xs[2] != -xs[1] || xs[3] >= xs[1] || xs[4] != 0 || xs[5] != -xs[3] || ys[1] >= ys[0] || ys[0]-ys[1] != ys[3]-ys[6] {
 		t.Errorf("the dots and bands are at %v, %v", xs, ys)
 	}
+	if _, y := position(find(t, all, "states")); y <= ys[0] {
+		t.Errorf("the heading of the counts is at %v, below the first level", y)
+	}
 	narrow, _ := strconv.ParseFloat(bands[0].attribute("width"), 64)
 	wide, _ := strconv.ParseFloat(bands[1].attribute("width"), 64)
 	countX, countY := position(find(t, all, "9,000"))

@@ -450,6 +450,46 @@ func TestInterruptionLeavesNoEmptyLevel(t *testing.T) {
 	}
 }
 
+// flakyStore fails one call of Add.
+type flakyStore struct {
+	store.Store
+	calls, failAt int
+}
+
+func (s *flakyStore) Add(worker int, states []uint64) error {
+	if s.calls++; s.calls == s.failAt {
+		return fs.ErrInvalid
+	}
+	return s.Store.Add(worker, states)
+}
+
+func (s *flakyStore) Grow(_, done int) (store.Store, int, error) { return s, done, nil }
+
+// The levels are expanded singly and in batches, and the last one is only inspected.
+func TestEveryErrorOfTheStoreIsReturned(t *testing.T) {
+	p := load(t, cube("false", ""))
+	try := func(failAt int) (calls int, err error) {
+		s, flaky := search{Program: p, deadlock: true}, &flakyStore{failAt: failAt}
+		s.MaxDepth, s.Shortcut = new(6), func(r *bfs.Result, depth int) (bool, error) {
+			if depth == 0 {
+				flaky.Store, r.Store = r.Store, flaky
+			}
+			return false, nil
+		}
+		_, err = s.try(t.Context())
+		return flaky.calls, err
+	}
+	calls, err := try(0)
+	if err != nil || calls == 0 {
+		t.Fatalf("%d calls: %v", calls, err)
+	}
+	for failAt := 1; failAt <= calls; failAt++ {
+		if _, err := try(failAt); !errors.Is(err, fs.ErrInvalid) {
+			t.Errorf("call %d of %d fails, but the error is %v", failAt, calls, err)
+		}
+	}
+}
+
 // files is a directory and a bucket in memory.
 type files struct {
 	data sync.Map

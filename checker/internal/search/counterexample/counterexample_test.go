@@ -200,6 +200,9 @@ func TestRunsEqualAnEnumeration(t *testing.T) {
 		if seed%2 == 1 {
 			text = padded(text)
 		}
+		if seed%3 == 0 { // a type that symmetry has no need to rename
+			text = strings.Replace(text, "node: scalarset(2);", "node: scalarset(2); single: scalarset(1);", 1)
+		}
 		t.Run(fmt.Sprint(seed), func(t *testing.T) { compared += mustEqualAllRuns(t, text, false, 4) })
 	}
 	if compared < 30 {
