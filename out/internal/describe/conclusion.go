@@ -87,7 +87,7 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 func FaultMeaning(heading string) string {
 	kind, _, _ := strings.Cut(heading, "=")
 	return cmp.Or(map[string]string{
-		slowWork: "the work outlasts the lease", readingJob: "a fault hits a job that reads first", "none": "nothing fails", "all": "all of these together",
+		slowWork: "the work outlasts the lease", readingJob: "a pause or safe fault hits a job that reads", "none": "nothing fails", "all": "all of these together",
 	}[heading], words.FaultOf("", kind).What)
 }
 

@@ -24,7 +24,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 		if limit := e.Sets.Limit; limit != nil && !e.Sets.Complete() {
 			p.field("Undecided", "whether some faults together break the lock: "+report.LimitText(limit))
 		}
-		p.facts(describe.Conditions(withoutDoubts(r)).With("Options", r.Origins...))
+		p.facts(describe.Conditions(withoutDoubts(r)).With("Untested", describe.Unchecked(r)).With("Options", r.Origins...))
 		p.fit(briefRows, []block{p.block(optional, func(b *printer) { b.field("More", moreHint) })})
 		return p.flush(w)
 	}

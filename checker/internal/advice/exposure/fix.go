@@ -19,7 +19,9 @@ import (
 func (t *table) offer(e *report.Exposure, c *choice, violated string, broken []report.FaultEffect) {
 	t.addVersion(e, c, broken)
 	if c != nil {
-		e.Fix = t.fix(c, violated, !e.VersionFirst || !t.p.Asked.ShortAdvice)
+		// The table of explain shows the second repair if the version check has no column.
+		shown := !e.VersionFirst || t.budget == thoroughBudget && e.Version.Faults == nil
+		e.Fix = t.fix(c, violated, shown || !t.p.Asked.ShortAdvice)
 	}
 }
 
