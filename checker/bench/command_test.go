@@ -26,6 +26,7 @@ type command struct {
 	verdict string
 	status  int
 	suite   string // if set, the text of a file to pass as the last argument
+	wall    bool   // measure wall time on all cores, instead of CPU time on one
 }
 
 // BenchmarkVerdict measures how long users wait for everyday commands.
@@ -51,6 +52,15 @@ func BenchmarkAnswer(b *testing.B) {
 		{args: "explain redisson", status: 1},
 		{args: "check ../../specs/zkqueue.murphi --pause 5s --quiet"},
 		{args: "check ../../specs/etcd.murphi --guard reject-lower --pause 100s --clients 3 --quiet"},
+	})
+}
+
+// BenchmarkWait measures how long users wait for a whole answer, whose searches run side by side.
+func BenchmarkWait(b *testing.B) {
+	benchmarkCommands(b, []command{
+		{args: "check ttl", status: 1, wall: true},
+		{args: "explain redisson", status: 1, wall: true},
+		{args: "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache", wall: true},
 	})
 }
 
@@ -153,13 +163,17 @@ func benchmarkCommands(b *testing.B, commands []command) {
 		b.Run(c.args, func(b *testing.B) {
 			var ours, theirs time.Duration
 			for b.Loop() {
-				ours += c.cpuTime(b, binary)
+				ours += c.measure(b, binary)
 				if *base != "" {
-					theirs += c.cpuTime(b, *base)
+					theirs += c.measure(b, *base)
 				}
 			}
 			b.ReportMetric(0, "ns/op")
-			b.ReportMetric(ours.Seconds()/float64(b.N), "cpu-s/op")
+			unit := "cpu-s/op"
+			if c.wall {
+				unit = "wall-s/op"
+			}
+			b.ReportMetric(ours.Seconds()/float64(b.N), unit)
 			if *base != "" {
 				b.ReportMetric(theirs.Seconds()/ours.Seconds(), "speedup")
 			}
@@ -167,10 +181,12 @@ func benchmarkCommands(b *testing.B, commands []command) {
 	}
 }
 
-// cpuTime runs the command on one core and returns its user and system time.
-func (c command) cpuTime(b *testing.B, binary string) time.Duration {
+// measure runs the command and returns its wall time, or its user and system time.
+func (c command) measure(b *testing.B, binary string) time.Duration {
 	cmd := exec.CommandContext(b.Context(), binary, strings.Fields(c.args)...)
-	cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+	if !c.wall {
+		cmd.Env = append(os.Environ(), "GOMAXPROCS=1")
+	}
 	if c.suite != "" {
 		file := filepath.Join(b.TempDir(), "suite.yaml")
 		if err := os.WriteFile(file, []byte(c.suite), 0o644); err != nil {
@@ -178,6 +194,7 @@ func (c command) cpuTime(b *testing.B, binary string) time.Duration {
 		}
 		cmd.Args = append(cmd.Args, file)
 	}
+	start := time.Now()
 	stdout, err := cmd.StdoutPipe()
 	if err == nil {
 		err = cmd.Start()
@@ -197,6 +214,9 @@ func (c command) cpuTime(b *testing.B, binary string) time.Duration {
 	err = cmd.Wait()
 	if !printed && (c.verdict != "" || cmd.ProcessState.ExitCode() != c.status) {
 		b.Fatalf("%s: got %v, want status %d or verdict %q", binary, err, c.status, c.verdict)
+	}
+	if c.wall {
+		return time.Since(start)
 	}
 	return cmd.ProcessState.UserTime() + cmd.ProcessState.SystemTime()
 }
