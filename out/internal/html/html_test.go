@@ -120,3 +120,28 @@ func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {
 	inOrder(t, b.String(), "SAFE", "outside this check", "can lose an update", "workload rmw", "failover can overwrite data", "faults failover",
 		"can repeat a write", "faults duplicate", "Fix")
 }
+
+func TestRepairedRunIsShownFromItsFirstDifference(t *testing.T) {
+	r := unsafe(t, "a").Report
+	step := func(text string) report.Altered { return report.Altered{Step: &checker.Step{Say: text}} }
+	before, rejected, after := step("the step before"), report.Altered{Reason: "storage rejects it"}, step("the step after")
+	for name, c := range map[string]struct {
+		steps []report.Altered
+		shown bool
+	}{
+		"the first step differs": {[]report.Altered{rejected, after}, true},
+		"a later step differs":   {[]report.Altered{before, rejected, after}, true},
+		"no step differs":        {[]report.Altered{before, after}, false},
+	} {
+		r.Counterfactual = &report.Counterfactual{Flags: "--guard strict", Steps: c.steps}
+		var b strings.Builder
+		if err := html.Result(&b, r, r.Violation(), 1<<22); err != nil {
+			t.Fatal(err)
+		}
+		for text, want := range map[string]bool{"the step before": false, "impossible: storage rejects it": c.shown, "the step after": c.shown} {
+			if got := strings.Contains(b.String(), text); got != want {
+				t.Errorf("%s: %q is shown: %t, want %t", name, text, got, want)
+			}
+		}
+	}
+}

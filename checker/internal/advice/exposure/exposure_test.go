@@ -63,6 +63,16 @@ func TestRepairIsTriedUnderEveryFault(t *testing.T) {
 	}
 }
 
+// A paused client keeps its session lock, so only the other faults let two jobs read the same value.
+func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
+	for faults, want := range map[string]report.Outcome{"pause": report.Harmless, "pause,restart": report.Breaks} {
+		r := check(t, "pg-advisory", verify.Request{Faults: faults, Fencing: true})
+		if got := r.Exposure.Reading; r.Violation() != nil || got == nil || got.Outcome != want {
+			t.Errorf("--faults %s: the verdict is %v and the job that reads %+v, want SAFE and %v", faults, r.Result.Verdict, got, want)
+		}
+	}
+}
+
 func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	with := func(workers int64) *report.Exposure {
 		req := verify.Request{Faults: "pause,failover"}

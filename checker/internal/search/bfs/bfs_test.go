@@ -229,6 +229,19 @@ func TestDeadlockAmongStatesOfSeveralWords(t *testing.T) {
 	}
 }
 
+// A batch records which states moved in words of 64 bits, so the level is wider than one word.
+func TestDeadlockAtEveryPositionOfABatch(t *testing.T) {
+	const text = `var x: 0..65; y: boolean;
+ruleset i: 0..65 do startstate begin x := i; y := false; end; end;
+rule x != %d ==> begin y := !y; end;`
+	for stuck := range 66 {
+		r := search{Program: load(t, fmt.Sprintf(text, stuck)), deadlock: true}.run(t)
+		if got := depthOf(r, "no-deadlock"); got != 0 {
+			t.Errorf("x = %d is stuck: found at depth %d, want 0", stuck, got)
+		}
+	}
+}
+
 func TestFailingStartStateIsAtDepthZero(t *testing.T) {
 	everyWay(t, cube("false", `startstate begin assert false "start"; end;`), func(t *testing.T, s search) {
 		if r := s.run(t); depthOf(r, "start") != 0 || r.States != cubeStates {
