@@ -18,8 +18,7 @@ func readCoreCells(t *testing.T) []coreCell {
 	t.Helper()
 	var cells []coreCell
 	var header []string
-	_, page, _ := strings.Cut(readManualPage(t, "core-locks.md"), "<!-- end -->") // the generated table comes first
-	for line := range strings.Lines(page) {
+	for line := range strings.Lines(readManualPage(t, "core-locks.md")) {
 		if !strings.HasPrefix(line, "| ") {
 			continue
 		}
