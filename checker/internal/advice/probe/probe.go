@@ -92,12 +92,13 @@ func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, err
 	switch {
 	case err != nil:
 		return Of(c.Model, &checker.Result{Verdict: checker.Incomplete}), err
+	case !report.Reproducible(res):
+	case res.Limit != nil, res.Sliced && !e.Sliced:
+		c.Cache.Store(limitedKey, res)
 	case res.Verdict == checker.Safe:
 		c.Cache.Store(safeKey, res)
-	case res.Limit == nil:
+	default:
 		c.Cache.Store(finishedKey, res)
-	case report.Reproducible(res):
-		c.Cache.Store(limitedKey, res)
 	}
 	return Of(c.Model, res), nil
 }
