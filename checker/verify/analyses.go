@@ -5,6 +5,7 @@ import (
 	"context"
 	"errors"
 	"slices"
+	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
@@ -122,17 +123,26 @@ func (p *Plan) ReadingJob(ctx context.Context) (*report.ReadingJob, error) {
 	return cmp.Or(e, &report.Exposure{}).Reading, err
 }
 
-// Advise returns what a table of faults needs beside its own results. If spared is not nil, it
-// says what a pause and those kinds of fault do to a job that reads first. If repair is not nil, it
-// has the repairs that a check of that plan gives. It returns nil for a plan without properties.
-func (p *Plan) Advise(ctx context.Context, spared []string, repair *Plan) (*report.Exposure, error) {
+// An Advisor gives what the rows of a table of faults need beside their own results. One row is
+// often another with its repair, so the rows share their searches. It is safe for concurrent use.
+type Advisor struct{ answers sync.Map }
+
+// Advise says what a pause and the spared kinds of fault do to a job that reads first, unless spared
+// is nil. If repair is not nil, it adds the repairs that a check of that plan gives. It returns nil
+// for a plan without properties.
+func (a *Advisor) Advise(ctx context.Context, p *Plan, spared []string, repair *Plan) (*report.Exposure, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
+	sharing := func(p *Plan) subject.Check {
+		q := *p
+		q.answers = &a.answers
+		return q.subject()
+	}
 	q := exposure.Query{Kinds: []string{}, Reading: spared != nil, Spared: spared}
 	if repair != nil {
-		q.RepairOf = new(repair.subject())
+		q.RepairOf = new(sharing(repair))
 	}
-	return exposure.Survey(ctx, p.subject(), q)
+	return exposure.Survey(ctx, sharing(p), q)
 }
 
 // Example returns a run that illustrates the SAFE result r, as a property of kind
@@ -241,7 +251,7 @@ func (p *Plan) AdvisedTolerances(ctx context.Context) (t *report.Tolerances, err
 		harms, err = exposure.Survey(ctx, p.subject(), q)
 	}, func() {
 		if checkErr == nil { // otherwise the model has only a timed meaning
-			repairs, repairErr = check.Advise(ctx, nil, check)
+			repairs, repairErr = exposure.Survey(ctx, check.subject(), exposure.Query{Kinds: []string{}, RepairOf: new(check.subject())})
 		}
 	})
 	if err = cmp.Or(err, repairErr); err != nil {

@@ -78,7 +78,7 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 	if c.Extend != nil || c.Edit != nil {
 		return t.newPlan(req, c)
 	}
-	q := &Plan{Target: t, Request: req, task: c.Task, relatives: p.relatives, probe: c.Probe, advisory: c.Advisory}
+	q := &Plan{Target: t, Request: req, task: c.Task, relatives: p.relatives, answers: p.answers, probe: c.Probe, advisory: c.Advisory}
 	err := q.configure(c, (*Plan).adoptRelative)
 	q.varies = c.Faults != "" && (c.Probe || !slices.ContainsFunc(q.Settings.Faults, hasBudget))
 	if p.asked.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
@@ -99,7 +99,7 @@ func (p *Plan) withSettings(s murphi.Settings, params map[string]string) *Plan {
 func (p *Plan) config() *subject.Config {
 	t, req := p.Target, &p.Request
 	c := &subject.Config{
-		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: &t.answers,
+		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: cmp.Or(p.answers, &t.answers),
 		Model: p.Model, Settings: p.Settings, Defaults: p.defaults, Properties: p.Properties, Immune: p.inapplicable,
 		Deadlock: p.Deadlock, Ranks: p.Ranks,
 		Asked: *req, Variant: p.variantParams(), Used: p.used, Implied: p.implied, Progress: p.showProgress(),

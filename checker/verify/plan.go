@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/availability"
@@ -55,11 +56,12 @@ type Plan struct {
 
 	// Of a derived plan:
 	relatives *relatives
-	varies    bool // its family is likely to be searched under further faults
-	probe     bool // see subject.Change
-	advisory  bool // likewise
-	noTraces  bool // set during a search
-	sliced    bool // likewise
+	answers   *sync.Map // an [Advisor]'s, in place of the target's
+	varies    bool      // its family is likely to be searched under further faults
+	probe     bool      // see subject.Change
+	advisory  bool      // likewise
+	noTraces  bool      // set during a search
+	sliced    bool      // likewise
 
 	cluster checker.Cluster // set during [Plan.CheckOn]
 }

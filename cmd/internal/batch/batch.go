@@ -54,7 +54,8 @@ type Batch struct {
 	// Comparison lists the checks. [Batch.Run] fills in their results.
 	Comparison *report.Comparison
 
-	opt     Options
+	given   Options
+	opt     Options // with the defaults filled in
 	checks  []suite.Check
 	gates   []suite.Gate
 	jobs    []*job // in the order of their first checks
@@ -85,6 +86,7 @@ type job struct {
 
 // New returns the batch for a suite.
 func New(s *suite.Suite, opt Options) *Batch {
+	given := opt
 	opt.Workers = cmp.Or(opt.Workers, runtime.GOMAXPROCS(0))
 	opt.Jobs = cmp.Or(opt.Jobs, opt.Workers)
 	if opt.Memory = cmp.Or(opt.Memory, verify.DefaultMemory()); opt.Memory > 0 {
@@ -94,7 +96,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 	if s.File != "" {
 		c.Suite = path.Base(s.File)
 	}
-	b := &Batch{Comparison: c, opt: opt, checks: s.Checks, gates: s.Gates, planner: newPlanner(opt.spare()), searches: &sync.Map{}}
+	b := &Batch{Comparison: c, given: given, opt: opt, checks: s.Checks, gates: s.Gates, planner: newPlanner(opt.spare()), searches: &sync.Map{}}
 	byRequest := map[[sha256.Size]byte]*job{}
 	for i := range s.Checks {
 		check := &s.Checks[i]
@@ -123,7 +125,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 
 // Sibling returns a batch for another suite that reuses the models and results of b.
 func (b *Batch) Sibling(s *suite.Suite) *Batch {
-	sibling := New(s, b.opt)
+	sibling := New(s, b.given)
 	sibling.planner, sibling.searches = b.planner, b.searches
 	return sibling
 }
@@ -248,7 +250,7 @@ func (b *Batch) forEach(ctx context.Context, jobs []*job, do func(*job) error) e
 				if ctx.Err() != nil {
 					return
 				}
-				if err := b.protect(j, do); err != nil {
+				if err := protect(b.checks[j.checks[0]].Name, func() error { return do(j) }); err != nil {
 					errs[j.checks[0]] = err
 					cancel()
 				}
@@ -261,13 +263,13 @@ func (b *Batch) forEach(ctx context.Context, jobs []*job, do func(*job) error) e
 }
 
 // protect turns a panic into an error, so that the caller can still clean up.
-func (b *Batch) protect(j *job, do func(*job) error) (err error) {
+func protect(model string, do func() error) (err error) {
 	defer func() {
 		if r := recover(); r != nil {
-			err = &checker.InternalError{Model: b.checks[j.checks[0]].Name, Reason: fmt.Sprintf("%v\n%s", r, debug.Stack())}
+			err = &checker.InternalError{Model: model, Reason: fmt.Sprintf("%v\n%s", r, debug.Stack())}
 		}
 	}()
-	return do(j)
+	return do()
 }
 
 // run runs a job with its share of the workers and memory.

@@ -50,11 +50,11 @@ func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
 	return res
 }
 
-func (c *Cache) put(key string, compact *checker.Result) {
+func (c *Cache) put(key string, value any) {
 	if c == nil {
 		return
 	}
-	if text, err := json.Marshal(compact); err == nil {
+	if text, err := json.Marshal(value); err == nil {
 		c.store.Put(c.build+key, text)
 	}
 }

@@ -181,7 +181,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 			return err
 		}
 		followUp.Fill(more.Comparison)
-		if err := cmp.Or(t.AddAdvice(ctx), t.AddMargins(ctx)); err != nil {
+		if err := cmp.Or(t.AddAdvice(ctx, b), t.AddMargins(ctx)); err != nil {
 			return err
 		}
 	}

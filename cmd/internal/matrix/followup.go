@@ -5,16 +5,14 @@ import (
 	"context"
 	"fmt"
 	"maps"
-	"runtime"
-	"runtime/debug"
 	"slices"
 	"strings"
-	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/batch"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi/syntax"
 )
@@ -95,36 +93,21 @@ func (t *Table) FollowUp() *FollowUp {
 
 // AddAdvice tries a job that reads first in each row that has a pause. In a table of all faults,
 // it also gives each row that a fault breaks the repair that a check of its protocol gives.
-func (t *Table) AddAdvice(ctx context.Context) error {
-	workers := cmp.Or(int(t.req.Workers), runtime.GOMAXPROCS(0))
-	if t.req.Memory > 0 { // each search may use all of it
-		workers = 1
-	}
-	var running sync.WaitGroup
-	errs, checks, slots := make([]error, len(t.Rows)), t.Suite.Checks, make(chan struct{}, workers)
+func (t *Table) AddAdvice(ctx context.Context, b *batch.Batch) error {
+	var queries []batch.AdviceQuery
+	checks := t.Suite.Checks
 	for r := range t.Rows {
 		row, own := &t.Rows[r], checks[:len(t.Rows[r].Cells)]
 		if checks = checks[len(own):]; len(own) > 0 && len(t.req.Properties) == 0 {
-			slots <- struct{}{}
-			running.Go(func() {
-				defer func() { <-slots }()
-				errs[r] = t.advise(ctx, row, t.targets[r], own[len(own)-1].Request)
-			})
+			queries = append(queries, t.adviceQuery(row, t.targets[r], own[len(own)-1].Request))
 		}
 	}
-	running.Wait()
-	return cmp.Or(errs...)
+	return b.Advise(ctx, queries)
 }
 
-// advise adds the advice to one row. req is that of its last cell.
-func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verify.Target, req verify.Request) (err error) {
-	defer func() { // the command recovers only on its own goroutine
-		if r := recover(); r != nil {
-			err = &checker.InternalError{Model: row.Name(), Reason: fmt.Sprint(r), Stack: debug.Stack()}
-		}
-	}()
-	var spared []string
-	pause, broken := false, false
+// adviceQuery asks for the advice of one row. req is that of its last cell.
+func (t *Table) adviceQuery(row *report.MatrixRow, target *verify.Target, req verify.Request) batch.AdviceQuery {
+	spared, pause, broken := []string{}, false, false
 	for _, c := range row.Cells {
 		kind, _, _ := strings.Cut(c.Faults, "=")
 		single := !strings.Contains(c.Faults, ",") && slices.Contains(target.FaultKinds(), kind)
@@ -133,27 +116,16 @@ func (t *Table) advise(ctx context.Context, row *report.MatrixRow, target *verif
 		}
 		pause, broken = pause || single && kind == "pause", broken || c.Verdict == "unsafe" && c.Faults != "all"
 	}
-	if spared = append([]string{}, spared...); !pause {
+	if !pause {
 		spared = nil
 	}
 	req.Headline, req.Quick, req.ShortAdvice = false, false, true
-	p, err := target.Plan(req)
-	if err != nil {
-		return err
-	}
-	var check *verify.Plan
-	if broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline {
-		if check, err = p.SwitchFaults(""); err != nil {
-			return err
+	repair := broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline
+	return batch.AdviceQuery{Target: target, Request: req, Spared: spared, Repair: repair, Record: func(e *report.Exposure) {
+		if row.Reading = e.Reading; repair {
+			row.Advice = e
 		}
-	}
-	advice, err := p.Advise(ctx, spared, check)
-	if advice != nil {
-		if row.Reading = advice.Reading; check != nil {
-			row.Advice = advice
-		}
-	}
-	return err
+	}}
 }
 
 // AddMargins finds the longest safe pause of each model that is SAFE with the durations that the table ignores.

@@ -20,7 +20,7 @@ func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 		t.Fatal(err)
 	}
 	followUp.Fill(b.Comparison)
-	if err := table.AddAdvice(t.Context()); err != nil {
+	if err := table.AddAdvice(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}
 	return &table.Rows[0]
