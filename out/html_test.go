@@ -15,7 +15,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/model/effort"
 	"lockcheck/out/internal/html"
 )
 
@@ -288,7 +287,6 @@ func TestALongRunIsCutToItsEnd(t *testing.T) {
 }
 
 func TestAPageStaysBelowItsSize(t *testing.T) {
-	effort.Slow(t)
 	r := longRace(html.MaxSteps)
 	for _, most := range []int{2 << 20, 200_000, 100_000} {
 		var b bytes.Buffer

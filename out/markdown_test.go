@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/model/effort"
 	"lockcheck/out/internal/markdown"
 )
 
@@ -70,7 +69,6 @@ func TestMarkdownText(t *testing.T) {
 
 // However long the run is, the report is shown.
 func TestMarkdownStaysBelowOneMiB(t *testing.T) {
-	effort.Slow(t)
 	r := longReport(1000)
 	for range 3000 {
 		r.Result.Properties = append(r.Result.Properties, checker.PropertyResult{Name: strings.Repeat("p", 500)})

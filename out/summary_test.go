@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/model/effort"
 	"lockcheck/out/internal/markdown"
 )
 
@@ -44,7 +43,6 @@ func TestSummaryEscapes(t *testing.T) {
 // However much there is to tell, a summary is shown, and says what it leaves out.
 // What differs is left out last.
 func TestSummaryStaysBelowOneMiB(t *testing.T) {
-	effort.Slow(t)
 	many := manyChecks(300, 60)
 	text := string(written(t, Summary, many))
 	if len(text) >= 1<<20 {

@@ -57,7 +57,6 @@ func TestEveryEntryAnswersNoEarlierThanItsSafetyModel(t *testing.T) {
 
 // A declaration whose parameter or value is misspelt would silently never apply.
 func TestDeclaredCasesExist(t *testing.T) {
-	effort.Slow(t)
 	for _, e := range must(specs.Entries()) {
 		cases := []specs.Case{{When: e.Takeover.Polls}}
 		for _, w := range e.Takeover.Waits {

@@ -9,7 +9,6 @@ import (
 
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/batch"
-	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -108,7 +107,6 @@ func BenchmarkFourProtocols(b *testing.B) {
 
 // The search of all faults stops at the minor violation, long before the severe one.
 func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
-	effort.Slow(t)
 	file := filepath.Join(t.TempDir(), "m.murphi")
 	const model = `var n: 0..9; x, y: 0..400;
 		startstate n := 0; x := 0; y := 0; end;
