@@ -65,7 +65,7 @@ func flagWithValue(cmd *cobra.Command, value string) string {
 	return ""
 }
 
-// unknownFlag says which parameters the protocol has, if one was named.
+// unknownFlag says in one line what the user may have meant, or else where the flags are listed.
 func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	// The flag may well belong to the model that could not be loaded.
 	if a.target != nil && a.target.Err() != nil {
@@ -74,14 +74,11 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	if a.targetErr != nil {
 		return a.targetErr
 	}
-	var flags, params []string
+	var flags []string
+	params := false
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if f.Hidden {
-			return
-		}
-		flags = append(flags, f.Name)
-		if f.Annotations[paramOf] != nil {
-			params = append(params, "--"+f.Name)
+		if !f.Hidden {
+			flags, params = append(flags, f.Name), params || f.Annotations[paramOf] != nil
 		}
 	})
 	text := fmt.Sprintf("%s has no flag --%s", cmd.Name(), name)
@@ -102,13 +99,12 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return errors.New(text + "; " + hint)
 	} else if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
-	} else if cmd.Name() == "compare" && len(params) == 0 {
+	} else if cmd.Name() == "compare" && !params {
 		text += "; a suite sets parameters with its keys params and durations"
-	}
-	if cmd.Name() == "compare" && len(params) > 0 { // all protocols together have over a hundred
-		text += "\n`lockcheck show NAME` lists the parameters of a protocol"
-	} else if len(params) > 0 {
-		text += "\nparameters: " + strings.Join(params, ", ")
+	} else if cmd.Name() == "compare" {
+		text += "; see `lockcheck show NAME`"
+	} else if params {
+		text += "; see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"
 	}
 	return errors.New(text)
 }
