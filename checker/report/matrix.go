@@ -65,6 +65,7 @@ type MatrixCell struct {
 	Qualifier Qualifier        // of a "safe"
 	Worst     checker.Decision // for [MatrixRow.Worst]
 	Harm      string           // the property that makes Worst violated
+	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
 }
 
 // Name returns the protocol and any guard, as on a command line.

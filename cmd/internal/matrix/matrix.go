@@ -17,6 +17,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi"
@@ -276,7 +277,9 @@ func (t *Table) Fill(c *report.Comparison) {
 			if fillCell(cell, &checks[i]); cell.Why != "" {
 				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
 			}
-			inherit(cell, checks[i].Report, row.Cells[i-requests[i].Subsets:i])
+			subsets := row.Cells[i-requests[i].Subsets : i]
+			inherit(cell, checks[i].Report, subsets)
+			cell.Also = otherHarms(cell, subsets)
 			if cell.Worst, cell.Harm = decision(&checks[i], severe); cell.Verdict == "unsafe" && slices.Contains(severe, cell.Property) {
 				cell.Worst, cell.Harm = checker.Violated, cell.Property
 			}
@@ -319,6 +322,17 @@ func fillCell(cell *report.MatrixCell, k *report.Compared) {
 	if p := k.Report.Violation(); p != nil {
 		cell.Property, cell.Steps = p.Name, p.Depth
 	}
+}
+
+// otherHarms names what the subsets of a cell's faults do, besides the harm that the cell shows.
+func otherHarms(cell *report.MatrixCell, subsets []report.MatrixCell) string {
+	harms := []string{words.HarmLabel(cell.Property)}
+	for _, c := range subsets {
+		if harm := words.HarmLabel(c.Property); c.Verdict == "unsafe" && !slices.Contains(harms, harm) {
+			harms = append(harms, harm)
+		}
+	}
+	return strings.Join(harms[1:], ", ")
 }
 
 // inherit gives a cell whose search stopped early a more severe violation that a

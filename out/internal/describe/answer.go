@@ -270,8 +270,15 @@ func Conditions(r *report.Report) Facts {
 
 // Unchecked names what a timed SAFE or a proof cannot decide, or returns "".
 func Unchecked(r *report.Report) string {
+	if r.Result.Verdict != checker.Safe {
+		return ""
+	}
+	return skipped(r)
+}
+
+func skipped(r *report.Report) string {
 	for _, s := range r.Skipped {
-		if s.Flags != "" && r.Result.Verdict == checker.Safe {
+		if s.Flags != "" {
 			return "whether " + wording(r, s.Name).Fails + "; that needs " + s.Flags
 		}
 	}

@@ -124,16 +124,16 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 	}
 	var severe, spared, harms, terms []string
 	short := brief && Grouped(m) // a smaller table has room for the whole legend
-	exempt, absent := false, false
+	exempt, absent, reading := false, false, false
 	for _, row := range m.Rows {
 		for _, c := range append(slices.Clip(row.Cells), *cmp.Or(row.SlowWork, &report.MatrixCell{})) {
 			exempt = exempt || c.Qualifier.Mark == report.NotApplicable
 			switch w := rowWording(&row, c.Property); {
 			case Lesser(&c) && short:
-				harms = appendNew(harms, Cell(m, &c)+" (can "+w.Harm+")")
+				harms = appendNew(harms, harmLabel(&c)+" (can "+w.Harm+")")
 			case Lesser(&c):
 				spared = appendNew(spared, cmp.Or(rowWording(&row, row.Worst).Holds, row.Worst+" holds"))
-				harms = appendNew(harms, Cell(m, &c)+": "+w.Fails+".")
+				harms = appendNew(harms, harmLabel(&c)+": "+w.Fails+".")
 			case c.Verdict == "unsafe":
 				severe = appendNew(severe, cellHarm(&row, &c))
 			}
@@ -141,6 +141,7 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 	}
 	for _, row := range GridOf(m, brief).Rows {
 		absent = absent || slices.Contains(row.Cells, nil)
+		reading = reading || row.Heading == readingJob && slices.ContainsFunc(row.Cells, func(c *report.MatrixCell) bool { return Cell(m, c) == "SAFE" })
 	}
 	if severe != nil && Grouped(m) { // other tables name the violated property
 		terms = append(terms, "UNSAFE: can "+phrase.Or(severe)+".")
@@ -156,7 +157,10 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 	if absent {
 		terms = append(terms, "A dash: not modelled, so nothing is known.")
 	}
-	return nonEmpty(strings.Join(terms, " "))
+	if parts = nonEmpty(strings.Join(terms, " ")); reading {
+		parts = append(parts, "SAFE for a job that reads covers only a pause, and each single fault that loses no data in that column.")
+	}
+	return parts
 }
 
 func appendNew(list []string, text string) []string {
@@ -243,7 +247,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 		}
 	}
 	slow := row.SlowWork != nil && row.SlowWork.Worst == checker.Violated
-	harm := rowHarm(row, failing...)
+	harm, job := rowHarm(row, failing...), provided(jobCondition(row))
 	lesser := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool {
 		stuck := c.Property == "recoverable" && c.Faults != "all" // however rare the fault, the lock never recovers
 		return Lesser(&c) && (slices.Contains(everyday, c.Faults) || stuck && failing == nil)
@@ -258,7 +262,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "pause"):
 		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
-		return "withstands each client and network fault here, but " + faultList(row, failing) + " can " + harm + "." + forReadingJob(row) + repairText(row), 3
+		return "withstands each client and network fault here" + job + ", but " + faultList(row, failing) + " can " + harm + "." + repairText(row), 3
 	case failing != nil:
 		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + repairText(row), 5
 	case lesser >= 0:
@@ -266,17 +270,17 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 		if c.Faults != "none" {
 			cause = "after " + faultList(row, []string{c.Faults})
 		}
-		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row), rankUnusable
+		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row) + forReadingJob(row), rankUnusable
 	case row.Cell("all").Worst == checker.Violated:
-		return "withstands each fault alone, but together they can " + rowHarm(row, "all") + ".", 3
+		return "withstands each fault alone" + job + ", but together they can " + rowHarm(row, "all") + ".", 3
 	case slow:
-		return "is safe only while the work ends within the lease; slower work can " + harm + ".", 3
+		return "is safe only while the work ends within the lease; slower work can " + harm + "." + forReadingJob(row), 3
 	case undecided:
-		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish.", rankUndecided
+		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish." + forReadingJob(row), rankUndecided
 	case row.Cell("pause") == nil:
 		return "is only partly tested: its model has no client pause, the fault that breaks most locks.", 1
 	case partial:
-		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats.", 1
+		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats." + forReadingJob(row), 1
 	}
 	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
 		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
@@ -285,7 +289,7 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	if all := row.Cell("all").Qualifier; all.Mark == report.Partial {
 		text += " Caveat: " + all.Why + "."
 	}
-	return text + forReadingJob(row), rankGood
+	return text, rankGood
 }
 
 // conditions returns what the real system must ensure for every cell to be right, as clauses.
@@ -300,7 +304,19 @@ func conditions(row *report.MatrixRow) (all []string) {
 	if row.Backend == "" {
 		all = append(all, "your code does what the model does")
 	}
-	return all
+	return append(all, jobCondition(row)...)
+}
+
+// jobCondition returns the clause, if any, that a claim needs because the cells are for a blind write.
+func jobCondition(row *report.MatrixRow) []string {
+	switch job := row.Reading; {
+	case job == nil || job.Outcome == report.Harmless:
+		return nil
+	case job.Flags == "":
+		return []string{blindJob}
+	default:
+		return []string{"reads are fenced (" + job.Flags + ")"}
+	}
 }
 
 // provided joins conditions into a clause after a space, or returns "".

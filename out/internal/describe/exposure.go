@@ -178,6 +178,8 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	case len(broken)+len(open) > 0 || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)):
 	case r.CaveatList.HidesRuns():
 		heading = "The model may miss a violation, so resolve its warning first."
+	case writesBlindly(r) && e.Reading != nil && e.Reading.Outcome == report.Harmless: // it was tried under the check's faults only
+		heading = "No other single fault can " + harmOf(r, nil) + " if " + blindJob + "."
 	default:
 		heading = "No other single fault in the model can " + harmOf(r, nil) + "."
 	}
@@ -219,12 +221,4 @@ func Unmodelled(r *report.Report) string {
 		return ""
 	}
 	return "the model lacks " + phrase.And(names)
-}
-
-// LesserHarm says what the faults do that spare the most severe property.
-func LesserHarm(r *report.Report, effects []report.FaultEffect) (sentences []string) {
-	for _, same := range groupBy(report.WithOutcome(effects, report.Minor), func(e report.FaultEffect) string { return e.Property }) {
-		sentences = append(sentences, "After "+phrase.Or(faultNames(r, same))+", "+wording(r, same[0].Property).Fails+".")
-	}
-	return sentences
 }

@@ -15,21 +15,22 @@ import (
 // happens, its effect and, if there is a repair, its effect with that.
 func FaultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
-	fix, column := e.Best(), "with fix"
-	if fix != nil && fix.Faults == nil { // a model of its own showed that the version check holds
-		if fix, column = e.Fix, "2nd fix"; fix != nil && fix.Fencing {
-			column = "fenced"
-		}
-	}
+	fix, column := fixColumn(e)
 	for _, f := range byGroup(e.Faults) {
 		if f.Outcome == report.Immune {
 			continue
 		}
 		row := []string{f.Kind, faultOf(r, f.Kind).What, effectCell(f)}
-		if fix != nil {
-			row = append(row, effectCell(report.EffectOf(fix.Faults, f.Kind)))
+		if fix == nil {
+			rows = append(rows, row)
+			continue
 		}
-		rows = append(rows, row)
+		then := report.EffectOf(fix.Faults, f.Kind)
+		rows = append(rows, append(row, effectCell(then)))
+		if then.Property != f.Property && violates(f, then.Property) { // or the fix would seem to trade one harm for another
+			rows[len(rows)-1][2] += ","
+			rows = append(rows, []string{"", "", effectCell(then), ""})
+		}
 	}
 	if rows == nil {
 		return nil
@@ -42,6 +43,60 @@ func FaultTable(r *report.Report) (rows [][]string) {
 		rows = append(rows, row)
 	}
 	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", column}[:len(rows[0])])
+}
+
+// fixColumn returns the repair whose effects a [FaultTable] shows, or nil, and its heading.
+func fixColumn(e *report.Exposure) (*report.Fix, string) {
+	switch best := e.Best(); {
+	case best == nil || best.Faults != nil: // they are nil if a model of its own showed that the version check holds
+		return best, "with fix"
+	case e.Fix != nil && e.Fix.Fencing:
+		return e.Fix, "fenced"
+	}
+	return e.Fix, "2nd fix"
+}
+
+// violates reports whether a fault that spares the most severe property is known to violate another.
+func violates(f report.FaultEffect, property string) bool {
+	return f.Trial != nil && slices.Contains(f.Trial.Violated, property)
+}
+
+// lesserHarms explains the less severe harms of a [FaultTable]. Of a harm in the repair's column,
+// it says whether the lock has it anyway.
+func lesserHarms(r *report.Report) (sentences []string) {
+	type harm struct{ property, ending string }
+	var harms []harm
+	faults := map[harm][]report.FaultEffect{}
+	add := func(f report.FaultEffect, ending string) {
+		h := harm{f.Property, ending}
+		if faults[h] = append(faults[h], f); len(faults[h]) == 1 {
+			harms = append(harms, h)
+		}
+	}
+	fix, _ := fixColumn(r.Exposure)
+	name := "the fix"
+	if fix != r.Exposure.Best() {
+		name = "the second fix"
+	}
+	for _, now := range r.Exposure.Faults {
+		then := report.EffectOf(cmp.Or(fix, &report.Fix{}).Faults, now.Kind)
+		if now.Outcome == report.Minor && now.Property != then.Property {
+			add(now, ".")
+		}
+		switch {
+		case then.Outcome != report.Minor:
+		case violates(now, then.Property):
+			add(then, ", with or without "+name+".")
+		case now.Spares():
+			add(then, " with "+name+".")
+		default: // the search of the lock as it is stopped before it decided this harm
+			add(then, ". "+prose.Capitalize(name)+" does not prevent that. A cell shows only the worst harm.")
+		}
+	}
+	for _, h := range harms {
+		sentences = append(sentences, "After "+phrase.Or(faultNames(r, faults[h]))+", "+wording(r, h.property).Fails+h.ending)
+	}
+	return sentences
 }
 
 // byGroup orders faults as the help does. A model's own come last.
@@ -95,15 +150,7 @@ func FaultTableCaption(r *report.Report) string {
 func FaultTableNotes(e *report.Explanation) Facts {
 	r := e.Report
 	x := r.Exposure
-	minor := report.WithOutcome(x.Faults, report.Minor)
-	if fix := x.Best(); fix != nil {
-		for _, f := range report.WithOutcome(fix.Faults, report.Minor) {
-			if report.EffectOf(minor, f.Kind).Property != f.Property {
-				minor = append(minor, f)
-			}
-		}
-	}
-	facts := Facts{}.With("Also", LesserHarm(r, minor)...).With("Together", combinations(e))
+	facts := Facts{}.With("Also", lesserHarms(r)...).With("Together", combinations(e))
 	switch {
 	case x.VersionFirst:
 		facts = append(facts, versionFirst(r, false)...)
@@ -132,7 +179,17 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	if immune != nil {
 		facts = facts.With("No effect", prose.Sentence(phrase.And(immune)+" cannot affect this lock; `lockcheck show` says why"))
 	}
-	return facts
+	return facts.With("Untested", untestedByTable(r))
+}
+
+// untestedByTable names the harm that a timed [FaultTable] cannot find, whatever the verdict, or returns "".
+func untestedByTable(r *report.Report) string {
+	for _, q := range r.Result.Properties { // the check itself may be untimed
+		if r.Exposure.Timed && q.Kind == "liveness" {
+			return "whether " + wording(r, q.Name).Fails + "; that needs --timing any"
+		}
+	}
+	return skipped(r)
 }
 
 // combinations names the sets of faults that break the lock although each is harmless alone.

@@ -108,6 +108,15 @@ func lostUpdate(job *report.ReadingJob) string {
 	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
 }
 
+// blindJob is the condition of a claim that is not known to hold for a job that reads.
+const blindJob = "the job writes without reading"
+
+// writesBlindly reports whether a check is about data, but not about an update that a job can lose.
+func writesBlindly(r *report.Report) bool {
+	return words.LosesData(r.Exposure.Property) &&
+		!slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
+}
+
 // readingGap says what a repair is not known to do for a job that reads, or returns "".
 func readingGap(fix *report.Fix) string {
 	switch {
@@ -134,7 +143,11 @@ func violationFix(r *report.Report) Facts {
 	case len(left) > 0:
 		sentences = append(sentences, evenThen(r, left), remedy(r, left, ""))
 	case len(open) == 0 && len(e.Fix.Faults) > 0:
-		sentences = append(sentences, "Then no single fault in the model can "+wording(r, e.Property).Harm+".")
+		claim := "Then no single fault in the model can " + wording(r, e.Property).Harm
+		if e.Fix.Reading == nil && writesBlindly(r) { // otherwise [readingGap] speaks for a job that reads
+			claim += ", if " + blindJob
+		}
+		sentences = append(sentences, claim+".")
 	}
 	if name := r.Violation().Name; len(open) > 0 && (name == e.Property || words.LosesData(name)) { // they are open only as to that harm
 		sentences = append(sentences, "Its effect on "+phrase.Or(faultNames(r, open))+" is not decided.")
@@ -193,9 +206,10 @@ func instruction(title string) string {
 // fixText describes a repair in the product's terms.
 func fixText(fix *report.Fix, withFlags bool) string {
 	text := prose.Capitalize(instruction(fix.Title))
-	if fix.Token != "" {
-		text = fix.Token + " Let storage reject older tokens"
+	if fix.Token != "" && fix.Fencing {
+		text = "Let storage reject older tokens"
 	}
+	text = joined(fix.Token, text)
 	switch {
 	case fix.Reading == nil || fix.Reading.Flags == "":
 	case fix.Fencing:

@@ -16,6 +16,8 @@ func TestFixSaysWhatToDo(t *testing.T) {
 	}{
 		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
 		{report.Fix{Title: "add fencing tokens", Fencing: true}, "Add fencing tokens."},
+		{report.Fix{Title: "add fencing tokens", Fencing: true, Token: "Use the czxid."}, "Use the czxid. Let storage reject older tokens."},
+		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Use the czxid. Make sure that storage checks the token and a number."},
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
 		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
 	} {

@@ -33,7 +33,7 @@ func Conclusion(m *report.Matrix) string {
 // bestLocks names the protocols that no fault breaks, with all their conditions.
 func bestLocks(all []summary) string {
 	var names, needs []string
-	first, only, faults, untested := all[0].row, true, "every fault here", ""
+	first, only, faults := all[0].row, true, "every fault here"
 	for _, s := range all {
 		if s.rank != rankGood || promise(s.row, 1) != promise(first, 1) {
 			only = only && slices.ContainsFunc(s.row.Cells, breaks)
@@ -42,11 +42,6 @@ func bestLocks(all []summary) string {
 		names = append(names, s.row.Name())
 		for _, condition := range conditions(s.row) {
 			needs = appendNew(needs, condition)
-		}
-		if job := s.row.Reading; job.Untested() {
-			untested = forReadingJob(s.row)
-		} else if job != nil && job.Outcome == report.Breaks {
-			needs = appendNew(needs, "reads are fenced ("+job.Flags+")")
 		}
 		if s.row.Cell("all").Qualifier.Mark == report.Partial {
 			faults = "every modelled fault"
@@ -59,7 +54,7 @@ func bestLocks(all []summary) string {
 	if needs != nil {
 		text += "," + provided(needs)
 	}
-	return text + "." + untested
+	return text + "."
 }
 
 // promise says what n protocols like that of a row do if their most severe property holds.
@@ -77,7 +72,7 @@ func promise(row *report.MatrixRow, n int) string {
 // apart by a client pause, because every deployment has those.
 func noGoodLock(all []summary) string {
 	text := "No lock here is safe under every fault."
-	var survivors, repaired []string
+	var survivors, needs, repaired []string
 	broken, flags := 0, ""
 	for _, s := range all {
 		if !slices.ContainsFunc(s.row.Cells, breaks) {
@@ -88,11 +83,14 @@ func noGoodLock(all []summary) string {
 		}
 		if c := s.row.Cell("pause"); survivesPause(s.row) && s.rank < rankUnusable {
 			survivors = append(survivors, s.row.Name())
+			for _, condition := range jobCondition(s.row) {
+				needs = appendNew(needs, condition)
+			}
 		} else if c != nil && breaks(*c) && s.row.Timed == nil { // its own durations might save it
 			broken++
 		}
 	}
-	withstand := someNames(survivors) + prose.Verb(len(survivors), " withstands", " withstand") + " a client pause."
+	withstand := someNames(survivors) + prose.Verb(len(survivors), " withstands", " withstand") + " a client pause" + provided(needs) + "."
 	switch {
 	case repaired != nil:
 		return text + " With " + flags + ", no single modelled fault breaks " + someNames(repaired) + "."
@@ -113,7 +111,7 @@ func completeFix(row *report.MatrixRow) string {
 		return ""
 	}
 	open := func(f report.FaultEffect) bool { return f.Outcome == report.Breaks || f.Outcome == report.NotDecided }
-	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified || readingGap(fix) != "" {
+	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified || readingGap(fix) != "" || fix.Reading == nil && jobCondition(row) != nil {
 		return ""
 	}
 	return e.Fix.Flags

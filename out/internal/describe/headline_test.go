@@ -26,6 +26,8 @@ func lock(name, cells string) report.MatrixRow {
 func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 	reading := lock("a", "sss")
 	reading.Reading = &report.ReadingJob{Outcome: report.Breaks, Flags: "--reads fenced"}
+	untested := lock("b", "ssU")
+	untested.Reading = &report.ReadingJob{Outcome: report.NotModelled}
 	for _, c := range []struct {
 		everyFault bool
 		a, b       report.MatrixRow
@@ -36,6 +38,7 @@ func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here, if reads are fenced (--reads fenced)."},
 		{true, lock("a", "UsU"), lock("b", "UUU"), "No lock here is safe under every fault. A client pause breaks each of them."},
 		{true, lock("a", "UsU"), lock("b", "ssU"), "No lock here is safe under every fault. Only b withstands a client pause."},
+		{true, lock("a", "UsU"), untested, "No lock here is safe under every fault. Only b withstands a client pause if the job writes without reading."},
 		{true, lock("a", "UsU"), lock("b", "sUU"), "No lock here is safe under every fault."},
 		{true, lock("a", "UsU"), lock("b", "???"), "No lock here is known to be safe under every fault."},
 		{false, lock("a", "rsU"), lock("b", "sss"), "In these checks, b is SAFE; a can overwrite data."},

@@ -42,7 +42,7 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 	case c.Qualifier.Mark == report.NotApplicable:
 		return string(report.NotApplicable)
 	case Lesser(c) && m.Selected:
-		return prose.OneLine(words.HarmLabel(c.Property))
+		return strings.Join(nonEmpty(harmLabel(c), prose.OneLine(c.Also)), ", ")
 	case c.Qualifier.Mark != "" && !m.Selected:
 		return "ok*"
 	case c.Qualifier.Mark == report.Restricted:
@@ -54,6 +54,8 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 	}
 	return map[string]string{"safe": "ok", "unsafe": strconv.Itoa(c.Steps), "incomplete": "?", "": "."}[c.Verdict]
 }
+
+func harmLabel(c *report.MatrixCell) string { return prose.OneLine(words.HarmLabel(c.Property)) }
 
 // markNotes explains SAFE and its marks. If brief, it leaves a long list of
 // reasons for n/a to another command.

@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -24,21 +25,25 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 		if limit := e.Sets.Limit; limit != nil && !e.Sets.Complete() {
 			p.field("Undecided", "whether some faults together break the lock: "+report.LimitText(limit))
 		}
-		p.facts(describe.Conditions(withoutDoubts(r)).With("Untested", describe.Unchecked(r)).With("Options", r.Origins...))
+		p.facts(describe.Conditions(withoutDoubts(r)).With("Options", r.Origins...))
 		p.fit(briefRows, []block{p.block(optional, func(b *printer) { b.field("More", moreHint) })})
 		return p.flush(w)
 	}
 	p.claim(r)
 	p.paragraphs(faultSetsSentence(e.Sets))
 	if e.Repairs != nil {
-		p.paragraphs(repairsSentence(e.Repairs))
+		p.paragraphs(repairsSentence(e.Repairs, len(unlistedFixes(e)) > 0))
 	}
 	p.sets(e.Sets)
 	if len(e.Sets.Minimal) > 0 && r.Result.Verdict == checker.Safe {
 		p.field("Ask next", "run explain with one of these sets to see its repairs: --faults "+budgetFlags(e.Sets, e.Sets.Minimal[0].Budgets))
 	}
 	if e.Repairs != nil && len(e.Repairs.Changes) > 0 {
-		p.repairs(e.Repairs)
+		fixes := unlistedFixes(e)
+		if r.Config.Timing == "any" && r.Exposure != nil && r.Exposure.Timed { // they were found for another check
+			fixes = nil
+		}
+		p.repairs(e.Repairs, fixes)
 		if r.Config.Timing == "any" {
 			p.field("", "Without time bounds, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
 		}
@@ -119,17 +124,41 @@ func faultFree(f *report.FaultSets, i int) bool {
 	return !slices.ContainsFunc(f.Minimal[i].Budgets, func(n int) bool { return n != 0 })
 }
 
-func repairsSentence(r *report.Repairs) string {
-	alone := 0
+// unlistedFixes returns the repairs below the fault table that are not made of the model's declared
+// ones. The version check is one, because it changes the job too.
+func unlistedFixes(e *report.Explanation) []*report.Fix {
+	x := cmp.Or(e.Report.Exposure, &report.Exposure{})
+	return slices.DeleteFunc([]*report.Fix{x.Version, x.Fix}, func(fix *report.Fix) bool {
+		if fix == nil || fix.Unverified || fix.Leaves != "" {
+			return true
+		}
+		for flag, value := range fix.Params {
+			if !slices.ContainsFunc(e.Repairs.Changes, func(c report.Change) bool { return c.Params[flag] == value }) {
+				return false
+			}
+		}
+		return fix != x.Version
+	})
+}
+
+// repairsSentence sums up the declared repairs. others says that a repair above is not among them.
+func repairsSentence(r *report.Repairs, others bool) string {
+	alone, noun := 0, "repair"
+	if others {
+		noun = "other repair"
+	}
 	for _, s := range r.Sets {
 		if len(s.Changes) == 1 {
 			alone++
 		}
 	}
-	tried := "Tried " + prose.Plural(len(r.Changes), "repair") + " under this check's faults only: "
+	tried := "Tried " + prose.Plural(len(r.Changes), noun) + " under this check's faults only: "
+	if others {
+		tried = "Besides the fix above, " + prose.Uncapitalize(tried)
+	}
 	switch {
 	case len(r.Changes) == 0:
-		return "The model declares no repairs to try."
+		return "The model declares no " + noun + "s to try."
 	case len(r.Sets) == 0 && r.Limit != nil:
 		return tried + "none is known to work, but some checks reached a limit."
 	case len(r.Sets) == 0 && len(r.Changes) == 1:
@@ -265,8 +294,13 @@ func (p *printer) proof(f *report.FaultSets) {
 	}
 }
 
-func (p *printer) repairs(r *report.Repairs) {
+func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix) {
 	p.section("What would help under this check's faults")
+	for _, fix := range fixes {
+		p.styled(cmp.Or(fix.Flags, "a version check"), term.Good)
+		p.indented(strings.TrimSpace(prose.Sentence(fix.After) + " " + prose.Sentence(fix.Title)))
+		p.line("    lockcheck check " + fix.Command) // unwrapped, so that it can be copied
+	}
 	for _, s := range r.Sets {
 		p.styled(s.Flags, term.Good)
 		for _, i := range s.Changes {
@@ -293,7 +327,7 @@ func (p *printer) repairs(r *report.Repairs) {
 		}
 	}
 	p.blank()
-	text := fmt.Sprintf("all sets of up to %d of these changes that do not conflict", r.Most)
+	text := fmt.Sprintf("all sets of up to %d of the model's own repairs that do not conflict", r.Most)
 	if r.Limit != nil {
 		text = "not all: " + report.LimitText(r.Limit)
 	}
