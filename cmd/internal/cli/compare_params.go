@@ -48,7 +48,7 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 		if err != nil {
 			continue // reported when the command runs
 		}
-		cmd.Annotations = map[string]string{paramOf: "the table"}
+		cmd.Annotations = map[string]string{paramOf: wholeTable}
 		for _, p := range murphi.Params(t.Peek()) {
 			declare(p.Flag, p.Help)
 		}

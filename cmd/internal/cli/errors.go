@@ -101,7 +101,7 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if cmd.Name() == "compare" && !params {
 		text += "; a suite sets parameters with its keys params and durations"
-	} else if cmd.Name() == "compare" {
+	} else if cmd.Annotations[paramOf] == wholeTable {
 		text += "; see `lockcheck show NAME`"
 	} else if params {
 		text += "; see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"

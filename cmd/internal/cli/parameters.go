@@ -17,6 +17,9 @@ import (
 // them, with the spec's name.
 const paramOf = "lockcheck-parameter-of"
 
+// wholeTable stands for the name of the spec where a command has the parameters of several.
+const wholeTable = "the table"
+
 // takesParameters marks commands whose first argument is a protocol with
 // parameters.
 const takesParameters = "lockcheck-takes-parameters"
