@@ -81,7 +81,7 @@ type Replacement struct {
 type Fix struct {
 	Flags   string // "--fencing"
 	Title   string // a clause, as the model or the catalogue declares it
-	Token   string // for fencing, how to get the product's token, as sentences; or empty
+	Token   string // if the repair only adds a token check, how to get the product's token, as sentences
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
 	// Params are the parameters that the repair changes, by flag, without those for a job that reads.

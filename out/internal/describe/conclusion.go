@@ -374,6 +374,9 @@ func repairText(row *report.MatrixRow) string {
 	if left != nil {
 		text += ", which fails after " + faultList(row, left)
 	}
+	if name := lesserLeft(e); name != "" {
+		text += "; even then, " + rowWording(row, name).Fails
+	}
 	return " Fix: " + text + "."
 }
 

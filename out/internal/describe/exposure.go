@@ -30,16 +30,16 @@ func breaking(effects []report.FaultEffect) []report.FaultEffect {
 
 // harmOf says what some faults that break the lock can do, after "can".
 func harmOf(r *report.Report, effects []report.FaultEffect) string {
-	properties := map[string]bool{}
-	property := r.Exposure.Property
+	var harms []string
+	data := true
 	for _, e := range effects {
-		property = cmp.Or(e.Property, r.Exposure.Property)
-		properties[property] = true
+		property := cmp.Or(e.Property, r.Exposure.Property)
+		harms, data = appendNew(harms, wording(r, property).Harm), data && words.LosesData(property)
 	}
-	if len(properties) > 1 {
+	if len(harms) > 1 && data {
 		return "lose data"
 	}
-	return wording(r, property).Harm
+	return cmp.Or(phrase.Or(harms), wording(r, r.Exposure.Property).Harm)
 }
 
 // faultNames names faults. Those with a size come first, and those that need the check's own

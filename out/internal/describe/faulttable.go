@@ -90,7 +90,7 @@ func lesserHarms(r *report.Report) (sentences []string) {
 		case now.Spares():
 			add(then, " with "+name+".")
 		default: // the search of the lock as it is stopped before it decided this harm
-			add(then, ". "+prose.Capitalize(name)+" does not prevent that. A cell shows only the worst harm.")
+			add(then, " with "+name+". Without it, this is undecided: that search stopped at a worse harm.")
 		}
 	}
 	for _, h := range harms {
@@ -136,7 +136,11 @@ func ExceptTogether(e *report.Explanation) string {
 
 // FaultTableCaption says how to read a [FaultTable].
 func FaultTableCaption(r *report.Report) string {
-	text := "UNSAFE below means that this fault alone can " + harmOf(r, breaking(r.Exposure.Faults))
+	unsafe := breaking(r.Exposure.Faults)
+	if fix, _ := fixColumn(r.Exposure); fix != nil {
+		unsafe = slices.Concat(unsafe, breaking(fix.Faults))
+	}
+	text := "UNSAFE below means that this fault alone can " + harmOf(r, unsafe)
 	switch {
 	case !r.Exposure.Timed:
 		return text + "."

@@ -226,6 +226,15 @@ func fixText(fix *report.Fix, withFlags bool) string {
 	return strings.TrimSpace(text) + "."
 }
 
+// lesserLeft returns the less severe property that the check violates with its fix, or "". A loss
+// of data is reported through the faults that cause it.
+func lesserLeft(e *report.Exposure) string {
+	if name := e.Fix.Leaves; !words.LosesData(name) && name != e.Property {
+		return name
+	}
+	return ""
+}
+
 // evenThen names the faults that a repair leaves, or returns "".
 func evenThen(r *report.Report, left []report.FaultEffect) string {
 	if len(left) == 0 {
@@ -264,7 +273,7 @@ func synchronousReplication(r *report.Report) string {
 // stillViolated says what the best repair leaves of the check itself, if it does not make it SAFE.
 func stillViolated(r *report.Report) (sentences []string) {
 	e := r.Exposure
-	if name := e.Fix.Leaves; name != "" && !words.LosesData(name) && name != e.Property { // the faults that it leaves say that
+	if name := lesserLeft(e); name != "" {
 		sentences = append(sentences, "That stops this violation, but "+wording(r, name).Fails+".")
 	}
 	if e.Fix.NeedsFault {

@@ -32,7 +32,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 	p.claim(r)
 	p.paragraphs(faultSetsSentence(e.Sets))
 	if e.Repairs != nil {
-		p.paragraphs(repairsSentence(e.Repairs, len(unlistedFixes(e)) > 0))
+		p.paragraphs(repairsSentence(e.Repairs, unlistedName(e)))
 	}
 	p.sets(e.Sets)
 	if len(e.Sets.Minimal) > 0 && r.Result.Verdict == checker.Safe {
@@ -43,7 +43,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 		if r.Config.Timing == "any" && r.Exposure != nil && r.Exposure.Timed { // they were found for another check
 			fixes = nil
 		}
-		p.repairs(e.Repairs, fixes)
+		p.repairs(e.Repairs, fixes, r.Exposure)
 		if r.Config.Timing == "any" {
 			p.field("", "Without time bounds, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
 		}
@@ -141,10 +141,23 @@ func unlistedFixes(e *report.Explanation) []*report.Fix {
 	})
 }
 
-// repairsSentence sums up the declared repairs. others says that a repair above is not among them.
-func repairsSentence(r *report.Repairs, others bool) string {
+// unlistedName returns what the text above calls the [unlistedFixes], or "" if there are none.
+func unlistedName(e *report.Explanation) string {
+	switch fixes, x := unlistedFixes(e), e.Report.Exposure; {
+	case len(fixes) == 0:
+		return ""
+	case slices.Contains(fixes, x.Best()):
+		return "the fix"
+	case fixes[0] == x.Version:
+		return "the version check"
+	}
+	return "the second fix"
+}
+
+// repairsSentence sums up the declared repairs. unlisted names a repair above that is not among them.
+func repairsSentence(r *report.Repairs, unlisted string) string {
 	alone, noun := 0, "repair"
-	if others {
+	if unlisted != "" {
 		noun = "other repair"
 	}
 	for _, s := range r.Sets {
@@ -153,8 +166,8 @@ func repairsSentence(r *report.Repairs, others bool) string {
 		}
 	}
 	tried := "Tried " + prose.Plural(len(r.Changes), noun) + " under this check's faults only: "
-	if others {
-		tried = "Besides the fix above, " + prose.Uncapitalize(tried)
+	if unlisted != "" {
+		tried = "Besides " + unlisted + " above, " + prose.Uncapitalize(tried)
 	}
 	switch {
 	case len(r.Changes) == 0:
@@ -294,13 +307,19 @@ func (p *printer) proof(f *report.FaultSets) {
 	}
 }
 
-func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix) {
+// repairs lists the declared repairs and the undeclared fixes. Of those, only x's best comes first.
+func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix, x *report.Exposure) {
 	p.section("What would help under this check's faults")
-	for _, fix := range fixes {
-		p.styled(cmp.Or(fix.Flags, "a version check"), term.Good)
-		p.indented(strings.TrimSpace(prose.Sentence(fix.After) + " " + prose.Sentence(fix.Title)))
-		p.line("    lockcheck check " + fix.Command) // unwrapped, so that it can be copied
+	listFixes := func(best bool) {
+		for _, fix := range fixes {
+			if best == (fix == x.Best()) {
+				p.styled(cmp.Or(fix.Flags, "a version check"), term.Good)
+				p.indented(strings.TrimSpace(prose.Sentence(fix.After) + " " + prose.Sentence(fix.Title)))
+				p.line("    lockcheck check " + fix.Command) // unwrapped, so that it can be copied
+			}
+		}
 	}
+	listFixes(true)
 	for _, s := range r.Sets {
 		p.styled(s.Flags, term.Good)
 		for _, i := range s.Changes {
@@ -311,6 +330,7 @@ func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix) {
 			p.indented(insteadText(s.Instead))
 		}
 	}
+	listFixes(false)
 	for _, group := range []struct {
 		use   report.Use
 		label string

@@ -112,9 +112,13 @@ func (t *table) spell(fix *report.Fix, c *choice, repair params, properties []st
 	p := t.p
 	guard := p.FlagOf("guard")
 	_, fixed := p.Entry.Fixed(guard)
-	fix.Fencing = len(c.Params) == 1 && p.Fenced(c.Params) && c.Params[guard] == p.FencingGuard() && !fixed && !p.Given(guard) && !p.Fenced(p.Settings.Params)
+	addsToken := len(c.Params) == 1 && p.Fenced(c.Params) && !p.Fenced(p.Settings.Params) // a larger repair describes its own
+	if addsToken {
+		fix.Token = p.Entry.Token
+	}
+	fix.Fencing = addsToken && c.Params[guard] == p.FencingGuard() && !fixed && !p.Given(guard)
 	if fix.Command = p.CommandWith(repair, properties...); fix.Fencing { // its users know that flag, not the guard's value
-		fix.Flags, fix.Token = "--fencing", p.Entry.Token
+		fix.Flags = "--fencing"
 		given, added := params{}, maps.Clone(repair)
 		delete(added, guard)
 		for flag, value := range added {
