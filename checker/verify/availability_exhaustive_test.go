@@ -2,4 +2,4 @@
 
 package verify_test
 
-func init() { recommendationDraws = 40 }
+func init() { recommendationDraws, adviceSeeds = 40, 24 }

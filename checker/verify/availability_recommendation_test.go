@@ -219,7 +219,7 @@ func (d draw) command(options []report.OptionChange, percent time.Duration) stri
 }
 
 // recommendationDraws is raised by the tag exhaustive.
-var recommendationDraws = 2
+var recommendationDraws = 1
 
 // The recommendation's own account of the figures is not used: check and a second threshold
 // see only the options that it prints.
@@ -228,9 +228,6 @@ func TestRecommendationsKeepTheMargins(t *testing.T) {
 	products := strings.Fields("k8s patroni dynamodb etcd-go etcdctl curator kazoo consul-go redisson bullmq symfony redis-py")
 	for i, product := range products {
 		t.Run(product, func(t *testing.T) {
-			if i > 1 {
-				effort.Slow(t)
-			}
 			t.Parallel()
 			r := rand.New(rand.NewPCG(49, uint64(i)))
 			for range recommendationDraws {

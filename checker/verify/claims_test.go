@@ -12,11 +12,14 @@ import (
 	"lockcheck/model/effort"
 )
 
+// adviceSeeds gives each product one request. The tag exhaustive raises it.
+var adviceSeeds = 10
+
 // The advice comes from shared models, cached answers and bisection. Each limit and each
 // "harmless" must survive a check that is planned from scratch, as a user would type it.
 func TestAdviceIsConfirmedByDirectChecks(t *testing.T) {
 	names := []string{"redis", "redisson", "k8s", "chubby-quiesce", "etcd-go", "curator", "consul-go", "postgres", "symfony", "dynamodb"}
-	for seed := range effort.Pick(2, 24) {
+	for seed := range effort.Pick(2, adviceSeeds) {
 		random := rand.New(rand.NewPCG(58, uint64(seed)))
 		pick := func(values ...string) string { return values[random.IntN(len(values))] }
 		target := must(Library(names[seed%len(names)]))

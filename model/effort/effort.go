@@ -1,14 +1,23 @@
 // Package effort keeps the everyday tests quick. Slow tests and whole sweeps run with
-// the build tags ci and exhaustive, with the race detector, and with -update.
+// the build tags ci and exhaustive, and with -update.
 //
 // It supports lockcheck's own packages and is no part of the API: any release may change it.
 package effort
 
 import (
+	"crypto/sha256"
 	"flag"
+	"runtime/debug"
 	"slices"
 	"testing"
 )
+
+// Most tests have small heaps, and would spend a third of their time collecting them.
+func init() {
+	if !exhaustive {
+		debug.SetGCPercent(400)
+	}
+}
 
 // Full reports whether slow tests run. They do with -update, so that it reaches every
 // golden file.
@@ -44,6 +53,17 @@ func Rows[T any](t testing.TB, all []T, name func(T) string, everyday ...string)
 	}
 	named := slices.DeleteFunc(slices.Clone(all), func(row T) bool { return !slices.Contains(everyday, name(row)) })
 	return Pick(named, all)
+}
+
+// Sample is [Rows] for a sweep that takes minutes, and is whole only with the tag exhaustive.
+// With ci it has the named rows and about a quarter of the others. A hash chooses those, so that
+// each test has its own quarter, and a new row does not change it.
+func Sample[T any](t testing.TB, all []T, name func(T) string, everyday ...string) []T {
+	t.Helper()
+	return slices.DeleteFunc(slices.Clone(Rows(t, all, name, everyday...)), func(row T) bool {
+		drawn := sha256.Sum256([]byte(t.Name() + " " + name(row)))[0]%4 == 0
+		return !exhaustive && !drawn && !slices.Contains(everyday, name(row))
+	})
 }
 
 // Names is [Rows] for rows that are their own names.

@@ -360,7 +360,8 @@ func TestRandomRequestsAgree(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "redis", "etcd-go") {
+	for _, e := range effort.Sample(t, entries, entryName, "redis", "etcd-go") {
+		i := slices.IndexFunc(entries, func(other specs.Entry) bool { return other.Name == e.Name }) // the same seed in any sample
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, err := verify.Library(e.Name)

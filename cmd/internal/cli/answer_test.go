@@ -35,7 +35,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "redisson", "k8s-lease-fencing", "sqs") {
+	for _, e := range effort.Sample(t, entries, entryName, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)

@@ -125,7 +125,11 @@ func runRumur(t *testing.T, model string) plainly {
 		t.Fatal(err)
 	}
 	command(t, dir, "rumur", "--threads", "1", "--symmetry-reduction", "off", "--deadlock-detection", "off", "-o", "model.c", "model.m")
-	command(t, dir, "gcc", "-std=c11", "-O1", "-w", "-mcx16", "-o", "model", "model.c", "-lpthread")
+	optimise := "-O0" // for a small search, compiling takes longer than running
+	if everything {
+		optimise = "-O1"
+	}
+	command(t, dir, "gcc", "-std=c11", optimise, "-w", "-mcx16", "-o", "model", "model.c", "-lpthread")
 	out, err := exec.Command(filepath.Join(dir, "model")).CombinedOutput()
 	text := string(out)
 	m := rumurStates.FindStringSubmatch(text)

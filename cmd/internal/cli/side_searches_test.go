@@ -26,7 +26,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Rows(t, entries, entryName, "redis") {
+	for _, e := range effort.Sample(t, entries, entryName, "redis") {
 		if len(e.Options()) == 0 && e.Base == "" {
 			continue
 		}

@@ -1,0 +1,5 @@
+//go:build !ci && !exhaustive
+
+package effort
+
+const tagged, exhaustive = false, false

@@ -1,0 +1,5 @@
+//go:build exhaustive
+
+package effort
+
+const tagged, exhaustive = true, true

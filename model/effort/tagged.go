@@ -1,5 +1,0 @@
-//go:build ci || exhaustive || race
-
-package effort
-
-const tagged = true
