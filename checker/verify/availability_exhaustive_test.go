@@ -2,4 +2,4 @@
 
 package verify_test
 
-func init() { recommendationDraws, adviceSeeds = 40, 24 }
+func init() { recommendationDraws = 40 }

@@ -1,0 +1,5 @@
+//go:build exhaustive
+
+package verify
+
+func init() { adviceSeeds = 24 }
