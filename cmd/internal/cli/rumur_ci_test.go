@@ -12,6 +12,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // TestRumurAgrees exports checks as plain Murphi, has Rumur decide them, and
@@ -21,7 +23,8 @@ import (
 // most TOP tokens. Liveness is confirmed too, through the variable calm of the
 // export.
 func TestRumurAgrees(t *testing.T) {
-	for _, line := range rumurChecks {
+	for _, line := range effort.Sample(t, rumurChecks, func(line string) string { return line },
+		"ttl --faults pause", "ttl-fencing --faults pause=1", "zkqueue --faults reap=1", "redlock --nodes 3 --faults clock-jump=1") {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			agreeWithRumur(t, line)
@@ -125,11 +128,7 @@ func runRumur(t *testing.T, model string) plainly {
 		t.Fatal(err)
 	}
 	command(t, dir, "rumur", "--threads", "1", "--symmetry-reduction", "off", "--deadlock-detection", "off", "-o", "model.c", "model.m")
-	optimise := "-O0" // for a small search, compiling takes longer than running
-	if everything {
-		optimise = "-O1"
-	}
-	command(t, dir, "gcc", "-std=c11", optimise, "-w", "-mcx16", "-o", "model", "model.c", "-lpthread")
+	command(t, dir, "gcc", "-std=c11", "-O1", "-w", "-mcx16", "-o", "model", "model.c", "-lpthread")
 	out, err := exec.Command(filepath.Join(dir, "model")).CombinedOutput()
 	text := string(out)
 	m := rumurStates.FindStringSubmatch(text)

@@ -2,13 +2,17 @@
 
 package cli
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/model/effort"
+)
 
 // TestRumurAgreesOnProducts compares the product specs with Rumur. Each spec's
-// first check is safe, so it compares state counts. The others need the tag
-// exhaustive as well.
+// first check is safe, so it compares state counts. The tag ci runs that check for
+// a sample of the specs, and exhaustive runs all.
 func TestRumurAgreesOnProducts(t *testing.T) {
-	for _, checks := range [][]string{
+	bySpec := [][]string{
 		{
 			"k8s-lease-fencing --release after-stop --release-check current-holder --faults pause=1,partition=1",
 			"k8s-lease-fencing --clock wall --faults delay=1,crash=1,clock-jump=1",
@@ -72,7 +76,8 @@ func TestRumurAgreesOnProducts(t *testing.T) {
 			"semaphore --release increment --faults loss",
 			"semaphore --expiry never",
 		},
-	} {
+	}
+	for _, checks := range effort.Sample(t, bySpec, func(checks []string) string { return checks[0] }) {
 		if !everything {
 			checks = checks[:1]
 		}
