@@ -90,7 +90,7 @@ func lesserHarms(r *report.Report) (sentences []string) {
 		case now.Spares():
 			add(then, " with "+name+".")
 		default: // the search of the lock as it is stopped before it decided this harm
-			add(then, " with "+name+". Without it, this is undecided: that search stopped at a worse harm.")
+			add(then, " with "+name+". The lock may have that harm anyway; to test it, check that fault with --property "+then.Property+".")
 		}
 	}
 	for _, h := range harms {

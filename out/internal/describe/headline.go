@@ -73,13 +73,14 @@ func promise(row *report.MatrixRow, n int) string {
 func noGoodLock(all []summary) string {
 	text := "No lock here is safe under every fault."
 	var survivors, needs, repaired []string
+	var first *report.MatrixRow // of the repaired
 	broken, flags := 0, ""
 	for _, s := range all {
 		if !slices.ContainsFunc(s.row.Cells, breaks) {
 			text = "No lock here is known to be safe under every fault."
 		}
-		if fix := completeFix(s.row); fix != "" && cmp.Or(flags, fix) == fix {
-			flags, repaired = fix, append(repaired, s.row.Name())
+		if fix := completeFix(s.row); fix != "" && (first == nil || fix == flags && promise(s.row, 1) == promise(first, 1)) {
+			first, flags, repaired = cmp.Or(first, s.row), fix, append(repaired, s.row.Name())
 		}
 		if c := s.row.Cell("pause"); survivesPause(s.row) && s.rank < rankUnusable {
 			survivors = append(survivors, s.row.Name())
@@ -93,7 +94,7 @@ func noGoodLock(all []summary) string {
 	withstand := someNames(survivors) + prose.Verb(len(survivors), " withstands", " withstand") + " a client pause" + provided(needs) + "."
 	switch {
 	case repaired != nil:
-		return text + " With " + flags + ", no single modelled fault breaks " + someNames(repaired) + "."
+		return text + " With " + flags + ", " + someNames(repaired) + " " + promise(first, len(repaired)) + " under each single modelled fault."
 	case broken == len(all):
 		return text + " A client pause breaks each of them."
 	case survivors == nil:
