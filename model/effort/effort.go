@@ -1,4 +1,4 @@
-// Package effort keeps the everyday tests quick. Slow tests and whole sweeps run with
+// Package effort keeps the everyday tests quick. Slow tests and larger sweeps run with
 // the build tags ci and exhaustive, and with -update.
 //
 // It supports lockcheck's own packages and is no part of the API: any release may change it.

@@ -32,7 +32,7 @@ func TestRumurAgrees(t *testing.T) {
 	}
 }
 
-// rumurChecks covers every spec; -tags ci,exhaustive adds their variants.
+// rumurChecks covers every spec. The tag ci runs a sample; exhaustive runs all, and adds variants.
 var rumurChecks = []string{
 	"lease --clients 3 --rounds 1",
 	"ttl --faults pause",
