@@ -9,8 +9,10 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+	"time"
 	"unicode/utf8"
 
+	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 	"lockcheck/out"
 
@@ -21,7 +23,15 @@ import (
 var update = flag.Bool("update", false, "rewrite what the scripts compare with; read the diff before committing it")
 
 func TestMain(m *testing.M) {
-	testscript.Main(m, map[string]func(){"lockcheck": main})
+	testscript.Main(m, map[string]func(){"lockcheck": mainWithStoppedClock})
+}
+
+// mainWithStoppedClock is main without progress lines, which would reach stderr
+// on a slow or busy machine.
+func mainWithStoppedClock() {
+	env := cli.System()
+	env.Now = func() time.Time { return time.Unix(0, 0) }
+	os.Exit(int(cli.Main(os.Args[1:], env)))
 }
 
 // TestScripts runs the archives of testdata/script: each shows one behaviour

@@ -202,8 +202,8 @@ func TestProgress(t *testing.T) {
 		{3, true, 1, "\r\x1b[K1 of 3 checks, 1s, " + search + "\r\x1b[K"},
 	} {
 		var b strings.Builder
-		now, p := time.Unix(0, 0), NewProgress(&b, c.terminal)
-		p.now = func() time.Time { return now }
+		now := time.Unix(0, 0)
+		p := NewProgress(&b, c.terminal, func() time.Time { return now })
 		p.begin("checks", c.total)
 		p.advance(1)
 		for range c.seconds {

@@ -26,9 +26,9 @@ type Progress struct {
 	drawn       bool
 }
 
-// NewProgress returns a Progress that writes to w.
-func NewProgress(w io.Writer, terminal bool) *Progress {
-	p := &Progress{w: w, terminal: terminal, interval: 10 * time.Second, now: time.Now}
+// NewProgress returns a Progress that writes to w, paced by the clock now.
+func NewProgress(w io.Writer, terminal bool, now func() time.Time) *Progress {
+	p := &Progress{w: w, terminal: terminal, interval: 10 * time.Second, now: now}
 	if terminal {
 		p.interval = 200 * time.Millisecond
 	}
