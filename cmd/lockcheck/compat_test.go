@@ -93,7 +93,7 @@ func TestLaterReleaseFilesOpen(t *testing.T) {
 	effort.Slow(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
-	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0"} {
+	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"} {
 		t.Run(release, func(t *testing.T) {
 			t.Chdir("testdata/compat/" + release)
 			for name := range readFiles(t, "*") {
@@ -105,6 +105,10 @@ func TestLaterReleaseFilesOpen(t *testing.T) {
 						suite = "lockcheck.yaml"
 					}
 					args, want, text = "compare "+suite+" --baseline "+name, 0, " check"
+				case name == "lockcheck-baseline.json":
+					args, want, text = "compare ttl,ttl-fencing,my-lock.murphi --faults pause,clock-jump,duplicate --baseline "+name, 0, "PASSED"
+				case name == "suite.yaml":
+					args, want, text = "compare "+name, 0, " check"
 				case strings.HasPrefix(name, "my-") && filepath.Ext(name) == ".json":
 					args += " " + strings.TrimSuffix(name, ".json") + ".murphi"
 				case filepath.Ext(name) == ".murphi":

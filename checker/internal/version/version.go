@@ -8,7 +8,7 @@ import (
 
 // lastRelease is the version of a build that has no tag or commit information,
 // such as a test binary.
-const lastRelease = "0.6.0"
+const lastRelease = "0.7.0"
 
 // stamped is set by the linker when packages are built.
 var stamped string

@@ -152,7 +152,7 @@ func TestChangedExpectationsAreAnnounced(t *testing.T) {
 }
 
 func TestEarlierChangesAreAnnounced(t *testing.T) {
-	for version, next := range map[string]string{"0.2.0": "0.3.0", "0.3.0": "0.4.0", "0.4.0": "0.5.0", "0.5.0": "0.6.0"} {
+	for version, next := range map[string]string{"0.2.0": "0.3.0", "0.3.0": "0.4.0", "0.4.0": "0.5.0", "0.5.0": "0.6.0", "0.6.0": "0.7.0"} {
 		from, table := readRelease(t, version)
 		to, _ := readRelease(t, next)
 		for name, old := range from.Entries {
