@@ -84,6 +84,11 @@ func TestRecipes(t *testing.T) {
 			command := buildRecipe(t, c.worker, file, text, true)
 			noError(t, r.losesNoUpdate(t, command))
 			r.everyCaller(t, command)
+			if r.versioned {
+				r.everyWriteError(t, command)
+			} else if c.service == server.Redis {
+				r.reseedsCounter(t, command, text)
+			}
 		})
 		for name, edit := range c.guards {
 			t.Run("without the "+name, func(t *testing.T) {

@@ -1,5 +1,6 @@
 final class AdvisoryWorker {
     public static void main(String[] args) {
-        Worker.serve(Accounts::update, e -> !(e instanceof Accounts.OutcomeUnknown));
+        Worker.serve(wait -> Accounts.maxWait = wait,
+            Accounts::update, e -> !(e instanceof Accounts.OutcomeUnknown));
     }
 }

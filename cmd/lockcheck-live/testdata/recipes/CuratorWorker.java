@@ -7,6 +7,7 @@ final class CuratorWorker {
         var zk = CuratorFrameworkFactory.newClient(System.getenv("LOCK_ADDR"), 180_000, 180_000, new RetryForever(10));
         zk.start();
         zk.blockUntilConnected();
-        Worker.serve((db, id, lease, job) -> Accounts.update(zk, db, id, job), CancellationException.class::isInstance);
+        Worker.serve(wait -> Accounts.maxWait = wait,
+            (db, id, lease, job) -> Accounts.update(zk, db, id, job), CancellationException.class::isInstance);
     }
 }

@@ -6,7 +6,8 @@ import org.redisson.api.RedissonClient;
 final class RedissonWorker {
     public static void main(String[] args) {
         var clients = new ConcurrentHashMap<Duration, RedissonClient>();
-        Worker.serve((db, id, lease, job) -> Accounts.update(clients.computeIfAbsent(lease, Worker::redisson), db, id, job),
+        Worker.serve(wait -> Accounts.maxWait = wait,
+            (db, id, lease, job) -> Accounts.update(clients.computeIfAbsent(lease, Worker::redisson), db, id, job),
             CancellationException.class::isInstance);
     }
 }

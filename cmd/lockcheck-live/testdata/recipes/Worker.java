@@ -7,6 +7,7 @@ import java.util.Scanner;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import javax.sql.DataSource;
@@ -27,7 +28,7 @@ final class Worker {
     // By default, Tomcat's pool neither rolls back nor resets a returned connection.
     static final org.apache.tomcat.jdbc.pool.DataSource pool = new org.apache.tomcat.jdbc.pool.DataSource();
 
-    static void serve(Recipe recipe, Predicate<Exception> isRejection) {
+    static void serve(Consumer<Duration> setMaxWait, Recipe recipe, Predicate<Exception> isRejection) {
         direct.setURL("jdbc:postgresql://" + System.getenv("STORAGE_ADDR") + "/postgres?sslmode=disable");
         direct.setUser("postgres");
         direct.setPassword(System.getenv("PGPASSWORD"));
@@ -36,6 +37,7 @@ final class Worker {
         pool.setDefaultTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
         while (lines.hasNextLine()) {
             String[] job = lines.nextLine().split(" ");
+            setMaxWait.accept(Duration.ofMillis(job[3].equals("impatient") ? 200 : 45_000));
             try {
                 run(recipe, Long.parseLong(job[0]), Long.parseLong(job[1]), Duration.ofMillis(Long.parseLong(job[2])), job[3]);
                 System.out.println("acknowledged");
@@ -59,7 +61,6 @@ final class Worker {
     }
 
     static void run(Recipe recipe, long id, long amount, Duration lease, String caller) throws Exception {
-        Accounts.maxWait = Duration.ofMillis(caller.equals("impatient") ? 200 : 45_000);
         LongUnaryOperator job = balance -> {
             switch (caller) {
                 case "throws" -> throw new ArithmeticException("insufficient funds");

@@ -10,6 +10,12 @@
 //   - The lease is not renewed. A job that outlasts it may get ErrLockLost.
 //   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
+// A lost counter starts again at 1, so every call fails with ErrLockLost until
+// the counter reaches the row's max_token. To reseed it, stop the writers, and
+// run this for each row, here one with id 1 and max_token 500:
+//
+//	redis-cli SET {account:1}:token 500
+//
 // Schema:
 //
 //	CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,

@@ -10,6 +10,12 @@
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          max_token bigint NOT NULL DEFAULT 0);
+//
+// A lost counter starts again at 1, so every call fails with "lock lost" until
+// the counter reaches the row's max_token. To reseed it, stop the writers, and
+// run this for each row, here one with id 1 and max_token 500:
+//
+//   redis-cli SET redisson_lock_token:{account:1} 500
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.NoSuchElementException;

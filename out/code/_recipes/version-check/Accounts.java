@@ -3,6 +3,11 @@
 // two clients hold the lock. The lock only keeps conflicts rare.
 //
 // Conditions:
+// - The job computes its write from the row that it read. A retry would let a
+//   value that was computed earlier overwrite a newer one.
+// - Two holders never run the same job, as they do when a queue redelivers it.
+//   Both runs would be applied, so such a job needs an idempotency key.
+// - Each attempt is a new transaction, or a retry may read the old row again.
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - The job can run again, and has no other side effects.
 // - Every writer increments the version, and a deleted id is never reused.
@@ -12,19 +17,13 @@
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          version bigint NOT NULL DEFAULT 0);
 //
-// With Redisson:
+// While you hold your lock:
 //
-//   Accounts.update(redis.getLock("account:1"), db, 1, balance -> balance + 10);
+//   Accounts.compareAndSet(db, 1, balance -> balance + 10);
 import java.sql.SQLException;
-import java.time.Duration;
 import java.util.ConcurrentModificationException;
 import java.util.NoSuchElementException;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.locks.Lock;
+import java.util.Objects;
 import java.util.function.LongUnaryOperator;
 import javax.sql.DataSource;
 
@@ -34,7 +33,6 @@ final class Accounts {
   static final String WRITE = "UPDATE accounts"
       + " SET balance = ?, version = version + 1 WHERE id = ? AND version = ?";
   static final int MAX_ATTEMPTS = 5;
-  static Duration maxWait = Duration.ofSeconds(10); // for the lock
 
   /** The job may have written, so a retry could apply it twice. */
   @SuppressWarnings("serial")
@@ -43,30 +41,9 @@ final class Accounts {
   }
 
   /** After any other error than OutcomeUnknown, the job wrote nothing. */
-  static void update(Lock lock, DataSource db, long id, LongUnaryOperator job)
-      throws SQLException, TimeoutException, InterruptedException,
-          ExecutionException {
-    // The lock gets a thread that nobody interrupts. Redisson can grant an
-    // interrupted request, and then renews a lock that nobody releases.
-    var owner = Executors.newSingleThreadExecutor();
-    var acquired = owner.submit(
-        () -> lock.tryLock(maxWait.toMillis(), TimeUnit.MILLISECONDS));
-    try {
-      if (!acquired.get()) throw new TimeoutException("lock not acquired");
-      compareAndSet(db, id, job);
-    } finally {
-      owner.submit(() -> { // if this fails, the write's outcome stands
-        if (acquired.get()) lock.unlock();
-        return null;
-      });
-      CompletableFuture.runAsync(owner::shutdown, owner).join(); // awaits it
-    }
-  }
-
-  /** Use this if you hold the lock already, as with ShedLock. */
   static void compareAndSet(DataSource db, long id, LongUnaryOperator job)
       throws SQLException {
-    boolean writing = false;
+    boolean mayHaveWritten = false;
     try (var c = db.getConnection(); var read = c.prepareStatement(READ);
         var write = c.prepareStatement(WRITE)) {
       if (!c.getAutoCommit()) {
@@ -75,17 +52,28 @@ final class Accounts {
       read.setLong(1, id);
       write.setLong(2, id);
       for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-        var row = read.executeQuery();
-        if (!row.next()) throw new NoSuchElementException("no such account");
-        write.setLong(3, row.getLong("version"));
-        if (row.wasNull()) throw new IllegalStateException("version is NULL");
-        write.setLong(1, job.applyAsLong(row.getLong("balance")));
-        writing = true;
-        if (write.executeUpdate() == 1) return;
-        writing = false;
+        long balance;
+        try (var row = read.executeQuery()) { // if open, it locks SQLite
+          if (!row.next()) throw new NoSuchElementException("no such account");
+          balance = row.getLong("balance");
+          write.setLong(3, row.getLong("version"));
+          if (row.wasNull()) throw new IllegalStateException("version is NULL");
+        }
+        write.setLong(1, job.applyAsLong(balance));
+        try {
+          mayHaveWritten = write.executeUpdate() == 1;
+          if (mayHaveWritten) return;
+        } catch (SQLException e) {
+          String state = Objects.toString(e.getSQLState(), "");
+          // A serialization failure or a deadlock is a conflict too.
+          if (state.equals("40001") || state.equals("40P01")) continue;
+          // An invalid value or a violated constraint has written nothing.
+          mayHaveWritten = !state.startsWith("22") && !state.startsWith("23");
+          throw e;
+        }
       }
     } catch (SQLException e) {
-      throw writing ? new OutcomeUnknown(e) : e;
+      throw mayHaveWritten ? new OutcomeUnknown(e) : e;
     }
     throw new ConcurrentModificationException("every attempt had a conflict");
   }

@@ -3,6 +3,11 @@
 // is lost even if two clients hold the lock. The lock only keeps conflicts rare.
 //
 // Conditions:
+//   - The job computes its write from the row that it read. A retry would let a
+//     value that was computed earlier overwrite a newer one.
+//   - Two holders never run the same job, as they do when a queue redelivers it.
+//     Both runs would be applied, so such a job needs an idempotency key.
+//   - Each attempt is a new transaction, or a retry may read the old row again.
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
 //   - The job can run again, and has no other side effects.
 //   - Every writer increments the version, and a deleted id is never reused.
@@ -23,9 +28,11 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/jackc/pgx/v5"
+	"github.com/jackc/pgx/v5/pgconn"
 	"github.com/jackc/pgx/v5/pgxpool"
 )
 
@@ -88,12 +95,24 @@ func CompareAndSet(ctx context.Context, db *pgxpool.Pool, id int64,
 			return err
 		}
 		written, err := db.Exec(ctx, write, id, balance, version)
-		if err != nil {
-			return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
-		}
-		if written.RowsAffected() == 1 {
+		switch state := sqlState(err); {
+		case err == nil && written.RowsAffected() == 1:
 			return nil
+		case err == nil, state == "40001", state == "40P01":
+			continue // a newer version, a serialization failure or a deadlock
+		case strings.HasPrefix(state, "22"), strings.HasPrefix(state, "23"):
+			return err // an invalid value or a violated constraint
+		default:
+			return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
 		}
 	}
 	return ErrConflict
+}
+
+func sqlState(err error) string {
+	var response *pgconn.PgError
+	if errors.As(err, &response) {
+		return response.Code
+	}
+	return ""
 }

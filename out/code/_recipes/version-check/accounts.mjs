@@ -3,6 +3,11 @@
 // is lost even if two clients hold the lock. The lock only keeps conflicts rare.
 //
 // Conditions:
+// - The job computes its write from the row that it read. A retry would let a
+//   value that was computed earlier overwrite a newer one.
+// - Two holders never run the same job, as they do when a queue redelivers it.
+//   Both runs would be applied, so such a job needs an idempotency key.
+// - Each attempt is a new transaction, or a retry may read the old row again.
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - The job can run again, and has no other side effects.
 // - Every writer increments the version, and a deleted id is never reused.
@@ -64,8 +69,7 @@ export async function update(acquire, db, id, job, maxWaitMs = 10_000) {
 }
 
 /**
- * The same as update, for a caller that already has its lock. A job that a
- * queue such as BullMQ delivers twice is applied twice, unless it is idempotent.
+ * The same as update, for a caller that already has its lock.
  * @param {Pool} db
  * @param {number} id
  * @param {Job} job
@@ -84,6 +88,11 @@ export async function compareAndSet(db, id, job) {
       const written = await db.query(WRITE, [id, balance, row.version]);
       if (written.rowCount === 1) return;
     } catch (cause) {
+      const state = /** @type {{code?: string}} */ (cause).code ?? "";
+      // A serialization failure or a deadlock is a conflict too.
+      if (state === "40001" || state === "40P01") continue;
+      // An invalid value or a violated constraint has written nothing.
+      if (/^2[23]/.test(state)) throw cause;
       throw new OutcomeUnknown("outcome unknown", { cause });
     }
   }

@@ -3,6 +3,11 @@
 A write succeeds only if the row's version is unchanged since the read, so no
 update is lost even if two clients hold the lock. The lock only keeps conflicts
 rare. Conditions:
+- The job computes its write from the row that it read. A retry would let a
+  value that was computed earlier overwrite a newer one.
+- Two holders never run the same job, as they do when a queue redelivers it.
+  Both runs would be applied, so such a job needs an idempotency key.
+- Each attempt is a new transaction, or a retry may read the old row again.
 - One call covers one row. Two calls are not atomic, as a transfer must be.
 - The job can run again, and has no other side effects.
 - Every writer increments the version, and a deleted id is never reused.
@@ -23,6 +28,7 @@ import contextlib
 from collections.abc import Callable
 
 import psycopg
+from psycopg.errors import DeadlockDetected, SerializationFailure
 from psycopg.pq import TransactionStatus
 from psycopg.rows import tuple_row
 
@@ -76,6 +82,10 @@ def compare_and_set(
         try:
             if db.execute(WRITE, [balance, id, version]).rowcount == 1:
                 return
+        except (SerializationFailure, DeadlockDetected):
+            continue
+        except (psycopg.DataError, psycopg.IntegrityError):
+            raise  # the database rejected the value
         except Exception as e:
             raise OutcomeUnknown from e
     raise Conflict
