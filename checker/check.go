@@ -56,7 +56,11 @@ const maxRestarts = 16
 func withRoom(sys model.System, opt *Options, f func(sys model.System, restarts int) error) (err error) {
 	name := modelName(opt.Tree)
 	defer func() {
-		if p := recover(); p != nil {
+		switch p := recover().(type) {
+		case nil:
+		case *property.CountError:
+			err = p
+		default:
 			err = &InternalError{Model: name, Reason: fmt.Sprint(p), Stack: debug.Stack()}
 		}
 	}()

@@ -195,6 +195,7 @@ func (x *explorer) visit(st []uint64, level int) int {
 	s.Levels, s.Starts, s.Violated = append(s.Levels, level), append(s.Starts, false), append(s.Violated, nil)
 	x.ev.Failures = x.ev.Failures[:0]
 	x.machine.Evaluate(s.State(i), &x.ev)
+	x.table.MustMatch(&x.ev)
 	for row := range x.table.Rows {
 		c := &x.table.Rows[row]
 		if c.Kind == property.Invariant && !c.Holds(&x.ev) {

@@ -46,7 +46,7 @@ func ParseDeadlock(name string) (Deadlock, error) {
 type Options struct {
 	// Tree is the checked tree that the system was compiled from. Names come
 	// from it, and traces are replayed on it. Without it traces hold rule
-	// instances only.
+	// instances and names only.
 	Tree *murphi.Model
 	// Ranks says that ordinals stand for their order only (see package model);
 	// for the replay.

@@ -164,6 +164,8 @@ type Step struct {
 	Changes []Change
 	State   State           // after the step
 	Failure *murphi.Failure // the step failed: State is the one before it
+	// Party is where a step of a Go model happens. Its Rule is then a sentence, like Say.
+	Party string `json:",omitempty"`
 }
 
 // Why says why the property is false in the last state.

@@ -48,6 +48,7 @@ func (s *traceBuilder) traceOfRun(run *naive.Run, subject string) *Trace {
 // trace that does not replay, or does not violate the row, is an internal error.
 func (s *traceBuilder) replay(row int, t *Trace, delay func(*syntax.Rule) murphi.Delay) (*Trace, error) {
 	if s.opt.Tree == nil {
+		s.nameSteps(t)
 		return t, nil
 	}
 	run, err := t.Replay(s.opt.Tree, s.opt.Ranks)
@@ -64,6 +65,18 @@ func (s *traceBuilder) replay(row int, t *Trace, delay func(*syntax.Rule) murphi
 		return nil, s.internalError(row, "trace does not end in a violation")
 	}
 	return t, nil
+}
+
+// nameSteps gives a trace the little that a system without a tree says about its steps.
+func (s *traceBuilder) nameSteps(t *Trace) {
+	rules := s.sys.Rules()
+	for _, instance := range t.Instances {
+		step := Step{Rule: rules[instance.Rule].Name, Actor: "env"}
+		if rules[instance.Rule].Fault {
+			step.Fault = step.Rule
+		}
+		t.Steps = append(t.Steps, step)
+	}
 }
 
 // explain completes t as a counterexample. It reports false if the run does not

@@ -5,6 +5,7 @@
 // The packages below it build such systems. Package murphi loads and checks
 // models, which textfile reads. Package vm compiles a checked tree to
 // bytecode over packed states. Package symmetry computes canonical forms.
+// To write a protocol in Go, use package gomodel instead of implementing System.
 //
 // docs/reference/glossary.md defines the terms that code and output use.
 package model

@@ -94,7 +94,8 @@ type Machine interface {
 	// instance order. A successor that breaks an assume is left out of States
 	// but counted in Enabled.
 	Expand(s []uint64, out *Successors)
-	// Evaluate evaluates every property on s.
+	// Evaluate evaluates every property on s. It replaces ev.Values, which may
+	// have any length, by exactly one value for each instance (and see [Clock]).
 	Evaluate(s []uint64, ev *Evaluation)
 }
 

@@ -6,6 +6,7 @@
 //
 // A name is a model file, relative to the test's directory, or a protocol or
 // product of the library. The verdict is that of "lockcheck check".
+// [SafeModel] and [UnsafeModel] take a protocol that is written in Go.
 package locktest
 
 import (
@@ -15,6 +16,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/gomodel"
 	"lockcheck/out"
 )
 
@@ -31,6 +33,28 @@ func Safe(t testing.TB, name string, options ...verify.Option) *report.Report {
 func Unsafe(t testing.TB, name string, options ...verify.Option) *report.Report {
 	t.Helper()
 	return expect(t, checker.Unsafe, name, options)
+}
+
+// SafeModel is [Safe] for a protocol that is written in Go. Its counterexample
+// lists the fields that each step changes.
+func SafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Option) *report.Report {
+	t.Helper()
+	return expectModel(t, checker.Safe, m, options)
+}
+
+// UnsafeModel is [Unsafe] for a protocol that is written in Go.
+func UnsafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Option) *report.Report {
+	t.Helper()
+	return expectModel(t, checker.Unsafe, m, options)
+}
+
+func expectModel[S any](t testing.TB, want checker.Verdict, m *gomodel.Model[S], options []verify.Option) *report.Report {
+	t.Helper()
+	r, err := verify.CheckModel(t.Context(), m, options...)
+	if err != nil {
+		t.Fatalf("cannot check the model: %v", err)
+	}
+	return requireVerdict(t, want, r.Model.Name, r, out.TextOptions{Full: true})
 }
 
 func expect(t testing.TB, want checker.Verdict, name string, options []verify.Option) *report.Report {
@@ -53,12 +77,21 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 	}
 	r, err := plan.Check(t.Context())
 	must(err)
-	if got := r.Result.Verdict; got != want {
+	if r.Result.Verdict != want {
 		if err := plan.AddRepairs(t.Context(), r); err != nil {
 			t.Log("cannot check repairs:", err)
 		}
+	}
+	return requireVerdict(t, want, name, r, out.TextOptions{})
+}
+
+func requireVerdict(t testing.TB, want checker.Verdict, name string, r *report.Report, opt out.TextOptions) *report.Report {
+	t.Helper()
+	if got := r.Result.Verdict; got != want {
 		var text strings.Builder
-		must(out.Text(&text, r, out.TextOptions{}))
+		if err := out.Text(&text, r, opt); err != nil {
+			t.Log("cannot print the result:", err)
+		}
 		t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(got.String()), strings.ToUpper(want.String()), &text)
 	}
 	for _, c := range r.CaveatList {

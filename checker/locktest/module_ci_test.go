@@ -32,6 +32,7 @@ func TestFromAnotherModule(t *testing.T) {
 	for _, want := range []string{
 		"--- PASS: TestMyLock", "--- PASS: TestLibrary", "--- FAIL: TestBroken",
 		"mylock_test.go:21: mylock.murphi is UNSAFE, want SAFE",
+		"getset_test.go:39: GET, then SET is UNSAFE, want SAFE", "Key: 1 -> 2", "</svg>", "--- PASS: TestPicture", "--- PASS: TestSetNX",
 	} {
 		if !strings.Contains(string(output), want) {
 			t.Errorf("no %q in:\n%s", want, output)

@@ -4,9 +4,10 @@ import (
 	"context"
 
 	"lockcheck/checker"
+	"lockcheck/model"
 )
 
-// searchUntimed searches in memory, because a browser has no files.
-func (p *Plan) searchUntimed(ctx context.Context, l Limits) (*checker.Result, error) {
-	return checker.Check(ctx, p.System, p.options(l))
+// searchSystem searches in memory, because a browser has no files.
+func searchSystem(ctx context.Context, sys model.System, opt checker.Options, _ Limits, _ string) (*checker.Result, error) {
+	return checker.Check(ctx, sys, opt)
 }

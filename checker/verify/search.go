@@ -3,7 +3,9 @@ package verify
 import (
 	"cmp"
 	"context"
+	"crypto/sha256"
 	"errors"
+	"fmt"
 	"runtime"
 	"slices"
 
@@ -11,6 +13,7 @@ import (
 	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
@@ -62,8 +65,7 @@ func (p *Plan) check(ctx context.Context, qualify bool) (*report.Report, error) 
 	return p.recheck(ctx, r), nil
 }
 
-// search runs the timed or the untimed engine. searchUntimed is in disk.go, and
-// in disk_js.go for the browser.
+// search runs the timed or the untimed engine.
 func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 	if res := p.searchShared(ctx, l); res != nil {
 		return res, nil
@@ -98,6 +100,14 @@ func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
 	return res, nil
 }
 
+func (p *Plan) searchUntimed(ctx context.Context, l Limits) (*checker.Result, error) {
+	identity := ""
+	if l.RunDir != "" {
+		identity = fmt.Sprintf("%s, request %.6x, by %s", p.Target.Name, sha256.Sum256([]byte(p.key(request.StateSpace))), Tool)
+	}
+	return searchSystem(ctx, p.System, p.options(l), l, identity)
+}
+
 func (p *Plan) searchTimed(ctx context.Context, l Limits) (*checker.Result, error) {
 	g, err := p.newGraph(p.options(l))
 	if err != nil {
@@ -121,21 +131,20 @@ func (p *Plan) newGraph(opt checker.Options) (*timed.Graph, error) {
 	return timed.NewGraph(sys, opt), p.crossCheck(0)
 }
 
+// engineLimits translates the limits that do not depend on the model.
+func engineLimits(l Limits) checker.Options {
+	memory := cmp.Or(l.Memory, DefaultMemory())
+	return checker.Options{
+		First: l.First, MaxStates: l.MaxStates, MaxDepth: l.MaxDepth, AllShortest: l.AllShortest, Next: int(l.Next),
+		Memory: memory, Workers: cmp.Or(int(l.Workers), defaultWorkers(runtime.GOMAXPROCS(0), memory)),
+	}
+}
+
 // options translates limits into the options of both engines.
 func (p *Plan) options(l Limits) checker.Options {
-	opt := checker.Options{
-		Tree: p.Model, Ranks: p.Ranks, Deadlock: p.Deadlock,
-		First: l.First, Strict: l.Strict || p.coversRequired(),
-		MaxStates: l.MaxStates, MaxDepth: l.MaxDepth,
-		AllShortest: l.AllShortest, Next: int(l.Next), NaturalOrder: p.Model.Annotated(), NoTraces: p.noTraces,
-		Memory: l.Memory, Workers: int(l.Workers), Cluster: p.cluster,
-	}
-	if opt.Memory == 0 {
-		opt.Memory = DefaultMemory()
-	}
-	if opt.Workers == 0 {
-		opt.Workers = defaultWorkers(runtime.GOMAXPROCS(0), opt.Memory)
-	}
+	opt := engineLimits(l)
+	opt.Tree, opt.Ranks, opt.Deadlock, opt.Cluster = p.Model, p.Ranks, p.Deadlock, p.cluster
+	opt.Strict, opt.NaturalOrder, opt.NoTraces = l.Strict || p.coversRequired(), p.Model.Annotated(), p.noTraces
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
 		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/spf13/cobra"
@@ -62,7 +63,8 @@ var seconds = regexp.MustCompile(`"seconds": ?[0-9.e-]+`)
 func run(backend cli.Backend, args string, more ...string) (out, messages string) {
 	var stdout, stderr strings.Builder
 	getenv := func(name string) string { return map[string]string{"SOURCE_DATE_EPOCH": "0"}[name] }
-	status := cli.Main(append(strings.Fields(args), more...), cli.Env{Out: &stdout, Err: &stderr, Getenv: getenv, Backend: backend})
+	stoppedClock := func() time.Time { return time.Time{} }
+	status := cli.Main(append(strings.Fields(args), more...), cli.Env{Out: &stdout, Err: &stderr, Getenv: getenv, Backend: backend, Now: stoppedClock})
 	return fmt.Sprintf("%sexit %d", seconds.ReplaceAllString(stdout.String(), ""), status), stderr.String()
 }
 

@@ -60,8 +60,11 @@ func nodesOf(t *checker.Trace, owners report.Owners) []string {
 }
 
 // LaneOf returns the party at which a step happens, taking all nodes as one
-// service. The step's line decides, or else the client that it touches.
+// service. The step's party or line decides, or else the client that it touches.
 func LaneOf(s *checker.Step, clients []string, owners report.Owners) string {
+	if s.Party == ServiceLane || s.Party == StorageLane || slices.Contains(clients, s.Party) {
+		return s.Party
+	}
 	if s.Fault == "" {
 		switch {
 		case strings.HasPrefix(s.Line, serviceLine):

@@ -59,7 +59,7 @@ func WithArgs(name string, s *checker.Step, lane string) string {
 
 // Narration returns the step's "say" annotation, or "" if its rule has none.
 func Narration(s *checker.Step) string {
-	if s.Say == s.Rule || s.Say == Call(s) || s.Say == s.Rule+"()" {
+	if s.Party == "" && (s.Say == s.Rule || s.Say == Call(s) || s.Say == s.Rule+"()") {
 		return ""
 	}
 	return s.Say

@@ -110,7 +110,9 @@ func (p *printer) list(t *checker.Trace, outcomes map[int]string) {
 			mark = "[" + times[i] + "] " + mark
 		}
 		p.styled(fmt.Sprintf("%3d  %s%s%s", i+1, mark, scene.Signature(s.Rule, s.Args), last), style)
-		p.wrap("     ", scene.Narration(s), term.Plain)
+		if s.Say != s.Rule {
+			p.wrap("     ", scene.Narration(s), term.Plain)
+		}
 		for _, ch := range s.Changes {
 			p.line("       " + describe.Change(ch))
 		}

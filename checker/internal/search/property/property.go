@@ -46,6 +46,9 @@ type Table struct {
 
 	asserts, runTime, DeadlockRow, SpecRow int // rows; deadlock is -1 when off
 	FirstCoverStmt                         int // row of the first cover statement
+
+	values int  // of the properties, in an Evaluation
+	timed  bool // the conditions of clocks may follow them
 }
 
 // NewTable builds the table of a system. tree, which supplies names, may be nil.
@@ -63,7 +66,8 @@ func NewTable(sys model.System, tree *murphi.Model, withDeadlock bool) *Table {
 		}
 		first += p.Instances
 	}
-	t.asserts = len(t.Rows)
+	t.asserts, t.values = len(t.Rows), first
+	_, t.timed = sys.(model.Timed)
 	for i := range sys.Asserts() {
 		t.Rows = append(t.Rows, Row{Name: assertName(tree, i), Kind: Assert, System: -1})
 	}
@@ -174,8 +178,24 @@ func (t *Table) AllViolated(f *Findings) bool {
 	return true
 }
 
+// A CountError says that a machine's evaluation does not match its system's properties.
+type CountError struct{ got, want int }
+
+func (e *CountError) Error() string {
+	return fmt.Sprintf("invalid model.System: len(Values) is %d after Evaluate, want %d; replace the values, with one for each instance of each property", e.got, e.want)
+}
+
+// MustMatch panics with a [*CountError] unless ev has one value for each instance. Otherwise
+// a machine that appends its values would be judged by those of its first state.
+func (t *Table) MustMatch(ev *model.Evaluation) {
+	if n := len(ev.Values); n < t.values || n > t.values && !t.timed {
+		panic(&CountError{len(ev.Values), t.values})
+	}
+}
+
 // Record adds the evaluation of a state at the given depth to f.
 func (t *Table) Record(ev *model.Evaluation, depth int, f *Findings) {
+	t.MustMatch(ev)
 	for i := range t.Rows[:t.asserts] {
 		if c := &t.Rows[i]; c.Kind == Invariant && !c.Holds(ev) {
 			f.Violate(i, depth)

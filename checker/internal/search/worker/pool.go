@@ -56,6 +56,9 @@ func (p *Pool) Run(n int, stop func() bool, f func(w *Worker, task int) error) e
 		defer func() {
 			if v := recover(); v != nil {
 				err := error(w.panicked(v))
+				if invalid, ok := v.(*property.CountError); ok {
+					err = invalid
+				}
 				failure.CompareAndSwap(nil, &err)
 			}
 		}()

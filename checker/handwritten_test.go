@@ -1,0 +1,56 @@
+package checker_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/model"
+	"lockcheck/model/murphi"
+)
+
+// toggle is a hand-written system, whose only step violates its invariant. The
+// function combines the previous evaluation with the new value.
+type toggle func(previous []bool, holds bool) []bool
+
+func (toggle) Words() int                              { return 1 }
+func (toggle) Asserts() int                            { return 0 }
+func (toggle) CoverStmts() int                         { return 0 }
+func (toggle) PermSize() int                           { return 0 }
+func (toggle) PermBlocks() []int                       { return nil }
+func (toggle) Instance(uint32) model.Instance          { return model.Instance{} }
+func (toggle) MapInstance(id uint32, _ []uint8) uint32 { return id }
+func (f toggle) NewMachine() model.Machine             { return f }
+func (f toggle) Starts(out *model.Successors)          { f.Expand([]uint64{1}, out) }
+
+func (toggle) Rules() []model.RuleInfo {
+	return []model.RuleInfo{{Name: "Toggle", Actor: -1, ActorOffset: -1}}
+}
+
+func (toggle) Properties() []model.PropertyInfo {
+	return []model.PropertyInfo{{Name: "off", Kind: murphi.Invariant, Instances: 1}}
+}
+
+func (toggle) Expand(s []uint64, out *model.Successors) {
+	out.States, out.Instances = append(out.States, s[0]^1), append(out.Instances, 0)
+}
+
+func (f toggle) Evaluate(s []uint64, ev *model.Evaluation) { ev.Values = f(ev.Values, s[0] == 0) }
+
+func TestHandWrittenSystem(t *testing.T) {
+	for name, sys := range map[string]toggle{
+		"appending": func(previous []bool, holds bool) []bool { return append(previous, holds) },
+		"empty":     func([]bool, bool) []bool { return nil },
+	} {
+		if _, err := checker.Check(t.Context(), sys, checker.Options{Workers: 1}); err == nil || !strings.HasPrefix(err.Error(), "invalid model.System") {
+			t.Errorf("%s: got error %v", name, err)
+		}
+	}
+	r, err := checker.Check(t.Context(), toggle(func(_ []bool, holds bool) []bool { return []bool{holds} }), checker.Options{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if steps := r.Properties[0].Trace.Steps; len(steps) != 1 || steps[0].Rule != "Toggle" {
+		t.Errorf("the trace has steps %+v", steps)
+	}
+}

@@ -1,0 +1,87 @@
+// Package gomodel describes a protocol in Go: a struct for its state, the steps
+// that change the state, and the invariants that every state must satisfy.
+//
+// Check a model with [lockcheck/checker/verify.CheckModel], or in a test with
+// [lockcheck/checker/locktest.SafeModel]. They try every order of the steps, and
+// also report any invalid declaration. docs/reference/go-api.md is the manual,
+// and package [lockcheck/specs/gomodels] has examples.
+//
+// The search calls a model's functions from several goroutines and in any order.
+// They must depend only on the state that they get, and change nothing else.
+package gomodel
+
+import (
+	"path"
+	"runtime"
+	"slices"
+
+	"lockcheck/model/gomodel/internal/definition"
+)
+
+// The parties that are not clients. Each party has a lane in a picture.
+const (
+	Service = "lock service"
+	Storage = "storage" // the resource that the lock protects
+)
+
+// A Model is a protocol whose state is the struct S. The fields of S may be
+// booleans, integers, and arrays and structs of those. Traces print a boolean or
+// integer with its String method, if it has one.
+//
+// A finished model may be checked any number of times, also concurrently.
+type Model[S any] struct {
+	def definition.Model[S]
+}
+
+// New returns a model that can begin in any of the given states.
+func New[S any](name string, start S, more ...S) *Model[S] {
+	return &Model[S]{definition.Model[S]{Label: label(name), Starts: slices.Concat([]S{start}, more)}}
+}
+
+// Step adds an atomic action of a party. It can occur in any state in which guard
+// is true, and effect then changes that state into the next one. Traces show the
+// sentence, such as "A acquires the lock".
+//
+// For an action that has several possible outcomes, add a step for each.
+func (m *Model[S]) Step(party, sentence string, guard func(S) bool, effect func(*S)) {
+	m.def.Steps = append(m.def.Steps, definition.Step[S]{Label: label(sentence), Party: party, Guard: guard, Effect: effect})
+}
+
+// Fault adds a step that a check can limit or disable by its kind. The kind is a
+// standard one, such as "pause" or "clock-jump", or your own in the same style.
+func (m *Model[S]) Fault(kind, party, sentence string, guard func(S) bool, effect func(*S)) {
+	m.def.Steps = append(m.def.Steps, definition.Step[S]{Label: label(sentence), Party: party, Fault: true, Kind: kind, Guard: guard, Effect: effect})
+}
+
+// Invariant requires that a condition holds in every reachable state. A model needs
+// at least one. Add the most severe first, because a result shows the first that is violated.
+func (m *Model[S]) Invariant(name string, holds func(S) bool) {
+	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Invariant: true, Holds: holds})
+}
+
+// Reachable requires that a condition holds in some reachable state. Otherwise the verdict
+// is INCOMPLETE instead of SAFE, which exposes a model that is safe because it does nothing.
+func (m *Model[S]) Reachable(name string, holds func(S) bool) {
+	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Holds: holds})
+}
+
+// Client makes traces show when a party believes that it holds the lock, and when
+// it really does. It does not affect the verdict.
+func (m *Model[S]) Client(party string, believes, holds func(S) bool) {
+	m.def.Clients = append(m.def.Clients, definition.Client[S]{Label: label(party), Believes: believes, Holds: holds})
+}
+
+// Assumes states a bound or a simplification, such as "at most 3 acquisitions",
+// for a SAFE result to repeat. It does not affect the verdict.
+func (m *Model[S]) Assumes(text string) {
+	m.def.Assumptions = append(m.def.Assumptions, text)
+}
+
+// Definition hands the model to the checker. Its result is not part of the API.
+func (m *Model[S]) Definition() definition.Model[S] { return m.def }
+
+// label records where the user called the function that calls it.
+func label(name string) definition.Label {
+	_, file, line, _ := runtime.Caller(2)
+	return definition.Label{Name: name, File: path.Base(file), Line: line}
+}

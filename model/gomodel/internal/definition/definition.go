@@ -1,0 +1,42 @@
+// Package definition holds what a Go model has declared. It is internal so that
+// it can change without breaking users' models.
+package definition
+
+// Model lists the declarations of a model, in their order. They may be invalid.
+type Model[S any] struct {
+	Label
+	Starts      []S
+	Steps       []Step[S]
+	Conditions  []Condition[S]
+	Clients     []Client[S]
+	Assumptions []string
+}
+
+// Label is the name of a declaration and its position in the user's source.
+type Label struct {
+	Name, File string
+	Line       int
+}
+
+// Step is a step or a fault. Its name is its sentence.
+type Step[S any] struct {
+	Label
+	Party  string
+	Fault  bool
+	Kind   string // of a fault
+	Guard  func(S) bool
+	Effect func(*S)
+}
+
+// Condition is an invariant, or else a condition that must be reachable.
+type Condition[S any] struct {
+	Label
+	Invariant bool
+	Holds     func(S) bool
+}
+
+// Client describes a party's relation to the lock.
+type Client[S any] struct {
+	Label
+	Believes, Holds func(S) bool
+}

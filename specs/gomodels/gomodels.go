@@ -1,0 +1,48 @@
+// Package gomodels has the core lock protocols as Go models. They are examples: copy
+// this file and a protocol's, and change the step in which your client differs.
+// Their states and steps may change in any release.
+//
+// The models have no clock. Instead they assume that work fits in the lease, so a
+// lease can expire only once a fault has made its holder late, or the holder is gone.
+package gomodels
+
+import "fmt"
+
+// maxAttempts bounds the attempts to acquire the lock, so that the states are finite.
+const maxAttempts = 3
+
+func bounds(clients, attempts int) string {
+	return fmt.Sprintf("%d clients make at most %d attempts in all, and write once per acquisition", clients, attempts)
+}
+
+func clientName(c int) string { return string(rune('A' + c)) }
+
+// phase is where a client is in its code.
+type phase uint8
+
+const (
+	idle phase = iota
+	acquiring
+	waiting
+	working
+	writing    // its write is on the way to storage
+	unanswered // it waits for the response to a lost write
+	releasing
+)
+
+func (p phase) String() string {
+	return [...]string{"idle", "acquiring", "waiting", "working", "writing", "unanswered", "releasing"}[p]
+}
+
+func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
+
+// history lets an invariant see a stale write. No party reads it.
+type history struct {
+	Newest uint8 // the latest acquisition that has written
+	Stale  bool  // an earlier one wrote after it
+}
+
+func (h *history) write(acquisition uint8) {
+	h.Stale = h.Stale || acquisition < h.Newest
+	h.Newest = max(h.Newest, acquisition)
+}

@@ -1,0 +1,62 @@
+package gomodels_test
+
+import (
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/locktest"
+	"lockcheck/checker/verify"
+	"lockcheck/model/gomodel"
+	"lockcheck/specs/gomodels"
+)
+
+// The two sides share the search, but no model, parser or compiler.
+func TestVerdictsAgreeWithTheLibrary(t *testing.T) {
+	compare(t, gomodels.TTL(), "ttl", nil)
+	compare(t, gomodels.TTLFencing(), "ttl-fencing", nil)
+	compare(t, gomodels.Redlock(), "redlock", map[string]string{"nodes": "3"})
+	compare(t, gomodels.ZooKeeperQueue(), "zkqueue", nil)
+}
+
+func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params map[string]string) {
+	target, err := verify.Open(protocol)
+	noError(t, err)
+	all := locktest.UnsafeModel(t, m)
+	for _, step := range all.Result.Rules {
+		if step.Taken == 0 {
+			t.Errorf("%s: %q never fires", protocol, step.Name)
+		}
+	}
+	kinds := []string{"none"}
+	for _, f := range all.Config.Faults {
+		kinds = append(kinds, f.Kind)
+	}
+	properties := []string{"no-stale-write", "mutual-exclusion"}
+	for _, kind := range kinds {
+		t.Run(protocol+"/"+kind, func(t *testing.T) {
+			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...))
+			noError(t, err)
+			plan, err := target.Plan(verify.Request{Faults: kind, Params: params, Properties: properties, Limits: verify.Limits{Selected: true}})
+			noError(t, err)
+			want, err := plan.Search(t.Context())
+			noError(t, err)
+			if got.Result.Verdict != want.Result.Verdict {
+				t.Errorf("%s in Go, but %s in the library", got.Result.Verdict, want.Result.Verdict)
+			}
+			for _, p := range got.Result.Properties {
+				same := func(q checker.PropertyResult) bool { return q.Name == p.Name && q.Decision == p.Decision }
+				if p.Decision == checker.Undecided || !slices.ContainsFunc(want.Result.Properties, same) {
+					t.Errorf("%s: %s in Go, which the library does not confirm", p.Name, p.Decision)
+				}
+			}
+		})
+	}
+}
+
+func noError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}

@@ -1,0 +1,126 @@
+package gomodels
+
+import (
+	"fmt"
+
+	"lockcheck/model/gomodel"
+)
+
+const nodes, majority = 3, 2
+
+type redlockState struct {
+	Attempts, Acquisitions uint8
+	Key                    [nodes]uint8 // each node's value, or 0
+	Client                 [2]redlockClient
+	History                history
+}
+
+type redlockClient struct {
+	Phase       phase
+	Value       uint8       // unique to this attempt
+	Contacted   [nodes]bool // it has sent SET to the node, and no release yet
+	Votes       uint8
+	Late        bool
+	Acquisition uint8 // for the history
+}
+
+// Redlock sets a key on each of three independent Redis nodes. A client holds the lock
+// if a majority accepted, and its own clock then says that the keys are still valid.
+func Redlock() *gomodel.Model[redlockState] {
+	type state = redlockState
+	const maxAttempts = 2 // a third multiplies the states
+	var start state
+	m := gomodel.New("Redlock on three nodes", start)
+	m.Assumes(bounds(len(start.Client), maxAttempts))
+	m.Assumes("without a fault, the work finishes within the lease")
+
+	for n := range nodes {
+		node := fmt.Sprint("node ", n)
+		locked := func(s state) bool { return s.Key[n] != 0 }
+		expire := func(s *state) { s.Key[n] = 0 }
+		m.Step(gomodel.Service, node+"'s key expires", func(s state) bool { return s.overdue(n) }, expire)
+		m.Fault("clock-jump", gomodel.Service, node+"'s clock jumps, and its key expires", locked, expire)
+		m.Fault("restart", gomodel.Service, node+" restarts without its key", locked, expire)
+	}
+
+	for c := range start.Client {
+		name := clientName(c)
+		in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
+		enter := func(p phase) func(*state) { return func(s *state) { s.Client[c].Phase = p } }
+		running := func(s state) bool { return s.Client[c].Phase == acquiring || s.Client[c].Phase == working }
+		overrun := func(s *state) { s.Client[c].Late = true }
+		reset := func(s *state) { s.Client[c] = redlockClient{} }
+		m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, func(s state) bool { return s.keysOf(c) >= majority })
+
+		m.Step(name, name+" starts an attempt",
+			func(s state) bool { return s.Client[c].Phase == idle && s.Attempts < maxAttempts },
+			func(s *state) {
+				s.Attempts++
+				s.Client[c] = redlockClient{Phase: acquiring, Value: s.Attempts}
+			})
+		for n := range nodes {
+			m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's SET NX", n, name),
+				func(s state) bool { return s.Client[c].Phase == acquiring && !s.Client[c].Contacted[n] },
+				func(s *state) {
+					me := &s.Client[c]
+					if me.Contacted[n] = true; s.Key[n] == 0 {
+						s.Key[n] = me.Value
+						me.Votes++
+					}
+				})
+			unreleased := func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted[n] }
+			m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's release", n, name), unreleased, func(s *state) {
+				if s.Client[c].Contacted[n] = false; s.Key[n] == s.Client[c].Value {
+					s.Key[n] = 0
+				}
+			})
+			m.Fault("loss", name, fmt.Sprintf("%s's release to node %d is lost", name, n), unreleased,
+				func(s *state) { s.Client[c].Contacted[n] = false })
+		}
+		m.Step(name, name+" has a majority in time",
+			func(s state) bool {
+				return s.Client[c].Phase == acquiring && s.Client[c].Votes >= majority && !s.Client[c].Late
+			},
+			func(s *state) {
+				s.Acquisitions++
+				s.Client[c].Phase, s.Client[c].Acquisition = working, s.Acquisitions
+			})
+		m.Step(name, name+" gives up", in(acquiring), enter(releasing))
+		m.Step(name, name+" sends its write", in(working), enter(writing))
+		m.Step(gomodel.Storage, "storage accepts "+name+"'s write", in(writing), func(s *state) {
+			s.History.write(s.Client[c].Acquisition)
+			s.Client[c].Phase = releasing
+		})
+		m.Step(name, name+" finishes",
+			func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
+
+		m.Fault("pause", name, name+" pauses", running, overrun)
+		m.Fault("delay", name, name+"'s write is delayed", in(writing), overrun)
+		m.Fault("crash", name, name+" crashes", running, reset)
+	}
+
+	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
+	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
+	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
+	m.Reachable("the vote is split", func(s state) bool { return s.keysOf(0) > 0 && s.keysOf(1) > 0 })
+	return m
+}
+
+func (s redlockState) keysOf(client int) (n int) {
+	for _, value := range s.Key {
+		if value != 0 && value == s.Client[client].Value {
+			n++
+		}
+	}
+	return n
+}
+
+// overdue reports whether a node has a key whose owner is late or gone.
+func (s redlockState) overdue(node int) bool {
+	for _, c := range s.Client {
+		if c.Value == s.Key[node] && !c.Late {
+			return false
+		}
+	}
+	return s.Key[node] != 0
+}
