@@ -151,6 +151,9 @@ func (c *pipeline) report(s *bfs.Result, p Progress) {
 	p.Violated = c.table.FirstViolated(&s.Found)
 	if p.Phase == PhaseSearch {
 		p.Stored = s.Store.Stored()
+		if p.Level > 0 && c.opt.Cluster == nil { // a cluster's levels are not in this store
+			p.Growth = float64(s.Store.LevelLen(p.Level)) / float64(s.Store.LevelLen(p.Level-1))
+		}
 	}
 	c.opt.Progress(p)
 }

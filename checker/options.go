@@ -138,6 +138,7 @@ type Progress struct {
 	Frontier    int64   // states of the level still to be expanded
 	Memory      int64   // bytes in visited states and levels, with room to work in
 	Stored      int64   // PhaseSearch: bytes of visited states and levels, in memory or in files
+	Growth      float64 // PhaseSearch: the size of this level divided by that of the one before; 0 if unknown
 	NewRatio    float64 // new states per transition, in this level so far
 	Undecided   int64   // PhaseLiveness: states from which it is still open whether the goal can be reached
 	Violated    string  // name of the shallowest violated property so far, or ""

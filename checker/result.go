@@ -161,6 +161,7 @@ type Step struct {
 	Line    string   // pseudo-code label, or ""
 	Roles   []string // of the rule
 	Say     string
+	Subject string // the value with which Say begins as a word of its own, such as a client, or ""
 	Changes []Change
 	State   State           // after the step
 	Failure *murphi.Failure // the step failed: State is the one before it

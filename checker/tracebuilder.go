@@ -164,7 +164,7 @@ func (t *Trace) fill(run *naive.Run) {
 func StepOf(n *naive.RunStep) Step {
 	return Step{
 		Rule: n.Rule, Args: n.Args, Actor: n.Actor, Fault: n.Fault,
-		Line: n.Line, Roles: n.Roles, Say: n.Say, Changes: n.Changes, State: n.State,
+		Line: n.Line, Roles: n.Roles, Say: n.Say, Subject: n.Subject, Changes: n.Changes, State: n.State,
 	}
 }
 

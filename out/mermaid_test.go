@@ -79,7 +79,7 @@ func TestRunsWithoutViolationAreDrawnAsSuch(t *testing.T) {
 		if err := write(&b, r); err != nil {
 			t.Fatal(err)
 		}
-		if text := b.String(); !strings.Contains(text, "storage accepts A's write") || strings.Contains(strings.ToUpper(text), "VIOLATION") {
+		if text := strings.ReplaceAll(b.String(), "<br/>", " "); !strings.Contains(text, "storage accepts A's write") || strings.Contains(strings.ToUpper(text), "VIOLATION") {
 			t.Errorf("%s:\n%s", name, text)
 		}
 	}

@@ -36,6 +36,7 @@ type RunStep struct {
 	Line    string
 	Roles   []string
 	Say     string
+	Subject string // the value with which Say begins as a word of its own, such as a client, or ""
 	Changes []Change
 	State   State // after the step
 }
@@ -183,6 +184,7 @@ func (run *Run) tell(all []fired) {
 			Line:    f.rule.Ann.Line,
 			Roles:   f.rule.Ann.Roles,
 			Say:     p.say(f),
+			Subject: p.subject(f),
 			Changes: p.changes(f.before, f.after),
 			State:   p.state(f.after),
 		}
@@ -308,4 +310,16 @@ func (p *printer) evaluated(e murphi.Expr, f fired, cells []cell) string {
 		text = p.value(e.Of(), r.value(e))
 	})
 	return text
+}
+
+// subject returns [RunStep.Subject]: c in "{c} lists the znodes", but not in "{c}'s lease expires".
+func (p *printer) subject(f fired) string {
+	say := f.rule.Ann.Say
+	if say == nil || len(say.Pieces) < 2 || say.Pieces[0].Expr == nil || !strings.HasPrefix(say.Pieces[1].Text, " ") {
+		return ""
+	}
+	if say.Pieces[0].Old {
+		return p.evaluated(say.Pieces[0].Expr, f, f.before)
+	}
+	return p.evaluated(say.Pieces[0].Expr, f, f.after)
 }

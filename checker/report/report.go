@@ -2,7 +2,7 @@
 // out renders: a [Report] for one check, and an [Explanation], [Threshold] or
 // [Map] for the analyses that are made of many checks.
 //
-// The types are plain data, apart from [Report.Timers]. Nothing here searches or prints.
+// The types are plain data, apart from [Report.Timers] and [Report.Pace]. Nothing here searches or prints.
 package report
 
 import (
@@ -36,6 +36,8 @@ type Report struct {
 	// Timers returns those of one of the report's traces, or nil if no time passes in it. It
 	// replays the trace, which only a picture is worth. It is nil without a timed trace.
 	Timers func(*checker.Trace) []Timer `json:"-"`
+	// Pace finds the trace for [Report.Paced]. It is nil unless a search found a timed trace.
+	Pace func(*checker.PropertyResult) *checker.Trace `json:"-"`
 
 	// Product is set if the check was requested by the name of a product.
 	Product *Product
@@ -45,6 +47,8 @@ type Report struct {
 	// undecided, such as "--property all". It is set only if the search stopped
 	// by itself after a violation, not at a limit of the user's.
 	DecideWith string
+	// Alternatives is set if the search ran out of states, memory or time, or was interrupted.
+	Alternatives *Alternatives
 	// CaveatList holds all that qualifies the verdict. Vacuous, Caveats and Qualifier
 	// are derived from it, for text.
 	CaveatList CaveatList
@@ -123,6 +127,26 @@ func (r *Report) Violation() *checker.PropertyResult {
 		}
 	}
 	return shown
+}
+
+// Paced returns a violated property of r with the run that text and pictures show. In a timed
+// check, the rival acquires the lock as soon as it can, and a fault lasts as long as it may,
+// which can take more steps than q.Depth. q may be nil.
+func (r *Report) Paced(q *checker.PropertyResult) *checker.PropertyResult {
+	// A missed requirement rests on its times, and --next asks for a shortest run.
+	if q == nil || r.Pace == nil || r.Requirements != nil || r.AllShortest || r.Next > 0 {
+		return q
+	}
+	paced := *q
+	paced.Trace = r.Pace(q)
+	return &paced
+}
+
+// Alternatives are what a user can do about a search that did not finish.
+type Alternatives struct {
+	Smaller string // the arguments of a smaller check, or ""
+	Proof   string // the arguments of "lockcheck prove", or "" if a proof does not apply
+	RunDir  bool   // --run-dir would let the search resume
 }
 
 // Cover is the kind of a property result that stands for a cover: its trace

@@ -14,11 +14,12 @@ import (
 // reaches and that are not within one reached by as few.
 type search struct {
 	*zoneCache
-	ctx     context.Context
-	visited *antichains
-	level   []visit // the last complete level
-	touched []int32 // nodes with pending zones, in order of discovery
-	fresh   []int32 // those of them that had no zone before
+	ctx      context.Context
+	visited  *antichains
+	level    []visit // the last complete level
+	previous int     // the size of the level before
+	touched  []int32 // nodes with pending zones, in order of discovery
+	fresh    []int32 // those of them that had no zone before
 
 	// upcoming appends to a list some visits that will follow the current one.
 	upcoming   func([]visit) []visit
@@ -246,7 +247,7 @@ func (s *search) offer(n int32, z *sharedZone) {
 
 // settle makes the pending zones the next level.
 func (s *search) settle(depth int) {
-	s.level = s.level[:0]
+	s.previous, s.level = len(s.level), s.level[:0]
 	for _, n := range s.touched {
 		s.level = s.visited.pending(s.level, n, true)
 	}
@@ -304,8 +305,12 @@ func (s *search) progress(depth int) {
 			shallowest = d
 		}
 	}
+	growth := 0.0
+	if s.previous > 0 {
+		growth = float64(len(s.level)) / float64(s.previous)
+	}
 	s.g.opt.Progress(checker.Progress{
 		Phase: checker.PhaseSearch, Level: depth, States: s.result.Zones, Transitions: s.result.Transitions,
-		Frontier: int64(len(s.level)), Memory: s.memory(), Violated: violated,
+		Frontier: int64(len(s.level)), Memory: s.memory(), Violated: violated, Growth: growth,
 	})
 }

@@ -103,6 +103,9 @@ func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
 	if r.Margin != nil && r.Margin.FirstUnsafe == "" && r.CaveatList.HidesRuns() {
 		r.Margin = nil
 	}
+	if r.Margin != nil { // its sentence names the lease
+		r.Renewal = caveat.Renewal(p.config())
+	}
 	return err
 }
 
@@ -153,7 +156,7 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	p = p.PlanOf(r)
-	q, err := advice.Example(ctx, p.subject(), r)
+	q, err := advice.Example(ctx, p.subject(), r, p.scheduledExample)
 	if q != nil {
 		p.offerTimers(r, q.Trace)
 	}

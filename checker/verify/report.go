@@ -52,6 +52,10 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	for _, q := range res.Properties {
 		p.offerTimers(r, q.Trace)
 	}
+	if r.Timers != nil {
+		r.Pace = p.pacer()
+	}
+	r.Alternatives = p.alternatives(res)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {
 		r.Notes = append(r.Notes, v.Name+" holds without "+v.CausedBy)
 	}

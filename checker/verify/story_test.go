@@ -103,8 +103,11 @@ func TestExampleIsTheSurvivedRace(t *testing.T) {
 			if err != nil || q == nil {
 				t.Fatalf("%s: %v, %v", name, q, err)
 			}
-			got := calls(q.Trace)
-			if !strings.HasSuffix(got, "Apply:B Resume:A Write:A Refuse:A") || !strings.HasPrefix(q.Name, "without --guard") || (q.Trace.Times != nil) != p.Request.Timed {
+			got, before := calls(q.Trace), "Apply:B"
+			if p.Request.Timed {
+				before = "40s" // the pause has its full length
+			}
+			if !strings.Contains(got, "Apply:B") || !strings.HasSuffix(got, before+" Resume:A Write:A Refuse:A") || !strings.HasPrefix(q.Name, "without --guard") || (q.Trace.Times != nil) != p.Request.Timed {
 				t.Errorf("%s: %s: %s", name, q.Name, got)
 			}
 		}

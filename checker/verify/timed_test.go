@@ -49,7 +49,7 @@ func TestRetimeEqualsPlan(t *testing.T) {
 		base = must(base.Retime(durations))
 		got := must(base.Check(t.Context()))
 		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })
-		got.Timers, want.Timers = nil, nil // functions are never equal
+		got.Timers, want.Timers, got.Pace, want.Pace = nil, nil, nil, nil // functions are never equal
 		if !reflect.DeepEqual(got, want) {
 			t.Errorf("%v:\n got %+v\nwant %+v", durations, got.Config.Durations, want.Config.Durations)
 		}

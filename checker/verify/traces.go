@@ -115,7 +115,7 @@ func (p *Plan) Restore(stored *checker.Result) (*checker.Result, error) {
 // AddBranches sets r.Branches to the steps that the counterexample did not take.
 // It does nothing if r has no counterexample.
 func (p *Plan) AddBranches(r *report.Report) error {
-	violation := r.Violation()
+	violation := r.Paced(r.Violation())
 	if violation == nil {
 		return nil
 	}

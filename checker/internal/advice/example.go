@@ -16,8 +16,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// Example returns a run that illustrates a SAFE result, or nil.
-func Example(ctx context.Context, p subject.Check, r *report.Report) (*checker.PropertyResult, error) {
+// Example returns a run that illustrates a SAFE result, or nil: a race that the lock survives,
+// or else the result of fallback, or else a run to a cover.
+func Example(ctx context.Context, p subject.Check, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
 	}
@@ -31,6 +32,9 @@ func Example(ctx context.Context, p subject.Check, r *report.Report) (*checker.P
 		if example, err := survivedRace(ctx, p, change, effort); example != nil || probe.Bug(err) != nil {
 			return example, err
 		}
+	}
+	if example := fallback(); example != nil {
+		return example, nil
 	}
 	return coverExample(ctx, p, r.Result.Covers, effort)
 }
@@ -143,5 +147,9 @@ func shownViolation(ctx context.Context, p subject.Check, effort subject.Effort)
 	if err != nil {
 		return nil, err
 	}
-	return (&report.Report{Result: res}).Violation(), nil
+	r := &report.Report{Result: res}
+	if q := r.Violation(); q != nil && q.Trace.Times != nil {
+		r = p.Report(res)
+	}
+	return r.Paced(r.Violation()), nil
 }

@@ -101,7 +101,7 @@ func AddRepairs(ctx context.Context, p subject.Check, r *report.Report) error {
 		recordOutcome(&remedy, res, violation.Name)
 		r.Remedies = append(r.Remedies, remedy)
 		if r.Counterfactual == nil && remedy.Params != nil && res.Verdict == checker.Safe {
-			if r.Counterfactual, err = counterfactual(p, violation.Trace, q, remedy); err != nil {
+			if r.Counterfactual, err = counterfactual(p, r.Paced(violation).Trace, q, remedy); err != nil {
 				return err
 			}
 		}

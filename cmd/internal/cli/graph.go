@@ -18,7 +18,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/replay"
 	"lockcheck/cmd/internal/stategraph"
 	"lockcheck/out"
 )
@@ -30,6 +29,8 @@ type graphOptions struct {
 	format string
 	output string
 	quiet  bool
+
+	states *stategraph.Foldable // for phases and beliefs
 }
 
 var (
@@ -53,7 +54,7 @@ It draws the lanes or timelines of two models side by side.
                   for any other)
   --what trace    the counterexample with the variables that each step changes
   --what states   the search: a dot for each state and a row for each step, down
-                  to the violation (up to 250 states: a box for each)
+                  to the violation (a tiny model gets a box for each state)
   --what depth    the same, with only the number of states in each row
   --what phases   the counterexample among up to 300,000 states, grouped by the
                   phases of the clients
@@ -105,6 +106,10 @@ func (o *graphOptions) needsGraphviz() bool {
 }
 
 func (o *graphOptions) drawsTrace() bool { return o.inWords() || o.what == "trace" }
+
+func (o *graphOptions) drawsTimeAxis() bool {
+	return o.what == "timeline" || o.what == "" && o.format != "mermaid"
+}
 
 // validate selects the format and rejects what cannot be drawn, before any search.
 func (o *graphOptions) validate(terminal bool, models int) error {
@@ -165,6 +170,11 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		return err
 	}
 	defer end()
+	if !o.drawsTrace() && !o.drawsSearch() {
+		if o.states, err = stategraph.Explore(ctx, plans[0], o.what); err != nil {
+			return a.specError(plans[0], err)
+		}
+	}
 	runs := make([]report.Drawn, len(plans))
 	for i, p := range plans {
 		if runs[i], err = o.selectRun(ctx, p, len(plans) == 1 && o.drawsTrace()); err != nil {
@@ -179,7 +189,7 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		a.message("writing SVG; to pipe into Graphviz, add --format dot")
 	}
 	if o.needsGraphviz() {
-		if picture, err = runGraphviz(picture, o.format); err != nil {
+		if picture, err = runGraphviz(ctx, picture, o.format); err != nil {
 			return err
 		}
 	}
@@ -230,7 +240,7 @@ func (o *graphOptions) drawStates(ctx context.Context, w io.Writer, p *verify.Pl
 		q = nil // a timed run is not among the untimed states, and the heading says so
 	}
 	if !o.drawsSearch() {
-		f, err := stategraph.Fold(ctx, p, o.what, q)
+		f, err := o.states.Fold(ctx, q)
 		if err != nil {
 			return err
 		}
@@ -255,7 +265,7 @@ func (o *graphOptions) selectRun(ctx context.Context, p *verify.Plan, required b
 	if err != nil {
 		return none, err
 	}
-	q, res := r.Violation(), r.Result
+	q, res := r.Paced(r.Violation()), r.Result
 	if q == nil && o.Cover == "" && !o.drawsSearch() {
 		if q, err = p.Example(ctx, r); err != nil {
 			return none, err
@@ -272,13 +282,14 @@ func (o *graphOptions) selectRun(ctx context.Context, p *verify.Plan, required b
 	case q != nil && q.Name == o.Cover:
 		q.Kind = report.Cover
 	}
-	// A picture says what a SAFE does not cover, and from which length a fault is unsafe.
-	if o.Cover == "" && (res.Verdict == checker.Safe || q != nil && q.Trace.Times != nil || o.format == "html") {
-		if err := p.Complete(ctx, r, verify.Details{Repairs: true}); err != nil {
-			return none, err
-		}
+	switch {
+	case o.Cover != "":
+	case o.format == "html": // a page has the whole result
+		err = p.Complete(ctx, r, verify.Details{Repairs: true})
+	case res.Verdict == checker.Unsafe && r.Timers != nil && o.drawsTimeAxis(): // it says from which length a fault is unsafe
+		err = p.PlanOf(r).AddMargin(ctx, r)
 	}
-	if q != nil {
+	if q != nil && err == nil {
 		err = o.prepare(p.PlanOf(r), r, q)
 	}
 	return report.Drawn{Report: r, Property: q}, err
@@ -286,11 +297,6 @@ func (o *graphOptions) selectRun(ctx context.Context, p *verify.Plan, required b
 
 // prepare adapts a run to the view.
 func (o *graphOptions) prepare(p *verify.Plan, r *report.Report, q *checker.PropertyResult) error {
-	// A page repeats the steps of the text result, and a missed requirement rests on its times.
-	onAxis := o.what == "timeline" || o.what == "" && r.Timers != nil
-	if onAxis && o.format != "html" && o.format != "mermaid" && !o.HasRequirements() {
-		replay.Spread(p, r, q)
-	}
 	switch {
 	case o.what == "lanes":
 		r.Timers = nil
@@ -302,15 +308,4 @@ func (o *graphOptions) prepare(p *verify.Plan, r *report.Report, q *checker.Prop
 		return p.AddBranches(r)
 	}
 	return nil
-}
-
-// runGraphviz converts DOT to a picture.
-func runGraphviz(source io.Reader, format string) (*bytes.Buffer, error) {
-	var picture, stderr bytes.Buffer
-	cmd := exec.Command("dot", "-T"+format)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = source, &picture, &stderr
-	if err := cmd.Run(); err != nil {
-		return nil, fmt.Errorf("dot: %w: %s", err, strings.TrimSpace(stderr.String()))
-	}
-	return &picture, nil
 }

@@ -2,6 +2,9 @@ package cli
 
 import (
 	"io"
+	"regexp"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 )
@@ -24,6 +27,24 @@ func TestSVGInAPipeNamesTheDotFormat(t *testing.T) {
 		if exit != ExitOK || strings.Contains(stderr.String(), "--format dot") != c.hint {
 			t.Errorf("%+v: exit status %d: %q", c, exit, stderr.String())
 		}
+	}
+}
+
+func TestSidesHaveShortHeadingsAndAlignedSteps(t *testing.T) {
+	sides := strings.Split(run(t, "graph", "ttl", "ttl-fencing").out, "<g transform")[1:]
+	var middles [2][]float64
+	for i, side := range sides {
+		if n := strings.Count(side, `class="note `); n == 0 || n > 2 {
+			t.Errorf("side %d has %d lines below its title", i, n)
+		}
+		for _, m := range regexp.MustCompile(`<rect class="box[^>]* y="(.*?)" width=".*?" height="(.*?)"`).FindAllStringSubmatch(side, -1) {
+			y, _ := strconv.ParseFloat(m[1], 64)
+			height, _ := strconv.ParseFloat(m[2], 64)
+			middles[i] = append(middles[i], y+height/2)
+		}
+	}
+	if len(middles[0]) < 13 || !slices.Equal(middles[0], middles[1]) {
+		t.Errorf("the boxes are at\n%v and\n%v", middles[0], middles[1])
 	}
 }
 

@@ -117,6 +117,12 @@ func progressLine(s verify.Progress, elapsed time.Duration) string {
 		return line + "; violation found (--first would stop): " + phrase.Quote(s.Violated)
 	case s.Violated != "":
 		return line + "; violation found: " + phrase.Quote(s.Violated)
+	case s.Growth > 1:
+		return line + fmt.Sprintf("; levels still grow (x%.2f)", s.Growth)
+	case s.Growth == 1:
+		return line + "; levels keep their size"
+	case s.Growth > 0:
+		return line + fmt.Sprintf("; levels shrink (x%.2f)", s.Growth)
 	}
 	return line
 }

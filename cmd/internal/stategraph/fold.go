@@ -27,11 +27,20 @@ var criteria = map[string]func(*verify.Plan, *vm.Program) (labeller, error){
 	"phases": byPhases, "beliefs": byBeliefs,
 }
 
-var errInterrupted = errors.New("interrupted; nothing was drawn")
+// ErrInterrupted is the error of a picture whose context has ended.
+var ErrInterrupted = errors.New("interrupted; nothing was drawn")
 
-// Fold groups the states by "phases" or "beliefs". q is the run to highlight, or nil. If it is
-// a counterexample, the graph stops wherever its property is violated.
-func Fold(ctx context.Context, p *verify.Plan, by string, q *checker.PropertyResult) (*report.Fold, error) {
+// Foldable is a state space that is small enough to be folded.
+type Foldable struct {
+	plan    *verify.Plan
+	space   *checker.Space
+	by      string
+	labelOf labeller
+}
+
+// Explore visits the states that are to be grouped by "phases" or "beliefs". It stops with an
+// error as soon as there are too many, so call it before an unlimited check.
+func Explore(ctx context.Context, p *verify.Plan, by string) (*Foldable, error) {
 	s, err := explore(ctx, p, math.MaxInt)
 	if err != nil {
 		return nil, err
@@ -43,6 +52,13 @@ func Fold(ctx context.Context, p *verify.Plan, by string, q *checker.PropertyRes
 	if s.Partial {
 		return nil, fmt.Errorf("%s has more than %s states, too many to fold\n%s", p.Target.Name, report.Number(maxFolded), shrink(p))
 	}
+	return &Foldable{p, s, by, labelOf}, nil
+}
+
+// Fold groups the states. q is the run to highlight, or nil. If it is a counterexample, the
+// graph stops wherever its property is violated.
+func (x *Foldable) Fold(ctx context.Context, q *checker.PropertyResult) (*report.Fold, error) {
+	p, s, by := x.plan, x.space, x.by
 	f, claim := &report.Fold{By: by, Shown: q, Bounded: s.TopBit}, -1
 	if q != nil {
 		claim = slices.Index(s.Claims, q.Name)
@@ -51,9 +67,9 @@ func Fold(ctx context.Context, p *verify.Plan, by string, q *checker.PropertyRes
 	classes, class := map[string]int{}, map[int]int{-1: -1}
 	for _, i := range states {
 		if ctx.Err() != nil {
-			return nil, errInterrupted
+			return nil, ErrInterrupted
 		}
-		a := labelOf(s, i)
+		a := x.labelOf(s, i)
 		key := strings.Join(slices.Concat(a.lines, a.alarming), "\n")
 		c, ok := classes[key]
 		if !ok {
@@ -83,7 +99,7 @@ func explore(ctx context.Context, p *verify.Plan, depth int) (*checker.Space, er
 	}
 	s, err := checker.ExploreLevels(ctx, p.System, checker.Options{Tree: p.Model, Ranks: p.Ranks}, maxFolded, depth)
 	if ctx.Err() != nil {
-		return nil, errInterrupted
+		return nil, ErrInterrupted
 	}
 	return s, err
 }

@@ -15,17 +15,29 @@ import (
 // The limits beyond which a graph is unreadable or slow to build.
 const (
 	maxStates  = 250
+	maxArrows  = 600 // between those states; dot's time grows much faster than their number
 	maxFolded  = 300_000
 	maxClasses = 100
 	maxDots    = 220 // in a level
 )
 
-// Whole returns the graph of all states of the check r, or nil if there are too many.
+// Whole returns the graph of all states of the check r, or nil if it is too large to lay out.
 func Whole(p *verify.Plan, r *report.Report) *report.StateGraph {
 	if r.Result.Zones == 0 && r.Result.States > maxStates { // a timed result counts other states
 		return nil
 	}
-	return replay.Explore(p, maxStates)
+	g := replay.Explore(p, maxStates)
+	if g == nil {
+		return nil
+	}
+	arrows := map[[2]int]bool{}
+	for _, e := range g.Edges {
+		arrows[[2]int{e.From, e.To}] = true
+	}
+	if len(arrows) > maxArrows {
+		return nil
+	}
+	return g
 }
 
 // shrink suggests flags that make the graph smaller.

@@ -41,7 +41,7 @@ func checkFolds(t *testing.T, p *verify.Plan) {
 		t.Fatal("too many states")
 	}
 	for by := range criteria {
-		f, err := Fold(t.Context(), p, by, nil)
+		f, err := fold(t, p, by, nil)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -118,7 +118,7 @@ func TestFoldFollowsTheCounterexample(t *testing.T) {
 	for _, symmetric := range []bool{true, false} {
 		p, r := checked(t, "ttl", verify.Request{Faults: "pause", NoSymmetry: !symmetric})
 		q := r.Violation()
-		f, err := Fold(t.Context(), p, "beliefs", q)
+		f, err := fold(t, p, "beliefs", q)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -154,4 +154,12 @@ func phasesOfTwo(s naive.State, symmetric bool) []string {
 		return []string{"2 clients: " + a}
 	}
 	return []string{"1 client: " + min(a, b), "1 client: " + max(a, b)}
+}
+
+func fold(t *testing.T, p *verify.Plan, by string, q *checker.PropertyResult) (*report.Fold, error) {
+	states, err := Explore(t.Context(), p, by)
+	if err != nil {
+		return nil, err
+	}
+	return states.Fold(t.Context(), q)
 }

@@ -22,13 +22,13 @@ func Claim(r *report.Report) []string { return append(VerdictClaim(r), Requireme
 // VerdictClaim is [Claim] without the requirements.
 func VerdictClaim(r *report.Report) []string {
 	res := r.Result
-	switch q := r.Violation(); {
+	switch q := r.Paced(r.Violation()); {
 	case q != nil:
 		first := fmt.Sprintf("%s is violated after %s, %s.", q.Name, prose.Plural(len(q.Trace.Steps), "step"), scene.FaultCount(q.Trace))
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), refutation(res.Proof))
+		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), longerText(r, q), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:

@@ -64,7 +64,7 @@ func Remedies(r *report.Report, property string) Facts {
 
 // counterfactualText says where the schedule diverges under a repair, if it does.
 func counterfactualText(r *report.Report) string {
-	c, q := r.Counterfactual, r.Violation()
+	c, q := r.Counterfactual, r.Paced(r.Violation())
 	if c == nil || q == nil || c.Divergence() == len(c.Steps) {
 		return ""
 	}

@@ -26,6 +26,14 @@ func countText(r *report.Report, q *checker.PropertyResult) string {
 	return fmt.Sprintf("One of %s%s.", shortestText(s), anotherText(s))
 }
 
+// longerText says that the paced run q is not a shortest one, or returns "".
+func longerText(r *report.Report, q *checker.PropertyResult) string {
+	if shortest := len(r.Violation().Trace.Steps); shortest < len(q.Trace.Steps) {
+		return fmt.Sprintf("This run shows the fault at its full length. The shortest has %d steps (--json).", shortest)
+	}
+	return ""
+}
+
 // noNext says that the requested counterexample does not exist.
 func noNext(r *report.Report, q *checker.PropertyResult) string {
 	return fmt.Sprintf("There is no number %d: %s has %s.", r.Next+1, q.Name, shortestText(q.Shortest))

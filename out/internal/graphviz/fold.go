@@ -41,19 +41,18 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 	title, notes, legend := r.Model.Name+" by "+f.By, []string(nil), []sequence.Meaning(nil)
 	if f.Shown != nil {
 		s := scene.New(r, f.Shown)
-		title, notes = sequence.Title(r, f.Shown, s)
+		title, notes = runHeading(r, f.Shown, s)
 		legend = pathLegend(s)
 		p.addPath(s)
 	} else if r.Result != nil {
 		title, notes = verdict(r)
 	}
-	note := foldSubjects[f.By] + omissions(r, f.Bounded)
 	edges := slices.DeleteFunc(slices.Clone(f.Edges), func(e report.FoldEdge) bool { return e.From == e.To })
 	if len(edges) > maxFoldEdges {
 		if edges = p.grow(edges); len(edges) == 0 && f.Shown != nil {
-			note += " Only the steps of this run are drawn."
+			notes = append(notes, "Only the steps of this run are drawn.")
 		} else {
-			note += " Some steps are left out, so a box without an exit need not be a dead end."
+			notes = append(notes, "Some steps are left out, so a box without an exit need not be a dead end.")
 		}
 	} else {
 		for i := range f.Classes {
@@ -61,7 +60,7 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 		}
 	}
 	if shown := len(p.nodes); shown < len(f.Classes) {
-		note += fmt.Sprintf(" %d of %d situations are shown.", shown, len(f.Classes))
+		notes = append(notes, fmt.Sprintf("%d of %d situations are shown.", shown, len(f.Classes)))
 	}
 	edges = slices.DeleteFunc(edges, func(e report.FoldEdge) bool { return p.drawn[[2]int{e.From, e.To}] })
 	for _, e := range edges {
@@ -70,7 +69,7 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 	if len(edges) > 0 {
 		legend = append(legend, sequence.Meaning{Stroke: sequence.OtherStroke, Text: "other steps (dashed: every alternative is a fault)"})
 	}
-	entitle(p.g, title, append(notes, note), legend)
+	entitle(p.g, title, slices.Concat(notes, omissions(r, f.Bounded), []string{foldSubjects[f.By]}), legend, nil)
 	return write(w, p.g)
 }
 

@@ -28,7 +28,7 @@ func writeVerdict(w io.Writer, r *report.Report) error {
 
 func addVerdict(g *dot.Graph, r *report.Report) {
 	title, notes := sequence.Verdict(r)
-	entitle(g, title, append(notes, describe.NoTrace(r)), nil)
+	entitle(g, title, append(notes, describe.NoTrace(r)), nil, nil)
 	g.Node("empty").Attr("style", "invis") // dot omits a cluster without nodes
 }
 

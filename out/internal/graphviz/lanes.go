@@ -12,7 +12,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/sequence"
 	"lockcheck/out/internal/timeline"
@@ -27,44 +26,50 @@ const maxRows = 22
 // a sequence diagram. If q is nil it draws the report's own trace.
 func Lanes(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	g := newGraph()
-	addRun(g, r, q)
+	addRun(g, r, q, nil)
 	return write(w, g)
 }
 
-// SideBySide draws the [Lanes] of each run, from left to right.
+// SideBySide draws the [Lanes] of each run, from left to right, with aligned steps.
 func SideBySide(w io.Writer, runs []report.Drawn) error {
-	g := newGraph()
+	g, heights := newGraph(), sequence.Heights{}
+	for _, run := range runs {
+		addRun(newGraph(), run.Report, run.Property, heights)
+	}
 	g.Attrs("pack", "16", "packmode", "array_it"+strconv.Itoa(len(runs)))
 	for i, run := range runs {
 		side := g.Subgraph(strconv.Itoa(i), dot.ClusterOption{})
 		side.Attrs("color", sequence.StateTone.Border, "style", "rounded")
-		addRun(side, run.Report, run.Property)
+		addRun(side, run.Report, run.Property, heights)
 	}
 	return write(w, g)
 }
 
-func addRun(g *dot.Graph, r *report.Report, q *checker.PropertyResult) {
+func addRun(g *dot.Graph, r *report.Report, q *checker.PropertyResult, heights sequence.Heights) {
 	if q = cmp.Or(q, scene.Shown(r)); q == nil {
 		addVerdict(g, r)
 		return
 	}
 	if chart := timeline.Of(r, q, true); chart != nil {
-		addTimeAxis(g, chart)
+		addTimeAxis(g, chart, heights)
 		return
 	}
 	s := scene.Continued(r, q)
 	diagram, reduced := sequence.Outline(s, maxRows)
 	title, notes := sequence.Title(r, q, s)
 	if reduced {
-		notes = append(notes, fmt.Sprintf("The %d most important steps are shown; --what trace shows all.", maxRows))
+		notes = slices.Insert(notes, 1, fmt.Sprintf("The %d most important steps are shown; --what trace shows all.", maxRows))
 	}
-	entitle(g, title, notes, diagram.Legend)
+	entitle(g, title, notes, diagram.Legend, heights)
 	d := &grid{Diagram: diagram, g: g}
 	g.Root().Attrs("splines", "line", "outputorder", "edgesfirst", "ranksep", "0.08", "nodesep", "0.08")
 	d.addColumns()
 	d.addHeadings()
 	for _, row := range d.Rows {
 		d.addStep(row)
+	}
+	if heights != nil {
+		d.align(heights)
 	}
 	d.addArrows()
 	d.addLoop()
@@ -195,6 +200,19 @@ func (d *grid) addStep(row sequence.Row) {
 	}
 }
 
+// align gives each row a height of its own, since dot would derive it from the row's text.
+func (d *grid) align(heights sequence.Heights) {
+	const line, padding = 0.22, 0.14 // inches
+	for lane, heading := range d.Headings {
+		lines := heights.Fit(sequence.HeadingsPart, float64(len(heading.Lines)))
+		d.nodes[0][d.index(column{lane: lane})].Attr("height", fmt.Sprintf("%.2f", lines*line+padding))
+	}
+	for i, row := range d.Rows {
+		lines := heights.Fit(i, float64(max(len(row.Box.Lines), len(row.Caption.Lines))))
+		d.nodes[i+1][d.index(column{lane: row.Lane})].Attr("height", fmt.Sprintf("%.2f", lines*line+padding))
+	}
+}
+
 func (d *grid) addArrows() {
 	for _, a := range d.Arrows {
 		from, to, side := a.From+1, a.To+1, d.Side(a)
@@ -267,22 +285,20 @@ func newGraph() *dot.Graph {
 // newPicture returns a graph below a title, notes and a legend.
 func newPicture(title string, notes []string, legend []sequence.Meaning) *dot.Graph {
 	g := newGraph()
-	entitle(g, title, notes, legend)
+	entitle(g, title, notes, legend, nil)
 	return g
 }
 
 // entitle puts a title, notes and a legend above a graph or a cluster.
-func entitle(g *dot.Graph, title string, notes []string, legend []sequence.Meaning) {
+func entitle(g *dot.Graph, title string, notes []string, legend []sequence.Meaning, heights sequence.Heights) {
 	var b strings.Builder
 	add := func(format string, lines []string) {
 		for _, l := range lines {
-			fmt.Fprintf(&b, "<TR><TD>"+format+"</TD></TR>", escape(l))
+			fmt.Fprintf(&b, "<TR><TD>"+format+"</TD></TR>", cmp.Or(escape(l), "&#160;"))
 		}
 	}
-	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, sequence.WrapTitle(title))
-	for _, note := range notes {
-		add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, prose.WrapAtMost(note, sequence.NoteColumns, sequence.TitleLines))
-	}
+	add(`<FONT POINT-SIZE="18"><B>%s</B></FONT>`, heights.Pad(sequence.TitlePart, sequence.WrapTitle(title)))
+	add(`<FONT COLOR="`+sequence.Muted+`">%s</FONT>`, heights.Pad(sequence.NotesPart, sequence.Subtitle(notes)))
 	if len(legend) > 0 {
 		b.WriteString(`<TR><TD><TABLE BORDER="0" CELLSPACING="4" CELLPADDING="0"><TR>`)
 		for _, m := range legend {

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"io"
 	"math"
+	"slices"
 
 	"github.com/emicklei/dot"
 
@@ -72,10 +73,12 @@ func (p *searchPicture) heading(r *report.Report) (title string, notes []string,
 	if p.scene != nil || p.Partial {
 		scope = fmt.Sprintf("The %s within %s of the start", prose.Plural(total, "state"), prose.Plural(max(len(p.Levels)-1, 0), "step"))
 	}
-	scope += "." + noViolation(r) + " Each row has the states that take one more step to reach."
+	if scope += ", in a row for each step."; p.Partial {
+		scope += " Deeper rows are not counted."
+	}
 	scale := "Widths are to scale."
 	if p.dots {
-		scale = "Widths are not to scale: see the counts."
+		scale = "Widths are not to scale."
 		legend = append(legend, sequence.Meaning{Stroke: sequence.AxisStroke, Text: "a dot is one state"})
 	}
 	for _, l := range p.Levels {
@@ -85,15 +88,12 @@ func (p *searchPicture) heading(r *report.Report) (title string, notes []string,
 		}
 	}
 	if p.scene != nil {
-		title, notes = sequence.Title(r, p.Shown, p.scene)
+		title, notes = runHeading(r, p.Shown, p.scene)
 		legend = append(legend, pathLegend(p.scene)...)
 	}
+	notes = slices.Concat(notes, []string{scope}, omissions(r, p.Bounded), []string{scale})
 	if difference, _ := merged(r); difference != "" {
-		scale += " States that differ only in " + difference + " count as one."
-	}
-	notes = append(notes, scope, scale+omissions(r, p.Bounded))
-	if p.Partial {
-		notes = append(notes, "Deeper rows are not counted: they have too many states for a picture.")
+		notes = append(notes, "States that differ only in "+difference+" count as one.")
 	}
 	return title, notes, legend
 }

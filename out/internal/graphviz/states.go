@@ -22,11 +22,12 @@ func States(w io.Writer, r *report.Report, sg *report.StateGraph) error {
 	if r.Result != nil {
 		title, notes = verdict(r)
 	}
-	notes = append(notes, fmt.Sprintf("All %s and %s.%s Variables that never change are left out.%s",
-		prose.Plural(len(sg.States), "state"), prose.Plural(len(sg.Edges), "step"), noViolation(r), omissions(r, false)))
-	if difference, effect := merged(r); difference != "" {
-		notes = append(notes, fmt.Sprintf("A box stands for all states that differ only in %s, so an arrow may seem to %s.", difference, effect))
+	notes = append(notes, fmt.Sprintf("All %s and %s.", prose.Plural(len(sg.States), "state"), prose.Plural(len(sg.Edges), "step")))
+	notes = append(notes, omissions(r, false)...)
+	if _, effect := merged(r); effect != "" {
+		notes = append(notes, "Equivalent states share a box, so an arrow may seem to "+effect+".")
 	}
+	notes = append(notes, "Variables that never change are left out.")
 	g := newPicture(title, notes, nil)
 	g.Attr("ranksep", "0.2")
 	occurs := map[[2]string]int{}

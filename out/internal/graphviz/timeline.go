@@ -12,7 +12,7 @@ import (
 
 // addTimeAxis draws a chart. dot cannot place nodes at given distances, but it keeps the widths
 // of table cells. So the chart is one node, with a table for each row.
-func addTimeAxis(g *dot.Graph, c *timeline.Chart) {
+func addTimeAxis(g *dot.Graph, c *timeline.Chart, heights sequence.Heights) {
 	var b strings.Builder
 	b.WriteString(table + ">\n")
 	for _, row := range c.Rows {
@@ -29,7 +29,7 @@ func addTimeAxis(g *dot.Graph, c *timeline.Chart) {
 		b.WriteString("</TR></TABLE></TD></TR>\n")
 	}
 	b.WriteString("</TABLE>")
-	entitle(g, c.Title, c.Notes, c.Legend)
+	entitle(g, c.Title, c.Notes, c.Legend, heights)
 	g.Node("timeline").Attrs("shape", "plain", "fontname", sequence.Font, "fontsize", "14", "label", dot.HTML(b.String()))
 }
 

@@ -168,9 +168,9 @@ func TestStatesShowOnlyWhatChanges(t *testing.T) {
 }
 
 func TestCaptionsClaimOnlyWhatWasChecked(t *testing.T) {
-	const clean, elsewhere = "None of these states has a violation", "NOT in this picture"
+	const clean, elsewhere = "is SAFE", "NOT in this picture"
 	none := &report.StateGraph{}
-	says(t, graphviz.States, safe(), none, "counter is SAFE", clean, "!A box stands for", "!Durations are ignored", "!cut off")
+	says(t, graphviz.States, safe(), none, clean, "!share a box", "!Durations are ignored", "!cut off")
 	says(t, graphviz.States, &report.Report{}, none, "!"+clean)
 	r, q := violation("first")
 	says(t, graphviz.States, r, none, "counter is UNSAFE", "!"+clean, "!"+elsewhere)
@@ -181,9 +181,9 @@ func TestCaptionsClaimOnlyWhatWasChecked(t *testing.T) {
 	says(t, graphviz.Trace, safe(), nil, "counter is SAFE")
 
 	for want, config := range map[string]report.Config{
-		"only in client or node names,":                     {Symmetry: true, Ranks: true},
-		"only in token numbering,":                          {Ranks: true, Unbounded: true},
-		"only in client or node names and token numbering,": {Symmetry: true, Ranks: true, Unbounded: true},
+		"seem to swap names.":                    {Symmetry: true, Ranks: true},
+		"seem to lower counters.":                {Ranks: true, Unbounded: true},
+		"seem to swap names and lower counters.": {Symmetry: true, Ranks: true, Unbounded: true},
 	} {
 		says(t, graphviz.States, &report.Report{Config: config}, none, want)
 	}

@@ -87,22 +87,25 @@ func merged(r *report.Report) (difference, effect string) {
 	return "", ""
 }
 
-// noViolation and omissions qualify a graph of states, in a sentence that follows another.
-func noViolation(r *report.Report) string {
-	if r.Result == nil || r.Result.Verdict != checker.Safe {
-		return ""
+// runHeading returns the heading of a graph of states that highlights a run. It leaves room for
+// notes about the graph.
+func runHeading(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title string, notes []string) {
+	if q.Kind == report.Example {
+		return verdict(r)
 	}
-	return " None of these states has a violation."
+	title, _ = sequence.Title(r, q, s)
+	return title, sequence.Warning(r)
 }
 
-func omissions(r *report.Report, bounded bool) (text string) {
-	if r.Config.Timing == "any" {
-		text = " Durations are ignored."
-	}
+// omissions says what a graph of states leaves out.
+func omissions(r *report.Report, bounded bool) (notes []string) {
 	if bounded {
-		text += " The search is cut off at the largest token (--ranks off)."
+		notes = append(notes, "The search is cut off at the largest token (--ranks off).")
 	}
-	return text
+	if r.Config.Timing == "any" {
+		notes = append(notes, "Durations are ignored.")
+	}
+	return notes
 }
 
 // cell formats a box as a table cell of at least the given width.

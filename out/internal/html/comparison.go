@@ -139,9 +139,10 @@ func (p *comparisonPage) addPictures(c *report.Comparison, room int) (omitted in
 }
 
 func pictureOf(k *report.Compared, q *checker.PropertyResult, id string) picture {
+	q = k.Report.Paced(q)
 	s := scene.Tail(k.Report, q, MaxSteps)
 	p := picture{
-		Title: prose.Clip(q.Name) + " is violated after " + prose.Plural(q.Depth, "step"), Open: k.Failed(),
+		Title: prose.Clip(q.Name) + " is violated after " + prose.Plural(len(q.Trace.Steps), "step"), Open: k.Failed(),
 		Lanes: template.HTML(svg.Draw(k.Report.Model.Name, s, svg.Options{ID: id})),
 	}
 	if chart := timeline.Of(k.Report, q, false); chart != nil && s.Offset == 0 {

@@ -18,11 +18,7 @@ func escapeName(text string) string { return encode(text, " _") }
 // encode keeps letters, digits and the allowed characters. A hyphen is kept only
 // inside a word, since elsewhere it may start an arrow.
 func encode(text, allowed string) string {
-	const longest = 300
-	text = prose.OneLine(text)
-	if r := []rune(text); len(r) > longest {
-		text = string(r[:longest]) + "..."
-	}
+	text = shorten(text)
 	coded := endings(text)
 	var b strings.Builder
 	last := ' '
@@ -40,6 +36,16 @@ func encode(text, allowed string) string {
 		last = r
 	}
 	return b.String()
+}
+
+// shorten makes a text one line of bounded length.
+func shorten(text string) string {
+	const longest = 300
+	text = prose.OneLine(text)
+	if r := []rune(text); len(r) > longest {
+		return string(r[:longest]) + "..."
+	}
+	return text
 }
 
 // endings returns the offsets of the keyword "end".

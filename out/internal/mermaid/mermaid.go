@@ -29,12 +29,12 @@ func Write(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 // A client is active while it believes it holds the lock.
 func Diagram(r *report.Report, q *checker.PropertyResult) string {
 	if q == nil {
-		return "sequenceDiagram\n    participant p0 as lockcheck\n    Note over p0: " + escape(describe.WithWarnings(describe.NoTrace(r), r)) + "\n"
+		return "sequenceDiagram\n    participant p0 as lockcheck\n    Note over p0: " + wrap(describe.WithWarnings(describe.NoTrace(r), r), bannerColumns) + "\n"
 	}
 	m := &diagram{scene: scene.Continued(r, q)}
 	if q.Kind == report.Example { // the run alone would suggest "always safe"
 		title, notes := sequence.Verdict(r)
-		m.scope = append([]string{title}, notes...)
+		m.scope = append([]string{title}, sequence.Subtitle(notes)...)
 	} else {
 		m.scope = r.CaveatList.Warnings().Texts()
 	}
@@ -61,6 +61,9 @@ func (m *diagram) line(b *strings.Builder, format string, args ...any) {
 func (m *diagram) head(r *report.Report) string {
 	var b strings.Builder
 	b.WriteString("sequenceDiagram\n")
+	if len(m.scene.Parties) > maxWideLanes {
+		m.line(&b, "%s", narrowLanes)
+	}
 	m.line(&b, "accTitle: %s", escape(r.Model.Name+": "+m.scene.Title))
 	m.line(&b, "accDescr: %s", escape(m.scene.Summary()))
 	if len(m.scene.Parties) == 0 {
@@ -70,7 +73,7 @@ func (m *diagram) head(r *report.Report) string {
 		m.line(&b, "participant p%d as %s", i, escapeName(m.scene.Heading(p)))
 	}
 	for _, text := range m.scope {
-		m.line(&b, "Note over %s: %s", m.allLanes(), escape(text))
+		m.line(&b, "Note over %s: %s", m.allLanes(), m.banner(text))
 	}
 	return b.String()
 }
@@ -79,7 +82,7 @@ func (m *diagram) head(r *report.Report) string {
 func (m *diagram) tail() string {
 	var b strings.Builder
 	if len(m.scene.Steps) == 0 {
-		m.line(&b, "Note over p0: %s in the start state<br/>%s", cmp.Or(m.scene.Outcome, "END"), escape(m.scene.Title))
+		m.line(&b, "Note over p0: %s in the start state<br/>%s", cmp.Or(m.scene.Outcome, "END"), m.banner(m.scene.Title))
 	}
 	for lane, on := range m.believing {
 		if on {
@@ -102,7 +105,7 @@ func (m *diagram) addSteps() {
 		m.step(&text, s)
 		m.beliefChanges(&text, &bars, s)
 		if highlight {
-			m.line(&end, "Note over %s: %s<br/>%s", m.allLanes(), s.Outcome, escape(m.scene.Title))
+			m.line(&end, "Note over %s: %s<br/>%s", m.allLanes(), s.Outcome, m.banner(m.scene.Title))
 			m.line(&end, "end")
 		} else if s.Final {
 			m.line(&end, "Note over %s: %s", m.allLanes(), s.Outcome)
@@ -120,14 +123,13 @@ func (m *diagram) allLanes() string {
 
 // step draws a step. Its sentence labels an arrow only if that starts at the party who acts.
 func (m *diagram) step(b *strings.Builder, s *scene.Step) {
-	text, kind := escape(m.caption(s)), m.scene.Parties[s.Lane].Kind
+	text, kind := m.caption(s), m.scene.Parties[s.Lane].Kind
 	sent := slices.DeleteFunc(slices.Clone(m.scene.Messages), func(x scene.Message) bool { return x.From != s.Index })
-	subject, _, _ := strings.Cut(scene.Sentence(s.Step), " ")
-	switch caller := m.scene.Lane(subject); {
+	switch caller := m.scene.Lane(s.Subject); {
 	case !s.External && kind != scene.Client && caller >= 0 && m.scene.Parties[caller].Kind == scene.Client:
-		m.line(b, "p%d->>p%d: %s", caller, s.Lane, text) // a whole call, such as "A lists the znodes"
+		m.line(b, "p%d->>p%d: %s", caller, s.Lane, m.label(text, caller-s.Lane)) // a whole call, such as "A lists the znodes"
 	case len(sent) == 0 || s.External || kind == scene.Storage:
-		m.line(b, "Note over p%d: %s", s.Lane, text)
+		m.line(b, "Note over p%d: %s", s.Lane, m.label(text, 1))
 	default:
 		m.message(b, sent[0], text)
 		sent = sent[1:]
@@ -144,16 +146,16 @@ func (m *diagram) step(b *strings.Builder, s *scene.Step) {
 // message draws an arrow where a message is sent. Mermaid's arrows are level, so the label
 // says if it arrives later.
 func (m *diagram) message(b *strings.Builder, x scene.Message, text string) {
+	arrow := "->>"
 	switch {
 	case x.Lost:
-		m.line(b, "p%d--xp%d: %s (lost in step %d)", x.Source, x.Target, text, x.To)
+		arrow, text = "--x", fmt.Sprintf("%s (lost in step %d)", text, x.To)
 	case x.Late:
-		m.line(b, "p%d-->>p%d: %s (delayed until step %d)", x.Source, x.Target, text, x.To)
+		arrow, text = "-->>", fmt.Sprintf("%s (delayed until step %d)", text, x.To)
 	case x.To > x.From+1:
-		m.line(b, "p%d->>p%d: %s (received in step %d)", x.Source, x.Target, text, x.To)
-	default:
-		m.line(b, "p%d->>p%d: %s", x.Source, x.Target, text)
+		text = fmt.Sprintf("%s (received in step %d)", text, x.To)
 	}
+	m.line(b, "p%d%sp%d: %s", x.Source, arrow, x.Target, m.label(text, x.Target-x.Source))
 }
 
 // caption describes a step in the words of the other pictures.
@@ -182,7 +184,7 @@ func (m *diagram) beliefChanges(text, bars *strings.Builder, s *scene.Step) {
 		believes := belief.Believes[s.Index][p.Name]
 		if before != after {
 			if words := scene.MarkText[after]; words != "" {
-				m.line(text, "Note over p%d: %s %s", lane, escape(p.Name), words)
+				m.line(text, "Note over p%d: %s", lane, m.label(p.Name+" "+words, 1))
 			}
 		}
 		if believes != m.believing[lane] {

@@ -12,11 +12,10 @@ import (
 // Explained is [Scene.Caption] with the facts that a picture needs to show a cause: the
 // tokens that storage compares, a token that falls, and the watches that start or fire.
 func (s *Scene) Explained(step *Step) string {
-	text := s.Caption(step)
 	if reason := s.comparison(step); reason != "" {
-		return strings.TrimSuffix(text, ", token "+step.Token) + ": " + reason
+		return s.caption(step, "") + ": " + reason
 	}
-	return text + s.fallingToken(step) + s.watches(step)
+	return s.Caption(step) + s.fallingToken(step) + s.watches(step)
 }
 
 // comparison says why storage rejects a write, or why a token lets a stale write pass.
@@ -89,11 +88,11 @@ func (s *Scene) watched(client string, step int) string {
 		if o.Func != "watch_of" || o.Arg != client || o.Value == "" || o.Value == "0" || s.Queues == nil {
 			continue
 		}
-		for entry := range strings.FieldsSeq(s.Queues[step]) {
-			if owner, ok := strings.CutSuffix(entry, ":"+o.Value); ok && owner == client {
+		for _, w := range s.waiters[step] {
+			if w.number == o.Value && w.client == client {
 				return "the whole queue"
-			} else if ok {
-				return owner
+			} else if w.number == o.Value {
+				return w.client
 			}
 		}
 		return "a deleted entry"

@@ -116,6 +116,9 @@ func stateAfter(t *checker.Trace, step int) *checker.State {
 	return &t.Steps[step-1].State
 }
 
+// waiter is an entry of a queue.
+type waiter struct{ client, number string }
+
 // addQueues lists the waiters after each step. The variable holds each client's
 // sequence number, or 0 if the client is not in the queue.
 func (s *Scene) addQueues(variable string) {
@@ -127,10 +130,12 @@ func (s *Scene) addQueues(variable string) {
 			return v.Val().Int <= 0 || v.Ref().Bare() != variable || len(v.Ref().Indices()) == 0
 		})
 		slices.SortStableFunc(entries, func(a, b checker.Var) int { return cmp.Compare(a.Val().Int, b.Val().Int) })
-		var waiters []string
+		var waiters []waiter
+		var labels []string
 		for _, v := range entries {
-			waiters = append(waiters, v.Ref().Indices()[0]+":"+v.Value)
+			w := waiter{v.Ref().Indices()[0], v.Value}
+			waiters, labels = append(waiters, w), append(labels, w.client+":"+w.number)
 		}
-		s.Queues = append(s.Queues, strings.Join(waiters, " "))
+		s.waiters, s.Queues = append(s.waiters, waiters), append(s.Queues, strings.Join(labels, " "))
 	}
 }

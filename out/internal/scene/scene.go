@@ -32,6 +32,7 @@ type Scene struct {
 	Belief   *Belief
 
 	counterexample *checker.Trace // Trace without the steps after the violation
+	waiters        [][]waiter     // what Queues describes
 	writes         func() []Write // computed on demand, since only pictures need them
 }
 
@@ -69,10 +70,10 @@ func Counterexample(r *report.Report) *checker.PropertyResult {
 	return q
 }
 
-// Shown returns the [Counterexample], or else the report's plain trace as a
+// Shown returns the paced [Counterexample], or else the report's plain trace as a
 // nameless property, or nil.
 func Shown(r *report.Report) *checker.PropertyResult {
-	q := Counterexample(r)
+	q := r.Paced(Counterexample(r))
 	if q == nil && r.Run != nil {
 		q = &checker.PropertyResult{Trace: r.Run}
 	}
@@ -181,7 +182,10 @@ func (s *Scene) Summary() string {
 	case Survived:
 		return text + " " + prose.Sentence(s.Property)
 	case Violation, LoopEnd:
-		return strings.TrimSpace(s.Property + " is violated after " + text + " " + LoopText(s.Trace) + ContinuedText(s.counterexample))
+		if text += " " + LoopText(s.Trace); s.Trace != s.counterexample {
+			text += ContinuedText(s.counterexample)
+		}
+		return strings.TrimSpace(s.Property + " is violated after " + text)
 	}
 	return s.Title + ": " + text
 }

@@ -70,7 +70,9 @@ func Sentence(s *checker.Step) string { return strings.TrimRight(Narration(s), "
 
 // Caption describes a step in words, with its token. Without a narration it
 // falls back on the rule and its first assignments.
-func (s *Scene) Caption(step *Step) string {
+func (s *Scene) Caption(step *Step) string { return s.caption(step, step.Token) }
+
+func (s *Scene) caption(step *Step, token string) string {
 	text := Sentence(step.Step)
 	if text == "" {
 		return assignments(step.Step)
@@ -78,8 +80,8 @@ func (s *Scene) Caption(step *Step) string {
 	if slices.Contains(step.Roles, "cleanup") {
 		text = cmp.Or(s.cleanup(step), text)
 	}
-	if step.Token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), step.Token) {
-		text += ", token " + step.Token
+	if token != "" && !strings.Contains(text, "token") && !slices.Contains(strings.Fields(text), token) {
+		text += ", token " + token
 	}
 	if s.Parties[step.Lane].Kind == Node { // one node's step does not show that it completes a quorum
 		for _, c := range s.Belief.Clients {

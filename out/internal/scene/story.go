@@ -21,7 +21,10 @@ func turningPoints(t *checker.Trace) []int {
 		s := &t.Steps[i]
 		turns := s.Fault != "" || strings.HasPrefix(s.Line, storageLine) || i == len(t.Steps)-1
 		for _, c := range b.Clients {
-			turns = turns || b.Holds[i][c] != b.Holds[i+1][c] ||
+			// The last release of a timed run is there only because time passes.
+			released := t.Times != nil && !b.Believes[i+1][c] && !slices.Contains(s.Roles, "expire") &&
+				!slices.ContainsFunc(b.Holds[i+1:], func(holds map[string]bool) bool { return count(holds) > 0 })
+			turns = turns || b.Holds[i][c] != b.Holds[i+1][c] && !released ||
 				b.Mark(c, i+1) == Stale && !b.Believes[i][c]
 		}
 		if turns && !slices.Contains(t.Idle, i+1) {

@@ -25,7 +25,7 @@ const (
 	captionColumns = 52
 )
 
-// The title and each note are wrapped to these sizes.
+// The title and the notes are wrapped to these sizes.
 const (
 	TitleColumns = 84
 	NoteColumns  = 116
@@ -41,6 +41,32 @@ type Diagram struct {
 	Cards    bool // the words are in the lanes; otherwise each row has a caption
 	Columns  int  // the most characters in a line of those words
 	LoopRow  int  // the first row that repeats forever, or -1
+}
+
+// Heights aligns pictures that stand side by side. They are laid out twice with the same
+// Heights, and the second time each part is as tall as in any of them.
+type Heights map[int]float64
+
+// The parts above a diagram's rows, which count from 0.
+const (
+	TitlePart = -1 - iota
+	NotesPart
+	LegendPart
+	HeadingsPart
+)
+
+// Fit returns the height for a part that needs at least the given one. h may be nil.
+func (h Heights) Fit(part int, least float64) float64 {
+	if h == nil {
+		return least
+	}
+	h[part] = max(h[part], least)
+	return h[part]
+}
+
+// Pad adds empty lines to a part whose height is counted in lines.
+func (h Heights) Pad(part int, lines []string) []string {
+	return append(lines, make([]string, int(h.Fit(part, float64(len(lines))))-len(lines))...)
 }
 
 // Box is a few lines of text in a frame.

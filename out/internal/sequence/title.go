@@ -1,6 +1,7 @@
 package sequence
 
 import (
+	"cmp"
 	"strings"
 
 	"lockcheck/checker"
@@ -10,19 +11,37 @@ import (
 	"lockcheck/out/internal/scene"
 )
 
-// Title returns the heading of the picture of q, and the sentences below it. That of an
+// Title returns the heading of the picture of q, and the notes for its [Subtitle]. That of an
 // example run says from what the lock is safe, because the run alone suggests "always".
 func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title string, notes []string) {
 	if q.Kind == report.Example {
 		title, notes = Verdict(r)
-		return title, append(notes, prose.Capitalize(s.Title)+": "+s.Summary())
+		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
 	}
-	// Only a continued scene has the steps that follow the violation.
-	notes = []string{strings.TrimSuffix(s.Summary(), " "+scene.ContinuedText(s.Trace))}
+	notes = append(Warning(r), s.Summary())
 	if s.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" || q.Trace.Loop != nil {
 		notes = append(notes, describe.Reason(q))
 	}
-	return r.Model.Name + ": " + s.Title, append(notes, r.CaveatList.Warnings().Texts()...)
+	return r.Model.Name + ": " + s.Title, notes
+}
+
+// Subtitle fits notes into the two lines below a title. The most important notes come first,
+// and one for which there is no room is omitted.
+func Subtitle(notes []string) []string {
+	const maxLines = 2
+	var kept []string
+	for _, note := range notes {
+		if note != "" && (kept == nil || len(prose.Wrap(strings.Join(kept, " ")+" "+note, NoteColumns)) <= maxLines) {
+			kept = append(kept, note)
+		}
+	}
+	for i := 1; i < len(kept); i++ { // if possible, break the line between two notes
+		first, second := strings.Join(kept[:i], " "), strings.Join(kept[i:], " ")
+		if max(prose.Columns(first), prose.Columns(second)) <= NoteColumns {
+			return []string{first, second}
+		}
+	}
+	return prose.WrapAtMost(strings.Join(kept, " "), NoteColumns, maxLines)
 }
 
 // WrapTitle breaks a title into lines of similar length.
@@ -44,35 +63,23 @@ func Verdict(r *report.Report) (title string, notes []string) {
 	if r.Result.Verdict == checker.Safe || describe.MissesRequirement(r) {
 		separator = " "
 	}
-	if r.Result.Verdict == checker.Safe {
-		notes = uncovered(r)
-		for _, f := range describe.Conditions(r) {
-			warns := f.Label == "Vacuous" && len(r.CaveatList.Of(report.CaveatVacuous).Warnings()) > 0
-			if f.Label != "Assumes" && f.Label != "Untested" && !warns {
-				continue
-			}
-			for _, text := range f.Texts {
-				notes = append(notes, prose.Sentence(f.Label+": "+text))
-			}
-		}
+	notes = Warning(r)
+	if notes == nil && r.Result.Verdict == checker.Safe && len(r.Config.FaultsOff)+len(r.CaveatList) > 0 {
+		notes = []string{"Other faults or jobs may break it. `lockcheck check` lists them, and its assumptions."}
 	}
 	return r.Model.Name + " is " + describe.Verdict(r) + separator + answer, notes
 }
 
-// uncovered says which faults a SAFE must not be taken to cover.
-func uncovered(r *report.Report) []string {
-	heading, risks := describe.Exposed(r, 0)
-	switch {
-	case risks != nil:
-		var texts []string
-		for _, risk := range risks {
-			texts = append(texts, risk.Text)
-		}
-		return []string{"Outside this check, " + strings.Join(texts, "; ") + "."}
-	case heading != "":
-		return []string{heading}
-	case len(r.Config.FaultsOff) > 0:
-		return []string{"This says nothing about other faults."}
+// Warning returns one line with the first reason to doubt a verdict, or nil.
+func Warning(r *report.Report) []string {
+	const pointer = " See `lockcheck check`."
+	doubts := r.CaveatList.Warnings()
+	if r.Result != nil && r.Result.Verdict == checker.Safe {
+		doubts = append(doubts, r.CaveatList.Of(report.CaveatUntested)...)
 	}
-	return nil
+	if len(doubts) == 0 {
+		return nil
+	}
+	text := prose.Sentence("Warning: " + cmp.Or(doubts[0].Brief, doubts[0].Text))
+	return []string{prose.WrapAtMost(text, NoteColumns-len(pointer), 1)[0] + pointer}
 }

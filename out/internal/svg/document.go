@@ -14,7 +14,8 @@ import (
 // document collects SVG elements in painting order.
 type document struct {
 	b             strings.Builder
-	width, height float64 // once it is finished
+	width, height float64          // once it is finished
+	heights       sequence.Heights // shared with the pictures beside it
 }
 
 // finish wraps the elements in an svg element. See [Options] for id.

@@ -1,9 +1,6 @@
 package svg
 
-import (
-	"lockcheck/out/internal/prose"
-	"lockcheck/out/internal/sequence"
-)
+import "lockcheck/out/internal/sequence"
 
 // Sizes in pixels.
 const (
@@ -47,11 +44,9 @@ type layout struct {
 }
 
 // newLayout places a diagram. An empty title takes no room.
-func newLayout(d *sequence.Diagram, title string, notes []string, minWidth float64) *layout {
-	l := &layout{Diagram: d, title: sequence.WrapTitle(title), gap: markerGap}
-	for _, note := range notes {
-		l.notes = append(l.notes, prose.WrapAtMost(note, sequence.NoteColumns, sequence.TitleLines)...)
-	}
+func newLayout(d *sequence.Diagram, title string, notes []string, minWidth float64, heights sequence.Heights) *layout {
+	l := &layout{Diagram: d, gap: markerGap}
+	l.title, l.notes = heights.Pad(sequence.TitlePart, sequence.WrapTitle(title)), heights.Pad(sequence.NotesPart, sequence.Subtitle(notes))
 	l.measure()
 	l.width = max(minWidth, l.legendWidth())
 	for _, line := range l.title {
@@ -63,7 +58,7 @@ func newLayout(d *sequence.Diagram, title string, notes []string, minWidth float
 	lanes := l.placeLanes(0)
 	l.width = max(l.width, lanes) + 2*margin
 	l.placeLanes((l.width - lanes) / 2)
-	l.placeRows()
+	l.placeRows(heights)
 	return l
 }
 
@@ -118,16 +113,16 @@ func (l *layout) placeLanes(left float64) float64 {
 }
 
 // placeRows sets every y.
-func (l *layout) placeRows() {
+func (l *layout) placeRows(heights sequence.Heights) {
 	y := l.legendY() + rowGap
-	if len(l.Legend) > 0 {
+	if heights.Fit(sequence.LegendPart, float64(len(l.Legend))) > 0 {
 		y += lineHeight
 	}
 	for i := range l.headings {
 		l.headings[i].y = y + l.headings[i].h/2
 	}
 	if len(l.headings) > 0 {
-		y += l.headings[0].h + rowGap
+		y += heights.Fit(sequence.HeadingsPart, l.headings[0].h) + rowGap
 	}
 	for i := range l.Rows {
 		h := l.boxes[i].h
@@ -136,9 +131,12 @@ func (l *layout) placeRows() {
 		}
 		if i == l.LoopRow {
 			h = max(h, l.loop.h)
-			l.loop.y = y + rowGap + h/2
 		}
+		h = heights.Fit(i, h)
 		l.boxes[i].y = y + rowGap + h/2
+		if i == l.LoopRow {
+			l.loop.y = l.boxes[i].y
+		}
 		if !l.Cards {
 			l.captions[i].y = l.boxes[i].y
 		}

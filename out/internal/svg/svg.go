@@ -13,7 +13,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
-	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/sequence"
 	"lockcheck/out/internal/timeline"
@@ -48,13 +47,16 @@ func Picture(w io.Writer, r *report.Report, q *checker.PropertyResult) error {
 	return err
 }
 
-// SideBySide draws the [Picture] of each run, from left to right.
+// SideBySide draws the [Picture] of each run, from left to right, with aligned steps.
 func SideBySide(w io.Writer, runs []report.Drawn) error {
-	all := &document{}
+	all, heights := &document{}, sequence.Heights{}
+	for _, run := range runs {
+		(&document{heights: heights}).picture(run.Report, run.Property, "")
+	}
 	var names []string
 	var x, height float64
 	for i, run := range runs {
-		d := &document{}
+		d := &document{heights: heights}
 		all.printf(`<g transform="translate(%s)">%s</g>`, num(x), d.picture(run.Report, run.Property, "side"+strconv.Itoa(i)))
 		x, height, names = x+d.width+cardGap, max(height, d.height), append(names, run.Report.Model.Name)
 	}
@@ -83,10 +85,10 @@ func (d *document) scene(model string, s *scene.Scene, opt Options) string {
 	title := cmp.Or(opt.Title, model+": "+s.Title)
 	var l *layout
 	if opt.Embedded {
-		l = newLayout(sequence.Whole(s), "", nil, 0)
+		l = newLayout(sequence.Whole(s), "", nil, 0, nil)
 		d.bands(l, s.Offset)
 	} else {
-		l = newLayout(sequence.Whole(s), title, opt.Notes, 0)
+		l = newLayout(sequence.Whole(s), title, opt.Notes, 0, d.heights)
 	}
 	d.head(l)
 	d.lanes(l)
@@ -96,7 +98,7 @@ func (d *document) scene(model string, s *scene.Scene, opt Options) string {
 func (d *document) verdictOnly(r *report.Report, id string) string {
 	text := describe.NoTrace(r)
 	title, notes := sequence.Verdict(r)
-	l := newLayout(&sequence.Diagram{LoopRow: -1}, title, append(notes, prose.Wrap(text, 90)...), 0)
+	l := newLayout(&sequence.Diagram{LoopRow: -1}, title, append(notes, text), 0, d.heights)
 	d.head(l)
 	return d.finish(id, math.Ceil(l.width), math.Ceil(l.height), title, text)
 }

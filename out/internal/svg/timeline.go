@@ -12,7 +12,7 @@ import (
 func Timeline(c *timeline.Chart, id string) string { return new(document).timeline(c, id, "", nil) }
 
 func (d *document) timeline(c *timeline.Chart, id, title string, notes []string) string {
-	l := newLayout(&sequence.Diagram{LoopRow: -1, Legend: c.Legend}, title, notes, float64(c.Width))
+	l := newLayout(&sequence.Diagram{LoopRow: -1, Legend: c.Legend}, title, notes, float64(c.Width), d.heights)
 	d.head(l)
 	left, top := math.Floor((l.width-float64(c.Width))/2), l.height-margin
 	d.instants(c, left, top)

@@ -119,23 +119,11 @@ func (p *printer) risksWithin(r *report.Report, rows int) block {
 	return best
 }
 
-// limitHints says how to get past each kind of limit.
-var limitHints = map[string]string{
-	checker.LimitStates:      "raise --max-states, or check a smaller configuration",
-	checker.LimitDepth:       "raise --max-depth",
-	checker.LimitMemory:      "raise --memory, or check a smaller configuration",
-	checker.LimitDisk:        "free disk space, or use --run-dir on another disk",
-	checker.LimitTime:        "raise --timeout, or check a smaller configuration",
-	checker.LimitUnsupported: "check a fixed number of clients, or see docs/reference/proofs.md",
-	checker.LimitAbstraction: "prove fewer properties with --property, or see docs/reference/proofs.md",
-	checker.LimitTokens:      "use --ranks on to check any number of tokens",
-}
-
 // next suggests what to run after this result.
 func (p *printer) next(r *report.Report) {
 	switch res := r.Result; {
 	case res.Verdict == checker.Incomplete && res.Limit != nil:
-		p.field("Next", limitHints[res.Limit.Kind])
+		p.pastLimit(r)
 	case r.Command == "":
 	case r.Vacuous == report.NoWrite:
 		p.field("Next", "check the condition under which storage accepts a write")

@@ -68,7 +68,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 	if g.Failures != nil && g.Failures[0].Example.Property != nil {
 		f := g.Failures[0].Example.Unabridged()
-		p.story(scene.New(f.Check.Report, f.Property), p.rows()+briefRows)
+		p.story(scene.New(f.Check.Report, f.Check.Report.Paced(f.Property)), p.rows()+briefRows)
 		p.blank()
 		p.command("See why", "lockcheck check "+f.Check.Command)
 	}

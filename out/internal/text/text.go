@@ -146,9 +146,12 @@ func (p *printer) details(r *report.Report) {
 		p.briefDetails(r)
 		return
 	case q != nil:
-		p.violationDetails(r, q)
+		p.violationDetails(r, r.Paced(q))
 	default:
 		p.searchDetails(r)
+		if r.Alternatives != nil {
+			p.pastLimit(r)
+		}
 	}
 	if p.opt.Stats {
 		p.stats(r.Result.Rules)

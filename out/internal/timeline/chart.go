@@ -109,10 +109,9 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 	b.addRemark()
 	b.Title, b.Notes = sequence.Title(r, q, s)
 	if v := r.Violation(); v != nil && v.Name == q.Name && s.Outcome == scene.Violation && describe.Cause(r, q) != "" {
-		b.Title, _ = sequence.Verdict(r)
-		// The shortest counterexample need not have the shortest pause, so say where the limit is.
-		b.Notes[0] = strings.TrimSpace(describe.Cause(r, q) + " " + describe.Tolerance(r.Margin, r.Renewal))
-		b.Notes = append(b.Notes, describe.Requirements(r)...)
+		b.Title, b.Notes = sequence.Verdict(r)
+		// The run need not have the shortest unsafe pause, so say where the limit is.
+		b.Notes = slices.Concat(b.Notes, describe.Requirements(r), []string{describe.Cause(r, q), describe.Tolerance(r.Margin, r.Renewal)})
 	}
 	if alone {
 		b.addCaptions()

@@ -122,7 +122,7 @@ func TestVerdictsExplainThemselves(t *testing.T) {
 	b.inView("#checked")
 	b.click(`#breaks [data-flags="--guard none"]`)
 	b.verdict("unsafe")
-	b.says(".pane h2", "Shortest counterexample")
+	b.says(".pane h2", "Counterexample")
 	b.inView(".row.bad[aria-current]")
 }
 

@@ -28,7 +28,7 @@ func TestCounterexampleReplacesAnImpossibleSchedule(t *testing.T) {
 	b.choose("#protocol", "semaphore")
 	b.click(`[name="stop"][value="delay"]`)
 	b.says("#unplayable", "no delay fault")
-	b.says(".pane h2", "Shortest counterexample")
+	b.says(".pane h2", "Counterexample")
 }
 
 func TestTimelineOfAPlaygroundModel(t *testing.T) {

@@ -93,7 +93,7 @@ func told(report *report.Report, v *view, violations []Violation, story string) 
 
 // counterexample describes the trace of a report's most severe violation.
 func counterexample(p *verify.Plan, r *report.Report) (*Run, error) {
-	q := r.Violation()
+	q := r.Paced(r.Violation())
 	run, err := replay.OfTrace(p, q.Trace)
 	if err != nil {
 		return nil, err

@@ -53,7 +53,7 @@ export function QueueTab({ backend, state: linked, catalog, onState, openTab }) 
     <${Unplayable} reason=${shown.unplayable} />
     ${run && html`<div class="pair">
       <div>${fails
-        ? html`<${Pane} title=${isFound ? 'Shortest counterexample' : 'This schedule'} ...${pane} />`
+        ? html`<${Pane} title=${isFound ? 'Counterexample' : 'This schedule'} ...${pane} />`
         : html`<${Pane} title=${watches ? 'Each watches its predecessor' : 'This schedule'} ...${pane}>${queue}<//>`}
         <${Controls} ...${{ run, player }} /></div>
       ${fails ? html`<div class="panel">${queue}</div>` : watches && herd.result && html`<${Herd} run=${herd.result} stale=${herd.stale} />`}

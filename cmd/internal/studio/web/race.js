@@ -70,9 +70,9 @@ export function RaceTab(props) {
   const span = timeline ? Math.max(pastLease(state, protocol), ...sides.map((side) => side.run?.moments.at(-1)?.seconds ?? 0)) : run?.bars && spanOf(run);
   const titleOf = (/** @type {typeof own} */ side) => {
     if (comparable && !alone) return (side === own) === fenced ? 'With fencing' : 'Without fencing';
-    return side.isFound ? 'Shortest counterexample' : 'This schedule';
+    return side.isFound ? 'Counterexample' : 'This schedule';
   };
-  const switchTo = alone ? (own.missed ? comparable && 'Compare with fencing' : 'Back to the schedule') : !own.isFound && 'Shortest counterexample';
+  const switchTo = alone ? (own.missed ? comparable && 'Compare with fencing' : 'Back to the schedule') : !own.isFound && 'Counterexample';
   return html`<div class="race ${timeline ? '' : 'steps-only'}">
     <div class="stage">
       <p class="start"><${LessonLink} id=${fenced ? 'fencing' : 'longer-ttl'} ...${{ catalog, openTab }} /></p>

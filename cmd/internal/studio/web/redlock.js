@@ -65,7 +65,7 @@ export function RedlockTab({ backend, state: linked, catalog, onState, openTab }
     <${VerdictBar} check=${check} error=${invalid > 0 ? undefined : error} more="advice" />
     <${Unplayable} reason=${shown.unplayable} />
     ${run && html`<div class="pair">
-      <div><${Pane} title=${isFound ? 'Shortest counterexample' : 'This schedule'} run=${run} stale=${stale} step=${state.step} onStep=${player.goto}
+      <div><${Pane} title=${isFound ? 'Counterexample' : 'This schedule'} run=${run} stale=${stale} step=${state.step} onStep=${player.goto}
         evidence=${{ ...evidenceOf(check), excluded: !coversSchedule(state, protocol) }} /><${Controls} ...${{ run, player }} /></div>
       <div><${Quorum} run=${run} now=${player.now} /></div>
     </div>`}

@@ -10,16 +10,16 @@ import (
 	"lockcheck/cmd/internal/replay"
 )
 
-func TestSpreadTimesReplay(t *testing.T) {
+func TestPacedRunsReplay(t *testing.T) {
 	for _, c := range []struct {
 		name     string
 		request  verify.Request
 		instants []time.Duration // in seconds
 	}{
-		{"ttl", verify.Request{Pause: "15s", Params: map[string]string{"ttl": "10s"}}, []time.Duration{0, 10, 12, 15}},
+		{"ttl", verify.Request{Pause: "15s", Params: map[string]string{"ttl": "10s"}}, []time.Duration{0, 10, 15}},
 		{"ttl", verify.Request{Pause: "30s"}, []time.Duration{0, 30}},
-		{"ttl", verify.Request{Delay: "40s"}, []time.Duration{0, 30, 35, 40}},
-		{"redisson", verify.Request{Pause: "45s"}, []time.Duration{0, 5, 30, 40, 50}},
+		{"ttl", verify.Request{Delay: "40s"}, []time.Duration{0, 30, 40}},
+		{"redisson", verify.Request{Pause: "45s"}, []time.Duration{0, 30, 45}},
 		// B's release would end this violation, so B must acquire the lock as A resumes.
 		{"ttl", verify.Request{Pause: "45s", Invariants: []string{"!(stale & exists c: client do holds(c) end)"}, Properties: []string{"tokens-increase"}}, []time.Duration{0, 30, 45}},
 	} {
@@ -27,10 +27,9 @@ func TestSpreadTimesReplay(t *testing.T) {
 		must(t, err)
 		p, err := target.Plan(c.request)
 		must(t, err)
-		r, err := p.Search(t.Context())
+		r, err := p.Check(t.Context())
 		must(t, err)
-		q := r.Violation()
-		replay.Spread(p, r, q)
+		q := r.Paced(r.Violation())
 
 		run, err := replay.OfTrace(p, q.Trace)
 		must(t, err)

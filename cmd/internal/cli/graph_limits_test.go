@@ -1,0 +1,105 @@
+package cli
+
+import (
+	"context"
+	"errors"
+	"io"
+	"os"
+	"path/filepath"
+	"regexp"
+	"runtime"
+	"slices"
+	"strings"
+	"sync/atomic"
+	"testing"
+	"time"
+
+	"lockcheck/cmd/internal/stategraph"
+	"lockcheck/model/effort"
+)
+
+// everyProgressLine runs a command on a clock that lets each report of a search reach stderr.
+func everyProgressLine(command string) string {
+	var stderr strings.Builder
+	var ticks atomic.Int64
+	env := discardingEnv(&stderr)
+	env.Now = func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * plainPause) }
+	Main(strings.Fields(command), env)
+	return stderr.String()
+}
+
+func TestPicturesSearchOnlyForWhatTheyDraw(t *testing.T) {
+	for command, want := range map[string][]string{
+		"graph ttl --pause 45s":                  {"margin"},
+		"graph ttl --pause 45s --format mermaid": nil,
+		"graph ttl-fencing":                      {"--guard none"},
+	} {
+		var tasks []string
+		for _, m := range regexp.MustCompile(`(?m)\ds \((.*)\)$`).FindAllStringSubmatch(everyProgressLine(command), -1) {
+			tasks = append(tasks, m[1])
+		}
+		if tasks = slices.Compact(tasks); !slices.Equal(tasks, want) {
+			t.Errorf("%s also searches for %q, want %q", command, tasks, want)
+		}
+	}
+}
+
+func TestTooManyStatesAreRefusedBeforeTheCheck(t *testing.T) {
+	effort.Slow(t)
+	if got := everyProgressLine("graph ttl-fencing --clients 5 --what beliefs"); !strings.HasPrefix(got, "lockcheck: ttl-fencing has more than 300,000 states") {
+		t.Error(got)
+	}
+}
+
+func TestProgressSaysWhetherLevelsGrow(t *testing.T) {
+	for _, flags := range []string{"", " --pause 45s"} {
+		if got := everyProgressLine("check ttl-fencing --json" + flags); !regexp.MustCompile(`(?s)levels still grow.*levels shrink`).MatchString(got) {
+			t.Error(got)
+		}
+	}
+}
+
+func TestDenseGraphNeedsNoLayout(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "dense.murphi")
+	model := `var x: 0..99; startstate x := 0 end; ruleset i: 1..30 do rule true ==> x := (x * 7 + i) % 100 end end; invariant x < 100;`
+	if err := os.WriteFile(file, []byte(model), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	if got := run(t, "graph", file, "--what", "states"); !strings.Contains(got.out, `layout="nop"`) {
+		t.Errorf("dot would lay out %d edges: %s", strings.Count(got.out, "->"), got.err)
+	}
+}
+
+func fakeDot(t *testing.T, script string) {
+	if runtime.GOOS == "windows" {
+		t.Skip("needs a shell")
+	}
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "dot"), []byte("#!/bin/sh\n"+script), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+}
+
+// cancelOnRead is an empty input that cancels a context once its process has started.
+type cancelOnRead context.CancelFunc
+
+func (cancel cancelOnRead) Read([]byte) (int, error) {
+	cancel()
+	return 0, io.EOF
+}
+
+func TestInterruptEndsDot(t *testing.T) {
+	fakeDot(t, "exec sleep 120")
+	ctx, cancel := context.WithCancel(t.Context())
+	if _, err := runGraphviz(ctx, cancelOnRead(cancel), "svg"); !errors.Is(err, stategraph.ErrInterrupted) {
+		t.Errorf("got %v, want an interruption", err)
+	}
+}
+
+func TestMissingLayoutNamesItsPlugin(t *testing.T) {
+	fakeDot(t, `echo 'Layout type: "nop" not recognized. Use one of: dot' >&2; exit 1`)
+	if got := run(t, "graph", "ttl", "--what", "states", "--format", "png"); got.exit != ExitUsage || !strings.Contains(got.err, "neato plugin") {
+		t.Errorf("exit status %d: %s", got.exit, got.err)
+	}
+}

@@ -1,0 +1,36 @@
+package text
+
+import (
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// limitHints says how to get past each kind of limit.
+var limitHints = map[string]string{
+	checker.LimitStates:      "raise --max-states",
+	checker.LimitDepth:       "raise --max-depth",
+	checker.LimitMemory:      "raise --memory",
+	checker.LimitDisk:        "free disk space, or use --run-dir on another disk",
+	checker.LimitTime:        "raise --timeout",
+	checker.LimitUnsupported: "check a fixed number of clients, or see docs/reference/proofs.md",
+	checker.LimitAbstraction: "prove fewer properties with --property, or see docs/reference/proofs.md",
+	checker.LimitTokens:      "use --ranks on to check any number of tokens",
+}
+
+// pastLimit says what to do about a search that stopped at a limit.
+func (p *printer) pastLimit(r *report.Report) {
+	p.field("Next", limitHints[r.Result.Limit.Kind])
+	a := r.Alternatives
+	if a == nil {
+		return
+	}
+	if a.Smaller != "" {
+		p.command("Smaller", "lockcheck check "+a.Smaller)
+	}
+	if a.Proof != "" {
+		p.command("Prove", "lockcheck prove "+a.Proof)
+	}
+	if a.RunDir {
+		p.field("Resume", "with --run-dir DIR, --resume continues a search that has stopped")
+	}
+}
