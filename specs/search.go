@@ -13,7 +13,7 @@ func Search(phrase string) ([]Entry, error) {
 	words := strings.FieldsFunc(phrase, func(r rune) bool { return strings.ContainsRune(" -_", r) })
 	var whole, byWords []Entry
 	for _, e := range entries {
-		text := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Title, e.Backend}, e.Aliases, e.Products, e.Keywords), "\n"))
+		text := strings.ToLower(strings.Join(slices.Concat([]string{e.Name, e.Title, e.Backend, e.Family}, e.Aliases, e.Products, e.Keywords), "\n"))
 		if strings.Contains(text, phrase) {
 			whole = append(whole, e)
 		} else if len(words) > 0 && !slices.ContainsFunc(words, func(word string) bool { return !strings.Contains(text, word) }) {

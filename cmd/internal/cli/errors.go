@@ -95,6 +95,8 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return errors.New(text + "; unlocking before the commit affects every lock alike: see `lockcheck check pg-advisory --commit after-unlock`")
 	} else if negatesFault(name) && cmd.Flag("faults") != nil {
 		return errors.New(text + "; to leave a fault out, list only the others with --faults, or give --faults none")
+	} else if _, rest, _ := strings.Cut(name, "-"); slices.Contains(flags, rest) && !isTypo(name, flags) { // as in --clock-drift
+		text += fmt.Sprintf("; did you mean --%s?", rest)
 	} else if hint := words.Hint(name); hint != "" && cmd.Flag("faults") != nil && !isTypo(name, flags) {
 		return errors.New(text + "; " + hint)
 	} else if s := murphi.Suggest(name, flags); s != "" {

@@ -8,11 +8,12 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/report/words"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
+
+// coreLine opens the whole list.
+const coreLine = "The core locks   ttl, ttl-fencing, redlock, zkqueue, zkqueue-fencing\n"
 
 func (a *app) listCommand() *cobra.Command {
 	format, all := "text", false
@@ -20,25 +21,23 @@ func (a *app) listCommand() *cobra.Command {
 		Use:   "list [WORD]",
 		Short: "List the products and protocols that can be checked by name",
 		Long: "list prints the built-in library, grouped by the system that stores the lock,\n" +
-			"with each entry's default verdict. WORD selects the entries that mention it: a\n" +
-			"store, a product, an API name or a symptom. A word such as Sentinel, GC or NTP\n" +
-			"also leads to its fault. On a terminal, list without WORD or --all prints only\n" +
-			"the names of the products and main protocols.",
+			"with each entry's default verdict. WORD selects the entries, real bugs and flags\n" +
+			"that mention it: a store, a product, an API name or a symptom. A word such as\n" +
+			"Sentinel, GC or NTP also leads to its fault. On a terminal, list without WORD or\n" +
+			"--all prints only the names of the products and main protocols.",
 		Example:           "  lockcheck list\n  lockcheck list redis\n  lockcheck list stuck\n  lockcheck list --format md",
 		Args:              cobra.ArbitraryArgs,
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(_ *cobra.Command, args []string) error {
 			word := strings.Join(args, " ")
-			entries, err := matchingEntries(word)
-			if hint := words.Hint(word); hint != "" && format == "text" {
-				line := strings.Join(out.Wrap("With any protocol: "+hint+".", 80), "\n")
-				if _, failed := fmt.Fprintf(a.env.Out, "%s\n\n", line); err != nil || failed != nil {
-					return failed
-				}
-			}
+			entries, err := specs.Search(word)
 			switch {
 			case err != nil:
 				return err
+			case word != "" && format == "text":
+				return listMatches(a.env.Out, word, entries)
+			case len(entries) == 0:
+				return noMatch(word)
 			case format == "md":
 				return listMarkdown(a.env.Out, entries)
 			case format == "json":
@@ -46,7 +45,8 @@ func (a *app) listCommand() *cobra.Command {
 			case a.env.OutTerminal && !all && len(args) == 0:
 				return listOverview(a.env.Out, entries)
 			}
-			return listText(a.env.Out, entries)
+			_, err = io.WriteString(a.env.Out, coreLine+"\n"+entryLines(entries))
+			return err
 		},
 	}
 	cmd.Flags().Var(choiceValue{&format, []string{"text", "md", "json"}}, "format", "output format")
@@ -61,18 +61,6 @@ func noArguments(cmd *cobra.Command, args []string) error {
 		return fmt.Errorf("%s takes no arguments, not %q", cmd.Name(), args[0])
 	}
 	return nil
-}
-
-// matchingEntries returns the catalogue entries that mention word, in any case.
-func matchingEntries(word string) ([]specs.Entry, error) {
-	entries, err := specs.Search(word)
-	if err != nil {
-		return nil, err
-	}
-	if len(entries) == 0 {
-		return nil, fmt.Errorf("no product or protocol mentions %q; did you mean %s?", word, phrase.Or(phrase.Nearest(strings.ToLower(word), specs.KnownNames(), 3)))
-	}
-	return entries, nil
 }
 
 // backendGroup holds the entries whose lock one system stores.
@@ -116,8 +104,8 @@ func restriction(e specs.Entry) string {
 	return " (" + strings.Join(parts, "; ") + ")"
 }
 
-// listText prints one line per entry. It reads no spec, which keeps it fast.
-func listText(w io.Writer, entries []specs.Entry) error {
+// entryLines gives one line per entry. It reads no spec, which keeps it fast.
+func entryLines(entries []specs.Entry) string {
 	width := 0
 	for _, e := range entries {
 		width = max(width, len(e.Name)+1)
@@ -139,8 +127,7 @@ func listText(w io.Writer, entries []specs.Entry) error {
 	}
 	b.WriteString("Verdicts are those of `lockcheck check NAME`, under the entry's default faults.\n")
 	b.WriteString("`lockcheck list WORD` filters; `lockcheck show NAME` describes one entry.\n")
-	_, err := io.WriteString(w, b.String())
-	return err
+	return b.String()
 }
 
 // listOverview fits the library on a screen: the names of each store's main
@@ -148,6 +135,7 @@ func listText(w io.Writer, entries []specs.Entry) error {
 func listOverview(w io.Writer, entries []specs.Entry) error {
 	const column = 15
 	var b strings.Builder
+	b.WriteString(coreLine)
 	variants := 0
 	for _, g := range byBackend(entries) {
 		var names []string
@@ -170,7 +158,7 @@ func listOverview(w io.Writer, entries []specs.Entry) error {
 	fmt.Fprintf(&b, `
 lockcheck check NAME  checks one, and lockcheck show NAME describes it
 lockcheck list WORD   finds a store, API name or symptom: redis, setnx, stuck
-lockcheck list --all  adds verdicts and %d variants, such as ttl-fencing
+lockcheck list --all  adds verdicts and %d variants, such as ttl-watchdog
 `, variants)
 	_, err := io.WriteString(w, b.String())
 	return err

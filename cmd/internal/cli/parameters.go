@@ -128,7 +128,8 @@ func positionals(flags *pflag.FlagSet, args []string) (words []string) {
 			words = append(words, arg)
 		case strings.Contains(arg, "="):
 		case strings.HasPrefix(arg, "--"):
-			if f := flags.Lookup(arg[2:]); (f == nil && arg != "--help") || (f != nil && f.NoOptDefVal == "") {
+			flagFollows := i+1 < len(args) && strings.HasPrefix(args[i+1], "--")
+			if f := flags.Lookup(arg[2:]); (f == nil && arg != "--help" && !flagFollows) || (f != nil && f.NoOptDefVal == "") {
 				i++
 			}
 		case len(arg) == 2:

@@ -212,6 +212,9 @@ func (s *sheet) origin() {
 	if e.Name != "" {
 		s.paragraph("Basis: " + basis(e) + ".")
 	}
+	if name := strings.TrimSuffix(e.Spec, ".murphi"); slices.Contains(textbookNames(), name) {
+		s.paragraph("A short model to read: lockcheck init --model short.murphi --from " + name)
+	}
 	if e.Restriction != "" {
 		s.paragraph("Restricted: " + e.Restriction + ".")
 	}

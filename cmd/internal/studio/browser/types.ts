@@ -16,7 +16,7 @@ interface Protocol {
 interface Preset { id: string; title: string; text: string; setup: Setup; script: Script }
 interface Catalog {
   tool: string; protocols: Protocol[]; presets: Preset[]; lessons: { id: string; title: string }[]; properties: { name: string }[];
-  starter: string; maxSource: number;
+  starter: string; textbook: string[]; maxSource: number;
 }
 
 interface Step { number: number; name: string; say: string; lane: number; time?: string; fault?: string; changes: string[][] }

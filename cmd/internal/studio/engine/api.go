@@ -351,6 +351,7 @@ type Catalog struct {
 	Presets    []Preset   `json:"presets"`
 	Lessons    []Lesson   `json:"lessons"`
 	Starter    string     `json:"starter"`   // the playground's first text
+	Textbook   []string   `json:"textbook"`  // the short models, as specs of a SourceRequest
 	MaxSource  int        `json:"maxSource"` // in bytes
 }
 

@@ -2,6 +2,7 @@ package engine
 
 import (
 	"cmp"
+	"io/fs"
 	"path"
 	"slices"
 	"strings"
@@ -28,6 +29,9 @@ func makeCatalog() (*Catalog, error) {
 		if models[e.Spec] == nil {
 			models[e.Spec] = verify.FromFS(specs.Files(), e.Spec).Peek()
 			c.addProperties(models[e.Spec].Items)
+			if _, err := fs.Stat(specs.Textbook(), e.Spec); err == nil {
+				c.Textbook = append(c.Textbook, "textbook-"+specName(&e))
+			}
 		}
 		c.Protocols = append(c.Protocols, protocolOf(models[e.Spec], &e))
 	}

@@ -74,6 +74,9 @@ func utf16Len(s string) int { return len(utf16.Encode([]rune(s))) }
 func source(r *SourceRequest) (*File, error) {
 	name := r.Spec + ".murphi"
 	text, err := fs.ReadFile(specs.Files(), name)
+	if short, ok := strings.CutPrefix(name, "textbook-"); ok {
+		text, err = fs.ReadFile(specs.Textbook(), short)
+	}
 	if err != nil {
 		return nil, refuse("spec", "unknown spec %q", short(r.Spec))
 	}

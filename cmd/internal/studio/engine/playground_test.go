@@ -113,3 +113,15 @@ func TestCounterexamplesOfUserModels(t *testing.T) {
 		}
 	}
 }
+
+func TestPlaygroundOffersTheShortModels(t *testing.T) {
+	c, err := catalog()
+	if err != nil || len(c.Textbook) != 3 {
+		t.Fatalf("want three short models in the catalogue: %v", err)
+	}
+	for _, name := range c.Textbook {
+		if file, err := source(&SourceRequest{Spec: name}); err != nil || !strings.Contains(file.Text, "--! protocol "+name) {
+			t.Errorf("%s is not that model: %v", name, err)
+		}
+	}
+}

@@ -48,6 +48,7 @@ function StartFrom({ catalog, onPick }) {
   return html`<select id="start-from" aria-label="Start from" onChange=${pick}>
     <option value="" hidden>Start from…</option><option value="starter">The starter model</option>
     ${Object.entries(drafts).map(([key, name]) => local.get(key) && html`<option value=${key}>${name}</option>`)}
+    <optgroup label="Short models of the core locks">${catalog.textbook.map((spec) => html`<option value=${spec}>${spec}.murphi</option>`)}</optgroup>
     <optgroup label="Library specs">${[...new Set(catalog.protocols.map((p) => p.spec))].map((spec) => html`<option value=${spec}>${spec}.murphi</option>`)}</optgroup>
   </select>`;
 }
@@ -62,7 +63,7 @@ function Options(props) {
 }
 
 const Guide = () => html`<div class="guide"><h2>Check your own protocol</h2>
-  <p>Press <b>Check</b> to try every order in which the rules can fire. If one violates an invariant, you get the shortest counterexample to step through.</p>
+  <p>Press <b>Check</b> to try every order in which the rules can fire. If one violates an invariant, you get a counterexample to step through. <b>Start from…</b> has short models of the core locks.</p>
   <dl>
     <dt><code>${'rule "Name" condition ==> begin … end;'}</code></dt><dd>One atomic step, possible while its condition is true.</dd>
     <dt><code>invariant "name" condition;</code></dt><dd>What must hold in every state.</dd>
