@@ -27,7 +27,7 @@ func (a *app) addCaveatFlags(root *cobra.Command) {
 			fixedValues(cmd, "fail-on", append(failOnNames(), "all")...)
 		}
 		if gates || slices.Contains([]string{"explain", "map", "simulate", "replay", "schema"}, cmd.Name()) {
-			cmd.Flags().Var(numberValue{&a.jsonVersion, 1, 2}, "json-version", "version of the JSON format: 1 (the default), or 2, which adds caveats and repairs")
+			cmd.Flags().Var(numberValue{&a.jsonVersion, 1, 2}, "json-version", "version of the JSON format: 1 (the default), or 2, which adds caveats, and the repairs of a check")
 			fixedValues(cmd, "json-version", "1", "2")
 		}
 	}

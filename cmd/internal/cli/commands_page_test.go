@@ -29,18 +29,19 @@ func TestCommandsPage(t *testing.T) {
 	shared := map[string]string{}
 	for _, c := range commands {
 		for name, row := range flagRows(c) {
-			if users[row] >= 3 && users[row] > users[shared[name]] {
+			if users[row] >= 2 && users[row] > users[shared[name]] {
 				shared[name] = row
 			}
 		}
 	}
 
 	var page strings.Builder
-	page.WriteString(commandsIntroduction + "| command | purpose |\n|---|---|\n")
+	var links []string
 	for _, c := range commands {
-		fmt.Fprintf(&page, "| [`%s`](#lockcheck-%[1]s) | %s |\n", c.Name(), c.Short)
+		links = append(links, fmt.Sprintf("[`%s`](#lockcheck-%[1]s)", c.Name()))
 	}
-	page.WriteString("\n## Exit status\n\n| status | meaning |\n|---|---|\n")
+	page.WriteString(commandsIntroduction + strings.Join(links, ", ") + "\n")
+	page.WriteString("\n## Exit status\n\nEvery command can exit with 2 or 70. Otherwise it exits with 0, unless its section says more.\n\n| status | meaning |\n|---|---|\n")
 	for _, e := range exitTable {
 		fmt.Fprintf(&page, "| %d | %s |\n", e.Status, helpAsMarkdown(e.Means))
 	}
@@ -56,6 +57,9 @@ const commandsIntroduction = "<!-- Generated from the commands' help by go gener
 	"This page has the help of every command. A protocol's own settings, such as `--ttl 30s` or `--clients 3`, are flags too;\n" +
 	"`lockcheck show NAME` lists them. The values of `--faults` are on the [page about faults](faults.md).\n\n"
 
+// errorStatuses ends the exit statuses in every command's help. The page states them once.
+const errorStatuses = ", 2 invalid arguments or input, 70 a bug in lockcheck."
+
 func commandSection(c *cobra.Command, shared map[string]string) string {
 	text := fmt.Sprintf("\n## lockcheck %s\n\n```\n%s\n```\n\n", c.Name(), c.UseLine())
 	for paragraph := range strings.SplitSeq(strings.TrimSpace(cmp.Or(c.Long, c.Short+".")), "\n\n") {
@@ -65,29 +69,36 @@ func commandSection(c *cobra.Command, shared map[string]string) string {
 			text += helpAsMarkdown(paragraph) + "\n\n"
 		}
 	}
-	if c.Example != "" {
+	if c.Example != "" && strings.TrimSpace(c.Example) != c.UseLine() {
 		text += "```\n" + regexp.MustCompile(`(?m)^  `).ReplaceAllString(c.Example, "") + "\n```\n\n"
 	}
 	if usage := c.UsageString(); strings.Contains(usage, "Exit status: ") {
 		status := usage[strings.LastIndex(usage, "Exit status: "):]
-		text += strings.Join(strings.Fields(status), " ") + "\n"
+		if status = strings.Join(strings.Fields(status), " "); status != "Exit status: 0 done"+errorStatuses {
+			text += strings.Replace(status, errorStatuses, ".", 1) + "\n"
+		}
 	} else {
 		text += "The [exit status](#exit-status) is the verdict.\n"
 	}
 	own := flagRows(c)
-	var common []string
-	for name, row := range own {
+	maps.DeleteFunc(own, func(name, row string) bool { return shared[name] == row })
+	text += flagTable(own)
+	if list := listShared(c, shared); list != "" {
+		text += "\n[Shared flags](#shared-flags): " + list + ".\n"
+	}
+	return strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n\n\n", "\n\n") + "\n"
+}
+
+// listShared lists the shared flags of a command.
+func listShared(c *cobra.Command, shared map[string]string) string {
+	var names []string
+	for name, row := range flagRows(c) {
 		if shared[name] == row {
-			common = append(common, "`--"+name+"`")
-			delete(own, name)
+			names = append(names, "`--"+name+"`")
 		}
 	}
-	text += flagTable(own)
-	if len(common) > 0 {
-		slices.Sort(common)
-		text += "\n[Shared flags](#shared-flags): " + strings.Join(common, ", ") + ".\n"
-	}
-	return text
+	slices.Sort(names)
+	return strings.Join(names, ", ")
 }
 
 // flagRows returns a table row for each visible flag, by name.

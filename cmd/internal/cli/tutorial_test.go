@@ -20,7 +20,7 @@ func TestTutorial(t *testing.T) {
 }
 
 // followTutorial runs each sh block, applies each diff block to the model, saves each yaml
-// block under the name before it, and looks for the lines of each text block in the last
+// block and whole model under the name before it, and looks for the lines of each text block in the last
 // output.
 func followTutorial(t *testing.T, file string) {
 	read := func(name string) string {
@@ -61,7 +61,9 @@ func followTutorial(t *testing.T, file string) {
 		case "yaml":
 			write(block[1], body)
 		case "murphi":
-			if !strings.Contains(read("mine.murphi"), body) {
+			if strings.HasSuffix(block[1], ".murphi") {
+				write(block[1], body)
+			} else if !strings.Contains(read("mine.murphi"), body) {
 				t.Errorf("the model does not contain:\n%s", body)
 			}
 		case "text":
