@@ -40,6 +40,9 @@ func LoadWith(fsys fs.FS, name string, opt LoadOptions) (*syntax.Model, syntax.D
 	if m == nil {
 		m = &syntax.Model{}
 	}
+	if !l.diags.HasErrors() {
+		l.diags = append(l.diags, hideLibraryNames(m)...)
+	}
 	l.diags = append(l.diags, AddInvariants(m, opt.Invariants)...)
 	if !l.diags.HasErrors() {
 		l.diags = append(l.diags, checkDurations(m)...)
