@@ -31,11 +31,11 @@ func published(t *testing.T) string {
 }
 
 // withSkipped adds to the schema what its later versions have, and the package
-// has not: cases may be skipped, and a suite counts them.
+// has not: cases may be skipped, and a suite counts them. As in Surefire, a case may have output.
 func withSkipped(t *testing.T, schema string) string {
 	t.Helper()
 	for _, add := range [][2]string{
-		{`<xs:choice minOccurs="0"><xs:element name="error">`, `<xs:choice minOccurs="0"><xs:element name="skipped"/><xs:element name="error">`},
+		{`<xs:choice minOccurs="0"><xs:element name="error">`, `<xs:choice minOccurs="0"><xs:element name="skipped"/><xs:element name="system-out"/><xs:element name="error">`},
 		{`<xs:attribute name="errors" type="xs:int" use="required">`, `<xs:attribute name="skipped" type="xs:int"/><xs:attribute name="errors" type="xs:int" use="required">`},
 	} {
 		if strings.Count(schema, add[0]) != 1 {

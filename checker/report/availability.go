@@ -126,21 +126,31 @@ type OutageRisk struct {
 }
 
 // String describes the risk and its remedy, in sentences.
-func (r OutageRisk) String() string {
-	return r.Text(r.Kind.Clause() + " (--outage-kind " + string(r.Kind) + ")")
+func (r OutageRisk) String() string { return r.Text(r.condition()) }
+
+func (r OutageRisk) condition() string {
+	return r.Kind.Clause() + " (--outage-kind " + string(r.Kind) + ")"
+}
+
+// Caveat returns the risk as the caveat of a requirement that is met.
+func (r OutageRisk) Caveat() Caveat {
+	return Caveat{Kind: CaveatUntested, Text: r.String(), Problem: r.problem(r.condition()), Advice: r.Advice}
 }
 
 // Text is like String with another clause for the kind, such as one for several alike.
 func (r OutageRisk) Text(kind string) string {
+	if r.Advice == "" {
+		return r.problem(kind) + " A longer " + r.Option + " helps."
+	}
+	return r.problem(kind) + " " + r.Advice
+}
+
+func (r OutageRisk) problem(kind string) string {
 	outage := "An outage of " + r.From + " or more"
 	if r.From == "0s" {
 		outage = "Any outage"
 	}
-	text := outage + " can still cost the lock if " + kind + ". "
-	if r.Advice == "" {
-		return text + "A longer " + r.Option + " helps."
-	}
-	return text + r.Advice
+	return outage + " can still cost the lock if " + kind + "."
 }
 
 // Outage returns the limit for a kind of outage.

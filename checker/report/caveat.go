@@ -17,6 +17,8 @@ type Caveat struct {
 	Condition string `json:"-"`
 	// Advice is the end of Text, if that says what would lift the caveat.
 	Advice string `json:"-"`
+	// Problem is the part of Text before Advice.
+	Problem string `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name
@@ -52,6 +54,9 @@ const RunTimeError = "no-run-time-error"
 
 // NoWrite is [Report.Vacuous] for a lock that is safe only because it gets no work done.
 const NoWrite = "storage never accepts a write"
+
+// OneClient is [Report.Vacuous] for a lock that is safe only because nobody competes for it.
+const OneClient = "one client cannot race"
 
 // IsWarning reports whether the caveat is about a likely mistake in a user's model, or a gap in their files.
 func (c Caveat) IsWarning() bool { return c.Fix != "" }

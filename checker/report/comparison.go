@@ -1,6 +1,7 @@
 package report
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,6 +44,11 @@ type Compared struct {
 	Caveats CaveatList
 	FailOn  []CaveatKind
 
+	// Cell is the check's place in a table. It is zero for a check of a suite.
+	Cell CellID
+
+	// Uncovered says which part of the request the result does not cover, or is empty.
+	Uncovered string
 	// Untested says why the result cannot show what is expected, or is empty.
 	Untested string
 
@@ -60,6 +66,7 @@ type Wanted struct {
 	Verdict    string // "safe", "unsafe" or "incomplete"; empty accepts any
 	Properties []WantedProperty
 	NoDataLoss bool // [Compared.Judge] then fills in Properties
+	Baseline   bool // the result is stored in a baseline, or compared with one
 }
 
 // WantedProperty is what a suite expects of a property.
@@ -185,8 +192,8 @@ func (c *Compared) Open() bool {
 	return slices.ContainsFunc(c.Wanted.Properties, func(w WantedProperty) bool { return c.decision(w.Name) == checker.Undecided })
 }
 
-// Judge records how the result differs from the suite's expectations. What is
-// undecided does not differ; see [Compared.Open].
+// Judge records how the result differs from the expectations of a suite or a table, or else why
+// it cannot pass them. What is undecided does not differ; see [Compared.Open].
 func (c *Compared) Judge() {
 	if c.Report == nil {
 		return
@@ -194,6 +201,7 @@ func (c *Compared) Judge() {
 	if c.Wanted.NoDataLoss {
 		c.wantNoDataLoss()
 	}
+	before := len(c.Differences)
 	if w := c.Wanted.Verdict; w != "" && w != c.Verdict() && c.Report.Result.Verdict != checker.Incomplete {
 		c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "verdict", Want: w, Got: c.Verdict()})
 	}
@@ -201,6 +209,9 @@ func (c *Compared) Judge() {
 		if got := c.decision(w.Name); got != checker.Undecided && got.String() != w.Decision {
 			c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "property", Name: w.Name, Want: w.Decision, Got: got.String()})
 		}
+	}
+	if len(c.Differences) == before {
+		c.Untested = cmp.Or(c.Untested, c.whyNoPass())
 	}
 }
 

@@ -3,6 +3,7 @@ package report_test
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"testing"
 
 	"lockcheck/checker"
@@ -130,7 +131,7 @@ func TestUndecidedCellFailsOnlyIfItIsNewlyUnsafe(t *testing.T) {
 		was, now string
 		want     report.Tally
 	}{{"SAFE", "unsafe", fails}, {"UNSAFE (p)", "unsafe", open}, {"SAFE", "incomplete", open}} {
-		b, got := &report.Baseline{Checks: []report.BaselineCheck{{Name: "a", Cell: c.was}}}, comparison(stopped(checker.LimitStates))
+		b, got := &report.Baseline{Checks: []report.BaselineCheck{{Name: "a", Cell: c.was, Verdict: strings.ToLower(strings.Fields(c.was)[0])}}}, comparison(stopped(checker.LimitStates))
 		if b.CompareTable(&report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{{Verdict: c.now}}}}}, got); got.Tally() != c.want {
 			t.Errorf("%s to %s: got %+v, want %+v", c.was, c.now, got.Tally(), c.want)
 		}

@@ -32,6 +32,11 @@ type MatrixRow struct {
 	Cells    []MatrixCell
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
 
+	// Workload and Writes describe the job as those flags do. Workload is empty if it is unknown.
+	Workload, Writes string
+	// ReadingFlags select a job that reads first, if the model offers one and the table has another.
+	ReadingFlags string
+
 	// Lease and JobTime are set in a timed table, where the protocols' defaults differ. They are
 	// durations, or "none" for a lock without a lease and "any" for a job without a bound.
 	Lease, JobTime string
@@ -43,9 +48,9 @@ type MatrixRow struct {
 	// one is unsafe. It is for one pause, if the model bounds that, and otherwise for no faults.
 	Timed *Report
 	// SlowWork is a check without faults in which the work outlasts the lease, or nil.
-	// It is only for people, and has no part in an exit status.
+	// Its Faults are [SlowWork].
 	SlowWork *MatrixCell
-	// Reading is what single faults do to a job that reads and then writes, or nil. It is for people too.
+	// Reading is what single faults do to a job that reads and then writes, or nil. It is only for people.
 	Reading *ReadingJob
 	// Advice has the repairs that a check of the protocol gives, or is nil. It is for people too.
 	Advice *Exposure
@@ -58,7 +63,7 @@ type MatrixCell struct {
 	Faults   string // in the syntax of --faults
 	Verdict  string // "safe", "unsafe" or "incomplete"; empty if not checked
 	Steps    int    // length of the shortest counterexample of Property
-	Property string // the violation that "lockcheck check" shows
+	Property string // Harm, or else the violation that "lockcheck check" shows
 	Why      string // the reason for "incomplete", or that Steps and Command are those of fewer faults
 	Command  string // the arguments of "lockcheck check" that repeat the check
 
@@ -66,6 +71,22 @@ type MatrixCell struct {
 	Worst     checker.Decision // for [MatrixRow.Worst]
 	Harm      string           // the property that makes Worst violated
 	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
+
+	Check *Compared // has the counterexample of Property; it may be nil
+}
+
+// SlowWork stands in place of the faults of [MatrixRow.SlowWork].
+const SlowWork = "slow work"
+
+// AllCells returns the row's Cells, and then SlowWork if it has that.
+func (r *MatrixRow) AllCells() (all []*MatrixCell) {
+	for i := range r.Cells {
+		all = append(all, &r.Cells[i])
+	}
+	if r.SlowWork != nil {
+		all = append(all, r.SlowWork)
+	}
+	return all
 }
 
 // Name returns the protocol and any guard, as on a command line.
@@ -79,6 +100,9 @@ func (r *MatrixRow) Name() string {
 // Cell returns the cell for a set of faults, or nil if the protocol does not
 // model them.
 func (r *MatrixRow) Cell(faults string) *MatrixCell {
+	if faults == SlowWork {
+		return r.SlowWork
+	}
 	i := slices.IndexFunc(r.Cells, func(c MatrixCell) bool { return c.Faults == faults })
 	if i < 0 {
 		return nil

@@ -31,6 +31,10 @@ type Report struct {
 	// the variable that has the role "phase", if any. Both include conventional names.
 	Roles map[string][]int
 	Phase string
+	// Clients is the number of clients that were checked, or 0 if it is unknown or any.
+	Clients int
+	// DurationsUndecided says that an untimed SAFE may not hold with the requested durations.
+	DurationsUndecided bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.
 	IgnoredTimers bool
 	// Timers returns those of one of the report's traces, or nil if no time passes in it. It

@@ -176,7 +176,7 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	if p.givesDurations() { // they may overturn a SAFE, and then need explaining
+	if p.rechecks() { // durations may overturn a SAFE, and then need explaining
 		if r, err := p.Search(ctx); err == nil {
 			p = p.PlanOf(r)
 		}

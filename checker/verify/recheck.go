@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
@@ -22,11 +23,14 @@ func (p *Plan) givesDurations() bool {
 	return !req.Timed && !req.Fair && slices.ContainsFunc(p.Settings.Durations, given)
 }
 
+// rechecks reports whether durations may overturn the plan's SAFE.
+func (p *Plan) rechecks() bool { return p.givesDurations() || p.Target.IgnoresOwnTimers(&p.Request) }
+
 // recheck follows an untimed SAFE with a timed check, if the request or the user's model has
-// durations. If only the requested durations fail, it returns that UNSAFE instead of r. If the
-// defaults fail too, r gains the timed result and a caveat.
+// durations. If they fail, it returns that UNSAFE instead of r. Only a SAFE that is marked as
+// restricted stands against the model's defaults, and gains the timed result and a caveat.
 func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
-	if r.Result.Verdict != checker.Safe || p.Request.Cover != "" || !p.givesDurations() && !r.IgnoredTimers {
+	if r.Result.Verdict != checker.Safe || p.Request.Cover != "" || !p.rechecks() {
 		return r
 	}
 	timed, err := p.timedPlan(p.Request)
@@ -35,11 +39,11 @@ func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
 	}
 	timed.task = "--timing bounded"
 	res, err := timed.search(ctx, timed.quickLimits())
-	smallest := timed // whose defaults are tried
+	unsafe := false // with a subset of the faults
 	if err == nil && res.Verdict == checker.Incomplete {
-		if q := timed.unsafeSubset(ctx); q != nil { // so the whole search has a violation to stop at
+		if unsafe = timed.hasUnsafeSubset(ctx); unsafe { // so the whole search has a violation to stop at
 			l := timed.Request.Limits
-			l.First, l.Strict, smallest = true, false, q
+			l.First, l.Strict = true, false
 			res, err = timed.search(ctx, l)
 		}
 	}
@@ -51,12 +55,13 @@ func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
 	switch {
 	case err != nil:
 		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
-	case res.Verdict == checker.Incomplete && smallest == timed && p.config().Fenced(p.Settings.Params): // tokens, not durations, protect its data
+	case res.Verdict == checker.Incomplete && !unsafe && p.Fenced(): // tokens, not durations, protect its data
 		r.Notes = append(r.Notes, unfinished)
 	case res.Verdict == checker.Incomplete:
 		untested(unfinished + ".")
+		r.DurationsUndecided = unsafe || p.givesDurations()
 	case res.Verdict == checker.Safe:
-	case p.givesDurations() && smallest.verdictWith(ctx, nil) != checker.Unsafe:
+	case p.givesDurations() || !p.restrictedUntimed():
 		return timed.overturning(ctx, res)
 	default:
 		untested("this SAFE ignores the durations, and with them (--timing bounded) the lock is UNSAFE.")
@@ -65,9 +70,16 @@ func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
 	return r
 }
 
-// unsafeSubset returns a timed plan with none or only one of its faults, if a quick search finds
-// that UNSAFE. Otherwise more faults could hide a violation, by making the search too large.
-func (p *Plan) unsafeSubset(ctx context.Context) *Plan {
+// restrictedUntimed reports whether the model declares that its untimed check assumes what its
+// durations need not ensure.
+func (p *Plan) restrictedUntimed() bool {
+	differs := func(v syntax.ParamValue) bool { return p.Settings.Params[v.Flag] != v.Value }
+	return slices.ContainsFunc(p.Model.Head.Restrictions, func(r *syntax.RestrictionAnn) bool { return r.Untimed && !slices.ContainsFunc(r.Params, differs) })
+}
+
+// hasUnsafeSubset reports whether a quick search finds a timed plan UNSAFE with none or only one of
+// its faults. Otherwise more faults could hide a violation, by making the search too large.
+func (p *Plan) hasUnsafeSubset(ctx context.Context) bool {
 	subsets := []string{"none"}
 	for _, f := range p.Settings.Faults {
 		if len(p.Settings.Faults) > 1 {
@@ -79,11 +91,11 @@ func (p *Plan) unsafeSubset(ctx context.Context) *Plan {
 	for _, faults := range subsets {
 		if q, err := p.SwitchFaults(faults); err == nil {
 			if res, err := q.search(ctx, l); err == nil && res.Verdict == checker.Unsafe {
-				return q
+				return true
 			}
 		}
 	}
-	return nil
+	return false
 }
 
 // quickLimits are the plan's limits for a timed search that the user did not ask for.
@@ -128,7 +140,7 @@ func (p *Plan) overturning(ctx context.Context, res *checker.Result) *report.Rep
 
 // searcher returns the plan that found a result of [Plan.Check]: p, or that of [Plan.recheck].
 func (p *Plan) searcher(res *checker.Result) *Plan {
-	if res != nil && res.Zones > 0 && p.givesDurations() {
+	if res != nil && res.Zones > 0 && p.rechecks() {
 		if timed, _ := p.timedPlan(p.Request); timed != nil {
 			return timed
 		}

@@ -62,6 +62,9 @@ func (p *Plan) fenced() bool {
 	return p.config().Fenced(map[string]string{flag: cmp.Or(p.Request.Params[flag], p.variantParams()[flag], p.config().DefaultOf(flag))})
 }
 
+// Fenced reports whether the plan's storage checks fencing tokens.
+func (p *Plan) Fenced() bool { return p.config().Fenced(p.Settings.Params) }
+
 // removeFencing switches off the guard in a protocol's default parameters.
 func (p *Plan) removeFencing(defaults map[string]string) error {
 	flag := p.Target.FlagOf("guard")

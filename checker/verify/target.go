@@ -36,6 +36,7 @@ type Target struct {
 	warnings murphi.Diagnostics // from parsing
 	checksum string
 	released map[string]bool // see releasedSources
+	exempt   map[string]specs.Exemption
 	err      error
 	answers  sync.Map // see package probe
 }
@@ -116,6 +117,8 @@ func (t *Target) Peek() *murphi.Model {
 		t.parsed, t.warnings, t.checksum, t.released = m, diags, checksum(m), releasedSources(m)
 		if diags.HasErrors() {
 			t.err = t.modelError(m, diags)
+		} else if t.Entry == nil {
+			t.exempt = exemptions(m)
 		}
 	})
 	return t.parsed
@@ -192,13 +195,31 @@ func loadShared(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
 	return spec.(loaded)()
 }
 
-// entry returns the catalogue entry, which is empty for a user's model.
+// entry returns the catalogue entry, which for a user's model has only its exemptions.
 func (t *Target) entry() specs.Entry {
 	if t.Entry == nil {
-		return specs.Entry{}
+		t.Peek()
+		return specs.Entry{NotApplicable: t.exempt}
 	}
 	return *t.Entry
 }
+
+// exemptions returns the faults that a model declares not applicable, unless its defaults are the exception.
+func exemptions(m *murphi.Model) map[string]specs.Exemption {
+	all, defaults := map[string]specs.Exemption{}, map[string]string{}
+	for _, p := range murphi.Params(m) {
+		defaults[p.Flag] = p.Default
+	}
+	for _, x := range m.Head.Exemptions {
+		if unless := subject.ParamMap(x.Unless); (specs.Assumption{That: x.Why, Unless: unless}).Applies(defaults) {
+			all[x.Kind] = specs.Exemption{Reason: x.Why, Unless: unless}
+		}
+	}
+	return all
+}
+
+// Exempts reports whether the catalogue or the model says that a kind of fault cannot affect the lock.
+func (t *Target) Exempts(kind string) bool { return t.entry().NotApplicable[kind].Reason != "" }
 
 // modelError names the user's files in diags by paths that the user can open.
 func (t *Target) modelError(m *murphi.Model, diags murphi.Diagnostics) *ModelError {

@@ -58,6 +58,9 @@ func checkPresets(m *syntax.Model, r *diag.Reporter) {
 	for _, repair := range m.Head.Repairs {
 		check(repair, "repair", repair.Params)
 	}
+	for _, x := range m.Head.Exemptions {
+		check(x, "not-applicable", x.Unless)
+	}
 	for _, restriction := range m.Head.Restrictions {
 		check(restriction, "restriction", restriction.Params)
 	}

@@ -230,6 +230,7 @@ func mergeHead(h, part *syntax.Head) {
 	h.LeavesOut = append(h.LeavesOut, part.LeavesOut...)
 	h.Concerns = append(h.Concerns, part.Concerns...)
 	h.Restrictions = append(h.Restrictions, part.Restrictions...)
+	h.Exemptions = append(h.Exemptions, part.Exemptions...)
 	if h.DefaultFaults == nil {
 		h.DefaultFaults = part.DefaultFaults
 	}

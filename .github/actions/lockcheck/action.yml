@@ -35,7 +35,7 @@ runs:
         hash=$(find go.mod go.sum checker cmd model out specs -type f -print0 | sort -z | xargs -0 git hash-object | git hash-object --stdin)
         echo "key=lockcheck-$RUNNER_OS-$RUNNER_ARCH-${ImageOS:-}-$hash" >> "$GITHUB_OUTPUT"
     - id: cache
-      uses: actions/cache/restore@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+      uses: actions/cache/restore@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         key: ${{ steps.source.outputs.key }}
         path: ${{ runner.temp }}/lockcheck
@@ -46,7 +46,7 @@ runs:
       run: | # actions/setup-go exports GOTOOLCHAIN=local, and its Go may be too old
         GOTOOLCHAIN=auto go build -C "$ACTION/../../.." -buildvcs=false -o "$RUNNER_TEMP/lockcheck" ./cmd/lockcheck
     - if: steps.cache.outputs.cache-hit != 'true' # saved now, because the gate may fail
-      uses: actions/cache/save@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+      uses: actions/cache/save@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         key: ${{ steps.source.outputs.key }}
         path: ${{ runner.temp }}/lockcheck

@@ -2,7 +2,7 @@ package words
 
 // harms holds the names of the harms below lost data, by the properties that stand for them.
 var harms = map[string]string{
-	"grant-exclusion": "2 holders", "mutual-exclusion": "2 holders",
+	"grant-exclusion": "granted twice", "mutual-exclusion": "overlap",
 	"applied-in-order": "repeats", "applied-once": "repeats",
 	"recoverable": "stuck",
 }

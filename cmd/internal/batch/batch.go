@@ -35,7 +35,8 @@ type Options struct {
 	Cache    *Cache        // results of earlier runs, or nil
 	Progress *Progress     // nil is silent
 
-	FailOn []report.CaveatKind // for every check, beside its own
+	FailOn   []report.CaveatKind // for every check, beside its own
+	Baseline bool                // the results are stored in a baseline, or compared with one
 
 	// Infer lets a check take the report of one of its [suite.Check.Subsets]. The verdict
 	// and the most severe violation are then its own, but counts and lengths are not.
@@ -104,7 +105,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 		if check.Expect.Text == report.NoDataLoss {
 			k.Wanted = report.Wanted{NoDataLoss: true}
 		}
-		k.FailOn = slices.Concat(check.FailOn, opt.FailOn)
+		k.Cell, k.FailOn, k.Wanted.Baseline = check.Cell, slices.Concat(check.FailOn, opt.FailOn), opt.Baseline
 		for _, p := range check.ExpectProperties {
 			k.Wanted.Properties = append(k.Wanted.Properties, report.WantedProperty{Name: p.Name, Decision: p.Text, At: p.KeyAt})
 		}
@@ -207,21 +208,20 @@ func (b *Batch) record(i int) {
 	}
 	if j.report != nil {
 		k.Caveats = slices.Concat(b.checks[i].Caveats, j.report.CaveatList)
-	}
-	if k.Wanted.NoDataLoss && k.Report != nil {
-		k.Untested = untested(&b.checks[i], k.Report)
+		k.Uncovered = cmp.Or(b.checks[i].Uncovered, uncovered(&b.checks[i], k.Report))
 	}
 	k.Judge()
 }
 
-// untested says why a result does not cover the job or the faults that its check names, or returns "".
-func untested(c *suite.Check, r *report.Report) string {
+// uncovered says why a result does not cover the job or the faults that its check names, or returns "".
+func uncovered(c *suite.Check, r *report.Report) string {
 	// An entry of the library may check a fixed list of properties, whatever the job.
 	needed := map[string]string{"rmw": "no-lost-update", "two-resources": "no-cross-resource-stale-write"}[c.Request.Params["workload"]]
-	if needed != "" && r.Library && !slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Name == needed }) {
+	aboutData := c.Expect.Text == report.NoDataLoss || c.Expect.Text == checker.Safe.String() && c.Request.Properties == nil && !c.Request.HasRequirements()
+	if needed != "" && aboutData && r.Library && !slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Name == needed }) {
 		return "this job needs the property " + needed + ", which is not checked; select it"
 	}
-	listed := slices.ContainsFunc(c.Settings, func(s suite.Setting) bool { return s.Name == "faults" && s.Text != "all" && s.Text != "default" })
+	listed := c.ListedFaults || slices.ContainsFunc(c.Settings, func(s suite.Setting) bool { return s.Name == "faults" && s.Text != "all" && s.Text != "default" })
 	if listed && (r.Qualifier.Mark == report.Untested || r.Qualifier.Mark == report.Partial) {
 		return r.Qualifier.Why
 	}

@@ -27,6 +27,8 @@ type compareOptions struct {
 
 	baseline string
 	update   bool
+	replaced *report.Baseline // by the update, or nil
+	initial  bool             // init writes the baseline, and has asked for --force if the file exists
 	strict   bool
 	ifExists bool
 	pins     string // what --update-pins does with new places, or ""
@@ -41,6 +43,8 @@ type compareOptions struct {
 	quiet   bool
 	appearance
 }
+
+const coreTable = "lockcheck compare ttl ttl-fencing redlock zkqueue zkqueue-fencing"
 
 var expectChoices = []string{"safe", "unsafe", report.NoDataLoss}
 
@@ -61,7 +65,7 @@ func (a *app) compareCommand() *cobra.Command {
 			"Its baseline also records state counts, which change when a model does.\n\n" +
 			"Without arguments, compare checks the whole library with each storage guard.\n" +
 			"That takes a minute the first time; results are cached.",
-		Example: "  lockcheck compare ttl ttl-fencing redlock zkqueue zkqueue-fencing\n" +
+		Example: "  " + coreTable + "\n" +
 			"  lockcheck compare ttl-fencing mine.murphi --faults pause,crash --expect safe\n" +
 			"  lockcheck compare zkqueue-fencing mine.murphi --expect no-data-loss\n" +
 			"  lockcheck compare locks.yaml --report junit=locks.xml\n" +

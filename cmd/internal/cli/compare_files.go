@@ -4,9 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-
-	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 )
 
 // compareFiles are what a comparison writes besides stdout. They are opened before
@@ -63,24 +60,6 @@ func (f *compareFiles) discard() {
 	f.answer.discardIf()
 	discardFiles(f.reports)
 	f.baseline.discardIf()
-}
-
-// writeBaseline writes what was found as the baseline, if that was asked for.
-func (f *compareFiles) writeBaseline(c compared) error {
-	if f.baseline == nil {
-		return nil
-	}
-	b, err := report.BaselineOf(c.suite)
-	if c.matrix != nil {
-		b, err = report.BaselineOfTable(c.matrix, c.suite)
-	}
-	if err != nil {
-		return fmt.Errorf("%s was not updated: %w", phrase.Quote(f.baseline.name), err)
-	}
-	if err := b.Write(f.baseline); err != nil {
-		return err
-	}
-	return f.baseline.commit()
 }
 
 // textOnStdout reports whether stdout has no document, to which nothing can be

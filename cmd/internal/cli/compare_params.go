@@ -27,8 +27,8 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 		return // do not parse the models twice for nothing
 	}
 	names := positionals(flags, args)
-	if cmd.Name() == "init" { // its second argument is the file to write
-		names = names[:1]
+	if cmd.Name() == "init" { // its last argument may be the file to write
+		names, _ = initArguments(names)
 	}
 	if names = splitNames(names); len(names) == 0 {
 		names = specs.Names()

@@ -1,12 +1,10 @@
 package cli
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"path/filepath"
 	"runtime"
 	"strconv"
@@ -20,12 +18,8 @@ import (
 	"lockcheck/cmd/internal/batch"
 	"lockcheck/cmd/internal/matrix"
 	"lockcheck/cmd/internal/suite"
-	"lockcheck/model/textfile"
 	"lockcheck/out"
 )
-
-// maxBaselineBytes leaves 6 KB for each check of the largest suite.
-const maxBaselineBytes = 64 << 20
 
 // runSuite runs the checks of a suite file and reports what differs.
 func (a *app) runSuite(o *compareOptions, name string) error {
@@ -133,7 +127,7 @@ func (a *app) runChecks(o *compareOptions, s *suite.Suite) error {
 	if a.showsDiagnosis(o) {
 		b.Diagnose(ctx)
 	}
-	if err := errors.Join(files.writeBaseline(compared{suite: c}), events.end(c), a.writeCompared(o, files, compared{suite: c})); err != nil {
+	if err := errors.Join(a.writeBaseline(o, files, compared{suite: c}), events.end(c), a.writeCompared(o, files, compared{suite: c})); err != nil {
 		return err
 	}
 	a.reportToGitHub(o, files, c, func(w io.Writer) error { return out.Summary(w, c) })
@@ -151,7 +145,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 	if err != nil {
 		return err
 	}
-	o.matrix.Baseline = o.baseline != ""
+	o.matrix.Baseline, o.matrix.Stored = o.baseline != "", baseline
 	formats := libraryFormats
 	if len(o.matrix.Protocols) > 0 {
 		formats = selectionFormats
@@ -171,17 +165,24 @@ func (a *app) runMatrix(o *compareOptions) error {
 		return err
 	}
 	c := b.Comparison
-	if err := a.fillTable(ctx, o, files, t, b, baseline); err != nil {
+	if baseline != nil {
+		c.Baseline = filepath.ToSlash(o.baseline)
+	}
+	if !t.Selected && !o.quiet {
+		fmt.Fprintf(a.env.Err, "Starting %s checks of the whole library. For the core locks alone, run:\n%s\n", report.Number(int64(len(c.Checks))), coreTable)
+	}
+	events, err := a.beginEvents(o, files, c)
+	if err != nil {
+		return err
+	}
+	if err := t.Run(ctx, b, func(i int) { events.check(c, i) }); err != nil {
+		return err
+	}
+	if err := errors.Join(events.end(c), b.ModelError()); err != nil {
 		return err
 	}
 	if t.Selected && o.showsTable() {
-		followUp := t.FollowUp()
-		more := b.Sibling(&followUp.Suite)
-		if err := more.Run(ctx, nil); err != nil {
-			return err
-		}
-		followUp.Fill(more.Comparison)
-		if err := cmp.Or(t.AddAdvice(ctx, b), t.AddMargins(ctx)); err != nil {
+		if err := t.AddAdvice(ctx, b); err != nil {
 			return err
 		}
 	}
@@ -193,7 +194,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 	}
 	a.exit = ofComparison(c)
 	result := compared{c, &t.Matrix}
-	if err := errors.Join(files.writeBaseline(result), a.writeCompared(o, files, result)); err != nil {
+	if err := errors.Join(a.writeBaseline(o, files, result), a.writeCompared(o, files, result)); err != nil {
 		return err
 	}
 	a.reportToGitHub(o, files, c, func(w io.Writer) error {
@@ -205,41 +206,10 @@ func (a *app) runMatrix(o *compareOptions) error {
 	return nil
 }
 
-// fillTable checks and judges the cells, and writes their events.
-func (a *app) fillTable(ctx context.Context, o *compareOptions, files *compareFiles, t *matrix.Table, b *batch.Batch, baseline *report.Baseline) error {
-	c := b.Comparison
-	if baseline != nil {
-		c.Baseline = filepath.ToSlash(o.baseline)
-	}
-	events, err := a.beginEvents(o, files, c)
-	if err != nil {
-		return err
-	}
-	if !o.matrix.GatesHarm() {
-		if err := b.Run(ctx, func(i int) { events.check(c, i) }); err != nil {
-			return err
-		}
-		err := errors.Join(events.end(c), b.ModelError())
-		t.Fill(c)
-		t.Judge(c, nil)
-		return err
-	}
-	if err := b.Run(ctx, nil); err != nil {
-		return err
-	}
-	err = errors.Join(b.ModelError(), t.DecideHarm(ctx, b))
-	t.Fill(c)
-	t.Judge(c, baseline)
-	for i := range c.Checks { // only now is it known which differ
-		events.check(c, i)
-	}
-	return errors.Join(events.end(c), err)
-}
-
 // beginBatch returns the batch for a suite, and a context that an interrupt or
 // the timeout ends. The caller calls end when it is done with both.
 func (a *app) beginBatch(o *compareOptions, s *suite.Suite, files *compareFiles) (ctx context.Context, b *batch.Batch, end func()) {
-	opt := batch.Options{Jobs: int(o.jobs), Workers: int(o.workers), Memory: o.memory, Timeout: o.timeout, Infer: o.forPeople() && o.baseline == "", FailOn: a.failOn}
+	opt := batch.Options{Jobs: int(o.jobs), Workers: int(o.workers), Memory: o.memory, Timeout: o.timeout, Infer: o.forPeople() && o.baseline == "", FailOn: a.failOn, Baseline: o.baseline != ""}
 	if a.env.Backend != nil {
 		opt.Remote = a.env.Backend.Check
 	}
@@ -310,28 +280,4 @@ func ofComparison(c *report.Comparison) Exit {
 		return ExitIncomplete
 	}
 	return ExitOK
-}
-
-// readBaseline returns the baseline to compare with, or nil.
-func (a *app) readBaseline(o *compareOptions, ofTable bool) (*report.Baseline, error) {
-	if o.baseline == "" || o.update {
-		return nil, nil
-	}
-	text, err := a.readInput(o.baseline, maxBaselineBytes)
-	switch {
-	case errors.Is(err, fs.ErrNotExist):
-		return nil, fmt.Errorf("there is no baseline %s; --update-baseline writes it", phrase.Quote(o.baseline))
-	case errors.Is(err, textfile.ErrConflict):
-		return nil, fmt.Errorf("%w; --update-baseline rewrites the file", err)
-	case err != nil:
-		return nil, err
-	}
-	b, err := report.ReadBaseline(text)
-	if err == nil && len(b.Checks) > 0 && (b.Checks[0].Cell != "") != ofTable {
-		err = errors.New("a table and a suite cannot share a baseline; name another file")
-	}
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", phrase.Quote(o.baseline), err)
-	}
-	return b, nil
 }

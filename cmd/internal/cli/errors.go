@@ -87,6 +87,8 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	}
 	if flag := flagWithValue(cmd, name); flag != "" {
 		return fmt.Errorf("%s; did you mean --%s %s?", text, flag, name)
+	} else if strings.HasPrefix(name, "fail") && cmd.Flag("expect") != nil && words.Hint(name) == "" {
+		return errors.New(text + "; to fail on a violation, give --expect safe")
 	} else if slices.Contains(flags, "max-"+name) {
 		text += fmt.Sprintf("; did you mean --max-%s?", name)
 	} else if lease := a.leaseFlag(name); lease != "" {

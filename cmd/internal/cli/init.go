@@ -69,10 +69,8 @@ func (a *app) initCommand() *cobra.Command {
 				return nil
 			case o.from != "":
 				return fmt.Errorf("--from needs the file to write: lockcheck init --model mine.murphi --from %s", phrase.Shell(o.from))
-			case len(args) > 2 && !isProtocol(args[1]):
-				return fmt.Errorf("init takes one protocol and one file, not %s", strings.Join(args, " "))
-			case len(args) > 2:
-				return fmt.Errorf("init takes one protocol and one file, not %s; for a table, run `lockcheck init %s`", strings.Join(args, " "), phrase.Shell(strings.Join(args, ",")))
+			case len(args) > 2 && !isProtocol(args[1]) && !isList(args[1]):
+				return fmt.Errorf("init takes protocols and one file, not %s", strings.Join(args, " "))
 			case gate != "" && len(args) > 0:
 				return refuseStreams(args[0], o.ConfigFiles)
 			}
@@ -88,15 +86,12 @@ func (a *app) initCommand() *cobra.Command {
 			if o.model != "" {
 				return a.runInitModel(o)
 			}
-			if isList(args[0]) || o.expect != "" {
-				return a.runInitTable(cmd, o, args[0], append(args, usualBaseline)[1])
+			if namesTable(args) || o.expect != "" {
+				return a.runInitTable(cmd, o, args)
 			}
 			file := usualSuite
 			if len(args) > 1 {
 				file = args[1]
-			}
-			if isProtocol(file) {
-				a.warn(fmt.Sprintf("%s is taken as the file to write; for a table, run `lockcheck init %s`", phrase.Quote(file), phrase.Shell(args[0]+","+file)))
 			}
 			if gateFlag(cmd.Flags()) != "" {
 				return a.runInitGate(cmd, o, args[0], file)

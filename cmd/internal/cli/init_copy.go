@@ -173,7 +173,7 @@ func (c *specCopy) describe(params map[string]string) {
 		}
 		notes = append(notes, key+" "+strconv.Quote(e.Assumes.That))
 	}
-	notes = append(notes, restrictions(e, params)...)
+	notes = slices.Concat(notes, restrictions(e, params), exemptions(e))
 	var properties []string
 	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { properties = append(properties, r.Name) })
 	for _, caveat := range e.CaveatsFor(params, c.model.FaultKinds(), properties, true) {

@@ -2,6 +2,7 @@ package cli
 
 import (
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 
@@ -36,6 +37,19 @@ func restrictions(e *specs.Entry, params map[string]string) (notes []string) {
 			when[flag] = params[flag]
 		}
 		add("restricted", when, e.Restriction, e.Restricts)
+	}
+	return notes
+}
+
+// exemptions returns the annotations for the faults that cannot affect an entry.
+func exemptions(e *specs.Entry) (notes []string) {
+	for _, kind := range slices.Sorted(maps.Keys(e.NotApplicable)) {
+		x := e.NotApplicable[kind]
+		note := fmt.Sprintf("not-applicable %s %q", kind, x.Reason)
+		if x.Unless != nil {
+			note += " unless " + paramList(x.Unless)
+		}
+		notes = append(notes, note)
 	}
 	return notes
 }

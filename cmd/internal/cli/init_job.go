@@ -30,7 +30,7 @@ jobs:
 const gitHubAction = `    - uses: OWNER/lockcheck/.github/actions/lockcheck@REF
       with:`
 
-const gitHubTool = `    - uses: actions/cache@5a3ec84eff668545956fd18022155c47e93e2684 # v4.2.3
+const gitHubTool = `    - uses: actions/cache@27d5ce7f107fe9357f9df03efb73ab90386fccae # v5.0.5
       with:
         key: lockcheck-${{ runner.os }}-${{ hashFiles('go.mod', 'go.sum') }}
         path: |
@@ -43,6 +43,9 @@ For GitLab, add this to .gitlab-ci.yml.{replace}
 
 lockcheck:
   image: golang:1.26
+  rules: # without them, a merge request pipeline omits the job
+    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
+    - if: $CI_COMMIT_BRANCH || $CI_COMMIT_TAG
 {run}
   artifacts:
     when: always

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/specs"
@@ -31,6 +32,7 @@ type firstModel struct {
 	text    string
 	command string // takes the file
 	flags   string // follow the file; empty or with a leading space
+	remark  string // a line to print first, or empty
 }
 
 // firstModelOf returns the short model of that name, or else a copy of the library's.
@@ -49,7 +51,11 @@ func firstModelOf(name string) (firstModel, error) {
 		return firstModel{}, fmt.Errorf("--from %s: want %s, or a name from `lockcheck list`%s",
 			phrase.Quote(name), strings.Join(starterNames(), ", "), suggestWord(name, slices.Concat(starterNames(), specs.KnownNames())))
 	}
-	return copyOfEntry(t.Entry)
+	first, err := copyOfEntry(t.Entry)
+	if short := strings.TrimSuffix(t.Entry.Spec, ".murphi"); slices.Contains(textbookNames(), short) {
+		first.remark = fmt.Sprintf("The detailed model has %s lines. For a short one to edit, use --from %s.\n", report.Number(int64(strings.Count(first.text, "\n"))), short)
+	}
+	return first, err
 }
 
 func (a *app) runInitModel(o *initOptions) error {
@@ -62,5 +68,5 @@ func (a *app) runInitModel(o *initOptions) error {
 		return err
 	}
 	defer to.discardIf()
-	return a.writeStarter(to, first.text, fmt.Sprintf("Wrote %s. Next: lockcheck %s %s%s", phrase.Quote(o.model), first.command, phrase.Shell(o.model), first.flags))
+	return a.writeStarter(to, first.text, fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.remark, phrase.Quote(o.model), first.command, phrase.Shell(o.model), first.flags))
 }

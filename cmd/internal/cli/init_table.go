@@ -30,15 +30,28 @@ func isProtocol(arg string) bool {
 	return err == nil || hasExtension(arg, ".murphi", ".m")
 }
 
+// initArguments separates the protocols from the file to write, which comes last and may be missing.
+func initArguments(args []string) (protocols []string, file string) {
+	if last := len(args) - 1; last > 0 && !isProtocol(splitNames(args[last:])[0]) {
+		return args[:last], args[last]
+	}
+	return args, ""
+}
+
+// namesTable reports whether the arguments of init name several protocols.
+func namesTable(args []string) bool {
+	protocols, _ := initArguments(args)
+	return len(protocols) > 1 || slices.ContainsFunc(protocols, isList)
+}
+
 // runInitTable stores today's table as a baseline, and prints the job that compares with it.
-func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, list, file string) error {
-	names := splitNames([]string{list})
+func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) error {
+	protocols, file := initArguments(args)
+	names, file := splitNames(protocols), cmp.Or(file, usualBaseline)
 	if file == "-" || hasExtension(file, ".yaml", ".yml") {
 		return fmt.Errorf("%s: the gate for a table is a baseline, so name a JSON file, or none", phrase.Quote(file))
 	} else if len(names) == 1 && isSuite(names[0]) {
-		return fmt.Errorf("%s: a table takes library names and .murphi files", phrase.Quote(list))
-	} else if isProtocol(file) {
-		return fmt.Errorf("separate all protocols by commas: lockcheck init %s", phrase.Shell(strings.Join(append(names, file), ",")))
+		return fmt.Errorf("%s: a table takes library names and .murphi files", phrase.Quote(names[0]))
 	}
 	flags, err := tableFlags(cmd)
 	if err != nil {
@@ -57,7 +70,7 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, list, file string
 	if err := o.mayWrite(file); err != nil {
 		return err
 	}
-	compare := &compareOptions{baseline: file, update: true, format: "text", appearance: appearance{colour: "auto", brief: true}}
+	compare := &compareOptions{baseline: file, update: true, initial: true, format: "text", appearance: appearance{colour: "auto", brief: true}}
 	compare.matrix.Request, compare.matrix.Expect = o.Request, o.expect
 	if err := a.runCompare(cmd, compare, names); err != nil {
 		return err

@@ -65,7 +65,7 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 	if name == "" || name == "-" && (completing || cmd.Name() == "init") {
 		return nil
 	}
-	if cmd.Name() == "init" && isList(name) {
+	if cmd.Name() == "init" && namesTable(positionals(cmd.Flags(), rest)) {
 		a.addTableParameters(cmd, rest)
 		return nil
 	}

@@ -6,7 +6,6 @@ import (
 	"strings"
 
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
 
@@ -27,7 +26,7 @@ type faultSet struct {
 // parseFaults reads a comma-separated list. Each keyword in it is one set of
 // faults. The kinds are checked one by one and then together, so that a matrix
 // without an UNSAFE cell implies that `check` is SAFE with the same list.
-func parseFaults(list string, targets []*verify.Target) (faultSets, error) {
+func parseFaults(list string, targets []*column) (faultSets, error) {
 	var sets faultSets
 	var kinds, modelled []string
 	for item := range strings.SplitSeq(strings.ToLower(list), ",") {
@@ -65,6 +64,17 @@ func parseFaults(list string, targets []*verify.Target) (faultSets, error) {
 	return sets, nil
 }
 
+// unlimited returns a list of faults without its budgets.
+func unlimited(list string) string {
+	set, _ := murphi.ParseFaultsFor(nil, list) // parsed before
+	for i, f := range set.List {
+		if f.Max != 0 {
+			set.List[i].Max = murphi.Unbounded
+		}
+	}
+	return set.String()
+}
+
 // listed returns the kinds as --faults takes them.
 func (s faultSets) listed() string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: s.kinds}.String()
@@ -98,7 +108,7 @@ func (s faultSets) of(kinds []string) []faultSet {
 
 // missing returns the kinds that a row of the table stands for, and that a
 // protocol does not model. "all" stands for every kind that another one models.
-func missing(label string, protocol *verify.Target, params map[string]string, all []*verify.Target) []string {
+func missing(label string, protocol *column, params map[string]string, all []*column) []string {
 	var kinds []string
 	set, _ := murphi.ParseFaultsFor(nil, label) // parsed before
 	for _, f := range set.List {
@@ -108,9 +118,7 @@ func missing(label string, protocol *verify.Target, params map[string]string, al
 	if set.Mode == murphi.FaultsAll {
 		own = append(own, protocol.Peek().FaultKinds()...) // the check itself says if one never fires
 		for _, t := range all {
-			kinds = append(kinds, slices.DeleteFunc(t.FaultKinds(), func(kind string) bool {
-				return t.Entry != nil && t.Entry.NotApplicable[kind].Reason != ""
-			})...)
+			kinds = append(kinds, slices.DeleteFunc(t.FaultKinds(), t.Exempts)...)
 		}
 	}
 	slices.Sort(kinds)

@@ -14,12 +14,7 @@ import (
 func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 	t.Helper()
 	table := decide(t, Request{Protocols: []string{name}, Request: req})
-	followUp := table.FollowUp()
-	b := batch.New(&followUp.Suite, batch.Options{})
-	if err := b.Run(t.Context(), nil); err != nil {
-		t.Fatal(err)
-	}
-	followUp.Fill(b.Comparison)
+	b := batch.New(&table.Suite, batch.Options{})
 	if err := table.AddAdvice(t.Context(), b); err != nil {
 		t.Fatal(err)
 	}

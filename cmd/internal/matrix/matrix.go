@@ -14,10 +14,8 @@ import (
 	"strings"
 	"time"
 
-	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi"
@@ -29,9 +27,10 @@ type Request struct {
 	// Protocols are library names or files. Without any, the matrix has the
 	// whole library, and the first protocol of each spec with every guard.
 	Protocols []string
-	Expect    string // the verdict that every cell should have, [report.NoDataLoss], or empty
-	Baseline  bool   // the cells are stored in a baseline, or compared with one
-	Full      bool   // default numbers of nodes, and every guard for every protocol
+	Expect    string           // the verdict that every cell should have, [report.NoDataLoss], or empty
+	Baseline  bool             // the cells are stored in a baseline, or compared with one
+	Stored    *report.Baseline // the one to compare with, or nil
+	Full      bool             // default numbers of nodes, and every guard for every protocol
 	// ReadTimeout limits the time for reading config files.
 	ReadTimeout time.Duration
 
@@ -50,38 +49,64 @@ type Table struct {
 	Suite suite.Suite
 
 	req       Request
-	targets   []*verify.Target
+	columns   []*column
+	rows      []*row
 	faults    faultSets
-	params    map[*verify.Target]map[string]string // those of the request that apply
-	skipped   map[*verify.Target][]string          // the settings that do not
-	resolved  map[*verify.Target]verify.Request    // has the caveats and sources of the products' options
-	durations []string                             // the flags of the request that only a timed check uses
-	severeOf  [][]string                           // by row; see severe
-	reduced   []string                             // protocols that have a small cluster
+	durations []string // the flags of the request that only a timed check uses
+	reduced   []string // protocols that have a small cluster
+}
+
+// A column is a protocol and what it takes of the request.
+type column struct {
+	*verify.Target
+	params   map[string]string // those of the request that apply
+	skipped  []setting         // those that do not
+	refusal  error             // about a number that is out of its range
+	resolved verify.Request    // has the caveats and sources of the product's options
+}
+
+// A row is the cells of a column with one guard. Only the whole library's table has several guards.
+type row struct {
+	*report.MatrixRow
+	column *column
+	cells  []*cell  // in the order of [report.MatrixRow.AllCells]
+	severe []string // the properties whose violation breaks the lock, or nil if all count alike
+}
+
+// A cell owns its request and, from [Table.Run] on, its result.
+type cell struct {
+	*report.MatrixCell
+	request   suite.Check
+	result    *report.Compared
+	subsets   []*cell // those whose runs are all runs of this one
+	gaps      []gap
+	undecided string // why a gate cannot know its harm, or empty
+	// anyLength says that the model has no durations, so the cell lets a fault last longer than was asked.
+	anyLength bool
 }
 
 // New lays out the matrix.
 func New(req Request) (*Table, error) {
 	t := &Table{req: req, Matrix: report.Matrix{Tool: verify.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
-	targets, err := open(req.Protocols)
+	columns, err := open(req.Protocols)
 	if err != nil {
 		return nil, err
 	}
 	t.addSingleFaults()
 	t.EveryFault = t.req.Faults == ""
-	if t.faults, err = parseFaults(t.req.Faults, targets); err != nil {
+	if t.faults, err = parseFaults(t.req.Faults, columns); err != nil {
 		return nil, err
 	}
-	t.targets = targets
+	t.columns = columns
 	if err := t.resolveSettings(); err != nil {
 		return nil, err
 	}
 	var omitted error
 	seen := map[string]bool{} // specs
-	for _, target := range targets {
+	for _, target := range columns {
 		guards := []string{""}
-		if !t.Selected && (req.Full || !seen[target.File]) && t.params[target][target.FlagOf("guard")] == "" {
-			guards = append(guards, otherGuards(target)...)
+		if !t.Selected && (req.Full || !seen[target.File]) && target.params[target.FlagOf("guard")] == "" {
+			guards = append(guards, otherGuards(target.Target)...)
 		}
 		seen[target.File] = true
 		for _, guard := range guards {
@@ -95,7 +120,10 @@ func New(req Request) (*Table, error) {
 			}
 		}
 	}
-	t.noteIdleDurations()
+	t.Rows = make([]report.MatrixRow, len(t.rows))
+	for i, r := range t.rows {
+		t.Rows[i], r.MatrixRow = *r.MatrixRow, &t.Rows[i]
+	}
 	if len(t.Rows) == 0 && len(req.Properties) > 0 {
 		return nil, fmt.Errorf("--property: no protocol has it: %w", omitted)
 	} else if len(t.Rows) == 0 {
@@ -111,11 +139,11 @@ func New(req Request) (*Table, error) {
 }
 
 // open opens each protocol once, or the whole library.
-func open(names []string) ([]*verify.Target, error) {
+func open(names []string) ([]*column, error) {
 	if len(names) == 0 {
 		names = specs.Names()
 	}
-	var targets []*verify.Target
+	var columns []*column
 	for _, name := range names {
 		t, err := verify.Open(name)
 		if err != nil {
@@ -124,11 +152,11 @@ func open(names []string) ([]*verify.Target, error) {
 		if err := t.Err(); err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(targets, func(other *verify.Target) bool { return other.Name == t.Name }) {
-			targets = append(targets, t)
+		if !slices.ContainsFunc(columns, func(other *column) bool { return other.Name == t.Name }) {
+			columns = append(columns, &column{Target: t, params: map[string]string{}})
 		}
 	}
-	return targets, nil
+	return columns, nil
 }
 
 // freeParam returns the parameter of a role if a library entry leaves it at the
@@ -149,99 +177,169 @@ func otherGuards(t *verify.Target) []string {
 }
 
 // addRow adds a protocol, unless it lacks the requested faults or properties.
-func (t *Table) addRow(target *verify.Target, guard string) error {
-	row := report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}
-	if target.Entry != nil {
-		row.Backend = target.Entry.Backend
+func (t *Table) addRow(target *column, guard string) error {
+	if target.refusal != nil {
+		return target.refusal
 	}
-	params := maps.Clone(t.params[target])
+	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}}
+	if target.Entry != nil {
+		r.Backend = target.Entry.Backend
+	}
+	params := maps.Clone(target.params)
 	if guard != "" {
 		params[target.FlagOf("guard")] = guard
 	}
-	nodes := freeParam(target, "nodes")
+	nodes := freeParam(target.Target, "nodes")
 	n, _ := strconv.Atoi(nodes.Default)
 	reduced := n > smallCluster && !t.req.Full && params[nodes.Flag] == ""
 	if reduced {
 		params[nodes.Flag] = strconv.Itoa(smallCluster)
 	}
-	sets := t.faults.of(target.FaultKindsWith(params))
-	if len(sets) == 0 && (!t.Selected || t.req.Expect != "") {
+	sets, mayBeEmpty := t.faults.of(target.FaultKindsWith(params)), t.Selected && t.req.Expect == ""
+	switch refusal, lacksTime := t.refusesLease(target), t.req.Timed && !target.hasDurations(); {
+	case len(sets) == 0 && !mayBeEmpty:
 		return fmt.Errorf("%s does not model %s", target.Name, t.req.Faults)
-	}
-	if err := t.refusesLease(target); err != nil {
-		if sets = nil; !t.Selected || t.req.Expect != "" {
-			return err
-		}
-		t.Notes = append(t.Notes, "Not checked: "+err.Error()+".")
-	} else if t.req.Timed && len(murphi.Durations(target.Peek())) == 0 {
-		if sets = nil; !t.Selected || t.req.Expect != "" {
-			return fmt.Errorf("%s has no durations", target.Name)
-		}
+	case refusal != nil && !mayBeEmpty:
+		return refusal
+	case refusal != nil:
+		t.Notes = append(t.Notes, "Not checked: "+refusal.Error()+".")
+	case lacksTime && !t.Selected:
+		return fmt.Errorf("%s has no durations", target.Name)
+	case lacksTime && mayBeEmpty:
 		t.Notes = append(t.Notes, "A timed check does not apply to "+target.Name+", which has no durations.")
-	} else if len(t.req.Properties)+len(t.params[target]) > 0 || t.req.Timed || target.Entry == nil || strings.HasPrefix(guard, "compare-") { // those guards refuse a blind write
-		p, err := target.Plan(t.cell(target, params, "all").Request)
+	default:
+		gaps, err := t.planRow(r, params)
 		if err != nil {
 			return err
 		}
-		if t.req.Timed {
-			row.Lease, row.JobTime = p.LeaseAndJobTime()
-		}
-		t.durations = slices.DeleteFunc(t.durations, func(flag string) bool {
-			sets, _ := target.Option(flag)
-			return t.declaredTimed(target) || p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
-		})
-		for _, note := range slices.Concat(p.Request.Origins, p.Settings.DurationNotes(p.Model)) {
-			t.Notes = append(t.Notes, row.Name()+": "+note)
-		}
+		t.addCells(r, params, sets, gaps)
 	}
-	for _, set := range sets {
-		c := t.cell(target, params, set.flag)
-		c.Name = row.CheckName(set.label)
-		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
-			c.Subsets = set.subsets
-		}
-		kinds := missing(set.label, target, params, t.targets)
-		c.Caveats = slices.Concat(verify.TableCaveats(kinds, t.skipped[target]), t.resolved[target].Caveats)
-		if len(sets) == len(t.faults.keywords) { // no row stands for the listed kinds
-			c.Caveats = append(c.Caveats, verify.TableCaveats(missing(t.faults.listed(), target, params, nil), nil)...)
-		}
-		t.Suite.Checks = append(t.Suite.Checks, c)
-		cell := report.MatrixCell{Faults: set.label}
-		if len(kinds) > 0 {
-			cell.Qualifier = report.Qualifier{Mark: report.Partial, Why: "does not model " + strings.Join(kinds, ", ")}
-		}
-		row.Cells = append(row.Cells, cell)
-	}
-	t.Rows = append(t.Rows, row)
-	if t.declaredTimed(target) {
-		t.Notes = append(t.Notes, row.Name()+" is checked with its durations, because it is timed by default.")
-	}
+	t.rows = append(t.rows, r)
 	if reduced && guard == "" {
 		t.reduced = append(t.reduced, target.Name)
 	}
 	return nil
 }
 
+// planRow validates a row's settings, describes its job, and returns what it leaves out of the question.
+func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
+	target := r.column
+	// The library's defaults are valid and slow to plan, but a guard that compares refuses a blind write.
+	if !t.Selected && len(t.req.Properties)+len(target.params)+len(target.skipped) == 0 && !t.req.Timed && !strings.HasPrefix(r.Guard, "compare-") {
+		return nil, nil
+	}
+	p, err := target.Plan(t.cell(target, params, "all").request.Request)
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case t.declaredTimed(target):
+		t.Notes = append(t.Notes, r.Name()+" is checked with its durations, because it is timed by default.")
+	case p.Request.Timed:
+		r.Lease, r.JobTime = p.LeaseAndJobTime()
+	case t.req.Timed:
+		t.Notes = append(t.Notes, r.Name()+" has no durations, so it is checked with faults of any length.")
+	}
+	t.durations = slices.DeleteFunc(t.durations, func(flag string) bool {
+		sets, _ := target.Option(flag)
+		return t.declaredTimed(target) || p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
+	})
+	if len(target.params) > 0 || t.req.Timed || target.Entry == nil {
+		for _, note := range slices.Concat(p.Request.Origins, p.Settings.DurationNotes(p.Model)) {
+			t.Notes = append(t.Notes, r.Name()+": "+note)
+		}
+	}
+	r.describeJob(p)
+	return t.gaps(target, p), nil
+}
+
+// addCells gives a row a cell for each set of faults, and one for slow work.
+func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps []gap) {
+	target := r.column
+	add := func(c *cell, shown *report.MatrixCell, faults string) {
+		c.MatrixCell, shown.Faults = shown, faults
+		c.request.Name, c.request.Cell = r.CheckName(faults), report.CellID{Protocol: r.Name(), Faults: faults}
+		c.gaps = slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return !g.affects(c.request.Request.Faults) })
+		r.cells, t.Suite.Checks = append(r.cells, c), append(t.Suite.Checks, c.request)
+	}
+	r.Cells = make([]report.MatrixCell, len(sets))
+	for i, set := range sets {
+		c := t.cell(target, params, set.flag)
+		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
+			c.request.Subsets, c.subsets = set.subsets, r.cells[i-set.subsets:i]
+		}
+		c.request.ListedFaults = !t.EveryFault && i >= len(t.faults.keywords)
+		kinds := missing(set.label, target, params, t.columns)
+		if len(kinds) > 0 {
+			r.Cells[i].Qualifier = report.Qualifier{Mark: report.Partial, Why: "does not model " + strings.Join(kinds, ", ")}
+		}
+		c.request.Caveats = slices.Concat(verify.TableCaveats(kinds, nil), c.request.Caveats)
+		lacks := missing(t.faults.listed(), target, params, nil)
+		if len(sets) == len(t.faults.keywords) { // no cell stands for the listed kinds
+			c.request.Caveats = append(c.request.Caveats, verify.TableCaveats(lacks, nil)...)
+		}
+		if i == len(sets)-1 && t.req.Expect != "unsafe" { // a further fault would not make it safe
+			c.request.Uncovered = notModelled(lacks)
+		}
+		add(c, &r.Cells[i], set.label)
+	}
+	if c := t.slowWork(target, params); c != nil {
+		r.SlowWork = &report.MatrixCell{}
+		add(c, r.SlowWork, report.SlowWork)
+	}
+}
+
+// slowWork returns a cell without faults whose work takes up to twice the lease, or nil.
+func (t *Table) slowWork(target *column, params map[string]string) *cell {
+	work, lease := target.workFlag(), target.FlagOf("lease")
+	if !t.Selected || !t.EveryFault || t.req.Timed || work == "" || lease == "" || params[work]+params["job-time"] != "" {
+		return nil
+	}
+	c := t.cell(target, maps.Clone(params), "none")
+	c.request.Request.Timed, c.request.Request.Params[work] = true, "2*"+lease
+	if _, err := target.Plan(c.request.Request); err != nil { // the model refuses such work
+		return nil
+	}
+	if b := t.req.Stored; b != nil && !b.HasSlowWork() {
+		const note = "The baseline has no row for slow work; --update-baseline adds it."
+		if !slices.Contains(t.Notes, note) {
+			t.Notes = append(t.Notes, note)
+		}
+		if t.req.Expect == "" { // nothing would gate the cell
+			return nil
+		}
+	}
+	return c
+}
+
 // declaredTimed reports whether a protocol is timed in a table that is not.
-func (t *Table) declaredTimed(target *verify.Target) bool {
+func (t *Table) declaredTimed(target *column) bool {
 	return target.TimedByDefault() && !t.req.Timed && !t.req.Untimed
 }
 
-// cell returns the check of a protocol under one set of faults.
-func (t *Table) cell(target *verify.Target, params map[string]string, faults string) suite.Check {
-	c := t.check(target, params)
-	req := &c.Request
+// cell returns the cell of a protocol under one set of faults.
+func (t *Table) cell(target *column, params map[string]string, faults string) *cell {
+	c := &cell{request: t.check(target, params)}
+	req := &c.request.Request
 	req.Faults, req.Pause, req.Delay = faults, lengthIn(faults, target, "pause", req.Pause), lengthIn(faults, target, "delay", req.Delay)
 	req.Headline, req.Quick = true, len(req.Properties) == 0
+	if !target.hasDurations() {
+		c.anyLength = req.Pause+req.Delay != ""
+		req.Timed, req.Pause, req.Delay = false, "", ""
+		if c.anyLength {
+			req.Faults = unlimited(faults)
+		}
+	}
 	return c
 }
 
 // check returns the table's request for one protocol. resolveSettings has turned its config
 // files and Fencing into params.
-func (t *Table) check(target *verify.Target, params map[string]string) suite.Check {
+func (t *Table) check(target *column, params map[string]string) suite.Check {
 	c := suite.Check{Request: t.req.Request}
 	c.Request.Params, c.Request.ConfigFiles, c.Request.Fencing = params, nil, false
-	c.Request.Sources = t.resolved[target].Sources
+	c.Request.Sources = target.resolved.Sources
+	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
 	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect
 	if target.Entry == nil {
 		c.At.File = target.Name
@@ -250,107 +348,4 @@ func (t *Table) check(target *verify.Target, params map[string]string) suite.Che
 		}
 	}
 	return c
-}
-
-// Fill copies the results of t.Suite into the cells, and adds notes on those
-// that are undecided.
-func (t *Table) Fill(c *report.Comparison) {
-	t.noteUsedDurations(c.Checks)
-	undecided := map[string][]string{} // names by reason
-	checks, requests := c.Checks, t.Suite.Checks
-	for r, row := range t.Rows {
-		dropUsedElsewhere(checks[:len(row.Cells)])
-		var severe []string
-		if t.Selected {
-			severe = t.severe(t.targets[r], checks[:len(row.Cells)])
-		}
-		if t.severeOf = append(t.severeOf, severe); severe != nil {
-			t.Rows[r].Worst = severe[0]
-		}
-		t.Rows[r].Caveats = map[string]report.CaveatList{}
-		for i := range row.Cells {
-			cell := &row.Cells[i]
-			if cell.Faults == "none" { // the control row is not meant to reach a race
-				checks[i].Caveats = slices.DeleteFunc(checks[i].Caveats, func(c report.Caveat) bool { return c.Kind == report.CaveatVacuous })
-			}
-			t.Rows[r].Caveats[cell.Faults] = checks[i].Caveats
-			if fillCell(cell, &checks[i]); cell.Why != "" {
-				undecided[cell.Why] = append(undecided[cell.Why], checks[i].Name)
-			}
-			subsets := row.Cells[i-requests[i].Subsets : i]
-			inherit(cell, checks[i].Report, subsets)
-			cell.Also = otherHarms(cell, subsets)
-			if cell.Worst, cell.Harm = decision(&checks[i], severe); cell.Verdict == "unsafe" && slices.Contains(severe, cell.Property) {
-				cell.Worst, cell.Harm = checker.Violated, cell.Property
-			}
-		}
-		checks, requests = checks[len(row.Cells):], requests[len(row.Cells):]
-	}
-	for _, why := range slices.Sorted(maps.Keys(undecided)) {
-		const maxNames = 10
-		names := undecided[why]
-		list := strings.Join(names[:min(len(names), maxNames)], ", ")
-		if len(names) > maxNames {
-			list += fmt.Sprintf(" and %d more", len(names)-maxNames)
-		}
-		t.Notes = append(t.Notes, fmt.Sprintf("INCOMPLETE: %s: %s.", list, why))
-	}
-}
-
-// dropUsedElsewhere removes the caveats about settings that another cell of the same
-// protocol does use.
-func dropUsedElsewhere(checks []report.Compared) {
-	for i := range checks {
-		checks[i].Caveats = slices.DeleteFunc(slices.Clone(checks[i].Caveats), func(c report.Caveat) bool {
-			return c.Kind == report.CaveatIgnored && slices.ContainsFunc(checks, func(k report.Compared) bool { return k.Report != nil && !slices.Contains(k.Caveats, c) })
-		})
-	}
-}
-
-func fillCell(cell *report.MatrixCell, k *report.Compared) {
-	cell.Command, cell.Verdict = k.Command, k.Verdict()
-	if cell.Qualifier = cell.Qualifier.And(k.Qualifier()); cell.Verdict != "safe" {
-		cell.Qualifier = report.Qualifier{}
-	}
-	if k.Report == nil {
-		return
-	}
-	res := k.Report.Result
-	if res.Verdict == checker.Incomplete && res.Limit != nil {
-		cell.Why = report.LimitText(res.Limit)
-	}
-	if p := k.Report.Violation(); p != nil {
-		cell.Property, cell.Steps = p.Name, p.Depth
-	}
-}
-
-// otherHarms names what the subsets of a cell's faults do, besides the harm that the cell shows.
-func otherHarms(cell *report.MatrixCell, subsets []report.MatrixCell) string {
-	harms := []string{words.HarmLabel(cell.Property)}
-	for _, c := range subsets {
-		if harm := words.HarmLabel(c.Property); c.Verdict == "unsafe" && !slices.Contains(harms, harm) {
-			harms = append(harms, harm)
-		}
-	}
-	return strings.Join(harms[1:], ", ")
-}
-
-// inherit gives a cell whose search stopped early a more severe violation that a
-// subset of its faults causes, with the length and the command of that check.
-func inherit(cell *report.MatrixCell, r *report.Report, subsets []report.MatrixCell) {
-	if r == nil || r.Violation() == nil || r.Violation().CausedBy != "" {
-		return
-	}
-	for _, p := range r.Result.Properties { // the most severe first
-		if p.Name == cell.Property {
-			return
-		}
-		causes := slices.DeleteFunc(slices.Clone(subsets), func(c report.MatrixCell) bool { return c.Property != p.Name })
-		if len(causes) > 0 {
-			c := slices.MinFunc(causes, func(a, b report.MatrixCell) int { return a.Steps - b.Steps })
-			cell.Property, cell.Steps, cell.Command = c.Property, c.Steps, c.Command
-			cell.Why = "already violated with --faults " + c.Faults + "; steps and command are those of that check"
-			return
-		}
-	}
 }

@@ -26,10 +26,10 @@ func decide(t testing.TB, req Request) *Table {
 	t.Helper()
 	table := layOut(t, req)
 	b := batch.New(&table.Suite, batch.Options{})
-	if err := b.Run(t.Context(), nil); err != nil {
+	if err := table.Run(t.Context(), b, func(int) {}); err != nil {
 		t.Fatal(err)
 	}
-	if table.Fill(b.Comparison); b.Comparison.Tally().Open > 0 {
+	if b.Comparison.Tally().Open > 0 {
 		t.Fatalf("undecided cells: %v %q", b.ModelError(), table.Notes)
 	}
 	return table
@@ -129,13 +129,12 @@ func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
 		for faults, want := range map[string]string{"": "severe", "loss,pause,crash": "severe", "all,loss,crash": "minor"} {
 			table := layOut(t, Request{Protocols: []string{file}, Request: verify.Request{Faults: faults}})
 			b := batch.New(&table.Suite, batch.Options{Infer: infer, Jobs: 4})
-			if err := b.Run(t.Context(), nil); err != nil {
+			if err := table.Run(t.Context(), b, func(int) {}); err != nil {
 				t.Fatal(err)
 			}
-			table.Fill(b.Comparison)
-			last := len(table.Suite.Checks) - 1
-			c, searched := table.Rows[0].Cells[last], b.Comparison.Checks[last].Report.Result.States > 1000
-			if c.Property != want || searched == (infer && want == "severe") {
+			c := table.Rows[0].Cells[len(table.Suite.Checks)-1]
+			searched := c.Check.Seconds > 0
+			if c.Property != want || c.Check.Report.Violation().Name != want || searched == (infer && want == "severe") {
 				t.Errorf("%q, infer %t: searched %t, got %+v", faults, infer, searched, c)
 			}
 			if searched && want == "severe" && (c.Steps != 9 || c.Why == "" || !strings.HasSuffix(c.Command, "--faults pause")) {

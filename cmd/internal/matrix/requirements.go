@@ -4,9 +4,7 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"slices"
 
-	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
 )
 
@@ -16,22 +14,28 @@ func Requirements(req Request) (*suite.Suite, []string, error) {
 	if len(req.Protocols) == 0 {
 		return nil, nil, errors.New("--outage and --max-failover need the products to compare, such as k8s etcd-go")
 	}
-	targets, err := open(req.Protocols)
+	columns, err := open(req.Protocols)
 	if err != nil {
 		return nil, nil, err
 	}
-	t := &Table{req: req, targets: targets}
+	t := &Table{req: req, columns: columns}
 	if err := t.resolveSettings(); err != nil {
 		return nil, nil, err
 	}
 	t.req.Expect = cmp.Or(req.Expect, "safe")
-	for _, target := range targets {
-		c := t.check(target, t.params[target])
-		if _, err := target.Plan(c.Request); err != nil {
+	for _, target := range columns {
+		if target.refusal != nil {
+			return nil, nil, target.refusal
+		}
+		c := t.check(target, target.params)
+		p, err := target.Plan(c.Request)
+		if err != nil {
 			return nil, nil, fmt.Errorf("%s: %w", target.Name, err)
 		}
-		c.Name = target.Name
-		c.Caveats = slices.Concat(verify.TableCaveats(nil, t.skipped[target]), t.resolved[target].Caveats)
+		c.Name, c.ListedFaults = target.Name, req.Faults != "" && req.Faults != "all" && req.Faults != "default"
+		if req.Timed || req.Faults+req.Pause+req.Delay != "" { // otherwise it asks only about availability
+			c.Uncovered = notModelled(texts(t.gaps(target, p)))
+		}
 		t.Suite.Checks = append(t.Suite.Checks, c)
 	}
 	return &t.Suite, t.Notes, nil

@@ -40,7 +40,7 @@ func (t *Table) addSingleFaults() {
 }
 
 // lengthIn returns length if a cell's faults include the kind, and otherwise "".
-func lengthIn(faults string, target *verify.Target, kind, length string) string {
+func lengthIn(faults string, target *column, kind, length string) string {
 	if names(faults, kind) || (faults == "all" || faults == "default") && slices.Contains(target.FaultKinds(), kind) {
 		return length
 	}
@@ -50,13 +50,9 @@ func lengthIn(faults string, target *verify.Target, kind, length string) string 
 // resolveSettings finds the requested parameters that apply to each protocol, and
 // notes the others. A setting that applies to none is an error.
 func (t *Table) resolveSettings() error {
-	t.params, t.skipped, t.resolved = map[*verify.Target]map[string]string{}, map[*verify.Target][]string{}, map[*verify.Target]verify.Request{}
-	for _, target := range t.targets {
-		t.params[target] = map[string]string{}
-	}
 	for _, flag := range slices.Sorted(maps.Keys(t.req.Params)) {
 		value, duration := t.req.Params[flag], false
-		err := t.apply("--"+flag+" "+phrase.Shell(value), func(target *verify.Target) error {
+		err := t.apply(setting{flag, value}, func(target *column) error {
 			sets, isOption := target.Option(flag)
 			if isOption {
 				req, err := target.Resolve(verify.Request{Params: map[string]string{flag: value}})
@@ -64,7 +60,7 @@ func (t *Table) resolveSettings() error {
 					return invalidValue{err}
 				}
 				if req.Params[flag] != value || !isDuration(target, flag) { // translated below, or by the plan
-					t.params[target][flag], duration = value, duration || sets != ""
+					target.params[flag], duration = value, duration || sets != ""
 					return nil
 				}
 			}
@@ -72,6 +68,10 @@ func (t *Table) resolveSettings() error {
 				err := errors.New(strings.TrimSpace(problem + "\n" + hint))
 				if isOption {
 					return invalidValue{err}
+				}
+				if p, ok := target.param(flag); ok && p.Values == nil { // a word may belong to another lock's design
+					target.refusal = fmt.Errorf("%s: %w", target.Name, err)
+					return nil
 				}
 				if hidesRequirement(target, flag) {
 					return invalidValue{fmt.Errorf("--%s is a requirement for it, but a parameter of another model; compare them separately", flag)}
@@ -83,7 +83,7 @@ func (t *Table) resolveSettings() error {
 					return fmt.Errorf("%s means --%s %s", target.Name, flag, fixed)
 				}
 			}
-			t.params[target][flag], duration = value, duration || isDuration(target, flag)
+			target.params[flag], duration = value, duration || isDuration(target, flag)
 			return nil
 		})
 		if err != nil {
@@ -99,10 +99,10 @@ func (t *Table) resolveSettings() error {
 	if !t.req.Fencing {
 		return nil
 	}
-	return t.apply("--fencing", func(target *verify.Target) error {
-		p, err := target.Plan(verify.Request{Params: t.params[target], Fencing: true})
+	return t.apply(fencing, func(target *column) error {
+		p, err := target.Plan(verify.Request{Params: target.params, Fencing: true})
 		if err == nil {
-			t.params[target] = p.Request.Params
+			target.params = p.Request.Params
 		}
 		return err
 	})
@@ -110,32 +110,35 @@ func (t *Table) resolveSettings() error {
 
 // refusesLease says why a protocol cannot take the table's --ttl, or returns nil. Its cells would
 // otherwise answer for another lease. A library lock that has no lease is not affected.
-func (t *Table) refusesLease(target *verify.Target) error {
+func (t *Table) refusesLease(target *column) error {
 	value, given := t.req.Params["ttl"]
 	lease, found := target.Option("ttl")
 	switch {
-	case !given || t.params[target]["ttl"] != "":
+	case !given || target.params["ttl"] != "":
 		return nil
-	case !found && target.Entry == nil && len(murphi.Durations(target.Peek())) > 0:
+	case !found && target.Entry == nil && target.hasDurations():
 		return fmt.Errorf("%s cannot take --ttl %s: none of its durations has the role lease", target.Name, value)
 	case !found:
 		return nil
 	}
-	_, err := target.Plan(verify.Request{Params: t.params[target]})
+	_, err := target.Plan(verify.Request{Params: target.params})
 	if err == nil {
 		return nil
 	}
-	without := maps.Clone(t.params[target])
+	without := maps.Clone(target.params)
 	delete(without, lease)
 	if _, other := target.Plan(verify.Request{Params: without}); other != nil {
 		return nil // planning the row reports it
 	}
-	return fmt.Errorf("%s cannot take --ttl %s: %s", target.Name, value, strings.TrimPrefix(phrase.OneLine(err.Error()), target.Name+": "))
+	if cause, ok := errors.AsType[*murphi.DurationError](err); ok {
+		err = cause
+	}
+	return fmt.Errorf("%s cannot take --ttl %s: %s", target.Name, value, phrase.OneLine(err.Error()))
 }
 
 // hidesRequirement reports whether a model's own flag takes the place of a requirement that
 // another target could fail.
-func hidesRequirement(target *verify.Target, flag string) bool {
+func hidesRequirement(target *column, flag string) bool {
 	if flag != "outage" && flag != "max-failover" {
 		return false
 	}
@@ -145,12 +148,12 @@ func hidesRequirement(target *verify.Target, flag string) bool {
 
 // resolveOptions translates the products' own options, and reads the config file for each.
 func (t *Table) resolveOptions() error {
-	for _, target := range t.targets {
-		req, err := target.Resolve(verify.Request{Params: t.params[target], ConfigFiles: t.req.ConfigFiles, Limits: verify.Limits{Timeout: t.req.ReadTimeout}})
+	for _, target := range t.columns {
+		req, err := target.Resolve(verify.Request{Params: target.params, ConfigFiles: t.req.ConfigFiles, Limits: verify.Limits{Timeout: t.req.ReadTimeout}})
 		if err != nil {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
-		t.params[target], t.resolved[target] = req.Params, req
+		target.params, target.resolved = req.Params, req
 		maps.Copy(req.Params, req.LoopOptions)
 		for _, line := range req.Origins {
 			t.Notes = append(t.Notes, target.Name+": "+line+".")
@@ -162,29 +165,46 @@ func (t *Table) resolveOptions() error {
 	return nil
 }
 
-// noteIdleDurations names the durations that no row of an untimed table uses.
-func (t *Table) noteIdleDurations() {
-	for _, flag := range t.durations {
+// noteDurations names the cells of an untimed table whose SAFE the durations have overturned. If
+// there are none, it names the durations that no row uses.
+func (t *Table) noteDurations() {
+	if t.req.Timed {
+		return
+	}
+	idle := t.durations
+	for _, r := range t.rows {
+		for _, c := range r.cells[:len(r.Cells)] {
+			if c.Verdict == "unsafe" && c.result.Report.Result.Zones > 0 && !t.declaredTimed(r.column) {
+				idle, t.Notes = nil, append(t.Notes, c.result.Name+" is UNSAFE with your durations.")
+			}
+		}
+	}
+	for _, flag := range idle {
 		subject := "--" + flag + " has"
 		if flag == "config" {
 			subject = "The durations of --config have"
 		}
-		if !t.req.Timed {
-			t.Notes = append(t.Notes, subject+idleDuration)
-		}
+		t.Notes = append(t.Notes, subject+" no effect without --pause, --delay or --timing bounded.")
 	}
 }
 
-const idleDuration = " no effect without --pause, --delay or --timing bounded."
+// A setting is a flag of the request. A switch has no value.
+type setting struct{ flag, value string }
 
-// noteUsedDurations corrects those notes if the durations have overturned the SAFE of a cell.
-func (t *Table) noteUsedDurations(checks []report.Compared) {
-	for _, k := range checks {
-		if !t.req.Timed && len(t.durations) > 0 && k.Report != nil && k.Report.Result.Zones > 0 && k.Verdict() == "unsafe" {
-			t.Notes = slices.DeleteFunc(t.Notes, func(note string) bool { return strings.HasSuffix(note, idleDuration) })
-			t.Notes = append(t.Notes, k.Name+" is UNSAFE with your durations.")
-		}
+func (s setting) String() string {
+	if s == fencing {
+		return "--" + s.flag
 	}
+	return "--" + s.flag + " " + phrase.Shell(s.value)
+}
+
+var fencing = setting{flag: "fencing"}
+
+func texts[T fmt.Stringer](list []T) (all []string) {
+	for _, item := range list {
+		all = append(all, item.String())
+	}
+	return all
 }
 
 // invalidValue is a malformed value of a duration or option that a protocol has.
@@ -192,32 +212,52 @@ func (t *Table) noteUsedDurations(checks []report.Compared) {
 type invalidValue struct{ error }
 
 // apply calls set for each protocol, and notes where it fails.
-func (t *Table) apply(setting string, set func(*verify.Target) error) error {
+func (t *Table) apply(s setting, set func(*column) error) error {
 	var except []string
 	var errs []error
-	for _, target := range t.targets {
+	for _, target := range t.columns {
 		if err := set(target); errors.As(err, new(invalidValue)) {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		} else if err != nil {
 			name := target.Name
-			if strings.HasPrefix(setting, "--ttl ") && target.Entry != nil && len(murphi.Durations(target.Peek())) > 0 {
+			if s.flag == "ttl" && target.Entry != nil && target.hasDurations() {
 				name += " (no lease)"
 			}
 			except, errs = append(except, name), append(errs, err)
-			t.skipped[target] = append(t.skipped[target], setting)
+			target.skipped = append(target.skipped, s)
 		}
 	}
 	switch len(except) {
-	case len(t.targets):
-		return fmt.Errorf("%s applies to none of the protocols: %w", setting, errs[0])
+	case len(t.columns):
+		return fmt.Errorf("%s applies to none of the protocols: %w", s, errs[0])
 	case 0:
-		t.Notes = append(t.Notes, "Checked with "+setting+".")
+		t.Notes = append(t.Notes, "Checked with "+s.String()+".")
 	default:
-		t.Notes = append(t.Notes, "Checked with "+setting+", which does not apply to "+strings.Join(except, ", ")+".")
+		t.Notes = append(t.Notes, "Checked with "+s.String()+", which does not apply to "+strings.Join(except, ", ")+".")
 	}
 	return nil
 }
 
-func isDuration(t *verify.Target, flag string) bool {
+func isDuration(t *column, flag string) bool {
 	return slices.ContainsFunc(murphi.Durations(t.Peek()), func(d murphi.DurationInfo) bool { return d.Flag == flag })
+}
+
+func (c *column) hasDurations() bool { return len(murphi.Durations(c.Peek())) > 0 }
+
+func (c *column) param(flag string) (murphi.ParamInfo, bool) {
+	for _, p := range murphi.Params(c.Peek()) {
+		if p.Flag == flag {
+			return p, true
+		}
+	}
+	return murphi.ParamInfo{}, false
+}
+
+// workFlag returns the duration that bounds the work, or "". The time to shut down is not work
+// that a lease has to cover.
+func (c *column) workFlag() string {
+	if flag := c.FlagOf("work"); flag != "shutdown" {
+		return flag
+	}
+	return ""
 }

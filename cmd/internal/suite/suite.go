@@ -35,9 +35,13 @@ type Check struct {
 	// Settings says where each part of Request stands. Tables have none.
 	Settings []Setting
 
+	// Only tables set these.
+	Cell report.CellID
 	// Subsets is the number of checks just before this one whose runs are all runs of
-	// this one, because they have a subset of its faults. Only tables set it.
-	Subsets int
+	// this one, because they have a subset of its faults.
+	Subsets      int
+	ListedFaults bool   // the user named its faults, so each of them must occur
+	Uncovered    string // see [report.Compared]
 
 	// FailOn lists the kinds of caveat with which a SAFE counts as undecided.
 	FailOn []report.CaveatKind

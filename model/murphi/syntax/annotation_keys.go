@@ -37,6 +37,7 @@ func init() {
 		"repair":             {kind: fileTarget, unreserved: true, read: (*annScanner).repair},
 		"restricted":         {kind: fileTarget, unreserved: true, read: restriction(false)},
 		"restricted-untimed": {kind: fileTarget, unreserved: true, read: restriction(true)},
+		"not-applicable":     {kind: fileTarget, unreserved: true, read: (*annScanner).exemption},
 		"takeover":           {kind: fileTarget, unreserved: true, read: (*annScanner).takeover},
 		"fault-kind":         {kind: fileTarget, unreserved: true, read: (*annScanner).faultKind},
 		"param":              {kind: constTarget, read: (*annScanner).param},
@@ -183,6 +184,15 @@ func restriction(untimed bool) func(*annScanner, *annTarget, int) {
 		r.Span = s.spanFrom(off)
 		s.head().Restrictions = append(s.head().Restrictions, r)
 	}
+}
+
+func (s *annScanner) exemption(_ *annTarget, off int) {
+	x := &ExemptionAnn{Kind: s.name("a fault kind", isHyphenName, hyphenHint)}
+	if x.Why = s.str("a reason"); s.keyword("unless") {
+		x.Unless = s.paramValues("exception")
+	}
+	x.Span = s.spanFrom(off)
+	s.head().Exemptions = append(s.head().Exemptions, x)
 }
 
 func (s *annScanner) faultKind(_ *annTarget, off int) {

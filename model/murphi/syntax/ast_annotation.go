@@ -15,6 +15,8 @@ type Head struct {
 	Concerns []*ConcernsAnn
 	// Restrictions say how the model weakens its faults on purpose.
 	Restrictions []*RestrictionAnn
+	// Exemptions name the faults that cannot affect the real lock.
+	Exemptions []*ExemptionAnn
 	// DefaultFaults are the kinds of fault that a check without a choice of
 	// faults uses; nil means all kinds of the model.
 	DefaultFaults []string
@@ -54,6 +56,13 @@ func (h *Head) ConcernsOf(text string) (kinds []string) {
 		}
 	}
 	return kinds
+}
+
+// ExemptionAnn is `not-applicable KIND "why" [unless FLAG=VALUE,...]`.
+type ExemptionAnn struct {
+	Span
+	Kind, Why string
+	Unless    []ParamValue // with all of these values, the fault does apply
 }
 
 // RestrictionAnn is `restricted [FLAG=VALUE,...] "text" [concerns KIND,...]`.

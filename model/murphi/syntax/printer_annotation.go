@@ -25,6 +25,9 @@ func (p *printer) head(h *Head) {
 	for _, r := range h.Restrictions {
 		note("restricted"+noteIf(r.Untimed, "-untimed"), printParams(r.Params), quote(r.Text), listNote("concerns", r.Kinds...))
 	}
+	for _, x := range h.Exemptions {
+		note("not-applicable", x.Kind, quote(x.Why), noteIf(x.Unless != nil, "unless"), printParams(x.Unless))
+	}
 	if h.DefaultFaults != nil {
 		note("default-faults", strings.Join(h.DefaultFaults, ","))
 	}

@@ -117,7 +117,7 @@ func safeScope(r *report.Report) string {
 		scope = "for any number of clients, " + scope
 	}
 	switch mark := r.Qualifier.Mark; {
-	case r.Vacuous == report.NoWrite:
+	case r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient:
 		return scope + ", but vacuous: " + r.Vacuous
 	case r.Vacuous != "":
 		return scope + ", but vacuous: no race ever occurs"
@@ -268,8 +268,16 @@ func Conditions(r *report.Report) Facts {
 	return facts
 }
 
-// Unchecked names what a timed SAFE or a proof cannot decide, or returns "".
+// Unchecked names what a timed SAFE or a proof cannot decide, or the loss of data that an UNSAFE
+// has not ruled out. Otherwise it returns "".
 func Unchecked(r *report.Report) string {
+	if v := r.Violation(); v != nil && r.DecideWith != "" && !words.LosesData(v.Name) {
+		for _, q := range r.Result.Properties {
+			if q.Decision == checker.Undecided && words.LosesData(q.Name) {
+				return q.Name + " is undecided, so data may be lost too; --property " + q.Name + " decides it"
+			}
+		}
+	}
 	if r.Result.Verdict != checker.Safe {
 		return ""
 	}

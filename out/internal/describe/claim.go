@@ -19,12 +19,17 @@ func Verdict(r *report.Report) string { return strings.ToUpper(r.Result.Verdict.
 // Claim states the verdict in sentences. It needs neither repairs nor margin.
 func Claim(r *report.Report) []string { return append(VerdictClaim(r), Requirements(r)...) }
 
+// ViolatedAfter completes a sentence that starts with the name of a violated property.
+func ViolatedAfter(q *checker.PropertyResult) string {
+	return fmt.Sprintf("is violated after %s, %s.", prose.Plural(len(q.Trace.Steps), "step"), scene.FaultCount(q.Trace))
+}
+
 // VerdictClaim is [Claim] without the requirements.
 func VerdictClaim(r *report.Report) []string {
 	res := r.Result
 	switch q := r.Paced(r.Violation()); {
 	case q != nil:
-		first := fmt.Sprintf("%s is violated after %s, %s.", q.Name, prose.Plural(len(q.Trace.Steps), "step"), scene.FaultCount(q.Trace))
+		first := q.Name + " " + ViolatedAfter(q)
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}

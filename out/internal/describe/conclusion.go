@@ -12,21 +12,14 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// The headings of the rows that change the job instead of adding a fault.
-const (
-	slowWork   = "slow work"
-	readingJob = "reads first"
-)
-
 // rowOrder returns the rows that a table can have, grouped by what fails.
 func rowOrder() []words.Fault {
 	order := []words.Fault{{Kind: "none"}}
 	for _, f := range words.Faults("") {
 		if f.Kind == "pause" {
-			order = append(order, words.Fault{Kind: slowWork, Group: f.Group}, f, words.Fault{Kind: readingJob, Group: f.Group})
-		} else {
-			order = append(order, f)
+			order = append(order, words.Fault{Kind: report.SlowWork, Group: f.Group})
 		}
+		order = append(order, f)
 	}
 	return order
 }
@@ -37,22 +30,10 @@ func Grouped(m *report.Matrix) bool {
 	return m.Selected && m.EveryFault && len(MatrixFaults(m.Rows)) > few
 }
 
-// grouped adds the rows that change the job, and orders all by what fails. A brief table leaves a job
-// that reads to the text around it, and omits the row without faults if that is SAFE throughout.
-func grouped(m *report.Matrix, rows []GridRow, brief bool) (all []GridRow) {
-	slow, reading := GridRow{Heading: slowWork}, GridRow{Heading: readingJob}
-	verdicts := map[report.Outcome]*report.MatrixCell{report.Breaks: {Verdict: "unsafe"}, report.Harmless: {Verdict: "safe"}, report.NotDecided: {Verdict: "incomplete"}}
-	for _, row := range m.Rows {
-		slow.Cells, reading.Cells = append(slow.Cells, row.SlowWork), append(reading.Cells, verdicts[cmp.Or(row.Reading, &report.ReadingJob{}).Outcome])
-	}
-	for _, extra := range []GridRow{slow, reading} {
-		if slices.ContainsFunc(extra.Cells, func(c *report.MatrixCell) bool { return c != nil }) {
-			rows = slices.Insert(rows, 0, extra)
-		}
-	}
+// grouped orders the rows by what fails. A brief table omits the row without faults if that is SAFE throughout.
+func grouped(rows []GridRow, brief bool) (all []GridRow) {
 	rows = slices.DeleteFunc(rows, func(r GridRow) bool {
-		notSafe := func(c *report.MatrixCell) bool { return Cell(m, c) != "SAFE" }
-		return brief && (r.Heading == readingJob || r.Heading == "none" && !slices.ContainsFunc(r.Cells, notSafe))
+		return brief && r.Heading == "none" && !slices.ContainsFunc(r.Cells, func(c *report.MatrixCell) bool { return !plainSafe(c) })
 	})
 	group := ""
 	for _, f := range rowOrder() {
@@ -71,6 +52,10 @@ func grouped(m *report.Matrix, rows []GridRow, brief bool) (all []GridRow) {
 	return append(all, rows...)
 }
 
+func plainSafe(c *report.MatrixCell) bool {
+	return c != nil && c.Verdict == "safe" && c.Qualifier.Mark == ""
+}
+
 // Lesser reports whether a cell is UNSAFE although the most severe property holds.
 func Lesser(c *report.MatrixCell) bool { return c.Verdict == "unsafe" && c.Worst == checker.Holds }
 
@@ -87,12 +72,12 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 func FaultMeaning(heading string) string {
 	kind, _, _ := strings.Cut(heading, "=")
 	return cmp.Or(map[string]string{
-		slowWork: "the work outlasts the lease", readingJob: "a pause or safe fault hits a job that reads", "none": "nothing fails", "all": "all of these together",
+		report.SlowWork: "the work outlasts the lease", "none": "nothing fails", "all": "all of these together",
 	}[heading], words.FaultOf("", kind).What)
 }
 
 // IsFaults reports whether --faults takes the row's heading.
-func (r GridRow) IsFaults() bool { return r.Heading != slowWork && r.Heading != readingJob }
+func (r GridRow) IsFaults() bool { return r.Heading != report.SlowWork }
 
 // Meaning is the row's [FaultMeaning].
 func (r GridRow) Meaning() string {
@@ -106,7 +91,7 @@ func (r GridRow) Meaning() string {
 func (r GridRow) Label() string {
 	kind, _, _ := strings.Cut(r.Heading, "=")
 	label := cmp.Or(map[string]string{
-		slowWork: "job outlasts the lease", readingJob: "job reads, then writes", "none": "nothing fails", "all": "faults together",
+		report.SlowWork: "job outlasts the lease", "none": "nothing fails", "all": "faults together",
 	}[kind], words.FaultOf("", kind).Label)
 	switch {
 	case !r.IsFaults():
@@ -118,17 +103,19 @@ func (r GridRow) Label() string {
 }
 
 // legend explains the cells of selected protocols.
-func legend(m *report.Matrix, brief bool) (parts []string) {
+func legend(m *report.Matrix, brief bool) []string {
 	if !m.Selected {
 		return nil
 	}
 	var severe, spared, harms, terms []string
 	short := brief && Grouped(m) // a smaller table has room for the whole legend
-	exempt, absent, reading := false, false, false
+	exempt, absent := false, false
 	for _, row := range m.Rows {
 		for _, c := range append(slices.Clip(row.Cells), *cmp.Or(row.SlowWork, &report.MatrixCell{})) {
 			exempt = exempt || c.Qualifier.Mark == report.NotApplicable
 			switch w := rowWording(&row, c.Property); {
+			case Lesser(&c) && short && c.Property == "grant-exclusion": // its label says it all
+				harms = appendNew(harms, harmLabel(&c))
 			case Lesser(&c) && short:
 				harms = appendNew(harms, harmLabel(&c)+" (can "+w.Harm+")")
 			case Lesser(&c):
@@ -141,7 +128,6 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 	}
 	for _, row := range GridOf(m, brief).Rows {
 		absent = absent || slices.Contains(row.Cells, nil)
-		reading = reading || row.Heading == readingJob && slices.ContainsFunc(row.Cells, func(c *report.MatrixCell) bool { return Cell(m, c) == "SAFE" })
 	}
 	if severe != nil && Grouped(m) { // other tables name the violated property
 		terms = append(terms, "UNSAFE: can "+phrase.Or(severe)+".")
@@ -157,10 +143,7 @@ func legend(m *report.Matrix, brief bool) (parts []string) {
 	if absent {
 		terms = append(terms, "A dash: not modelled, so nothing is known.")
 	}
-	if parts = nonEmpty(strings.Join(terms, " ")); reading {
-		parts = append(parts, "SAFE for a job that reads covers only a pause, and each single fault that loses no data in that column.")
-	}
-	return parts
+	return nonEmpty(strings.Join(terms, " "))
 }
 
 func appendNew(list []string, text string) []string {
@@ -180,9 +163,11 @@ const (
 // A summary says what one protocol is good for.
 type summary struct {
 	row  *report.MatrixRow
-	text string
+	text string // completes a sentence that starts with the protocol's name
 	rank int
 }
+
+func (s summary) String() string { return prose.OneLine(s.row.Name() + " " + s.text) }
 
 // summaries returns those of a table of all faults, the best first, or nil for any other table.
 // It never counts faults: one client pause matters more than several rare faults.
@@ -193,7 +178,7 @@ func summaries(m *report.Matrix) (all []summary) {
 			return nil
 		}
 		text, rank := summarise(row)
-		all = append(all, summary{row, prose.OneLine(row.Name() + " " + text), rank})
+		all = append(all, summary{row, text, rank})
 	}
 	slices.SortStableFunc(all, func(a, b summary) int { return a.rank - b.rank })
 	return all
@@ -203,26 +188,27 @@ func summaries(m *report.Matrix) (all []summary) {
 // show, and gives repairs only if no protocol is good as it is.
 func Assessments(m *report.Matrix, brief bool) (texts []string) {
 	all := summaries(m)
-	if len(all) == 1 { // its first sentence is the conclusion
-		_, rest, _ := strings.Cut(all[0].text, ". ")
-		return nonEmpty(rest)
-	}
-	var fixes, reads Shared
+	var verdicts, fixes, reads Shared
 	for _, s := range all {
-		switch {
-		case !brief || s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable:
-			texts = append(texts, s.text)
-		case all[0].rank != rankGood:
-			fixes.Add(s.row.Name(), strings.TrimPrefix(repairText(s.row), " Fix: "))
-			if survivesPause(s.row) {
-				reads.Add(s.row.Name(), strings.TrimSpace(forReadingJob(s.row)))
-			}
+		doubtful := s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable
+		if len(all) > 1 && (!brief || doubtful) { // the only one is the conclusion
+			verdicts.Add(s.row.Name(), s.text)
+		}
+		if s.rank > rankUndecided && (!brief || doubtful || all[0].rank != rankGood) {
+			fixes.Add(s.row.Name(), repairText(s.row))
 		}
 	}
 	for _, row := range m.Rows {
-		if all == nil && !slices.ContainsFunc(row.Cells, breaks) { // its SAFE would mislead about reads
-			reads.Add(row.Name(), strings.TrimSpace(forReadingJob(&row)))
+		if !slices.ContainsFunc(row.Cells, breaks) || survivesPause(&row) { // its SAFE would mislead about reads
+			reads.Add(row.Name(), forReadingJob(&row))
 		}
+	}
+	for _, text := range verdicts.texts {
+		names := verdicts.names[text]
+		if text = phrase.And(names) + " " + text; len(names) > 1 {
+			text = "Each of " + text
+		}
+		texts = append(texts, prose.OneLine(text))
 	}
 	for _, text := range fixes.Sentences() {
 		texts = append(texts, "Fix for "+text)
@@ -256,40 +242,40 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "none") && row.Timed != nil && row.Timed.Result.Verdict == checker.Safe:
 		return "relies on its durations, which this table ignores. To compare it, add `--! timed-by-default` to the model.", rankUndecided
 	case slices.Contains(failing, "none"):
-		return "can " + rowHarm(row, "none") + " even when nothing fails." + repairText(row), 7
+		return "can " + rowHarm(row, "none") + " even when nothing fails.", 7
 	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):
-		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
+		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + ".", 6
 	case slices.Contains(failing, "pause"):
-		return "is at risk: a client pause can " + rowHarm(row, "pause") + "." + repairText(row), 6
+		return "is at risk: a client pause can " + rowHarm(row, "pause") + ".", 6
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
-		return "withstands each client and network fault here" + job + ", but " + faultList(row, failing) + " can " + harm + "." + repairText(row), 3
+		return "withstands each client and network fault here" + job + ", but " + faultList(row, failing) + " can " + harm + ".", 3
 	case failing != nil:
-		return "is at risk: " + faultList(row, failing) + " can " + harm + "." + repairText(row), 5
+		return "is at risk: " + faultList(row, failing) + " can " + harm + ".", 5
 	case lesser >= 0:
 		c, cause := row.Cells[lesser], "even when nothing fails"
 		if c.Faults != "none" {
 			cause = "after " + faultList(row, []string{c.Faults})
 		}
-		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + "." + repairText(row) + forReadingJob(row), rankUnusable
+		return "is not usable as it is: " + rowWording(row, c.Property).Fails + " " + cause + ".", rankUnusable
 	case row.Cell("all").Worst == checker.Violated:
 		return "withstands each fault alone" + job + ", but together they can " + rowHarm(row, "all") + ".", 3
 	case slow:
-		return "is safe only while the work ends within the lease; slower work can " + harm + "." + forReadingJob(row), 3
+		return "is safe only while the work ends within the lease; slower work can " + harm + ".", 3
 	case undecided:
-		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish." + forReadingJob(row), rankUndecided
+		return "is undecided: no fault was seen to " + harm + ", but some checks did not finish.", rankUndecided
 	case row.Cell("pause") == nil:
 		return "is only partly tested: its model has no client pause, the fault that breaks most locks.", 1
 	case partial:
-		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats." + forReadingJob(row), 1
+		return "is only partly tested: no fault was seen to " + harm + ", but see its caveats.", 1
 	}
 	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
 		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
 	}
-	text = "is good where correctness matters" + provided(conditions(row)) + ": no fault here can " + harm + ", alone or together."
-	if all := row.Cell("all").Qualifier; all.Mark == report.Partial {
-		text += " Caveat: " + all.Why + "."
+	faults := "no fault here"
+	if row.Cell("all").Qualifier.Mark == report.Partial {
+		faults = "no modelled fault"
 	}
-	return text, rankGood
+	return "is good where correctness matters" + scopeOf(row, conditions(row)) + ": " + faults + " can " + harm + ", alone or together.", rankGood
 }
 
 // conditions returns what the real system must ensure for every cell to be right, as clauses.
@@ -307,16 +293,17 @@ func conditions(row *report.MatrixRow) (all []string) {
 	return append(all, jobCondition(row)...)
 }
 
-// jobCondition returns the clause, if any, that a claim needs because the cells are for a blind write.
+// jobCondition returns the clause, if any, that a claim needs because the table cannot name the row's job.
 func jobCondition(row *report.MatrixRow) []string {
-	switch job := row.Reading; {
-	case job == nil || job.Outcome == report.Harmless:
+	if row.Workload != "" || !readsInDoubt(row) {
 		return nil
-	case job.Flags == "":
-		return []string{blindJob}
-	default:
-		return []string{"reads are fenced (" + job.Flags + ")"}
 	}
+	return []string{blindJob}
+}
+
+// readsInDoubt reports whether a job that reads first may fare worse than the row's job.
+func readsInDoubt(row *report.MatrixRow) bool {
+	return row.Reading != nil && row.Reading.Outcome != report.Harmless
 }
 
 // provided joins conditions into a clause after a space, or returns "".
@@ -327,17 +314,19 @@ func provided(conditions []string) string {
 	return " if " + strings.Join(conditions, ", and ")
 }
 
-// forReadingJob says what a job that reads first needs, as a sentence after a space, or returns "".
+// forReadingJob says what a job that reads first needs beyond the flags that [Job] gives, or returns "".
 func forReadingJob(row *report.MatrixRow) string {
 	switch job := row.Reading; {
-	case job == nil || job.Outcome == report.Harmless:
+	case !readsInDoubt(row):
 		return ""
 	case job.Outcome != report.Breaks:
-		return " A job that reads first is untested."
+		return "A job that reads first is untested."
 	case job.Flags == "":
-		return " A job that reads first can lose an update."
+		return "A job that reads first can lose an update."
+	case row.ReadingFlags == "--workload rmw "+job.Flags:
+		return ""
 	default:
-		return " A job that reads first also needs " + job.Flags + "."
+		return "A job that reads first also needs " + job.Flags + "."
 	}
 }
 
@@ -354,7 +343,7 @@ func rowHarm(row *report.MatrixRow, faults ...string) string {
 	return rowWording(row, property).Harm
 }
 
-// repairText names the best repair of a protocol and what that leaves, as sentences after a space.
+// repairText names the best repair of a protocol and what that leaves, as the rest of a sentence.
 func repairText(row *report.MatrixRow) string {
 	e := row.Advice
 	if e == nil {
@@ -365,7 +354,7 @@ func repairText(row *report.MatrixRow) string {
 	case text == "":
 		return ""
 	case e.VersionFirst || e.Fix == nil:
-		return " Fix: " + text + "."
+		return text + "."
 	}
 	var left []string
 	for _, f := range breaking(e.Fix.Faults) {
@@ -377,7 +366,7 @@ func repairText(row *report.MatrixRow) string {
 	if name := lesserLeft(e); name != "" {
 		text += "; even then, " + rowWording(row, name).Fails
 	}
-	return " Fix: " + text + "."
+	return text + "."
 }
 
 func faultList(row *report.MatrixRow, kinds []string) string {

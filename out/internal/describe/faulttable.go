@@ -36,7 +36,7 @@ func FaultTable(r *report.Report) (rows [][]string) {
 		return nil
 	}
 	if e.Reading != nil {
-		row := []string{readingJob, FaultMeaning(readingJob), effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
+		row := []string{"reads first", "a pause or safe fault hits a job that reads", effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
 		if fix != nil {
 			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
 		}

@@ -21,8 +21,7 @@ func Conclusion(m *report.Matrix) string {
 	case all == nil:
 		return prose.OneLine(underSomeFaults(m))
 	case len(all) == 1:
-		first, _, _ := strings.Cut(all[0].text, ". ")
-		return strings.TrimSuffix(first, ".") + "."
+		return all[0].String()
 	case all[0].rank == rankGood:
 		return prose.OneLine(bestLocks(all))
 	default:
@@ -34,12 +33,16 @@ func Conclusion(m *report.Matrix) string {
 func bestLocks(all []summary) string {
 	var names, needs []string
 	first, only, faults := all[0].row, true, "every fault here"
+	job := first
 	for _, s := range all {
 		if s.rank != rankGood || promise(s.row, 1) != promise(first, 1) {
 			only = only && slices.ContainsFunc(s.row.Cells, breaks)
 			continue
 		}
 		names = append(names, s.row.Name())
+		if s.row.Workload == "write" { // the weakest claim
+			job = s.row
+		}
 		for _, condition := range conditions(s.row) {
 			needs = appendNew(needs, condition)
 		}
@@ -51,10 +54,7 @@ func bestLocks(all []summary) string {
 	if only && len(names) < len(all) {
 		text = "Only " + text
 	}
-	if needs != nil {
-		text += "," + provided(needs)
-	}
-	return text + "."
+	return text + scopeOf(job, needs) + "."
 }
 
 // promise says what n protocols like that of a row do if their most severe property holds.
@@ -112,15 +112,14 @@ func completeFix(row *report.MatrixRow) string {
 		return ""
 	}
 	open := func(f report.FaultEffect) bool { return f.Outcome == report.Breaks || f.Outcome == report.NotDecided }
-	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified || readingGap(fix) != "" || fix.Reading == nil && jobCondition(row) != nil {
+	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified || readingGap(fix) != "" || fix.Reading == nil && readsInDoubt(row) {
 		return ""
 	}
 	return e.Fix.Flags
 }
 
 func survivesPause(row *report.MatrixRow) bool {
-	c := row.Cell("pause")
-	return c != nil && c.Verdict == "safe" && c.Qualifier.Mark == ""
+	return plainSafe(row.Cell("pause"))
 }
 
 // breaks reports whether a cell violates the most severe property.
@@ -135,6 +134,7 @@ func cellHarm(row *report.MatrixRow, c *report.MatrixCell) string {
 func underSomeFaults(m *report.Matrix) string {
 	const safe, open = "SAFE", "not fully checked"
 	outcomes, names, faults := []string{safe}, map[string][]string{}, MatrixFaults(m.Rows)
+	harms := map[string]bool{} // the outcomes that have a verb of their own
 	for _, row := range m.Rows {
 		outcome := safe
 		worst := slices.IndexFunc(row.Cells, breaks)
@@ -147,16 +147,17 @@ func underSomeFaults(m *report.Matrix) string {
 			if words.LosesData(row.Worst) && !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Worst != checker.Holds }) {
 				outcome += ", but not " + rowWording(&row, row.Worst).Harm
 			}
-		case slices.ContainsFunc(faults, func(f string) bool { text := Cell(m, row.Cell(f)); return text != safe && text != "n/a" }):
+			harms[outcome] = true
+		case len(row.Cells) < len(faults) || slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return !plainSafe(&c) && c.Qualifier.Mark != report.NotApplicable }):
 			outcome = open
-		case !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return Cell(m, &c) == safe }):
+		case !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return plainSafe(&c) }):
 			outcome = "not affected"
 		}
 		outcomes, names[outcome] = appendNew(outcomes, outcome), append(names[outcome], row.Name())
 	}
 	var clauses []string
 	for _, outcome := range outcomes {
-		if n := len(names[outcome]); n > 0 && strings.HasPrefix(outcome, "can ") {
+		if n := len(names[outcome]); n > 0 && harms[outcome] {
 			clauses = append(clauses, someNames(names[outcome])+" "+outcome)
 		} else if n > 0 {
 			clauses = append(clauses, someNames(names[outcome])+prose.Verb(n, " is ", " are ")+outcome)

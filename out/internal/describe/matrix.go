@@ -33,6 +33,15 @@ func MatrixFaults(rows []report.MatrixRow) []string {
 	return all
 }
 
+// RowHeadings is [MatrixFaults] with the row for slow work, if the table has one.
+func RowHeadings(m *report.Matrix) []string {
+	all := MatrixFaults(m.Rows)
+	if slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.SlowWork != nil }) {
+		return slices.Insert(all, min(1, len(all)), report.SlowWork)
+	}
+	return all
+}
+
 // Cell returns the text of a cell, which is nil for a fault that the protocol
 // does not model. The whole library's matrix has room only for a short form.
 func Cell(m *report.Matrix, c *report.MatrixCell) string {
@@ -179,7 +188,7 @@ type GridRow struct {
 // GridOf lays out a matrix. A few selected protocols are the columns, and the
 // library's many protocols are the rows.
 func GridOf(m *report.Matrix, brief bool) Grid {
-	byProtocol, byFault := Grid{Corner: "protocol", Columns: MatrixFaults(m.Rows)}, Grid{Corner: "faults", Details: map[int][]string{}}
+	byProtocol, byFault := Grid{Corner: "protocol", Columns: RowHeadings(m)}, Grid{Corner: "faults", Details: map[int][]string{}}
 	for _, faults := range byProtocol.Columns {
 		byFault.Rows = append(byFault.Rows, GridRow{Heading: faults})
 	}
@@ -195,7 +204,7 @@ func GridOf(m *report.Matrix, brief bool) Grid {
 		byProtocol.Rows, byFault.Columns = append(byProtocol.Rows, row), append(byFault.Columns, row.Heading)
 	}
 	if Grouped(m) {
-		byFault.Rows = grouped(m, byFault.Rows, brief)
+		byFault.Rows = grouped(byFault.Rows, brief)
 	}
 	if m.Selected {
 		return byFault

@@ -58,11 +58,8 @@ func GateOf(m *report.Matrix) *Gate {
 	if differ["baseline"] > 0 {
 		g.Notes = append(g.Notes, "If the change is intended, run this `lockcheck compare` again with --update-baseline, and commit "+phrase.Quote(m.Gate.Baseline)+".")
 	}
-	if m.Gate.Expect == report.NoDataLoss && g.Level == Good {
+	if (m.Gate.Expect == report.NoDataLoss || m.Gate.Expect == "safe") && g.Level == Good {
 		g.Notes = append(g.Notes, uncovered(m)...)
-	}
-	if g.Level == Good && slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return row.Reading != nil && row.Reading.Outcome == report.Breaks }) {
-		g.Notes = append(g.Notes, "The gate covers only the job that you asked for. If yours reads and then writes, give --workload rmw.")
 	}
 	return g
 }
@@ -92,7 +89,7 @@ func (g *Gate) add(k *report.Compared) {
 		f.Reason += ": " + prose.Clip(describe.Failing(full.Check.Report, full.Property))
 	}
 	f.Reason += "."
-	protocol, faults := report.SplitCheckName(k.Name)
+	protocol, faults := cmp.Or(k.Cell.Protocol, k.Name), k.Cell.Faults
 	i := slices.IndexFunc(g.Failures, func(other Failure) bool { return other.Protocol == protocol && other.Reason == f.Reason })
 	if f.Protocol = protocol; i < 0 {
 		i, g.Failures = len(g.Failures), append(g.Failures, f)
@@ -125,7 +122,7 @@ func gateTitle(g *report.Gate, unexpected, changed int) string {
 // uncovered names the faults of the table that a protocol does not model, or that never occurred.
 func uncovered(m *report.Matrix) (notes []string) {
 	for _, row := range m.Rows {
-		faults := slices.DeleteFunc(describe.MatrixFaults(m.Rows), func(faults string) bool {
+		faults := slices.DeleteFunc(describe.RowHeadings(m), func(faults string) bool {
 			c := row.Cell(faults)
 			return c != nil && c.Qualifier.Mark != report.Untested
 		})

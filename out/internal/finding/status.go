@@ -1,6 +1,7 @@
 package finding
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -74,7 +75,10 @@ func Caveats(c *report.Compared) (texts []string) {
 	for _, caveat := range c.Caveats {
 		if safe := c.Verdict() == checker.Safe.String(); safe && !slices.Contains(c.FailOn, caveat.Kind) || !safe && caveat.IsWarning() {
 			// Every passing run repeats these texts, so their advice is left to the command check.
-			texts = append(texts, strings.TrimSpace(strings.TrimSuffix(caveat.String(), caveat.Advice)))
+			if caveat.Advice != "" {
+				caveat.Text = cmp.Or(caveat.Problem, caveat.Text)
+			}
+			texts = append(texts, caveat.String())
 		}
 	}
 	return texts
@@ -122,7 +126,7 @@ func checkNames(checks []*report.Compared) string {
 	for _, k := range checks {
 		name := k.Name
 		if len(checks) > 1 {
-			name, _ = report.SplitCheckName(name)
+			name = cmp.Or(k.Cell.Protocol, name)
 		}
 		names = append(names, name)
 	}

@@ -48,15 +48,15 @@ func TestFailedTableStartsWithItsCell(t *testing.T) {
 		{Faults: "restart", Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}},
 	}}
 	gate := &report.Gate{Expect: "safe", Comparison: &report.Comparison{Checks: []report.Compared{unsafe(t, row.CheckName("pause"))}}}
-	gate.Baseline = "stored.json"
+	gate.Baseline, gate.Checks[0].Cell = "stored.json", report.CellID{Protocol: row.Protocol, Faults: "pause"}
 	gate.Checks[0].Differences = []report.Difference{{Severity: report.Error, From: "baseline", Kind: "cell", Name: "no-stale-write", Want: "SAFE", Got: "UNSAFE"}}
 	var b strings.Builder
 	if err := html.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}, Gate: gate}); err != nil {
 		t.Fatal(err)
 	}
 	inOrder(t, b.String(), "FAILED", "x under pause", "was SAFE, now UNSAFE", "<svg", "lockcheck check m", "commit stored.json",
-		"<table>", "✅", "❌", "🚩", "⚠️", "❔", "⚪")
-	if strings.Count(b.String(), "🚩") != 1 || strings.Contains(b.String(), "<i>") {
+		"<table>", "✓", "✗", "►", "! repeats", "? untested", "○")
+	if strings.Count(b.String(), "►") != 1 || strings.Contains(b.String(), "<i>") {
 		t.Errorf("want one flagged cell and an escaped name:\n%s", &b)
 	}
 }

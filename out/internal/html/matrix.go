@@ -3,6 +3,7 @@ package html
 import (
 	_ "embed"
 	"io"
+	"strconv"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/describe"
@@ -14,16 +15,49 @@ var matrixText string
 
 var matrixTemplate = parseOnce(matrixText)
 
+// symbols differ in shape as well as in colour, and need no emoji font.
+var symbols = map[finding.Level]string{finding.Good: "✓", finding.Bad: "✗", finding.Caution: "!", finding.Unknown: "?", finding.Neutral: "○"}
+
+// A cellTrace is the counterexample that a cell opens.
+type cellTrace struct {
+	picture
+	ID, Cell, Command string
+}
+
+// cellTraces draws the counterexample of each UNSAFE cell, and returns the ids by cell. The whole
+// library has too many for one page.
+func cellTraces(m *report.Matrix) (all []cellTrace, ids map[*report.MatrixCell]string) {
+	ids = map[*report.MatrixCell]string{}
+	for _, row := range m.Rows {
+		for _, c := range row.AllCells() {
+			if !m.Selected || c.Check == nil || c.Verdict != "unsafe" {
+				continue
+			}
+			for _, f := range finding.Of(c.Check.Unabridged()) {
+				if q := f.Counterexample(); q != nil && q.Name == c.Property {
+					ids[c] = "trace-" + strconv.Itoa(len(all)+1)
+					name := finding.Failure{Protocol: row.Name(), Faults: []string{c.Faults}}.Cells()
+					all = append(all, cellTrace{pictureOf(f.Check, q, ids[c]+"-lanes"), ids[c], name, c.Command})
+					break
+				}
+			}
+		}
+	}
+	return all, ids
+}
+
 // Matrix writes a matrix as a page with one table, after the outcome of its gate and its conclusion.
 func Matrix(w io.Writer, m *report.Matrix) error {
 	gate := finding.GateOf(m)
+	traces, ids := cellTraces(m)
 	data := map[string]any{
+		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Job": describe.Job(m),
 		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell, "Conclusion": describe.Conclusion(m),
 		"Matrix": m, "Grid": describe.GridOf(m, false), "Advice": describe.Assessments(m, false), "Notes": describe.MatrixNotes(m, false), "Cell": describe.Cell,
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()
-		data["Shared"], data["Picture"], data["Command"] = sharedSVG(), pictureOf(f.Check, f.Property, "lanes"), f.Check.Command
+		data["Picture"], data["Command"] = pictureOf(f.Check, f.Property, "lanes"), f.Check.Command
 	}
 	page, err := execute(matrixTemplate(), data)
 	if err == nil {

@@ -70,6 +70,7 @@ type (
 		Failure *failure `xml:"failure"`
 		Error   *failure `xml:"error"`
 		Skipped *skipped `xml:"skipped"`
+		Out     *output  `xml:"system-out"`
 	}
 	failure struct {
 		Message string `xml:"message,attr"`
@@ -105,6 +106,8 @@ func suiteOf(c *report.Comparison, i int) Suite {
 		} else if reason := f.Undecided(); reason != "" {
 			t.Skipped = &skipped{prose.Printable(reason)}
 			s.Skipped++
+		} else if c.Baseline != "" && f.Counterexample() != nil && matchesBaseline(check) {
+			t.Out = &output{"UNSAFE, as in the baseline: " + prose.Printable(f.Sentence())}
 		}
 		s.Cases, seconds = append(s.Cases, t), "0.000"
 	}
@@ -126,6 +129,13 @@ func suiteOf(c *report.Comparison, i int) Suite {
 		}
 	}
 	return s
+}
+
+// matchesBaseline reports whether the baseline has the check, with the same verdict and violations.
+func matchesBaseline(check *report.Compared) bool {
+	return !slices.ContainsFunc(check.Differences, func(d report.Difference) bool {
+		return d.From == "baseline" && (d.Severity == report.Error || d.Kind == "missing")
+	})
 }
 
 func propertiesOf(c *report.Comparison, check *report.Compared) []property {

@@ -78,7 +78,7 @@ func (m *document) opening() {
 func (m *document) claim() {
 	claim := describe.Claim(m.r)
 	if q := m.r.Violation(); q != nil { // the claim starts with its name
-		m.paragraph(Code(q.Name) + " " + Escape(strings.TrimPrefix(claim[0], q.Name)))
+		m.paragraph(Code(q.Name) + " " + Escape(describe.ViolatedAfter(q)))
 		claim = claim[1:]
 	} else {
 		claim = []string{strings.Join(claim, " ")}

@@ -45,7 +45,7 @@ func TestFailedTableStartsWithItsCell(t *testing.T) {
 		{Faults: "restart", Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}},
 	}}
 	gate := &report.Gate{Expect: "safe", Comparison: &report.Comparison{Checks: []report.Compared{unsafe(t, row.CheckName("pause"))}}}
-	gate.Baseline = "stored.json"
+	gate.Baseline, gate.Checks[0].Cell = "stored.json", report.CellID{Protocol: row.Protocol, Faults: "pause"}
 	gate.Checks[0].Differences = []report.Difference{{Severity: report.Error, From: "baseline", Kind: "cell", Name: "no-stale-write", Want: "SAFE", Got: "UNSAFE"}}
 	var b strings.Builder
 	if err := markdown.Matrix(&b, &report.Matrix{Selected: true, Rows: []report.MatrixRow{row}, Gate: gate}); err != nil {

@@ -65,6 +65,9 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		}
 		b.WriteString(tableRow(cells))
 	}
+	if job := describe.Job(m); job != "" {
+		b.WriteString("\n" + Escape(job) + "\n")
+	}
 	for _, text := range describe.Assessments(m, false) {
 		b.WriteString("\n" + Escape(text) + "\n")
 	}

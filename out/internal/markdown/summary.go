@@ -131,9 +131,9 @@ func section(c *report.Comparison, findings []finding.Finding) string {
 			text += Escape(prose.Clip(f.Sentence())) + "\n\n"
 		}
 	}
-	if advice, commands, ok := strings.Cut(finding.Accept(k), "\n"); ok {
-		text += Escape(advice) + "\n\n"
-		for command := range strings.SplitSeq(commands, "\n") {
+	if lines := finding.Accept(k); lines != nil {
+		text += Escape(lines[0]) + "\n\n"
+		for _, command := range lines[1:] {
 			text += Code(command) + "\n\n"
 		}
 	}

@@ -123,8 +123,8 @@ func differenceLines(c *report.Comparison, colour bool) string {
 			}
 			line(cmp.Or(d.At, k.At), level, k.Name, text)
 		}
-		for text := range strings.Lines(finding.Accept(k)) {
-			b.WriteString("    " + strings.TrimSpace(text) + "\n")
+		for _, text := range finding.Accept(k) {
+			b.WriteString("    " + text + "\n")
 		}
 		if k.Diagnosis != nil {
 			b.WriteString(adviceLines(finding.Diagnosed(k, nil).Advice()))

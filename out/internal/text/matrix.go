@@ -30,6 +30,9 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	} else {
 		t.library()
 	}
+	if job := describe.Job(m); job != "" {
+		t.lines = append(t.lines, prose.Wrap(job, term.Width)...)
+	}
 	advice := describe.Assessments(m, t.brief)
 	for _, text := range advice {
 		t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
@@ -37,7 +40,7 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	if len(advice) > 0 && !t.brief {
 		t.add("")
 	}
-	for _, note := range describe.MatrixNotes(m, t.brief) {
+	for _, note := range describe.MatrixNotes(m, t.brief || describe.Grouped(m)) {
 		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
 	}
 	t.next()
@@ -50,6 +53,8 @@ func (t *matrixPrinter) next() {
 	more := ""
 	if t.brief && describe.Grouped(t.m) {
 		more = "More: compare --brief=false. "
+	} else if describe.Grouped(t.m) {
+		more = "More: compare --format md. "
 	}
 	switch c := firstUnsafe(t.m); {
 	case c == nil || !t.m.Selected || t.m.Failed:
@@ -170,12 +175,16 @@ func (t *matrixPrinter) selection() {
 func (t *matrixPrinter) groups() {
 	const gap, label = 2, 26
 	grid := describe.GridOf(t.m, t.brief)
-	var widths []int
+	var widths, tight []int
 	for i := range grid.Columns {
-		widths = append(widths, headingWidth(grid, i)+gap)
+		longest := 0
 		for _, row := range grid.Rows {
-			widths[i] = max(widths[i], len(describe.Cell(t.m, row.Cells[i]))+gap)
+			longest = max(longest, len(describe.Cell(t.m, row.Cells[i])))
 		}
+		widths, tight = append(widths, max(headingWidth(grid, i), longest)+gap), append(tight, max(headingWidth(grid, i)+gap, longest+1))
+	}
+	if room := term.Width - label + gap; total(widths) > room && total(tight) <= room { // better than a second table
+		widths = tight
 	}
 	for from, to := 0, 0; from < len(widths); from = to {
 		header := prose.Pad(corner, label)
@@ -193,6 +202,13 @@ func (t *matrixPrinter) groups() {
 		}
 		t.add("")
 	}
+}
+
+func total(widths []int) (sum int) {
+	for _, w := range widths {
+		sum += w
+	}
+	return sum
 }
 
 // addViolations ends a row with the property of its first UNSAFE cell. Each cell

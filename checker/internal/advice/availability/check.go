@@ -218,7 +218,7 @@ func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *
 // limitations says what can still break a requirement that is met.
 func limitations(q report.Requirement) (all report.CaveatList) {
 	for _, risk := range cmp.Or(q.Outage, &report.OutageScope{}).Risks {
-		all = append(all, report.Caveat{Kind: report.CaveatUntested, Text: risk.String(), Advice: risk.Advice})
+		all = append(all, risk.Caveat())
 	}
 	if text := q.Availability.ProlongedText(); text != "" && q.Property == failsOver && q.Verdict == checker.Safe {
 		all = append(all, report.Caveat{Kind: report.CaveatPrecondition, Text: text})

@@ -72,10 +72,11 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 		return
 	}
 	r.Qualifier = r.Qualifier.And(c.restricted())
-	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.pitfalls(ctx, r.Result), c.conditions())
+	found := c.findPitfalls(ctx, r.Result)
+	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.warnings(found, true), c.conditions())
 	r.Caveats = r.CaveatList.Texts()
 	// Hazards are about safety, and starvation needs no fault.
-	if r.Vacuous = c.vacuity(r.Result, r.CaveatList); c.Asked.Fair {
+	if r.Vacuous = c.vacuity(r.Result, found.Unwritten != nil); c.Asked.Fair {
 		r.Vacuous = ""
 	} else if r.Vacuous != "" { // text has it in the headline
 		r.CaveatList = slices.Concat(labelled(report.CaveatVacuous, r.Vacuous), r.CaveatList)

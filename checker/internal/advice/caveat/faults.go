@@ -86,16 +86,19 @@ func Concerns(m *murphi.Model, text string) (kinds []string) {
 }
 
 // vacuity says why a SAFE result means little, or returns "". That is so if storage accepts
-// no write, or if the model marks covers as hazards and the search reached none of them,
-// unless the protocol itself prevented them.
-func (c check) vacuity(res *checker.Result, warnings report.CaveatList) string {
+// no write, if there is one client, or if the search reached none of the model's hazards. It is not
+// expected to reach one with all faults off, or if the protocol itself prevents them.
+func (c check) vacuity(res *checker.Result, unwritten bool) string {
 	accepting := roles.Rules(c.Model, "accept")
 	taken := func(r *syntax.Rule) bool {
 		return res.Proof != nil || r.Index >= len(res.Rules) || res.Rules[r.Index].Taken > 0
 	}
-	if c.Model.Annotated() && accepting != nil && !slices.ContainsFunc(accepting, taken) ||
-		slices.ContainsFunc(warnings, func(w report.Caveat) bool { return w.Fix == unwrittenFix }) {
+	if c.Model.Annotated() && accepting != nil && !slices.ContainsFunc(accepting, taken) || unwritten {
 		return report.NoWrite
+	} else if c.clients() == 1 {
+		return report.OneClient
+	} else if _, off := c.Faults(); len(c.Settings.Faults) == 0 && len(off) > 0 {
+		return ""
 	}
 	var missed []string
 	for _, h := range murphi.Hazards(c.Model, c.Settings) {
@@ -130,20 +133,14 @@ func (c check) missedCovers(res *checker.Result) report.CaveatList {
 	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))
 }
 
-// challenged reports whether a fault occurred while several parties competed.
+// challenged reports whether a fault occurred.
 func (c check) challenged(res *checker.Result) bool {
-	struck := false
 	for i, count := range res.Rules {
-		r := c.Model.Rules[i]
-		if count.Taken == 0 {
-			continue
+		if count.Taken > 0 && c.Model.Rules[i].Ann.Fault != nil {
+			return true
 		}
-		if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset && r.Params[0].Type.Size == 1 {
-			return false
-		}
-		struck = struck || r.Ann.Fault != nil
 	}
-	return struck
+	return false
 }
 
 // approximations says why a counterexample, which may be nil, could be a false alarm.

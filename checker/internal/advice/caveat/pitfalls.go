@@ -43,9 +43,13 @@ func AddRunTimeError(config *subject.Config, figures *report.Report, res *checke
 
 // pitfalls returns the caveats about likely mistakes in a user's model. res is nil for figures,
 // which claim safety up to their limits.
-func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.CaveatList) {
+func (c check) pitfalls(ctx context.Context, res *checker.Result) report.CaveatList {
+	return c.warnings(c.findPitfalls(ctx, res), res == nil || res.Verdict == checker.Safe)
+}
+
+func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Findings {
 	if c.Library {
-		return nil
+		return pitfall.Findings{}
 	}
 	if c.Asked.Timeout > 0 { // not every caller's context has it
 		var cancel context.CancelFunc
@@ -57,7 +61,10 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 		return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Kind == kind && q.Decision == checker.Violated })
 	}
 	stuck := !safe && violates("liveness") && !violates("run-time") // a step that fails is a dead end too
-	found := pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: c.Properties})
+	return pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: c.Properties})
+}
+
+func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatList) {
 	if found.Interrupted && safe {
 		const fix = "Allow more time with --timeout."
 		unfinished := report.Labelled(report.CaveatUntested, "the search for common mistakes in the model did not finish. "+fix)
@@ -107,10 +114,8 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) (all report.Ca
 	return all
 }
 
-const unwrittenFix = "Check its condition, such as the direction in which it compares tokens."
-
 func (c check) unwritten(delivery *syntax.Rule) report.Caveat {
-	return aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", unwrittenFix)
+	return aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", "Check its condition, such as the direction in which it compares tokens.")
 }
 
 func (c check) inert(x pitfall.Inert) report.Caveat {

@@ -22,7 +22,7 @@ func Scope(p *subject.Config, symmetry bool) *report.Report {
 	for _, k := range p.Model.Head.FaultKinds {
 		r.OwnFaults = subject.Merged(r.OwnFaults, map[string]string{k.Name: k.Help})
 	}
-	r.Config.Symmetry, r.Job = symmetry, job(p)
+	r.Config.Symmetry, r.Job, r.Clients = symmetry, job(p), check{p}.clients()
 	if text := (check{p}).restriction(); text != "" {
 		r.Assumptions = append(r.Assumptions, text)
 	}

@@ -2,8 +2,11 @@ package caveat
 
 import (
 	"fmt"
+	"slices"
 	"strconv"
 
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -21,6 +24,28 @@ func constant(m *syntax.Model, role string) int {
 func (c check) nodes() int {
 	n, _ := strconv.Atoi(c.Settings.Params[c.FlagOf("nodes")])
 	return n
+}
+
+// clients returns [report.Report.Clients]. Without a parameter, they are the members of the
+// scalarset whose steps acquire the lock, or else of the only one that has steps.
+func (c check) clients() int {
+	if c.Asked.Prove || !c.Model.Annotated() {
+		return 0
+	} else if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {
+		return n
+	}
+	for _, rules := range [][]*syntax.Rule{roles.Rules(c.Model, "acquire"), c.Model.Rules} {
+		var actors []*murphi.Type
+		for _, r := range rules {
+			if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset {
+				actors = append(actors, r.Params[0].Type)
+			}
+		}
+		if actors = slices.Compact(actors); len(actors) == 1 {
+			return int(actors[0].Size)
+		}
+	}
+	return 0
 }
 
 // tokenBound says where the model's tokens end, or returns "" if they do not.

@@ -66,6 +66,12 @@ func (c *code) unjudged(checked []string) (all []Unjudged) {
 // idleDelivery returns the last rule that delivers a write to storage, if no state of the sample shows
 // the effect of one. Those effects are in storage, or in variables that only deliveries assign.
 func (g *graph) idleDelivery() (delivery *syntax.Rule) {
+	has := func(role string) bool {
+		return slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return g.is(r, role) })
+	}
+	if has("accept") && has("reject") { // the search shows which of them fires, even if a write leaves no trace
+		return nil
+	}
 	effects := variables{}
 	for _, r := range g.model.Rules {
 		if g.delivers(r) && g.changesData(r) {

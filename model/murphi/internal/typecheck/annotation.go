@@ -137,6 +137,9 @@ func (c *checker) faultKindAnnotations() {
 }
 
 func (c *checker) concernsAnnotations() {
+	for _, a := range c.model.Head.Exemptions {
+		c.knownFault(a, a.Kind)
+	}
 	for _, a := range c.model.Head.Restrictions {
 		for _, kind := range a.Kinds {
 			c.knownFault(a, kind)

@@ -1,0 +1,205 @@
+package cli
+
+import (
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"math/rand/v2"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+func pick[T any](r *rand.Rand, from ...T) T { return from[r.IntN(len(from))] }
+
+// drawSetting returns a flag from the table of settings, with a value of its kind.
+func drawSetting(r *rand.Rand) string {
+	s := pick(r, request.Of(request.Table)...)
+	switch s.Kind() {
+	case request.Switch:
+		return "--" + s.Flag + "=" + pick(r, "true", "true", "false")
+	case request.Word:
+		return "--" + s.Flag + "=" + pick(r, s.Words...)
+	case request.Number:
+		return fmt.Sprintf("--%s=%d", s.Flag, min(s.Max, s.Min+r.Int64N(5000)))
+	case request.List:
+		return "--" + s.Flag + "=" + pick(r, "no-stale-write", "all")
+	}
+	return "--" + s.Flag + "=" + pick(r, "1s", "50s")
+}
+
+// drawParameter returns one of a model's parameters or durations, with a value that it accepts.
+func drawParameter(r *rand.Rand, m *murphi.Model) string {
+	var flags []string
+	for _, p := range murphi.Params(m) {
+		if p.Values == nil {
+			p.Values = []string{"1", "2"}
+		}
+		flags = append(flags, "--"+p.Flag+"="+pick(r, p.Values...))
+	}
+	for _, d := range murphi.Durations(m) {
+		flags = append(flags, "--"+d.Flag+"="+pick(r, "1s", "50s"))
+	}
+	return pick(r, flags...)
+}
+
+var (
+	// No lock passes a gate without these.
+	jobFlags = []string{"--clients=5", "--workload=rmw", "--workload=two-resources", "--writes=2"}
+	// Without these, only a lock that withstands any pause does.
+	timeFlags = []string{"--ttl=20s", "--job-time=50s", "--hold=overruns", "--pause=1s", "--pause=50s"}
+)
+
+func TestRandomGatesAgreeWithCheck(t *testing.T) {
+	t.Chdir(t.TempDir())
+	run(t, "init", "--model", "row.murphi")
+	run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
+	run(t, "init", "--model", "book.murphi", "--from", "ttl")
+	outcomes := map[Exit]int{}
+	for seed := range effort.Pick(uint64(24), 200) {
+		r := rand.New(rand.NewPCG(seed, 1))
+		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
+		target, err := verify.Open(pick(r, columns...))
+		if err != nil {
+			t.Fatal(err)
+		}
+		var flags []string
+		for _, flag := range []string{pick(r, slices.Concat(jobFlags, timeFlags)...), drawSetting(r), drawParameter(r, target.Peek()), "--fencing=true"} {
+			name, _, _ := strings.Cut(flag, "=")
+			if r.IntN(2) == 0 && !slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, name+"=") }) {
+				flags = append(flags, flag)
+			}
+		}
+		faults := "--faults=" + pick(r, "none", "none", "pause", "pause", "pause,duplicate")
+		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
+			table := slices.Concat([]string{"compare"}, columns, flags, []string{faults})
+			t.Log(table)
+			exit := run(t, append(table, "--quiet", "--expect=safe")...).exit
+			if outcomes[exit]++; exit == ExitUnsafe {
+				requireOneHarm(t, table)
+			}
+			if exit != ExitOK {
+				return
+			}
+			if got := run(t, append(table, "--format=json", "--expect=no-data-loss")...); got.exit != ExitOK {
+				t.Errorf("it is safe, but no-data-loss gives %+v", got)
+			}
+			for _, column := range columns {
+				requireSafe(t, column, flags, faults)
+			}
+		})
+	}
+	if len(outcomes) != 4 {
+		t.Errorf("the tables do not have every outcome: %v", outcomes)
+	}
+}
+
+// requireSafe checks a column that has passed with every flag that check takes for it.
+func requireSafe(t *testing.T, column string, flags []string, faults string) {
+	t.Helper()
+	check := []string{"check", column, "--quiet"}
+	for _, flag := range flags {
+		switch {
+		case run(t, append(check, flag, "--max-depth=1")...).exit != ExitUsage:
+			check = append(check, flag)
+		case slices.Contains(jobFlags, flag):
+			t.Errorf("%s passes, although check refuses %s", column, flag)
+		case slices.Contains(timeFlags, flag):
+			faults = "--faults=pause"
+		}
+	}
+	if got := run(t, append(check, faults)...); got.exit != ExitOK {
+		t.Errorf("%s passes, but %v %s gives %+v", column, check, faults, got)
+	}
+}
+
+// requireOneHarm runs a table once for each format, because the format decides which searches run.
+func requireOneHarm(t *testing.T, table []string) {
+	t.Helper()
+	in := func(format string) string { return run(t, append(table, "--format="+format)...).out }
+	var want, inJSON []string
+	records, err := csv.NewReader(strings.NewReader(in("csv"))).ReadAll()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, record := range records {
+		if record[3] == "unsafe" {
+			want = append(want, record[5])
+		}
+	}
+	var matrix struct {
+		Rows []struct{ Cells []struct{ Property string } }
+	}
+	if err := json.Unmarshal([]byte(in("json")), &matrix); err != nil {
+		t.Fatal(err)
+	}
+	for _, row := range matrix.Rows {
+		for _, c := range row.Cells {
+			inJSON = append(inJSON, strings.Fields(c.Property)...)
+		}
+	}
+	if !slices.Equal(inJSON, want) {
+		t.Errorf("JSON has %v, but CSV %v", inJSON, want)
+	}
+	slices.Sort(want)
+	for format, pattern := range map[string]string{"md": `\*\* ([a-z-]+) \|`, "html": `<small>([a-z-]+)</small>`} {
+		var got []string
+		for _, match := range regexp.MustCompile(pattern).FindAllStringSubmatch(in(format), -1) {
+			got = append(got, match[1])
+		}
+		if slices.Sort(got); !slices.Equal(got, want) {
+			t.Errorf("%s has %v, but CSV %v", format, got, want)
+		}
+	}
+	text := in("text")
+	for _, harm := range want {
+		if !strings.Contains(text, harm) {
+			t.Errorf("the text lacks %s:\n%s", harm, text)
+		}
+	}
+}
+
+// Under each single fault, a copy has its original's cell, and passes the same gates.
+func TestCopiesGateAsTheirOriginals(t *testing.T) {
+	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(textbookNames(), name) })
+	if !everything {
+		names = effort.Pick([]string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
+	}
+	for _, name := range names {
+		t.Run(name, func(t *testing.T) {
+			t.Chdir(t.TempDir())
+			run(t, "init", "--model", "copy.murphi", "--from", name)
+			target, err := verify.Library(name)
+			if err != nil {
+				t.Fatal(err)
+			}
+			flags := []string{"--quiet"}
+			if flag := target.FlagOf("nodes"); flag != "" && target.Entry.Params[flag] == "" { // a table shrinks only the library's clusters
+				flags = append(flags, "--"+flag+"=3")
+			}
+			for _, fault := range append(target.FaultKinds(), "none") {
+				gates := func(model string) string {
+					table := append([]string{"compare", model, "--faults=" + fault}, flags...)
+					got := run(t, append(table, "--expect=safe", "--baseline="+model+".json", "--update-baseline")...)
+					stored, err := replacedBaseline(model+".json", true)
+					if stored == nil {
+						t.Fatalf("%v: %v %+v", table, err, got)
+					}
+					cell := stored.Checks[0] // no-data-loss follows from what it violates and what holds
+					return fmt.Sprint("status ", got.exit, ", ", cell.Cell, ", ", cell.Holds)
+				}
+				if got, want := gates("copy.murphi"), gates(name); got != want {
+					t.Errorf("%s: the copy has %s; want %s", fault, got, want)
+				}
+			}
+		})
+	}
+}
