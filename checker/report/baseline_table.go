@@ -62,9 +62,10 @@ func (b *Baseline) cellsFor(today []BaselineCheck) map[CellID]BaselineCheck {
 		return slices.Sorted(maps.Keys(names))
 	}
 	gone, added, moved := only(b.Checks, today), only(today, b.Checks), map[string]string{}
-	for _, name := range gone {
-		if now := closestPath(name, added); now != "" && closestPath(now, gone) == name {
-			moved[name] = now
+	for i := 0; i < len(gone); i++ {
+		if name, now := gone[i], closestPath(gone[i], added); now != "" && closestPath(now, gone) == name {
+			moved[name], added = now, slices.DeleteFunc(added, func(other string) bool { return other == now })
+			gone, i = slices.Delete(gone, i, i+1), -1 // an earlier name may now have its match
 		}
 	}
 	cells := map[CellID]BaselineCheck{}

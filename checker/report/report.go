@@ -33,6 +33,8 @@ type Report struct {
 	Phase string
 	// Clients is the number of clients that were checked, or 0 if it is unknown or any.
 	Clients int
+	// IdleFaults are the kinds that a SAFE says nothing about, because they never occurred.
+	IdleFaults []string
 	// DurationsUndecided says that an untimed SAFE may not hold with the requested durations.
 	DurationsUndecided bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.

@@ -33,7 +33,7 @@ func TestReadmeTable(t *testing.T) {
 			cell := "**data lost**"
 			if status == 0 {
 				_, status = runProgram(t, "check "+lock[1]+" --quiet --property grant-exclusion --faults "+row[1])
-				cell = map[int]string{0: "safe", 1: "2 holders, data safe"}[status]
+				cell = map[int]string{0: "safe", 1: "granted twice, data safe"}[status]
 			}
 			table += " " + cell + " |"
 			if status > 1 {

@@ -14,6 +14,7 @@ import (
 	"runtime"
 	"runtime/debug"
 	"slices"
+	"strings"
 	"sync"
 	"sync/atomic"
 	"time"
@@ -222,8 +223,8 @@ func uncovered(c *suite.Check, r *report.Report) string {
 		return "this job needs the property " + needed + ", which is not checked; select it"
 	}
 	listed := c.ListedFaults || slices.ContainsFunc(c.Settings, func(s suite.Setting) bool { return s.Name == "faults" && s.Text != "all" && s.Text != "default" })
-	if listed && (r.Qualifier.Mark == report.Untested || r.Qualifier.Mark == report.Partial) {
-		return r.Qualifier.Why
+	if listed && len(r.IdleFaults) > 0 {
+		return strings.Join(r.IdleFaults, ", ") + " never fired"
 	}
 	return ""
 }

@@ -23,7 +23,7 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 		t.Fatal(err)
 	}
 	cases := map[report.CaveatKind]struct{ protocol, faults, section, flag, value, text string }{
-		report.CaveatVacuous:      {"ttl", "pause", "params", "clients", "1", "the search never reached"},
+		report.CaveatVacuous:      {"ttl", "pause", "params", "clients", "1", report.OneClient},
 		report.CaveatUntested:     {model, "crash", "params", "size", "1", "crash never fired"},
 		report.CaveatRestricted:   {"etcd-recheck", "pause", "params", "clients", "2", "faults never hit a holder"},
 		report.CaveatIgnored:      {"ttl", "crash", "durations", "ttl", "5s", "5s has no effect"},

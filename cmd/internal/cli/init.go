@@ -70,7 +70,7 @@ func (a *app) initCommand() *cobra.Command {
 			case o.from != "":
 				return fmt.Errorf("--from needs the file to write: lockcheck init --model mine.murphi --from %s", phrase.Shell(o.from))
 			case len(args) > 2 && !isProtocol(args[1]) && !isList(args[1]):
-				return fmt.Errorf("init takes protocols and one file, not %s", strings.Join(args, " "))
+				return fmt.Errorf("init takes one protocol and one file, not %s", strings.Join(args, " "))
 			case gate != "" && len(args) > 0:
 				return refuseStreams(args[0], o.ConfigFiles)
 			}
@@ -203,7 +203,7 @@ func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
 }
 
 // allowCaveats exempts each SAFE check from the kinds of caveat that it has today, such
-// as a check without faults from being vacuous.
+// as a check of a fault from what the model leaves out.
 func (s *firstSuite) allowCaveats(ctx context.Context, t *verify.Target) error {
 	for i, c := range s.checks {
 		if c.verdict != checker.Safe.String() {

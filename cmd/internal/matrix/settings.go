@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"

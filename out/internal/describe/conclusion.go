@@ -210,6 +210,9 @@ func Assessments(m *report.Matrix, brief bool) (texts []string) {
 		}
 		texts = append(texts, prose.OneLine(text))
 	}
+	if len(all) == 1 && fixes.texts != nil {
+		return append([]string{"Fix: " + fixes.texts[0]}, reads.Sentences()...)
+	}
 	for _, text := range fixes.Sentences() {
 		texts = append(texts, "Fix for "+text)
 	}

@@ -30,14 +30,14 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	} else {
 		t.library()
 	}
-	if job := describe.Job(m); job != "" {
-		t.lines = append(t.lines, prose.Wrap(job, term.Width)...)
+	if job := describe.Job(m); job != "" { // a caption, so it goes before the table's blank line
+		t.lines = slices.Insert(t.lines, len(t.lines)-1, prose.Wrap(job, term.Width)...)
 	}
 	advice := describe.Assessments(m, t.brief)
 	for _, text := range advice {
 		t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
 	}
-	if len(advice) > 0 && !t.brief {
+	if len(advice) > 0 && !t.brief && !describe.Grouped(m) {
 		t.add("")
 	}
 	for _, note := range describe.MatrixNotes(m, t.brief || describe.Grouped(m)) {

@@ -60,10 +60,10 @@ func TestSafeIsMarkedByTheFaultsThatFired(t *testing.T) {
 	says(t, library("zkqueue"), "faults=clock-jump", "mark(n/a: ", "!never fired")
 }
 
-func TestSafeIsVacuousWithoutAFaultOrARival(t *testing.T) {
+func TestSafeIsVacuousWithoutARival(t *testing.T) {
 	const vacuous, missed = `never reached "danger"`, "never exercised: someone is down"
-	says(t, edited(small), "faults=none", vacuous, missed)
-	says(t, edited(small), "faults=crash clients=1", vacuous, "!"+missed)
+	says(t, edited(small), "faults=none", "!"+vacuous, missed)
+	says(t, edited(small), "faults=crash clients=1", "one client cannot race", "!"+missed)
 	says(t, edited(small, "--! fault loss", "--! role accept"), "faults=crash", report.NoWrite)
 	says(t, edited(small, `"danger" false`, `"danger" true`), "faults=none", "!"+vacuous)
 }

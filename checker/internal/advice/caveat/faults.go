@@ -38,7 +38,16 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	case reasons != nil && !fired:
 		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(reasons), "; ")}
 	}
+	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), c.waits)
 	return untested
+}
+
+// waits reports whether a fault takes effect only after a delay. If it never does, the durations
+// have made it harmless, as with a clock jump that is too small to end a lease.
+func (c check) waits(kind string) bool {
+	return c.Asked.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
+		return r.Ann.Fault != nil && r.Ann.Fault.Kind == kind && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
+	})
 }
 
 func neverFired(kinds []string) report.CaveatList {

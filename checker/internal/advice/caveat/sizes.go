@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -33,6 +34,8 @@ func (c check) clients() int {
 		return 0
 	} else if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {
 		return n
+	} else if murphi.Hazards(c.Model, c.Settings) == nil && !slices.ContainsFunc(c.Properties, words.LosesData) {
+		return 0 // it is not about a race, like the model of one holder's renewals
 	}
 	for _, rules := range [][]*syntax.Rule{roles.Rules(c.Model, "acquire"), c.Model.Rules} {
 		var actors []*murphi.Type
