@@ -96,7 +96,9 @@ Again: lockcheck check ttl --faults pause,delay
       <property name="depth" value="1"></property>
     </properties>
     <testcase name="whole check" classname="suite.yaml.own model" time="0.000"></testcase>
-    <testcase name="no-run-time-error" classname="suite.yaml.own model" time="0.000"></testcase>
+    <testcase name="no-run-time-error" classname="suite.yaml.own model" time="0.000">
+      <system-out><![CDATA[UNSAFE, as in the baseline: the model has a run-time error (no-run-time-error, after 2 steps, without any fault).]]></system-out>
+    </testcase>
     <system-out><![CDATA[warning: rule down is never taken, the baseline has it taken
 ]]></system-out>
     <system-err></system-err>

@@ -78,7 +78,11 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 			}
 			for _, output := range []string{input, soft, hard} {
 				args := strings.Fields(command + output)
-				if r := run(t, args...); r.exit != ExitUsage || !strings.Contains(r.err, input+" is an input and would be overwritten") {
+				want := input + " is an input and would be overwritten"
+				if strings.HasSuffix(command, "--update-baseline --baseline=") {
+					want = "will not replace " + output
+				}
+				if r := run(t, args...); r.exit != ExitUsage || !strings.Contains(r.err, want) {
 					t.Errorf("%s: exit %d: %s", args, r.exit, r.err)
 				}
 				unchanged(args...)

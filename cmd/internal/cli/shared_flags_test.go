@@ -165,7 +165,7 @@ func TestJobTimeIsTheWholeJob(t *testing.T) {
 	}
 }
 
-func TestOwnDurationsQualifyAnUntimedSafe(t *testing.T) {
+func TestOwnDurationsOverturnAnUntimedSafe(t *testing.T) {
 	starter := run(t, "init", "--model", "-", "--from", "heartbeat").out
 	check := func(model string, more ...string) ran {
 		return run(t, append([]string{"check", tempFileWith(t, "lock.murphi", model), "--faults", "crash", "--fail-on", "untested"}, more...)...)
@@ -177,8 +177,8 @@ func TestOwnDurationsQualifyAnUntimedSafe(t *testing.T) {
 		t.Errorf("a skew that is given: %v", got)
 	}
 	got := check(strings.Replace(starter, "SKEW 2s", "SKEW 25s", 1))
-	if got.exit != ExitIncomplete || !strings.HasPrefix(got.out, "SAFE") || !strings.Contains(got.out, "\nUNSAFE") {
-		t.Errorf("a skew that is the default needs both results and a caveat: %v", got)
+	if got.exit != ExitUnsafe || !strings.HasPrefix(got.out, "UNSAFE") {
+		t.Errorf("a skew that is the default: %v", got)
 	}
 }
 

@@ -29,8 +29,6 @@ func TestFollowingAWarning(t *testing.T) {
 		{heartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
 		{starterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))",
 			editCheck{Flags: "--faults delay", Violates: "no-stale-write"}},
-		{heartbeatFile, "add a partition to the condition of Heartbeat", "holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))",
-			editCheck{Flags: "--faults partition", Violates: "no-stale-write"}},
 		{heartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
 			editCheck{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},
 	} {
@@ -72,7 +70,7 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 		}, editCheck{Flags: "--pause 60s", Warns: "Deadline"}},
 		{"0.5.0/my-heartbeat.murphi", [][2]string{
 			{"begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); end; end;"},
-		}, editCheck{Flags: "--faults pause", Warns: "Resume"}},
+		}, editCheck{Flags: "--pause 60s", Warns: "Resume"}},
 		{"0.5.0/my-ttl.murphi", [][2]string{
 			{"writing, done }", "writing, done, flushing }"},
 			{"phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", `phase[c] := flushing; leased[c] := false; end;

@@ -108,15 +108,17 @@ func BenchmarkFourProtocols(b *testing.B) {
 // The search of all faults stops at the minor violation, long before the severe one.
 func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "m.murphi")
-	const model = `var n: 0..9; x, y: 0..400;
-		startstate n := 0; x := 0; y := 0; end;
+	const model = `var n: 0..9; x, y, z: 0..47;
+		startstate n := 0; x := 0; y := 0; z := 0; end;
 		rule "Pause" --! fault pause
 		  n < 9 ==> n := n + 1; end;
-		ruleset i: 1..400 do
+		ruleset i: 1..47 do
 		  rule "Lose" --! fault loss
 		    x = 0 ==> x := i; end;
 		  rule "Crash" --! fault crash
 		    y = 0 ==> y := i; end;
+		  rule "Crash again" --! fault crash
+		    z = 0 ==> z := i; end;
 		end;
 		--! severity 1
 		invariant "severe" n < 9;
@@ -126,7 +128,7 @@ func TestCombinedFaultsNameTheMostSevereViolation(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, infer := range []bool{false, true} {
-		for faults, want := range map[string]string{"": "severe", "loss,pause,crash": "severe", "all,loss,crash": "minor"} {
+		for faults, want := range map[string]string{"": "severe", "loss,pause,crash": "severe", "none,loss,crash": "minor"} {
 			table := layOut(t, Request{Protocols: []string{file}, Request: verify.Request{Faults: faults}})
 			b := batch.New(&table.Suite, batch.Options{Infer: infer, Jobs: 4})
 			if err := table.Run(t.Context(), b, func(int) {}); err != nil {

@@ -169,7 +169,7 @@
     - {flags: --faults partition=1 --timing bounded --ttl 32s}
 
 - name: add a partition to the condition of Heartbeat
-  why: Expire does not know of it, and an overdue heartbeat succeeds as soon as it ends. Each SAFE must say so.
+  why: Expire does not know of it, and an overdue heartbeat succeeds as soon as it ends. The durations show the first, and a SAFE must state the second.
   replace:
     - ["renews(c) & !paused[c] ==>", "renews(c) & !paused[c] & !isolated[c] ==>"]
     - ["  stale: boolean;", "  isolated: array [client] of boolean;\n  stale: boolean;"]
@@ -182,7 +182,7 @@
           isolated[c] ==> begin isolated[c] := false; end;
         rule "Crash"
   checks:
-    - {flags: --faults partition, warns: Expire}
+    - {flags: --faults partition, violates: no-stale-write}
     - {flags: --faults partition=1 --timing bounded, warns: Heartbeat}
     - {flags: --faults partition=1 --timing bounded --ttl 20s, violates: no-stale-write}
 

@@ -65,7 +65,9 @@ func TestSafeIsVacuousWithoutARival(t *testing.T) {
 	says(t, edited(small), "faults=none", "!"+vacuous, missed)
 	says(t, edited(small), "faults=crash clients=1", "one client cannot race", "!"+missed)
 	says(t, edited(small, "--! fault loss", "--! role accept"), "faults=crash", report.NoWrite)
-	says(t, edited(small, `"danger" false`, `"danger" true`), "faults=none", "!"+vacuous)
+	faultless := []string{"--! fault crash", "", "--! fault loss", ""}
+	says(t, edited(small, faultless...), "faults=none", vacuous)
+	says(t, edited(small, append(faultless, `"danger" false`, `"danger" true`)...), "faults=none", "!"+vacuous)
 }
 
 func TestQuorumNoteCountsTheNodesThatMayBeDown(t *testing.T) {

@@ -34,8 +34,8 @@ func (c check) clients() int {
 		return 0
 	} else if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {
 		return n
-	} else if murphi.Hazards(c.Model, c.Settings) == nil && !slices.ContainsFunc(c.Properties, words.LosesData) {
-		return 0 // it is not about a race, like the model of one holder's renewals
+	} else if !slices.ContainsFunc(c.Properties, words.LosesData) {
+		return 0 // it need not be about a race: a model of renewals has one holder
 	}
 	for _, rules := range [][]*syntax.Rule{roles.Rules(c.Model, "acquire"), c.Model.Rules} {
 		var actors []*murphi.Type

@@ -147,7 +147,7 @@ export function withProtocol(state, catalog, name) {
   return timed ? withSchedule(next, { stop: state.stop, for: state.for, timing: 'bounded' }) : { ...next, for: state.for };
 }
 
-/** A queue without a pause. Its check allows a crash, because without any fault SAFE would be vacuous. */
+/** A queue without a pause. Its check allows a crash, so that its SAFE covers a fault. */
 export const unpaused = { stop: 'none', faults: 'crash=1', timing: 'any', step: null };
 
 /** The state in which a tab first opens. @param {Catalog} catalog @returns {State} */
