@@ -70,7 +70,7 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 		}, editCheck{Flags: "--pause 60s", Warns: "Deadline"}},
 		{"0.5.0/my-heartbeat.murphi", [][2]string{
 			{"begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); end; end;"},
-		}, editCheck{Flags: "--pause 60s", Warns: "Resume"}},
+		}, editCheck{Flags: "--fencing --faults pause", Warns: "Resume"}},
 		{"0.5.0/my-ttl.murphi", [][2]string{
 			{"writing, done }", "writing, done, flushing }"},
 			{"phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", `phase[c] := flushing; leased[c] := false; end;
