@@ -35,6 +35,9 @@ func Check(m *syntax.Model, opt CheckOptions) syntax.Diagnostics {
 // checkPresets checks the parameter values of variants, repairs and restrictions.
 func checkPresets(m *syntax.Model, r *diag.Reporter) {
 	infos, durations := Params(m), Durations(m)
+	for _, d := range m.Head.Unset {
+		durations = append(durations, DurationInfo{d.Flag(), d, TimeSpan})
+	}
 	check := func(at syntax.Node, what string, params []syntax.ParamValue) {
 		given := map[string]bool{}
 		for _, pv := range params {

@@ -133,6 +133,9 @@ func checkParam(infos []ParamInfo, durations []DurationInfo, flag, value string)
 		}
 		for _, d := range durations {
 			if d.Flag == flag {
+				if value == syntax.Never && d.Ann.Optional() {
+					return "", ""
+				}
 				if _, problem, hint = d.parse(value); problem != "" && d.formula(value, durations) != nil {
 					return "", ""
 				}
@@ -178,7 +181,9 @@ func Configure(m *syntax.Model, cfg Config) (Settings, syntax.Diagnostics) {
 	params := c.withVariant(cfg)
 	c.setParams(params)
 	if !c.diags.HasErrors() {
-		c.setDurations(c.applyFormulas(params))
+		params = c.applyFormulas(params)
+		c.removeUnset(params)
+		c.setDurations(params)
 	}
 	c.setTiming(cfg.Bounded)
 	c.setFaults(cfg.Faults)

@@ -87,6 +87,11 @@ func (t *timing) visit(d *syntax.DurationAnn, chain []string) {
 		t.dims[d.Name] = TimeSpan
 		return
 	}
+	if d.Optional() {
+		t.order, t.dims[d.Name] = append(t.order, d), TimeSpan
+		return
+	}
+	t.rejectOptional(d.Default)
 	d.Default.Leaves(func(b *syntax.Bound) {
 		if on := t.decls[b.Name()]; on != nil {
 			t.visit(on, append(slices.Clip(chain), d.Name))
@@ -135,6 +140,7 @@ func checkDurations(m *syntax.Model) syntax.Diagnostics {
 	for _, a := range m.Head.Takeovers {
 		if a.Within != nil {
 			t.isTime(a.Within, "the latest takeover")
+			t.rejectOptional(a.Within)
 		}
 	}
 	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
@@ -231,9 +237,14 @@ func (t *timing) about(err *boundError, bounds ...*syntax.Bound) *DurationError 
 // checks what must hold of them. The model has no other faults.
 func (t *timing) settle(given map[string]*big.Rat) (*settled, *DurationError) {
 	s := &settled{map[string]*big.Rat{}, map[*syntax.DelayAnn]Delay{}}
+	var unset unsetDurations
 	for _, d := range t.order {
 		if v := given[d.Name]; v != nil {
 			s.values[d.Name] = v
+			continue
+		}
+		if d.Optional() {
+			unset = append(unset, d.Name)
 			continue
 		}
 		v, err := evalBound(d.Default, s.values)
@@ -247,13 +258,16 @@ func (t *timing) settle(given map[string]*big.Rat) (*settled, *DurationError) {
 		s.values[d.Name] = v
 	}
 	for _, r := range t.model.Head.Requires {
+		if unset.in(r.X, r.Y) {
+			continue
+		}
 		if err := t.required(r, s.values); err != nil && !r.Soft {
 			return nil, err
 		}
 	}
 	var failure *DurationError
 	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-		if d := r.Ann.Delay; d != nil && failure == nil {
+		if d := r.Ann.Delay; d != nil && failure == nil && !unset.in(d.Earliest, d.Latest) {
 			var err *boundError
 			if s.delays[d], err = resolveDelay(d, r, s.values); err != nil {
 				failure = t.about(err, d.Earliest, d.Latest)

@@ -230,7 +230,11 @@ func (s *annScanner) duration(_ *annTarget, off int) {
 	if s.isString() {
 		s.fail("a default value for "+d.Name, "for example 30s, 1% or TTL/3")
 	}
-	d.Default = s.bound("the default of "+d.Name, `"`)
+	if s.keyword(Never) {
+		d.Default = &Bound{Span: s.spanFrom(off), Text: Never}
+	} else {
+		d.Default = s.bound("the default of "+d.Name, `"`)
+	}
 	if !s.isString() {
 		s.fail("a help text in double quotes", fmt.Sprintf("write `duration %s %s \"what it is\"`", d.Name, d.Default))
 	}

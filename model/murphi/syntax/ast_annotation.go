@@ -29,6 +29,9 @@ type Head struct {
 	Repairs        []*RepairAnn
 	FaultKinds     []*FaultKindAnn
 
+	// Unset holds the optional durations that configuring has removed from Durations.
+	Unset []*DurationAnn
+
 	Takeovers []*TakeoverAnn // of those about one way to stop, the last counts
 }
 
@@ -133,6 +136,13 @@ type DurationAnn struct {
 	Help    string
 	Role    string // from a trailing `role NAME`
 }
+
+// Never is the value of an optional duration that is not set.
+const Never = "never"
+
+// Optional reports whether the default is [Never]. A check that does not set such a duration has
+// neither it nor the rules whose delays use it.
+func (d *DurationAnn) Optional() bool { return d.Default.Text == Never }
 
 // Flag returns the name by which users set the duration: max-pause for MAX_PAUSE.
 func (d *DurationAnn) Flag() string { return strings.ReplaceAll(strings.ToLower(d.Name), "_", "-") }

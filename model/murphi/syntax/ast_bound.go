@@ -17,7 +17,7 @@ type Bound struct {
 
 // Name returns the name of the duration that a leaf stands for, or "".
 func (b *Bound) Name() string {
-	if b.X == nil && !isDigit(b.Text[0]) {
+	if b.X == nil && !isDigit(b.Text[0]) && b.Text != Never {
 		return b.Text
 	}
 	return ""
