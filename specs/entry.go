@@ -122,7 +122,7 @@ type Exemption struct {
 	// write, but it can cut off the holder like a partition.
 	ActsAs string `yaml:"acts-as"`
 	// Unless holds parameters with which the reason is false. It is needed only if
-	// the spec has no rule for the fault; otherwise the search shows it.
+	// no rule for the fault fires with them; otherwise the search shows it.
 	Unless map[string]string `yaml:"unless"`
 }
 

@@ -29,6 +29,12 @@ var formulas = []formula{
 		func(s seconds) bool { return 2*s["max-pause"] >= s["ttl"]-s["renew"] }},
 	{"ttl", "renewal=checked", "delay=1", "", "ttl=2..6 renew=1..5 max-delay=0..6", true,
 		func(s seconds) bool { return s["max-delay"] >= s["ttl"]-s["renew"] }},
+	// A job that ends before its first renewal has the rest of the lease for a pause.
+	{"ttl", "renewal=checked job-time=1s", "pause=1", "", "ttl=5..6 renew=3..4 job-time=1..2 max-pause=0..7", false,
+		func(s seconds) bool { return s["max-pause"]+s["job-time"] >= s["ttl"] }},
+	// No lease makes up for a write timeout.
+	{"ttl", "write-timeout=1s", "delay=1", "", "write-timeout=2..4 travel=0..1 max-delay=0..5", true,
+		func(s seconds) bool { return s["max-delay"]+s["travel"] >= s["write-timeout"] }},
 	// A renewal that is lost is made up for by the next.
 	{"ttl", "renewal=checked", "loss=1", "", "ttl=2..9 renew=1..8", false,
 		func(s seconds) bool { return 2*s["renew"] >= s["ttl"] }},
@@ -72,6 +78,9 @@ var formulas = []formula{
 		func(s seconds) bool { return s["max-pause"] >= s["session-timeout"]-s["renew"] }},
 	{"zkqueue", "", "pause=2", "", "session-timeout=2..6 renew=1..5 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["session-timeout"]-s["renew"] }},
+	// The server shortens the session.
+	{"zkqueue", "session-timeout=20s", "pause=1", "", "max-session-timeout=3..6 renew=1..2 max-pause=0..6", false,
+		func(s seconds) bool { return s["max-pause"] >= s["max-session-timeout"]-s["renew"] }},
 	{"zkqueue", "", "delay=1", "", "session-timeout=2..6 renew=1..5 max-delay=0..6", false,
 		func(s seconds) bool { return s["max-delay"] >= s["session-timeout"]-s["renew"] }},
 	{"zkqueue", "", "loss=1", "", "session-timeout=2..9 renew=1..8", false,

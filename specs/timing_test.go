@@ -38,7 +38,7 @@ func TestFormulas(t *testing.T) {
 	name := func(f formula) string {
 		return strings.TrimSpace(strings.Join([]string{f.spec, f.params, f.faults, f.property}, " "))
 	}
-	for _, f := range effort.Rows(t, formulas, name, "ttl renew=0.5s pause=1", "ttl renew=0.5s max-pause=0s delay=1") {
+	for _, f := range effort.Rows(t, formulas, name, "ttl renew=0.5s pause=1", "ttl renew=0.5s max-pause=0s delay=1", "zkqueue session-timeout=20s pause=1") {
 		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			f.check(t)

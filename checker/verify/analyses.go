@@ -201,6 +201,9 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	if err = cmp.Or(err, tableErr); err != nil {
 		return nil, err
 	}
+	if table.Request.Timed && (kinds == nil || slices.Contains(kinds, "delay")) {
+		caveat.NoteDelayLimit(table.config(), e.Report)
+	}
 	if e.Report.Renewal, e.Report.Exposure = caveat.Renewal(table.config()), effects; p.Target.Entry != nil {
 		return e, nil
 	}

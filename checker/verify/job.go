@@ -36,8 +36,12 @@ func (p *Plan) LeaseAndJobTime() (lease, job string) {
 // declaration or nil. As a duration it gets limits and advice like any other, and it stays
 // the same in a derived check whose job has more steps.
 func (p *Plan) declareJobTime() *syntax.DurationAnn {
-	if _, given := p.recipe.Params[subject.JobTimeFlag]; !given {
+	if value, given := p.recipe.Params[subject.JobTimeFlag]; !given || value == syntax.Never {
 		return nil
+	}
+	if own := declaration(p.Model, subject.JobTimeFlag); own != nil && own.Optional() {
+		own.Default = syntax.ParseBound("0s") // so that the work time may follow it
+		return own
 	}
 	if flag, _ := p.Target.Option(subject.JobTimeFlag); flag == "" || declaration(p.Model, flag) != nil {
 		return nil
@@ -53,6 +57,9 @@ func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 	m, value := p.Model, p.recipe.Params[subject.JobTimeFlag]
 	work, steps := declaration(m, subject.FlagOf(m, "work")), subject.JobSteps(m)
 	if work == nil || steps == 0 {
+		if relevance.Uses(p.config(), job.Flag()) { // the model has a rule that ends the job
+			job.Role = "work"
+		}
 		return nil
 	}
 	if p.config().Given(work.Flag()) {

@@ -171,6 +171,9 @@ func (p *Plan) resolve() error {
 		return err
 	}
 	p.applyOverrun(params)
+	if !req.Timed && params[subject.WriteTimeoutFlag] != "" { // without timing, any delay can outlast it
+		p.used = append(p.used, subject.WriteTimeoutFlag)
+	}
 	faults, err := p.faults()
 	if err != nil {
 		return &RequestError{"faults", req.Faults, fmt.Errorf("--faults: %w", phrase.UnknownFault(req.Faults, err))}
@@ -275,7 +278,7 @@ func (p *Plan) params() (map[string]string, error) {
 			delete(defaults, flag)
 		}
 	}
-	if given[subject.JobTimeFlag] != "" { // it replaces a product's work time
+	if job := given[subject.JobTimeFlag]; job != "" && job != syntax.Never { // it replaces a product's work time
 		delete(defaults, p.Target.FlagOf("work"))
 	}
 	if p.Request.NoFencing {

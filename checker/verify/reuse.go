@@ -115,12 +115,13 @@ func (p *Plan) fits(donor *Plan, otherFaults bool) bool {
 }
 
 // structure returns the recipe's parameters without the durations that are plain values.
-// A formula stays, because Configure writes it into the model.
+// A formula stays, because Configure writes it into the model. So does an optional duration,
+// because it adds rules.
 func (p *Plan) structure() map[string]string {
 	if p.structural == nil {
 		p.structural = subject.Merged(p.recipe.Params, nil)
 		for _, d := range murphi.Durations(p.Target.Peek()) {
-			if text, given := p.structural[d.Flag]; given {
+			if text, given := p.structural[d.Flag]; given && !d.Ann.Optional() {
 				if _, err := d.Parse(text); err == nil {
 					delete(p.structural, d.Flag)
 				}

@@ -60,3 +60,33 @@ func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 	noError(t, os.WriteFile("part/properties.murphi", append(text, "-- edited\n"...), 0o644))
 	expect(fenced, 1, "mutual-exclusion is violated")
 }
+
+// A stored model may have any name that the parts have gained since its release.
+func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
+	specs, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	noError(t, err)
+	text, err := fs.ReadFile(specs, "ttl.murphi")
+	noError(t, err)
+	noError(t, specs.Close())
+	check := func(own string) (states int64, warnings int) {
+		p, err := verify.FromText("mine.murphi", string(text)+own).Plan(verify.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
+		noError(t, err)
+		r, err := p.Check(t.Context())
+		noError(t, err)
+		if p.Warnings != nil {
+			warnings = len(p.Warnings.Diagnostics)
+		}
+		return r.Result.States, warnings
+	}
+	want, _ := check("")
+	got, warnings := check(`
+--! duration WRITE_TIMEOUT 5s "mine"
+const compares_equal: 1; GUARD_COMPARES: false;
+type mine: enum { accepts_loose };
+function compare_owner(a, b: client): boolean; begin return a = b; end;
+invariant "no-reverted-write" forall c: client do compare_owner(c, c) end;
+`)
+	if got != want || warnings != 5 {
+		t.Errorf("%d states and %d warnings, want %d and 5", got, warnings, want)
+	}
+}

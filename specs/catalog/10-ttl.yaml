@@ -275,6 +275,10 @@ caveats:
     when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
     assumes: the token is issued only while the lock is yours
     text: This lock has none; a bare INCR is --token second-command.
+  - &own-renewal
+    kind: precondition
+    when: {renewal: checked|unchecked, guard: none}
+    assumes: your own code renews the lease (--renew), as the client does not
 ---
 name: redisson
 base: ttl-watchdog
@@ -419,6 +423,7 @@ run-against: redis-py 8.2.1
 verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds the token passed to acquire(); a bare INCR is unsafe."
 caveats:
+  - *own-renewal
   - *no-token
 limits:
   - {flag: ttl, min: 1ms, refused: "0 means that the lock never expires; for such a lock, check row-lease --expiry never"}
@@ -443,6 +448,7 @@ run-against: redislock 0.10.0
 verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds Lock.Token(); a bare INCR is unsafe."
 caveats:
+  - *own-renewal
   - *no-token
 ---
 name: redis-semaphore
@@ -489,6 +495,7 @@ language: python
 verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds $lock->owner(); a bare INCR is unsafe."
 caveats:
+  - *own-renewal
   - *one-object
   - *no-token
 limits:
@@ -509,6 +516,7 @@ language: python
 verdict: unsafe
 token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 caveats:
+  - *own-renewal
   - *one-object
   - *no-token
 takeover:
@@ -533,15 +541,16 @@ notes:
 versions: python-etcd3 0.12
 prevention: {reap: null}
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: etcd-io/etcd server/lease/lease.go}
-  restart: {reason: etcd keeps the lease and the holder has no renewal to miss, source: etcd-io/etcd server/lease/lessor.go}
-  failover: {reason: etcd keeps the lease and the holder has no renewal to miss, source: etcd-io/etcd server/etcdserver/v3_server.go}
-  stale-leader: {reason: etcd confirms its leadership from 3.4.31 and 3.5.13, source: etcd-io/etcd server/etcdserver/server.go}
+  clock-jump: {reason: the server's expiry uses a monotonic clock, source: etcd-io/etcd server/lease/lease.go}
+  restart: {reason: etcd keeps the lease and the holder has no renewal to miss, source: etcd-io/etcd server/lease/lessor.go, unless: &renewed {renewal: checked}}
+  failover: {reason: etcd keeps the lease and the holder has no renewal to miss, source: etcd-io/etcd server/etcdserver/v3_server.go, unless: *renewed}
+  stale-leader: {reason: a replaced leader has no renewal to miss, source: etcd-io/etcd server/lease/lessor.go, unless: *renewed}
   renewal-stops: {reason: nothing renews the lock in the background, source: kragniz/python-etcd3 etcd3/locks.py}
 verdict: unsafe
 recipe: version-check
 language: python
 token: Get lock.key once and, if its value is lock.uuid, use its create_revision as the token.
 caveats:
+  - *own-renewal
   - *one-object
   - {kind: assumed, when: {acquire-error: fails}, assumes: you check the result of acquire(), text: "The with statement does not, and runs its body without the lock after 10s."}

@@ -6,8 +6,6 @@ backend: Chubby
 products: ["Chubby"]
 params: {renewal: checked}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
-not-applicable:
-  stale-leader: {reason: a master rejects calls from an earlier epoch, source: "Burrows 2006, section 2.9"}
 restricted-by:
   - {params: {lock-delay: hold}, text: the lock-delay outlasts every pause, untimed: true}
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
@@ -128,8 +126,7 @@ sources:
   detection: hashicorp/memberlist config.go
 omit: [own-lease, grace]
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
-  stale-leader: null
+  clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
 recipe: consul-go
 verdict: unsafe
@@ -162,8 +159,7 @@ sources:
   detection: hashicorp/memberlist config.go
 omit: [own-lease, grace]
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
-  stale-leader: null
+  clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
 recipe: consul-go
 verdict: safe
@@ -196,8 +192,7 @@ sources:
 omit: [own-lease, grace]
 faults: pause
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
-  stale-leader: null
+  clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
 verdict: unsafe
 repairs:

@@ -8,8 +8,7 @@ notes: ["The Go client sends a keep-alive up to 500 ms late. The product etcd-go
 durations: {ttl: 60s}
 sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: etcd-io/etcd server/lease/lease.go}
-  stale-leader: {reason: etcd confirms its leadership from 3.4.31 and 3.5.13, source: etcd-io/etcd server/etcdserver/server.go}
+  clock-jump: {reason: "the server's expiry uses a monotonic clock; a jump of the client's clock is not modelled, and can cost jetcd its lease", source: etcd-io/etcd server/lease/lease.go}
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 verdict: unsafe
@@ -19,7 +18,6 @@ repairs:
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction"}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
-  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
   - {params: {release: by-revision}, title: the delete compares the key's revision}
 takeover:
   # etcd grants at least 2s, and looks for expired leases every 500ms.
@@ -50,7 +48,6 @@ weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-false-start]}
   - {params: {exit: leaves}, title: keep-alives continue after the client exits, violated: [recoverable]}
-  - {params: {leader-check: never}, title: a deposed leader revokes leases, faults: stale-leader, violated: [grant-exclusion]}
   - {params: {session: kept}, title: one session per client, faults: delay, violated: [grant-exclusion, no-false-start, no-wrong-release]}
 ---
 name: etcd-in-store
@@ -68,12 +65,10 @@ repairs:
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
   - {params: {recheck: "yes"}, title: a waiter checks that its own key still exists}
   - {params: {session: fresh}, title: use one session per attempt}
-  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-false-start]}
   - {params: {exit: leaves}, title: keep-alives continue after the client exits, violated: [recoverable]}
-  - {params: {leader-check: never}, title: a deposed leader revokes leases, faults: stale-leader, violated: [grant-exclusion, no-wrong-refusal]}
   - {params: {session: kept}, title: one session per client, faults: delay, violated: [grant-exclusion, no-wrong-refusal, no-false-start, no-wrong-release]}
 ---
 name: etcd-no-recheck
@@ -105,8 +100,6 @@ not-modelled: [duplicate]
 restriction: faults never hit a holder
 verdict: safe
 assumes: {that: faults hit only waiting clients, unless: {hits: anyone}}
-repairs:
-  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
 weakened:
   - {params: {recheck: "no"}, title: a waiter does not check its own key, violated: [no-stale-write, no-false-start]}
   - {params: {hits: anyone}, title: faults hit holders too, violated: [no-stale-write]}
@@ -118,15 +111,13 @@ title: etcd with a deposed leader still serving
 keywords: [split brain, two leaders]
 family: queue
 backend: etcd
-products: ["etcd servers before 3.4.31 and 3.5.13"]
-params: {leader-check: never}
+products: ["etcd servers, seen up to 3.7.3"]
 durations: {ttl: 60s}
 sources: {ttl: etcd-io/etcd client/v3/concurrency/session.go}
 faults: stale-leader
-not-applicable: {stale-leader: null}
 verdict: unsafe
 repairs:
-  - {params: {leader-check: always}, title: a server confirms its leadership before it revokes or renews}
+  - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
 ---
 name: etcd-shared-session
 spec: etcd.murphi
@@ -202,7 +193,7 @@ sources:
   poll: etcd-io/etcd client/v3/lease.go
 notes:
   - "No 3.4 release rechecks its key after waiting: --recheck no."
-  - "With a server before 3.4.31 or 3.5.13, a deposed leader can revoke a live lease: --leader-check never."
+  - "A leader that stalls and is replaced can revoke healthy leases when it resumes, even in 3.7.3: --faults stale-leader."
   - "The client does not resend a transaction or delete that may have reached the server."
   - "If you reuse a Session after a failed Unlock: --session kept."
 versions: etcd client 3.5 to 3.7, server from 3.5.13
@@ -224,7 +215,7 @@ sources:
   renew: etcd-io/etcd client/v3/lease.go
   poll: etcd-io/etcd client/v3/lease.go
 notes:
-  - "With a server before 3.4.31 or 3.5.13, a deposed leader can revoke a live lease: --leader-check never."
+  - "A leader that stalls and is replaced can revoke healthy leases when it resumes, even in 3.7.3: --faults stale-leader."
   - "The client does not resend a transaction or delete that may have reached the server."
 versions: etcd from 3.5.13
 verdict: unsafe

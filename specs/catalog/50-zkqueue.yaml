@@ -6,7 +6,7 @@ backend: ZooKeeper
 products: ["ZooKeeper lock recipe"]
 durations: {session-timeout: 40s}
 not-applicable:
-  clock-jump: {reason: expiry uses a monotonic clock, source: apache/zookeeper ExpiryQueue.java}
+  clock-jump: {reason: the server's expiry uses a monotonic clock; a jump of the client's clock is not modelled, source: apache/zookeeper ExpiryQueue.java}
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 verdict: unsafe

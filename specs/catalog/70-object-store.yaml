@@ -12,6 +12,8 @@ not-applicable:
   renewal-stops: {reason: the lock is never renewed, source: *file, unless: {takeover: expired}}
 verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
+caveats:
+  - {kind: precondition, when: {takeover: expired, guard: none}, assumes: "your own code renews the lease (--renew), as the SDK does not"}
 repairs:
   - {params: {takeover: expired, guard: reject-lower}, title: take over expired locks and fence the writes}
   - {params: {guard: reject-lower}, title: "storage checks a counter in the lock object, which a release marks as free instead of deleting"}

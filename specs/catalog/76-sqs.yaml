@@ -17,6 +17,7 @@ repairs:
   - {params: {handler: idempotent}, title: "store the message ID under a unique key, in the same transaction as the effect"}
   - {params: {extend: from-receipt}, title: "call ChangeMessageVisibility at every half of the timeout, for buffered and running messages"}
 caveats:
+  - {kind: precondition, when: {handler: plain}, unless: {extend: "off"}, assumes: "your own code calls ChangeMessageVisibility, as the SDK does not"}
   - {kind: assumed, when: {handler: plain}, assumes: "SQS delivers no copy of its own, which a standard queue may do: --faults duplicate"}
 takeover:
   waits:

@@ -125,7 +125,7 @@ chubby-quiesce:
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 12, states: 7680, transitions: 32707, depth: 41}
   - {faults: stale-leader, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 13366, transitions: 94059, depth: 37, seconds: 0.2, unreached: [two believers, a late write is attempted, a write is refused]}
-  - {params: {writes: "2"}, verdict: safe, states: 36150, transitions: 258375, depth: 42, unreached: [two believers, a late write is attempted, a write is refused]}
+  - {params: {writes: "2"}, verdict: safe, states: 53468, transitions: 382376, depth: 43, unreached: [two believers, a late write is attempted, a write is refused]}
 
 consul:
   - {faults: none, verdict: safe, states: 32, transitions: 84, depth: 13, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

@@ -11,11 +11,11 @@ etcd:
   - {faults: restart, verdict: unsafe, violated: [no-stale-write], length: 12, states: 4749, transitions: 19099, depth: 37}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write], length: 12, states: 4749, transitions: 19099, depth: 37}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 1110, transitions: 2923, depth: 32}
-  - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 11, states: 3411, transitions: 12256, depth: 34}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: unsafe, violated: [no-stale-write], length: 12, states: 12574, transitions: 74565, depth: 36, seconds: 0.1}
   - {faults: stale-leader, params: {leader-check: on-revoke}, verdict: unsafe, violated: [no-stale-write], length: 12, states: 873, transitions: 3141, depth: 34, note: "a keep-alive answered by a deposed leader prolongs nothing"}
-  - {faults: stale-leader, params: {leader-check: never}, verdict: unsafe, violated: [no-stale-write, grant-exclusion], length: 11, states: 3411, transitions: 12256, depth: 34, note: "and a deposed leader ends leases that are good"}
+  - {faults: stale-leader, params: {leader-check: always}, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {params: {guard: token-owner}, verdict: safe, states: 10572, transitions: 63535, depth: 26}
   - {params: {guard: reject-lower-or-equal}, verdict: safe, states: 7818, transitions: 46773, depth: 26}
   - {params: {guard: token-sequence}, verdict: safe, states: 7818, transitions: 46773, depth: 26}
@@ -46,7 +46,7 @@ etcd-fencing:
   - {faults: restart, verdict: safe, states: 2866, transitions: 11542, depth: 28}
   - {faults: failover, verdict: safe, states: 2866, transitions: 11542, depth: 28}
   - {faults: reap, verdict: safe, states: 669, transitions: 1757, depth: 22}
-  - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion], length: 5, states: 2055, transitions: 7380, depth: 22}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 7818, transitions: 46773, depth: 26, seconds: 0.1}
   - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 89606, transitions: 972745, depth: 28, note: "every kind at once but duplicate and stale-leader"}
@@ -72,7 +72,7 @@ etcd-in-store:
   - {faults: restart, verdict: safe, states: 3044, transitions: 12554, depth: 26}
   - {faults: failover, verdict: safe, states: 3044, transitions: 12554, depth: 26}
   - {faults: reap, verdict: safe, states: 715, transitions: 1929, depth: 22}
-  - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 5, states: 3486, transitions: 12452, depth: 30}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 7908, transitions: 47330, depth: 25, seconds: 0.1}
   - {faults: "pause,crash,delay,partition,reap", verdict: safe, states: 26319, transitions: 207733, depth: 26, note: "together"}
@@ -80,7 +80,6 @@ etcd-in-store:
   - {faults: reap, params: {workload: rmw}, verdict: safe, states: 1072, transitions: 3063, depth: 26, note: "an unfenced read is harmless: only the present holder writes"}
   - {faults: reap, params: {workload: two-resources}, verdict: safe, states: 2082, transitions: 5860, depth: 31}
   - {faults: stale-leader, params: {leader-check: on-revoke}, verdict: safe, states: 555, transitions: 2013, depth: 22}
-  - {faults: stale-leader, params: {leader-check: never}, verdict: unsafe, violated: [grant-exclusion, no-wrong-refusal], length: 5, states: 3486, transitions: 12452, depth: 30, note: "the service breaks its word; no write comes late"}
   - {params: {clients: "3"}, verdict: safe, states: 408621, transitions: 3693235, depth: 36, seconds: 5}
 
 etcd-no-recheck:
@@ -96,7 +95,7 @@ etcd-no-recheck:
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 17, states: 1821, transitions: 4404, depth: 42}
-  - {faults: stale-leader, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-false-start], length: 17, states: 4215, transitions: 12135, depth: 48}
   - {faults: clock-jump, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 5456, transitions: 25119, depth: 48, seconds: 0.1}
   - {faults: "pause,crash,delay", params: {guard: reject-lower}, verdict: unsafe, violated: [no-false-start], length: 12, states: 3652, transitions: 17049, depth: 36, note: "revisions keep writes in order, but the beginning is false"}
@@ -115,7 +114,7 @@ etcd-recheck:
   - {faults: restart, verdict: safe, states: 879, transitions: 2892, depth: 24, unreached: [two believers, a late write is attempted, a write is refused]}
   - {faults: failover, verdict: safe, states: 879, transitions: 2892, depth: 24, unreached: [two believers, a late write is attempted, a write is refused]}
   - {faults: reap, verdict: safe, states: 321, transitions: 717, depth: 22, unreached: [two believers, a late write is attempted, a write is refused]}
-  - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion], length: 10, states: 869, transitions: 2802, depth: 24}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {verdict: safe, states: 1975, transitions: 11257, depth: 24, seconds: 0.1, unreached: [two believers, a late write is attempted, a write is refused]}
   - {faults: "pause,freeze,crash,delay,loss,renewal-stops,partition,reap", verdict: safe, states: 14887, transitions: 174011, depth: 25, unreached: [two believers, a late write is attempted, a write is refused], note: "a look after the wait is all that a waiter needs"}
@@ -153,7 +152,7 @@ etcd-shared-session:
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 121992, transitions: 564828, depth: 47}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 121992, transitions: 564828, depth: 47}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 42543, transitions: 161646, depth: 41}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 4048, transitions: 11094, depth: 40}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 78611, transitions: 324946, depth: 50}
   - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 4048, transitions: 11094, depth: 40}
   - {verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 4048, transitions: 11094, depth: 40, seconds: 0.1}
   - {faults: none, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-release, mutual-exclusion], length: 10, states: 5112, transitions: 14174, depth: 42, note: "all show the same revision"}
@@ -166,17 +165,17 @@ etcd-kept-session:
   - {faults: freeze, verdict: safe, states: 2066, transitions: 7384, depth: 27}
   - {faults: crash, verdict: safe, states: 240, transitions: 706, depth: 20, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: loss, verdict: safe, states: 4615, transitions: 21479, depth: 35}
-  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 11478, transitions: 40521, depth: 44}
+  - {faults: duplicate, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 10744, transitions: 36963, depth: 47}
   - {faults: renewal-stops, verdict: safe, states: 532, transitions: 1493, depth: 24}
-  - {faults: partition, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 56467, transitions: 281699, depth: 53}
-  - {faults: restart, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 56467, transitions: 281699, depth: 53}
-  - {faults: failover, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 56467, transitions: 281699, depth: 53}
+  - {faults: partition, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 13269, transitions: 58669, depth: 40}
+  - {faults: restart, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 13269, transitions: 58669, depth: 40}
+  - {faults: failover, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 13269, transitions: 58669, depth: 40}
   - {faults: reap, verdict: safe, states: 669, transitions: 1757, depth: 22}
-  - {faults: stale-leader, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion], length: 5, states: 2055, transitions: 7380, depth: 22}
   - {faults: clock-jump, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 14, states: 48494, transitions: 225194, depth: 52, seconds: 0.5}
-  - {faults: delay, params: {release: by-revision}, verdict: unsafe, violated: [no-false-start], length: 12, states: 13708, transitions: 65720, depth: 47, note: "a client takes the key that it has deleted for its own"}
-  - {faults: duplicate, params: {release: by-revision}, verdict: safe, states: 1122, transitions: 4052, depth: 30, unreached: [two believers]}
+  - {verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 11008, transitions: 43591, depth: 39, seconds: 0.5}
+  - {faults: delay, params: {release: by-revision}, verdict: unsafe, violated: [grant-exclusion, no-false-start, no-wrong-release], length: 13, states: 11008, transitions: 43591, depth: 39, note: "a client takes the key that it has deleted for its own"}
+  - {faults: duplicate, params: {release: by-revision}, verdict: safe, states: 1022, transitions: 3554, depth: 30, unreached: [two believers]}
   - {faults: none, params: {clients: "3"}, verdict: safe, states: 181, transitions: 486, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
 
 etcd-mixed-revisions:
@@ -192,7 +191,7 @@ etcd-mixed-revisions:
   - {faults: restart, verdict: unsafe, violated: [no-stale-write, tokens-increase], length: 21, states: 22020, transitions: 88998, depth: 57}
   - {faults: failover, verdict: unsafe, violated: [no-stale-write, tokens-increase], length: 21, states: 22020, transitions: 88998, depth: 57}
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase], length: 20, states: 5274, transitions: 13980, depth: 52}
-  - {faults: stale-leader, verdict: unsafe, violated: [tokens-increase], length: 16, states: 312, transitions: 652, depth: 34}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase], length: 20, states: 14276, transitions: 52756, depth: 52}
   - {faults: clock-jump, verdict: unsafe, violated: [tokens-increase], length: 16, states: 312, transitions: 652, depth: 34}
   - {verdict: unsafe, violated: [tokens-increase], length: 16, states: 312, transitions: 652, depth: 34, seconds: 0.1}
   - {faults: none, params: {clients: "3"}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 16, states: 3076, transitions: 8467, depth: 51, note: "a holder is refused, its revision being that of an earlier step"}
@@ -210,6 +209,6 @@ etcd-left-behind:
   - {faults: restart, verdict: unsafe, violated: [recoverable], length: 4, states: 3724, transitions: 14427, depth: 30}
   - {faults: failover, verdict: unsafe, violated: [recoverable], length: 4, states: 3724, transitions: 14427, depth: 30}
   - {faults: reap, verdict: unsafe, violated: [recoverable], length: 4, states: 766, transitions: 1877, depth: 22}
-  - {faults: stale-leader, verdict: unsafe, violated: [recoverable], length: 4, states: 58, transitions: 103, depth: 14}
+  - {faults: stale-leader, verdict: unsafe, violated: [grant-exclusion, recoverable], length: 5, states: 2513, transitions: 8692, depth: 24}
   - {faults: clock-jump, verdict: unsafe, violated: [recoverable], length: 4, states: 58, transitions: 103, depth: 14}
   - {verdict: unsafe, violated: [recoverable], length: 4, states: 58, transitions: 103, depth: 14, seconds: 0.1}

@@ -1,4 +1,6 @@
 ttl:
+  - {faults: pause, params: {guard: token-sequence, workload: rmw, reads: fenced}, verdict: safe, states: 985, transitions: 2950, depth: 29, note: "a newer holder's read fences off the old holder's write"}
+  - {faults: delay=1, params: {guard: reject-lower, write-timeout: 1s}, verdict: safe, states: 347, transitions: 881, depth: 20}
   - {faults: none, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
@@ -60,7 +62,7 @@ ttl-fencing:
   - {faults: reap, verdict: safe, states: 158, transitions: 386, depth: 19}
   - {faults: none, params: {hold: overruns}, verdict: safe, states: 119, transitions: 260, depth: 19}
   - {faults: none, params: {token: random}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 62, transitions: 132, depth: 26, note: "an unordered token refuses the rightful holder"}
-  - {faults: none, params: {token: ulid, generators: "1"}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 62, transitions: 132, depth: 26, note: "within a tick chance decides"}
+  - {faults: none, params: {token: ulid, generators: "1"}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 76, transitions: 164, depth: 33, note: "within a tick chance decides"}
   - {faults: none, params: {token: ulid, ticks: short}, verdict: safe, states: 26, transitions: 56, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: clock-jump, params: {service: etcd, token: ulid, ticks: short}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 12, states: 150, transitions: 450, depth: 28}
   - {params: {token: ulid, generators: "1", backwards: waits}, verdict: safe, states: 3691, transitions: 19715, depth: 27, note: "monotone ids of one generator"}
@@ -207,21 +209,21 @@ ttl-second-command:
   - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 2038, transitions: 5023, depth: 58}
 
 ttl-snowflake:
-  - {verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 97905, transitions: 556868, depth: 57, seconds: 1}
-  - {faults: none, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 89, transitions: 196, depth: 26, note: "two generators in one tick"}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 11334, transitions: 36776, depth: 51}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 11334, transitions: 36776, depth: 51}
-  - {faults: crash, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 8, states: 702, transitions: 2351, depth: 33}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 13555, transitions: 46539, depth: 51}
-  - {faults: loss, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 8, states: 2488, transitions: 8330, depth: 44}
-  - {faults: duplicate, verdict: unsafe, violated: [tokens-increase, applied-in-order, no-wrong-refusal], length: 11, states: 12324, transitions: 51032, depth: 44}
-  - {faults: renewal-stops, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 89, transitions: 196, depth: 26}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 15, states: 20745, transitions: 83952, depth: 53}
-  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 17167, transitions: 63451, depth: 47}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8046, transitions: 26460, depth: 50}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8046, transitions: 26460, depth: 50}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8046, transitions: 26460, depth: 50}
-  - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 8332, transitions: 28141, depth: 50}
+  - {verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 20042, transitions: 111795, depth: 45, seconds: 1}
+  - {faults: none, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 91, transitions: 202, depth: 30, note: "two generators in one tick"}
+  - {faults: pause, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 2867, transitions: 9416, depth: 43}
+  - {faults: freeze, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 2867, transitions: 9416, depth: 43}
+  - {faults: crash, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 579, transitions: 1944, depth: 32}
+  - {faults: delay, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 3816, transitions: 13494, depth: 43}
+  - {faults: loss, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 1687, transitions: 5876, depth: 47}
+  - {faults: duplicate, verdict: unsafe, violated: [tokens-increase, applied-in-order, no-wrong-refusal], length: 11, states: 11256, transitions: 46740, depth: 52}
+  - {faults: renewal-stops, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 91, transitions: 202, depth: 30}
+  - {faults: partition, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 11, states: 5786, transitions: 23498, depth: 44}
+  - {faults: clock-jump, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 16925, transitions: 62766, depth: 47}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, tokens-increase, no-wrong-refusal], length: 13, states: 8079, transitions: 26621, depth: 50}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 13, states: 8530, transitions: 28730, depth: 50}
   - {faults: none, params: {ticks: short}, verdict: safe, states: 26, transitions: 56, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused], note: "no two ids in one tick"}
   - {faults: clock-jump, params: {service: etcd, ticks: short}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 12, states: 150, transitions: 450, depth: 28, note: "the clocks of the generators differ"}
   - {faults: "pause,clock-jump", params: {service: etcd, ticks: short}, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 16, states: 14558, transitions: 56036, depth: 53, note: "the clocks differ, and a stale write gets in"}

@@ -27,7 +27,7 @@ zkqueue:
   - {faults: crash, params: {clients: "3"}, verdict: safe, states: 1602, transitions: 7416, depth: 28, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, params: {suspended: stops}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 12250, transitions: 57642, depth: 47, note: "not distinguished: a stop that may come late"}
   - {faults: pause, params: {token: second-command, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 19, states: 21255, transitions: 76150, depth: 78, note: "the older holder asks for its number later"}
-  - {faults: none, params: {token: snowflake, guard: reject-lower}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 13, states: 245, transitions: 479, depth: 30, note: "two ids in the same tick"}
+  - {faults: none, params: {token: snowflake, guard: reject-lower}, verdict: unsafe, violated: [tokens-increase, no-wrong-refusal], length: 13, states: 265, transitions: 520, depth: 37, note: "two ids in the same tick"}
   - {faults: none, params: {token: snowflake, guard: reject-lower, backwards: waits, ticks: short}, verdict: safe, states: 139, transitions: 267, depth: 28, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: duplicate, params: {guard: in-store-sequence}, verdict: safe, states: 442, transitions: 1364, depth: 35, unreached: [second client acquires after expiry, two believers]}
   - {faults: "crash,reap,duplicate", params: {guard: in-store-sequence}, verdict: safe, states: 14711, transitions: 85880, depth: 42}

@@ -103,7 +103,7 @@ var compares = map[murphi.Op]string{murphi.Lt: " < ", murphi.Le: " <= ", murphi.
 
 // durations lists what a check with --timing bounded takes into account.
 func (s *sheet) durations() {
-	all := slices.DeleteFunc(murphi.Durations(s.p.Model), func(d murphi.DurationInfo) bool { return slices.Contains(s.entry.Omit, d.Flag) })
+	all := slices.DeleteFunc(murphi.Durations(s.p.Target.Peek()), func(d murphi.DurationInfo) bool { return slices.Contains(s.entry.Omit, d.Flag) })
 	if len(all) == 0 {
 		return
 	}
@@ -114,7 +114,7 @@ func (s *sheet) durations() {
 	}
 	for _, d := range all {
 		value := s.p.Target.Default(d)
-		if s.p.Target.Entry != nil && s.entry.Sources[d.Flag] == "" {
+		if s.p.Target.Entry != nil && s.entry.Sources[d.Flag] == "" && !d.Ann.Optional() {
 			value += ", an example"
 		}
 		s.item("--"+d.Flag, d.Ann.Help+" (default "+value+")", width)

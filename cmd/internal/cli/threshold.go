@@ -66,7 +66,9 @@ func (a *app) completeDurations(cmd *cobra.Command, flag string) {
 		var flags []string
 		if a.target != nil {
 			for _, d := range murphi.Durations(a.target.Peek()) {
-				flags = append(flags, d.Flag)
+				if !d.Ann.Optional() {
+					flags = append(flags, d.Flag)
+				}
 			}
 		}
 		return flags, cobra.ShellCompDirectiveNoFileComp

@@ -77,7 +77,10 @@ func (c check) assumptions() report.CaveatList {
 	if s := subject.Selection(c.Model); s != nil && !slices.ContainsFunc(c.Properties, func(name string) bool { return !slices.Contains(s.Properties, name) }) {
 		all = slices.Insert(all, 0, report.Assumption(report.CaveatPrecondition, s.Assumes, ""))
 	}
-	return all
+	if c.enables([]string{"delay"}) {
+		return append(all, c.awaitedWrite()...)
+	}
+	return append(all, c.deadHoldersWrite()...)
 }
 
 // hasShortDurations reports whether a caveat has [specs.Caveat.Below], and applies.

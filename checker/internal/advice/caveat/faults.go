@@ -23,7 +23,7 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	var reasons []string
 	actsAs := ""
 	for _, kind := range append(idle, c.Immune...) {
-		if x, ok := c.Entry.NotApplicable[kind]; ok {
+		if x := c.Entry.NotApplicable[kind]; c.Entry.Exempt(kind, c.Settings.Params) {
 			reasons, r.Notes = append(reasons, x.Reason), append(r.Notes, kind+" does not apply: "+x.Reason)
 			actsAs = cmp.Or(actsAs, x.ActsAs)
 		} else {

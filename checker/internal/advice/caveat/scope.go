@@ -138,7 +138,7 @@ func modelAssumptions(p *subject.Config) []string {
 		case f.Kind == "freeze" && faultHasRole(p, f.Kind, "stall"):
 			all = append(all, "a client's deadline for noticing a lost lease starts again after a freeze"+overApproximation)
 		case faultHasRole(p, f.Kind, "jump"):
-			all = append(all, "a clock that jumps may show any time within the largest jump"+overApproximation)
+			all = append(all, "a clock that jumps may show any time within the total of its jumps"+overApproximation)
 		}
 	}
 	if d, ok := p.Duration("drift"); ok && d.Value.Sign() > 0 {

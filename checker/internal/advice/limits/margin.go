@@ -5,6 +5,7 @@ import (
 	"math/big"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
@@ -68,7 +69,11 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 		if r.Margin.Unclear = direction(p, d) != murphi.Grows; r.Margin.Unclear {
 			return nil
 		}
-		return searchMargin(ctx, p, r.Margin, d, r.Result.Verdict)
+		err := searchMargin(ctx, p, r.Margin, d, r.Result.Verdict)
+		if r.Margin.Fault == "delay" && r.Margin.LastSafe != "" {
+			caveat.NoteDelayLimit(p.Config, r)
+		}
+		return err
 	}
 	return nil
 }

@@ -77,7 +77,7 @@ func (v *Survey) Revised(t *report.Tolerances, values map[string]*big.Rat) (*rep
 		return &s.Tolerances, nil
 	}
 	for _, kind := range subject.FaultKinds(s.p.Model, s.p.Entry, nil) {
-		_, exempt := s.p.Entry.NotApplicable[kind]
+		exempt := s.p.Entry.Exempt(kind, s.p.Settings.Params)
 		switch {
 		case exempt || !slices.Contains(s.p.Model.FaultKinds(), kind):
 		case kind != "partition" && kind != "clock-jump" && !slices.Contains(t.Survived, kind):

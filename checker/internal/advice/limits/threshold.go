@@ -89,6 +89,11 @@ func varied(p subject.Check, name, flag string) (murphi.DurationSetting, error) 
 			return d, nil
 		}
 	}
+	for _, d := range p.Model.Head.Unset {
+		if d.Flag() == name {
+			return murphi.DurationSetting{}, fmt.Errorf("%s: --%s cannot be varied; give it a value, and vary one of %s", flag, name, strings.Join(flags, ", "))
+		}
+	}
 	if name == "" {
 		return murphi.DurationSetting{}, fmt.Errorf("%s needs a duration of %s\npossible: %s", flag, p.Name, strings.Join(flags, ", "))
 	}

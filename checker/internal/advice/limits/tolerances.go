@@ -188,7 +188,7 @@ func (s *toleranceSurvey) classify(kind string) error {
 	}
 	switch {
 	case now == sweep.Safe:
-		if _, exempt := s.p.Entry.NotApplicable[kind]; !exempt && o.Fires(kind) {
+		if exempt := s.p.Entry.Exempt(kind, s.p.Settings.Params); !exempt && o.Fires(kind) {
 			s.Survived = append(s.Survived, kind)
 		} else if !exempt {
 			s.idle = append(s.idle, kind)

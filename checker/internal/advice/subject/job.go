@@ -13,6 +13,9 @@ const (
 	JobTimeFlag = "job-time" // the time from acquiring the lock to the last write
 )
 
+// WriteTimeoutFlag is the optional duration after which a holder stops waiting for its write.
+const WriteTimeoutFlag = "write-timeout"
+
 // JobSteps returns how many steps of a job the duration with the role work bounds, or 0 if the
 // job may take any time. The model must be type-checked.
 func JobSteps(m *syntax.Model) int64 {
@@ -30,10 +33,10 @@ func JobSteps(m *syntax.Model) int64 {
 func (c *Config) JobTime() *big.Rat {
 	work, ok := c.Duration("work")
 	switch steps := JobSteps(c.Model); {
-	case !ok || steps == 0:
-		return nil
 	case work.Flag == JobTimeFlag:
 		return work.Value
+	case !ok || steps == 0:
+		return nil
 	default:
 		return new(big.Rat).Mul(work.Value, big.NewRat(steps, 1))
 	}

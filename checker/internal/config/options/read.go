@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/internal/config/configfile"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
 
@@ -357,6 +358,9 @@ func (v Vocabulary) FileOptions() []specs.Option {
 	}
 	var all []specs.Option
 	for _, flag := range v.Durations {
+		if v.defaults[flag] == syntax.Never { // a file's writeTimeout is more likely another component's
+			continue
+		}
 		all = append(all, specs.Option{Name: flag, Also: v.roleName(flag), Flag: flag, Generic: true})
 	}
 	return append(all, v.own...)
