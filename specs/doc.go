@@ -33,7 +33,6 @@
 //
 //	go test ./cmd/internal/cli -run 'TestCatalogue$/^NAME' -update
 //
-// fills in the counts and the covers that were not reached; large rows need
-// -tags exhaustive. Read the diff: a cover that is missed for no reason is a hole
-// in the model.
+// fills in the counts and the covers that were not reached. Read the diff: a cover
+// that is missed for no reason is a hole in the model.
 package specs

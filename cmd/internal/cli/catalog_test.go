@@ -103,8 +103,8 @@ func due(states int64) bool {
 }
 
 // TestCatalogue checks the rows of specs/expected. An everyday run takes the small
-// default rows, and the other small rows of a few protocols; the tags ci and
-// exhaustive take more. With -update it fills in the numbers, never the verdicts.
+// default rows, and the other small rows of a few protocols; the tag ci takes
+// all. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
 	if err != nil {
@@ -117,7 +117,7 @@ func TestCatalogue(t *testing.T) {
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
 			missing := row.Transitions == 0 || row.Sized() && row.Seconds == 0
-			if run := missing || (everyRow || row.Sized()) && due(row.States); !run {
+			if run := missing || effort.Pick(false, true) || (everyRow || row.Sized()) && due(row.States); !run {
 				continue
 			}
 			args := arguments(e.Entry, row)

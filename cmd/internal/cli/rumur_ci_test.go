@@ -23,8 +23,7 @@ import (
 // most TOP tokens. Liveness is confirmed too, through the variable calm of the
 // export.
 func TestRumurAgrees(t *testing.T) {
-	for _, line := range effort.Sample(t, rumurChecks, func(line string) string { return line },
-		"ttl --faults pause", "ttl-fencing --faults pause=1", "zkqueue --faults reap=1", "redlock --nodes 3 --faults clock-jump=1") {
+	for _, line := range effort.Sample(t, rumurChecks, func(line string) string { return line }, rumurCoreChecks...) {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			agreeWithRumur(t, line)
@@ -32,27 +31,31 @@ func TestRumurAgrees(t *testing.T) {
 	}
 }
 
-// rumurChecks covers every spec. The tag ci runs a sample; exhaustive runs all, and adds variants.
-var rumurChecks = []string{
+// rumurCoreChecks always run. They cover the specs that rumurProductChecks does not.
+var rumurCoreChecks = []string{
 	"lease --clients 3 --rounds 1",
 	"ttl --faults pause",
 	"ttl-fencing --faults pause=1",
-	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write",
-	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write --guard token-sequence",
-	"redlock --nodes 3 --writes 2 --faults duplicate=1 --property no-reverted-write",
 	"etcd --faults none",
 	"zkqueue --faults reap=1",
 	"chubby --faults none",
 	"redlock --nodes 3 --faults clock-jump=1",
-	textbookFile("ttl"),
 	textbookFile("ttl") + " --guard reject-lower",
+	textbookFile("redlock") + " --faults crash",
+	textbookFile("zkqueue") + " --faults partition",
+}
+
+// The tag ci runs a sample of the other rumurChecks; exhaustive runs all, and adds variants.
+var rumurChecks = append([]string{
+	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write",
+	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write --guard token-sequence",
+	"redlock --nodes 3 --writes 2 --faults duplicate=1 --property no-reverted-write",
+	textbookFile("ttl"),
 	textbookFile("ttl") + " --guard reject-lower --faults failover",
 	textbookFile("ttl") + " --expiry separate --faults crash",
 	textbookFile("redlock") + " --faults clock-jump",
-	textbookFile("redlock") + " --faults crash",
-	textbookFile("zkqueue") + " --faults partition",
 	textbookFile("zkqueue") + " --guard reject-lower --faults pause=2",
-}
+}, rumurCoreChecks...)
 
 // agreeWithRumur compares both checkers on one command line.
 func agreeWithRumur(t *testing.T, line string) {
