@@ -138,6 +138,17 @@ func TestFaults(t *testing.T) {
 	}
 }
 
+// docs/reference/live.md lists these.
+func TestUnsupportedRacesAreRefused(t *testing.T) {
+	for _, check := range []string{
+		"ttl --faults duplicate", "ttl --faults stale-leader", "ttl-fencing --faults stale-leader", "redlock --nodes 3 --faults reap",
+		"zkqueue --faults stale-leader", "zkqueue --faults restart", "zkqueue --faults failover", "etcd --faults restart",
+		"ttl --delay 3s --write-timeout 1s",
+	} {
+		expectReplay(t, record(t, check), 2, "does not support the rule", nil)
+	}
+}
+
 func TestWrongModelDiverges(t *testing.T) {
 	source, err := os.ReadFile("../../specs/ttl.murphi")
 	noError(t, err)
