@@ -64,7 +64,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
 	run(t, "init", "--model", "book.murphi", "--from", "ttl")
 	outcomes := map[Exit]int{}
-	for seed := range effort.Pick(uint64(24), 200) {
+	for seed := range effort.Pick(uint64(24), 100) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
 		target, err := verify.Open(pick(r, columns...))

@@ -40,6 +40,7 @@ func copyOfEntry(e *specs.Entry) (firstModel, error) {
 	c.setDurations()
 	c.setProperties()
 	c.markUnpaused(params)
+	c.disableCovers()
 	first := firstModel{command: "check"}
 	header := fmt.Sprintf("-- A copy of %s from lockcheck's library, with its parts and its defaults.\n", e.Name)
 	if !c.setFaults() {

@@ -88,3 +88,20 @@ func (c *specCopy) markUnpaused(params map[string]string) {
 		})
 	}
 }
+
+// disableCovers turns the covers other than hazards into comments. Most checks miss some of the
+// library's, which in a user's model would make each SAFE vacuous.
+func (c *specCopy) disableCovers() {
+	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		if r.Kind != syntax.Property || r.Prop != syntax.Cover || r.Ann.Hazard {
+			return
+		}
+		first := r.Start.Line - 1
+		for strings.HasPrefix(strings.TrimSpace(c.lines[first-1]), "--!") {
+			first--
+		}
+		for i := first; i < r.End.Line; i++ {
+			c.lines[i] = "-- " + c.lines[i]
+		}
+	})
+}

@@ -204,7 +204,7 @@
     - {flags: --faults partition=1 --timing bounded --ttl 15s, warns: Heartbeat}
 
 - name: lose heartbeats
-  why: One lost heartbeat leaves 8 s. Without timers the row cannot expire for it, so that SAFE must be marked.
+  why: One lost heartbeat leaves 8 s. Without timers the row cannot expire for it, so the durations must overturn that SAFE.
   replace:
     - - "  rule \"Crash\""
       - |-
@@ -212,7 +212,7 @@
           renews(c) & !paused[c] ==> begin end;
         rule "Crash"
   checks:
-    - {flags: --faults loss, warns: Expire}
+    - {flags: --faults loss, violates: no-stale-write}
     - {flags: --faults loss=1 --timing bounded}
     - {flags: --faults loss=2 --timing bounded, violates: no-stale-write}
 
