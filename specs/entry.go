@@ -85,6 +85,9 @@ type Entry struct {
 	// Token says how the product's users get a fencing token, as sentences. It is shown where fencing helps.
 	Token   string   `yaml:"token"`
 	Repairs []Repair `yaml:"repairs"` // candidates; each is checked before it is suggested
+	// SameJob says that the next holder repeats the job of the last, as in a queue. No check of the
+	// writes stops a second effect, so the advice is to make the job idempotent.
+	SameJob bool `yaml:"same-job"`
 	// NoToken says that the real lock has no fencing token. The spec's tokens are designs to study,
 	// which --fencing checks but advice never offers. The first entry of a file states it for all.
 	NoToken bool `yaml:"no-token"`

@@ -51,6 +51,8 @@ type Availability struct {
 	// Shortest and Longest bound the time from the holder's death to the takeover. They
 	// are empty if it has no known bound, and Shortest is unless a model of the loops gives it.
 	Shortest, Longest string
+	// Claim is that of Longest, if a model of the loops gives it. Otherwise Longest is a product's fact.
+	Claim Claim
 	// Waits covers each way for the holder to stop once, in the order of [Stops].
 	Waits []Wait
 	// OwnRetry says that the application retries, so its interval adds to each of Waits.
@@ -89,8 +91,9 @@ type Wait struct {
 // Shortening is a setting that shortens the wait after some stops.
 type Shortening struct {
 	After  []Stop
-	Option string // in the product's terms
-	To     string // the wait with it, or empty
+	Option string   // in the product's terms
+	Lowers []string // the options that Option names, if it lowers any
+	To     string   // the wait with it, or empty
 	// Price says what it costs, as a clause. It is empty if Option is the lease, which has to
 	// cover the work, or the pauses of a holder that renews it.
 	Price string

@@ -16,13 +16,17 @@ type Exposure struct {
 	Faults []FaultEffect
 	// Timed says that they were checked with the durations, one fault at a time.
 	Timed bool
-	// Fix is the most useful repair of the lock itself, or nil if none is needed or none helps.
+	// Size holds the flags of a smaller check on which all this was found, such as "--clients 2", or is empty.
+	Size string
+	// Fix is the most useful repair, or nil if none is needed or none helps.
 	Fix *Fix
-	// Version is the version check, which protects one record under any lock. It is set if Fix can
-	// leave data at risk, or has no recipe.
-	Version *Fix
-	// VersionFirst says that Version is the better repair, because the lock has no token or its token can fail.
+	// Version is Fix, and VersionFirst is true, if that is the version check.
+	Version      *Fix
 	VersionFirst bool
+	// SameJob says that both holders run the same job. Only idempotence helps then, so Fix is nil.
+	SameJob bool
+	// BothAct says how two clients can act as holder at once although storage checks their writes, or is nil.
+	BothAct *FaultEffect
 	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
 	Lease *LongerLease
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
@@ -33,6 +37,8 @@ type Exposure struct {
 	NoToken bool
 	// FixUndecided says that Fix is nil although a repair that was not decided might help.
 	FixUndecided bool
+	// Untried holds the flags of the first such repair.
+	Untried string
 	// Reading is for the lock as it is. It is nil beside an UNSAFE, or if the lock protects no data.
 	Reading *ReadingJob
 	// Recipe is the name for "lockcheck code NAME --part recipe", or empty.
@@ -57,12 +63,18 @@ type LongerLease struct {
 	Option, Value string // the product's name for the lease, and a duration
 	Work          string
 	StopsRenewal  bool // the product renews the lock unless Option is set
+	Claim         Claim
 }
 
 // ReadingJob is what becomes of a job that reads a value and writes it back.
 type ReadingJob struct {
 	Outcome Outcome // [Breaks] if it can lose an update; else [Harmless], [NotModelled] or [NotDecided]
 	Flags   string  // that it needs to be safe: "--reads fenced"; empty if none are needed or known
+
+	Fault    string // the kind that breaks it, if the check's own faults do not
+	ShownBy  string // the flags to add to the check
+	Claim    Claim  // of Outcome
+	Repaired Claim  // of Flags, if Outcome is [Breaks]
 }
 
 // Untested reports whether nothing is known of the job. It is false for nil.
@@ -84,11 +96,19 @@ type Fix struct {
 	Token   string // if the repair only adds a token check, how to get the product's token, as sentences
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
-	// Params are the parameters that the repair changes, by flag, without those for a job that reads.
+	// Params are the parameters that the repair changes, by flag.
 	Params map[string]string
 	// Fencing says that Flags begin with --fencing.
 	Fencing bool
-	// Reading may be nil. If such a job is safe, Flags include its flags, and Command checks it.
+	// Property is the violated one, which holds under Command.
+	Property string
+	// Against is the fault that violates it, if the request itself is SAFE. Command then has that fault.
+	Against string
+	// NotFor lists the faults against which the model cannot judge the repair.
+	NotFor []string
+	// Left is the claim of Leaves or NeedsFault.
+	Left Claim
+	// Reading is what becomes of a job that reads, under the check's faults. It may be nil.
 	Reading *ReadingJob
 	// After is the title of another repair that this one needs, or empty. Flags and Command include it.
 	After string
@@ -113,8 +133,10 @@ type FaultEffect struct {
 	From string
 	// Combined says that it breaks the lock, or does so from that size, only together with the check's own faults.
 	Combined bool
-	// Flags make "lockcheck check" show a harm, in place of the check's own faults. They may be empty.
+	// Flags make the check show a harm if they are added to it. They may be empty.
 	Flags string
+	// Claim is set if a search decided the outcome.
+	Claim Claim
 	// Reason says why the lock is immune.
 	Reason string
 	// ActsAs is the kind of fault that this one can still cause, although the lock is immune.

@@ -13,6 +13,7 @@ type Remedy struct {
 	Steps    int              // of its counterexample, if it is still violated
 	Others   []string         // other violated properties
 	States   int64
+	Claim    Claim // of Property
 
 	// NeedsFault reports that the violation took no fault before, and now takes one.
 	NeedsFault bool
@@ -75,6 +76,7 @@ type RepairSet struct {
 	Changes []int  // indices into Repairs.Changes
 	Flags   string // "--guard reject-lower"
 	States  int64
+	Claim   Claim
 	Instead *Instead // nil if the counterexample cannot even start
 }
 

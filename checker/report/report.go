@@ -70,6 +70,8 @@ type Report struct {
 	// Requirements says whether the requested outage and failover time are met.
 	Requirements []Requirement
 
+	// Faultless is a violation that needs no fault, if the counterexample that is shown takes one.
+	Faultless Claim
 	// Exposure says what other faults would do, and what a repair leaves. It may be nil.
 	Exposure *Exposure
 	// Renewal is the lease of a check that uses durations, or nil.

@@ -23,7 +23,10 @@ type Margin struct {
 	Budget *int   // how often the fault may occur; nil is unlimited
 	Per    string // "client" if the budget applies to each hold of a client
 
-	Work string // the work time that the search kept, if that matters: "--work 0s"
+	Work               string // the work time that the search kept, if that matters: "--work 0s"
+	WorkFlag, WorkTime string // its parts
+
+	Claims LimitClaims
 
 	Checks  int
 	Unclear bool   // the verdict is not known to be monotone in Flag

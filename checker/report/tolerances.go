@@ -41,6 +41,8 @@ type Tolerances struct {
 	LongerLease string
 	// LongerLeaseFlags holds, for each kind of NeedLongerLease, the flags with which it is safe.
 	LongerLeaseFlags map[string]string
+	// Claims are those of these kinds, with the present lease and the longer one.
+	Claims []Claim
 
 	// Exposure has the harm of each of [Tolerances.UnsafeKinds], and the best repair. It may be nil.
 	Exposure *Exposure
@@ -104,6 +106,7 @@ type FaultLimit struct {
 	Undecided             bool
 	Sampled               bool   // the verdict is not known to be monotone, so it may differ at untried values
 	Command               string // the arguments of "lockcheck check" for one such fault, or empty
+	Claims                LimitClaims
 }
 
 // Lease is the shortest lease that was found to survive some faults. It has no margin, so it
@@ -116,4 +119,5 @@ type Lease struct {
 	Option    string // Value as the product's own option: "--lockWatchdogTimeout 67501"
 	Any       bool   // no lease that was tried is unsafe
 	Undecided bool
+	Claim     Claim // of Value
 }

@@ -65,8 +65,8 @@ type Request struct {
 	// plain Murphi model has those that Rumur reports.
 	Deadlock *checker.Deadlock
 
-	// ShortAdvice omits what only JSON version 2 shows: what a repair that comes second, after
-	// the version check, does for a job that reads. That can take longer than all other advice.
+	// ShortAdvice omits what only JSON version 2 shows, such as what a fix does for a job that
+	// reads. That can take longer than all other advice.
 	ShortAdvice bool
 
 	Limits

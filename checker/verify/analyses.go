@@ -13,117 +13,30 @@ import (
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/recommend"
 	"lockcheck/checker/internal/advice/relevance"
+	"lockcheck/checker/internal/advice/repair"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 )
-
-// Details selects the parts of a report that only some formats show.
-type Details struct {
-	Repairs  bool // and all other advice: what other faults do, and the limits for the work and for a single fault
-	Branches bool
-}
-
-// Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
-// the selected details and, after an untimed UNSAFE for which durations were
-// given or of a user's model with timers, the timed result.
-func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
-	if r.Model.SHA256 == p.checksum() { // and not that of a loop
-		p = p.searcher(r.Result)
-	}
-	return p.complete(ctx, r, d, d.Repairs)
-}
-
-func (p *Plan) complete(ctx context.Context, r *report.Report, d Details, otherFaults bool) error {
-	err := p.AddMargin(ctx, r)
-	if err == nil && d.Repairs {
-		err = p.addAdvice(ctx, r, otherFaults)
-	}
-	if err == nil && d.Branches {
-		err = p.AddBranches(r)
-	}
-	if err == nil && r.Result.Verdict == checker.Unsafe && p.PlanOf(r) == p {
-		err = p.addTimedResult(ctx, r, d)
-	}
-	if err == nil && d.Repairs {
-		err = p.extend(ctx, r, limits.AddSingleLimit)
-		p.suggestCommand(r.Single)
-	}
-	return err
-}
-
-// addAdvice runs the analyses side by side. They set different fields of the report.
-func (p *Plan) addAdvice(ctx context.Context, r *report.Report, otherFaults bool) error {
-	if p.PlanOf(r) == p {
-		r.Renewal = caveat.Renewal(p.config())
-	}
-	var exposureErr, repairErr error
-	workErr := p.extend(ctx, r, limits.AddWorkLimit)
-	subject.Together(p.config(), func() {
-		if otherFaults {
-			exposureErr = p.extend(ctx, r, exposure.Add)
-		}
-	}, func() { repairErr = p.AddRepairs(ctx, r) })
-	return cmp.Or(workErr, repairErr, exposureErr)
-}
-
-func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) error {
-	timed, err := p.timedAfter(r)
-	if timed != nil {
-		r.Bounded, err = timed.Check(ctx)
-	}
-	switch {
-	case r.Bounded != nil:
-		return timed.complete(ctx, r.Bounded, d, false)
-	case err != nil && !errors.As(err, new(*checker.InternalError)): // the untimed verdict stands
-		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
-		return nil
-	}
-	return err
-}
-
-// extend runs an analysis that adds to a report, within the request's timeout.
-func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
-	if p.PlanOf(r) != p { // margins and repairs are about safety
-		return nil
-	}
-	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
-	defer cancel()
-	return add(ctx, p.subject(), r)
-}
-
-// AddMargin sets r.Margin to the longest pause or delay that a timed plan
-// tolerates. If the work budget runs out, the margin holds the bounds found so
-// far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
-// INCOMPLETE result, and does not call every length safe if the model may miss a violation.
-func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
-	err := p.extend(ctx, r, limits.AddMargin)
-	if r.Margin != nil && r.Margin.FirstUnsafe == "" && r.CaveatList.HidesRuns() {
-		r.Margin = nil
-	}
-	if r.Margin != nil { // its sentence names the lease
-		r.Renewal = caveat.Renewal(p.config())
-	}
-	return err
-}
-
-// AddRepairs checks again without faults, without each flag that may have caused
-// the violation, and with each repair that the model or the catalogue declares.
-// It sets r.Remedies and r.Counterfactual. Each search
-// has a small state budget; [Plan.Explain] decides what that leaves open. It
-// does nothing if r has no counterexample, or for a proof.
-func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
-	return p.extend(ctx, r, advice.AddRepairs)
-}
 
 // ReadingJob finds out whether a job that reads and then writes can lose an update after a long
 // pause or a fault that spares a blind write, and which flags prevent that. It returns nil if
 // the lock protects no data.
 func (p *Plan) ReadingJob(ctx context.Context) (*report.ReadingJob, error) {
-	e, err := exposure.Survey(ctx, p.subject(), exposure.Query{Reading: true, Thorough: true})
-	return cmp.Or(e, &report.Exposure{}).Reading, err
+	e, err := exposure.Survey(ctx, p.subject(), exposure.Query{Thorough: true})
+	if e == nil || err != nil {
+		return nil, err
+	}
+	q := exposure.Query{Kinds: []string{}, Reading: true, Thorough: true}
+	for _, f := range e.Faults {
+		if f.Spares() || f.Kind == "pause" {
+			q.Spared = append(q.Spared, f.Kind)
+		}
+	}
+	e, err = exposure.Survey(ctx, withoutFaults(p.subject()), q)
+	return e.Reading, err
 }
 
 // An Advisor gives what the rows of a table of faults need beside their own results. One row is
@@ -141,11 +54,19 @@ func (a *Advisor) Advise(ctx context.Context, p *Plan, spared []string, repair *
 		q.answers = &a.answers
 		return q.subject()
 	}
-	q := exposure.Query{Kinds: []string{}, Reading: spared != nil, Spared: spared}
+	q := exposure.Query{Kinds: []string{}, Reading: spared != nil, Spared: append([]string{"pause"}, spared...)}
 	if repair != nil {
 		q.RepairOf = new(sharing(repair))
 	}
-	return exposure.Survey(ctx, sharing(p), q)
+	return exposure.Survey(probe.WithBudget(ctx, surveyWork), withoutFaults(sharing(p)), q)
+}
+
+// withoutFaults returns c with no faults of its own, unless one of its properties needs them.
+func withoutFaults(c subject.Check) subject.Check {
+	if q, err := c.With(subject.WithFaults(c.Config, "none")); err == nil && len(q.Properties) > 0 {
+		return q
+	}
+	return c
 }
 
 // Example returns a run that illustrates the SAFE result r, as a property of kind
@@ -192,13 +113,25 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	if timed, _ := p.AsTimed(); timed != nil { // the user gave durations, and wants to know what they withstand
 		table = timed
 	}
-	var e *report.Explanation
+	res, err := p.subject().Search(ctx, subject.Effort{})
+	if err == nil {
+		err = advice.Attribute(ctx, p.subject(), res)
+	}
+	if err != nil {
+		return nil, err
+	}
+	e := &report.Explanation{Report: p.ReportOf(res)}
 	var effects *report.Exposure
-	var err, tableErr error
-	subject.Together(p.config(), func() { e, err = advice.Explain(ctx, p.subject()) }, func() {
-		effects, tableErr = exposure.Survey(ctx, table.subject(), exposure.Query{Kinds: kinds, Reading: true, RepairOf: new(table.subject()), Thorough: true})
+	var repairErr, tableErr error
+	subject.Together(p.config(), func() { e.Sets, err = advice.FaultSets(ctx, p.subject()) }, func() {
+		q := exposure.Query{Kinds: kinds, Reading: true, RepairOf: new(table.subject()), Thorough: true}
+		if violation := e.Report.Violation(); violation != nil {
+			q.Repairs = repair.New(p.subject(), violation, repair.Thorough)
+			e.Repairs, repairErr = q.Repairs.Minimal(ctx, e.Report)
+		}
+		effects, tableErr = exposure.Survey(ctx, table.subject(), q)
 	})
-	if err = cmp.Or(err, tableErr); err != nil {
+	if err = cmp.Or(err, repairErr, tableErr); err != nil {
 		return nil, err
 	}
 	if table.Request.Timed && (kinds == nil || slices.Contains(kinds, "delay")) {
@@ -254,10 +187,14 @@ func (p *Plan) AdvisedTolerances(ctx context.Context) (t *report.Tolerances, err
 			return
 		}
 		q := exposure.Query{Kinds: t.UnsafeKinds(), Beside: p.Request.Faults != "", Reading: true, Spared: t.Survived}
-		harms, err = exposure.Survey(ctx, p.subject(), q)
+		lock := p.subject()
+		if !q.Beside {
+			lock = withoutFaults(lock)
+		}
+		harms, err = exposure.Survey(probe.WithBudget(ctx, surveyWork), lock, q)
 	}, func() {
 		if checkErr == nil { // otherwise the model has only a timed meaning
-			repairs, repairErr = exposure.Survey(ctx, check.subject(), exposure.Query{Kinds: []string{}, RepairOf: new(check.subject())})
+			repairs, repairErr = exposure.Survey(probe.WithBudget(ctx, surveyWork), check.subject(), exposure.Query{Kinds: []string{}, RepairOf: new(check.subject())})
 		}
 	})
 	if err = cmp.Or(err, repairErr); err != nil {

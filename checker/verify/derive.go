@@ -35,13 +35,6 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 		loop.MaxStates = cmp.Or(loop.MaxStates, loopZones)
 		return loopTarget(c.Loop).Plan(loop)
 	}
-	if c.Protocol != "" {
-		other, err := Library(c.Protocol)
-		if err != nil {
-			return nil, err
-		}
-		return other.Plan(Request{Limits: Limits{Workers: req.Workers, Memory: req.Memory}})
-	}
 	if c.Options != nil {
 		changed, err := t.Resolve(Request{Params: c.Options, LoopOptions: req.LoopOptions})
 		if err != nil {
@@ -53,6 +46,7 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 	}
 	if c.Timed || c.Untimed {
 		req.Timed, req.Pause, req.Delay, req.Deadlock = c.Timed, "", "", nil
+		req.Untimed = c.Untimed && t.TimedByDefault()
 		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
 	}
 	if c.Safety && req.Fair {
@@ -192,6 +186,14 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
 	req.NoFencing = req.NoFencing && params[r.Target.FlagOf("guard")] == ""
 	req.Variant, req.Params = "", subject.Merged(subject.Merged(r.variantParams(), req.Params), params)
+	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} { // these stand for their durations
+		if *length == "" {
+			continue
+		}
+		flag := subject.BoundFlag(r.Model, kind)
+		*length = cmp.Or(req.Params[flag], *length)
+		delete(req.Params, flag)
+	}
 	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
 }
 

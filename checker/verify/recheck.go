@@ -101,7 +101,7 @@ func (p *Plan) hasUnsafeSubset(ctx context.Context) bool {
 // quickLimits are the plan's limits for a timed search that the user did not ask for.
 func (p *Plan) quickLimits() Limits {
 	l := p.Request.Limits
-	l.MaxStates, l.Strict = cmp.Or(l.MaxStates, quickZones), false
+	l.MaxStates, l.Strict = min(cmp.Or(l.MaxStates, quickZones), quickZones), false
 	return l
 }
 

@@ -45,7 +45,7 @@ func (p *Plan) timedAfter(r *report.Report) (*Plan, error) {
 		return q, err
 	}
 	req := p.Request
-	req.MaxStates = cmp.Or(req.MaxStates, unaskedZones)
+	req.MaxStates = min(cmp.Or(req.MaxStates, unaskedZones), unaskedZones)
 	if req.Faults == "" { // repeated pauses add up and outlast any lease, so it takes only the faults that were needed
 		needed := map[string]int{}
 		for _, s := range violation.Trace.Steps {

@@ -48,6 +48,7 @@ func TestArchitecture(t *testing.T) {
 	restricted := map[string][]string{
 		"os":                   {"cmd/", "checker/verify", "checker/storage", "checker/locksim", "model/textfile"},
 		"syscall":              {"cmd/", "checker/storage"},
+		"lockcheck/checker":    {"checker", "cmd/", "out"},
 		"net/http":             {"cmd/"},
 		"github.com/spf13":     {"cmd/internal/cli", "cmd/internal/distributed"},
 		"github.com/emicklei":  {"out/internal/graphviz"},

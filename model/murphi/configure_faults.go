@@ -6,14 +6,17 @@ import (
 	"strconv"
 	"strings"
 
-	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi/internal/diag"
 	"lockcheck/model/murphi/internal/typecheck"
 	"lockcheck/model/murphi/syntax"
 )
 
 // FaultKinds are the kinds of fault, each named the same in every model.
-var FaultKinds = words.Kinds()
+var FaultKinds = []string{
+	"pause", "freeze", "crash", "renewal-stops",
+	"delay", "loss", "duplicate", "reorder", "partition",
+	"clock-jump", "drift", "reap", "session-late", "restart", "failover", "stale-leader",
+}
 
 // knownFaultKinds returns the standard fault kinds and those that m declares.
 func knownFaultKinds(m *syntax.Model) []string {

@@ -349,6 +349,7 @@ versions: BullMQ 6.9
 recipe: version-check
 language: javascript
 run-against: BullMQ 6.9.0
+same-job: true
 verdict: unsafe
 token: "Get a token from a script that INCRs a counter only if the key still holds job.token; a bare INCR is unsafe."
 caveats:

@@ -52,7 +52,8 @@ func TestMinimalRepairSetsJustReachTheLevel(t *testing.T) {
 		{plan(dam, "faults=delay=3"), "[--wall high; --sandbags true; --planks true;]", "[enough enough enough useless]"},
 		{plan(dam, "faults=delay=2,crash=1"), "[--wall high; --planks true --sandbags true;]", "[enough part part useless]"},
 		{plan(dam, "faults=delay=2,crash=1 planks=true"), "[--wall high; --sandbags true;]", "[enough enough useless]"},
-		{plan(dam, "faults=crash=1 leak=true"), "[]", "[mends mends mends useless]"},
+		{plan(dam, "faults=crash=1 leak=true"), "[--leak false --wall high; --leak false --sandbags true; --leak false --planks true;]", "[part part part part useless]"},
+		{plan(editedDam("LEAK: false", "LEAK: true"), "faults=crash=1"), "[]", "[mends mends mends useless]"},
 	} {
 		repairs := advicetest.Must(c.plan.Explain(t.Context())).Repairs
 		var sets []string

@@ -1,6 +1,9 @@
+// Package advice explains a result: which flag or faults cause a violation, at which size it
+// occurs, and which run illustrates a SAFE. It does so by checking related requests.
 package advice
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
@@ -10,7 +13,11 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
+	"lockcheck/specs"
 )
+
+// sideStates bounds a search of a request that differs from the user's in one flag.
+const sideStates = 100_000
 
 // A suspect is a flag of the request that may have introduced a violation.
 type suspect struct {
@@ -40,18 +47,22 @@ func Suspects(p *subject.Config) (flags []string) {
 	return flags
 }
 
-// remedy undoes the flag. If one of the product's options implies that, the user knows only the option.
-func (s suspect) remedy(p *subject.Config) report.Remedy {
-	title := "undo " + s.flag
-	if p.Asked.NoFencing && p.Fenced(s.undo) {
-		title = "undo --fencing=false"
-	}
-	for _, o := range p.Entry.Options() {
-		if phrase.Flags(o.Sets) == s.flag {
-			title = "omit " + o.Name
+// Reversals returns the changes that each undo a suspect flag. If one of the product's options
+// implies that flag, the user knows only the option.
+func Reversals(p *subject.Config) (all []specs.Repair) {
+	for _, s := range suspects(p) {
+		title := "undo " + s.flag
+		if p.Asked.NoFencing && p.Fenced(s.undo) {
+			title = "undo --fencing=false"
 		}
+		for _, o := range p.Entry.Options() {
+			if phrase.Flags(o.Sets) == s.flag {
+				title = "omit " + o.Name
+			}
+		}
+		all = append(all, specs.Repair{Params: s.undo, Title: title})
 	}
-	return report.Remedy{Flags: phrase.Flags(s.undo), Params: s.undo, Title: title}
+	return all
 }
 
 // Attribute finds, among several violations, the earliest one that disappears
@@ -71,11 +82,11 @@ func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error 
 	slices.SortStableFunc(violated, func(a, b *checker.PropertyResult) int { return a.Depth - b.Depth })
 	best, cause := len(violated), ""
 	for _, s := range suspects(p.Config) {
-		q, err := WithRepair(p, s.undo)
+		q, err := p.With(subject.Change{Task: phrase.Flags(s.undo), Params: s.undo})
 		if err != nil || best == 0 {
 			continue
 		}
-		undone, err := probe.Decide(ctx, q, subject.Effort{States: maxRepairStates})
+		undone, err := probe.Decide(ctx, q, subject.Effort{States: sideStates})
 		if probe.Bug(err) != nil {
 			return err
 		}
@@ -89,13 +100,32 @@ func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error 
 	return nil
 }
 
-// HoldsWithoutFaults reports whether a quick search shows that only a fault can
-// violate a property.
-func HoldsWithoutFaults(ctx context.Context, p subject.Check, property string) (bool, error) {
-	q, err := withFaults(p, "none")
-	if err != nil {
-		return false, nil // the request needs its faults, for a property perhaps
+// Shown returns the violation that a check would show, without its trace, or nil.
+func Shown(ctx context.Context, p subject.Check, states int64) (shown *checker.PropertyResult, err error) {
+	blames := suspects(p.Config) != nil // then a less severe violation may be the one
+	a, err := probe.Decide(ctx, p, subject.Effort{States: states, Headline: !blames, Quick: blames})
+	res := &checker.Result{Properties: slices.Clone(a.Properties)}
+	err = cmp.Or(err, Attribute(ctx, p, res))
+	for i, q := range res.Properties {
+		if q.Decision == checker.Violated && (shown == nil || q.CausedBy != "") {
+			shown = &res.Properties[i]
+		}
 	}
-	a, err := probe.DecideFor(ctx, q, minRepairStates, property)
-	return a.Holds(property), err
+	return shown, err
+}
+
+// AddFaultless sets r.Faultless. A shortest counterexample may take a fault although the lock is
+// broken without any, and its reader would blame that fault.
+func AddFaultless(ctx context.Context, p subject.Check, r *report.Report) error {
+	shown := r.Violation()
+	if shown == nil || p.Single() != nil || p.Asked.Prove || r.IgnoredTimers || !slices.ContainsFunc(shown.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
+		return nil
+	}
+	q, a, err := probe.WithoutFaults(ctx, p)
+	for _, name := range slices.Backward(append([]string{shown.Name}, p.Properties...)) {
+		if a.Violates(name) {
+			r.Faultless = q.Claim(name, true, nil)
+		}
+	}
+	return err
 }

@@ -22,7 +22,7 @@ func Example(ctx context.Context, p subject.Check, r *report.Report, fallback fu
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
 	}
-	effort := subject.Effort{States: max(2*r.Result.States, maxRepairStates), Quick: true}
+	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
 	p, err := p.With(subject.Change{Safety: true})
 	if err != nil {
 		return nil, err

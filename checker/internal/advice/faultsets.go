@@ -14,11 +14,11 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// faultSets finds the minimal sets of faults that make the plan unsafe.
+// FaultSets finds the minimal sets of faults that make the plan unsafe.
 //
 // The search relies on monotonicity: enabling a fault only adds behaviours, and
 // can add a default property but never remove one.
-func faultSets(ctx context.Context, p subject.Check) (*report.FaultSets, error) {
+func FaultSets(ctx context.Context, p subject.Check) (*report.FaultSets, error) {
 	all, err := p.With(subject.WithFaults(p.Config, considered(p)))
 	if err != nil {
 		return nil, err
@@ -103,7 +103,8 @@ func (o *faultOracle) faultSet(v faultsets.Vector) murphi.FaultSet {
 
 // search runs up to the first violation with the faults of v.
 func (o *faultOracle) search(v faultsets.Vector) (subject.Check, *checker.Result, error) {
-	p, err := withFaults(o.plan, o.faultSet(v).String())
+	list := o.faultSet(v).String()
+	p, err := o.plan.With(subject.Change{Task: "--faults " + list, Faults: list})
 	if err != nil {
 		return p, nil, err
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/internal/advice/subject"
@@ -59,36 +58,30 @@ func TestCandidatesSuitTheCheck(t *testing.T) {
 	for _, c := range []struct{ protocol, words, offered, omitted string }{
 		{"ttl", "faults=pause", "--guard in-store", "--reads fenced"},
 		{"ttl", "faults=failover", "--guard reject-lower", "--guard in-store"},
-		{"ttl-fencing", "workload=rmw", "--reads fenced", "--guard reject-lower"},
-		{"ttl-fencing", "workload=rmw reads=fenced", "undo --workload rmw", "--reads fenced:"},
-		{"ttl", "timed workload=rmw work=0s", "undo --workload rmw", "undo --work 0s"},
-		{"ttl", "timed workload=rmw work=1s release=two-step", "undo --release two-step", "undo --workload"},
-		{"ttl-fencing", "no-fencing workload=rmw", "undo --workload rmw", "undo --guard"},
-		{"ttl-fencing", "no-fencing", "undo --fencing=false", "undo --guard"},
-		{"redisson", "leaseTime=10s", "omit leaseTime", "undo --renewal"},
+		{"ttl-fencing", "faults=pause workload=rmw", "--reads fenced", "--workload"},
+		{"ttl-fencing", "faults=pause workload=rmw", "--guard compare-version", "--guard reject-lower"},
+		{"ttl", "faults=pause workload=rmw", "--guard reject-lower --reads fenced", "compare-version"}, // it leaves the stale write
+		{"ttl-fencing", "faults=pause no-fencing", "undo --fencing=false", "undo --guard"},
+		{"redisson", "timed faults=none leaseTime=10s work=20s", "omit leaseTime", "undo --renewal"},
 	} {
 		var got string
-		for _, x := range advice.CandidatesFor(unplanned(advicetest.Library(c.protocol), c.words), &checker.PropertyResult{}) {
+		for _, x := range withRepairs(t, plan(advicetest.Library(c.protocol), c.words)).Remedies {
 			got += x.Flags + ": " + x.Title + "\n"
 		}
 		if !strings.Contains(got, c.offered) || strings.Contains(got, c.omitted) {
 			t.Errorf("%s %s: want %q and not %q in\n%s", c.protocol, c.words, c.offered, c.omitted, got)
 		}
 	}
-	if advice.FencedReads(unplanned(dam, "")) != nil || advice.FencedReads(unplanned(advicetest.Library("ttl"), "")) == nil {
-		t.Error("only a model with the parameter can fence its reads")
-	}
 }
 
 func TestRepairIsListedOnceAndFirstIfItUndoesAFlag(t *testing.T) {
 	const wall = "--! repair wall=high"
 	m := editedDam(wall, "--! repair leak=false \"seal\"\n"+wall+" \"raise\"\n"+wall, "--! repair sandbags", "-- ", "--! repair paint", "-- ")
-	p := unplanned(m, "leak=true")
 	var got []string
-	for _, x := range advice.CandidatesFor(p, &checker.PropertyResult{}) {
-		got = append(got, fmt.Sprint(x.Title, " ", x.Undoes, x.Speculative, ";"))
+	for _, x := range withRepairs(t, plan(m, "faults=none leak=true")).Remedies {
+		got = append(got, x.Title+";")
 	}
-	equal(t, "candidates", got, "[seal true false; raise false false; add 2 false false;]")
+	equal(t, "candidates", got, "[seal; raise; add 2;]")
 }
 
 func TestUndoingAFlagIsShownOnlyIfItHelps(t *testing.T) {
@@ -124,14 +117,14 @@ rule "Break" !A & !B ==> begin broken := true; end;
 invariant "whole" !broken;
 `
 
-func TestOneUndecidedRepairGetsALargerBudgetUnlessAnotherWorks(t *testing.T) {
+func TestRepairsGetALargerBudgetUntilOneWorks(t *testing.T) {
 	for want, edits := range map[string][]string{
 		"[--a true safe; --b true incomplete;]":                     nil,
-		"[--a true unsafe; --b true incomplete;]":                   {"!A & !B", "!B & (!A | x + y = 298)"},
+		"[--a true unsafe; --b true safe;] ":                        {"!A & !B", "!B & (!A | x + y = 298)"},
 		"[--a true unsafe; --b true safe;]":                         {"A | B", "B", "!A & !B", "!B"},
 		"[--faults none safe; --a true safe; --b true incomplete;]": {"A | B", "B", `"Break"`, "\"Break\" --! fault crash\n"},
 	} {
-		equal(t, fmt.Sprint(edits), outcomes(withRepairs(t, plan(advicetest.Text(largeRepairs, edits...), ""))), want)
+		equal(t, fmt.Sprint(edits), outcomes(withRepairs(t, plan(advicetest.Text(largeRepairs, edits...), ""))), strings.TrimSpace(want))
 	}
 }
 

@@ -27,6 +27,7 @@ type Fault struct {
 	Rank      int
 	AtService bool // a picture shows it in the service's lane, whichever client it affects
 	OfStore   bool // a server of the lock's store fails
+	Lasting   bool // it is a condition, and a model may count each request that it affects
 	Reserved  bool // only users' models have rules for it
 
 	Name  string // Short and Aside
@@ -34,7 +35,7 @@ type Fault struct {
 	Aside string // the product's own terms for it, in parentheses after a space
 }
 
-// faults declares the standard kinds, for the language too. {store} stands for the system that holds the lock.
+// faults describes the standard kinds, in the order of murphi.FaultKinds. {store} stands for the system that holds the lock.
 var faults = []Fault{
 	{Kind: "pause", Label: "client stalls", Group: "client", Rank: 2,
 		Noun: "client pause", Plural: "client pauses", What: "the client stalls, as in garbage collection",
@@ -76,17 +77,14 @@ var faults = []Fault{
 	{Kind: "failover", Label: "new leader", Group: "service", Rank: 1, AtService: true, OfStore: true,
 		Noun: "failover of {store}", Plural: "failovers of {store}", What: "the leader changes: downtime or lost writes",
 		Keywords: []string{"sentinel", "cluster", "replica", "replication", "standby", "promotion", "elasticache", "switchover"}},
-	{Kind: "stale-leader", Label: "2 leaders", Group: "service", AtService: true, OfStore: true,
+	{Kind: "stale-leader", Label: "2 leaders", Group: "service", Lasting: true, AtService: true, OfStore: true,
 		Noun: "replaced leader that still serves", Plural: "replaced leaders that still serve", What: "a replaced leader keeps answering requests",
 		Keywords: []string{"split-brain", "old-primary", "old-leader", "zombie"}},
 }
 
-// Kinds returns the names of the standard kinds.
-func Kinds() (kinds []string) {
-	for _, f := range faults {
-		kinds = append(kinds, f.Kind)
-	}
-	return kinds
+// CompareProminence orders kinds by [Fault.Rank], with the unranked last.
+func CompareProminence(a, b string) int {
+	return cmp.Or(FaultOf("", a).Rank, len(faults)) - cmp.Or(FaultOf("", b).Rank, len(faults))
 }
 
 // A store is the system that holds a lock, with its own terms for some faults.
@@ -125,29 +123,32 @@ var stores = map[string]store{
 func Store(backend string) string { return cmp.Or(stores[backend].name, "the lock service") }
 
 // Faults returns the standard kinds, grouped by what fails, in the terms of a backend.
-func Faults(backend string) []Fault {
-	all := slices.Clone(faults)
-	for i := range all {
-		f := &all[i]
-		for _, own := range stores[backend].faults {
-			if own.Kind == f.Kind {
-				f.Noun, f.Aside, f.Plural, f.What = own.Noun, own.Aside, own.Plural, cmp.Or(own.What, f.What)
-			}
-		}
-		f.Noun, f.Plural = strings.ReplaceAll(f.Noun, "{store}", Store(backend)), strings.ReplaceAll(f.Plural, "{store}", Store(backend))
-		if f.Short = f.Noun; f.Noun != f.Plural {
-			f.Short = "a " + f.Noun
-		}
-		f.Name = f.Short + f.Aside
+func Faults(backend string) (all []Fault) {
+	for _, f := range faults {
+		all = append(all, f.of(backend))
 	}
 	return all
 }
 
+func (f Fault) of(backend string) Fault {
+	for _, own := range stores[backend].faults {
+		if own.Kind == f.Kind {
+			f.Noun, f.Aside, f.Plural, f.What = own.Noun, own.Aside, own.Plural, cmp.Or(own.What, f.What)
+		}
+	}
+	f.Noun, f.Plural = strings.ReplaceAll(f.Noun, "{store}", Store(backend)), strings.ReplaceAll(f.Plural, "{store}", Store(backend))
+	if f.Short = f.Noun; f.Noun != f.Plural {
+		f.Short = "a " + f.Noun
+	}
+	f.Name = f.Short + f.Aside
+	return f
+}
+
 // FaultOf describes one kind. A kind that a model declares itself keeps its name.
 func FaultOf(backend, kind string) Fault {
-	for _, f := range Faults(backend) {
+	for _, f := range faults {
 		if f.Kind == kind {
-			return f
+			return f.of(backend)
 		}
 	}
 	name := "the fault " + kind

@@ -14,7 +14,8 @@ type Property struct {
 // so the advice is to move both.
 const consensusToken = "Take the lock and its fencing token from etcd or ZooKeeper."
 
-const uniqueKey = "Make the work idempotent: record it under a unique key, in the same transaction as its effect."
+// Idempotent is the remedy where two holders run the same job.
+const Idempotent = "Make the work idempotent: record it under a unique key, in the same transaction as its effect."
 
 // properties are by name, or by the spec's file and the name where a spec has its own meaning.
 var properties = map[string]Property{
@@ -41,8 +42,8 @@ var properties = map[string]Property{
 	"no-herd":                    {"a release wakes only the next waiter", "a release can wake several waiters", "wake several waiters", ""},
 	"starvation-freedom":         {"every client keeps getting the lock", "a client can wait for the lock forever", "starve a client", ""},
 
-	"cron-lock.murphi runs-once":        {"the job never runs twice for one scheduled time", "the job can run twice for one scheduled time", "run the job twice", uniqueKey},
-	"sqs.murphi runs-once":              {"a message is never processed twice", "a message can be processed twice", "process a message twice", uniqueKey},
+	"cron-lock.murphi runs-once":        {"the job never runs twice for one scheduled time", "the job can run twice for one scheduled time", "run the job twice", Idempotent},
+	"sqs.murphi runs-once":              {"a message is never processed twice", "a message can be processed twice", "process a message twice", Idempotent},
 	"sqs.murphi recoverable":            {"no message gets stuck", "a message can get stuck for good", "leave a message stuck", ""},
 	"patroni.murphi no-stale-write":     {"an old primary never commits after a new one has", "an old primary can commit after a new one has", "let an old primary commit", ""},
 	"patroni.murphi mutual-exclusion":   {"two servers are never primary at once", "two servers can be primary at once", "give two primaries", ""},

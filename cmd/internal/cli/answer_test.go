@@ -1,7 +1,7 @@
 package cli
 
 import (
-	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -68,7 +68,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 					undefined = append(undefined, q.Name)
 				}
 			}
-			if lines := strings.Count(text.String(), "\n"); lines > 20 || undefined != nil {
+			if lines := strings.Count(text.String(), "\n"); lines > 18 || undefined != nil {
 				t.Errorf("%d lines, with the terms %q:\n%s", lines, undefined, &text)
 			}
 			if e.Base != "" && len(report.WithOutcome(r.Exposure.Faults, report.NotDecided)) > 2 {
@@ -78,72 +78,18 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 	}
 }
 
-// However many warnings share a row, each fault that loses data is among the flags, and the flags work.
-func TestBriefSafeGivesEveryWarningItsFlag(t *testing.T) {
-	for _, name := range effort.Pick([]string{"ttl"}, []string{"ttl", "redisson", "patroni", "ttl-two-resources"}) {
-		brief, long := run(t, "check", name, "--pause", "1s", "--brief").out, run(t, "check", name, "--pause", "1s").out
-		shared := regexp.MustCompile(`(?s)\d more faults can [a-z ]+?\s+(--faults .*?)\n+\S`).FindStringSubmatch(brief)
-		rows := regexp.MustCompile(`(?m)  --faults ([a-z-]+)=1`).FindAllStringSubmatch(long, -1)
-		if shared == nil || len(rows) < 3 || strings.Contains(long, "more faults") {
-			t.Fatalf("want a shared row only in the brief result:\n%s\n%s", brief, long)
-		}
-		for _, row := range rows {
-			if !regexp.MustCompile(`--faults (\S+,)?` + row[1] + `\b`).MatchString(brief) {
-				t.Errorf("%s has no flag:\n%s", row[1], brief)
-			}
-		}
-		if got := run(t, append([]string{"check", name, "--quiet", "--timing", "bounded"}, strings.Fields(shared[1])...)...); got.exit != ExitUnsafe {
-			t.Errorf("%s %s exits %d: %s", name, shared[1], got.exit, got.err)
-		}
-	}
-}
-
-// What a result says of another fault, and of a repair, is what a check of it finds.
-func TestOtherFaultsAgreeWithTheirChecks(t *testing.T) {
-	type row struct {
-		name    string
-		options []verify.Option
-	}
-	rows := []row{
-		{"k8s-lease-fencing", nil}, {"row-lease", nil}, {"ttl-fencing", nil}, {"redisson", nil}, {"etcd-go", []verify.Option{verify.Faults("crash")}},
-		{"mongodb", []verify.Option{verify.Faults("none")}}, {"patroni", nil},
-	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.name }, "k8s-lease-fencing", "row-lease") {
-		r, err := verify.Check(t.Context(), c.name, c.options...)
-		if err != nil {
-			t.Fatal(err)
-		}
-		e, seen := r.Exposure, map[report.Outcome]bool{}
-		compare := func(effects []report.FaultEffect, flags ...string) {
-			for _, f := range effects {
-				seen[f.Outcome] = true
-				if f.Outcome == report.NotDecided || f.Combined {
-					continue
-				}
-				property := e.Property
-				if f.Outcome == report.Breaks {
-					property = cmp.Or(f.Property, property)
-				}
-				got := run(t, slices.Concat([]string{"check", c.name, "--quiet", "--faults", f.Kind, "--property", property}, flags)...)
-				if f.Outcome == report.NotModelled && strings.Contains(got.err, "is not modelled") {
-					continue
-				}
-				if want := map[bool]Exit{true: ExitUnsafe}[f.Outcome == report.Breaks]; got.exit != want {
-					t.Errorf("%s %s: %s is %s, but its check exits %d %s", c.name, flags, f.Kind, f.Outcome, got.exit, got.err)
-				}
-			}
-		}
-		compare(e.Faults)
-		if e.Fix != nil {
-			compare(e.Fix.Faults, strings.Fields(e.Fix.Flags)...)
-		}
-		if !seen[report.Harmless] {
-			t.Errorf("%s: only %v", c.name, seen)
-		}
+func TestBriefSafeCountsTheWarningsThatItOmits(t *testing.T) {
+	brief, long := run(t, "check", "ttl", "--pause", "1s", "--brief").out, run(t, "check", "ttl", "--pause", "1s").out
+	omitted := strings.Count(long, "can overwrite data") - strings.Count(brief, "can overwrite data")
+	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults can do harm", omitted)) || strings.Contains(long, "more faults") {
+		t.Errorf("want a row for %d faults, in the brief result only:\n%s\n%s", omitted, brief, long)
 	}
 }
 
 func TestEveryStandardFaultIsDescribed(t *testing.T) {
+	if !slices.EqualFunc(words.Faults(""), murphi.FaultKinds, func(f words.Fault, kind string) bool { return f.Kind == kind }) {
+		t.Error("the language and package words list different faults")
+	}
 	for _, kind := range murphi.FaultKinds {
 		if f := words.FaultOf("", kind); f.What == "" || !strings.HasSuffix(words.Hint(kind), " "+kind) {
 			t.Errorf("%s: %+v", kind, f)

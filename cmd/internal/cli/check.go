@@ -95,10 +95,16 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 			a.warn(out.Harmless(text))
 		}
 	}
+	details := o.needs(a.resultFormats(), reports)
+	details.Brief = o.format == "text" && len(reports) == 0 && a.resultOptions(&o.display).Brief && !o.full && !o.stats
+	if details.Repairs {
+		if err := p.AddCause(ctx, r); err != nil {
+			return a.specError(p, err)
+		}
+	}
 	if err := a.printVerdict(&o.display, r); err != nil {
 		return err
 	}
-	details := o.needs(a.resultFormats(), reports)
 	if err := p.Complete(ctx, r, details); err != nil {
 		return a.specError(p, err)
 	}

@@ -36,6 +36,27 @@ func Answer(r *report.Report) string {
 	return "no violation so far, but the check could not finish"
 }
 
+// Lead is the [Answer] of a whole result. A harm that needs no fault comes before that of the counterexample.
+func Lead(r *report.Report) string {
+	if r.Faultless.Violated && r.Faultless.Property != r.Violation().Name {
+		return prose.OneLine(wording(r, r.Faultless.Property).Fails)
+	}
+	return Answer(r)
+}
+
+// LeadCause is the [Cause] of the harm that [Lead] names.
+func LeadCause(r *report.Report) string {
+	const faultless = "This happens without any fault (--faults none)"
+	switch q := r.Violation(); {
+	case !r.Faultless.Violated:
+		return Cause(r, q)
+	case r.Faultless.Property == q.Name:
+		return faultless + ", but the shortest run has one."
+	default:
+		return faultless + ". The run below has a fault, and shows another harm: " + Failing(r, q) + "."
+	}
+}
+
 // wording says what a property means for the user. A model of their own speaks through its annotations.
 func wording(r *report.Report, name string) words.Property {
 	if p, ok := words.PropertyOf(r.Model.File, name); ok && r.Library {
@@ -181,12 +202,16 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 			names = append(names, fmt.Sprintf("%d %s", count[kind], f.Plural))
 		}
 	}
-	if names == nil && r.IgnoredTimers {
+	switch faults := phrase.And(names); {
+	case names == nil && r.IgnoredTimers:
 		return "This needs no fault if the model's timers may fire at any time."
-	} else if names == nil {
+	case names == nil:
 		return "This happens without any fault."
+	case r.Config.Timing == "any" && len(r.CaveatList.Of(report.CaveatIgnored)) > 0 && count["pause"]+count["freeze"]+count["delay"] > 0:
+		return "All it takes is " + faults + ", which can have any length in this check."
+	default:
+		return "All it takes is " + faults + "."
 	}
-	return "All it takes is " + phrase.And(names) + "."
 }
 
 // Promise says what a SAFE guarantees, and what a reader might wrongly add to that.
@@ -208,12 +233,11 @@ func Promise(r *report.Report) []string {
 		promise = "SAFE means that " + promise
 	}
 	sentences := nonEmpty(prose.Sentence(promise))
-	job := cmp.Or(cmp.Or(r.Exposure, &report.Exposure{}).Reading, &report.ReadingJob{})
-	switch {
-	case job.Outcome == report.Breaks: // [Exposed] has a graver warning
-	case job.Untested() && r.Exposure.Fenced:
+	e := cmp.Or(r.Exposure, &report.Exposure{})
+	if e.Reading.Untested() && e.Fenced {
 		sentences = append(sentences, "A job that reads first is untested, and needs the token checked on reads too.")
-	case slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }):
+	}
+	if e.BothAct == nil && slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }) {
 		sentences = append(sentences, "Two clients can still both act as holder, so an email could be sent twice.")
 	}
 	return sentences
@@ -320,13 +344,13 @@ func Searched(r *report.Report) string {
 // Opening is the whole answer after [Answer], for formats that are written in one piece.
 func Opening(r *report.Report) (sentences []string, facts Facts) {
 	if r.Result.Verdict != checker.Safe {
-		return nonEmpty(Cause(r, r.Violation()), strings.Join(TimingClaim(r), " ")), Fix(r)
+		return nonEmpty(LeadCause(r), strings.Join(TimingClaim(r), " ")), append(Fix(r, false), Open(r)...)
 	}
 	sentences = append(Promise(r), strings.Join(TimingClaim(r), " "))
 	heading, risks := Exposed(r, 0)
 	for _, risk := range risks {
 		facts = facts.With("Risk", prose.Sentence(risk.String()))
 	}
-	facts = append(facts, Fix(r)...).With("Left out", Unmodelled(r))
+	facts = append(facts, Open(r)...).With("Left out", Unmodelled(r))
 	return nonEmpty(append(sentences, heading)...), facts
 }

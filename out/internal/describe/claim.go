@@ -82,11 +82,14 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
 		return ""
 	case first.Decision == checker.Holds:
+		if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
+			return "If storage checks each write (--guard " + r.Config.Params[i].Value + "), " + w.Holds + " under these faults."
+		}
 		return "Even so, " + w.Holds + " under these faults."
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
 	}
-	return "To find out whether " + w.Fails + ", add --property all."
+	return "Whether " + w.Fails + " is not decided; add --property all."
 }
 
 // Scope says where the properties of a SAFE result hold.

@@ -356,7 +356,7 @@ func repairText(row *report.MatrixRow) string {
 	switch {
 	case text == "":
 		return ""
-	case e.VersionFirst || e.Fix == nil:
+	case e.Fix == nil:
 		return text + "."
 	}
 	var left []string
@@ -366,7 +366,7 @@ func repairText(row *report.MatrixRow) string {
 	if left != nil {
 		text += ", which fails after " + faultList(row, left)
 	}
-	if name := lesserLeft(e); name != "" {
+	if name := e.Fix.Leaves; name != "" {
 		text += "; even then, " + rowWording(row, name).Fails
 	}
 	return text + "."

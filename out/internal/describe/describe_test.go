@@ -37,9 +37,9 @@ func TestTolerance(t *testing.T) {
 	one, three := 1, 3
 	for want, m := range map[string]*report.Margin{
 		"A pause under 19.6s is safe.":                                                                                        {Budget: &one, Per: "client", LastSafe: "19.601s", FirstUnsafe: "19.602s", Below: "19.6s"},
-		"A pause under 2s is safe if the work takes no time (--work).":                                                        {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", Work: "--work 0s"},
+		"A pause under 2s is safe if the work takes no time (--work).":                                                        {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "0s"},
 		"It is unsafe however short the pause is.":                                                                            {Budget: &one, LastSafe: "0s", FirstUnsafe: "1ms", Below: "0s"},
-		"A pause under 2s is safe if the work takes 5s.":                                                                      {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", Work: "--work 5s"},
+		"A pause under 2s is safe if the work takes 5s.":                                                                      {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s"},
 		"3 pauses under 1m30s each are safe.":                                                                                 {Budget: &three, LastSafe: "1m30.001s", FirstUnsafe: "1m30.002s", Below: "1m30s"},
 		"Even a pause of 24h is safe, though the client may lose the lock.":                                                   {LastSafe: "24h", End: "24h"},
 		"The length of the pause does not matter: it is unsafe even with 0s.":                                                 {Budget: &one, FirstUnsafe: "0s"},

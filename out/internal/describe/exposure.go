@@ -2,8 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -11,13 +9,11 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/out/internal/prose"
 )
 
 func byProminence(effects []report.FaultEffect) []report.FaultEffect {
-	rank := func(e report.FaultEffect) int {
-		return cmp.Or(words.FaultOf("", e.Kind).Rank, math.MaxInt)
-	}
-	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int { return rank(a) - rank(b) })
+	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int { return words.CompareProminence(a.Kind, b.Kind) })
 }
 
 // breaking returns the faults that break the lock. It omits a suspended VM if it counts as a pause does.
@@ -40,44 +36,6 @@ func harmOf(r *report.Report, effects []report.FaultEffect) string {
 		return "lose data"
 	}
 	return cmp.Or(phrase.Or(harms), wording(r, r.Exposure.Property).Harm)
-}
-
-// faultNames names faults. Those with a size come first, and those that need the check's own
-// faults last, so that neither qualifier seems to apply to its neighbours.
-func faultNames(r *report.Report, effects []report.FaultEffect) []string {
-	var sized, plain, combined []string
-	effects = slices.Clone(effects)
-	for len(effects) > 0 {
-		e := effects[0]
-		effects = effects[1:]
-		name := faultOf(r, e.Kind).Name
-		switch {
-		case e.From != "":
-			same := []string{name}
-			effects = slices.DeleteFunc(effects, func(other report.FaultEffect) bool {
-				if other.From == e.From && other.Combined == e.Combined {
-					same = append(same, faultOf(r, other.Kind).Noun)
-					return true
-				}
-				return false
-			})
-			name = phrase.Or(same) + " of " + e.From + " or more"
-			if own := ownFaults(r, e.Kind); e.Combined {
-				name += " on top of " + own
-			} else if own != "" {
-				name += " (or shorter, with " + own + ")"
-			}
-			sized = append(sized, name)
-		case e.Combined:
-			combined = append(combined, name)
-		default:
-			plain = append(plain, name)
-		}
-	}
-	if combined != nil {
-		plain = append(plain, cmp.Or(ownFaults(r, ""), "your faults")+" together with "+phrase.Or(combined))
-	}
-	return append(sized, plain...)
 }
 
 // ownFaults names the faults of the check itself, apart from one kind, or returns "".
@@ -129,18 +87,34 @@ func (r Risk) String() string {
 	return r.Text + " (" + r.Flags + ")"
 }
 
+// blindJob is the condition of a claim that is not known to hold for a job that reads.
+const blindJob = "the job writes without reading"
+
+// lostUpdate says that a job which reads is not safe, and what to add. It fits on one line.
+func lostUpdate(job *report.ReadingJob) string {
+	if job.Flags == "" {
+		return "A job that reads first can lose an update (--workload rmw)."
+	}
+	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
+}
+
 // Exposed says what the jobs and the faults do that a SAFE left out, the worst harm first. To save
-// rows, up to fold of the faults that lose data share one.
+// rows, up to fold of the last faults share one. The two likeliest keep theirs.
 func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
 	}
 	if e.Reading != nil && e.Reading.Outcome == report.Breaks {
-		risks = append(risks, Risk{"a job that reads first can lose an update", "--workload rmw"})
+		risks = append(risks, Risk{"a job that reads first can lose an update", e.Reading.ShownBy})
 	}
-	broken, open := breaking(e.Faults), report.WithOutcome(e.Faults, report.NotDecided)
-	row := func(f report.FaultEffect) {
+	broken := breaking(e.Faults)
+	harmful := slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor))
+	shown := max(len(harmful)-fold, 2)
+	if shown >= len(harmful)-1 {
+		shown = len(harmful)
+	}
+	for _, f := range harmful[:shown] {
 		name := faultOf(r, f.Kind).Short
 		if f.From != "" {
 			name += " of " + f.From
@@ -150,35 +124,19 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 		}
 		risks = append(risks, Risk{name + " can " + wording(r, cmp.Or(f.Property, e.Property)).Harm, f.Flags})
 	}
-	folded := foldable(broken)
-	if folded = folded[max(len(folded)-fold, 0):]; len(folded) == 1 {
-		folded = nil
+	if more := len(harmful) - shown; more > 0 {
+		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", "--brief=false"})
 	}
-	var kinds, sizes []string
-	for _, f := range broken {
-		if report.EffectOf(folded, f.Kind).Outcome == "" {
-			row(f)
-		} else if rest, listed := strings.CutPrefix(f.Flags, "--faults "); listed {
-			kinds, sizes = append(kinds, f.Kind), append(sizes, strings.Fields(rest)[1:]...)
-		} else {
-			sizes = append(sizes, f.Flags)
-		}
+	if e.BothAct != nil {
+		risks = append(risks, Risk{"two clients can still both act as holder", e.BothAct.Flags})
 	}
-	if kinds != nil {
-		flags := append([]string{"--faults", strings.Join(kinds, ",")}, sizes...)
-		risks = append(risks, Risk{fmt.Sprint(len(folded), " more faults can ", harmOf(r, folded)), strings.Join(flags, " ")})
-	}
-	for _, f := range report.WithOutcome(e.Faults, report.Minor) {
-		row(f)
-	}
-	if len(open) > 0 {
-		risks = append(risks, Risk{Text: "not decided: " + phrase.And(shortNames(r, open)) + "; `lockcheck explain` searches longer"})
-	}
+	open := report.WithOutcome(e.Faults, report.NotDecided)
+	reads := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
 	switch {
-	case len(broken)+len(open) > 0 || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)):
+	case len(broken)+len(open) > 0 || e.Size != "" || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)):
 	case r.CaveatList.HidesRuns():
 		heading = "The model may miss a violation, so resolve its warning first."
-	case writesBlindly(r) && e.Reading != nil && e.Reading.Outcome == report.Harmless: // it was tried under the check's faults only
+	case !reads && e.Reading != nil && e.Reading.Outcome == report.Harmless: // it was tried under the check's faults only
 		heading = "No other single fault can " + harmOf(r, nil) + " if " + blindJob + "."
 	default:
 		heading = "No other single fault in the model can " + harmOf(r, nil) + "."
@@ -189,20 +147,37 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	return heading, risks
 }
 
-// foldable returns the faults whose flags can be joined, the first to fold last. Those with a size
-// keep their rows longest, because the size is news. A pause and the most likely fault always do.
-func foldable(broken []report.FaultEffect) []report.FaultEffect {
-	var sized, plain []report.FaultEffect
-	for i, f := range broken {
-		switch {
-		case i == 0 || f.Kind == "pause" || f.Combined || f.Flags == "":
-		case f.From != "":
-			sized = append(sized, f)
-		default:
-			plain = append(plain, f)
+// Open says what the budget of the advice left undecided, and at which size the advice was found.
+func Open(r *report.Report) Facts {
+	e := cmp.Or(r.Exposure, &report.Exposure{})
+	var topics []string
+	command := "explain"
+	switch faults := report.WithOutcome(e.Faults, report.NotDecided); {
+	case e.FixUndecided:
+		topics = append(topics, "whether "+e.Untried+" repairs it")
+	case e.Fix != nil && slices.ContainsFunc(e.Fix.Faults, func(f report.FaultEffect) bool {
+		return f.Outcome == report.NotDecided && !slices.Contains(e.Fix.NotFor, f.Kind)
+	}):
+		topics = append(topics, "what the fix leaves")
+	case len(faults) > 0:
+		topics = append(topics, prose.Plural(len(faults), "other fault"))
+	case e.Reading != nil && e.Reading.Outcome == report.NotDecided:
+		topics = append(topics, "a job that reads")
+	}
+	open := func(l *report.FaultLimit) bool { return l != nil && l.Undecided }
+	if open(r.Work) || open(r.Single) || r.Single == nil && r.Margin != nil && r.Margin.Limit != "" {
+		if topics = append(topics, "a time limit"); len(topics) == 1 {
+			command = "threshold"
 		}
 	}
-	return append(sized, plain...)
+	var facts Facts
+	if topics != nil {
+		facts = facts.With("Undecided", strings.Join(topics, ", and ")+"; run `lockcheck "+command+"`")
+	}
+	if e.Size != "" && (e.Fix != nil || e.Faults != nil || r.Remedies != nil || r.Single != nil) {
+		facts = facts.With("Advice", "checked with "+e.Size+", which is faster")
+	}
+	return facts
 }
 
 // Unmodelled names the faults about which a SAFE can say nothing, or returns "".

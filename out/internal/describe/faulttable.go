@@ -15,7 +15,7 @@ import (
 // happens, its effect and, if there is a repair, its effect with that.
 func FaultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
-	fix, column := fixColumn(e)
+	fix := e.Fix
 	for _, f := range byGroup(e.Faults) {
 		if f.Outcome == report.Immune {
 			continue
@@ -36,24 +36,17 @@ func FaultTable(r *report.Report) (rows [][]string) {
 		return nil
 	}
 	if e.Reading != nil {
-		row := []string{"reads first", "a pause or safe fault hits a job that reads", effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
+		what := "the job reads, under the check's own faults"
+		if e.Reading.Fault != "" {
+			what = "the job reads, under " + faultOf(r, e.Reading.Fault).Short
+		}
+		row := []string{"reads first", what, effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
 		if fix != nil {
 			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
 		}
 		rows = append(rows, row)
 	}
-	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", column}[:len(rows[0])])
-}
-
-// fixColumn returns the repair whose effects a [FaultTable] shows, or nil, and its heading.
-func fixColumn(e *report.Exposure) (*report.Fix, string) {
-	switch best := e.Best(); {
-	case best == nil || best.Faults != nil: // they are nil if a model of its own showed that the version check holds
-		return best, "with fix"
-	case e.Fix != nil && e.Fix.Fencing:
-		return e.Fix, "fenced"
-	}
-	return e.Fix, "2nd fix"
+	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", "with fix"}[:len(rows[0])])
 }
 
 // violates reports whether a fault that spares the most severe property is known to violate another.
@@ -73,28 +66,23 @@ func lesserHarms(r *report.Report) (sentences []string) {
 			harms = append(harms, h)
 		}
 	}
-	fix, _ := fixColumn(r.Exposure)
-	name := "the fix"
-	if fix != r.Exposure.Best() {
-		name = "the second fix"
-	}
 	for _, now := range r.Exposure.Faults {
-		then := report.EffectOf(cmp.Or(fix, &report.Fix{}).Faults, now.Kind)
+		then := report.EffectOf(cmp.Or(r.Exposure.Fix, &report.Fix{}).Faults, now.Kind)
 		if now.Outcome == report.Minor && now.Property != then.Property {
 			add(now, ".")
 		}
 		switch {
 		case then.Outcome != report.Minor:
 		case violates(now, then.Property):
-			add(then, ", with or without "+name+".")
+			add(then, ", with or without the fix.")
 		case now.Spares():
-			add(then, " with "+name+".")
+			add(then, " with the fix.")
 		default: // the search of the lock as it is stopped before it decided this harm
-			add(then, " with "+name+". The lock may have that harm anyway; to test it, check that fault with --property "+then.Property+".")
+			add(then, " with the fix. The lock may have that harm anyway; to test it, check that fault with --property "+then.Property+".")
 		}
 	}
 	for _, h := range harms {
-		sentences = append(sentences, "After "+phrase.Or(faultNames(r, faults[h]))+", "+wording(r, h.property).Fails+h.ending)
+		sentences = append(sentences, "After "+phrase.Or(shortNames(r, faults[h]))+", "+wording(r, h.property).Fails+h.ending)
 	}
 	return sentences
 }
@@ -137,7 +125,7 @@ func ExceptTogether(e *report.Explanation) string {
 // FaultTableCaption says how to read a [FaultTable].
 func FaultTableCaption(r *report.Report) string {
 	unsafe := breaking(r.Exposure.Faults)
-	if fix, _ := fixColumn(r.Exposure); fix != nil {
+	if fix := r.Exposure.Fix; fix != nil {
 		unsafe = slices.Concat(unsafe, breaking(fix.Faults))
 	}
 	text := "UNSAFE below means that this fault alone can " + harmOf(r, unsafe)
@@ -155,22 +143,16 @@ func FaultTableNotes(e *report.Explanation) Facts {
 	r := e.Report
 	x := r.Exposure
 	facts := Facts{}.With("Also", lesserHarms(r)...).With("Together", combinations(e))
-	switch {
-	case x.VersionFirst:
-		facts = append(facts, versionFirst(r, false)...)
-		if x.Version.Faults != nil { // its column does not test who holds the lock
-			facts = facts.With("Note", "With the fix, the job reads first. The lock can still have 2 holders.")
-		}
+	switch broken := breaking(x.Faults); {
 	case x.Fix != nil: // the table shows what it leaves
-		facts = facts.With("Fix", joined(fixText(x.Fix, true), remedy(r, breaking(x.Fix.Faults), "the rest")))
-	case len(breaking(x.Faults)) > 0:
-		facts = facts.With("Fix", noFix(r, breaking(x.Faults)))
+		facts = facts.With("Fix", fixText(x.Fix, true, false)).With(CodeLabel, Recipes(r)...)
+	case len(broken) > 0:
+		facts = facts.With("Fix", noFix(r, x.Property, broken))
 	}
-	if x.Best() == nil && x.Reading != nil && x.Reading.Outcome == report.Breaks {
+	if x.Reading != nil && x.Reading.Outcome == report.Breaks && x.Reading.Flags != "" {
 		facts = facts.With("Reads", lostUpdate(x.Reading))
-	}
-	if !x.VersionFirst {
-		facts = append(facts.With(CodeLabel, lockCode(r)...), versionSecond(x)...)
+	} else if x.Fix != nil && x.Fix.Reading != nil && x.Fix.Reading.Flags != "" {
+		facts = facts.With("Reads", "With the fix, the job that reads has "+x.Fix.Reading.Flags+" too.")
 	}
 	var immune []string
 	for _, f := range report.WithOutcome(x.Faults, report.Immune) {

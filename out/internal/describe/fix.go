@@ -2,6 +2,7 @@ package describe
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -12,78 +13,67 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// Fix says what to do about an UNSAFE, or about the risks beside a SAFE, and what that leaves.
-func Fix(r *report.Report) Facts {
-	switch q := r.Violation(); {
-	case r.Result.Verdict == checker.Safe && r.Exposure != nil:
-		return riskFix(r)
-	case q == nil || q.Kind == "run-time": // no setting repairs a bug in the model
-		return Deployed(r)
-	case r.Exposure != nil:
-		return slices.Concat(Deployed(r), leaseFirst(r.Exposure.Lease), violationFix(r))
-	}
-	for _, m := range r.Remedies { // a program added only these
-		if m.Params != nil && m.Verdict == checker.Safe {
-			return Deployed(r).With("Fix", fixText(&report.Fix{Flags: m.Flags, Title: m.Title}, true)+" It was checked only under these faults.")
-		}
-	}
-	return Deployed(r)
-}
-
-// leaseFirst says which lease the work needs, because no other repair lets such a job finish.
-func leaseFirst(l *report.LongerLease) Facts {
-	if l == nil {
-		return nil
-	}
-	text := "Your work of " + l.Work + " outlasts the lease. Raise " + l.Option + " to " + l.Value
-	if l.StopsRenewal {
-		text += ", or omit it so that the lock is renewed"
-	}
-	return Facts{}.With("First", text+". Faults need the fix below too.")
-}
-
 // The labels of the facts whose texts are commands.
 const (
 	VerifyLabel = "Verify"
 	CodeLabel   = "Code"
 )
 
-// Recipes returns the commands that print code for the repairs of a result, the best repair first.
-func Recipes(r *report.Report) []string {
-	e := r.Exposure
-	if e == nil {
-		return nil
-	} else if e.VersionFirst {
-		return append(versionCode(e), lockCode(r)...)
+// A brief result has this many columns beside a label, and this many lines for a fix.
+const briefColumns, briefFixLines = 70, 3
+
+// Fix says what to do about an UNSAFE, and what that leaves.
+func Fix(r *report.Report, brief bool) Facts {
+	q, e, facts := r.Violation(), r.Exposure, Deployed(r)
+	switch {
+	case q == nil || q.Kind == "run-time": // no setting repairs a bug in the model
+		return facts
+	case e == nil: // a program may have added only the list
+		if i := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Safe }); i >= 0 {
+			return facts.With("Fix", fixText(&report.Fix{Flags: r.Remedies[i].Flags, Title: r.Remedies[i].Title}, true, brief))
+		}
+		return facts
 	}
-	return append(lockCode(r), versionCode(e)...)
+	if facts = facts.With("First", longerLease(e.Lease)); e.Fix == nil {
+		return facts.With("Fix", noFix(r, q.Name, askedFaults(r)))
+	}
+	verified := r.Command != "" && !e.Fix.Unverified
+	if facts = facts.With("Fix", fixText(e.Fix, !verified, brief)); verified {
+		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
+	}
+	return facts.With(CodeLabel, Recipes(r)...).With("Even so", leftBy(r, brief))
 }
 
-// lockCode returns the command for the lock's own recipe, if data is at stake and the text names
-// a repair of this lock. It is never offered against a fault that only a replacement withstands.
-func lockCode(r *report.Report) []string {
-	e, q := r.Exposure, r.Violation()
-	named := e.Fix != nil || e.Reading != nil && e.Reading.Flags != ""
-	if e.VersionFirst {
-		named = fixesBlindWrites(e)
+// longerLease says which lease the work needs, because no other repair lets such a job finish.
+func longerLease(l *report.LongerLease) string {
+	if l == nil {
+		return ""
 	}
-	if !named || e.Recipe == "" || e.VersionCheck || q != nil && !words.LosesData(q.Name) || replaces(e, askedFaults(r)) || beyondRecipes(r) {
+	text := "Your work of " + l.Work + " outlasts the lease. Raise " + l.Option + " to " + l.Value
+	if l.StopsRenewal {
+		text += ", or omit it so that the lock is renewed"
+	}
+	return text + "."
+}
+
+// Recipes returns the command that prints code for the fix, if a recipe shows it. A recipe guards
+// one record, and sends no sequence number.
+func Recipes(r *report.Report) []string {
+	e := r.Exposure
+	if e == nil || e.Fix == nil || e.Recipe == "" || !words.LosesData(e.Fix.Property) {
+		return nil
+	}
+	beyond := func(p report.Param) bool {
+		value := cmp.Or(e.Fix.Params[p.Flag], p.Value)
+		return value == "two-resources" || value == "token-sequence"
+	}
+	switch {
+	case e.Version != nil:
+		return []string{"lockcheck code " + e.Recipe + " --part version-check"}
+	case e.VersionCheck || replaces(e, askedFaults(r)) || slices.ContainsFunc(r.Config.Params, beyond):
 		return nil
 	}
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
-}
-
-// beyondRecipes reports whether the repair needs more than a recipe shows. A recipe guards one
-// record, and sends no sequence number.
-func beyondRecipes(r *report.Report) bool {
-	return addsSequence(r.Exposure.Fix) || slices.ContainsFunc(r.Config.Params, func(p report.Param) bool {
-		return p.Value == "two-resources" || p.Value == "token-sequence"
-	})
-}
-
-// addsSequence reports whether a repair, which may be nil, numbers the writes of one holder.
-func addsSequence(fix *report.Fix) bool {
-	return fix != nil && fix.Params["guard"] == "token-sequence"
 }
 
 // askedFaults returns the faults of the check itself.
@@ -100,95 +90,6 @@ func replaces(e *report.Exposure, faults []report.FaultEffect) bool {
 	return e.Replacement != nil && (e.Replacement.Faults == nil || slices.ContainsFunc(faults, cured))
 }
 
-// lostUpdate says that a job which reads is not safe, and what to add. It fits on one line.
-func lostUpdate(job *report.ReadingJob) string {
-	if job.Flags == "" {
-		return "A job that reads first can still lose an update (--workload rmw)."
-	}
-	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
-}
-
-// blindJob is the condition of a claim that is not known to hold for a job that reads.
-const blindJob = "the job writes without reading"
-
-// writesBlindly reports whether a check is about data, but not about an update that a job can lose.
-func writesBlindly(r *report.Report) bool {
-	return words.LosesData(r.Exposure.Property) &&
-		!slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
-}
-
-// readingGap says what a repair is not known to do for a job that reads, or returns "".
-func readingGap(fix *report.Fix) string {
-	switch {
-	case fix.Reading == nil || fix.Reading.Outcome == report.Harmless:
-		return ""
-	case fix.Reading.Outcome == report.Breaks:
-		return lostUpdate(fix.Reading)
-	}
-	return "A job that reads first is untested."
-}
-
-func violationFix(r *report.Report) Facts {
-	e := r.Exposure
-	switch {
-	case e.VersionFirst:
-		return versionFirst(r, r.Command != "")
-	case e.Fix == nil:
-		return Facts{}.With("Fix", noFix(r, askedFaults(r)))
-	}
-	left, open := breaking(e.Fix.Faults), report.WithOutcome(e.Fix.Faults, report.NotDecided)
-	verified := r.Command != "" && !e.Fix.Unverified
-	sentences := append([]string{fixText(e.Fix, !verified)}, stillViolated(r)...)
-	switch {
-	case len(left) > 0:
-		sentences = append(sentences, evenThen(r, left), remedy(r, left, ""))
-	case len(open) == 0 && len(e.Fix.Faults) > 0:
-		claim := "Then no single fault in the model can " + wording(r, e.Property).Harm
-		if e.Fix.Reading == nil && writesBlindly(r) { // otherwise [readingGap] speaks for a job that reads
-			claim += ", if " + blindJob
-		}
-		sentences = append(sentences, claim+".")
-	}
-	if name := r.Violation().Name; len(open) > 0 && (name == e.Property || words.LosesData(name)) { // they are open only as to that harm
-		sentences = append(sentences, "Its effect on "+phrase.Or(faultNames(r, open))+" is not decided.")
-	}
-	facts := Facts{}.With("Fix", joined(append(sentences, readingGap(e.Fix))...))
-	if verified {
-		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
-	}
-	return append(facts.With(CodeLabel, lockCode(r)...), versionSecond(e)...)
-}
-
-// riskFix says what helps against the risks that [Exposed] lists.
-func riskFix(r *report.Report) Facts {
-	e := r.Exposure
-	broken := breaking(e.Faults)
-	if e.VersionFirst {
-		return versionFirst(r, false)
-	}
-	var texts []string
-	if job := e.Reading; job != nil && job.Outcome == report.Breaks && job.Flags != "" && e.Fix == nil {
-		texts = append(texts, "Let storage check the token on reads too ("+job.Flags+").")
-	}
-	if e.Fix != nil {
-		left := breaking(e.Fix.Faults)
-		open := slices.DeleteFunc(report.WithOutcome(e.Fix.Faults, report.NotDecided), func(f report.FaultEffect) bool {
-			return report.EffectOf(broken, f.Kind).Outcome == ""
-		})
-		text := joined(fixText(e.Fix, true), readingGap(e.Fix), evenThen(r, left))
-		if len(left) > 0 {
-			text = joined(text, remedy(r, left, ""))
-		}
-		if len(open) > 0 {
-			text += " It may not stop " + phrase.Or(shortNames(r, open)) + "."
-		}
-		texts = append(texts, text)
-	} else if len(broken) > 0 {
-		texts = append(texts, noFix(r, broken))
-	}
-	return append(Facts{}.With("Fix", texts...).With(CodeLabel, lockCode(r)...), versionSecond(e)...)
-}
-
 func joined(sentences ...string) string { return strings.Join(nonEmpty(sentences...), " ") }
 
 // subjects are the words that begin a title which states what is true after a repair.
@@ -203,115 +104,80 @@ func instruction(title string) string {
 	return title
 }
 
-// fixText describes a repair in the product's terms.
-func fixText(fix *report.Fix, withFlags bool) string {
-	text := prose.Capitalize(instruction(fix.Title))
-	if fix.Token != "" && fix.Fencing {
-		text = "Let storage reject older tokens"
-	}
-	text = joined(fix.Token, text)
-	switch {
-	case fix.Reading == nil || fix.Reading.Flags == "":
-	case fix.Fencing:
-		text += ", on reads too"
-	default:
-		text += ". Let storage check the token on reads too"
-	}
-	if fix.After != "" {
-		text = prose.Sentence(instruction(fix.After)) + " " + text
+// fixText describes a repair in the product's terms. If brief, it may omit how to get the token.
+func fixText(fix *report.Fix, withFlags, brief bool) string {
+	text := instruction(fix.Title)
+	if fix.Fencing {
+		text = "let storage reject stale fencing tokens, on reads and writes"
 	}
 	if withFlags {
 		text += " (" + fix.Flags + ")"
 	}
-	return strings.TrimSpace(text) + "."
-}
-
-// lesserLeft returns the less severe property that the check violates with its fix, or "". A loss
-// of data is reported through the faults that cause it.
-func lesserLeft(e *report.Exposure) string {
-	if name := e.Fix.Leaves; !words.LosesData(name) && name != e.Property {
-		return name
+	text = joined(prose.Sentence(instruction(fix.After)), prose.Sentence(text))
+	if whole := joined(text, fix.Token); !brief || len(prose.Wrap(whole, briefColumns)) <= briefFixLines {
+		return whole
 	}
-	return ""
+	return text
 }
 
-// evenThen names the faults that a repair leaves, or returns "".
-func evenThen(r *report.Report, left []report.FaultEffect) string {
-	if len(left) == 0 {
+// ShortRepair names the fix as an imperative clause, for a table. It returns "" if there is none.
+func ShortRepair(e *report.Exposure) string {
+	switch fix := e.Fix; {
+	case e.SameJob:
+		return "make the job idempotent"
+	case fix == nil && e.Replacement != nil:
+		return prose.Uncapitalize(e.Replacement.Title)
+	case fix == nil:
 		return ""
 	}
-	return "Even then, " + phrase.Or(faultNames(r, left)) + " can " + harmOf(r, left) + "."
-}
-
-// remedy says what stops the faults that the best repair leaves, if a better token would.
-// It calls them object, or else uses a pronoun.
-func remedy(r *report.Report, left []report.FaultEffect, object string) string {
-	e := r.Exposure
-	text := wording(r, e.Property).Remedy
-	if len(left) == 1 && report.EffectOf(e.Fix.Faults, left[0].Kind).Property == "no-lost-write" {
-		text = synchronousReplication(r)
-	} else if e.Version != nil { // it follows
-		return ""
-	} else if replaces(e, left) {
-		text = e.Replacement.Title + "."
-	} else if text == "" || len(left) == 0 || !e.Fix.Fencing && !e.NoToken {
-		return ""
+	text := instruction(e.Fix.Title)
+	if e.Fix.Fencing {
+		text = "fence reads and writes"
 	}
-	return "To stop " + cmp.Or(object, prose.Verb(len(left), "it", "them")) + ", " + prose.Uncapitalize(text)
+	text = strings.Join(nonEmpty(prose.Uncapitalize(instruction(e.Fix.After)), prose.Uncapitalize(text)), ", and ")
+	return text + " (" + joined(e.Fix.Flags, e.Size) + ")"
 }
 
-// synchronousReplication says how to keep committed writes in a failover, in the product's terms.
-func synchronousReplication(r *report.Report) string {
-	for _, m := range r.Remedies {
-		if len(m.Params) == 1 && m.Params["replication"] == "synchronous" {
-			return prose.Sentence(instruction(m.Title))
+// leftBy names the worst harm that is known to remain with the fix, or returns "". If brief, it
+// names as many faults as fit on one line.
+func leftBy(r *report.Report, brief bool) (text string) {
+	fix := r.Exposure.Fix
+	left := breaking(fix.Faults)
+	switch {
+	case fix.NeedsFault:
+		return "A fault can still " + wording(r, fix.Left.Property).Harm + "."
+	case fix.Leaves != "":
+		return prose.Sentence(wording(r, fix.Left.Property).Fails)
+	}
+	names := shortNames(r, left)
+	for n := len(names); n > 0 && (text == "" || brief && prose.Columns(text) > briefColumns); n-- {
+		if text = phrase.Or(names); n < len(names) {
+			text = fmt.Sprint(strings.Join(names[:n], ", "), " or ", prose.Plural(len(names)-n, "other fault"))
 		}
+		text = prose.Sentence(text + " can " + harmOf(r, left))
 	}
-	return wording(r, "no-lost-write").Remedy
+	return text
 }
 
-// stillViolated says what the best repair leaves of the check itself, if it does not make it SAFE.
-func stillViolated(r *report.Report) (sentences []string) {
-	e := r.Exposure
-	if name := lesserLeft(e); name != "" {
-		sentences = append(sentences, "That stops this violation, but "+wording(r, name).Fails+".")
-	}
-	if e.Fix.NeedsFault {
-		sentences = append(sentences, "Then it takes a fault before "+wording(r, r.Violation().Name).Fails+".")
-	}
-	return sentences
-}
-
-// noFix says what helps where no repair does.
-func noFix(r *report.Report, faults []report.FaultEffect) string {
-	e := r.Exposure
-	property := e.Property
-	if q := r.Violation(); q != nil {
-		property = q.Name
-	}
-	remedy := wording(r, property).Remedy
-	if replaces(e, faults) && words.LosesData(property) {
+// noFix says what helps against some faults where no repair of the lock is known to. No search
+// backs that, so it has no command.
+func noFix(r *report.Report, property string, faults []report.FaultEffect) string {
+	e, w := r.Exposure, wording(r, property)
+	remedy, data := w.Remedy, words.LosesData(property)
+	if replaces(e, faults) && data {
 		remedy = prose.Sentence(e.Replacement.Title)
 	}
-	promising := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Incomplete })
 	switch {
+	case e.SameJob:
+		return "Both holders run the same job. " + words.Idempotent
 	case replaces(e, faults) && e.Replacement.Recipe == "": // the product has no setting that helps
 		return prose.Sentence(e.Replacement.Title)
-	case e.NoToken && wording(r, property).NeedsToken():
-		return "This lock has no fencing token. " + remedy
-	case e.FixUndecided && promising >= 0:
-		m := r.Remedies[promising]
-		return "Try " + m.Flags + ": " + m.Title + ". A quick search found no violation with it, but did not finish."
-	case e.FixUndecided:
-		return strings.TrimSpace("A quick search found no repair; `lockcheck explain` searches longer. " + remedy)
-	case e.FencingFails && property == e.Property:
-		return strings.TrimSpace("This lock's own fencing token does not help. " + remedy)
-	case r.Diagnosis != nil && r.Diagnosis.Edits != nil: // they are the settings that help
-		return remedy
-	case e.Timed && r.Renewal != nil:
-		return strings.TrimSpace("`lockcheck threshold` shows whether a longer lease helps. " + remedy)
-	case r.Library || len(r.Remedies) > 1:
-		return strings.TrimSpace("No known setting of this lock helps. " + remedy)
+	case e.NoToken && w.NeedsToken():
+		return joined("This lock has no fencing token.", remedy)
+	case e.FixUndecided: // [Open] says so
+		return ""
+	case e.FencingFails && data && remedy != "":
+		return joined("This lock's own fencing token is not enough.", remedy)
 	}
-	return ""
+	return remedy
 }

@@ -15,13 +15,14 @@ func TestFixSaysWhatToDo(t *testing.T) {
 		want string
 	}{
 		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
-		{report.Fix{Title: "add fencing tokens", Fencing: true}, "Add fencing tokens."},
-		{report.Fix{Title: "add fencing tokens", Fencing: true, Token: "Use the czxid."}, "Use the czxid. Let storage reject older tokens."},
-		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Use the czxid. Make sure that storage checks the token and a number."},
+		{report.Fix{Title: "add fencing tokens", Fencing: true}, "Let storage reject stale fencing tokens, on reads and writes."},
+		{report.Fix{Title: "add fencing tokens", Fencing: true, Token: "Use the czxid."}, "Let storage reject stale fencing tokens, on reads and writes. Use the czxid."},
+		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Make sure that storage checks the token and a number. Use the czxid."},
+		{report.Fix{Title: "use a token", Token: strings.Repeat("It is long. ", 20)}, "Use a token."},
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
 		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
 	} {
-		if got := fixText(&c.fix, false); got != c.want {
+		if got := fixText(&c.fix, false, true); got != c.want {
 			t.Errorf("got %q, want %q", got, c.want)
 		}
 	}

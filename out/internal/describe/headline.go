@@ -94,7 +94,7 @@ func noGoodLock(all []summary) string {
 	withstand := someNames(survivors) + prose.Verb(len(survivors), " withstands", " withstand") + " a client pause" + provided(needs) + "."
 	switch {
 	case repaired != nil:
-		return text + " With " + flags + ", " + someNames(repaired) + " " + promise(first, len(repaired)) + " under each single modelled fault."
+		return text + " With " + flags + ", " + someNames(repaired) + " " + promise(first, len(repaired)) + " under each single modelled fault" + scopeOf(first, nil) + "."
 	case broken == len(all):
 		return text + " A client pause breaks each of them."
 	case survivors == nil:
@@ -108,11 +108,11 @@ func noGoodLock(all []summary) string {
 // completeFix returns the flags of the advised repair if that leaves no single fault to break the lock, or else "".
 func completeFix(row *report.MatrixRow) string {
 	e := row.Advice
-	if e == nil || e.Fix == nil || e.VersionFirst || !slices.ContainsFunc(row.Cells, breaks) {
+	if e == nil || e.Fix == nil || !e.Fix.Fencing || e.Size != "" || !slices.ContainsFunc(row.Cells, breaks) {
 		return ""
 	}
 	open := func(f report.FaultEffect) bool { return f.Outcome == report.Breaks || f.Outcome == report.NotDecided }
-	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified || readingGap(fix) != "" || fix.Reading == nil && readsInDoubt(row) {
+	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified {
 		return ""
 	}
 	return e.Fix.Flags

@@ -39,6 +39,8 @@ func Remedy(m report.Remedy, property string) (Stops, string) {
 	case m.Property == checker.Holds:
 		return StopsIt, fmt.Sprintf("%s (re-checked: %s holds; but %s %s violated)", text, property,
 			strings.Join(m.Others, ", "), prose.Verb(len(m.Others), "is", "are"))
+	case m.States == 0:
+		return StopsPerhaps, text + " (not checked)"
 	case len(m.Others) > 0:
 		return StopsPerhaps, fmt.Sprintf("%s (%s not decided; violated: %s)", text, property, strings.Join(m.Others, ", "))
 	}

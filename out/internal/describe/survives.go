@@ -129,23 +129,21 @@ func readingBreaks(t *report.Tolerances) bool {
 	return e != nil && e.Reading != nil && e.Reading.Outcome == report.Breaks && effectOf(t, "pause").Outcome != report.Breaks
 }
 
-// ToleranceFix names the best repair, if a fault or a job can break the lock.
-func ToleranceFix(t *report.Tolerances) Facts {
-	e := t.Exposure
-	if e == nil {
+// ToleranceFix names the fix and what it leaves, if a fault or a job can break the lock.
+func ToleranceFix(t *report.Tolerances) (facts Facts) {
+	r, e := *t.Request, t.Exposure
+	if r.Exposure = e; e == nil {
 		return nil
 	}
-	var texts []string
-	if text := ShortRepair(e); text != "" && (t.Unsafe || len(breaking(e.Faults)) > 0) {
-		if e.VersionFirst || e.Fix != nil && e.Fix.Fencing && e.Fix.After == "" { // the text is a noun
-			text = "use " + text
+	if t.Unsafe || len(breaking(e.Faults)) > 0 {
+		if facts = facts.With("Fix", prose.Sentence(ShortRepair(e))); e.Fix != nil {
+			facts = facts.With("Even so", leftBy(&r, true))
 		}
-		texts = append(texts, prose.Sentence(text))
 	}
-	if readingBreaks(t) && (texts == nil || e.Best() == nil || e.Best().Reading == nil || e.Best().Reading.Outcome != report.Harmless) {
-		texts = append(texts, lostUpdate(e.Reading))
+	if readingBreaks(t) && e.Reading.Flags != "" {
+		facts = facts.With("Reads", lostUpdate(e.Reading))
 	}
-	return Facts{}.With("Fix", texts...)
+	return facts
 }
 
 // unsafeKinds returns those of some kinds that have no limit to speak for them, and the
@@ -179,7 +177,7 @@ type List struct {
 
 // SafeFrom lists what the present settings survive.
 func SafeFrom(t *report.Tolerances) List {
-	heading := "It is safe from each of these alone, though the holder may lose the lock:"
+	heading := "It is safe from a single one of these, though the holder may lose the lock:"
 	if len(t.Request.Config.Faults) > 0 {
 		heading = "Beside " + phrase.And(checkedFaults(t.Request)) + ", it is safe from each of these:"
 	}
@@ -246,7 +244,7 @@ func limitGroups(t *report.Tolerances, selected func(report.FaultLimit) bool) []
 		if l.Fault != "drift" && budget(l) == "" {
 			l.Fault, l.Faults = "", ""
 		}
-		l.Flag, l.Command = "", ""
+		l.Flag, l.Command, l.Claims = "", "", report.LimitClaims{}
 		return l
 	})
 }
@@ -266,7 +264,7 @@ func limitsText(r *report.Report, same []report.FaultLimit) string {
 	case drift && l.LastSafe == "":
 		text = "any clock drift"
 	case drift && l.FirstUnsafe == "":
-		text = "clocks that run fast or slow by any amount"
+		text = "clocks that run fast or slow by " + l.LastSafe + ", the most tried"
 	case drift:
 		text = "clocks that run fast or slow by under " + l.FirstUnsafe
 	case l.LastSafe == "":

@@ -56,8 +56,8 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 		faults = prose.Plural(*m.Budget, name) + " under " + m.Below + " each are safe"
 	}
 	// A lock that renews while it works does not need the warning that the work adds to the pause.
-	switch flag, value, _ := strings.Cut(m.Work, " "); {
-	case m.Work == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work"):
+	switch flag, value := "--"+m.WorkFlag, m.WorkTime; {
+	case value == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work"):
 	case value == "0s":
 		faults += " if the work takes no time (" + flag + ")"
 	default:
@@ -106,7 +106,7 @@ func jobTime(r *report.Report) string {
 
 // WorkTime says how long the work may take under the faults of a SAFE result, or "".
 func WorkTime(r *report.Report) string {
-	if r.Work == nil {
+	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
 	return prose.Sentence(workLimit(*r.Work, r.Job))
@@ -122,7 +122,7 @@ func workLimit(l report.FaultLimit, job *report.Job) string {
 	case l.Undecided && l.LastSafe == "":
 		return "how long " + work + " may take is undecided"
 	case l.Undecided:
-		return work + " may take " + l.LastSafe + "; more is undecided"
+		return work + " may take " + l.LastSafe + ", and perhaps longer"
 	case l.LastSafe == "":
 		return "it is unsafe however short " + work + " is"
 	case l.FirstUnsafe == "" && l.Flag == "shutdown":
@@ -142,11 +142,11 @@ func MarginText(r *report.Report) string {
 	}
 	if w := r.Work; m != nil && w != nil && w.Flag == "work" && !w.Undecided && w.FirstUnsafe == "" {
 		anyWork := *m
-		anyWork.Work, m = "", &anyWork
+		anyWork.WorkTime, m = "", &anyWork
 	}
-	if j := r.Job; m != nil && m.Work != "" && j != nil && j.Steps > 1 && j.Time != "0s" {
+	if j := r.Job; m != nil && m.WorkTime != "" && j != nil && j.Steps > 1 && j.Time != "0s" {
 		m = new(*m)
-		m.Work = "--job-time " + j.Time
+		m.WorkFlag, m.WorkTime = "job-time", j.Time
 	}
 	text := Tolerance(m, r.Renewal)
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
@@ -177,6 +177,9 @@ func TimingClaim(r *report.Report) []string {
 	}
 	if b := r.Bounded; b != nil {
 		timed = "This check lets any step take any time. " + prose.Sentence(GivenDurations(&b.Config)+" and --timing bounded, it is "+Verdict(b))
+		if b.Result.Verdict == checker.Incomplete {
+			timed = "This check lets any step take any time. To use your durations, add --timing bounded."
+		}
 		if !slices.ContainsFunc(b.Config.Durations, func(d report.Duration) bool { return !d.Default }) {
 			timed = "This check ignores the model's durations. " + withOwnDurations(b)
 		}

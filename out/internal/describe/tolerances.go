@@ -30,12 +30,10 @@ func FaultLimit(l report.FaultLimit) string {
 // Single gives the limit for a single fault, or "" for nil. renewal may be nil.
 func Single(l *report.FaultLimit, renewal *report.Renewal) string {
 	switch {
-	case l == nil:
+	case l == nil || l.Undecided:
 		return ""
-	case l.Undecided:
-		return fmt.Sprintf("The limit for one %s is undecided; `lockcheck threshold` searches longer.", l.Fault)
 	case l.FirstUnsafe == "":
-		return fmt.Sprintf("With the lock's durations, one %s alone is safe, however long.", l.Fault)
+		return fmt.Sprintf("With the lock's durations, even one %s of %s is safe.", l.Fault, l.LastSafe)
 	}
 	return prose.Sentence(fmt.Sprintf("%sone %s is unsafe from %s; check yours with --%[2]s", withLease(renewal), l.Fault, l.FirstUnsafe))
 }

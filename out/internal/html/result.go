@@ -85,7 +85,7 @@ func verdictOf(r *report.Report) verdict {
 	}
 	opening, advice := describe.Opening(r)
 	return verdict{
-		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Answer(r)), Opening: opening, Advice: advice,
+		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Lead(r)), Opening: opening, Advice: advice,
 		Claim: describe.Claim(r), Warnings: describe.Caveats(r),
 		Facts: facts.With("Note", r.Notes...),
 	}

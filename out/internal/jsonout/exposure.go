@@ -17,6 +17,7 @@ type (
 		Reading  *jsonReading      `json:"reading_job,omitempty"`
 		Recipes  []string          `json:"recipes,omitempty"`
 		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
+		Size     string            `json:"checked_with,omitempty"`
 	}
 	jsonLongerLease struct {
 		Option       string `json:"option"`
@@ -69,14 +70,16 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		}
 		return all
 	}
-	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: (*jsonReading)(e.Reading), Recipes: describe.Recipes(r)}
-	j.Lease = (*jsonLongerLease)(e.Lease)
+	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: readingOf(e.Reading), Recipes: describe.Recipes(r)}
+	if j.Size = e.Size; e.Lease != nil {
+		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal}
+	}
 	repair := func(fix *report.Fix) *jsonFix {
 		title := fix.Title
 		if fix.After != "" {
 			title = fix.After + ", and " + title
 		}
-		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), (*jsonReading)(fix.Reading)}
+		return &jsonFix{fix.Flags, title, fix.Command, effects(fix.Faults), readingOf(fix.Reading)}
 	}
 	if e.Fix != nil {
 		j.Fix = repair(e.Fix)
@@ -85,4 +88,11 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		j.Version = &jsonVersionCheck{*repair(e.Version), e.VersionFirst}
 	}
 	return j
+}
+
+func readingOf(job *report.ReadingJob) *jsonReading {
+	if job == nil {
+		return nil
+	}
+	return &jsonReading{job.Outcome, job.Flags}
 }

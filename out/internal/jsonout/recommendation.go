@@ -99,7 +99,7 @@ func availabilityOf(a *report.Availability) *jsonAvailability {
 		j.Waits = append(j.Waits, jsonWait(w))
 	}
 	for _, s := range a.Shortenings {
-		j.Shortenings = append(j.Shortenings, jsonShortening(s))
+		j.Shortenings = append(j.Shortenings, jsonShortening{s.After, s.Option, s.To, s.Price})
 	}
 	if a.Gap == "" {
 		j.Failing, j.Hanging, j.Silent, j.LostResponse = jsonLimitOf(&a.Failing), jsonLimitOf(&a.Hanging), jsonLimitOf(&a.Silent), jsonLimitOf(&a.LostResponse)

@@ -117,5 +117,5 @@ func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {
 		t.Fatal(err)
 	}
 	inOrder(t, b.String(), "SAFE", "outside this check", "can lose an update", "workload rmw", "failover can overwrite data", "faults failover",
-		"can repeat a write", "faults duplicate", "Fix")
+		"can repeat a write", "faults duplicate", "both act as holder")
 }

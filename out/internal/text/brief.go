@@ -14,7 +14,7 @@ import (
 // The limits of the brief result, in screen rows.
 const (
 	briefRows      = term.Height - 1 // the next prompt takes one
-	briefSafeRows  = 20
+	briefSafeRows  = 16
 	briefLimitRows = 21 // of threshold
 	briefParagraph = 6
 	briefDetails   = 9 // reserved for what follows the story
@@ -38,7 +38,7 @@ func (p *printer) briefVerdict(r *report.Report) {
 	p.fit(briefRows/2, blocks)
 	if q != nil && len(q.Trace.Steps) > 0 {
 		rows := briefRows - briefDetails
-		if r.Product != nil || r.Config.Timing == "bounded" { // they get a limit too
+		if r.Product != nil || r.Config.Timing == "bounded" || len(r.CaveatList.Of(report.CaveatIgnored)) > 0 { // they get a limit too
 			rows -= 3
 		}
 		p.story(scene.Continued(r, q), rows)
@@ -72,17 +72,8 @@ func (p *printer) briefDetails(r *report.Report) {
 	case q != nil:
 		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
 	}
-	fix := describe.Fix(r)
-	switch or := slices.IndexFunc(fix, func(f describe.Fact) bool { return f.Label == describe.OrLabel }); {
-	case or < 0:
-		add(always, fix)
-	case r.Result.Verdict == checker.Safe: // one block, or the second repair's code could pass for the first's
-		add(always, fix[:or])
-		blocks = append(blocks, p.block(important, func(b *printer) { b.facts(fix[or:]) }))
-	default:
-		add(always, fix[:or+1])
-		add(essential, fix[or+1:])
-	}
+	add(always, describe.Fix(r, true))
+	add(always, describe.Open(r))
 	add(always, describe.Conditions(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
 		field(important, "Assumes", r.Assumptions...)

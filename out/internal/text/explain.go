@@ -1,7 +1,6 @@
 package text
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -32,18 +31,14 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 	p.claim(r)
 	p.paragraphs(faultSetsSentence(e.Sets))
 	if e.Repairs != nil {
-		p.paragraphs(repairsSentence(e.Repairs, unlistedName(e)))
+		p.paragraphs(repairsSentence(e.Repairs))
 	}
 	p.sets(e.Sets)
 	if len(e.Sets.Minimal) > 0 && r.Result.Verdict == checker.Safe {
 		p.field("Ask next", "run explain with one of these sets to see its repairs: --faults "+budgetFlags(e.Sets, e.Sets.Minimal[0].Budgets))
 	}
 	if e.Repairs != nil && len(e.Repairs.Changes) > 0 {
-		fixes := unlistedFixes(e)
-		if r.Config.Timing == "any" && r.Exposure != nil && r.Exposure.Timed { // they were found for another check
-			fixes = nil
-		}
-		p.repairs(e.Repairs, fixes, r.Exposure)
+		p.repairs(e.Repairs)
 		if r.Config.Timing == "any" {
 			p.field("", "Without time bounds, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
 		}
@@ -124,54 +119,18 @@ func faultFree(f *report.FaultSets, i int) bool {
 	return !slices.ContainsFunc(f.Minimal[i].Budgets, func(n int) bool { return n != 0 })
 }
 
-// unlistedFixes returns the repairs below the fault table that are not made of the model's declared
-// ones. The version check is one, because it changes the job too.
-func unlistedFixes(e *report.Explanation) []*report.Fix {
-	x := cmp.Or(e.Report.Exposure, &report.Exposure{})
-	return slices.DeleteFunc([]*report.Fix{x.Version, x.Fix}, func(fix *report.Fix) bool {
-		if fix == nil || fix.Unverified || fix.Leaves != "" {
-			return true
-		}
-		for flag, value := range fix.Params {
-			if !slices.ContainsFunc(e.Repairs.Changes, func(c report.Change) bool { return c.Params[flag] == value }) {
-				return false
-			}
-		}
-		return fix != x.Version
-	})
-}
-
-// unlistedName returns what the text above calls the [unlistedFixes], or "" if there are none.
-func unlistedName(e *report.Explanation) string {
-	switch fixes, x := unlistedFixes(e), e.Report.Exposure; {
-	case len(fixes) == 0:
-		return ""
-	case slices.Contains(fixes, x.Best()):
-		return "the fix"
-	case fixes[0] == x.Version:
-		return "the version check"
-	}
-	return "the second fix"
-}
-
-// repairsSentence sums up the declared repairs. unlisted names a repair above that is not among them.
-func repairsSentence(r *report.Repairs, unlisted string) string {
-	alone, noun := 0, "repair"
-	if unlisted != "" {
-		noun = "other repair"
-	}
+// repairsSentence sums up the repairs.
+func repairsSentence(r *report.Repairs) string {
+	alone := 0
 	for _, s := range r.Sets {
 		if len(s.Changes) == 1 {
 			alone++
 		}
 	}
-	tried := "Tried " + prose.Plural(len(r.Changes), noun) + " under this check's faults only: "
-	if unlisted != "" {
-		tried = "Besides " + unlisted + " above, " + prose.Uncapitalize(tried)
-	}
+	tried := "Tried " + prose.Plural(len(r.Changes), "repair") + " under this check's faults only: "
 	switch {
 	case len(r.Changes) == 0:
-		return "The model declares no " + noun + "s to try."
+		return "The model declares no repairs to try."
 	case len(r.Sets) == 0 && r.Limit != nil:
 		return tried + "none is known to work, but some checks reached a limit."
 	case len(r.Sets) == 0 && len(r.Changes) == 1:
@@ -307,19 +266,8 @@ func (p *printer) proof(f *report.FaultSets) {
 	}
 }
 
-// repairs lists the declared repairs and the undeclared fixes. Of those, only x's best comes first.
-func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix, x *report.Exposure) {
+func (p *printer) repairs(r *report.Repairs) {
 	p.section("What would help under this check's faults")
-	listFixes := func(best bool) {
-		for _, fix := range fixes {
-			if best == (fix == x.Best()) {
-				p.styled(cmp.Or(fix.Flags, "a version check"), term.Good)
-				p.indented(strings.TrimSpace(prose.Sentence(fix.After) + " " + prose.Sentence(fix.Title)))
-				p.line("    lockcheck check " + fix.Command) // unwrapped, so that it can be copied
-			}
-		}
-	}
-	listFixes(true)
 	for _, s := range r.Sets {
 		p.styled(s.Flags, term.Good)
 		for _, i := range s.Changes {
@@ -330,7 +278,6 @@ func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix, x *report.Expo
 			p.indented(insteadText(s.Instead))
 		}
 	}
-	listFixes(false)
 	for _, group := range []struct {
 		use   report.Use
 		label string
@@ -347,7 +294,7 @@ func (p *printer) repairs(r *report.Repairs, fixes []*report.Fix, x *report.Expo
 		}
 	}
 	p.blank()
-	text := fmt.Sprintf("all sets of up to %d of the model's own repairs that do not conflict", r.Most)
+	text := fmt.Sprintf("all sets of up to %d of these repairs that do not conflict", r.Most)
 	if r.Limit != nil {
 		text = "not all: " + report.LimitText(r.Limit)
 	}

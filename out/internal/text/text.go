@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -70,7 +69,7 @@ var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, chec
 // answer writes the verdict with the clause that goes with it, and the cause of a violation.
 func (p *printer) answer(r *report.Report) {
 	p.headlineOf(r)
-	p.paragraphs(describe.Cause(r, r.Violation()))
+	p.paragraphs(describe.LeadCause(r))
 }
 
 func (p *printer) headlineOf(r *report.Report) {
@@ -78,7 +77,7 @@ func (p *printer) headlineOf(r *report.Report) {
 	if r.Vacuous != "" {
 		style = term.Caution
 	}
-	p.hang(word, style, word+"  ", describe.Answer(r), term.Plain)
+	p.hang(word, style, word+"  ", describe.Lead(r), term.Plain)
 	for _, text := range doubts(r).Texts() {
 		p.wrap(prose.Pad("", len("SAFE  ")), text, term.Caution)
 	}
@@ -95,33 +94,26 @@ func (p *printer) safeSentences(r *report.Report) {
 	}
 }
 
-// exposed lists what a SAFE left out, each in a row with its flags. The flags form one column, placed
-// so that most rows fit on one line. The other rows have their flags below.
+// exposed lists what a SAFE left out, each in a row with its flags. The flags form one column, as far
+// as they fit.
 func (p *printer) exposed(r *report.Report, fold int) {
 	heading, risks := describe.Exposed(r, fold)
 	p.paragraphs(heading)
-	fits := func(risk describe.Risk, width int) bool {
-		return risk.Flags != "" && prose.Columns(risk.Text) <= width && width+len("    ")+prose.Columns(risk.Flags) <= term.Width
-	}
-	width, most := 0, 0
-	for _, widest := range risks {
-		w := prose.Columns(widest.Text)
-		if n := len(slices.DeleteFunc(slices.Clone(risks), func(risk describe.Risk) bool { return !fits(risk, w) })); n > most || n == most && w > width {
-			width, most = w, n
+	room := func(risk describe.Risk) int { return term.Width - len("    ") - prose.Columns(risk.Flags) }
+	fits := func(risk describe.Risk) bool { return risk.Flags != "" && prose.Columns(risk.Text) <= room(risk) }
+	widest := 0
+	for _, risk := range risks {
+		if fits(risk) {
+			widest = max(widest, prose.Columns(risk.Text))
 		}
 	}
 	for _, risk := range risks {
-		if fits(risk, width) {
-			p.line("  " + prose.Pad(risk.Text, width) + "  " + risk.Flags)
-			continue
+		if fits(risk) {
+			p.line("  " + prose.Pad(risk.Text, min(widest, room(risk))) + "  " + risk.Flags)
+		} else {
+			p.wrap("  ", risk.Text, term.Plain)
+			p.wrap("      ", risk.Flags, term.Plain)
 		}
-		const indent = "      "
-		p.wrap("  ", risk.Text, term.Plain)
-		if i := strings.Index(risk.Flags, " --"); i > 0 && prose.Columns(indent+risk.Flags) > term.Width { // keep a flag with its value
-			p.wrap(indent, risk.Flags[:i], term.Plain)
-			risk.Flags = risk.Flags[i:]
-		}
-		p.wrap(indent, risk.Flags, term.Plain)
 	}
 }
 
@@ -168,7 +160,7 @@ func (p *printer) details(r *report.Report) {
 // violationDetails follows a counterexample: first what to do, then the evidence.
 func (p *printer) violationDetails(r *report.Report, q *checker.PropertyResult) {
 	p.group(func() { p.paragraphs(describe.TimingClaim(r)...) })
-	p.group(func() { p.facts(describe.Fix(r)) })
+	p.group(func() { p.facts(append(describe.Fix(r, false), describe.Open(r)...)) })
 	p.group(func() {
 		p.reason(r, q)
 		p.facts(describe.Remedies(r, q.Name))
@@ -213,8 +205,8 @@ func (p *printer) searchDetails(r *report.Report) {
 		p.safeSentences(r)
 		if r.Exposure != nil {
 			p.group(func() { p.exposed(r, 0) })
-			p.group(func() { p.facts(describe.Fix(r)) })
 		}
+		p.group(func() { p.facts(describe.Open(r)) })
 		p.claim(r)
 	}
 	p.blank()

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/internal/advice/limits"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/timed/sweep"
 )
 
@@ -173,7 +174,9 @@ func (v *Survey) AddFailover(a *report.Availability, p *Product) {
 	if ok && found {
 		loop = report.Wait{Shortest: text(shortest), Longest: text(longest)}
 	}
-	p.addWaits(a, loop)
+	if p.addWaits(a, loop); a.Longest != "" {
+		a.Claim = p.claim(request.Request{MaxFailover: a.Longest}, false)
+	}
 	a.Shortenings = v.shortenings(p, loop)
 }
 
@@ -197,5 +200,17 @@ func (v *Survey) outageLimit(p *Product, kind report.OutageKind) report.FaultLim
 	if found && d > 0 {
 		limit.LastSafe = text(d - resolution)
 	}
+	for i, length := range []string{limit.LastSafe, limit.FirstUnsafe} {
+		if length != "" {
+			limit.Claims[i] = p.claim(request.Request{Outage: length, OutageKind: string(kind)}, i > 0)
+		}
+	}
 	return limit
+}
+
+// claim returns the claim that the product's settings miss or meet one requirement.
+func (p *Product) claim(r request.Request, violated bool) report.Claim {
+	property := map[bool]string{true: keepsLock, false: failsOver}[r.Outage != ""]
+	r.Variant, r.Params, r.LoopOptions = p.config.Asked.Variant, p.config.Asked.Params, p.config.Asked.LoopOptions
+	return report.Claim{Command: r.Command(p.config.Name), Property: property, Violated: violated}
 }

@@ -45,7 +45,7 @@ func (v *Survey) shortenings(p *Product, loop report.Wait) (all []report.Shorten
 				s.After = append(s.After, stop)
 			}
 		}
-		if options != nil && d.Price != "" {
+		if s.Lowers = options; options != nil && d.Price != "" {
 			s.Option = "a lower "
 		}
 		if s.Option += strings.Join(options, " and "); s.After != nil {

@@ -48,17 +48,16 @@ func explain(t *testing.T, protocol string, req verify.Request) *report.Exposure
 // A repair can open a hole of its own, so it is also tried under the faults that the lock withstands.
 func TestRepairIsTriedUnderEveryFault(t *testing.T) {
 	e := explain(t, "ttl", verify.Request{})
-	if e.Fix == nil || e.Version == nil || !e.VersionFirst {
-		t.Fatalf("want the version check and then fencing, got %+v", e)
+	if e.Fix == nil || !e.Fix.Fencing {
+		t.Fatalf("want fencing, got %+v", e)
 	}
-	for kind, want := range map[string][3]report.Outcome{
-		"crash":   {report.Harmless, report.Harmless, report.Harmless},
-		"pause":   {report.Breaks, report.Harmless, report.Harmless},
-		"restart": {report.Breaks, report.Breaks, report.Harmless},
+	for kind, want := range map[string][2]report.Outcome{
+		"crash":   {report.Harmless, report.Harmless},
+		"pause":   {report.Breaks, report.Harmless},
+		"restart": {report.Breaks, report.Breaks},
 	} {
-		got := [3]report.Outcome{report.EffectOf(e.Faults, kind).Outcome, report.EffectOf(e.Fix.Faults, kind).Outcome, report.EffectOf(e.Version.Faults, kind).Outcome}
-		if got != want {
-			t.Errorf("%s, as the lock is, with fencing and with a version check: got %v, want %v", kind, got, want)
+		if got := [2]report.Outcome{report.EffectOf(e.Faults, kind).Outcome, report.EffectOf(e.Fix.Faults, kind).Outcome}; got != want {
+			t.Errorf("%s, as the lock is and with fencing: got %v, want %v", kind, got, want)
 		}
 	}
 }
@@ -75,9 +74,9 @@ func TestReadingJobIsTriedUnderEachFaultOfASafe(t *testing.T) {
 
 func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	with := func(workers int64) *report.Exposure {
-		req := verify.Request{Faults: "pause,failover"}
+		req := verify.Request{Faults: "pause,delay"}
 		req.Workers = workers
-		return explain(t, "ttl-fencing", req)
+		return explain(t, "ttl", req)
 	}
 	want := with(1)
 	if len(want.Faults) != 2 || want.Best() == nil {
@@ -90,18 +89,13 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	}
 }
 
-func TestShortAdviceOmitsOnlyTheReadingJobOfASecondRepair(t *testing.T) {
-	for protocol, second := range map[string]bool{"ttl": true, "zkqueue": false} {
-		got, want := check(t, protocol, verify.Request{ShortAdvice: true}).Exposure, check(t, protocol, verify.Request{}).Exposure
-		if want.VersionFirst != second || want.Fix.Reading == nil || (got.Fix.Reading == nil) != second {
-			t.Fatalf("%s: the repair is %+v, and in full %+v", protocol, got.Fix, want.Fix)
-		}
-		if second {
-			want.Fix.Reading, want.Fix.Flags, want.Fix.Command = nil, "--fencing", got.Fix.Command
-		}
-		if !reflect.DeepEqual(got, want) {
-			t.Errorf("%s: got %+v, want %+v", protocol, got, want)
-		}
+func TestShortAdviceOmitsOnlyTheReadingJobOfTheFix(t *testing.T) {
+	got, want := check(t, "ttl", verify.Request{ShortAdvice: true}).Exposure, check(t, "ttl", verify.Request{}).Exposure
+	if job := want.Fix.Reading; job == nil || job.Outcome != report.Harmless || job.Flags != "--reads fenced" {
+		t.Fatalf("the job that reads is %+v", job)
+	}
+	if want.Fix.Reading = nil; !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, want %+v", got, want)
 	}
 }
 

@@ -41,6 +41,7 @@ func longerLease(ctx context.Context, p subject.Check) (*report.LongerLease, err
 	if i == len(values) {
 		return nil, nil
 	}
+	var claim report.Claim
 	for _, step := range []struct {
 		lease string
 		want  checker.Verdict
@@ -53,7 +54,8 @@ func longerLease(ctx context.Context, p subject.Check) (*report.LongerLease, err
 		if a, err := probe.Decide(ctx, q, subject.Effort{States: leaseStates, First: true}); err != nil || a.Verdict != step.want {
 			return nil, probe.Bug(err)
 		}
+		claim = q.Claim("", false, nil)
 	}
 	option := limits.OptionFor(p, lease.Flag)
-	return &report.LongerLease{Option: option.Name, Value: values[i].String(), Work: work.Text, StopsRenewal: option.Sets["renewal"] == "off"}, nil
+	return &report.LongerLease{Option: option.Name, Value: values[i].String(), Work: work.Text, StopsRenewal: option.Sets["renewal"] == "off", Claim: claim}, nil
 }

@@ -1,73 +1,65 @@
 package exposure
 
 import (
+	"context"
+	"math/big"
 	"slices"
+	"strings"
 
-	"lockcheck/checker/internal/advice"
-	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/model/murphi"
 )
 
-// A model's job is one blind write by default, but a real job reads a balance and writes it
-// back. Fenced writes do not protect such a job: two holders can read the same value, and
-// then write with their tokens in order.
+// This file tries the two jobs that fenced writes do not protect. In one, two holders read the
+// same balance, and then write with their tokens in order. The other has an effect outside storage.
 
-const lostUpdate, staleWrite = "no-lost-update", "no-stale-write"
+const lostUpdate, mutualExclusion = "no-lost-update", "mutual-exclusion"
 
-// ownFaults stands for the check's own faults, together, in a list of kinds.
-const ownFaults = ""
-
-// eachFault returns some kinds and a pause, which is the fault that a fencing token is for.
-func eachFault(kinds []string) []string {
-	return append([]string{"pause"}, slices.DeleteFunc(slices.Clone(kinds), func(kind string) bool { return kind == "pause" })...)
-}
-
-// besideSafe returns the faults under which a SAFE is taken to cover a job that reads. The reader
-// of a fenced lock's SAFE also expects it to withstand any pause. That lock's own faults are
-// tried one by one, because together they can take millions of states.
-func (t *table) besideSafe(repair params) []string {
-	values := subject.Merged(t.p.Settings.Params, repair)
-	if !t.p.Fenced(values) || !t.p.Asked.Timed && t.fencedReads(repair) == nil {
-		return []string{ownFaults}
-	}
-	var kinds []string
-	for _, f := range t.p.Settings.Faults {
-		kinds = append(kinds, f.Kind)
-	}
-	return eachFault(kinds)
-}
-
-// fencedReads returns what a fencing repair needs in addition to protect a job that reads, or nil.
-func (t *table) fencedReads(repair params) params {
-	if values := subject.Merged(t.p.Settings.Params, repair); !t.p.Fenced(values) || values[t.p.FlagOf("reads")] == "fenced" {
+// bothAct returns how two clients of a guarded lock can both act as holder, or nil.
+func (t *table) bothAct(ctx context.Context) *report.FaultEffect {
+	if !t.guarded(nil) || slices.Contains(t.p.Properties, mutualExclusion) {
 		return nil
 	}
-	return advice.FencedReads(t.p)
+	e := t.firstHarm(ctx, nil, mutualExclusion, []string{"pause", "partition"})
+	if e.Flags = strings.TrimSpace("--property " + mutualExclusion + " " + e.Flags); e.Outcome != report.Breaks {
+		return nil
+	}
+	return &e
 }
 
-// readingAdvice decides a job that reads under some faults, as the lock is and then with fenced
-// reads. It returns nil if the lock protects no data, or the check has a workload of its own.
-func (t *table) readingAdvice(kinds []string) *report.ReadingJob {
-	p := t.p
-	job, repair := t.reading(nil, kinds), advice.FencedReads(p)
-	if job == nil || job.Outcome != report.Breaks || repair == nil || !p.Fenced(p.Settings.Params) && p.FencingGuard() == "" {
-		return job
+// readingAdvice decides a job that reads, and optionally whether fenced reads repair it.
+func (t *table) readingAdvice(ctx context.Context, more []string, repair bool) *report.ReadingJob {
+	fenced := t.p.Fenced(t.p.Settings.Params) && t.p.FencedReads() != nil
+	if fenced && !slices.Contains(more, "pause") { // its users expect it to withstand any pause
+		more = append([]string{"pause"}, more...)
 	}
-	flags := phrase.Flags(repair)
-	if !p.Fenced(p.Settings.Params) {
-		repair[p.FlagOf("guard")], flags = p.FencingGuard(), "--fencing "+flags
-	}
-	if t.reading(repair, kinds).Outcome == report.Harmless {
-		job.Flags = flags
+	job := t.reading(ctx, nil, more)
+	if job != nil && job.Outcome == report.Breaks && fenced && repair {
+		if repaired := t.readingWith(ctx, nil, more); repaired.Outcome == report.Harmless {
+			job.Flags, job.Repaired = repaired.Flags, repaired.Claim
+		}
 	}
 	return job
 }
 
-// reading returns the worst that some faults, each alone, do to a job that reads.
-func (t *table) reading(repair params, kinds []string) *report.ReadingJob {
+// readingWith decides a job that reads under a repair, with fenced reads if the lock then has a token.
+func (t *table) readingWith(ctx context.Context, repair params, more []string) *report.ReadingJob {
+	var reads params
+	if t.p.Fenced(subject.Merged(t.p.Settings.Params, repair)) {
+		reads = t.p.FencedReads()
+	}
+	job := t.reading(ctx, subject.Merged(repair, reads), more)
+	if job != nil && job.Outcome == report.Harmless {
+		job.Flags = phrase.Flags(reads)
+	}
+	return job
+}
+
+// reading returns nil if the lock protects no data, or the check has a workload of its own.
+func (t *table) reading(ctx context.Context, repair params, more []string) *report.ReadingJob {
 	p := t.p
 	workload := p.FlagOf("workload")
 	switch {
@@ -80,46 +72,51 @@ func (t *table) reading(repair params, kinds []string) *report.ReadingJob {
 	case p.Settings.Params[workload] != "write" && !p.Reads():
 		return nil
 	}
-	s := scenario{fault: kinds[0], reads: true, repair: repair}
-	if t.effect(s).Outcome == report.Breaks { // most locks fail at once, under a pause
-		return &report.ReadingJob{Outcome: report.Breaks}
+	e := t.firstHarm(ctx, subject.Merged(repair, params{workload: "rmw"}), lostUpdate, more)
+	job := &report.ReadingJob{Outcome: e.Outcome, Fault: e.Kind, Claim: e.Claim, ShownBy: strings.TrimSpace("--" + workload + " rmw " + e.Flags)}
+	if len(p.Asked.Properties)+len(p.Entry.Properties) > 0 && !slices.Contains(p.Asked.Properties, "all") {
+		job.ShownBy += " --property " + lostUpdate
 	}
-	effects := t.column(s, kinds)
-	for _, worst := range []report.Outcome{report.Breaks, report.NotDecided} {
-		if len(report.WithOutcome(effects, worst)) > 0 {
-			return &report.ReadingJob{Outcome: worst}
-		}
-	}
-	return &report.ReadingJob{Outcome: report.Harmless}
+	return job
 }
 
-// searchReading decides whether a job that reads can lose data. A lock whose storage checks its
-// writes must not depend on durations, so it is checked untimed, like a pause of any length.
-func (t *table) searchReading(s scenario) report.FaultEffect {
-	var c subject.Change
-	switch {
-	case s.fault == ownFaults:
-		if s.repair == nil || t.p.Asked.Prove || t.p.Asked.Fair {
-			break
+// firstHarm looks for a violation of a property with other parameters: under the check's own faults,
+// and then under each of some more. The effect has a kind and flags only if it needs one of those.
+func (t *table) firstHarm(ctx context.Context, change params, property string, more []string) report.FaultEffect {
+	decide := func(c subject.Change) cell {
+		c.Properties = []string{property}
+		q, ok := t.derive(ctx, scenario{repair: change}, c)
+		if !ok {
+			return undecided
 		}
-		if _, _, safe := t.verifyReading(s.repair); safe { // the repair's Verify needs that search anyway
-			return report.FaultEffect{Outcome: report.Harmless}
+		return t.classify(ctx, q, t.budget.reading)
+	}
+	has := func(kind string) int {
+		return slices.IndexFunc(t.p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == kind })
+	}
+	// One of the check's faults usually suffices, whereas all together can take millions of states.
+	if i := has("pause"); i >= 0 && len(t.p.Settings.Faults) > 1 {
+		if c := decide(subject.WithFaults(t.p.Config, t.p.Settings.Faults[i].String())); c.Outcome == report.Breaks {
+			return c.FaultEffect
 		}
-	case t.p.Asked.Timed && !t.guarded(s.repair) && s.fault != "pause":
-		c = subject.WithFaults(t.p.Config, s.fault+"=1")
-	default:
-		c = subject.Change{Untimed: true, Faults: s.fault}
 	}
-	c.Properties = []string{lostUpdate}
-	if slices.Contains(t.p.Properties, staleWrite) {
-		c.Properties = append(c.Properties, staleWrite)
+	result := decide(subject.WithFaults(t.p.Config, listed(t.p.Settings.Faults))).FaultEffect
+	for _, kind := range more {
+		covered := has(kind) >= 0 && !t.p.Asked.Timed && result.Outcome == report.Harmless
+		if result.Outcome == report.Breaks || covered || !slices.Contains(t.p.Model.FaultKinds(), kind) {
+			continue
+		}
+		under, flag := t.under(kind, nil), ""
+		if lease, ok := t.p.Duration("lease"); ok && kind == "pause" && t.p.Asked.Timed && t.guarded(change) && t.p.BoundFlag(kind) != "" {
+			flag = t.p.BoundFlag(kind)
+			under.Durations[flag] = lease.Dimension.Text(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
+		}
+		if c := decide(under); c.Outcome == report.Breaks {
+			result = c.FaultEffect
+			result.Kind, result.Flags = kind, t.flagsOf(c.check, flag)
+		} else if c.Outcome == report.NotDecided {
+			result = undecided.FaultEffect
+		}
 	}
-	s.repair = subject.Merged(s.repair, params{t.p.FlagOf("workload"): "rmw"})
-	q, err := t.derive(s, c)
-	if err != nil {
-		return undecided
-	}
-	a, err := probe.Decide(t.ctx, q, subject.Effort{States: t.budget.reading, First: true})
-	t.note(err)
-	return report.Classify(a.Result, q.Properties)
+	return result
 }

@@ -3,7 +3,6 @@ package exposure
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"math/big"
 	"slices"
 	"sync"
@@ -16,8 +15,8 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// A budget bounds the states of a search with one fault alone, with one beside the check's own,
-// and of a job that reads. No search draws on another's budget, so their order does not matter.
+// A budget bounds the states of a single search: with one fault alone, with one beside the
+// check's own, and of a job that reads.
 type budget struct{ alone, beside, reading int64 }
 
 var (
@@ -25,48 +24,39 @@ var (
 	thoroughBudget = budget{alone: 1_000_000, beside: 1_000_000, reading: 2_000_000}
 )
 
-// An untimed state costs about as much as a quarter of a zone, or as two timed transitions.
-const zoneCost, transitionsPerState = 4, 2
-
 // params are values of a model's parameters, by flag.
 type params = map[string]string
 
-// A scenario is one cell of a table.
+// A scenario is the question of one cell of a table.
 type scenario struct {
-	fault  string // a kind; empty for the check's own faults
+	fault  string
 	beside bool   // the check's own faults accompany it
-	reads  bool   // the job reads and then writes; otherwise it is the check's
 	repair params // nil for the lock as it is
 }
 
-// A table holds the effects of faults on one lock, by job and by repair. It searches a scenario
-// when it is first asked for, and is safe for concurrent use.
+// A cell is an effect with the search that established it.
+type cell struct {
+	report.FaultEffect
+	check  subject.Check
+	answer probe.Answer
+}
+
+var undecided = cell{FaultEffect: report.FaultEffect{Outcome: report.NotDecided}}
+
+// A table finds the effects of faults on one lock, by job and by repair.
 type table struct {
-	ctx    context.Context
 	p      subject.Check
 	budget budget
 	kinds  []string // the rows: faults that the model has rules for, then those that cannot affect the lock
-	beside bool     // the check's own faults accompany each of them
 
-	cells sync.Map // func() report.FaultEffect, by scenario
-	mu    sync.Mutex
-	err   error // a bug in lockcheck; whatever else goes wrong leaves a cell undecided
-}
-
-func newTable(ctx context.Context, p subject.Check, b budget, beside bool) *table {
-	return &table{ctx: ctx, p: p, budget: b, beside: beside, kinds: subject.FaultKinds(p.Model, p.Entry, p.Settings.Params)}
+	mu  sync.Mutex
+	err error // a bug in lockcheck; whatever else goes wrong leaves a cell undecided
 }
 
 func (t *table) note(err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.err = cmp.Or(t.err, probe.Bug(err))
-}
-
-func (t *table) failure() error {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	return t.err
 }
 
 // unmodelled returns the standard faults that a lock of the library may suffer but its model
@@ -81,158 +71,168 @@ func (t *table) unmodelled() (absent []report.FaultEffect) {
 	return absent
 }
 
-// effects returns a column: what each kind of fault does with a repair.
-func (t *table) effects(repair params, kinds []string) []report.FaultEffect {
-	return t.column(scenario{repair: repair, beside: t.beside}, kinds)
-}
-
-func (t *table) column(s scenario, kinds []string) []report.FaultEffect {
-	return subject.Map(t.p.Config, kinds, func(kind string) report.FaultEffect {
-		return t.effect(scenario{fault: kind, beside: s.beside, reads: s.reads, repair: s.repair})
+// column returns what each kind of fault does. The likeliest faults draw on the budget first.
+func (t *table) column(ctx context.Context, s scenario) []report.FaultEffect {
+	effects := probe.Map(ctx, t.p.Config, byProminence(t.kinds), func(ctx context.Context, kind string) report.FaultEffect {
+		c := t.search(ctx, scenario{kind, s.beside && len(t.p.Settings.Faults) > 0, s.repair})
+		c.Kind = kind
+		return c.FaultEffect
 	})
+	slices.SortFunc(effects, func(a, b report.FaultEffect) int {
+		return slices.Index(t.kinds, a.Kind) - slices.Index(t.kinds, b.Kind)
+	})
+	return effects
 }
 
-func (t *table) effect(s scenario) report.FaultEffect {
-	s.beside = s.beside && len(t.p.Settings.Faults) > 0
-	cell, _ := t.cells.LoadOrStore(fmt.Sprintf("%#v", s), sync.OnceValue(func() report.FaultEffect {
-		e := t.search(s)
-		e.Kind = s.fault
-		return e
-	}))
-	return cell.(func() report.FaultEffect)()
+func byProminence(kinds []string) []string {
+	return slices.SortedStableFunc(slices.Values(kinds), words.CompareProminence)
 }
 
-var undecided = report.FaultEffect{Outcome: report.NotDecided}
-
-func (t *table) search(s scenario) report.FaultEffect {
-	switch {
-	case t.ctx.Err() != nil:
-		return undecided
-	case s.reads:
-		return t.searchReading(s)
-	case !slices.Contains(t.p.Model.FaultKinds(), s.fault):
+func (t *table) search(ctx context.Context, s scenario) cell {
+	if !slices.Contains(t.p.Model.FaultKinds(), s.fault) {
 		return t.unfired(s)
-	case !s.beside:
-		return t.measure(s, t.budget.alone)
 	}
-	together := sync.OnceValue(func() report.FaultEffect { return t.measure(s, t.budget.beside) })
-	if !t.p.Asked.Timed && together().Outcome == report.Harmless { // without timers, fewer faults only mean fewer runs
-		return together()
-	}
-	e := t.effect(scenario{fault: s.fault, repair: s.repair})
+	e := t.measure(ctx, scenario{fault: s.fault, repair: s.repair}, t.budget.alone)
 	hasSize := func(f murphi.FaultBudget) bool { return limits.SizeOf(t.p, f.Kind) != "" }
-	switch {
-	case e.Outcome == report.Breaks && (e.From == "" || slices.ContainsFunc(t.p.Settings.Faults, hasSize)): // sizes add up
-	case together().Outcome == report.Breaks && (e.Outcome != report.Breaks || together().From != e.From):
+	if !s.beside || e.Outcome == report.Breaks && (e.From == "" || slices.ContainsFunc(t.p.Settings.Faults, hasSize)) { // sizes add up
+		return e
+	}
+	switch together := t.measure(ctx, s, t.budget.beside); {
+	case together.Outcome == report.Breaks && (e.Outcome != report.Breaks || together.From != e.From):
 		// Kubernetes survives a pause of 13s, but only one of 3s during a partition.
-		e = together()
+		e = together
 		e.Combined = true
-	case together().Outcome == report.Minor && e.Spares():
-		if e.Trial = (&report.Trial{UpTo: e.Trial.UpTo, Violated: together().Trial.Violated}); e.Outcome == report.Harmless {
-			e.Outcome, e.Property, e.Flags = report.Minor, together().Property, together().Flags
-		}
-	case together().Spares() && !t.p.Asked.Timed: // alone it never fires
-		e = together()
+	case together.Outcome == report.Minor && e.Outcome == report.Minor:
+		e.Trial.Violated = together.Trial.Violated
+	case together.Outcome == report.Minor && e.Spares(), together.Spares() && !t.p.Asked.Timed: // alone it may never fire
+		e = together
 	}
 	return e
 }
 
 // unfired is the effect of a fault that never occurs in the model.
-func (t *table) unfired(s scenario) report.FaultEffect {
+func (t *table) unfired(s scenario) cell {
 	if x := t.p.Entry.NotApplicable[s.fault]; t.p.Entry.Exempt(s.fault, subject.Merged(t.p.Settings.Params, s.repair)) {
-		return report.FaultEffect{Outcome: report.Immune, Reason: x.Reason, ActsAs: x.ActsAs}
+		return cell{FaultEffect: report.FaultEffect{Outcome: report.Immune, Reason: x.Reason, ActsAs: x.ActsAs}}
 	}
-	return report.FaultEffect{Outcome: report.NotModelled}
+	return cell{FaultEffect: report.FaultEffect{Outcome: report.NotModelled}}
 }
 
-// measure finds what a fault does to the check's job. Where a timed search is too large, an
-// untimed one may show that tokens protect the data. It includes pauses, because an untimed model
-// assumes some orders of events that durations need not ensure.
-func (t *table) measure(s scenario, states int64) report.FaultEffect {
+// measure finds what a fault does to the check's job.
+func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 	var beside []murphi.FaultBudget
 	if s.beside {
 		beside = t.p.Settings.Faults
 	}
-	q, err := t.derive(s, t.under(s.fault, beside))
-	if err != nil {
+	q, ok := t.derive(ctx, s, t.under(s.fault, beside))
+	if !ok {
 		return undecided
 	}
-	e := t.measureSizes(q, s, beside, states)
-	if e.Outcome == report.Breaks || e.Outcome == report.Minor {
-		e.Flags = flagsOf(q, s.fault, e)
+	flag := limits.SizeOf(q, s.fault)
+	if slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return q.BoundFlag(f.Kind) == flag }) { // the user's size stays
+		flag = ""
 	}
-	if e.Outcome != report.NotDecided || !q.Asked.Timed || !q.Library || !t.guarded(s.repair) {
-		return e
+	c := undecided
+	if t.budget == checkBudget { // an explanation can afford to say up to which size
+		c = t.withoutDurations(ctx, q, s, beside, states)
+	}
+	if c.Outcome == report.NotDecided {
+		c = t.measureSizes(ctx, q, s.fault, flag, states)
+	}
+	if c.Outcome == report.NotDecided && t.budget != checkBudget {
+		c = t.withoutDurations(ctx, q, s, beside, states)
+	}
+	if c.Outcome == report.Breaks || c.Outcome == report.Minor {
+		c.Flags = t.flagsOf(c.check, flag)
+	}
+	if c.Spares() && !c.answer.Fired(s.fault) {
+		return t.unfired(s)
+	}
+	return c
+}
+
+// withoutDurations tries to show that storage makes a fault of a timed check harmless at any size,
+// which takes far fewer states. It includes pauses, because an untimed model assumes some orders
+// of events that durations need not ensure.
+func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, beside []murphi.FaultBudget, states int64) cell {
+	if !t.p.Asked.Timed || !t.p.Library || !t.guarded(s.repair) {
+		return undecided
 	}
 	kinds := []murphi.FaultBudget{{Kind: "pause", Max: murphi.Unbounded}}
 	for _, f := range append(slices.Clip(beside), murphi.FaultBudget{Kind: s.fault}) {
 		kinds = withUnbounded(kinds, f.Kind)
 	}
-	if q, err = t.derive(s, subject.Change{Untimed: true, Faults: listed(kinds)}); err == nil && t.decide(q, s, states).Spares() {
-		return report.FaultEffect{Outcome: report.Harmless, Trial: &report.Trial{}}
+	if q, ok := t.derive(ctx, s, subject.Change{Untimed: true, Faults: listed(kinds)}); ok {
+		if c := t.classify(ctx, q, states); c.Outcome == report.Harmless {
+			return c
+		} else if c.Outcome == report.Minor { // the data is safe, so only the lesser harm needs a timed run
+			if a, _ := probe.Decide(ctx, timed, subject.Effort{States: states / probe.ZoneCost, First: true}); a.Violates(c.Property) {
+				c.check, c.Claim, c.Trial.Violated = timed, timed.Claim(c.Property, true, nil), a.Violated()
+				return c
+			}
+		}
 	}
-	return e
+	return undecided
 }
 
-// flagsOf returns the flags with which a check has a fault at the size that does harm.
-func flagsOf(q subject.Check, kind string, e report.FaultEffect) string {
-	size := e.From
-	if e.Trial != nil {
-		size = e.Trial.UpTo
+// flagsOf returns the flags that, added to the table's request, give it the faults of q and one of its durations.
+func (t *table) flagsOf(q subject.Check, duration string) string {
+	faults := "--faults " + q.Asked.Faults
+	size, sized := q.DurationOf(duration)
+	if !sized {
+		return faults
 	}
-	switch {
-	case size == "":
-		return "--faults " + q.Asked.Faults
-	case len(q.Settings.Faults) == 1 && (kind == "pause" || kind == "delay") && q.FlagOf(kind) == "":
-		return "--" + kind + " " + size
+	for _, kind := range []string{"pause", "delay"} { // a request cannot have both such a flag and its duration
+		switch {
+		case q.BoundFlag(kind) != duration || q.FlagOf(kind) != "" || t.p.Asked.Params[duration] != "":
+		case q.Asked.Faults == kind+"=1":
+			return "--" + kind + " " + size.Text
+		case t.p.Given(duration):
+			duration = kind
+		}
 	}
-	return "--faults " + q.Asked.Faults + " --" + limits.SizeOf(q, kind) + " " + size
+	return faults + " --" + duration + " " + size.Text
 }
 
-// measureSizes tries a fault that has a size at every size, unless the same duration bounds one
-// of the faults beside it.
-func (t *table) measureSizes(q subject.Check, s scenario, beside []murphi.FaultBudget, states int64) report.FaultEffect {
-	flag := limits.SizeOf(q, s.fault)
-	if flag == "" || slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return q.BoundFlag(f.Kind) == flag }) {
-		return t.decide(q, s, states)
+// measureSizes tries a fault at every value of the duration that gives it a size, if there is one.
+func (t *table) measureSizes(ctx context.Context, q subject.Check, kind, flag string, states int64) cell {
+	if flag == "" {
+		return t.classify(ctx, q, states)
 	}
-	limit, err := limits.OfFault(t.ctx, q, s.fault, flag, states*transitionsPerState, words.Severe(q.Properties)...)
-	t.note(err)
-	switch {
-	case limit.Undecided:
+	limit, err := limits.OfFault(ctx, q, kind, flag, states*probe.TransitionsPerState, words.Severe(q.Properties)...)
+	if t.note(err); limit.Undecided {
 		return undecided
-	case limit.FirstUnsafe != "" && limit.LastSafe == "":
-		return report.FaultEffect{Outcome: report.Breaks}
-	case limit.FirstUnsafe != "":
-		return report.FaultEffect{Outcome: report.Breaks, From: limit.FirstUnsafe}
 	}
 	// Other properties may fail only at a larger size too, and a small clock jump never fires.
-	e := undecided
 	d, _ := q.DurationOf(flag)
-	size, _ := d.Parse(limit.LastSafe)
-	if largest, err := q.WithDurations(map[string]*big.Rat{flag: size}); err == nil {
-		e = t.decide(largest, s, states)
+	size, _ := d.Parse(cmp.Or(limit.FirstUnsafe, limit.LastSafe))
+	c := undecided
+	if sized, err := q.WithDurations(map[string]*big.Rat{flag: size}); err == nil {
+		c = t.classify(ctx, sized, states)
 	}
-	if e.Spares() {
-		e.Trial.UpTo = limit.LastSafe
-	} else if e.Outcome == report.NotDecided { // with a small drift, that size needs rounding
-		e = t.decide(q, s, states)
+	switch {
+	case c.Outcome == report.Breaks && limit.LastSafe != "":
+		c.From = limit.FirstUnsafe
+	case c.Spares():
+		c.Trial.UpTo = limit.LastSafe
+	case c.Outcome == report.NotDecided && limit.FirstUnsafe == "": // with a small drift, that size needs rounding
+		c = t.classify(ctx, q, states)
 	}
-	return e
+	return c
 }
 
-// decide checks all properties of the check of a scenario.
-func (t *table) decide(q subject.Check, s scenario, states int64) report.FaultEffect {
+// classify searches a check, and returns its most severe harm.
+func (t *table) classify(ctx context.Context, q subject.Check, states int64) cell {
 	if q.Asked.Timed {
-		states /= zoneCost
+		states /= probe.ZoneCost
 	}
-	a, err := probe.Decide(t.ctx, q, subject.Effort{States: states, Headline: true, Sliced: comparesVersion(q)})
+	a, err := probe.Decide(ctx, q, subject.Effort{States: states, Headline: true})
 	t.note(err)
 	e := report.Classify(a.Result, words.Severe(q.Properties))
-	if e.Spares() && !a.Fired(s.fault) {
-		return t.unfired(s)
+	if e.Outcome != report.NotDecided && len(q.Properties) > 0 {
+		e.Claim = q.Claim(cmp.Or(e.Property, q.Properties[0]), e.Property != "", nil)
 	}
-	return e
+	return cell{e, q, a}
 }
 
 // under returns the change to a kind of fault beside others. A timed check gets one fault of
@@ -244,21 +244,14 @@ func (t *table) under(kind string, beside []murphi.FaultBudget) subject.Change {
 	return subject.WithFaults(t.p.Config, listed(withUnbounded(beside, kind)))
 }
 
-// derive returns the check of a scenario that has the faults of a change.
-func (t *table) derive(s scenario, c subject.Change) (subject.Check, error) {
-	c.Task, c.Safety, c.Probe, c.Advisory = "--faults "+s.fault, true, true, t.budget == checkBudget
-	c.Params, c.Force = s.repair, t.contradicts(s.repair)
-	return t.p.With(c)
-}
-
-// contradicts reports whether parameters differ from those that the protocol fixes.
-func (t *table) contradicts(changed params) bool {
-	for flag, value := range changed {
-		if fixed, ok := t.p.Entry.Fixed(flag); ok && fixed != value && !t.p.IsRepair(flag, value) {
-			return true
-		}
+// derive returns the check of a scenario that has the faults of a change, if it can be searched.
+func (t *table) derive(ctx context.Context, s scenario, c subject.Change) (q subject.Check, ok bool) {
+	if probe.Spent(ctx) {
+		return q, false
 	}
-	return false
+	c.Task, c.Params, c.Safety, c.Probe, c.Advisory = "--faults "+c.Faults, s.repair, true, true, t.budget == checkBudget
+	q, err := t.p.With(c)
+	return q, err == nil
 }
 
 // guarded reports whether storage checks each write, with a repair.
@@ -275,14 +268,4 @@ func withUnbounded(faults []murphi.FaultBudget, kind string) []murphi.FaultBudge
 
 func listed(faults []murphi.FaultBudget) string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: faults}.String()
-}
-
-// spared returns the kinds of fault that occur and lose no data.
-func spared(effects []report.FaultEffect) (kinds []string) {
-	for _, e := range effects {
-		if e.Spares() {
-			kinds = append(kinds, e.Kind)
-		}
-	}
-	return kinds
 }

@@ -76,7 +76,7 @@ func (o *oracle) shortestLease() report.Lease {
 	}
 	value := time.Duration(f.Safe) * step
 	lease := report.Lease{Any: !f.HasUnsafe, Value: value.String(), Option: fmt.Sprintf("--%s %v", option.Name, value)}
-	if unit > 0 {
+	if lease.Claim = o.Claim("", false, map[string]string{d.Flag: lease.Value}); unit > 0 {
 		lease.Option = fmt.Sprintf("--%s %d", option.Name, value/unit)
 	}
 	return lease

@@ -21,7 +21,7 @@ func newMargin(p subject.Check, d murphi.DurationSetting) *report.Margin {
 	}
 	m := &report.Margin{Flag: d.Flag, Fault: f.Kind, Value: d.Text, Budget: f.Budget, Per: f.Per}
 	if work, ok := p.Duration("work"); ok && relevance.Uses(p.Config, work.Flag) {
-		m.Work = "--" + work.Flag + " " + work.Text
+		m.Work, m.WorkFlag, m.WorkTime = "--"+work.Flag+" "+work.Text, work.Flag, work.Text
 	}
 	return m
 }
@@ -39,6 +39,7 @@ func (l *line) fill(m *report.Margin, f flip, text func(int) string) {
 			m.Below = m.FirstUnsafe
 		}
 	}
+	m.Claims = l.claims(l.flag, m.LastSafe, m.FirstUnsafe)
 	if f.Open && l.Limit != nil {
 		m.Limit = report.LimitText(l.Limit)
 	}

@@ -4,8 +4,10 @@ import (
 	"cmp"
 	"context"
 	"math/big"
+	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/timed/sweep"
@@ -125,7 +127,18 @@ func (o *oracle) findLimit(fault, flag string, endTried func()) report.FaultLimi
 	if f.HasUnsafe {
 		found.FirstUnsafe = d.Dimension.Text(l.value(f.Unsafe))
 	}
+	found.Claims = o.claims(flag, found.LastSafe, found.FirstUnsafe)
 	return found
+}
+
+// claims returns those of the two values of a duration, where they exist, between which the verdict flips.
+func (o *oracle) claims(flag, safe, unsafe string) (both report.LimitClaims) {
+	for i, value := range []string{safe, unsafe} {
+		if value != "" {
+			both[i] = o.Claim("", i > 0, map[string]string{flag: value})
+		}
+	}
+	return both
 }
 
 // singleLimit returns the longest single pause or delay that the plan's settings
@@ -135,6 +148,9 @@ func singleLimit(ctx context.Context, p subject.Check, kind string) (*report.Fau
 	flag := p.BoundFlag(kind)
 	if flag == "" || kind == "freeze" || p.FlagOf(kind) != "" { // there is no flag --KIND to suggest
 		return nil, nil
+	}
+	if probe.Spent(ctx) {
+		return &report.FaultLimit{Fault: kind, Flag: flag, Undecided: true}, nil
 	}
 	o, err := newSurvey(ctx, p, quickMarginBudget).under(kind)
 	if err != nil {
@@ -157,13 +173,19 @@ func noMargin(m *report.Margin) bool {
 // AddSingleLimit sets r.Single for a product, whose users want to know which pause
 // it survives, and in place of a margin that says little.
 func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err error) {
-	switch {
-	case noMargin(r.Margin):
-		r.Single, err = singleLimit(ctx, p, r.Margin.Fault)
-	case r.Bounded != nil:
-		r.Single = r.Bounded.Single
-	case r.Product != nil && !p.Asked.Timed && r.Result.Verdict == checker.Unsafe:
-		r.Single, err = singleLimit(ctx, p, "pause")
+	kind := "pause"
+	switch m := cmp.Or(r.Bounded, r).Margin; {
+	case noMargin(m):
+		kind = m.Fault
+	case m != nil || p.Asked.Timed || r.Result.Verdict != checker.Unsafe || r.Product == nil && r.Bounded == nil:
+		return nil
+	}
+	// Text omits it beside a run without that fault: it would suggest that a shorter one helps.
+	if q := r.Violation(); q == nil || !p.Asked.ShortAdvice || slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind }) {
+		r.Single, err = singleLimit(ctx, p, kind)
+	}
+	if r.Bounded != nil && noMargin(r.Bounded.Margin) {
+		r.Bounded.Single = r.Single
 	}
 	return err
 }

@@ -186,6 +186,12 @@ func (s *toleranceSurvey) classify(kind string) error {
 	if now == sweep.Unsafe && s.HasLease {
 		longer, s.LongerLease, flags = o.checkLongerLease()
 	}
+	if now == sweep.Safe || now == sweep.Unsafe {
+		s.Claims = append(s.Claims, o.Claim("", now == sweep.Unsafe, nil))
+	}
+	if flags != "" && (longer == sweep.Safe || longer == sweep.Unsafe) {
+		s.Claims = append(s.Claims, report.Claim{Command: o.CommandWith(nil) + " " + flags, Violated: longer == sweep.Unsafe})
+	}
 	switch {
 	case now == sweep.Safe:
 		if exempt := s.p.Entry.Exempt(kind, s.p.Settings.Params); !exempt && o.Fires(kind) {

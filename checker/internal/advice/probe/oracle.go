@@ -42,7 +42,11 @@ type Meter struct {
 // observe is called once per level, so the cut is reproducible.
 func (m *Meter) observe(s checker.Progress) {
 	if s.Level > m.last.Level { // otherwise a new search has begun
-		m.Left -= (s.Transitions - m.last.Transitions) * int64(min(1+s.Level/32, 8))
+		transitions := s.Transitions - m.last.Transitions
+		m.Left -= transitions * int64(min(1+s.Level/32, 8))
+		if Spend(m.ctx, transitions/TransitionsPerState); Spent(m.ctx) && m.ctx.Err() == nil {
+			m.Left = -1
+		}
 	}
 	m.last = s
 }

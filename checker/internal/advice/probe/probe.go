@@ -27,6 +27,9 @@ type Answer struct {
 // Of returns the answer that a result of a model gives.
 func Of(m *murphi.Model, res *checker.Result) Answer { return Answer{res, m} }
 
+// Undecided returns the answer of a search that did not run.
+func Undecided() Answer { return Answer{Result: &checker.Result{Verdict: checker.Incomplete}} }
+
 // Decision returns what is known of a property.
 func (a Answer) Decision(property string) checker.Decision {
 	if i := slices.IndexFunc(a.Properties, func(q checker.PropertyResult) bool { return q.Name == property }); i >= 0 {
@@ -68,6 +71,16 @@ func (a Answer) Size() int64 { return max(a.States, a.Zones) }
 // the one that the search would give, so nothing depends on what was asked before. After an
 // error, the answer decides nothing.
 func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
+	if budgetOf(ctx) != nil && Spent(ctx) {
+		return Undecided(), nil
+	}
+	e.States = Allowance(ctx, e.States, c.Asked.Timed)
+	a, err := decide(ctx, c, e)
+	Spend(ctx, Work(a.Result))
+	return a, err
+}
+
+func decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
 	// A search that ends within its limit gives the same answer under every higher one. If it
 	// finds no violation, it also does not matter at which one it would have stopped.
 	// The size of a slice does not tell which limits its search fits.
@@ -75,7 +88,7 @@ func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, err
 	if !e.Sliced {
 		unlimited.States = min(e.States, 1)
 	}
-	safeKey := fmt.Sprint(c.Key(), unlimited.States)
+	safeKey := fmt.Sprint(c.Key(), unlimited.States, e.Sliced)
 	lock, _ := c.Cache.LoadOrStore(safeKey+"lock", new(sync.Mutex)) // a concurrent caller waits for the answer
 	lock.(*sync.Mutex).Lock()
 	defer lock.(*sync.Mutex).Unlock()
@@ -91,7 +104,7 @@ func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, err
 	res, err := c.Search(ctx, e)
 	switch {
 	case err != nil:
-		return Of(c.Model, &checker.Result{Verdict: checker.Incomplete}), err
+		return Undecided(), err
 	case !report.Reproducible(res):
 	case res.Limit != nil, res.Sliced && !e.Sliced:
 		c.Cache.Store(limitedKey, res)
@@ -110,6 +123,19 @@ func DecideFor(ctx context.Context, c subject.Check, states int64, property stri
 		return a, err
 	}
 	return Decide(ctx, c, subject.Effort{States: states})
+}
+
+// WithoutFaults runs a quick search of a check without its faults. Its error is a [Bug].
+func WithoutFaults(ctx context.Context, p subject.Check) (subject.Check, Answer, error) {
+	const states = 20_000
+	c := subject.WithFaults(p.Config, "none")
+	c.Task, c.Advisory = "--faults none", true
+	q, err := p.With(c)
+	if err != nil { // the request needs its faults, for a property perhaps
+		return q, Undecided(), nil
+	}
+	a, err := Decide(ctx, q, subject.Effort{States: states})
+	return q, a, Bug(err)
 }
 
 // Bug returns err if it is a bug in lockcheck, and otherwise nil. Whatever else is wrong with

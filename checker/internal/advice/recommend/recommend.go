@@ -75,7 +75,7 @@ func addAlternatives(j *judge, r *report.Recommendation) {
 	}
 	if a := j.before.Availability; r.MaxFailover != "" && parse(a.Longest) > parse(r.MaxFailover) {
 		r.Shortenings = slices.DeleteFunc(slices.Clone(a.Shortenings), func(s report.Shortening) bool {
-			return s.Price == "" || slices.ContainsFunc(r.Varied, func(name string) bool { return strings.HasSuffix(s.Option, name) })
+			return s.Price == "" || slices.ContainsFunc(r.Varied, func(name string) bool { return slices.Contains(s.Lowers, name) })
 		})
 	}
 }

@@ -191,6 +191,15 @@ func (c *Config) Offers(flag, value string) bool {
 // Reads reports whether the check's job reads before it writes.
 func (c *Config) Reads() bool { return c.Settings.Params[c.FlagOf("workload")] == "rmw" }
 
+// FencedReads returns the parameter that makes storage check the token on reads too, or nil
+// if the model lacks it or has it on.
+func (c *Config) FencedReads() map[string]string {
+	if flag := c.FlagOf("reads"); c.Offers(flag, "fenced") && c.Settings.Params[flag] != "fenced" {
+		return map[string]string{flag: "fenced"}
+	}
+	return nil
+}
+
 // FencingGuard returns the value of the model's guard that advice may recommend as fencing, or "".
 func (c *Config) FencingGuard() string {
 	if c.Entry.NoToken {

@@ -4,6 +4,7 @@ import (
 	"maps"
 	"slices"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -56,9 +57,12 @@ func FaultKinds(m *syntax.Model, e specs.Entry, params map[string]string) []stri
 }
 
 // WithOne returns a set in which a kind occurs once, unless the set has a number
-// for it.
+// for it. A kind of which one occurrence can take many steps gets no budget.
 func WithOne(m *syntax.Model, set murphi.FaultSet, kind string) murphi.FaultSet {
-	list := slices.Clone(set.List)
+	list, once := slices.Clone(set.List), 1
+	if words.FaultOf("", kind).Lasting {
+		once = murphi.Unbounded
+	}
 	for _, k := range m.FaultKinds() {
 		defaults := m.Head.DefaultFaults
 		if set.Mode == murphi.FaultsAll || set.Mode == murphi.FaultsDefault && (defaults == nil || slices.Contains(defaults, k)) {
@@ -66,9 +70,9 @@ func WithOne(m *syntax.Model, set murphi.FaultSet, kind string) murphi.FaultSet 
 		}
 	}
 	if i := slices.IndexFunc(list, func(b murphi.FaultBudget) bool { return b.Kind == kind }); i < 0 {
-		list = append(list, murphi.FaultBudget{Kind: kind, Max: 1})
+		list = append(list, murphi.FaultBudget{Kind: kind, Max: once})
 	} else if list[i].Max < 1 {
-		list[i].Max = 1
+		list[i].Max = once
 	}
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: list}
 }

@@ -20,6 +20,12 @@ type Check struct {
 	Runner
 }
 
+// Claim returns the claim that the check, with some durations replaced, violates or satisfies a
+// property. Without a property it is about the verdict.
+func (c Check) Claim(property string, violated bool, durations map[string]string) report.Claim {
+	return report.Claim{Command: c.CommandWith(durations), Property: property, Violated: violated}
+}
+
 // Runner searches a check, and derives others from it. Checks may be derived concurrently, and
 // different checks searched concurrently.
 type Runner interface {
@@ -66,8 +72,6 @@ type Change struct {
 	// Loop names a file of specs.Loops to check instead, in time. Of the rest only Faults,
 	// Properties and Durations count, which may hold its parameters too.
 	Loop string
-	// Protocol names a protocol of the library to check instead, as it is.
-	Protocol string
 
 	// Probe says that no trace of the check is shown, so its model may have unused variables.
 	Probe bool

@@ -38,7 +38,7 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 	}
 	if q := r.Violation(); q != nil {
 		for _, m := range r.Remedies {
-			if m.Flags != "--faults none" { // nobody can deploy that
+			if m.Params != nil { // nobody can deploy "--faults none"
 				c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
 			}
 		}
