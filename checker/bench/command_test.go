@@ -29,6 +29,9 @@ type command struct {
 	wall    bool   // measure wall time on all cores, instead of CPU time on one
 }
 
+// anyVerdict is the status of a command that may be SAFE or UNSAFE.
+const anyVerdict = -2
+
 // BenchmarkVerdict measures how long users wait for everyday commands.
 func BenchmarkVerdict(b *testing.B) {
 	benchmarkCommands(b, []command{
@@ -47,12 +50,39 @@ func BenchmarkVerdict(b *testing.B) {
 func BenchmarkAnswer(b *testing.B) {
 	benchmarkCommands(b, []command{
 		{args: "check ttl", status: 1},
+		{args: "check ttl --brief", status: 1},
+		{args: "check redlock", status: 1},
+		{args: "check redlock --brief", status: 1},
+		{args: "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache"},
 		{args: "check zkqueue-fencing"},
 		{args: "check redisson --pause 15s"},
 		{args: "explain redisson", status: 1},
 		{args: "check ../../specs/zkqueue.murphi --pause 5s --quiet"},
 		{args: "check ../../specs/etcd.murphi --guard reject-lower --pause 100s --clients 3 --quiet"},
 	})
+}
+
+// BenchmarkAdviceCost reports which share of its allowance a brief answer takes. That is twice its
+// verdict, plus twenty times the verdict of ttl.
+func BenchmarkAdviceCost(b *testing.B) {
+	binary := binaryToMeasure(b)
+	for name := range strings.FieldsSeq("ttl ttl-fencing redlock zkqueue zkqueue-fencing redisson etcd-go zookeeper consul-go") {
+		for _, flags := range []string{"", "--clients 3", "--ttl 10s", "--pause 2s", "--drift 5%", "--workload rmw", "--faults all"} {
+			b.Run(name+" "+flags, func(b *testing.B) {
+				cost := func(args string) float64 {
+					return command{args: "check " + args, status: anyVerdict}.measure(b, binary).Seconds()
+				}
+				var answer, allowance float64
+				for b.Loop() {
+					answer += cost(name + " --brief " + flags)
+					allowance += 2*cost(name+" --quiet "+flags) + 20*cost("ttl --quiet")
+				}
+				b.ReportMetric(0, "ns/op")
+				b.ReportMetric(answer/float64(b.N), "cpu-s/op")
+				b.ReportMetric(answer/allowance, "share")
+			})
+		}
+	}
 }
 
 // BenchmarkWait measures how long users wait for a whole answer, whose searches run side by side.
@@ -151,7 +181,7 @@ func ttlSweep(n int) string {
 	return s.String()
 }
 
-func benchmarkCommands(b *testing.B, commands []command) {
+func binaryToMeasure(b *testing.B) string {
 	binary := *program
 	if binary == "" {
 		binary = filepath.Join(b.TempDir(), "lockcheck")
@@ -159,6 +189,11 @@ func benchmarkCommands(b *testing.B, commands []command) {
 			b.Fatalf("%v: %s", err, out)
 		}
 	}
+	return binary
+}
+
+func benchmarkCommands(b *testing.B, commands []command) {
+	binary := binaryToMeasure(b)
 	for _, c := range commands {
 		b.Run(c.args, func(b *testing.B) {
 			var ours, theirs time.Duration
@@ -212,6 +247,9 @@ func (c command) measure(b *testing.B, binary string) time.Duration {
 		_ = cmd.Process.Kill() // it may have exited already
 	}
 	err = cmd.Wait()
+	if status := cmd.ProcessState.ExitCode(); c.status == anyVerdict && (status == 0 || status == 1) {
+		c.status = status
+	}
 	if !printed && (c.verdict != "" || cmd.ProcessState.ExitCode() != c.status) {
 		b.Fatalf("%s: got %v, want status %d or verdict %q", binary, err, c.status, c.verdict)
 	}

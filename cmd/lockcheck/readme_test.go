@@ -3,6 +3,7 @@ package main
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -66,17 +67,28 @@ func TestReadmeSQLIsTheRecipes(t *testing.T) {
 	}
 }
 
-// Users copy the gate, so it must cover a job that reads, and fail if that job's reads are not fenced.
-func TestReadmeGateCoversAReadingJob(t *testing.T) {
-	text := strings.ReplaceAll(manual(t)[*manualRoot+"/README.md"], "\\\n", "")
-	gate := regexp.MustCompile(`(?m)^lockcheck (compare .* --expect safe)$`).FindStringSubmatch(text)
+// Users copy the gate, so it must pass on the model that init writes, and fail without fencing.
+func TestReadmeGatesAnOwnModel(t *testing.T) {
+	gate := regexp.MustCompile(`(?m)^lockcheck (init --model \S+).*\nlockcheck (compare .* --expect safe)$`).FindStringSubmatch(manual(t)[*manualRoot+"/README.md"])
 	if gate == nil {
 		t.Fatal("the README has no gate")
 	}
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	for want, args := range []string{gate[1], strings.Replace(gate[1], "--reads fenced", "--reads plain", 1)} {
+	t.Chdir(t.TempDir())
+	runProgram(t, gate[1])
+	for want, args := range []string{gate[2], strings.Replace(gate[2], " zkqueue --fencing", "", 1)} {
 		if _, status := runProgram(t, args); status != want {
 			t.Errorf("%s: exit status %d, want %d", args, status, want)
 		}
+	}
+}
+
+func TestReadmeQuotesTheTextbookModel(t *testing.T) {
+	source, err := os.ReadFile("../../specs/textbook/ttl.murphi")
+	noError(t, err)
+	model := strings.Join(strings.Fields(regexp.MustCompile(`--.*`).ReplaceAllString(string(source), "")), " ")
+	quoted := regexp.MustCompile(`(?m)^(rule|invariant) ".*`).FindAllString(manual(t)["../../README.md"], -1)
+	if len(quoted) == 0 || slices.ContainsFunc(quoted, func(line string) bool { return !strings.Contains(model, line) }) {
+		t.Errorf("the model lacks one of %q", quoted)
 	}
 }
