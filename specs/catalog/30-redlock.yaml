@@ -24,7 +24,7 @@ replacement:
 remark: "A clock jump can give two holders: `check redlock-clock-jump`."
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 caveats:
-  - {kind: assumed, faults: [partition], unless: {check: none}, text: "SAFE in a partition needs the client's deadline, which node-redlock lacks, and storage that stays reachable."}
+  - {kind: assumed, faults: [partition], unless: {check: none}, text: "SAFE in a partition needs a request timeout, which node-redlock lacks."}
   - {kind: precondition, when: {token: written-back}, faults: [duplicate], assumes: clocks drift by less than the margin}
   - {kind: precondition, when: {token: highest-counter|written-back}, assumes: "no node loses its counter, and storage checks the token atomically", text: "This token is a design to study, not a part of Redlock."}
 repairs:

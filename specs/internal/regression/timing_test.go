@@ -114,7 +114,7 @@ func states(r *report.Report, assumption string) bool {
 // untimedAssumptions are what an untimed SAFE may state, each with a setting that satisfies it.
 var untimedAssumptions = []struct{ text, flag, value string }{
 	{"clocks drift by less than the margin", "drift", "0%"},
-	{"a restarted node stays away", "away", "1h"},
+	{"stays away for a whole TTL", "away", "1h"},
 	{"stops before the lease expires", "renew", "1s"},
 	{"a lease outlasts its id's millisecond", "ticks", "short"},
 }

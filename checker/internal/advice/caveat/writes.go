@@ -39,7 +39,7 @@ func (c check) deadHoldersWrite() report.CaveatList {
 		!c.lateWriteMayHarm() || !relevance.Uses(c.Config, c.FlagOf("lease")) {
 		return nil
 	}
-	return report.CaveatList{report.Assumption(report.CaveatAssumed, "a dead holder's write ends within the lease (else add a delay fault)", "")}
+	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "a dead holder's write ends within the lease", "")}
 }
 
 func (c check) offersWriteTimeout() bool {
