@@ -61,7 +61,7 @@ var faults = []Fault{
 	{Kind: "partition", Label: "lock cut off", Group: "network", Rank: 3,
 		Noun: "network partition", Plural: "network partitions", What: "the client reaches the data but not the lock",
 		Keywords: []string{"netsplit", "network-partition", "disconnect", "unreachable"}},
-	{Kind: "clock-jump", Label: "lease clock", Group: "service", Rank: 6, AtService: true,
+	{Kind: "clock-jump", Label: "server time", Group: "service", Rank: 6, AtService: true,
 		Noun: "clock jump", Plural: "clock jumps", What: "a wall clock steps, as when NTP corrects it",
 		Keywords: []string{"ntp", "clock", "skew", "clock-skew", "leap-second", "time-jump"}},
 	{Kind: "drift", Group: "service", Reserved: true,
