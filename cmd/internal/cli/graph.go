@@ -180,6 +180,9 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		if runs[i], err = o.selectRun(ctx, p, len(plans) == 1 && o.drawsTrace()); err != nil {
 			return a.specError(p, err)
 		}
+		if r, q := runs[i].Report, runs[i].Property; o.what == "timeline" && q != nil && !o.quiet && (r.Timers == nil || r.Timers(q.Trace) == nil) {
+			a.warn("no time passes in this run, so it is drawn as lanes")
+		}
 	}
 	picture := &bytes.Buffer{}
 	if err := o.draw(ctx, picture, plans[0], runs); err != nil {
@@ -302,8 +305,6 @@ func (o *graphOptions) prepare(p *verify.Plan, r *report.Report, q *checker.Prop
 		r.Timers = nil
 	case o.what == "timeline" && q.Trace.Times == nil:
 		return errors.New("--what timeline needs a timed check; add --pause, --outage or --timing bounded")
-	case o.what == "timeline" && (r.Timers == nil || r.Timers(q.Trace) == nil):
-		return errors.New("--what timeline: no time passes in this run; omit --what to draw its steps")
 	case o.what == "trace":
 		return p.AddBranches(r)
 	}
