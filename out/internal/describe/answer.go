@@ -292,16 +292,8 @@ func Conditions(r *report.Report) Facts {
 	return facts
 }
 
-// Unchecked names what a timed SAFE or a proof cannot decide, or the loss of data that an UNSAFE
-// has not ruled out. Otherwise it returns "".
+// Unchecked names what a timed SAFE or a proof cannot decide, or returns "".
 func Unchecked(r *report.Report) string {
-	if v := r.Violation(); v != nil && r.DecideWith != "" && !words.LosesData(v.Name) {
-		for _, q := range r.Result.Properties {
-			if q.Decision == checker.Undecided && words.LosesData(q.Name) {
-				return q.Name + " is undecided, so data may be lost too; --property " + q.Name + " decides it"
-			}
-		}
-	}
 	if r.Result.Verdict != checker.Safe {
 		return ""
 	}

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 )
@@ -75,9 +76,9 @@ func Circumstances(r *report.Report) []string {
 // mostSevere says what becomes of the most severe property where a lesser violation is shown.
 func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	first := &r.Result.Properties[0]
-	w := wording(r, first.Name)
+	w, mayLoseData := wording(r, first.Name), words.LosesData(first.Name) && first.Decision == checker.Undecided
 	switch {
-	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" || onlyAvailability(r):
+	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData || onlyAvailability(r):
 		return ""
 	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
 		return ""

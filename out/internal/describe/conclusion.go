@@ -30,7 +30,7 @@ func Grouped(m *report.Matrix) bool {
 	return m.Selected && m.EveryFault && len(MatrixFaults(m.Rows)) > few
 }
 
-// grouped orders the rows by what fails. A brief table omits the row without faults if that is SAFE throughout.
+// grouped orders the rows by what fails. If brief, it omits the row without faults if that is SAFE throughout.
 func grouped(rows []GridRow, brief bool) (all []GridRow) {
 	rows = slices.DeleteFunc(rows, func(r GridRow) bool {
 		return brief && r.Heading == "none" && !slices.ContainsFunc(r.Cells, func(c *report.MatrixCell) bool { return !plainSafe(c) })
@@ -158,7 +158,10 @@ const (
 	rankGood      = 0
 	rankUndecided = 2 // this and the better ones are not known to be broken
 	rankUnusable  = 4
+	rankPause     = 6 // a client pause breaks it
 )
+
+const duplicatesOnly = "is good only for avoiding duplicate work"
 
 // A summary says what one protocol is good for.
 type summary struct {
@@ -191,6 +194,9 @@ func Assessments(m *report.Matrix, brief bool) (texts []string) {
 	var verdicts, fixes, reads Shared
 	for _, s := range all {
 		doubtful := s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable
+		if s.rank == rankPause && words.LosesData(s.row.Worst) { // its cell gives the reason
+			s.text = duplicatesOnly + "."
+		}
 		if len(all) > 1 && (!brief || doubtful) { // the only one is the conclusion
 			verdicts.Add(s.row.Name(), s.text)
 		}
@@ -247,9 +253,9 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	case slices.Contains(failing, "none"):
 		return "can " + rowHarm(row, "none") + " even when nothing fails.", 7
 	case slices.Contains(failing, "pause") && words.LosesData(row.Worst):
-		return "is good only for avoiding duplicate work: a client pause can " + rowHarm(row, "pause") + ".", 6
+		return duplicatesOnly + ": a client pause can " + rowHarm(row, "pause") + ".", rankPause
 	case slices.Contains(failing, "pause"):
-		return "is at risk: a client pause can " + rowHarm(row, "pause") + ".", 6
+		return "is at risk: a client pause can " + rowHarm(row, "pause") + ".", rankPause
 	case failing != nil && serviceOnly && !slow && !undecided && lesser < 0 && row.Cell("pause") != nil:
 		return "withstands each client and network fault here" + job + ", but " + faultList(row, failing) + " can " + harm + ".", 3
 	case failing != nil:

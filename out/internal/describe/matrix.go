@@ -106,7 +106,7 @@ func markNotes(m *report.Matrix, brief bool) []string {
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
 // short, it gives only the condition of an assumption, and no omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
-	var caveats Shared
+	var caveats, conditions Shared
 	all := summaries(m)
 	for _, row := range m.Rows {
 		// The conclusion states the preconditions of a good protocol, but not those of the next best.
@@ -114,16 +114,21 @@ func caveatNotes(m *report.Matrix, short bool) []string {
 		for _, cell := range row.Cells {
 			for _, c := range row.Caveats[cell.Faults] {
 				minor := c.Kind == report.CaveatPrecondition && !favourite || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
-				if short && c.Condition != "" {
-					c.Text = report.Assumption(c.Kind, c.Condition, "").Text
-				}
-				if c.IsWarning() || cell.Verdict == "safe" && !(short && minor) {
+				switch {
+				case !c.IsWarning() && (cell.Verdict != "safe" || short && minor):
+				case short && c.Condition != "" && !c.IsWarning():
+					conditions.Add(row.Name(), c.Condition)
+				default:
 					caveats.Add(row.Name(), c.Text)
 				}
 			}
 		}
 	}
-	return caveats.Sentences()
+	var notes []string
+	for _, same := range groupBy(conditions.texts, func(text string) string { return strings.Join(conditions.names[text], ", ") }) {
+		notes = append(notes, strings.Join(conditions.names[same[0]], ", ")+": SAFE assumes that "+strings.Join(same, ", and that ")+".")
+	}
+	return append(notes, caveats.Sentences()...)
 }
 
 // MatrixNotes returns the small print of a matrix; brief is for one screen.

@@ -35,7 +35,7 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 	advice := describe.Assessments(m, t.brief)
 	for _, text := range advice {
-		t.lines = append(t.lines, strings.Split(strings.Join(prose.Wrap(text, term.Width-2), "\n  "), "\n")...)
+		t.hanging(text)
 	}
 	if len(advice) > 0 && !t.brief && !describe.Grouped(m) {
 		t.add("")
@@ -89,6 +89,16 @@ type matrixPrinter struct {
 }
 
 func (t *matrixPrinter) add(line string) { t.lines = append(t.lines, strings.TrimRight(line, " ")) }
+
+// hanging wraps a paragraph, and indents the lines after the first.
+func (t *matrixPrinter) hanging(text string) {
+	lines := prose.Wrap(text, term.Width)
+	if t.add(lines[0]); len(lines) > 1 {
+		for _, line := range prose.Wrap(strings.Join(lines[1:], " "), term.Width-2) {
+			t.add("  " + line)
+		}
+	}
+}
 
 // heading returns text padded to width. Longer text gets a line of its own.
 func (t *matrixPrinter) heading(text string, width int) string {
@@ -174,7 +184,7 @@ func (t *matrixPrinter) selection() {
 // violated properties.
 func (t *matrixPrinter) groups() {
 	const gap, label = 2, 26
-	grid := describe.GridOf(t.m, t.brief)
+	grid := describe.GridOf(t.m, t.brief || t.m.Gate == nil) // a gate shows every cell that it counts
 	var widths, tight []int
 	for i := range grid.Columns {
 		longest := 0
