@@ -129,7 +129,7 @@ func TestCoreProducts(t *testing.T) {
 		{"consul-go --faults clock-jump", ""},
 		{"etcd --fair --faults none", ""},
 		{"etcd --fair --faults none --wait cancels", "starvation-freedom"},
-		{"etcd-go --faults stale-leader --leader-check never", "no-stale-write"},
+		{"etcd-go --faults stale-leader", "no-stale-write"},
 		{"etcd-go --faults pause --guard reject-lower", ""},
 	} {
 		expectViolation(t, strings.Fields(c.args), c.violated)

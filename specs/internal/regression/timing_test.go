@@ -164,19 +164,22 @@ func TestRandomRequests(t *testing.T) {
 	}
 }
 
-// A frozen clock passes the validity check, which a paused one fails.
-func TestWrittenBackTokenUnderAFreeze(t *testing.T) {
-	x := trial{lock: "redlock", property: "no-stale-write", params: map[string]string{"guard": "reject-lower", "token": "written-back", "nodes": "3"}}
+// A repeated SET revives a write-back only if the validity check misses the expiry.
+func TestWrittenBackTokenNeedsTheValidityCheck(t *testing.T) {
 	effort.Slow(t)
-	for fault, want := range map[string]checker.Verdict{"freeze": checker.Unsafe, "pause": checker.Safe} {
-		req := x.under(fault, "duplicate").request(false)
+	for _, c := range []struct {
+		fault, check string
+		want         checker.Verdict
+	}{{"freeze", "final", checker.Unsafe}, {"pause", "none", checker.Unsafe}, {"pause", "final", checker.Safe}} {
+		x := trial{property: "no-stale-write", params: map[string]string{"guard": "reject-lower", "token": "written-back", "check": c.check}}
+		req := x.under(c.fault, "duplicate").request(false)
 		req.MaxStates = 0
-		p, err := libraryPlan(x.lock, req)
+		p, err := libraryPlan("redlock", req)
 		if err != nil {
 			t.Fatal(err)
 		}
-		if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != want {
-			t.Errorf("%s: not %v (error: %v)", fault, want, err)
+		if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != c.want {
+			t.Errorf("%s with --check %s: not %v (error: %v)", c.fault, c.check, c.want, err)
 		}
 	}
 }
