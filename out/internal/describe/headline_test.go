@@ -26,6 +26,7 @@ func lock(name, cells string) report.MatrixRow {
 func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 	reading := lock("a", "sss")
 	reading.Reading = &report.ReadingJob{Outcome: report.Breaks, Flags: "--reads fenced"}
+	reading.Workload, reading.Writes = "write", "1"
 	untested := lock("b", "ssU")
 	untested.Reading = &report.ReadingJob{Outcome: report.NotModelled}
 	for _, c := range []struct {
@@ -35,7 +36,7 @@ func TestConclusionClaimsOnlyWhatWasChecked(t *testing.T) {
 	}{
 		{true, lock("a", "UsU"), lock("b", "ssr"), "Only b keeps data safe under every fault here."},
 		{true, lock("a", "ss?"), lock("b", "sss"), "b keeps data safe under every fault here."},
-		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here, if reads are fenced (--reads fenced)."},
+		{true, reading, lock("b", "sss"), "a and b keep data safe under every fault here, for a job of one write and no read."},
 		{true, lock("a", "UsU"), lock("b", "UUU"), "No lock here is safe under every fault. A client pause breaks each of them."},
 		{true, lock("a", "UsU"), lock("b", "ssU"), "No lock here is safe under every fault. Only b withstands a client pause."},
 		{true, lock("a", "UsU"), untested, "No lock here is safe under every fault. Only b withstands a client pause if the job writes without reading."},

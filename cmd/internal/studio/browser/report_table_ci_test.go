@@ -6,6 +6,8 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
+
+	"github.com/chromedp/chromedp"
 )
 
 func TestRedCellOpensItsCounterexample(t *testing.T) {
@@ -23,11 +25,11 @@ func TestRedCellOpensItsCounterexample(t *testing.T) {
 		t.Error("the table needs an emoji font")
 	}
 	b.shoot("table")
-	b.click(`td[title$="ttl-fencing --faults failover"] a`)
+	b.do(chromedp.Click(`td[title$="ttl-fencing --faults failover"] a`, chromedp.ByQuery))
 	b.until(shown + " === 1")
 	b.says(":target h2", "ttl-fencing under failover")
 	b.until(`/VIOLATION/i.test(document.querySelector(":target svg").textContent)`)
 	b.shoot("table-cell")
-	b.click(":target a")
+	b.do(chromedp.Click(":target a", chromedp.ByQuery))
 	b.until(shown + " === 0")
 }
