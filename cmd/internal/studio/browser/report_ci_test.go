@@ -26,7 +26,7 @@ var asked = []struct {
 	{"ttl", "check ttl", 1},
 	{"redlock", "check redlock --faults pause=1", 1},
 	{"clock-jump", "check redlock-clock-jump", 1},
-	{"bounded", "check ttl --timing bounded --max-pause 40s", 1},
+	{"bounded", "check ttl --timing bounded --faults none --work 40s", 1}, // a pause would add steps that the JSON lacks
 	{"outage", "check k8s --outage 60s", 1},
 	{"etcd", "check etcd", 1},
 	{"safe", "check zkqueue-fencing", 0},
