@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/checker/timed"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
@@ -52,5 +53,40 @@ func TestHandWrittenSystem(t *testing.T) {
 	}
 	if steps := r.Properties[0].Trace.Steps; len(steps) != 1 || steps[0].Rule != "Toggle" {
 		t.Errorf("the trace has steps %+v", steps)
+	}
+}
+
+type timedToggle struct {
+	toggle
+	clocks []model.Clock
+}
+
+func (s timedToggle) Clocks() []model.Clock               { return s.clocks }
+func (timedToggle) ClockOf(uint32) int                    { return -1 }
+func (timedToggle) MapClock(clock int, _ []uint8) int     { return clock }
+func (timedToggle) Restarts(clocks []int, _ uint32) []int { return clocks }
+
+func TestHandWrittenTimedSystem(t *testing.T) {
+	twoValues := func(_ []bool, holds bool) []bool { return []bool{holds, true} }
+	opt := checker.Options{Workers: 1}
+	for name, evaluate := range map[string]toggle{
+		"appending": func(previous []bool, holds bool) []bool { return append(previous, holds) },
+		"empty":     func([]bool, bool) []bool { return nil },
+		"too many":  twoValues,
+	} {
+		sys := timedToggle{toggle: evaluate}
+		graph := timed.NewGraph(sys, opt)
+		_, untimed := checker.Check(t.Context(), sys, opt)
+		_, first := graph.Check(t.Context(), nil)
+		_, again := graph.Check(t.Context(), nil)
+		for i, err := range []error{untimed, first, again} {
+			if err == nil || !strings.HasPrefix(err.Error(), "invalid model.System") {
+				t.Errorf("%s, check %d: got error %v", name, i, err)
+			}
+		}
+	}
+	r, err := checker.Check(t.Context(), timedToggle{twoValues, []model.Clock{{Condition: 1}}}, opt)
+	if err != nil || r.Verdict != checker.Unsafe {
+		t.Errorf("with a clock's condition: got %+v, %v", r, err)
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"slices"
 
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/internal/search/worker"
 	"lockcheck/model"
 )
@@ -14,6 +15,7 @@ type builder struct {
 	machine model.Machine
 	out     model.Successors
 	ev      model.Evaluation
+	table   *property.Table
 
 	conditional     []int32 // the clocks with a `while`
 	tracked, urgent clockSet
@@ -46,6 +48,7 @@ func newBuilder(g *Graph, m model.Machine) *builder {
 		g: g, machine: m, enabled: newSet(), running: newSet(), tracked: newSet(), urgent: newSet(),
 		out:   model.Successors{WantPerms: true, WantCoverings: true, CoverStmts: make([]bool, covers, covers+64)},
 		steps: numbers{}, links: numbers{}, timers: numbers{}, findings: numbers{},
+		table:   property.NewTable(g.sys, g.opt.Tree, false),
 		clockOf: map[uint32]int32{}, renamed: map[string][]int32{},
 	}
 	for i, c := range g.clocks {
@@ -107,6 +110,7 @@ func (b *builder) lookUp(found *successors) {
 // fill fills in the node that the machine has just expanded and evaluated.
 func (b *builder) fill(n int32, found *successors) {
 	g, out, running, x := b.g, &b.out, clockSet(b.g.running.row(n)), b.g.node(n)
+	b.table.MustMatch(&b.ev) // findings are cached, so the judge sees few evaluations
 	b.listTaken()
 	x.timers, x.findings, x.edges = b.timersOf(running), b.findingsOf(), b.allocate(len(b.taken))
 	words, size := g.states.rows.width, len(out.Perms)/max(len(out.Instances), 1)

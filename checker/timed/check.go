@@ -10,6 +10,7 @@ import (
 	"strconv"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/zone"
 	"lockcheck/model"
 )
@@ -101,7 +102,7 @@ func (g *Graph) guarded(f func() error) (err error) {
 		default:
 			err = &checker.InternalError{Reason: fmt.Sprint(p), Stack: debug.Stack()}
 		}
-		if errors.As(err, new(*checker.InternalError)) { // a batch may be half done
+		if errors.As(err, new(*checker.InternalError)) || errors.As(err, new(*property.CountError)) { // a batch may be half done
 			g.begin(g.sys)
 		}
 	}()

@@ -71,6 +71,10 @@ func (p *Program) numberConditions(conditions []*table) {
 	}
 }
 
+// MaxValues bounds the length of [model.Evaluation.Values]. It includes the conditions of
+// rules that were disabled after compilation, which [Program.Clocks] omits.
+func (p *Program) MaxValues() int { return len(p.verdicts) }
+
 // Clocks implements [model.Timed].
 func (p *Program) Clocks() []model.Clock {
 	var all []model.Clock

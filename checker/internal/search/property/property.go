@@ -47,8 +47,7 @@ type Table struct {
 	asserts, runTime, DeadlockRow, SpecRow int // rows; deadlock is -1 when off
 	FirstCoverStmt                         int // row of the first cover statement
 
-	values int  // of the properties, in an Evaluation
-	timed  bool // the conditions of clocks may follow them
+	minValues, maxValues int // in an Evaluation
 }
 
 // NewTable builds the table of a system. tree, which supplies names, may be nil.
@@ -66,8 +65,8 @@ func NewTable(sys model.System, tree *murphi.Model, withDeadlock bool) *Table {
 		}
 		first += p.Instances
 	}
-	t.asserts, t.values = len(t.Rows), first
-	_, t.timed = sys.(model.Timed)
+	t.asserts = len(t.Rows)
+	t.minValues, t.maxValues = valueRange(sys, first)
 	for i := range sys.Asserts() {
 		t.Rows = append(t.Rows, Row{Name: assertName(tree, i), Kind: Assert, System: -1})
 	}
@@ -84,6 +83,21 @@ func NewTable(sys model.System, tree *murphi.Model, withDeadlock bool) *Table {
 		t.Covers = append(t.Covers, Cover{Name: coverName(tree, i), First: -1})
 	}
 	return t
+}
+
+// valueRange says how many values an evaluation may have: one for each instance of a
+// property, and then the conditions of clocks.
+func valueRange(sys model.System, instances int) (least, most int) {
+	n := instances
+	switch sys := sys.(type) {
+	case interface{ MaxValues() int }: // a compiled model, which may keep the conditions of disabled rules
+		return n, sys.MaxValues()
+	case model.Timed:
+		for _, c := range sys.Clocks() {
+			n = max(n, c.Condition+1)
+		}
+	}
+	return n, n
 }
 
 // assertName is the message of an assert statement, or its place.
@@ -182,14 +196,14 @@ func (t *Table) AllViolated(f *Findings) bool {
 type CountError struct{ got, want int }
 
 func (e *CountError) Error() string {
-	return fmt.Sprintf("invalid model.System: len(Values) is %d after Evaluate, want %d; replace the values, with one for each instance of each property", e.got, e.want)
+	return fmt.Sprintf("invalid model.System: len(Values) is %d after Evaluate, want %d; replace the values, with one for each instance of each property and for each condition of a clock", e.got, e.want)
 }
 
 // MustMatch panics with a [*CountError] unless ev has one value for each instance. Otherwise
 // a machine that appends its values would be judged by those of its first state.
 func (t *Table) MustMatch(ev *model.Evaluation) {
-	if n := len(ev.Values); n < t.values || n > t.values && !t.timed {
-		panic(&CountError{len(ev.Values), t.values})
+	if n := len(ev.Values); n < t.minValues || n > t.maxValues {
+		panic(&CountError{n, t.maxValues})
 	}
 }
 
