@@ -109,6 +109,8 @@ type Report struct {
 	Places []Place
 	// Library says that the model is built in: its files are those under specs.
 	Library bool
+	// GoModel says that the model is written in Go, so no command line can check it.
+	GoModel bool
 
 	// AllShortest says that the shortest counterexamples were counted. Next is
 	// the index of the requested one, from 0.

@@ -181,7 +181,7 @@ func TestSafeSaysWhatItLeftOut(t *testing.T) {
 func TestUnreachedConditionIsNotSafe(t *testing.T) {
 	m := counter()
 	m.Reachable("an overflow", at(101))
-	wantText(t, check(t, m), out.TextOptions{Brief: true}, "INCOMPLETE", "an overflow")
+	wantText(t, check(t, m), out.TextOptions{Brief: true}, "INCOMPLETE no violation, but a required situation never occurs", "never reached: an overflow")
 }
 
 func TestDeadlock(t *testing.T) {
@@ -222,6 +222,44 @@ func TestEveryFormatShowsTheRace(t *testing.T) {
 			value, err := jsonschema.UnmarshalJSON(strings.NewReader(text.String()))
 			noError(t, err)
 			noError(t, schema.Validate(value))
+		}
+	}
+}
+
+func TestStoppedSearchIsNotCalledComplete(t *testing.T) {
+	m := counter()
+	m.Invariant("zero", at(0))
+	wantText(t, check(t, m), out.TextOptions{}, "Search complete")
+	wantText(t, check(t, m, func(r *verify.Request) { r.First = true }), out.TextOptions{}, "Search stopped at a violation")
+}
+
+func TestResultsSuggestNoCommandLine(t *testing.T) {
+	idle, broken := counter(), counter()
+	for _, name := range strings.Split("ABCDEFGHIJKL", "") {
+		idle.Step(name, name+" resets", at(101), reset)
+		broken.Invariant(name, func(s count) bool { return s.N < 50 })
+	}
+	undecided := lease(true)
+	undecided.Invariant("unused", func(s state) bool { return s.Issued == 0 })
+	limited := check(t, counter(), verify.MaxStates(10))
+	wantText(t, limited, out.TextOptions{Brief: true}, "raise verify.MaxStates")
+	commandLine := regexp.MustCompile(`\s--[a-z]+|lockcheck (check|graph) \S+`)
+	for i, r := range []*report.Report{
+		limited, check(t, idle), check(t, broken), check(t, lease(false)), check(t, lease(false), verify.Faults("none")),
+		check(t, broken, verify.Properties("bounded")), check(t, undecided, func(r *verify.Request) { r.First = true }),
+		check(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }),
+	} {
+		var text strings.Builder
+		noError(t, out.Text(&text, r, out.TextOptions{Brief: true}))
+		noError(t, out.DotLanes(&text, r, nil))
+		for _, format := range out.Formats() {
+			if r.Violation() != nil || format.Name == "text" { // some formats need a trace
+				noError(t, format.Write(&text, r, out.TextOptions{}))
+			}
+		}
+		withoutCSS := regexp.MustCompile(`(?s)<style.*?</style>`).ReplaceAllString(text.String(), "")
+		if hints := commandLine.FindAllString(withoutCSS, -1); hints != nil {
+			t.Errorf("result %d suggests %q", i, hints)
 		}
 	}
 }

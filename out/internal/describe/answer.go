@@ -32,6 +32,8 @@ func Answer(r *report.Report) string {
 		return "random runs found no violation, which proves nothing"
 	case res.Proof != nil:
 		return "neither proved nor refuted for any number of clients"
+	case onlyUnreached(res):
+		return "no violation, but a required situation never occurs"
 	}
 	return "no violation so far, but the check could not finish"
 }

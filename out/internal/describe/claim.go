@@ -50,10 +50,17 @@ func VerdictClaim(r *report.Report) []string {
 			text += "; " + report.LimitText(res.Limit)
 		}
 		return []string{text + "."}
+	case r.GoModel && onlyUnreached(res):
+		return []string{"Declared Reachable, but never reached: " + Covers(res, false) + ".", boundedClaim(res)}
 	case res.Limit == nil:
 		return []string{"The search did not finish."}
 	}
 	return []string{prose.Sentence(report.LimitText(res.Limit)), boundedClaim(res)}
+}
+
+// onlyUnreached reports whether a search finished, and is incomplete only because of an unreached cover.
+func onlyUnreached(res *checker.Result) bool {
+	return res.Limit != nil && res.Limit.Kind == checker.LimitCovers
 }
 
 // Circumstances returns what a brief result says between the [Cause] and the trace, or in place
@@ -66,7 +73,7 @@ func Circumstances(r *report.Report) []string {
 	reason := ""
 	switch {
 	case q.Kind == "deadlock":
-		reason = "If a run may end here, use --deadlock off."
+		reason = "If a run may end here, use " + Setting(r, "--deadlock off", "checker.DeadlockOff") + "."
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
@@ -90,7 +97,7 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
 	}
-	return "Whether " + w.Fails + " is not decided; add --property all."
+	return "Whether " + w.Fails + " is not decided; add " + Setting(r, "--property all", `verify.Properties("all")`) + "."
 }
 
 // Scope says where the properties of a SAFE result hold.

@@ -234,7 +234,7 @@ func Coverage(r *report.Report, full bool) Facts {
 	case n == 0:
 		return facts
 	case !full && (r.Library || n > few):
-		return facts.With("Never taken", prose.Plural(n, "rule")+"; --full names "+prose.Verb(n, "it", "them"))
+		return facts.With("Never taken", prose.Plural(n, "rule")+"; "+Setting(r, "--full", "TextOptions.Full")+" names "+prose.Verb(n, "it", "them"))
 	}
 	return facts.With("Never taken", "rules "+strings.Join(unused, ", "))
 }
@@ -254,6 +254,8 @@ func Method(r *report.Report) Facts {
 		return Facts{}.With("Comes from", origins[r.Origin]+"; nothing is said about other runs")
 	case res.Limit != nil:
 		return Facts{}.With("Search", report.LimitText(res.Limit)+" after "+Counts(res))
+	case res.Verdict == checker.Unsafe && Undecided(r) != "":
+		return Facts{}.With("Search", "stopped at a violation after "+Counts(res))
 	}
 	return Facts{}.With("Search", "complete: "+Counts(r.Result))
 }

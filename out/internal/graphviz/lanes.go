@@ -12,6 +12,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/sequence"
 	"lockcheck/out/internal/timeline"
@@ -58,7 +59,7 @@ func addRun(g *dot.Graph, r *report.Report, q *checker.PropertyResult, heights s
 	diagram, reduced := sequence.Outline(s, maxRows)
 	title, notes := sequence.Title(r, q, s)
 	if reduced {
-		notes = slices.Insert(notes, 1, fmt.Sprintf("The %d most important steps are shown; --what trace shows all.", maxRows))
+		notes = slices.Insert(notes, 1, fmt.Sprintf("The %d most important steps are shown; %s shows all.", maxRows, describe.Setting(r, "--what trace", "out.DotTrace")))
 	}
 	entitle(g, title, notes, diagram.Legend, heights)
 	d := &grid{Diagram: diagram, g: g}

@@ -3,6 +3,7 @@ package text
 import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 )
 
 // limitHints says how to get past each kind of limit.
@@ -17,9 +18,19 @@ var limitHints = map[string]string{
 	checker.LimitTokens:      "use --ranks on to check any number of tokens",
 }
 
+// goLimitHints are the limitHints of a Go model.
+var goLimitHints = map[string]string{
+	checker.LimitStates: "raise verify.MaxStates",
+	checker.LimitDepth:  "raise Request.MaxDepth",
+	checker.LimitMemory: "raise Request.Memory",
+	checker.LimitDisk:   "free disk space",
+	checker.LimitTime:   "raise verify.Timeout, or the context's deadline",
+}
+
 // pastLimit says what to do about a search that stopped at a limit.
 func (p *printer) pastLimit(r *report.Report) {
-	p.field("Next", limitHints[r.Result.Limit.Kind])
+	kind := r.Result.Limit.Kind
+	p.field("Next", describe.Setting(r, limitHints[kind], goLimitHints[kind]))
 	a := r.Alternatives
 	if a == nil {
 		return

@@ -176,7 +176,7 @@ func (p *printer) violationDetails(r *report.Report, q *checker.PropertyResult) 
 	}
 	if r.Walks == nil && r.Origin == "" {
 		if names := describe.Names(r, checker.Violated); names != "" {
-			p.field("Also violated", names+"; see one with --property NAME")
+			p.field("Also violated", names+"; see one with "+describe.Setting(r, "--property NAME", "verify.Properties(NAME)"))
 		}
 		p.field("Holds", describe.Names(r, checker.Holds))
 		p.field("Undecided", describe.Undecided(r))

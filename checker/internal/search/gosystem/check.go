@@ -43,7 +43,7 @@ func (s *System[S]) Check(opt checker.Options, search func(checker.Options) (*ch
 	outline := sha256.Sum256(fmt.Appendf(nil, "%+v %s", def.Starts, s.sentences(func(int) bool { return true })))
 	r := &report.Report{
 		Model:  report.Model{Name: def.Name, File: def.File, SHA256: fmt.Sprintf("%x", outline)},
-		Config: s.config, Assumptions: slices.Clone(def.Assumptions), Skipped: s.skipped, Result: res,
+		Config: s.config, Assumptions: slices.Clone(def.Assumptions), Skipped: s.skipped, Result: res, GoModel: true,
 	}
 	if res.Verdict == checker.Safe {
 		taken := func(step int) bool { return res.Rules[step].Taken > 0 }
