@@ -128,3 +128,27 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 		}
 	}
 }
+
+// With default flags, the budget decides the fix and every warning of the core locks and the products.
+func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
+	entries, err := specs.Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	names := []string{"ttl", "ttl-fencing", "redlock", "zkqueue", "zkqueue-fencing"}
+	for _, e := range entries {
+		if e.Base != "" || e.Options() != nil && !slices.Contains(names, e.Name) {
+			names = append(names, e.Name)
+		}
+	}
+	fix := regexp.MustCompile(`(?m)^Fix .*\n(?: .*\n){0,2}(?:\S|\z)`)
+	for _, name := range effort.Names(t, names, "zkqueue-fencing", "consul-go") {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			got := run(t, "check", name, "--brief")
+			if strings.Contains(got.out, "\nUndecided") || fix.MatchString(got.out) != (got.exit == ExitUnsafe && name != "liquibase") { // no setting frees its lock
+				t.Errorf("want nothing undecided, and a fix of up to three lines for an UNSAFE:\n%s", got.out)
+			}
+		})
+	}
+}

@@ -1,0 +1,43 @@
+package verify
+
+import (
+	"testing"
+
+	"lockcheck/checker/report"
+)
+
+// completed returns a report with its advice, and the most states that each task has visited.
+func completed(t *testing.T, name string, req Request, d Details) (*report.Report, map[string]int64) {
+	t.Helper()
+	states := map[string]int64{}
+	req.Quick, req.ShortAdvice, req.Progress = true, true, func(p Progress) { states[p.Task] = max(states[p.Task], p.States) }
+	p := must(must(Library(name)).Plan(req))
+	r := must(p.Check(t.Context()))
+	if err := p.Complete(t.Context(), r, d); err != nil {
+		t.Fatal(err)
+	}
+	return r, states
+}
+
+func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
+	for _, brief := range []bool{true, false} {
+		r, states := completed(t, "kazoo", Request{Faults: "delay"}, Details{Repairs: true, Brief: brief})
+		if listed := states["--guard in-store"] > 0; listed == brief || r.Exposure.Fix == nil {
+			t.Errorf("brief is %t, but the searches are %v", brief, states)
+		}
+		if r.Single != nil {
+			t.Errorf("a run without a pause has the limit %+v", r.Single)
+		}
+	}
+}
+
+func TestLimitAddsNoWork(t *testing.T) {
+	work := func(limit int64) int64 {
+		req := Request{Params: map[string]string{"ttl": "10s"}, Limits: Limits{MaxStates: limit}}
+		_, states := completed(t, "zkqueue-fencing", req, Details{})
+		return states["--timing bounded"]
+	}
+	if without, with := work(0), work(3_000_000); without == 0 || with != without {
+		t.Errorf("the timed check visits %d states with a limit, and %d without", with, without)
+	}
+}
