@@ -71,14 +71,10 @@ func (p *Plan) addAdvice(unbounded context.Context, c subject.Check, r *report.R
 	}
 	ctx, violation := probe.WithBudget(unbounded, adviceWork+probe.Work(r.Result)), r.Violation()
 	small, size := advice.Smallest(ctx, c, violation)
-	var repairs *repair.Search
-	if violation != nil {
-		repairs = repair.New(small, violation, repair.Quick)
-	}
-	if len(c.Properties) > 0 && violation != nil {
-		r.Exposure, err = exposure.OfUnsafe(ctx, small, repairs)
-	} else if len(c.Properties) > 0 && r.Result.Verdict == checker.Safe {
-		r.Exposure, err = exposure.OfSafe(ctx, small)
+	repairs, err := addExposure(ctx, small, r)
+	if err == nil && size != "" && r.Exposure != nil && advice.FailsAt(ctx, c, r.Exposure.Fix, r.Result.States) {
+		small, size = c, ""
+		repairs, err = addExposure(ctx, c, r)
 	}
 	if r.Exposure != nil {
 		r.Exposure.Size = size
@@ -89,13 +85,37 @@ func (p *Plan) addAdvice(unbounded context.Context, c subject.Check, r *report.R
 	if !p.Request.Quick && !p.Request.Selected { // JSON version 1 has these, and decides everything
 		figures = unbounded
 	}
-	err = cmp.Or(err, p.AddMargin(figures, r), p.addTimedResult(figures, r, d), limits.AddWorkLimit(ctx, c, r), limits.AddSingleLimit(ctx, small, r))
+	timed := p
+	if d.Brief { // it shows only the verdict of the timed check
+		timed = planOf(small)
+	}
+	err = cmp.Or(err, p.AddMargin(figures, r), timed.addTimedResult(figures, r, d), limits.AddWorkLimit(ctx, c, r), limits.AddSingleLimit(ctx, small, r))
 	p.suggestCommand(r.Single)
 	if err != nil || d.Brief || repairs == nil {
 		return err
 	}
 	probe.Grant(ctx, listWork)
-	return repairs.AddRemedies(ctx, c, r)
+	err = repairs.AddRemedies(ctx, c, r)
+	if b := r.Bounded; b != nil && b.Violation() != nil && !p.Request.ShortAdvice && err == nil {
+		timed, _ = p.timedAfter(r)
+		return repair.New(timed.subject(), b.Violation(), repair.Quick).AddRemedies(ctx, timed.subject(), b)
+	}
+	return err
+}
+
+// addExposure sets r.Exposure, and returns the search for repairs if r has a violation.
+func addExposure(ctx context.Context, c subject.Check, r *report.Report) (repairs *repair.Search, err error) {
+	if violation := r.Violation(); violation != nil {
+		repairs = repair.New(c, violation, repair.Quick)
+	}
+	switch {
+	case len(c.Properties) == 0:
+	case repairs != nil:
+		r.Exposure, err = exposure.OfUnsafe(ctx, c, repairs)
+	case r.Result.Verdict == checker.Safe:
+		r.Exposure, err = exposure.OfSafe(ctx, c)
+	}
+	return repairs, err
 }
 
 // addTimedResult sets r.Bounded after an untimed UNSAFE, if the request or the model has durations.

@@ -184,6 +184,7 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 		req.Properties, req.Invariants = properties, nil
 	}
 	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
+	req.Limits = Limits{}                                    // advice has limits of its own
 	req.NoFencing = req.NoFencing && params[r.Target.FlagOf("guard")] == ""
 	req.Variant, req.Params = "", subject.Merged(subject.Merged(r.variantParams(), req.Params), params)
 	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} { // these stand for their durations

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
 )
@@ -45,4 +46,18 @@ func Smallest(ctx context.Context, p subject.Check, violation *checker.PropertyR
 		}
 	}
 	return q, phrase.Flags(size)
+}
+
+// FailsAt reports whether a fix, which may be nil, leaves its violation at the size of p. It
+// visits about as many states as the verdict did, so it can only refute the fix.
+func FailsAt(ctx context.Context, p subject.Check, fix *report.Fix, states int64) bool {
+	if fix == nil || fix.Unverified {
+		return false
+	}
+	q, err := p.With(subject.Change{Task: fix.Flags, Params: fix.Params, Advisory: true})
+	if err != nil {
+		return true
+	}
+	a, _ := probe.Decide(ctx, q, subject.Effort{States: min(2*states, sideStates), First: true})
+	return a.Violates(fix.Property)
 }

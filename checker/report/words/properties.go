@@ -14,7 +14,7 @@ type Property struct {
 // so the advice is to move both.
 const consensusToken = "Take the lock and its fencing token from etcd or ZooKeeper."
 
-// Idempotent is the remedy where two holders run the same job.
+// Idempotent is the remedy where two holders can both do the work.
 const Idempotent = "Make the work idempotent: record it under a unique key, in the same transaction as its effect."
 
 // properties are by name, or by the spec's file and the name where a spec has its own meaning.
@@ -34,7 +34,7 @@ var properties = map[string]Property{
 	"no-false-start":             {"a client starts work only if it has the lock", "a client can start work without the lock", "let a client start without the lock", ""},
 	"no-wrong-release":           {"a client never releases or renews another's lock", "a client can release or renew another's lock", "release another's lock", ""},
 	"recoverable":                {"the lock never gets stuck", "the lock can get stuck for good", "leave the lock stuck", ""},
-	"mutual-exclusion":           {"two clients never act as holder at once", "two clients can act as holder at once", "give two holders", ""},
+	"mutual-exclusion":           {"two clients never act as holder at once", "two clients can act as holder at once", "give two holders", Idempotent},
 	"no-write-after-newer-grant": {"no write lands after the lock has moved on", "a write can land after the lock has moved on", "let such a write land", ""},
 	"no-lost-write":              {"a committed write is never lost", "a committed write can be lost", "lose a committed write", "Use synchronous replication."},
 	"no-orphan-key":              {"a release leaves no key behind", "a node can keep a key that no release deletes", "leave a key behind", ""},

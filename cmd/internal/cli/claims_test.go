@@ -24,7 +24,8 @@ var claimRequests = flag.Int("claims", 0, "the number of requests that TestClaim
 // Advice comes from shared models, cached answers, slices and bisection. Each of its claims must
 // survive a check that is planned from scratch, from the command that a user would type.
 func TestClaims(t *testing.T) {
-	requests := []string{"check ttl", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease"}
+	requests := []string{"check ttl", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease",
+		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
 	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
 	}
@@ -154,7 +155,7 @@ func claimsOf(t *testing.T, command, args string) []report.Claim {
 		var r *report.Report
 		p.Request.Quick, p.Request.MaxStates = true, confirmStates
 		if r, err = p.Check(t.Context()); err == nil {
-			result, err = r, p.Complete(t.Context(), r, verify.Details{Repairs: true})
+			result, err = r, p.Complete(t.Context(), r, verify.Details{Repairs: true, Brief: len(args)%2 == 0})
 			c.addPrinted(r)
 		}
 	case "explain":
@@ -271,7 +272,7 @@ func (c *claimCollector) keepsRequest(r *report.Report) {
 		return fmt.Sprint(p.Target.Name, p.Settings.Faults, p.Request.Timed, p.Settings.Params["workload"], p.Settings.Params["writes"])
 	}
 	asked, typed, verified := planOf(c.t, request), planOf(c.t, request+" "+fix.Flags), planOf(c.t, fix.Command)
-	if question(asked) != question(verified) || !maps.Equal(typed.Request.Params, verified.Request.Params) || fix.Property != r.Violation().Name {
+	if question(asked) != question(verified) || verified.Request.MaxStates > 0 || !maps.Equal(typed.Request.Params, verified.Request.Params) || fix.Property != r.Violation().Name {
 		c.t.Errorf("%s is not %s with %s, for %s", fix.Command, request, fix.Flags, r.Violation().Name)
 	}
 }

@@ -174,8 +174,8 @@ func Open(r *report.Report) Facts {
 	if topics != nil {
 		facts = facts.With("Undecided", strings.Join(topics, ", and ")+"; run `lockcheck "+command+"`")
 	}
-	if e.Size != "" && (e.Fix != nil || e.Faults != nil || r.Remedies != nil || r.Single != nil) {
-		facts = facts.With("Advice", "checked with "+e.Size+", which is faster")
+	if e.Size != "" && (e.Fix != nil || e.Faults != nil || r.Remedies != nil || r.Single != nil || r.Bounded != nil) {
+		facts = facts.With("Advice", "checked only with "+e.Size)
 	}
 	return facts
 }

@@ -33,6 +33,8 @@ func Fix(r *report.Report, brief bool) Facts {
 			return facts.With("Fix", fixText(&report.Fix{Flags: r.Remedies[i].Flags, Title: r.Remedies[i].Title}, true, brief))
 		}
 		return facts
+	case r.Faultless.Violated && r.Faultless.Property != q.Name && (e.Fix == nil || e.Fix.Leaves != ""):
+		return facts.With("First", "Repair the harm that needs no fault. Add --faults none to see its run.")
 	}
 	if facts = facts.With("First", longerLease(e.Lease)); e.Fix == nil {
 		return facts.With("Fix", noFix(r, q.Name, askedFaults(r)))
@@ -68,6 +70,8 @@ func Recipes(r *report.Report) []string {
 		return value == "two-resources" || value == "token-sequence"
 	}
 	switch {
+	case e.Version != nil && e.Fix.After != "": // its recipe has no lock to change
+		return nil
 	case e.Version != nil:
 		return []string{"lockcheck code " + e.Recipe + " --part version-check"}
 	case e.VersionCheck || replaces(e, askedFaults(r)) || slices.ContainsFunc(r.Config.Params, beyond):
@@ -146,7 +150,7 @@ func leftBy(r *report.Report, brief bool) (text string) {
 	switch {
 	case fix.NeedsFault:
 		return "A fault can still " + wording(r, fix.Left.Property).Harm + "."
-	case fix.Leaves != "":
+	case fix.Leaves != "" && (len(left) == 0 || fix.Leaves == r.Exposure.Property || words.LosesData(fix.Leaves)):
 		return prose.Sentence(wording(r, fix.Left.Property).Fails)
 	}
 	names := shortNames(r, left)
@@ -169,7 +173,7 @@ func noFix(r *report.Report, property string, faults []report.FaultEffect) strin
 	}
 	switch {
 	case e.SameJob:
-		return "Both holders run the same job. " + words.Idempotent
+		return "Both holders run the same job, so checking its writes is not enough. " + words.Idempotent
 	case replaces(e, faults) && e.Replacement.Recipe == "": // the product has no setting that helps
 		return prose.Sentence(e.Replacement.Title)
 	case e.NoToken && w.NeedsToken():
@@ -177,7 +181,7 @@ func noFix(r *report.Report, property string, faults []report.FaultEffect) strin
 	case e.FixUndecided: // [Open] says so
 		return ""
 	case e.FencingFails && data && remedy != "":
-		return joined("This lock's own fencing token is not enough.", remedy)
+		return joined("This lock's own fencing token is not enough for these faults.", remedy)
 	}
 	return remedy
 }

@@ -18,6 +18,7 @@ type (
 		Recipes  []string          `json:"recipes,omitempty"`
 		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
 		Size     string            `json:"checked_with,omitempty"`
+		SameJob  bool              `json:"same_job,omitempty"`
 	}
 	jsonLongerLease struct {
 		Option       string `json:"option"`
@@ -71,7 +72,7 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		return all
 	}
 	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: readingOf(e.Reading), Recipes: describe.Recipes(r)}
-	if j.Size = e.Size; e.Lease != nil {
+	if j.Size, j.SameJob = e.Size, e.SameJob; e.Lease != nil {
 		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal}
 	}
 	repair := func(fix *report.Fix) *jsonFix {

@@ -20,7 +20,9 @@ const leaseStates = 20_000
 func longerLease(ctx context.Context, p subject.Check) (*report.LongerLease, error) {
 	work, hasWork := p.Duration("work")
 	lease, hasLease := p.Duration("lease")
-	if total := p.JobTime(); total != nil && total.Cmp(work.Value) > 0 {
+	if job, ok := p.DurationOf(subject.JobTimeFlag); ok { // it has no role if the job may overrun
+		work, hasWork = job, true
+	} else if total := p.JobTime(); total != nil && total.Cmp(work.Value) > 0 {
 		work.Value, work.Text = total, work.Dimension.Text(total)
 	}
 	if !hasWork || !hasLease || !p.Given(work.Flag) || work.Value.Cmp(lease.Value) < 0 {
