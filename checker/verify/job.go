@@ -36,10 +36,11 @@ func (p *Plan) LeaseAndJobTime() (lease, job string) {
 // declaration or nil. As a duration it gets limits and advice like any other, and it stays
 // the same in a derived check whose job has more steps.
 func (p *Plan) declareJobTime() *syntax.DurationAnn {
-	if value, given := p.recipe.Params[subject.JobTimeFlag]; !given || value == syntax.Never {
+	value, given := p.recipe.Params[subject.JobTimeFlag]
+	if !given {
 		return nil
 	}
-	if own := declaration(p.Model, subject.JobTimeFlag); own != nil && own.Optional() {
+	if own := declaration(p.Model, subject.JobTimeFlag); own != nil && own.Optional() && value != syntax.Never {
 		own.Default = syntax.ParseBound("0s") // so that the work time may follow it
 		return own
 	}

@@ -278,7 +278,7 @@ func (p *Plan) params() (map[string]string, error) {
 			delete(defaults, flag)
 		}
 	}
-	if job := given[subject.JobTimeFlag]; job != "" && job != syntax.Never { // it replaces a product's work time
+	if given[subject.JobTimeFlag] != "" { // it replaces a product's work time
 		delete(defaults, p.Target.FlagOf("work"))
 	}
 	if p.Request.NoFencing {

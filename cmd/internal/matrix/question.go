@@ -48,6 +48,8 @@ func (t *Table) gaps(target *column, p *verify.Plan) (all []gap) {
 		case s.flag == "workload":
 			covered = workload(p) == s.value
 		case s.flag == "writes" || s.flag == "commit":
+		case s.flag == "write-timeout": // fencing rejects a late write, whatever made it late
+			g.faults, covered = []string{"delay"}, s.value == "never" || target.Entry != nil && p.Fenced() && workload(p) == "write"
 		case s.flag == "hold":
 			g.timing, covered = true, timedEntry && jobTime == "any"
 		case s.flag == "job-time" || isWork:

@@ -23,6 +23,7 @@ func seed(f *testing.F) {
 		"--! protocol a \"b\"\nvar --! history\nx: 0..1;", strings.Repeat("(", 600), "invariant " + strings.Repeat("-", 600) + "x", "rule begin x := 010; end",
 		"--! duration A max(1s, floor(3s/2, 1s)) \"a\"\n--! expects A <= min(A, 2s) \"{A}\"\n",
 		"--! not-applicable crash \"a\"\n--! not-applicable pause \"b\" unless c=d,e=1\n",
+		"--! duration A never \"a\"\n",
 		"--! duration A 1s \"a\"\n--! takeover 2*A + 1s \"b\"\n--! takeover inf \"c\" after kill,machine\n",
 	} {
 		f.Add(text)
