@@ -12,6 +12,7 @@ import (
 // "go generate ./cmd/lockcheck" rewrites the generated parts of the manual, fastest first.
 //
 //go:generate go test ../internal/cli -run ^TestCommandsPage$ -update
+//go:generate go test ../internal/cli -run ^TestProtocolsPage$ -update
 //go:generate go test ../internal/cli -run ^TestIndexOfRealBugs$ -update
 //go:generate go test . -tags ci -run ^TestReadmeTable$ -update
 //go:generate go test . -tags ci -run ^TestDocsShowCurrentOutput$ -update

@@ -1,10 +1,8 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -54,24 +52,16 @@ func TestCommandsPage(t *testing.T) {
 
 const commandsIntroduction = "<!-- Generated from the commands' help by go generate ./cmd/lockcheck. Do not edit. -->\n" +
 	"# Commands\n\n" +
-	"This page has the help of every command. A protocol's own settings, such as `--ttl 30s` or `--clients 3`, are flags too;\n" +
-	"`lockcheck show NAME` lists them. The values of `--faults` are on the [page about faults](faults.md).\n\n"
+	"This page lists the commands with their flags and exit statuses. `lockcheck COMMAND --help` adds a description\n" +
+	"and examples, and says which of the [shared flags](#shared-flags) the command takes.\n\n" +
+	"A protocol's own settings, such as `--ttl 30s` or `--clients 3`, are flags too; `lockcheck show NAME` lists them.\n" +
+	"The values of `--faults` are on the [page about faults](faults.md).\n\n"
 
 // errorStatuses ends the exit statuses in every command's help. The page states them once.
 const errorStatuses = ", 2 invalid arguments or input, 70 a bug in lockcheck."
 
 func commandSection(c *cobra.Command, shared map[string]string) string {
-	text := fmt.Sprintf("\n## lockcheck %s\n\n```\n%s\n```\n\n", c.Name(), c.UseLine())
-	for paragraph := range strings.SplitSeq(strings.TrimSpace(cmp.Or(c.Long, c.Short+".")), "\n\n") {
-		if strings.Contains(paragraph, "  ") { // aligned in columns
-			text += "```\n" + paragraph + "\n```\n\n"
-		} else {
-			text += helpAsMarkdown(paragraph) + "\n\n"
-		}
-	}
-	if c.Example != "" && strings.TrimSpace(c.Example) != c.UseLine() {
-		text += "```\n" + regexp.MustCompile(`(?m)^  `).ReplaceAllString(c.Example, "") + "\n```\n\n"
-	}
+	text := fmt.Sprintf("\n## lockcheck %s\n\n`%s`\n\n%s.\n\n", c.Name(), c.UseLine(), helpAsMarkdown(c.Short))
 	if usage := c.UsageString(); strings.Contains(usage, "Exit status: ") {
 		status := usage[strings.LastIndex(usage, "Exit status: "):]
 		if status = strings.Join(strings.Fields(status), " "); status != "Exit status: 0 done"+errorStatuses {
@@ -81,24 +71,12 @@ func commandSection(c *cobra.Command, shared map[string]string) string {
 		text += "The [exit status](#exit-status) is the verdict.\n"
 	}
 	own := flagRows(c)
-	maps.DeleteFunc(own, func(name, row string) bool { return shared[name] == row })
+	// compare marks the shared flags that a suite does not take.
+	maps.DeleteFunc(own, func(name, row string) bool {
+		return shared[name] == row || shared[name] == strings.Replace(row, "| table: ", "| ", 1)
+	})
 	text += flagTable(own)
-	if list := listShared(c, shared); list != "" {
-		text += "\n[Shared flags](#shared-flags): " + list + ".\n"
-	}
 	return strings.ReplaceAll(strings.TrimRight(text, "\n"), "\n\n\n", "\n\n") + "\n"
-}
-
-// listShared lists the shared flags of a command.
-func listShared(c *cobra.Command, shared map[string]string) string {
-	var names []string
-	for name, row := range flagRows(c) {
-		if shared[name] == row {
-			names = append(names, "`--"+name+"`")
-		}
-	}
-	slices.Sort(names)
-	return strings.Join(names, ", ")
 }
 
 // flagRows returns a table row for each visible flag, by name.
