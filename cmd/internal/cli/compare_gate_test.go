@@ -64,15 +64,16 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
 	run(t, "init", "--model", "book.murphi", "--from", "ttl")
 	outcomes := map[Exit]int{}
-	for seed := range effort.Pick(uint64(24), 100) {
+	for seed := range effort.Pick(uint64(16), 120) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
 		target, err := verify.Open(pick(r, columns...))
 		if err != nil {
 			t.Fatal(err)
 		}
-		var flags []string
-		for _, flag := range []string{pick(r, slices.Concat(jobFlags, timeFlags)...), drawSetting(r), drawParameter(r, target.Peek()), "--fencing=true"} {
+		questions := slices.Concat(jobFlags, timeFlags, []string{"--clients=2", "--workload=write", "--hold=fits"})
+		flags := []string{questions[int(seed)%len(questions)]}
+		for _, flag := range []string{drawSetting(r), drawParameter(r, target.Peek()), "--fencing=true"} {
 			name, _, _ := strings.Cut(flag, "=")
 			if r.IntN(2) == 0 && !slices.ContainsFunc(flags, func(f string) bool { return strings.HasPrefix(f, name+"=") }) {
 				flags = append(flags, flag)
