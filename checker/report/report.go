@@ -203,6 +203,8 @@ type Skipped struct {
 	Name   string
 	Reason string // "not checked by default"
 	Flags  string // that check it, if "--property NAME" alone does not
+	// Deselected says that the request names other properties instead.
+	Deselected bool
 }
 
 // Config is the request that was checked.

@@ -56,7 +56,7 @@ func (p *Plan) skipReason(q murphi.PropertyInfo, named []string) report.Skipped 
 		skip.Reason, skip.Flags = "a proof covers safety only", "lockcheck check"
 	case p.allProperties() || slices.Contains(named, q.Name):
 	case len(p.Request.Properties) > 0:
-		skip.Reason = "not requested"
+		skip.Reason, skip.Deselected = "not requested", true
 	case len(named) > 0 || !q.Default:
 		skip.Reason = "not checked by default"
 	}

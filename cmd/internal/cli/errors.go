@@ -97,7 +97,8 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return errors.New(text + "; unlocking before the commit affects every lock alike: see `lockcheck check pg-advisory --commit after-unlock`")
 	} else if negatesFault(name) && cmd.Flag("faults") != nil {
 		return errors.New(text + "; to leave a fault out, list only the others with --faults, or give --faults none")
-	} else if _, rest, _ := strings.Cut(name, "-"); slices.Contains(flags, rest) && !isTypo(name, flags) { // as in --clock-drift
+	} else if _, rest, _ := strings.Cut(name, "-"); slices.Contains(flags, rest) && cmd.Flag(rest).Annotations[paramOf] != nil && !isTypo(name, flags) {
+		// --clock-drift means the model's --drift, but --lock-timeout is not the search's --timeout.
 		text += fmt.Sprintf("; did you mean --%s?", rest)
 	} else if hint := words.Hint(name); hint != "" && cmd.Flag("faults") != nil && !isTypo(name, flags) {
 		return errors.New(text + "; " + hint)

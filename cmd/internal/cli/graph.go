@@ -130,7 +130,9 @@ func (o *graphOptions) validate(terminal bool, models int) error {
 		return fmt.Errorf("--outage and --max-failover draw a trace; omit --what %s", o.what)
 	case o.Cover != "":
 		return fmt.Errorf("--what %s draws all states, not a run to a cover; leave --cover out", o.what)
-	case o.MaxStates > 0 || o.MaxDepth != nil || o.Timeout > 0:
+	case o.drawsSearch() && (o.MaxDepth != nil || o.Timeout > 0):
+		return fmt.Errorf("--what %s can be limited only with --max-states; leave --max-depth and --timeout out", o.what)
+	case !o.drawsSearch() && (o.MaxStates > 0 || o.MaxDepth != nil || o.Timeout > 0):
 		return fmt.Errorf("--what %s draws all states or none; leave --max-states, --max-depth and --timeout out", o.what)
 	case o.Prove || o.Fair:
 		return fmt.Errorf("--what %s draws all states, not a counterexample; leave --prove and --fair out", o.what)

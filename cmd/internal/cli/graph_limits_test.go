@@ -103,3 +103,12 @@ func TestMissingLayoutNamesItsPlugin(t *testing.T) {
 		t.Errorf("exit status %d: %s", got.exit, got.err)
 	}
 }
+
+func TestMaxStatesLimitsTheCheckAndThePicture(t *testing.T) {
+	for _, args := range []string{"ttl-fencing --what depth", "ttl --faults none --what states"} {
+		got := run(t, strings.Fields("graph --max-states 10 "+args)...)
+		if !regexp.MustCompile(`INCOMPLETE.*The \d\d? states within.*Deeper rows are not counted`).MatchString(got.out) {
+			t.Errorf("%s: %.800s%s", args, got.out, got.err)
+		}
+	}
+}

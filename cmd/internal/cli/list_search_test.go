@@ -40,6 +40,7 @@ func TestHintsLeadToTheNextStep(t *testing.T) {
 		"list redlok":                 `did you mean redlock\?`,
 		"show ttl-fencing":            `init --model short.murphi --from ttl\n`,
 		"graph --all --out-dir .":     `graph has no flag --all\b`,
+		"check ttl --lock-timeout 5s": `no such flag; see`,
 		"check redlock --clock-drift": `did you mean --drift\?`,
 
 		"check ttl-fencing --clients 4 --max-states 9 --brief": `check ttl-fencing --clients 3\n.*lockcheck prove ttl-fencing\n.*--run-dir`,

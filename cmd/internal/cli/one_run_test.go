@@ -103,3 +103,18 @@ func TestDataFormatsKeepTheShortestRun(t *testing.T) {
 		t.Errorf("ITF has %d states, want 14: %v", len(itf.States), err)
 	}
 }
+
+func TestMarkdownShowsThePacedRun(t *testing.T) {
+	for _, command := range []string{"check ttl", "compare ttl --expect safe --no-cache"} {
+		got := run(t, strings.Fields(command+" --ttl 10s --pause 15s --format md")...).out
+		if !strings.Contains(got, "15. at 15s, storage accepts") || !strings.Contains(got, "The shortest has 13") || strings.Contains(got, "violated after 13") {
+			t.Errorf("%s: want a run of 15 steps that ends at 15s:\n%s", command, got)
+		}
+	}
+}
+
+func TestSafePictureShowsTheWholePause(t *testing.T) {
+	if got := run(t, "graph", "ttl", "--pause", "5s").out; !strings.Contains(got, "at 5s: A resumes") {
+		t.Error(got)
+	}
+}

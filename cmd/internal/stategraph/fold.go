@@ -1,6 +1,7 @@
 package stategraph
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -97,7 +98,8 @@ func explore(ctx context.Context, p *verify.Plan, depth int) (*checker.Space, er
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}
-	s, err := checker.ExploreLevels(ctx, p.System, checker.Options{Tree: p.Model, Ranks: p.Ranks}, maxFolded, depth)
+	limit := int(min(cmp.Or(p.Request.MaxStates, maxFolded), maxFolded))
+	s, err := checker.ExploreLevels(ctx, p.System, checker.Options{Tree: p.Model, Ranks: p.Ranks}, limit, depth)
 	if ctx.Err() != nil {
 		return nil, ErrInterrupted
 	}

@@ -6,6 +6,7 @@ import (
 	"strconv"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
@@ -23,6 +24,9 @@ const (
 
 // Whole returns the graph of all states of the check r, or nil if it is too large to lay out.
 func Whole(p *verify.Plan, r *report.Report) *report.StateGraph {
+	if limit := r.Result.Limit; p.Request.MaxStates > 0 && limit != nil && limit.Kind == checker.LimitStates {
+		return nil
+	}
 	if r.Result.Zones == 0 && r.Result.States > maxStates { // a timed result counts other states
 		return nil
 	}

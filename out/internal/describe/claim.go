@@ -34,7 +34,7 @@ func VerdictClaim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), longerText(r, q), refutation(res.Proof))
+		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:

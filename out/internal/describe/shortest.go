@@ -26,9 +26,9 @@ func countText(r *report.Report, q *checker.PropertyResult) string {
 	return fmt.Sprintf("One of %s%s.", shortestText(s), anotherText(s))
 }
 
-// longerText says that the paced run q is not a shortest one, or returns "".
-func longerText(r *report.Report, q *checker.PropertyResult) string {
-	if shortest := len(r.Violation().Trace.Steps); shortest < len(q.Trace.Steps) {
+// Longer says that the paced run of q has more steps than q, or returns "".
+func Longer(r *report.Report, q *checker.PropertyResult) string {
+	if shortest := len(q.Trace.Steps); shortest < len(r.Paced(q).Trace.Steps) {
 		return fmt.Sprintf("This run shows the fault at its full length. The shortest has %d steps (--json).", shortest)
 	}
 	return ""

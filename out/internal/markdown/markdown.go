@@ -41,7 +41,10 @@ func Result(w io.Writer, r *report.Report) error {
 
 // Counterexample returns the story, diagram and collapsed details of a trace.
 func Counterexample(r *report.Report, q *checker.PropertyResult) string {
-	m := &document{r: r, q: q}
+	m := &document{r: r, q: r.Paced(q)}
+	if text := describe.Longer(r, q); text != "" {
+		m.paragraph(Escape(text))
+	}
 	m.trace()
 	m.request()
 	return m.b.String()
@@ -77,7 +80,7 @@ func (m *document) opening() {
 
 func (m *document) claim() {
 	claim := describe.Claim(m.r)
-	if q := m.r.Violation(); q != nil { // the claim starts with its name
+	if q := m.r.Paced(m.r.Violation()); q != nil { // the claim starts with its name
 		m.paragraph(Code(q.Name) + " " + Escape(describe.ViolatedAfter(q)))
 		claim = claim[1:]
 	} else {

@@ -2,10 +2,12 @@ package sequence
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
@@ -67,7 +69,26 @@ func Verdict(r *report.Report) (title string, notes []string) {
 	if notes == nil && r.Result.Verdict == checker.Safe && len(r.Config.FaultsOff)+len(r.CaveatList) > 0 {
 		notes = []string{"Other faults or jobs may break it. `lockcheck check` lists them, and its assumptions."}
 	}
-	return r.Model.Name + " is " + describe.Verdict(r) + separator + answer, notes
+	return r.Model.Name + selection(r) + " is " + describe.Verdict(r) + separator + answer, notes
+}
+
+// selection names the properties of a SAFE that omits others, which its example run may violate.
+func selection(r *report.Report) string {
+	if r.Result.Verdict != checker.Safe || !slices.ContainsFunc(r.Skipped, func(s report.Skipped) bool { return s.Deselected }) {
+		return ""
+	}
+	var names []string
+	for _, q := range r.Result.Properties {
+		if q.Kind != "run-time" {
+			names = append(names, q.Name)
+		}
+	}
+	const columns = 40 // the verdict must still fit
+	list := phrase.And(names)
+	if names == nil || prose.Columns(list) > columns {
+		list = "some properties"
+	}
+	return ", checked only for " + list + ","
 }
 
 // Warning returns one line with the first reason to doubt a verdict, or nil.

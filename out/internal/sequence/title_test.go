@@ -4,6 +4,9 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
 )
 
 func TestSubtitleKeepsTheFirstNotesThatFitTwoLines(t *testing.T) {
@@ -16,6 +19,18 @@ func TestSubtitleKeepsTheFirstNotesThatFitTwoLines(t *testing.T) {
 	} {
 		if got := Subtitle(c.notes); !slices.Equal(got, c.want) {
 			t.Errorf("%q: got %q, want %q", c.notes, got, c.want)
+		}
+	}
+}
+
+func TestOnlyASafePictureWarnsOfAnUntestedFault(t *testing.T) {
+	for verdict, want := range map[checker.Verdict][]string{
+		checker.Safe:   {"Warning: no pause occurs. See `lockcheck check`."},
+		checker.Unsafe: nil,
+	} {
+		r := &report.Report{Result: &checker.Result{Verdict: verdict}, CaveatList: report.CaveatList{{Kind: report.CaveatUntested, Text: "no pause occurs"}}}
+		if got := Warning(r); !slices.Equal(got, want) {
+			t.Errorf("%s: got %q, want %q", verdict, got, want)
 		}
 	}
 }

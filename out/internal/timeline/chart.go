@@ -166,26 +166,29 @@ func (b *builder) buildAxis(bars []Bar, writes []scene.Write) {
 // boxOf returns the mark of a party's steps at one instant. Those without a keyword share lines.
 func (b *builder) boxOf(steps []*scene.Step, bars []Bar, writes []scene.Write) (box sequence.Box) {
 	const columns = 14
-	shared := false
+	var opening string
+	var shared []string // the numbers on the last line, if it has no keyword
 	for _, step := range steps {
 		if tone := sequence.ToneOf(b.scene, step); tone.Width > box.Width || tone.Width == box.Width && step.Key {
 			box.Tone = tone
 		}
 		if step.Final {
-			box.Lines, shared = append(box.Lines, sequence.Line{Text: step.Outcome, Bold: true}), false
+			box.Lines, shared = append(box.Lines, sequence.Line{Text: step.Outcome, Bold: true}), nil
 		}
 		number, word := strconv.Itoa(step.Index), b.keyword(step, bars, writes)
 		switch last := len(box.Lines) - 1; {
 		case word != "":
-			box.Lines = append(box.Lines, sequence.Line{Text: number + ". " + prose.Truncate(word, 24)})
-		case shared && len(box.Lines[last].Text) < columns:
-			box.Lines[last].Text = strings.Replace(box.Lines[last].Text, "step ", "steps ", 1) + ", " + number
-		case last >= 0 && !shared && !step.Final: // "resumes" above "step 14" would read as one phrase
-			box.Lines = append(box.Lines, sequence.Line{Text: "then step " + number})
+			box.Lines, shared = append(box.Lines, sequence.Line{Text: number + ". " + prose.Truncate(word, 24)}), nil
+		case shared != nil && len(box.Lines[last].Text) < columns:
+			shared = append(shared, number)
+			box.Lines[last].Text = opening + "steps " + strings.Join(shared, ", ")
 		default:
-			box.Lines = append(box.Lines, sequence.Line{Text: "step " + number})
+			opening = ""
+			if last >= 0 && shared == nil && !step.Final { // "resumes" above "step 14" would read as one phrase
+				opening = "then "
+			}
+			box.Lines, shared = append(box.Lines, sequence.Line{Text: opening + "step " + number}), []string{number}
 		}
-		shared = word == ""
 	}
 	return box
 }
