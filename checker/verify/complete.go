@@ -20,7 +20,7 @@ import (
 // The budget of all advice, in the unit of [probe.Work]. It is granted in stages, so that a large
 // search for a fix cannot take the cheap limits away. A stage passes on what it leaves.
 const (
-	adviceWork = 400_000 // for the fix and then the warnings, beside as much as the verdict took
+	adviceWork = 600_000 // for the fix and then the warnings, beside as much as the verdict took
 	limitWork  = 200_000
 	listWork   = 200_000 // for the list of repairs in a long result
 

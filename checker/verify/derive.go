@@ -142,7 +142,12 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	l.Headline = l.Headline || e.Headline
 	r.noTraces, r.sliced = e.NoTraces, e.Sliced
 	defer func() { r.noTraces, r.sliced = false, false }()
-	return r.search(ctx, l)
+	res, err := r.search(ctx, l)
+	// Tokens protect the data whatever the durations, which spares a warning that search.
+	if err == nil && e.NoTraces && res.Verdict == checker.Safe && (!r.advisory || !r.Fenced()) {
+		res = r.recheckAnswer(ctx, res)
+	}
+	return res, err
 }
 
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {

@@ -70,6 +70,29 @@ func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
 	return r
 }
 
+// recheckAnswer is [Plan.recheck] for the SAFE of a search for advice. Without it, the durations
+// could overturn the command that the advice prints.
+func (p *Plan) recheckAnswer(ctx context.Context, untimed *checker.Result) *checker.Result {
+	if !p.rechecks() || !p.givesDurations() && p.restrictedUntimed() {
+		return untimed
+	}
+	timed, err := p.timedPlan(p.Request)
+	if err != nil {
+		return untimed
+	}
+	timed.task, timed.noTraces, timed.advisory = p.task, true, true
+	res, err := timed.search(ctx, timed.quickLimits())
+	switch {
+	case err != nil:
+		return untimed
+	case res.Verdict == checker.Unsafe, res.Verdict == checker.Incomplete && !p.Fenced() && timed.hasUnsafeSubset(ctx):
+		res.Rules = untimed.Rules // callers number them by p's model
+		return res
+	}
+	untimed.Zones = res.Zones // they count as work
+	return untimed
+}
+
 // restrictedUntimed reports whether the model declares that its untimed check assumes what its
 // durations need not ensure.
 func (p *Plan) restrictedUntimed() bool {

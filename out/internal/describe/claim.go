@@ -91,7 +91,7 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return ""
 	case first.Decision == checker.Holds:
 		if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
-			return "If storage checks each write (--guard " + r.Config.Params[i].Value + "), " + w.Holds + " under these faults."
+			return "With storage's check (--guard " + r.Config.Params[i].Value + "), " + w.Holds + " under these faults."
 		}
 		return "Even so, " + w.Holds + " under these faults."
 	case first.Decision == checker.Violated:

@@ -22,11 +22,14 @@ func OfSafe(ctx context.Context, p subject.Check) (*report.Exposure, error) {
 	t, e := newTable(p, checkBudget)
 	_, off := p.Faults()
 	t.kinds = slices.DeleteFunc(t.kinds, func(kind string) bool { return !slices.Contains(off, kind) })
-	e.Reading, e.BothAct = t.readingAdvice(ctx, nil, !p.Asked.ShortAdvice), t.bothAct(ctx)
+	e.Reading, e.BothAct = t.readingAdvice(ctx, nil), t.bothAct(ctx)
 	if e.Reading.Untested() && p.Reads() && slices.Contains(p.Properties, lostUpdate) { // the verdict is about that job
 		e.Reading = &report.ReadingJob{Outcome: report.Harmless, Claim: p.Claim(lostUpdate, false, nil)}
 	}
 	e.Faults = append(t.column(ctx, scenario{beside: true}), t.unmodelled()...)
+	if !p.Asked.ShortAdvice {
+		t.fenceReads(ctx, e.Reading, nil)
+	}
 	return e, t.err
 }
 
@@ -78,7 +81,8 @@ func Survey(ctx context.Context, p subject.Check, q Query) (*report.Exposure, er
 		fixed.findFix(ctx, e)
 	}
 	if e.Faults = t.column(ctx, scenario{beside: q.Beside}); q.Reading {
-		e.Reading = t.readingAdvice(ctx, q.Spared, true)
+		e.Reading = t.readingAdvice(ctx, q.Spared)
+		t.fenceReads(ctx, e.Reading, q.Spared)
 	}
 	fixed.tryFix(ctx, e)
 	t.note(fixed.err)

@@ -30,19 +30,26 @@ func (t *table) bothAct(ctx context.Context) *report.FaultEffect {
 	return &e
 }
 
-// readingAdvice decides a job that reads, and optionally whether fenced reads repair it.
-func (t *table) readingAdvice(ctx context.Context, more []string, repair bool) *report.ReadingJob {
-	fenced := t.p.Fenced(t.p.Settings.Params) && t.p.FencedReads() != nil
-	if fenced && !slices.Contains(more, "pause") { // its users expect it to withstand any pause
+// readingAdvice decides a job that reads, under the check's faults and each of some more.
+func (t *table) readingAdvice(ctx context.Context, more []string) *report.ReadingJob {
+	if t.fencesOnlyWrites() && !slices.Contains(more, "pause") { // its users expect it to withstand any pause
 		more = append([]string{"pause"}, more...)
 	}
-	job := t.reading(ctx, nil, more)
-	if job != nil && job.Outcome == report.Breaks && fenced && repair {
-		if repaired := t.readingWith(ctx, nil, more); repaired.Outcome == report.Harmless {
-			job.Flags, job.Repaired = repaired.Flags, repaired.Claim
-		}
+	return t.reading(ctx, nil, more)
+}
+
+func (t *table) fencesOnlyWrites() bool {
+	return t.p.Fenced(t.p.Settings.Params) && t.p.FencedReads() != nil
+}
+
+// fenceReads records whether fenced reads repair the job of [table.readingAdvice], which may be nil.
+func (t *table) fenceReads(ctx context.Context, job *report.ReadingJob, more []string) {
+	if job == nil || job.Outcome != report.Breaks || !t.fencesOnlyWrites() {
+		return
 	}
-	return job
+	if repaired := t.readingWith(ctx, nil, slices.Compact(append([]string{job.Fault}, more...))); repaired.Outcome == report.Harmless {
+		job.Flags, job.Repaired = repaired.Flags, repaired.Claim
+	}
 }
 
 // readingWith decides a job that reads under a repair, with fenced reads if the lock then has a token.

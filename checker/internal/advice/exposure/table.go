@@ -92,12 +92,17 @@ func (t *table) search(ctx context.Context, s scenario) cell {
 	if !slices.Contains(t.p.Model.FaultKinds(), s.fault) {
 		return t.unfired(s)
 	}
+	measureTogether := sync.OnceValue(func() cell { return t.measure(ctx, s, t.budget.beside) })
+	// Most faults are harmless to a guarded lock. Without timers, fewer faults only mean fewer runs.
+	if s.beside && t.guarded(s.repair) && measureTogether().Outcome == report.Harmless && !measureTogether().check.Asked.Timed {
+		return measureTogether()
+	}
 	e := t.measure(ctx, scenario{fault: s.fault, repair: s.repair}, t.budget.alone)
 	hasSize := func(f murphi.FaultBudget) bool { return limits.SizeOf(t.p, f.Kind) != "" }
 	if !s.beside || e.Outcome == report.Breaks && (e.From == "" || slices.ContainsFunc(t.p.Settings.Faults, hasSize)) { // sizes add up
 		return e
 	}
-	switch together := t.measure(ctx, s, t.budget.beside); {
+	switch together := measureTogether(); {
 	case together.Outcome == report.Breaks && (e.Outcome != report.Breaks || together.From != e.From):
 		// Kubernetes survives a pause of 13s, but only one of 3s during a partition.
 		e = together
