@@ -4,6 +4,7 @@ import (
 	"io"
 
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/github"
 	"lockcheck/out/internal/html"
 	"lockcheck/out/internal/jsonout"
@@ -68,6 +69,11 @@ func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error {
 		return err
 	}
 	return text.Matrix(w, m, opt)
+}
+
+// BriefShowsRepair reports whether a brief [MatrixText] can show the Advice of one of m's rows.
+func BriefShowsRepair(m *report.Matrix, row *report.MatrixRow) bool {
+	return describe.BriefShowsRepair(m, row)
 }
 
 // MatrixMarkdown writes a matrix as a Markdown table.

@@ -172,8 +172,11 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 		}
 		// An UNSAFE whose harm is undecided still differs from a SAFE. With one client, any cell may look SAFE.
 		known := !k.Open() || cell.Verdict == "unsafe" && was.Verdict != "unsafe" || cell.Verdict == "safe" && k.Report.Clients != 1
+		if !strings.HasSuffix(now.Cell, "vacuous)") { // older releases also gave that mark to sound cells
+			was.Cell = dropVacuous.Replace(was.Cell)
+		}
 		if known && now.since(was) != was.Cell {
-			k.Differences = append(k.Differences, changedCell(cell.Property, was.Cell, now.since(was)))
+			k.Differences = append(k.Differences, changedCell(cell.Property, before[now.id()].Cell, now.since(was)))
 		}
 	})
 	for _, was := range sortedByName(gone) {
@@ -183,6 +186,9 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 		})
 	}
 }
+
+// dropVacuous removes that mark from a stored cell.
+var dropVacuous = strings.NewReplacer(" (vacuous)", "", ", vacuous)", ")")
 
 // storesLesserHarm reports whether an older release stored the same result, but named the violation
 // that a flag causes where the cell now names the lost data.

@@ -18,15 +18,20 @@ type Gate struct {
 	Notes  []string // the failures, for formats that have no other place for them
 }
 
-// wantNoDataLoss turns [NoDataLoss] into the properties that must hold. A model's own invariants
-// and assertions are among them, because nothing says that their violation leaves the data intact.
+// GuardsData reports whether [NoDataLoss] needs a property to hold. It needs a model's own invariants
+// and assertions too, because nothing says that their violation leaves the data intact.
+func (r *Report) GuardsData(p checker.PropertyResult) bool {
+	_, known := words.PropertyOf(r.Model.File, p.Name)
+	failed := p.Decision == checker.Violated && (p.Kind == "assert" || p.Kind == "run-time")
+	return words.LosesData(p.Name) || !known && (p.Kind == "invariant" || failed)
+}
+
+// wantNoDataLoss turns [NoDataLoss] into the properties that must hold.
 func (c *Compared) wantNoDataLoss() {
 	var all, violated []WantedProperty
 	for _, p := range c.Report.Result.Properties {
-		_, known := words.PropertyOf(c.Report.Model.File, p.Name)
-		failed := p.Decision == checker.Violated && (p.Kind == "assert" || p.Kind == "run-time")
 		required := slices.ContainsFunc(c.Report.Requirements, func(q Requirement) bool { return q.Property == p.Name })
-		if words.LosesData(p.Name) || required || !known && (p.Kind == "invariant" || failed) {
+		if required || c.Report.GuardsData(p) {
 			want := WantedProperty{Name: p.Name, Decision: checker.Holds.String(), At: c.At}
 			if all = append(all, want); p.Decision == checker.Violated {
 				violated = append(violated, want)
@@ -48,7 +53,7 @@ func (c *Compared) whyNoPass() string {
 		return c.Uncovered
 	case w.NoDataLoss && !slices.ContainsFunc(w.Properties, func(p WantedProperty) bool { return words.LosesData(p.Name) }):
 		return "no property about lost data, such as no-stale-write, is checked; select one, or expect safe"
-	case expects && c.Report.DurationsUndecided:
+	case (w.NoDataLoss || safe && expects) && c.Report.DurationsUndecided:
 		return "a quick check with your durations did not finish; --timing bounded decides it"
 	case w.NoDataLoss || safe && (expects || w.Baseline):
 		return c.Report.cannotFail()

@@ -7,6 +7,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -26,11 +27,28 @@ func (p *Plan) givesDurations() bool {
 // rechecks reports whether durations may overturn the plan's SAFE.
 func (p *Plan) rechecks() bool { return p.givesDurations() || p.Target.IgnoresOwnTimers(&p.Request) }
 
-// recheck follows an untimed SAFE with a timed check, if the request or the user's model has
-// durations. If they fail, it returns that UNSAFE instead of r. Only a SAFE that is marked as
-// restricted stands against the model's defaults, and gains the timed result and a caveat.
+// claimVerdict returns what res says of the claim that r makes. A SAFE claims every property, and
+// an UNSAFE at most that no data is lost.
+func claimVerdict(r *report.Report, res *checker.Result) checker.Verdict {
+	some := func(d checker.Decision) bool {
+		return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Decision == d && r.GuardsData(q) })
+	}
+	switch {
+	case r.Result.Verdict != checker.Unsafe:
+		return res.Verdict
+	case some(checker.Violated):
+		return checker.Unsafe
+	case some(checker.Undecided) || !some(checker.Holds):
+		return checker.Incomplete
+	}
+	return checker.Safe
+}
+
+// recheck follows an untimed result that loses no data with a timed check, if the request or the
+// user's model has durations. If they refute its claim, it returns that UNSAFE instead of r. Only a
+// restricted result stands against the model's defaults; a SAFE then gains the timed result and a caveat.
 func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
-	if r.Result.Verdict != checker.Safe || p.Request.Cover != "" || !p.rechecks() {
+	if claimVerdict(r, r.Result) != checker.Safe || p.Request.Cover != "" || !p.rechecks() {
 		return r
 	}
 	timed, err := p.timedPlan(p.Request)
@@ -39,31 +57,37 @@ func (p *Plan) recheck(ctx context.Context, r *report.Report) *report.Report {
 	}
 	timed.task = "--timing bounded"
 	res, err := timed.search(ctx, timed.quickLimits())
+	safe := r.Result.Verdict == checker.Safe
 	unsafe := false // with a subset of the faults
-	if err == nil && res.Verdict == checker.Incomplete {
-		if unsafe = timed.hasUnsafeSubset(ctx); unsafe { // so the whole search has a violation to stop at
+	if err == nil && claimVerdict(r, res) == checker.Incomplete {
+		if unsafe = timed.hasUnsafeSubset(ctx, r); unsafe { // so the whole search has a violation to stop at
 			l := timed.Request.Limits
-			l.First, l.Strict = true, false
+			l.First, l.Headline, l.Quick, l.Strict = safe, true, false, false
 			res, err = timed.search(ctx, l)
 		}
+	}
+	if err != nil {
+		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
+		return r
 	}
 	untested := func(text string) {
 		c := report.Labelled(report.CaveatUntested, text)
 		r.CaveatList, r.Caveats = slices.Insert(r.CaveatList, 0, c), slices.Insert(r.Caveats, 0, c.Text)
 	}
 	const unfinished = "a quick check with the durations did not finish; --timing bounded decides it"
-	switch {
-	case err != nil:
-		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
-	case res.Verdict == checker.Incomplete && !unsafe && p.Fenced(): // tokens, not durations, protect its data
+	switch verdict := claimVerdict(r, res); {
+	case verdict == checker.Incomplete && !unsafe && p.storageProtects():
 		r.Notes = append(r.Notes, unfinished)
-	case res.Verdict == checker.Incomplete:
+	case verdict == checker.Incomplete:
 		untested(unfinished + ".")
 		r.DurationsUndecided = unsafe || p.givesDurations()
-	case res.Verdict == checker.Safe:
+	case verdict == checker.Safe:
+		if safe && p.givesDurations() {
+			caveat.ConfirmDurations(p.config(), timed.config(), r)
+		}
 	case p.givesDurations() || !p.restrictedUntimed():
 		return timed.overturning(ctx, res)
-	default:
+	case safe:
 		untested("this SAFE ignores the durations, and with them (--timing bounded) the lock is UNSAFE.")
 		r.Bounded = timed.reportOf(ctx, res)
 	}
@@ -85,12 +109,17 @@ func (p *Plan) recheckAnswer(ctx context.Context, untimed *checker.Result) *chec
 	switch {
 	case err != nil:
 		return untimed
-	case res.Verdict == checker.Unsafe, res.Verdict == checker.Incomplete && !p.Fenced() && timed.hasUnsafeSubset(ctx):
+	case res.Verdict == checker.Unsafe, res.Verdict == checker.Incomplete && !p.Fenced() && timed.hasUnsafeSubset(ctx, &report.Report{Result: untimed}):
 		res.Rules = untimed.Rules // callers number them by p's model
 		return res
 	}
 	untimed.Zones = res.Zones // they count as work
 	return untimed
+}
+
+// storageProtects reports whether tokens or versions protect the data, so that durations do not have to.
+func (p *Plan) storageProtects() bool {
+	return p.Fenced() || p.Settings.Params[p.Target.FlagOf("guard")] == "compare-version"
 }
 
 // restrictedUntimed reports whether the model declares that its untimed check assumes what its
@@ -100,9 +129,9 @@ func (p *Plan) restrictedUntimed() bool {
 	return slices.ContainsFunc(p.Model.Head.Restrictions, func(r *syntax.RestrictionAnn) bool { return r.Untimed && !slices.ContainsFunc(r.Params, differs) })
 }
 
-// hasUnsafeSubset reports whether a quick search finds a timed plan UNSAFE with none or only one of
+// hasUnsafeSubset reports whether a quick search of a timed plan refutes r with none or only one of
 // its faults. Otherwise more faults could hide a violation, by making the search too large.
-func (p *Plan) hasUnsafeSubset(ctx context.Context) bool {
+func (p *Plan) hasUnsafeSubset(ctx context.Context, r *report.Report) bool {
 	subsets := []string{"none"}
 	for _, f := range p.Settings.Faults {
 		if len(p.Settings.Faults) > 1 {
@@ -110,10 +139,10 @@ func (p *Plan) hasUnsafeSubset(ctx context.Context) bool {
 		}
 	}
 	l := p.quickLimits()
-	l.First = true
+	l.First = r.Result.Verdict == checker.Safe
 	for _, faults := range subsets {
 		if q, err := p.SwitchFaults(faults); err == nil {
-			if res, err := q.search(ctx, l); err == nil && res.Verdict == checker.Unsafe {
+			if res, err := q.search(ctx, l); err == nil && claimVerdict(r, res) == checker.Unsafe {
 				return true
 			}
 		}
@@ -140,10 +169,10 @@ func (p *Plan) verdictWith(ctx context.Context, durations map[string]string) che
 	return checker.Incomplete
 }
 
-// overturning returns the report of a timed UNSAFE that takes the place of an untimed SAFE. It
+// overturning returns the report of a timed UNSAFE that takes the place of an untimed result. It
 // names the last duration whose default would be safe, because models declare the lease first.
 func (p *Plan) overturning(ctx context.Context, res *checker.Result) *report.Report {
-	given, note := map[string]string{}, "your durations cause this: a check that ignores them is SAFE"
+	given, note := map[string]string{}, "your durations cause this: a check that ignores them misses it"
 	for _, d := range p.Settings.Durations {
 		if value := p.Request.Params[d.Flag]; value != "" {
 			given[d.Flag] = value

@@ -26,7 +26,7 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 		report.CaveatVacuous:      {"ttl", "pause", "params", "clients", "1", report.OneClient},
 		report.CaveatUntested:     {model, "crash", "params", "size", "1", "crash never fired"},
 		report.CaveatRestricted:   {"etcd-recheck", "pause", "params", "clients", "2", "faults never hit a holder"},
-		report.CaveatIgnored:      {"ttl", "crash", "durations", "ttl", "5s", "5s has no effect"},
+		report.CaveatIgnored:      {"ttl", "crash", "durations", "max-pause", "5s", "5s has no effect"},
 		report.CaveatAssumed:      {"ttl", "crash", "params", "clients", "2", "the work finishes within the lease"},
 		report.CaveatPrecondition: {"ttl-fencing", "crash", "params", "clients", "2", "checks the token atomically"},
 		report.CaveatSliced:       {model, "none", "params", "size", "20", "counted without the variables"},

@@ -182,7 +182,9 @@ func (a *app) runMatrix(o *compareOptions) error {
 		return err
 	}
 	if t.Selected && o.showsTable() {
-		if err := t.AddAdvice(ctx, b); err != nil {
+		onlyBrief := o.format == "text" && len(o.reports) == 0 && !a.env.inGitHubActions() && a.textOptions(&o.appearance, files.answer == nil, false).Brief
+		showsRepair := func(row *report.MatrixRow) bool { return !onlyBrief || out.BriefShowsRepair(&t.Matrix, row) }
+		if err := t.AddAdvice(ctx, b, showsRepair); err != nil {
 			return err
 		}
 	}

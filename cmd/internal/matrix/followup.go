@@ -40,20 +40,32 @@ func (f *followUps) run(ctx context.Context, b *batch.Batch) error {
 }
 
 // AddAdvice follows [Table.Run], and changes no cell. It tries a job that reads first in each row
-// that has a pause. In a table of all faults, it also gives each row that a fault breaks the repair
-// that a check of its protocol gives.
-func (t *Table) AddAdvice(ctx context.Context, b *batch.Batch) error {
-	var queries []batch.AdviceQuery
-	for _, r := range t.rows {
-		if len(r.Cells) > 0 && len(t.req.Properties) == 0 {
-			queries = append(queries, t.adviceQuery(r.MatrixRow, r.column.Target, r.cells[len(r.Cells)-1].request.Request))
+// that withstands a pause. In a table of all faults, it also gives each row that a fault breaks the
+// repair that a check of its protocol gives, if the output shows that.
+func (t *Table) AddAdvice(ctx context.Context, b *batch.Batch, showsRepair func(*report.MatrixRow) bool) error {
+	if err := t.addTimedResults(ctx, b); err != nil || len(t.req.Properties) > 0 {
+		return err
+	}
+	for pass := range 2 { // a job that reads can rule out the best lock, and then the others need repairs
+		var queries []batch.AdviceQuery
+		for _, r := range t.rows {
+			if len(r.Cells) == 0 || r.Advice != nil {
+				continue
+			}
+			if q := t.adviceQuery(r, showsRepair(r.MatrixRow)); q.Repair || pass == 0 && q.Spared != nil {
+				queries = append(queries, q)
+			}
+		}
+		if err := b.Advise(ctx, queries); err != nil {
+			return err
 		}
 	}
-	return cmp.Or(b.Advise(ctx, queries), t.addTimedResults(ctx, b))
+	return nil
 }
 
-// adviceQuery asks for the advice of one row. req is that of its last cell.
-func (t *Table) adviceQuery(row *report.MatrixRow, target *verify.Target, req verify.Request) batch.AdviceQuery {
+// adviceQuery asks for the advice of one row.
+func (t *Table) adviceQuery(r *row, showsRepair bool) batch.AdviceQuery {
+	row, target, req := r.MatrixRow, r.column.Target, r.cells[len(r.Cells)-1].request.Request
 	spared, pause, broken := []string{}, false, false
 	for _, c := range row.Cells {
 		kind, _, _ := strings.Cut(c.Faults, "=")
@@ -63,11 +75,11 @@ func (t *Table) adviceQuery(row *report.MatrixRow, target *verify.Target, req ve
 		}
 		pause, broken = pause || single && kind == "pause", broken || c.Verdict == "unsafe" && c.Faults != "all"
 	}
-	if !pause {
+	req.Headline, req.Quick, req.ShortAdvice = false, false, true
+	repair := showsRepair && broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline
+	if c := row.Cell("pause"); !pause || !repair && c != nil && c.Worst == checker.Violated {
 		spared = nil
 	}
-	req.Headline, req.Quick, req.ShortAdvice = false, false, true
-	repair := broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline
 	return batch.AdviceQuery{Target: target, Request: req, Spared: spared, Repair: repair, Record: func(e *report.Exposure) {
 		if row.Reading = e.Reading; repair {
 			row.Advice = e

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/batch"
 	"lockcheck/model/effort"
+	"lockcheck/out"
 )
 
 // conclude returns the row of one protocol, with all that its conclusion rests on.
@@ -15,10 +16,24 @@ func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 	t.Helper()
 	table := decide(t, Request{Protocols: []string{name}, Request: req})
 	b := batch.New(&table.Suite, batch.Options{})
-	if err := table.AddAdvice(t.Context(), b); err != nil {
+	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
 		t.Fatal(err)
 	}
 	return &table.Rows[0]
+}
+
+func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
+	effort.Slow(t)
+	for other, want := range map[string]bool{"zkqueue-fencing": false, "ttl-fencing": true} {
+		table := decide(t, Request{Protocols: []string{"ttl", other}})
+		shows := func(row *report.MatrixRow) bool { return out.BriefShowsRepair(&table.Matrix, row) }
+		if err := table.AddAdvice(t.Context(), batch.New(&table.Suite, batch.Options{}), shows); err != nil {
+			t.Fatal(err)
+		}
+		if got := table.Rows[0].Advice != nil; got != want || table.Rows[1].Reading == nil {
+			t.Errorf("beside %s: ttl has a repair: %t, want %t; reading job: %v", other, got, want, table.Rows[1].Reading)
+		}
+	}
 }
 
 // matchFencedReads checks directly, for a job that reads, each fault that a conclusion calls harmless

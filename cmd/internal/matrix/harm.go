@@ -75,6 +75,7 @@ func (t *Table) decideHarm(r *row, c *cell, more *followUps) {
 			c.adopt(second)
 		case !anyIs(second, open, checker.Undecided):
 			k.Report, k.Restore = holding(k.Unabridged().Report, open), nil
+			k.Report.DurationsUndecided = second.Report.DurationsUndecided
 		case t.req.gatesHarm():
 			why := second.Skipped
 			if second.Report != nil && second.Report.Result.Limit != nil {

@@ -165,25 +165,22 @@ func (t *Table) resolveOptions() error {
 }
 
 // noteDurations names the cells of an untimed table whose SAFE the durations have overturned. If
-// there are none, it names the durations that no row uses.
+// there are none, it names the durations that its UNSAFE cells ignore.
 func (t *Table) noteDurations() {
 	if t.req.Timed {
 		return
 	}
-	idle := t.durations
+	idle, unsafe := t.durations, false
 	for _, r := range t.rows {
 		for _, c := range r.cells[:len(r.Cells)] {
+			unsafe = unsafe || c.Verdict == "unsafe"
 			if c.Verdict == "unsafe" && c.result.Report.Result.Zones > 0 && !t.declaredTimed(r.column) {
 				idle, t.Notes = nil, append(t.Notes, c.result.Name+" is UNSAFE with your durations.")
 			}
 		}
 	}
-	for _, flag := range idle {
-		subject := "--" + flag + " has"
-		if flag == "config" {
-			subject = "The durations of --config have"
-		}
-		t.Notes = append(t.Notes, subject+" no effect without --pause, --delay or --timing bounded.")
+	if unsafe && len(idle) > 0 {
+		t.Notes = append(t.Notes, "An UNSAFE here ignores the durations of --"+strings.Join(idle, ", --")+"; add --pause, --delay or --timing bounded.")
 	}
 }
 

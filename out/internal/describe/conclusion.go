@@ -187,20 +187,30 @@ func summaries(m *report.Matrix) (all []summary) {
 	return all
 }
 
+// doubtful reports whether the cells alone would make the protocol look better than it is.
+func (s summary) doubtful() bool {
+	return s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable
+}
+
+// BriefShowsRepair reports whether a brief table can show the Advice of a row.
+func BriefShowsRepair(m *report.Matrix, row *report.MatrixRow) bool {
+	all := summaries(m)
+	return slices.ContainsFunc(all, func(s summary) bool { return s.row == row && (s.doubtful() || all[0].rank != rankGood) })
+}
+
 // Assessments says for each protocol what [Conclusion] leaves out. If brief, it leaves out what the cells
 // show, and gives repairs only if no protocol is good as it is.
 func Assessments(m *report.Matrix, brief bool) (texts []string) {
 	all := summaries(m)
 	var verdicts, fixes, reads Shared
 	for _, s := range all {
-		doubtful := s.rank != rankGood && s.rank <= rankUndecided || s.rank == rankUnusable
 		if s.rank == rankPause && words.LosesData(s.row.Worst) { // its cell gives the reason
 			s.text = duplicatesOnly + "."
 		}
-		if len(all) > 1 && (!brief || doubtful) { // the only one is the conclusion
+		if len(all) > 1 && (!brief || s.doubtful()) { // the only one is the conclusion
 			verdicts.Add(s.row.Name(), s.text)
 		}
-		if s.rank > rankUndecided && (!brief || doubtful || all[0].rank != rankGood) {
+		if s.rank > rankUndecided && (!brief || BriefShowsRepair(m, s.row)) {
 			fixes.Add(s.row.Name(), repairText(s.row))
 		}
 	}

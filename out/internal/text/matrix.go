@@ -32,6 +32,9 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 	if job := describe.Job(m); job != "" { // a caption, so it goes before the table's blank line
 		t.lines = slices.Insert(t.lines, len(t.lines)-1, prose.Wrap(job, term.Width)...)
+		if t.brief && describe.Grouped(m) { // the screen has no room for both
+			t.lines = t.lines[:len(t.lines)-1]
+		}
 	}
 	advice := describe.Assessments(m, t.brief)
 	for _, text := range advice {
