@@ -37,13 +37,13 @@ func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
 }
 
 // matchFencedReads checks directly, for a job that reads, each fault that a conclusion calls harmless
-// with fenced reads.
+// with fencing.
 func matchFencedReads(t *testing.T, protocols ...string) {
 	t.Helper()
 	compared := 0
 	for _, name := range protocols {
 		writes := conclude(t, name, verify.Request{})
-		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing --reads fenced" {
+		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing" {
 			continue
 		}
 		reads := conclude(t, name, verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}})
