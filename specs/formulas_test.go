@@ -76,6 +76,9 @@ var formulas = []formula{
 
 	{"zkqueue", "", "pause=1", "", "session-timeout=2..6 renew=1..5 max-pause=0..7", false,
 		func(s seconds) bool { return s["max-pause"] >= s["session-timeout"]-s["renew"] }},
+	// The listing renews the session, however long the client has waited.
+	{"zkqueue", "job-time=1s", "pause=1", "", "session-timeout=6..6 renew=3..4 job-time=1..2 max-pause=2..6", false,
+		func(s seconds) bool { return s["max-pause"]+s["job-time"] >= s["session-timeout"] }},
 	{"zkqueue", "", "pause=2", "", "session-timeout=2..6 renew=1..5 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["session-timeout"]-s["renew"] }},
 	// The server shortens the session.

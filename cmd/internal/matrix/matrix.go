@@ -237,6 +237,9 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 		t.Notes = append(t.Notes, r.Name()+" is checked with its durations, because it is timed by default.")
 	case p.Request.Timed:
 		r.Lease, r.JobTime = p.LeaseAndJobTime()
+		if target.Entry != nil && r.JobTime == "any" && p.Request.Params["job-time"] != "" {
+			t.Notes = append(t.Notes, r.Name()+" is checked with a job of any length, not with --job-time.")
+		}
 	case t.req.Timed:
 		t.Notes = append(t.Notes, r.Name()+" has no durations, so it is checked with faults of any length.")
 	}

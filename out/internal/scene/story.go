@@ -12,14 +12,15 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
-// turningPoints returns the indices of the steps that carry the story: faults,
+// turningPoints returns the indices of the steps that carry the story: faults, write timeouts,
 // changes of owner, the start of a stale belief, storage steps and the last step.
 func turningPoints(t *checker.Trace) []int {
 	b := BeliefOf(t)
 	var steps []int
 	for i := range t.Steps {
 		s := &t.Steps[i]
-		turns := s.Fault != "" || strings.HasPrefix(s.Line, storageLine) || i == len(t.Steps)-1
+		turns := s.Fault != "" || slices.Contains(s.Roles, "write-timeout") ||
+			strings.HasPrefix(s.Line, storageLine) || i == len(t.Steps)-1
 		for _, c := range b.Clients {
 			// The last release of a timed run is there only because time passes.
 			released := t.Times != nil && !b.Believes[i+1][c] && !slices.Contains(s.Roles, "expire") &&

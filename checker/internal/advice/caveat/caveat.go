@@ -142,7 +142,10 @@ func (c check) ignored() report.CaveatList {
 		case s.Value == "":
 		case s.Timed && !c.Asked.Timed:
 			all = append(all, NoEffect(setting, "without --pause, --delay or --timing bounded"))
-		case !s.Matters(c.Config):
+		case s.Matters(c.Config):
+		case s.Flag == subject.JobTimeFlag && c.Library && c.JobTime() == nil:
+			all = append(all, NoEffect(setting, "on this model, whose job may take any time"))
+		default:
 			all = append(all, NoEffect(setting, "here, so the verdict is the same without it"))
 		}
 	}

@@ -13,8 +13,10 @@ import (
 // awaitedWrite states that a holder waits for a delayed write, however long it takes. A real one
 // that times out and releases loses data without any expiry, so no lease makes up for it.
 func (c check) awaitedWrite() report.CaveatList {
+	// The user chose never, or a timeout that a rule uses. A model may declare one and not use it.
+	chosen := c.Given(subject.WriteTimeoutFlag) && (c.offersWriteTimeout() || relevance.Uses(c.Config, subject.WriteTimeoutFlag))
 	switch {
-	case c.Given(subject.WriteTimeoutFlag) || !c.lateWriteMayHarm():
+	case chosen || !c.lateWriteMayHarm():
 		return nil
 	case c.offersWriteTimeout():
 		return report.CaveatList{report.Assumption(report.CaveatAssumed, "no write times out and lands after the release (--write-timeout)", "")}
