@@ -144,7 +144,7 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	defer func() { r.noTraces, r.sliced = false, false }()
 	res, err := r.search(ctx, l)
 	// Tokens protect the data whatever the durations, which spares a warning that search.
-	if err == nil && e.NoTraces && res.Verdict == checker.Safe && (!r.advisory || !r.Fenced()) {
+	if err == nil && e.NoTraces && res.Verdict == checker.Safe && (!r.advisory || !r.storageProtects()) {
 		res = r.recheckAnswer(ctx, res)
 	}
 	return res, err

@@ -172,7 +172,7 @@ func (p *Plan) verdictWith(ctx context.Context, durations map[string]string) che
 // overturning returns the report of a timed UNSAFE that takes the place of an untimed result. It
 // names the last duration whose default would be safe, because models declare the lease first.
 func (p *Plan) overturning(ctx context.Context, res *checker.Result) *report.Report {
-	given, note := map[string]string{}, "your durations cause this: a check that ignores them misses it"
+	given, note := map[string]string{}, "the durations cause this: a check that ignores them misses it"
 	for _, d := range p.Settings.Durations {
 		if value := p.Request.Params[d.Flag]; value != "" {
 			given[d.Flag] = value

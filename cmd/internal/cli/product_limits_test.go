@@ -140,7 +140,7 @@ func TestProductLimitsInOutput(t *testing.T) {
 		{"check shedlock-jdbc --lockAtMostFor 5s --work 6s --faults none", 1, "without any fault"},
 		{"check sqs --work 29s --faults none", 0, "SAFE"},
 		{"check sqs --work 4h --extend on --faults none", 0, "SAFE"},
-		{"check sqs --work 4h --hold fits --faults none", 1, "your durations cause this"},
+		{"check sqs --work 4h --hold fits --faults none", 1, "durations cause this"},
 
 		{"check row-lease --clock client --timing bounded --max-skew 60s --max-pause 0s --max-delay 0s", 1, "clock is ahead"},
 	}

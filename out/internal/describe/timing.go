@@ -137,8 +137,8 @@ func workLimit(l report.FaultLimit, job *report.Job) string {
 func MarginText(r *report.Report) string {
 	m := r.Margin
 	if q := r.Violation(); m != nil && m.LastSafe == "" && m.Budget == nil && q != nil &&
-		!slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
-		return "" // it needs no fault, so repeated faults are not the cause
+		!slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == m.Fault }) {
+		return "" // it needs no such fault, so their repetition is not the cause
 	}
 	if w := r.Work; m != nil && w != nil && w.Flag == "work" && !w.Undecided && w.FirstUnsafe == "" {
 		anyWork := *m

@@ -94,7 +94,7 @@ func (t *table) search(ctx context.Context, s scenario) cell {
 	}
 	measureTogether := sync.OnceValue(func() cell { return t.measure(ctx, s, t.budget.beside) })
 	// Most faults are harmless to a guarded lock. Without timers, fewer faults only mean fewer runs.
-	if s.beside && t.guarded(s.repair) && measureTogether().Outcome == report.Harmless && !measureTogether().check.Asked.Timed {
+	if s.beside && !t.p.Asked.Timed && t.guarded(s.repair) && measureTogether().Outcome == report.Harmless {
 		return measureTogether()
 	}
 	e := t.measure(ctx, scenario{fault: s.fault, repair: s.repair}, t.budget.alone)
@@ -138,13 +138,14 @@ func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 		flag = ""
 	}
 	c := undecided
-	if t.budget == checkBudget { // an explanation can afford to say up to which size
+	untimedFirst := flag != "" && t.budget == checkBudget // only an explanation can afford every size
+	if untimedFirst {
 		c = t.withoutDurations(ctx, q, s, beside, states)
 	}
 	if c.Outcome == report.NotDecided {
 		c = t.measureSizes(ctx, q, s.fault, flag, states)
 	}
-	if c.Outcome == report.NotDecided && t.budget != checkBudget {
+	if c.Outcome == report.NotDecided && !untimedFirst {
 		c = t.withoutDurations(ctx, q, s, beside, states)
 	}
 	if c.Outcome == report.Breaks || c.Outcome == report.Minor {
@@ -157,7 +158,7 @@ func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 }
 
 // withoutDurations tries to show that storage makes a fault of a timed check harmless at any size,
-// which takes far fewer states. It includes pauses, because an untimed model assumes some orders
+// which can take far fewer states. It includes pauses, because an untimed model assumes some orders
 // of events that durations need not ensure.
 func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, beside []murphi.FaultBudget, states int64) cell {
 	if !t.p.Asked.Timed || !t.p.Library || !t.guarded(s.repair) {
@@ -167,17 +168,25 @@ func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s sce
 	for _, f := range append(slices.Clip(beside), murphi.FaultBudget{Kind: s.fault}) {
 		kinds = withUnbounded(kinds, f.Kind)
 	}
-	if q, ok := t.derive(ctx, s, subject.Change{Untimed: true, Faults: listed(kinds)}); ok {
-		if c := t.classify(ctx, q, states); c.Outcome == report.Harmless {
-			return c
-		} else if c.Outcome == report.Minor { // the data is safe, so only the lesser harm needs a timed run
-			if a, _ := probe.Decide(ctx, timed, subject.Effort{States: states / probe.ZoneCost, First: true}); a.Violates(c.Property) {
-				c.check, c.Claim, c.Trial.Violated = timed, timed.Claim(c.Property, true, nil), a.Violated()
-				return c
-			}
-		}
+	q, ok := t.derive(ctx, s, subject.Change{Untimed: true, Faults: listed(kinds)})
+	if !ok {
+		return undecided
 	}
-	return undecided
+	c := t.classify(ctx, q, states)
+	switch {
+	case !c.Spares():
+		return undecided
+	case !slices.ContainsFunc(timed.Properties, c.answer.Violates): // a timed check omits whether the lock gets stuck
+		c.FaultEffect = report.FaultEffect{Outcome: report.Harmless, Trial: &report.Trial{}, Claim: q.Claim(q.Properties[0], false, nil)}
+		return c
+	}
+	// The data is safe, so only the lesser harm needs a timed run.
+	a, err := probe.Decide(ctx, timed, subject.Effort{States: states / probe.ZoneCost, First: true})
+	if t.note(err); !a.Violates(c.Property) {
+		return undecided
+	}
+	c.check, c.Claim, c.Trial.Violated = timed, timed.Claim(c.Property, true, nil), a.Violated()
+	return c
 }
 
 // flagsOf returns the flags that, added to the table's request, give it the faults of q and one of its durations.
