@@ -36,6 +36,10 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
+			least := map[string]Exit{}
+			if kind == report.CaveatVacuous || kind == report.CaveatUntested { // a gate never passes these checks
+				least["suite"] = ExitIncomplete
+			}
 			suite := filepath.Join(dir, "suite.yaml")
 			text := "version: 1\nchecks:\n- {name: one, expect: safe, protocol: '" + c.protocol + "', faults: " + c.faults + ", " + c.section + ": {" + c.flag + ": " + c.value + "}"
 			check := []string{"check", c.protocol, "--faults", c.faults, "--" + c.flag, c.value}
@@ -49,7 +53,7 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 					args = append(slices.Clip(args), "--report", format+"="+filepath.Join(dir, name+"."+format))
 				}
 				r := run(t, append(args, "--json-version", "2")...)
-				if r.exit != ExitOK || !strings.Contains(oneLine(r.out), c.text) {
+				if r.exit != least[name] || !strings.Contains(oneLine(r.out), c.text) {
 					t.Errorf("%s: exit %d, or no %q:\n%s%s", name, r.exit, c.text, r.out, r.err)
 				}
 				for _, format := range formats {
@@ -73,6 +77,7 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 				if r := run(t, append(check, "--quiet", "--fail-on", list)...); r.exit != want {
 					t.Errorf("check --fail-on %s: exit %d, want %d", list, r.exit, want)
 				}
+				want = max(want, least["suite"])
 				if r := run(t, "compare", suite, "--format", "junit"); r.exit != want || strings.Contains(r.out, "<error") != (want != ExitOK) {
 					t.Errorf("fail-on: %s: exit %d, want %d:\n%s", list, r.exit, want, r.out)
 				}

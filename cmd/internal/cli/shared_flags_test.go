@@ -74,6 +74,10 @@ func TestSharedFlagsReachEveryLock(t *testing.T) {
 						delete(settings, "token") // Redlock refuses a token that nothing checks
 					}
 					for frontEnd, got := range askEveryFrontEnd(t, lock, settings) {
+						want := want
+						if settings["clients"] == "1" && (frontEnd == "compare" || frontEnd == "suite") { // such a gate cannot fail
+							want = ExitIncomplete
+						}
 						if got.exit != want {
 							t.Errorf("%s with --%s %s: status %d, want %d\n%.300s%s", frontEnd, f.flag, value, got.exit, want, got.out, got.err)
 						}

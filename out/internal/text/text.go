@@ -153,7 +153,9 @@ func (p *printer) details(r *report.Report) {
 		p.line(strings.Repeat("-", term.Width))
 		p.paragraphs(prose.Sentence(describe.GivenDurations(&b.Config)) + " The exit status is that of the untimed check above; --timing bounded checks only these durations.")
 		p.blank()
-		p.result(b)
+		timed := *b
+		timed.Remedies, timed.Counterfactual = nil, nil // one list of repairs is enough
+		p.result(&timed)
 	}
 }
 

@@ -31,7 +31,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 
 // briefTolerances puts the recommendation first if the user asked for one.
 func (p *printer) briefTolerances(t *report.Tolerances) {
-	const maxSqueezed = 2 // blank lines that may go; a longer text needs them
+	const maxSqueezed = 4 // rows over the limit; a longer text scrolls anyway, and needs its blank lines
 	r, asked := t.Recommendation, describe.HasRequirements(t)
 	p.paragraphs(describe.LockText(t.Request))
 	if t.Unsafe {

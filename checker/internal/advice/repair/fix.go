@@ -54,14 +54,15 @@ func (s *Search) Fix(ctx context.Context, e *report.Exposure) error {
 
 // partial returns the fix of a trial that is not known to be SAFE but stops the violation, or nil.
 func (s *Search) partial(ctx context.Context, t *trial) (fix *report.Fix, decided bool) {
-	if s.needsFault(ctx, t) {
+	alone := t
+	if !t.answer.Violates(s.property) {
+		alone = s.try(ctx, t.set, t.params, s.property)
+	}
+	if alone.answer.Violates(s.property) && s.needsFault(ctx, t) {
 		fix = s.describe(t)
 		fix.NeedsFault, fix.Unverified, fix.Left = true, true, t.check.Claim(s.property, true, nil)
-	}
-	if t.answer.Violates(s.property) {
 		return fix, true
 	}
-	alone := s.try(ctx, t.set, t.params, s.property)
 	if !alone.works() {
 		return nil, !alone.undecided() && (alone.invalid == nil || !t.undecided())
 	}

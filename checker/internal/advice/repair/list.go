@@ -54,7 +54,7 @@ func (s *Search) remedy(ctx context.Context, t *trial) report.Remedy {
 	if alone := s.trials[trialKey(t.set, s.property)]; alone != nil && alone.works() {
 		m.Property = checker.Holds
 	}
-	if m.NeedsFault = s.needsFault(ctx, t); m.Property != checker.Undecided {
+	if m.NeedsFault = m.Property == checker.Violated && s.needsFault(ctx, t); m.Property != checker.Undecided {
 		m.Claim = t.check.Claim(s.property, m.Property == checker.Violated, nil)
 	}
 	return m

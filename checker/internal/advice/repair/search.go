@@ -107,10 +107,10 @@ func (s *Search) try(ctx context.Context, set []int, change params, properties .
 	return t
 }
 
-// needsFault reports whether a trial undoes a flag that violates the property without any fault,
-// although a fault still does.
+// needsFault reports whether a trial that still violates the property undoes a flag which
+// violates it without any fault.
 func (s *Search) needsFault(ctx context.Context, t *trial) bool {
-	if len(t.set) > 1 || !s.candidates[t.set[0]].undoes || !t.answer.Violates(s.property) {
+	if !s.candidates[t.set[0]].undoes {
 		return false
 	}
 	return s.withoutFaults(ctx, s.p).Violates(s.property) && s.withoutFaults(ctx, t.check).Holds(s.property)

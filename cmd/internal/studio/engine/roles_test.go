@@ -30,7 +30,7 @@ func renamed(t *testing.T, spec, prefix string) string {
 	oneOf := func(names []string) string { return `\b(` + strings.Join(names, "|") + `)\b` }
 	variable := regexp.MustCompile(oneOf(variables))
 	parsed := *load(t, spec).Peek()
-	parsed.Head.Includes, parsed.Head.Variants, parsed.Head.Repairs = nil, nil, nil
+	parsed.Head.Includes, parsed.Head.Variants, parsed.Head.Repairs, parsed.Head.Restrictions = nil, nil, nil, nil
 	text := syntax.Print(&parsed)
 	text = regexp.MustCompile(`"`+oneOf(rules)+`"`).ReplaceAllString(text, `"`+prefix+`$1"`)
 	text = regexp.MustCompile(oneOf(durations)).ReplaceAllString(text, strings.ToUpper(prefix)+"$1")
