@@ -62,7 +62,7 @@ func listMatches(w io.Writer, query string, entries []specs.Entry) error {
 
 func noMatch(query string) error {
 	return fmt.Errorf("no product or protocol mentions %q%s\n"+
-		"Model your own lock with `lockcheck init --model mine.murphi`, or test its code\nwith `lockcheck live`.",
+		"Model your own lock with `lockcheck init --model mine.murphi`, or test its code\nwith `lockcheck live`",
 		query, suggestWord(strings.ToLower(query), specs.KnownNames()))
 }
 
