@@ -160,7 +160,9 @@ func checkedFaults(r *report.Report) (names []string) {
 	for _, f := range r.Config.Faults {
 		w := faultOf(r, f.Kind)
 		name := w.Plural
-		if f.Budget != nil && *f.Budget == 1 {
+		if f.Budget != nil && w.Lasting {
+			name = "only " + prose.Plural(*f.Budget, "step") + " of " + w.Short
+		} else if f.Budget != nil && *f.Budget == 1 {
 			name = "one " + w.Noun + w.Aside
 		} else if f.Budget != nil {
 			name = fmt.Sprintf("up to %d %s", *f.Budget, w.Plural)
