@@ -16,8 +16,9 @@ import (
 // This file decides the harm of such a cell, before any gate or format sees it.
 
 const (
-	harmSlice = 5_000  // the search slices early, because nobody compares its counts
-	harmZones = 50_000 // limits a timed search that an untimed one backs up; zones cannot be sliced
+	harmSlice  = 5_000   // the search slices early, because nobody compares its counts
+	harmZones  = 50_000  // limits a timed search that an untimed one backs up; zones cannot be sliced
+	shownZones = 500_000 // limits one that no gate needs
 )
 
 // gatesHarm reports whether the exit status depends on what an UNSAFE cell violates.
@@ -64,6 +65,9 @@ func (t *Table) decideHarm(r *row, c *cell, more *followUps) {
 	check.Request.Properties, check.Request.SliceAfter, check.Request.Quick = open, harmSlice, false
 	if !t.req.gatesHarm() {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
+		if t.req.Timed {
+			check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
+		}
 	}
 	untimed, backedUp := check, t.untimedCovers(r, c)
 	if backedUp {
