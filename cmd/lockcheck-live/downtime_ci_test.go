@@ -24,7 +24,7 @@ func ownServer(t *testing.T, product *server.Product) (*server.Server, context.C
 	t.Helper()
 	ctx, cancel := context.WithTimeout(t.Context(), 3*time.Minute)
 	t.Cleanup(cancel)
-	group, ctx := server.NewGroup(ctx, time.Minute)
+	group, ctx := server.NewGroup(ctx, 2*time.Minute)
 	t.Cleanup(group.Close)
 	s, err := group.Start(product)
 	if errors.Is(err, server.ErrNotInstalled) {

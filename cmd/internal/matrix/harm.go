@@ -65,13 +65,12 @@ func (t *Table) decideHarm(r *row, c *cell, more *followUps) {
 	check.Request.Properties, check.Request.SliceAfter, check.Request.Quick = open, harmSlice, false
 	if !t.req.gatesHarm() {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
-		if t.req.Timed {
-			check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
-		}
 	}
 	untimed, backedUp := check, t.untimedCovers(r, c)
 	if backedUp {
 		untimed.Request.Timed, check.Request.MaxStates = false, cmp.Or(t.req.MaxStates, harmZones)
+	} else if t.req.Timed && !t.req.gatesHarm() {
+		check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
 	}
 	more.add(check, func(second *report.Compared) {
 		switch {
