@@ -30,6 +30,9 @@ func (g *generator) newGlobal(t *typ) variable {
 	return v
 }
 
+// maxOpenIndices bounds the nesting in a[a[...]][a[...]], which costs no fuel and may never end.
+const maxOpenIndices = 8
+
 // partOf returns a designator of type t within v.
 func (g *generator) partOf(v variable, t *typ) string {
 	text := v.name
@@ -42,8 +45,12 @@ func (g *generator) partOf(v variable, t *typ) string {
 			text += "." + p.field
 		case at.index == client && !g.spend(15):
 			text += "[" + g.plainClient() + "]"
+		case at.index.literals != nil && g.openIndices >= maxOpenIndices:
+			text += "[" + pick(g, at.index.literals...) + "]"
 		default:
+			g.openIndices++
 			text += "[" + g.expr(at.index) + "]"
+			g.openIndices--
 		}
 		at = p.typ
 	}

@@ -37,11 +37,12 @@ const (
 
 type generator struct {
 	Options
-	random  *rand.Rand
-	weights map[string]int
-	names   int
-	chooses bool // rulesets choose tokens, instead of a counter issuing them
-	fuel    int  // compound constructs that the current rule may still have
+	random      *rand.Rand
+	weights     map[string]int
+	names       int
+	chooses     bool // rulesets choose tokens, instead of a counter issuing them
+	fuel        int  // compound constructs that the current rule may still have
+	openIndices int  // around the expression being generated
 
 	types     []*typ
 	globals   []variable
