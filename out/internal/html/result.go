@@ -112,9 +112,13 @@ func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps in
 	if s.Offset > 0 {
 		p.LeftOut = fmt.Sprintf("The run has %s; the first %s are left out here.", prose.Plural(p.Last, "step"), report.Number(int64(s.Offset)))
 	}
-	if q.Kind == report.Example {
+	switch {
+	case q.Kind == report.Cover: // the report's verdict is only about the negated cover
+		p.verdict = verdict{Verdict: "REACHED", Answer: prose.Capitalize(s.Title), Facts: describe.FullRequest(r)}
+		p.Properties, p.Command = nil, ""
+	case q.Kind == report.Example:
 		p.Heading, p.Remark = "An example run", s.Summary()
-	} else if q.Decision == checker.Violated {
+	case q.Decision == checker.Violated:
 		p.Heading, p.Story = "How it happens", scene.Story(q.Trace)
 		p.Why, p.Remedies = describe.Why(r, q, true), describe.Remedies(r, q.Name)
 		if reason := describe.Reason(q); reason != "" {

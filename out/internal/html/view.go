@@ -101,7 +101,7 @@ func viewOf(r *report.Report, s *scene.Scene) *view {
 	for i := range s.Steps {
 		d.Steps = append(d.Steps, stepOf(s, i, times))
 	}
-	if s.Outcome != "" && s.Outcome != scene.Survived {
+	if violates(s) {
 		d.Violation = s.Offset + len(s.Steps)
 	}
 	d.Known = known{s.Belief.Known.Believes, s.Belief.Known.Holds}
@@ -137,7 +137,7 @@ func stepOf(s *scene.Scene, i int, times []string) viewStep {
 	v := viewStep{
 		Number: s.Offset + step.Index, Name: clean(scene.Signature(step.Rule, step.Args)), Say: clean(scene.Narration(step.Step)),
 		Where: s.Heading(s.Parties[step.Lane]), Lane: step.Lane, Token: step.Token,
-		Fault: step.Fault, Cause: step.Cause, Last: step.Final && s.Outcome != scene.Survived, Changes: [][3]string{},
+		Fault: step.Fault, Cause: step.Cause, Last: step.Final && violates(s), Changes: [][3]string{},
 	}
 	if times != nil {
 		v.Time = times[i]
@@ -152,4 +152,9 @@ func stepOf(s *scene.Scene, i int, times []string) viewStep {
 		v.Changes = append(v.Changes, [3]string{clean(c.Path), clean(c.Old().String()), clean(c.New().String())})
 	}
 	return v
+}
+
+// violates reports whether the run is a counterexample.
+func violates(s *scene.Scene) bool {
+	return s.Outcome != "" && s.Outcome != scene.Survived && s.Outcome != scene.Reached
 }
