@@ -74,7 +74,7 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 	}
 	q := &Plan{Target: t, Request: req, task: c.Task, relatives: p.relatives, answers: p.answers, probe: c.Probe, advisory: c.Advisory}
 	err := q.configure(c, (*Plan).adoptRelative)
-	q.varies = c.Faults != "" && (c.Probe || !slices.ContainsFunc(q.Settings.Faults, hasBudget))
+	q.varies = (c.Faults != "" || p.varies) && (c.Probe || !slices.ContainsFunc(q.Settings.Faults, hasBudget))
 	if p.asked.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
 		q.asked.MaxStates = p.asked.MaxStates
 	}

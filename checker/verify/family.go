@@ -65,6 +65,12 @@ func (p *Plan) lineage() *lineage {
 	return l.(*lineage)
 }
 
+// offerModel lets the plan's relatives adopt its model. Its lineage must be locked.
+func (p *Plan) offerModel() {
+	l := p.lineage()
+	l.plans = append(l.plans, new(*p))
+}
+
 // showProgress returns the request's progress function for a task, or nil.
 func (p *Plan) showProgress() func(s checker.Progress, task string) {
 	show, shared := p.Request.Progress, p.relatives

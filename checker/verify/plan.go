@@ -235,8 +235,7 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 	}
 	p.family = &family{faults: everyFault(m, p.Settings.Faults, murphi.Unbounded), programs: map[string]*compiled{}}
 	if edit == nil && !extended {
-		l := p.lineage()
-		l.plans = append(l.plans, new(*p))
+		p.offerModel()
 	}
 	return nil
 }

@@ -92,7 +92,11 @@ func (t *Target) planFrom(req Request, find func(resolved *Plan) *Plan) (*Plan, 
 	var donor *Plan
 	p, err := t.plan(req, func(p *Plan) bool {
 		donor = find(p)
-		return donor != nil && p.adopt(donor)
+		if donor == nil || !p.adopt(donor) {
+			return false
+		}
+		p.offerModel()
+		return true
 	})
 	if err == nil && donor != nil && p.Model == donor.Model && reflect.DeepEqual(p.compileOptions(), donor.compileOptions()) {
 		p.System, p.compiled = donor.System, donor.compiled

@@ -41,10 +41,14 @@ func (b *Batch) Advise(ctx context.Context, queries []AdviceQuery) error {
 }
 
 func (b *Batch) advise(ctx context.Context, advisor *verify.Advisor, q AdviceQuery) error {
-	p, err := q.Target.Plan(q.Request)
+	cell := q.Request
+	cell.Headline = true // it then takes the model of a cell, whatever its faults
+	p, err := b.planner.Plan(q.Target, cell)
 	if err != nil {
 		return err
 	}
+	defer b.planner.Release(p)
+	p.Request.Limits = q.Request.Limits
 	// Advice also depends on the catalogue entry, on the durations, and on how the request is spelled.
 	key := fmt.Sprintf("advice %q %s %s %#v %t", q.Target.Name, p.Key(), request.Key(&q.Request, request.Resolved), q.Spared, q.Repair)
 	advice := b.opt.Cache.advice(key)

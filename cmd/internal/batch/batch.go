@@ -283,6 +283,7 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	}
 	if subset := b.implying(ctx, j, p); subset != nil {
 		j.report, j.restore = subset.report, subset.restore
+		b.planner.Release(p)
 		return nil
 	}
 	p.Request.Workers, p.Request.Memory = int64(max(b.opt.Workers/shares, 1)), b.opt.Memory/int64(shares)

@@ -93,6 +93,15 @@ func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
 	return t, err
 }
 
+// Reuse lets the batch take over the models of some plans, before it runs. The caller must not use
+// the plans afterwards.
+func (b *Batch) Reuse(plans []*verify.Plan) {
+	for _, p := range plans {
+		b.planner.targets[p.Target.Name] = p.Target
+		b.planner.Release(p)
+	}
+}
+
 // plan returns a plan for a job, which is the caller's until it releases it.
 func (b *Batch) plan(j *job) (*verify.Plan, error) {
 	c := &b.checks[j.checks[0]]

@@ -50,10 +50,10 @@ func System() Env {
 	}
 }
 
-// keepHeapRoom lets a small heap grow to about 48 MiB before each collection. Everyday checks
+// keepHeapRoom lets a small heap grow to about 40 MiB before each collection. Everyday checks
 // keep little alive, and collecting at twice that costs them a fifth of their time.
 func keepHeapRoom(struct{}) {
-	const room, least = 48 << 20, 6 << 20
+	const room, least = 40 << 20, 6 << 20
 	live := []metrics.Sample{{Name: "/gc/heap/live:bytes"}}
 	metrics.Read(live)
 	debug.SetGCPercent(max(100, int(100*room/max(live[0].Value.Uint64(), least))-100))

@@ -77,11 +77,11 @@ func (t *Table) adviceQuery(r *row, showsRepair bool) batch.AdviceQuery {
 	}
 	req.Headline, req.Quick, req.ShortAdvice = false, false, true
 	repair := showsRepair && broken && t.EveryFault && t.req.Expect == "" && !t.req.Baseline
-	if c := row.Cell("pause"); !pause || !repair && c != nil && c.Worst == checker.Violated {
+	if c := row.Cell("pause"); !pause || row.Reading != nil || c != nil && c.Worst == checker.Violated {
 		spared = nil
 	}
 	return batch.AdviceQuery{Target: target, Request: req, Spared: spared, Repair: repair, Record: func(e *report.Exposure) {
-		if row.Reading = e.Reading; repair {
+		if row.Reading = cmp.Or(row.Reading, e.Reading); repair {
 			row.Advice = e
 		}
 	}}

@@ -33,6 +33,9 @@ func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
 		if got := table.Rows[0].Advice != nil; got != want || table.Rows[1].Reading == nil {
 			t.Errorf("beside %s: ttl has a repair: %t, want %t; reading job: %v", other, got, want, table.Rows[1].Reading)
 		}
+		if table.Rows[0].Reading != nil {
+			t.Errorf("beside %s: a job that reads was tried for ttl, which a pause breaks anyway", other)
+		}
 	}
 }
 

@@ -52,8 +52,9 @@ type Table struct {
 	columns   []*column
 	rows      []*row
 	faults    faultSets
-	durations []string // the flags of the request that only a timed check uses
-	reduced   []string // protocols that have a small cluster
+	plans     []*verify.Plan // made to validate the rows; the cells reuse their models
+	durations []string       // the flags of the request that only a timed check uses
+	reduced   []string       // protocols that have a small cluster
 }
 
 // A column is a protocol and what it takes of the request.
@@ -228,7 +229,7 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 	if !t.Selected && len(t.req.Properties)+len(target.params)+len(target.skipped) == 0 && !t.req.Timed && !strings.HasPrefix(r.Guard, "compare-") {
 		return nil, nil
 	}
-	p, err := target.Plan(t.cell(target, params, "all").request.Request)
+	p, err := t.plan(target, t.cell(target, params, "all"))
 	if err != nil {
 		return nil, err
 	}
@@ -254,6 +255,15 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 	}
 	r.describeJob(p)
 	return t.gaps(target, p), nil
+}
+
+// plan plans a cell, and keeps the plan unless the table has the whole library.
+func (t *Table) plan(target *column, c *cell) (*verify.Plan, error) {
+	p, err := target.Plan(c.request.Request)
+	if err == nil && t.Selected {
+		t.plans = append(t.plans, p)
+	}
+	return p, err
 }
 
 // addCells gives a row a cell for each set of faults, and one for slow work.
@@ -300,7 +310,7 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 	}
 	c := t.cell(target, maps.Clone(params), "none")
 	c.request.Request.Timed, c.request.Request.Params[work] = true, "2*"+lease
-	if _, err := target.Plan(c.request.Request); err != nil { // the model refuses such work
+	if _, err := t.plan(target, c); err != nil { // the model refuses such work
 		return nil
 	}
 	if b := t.req.Stored; b != nil && !b.HasSlowWork() {

@@ -15,6 +15,8 @@ import (
 // Run runs b, the batch of t.Suite, and then decides, judges and fills in every cell. It calls done
 // for each check of b.Comparison in order, once nothing can change its outcome.
 func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) error {
+	b.Reuse(t.plans)
+	t.plans = nil
 	var final []func() bool
 	for _, r := range t.rows {
 		for _, c := range r.cells {

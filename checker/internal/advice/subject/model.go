@@ -21,8 +21,10 @@ func FlagOf(m *syntax.Model, role string) (flag string) {
 			flag, byRole = name, declared == role
 		}
 	}
-	for _, p := range murphi.Params(m) {
-		consider(p.Flag, p.Const.Role)
+	for _, item := range m.Items {
+		if d, ok := item.(*syntax.ConstDecl); ok && d.Param != nil {
+			consider(d.Param.Flag, d.Role)
+		}
 	}
 	for _, d := range murphi.Durations(m) {
 		consider(d.Flag, d.Ann.Role)

@@ -14,7 +14,7 @@ type Tally struct {
 }
 
 func newTally(p *worker.Pool) Tally {
-	rules := len(p.System.Rules())
+	rules := len(p.Rules)
 	return Tally{Found: property.NewFindings(p.Table), Enabled: make([]uint64, rules), Taken: make([]uint64, rules)}
 }
 

@@ -34,7 +34,7 @@ func newHashStore[K key](w int, c Executor, opt options) *hashStore[K] {
 		s.shards[i].slots = make([]K, minSlots)
 	}
 	for i := range s.locals {
-		s.locals[i].recent = newRecent[K](opt.RecentBytes)
+		s.locals[i].recent = newRecent[K](opt.RecentBytes / 16) // a miss costs only a lookup, and most searches are tiny
 	}
 	return s
 }

@@ -17,6 +17,7 @@ import (
 type Pool struct {
 	System  model.System
 	Table   *property.Table
+	Rules   []model.RuleInfo
 	Words   int // per state
 	Workers []*Worker
 
@@ -26,11 +27,11 @@ type Pool struct {
 // NewPool returns a pool of n workers. With stuttering, a state whose steps all
 // leave it unchanged counts as a deadlock.
 func NewPool(sys model.System, table *property.Table, n int, stuttering bool) *Pool {
-	p := &Pool{System: sys, Table: table, Words: sys.Words(), stuttering: stuttering}
+	p := &Pool{System: sys, Table: table, Rules: sys.Rules(), Words: sys.Words(), stuttering: stuttering}
 	for id := range n {
 		p.Workers = append(p.Workers, &Worker{
 			ID: id, Machine: sys.NewMachine(), Scratch: p.NewSuccessors(),
-			pool: p, rules: sys.Rules(), index: ruleIndex{sys: sys},
+			pool: p, rules: p.Rules, index: ruleIndex{sys: sys},
 		})
 	}
 	return p
@@ -39,7 +40,7 @@ func NewPool(sys model.System, table *property.Table, n int, stuttering bool) *P
 // NewSuccessors returns an empty successor buffer with coverage counters.
 func (p *Pool) NewSuccessors() model.Successors {
 	const padding = 64 // against false sharing between workers
-	rules, covers := len(p.System.Rules()), p.System.CoverStmts()
+	rules, covers := len(p.Rules), p.System.CoverStmts()
 	return model.Successors{
 		Enabled:    make([]uint64, rules, rules+padding),
 		Taken:      make([]uint64, rules, rules+padding),
