@@ -35,10 +35,11 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 			for _, kind := range slices.Concat(kinds, e.NotModelled) {
 				_, exempt := e.NotApplicable[kind]
 				dash := !slices.Contains(kinds, kind)
-				if e.Backend == "Chubby" && kind == "stale-leader" { // it needs --epoch ignored, so results call it untested
-					continue
+				var params map[string]string
+				if e.Backend == "Chubby" && kind == "stale-leader" { // a master that compares epochs prevents it
+					params = map[string]string{"epoch": "ignored"}
 				}
-				if fired := fires(t, target, kind); exempt && dash || fired == (exempt || dash) {
+				if fired := fires(t, target, kind, params); exempt && dash || fired == (exempt || dash) {
 					t.Errorf("%s: fires %t, not-applicable %t, not-modelled %t", kind, fired, exempt, dash)
 				}
 			}
@@ -47,8 +48,8 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 }
 
 // fires searches until it takes the fault, or has visited every state.
-func fires(t *testing.T, target *Target, kind string) bool {
-	p, err := target.Plan(Request{Faults: kind, Properties: []string{"no-run-time-error"}})
+func fires(t *testing.T, target *Target, kind string, params map[string]string) bool {
+	p, err := target.Plan(Request{Faults: kind, Params: params, Properties: []string{"no-run-time-error"}})
 	if err != nil {
 		t.Fatal(err)
 	}
