@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/limits"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
@@ -26,6 +27,9 @@ func longerLease(ctx context.Context, p subject.Check) (*report.LongerLease, err
 		work.Value, work.Text = total, work.Dimension.Text(total)
 	}
 	if !hasWork || !hasLease || !p.Given(work.Flag) || work.Value.Cmp(lease.Value) < 0 {
+		return nil, nil
+	}
+	if r := caveat.Renewal(p.Config); r != nil && r.Every != "" { // a job may outlast a lease that is renewed
 		return nil, nil
 	}
 	ns, _ := work.Value.Float64()
