@@ -132,4 +132,35 @@ var formulas = []formula{
 		func(s seconds) bool { return s["max-jump"] >= s["lease"]-s["renew"] }},
 	{"chubby", "renewal=checked jeopardy=stops", "partition", "", "lease=4..6 own-lease=2..3 renew=1..2 locked=0..2", false, never},
 	{"chubby", "renewal=checked own-lease=2.5s renew=1s guard=reject-lower", "pause=1", "", "lease=3..5 renew=1..2 locked=0..1 max-pause=0..7", false, never},
+
+	// Jobs under a lease of 9s that is renewed every 3s. A paused job does not advance.
+	// Chubby's session may be 3s old at the grant. It must expire, and the job must outlast the lock-delay.
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s job-time=1s", "pause=1", "", "locked=3..4 job-time=1..2 max-pause=4..10", false,
+		func(s seconds) bool { return 3+s["max-pause"]+s["job-time"] >= 9+s["locked"] }},
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s locked=3s job-time=1s", "pause=1", "", "job-time=3..5 max-pause=4..7", false,
+		func(s seconds) bool { return 3+s["max-pause"] >= 9 }},
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s job-time=1s", "pause=2", "", "locked=4..4 job-time=1..2 max-pause=2..6", false,
+		func(s seconds) bool { return 3+2*s["max-pause"]+s["job-time"] >= 9+s["locked"] }},
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s guard=reject-lower token=lock-index job-time=1s", "pause=1", "", "locked=4..4 job-time=2..2 max-pause=6..9", false,
+		func(s seconds) bool { return 3+s["max-pause"]+s["job-time"] >= 9+s["locked"] }},
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s jeopardy=stops job-time=1s", "pause=1", "", "locked=3..3 job-time=1..2 max-pause=7..10", false,
+		func(s seconds) bool { return 3+s["max-pause"] >= 9+s["locked"] }},
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s health-check=serf detection=2s job-time=1s", "pause=1", "", "locked=4..4 job-time=1..2 max-pause=1..6", false,
+		func(s seconds) bool { return s["max-pause"]+s["job-time"] >= 2+s["locked"] }},
+	// A session that missed its renewals during the wait can expire right after the grant.
+	{"chubby", "renewal=checked lease=9s renew=3s own-lease=8s job-time=1s", "renewal-stops=1", "", "locked=3..4 job-time=1..5", false,
+		func(s seconds) bool { return s["job-time"] >= s["locked"] }},
+	// Hazelcast's session ages in the queue, but each tryLock renews it.
+	{"fenced-lock", "session-ttl=9s heartbeat-interval=3s job-time=1s", "pause=1", "", "job-time=1..2 max-pause=4..9", false,
+		func(s seconds) bool { return 3+s["max-pause"] >= 9 }},
+	{"fenced-lock", "session-ttl=9s heartbeat-interval=3s wait=polls job-time=1s", "pause=1", "", "job-time=1..2 max-pause=4..9", false,
+		func(s seconds) bool { return s["job-time"]+s["max-pause"] >= 9 }},
+	// The job continues after the pause, while the client reconnects or its ping is delayed.
+	{"zkqueue", "session-timeout=9s renew=3s wake-up=reconnects reconnect=2s job-time=1s", "pause=1", "", "job-time=1..6 max-pause=2..9", false,
+		func(s seconds) bool { return min(s["job-time"], 3+2)+s["max-pause"] >= 9 }},
+	{"zkqueue", "session-timeout=9s renew=3s job-time=1s", "pause=1,delay=1", "", "max-delay=2..2 job-time=4..6 max-pause=2..7", false,
+		func(s seconds) bool { return min(s["job-time"], 3+s["max-delay"])+s["max-pause"] >= 9 }},
+	// A late grant postpones the first renewal.
+	{"object-store", "takeover=expired lease-duration=9s renew=3s job-time=1s", "delay=1", "", "job-time=1..2 max-delay=5..9", false,
+		func(s seconds) bool { return s["max-delay"]+s["job-time"] >= 9 }},
 }

@@ -2,6 +2,7 @@ package specs
 
 import (
 	"fmt"
+	"io/fs"
 	"math"
 	"math/big"
 	"strings"
@@ -53,7 +54,7 @@ func (f formula) check(t *testing.T) {
 	if f.property == "" {
 		f.property = "no-stale-write"
 	}
-	m, settings := f.configured(t)
+	m, settings := f.configured(t, Files())
 	program, err := vm.Compile(m, vm.Options{Properties: []string{f.property}, Bounded: true})
 	if err != nil {
 		t.Fatal(err)
@@ -135,7 +136,7 @@ func (f formula) threshold(points []seconds, valid func(seconds) bool) []seconds
 }
 
 // configured returns the spec of the formula under its parameters and faults.
-func (f formula) configured(t *testing.T) (*murphi.Model, murphi.Settings) {
+func (f formula) configured(t *testing.T, files fs.FS) (*murphi.Model, murphi.Settings) {
 	params := map[string]string{}
 	for _, word := range strings.Fields(f.params) {
 		flag, value, _ := strings.Cut(word, "=")
@@ -145,7 +146,7 @@ func (f formula) configured(t *testing.T) (*murphi.Model, murphi.Settings) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	m, diags := murphi.Load(Files(), f.spec+".murphi")
+	m, diags := murphi.Load(files, f.spec+".murphi")
 	if err := diags.Err(); err != nil {
 		t.Fatal(err)
 	}

@@ -128,6 +128,8 @@ omit: [own-lease, grace]
 not-applicable:
   clock-jump: {reason: the server's expiry uses a monotonic clock, source: hashicorp/consul agent/consul/session_ttl.go}
 not-modelled: [stale-leader]
+caveats:
+  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 recipe: consul-go
 verdict: unsafe
 repairs:
