@@ -9,6 +9,8 @@ durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 restricted-by:
   - {params: {lock-delay: hold}, text: the lock-delay outlasts every pause, untimed: true}
   - {params: {lock-delay: messages, jeopardy: stops, guard: none}, text: the lock-delay outlasts every message, untimed: true}
+caveats:
+  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: unsafe
 recipe: version-check
 repairs:
