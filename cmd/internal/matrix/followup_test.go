@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"reflect"
 	"testing"
 
 	"lockcheck/checker"
@@ -68,4 +69,18 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
 	effort.Slow(t)
 	matchFencedReads(t, "ttl", "etcd")
+}
+
+func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
+	table := layOut(t, Request{Protocols: []string{"ttl"}})
+	b := batch.New(&table.Suite, batch.Options{})
+	if err := table.Run(t.Context(), b, func(int) {}); err != nil {
+		t.Fatal(err)
+	}
+	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := table.Rows[0].Advice, conclude(t, "ttl", verify.Request{}).Advice; got.Fix == nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, but with new models %+v", got, want)
+	}
 }

@@ -221,9 +221,7 @@ func TestALongCheckHoldsNobodyUp(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
 	s, url := serve(t, "")
 	s.slots <- struct{}{} // a check that goes on
-	ctx, cancel := context.WithTimeout(t.Context(), 20*time.Second)
-	defer cancel()
-	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, url+"api/catalog", strings.NewReader("{}"))
+	r, _ := http.NewRequestWithContext(t.Context(), http.MethodPost, url+"api/catalog", strings.NewReader("{}"))
 	r.Header.Set("Content-Type", "application/json")
 	w, err := http.DefaultClient.Do(r)
 	if err != nil {
