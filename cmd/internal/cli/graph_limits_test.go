@@ -46,7 +46,8 @@ func TestPicturesSearchOnlyForWhatTheyDraw(t *testing.T) {
 
 func TestTooManyStatesAreRefusedBeforeTheCheck(t *testing.T) {
 	effort.Slow(t)
-	if got := everyProgressLine("graph ttl-fencing --clients 5 --what beliefs"); !strings.HasPrefix(got, "lockcheck: ttl-fencing has more than 300,000 states") {
+	if got := everyProgressLine("graph ttl-fencing --clients 5 --what beliefs"); !strings.HasPrefix(got, "lockcheck: ttl-fencing has more than 300,000 states") ||
+		!strings.HasSuffix(got, "; --clients 2\n") {
 		t.Error(got)
 	}
 }

@@ -3,6 +3,7 @@
 package stategraph
 
 import (
+	"fmt"
 	"strconv"
 	"strings"
 
@@ -51,8 +52,14 @@ func shrink(p *verify.Plan) string {
 		ways = append(ways, "--faults none, or few kinds: --faults "+p.Settings.Faults[0].Kind)
 	}
 	for _, param := range murphi.Params(p.Model) {
-		if lowest := strconv.FormatInt(max(param.Lo, 1), 10); param.Values == nil && p.Settings.Params[param.Flag] != lowest {
-			ways = append(ways, "--"+param.Flag+" "+lowest)
+		lowest := max(param.Lo, 1)
+		if param.Flag == p.Target.FlagOf("clients") { // a race takes two
+			lowest = max(lowest, 2)
+		} else if p.Target.Entry != nil && param.Flag != p.Target.FlagOf("nodes") && p.Request.Params[param.Flag] == "" {
+			continue // the library's other defaults are small
+		}
+		if n, err := strconv.ParseInt(p.Settings.Params[param.Flag], 10, 64); err == nil && n > lowest {
+			ways = append(ways, fmt.Sprintf("--%s %d", param.Flag, lowest))
 		}
 	}
 	if !p.Symmetry {

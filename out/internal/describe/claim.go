@@ -96,6 +96,10 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return "Even so, " + w.Holds + " under these faults."
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
+	case r.Result.Limit == nil:
+		return "Whether " + w.Fails + " is not decided."
+	case r.Result.Limit.Kind != checker.LimitBudget: // no property lifts it
+		return "Whether " + w.Fails + " is not decided: " + report.LimitText(r.Result.Limit) + "."
 	}
 	return "Whether " + w.Fails + " is not decided; add " + Setting(r, "--property all", `verify.Properties("all")`) + "."
 }
