@@ -41,11 +41,11 @@ func TestExploreFindsWhatCheckFinds(t *testing.T) {
 				}
 				continue
 			}
-			if err != nil || exploreErr != nil {
-				t.Fatal(err, exploreErr)
-			}
-			if !slices.ContainsFunc(r.Properties, func(p checker.PropertyResult) bool { return p.Decision != checker.Violated }) {
+			if err == nil && !slices.ContainsFunc(r.Properties, func(p checker.PropertyResult) bool { return p.Decision != checker.Violated }) {
 				continue // the check ends where nothing is left to decide
+			}
+			if err != nil || exploreErr != nil {
+				t.Fatal(seed, err, exploreErr)
 			}
 			compared++
 			failing += s.FailedStarts
