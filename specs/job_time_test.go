@@ -6,6 +6,7 @@ import (
 	"io/fs"
 	"math/big"
 	"regexp"
+	"slices"
 	"sort"
 	"strings"
 	"testing"
@@ -96,6 +97,21 @@ func TestShorterJobIsNeverWorse(t *testing.T) {
 			longer = got
 		}
 	})
+}
+
+// The role job-part promises this, because the bounds of zkqueue's two timers do not show it.
+func TestDividedJobIsMonotone(t *testing.T) {
+	effort.Slow(t)
+	for _, rising := range []string{"renew=1s,renew=2s,renew=4s,renew=6s", "travel=0s,travel=0.5s,travel=1s", "drift=0%,drift=10%,drift=25%"} {
+		var pauses []int
+		for value := range strings.SplitSeq(rising, ",") {
+			f := formula{spec: "zkqueue", params: "session-timeout=9s wake-up=reconnects reconnect=2s " + value, faults: "pause=1"}
+			pauses = slices.Insert(pauses, 0, f.unsafePause(t, Files(), "5s"))
+		}
+		if !slices.IsSorted(pauses) || pauses[0] == slices.Max(pauses) {
+			t.Errorf("%s: the unsafe pauses are, in reverse, %v", rising, pauses)
+		}
+	}
 }
 
 // The timer of "EndJob" cannot stop during a pause. A counter of the seconds worked can, at the

@@ -31,7 +31,8 @@ func (d Direction) String() string {
 // follows the others, but is itself looked at as if it were given. A duration grows the behaviours if
 // no earliest bound ever rises with it and no latest one falls, whatever the
 // others are: none negative, rates at most 100 %. Rules that are off, or whose
-// guard has a conjunct that is false for the parameters, do not count.
+// guard has a conjunct that is false for the parameters, do not count. Nor do those
+// with the role job-part, because what one of them gains, another loses.
 func (s Settings) Directions(m *syntax.Model) []Direction {
 	t := newTiming(m)
 	if len(t.diags) > 0 { // such a model is not configured
@@ -71,7 +72,7 @@ func (s Settings) directions(t *timing, v int) Direction {
 	}
 	syntax.InspectRules(t.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
 		d := r.Ann.Delay
-		if d == nil || neverEnabled(r) {
+		if d == nil || neverEnabled(r) || r.HasRole("job-part") {
 			return
 		}
 		slope := a.slope(d.Earliest.Substitute(inlined))

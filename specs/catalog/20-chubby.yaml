@@ -67,6 +67,8 @@ backend: Chubby
 products: ["Chubby with a lock-delay and no sequencers"]
 params: {renewal: checked, lock-delay: messages}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
+caveats:
+  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: unsafe
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
@@ -81,6 +83,8 @@ backend: Chubby
 params: {renewal: checked, lock-delay: hold}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 restriction: the lock-delay outlasts every pause
+caveats:
+  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
 assumes: {that: the lock-delay outlasts every pause and delay, untimed: true}
 repairs:
@@ -100,6 +104,8 @@ params: {renewal: checked, lock-delay: messages, jeopardy: stops}
 durations: {lease: 12s, renew: 7s, grace: 45s, locked: 60s}
 faults: "delay,loss,crash"
 restriction: the lock-delay outlasts every message
+caveats:
+  - {kind: assumed, faults: [reap], when: {guard: none}, assumes: "a lock is deleted only by destroying its session, which starts the lock-delay"}
 verdict: safe
 assumes: {that: the lock-delay outlasts every delayed message, untimed: true}
 repairs:

@@ -68,7 +68,7 @@ func (c check) assumptions() report.CaveatList {
 			declared = append(declared, d)
 		}
 	}
-	all := slices.Concat(c.defaultDurations(), c.mainAssumption(), FromCatalogue(declared))
+	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.mainAssumption(), FromCatalogue(declared))
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
 	guard := c.FlagOf("guard")
 	if c.Library && c.Fenced(c.Settings.Params) && c.Settings.Params[guard] != c.DefaultOf(guard) && len(all.Of(report.CaveatPrecondition)) == 0 {
