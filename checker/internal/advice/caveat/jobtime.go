@@ -11,7 +11,7 @@ import (
 // storage's responses, and a job time ends it however long its steps are.
 func (c check) jobTimeScope() (all report.CaveatList) {
 	total, params := c.JobTime(), c.Settings.Params
-	if !c.Library || !c.Asked.Timed || total == nil {
+	if !c.Asked.Timed || total == nil {
 		return nil
 	}
 	severalCalls := cmp.Or(params["workload"], "write") != "write" || cmp.Or(params["writes"], "1") != "1"
