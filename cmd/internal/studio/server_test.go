@@ -25,6 +25,7 @@ func serve(t testing.TB, secret string) (*Server, string) {
 	t.Helper()
 	ts := httptest.NewUnstartedServer(nil)
 	s := NewServer(ts.Listener.Addr(), secret, &engine.Engine{})
+	s.time = 24 * time.Hour // load must not fail a test
 	ts.Config.Handler = s
 	ts.Start()
 	t.Cleanup(ts.Close)
@@ -231,28 +232,34 @@ func TestALongCheckHoldsNobodyUp(t *testing.T) {
 	<-s.slots
 }
 
-// TestWhoGoesAwayIsNotWorkedFor: a check ends when nobody waits for it any more.
-func TestWhoGoesAwayIsNotWorkedFor(t *testing.T) {
+const longCheck = `{"setup":{"protocol":"chubby","params":{"clients":"3"},"faults":"all"},"timing":"any"}`
+
+// disconnectingClient cancels its request when the first line of the response arrives.
+type disconnectingClient struct {
+	*httptest.ResponseRecorder
+	cancel context.CancelFunc
+}
+
+func (c disconnectingClient) Flush() { c.cancel() }
+
+func TestDisconnectCancelsTheCheck(t *testing.T) {
 	s, url := serve(t, "")
-	const long = `{"setup":{"protocol":"chubby","params":{"clients":"3"},"faults":"all"},"timing":"any"}`
-	ctx, cancel := context.WithCancel(context.Background())
-	r, _ := http.NewRequestWithContext(ctx, http.MethodPost, url+"api/check", strings.NewReader(long))
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	r := httptest.NewRequestWithContext(ctx, http.MethodPost, url+"api/check", strings.NewReader(longCheck))
 	r.Header.Set("Content-Type", "application/json")
-	w, err := http.DefaultClient.Do(r)
-	if err != nil {
-		t.Fatal(err)
+	client := disconnectingClient{httptest.NewRecorder(), cancel}
+	s.ServeHTTP(client, r)
+	if answer, wrong := answerOf(t, client.Body); !strings.Contains(string(answer), `"kind":"interrupt"`) || len(s.slots) > 0 {
+		t.Errorf("%d busy slots, error %q, answer %s", len(s.slots), wrong, answer)
 	}
-	if _, err := bufio.NewReader(w.Body).ReadBytes('\n'); err != nil { // it is under way
-		t.Fatal(err)
-	}
-	cancel()
-	w.Body.Close()
-	until := time.Now().Add(time.Minute)
-	for len(s.slots) > 0 && time.Now().Before(until) {
-		time.Sleep(time.Millisecond)
-	}
-	if len(s.slots) > 0 {
-		t.Error("the check goes on")
+}
+
+func TestSearchTimeout(t *testing.T) {
+	s, url := serve(t, "")
+	s.engine.Timeout = time.Nanosecond
+	if answer, wrong := answerOf(t, post(t, url+"api/check", longCheck).Body); !strings.Contains(string(answer), `"kind":"time"`) {
+		t.Errorf("error %q, answer %s", wrong, answer)
 	}
 }
 

@@ -37,7 +37,7 @@ func (e *Engine) breaks(ctx context.Context, r *CheckRequest) (*Breaks, error) {
 	if err != nil || base.Result.Verdict != checker.Safe {
 		return result, err
 	}
-	ctx, cancel := verify.WithTimeout(ctx, searchTime)
+	ctx, cancel := verify.WithTimeout(ctx, e.Timeout)
 	defer cancel()
 	if err := p.AddMargin(ctx, base); err != nil {
 		return nil, err

@@ -9,6 +9,7 @@ import (
 	"io"
 	"reflect"
 	"strings"
+	"time"
 
 	"lockcheck/checker/report/phrase"
 )
@@ -22,7 +23,12 @@ type Engine struct {
 	MaxStates int64
 	// Memory bounds the states of a search, in bytes; 0 is the default of package verify.
 	Memory int64
+	// Timeout ends a search as INCOMPLETE; 0 means no limit.
+	Timeout time.Duration
 }
+
+// SearchTimeout is the studio's [Engine.Timeout]. It passes before the server or page gives up.
+const SearchTimeout = time.Minute
 
 // MostStates bounds a search where nothing else is said, in the browser as on the
 // server, so that both say the same.

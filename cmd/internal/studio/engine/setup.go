@@ -18,8 +18,6 @@ const (
 	maxDepth   = 1000     // of a playground search: bounds the size of its counterexample
 	sourceName = "playground.murphi"
 
-	// searchTime ends a search as INCOMPLETE, before the server or page gives up.
-	searchTime       = time.Minute
 	progressInterval = 100 * time.Millisecond
 )
 
@@ -74,7 +72,7 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
 	}
-	p.Request.Limits = verify.Limits{MaxStates: cmp.Or(r.MaxStates, maxStates), Timeout: searchTime, Memory: e.Memory, InMemory: true, Quick: r.Brief}
+	p.Request.Limits = verify.Limits{MaxStates: cmp.Or(r.MaxStates, maxStates), Timeout: e.Timeout, Memory: e.Memory, InMemory: true, Quick: r.Brief}
 	if t.Entry == nil {
 		p.Request.MaxDepth = new(maxDepth)
 	}

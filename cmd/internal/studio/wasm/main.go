@@ -26,7 +26,7 @@ const (
 func main() {
 	debug.SetGCPercent(gcPercent)
 	debug.SetMemoryLimit(memoryLimit)
-	e := &engine.Engine{Memory: memoryLimit / 2}
+	e := &engine.Engine{Memory: memoryLimit / 2, Timeout: engine.SearchTimeout}
 	js.Global().Set("lockcheck", js.FuncOf(func(_ js.Value, args []js.Value) any {
 		if len(args) < 2 || args[0].Type() != js.TypeString || args[1].Type() != js.TypeString {
 			return `{"error":"lockcheck wants an operation and a body, both as texts"}`
