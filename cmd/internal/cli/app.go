@@ -114,6 +114,9 @@ func (a *app) execute(args []string) (err error) {
 	if err := a.addParameters(root, args); err != nil {
 		return err
 	}
+	if isCompletionRequest(args) {
+		a.registerCompletions(root)
+	}
 	eachOnce(root)
 	root.SetArgs(args)
 	return root.Execute()

@@ -56,10 +56,8 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 // flagWithValue returns the flag that a value was most likely meant for, or "".
 func flagWithValue(cmd *cobra.Command, value string) string {
 	for _, flag := range []string{"format", "part", "what"} {
-		if complete, ok := cmd.GetFlagCompletionFunc(flag); ok {
-			if values, _ := complete(cmd, nil, ""); slices.Contains(values, value) {
-				return flag
-			}
+		if f := cmd.Flag(flag); f != nil && slices.Contains(f.Annotations[listedValues], value) {
+			return flag
 		}
 	}
 	return ""

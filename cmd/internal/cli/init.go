@@ -105,9 +105,7 @@ func (a *app) initCommand() *cobra.Command {
 	fixedValues(cmd, "expect", expectChoices...)
 	cmd.Flags().StringVar(&o.model, "model", "", "write a starter model to `FILE` instead of a suite")
 	cmd.Flags().StringVar(&o.from, "from", "", "with --model, copy the starter or library model `NAME`")
-	_ = cmd.RegisterFlagCompletionFunc("from", func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		return append([]string{heartbeatStarter}, specs.KnownNames()...), cobra.ShellCompDirectiveNoFileComp
-	})
+	_ = cmd.Flags().SetAnnotation("from", protocolValues, []string{heartbeatStarter})
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite an existing file")
 	return cmd
 }

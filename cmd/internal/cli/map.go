@@ -42,8 +42,8 @@ func (a *app) mapCommand() *cobra.Command {
 	f.StringVar(&o.y, "y", "", "the vertical duration and its `RANGE`: max-pause=0s..60s:1s")
 	o.addRequestFlags(cmd, request.Map)
 	o.document.addFlags(cmd, namesOf(mapFormats), "output format")
-	a.completeDurations(cmd, "x")
-	a.completeDurations(cmd, "y")
+	completeDurations(cmd, "x")
+	completeDurations(cmd, "y")
 	return cmd
 }
 

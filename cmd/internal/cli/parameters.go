@@ -50,7 +50,7 @@ var reservedFlags = strings.Fields(`all-shortest color cover deadlock faults fir
 // name as flags of the command that they name. A model that cannot be loaded is
 // reported later, when the command runs.
 func (a *app) addParameters(root *cobra.Command, args []string) error {
-	completing := len(args) > 0 && strings.HasPrefix(args[0], "__complete")
+	completing := isCompletionRequest(args)
 	if completing {
 		args = args[1:]
 	}

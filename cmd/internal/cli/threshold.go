@@ -8,7 +8,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
 
@@ -56,23 +55,8 @@ func (a *app) thresholdCommand() *cobra.Command {
 	o.document.addFlags(cmd, namesOf(toleranceFormats), "output format; md only without --vary")
 	f.BoolVar(&o.full, "full", false, "show every step of the counterexample with its state changes")
 	o.addBriefFlag(cmd)
-	a.completeDurations(cmd, "vary")
+	completeDurations(cmd, "vary")
 	return cmd
-}
-
-// completeDurations completes a flag with the durations of the protocol.
-func (a *app) completeDurations(cmd *cobra.Command, flag string) {
-	_ = cmd.RegisterFlagCompletionFunc(flag, func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
-		var flags []string
-		if a.target != nil {
-			for _, d := range murphi.Durations(a.target.Peek()) {
-				if !d.Ann.Optional() {
-					flags = append(flags, d.Flag)
-				}
-			}
-		}
-		return flags, cobra.ShellCompDirectiveNoFileComp
-	})
 }
 
 func (a *app) runThreshold(cmd *cobra.Command, o *thresholdOptions, name string) error {

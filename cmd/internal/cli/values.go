@@ -149,8 +149,3 @@ func sizeText(n int64) string {
 	}
 	return fmt.Sprintf("%.1fTiB", f)
 }
-
-// fixedValues completes a flag's value from a list.
-func fixedValues(cmd *cobra.Command, flag string, values ...string) {
-	_ = cmd.RegisterFlagCompletionFunc(flag, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
-}

@@ -1,0 +1,62 @@
+package cli
+
+import (
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// Annotations that say what completes a flag's value.
+const (
+	listedValues   = "lockcheck-values"
+	durationValues = "lockcheck-durations" // the durations of the protocol
+	protocolValues = "lockcheck-protocols" // the listed values, and the library's names
+)
+
+// fixedValues completes a flag's value from a list.
+func fixedValues(cmd *cobra.Command, flag string, values ...string) {
+	_ = cmd.Flags().SetAnnotation(flag, listedValues, values)
+}
+
+// completeDurations completes a flag with the durations of the protocol.
+func completeDurations(cmd *cobra.Command, flag string) {
+	_ = cmd.Flags().SetAnnotation(flag, durationValues, nil)
+}
+
+func isCompletionRequest(args []string) bool {
+	return len(args) > 0 && strings.HasPrefix(args[0], cobra.ShellCompRequestCmd)
+}
+
+// registerCompletions hands the annotated values to cobra. Only a completion request calls it,
+// because cobra keeps each flag in a global map, and with it the command's models and output.
+func (a *app) registerCompletions(cmd *cobra.Command) {
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if values, ok := a.completions(f); ok {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
+		}
+	})
+	for _, sub := range cmd.Commands() {
+		a.registerCompletions(sub)
+	}
+}
+
+func (a *app) completions(f *pflag.Flag) (values []string, ok bool) {
+	if values, ok = f.Annotations[listedValues]; ok {
+		return values, true
+	}
+	if values, ok = f.Annotations[protocolValues]; ok {
+		return append(values, specs.KnownNames()...), true
+	}
+	if _, ok = f.Annotations[durationValues]; ok && a.target != nil {
+		for _, d := range murphi.Durations(a.target.Peek()) {
+			if !d.Ann.Optional() {
+				values = append(values, d.Flag)
+			}
+		}
+	}
+	return values, ok
+}
