@@ -1,0 +1,72 @@
+//go:build ci
+
+package verify
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"runtime"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// The command export cannot write a restated model, so the CLI's comparisons with Rumur miss these.
+func TestRumurAgreesOnOverlays(t *testing.T) {
+	const suffix = "-unbounded.murphi"
+	overlays, err := fs.Glob(specs.Files(), "proof/*"+suffix)
+	if len(overlays) == 0 {
+		t.Fatal("no overlays:", err)
+	}
+	for _, overlay := range overlays {
+		name := strings.TrimSuffix(path.Base(overlay), suffix) + "-fencing"
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			p := proofPlan(t, name, Request{Faults: "reap=1", Properties: []string{"no-stale-write", "fifo", "no-herd"}})
+			if got := proof.Overlay(p.subject()); got != overlay {
+				t.Fatalf("the overlay is %q, want %q", got, overlay)
+			}
+			p.Request.Prove, p.Request.NoSymmetry, p.Request.NoRanks = false, true, true
+			q := planOf(must(proof.WithClients(p.subject(), 2, true)))
+			if err := q.Compile(); err != nil {
+				t.Fatal(err)
+			}
+			ours, err := checker.Check(t.Context(), q.System, q.options(Limits{Workers: 1}))
+			if err != nil || ours.Verdict == checker.Unsafe {
+				t.Fatalf("lockcheck: %+v, error %v", ours, err)
+			}
+			model := murphi.Export(q.Model, murphi.ExportOptions{Properties: q.Properties, WithoutCovers: true})
+			theirs := passRumur(t, strings.ReplaceAll(model, "number of clients", "CLIENTS")) // WithClients hides the constant
+			if want := fmt.Sprintf("\t%d states,", ours.States); !strings.Contains(theirs, want) {
+				t.Errorf("want %q, got\n%s", want, theirs)
+			}
+		})
+	}
+}
+
+// passRumur requires Rumur to find no violation in a model, and returns its output.
+func passRumur(t *testing.T, model string) string {
+	dir := t.TempDir()
+	if err := os.WriteFile(filepath.Join(dir, "m.m"), []byte(model), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	compile := "cc -std=c11 -O1 -w -o m m.c -lpthread -latomic"
+	if runtime.GOARCH == "amd64" {
+		compile += " -mcx16"
+	}
+	cmd := exec.CommandContext(t.Context(), "sh", "-c", "rumur --symmetry-reduction off --deadlock-detection off --threads 1 --colour off -o m.c m.m && "+compile+" && ./m")
+	cmd.Dir = dir
+	out, err := cmd.CombinedOutput()
+	if err != nil {
+		t.Fatalf("Rumur: %v\n%s", err, out)
+	}
+	return string(out)
+}
