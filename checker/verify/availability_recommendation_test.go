@@ -174,7 +174,7 @@ func drawRequest(r *rand.Rand, product string) draw {
 	case "bullmq":
 		d.present = map[string]string{"lockDuration": s(between(5, 120)), "stalledInterval": s(between(1, 60))}
 	default:
-		option := map[string]string{"redisson": "lockWatchdogTimeout", "curator": "sessionTimeoutMs", "kazoo": "session_timeout"}[product]
+		option := map[string]string{"redisson": "lockWatchdogTimeout", "curator": "sessionTimeoutMs", "kazoo": "session_timeout", "redis-py": "lock_timeout"}[product]
 		if option == "" {
 			option = "ttl"
 		}

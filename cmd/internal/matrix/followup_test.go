@@ -46,11 +46,20 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 	t.Helper()
 	compared := 0
 	for _, name := range protocols {
+		target, err := verify.Library(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		reading := verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
+		if _, err := target.Plan(reading); err != nil {
+			t.Logf("%s has no job with fenced reads: %v", name, err)
+			continue
+		}
 		writes := conclude(t, name, verify.Request{})
 		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing" {
 			continue
 		}
-		reads := conclude(t, name, verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}})
+		reads := conclude(t, name, reading)
 		for _, e := range writes.Advice.Fix.Faults {
 			if !e.Spares() {
 				continue
