@@ -119,12 +119,20 @@ func TestInterruptTwice(t *testing.T) {
 	presses <- struct{}{}
 	presses <- struct{}{}
 	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
-	killed := make(chan Exit, 1)
-	env.Kill = func(e Exit) { killed <- e }
-	go Main([]string{"check", "ttl-fencing", "--clients", "6", "--report", "json=" + filepath.Join(dir, "r.json")}, env)
-	if got := <-killed; got != ExitKilled {
-		t.Errorf("killed with %d, want %d", got, ExitKilled)
+	killed := make(chan struct{})
+	env.Kill = func(got Exit) {
+		defer close(killed)
+		if left, err := os.ReadDir(dir); got != ExitKilled || len(left) > 0 || err != nil {
+			t.Errorf("killed with %d, want %d; files left: %v, error %v", got, ExitKilled, left, err)
+		}
 	}
+	// Otherwise the command could finish between the two presses.
+	env.Out = writer(func(p []byte) (int, error) {
+		<-killed
+		return len(p), nil
+	})
+	Main([]string{"check", "ttl-fencing", "--clients", "6", "--report", "json=" + filepath.Join(dir, "r.json")}, env)
+	<-killed
 }
 
 // TestNoGraphviz: pictures say what they need.

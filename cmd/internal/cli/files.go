@@ -9,6 +9,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"sync/atomic"
 )
 
 // pending is a file that is being written: its contents appear under its name
@@ -22,6 +23,8 @@ type pending struct {
 	w    *bufio.Writer
 	raw  bool // not a regular file, such as /dev/stderr: written in place
 	live bool // published: each write is in the file at once
+
+	closed atomic.Bool // a second Ctrl-C calls discard from another goroutine
 }
 
 // create opens a file for writing without touching what it holds now. That it
@@ -118,6 +121,7 @@ func (p *pending) publish() error {
 		return fmt.Errorf("cannot write %s: %w", p.name, reason(err))
 	}
 	p.temp, p.w, p.live = f, bufio.NewWriter(f), true
+	p.closed.Store(false)
 	return nil
 }
 
@@ -138,21 +142,21 @@ func (p *pending) commit() error {
 		p.discard()
 		return fmt.Errorf("cannot write %s: %w", p.name, reason(err))
 	}
-	p.temp = nil
+	p.closed.Store(true)
 	return nil
 }
 
 // discard leaves everything as it was, but for what is published. After commit it
 // does nothing.
 func (p *pending) discard() {
-	if p.temp == nil {
+	if p.closed.Load() {
 		return
 	}
 	p.temp.Close()
 	if !p.raw && !p.live {
 		os.Remove(p.temp.Name())
 	}
-	p.temp = nil
+	p.closed.Store(true)
 }
 
 // writeFile replaces a file's contents, whole or not at all.
