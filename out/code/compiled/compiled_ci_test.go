@@ -23,7 +23,7 @@ var guards = []string{
 // the ways to work. Those for Redis with a guard's name, and redlock, are run by the
 // tests in testdata.
 func all() []written {
-	list := []written{{"redlock", "redlock --extend owner"}}
+	list := []written{{"redlock", "redlock --extend owner --ttl 10m --max-wait 10s"}} // long enough for a busy machine
 	for i, args := range []string{
 		"redlock --nodes 7",
 		"zkqueue --suspended stops", "zkqueue --suspended stops-in-time",

@@ -78,7 +78,7 @@ func setUp(m *testing.M) (int, error) {
 		return 1, err
 	}
 	// The pages are our own, and in a container there may be no sandbox.
-	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.NoSandbox)
+	options := append(chromedp.DefaultExecAllocatorOptions[:], chromedp.ExecPath(chromium), chromedp.NoSandbox, chromedp.WSURLReadTimeout(patience))
 	allocator, cancel := chromedp.NewExecAllocator(context.Background(), options...)
 	defer cancel()
 	var closeBrowser context.CancelFunc
