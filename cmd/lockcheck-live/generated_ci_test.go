@@ -52,6 +52,7 @@ func TestGeneratedClients(t *testing.T) {
 	noError(t, os.WriteFile(file, text, 0o644))
 	// vet needs the packages on disk; out/code/compiled vets them.
 	cmd := exec.Command("go", "test", "-v", "-race", "-vet=off", "-count=1", "-parallel=8", "-overlay", file, "./testdata/clients")
+	cmd.Env = append(os.Environ(), "CGO_ENABLED=1") // for -race
 	output, err := cmd.CombinedOutput()
 	if err != nil {
 		t.Errorf("%v\n%s", err, output)

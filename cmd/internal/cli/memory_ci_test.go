@@ -12,20 +12,6 @@ import (
 	"testing"
 )
 
-// statusFile is the variable that turns the test binary into lockcheck. It names
-// the file that receives the process's final /proc status.
-const statusFile = "LOCKCHECK_TEST_STATUS"
-
-func TestMain(m *testing.M) {
-	if file := os.Getenv(statusFile); file != "" {
-		exit := Main(os.Args[1:], System())
-		status, _ := os.ReadFile("/proc/self/status")
-		_ = os.WriteFile(file, status, 0o600)
-		os.Exit(int(exit))
-	}
-	os.Exit(m.Run())
-}
-
 // TestPeakMemoryFollowsTheLimit: at most 64 MiB lie beyond --memory, for
 // searches that take more than that without a limit.
 func TestPeakMemoryFollowsTheLimit(t *testing.T) {

@@ -1,0 +1,21 @@
+package cli
+
+import (
+	"os"
+	"testing"
+)
+
+// statusFile is the variable that turns the test binary into lockcheck. It names
+// the file that receives the process's final /proc status.
+const statusFile = "LOCKCHECK_TEST_STATUS"
+
+// TestMain has no build tag, or CI would run all everyday tests again under that tag.
+func TestMain(m *testing.M) {
+	if file := os.Getenv(statusFile); file != "" {
+		exit := Main(os.Args[1:], System())
+		status, _ := os.ReadFile("/proc/self/status")
+		_ = os.WriteFile(file, status, 0o600)
+		os.Exit(int(exit))
+	}
+	os.Exit(m.Run())
+}
