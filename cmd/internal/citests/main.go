@@ -1,7 +1,7 @@
 // Citests prints the module's tests that the build tag ci adds or may change, one
 // "PACKAGE TEST" per line, so that CI need not run the other everyday tests twice.
 //
-// It matches declarations by name, so it may print too many tests.
+// It includes tests that call LookPath. It matches declarations by name, so it may print too many.
 package main
 
 import (

@@ -33,3 +33,10 @@ func TestOnlyTestsThatTheTagCannotChangeAreOmitted(t *testing.T) {
 		t.Errorf("-want +got:\n%s", diff)
 	}
 }
+
+func TestAFailedListingIsAnError(t *testing.T) {
+	t.Chdir(t.TempDir()) // no module
+	if err := printTests(&strings.Builder{}); err == nil {
+		t.Error("no error")
+	}
+}
