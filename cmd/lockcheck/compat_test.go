@@ -93,20 +93,27 @@ func TestLaterReleaseFilesOpen(t *testing.T) {
 	effort.Slow(t)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
-	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0"} {
+	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"} {
 		t.Run(release, func(t *testing.T) {
 			t.Chdir("testdata/compat/" + release)
 			for name := range readFiles(t, "*") {
 				args, want, text := "replay "+name, 1, "UNSAFE"
 				switch {
-				case name == "baseline.json":
+				case strings.HasPrefix(name, "go-model"):
+					continue // see TestReleaseGoModelKeepsItsResults
+				case name == "my-cas.murphi":
+					args, want, text = "check --brief "+name, 0, "SAFE"
+				case name == "baseline.json", name == "suite-baseline.json":
 					suite := "suite.yaml"
 					if _, err := os.Stat(suite); err != nil {
 						suite = "lockcheck.yaml"
 					}
 					args, want, text = "compare "+suite+" --baseline "+name, 0, " check"
 				case name == "lockcheck-baseline.json":
-					args, want, text = "compare ttl,ttl-fencing,my-lock.murphi --faults pause,clock-jump,duplicate --baseline "+name, 0, "PASSED"
+					args, want, text = "compare ttl,ttl-fencing,my-lock.murphi --baseline "+name, 0, "PASSED"
+					if release == "0.7.0" {
+						args += " --faults pause,clock-jump,duplicate"
+					}
 				case name == "suite.yaml":
 					args, want, text = "compare "+name, 0, " check"
 				case strings.HasPrefix(name, "my-") && filepath.Ext(name) == ".json":

@@ -6,9 +6,9 @@ import (
 	"strings"
 )
 
-// lastRelease is the version of a build that has no tag or commit information,
-// such as a test binary.
-const lastRelease = "0.7.0"
+// comingRelease is the version of a build without a tag. It is raised right after a release,
+// so that the commit which becomes the next one already prints its own number.
+const comingRelease = "0.9.0"
 
 // stamped is set by the linker when packages are built.
 var stamped string
@@ -20,7 +20,7 @@ func String() string {
 	}
 	info, ok := debug.ReadBuildInfo()
 	if !ok {
-		return lastRelease
+		return comingRelease
 	}
 	return fromBuild(info)
 }
@@ -36,7 +36,7 @@ func fromBuild(info *debug.BuildInfo) string {
 		}
 		return fromModule(m.Version)
 	}
-	return lastRelease
+	return comingRelease
 }
 
 // fromModule converts a module version.
@@ -44,10 +44,10 @@ func fromModule(v string) string {
 	// Go numbers a commit with no tag before it v0.0.0-TIME-COMMIT, which would
 	// look older than the last release.
 	if commit, ok := strings.CutPrefix(v, "v0.0.0-"); ok {
-		return lastRelease + "+" + strings.NewReplacer("-", ".", "+", ".").Replace(commit)
+		return comingRelease + "+" + strings.NewReplacer("-", ".", "+", ".").Replace(commit)
 	}
 	if tag, ok := strings.CutPrefix(v, "v"); ok {
 		return tag
 	}
-	return lastRelease
+	return comingRelease
 }

@@ -11,8 +11,8 @@ func TestFromBuild(t *testing.T) {
 	}
 	for want, info := range map[string]debug.BuildInfo{
 		"1.2.3":     own("v1.2.3"),
-		lastRelease: own("(devel)"),
-		lastRelease + "+20261130200452.80b6470aaaaa.dirty": own("v0.0.0-20261130200452-80b6470aaaaa+dirty"),
+		comingRelease: own("(devel)"),
+		comingRelease + "+20261130200452.80b6470aaaaa.dirty": own("v0.0.0-20261130200452-80b6470aaaaa+dirty"),
 		"7.1.0": {
 			Main: debug.Module{Path: "service", Version: "v9.0.0"},
 			Deps: []*debug.Module{{Path: "lockcheck", Version: "v0.2.0", Replace: &debug.Module{Version: "v7.1.0"}}},

@@ -54,7 +54,7 @@ func TestChangedVerdictsAreAnnounced(t *testing.T) {
 		record(t)
 		return
 	}
-	last, table := readRelease(t, verify.Version)
+	last, table := readRelease(t, lastRelease)
 	for name, stored := range last.Entries {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
@@ -90,7 +90,7 @@ func record(t *testing.T) {
 	}
 	text, err := yaml.Marshal(r)
 	if err == nil {
-		err = os.WriteFile(releaseFile(verify.Version), append([]byte("# Written at a release, never edited: see docs/internals/contributing.md.\n"), text...), 0o644)
+		err = os.WriteFile(releaseFile(lastRelease), append([]byte("# Written at a release, never edited: see docs/internals/contributing.md.\n"), text...), 0o644)
 	}
 	if err != nil {
 		t.Fatal(err)

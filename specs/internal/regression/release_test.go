@@ -17,6 +17,18 @@ import (
 	"lockcheck/specs"
 )
 
+// releases have recorded verdicts. The oldest is first.
+var (
+	releases    = []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"}
+	lastRelease = releases[len(releases)-1]
+)
+
+func TestVersionIsNotThatOfAnEarlierRelease(t *testing.T) {
+	if slices.Contains(releases, verify.Version) {
+		t.Errorf("%s is released; raise comingRelease in checker/internal/version", verify.Version)
+	}
+}
+
 func releaseFile(version string) string { return "testdata/release-" + version + ".yaml" }
 
 // release is what a release does with each entry of its catalogue.
@@ -117,7 +129,7 @@ func defaultsOf(t *testing.T, name string) map[string]string {
 }
 
 func TestChangedDefaultsAreAnnounced(t *testing.T) {
-	last, table := readRelease(t, verify.Version)
+	last, table := readRelease(t, lastRelease)
 	for name, stored := range last.Entries {
 		for _, problem := range table.unannounced(name, "--", stored.Defaults, defaultsOf(t, name)) {
 			t.Error(problem)
@@ -127,7 +139,7 @@ func TestChangedDefaultsAreAnnounced(t *testing.T) {
 
 // This needs no search: other tests hold the specs to the expected rows.
 func TestChangedExpectationsAreAnnounced(t *testing.T) {
-	last, table := readRelease(t, verify.Version)
+	last, table := readRelease(t, lastRelease)
 	protocols, err := specs.Expected()
 	if err != nil {
 		t.Fatal(err)
@@ -152,7 +164,8 @@ func TestChangedExpectationsAreAnnounced(t *testing.T) {
 }
 
 func TestEarlierChangesAreAnnounced(t *testing.T) {
-	for version, next := range map[string]string{"0.2.0": "0.3.0", "0.3.0": "0.4.0", "0.4.0": "0.5.0", "0.5.0": "0.6.0", "0.6.0": "0.7.0"} {
+	for i, next := range releases[1:] {
+		version := releases[i]
 		from, table := readRelease(t, version)
 		to, _ := readRelease(t, next)
 		for name, old := range from.Entries {
