@@ -1,13 +1,29 @@
+# Runs the steps of ".ci/run all" as parallel jobs.
 name: ci
 on:
   push:
   pull_request:
+  schedule:
+    - cron: "17 3 * * 0"
+  workflow_dispatch:
 permissions:
   contents: read
 jobs:
   run:
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 350
+    strategy:
+      fail-fast: false
+      matrix:
+        steps:
+          - tests
+          - tools lint api portability
+          - tools race
+          - tools sweeps
+          - tools live
+          - tools locksim beam cluster
+          - tools browser
+          - tools packages git_install
     steps:
       - uses: actions/checkout@08c6903cd8c0fde910a37f88322edcfb5dd907a8 # v5.0.0
         with:
@@ -19,4 +35,6 @@ jobs:
         with: # .ci/run installs Temporal, SeaweedFS, Consul and Node with it
           micromamba-version: 2.0.2-0
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run all ${{ matrix.steps }}
+        env: # the whole sweeps take hours, so a push samples them
+          TAGS: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'ci' || 'ci,exhaustive' }}
