@@ -37,6 +37,8 @@ type BaselineCheck struct {
 	Cell string `json:"cell,omitempty"`
 	// Holds lists, separated by commas, the properties on which the cell of a table rests.
 	Holds string `json:"holds,omitempty"`
+	// Reaches has a line for each of [Report.ReachedHazards].
+	Reaches string `json:"reaches,omitempty"`
 }
 
 // BaselineCounts are the statistics of a search.
@@ -65,7 +67,7 @@ func BaselineOf(c *Comparison) (*Baseline, error) {
 		if l := k.Report.Result.Limit; l != nil && l.Kind == checker.LimitInterrupt {
 			return nil, fmt.Errorf("check %q was interrupted", k.Name)
 		}
-		b.Checks = append(b.Checks, BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result)})
+		b.Checks = append(b.Checks, BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: k.Report.storedHazards()})
 	}
 	slices.SortFunc(b.Checks, func(x, y BaselineCheck) int { return strings.Compare(x.Name, y.Name) })
 	return b, nil
@@ -183,6 +185,7 @@ func (b *Baseline) CompareCheck(k *Compared, strict bool) {
 			b.Uncompared = append(b.Uncompared, k.Name)
 		}
 		k.Differences = append(k.Differences, diffCounts(stored.Counts, now, strict)...)
+		k.Differences = append(k.Differences, diffHazards(*stored, k.Report)...)
 	case !k.Open():
 		k.Differences = append(k.Differences, Difference{Severity: Error, From: "baseline", Kind: "verdict", Want: stored.Verdict, Got: k.Verdict()})
 	}

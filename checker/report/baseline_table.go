@@ -117,16 +117,21 @@ func (c *MatrixCell) stored(k *Compared) BaselineCheck {
 	}
 	slices.Sort(holds)
 	b.Holds = strings.Join(holds, ",")
+	b.Reaches = k.Report.storedHazards()
 	return b
 }
 
-// since describes the cell, and names the properties of a stored one that are no longer known to hold.
+// since describes the cell, and names the properties of a stored one that are no longer known to hold,
+// or else the hazards that are no longer reached.
 func (c BaselineCheck) since(stored BaselineCheck) string {
 	missing := slices.DeleteFunc(strings.Split(stored.Holds, ","), func(name string) bool {
 		return name == "" || slices.Contains(strings.Split(c.Holds, ","), name)
 	})
 	if len(missing) > 0 && c.Cell == stored.Cell {
 		return c.Cell + " without checking " + phrase.And(missing)
+	}
+	if lost := c.lostHazards(stored); lost != nil && c.Cell == stored.Cell {
+		return c.outcome() + " without reaching the hazard " + phrase.Or(lost)
 	}
 	return c.Cell
 }

@@ -61,6 +61,8 @@ type Report struct {
 	// Vacuous says why a SAFE verdict means little, as a clause: "no two
 	// clients ever compete for the lock". It is empty for a meaningful verdict.
 	Vacuous string
+	// ReachedHazards lists, sorted, the hazards that a SAFE check of a user's model reached.
+	ReachedHazards []string
 	// Caveats are the large assumptions behind the verdict, as full sentences.
 	// Even the brief result shows them.
 	Caveats []string

@@ -65,6 +65,7 @@ func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Repor
 }
 
 func (c check) qualifySafe(ctx context.Context, r *report.Report) {
+	r.ReachedHazards = c.reachedHazards(r.Result)
 	untested := c.qualifyFaults(r)
 	if r.Qualifier.Mark == report.NotApplicable { // there is no race to miss, and no fault to restrict
 		r.CaveatList = c.assumptions()
@@ -73,7 +74,7 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 	}
 	r.Qualifier = r.Qualifier.And(c.restricted())
 	found := c.findPitfalls(ctx, r.Result)
-	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.warnings(found, true), c.conditions())
+	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.warnings(found, true), c.unreachableHazards(r.Result), c.conditions())
 	r.Caveats = r.CaveatList.Texts()
 	// Hazards are about safety, and starvation needs no fault.
 	if r.Vacuous = c.vacuity(r.Result, found.Unwritten != nil); c.Asked.Fair {

@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/pitfall"
+	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
@@ -61,7 +62,11 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 		return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Kind == kind && q.Decision == checker.Violated })
 	}
 	stuck := !safe && violates("liveness") && !violates("run-time") // a step that fails is a dead end too
-	return pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: c.Properties})
+	unviolated := c.Properties
+	if !safe {
+		unviolated = slices.DeleteFunc(slices.Clone(unviolated), probe.Of(c.Model, res).Violates)
+	}
+	return pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: unviolated})
 }
 
 func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatList) {
@@ -69,7 +74,7 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 		const fix = "Allow more time with --timeout."
 		unfinished := report.Labelled(report.CaveatUntested, "the search for common mistakes in the model did not finish. "+fix)
 		unfinished.Fix = fix
-		return report.CaveatList{unfinished}
+		all = append(all, unfinished)
 	}
 	if found.Unwritten != nil {
 		all = append(all, c.unwritten(found.Unwritten))
@@ -119,6 +124,10 @@ func (c check) unwritten(delivery *syntax.Rule) report.Caveat {
 }
 
 func (c check) inert(x pitfall.Inert) report.Caveat {
+	if x.Variable == nil {
+		problem := fmt.Sprintf("the invariant %s (%s) is always true.", x.Property.Title, c.line(x.Property.Start))
+		return aboutRule(report.CaveatVacuous, x.Property, problem, "Make it depend on the state.")
+	}
 	problem := fmt.Sprintf("no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
 	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
 }

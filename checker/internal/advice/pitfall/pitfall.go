@@ -5,7 +5,7 @@
 //   - timers.go: a timer keeps running in a pause, and only a renewal that succeeds restarts it;
 //   - lease.go: a lease expires once nothing keeps it;
 //   - writes.go: a client cannot take back a write that it has sent;
-//   - properties.go: storage accepts some write, and the invariants see every write.
+//   - properties.go, inert.go: storage accepts some write, and the invariants see every write.
 //
 // The tests use roles, the variables that each rule reads and writes (access.go), and a sample
 // of the state graph without its clocks (graph.go), which timing only removes runs from.
@@ -46,7 +46,7 @@ type Findings struct {
 	// States is the number of states examined if that is not all of them, and otherwise 0.
 	// A further state could close a gap.
 	States int
-	// Interrupted says that the context ended first, so that nothing was found.
+	// Interrupted says that the context ended first, so that only Inert is known.
 	Interrupted bool
 }
 
@@ -56,7 +56,7 @@ type Options struct {
 	Stuck bool // it violates a liveness property
 	Timed bool
 	Ranks bool
-	// Properties are those that it checks.
+	// Properties are those that it checks, without the violated ones.
 	Properties []string
 }
 
@@ -72,8 +72,10 @@ func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, 
 	if faulty && (opt.Safe || opt.Timed || opt.Stuck) || opt.Safe && slices.ContainsFunc(m.Rules, c.delivers) {
 		found = c.testSamples(ctx, s, opt, limit)
 	}
+	// A gate may accept a violation of one invariant because another holds, so any verdict needs this.
+	found.Inert = c.inert(opt.Properties)
 	if opt.Safe && !found.Interrupted {
-		found.Inert, found.Unjudged = c.inert(opt.Properties), c.unjudged(opt.Properties)
+		found.Unjudged = c.unjudged(opt.Properties)
 	}
 	return found
 }

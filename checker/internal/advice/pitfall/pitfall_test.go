@@ -213,6 +213,9 @@ func TestOtherPitfalls(t *testing.T) {
 		{"a renewal that is repeated later", "loss", timed, [][]string{renewed, blockedRenewal, {"while phase[c] != idle", "while phase[c] != idle & !lossy[c]"}}, ""},
 
 		{"an invariant about what no rule sets", "none", untimed, [][]string{withData, {"-- more", `invariant "clean" !data;`}}, "inert clean data"},
+		{"an invariant with a false premise", "none", untimed, [][]string{writesData, {"-- more", `invariant "clean" 1 > 2 -> !data;`}}, "constant clean"},
+		{"an invariant with a true premise", "none", untimed, [][]string{writesData, {"-- more", `invariant "clean" true -> !data & true;`}}, ""},
+		{"an invariant that a constant switches off", "none", untimed, [][]string{writesData, {"startstate", "const LAX: true; startstate"}, {"-- more", `invariant "clean" LAX | !data;`}}, ""},
 		{"an invariant about what a rule sets", "none", untimed, [][]string{writesData, {"-- more", `invariant "clean" !data;`}}, ""},
 	} {
 		t.Run(c.name, func(t *testing.T) {
@@ -315,6 +318,10 @@ func describe(found Findings) string {
 		all = append(all, "unjudged "+x.Write.Name)
 	}
 	for _, x := range found.Inert {
+		if x.Variable == nil {
+			all = append(all, "constant "+x.Property.Name)
+			continue
+		}
 		all = append(all, "inert "+x.Property.Name+" "+x.Variable.Name)
 	}
 	return strings.Join(all, "; ")

@@ -1,0 +1,63 @@
+package caveat
+
+import (
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi/syntax"
+)
+
+// userHazards splits the hazards of a user's model by whether a complete search reached them.
+func (c check) userHazards(res *checker.Result) (reached, missed []*syntax.Rule) {
+	if c.Library {
+		return nil, nil
+	}
+	for _, r := range c.Model.Properties {
+		applies, conditional := syntax.ConstValue(r.Ann.When)
+		switchedOff := conditional && applies == 0
+		i := slices.IndexFunc(res.Covers, func(q checker.CoverResult) bool { return q.Name == r.Title })
+		if !r.Ann.Hazard || switchedOff || i < 0 {
+			continue
+		}
+		if res.Covers[i].Reached {
+			reached = append(reached, r)
+		} else {
+			missed = append(missed, r)
+		}
+	}
+	return reached, missed
+}
+
+func (c check) reachedHazards(res *checker.Result) (titles []string) {
+	reached, _ := c.userHazards(res)
+	for _, r := range reached {
+		titles = append(titles, r.Title)
+	}
+	slices.Sort(titles)
+	return titles
+}
+
+// unreachableHazards warns of the user's own hazards that none of the model's faults reaches, as
+// when a paused client's lease never expires. Only an untimed check of all faults can show that:
+// a crash alone, or a pause that is shorter than the lease, is not meant to reach one.
+func (c check) unreachableHazards(res *checker.Result) (all report.CaveatList) {
+	_, disabled := c.Faults()
+	triesEverything := len(disabled) == 0 && !c.Asked.Timed
+	vacuousAnyway := !c.challenged(res) || c.clients() == 1
+	if !triesEverything || vacuousAnyway {
+		return nil
+	}
+
+	_, missed := c.userHazards(res)
+	for _, r := range missed {
+		if c.inLibrary(r.Start) { // those are for all locks, and some locks prevent them
+			continue
+		}
+		problem := fmt.Sprintf("no fault led to the hazard %q (%s).", r.Title, c.line(r.Start))
+		const fix = "Check the rules that should lead to it, or remove the cover if your lock prevents it."
+		all = append(all, aboutRule(report.CaveatUntested, r, problem, fix))
+	}
+	return all
+}
