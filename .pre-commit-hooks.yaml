@@ -6,5 +6,5 @@
   entry: lockcheck compare
   args: [--if-exists, locks.yaml, lockcheck.yaml]
   language: golang
-  files: \.(ya?ml|murphi|m)$
+  always_run: true # a suite reads settings from files of any type, and notices deleted ones
   pass_filenames: false

@@ -2,9 +2,7 @@
 # a commit or tag of it, which is built once. Merge requests show the results as tests.
 lockcheck:
   image: golang:1.26
-  rules: # without them, a merge request pipeline omits the job
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-    - if: $CI_COMMIT_BRANCH || $CI_COMMIT_TAG
+  # If your test job has rules, copy them here, so both run in one pipeline.
   cache: {key: lockcheck-$REF, paths: [.lockcheck], when: always}
   script:
     - |

@@ -63,6 +63,11 @@ func SARIF(w io.Writer, c *report.Comparison) error { return sarif.Write(w, c) }
 // Annotations writes up to ten findings as workflow commands of GitHub Actions.
 func Annotations(w io.Writer, c *report.Comparison) error { return github.Annotations(w, c) }
 
+// ErrorAnnotation writes an error in an input file as a workflow command of GitHub Actions.
+func ErrorAnnotation(w io.Writer, at report.Place, message string) error {
+	return github.Error(w, at, message)
+}
+
 // MatrixText writes a matrix for a terminal.
 func MatrixText(w io.Writer, m *report.Matrix, opt TextOptions) error {
 	if err := text.TableGate(w, m, opt); err != nil {

@@ -18,10 +18,10 @@ inputs:
     default: ""
 outputs:
   sarif:
-    description: The file with the results as SARIF, for an upload to code scanning
+    description: The file with the results as SARIF, for an upload to code scanning; empty if no check ran
     value: ${{ steps.compare.outputs.sarif }}
   junit:
-    description: The file with the results as JUnit XML
+    description: The file with the results as JUnit XML; empty if no check ran
     value: ${{ steps.compare.outputs.junit }}
 runs:
   using: composite
@@ -63,7 +63,11 @@ runs:
           exit 2
         fi
         reports=$(mktemp -d "$RUNNER_TEMP/lockcheck.XXXXXX") # a job may run several suites
-        echo "sarif=$reports/lockcheck.sarif" >> "$GITHUB_OUTPUT"
-        echo "junit=$reports/lockcheck.xml" >> "$GITHUB_OUTPUT"
         read -r -d '' -a args <<< "$ARGS" || true # read returns 1 at the end of input
-        "$RUNNER_TEMP/lockcheck" compare "${args[@]}" --report "sarif=$reports/lockcheck.sarif" --report "junit=$reports/lockcheck.xml" -- "${PROTOCOLS//, /,}$SUITE"
+        status=0
+        "$RUNNER_TEMP/lockcheck" compare "${args[@]}" --report "sarif=$reports/lockcheck.sarif" --report "junit=$reports/lockcheck.xml" -- "${PROTOCOLS//, /,}$SUITE" || status=$?
+        if [ -f "$reports/lockcheck.sarif" ]; then # an invalid model or suite has no reports
+          echo "sarif=$reports/lockcheck.sarif" >> "$GITHUB_OUTPUT"
+          echo "junit=$reports/lockcheck.xml" >> "$GITHUB_OUTPUT"
+        fi
+        exit "$status"

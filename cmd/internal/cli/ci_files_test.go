@@ -84,8 +84,9 @@ func TestFilesForCI(t *testing.T) {
 // The hook passes in a repository without a suite, and runs the suite of init.
 func TestPreCommitHook(t *testing.T) {
 	var hooks []struct {
-		Entry string
-		Args  []string
+		Entry  string
+		Args   []string
+		Always bool `yaml:"always_run"`
 	}
 	text, err := os.ReadFile("../../../.pre-commit-hooks.yaml")
 	if err == nil {
@@ -93,6 +94,9 @@ func TestPreCommitHook(t *testing.T) {
 	}
 	if err != nil {
 		t.Fatal(err)
+	}
+	if !hooks[0].Always {
+		t.Error("the hook skips some commits, although a suite can read any file")
 	}
 	hook := append(strings.Fields(hooks[0].Entry)[1:], hooks[0].Args...)
 	t.Chdir(t.TempDir())

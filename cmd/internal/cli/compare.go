@@ -24,6 +24,7 @@ import (
 // compareOptions are the flags of compare.
 type compareOptions struct {
 	matrix matrix.Request
+	table  *report.Matrix // the result, for init
 
 	baseline string
 	update   bool
@@ -74,7 +75,11 @@ func (a *app) compareCommand() *cobra.Command {
 		ValidArgsFunction: func(*cobra.Command, []string, string) ([]string, cobra.ShellCompDirective) {
 			return specs.KnownNames(), cobra.ShellCompDirectiveDefault
 		},
-		RunE: func(cmd *cobra.Command, args []string) error { return a.runCompare(cmd, o, args) },
+		RunE: func(cmd *cobra.Command, args []string) error {
+			err := a.runCompare(cmd, o, args)
+			a.annotateError(err)
+			return err
+		},
 	}
 	f := cmd.Flags()
 	bindSettings(cmd, request.Table, &o.matrix.Request)

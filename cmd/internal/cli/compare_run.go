@@ -195,6 +195,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 		t.Stopped = "the time was up (" + o.timeout.String() + ")"
 	}
 	a.exit = ofComparison(c)
+	o.table = &t.Matrix
 	result := compared{c, &t.Matrix}
 	if err := errors.Join(a.writeBaseline(o, files, result), a.writeCompared(o, files, result)); err != nil {
 		return err
@@ -264,6 +265,7 @@ func (a *app) suiteError(err error) error {
 		return err
 	}
 	a.exit = ExitUsage
+	a.annotateError(err)
 	_, err = fmt.Fprintln(a.env.Err, out.Harmless(err.Error()))
 	return err
 }

@@ -10,6 +10,9 @@ import (
 	"sync"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
+	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
 
@@ -66,10 +69,43 @@ func (g *commandGuard) Write(p []byte) (int, error) {
 // annotate writes lockcheck's own workflow commands, which escape the names in
 // them and so need no commandGuard.
 func annotate(w io.Writer, c *report.Comparison) error {
+	return out.Annotations(unguarded(w), c)
+}
+
+func unguarded(w io.Writer) io.Writer {
 	if g, ok := w.(*commandGuard); ok {
-		w = g.w
+		return g.w
 	}
-	return out.Annotations(w, c)
+	return w
+}
+
+// annotateError marks the lines of an invalid model or suite when running in GitHub Actions.
+// It uses standard error, which the runner reads too, because a program may parse the output.
+func (a *app) annotateError(err error) {
+	inRepository := a.repositoryPath("")
+	if inRepository == nil {
+		return
+	}
+	mark := func(at report.Place, message string) {
+		if at.File != "" {
+			at.File = inRepository(at.File)
+		}
+		_ = out.ErrorAnnotation(unguarded(a.env.Err), at, message) // there is nowhere to report a failure
+	}
+
+	if model, ok := errors.AsType[*verify.ModelError](err); ok {
+		for _, d := range model.Diagnostics {
+			if start := d.Span.Start; d.Severity == murphi.Error {
+				mark(report.Place{File: start.File, Line: start.Line, Column: start.Col}, d.Message)
+			}
+		}
+	}
+	// After an error in a deployed file the checks run, and their annotations include it.
+	if list, ok := errors.AsType[suite.ErrorList](err); ok && !list.InConfig() {
+		for _, e := range list {
+			mark(e.At, e.Text)
+		}
+	}
 }
 
 // repositoryPath returns the function that makes a path relative to the checkout that holds the

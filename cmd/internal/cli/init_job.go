@@ -43,9 +43,7 @@ For GitLab, add this to .gitlab-ci.yml.{replace}
 
 lockcheck:
   image: golang:1.26
-  rules: # without them, a merge request pipeline omits the job
-    - if: $CI_PIPELINE_SOURCE == "merge_request_event"
-    - if: $CI_COMMIT_BRANCH || $CI_COMMIT_TAG
+  # If your test job has rules, copy them here, so both run in one pipeline.
 {run}
   artifacts:
     when: always

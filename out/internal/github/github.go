@@ -50,6 +50,12 @@ func Annotations(w io.Writer, c *report.Comparison) error {
 	return err
 }
 
+// Error writes an error that stopped the run before any check.
+func Error(w io.Writer, at report.Place, message string) error {
+	_, err := io.WriteString(w, command("error", at, "lockcheck", message))
+	return err
+}
+
 // message gives each edit of the deployed settings a line of its own.
 func message(c *report.Comparison, f finding.Finding) string {
 	cause := f.Cause(c.RepositoryPath)
