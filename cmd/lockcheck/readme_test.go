@@ -67,22 +67,6 @@ func TestReadmeSQLIsTheRecipes(t *testing.T) {
 	}
 }
 
-// Users copy the gate, so it must pass on the model that init writes, and fail without fencing.
-func TestReadmeGatesAnOwnModel(t *testing.T) {
-	gate := regexp.MustCompile(`(?m)^lockcheck (init --model \S+).*\nlockcheck (compare .* --expect safe)$`).FindStringSubmatch(manual(t)[*manualRoot+"/README.md"])
-	if gate == nil {
-		t.Fatal("the README has no gate")
-	}
-	t.Setenv("XDG_CACHE_HOME", t.TempDir())
-	t.Chdir(t.TempDir())
-	runProgram(t, gate[1])
-	for want, args := range []string{gate[2], strings.Replace(gate[2], " zkqueue --fencing", "", 1)} {
-		if _, status := runProgram(t, args); status != want {
-			t.Errorf("%s: exit status %d, want %d", args, status, want)
-		}
-	}
-}
-
 func TestReadmeQuotesTheTextbookModel(t *testing.T) {
 	source, err := os.ReadFile("../../specs/textbook/ttl.murphi")
 	noError(t, err)

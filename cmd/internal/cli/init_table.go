@@ -13,7 +13,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
 )
@@ -79,8 +81,29 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	if a.exit != ExitOK {
 		text, a.exit = fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(file)), ExitOK
 	}
-	_, err = io.WriteString(a.env.Out, out.Harmless(text+" Run it with:\nlockcheck "+job.command()+"\n"+job.text()))
+	text += " Run it with:\nlockcheck " + job.command() + "\n"
+	if o.expect == "" && compare.table != nil {
+		text += acceptedDataLoss(compare.table)
+	}
+	_, err = io.WriteString(a.env.Out, out.Harmless(text+job.text()))
 	return err
+}
+
+// acceptedDataLoss warns of each user's model that already loses data. Such a cell cannot
+// get worse, so the baseline still passes if someone deletes a token check that was switched off.
+func acceptedDataLoss(table *report.Matrix) (warnings string) {
+	for _, row := range table.Rows {
+		for _, cell := range row.Cells {
+			if !words.LosesData(cell.Property) || cell.Check.Report.Library {
+				continue
+			}
+			warnings += "\nWarning: " + phrase.Quote(row.Name()) + " already loses data, and this gate accepts that.\n" +
+				"To protect the data, run init again with a repair and --force. To find one:\n" +
+				"lockcheck check " + cell.Command + "\n"
+			break
+		}
+	}
+	return warnings
 }
 
 // tableFlags returns the flags that init was given, as arguments of compare.

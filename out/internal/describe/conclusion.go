@@ -290,6 +290,9 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 	if job := row.Reading; job != nil && job.Outcome == report.Breaks && job.Flags == "" {
 		return "is safe only for a job that writes without reading; one that reads first can lose an update.", 3
 	}
+	if few := fewFaults(row); few != "" {
+		return promise(row, 1) + " under " + few + scopeOf(row, conditions(row)) + ".", rankGood
+	}
 	faults := "no fault here"
 	if row.Cell("all").Qualifier.Mark == report.Partial {
 		faults = "no modelled fault"

@@ -35,7 +35,8 @@ func bestLocks(all []summary) string {
 	first, only, faults := all[0].row, true, "every fault here"
 	job := first
 	for _, s := range all {
-		if s.rank != rankGood || promise(s.row, 1) != promise(first, 1) {
+		sameClaim := promise(s.row, 1) == promise(first, 1) && fewFaults(s.row) == fewFaults(first)
+		if s.rank != rankGood || !sameClaim {
 			only = only && slices.ContainsFunc(s.row.Cells, breaks)
 			continue
 		}
@@ -50,11 +51,33 @@ func bestLocks(all []summary) string {
 			faults = "every modelled fault"
 		}
 	}
-	text := someNames(names) + " " + promise(first, len(names)) + " under " + faults
-	if only && len(names) < len(all) {
+	text := someNames(names) + " " + promise(first, len(names)) + " under " + cmp.Or(fewFaults(first), faults)
+	if only && fewFaults(first) == "" && len(names) < len(all) {
 		text = "Only " + text
 	}
 	return text + scopeOf(job, needs) + "."
+}
+
+// fewFaults names the faults of a model that has so few that "every fault" would mislead.
+// It returns "" for any other model.
+func fewFaults(row *report.MatrixRow) string {
+	hasEveryRow := row.Cell("all").Qualifier.Mark != report.Partial
+	if row.Backend != "" && hasEveryRow { // a library lock that "every fault here" describes
+		return ""
+	}
+
+	const few = 3
+	var kinds []string
+	for _, c := range row.Cells {
+		isSingleFault := c.Faults != "none" && c.Faults != "all"
+		if isSingleFault && c.Qualifier.Mark != report.NotApplicable {
+			kinds = append(kinds, c.Faults)
+		}
+	}
+	if len(kinds) == 0 || len(kinds) > few {
+		return ""
+	}
+	return faultList(row, kinds) + " (no other fault is modelled)"
 }
 
 // promise says what n protocols like that of a row do if their most severe property holds.

@@ -67,7 +67,7 @@
     - ["if holds(c) then undefine holder; end; reset(c);", "undefine holder; reset(c);"]
   checks:
     - {flags: --faults none, violates: no-stale-write}
-    - {flags: --fencing}
+    - {flags: --fencing, violates: grant-exclusion}
 
 - name: acquire with SELECT and then UPDATE
   why: Two clients can both see a free row, without any fault.
@@ -81,7 +81,7 @@
         rule "Work"
   checks:
     - {flags: --faults none, violates: no-stale-write}
-    - {flags: --fencing}
+    - {flags: --fencing, violates: grant-exclusion}
 
 - name: storage checks the token and then writes
   why: The newer holder can write between the two statements.
@@ -171,7 +171,7 @@
         rule "Work"
   checks:
     - {flags: --faults none, violates: no-stale-write}
-    - {flags: --fencing}
+    - {flags: --fencing, violates: grant-exclusion}
 
 - name: acquire a lost row again, and keep the old turn
   why: The turn of the first acquisition would make the new holder look older than the last one.

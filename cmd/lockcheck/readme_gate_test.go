@@ -1,0 +1,57 @@
+package main
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+)
+
+// Users copy the README's two gates, so one of them must fail for each way to weaken the starter.
+func TestReadmeGatesAnOwnModel(t *testing.T) {
+	section := regexp.MustCompile(`(?m)^lockcheck (init --model (\S+)).*\nlockcheck (compare .*)\nlockcheck (init .*)$`)
+	commands := section.FindStringSubmatch(manual(t)[*manualRoot+"/README.md"])
+	if commands == nil {
+		t.Fatal("the README has no gate")
+	}
+	writeModel, model, expectGate, writeBaseline := commands[1], commands[2], commands[3], commands[4]
+
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	t.Chdir(t.TempDir())
+	runProgram(t, writeModel)
+	starter := string(fileContents(t, model))
+	printed, _ := runProgram(t, writeBaseline)
+	baselineGate := regexp.MustCompile(`(?m)^lockcheck (compare .* --baseline .*)$`).FindStringSubmatch(printed)
+	if baselineGate == nil || strings.Contains(printed, "Warning") {
+		t.Fatalf("want a gate without a warning:\n%s", printed)
+	}
+
+	unfenced := func(more ...string) []string { return append(more, "sent[c].token >= newest", "true") }
+	for _, c := range []struct {
+		name             string
+		replace          []string
+		expect, baseline int // exit statuses
+	}{
+		{"unchanged", nil, 0, 0},
+		{"no token check", unfenced(), 1, 1},
+		{"the invariant is true", unfenced(`" !stale`, `" true`), 3, 1},
+		{"stale is only reset", unfenced("stale := true", "stale := false"), 3, 1},
+		{"stale is set in dead code", unfenced("if its_turn <", "if false & its_turn <"), 3, 1},
+		{"the invariant is replaced", unfenced(`"no-stale-write" !stale`, `"other" newest <= version`), 3, 1},
+		{"a paused lease never expires", unfenced("(paused[c] | ", "("), 0, 1},
+		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
+		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
+		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 3, 1},
+		{"the token never rises", []string{"version := version + 1; ", "", " & version < TOP", ""}, 1, 1},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			noError(t, os.WriteFile(model, []byte(strings.NewReplacer(c.replace...).Replace(starter)), 0o644))
+			for gate, want := range map[string]int{expectGate: c.expect, baselineGate[1]: c.baseline} {
+				if output, status := runProgram(t, gate); status != want {
+					t.Errorf("%s: exit status %d, want %d:\n%s", gate, status, want, output)
+				}
+			}
+		})
+	}
+}
