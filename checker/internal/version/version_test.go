@@ -10,7 +10,7 @@ func TestFromBuild(t *testing.T) {
 		return debug.BuildInfo{Main: debug.Module{Path: "lockcheck", Version: v}}
 	}
 	for want, info := range map[string]debug.BuildInfo{
-		"1.2.3":     own("v1.2.3"),
+		"1.2.3":       own("v1.2.3"),
 		comingRelease: own("(devel)"),
 		comingRelease + "+20261130200452.80b6470aaaaa.dirty": own("v0.0.0-20261130200452-80b6470aaaaa+dirty"),
 		"7.1.0": {
