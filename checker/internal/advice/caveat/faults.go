@@ -96,7 +96,7 @@ func Concerns(m *murphi.Model, text string) (kinds []string) {
 
 // vacuity says why a SAFE result means little, or returns "". That is so if storage accepts
 // no write, if there is one client, or if the search reached none of the model's hazards. It is not
-// expected to reach one with all faults off, or if the protocol itself prevents them.
+// expected to reach one under --faults none, or if the protocol itself prevents them.
 func (c check) vacuity(res *checker.Result, unwritten bool) string {
 	accepting := roles.Rules(c.Model, "accept")
 	taken := func(r *syntax.Rule) bool {
@@ -106,7 +106,7 @@ func (c check) vacuity(res *checker.Result, unwritten bool) string {
 		return report.NoWrite
 	} else if c.clients() == 1 {
 		return report.OneClient
-	} else if _, off := c.Faults(); len(c.Settings.Faults) == 0 && len(off) > 0 {
+	} else if c.wantsNoFault() {
 		return ""
 	}
 	var missed []string
@@ -123,6 +123,14 @@ func (c check) vacuity(res *checker.Result, unwritten bool) string {
 		return ""
 	}
 	return "the search never reached " + phrase.Or(missed)
+}
+
+// wantsNoFault reports whether the request leaves out every fault on purpose. One that lists a
+// fault with a budget of 0, as a script may, still looks like a test of that fault.
+func (c check) wantsNoFault() bool {
+	asked, _ := murphi.ParseFaultsFor(c.Model, c.Asked.Faults) // fails only if empty
+	_, off := c.Faults()
+	return len(c.Settings.Faults) == 0 && len(off) > 0 && len(asked.List) == 0
 }
 
 // missedCovers names the user's own covers that the search never reached. Those of the
