@@ -48,7 +48,22 @@ type Result struct {
 	Proof       *Proof // set if the check was for any number of clients
 	// Sliced says that the counts are those of a slice: see [Options.SliceAfter].
 	Sliced bool
+	// Durations says what is known of the durations that an untimed search ignores. The engine
+	// leaves it at zero.
+	Durations DurationStatus `json:",omitempty"`
 }
+
+// DurationStatus says whether the properties that hold in an untimed result hold with its durations.
+type DurationStatus uint8
+
+// The statuses.
+const (
+	DurationsIgnored   DurationStatus = iota // the result claims nothing about them
+	DurationsCovered                         // the properties hold for all durations
+	DurationsChecked                         // they hold in a timed search too
+	DurationsUntested                        // the quick check of a model's default durations gave up
+	DurationsUndecided                       // the timed search ended early, so the properties are undecided
+)
 
 // Limit is the reason of an incomplete search.
 type Limit struct {
@@ -86,6 +101,9 @@ type PropertyResult struct {
 	// CausedBy is a flag without which the property holds. Package verify sets it
 	// on at most one of several violations.
 	CausedBy string
+	// FoundWith is the fault under which alone package verify found the trace, after the search of
+	// all faults had stopped. Other faults may then allow a shorter one.
+	FoundWith string `json:",omitempty"`
 }
 
 // Shortest counts the shortest concrete runs that violate a property. A run is

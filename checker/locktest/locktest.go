@@ -87,7 +87,9 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 
 func requireVerdict(t testing.TB, want checker.Verdict, name string, r *report.Report, opt out.TextOptions) *report.Report {
 	t.Helper()
-	if got := r.Result.Verdict; got != want {
+	// A test may check one client on purpose, so what the result leaves untested is only logged.
+	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}}, nil)
+	if got := r.Result.Verdict; j.Differences != nil || got == checker.Incomplete {
 		var text strings.Builder
 		if err := out.Text(&text, r, opt); err != nil {
 			t.Log("cannot print the result:", err)

@@ -2,6 +2,7 @@ package report
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -91,7 +92,7 @@ func countsOf(res *checker.Result) *BaselineCounts {
 func tracesOf(res *checker.Result) map[string]int {
 	steps := map[string]int{}
 	for _, p := range res.Properties {
-		if p.Decision == checker.Violated {
+		if p.Decision == checker.Violated && p.FoundWith == "" { // the counts are those of one search
 			steps[p.Name] = p.Depth
 		}
 	}
@@ -170,24 +171,54 @@ func (b *Baseline) CompareCheck(k *Compared, strict bool) {
 			b.byName[b.Checks[i].Name] = &b.Checks[i]
 		}
 	}
-	switch stored := b.byName[k.Name]; {
-	case stored == nil:
-		k.Differences = append(k.Differences, Difference{Severity: Warning, From: "baseline", Kind: "missing"})
-	case stored.Verdict == k.Verdict():
-		now := countsOf(k.Report.Result)
-		if now == nil && stored.Counts != nil { // the counts are unknown, but a new violation is certain
-			now = new(*stored.Counts)
-			now.Traces = tracesOf(k.Report.Result)
-			maps.Copy(now.Traces, stored.Counts.Traces)
-		}
-		if k.Report.Result.Sliced && mayBeWhole(stored.Counts, now, k.Report.Result.Limit != nil) {
-			now.States, now.Transitions, now.Depth = stored.Counts.States, stored.Counts.Transitions, stored.Counts.Depth
-			b.Uncompared = append(b.Uncompared, k.Name)
-		}
-		k.Differences = append(k.Differences, diffCounts(stored.Counts, now, strict)...)
-		k.Differences = append(k.Differences, diffHazards(*stored, k.Report)...)
-	case !k.Open():
-		k.Differences = append(k.Differences, Difference{Severity: Error, From: "baseline", Kind: "verdict", Want: stored.Verdict, Got: k.Verdict()})
+	stored := &Stored{Strict: strict}
+	if check := b.byName[k.Name]; check != nil {
+		stored.Check = *check
+	}
+
+	j := Judge(k, stored)
+	k.Differences = append(k.Differences, j.Changes...)
+	k.Untested = cmp.Or(k.Untested, j.Untested)
+	if j.Uncompared {
+		b.Uncompared = append(b.Uncompared, k.Name)
+	}
+}
+
+// compareCheck is the part of [Judge] for the baseline of a suite.
+func (s *Stored) compareCheck(k *Compared, j *Judgement) {
+	switch {
+	case s.Check.Name == "":
+		j.Changes = []Difference{{Severity: Warning, From: "baseline", Kind: "missing"}}
+	case k.Report != nil && s.Check.Verdict == k.Verdict():
+		s.compareCounts(k.Report.Result, j)
+		j.Changes = append(j.Changes, diffHazards(s.Check, k.Report)...)
+	case !j.Open():
+		j.Changes = []Difference{{Severity: Error, From: "baseline", Kind: "verdict", Want: s.Check.Verdict, Got: k.Verdict()}}
+	}
+}
+
+func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
+	was, now := s.Check.Counts, countsOf(res)
+	if was == nil {
+		return
+	}
+
+	if now == nil { // the counts are unknown, but a new violation is certain
+		now = new(*was)
+		now.Traces = tracesOf(res)
+		maps.Copy(now.Traces, was.Traces)
+	}
+	if res.Sliced && mayBeWhole(was, now, res.Limit != nil) {
+		now.States, now.Transitions, now.Depth = was.States, was.Transitions, was.Depth
+		j.Uncompared = true
+	}
+	j.Changes = diffCounts(was, now, s.Strict)
+
+	// The stored search went further, and the rest of this one might have found a new violation.
+	endedEarly := !Reproducible(res) || res.Durations == checker.DurationsUndecided
+	if endedEarly && res.Verdict == checker.Unsafe && hasDecision(res, checker.Undecided) {
+		j.Unfinished = true
+		j.Untested = cmp.Or(j.Untested, "it may violate more than the baseline records: "+LimitText(res.Limit))
 	}
 }
 

@@ -149,7 +149,10 @@ func eachCell(m *Matrix, c *Comparison, visit func(*MatrixCell, *Compared)) {
 
 // BaselineOfTable returns the baseline of a table and its checks. Every search must have finished.
 func BaselineOfTable(m *Matrix, c *Comparison) (*Baseline, error) {
-	unfinished := func(k Compared) bool { return k.Open() && k.Verdict() != checker.Safe.String() }
+	unfinished := func(k Compared) bool {
+		marked := k.Verdict() == checker.Safe.String() // the cell records what a SAFE leaves untested
+		return Judge(&k, nil).Unfinished || k.Open() && !marked
+	}
 	if i := slices.IndexFunc(c.Checks, unfinished); i >= 0 {
 		return nil, fmt.Errorf("the cell %q was not decided", c.Checks[i].Name)
 	}
@@ -169,20 +172,13 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 	before, hasSlowWork := b.cellsFor(today), b.HasSlowWork()
 	gone := maps.Clone(before)
 	eachCell(m, c, func(cell *MatrixCell, k *Compared) {
-		now := cell.stored(k)
-		was := before[now.id()]
-		delete(gone, now.id())
-		if k.Report == nil || cell.Faults == SlowWork && !hasSlowWork || was.storesLesserHarm(k.Report) {
+		id := cell.stored(k).id()
+		delete(gone, id)
+		if cell.Faults == SlowWork && !hasSlowWork {
 			return
 		}
-		// An UNSAFE whose harm is undecided still differs from a SAFE. With one client, any cell may look SAFE.
-		known := !k.Open() || cell.Verdict == "unsafe" && was.Verdict != "unsafe" || cell.Verdict == "safe" && k.Report.Clients != 1
-		if !strings.HasSuffix(now.Cell, "vacuous)") { // older releases also gave that mark to sound cells
-			was.Cell = dropVacuous.Replace(was.Cell)
-		}
-		if known && now.since(was) != was.Cell {
-			k.Differences = append(k.Differences, changedCell(cell.Property, before[now.id()].Cell, now.since(was)))
-		}
+		j := Judge(k, &Stored{Check: before[id], Cell: cell})
+		k.Differences = append(k.Differences, j.Changes...)
 	})
 	for _, was := range sortedByName(gone) {
 		c.Checks = append(c.Checks, Compared{
@@ -190,6 +186,30 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 			Differences: []Difference{changedCell("", was.Cell, noCell)},
 		})
 	}
+}
+
+// changesOfCell is the part of [Judge] for the baseline of a table.
+func (s *Stored) changesOfCell(k *Compared, j Judgement) []Difference {
+	was, now := s.Check, s.Cell.stored(k)
+	if k.Report == nil || was.storesLesserHarm(k.Report) {
+		return nil
+	}
+
+	// An UNSAFE whose harm is undecided still differs from a SAFE. So does a SAFE that has stopped
+	// testing anything, but with one client any cell may look SAFE.
+	newlyUnsafe := now.Verdict == "unsafe" && was.Verdict != "unsafe"
+	decidedSafe := now.Verdict == "safe" && !j.Unfinished && k.Report.Clients != 1
+	if j.Open() && !newlyUnsafe && !decidedSafe {
+		return nil
+	}
+
+	if !strings.HasSuffix(now.Cell, "vacuous)") { // older releases also gave that mark to sound cells
+		was.Cell = dropVacuous.Replace(was.Cell)
+	}
+	if now.since(was) == was.Cell {
+		return nil
+	}
+	return []Difference{changedCell(s.Cell.Property, s.Check.Cell, now.since(was))}
 }
 
 // dropVacuous removes that mark from a stored cell.

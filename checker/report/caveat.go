@@ -19,6 +19,8 @@ type Caveat struct {
 	Advice string `json:"-"`
 	// Problem is the part of Text before Advice.
 	Problem string `json:"-"`
+	// Unfinished says that the search for caveats ended early, so that some may be missing.
+	Unfinished bool `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name
@@ -110,6 +112,19 @@ func (l CaveatList) Of(kinds ...CaveatKind) CaveatList {
 	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !slices.Contains(kinds, c.Kind) })
 }
 
+// Rejected returns the caveats that --fail-on does not accept. An unfinished search for caveats
+// may have missed one of any kind.
+func (l CaveatList) Rejected(failOn []CaveatKind) CaveatList {
+	if len(failOn) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !c.Unfinished && !slices.Contains(failOn, c.Kind) })
+}
+
+func (l CaveatList) unfinished() bool {
+	return slices.ContainsFunc(l, func(c Caveat) bool { return c.Unfinished })
+}
+
 // Warnings returns the caveats about likely mistakes in a user's model. Every format shows
 // these, whatever the verdict.
 func (l CaveatList) Warnings() CaveatList {
@@ -119,7 +134,7 @@ func (l CaveatList) Warnings() CaveatList {
 // HidesRuns reports whether a warning says that a user's model may miss a violation. A SAFE
 // then supports no claim beyond what was asked.
 func (l CaveatList) HidesRuns() bool {
-	return slices.ContainsFunc(l.Of(CaveatUntested, CaveatVacuous), func(c Caveat) bool { return c.Step != "" })
+	return slices.ContainsFunc(l.Of(CaveatUntested, CaveatVacuous), func(c Caveat) bool { return c.Step != "" || c.Unfinished })
 }
 
 // Texts returns the text of each caveat.

@@ -49,7 +49,9 @@ type Compared struct {
 
 	// Uncovered says which part of the request the result does not cover, or is empty.
 	Uncovered string
-	// Untested says why the result cannot show what is expected, or is empty.
+	// Pending says what a further search that the gate needs has left undecided, or is empty.
+	Pending string
+	// Untested says why the result cannot show what is expected, or is empty. It comes from [Judge].
 	Untested string
 
 	// Diagnosis traces a failure to the settings in config files. It may be nil.
@@ -180,48 +182,19 @@ func (c *Compared) Rejected() CaveatList {
 	if c.Verdict() != checker.Safe.String() {
 		return nil
 	}
-	return c.Caveats.Of(c.FailOn...)
+	return c.Caveats.Rejected(c.FailOn)
 }
 
 // Open reports whether the check left undecided something that the suite expects
 // it to decide.
-func (c *Compared) Open() bool {
-	if c.Report == nil || c.Untested != "" || c.Report.Result.Verdict == checker.Incomplete && c.Wanted.Verdict != c.Verdict() || len(c.Rejected()) > 0 {
-		return true
-	}
-	return slices.ContainsFunc(c.Wanted.Properties, func(w WantedProperty) bool { return c.decision(w.Name) == checker.Undecided })
-}
+func (c *Compared) Open() bool { return c.Untested != "" || Judge(c, nil).Open() }
 
-// Judge records how the result differs from the expectations of a suite or a table, or else why
-// it cannot pass them. What is undecided does not differ; see [Compared.Open].
+// Judge records what the function [Judge] says of the check's expectations.
 func (c *Compared) Judge() {
-	if c.Report == nil {
-		return
-	}
-	if c.Wanted.NoDataLoss {
-		c.wantNoDataLoss()
-	}
-	before := len(c.Differences)
-	if w := c.Wanted.Verdict; w != "" && w != c.Verdict() && c.Report.Result.Verdict != checker.Incomplete {
-		c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "verdict", Want: w, Got: c.Verdict()})
-	}
-	for _, w := range c.Wanted.Properties {
-		if got := c.decision(w.Name); got != checker.Undecided && got.String() != w.Decision {
-			c.Differences = append(c.Differences, Difference{Severity: Error, From: "suite", Kind: "property", Name: w.Name, Want: w.Decision, Got: got.String()})
-		}
-	}
-	if len(c.Differences) == before {
-		c.Untested = cmp.Or(c.Untested, c.whyNoPass())
-	}
-}
-
-func (c *Compared) decision(property string) checker.Decision {
-	for _, p := range c.Report.Result.Properties {
-		if p.Name == property {
-			return p.Decision
-		}
-	}
-	return checker.Undecided
+	j := Judge(c, nil)
+	c.Wanted.Properties = j.Properties
+	c.Differences = append(c.Differences, j.Differences...)
+	c.Untested = cmp.Or(c.Untested, j.Untested)
 }
 
 // Tally counts the checks of a comparison by outcome.

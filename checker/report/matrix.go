@@ -64,7 +64,7 @@ type MatrixCell struct {
 	Verdict  string // "safe", "unsafe" or "incomplete"; empty if not checked
 	Steps    int    // length of the shortest counterexample of Property
 	Property string // Harm, or else the violation that "lockcheck check" shows
-	Why      string // the reason for "incomplete", or that Steps and Command are those of fewer faults
+	Why      string // what is undecided and why, or that Steps and Command are those of fewer faults
 	Command  string // the arguments of "lockcheck check" that repeat the check
 
 	Qualifier Qualifier        // of a "safe"

@@ -35,7 +35,7 @@ type Report struct {
 	Clients int
 	// IdleFaults are the kinds that a SAFE says nothing about, because they never occurred.
 	IdleFaults []string
-	// DurationsUndecided says that what holds in an untimed check may not hold with the requested durations.
+	// DurationsUndecided says that the check with the durations ended early. It is derived from Result.
 	DurationsUndecided bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.
 	IgnoredTimers bool

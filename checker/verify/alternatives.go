@@ -20,7 +20,7 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 	}
 	req, name := p.asked, cmp.Or(p.Target.Argument, p.Target.Name)
 	req.Limits = Limits{}
-	plain := !p.Request.Timed && !req.Fair && !req.HasRequirements()
+	plain := !p.Request.Timed && !req.Fair && !req.HasRequirements() && res.Durations != checker.DurationsUndecided
 	a := &report.Alternatives{RunDir: plain && p.Request.RunDir == "" && !p.Request.InMemory && p.cluster == nil && res.Limit.Kind != checker.LimitMemory}
 	for _, smaller := range p.smallerRequests(req) {
 		if _, err := p.Target.Plan(smaller); err == nil {

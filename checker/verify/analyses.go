@@ -97,10 +97,9 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	if p.rechecks() { // durations may overturn a SAFE, and then need explaining
-		if r, err := p.Search(ctx); err == nil {
-			p = p.PlanOf(r)
-		}
+	p, verdict, err := p.checkToExplain(ctx)
+	if err != nil {
+		return nil, err
 	}
 	var kinds []string
 	if p.Request.Faults != "" {
@@ -113,14 +112,7 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	if timed, _ := p.AsTimed(); timed != nil { // the user gave durations, and wants to know what they withstand
 		table = timed
 	}
-	res, err := p.subject().Search(ctx, subject.Effort{})
-	if err == nil {
-		err = advice.Attribute(ctx, p.subject(), res)
-	}
-	if err != nil {
-		return nil, err
-	}
-	e := &report.Explanation{Report: p.ReportOf(res)}
+	e := &report.Explanation{Report: verdict}
 	var effects *report.Exposure
 	var repairErr, tableErr error
 	subject.Together(p.config(), func() { e.Sets, err = advice.FaultSets(ctx, p.subject()) }, func() {
@@ -133,6 +125,9 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 	})
 	if err = cmp.Or(err, repairErr, tableErr); err != nil {
 		return nil, err
+	}
+	if p.durationNeed() != report.NotNeeded && (verdict.DurationsUndecided || verdict.Result.Verdict == checker.Incomplete) {
+		withdrawSafeSets(e.Sets, verdict.Result.Limit)
 	}
 	if table.Request.Timed && (kinds == nil || slices.Contains(kinds, "delay")) {
 		caveat.NoteDelayLimit(table.config(), e.Report)
@@ -149,6 +144,32 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 		caveat.AddWarnings(ctx, q.config(), e.Report)
 	}
 	return e, nil
+}
+
+// checkToExplain decides every property. If the durations overturn the result, it is they that need
+// explaining, so it returns the timed plan and its report.
+func (p *Plan) checkToExplain(ctx context.Context) (*Plan, *report.Report, error) {
+	l := p.Request.Limits
+	l.First, l.Quick, l.Selected = false, false, false
+	l.RunDir, l.Resume = "", false
+	r, err := p.checkWithin(ctx, l, true)
+	if err != nil {
+		return nil, nil, err
+	}
+	if timed := p.PlanOf(r); timed != p {
+		return timed.checkToExplain(ctx)
+	}
+	return p, r, nil
+}
+
+// withdrawSafeSets makes the safe sets of faults undecided. They were found without the durations.
+func withdrawSafeSets(sets *report.FaultSets, why *checker.Limit) {
+	sets.Open = append(sets.Open, sets.Safe...)
+	sets.Safe = nil
+	sets.Limit = cmp.Or(sets.Limit, why)
+	for i := range sets.Minimal {
+		sets.Minimal[i].Proved = false
+	}
 }
 
 // Tolerances finds what the durations of a timed plan survive: the longest pause,

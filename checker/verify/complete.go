@@ -32,6 +32,8 @@ type Details struct {
 	Repairs  bool // and all other advice: what other faults do, and the limits for the work and for a single fault
 	Brief    bool // of that advice, only what a brief result shows
 	Branches bool
+	// FixBesideSafe adds to that advice a fix for the faults that a SAFE left out. Only JSON version 2 shows it.
+	FixBesideSafe bool
 }
 
 // Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
@@ -78,6 +80,11 @@ func (p *Plan) addAdvice(unbounded context.Context, c subject.Check, r *report.R
 	}
 	if r.Exposure != nil {
 		r.Exposure.Size = size
+	}
+
+	if err == nil && d.FixBesideSafe && repairs == nil && r.Exposure != nil {
+		// It has a budget of its own, so that the other advice is the same in every format.
+		err = exposure.AddFix(probe.WithBudget(unbounded, adviceWork), small, r.Exposure)
 	}
 
 	probe.Grant(ctx, limitWork)

@@ -32,12 +32,11 @@ func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
 }
 
 func TestLimitAddsNoWork(t *testing.T) {
-	work := func(limit int64) int64 {
+	for _, limit := range []int64{0, 3_000_000} {
 		req := Request{Params: map[string]string{"ttl": "10s"}, Limits: Limits{MaxStates: limit}}
 		_, states := completed(t, "zkqueue-fencing", req, Details{})
-		return states["--timing bounded"]
-	}
-	if without, with := work(0), work(3_000_000); without == 0 || with != without {
-		t.Errorf("the timed check visits %d states with a limit, and %d without", with, without)
+		if states[""] == 0 || states["--timing bounded"] > 0 {
+			t.Errorf("with the limit %d, a fenced lock has the searches %v", limit, states)
+		}
 	}
 }

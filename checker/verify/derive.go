@@ -6,6 +6,7 @@ import (
 	"errors"
 	"math/big"
 	"slices"
+	"strconv"
 	"sync"
 
 	"lockcheck/checker"
@@ -66,6 +67,11 @@ func (p *Plan) with(c subject.Change) (*Plan, error) {
 		t.Entry.Params = subject.Merged(t.Entry.Params, c.Params)
 	}
 	req.Faults, req.Params = cmp.Or(c.Faults, req.Faults), subject.Merged(req.Params, c.Durations)
+	if c.DefaultDurations && p.used == nil { // otherwise some of them shape the untimed model
+		for _, d := range p.Settings.Durations {
+			delete(req.Params, d.Flag)
+		}
+	}
 	if err := validate(&req); err != nil {
 		return nil, err
 	}
@@ -143,12 +149,39 @@ func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, 
 	r.noTraces, r.sliced = e.NoTraces, e.Sliced
 	defer func() { r.noTraces, r.sliced = false, false }()
 	res, err := r.search(ctx, l)
-	// Tokens protect the data whatever the durations, which spares a warning that search.
-	if err == nil && e.NoTraces && res.Verdict == checker.Safe && (!r.advisory || !r.storageProtects()) {
-		res = r.recheckAnswer(ctx, res)
+	if err != nil || !e.NoTraces { // a trace must belong to the plan's own model
+		return res, err
 	}
-	return res, err
+	if e.States > 0 {
+		return r.answer(ctx, res, l, adviceSteps())
+	}
+	return r.answer(ctx, res, l, verdictSteps())
 }
+
+// answer decides a search for advice as a check would. Otherwise the durations could overturn the
+// command that the advice prints.
+func (r runner) answer(ctx context.Context, own *checker.Result, l Limits, steps []step) (*checker.Result, error) {
+	need := r.durationNeed()
+	if r.skipsDefaults() {
+		need = report.NotNeeded
+	}
+	evidence, err := r.inquire(ctx, need, own, l, steps)
+	if err != nil {
+		return nil, err
+	}
+
+	res, _ := report.Decide(evidence)
+	res.Rules = own.Rules // callers number them by the plan's model
+	for _, f := range evidence.Further {
+		res.Zones = max(res.Zones, f.Result.Zones) // they count as work
+	}
+	return res, nil
+}
+
+func (r runner) skipsDefaults() bool { return r.advisory && r.defaultsAreMinor() }
+
+// Key keeps an answer that skips the durations apart from one that does not.
+func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsDefaults()) }
 
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 	opt := r.options(Limits{MaxStates: r.Request.MaxStates, MaxDepth: r.Request.MaxDepth, Memory: r.Request.Memory, Workers: r.Request.Workers})
@@ -163,7 +196,7 @@ func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 
 func (r runner) Report(res *checker.Result) *report.Report {
 	if res != nil {
-		return r.ReportOf(res)
+		return r.reportOf(context.Background(), res)
 	}
 	about := r.Plan.Report()
 	about.Command = r.command()

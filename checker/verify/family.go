@@ -137,7 +137,7 @@ func (p *Plan) searchShared(ctx context.Context, l Limits) *checker.Result {
 	if !p.sliced { // otherwise it continues on a slice, which the family shares too
 		l.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
 	}
-	res, err := q.search(ctx, l)
+	res, err := q.runEngine(ctx, l)
 	switch {
 	case err != nil:
 		return nil

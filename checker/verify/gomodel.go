@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/model/gomodel"
 )
 
@@ -44,7 +45,12 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 	ctx, cancel := WithTimeout(ctx, req.Timeout)
 	defer cancel()
 	r, err := sys.Check(opt, func(opt checker.Options) (*checker.Result, error) {
-		return searchSystem(ctx, sys, opt, req.Limits, "")
+		own, err := searchSystem(request.BeginSearch(ctx), sys, opt, req.Limits, "")
+		if err != nil {
+			return nil, err
+		}
+		res, _ := report.Decide(report.Evidence{Own: own})
+		return res, nil
 	})
 	if err != nil {
 		return nil, err

@@ -62,6 +62,7 @@ type Plan struct {
 	advisory  bool      // likewise
 	noTraces  bool      // set during a search
 	sliced    bool      // likewise
+	awaited   []string  // properties that even a quick search must decide
 
 	cluster checker.Cluster // set during [Plan.CheckOn]
 }

@@ -29,17 +29,24 @@ func (p *Plan) Report() *report.Report {
 // ReportOf returns the report for a result of this plan, such as a cached one.
 // It sorts the properties of res by severity.
 func (p *Plan) ReportOf(res *checker.Result) *report.Report {
-	ctx := context.Background()
-	if timed := p.searcher(res); timed != p {
-		return timed.overturning(ctx, res)
+	ctx, cancel := WithTimeout(context.Background(), p.Request.Timeout)
+	defer cancel()
+	p.sortBySeverity(res)
+
+	// A result that comes straight from the engine has yet to meet the durations.
+	need := p.durationNeed()
+	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored {
+		evidence, _ := p.inquire(ctx, need, res, p.Request.Limits, verdictSteps()) // an error leaves them undecided
+		res, _ = report.Decide(evidence)
 	}
-	return p.recheck(ctx, p.reportOf(ctx, res))
+	return p.describe(ctx, res)
 }
 
 func (p *Plan) resultOnly(res *checker.Result) *report.Report {
 	p.sortBySeverity(res)
 	r := p.Report()
 	r.Result, r.Command = res, p.command()
+	r.DurationsUndecided = res.Durations == checker.DurationsUndecided
 	return r
 }
 
@@ -58,6 +65,9 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	r.Alternatives = p.alternatives(res)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {
 		r.Notes = append(r.Notes, v.Name+" holds without "+v.CausedBy)
+	}
+	if v := r.Violation(); v != nil && v.FoundWith != "" {
+		r.Notes = append(r.Notes, "found with --faults "+v.FoundWith+" alone; other faults may allow a shorter run")
 	}
 	r.Downtime = p.downtime(r.Violation())
 	if res.Proof != nil {

@@ -33,7 +33,8 @@ const sliceStates = 500_000
 // Check searches the state space and returns the verdict, with a shortest
 // counterexample for each violated property. If ctx ends or a limit is reached
 // before a violation is found, the verdict is INCOMPLETE. If an untimed check is SAFE but
-// the requested durations break the lock, the report is that of the timed check.
+// the requested durations break the lock, the report is that of the timed check. If that
+// check ends early, the verdict is INCOMPLETE.
 //
 // [Plan.Complete] is a separate step, so that a caller can show the verdict first.
 func (p *Plan) Check(ctx context.Context) (*report.Report, error) { return p.check(ctx, true) }
@@ -51,22 +52,46 @@ func (p *Plan) check(ctx context.Context, qualify bool) (*report.Report, error) 
 	if p.Request.HasRequirements() {
 		return checkRequirements(ctx, p)
 	}
-	res, err := p.search(ctx, p.Request.Limits)
-	if err == nil && !qualify {
-		return p.recheck(ctx, p.resultOnly(res)), nil
-	} else if err == nil {
-		err = advice.Attribute(ctx, p.subject(), res)
-	}
+	return p.checkWithin(ctx, p.Request.Limits, qualify)
+}
+
+func (p *Plan) checkWithin(ctx context.Context, l Limits, qualify bool) (*report.Report, error) {
+	need := p.durationNeed()
+	own, err := p.search(ctx, l)
 	if err != nil {
 		return nil, err
 	}
-	r := p.reportOf(ctx, res)
-	r.AllShortest, r.Next = p.Request.AllShortest, int(p.Request.Next)
-	return p.recheck(ctx, r), nil
+	evidence, err := p.inquire(ctx, need, own, l, verdictSteps())
+	if err != nil {
+		return nil, err
+	}
+	res, _ := report.Decide(evidence)
+	searcher := p.searcher(res)
+	if !qualify {
+		return searcher.resultOnly(res), nil
+	}
+
+	res, err = searcher.withSingleFaults(ctx, res)
+	if err != nil {
+		return nil, err
+	}
+	if searcher != p {
+		return p.describe(ctx, res), nil
+	}
+	if err := advice.Attribute(ctx, p.subject(), res); err != nil {
+		return nil, err
+	}
+	r := p.describe(ctx, res)
+	r.AllShortest, r.Next = l.AllShortest, int(l.Next)
+	return r, nil
 }
 
 // search runs the timed or the untimed engine.
 func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
+	return p.runEngine(request.BeginSearch(ctx), l)
+}
+
+func (p *Plan) runEngine(ctx context.Context, l Limits) (*checker.Result, error) {
 	if res := p.searchShared(ctx, l); res != nil {
 		return res, nil
 	}
@@ -162,6 +187,7 @@ func (p *Plan) options(l Limits) checker.Options {
 		if p.Request.Timed {
 			opt.ViolationBudget = quickZones
 		}
+		opt.Awaited = p.awaited
 		if !l.Quick {
 			opt.Awaited = slices.Concat(p.Properties, p.implicit)
 		}
@@ -198,6 +224,8 @@ func (p *Plan) AsTimed() (*Plan, error) {
 	return p.timedPlan(p.Request)
 }
 
+var errNoTimedProperty = errors.New("the requested properties are not checked in bounded time")
+
 // timedPlan plans a variation of p's request, without what a timed check cannot do.
 func (p *Plan) timedPlan(req Request) (*Plan, error) {
 	req.Timed, req.Deadlock, req.Outage, req.OutageKind, req.MaxFailover = true, nil, "", "", ""
@@ -208,9 +236,14 @@ func (p *Plan) timedPlan(req Request) (*Plan, error) {
 		})
 	})
 	if len(req.Properties) == 0 && len(p.Request.Properties) > 0 {
-		return nil, errors.New("the requested properties are not checked in bounded time")
+		return nil, errNoTimedProperty
 	}
 	q, err := p.Target.Plan(req)
+	if refused, ok := errors.AsType[*RequestError](err); ok && refused.Flag == "property" && slices.Contains(req.Properties, refused.Value) {
+		// It has no timed form, like no-deadlock, but the other properties may.
+		req.Properties = slices.DeleteFunc(req.Properties, func(name string) bool { return name == refused.Value })
+		return p.timedPlan(req)
+	}
 	if err == nil {
 		q.asked.Limits = p.asked.Limits
 	}

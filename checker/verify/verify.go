@@ -35,7 +35,7 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 		return nil, err
 	}
 	r.Notes = append(r.Notes, p.FlagWarnings()...)
-	if err := p.Complete(ctx, r, Details{Repairs: true}); err != nil {
+	if err := p.Complete(ctx, r, Details{Repairs: true, FixBesideSafe: true}); err != nil {
 		return nil, err
 	}
 	return r, nil

@@ -211,7 +211,9 @@ func (b *Batch) record(i int) {
 		k.Caveats = slices.Concat(b.checks[i].Caveats, j.report.CaveatList)
 		k.Uncovered = cmp.Or(b.checks[i].Uncovered, uncovered(&b.checks[i], k.Report))
 	}
-	k.Judge()
+	if k.Cell == (report.CellID{}) { // a table first gathers more evidence on its cells
+		k.Judge()
+	}
 }
 
 // uncovered says why a result does not cover the job or the faults that its check names, or returns "".

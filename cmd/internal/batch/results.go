@@ -51,7 +51,7 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 	}
 	r.Result = new(*r.Result) // the original may point into the search, and keep its states alive
 	compact := b.compacted(r.Result)
-	if report.Reproducible(compact) {
+	if report.Reproducible(compact) && ctx.Err() == nil { // a search for the flag to blame may have ended early too
 		s.compact = compact
 		b.opt.Cache.put(key, compact)
 	}
@@ -75,6 +75,9 @@ func (b *Batch) withinStateLimit(p *verify.Plan) *checker.Result {
 	s.Lock()
 	defer s.Unlock()
 	if s.compact == nil || s.compact.Sliced || s.compact.States > limit {
+		return nil
+	}
+	if s.compact.Zones > 0 || s.compact.Durations != checker.DurationsIgnored { // the limit also applies to the further searches
 		return nil
 	}
 	return s.compact

@@ -9,6 +9,7 @@ package cli
 import (
 	"bytes"
 	"cmp"
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -49,6 +50,8 @@ type Env struct {
 	Kill func(Exit)
 	// Backend, if set, runs the searches of check and compare.
 	Backend Backend
+	// Context is the parent of each command's context. It may be nil.
+	Context context.Context
 	// Now is the clock that paces the progress lines; nil is the real one.
 	Now func() time.Time
 }

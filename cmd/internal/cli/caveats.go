@@ -51,7 +51,7 @@ func (a *app) failOnCaveats(caveats report.CaveatList) {
 	if a.exit != ExitOK {
 		return
 	}
-	for _, c := range caveats.Of(a.failOn...) {
+	for _, c := range caveats.Rejected(a.failOn) {
 		a.exit = ExitIncomplete
 		a.complain(errors.New("--fail-on " + out.Harmless(c.String())))
 	}

@@ -86,7 +86,8 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 		return a.specError(p, err)
 	}
 	a.exit = ofVerdict(r.Result.Verdict)
-	defer a.failOnCaveats(r.CaveatList) // its message comes last
+	judgement := report.Judge(&report.Compared{Report: r, Caveats: r.CaveatList, FailOn: a.failOn}, nil)
+	defer a.failOnCaveats(judgement.Rejected) // its message comes last
 	if statusOnly {
 		return nil
 	}
@@ -97,6 +98,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	}
 	details := o.needs(a.resultFormats(), reports)
 	details.Brief = o.format == "text" && len(reports) == 0 && a.resultOptions(&o.display).Brief && !o.full && !o.stats
+	details.FixBesideSafe = a.jsonVersion >= 2
 	if details.Repairs {
 		if err := p.AddCause(ctx, r); err != nil {
 			return a.specError(p, err)

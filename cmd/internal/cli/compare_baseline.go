@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -85,7 +86,13 @@ func (a *app) writeBaseline(o *compareOptions, f *compareFiles, c compared) erro
 		b, err = report.BaselineOfTable(c.matrix, c.suite)
 	}
 	if err != nil {
-		return fmt.Errorf("%s was not updated: %w", name, err)
+		err = fmt.Errorf("%s was not updated: %w", name, err)
+		if o.initial {
+			return err
+		}
+		a.complain(err)
+		a.exit = cmp.Or(a.exit, ExitIncomplete)
+		return nil
 	}
 	if err := b.Write(f.baseline); err != nil {
 		return err

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"sync"
@@ -14,7 +15,7 @@ const stopping, stoppingWithAnswer = "stopping", "stopping with a partial result
 // interruptible returns a context that the first Ctrl-C or SIGTERM cancels,
 // printing words. A second signal runs cleanup and exits.
 func (a *app) interruptible(words string, cleanup func()) (context.Context, func()) {
-	ctx, cancel := context.WithCancel(context.Background())
+	ctx, cancel := context.WithCancel(cmp.Or(a.env.Context, context.Background()))
 	done := make(chan struct{})
 	var stopped sync.WaitGroup
 	stop := func() {}

@@ -65,7 +65,7 @@ func TestWarningLimitsClaims(t *testing.T) {
 // The timed search of all faults together does not end in minutes.
 func TestTimedTableIsDecided(t *testing.T) {
 	effort.Slow(t)
-	timingCase{"compare etcd-fencing --timing bounded --no-cache", ExitOK, "that cell rests on the untimed check", "undecided"}.check(t, "")
+	timingCase{"compare etcd-fencing --timing bounded --no-cache", ExitOK, "is good where correctness matters", "decided"}.check(t, "")
 }
 
 func TestTimedByDefault(t *testing.T) {

@@ -39,6 +39,16 @@ func (f *followUps) run(ctx context.Context, b *batch.Batch) error {
 	return nil
 }
 
+// endedEarly reports whether a limit or a signal kept a further search from its answer.
+func endedEarly(k *report.Compared) bool { return k.Report == nil || k.Report.Result.Limit != nil }
+
+func whyEnded(k *report.Compared) string {
+	if k.Report != nil && k.Report.Result.Limit != nil {
+		return report.LimitText(k.Report.Result.Limit)
+	}
+	return cmp.Or(k.Skipped, "the search ended early")
+}
+
 // AddAdvice follows [Table.Run], and changes no cell. It tries a job that reads first in each row
 // that withstands a pause. In a table of all faults, it also gives each row that a fault breaks the
 // repair that a check of its protocol gives, if the output shows that.

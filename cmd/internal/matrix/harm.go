@@ -2,13 +2,14 @@ package matrix
 
 import (
 	"cmp"
-	"maps"
 	"slices"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/cmd/internal/batch"
+	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -17,8 +18,7 @@ import (
 
 const (
 	harmSlice  = 5_000   // the search slices early, because nobody compares its counts
-	harmZones  = 50_000  // limits a timed search that an untimed one backs up; zones cannot be sliced
-	shownZones = 500_000 // limits one that no gate needs
+	shownZones = 500_000 // limits a timed search that no gate needs; zones cannot be sliced
 )
 
 // gatesHarm reports whether the exit status depends on what an UNSAFE cell violates.
@@ -27,8 +27,9 @@ func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDa
 // harms returns the severe or expected properties of a result that have a decision. It returns nil
 // if the check is known to lose data.
 func (r *row) harms(k *report.Compared, d checker.Decision) (names []string) {
+	expects := k.Wanted.NoDataLoss && !losesData(k.Report)
 	for i, p := range k.Report.Result.Properties {
-		wanted := slices.ContainsFunc(k.Wanted.Properties, func(w report.WantedProperty) bool { return w.Name == p.Name })
+		wanted := expects && k.Report.GuardsData(p)
 		switch {
 		case p.Decision == checker.Violated && words.LosesData(p.Name):
 			return nil
@@ -47,114 +48,118 @@ func (r *row) openHarms(c *cell) []string {
 	return r.harms(c.result, checker.Undecided)
 }
 
-// decideHarm takes a cell's harm from a subset of its faults, or else adds the searches that decide it.
-func (t *Table) decideHarm(r *row, c *cell, more *followUps) {
-	k, open := c.result, r.openHarms(c)
+// losesData reports whether a result violates a property that [report.NoDataLoss] needs.
+func losesData(r *report.Report) bool {
+	return slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool {
+		return p.Decision == checker.Violated && r.GuardsData(p)
+	})
+}
+
+// inheritHarm takes a cell's harm from a subset of its faults, if that settles it.
+func (r *row) inheritHarm(c *cell, _ *followUps) {
+	open := r.openHarms(c)
 	if open == nil {
 		return
 	}
-	if cause := c.cause(open[0]); cause != nil && (len(open) == 1 || words.LosesData(open[0])) {
-		c.adopt(cause.result)
+	cause := c.cause(open[0])
+	settles := len(open) == 1 || words.LosesData(open[0])
+	if cause != nil && settles {
+		c.weigh(cause.result, report.FewerRuns)
 		c.Why = inheritedFrom(cause)
-		return
 	}
-	if !t.Selected && !t.req.gatesHarm() { // the whole library has hundreds of such cells
-		return
-	}
+}
+
+// harmCheck returns the check that decides the open harms of a cell. It reports false if the table needs none.
+func (t *Table) harmCheck(r *row, c *cell) (suite.Check, bool) {
 	check := c.request
-	check.Request.Properties, check.Request.SliceAfter, check.Request.Quick = open, harmSlice, false
+	check.Request.Properties = r.openHarms(c)
+	check.Request.SliceAfter = harmSlice
+	check.Request.Quick = false
 	if !t.req.gatesHarm() {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
 	}
-	untimed, backedUp := check, t.untimedCovers(r, c)
-	if backedUp {
-		untimed.Request.Timed, check.Request.MaxStates = false, cmp.Or(t.req.MaxStates, harmZones)
-	} else if t.req.Timed && !t.req.gatesHarm() {
-		check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
-	}
-	more.add(check, func(second *report.Compared) {
-		switch {
-		case anyIs(second, open, checker.Violated) || second.Wanted.NoDataLoss && second.Failed():
-			c.adopt(second)
-		case !anyIs(second, open, checker.Undecided):
-			k.Report, k.Restore = holding(k.Unabridged().Report, open), nil
-			k.Report.DurationsUndecided = second.Report.DurationsUndecided
-		case t.req.gatesHarm():
-			why := second.Skipped
-			if second.Report != nil && second.Report.Result.Limit != nil {
-				why = report.LimitText(second.Report.Result.Limit)
-			}
-			c.undecided = "it is UNSAFE, and may also lose data: " + cmp.Or(why, "the search ended early")
-		}
-	})
-	if !backedUp {
+
+	wanted := t.Selected || t.req.gatesHarm() // the whole library has hundreds of such cells
+	return check, wanted && check.Request.Properties != nil
+}
+
+// searchHarmUntimed adds an untimed search for the harm of a timed cell, if that holds for all
+// durations. It can be sliced, so it is far smaller.
+func (t *Table) searchHarmUntimed(r *row, c *cell, more *followUps) {
+	check, needed := t.harmCheck(r, c)
+	if !needed || !check.Request.Timed {
 		return
 	}
-	more.add(untimed, func(second *report.Compared) {
-		// A restriction may assume of the untimed model what the durations do not ensure.
-		if r.openHarms(c) != nil && second.Verdict() == checker.Safe.String() && second.Qualifier().Mark != report.Restricted {
-			k.Report, k.Restore, c.undecided = holding(k.Unabridged().Report, open), nil, ""
-			t.Notes = append(t.Notes, k.Name+": the timed search is too large, so that cell rests on the untimed check.")
+	timed, err := r.column.Plan(check.Request)
+	if err != nil { // the timed search reports it
+		return
+	}
+	untimed := timed.ForAllDurations()
+	if untimed == nil {
+		return
+	}
+
+	limits := check.Request.Limits
+	check.Request = untimed.Request
+	check.Request.Limits = limits
+	more.add(check, func(second *report.Compared) { c.weigh(second, report.MoreRuns) })
+}
+
+// searchHarm adds the search that decides the harm of a cell.
+func (t *Table) searchHarm(r *row, c *cell, more *followUps) {
+	check, needed := t.harmCheck(r, c)
+	if !needed {
+		return
+	}
+	if t.req.Timed && !t.req.gatesHarm() {
+		check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
+	}
+
+	more.add(check, func(second *report.Compared) {
+		c.weigh(second, report.SameRuns)
+		if r.openHarms(c) == nil || !endedEarly(second) {
+			return
+		}
+		c.openHarm = "it is UNSAFE, and may also lose data: " + whyEnded(second)
+		if t.req.gatesHarm() {
+			c.result.Pending = c.openHarm
 		}
 	})
 }
 
-// anyIs reports whether a check gives one of some properties a decision.
-func anyIs(k *report.Compared, properties []string, d checker.Decision) bool {
-	if k.Report == nil {
-		return d == checker.Undecided
+// weigh decides a cell anew, with the result of a related check as further evidence.
+func (c *cell) weigh(related *report.Compared, runs report.Runs) {
+	if related.Report == nil {
+		return
 	}
-	return slices.ContainsFunc(k.Report.Result.Properties, func(p checker.PropertyResult) bool { return p.Decision == d && slices.Contains(properties, p.Name) })
-}
+	k := c.result
+	own := k.Unabridged().Report
+	finding := report.Finding{Result: related.Report.Result, Runs: runs}
+	res, source := report.Decide(report.Evidence{Model: own.Model, Own: own.Result, Further: []report.Finding{finding}})
+	if source >= 0 { // its counterexample is also a run of the cell
+		k.Report, k.Restore, k.Command = related.Report, related.Restore, related.Command
+		return
+	}
 
-// adopt replaces a cell's report by one whose counterexample is also a run of the cell.
-func (c *cell) adopt(k *report.Compared) {
-	c.result.Report, c.result.Restore, c.result.Command = k.Report, k.Restore, k.Command
+	k.Report = new(*own) // other cells may share the original
+	k.Report.Result = res
+	k.Restore = nil
 }
 
 // cause returns the subset of a cell's faults that violates a property soonest, or nil.
-func (c *cell) cause(property string) (best *cell) {
+func (c *cell) cause(property string) *cell {
+	var reports []*report.Report
 	for _, subset := range c.subsets {
-		if subset.result.Report == nil {
-			continue
-		}
-		if v := subset.result.Report.Violation(); v != nil && v.Name == property && (best == nil || v.Depth < best.result.Report.Violation().Depth) {
-			best = subset
-		}
+		reports = append(reports, subset.result.Report)
 	}
-	return best
+	if best := batch.Witness(property, reports); best >= 0 {
+		return c.subsets[best]
+	}
+	return nil
 }
 
 func inheritedFrom(subset *cell) string {
 	return "already violated with --faults " + subset.Faults + "; steps and command are those of that check"
-}
-
-// holding returns a copy of a report in which some properties hold.
-func holding(r *report.Report, properties []string) *report.Report {
-	r = new(*r)
-	r.Result = new(*r.Result)
-	r.Result.Properties = slices.Clone(r.Result.Properties)
-	for i, p := range r.Result.Properties {
-		if slices.Contains(properties, p.Name) {
-			r.Result.Properties[i].Decision = checker.Holds
-		}
-	}
-	return r
-}
-
-// untimedCovers reports whether an untimed check may stand in for a timed one. An untimed model
-// assumes some orders of events that durations need not ensure. So the data must be safe because
-// of tokens: the lock is fenced, and all faults together, pauses among them, are checked.
-func (t *Table) untimedCovers(r *row, c *cell) bool {
-	target := r.column
-	if !t.req.Timed || target.Entry == nil || c.Faults != "all" || r.Cell("pause") == nil ||
-		slices.ContainsFunc(r.cells, func(other *cell) bool { return anyIs(other.result, r.openHarms(c), checker.Violated) }) {
-		return false
-	}
-	given := t.req.Pause+t.req.Delay != "" || slices.ContainsFunc(slices.Collect(maps.Keys(target.params)), func(flag string) bool { return isDuration(target, flag) })
-	control := func(c *cell) bool { return c.Faults == "none" && c.result.Verdict() == checker.Safe.String() }
-	p, err := target.Plan(c.request.Request)
-	return err == nil && p.Fenced() && !given && slices.ContainsFunc(r.cells, control)
 }
 
 // ranks reports whether the model gives a property a severity.

@@ -77,11 +77,11 @@ type row struct {
 // A cell owns its request and, from [Table.Run] on, its result.
 type cell struct {
 	*report.MatrixCell
-	request   suite.Check
-	result    *report.Compared
-	subsets   []*cell // those whose runs are all runs of this one
-	gaps      []gap
-	undecided string // why a gate cannot know its harm, or empty
+	request  suite.Check
+	result   *report.Compared
+	subsets  []*cell // those whose runs are all runs of this one
+	gaps     []gap
+	openHarm string // why its harm is not fully decided, or empty
 	// anyLength says that the model has no durations, so the cell lets a fault last longer than was asked.
 	anyLength bool
 }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+	"time"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -49,7 +50,10 @@ func (t *Table) gaps(target *column, p *verify.Plan) (all []gap) {
 			covered = workload(p) == s.value
 		case s.flag == "writes" || s.flag == "commit":
 		case s.flag == "write-timeout": // fencing rejects a late write, whatever made it late
-			g.faults, covered = []string{"delay"}, s.value == "never" || target.Entry != nil && p.Fenced() && workload(p) == "write"
+			covered = s.value == "never" || target.Entry != nil && p.Fenced() && workload(p) == "write"
+			if !t.latencyReaches(s.value) {
+				g.faults = []string{"delay"}
+			}
 		case s.flag == "hold":
 			g.timing, covered = true, timedEntry && jobTime == "any"
 		case s.flag == "job-time" || isWork:
@@ -70,6 +74,17 @@ func (t *Table) gaps(target *column, p *verify.Plan) (all []gap) {
 		}
 	}
 	return all
+}
+
+// latencyReaches reports whether a write may time out without any fault. It allows for a round
+// trip, and for a formula of any value.
+func (t *Table) latencyReaches(writeTimeout string) bool {
+	travel, travelErr := time.ParseDuration(cmp.Or(t.req.Params["travel"], "0s"))
+	if travelErr == nil && travel == 0 {
+		return false
+	}
+	timeout, timeoutErr := time.ParseDuration(writeTimeout)
+	return travelErr != nil || timeoutErr != nil || 2*travel >= timeout
 }
 
 // affects reports whether the gap matters under a list of faults.
@@ -109,8 +124,18 @@ func (r *row) closeGaps(c *cell, more *followUps) {
 		}
 	}
 	more.add(check, func(k *report.Compared) {
-		// A pause that is weakened or never occurs shows nothing.
-		if k.Verdict() == checker.Safe.String() && k.Qualifier().Mark == "" && !k.Report.CaveatList.HidesRuns() {
+		if k.Verdict() == checker.Unsafe.String() {
+			return
+		}
+		if report.Judge(k, nil).Unfinished { // a baseline must not take the cell's mark for decided
+			if k.Wanted.Baseline {
+				c.result.Pending = notModelled(texts(c.gaps)) + ", and the check with pauses of any length did not finish: " + whyEnded(k)
+			}
+			return
+		}
+
+		p, err := r.column.Plan(check.Request)
+		if err == nil && p.Coverage(k.Report) >= report.AnyLease {
 			c.gaps = slices.DeleteFunc(c.gaps, timing)
 		}
 	})

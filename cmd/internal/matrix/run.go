@@ -17,16 +17,19 @@ import (
 func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) error {
 	b.Reuse(t.plans)
 	t.plans = nil
+	var cells []*cell
 	var final []func() bool
 	for _, r := range t.rows {
 		for _, c := range r.cells {
-			c.result = &b.Comparison.Checks[len(final)]
+			c.result = &b.Comparison.Checks[len(cells)]
+			cells = append(cells, c)
 			final = append(final, func() bool { return t.req.Stored == nil && len(c.gaps) == 0 && !c.anyLength && r.openHarms(c) == nil })
 		}
 	}
 	reported := 0
 	err := b.Run(ctx, func(i int) {
 		if i == reported && final[i]() {
+			cells[i].judge()
 			done(i)
 			reported++
 		}
@@ -39,7 +42,7 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 			r.findSevere()
 		}
 	}
-	for _, step := range []func(*row, *cell, *followUps){t.decideHarm, (*row).closeGaps} {
+	for _, step := range []func(*row, *cell, *followUps){(*row).inheritHarm, t.searchHarmUntimed, t.searchHarm, (*row).closeGaps} {
 		var more followUps
 		for _, r := range t.rows {
 			for _, c := range r.cells {
@@ -49,6 +52,9 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 		if err := more.run(ctx, b); err != nil {
 			return err
 		}
+	}
+	for _, c := range cells[reported:] {
+		c.judge()
 	}
 	t.fill()
 	t.gate(b.Comparison)
@@ -65,7 +71,6 @@ func (t *Table) fill() {
 		r.Caveats = map[string]report.CaveatList{}
 		for _, c := range r.cells {
 			r.dropIdleCaveats(c)
-			c.judge()
 			c.fill(r.severe)
 			r.Caveats[c.Faults] = c.result.Caveats
 			if c.Verdict == checker.Incomplete.String() && c.Why != "" {
@@ -104,20 +109,29 @@ func (r *row) dropIdleCaveats(c *cell) {
 	})
 }
 
-// judge judges the cell's result again, now that its harm and its gaps are known.
+// judge rules on a cell whose harm and gaps are known.
 func (c *cell) judge() {
 	k := c.result
 	if why := notModelled(texts(c.gaps)); why != "" {
-		k.Uncovered, k.Caveats = why, slices.Insert(k.Caveats, 0, report.Labelled(report.CaveatUntested, why+"."))
+		k.Uncovered = why
+		k.Caveats = slices.Insert(k.Caveats, 0, report.Labelled(report.CaveatUntested, why+"."))
 		c.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}.And(c.Qualifier)
 	}
-	k.Differences, k.Untested = nil, c.undecided
-	k.Judge()
-	if c.anyLength && k.Verdict() == checker.Unsafe.String() && (k.Failed() || !k.Wanted.NoDataLoss) {
-		k.Report, k.Restore, k.Differences = nil, nil, nil
+	if c.needsLength() {
+		k.Report, k.Restore = nil, nil
 		k.Skipped = "a fault that lasts long enough breaks it, and its model has no durations to say how long"
-		k.Untested = k.Skipped
+		k.Pending = k.Skipped
 	}
+	k.Judge()
+}
+
+// needsLength reports whether the cell's answer is a violation that may take a longer fault than was asked.
+func (c *cell) needsLength() bool {
+	k := c.result
+	if !c.anyLength || k.Verdict() != checker.Unsafe.String() {
+		return false
+	}
+	return !k.Wanted.NoDataLoss || losesData(k.Report)
 }
 
 func (c *cell) fill(severe []string) {
@@ -129,6 +143,9 @@ func (c *cell) fill(severe []string) {
 	}
 	if c.Verdict == checker.Unsafe.String() {
 		c.showHarm()
+		if c.openHarm != "" && c.Harm == "" {
+			c.Why = strings.TrimPrefix(c.Why+"; "+c.openHarm, "; ")
+		}
 	} else if c.Verdict == checker.Incomplete.String() && k.Report.Result.Limit != nil {
 		c.Why = report.LimitText(k.Report.Result.Limit)
 	}

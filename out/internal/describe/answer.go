@@ -52,6 +52,8 @@ func LeadCause(r *report.Report) string {
 	switch q := r.Violation(); {
 	case !r.Faultless.Violated:
 		return Cause(r, q)
+	case r.Faultless.Property == q.Name && q.FoundWith != "":
+		return faultless + ", but the run below has one."
 	case r.Faultless.Property == q.Name:
 		return faultless + ", but the shortest run has one."
 	default:

@@ -59,6 +59,12 @@ func plainSafe(c *report.MatrixCell) bool {
 // Lesser reports whether a cell is UNSAFE although the most severe property holds.
 func Lesser(c *report.MatrixCell) bool { return c.Verdict == "unsafe" && c.Worst == checker.Holds }
 
+// HarmOpen reports whether a cell has a lesser harm, and the most severe property is undecided.
+func HarmOpen(c *report.MatrixCell) bool {
+	unfinished := c.Check != nil && c.Check.Report != nil && c.Check.Report.Result.Limit != nil
+	return c.Verdict == "unsafe" && c.Worst == checker.Undecided && unfinished && c.Property != report.RunTimeError
+}
+
 // rowWording says what a property of a row means for the user.
 func rowWording(row *report.MatrixRow, property string) words.Property {
 	if p, ok := words.PropertyOf(row.Family+".murphi", property); ok && row.Backend != "" {
@@ -107,7 +113,7 @@ func legend(m *report.Matrix, brief bool) []string {
 	if !m.Selected {
 		return nil
 	}
-	var severe, spared, harms, terms []string
+	var severe, spared, harms, open, terms []string
 	short := brief && Grouped(m) // a smaller table has room for the whole legend
 	exempt, absent := false, false
 	for _, row := range m.Rows {
@@ -121,6 +127,8 @@ func legend(m *report.Matrix, brief bool) []string {
 			case Lesser(&c):
 				spared = appendNew(spared, cmp.Or(rowWording(&row, row.Worst).Holds, row.Worst+" holds"))
 				harms = appendNew(harms, harmLabel(&c)+": "+w.Fails+".")
+			case HarmOpen(&c):
+				open = appendNew(open, openLabel(&c)+": can "+w.Harm+"; whether it can also "+rowWording(&row, row.Worst).Harm+" was not decided.")
 			case c.Verdict == "unsafe":
 				severe = appendNew(severe, cellHarm(&row, &c))
 			}
@@ -137,6 +145,7 @@ func legend(m *report.Matrix, brief bool) []string {
 	} else if harms != nil {
 		terms = append(terms, strings.Join(harms, " "), "In those cells, "+phrase.And(spared)+".")
 	}
+	terms = append(terms, open...)
 	if exempt && short { // otherwise each has its reason
 		terms = append(terms, "n/a: the fault cannot affect this lock.")
 	}
@@ -388,7 +397,7 @@ func repairText(row *report.MatrixRow) string {
 	if name := e.Fix.Leaves; name != "" {
 		text += "; even then, " + rowWording(row, name).Fails
 	}
-	return text + "."
+	return joined(text+".", fixSize(e))
 }
 
 func faultList(row *report.MatrixRow, kinds []string) string {

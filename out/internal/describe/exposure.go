@@ -152,10 +152,11 @@ func Open(r *report.Report) Facts {
 	e := cmp.Or(r.Exposure, &report.Exposure{})
 	var topics []string
 	command := "explain"
+	showsFix := r.Result == nil || r.Result.Verdict != checker.Safe
 	switch faults := report.WithOutcome(e.Faults, report.NotDecided); {
-	case e.FixUndecided:
+	case showsFix && e.FixUndecided:
 		topics = append(topics, "whether "+e.Untried+" repairs it")
-	case e.Fix != nil && slices.ContainsFunc(e.Fix.Faults, func(f report.FaultEffect) bool {
+	case showsFix && e.Fix != nil && slices.ContainsFunc(e.Fix.Faults, func(f report.FaultEffect) bool {
 		return f.Outcome == report.NotDecided && !slices.Contains(e.Fix.NotFor, f.Kind)
 	}):
 		topics = append(topics, "what the fix leaves")

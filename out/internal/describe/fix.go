@@ -139,7 +139,15 @@ func ShortRepair(e *report.Exposure) string {
 		text = "fence reads and writes"
 	}
 	text = strings.Join(nonEmpty(prose.Uncapitalize(instruction(e.Fix.After)), prose.Uncapitalize(text)), ", and ")
-	return text + " (" + joined(e.Fix.Flags, e.Size) + ")"
+	return text + " (" + e.Fix.Flags + ")"
+}
+
+// fixSize says that a fix was found on a smaller check than was asked for, or returns "".
+func fixSize(e *report.Exposure) string {
+	if e.Fix == nil || e.Size == "" {
+		return ""
+	}
+	return "That was checked only with " + e.Size + "."
 }
 
 // leftBy names the worst harm that is known to remain with the fix, or returns "". If brief, it

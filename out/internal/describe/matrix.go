@@ -52,6 +52,8 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 		return string(report.NotApplicable)
 	case Lesser(c) && m.Selected:
 		return strings.Join(nonEmpty(harmLabel(c), prose.OneLine(c.Also)), ", ")
+	case HarmOpen(c) && m.Selected:
+		return openLabel(c)
 	case c.Qualifier.Mark != "" && !m.Selected:
 		return "ok*"
 	case c.Qualifier.Mark == report.Restricted:
@@ -65,6 +67,8 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 }
 
 func harmLabel(c *report.MatrixCell) string { return prose.OneLine(words.HarmLabel(c.Property)) }
+
+func openLabel(c *report.MatrixCell) string { return harmLabel(c) + ", more?" }
 
 // markNotes explains SAFE and its marks. If brief, it leaves a long list of
 // reasons for n/a to another command.

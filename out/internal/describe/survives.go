@@ -136,7 +136,7 @@ func ToleranceFix(t *report.Tolerances) (facts Facts) {
 		return nil
 	}
 	if t.Unsafe || len(breaking(e.Faults)) > 0 {
-		if facts = facts.With("Fix", prose.Sentence(ShortRepair(e))); e.Fix != nil {
+		if facts = facts.With("Fix", joined(prose.Sentence(ShortRepair(e)), fixSize(e))); e.Fix != nil {
 			facts = facts.With("Even so", leftBy(&r, true))
 		}
 	}

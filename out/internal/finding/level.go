@@ -43,6 +43,8 @@ func LevelOfCell(c *report.MatrixCell) Level {
 	switch {
 	case describe.Lesser(c) || c.Qualifier.Mark == report.Restricted:
 		return Caution
+	case describe.HarmOpen(c):
+		return Unknown
 	case c.Verdict == "unsafe":
 		return Bad
 	case c.Qualifier.Mark == report.NotApplicable:

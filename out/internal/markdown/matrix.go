@@ -46,10 +46,11 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 		}
 		for _, c := range row.Cells {
 			text := strings.ReplaceAll(describe.Cell(m, c), "*", `\*`)
-			if c != nil && describe.Lesser(c) { // it may be the name of a user's property
+			namesHarm := c != nil && (describe.Lesser(c) || describe.HarmOpen(c))
+			if namesHarm { // it may be the name of a user's property
 				text = Escape(describe.Cell(m, c))
 			}
-			if c != nil && c.Verdict == "unsafe" && !(grouped && describe.Lesser(c)) {
+			if c != nil && c.Verdict == "unsafe" && (!grouped || !namesHarm) {
 				text = "**" + text + "**"
 				if m.Selected && !grouped {
 					text += " " + Escape(c.Property)

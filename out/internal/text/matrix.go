@@ -114,7 +114,7 @@ func (t *matrixPrinter) heading(text string, width int) string {
 
 func (t *matrixPrinter) cell(c *report.MatrixCell, width int) string {
 	text, style := describe.Cell(t.m, c), term.Plain
-	if c != nil && t.m.Selected && describe.Lesser(c) {
+	if c != nil && t.m.Selected && (describe.Lesser(c) || describe.HarmOpen(c)) {
 		style = term.Caution
 	} else if c != nil && c.Qualifier.Mark == "" {
 		style = styleOfVerdict(c.Verdict)

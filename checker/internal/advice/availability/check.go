@@ -122,7 +122,8 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	}
 	var reports []*report.Report
 	unasked := c.Implied && safety.Result.Verdict != checker.Unsafe // it contributes only a violation
-	if !unasked {
+	// A search that a limit has ended might have found one.
+	if !unasked || safety.Result.Limit != nil {
 		reports = append(reports, safety)
 	}
 	about := c.Report(nil)

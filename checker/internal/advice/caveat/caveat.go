@@ -108,20 +108,18 @@ func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 // Ignored returns what the request's options imply, and its settings that have no effect.
 func Ignored(config *subject.Config) report.CaveatList { return check{config}.ignored() }
 
-// ConfirmDurations records in an untimed SAFE that its timed check is SAFE too. The durations which
-// that check used no longer count as ignored.
-func ConfirmDurations(untimed, timed *subject.Config, r *report.Report) {
+// UseDurations records that the verdict of an untimed check is about its durations too. Those that
+// a timed check uses no longer count as ignored. It reports whether the request has any.
+func UseDurations(untimed *subject.Config, r *report.Report) bool {
 	c := check{new(*untimed)}
-	for _, d := range relevance.UsedDurations(timed) {
+	for _, d := range relevance.UsedDurations(untimed) {
 		c.Used = append(slices.Clip(c.Used), d.Flag)
 	}
 	still := c.ignored()
 	used := slices.DeleteFunc(Ignored(untimed), func(x report.Caveat) bool { return slices.Contains(still, x) })
 	r.CaveatList = slices.DeleteFunc(r.CaveatList, func(x report.Caveat) bool { return slices.Contains(used, x) })
 	r.Caveats = slices.DeleteFunc(r.Caveats, func(text string) bool { return slices.Contains(used.Texts(), text) })
-	if len(used) > 0 {
-		r.Notes = append(r.Notes, "it is also SAFE with your durations (--timing bounded)")
-	}
+	return len(used) > 0
 }
 
 // ignored returns a caveat for each setting of the request that has no effect.

@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -66,7 +67,7 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 	if !safe {
 		unviolated = slices.DeleteFunc(slices.Clone(unviolated), probe.Of(c.Model, res).Violates)
 	}
-	return pitfall.Find(ctx, c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: unviolated})
+	return pitfall.Find(request.BeginSearch(ctx), c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: unviolated})
 }
 
 func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatList) {
@@ -74,6 +75,7 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 		const fix = "Allow more time with --timeout."
 		unfinished := report.Labelled(report.CaveatUntested, "the search for common mistakes in the model did not finish. "+fix)
 		unfinished.Fix = fix
+		unfinished.Unfinished = true
 		all = append(all, unfinished)
 	}
 	if found.Unwritten != nil {

@@ -33,12 +33,31 @@ func OfSafe(ctx context.Context, p subject.Check) (*report.Exposure, error) {
 	return e, t.err
 }
 
+// AddFix adds to the result of [OfSafe] a fix for one of the faults that break the lock, and what that leaves.
+func AddFix(ctx context.Context, p subject.Check, e *report.Exposure) error {
+	// Every deployment has faults of its clients and its network, so their fix is the most useful.
+	var common, ofService []string
+	for _, f := range report.WithOutcome(e.Faults, report.Breaks) {
+		if words.FaultOf("", f.Kind).Group == "service" {
+			ofService = append(ofService, f.Kind)
+		} else {
+			common = append(common, f.Kind)
+		}
+	}
+
+	t, _ := newTable(p, checkBudget)
+	t.fixFirstOf(ctx, e, slices.Concat(byProminence(common), byProminence(ofService)))
+	t.tryFix(ctx, e)
+	return t.err
+}
+
 // OfUnsafe finds the fix of a violation, and what that leaves. The check must have properties.
 func OfUnsafe(ctx context.Context, p subject.Check, repairs *repair.Search) (e *report.Exposure, err error) {
 	t, e := newTable(p, checkBudget)
 	t.note(repairs.Fix(ctx, e))
 	e.Lease, err = longerLease(ctx, p)
 	t.note(err)
+	t.onlyHarms = p.Asked.ShortAdvice
 	t.tryFix(ctx, e)
 	return e, t.err
 }
@@ -106,8 +125,13 @@ func (t *table) findFix(ctx context.Context, e *report.Exposure) {
 	if i := slices.Index(kinds, "pause"); i > 0 { // every deployment has those
 		kinds[0], kinds[i] = kinds[i], kinds[0]
 	}
+	t.fixFirstOf(ctx, e, kinds)
+}
+
+// fixFirstOf sets the fix of the first of some faults that breaks the lock and that a single change stops.
+func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []string) {
 	for _, kind := range kinds {
-		c := t.search(ctx, scenario{fault: kind})
+		c := t.search(ctx, scenario{fault: kind, beside: report.EffectOf(e.Faults, kind).Combined})
 		if c.Outcome != report.Breaks || probe.Spent(ctx) {
 			continue
 		}

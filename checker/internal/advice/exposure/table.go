@@ -7,6 +7,7 @@ import (
 	"slices"
 	"sync"
 
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/limits"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
@@ -48,6 +49,8 @@ type table struct {
 	p      subject.Check
 	budget budget
 	kinds  []string // the rows: faults that the model has rules for, then those that cannot affect the lock
+	// onlyHarms says that the output lists what breaks the lock, and promises nothing of the rest.
+	onlyHarms bool
 
 	mu  sync.Mutex
 	err error // a bug in lockcheck; whatever else goes wrong leaves a cell undecided
@@ -107,6 +110,8 @@ func (t *table) search(ctx context.Context, s scenario) cell {
 		// Kubernetes survives a pause of 13s, but only one of 3s during a partition.
 		e = together
 		e.Combined = true
+	case together.Outcome == report.NotDecided && e.Outcome != report.Breaks && ctx.Err() != nil: // the rest of that search may break it
+		return undecided
 	case together.Outcome == report.Minor && e.Outcome == report.Minor:
 		e.Trial.Violated = together.Trial.Violated
 	case together.Outcome == report.Minor && e.Spares(), together.Spares() && !t.p.Asked.Timed: // alone it may never fire
@@ -140,13 +145,13 @@ func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 	c := undecided
 	untimedFirst := flag != "" && t.budget == checkBudget // only an explanation can afford every size
 	if untimedFirst {
-		c = t.withoutDurations(ctx, q, s, beside, states)
+		c = t.withoutDurations(ctx, q, s, flag, states)
 	}
 	if c.Outcome == report.NotDecided {
 		c = t.measureSizes(ctx, q, s.fault, flag, states)
 	}
 	if c.Outcome == report.NotDecided && !untimedFirst {
-		c = t.withoutDurations(ctx, q, s, beside, states)
+		c = t.withoutDurations(ctx, q, s, flag, states)
 	}
 	if c.Outcome == report.Breaks || c.Outcome == report.Minor {
 		c.Flags = t.flagsOf(c.check, flag)
@@ -158,26 +163,24 @@ func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 }
 
 // withoutDurations tries to show that storage makes a fault of a timed check harmless at any size,
-// which can take far fewer states. It includes pauses, because an untimed model assumes some orders
-// of events that durations need not ensure.
-func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, beside []murphi.FaultBudget, states int64) cell {
-	if !t.p.Asked.Timed || !t.p.Library || !t.guarded(s.repair) {
+// which can take far fewer states. flag is the duration that gives the fault its size, or "".
+func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, flag string, states int64) cell {
+	// A long pause breaks nearly every unguarded lock, so the search would be wasted.
+	if !t.p.Asked.Timed || !t.guarded(s.repair) {
 		return undecided
 	}
-	kinds := []murphi.FaultBudget{{Kind: "pause", Max: murphi.Unbounded}}
-	for _, f := range append(slices.Clip(beside), murphi.FaultBudget{Kind: s.fault}) {
-		kinds = withUnbounded(kinds, f.Kind)
-	}
-	q, ok := t.derive(ctx, s, subject.Change{Untimed: true, Faults: listed(kinds)})
-	if !ok {
+	q, ok := t.derive(ctx, s, caveat.WorstTiming(timed.Config))
+	if !ok || caveat.Coverage(q.Config, nil) != report.AllDurations {
 		return undecided
 	}
+
 	c := t.classify(ctx, q, states)
 	switch {
 	case !c.Spares():
 		return undecided
 	case !slices.ContainsFunc(timed.Properties, c.answer.Violates): // a timed check omits whether the lock gets stuck
 		c.FaultEffect = report.FaultEffect{Outcome: report.Harmless, Trial: &report.Trial{}, Claim: q.Claim(q.Properties[0], false, nil)}
+		c.Trial.UpTo = limits.LargestSize(timed, flag)
 		return c
 	}
 	// The data is safe, so only the lesser harm needs a timed run.
@@ -186,6 +189,10 @@ func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s sce
 		return undecided
 	}
 	c.check, c.Claim, c.Trial.Violated = timed, timed.Claim(c.Property, true, nil), a.Violated()
+	onlyUntimed := func(property string) bool { return c.answer.Violates(property) && !a.Violates(property) }
+	if !slices.ContainsFunc(timed.Properties, onlyUntimed) { // no size does further harm
+		c.Trial.UpTo = limits.LargestSize(timed, flag)
+	}
 	return c
 }
 
@@ -264,6 +271,8 @@ func (t *table) derive(ctx context.Context, s scenario, c subject.Change) (q sub
 		return q, false
 	}
 	c.Task, c.Params, c.Safety, c.Probe, c.Advisory = "--faults "+c.Faults, s.repair, true, true, t.budget == checkBudget
+	// Durations rarely add to the harms of a guarded lock, and each would take a second search.
+	c.DefaultDurations = t.onlyHarms && !t.p.Asked.Timed && t.guarded(s.repair)
 	q, err := t.p.With(c)
 	return q, err == nil
 }

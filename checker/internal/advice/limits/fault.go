@@ -2,6 +2,7 @@ package limits
 
 import (
 	"context"
+	"math/big"
 
 	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
@@ -20,6 +21,20 @@ func SizeOf(p subject.Check, kind string) string {
 		}
 	}
 	return ""
+}
+
+// LargestSize returns the largest value of a duration that [OfFault] tries. It returns "" if the
+// check has no such duration, or refuses that value.
+func LargestSize(p subject.Check, flag string) string {
+	d, ok := p.DurationOf(flag)
+	if !ok {
+		return ""
+	}
+	size := defaultEnd[d.Dimension]
+	if _, err := p.WithDurations(map[string]*big.Rat{flag: size}); err != nil {
+		return ""
+	}
+	return d.Dimension.Text(size)
 }
 
 // OfFault finds the size from which a fault violates a timed check, within a budget of

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
 	"lockcheck/checker/timed/sweep"
 )
@@ -115,7 +116,7 @@ func (o *Oracle) At(values map[string]*big.Rat, properties ...string) sweep.Answ
 }
 
 func (o *Oracle) search(delays timed.Delays, zero bool, properties []string) sweep.Answer {
-	unsafe, limit, err := o.graph.UnsafeRounded(o.context(), delays, properties...)
+	unsafe, limit, err := o.graph.UnsafeRounded(request.BeginSearch(o.context()), delays, properties...)
 	switch {
 	case errors.Is(err, timed.ErrRange):
 		limit = report.Undecided("the durations span too wide a range; round the finest or shorten the longest")
@@ -161,7 +162,7 @@ func (o *Oracle) Result(values map[string]*big.Rat) (subject.Check, *checker.Res
 	if err != nil {
 		return c, nil, err
 	}
-	res, err := o.graph.Check(o.context(), c.Settings.Delay)
+	res, err := o.graph.Check(request.BeginSearch(o.context()), c.Settings.Delay)
 	if errors.Is(err, timed.ErrRange) {
 		err = nil
 	}

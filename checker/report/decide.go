@@ -1,0 +1,268 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report/words"
+)
+
+// Evidence is what a request needs decided, and what its searches have found so far.
+type Evidence struct {
+	Model Model
+	// Durations says whether the properties must also hold with durations that Own ignores.
+	Durations Need
+	// Own is the result of the request's own search, which lists every property to decide.
+	Own *checker.Result
+	// Further holds the results of related searches, in the order in which they ran.
+	Further []Finding
+}
+
+// Need says how far a verdict depends on a search.
+type Need uint8
+
+// The needs.
+const (
+	NotNeeded  Need = iota
+	BestEffort      // the search may give up at a size that lockcheck chooses
+	Required        // only the user's limits may end it
+)
+
+// A Finding is the result of a search that is related to a request.
+type Finding struct {
+	Result *checker.Result // nil if the search did not run
+	// OfDurations says that it is about the request with its durations, and not as it was made.
+	OfDurations bool
+	Runs        Runs
+	// GaveUp says that the search ended early, but not at a signal or a limit of the user's.
+	GaveUp bool
+}
+
+// Runs compares the runs of a search with those of the request that it is about.
+type Runs uint8
+
+// The relations.
+const (
+	SameRuns  Runs = iota
+	FewerRuns      // as with fewer faults; only its violations count
+	MoreRuns       // as with faults of any length; only what holds in it counts
+)
+
+// Decide turns evidence into a result. It runs no search, and does not change its argument.
+//
+// A property holds only if each needed search has shown that, so a missing outcome leaves it
+// undecided. If a further search has a more severe violation than the request's own, Decide
+// returns that search's result and its index in e.Further. Otherwise source is -1.
+func Decide(e Evidence) (res *checker.Result, source int) {
+	if e.Own == nil {
+		return &checker.Result{Verdict: checker.Incomplete}, -1
+	}
+	source = e.worstFinding()
+	if source >= 0 {
+		return e.resultOf(source), source
+	}
+
+	res = new(*e.Own)
+	res.Properties = slices.Clone(res.Properties)
+	for i, p := range res.Properties {
+		if p.Decision == checker.Undecided && e.holdsAsAsked(p.Name) {
+			res.Properties[i].Decision = checker.Holds
+		}
+	}
+	if e.needsDurations() {
+		e.applyDurations(res)
+	}
+	res.Verdict = verdictOf(res)
+	return res, -1
+}
+
+// resultOf returns the result of a finding. If a later search was interrupted, so is that result,
+// or a cache or a baseline would take it for all that can be known.
+func (e Evidence) resultOf(source int) *checker.Result {
+	res := new(*e.Further[source].Result)
+	last := e.Further[len(e.Further)-1].Result
+	if res.Limit != nil && last != nil && !Reproducible(last) {
+		res.Limit = &checker.Limit{Kind: last.Limit.Kind, Value: last.Limit.Value, Depth: res.Limit.Depth}
+	}
+	return res
+}
+
+// verdictOf returns SAFE only if the search was complete and no property is undecided. Without
+// the first condition, a required cover that is never reached would pass.
+func verdictOf(res *checker.Result) checker.Verdict {
+	switch {
+	case res.Verdict == checker.Unsafe:
+		return checker.Unsafe
+	case res.Verdict == checker.Safe && !hasDecision(res, checker.Undecided):
+		return checker.Safe
+	}
+	return checker.Incomplete
+}
+
+// AwaitsDurations reports whether a further search with the durations could still change the result.
+func (e Evidence) AwaitsDurations() bool {
+	if !e.needsDurations() {
+		return false
+	}
+	res, source := Decide(e)
+	if source < 0 {
+		return res.Durations == checker.DurationsUndecided
+	}
+	// A lesser harm settles the verdict, but not whether data is lost.
+	return e.dataDecision(res) == checker.Undecided && slices.ContainsFunc(res.Properties, e.Model.guardsData)
+}
+
+// needsDurations reports whether the request's own result makes a promise that durations could
+// break. An UNSAFE makes one only if it says that the data is safe.
+func (e Evidence) needsDurations() bool {
+	switch {
+	case e.Durations == NotNeeded || e.Own == nil:
+		return false
+	case e.Own.Verdict == checker.Unsafe:
+		return e.dataDecision(e.Own) == checker.Holds
+	}
+	return hasDecision(e.Own, checker.Holds)
+}
+
+// applyDurations withdraws each property of res that is not known to hold with the durations.
+func (e Evidence) applyDurations(res *checker.Result) {
+	var last Finding
+	for _, f := range e.Further {
+		if f.OfDurations {
+			last = f
+		}
+	}
+	unconfirmed := func(p checker.PropertyResult) bool {
+		hasTimedForm := p.Kind != "liveness" && p.Kind != "deadlock"
+		return p.Decision == checker.Holds && hasTimedForm && !e.holdsWithDurations(p.Name)
+	}
+
+	confirmed := !slices.ContainsFunc(res.Properties, unconfirmed)
+	switch {
+	case confirmed && last.Runs == MoreRuns:
+		res.Durations = checker.DurationsCovered
+		return
+	case confirmed:
+		res.Durations = checker.DurationsChecked
+		return
+	case e.Durations == BestEffort && last.GaveUp:
+		res.Durations = checker.DurationsUntested
+		return
+	}
+
+	for i, p := range res.Properties {
+		if unconfirmed(p) {
+			res.Properties[i].Decision = checker.Undecided
+		}
+	}
+	if last.isComplete() { // it violates those properties, but they are less severe than the one shown
+		res.Durations = checker.DurationsChecked
+		return
+	}
+	res.Durations = checker.DurationsUndecided
+	res.Limit = Undecided("the check with the durations did not finish")
+	if last.Result != nil && last.Result.Limit != nil {
+		res.Limit = new(*last.Result.Limit)
+	}
+}
+
+func (e Evidence) holdsAsAsked(property string) bool {
+	return slices.ContainsFunc(e.Further, func(f Finding) bool { return !f.OfDurations && f.proves(property) })
+}
+
+func (e Evidence) holdsWithDurations(property string) bool {
+	return slices.ContainsFunc(e.Further, func(f Finding) bool {
+		// A model may declare a property only for untimed checks, so a complete search need not list it.
+		unrefuted := f.isComplete() && decisionOf(f.Result, property) != checker.Violated
+		return f.OfDurations && (f.proves(property) || unrefuted)
+	})
+}
+
+func (f Finding) proves(property string) bool {
+	return f.Result != nil && f.Runs != FewerRuns && decisionOf(f.Result, property) == checker.Holds
+}
+
+// isComplete reports whether the search has the runs of its request, and decided all its properties.
+func (f Finding) isComplete() bool {
+	if f.Result == nil || f.Runs != SameRuns {
+		return false
+	}
+	return f.Result.Verdict != checker.Incomplete && !hasDecision(f.Result, checker.Undecided)
+}
+
+// worstFinding returns the index of the finding with the most severe violation, or -1 if none is
+// worse than the request's own. Among equals it takes the shortest, and then the most complete.
+func (e Evidence) worstFinding() int {
+	own, _ := e.worstViolation(e.Own)
+	best := -1
+	var bestSeverity, bestSteps int
+	for i, f := range e.Further {
+		if f.Result == nil || f.Runs == MoreRuns {
+			continue
+		}
+		severity, steps := e.worstViolation(f.Result)
+		order := cmp.Or(severity-bestSeverity, bestSteps-steps)
+		continuesBest := order == 0 && f.Runs == SameRuns
+		if severity > own && (order > 0 || continuesBest) {
+			best = i
+			bestSeverity, bestSteps = severity, steps
+		}
+	}
+	return best
+}
+
+// worstViolation returns the severity and length of the worst violation in res, or 0 if it has none.
+func (e Evidence) worstViolation(res *checker.Result) (severity, steps int) {
+	for _, p := range res.Properties {
+		if p.Decision == checker.Violated && e.severity(p) > severity {
+			severity, steps = e.severity(p), p.Depth
+		}
+	}
+	return severity, steps
+}
+
+// severity is positive, and highest for lost data. Otherwise it follows the order of the properties.
+func (e Evidence) severity(p checker.PropertyResult) int {
+	all := e.Own.Properties
+	severity := 1
+	if i := slices.IndexFunc(all, func(q checker.PropertyResult) bool { return q.Name == p.Name }); i >= 0 {
+		severity += len(all) - i
+	}
+
+	tier := len(all) + 1
+	switch {
+	case words.LosesData(p.Name):
+		return severity + 2*tier
+	case e.Model.guardsData(p):
+		return severity + tier
+	}
+	return severity
+}
+
+// dataDecision says whether the data is safe in res. It is undecided if no property is about data.
+func (e Evidence) dataDecision(res *checker.Result) checker.Decision {
+	some := func(d checker.Decision) bool {
+		return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Decision == d && e.Model.guardsData(p) })
+	}
+	switch {
+	case some(checker.Violated):
+		return checker.Violated
+	case some(checker.Holds) && !some(checker.Undecided):
+		return checker.Holds
+	}
+	return checker.Undecided
+}
+
+func hasDecision(res *checker.Result, d checker.Decision) bool {
+	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Decision == d })
+}
+
+func decisionOf(res *checker.Result, property string) checker.Decision {
+	for _, p := range res.Properties {
+		if p.Name == property {
+			return p.Decision
+		}
+	}
+	return checker.Undecided
+}

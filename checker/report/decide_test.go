@@ -1,0 +1,108 @@
+package report_test
+
+import (
+	"reflect"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// The marks of undecided, holds and violated.
+const marks = "?+-"
+
+// outcome returns a result with one mark for each of a property about data, a lesser one and liveness.
+func outcome(decisions string) *checker.Result {
+	res := &checker.Result{Verdict: checker.Safe, Properties: []checker.PropertyResult{
+		{Name: "no-stale-write", Kind: "invariant"}, {Name: "applied-in-order", Kind: "invariant"}, {Name: "recoverable", Kind: "liveness"},
+	}[:len(decisions)]}
+	for i, mark := range decisions {
+		res.Properties[i].Decision = checker.Decision(strings.IndexRune(marks, mark))
+	}
+	if strings.Contains(decisions, "?") {
+		res.Verdict = checker.Incomplete
+		res.Limit = &checker.Limit{Kind: checker.LimitTime}
+	}
+	if strings.Contains(decisions, "-") {
+		res.Verdict = checker.Unsafe
+	}
+	return res
+}
+
+func TestDecide(t *testing.T) {
+	type findings = []report.Finding
+	timed := func(decisions string, runs report.Runs) report.Finding {
+		return report.Finding{Result: outcome(decisions), OfDurations: true, Runs: runs}
+	}
+	related := func(decisions string, runs report.Runs) report.Finding {
+		return report.Finding{Result: outcome(decisions), Runs: runs}
+	}
+	gaveUp := report.Finding{Result: outcome("??"), OfDurations: true, GaveUp: true}
+	longer := related("-??", report.FewerRuns)
+	longer.Result.Properties[0].Depth = 9
+	const same, fewer, more = report.SameRuns, report.FewerRuns, report.MoreRuns
+
+	for _, c := range []struct {
+		name    string
+		own     string
+		need    report.Need
+		further findings
+		want    string
+		source  int
+		awaits  bool
+	}{
+		{"nothing else is needed", "+++", report.NotNeeded, nil, "safe +++", -1, false},
+		{"its own search ended early", "???", report.Required, nil, "incomplete ???", -1, false},
+		{"a needed search is missing", "+++", report.Required, nil, "incomplete ??+", -1, true},
+		{"it did not run", "+++", report.Required, findings{{OfDurations: true}}, "incomplete ??+", -1, true},
+		{"it ended early", "+++", report.Required, findings{timed("??", same)}, "incomplete ??+", -1, true},
+		{"it may not give up", "+++", report.Required, findings{gaveUp}, "incomplete ??+", -1, true},
+		{"it may give up", "+++", report.BestEffort, findings{gaveUp}, "safe +++", -1, false},
+		{"but not be interrupted", "+++", report.BestEffort, findings{timed("??", same)}, "incomplete ??+", -1, true},
+		{"the durations confirm it", "+++", report.Required, findings{timed("??", same), timed("++", same)}, "safe +++", -1, false},
+		{"they refute it", "+++", report.Required, findings{timed("-?", same)}, "unsafe -?", 0, false},
+		{"they show a lesser harm", "+++", report.Required, findings{timed("?-", same)}, "unsafe ?-", 0, true},
+		{"and then spare the data", "+++", report.Required, findings{timed("?-", same), timed("+-", same)}, "unsafe +-", 1, false},
+		{"more runs are safe", "+++", report.Required, findings{timed("++", more)}, "safe +++", -1, false},
+		{"more runs are unsafe", "+++", report.Required, findings{timed("-+", more)}, "incomplete ?++", -1, true},
+		{"fewer runs are safe", "+++", report.Required, findings{timed("++", fewer)}, "incomplete ??+", -1, true},
+		{"an untimed search is no substitute", "+++", report.Required, findings{related("++", same)}, "incomplete ??+", -1, true},
+		{"lost data needs no durations", "-++", report.Required, nil, "unsafe -++", -1, false},
+		{"safe data does", "+-+", report.Required, findings{timed("?-", same)}, "unsafe ?-+", -1, true},
+		{"and they may lose it", "+-+", report.Required, findings{timed("--", same)}, "unsafe --", 0, false},
+		{"one fault loses data", "?-?", report.NotNeeded, findings{longer, related("-??", fewer), longer}, "unsafe -??", 1, false},
+		{"one fault does not", "?-?", report.NotNeeded, findings{related("+++", fewer)}, "unsafe ?-?", -1, false},
+		{"a second search spares the data", "?-?", report.NotNeeded, findings{related("+", same)}, "unsafe +-?", -1, false},
+	} {
+		e := report.Evidence{Own: outcome(c.own), Durations: c.need, Further: c.further}
+		res, source := report.Decide(e)
+		got := res.Verdict.String() + " "
+		for _, p := range res.Properties {
+			got += string(marks[p.Decision])
+		}
+
+		if got != c.want || source != c.source || e.AwaitsDurations() != c.awaits {
+			t.Errorf("%s: got %s from %d, awaiting %t; want %s from %d", c.name, got, source, e.AwaitsDurations(), c.want, c.source)
+		}
+		if strings.Contains(got, "?") && res.Limit == nil {
+			t.Errorf("%s: nothing says why it is undecided", c.name)
+		}
+		if !reflect.DeepEqual(e.Own, outcome(c.own)) {
+			t.Errorf("%s: the evidence has changed", c.name)
+		}
+	}
+}
+
+func TestNoEvidenceIsIncomplete(t *testing.T) {
+	if res, _ := report.Decide(report.Evidence{}); res.Verdict != checker.Incomplete {
+		t.Errorf("got %s", res.Verdict)
+	}
+}
+
+// A step that fails ends its run, so what holds beside it shows nothing.
+func TestRunTimeErrorDecidesNoHarm(t *testing.T) {
+	if e := report.Classify(result(report.RunTimeError), []string{"no-lost-write"}); e.Outcome != report.NotDecided {
+		t.Errorf("got %s", e.Outcome)
+	}
+}

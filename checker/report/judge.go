@@ -1,0 +1,169 @@
+package report
+
+import (
+	"cmp"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report/words"
+)
+
+// Stored is what a baseline holds a check to.
+type Stored struct {
+	Check  BaselineCheck // zero if the baseline lacks the check
+	Cell   *MatrixCell   // today's cell, if the check belongs to a table
+	Strict bool          // a changed count is an error
+}
+
+// A Judgement says how a result compares with what was expected of it. It fails if a difference is
+// an [Error]. Otherwise it passes unless it is Open.
+type Judgement struct {
+	Differences []Difference     // from the expectation
+	Changes     []Difference     // from the baseline
+	Properties  []WantedProperty // those expected, with [NoDataLoss] spelled out
+
+	// Unfinished says that a search ended before it decided something that is needed.
+	Unfinished bool
+	// Untested says why the result cannot show what is expected, or is empty.
+	Untested string
+	// Rejected holds the caveats because of which a SAFE is not accepted.
+	Rejected CaveatList
+	// Uncompared says that the baseline's counts may be of a whole model, and today's are of a slice.
+	Uncompared bool
+}
+
+// Open reports whether the result cannot pass, even if nothing differs.
+func (j Judgement) Open() bool { return j.Unfinished || j.Untested != "" || len(j.Rejected) > 0 }
+
+// Judge holds the result of a check to c.Wanted and c.FailOn, and to a baseline unless stored is
+// nil. It runs no search, and does not change its arguments. What is undecided neither passes nor differs.
+func Judge(c *Compared, stored *Stored) Judgement {
+	j := c.againstExpectation()
+	switch {
+	case stored == nil:
+	case stored.Cell != nil:
+		j.Changes = stored.changesOfCell(c, j)
+	default:
+		stored.compareCheck(c, &j)
+	}
+	return j
+}
+
+func (c *Compared) againstExpectation() Judgement {
+	if c.Report == nil {
+		return Judgement{Properties: c.Wanted.Properties, Unfinished: true, Untested: c.Pending}
+	}
+	j := Judgement{Properties: c.wantedProperties(), Rejected: c.Rejected()}
+	j.Differences = c.differences(j.Properties)
+
+	pending := c.pending()
+	undecided := func(w WantedProperty) bool { return decisionOf(c.Report.Result, w.Name) == checker.Undecided }
+	j.Unfinished = pending != "" || c.lacksVerdict() || slices.ContainsFunc(j.Properties, undecided)
+	if j.Differences == nil {
+		j.Untested = cmp.Or(pending, c.whyNoPass(j.Properties))
+	}
+	return j
+}
+
+// wantedProperties returns the expected properties. For [NoDataLoss] those are the ones that guard
+// data, and the requirements on availability.
+func (c *Compared) wantedProperties() []WantedProperty {
+	if !c.Wanted.NoDataLoss {
+		return c.Wanted.Properties
+	}
+
+	var all, violated []WantedProperty
+	for _, p := range c.Report.Result.Properties {
+		required := slices.ContainsFunc(c.Report.Requirements, func(q Requirement) bool { return q.Property == p.Name })
+		if !required && !c.Report.GuardsData(p) {
+			continue
+		}
+		want := WantedProperty{Name: p.Name, Decision: checker.Holds.String(), At: c.At}
+		all = append(all, want)
+		if p.Decision == checker.Violated {
+			violated = append(violated, want)
+		}
+	}
+	if violated != nil { // the search may have stopped there, and the others no longer matter
+		return violated
+	}
+	return all
+}
+
+func (c *Compared) differences(wanted []WantedProperty) (all []Difference) {
+	res := c.Report.Result
+	otherVerdict := c.Wanted.Verdict != "" && c.Wanted.Verdict != c.Verdict()
+	if otherVerdict && res.Verdict != checker.Incomplete {
+		all = append(all, Difference{Severity: Error, From: "suite", Kind: "verdict", Want: c.Wanted.Verdict, Got: c.Verdict()})
+	}
+
+	for _, w := range wanted {
+		got := decisionOf(res, w.Name)
+		if got != checker.Undecided && got.String() != w.Decision {
+			all = append(all, Difference{Severity: Error, From: "suite", Kind: "property", Name: w.Name, Want: w.Decision, Got: got.String()})
+		}
+	}
+	return all
+}
+
+// lacksVerdict reports whether the result is an INCOMPLETE that nobody expects. A suite may expect
+// a check to reach its limit, but a signal shows nothing.
+func (c *Compared) lacksVerdict() bool {
+	res := c.Report.Result
+	if res.Verdict != checker.Incomplete {
+		return false
+	}
+	interrupted := res.Limit != nil && res.Limit.Kind == checker.LimitInterrupt
+	return interrupted || c.Wanted.Verdict != c.Verdict()
+}
+
+// pending says which search beside that for the verdict did not finish although a gate needs it, or returns "".
+func (c *Compared) pending() string {
+	switch {
+	case c.Pending != "":
+		return c.Pending
+	case c.reliesOnSafety() && c.Report.CaveatList.unfinished():
+		return "the search for common mistakes in the model did not finish"
+	}
+	return ""
+}
+
+func (w Wanted) expectsSomething() bool {
+	return w.Verdict != "" || w.NoDataLoss || w.Properties != nil
+}
+
+// reliesOnSafety reports whether a gate would pass because the search found no violation.
+func (c *Compared) reliesOnSafety() bool {
+	gated := c.Wanted.expectsSomething() || c.Wanted.Baseline
+	return c.Wanted.NoDataLoss || gated && c.Report.Result.Verdict == checker.Safe
+}
+
+// whyNoPass says why a result that contradicts no expectation does not pass either, or returns "".
+// A baseline accepts what is Uncovered, because it records that in the cell's mark.
+func (c *Compared) whyNoPass(wanted []WantedProperty) string {
+	checksData := slices.ContainsFunc(wanted, func(p WantedProperty) bool { return words.LosesData(p.Name) })
+	switch {
+	case c.Wanted.expectsSomething() && c.Uncovered != "":
+		return c.Uncovered
+	case c.Wanted.NoDataLoss && !checksData:
+		return "no property about lost data, such as no-stale-write, is checked; select one, or expect safe"
+	case c.reliesOnSafety():
+		return c.Report.cannotFail()
+	}
+	return ""
+}
+
+// cannotFail says why the check could not have found a violation, or returns "".
+func (r *Report) cannotFail() string {
+	inert := r.CaveatList.Of(CaveatVacuous).Warnings()
+	hasInvariant := slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Kind == "invariant" })
+	switch {
+	case r.Vacuous == NoWrite:
+		return NoWrite + ", so no write can be shown to survive"
+	case len(inert) > 0:
+		return "no rule can violate " + inert[0].Step
+	case r.Clients == 1 && hasInvariant:
+		return OneClient
+	}
+	return ""
+}

@@ -1,0 +1,84 @@
+package report_test
+
+import (
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+func TestJudge(t *testing.T) {
+	safe, noLoss := report.Wanted{Verdict: "safe"}, report.Wanted{NoDataLoss: true}
+	incomplete, baseline := report.Wanted{Verdict: "incomplete"}, report.Wanted{Baseline: true}
+
+	wasSafe := &report.Stored{Check: report.BaselineCheck{Name: "a", Verdict: "safe"}}
+	repeated := &report.Stored{Check: report.BaselineCheck{Name: "a", Verdict: "unsafe", Counts: &report.BaselineCounts{Traces: map[string]int{"applied-in-order": 0}}}}
+	safeCell := func(now string) *report.Stored {
+		return &report.Stored{Check: report.BaselineCheck{Name: "a", Verdict: "safe", Cell: "SAFE"}, Cell: &report.MatrixCell{Verdict: now}}
+	}
+
+	skipped := func(k *report.Compared) { k.Report = nil }
+	interrupted := func(k *report.Compared) { k.Report.Result.Limit.Kind = checker.LimitInterrupt }
+	oneClient := func(k *report.Compared) { k.Report.Clients = 1 }
+	uncovered := func(k *report.Compared) { k.Uncovered = "the job is not modelled" }
+	pending := func(k *report.Compared) { k.Pending = "a search did not finish" }
+	unvetted := func(k *report.Compared) { k.Report.CaveatList = report.CaveatList{{Unfinished: true}} }
+	failOn := func(k *report.Compared) {
+		k.Caveats = report.CaveatList{{Kind: report.CaveatUntested, Unfinished: true}}
+		k.FailOn = []report.CaveatKind{report.CaveatVacuous}
+	}
+
+	for _, c := range []struct {
+		name, outcome string
+		wanted        report.Wanted
+		stored        *report.Stored
+		change        func(*report.Compared)
+		want          string
+	}{
+		{"safe", "++", safe, nil, nil, "passes"},
+		{"any harm", "?-", safe, nil, nil, "fails"},
+		{"undecided", "??", safe, nil, nil, "open"},
+		{"no result", "++", safe, nil, skipped, "open"},
+		{"a lesser harm", "+-", noLoss, nil, nil, "passes"},
+		{"an undecided harm", "?-", noLoss, nil, nil, "open"},
+		{"lost data", "-?", noLoss, nil, nil, "fails"},
+		{"an expected limit", "??", incomplete, nil, nil, "passes"},
+		{"a signal", "??", incomplete, nil, interrupted, "open"},
+		{"it cannot fail", "++", safe, nil, oneClient, "open"},
+		{"nothing gates it", "++", report.Wanted{}, nil, oneClient, "passes"},
+		{"another job", "++", safe, nil, uncovered, "open"},
+		{"the model may have a mistake", "++", safe, nil, unvetted, "open"},
+		{"a caveat may be missing", "++", report.Wanted{}, nil, failOn, "open"},
+		{"as stored", "++", baseline, wasSafe, nil, "passes"},
+		{"no longer safe", "?-", baseline, wasSafe, nil, "fails"},
+		{"no longer decided", "??", baseline, wasSafe, nil, "open"},
+		{"the same harm", "+-", baseline, repeated, nil, "passes"},
+		{"perhaps a further harm", "?-", baseline, repeated, nil, "open"},
+		{"a further harm", "--", baseline, repeated, nil, "fails"},
+		{"the same cell", "++", baseline, safeCell("safe"), uncovered, "passes"},
+		{"its mark is undecided", "++", baseline, safeCell("safe"), pending, "open"},
+		{"an undecided cell", "??", baseline, safeCell("incomplete"), nil, "open"},
+		{"an unsafe cell", "?-", baseline, safeCell("unsafe"), pending, "fails"},
+	} {
+		k := &report.Compared{Name: "a", Report: &report.Report{Result: outcome(c.outcome)}, Wanted: c.wanted}
+		if c.change != nil {
+			c.change(k)
+		}
+		j := report.Judge(k, c.stored)
+
+		got := "passes"
+		isError := func(d report.Difference) bool { return d.Severity == report.Error }
+		if slices.ContainsFunc(slices.Concat(j.Differences, j.Changes), isError) {
+			got = "fails"
+		} else if j.Open() {
+			got = "open"
+		}
+		if got != c.want {
+			t.Errorf("%s: got %s, want %s: %+v", c.name, got, c.want, j)
+		}
+		if k.Differences != nil || k.Untested != "" || k.Wanted.Properties != nil {
+			t.Errorf("%s: the check has changed to %+v", c.name, k)
+		}
+	}
+}

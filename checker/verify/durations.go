@@ -1,0 +1,303 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"path/filepath"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// An untimed model assumes that its durations fit together, such as that a restarted node stays
+// away for a whole lease. This file gathers the evidence on that, for [report.Decide].
+
+// givesDurations reports whether an untimed request sets durations that a timed check could use.
+func (p *Plan) givesDurations() bool {
+	req := &p.Request
+	given := func(d murphi.DurationSetting) bool { return req.Params[d.Flag] != "" }
+	return !req.Timed && !req.Fair && slices.ContainsFunc(p.Settings.Durations, given)
+}
+
+// durationNeed says how far the plan's verdict depends on durations that its own search ignores.
+func (p *Plan) durationNeed() report.Need {
+	switch {
+	case p.Request.Cover != "":
+		return report.NotNeeded
+	case p.givesDurations():
+		return report.Required
+	case p.Target.IgnoresOwnTimers(&p.Request) && !p.restrictedUntimed():
+		return report.BestEffort
+	}
+	return report.NotNeeded
+}
+
+// restrictedUntimed reports whether the model declares that its untimed check assumes what its
+// durations need not ensure.
+func (p *Plan) restrictedUntimed() bool {
+	differs := func(v syntax.ParamValue) bool { return p.Settings.Params[v.Flag] != v.Value }
+	return slices.ContainsFunc(p.Model.Head.Restrictions, func(r *syntax.RestrictionAnn) bool {
+		return r.Untimed && !slices.ContainsFunc(r.Params, differs)
+	})
+}
+
+// Coverage says for which durations the properties that hold in the plan's untimed check hold too.
+// r is the report of that check, or nil to ask before the search.
+func (p *Plan) Coverage(r *report.Report) report.Coverage { return caveat.Coverage(p.config(), r) }
+
+// ForAllDurations returns an untimed plan whose properties, if they hold, also hold for p with any
+// durations. It returns nil if there is none.
+func (p *Plan) ForAllDurations() *Plan {
+	change := caveat.WorstTiming(p.config())
+	change.Advisory = p.advisory
+	q, err := p.with(change)
+	if err != nil || q.Coverage(nil) != report.AllDurations {
+		return nil
+	}
+	return q
+}
+
+// An inquiry runs the searches that a result of its plan still needs.
+type inquiry struct {
+	report.Evidence
+	plan   *Plan
+	limits Limits
+	timed  *Plan // nil until a step needs it
+	// exceedsQuick says that the quick timed search ran out of states.
+	exceedsQuick bool
+}
+
+// A step adds a finding to an inquiry, if it applies. Its error is a bug in lockcheck.
+type step func(*inquiry, context.Context) error
+
+// verdictSteps are those of a check, the cheapest first.
+func verdictSteps() []step {
+	return []step{(*inquiry).tryWorstTiming, (*inquiry).searchQuickly, (*inquiry).searchWorstTiming, (*inquiry).searchFully}
+}
+
+// adviceSteps are those of a search that has a budget.
+func adviceSteps() []step {
+	return []step{(*inquiry).tryWorstTiming, (*inquiry).searchQuickly, (*inquiry).retryWorstTiming, (*inquiry).excuseDefaults}
+}
+
+// inquire returns the evidence for a verdict. own is the result of the plan's search within l.
+func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, l Limits, steps []step) (report.Evidence, error) {
+	// These belong to the plan's own search.
+	l.Strict, l.Resume, l.AllShortest = false, false, false
+	l.RunDir, l.Next = "", 0
+
+	in := &inquiry{Evidence: p.evidence(own), plan: p, limits: l}
+	in.Durations = need
+	if in.AwaitsDurations() && p.Coverage(nil) == report.AllDurations {
+		in.add(own, report.MoreRuns)
+	}
+
+	for _, next := range steps {
+		if !in.AwaitsDurations() {
+			break
+		}
+		if err := next(in, ctx); err != nil {
+			return in.Evidence, err
+		}
+	}
+	return in.Evidence, nil
+}
+
+func (p *Plan) evidence(own *checker.Result) report.Evidence {
+	return report.Evidence{Model: report.Model{File: filepath.Base(p.Target.File)}, Own: own}
+}
+
+func (in *inquiry) add(res *checker.Result, runs report.Runs) {
+	in.Further = append(in.Further, report.Finding{Result: res, OfDurations: true, Runs: runs})
+}
+
+func (in *inquiry) last() *report.Finding { return &in.Further[len(in.Further)-1] }
+
+// addTimed records the outcome of a timed search. An error in the timed model decides nothing.
+func (in *inquiry) addTimed(res *checker.Result, err error) error {
+	if err != nil {
+		limit := report.Undecided("the durations cannot be checked: " + phrase.OneLine(err.Error()))
+		res = &checker.Result{Verdict: checker.Incomplete, Limit: limit}
+	}
+	in.add(res, report.SameRuns)
+	in.last().GaveUp = err != nil
+	return probe.Bug(err)
+}
+
+// searchQuickly runs a small timed search, which decides most requests.
+func (in *inquiry) searchQuickly(ctx context.Context) error {
+	p := in.plan
+	timed, err := p.timedPlan(p.Request)
+	if errors.Is(err, errNoTimedProperty) {
+		in.Durations = report.NotNeeded
+		return nil
+	}
+	if err != nil {
+		return in.addTimed(nil, err)
+	}
+
+	timed.task = cmp.Or(p.task, "--timing bounded")
+	timed.noTraces = p.noTraces
+	timed.advisory = p.noTraces
+	timed.awaited = in.awaited()
+	in.timed = timed
+	err = in.addTimed(timed.search(ctx, quickly(in.limits)))
+	in.exceedsQuick = tooLarge(in.last().Result)
+	return err
+}
+
+// awaited returns the properties that the timed search must decide even after another violation.
+func (in *inquiry) awaited() (names []string) {
+	if in.limits.Quick && in.Own.Verdict != checker.Unsafe { // any violation will do
+		return nil
+	}
+	about := report.Report{Model: in.Model}
+	for _, q := range in.Own.Properties {
+		if about.GuardsData(q) {
+			names = append(names, q.Name)
+		}
+	}
+	return names
+}
+
+// quickly lowers limits to those of a small timed search.
+func quickly(l Limits) Limits {
+	l.MaxStates = min(cmp.Or(l.MaxStates, quickZones), quickZones)
+	l.Strict = false
+	return l
+}
+
+func tooLarge(res *checker.Result) bool {
+	return res.Limit != nil && res.Limit.Kind == checker.LimitStates
+}
+
+// searchWorstTiming tries to show that no durations break the lock. A violation there proves nothing.
+func (in *inquiry) searchWorstTiming(ctx context.Context) error {
+	return in.searchWorstTimingUpTo(ctx, in.limits.MaxStates)
+}
+
+// tryWorstTiming stops where a timed search would probably be cheaper. Its limit depends only on
+// the plan's own search, so that a cached answer does not depend on who asked first.
+func (in *inquiry) tryWorstTiming(ctx context.Context) error {
+	const compileCost = 10_000 // of the timed model, in states
+	return in.searchWorstTimingUpTo(ctx, compileCost+probe.ZoneCost*in.Own.States)
+}
+
+// retryWorstTiming is the longest such search that advice can afford.
+func (in *inquiry) retryWorstTiming(ctx context.Context) error {
+	return in.searchWorstTimingUpTo(ctx, 2*quickStates)
+}
+
+func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) error {
+	_, source := report.Decide(in.Evidence)
+	overturned := source >= 0 // only a timed search can add to a timed result
+	if in.Durations != report.Required || overturned {
+		return nil
+	}
+	q := in.plan.ForAllDurations()
+	if q == nil {
+		return nil
+	}
+
+	l := in.limits
+	l.MaxStates = min(states, cmp.Or(in.plan.Request.MaxStates, states))
+	l.First = in.Own.Verdict != checker.Unsafe
+	l.Headline = true
+	l.Quick, l.Selected = false, false
+	q.noTraces = true
+	q.sliced = in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
+	res, err := q.search(ctx, l)
+	if err != nil {
+		return probe.Bug(err)
+	}
+	if anyHolds(res.Properties) || !report.Reproducible(res) {
+		in.add(res, report.MoreRuns)
+	}
+	return nil
+}
+
+// searchFully repeats a quick search that was too small, with only the user's limits.
+func (in *inquiry) searchFully(ctx context.Context) error {
+	reachedUsersLimit := in.limits.MaxStates > 0 && in.limits.MaxStates < quickZones
+	if !in.exceedsQuick || reachedUsersLimit {
+		return nil
+	}
+
+	// A model's own defaults are worth a long search only if it has a violation to stop at, or if
+	// the user has said how long it may be.
+	optional := in.Durations == report.BestEffort && !in.suspectsDefaults(ctx)
+	if optional && in.plan.asked.MaxStates <= quickZones {
+		in.giveUp()
+		return nil
+	}
+
+	l := in.limits
+	l.Quick, l.Headline = true, true
+	err := in.addTimed(in.timed.search(ctx, l))
+	if optional {
+		in.giveUp()
+	}
+	return err
+}
+
+// excuseDefaults gives up on a model's default durations where the verdict of a check would.
+func (in *inquiry) excuseDefaults(ctx context.Context) error {
+	if in.Durations != report.BestEffort || !in.exceedsQuick {
+		return nil
+	}
+	if in.plan.defaultsAreMinor() || !in.suspectsDefaults(ctx) {
+		in.giveUp()
+	}
+	return nil
+}
+
+// giveUp records that the last search, if it ran out of states, was as large as it needs to be.
+func (in *inquiry) giveUp() {
+	if tooLarge(in.last().Result) {
+		in.last().GaveUp = true
+	}
+}
+
+// suspectsDefaults reports whether a quick timed search with no fault or one alone finds a worse
+// violation, or is interrupted. More faults could hide that violation, by making the search too large.
+func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
+	l := quickly(in.limits)
+	l.First = in.Own.Verdict != checker.Unsafe
+	for _, faults := range append([]string{"none"}, in.timed.singleFaults()...) {
+		q, err := in.timed.SwitchFaults(faults)
+		if err != nil {
+			continue
+		}
+		res, err := q.search(ctx, l)
+		if err != nil {
+			continue
+		}
+
+		e := in.plan.evidence(in.Own)
+		e.Further = []report.Finding{{Result: res, OfDurations: true, Runs: report.FewerRuns}}
+		_, source := report.Decide(e)
+		if source >= 0 || !report.Reproducible(res) {
+			return true
+		}
+	}
+	return false
+}
+
+// searcher returns the plan that found a result of [Plan.Check]: p, or p with its durations.
+func (p *Plan) searcher(res *checker.Result) *Plan {
+	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
+		return p
+	}
+	timed, err := p.timedPlan(p.Request)
+	if err != nil {
+		return p
+	}
+	return timed
+}

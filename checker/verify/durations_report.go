@@ -1,0 +1,114 @@
+package verify
+
+import (
+	"context"
+	"maps"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+)
+
+// This file says what the durations did to a result. Nothing here changes a verdict.
+
+const quickCheckUnfinished = "a quick check with the durations did not finish; --timing bounded decides it"
+
+// describe returns the full report of a result of [report.Decide].
+func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report {
+	if timed := p.searcher(res); timed != p {
+		r := timed.reportOf(ctx, res)
+		r.Notes = slices.Insert(r.Notes, 0, timed.blameDuration(ctx))
+		return r
+	}
+
+	r := p.reportOf(ctx, res)
+	p.noteDurations(r)
+	if res.Verdict == checker.Safe && r.IgnoredTimers && !p.givesDurations() && p.restrictedUntimed() {
+		p.warnOfDefaults(ctx, r)
+	}
+	return r
+}
+
+func (p *Plan) noteDurations(r *report.Report) {
+	res := r.Result
+	restsOnDurations := res.Verdict == checker.Incomplete || res.Verdict == checker.Safe && res.Durations != checker.DurationsIgnored
+	if restsOnDurations && p.givesDurations() {
+		used := caveat.UseDurations(p.config(), r)
+		if used && res.Verdict == checker.Safe && res.Durations == checker.DurationsChecked {
+			r.Notes = append(r.Notes, "it is also SAFE with your durations (--timing bounded)")
+		}
+	}
+
+	switch {
+	case r.DurationsUndecided:
+		r.Notes = append(r.Notes, "the durations may break this lock, and the check with them did not finish")
+	case res.Durations == checker.DurationsUntested && p.defaultsAreMinor():
+		r.Notes = append(r.Notes, quickCheckUnfinished)
+	case res.Durations == checker.DurationsUntested:
+		addUntested(r, quickCheckUnfinished+".")
+	}
+}
+
+// defaultsAreMinor reports whether the only durations are the defaults of a user's model, whose
+// storage checks tokens or versions. Its verdict still gets the quick check, but a warning beside
+// it does not, and a quick check that gives up is only a note.
+func (p *Plan) defaultsAreMinor() bool {
+	checksVersions := p.Settings.Params[p.Target.FlagOf("guard")] == subject.VersionGuard
+	return p.durationNeed() == report.BestEffort && (p.Fenced() || checksVersions)
+}
+
+// warnOfDefaults adds a caveat to a restricted SAFE unless the model's own durations bear it out.
+func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
+	e, err := p.inquire(ctx, report.BestEffort, r.Result, p.Request.Limits, verdictSteps())
+	res, source := report.Decide(e)
+	switch {
+	case source >= 0:
+		addUntested(r, "this SAFE ignores the durations, and with them (--timing bounded) the lock is UNSAFE.")
+		if timed, err := p.timedPlan(p.Request); err == nil {
+			r.Bounded = timed.reportOf(ctx, res)
+		}
+	case err != nil, res.Verdict != checker.Safe, res.Durations == checker.DurationsUntested:
+		addUntested(r, quickCheckUnfinished+".")
+	}
+}
+
+func addUntested(r *report.Report, text string) {
+	c := report.Labelled(report.CaveatUntested, text)
+	r.CaveatList = slices.Insert(r.CaveatList, 0, c)
+	r.Caveats = slices.Insert(r.Caveats, 0, c.Text)
+}
+
+// blameDuration returns the note on a timed UNSAFE that takes the place of an untimed result. It
+// names the last duration whose default would be safe, because models declare the lease first.
+func (p *Plan) blameDuration(ctx context.Context) string {
+	given := map[string]string{}
+	for _, d := range p.Settings.Durations {
+		if value := p.Request.Params[d.Flag]; value != "" {
+			given[d.Flag] = value
+		}
+	}
+
+	for _, d := range slices.Backward(p.Settings.Durations) {
+		others := maps.Clone(given)
+		delete(others, d.Flag)
+		if len(others) < len(given) && p.isSafeWith(ctx, others) {
+			return "your durations cause this: it is SAFE without --" + d.Flag + " " + phrase.Quote(given[d.Flag])
+		}
+	}
+	return "the durations cause this: a check that ignores them misses it"
+}
+
+// isSafeWith reports whether a quick search shows a timed plan to be SAFE with only these durations.
+func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool {
+	q, err := p.Retime(durations)
+	if err != nil {
+		return false
+	}
+	l := quickly(p.Request.Limits)
+	l.First = true
+	res, err := q.search(ctx, l)
+	return err == nil && res.Verdict == checker.Safe
+}

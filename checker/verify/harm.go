@@ -1,0 +1,132 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+	"lockcheck/model/murphi"
+)
+
+// With many faults, a search may stop at a lesser harm long before it reaches the data loss that
+// one of them causes alone. This file looks for that loss.
+
+// singleFaultStates limits the search under one fault, unless the request has a limit.
+const singleFaultStates = 2_000_000
+
+// withSingleFaults returns own with the data loss that one of the plan's faults shows, if any.
+func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*checker.Result, error) {
+	open := openDataLoss(own)
+	if open == nil || !p.triesSingleFaults(own) {
+		return own, nil
+	}
+
+	states := int64(singleFaultStates)
+	if p.Request.Timed {
+		states = unaskedZones
+	}
+	effort := subject.Effort{States: cmp.Or(p.Request.MaxStates, states), First: true}
+
+	for _, fault := range p.singleFaults() {
+		change := subject.WithFaults(p.config(), fault)
+		change.Task = "--faults " + fault
+		change.Properties = open
+		change.Advisory = true // only a violation counts, and that is replayed
+		q, err := p.subject().With(change)
+		if err != nil {
+			continue
+		}
+		found, err := q.Search(ctx, effort)
+		if probe.Bug(err) != nil {
+			return nil, err
+		}
+		if err != nil {
+			continue
+		}
+
+		e := p.evidence(own)
+		e.Further = []report.Finding{{Result: p.replayed(own, found, fault), Runs: report.FewerRuns}}
+		res, source := report.Decide(e)
+		if source >= 0 {
+			return res, nil
+		}
+		if !report.Reproducible(found) { // so that no cache keeps the result
+			res.Limit = &checker.Limit{Kind: found.Limit.Kind, Value: found.Limit.Value, Depth: own.Limit.Depth}
+			return res, nil
+		}
+	}
+	return own, nil
+}
+
+// openDataLoss returns the undecided properties about lost data, or nil if one is violated.
+func openDataLoss(res *checker.Result) (open []string) {
+	for _, q := range res.Properties {
+		switch {
+		case !words.LosesData(q.Name):
+		case q.Decision == checker.Violated:
+			return nil
+		case q.Decision == checker.Undecided:
+			open = append(open, q.Name)
+		}
+	}
+	return open
+}
+
+func (p *Plan) triesSingleFaults(own *checker.Result) bool {
+	req := &p.Request
+	wantsShortest := req.AllShortest || req.Next > 0
+	if own.Limit == nil || own.Durations != checker.DurationsIgnored || req.Prove || req.Fair || wantsShortest {
+		return false
+	}
+	if req.Headline { // a table follows up on a cell that stopped by itself
+		return tooLarge(own)
+	}
+	return own.Verdict == checker.Unsafe && (tooLarge(own) || own.Limit.Kind == checker.LimitBudget)
+}
+
+// singleFaults returns each of the plan's faults, or nil if it has only one. A pause comes first,
+// because every deployment has those.
+func (p *Plan) singleFaults() (all []string) {
+	if len(p.Settings.Faults) < 2 {
+		return nil
+	}
+	byProminence := func(a, b murphi.FaultBudget) int { return words.CompareProminence(a.Kind, b.Kind) }
+	for _, f := range slices.SortedStableFunc(slices.Values(p.Settings.Faults), byProminence) {
+		if f.Kind == "pause" {
+			all = slices.Insert(all, 0, f.String())
+		} else {
+			all = append(all, f.String())
+		}
+	}
+	return all
+}
+
+// replayed returns own with a data loss that was found under one fault. It returns nil if there is
+// none, or if that is no run of the plan: in a timed check, another fault's deadline can rule it out.
+func (p *Plan) replayed(own, found *checker.Result, fault string) *checker.Result {
+	for _, loss := range found.Properties {
+		i := slices.IndexFunc(own.Properties, func(q checker.PropertyResult) bool { return q.Name == loss.Name })
+		if i < 0 || loss.Decision != checker.Violated || !words.LosesData(loss.Name) {
+			continue
+		}
+		judge := p.NewJudge()
+		trace, err := judge.Again(judge.Row(loss.Name), loss.Trace, p.Settings.Delay)
+		if err != nil {
+			continue
+		}
+
+		loss.Trace = trace
+		loss.FoundWith = fault
+		res := new(*own)
+		res.Verdict = checker.Unsafe
+		res.Properties = slices.Clone(own.Properties)
+		res.Properties[i] = loss
+		return res
+	}
+	return nil
+}
