@@ -1,0 +1,135 @@
+package cli
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockcheck/model/effort"
+)
+
+// away is SAFE if its durations are ignored, and UNSAFE with them.
+const away = "redlock --ttl 30s --restart delayed --away 5s --faults restart"
+
+func checkCases(t *testing.T, cases ...timingCase) {
+	t.Helper()
+	for _, c := range cases {
+		t.Run(c.args, func(t *testing.T) {
+			t.Parallel()
+			c.check(t, "")
+		})
+	}
+}
+
+func TestInterruptedTimedSearchIsIncomplete(t *testing.T) {
+	for _, signal := range []bool{false, true} {
+		got, _ := cut{search: 2, signal: signal}.run(t, strings.Fields("check "+away), "")
+		if got.exit != ExitIncomplete || !strings.HasPrefix(got.out, "INCOMPLETE") || strings.Contains(got.out, "no effect") {
+			t.Errorf("signal %t: status %d\n%s", signal, got.exit, got.out)
+		}
+	}
+}
+
+func TestUndecidedTableIsNeitherPassedNorStored(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "baseline.json")
+	gate := append(strings.Fields("compare "+away), "--baseline", file)
+	got, _ := cut{search: 2}.run(t, append(gate, "--update-baseline"), "")
+	if _, err := os.Stat(file); err == nil || got.exit != ExitIncomplete {
+		t.Fatalf("the update has status %d, and the file the error %v", got.exit, err)
+	}
+
+	safe := strings.Fields("compare " + strings.Replace(away, "5s", "60s", 1))
+	run(t, append(safe, "--baseline", file, "--update-baseline")...)
+	for search, want := range map[int64]Exit{0: ExitUnsafe, 2: ExitIncomplete} {
+		if got, _ := (cut{search: search}).run(t, gate, ""); got.exit != want {
+			t.Errorf("with search %d cut: status %d, want %d\n%s", search, got.exit, want, got.out)
+		}
+	}
+}
+
+func TestTimedSearchHasOnlyTheUsersLimits(t *testing.T) {
+	effort.Slow(t)
+	const large = "check " + away + " --clients 3 --travel 10ms --workload rmw --property no-lost-update --quiet"
+	checkCases(t,
+		timingCase{large, ExitUnsafe, "", ""},
+		timingCase{large + " --max-states 1000000", ExitUnsafe, "", ""},
+		timingCase{large + " --max-states 30000", ExitIncomplete, "", ""},
+	)
+}
+
+func TestDurationsThatCannotBeCheckedAreUndecided(t *testing.T) {
+	checkCases(t,
+		timingCase{"check ttl --faults none --ttl 9000h --travel 1ns", ExitIncomplete, "The durations cannot be checked", ""},
+		timingCase{"check " + away + " --nodes 3 --property no-deadlock --property no-stale-write --quiet", ExitUnsafe, "", ""},
+	)
+}
+
+func TestGuardedLockNeedsNoTimedSearch(t *testing.T) {
+	locks := []string{
+		"ttl --guard in-store", "ttl --guard reject-lower", "ttl --guard in-store --clients 3", "redisson --fencing", "zkqueue-fencing", "etcd-fencing",
+		"ttl --guard compare-version --workload rmw", "redlock --guard compare-version --workload rmw",
+	}
+	for _, lock := range effort.Pick(locks[:2], locks) {
+		got, searches := cut{}.run(t, strings.Fields("compare "+lock+" --ttl 10s --faults default --expect safe --fail-on ignored --format json"), "")
+		if got.exit != ExitOK || searches != 1 {
+			t.Errorf("%s: status %d after %d searches\n%s%s", lock, got.exit, searches, got.out, got.err)
+		}
+	}
+}
+
+func TestFencingDoesNotExcuseALeaseShorterThanTheLatency(t *testing.T) {
+	timingCase{"check ttl-fencing --ttl 1s --travel 2s --quiet", ExitUnsafe, "", ""}.check(t, "")
+}
+
+func TestUndecidedHarmLooksUndecided(t *testing.T) {
+	const table = "compare zkqueue-fencing --faults duplicate,pause --max-states 3000"
+	checkCases(t,
+		timingCase{table, ExitOK, "whether it can also overwrite data was not decided", ""},
+		timingCase{table + " --format md", ExitOK, "❔ **repeats, more?**", ""},
+		timingCase{table + " --format json", ExitOK, "may also lose data", ""},
+		timingCase{table + " --expect no-data-loss", ExitIncomplete, "may also lose data", ""},
+	)
+}
+
+func TestSizeIsNoPartOfAFix(t *testing.T) {
+	timingCase{"compare FILE --clients 3", ExitOK, "(--fencing). That was checked only with --clients 2.", ""}.check(t, heartbeatFile)
+}
+
+func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {
+	checkCases(t,
+		timingCase{"check redisson --faults all --brief", ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
+		timingCase{"compare redisson --faults all --max-states 3000 --expect no-data-loss", ExitUnsafe, "no-stale-write", "not decided"},
+	)
+}
+
+func TestFaultWithoutBudgetIsVacuous(t *testing.T) {
+	checkCases(t,
+		timingCase{"check ttl --faults pause=0 --fail-on vacuous --quiet", ExitIncomplete, "", ""},
+		timingCase{"check ttl --faults none --fail-on vacuous --quiet", ExitOK, "", ""},
+	)
+}
+
+func TestLatencyMakesAMissingWriteTimeoutMatter(t *testing.T) {
+	const gate = "compare ttl-fencing row-lease --faults none --timing bounded --write-timeout 1s --expect safe"
+	checkCases(t,
+		timingCase{gate + " --travel 2s", ExitIncomplete, "--write-timeout 1s is not modelled", ""},
+		timingCase{gate + " --travel 10ms", ExitOK, "", ""},
+	)
+}
+
+func TestJSONKeepsItsReleasedKeys(t *testing.T) {
+	const safe = "check redisson --ttl 30s --pause 15s --json-version 2"
+	checkCases(t,
+		timingCase{safe, ExitOK, `"recipes": [ "lockcheck code redisson --part recipe" ]`, `"fix": null`},
+		timingCase{"check redisson --fencing --pause 45s --json-version 2", ExitOK, `"up_to": "24h"`, ""},
+		timingCase{"list --format json", ExitOK, `"leader-check": "never"`, ""},
+	)
+	for name, params := range releasedParams {
+		for flag, value := range params {
+			if got := planOf(t, name).Settings.Params[flag]; got != value {
+				t.Errorf("%s is listed with --%s %s, but has %s", name, flag, value, got)
+			}
+		}
+	}
+}
