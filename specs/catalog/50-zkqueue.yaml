@@ -58,7 +58,7 @@ repairs:
   - {params: {recheck: "yes"}, title: a notified waiter lists the znodes again}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, title: a notified waiter starts although another is first, violated: [no-false-start, fifo]}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, title: a notified waiter starts although another is first, violated: [no-stale-write, no-false-start, fifo]}
 ---
 name: zkqueue-sequence-token
 spec: zkqueue.murphi

@@ -84,20 +84,20 @@ etcd-in-store:
 
 etcd-no-recheck:
   - {faults: none, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
   - {faults: crash, verdict: safe, states: 132, transitions: 314, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 2965, transitions: 8922, depth: 48}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 2945, transitions: 8868, depth: 48}
   - {faults: loss, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1454, transitions: 4301, depth: 47}
   - {faults: duplicate, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1082, transitions: 2546, depth: 48}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3139, transitions: 9491, depth: 48}
-  - {faults: reap, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 17, states: 1821, transitions: 4404, depth: 42}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-false-start], length: 17, states: 4215, transitions: 12135, depth: 48}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 17, states: 1801, transitions: 4350, depth: 42}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-false-start], length: 17, states: 4147, transitions: 11955, depth: 48}
   - {faults: clock-jump, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 5456, transitions: 25119, depth: 48, seconds: 0.1}
+  - {verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 5436, transitions: 25065, depth: 48, seconds: 0.1}
   - {faults: "pause,crash,delay", params: {guard: reject-lower}, verdict: unsafe, violated: [no-false-start], length: 12, states: 3652, transitions: 17049, depth: 36, note: "revisions keep writes in order, but the beginning is false"}
   - {faults: "pause,crash,delay", params: {guard: in-store}, verdict: unsafe, violated: [no-false-start], length: 12, states: 2860, transitions: 13581, depth: 32}
 

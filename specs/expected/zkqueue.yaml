@@ -23,7 +23,7 @@ zkqueue:
   - {faults: "pause,delay,partition,reap", params: {hits: waiters, recheck: "no"}, verdict: unsafe, violated: [no-stale-write], length: 22, states: 2727, transitions: 13677, depth: 47, note: "without it they do"}
   - {faults: none, params: {clients: "3"}, verdict: safe, states: 224, transitions: 576, depth: 21, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: none, params: {clients: "3", interrupt: deletes}, verdict: safe, states: 892, transitions: 3008, depth: 26, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-false-start, fifo], length: 11, states: 5996, transitions: 19896, depth: 50, note: "a node in the middle leaves, and the one behind it believes"}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 10388, transitions: 34486, depth: 59, note: "a node in the middle leaves, and the one behind it believes"}
   - {faults: crash, params: {clients: "3"}, verdict: safe, states: 1602, transitions: 7416, depth: 28, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, params: {suspended: stops}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 12250, transitions: 57642, depth: 47, note: "not distinguished: a stop that may come late"}
   - {faults: pause, params: {token: second-command, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 19, states: 21255, transitions: 76150, depth: 78, note: "the older holder asks for its number later"}
@@ -79,7 +79,7 @@ zkqueue-in-store:
   - {faults: "pause,crash,delay,partition,reap", verdict: safe, states: 23358, transitions: 184181, depth: 30, note: "what the early models found safe, together"}
   - {faults: reap, params: {session: recreated}, verdict: safe, states: 1257, transitions: 3492, depth: 25}
   - {params: {workload: rmw}, verdict: safe, states: 8806, transitions: 49849, depth: 34}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-false-start, fifo], length: 11, states: 5996, transitions: 19896, depth: 50, note: "a node of one's own is not the lock"}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 10388, transitions: 34486, depth: 59, note: "a node of one's own is not the lock"}
   - {params: {clients: "3"}, verdict: safe, states: 177375, transitions: 1536521, depth: 39, seconds: 5}
 
 zkqueue-sequence-token:
@@ -183,7 +183,7 @@ zkqueue-no-recheck:
   - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write], length: 23, states: 645, transitions: 1613, depth: 47}
   - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write], length: 23, states: 645, transitions: 1805, depth: 47}
   - {verdict: unsafe, violated: [no-stale-write], length: 23, states: 1361, transitions: 5658, depth: 47, seconds: 0.1, note: "faults hit waiting clients only"}
-  - {faults: crash, params: {clients: "3"}, verdict: unsafe, violated: [no-false-start, fifo], length: 13, states: 6174, transitions: 19694, depth: 59, note: "a node in the middle leaves"}
+  - {faults: crash, params: {clients: "3"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 19, states: 11020, transitions: 35190, depth: 65, note: "a node in the middle leaves"}
 
 zkqueue-suspended:
   - {faults: none, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

@@ -1,0 +1,38 @@
+package regression_test
+
+import (
+	"strings"
+	"testing"
+)
+
+// The history must order a client that works without a grant among the real holders.
+func TestOrderOfClientWithoutGrant(t *testing.T) {
+	const (
+		noListing = "zkqueue --recheck no --property no-stale-write "
+		fenced    = noListing + "--guard reject-lower "
+	)
+
+	for _, c := range []struct{ name, args, want string }{
+		{"it overtakes the holder", noListing + "--clients 3 --faults crash", "unsafe"},
+		{"its znode passes the store's check", noListing + "--clients 3 --faults crash=1 --guard in-store", "unsafe"},
+		{"its token fences off the holder", fenced + "--clients 3 --faults crash=1", "safe"},
+		{"it is older than a later znode", fenced + "--watch parent --faults reap=1", "safe"},
+		{"it is newer than an earlier znode", fenced + "--watch parent --resend no --faults loss=2", "safe"},
+		{"it loses an adopted znode while it waits", fenced + "--clients 3 --lost timer-keeps-node --faults partition=1", "safe"},
+		{"it works twice under an adopted znode", fenced + "--lost timer-keeps-node --faults partition=2", "safe"},
+		{"it writes another resource", "zkqueue --recheck no --clients 3 --faults crash=1 --workload two-resources --property no-cross-resource-stale-write", "unsafe"},
+		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			row := coreRow{args: c.args}
+			got, err := row.search(t, libraryTarget(t, row.lock()))
+			if err != nil {
+				t.Fatal(err)
+			}
+
+			if !strings.HasPrefix(got.verdict, c.want) {
+				t.Errorf("%s is %s, want %s", c.args, got.verdict, c.want)
+			}
+		})
+	}
+}
