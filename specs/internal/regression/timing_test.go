@@ -16,7 +16,7 @@ import (
 	"lockcheck/model/murphi"
 )
 
-var randomRequests = flag.Int("requests", 0, "how many requests TestRandomRequests generates, instead of its sample")
+var randomRequests = flag.Int("requests", 0, "how many requests each random test generates, instead of its sample")
 
 // A trial is a check of one property, which can be run with and without its durations.
 type trial struct {
