@@ -76,9 +76,9 @@ var formulas = []formula{
 
 	{"zkqueue", "", "pause=1", "", "session-timeout=2..6 renew=1..5 max-pause=0..7", false,
 		func(s seconds) bool { return s["max-pause"] >= s["session-timeout"]-s["renew"] }},
-	// The listing renews the session, however long the client has waited.
+	// The leader may not have seen the listing, so a short job does not help.
 	{"zkqueue", "job-time=1s", "pause=1", "", "session-timeout=6..6 renew=3..4 job-time=1..2 max-pause=2..6", false,
-		func(s seconds) bool { return s["max-pause"]+s["job-time"] >= s["session-timeout"] }},
+		func(s seconds) bool { return s["max-pause"] >= s["session-timeout"]-s["renew"] }},
 	{"zkqueue", "", "pause=2", "", "session-timeout=2..6 renew=1..5 max-pause=0..4", false,
 		func(s seconds) bool { return 2*s["max-pause"] >= s["session-timeout"]-s["renew"] }},
 	// The server shortens the session.
@@ -155,11 +155,11 @@ var formulas = []formula{
 		func(s seconds) bool { return 3+s["max-pause"] >= 9 }},
 	{"fenced-lock", "session-ttl=9s heartbeat-interval=3s wait=polls job-time=1s", "pause=1", "", "job-time=1..2 max-pause=4..9", false,
 		func(s seconds) bool { return s["job-time"]+s["max-pause"] >= 9 }},
-	// The job continues after the pause, while the client reconnects or its ping is delayed.
+	// ZooKeeper's session also ages while the client reconnects or its ping is delayed.
 	{"zkqueue", "session-timeout=9s renew=3s wake-up=reconnects reconnect=2s job-time=1s", "pause=1", "", "job-time=1..6 max-pause=2..9", false,
-		func(s seconds) bool { return min(s["job-time"], 3+2)+s["max-pause"] >= 9 }},
+		func(s seconds) bool { return 3+2+s["max-pause"] >= 9 }},
 	{"zkqueue", "session-timeout=9s renew=3s job-time=1s", "pause=1,delay=1", "", "max-delay=2..2 job-time=4..6 max-pause=2..7", false,
-		func(s seconds) bool { return min(s["job-time"], 3+s["max-delay"])+s["max-pause"] >= 9 }},
+		func(s seconds) bool { return 3+s["max-delay"]+s["max-pause"] >= 9 }},
 	// A late grant postpones the first renewal.
 	{"object-store", "takeover=expired lease-duration=9s renew=3s job-time=1s", "delay=1", "", "job-time=1..2 max-delay=5..9", false,
 		func(s seconds) bool { return s["max-delay"]+s["job-time"] >= 9 }},

@@ -1,12 +1,10 @@
 package specs
 
 import (
-	"bytes"
 	"fmt"
 	"io/fs"
 	"math/big"
 	"regexp"
-	"slices"
 	"sort"
 	"strings"
 	"testing"
@@ -21,8 +19,6 @@ import (
 // renewingLocks have a lease of 9s, which they renew every 3s.
 var renewingLocks = []formula{
 	{spec: "ttl", params: "renewal=checked ttl=9s renew=3s"},
-	{spec: "zkqueue", params: "session-timeout=9s renew=3s"},
-	{spec: "zkqueue", params: "session-timeout=9s renew=3s wake-up=reconnects reconnect=2s"},
 	{spec: "etcd", params: "ttl=9s renew=3s"},
 	{spec: "chubby", params: "renewal=checked lease=9s renew=3s own-lease=8s locked=3s"},
 	{spec: "chubby", params: "renewal=checked lease=9s renew=3s own-lease=8s locked=3s jeopardy=stops"},
@@ -51,7 +47,7 @@ func forRenewingLocks(t *testing.T, test func(*testing.T, formula)) {
 		}
 	}
 	name := func(f formula) string { return f.spec + " " + f.params + " " + f.faults }
-	for _, f := range effort.Sample(t, rows, name, "zkqueue session-timeout=9s renew=3s pause=1,delay=1") {
+	for _, f := range effort.Sample(t, rows, name, "ttl renewal=checked ttl=9s renew=3s pause=1,delay=1") {
 		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			test(t, f)
@@ -99,17 +95,18 @@ func TestShorterJobIsNeverWorse(t *testing.T) {
 	})
 }
 
-// The role job-part promises this, because the bounds of zkqueue's two timers do not show it.
-func TestDividedJobIsMonotone(t *testing.T) {
-	effort.Slow(t)
-	for _, rising := range []string{"renew=1s,renew=2s,renew=4s,renew=6s", "travel=0s,travel=0.5s,travel=1s", "drift=0%,drift=10%,drift=25%"} {
-		var pauses []int
-		for value := range strings.SplitSeq(rising, ",") {
-			f := formula{spec: "zkqueue", params: "session-timeout=9s wake-up=reconnects reconnect=2s " + value, faults: "pause=1"}
-			pauses = slices.Insert(pauses, 0, f.unsafePause(t, Files(), "5s"))
-		}
-		if !slices.IsSorted(pauses) || pauses[0] == slices.Max(pauses) {
-			t.Errorf("%s: the unsafe pauses are, in reverse, %v", rising, pauses)
+// A ZooKeeper follower answers a waiter's listing before the leader has renewed the session.
+// etcd and Hazelcast hand the lock to a waiter without any renewal.
+func TestShortJobDoesNotHelpAWaiter(t *testing.T) {
+	for _, f := range []formula{
+		{spec: "zkqueue", params: "session-timeout=9s renew=3s"},
+		{spec: "etcd", params: "ttl=9s renew=3s"},
+		{spec: "fenced-lock", params: "session-ttl=9s heartbeat-interval=3s"},
+	} {
+		f.faults = "pause=1"
+		got := f.unsafePause(t, Files(), "1s")
+		if got != 9-3 {
+			t.Errorf("%s: a job of 1s is unsafe from a pause of %ds, want the lease less one renewal interval", f.spec, got)
 		}
 	}
 }
@@ -152,7 +149,6 @@ func withStopwatch(t *testing.T, n int) fs.FS {
 			return err
 		}
 		text, err := fs.ReadFile(Files(), name)
-		text = bytes.ReplaceAll(text, []byte("work[c].step := computing;"), nil) // it replaces zkqueue's two timers too
 		if strings.Contains(string(text), `rule "EndJob"`) && !endJobRule.Match(text) {
 			t.Errorf("%s: cannot replace the rule EndJob", name)
 		}

@@ -69,6 +69,7 @@ func TestDirections(t *testing.T) {
 		"a denominator that may be 0": {"a unclear, b unclear", two, nil, []string{"delay [0, 1h/((A - B)/1s)]"}},
 		"a square of a difference":    {"a unclear, b unclear", two, nil, []string{"delay [0, (A - B)*((A - B)/1s)]"}},
 		"a fault that is off":         {"a no effect, b grows", two, nil, []string{"fault crash delay [A, inf)", "delay [0, B]"}},
+		"a share of a job":            {"a grows, b no effect", two, nil, []string{"delay [0, A]", "role job-part delay [0, A - B]"}},
 		"a requirement only":          {"a no effect, b no effect", two + ` requires B < A "x"`, nil, []string{"delay [0, 1s]"}},
 		"too large to tell":           {"a unclear, b no effect", two, nil, []string{"delay [0, 1s" + strings.Repeat("*(1 + A/1h)", 18) + "]"}},
 	} {

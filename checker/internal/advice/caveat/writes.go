@@ -41,7 +41,7 @@ func (c check) deadHoldersWrite() report.CaveatList {
 		!c.lateWriteMayHarm() || !relevance.Uses(c.Config, c.FlagOf("lease")) {
 		return nil
 	}
-	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "a dead holder's write ends within the lease", "")}
+	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "a dead holder's write ends within what is left of its lease", "")}
 }
 
 func (c check) offersWriteTimeout() bool {
