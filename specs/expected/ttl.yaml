@@ -41,7 +41,7 @@ ttl:
   - {faults: "pause,clock-jump,restart,failover", params: {guard: compare-version, workload: rmw}, properties: [no-lost-update], verdict: safe, states: 151557, transitions: 629505, depth: 63}
   - {faults: "pause,delay,failover", params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 53588, transitions: 216616, depth: 62}
   - {faults: "delay,duplicate=1", params: {guard: compare-version, workload: rmw, writes: "2"}, verdict: safe, states: 119534, transitions: 478121, depth: 71}
-  - {faults: loss, params: {acquire-error: succeeds, guard: compare-version, workload: rmw}, verdict: safe, states: 33081, transitions: 111708, depth: 64, note: "it needs no lock at all"}
+  - {faults: loss, params: {acquire-error: succeeds, guard: compare-version, workload: rmw}, verdict: safe, states: 32973, transitions: 111282, depth: 64, note: "it needs no lock at all"}
   - {faults: pause, params: {guard: compare-version, workload: rmw}, properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 17, states: 4027, transitions: 11977, depth: 60, note: "on data that it has read"}
   - {faults: "pause=1,duplicate=1", params: {guard: compare-owner, workload: rmw}, verdict: unsafe, violated: [no-lost-update, applied-in-order], length: 18, states: 61302, transitions: 187650, depth: 80, note: "a repeated read restores the old owner"}
 
@@ -303,7 +303,7 @@ ttl-watchdog-stops:
   - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 11, states: 1693, transitions: 6168, depth: 38}
 
 ttl-error-as-success:
-  - {verdict: unsafe, violated: [no-stale-write], length: 9, states: 7399, transitions: 26567, depth: 46, seconds: 0.1}
+  - {verdict: unsafe, violated: [no-stale-write], length: 9, states: 7325, transitions: 26268, depth: 41, seconds: 0.1}
   - {faults: none, verdict: safe, states: 22, transitions: 44, depth: 12, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
   - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 13, states: 823, transitions: 2443, depth: 38}
