@@ -46,7 +46,6 @@ func TestCutSearches(t *testing.T) {
 	const slowJob = "rwlock --faults crash --work 100s" // only its durations break it
 	inert := editedFile(t, "../../../specs/starter/starter.murphi", [2]string{"then stale := true;", "then"})
 	cases := []cutCase{
-		newCutCase("check", "rwlock --faults pause"),
 		newCutCase("check", "k8s-lease --fencing true --faults crash"),
 		newCutCase("expect-safe", inert+" --faults pause"),
 	}

@@ -42,7 +42,7 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 	if f.Shown != nil {
 		s := scene.New(r, f.Shown)
 		title, notes = runHeading(r, f.Shown, s)
-		legend = pathLegend(s)
+		legend = pathLegend(s, f.Shown)
 		p.addPath(s)
 	} else if r.Result != nil {
 		title, notes = verdict(r)

@@ -89,7 +89,7 @@ func (p *searchPicture) heading(r *report.Report) (title string, notes []string,
 	}
 	if p.scene != nil {
 		title, notes = runHeading(r, p.Shown, p.scene)
-		legend = append(legend, pathLegend(p.scene)...)
+		legend = append(legend, pathLegend(p.scene, p.Shown)...)
 	}
 	notes = slices.Concat(notes, []string{scope}, omissions(r, p.Bounded), []string{scale})
 	if difference, _ := merged(r); difference != "" {

@@ -56,11 +56,15 @@ func stepStroke(s *scene.Scene, index int) sequence.Stroke {
 	return sequence.PathStroke
 }
 
-func pathLegend(s *scene.Scene) []sequence.Meaning {
+func pathLegend(s *scene.Scene, q *checker.PropertyResult) []sequence.Meaning {
 	if s.Outcome != scene.Violation {
 		return []sequence.Meaning{{Stroke: sequence.PathStroke, Text: "the example run"}}
 	}
-	return []sequence.Meaning{{Stroke: sequence.PathStroke, Text: "a shortest way to the violation"}, {Stroke: sequence.HarmStroke, Text: "the step that does the damage"}}
+	way := "a shortest way to the violation"
+	if q.FoundWith != "" {
+		way = "a way to the violation"
+	}
+	return []sequence.Meaning{{Stroke: sequence.PathStroke, Text: way}, {Stroke: sequence.HarmStroke, Text: "the step that does the damage"}}
 }
 
 // verdict returns the heading of a graph of states that highlights no run.

@@ -191,6 +191,9 @@ type Check struct {
 	Answer   out.Answer        `json:"answer"`
 	Meanings map[string]string `json:"meanings"` // of the checked properties, by name
 	Caveats  []string          `json:"caveats"`  // what the verdict does not cover
+
+	// FoundWith is the fault under which alone Run was found, so that a shorter run may exist.
+	FoundWith string `json:"foundWith,omitempty"`
 }
 
 // Tolerances holds the safe pause, the outage and the failover of a setup.

@@ -42,6 +42,7 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 				c.Remedies = append(c.Remedies, remedyOf(m, q.Name))
 			}
 		}
+		c.FoundWith = q.FoundWith
 		c.Run, err = counterexample(p, r)
 	}
 	return c, err

@@ -42,7 +42,8 @@ export function outcomeOf({ violations, writes, view }) {
  */
 export function judge(run, { result, except, busy, excluded, aside }) {
   const outcome = outcomeOf(run);
-  if (outcome.tone === 'bad') return { ...outcome, scope: run === result?.run ? 'The shortest schedule that fails.' : 'One schedule that fails.' };
+  const shortest = run === result?.run && !result?.foundWith;
+  if (outcome.tone === 'bad') return { ...outcome, scope: shortest ? 'The shortest schedule that fails.' : 'One schedule that fails.' };
   if (result?.verdict === 'safe' && !excluded) {
     if (!aside) return { ...outcome, scope: `Every schedule is SAFE ${result.answer.clause}.` };
     const scope = except ? 'SAFE for the selected faults, but' : 'Every schedule is SAFE, but only for the selected faults.';
