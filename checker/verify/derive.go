@@ -223,6 +223,9 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 	}
 	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
 	req.Limits = Limits{}                                    // advice has limits of its own
+	if r.implied {                                           // without the requirements, nothing would imply these
+		req.Timed, req.Faults, req.Deadlock = true, "none", nil
+	}
 	req.NoFencing = req.NoFencing && params[r.Target.FlagOf("guard")] == ""
 	req.Variant, req.Params = "", subject.Merged(subject.Merged(r.variantParams(), req.Params), params)
 	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} { // these stand for their durations

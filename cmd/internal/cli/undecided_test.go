@@ -134,3 +134,8 @@ func TestJSONKeepsItsReleasedKeys(t *testing.T) {
 		}
 	}
 }
+
+// Requirements alone imply a timed check without faults, and a fix is verified only under that.
+func TestFixKeepsTheImpliedCheck(t *testing.T) {
+	timingCase{"check k8s --outage 1s --shutdown 60s --json-version 2", ExitUnsafe, "--faults none --timing bounded --fencing", ""}.check(t, "")
+}
