@@ -176,7 +176,10 @@ func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
 	stored := c.takeBaseline(t, baseline)
 
 	// A bisection has hundreds of searches that are all alike, so the later ones are sampled.
-	every := effort.Pick[int64](12, 40)
+	every := int64(12)
+	if *cutRequests > 0 {
+		every = 40
+	}
 	for n := int64(1); n <= searches; n += 1 + 2*(n/every)*(n/every) {
 		for _, k := range []cut{{n, 0, false}, {n, random.Int64N(12), true}} {
 			cache := t.TempDir()
