@@ -81,7 +81,8 @@ func drawCutCase(t *testing.T, seed int) cutCase {
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	form := cutForms[seed%len(cutForms)]
 	locks := []string{heartbeatFile, "row-lease", "k8s-lease", "rwlock", "sqs", "dynamodb-lock", "mongodb", "pg-advisory", "lock-file"}
-	if form != "threshold" {
+	advises := form == "check" || form == "explain" || form == "threshold"
+	if !advises { // a gate has only a few searches
 		locks = append(locks, "ttl", "redisson", "redlock", "zkqueue", "etcd")
 	}
 
