@@ -52,7 +52,7 @@ func readRelease(t *testing.T, version string) (release, upgradeTable) {
 	if err == nil {
 		err = yaml.Unmarshal(text, &r)
 	}
-	page, pageErr := os.ReadFile("../../../docs/reference/compatibility.md")
+	page, pageErr := os.ReadFile("../../../docs/reference/upgrading.md")
 	if err = cmp.Or(err, pageErr); err != nil || len(r.Entries) == 0 {
 		t.Fatalf("release %s is not recorded (%v); see docs/internals/contributing.md", version, err)
 	}
@@ -93,7 +93,7 @@ func (u upgradeTable) announces(entry, what, now string) bool {
 func (u upgradeTable) unannounced(entry, prefix string, stored, today map[string]string) (problems []string) {
 	for _, key := range slices.Sorted(maps.Keys(stored)) {
 		if now := cmp.Or(today[key], "refused"); now != stored[key] && !u.announces(entry, prefix+key, now) {
-			problems = append(problems, fmt.Sprintf("was %s, and docs/reference/compatibility.md has no row | `%s` | `%s` | %s |", stored[key], entry, prefix+key, now))
+			problems = append(problems, fmt.Sprintf("was %s, and docs/reference/upgrading.md has no row | `%s` | `%s` | %s |", stored[key], entry, prefix+key, now))
 		}
 	}
 	return problems
