@@ -43,7 +43,8 @@ func (s *traceBuilder) reorder(row int, t *Trace, delay func(*syntax.Rule) murph
 // the front, so the search's best takes its place and each is still listed once.
 func (s *traceBuilder) nthTrace(natural *Trace, best, nth *counterexample.Path) *Trace {
 	t := s.traceOf(nth)
-	if s.opt.NaturalOrder && s.opt.Tree != nil && t.StartInstance == natural.StartInstance && slices.Equal(s.pattern(t), s.pattern(natural)) {
+	reordered := s.opt.NaturalOrder && s.opt.Tree != nil
+	if reordered && t.StartInstance == natural.StartInstance && slices.Equal(s.pattern(t), s.pattern(natural)) {
 		return s.traceOf(best)
 	}
 	return t

@@ -27,7 +27,8 @@ type slicing struct {
 func (s *slicing) attempt(ctx context.Context, main *bfs.Result, depth int) (bool, error) {
 	slicer, ok := main.System.(model.Slicer)
 	// A slice has no checkpoints, and cannot tell whether a step changes the state.
-	if o := &s.opt; !ok || o.SliceAfter == 0 || o.Run != nil || o.Deadlock == DeadlockStuttering {
+	needsWholeStates := s.opt.Run != nil || s.opt.Deadlock == DeadlockStuttering
+	if !ok || s.opt.SliceAfter == 0 || needsWholeStates {
 		return false, nil
 	}
 	decided, violations := main.Table.Decided(&main.Found)
@@ -56,8 +57,13 @@ func (s *slicing) attempt(ctx context.Context, main *bfs.Result, depth int) (boo
 		return false, err
 	}
 	r, err := s.search(ctx, main, slice)
-	if err != nil || s.needsTrace(r) || r.Limit != nil && !r.Complete && r.Limit.Depth < depth || early && r.States <= s.opt.SliceAfter {
+	if err != nil {
 		return false, err
+	}
+	endedSooner := r.Limit != nil && !r.Complete && r.Limit.Depth < depth
+	guessedWrong := early && r.States <= s.opt.SliceAfter
+	if s.needsTrace(r) || endedSooner || guessedWrong {
+		return false, nil
 	}
 	r.Found.Merge(&main.Found)
 	s.result = r
@@ -75,7 +81,9 @@ func (s *slicing) needsTrace(r *bfs.Result) bool {
 func (s *slicing) headsPastThreshold(main *bfs.Result, depth int) bool {
 	const fraction, minGrowthPercent = 25, 30
 	o := &s.opt
-	if !o.SliceEarly || main.States <= o.SliceAfter/fraction || depth == 0 || main.Found.Any() || o.MaxStates > 0 && o.MaxStates <= o.SliceAfter {
+	tooSmallToTell := main.States <= o.SliceAfter/fraction || depth == 0
+	limitComesFirst := o.MaxStates > 0 && o.MaxStates <= o.SliceAfter
+	if !o.SliceEarly || tooSmallToTell || limitComesFirst || main.Found.Any() {
 		return false
 	}
 	return 100*main.Store.LevelLen(depth) >= (100+minGrowthPercent)*main.Store.LevelLen(depth-1)
@@ -84,7 +92,9 @@ func (s *slicing) headsPastThreshold(main *bfs.Result, depth int) bool {
 // search explores a slice. Where a violation needs a trace, it stops at the first.
 func (s *slicing) search(ctx context.Context, main *bfs.Result, slice model.System) (r *bfs.Result, err error) {
 	opt := s.opt
-	opt.First, opt.SliceAfter, opt.Cache = opt.First || !opt.NoTraces, 0, nil
+	opt.First = opt.First || !opt.NoTraces
+	opt.SliceAfter = 0
+	opt.Cache = nil
 	opt.Memory = max(opt.Memory-main.Store.Resident(), (opt.Memory+3)/4)
 	if opt.Progress != nil {
 		opt.Progress = func(p Progress) {

@@ -59,7 +59,8 @@ func (o *observer) observe(state []uint64) map[observation]bool {
 	seen, rule := map[observation]bool{}, func(uint32) int { return -1 }
 	o.out.Reset()
 	clear(o.out.CoverStmts)
-	if o.out.NeedRoom = false; state == nil {
+	o.out.NeedRoom = false
+	if state == nil {
 		o.machine.Starts(&o.out)
 	} else {
 		rule = func(id uint32) int { return o.sys.Instance(id).Rule }

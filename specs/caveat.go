@@ -44,8 +44,9 @@ func (e Entry) CaveatsFor(params map[string]string, faults, properties []string,
 	params = overlay(e.Params, params)
 	var applying []Caveat
 	for _, c := range e.Caveats {
-		if c.Below == nil && (timed || !c.Timed) && emptyOrShares(c.Faults, faults) && emptyOrShares(c.Properties, properties) &&
-			hasAll(params, c.When) && (len(c.Unless) == 0 || !hasAll(params, c.Unless)) {
+		fitsCheck := (timed || !c.Timed) && emptyOrShares(c.Faults, faults) && emptyOrShares(c.Properties, properties)
+		isExempt := len(c.Unless) > 0 && hasAll(params, c.Unless)
+		if c.Below == nil && fitsCheck && hasAll(params, c.When) && !isExempt {
 			applying = append(applying, c)
 		}
 	}

@@ -54,7 +54,9 @@ type Shortening struct {
 }
 
 func (t *Takeover) inherit(base Takeover) {
-	t.Waits, t.Options, t.Polls = slices.Concat(base.Waits, t.Waits), overlay(base.Options, t.Options), overlay(base.Polls, t.Polls)
+	t.Waits = slices.Concat(base.Waits, t.Waits)
+	t.Options = overlay(base.Options, t.Options)
+	t.Polls = overlay(base.Polls, t.Polls)
 	t.Retry, t.Assumes = cmp.Or(t.Retry, base.Retry), cmp.Or(t.Assumes, base.Assumes)
 	if t.Shorten == nil {
 		t.Shorten = base.Shorten

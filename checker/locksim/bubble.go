@@ -100,7 +100,8 @@ func (w *World) watch(done <-chan error) error {
 		switch {
 		case !active && slices.ContainsFunc(stacks, mutexHeader.MatchString):
 			mayUnlock := func(stack string) bool { return !mutexHeader.MatchString(stack) && !inHarness.MatchString(stack) }
-			if w.deadlocked = !slices.ContainsFunc(stacks, mayUnlock) && w.blameDeadlock(stacks); w.deadlocked {
+			w.deadlocked = !slices.ContainsFunc(stacks, mayUnlock) && w.blameDeadlock(stacks)
+			if w.deadlocked {
 				return errDeadlock
 			}
 			return fmt.Errorf("%w.\nThe mutex is held across a request or a sleep, or it is never unlocked.\n"+

@@ -80,7 +80,9 @@ func (c *Client) run(l Lock) {
 		if !c.turn(w.options.Lease / 3) { // for the rival to acquire
 			return
 		}
-		c.phase, c.grant, c.evicted = waiting, 0, false
+		c.phase = waiting
+		c.grant = 0
+		c.evicted = false
 	}
 }
 
@@ -138,7 +140,9 @@ func (c *Client) hold(l Lock, until time.Time) {
 	if !c.turn(0) {
 		return
 	}
-	c.phase, c.lost, c.grant = working, lost, cmp.Or(c.grant, len(w.events))
+	c.phase = working
+	c.lost = lost
+	c.grant = cmp.Or(c.grant, len(w.events))
 	w.acquired, w.hasValidity = true, w.hasValidity || !until.IsZero()
 	c.rely("Acquire", until)
 	if c.index == rivals {
@@ -206,7 +210,10 @@ func (c *Client) write(l Lock) bool {
 	if !c.believes {
 		return false
 	}
-	w, grant, label, token := c.world, c.grant, "write", int64(0)
+	w := c.world
+	grant := c.grant
+	label := "write"
+	token := int64(0)
 	if l.Token != nil {
 		c.call("Token", func() { token = l.Token() })
 		label = fmt.Sprintf("write with token %d", token)

@@ -181,7 +181,8 @@ func (e *explorer) run(s schedule) *World {
 	switch err := runBubble(e.t, w, e.setup); {
 	case errors.Is(err, errCallBlocked):
 		// The search goes on, since another schedule may show a violation as the cause.
-		if e.blockedRuns++; e.blockedRuns == 1 {
+		e.blockedRuns++
+		if e.blockedRuns == 1 {
 			e.leak = leakText + "\n\n" + strings.Join(bubbleStacks(), "\n\n") + "\n" + e.replayLine(s.String())
 		} else if e.blockedRuns == maxBlockedRuns {
 			e.stop(fmt.Sprintf("%d schedules ended with a call of the lock still blocked.", maxBlockedRuns))

@@ -38,7 +38,9 @@ func (w *World) inject(ch choice, m *message) {
 		e.text = fmt.Sprintf("%s crashes before its %s reaches %s", c.Name, m.label, m.node.name)
 	case loseRequest:
 		m.op, m.lost = nil, true
-		e.text, e.cause, e.node = request+" is lost", m.previous, m.node
+		e.text = request + " is lost"
+		e.cause = m.previous
+		e.node = m.node
 	case loseResponse:
 		w.execute(m)
 		m.lost = true
@@ -85,7 +87,9 @@ func (w *World) partitioned(m *message, by ...*action) bool {
 // noteHanging is called when time passes while m waits. It marks a holder's request
 // for the trace, unless the fault's own step names it.
 func (w *World) noteHanging(m *message) {
-	if m.node != nil && m.node != &w.storage.Node && !m.faulted && m.client.believes && !time.Now().Before(m.due) {
+	toLockService := m.node != nil && m.node != &w.storage.Node
+	isOverdue := !time.Now().Before(m.due)
+	if toLockService && isOverdue && !m.faulted && m.client.believes {
 		m.sent.hangs = true
 	}
 }
@@ -95,8 +99,12 @@ func (w *World) noteHanging(m *message) {
 func (w *World) noteGivingUp(inbox []*message) {
 	for _, o := range w.outages {
 		wentOn := func(m *message) bool { return m.client == o.client && m.node == o.node }
-		if o.kind == Delay && w.gaveUp == 0 &&
-			(o.message.ctx.Err() != nil || slices.ContainsFunc(inbox, wentOn) || o.call != lockCall{} && o.client.currentCall() != o.call) {
+		if o.kind != Delay || w.gaveUp != 0 {
+			continue
+		}
+		cancelled := o.message.ctx.Err() != nil
+		returned := o.call != lockCall{} && o.client.currentCall() != o.call
+		if cancelled || returned || slices.ContainsFunc(inbox, wentOn) {
 			w.gaveUp = time.Since(o.start)
 		}
 	}

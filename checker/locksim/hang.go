@@ -48,7 +48,8 @@ func (w *World) awaitCalls() {
 	taken := slices.ContainsFunc(w.clients, func(c *Client) bool { return c.owns })
 	for _, c := range w.clients {
 		call := c.currentCall()
-		if !pending(c) || call.name == "Acquire" && taken || w.failure() != nil {
+		waitsForHolder := call.name == "Acquire" && taken
+		if !pending(c) || waitsForHolder || w.failure() != nil {
 			continue
 		}
 		text := fmt.Sprintf("%s's %s, called at %s, has not returned", c.Name, call.name, seconds(call.at))
@@ -71,7 +72,12 @@ func (w *World) blameDeadlock(stacks []string) bool {
 	for _, c := range w.clients {
 		if call := c.currentCall(); call.name != "" && call.name != "Acquire" && c.phase != crashed {
 			e := *w.events[len(w.events)-1] // for the state
-			e.kind, e.client, e.node, e.cause, e.fault, e.key = clientEvent, c, nil, nil, "", true
+			e.kind = clientEvent
+			e.client = c
+			e.node = nil
+			e.cause = nil
+			e.fault = ""
+			e.key = true
 			e.at, e.label = max(e.at, call.at), "deadlock"
 			e.text = fmt.Sprintf("%s's %s waits for a mutex that nothing will unlock", c.Name, call.name)
 			w.events, w.blocked = append(w.events, &e), blockedAt(stacks, mutexHeader)

@@ -151,7 +151,8 @@ func (w *World) observe() {
 	}
 	for _, n := range w.nodes {
 		owner := n.owner
-		if w.updateRecord(n, nil); owner == nil || n.owner != nil {
+		w.updateRecord(n, nil)
+		if owner == nil || n.owner != nil {
 			continue
 		}
 		w.log(&event{kind: expiryEvent, client: owner, node: n, label: "expire", text: owner.Name + "'s lease expires on " + n.name, key: true})

@@ -86,7 +86,9 @@ func (v *Violation) String() string {
 		if i == len(v.events)-1 {
 			text += " [VIOLATION]"
 		}
-		if (e.kind != sendEvent || e.hangs) && (number != "" || v.world.options.Replay != "") {
+		isStep := e.kind != sendEvent || e.hangs
+		isListed := number != "" || v.world.options.Replay != ""
+		if isStep && isListed {
 			steps = append(steps, wrap(fmt.Sprintf("%4s %8s  ", number, seconds(e.at)), text))
 		}
 	}

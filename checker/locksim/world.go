@@ -67,7 +67,9 @@ type poll struct {
 // run is the main goroutine of the bubble.
 func (w *World) run(setup Setup) {
 	ctx, cancel := context.WithCancel(context.Background())
-	w.ctx, w.wake, w.start = ctx, make(chan struct{}, 1), time.Now()
+	w.ctx = ctx
+	w.wake = make(chan struct{}, 1)
+	w.start = time.Now()
 	w.polls, w.violated = map[poll]bool{}, map[Property]int{}
 	w.storage.name = "storage"
 	done := make(chan struct{})
@@ -110,7 +112,8 @@ func (w *World) runUntil(done func() bool) {
 	w.extendDeadline(0)
 	for {
 		steps := w.steps.Add(1) // before the wait, so that the watchdog sees the last step's writes
-		if synctest.Wait(); w.failure() != nil {
+		synctest.Wait()
+		if w.failure() != nil {
 			return
 		}
 		if steps > maxSteps {
@@ -217,7 +220,9 @@ func (w *World) decide(ready []*message) {
 func (w *World) execute(m *message) {
 	c := m.client
 	e := &event{kind: requestEvent, client: c, node: m.node, label: m.label, text: fmt.Sprint(m.op()), cause: m.previous}
-	m.op, m.delay, m.previous = nil, nil, e
+	m.op = nil
+	m.delay = nil
+	m.previous = e
 	w.polls[poll{c, m.node, m.label}] = true
 	seized := m.node.owner != nil && m.node.owner != c && m.node.record.Expires.IsZero()
 	changed, harm := w.updateRecord(m.node, c)
@@ -228,7 +233,9 @@ func (w *World) execute(m *message) {
 		m.due = time.Now().Add(c.latency())
 	}
 	e.key = changed || m.faulted || c.phase == releasing
-	if last := c.received; changed && last != nil && last.node == m.node && (seized || last.at+c.latency() == e.cause.at) {
+	last := c.received
+	followsResponse := changed && last != nil && last.node == m.node
+	if followsResponse && (seized || last.at+c.latency() == e.cause.at) {
 		last.key = true // probably the read that this write relies on
 	}
 	w.log(e)

@@ -72,7 +72,8 @@ func (p *Probe) cellsOf(state Values, r Renaming) []cell {
 
 func (p *Probe) normalize(cells []cell, r Renaming) []cell {
 	p.look.work += setupWork + len(cells)
-	if p.machine.reduce(cells); len(r) == 0 {
+	p.machine.reduce(cells)
+	if len(r) == 0 {
 		return cells
 	}
 	return p.machine.renamed(cells, r)
@@ -81,7 +82,8 @@ func (p *Probe) normalize(cells []cell, r Renaming) []cell {
 func (p *Probe) valuesOf(cells []cell) Values {
 	state := make(Values, len(cells))
 	for i, c := range cells {
-		if state[i] = c.n; !c.defined {
+		state[i] = c.n
+		if !c.defined {
 			state[i] = math.MinInt64
 		}
 	}
@@ -141,7 +143,8 @@ func (p *Probe) Attempts(rules []*syntax.Rule) iter.Seq[Attempt] {
 func (p *Probe) attempt(r *syntax.Rule, args []int64) Attempt {
 	a, values := Attempt{Step: Step{r.Index, args}}, p.arguments(r, args)
 	p.look.failure = nil
-	if a.Enabled = r.Kind == syntax.StartState || p.machine.enabled(r, values, p.look); !a.Enabled {
+	a.Enabled = r.Kind == syntax.StartState || p.machine.enabled(r, values, p.look)
+	if !a.Enabled {
 		a.Failure = p.look.failure
 		return a
 	}

@@ -182,14 +182,16 @@ func (s *reordering) search(start *timetable) *prefix {
 		p := heap.Pop(open).(*prefix)
 		n := node{taken: p.taken, client: p.client, struck: p.struck, state: p.last.state}
 		if start != nil && p.before != nil {
-			if p.schedule = p.before.schedule.after(p.last.fired); p.schedule == nil {
+			p.schedule = p.before.schedule.after(p.last.fired)
+			if p.schedule == nil {
 				continue
 			}
 			n.clocks = p.schedule.key()
 		}
 		if p.taken == 1<<len(s.steps)-1 {
 			run := &Run{machine: s.run.machine, path: p.path(), Failure: p.last.failure}
-			if run.arrive(); s.goal(run) {
+			run.arrive()
+			if s.goal(run) {
 				return p
 			}
 		} else if !seen[n] && p.last.failure == nil {
@@ -216,7 +218,10 @@ func (s *reordering) expand(p *prefix, open *prefixHeap) {
 	for _, i := range enabled {
 		client := cmp.Or(s.clients[i], p.client)
 		next, r := new(*p), s.steps[i].rule
-		next.before, next.last, next.taken, next.client = p, s.try(p, i), p.taken|1<<i, client
+		next.before = p
+		next.last = s.try(p, i)
+		next.taken = p.taken | 1<<i
+		next.client = client
 		next.struck = p.struck && client == p.client || r.Ann.Fault != nil && s.clients[i] == client
 		if next.struck && r.ActorParam() >= 0 {
 			next.unaffected++

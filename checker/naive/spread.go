@@ -34,7 +34,8 @@ func (run *Run) SpreadTimes(delay func(*murphi.Rule) murphi.Delay) []*big.Rat {
 
 // prefer adds a bound, unless no times meet it.
 func (s *timetable) prefer(b timeBound) {
-	if s.bounds = append(s.bounds, b); !s.solve(false) && !s.solve(true) {
+	s.bounds = append(s.bounds, b)
+	if !s.solve(false) && !s.solve(true) {
 		s.bounds = s.bounds[:len(s.bounds)-1]
 	}
 }

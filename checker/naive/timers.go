@@ -36,7 +36,9 @@ func (run *Run) Timers() []Timer {
 		}
 		for c, at := range open {
 			if runs := slices.Contains(now.running, c); !runs || slices.Contains(restarted, c) {
-				all[at].To, all[at].Fired, all[at].Restarted = i, restarted[0] == c, runs
+				all[at].To = i
+				all[at].Fired = restarted[0] == c
+				all[at].Restarted = runs
 				delete(open, c)
 			}
 		}

@@ -101,7 +101,8 @@ func (b *builder) lookUp(found *successors) {
 	table.preload(b.targets.hashes)
 	for i, e := range b.targets.edges {
 		state, hash := b.targets.state(i, table.rows.width), b.targets.hashes[i]
-		if e.to, _ = table.find(state, hash); e.to < 0 {
+		e.to, _ = table.find(state, hash)
+		if e.to < 0 {
 			found.add(state, hash, e)
 		}
 	}
@@ -109,10 +110,15 @@ func (b *builder) lookUp(found *successors) {
 
 // fill fills in the node that the machine has just expanded and evaluated.
 func (b *builder) fill(n int32, found *successors) {
-	g, out, running, x := b.g, &b.out, clockSet(b.g.running.row(n)), b.g.node(n)
+	g := b.g
+	out := &b.out
+	running := clockSet(b.g.running.row(n))
+	x := b.g.node(n)
 	b.table.MustMatch(&b.ev) // findings are cached, so the judge sees few evaluations
 	b.listTaken()
-	x.timers, x.findings, x.edges = b.timersOf(running), b.findingsOf(), b.allocate(len(b.taken))
+	x.timers = b.timersOf(running)
+	x.findings = b.findingsOf()
+	x.edges = b.allocate(len(b.taken))
 	words, size := g.states.rows.width, len(out.Perms)/max(len(out.Instances), 1)
 	for i, t := range b.taken {
 		e := &x.edges[i]
@@ -241,7 +247,9 @@ func (b *builder) findingsOf() int32 {
 
 // stepOf numbers a step of the node at hand.
 func (b *builder) stepOf(t taken, running clockSet, perm []uint8) int32 {
-	g, at, runs := b.g, running.index(t.clock), t.clock >= 0 && b.running.has(t.clock)
+	g := b.g
+	at := running.index(t.clock)
+	runs := t.clock >= 0 && b.running.has(t.clock)
 	b.covers = b.covers[:0]
 	for _, c := range b.out.Coverings {
 		if c.Instance == t.instance {
@@ -264,7 +272,9 @@ func (b *builder) stepOf(t taken, running clockSet, perm []uint8) int32 {
 // link finds which clocks go on running over an edge between expanded nodes.
 func (b *builder) link(e outgoing) {
 	g := b.g
-	st, from, to := g.stepOf(e.edge), g.node(e.from).timers, g.node(e.to).timers
+	st := g.stepOf(e.edge)
+	from := g.node(e.from).timers
+	to := g.node(e.to).timers
 	b.keep = b.keep[:0]
 	for range g.timers.values[to].list {
 		b.keep = append(b.keep, -1)

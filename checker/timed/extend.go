@@ -30,7 +30,9 @@ func (s *successors) reset() {
 }
 
 func (s *successors) add(state []uint64, hash uint32, e *edge) {
-	s.states, s.hashes, s.edges = append(s.states, state...), append(s.hashes, hash), append(s.edges, e)
+	s.states = append(s.states, state...)
+	s.hashes = append(s.hashes, hash)
+	s.edges = append(s.edges, e)
 }
 
 func (s *successors) state(i, words int) []uint64 { return s.states[i*words:][:words] }

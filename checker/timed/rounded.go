@@ -51,7 +51,8 @@ func (g *Graph) finestUnit(delays Delays) *big.Rat {
 func rounded(delays Delays, unit *big.Rat, outwards bool) Delays {
 	return func(r *murphi.Rule) murphi.Delay {
 		d := delays(r)
-		if d.Earliest = roundTo(unit, d.Earliest, !outwards); d.Latest != nil {
+		d.Earliest = roundTo(unit, d.Earliest, !outwards)
+		if d.Latest != nil {
 			d.Latest = roundTo(unit, d.Latest, outwards)
 		}
 		return d

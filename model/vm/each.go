@@ -87,8 +87,12 @@ func (m *Machine) findOutcomes(states []uint64, ev *model.Evaluation) {
 
 // applyOutcomes fills out and ev for state i of the batch.
 func (m *Machine) applyOutcomes(i uint8, out *model.Successors, ev *model.Evaluation) {
-	b, found, words := m.batched, &m.batched.outcomes, m.p.Words()
-	ev.Values, ev.Failures, ev.Quiet = append(ev.Values[:0], m.p.verdicts...), ev.Failures[:0], false
+	b := m.batched
+	found := &m.batched.outcomes
+	words := m.p.Words()
+	ev.Values = append(ev.Values[:0], m.p.verdicts...)
+	ev.Failures = ev.Failures[:0]
+	ev.Quiet = false
 	for n := found.first[i]; n != 0; n = found.items[n-1].next {
 		in := found.items[n-1].by
 		if in.op == opVerdict {

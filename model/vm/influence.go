@@ -44,7 +44,8 @@ func irrelevantSlots(b *bytecode, ordinals []*syntax.Type, decided map[int]bool)
 		return nil
 	}
 	for pc := range b.code {
-		if a.describe(pc); a.unknown {
+		a.describe(pc)
+		if a.unknown {
 			return nil
 		}
 		if b.code[pc].op == opVerdict && decided[b.stretchAt(pc).table.index] {
@@ -123,7 +124,9 @@ func (a *influence) follow(from, to int) {
 	points[to-from] = point{to, new(big.Int)}
 	var scratch big.Int
 	for pc := to - 1; pc >= from; pc-- {
-		in, e, p := &a.b.code[pc], &a.effects[pc], points[pc+1-from]
+		in := &a.b.code[pc]
+		e := &a.effects[pc]
+		p := points[pc+1-from]
 		jumps := in.op >= opNext && in.op <= opJumpIsnt
 		switch {
 		case in.op == opRefLocal, jumps && (int(in.t) <= pc || int(in.t) > to):

@@ -19,7 +19,10 @@ func (p *Program) RestrictTo(m *syntax.Model) *Program {
 		return nil
 	}
 	q, main := *p, *p.main
-	q.Tree, q.main, q.omitted, q.whole = m, &main, rulesOff(m), cmp.Or(p.whole, p)
+	q.Tree = m
+	q.main = &main
+	q.omitted = rulesOff(m)
+	q.whole = cmp.Or(p.whole, p)
 	ch := &main.chains[ruleChain]
 	ch.groups = slices.Clone(ch.groups)
 	for g, off := range ch.without(func(rule int) bool { return m.Rules[rule].Off }) {

@@ -38,7 +38,8 @@ func (p *Program) slice(decided []int) *Program {
 	for _, i := range decided {
 		opt.decided[i] = true
 	}
-	if opt.erased = irrelevantSlots(p.main, p.Tree.Ordinals, opt.decided); len(opt.erased) == 0 || opt.Open || opt.Bounded {
+	opt.erased = irrelevantSlots(p.main, p.Tree.Ordinals, opt.decided)
+	if len(opt.erased) == 0 || opt.Open || opt.Bounded {
 		return nil
 	}
 	maps.Copy(opt.erased, p.opt.erased)
@@ -52,7 +53,9 @@ func (p *Program) slice(decided []int) *Program {
 
 // Projection implements [model.Slice].
 func (p *Program) Projection(from model.System) func(state []uint64) []uint64 {
-	m, l, source := newMachine(p), p.main.layout, from.(*Program).main.layout
+	m := newMachine(p)
+	l := p.main.layout
+	source := from.(*Program).main.layout
 	var kept []int // the leaves that take bits
 	for i := range l.fields {
 		if l.fields[i].mask != 0 {

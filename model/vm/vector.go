@@ -37,7 +37,8 @@ const (
 // spend counts a repetition. Beyond the budget, it sets the running states aside and
 // reports false.
 func (v *vector) spend() bool {
-	if v.budget--; v.budget < 0 {
+	v.budget--
+	if v.budget < 0 {
 		v.setAside(v.running)
 	}
 	return v.budget >= 0
@@ -47,7 +48,10 @@ func (v *vector) spend() bool {
 // It returns the block's opFire or opVerdict, if any has reached it.
 func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 	code := v.code.code[bl.entry:bl.to]
-	v.running, v.fired, v.aside, v.budget = states, plane{}, plane{}, vectorBudget
+	v.running = states
+	v.fired = plane{}
+	v.aside = plane{}
+	v.budget = vectorBudget
 	if len(code) > maxVectorBlock || v.code.frame > maxVectorFrame {
 		v.aside = states
 		return nil
@@ -62,7 +66,9 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 				at = to - 1
 			}
 		case (in.op == opFire || in.op == opVerdict) && in.a == 0: // the block's only instance
-			fire, v.fired, v.running = in, v.running, plane{}
+			fire = in
+			v.fired = v.running
+			v.running = plane{}
 		case in.op == opCover && covers != nil:
 			covers[in.x] = true
 		case in.op == opChoose && v.code.choosers[in.x].idle:
@@ -101,7 +107,8 @@ func (v *vector) prepare(n int) {
 // is the end.
 func (v *vector) suspend(states plane, at, end int) {
 	states = states.and(v.running)
-	if v.running = v.running.andNot(states); at < end && !states.empty() {
+	v.running = v.running.andNot(states)
+	if at < end && !states.empty() {
 		v.waiting[at] = v.waiting[at].or(states)
 		v.targets[at/64] |= 1 << (at % 64)
 	}
@@ -157,7 +164,9 @@ func (v *vector) constant(k int64) *number {
 
 // jumping returns the running states that take a jump.
 func (v *vector) jumping(in *instr) plane {
-	s, a, b := v.running, &v.regs[in.a], &v.regs[in.b]
+	s := v.running
+	a := &v.regs[in.a]
+	b := &v.regs[in.b]
 	switch in.op {
 	case opJump:
 		return s

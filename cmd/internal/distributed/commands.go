@@ -45,7 +45,9 @@ func (d *Driver) Extend(root *cobra.Command) {
 func (d *Driver) adapt(cmd *cobra.Command) *cobra.Command {
 	f, run := cmd.Flags(), cmd.RunE
 	cmd.RunE = func(cmd *cobra.Command, args []string) error {
-		d.cmd, d.path, d.resume = cmd, f.Lookup("run-dir").Value.String(), f.Lookup("resume").Value.String() == "true"
+		d.cmd = cmd
+		d.path = f.Lookup("run-dir").Value.String()
+		d.resume = f.Lookup("resume").Value.String() == "true"
 		switch {
 		case d.path == "":
 			return errors.New("--run-dir is required: name a directory that all workers can read and write")

@@ -108,7 +108,8 @@ func (w *Worker) checkWithinMemory(ctx context.Context, p *verify.Plan) (*report
 	}
 	most := min(cmp.Or(p.Request.Memory, w.Memory), w.Memory)
 	r, err := check(w.memory.RLocker(), min(most, w.share()))
-	if err == nil && most > w.share() && r.Result.Limit != nil && r.Result.Limit.Kind == checker.LimitMemory {
+	outOfMemory := err == nil && r.Result.Limit != nil && r.Result.Limit.Kind == checker.LimitMemory
+	if outOfMemory && most > w.share() {
 		return check(&w.memory, most)
 	}
 	return r, err

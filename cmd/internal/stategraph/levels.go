@@ -35,7 +35,8 @@ func Search(ctx context.Context, p *verify.Plan, q *checker.PropertyResult, dots
 		}
 		l := &tree.Levels[level]
 		place[i] = l.States
-		if l.States++; dots && l.States <= maxDots {
+		l.States++
+		if dots && l.States <= maxDots {
 			l.Parents = append(l.Parents, place[parents[i]])
 		} else {
 			l.Parents = nil

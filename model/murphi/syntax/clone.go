@@ -45,7 +45,8 @@ func (c cloner) detach(v reflect.Value) {
 		clone := reflect.New(node.Type())
 		clone.Elem().Set(node)
 		c.detach(clone.Elem())
-		if v.Set(clone); isType {
+		v.Set(clone)
+		if isType {
 			c[original] = clone
 		}
 	}
@@ -64,8 +65,12 @@ func referenceFields(t reflect.Type) (fields []int) {
 	}
 	for i := range t.NumField() {
 		f := t.Field(i)
-		if k := f.Type.Kind(); f.IsExported() && (k == reflect.Pointer || k == reflect.Interface || k == reflect.Slice ||
-			k == reflect.Struct && referenceFields(f.Type) != nil) {
+		if !f.IsExported() {
+			continue
+		}
+		kind := f.Type.Kind()
+		isReference := kind == reflect.Pointer || kind == reflect.Interface || kind == reflect.Slice
+		if isReference || kind == reflect.Struct && referenceFields(f.Type) != nil {
 			fields = append(fields, i)
 		}
 	}

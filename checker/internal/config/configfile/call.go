@@ -33,7 +33,10 @@ func (c *source) call(a assignment) {
 	case len(args) > 2 && c.at(args[0].start).is("&") && flagDefinition().MatchString(callee):
 		// Go's DurationVar(&ttl, "name", default, usage).
 		target := c.join(args[0].start+1, args[0].end)
-		a.key, a.token, a.value, a.kind = c.file.key.below("").below(target), args[0].end-1, args[2], Fallback
+		a.key = c.file.key.below("").below(target)
+		a.token = args[0].end - 1
+		a.value = args[2]
+		a.kind = Fallback
 		if shortFlag().MatchString(callee) {
 			a.value = args[len(args)-1]
 		}

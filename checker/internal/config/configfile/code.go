@@ -63,7 +63,9 @@ func (p *parser) code(text string, l *language, at place) error {
 	if !l.isSupported() && at.key != nil {
 		return errLanguage
 	} else if !l.isSupported() {
-		p.Foreign, p.language, l = l.name, foreign, foreign
+		p.Foreign = l.name
+		p.language = foreign
+		l = foreign
 	}
 	c := &source{parser: p, language: l, text: text, tokens: tokenize(text, l), file: p.begin(at, nil), byToken: map[int]*assignment{}}
 	if c.scan() {
@@ -79,7 +81,9 @@ func (p *parser) code(text string, l *language, at place) error {
 func (c *source) scan() bool {
 	block := c.file.key.below("") // a variable is not a top-level key
 	open := []bracket{{scope: block, index: -1}}
-	c.closers, c.parents, c.spreads = make([]int, len(c.tokens)), make([]int, len(c.tokens)), map[int]int{}
+	c.closers = make([]int, len(c.tokens))
+	c.parents = make([]int, len(c.tokens))
+	c.spreads = map[int]int{}
 	var name *Key
 	for i, t := range c.tokens {
 		previous, in := c.at(i-1), open[len(open)-1]
@@ -93,7 +97,9 @@ func (c *source) scan() bool {
 			c.setting(i, name, in)
 		case t.is("(", "[", "{"):
 			b := bracket{t.text, i, in.scope, in.scope}
-			if name != nil && (previous.isName() && !t.spaced || previous.is("=", ":", ":=")) {
+			followsName := previous.isName() && !t.spaced
+			isValue := previous.is("=", ":", ":=")
+			if name != nil && (followsName || isValue) {
 				b.scope, b.outer = name, name.Parent
 			} else if t.is("{") && !previous.is("(", ",", "[") {
 				b.scope = block
@@ -136,7 +142,8 @@ func (c *source) setting(i int, key *Key, in bracket) {
 	case t.isName() && !previous.is(":") && c.afterType(i) > 0:
 		a.value = c.expression(c.afterType(i), in)
 	case next.is(":") && c.beginsEntry(i, in):
-		if a.value = c.expression(i+2, in); typeName().MatchString(c.join(a.value.start, a.value.end)) {
+		a.value = c.expression(i+2, in)
+		if typeName().MatchString(c.join(a.value.start, a.value.end)) {
 			return
 		}
 	case t.isName() && in.text == "{" && previous.is("{", ",") && next.is(",", "}") && !c.language.hasSplat():
@@ -195,7 +202,9 @@ func (c *source) quoted(t token, scope *Key) {
 	prose := at.prose || !onlySettings().MatchString(t.unquoted())
 	for _, m := range matches {
 		name := t.text[m[2]:m[3]]
-		at.key, at.address, at.prose = scope.below(name), c.file.address.below(name), prose || t.text[m[4]] == ':'
+		at.key = scope.below(name)
+		at.address = c.file.address.below(name)
+		at.prose = prose || t.text[m[4]] == ':'
 		c.add(at, t.line+ends.line(m[0])-1, t.text[m[6]:m[7]], Literal)
 	}
 }

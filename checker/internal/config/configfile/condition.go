@@ -107,14 +107,20 @@ func branch(tokens []token, start, end int, l *language) (condition string, cont
 			}
 			return spell(tokens[from : i+1]), false
 		}
-		if !t.is(opensBranch...) && !t.is(nextBranch...) || i > start && tokens[i-1].is(".") {
+		isKeyword := t.is(opensBranch...) || t.is(nextBranch...)
+		isMember := i > start && tokens[i-1].is(".")
+		if !isKeyword || isMember {
 			continue
 		}
 		stop := i + 1
 		for depth := 0; stop < len(tokens); stop++ {
 			previous, next := tokens[stop-1], tokens[stop]
-			if depth == 0 && (next.is("{", ":", "then", "do") || previous.is(")") && !l.tuples || next.line > previous.line && !previous.is(operators...) ||
-				previous.is("else") && !next.is("if")) {
+			opensBody := next.is("{", ":", "then", "do")
+			closesCondition := previous.is(")") && !l.tuples
+			endsLine := next.line > previous.line && !previous.is(operators...)
+			isPlainElse := previous.is("else") && !next.is("if")
+			endsCondition := opensBody || closesCondition || endsLine || isPlainElse
+			if depth == 0 && endsCondition {
 				break
 			}
 			if next.is("(", "[") {
@@ -135,7 +141,8 @@ func branch(tokens []token, start, end int, l *language) (condition string, cont
 func spell(tokens []token) string {
 	var text strings.Builder
 	for i, t := range tokens {
-		if i == 1 && tokens[0].isName() || i > 0 && t.isName() && tokens[i-1].isName() {
+		followsName := i > 0 && tokens[i-1].isName()
+		if followsName && (i == 1 || t.isName()) {
 			text.WriteByte(' ')
 		}
 		if t.isString() {

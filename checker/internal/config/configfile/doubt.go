@@ -34,7 +34,9 @@ func (c *source) doubt(a *assignment, uses []*Key) Doubt {
 		}
 	}
 	isImported := func(key *Key) bool { return c.importable[key] }
-	if object := c.objects[c.outermostObject(a.in.index)]; isImported(a.key) || object != nil && isImported(object.key) || slices.ContainsFunc(uses, isImported) {
+	object := c.objects[c.outermostObject(a.in.index)]
+	inImportedObject := object != nil && isImported(object.key)
+	if isImported(a.key) || inImportedObject || slices.ContainsFunc(uses, isImported) {
 		return Doubt{StarImport, c.file.line(c.at(c.starImport).line)}
 	}
 	if name := c.at(a.token).text; c.binding(a) == Used && !c.names.passed[name] {

@@ -124,7 +124,8 @@ func (at place) line(n int) int {
 func (at place) below(name string) place {
 	if at.key == at.part.root && strings.HasPrefix(name, "%") {
 		if match := quarkusProfile().FindStringSubmatch(name); match != nil {
-			if at.part, name = at.part.forProfile(match[1]), match[2]; name == "" {
+			at.part, name = at.part.forProfile(match[1]), match[2]
+			if name == "" {
 				return at
 			}
 		}

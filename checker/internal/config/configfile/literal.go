@@ -104,7 +104,9 @@ func (c *source) evaluate(s span, depth int) (value, bool) {
 	case first.is("-") && s.end-s.start == 2:
 		v, ok := c.literal(s.start + 1)
 		if ok = ok && v.number != nil; ok {
-			v.text, v.number, v.count = "-"+v.text, new(big.Rat).Neg(v.number), nil
+			v.text = "-" + v.text
+			v.number = new(big.Rat).Neg(v.number)
+			v.count = nil
 		}
 		return v, ok
 	case c.at(s.end-1).is(")", "}"):
@@ -129,8 +131,10 @@ func (c *source) afterVariable(s span) (span, bool) {
 	for _, operator := range []string{"|", "?", "or"} {
 		parts := c.split(s, operator)
 		last := parts[len(parts)-1]
-		if (operator == "or" && len(parts) == 2 || len(parts) == 3 && parts[1].start == parts[1].end) &&
-			slices.ContainsFunc(c.tokens[s.start:parts[0].end], func(t token) bool { return t.is("env", "ENV", "environ", "getenv") }) {
+		isWord := operator == "or" && len(parts) == 2
+		isDoubled := len(parts) == 3 && parts[1].start == parts[1].end
+		readsEnvironment := func(t token) bool { return t.is("env", "ENV", "environ", "getenv") }
+		if (isWord || isDoubled) && slices.ContainsFunc(c.tokens[s.start:parts[0].end], readsEnvironment) {
 			return last, true
 		}
 	}
@@ -169,7 +173,8 @@ func (c *source) literal(i int) (value, bool) {
 	if octal().MatchString(v.text) { // its meaning is open, so it must not be multiplied
 		return v, v.unit == ""
 	}
-	if v.number, _ = new(big.Rat).SetString(strings.ReplaceAll(v.text, "_", "")); v.number == nil {
+	v.number, _ = new(big.Rat).SetString(strings.ReplaceAll(v.text, "_", ""))
+	if v.number == nil {
 		return value{}, false
 	}
 	if strings.ContainsAny(v.text, "eE") {
@@ -227,7 +232,9 @@ func (c *source) applied(s span, depth int) (value, bool) {
 	if match := toMillis().FindStringSubmatch(head); match != nil {
 		v, ok := c.inUnit(inner, "milli", depth)
 		if ok {
-			v.text, v.unit, v.number = "", "", new(big.Rat).Mul(v.number, big.NewRat(millis[match[1]], 1))
+			v.text = ""
+			v.unit = ""
+			v.number = new(big.Rat).Mul(v.number, big.NewRat(millis[match[1]], 1))
 		}
 		return v, ok
 	}
@@ -253,14 +260,20 @@ func (c *source) product(factors []span, depth int) (value, bool) {
 	p := value{number: big.NewRat(1, 1)}
 	for _, s := range factors {
 		f, ok := c.evaluate(s, depth)
-		if !ok || f.number == nil || f.count == nil || f.unit != "" && p.unit != "" {
+		isNumber := ok && f.number != nil && f.count != nil
+		isSecondUnit := f.unit != "" && p.unit != ""
+		if !isNumber || isSecondUnit {
 			return value{}, false
 		}
 		if p.count == nil || c.editRank(f) < c.editRank(p) {
-			p.token, p.count, p.constant = f.token, f.count, f.constant
+			p.token = f.token
+			p.count = f.count
+			p.constant = f.constant
 		}
 		p.number.Mul(p.number, f.number)
-		p.unit, p.kind, p.uses = cmp.Or(p.unit, f.unit), max(p.kind, f.kind), append(p.uses, f.uses...)
+		p.unit = cmp.Or(p.unit, f.unit)
+		p.kind = max(p.kind, f.kind)
+		p.uses = append(p.uses, f.uses...)
 	}
 	// Beyond this, Java's int overflows. In milliseconds it is 24 days.
 	return p, p.number.Cmp(big.NewRat(math.MaxInt32, 1)) <= 0 && p.number.Denom().BitLen() < 64
@@ -290,7 +303,9 @@ func (c *source) written(v value, a *assignment) *Expression {
 		e.Name = c.at(a.token).unquoted()
 	}
 	if v.count == nil {
-		e.Text, e.Line, e.Offset = v.text, c.file.line(t.line), t.start+strings.Index(t.text, v.text)
+		e.Text = v.text
+		e.Line = c.file.line(t.line)
+		e.Offset = t.start + strings.Index(t.text, v.text)
 		return e
 	}
 	s := a.value

@@ -25,14 +25,17 @@ type pair struct {
 // "<<" merges, and an earlier merged mapping overrides a later one.
 func (p *parser) pairs(n *yaml.Node, at place) (all []pair) {
 	var merged []*yaml.Node
-	own, beforeMerge, mergeLine := map[string]int{}, 0, 0
+	own := map[string]int{}
+	beforeMerge := 0
+	mergeLine := 0
 	for i := 0; i+1 < len(n.Content); i += 2 {
 		switch key, value := dereference(n.Content[i]), dereference(n.Content[i+1]); {
 		case !p.visit(key, at):
 			return nil
 		case key.Value != "<<":
 			// Other formats repeat a name to make a list.
-			if j, repeated := own[key.Value]; repeated && !p.branches && (key.Column > 0 || p.Nested && at.offset == 0) {
+			hasUniqueKeys := key.Column > 0 || p.Nested && at.offset == 0
+			if j, repeated := own[key.Value]; repeated && !p.branches && hasUniqueKeys {
 				all[j].rival = at.line(key.Line)
 			}
 			own[key.Value], all = len(all), append(all, pair{key: key, value: n.Content[i+1]})

@@ -59,7 +59,8 @@ func (c *source) declarations() names {
 			parametersEnd = c.closers[i]
 		}
 		d, declared := n.definitions[t.text]
-		if !declared || d != nil && d.token == i || !t.isName() {
+		isDefinition := d != nil && d.token == i
+		if !declared || isDefinition || !t.isName() {
 			continue
 		}
 		if c.reads(i) && c.isLogged(i) {
@@ -91,10 +92,14 @@ func (c *source) isParameter(i int, open []int) bool {
 			return true
 		}
 	}
-	if next.is("=>") && c.language != scala || next.is("->") && c.language == java && !previous.is("case") {
+	opensArrowFunction := next.is("=>") && c.language != scala
+	opensJavaLambda := next.is("->") && c.language == java && !previous.is("case")
+	if opensArrowFunction || opensJavaLambda {
 		return true
 	}
-	if n := len(open); n > 1 && c.language == javascript && c.at(open[n-1]).is("{") && c.at(open[n-1]-1).is("(", ",") && !next.is(":") {
+	n := len(open)
+	inObjectArgument := n > 1 && c.at(open[n-1]).is("{") && c.at(open[n-1]-1).is("(", ",")
+	if c.language == javascript && inObjectArgument && !next.is(":") {
 		open = open[:n-1] // ({ttl}) => ...
 	}
 	if len(open) == 0 || !c.at(open[len(open)-1]).is("(") {
@@ -110,7 +115,9 @@ func (c *source) isParameter(i int, open []int) bool {
 // declaresFunction is like opensParameters, but false for a call that a block follows.
 func (c *source) declaresFunction(bracket int) bool {
 	keywords := []string{"def", "func", "fun", "function", "fn"}
-	name, before, after := c.at(bracket-1), c.at(bracket-2), c.at(c.closers[bracket]+1)
+	name := c.at(bracket - 1)
+	before := c.at(bracket - 2)
+	after := c.at(c.closers[bracket] + 1)
 	switch {
 	case name.is(keywords...), before.is(keywords...), after.is("=>", "->"):
 		return true
@@ -182,8 +189,10 @@ func (c *source) opensParameters(i int) bool {
 // rebinds reports whether the name at i gets a value other than by a plain assignment.
 func (c *source) rebinds(i int) bool {
 	previous, next := c.at(i-1), c.at(i+1)
-	if previous.is("++", "--", "for", "as", "lambda", "import", "ref", "out") || next.is("++", "--", "=>", "->") ||
-		c.language == ruby && (previous.is("|") || next.is("|")) {
+	isIncremented := previous.is("++", "--") || next.is("++", "--")
+	isBound := previous.is("for", "as", "lambda", "import", "ref", "out") || next.is("=>", "->")
+	isBlockParameter := c.language == ruby && (previous.is("|") || next.is("|"))
+	if isIncremented || isBound || isBlockParameter {
 		return true
 	}
 	if previous.is("&") && c.at(i-2).is("(", ",") { // the callee may write to it
@@ -203,7 +212,11 @@ func (c *source) rebinds(i int) bool {
 func (c *source) lookUp(s span) *definition {
 	name := c.at(s.end - 1)
 	for i := s.start; i < s.end; i++ {
-		if t := c.at(i); (i-s.start)%2 == 0 && !t.isName() || (i-s.start)%2 == 1 && !t.is(".") {
+		fits := c.at(i).isName()
+		if (i-s.start)%2 == 1 { // names and dots alternate
+			fits = c.at(i).is(".")
+		}
+		if !fits {
 			return nil
 		}
 	}

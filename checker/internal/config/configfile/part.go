@@ -37,13 +37,17 @@ type Activation struct {
 // resource that holds it.
 func (p *parser) begin(at place, root *yaml.Node) place {
 	part := *at.part
-	part.root, part.conditions, part.Activations = at.key, nil, nil
+	part.root = at.key
+	part.conditions = nil
+	part.Activations = nil
 	if at.depth == 0 {
 		p.Parts++
 		part.Number = p.Parts
 		if root != nil && field(root, "apiVersion").Value != "" {
 			metadata := field(root, "metadata")
-			part.Kind, part.Namespace, part.Name = field(root, "kind").Value, field(metadata, "namespace").Value, field(metadata, "name").Value
+			part.Kind = field(root, "kind").Value
+			part.Namespace = field(metadata, "namespace").Value
+			part.Name = field(metadata, "name").Value
 		}
 	}
 	at.part = &part
@@ -96,7 +100,9 @@ func (at place) noteProfile(value string, line int) {
 
 func (p *Part) forProfile(names string) *Part {
 	q := *p
-	q.Prefixed, q.Activations, q.conditions = true, nil, map[string]string{"%": names[:min(len(names), maxCondition)]}
+	q.Prefixed = true
+	q.Activations = nil
+	q.conditions = map[string]string{"%": names[:min(len(names), maxCondition)]}
 	return &q
 }
 
@@ -146,7 +152,11 @@ func (p *Part) Applies(active []string) bool {
 			return strconv.FormatBool(slices.Contains(active, name))
 		})
 		expr, err := constraint.Parse("//go:build " + springOperators.Replace(text))
-		if err != nil && !named || err == nil && !expr.Eval(func(tag string) bool { return tag == "true" }) {
+		holds := named
+		if err == nil {
+			holds = expr.Eval(func(tag string) bool { return tag == "true" })
+		}
+		if !holds {
 			return false
 		}
 	}

@@ -31,7 +31,8 @@ func (p *parser) notePatch(fields map[string]*yaml.Node, at place) {
 		if shifts {
 			p.Shifts++
 		}
-		if p.visit(pointer, at) && (op.Value != "add" || last != "-" && !shifts) { // which inserts
+		inserts := op.Value == "add" && (last == "-" || shifts)
+		if p.visit(pointer, at) && !inserts {
 			add(pointer, steps).Shifts = shifts
 		}
 	} else if directive := fields["$patch"]; directive != nil && directive.Value != "merge" {

@@ -128,7 +128,8 @@ func (sel Selector) Match(s Setting) (below int, ok bool) {
 		if HasSteps(rest, sel.keys) {
 			return len(rest) - n, true
 		}
-		if len(rest) == n && s.Kind != Collection && HasSteps(rest, sel.keys[:n-1]) && beginsWithWords(rest[n-1], sel.keys[n-1]) {
+		endsAtValue := len(rest) == n && s.Kind != Collection
+		if endsAtValue && HasSteps(rest, sel.keys[:n-1]) && beginsWithWords(rest[n-1], sel.keys[n-1]) {
 			return 1, true
 		}
 	}

@@ -100,7 +100,10 @@ func (x *lexer) skip(n int) {
 }
 
 func (x *lexer) emit(t token, n int) {
-	t.start, t.end, t.line, t.spaced = x.pos, x.pos+n, x.line, x.spaced
+	t.start = x.pos
+	t.end = x.pos + n
+	t.line = x.line
+	t.spaced = x.spaced
 	x.tokens = append(x.tokens, t)
 	x.skip(n)
 	x.spaced = false
@@ -123,7 +126,8 @@ func (x *lexer) commentLength(rest string) int {
 		depth := 1
 		for i := 2; i+1 < len(rest); i++ {
 			if rest[i:i+2] == "*/" {
-				if depth--; depth == 0 {
+				depth--
+				if depth == 0 {
 					return i + 2
 				}
 				i++
@@ -156,8 +160,11 @@ func (x *lexer) quoteAt(rest string) (quote, bool) {
 func (x *lexer) string(rest string, q quote) {
 	n := x.stringLength(rest, q, 0)
 	// Python has no block comments, so people use a string that stands alone.
-	if before := x.previous(); x.language == python && x.brackets == 0 && q.multiline &&
-		(before.line < x.line && !before.is("=", "+", "%") || before.is("r") && x.tokenBeginsLine(len(x.tokens)-1)) {
+	before := x.previous()
+	mayBeDocstring := x.language == python && x.brackets == 0 && q.multiline
+	beginsStatement := before.line < x.line && !before.is("=", "+", "%")
+	followsRawPrefix := before.is("r") && x.tokenBeginsLine(len(x.tokens)-1)
+	if mayBeDocstring && (beginsStatement || followsRawPrefix) {
 		x.skip(n)
 		return
 	}
@@ -188,7 +195,8 @@ func (x *lexer) stringLength(text string, q quote, depth int) int {
 		case q.embeds != "" && strings.HasPrefix(rest, q.embeds):
 			braces, step = 1, len(q.embeds)
 		case strings.HasPrefix(rest, q.close):
-			if pairs--; pairs < 0 {
+			pairs--
+			if pairs < 0 {
 				return i + len(q.close)
 			}
 		case q.open[0] == '%' && rest[0] == q.open[len(q.open)-1]: // %w(a (b))
@@ -205,7 +213,10 @@ func (x *lexer) heredocBody(rest string) {
 	x.heredocs = x.heredocs[1:]
 	for line := range strings.Lines(rest) {
 		after, found := strings.CutPrefix(strings.TrimLeft(line, " \t"), marker)
-		if found && (strings.TrimSpace(after) == "" || x.language == php && !isLetter(after[0]) && !isDigit(after[0])) {
+		endsLine := strings.TrimSpace(after) == ""
+		endsWord := endsLine || !isLetter(after[0]) && !isDigit(after[0])
+		isWholeMarker := endsLine || x.language == php && endsWord
+		if found && isWholeMarker {
 			x.emit(token{text: rest[:n], content: rest[:n], quoted: true}, n+len(line)-len(after))
 			return
 		}

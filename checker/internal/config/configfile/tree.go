@@ -46,7 +46,8 @@ func kindOf(n *yaml.Node) Kind {
 
 // visit charges a node to the budget, and reports whether any is left.
 func (p *parser) visit(n *yaml.Node, at place) bool {
-	if p.budget -= 1 + len(n.Value); at.depth > maxDepth {
+	p.budget -= 1 + len(n.Value)
+	if at.depth > maxDepth {
 		p.budget = -1
 	}
 	return p.budget >= 0
@@ -55,7 +56,8 @@ func (p *parser) visit(n *yaml.Node, at place) bool {
 func (p *parser) node(n *yaml.Node, at place) {
 	at.aliased = at.aliased || n.Alias != nil
 	n = dereference(n)
-	if at.depth++; !p.visit(n, at) {
+	at.depth++
+	if !p.visit(n, at) {
 		return
 	}
 	s := p.add(at, n.Line, n.Value, kindOf(n))

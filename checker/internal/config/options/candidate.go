@@ -50,7 +50,8 @@ func (r *reader) find(pointedAt func(candidate) bool) error {
 	others, accompanied := newMatcher(companions), map[string]bool{}
 	names := map[string][]*specs.Option{} // by prefix
 	for c := range r.candidates {
-		if c.Kind == configfile.Mention && c.certain && c.option.Flag != "" && startsLikeDuration(c.Value) && len(r.mentions) < maxValues {
+		mentionsOption := c.Kind == configfile.Mention && c.certain && c.option.Flag != ""
+		if mentionsOption && startsLikeDuration(c.Value) && len(r.mentions) < maxValues {
 			r.mentions = append(r.mentions, c)
 		}
 		if c.option == nil && companions != nil {

@@ -12,7 +12,8 @@ const maxChoices = 12
 
 func (v *view) conflict(c, earlier candidate) error {
 	remedy, choices := "; remove one of them", v.choices(c, earlier)
-	if c.in != earlier.in && c.Address.String() == earlier.Address.String() && c.in.keepsDots() && !sameKey(c.located, earlier.in, earlier.Address) {
+	looksLikeOverride := c.in != earlier.in && c.Address.String() == earlier.Address.String()
+	if looksLikeOverride && c.in.keepsDots() && !sameKey(c.located, earlier.in, earlier.Address) {
 		remedy, choices = "; Helm does not split a key at its dots, so nest both alike", nil
 	} else if choices != nil {
 		remedy = ""
@@ -36,7 +37,8 @@ func (v *view) rivals(c candidate) []candidate {
 // if one program may get both values, because a selector would then hide one that is deployed.
 func (v *view) choices(a, b candidate) (all [][]string) {
 	for _, c := range v.kept[:min(len(v.kept), maxValues)] {
-		if c.option != a.option && c.option != b.option || !c.isValid() || len(all) == maxChoices {
+		isInvolved := c.option == a.option || c.option == b.option
+		if !isInvolved || !c.isValid() || len(all) == maxChoices {
 			continue
 		}
 		rivals := v.rivals(c)
@@ -61,7 +63,9 @@ func (v *view) mayShareProgram(c, d candidate) bool {
 // choose returns the files with the selectors that keep c and leave out its rivals, or nil.
 func (v *view) choose(c candidate, rivals []candidate) []string {
 	for _, leaf := range []bool{false, true} {
-		if text := v.selectorFor(c, rivals, leaf); len(rivals) > 0 && text != "" && (!leaf || !c.in.Code) {
+		text := v.selectorFor(c, rivals, leaf)
+		namesKeyInCode := leaf && c.in.Code
+		if len(rivals) > 0 && text != "" && !namesKeyInCode {
 			if texts, ok := v.complete(c, text, rivals); ok {
 				return v.arguments(texts)
 			}
@@ -186,7 +190,8 @@ func (r *reader) retained(f *file, unwanted []candidate) (texts []string) {
 func (r *reader) selectorFor(c candidate, unwanted []candidate, leaf bool) string {
 	for _, text := range c.selectors(leaf) {
 		selects := func(d candidate) bool { return r.selector(d.in, text).matches(d.Setting) }
-		if selects(c) && r.selector(c.in, text).profile == "" && !slices.ContainsFunc(unwanted, selects) && !strings.Contains(text, "$") {
+		selectsByPath := selects(c) && r.selector(c.in, text).profile == ""
+		if selectsByPath && !slices.ContainsFunc(unwanted, selects) && !strings.Contains(text, "$") {
 			return text
 		}
 	}

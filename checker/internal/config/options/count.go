@@ -48,7 +48,9 @@ func (r *reader) count(v *view, o specs.Option) {
 func (v *view) listings(l specs.CountedList) (all []candidate) {
 	for c := range v.candidates {
 		isKey := func(name string) bool { return c.key.endsWith(l.Under, name) }
-		if !isKey(l.List) && !slices.ContainsFunc(l.Instead, isKey) || c.Kind == configfile.Mention || c.Null || c.Empty || len(all) == maxValues || !v.includes(c) {
+		isListing := isKey(l.List) || slices.ContainsFunc(l.Instead, isKey)
+		hasValue := c.Kind != configfile.Mention && !c.Null && !c.Empty
+		if !isListing || !hasValue || len(all) == maxValues || !v.includes(c) {
 			continue
 		}
 		all = slices.DeleteFunc(all, func(old candidate) bool {

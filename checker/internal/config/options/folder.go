@@ -59,7 +59,8 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 	l, seen := &listing{unreadable: map[string]error{}}, map[string]bool{}
 	for _, in := range folders {
 		names, err := textfile.Find(in.Dir, maxEntries, func(name string, isFolder bool) bool {
-			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, func(g *file) bool { return textfile.Same(name, g.name) }) {
+			isThisFile := func(g *file) bool { return textfile.Same(name, g.name) }
+			if ctx.Err() != nil || seen[name] || !in.includes(name, isFolder) || slices.ContainsFunc(given, isThisFile) {
 				return false
 			}
 			if !isFolder { // until Find returns it
@@ -74,7 +75,8 @@ func listUnnamed(ctx context.Context, given []*file, below Folder) (*listing, er
 		}
 		for _, name := range names {
 			delete(l.unreadable, name)
-			if seen[name] = true; configfile.IsConfiguration(name) {
+			seen[name] = true
+			if configfile.IsConfiguration(name) {
 				l.config = append(l.config, name)
 			} else {
 				l.source = append(l.source, name)
@@ -111,7 +113,11 @@ func (l *listing) parse(ctx context.Context, files, keys []string) (all []*file,
 			continue
 		}
 		f, err := File{Name: name, Text: text}.parse()
-		if f == nil || f.outline.IsTopLevel("version") && f.outline.IsTopLevel("checks") && strings.Contains(f.text, "protocol") { // a suite
+		if f == nil {
+			continue
+		}
+		isSuite := f.outline.IsTopLevel("version") && f.outline.IsTopLevel("checks") && strings.Contains(f.text, "protocol")
+		if isSuite {
 			continue
 		}
 		f.invalid, f.later = err != nil, true
@@ -206,7 +212,8 @@ func (r *reader) unnamed(f *file, read []candidate) *reader {
 		}
 		for address := c.Address.Parent; address != nil && c.in.isLayer(); address = address.Parent {
 			for _, s := range f.settingsAt(c.Part, address) {
-				if (s.Clears || s.Empty || address == c.Whole) && !repeats(s, c) {
+				removes := s.Clears || s.Empty || address == c.Whole
+				if removes && !repeats(s, c) {
 					add(s, c)
 				}
 			}
@@ -263,7 +270,8 @@ func (v *view) warnOfUnnamedFiles() {
 
 // changesResult reports whether a setting of another file differs from the value that is checked.
 func (v *view) changesResult(c candidate) bool {
-	if len(flagsOf(*c.option)) == 0 && !c.option.Loop && !c.isRequired() || v.isGiven(*c.option) {
+	affectsCheck := len(flagsOf(*c.option)) > 0 || c.option.Loop || c.isRequired()
+	if !affectsCheck || v.isGiven(*c.option) {
 		return false
 	}
 	i := slices.IndexFunc(v.kept, func(d candidate) bool { return d.option.Name == c.option.Name })

@@ -132,13 +132,19 @@ func (v *view) needs(lacking, owner *configuration, c candidate) (candidate, boo
 	if lacking.witness != nil {
 		return *lacking.witness, v.site(*lacking.twin).component == owner.component
 	}
-	if lacking.holder != nil && (owner.holder == nil || lacking.holder.Name == "" || lacking.holder.Name != owner.holder.Name) || lacking.holder == nil && owner.holder != nil {
+	eitherHasHolder := lacking.holder != nil || owner.holder != nil
+	bothHaveHolders := lacking.holder != nil && owner.holder != nil
+	sameHolder := bothHaveHolders && lacking.holder.Name != "" && lacking.holder.Name == owner.holder.Name
+	if eitherHasHolder && !sameHolder {
 		return c, false // in code, only two uses of one type or function are comparable
 	}
 	for _, d := range lacking.settings {
 		sameKind := (d.option.Beside == nil) == (c.option.Beside == nil) && (d.option.PerJob == nil) == (c.option.PerJob == nil)
 		siblings := !c.in.Code && staysTogether(c.option) && staysTogether(d.option)
-		if sameKind && owner.has(d) || siblings && !v.isGiven(*d.option) && !v.selection.hasLine(d) && !v.selection.joins(c, d) {
+		if sameKind && owner.has(d) {
+			return d, true
+		}
+		if siblings && !v.isGiven(*d.option) && !v.selection.hasLine(d) && !v.selection.joins(c, d) {
 			return d, true
 		}
 	}
@@ -172,7 +178,9 @@ func (v *view) emptySections(others []*configuration, isEmpty func(*configfile.S
 	for _, f := range v.files {
 		for i := range f.Settings {
 			s := &f.Settings[i]
-			if twin := sections[s.Key.Name]; isEmpty(s) && twin != nil && staysTogether(twin.option) && concernsLock(*twin.option, s.Key.Name) {
+			twin := sections[s.Key.Name]
+			hasOptionsElsewhere := twin != nil && staysTogether(twin.option)
+			if isEmpty(s) && hasOptionsElsewhere && concernsLock(*twin.option, s.Key.Name) {
 				c := candidate{located: located{s, f}, match: match{option: twin.option, keys: 1}}
 				if at := v.site(c); known[at.component] == nil && v.includes(c) {
 					all = append(all, &configuration{site: at, witness: &c, twin: twin})
@@ -220,8 +228,11 @@ func (v *view) bareComponents(others []*configuration) (all []*configuration) {
 func gapError(c, witness candidate, owner, lacking *configuration) *report.SourceError {
 	sameSection := owner.component == lacking.component && owner.section == lacking.section
 	disjoint := lacking.witness == nil && !owner.has(witness)
-	if disjoint && (sameSection && owner.prefix == "" || !sameSection && len(lacking.settings) < len(owner.settings)) {
-		c, witness, owner, lacking = witness, c, lacking, owner // the longer or lone key is the doubtful one
+	witnessIsLonger := sameSection && owner.prefix == ""
+	witnessIsLone := !sameSection && len(lacking.settings) < len(owner.settings)
+	if disjoint && (witnessIsLonger || witnessIsLone) { // such a key is the doubtful one
+		c, witness = witness, c
+		owner, lacking = lacking, owner
 	}
 	other := witness.place() + ": " + witness.path()
 	problem := "is not set beside " + other + ", where the default may apply"

@@ -158,7 +158,9 @@ func (f *file) settingsAt(part *configfile.Part, address *configfile.Key) []*con
 			}
 			id := slotOf(s.Part, s.Address)
 			all := f.slots[id]
-			if n := len(all) - 1; n >= 0 && all[n].Part == s.Part && all[n].Kind == s.Kind && (n > maxValues || slices.Equal(all[n].Address.Segments(), s.Address.Segments())) {
+			n := len(all) - 1
+			resemblesLast := n >= 0 && all[n].Part == s.Part && all[n].Kind == s.Kind
+			if resemblesLast && (n > maxValues || slices.Equal(all[n].Address.Segments(), s.Address.Segments())) {
 				all = all[:n] // of a repeated key, one is enough
 			}
 			f.slots[id] = append(all, s)
@@ -180,7 +182,8 @@ func (v *view) overrider(l located, selected func(located) bool) (located, bool)
 		for address := l.Address; address != nil && f.isLayer(); address = address.Parent {
 			for _, s := range slices.Backward(f.settingsAt(l.Part, address)) {
 				by := located{s, f}
-				if s.Part.SameResource(l.Part) && replaces(by, l, address) && sameKey(by, l.in, address) && s.Part.Applies(v.active) && selected(by) {
+				overrides := s.Part.SameResource(l.Part) && replaces(by, l, address) && sameKey(by, l.in, address)
+				if overrides && s.Part.Applies(v.active) && selected(by) {
 					return by, true
 				}
 			}
@@ -189,7 +192,9 @@ func (v *view) overrider(l located, selected func(located) bool) (located, bool)
 			continue
 		}
 		for _, s := range f.settingsAt(l.Part, l.Whole) {
-			if by := (located{s, f}); s.Part.SameResource(l.Part) && sameKey(by, l.in, l.Whole) && s.Part.Applies(v.active) && selected(by) {
+			by := located{s, f}
+			overridesWhole := s.Part.SameResource(l.Part) && sameKey(by, l.in, l.Whole)
+			if overridesWhole && s.Part.Applies(v.active) && selected(by) {
 				return by, true
 			}
 		}

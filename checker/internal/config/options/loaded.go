@@ -34,7 +34,8 @@ const (
 func (v *view) references(r *reader) (all []reference) {
 	for c := range r.candidates {
 		key, kind := strings.ToLower(strings.Join(c.key.words, ".")), springImport
-		if c.in.isCompose() && (c.Key.Name == "env_file" || strings.HasSuffix(key, "env.file.path")) && r == v.reader && v.includes(c) {
+		namesEnvFile := c.in.isCompose() && (c.Key.Name == "env_file" || strings.HasSuffix(key, "env.file.path"))
+		if namesEnvFile && r == v.reader && v.includes(c) {
 			kind = envFile
 		} else if c.in.Code || !strings.HasSuffix(strings.TrimRight(key, ".0123456789"), "spring.config.import") ||
 			!slices.ContainsFunc(append([]*view{v}, v.others...), func(w *view) bool { return c.Part.Applies(w.active) }) {
@@ -59,7 +60,9 @@ func (ref reference) find() string {
 		dirs = append(dirs, project, ".")
 	}
 	for _, dir := range dirs {
-		if name := filepath.Join(dir, ref.target); ref.target != "" && !path.IsAbs(ref.target) && textfile.IsRegular(ref.from.in.name) && textfile.IsRegular(name) {
+		name := filepath.Join(dir, ref.target)
+		isRelative := ref.target != "" && !path.IsAbs(ref.target)
+		if isRelative && textfile.IsRegular(ref.from.in.name) && textfile.IsRegular(name) {
 			return name
 		}
 	}

@@ -95,7 +95,8 @@ func (r *reader) lenientOptions() (all []candidate) {
 	}
 	names := newMatcher(wanted)
 	for c := range r.candidates {
-		if c.match = names.match(c.key, c.in); c.option != nil && len(all) < maxCandidates && r.isLenientOption(c) {
+		c.match = names.match(c.key, c.in)
+		if c.option != nil && len(all) < maxCandidates && r.isLenientOption(c) {
 			all = append(all, c)
 		}
 	}
@@ -109,7 +110,8 @@ func (v *view) bySection(o *specs.Option) (chosen []candidate) {
 	for c := range v.candidates {
 		words := slices.DeleteFunc(slices.Clone(c.key.words), func(word string) bool { return slices.Contains(structural, word) })
 		words = words[slices.IndexFunc(words, func(word string) bool { return slices.Contains(o.Sections, word) })+1:]
-		if len(words) < 2 || o.Values[words[0]] == nil || c.Kind == configfile.Mention || !v.includes(c) {
+		inKnownSection := len(words) >= 2 && o.Values[words[0]] != nil
+		if !inKnownSection || c.Kind == configfile.Mention || !v.includes(c) {
 			continue
 		}
 		if o.Untested[words[0]] == "" {
@@ -130,7 +132,9 @@ func (v *view) bySection(o *specs.Option) (chosen []candidate) {
 
 func (r *reader) isLenientOption(c candidate) bool {
 	o := *c.option
-	if c.other || c.Kind == configfile.Mention || c.Kind == configfile.Collection && !o.Anything || c.Kind == configfile.Literal && (c.Value == "" || c.Null) {
+	isUnwantedCollection := c.Kind == configfile.Collection && !o.Anything
+	isBlank := c.Kind == configfile.Literal && (c.Value == "" || c.Null)
+	if c.other || c.Kind == configfile.Mention || isUnwantedCollection || isBlank {
 		return false
 	}
 	return o.OnlyUnder == nil || c.Key.Parent != nil && r.parents[c.Key.Parent] || concernsLock(o, c.key.path...) || c.in.Code && c.in.mentions(o)
@@ -160,7 +164,9 @@ func (r *reader) addLenient(o specs.Option, settings []candidate) {
 	}
 	source := c.source()
 	if o.Anything || o.BySection { // the file has no text to replace
-		source.Text, source.Value, source.Column = "", "", 0
+		source.Text = ""
+		source.Value = ""
+		source.Column = 0
 	}
 	r.addSource(source)
 }

@@ -37,7 +37,8 @@ func splitWords(name string) (words []string) {
 		upper := func(i int) bool { return 'A' <= part[i] && part[i] <= 'Z' }
 		start := 0
 		for i := 1; i < len(part); i++ {
-			if upper(i) && (!upper(i-1) || i+1 < len(part) && 'a' <= part[i+1] && part[i+1] <= 'z') {
+			lowerFollows := i+1 < len(part) && 'a' <= part[i+1] && part[i+1] <= 'z'
+			if upper(i) && (!upper(i-1) || lowerFollows) {
 				words, start = append(words, strings.ToLower(part[start:i])), i
 			}
 		}
@@ -121,7 +122,8 @@ func (m matcher) match(k key, in *file) match {
 	found := m.matchBefore(k, end, in)
 	if end > 1 && found.option == nil && unitWords[k.words[end-1]] != "" {
 		unit := unitWords[k.words[end-1]]
-		if end--; k.words[end-1] == "in" {
+		end--
+		if k.words[end-1] == "in" {
 			end--
 		}
 		if found = m.matchBefore(k, end, in); found.option != nil && !isDuration(*found.option) {

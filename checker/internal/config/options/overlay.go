@@ -51,7 +51,8 @@ type lostSwitch struct {
 
 // shadows reports whether d is an overlay's setting of c's component, under the option's own name.
 func (v *view) shadows(d, c candidate) bool {
-	if d.option == nil || !d.in.isLayer() || !c.in.isLayer() || slices.Index(v.files, d.in) <= slices.Index(v.files, c.in) {
+	isLaterLayer := d.in.isLayer() && c.in.isLayer() && slices.Index(v.files, d.in) > slices.Index(v.files, c.in)
+	if d.option == nil || !isLaterLayer {
 		return false
 	}
 	s, t := v.site(d), v.site(c)
@@ -67,7 +68,11 @@ func (v *view) rejectUnselectedOverlays() error {
 			continue
 		}
 		c, isSet := ofOption(values, d.option)
-		if isSet && !clash(c, d) || !isSet && (v.isDefault(d) || len(flagsOf(*d.option)) == 0 && d.isValid()) {
+		if isSet && !clash(c, d) {
+			continue
+		}
+		setsNoFlag := len(flagsOf(*d.option)) == 0 && d.isValid()
+		if !isSet && (v.isDefault(d) || setsNoFlag) {
 			continue
 		}
 		hidden := !v.selection.keeps(d) && (isSet && v.shadows(d, c) || !isSet && slices.ContainsFunc(values, func(c candidate) bool { return v.shadows(d, c) }))
@@ -108,9 +113,14 @@ func (f *file) patches() (all []*configfile.Setting) {
 		s := &f.Settings[i]
 		if s.Patches != nil {
 			all = append(all, s)
-		} else if (s.Null || s.Key.Name == "args" || s.Key.Name == "command") && (isEmbedded(s) || f.later && s.Part.Kind != "" && !complete[s.Part]) {
+			continue
+		}
+		replacesWhole := s.Null || s.Key.Name == "args" || s.Key.Name == "command"
+		inPartialResource := f.later && s.Part.Kind != "" && !complete[s.Part]
+		if replacesWhole && (isEmbedded(s) || inPartialResource) {
 			patch := *s
-			if patch.Patches = configfile.ResourcePath(s.Address); len(patch.Patches) > 0 {
+			patch.Patches = configfile.ResourcePath(s.Address)
+			if len(patch.Patches) > 0 {
 				all = append(all, &patch)
 			}
 		}
@@ -147,7 +157,9 @@ func (v *view) warnOfPatches() {
 			// Unless a patch names its resource, the kustomization chooses that.
 			named := s.Part.Kind != "" && !isEmbedded(s) && (s.Key.Name == "patch" || resources[[2]string{s.Part.Kind, s.Part.Name}] != f)
 			for _, c := range settings {
-				if _, repeated := ofOption(slices.Concat(own, lost), c.option); !repeated && f.patchTouches(s, c, positions) && (!named || s.Part.SameResource(c.Part)) {
+				_, repeated := ofOption(slices.Concat(own, lost), c.option)
+				mayBeTarget := !named || s.Part.SameResource(c.Part)
+				if !repeated && mayBeTarget && f.patchTouches(s, c, positions) {
 					if lost = append(lost, c); len(lost) == 1 {
 						first = candidate{located: located{s, f}, match: match{option: c.option}}
 					}

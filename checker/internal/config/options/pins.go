@@ -173,7 +173,9 @@ func (r *reader) occurrences() (all []place) {
 		var own []place
 		// The command line of a given resource is no place, since a pin must not undo what it overrides.
 		settings = append(settings, slices.DeleteFunc(patchesOf(f, r.named[:min(len(r.named), maxValues)]), func(c candidate) bool { return c.Key.Name != "patch" && !isEmbedded(c.Setting) })...)
-		keys, lines, seen := f.placeKeys(), strings.Split(f.text, "\n"), map[string]bool{}
+		keys := f.placeKeys()
+		lines := strings.Split(f.text, "\n")
+		seen := map[string]bool{}
 		for _, c := range settings {
 			if key := keys[c.Key]; c.in == f && !seen[key] {
 				seen[key] = true
@@ -251,7 +253,9 @@ func (r *reader) inText(f *file, lines []string, known []place) (all []place) {
 		if !f.invalid {
 			text = strings.Join(slices.DeleteFunc(action.FindAllString(line, -1), opensBlock.MatchString), " ")
 		}
-		if text == "" || f.Code || strings.HasPrefix(strings.TrimSpace(line), "#") || slices.ContainsFunc(known, func(p place) bool { return p.Line == i+1 }) {
+		isComment := strings.HasPrefix(strings.TrimSpace(line), "#")
+		onThisLine := func(p place) bool { return p.Line == i+1 }
+		if text == "" || f.Code || isComment || slices.ContainsFunc(known, onThisLine) {
 			continue
 		}
 		for _, name := range dottedName.FindAllString(text, -1) {
@@ -315,7 +319,8 @@ func (f *file) conditionsAt(line int) string {
 
 // numbered tells the repetitions of a key apart.
 func numbered(count map[string]int, key string) string {
-	if count[key]++; count[key] > 1 {
+	count[key]++
+	if count[key] > 1 {
 		return fmt.Sprintf("%s (%d)", key, count[key])
 	}
 	return key

@@ -69,7 +69,9 @@ func (v *view) dropConstants() {
 	v.outside = slices.DeleteFunc(v.outside, isUsed)
 	v.drop(isUsed)
 	for _, c := range v.kept {
-		if id := (variable{c.in, c.option, c.Key.Name}); c.certain && c.Kind <= configfile.Fallback && c.Binding != configfile.Shadowed && !slices.Contains(variables[id], c.unit) {
+		id := variable{c.in, c.option, c.Key.Name}
+		hasKnownValue := c.certain && c.Kind <= configfile.Fallback && c.Binding != configfile.Shadowed
+		if hasKnownValue && !slices.Contains(variables[id], c.unit) {
 			variables[id] = append(variables[id], c.unit)
 		}
 	}
@@ -94,8 +96,13 @@ func (v *view) unusedConstants() (all []candidate) {
 	used := v.where(func(c candidate) bool { return c.Binding < configfile.Unused })
 	for _, c := range v.kept {
 		_, isSet := ofOption(used, c.option)
-		if unused := c.Binding == configfile.Unreachable || c.Binding == configfile.Unused && passes[c.in]; unused && !isSet &&
-			!v.isGiven(*c.option) && !v.isDefault(c) && !v.selection.hasLine(c) && !v.selection.pointsAtKey(c) {
+		unused := c.Binding == configfile.Unreachable || c.Binding == configfile.Unused && passes[c.in]
+		if !unused || isSet {
+			continue
+		}
+		wouldMatter := !v.isGiven(*c.option) && !v.isDefault(c)
+		isSelected := v.selection.hasLine(c) || v.selection.pointsAtKey(c)
+		if wouldMatter && !isSelected {
 			all = append(all, c)
 		}
 	}
@@ -114,7 +121,9 @@ func (c candidate) group() group { return group{c.Part, c.Key.Parent, c.prefix} 
 // dropUnselectedLines keeps a selected line with its neighbours, and drops the other
 // values of its options with theirs.
 func (v *view) dropUnselectedLines() {
-	options, chosen, rivals := map[string]bool{}, map[group]bool{}, map[group]bool{}
+	options := map[string]bool{}
+	chosen := map[group]bool{}
+	rivals := map[group]bool{}
 	for _, c := range v.kept {
 		if v.selection.hasLine(c) {
 			options[subjectOf(c)], chosen[c.group()] = true, true
@@ -228,7 +237,8 @@ func (v *view) dropLongerKeys() {
 		case hasExact && (!clash(c, winner) || !isForeign(c) && !isCamel(c)):
 			return false
 		case !hasExact: // then it counts, unless it stands alone and away from the other options
-			if exact == nil || c.in.Code || !isForeign(c) || !isCamel(c) || parents[c.Key.Parent.String()] || len(prefixes[c.prefix]) > 1 {
+			looksUnrelated := exact != nil && !c.in.Code && isForeign(c) && isCamel(c)
+			if !looksUnrelated || parents[c.Key.Parent.String()] || len(prefixes[c.prefix]) > 1 {
 				return false
 			}
 		}
@@ -251,7 +261,13 @@ func (v *view) newInOverlay() func(candidate) bool {
 		}
 	}
 	for _, c := range v.named {
-		if d, ok := exact[id{c.in, c.option}]; c.extra != "" && (ok && clash(c, d) || !ok && !c.in.later) {
+		if c.extra == "" {
+			continue
+		}
+		d, hasExact := exact[id{c.in, c.option}]
+		differs := hasExact && clash(c, d)
+		aloneInFirstFile := !hasExact && !c.in.later
+		if differs || aloneInFirstFile {
 			separate[slotOf(c.Part, c.Address)] = true
 		}
 	}
@@ -267,7 +283,9 @@ func (v *view) dropOtherSwitches() {
 		names := c.Address.Names()
 		return owner{c.Part.Kind + "/" + c.Part.Name, strings.Join(names[:max(0, len(names)-keys)], ".")}
 	}
-	owners, parents, topLevel := map[owner]bool{}, map[string]bool{}, false
+	owners := map[owner]bool{}
+	parents := map[string]bool{}
+	topLevel := false
 	for _, c := range v.kept {
 		if isSetting(*c.option) {
 			parents[strings.Join(c.Key.Parent.Path(1), "")] = true

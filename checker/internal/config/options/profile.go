@@ -134,8 +134,12 @@ func (r *reader) agreedView() (*view, error) {
 	for _, c := range r.named { // a condition such as "a & b" holds for no single profile
 		applies := func(v *view) bool { return c.Part.Applies(v.active) }
 		same := func(d candidate) bool { return d.option == c.option && !clash(c, d) }
-		if profiles != nil && !r.isGiven(*c.option) && r.selection.keeps(c) && !slices.ContainsFunc(views, applies) && !slices.ContainsFunc(values, same) &&
-			(platforms != nil || c.Part.Platforms() == nil) {
+		if profiles == nil || r.isGiven(*c.option) || !r.selection.keeps(c) {
+			continue
+		}
+		isCovered := slices.ContainsFunc(views, applies) || slices.ContainsFunc(values, same)
+		mayBeDeployed := platforms != nil || c.Part.Platforms() == nil
+		if !isCovered && mayBeDeployed {
 			return nil, r.profileConflict(c, "in every profile", profiles)
 		}
 	}

@@ -269,7 +269,10 @@ func (r *reader) rejectLookalikes(v *view, unset []specs.Option) error {
 	accounted := r.accounted()
 	for c := range r.candidates {
 		for _, l := range likenesses {
-			if o := l.option; !accounted[c.Key] && l.resembles(c, c.Key.Parent != nil && r.parents[c.Key.Parent]) && v.includes(c) && !v.isOtherServicesVariable(c) {
+			o := l.option
+			besideOptions := c.Key.Parent != nil && r.parents[c.Key.Parent]
+			isLookalike := !accounted[c.Key] && l.resembles(c, besideOptions)
+			if isLookalike && v.includes(c) && !v.isOtherServicesVariable(c) {
 				return c.refuse(&o, "%s resembles %s but cannot be read as it; correct the name", phrase.Quote(c.Key.Name), o.Name)
 			}
 		}

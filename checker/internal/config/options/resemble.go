@@ -77,8 +77,12 @@ func startsLikeDuration(value string) bool {
 // abbreviates reports whether a key keeps only the second word of a generic name, and its
 // parent names the product or the first word: zookeeper.timeout or SessionEntry.TTL.
 func (l likeness) abbreviates(c candidate, last []string) bool {
-	o, k, name := l.option, c.key, splitWords(l.option.Name)
-	if !o.Generic || o.OnlyUnder != nil || len(name) < 2 || len(k.path) < 2 || !slices.Equal(last, name[1:2]) {
+	o := l.option
+	k := c.key
+	name := splitWords(l.option.Name)
+	keepsSecondWord := len(name) >= 2 && slices.Equal(last, name[1:2])
+	hasParent := len(k.path) >= 2
+	if !o.Generic || o.OnlyUnder != nil || !keepsSecondWord || !hasParent {
 		return false
 	}
 	own := c.in.Code || len(k.path) == 2 || concernsLock(o, k.path...) // unlike server.servlet.session.timeout
@@ -108,8 +112,9 @@ func misspells(words []string, name string) bool {
 	const shortest = 8 // shorter names are too close to other words
 	name = Fold(name)
 	for start := range words {
-		if tail := strings.Join(words[start:], ""); len(name) >= shortest && tail[0] == name[0] && len(tail) <= len(name)+2 &&
-			levenshtein.Distance(tail, name, nil) <= 1+len(name)/12 {
+		tail := strings.Join(words[start:], "")
+		mayBeClose := len(name) >= shortest && tail[0] == name[0] && len(tail) <= len(name)+2
+		if mayBeClose && levenshtein.Distance(tail, name, nil) <= 1+len(name)/12 {
 			return true
 		}
 	}

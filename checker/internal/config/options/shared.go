@@ -75,7 +75,8 @@ func (v *view) shareDefinition(c candidate, u *Use) {
 	u.Shared = name
 	line := lineOf(c.in.text, c.Line)
 	found := references.FindAllStringIndex(line, -1)
-	if len(found) != 1 || u.Homonymic || c.Line == u.Source.Line && c.in.name == u.Source.File {
+	isDefinitionLine := c.Line == u.Source.Line && c.in.name == u.Source.File
+	if len(found) != 1 || u.Homonymic || isDefinitionLine {
 		return
 	}
 	// A literal has no address and no qualifier.

@@ -93,7 +93,9 @@ func (c candidate) source() report.Source {
 		return s
 	}
 	m, in := c.meaning(), c.in
-	s.Text, s.Value, s.Flags = c.Value, cmp.Or(c.duration(), m.value), map[string]string{}
+	s.Text = c.Value
+	s.Value = cmp.Or(c.duration(), m.value)
+	s.Flags = map[string]string{}
 	maps.Copy(s.Flags, m.implied)
 	maps.Copy(s.Flags, m.flags)
 	if isDuration(*c.option) {
@@ -102,16 +104,22 @@ func (c candidate) source() report.Source {
 	e := c.Expression
 	if d := c.definition; d.Setting != nil {
 		in, e = d.in, nil
-		s.File, s.Line, s.Key, s.Path = d.in.name, d.Line, d.Key.Name, d.Address.String()
+		s.File = d.in.name
+		s.Line = d.Line
+		s.Key = d.Key.Name
+		s.Path = d.Address.String()
 	} else if e != nil {
-		s.Line, s.Text, s.Key = e.Line, e.Text, cmp.Or(e.Name, s.Key)
+		s.Line = e.Line
+		s.Text = e.Text
+		s.Key = cmp.Or(e.Name, s.Key)
 		if c.Kind == configfile.Fallback && c.Variable != "" { // a string with a placeholder
 			s.Text, e = c.Value, nil
 		}
 	} else if c.Kind == configfile.Call {
 		s.Text = ""
 	}
-	if e != nil && in.Code && s.Text != "" && e.Offset >= 0 && strings.HasPrefix(in.text[min(e.Offset, len(in.text)):], s.Text) {
+	hasOffset := e != nil && in.Code && e.Offset >= 0
+	if hasOffset && s.Text != "" && strings.HasPrefix(in.text[min(e.Offset, len(in.text)):], s.Text) {
 		s.Line, s.Column = position(in.text[:e.Offset])
 	} else {
 		s.Line, s.Column = locate(in.text, s.Line, s.Key, s.Text)

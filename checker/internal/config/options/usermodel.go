@@ -85,7 +85,8 @@ func (r *reader) reportOtherDurations(v *view, unset []specs.Option) error {
 	vital := slices.IndexFunc(open, func(flag string) bool { return r.roles[flag] == "lease" || renewalName.MatchString(flag) })
 	accounted := r.accounted()
 	for c := range r.candidates {
-		if accounted[c.Key] || !r.parents[c.Key.Parent] || c.Kind != configfile.Literal || !v.includes(c) || !isLengthOfTime(c) {
+		isUnreadNeighbour := !accounted[c.Key] && r.parents[c.Key.Parent] && c.Kind == configfile.Literal
+		if !isUnreadNeighbour || !v.includes(c) || !isLengthOfTime(c) {
 			continue
 		}
 		place := c.place() + ": " + phrase.Quote(c.Key.Name)

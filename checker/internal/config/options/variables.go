@@ -44,7 +44,9 @@ func (v variables) resolve(c candidate, inEffect func(located) bool) candidate {
 	}
 	s := *c.Setting
 	if values = slices.Compact(values); known && len(values) == 1 {
-		s.Kind, s.Value, c.definition = configfile.Literal, values[0], last
+		s.Kind = configfile.Literal
+		s.Value = values[0]
+		c.definition = last
 	} else if len(values) > 0 {
 		s.Kind, s.Value = configfile.Placeholder, ""
 	}
@@ -96,7 +98,8 @@ func (v variables) definitions(name string) (all []located) {
 			path := d.Key.Path(maxNameKeys)
 			for i := range path {
 				// ${ttl} is not cache.ttl, but ${TTL} may be in any list of variables.
-				if (i == 0 || len(words) > 1 || d.Key.Name == strings.ToUpper(name)) && Fold(strings.Join(path[i:], "")) == Fold(name) {
+				mayStartHere := i == 0 || len(words) > 1 || d.Key.Name == strings.ToUpper(name)
+				if mayStartHere && Fold(strings.Join(path[i:], "")) == Fold(name) {
 					all = append(all, d)
 				}
 			}

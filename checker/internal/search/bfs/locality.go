@@ -43,7 +43,9 @@ func (s *search) ignoredWords(partitions int) int {
 // sample returns the bytes of some states, the same in every task. It searches
 // only part of each level, so that it gets beyond the atypical first ones.
 func (s *search) sample() map[string]bool {
-	w, out, seen := s.Workers[0], s.NewSuccessors(), map[string]bool{}
+	w := s.Workers[0]
+	out := s.NewSuccessors()
+	seen := map[string]bool{}
 	random := rand.New(rand.NewPCG(0, 0))
 	size := cmp.Or(s.opt.Store.Tuning, &store.DefaultTuning).SampleStates
 	var key []byte

@@ -24,7 +24,9 @@ func (c *comparison) batches(states [][]uint64) error {
 }
 
 func (c *comparison) batchSteps(b model.Streamer, states [][]uint64) error {
-	got, want, words := c.newSuccessors(), c.newSuccessors(), c.program.Words()
+	got := c.newSuccessors()
+	want := c.newSuccessors()
+	words := c.program.Words()
 	hash := func(out *model.Successors, i int) uint64 {
 		return store.Hash([]uint64{uint64(out.Instances[i]), store.Hash(out.States[i*words:][:words])})
 	}
@@ -78,7 +80,9 @@ func (c *comparison) batchInspection(states [][]uint64) (err error) {
 	newOutput := func() *model.Successors {
 		return &model.Successors{WantPerms: true, WantCoverings: true, CoverStmts: make([]bool, len(c.out.CoverStmts))}
 	}
-	got, want, single := newOutput(), newOutput(), c.program.NewMachine()
+	got := newOutput()
+	want := newOutput()
+	single := c.program.NewMachine()
 	var gotEv, wantEv model.Evaluation
 	c.machine.(model.Inspector).InspectEach(slices.Concat(states...), got, &gotEv, func(i int) {
 		want.Reset()
@@ -88,7 +92,8 @@ func (c *comparison) batchInspection(states [][]uint64) (err error) {
 		same := got.NeedRoom == want.NeedRoom && (got.NeedRoom ||
 			c.sumOfSteps(got) == c.sumOfSteps(want) && got.TopBit == want.TopBit && len(got.Failures) == len(want.Failures) &&
 				slices.Equal(got.Coverings, want.Coverings) && slices.Equal(got.GuardCovers, want.GuardCovers))
-		if err == nil && (!same || !slices.Equal(gotEv.Values, wantEv.Values) || len(gotEv.Failures) != len(wantEv.Failures)) {
+		sameProperties := slices.Equal(gotEv.Values, wantEv.Values) && len(gotEv.Failures) == len(wantEv.Failures)
+		if err == nil && (!same || !sameProperties) {
 			err = fmt.Errorf("a timed batch has other results, in the state %v", c.program.Decode(states[i]))
 		}
 	})
@@ -114,7 +119,8 @@ func (c *comparison) batchProperties(b model.Batcher, states [][]uint64) error {
 	var ev model.Evaluation
 	var quiet []uint64
 	for _, s := range states {
-		if c.machine.Evaluate(s, &ev); ev.Quiet {
+		c.machine.Evaluate(s, &ev)
+		if ev.Quiet {
 			quiet = append(quiet, s...)
 			continue
 		}

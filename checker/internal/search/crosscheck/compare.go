@@ -115,13 +115,17 @@ func (c *comparison) renaming(perm []uint8) naive.Renaming {
 // steps compares c.out with the interpreter's steps, and counts the enabled ones by
 // rule. Both are in the order of instances.
 func (c *comparison) steps(rules []*syntax.Rule, instance func(uint32) model.Instance, budget int) ([]uint64, error) {
-	enabled, words, size := make([]uint64, len(rules)), c.program.Words(), c.program.PermSize()
+	enabled := make([]uint64, len(rules))
+	words := c.program.Words()
+	size := c.program.PermSize()
 	if len(rules) == 0 {
 		return nil, nil
 	}
 	rest, first := c.out, rules[0].Index
 	advance := func() {
-		rest.Instances, rest.States, rest.Perms = rest.Instances[1:], rest.States[words:], rest.Perms[size:]
+		rest.Instances = rest.Instances[1:]
+		rest.States = rest.States[words:]
+		rest.Perms = rest.Perms[size:]
 	}
 	wanted := func(id uint32) bool { return uint(instance(id).Rule-first) < uint(len(rules)) }
 	for len(rest.Instances) > 0 && !wanted(rest.Instances[0]) {

@@ -207,7 +207,8 @@ func (g *generator) alias() string {
 	default:
 		value = g.compound(t)
 	}
-	if v.typ = t; v.computed && t == small && !g.Careful {
+	v.typ = t
+	if v.computed && t == small && !g.Careful {
 		v.typ = wide
 	}
 	return g.bind("a", v) + ": " + value
@@ -216,7 +217,8 @@ func (g *generator) alias() string {
 // condition returns a boolean expression without side effects.
 func (g *generator) condition() string {
 	defer g.restore(g.context)
-	if g.pure = true; g.chance(35) {
+	g.pure = true
+	if g.chance(35) {
 		return g.inspectLatest()
 	}
 	return g.expr(boolean)

@@ -88,7 +88,8 @@ func Model(seed uint64, opt Options) string {
 	if !g.Portable && g.chance(10) {
 		add(g.unusedDeclarations())
 	}
-	if add(g.startState()); g.Varied && g.chance(40) {
+	add(g.startState())
+	if g.Varied && g.chance(40) {
 		add(g.startState())
 	}
 	vars := []string{"var issued: token; seen: boolean;"}

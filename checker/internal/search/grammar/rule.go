@@ -9,7 +9,9 @@ import (
 // item returns a rule or property, possibly inside rulesets and aliases.
 func (g *generator) item(inner func() string) string {
 	defer g.restore(g.context)
-	g.fuel, g.pure, g.property = pick(g, 2, 4, 6, 10), true, true
+	g.fuel = pick(g, 2, 4, 6, 10)
+	g.pure = true
+	g.property = true
 	var heads []string
 	if g.chance(70) {
 		heads = append(heads, g.ruleset(client))
@@ -99,8 +101,12 @@ func (g *generator) topProperty() string {
 
 func (g *generator) leadsTo() string {
 	defer g.restore(g.context)
-	g.fuel, g.pure, g.property = 4, true, true
-	aliases, trigger, goal := g.aliases(), g.condition(), g.condition()
+	g.fuel = 4
+	g.pure = true
+	g.property = true
+	aliases := g.aliases()
+	trigger := g.condition()
+	goal := g.condition()
 	return fmt.Sprintf("alias %s do\n--! leads-to %s\ncover \"leads\" %s;\ninvariant \"goal\" %[2]s; invariant \"trigger\" %[3]s; end;", aliases, goal, trigger)
 }
 
@@ -162,7 +168,9 @@ func (g *generator) mover(v variable) string {
 	if g.chance(15) {
 		return "" // the compiler may find that v is constant
 	}
-	x, t, params := v.name, v.typ, []string{}
+	x := v.name
+	t := v.typ
+	params := []string{}
 	parameter := func(t *typ) string {
 		name := g.name("m")
 		params = append(params, name+": "+t.name)
@@ -177,7 +185,9 @@ func (g *generator) mover(v variable) string {
 		}
 		t = p.typ
 	}
-	guard, body, annotation := "true", "", ""
+	guard := "true"
+	body := ""
+	annotation := ""
 	switch {
 	case t == token && !g.chooses:
 		guard, body = "issued < TOP", "issued := issued + 1; "+x+" := issued"

@@ -76,7 +76,8 @@ func (x *fingerprintIndex) slot(fingerprint uint64) int64 {
 		if held := x.slots[i].Load(); held == fingerprint || held == 0 {
 			return int64(i)
 		}
-		if i++; i == uint64(len(x.slots)) {
+		i++
+		if i == uint64(len(x.slots)) {
 			i = 0
 		}
 	}

@@ -184,7 +184,8 @@ func (l *Analysis) sweep(backwards bool, f func(*worker.Worker, *span) error) (c
 		if err := l.Run(len(spans), stopped, func(w *worker.Worker, i int) error { return f(w, &spans[i]) }); err != nil {
 			return false, err
 		}
-		if l.Limit = bfs.Interrupted(l.ctx, last); l.Limit != nil {
+		l.Limit = bfs.Interrupted(l.ctx, last)
+		if l.Limit != nil {
 			break
 		}
 		for i := range spans {

@@ -48,9 +48,13 @@ func encodeKeys[K key](buf []byte, prev *K, keys []K, gap *int) (size int) {
 			for x := (*prev)[i] ^ keys[n][i]; x != 0; size += 2 {
 				shift := bits.TrailingZeros64(x) & 56
 				if distance := offset + shift/8 - last; distance > 0xff {
-					buf[size], buf[size+1], last = 0xff, 0, last+0xff
+					buf[size] = 0xff
+					buf[size+1] = 0
+					last = last + 0xff
 				} else {
-					buf[size], buf[size+1], last = byte(distance), byte(x>>shift), last+distance
+					buf[size] = byte(distance)
+					buf[size+1] = byte(x >> shift)
+					last = last + distance
 					x &^= 0xff << shift
 				}
 			}
@@ -80,7 +84,13 @@ func encodeVarints(buf []byte, prev uint64, keys []uint64) (at int) {
 func decodeBlock[K key](dst []K, first *K, keys int, data []byte) ([]K, error) {
 	dst = dst[:keys]
 	dst[0] = *first
-	if w := len(*first); w == 1 && decodeVarints(wordsOf(dst), data) || w > 1 && decodeXORs(wordsOf(dst), w, data) {
+	var decoded bool
+	if width := len(*first); width == 1 {
+		decoded = decodeVarints(wordsOf(dst), data)
+	} else {
+		decoded = decodeXORs(wordsOf(dst), width, data)
+	}
+	if decoded {
 		return dst, nil
 	}
 	return nil, errBlock
@@ -90,7 +100,9 @@ func decodeBlock[K key](dst []K, first *K, keys int, data []byte) ([]K, error) {
 //
 //go:noinline
 func decodeVarints(dst []uint64, data []byte) bool {
-	k, n, shift := dst[0], uint(1), uint(0)
+	k := dst[0]
+	n := uint(1)
+	shift := uint(0)
 	for _, c := range data {
 		if n >= uint(len(dst)) {
 			return false

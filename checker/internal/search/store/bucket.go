@@ -39,7 +39,8 @@ func Transfer(b Bucket, memory int64, n int, f func(i int) error) error {
 	var next atomic.Int64
 	run := func() {
 		for i := int(next.Add(1)) - 1; i < n; i = int(next.Add(1)) - 1 {
-			if errs[i] = f(i); errs[i] != nil {
+			errs[i] = f(i)
+			if errs[i] != nil {
 				next.Store(int64(n))
 			}
 		}
@@ -106,8 +107,11 @@ func (s *runStore[K]) fetch(b Bucket, names []string, into *blobs) ([]*part[K], 
 		if err != nil {
 			return err
 		}
-		parts[i], p.blob.name, p.blob.data = p, fmt.Sprintf("fetched-%d.run", p.id), data
-		if into.held.Add(int64(len(data))); !into.full() {
+		parts[i] = p
+		p.blob.name = fmt.Sprintf("fetched-%d.run", p.id)
+		p.blob.data = data
+		into.held.Add(int64(len(data)))
+		if !into.full() {
 			return nil
 		}
 		if err := into.open(); err != nil {

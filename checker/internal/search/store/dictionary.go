@@ -11,7 +11,9 @@ import (
 // sorts the resulting one-word codes, and decodes them into keys. If there are too
 // many values, it returns nil and leaves keys unchanged.
 func sortByRanks[K key](keys, tmp []K) []K {
-	n, width, words := len(keys), len(keys[0]), wordsOf(keys)
+	n := len(keys)
+	width := len(keys[0])
+	words := wordsOf(keys)
 	codes, spare := wordsOf(tmp)[:n], wordsOf(tmp)[n:2*n]
 	clear(codes)
 	all := dictionaries.Get().(*[]dictionary)
@@ -75,7 +77,9 @@ const minDictionary = 1 << 12
 
 // reset empties the dictionary, and keeps its memory.
 func (d *dictionary) reset(limit int) {
-	d.values, d.limit, d.slots = d.values[:0], limit, zeroed(d.slots, minDictionary)
+	d.values = d.values[:0]
+	d.limit = limit
+	d.slots = zeroed(d.slots, minDictionary)
 }
 
 // number writes to dst the number of every stride-th word. It reports false if there
@@ -109,7 +113,8 @@ func (d *dictionary) slot(word uint64) *uint32 {
 
 func (d *dictionary) add(slot *uint32, word uint64) uint32 {
 	d.values = append(d.values, word)
-	if *slot = uint32(len(d.values)); 2*len(d.values) > len(d.slots) {
+	*slot = uint32(len(d.values))
+	if 2*len(d.values) > len(d.slots) {
 		d.slots = zeroed(d.slots, 4*len(d.slots))
 		for i, v := range d.values {
 			*d.slot(v) = uint32(i + 1)
@@ -121,7 +126,9 @@ func (d *dictionary) add(slot *uint32, word uint64) uint32 {
 // sort puts the values in d.ascending, and returns for each number its index there.
 func (d *dictionary) sort() (ranks []uint64) {
 	n := len(d.values)
-	d.ascending, d.spare, d.ranks = append(d.ascending[:0], d.values...), zeroed(d.spare, n), zeroed(d.ranks, n)
+	d.ascending = append(d.ascending[:0], d.values...)
+	d.spare = zeroed(d.spare, n)
+	d.ranks = zeroed(d.ranks, n)
 	if n < lsdMin {
 		slices.Sort(d.ascending)
 	} else if sortLSD(d.ascending, d.spare) {

@@ -99,7 +99,8 @@ func (w *worker) addEffect(s, next state, actor int, rule *syntax.Rule) {
 			return
 		}
 		table.known[key] = true
-		if e.header = table.headers[string(header)]; e.header == 0 {
+		e.header = table.headers[string(header)]
+		if e.header == 0 {
 			e.header = len(table.headers) + 1
 			table.headers[string(header)] = e.header
 		}

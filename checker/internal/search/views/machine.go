@@ -115,7 +115,8 @@ func (m *machine) renumbered() bool { return !slices.Equal(m.pins, m.values[len(
 
 // took counts steps, and discards the machines that omitted their rule as unused.
 func (p *prover) took(rule int, steps uint64) {
-	if steps > 0 && p.stats.Taken[rule] == 0 && p.bounds.solo && p.bounds.rules[rule] > 0 {
+	isFirstUse := steps > 0 && p.stats.Taken[rule] == 0
+	if isFirstUse && p.bounds.solo && p.bounds.rules[rule] > 0 {
 		maps.DeleteFunc(p.programs, func(key machineKey, _ *compiled) bool { return key.extra > 0 })
 		for _, w := range p.workers {
 			maps.DeleteFunc(w.machines, func(key machineKey, _ *machine) bool { return key.extra > 0 })
@@ -125,7 +126,9 @@ func (p *prover) took(rule int, steps uint64) {
 }
 
 func (m *machine) use(p *vm.Program) {
-	m.program, m.vm, m.packed = p, p.NewMachine(), make([]uint64, p.Words())
+	m.program = p
+	m.vm = p.NewMachine()
+	m.packed = make([]uint64, p.Words())
 	m.instances = map[uint32]instance{}
 }
 
@@ -234,12 +237,14 @@ func (m *machine) successor(i int) (state, error) {
 
 // sample keeps ever fewer of the states that m has just run on, for the cross-check.
 func (w *worker) sample(m *machine) {
-	if w.out.runs++; w.out.runs&(w.out.runs-1) != 0 {
+	w.out.runs++
+	if w.out.runs&(w.out.runs-1) != 0 {
 		return
 	}
 	values := slices.Clone(m.values)
 	w.later(func() {
-		if m.offered++; m.offered < 8 || m.offered&(m.offered-1) == 0 {
+		m.offered++
+		if m.offered < 8 || m.offered&(m.offered-1) == 0 {
 			m.sample = append(m.sample, values)
 		}
 	})

@@ -29,7 +29,8 @@ func (w *worker) later(write func()) { w.out.writes = append(w.out.writes, write
 
 // charge counts a state against the limits.
 func (w *worker) charge() error {
-	if w.out.states++; w.out.states%1024 == 1 && w.ctx.Err() != nil {
+	w.out.states++
+	if w.out.states%1024 == 1 && w.ctx.Err() != nil {
 		return w.ctx.Err()
 	}
 	return w.exceeded(w.out.states, w.out.memory)
@@ -58,7 +59,8 @@ func (p *prover) parallel(ctx context.Context, n int, task func(w *worker, i int
 				for c := int(next.Add(1)) - 1; c < len(chunks); c = int(next.Add(1)) - 1 {
 					first := from + c*chunkSize
 					w.runChunk(first, min(first+chunkSize, n), task)
-					if chunks[c] = w.out; w.out.err != nil || w.out.panicked != "" {
+					chunks[c] = w.out
+					if w.out.err != nil || w.out.panicked != "" {
 						next.Store(int64(len(chunks))) // all earlier chunks are already taken
 					}
 				}

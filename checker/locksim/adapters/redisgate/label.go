@@ -22,7 +22,9 @@ func (s *session) label(args []string) string {
 			words[1] = fmt.Sprintf("%x", sha1.Sum([]byte(args[1])))
 		}
 		keys, _ := strconv.ParseUint(args[2], 10, 16)
-		words[0], words[1], firstValue = "EVAL", fmt.Sprintf("%.6s", words[1]), 3+int(keys)
+		words[0] = "EVAL"
+		words[1] = fmt.Sprintf("%.6s", words[1])
+		firstValue = 3 + int(keys)
 	}
 	for i, word := range words {
 		if i >= firstValue && len(word) >= randomLength && word != s.key {

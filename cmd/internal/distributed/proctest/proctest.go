@@ -96,7 +96,9 @@ func Start(t testing.TB, program, args string, more ...string) *Process {
 	p := &Process{Done: make(chan struct{})}
 	p.Cmd = exec.CommandContext(ctx, Must(os.Executable()), append(strings.Fields(args), more...)...)
 	p.Env = append(slices.Clip(Env), "TEST_PROGRAM="+program, "TMPDIR="+t.TempDir())
-	p.Stdout, p.Stderr, p.WaitDelay = &p.Out, &p.Err, 10*time.Second
+	p.Stdout = &p.Out
+	p.Stderr = &p.Err
+	p.WaitDelay = 10 * time.Second
 	p.SysProcAttr = &syscall.SysProcAttr{Setpgid: true, Pdeathsig: syscall.SIGKILL}
 	Must(0, p.Start())
 	go func() {

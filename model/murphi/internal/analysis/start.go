@@ -86,7 +86,8 @@ type initWalker struct {
 
 func (w *initWalker) stmts(list []syntax.Stmt) {
 	for _, s := range list {
-		if *w.budget--; !w.stopped && *w.budget > 0 {
+		*w.budget--
+		if !w.stopped && *w.budget > 0 {
 			w.stmt(s)
 		}
 	}
@@ -101,7 +102,9 @@ func (w *initWalker) stmt(s syntax.Stmt) {
 	case *syntax.AliasStmt:
 		w.stmts(s.Body)
 	case *syntax.ForStmt:
-		if _, _, by, ok := s.Var.Steps(); ok && (by == 1 || by == -1) && !w.an.assigns(s) && !returns(s.Body) {
+		_, _, by, ok := s.Var.Steps()
+		visitsEachValue := ok && (by == 1 || by == -1)
+		if visitsEachValue && !w.an.assigns(s) && !returns(s.Body) {
 			w.loops[s.Var] = fullLoop{s.Var.Type, w.depth}
 		}
 		w.depth++
@@ -213,7 +216,8 @@ func (w *initWalker) place(e syntax.Expr, used *[]rune) (location, bool) {
 	case *syntax.IndexExpr:
 		p, ok := w.place(x.X, used)
 		loop := w.loops[variableOf(x.Index)]
-		if !ok || used == nil || loop.typ == nil || slices.Contains(*used, loop.depth) || !covers(loop.typ, x.X.Of().Index) {
+		isUnusedLoop := used != nil && loop.typ != nil && !slices.Contains(*used, loop.depth)
+		if !ok || !isUnusedLoop || !covers(loop.typ, x.X.Of().Index) {
 			return location{}, false
 		}
 		*used = append(*used, loop.depth)
