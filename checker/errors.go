@@ -39,6 +39,8 @@ func (e *InternalError) Error() string {
 type SpecError struct {
 	Failure murphi.Failure
 	Trace   *Trace
+	// StopsTime says that a rule of a timed model repeats forever without a delay.
+	StopsTime bool
 }
 
 func newSpecError(t *Trace) *SpecError {

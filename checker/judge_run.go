@@ -33,7 +33,7 @@ const (
 // Tell makes a trace of a run of the interpreter, which need not violate
 // anything. times, if not nil, says when each step is taken.
 func (j *Judge) Tell(run *naive.Run, times []*big.Rat) *Trace {
-	t := j.traceOfRun(run, "")
+	t := j.traceOfRun(run, false)
 	t.Times = times
 	return t
 }

@@ -67,7 +67,7 @@ func (c LeadsTo) Confirm(of Trace, m *syntax.Model, ranks bool) (*Trace, error) 
 	}
 	why, err := run.CheckLasso(*t.Loop, c.Trigger, c.Goal)
 	t.fill(run)
-	t.narrate(m, run, c.Name)
+	t.narrate(m, run, namesTokens(c.Name, ""))
 	t.Why = newWhy(why)
 	return t, err
 }

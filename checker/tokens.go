@@ -1,30 +1,48 @@
 package checker
 
 import (
-	"regexp"
 	"slices"
 	"strings"
 
 	"lockcheck/checker/naive"
-	"lockcheck/checker/trace"
 	"lockcheck/model/murphi/syntax"
 )
 
-// tokenPhrase matches the end of "A sends a write with token 1".
-var tokenPhrase = regexp.MustCompile(` with \pL+ (\d+)$`)
+// namesTokens reports whether a property is about tokens, judging by its name and the
+// identifiers in its expression. Its description does not count, so it can be reworded.
+func namesTokens(name, expr string) bool {
+	return strings.Contains(name, "token") || strings.Contains(expr, "token")
+}
 
-// narrate sets the sentences of t from its run. They omit tokens if the model's
-// constant with the role "fencing" is false, unless subject, which describes what
-// the trace shows, mentions them.
-func (t *Trace) narrate(m *syntax.Model, run *naive.Run, subject string) {
-	t.HideTokens = !strings.Contains(subject, "token") &&
-		slices.ContainsFunc(m.Consts, func(c *syntax.ConstDecl) bool { return c.Role == "fencing" && c.Val == 0 })
-	for i, s := range run.Steps {
-		phrase := tokenPhrase.FindStringSubmatch(s.Say)
-		isToken := func(o trace.Observation) bool { return o.Func == "token_of" && o.Value == phrase[1] }
-		if t.HideTokens && phrase != nil && slices.ContainsFunc(s.State.Observed, isToken) {
-			s.Say = strings.TrimSuffix(s.Say, phrase[0])
+// narrate sets the sentences of t from its run. Tokens that nothing checks would distract, so
+// they are omitted if the model's constant with the role "fencing" is false, unless the
+// violated property is about them.
+func (t *Trace) narrate(m *syntax.Model, run *naive.Run, aboutTokens bool) {
+	unfenced := slices.ContainsFunc(m.Consts, func(c *syntax.ConstDecl) bool { return c.Role == "fencing" && c.Val == 0 })
+	t.HideTokens = unfenced && !aboutTokens
+
+	taken := run.Taken()
+	for i, step := range run.Steps {
+		t.Steps[i].Say = step.Say
+		if t.HideTokens {
+			t.Steps[i].Say = withoutToken(step, m.Rules[taken[i].Rule].Ann.Say)
 		}
-		t.Steps[i].Say = s.Say
 	}
+}
+
+// withoutToken returns the step's sentence without a final detail that is a client's token.
+func withoutToken(step naive.RunStep, say *syntax.Template) string {
+	label := say.FinalLabel()
+	if label == "" {
+		return step.Say
+	}
+	for _, observed := range step.State.Observed {
+		if observed.Func != "token_of" {
+			continue
+		}
+		if short, ok := strings.CutSuffix(step.Say, label+observed.Value); ok {
+			return short
+		}
+	}
+	return step.Say
 }

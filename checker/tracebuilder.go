@@ -1,8 +1,6 @@
 package checker
 
 import (
-	"cmp"
-
 	"lockcheck/checker/internal/search/counterexample"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/naive"
@@ -32,14 +30,14 @@ func (s *traceBuilder) traceOf(p *counterexample.Path) *Trace {
 	return t
 }
 
-// traceOfRun describes a run of the interpreter. For subject, see [Trace.narrate].
-func (s *traceBuilder) traceOfRun(run *naive.Run, subject string) *Trace {
+// traceOfRun describes a run of the interpreter. For aboutTokens, see [Trace.narrate].
+func (s *traceBuilder) traceOfRun(run *naive.Run, aboutTokens bool) *Trace {
 	t := &Trace{StartInstance: uint32(run.StartNumber())}
 	for _, step := range run.Taken() {
 		t.Instances = append(t.Instances, model.Instance(step))
 	}
 	t.fill(run)
-	t.narrate(s.opt.Tree, run, subject)
+	t.narrate(s.opt.Tree, run, aboutTokens)
 	return t
 }
 
@@ -88,14 +86,11 @@ func (s *traceBuilder) explain(row int, run *naive.Run, t *Trace) bool {
 	}
 	t.Why = newWhy(why)
 	c := &s.table.Rows[row]
-	subject := c.Name + " " + why.Expr
-	if c.System >= 0 {
-		subject = c.Name + " " + cmp.Or(s.property(c).Ann.Means, why.Expr)
-	}
-	t.narrate(s.opt.Tree, run, subject)
+	aboutTokens := namesTokens(c.Name, why.Expr)
+	t.narrate(s.opt.Tree, run, aboutTokens)
 	if c.Kind == property.Liveness && t.Times == nil {
 		if longer := run.Continue(); longer != nil {
-			t.Continued = s.traceOfRun(longer, subject)
+			t.Continued = s.traceOfRun(longer, aboutTokens)
 		}
 	}
 	if c.Kind != property.Liveness && c.Kind != property.Deadlock {

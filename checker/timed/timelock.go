@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/zone"
@@ -156,16 +155,14 @@ func (s *search) timelockError(n int32) *checker.SpecError {
 		seen[n] = true
 	}
 	r := s.g.opt.Tree.Rules[s.g.stepOf(s.urgent(n)).rule]
-	return &checker.SpecError{Failure: murphi.Failure{
+	return &checker.SpecError{StopsTime: true, Failure: murphi.Failure{
 		At:     r.Span,
-		Detail: fmt.Sprintf("rule %q ", r.Title) + stopsTime,
+		Detail: fmt.Sprintf("rule %q stops time: it repeats forever with a delay of 0; give it a positive upper bound", r.Title),
 	}}
 }
-
-const stopsTime = "stops time: it repeats forever with a delay of 0; give it a positive upper bound"
 
 // IsTimelock reports whether an error says that a rule stops time.
 func IsTimelock(err error) bool {
 	spec, ok := errors.AsType[*checker.SpecError](err)
-	return ok && strings.HasSuffix(spec.Failure.Detail, stopsTime)
+	return ok && spec.StopsTime
 }

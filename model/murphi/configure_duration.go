@@ -1,6 +1,7 @@
 package murphi
 
 import (
+	"errors"
 	"fmt"
 	"maps"
 	"math/big"
@@ -29,8 +30,22 @@ func (s Settings) Delay(r *syntax.Rule) Delay {
 
 // parse reads a value of the duration from a command line.
 func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
+	v, problem = d.Dimension.parse("--"+d.Flag, text)
+	return v, problem, ""
+}
+
+// Parse reads a value of the dimension. An error calls it by name, such as "a time".
+func (d Dimension) Parse(name, text string) (*big.Rat, error) {
+	v, problem := d.parse(name, text)
+	if problem != "" {
+		return nil, errors.New(problem)
+	}
+	return v, nil
+}
+
+func (d Dimension) parse(name, text string) (v *big.Rat, problem string) {
 	what, example := "a duration with its unit", "such as 30s or 500ms"
-	if d.Dimension == Percentage {
+	if d == Percentage {
 		what, example = "a percentage", "such as 1%"
 	}
 	bare, negative := strings.CutPrefix(compactQuantity(text), "-")
@@ -41,19 +56,19 @@ func (d DurationInfo) parse(text string) (v *big.Rat, problem, hint string) {
 		bare = ""
 	}
 	switch {
-	case bare == "" || got != d.Dimension && got != nothing:
-		return nil, fmt.Sprintf("--%s must be %s, %s, not %q", d.Flag, what, example, text), ""
+	case bare == "" || got != d && got != nothing:
+		return nil, fmt.Sprintf("%s must be %s, %s, not %q", name, what, example, text)
 	case negative:
-		return nil, fmt.Sprintf("--%s must not be negative, as %s is", d.Flag, text), ""
+		return nil, fmt.Sprintf("%s must not be negative, as %s is", name, text)
 	}
 	v, err := literalValue(bare)
 	if err != nil {
-		return nil, fmt.Sprintf("--%s: %s %s", d.Flag, text, err), ""
+		return nil, fmt.Sprintf("%s: %s %s", name, text, err)
 	}
-	if problem := outside(v, d.Dimension); problem != "" {
-		return nil, fmt.Sprintf("--%s: %s %s", d.Flag, text, problem), ""
+	if problem := outside(v, d); problem != "" {
+		return nil, fmt.Sprintf("%s: %s %s", name, text, problem)
 	}
-	return v, "", ""
+	return v, ""
 }
 
 // formula parses a value that derives d from other durations, named as flags:

@@ -6,7 +6,6 @@ import (
 	"errors"
 	"fmt"
 	"math"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -164,26 +163,15 @@ func foldEdges(m *murphi.Model, steps []checker.SpaceStep, class map[int]int) (e
 	return edges
 }
 
-// detail matches a clause that says nothing without its value, such as " with token ".
-var detail = regexp.MustCompile(`(:| with) .*`)
-
 // sentence returns the words of a rule for any of its instances: "a client creates znode N".
 func sentence(rule *syntax.Rule, client *murphi.Type) string {
 	if rule.Ann.Say == nil {
 		return rule.Title
 	}
-	text := ""
-	for _, piece := range rule.Ann.Say.Pieces {
-		switch {
-		case piece.Expr == nil:
-			text += piece.Text
-		case piece.Expr.Of() == client:
-			text += "a client"
-		case detail.MatchString(text):
-			return detail.ReplaceAllString(text, "")
-		default:
-			text += "N"
+	return rule.Ann.Say.Generic(func(value syntax.Expr) string {
+		if value.Of() == client {
+			return "a client"
 		}
-	}
-	return text
+		return ""
+	})
 }

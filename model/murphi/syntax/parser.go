@@ -388,8 +388,16 @@ func (p *parser) endHint(outer block) string {
 // statementHint guesses a keyword that was misspelled where a statement begins.
 func (p *parser) statementHint() string { return p.keywordHint(p.next) }
 
-// keywordHint guesses which keyword token i was meant to be.
+// keywordHint suggests the keyword that token i was meant to be.
 func (p *parser) keywordHint(i int) string {
+	if word := p.intendedKeyword(i); word != "" {
+		return "did you mean `" + word + "`?"
+	}
+	return ""
+}
+
+// intendedKeyword guesses which keyword token i was meant to be, or returns "".
+func (p *parser) intendedKeyword(i int) string {
 	if p.toks[i].kind != tokIdent {
 		return ""
 	}
@@ -399,10 +407,7 @@ func (p *parser) keywordHint(i int) string {
 			words = append(words, spelling[k])
 		}
 	}
-	if word := Suggest(strings.ToLower(p.text(i)), words); word != "" {
-		return "did you mean `" + word + "`?"
-	}
-	return ""
+	return Suggest(strings.ToLower(p.text(i)), words)
 }
 
 // line is the line of token i.

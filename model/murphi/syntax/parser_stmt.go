@@ -32,13 +32,11 @@ func (p *parser) misspelledEnd() bool {
 	if p.kind() != tokIdent || p.peek() != tokSemicolon {
 		return false
 	}
-	hint := p.statementHint()
-	_, word, _ := strings.Cut(strings.TrimSuffix(hint, "`?"), "`")
-	kind := keywords[word]
+	kind := keywords[p.intendedKeyword(p.next)]
 	if !kind.isEnd() {
 		return false
 	}
-	p.report(p.spanOf(p.next), "unexpected", "expected a statement or `end`, found "+p.found(), hint)
+	p.report(p.spanOf(p.next), "unexpected", "expected a statement or `end`, found "+p.found(), p.statementHint())
 	p.toks[p.next].kind = kind
 	return true
 }

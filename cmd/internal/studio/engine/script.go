@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"maps"
 	"math/big"
-	"strings"
 
 	"lockcheck/checker/script"
 	"lockcheck/checker/verify"
@@ -70,10 +69,9 @@ func scriptOf(s Script) (script.Script, error) {
 
 // duration reads a time as the command line takes it.
 func duration(field, text string) (*big.Rat, error) {
-	d := murphi.DurationInfo{Flag: field, Ann: &murphi.DurationAnn{}, Dimension: murphi.TimeSpan}
-	v, err := d.Parse(text)
+	v, err := murphi.TimeSpan.Parse("a time", text)
 	if err != nil {
-		return nil, refuse(field, "%s", strings.Replace(err.Error(), "--"+field, "a time", 1))
+		return nil, refuse(field, "%s", err)
 	}
 	return v, nil
 }
