@@ -99,16 +99,22 @@ type Shortening struct {
 	Price string
 }
 
-// WorstWait returns the longest of Waits. One that is unknown counts only if all are.
+// WorstWait returns the longest of Waits. A wait of unknown length counts only if all are unknown.
 func (a *Availability) WorstWait() (worst Wait) {
-	most := time.Duration(-1)
-	for _, w := range a.Waits {
-		if w.Never {
-			return w
-		} else if d, err := time.ParseDuration(w.Longest); err == nil && d >= most {
-			worst, most = w, d
-		} else if most < 0 {
-			worst = w
+	const noneKnown = time.Duration(-1)
+	longest := noneKnown
+	for _, wait := range a.Waits {
+		if wait.Never {
+			return wait
+		}
+
+		length, err := time.ParseDuration(wait.Longest)
+		switch {
+		case err == nil && length >= longest:
+			worst = wait
+			longest = length
+		case longest == noneKnown:
+			worst = wait
 		}
 	}
 	return worst
@@ -131,6 +137,7 @@ type OutageRisk struct {
 // String describes the risk and its remedy, in sentences.
 func (r OutageRisk) String() string { return r.Text(r.condition()) }
 
+// condition describes the kind of outage with the flag that checks it: "calls hang (--outage-kind hang)".
 func (r OutageRisk) condition() string {
 	return r.Kind.Clause() + " (--outage-kind " + string(r.Kind) + ")"
 }
@@ -140,7 +147,8 @@ func (r OutageRisk) Caveat() Caveat {
 	return Caveat{Kind: CaveatUntested, Text: r.String(), Problem: r.problem(r.condition()), Advice: r.Advice}
 }
 
-// Text is like String with another clause for the kind, such as one for several alike.
+// Text is like String, but the caller describes the kind of outage. One clause can then cover
+// several kinds that have the same limit and remedy.
 func (r OutageRisk) Text(kind string) string {
 	if r.Advice == "" {
 		return r.problem(kind) + " A longer " + r.Option + " helps."
@@ -148,6 +156,7 @@ func (r OutageRisk) Text(kind string) string {
 	return r.problem(kind) + " " + r.Advice
 }
 
+// problem states the risk without its remedy. kind is a clause such as "calls hang".
 func (r OutageRisk) problem(kind string) string {
 	outage := "An outage of " + r.From + " or more"
 	if r.From == "0s" {
@@ -158,7 +167,12 @@ func (r OutageRisk) problem(kind string) string {
 
 // Outage returns the limit for a kind of outage.
 func (a *Availability) Outage(kind OutageKind) FaultLimit {
-	return map[OutageKind]FaultLimit{OutageFail: a.Failing, OutageHang: a.Hanging, OutageSilent: a.Silent, OutageLostResponse: a.LostResponse}[kind]
+	return map[OutageKind]FaultLimit{
+		OutageFail:         a.Failing,
+		OutageHang:         a.Hanging,
+		OutageSilent:       a.Silent,
+		OutageLostResponse: a.LostResponse,
+	}[kind]
 }
 
 // Requirement is the result for a requested outage or failover time.
@@ -210,13 +224,14 @@ func (a *Availability) OutageText() string {
 func (a *Availability) OutageTextOf(kinds ...OutageKind) string {
 	var limits []string
 	for _, kind := range kinds {
-		switch l := a.Outage(kind); {
-		case l.Undecided:
+		limit := a.Outage(kind)
+		switch {
+		case limit.Undecided:
 			return "the longest outage is undecided"
-		case l.LastSafe == "":
+		case limit.LastSafe == "":
 			limits = append(limits, "in any outage if "+kind.Clause())
 		default:
-			limits = append(limits, "from "+l.FirstUnsafe+" if "+kind.Clause())
+			limits = append(limits, "from "+limit.FirstUnsafe+" if "+kind.Clause())
 		}
 	}
 	return "the holder can lose the lock " + strings.Join(limits, ", ")
@@ -232,16 +247,18 @@ func (a *Availability) ProlongedText() string {
 
 // FailoverText says, as a clause, how long a takeover needs.
 func (a *Availability) FailoverText() string {
-	switch w := a.WorstWait(); {
-	case a.Shortest != "":
+	if a.Shortest != "" {
 		return "a waiting client takes over " + a.Shortest + " to " + a.Longest + " after the holder dies"
-	case w.Never:
-		return "after the holder dies, the lock stays blocked until someone deletes it"
-	case w.Longest == "":
-		return "the failover time is unknown: " + cmp.Or(w.Unknown, a.Gap)
-	case w.Plus != "":
-		return "after the holder dies, the lock can be blocked for " + w.Longest + " plus " + w.Plus
-	default:
-		return "after the holder dies, the lock can be blocked for " + w.Longest
 	}
+
+	wait := a.WorstWait()
+	switch {
+	case wait.Never:
+		return "after the holder dies, the lock stays blocked until someone deletes it"
+	case wait.Longest == "":
+		return "the failover time is unknown: " + cmp.Or(wait.Unknown, a.Gap)
+	case wait.Plus != "":
+		return "after the holder dies, the lock can be blocked for " + wait.Longest + " plus " + wait.Plus
+	}
+	return "after the holder dies, the lock can be blocked for " + wait.Longest
 }

@@ -31,10 +31,12 @@ func (r *MatrixRow) CheckName(faults string) string {
 func SplitCheckName(name string) (protocol, faults string) {
 	if protocol, ok := strings.CutSuffix(name, slowWorkSuffix); ok {
 		return protocol, SlowWork
-	} else if i := strings.LastIndex(name, faultsFlag); i >= 0 {
-		return name[:i], name[i+len(faultsFlag):]
 	}
-	return name, ""
+	i := strings.LastIndex(name, faultsFlag)
+	if i < 0 {
+		return name, ""
+	}
+	return name[:i], name[i+len(faultsFlag):]
 }
 
 // id identifies a stored cell, whatever the order of its faults.
@@ -48,89 +50,148 @@ func (b *Baseline) HasSlowWork() bool {
 	return slices.ContainsFunc(b.Checks, func(c BaselineCheck) bool { return c.id().Faults == SlowWork })
 }
 
-// cellsFor returns the stored cells by the ids that they have among today's. A model's path depends
-// on the current folder, so one that is gone stands for the new path with the longest common end.
+// cellsFor returns the stored cells, by the ids that they have in today's table. A model's path
+// depends on the current folder, so the stored locks/mine.murphi may be today's mine.murphi.
 func (b *Baseline) cellsFor(today []BaselineCheck) map[CellID]BaselineCheck {
-	only := func(these, others []BaselineCheck) []string {
-		names := map[string]bool{}
-		for _, c := range these {
-			names[c.id().Protocol] = true
-		}
-		for _, c := range others {
-			delete(names, c.id().Protocol)
-		}
-		return slices.Sorted(maps.Keys(names))
-	}
-	gone, added, moved := only(b.Checks, today), only(today, b.Checks), map[string]string{}
-	for i := 0; i < len(gone); i++ {
-		if name, now := gone[i], closestPath(gone[i], added); now != "" && closestPath(now, gone) == name {
-			moved[name], added = now, slices.DeleteFunc(added, func(other string) bool { return other == now })
-			gone, i = slices.Delete(gone, i, i+1), -1 // an earlier name may now have its match
-		}
-	}
+	gone := protocolsOnlyIn(b.Checks, today)
+	added := protocolsOnlyIn(today, b.Checks)
+	moved := matchPaths(gone, added)
+
 	cells := map[CellID]BaselineCheck{}
-	for _, c := range b.Checks {
-		id := c.id()
+	for _, cell := range b.Checks {
+		id := cell.id()
 		id.Protocol = cmp.Or(moved[id.Protocol], id.Protocol)
-		cells[id] = c
+		cells[id] = cell
 	}
 	return cells
+}
+
+// protocolsOnlyIn returns, sorted, the protocols that occur in cells but not in others.
+func protocolsOnlyIn(cells, others []BaselineCheck) []string {
+	names := map[string]bool{}
+	for _, cell := range cells {
+		names[cell.id().Protocol] = true
+	}
+	for _, cell := range others {
+		delete(names, cell.id().Protocol)
+	}
+	return slices.Sorted(maps.Keys(names))
+}
+
+// matchPaths maps paths that are gone to those that were added. Two paths match if each is the
+// other's closest among those that are still unmatched. It overwrites both slices.
+func matchPaths(gone, added []string) map[string]string {
+	hasMatch := func(oldPath string) bool {
+		newPath := closestPath(oldPath, added)
+		return newPath != "" && closestPath(newPath, gone) == oldPath
+	}
+
+	moved := map[string]string{}
+	for {
+		i := slices.IndexFunc(gone, hasMatch)
+		if i < 0 {
+			return moved
+		}
+		newPath := closestPath(gone[i], added)
+		moved[gone[i]] = newPath
+		gone = slices.Delete(gone, i, i+1)
+		added = slices.DeleteFunc(added, func(other string) bool { return other == newPath })
+	}
 }
 
 // closestPath returns the path that shares the most trailing elements with name, or "" if none shares any.
 func closestPath(name string, paths []string) (closest string) {
 	most := 0
 	for _, other := range paths {
-		n := 0
-		for x, y := name, other; x != path.Dir(x) && path.Base(x) == path.Base(y); x, y = path.Dir(x), path.Dir(y) {
-			n++
-		}
-		if n > most {
-			most, closest = n, other
+		shared := sharedTrailingElements(name, other)
+		if shared > most {
+			most = shared
+			closest = other
 		}
 	}
 	return closest
 }
 
-// What a difference of the kind "cell" has for a cell that one side lacks.
+// sharedTrailingElements returns 2 for a/locks/m.murphi and b/locks/m.murphi.
+func sharedTrailingElements(a, b string) (count int) {
+	for a != path.Dir(a) && path.Base(a) == path.Base(b) {
+		a, b = path.Dir(a), path.Dir(b)
+		count++
+	}
+	return count
+}
+
+// noCell stands in a [Difference] for a cell that the table or its baseline lacks.
 const noCell = "not in the table"
 
 // stored returns what a baseline records of a cell. It has no counts, so that an edit to a model
 // changes the file only if it changes the table.
-func (c *MatrixCell) stored(k *Compared) BaselineCheck {
-	b := BaselineCheck{Name: strings.TrimPrefix(k.Name, "./"), Verdict: c.Verdict, Cell: strings.ToUpper(c.Verdict)}
-	if k.Report == nil {
-		return b
+func (c *MatrixCell) stored(check *Compared) BaselineCheck {
+	record := BaselineCheck{
+		Name:    strings.TrimPrefix(check.Name, "./"),
+		Verdict: c.Verdict,
+		Cell:    strings.ToUpper(c.Verdict),
 	}
+	if check.Report == nil {
+		return record
+	}
+
 	detail := c.Property + string(c.Qualifier.Mark)
-	if k.Report.Vacuous == NoWrite || c.Verdict == "safe" && c.Qualifier.Mark != NotApplicable && len(k.Caveats.Of(CaveatVacuous)) > 0 {
+	if c.isVacuous(check) {
 		detail = strings.TrimPrefix(detail+", vacuous", ", ")
 	}
 	if detail != "" {
-		b.Cell += " (" + detail + ")"
+		record.Cell += " (" + detail + ")"
 	}
-	var holds []string
-	for _, p := range k.Report.Result.Properties { // after a violation, only those about lost data are sure to be decided
-		if p.Decision == checker.Holds && (c.Verdict == "safe" || words.LosesData(p.Name) && !words.LosesData(c.Property)) {
-			holds = append(holds, p.Name)
-		}
-	}
-	slices.Sort(holds)
-	b.Holds = strings.Join(holds, ",")
-	b.Reaches = k.Report.storedHazards()
-	return b
+	record.Holds = strings.Join(c.propertiesToStore(check.Report.Result), ",")
+	record.Reaches = check.Report.storedHazards()
+	return record
 }
 
-// since describes the cell, and names the properties of a stored one that are no longer known to hold,
-// or else the hazards that are no longer reached.
-func (c BaselineCheck) since(stored BaselineCheck) string {
-	missing := slices.DeleteFunc(strings.Split(stored.Holds, ","), func(name string) bool {
-		return name == "" || slices.Contains(strings.Split(c.Holds, ","), name)
-	})
-	if len(missing) > 0 && c.Cell == stored.Cell {
-		return c.Cell + " without checking " + phrase.And(missing)
+// isVacuous reports whether the cell's check never reached the situation that it is meant to test.
+// That is to be expected under a fault that cannot affect the lock, so such a cell does not count.
+func (c *MatrixCell) isVacuous(check *Compared) bool {
+	if check.Report.Vacuous == NoWrite {
+		return true
 	}
-	if lost := c.lostHazards(stored); lost != nil && c.Cell == stored.Cell {
+	claimsSafety := c.Verdict == "safe" && c.Qualifier.Mark != NotApplicable
+	return claimsSafety && len(check.Caveats.Of(CaveatVacuous)) > 0
+}
+
+// propertiesToStore returns, sorted, the properties that hold and that every later run will decide
+// too. A search may stop at a violation. After a lesser one, such as a lock that is granted twice,
+// a table goes on to decide only whether data is lost.
+func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
+	for _, property := range res.Properties {
+		worseThanShown := words.LosesData(property.Name) && !words.LosesData(c.Property)
+		alwaysDecided := c.Verdict == "safe" || worseThanShown
+		if property.Decision == checker.Holds && alwaysDecided {
+			names = append(names, property.Name)
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// describeAgainst returns the text of the cell. If that equals the stored text although the check
+// now tests less, it adds what is missing: "SAFE without checking no-stale-write".
+func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
+	if c.Cell != stored.Cell {
+		return c.Cell
+	}
+
+	holding := strings.Split(c.Holds, ",")
+	var unchecked []string
+	for name := range strings.SplitSeq(stored.Holds, ",") {
+		if name != "" && !slices.Contains(holding, name) {
+			unchecked = append(unchecked, name)
+		}
+	}
+	if unchecked != nil {
+		return c.Cell + " without checking " + phrase.And(unchecked)
+	}
+
+	if lost := c.lostHazards(stored); lost != nil {
 		return c.outcome() + " without reaching the hazard " + phrase.Or(lost)
 	}
 	return c.Cell
@@ -149,100 +210,126 @@ func eachCell(m *Matrix, c *Comparison, visit func(*MatrixCell, *Compared)) {
 
 // BaselineOfTable returns the baseline of a table and its checks. Every search must have finished.
 func BaselineOfTable(m *Matrix, c *Comparison) (*Baseline, error) {
-	unfinished := func(k Compared) bool {
-		marked := k.Verdict() == checker.Safe.String() // the cell records what a SAFE leaves untested
-		return Judge(&k, nil).Unfinished || k.Open() && !marked
+	for _, check := range c.Checks {
+		// A SAFE that leaves something untested can be stored, because its cell has a mark for that.
+		hasUnmarkedGap := check.Open() && check.Verdict() != checker.Safe.String()
+		if Judge(&check, nil).Unfinished || hasUnmarkedGap {
+			return nil, fmt.Errorf("the cell %q was not decided", check.Name)
+		}
 	}
-	if i := slices.IndexFunc(c.Checks, unfinished); i >= 0 {
-		return nil, fmt.Errorf("the cell %q was not decided", c.Checks[i].Name)
-	}
-	b := &Baseline{Schema: BaselineSchema, Checks: []BaselineCheck{}}
-	eachCell(m, c, func(cell *MatrixCell, k *Compared) { b.Checks = append(b.Checks, cell.stored(k)) })
-	slices.SortFunc(b.Checks, func(x, y BaselineCheck) int { return strings.Compare(x.Name, y.Name) })
-	b.Checks = slices.Compact(b.Checks) // m.murphi and ./m.murphi have the same cells
-	return b, nil
+
+	cells := storedCells(m, c)
+	slices.SortFunc(cells, compareNames)
+	cells = slices.Compact(cells) // m.murphi and ./m.murphi have the same cells
+	return &Baseline{Schema: BaselineSchema, Checks: cells}, nil
+}
+
+// storedCells returns what a baseline would record of each cell of a table.
+func storedCells(m *Matrix, c *Comparison) []BaselineCheck {
+	cells := []BaselineCheck{}
+	eachCell(m, c, func(cell *MatrixCell, check *Compared) {
+		cells = append(cells, cell.stored(check))
+	})
+	return cells
 }
 
 // CompareTable records an error in the check of each cell that differs from the baseline. It adds a
 // failed check for each cell that is gone, since deleting a fault from a model must not pass.
 // Nor must deleting a property, although the cell stays SAFE.
 func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
-	var today []BaselineCheck
-	eachCell(m, c, func(cell *MatrixCell, k *Compared) { today = append(today, cell.stored(k)) })
-	before, hasSlowWork := b.cellsFor(today), b.HasSlowWork()
-	gone := maps.Clone(before)
-	eachCell(m, c, func(cell *MatrixCell, k *Compared) {
-		id := cell.stored(k).id()
+	stored := b.cellsFor(storedCells(m, c))
+	predatesSlowWork := !b.HasSlowWork()
+
+	gone := maps.Clone(stored)
+	eachCell(m, c, func(cell *MatrixCell, check *Compared) {
+		id := cell.stored(check).id()
 		delete(gone, id)
-		if cell.Faults == SlowWork && !hasSlowWork {
+		if cell.Faults == SlowWork && predatesSlowWork { // an upgrade alone must not fail the gate
 			return
 		}
-		j := Judge(k, &Stored{Check: before[id], Cell: cell})
-		k.Differences = append(k.Differences, j.Changes...)
+		judgement := Judge(check, &Stored{Check: stored[id], Cell: cell})
+		check.Differences = append(check.Differences, judgement.Changes...)
 	})
+
 	for _, was := range sortedByName(gone) {
 		c.Checks = append(c.Checks, Compared{
-			Name: was.Name, Cell: was.id(), At: Place{File: c.Baseline}, Skipped: "only the baseline has this cell",
+			Name:        was.Name,
+			Cell:        was.id(),
+			At:          Place{File: c.Baseline},
+			Skipped:     "only the baseline has this cell",
 			Differences: []Difference{changedCell("", was.Cell, noCell)},
 		})
 	}
 }
 
-// changesOfCell is the part of [Judge] for the baseline of a table.
-func (s *Stored) changesOfCell(k *Compared, j Judgement) []Difference {
-	was, now := s.Check, s.Cell.stored(k)
-	if k.Report == nil || was.storesLesserHarm(k.Report) {
+// changesOfCell returns how a table's cell differs from its baseline, or nil if it is the same or
+// too little is decided to tell. j is the cell's judgement against its expectation.
+func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
+	was, now := s.Check, s.Cell.stored(check)
+	if check.Report == nil || was.storesLesserHarm(check.Report) {
 		return nil
 	}
 
 	// An UNSAFE whose harm is undecided still differs from a SAFE. So does a SAFE that has stopped
 	// testing anything, but with one client any cell may look SAFE.
 	newlyUnsafe := now.Verdict == "unsafe" && was.Verdict != "unsafe"
-	decidedSafe := now.Verdict == "safe" && !j.Unfinished && k.Report.Clients != 1
+	decidedSafe := now.Verdict == "safe" && !j.Unfinished && check.Report.Clients != 1
 	if j.Open() && !newlyUnsafe && !decidedSafe {
 		return nil
 	}
 
-	if !strings.HasSuffix(now.Cell, "vacuous)") { // older releases also gave that mark to sound cells
+	if !s.Cell.isVacuous(check) { // older releases also gave that mark to sound cells
 		was.Cell = dropVacuous.Replace(was.Cell)
 	}
-	if now.since(was) == was.Cell {
+	text := now.describeAgainst(was)
+	if text == was.Cell {
 		return nil
 	}
-	return []Difference{changedCell(s.Cell.Property, s.Check.Cell, now.since(was))}
+	return []Difference{changedCell(s.Cell.Property, s.Check.Cell, text)}
 }
 
-// dropVacuous removes that mark from a stored cell.
+// dropVacuous removes the mark "vacuous" from a stored cell.
 var dropVacuous = strings.NewReplacer(" (vacuous)", "", ", vacuous)", ")")
 
 // storesLesserHarm reports whether an older release stored the same result, but named the violation
 // that a flag causes where the cell now names the lost data.
 func (c BaselineCheck) storesLesserHarm(r *Report) bool {
-	v := r.Violation()
-	return v != nil && v.CausedBy != "" && c.Holds == "" && c.Cell == "UNSAFE ("+v.Name+")"
+	violation := r.Violation()
+	if violation == nil || violation.CausedBy == "" {
+		return false
+	}
+	promisesNothing := c.Holds == ""
+	return promisesNothing && c.Cell == "UNSAFE ("+violation.Name+")"
 }
 
+// changedCell returns the error for a cell whose text has changed. was is empty for a new cell.
 func changedCell(property, was, now string) Difference {
 	return Difference{Severity: Error, From: "baseline", Kind: "cell", Name: property, Want: cmp.Or(was, noCell), Got: now}
 }
 
 func sortedByName(cells map[CellID]BaselineCheck) []BaselineCheck {
-	return slices.SortedFunc(maps.Values(cells), func(x, y BaselineCheck) int { return strings.Compare(x.Name, y.Name) })
+	return slices.SortedFunc(maps.Values(cells), compareNames)
 }
+
+func compareNames(a, b BaselineCheck) int { return strings.Compare(a.Name, b.Name) }
 
 // Changes returns a line for each cell or check whose outcome is not that of an older baseline.
 func (b *Baseline) Changes(old *Baseline) (lines []string) {
-	before := old.cellsFor(b.Checks)
+	unmatched := old.cellsFor(b.Checks)
 	for _, now := range b.Checks {
-		was, stored := before[now.id()]
-		if outcome := cmp.Or(now.since(was), now.outcome()); !stored {
+		was, existed := unmatched[now.id()]
+		delete(unmatched, now.id())
+
+		outcome := cmp.Or(now.describeAgainst(was), now.outcome())
+		switch {
+		case !existed:
 			lines = append(lines, now.Name+": new, "+outcome)
-		} else if outcome != was.outcome() {
+		case outcome != was.outcome():
 			lines = append(lines, now.Name+": "+changedCell("", was.outcome(), outcome).String())
 		}
-		delete(before, now.id())
 	}
-	for _, was := range sortedByName(before) {
+
+	for _, was := range sortedByName(unmatched) {
 		lines = append(lines, was.Name+": removed, was "+was.outcome())
 	}
 	return lines

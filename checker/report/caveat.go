@@ -33,7 +33,8 @@ type Caveat struct {
 func Assumption(kind CaveatKind, condition, more string) Caveat {
 	c := Caveat{Kind: kind, Text: "SAFE assumes that " + condition + ".", Brief: condition, Condition: condition}
 	if more != "" {
-		c.Text, c.Brief = c.Text+" "+more, c.Brief+". "+more
+		c.Text += " " + more
+		c.Brief += ". " + more
 	}
 	return c
 }
@@ -43,7 +44,7 @@ func Labelled(kind CaveatKind, text string) Caveat {
 	return Caveat{Kind: kind, Text: strings.ToUpper(string(kind[:1])) + string(kind[1:]) + ": " + text, Brief: text}
 }
 
-// String returns the kind and the text.
+// String returns the kind and the text, without repeating the kind of a [Labelled] caveat.
 func (c Caveat) String() string {
 	if c.Kind != "" && c.Text == Labelled(c.Kind, c.Brief).Text {
 		return string(c.Kind) + ": " + c.Brief
@@ -87,14 +88,17 @@ func FailOnKinds() []CaveatKind {
 
 // ParseFailOn reads a comma-separated list of kinds, "all" or "none".
 func ParseFailOn(list string) ([]CaveatKind, error) {
-	kinds, names := []CaveatKind{}, []string{"all", "none"}
+	valid := []string{"all", "none"}
 	for _, kind := range append(FailOnKinds(), CaveatConfig) {
-		names = append(names, string(kind))
+		valid = append(valid, string(kind))
 	}
+
+	kinds := []CaveatKind{}
 	for name := range strings.SplitSeq(strings.ToLower(list), ",") {
-		switch name = strings.TrimSpace(name); {
-		case !slices.Contains(names, name):
-			return nil, phrase.Unknown("caveat kind", name, names)
+		name = strings.TrimSpace(name)
+		switch {
+		case !slices.Contains(valid, name):
+			return nil, phrase.Unknown("caveat kind", name, valid)
 		case name == "all":
 			kinds = append(kinds, FailOnKinds()...)
 		case name != "none":
@@ -109,7 +113,11 @@ type CaveatList []Caveat
 
 // Of returns the caveats that have one of the kinds.
 func (l CaveatList) Of(kinds ...CaveatKind) CaveatList {
-	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !slices.Contains(kinds, c.Kind) })
+	return l.filter(func(c Caveat) bool { return slices.Contains(kinds, c.Kind) })
+}
+
+func (l CaveatList) filter(keep func(Caveat) bool) CaveatList {
+	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !keep(c) })
 }
 
 // Rejected returns the caveats that --fail-on does not accept. An unfinished search for caveats
@@ -118,18 +126,17 @@ func (l CaveatList) Rejected(failOn []CaveatKind) CaveatList {
 	if len(failOn) == 0 {
 		return nil
 	}
-	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !c.Unfinished && !slices.Contains(failOn, c.Kind) })
+	return l.filter(func(c Caveat) bool { return c.Unfinished || slices.Contains(failOn, c.Kind) })
 }
 
+// unfinished reports whether the search for caveats ended early, so that the list may lack some.
 func (l CaveatList) unfinished() bool {
 	return slices.ContainsFunc(l, func(c Caveat) bool { return c.Unfinished })
 }
 
 // Warnings returns the caveats about likely mistakes in a user's model. Every format shows
 // these, whatever the verdict.
-func (l CaveatList) Warnings() CaveatList {
-	return slices.DeleteFunc(slices.Clone(l), func(c Caveat) bool { return !c.IsWarning() })
-}
+func (l CaveatList) Warnings() CaveatList { return l.filter(Caveat.IsWarning) }
 
 // HidesRuns reports whether a warning says that a user's model may miss a violation. A SAFE
 // then supports no claim beyond what was asked.

@@ -125,20 +125,11 @@ func (e Evidence) needsDurations() bool {
 	return hasDecision(e.Own, checker.Holds)
 }
 
-// applyDurations withdraws each property of res that is not known to hold with the durations.
+// applyDurations sets res.Durations, and makes each property undecided that holds in the untimed
+// search but is not known to hold with the durations.
 func (e Evidence) applyDurations(res *checker.Result) {
-	var last Finding
-	for _, f := range e.Further {
-		if f.OfDurations {
-			last = f
-		}
-	}
-	unconfirmed := func(p checker.PropertyResult) bool {
-		hasTimedForm := p.Kind != "liveness" && p.Kind != "deadlock"
-		return p.Decision == checker.Holds && hasTimedForm && !e.holdsWithDurations(p.Name)
-	}
-
-	confirmed := !slices.ContainsFunc(res.Properties, unconfirmed)
+	last := e.lastWithDurations()
+	confirmed := !slices.ContainsFunc(res.Properties, e.isUnconfirmed)
 	switch {
 	case confirmed && last.Runs == MoreRuns:
 		res.Durations = checker.DurationsCovered
@@ -146,13 +137,13 @@ func (e Evidence) applyDurations(res *checker.Result) {
 	case confirmed:
 		res.Durations = checker.DurationsChecked
 		return
-	case e.Durations == BestEffort && last.GaveUp:
+	case e.Durations == BestEffort && last.GaveUp: // the user did not ask about a model's defaults
 		res.Durations = checker.DurationsUntested
 		return
 	}
 
 	for i, p := range res.Properties {
-		if unconfirmed(p) {
+		if e.isUnconfirmed(p) {
 			res.Properties[i].Decision = checker.Undecided
 		}
 	}
@@ -160,6 +151,7 @@ func (e Evidence) applyDurations(res *checker.Result) {
 		res.Durations = checker.DurationsChecked
 		return
 	}
+
 	res.Durations = checker.DurationsUndecided
 	res.Limit = Undecided("the check with the durations did not finish")
 	if last.Result != nil && last.Result.Limit != nil {
@@ -167,10 +159,29 @@ func (e Evidence) applyDurations(res *checker.Result) {
 	}
 }
 
+// lastWithDurations returns the latest finding about the durations, or the zero Finding.
+func (e Evidence) lastWithDurations() Finding {
+	for _, f := range slices.Backward(e.Further) {
+		if f.OfDurations {
+			return f
+		}
+	}
+	return Finding{}
+}
+
+// isUnconfirmed reports whether a property holds without the durations, and has yet to be shown
+// with them. A timed search checks neither liveness nor deadlocks, so those need no confirmation.
+func (e Evidence) isUnconfirmed(p checker.PropertyResult) bool {
+	hasTimedForm := p.Kind != "liveness" && p.Kind != "deadlock"
+	return p.Decision == checker.Holds && hasTimedForm && !e.holdsWithDurations(p.Name)
+}
+
+// holdsAsAsked reports whether a further search proves a property for the request as it was made.
 func (e Evidence) holdsAsAsked(property string) bool {
 	return slices.ContainsFunc(e.Further, func(f Finding) bool { return !f.OfDurations && f.proves(property) })
 }
 
+// holdsWithDurations reports whether a further search shows that the durations keep a property.
 func (e Evidence) holdsWithDurations(property string) bool {
 	return slices.ContainsFunc(e.Further, func(f Finding) bool {
 		// A model may declare a property only for untimed checks, so a complete search need not list it.
@@ -179,6 +190,7 @@ func (e Evidence) holdsWithDurations(property string) bool {
 	})
 }
 
+// proves reports whether a property holds in a search that has every run of the request.
 func (f Finding) proves(property string) bool {
 	return f.Result != nil && f.Runs != FewerRuns && decisionOf(f.Result, property) == checker.Holds
 }
@@ -222,22 +234,25 @@ func (e Evidence) worstViolation(res *checker.Result) (severity, steps int) {
 	return severity, steps
 }
 
-// severity is positive, and highest for lost data. Otherwise it follows the order of the properties.
+// severity ranks a violation with a positive number, in three tiers: lost data, then a model's own
+// invariants, which may stand for lost data, then the lesser harms. Within a tier, the property that
+// the request lists earlier is the more severe.
 func (e Evidence) severity(p checker.PropertyResult) int {
 	all := e.Own.Properties
-	severity := 1
-	if i := slices.IndexFunc(all, func(q checker.PropertyResult) bool { return q.Name == p.Name }); i >= 0 {
-		severity += len(all) - i
+	position := slices.IndexFunc(all, func(q checker.PropertyResult) bool { return q.Name == p.Name })
+	withinTier := 1
+	if position >= 0 {
+		withinTier += len(all) - position
 	}
 
-	tier := len(all) + 1
+	tierSize := len(all) + 1
 	switch {
 	case words.LosesData(p.Name):
-		return severity + 2*tier
+		return 2*tierSize + withinTier
 	case e.Model.guardsData(p):
-		return severity + tier
+		return tierSize + withinTier
 	}
-	return severity
+	return withinTier
 }
 
 // dataDecision says whether the data is safe in res. It is undecided if no property is about data.

@@ -171,36 +171,44 @@ const (
 // properties, [Minor] if it violates only others, [Harmless] or [NotDecided]. Every command
 // judges a search with it. The effect has no Kind.
 func Classify(res *checker.Result, severe []string) FaultEffect {
-	var violated []string
-	holds, open := false, false
-	for _, q := range res.Properties { // the most severe first
-		switch isSevere := slices.Contains(severe, q.Name); {
-		case q.Decision == checker.Violated && isSevere:
-			return FaultEffect{Outcome: Breaks, Property: q.Name}
-		case q.Decision == checker.Violated:
-			violated = append(violated, q.Name)
+	var lesser []string // the violated properties that are not severe
+	var checksSevere, severeUndecided bool
+	for _, property := range res.Properties { // the most severe first
+		isSevere := slices.Contains(severe, property.Name)
+		switch {
+		case property.Decision == checker.Violated && isSevere:
+			return FaultEffect{Outcome: Breaks, Property: property.Name}
+		case property.Decision == checker.Violated:
+			lesser = append(lesser, property.Name)
 		case isSevere:
-			holds, open = true, open || q.Decision != checker.Holds
+			checksSevere = true
+			severeUndecided = severeUndecided || property.Decision != checker.Holds
 		}
 	}
+
+	showsNothing := !checksSevere && res.Verdict != checker.Safe
+	// A step that fails ends its run, which might have gone on to lose data.
+	cutsRunsShort := slices.Contains(lesser, RunTimeError)
 	switch {
-	case open, !holds && res.Verdict != checker.Safe, slices.Contains(violated, RunTimeError): // a step that fails ends its run
+	case severeUndecided, showsNothing, cutsRunsShort:
 		return FaultEffect{Outcome: NotDecided}
-	case violated != nil:
-		return FaultEffect{Outcome: Minor, Property: violated[0], Trial: &Trial{Violated: violated}}
+	case lesser != nil:
+		return FaultEffect{Outcome: Minor, Property: lesser[0], Trial: &Trial{Violated: lesser}}
 	}
 	return FaultEffect{Outcome: Harmless, Trial: &Trial{}}
 }
 
-// WithOutcome returns the effects that have an outcome.
+// WithOutcome returns the effects whose outcome is o.
 func WithOutcome(effects []FaultEffect, o Outcome) []FaultEffect {
 	return slices.DeleteFunc(slices.Clone(effects), func(e FaultEffect) bool { return e.Outcome != o })
 }
 
-// EffectOf returns the effect of a kind, which has no outcome if it was not tried.
+// EffectOf returns the effect of a kind of fault. Its Outcome is empty if that kind was not tried.
 func EffectOf(effects []FaultEffect, kind string) FaultEffect {
-	if i := slices.IndexFunc(effects, func(e FaultEffect) bool { return e.Kind == kind }); i >= 0 {
-		return effects[i]
+	for _, effect := range effects {
+		if effect.Kind == kind {
+			return effect
+		}
 	}
 	return FaultEffect{Kind: kind}
 }

@@ -20,8 +20,17 @@ type Gate struct {
 // and assertions too, because nothing says that their violation leaves the data intact.
 func (r *Report) GuardsData(p checker.PropertyResult) bool { return r.Model.guardsData(p) }
 
+// guardsData implements [Report.GuardsData].
 func (m Model) guardsData(p checker.PropertyResult) bool {
-	_, known := words.PropertyOf(m.File, p.Name)
-	failed := p.Decision == checker.Violated && (p.Kind == "assert" || p.Kind == "run-time")
-	return words.LosesData(p.Name) || !known && (p.Kind == "invariant" || failed)
+	if words.LosesData(p.Name) {
+		return true
+	}
+	if _, isLesserHarm := words.PropertyOf(m.File, p.Name); isLesserHarm {
+		return false
+	}
+
+	// An assertion counts only once it fails. A search that stops at a lesser harm may leave it undecided.
+	checksStep := p.Kind == "assert" || p.Kind == "run-time"
+	stepFailed := checksStep && p.Decision == checker.Violated
+	return p.Kind == "invariant" || stepFailed
 }

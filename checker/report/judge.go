@@ -49,6 +49,7 @@ func Judge(c *Compared, stored *Stored) Judgement {
 	return j
 }
 
+// againstExpectation is the part of [Judge] that needs no baseline.
 func (c *Compared) againstExpectation() Judgement {
 	if c.Report == nil {
 		return Judgement{Properties: c.Wanted.Properties, Unfinished: true, Untested: c.Pending}
@@ -90,6 +91,8 @@ func (c *Compared) wantedProperties() []WantedProperty {
 	return all
 }
 
+// differences returns an error for the verdict, and for each wanted property, that was decided
+// otherwise than expected.
 func (c *Compared) differences(wanted []WantedProperty) (all []Difference) {
 	res := c.Report.Result
 	otherVerdict := c.Wanted.Verdict != "" && c.Wanted.Verdict != c.Verdict()
@@ -134,8 +137,11 @@ func (w Wanted) expectsSomething() bool {
 
 // reliesOnSafety reports whether a gate would pass because the search found no violation.
 func (c *Compared) reliesOnSafety() bool {
+	if c.Wanted.NoDataLoss { // even beside an UNSAFE, it relies on the properties that guard data
+		return true
+	}
 	gated := c.Wanted.expectsSomething() || c.Wanted.Baseline
-	return c.Wanted.NoDataLoss || gated && c.Report.Result.Verdict == checker.Safe
+	return gated && c.Report.Result.Verdict == checker.Safe
 }
 
 // whyNoPass says why a result that contradicts no expectation does not pass either, or returns "".

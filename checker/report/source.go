@@ -54,31 +54,62 @@ func (n Notation) Write(d time.Duration) (string, bool) {
 	if n.Step <= 0 || d <= 0 || d%n.Step != 0 {
 		return "", false
 	}
-	const day = 24 * time.Hour
-	seconds := func(d time.Duration) string { return strconv.FormatFloat(d.Seconds(), 'f', -1, 64) }
+
 	switch n.Form {
 	case CountForm:
 		return n.Before + strconv.FormatInt(int64(d/n.Step), 10) + n.After, true
-	case UnitForm: // Spring and PostgreSQL do not accept 1m30s
-		units := map[string]time.Duration{"d": day, "h": time.Hour, "m": time.Minute, "min": time.Minute, "s": time.Second, "ms": time.Millisecond}
-		for _, name := range []string{n.After, "s", "ms"} {
-			if unit := units[name]; unit > 0 && d%unit == 0 {
-				return strconv.FormatInt(int64(d/unit), 10) + name, true
-			}
-		}
+	case UnitForm:
+		return formatWithUnit(d, n.After)
 	case ISOForm:
-		text := "PT"
-		for _, part := range []string{fmt.Sprintf("%dH", d/time.Hour), fmt.Sprintf("%dM", d%time.Hour/time.Minute), seconds(d%time.Minute) + "S"} {
-			if len(part) > 2 || part[0] != '0' {
-				text += part
-			}
-		}
-		return text, true
+		return formatISO(d), true
 	case ClockForm:
-		text := fmt.Sprintf("%d.%02d:%02d:%02d.%03d", d/day, d%day/time.Hour, d%time.Hour/time.Minute, d%time.Minute/time.Second, d%time.Second/time.Millisecond)
-		return strings.TrimSuffix(strings.TrimPrefix(text, "0."), ".000"), true
+		return formatClock(d), true
 	}
 	return "", false
+}
+
+const day = 24 * time.Hour
+
+// formatWithUnit writes d as a whole number of the preferred unit, or else of seconds or
+// milliseconds. It uses a single unit, because Spring and PostgreSQL do not accept 1m30s.
+func formatWithUnit(d time.Duration, preferred string) (string, bool) {
+	units := map[string]time.Duration{
+		"d": day, "h": time.Hour, "m": time.Minute, "min": time.Minute, "s": time.Second, "ms": time.Millisecond,
+	}
+	for _, name := range []string{preferred, "s", "ms"} {
+		unit, known := units[name]
+		if known && d%unit == 0 {
+			return strconv.FormatInt(int64(d/unit), 10) + name, true
+		}
+	}
+	return "", false
+}
+
+// formatISO writes a positive duration in ISO 8601, without the parts that are zero: PT1H30S.
+func formatISO(d time.Duration) string {
+	text := "PT"
+	if hours := d / time.Hour; hours > 0 {
+		text += fmt.Sprintf("%dH", hours)
+	}
+	if minutes := d % time.Hour / time.Minute; minutes > 0 {
+		text += fmt.Sprintf("%dM", minutes)
+	}
+	if rest := d % time.Minute; rest > 0 {
+		text += strconv.FormatFloat(rest.Seconds(), 'f', -1, 64) + "S"
+	}
+	return text
+}
+
+// formatClock writes d as [DAYS.]HH:MM:SS[.MILLISECONDS], like a TimeSpan of .NET.
+func formatClock(d time.Duration) string {
+	text := fmt.Sprintf("%02d:%02d:%02d", d%day/time.Hour, d%time.Hour/time.Minute, d%time.Minute/time.Second)
+	if days := d / day; days > 0 {
+		text = fmt.Sprintf("%d.%s", days, text)
+	}
+	if milliseconds := d % time.Second / time.Millisecond; milliseconds > 0 {
+		text += fmt.Sprintf(".%03d", milliseconds)
+	}
+	return text
 }
 
 // SourceError is an error about the settings in files, such as a value that the product
@@ -94,7 +125,7 @@ type SourceError struct {
 	Option string
 }
 
-// Error spells the ways out as flags.
+// Error returns the text of Err, followed by the flags that would resolve it.
 func (e *SourceError) Error() string {
 	text := e.Err.Error() + e.Selections(ConfigFlags)
 	if e.Option != "" {

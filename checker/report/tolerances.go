@@ -62,10 +62,13 @@ type Tolerances struct {
 
 // UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on.
 func (t *Tolerances) UnsafeKinds() []string {
-	kinds := append(append([]string{}, t.Fatal...), t.NeedLongerLease...)
-	for _, l := range t.Limits {
-		if l.FirstUnsafe != "" && !l.Partition && l.Fault != "drift" && !slices.Contains(kinds, l.Fault) {
-			kinds = append(kinds, l.Fault)
+	kinds := append([]string{}, t.Fatal...) // never nil, which a survey takes for all kinds
+	kinds = append(kinds, t.NeedLongerLease...)
+	for _, limit := range t.Limits {
+		unsafeAlone := limit.FirstUnsafe != "" && !limit.Partition
+		isFaultKind := limit.Fault != "drift" // here it is a rate of the clocks
+		if unsafeAlone && isFaultKind && !slices.Contains(kinds, limit.Fault) {
+			kinds = append(kinds, limit.Fault)
 		}
 	}
 	return kinds

@@ -10,8 +10,12 @@ import (
 // It is for text from elsewhere; report.Approximate does the same for a value.
 func RoundDuration(text string) string {
 	value, inexact := strings.CutPrefix(text, "about ")
-	if d, err := time.ParseDuration(value); inexact && err == nil && d >= time.Second {
-		return "about " + d.Round(time.Millisecond).String()
+	if !inexact {
+		return text
 	}
-	return text
+	d, err := time.ParseDuration(value)
+	if err != nil || d < time.Second {
+		return text
+	}
+	return "about " + d.Round(time.Millisecond).String()
 }

@@ -125,19 +125,27 @@ func Store(backend string) string { return cmp.Or(stores[backend].name, "the loc
 // Faults returns the standard kinds, grouped by what fails, in the terms of a backend.
 func Faults(backend string) (all []Fault) {
 	for _, f := range faults {
-		all = append(all, f.of(backend))
+		all = append(all, f.inTermsOf(backend))
 	}
 	return all
 }
 
-func (f Fault) of(backend string) Fault {
+// inTermsOf returns the fault in a backend's own words, such as "deleted znode" for "deleted lock",
+// and fills in Short and Name.
+func (f Fault) inTermsOf(backend string) Fault {
 	for _, own := range stores[backend].faults {
 		if own.Kind == f.Kind {
-			f.Noun, f.Aside, f.Plural, f.What = own.Noun, own.Aside, own.Plural, cmp.Or(own.What, f.What)
+			f.Noun, f.Plural = own.Noun, own.Plural
+			f.Aside = own.Aside
+			f.What = cmp.Or(own.What, f.What)
 		}
 	}
-	f.Noun, f.Plural = strings.ReplaceAll(f.Noun, "{store}", Store(backend)), strings.ReplaceAll(f.Plural, "{store}", Store(backend))
-	if f.Short = f.Noun; f.Noun != f.Plural {
+	f.Noun = strings.ReplaceAll(f.Noun, "{store}", Store(backend))
+	f.Plural = strings.ReplaceAll(f.Plural, "{store}", Store(backend))
+
+	f.Short = f.Noun
+	takesArticle := f.Noun != f.Plural // "clock drift" does not
+	if takesArticle {
 		f.Short = "a " + f.Noun
 	}
 	f.Name = f.Short + f.Aside
@@ -148,7 +156,7 @@ func (f Fault) of(backend string) Fault {
 func FaultOf(backend, kind string) Fault {
 	for _, f := range faults {
 		if f.Kind == kind {
-			return f.of(backend)
+			return f.inTermsOf(backend)
 		}
 	}
 	name := "the fault " + kind
@@ -158,11 +166,15 @@ func FaultOf(backend, kind string) Fault {
 // Hint returns a clause that leads from a user's word, such as "Sentinel" or "redis-failover",
 // to the flag for that fault. It returns "" if the word means none.
 func Hint(word string) string {
-	parts := strings.FieldsFunc(strings.ToLower(word), func(r rune) bool { return r == ' ' || r == '-' || r == '_' })
-	for _, part := range append([]string{strings.Join(parts, "-")}, parts...) {
-		for _, f := range Faults("") {
-			if part == f.Kind || part == f.Kind+"s" || slices.Contains(f.Keywords, part) {
-				return "for " + f.Name + " (" + f.What + "), use --faults " + f.Kind
+	isSeparator := func(r rune) bool { return r == ' ' || r == '-' || r == '_' }
+	parts := strings.FieldsFunc(strings.ToLower(word), isSeparator)
+	whole := strings.Join(parts, "-")
+
+	for _, term := range append([]string{whole}, parts...) {
+		for _, fault := range Faults("") {
+			namesKind := term == fault.Kind || term == fault.Kind+"s"
+			if namesKind || slices.Contains(fault.Keywords, term) {
+				return "for " + fault.Name + " (" + fault.What + "), use --faults " + fault.Kind
 			}
 		}
 	}

@@ -58,14 +58,17 @@ var properties = map[string]Property{
 
 // PropertyOf describes a property of one of the library's specs.
 func PropertyOf(spec, name string) (Property, bool) {
-	p, ok := properties[spec+" "+name]
+	property, ok := properties[spec+" "+name]
 	if !ok {
-		p, ok = properties[name]
+		property, ok = properties[name]
 	}
-	if p.Remedy == consensusToken && (spec == "etcd.murphi" || spec == "zkqueue.murphi") { // the lock is there already
-		p.Remedy = ""
+
+	// Do not tell the users of etcd or ZooKeeper to move their lock there.
+	usesConsensus := spec == "etcd.murphi" || spec == "zkqueue.murphi"
+	if usesConsensus && property.NeedsToken() {
+		property.Remedy = ""
 	}
-	return p, ok
+	return property, ok
 }
 
 // Severe returns those of a check's properties, the most severe first, whose violation breaks
