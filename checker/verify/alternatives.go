@@ -1,7 +1,6 @@
 package verify
 
 import (
-	"cmp"
 	"slices"
 	"strconv"
 
@@ -12,50 +11,81 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// alternatives returns [report.Report.Alternatives]. It plans each request, but runs no search.
+// alternatives says what a user can do about a search that ran out of states, memory or time, or
+// was interrupted. It returns nil for any other result. It plans each suggestion, but runs no search.
 func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
-	stops := []string{checker.LimitStates, checker.LimitMemory, checker.LimitTime, checker.LimitInterrupt}
-	if res.Verdict != checker.Incomplete || res.Limit == nil || !slices.Contains(stops, res.Limit.Kind) || p.Request.Prove {
+	if !endedAtResourceLimit(res) || p.Request.Prove {
 		return nil
 	}
-	req, name := p.asked, cmp.Or(p.Target.Argument, p.Target.Name)
+	req := p.asked
 	req.Limits = Limits{}
-	plain := !p.Request.Timed && !req.Fair && !req.HasRequirements() && res.Durations != checker.DurationsUndecided
-	a := &report.Alternatives{RunDir: plain && p.Request.RunDir == "" && !p.Request.InMemory && p.cluster == nil && res.Limit.Kind != checker.LimitMemory}
-	for _, smaller := range p.smallerRequests(req) {
-		if _, err := p.Target.Plan(smaller); err == nil {
-			a.Smaller = smaller.Command(name)
-			break
-		}
+	alternatives := &report.Alternatives{Smaller: p.smallerCommand(req)}
+
+	// Checkpoints and proofs exist only for an untimed search of safety.
+	needsTime := p.Request.Timed || req.HasRequirements() || res.Durations == checker.DurationsUndecided
+	if needsTime || req.Fair {
+		return alternatives
 	}
-	if plain && p.exceedsDefault("clients") { // a proof costs more than a check of the default size
-		req.Params = subject.Merged(req.Params, nil)
-		delete(req.Params, "clients")
-		arguments := req.Command(name)
-		req.Prove = true
-		if q, err := p.Target.Plan(req); err == nil && proof.Obstacle(q.subject()) == "" {
-			a.Proof = arguments
-		}
+
+	choseStorage := p.Request.RunDir != "" || p.Request.InMemory || p.cluster != nil
+	alternatives.RunDir = !choseStorage && res.Limit.Kind != checker.LimitMemory
+	if p.exceedsDefault("clients") { // a proof costs more than a check of the default size
+		alternatives.Proof = p.proofCommand(req)
 	}
-	return a
+	return alternatives
 }
 
-// smallerRequests lowers each number that the request raised by one, or keeps only its first fault.
-func (p *Plan) smallerRequests(req Request) (all []Request) {
-	for _, param := range murphi.Params(p.Model) {
-		if n, err := strconv.Atoi(req.Params[param.Flag]); err == nil && p.exceedsDefault(param.Flag) {
-			smaller := req
-			smaller.Params = subject.Merged(req.Params, map[string]string{param.Flag: strconv.Itoa(n - 1)})
-			all = append(all, smaller)
+func endedAtResourceLimit(res *checker.Result) bool {
+	kinds := []string{checker.LimitStates, checker.LimitMemory, checker.LimitTime, checker.LimitInterrupt}
+	return res.Verdict == checker.Incomplete && res.Limit != nil && slices.Contains(kinds, res.Limit.Kind)
+}
+
+// smallerCommand returns the arguments of the first valid check that is smaller than req, or "".
+func (p *Plan) smallerCommand(req Request) string {
+	for _, smaller := range p.smallerRequests(req) {
+		if _, err := p.Target.Plan(smaller); err == nil {
+			return p.commandFor(smaller)
 		}
 	}
-	if len(p.Settings.Faults) > 1 && req.Pause+req.Delay == "" {
+	return ""
+}
+
+// proofCommand returns the arguments that prove req for any number of clients, or "" if no proof applies.
+func (p *Plan) proofCommand(req Request) string {
+	req.Params = subject.Merged(req.Params, nil)
+	delete(req.Params, "clients")
+	arguments := p.commandFor(req)
+
+	req.Prove = true
+	plan, err := p.Target.Plan(req)
+	if err != nil || proof.Obstacle(plan.subject()) != "" {
+		return ""
+	}
+	return arguments
+}
+
+// smallerRequests returns ways to shrink a request: one less of each number that it raised, such as
+// --clients 3 for --clients 4, and lastly only its first fault.
+func (p *Plan) smallerRequests(req Request) (all []Request) {
+	for _, param := range murphi.Params(p.Model) {
+		count, err := strconv.Atoi(req.Params[param.Flag])
+		if err != nil || !p.exceedsDefault(param.Flag) {
+			continue
+		}
+		smaller := req
+		smaller.Params = subject.Merged(req.Params, map[string]string{param.Flag: strconv.Itoa(count - 1)})
+		all = append(all, smaller)
+	}
+
+	flagAddsFault := req.Pause != "" || req.Delay != "" // --faults cannot remove that one
+	if len(p.Settings.Faults) > 1 && !flagAddsFault {
 		req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults[:1]}.String()
 		all = append(all, req)
 	}
 	return all
 }
 
+// exceedsDefault reports whether a parameter is a number above the model's default.
 func (p *Plan) exceedsDefault(flag string) bool {
 	value, valueErr := strconv.Atoi(p.Settings.Params[flag])
 	standard, standardErr := strconv.Atoi(p.config().Defaults[flag])

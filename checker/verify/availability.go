@@ -31,7 +31,8 @@ func MaxFailover(d time.Duration) Option {
 	return func(r *Request) { r.MaxFailover = d.String() }
 }
 
-// refuseRequirements is the error of an analysis that would ignore Outage and MaxFailover.
+// refuseRequirements returns an error if the request has an Outage or a MaxFailover, which the
+// named analysis would ignore.
 func refuseRequirements(r *Request, analysis string) error {
 	if !r.HasRequirements() {
 		return nil
@@ -42,74 +43,126 @@ func refuseRequirements(r *Request, analysis string) error {
 // PlanOf returns the plan whose model a report of [Plan.Check] shows. That is p, unless the
 // report is about the request's Outage or MaxFailover, or is a timed UNSAFE for an untimed request.
 func (p *Plan) PlanOf(r *report.Report) *Plan {
-	if p.Request.HasRequirements() && r.Model.SHA256 != p.checksum() {
-		if loop, ok := availability.LoopOf(p.subject(), r); ok {
-			return planOf(loop)
-		}
-		return p
+	if !p.Request.HasRequirements() || p.hasModelOf(r) {
+		return p.searcher(r.Result)
 	}
-	return p.searcher(r.Result)
+	if loop, ok := availability.LoopOf(p.subject(), r); ok {
+		return planOf(loop)
+	}
+	return p
 }
 
-// downtime returns [report.Report.Downtime] for a violation, which may be nil.
+// hasModelOf reports whether r shows the plan's model. A report about an outage or a failover time
+// shows a model of the client's renewal or retry loop instead.
+func (p *Plan) hasModelOf(r *report.Report) bool { return r.Model.SHA256 == p.checksum() }
+
+// downtime returns [report.Report.Downtime] if a step of the counterexample makes the lock's store
+// unavailable, and otherwise nil. violation may be nil.
 func (p *Plan) downtime(violation *checker.PropertyResult) *report.Downtime {
 	if violation == nil {
 		return nil
 	}
 	for _, step := range violation.Trace.Instances {
-		if step.Rule >= len(p.Model.Rules) || !p.Model.Rules[step.Rule].HasRole("downtime") {
-			continue
+		if step.Rule < len(p.Model.Rules) && p.Model.Rules[step.Rule].HasRole("downtime") {
+			return &report.Downtime{Product: p.productWithOutageModel()}
 		}
-		own := p.Target.entry()
-		others, _ := specs.Entries() // an invalid catalogue has no product to name
-		for _, e := range append([]specs.Entry{own}, others...) {
-			if e.Spec == own.Spec && e.Backend == own.Backend && availability.HasLoops(e.Name) {
-				return &report.Downtime{Product: e.Name}
-			}
-		}
-		return &report.Downtime{}
 	}
 	return nil
 }
 
-// applyRequirements turns a request with Outage or MaxFailover into its check of safety. If
-// it asks nothing about safety, that is a check of its durations without any fault.
+// productWithOutageModel returns a product for which --outage says how much downtime this lock
+// survives: the plan's own, or else one with the same spec and backend. It returns "" if there is none.
+func (p *Plan) productWithOutageModel() string {
+	own := p.Target.entry()
+	others, _ := specs.Entries() // an invalid catalogue has no product to name
+	for _, entry := range append([]specs.Entry{own}, others...) {
+		sameLock := entry.Spec == own.Spec && entry.Backend == own.Backend
+		if sameLock && availability.HasLoops(entry.Name) {
+			return entry.Name
+		}
+	}
+	return ""
+}
+
+// applyRequirements turns a request with Outage or MaxFailover into its check of safety. A request
+// such as "k8s --outage 60s" asks nothing about safety. It implies a check of its durations without
+// any fault, because the default faults would break the lock whatever the outage does.
 func (p *Plan) applyRequirements() error {
 	req := &p.Request
-	entry := p.Target.entry()
-	if !req.HasRequirements() || !availability.HasLoops(entry.Name) && (req.Outage != "" || !availability.Declares(entry, p.Model)) { // which is refused later
+	if !req.HasRequirements() || !p.modelsRequirements() { // availability.Validate refuses the latter
 		return nil
 	}
+
 	named := req.Properties
-	req.Properties = slices.DeleteFunc(slices.Clone(req.Properties), func(name string) bool { return availability.Decides(req, fold(name)) })
-	p.implied = !req.Timed && !req.Fair && req.Faults == "" && len(req.Properties)+len(req.Invariants) == 0
-	if !p.implied && len(named) > 0 && len(req.Properties)+len(req.Invariants) == 0 {
-		return &RequestError{"property", named[0], errors.New("--property " + named[0] + " leaves nothing to check under the faults; omit one of them, or name a safety property too")}
-	}
-	if !p.implied {
+	isRequirement := func(name string) bool { return availability.Decides(req, fold(name)) }
+	req.Properties = slices.DeleteFunc(slices.Clone(named), isRequirement)
+
+	namesSafetyProperty := len(req.Properties) > 0 || len(req.Invariants) > 0
+	if namesSafetyProperty {
 		return nil
 	}
-	if req.Deadlock != nil && *req.Deadlock != checker.DeadlockOff {
-		req.Caveats = append(slices.Clip(req.Caveats), caveat.NoEffect("--deadlock "+req.Deadlock.String(), "without --faults"))
+	asksAboutSafety := req.Timed || req.Fair || req.Faults != ""
+	if asksAboutSafety && len(named) > 0 {
+		err := fmt.Errorf("--property %s leaves nothing to check under the faults; omit one of them, or name a safety property too", named[0])
+		return &RequestError{"property", named[0], err}
 	}
-	req.Timed, req.Faults, req.Deadlock = true, "none", nil
+	if asksAboutSafety {
+		return nil
+	}
+
+	if req.Deadlock != nil && *req.Deadlock != checker.DeadlockOff {
+		ignored := caveat.NoEffect("--deadlock "+req.Deadlock.String(), "without --faults")
+		req.Caveats = append(slices.Clip(req.Caveats), ignored)
+	}
+	p.implied = true
+	selectImpliedCheck(req)
 	return nil
 }
 
-// checkRequirements is [Plan.Check] for a request with Outage or MaxFailover.
+// modelsRequirements reports whether the request's requirements can be checked. An outage needs a
+// model of the client's loops. For a failover time, a declared takeover is enough.
+func (p *Plan) modelsRequirements() bool {
+	entry := p.Target.entry()
+	if availability.HasLoops(entry.Name) {
+		return true
+	}
+	return p.Request.Outage == "" && availability.Declares(entry, p.Model)
+}
+
+// selectImpliedCheck makes req a timed check without faults; see [Plan.applyRequirements].
+func selectImpliedCheck(req *Request) {
+	req.Timed = true
+	req.Faults = "none"
+	req.Deadlock = nil
+}
+
+// dropRequirements leaves only what req asks about safety.
+func dropRequirements(req *Request) {
+	req.Outage, req.OutageKind = "", ""
+	req.MaxFailover = ""
+}
+
+// checkRequirements is [Plan.Check] for a request with Outage or MaxFailover. It checks safety
+// first, and then the requirements.
 func checkRequirements(ctx context.Context, p *Plan) (*report.Report, error) {
 	if err := availability.Confirm(ctx, p.subject()); err != nil {
 		return nil, &RequestError{"max-failover", p.Request.MaxFailover, fmt.Errorf("--max-failover: %w", err)}
 	}
+
 	safety := *p
-	safety.Request.Outage, safety.Request.OutageKind, safety.Request.MaxFailover = "", "", ""
-	safety.Request.Strict = p.Request.Strict && !p.implied
+	dropRequirements(&safety.Request)
+	if p.implied { // without faults, some covers cannot be reached
+		safety.Request.Strict = false
+	}
 	r, err := safety.Check(ctx)
-	if p.implied && errors.Is(err, timed.ErrRange) { // nobody asked for this check
+	switch {
+	case p.implied && errors.Is(err, timed.ErrRange):
+		// The durations are too far apart for a check that nobody asked for, which is no error of the user's.
 		r = safety.Report()
 		r.Result = &checker.Result{Verdict: checker.Incomplete}
-	} else if err != nil {
+	case err != nil:
 		return nil, err
 	}
+
 	return availability.Check(ctx, p.subject(), r)
 }

@@ -3,7 +3,6 @@ package verify
 import (
 	"cmp"
 	"context"
-	"errors"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
@@ -39,88 +38,130 @@ type Details struct {
 // Complete adds to a report of [Plan.Check] what follows the verdict: the margin,
 // the selected details and, after an untimed UNSAFE for which durations were
 // given or of a user's model with timers, the timed result.
-func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) (err error) {
-	if r.Model.SHA256 == p.checksum() { // and not that of a loop
+func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
+	if p.hasModelOf(r) {
 		p = p.searcher(r.Result)
 	}
+
+	var branchesErr error // the rest of the report is still of use without them
 	if d.Branches {
-		err = p.AddBranches(r)
+		branchesErr = p.AddBranches(r)
 	}
-	return cmp.Or(err, p.extend(ctx, r, func(ctx context.Context, c subject.Check, r *report.Report) error {
+	err := p.extend(ctx, r, func(ctx context.Context, check subject.Check, r *report.Report) error {
 		if d.Repairs {
-			return p.addAdvice(ctx, c, r, d)
+			return p.addAdvice(ctx, check, r, d)
 		}
 		return cmp.Or(p.AddMargin(ctx, r), p.addTimedResult(ctx, r, d))
-	}))
+	})
+	return cmp.Or(branchesErr, err)
 }
 
-// AddCause sets r.Faultless. [Plan.Complete] does so too, but a text's first line needs it.
+// AddCause sets r.Faultless if the lock is broken even without a fault. [Plan.Complete] does so too,
+// but text needs it for the verdict, which it prints before any advice.
 func (p *Plan) AddCause(ctx context.Context, r *report.Report) error {
-	if r.Model.SHA256 == p.checksum() {
+	if p.hasModelOf(r) {
 		p = p.searcher(r.Result)
 	}
 	return p.extend(ctx, r, advice.AddFaultless)
 }
 
 // addAdvice spends one budget on the fix, the warnings, the limits and the list of repairs, in that order.
-func (p *Plan) addAdvice(unbounded context.Context, c subject.Check, r *report.Report, d Details) error {
-	if r.Renewal = caveat.Renewal(c.Config); r.Result.Verdict == checker.Incomplete {
+func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Report, d Details) error {
+	r.Renewal = caveat.Renewal(check.Config)
+	if r.Result.Verdict == checker.Incomplete {
 		return nil
 	}
-	err := advice.AddFaultless(unbounded, c, r)
+	if err := advice.AddFaultless(ctx, check, r); err != nil {
+		return err
+	}
+
+	budgeted := probe.WithBudget(ctx, adviceWork+probe.Work(r.Result))
+	small, repairs, err := addExposureOfSmallest(budgeted, check, r)
 	if err != nil {
 		return err
 	}
-	ctx, violation := probe.WithBudget(unbounded, adviceWork+probe.Work(r.Result)), r.Violation()
-	small, size := advice.Smallest(ctx, c, violation)
-	repairs, err := addExposure(ctx, small, r)
-	if err == nil && size != "" && r.Exposure != nil && advice.FailsAt(ctx, c, r.Exposure.Fix, r.Result.States) {
-		small, size = c, ""
-		repairs, err = addExposure(ctx, c, r)
-	}
-	if r.Exposure != nil {
-		r.Exposure.Size = size
-	}
-
-	if err == nil && d.FixBesideSafe && repairs == nil && r.Exposure != nil {
+	if d.FixBesideSafe && repairs == nil && r.Exposure != nil {
 		// It has a budget of its own, so that the other advice is the same in every format.
-		err = exposure.AddFix(probe.WithBudget(unbounded, adviceWork), small, r.Exposure)
+		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {
+			return err
+		}
 	}
 
-	probe.Grant(ctx, limitWork)
-	figures := ctx
-	if !p.Request.Quick && !p.Request.Selected { // JSON version 1 has these, and decides everything
-		figures = unbounded
+	probe.Grant(budgeted, limitWork)
+	figuresCtx := budgeted
+	if p.decidesEverything() {
+		figuresCtx = ctx
 	}
-	timed := p
-	if d.Brief { // it shows only the verdict of the timed check
-		timed = planOf(small)
+	toTime := p
+	if d.Brief { // it shows only the verdict of the timed check, for which the small size will do
+		toTime = planOf(small)
 	}
-	err = cmp.Or(err, p.AddMargin(figures, r), timed.addTimedResult(figures, r, d), limits.AddWorkLimit(ctx, c, r), limits.AddSingleLimit(ctx, small, r))
+	err = cmp.Or(
+		p.AddMargin(figuresCtx, r),
+		toTime.addTimedResult(figuresCtx, r, d),
+		limits.AddWorkLimit(budgeted, check, r),
+		limits.AddSingleLimit(budgeted, small, r),
+	)
 	p.suggestCommand(r.Single)
 	if err != nil || d.Brief || repairs == nil {
 		return err
 	}
-	probe.Grant(ctx, listWork)
-	err = repairs.AddRemedies(ctx, c, r)
-	if b := r.Bounded; b != nil && b.Violation() != nil && !p.Request.ShortAdvice && err == nil {
-		timed, _ = p.timedAfter(r)
-		return repair.New(timed.subject(), b.Violation(), repair.Quick).AddRemedies(ctx, timed.subject(), b)
+
+	probe.Grant(budgeted, listWork)
+	if err := repairs.AddRemedies(budgeted, check, r); err != nil {
+		return err
 	}
-	return err
+	return p.addTimedRemedies(budgeted, r)
 }
 
-// addExposure sets r.Exposure, and returns the search for repairs if r has a violation.
-func addExposure(ctx context.Context, c subject.Check, r *report.Report) (repairs *repair.Search, err error) {
-	if violation := r.Violation(); violation != nil {
-		repairs = repair.New(c, violation, repair.Quick)
+// decidesEverything reports whether the request lets no search stop early after a violation, as for
+// JSON version 1. Its margin and its timed result are then exempt from the budget of the advice.
+func (p *Plan) decidesEverything() bool { return !p.Request.Quick && !p.Request.Selected }
+
+// addExposureOfSmallest is [addExposure] on the smallest check that shows the same violation, such
+// as one with two clients instead of four. It returns the check that it used.
+func addExposureOfSmallest(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, *repair.Search, error) {
+	small, sizeFlags := advice.Smallest(ctx, check, r.Violation())
+	repairs, err := addExposure(ctx, small, r)
+	if err != nil || r.Exposure == nil {
+		return small, repairs, err
 	}
+
+	fixNeedsSmallSize := sizeFlags != "" && advice.FailsAt(ctx, check, r.Exposure.Fix, r.Result.States)
+	if fixNeedsSmallSize {
+		repairs, err = addExposure(ctx, check, r)
+		return check, repairs, err
+	}
+	r.Exposure.Size = sizeFlags
+	return small, repairs, nil
+}
+
+// addTimedRemedies lists the repairs of the timed result r.Bounded, if it has a violation. Only
+// JSON version 2 shows them.
+func (p *Plan) addTimedRemedies(ctx context.Context, r *report.Report) error {
+	if p.Request.ShortAdvice || r.Bounded == nil || r.Bounded.Violation() == nil {
+		return nil
+	}
+	timed, _ := p.timedAfter(r) // it has succeeded before, for r.Bounded
+	repairs := repair.New(timed.subject(), r.Bounded.Violation(), repair.Quick)
+	return repairs.AddRemedies(ctx, timed.subject(), r.Bounded)
+}
+
+// addExposure sets r.Exposure: the fix for an UNSAFE, or what other faults would do to a SAFE. It
+// returns the search for repairs if r has a violation, so that the list of repairs can continue it.
+func addExposure(ctx context.Context, check subject.Check, r *report.Report) (repairs *repair.Search, err error) {
+	if violation := r.Violation(); violation != nil {
+		repairs = repair.New(check, violation, repair.Quick)
+	}
+	if len(check.Properties) == 0 {
+		return repairs, nil
+	}
+
 	switch {
-	case len(c.Properties) == 0:
 	case repairs != nil:
-		r.Exposure, err = exposure.OfUnsafe(ctx, c, repairs)
+		r.Exposure, err = exposure.OfUnsafe(ctx, check, repairs)
 	case r.Result.Verdict == checker.Safe:
-		r.Exposure, err = exposure.OfSafe(ctx, c)
+		r.Exposure, err = exposure.OfSafe(ctx, check)
 	}
 	return repairs, err
 }
@@ -130,40 +171,74 @@ func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) 
 	if r.Result.Verdict != checker.Unsafe {
 		return nil
 	}
+
 	timed, err := p.timedAfter(r)
 	if timed != nil {
-		own := timed.Request.Limits
-		if timed.Request.First = own.First || d.Brief; d.Repairs && (own.Quick || own.Selected) {
-			timed.Request.MaxStates = min(probe.Allowance(ctx, own.MaxStates, true), limitWork/probe.ZoneCost) // zones can be much dearer
-		}
-		r.Bounded, err = timed.Check(ctx)
-		timed.Request.Limits = own
+		r.Bounded, err = timed.checkAsAdvice(ctx, d)
 	}
-	b := r.Bounded
-	if b == nil {
-		if err != nil && !errors.As(err, new(*checker.InternalError)) { // the untimed verdict stands
-			r.Notes, err = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error())), nil
-		}
+	switch {
+	case probe.Bug(err) != nil:
 		return err
+	case err != nil: // the untimed verdict stands
+		r.Notes = append(r.Notes, "not checked with the durations: "+phrase.OneLine(err.Error()))
+		return nil
+	case timed == nil:
+		return nil
 	}
-	probe.Spend(ctx, probe.Work(b.Result))
-	if d.Branches {
-		err = timed.AddBranches(b)
-	}
-	// Where pauses repeat, text gives the limit for a single one in place of the margin.
-	if f, bounded := timed.config().BoundedFault(timed.config().BoundFlag("pause")); !d.Repairs || !bounded || f.Budget != nil || !p.Request.Quick || !p.Request.ShortAdvice {
-		err = cmp.Or(err, timed.AddMargin(ctx, b))
-	}
-	if d.Repairs {
-		b.Renewal = caveat.Renewal(timed.config())
-	}
-	if d.Repairs && !d.Brief {
-		err = cmp.Or(err, limits.AddWorkLimit(ctx, timed.subject(), b))
-	}
-	return err
+
+	probe.Spend(ctx, probe.Work(r.Bounded.Result))
+	return timed.addTimedDetails(ctx, r.Bounded, d)
 }
 
-// extend runs an analysis that adds to a report, within the request's timeout.
+// checkAsAdvice is [Plan.Check] for a timed result that only accompanies the verdict. It searches
+// no further than the output needs and the budget of ctx allows.
+func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, error) {
+	saved := p.Request.Limits
+	defer func() { p.Request.Limits = saved }()
+
+	if d.Brief {
+		p.Request.First = true
+	}
+	if d.Repairs && !p.decidesEverything() {
+		// A zone can cost much more than ZoneCost, so what earlier stages left is not added.
+		const maxZones = limitWork / probe.ZoneCost
+		p.Request.MaxStates = min(probe.Allowance(ctx, saved.MaxStates, true), maxZones)
+	}
+	return p.Check(ctx)
+}
+
+// addTimedDetails adds the selected details to a report of [Plan.checkAsAdvice].
+func (p *Plan) addTimedDetails(ctx context.Context, r *report.Report, d Details) error {
+	if d.Branches {
+		if err := p.AddBranches(r); err != nil {
+			return err
+		}
+	}
+
+	// Where pauses repeat, text gives the limit for a single one in place of the margin.
+	config := p.config()
+	pause, hasLength := config.BoundedFault(config.BoundFlag("pause"))
+	pausesRepeat := hasLength && pause.Budget == nil
+	isTextWithAdvice := d.Repairs && p.Request.Quick && p.Request.ShortAdvice
+	showsMargin := !pausesRepeat || !isTextWithAdvice
+	if showsMargin {
+		if err := p.AddMargin(ctx, r); err != nil {
+			return err
+		}
+	}
+
+	if !d.Repairs {
+		return nil
+	}
+	r.Renewal = caveat.Renewal(config)
+	if d.Brief {
+		return nil
+	}
+	return limits.AddWorkLimit(ctx, p.subject(), r)
+}
+
+// extend runs an analysis that adds to a report, within the request's timeout. It skips a report
+// that shows another plan's model, such as that of a missed --outage.
 func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
 	if p.PlanOf(r) != p { // margins and repairs are about safety
 		return nil
@@ -179,12 +254,16 @@ func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Co
 // INCOMPLETE result, and does not call every length safe if the model may miss a violation.
 func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
 	err := p.extend(ctx, r, limits.AddMargin)
-	if r.Margin != nil && r.Margin.FirstUnsafe == "" && r.CaveatList.HidesRuns() {
+	if r.Margin == nil {
+		return err
+	}
+
+	foundNoLimit := r.Margin.FirstUnsafe == ""
+	if foundNoLimit && r.CaveatList.HidesRuns() {
 		r.Margin = nil
+		return err
 	}
-	if r.Margin != nil { // its sentence names the lease
-		r.Renewal = caveat.Renewal(p.config())
-	}
+	r.Renewal = caveat.Renewal(p.config()) // the margin's sentence names the lease
 	return err
 }
 
@@ -197,8 +276,14 @@ func (p *Plan) AddRepairs(ctx context.Context, r *report.Report) error {
 	if r.Violation() == nil {
 		return nil
 	}
-	return p.extend(probe.WithBudget(ctx, adviceWork+listWork), r, func(ctx context.Context, c subject.Check, r *report.Report) error {
-		s := repair.New(c, r.Violation(), repair.Quick)
-		return cmp.Or(s.Fix(ctx, &report.Exposure{}), s.AddRemedies(ctx, c, r)) // the fix gets the longer searches
+
+	ctx = probe.WithBudget(ctx, adviceWork+listWork)
+	return p.extend(ctx, r, func(ctx context.Context, check subject.Check, r *report.Report) error {
+		// The fix itself is discarded. Finding it first gives the likeliest repairs the longer searches.
+		repairs := repair.New(check, r.Violation(), repair.Quick)
+		if err := repairs.Fix(ctx, &report.Exposure{}); err != nil {
+			return err
+		}
+		return repairs.AddRemedies(ctx, check, r)
 	})
 }

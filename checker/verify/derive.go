@@ -22,6 +22,7 @@ const loopZones = 5_000
 
 var loopTargets sync.Map // file name to *Target, so that each is parsed once
 
+// loopTarget returns the model of a client's renewal or retry loop in a file of [specs.Loops].
 func loopTarget(file string) *Target {
 	t, _ := loopTargets.LoadOrStore(file, FromFS(specs.Loops(), file))
 	return t.(*Target)
@@ -29,171 +30,287 @@ func loopTarget(file string) *Target {
 
 // with returns a plan for p's target, with the request changed. All derived checks are
 // made here.
-func (p *Plan) with(c subject.Change) (*Plan, error) {
-	t, req := p.Target, p.Request
-	if c.Loop != "" {
-		loop := Request{Params: c.Durations, Faults: c.Faults, Properties: c.Properties, Timed: true, Limits: req.Limits, Progress: req.Progress}
-		loop.MaxStates = cmp.Or(loop.MaxStates, loopZones)
-		return loopTarget(c.Loop).Plan(loop)
+func (p *Plan) with(change subject.Change) (*Plan, error) {
+	if change.Loop != "" {
+		return p.loopPlan(change)
 	}
-	if c.Options != nil {
-		changed, err := t.Resolve(Request{Params: c.Options, LoopOptions: req.LoopOptions})
-		if err != nil {
-			return nil, err
-		}
-		req.Params, req.LoopOptions = subject.Merged(req.Params, changed.Params), changed.LoopOptions
-	} else { // only other settings are held to the requirements
-		req.Outage, req.OutageKind, req.MaxFailover = "", "", ""
-	}
-	if c.Timed || c.Untimed {
-		req.Timed, req.Pause, req.Delay, req.Deadlock = c.Timed, "", "", nil
-		req.Untimed = c.Untimed && t.TimedByDefault()
-		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
-	}
-	if c.Safety && req.Fair {
-		req.Properties = nil
-	}
-	if c.Safety {
-		req.Prove, req.Fair = false, false
-	}
-	if c.Properties != nil || c.Cover != "" {
-		req.Properties, req.Invariants, req.Cover = c.Properties, nil, c.Cover
-	}
-	if c.Params != nil {
-		req.Variant, req.Params = "", subject.Merged(subject.Merged(p.variantParams(), req.Params), c.Params)
-	}
-	if c.Force && t.Entry != nil {
-		t = &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: new(*t.Entry)}
-		t.Entry.Params = subject.Merged(t.Entry.Params, c.Params)
-	}
-	req.Faults, req.Params = cmp.Or(c.Faults, req.Faults), subject.Merged(req.Params, c.Durations)
-	if c.DefaultDurations && p.used == nil { // otherwise some of them shape the untimed model
-		for _, d := range p.Settings.Durations {
-			delete(req.Params, d.Flag)
-		}
-	}
-	if err := validate(&req); err != nil {
+	req, err := p.changedRequest(change)
+	if err != nil {
 		return nil, err
 	}
-	if c.Extend != nil || c.Edit != nil {
-		return t.newPlan(req, c)
+
+	target := p.Target
+	if change.Force && target.Entry != nil {
+		target = target.withEntryParams(change.Params)
 	}
-	q := &Plan{Target: t, Request: req, task: c.Task, relatives: p.relatives, answers: p.answers, probe: c.Probe, advisory: c.Advisory}
-	err := q.configure(c, (*Plan).adoptRelative)
-	q.varies = (c.Faults != "" || p.varies) && (c.Probe || !slices.ContainsFunc(q.Settings.Faults, hasBudget))
+	if change.Extend != nil || change.Edit != nil { // no other plan can share an edited model
+		return target.newPlan(req, change)
+	}
+
+	derived := &Plan{
+		Target:    target,
+		Request:   req,
+		task:      change.Task,
+		relatives: p.relatives,
+		answers:   p.answers,
+		probe:     change.Probe,
+		advisory:  change.Advisory,
+	}
+	err = derived.configure(change, (*Plan).adoptRelative)
+
+	// A caller that tries one set of faults usually tries others, so a shared program pays off. But a
+	// budget, as in pause=1, adds a counter to the model, which only probes share across faults.
+	triesFaults := change.Faults != "" || p.varies
+	sharesModel := change.Probe || !slices.ContainsFunc(derived.Settings.Faults, hasBudget)
+	derived.varies = triesFaults && sharesModel
+
 	if p.asked.MaxStates != p.Request.MaxStates { // a front end's own limit is no part of a command to copy
-		q.asked.MaxStates = p.asked.MaxStates
+		derived.asked.MaxStates = p.asked.MaxStates
 	}
-	return q, err
+	return derived, err
 }
 
-// withSettings returns a copy of p that shares its model and compiled system.
-func (p *Plan) withSettings(s murphi.Settings, params map[string]string) *Plan {
-	q := *p
-	q.graph = nil // it is not safe for concurrent use
-	q.Settings, q.Request.Params, q.asked.Params = s, params, params
-	return &q
+// loopPlan returns the timed check of the loop that a change names, with p's limits.
+func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
+	req := Request{
+		Params:     change.Durations,
+		Faults:     change.Faults,
+		Properties: change.Properties,
+		Timed:      true,
+		Limits:     p.Request.Limits,
+		Progress:   p.Request.Progress,
+	}
+	req.MaxStates = cmp.Or(req.MaxStates, loopZones)
+	return loopTarget(change.Loop).Plan(req)
+}
+
+// changedRequest applies a change to a copy of p's request, and validates the result.
+func (p *Plan) changedRequest(change subject.Change) (Request, error) {
+	req := p.Request
+
+	// Other values for the product's options must still meet --outage and --max-failover. Every
+	// other derived check is only about safety.
+	if change.Options == nil {
+		dropRequirements(&req)
+	} else {
+		resolved, err := p.Target.Resolve(Request{Params: change.Options, LoopOptions: req.LoopOptions})
+		if err != nil {
+			return req, err
+		}
+		req.Params = subject.Merged(req.Params, resolved.Params)
+		req.LoopOptions = resolved.LoopOptions
+	}
+
+	if change.Timed || change.Untimed {
+		req.Timed = change.Timed
+		req.Untimed = change.Untimed && p.Target.TimedByDefault()
+		req.Pause, req.Delay = "", ""
+		req.Deadlock = nil
+		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
+	}
+	changeProperties(&req, change)
+	req.Faults = cmp.Or(change.Faults, req.Faults)
+
+	if change.Params != nil {
+		p.overrideParams(&req, change.Params)
+	}
+	req.Params = subject.Merged(req.Params, change.Durations)
+	if change.DefaultDurations && p.used == nil { // otherwise some of them shape the untimed model
+		for _, duration := range p.Settings.Durations {
+			delete(req.Params, duration.Flag)
+		}
+	}
+
+	err := validate(&req)
+	return req, err
+}
+
+// changeProperties applies the part of a change that says what to decide.
+func changeProperties(req *Request, change subject.Change) {
+	if change.Safety {
+		if req.Fair { // the named properties may need fairness
+			req.Properties = nil
+		}
+		req.Prove, req.Fair = false, false
+	}
+	if change.Properties != nil || change.Cover != "" {
+		req.Properties = change.Properties
+		req.Invariants = nil
+		req.Cover = change.Cover
+	}
+}
+
+// overrideParams sets parameters in req. It replaces the request's variant by the parameters that
+// it stands for, because the new ones may contradict it.
+func (p *Plan) overrideParams(req *Request, params map[string]string) {
+	current := subject.Merged(p.variantParams(), req.Params)
+	req.Params = subject.Merged(current, params)
+	req.Variant = ""
+}
+
+// withEntryParams returns a copy of a library target whose entry has other parameters. A request
+// alone could not change those that the entry fixes, such as the guard of ttl-fencing.
+func (t *Target) withEntryParams(params map[string]string) *Target {
+	entry := *t.Entry
+	entry.Params = subject.Merged(entry.Params, params)
+	return &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: &entry}
+}
+
+// withSettings returns a copy of p with other settings, and with the parameters that request them.
+// It shares p's model and compiled system.
+func (p *Plan) withSettings(settings murphi.Settings, params map[string]string) *Plan {
+	changed := *p
+	changed.graph = nil // it is not safe for concurrent use
+	changed.Settings = settings
+	changed.Request.Params = params
+	changed.asked.Params = params
+	return &changed
 }
 
 // config describes the plan to the packages that analyse it.
 func (p *Plan) config() *subject.Config {
-	t, req := p.Target, &p.Request
-	c := &subject.Config{
-		Name: t.Name, Fsys: t.Fsys, File: t.File, Library: t.Entry != nil, Entry: t.entry(), Cache: cmp.Or(p.answers, &t.answers),
-		Model: p.Model, Settings: p.Settings, Defaults: p.defaults, Properties: p.Properties, Immune: p.inapplicable,
-		Deadlock: p.Deadlock, Ranks: p.Ranks,
-		Asked: *req, Variant: p.variantParams(), Used: p.used, Implied: p.implied, Progress: p.showProgress(),
+	target := p.Target
+	config := &subject.Config{
+		Name:    target.Name,
+		Fsys:    target.Fsys,
+		File:    target.File,
+		Library: target.Entry != nil,
+		Entry:   target.entry(),
+		Cache:   cmp.Or(p.answers, &target.answers),
+
+		Model:      p.Model,
+		Settings:   p.Settings,
+		Defaults:   p.defaults,
+		Properties: p.Properties,
+		Immune:     p.inapplicable,
+		Deadlock:   p.Deadlock,
+		Ranks:      p.Ranks,
+
+		Asked:    p.Request,
+		Variant:  p.variantParams(),
+		Used:     p.used,
+		Implied:  p.implied,
+		Progress: p.showProgress(),
 	}
 	if p.Warnings != nil {
-		c.Warnings = p.Warnings.Diagnostics
+		config.Warnings = p.Warnings.Diagnostics
 	}
-	return c
+	return config
 }
 
+// subject returns the plan as a check that the analyses can vary and search without importing verify.
 func (p *Plan) subject() subject.Check { return subject.Check{Config: p.config(), Runner: runner{p}} }
 
 // runner implements [subject.Runner].
 type runner struct{ *Plan }
 
+// planOf is the inverse of [Plan.subject].
 func planOf(c subject.Check) *Plan { return c.Runner.(runner).Plan }
 
-func (r runner) With(c subject.Change) (subject.Check, error) {
-	q, err := r.with(c)
-	if e, ok := errors.AsType[*ModelError](err); ok {
-		err = subject.InvalidModel(err, e.Diagnostics)
+// With derives a check. It converts a [ModelError], whose type the analyses cannot import.
+func (r runner) With(change subject.Change) (subject.Check, error) {
+	derived, err := r.with(change)
+	if invalid, ok := errors.AsType[*ModelError](err); ok {
+		return subject.Check{}, subject.InvalidModel(err, invalid.Diagnostics)
 	}
 	if err != nil {
 		return subject.Check{}, err
 	}
-	return q.subject(), nil
+	return derived.subject(), nil
 }
 
+// WithDurations returns the check with other durations, by flag. They also go into its request, so
+// that its printed command has them.
 func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error) {
-	s, err := r.Settings.WithDurations(r.Model, values)
+	settings, err := r.Settings.WithDurations(r.Model, values)
 	params := subject.Merged(r.Request.Params, nil)
-	for _, d := range s.Durations {
-		if values[d.Flag] != nil {
-			params[d.Flag] = d.Text
+	for _, duration := range settings.Durations {
+		if values[duration.Flag] != nil {
+			params[duration.Flag] = duration.Text
 		}
 	}
-	return r.withSettings(s, params).subject(), err
+	return r.withSettings(settings, params).subject(), err
 }
 
-func (r runner) Search(ctx context.Context, e subject.Effort) (*checker.Result, error) {
-	l := r.Request.Limits
-	if e.States > 0 {
-		l = Limits{MaxStates: e.States, Workers: l.Workers, Memory: l.Memory, InMemory: l.InMemory}
-	}
-	l.First, l.Quick, l.Selected, l.RunDir, l.Resume = e.First, e.Quick, false, "", false
-	l.Headline = l.Headline || e.Headline
-	r.noTraces, r.sliced = e.NoTraces, e.Sliced
+// Search decides the properties for an analysis. Unless that wants traces, which must belong to the
+// plan's own model, an untimed result is also held to the request's durations.
+func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
+	r.noTraces, r.sliced = effort.NoTraces, effort.Sliced
 	defer func() { r.noTraces, r.sliced = false, false }()
-	res, err := r.search(ctx, l)
-	if err != nil || !e.NoTraces { // a trace must belong to the plan's own model
+
+	limits := r.limitsFor(effort)
+	res, err := r.search(ctx, limits)
+	if err != nil || !effort.NoTraces {
 		return res, err
 	}
-	if e.States > 0 {
-		return r.answer(ctx, res, l, adviceSteps())
+
+	steps := verdictSteps()
+	if effort.States > 0 {
+		steps = adviceSteps()
 	}
-	return r.answer(ctx, res, l, verdictSteps())
+	return r.decideWithDurations(ctx, res, limits, steps)
 }
 
-// answer decides a search for advice as a check would. Otherwise the durations could overturn the
-// command that the advice prints.
-func (r runner) answer(ctx context.Context, own *checker.Result, l Limits, steps []step) (*checker.Result, error) {
+// limitsFor returns the limits of a search for an analysis. An effort with a number of states
+// replaces the user's limits, other than those on the machine's resources.
+func (r runner) limitsFor(effort subject.Effort) Limits {
+	limits := r.Request.Limits
+	if effort.States > 0 {
+		limits = Limits{MaxStates: effort.States, Workers: limits.Workers, Memory: limits.Memory, InMemory: limits.InMemory}
+	}
+	limits.First = effort.First
+	limits.Quick = effort.Quick
+	limits.Selected = false
+	limits.Headline = limits.Headline || effort.Headline
+	limits.RunDir, limits.Resume = "", false // the checkpoint belongs to the verdict's search
+	return limits
+}
+
+// decideWithDurations holds the result of a search for advice to the durations, as a check would.
+// Otherwise advice could print a command as SAFE that is UNSAFE when the user runs it.
+func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, limits Limits, steps []step) (*checker.Result, error) {
 	need := r.durationNeed()
 	if r.skipsDefaults() {
 		need = report.NotNeeded
 	}
-	evidence, err := r.inquire(ctx, need, own, l, steps)
+	evidence, err := r.inquire(ctx, need, own, limits, steps)
 	if err != nil {
 		return nil, err
 	}
 
 	res, _ := report.Decide(evidence)
 	res.Rules = own.Rules // callers number them by the plan's model
-	for _, f := range evidence.Further {
-		res.Zones = max(res.Zones, f.Result.Zones) // they count as work
+	for _, finding := range evidence.Further {
+		res.Zones = max(res.Zones, finding.Result.Zones) // they count against the budget
 	}
 	return res, nil
 }
 
+// skipsDefaults reports whether this search for a warning omits the timed check with a model's
+// default durations; see [Plan.defaultsAreMinor].
 func (r runner) skipsDefaults() bool { return r.advisory && r.defaultsAreMinor() }
 
-// Key keeps an answer that skips the durations apart from one that does not.
+// Key is the cache key of the check's answer. It keeps one that skips the durations apart from one that does not.
 func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsDefaults()) }
 
+// Graph returns a state graph for timed checks that differ only in durations. It hands over that of
+// the plan's last search, if there is one, because the margin needs most of those states again.
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
-	opt := r.options(Limits{MaxStates: r.Request.MaxStates, MaxDepth: r.Request.MaxDepth, Memory: r.Request.Memory, Workers: r.Request.Workers})
-	opt.Progress, opt.Strict = progress, false
-	if g := r.graph; g != nil { // the margin needs most states of the verdict again
-		r.graph = nil
-		g.Reconfigure(opt)
-		return g, nil
+	req := &r.Request
+	options := r.options(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers})
+	options.Progress = progress
+	options.Strict = false
+	if r.graph == nil {
+		return r.newGraph(options)
 	}
-	return r.newGraph(opt)
+
+	graph := r.graph
+	r.graph = nil
+	graph.Reconfigure(options)
+	return graph, nil
 }
 
+// Report describes the check with a result, or only its request if res is nil.
 func (r runner) Report(res *checker.Result) *report.Report {
 	if res != nil {
 		return r.reportOf(context.Background(), res)
@@ -203,32 +320,57 @@ func (r runner) Report(res *checker.Result) *report.Report {
 	return about
 }
 
+// Command returns the arguments of a command about the same lock and requirements: of "check" to
+// confirm recommended settings, or of "threshold" to show their figures.
 func (r runner) Command(purpose subject.Purpose) string {
 	req := r.asked
-	implied := req.HasRequirements() && len(req.Properties)+len(req.Invariants) == 0
-	if purpose == subject.Requirements && req.Faults == "" && subject.SingleFaults(&req) == nil && !implied {
-		req.Faults = "none" // as in the recommendation; check would add its default faults
+	req.Limits = Limits{}
+
+	switch purpose {
+	case subject.Requirements:
+		// The recommendation assumed no other faults, so check must not add its default ones.
+		namesFaults := req.Faults != "" || subject.SingleFaults(&req) != nil
+		impliesNoFaults := req.HasRequirements() && len(req.Properties) == 0 && len(req.Invariants) == 0
+		if !namesFaults && !impliesNoFaults {
+			req.Faults = "none"
+		}
+		req.Timed = req.Faults != "" // otherwise --pause, --delay or a requirement implies it
+
+	case subject.Figures:
+		if !req.Timed { // threshold is timed, so these would mean something else
+			req.Faults = ""
+			req.Properties, req.Invariants = nil, nil
+			req.Fair = false
+			req.Deadlock = nil
+		}
+		req.Timed = false // threshold needs no flag for it
 	}
-	if purpose == subject.Figures && !req.Timed { // threshold is timed, so they would mean something else
-		req.Faults, req.Properties, req.Invariants, req.Fair, req.Deadlock = "", nil, nil, false, nil
-	}
-	req.Limits, req.Timed = Limits{}, purpose == subject.Requirements && req.Faults != ""
-	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
+	return r.commandFor(req)
 }
 
+// CommandWith returns the arguments of the check that verifies a repair or a claim: the user's
+// request with further parameters, and with other properties if any are given.
 func (r runner) CommandWith(params map[string]string, properties ...string) string {
 	req := r.asked
+	req.Limits = Limits{} // advice has limits of its own
 	if properties != nil {
-		req.Properties, req.Invariants = properties, nil
+		req.Properties = properties
+		req.Invariants = nil
 	}
-	req.Outage, req.OutageKind, req.MaxFailover = "", "", "" // a repair is about safety
-	req.Limits = Limits{}                                    // advice has limits of its own
-	if r.implied {                                           // without the requirements, nothing would imply these
-		req.Timed, req.Faults, req.Deadlock = true, "none", nil
+
+	// A repair is about safety. Without the requirements, the check that they implied needs its flags.
+	dropRequirements(&req)
+	if r.implied {
+		selectImpliedCheck(&req)
 	}
-	req.NoFencing = req.NoFencing && params[r.Target.FlagOf("guard")] == ""
-	req.Variant, req.Params = "", subject.Merged(subject.Merged(r.variantParams(), req.Params), params)
-	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} { // these stand for their durations
+
+	r.overrideParams(&req, params)
+	if params[r.Target.FlagOf("guard")] != "" {
+		req.NoFencing = false
+	}
+
+	// --pause sets --max-pause, and a command may not have both. The same goes for --delay.
+	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} {
 		if *length == "" {
 			continue
 		}
@@ -236,11 +378,15 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 		*length = cmp.Or(req.Params[flag], *length)
 		delete(req.Params, flag)
 	}
-	return req.Command(cmp.Or(r.Target.Argument, r.Target.Name))
+	return r.commandFor(req)
 }
 
+// Skips reports whether the check would omit a property if it had these faults instead of its own.
 func (r runner) Skips(property string, faults []murphi.FaultBudget) bool {
-	q := r.withSettings(r.Settings, r.Request.Params)
-	q.Settings.Faults = faults
-	return q.selectProperties() == nil && slices.ContainsFunc(q.skipped, func(s report.Skipped) bool { return s.Name == property })
+	trial := r.withSettings(r.Settings, r.Request.Params)
+	trial.Settings.Faults = faults
+	if err := trial.selectProperties(); err != nil {
+		return false
+	}
+	return slices.ContainsFunc(trial.skipped, func(s report.Skipped) bool { return s.Name == property })
 }

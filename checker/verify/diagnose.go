@@ -22,27 +22,45 @@ type Checked struct {
 // it SAFE. Only the first twenty failures are diagnosed, each within its request's timeout.
 func Diagnose(ctx context.Context, checks ...Checked) []*report.Diagnosis {
 	all := make([]diagnose.Check, len(checks))
-	for i, c := range checks {
-		t, req := c.Target, c.Request
-		req.Config, req.ConfigFiles = "", nil
-		for _, f := range configFiles(&c.Request) {
-			if f.Pins == nil { // each trial would otherwise search the neighbouring files
-				f.Pins = map[string]bool{}
-			}
-			req.ConfigFiles = append(req.ConfigFiles, SplitConfig(f))
-		}
-		req.RunDir, req.Resume, req.AllShortest, req.Next, req.CacheStats = "", false, false, 0, nil
+	for i, check := range checks {
 		all[i] = diagnose.Check{
-			Name: c.Name, Request: req, Places: c.Places, FailOn: c.FailOn, Report: c.Report,
-			Model: t.Peek(), Entry: t.entry(), Resolve: t.Resolve,
-			Plan: func(req Request) (diagnose.Plan, error) {
-				p, err := t.Plan(req)
-				if err != nil {
-					return diagnose.Plan{}, err
-				}
-				return diagnose.Plan{Check: p.subject(), Run: p.Check, Tolerances: p.Tolerances}, nil
-			},
+			Name:    check.Name,
+			Request: requestForTrials(check.Request),
+			Places:  check.Places,
+			FailOn:  check.FailOn,
+			Report:  check.Report,
+			Model:   check.Target.Peek(),
+			Entry:   check.Target.entry(),
+			Resolve: check.Target.Resolve,
+			Plan:    check.Target.planTrial,
 		}
 	}
 	return diagnose.All(ctx, all)
+}
+
+// requestForTrials returns the request that a diagnosis repeats with edited files. It lists all
+// files in ConfigFiles, and drops the settings that belong to the verdict's own search.
+func requestForTrials(req Request) Request {
+	files := configFiles(&req)
+	req.Config, req.ConfigFiles = "", nil
+	for _, file := range files {
+		if file.Pins == nil { // each trial would otherwise search the neighbouring files
+			file.Pins = map[string]bool{}
+		}
+		req.ConfigFiles = append(req.ConfigFiles, SplitConfig(file))
+	}
+
+	req.RunDir, req.Resume = "", false
+	req.AllShortest, req.Next = false, 0
+	req.CacheStats = nil
+	return req
+}
+
+// planTrial is [Target.Plan] for package diagnose, which cannot import this one.
+func (t *Target) planTrial(req Request) (diagnose.Plan, error) {
+	p, err := t.Plan(req)
+	if err != nil {
+		return diagnose.Plan{}, err
+	}
+	return diagnose.Plan{Check: p.subject(), Run: p.Check, Tolerances: p.Tolerances}, nil
 }

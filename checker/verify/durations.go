@@ -110,10 +110,12 @@ func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Resul
 	return in.Evidence, nil
 }
 
+// evidence returns the evidence that holds only the result of the plan's own search.
 func (p *Plan) evidence(own *checker.Result) report.Evidence {
 	return report.Evidence{Model: report.Model{File: filepath.Base(p.Target.File)}, Own: own}
 }
 
+// add records a result as a finding about the durations.
 func (in *inquiry) add(res *checker.Result, runs report.Runs) {
 	in.Further = append(in.Further, report.Finding{Result: res, OfDurations: true, Runs: runs})
 }
@@ -148,7 +150,7 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 	timed.advisory = p.noTraces
 	timed.awaited = in.awaited()
 	in.timed = timed
-	err = in.addTimed(timed.search(ctx, quickly(in.limits)))
+	err = in.addTimed(timed.search(ctx, quickLimits(in.limits)))
 	in.exceedsQuick = tooLarge(in.last().Result)
 	return err
 }
@@ -167,34 +169,38 @@ func (in *inquiry) awaited() (names []string) {
 	return names
 }
 
-// quickly lowers limits to those of a small timed search.
-func quickly(l Limits) Limits {
+// quickLimits lowers limits to those of a small timed search.
+func quickLimits(l Limits) Limits {
 	l.MaxStates = min(cmp.Or(l.MaxStates, quickZones), quickZones)
 	l.Strict = false
 	return l
 }
 
+// tooLarge reports whether a search stopped at its limit on states or zones.
 func tooLarge(res *checker.Result) bool {
 	return res.Limit != nil && res.Limit.Kind == checker.LimitStates
 }
 
-// searchWorstTiming tries to show that no durations break the lock. A violation there proves nothing.
+// searchWorstTiming is [inquiry.searchWorstTimingUpTo] with only the user's limits.
 func (in *inquiry) searchWorstTiming(ctx context.Context) error {
 	return in.searchWorstTimingUpTo(ctx, in.limits.MaxStates)
 }
 
-// tryWorstTiming stops where a timed search would probably be cheaper. Its limit depends only on
-// the plan's own search, so that a cached answer does not depend on who asked first.
+// tryWorstTiming is [inquiry.searchWorstTimingUpTo] the size at which a timed search would probably be
+// cheaper. That depends only on the plan's own search, so a cached answer does not depend on who asked first.
 func (in *inquiry) tryWorstTiming(ctx context.Context) error {
 	const compileCost = 10_000 // of the timed model, in states
 	return in.searchWorstTimingUpTo(ctx, compileCost+probe.ZoneCost*in.Own.States)
 }
 
-// retryWorstTiming is the longest such search that advice can afford.
+// retryWorstTiming is [inquiry.searchWorstTimingUpTo] the largest size that advice can afford.
 func (in *inquiry) retryWorstTiming(ctx context.Context) error {
 	return in.searchWorstTimingUpTo(ctx, 2*quickStates)
 }
 
+// searchWorstTimingUpTo tries to show that no durations break the lock, by an untimed search with
+// pauses of any length and at most so many states. A fenced lock usually survives that. A violation
+// there proves nothing, because the user's durations may rule it out.
 func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) error {
 	_, source := report.Decide(in.Evidence)
 	overturned := source >= 0 // only a timed search can add to a timed result
@@ -268,7 +274,7 @@ func (in *inquiry) giveUp() {
 // suspectsDefaults reports whether a quick timed search with no fault or one alone finds a worse
 // violation, or is interrupted. More faults could hide that violation, by making the search too large.
 func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
-	l := quickly(in.limits)
+	l := quickLimits(in.limits)
 	l.First = in.Own.Verdict != checker.Unsafe
 	for _, faults := range append([]string{"none"}, in.timed.singleFaults()...) {
 		q, err := in.timed.SwitchFaults(faults)

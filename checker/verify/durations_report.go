@@ -32,9 +32,13 @@ func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report
 	return r
 }
 
+// noteDurations tells the reader of an untimed result whether its durations were checked too.
 func (p *Plan) noteDurations(r *report.Report) {
 	res := r.Result
-	restsOnDurations := res.Verdict == checker.Incomplete || res.Verdict == checker.Safe && res.Durations != checker.DurationsIgnored
+
+	// A duration that was checked, or might have broken an unfinished check, must not be said to have no effect.
+	safeWithDurations := res.Verdict == checker.Safe && res.Durations != checker.DurationsIgnored
+	restsOnDurations := safeWithDurations || res.Verdict == checker.Incomplete
 	if restsOnDurations && p.givesDurations() {
 		used := caveat.UseDurations(p.config(), r)
 		if used && res.Verdict == checker.Safe && res.Durations == checker.DurationsChecked {
@@ -75,6 +79,7 @@ func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
 	}
 }
 
+// addUntested puts a caveat of the kind "untested" before all others, where even a brief result shows it.
 func addUntested(r *report.Report, text string) {
 	c := report.Labelled(report.CaveatUntested, text)
 	r.CaveatList = slices.Insert(r.CaveatList, 0, c)
@@ -107,7 +112,7 @@ func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool
 	if err != nil {
 		return false
 	}
-	l := quickly(p.Request.Limits)
+	l := quickLimits(p.Request.Limits)
 	l.First = true
 	res, err := q.search(ctx, l)
 	return err == nil && res.Verdict == checker.Safe

@@ -27,7 +27,7 @@ type family struct {
 // has narrower states and less code.
 const sharedStates = 100_000
 
-// everyFault adds the other kinds of a model to some faults, each with the given budget.
+// everyFault returns faults together with the model's other kinds, each of which may occur budget times.
 func everyFault(m *murphi.Model, faults []murphi.FaultBudget, budget int) murphi.FaultSet {
 	faults = slices.Clone(faults)
 	for _, kind := range m.FaultKinds() {
@@ -38,6 +38,7 @@ func everyFault(m *murphi.Model, faults []murphi.FaultBudget, budget int) murphi
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: faults}
 }
 
+// hasBudget reports whether a fault may occur only so often, as in pause=1.
 func hasBudget(f murphi.FaultBudget) bool { return f.Max != murphi.Unbounded }
 
 // relatives are the plans that derive from one request. They may be made and searched concurrently.
@@ -47,6 +48,7 @@ type relatives struct {
 	known    string     // see [Progress]; guarded by progress
 }
 
+// setKnown sets the partial results that later progress reports show.
 func (r *relatives) setKnown(lines string) {
 	r.progress.Lock()
 	defer r.progress.Unlock()
@@ -60,9 +62,11 @@ type lineage struct {
 	plans []*Plan
 }
 
+// lineage returns the relatives of p that have the same variant, parameters and kind of timing.
 func (p *Plan) lineage() *lineage {
-	l, _ := p.relatives.lineages.LoadOrStore(fmt.Sprintf("%q %q %t", p.recipe.Variant, p.structure(), p.recipe.Bounded), &lineage{})
-	return l.(*lineage)
+	key := fmt.Sprintf("%q %q %t", p.recipe.Variant, p.structure(), p.recipe.Bounded)
+	found, _ := p.relatives.lineages.LoadOrStore(key, &lineage{})
+	return found.(*lineage)
 }
 
 // offerModel lets the plan's relatives adopt its model. Its lineage must be locked.
@@ -71,12 +75,15 @@ func (p *Plan) offerModel() {
 	l.plans = append(l.plans, new(*p))
 }
 
-// showProgress returns the request's progress function for a task, or nil.
+// showProgress returns a function that passes a search's progress to the request's callback, one
+// call at a time for all relatives. It returns nil if the request has no callback.
 func (p *Plan) showProgress() func(s checker.Progress, task string) {
-	show, shared := p.Request.Progress, p.relatives
+	show := p.Request.Progress
 	if show == nil {
 		return nil
 	}
+
+	shared := p.relatives
 	return func(s checker.Progress, task string) {
 		shared.progress.Lock()
 		defer shared.progress.Unlock()
@@ -84,65 +91,97 @@ func (p *Plan) showProgress() func(s checker.Progress, task string) {
 	}
 }
 
-// adoptRelative gives a derived plan the model of an earlier one, if it can. A budget is a
-// counter in the model, so a probe's model gets one for every kind. The probes of the other
-// kinds then fit it too, and the counters that they do not use stay constant.
+// adoptRelative gives a derived plan a type-checked model that it shares with its relatives, and
+// reports whether it could.
 func (p *Plan) adoptRelative() bool {
 	for _, donor := range slices.Backward(p.lineage().plans) {
-		if p.fits(donor, true) && p.adopt(donor) {
+		if p.fits(donor, anyFaults) && p.adopt(donor) {
 			return true
 		}
 	}
 	if !p.probe || !slices.ContainsFunc(p.recipe.Faults.List, hasBudget) {
 		return false
 	}
+
+	// A budget is a counter in the model, so the probes pause=1 and crash=1 would need a model each.
+	// One with a counter for every kind fits them all, and the unused counters stay constant.
 	donor := *p
 	donor.recipe.Faults = everyFault(p.Model, p.recipe.Faults.List, 1)
-	return donor.build(nil) == nil && p.adopt(&donor)
+	if err := donor.build(nil); err != nil {
+		return false
+	}
+	return p.adopt(&donor)
 }
 
-// useSharedProgram sets p.System to the family's program, unless the model is too large with
-// every fault.
+// useSharedProgram sets p.System to the family's program, restricted to p's faults. It reports
+// false if the model is too large with every fault.
 func (p *Plan) useSharedProgram() bool {
-	f, options := p.family, p.compileOptions()
-	f.mu.Lock()
-	defer f.mu.Unlock()
+	options := p.compileOptions()
 	key := fmt.Sprintf("%#v", options)
-	shared, known := f.programs[key]
-	if !known {
-		if m, _, ok := murphi.WithFaults(p.Model, p.Settings, f.faults); ok {
-			if program, err := vm.Compile(m, options); err == nil {
-				shared = &compiled{program: program}
-			}
-		}
-		f.programs[key] = shared
+
+	p.family.mu.Lock()
+	defer p.family.mu.Unlock()
+	shared, tried := p.family.programs[key]
+	if !tried {
+		shared = p.compileWithEveryFault(options)
+		p.family.programs[key] = shared
 	}
-	if shared != nil {
-		p.System, p.compiled = shared.program.RestrictTo(p.Model), shared
+	if shared == nil {
+		return false
 	}
-	return shared != nil
+
+	p.System = shared.program.RestrictTo(p.Model)
+	p.compiled = shared
+	return true
+}
+
+// compileWithEveryFault returns a program for the plan's family, or nil if there can be none.
+func (p *Plan) compileWithEveryFault(options vm.Options) *compiled {
+	model, _, ok := murphi.WithFaults(p.Model, p.Settings, p.family.faults)
+	if !ok {
+		return nil
+	}
+	program, err := vm.Compile(model, options)
+	if err != nil {
+		return nil
+	}
+	return &compiled{program: program}
 }
 
 // searchShared runs a small untimed search on the family's program. It returns nil if that
 // does not apply, or if the search is larger or fails; the plan's own program then decides.
-func (p *Plan) searchShared(ctx context.Context, l Limits) *checker.Result {
-	r := &p.Request
-	if !l.Headline && !p.varies && !p.sliced || p.System != nil || r.Timed || r.Prove || r.Fair || l.SliceAfter > 0 || l.RunDir != "" || p.cluster != nil {
+func (p *Plan) searchShared(ctx context.Context, limits Limits) *checker.Result {
+	if !p.suitsSharedProgram(limits) {
 		return nil
 	}
-	q, allowed := *p, l.MaxStates
-	if !q.useSharedProgram() {
+	sharing := *p
+	if !sharing.useSharedProgram() {
 		return nil
 	}
+
+	allowed := limits.MaxStates
 	if !p.sliced { // otherwise it continues on a slice, which the family shares too
-		l.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
+		limits.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
 	}
-	res, err := q.runEngine(ctx, l)
-	switch {
-	case err != nil:
+	res, err := sharing.runEngine(ctx, limits)
+	if err != nil {
 		return nil
-	case res.Limit == nil, res.Limit.Kind == checker.LimitBudget, res.Limit.Kind == checker.LimitStates && l.MaxStates == allowed:
-		return res // the plan's own program would stop at the same level
+	}
+
+	// The result stands if the plan's own program would stop at the same level.
+	endedByItself := res.Limit == nil || res.Limit.Kind == checker.LimitBudget
+	reachedCallersLimit := tooLarge(res) && limits.MaxStates == allowed
+	if endedByItself || reachedCallersLimit {
+		return res
 	}
 	return nil
+}
+
+// suitsSharedProgram reports whether a search should try the family's program first. That pays off
+// for one of many small searches, such as a table's cell, whose plan is not compiled yet.
+func (p *Plan) suitsSharedProgram(limits Limits) bool {
+	oneOfMany := limits.Headline || p.varies || p.sliced
+	usesOtherEngine := p.Request.Timed || p.Request.Prove || p.Request.Fair
+	setUpAsLarge := limits.SliceAfter > 0 || limits.RunDir != "" || p.cluster != nil
+	return oneOfMany && p.System == nil && !usesOtherEngine && !setUpAsLarge
 }

@@ -20,11 +20,12 @@ type Job struct {
 // Jobs returns the jobs that need a check each. It returns nil if one check covers the request's
 // files, or if their selectors already choose a job.
 func (t *Target) Jobs(req Request) (all []Job, err error) {
-	s, files := t.readerOf(req)
-	if s == nil {
+	settings, files := t.readerOf(req)
+	if settings == nil {
 		return nil, nil
 	}
-	jobs, err := s.Jobs(files)
+
+	jobs, err := settings.Jobs(files)
 	for _, job := range jobs {
 		all = append(all, Job{job.Name, asConfigFiles(job.Files)})
 	}
@@ -34,33 +35,38 @@ func (t *Target) Jobs(req Request) (all []Job, err error) {
 // WithoutLines returns a request's config files with a key path in place of each line selector,
 // which would select something else after an edit. It fails if no path reads the same settings.
 func (t *Target) WithoutLines(req Request) ([]ConfigFile, error) {
-	s, files := t.readerOf(req)
-	read := func(files []options.File) (Request, error) {
-		req.Config, req.ConfigFiles = "", asConfigFiles(files)
-		return t.Resolve(req)
-	}
-	for i, f := range files {
-		if !f.SelectsLine() {
+	settings, files := t.readerOf(req)
+	for i, file := range files {
+		if !file.SelectsLine() {
 			continue
 		}
-		want, err := read(files)
+		want, err := t.resolveWithFiles(req, files)
 		if err != nil {
 			return nil, err
 		}
-		names := append(s.LineNames(files, f), "") // or else the whole file
-		found := slices.IndexFunc(names, func(name string) bool {
+
+		const wholeFile = ""
+		selectors := append(settings.LineNames(files, file), wholeFile)
+		found := slices.IndexFunc(selectors, func(selector string) bool {
 			trial := slices.Clone(files)
-			trial[i].Selector = name
-			got, err := read(trial)
-			return err == nil && maps.Equal(got.Params, want.Params) && slices.EqualFunc(got.Sources, want.Sources, sameLine)
+			trial[i].Selector = selector
+			got, err := t.resolveWithFiles(req, trial)
+			return err == nil && readsSameSettings(got, want)
 		})
 		if found < 0 {
 			return nil, fmt.Errorf("%s: a gate cannot select by line, because an edit to the file would move the selection, and no key path selects the same settings; "+
-				"put them under a key or in a file of their own", phrase.Quote(ConfigFile(f).String()))
+				"put them under a key or in a file of their own", phrase.Quote(ConfigFile(file).String()))
 		}
-		files[i].Selector = names[found]
+		files[i].Selector = selectors[found]
 	}
 	return asConfigFiles(files), nil
+}
+
+// resolveWithFiles is [Target.Resolve] with these config files in place of the request's.
+func (t *Target) resolveWithFiles(req Request, files []options.File) (Request, error) {
+	req.Config = ""
+	req.ConfigFiles = asConfigFiles(files)
+	return t.Resolve(req)
 }
 
 // Occurrences returns the places where the names of the target's options occur: in the config files
@@ -73,31 +79,40 @@ func (t *Target) Occurrences(dir string, exclude []string, reqs ...Request) ([]r
 // SearchOptions is like [Target.Occurrences], but stops when ctx ends, and leaves out the files and
 // folders for which skip, if not nil, is true. The caveats name the files that may have more places.
 func (t *Target) SearchOptions(ctx context.Context, dir string, exclude []string, skip func(name string) bool, reqs ...Request) ([]report.Occurrence, report.CaveatList, error) {
-	var checks []options.Reading
+	var readings []options.Reading
 	for _, req := range reqs {
-		if s, files := t.readerOf(req); s != nil {
-			checks = append(checks, options.Reading{Settings: s, Files: files})
-		} else if _, err := t.Resolve(req); err != nil {
+		settings, files := t.readerOf(req)
+		if settings != nil {
+			readings = append(readings, options.Reading{Settings: settings, Files: files})
+			continue
+		}
+		// The request has no files, or is invalid.
+		if _, err := t.Resolve(req); err != nil {
 			return nil, nil, err
 		}
 	}
-	if checks == nil {
+
+	if readings == nil {
 		return nil, nil, nil
 	}
-	return options.Occurrences(ctx, checks, options.Folder{Dir: dir, Exclude: exclude, Skip: skip})
+	return options.Occurrences(ctx, readings, options.Folder{Dir: dir, Exclude: exclude, Skip: skip})
 }
 
-func sameLine(a, b report.Source) bool { return a.File == b.File && a.Line == b.Line }
+// readsSameSettings reports whether two resolved requests have the same values from the same lines.
+func readsSameSettings(a, b Request) bool {
+	sameLine := func(x, y report.Source) bool { return x.File == y.File && x.Line == y.Line }
+	return maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)
+}
 
-// readerOf returns nil for a request without files, or with an error that [Target.Resolve] reports.
-func (t *Target) readerOf(req Request) (s *options.Settings, files []options.File) {
-	for _, f := range configFiles(&req) {
-		files = append(files, options.File(SplitConfig(f)))
+// readerOf returns a request's config files, and the settings into which they can be read. Those
+// are nil if it has no files, or has an error that [Target.Resolve] reports.
+func (t *Target) readerOf(req Request) (*options.Settings, []options.File) {
+	files := filesToRead(&req)
+	if files == nil || t.Err() != nil {
+		return nil, files
 	}
-	if files != nil && t.Err() == nil {
-		s, _ = options.Of(t.Peek(), t.entry()).Translate(req.Params)
-	}
-	return s, files
+	settings, _ := options.Of(t.Peek(), t.entry()).Translate(req.Params)
+	return settings, files
 }
 
 func asConfigFiles(files []options.File) (all []ConfigFile) {

@@ -15,21 +15,29 @@ import (
 // LeaseAndJobTime returns the two durations that results must share to be comparable. The lease is
 // the requested one, or "none". The job time is "any" if nothing bounds it.
 func (p *Plan) LeaseAndJobTime() (lease, job string) {
-	c := p.config()
-	lease, job = "none", "any"
-	if d, ok := c.Duration("lease"); ok && relevance.Uses(c, d.Flag) {
-		lease = report.Rounded(d)
-		if c.Library && len(p.Settings.DurationNotes(p.Model)) > 0 {
-			lease += " (see note)" // the product adjusts a value
-		}
-	}
-	if total := c.JobTime(); total != nil {
+	job = "any"
+	if total := p.config().JobTime(); total != nil {
 		job = murphi.TimeSpan.Text(total)
 	}
-	if !c.Library && c.FlagOf("lease") == "" { // a user's model may have one without the role
-		lease = "?"
+	return p.leaseText(), job
+}
+
+// leaseText returns the lease as a table shows it.
+func (p *Plan) leaseText() string {
+	config := p.config()
+	if !config.Library && config.FlagOf("lease") == "" { // a user's model may have one without the role
+		return "?"
 	}
-	return lease, job
+	lease, declared := config.Duration("lease")
+	if !declared || !relevance.Uses(config, lease.Flag) {
+		return "none"
+	}
+
+	productAdjustsValue := config.Library && len(p.Settings.DurationNotes(p.Model)) > 0
+	if productAdjustsValue {
+		return report.Rounded(lease) + " (see note)"
+	}
+	return report.Rounded(lease)
 }
 
 // declareJobTime adds --job-time to the model's durations if the recipe sets it, and returns the
@@ -40,48 +48,70 @@ func (p *Plan) declareJobTime() *syntax.DurationAnn {
 	if !given {
 		return nil
 	}
-	if own := declaration(p.Model, subject.JobTimeFlag); own != nil && own.Optional() && value != syntax.Never {
-		own.Default = syntax.ParseBound("0s") // so that the work time may follow it
+
+	// The model may declare it already, as a duration that is off by default.
+	own := declaration(p.Model, subject.JobTimeFlag)
+	if own != nil && own.Optional() && value != syntax.Never {
+		own.Default = syntax.ParseBound("0s") // so that the work time may be a formula of it
 		return own
 	}
-	if flag, _ := p.Target.Option(subject.JobTimeFlag); flag == "" || declaration(p.Model, flag) != nil {
+
+	flag, _ := p.Target.Option(subject.JobTimeFlag)
+	needsDeclaration := flag != "" && declaration(p.Model, flag) == nil
+	if !needsDeclaration {
 		return nil
 	}
-	job := &syntax.DurationAnn{Name: "JOB_TIME", Default: syntax.ParseBound("0s"), Help: "longest time from acquiring the lock to the last write"}
+	job := &syntax.DurationAnn{
+		Name:    "JOB_TIME",
+		Default: syntax.ParseBound("0s"),
+		Help:    "longest time from acquiring the lock to the last write",
+	}
 	p.Model.Head.Durations = append(slices.Clip(p.Model.Head.Durations), job)
 	return job
 }
 
-// divideJobTime gives each step of the job an equal share of its time, and the steps after the
-// last write none. It follows the type check, which evaluates the number of steps.
+// divideJobTime gives each step of the job an equal share of its time: with two steps,
+// --job-time 10s means --work 5s. It follows the type check, which evaluates the number of steps.
 func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
-	m, value := p.Model, p.recipe.Params[subject.JobTimeFlag]
-	work, steps := declaration(m, subject.FlagOf(m, "work")), subject.JobSteps(m)
+	work := declaration(p.Model, subject.FlagOf(p.Model, "work"))
+	steps := subject.JobSteps(p.Model)
 	if work == nil || steps == 0 {
 		if relevance.Uses(p.config(), job.Flag()) { // the model has a rule that ends the job
 			job.Role = "work"
 		}
 		return nil
 	}
+	value := p.recipe.Params[subject.JobTimeFlag]
 	if p.config().Given(work.Flag()) {
 		return &RequestError{subject.JobTimeFlag, value, fmt.Errorf("--job-time sets --%s; give only one of them", work.Flag())}
 	}
-	job.Role, work.Role, work.Default = "work", "", syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
-	instant := map[string]*syntax.Bound{work.Name: syntax.ParseBound("0s")}
-	for _, rule := range roles.Rules(m, "after-job") {
-		if d := rule.Ann.Delay; d != nil {
-			d.Earliest, d.Latest = d.Earliest.Substitute(instant), d.Latest.Substitute(instant)
-		}
-	}
-	var ok bool
-	if p.Settings, ok = murphi.Retime(m, p.Settings, p.recipe.Config); ok {
+
+	// The job takes over the role, so that limits and advice name the flag that the user gave.
+	job.Role, work.Role = "work", ""
+	work.Default = syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
+	dropWorkAfterJob(p.Model, work)
+
+	settings, valid := murphi.Retime(p.Model, p.Settings, p.recipe.Config)
+	p.Settings = settings
+	if valid {
 		return nil
 	}
 	err := fmt.Errorf("--job-time %s gives no valid --%s", value, work.Flag())
-	if cause := p.Settings.Invalid; cause != nil {
-		err = fmt.Errorf("%w: %w", err, cause)
+	if settings.Invalid != nil {
+		err = fmt.Errorf("%w: %w", err, settings.Invalid)
 	}
 	return &RequestError{subject.JobTimeFlag, value, err}
+}
+
+// dropWorkAfterJob removes the work time from the steps that follow the job's last write.
+func dropWorkAfterJob(m *syntax.Model, work *syntax.DurationAnn) {
+	noWork := map[string]*syntax.Bound{work.Name: syntax.ParseBound("0s")}
+	for _, rule := range roles.Rules(m, "after-job") {
+		if delay := rule.Ann.Delay; delay != nil {
+			delay.Earliest = delay.Earliest.Substitute(noWork)
+			delay.Latest = delay.Latest.Substitute(noWork)
+		}
+	}
 }
 
 // declaration returns the duration that a flag sets, or nil.

@@ -10,24 +10,30 @@ import (
 
 // command repeats the request as the user made it. What has changed in p.Request since is
 // the front end's doing, or follows from the request.
-func (p *Plan) command() string {
-	return p.asked.Command(cmp.Or(p.Target.Argument, p.Target.Name))
+func (p *Plan) command() string { return p.commandFor(p.asked) }
+
+// commandFor returns the command-line arguments that apply req to the plan's target.
+func (p *Plan) commandFor(req Request) string {
+	return req.Command(cmp.Or(p.Target.Argument, p.Target.Name))
 }
 
 // Key holds everything that a reproducible result of [Plan.Check] depends on,
 // other than the build of lockcheck.
 func (p *Plan) Key() string {
 	key := p.key(request.Result) + fmt.Sprint(advice.Suspects(p.config()))
-	if p.Request.HasRequirements() || p.givesDurations() { // the loops and recheck use the durations even if the search does not
+
+	// Further searches use the durations even if the plan's own search does not.
+	if p.Request.HasRequirements() || p.givesDurations() {
 		key += fmt.Sprintf(" %q %q %t", p.Target.Name, p.config().Values(), p.implied)
 	}
-	for _, s := range p.Model.Sources { // results name them
-		key += fmt.Sprintf(" %q", s.Name)
+	for _, source := range p.Model.Sources { // results name the files
+		key += fmt.Sprintf(" %q", source.Name)
 	}
 	return key
 }
 
-// key holds the model, its settings, and those of the request that have at least a scope.
+// key identifies a search, for a cache or a checkpoint. It holds the configured model, and those
+// settings of the request whose scope is least or wider.
 func (p *Plan) key(least request.Scope) string {
 	key := fmt.Appendf(nil, "%s %s %q %q %s", p.checksum(), p.Deadlock, p.Properties, p.Settings.Params, p.Settings.Faults)
 	if p.Request.Timed {

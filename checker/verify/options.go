@@ -28,87 +28,120 @@ func Config(path string) Option {
 // the longest one that exists is the file. If none does, Name stays as it is.
 func SplitConfig(f ConfigFile) ConfigFile {
 	// An empty PATH, as from an unset variable in a script, must not select everything.
-	if f.Text != nil || f.Selector != "" || strings.HasSuffix(f.Name, "#") {
+	hasEmptyPath := strings.HasSuffix(f.Name, "#")
+	if f.Text != nil || f.Selector != "" || hasEmptyPath {
 		return f
 	}
 	if _, err := os.Stat(f.Name); err == nil {
 		return f
 	}
-	for end := strings.LastIndexByte(f.Name, '#'); end > 0; end = strings.LastIndexByte(f.Name[:end], '#') {
-		if info, err := os.Stat(f.Name[:end]); err == nil && !info.IsDir() || f.Name[:end] == "-" {
+
+	for end := len(f.Name) - 1; end > 0; end-- {
+		if f.Name[end] == '#' && isFileOrStdin(f.Name[:end]) {
 			return ConfigFile{Name: f.Name[:end], Selector: f.Name[end+1:], Pins: f.Pins}
 		}
 	}
 	return f
 }
 
-// Resolve replaces a request's Config and ConfigFiles,
-// and the product's own names and units in its
-// Params, by the model's flags. [Target.Plan] does this itself. If the files leave
-// a value in doubt, Resolve runs the check with each, and fails if only the one that it read passes.
+func isFileOrStdin(name string) bool {
+	if name == "-" {
+		return true
+	}
+	info, err := os.Stat(name)
+	return err == nil && !info.IsDir()
+}
+
+// Resolve replaces a request's Config and ConfigFiles, and the product's own names and units in
+// its Params, by the model's flags. [Target.Plan] does this itself. If the files leave a value in
+// doubt, Resolve runs the check with each, and fails if only the one that it read passes.
 func (t *Target) Resolve(req Request) (Request, error) {
+	normalizeLengths(&req)
+	if err := t.Err(); err != nil {
+		return req, err
+	}
+	files := filesToRead(&req)
+	if len(req.Params) == 0 && files == nil {
+		return req, nil
+	}
+
+	settings, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
+	if invalid != nil {
+		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
+	}
+	if files != nil {
+		settings.Timeout = req.Timeout
+		if err := settings.ReadFiles(files); err != nil {
+			return req, configError(&req, files, err)
+		}
+	}
+
+	resolved := withOptions(req, settings)
+	if err := t.checkAlternatives(resolved, req.LoopOptions, settings.Alternatives()); err != nil {
+		return req, configError(&req, files, err)
+	}
+	return resolved, nil
+}
+
+// normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.
+// It leaves an invalid one for the plan to report.
+func normalizeLengths(req *Request) {
 	for _, length := range []*string{&req.Pause, &req.Delay, &req.Outage, &req.MaxFailover} {
 		if text, err := options.Duration(*length, ""); err == nil {
 			*length = text
 		}
 	}
-	given := configFiles(&req)
-	var files []options.File
-	for _, f := range given {
-		files = append(files, options.File(SplitConfig(f)))
-	}
-	if len(req.Params) == 0 && files == nil || t.Err() != nil {
-		return req, t.Err()
-	}
-	s, invalid := options.Of(t.Peek(), t.entry()).Translate(req.Params)
-	if invalid != nil {
-		return req, &RequestError{invalid.Name, req.Params[invalid.Name], invalid}
-	}
-	if files != nil {
-		s.Timeout = req.Timeout
-		if err := s.ReadFiles(files); err != nil {
-			return req, &RequestError{"config", given[blamedFile(files, err)].String(), err}
-		}
-	}
-	unresolved := req
-	req.ConfigFiles, req.Sources = nil, slices.Concat(req.Sources, s.Sources)
-	req.Params, req.Config, req.Origins = s.Flags(), "", slices.Concat(req.Origins, s.Echo)
-	if s.LoopOptions != nil {
-		req.LoopOptions = subject.Merged(req.LoopOptions, s.LoopOptions)
-	}
-	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(s.Caveats))
-	if err := t.unsettled(req, unresolved.LoopOptions, s.Alternatives()); err != nil {
-		return unresolved, &RequestError{"config", given[blamedFile(files, err)].String(), err}
-	}
-	return req, nil
 }
 
-// unsettled returns the reason for an alternative that may fail a check which the values that were
-// read pass. A CI job sees only the exit status, so such a doubt cannot stay a caveat.
-func (t *Target) unsettled(req Request, loopOptions map[string]string, alternatives []options.Alternative) error {
-	req.Limits, req.Progress = Limits{Timeout: req.Timeout, Workers: req.Workers, Memory: req.Memory, MaxStates: req.MaxStates, First: true}, nil
-	verdict := func(req Request) checker.Verdict {
-		p, err := t.Plan(req)
-		if err != nil {
-			return checker.Unsafe // the product rejects these values
-		}
-		r, err := p.Search(context.Background())
-		if err != nil {
-			return checker.Incomplete
-		}
-		return r.Result.Verdict
+// withOptions returns req with the flags that its options and files stand for, and their origins.
+func withOptions(req Request, settings *options.Settings) Request {
+	req.Config, req.ConfigFiles = "", nil
+	req.Params = settings.Flags()
+	if settings.LoopOptions != nil {
+		req.LoopOptions = subject.Merged(req.LoopOptions, settings.LoopOptions)
 	}
-	for _, a := range alternatives {
+
+	req.Sources = slices.Concat(req.Sources, settings.Sources)
+	req.Origins = slices.Concat(req.Origins, settings.Echo)
+	req.Caveats = slices.Concat(req.Caveats, caveat.FromCatalogue(settings.Caveats))
+	return req
+}
+
+// checkAlternatives checks the other values that the program may get instead of those in req. It
+// returns an error if req may pass although one of them is not known to be SAFE. A CI job sees only
+// the exit status, so such a doubt cannot stay a caveat.
+func (t *Target) checkAlternatives(req Request, loopOptions map[string]string, alternatives []options.Alternative) error {
+	for _, alternative := range alternatives {
 		other := req
-		other.Params, other.LoopOptions = a.Flags, subject.Merged(loopOptions, a.LoopOptions)
-		if a.Flags == nil || verdict(other) != checker.Safe {
-			if verdict(req) == checker.Unsafe {
-				return nil
-			}
-			return a.Reason
+		other.Params = alternative.Flags
+		other.LoopOptions = subject.Merged(loopOptions, alternative.LoopOptions)
+		valuesKnown := alternative.Flags != nil
+		if valuesKnown && t.verdictOf(other) == checker.Safe {
+			continue
 		}
+
+		if t.verdictOf(req) == checker.Unsafe { // the check fails anyway, and says why
+			return nil
+		}
+		return alternative.Reason
 	}
 	return nil
+}
+
+// verdictOf silently checks a request up to its first violation. Values that the product rejects count as UNSAFE.
+func (t *Target) verdictOf(req Request) checker.Verdict {
+	req.Limits = Limits{Timeout: req.Timeout, Workers: req.Workers, Memory: req.Memory, MaxStates: req.MaxStates, First: true}
+	req.Progress = nil
+	p, err := t.Plan(req)
+	if err != nil {
+		return checker.Unsafe
+	}
+
+	r, err := p.Search(context.Background())
+	if err != nil {
+		return checker.Incomplete
+	}
+	return r.Result.Verdict
 }
 
 // configFiles returns all files of a request, in the order of their layers.
@@ -119,10 +152,23 @@ func configFiles(req *Request) []ConfigFile {
 	return append([]ConfigFile{{Name: req.Config}}, req.ConfigFiles...)
 }
 
-// blamedFile returns the index of the file that an error is about, or 0.
-func blamedFile(files []options.File, err error) int {
-	e, ok := errors.AsType[*report.SourceError](err)
-	return max(0, slices.IndexFunc(files, func(f options.File) bool { return ok && f.Name == e.Sources[0].File }))
+// filesToRead returns the [configFiles] of a request, with each FILE#PATH split.
+func filesToRead(req *Request) (files []options.File) {
+	for _, file := range configFiles(req) {
+		files = append(files, options.File(SplitConfig(file)))
+	}
+	return files
+}
+
+// configError attributes err to the --config flag of the file that it is about, or else to the
+// first. files holds the request's [filesToRead].
+func configError(req *Request, files []options.File, err error) error {
+	blamed := 0
+	if located, ok := errors.AsType[*report.SourceError](err); ok {
+		isSource := func(f options.File) bool { return f.Name == located.Sources[0].File }
+		blamed = max(0, slices.IndexFunc(files, isSource))
+	}
+	return &RequestError{"config", configFiles(req)[blamed].String(), err}
 }
 
 // withSources adds the places in the files to an error about values that came from there.
@@ -135,18 +181,28 @@ func withSources(err error, sources []report.Source) error {
 	return err
 }
 
-// applyOverrun selects --hold overruns for an untimed check of a library entry whose work
-// outlasts its lease. [Plan.recheck] finds the overruns that this simple comparison misses.
+// applyOverrun selects --hold overruns for an untimed check of a library entry whose work outlasts
+// its lease, as with --ttl 10s --work 15s. [Plan.inquire] finds the overruns that this simple
+// comparison misses.
 func (p *Plan) applyOverrun(params map[string]string) {
-	if p.Target.Entry == nil || p.Request.Timed || p.defaults["hold"] != "fits" || p.Target.FlagOf("work") != "work" {
+	if p.Target.Entry == nil || p.Request.Timed {
+		return
+	}
+	assumesWorkFits := p.defaults["hold"] == "fits" && p.Target.FlagOf("work") == "work"
+	if !assumesWorkFits {
 		return
 	}
 	lease := p.Target.FlagOf("lease")
-	if why := overrun(params, lease); why != "" {
-		params["hold"], p.used = "overruns", append(p.used, "work", subject.JobTimeFlag, "buffer", lease)
-		if line := why + ", which without timing means --hold overruns"; !slices.Contains(p.Request.Origins, line) {
-			p.Request.Origins = append(slices.Clone(p.Request.Origins), line)
-		}
+	userChose := params["hold"] != ""
+	if userChose || !workOutlastsLease(params, lease) {
+		return
+	}
+
+	params["hold"] = "overruns"
+	p.used = append(p.used, "work", subject.JobTimeFlag, "buffer", lease)
+	origin := fmt.Sprintf("the work can outlast --%s %s, which without timing means --hold overruns", lease, params[lease])
+	if !slices.Contains(p.Request.Origins, origin) { // a derived plan inherits it
+		p.Request.Origins = append(slices.Clone(p.Request.Origins), origin)
 	}
 }
 
@@ -168,37 +224,51 @@ func (e *settingsError) Unwrap() error {
 	return e.durations
 }
 
-// settingsError adds to an error about translated options which of its durations nobody gave.
+// settingsError returns the error for settings that the model rejects.
 func (p *Plan) settingsError(invalid murphi.Diagnostics) error {
-	var lines, defaults []string
-	cause := p.Settings.Invalid
-	for _, flag := range options.Of(p.Model, p.Target.entry()).Durations {
-		if cause != nil && len(p.Request.Origins) > 0 && p.Request.Params[flag] == "" && slices.Contains(cause.Flags, flag) {
-			defaults = append(defaults, "--"+flag)
-		}
-	}
-	for i, d := range invalid {
+	defaults := p.conflictingDefaults()
+	var lines []string
+	for i, diagnostic := range invalid {
 		if i == 0 && defaults != nil {
-			d.Message += "; not given, so the default: " + strings.Join(defaults, ", ")
+			diagnostic.Message += "; not given, so the default: " + strings.Join(defaults, ", ")
 		}
-		lines = append(lines, strings.TrimSpace(d.Message+"\n"+d.Hint))
+		lines = append(lines, strings.TrimSpace(diagnostic.Message+"\n"+diagnostic.Hint))
 	}
-	return &settingsError{p.Target.Name + ": " + strings.Join(lines, "\n"), cause}
+	return &settingsError{p.Target.Name + ": " + strings.Join(lines, "\n"), p.Settings.Invalid}
 }
 
-// overrun says how the durations contradict the default of an untimed check, that the
-// work fits in the lease. It returns "" if they do not.
-func overrun(params map[string]string, leaseFlag string) string {
-	if params["hold"] != "" || cmp.Or(params["renewal"], params["extend"], "off") != "off" {
-		return ""
+// conflictingDefaults returns the flags of the durations that nobody gave, among those that
+// contradict each other. A user who gave a config file or a product's options would look for
+// those values there in vain. For any other request it returns nil.
+func (p *Plan) conflictingDefaults() (flags []string) {
+	conflict := p.Settings.Invalid
+	if conflict == nil || len(p.Request.Origins) == 0 {
+		return nil
 	}
-	// A formula or an invalid value counts as none.
+	for _, flag := range options.Of(p.Model, p.Target.entry()).Durations {
+		if p.Request.Params[flag] == "" && slices.Contains(conflict.Flags, flag) {
+			flags = append(flags, "--"+flag)
+		}
+	}
+	return flags
+}
+
+// workOutlastsLease reports whether the work can last as long as a lease that is never renewed,
+// less its safety buffer.
+func workOutlastsLease(params map[string]string, leaseFlag string) bool {
+	renews := cmp.Or(params["renewal"], params["extend"], "off") != "off"
+	if renews || params["expiry"] == "never" {
+		return false
+	}
+	lease, err := time.ParseDuration(params[leaseFlag])
+	if err != nil {
+		return false
+	}
+
+	// A formula or an invalid value counts as zero.
 	work, _ := time.ParseDuration(cmp.Or(params[subject.JobTimeFlag], params["work"]))
 	buffer, _ := time.ParseDuration(params["buffer"])
-	if lease, err := time.ParseDuration(params[leaseFlag]); err != nil || work < lease-buffer || params["expiry"] == "never" {
-		return ""
-	}
-	return fmt.Sprintf("the work can outlast --%s %s", leaseFlag, params[leaseFlag])
+	return work >= lease-buffer
 }
 
 // Option looks up a product's option or a duration, in camel, snake or kebab case. It

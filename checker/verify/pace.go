@@ -31,79 +31,116 @@ func (p *Plan) pacer() func(*checker.PropertyResult) *checker.Trace {
 	}
 }
 
-// pace returns the schedule that the studio plays, if that has the same fault and violation as
-// q. Otherwise it stretches the faults of q's own trace. The interpreter confirms either run.
-func (p *Plan) pace(q *checker.PropertyResult) *checker.Trace {
-	if !takesTime(q.Trace) || len(q.Trace.Steps) > maxPacedSteps {
-		return q.Trace
+// pace returns a counterexample whose times are easy to read. It prefers the schedule that the
+// studio plays, and otherwise stretches the violation's own trace. The interpreter confirms either run.
+func (p *Plan) pace(violation *checker.PropertyResult) *checker.Trace {
+	if !takesTime(violation.Trace) || len(violation.Trace.Steps) > maxPacedSteps {
+		return violation.Trace
 	}
-	faults := slices.DeleteFunc(slices.Clone(q.Trace.Steps), func(s checker.Step) bool { return s.Fault == "" })
-	if len(faults) == 1 {
-		if played := p.playSchedule(faults[0].Fault); played != nil {
-			if t := p.untilViolation(q, played.Run, played.Times); t != nil {
-				return t
-			}
+	if scheduled := p.scheduledViolation(violation); scheduled != nil {
+		return scheduled
+	}
+	return p.stretchFaults(violation)
+}
+
+// scheduledViolation returns the studio's schedule for a counterexample's only fault. It returns nil
+// if there is no such schedule, or if that does not violate the same property.
+func (p *Plan) scheduledViolation(violation *checker.PropertyResult) *checker.Trace {
+	var faults []string
+	for _, step := range violation.Trace.Steps {
+		if step.Fault != "" {
+			faults = append(faults, step.Fault)
 		}
 	}
-	run, err := q.Trace.Replay(p.Model, p.Ranks)
+	if len(faults) != 1 {
+		return nil
+	}
+
+	played := p.playSchedule(faults[0])
+	if played == nil {
+		return nil
+	}
+	return p.untilViolation(violation, played.Run, played.Times)
+}
+
+// stretchFaults returns a counterexample with times at which its faults last as long as they may.
+// If it finds none, it returns the trace as it is.
+func (p *Plan) stretchFaults(violation *checker.PropertyResult) *checker.Trace {
+	run, err := violation.Trace.Replay(p.Model, p.Ranks)
 	if err != nil { // it is not a trace of this model
-		return q.Trace
+		return violation.Trace
 	}
-	stretched := *q.Trace
-	if stretched.Times = run.SpreadTimes(p.Settings.Delay); stretched.Times == nil {
-		return q.Trace
+	stretched := *violation.Trace
+	stretched.Times = run.SpreadTimes(p.Settings.Delay)
+	if stretched.Times == nil {
+		return violation.Trace
 	}
-	if longer := run.WithDueSteps(p.Settings.Delay); longer != nil {
-		t := p.untilViolation(q, longer, longer.SpreadTimes(p.Settings.Delay))
-		if t != nil && finalSteps(t.Times) < finalSteps(stretched.Times) {
-			return t
-		}
+
+	// A shortest run omits steps such as the rival's release. Time cannot pass while one is due, so the
+	// rival's whole job lands on the last instant. Add those steps if that spreads the run out.
+	longerRun := run.WithDueSteps(p.Settings.Delay)
+	if longerRun == nil {
+		return &stretched
+	}
+	longer := p.untilViolation(violation, longerRun, longerRun.SpreadTimes(p.Settings.Delay))
+	if longer != nil && finalSteps(longer.Times) < finalSteps(stretched.Times) {
+		return longer
 	}
 	return &stretched
 }
 
 // finalSteps counts the steps at the last instant, where those of a rival end up if it must wait.
 func finalSteps(times []*big.Rat) int {
-	return len(times) - slices.IndexFunc(times, func(t *big.Rat) bool { return t.Cmp(times[len(times)-1]) == 0 })
+	atEnd := func(t *big.Rat) bool { return t.Cmp(times[len(times)-1]) == 0 }
+	return len(times) - slices.IndexFunc(times, atEnd)
 }
 
 // playSchedule stops the first holder with one fault of the longest length. It returns nil if
 // the model or the kind of fault has no such schedule.
 func (p *Plan) playSchedule(fault string) *script.Played {
 	stop := script.Stop(fault)
-	i := slices.IndexFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool { return d.Ann.Role == stop.Bound() })
+	boundsFault := func(d murphi.DurationSetting) bool { return d.Ann.Role == stop.Bound() }
+	i := slices.IndexFunc(p.Settings.Durations, boundsFault)
 	if stop.Bound() == "" || i < 0 {
 		return nil
 	}
-	played, err := script.Play(p.Model, p.Settings, p.Ranks, script.Script{Stop: stop, For: p.Settings.Durations[i].Value})
+
+	longest := p.Settings.Durations[i].Value
+	played, err := script.Play(p.Model, p.Settings, p.Ranks, script.Script{Stop: stop, For: longest})
 	if err != nil {
 		return nil
 	}
 	return played
 }
 
-// untilViolation returns the trace of a run up to its first violation of the invariant q, or nil.
-func (p *Plan) untilViolation(q *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
+// untilViolation returns the trace of a run up to where it first breaks the same invariant as
+// violation. It returns nil if it does not within [maxPacedSteps].
+func (p *Plan) untilViolation(violation *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
 	judge := p.NewJudge()
-	row := judge.Row(q.Name)
-	if row < 0 || q.Kind != "invariant" || p.Request.Cover != "" {
+	invariant := judge.Row(violation.Name)
+	if invariant < 0 || violation.Kind != "invariant" || p.Request.Cover != "" {
 		return nil
 	}
-	for n := len(q.Trace.Steps); n <= min(len(times), maxPacedSteps); n++ { // q is a shortest one
-		if !slices.Contains(judge.BrokenInvariants(run.Until(n)), row) {
+
+	shortest := len(violation.Trace.Steps)
+	for steps := shortest; steps <= min(len(times), maxPacedSteps); steps++ {
+		if !slices.Contains(judge.BrokenInvariants(run.Until(steps)), invariant) {
 			continue
 		}
+
 		whole := judge.Tell(run, times)
-		t, err := judge.Again(row, &checker.Trace{StartInstance: whole.StartInstance, Instances: whole.Instances[:n], Times: times[:n]}, p.Settings.Delay)
+		prefix := &checker.Trace{StartInstance: whole.StartInstance, Instances: whole.Instances[:steps], Times: times[:steps]}
+		confirmed, err := judge.Again(invariant, prefix, p.Settings.Delay)
 		if err != nil {
 			return nil
 		}
-		return t
+		return confirmed
 	}
 	return nil
 }
 
-// scheduledExample returns the schedule of a timed check's only kind of fault, or nil.
+// scheduledExample illustrates a timed SAFE with a run in which its only kind of fault lasts as long
+// as it may. It returns nil if there is no such schedule.
 func (p *Plan) scheduledExample() *checker.PropertyResult {
 	if !p.Request.Timed || len(p.Settings.Faults) != 1 {
 		return nil

@@ -23,19 +23,26 @@ type Planner struct {
 
 // Plan is like [Target.Plan]. The plan is the caller's until it calls Release.
 func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
-	// A table never returns to a set of faults. A suite may, and then needs the compiled model again.
-	otherFaults := req.Headline
-	return t.planFrom(req, func(p *Plan) *Plan {
-		pl.mu.Lock()
-		defer pl.mu.Unlock()
-		for i, donor := range pl.idle {
-			if p.fits(donor, otherFaults) {
-				pl.idle = slices.Delete(pl.idle, i, i+1)
-				return donor
-			}
+	// A table, whose requests have Headline, never returns to a set of faults. A suite may, and then
+	// needs the compiled model again, so a check with other faults must not take that away.
+	match := sameFaults
+	if req.Headline {
+		match = anyFaults
+	}
+	return t.planFrom(req, func(p *Plan) *Plan { return pl.takeDonor(p, match) })
+}
+
+// takeDonor removes and returns a released plan whose model fits p. It returns nil if there is none.
+func (pl *Planner) takeDonor(p *Plan, match faultMatch) *Plan {
+	pl.mu.Lock()
+	defer pl.mu.Unlock()
+	for i, donor := range pl.idle {
+		if p.fits(donor, match) {
+			pl.idle = slices.Delete(pl.idle, i, i+1)
+			return donor
 		}
-		return nil
-	})
+	}
+	return nil
 }
 
 // Release offers the model of p to later plans. The caller must not use p afterwards.
@@ -60,7 +67,7 @@ func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
 		delete(req.Params, d.Flag)
 	}
 	req.Params = subject.Merged(req.Params, durations)
-	return p.replan(req, false)
+	return p.replan(req, sameFaults)
 }
 
 // SwitchFaults returns a plan for p's request with other Faults. It is usually much
@@ -68,7 +75,7 @@ func (p *Plan) Retime(durations map[string]string) (*Plan, error) {
 func (p *Plan) SwitchFaults(list string) (*Plan, error) {
 	req := p.current()
 	req.Faults = list
-	return p.replan(req, true)
+	return p.replan(req, anyFaults)
 }
 
 // current returns the user's request, with the limits that p has now.
@@ -78,58 +85,80 @@ func (p *Plan) current() Request {
 	return req
 }
 
-func (p *Plan) replan(req Request, otherFaults bool) (*Plan, error) {
-	return p.Target.planFrom(req, func(q *Plan) *Plan {
-		if q.fits(p, otherFaults) {
+// replan plans another request for p's target, and reuses p's model if it fits.
+func (p *Plan) replan(req Request, match faultMatch) (*Plan, error) {
+	return p.Target.planFrom(req, func(resolved *Plan) *Plan {
+		if resolved.fits(p, match) {
 			return p
 		}
 		return nil
 	})
 }
 
-// planFrom is [Target.Plan] with the model of the plan that find returns, if any.
-func (t *Target) planFrom(req Request, find func(resolved *Plan) *Plan) (*Plan, error) {
+// planFrom is [Target.Plan], but reuses the model of the plan that findDonor returns, if any. Where
+// both would compile to the same program, it reuses that too.
+func (t *Target) planFrom(req Request, findDonor func(resolved *Plan) *Plan) (*Plan, error) {
 	var donor *Plan
 	p, err := t.plan(req, func(p *Plan) bool {
-		donor = find(p)
+		donor = findDonor(p)
 		if donor == nil || !p.adopt(donor) {
 			return false
 		}
 		p.offerModel()
 		return true
 	})
-	if err == nil && donor != nil && p.Model == donor.Model && reflect.DeepEqual(p.compileOptions(), donor.compileOptions()) {
-		p.System, p.compiled = donor.System, donor.compiled
+	if err != nil || donor == nil {
+		return p, err
 	}
-	return p, err
+
+	sameProgram := p.Model == donor.Model && reflect.DeepEqual(p.compileOptions(), donor.compileOptions())
+	if sameProgram {
+		p.System = donor.System
+		p.compiled = donor.compiled
+	}
+	return p, nil
 }
+
+// A faultMatch says whether a plan may take its model from one with other faults.
+type faultMatch bool
+
+const (
+	sameFaults faultMatch = false
+	anyFaults  faultMatch = true
+)
 
 // fits reports whether the recipes of two plans differ only in what a type-checked model
 // does not depend on: the values of durations and, if allowed, the faults.
-func (p *Plan) fits(donor *Plan, otherFaults bool) bool {
-	if p.Target != donor.Target || p.Request.Cover+donor.Request.Cover != "" { // selectCover edits the model
+func (p *Plan) fits(donor *Plan, match faultMatch) bool {
+	editsModel := p.Request.Cover != "" || donor.Request.Cover != "" // see selectCover
+	if p.Target != donor.Target || editsModel {
 		return false
 	}
-	a, b := p.recipe, donor.recipe
-	a.Params, b.Params = p.structure(), donor.structure()
-	if otherFaults {
-		a.Faults = b.Faults
+
+	wanted, offered := p.recipe, donor.recipe
+	wanted.Params, offered.Params = p.structure(), donor.structure()
+	if match == anyFaults {
+		wanted.Faults = offered.Faults
 	}
-	return reflect.DeepEqual(a, b)
+	return reflect.DeepEqual(wanted, offered)
 }
 
-// structure returns the recipe's parameters without the durations that are plain values.
-// A formula stays, because Configure writes it into the model. So does an optional duration,
-// because it adds rules.
+// structure returns the parameters that the type-checked model depends on: all but the durations
+// that are plain values, such as 30s. A formula such as ttl/3 stays, because Configure writes it into
+// the model. So does an optional duration, because it adds rules.
 func (p *Plan) structure() map[string]string {
-	if p.structural == nil {
-		p.structural = subject.Merged(p.recipe.Params, nil)
-		for _, d := range murphi.Durations(p.Target.Peek()) {
-			if text, given := p.structural[d.Flag]; given && !d.Ann.Optional() {
-				if _, err := d.Parse(text); err == nil {
-					delete(p.structural, d.Flag)
-				}
-			}
+	if p.structural != nil {
+		return p.structural
+	}
+
+	p.structural = subject.Merged(p.recipe.Params, nil)
+	for _, duration := range murphi.Durations(p.Target.Peek()) {
+		text, given := p.structural[duration.Flag]
+		if !given || duration.Ann.Optional() {
+			continue
+		}
+		if _, err := duration.Parse(text); err == nil {
+			delete(p.structural, duration.Flag)
 		}
 	}
 	return p.structural
@@ -138,16 +167,24 @@ func (p *Plan) structure() map[string]string {
 // adopt gives p the model of a plan that fits. It fails if the durations or the faults need
 // a model of their own, or are invalid.
 func (p *Plan) adopt(donor *Plan) bool {
-	m := donor.Model
-	s, ok := murphi.Retime(m, donor.Settings, p.recipe.Config)
+	model := donor.Model
+	settings, ok := murphi.Retime(model, donor.Settings, p.recipe.Config)
 	if ok && !reflect.DeepEqual(p.recipe.Faults, donor.recipe.Faults) {
-		m, s, ok = murphi.WithFaults(m, s, p.recipe.Faults)
+		model, settings, ok = murphi.WithFaults(model, settings, p.recipe.Faults)
 	}
-	// A trace would show the counter of a budget that the plan does not have.
-	unused := func(f murphi.FaultBudget) bool { return hasBudget(f) && !slices.Contains(s.Faults, f) }
-	if !ok || !p.probe && slices.ContainsFunc(donor.family.faults.List, unused) {
+	if !ok {
 		return false
 	}
-	p.Model, p.Settings, p.Warnings, p.family = m, s, donor.Warnings, donor.family
+
+	// A trace would show the counter of a budget that the plan does not have. A probe has no trace.
+	unusedCounter := func(f murphi.FaultBudget) bool { return hasBudget(f) && !slices.Contains(settings.Faults, f) }
+	if !p.probe && slices.ContainsFunc(donor.family.faults.List, unusedCounter) {
+		return false
+	}
+
+	p.Model = model
+	p.Settings = settings
+	p.Warnings = donor.Warnings
+	p.family = donor.family
 	return true
 }

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/murphi"
-	"lockcheck/specs"
 )
 
 // Pause checks with the model's durations and one pause of at most d per hold.
@@ -28,38 +27,50 @@ func Fencing() Option {
 	return func(r *Request) { r.Fencing = true }
 }
 
-// applySingleFaults adds the request's Pause and Delay to the faults and params.
+// applySingleFaults adds the request's Pause and Delay to the faults and params: --pause 20s stands
+// for one pause, and --max-pause 20s. They replace the default faults, but add to listed ones.
 func (p *Plan) applySingleFaults(faults *murphi.FaultSet, params map[string]string) error {
-	if p.Request.Faults == "" && subject.SingleFaults(&p.Request) != nil {
+	singles := subject.SingleFaults(&p.Request)
+	if p.Request.Faults == "" && singles != nil {
 		*faults = murphi.FaultSet{Mode: murphi.FaultsListed}
 	}
-	durations := murphi.Durations(p.Model)
-	for _, f := range subject.SingleFaults(&p.Request) {
-		flag := subject.BoundFlag(p.Model, f.Kind)
-		var err error
-		switch i := slices.IndexFunc(durations, func(d murphi.DurationInfo) bool { return d.Flag == flag }); {
-		case i < 0:
-			err = p.missingBound(f.Kind, f.Length)
-		case p.Request.Params[flag] != "":
-			err = fmt.Errorf("--%s sets --%s; give only one of them", f.Kind, flag)
-		case slices.Contains(faults.List, murphi.FaultBudget{Kind: f.Kind}):
-			err = fmt.Errorf("--%s contradicts --faults %[1]s=0", f.Kind)
-		default:
-			durations[i].Flag = f.Kind // for the error
-			_, err = durations[i].Parse(f.Length)
+
+	for _, single := range singles {
+		if err := p.validateSingleFault(single.Kind, single.Length, *faults); err != nil {
+			return &RequestError{single.Kind, single.Length, err}
 		}
-		if err != nil {
-			return &RequestError{f.Kind, f.Length, err}
-		}
-		params[flag], *faults = f.Length, subject.WithOne(p.Model, *faults, f.Kind)
+		params[subject.BoundFlag(p.Model, single.Kind)] = single.Length
+		*faults = subject.WithOne(p.Model, *faults, single.Kind)
 	}
 	return nil
 }
 
-// fenced reports whether the requested guard, or else the default, compares tokens.
+// validateSingleFault checks --pause or --delay against the model and the rest of the request.
+func (p *Plan) validateSingleFault(kind, length string, faults murphi.FaultSet) error {
+	flag := subject.BoundFlag(p.Model, kind)
+	durations := murphi.Durations(p.Model)
+	i := slices.IndexFunc(durations, func(d murphi.DurationInfo) bool { return d.Flag == flag })
+	switch {
+	case i < 0:
+		return p.missingBound(kind, length)
+	case p.Request.Params[flag] != "":
+		return fmt.Errorf("--%s sets --%s; give only one of them", kind, flag)
+	case slices.Contains(faults.List, murphi.FaultBudget{Kind: kind, Max: 0}):
+		return fmt.Errorf("--%s contradicts --faults %[1]s=0", kind)
+	}
+
+	bound := durations[i]
+	bound.Flag = kind // so that an error names the flag that the user gave
+	_, err := bound.Parse(length)
+	return err
+}
+
+// fenced is [Plan.Fenced] for a plan that has no Settings yet. It reports whether the requested
+// guard, or else the default, compares tokens.
 func (p *Plan) fenced() bool {
 	flag := p.Target.FlagOf("guard")
-	return p.config().Fenced(map[string]string{flag: cmp.Or(p.Request.Params[flag], p.variantParams()[flag], p.config().DefaultOf(flag))})
+	guard := cmp.Or(p.Request.Params[flag], p.variantParams()[flag], p.config().DefaultOf(flag))
+	return p.config().Fenced(map[string]string{flag: guard})
 }
 
 // Fenced reports whether the plan's storage checks fencing tokens.
@@ -75,32 +86,51 @@ func (p *Plan) removeFencing(defaults map[string]string) error {
 	return nil
 }
 
-// applyFencing replaces the request's Fencing by the parameter that it stands for.
+// applyFencing replaces the request's Fencing by the parameter that it stands for, such as
+// --guard reject-lower. It never overrides a guard that the user or the library entry has chosen.
 func (p *Plan) applyFencing() error {
-	req, flag := &p.Request, p.Target.FlagOf("guard")
+	req := &p.Request
 	req.Fencing, req.NoFencing = false, false
 	if p.fenced() {
 		return nil
 	}
+
 	refuse := func(why string) error { return &RequestError{Flag: "fencing", Err: errors.New("--fencing: " + why)} }
-	if value, fixed := p.Target.entry().Fixed(flag); fixed || p.config().Given(flag) {
-		return refuse(fmt.Sprintf("%s is checked with --%s %s, which uses no token", p.Target.Name, flag, cmp.Or(req.Params[flag], value)))
+	flag := p.Target.FlagOf("guard")
+	fixedGuard, isFixed := p.Target.entry().Fixed(flag)
+	if isFixed || p.config().Given(flag) {
+		chosen := cmp.Or(req.Params[flag], fixedGuard)
+		return refuse(fmt.Sprintf("%s is checked with --%s %s, which uses no token", p.Target.Name, flag, chosen))
 	}
-	if guard := p.config().TokenGuard(); guard != "" {
-		Param(flag, guard)(req)
-		return nil
+
+	guard := p.config().TokenGuard()
+	if guard == "" {
+		return refuse(p.whyNoFencing() + p.otherGuardHint(flag))
 	}
-	why := p.Target.Name + " has no fencing guard"
-	leftOut, repairs := p.Model.Head.LeavesOut, p.config().Repairs()
-	if i := slices.IndexFunc(leftOut, func(line string) bool { return slices.Contains(caveat.Concerns(p.Model, line), "fencing") }); i >= 0 {
-		why += "; it leaves out " + leftOut[i]
-	} else if p.Target.Entry == nil {
-		why += ": no parameter with the role guard has the value reject-lower or fencing"
-	} else {
-		why += ": its grants carry no token for storage to check"
+	Param(flag, guard)(req)
+	return nil
+}
+
+// whyNoFencing says why the model has no guard that checks a token.
+func (p *Plan) whyNoFencing() string {
+	problem := p.Target.Name + " has no fencing guard"
+	for _, omission := range p.Model.Head.LeavesOut {
+		if slices.Contains(caveat.Concerns(p.Model, omission), "fencing") {
+			return problem + "; it leaves out " + omission
+		}
 	}
-	if i := slices.IndexFunc(repairs, func(r specs.Repair) bool { return r.Params[flag] != "" }); i >= 0 {
-		why += fmt.Sprintf("; try --%s %s", flag, repairs[i].Params[flag])
+	if p.Target.Entry == nil {
+		return problem + ": no parameter with the role guard has the value reject-lower or fencing"
 	}
-	return refuse(why)
+	return problem + ": its grants carry no token for storage to check"
+}
+
+// otherGuardHint returns a clause that suggests the first repair that sets the guard's flag, or "".
+func (p *Plan) otherGuardHint(flag string) string {
+	for _, repair := range p.config().Repairs() {
+		if guard := repair.Params[flag]; guard != "" {
+			return fmt.Sprintf("; try --%s %s", flag, guard)
+		}
+	}
+	return ""
 }

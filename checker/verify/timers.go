@@ -18,7 +18,8 @@ import (
 
 // This file gives pictures what a trace alone does not say.
 
-// writeRoles returns [report.Report.Roles].
+// writeRoles returns, by role, the numbers of the rules that send, deliver, accept or reject a write.
+// Pictures follow a write through a trace by them.
 func (p *Plan) writeRoles() map[string][]int {
 	numbers := map[string][]int{}
 	for _, role := range []string{"write", "deliver", "accept", "reject"} {
@@ -37,11 +38,17 @@ func (p *Plan) offerTimers(r *report.Report, t *checker.Trace) {
 	}
 }
 
+// takesTime reports whether t, which may be nil, is a timed trace in which some time passes.
 func takesTime(t *checker.Trace) bool {
-	return t != nil && len(t.Steps) > 0 && len(t.Times) == len(t.Steps) && t.Times[len(t.Times)-1].Sign() > 0
+	if t == nil || len(t.Steps) == 0 || len(t.Times) != len(t.Steps) {
+		return false
+	}
+	end := t.Times[len(t.Times)-1]
+	return end.Sign() > 0
 }
 
-// timers is [report.Report.Timers].
+// timers replays a timed trace, and returns the leases, faults and other waits that a picture draws
+// on its time axis. It implements [report.Report.Timers].
 func (p *Plan) timers(t *checker.Trace) []report.Timer {
 	if !takesTime(t) {
 		return nil
@@ -50,70 +57,122 @@ func (p *Plan) timers(t *checker.Trace) []report.Timer {
 	if err != nil { // it is not a trace of this model
 		return nil
 	}
-	expire, lease := roles.Rules(p.Model, "expire"), roles.DurationFlag(p.Model, "lease")
-	renew := renewalRules(p.Model, expire)
-	interval := p.renewalInterval(renew)
+
+	expiries := roles.Rules(p.Model, "expire")
+	renewals := renewalRules(p.Model, expiries)
+	interval := p.renewalInterval(renewals)
+
 	timers := []report.Timer{}
-	for _, c := range run.Timers() {
-		delay := p.Settings.Delay(c.Rule)
-		timer := report.Timer{
-			Kind: report.OtherTimer, Rule: c.Rule.Title, Args: c.Args, Actor: actorOf(c), Earliest: delay.Earliest, Latest: delay.Latest,
-			From: c.From, To: c.To, Fired: c.Fired, Restarted: c.Restarted, Enabled: c.Enabled,
-		}
-		switch expires := slices.Contains(expire, c.Rule); {
-		case c.EndsFault && timer.Actor == "" && !expires:
+	for _, clock := range run.Timers() {
+		timer := p.describeTimer(clock)
+		expires := slices.Contains(expiries, clock.Rule)
+		switch {
+		case clock.EndsFault && timer.Actor == "" && !expires:
 			timer.Kind = report.FaultTimer
-		case slices.Contains(renew, c.Rule), delay.Earliest.Sign() == 0 && (delay.Latest == nil || delay.Latest.Sign() == 0):
-			continue // a step that takes no time, or may take any, has no length to show
-		case expires && (lease == "" || slices.Contains(durationsOf(c.Rule), lease)): // and not, say, a lock-delay
-			timer.Kind, timer.Renewal = report.LeaseTimer, interval
+		case slices.Contains(renewals, clock.Rule): // it shows as a restart of the lease
+			continue
+		case !hasLength(timer):
+			continue
+		case expires && p.waitsForLease(clock.Rule):
+			timer.Kind = report.LeaseTimer
+			timer.Renewal = interval
 		}
-		timer.Settings = p.settingsOf(c.Rule)
+		timer.Settings = p.settingsOf(clock.Rule)
 		timers = append(timers, timer)
 	}
 	return timers
 }
 
+// describeTimer converts a clock of the interpreter to a timer of no special kind, with its bounds.
+func (p *Plan) describeTimer(clock naive.Timer) report.Timer {
+	delay := p.Settings.Delay(clock.Rule)
+	return report.Timer{
+		Kind:      report.OtherTimer,
+		Rule:      clock.Rule.Title,
+		Args:      clock.Args,
+		Actor:     actorOf(clock),
+		From:      clock.From,
+		To:        clock.To,
+		Fired:     clock.Fired,
+		Restarted: clock.Restarted,
+		Enabled:   clock.Enabled,
+		Earliest:  delay.Earliest,
+		Latest:    delay.Latest,
+	}
+}
+
+// hasLength reports whether a timer has a length to draw. A step that takes no time, or may take any, has none.
+func hasLength(timer report.Timer) bool {
+	hasDeadline := timer.Latest != nil && timer.Latest.Sign() != 0
+	return hasDeadline || timer.Earliest.Sign() != 0
+}
+
+// waitsForLease reports whether an expiry is timed by the lease, and not by a lock-delay, say.
+// If no duration has the role of the lease, every expiry counts.
+func (p *Plan) waitsForLease(expiry *syntax.Rule) bool {
+	lease := roles.DurationFlag(p.Model, "lease")
+	return lease == "" || slices.Contains(durationsOf(expiry), lease)
+}
+
 // renewalRules returns the rules with the role renew, or else the clients' steps that restart a lease.
-func renewalRules(m *syntax.Model, expire []*syntax.Rule) []*syntax.Rule {
-	if rules := roles.Rules(m, "renew"); rules != nil {
-		return rules
+func renewalRules(m *syntax.Model, expiries []*syntax.Rule) (renewals []*syntax.Rule) {
+	if declared := roles.Rules(m, "renew"); declared != nil {
+		return declared
 	}
-	extends := func(re *syntax.RestartAnn) bool {
-		return slices.ContainsFunc(expire, func(rule *syntax.Rule) bool { return rule.Name == re.Rule })
+
+	restartsLease := func(restart *syntax.RestartAnn) bool {
+		return slices.ContainsFunc(expiries, func(expiry *syntax.Rule) bool { return expiry.Name == restart.Rule })
 	}
-	return slices.DeleteFunc(slices.Clone(m.Rules), func(rule *syntax.Rule) bool {
-		return rule.ActorParam() < 0 || !slices.ContainsFunc(rule.Ann.Restarts, extends)
-	})
+	for _, rule := range m.Rules {
+		byClient := rule.ActorParam() >= 0
+		if byClient && slices.ContainsFunc(rule.Ann.Restarts, restartsLease) {
+			renewals = append(renewals, rule)
+		}
+	}
+	return renewals
 }
 
 // renewalInterval returns the upper bound of the first renewal rule that the plan uses, or else
 // the interval that a result names. It returns nil if the lock does not renew.
-func (p *Plan) renewalInterval(rules []*syntax.Rule) *big.Rat {
-	for _, rule := range rules {
-		latest, flags := p.Settings.Delay(rule).Latest, durationsOf(rule)
-		isUsed := func(d murphi.DurationSetting) bool { return d.Flag == flags[0] }
-		if latest != nil && latest.Sign() > 0 && (flags == nil || slices.ContainsFunc(relevance.UsedDurations(p.config()), isUsed)) {
+func (p *Plan) renewalInterval(renewals []*syntax.Rule) *big.Rat {
+	for _, rule := range renewals {
+		latest := p.Settings.Delay(rule).Latest
+		if latest != nil && latest.Sign() > 0 && p.usesDelayOf(rule) {
 			return latest
 		}
 	}
-	if r := caveat.Renewal(p.config()); r != nil {
-		if d, err := time.ParseDuration(r.Every); err == nil && d > 0 {
-			return big.NewRat(int64(d), 1)
-		}
+
+	renewal := caveat.Renewal(p.config())
+	if renewal == nil {
+		return nil
 	}
-	return nil
+	interval, err := time.ParseDuration(renewal.Every)
+	if err != nil || interval <= 0 {
+		return nil
+	}
+	return big.NewRat(int64(interval), 1)
+}
+
+// usesDelayOf reports whether the first duration in a rule's delay affects the check. It does not if
+// the parameters switch the rule off. A delay without durations counts as used.
+func (p *Plan) usesDelayOf(rule *syntax.Rule) bool {
+	flags := durationsOf(rule)
+	if flags == nil {
+		return true
+	}
+	used := relevance.UsedDurations(p.config())
+	return slices.ContainsFunc(used, func(d murphi.DurationSetting) bool { return d.Flag == flags[0] })
 }
 
 // actorOf returns the client that takes the step of a timer, or "".
-func actorOf(c naive.Timer) string {
-	args := c.Args
-	for i, q := range c.Rule.Params {
-		if i == c.Rule.ActorParam() {
-			return args[0]
+func actorOf(clock naive.Timer) string {
+	position := 0 // in Args, which omits the parameters that are ordinals
+	for i, param := range clock.Rule.Params {
+		if i == clock.Rule.ActorParam() {
+			return clock.Args[position]
 		}
-		if !q.Type.Ordinal {
-			args = args[1:]
+		if !param.Type.Ordinal {
+			position++
 		}
 	}
 	return ""
@@ -137,11 +196,19 @@ func durationsOf(rule *syntax.Rule) (flags []string) {
 	return flags
 }
 
+// settingsOf returns the durations and rates in a rule's delay that are not zero, to label its timer.
 func (p *Plan) settingsOf(rule *syntax.Rule) (all []report.TimerSetting) {
 	for _, flag := range durationsOf(rule) {
-		if d, ok := p.config().DurationOf(flag); ok && d.Value.Sign() > 0 {
-			all = append(all, report.TimerSetting{Flag: flag, Value: report.Approximate(d), Rounded: report.Rounded(d), Help: d.Ann.Help})
+		duration, declared := p.config().DurationOf(flag)
+		if !declared || duration.Value.Sign() <= 0 {
+			continue
 		}
+		all = append(all, report.TimerSetting{
+			Flag:    flag,
+			Value:   report.Approximate(duration),
+			Rounded: report.Rounded(duration),
+			Help:    duration.Ann.Help,
+		})
 	}
 	return all
 }

@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"slices"
@@ -19,30 +20,55 @@ func looksLikeFile(name string) bool {
 		slices.Contains([]string{".m", ".txt", ".yaml", ".yml", ".json"}, extension)
 }
 
-// unknownName suggests similar names for a typo, the entries that mention the name, or else the backends.
+// unknownName returns the error for a name that is not in the library. It suggests similar names
+// for a typo, the entries that mention the name, or else a protocol for each backend.
 func unknownName(name string, protocols []specs.Entry) error {
-	known, folded := specs.KnownNames(), fold(name)
-	if syntax.Suggest(folded, known) != "" || slices.ContainsFunc(known, func(k string) bool { return strings.Contains(k, folded) }) {
-		var names []string
-		for _, near := range phrase.Nearest(folded, known, 3) {
-			names = append(names, strconv.Quote(near))
-		}
-		return fmt.Errorf("unknown protocol %q; did you mean %s?\n`lockcheck list` shows all protocols and products", name, phrase.Or(names))
+	if similar, isTypo := similarNames(fold(name)); isTypo {
+		return fmt.Errorf("unknown protocol %q; did you mean %s?\n`lockcheck list` shows all protocols and products", name, phrase.Or(similar))
 	}
-	var seen, choices []string
-	if found, _ := specs.Search(name); found != nil { // the caller has read the catalogue
-		const shown = 10
-		for _, e := range found[:min(len(found), shown)] {
-			choices = append(choices, fmt.Sprintf("  %-25s %s\n", e.Name, e.Title))
-		}
-		return fmt.Errorf("unknown protocol %q: it is not in the library\n`lockcheck list %s` finds:\n%s"+
-			"Or describe your own: lockcheck init --model mine.murphi", name, phrase.Shell(name), strings.Join(choices, ""))
+	choices := cmp.Or(listMentions(name), listBackends(protocols))
+	return fmt.Errorf("unknown protocol %q: it is not in the library\n%s"+
+		"Or describe your own: lockcheck init --model mine.murphi", name, choices)
+}
+
+// similarNames returns the nearest names in the library, quoted, if name misspells one or is part of one.
+func similarNames(name string) (similar []string, isTypo bool) {
+	known := specs.KnownNames()
+	isPart := slices.ContainsFunc(known, func(other string) bool { return strings.Contains(other, name) })
+	if !isPart && syntax.Suggest(name, known) == "" {
+		return nil, false
 	}
-	for _, e := range protocols {
-		if !slices.Contains(seen, e.Backend) && len(e.Products) > 0 {
-			seen, choices = append(seen, e.Backend), append(choices, fmt.Sprintf("  %-15s%s\n", e.Name, e.Backend))
+
+	for _, near := range phrase.Nearest(name, known, 3) {
+		similar = append(similar, strconv.Quote(near))
+	}
+	return similar, true
+}
+
+// listMentions lists the first entries of the catalogue that mention a word, or returns "".
+func listMentions(word string) string {
+	found, _ := specs.Search(word) // the catalogue has been read without an error
+	if found == nil {
+		return ""
+	}
+
+	const shown = 10
+	text := fmt.Sprintf("`lockcheck list %s` finds:\n", phrase.Shell(word))
+	for _, entry := range found[:min(len(found), shown)] {
+		text += fmt.Sprintf("  %-25s %s\n", entry.Name, entry.Title)
+	}
+	return text
+}
+
+// listBackends lists, for each backend, the first protocol that a product uses.
+func listBackends(protocols []specs.Entry) string {
+	text := "Choose by where the lock is stored (`lockcheck list` has more):\n"
+	listed := map[string]bool{}
+	for _, entry := range protocols {
+		if !listed[entry.Backend] && len(entry.Products) > 0 {
+			listed[entry.Backend] = true
+			text += fmt.Sprintf("  %-15s%s\n", entry.Name, entry.Backend)
 		}
 	}
-	return fmt.Errorf("unknown protocol %q: it is not in the library\nChoose by where the lock is stored (`lockcheck list` has more):\n%s"+
-		"Or describe your own: lockcheck init --model mine.murphi", name, strings.Join(choices, ""))
+	return text
 }

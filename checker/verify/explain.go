@@ -1,0 +1,140 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/caveat"
+	"lockcheck/checker/internal/advice/exposure"
+	"lockcheck/checker/internal/advice/repair"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+)
+
+// Explain checks a plan, finds the minimal sets of faults that make it
+// unsafe and, if it is unsafe, the minimal sets of repairs. It considers the
+// request's faults, or all of the model's if the request leaves Faults empty.
+//
+// The timeout covers all searches together; the other limits apply to each. The
+// Command of each fault set's report holds only the flags to append to the
+// caller's command.
+func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
+	if err := refuseRequirements(&p.Request, "explain"); err != nil {
+		return nil, err
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+
+	p, r, err := p.checkToExplain(ctx)
+	if err != nil {
+		return nil, err
+	}
+
+	// A user who gives durations wants the table of faults to say what those withstand.
+	table := p
+	if timed, _ := p.AsTimed(); timed != nil {
+		table = timed
+	}
+
+	explanation := &report.Explanation{Report: r}
+	var effects *report.Exposure
+	var setsErr, effectsErr error
+	subject.Together(p.config(),
+		func() { explanation.Sets, setsErr = advice.FaultSets(ctx, p.subject()) },
+		func() { effects, effectsErr = p.findRepairsAndEffects(ctx, table, explanation) },
+	)
+	if err := cmp.Or(setsErr, effectsErr); err != nil {
+		return nil, err
+	}
+
+	undecided := r.DurationsUndecided || r.Result.Verdict == checker.Incomplete
+	if undecided && p.durationNeed() != report.NotNeeded {
+		withdrawSafeSets(explanation.Sets, r.Result.Limit)
+	}
+	r.Renewal = caveat.Renewal(table.config())
+	r.Exposure = effects
+	if err := p.addTableCaveats(ctx, table, r); err != nil {
+		return nil, err
+	}
+	return explanation, nil
+}
+
+// kindsToExplain returns the kinds of fault that the request lists. Without --faults it returns
+// nil, which stands for all kinds.
+func (p *Plan) kindsToExplain() []string {
+	if p.Request.Faults == "" {
+		return nil
+	}
+	kinds := noKinds()
+	for _, fault := range p.Settings.Faults {
+		kinds = append(kinds, fault.Kind)
+	}
+	return kinds
+}
+
+// findRepairsAndEffects sets e.Repairs if p has a violation, and returns what each fault does to
+// the plan table, with and without the fix. Both use one search for repairs.
+func (p *Plan) findRepairsAndEffects(ctx context.Context, table *Plan, e *report.Explanation) (effects *report.Exposure, err error) {
+	query := exposure.Query{Kinds: p.kindsToExplain(), Reading: true, RepairOf: new(table.subject()), Thorough: true}
+	if violation := e.Report.Violation(); violation != nil {
+		query.Repairs = repair.New(p.subject(), violation, repair.Thorough)
+		e.Repairs, err = query.Repairs.Minimal(ctx, e.Report)
+		if err != nil {
+			return nil, err
+		}
+	}
+	return exposure.Survey(ctx, table.subject(), query)
+}
+
+// addTableCaveats adds to r the caveats of an explanation's table of faults. The verdict's own do
+// not cover that table, which may be timed and have more faults.
+func (p *Plan) addTableCaveats(ctx context.Context, table *Plan, r *report.Report) (err error) {
+	triesAll := p.Request.Faults == ""
+	triesDelay := triesAll || slices.Contains(p.kindsToExplain(), "delay")
+	if table.Request.Timed && triesDelay {
+		caveat.NoteDelayLimit(table.config(), r)
+	}
+
+	if p.Target.Entry != nil { // only a user's model is searched for common mistakes
+		return nil
+	}
+	for _, plan := range slices.Compact([]*Plan{p, table}) {
+		if triesAll {
+			plan, err = plan.with(subject.Change{Faults: "all"})
+			if err != nil {
+				return err
+			}
+		}
+		caveat.AddWarnings(ctx, plan.config(), r)
+	}
+	return nil
+}
+
+// checkToExplain decides every property. If the durations overturn the result, it is they that need
+// explaining, so it returns the timed plan and its report.
+func (p *Plan) checkToExplain(ctx context.Context) (*Plan, *report.Report, error) {
+	l := p.Request.Limits
+	l.First, l.Quick, l.Selected = false, false, false
+	l.RunDir, l.Resume = "", false
+	r, err := p.checkWithin(ctx, l, true)
+	if err != nil {
+		return nil, nil, err
+	}
+	if timed := p.PlanOf(r); timed != p {
+		return timed.checkToExplain(ctx)
+	}
+	return p, r, nil
+}
+
+// withdrawSafeSets makes the safe sets of faults undecided. They were found without the durations.
+func withdrawSafeSets(sets *report.FaultSets, why *checker.Limit) {
+	sets.Open = append(sets.Open, sets.Safe...)
+	sets.Safe = nil
+	sets.Limit = cmp.Or(sets.Limit, why)
+	for i := range sets.Minimal {
+		sets.Minimal[i].Proved = false
+	}
+}

@@ -1,0 +1,167 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+
+	"lockcheck/checker/internal/advice/availability"
+	"lockcheck/checker/internal/advice/exposure"
+	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/recommend"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+)
+
+// Tolerances finds what the durations of a timed plan survive: the longest pause,
+// delay and drift, and each other fault once. Faults that the request lists
+// accompany every check. It adds the outage and the failover time. For the request's Pause,
+// Delay, work time, Outage and MaxFailover, it recommends settings that keep a margin.
+func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
+	if !p.Request.Timed {
+		return nil, &RequestError{"timing", "any", errors.New("tolerances need --timing bounded")}
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+
+	// Progress reports show the figures that are known so far.
+	survey := limits.NewSurvey(ctx, p.subject())
+	survey.OnFigure = func(partial *report.Tolerances) { p.relatives.setKnown(partial.Known()) }
+	defer p.relatives.setKnown("")
+
+	tolerances, err := survey.Tolerances()
+	if err != nil {
+		return nil, err
+	}
+	if err := availability.AddFigures(ctx, p.subject(), tolerances); err != nil {
+		return nil, err
+	}
+	return tolerances, recommend.Add(ctx, p.subject(), survey, tolerances)
+}
+
+// AdvisedTolerances is [Plan.Tolerances] with the harm of each fault that is unsafe, and the
+// repair that a check with the same flags gives.
+func (p *Plan) AdvisedTolerances(ctx context.Context) (*report.Tolerances, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+
+	// Tolerances are always timed, but a check with the same flags may not be.
+	checkIsTimed := p.Request.Pause != "" || p.Request.Delay != "" || p.Target.TimedByDefault()
+	check, checkErr := p.with(subject.Change{Untimed: !checkIsTimed})
+
+	var tolerances *report.Tolerances
+	var repairs *report.Exposure
+	var tolerancesErr, repairsErr error
+	findTolerances := func() { tolerances, tolerancesErr = p.tolerancesWithHarms(ctx) }
+	findRepairs := func() {
+		if checkErr != nil { // the model has only a timed meaning
+			return
+		}
+		query := exposure.Query{Kinds: noKinds(), RepairOf: new(check.subject())}
+		repairs, repairsErr = exposure.Survey(probe.WithBudget(ctx, surveyWork), check.subject(), query)
+	}
+	subject.Together(p.config(), findTolerances, findRepairs)
+	if err := cmp.Or(tolerancesErr, repairsErr); err != nil {
+		return nil, err
+	}
+
+	harms := tolerances.Exposure
+	if repairs != nil && harms != nil {
+		repairs.Faults = harms.Faults
+		repairs.Reading = harms.Reading
+	}
+	tolerances.Exposure = cmp.Or(repairs, harms)
+	return tolerances, nil
+}
+
+// tolerancesWithHarms is [Plan.Tolerances] with an Exposure that says what each unsafe fault does.
+// A lock that is unsafe without any further fault gets none.
+func (p *Plan) tolerancesWithHarms(ctx context.Context) (*report.Tolerances, error) {
+	tolerances, err := p.Tolerances(ctx)
+	if err != nil || tolerances.Unsafe {
+		return tolerances, err
+	}
+
+	// As for the figures, the faults that the user lists accompany each check, but the defaults do not.
+	listsFaults := p.Request.Faults != ""
+	lock := p.subject()
+	if !listsFaults {
+		lock = withoutFaults(lock)
+	}
+	query := exposure.Query{Kinds: tolerances.UnsafeKinds(), Beside: listsFaults, Reading: true, Spared: tolerances.Survived}
+	tolerances.Exposure, err = exposure.Survey(probe.WithBudget(ctx, surveyWork), lock, query)
+	return tolerances, err
+}
+
+// Range is the values of one duration. All fields but Flag are optional.
+type Range struct {
+	Flag           string // "max-pause"
+	From, To, Step string // by default from 0 to 24h in steps of 1ms
+}
+
+// Threshold finds the value of a duration at which the verdict of a timed plan
+// flips. It bisects if the verdict is provably monotone in that duration, and
+// otherwise checks every value.
+func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
+	if err := refuseRequirements(&p.Request, "--vary"); err != nil {
+		return nil, err
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	t, err := limits.Threshold(ctx, p.subject(), limits.Range(r))
+	if t != nil {
+		p.suggestCommand(t.Single)
+	}
+	return t, asRequestError(err)
+}
+
+// Grid is a pair of durations to vary.
+type Grid struct {
+	// X and Y have the form FLAG=FROM..TO, optionally followed by :COUNT or :STEP,
+	// as in "ttl=1s..60s:500ms".
+	X, Y string
+	// Traces adds the violated property and its depth to each unsafe cell.
+	Traces bool
+	// OnCell, if set, receives the verdict of each cell that is checked, as
+	// [report.MapCell] spells it. Calls do not overlap.
+	OnCell func(x, y int, answer string)
+}
+
+// Map returns the verdict of a timed plan for every cell of a grid. Where the
+// verdict is provably monotone, it checks only the cells near the border.
+func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	if err := refuseRequirements(&p.Request, "a map"); err != nil {
+		return nil, err
+	}
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), p.options(p.Request.Limits).Workers)
+	return m, asRequestError(err)
+}
+
+// asRequestError gives an error about a range or a grid the type that callers of this package know.
+func asRequestError(err error) error {
+	if e, ok := errors.AsType[*limits.InputError](err); ok {
+		return (*RequestError)(e)
+	}
+	return err
+}
+
+// suggestCommand gives the limit for a single fault, which may be nil, the command that checks
+// one such fault. For a request with --max-pause 20s, that has --pause 20s instead.
+func (p *Plan) suggestCommand(limit *report.FaultLimit) {
+	if limit == nil || limit.Undecided || limit.Command != "" {
+		return
+	}
+
+	params := subject.Merged(p.Request.Params, nil)
+	params[limit.Fault] = cmp.Or(params[limit.Flag], limit.FirstUnsafe, limit.LastSafe)
+	delete(params, limit.Flag)
+	limit.Command = p.commandFor(Request{
+		Variant:    p.Request.Variant,
+		Params:     params,
+		Properties: p.Request.Properties,
+		Invariants: p.Request.Invariants,
+	})
+}
