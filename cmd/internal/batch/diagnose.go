@@ -1,7 +1,6 @@
 package batch
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -11,55 +10,97 @@ import (
 	"lockcheck/cmd/internal/suite"
 )
 
-// Diagnose follows [Batch.Run]. It traces each check that should be SAFE and is not to a line of
-// its config files, and finds values that pass. It changes no verdict and no difference.
+// Diagnose traces each check that should be SAFE and is not to a line of its config files, and
+// finds values that pass. Call it after [Batch.Run]. It changes no verdict and no difference.
 func (b *Batch) Diagnose(ctx context.Context) {
-	var all []verify.Checked
-	var indexes []int // of all, among the checks
-	failures := 0
+	var inputs []verify.Checked
+	var checkOf []int // for each input, the index of its check
+	anyFailed := false
 	for i := range b.checks {
-		c, k := &b.checks[i], &b.Comparison.Checks[i]
-		fails := b.jobOf[i].badFiles || k.Verdict() == checker.Unsafe.String() && shouldBeSafe(k)
-		if c.Request.ConfigFiles == nil || !fails && (k.Verdict() != checker.Safe.String() || slices.ContainsFunc(k.Differences, failsOnResult)) {
+		if b.checks[i].Request.ConfigFiles == nil {
 			continue
 		}
-		t, err := b.planner.target(c)
-		if err != nil {
+
+		// The checks that passed are included, so that no suggested edit breaks one of them.
+		result := &b.Comparison.Checks[i]
+		failed := b.jobOf[i].badFiles || unexpectedlyUnsafe(result)
+		if !failed && !safeAsExpected(result) {
 			continue
 		}
-		checked := verify.Checked{Name: c.Name, Target: t, Request: c.Request, Places: places(c), Report: k.Report}
-		checked.Request.Workers, checked.Request.Memory = int64(b.opt.Workers), b.opt.Memory
-		if len(k.Rejected()) == 0 { // otherwise no edit is to blame for that
-			checked.FailOn = k.FailOn
+		input, err := b.diagnosisInput(&b.checks[i], result)
+		if err != nil { // the check has reported it
+			continue
 		}
-		all, indexes = append(all, checked), append(indexes, i)
-		if fails {
-			failures++
-		}
+		inputs = append(inputs, input)
+		checkOf = append(checkOf, i)
+		anyFailed = anyFailed || failed
 	}
-	if failures == 0 {
+	if !anyFailed {
 		return
 	}
-	for i, d := range verify.Diagnose(ctx, all...) {
-		b.Comparison.Checks[indexes[i]].Diagnosis = d
-		if d == nil {
-			continue
-		}
-		for n := range d.Problems {
-			d.Problems[n].Reason += selections(&b.checks[indexes[i]], cmp.Or(d.Problems[n].Related, &report.Related{}).Choices)
+
+	for n, diagnosis := range verify.Diagnose(ctx, inputs...) {
+		i := checkOf[n]
+		b.Comparison.Checks[i].Diagnosis = diagnosis
+		if diagnosis != nil {
+			offerSelections(&b.checks[i], diagnosis)
 		}
 	}
 }
 
-func failsOnResult(d report.Difference) bool { return d.Severity == report.Error && d.Kind != "pin" }
+// diagnosisInput describes a finished check for [verify.Diagnose].
+func (b *Batch) diagnosisInput(check *suite.Check, result *report.Compared) (verify.Checked, error) {
+	target, err := b.planner.target(check)
+	if err != nil {
+		return verify.Checked{}, err
+	}
 
-// shouldBeSafe reports whether the suite or the baseline wants a SAFE that the check did not get.
-func shouldBeSafe(k *report.Compared) bool {
-	wantsViolation := k.Wanted.Verdict != "" && k.Wanted.Verdict != checker.Safe.String() ||
-		slices.ContainsFunc(k.Wanted.Properties, func(p report.WantedProperty) bool { return p.Decision != checker.Holds.String() })
-	return !wantsViolation && slices.ContainsFunc(k.Differences, func(d report.Difference) bool {
-		return d.Kind == "verdict" && d.Want == checker.Safe.String() || d.Kind == "property" && d.From == "suite"
+	input := verify.Checked{Name: check.Name, Target: target, Request: check.Request, Places: places(check), Report: result.Report}
+	input.Request.Workers = int64(b.opt.Workers)
+	input.Request.Memory = b.opt.Memory
+
+	// An edit must not introduce a caveat that fails the gate, but is not to blame for an existing one.
+	if len(result.Rejected()) == 0 {
+		input.FailOn = result.FailOn
+	}
+	return input, nil
+}
+
+// offerSelections extends the reason of each problem that another choice of config files would solve.
+func offerSelections(check *suite.Check, diagnosis *report.Diagnosis) {
+	for i := range diagnosis.Problems {
+		problem := &diagnosis.Problems[i]
+		if problem.Related != nil {
+			problem.Reason += selections(check, problem.Related.Choices)
+		}
+	}
+}
+
+// safeAsExpected reports whether a result is SAFE and agrees with the suite and the baseline. A
+// changed pin does not count, because it is about the files and not about the result.
+func safeAsExpected(result *report.Compared) bool {
+	contradictsResult := func(d report.Difference) bool { return d.Severity == report.Error && d.Kind != "pin" }
+	return result.Verdict() == checker.Safe.String() && !slices.ContainsFunc(result.Differences, contradictsResult)
+}
+
+// unexpectedlyUnsafe reports whether a result is UNSAFE although the suite or the baseline wants a SAFE.
+func unexpectedlyUnsafe(result *report.Compared) bool {
+	if result.Verdict() != checker.Unsafe.String() || rulesOutSafe(result.Wanted) {
+		return false
+	}
+	return slices.ContainsFunc(result.Differences, func(d report.Difference) bool {
+		wantedSafe := d.Kind == "verdict" && d.Want == checker.Safe.String()
+		wantedPropertyToHold := d.Kind == "property" && d.From == "suite"
+		return wantedSafe || wantedPropertyToHold
 	})
+}
+
+// rulesOutSafe reports whether a SAFE would contradict an expectation, such as that of a known violation.
+func rulesOutSafe(wanted report.Wanted) bool {
+	if wanted.Verdict != "" && wanted.Verdict != checker.Safe.String() {
+		return true
+	}
+	return slices.ContainsFunc(wanted.Properties, func(p report.WantedProperty) bool { return p.Decision != checker.Holds.String() })
 }
 
 // places returns where the suite gives each parameter and duration of a check.

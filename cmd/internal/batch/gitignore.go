@@ -10,25 +10,39 @@ import (
 	"lockcheck/cmd/internal/suite"
 )
 
-// gitIgnored returns a test for the files and folders around a suite that git ignores, and that a
-// clone therefore lacks. The files of the pins in keep are exempt: a job may generate those.
+// gitIgnored returns a function that reports whether git ignores a file or folder. Such files get no
+// pins, because a clone lacks them. The files of the pins in keep are exempt, as are their folders:
+// a CI job may generate those.
 func gitIgnored(ctx context.Context, suiteFile string, keep []suite.Pin) func(name string) bool {
 	dir := path.Dir(suiteFile)
-	git := exec.CommandContext(ctx, "git", "-c", "core.fsmonitor=", "ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory", ":/")
-	git.Dir = dir
-	list, _ := git.Output() // without git or a repository, nothing is ignored
-	ignored := map[string]bool{}
-	for name := range strings.SplitSeq(string(list), "\x00") {
-		if strings.Trim(name, "./") != "" { // not a folder that holds the suite itself
-			ignored[path.Join(dir, name)] = true
-		}
-	}
+	ignored := listIgnored(ctx, dir)
+
 	return func(name string) bool {
-		for parent := name; parent != path.Dir(parent); parent = path.Dir(parent) {
-			if ignored[parent] {
-				return !slices.ContainsFunc(keep, func(p suite.Pin) bool { return strings.HasPrefix(path.Join(dir, p.File)+"/", name+"/") })
+		isAtOrBelowName := func(pin suite.Pin) bool { return strings.HasPrefix(path.Join(dir, pin.File)+"/", name+"/") }
+		for ancestor := name; ancestor != path.Dir(ancestor); ancestor = path.Dir(ancestor) {
+			if ignored[ancestor] {
+				return !slices.ContainsFunc(keep, isAtOrBelowName)
 			}
 		}
 		return false
 	}
+}
+
+// listIgnored returns the paths that git ignores in the repository around dir. An ignored folder
+// is listed without its contents.
+func listIgnored(ctx context.Context, dir string) map[string]bool {
+	// Clearing core.fsmonitor keeps git from running a program that the repository's config names.
+	git := exec.CommandContext(ctx, "git", "-c", "core.fsmonitor=",
+		"ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory", ":/")
+	git.Dir = dir
+	output, _ := git.Output() // without git or a repository, nothing is ignored
+
+	ignored := map[string]bool{}
+	for name := range strings.SplitSeq(string(output), "\x00") {
+		containsDir := strings.Trim(name, "./") == "" // such as "../", which would hide every file
+		if !containsDir {
+			ignored[path.Join(dir, name)] = true
+		}
+	}
+	return ignored
 }

@@ -8,14 +8,16 @@ import (
 	"lockcheck/checker/verify"
 )
 
-// implying returns the job with a subset of j's faults that violates the most severe
-// property of p soonest, or nil. Its counterexample is also one for j.
-func (b *Batch) implying(ctx context.Context, j *job, p *verify.Plan) *job {
+// implying returns a job whose result makes the search for j unnecessary, or nil. Such a job has a
+// subset of j's faults and already violates the plan's most severe property. Its counterexample is
+// also one for j, and j could find nothing worse.
+func (b *Batch) implying(ctx context.Context, j *job, plan *verify.Plan) *job {
 	if !b.opt.Infer {
 		return nil
 	}
-	i := j.checks[0]
-	subsets := b.jobOf[i-b.checks[i].Subsets : i]
+
+	index := j.checks[0]
+	subsets := b.jobOf[index-b.checks[index].Subsets : index] // they directly precede the check
 	var reports []*report.Report
 	for _, subset := range subsets {
 		select {
@@ -26,23 +28,27 @@ func (b *Batch) implying(ctx context.Context, j *job, p *verify.Plan) *job {
 		reports = append(reports, subset.report)
 	}
 
-	if best := Witness(p.Decisive(), reports); best >= 0 {
+	if best := Witness(plan.Decisive(), reports); best >= 0 {
 		return subsets[best]
 	}
 	return nil
 }
 
-// Witness returns the index of the report that best shows a violation of a property under more
-// faults than its own, or -1. A report may be nil.
+// Witness chooses a counterexample for a check among the reports of subsets of its faults. It returns
+// the index of the report that [report.Decide] prefers, among those that show a violation of the
+// property, or -1 if none does. A report may be nil.
 func Witness(property string, subsets []*report.Report) int {
-	e := report.Evidence{Own: &checker.Result{Properties: []checker.PropertyResult{{Name: property}}}}
-	for _, r := range subsets {
+	undecided := &checker.Result{Properties: []checker.PropertyResult{{Name: property}}}
+	evidence := report.Evidence{Own: undecided}
+	for _, subset := range subsets {
 		finding := report.Finding{Runs: report.FewerRuns}
-		if r != nil && r.Violation() != nil && r.Violation().Name == property {
-			finding.Result = &checker.Result{Properties: []checker.PropertyResult{*r.Violation()}}
+		showsProperty := subset != nil && subset.Violation() != nil && subset.Violation().Name == property
+		if showsProperty {
+			finding.Result = &checker.Result{Properties: []checker.PropertyResult{*subset.Violation()}}
 		}
-		e.Further = append(e.Further, finding)
+		evidence.Further = append(evidence.Further, finding) // even if empty, so that the indexes match
 	}
-	_, source := report.Decide(e)
+
+	_, source := report.Decide(evidence)
 	return source
 }

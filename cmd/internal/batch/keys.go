@@ -10,33 +10,42 @@ import (
 	"lockcheck/cmd/internal/suite"
 )
 
-// suiteText words an error of a check for its suite. It does not offer to override a file's
-// value, because the suite would then miss every later change to that.
-func suiteText(c *suite.Check, err error) string {
-	if e, ok := errors.AsType[*report.SourceError](err); ok && c.At.File != "" { // a table's checks come from flags
-		return e.Err.Error() + selections(c, e.Choices)
+// suiteText returns the message for an error of a check. On the command line, an error in a config
+// file offers a flag that overrides the value. In a suite it does not, because the suite would then
+// miss every later change to that value.
+func suiteText(check *suite.Check, err error) string {
+	configErr, inConfig := errors.AsType[*report.SourceError](err)
+	if inConfig && inSuiteFile(check) {
+		return configErr.Err.Error() + selections(check, configErr.Choices)
 	}
 	return err.Error()
 }
 
-// selections returns the clause that offers some lists of files as a check's config.
-func selections(c *suite.Check, choices [][]string) string {
-	spell := func(files []string) string { return configKey(c.At, files) }
-	if c.At.File == "" {
-		spell = report.ConfigFlags
+// inSuiteFile reports whether a check is written in a file. The checks of a table come from flags.
+func inSuiteFile(check *suite.Check) bool { return check.At.File != "" }
+
+// selections returns the clause of a message that offers other config files for a check. Each
+// choice is a list of files, which it writes as the user would: as a suite's key, or as flags.
+func selections(check *suite.Check, choices [][]string) string {
+	format := report.ConfigFlags
+	if inSuiteFile(check) {
+		format = func(files []string) string { return configKey(check.At, files) }
 	}
-	return (&report.SourceError{Choices: choices}).Selections(spell)
+	return (&report.SourceError{Choices: choices}).Selections(format)
 }
 
-// configKey writes the key config with its files in YAML.
+// configKey returns the YAML that gives files to the check at a place, such as `config: [a.yml, b.yml]`.
 func configKey(at report.Place, files []string) string {
 	var names []string
 	for _, file := range files {
-		if file = fromSuite(at, file); strings.ContainsAny(file, " ,[]{}") {
-			file = "'" + file + "'"
+		name := fromSuite(at, file)
+		needsQuotes := strings.ContainsAny(name, " ,[]{}")
+		if needsQuotes {
+			name = "'" + name + "'"
 		}
-		names = append(names, file)
+		names = append(names, name)
 	}
+
 	if len(names) == 1 {
 		return "`config: " + names[0] + "`"
 	}

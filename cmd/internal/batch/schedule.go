@@ -7,19 +7,23 @@ import (
 	"lockcheck/cmd/internal/suite"
 )
 
-// waves splits the jobs into those that run first and those that are known to be large.
-// If there are few of those, each then has more than one worker.
+// waves splits the jobs into the ordinary ones, which run first, and those that are known to be
+// large. The workers are divided among the jobs of a wave, so a few large jobs each get several.
 func (b *Batch) waves() [2][]*job {
-	var waves [2][]*job
+	var ordinary, large []*job
 	for _, j := range b.jobs {
-		if b.checks[j.checks[0]].Request.SliceAfter > 0 {
-			waves[1] = append(waves[1], j)
+		knownLarge := b.firstCheck(j).Request.SliceAfter > 0
+		if knownLarge {
+			large = append(large, j)
 		} else {
-			waves[0] = append(waves[0], j)
+			ordinary = append(ordinary, j)
 		}
 	}
-	return waves
+	return [2][]*job{ordinary, large}
 }
+
+// firstCheck returns the check that stands for a job. The others make the same request.
+func (b *Batch) firstCheck(j *job) *suite.Check { return &b.checks[j.checks[0]] }
 
 // A queue hands out jobs. The cells in a row of a table go to one goroutine while the
 // others have rows of their own, because each cell reuses the compiled model of the last.
@@ -27,22 +31,27 @@ func (b *Batch) waves() [2][]*job {
 type queue struct {
 	mu      sync.Mutex
 	rows    [][]*job // the jobs that have not started
-	started int      // rows
+	started int      // the number of rows that a goroutine has taken
 }
 
+// newQueue groups consecutive jobs into rows. A job that is not a table's cell is a row by itself.
 func (b *Batch) newQueue(jobs []*job) *queue {
 	q := &queue{}
 	for i, j := range jobs {
-		if i == 0 || !sameRow(&b.checks[jobs[i-1].checks[0]], &b.checks[j.checks[0]]) {
+		startsRow := i == 0 || !sameRow(b.firstCheck(jobs[i-1]), b.firstCheck(j))
+		if startsRow {
 			q.rows = append(q.rows, nil)
 		}
-		q.rows[len(q.rows)-1] = append(q.rows[len(q.rows)-1], j)
+		last := len(q.rows) - 1
+		q.rows[last] = append(q.rows[last], j)
 	}
 	return q
 }
 
+// sameRow reports whether two checks are cells of a table that can share a compiled model.
 func sameRow(a, b *suite.Check) bool {
-	return a.Request.Headline && b.Request.Headline && a.Protocol.Text == b.Protocol.Text && maps.Equal(a.Request.Params, b.Request.Params)
+	bothCells := a.Request.Headline && b.Request.Headline
+	return bothCells && a.Protocol.Text == b.Protocol.Text && maps.Equal(a.Request.Params, b.Request.Params)
 }
 
 // jobs yields the jobs for one goroutine.
@@ -72,6 +81,7 @@ func (q *queue) nextRow() *[]*job {
 	return nil
 }
 
+// take removes and returns the next job of a row, or nil if it has none left.
 func (q *queue) take(row *[]*job) *job {
 	q.mu.Lock()
 	defer q.mu.Unlock()
