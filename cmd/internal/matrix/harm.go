@@ -13,28 +13,36 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// A cell's search stops soon after any violation, so a repeated write could hide lost data.
-// This file decides the harm of such a cell, before any gate or format sees it.
+// A cell's search stops soon after any violation, so a mild one, such as a repeated write, could hide
+// lost data. The harm of a cell is the worst that can happen in it. This file decides the harm of
+// each UNSAFE cell, before any gate or format sees it.
 
 const (
-	harmSlice  = 5_000   // the search slices early, because nobody compares its counts
+	harmSlice  = 5_000   // states after which a search drops the variables that its properties do not need
 	shownZones = 500_000 // limits a timed search that no gate needs; zones cannot be sliced
 )
 
 // gatesHarm reports whether the exit status depends on what an UNSAFE cell violates.
 func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDataLoss }
 
-// harms returns the severe or expected properties of a result that have a decision. It returns nil
-// if the check is known to lose data.
-func (r *row) harms(k *report.Compared, d checker.Decision) (names []string) {
-	expects := k.Wanted.NoDataLoss && !losesData(k.Report)
-	for i, p := range k.Report.Result.Properties {
-		wanted := expects && k.Report.GuardsData(p)
-		switch {
-		case p.Decision == checker.Violated && words.LosesData(p.Name):
+// harms returns the properties of a result that decide its harm and have the given decision. Those
+// are the properties about lost data, and the model's most severe one. It returns nil if the result
+// already loses data, since nothing is worse.
+func (r *row) harms(result *report.Compared, decision checker.Decision) (names []string) {
+	gateIsOpen := result.Wanted.NoDataLoss && !losesData(result.Report)
+	for i, property := range result.Report.Result.Properties { // the most severe first
+		aboutData := words.LosesData(property.Name)
+		if aboutData && property.Decision == checker.Violated {
 			return nil
-		case p.Decision == d && (wanted || words.LosesData(p.Name) || i == 0 && (p.Kind == "invariant" || r.ranks(p.Name))):
-			names = append(names, p.Name)
+		}
+		if property.Decision != decision {
+			continue
+		}
+
+		gateNeedsIt := gateIsOpen && result.Report.GuardsData(property)
+		mostSevere := i == 0 && (property.Kind == "invariant" || r.hasSeverity(property.Name))
+		if aboutData || gateNeedsIt || mostSevere {
+			names = append(names, property.Name)
 		}
 	}
 	return names
@@ -55,17 +63,20 @@ func losesData(r *report.Report) bool {
 	})
 }
 
-// inheritHarm takes a cell's harm from a subset of its faults, if that settles it.
-func (r *row) inheritHarm(c *cell, _ *followUps) {
+// inheritHarm decides a cell's harm without a search, if a subset of its faults shows it. For
+// example, if a pause alone causes a stale write, then all faults together do too.
+func (r *row) inheritHarm(c *cell) {
 	open := r.openHarms(c)
 	if open == nil {
 		return
 	}
-	cause := c.cause(open[0])
-	settles := len(open) == 1 || words.LosesData(open[0])
-	if cause != nil && settles {
-		c.weigh(cause.result, report.FewerRuns)
-		c.Why = inheritedFrom(cause)
+
+	worst := open[0]
+	subset := c.subsetViolating(worst)
+	nothingLeftOpen := len(open) == 1 || words.LosesData(worst)
+	if subset != nil && nothingLeftOpen {
+		c.addEvidence(subset.result, report.FewerRuns)
+		c.Why = inheritedFrom(subset)
 	}
 }
 
@@ -79,13 +90,14 @@ func (t *Table) harmCheck(r *row, c *cell) (suite.Check, bool) {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
 	}
 
-	wanted := t.Selected || t.req.gatesHarm() // the whole library has hundreds of such cells
+	// The whole library has hundreds of such cells, so there only a gate is worth the searches.
+	wanted := t.Selected || t.req.gatesHarm()
 	return check, wanted && check.Request.Properties != nil
 }
 
-// searchHarmUntimed adds an untimed search for the harm of a timed cell, if that holds for all
-// durations. It can be sliced, so it is far smaller.
-func (t *Table) searchHarmUntimed(r *row, c *cell, more *followUps) {
+// searchHarmUntimed queues an untimed search that may rule out the open harms of a timed cell, if its
+// result would hold for all durations. It can be sliced, so it is far smaller than a timed search.
+func (t *Table) searchHarmUntimed(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
 	if !needed || !check.Request.Timed {
 		return
@@ -102,11 +114,12 @@ func (t *Table) searchHarmUntimed(r *row, c *cell, more *followUps) {
 	limits := check.Request.Limits
 	check.Request = untimed.Request
 	check.Request.Limits = limits
-	more.add(check, func(second *report.Compared) { c.weigh(second, report.MoreRuns) })
+	searches.add(check, func(result *report.Compared) { c.addEvidence(result, report.MoreRuns) })
 }
 
-// searchHarm adds the search that decides the harm of a cell.
-func (t *Table) searchHarm(r *row, c *cell, more *followUps) {
+// searchHarm queues a search of a cell for its open harms alone. If that ends early, the cell says
+// that it may also lose data, and a gate that depends on the harm cannot pass.
+func (t *Table) searchHarm(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
 	if !needed {
 		return
@@ -115,39 +128,45 @@ func (t *Table) searchHarm(r *row, c *cell, more *followUps) {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, shownZones)
 	}
 
-	more.add(check, func(second *report.Compared) {
-		c.weigh(second, report.SameRuns)
-		if r.openHarms(c) == nil || !endedEarly(second) {
+	searches.add(check, func(result *report.Compared) {
+		c.addEvidence(result, report.SameRuns)
+		if r.openHarms(c) == nil || !endedEarly(result) {
 			return
 		}
-		c.openHarm = "it is UNSAFE, and may also lose data: " + whyEnded(second)
+		c.openHarm = "it is UNSAFE, and may also lose data: " + whyEnded(result)
 		if t.req.gatesHarm() {
 			c.result.Pending = c.openHarm
 		}
 	})
 }
 
-// weigh decides a cell anew, with the result of a related check as further evidence.
-func (c *cell) weigh(related *report.Compared, runs report.Runs) {
+// addEvidence decides a cell again, with the result of a related check. runs says whether that
+// check allows fewer runs than the cell, the same or more.
+func (c *cell) addEvidence(related *report.Compared, runs report.Runs) {
 	if related.Report == nil {
 		return
 	}
-	k := c.result
-	own := k.Unabridged().Report
+
+	own := c.result.Unabridged().Report
 	finding := report.Finding{Result: related.Report.Result, Runs: runs}
-	res, source := report.Decide(report.Evidence{Model: own.Model, Own: own.Result, Further: []report.Finding{finding}})
-	if source >= 0 { // its counterexample is also a run of the cell
-		k.Report, k.Restore, k.Command = related.Report, related.Restore, related.Command
+	decided, source := report.Decide(report.Evidence{Model: own.Model, Own: own.Result, Further: []report.Finding{finding}})
+
+	showsRelatedViolation := source >= 0 // that counterexample is also a run of the cell
+	if showsRelatedViolation {
+		c.result.Report = related.Report
+		c.result.Restore = related.Restore
+		c.result.Command = related.Command
 		return
 	}
 
-	k.Report = new(*own) // other cells may share the original
-	k.Report.Result = res
-	k.Restore = nil
+	c.result.Report = new(*own) // a copy, because other cells may share the original
+	c.result.Report.Result = decided
+	c.result.Restore = nil
 }
 
-// cause returns the subset of a cell's faults that violates a property soonest, or nil.
-func (c *cell) cause(property string) *cell {
+// subsetViolating returns the cell with a subset of c's faults that violates a property in the
+// fewest steps, or nil.
+func (c *cell) subsetViolating(property string) *cell {
 	var reports []*report.Report
 	for _, subset := range c.subsets {
 		reports = append(reports, subset.result.Report)
@@ -158,77 +177,112 @@ func (c *cell) cause(property string) *cell {
 	return nil
 }
 
+// inheritedFrom tells the user that a cell shows the counterexample of another one.
 func inheritedFrom(subset *cell) string {
 	return "already violated with --faults " + subset.Faults + "; steps and command are those of that check"
 }
 
-// ranks reports whether the model gives a property a severity.
-func (r *row) ranks(property string) (ranked bool) {
-	syntax.InspectRules(r.column.Peek().Items, nil, func(q *syntax.Rule, _ []*syntax.Quantifier) {
-		ranked = ranked || q.Name == property && q.Ann.Severity > 0
+// hasSeverity reports whether the model annotates a property with a severity.
+func (r *row) hasSeverity(property string) (found bool) {
+	syntax.InspectRules(r.column.Peek().Items, nil, func(rule *syntax.Rule, _ []*syntax.Quantifier) {
+		if rule.Name == property && rule.Ann.Severity > 0 {
+			found = true
+		}
 	})
-	return ranked
+	return found
 }
 
-// findSevere sets the severe properties of a row, if the model ranks its properties.
+// findSevere records which of a row's properties are severe, so that the table can tell lost data
+// from a lock that is merely granted twice. In a model without severities, all count alike.
 func (r *row) findSevere() {
 	if len(r.Cells) == 0 {
 		return
 	}
-	last := r.cells[len(r.Cells)-1].result.Report // more faults can only add properties
-	if last == nil || len(last.Result.Properties) == 0 || !r.ranks(last.Result.Properties[0].Name) {
+	last := r.cells[len(r.Cells)-1].result.Report // it has the most faults, which can only add properties
+	if last == nil {
 		return
 	}
-	var names []string
-	for _, q := range last.Result.Properties {
-		names = append(names, q.Name)
+
+	var names []string // the most severe first
+	for _, property := range last.Result.Properties {
+		names = append(names, property.Name)
 	}
-	r.severe, r.Worst = words.Severe(names), names[0]
+	if len(names) == 0 || !r.hasSeverity(names[0]) {
+		return
+	}
+	r.severe = words.Severe(names)
+	r.Worst = names[0]
 }
 
 // showHarm fills in what an UNSAFE cell violates: a severe property if there is one, and otherwise
 // the worst that its own search or that of a subset of its faults has found.
 func (c *cell) showHarm() {
-	r := c.result.Report
-	shown := r.Violation()
-	if shown == nil {
+	violation := c.result.Report.Violation()
+	if violation == nil {
 		return
 	}
-	for _, p := range r.Result.Properties { // the most severe first
-		if p.Name == cmp.Or(c.Harm, shown.Name) {
-			c.Property, c.Steps = p.Name, p.Depth
+
+	// The cell keeps its own violation if that is severe, or if one of the user's flags causes it.
+	own := cmp.Or(c.Harm, violation.Name)
+	keepsOwn := c.Harm != "" || violation.CausedBy != ""
+	for _, property := range c.result.Report.Result.Properties { // the most severe first
+		if property.Name == own {
+			c.Property = property.Name
+			c.Steps = property.Depth
 			break
-		} else if cause := c.cause(p.Name); cause != nil && c.Harm+shown.CausedBy == "" {
-			c.Property, c.Steps, c.Command, c.Check, c.Why = cause.Property, cause.Steps, cause.Command, cause.Check, inheritedFrom(cause)
-			if cause.Harm != "" {
-				c.Worst, c.Harm = checker.Violated, cause.Harm
-			}
+		}
+		subset := c.subsetViolating(property.Name)
+		if subset != nil && !keepsOwn {
+			c.showViolationOf(subset)
 			break
 		}
 	}
-	labels := []string{words.HarmLabel(c.Property)}
+
+	c.Also = strings.Join(c.otherHarmLabels(), ", ")
+}
+
+// showViolationOf makes a cell show the violation of a cell with a subset of its faults.
+func (c *cell) showViolationOf(subset *cell) {
+	c.Property = subset.Property
+	c.Steps = subset.Steps
+	c.Command = subset.Command
+	c.Check = subset.Check
+	c.Why = inheritedFrom(subset)
+	if subset.Harm != "" {
+		c.Worst = checker.Violated
+		c.Harm = subset.Harm
+	}
+}
+
+// otherHarmLabels returns the harms that subsets of a cell's faults cause, other than the one that it shows.
+func (c *cell) otherHarmLabels() (labels []string) {
+	shown := words.HarmLabel(c.Property)
 	for _, subset := range c.subsets {
-		if label := words.HarmLabel(subset.Property); subset.Verdict == "unsafe" && !slices.Contains(labels, label) {
+		label := words.HarmLabel(subset.Property)
+		isNew := label != shown && !slices.Contains(labels, label)
+		if subset.Verdict == "unsafe" && isNew {
 			labels = append(labels, label)
 		}
 	}
-	c.Also = strings.Join(labels[1:], ", ")
+	return labels
 }
 
-// decision returns what a check says of the severe properties, or of all if those are nil, and
-// the one that is violated.
-func decision(k *report.Compared, severe []string) (d checker.Decision, violated string) {
+// decision says whether the severe properties hold in a result, and names the one that is violated.
+// If severe is nil, any violation counts, and none is named.
+func decision(result *report.Compared, severe []string) (worst checker.Decision, violated string) {
 	switch {
-	case k.Report == nil:
+	case result.Report == nil:
 		return checker.Undecided, ""
-	case k.Report.Result.Verdict == checker.Safe:
+	case result.Report.Result.Verdict == checker.Safe:
 		return checker.Holds, ""
-	case k.Report.Result.Verdict == checker.Unsafe && severe == nil:
+	case result.Report.Result.Verdict == checker.Unsafe && severe == nil:
 		return checker.Violated, ""
 	}
-	switch e := report.Classify(k.Report.Result, severe); e.Outcome {
+
+	effect := report.Classify(result.Report.Result, severe)
+	switch effect.Outcome {
 	case report.Breaks:
-		return checker.Violated, e.Property
+		return checker.Violated, effect.Property
 	case report.NotDecided:
 		return checker.Undecided, ""
 	}

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/suite"
 )
 
 // The job, the clients and the durations of the environment are the question, and must reach every
@@ -33,42 +34,9 @@ var boundedFaults = map[string][]string{"max-pause": {"pause", "freeze"}, "max-d
 var plainJob = []setting{{"workload", "write"}, {"writes", "1"}, {"hold", "fits"}}
 
 // gaps returns the settings of the question that a column skips, and that its plan does not cover anyway.
-func (t *Table) gaps(target *column, p *verify.Plan) (all []gap) {
-	// A user's model may bound its lease or its job without giving the duration a role.
-	timedEntry := target.Entry != nil && target.hasDurations()
-	_, jobTime := p.LeaseAndJobTime()
-	for _, s := range target.skipped {
-		g, covered := gap{setting: s}, false
-		isWork := slices.ContainsFunc(t.columns, func(c *column) bool { return c.workFlag() == s.flag })
-		switch {
-		case slices.Contains(plainJob, s):
-			covered = true
-		case s.flag == "clients":
-			n, _ := strconv.Atoi(s.value) // another column has accepted it
-			covered = p.Report().Clients >= n
-		case s.flag == "workload":
-			covered = workload(p) == s.value
-		case s.flag == "writes" || s.flag == "commit":
-		case s.flag == "write-timeout": // fencing rejects a late write, whatever made it late
-			covered = s.value == "never" || target.Entry != nil && p.Fenced() && workload(p) == "write"
-			if !t.latencyReaches(s.value) {
-				g.faults = []string{"delay"}
-			}
-		case s.flag == "hold":
-			g.timing, covered = true, timedEntry && jobTime == "any"
-		case s.flag == "job-time" || isWork:
-			g.timing, covered = true, timedEntry && jobTime == "any" || target.params[target.workFlag()]+target.params["job-time"] != ""
-		case s.flag == "ttl":
-			g.timing, covered = true, timedEntry // it has no lease
-		case s.flag == "drift" || s.flag == "travel":
-			g.timing = true
-		case boundedFaults[s.flag] != nil:
-			g.timing, g.faults = true, boundedFaults[s.flag]
-			covered = !p.Request.Timed || target.params[target.FlagOf(s.flag)] != "" ||
-				!slices.ContainsFunc(p.Model.FaultKinds(), func(kind string) bool { return slices.Contains(g.faults, kind) })
-		default: // a flag of another lock's design
-			covered = true
-		}
+func (t *Table) gaps(target *column, plan *verify.Plan) (all []gap) {
+	for _, skipped := range target.skipped {
+		g, covered := t.gapOf(skipped, target, plan)
 		if !covered {
 			all = append(all, g)
 		}
@@ -76,23 +44,95 @@ func (t *Table) gaps(target *column, p *verify.Plan) (all []gap) {
 	return all
 }
 
-// latencyReaches reports whether a write may time out without any fault. It allows for a round
-// trip, and for a formula of any value.
+// gapOf returns the gap that a skipped setting would leave, and whether the plan covers the setting
+// anyway. For example, a model with three fixed clients has no --clients, but covers --clients 2.
+func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, covered bool) {
+	g = gap{setting: s}
+	switch {
+	case slices.Contains(plainJob, s):
+		return g, true
+
+	case s.flag == "clients":
+		requested, _ := strconv.Atoi(s.value) // another column has accepted the value
+		return g, plan.Report().Clients >= requested
+
+	case s.flag == "workload":
+		return g, workload(plan) == s.value
+
+	case s.flag == "writes" || s.flag == "commit":
+		return g, false
+
+	case s.flag == "write-timeout":
+		if !t.latencyReaches(s.value) {
+			g.faults = []string{"delay"}
+		}
+		// Fencing rejects a late write, whatever made it late.
+		fencesBlindWrite := target.Entry != nil && plan.Fenced() && workload(plan) == "write"
+		return g, s.value == "never" || fencesBlindWrite
+
+	case s.flag == "hold":
+		g.timing = true
+		return g, target.allowsAnyJobTime(plan)
+
+	case s.flag == "job-time" || t.isWorkFlag(s.flag):
+		g.timing = true
+		givenByOtherFlag := target.params[target.workFlag()] != "" || target.params["job-time"] != ""
+		return g, givenByOtherFlag || target.allowsAnyJobTime(plan)
+
+	case s.flag == "ttl":
+		g.timing = true
+		return g, target.isTimedLibraryLock() // such a lock skips --ttl only if it has no lease
+
+	case s.flag == "drift" || s.flag == "travel":
+		g.timing = true
+		return g, false
+
+	case boundedFaults[s.flag] != nil:
+		g.timing = true
+		g.faults = boundedFaults[s.flag]
+		allowsAnySize := !plan.Request.Timed
+		givenByOtherFlag := target.params[target.FlagOf(s.flag)] != ""
+		modelsFault := slices.ContainsFunc(plan.Model.FaultKinds(), func(kind string) bool { return slices.Contains(g.faults, kind) })
+		return g, allowsAnySize || givenByOtherFlag || !modelsFault
+	}
+	return g, true // the flag belongs to another lock's design, as --nodes does to Redlock
+}
+
+// isWorkFlag reports whether a flag bounds the work in any column.
+func (t *Table) isWorkFlag(flag string) bool {
+	return slices.ContainsFunc(t.columns, func(c *column) bool { return c.workFlag() == flag })
+}
+
+// allowsAnyJobTime reports whether the column's plan is known to put no bound on the job.
+func (c *column) allowsAnyJobTime(plan *verify.Plan) bool {
+	_, jobTime := plan.LeaseAndJobTime()
+	return c.isTimedLibraryLock() && jobTime == "any"
+}
+
+// latencyReaches reports whether a write may time out without any fault, because a round trip of
+// --travel takes that long. If either value is a formula such as ttl/3, it assumes so.
 func (t *Table) latencyReaches(writeTimeout string) bool {
-	travel, travelErr := time.ParseDuration(cmp.Or(t.req.Params["travel"], "0s"))
-	if travelErr == nil && travel == 0 {
+	travel, err := time.ParseDuration(cmp.Or(t.req.Params["travel"], "0s"))
+	if err != nil {
+		return true
+	}
+	if travel == 0 {
 		return false
 	}
-	timeout, timeoutErr := time.ParseDuration(writeTimeout)
-	return travelErr != nil || timeoutErr != nil || 2*travel >= timeout
+
+	timeout, err := time.ParseDuration(writeTimeout)
+	return err != nil || 2*travel >= timeout
 }
 
-// affects reports whether the gap matters under a list of faults.
+// affects reports whether the gap matters in a cell with the given value of --faults.
 func (g gap) affects(faults string) bool {
-	return g.faults == nil || faults == "all" || faults == "default" || slices.ContainsFunc(g.faults, func(kind string) bool { return names(faults, kind) })
+	if g.faults == nil || leavesKindsToModel(faults) {
+		return true
+	}
+	return slices.ContainsFunc(g.faults, func(kind string) bool { return listsFault(faults, kind) })
 }
 
-// notModelled says so of some faults or settings, or returns "".
+// notModelled returns the clause "A and B are not modelled", or "" for an empty list.
 func notModelled(list []string) string {
 	switch len(list) {
 	case 0:
@@ -103,63 +143,94 @@ func notModelled(list []string) string {
 	return phrase.And(list) + " are not modelled"
 }
 
-// closeGaps adds a search that closes a cell's timing gaps, if what holds in the cell also holds
-// with pauses of any number and length.
-func (r *row) closeGaps(c *cell, more *followUps) {
-	timing := func(g gap) bool { return g.timing }
-	if c.result.Report == nil || !slices.ContainsFunc(c.gaps, timing) || !slices.Contains(r.column.Peek().FaultKinds(), "pause") {
+// closeGaps queues a search that may close a cell's timing gaps. A model without --drift, for example,
+// still covers that flag if it withstands pauses of any number and length: its lease can then end at
+// any step, which is all that drift could cause.
+func (r *row) closeGaps(c *cell, searches *followUps) {
+	isTiming := func(g gap) bool { return g.timing }
+	if c.result.Report == nil || !slices.ContainsFunc(c.gaps, isTiming) {
 		return
 	}
-	check, faults := c.request, []string{"pause"}
-	for _, f := range c.result.Unabridged().Report.Config.Faults {
-		if f.Kind != "pause" {
-			faults = append(faults, f.Kind)
-		}
+	if !slices.Contains(r.column.Peek().FaultKinds(), "pause") {
+		return
 	}
-	req := &check.Request
-	req.Faults, req.Timed, req.Untimed, req.Pause, req.Delay, req.First = strings.Join(faults, ","), false, true, "", "", true
+
+	check := c.withUnlimitedPauses()
 	if c.result.Verdict() != checker.Safe.String() {
-		if req.Properties = r.harms(c.result, checker.Holds); req.Properties == nil {
+		// Such a cell claims only that some harms do not occur, as in "granted twice, data safe".
+		check.Request.Properties = r.harms(c.result, checker.Holds)
+		if check.Request.Properties == nil {
 			return
 		}
 	}
-	more.add(check, func(k *report.Compared) {
-		if k.Verdict() == checker.Unsafe.String() {
+
+	searches.add(check, func(paused *report.Compared) {
+		if paused.Verdict() == checker.Unsafe.String() {
 			return
 		}
-		if report.Judge(k, nil).Unfinished { // a baseline must not take the cell's mark for decided
-			if k.Wanted.Baseline {
-				c.result.Pending = notModelled(texts(c.gaps)) + ", and the check with pauses of any length did not finish: " + whyEnded(k)
+		if report.Judge(paused, nil).Unfinished {
+			if paused.Wanted.Baseline { // it must not store a gap that a finished search might close
+				c.result.Pending = notModelled(texts(c.gaps)) + ", and the check with pauses of any length did not finish: " + whyEnded(paused)
 			}
 			return
 		}
 
-		p, err := r.column.Plan(check.Request)
-		if err == nil && p.Coverage(k.Report) >= report.AnyLease {
-			c.gaps = slices.DeleteFunc(c.gaps, timing)
+		plan, err := r.column.Plan(check.Request)
+		if err == nil && plan.Coverage(paused.Report) >= report.AnyLease {
+			c.gaps = slices.DeleteFunc(c.gaps, isTiming)
 		}
 	})
 }
 
-// workload returns the job of a plan as --workload names it, or "" if it is unknown.
-func workload(p *verify.Plan) string {
-	switch value := p.Settings.Params[p.Target.FlagOf("workload")]; {
-	case slices.Contains(p.Properties, "no-lost-update"):
-		return "rmw"
-	case value == "" && p.Target.Entry != nil && slices.ContainsFunc(p.Properties, words.LosesData):
-		return "write"
-	default:
-		return value
+// withUnlimitedPauses returns an untimed check of the cell, in which pauses and the cell's own
+// faults can occur any number of times.
+func (c *cell) withUnlimitedPauses() suite.Check {
+	kinds := []string{"pause"}
+	for _, fault := range c.result.Unabridged().Report.Config.Faults {
+		if fault.Kind != "pause" {
+			kinds = append(kinds, fault.Kind)
+		}
 	}
+
+	check := c.request
+	check.Request.Faults = strings.Join(kinds, ",")
+	check.Request.Timed = false
+	check.Request.Untimed = true
+	check.Request.Pause = ""
+	check.Request.Delay = ""
+	check.Request.First = true // any violation leaves the gaps open
+	return check
 }
 
-// describeJob records the job of a row, and the flags for a job that reads first.
-func (r *row) describeJob(p *verify.Plan) {
-	r.Workload, r.Writes = workload(p), cmp.Or(p.Settings.Params["writes"], "1")
-	if offered, _ := r.column.param("workload"); r.Workload == "write" && slices.Contains(offered.Values, "rmw") {
-		r.ReadingFlags = "--workload rmw"
-		if p.Settings.Params["reads"] == "plain" && p.Fenced() {
-			r.ReadingFlags += " --reads fenced"
-		}
+// workload returns the job of a plan as --workload names it, or "" if it is unknown. A model
+// need not have that flag, so its properties count too.
+func workload(plan *verify.Plan) string {
+	if slices.Contains(plan.Properties, "no-lost-update") { // only a job that reads can lose an update
+		return "rmw"
+	}
+
+	declared := plan.Settings.Params[plan.Target.FlagOf("workload")]
+	libraryLockWithData := plan.Target.Entry != nil && slices.ContainsFunc(plan.Properties, words.LosesData)
+	if declared == "" && libraryLockWithData {
+		return "write"
+	}
+	return declared
+}
+
+// describeJob records which job a row checks. If that only writes, it also records the flags that
+// would check a job that reads first.
+func (r *row) describeJob(plan *verify.Plan) {
+	r.Workload = workload(plan)
+	r.Writes = cmp.Or(plan.Settings.Params["writes"], "1")
+
+	offered, _ := r.column.param("workload")
+	if r.Workload != "write" || !slices.Contains(offered.Values, "rmw") {
+		return
+	}
+	r.ReadingFlags = "--workload rmw"
+
+	fencesOnlyWrites := plan.Settings.Params["reads"] == "plain" && plan.Fenced()
+	if fencesOnlyWrites {
+		r.ReadingFlags += " --reads fenced"
 	}
 }

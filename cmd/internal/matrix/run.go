@@ -17,18 +17,22 @@ import (
 func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) error {
 	b.Reuse(t.plans)
 	t.plans = nil
+
+	// Both lists are indexed like the checks of the batch.
 	var cells []*cell
-	var final []func() bool
+	var rowOf []*row
 	for _, r := range t.rows {
 		for _, c := range r.cells {
 			c.result = &b.Comparison.Checks[len(cells)]
 			cells = append(cells, c)
-			final = append(final, func() bool { return t.req.Stored == nil && len(c.gaps) == 0 && !c.anyLength && r.openHarms(c) == nil })
+			rowOf = append(rowOf, r)
 		}
 	}
+
+	// Report cells as they finish, up to the first one that needs more evidence.
 	reported := 0
 	err := b.Run(ctx, func(i int) {
-		if i == reported && final[i]() {
+		if i == reported && t.isFinal(rowOf[i], cells[i]) {
 			cells[i].judge()
 			done(i)
 			reported++
@@ -37,51 +41,91 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 	if err != nil {
 		return err
 	}
-	for _, r := range t.rows {
-		if t.Selected && len(t.req.Properties) == 0 {
-			r.findSevere()
-		}
-	}
-	for _, step := range []func(*row, *cell, *followUps){(*row).inheritHarm, t.searchHarmUntimed, t.searchHarm, (*row).closeGaps} {
-		var more followUps
-		for _, r := range t.rows {
-			for _, c := range r.cells {
-				step(r, c, &more)
-			}
-		}
-		if err := more.run(ctx, b); err != nil {
-			return err
-		}
+
+	if err := t.gatherEvidence(ctx, b); err != nil {
+		return err
 	}
 	for _, c := range cells[reported:] {
 		c.judge()
 	}
 	t.fill()
 	t.gate(b.Comparison)
-	for ; reported < len(b.Comparison.Checks); reported++ {
-		done(reported)
+
+	for i := reported; i < len(b.Comparison.Checks); i++ {
+		done(i)
 	}
 	return nil
 }
 
-// fill copies the results into the cells, and adds notes on those that are undecided.
+// isFinal reports whether a cell's own search settles its outcome. With a baseline it never does,
+// because the baseline is compared with the whole table.
+func (t *Table) isFinal(r *row, c *cell) bool {
+	coversRequest := len(c.gaps) == 0 && !c.anyLength
+	return t.req.Stored == nil && coversRequest && r.openHarms(c) == nil
+}
+
+// gatherEvidence decides what the cells' own searches left open: whether an UNSAFE cell also
+// loses data, and whether a cell covers the flags that its model lacks.
+func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
+	for _, r := range t.rows {
+		if t.Selected && len(t.req.Properties) == 0 {
+			r.findSevere()
+		}
+		for _, c := range r.cells {
+			r.inheritHarm(c)
+		}
+	}
+
+	// Each stage sees the results of the one before, so the cheap untimed search can save the timed one.
+	stages := []func(*row, *cell, *followUps){t.searchHarmUntimed, t.searchHarm, (*row).closeGaps}
+	for _, addSearch := range stages {
+		var searches followUps
+		for _, r := range t.rows {
+			for _, c := range r.cells {
+				addSearch(r, c, &searches)
+			}
+		}
+		if err := searches.run(ctx, b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// faultCells returns the cells of the row's sets of faults, which excludes the cell for slow work.
+func (r *row) faultCells() []*cell { return r.cells[:len(r.Cells)] }
+
+// hasTimedResult reports whether a timed search gave the cell's report, which must exist.
+func (c *cell) hasTimedResult() bool { return c.result.Report.Result.Zones > 0 }
+
+// fill copies the results into the cells, and adds the notes that depend on them.
 func (t *Table) fill() {
-	undecided := map[string][]string{} // names by reason
 	for _, r := range t.rows {
 		r.Caveats = map[string]report.CaveatList{}
 		for _, c := range r.cells {
 			r.dropIdleCaveats(c)
 			c.fill(r.severe)
 			r.Caveats[c.Faults] = c.result.Caveats
-			if c.Verdict == checker.Incomplete.String() && c.Why != "" {
-				undecided[c.Why] = append(undecided[c.Why], c.result.Name)
-			}
 		}
 	}
 	t.noteDurations()
-	for _, why := range slices.Sorted(maps.Keys(undecided)) {
-		const maxNames = 10
-		names := undecided[why]
+	t.noteIncomplete()
+}
+
+// noteIncomplete adds a note for each limit that left cells INCOMPLETE, with the first few of those cells.
+func (t *Table) noteIncomplete() {
+	namesByReason := map[string][]string{}
+	for _, r := range t.rows {
+		for _, c := range r.cells {
+			if c.Verdict == checker.Incomplete.String() && c.Why != "" {
+				namesByReason[c.Why] = append(namesByReason[c.Why], c.result.Name)
+			}
+		}
+	}
+
+	const maxNames = 10
+	for _, why := range slices.Sorted(maps.Keys(namesByReason)) {
+		names := namesByReason[why]
 		list := strings.Join(names[:min(len(names), maxNames)], ", ")
 		if len(names) > maxNames {
 			list += fmt.Sprintf(" and %d more", len(names)-maxNames)
@@ -90,89 +134,50 @@ func (t *Table) fill() {
 	}
 }
 
-// dropIdleCaveats removes the caveats that follow from the table's own choices, and those about
-// settings that another cell of the protocol does use.
+// dropIdleCaveats removes the caveats of a cell that result from the table's layout, and not from
+// the user's request. They would otherwise fail a gate with --fail-on.
 func (r *row) dropIdleCaveats(c *cell) {
-	slow := c.Faults == report.SlowWork
-	c.result.Caveats = slices.DeleteFunc(slices.Clone(c.result.Caveats), func(caveat report.Caveat) bool {
+	slowWork := c.Faults == report.SlowWork
+	isIdle := func(caveat report.Caveat) bool {
 		switch caveat.Kind {
-		case report.CaveatVacuous: // a row without faults is not meant to reach a race
-			return slow || c.Faults == "none"
+		case report.CaveatVacuous: // a cell without faults is not meant to reach a race
+			return slowWork || c.Faults == "none"
 		case report.CaveatAssumed: // the user of an untimed table need not give durations
-			return slow
-		case report.CaveatIgnored:
-			return slices.ContainsFunc(r.cells[:len(r.Cells)], func(other *cell) bool {
+			return slowWork
+		case report.CaveatIgnored: // a setting that matters only under one fault is not ignored by the table
+			usesSetting := func(other *cell) bool {
 				return other.result.Report != nil && !slices.Contains(other.result.Caveats, caveat)
-			})
+			}
+			return slices.ContainsFunc(r.faultCells(), usesSetting)
 		}
 		return false
-	})
+	}
+	c.result.Caveats = slices.DeleteFunc(slices.Clone(c.result.Caveats), isIdle)
 }
 
-// judge rules on a cell whose harm and gaps are known.
-func (c *cell) judge() {
-	k := c.result
-	if why := notModelled(texts(c.gaps)); why != "" {
-		k.Uncovered = why
-		k.Caveats = slices.Insert(k.Caveats, 0, report.Labelled(report.CaveatUntested, why+"."))
-		c.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}.And(c.Qualifier)
-	}
-	if c.needsLength() {
-		k.Report, k.Restore = nil, nil
-		k.Skipped = "a fault that lasts long enough breaks it, and its model has no durations to say how long"
-		k.Pending = k.Skipped
-	}
-	k.Judge()
-}
-
-// needsLength reports whether the cell's answer is a violation that may take a longer fault than was asked.
-func (c *cell) needsLength() bool {
-	k := c.result
-	if !c.anyLength || k.Verdict() != checker.Unsafe.String() {
-		return false
-	}
-	return !k.Wanted.NoDataLoss || losesData(k.Report)
-}
-
+// fill copies the cell's result into the fields that the outputs show. severe is as in [row].
 func (c *cell) fill(severe []string) {
-	k := c.result
-	c.Check, c.Command, c.Verdict = k, k.Command, k.Verdict()
-	c.Worst, c.Harm = decision(k, severe)
-	if c.Qualifier = c.Qualifier.And(k.Qualifier()); c.Verdict != checker.Safe.String() {
-		c.Qualifier = report.Qualifier{}
+	result := c.result
+	c.Check = result
+	c.Command = result.Command
+	c.Verdict = result.Verdict()
+	c.Worst, c.Harm = decision(result, severe)
+
+	if c.Verdict == checker.Safe.String() {
+		c.Qualifier = c.Qualifier.And(result.Qualifier())
+		return
 	}
-	if c.Verdict == checker.Unsafe.String() {
+
+	c.Qualifier = report.Qualifier{} // a qualifier only weakens a SAFE
+	switch c.Verdict {
+	case checker.Unsafe.String():
 		c.showHarm()
 		if c.openHarm != "" && c.Harm == "" {
 			c.Why = strings.TrimPrefix(c.Why+"; "+c.openHarm, "; ")
 		}
-	} else if c.Verdict == checker.Incomplete.String() && k.Report.Result.Limit != nil {
-		c.Why = report.LimitText(k.Report.Result.Limit)
-	}
-}
-
-// gate compares the cells with the baseline, and sets t.Gate if anything gates them.
-func (t *Table) gate(c *report.Comparison) {
-	g := &report.Gate{Comparison: c, Expect: t.req.Expect}
-	if n := c.Tally().Differ; n > 0 {
-		g.Notes = append(g.Notes, fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", g.Expect, n, len(c.Checks)))
-	}
-	if t.req.Stored != nil {
-		t.req.Stored.CompareTable(&t.Matrix, c)
-	}
-	for _, k := range c.Checks {
-		if len(k.Rejected()) > 0 {
-			g.Notes = append(g.Notes, fmt.Sprintf("FAILED: %s is SAFE with a caveat of --fail-on %s.", k.Name, k.Rejected()[0].Kind))
+	case checker.Incomplete.String():
+		if limit := result.Report.Result.Limit; limit != nil {
+			c.Why = report.LimitText(limit)
 		}
-		if i := slices.IndexFunc(k.Differences, func(d report.Difference) bool { return d.From == "baseline" }); i >= 0 {
-			g.Notes = append(g.Notes, fmt.Sprintf("FAILED: %s %s.", k.Name, k.Differences[i]))
-		} else if k.Failed() && k.Cell.Faults == report.SlowWork { // JSON has no cell for it
-			g.Notes = append(g.Notes, fmt.Sprintf("FAILED: %s: %s.", k.Name, k.Differences[0]))
-		} else if k.Untested != "" {
-			g.Notes = append(g.Notes, fmt.Sprintf("INCOMPLETE: %s: %s.", k.Name, k.Untested))
-		}
-	}
-	if t.Failed = g.Notes != nil; t.Failed || g.Expect != "" || t.req.Stored != nil {
-		t.Gate = g
 	}
 }

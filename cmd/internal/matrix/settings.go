@@ -1,6 +1,7 @@
 package matrix
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -12,181 +13,261 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// names reports whether a list of faults has a kind.
-func names(list, kind string) bool {
-	return slices.ContainsFunc(strings.Split(strings.ToLower(list), ","), func(item string) bool {
+// listsFault reports whether a value of --faults, such as "pause=1,loss", names a kind.
+func listsFault(faults, kind string) bool {
+	for item := range strings.SplitSeq(strings.ToLower(faults), ",") {
 		name, _, _ := strings.Cut(item, "=")
-		return strings.TrimSpace(name) == kind
-	})
+		if strings.TrimSpace(name) == kind {
+			return true
+		}
+	}
+	return false
 }
 
-// addSingleFaults gives Pause and Delay their rows.
+// leavesKindsToModel reports whether a value of --faults is a keyword whose kinds depend on the model.
+func leavesKindsToModel(faults string) bool { return faults == "all" || faults == "default" }
+
+// addSingleFaults turns --pause and --delay into faults of the table. Each means one such fault
+// of at most that length, which takes a timed check.
 func (t *Table) addSingleFaults() {
-	for _, f := range []struct{ kind, length string }{{"pause", t.req.Pause}, {"delay", t.req.Delay}} {
-		if f.length == "" {
+	for _, fault := range []struct{ kind, length string }{{"pause", t.req.Pause}, {"delay", t.req.Delay}} {
+		if fault.length == "" {
 			continue
 		}
 		t.req.Timed = true
-		items := strings.FieldsFunc(t.req.Faults, func(r rune) bool { return r == ',' })
-		if i := slices.IndexFunc(items, func(item string) bool { return strings.EqualFold(strings.TrimSpace(item), f.kind) }); i >= 0 {
-			items[i] = f.kind + "=1" // what the check allows
-		} else if !names(t.req.Faults, f.kind) {
-			items = append(items, f.kind+"=1")
-		}
-		t.req.Faults = strings.Join(items, ",")
-		t.Notes = append(t.Notes, fmt.Sprintf("Timed: a %s lasts at most %s.", f.kind, f.length))
+		t.req.Faults = withOneFault(t.req.Faults, fault.kind)
+		t.Notes = append(t.Notes, fmt.Sprintf("Timed: a %s lasts at most %s.", fault.kind, fault.length))
 	}
 }
 
-// lengthIn returns length if a cell's faults include the kind, and otherwise "".
+// withOneFault returns a value of --faults that allows one fault of a kind. It keeps a count that
+// the user gave, as in "pause=2".
+func withOneFault(faults, kind string) string {
+	items := strings.FieldsFunc(faults, func(r rune) bool { return r == ',' })
+	withoutCount := slices.IndexFunc(items, func(item string) bool { return strings.EqualFold(strings.TrimSpace(item), kind) })
+	if withoutCount >= 0 {
+		items[withoutCount] = kind + "=1"
+	} else if !listsFault(faults, kind) {
+		items = append(items, kind+"=1")
+	}
+	return strings.Join(items, ",")
+}
+
+// lengthIn returns length, the value of --pause or --delay, if a cell's faults include that kind.
+// Otherwise it returns "", because the flag would add its fault to the cell.
 func lengthIn(faults string, target *column, kind, length string) string {
-	if names(faults, kind) || (faults == "all" || faults == "default") && slices.Contains(target.FaultKinds(), kind) {
+	implied := leavesKindsToModel(faults) && slices.Contains(target.FaultKinds(), kind)
+	if implied || listsFault(faults, kind) {
 		return length
 	}
 	return ""
 }
 
-// resolveSettings finds the requested parameters that apply to each protocol, and
-// notes the others. A setting that applies to none is an error.
+// resolveSettings gives each column the requested parameters that apply to it, and
+// notes the others. A setting that applies to no column is an error.
 func (t *Table) resolveSettings() error {
 	for _, flag := range slices.Sorted(maps.Keys(t.req.Params)) {
-		value, duration := t.req.Params[flag], false
-		err := t.apply(setting{flag, value}, func(target *column) error {
-			sets, isOption := target.Option(flag)
-			if isOption {
-				req, err := target.Resolve(verify.Request{Params: map[string]string{flag: value}})
-				if err != nil {
-					return invalidValue{err}
-				}
-				if req.Params[flag] != value || !isDuration(target, flag) { // translated below, or by the plan
-					target.params[flag], duration = value, duration || sets != ""
-					return nil
-				}
-			}
-			if problem, hint := murphi.CheckParam(target.Peek(), flag, value); problem != "" {
-				err := errors.New(strings.TrimSpace(problem + "\n" + hint))
-				if isOption {
-					return invalidValue{err}
-				}
-				if p, ok := target.param(flag); ok && p.Values == nil { // a word may belong to another lock's design
-					target.refusal = fmt.Errorf("%s: %w", target.Name, err)
-					return nil
-				}
-				if hidesRequirement(target, flag) {
-					return invalidValue{fmt.Errorf("--%s is a requirement for it, but a parameter of another model; compare them separately", flag)}
-				}
-				return err
-			}
-			if target.Entry != nil {
-				if fixed, ok := target.Entry.Fixed(flag); ok && fixed != value {
-					return fmt.Errorf("%s means --%s %s", target.Name, flag, fixed)
-				}
-			}
-			target.params[flag], duration = value, duration || isDuration(target, flag)
-			return nil
-		})
-		if err != nil {
+		if err := t.applyParam(setting{flag, t.req.Params[flag]}); err != nil {
 			return err
-		}
-		if duration {
-			t.durations = append(t.durations, flag)
 		}
 	}
 	if err := t.resolveOptions(); err != nil {
 		return err
 	}
-	if !t.req.Fencing {
-		return nil
+	if t.req.Fencing {
+		return t.apply(fencing, (*column).enableFencing)
 	}
-	return t.apply(fencing, func(target *column) error {
-		p, err := target.Plan(verify.Request{Params: target.params, Fencing: true})
-		if err == nil {
-			target.params = p.Request.Params
-		}
+	return nil
+}
+
+// applyParam offers a parameter to every column, and records whether any takes it as a duration.
+func (t *Table) applyParam(s setting) error {
+	usedAsDuration := false
+	err := t.apply(s, func(target *column) error {
+		isDuration, err := target.setParam(s.flag, s.value)
+		usedAsDuration = usedAsDuration || isDuration
 		return err
 	})
+	if err != nil {
+		return err
+	}
+
+	if usedAsDuration {
+		t.durations = append(t.durations, s.flag)
+	}
+	return nil
+}
+
+// setParam gives the column a parameter, a duration or one of its product's options. See
+// [Table.apply] for the meaning of an error.
+func (c *column) setParam(flag, value string) (isDuration bool, err error) {
+	durationFlag, isOption := c.Option(flag)
+	if isOption {
+		resolved, err := c.Resolve(verify.Request{Params: map[string]string{flag: value}})
+		if err != nil {
+			return false, invalidValue{err}
+		}
+
+		// The model cannot validate an option such as --leaseTime. resolveOptions or the plan translates it.
+		needsTranslation := resolved.Params[flag] != value || !c.hasDuration(flag)
+		if needsTranslation {
+			c.params[flag] = value
+			return durationFlag != "", nil
+		}
+	}
+
+	problem, hint := murphi.CheckParam(c.Peek(), flag, value)
+	if problem != "" {
+		cause := errors.New(strings.TrimSpace(problem + "\n" + hint))
+		if isOption {
+			return false, invalidValue{cause}
+		}
+		return false, c.rejectParam(flag, cause)
+	}
+
+	if c.Entry != nil {
+		fixedValue, isFixed := c.Entry.Fixed(flag)
+		if isFixed && fixedValue != value {
+			return false, fmt.Errorf("%s means --%s %s", c.Name, flag, fixedValue)
+		}
+	}
+	c.params[flag] = value
+	return c.hasDuration(flag), nil
+}
+
+// rejectParam handles a flag or value that the column's model does not accept, and returns the error
+// for [Table.apply]. The column usually skips it, since it may belong to another lock's design.
+func (c *column) rejectParam(flag string, cause error) error {
+	// A number out of range, such as too many clients, must not fall back to the default.
+	// The column is refused when its row is added.
+	param, declared := c.param(flag)
+	isNumber := declared && param.Values == nil
+	if isNumber {
+		c.refusal = fmt.Errorf("%s: %w", c.Name, cause)
+		return nil
+	}
+
+	if c.takesAsRequirement(flag) { // skipping it would pass a requirement that was never checked
+		return invalidValue{fmt.Errorf("--%s is a requirement for it, but a parameter of another model; compare them separately", flag)}
+	}
+	return cause
+}
+
+// enableFencing adds the parameters that --fencing stands for in the column's model.
+func (c *column) enableFencing() error {
+	plan, err := c.Plan(verify.Request{Params: c.params, Fencing: true})
+	if err != nil {
+		return err
+	}
+	c.params = plan.Request.Params
+	return nil
 }
 
 // refusesLease says why a protocol cannot take the table's --ttl, or returns nil. Its cells would
 // otherwise answer for another lease. A library lock that has no lease is not affected.
 func (t *Table) refusesLease(target *column) error {
 	value, given := t.req.Params["ttl"]
-	lease, found := target.Option("ttl")
-	switch {
-	case !given || target.params["ttl"] != "":
-		return nil
-	case !found && target.Entry == nil && target.hasDurations():
-		return fmt.Errorf("%s cannot take --ttl %s: none of its durations has the role lease", target.Name, value)
-	case !found:
+	takenDirectly := target.params["ttl"] != ""
+	if !given || takenDirectly {
 		return nil
 	}
-	_, err := target.Plan(verify.Request{Params: target.params})
-	if err == nil {
+
+	leaseFlag, hasLease := target.Option("ttl")
+	if !hasLease {
+		mayHaveUnmarkedLease := target.Entry == nil && target.hasDurations()
+		if mayHaveUnmarkedLease {
+			return fmt.Errorf("%s cannot take --ttl %s: none of its durations has the role lease", target.Name, value)
+		}
 		return nil
 	}
-	without := maps.Clone(target.params)
-	delete(without, lease)
-	if _, other := target.Plan(verify.Request{Params: without}); other != nil {
-		return nil // planning the row reports it
+
+	// --ttl has become the model's own flag. It is to blame if the plan fails only with that flag.
+	_, leaseErr := target.Plan(verify.Request{Params: target.params})
+	if leaseErr == nil {
+		return nil
 	}
-	if cause, ok := errors.AsType[*murphi.DurationError](err); ok {
-		err = cause
+	withoutLease := maps.Clone(target.params)
+	delete(withoutLease, leaseFlag)
+	if _, err := target.Plan(verify.Request{Params: withoutLease}); err != nil {
+		return nil // planning the row reports this error
 	}
-	return fmt.Errorf("%s cannot take --ttl %s: %s", target.Name, value, phrase.OneLine(err.Error()))
+
+	if cause, ok := errors.AsType[*murphi.DurationError](leaseErr); ok {
+		leaseErr = cause
+	}
+	return fmt.Errorf("%s cannot take --ttl %s: %s", target.Name, value, phrase.OneLine(leaseErr.Error()))
 }
 
-// hidesRequirement reports whether a model's own flag takes the place of a requirement that
-// another target could fail.
-func hidesRequirement(target *column, flag string) bool {
+// takesAsRequirement reports whether a flag is a requirement on availability that the column
+// supports. Such a flag arrives as a parameter if another model declares one of the same name.
+func (c *column) takesAsRequirement(flag string) bool {
 	if flag != "outage" && flag != "max-failover" {
 		return false
 	}
-	_, err := target.Plan(verify.Request{Outage: "1s"})
+	_, err := c.Plan(verify.Request{Outage: "1s"})
 	return err == nil
 }
 
-// resolveOptions translates the products' own options, and reads the config file for each.
+// resolveOptions turns each product's own options and the config files into parameters of its
+// model, and notes where the values came from.
 func (t *Table) resolveOptions() error {
 	for _, target := range t.columns {
-		req, err := target.Resolve(verify.Request{Params: target.params, ConfigFiles: t.req.ConfigFiles, Limits: verify.Limits{Timeout: t.req.ReadTimeout}})
+		resolved, err := target.Resolve(verify.Request{
+			Params:      target.params,
+			ConfigFiles: t.req.ConfigFiles,
+			Limits:      verify.Limits{Timeout: t.req.ReadTimeout},
+		})
 		if err != nil {
 			return fmt.Errorf("%s: %w", target.Name, err)
 		}
-		target.params, target.resolved = req.Params, req
-		maps.Copy(req.Params, req.LoopOptions)
-		for _, line := range req.Origins {
-			t.Notes = append(t.Notes, target.Name+": "+line+".")
+
+		target.resolved = resolved
+		target.params = resolved.Params
+		maps.Copy(target.params, resolved.LoopOptions) // a cell's request takes only the params
+		for _, origin := range resolved.Origins {
+			t.Notes = append(t.Notes, target.Name+": "+origin+".")
 		}
 	}
+
 	if t.req.ConfigFiles != nil {
 		t.durations = append(t.durations, "config")
 	}
 	return nil
 }
 
-// noteDurations names the cells of an untimed table whose SAFE the durations have overturned. If
-// there are none, it names the durations that its UNSAFE cells ignore.
+// noteDurations explains what the user's durations did in an untimed table. A SAFE cell is checked
+// again with them, so a note names each cell that they made UNSAFE. If there is none, a note warns
+// that the UNSAFE cells ignore them: with --ttl 1h, the pause may last longer than an hour.
 func (t *Table) noteDurations() {
 	if t.req.Timed {
 		return
 	}
-	idle, unsafe := t.durations, false
+
+	var anyUnsafe, anyOverturned bool
 	for _, r := range t.rows {
-		for _, c := range r.cells[:len(r.Cells)] {
-			unsafe = unsafe || c.Verdict == "unsafe"
-			if c.Verdict == "unsafe" && c.result.Report.Result.Zones > 0 && !t.declaredTimed(r.column) {
-				idle, t.Notes = nil, append(t.Notes, c.result.Name+" is UNSAFE with your durations.")
+		for _, c := range r.faultCells() {
+			if c.Verdict != "unsafe" {
+				continue
+			}
+			anyUnsafe = true
+			if c.hasTimedResult() && !t.declaredTimed(r.column) {
+				anyOverturned = true
+				t.Notes = append(t.Notes, c.result.Name+" is UNSAFE with your durations.")
 			}
 		}
 	}
-	if unsafe && len(idle) > 0 {
-		t.Notes = append(t.Notes, "An UNSAFE here ignores the durations of --"+strings.Join(idle, ", --")+"; add --pause, --delay or --timing bounded.")
+
+	durationsIgnored := len(t.durations) > 0 && !anyOverturned
+	if anyUnsafe && durationsIgnored {
+		flags := "--" + strings.Join(t.durations, ", --")
+		t.Notes = append(t.Notes, "An UNSAFE here ignores the durations of "+flags+"; add --pause, --delay or --timing bounded.")
 	}
 }
 
 // A setting is a flag of the request. A switch has no value.
 type setting struct{ flag, value string }
 
+// String returns the setting as it is written on a command line.
 func (s setting) String() string {
 	if s == fencing {
 		return "--" + s.flag
@@ -196,6 +277,7 @@ func (s setting) String() string {
 
 var fencing = setting{flag: "fencing"}
 
+// texts returns the String of each item.
 func texts[T fmt.Stringer](list []T) (all []string) {
 	for _, item := range list {
 		all = append(all, item.String())
@@ -207,39 +289,53 @@ func texts[T fmt.Stringer](list []T) (all []string) {
 // To skip it would check that protocol's default instead.
 type invalidValue struct{ error }
 
-// apply calls set for each protocol, and notes where it fails.
+// apply offers a setting to each column by calling set, and adds a note on where it applies. An
+// error from set means that the column skips the setting. The table fails only if the error is an
+// [invalidValue], or if every column skips the setting.
 func (t *Table) apply(s setting, set func(*column) error) error {
-	var except []string
-	var errs []error
+	var skippedBy []string
+	var firstReason error
 	for _, target := range t.columns {
-		if err := set(target); errors.As(err, new(invalidValue)) {
-			return fmt.Errorf("%s: %w", target.Name, err)
-		} else if err != nil {
-			name := target.Name
-			if s.flag == "ttl" && target.Entry != nil && target.hasDurations() {
-				name += " (no lease)"
-			}
-			except, errs = append(except, name), append(errs, err)
-			target.skipped = append(target.skipped, s)
+		err := set(target)
+		if err == nil {
+			continue
 		}
+		if errors.As(err, new(invalidValue)) {
+			return fmt.Errorf("%s: %w", target.Name, err)
+		}
+
+		target.skipped = append(target.skipped, s)
+		firstReason = cmp.Or(firstReason, err)
+		name := target.Name
+		if s.flag == "ttl" && target.isTimedLibraryLock() {
+			name += " (no lease)"
+		}
+		skippedBy = append(skippedBy, name)
 	}
-	switch len(except) {
+
+	switch len(skippedBy) {
 	case len(t.columns):
-		return fmt.Errorf("%s applies to none of the protocols: %w", s, errs[0])
+		return fmt.Errorf("%s applies to none of the protocols: %w", s, firstReason)
 	case 0:
 		t.Notes = append(t.Notes, "Checked with "+s.String()+".")
 	default:
-		t.Notes = append(t.Notes, "Checked with "+s.String()+", which does not apply to "+strings.Join(except, ", ")+".")
+		t.Notes = append(t.Notes, "Checked with "+s.String()+", which does not apply to "+strings.Join(skippedBy, ", ")+".")
 	}
 	return nil
 }
 
-func isDuration(t *column, flag string) bool {
-	return slices.ContainsFunc(murphi.Durations(t.Peek()), func(d murphi.DurationInfo) bool { return d.Flag == flag })
+// isTimedLibraryLock reports whether the column is a library model with durations. Only there does a
+// missing role prove that the lease or the job has no bound. A user's model may just omit the role.
+func (c *column) isTimedLibraryLock() bool { return c.Entry != nil && c.hasDurations() }
+
+// hasDuration reports whether the column's model declares a duration with this flag.
+func (c *column) hasDuration(flag string) bool {
+	return slices.ContainsFunc(murphi.Durations(c.Peek()), func(d murphi.DurationInfo) bool { return d.Flag == flag })
 }
 
 func (c *column) hasDurations() bool { return len(murphi.Durations(c.Peek())) > 0 }
 
+// param looks up a parameter of the column's model by its flag.
 func (c *column) param(flag string) (murphi.ParamInfo, bool) {
 	for _, p := range murphi.Params(c.Peek()) {
 		if p.Flag == flag {

@@ -1,0 +1,86 @@
+package matrix
+
+import (
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+)
+
+// judge compares a cell with what the user expects, once all evidence is in. It first marks a
+// result that does not answer the request, so that such a result cannot pass.
+func (c *cell) judge() {
+	result := c.result
+	if len(c.gaps) > 0 {
+		why := notModelled(texts(c.gaps))
+		result.Uncovered = why
+		result.Caveats = slices.Insert(result.Caveats, 0, report.Labelled(report.CaveatUntested, why+"."))
+		c.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}.And(c.Qualifier)
+	}
+
+	if c.mayNeedLongerFault() {
+		result.Report = nil
+		result.Restore = nil
+		result.Skipped = "a fault that lasts long enough breaks it, and its model has no durations to say how long"
+		result.Pending = result.Skipped
+	}
+
+	result.Judge()
+}
+
+// mayNeedLongerFault reports whether the cell's outcome rests on a violation that may take a longer
+// fault than the user asked about. Under --pause 1s, a model without durations is checked with a
+// pause of any length, so its UNSAFE says nothing about one second.
+func (c *cell) mayNeedLongerFault() bool {
+	if !c.anyLength || c.result.Verdict() != checker.Unsafe.String() {
+		return false
+	}
+	if c.result.Wanted.NoDataLoss { // other violations do not affect this gate
+		return losesData(c.result.Report)
+	}
+	return true
+}
+
+// gate compares the judged cells with the baseline, and explains each failure in a note. It sets
+// t.Gate if the table has an expectation, a baseline or a failure.
+func (t *Table) gate(comparison *report.Comparison) {
+	// Count before the baseline adds its own differences.
+	var failures []string
+	unexpected := comparison.Tally().Differ
+	if unexpected > 0 {
+		note := fmt.Sprintf("FAILED: --expect %s does not hold in %d of %d cells.", t.req.Expect, unexpected, len(comparison.Checks))
+		failures = append(failures, note)
+	}
+
+	if t.req.Stored != nil {
+		t.req.Stored.CompareTable(&t.Matrix, comparison)
+	}
+	for i := range comparison.Checks {
+		failures = append(failures, failureNotes(&comparison.Checks[i])...)
+	}
+
+	t.Failed = failures != nil
+	gated := t.req.Expect != "" || t.req.Stored != nil
+	if t.Failed || gated {
+		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures}
+	}
+}
+
+// failureNotes says why a cell does not pass, unless its verdict in the table shows that.
+func failureNotes(result *report.Compared) (notes []string) {
+	if rejected := result.Rejected(); len(rejected) > 0 {
+		notes = append(notes, fmt.Sprintf("FAILED: %s is SAFE with a caveat of --fail-on %s.", result.Name, rejected[0].Kind))
+	}
+
+	fromBaseline := slices.IndexFunc(result.Differences, func(d report.Difference) bool { return d.From == "baseline" })
+	switch {
+	case fromBaseline >= 0:
+		notes = append(notes, fmt.Sprintf("FAILED: %s %s.", result.Name, result.Differences[fromBaseline]))
+	case result.Failed() && result.Cell.Faults == report.SlowWork: // JSON has no cell for slow work
+		notes = append(notes, fmt.Sprintf("FAILED: %s: %s.", result.Name, result.Differences[0]))
+	case result.Untested != "":
+		notes = append(notes, fmt.Sprintf("INCOMPLETE: %s: %s.", result.Name, result.Untested))
+	}
+	return notes
+}
