@@ -28,12 +28,20 @@ type suspect struct {
 // suspects returns the choices that the request changes. Sizes, declared repairs
 // and flags that drop an assumption are not among them: undoing those would hide
 // a violation instead of fixing it.
-func suspects(p *subject.Config) (all []suspect) {
-	for _, info := range murphi.Params(p.Model) {
-		flag, value := info.Flag, p.Settings.Params[info.Flag]
-		dropsAssumption := p.Entry.Assumes.Unless[flag] == value && !p.IsRepair(flag, p.DefaultOf(flag))
-		if info.Values != nil && value != p.DefaultOf(flag) && !p.IsRepair(flag, value) && !dropsAssumption {
-			all = append(all, suspect{"--" + flag + " " + value, map[string]string{flag: p.DefaultOf(flag)}})
+func suspects(config *subject.Config) (all []suspect) {
+	for _, param := range murphi.Params(config.Model) {
+		flag := param.Flag
+		value := config.Settings.Params[flag]
+		standard := config.DefaultOf(flag)
+		isSize := param.Values == nil
+		if isSize || value == standard || config.IsRepair(flag, value) {
+			continue
+		}
+
+		// For example, --hold overruns drops the assumption that the work ends within the lease.
+		dropsAssumption := config.Entry.Assumes.Unless[flag] == value && !config.IsRepair(flag, standard)
+		if !dropsAssumption {
+			all = append(all, suspect{flag: "--" + flag + " " + value, undo: map[string]string{flag: standard}})
 		}
 	}
 	return all
@@ -47,85 +55,106 @@ func Suspects(p *subject.Config) (flags []string) {
 	return flags
 }
 
-// Reversals returns the changes that each undo a suspect flag. If one of the product's options
-// implies that flag, the user knows only the option.
-func Reversals(p *subject.Config) (all []specs.Repair) {
-	for _, s := range suspects(p) {
-		title := "undo " + s.flag
-		if p.Asked.NoFencing && p.Fenced(s.undo) {
+// Reversals returns the changes that each undo a suspect flag. A title names what the user typed,
+// which may only imply the flag: Redisson's leaseTime implies --renewal off.
+func Reversals(config *subject.Config) (all []specs.Repair) {
+	for _, suspect := range suspects(config) {
+		title := "undo " + suspect.flag
+		if config.Asked.NoFencing && config.Fenced(suspect.undo) {
 			title = "undo --fencing=false"
 		}
-		for _, o := range p.Entry.Options() {
-			if phrase.Flags(o.Sets) == s.flag {
-				title = "omit " + o.Name
+		for _, option := range config.Entry.Options() {
+			if phrase.Flags(option.Sets) == suspect.flag {
+				title = "omit " + option.Name
 			}
 		}
-		all = append(all, specs.Repair{Params: s.undo, Title: title})
+		all = append(all, specs.Repair{Params: suspect.undo, Title: title})
 	}
 	return all
 }
 
-// Attribute finds, among several violations, the earliest one that disappears
-// when a flag is undone. Otherwise the generic race of an unfenced lock would hide
-// the bug that the user asked about.
-func Attribute(ctx context.Context, p subject.Check, res *checker.Result) error {
-	var violated []*checker.PropertyResult
-	for i, q := range res.Properties {
-		if q.Decision == checker.Violated {
-			violated = append(violated, &res.Properties[i])
+// Attribute finds, among several violations, the earliest one that disappears when a flag is
+// undone, and sets its CausedBy so that the result shows it. Otherwise the stale write of an
+// unfenced lock would hide the bug that the user asked about, as with --release two-step.
+func Attribute(ctx context.Context, check subject.Check, res *checker.Result) error {
+	var violations []*checker.PropertyResult
+	for i, property := range res.Properties {
+		if property.Decision == checker.Violated {
+			violations = append(violations, &res.Properties[i])
 		}
 	}
-	req := &p.Asked
-	if len(violated) < 2 || req.Prove || len(req.Invariants) > 0 || len(req.Properties) > 0 && !slices.Contains(req.Properties, "all") {
+
+	asked := &check.Asked
+	namesProperties := len(asked.Properties) > 0 && !slices.Contains(asked.Properties, "all")
+	userChose := namesProperties || len(asked.Invariants) > 0
+	if len(violations) < 2 || asked.Prove || userChose {
 		return nil
 	}
-	slices.SortStableFunc(violated, func(a, b *checker.PropertyResult) int { return a.Depth - b.Depth })
-	best, cause := len(violated), ""
-	for _, s := range suspects(p.Config) {
-		q, err := p.With(subject.Change{Task: phrase.Flags(s.undo), Params: s.undo})
-		if err != nil || best == 0 {
+	slices.SortStableFunc(violations, func(a, b *checker.PropertyResult) int { return a.Depth - b.Depth })
+
+	earliest := len(violations) // the index of the earliest violation that has a cause so far
+	cause := ""
+	for _, suspect := range suspects(check.Config) {
+		undone, err := check.With(subject.Change{Task: phrase.Flags(suspect.undo), Params: suspect.undo})
+		if err != nil || earliest == 0 {
 			continue
 		}
-		undone, err := probe.Decide(ctx, q, subject.Effort{States: sideStates})
+		answer, err := probe.Decide(ctx, undone, subject.Effort{States: sideStates})
 		if probe.Bug(err) != nil {
 			return err
 		}
-		if i := slices.IndexFunc(violated[:best], func(v *checker.PropertyResult) bool { return undone.Holds(v.Name) }); i >= 0 {
-			best, cause = i, s.flag
+
+		gone := slices.IndexFunc(violations[:earliest], func(v *checker.PropertyResult) bool { return answer.Holds(v.Name) })
+		if gone >= 0 {
+			earliest = gone
+			cause = suspect.flag
 		}
 	}
 	if cause != "" {
-		violated[best].CausedBy = cause
+		violations[earliest].CausedBy = cause
 	}
 	return nil
 }
 
-// Shown returns the violation that a check would show, without its trace, or nil.
-func Shown(ctx context.Context, p subject.Check, states int64) (shown *checker.PropertyResult, err error) {
-	blames := suspects(p.Config) != nil // then a less severe violation may be the one
-	a, err := probe.Decide(ctx, p, subject.Effort{States: states, Headline: !blames, Quick: blames})
-	res := &checker.Result{Properties: slices.Clone(a.Properties)}
-	err = cmp.Or(err, Attribute(ctx, p, res))
-	for i, q := range res.Properties {
-		if q.Decision == checker.Violated && (shown == nil || q.CausedBy != "") {
+// Shown searches a check, and returns the violation that its result would show, without a trace:
+// the one that a flag causes, or else the most severe. It returns nil if it finds none.
+func Shown(ctx context.Context, check subject.Check, states int64) (shown *checker.PropertyResult, err error) {
+	// A flag may cause a less severe violation, so the search must not stop at the most severe.
+	hasSuspects := suspects(check.Config) != nil
+	answer, searchErr := probe.Decide(ctx, check, subject.Effort{States: states, Headline: !hasSuspects, Quick: hasSuspects})
+
+	res := &checker.Result{Properties: slices.Clone(answer.Properties)} // the cache shares the answer
+	err = Attribute(ctx, check, res)
+	for i, property := range res.Properties {
+		preferred := shown == nil || property.CausedBy != ""
+		if property.Decision == checker.Violated && preferred {
 			shown = &res.Properties[i]
 		}
 	}
-	return shown, err
+	return shown, cmp.Or(searchErr, err)
 }
 
 // AddFaultless sets r.Faultless. A shortest counterexample may take a fault although the lock is
 // broken without any, and its reader would blame that fault.
-func AddFaultless(ctx context.Context, p subject.Check, r *report.Report) error {
-	shown := r.Violation()
-	if shown == nil || p.Single() != nil || p.Asked.Prove || r.IgnoredTimers || !slices.ContainsFunc(shown.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
+func AddFaultless(ctx context.Context, check subject.Check, r *report.Report) error {
+	asksAboutOneFault := check.Single() != nil
+	if asksAboutOneFault || check.Asked.Prove || r.IgnoredTimers {
 		return nil
 	}
-	q, a, err := probe.WithoutFaults(ctx, p)
-	for _, name := range slices.Backward(append([]string{shown.Name}, p.Properties...)) {
-		if a.Violates(name) {
-			r.Faultless = q.Claim(name, true, nil)
-		}
+	shown := r.Violation()
+	if shown == nil || !HasFault(shown.Trace) {
+		return nil
+	}
+
+	faultless, answer, err := probe.WithoutFaults(ctx, check)
+	byPreference := append([]string{shown.Name}, check.Properties...)
+	if i := slices.IndexFunc(byPreference, answer.Violates); i >= 0 {
+		r.Faultless = faultless.Claim(byPreference[i], true, nil)
 	}
 	return err
+}
+
+// HasFault reports whether one of the steps of a trace is a fault.
+func HasFault(trace *checker.Trace) bool {
+	return slices.ContainsFunc(trace.Steps, func(step checker.Step) bool { return step.Fault != "" })
 }

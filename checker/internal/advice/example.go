@@ -18,60 +18,69 @@ import (
 
 // Example returns a run that illustrates a SAFE result, or nil: a race that the lock survives,
 // or else the result of fallback, or else a run to a cover.
-func Example(ctx context.Context, p subject.Check, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
+func Example(ctx context.Context, check subject.Check, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
 	}
-	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
-	p, err := p.With(subject.Change{Safety: true})
+	check, err := check.With(subject.Change{Safety: true})
 	if err != nil {
 		return nil, err
 	}
-	for _, change := range weakenings(p) {
-		// A change may be invalid with the other parameters.
-		if example, err := survivedRace(ctx, p, change, effort); example != nil || probe.Bug(err) != nil {
+
+	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
+	for _, change := range weakenings(check) {
+		// Any error but a bug only means that the change does not fit the other parameters.
+		example, err := survivedRace(ctx, check, change, effort)
+		if example != nil || probe.Bug(err) != nil {
 			return example, err
 		}
 	}
+
 	if example := fallback(); example != nil {
 		return example, nil
 	}
-	return coverExample(ctx, p, r.Result.Covers, effort)
+	return coverExample(ctx, check, r.Result.Covers, effort)
 }
 
-// weakenings lists the changes of one choice that may remove a safeguard: back to
-// the model's default or, if a repair is the default or none is declared, to another
-// value. Those that undo a repair come first.
-func weakenings(p subject.Check) []map[string]string {
-	repaired := map[string]bool{}
-	for _, r := range p.Model.Head.Repairs {
-		for flag, value := range subject.ParamMap(r.Params) {
-			repaired[flag] = repaired[flag] || p.Settings.Params[flag] == value
+// weakenings lists the changes of one parameter that may remove a safeguard, the likeliest first:
+// those that undo a declared repair, then those that restore a default. If the model declares no
+// repairs, any other value may do so too.
+func weakenings(check subject.Check) []map[string]string {
+	repaired := map[string]bool{} // the flags that have the value of a repair
+	for _, repair := range check.Model.Head.Repairs {
+		for flag, value := range subject.ParamMap(repair.Params) {
+			if check.Settings.Params[flag] == value {
+				repaired[flag] = true
+			}
 		}
 	}
-	var first, reverted, others []map[string]string
-	for _, info := range murphi.Params(p.Model) {
-		flag := info.Flag
-		current, standard := p.Settings.Params[flag], p.Defaults[flag]
-		for _, value := range info.Values {
-			switch change := (map[string]string{flag: value}); {
-			case value == current:
-			case repaired[flag] && (value == standard || current == standard):
-				first = append(first, change)
+
+	var undoRepair, restoreDefault, others []map[string]string
+	for _, param := range murphi.Params(check.Model) {
+		current := check.Settings.Params[param.Flag]
+		standard := check.Defaults[param.Flag]
+		for _, value := range param.Values {
+			if value == current {
+				continue
+			}
+			change := map[string]string{param.Flag: value}
+			switch {
+			case repaired[param.Flag] && (value == standard || current == standard): // any value undoes a repair that is the default
+				undoRepair = append(undoRepair, change)
 			case value == standard:
-				reverted = append(reverted, change)
-			case len(p.Model.Head.Repairs) == 0:
+				restoreDefault = append(restoreDefault, change)
+			case len(check.Model.Head.Repairs) == 0:
 				others = append(others, change)
 			}
 		}
 	}
-	return slices.Concat(first, reverted, others)
+	return slices.Concat(undoRepair, restoreDefault, others)
 }
 
-// survivedRace runs the counterexample of a weakened protocol on p. It returns nil
-// if there is none, or if p's run would end before it shows a difference.
-func survivedRace(ctx context.Context, p subject.Check, change map[string]string, effort subject.Effort) (*checker.PropertyResult, error) {
-	weak, err := p.With(subject.Change{Task: phrase.Flags(change), Params: change, Force: true})
+// survivedRace weakens a safe check by a change, and replays the resulting counterexample on the
+// safe check. It returns nil if there is none, or if the replay ends before it shows a difference.
+func survivedRace(ctx context.Context, safe subject.Check, change map[string]string, effort subject.Effort) (*checker.PropertyResult, error) {
+	weak, err := safe.With(subject.Change{Task: phrase.Flags(change), Params: change, Force: true})
 	if err != nil {
 		return nil, err
 	}
@@ -79,77 +88,104 @@ func survivedRace(ctx context.Context, p subject.Check, change map[string]string
 	if race == nil || race.Kind == "liveness" { // the same steps would not show the recovery
 		return nil, err
 	}
-	run, err := race.Trace.Replay(weak.Model, weak.Ranks)
+	trace, err := replayOn(safe, weak, race.Trace)
+	if trace == nil {
+		return nil, err
+	}
+
+	safeguard := map[string]string{}
+	for flag := range change {
+		safeguard[flag] = safe.Settings.Params[flag]
+	}
+	name := fmt.Sprintf("without %s, the same race violates %s", phrase.Flags(safeguard), race.Name)
+	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: len(trace.Steps), Trace: trace}, nil
+}
+
+// replayOn follows a counterexample of the weak check on the safe one, at the same times. It
+// returns nil if no step is worth showing.
+func replayOn(safe, weak subject.Check, race *checker.Trace) (*checker.Trace, error) {
+	original, err := race.Replay(weak.Model, weak.Ranks)
 	if err != nil {
 		return nil, err
 	}
-	start, err := naive.StartStep(p.Model, int(race.Trace.StartInstance), p.Ranks)
+	start, err := naive.StartStep(safe.Model, int(race.StartInstance), safe.Ranks)
 	if err != nil {
 		return nil, err
 	}
-	followed, err := naive.Follow(p.Model, start, run.Plan(), p.Ranks)
+	followed, err := naive.Follow(safe.Model, start, original.Plan(), safe.Ranks)
 	if err != nil {
 		return nil, err
 	}
-	n := len(followed.Became)
-	if skipped := slices.IndexFunc(followed.Became, func(b naive.Became) bool { return b.Fate == naive.Skipped }); skipped >= 0 {
-		for n = skipped; n > 0 && followed.Became[n-1].Fate != naive.TakenOtherwise; {
-			n--
-		}
-	}
-	if run, err = naive.Replay(p.Model, start, followed.Run.Taken()[:n], p.Ranks); err != nil || n == 0 {
+
+	steps := stepsToShow(followed.Became)
+	run, err := naive.Replay(safe.Model, start, followed.Run.Taken()[:steps], safe.Ranks)
+	if err != nil || steps == 0 {
 		return nil, err
 	}
-	times := race.Trace.Times
+
+	times := race.Times
 	if times != nil {
-		times = times[:n]
-		if err := run.CheckTimes(p.Settings.Delay, times); err != nil {
+		times = times[:steps]
+		if err := run.CheckTimes(safe.Settings.Delay, times); err != nil {
 			return nil, err
 		}
 	}
-	safeguard := map[string]string{}
-	for flag := range change {
-		safeguard[flag] = p.Settings.Params[flag]
+	return checker.NewRunJudge(safe.Properties, safe.TraceOptions()).Tell(run, times), nil
+}
+
+// stepsToShow returns how many steps of a replayed race to show. If a step has become impossible,
+// the run ends with the last step before it that went differently, such as a rejected write.
+func stepsToShow(steps []naive.Became) int {
+	end := slices.IndexFunc(steps, func(step naive.Became) bool { return step.Fate == naive.Skipped })
+	if end < 0 {
+		return len(steps)
 	}
-	name := fmt.Sprintf("without %s, the same race violates %s", phrase.Flags(safeguard), race.Name)
-	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: n, Trace: checker.NewRunJudge(p.Properties, p.TraceOptions()).Tell(run, times)}, nil
+	for end > 0 && steps[end-1].Fate != naive.TakenOtherwise {
+		end--
+	}
+	return end
 }
 
 // coverExample returns a shortest run to the deepest cover that was reached.
-func coverExample(ctx context.Context, p subject.Check, covers []checker.CoverResult, effort subject.Effort) (*checker.PropertyResult, error) {
-	name, depth := "", 0
-	for _, c := range covers {
-		declared := slices.ContainsFunc(p.Model.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Cover && r.Title == c.Name })
-		if c.Reached && c.Depth > depth && declared {
-			name, depth = c.Name, c.Depth
+func coverExample(ctx context.Context, check subject.Check, covers []checker.CoverResult, effort subject.Effort) (*checker.PropertyResult, error) {
+	var deepest checker.CoverResult
+	for _, cover := range covers {
+		declared := slices.ContainsFunc(check.Model.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Cover && r.Title == cover.Name })
+		if declared && cover.Reached && cover.Depth > deepest.Depth {
+			deepest = cover
 		}
 	}
-	if depth == 0 {
+	if deepest.Depth == 0 {
 		return nil, nil
 	}
-	q, err := p.With(subject.Change{Cover: name})
+
+	// In this check, reaching the cover counts as a violation.
+	toCover, err := check.With(subject.Change{Cover: deepest.Name})
 	if err != nil {
 		return nil, err
 	}
-	run, err := shownViolation(ctx, q, effort)
+	run, err := shownViolation(ctx, toCover, effort)
 	if run == nil {
 		return nil, err
 	}
-	return &checker.PropertyResult{Name: "it reaches " + strconv.Quote(name), Kind: report.Example, Depth: len(run.Trace.Steps), Trace: run.Trace}, nil
+	name := "it reaches " + strconv.Quote(deepest.Name)
+	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: len(run.Trace.Steps), Trace: run.Trace}, nil
 }
 
-// shownViolation returns the violation that a check would show, or nil.
-func shownViolation(ctx context.Context, p subject.Check, effort subject.Effort) (*checker.PropertyResult, error) {
-	res, err := p.Search(ctx, effort)
-	if err == nil {
-		err = Attribute(ctx, p, res)
-	}
+// shownViolation is like [Shown], but the violation has its trace.
+func shownViolation(ctx context.Context, check subject.Check, effort subject.Effort) (*checker.PropertyResult, error) {
+	res, err := check.Search(ctx, effort)
 	if err != nil {
 		return nil, err
 	}
+	if err := Attribute(ctx, check, res); err != nil {
+		return nil, err
+	}
+
 	r := &report.Report{Result: res}
-	if q := r.Violation(); q != nil && q.Trace.Times != nil {
-		r = p.Report(res)
+	violation := r.Violation()
+	if violation != nil && violation.Trace.Times != nil { // only a full report can pace a timed trace
+		r = check.Report(res)
 	}
 	return r.Paced(r.Violation()), nil
 }

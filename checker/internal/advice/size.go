@@ -13,51 +13,69 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// Smallest returns the check on which to search for advice, and the flags that make it smaller than
-// p, if any. It has the default number of clients and three nodes, if the violation occurs there too.
-// Beside a SAFE it only drops clients: more clients suffer every harm of fewer, but more nodes may not.
-func Smallest(ctx context.Context, p subject.Check, violation *checker.PropertyResult) (subject.Check, string) {
-	clients, size := p.FlagOf("clients"), map[string]string{}
-	lower := func(flag string, to int) {
-		_, fixed := p.Entry.Fixed(flag)
-		if now, _ := strconv.Atoi(p.Settings.Params[flag]); now > to && !fixed {
-			size[flag] = strconv.Itoa(to)
-		}
+// Smallest returns a cheaper check on which to search for advice, and the flags that make it
+// smaller, such as "--clients 2". It returns the check itself and "" if no smaller one has the
+// violation too. violation is nil for a SAFE check.
+func Smallest(ctx context.Context, check subject.Check, violation *checker.PropertyResult) (subject.Check, string) {
+	sizes := smallerSizes(check, violation != nil)
+	if len(sizes) == 0 || check.Asked.Prove {
+		return check, ""
 	}
-	// Another size, such as the permits of a semaphore, may need the clients.
-	otherSize := func(q murphi.ParamInfo) bool { return q.Values == nil && q.Flag != clients && p.Given(q.Flag) }
-	if violation != nil || p.Library && !slices.ContainsFunc(murphi.Params(p.Model), otherSize) {
-		usual, _ := strconv.Atoi(p.DefaultOf(clients))
-		lower(clients, max(usual, 2))
-	}
-	if violation != nil && p.Library {
-		lower(p.FlagOf("nodes"), 3)
-	}
-	if len(size) == 0 || p.Asked.Prove {
-		return p, ""
-	}
-	q, err := p.With(subject.Change{Task: phrase.Flags(size), Params: size})
+	smaller, err := check.With(subject.Change{Task: phrase.Flags(sizes), Params: sizes})
 	if err != nil {
-		return p, ""
+		return check, ""
 	}
+
 	if violation != nil {
-		if a, _ := probe.DecideFor(ctx, q, sideStates, violation.Name); !a.Violates(violation.Name) {
-			return p, ""
+		answer, _ := probe.DecideFor(ctx, smaller, sideStates, violation.Name)
+		if !answer.Violates(violation.Name) {
+			return check, ""
 		}
 	}
-	return q, phrase.Flags(size)
+	return smaller, phrase.Flags(sizes)
 }
 
-// FailsAt reports whether a fix, which may be nil, leaves its violation at the size of p. It
-// visits about as many states as the verdict did, so it can only refute the fix.
-func FailsAt(ctx context.Context, p subject.Check, fix *report.Fix, states int64) bool {
+// smallerSizes returns the parameters that lower a check to the default number of clients and to
+// three nodes. A SAFE check keeps its nodes: more clients suffer every harm that fewer do, but
+// more nodes may not.
+func smallerSizes(check subject.Check, unsafe bool) map[string]string {
+	sizes := map[string]string{}
+	lower := func(flag string, to int) {
+		_, fixed := check.Entry.Fixed(flag)
+		current, _ := strconv.Atoi(check.Settings.Params[flag])
+		if current > to && !fixed {
+			sizes[flag] = strconv.Itoa(to)
+		}
+	}
+
+	// Another size, such as the permits of a semaphore, may need the clients. Without a violation
+	// to reproduce, nothing would reveal that too few are left.
+	clients := check.FlagOf("clients")
+	givesOtherSize := slices.ContainsFunc(murphi.Params(check.Model), func(param murphi.ParamInfo) bool {
+		return param.Values == nil && param.Flag != clients && check.Given(param.Flag)
+	})
+	mayNeedClients := !check.Library || givesOtherSize
+	if unsafe || !mayNeedClients {
+		usual, _ := strconv.Atoi(check.DefaultOf(clients))
+		lower(clients, max(usual, 2))
+	}
+	if unsafe && check.Library {
+		lower(check.FlagOf("nodes"), 3)
+	}
+	return sizes
+}
+
+// FailsAt reports whether a fix that was found on a smaller check, and may be nil, leaves its
+// violation in the user's check. It visits at most twice the states of the verdict, so it can
+// refute the fix but not confirm it.
+func FailsAt(ctx context.Context, check subject.Check, fix *report.Fix, verdictStates int64) bool {
 	if fix == nil || fix.Unverified {
 		return false
 	}
-	q, err := p.With(subject.Change{Task: fix.Flags, Params: fix.Params, Advisory: true})
+	repaired, err := check.With(subject.Change{Task: fix.Flags, Params: fix.Params, Advisory: true})
 	if err != nil {
 		return true
 	}
-	a, _ := probe.Decide(ctx, q, subject.Effort{States: min(2*states, sideStates), First: true})
-	return a.Violates(fix.Property)
+	answer, _ := probe.Decide(ctx, repaired, subject.Effort{States: min(2*verdictStates, sideStates), First: true})
+	return answer.Violates(fix.Property)
 }

@@ -77,8 +77,10 @@ func Plan(target *verify.Target, words string) *verify.Plan {
 		"outage": &req.Outage, "outage-kind": &req.OutageKind, "max-failover": &req.MaxFailover,
 	}
 	switches := map[string]*bool{"timed": &req.Timed, "fair": &req.Fair, "prove": &req.Prove, "no-fencing": &req.NoFencing}
+
 	for word := range strings.FieldsSeq(words) {
-		switch flag, value, _ := strings.Cut(word, "="); {
+		flag, value, _ := strings.Cut(word, "=")
+		switch {
 		case texts[flag] != nil:
 			*texts[flag] = value
 		case switches[flag] != nil:

@@ -43,12 +43,16 @@ func Spend(ctx context.Context, work int64) {
 }
 
 // Grant adds work to the budget of ctx. It forgives an overdraft: a search stops only at the end of a level.
-func Grant(ctx context.Context, work int64) { budgetOf(ctx).left = max(budgetOf(ctx).left, 0) + work }
+func Grant(ctx context.Context, work int64) {
+	b := budgetOf(ctx)
+	b.left = max(b.left, 0) + work
+}
 
 // Spent reports whether no further search may start.
 func Spent(ctx context.Context) bool {
 	b := budgetOf(ctx)
-	return b != nil && b.left <= 0 || ctx.Err() != nil
+	exhausted := b != nil && b.left <= 0
+	return exhausted || ctx.Err() != nil
 }
 
 // Allowance lowers a limit on states or zones, where 0 is none, to what the budget of ctx allows.
@@ -70,23 +74,27 @@ func Allowance(ctx context.Context, states int64, timed bool) int64 {
 // Map is [subject.Map] within the budget of ctx. The items run in groups of a fixed size, whose
 // members get equal shares of what is left. So the outcome is the same for any number of workers.
 func Map[T, R any](ctx context.Context, c *subject.Config, items []T, f func(context.Context, T) R) (results []R) {
-	const groupSize = 4
-	b := budgetOf(ctx)
-	if b == nil {
+	total := budgetOf(ctx)
+	if total == nil {
 		return subject.Map(c, items, func(item T) R { return f(ctx, item) })
 	}
+
+	const groupSize = 4
 	type outcome struct {
 		result R
 		spent  int64
 	}
 	for group := range slices.Chunk(items, groupSize) {
-		share := b.left / int64(len(group))
-		for _, o := range subject.Map(c, group, func(item T) outcome {
+		share := total.left / int64(len(group))
+		outcomes := subject.Map(c, group, func(item T) outcome {
 			own := WithBudget(ctx, share)
 			result := f(own, item)
-			return outcome{result, share - budgetOf(own).left}
-		}) {
-			results, b.left = append(results, o.result), b.left-o.spent
+			return outcome{result: result, spent: share - budgetOf(own).left}
+		})
+
+		for _, o := range outcomes {
+			results = append(results, o.result)
+			total.left -= o.spent
 		}
 	}
 	return results

@@ -31,7 +31,7 @@ type Oracle struct {
 	known map[string]sweep.Answer // of the graph, by the values of all durations
 }
 
-// A Meter is a context that ends once the searches of an oracle have spent their budget.
+// A Meter counts the work of an oracle's searches, and stops them once their budget is spent.
 type Meter struct {
 	ctx context.Context
 	// Left is in transitions. Those in deep levels count up to eight times, because each is
@@ -40,21 +40,30 @@ type Meter struct {
 	last checker.Progress
 }
 
-// observe is called once per level, so the cut is reproducible.
-func (m *Meter) observe(s checker.Progress) {
-	if s.Level > m.last.Level { // otherwise a new search has begun
-		transitions := s.Transitions - m.last.Transitions
-		m.Left -= transitions * int64(min(1+s.Level/32, 8))
-		if Spend(m.ctx, transitions/TransitionsPerState); Spent(m.ctx) && m.ctx.Err() == nil {
-			m.Left = -1
-		}
+// observe charges the transitions since the last report to the meter, and to the budget of its
+// context. A search reports once per level, so it always stops at the same point.
+func (m *Meter) observe(now checker.Progress) {
+	previous := m.last
+	m.last = now
+	if now.Level <= previous.Level { // a new search has begun
+		return
 	}
-	m.last = s
+
+	transitions := now.Transitions - previous.Transitions
+	weight := int64(min(1+now.Level/32, 8))
+	m.Left -= transitions * weight
+
+	Spend(m.ctx, transitions/TransitionsPerState)
+	sharedBudgetSpent := Spent(m.ctx) && m.ctx.Err() == nil
+	if sharedBudgetSpent {
+		m.Left = -1
+	}
 }
 
 // Stopped reports whether the budget is spent, or the context has ended.
 func (m *Meter) Stopped() bool { return metered{m.ctx, m}.Err() != nil }
 
+// metered is a context that also ends when its meter runs out.
 type metered struct {
 	context.Context
 	meter *Meter
@@ -72,9 +81,10 @@ func (m metered) Err() error {
 func NewOracle(ctx context.Context, c subject.Check, budget int64, task string) (*Oracle, error) {
 	o := &Oracle{Check: c, Meter: &Meter{ctx: ctx, Left: budget}, known: map[string]sweep.Answer{}}
 	var err error
-	o.graph, err = c.Graph(func(s checker.Progress) {
-		if o.observe(s); c.Progress != nil {
-			c.Progress(s, task)
+	o.graph, err = c.Graph(func(progress checker.Progress) {
+		o.observe(progress)
+		if c.Progress != nil {
+			c.Progress(progress, task)
 		}
 	})
 	return o, err
@@ -95,32 +105,36 @@ func (o *Oracle) At(values map[string]*big.Rat, properties ...string) sweep.Answ
 		o.Limit = cmp.Or(o.Limit, o.Interruption(o.context()))
 		return sweep.Open
 	}
-	s, err := o.Settings.WithDurations(o.Model, values)
+	settings, err := o.Settings.WithDurations(o.Model, values)
 	if err != nil {
 		return sweep.Refused
 	}
 	o.Checks++
+
 	key := fmt.Append(nil, properties)
-	for _, d := range s.Durations {
+	for _, d := range settings.Durations {
 		key = fmt.Append(key, " ", d.Value)
 	}
-	a := o.known[string(key)]
-	if a == sweep.Unasked || a == sweep.Open {
-		a = o.search(s.Delay, hasZero(values), properties)
-		o.known[string(key)] = a
+	answer := o.known[string(key)]
+	if answer == sweep.Unasked || answer == sweep.Open {
+		answer = o.search(settings.Delay, hasZero(values), properties)
+		o.known[string(key)] = answer
 	}
-	if a == sweep.Unsafe {
+
+	if answer == sweep.Unsafe {
 		o.LastUnsafe = new(maps.Clone(values))
 	}
-	return a
+	return answer
 }
 
-func (o *Oracle) search(delays timed.Delays, zero bool, properties []string) sweep.Answer {
+// search decides the properties under some delays. If it cannot, it records the limit or error.
+// A timelock is normally an error in the model, but with a duration of 0 the value is to blame.
+func (o *Oracle) search(delays timed.Delays, hasZeroDuration bool, properties []string) sweep.Answer {
 	unsafe, limit, err := o.graph.UnsafeRounded(request.BeginSearch(o.context()), delays, properties...)
 	switch {
 	case errors.Is(err, timed.ErrRange):
 		limit = report.Undecided("the durations span too wide a range; round the finest or shorten the longest")
-	case timed.IsTimelock(err) && zero:
+	case timed.IsTimelock(err) && hasZeroDuration:
 		return sweep.Refused
 	case err != nil:
 		o.Err = err
@@ -136,11 +150,16 @@ func (o *Oracle) search(delays timed.Delays, zero bool, properties []string) swe
 // Invalid returns an error if some durations contradict the others, or if one is an interval
 // of 0. The library refuses those itself; in a user's model they stop time.
 func (o *Oracle) Invalid(values map[string]*big.Rat) error {
-	s, err := o.Settings.WithDurations(o.Model, values)
-	if err != nil || o.Library || !hasZero(values) {
+	settings, err := o.Settings.WithDurations(o.Model, values)
+	if err != nil {
 		return err
 	}
-	if _, _, err := o.graph.UnsafeRounded(o.context(), s.Delay); timed.IsTimelock(err) {
+	if o.Library || !hasZero(values) {
+		return nil
+	}
+
+	_, _, err = o.graph.UnsafeRounded(o.context(), settings.Delay)
+	if timed.IsTimelock(err) {
 		return errors.New("a duration of 0 makes a rule repeat without delay, which stops time")
 	}
 	return nil
@@ -169,14 +188,16 @@ func (o *Oracle) Result(values map[string]*big.Rat) (subject.Check, *checker.Res
 	return c, res, err
 }
 
-// Fires reports whether a fault of that kind occurs with the check's durations, or
-// whether that is unknown.
+// Fires reports whether a kind of fault may occur with the check's durations. Only a search that
+// visits every state can show that it does not.
 func (o *Oracle) Fires(kind string) bool {
 	_, res, _ := o.Result(nil)
-	return res == nil || res.Verdict != checker.Safe || Of(o.Model, res).Fired(kind)
+	visitedAll := res != nil && res.Verdict == checker.Safe
+	return !visitedAll || Of(o.Model, res).Fired(kind)
 }
 
-// Outcome returns what left a check undecided. Its error is a [Bug].
+// Outcome returns the limit that left one of the oracle's checks undecided, or nil. An error in
+// the model counts as such a limit, so the error that Outcome returns is a [Bug].
 func (o *Oracle) Outcome() (*checker.Limit, error) {
 	if o.Err != nil && Bug(o.Err) == nil {
 		return report.Undecided("another value gave a model error: " + phrase.OneLine(o.Err.Error())), nil

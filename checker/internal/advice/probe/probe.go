@@ -7,13 +7,9 @@ package probe
 import (
 	"context"
 	"errors"
-	"fmt"
-	"slices"
-	"sync"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
-	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 )
 
@@ -32,8 +28,10 @@ func Undecided() Answer { return Answer{Result: &checker.Result{Verdict: checker
 
 // Decision returns what is known of a property.
 func (a Answer) Decision(property string) checker.Decision {
-	if i := slices.IndexFunc(a.Properties, func(q checker.PropertyResult) bool { return q.Name == property }); i >= 0 {
-		return a.Properties[i].Decision
+	for _, result := range a.Properties {
+		if result.Name == property {
+			return result.Decision
+		}
 	}
 	return checker.Undecided
 }
@@ -57,7 +55,7 @@ func (a Answer) Violated() (names []string) {
 // Fired reports whether the search took a fault of that kind.
 func (a Answer) Fired(kind string) bool {
 	for i, count := range a.Rules {
-		if f := a.model.Rules[i].Ann.Fault; f != nil && f.Kind == kind && count.Taken > 0 {
+		if count.Taken > 0 && subject.IsFault(a.model.Rules[i], kind) {
 			return true
 		}
 	}
@@ -70,72 +68,39 @@ func (a Answer) Size() int64 { return max(a.States, a.Zones) }
 // Decide searches a check, unless its model has the answer in its cache. A cached answer is
 // the one that the search would give, so nothing depends on what was asked before. After an
 // error, the answer decides nothing.
-func Decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
+func Decide(ctx context.Context, check subject.Check, effort subject.Effort) (Answer, error) {
 	if budgetOf(ctx) != nil && Spent(ctx) {
 		return Undecided(), nil
 	}
-	e.States = Allowance(ctx, e.States, c.Asked.Timed)
-	a, err := decide(ctx, c, e)
-	Spend(ctx, Work(a.Result))
-	return a, err
-}
-
-func decide(ctx context.Context, c subject.Check, e subject.Effort) (Answer, error) {
-	// A search that ends within its limit gives the same answer under every higher one. If it
-	// finds no violation, it also does not matter at which one it would have stopped.
-	// The size of a slice does not tell which limits its search fits.
-	unlimited := e
-	if !e.Sliced {
-		unlimited.States = min(e.States, 1)
-	}
-	safeKey := fmt.Sprint(c.Key(), unlimited.States, e.Sliced)
-	lock, _ := c.Cache.LoadOrStore(safeKey+"lock", new(sync.Mutex)) // a concurrent caller waits for the answer
-	lock.(*sync.Mutex).Lock()
-	defer lock.(*sync.Mutex).Unlock()
-	finishedKey, limitedKey := fmt.Sprint(safeKey, unlimited), fmt.Sprint(safeKey, e, "limited")
-	for _, key := range []string{safeKey, finishedKey, limitedKey} {
-		if cached, ok := c.Cache.Load(key); ok {
-			if a := Of(c.Model, cached.(*checker.Result)); key == limitedKey || e.Sliced || e.States == 0 || a.Size() <= e.States {
-				return a, nil
-			}
-		}
-	}
-	e.NoTraces = true
-	res, err := c.Search(ctx, e)
-	switch {
-	case err != nil:
-		return Undecided(), err
-	case !report.Reproducible(res):
-	case res.Limit != nil, res.Sliced && !e.Sliced:
-		c.Cache.Store(limitedKey, res)
-	case res.Verdict == checker.Safe:
-		c.Cache.Store(safeKey, res)
-	default:
-		c.Cache.Store(finishedKey, res)
-	}
-	return Of(c.Model, res), nil
+	effort.States = Allowance(ctx, effort.States, check.Asked.Timed)
+	answer, err := searchCached(ctx, check, effort)
+	Spend(ctx, Work(answer.Result))
+	return answer, err
 }
 
 // DecideFor decides one property, and stops early if that is the first to fail.
-func DecideFor(ctx context.Context, c subject.Check, states int64, property string) (Answer, error) {
-	a, err := Decide(ctx, c, subject.Effort{States: states, First: true})
-	if err != nil || a.Verdict != checker.Unsafe || a.Violates(property) {
-		return a, err
+func DecideFor(ctx context.Context, check subject.Check, states int64, property string) (Answer, error) {
+	answer, err := Decide(ctx, check, subject.Effort{States: states, First: true})
+	stoppedAtAnotherViolation := answer.Verdict == checker.Unsafe && !answer.Violates(property)
+	if err != nil || !stoppedAtAnotherViolation {
+		return answer, err
 	}
-	return Decide(ctx, c, subject.Effort{States: states})
+	return Decide(ctx, check, subject.Effort{States: states})
 }
 
 // WithoutFaults runs a quick search of a check without its faults. Its error is a [Bug].
-func WithoutFaults(ctx context.Context, p subject.Check) (subject.Check, Answer, error) {
-	const states = 20_000
-	c := subject.WithFaults(p.Config, "none")
-	c.Task, c.Advisory = "--faults none", true
-	q, err := p.With(c)
+func WithoutFaults(ctx context.Context, check subject.Check) (subject.Check, Answer, error) {
+	change := subject.WithFaults(check.Config, "none")
+	change.Task = "--faults none"
+	change.Advisory = true
+	faultless, err := check.With(change)
 	if err != nil { // the request needs its faults, for a property perhaps
-		return q, Undecided(), nil
+		return faultless, Undecided(), nil
 	}
-	a, err := Decide(ctx, q, subject.Effort{States: states})
-	return q, a, Bug(err)
+
+	const states = 20_000
+	answer, err := Decide(ctx, faultless, subject.Effort{States: states})
+	return faultless, answer, Bug(err)
 }
 
 // Bug returns err if it is a bug in lockcheck, and otherwise nil. Whatever else is wrong with

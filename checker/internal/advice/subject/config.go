@@ -51,7 +51,7 @@ type Config struct {
 // SingleFault is the fault of --pause or --delay.
 type SingleFault struct{ Kind, Length string }
 
-// SingleFaults returns those of a request.
+// SingleFaults returns the faults that a request gives with --pause and --delay.
 func SingleFaults(r *request.Request) (all []SingleFault) {
 	for _, f := range []SingleFault{{"pause", r.Pause}, {"delay", r.Delay}} {
 		if f.Length != "" {
@@ -85,20 +85,27 @@ func (c *Config) DurationOf(flag string) (murphi.DurationSetting, bool) {
 	return murphi.DurationSetting{}, false
 }
 
-// Given reports whether the request sets a parameter or duration.
+// Given reports whether the request sets a parameter or duration. --pause and --delay count as
+// setting the durations that bound their faults.
 func (c *Config) Given(flag string) bool {
 	_, ok := c.Asked.Params[flag]
 	return ok || slices.ContainsFunc(c.Single(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
 }
 
-// AsGiven returns the text of a duration, or the formula that the request gives for it.
+// AsGiven returns the formula that the request gives for a duration, such as "2*ttl", or else the
+// duration's value.
 func (c *Config) AsGiven(d murphi.DurationSetting) string {
-	if text, given := c.Asked.Params[d.Flag]; given {
-		if _, err := d.Parse(text); err != nil {
-			return text
-		}
+	text, given := c.Asked.Params[d.Flag]
+	if given && IsFormula(d, text) {
+		return text
 	}
 	return d.Text
+}
+
+// IsFormula reports whether a valid text for a duration is an expression, and no plain value.
+func IsFormula(d murphi.DurationSetting, text string) bool {
+	_, err := d.Parse(text)
+	return err != nil
 }
 
 // DefaultOf returns the value that a parameter has unless the request sets it.
@@ -116,37 +123,62 @@ func (c *Config) Values() map[string]string {
 // Faults splits the model's fault kinds into the enabled and the disabled.
 func (c *Config) Faults() (on []report.Fault, off []string) {
 	for _, kind := range c.Model.FaultKinds() {
-		i := slices.IndexFunc(c.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == kind })
-		if i < 0 {
+		if budget, enabled := c.Budget(kind); enabled {
+			on = append(on, c.describeFault(budget))
+		} else {
 			off = append(off, kind)
-			continue
 		}
-		fault := report.Fault{Kind: kind}
-		if n := c.Settings.Faults[i].Max; n != murphi.Unbounded {
-			fault.Budget = &n
-		}
-		if d, ok := c.DurationOf(c.BoundFlag(kind)); ok && c.Asked.Timed {
-			fault.Length = d.Text
-		}
-		for _, r := range c.Model.Rules {
-			if f := r.Ann.Fault; f != nil && f.Kind == kind {
-				fault.Rules = append(fault.Rules, r.Name)
-				if f.Per != "" {
-					fault.Per = "client"
-				}
-			}
-		}
-		on = append(on, fault)
 	}
 	return on, off
 }
 
+// Budget returns how often a kind of fault may occur, and whether the check enables it.
+func (c *Config) Budget(kind string) (budget murphi.FaultBudget, enabled bool) {
+	for _, budget := range c.Settings.Faults {
+		if budget.Kind == kind {
+			return budget, true
+		}
+	}
+	return murphi.FaultBudget{}, false
+}
+
+// Enables reports whether the check has a kind of fault.
+func (c *Config) Enables(kind string) bool {
+	_, enabled := c.Budget(kind)
+	return enabled
+}
+
+// describeFault returns an enabled fault as a report shows it: its number, length and rules.
+func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
+	fault := report.Fault{Kind: budget.Kind}
+	if budget.Max != murphi.Unbounded {
+		fault.Budget = new(budget.Max)
+	}
+	length, bounded := c.DurationOf(c.BoundFlag(budget.Kind))
+	if bounded && c.Asked.Timed {
+		fault.Length = length.Text
+	}
+
+	for _, rule := range c.Model.Rules {
+		if !IsFault(rule, budget.Kind) {
+			continue
+		}
+		fault.Rules = append(fault.Rules, rule.Name)
+		if rule.Ann.Fault.Per != "" {
+			fault.Per = "client"
+		}
+	}
+	return fault
+}
+
 // BoundedFault returns the enabled fault whose length a duration bounds.
 func (c *Config) BoundedFault(flag string) (report.Fault, bool) {
-	faults, _ := c.Faults()
-	for _, b := range Bounds {
-		if i := slices.IndexFunc(faults, func(f report.Fault) bool { return f.Kind == b.Fault }); i >= 0 && c.FlagOf(b.Role) == flag {
-			return faults[i], true
+	enabled, _ := c.Faults()
+	for _, bound := range Bounds {
+		for _, fault := range enabled {
+			if fault.Kind == bound.Fault && c.FlagOf(bound.Role) == flag {
+				return fault, true
+			}
 		}
 	}
 	return report.Fault{}, false
@@ -172,7 +204,11 @@ const VersionGuard = "compare-version"
 // IsRepair reports whether a declared repair, or the version check, sets flag to value. Such a
 // value may override the catalogue, so that a suggested repair works as typed.
 func (c *Config) IsRepair(flag, value string) bool {
-	return value == VersionGuard || value != "" && slices.ContainsFunc(c.Repairs(), func(r specs.Repair) bool { return r.Params[flag] == value })
+	if value == VersionGuard {
+		return true
+	}
+	setsValue := func(r specs.Repair) bool { return r.Params[flag] == value }
+	return value != "" && slices.ContainsFunc(c.Repairs(), setsValue)
 }
 
 // fencingGuards are the values of a guard that compare tokens, the usual one first.
@@ -194,10 +230,11 @@ func (c *Config) Reads() bool { return c.Settings.Params[c.FlagOf("workload")] =
 // FencedReads returns the parameter that makes storage check the token on reads too, or nil
 // if the model lacks it or has it on.
 func (c *Config) FencedReads() map[string]string {
-	if flag := c.FlagOf("reads"); c.Offers(flag, "fenced") && c.Settings.Params[flag] != "fenced" {
-		return map[string]string{flag: "fenced"}
+	flag := c.FlagOf("reads")
+	if !c.Offers(flag, "fenced") || c.Settings.Params[flag] == "fenced" {
+		return nil
 	}
-	return nil
+	return map[string]string{flag: "fenced"}
 }
 
 // FencingGuard returns the value of the model's guard that advice may recommend as fencing, or "".
@@ -224,7 +261,7 @@ func (c *Config) TraceOptions() checker.Options {
 	return checker.Options{Tree: c.Model, Ranks: c.Ranks, Deadlock: c.Deadlock}
 }
 
-// Interruption returns the limit that stands for the end of ctx.
+// Interruption returns the limit to report for a context that has ended: a timeout or an interrupt.
 func (c *Config) Interruption(ctx context.Context) *checker.Limit {
 	if !errors.Is(ctx.Err(), context.DeadlineExceeded) {
 		return &checker.Limit{Kind: checker.LimitInterrupt, Depth: -1}
@@ -242,4 +279,14 @@ func Merged(under, over map[string]string) map[string]string {
 	maps.Copy(all, under)
 	maps.Copy(all, over)
 	return all
+}
+
+// Includes reports whether params gives every flag of wanted the same value.
+func Includes(params, wanted map[string]string) bool {
+	for flag, value := range wanted {
+		if params[flag] != value {
+			return false
+		}
+	}
+	return true
 }

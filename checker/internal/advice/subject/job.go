@@ -31,13 +31,14 @@ func JobSteps(m *syntax.Model) int64 {
 // JobTime returns the longest time from acquiring the lock to the last write, without faults
 // and latency. It returns nil if the job may take any time.
 func (c *Config) JobTime() *big.Rat {
-	work, ok := c.Duration("work")
-	switch steps := JobSteps(c.Model); {
-	case work.Flag == JobTimeFlag:
+	work, hasWork := c.Duration("work")
+	if work.Flag == JobTimeFlag { // it bounds the whole job, and not each step
 		return work.Value
-	case !ok || steps == 0:
-		return nil
-	default:
-		return new(big.Rat).Mul(work.Value, big.NewRat(steps, 1))
 	}
+
+	steps := JobSteps(c.Model)
+	if !hasWork || steps == 0 {
+		return nil
+	}
+	return new(big.Rat).Mul(work.Value, big.NewRat(steps, 1))
 }

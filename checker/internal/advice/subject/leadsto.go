@@ -9,8 +9,7 @@ import (
 // Triggers returns the covers that declare a leads-to property.
 func Triggers(m *syntax.Model) []*syntax.Rule {
 	return slices.DeleteFunc(slices.Clone(m.Properties), func(r *syntax.Rule) bool {
-		applies, conditional := syntax.ConstValue(r.Ann.When)
-		return r.Ann.LeadsTo == nil || conditional && applies == 0
+		return r.Ann.LeadsTo == nil || SwitchedOff(r)
 	})
 }
 
@@ -30,18 +29,20 @@ func LeadsToNames(m *syntax.Model) []string {
 // makes an idle client request the lock, so no state needs to be exempt.
 func StarvationProperty(believes *syntax.Func) syntax.Item {
 	at := believes.Span
-	return &syntax.Ruleset{
-		Span:   at,
-		Params: []*syntax.Quantifier{{Span: at, Name: "c", TypeExpr: &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}}},
-		Items: []syntax.Item{&syntax.Rule{
-			Span: at, Kind: syntax.Property, Prop: syntax.Cover, Name: StarvationFreedom, Expr: &syntax.Ident{Span: at, Name: "true"},
-			Ann: syntax.RuleAnn{
-				LeadsTo:   &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}},
-				Means:     "every client keeps getting the lock",
-				Violation: "from some point on, a client never gets the lock",
-			},
-		}},
+	clientType := &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}
+	eachClient := &syntax.Quantifier{Span: at, Name: "c", TypeExpr: clientType}
+	hasLock := &syntax.Call{Span: at, Name: believes.Name, Args: []syntax.Expr{&syntax.Ident{Span: at, Name: "c"}}}
+
+	trigger := &syntax.Rule{
+		Span: at, Kind: syntax.Property, Prop: syntax.Cover, Name: StarvationFreedom,
+		Expr: &syntax.Ident{Span: at, Name: "true"},
+		Ann: syntax.RuleAnn{
+			LeadsTo:   hasLock,
+			Means:     "every client keeps getting the lock",
+			Violation: "from some point on, a client never gets the lock",
+		},
 	}
+	return &syntax.Ruleset{Span: at, Params: []*syntax.Quantifier{eachClient}, Items: []syntax.Item{trigger}}
 }
 
 // WithGoals follows each trigger with a cover for its goal, so that goals are

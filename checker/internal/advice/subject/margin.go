@@ -9,14 +9,17 @@ import (
 
 // This file holds the margin and the round values of every suggested setting.
 
-// WithHeadroom returns the length that advice must survive if d is required, in whole milliseconds.
+// WithHeadroom returns the length that advice must survive if d is required, rounded up to whole
+// milliseconds. Settings for a pause of 10s must survive 12s, because a model is approximate.
 func WithHeadroom(d time.Duration) time.Duration {
-	return (d/100*(100+report.HeadroomPercent) + time.Millisecond - 1).Truncate(time.Millisecond)
+	longer := d / 100 * (100 + report.HeadroomPercent)
+	return (longer + time.Millisecond - 1).Truncate(time.Millisecond)
 }
 
-// A stretch of values has one step up to its end.
+// A stretch is a range of evenly spaced durations. It starts where the previous one ends.
 type stretch struct{ step, end time.Duration }
 
+// series lists the durations of consecutive stretches, in ascending order.
 func series(stretches ...stretch) (all []time.Duration) {
 	d := time.Duration(0)
 	for _, s := range stretches {

@@ -14,20 +14,27 @@ import (
 // FlagOf returns the flag of the parameter or duration that has a role, or else
 // of the one that is named after the role. It returns "" if there is none.
 func FlagOf(m *syntax.Model, role string) (flag string) {
-	byRole := false
-	consider := func(name, declared string) {
-		// A model's own duration takes the role from a part's that is named after it.
-		if declared == role && (name != role || !byRole) || flag == "" && roles.FlagImplies(name, role) {
-			flag, byRole = name, declared == role
+	foundByRole := false
+	consider := func(name, declaredRole string) {
+		hasRole := declaredRole == role
+		// A part names its duration after the role. That yields to a model's own with the role.
+		yields := name == role && foundByRole
+		switch {
+		case hasRole && !yields:
+			flag = name
+			foundByRole = true
+		case flag == "" && roles.FlagImplies(name, role):
+			flag = name
 		}
 	}
+
 	for _, item := range m.Items {
-		if d, ok := item.(*syntax.ConstDecl); ok && d.Param != nil {
-			consider(d.Param.Flag, d.Role)
+		if constant, ok := item.(*syntax.ConstDecl); ok && constant.Param != nil {
+			consider(constant.Param.Flag, constant.Role)
 		}
 	}
-	for _, d := range murphi.Durations(m) {
-		consider(d.Flag, d.Ann.Role)
+	for _, duration := range murphi.Durations(m) {
+		consider(duration.Flag, duration.Ann.Role)
 	}
 	return flag
 }
@@ -58,25 +65,41 @@ func FaultKinds(m *syntax.Model, e specs.Entry, params map[string]string) []stri
 	return slices.DeleteFunc(kinds, func(kind string) bool { return slices.Contains(e.NotModelled, kind) })
 }
 
-// WithOne returns a set in which a kind occurs once, unless the set has a number
-// for it. A kind of which one occurrence can take many steps gets no budget.
+// WithOne returns the faults of a set as an explicit list in which a kind occurs once, unless the
+// set already gives it a number. A kind of which one occurrence can take many steps stays unlimited.
 func WithOne(m *syntax.Model, set murphi.FaultSet, kind string) murphi.FaultSet {
-	list, once := slices.Clone(set.List), 1
-	if words.FaultOf("", kind).Lasting {
-		once = murphi.Unbounded
-	}
-	for _, k := range m.FaultKinds() {
-		defaults := m.Head.DefaultFaults
-		if set.Mode == murphi.FaultsAll || set.Mode == murphi.FaultsDefault && (defaults == nil || slices.Contains(defaults, k)) {
-			list = append(list, murphi.FaultBudget{Kind: k, Max: murphi.Unbounded})
+	list := slices.Clone(set.List)
+	for _, other := range m.FaultKinds() {
+		isDefault := m.Head.DefaultFaults == nil || slices.Contains(m.Head.DefaultFaults, other)
+		implied := set.Mode == murphi.FaultsAll || set.Mode == murphi.FaultsDefault && isDefault
+		if implied {
+			list = append(list, murphi.FaultBudget{Kind: other, Max: murphi.Unbounded})
 		}
 	}
-	if i := slices.IndexFunc(list, func(b murphi.FaultBudget) bool { return b.Kind == kind }); i < 0 {
-		list = append(list, murphi.FaultBudget{Kind: kind, Max: once})
-	} else if list[i].Max < 1 {
-		list[i].Max = once
+
+	one := murphi.FaultBudget{Kind: kind, Max: 1}
+	if words.FaultOf("", kind).Lasting {
+		one.Max = murphi.Unbounded
+	}
+	i := slices.IndexFunc(list, func(b murphi.FaultBudget) bool { return b.Kind == kind })
+	switch {
+	case i < 0:
+		list = append(list, one)
+	case list[i].Max < 1: // none, or unlimited
+		list[i].Max = one.Max
 	}
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: list}
+}
+
+// IsFault reports whether a rule injects a kind of fault.
+func IsFault(rule *syntax.Rule, kind string) bool {
+	return rule.Ann.Fault != nil && rule.Ann.Fault.Kind == kind
+}
+
+// SwitchedOff reports whether a property has a `when` that is false with the model's parameters.
+func SwitchedOff(property *syntax.Rule) bool {
+	applies, conditional := syntax.ConstValue(property.Ann.When)
+	return conditional && applies == 0
 }
 
 // Believes returns the function that says whether a client has the lock, or nil.

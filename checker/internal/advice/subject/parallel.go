@@ -15,31 +15,43 @@ func Map[T, R any](c *Config, items []T, f func(T) R) []R {
 	if c.Asked.Memory > 0 {
 		workers = 1
 	}
+
 	results := make([]R, len(items))
-	var next atomic.Int64
-	var failure atomic.Pointer[any] // the front ends recover from a panic only on the caller's goroutine
+	var taken atomic.Int64
+	var panicked atomic.Pointer[any]
 	work := func() {
 		defer func() {
 			if cause := recover(); cause != nil {
-				failure.Store(&cause)
+				panicked.Store(&cause)
 			}
 		}()
-		for i := next.Add(1) - 1; i < int64(len(items)); i = next.Add(1) - 1 {
+		for {
+			i := int(taken.Add(1)) - 1
+			if i >= len(items) {
+				return
+			}
 			results[i] = f(items[i])
 		}
 	}
+
 	var others sync.WaitGroup
 	for range min(workers, len(items)) - 1 {
 		others.Go(work)
 	}
 	work()
-	if others.Wait(); failure.Load() != nil {
-		panic(*failure.Load())
+	others.Wait()
+
+	// The front ends recover from a panic only on the caller's goroutine.
+	if cause := panicked.Load(); cause != nil {
+		panic(*cause)
 	}
 	return results
 }
 
 // Together runs independent analyses as [Map] does.
 func Together(c *Config, tasks ...func()) {
-	Map(c, tasks, func(task func()) any { task(); return nil })
+	Map(c, tasks, func(task func()) any {
+		task()
+		return nil
+	})
 }
