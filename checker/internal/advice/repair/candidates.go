@@ -19,67 +19,111 @@ type params = map[string]string
 // A candidate is a change that may stop a violation.
 type candidate struct {
 	report.Remedy
-	undoes   bool // a flag of the request
-	declared bool // by the model or the catalogue; any other is listed only if it helps
+	undoes   bool // it undoes a flag of the request
+	declared bool // the model or the catalogue names it as a repair
 }
 
 // candidates returns the changes to try, the most useful first.
-func candidates(p subject.Check, violation *checker.PropertyResult) (all []candidate) {
-	current, guard := p.Values(), p.FlagOf("guard")
-	add := func(r specs.Repair, undoes, declared bool) {
-		if p.Reads() && p.Fenced(r.Params) && r.Params[guard] != current[guard] && p.FencedReads() != nil { // fenced writes alone do not protect such a job
-			r.Params, r.Title = subject.Merged(r.Params, p.FencedReads()), r.Title+", with the token on reads too"
-		}
-		then := subject.Merged(current, r.Params)
-		same := slices.IndexFunc(all, func(c candidate) bool { return maps.Equal(subject.Merged(current, c.Params), then) })
-		flattered := slices.ContainsFunc(p.Settings.Faults, func(f murphi.FaultBudget) bool { return slices.Contains(r.NotFor, f.Kind) })
-		idle := maps.Equal(then, current) || !p.Reads() && maps.Equal(r.Params, p.FencedReads())
-		remedy := report.Remedy{Flags: phrase.Flags(r.Params), Params: r.Params, Title: r.Title, NotFor: r.NotFor}
-		switch {
-		case flattered || idle || r.Params[p.FlagOf("workload")] != "": // a repair keeps the job
-		case same < 0:
-			all = append(all, candidate{remedy, undoes, declared})
-		case declared && !all[same].declared:
-			all[same].Remedy, all[same].declared = remedy, true
-		}
+func candidates(check subject.Check, violation *checker.PropertyResult) []candidate {
+	list := candidateList{check: check, current: check.Values()}
+	for _, reversal := range advice.Reversals(check.Config) {
+		list.add(reversal, candidate{undoes: true})
 	}
-	for _, r := range advice.Reversals(p.Config) {
-		add(r, true, false)
+	// The remaining repairs protect data, so they cannot help a client that starves.
+	if violation.Kind == checker.KindLeadsTo {
+		return list.all
 	}
-	if violation.Kind == checker.KindLeadsTo { // the others are for safety
-		return all
+
+	fenced := check.Fenced(list.current)
+	if fenced {
+		list.add(specs.Repair{Params: check.FencedReads(), Title: "let storage check the token on reads too"}, candidate{declared: true})
 	}
-	if p.Fenced(current) {
-		add(specs.Repair{Params: p.FencedReads(), Title: "let storage check the token on reads too"}, false, true)
+	for _, repair := range check.Repairs() {
+		list.add(repair, candidate{declared: true})
 	}
-	for _, r := range p.Repairs() {
-		add(r, false, true)
+
+	// A protocol that shows one bug declares only the repair of that bug, but needs fencing too.
+	guard := check.FlagOf("guard")
+	isProtocol := check.Library && check.Entry.Base == ""
+	offersFencing := slices.ContainsFunc(list.all, func(c candidate) bool { return check.Fenced(c.Params) })
+	if isProtocol && !fenced && !offersFencing && check.FencingGuard() != "" {
+		list.add(specs.Repair{Params: params{guard: check.FencingGuard()}, Title: "storage rejects stale fencing tokens"}, candidate{})
 	}
-	// A protocol that shows one bug declares only the repair of that.
-	fences := func(c candidate) bool { return p.Fenced(c.Params) }
-	if p.Library && p.Entry.Base == "" && p.FencingGuard() != "" && !p.Fenced(current) && !slices.ContainsFunc(all, fences) {
-		add(specs.Repair{Params: params{guard: p.FencingGuard()}, Title: "storage rejects stale fencing tokens"}, false, false)
-	}
-	if p.Reads() && p.Offers(guard, subject.VersionGuard) {
+
+	// A job that only writes has no version to compare.
+	if check.Reads() && check.Offers(guard, subject.VersionGuard) {
 		const title = "write only if the row's version is still the one that was read, and otherwise compute the write again in a new transaction"
-		add(specs.Repair{Params: params{guard: subject.VersionGuard}, Title: title}, false, false)
+		list.add(specs.Repair{Params: params{guard: subject.VersionGuard}, Title: title}, candidate{})
 	}
-	return all
+	return list.all
+}
+
+// A candidateList collects the distinct repairs that suit a check.
+type candidateList struct {
+	check   subject.Check
+	current params // every parameter and duration of the check
+	all     []candidate
+}
+
+// add completes a candidate with a repair, and appends it if the repair suits the check. Of two
+// candidates with the same effect, the first keeps its place and a declared one gives the title.
+func (l *candidateList) add(repair specs.Repair, added candidate) {
+	repair = l.withFencedReads(repair)
+	if !l.suits(repair) {
+		return
+	}
+	added.Remedy = report.Remedy{Flags: phrase.Flags(repair.Params), Params: repair.Params, Title: repair.Title, NotFor: repair.NotFor}
+
+	repaired := subject.Merged(l.current, repair.Params)
+	same := slices.IndexFunc(l.all, func(c candidate) bool { return maps.Equal(subject.Merged(l.current, c.Params), repaired) })
+	switch {
+	case same < 0:
+		l.all = append(l.all, added)
+	case added.declared && !l.all[same].declared:
+		l.all[same].Remedy = added.Remedy
+		l.all[same].declared = true
+	}
+}
+
+// withFencedReads extends a repair that adds fencing to the job's read, if it has one. Otherwise
+// two holders could read the same balance, and then write with their tokens in order.
+func (l *candidateList) withFencedReads(repair specs.Repair) specs.Repair {
+	guard := l.check.FlagOf("guard")
+	addsFencing := l.check.Fenced(repair.Params) && repair.Params[guard] != l.current[guard]
+	if addsFencing && l.check.Reads() && l.check.FencedReads() != nil {
+		repair.Params = subject.Merged(repair.Params, l.check.FencedReads())
+		repair.Title += ", with the token on reads too"
+	}
+	return repair
+}
+
+// suits reports whether a repair is worth trying on the check.
+func (l *candidateList) suits(repair specs.Repair) bool {
+	// Some repairs survive a fault only because the model simplifies it. For example, a real
+	// failover also loses the data that a repair has moved into the lock's store.
+	cannotJudge := slices.ContainsFunc(l.check.Settings.Faults, func(f murphi.FaultBudget) bool { return slices.Contains(repair.NotFor, f.Kind) })
+	changesJob := repair.Params[l.check.FlagOf("workload")] != ""
+	changesNothing := subject.Includes(l.current, repair.Params)
+	fencesAbsentRead := !l.check.Reads() && maps.Equal(repair.Params, l.check.FencedReads())
+	return !cannotJudge && !changesJob && !changesNothing && !fencesAbsentRead
 }
 
 // practical reports whether users can make a change. They cannot change their product's code, nor
 // meet a restriction on the faults, such as that a holder never pauses after some step.
-func practical(p subject.Check, change params) bool {
+func practical(check subject.Check, change params) bool {
 	for flag, value := range change {
-		ownCode := value == subject.VersionGuard && p.Entry.Recipe == specs.VersionCheck
-		if slices.Contains(p.Entry.CannotChange, flag) && value != p.DefaultOf(flag) && !ownCode {
+		editsProduct := slices.Contains(check.Entry.CannotChange, flag) && value != check.DefaultOf(flag)
+		inUsersCode := value == subject.VersionGuard && check.Entry.Recipe == specs.VersionCheck
+		if editsProduct && !inUsersCode {
 			return false
 		}
 	}
+
 	restricted := func(values params) bool {
-		return slices.ContainsFunc(p.Entry.RestrictedBy, func(r specs.Restriction) bool {
-			return maps.Equal(subject.Merged(values, r.Params), values) && (!r.Untimed || !p.Asked.Timed)
+		return slices.ContainsFunc(check.Entry.RestrictedBy, func(r specs.Restriction) bool {
+			return subject.Includes(values, r.Params) && (!r.Untimed || !check.Asked.Timed)
 		})
 	}
-	return restricted(p.Settings.Params) || !restricted(subject.Merged(p.Settings.Params, change))
+	addsRestriction := !restricted(check.Settings.Params) && restricted(subject.Merged(check.Settings.Params, change))
+	return !addsRestriction
 }

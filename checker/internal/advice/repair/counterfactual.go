@@ -11,46 +11,51 @@ import (
 
 // counterfactual replays the schedule of a counterexample on a repaired model.
 // It returns nil if the schedule does not fit that model at all.
-func counterfactual(p subject.Check, t *checker.Trace, remedy report.Remedy) (*report.Counterfactual, error) {
-	repaired, err := p.With(subject.Change{Params: remedy.Params})
+func counterfactual(check subject.Check, trace *checker.Trace, remedy report.Remedy) (*report.Counterfactual, error) {
+	repaired, err := check.With(subject.Change{Params: remedy.Params})
 	if err != nil {
 		return nil, nil
 	}
-	run, err := t.Replay(p.Model, p.Ranks)
+	original, err := trace.Replay(check.Model, check.Ranks)
 	if err != nil {
 		return nil, err
 	}
-	start, err := naive.StartStep(repaired.Model, int(t.StartInstance), repaired.Ranks)
+
+	start, err := naive.StartStep(repaired.Model, int(trace.StartInstance), repaired.Ranks)
 	if err != nil {
 		return nil, nil
 	}
-	followed, err := naive.Follow(repaired.Model, start, run.Plan(), repaired.Ranks)
+	followed, err := naive.Follow(repaired.Model, start, original.Plan(), repaired.Ranks)
 	if err != nil {
 		return nil, nil
 	}
-	c := &report.Counterfactual{Flags: remedy.Flags, Title: remedy.Title}
-	for _, b := range followed.Became {
-		step := report.Altered{Otherwise: b.Fate == naive.TakenOtherwise, Reason: b.Reason}
-		if b.Step >= 0 {
-			step.Step = new(checker.StepOf(&followed.Run.Steps[b.Step]))
+
+	replay := &report.Counterfactual{Flags: remedy.Flags, Title: remedy.Title}
+	for _, became := range followed.Became {
+		step := report.Altered{Otherwise: became.Fate == naive.TakenOtherwise, Reason: became.Reason}
+		if became.Step >= 0 { // the step is still possible
+			step.Step = new(checker.StepOf(&followed.Run.Steps[became.Step]))
 		}
-		c.Steps = append(c.Steps, step)
+		replay.Steps = append(replay.Steps, step)
 	}
-	return c, nil
+	return replay, nil
 }
 
-// divergence describes the first step of t that differs in c, which may be nil.
-func divergence(t *checker.Trace, c *report.Counterfactual) *report.Instead {
-	if c == nil {
+// divergence describes the first step of a counterexample that differs when it is replayed under
+// a repair. The result is empty if no step differs, and nil if there is no replay.
+func divergence(trace *checker.Trace, replay *report.Counterfactual) *report.Instead {
+	if replay == nil {
 		return nil
 	}
-	i := c.Divergence()
-	if i == len(c.Steps) {
+	i := replay.Divergence()
+	if i == len(replay.Steps) {
 		return &report.Instead{}
 	}
-	d := &report.Instead{Step: i + 1, Was: strings.TrimRight(t.Steps[i].Say, ". "), Why: c.Steps[i].Reason}
-	if c.Steps[i].Otherwise {
-		d.Now = strings.TrimRight(c.Steps[i].Step.Say, ". ")
+
+	altered := replay.Steps[i]
+	instead := &report.Instead{Step: i + 1, Was: strings.TrimRight(trace.Steps[i].Say, ". "), Why: altered.Reason}
+	if altered.Otherwise {
+		instead.Now = strings.TrimRight(altered.Step.Say, ". ")
 	}
-	return d
+	return instead
 }

@@ -13,87 +13,157 @@ import (
 	"lockcheck/checker/report/words"
 )
 
-// Fix sets e.Fix to the first practical set that makes the check SAFE, or else to the first
-// candidate that stops the violation. Without either, it records in e what is known.
+// Fix sets e.Fix to the first practical set of candidates that makes the check SAFE, or else to
+// the first candidate that stops the violation. Without either, it records in e what is known.
 func (s *Search) Fix(ctx context.Context, e *report.Exposure) error {
-	e.FixUndecided, e.Untried, e.FencingFails = false, "", false
-	if e.SameJob = s.p.Entry.SameJob && words.LosesData(s.property); e.SameJob || s.p.Asked.Prove {
+	e.FixUndecided = false
+	e.Untried = ""
+	e.FencingFails = false
+
+	// In a queue the next holder repeats the job, and no check of its writes stops that.
+	e.SameJob = s.check.Entry.SameJob && words.LosesData(s.property)
+	if e.SameJob || s.check.Asked.Prove {
 		return nil
 	}
-	var fix *report.Fix
-	var open []int // a set that contains one of these would not be decided either
-	untried, fencingFails := "", e.Fenced
-	for set, change := range s.sets(s.reach.Changes) {
-		if !practical(s.p, change) || s.reach.States > 0 && slices.ContainsFunc(set, func(i int) bool { return slices.Contains(open, i) }) {
-			continue
-		}
-		t := s.try(ctx, set, change)
-		if t.works() {
-			fix = s.describe(t)
-			break
-		}
-		decided := !t.undecided()
-		if !decided {
-			open = append(open, set...)
-		}
-		if fix == nil && len(set) == 1 && t.invalid == nil {
-			fix, decided = s.partial(ctx, t)
-		}
-		if !decided && untried == "" {
-			untried = s.describe(t).Flags
-		}
-		fencingFails = fencingFails || s.p.Fenced(change) && cmp.Or(s.trials[trialKey(set, s.property)], t).answer.Violates(s.property)
-	}
-	if e.Fix = fix; fix == nil {
-		e.FixUndecided, e.Untried, e.FencingFails = untried != "", untried, fencingFails
-	} else if fix.Params[s.p.FlagOf("guard")] == subject.VersionGuard {
-		e.Version, e.VersionFirst = fix, true
+
+	found := s.findFix(ctx)
+	e.Fix = found.fix
+	switch {
+	case found.fix == nil:
+		e.FixUndecided = found.untried != ""
+		e.Untried = found.untried
+		e.FencingFails = e.Fenced || found.fencingFails
+	case found.fix.Params[s.check.FlagOf("guard")] == subject.VersionGuard:
+		e.Version = found.fix
+		e.VersionFirst = true
 	}
 	return s.err
 }
 
-// partial returns the fix of a trial that is not known to be SAFE but stops the violation, or nil.
-func (s *Search) partial(ctx context.Context, t *trial) (fix *report.Fix, decided bool) {
-	alone := t
-	if !t.answer.Violates(s.property) {
-		alone = s.try(ctx, t.set, t.params, s.property)
+// findings are the result of the search for a fix.
+type findings struct {
+	fix          *report.Fix // nil if nothing is known to help
+	untried      string      // the flags of the first set that was not decided
+	fencingFails bool        // a set with fencing still violates the property
+}
+
+// findFix tries the practical sets in order until one makes the check SAFE. On the way it keeps
+// the first partial fix, in case none does.
+func (s *Search) findFix(ctx context.Context) (found findings) {
+	var undecided []int // the candidates whose trials ran out of states
+	for set, change := range s.sets(s.reach.Changes) {
+		tooLarge := s.reach.States > 0 && overlap(set, undecided) // it would run out of states too
+		if tooLarge || !practical(s.check, change) {
+			continue
+		}
+
+		t := s.try(ctx, set, change)
+		if t.works() {
+			found.fix = s.describe(t)
+			return found
+		}
+
+		decided := !t.undecided()
+		if !decided {
+			undecided = append(undecided, set...)
+		}
+		if found.fix == nil && len(set) == 1 && t.invalid == nil {
+			found.fix, decided = s.partial(ctx, t)
+		}
+		if !decided && found.untried == "" {
+			found.untried = s.describe(t).Flags
+		}
+
+		// A trial stops at its first violation, so one of the property alone knows more.
+		ofProperty := cmp.Or(s.trials[trialKey(set, s.property)], t)
+		if s.check.Fenced(change) && ofProperty.answer.Violates(s.property) {
+			found.fencingFails = true
+		}
 	}
-	if alone.answer.Violates(s.property) && s.needsFault(ctx, t) {
-		fix = s.describe(t)
-		fix.NeedsFault, fix.Unverified, fix.Left = true, true, t.check.Claim(s.property, true, nil)
+	return found
+}
+
+// overlap reports whether two sets have a candidate in common.
+func overlap(a, b []int) bool {
+	return slices.ContainsFunc(a, func(i int) bool { return slices.Contains(b, i) })
+}
+
+// partial returns a fix if a trial that is not known to be SAFE stops the violation all the same.
+// For example, an atomic release stops the release of another client's lock, but leaves the stale
+// write. decided is false if the searches ended before they could tell.
+func (s *Search) partial(ctx context.Context, whole *trial) (fix *report.Fix, decided bool) {
+	ofProperty := whole
+	if !whole.answer.Violates(s.property) { // it may have stopped at another violation
+		ofProperty = s.try(ctx, whole.set, whole.params, s.property)
+	}
+
+	switch {
+	case ofProperty.answer.Violates(s.property) && s.needsFault(ctx, whole):
+		fix = s.describe(whole)
+		fix.NeedsFault = true
+		fix.Unverified = true
+		fix.Left = whole.check.Claim(s.property, true, nil)
 		return fix, true
+	case ofProperty.invalid != nil: // the property cannot be checked alone
+		return nil, !whole.undecided()
+	case !ofProperty.works():
+		return nil, !ofProperty.undecided()
 	}
-	if !alone.works() {
-		return nil, !alone.undecided() && (alone.invalid == nil || !t.undecided())
-	}
-	fix = s.describe(alone)
-	if others := t.answer.Violated(); others != nil {
-		fix.Leaves, fix.Left = others[0], t.check.Claim(others[0], true, nil)
+
+	fix = s.describe(ofProperty)
+	if others := whole.answer.Violated(); others != nil {
+		fix.Leaves = others[0]
+		fix.Left = whole.check.Claim(others[0], true, nil)
 	}
 	return fix, true
 }
 
-// describe returns a trial as a fix, in the terms that its users know.
+// describe returns a trial as a fix. The last candidate of its set gives the title, and the
+// others are what has to be done first.
 func (s *Search) describe(t *trial) *report.Fix {
-	p, guard := s.p, s.p.FlagOf("guard")
-	fix := &report.Fix{Flags: phrase.Flags(t.params), Params: t.params, Property: s.property, Command: p.CommandWith(t.params, t.properties...)}
+	fix := &report.Fix{
+		Flags:    phrase.Flags(t.params),
+		Params:   t.params,
+		Property: s.property,
+		Command:  s.check.CommandWith(t.params, t.properties...),
+	}
+
 	var titles []string
 	for _, i := range t.set {
-		titles, fix.NotFor = append(titles, s.candidates[i].Title), append(fix.NotFor, s.candidates[i].NotFor...)
+		titles = append(titles, s.candidates[i].Title)
+		fix.NotFor = append(fix.NotFor, s.candidates[i].NotFor...)
 	}
-	fix.After, fix.Title = strings.Join(titles[:len(titles)-1], ", and "), titles[len(titles)-1]
+	last := len(t.set) - 1
+	fix.After = strings.Join(titles[:last], ", and ")
+	fix.Title = titles[last]
 
-	last := maps.Clone(s.candidates[slices.Max(t.set)].Params)
-	delete(last, p.FlagOf("reads"))
-	if len(last) != 1 || !p.Fenced(last) || p.Fenced(p.Settings.Params) { // a larger repair describes its own token
-		return fix
-	}
-	_, fixed := p.Entry.Fixed(guard)
-	fix.Token, fix.Fencing = p.Entry.Token, last[guard] == p.FencingGuard() && !fixed && !p.Given(guard)
-	if fix.Fencing { // its users know that flag, not the guard's value
-		rest := maps.Clone(t.params)
-		delete(rest, guard)
-		fix.Flags, fix.Command = strings.TrimSpace("--fencing "+phrase.Flags(rest)), p.CommandWith(rest, t.properties...)+" --fencing"
+	if s.onlyAddsFencing(s.candidates[t.set[last]]) { // a larger repair describes its own token
+		fix.Token = s.check.Entry.Token
+		s.useFencingFlag(fix, t)
 	}
 	return fix
+}
+
+// onlyAddsFencing reports whether a candidate makes storage check the tokens of an unfenced lock,
+// on writes and perhaps on reads, and changes nothing else.
+func (s *Search) onlyAddsFencing(c candidate) bool {
+	change := maps.Clone(c.Params)
+	delete(change, s.check.FlagOf("reads"))
+	return len(change) == 1 && s.check.Fenced(change) && !s.check.Fenced(s.check.Settings.Params)
+}
+
+// useFencingFlag writes a fix's "--guard reject-lower" as "--fencing", which users know. It cannot
+// if that flag selects another guard, or would contradict a guard of the request or the catalogue.
+func (s *Search) useFencingFlag(fix *report.Fix, t *trial) {
+	guard := s.check.FlagOf("guard")
+	_, fixed := s.check.Entry.Fixed(guard)
+	if t.params[guard] != s.check.FencingGuard() || fixed || s.check.Given(guard) {
+		return
+	}
+
+	others := maps.Clone(t.params)
+	delete(others, guard)
+	fix.Fencing = true
+	fix.Flags = strings.TrimSpace("--fencing " + phrase.Flags(others))
+	fix.Command = s.check.CommandWith(others, t.properties...) + " --fencing"
 }

@@ -3,9 +3,9 @@ package repair
 import (
 	"cmp"
 	"context"
-	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
@@ -17,111 +17,86 @@ const listStates = 20_000
 
 // AddRemedies sets r.Remedies to the outcome of each candidate alone, and r.Counterfactual.
 // original is the check of r, which may be larger than that of the search.
-func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *report.Report) (err error) {
-	if s.p.Asked.Prove || ctx.Err() != nil {
+func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *report.Report) error {
+	if s.check.Asked.Prove || ctx.Err() != nil {
 		return nil
 	}
+
+	// A user who gives --pause or --delay asks about that fault, so removing it is no remedy.
 	trace := r.Paced(r.Violation()).Trace
-	if s.p.Single() == nil && slices.ContainsFunc(trace.Steps, func(step checker.Step) bool { return step.Fault != "" }) {
-		r.Remedies = append(r.Remedies, s.outcome(report.Remedy{Flags: "--faults none"}, s.withoutFaults(ctx, s.p)))
+	if s.check.Single() == nil && advice.HasFault(trace) {
+		faultless := s.withoutFaults(ctx, s.check)
+		r.Remedies = append(r.Remedies, s.outcome(report.Remedy{Flags: "--faults none"}, faultless))
 	}
+
+	// The list matters less than the fix, so a new trial may cost only about as much as the verdict.
 	s.reach.States = min(max(r.Result.States, listStates), s.reach.States)
+
+	var firstWorking *report.Counterfactual
 	for set, change := range s.sets(1) {
 		t := s.try(ctx, set, change)
-		switch m := s.remedy(ctx, t); {
-		case !s.candidates[set[0]].declared && m.Property != checker.Holds && !m.NeedsFault:
-		case t.invalid != nil: // the verdict stands, whatever is wrong with a repair
-			r.Notes = append(r.Notes, "cannot try "+m.Flags+": "+phrase.OneLine(t.invalid.Error()))
-		default:
-			if r.Remedies = append(r.Remedies, m); t.works() && r.Counterfactual == nil && err == nil {
-				r.Counterfactual, err = counterfactual(original, trace, m)
-			}
+		remedy := s.remedy(ctx, t)
+
+		// Users expect a declared repair to work, such as a watchdog, so its failure is worth
+		// listing. The failure of a candidate that we only guessed is not.
+		helps := remedy.Property == checker.Holds || remedy.NeedsFault
+		if !helps && !s.candidates[set[0]].declared {
+			continue
+		}
+		if t.invalid != nil { // the verdict stands, whatever is wrong with a repair
+			r.Notes = append(r.Notes, "cannot try "+remedy.Flags+": "+phrase.OneLine(t.invalid.Error()))
+			continue
+		}
+
+		r.Remedies = append(r.Remedies, remedy)
+		if t.works() && firstWorking == nil {
+			var err error
+			firstWorking, err = counterfactual(original, trace, remedy)
+			s.recordError(err)
 		}
 	}
-	return cmp.Or(s.err, err)
+	r.Counterfactual = cmp.Or(r.Counterfactual, firstWorking)
+	return s.err
 }
 
 // remedy says what a single candidate does to the violated property and to the others.
 func (s *Search) remedy(ctx context.Context, t *trial) report.Remedy {
-	a := t.answer
-	if a.Verdict == checker.Unsafe && !a.Violates(s.property) {
+	answer := t.answer
+	stoppedAtAnotherViolation := answer.Verdict == checker.Unsafe && !answer.Violates(s.property)
+	if stoppedAtAnotherViolation {
 		whole, err := probe.Decide(ctx, t.check, subject.Effort{States: s.reach.States})
-		if s.err = cmp.Or(s.err, probe.Bug(err)); whole.Verdict == checker.Unsafe {
-			a = whole
+		s.recordError(probe.Bug(err))
+		if whole.Verdict == checker.Unsafe {
+			answer = whole
 		}
 	}
-	m := s.outcome(s.candidates[t.set[0]].Remedy, a)
-	if alone := s.trials[trialKey(t.set, s.property)]; alone != nil && alone.works() {
-		m.Property = checker.Holds
+	remedy := s.outcome(s.candidates[t.set[0]].Remedy, answer)
+
+	// The search for the fix may have decided the property alone, with a larger budget.
+	ofProperty := s.trials[trialKey(t.set, s.property)]
+	if ofProperty != nil && ofProperty.works() {
+		remedy.Property = checker.Holds
 	}
-	if m.NeedsFault = m.Property == checker.Violated && s.needsFault(ctx, t); m.Property != checker.Undecided {
-		m.Claim = t.check.Claim(s.property, m.Property == checker.Violated, nil)
+
+	stillViolated := remedy.Property == checker.Violated
+	remedy.NeedsFault = stillViolated && s.needsFault(ctx, t)
+	if remedy.Property != checker.Undecided {
+		remedy.Claim = t.check.Claim(s.property, stillViolated, nil)
 	}
-	return m
+	return remedy
 }
 
-func (s *Search) outcome(m report.Remedy, a probe.Answer) report.Remedy {
-	m.Verdict, m.States, m.Property = a.Verdict, a.States, a.Decision(s.property)
-	for _, q := range a.Properties {
-		if q.Name == s.property {
-			m.Steps = q.Depth
-		} else if q.Decision == checker.Violated {
-			m.Others = append(m.Others, q.Name)
+// outcome returns a remedy with the result of checking it filled in.
+func (s *Search) outcome(remedy report.Remedy, answer probe.Answer) report.Remedy {
+	remedy.Verdict = answer.Verdict
+	remedy.States = answer.States
+	remedy.Property = answer.Decision(s.property)
+	for _, property := range answer.Properties {
+		if property.Name == s.property {
+			remedy.Steps = property.Depth
+		} else if property.Decision == checker.Violated {
+			remedy.Others = append(remedy.Others, property.Name)
 		}
 	}
-	return m
-}
-
-// Minimal returns the minimal sets that make the check of r SAFE, and what each candidate
-// achieves. It returns nil for a user's model that has nothing to list.
-func (s *Search) Minimal(ctx context.Context, r *report.Report) (*report.Repairs, error) {
-	found, trace := &report.Repairs{Property: s.property, Most: s.reach.Changes}, r.Violation().Trace
-	var singles []*trial
-	var used, undecided []int
-	for set, change := range s.sets(s.reach.Changes) {
-		lacks := func(i int) bool { return !slices.Contains(set, i) }
-		if slices.ContainsFunc(found.Sets, func(enough report.RepairSet) bool { return !slices.ContainsFunc(enough.Changes, lacks) }) {
-			continue
-		}
-		t := s.try(ctx, set, change)
-		if len(set) == 1 {
-			singles = append(singles, t)
-		}
-		if t.undecided() {
-			undecided, found.Limit = append(undecided, set...), cmp.Or(found.Limit, t.answer.Limit, s.p.Interruption(ctx))
-		} else if t.works() {
-			c, err := counterfactual(s.p, trace, report.Remedy{Params: change})
-			s.err, used = cmp.Or(s.err, err), append(used, set...)
-			found.Sets = append(found.Sets, report.RepairSet{
-				Changes: slices.Clone(set), Flags: phrase.Flags(change), States: t.answer.States, Instead: divergence(trace, c), Claim: t.check.Claim("", false, nil),
-			})
-		}
-	}
-	position := map[int]int{} // of a candidate in found.Changes
-	for _, t := range singles {
-		i, c := t.set[0], report.Change{Remedy: s.remedy(ctx, t), Use: report.Useless}
-		switch {
-		case t.works():
-			c.Use = report.Enough
-		case slices.Contains(used, i):
-			c.Use = report.Part
-		case c.Verdict == checker.Unsafe && c.Property == checker.Holds, c.NeedsFault:
-			c.Use = report.Mends
-		case !s.candidates[i].declared || t.invalid != nil:
-			continue
-		case c.Property == checker.Undecided || slices.Contains(undecided, i): // it is useless only if every set with it was decided
-			c.Use = report.Unclear
-		}
-		c.Opened = append(c.Opened, slices.DeleteFunc(slices.Clone(c.Others), probe.Of(s.p.Model, r.Result).Violates)...)
-		position[i], found.Changes = len(found.Changes), append(found.Changes, c)
-	}
-	for _, set := range found.Sets {
-		for k, i := range set.Changes {
-			set.Changes[k] = position[i]
-		}
-	}
-	if found.Changes == nil && !s.p.Library && len(s.p.Repairs()) == 0 {
-		return nil, s.err
-	}
-	return found, s.err
+	return remedy
 }

@@ -8,7 +8,6 @@ import (
 	"context"
 	"fmt"
 	"iter"
-	"maps"
 	"slices"
 
 	"lockcheck/checker"
@@ -32,7 +31,7 @@ var (
 
 // A Search tries each set of candidates when a view first needs it. It is not safe for concurrent use.
 type Search struct {
-	p          subject.Check
+	check      subject.Check
 	property   string
 	reach      Reach
 	candidates []candidate
@@ -40,10 +39,19 @@ type Search struct {
 	err        error // a bug in lockcheck; whatever else goes wrong only leaves a trial undecided
 }
 
-// New returns the search for the repairs of a violation of p.
-func New(p subject.Check, violation *checker.PropertyResult, reach Reach) *Search {
-	return &Search{p: p, property: violation.Name, reach: reach, candidates: candidates(p, violation), trials: map[string]*trial{}}
+// New returns the search for the repairs of a violation that a check has.
+func New(check subject.Check, violation *checker.PropertyResult, reach Reach) *Search {
+	return &Search{
+		check:      check,
+		property:   violation.Name,
+		reach:      reach,
+		candidates: candidates(check, violation),
+		trials:     map[string]*trial{},
+	}
 }
+
+// recordError keeps the first error that is not nil.
+func (s *Search) recordError(err error) { s.err = cmp.Or(s.err, err) }
 
 // A trial is the request with a set of candidates.
 type trial struct {
@@ -55,25 +63,33 @@ type trial struct {
 	answer     probe.Answer // up to the first violation
 }
 
+// trialKey identifies the trial of a set, for the given properties or else the default ones.
 func trialKey(set []int, properties ...string) string { return fmt.Sprint(set, properties) }
 
+// works reports whether the changed check is SAFE. A search that ended early does not count.
 func (t *trial) works() bool { return t.answer.Verdict == checker.Safe }
 
+// undecided reports whether the change is valid, but its search ended early or did not run.
 func (t *trial) undecided() bool { return t.invalid == nil && t.answer.Verdict == checker.Incomplete }
 
-// sets yields the consistent sets of up to most candidates by size, with their parameters.
-func (s *Search) sets(most int) iter.Seq2[[]int, params] {
+// sets yields each set of up to maxSize candidates that can be combined, with its parameters.
+// Smaller sets come first.
+func (s *Search) sets(maxSize int) iter.Seq2[[]int, params] {
 	return func(yield func([]int, params) bool) {
-		for queue := []trial{{}}; len(queue) > 0 && len(queue[0].set) < most; queue = queue[1:] {
+		queue := []trial{{}} // the sets to extend, starting with the empty one
+		for len(queue) > 0 && len(queue[0].set) < maxSize {
 			base := queue[0]
-			for i, c := range s.candidates {
-				both := subject.Merged(base.params, c.Params)
-				adds := len(both) > len(base.params) && (base.set == nil || len(both) > len(c.Params) && i > slices.Max(base.set))
-				if !adds || !maps.Equal(both, subject.Merged(c.Params, base.params)) {
+			queue = queue[1:]
+
+			for i, next := range s.candidates {
+				// Indices ascend, so that each set appears once.
+				fits := len(base.set) == 0 || i > slices.Max(base.set) && combinable(base.params, next.Params)
+				if !fits {
 					continue
 				}
-				set := append(slices.Clip(base.set), i)
-				if queue = append(queue, trial{set: set, params: both}); !yield(set, both) {
+				larger := trial{set: append(slices.Clip(base.set), i), params: subject.Merged(base.params, next.Params)}
+				queue = append(queue, larger)
+				if !yield(larger.set, larger.params) {
 					return
 				}
 			}
@@ -81,43 +97,67 @@ func (s *Search) sets(most int) iter.Seq2[[]int, params] {
 	}
 }
 
-// try checks the request with a change. Unless properties are given it selects the default ones
-// anew, so that storage which rejects every write does not pass as a repair.
+// combinable reports whether two changes agree on their common flags, and each adds to the other.
+func combinable(a, b params) bool {
+	both := subject.Merged(a, b)
+	agree := subject.Includes(both, a)
+	return agree && len(both) > len(a) && len(both) > len(b)
+}
+
+// try checks the request with the change that a set of candidates makes, and caches the trial.
+// Unless properties are given it selects the default ones anew, so that storage which rejects
+// every write does not pass as a repair.
 func (s *Search) try(ctx context.Context, set []int, change params, properties ...string) *trial {
 	key := trialKey(set, properties...)
-	if t := s.trials[key]; t != nil {
-		return t
+	if cached := s.trials[key]; cached != nil {
+		return cached
 	}
 	t := &trial{set: set, params: change, properties: properties, answer: probe.Undecided()}
 	if probe.Spent(ctx) {
-		return t
+		return t // not cached, because a later view may have a new budget
 	}
 	s.trials[key] = t
-	c := subject.Change{Task: phrase.Flags(change), Params: change, Properties: properties}
-	t.check, t.invalid = s.p.With(c)
-	if t.invalid == nil && slices.Contains(s.p.Properties, s.property) && !slices.Contains(t.check.Properties, s.property) {
-		c.Properties = append([]string{s.property}, t.check.Properties...) // a change must not pass by deselecting it
-		t.properties = c.Properties
-		t.check, t.invalid = s.p.With(c)
-	}
+
+	t.invalid = s.plan(t)
 	if t.invalid == nil {
-		t.answer, t.invalid = probe.Decide(ctx, t.check, subject.Effort{States: s.reach.States, First: true, Sliced: properties != nil})
+		effort := subject.Effort{States: s.reach.States, First: true, Sliced: properties != nil}
+		t.answer, t.invalid = probe.Decide(ctx, t.check, effort)
 	}
-	s.err = cmp.Or(s.err, probe.Bug(t.invalid))
+	s.recordError(probe.Bug(t.invalid))
 	return t
 }
 
-// needsFault reports whether a trial that still violates the property undoes a flag which
-// violates it without any fault.
+// plan sets the check of a trial. A change must not pass by deselecting the violated property, so
+// that is selected again if necessary.
+func (s *Search) plan(t *trial) (err error) {
+	change := subject.Change{Task: phrase.Flags(t.params), Params: t.params, Properties: t.properties}
+	t.check, err = s.check.With(change)
+	if err != nil {
+		return err
+	}
+
+	deselects := slices.Contains(s.check.Properties, s.property) && !slices.Contains(t.check.Properties, s.property)
+	if !deselects {
+		return nil
+	}
+	t.properties = append([]string{s.property}, t.check.Properties...)
+	change.Properties = t.properties
+	t.check, err = s.check.With(change)
+	return err
+}
+
+// needsFault reports whether a trial undoes a flag that violates the property without any fault.
+// That is worth advising even if a fault, such as a pause, can still violate the property.
 func (s *Search) needsFault(ctx context.Context, t *trial) bool {
 	if !s.candidates[t.set[0]].undoes {
 		return false
 	}
-	return s.withoutFaults(ctx, s.p).Violates(s.property) && s.withoutFaults(ctx, t.check).Holds(s.property)
+	return s.withoutFaults(ctx, s.check).Violates(s.property) && s.withoutFaults(ctx, t.check).Holds(s.property)
 }
 
-func (s *Search) withoutFaults(ctx context.Context, p subject.Check) probe.Answer {
-	_, a, err := probe.WithoutFaults(ctx, p)
-	s.err = cmp.Or(s.err, err)
-	return a
+// withoutFaults returns the result of a check with all faults turned off.
+func (s *Search) withoutFaults(ctx context.Context, check subject.Check) probe.Answer {
+	_, answer, err := probe.WithoutFaults(ctx, check)
+	s.recordError(err)
+	return answer
 }
