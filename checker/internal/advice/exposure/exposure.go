@@ -3,7 +3,6 @@
 package exposure
 
 import (
-	"cmp"
 	"context"
 	"slices"
 
@@ -18,16 +17,21 @@ import (
 )
 
 // OfSafe tries the jobs and the faults that a SAFE check left out. The check must have properties.
-func OfSafe(ctx context.Context, p subject.Check) (*report.Exposure, error) {
-	t, e := newTable(p, checkBudget)
-	_, off := p.Faults()
-	t.kinds = slices.DeleteFunc(t.kinds, func(kind string) bool { return !slices.Contains(off, kind) })
-	e.Reading, e.BothAct = t.readingAdvice(ctx, nil), t.bothAct(ctx)
-	if e.Reading.Untested() && p.Reads() && slices.Contains(p.Properties, lostUpdate) { // the verdict is about that job
-		e.Reading = &report.ReadingJob{Outcome: report.Harmless, Claim: p.Claim(lostUpdate, false, nil)}
+func OfSafe(ctx context.Context, check subject.Check) (*report.Exposure, error) {
+	t := newTable(check, checkBudget)
+	_, disabled := check.Faults()
+	t.kinds = slices.DeleteFunc(t.kinds, func(kind string) bool { return !slices.Contains(disabled, kind) })
+
+	e := newExposure(check)
+	e.Reading = t.readingAdvice(ctx, nil)
+	verdictCoversReading := check.Reads() && slices.Contains(check.Properties, lostUpdate)
+	if e.Reading.Untested() && verdictCoversReading {
+		e.Reading = &report.ReadingJob{Outcome: report.Harmless, Claim: check.Claim(lostUpdate, false, nil)}
 	}
+	e.BothAct = t.bothAct(ctx)
 	e.Faults = append(t.column(ctx, scenario{beside: true}), t.unmodelled()...)
-	if !p.Asked.ShortAdvice {
+
+	if !check.Asked.ShortAdvice {
 		t.fenceReads(ctx, e.Reading, nil)
 	}
 	return e, t.err
@@ -45,19 +49,21 @@ func AddFix(ctx context.Context, p subject.Check, e *report.Exposure) error {
 		}
 	}
 
-	t, _ := newTable(p, checkBudget)
+	t := newTable(p, checkBudget)
 	t.fixFirstOf(ctx, e, slices.Concat(byProminence(common), byProminence(ofService)))
 	t.tryFix(ctx, e)
 	return t.err
 }
 
 // OfUnsafe finds the fix of a violation, and what that leaves. The check must have properties.
-func OfUnsafe(ctx context.Context, p subject.Check, repairs *repair.Search) (e *report.Exposure, err error) {
-	t, e := newTable(p, checkBudget)
-	t.note(repairs.Fix(ctx, e))
-	e.Lease, err = longerLease(ctx, p)
-	t.note(err)
-	t.onlyHarms = p.Asked.ShortAdvice
+func OfUnsafe(ctx context.Context, check subject.Check, repairs *repair.Search) (e *report.Exposure, err error) {
+	t := newTable(check, checkBudget)
+	t.onlyHarms = check.Asked.ShortAdvice
+
+	e = newExposure(check)
+	t.recordBug(repairs.Fix(ctx, e))
+	e.Lease, err = longerLease(ctx, check)
+	t.recordBug(err)
 	t.tryFix(ctx, e)
 	return e, t.err
 }
@@ -78,65 +84,78 @@ type Query struct {
 
 // Survey answers a query about a lock, whatever its own verdict. It returns nil for a check
 // without properties.
-func Survey(ctx context.Context, p subject.Check, q Query) (*report.Exposure, error) {
-	if len(p.Properties) == 0 {
+func Survey(ctx context.Context, check subject.Check, query Query) (*report.Exposure, error) {
+	if len(check.Properties) == 0 {
 		return nil, nil
 	}
-	b := checkBudget
-	if q.Thorough {
-		b = thoroughBudget
+	t := newTable(check, checkBudget)
+	if query.Thorough {
+		t.budget = thoroughBudget
 	}
-	t, e := newTable(p, b)
-	if q.Kinds != nil {
-		t.kinds = q.Kinds
+	if query.Kinds != nil {
+		t.kinds = query.Kinds
 	}
-	fixed := t
-	if q.Repairs != nil {
-		t.note(q.Repairs.Fix(ctx, e))
-	} else if q.RepairOf != nil {
-		if !q.Thorough {
-			fixed, _ = newTable(*q.RepairOf, b)
+	e := newExposure(check)
+
+	fixTable := t // the table in which the fix is tried
+	switch {
+	case query.Repairs != nil:
+		t.recordBug(query.Repairs.Fix(ctx, e))
+	case query.RepairOf != nil:
+		if !query.Thorough {
+			fixTable = newTable(*query.RepairOf, checkBudget)
 		}
-		fixed.findFix(ctx, e)
+		fixTable.findFix(ctx, e)
 	}
-	if e.Faults = t.column(ctx, scenario{beside: q.Beside}); q.Reading {
-		e.Reading = t.readingAdvice(ctx, q.Spared)
-		t.fenceReads(ctx, e.Reading, q.Spared)
+
+	e.Faults = t.column(ctx, scenario{beside: query.Beside})
+	if query.Reading {
+		e.Reading = t.readingAdvice(ctx, query.Spared)
+		t.fenceReads(ctx, e.Reading, query.Spared)
 	}
-	fixed.tryFix(ctx, e)
-	t.note(fixed.err)
+
+	fixTable.tryFix(ctx, e)
+	t.recordBug(fixTable.err)
 	return e, t.err
 }
 
-// findFix sets the fix of the violation that the table's check shows. If it has none, it takes the
-// first fault that breaks the lock and that a single change stops.
+// findFix sets e.Fix for the violation that the table's check shows, and shrinks that check if a
+// smaller one has the violation too. For a check without a violation, it looks for the fix of
+// another fault.
 func (t *table) findFix(ctx context.Context, e *report.Exposure) {
-	own, err := t.p.With(subject.Change{Task: "repairs"}) // the caller may be searching t.p
+	own, err := t.check.With(subject.Change{Task: "repairs"}) // a copy, because the caller may be searching t.check
 	if err != nil {
 		return
 	}
-	shown, err := advice.Shown(ctx, own, repair.Quick.States)
-	if t.note(err); shown != nil {
-		t.p, e.Size = advice.Smallest(ctx, own, shown)
-		t.note(repair.New(t.p, shown, repair.Quick).Fix(ctx, e))
+	violation, err := advice.Shown(ctx, own, repair.Quick.States)
+	t.recordBug(err)
+	if violation != nil {
+		t.check, e.Size = advice.Smallest(ctx, own, violation)
+		repairs := repair.New(t.check, violation, repair.Quick)
+		t.recordBug(repairs.Fix(ctx, e))
 		return
 	}
+
+	// Every deployment has pauses, so their fix is the most useful.
 	kinds := byProminence(t.kinds)
-	if i := slices.Index(kinds, "pause"); i > 0 { // every deployment has those
+	if i := slices.Index(kinds, "pause"); i > 0 {
 		kinds[0], kinds[i] = kinds[i], kinds[0]
 	}
 	t.fixFirstOf(ctx, e, kinds)
 }
 
-// fixFirstOf sets the fix of the first of some faults that breaks the lock and that a single change stops.
+// fixFirstOf sets e.Fix for the first kind of fault that breaks the lock and that a single change stops.
 func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []string) {
 	for _, kind := range kinds {
-		c := t.search(ctx, scenario{fault: kind, beside: report.EffectOf(e.Faults, kind).Combined})
-		if c.Outcome != report.Breaks || probe.Spent(ctx) {
+		needsOwnFaults := report.EffectOf(e.Faults, kind).Combined
+		effect := t.search(ctx, scenario{fault: kind, beside: needsOwnFaults})
+		if effect.Outcome != report.Breaks || probe.Spent(ctx) {
 			continue
 		}
-		violation := &checker.PropertyResult{Name: c.Property}
-		t.note(repair.New(c.check, violation, repair.Reach{Changes: 1, States: t.budget.alone}).Fix(ctx, e))
+
+		violation := &checker.PropertyResult{Name: effect.Property}
+		repairs := repair.New(effect.check, violation, repair.Reach{Changes: 1, States: t.budget.alone})
+		t.recordBug(repairs.Fix(ctx, e))
 		if e.Fix != nil {
 			e.Fix.Against = kind
 			return
@@ -144,30 +163,57 @@ func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []stri
 	}
 }
 
-// tryFix checks the fix, if any, under every fault, because it can open a hole of its own.
+// tryFix records what each fault, and a job that reads, does to the lock with e.Fix, if there is
+// one. A fix can leave or open other holes: fenced Redis still loses data in a failover.
 func (t *table) tryFix(ctx context.Context, e *report.Exposure) {
-	fix, all := e.Fix, t.budget == thoroughBudget || !t.p.Asked.ShortAdvice
-	if fix == nil || !all && !slices.Contains(words.Severe(t.p.Properties), fix.Property) {
+	fix := e.Fix
+	if fix == nil {
 		return
 	}
+	// A short result shows only the faults, and only beside the fix of a severe violation.
+	short := t.check.Asked.ShortAdvice && t.budget != thoroughBudget
+	if short && !slices.Contains(words.Severe(t.check.Properties), fix.Property) {
+		return
+	}
+
 	fix.Faults = t.column(ctx, scenario{repair: fix.Params})
-	for i, f := range fix.Faults {
-		if slices.Contains(fix.NotFor, f.Kind) && f.Outcome != report.Breaks && f.Outcome != report.Immune {
-			fix.Faults[i] = report.FaultEffect{Kind: f.Kind, Outcome: report.NotDecided}
+	for i, effect := range fix.Faults {
+		// The model simplifies the faults of NotFor, so surviving one of them proves nothing.
+		conclusive := effect.Outcome == report.Breaks || effect.Outcome == report.Immune
+		if slices.Contains(fix.NotFor, effect.Kind) && !conclusive {
+			fix.Faults[i] = report.FaultEffect{Kind: effect.Kind, Outcome: report.NotDecided}
 		}
 	}
-	if all {
-		fix.Reading = t.readingWith(ctx, fix.Params, []string{cmp.Or(e.Reading, &report.ReadingJob{}).Fault})
+	if short {
+		return
 	}
+
+	var breaksReading []string // without the fix
+	if e.Reading != nil {
+		breaksReading = []string{e.Reading.Fault}
+	}
+	fix.Reading = t.readingWith(ctx, fix.Params, breaksReading)
 }
 
-func newTable(p subject.Check, b budget) (*table, *report.Exposure) {
-	e := &report.Exposure{Property: p.Properties[0], Timed: p.Asked.Timed, NoToken: p.FencingGuard() == "", Fenced: p.Fenced(p.Settings.Params)}
-	if p.Entry.Recipe != "" {
-		e.Recipe, e.VersionCheck = p.Entry.Name, p.Entry.Recipe == specs.VersionCheck
+// newTable returns a table with a row for each kind of fault that is known for the lock.
+func newTable(check subject.Check, b budget) *table {
+	return &table{check: check, budget: b, kinds: subject.FaultKinds(check.Model, check.Entry, check.Settings.Params)}
+}
+
+// newExposure returns an exposure with the facts that need no search.
+func newExposure(check subject.Check) *report.Exposure {
+	e := &report.Exposure{
+		Property: check.Properties[0],
+		Timed:    check.Asked.Timed,
+		NoToken:  check.FencingGuard() == "",
+		Fenced:   check.Fenced(check.Settings.Params),
 	}
-	if other := p.Entry.Replacement; other.Title != "" {
+	if check.Entry.Recipe != "" {
+		e.Recipe = check.Entry.Name
+		e.VersionCheck = check.Entry.Recipe == specs.VersionCheck
+	}
+	if other := check.Entry.Replacement; other.Title != "" {
 		e.Replacement = &report.Replacement{Faults: other.Faults, Title: other.Title, Recipe: other.Recipe}
 	}
-	return &table{p: p, budget: b, kinds: subject.FaultKinds(p.Model, p.Entry, p.Settings.Params)}, e
+	return e
 }

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/model/murphi"
 )
 
 // This file tries the two jobs that fenced writes do not protect. In one, two holders read the
@@ -18,112 +17,156 @@ import (
 
 const lostUpdate, mutualExclusion = "no-lost-update", "mutual-exclusion"
 
-// bothAct returns how two clients of a guarded lock can both act as holder, or nil.
+// bothAct returns how two clients can both act as holder although storage guards their writes.
+// It returns nil if it finds no way, or if the verdict is about mutual exclusion already.
 func (t *table) bothAct(ctx context.Context) *report.FaultEffect {
-	if !t.guarded(nil) || slices.Contains(t.p.Properties, mutualExclusion) {
+	if !t.guarded(nil) || slices.Contains(t.check.Properties, mutualExclusion) {
 		return nil
 	}
-	e := t.firstHarm(ctx, nil, mutualExclusion, []string{"pause", "partition"})
-	if e.Flags = strings.TrimSpace("--property " + mutualExclusion + " " + e.Flags); e.Outcome != report.Breaks {
+	effect := t.firstHarm(ctx, nil, mutualExclusion, []string{"pause", "partition"})
+	if effect.Outcome != report.Breaks {
 		return nil
 	}
-	return &e
+	effect.Flags = strings.TrimSpace("--property " + mutualExclusion + " " + effect.Flags)
+	return &effect
 }
 
-// readingAdvice decides a job that reads, under the check's faults and each of some more.
-func (t *table) readingAdvice(ctx context.Context, more []string) *report.ReadingJob {
-	if t.fencesOnlyWrites() && !slices.Contains(more, "pause") { // its users expect it to withstand any pause
-		more = append([]string{"pause"}, more...)
+// readingAdvice is [table.reading] for the lock as it is. If only writes are fenced it tries a
+// pause too, because users expect a fenced lock to withstand one.
+func (t *table) readingAdvice(ctx context.Context, extraFaults []string) *report.ReadingJob {
+	if t.fencesOnlyWrites() && !slices.Contains(extraFaults, "pause") {
+		extraFaults = append([]string{"pause"}, extraFaults...)
 	}
-	return t.reading(ctx, nil, more)
+	return t.reading(ctx, nil, extraFaults)
 }
 
+// fencesOnlyWrites reports whether storage checks the token on writes, and could on reads but does not.
 func (t *table) fencesOnlyWrites() bool {
-	return t.p.Fenced(t.p.Settings.Params) && t.p.FencedReads() != nil
+	return t.check.Fenced(t.check.Settings.Params) && t.check.FencedReads() != nil
 }
 
-// fenceReads records whether fenced reads repair the job of [table.readingAdvice], which may be nil.
-func (t *table) fenceReads(ctx context.Context, job *report.ReadingJob, more []string) {
+// fenceReads tries fenced reads on a job that loses an update although its writes are fenced, and
+// records them in the job if they repair it. job may be nil.
+func (t *table) fenceReads(ctx context.Context, job *report.ReadingJob, extraFaults []string) {
 	if job == nil || job.Outcome != report.Breaks || !t.fencesOnlyWrites() {
 		return
 	}
-	if repaired := t.readingWith(ctx, nil, slices.Compact(append([]string{job.Fault}, more...))); repaired.Outcome == report.Harmless {
-		job.Flags, job.Repaired = repaired.Flags, repaired.Claim
+	faults := slices.Compact(append([]string{job.Fault}, extraFaults...))
+	repaired := t.readingWith(ctx, nil, faults)
+	if repaired.Outcome == report.Harmless {
+		job.Flags = repaired.Flags
+		job.Repaired = repaired.Claim
 	}
 }
 
-// readingWith decides a job that reads under a repair, with fenced reads if the lock then has a token.
-func (t *table) readingWith(ctx context.Context, repair params, more []string) *report.ReadingJob {
-	var reads params
-	if t.p.Fenced(subject.Merged(t.p.Settings.Params, repair)) {
-		reads = t.p.FencedReads()
+// readingWith is [table.reading] with the reads fenced too, if the repaired lock fences its writes.
+func (t *table) readingWith(ctx context.Context, repair params, extraFaults []string) *report.ReadingJob {
+	var fencedReads params
+	if t.check.Fenced(subject.Merged(t.check.Settings.Params, repair)) {
+		fencedReads = t.check.FencedReads()
 	}
-	job := t.reading(ctx, subject.Merged(repair, reads), more)
+	job := t.reading(ctx, subject.Merged(repair, fencedReads), extraFaults)
 	if job != nil && job.Outcome == report.Harmless {
-		job.Flags = phrase.Flags(reads)
+		job.Flags = phrase.Flags(fencedReads)
 	}
 	return job
 }
 
-// reading returns nil if the lock protects no data, or the check has a workload of its own.
-func (t *table) reading(ctx context.Context, repair params, more []string) *report.ReadingJob {
-	p := t.p
-	workload := p.FlagOf("workload")
-	switch {
-	case !words.LosesData(p.Properties[0]) && (p.Library || p.FencingGuard() == ""):
+// reading decides whether a job that reads before it writes can lose an update with a repair,
+// under the check's faults or one of extraFaults. It returns nil if that question does not arise.
+func (t *table) reading(ctx context.Context, repair params, extraFaults []string) *report.ReadingJob {
+	check := t.check
+
+	// A user's model may name its properties as it likes, so a fencing guard shows that it has data.
+	protectsData := words.LosesData(check.Properties[0]) || !check.Library && check.FencingGuard() != ""
+	if !protectsData {
 		return nil
-	case !p.Offers(workload, "rmw") && slices.Contains(p.Properties, lostUpdate): // its job always reads
-		return nil
-	case !p.Offers(workload, "rmw"):
+	}
+
+	workload := check.FlagOf("workload")
+	if !check.Offers(workload, "rmw") {
+		if slices.Contains(check.Properties, lostUpdate) { // its job always reads
+			return nil
+		}
 		return &report.ReadingJob{Outcome: report.NotModelled}
-	case p.Settings.Params[workload] != "write" && !p.Reads():
+	}
+	hasAnotherJob := check.Settings.Params[workload] != "write" && !check.Reads()
+	if hasAnotherJob {
 		return nil
 	}
-	e := t.firstHarm(ctx, subject.Merged(repair, params{workload: "rmw"}), lostUpdate, more)
-	job := &report.ReadingJob{Outcome: e.Outcome, Fault: e.Kind, Claim: e.Claim, ShownBy: strings.TrimSpace("--" + workload + " rmw " + e.Flags)}
-	if len(p.Asked.Properties)+len(p.Entry.Properties) > 0 && !slices.Contains(p.Asked.Properties, "all") {
-		job.ShownBy += " --property " + lostUpdate
+
+	effect := t.firstHarm(ctx, subject.Merged(repair, params{workload: "rmw"}), lostUpdate, extraFaults)
+	shownBy := strings.TrimSpace("--" + workload + " rmw " + effect.Flags)
+
+	// The workload selects its property only if neither the request nor the catalogue lists others.
+	listsProperties := len(check.Asked.Properties) > 0 || len(check.Entry.Properties) > 0
+	if listsProperties && !slices.Contains(check.Asked.Properties, "all") {
+		shownBy += " --property " + lostUpdate
 	}
-	return job
+	return &report.ReadingJob{Outcome: effect.Outcome, Fault: effect.Kind, Claim: effect.Claim, ShownBy: shownBy}
 }
 
-// firstHarm looks for a violation of a property with other parameters: under the check's own faults,
-// and then under each of some more. The effect has a kind and flags only if it needs one of those.
-func (t *table) firstHarm(ctx context.Context, change params, property string, more []string) report.FaultEffect {
-	decide := func(c subject.Change) cell {
-		c.Properties = []string{property}
-		q, ok := t.derive(ctx, scenario{repair: change}, c)
+// firstHarm looks for a violation of a property with changed parameters: under the check's own
+// faults, and then under each of extraFaults alone. The effect has a kind and flags only if it
+// needs an extra fault.
+func (t *table) firstHarm(ctx context.Context, changed params, property string, extraFaults []string) report.FaultEffect {
+	decide := func(faults subject.Change) cell {
+		faults.Properties = []string{property}
+		derived, ok := t.derive(ctx, scenario{repair: changed}, faults)
 		if !ok {
 			return undecided
 		}
-		return t.classify(ctx, q, t.budget.reading)
+		return t.classify(ctx, derived, t.budget.reading)
 	}
-	has := func(kind string) int {
-		return slices.IndexFunc(t.p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == kind })
-	}
-	// One of the check's faults usually suffices, whereas all together can take millions of states.
-	if i := has("pause"); i >= 0 && len(t.p.Settings.Faults) > 1 {
-		if c := decide(subject.WithFaults(t.p.Config, t.p.Settings.Faults[i].String())); c.Outcome == report.Breaks {
-			return c.FaultEffect
+
+	// A pause usually suffices, whereas all the check's faults together can take millions of states.
+	ownFaults := t.check.Settings.Faults
+	pauses, hasPauses := t.check.Budget("pause")
+	if hasPauses && len(ownFaults) > 1 {
+		paused := decide(subject.WithFaults(t.check.Config, pauses.String()))
+		if paused.Outcome == report.Breaks {
+			return paused.FaultEffect
 		}
 	}
-	result := decide(subject.WithFaults(t.p.Config, listed(t.p.Settings.Faults))).FaultEffect
-	for _, kind := range more {
-		covered := has(kind) >= 0 && !t.p.Asked.Timed && result.Outcome == report.Harmless
-		if result.Outcome == report.Breaks || covered || !slices.Contains(t.p.Model.FaultKinds(), kind) {
+	result := decide(subject.WithFaults(t.check.Config, listed(ownFaults))).FaultEffect
+	if result.Outcome == report.Breaks {
+		return result
+	}
+
+	for _, kind := range extraFaults {
+		// A timed check has tried its own faults only at their given lengths.
+		knownHarmless := t.check.Enables(kind) && !t.check.Asked.Timed && result.Outcome == report.Harmless
+		if knownHarmless || !slices.Contains(t.check.Model.FaultKinds(), kind) {
 			continue
 		}
-		under, flag := t.under(kind, nil), ""
-		if lease, ok := t.p.Duration("lease"); ok && kind == "pause" && t.p.Asked.Timed && t.guarded(change) && t.p.BoundFlag(kind) != "" {
-			flag = t.p.BoundFlag(kind)
-			under.Durations[flag] = lease.Dimension.Text(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
-		}
-		if c := decide(under); c.Outcome == report.Breaks {
-			result = c.FaultEffect
-			result.Kind, result.Flags = kind, t.flagsOf(c.check, flag)
-		} else if c.Outcome == report.NotDecided {
+
+		fault, lengthFlag := t.withExtraFault(kind, changed)
+		extra := decide(fault)
+		switch extra.Outcome {
+		case report.Breaks:
+			extra.Kind = kind
+			extra.Flags = t.flagsOf(extra.check, lengthFlag)
+			return extra.FaultEffect
+		case report.NotDecided:
 			result = undecided.FaultEffect
 		}
 	}
 	return result
+}
+
+// withExtraFault returns the change to one kind of fault alone. A guard should withstand any
+// pause, so in a timed check of a guarded lock the pause lasts many leases. lengthFlag then names
+// the duration that says so.
+func (t *table) withExtraFault(kind string, repair params) (change subject.Change, lengthFlag string) {
+	change = t.withFault(kind, nil)
+	wantsLongPause := kind == "pause" && t.check.Asked.Timed && t.guarded(repair)
+	lease, hasLease := t.check.Duration("lease")
+	lengthFlag = t.check.BoundFlag(kind)
+	if !wantsLongPause || !hasLease || lengthFlag == "" {
+		return change, ""
+	}
+
+	length := new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1))
+	change.Durations[lengthFlag] = lease.Dimension.Text(length)
+	return change, lengthFlag
 }

@@ -46,7 +46,7 @@ var undecided = cell{FaultEffect: report.FaultEffect{Outcome: report.NotDecided}
 
 // A table finds the effects of faults on one lock, by job and by repair.
 type table struct {
-	p      subject.Check
+	check  subject.Check
 	budget budget
 	kinds  []string // the rows: faults that the model has rules for, then those that cannot affect the lock
 	// onlyHarms says that the output lists what breaks the lock, and promises nothing of the rest.
@@ -56,7 +56,8 @@ type table struct {
 	err error // a bug in lockcheck; whatever else goes wrong leaves a cell undecided
 }
 
-func (t *table) note(err error) {
+// recordBug keeps the first error that is a bug in lockcheck, and ignores all others.
+func (t *table) recordBug(err error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.err = cmp.Or(t.err, probe.Bug(err))
@@ -65,223 +66,301 @@ func (t *table) note(err error) {
 // unmodelled returns the standard faults that a lock of the library may suffer but its model
 // lacks. Without them, the list of faults that break the lock would look complete.
 func (t *table) unmodelled() (absent []report.FaultEffect) {
-	known := subject.FaultKinds(t.p.Model, t.p.Entry, t.p.Settings.Params)
+	known := subject.FaultKinds(t.check.Model, t.check.Entry, t.check.Settings.Params)
 	for _, f := range words.Faults("") {
-		if t.p.Library && !f.Reserved && !slices.Contains(known, f.Kind) {
+		if t.check.Library && !f.Reserved && !slices.Contains(known, f.Kind) {
 			absent = append(absent, report.FaultEffect{Kind: f.Kind, Outcome: report.NotModelled})
 		}
 	}
 	return absent
 }
 
-// column returns what each kind of fault does. The likeliest faults draw on the budget first.
+// column returns what each kind of fault does in a scenario, in the order of the table's rows.
+// The likeliest faults draw on the budget first.
 func (t *table) column(ctx context.Context, s scenario) []report.FaultEffect {
-	effects := probe.Map(ctx, t.p.Config, byProminence(t.kinds), func(ctx context.Context, kind string) report.FaultEffect {
-		c := t.search(ctx, scenario{kind, s.beside && len(t.p.Settings.Faults) > 0, s.repair})
-		c.Kind = kind
-		return c.FaultEffect
+	beside := s.beside && len(t.check.Settings.Faults) > 0
+	effects := probe.Map(ctx, t.check.Config, byProminence(t.kinds), func(ctx context.Context, kind string) report.FaultEffect {
+		effect := t.search(ctx, scenario{fault: kind, beside: beside, repair: s.repair}).FaultEffect
+		effect.Kind = kind
+		return effect
 	})
+
 	slices.SortFunc(effects, func(a, b report.FaultEffect) int {
 		return slices.Index(t.kinds, a.Kind) - slices.Index(t.kinds, b.Kind)
 	})
 	return effects
 }
 
+// byProminence returns fault kinds in the order in which results name them.
 func byProminence(kinds []string) []string {
 	return slices.SortedStableFunc(slices.Values(kinds), words.CompareProminence)
 }
 
+// search decides one cell. It tries the fault alone and, if the scenario asks for that, together
+// with the check's own faults. It skips a search that the other one makes unnecessary.
 func (t *table) search(ctx context.Context, s scenario) cell {
-	if !slices.Contains(t.p.Model.FaultKinds(), s.fault) {
+	if !slices.Contains(t.check.Model.FaultKinds(), s.fault) {
 		return t.unfired(s)
 	}
-	measureTogether := sync.OnceValue(func() cell { return t.measure(ctx, s, t.budget.beside) })
-	// Most faults are harmless to a guarded lock. Without timers, fewer faults only mean fewer runs.
-	if s.beside && !t.p.Asked.Timed && t.guarded(s.repair) && measureTogether().Outcome == report.Harmless {
-		return measureTogether()
+	if !s.beside {
+		return t.measure(ctx, s, t.budget.alone)
 	}
-	e := t.measure(ctx, scenario{fault: s.fault, repair: s.repair}, t.budget.alone)
-	hasSize := func(f murphi.FaultBudget) bool { return limits.SizeOf(t.p, f.Kind) != "" }
-	if !s.beside || e.Outcome == report.Breaks && (e.From == "" || slices.ContainsFunc(t.p.Settings.Faults, hasSize)) { // sizes add up
-		return e
+
+	// Most faults are harmless to a guarded lock. Without timers, fewer faults only mean fewer
+	// runs, so a fault that is harmless together with others is harmless alone.
+	together := sync.OnceValue(func() cell { return t.measure(ctx, s, t.budget.beside) })
+	togetherFirst := !t.check.Asked.Timed && t.guarded(s.repair)
+	if togetherFirst && together().Outcome == report.Harmless {
+		return together()
 	}
-	switch together := measureTogether(); {
-	case together.Outcome == report.Breaks && (e.Outcome != report.Breaks || together.From != e.From):
+
+	// If the fault breaks the lock alone, other faults can only lower the size from which it does.
+	// That is no news if they have sizes themselves: a pause and a delay simply add up.
+	alone := t.measure(ctx, scenario{fault: s.fault, repair: s.repair}, t.budget.alone)
+	if alone.Outcome == report.Breaks && (alone.From == "" || t.hasSizedFault()) {
+		return alone
+	}
+	return t.combine(ctx, alone, together())
+}
+
+// hasSizedFault reports whether a duration bounds one of the check's own faults.
+func (t *table) hasSizedFault() bool {
+	return slices.ContainsFunc(t.check.Settings.Faults, func(f murphi.FaultBudget) bool { return limits.SizeOf(t.check, f.Kind) != "" })
+}
+
+// combine returns the effect to report for a fault, given its effect alone and together with the
+// check's own faults. That is the effect alone, unless the combination shows more.
+func (t *table) combine(ctx context.Context, alone, together cell) cell {
+	breaksAlone := alone.Outcome == report.Breaks
+	interrupted := together.Outcome == report.NotDecided && ctx.Err() != nil
+	switch {
+	case together.Outcome == report.Breaks && (!breaksAlone || together.From != alone.From):
 		// Kubernetes survives a pause of 13s, but only one of 3s during a partition.
-		e = together
-		e.Combined = true
-	case together.Outcome == report.NotDecided && e.Outcome != report.Breaks && ctx.Err() != nil: // the rest of that search may break it
+		together.Combined = true
+		return together
+	case interrupted && !breaksAlone: // the rest of that search may break the lock
 		return undecided
-	case together.Outcome == report.Minor && e.Outcome == report.Minor:
-		e.Trial.Violated = together.Trial.Violated
-	case together.Outcome == report.Minor && e.Spares(), together.Spares() && !t.p.Asked.Timed: // alone it may never fire
-		e = together
+	case together.Outcome == report.Minor && alone.Outcome == report.Minor:
+		alone.Trial.Violated = together.Trial.Violated
+		return alone
+	case together.Outcome == report.Minor && alone.Spares():
+		return together
+	case together.Spares() && !t.check.Asked.Timed: // alone, the fault may never fire
+		return together
 	}
-	return e
+	return alone
 }
 
-// unfired is the effect of a fault that never occurs in the model.
+// unfired returns the effect of a fault that never occurs in the model. The lock is immune to it
+// only if its description gives a reason.
 func (t *table) unfired(s scenario) cell {
-	if x := t.p.Entry.NotApplicable[s.fault]; t.p.Entry.Exempt(s.fault, subject.Merged(t.p.Settings.Params, s.repair)) {
-		return cell{FaultEffect: report.FaultEffect{Outcome: report.Immune, Reason: x.Reason, ActsAs: x.ActsAs}}
+	repaired := subject.Merged(t.check.Settings.Params, s.repair)
+	if !t.check.Entry.Exempt(s.fault, repaired) {
+		return cell{FaultEffect: report.FaultEffect{Outcome: report.NotModelled}}
 	}
-	return cell{FaultEffect: report.FaultEffect{Outcome: report.NotModelled}}
+	exemption := t.check.Entry.NotApplicable[s.fault]
+	return cell{FaultEffect: report.FaultEffect{Outcome: report.Immune, Reason: exemption.Reason, ActsAs: exemption.ActsAs}}
 }
 
-// measure finds what a fault does to the check's job.
+// measure finds what the fault of a scenario does to the check's job, at any size that it can have.
 func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
-	var beside []murphi.FaultBudget
+	var ownFaults []murphi.FaultBudget
 	if s.beside {
-		beside = t.p.Settings.Faults
+		ownFaults = t.check.Settings.Faults
 	}
-	q, ok := t.derive(ctx, s, t.under(s.fault, beside))
+	faulty, ok := t.derive(ctx, s, t.withFault(s.fault, ownFaults))
 	if !ok {
 		return undecided
 	}
-	flag := limits.SizeOf(q, s.fault)
-	if slices.ContainsFunc(beside, func(f murphi.FaultBudget) bool { return q.BoundFlag(f.Kind) == flag }) { // the user's size stays
-		flag = ""
+
+	// One duration can bound two faults, such as a pause and a freeze. It is not varied if it
+	// bounds one of the user's.
+	sizeFlag := limits.SizeOf(faulty, s.fault)
+	boundsOwnFault := slices.ContainsFunc(ownFaults, func(f murphi.FaultBudget) bool { return faulty.BoundFlag(f.Kind) == sizeFlag })
+	if boundsOwnFault {
+		sizeFlag = ""
 	}
-	c := undecided
-	untimedFirst := flag != "" && t.budget == checkBudget // only an explanation can afford every size
+
+	// Trying every size is more exact than an untimed search, but only an explanation can afford
+	// to start with it.
+	untimedFirst := sizeFlag != "" && t.budget == checkBudget
+	effect := undecided
 	if untimedFirst {
-		c = t.withoutDurations(ctx, q, s, flag, states)
+		effect = t.withoutDurations(ctx, faulty, s, sizeFlag, states)
 	}
-	if c.Outcome == report.NotDecided {
-		c = t.measureSizes(ctx, q, s.fault, flag, states)
+	if effect.Outcome == report.NotDecided {
+		effect = t.measureSizes(ctx, faulty, s.fault, sizeFlag, states)
 	}
-	if c.Outcome == report.NotDecided && !untimedFirst {
-		c = t.withoutDurations(ctx, q, s, flag, states)
+	if effect.Outcome == report.NotDecided && !untimedFirst {
+		effect = t.withoutDurations(ctx, faulty, s, sizeFlag, states)
 	}
-	if c.Outcome == report.Breaks || c.Outcome == report.Minor {
-		c.Flags = t.flagsOf(c.check, flag)
-	}
-	if c.Spares() && !c.answer.Fired(s.fault) {
+
+	if effect.Spares() && !effect.answer.Fired(s.fault) {
 		return t.unfired(s)
 	}
-	return c
+	if effect.Outcome == report.Breaks || effect.Outcome == report.Minor {
+		effect.Flags = t.flagsOf(effect.check, sizeFlag)
+	}
+	return effect
 }
 
-// withoutDurations tries to show that storage makes a fault of a timed check harmless at any size,
-// which can take far fewer states. flag is the duration that gives the fault its size, or "".
-func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, flag string, states int64) cell {
+// withoutDurations tries to show with an untimed search that storage protects the data from a
+// fault of a timed check at any size, which can take far fewer states. Otherwise the cell is
+// undecided. sizeFlag is the duration that gives the fault its size, or "".
+func (t *table) withoutDurations(ctx context.Context, timed subject.Check, s scenario, sizeFlag string, states int64) cell {
 	// A long pause breaks nearly every unguarded lock, so the search would be wasted.
-	if !t.p.Asked.Timed || !t.guarded(s.repair) {
+	if !t.check.Asked.Timed || !t.guarded(s.repair) {
 		return undecided
 	}
-	q, ok := t.derive(ctx, s, caveat.WorstTiming(timed.Config))
-	if !ok || caveat.Coverage(q.Config, nil) != report.AllDurations {
+	untimed, ok := t.derive(ctx, s, caveat.WorstTiming(timed.Config))
+	if !ok || caveat.Coverage(untimed.Config, nil) != report.AllDurations {
+		return undecided
+	}
+	effect := t.classify(ctx, untimed, states)
+	if !effect.Spares() {
 		return undecided
 	}
 
-	c := t.classify(ctx, q, states)
-	switch {
-	case !c.Spares():
-		return undecided
-	case !slices.ContainsFunc(timed.Properties, c.answer.Violates): // a timed check omits whether the lock gets stuck
-		c.FaultEffect = report.FaultEffect{Outcome: report.Harmless, Trial: &report.Trial{}, Claim: q.Claim(q.Properties[0], false, nil)}
-		c.Trial.UpTo = limits.LargestSize(timed, flag)
-		return c
+	// Only the timed check's properties count. It omits whether the lock gets stuck.
+	if !slices.ContainsFunc(timed.Properties, effect.answer.Violates) {
+		effect.FaultEffect = report.FaultEffect{
+			Outcome: report.Harmless,
+			Trial:   &report.Trial{UpTo: limits.LargestSize(timed, sizeFlag)},
+			Claim:   untimed.Claim(untimed.Properties[0], false, nil),
+		}
+		return effect
 	}
-	// The data is safe, so only the lesser harm needs a timed run.
-	a, err := probe.Decide(ctx, timed, subject.Effort{States: states / probe.ZoneCost, First: true})
-	if t.note(err); !a.Violates(c.Property) {
+
+	// The data is safe, but the durations may rule out the lesser harm, so that needs a timed run.
+	confirmed, err := probe.Decide(ctx, timed, subject.Effort{States: states / probe.ZoneCost, First: true})
+	t.recordBug(err)
+	if !confirmed.Violates(effect.Property) {
 		return undecided
 	}
-	c.check, c.Claim, c.Trial.Violated = timed, timed.Claim(c.Property, true, nil), a.Violated()
-	onlyUntimed := func(property string) bool { return c.answer.Violates(property) && !a.Violates(property) }
+	effect.check = timed
+	effect.Claim = timed.Claim(effect.Property, true, nil)
+	effect.Trial.Violated = confirmed.Violated()
+
+	onlyUntimed := func(property string) bool { return effect.answer.Violates(property) && !confirmed.Violates(property) }
 	if !slices.ContainsFunc(timed.Properties, onlyUntimed) { // no size does further harm
-		c.Trial.UpTo = limits.LargestSize(timed, flag)
+		effect.Trial.UpTo = limits.LargestSize(timed, sizeFlag)
 	}
-	return c
+	return effect
 }
 
-// flagsOf returns the flags that, added to the table's request, give it the faults of q and one of its durations.
-func (t *table) flagsOf(q subject.Check, duration string) string {
-	faults := "--faults " + q.Asked.Faults
-	size, sized := q.DurationOf(duration)
+// flagsOf returns the flags that a user adds to the table's request to get the faults of a derived
+// check, and its value of the duration sizeFlag, which may be "".
+func (t *table) flagsOf(derived subject.Check, sizeFlag string) string {
+	faults := "--faults " + derived.Asked.Faults
+	size, sized := derived.DurationOf(sizeFlag)
 	if !sized {
 		return faults
 	}
-	for _, kind := range []string{"pause", "delay"} { // a request cannot have both such a flag and its duration
-		switch {
-		case q.BoundFlag(kind) != duration || q.FlagOf(kind) != "" || t.p.Asked.Params[duration] != "":
-		case q.Asked.Faults == kind+"=1":
-			return "--" + kind + " " + size.Text
-		case t.p.Given(duration):
-			duration = kind
+
+	// "--pause 30s" is short for "--faults pause=1 --max-pause 30s". A request cannot have both
+	// --pause and --max-pause, so the flags keep to the one that the user gave.
+	givesLongForm := t.check.Asked.Params[sizeFlag] != ""
+	for _, kind := range []string{"pause", "delay"} {
+		hasShortForm := derived.BoundFlag(kind) == sizeFlag && derived.FlagOf(kind) == ""
+		if !hasShortForm || givesLongForm {
+			continue
+		}
+		shortForm := "--" + kind + " " + size.Text
+		if derived.Asked.Faults == kind+"=1" {
+			return shortForm
+		}
+		if t.check.Given(sizeFlag) {
+			return faults + " " + shortForm
 		}
 	}
-	return faults + " --" + duration + " " + size.Text
+	return faults + " --" + sizeFlag + " " + size.Text
 }
 
-// measureSizes tries a fault at every value of the duration that gives it a size, if there is one.
-func (t *table) measureSizes(ctx context.Context, q subject.Check, kind, flag string, states int64) cell {
-	if flag == "" {
-		return t.classify(ctx, q, states)
+// measureSizes finds the size from which a kind of fault breaks the lock, or up to which it does
+// not. sizeFlag is the duration to vary; if it is "", the check is searched as it is.
+func (t *table) measureSizes(ctx context.Context, faulty subject.Check, kind, sizeFlag string, states int64) cell {
+	if sizeFlag == "" {
+		return t.classify(ctx, faulty, states)
 	}
-	limit, err := limits.OfFault(ctx, q, kind, flag, states*probe.TransitionsPerState, words.Severe(q.Properties)...)
-	if t.note(err); limit.Undecided {
+	limit, err := limits.OfFault(ctx, faulty, kind, sizeFlag, states*probe.TransitionsPerState, words.Severe(faulty.Properties)...)
+	t.recordBug(err)
+	if limit.Undecided {
 		return undecided
 	}
-	// Other properties may fail only at a larger size too, and a small clock jump never fires.
-	d, _ := q.DurationOf(flag)
-	size, _ := d.Parse(cmp.Or(limit.FirstUnsafe, limit.LastSafe))
-	c := undecided
-	if sized, err := q.WithDurations(map[string]*big.Rat{flag: size}); err == nil {
-		c = t.classify(ctx, sized, states)
+
+	// Classify the fault at its limit and not at its default size: lesser properties may fail
+	// only at a large size too, and a small clock jump never fires.
+	duration, _ := faulty.DurationOf(sizeFlag)
+	size, _ := duration.Parse(cmp.Or(limit.FirstUnsafe, limit.LastSafe))
+	effect := undecided
+	atLimit, err := faulty.WithDurations(map[string]*big.Rat{sizeFlag: size})
+	if err == nil {
+		effect = t.classify(ctx, atLimit, states)
 	}
+
 	switch {
-	case c.Outcome == report.Breaks && limit.LastSafe != "":
-		c.From = limit.FirstUnsafe
-	case c.Spares():
-		c.Trial.UpTo = limit.LastSafe
-	case c.Outcome == report.NotDecided && limit.FirstUnsafe == "": // with a small drift, that size needs rounding
-		c = t.classify(ctx, q, states)
+	case effect.Outcome == report.Breaks && limit.LastSafe != "":
+		effect.From = limit.FirstUnsafe
+	case effect.Spares():
+		effect.Trial.UpTo = limit.LastSafe
+	case effect.Outcome == report.NotDecided && limit.FirstUnsafe == "":
+		// With a small drift, the largest size can only be decided by rounding. Use the default.
+		effect = t.classify(ctx, faulty, states)
 	}
-	return c
+	return effect
 }
 
 // classify searches a check, and returns its most severe harm.
-func (t *table) classify(ctx context.Context, q subject.Check, states int64) cell {
-	if q.Asked.Timed {
+func (t *table) classify(ctx context.Context, check subject.Check, states int64) cell {
+	if check.Asked.Timed {
 		states /= probe.ZoneCost
 	}
-	a, err := probe.Decide(ctx, q, subject.Effort{States: states, Headline: true})
-	t.note(err)
-	e := report.Classify(a.Result, words.Severe(q.Properties))
-	if e.Outcome != report.NotDecided && len(q.Properties) > 0 {
-		e.Claim = q.Claim(cmp.Or(e.Property, q.Properties[0]), e.Property != "", nil)
+	answer, err := probe.Decide(ctx, check, subject.Effort{States: states, Headline: true})
+	t.recordBug(err)
+
+	effect := report.Classify(answer.Result, words.Severe(check.Properties))
+	if effect.Outcome != report.NotDecided && len(check.Properties) > 0 {
+		violated := effect.Property != ""
+		effect.Claim = check.Claim(cmp.Or(effect.Property, check.Properties[0]), violated, nil)
 	}
-	return cell{e, q, a}
+	return cell{FaultEffect: effect, check: check, answer: answer}
 }
 
-// under returns the change to a kind of fault beside others. A timed check gets one fault of
+// withFault returns the change to a kind of fault beside others. A timed check gets one fault of
 // that kind, because any number of short ones add up to any length.
-func (t *table) under(kind string, beside []murphi.FaultBudget) subject.Change {
-	if t.p.Asked.Timed {
-		return subject.WithFaults(t.p.Config, subject.WithOne(t.p.Model, murphi.FaultSet{Mode: murphi.FaultsListed, List: slices.Clone(beside)}, kind).String())
+func (t *table) withFault(kind string, beside []murphi.FaultBudget) subject.Change {
+	if !t.check.Asked.Timed {
+		return subject.WithFaults(t.check.Config, listed(withUnbounded(beside, kind)))
 	}
-	return subject.WithFaults(t.p.Config, listed(withUnbounded(beside, kind)))
+	others := murphi.FaultSet{Mode: murphi.FaultsListed, List: beside}
+	return subject.WithFaults(t.check.Config, subject.WithOne(t.check.Model, others, kind).String())
 }
 
-// derive returns the check of a scenario that has the faults of a change, if it can be searched.
-func (t *table) derive(ctx context.Context, s scenario, c subject.Change) (q subject.Check, ok bool) {
+// derive returns the table's check with the repair of a scenario and the faults of a change. ok
+// is false if the budget is spent, or the model refuses that combination.
+func (t *table) derive(ctx context.Context, s scenario, change subject.Change) (derived subject.Check, ok bool) {
 	if probe.Spent(ctx) {
-		return q, false
+		return subject.Check{}, false
 	}
-	c.Task, c.Params, c.Safety, c.Probe, c.Advisory = "--faults "+c.Faults, s.repair, true, true, t.budget == checkBudget
+
+	change.Task = "--faults " + change.Faults
+	change.Params = s.repair
+	change.Safety = true
+	change.Probe = true
+	change.Advisory = t.budget == checkBudget
 	// Durations rarely add to the harms of a guarded lock, and each would take a second search.
-	c.DefaultDurations = t.onlyHarms && !t.p.Asked.Timed && t.guarded(s.repair)
-	q, err := t.p.With(c)
-	return q, err == nil
+	change.DefaultDurations = t.onlyHarms && !t.check.Asked.Timed && t.guarded(s.repair)
+
+	derived, err := t.check.With(change)
+	return derived, err == nil
 }
 
-// guarded reports whether storage checks each write, with a repair.
+// guarded reports whether storage checks each write once a repair, which may be nil, is made.
 func (t *table) guarded(repair params) bool {
-	return cmp.Or(subject.Merged(t.p.Settings.Params, repair)[t.p.FlagOf("guard")], "none") != "none"
+	return cmp.Or(subject.Merged(t.check.Settings.Params, repair)[t.check.FlagOf("guard")], "none") != "none"
 }
 
+// withUnbounded adds any number of faults of a kind to a list, unless the list has that kind.
 func withUnbounded(faults []murphi.FaultBudget, kind string) []murphi.FaultBudget {
 	if slices.ContainsFunc(faults, func(f murphi.FaultBudget) bool { return f.Kind == kind }) {
 		return faults
@@ -289,6 +368,7 @@ func withUnbounded(faults []murphi.FaultBudget, kind string) []murphi.FaultBudge
 	return append(slices.Clip(faults), murphi.FaultBudget{Kind: kind, Max: murphi.Unbounded})
 }
 
+// listed writes faults as --faults takes them.
 func listed(faults []murphi.FaultBudget) string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: faults}.String()
 }
