@@ -7,48 +7,76 @@ import (
 
 	"lockcheck/checker/internal/advice/availability"
 	"lockcheck/checker/report"
+	"lockcheck/model/murphi"
 )
 
-// compare adds the figures of a choice to a recommendation, beside the present ones.
-func compare(j *judge, c choice, r *report.Recommendation) (err error) {
-	before, after := j.before, j.before
+// faultOrder is the order in which a recommendation lists its figures.
+var faultOrder = []string{"pause", "freeze", "delay", "work", "drift", "clock-jump"}
+
+// addSafetyFigures adds to r the faults that the lock tolerates now and with the chosen settings.
+func addSafetyFigures(j *judge, chosen choice, r *report.Recommendation) (err error) {
+	before := j.before
+	after := before
 	if !r.Keep {
-		if after, err = j.safety.Revised(before, j.trial(c).values); err != nil {
+		after, err = j.safety.Revised(before, j.trial(chosen).values)
+		if err != nil {
 			return err
 		}
 		j.limit = cmp.Or(j.limit, after.Limit)
 	}
-	for _, l := range figuresOf(before, after) {
-		d, _ := j.lock.DurationOf(l.Flag)
-		zero := d.Dimension.Text(new(big.Rat))
-		f := report.FigureChange{Figure: l.Fault, Partition: l.Partition, Before: firstUnsafe(before, l, zero), After: firstUnsafe(after, l, zero)}
-		was, _ := d.Parse(f.Before)
-		is, _ := d.Parse(f.After)
-		f.Worse = f.After != "" && (f.Before == "" || is.Cmp(was) < 0)
-		r.Figures = append(r.Figures, f)
+
+	for _, figure := range figuresOf(before, after) {
+		duration, _ := j.lock.DurationOf(figure.Flag)
+		r.Figures = append(r.Figures, safetyChange(figure, duration, before, after))
 	}
+
 	for _, kind := range before.Survived {
-		if !slices.Contains(after.Survived, kind) && !slices.ContainsFunc(after.Limits, func(l report.FaultLimit) bool { return l.Fault == kind }) {
+		hasFigure := slices.ContainsFunc(after.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
+		if !slices.Contains(after.Survived, kind) && !hasFigure {
 			r.NoLongerSurvived = append(r.NoLongerSurvived, kind)
 		}
 	}
-	if j.product == nil {
-		if t := j.trial(c).takeover; t != nil {
-			r.Availability = &report.Availability{Gap: before.Availability.Gap, NeverRenews: before.Availability.NeverRenews}
-			j.loops.AddFailover(r.Availability, t)
-			r.Figures = append(r.Figures, availabilityChanges(before.Availability, r.Availability)...)
-		}
-		return nil
-	}
-	if r.Availability = before.Availability; !r.Keep {
-		r.Availability = j.loops.Figures(j.trial(c).product)
-	}
-	r.Figures = append(r.Figures, availabilityChanges(before.Availability, r.Availability)...)
-	r.Risks = availability.Risks(r.Availability, &j.lock.Asked)
 	return nil
 }
 
-var faultOrder = []string{"pause", "freeze", "delay", "work", "drift", "clock-jump"}
+// safetyChange compares one figure, which is a value of duration, before and after a change of
+// settings. It is worse if a limit appears or falls.
+func safetyChange(figure report.FaultLimit, duration murphi.DurationSetting, before, after *report.Tolerances) report.FigureChange {
+	zero := duration.Dimension.Text(new(big.Rat))
+	change := report.FigureChange{
+		Figure:    figure.Fault,
+		Partition: figure.Partition,
+		Before:    firstUnsafe(before, figure, zero),
+		After:     firstUnsafe(after, figure, zero),
+	}
+	if change.After != "" {
+		oldLimit, _ := duration.Parse(change.Before)
+		newLimit, _ := duration.Parse(change.After)
+		change.Worse = change.Before == "" || newLimit.Cmp(oldLimit) < 0
+	}
+	return change
+}
+
+// addAvailabilityFigures adds to r the outages and the failover time, now and with the chosen
+// settings. If the product's loops are not modelled, at most the failover time is known.
+func addAvailabilityFigures(j *judge, chosen choice, r *report.Recommendation) {
+	before := j.before.Availability
+	settings := j.trial(chosen)
+	switch {
+	case j.product != nil:
+		r.Availability = before
+		if !r.Keep {
+			r.Availability = j.loops.Figures(settings.product)
+		}
+		r.Risks = availability.Risks(r.Availability, &j.lock.Asked)
+	case settings.takeover != nil:
+		r.Availability = &report.Availability{Gap: before.Gap, NeverRenews: before.NeverRenews}
+		j.loops.AddFailover(r.Availability, settings.takeover)
+	default:
+		return
+	}
+	r.Figures = append(r.Figures, availabilityChanges(before, r.Availability)...)
+}
 
 // figuresOf returns one limit for each figure that some tolerances have.
 func figuresOf(all ...*report.Tolerances) (figures []report.FaultLimit) {
@@ -65,6 +93,7 @@ func figuresOf(all ...*report.Tolerances) (figures []report.FaultLimit) {
 	return figures
 }
 
+// limitsOf returns the limits on faults and, if there is one, the limit on the work.
 func limitsOf(t *report.Tolerances) []report.FaultLimit {
 	if t.WorkLimit == nil {
 		return t.Limits
@@ -72,19 +101,27 @@ func limitsOf(t *report.Tolerances) []report.FaultLimit {
 	return append(slices.Clip(t.Limits), *t.WorkLimit)
 }
 
+// sameFigure reports whether two limits measure the same thing, whatever their values.
 func sameFigure(a, b report.FaultLimit) bool {
 	return a.Fault == b.Fault && a.Flag == b.Flag && a.Partition == b.Partition
 }
 
-// firstUnsafe returns one figure of some tolerances. Those leave out the limit of a freeze, or
-// during a partition, if it repeats another.
+// firstUnsafe returns the first unsafe value of a figure in some tolerances. It returns zero if
+// every value is unsafe, and "" if no limit was found.
 func firstUnsafe(t *report.Tolerances, figure report.FaultLimit, zero string) string {
-	all := limitsOf(t)
-	switch i := slices.IndexFunc(all, func(l report.FaultLimit) bool { return sameFigure(l, figure) }); {
-	case i >= 0:
-		return all[i].FirstUnsafe
-	case t.Unsafe || figure.Partition && !slices.Contains(t.Survived, "partition"):
+	for _, limit := range limitsOf(t) {
+		if sameFigure(limit, figure) {
+			return limit.FirstUnsafe
+		}
+	}
+	partitionAloneBreaks := figure.Partition && !slices.Contains(t.Survived, "partition")
+	if t.Unsafe || partitionAloneBreaks {
 		return zero
+	}
+
+	// Tolerances omit the limit of a freeze that equals that of a pause, and a limit during a
+	// partition that equals the one without.
+	switch {
 	case figure.Fault == "freeze":
 		figure.Fault = "pause"
 	case figure.Partition:
@@ -95,15 +132,20 @@ func firstUnsafe(t *report.Tolerances, figure report.FaultLimit, zero string) st
 	return firstUnsafe(t, figure, zero)
 }
 
-// availabilityChanges lists the outages and the failover, as far as they are decided.
+// availabilityChanges compares the outages and the failover time that are decided on both sides.
 func availabilityChanges(before, after *report.Availability) (all []report.FigureChange) {
 	for _, kind := range report.OutageKinds() {
-		if was, is := before.Outage(kind).FirstUnsafe, after.Outage(kind).FirstUnsafe; was != "" && is != "" {
-			all = append(all, report.FigureChange{Figure: "outage", Kind: kind, Before: was, After: is, Worse: parse(is) < parse(was)})
+		outage := report.FigureChange{Figure: "outage", Kind: kind, Before: before.Outage(kind).FirstUnsafe, After: after.Outage(kind).FirstUnsafe}
+		if outage.Before != "" && outage.After != "" {
+			outage.Worse = parseDuration(outage.After) < parseDuration(outage.Before)
+			all = append(all, outage)
 		}
 	}
-	if was, is := before.Longest, after.Longest; was != "" && is != "" {
-		all = append(all, report.FigureChange{Figure: "failover", Before: was, After: is, Worse: parse(is) > parse(was)})
+
+	failover := report.FigureChange{Figure: "failover", Before: before.Longest, After: after.Longest}
+	if failover.Before != "" && failover.After != "" {
+		failover.Worse = parseDuration(failover.After) > parseDuration(failover.Before)
+		all = append(all, failover)
 	}
 	return all
 }

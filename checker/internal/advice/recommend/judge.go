@@ -38,19 +38,28 @@ type judge struct {
 	limit     *checker.Limit
 }
 
-func newJudge(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.Tolerances) (*judge, error) {
+// newJudge returns the judge of a check, whose present tolerances survey has found.
+func newJudge(ctx context.Context, check subject.Check, survey *limits.Survey, present *report.Tolerances) (*judge, error) {
 	j := &judge{
-		knobs: newKnobs(c), ctx: ctx, before: t, safety: survey, loops: availability.NewSurvey(ctx, c),
-		kinds: availability.Kinds(&c.Asked), safe: map[string]sweep.Answer{},
+		knobs:  newKnobs(check),
+		ctx:    ctx,
+		before: present,
+		safety: survey,
+		loops:  availability.NewSurvey(ctx, check),
+		kinds:  availability.Kinds(&check.Asked),
+		safe:   map[string]sweep.Answer{},
 	}
 	j.setHeadroom(true)
 	// Calls that fail are retried, so they make the longest search. Another kind may decide first.
 	slices.Reverse(j.kinds)
-	if j.tuning.Partition || slices.Contains(t.Survived, "partition") {
+
+	// New settings must be safe in a partition if the product can be, or the present ones are.
+	if j.tuning.Partition || slices.Contains(present.Survived, "partition") {
 		j.partition = survey
 	}
-	if params := c.Settings.Params; !maps.Equal(subject.Merged(params, j.tuning.PartitionNeeds), params) {
-		repaired, err := c.With(subject.Change{Params: j.tuning.PartitionNeeds, Force: true})
+	// If that takes other parameters too, the durations must suffice once the user has set those.
+	if !subject.Includes(check.Settings.Params, j.tuning.PartitionNeeds) {
+		repaired, err := check.With(subject.Change{Params: j.tuning.PartitionNeeds, Force: true})
 		if err != nil {
 			return nil, err
 		}
@@ -59,35 +68,45 @@ func newJudge(ctx context.Context, c subject.Check, survey *limits.Survey, t *re
 	return j, nil
 }
 
+// setHeadroom says whether a choice must exceed the requirements by [report.HeadroomPercent], or
+// only meet them. It forgets the cached results.
 func (j *judge) setHeadroom(on bool) {
-	if j.headroom, j.outage = big.NewRat(1, 1), parse(j.lock.Asked.Outage); on {
-		j.headroom, j.outage = big.NewRat(100+report.HeadroomPercent, 100), subject.WithHeadroom(j.outage)
+	j.headroom = big.NewRat(1, 1)
+	j.outage = parseDuration(j.lock.Asked.Outage)
+	if on {
+		j.headroom = big.NewRat(100+report.HeadroomPercent, 100)
+		j.outage = subject.WithHeadroom(j.outage)
 	}
 	clear(j.safe)
 }
 
+// dropPartition stops requiring that the lock is safe in a partition.
 func (j *judge) dropPartition() {
 	j.partition = nil
 	clear(j.safe)
 }
 
-// outcome returns what left the recommendation undecided.
-func (j *judge) outcome() (limit *checker.Limit, err error) {
-	for _, outcome := range []func() (*checker.Limit, error){j.safety.Outcome, cmp.Or(j.partition, j.safety).Outcome, j.loops.Outcome} {
-		stopped, failed := outcome()
-		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
+// outcome returns the limit that left the recommendation undecided, or nil, and the first error.
+func (j *judge) outcome() (*checker.Limit, error) {
+	safetyLimit, safetyErr := j.safety.Outcome()
+	partitionLimit, partitionErr := cmp.Or(j.partition, j.safety).Outcome()
+	loopLimit, loopErr := j.loops.Outcome()
+	err := cmp.Or(safetyErr, partitionErr, loopErr)
+
+	// If the search got all its results, a survey's limit only hit a figure that nobody requires.
+	searchComplete := !j.undecided && j.ctx.Err() == nil
+	if searchComplete {
+		return j.limit, err
 	}
-	if !j.undecided && j.ctx.Err() == nil { // a figure that nobody requires says so itself
-		limit = nil
-	}
-	return cmp.Or(limit, j.limit), err
+	return cmp.Or(safetyLimit, partitionLimit, loopLimit, j.limit), err
 }
 
 // A test decides one thing about a choice.
 type test func(choice) sweep.Answer
 
-// all returns the test that is Safe if each of some is. An invalid choice is Unsafe.
-func (j *judge) all(tests ...test) test {
+// allOf returns a test that runs some tests in order, and is Safe if each of them is. A choice that
+// the product refuses is Unsafe. An undecided test marks the whole search as undecided.
+func (j *judge) allOf(tests ...test) test {
 	return func(c choice) sweep.Answer {
 		if !j.valid(c) {
 			return sweep.Unsafe
@@ -105,7 +124,8 @@ func (j *judge) all(tests ...test) test {
 	}
 }
 
-// outlasts tests the required outage.
+// outlasts tests that the holder keeps the lock through the required outage. It passes if the
+// product's loops are not modelled.
 func (j *judge) outlasts(c choice) sweep.Answer {
 	if j.product == nil {
 		return sweep.Safe
@@ -113,6 +133,7 @@ func (j *judge) outlasts(c choice) sweep.Answer {
 	return j.productOutlasts(j.trial(c).product)
 }
 
+// productOutlasts tests that a configured product keeps the lock through each required kind of outage.
 func (j *judge) productOutlasts(p *availability.Product) sweep.Answer {
 	if j.kinds == nil { // the holder must at least keep the lock while the store is up
 		return j.loops.Outlasts(p, 0, report.OutageHang)
@@ -125,57 +146,77 @@ func (j *judge) productOutlasts(p *availability.Product) sweep.Answer {
 	return sweep.Safe
 }
 
-// failsOver tests the required failover time.
+// failsOver tests that another client takes over within --max-failover, if that is given.
 func (j *judge) failsOver(c choice) sweep.Answer {
 	if j.lock.Asked.MaxFailover == "" {
 		return sweep.Safe
 	}
-	return j.loops.FailsOver(cmp.Or(j.trial(c).product, j.trial(c).takeover), parse(j.lock.Asked.MaxFailover))
+	settings := j.trial(c)
+	return j.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(j.lock.Asked.MaxFailover))
 }
 
-// isSafe tests the required pause, delay and work, in a partition too if the lock can be safe in one.
+// isSafe is [judge.decideSafety] with a cache.
 func (j *judge) isSafe(c choice) sweep.Answer {
 	key := fmt.Sprint(j.trial(c).values)
 	if j.safe[key] == sweep.Unasked {
-		values := j.stretched(c)
-		a := j.safety.MeetsRequest(values, false)
-		if a == sweep.Safe && j.partition != nil {
-			a = j.stopsInTime(c)
-		}
-		if a == sweep.Safe && j.partition != nil && j.lock.Single() != nil {
-			a = j.partition.MeetsRequest(values, true)
-		}
-		j.safe[key] = a
+		j.safe[key] = j.decideSafety(c)
 	}
 	return j.safe[key]
+}
+
+// decideSafety tests that the lock survives the required pause, delay and work. If it has to be
+// safe in a partition, it must also survive one alone, and then one with that pause or delay.
+func (j *judge) decideSafety(c choice) sweep.Answer {
+	values := j.stretched(c)
+	answer := j.safety.MeetsRequest(values, false)
+	if answer != sweep.Safe || j.partition == nil {
+		return answer
+	}
+
+	answer = j.stopsInTime(c)
+	if answer != sweep.Safe || j.lock.Single() == nil {
+		return answer
+	}
+	return j.partition.MeetsRequest(values, true)
 }
 
 // stretched returns the durations of a choice, and the given pause, delay and work with headroom.
 func (j *judge) stretched(c choice) map[string]*big.Rat {
 	values := maps.Clone(j.trial(c).values)
 	lock, err := j.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
+	if err != nil {
+		return values
+	}
+
 	for _, role := range []string{"max-pause", "max-delay", "work"} {
-		if d, ok := lock.Duration(role); ok && err == nil && j.lock.Given(d.Flag) {
-			values[d.Flag] = new(big.Rat).Mul(d.Value, j.headroom)
+		required, exists := lock.Duration(role)
+		if exists && j.lock.Given(required.Flag) {
+			values[required.Flag] = new(big.Rat).Mul(required.Value, j.headroom)
 		}
 	}
 	return values
 }
 
 // stopsInTime tests that the lease outlasts, with headroom, the time that a holder needs to stop
-// in a partition. A drift d does that: it slows the holder by (1+d)/(1-d) against the lease.
+// in a partition. That time is no single duration, so a larger clock drift supplies the headroom.
 func (j *judge) stopsInTime(c choice) sweep.Answer {
 	if j.partition == nil {
 		return sweep.Safe
 	}
 	values := j.stretched(c)
 	if drift, ok := j.lock.Duration("drift"); ok {
-		one := big.NewRat(1, 1)
-		slower := new(big.Rat).Quo(new(big.Rat).Add(one, drift.Value), new(big.Rat).Sub(one, drift.Value))
-		slower.Mul(slower, j.headroom)
-		values[drift.Flag] = new(big.Rat).Quo(new(big.Rat).Sub(slower, one), new(big.Rat).Add(slower, one))
+		values[drift.Flag] = slowerDrift(drift.Value, j.headroom)
 	}
 	return j.partition.Survives(values, "partition")
+}
+
+// slowerDrift returns the drift that slows a holder by a further factor. A drift d slows it by
+// s = (1+d)/(1-d) against the lease, so d = (s-1)/(s+1).
+func slowerDrift(drift, factor *big.Rat) *big.Rat {
+	one := big.NewRat(1, 1)
+	slowdown := new(big.Rat).Quo(new(big.Rat).Add(one, drift), new(big.Rat).Sub(one, drift))
+	slowdown.Mul(slowdown, factor)
+	return new(big.Rat).Quo(new(big.Rat).Sub(slowdown, one), new(big.Rat).Add(slowdown, one))
 }
 
 // keepsOutages tests that the holder survives the outages that it survives now.
@@ -184,10 +225,13 @@ func (j *judge) keepsOutages(c choice) sweep.Answer {
 		return sweep.Safe
 	}
 	for _, kind := range report.OutageKinds() {
-		if last := j.before.Availability.Outage(kind).LastSafe; last != "" {
-			if a := j.loops.Outlasts(j.trial(c).product, parse(last), kind); a != sweep.Safe {
-				return a
-			}
+		survived := j.before.Availability.Outage(kind).LastSafe
+		if survived == "" {
+			continue
+		}
+		answer := j.loops.Outlasts(j.trial(c).product, parseDuration(survived), kind)
+		if answer != sweep.Safe {
+			return answer
 		}
 	}
 	return sweep.Safe
@@ -195,18 +239,15 @@ func (j *judge) keepsOutages(c choice) sweep.Answer {
 
 // keepsSafety tests that no figure about safety is worse than now.
 func (j *judge) keepsSafety(c choice) sweep.Answer {
-	values, figures := j.trial(c).values, slices.Clone(j.before.Limits)
-	if j.before.WorkLimit != nil {
-		figures = append(figures, *j.before.WorkLimit)
-	}
-	for _, l := range figures {
-		if a := j.safety.KeepsLimit(values, l); a != sweep.Safe {
-			return a
+	values := j.trial(c).values
+	for _, limit := range limitsOf(j.before) {
+		if answer := j.safety.KeepsLimit(values, limit); answer != sweep.Safe {
+			return answer
 		}
 	}
 	for _, kind := range j.before.Survived {
-		if a := j.safety.Survives(values, kind); a != sweep.Safe {
-			return a
+		if answer := j.safety.Survives(values, kind); answer != sweep.Safe {
+			return answer
 		}
 	}
 	return sweep.Safe

@@ -19,7 +19,11 @@ import (
 
 // A choice holds a value for each knob that the lock has. A count of n is held as n seconds,
 // so that the search takes the same steps for it.
-type choice struct{ lease, deadline, pace time.Duration }
+type choice struct {
+	lease    time.Duration
+	deadline time.Duration // after which a holder that cannot renew gives up
+	pace     time.Duration // the interval between renewals, or a wait that delays a takeover
+}
 
 // below reports whether one of the values is less than in another choice.
 func (c choice) below(other choice) bool {
@@ -54,19 +58,25 @@ type knobs struct {
 	trials map[choice]trial
 }
 
-func newKnobs(c subject.Check) *knobs {
-	k := &knobs{lock: c, tuning: availability.TuningOf(c.Entry.Name), trials: map[choice]trial{}}
-	if p, err := availability.ProductOf(c.Config); err == nil {
-		k.product, k.enabled = p, p.Needs(availability.Kinds(&c.Asked))
-	} else if p, err := availability.TakeoverOf(c.Config); err == nil {
-		k.takeover = p
+// newKnobs finds the options that a recommendation may change for a lock, and their present values.
+func newKnobs(check subject.Check) *knobs {
+	k := &knobs{lock: check, tuning: availability.TuningOf(check.Entry.Name), trials: map[choice]trial{}}
+	if product, err := availability.ProductOf(check.Config); err == nil {
+		k.product = product
+		k.enabled = product.Needs(availability.Kinds(&check.Asked))
+	} else if takeover, err := availability.TakeoverOf(check.Config); err == nil {
+		k.takeover = takeover
 	}
-	k.lease, k.deadline, k.pace = k.knob(c.FlagOf("lease")), k.knob(k.tuning.Deadline), k.knob(cmp.Or(k.tuning.Interval, k.tuning.Wait))
-	if o, capped := limits.LeaseCap(c); capped {
-		k.cap = &knob{Option: o, note: "set it on the servers"}
+
+	k.lease = k.knob(check.FlagOf("lease"))
+	k.deadline = k.knob(k.tuning.Deadline)
+	k.pace = k.knob(cmp.Or(k.tuning.Interval, k.tuning.Wait))
+	if option, capped := limits.LeaseCap(check); capped {
+		k.cap = &knob{Option: option, note: "set it on the servers"}
 	}
-	k.present = choice{k.inEffect(k.lease), k.inEffect(k.deadline), k.inEffect(k.pace)}
-	if !c.Given(k.tuning.Cautious.Unless) {
+
+	k.present = choice{lease: k.inEffect(k.lease), deadline: k.inEffect(k.deadline), pace: k.inEffect(k.pace)}
+	if !check.Given(k.tuning.Cautious.Unless) {
 		k.cautious = k.tuning.Cautious.Deadline
 	}
 	return k
@@ -74,21 +84,26 @@ func newKnobs(c subject.Check) *knobs {
 
 // knob returns the knob for a flag or a loop's option, or nil if the lock has no such thing.
 func (k *knobs) knob(name string) *knob {
-	n := &knob{floor: max(k.tuning.Floors[name], time.Second), note: k.tuning.Notes[name]}
-	if _, isFlag := k.lock.DurationOf(name); isFlag {
-		n.Option = limits.OptionFor(k.lock, name)
-	} else if k.product != nil && k.product.Option(name) != "" {
-		n.Option, _ = options.Of(k.lock.Model, k.lock.Entry).Find(name)
-	} else {
+	var option specs.Option
+	_, isFlag := k.lock.DurationOf(name)
+	switch {
+	case isFlag:
+		option = limits.OptionFor(k.lock, name)
+	case k.product != nil && k.product.Option(name) != "":
+		option, _ = options.Of(k.lock.Model, k.lock.Entry).Find(name)
+	default:
 		return nil
 	}
-	if n.Count {
-		n.floor = 0
+
+	floor := max(k.tuning.Floors[name], time.Second)
+	if option.Count {
+		floor = 0
 	}
-	return n
+	return &knob{Option: option, floor: floor, note: k.tuning.Notes[name]}
 }
 
-// inEffect is like valueOf, for the value that the product makes of it.
+// inEffect returns the present value of a knob, which may be nil, after the product has adjusted
+// it. A server may cap a session timeout, for example.
 func (k *knobs) inEffect(n *knob) time.Duration {
 	if n != nil && k.product != nil {
 		if d, adjusts := k.product.InEffect(n.Flag); adjusts {
@@ -108,14 +123,14 @@ func (k *knobs) valueOf(n *knob) time.Duration {
 		ns, _ := d.Value.Float64()
 		return time.Duration(ns)
 	case n.Count:
-		return parse(k.product.Option(n.Name) + "s")
+		return parseDuration(k.product.Option(n.Name) + "s")
 	}
-	return parse(k.product.Option(n.Name))
+	return parseDuration(k.product.Option(n.Name))
 }
 
 // text writes a value as the product takes it.
 func (n *knob) text(d time.Duration) string {
-	unit := parse("1" + n.Unit)
+	unit := parseDuration("1" + n.Unit)
 	if n.Count {
 		unit = time.Second
 	}
@@ -125,13 +140,15 @@ func (n *knob) text(d time.Duration) string {
 	if d%time.Second == 0 && d < 10*time.Minute { // 150s is easier to compare with 100s than 2m30s is
 		return strconv.Itoa(int(d/time.Second)) + "s"
 	}
-	return text(d)
+	return durationText(d)
 }
 
-// each yields the knobs that a choice sets, with their values.
+// each yields the knobs that a choice sets, with their values. A new lease that exceeds the
+// server's cap sets the cap too.
 func (k *knobs) each(c choice, yield func(*knob, time.Duration)) {
 	yield(k.lease, c.lease)
-	if k.cap != nil && c.lease > k.valueOf(k.cap) && c != k.present {
+	exceedsCap := k.cap != nil && c.lease > k.valueOf(k.cap)
+	if exceedsCap && c != k.present {
 		yield(k.cap, c.lease)
 	}
 	if k.deadline != nil {
@@ -142,66 +159,86 @@ func (k *knobs) each(c choice, yield func(*knob, time.Duration)) {
 	}
 }
 
-// changes lists the options of a choice. It leaves out one that has nothing to do with the
-// requirements, and is unchanged.
+// changes lists the options to show for a choice: the lease, and those that change. A product
+// with an interval between renewals shows all, because its durations only work together.
 func (k *knobs) changes(c choice) (all []report.OptionChange) {
-	k.each(c, func(n *knob, d time.Duration) {
-		if c == k.present { // the values as they are written will do
-			d = k.valueOf(n)
+	showsAll := k.tuning.Interval != ""
+	k.each(c, func(option *knob, value time.Duration) {
+		if c == k.present { // show the value as it is written, not as the product adjusts it
+			value = k.valueOf(option)
 		}
-		if change := k.change(n, d); change.Changed() || n == k.lease || k.tuning.Interval != "" {
+		change := k.change(option, value)
+		if showsAll || option == k.lease || change.Changed() {
 			all = append(all, change)
 		}
 	})
+
 	for _, name := range slices.Sorted(maps.Keys(k.enabled)) {
-		all = append(all, k.change(k.knob(name), parse(k.enabled[name])))
+		all = append(all, k.change(k.knob(name), parseDuration(k.enabled[name])))
 	}
 	return all
 }
 
-func (k *knobs) change(n *knob, to time.Duration) report.OptionChange {
-	c := report.OptionChange{Name: n.Name, Flag: n.Flag, Unit: n.Unit, Before: n.text(k.valueOf(n)), After: n.text(to)}
-	if !n.Count {
-		c.Duration = to
+// change describes setting an option to a value, in the product's own name and unit.
+func (k *knobs) change(option *knob, to time.Duration) report.OptionChange {
+	written := k.valueOf(option)
+	inEffect := k.inEffect(option)
+	change := report.OptionChange{Name: option.Name, Flag: option.Flag, Unit: option.Unit, Before: option.text(written), After: option.text(to)}
+	if !option.Count {
+		change.Duration = to
 	}
-	if d := k.inEffect(n); d != k.valueOf(n) {
-		c.InEffect = n.text(d)
+	if inEffect != written {
+		change.InEffect = option.text(inEffect)
 	}
-	if n == k.deadline && to == k.cautious && k.inEffect(n) < to {
-		c.Note = k.tuning.Cautious.Why
-	} else if c.Changed() {
-		c.Note = n.note
+
+	raisedForCaution := option == k.deadline && to == k.cautious && inEffect < to
+	if raisedForCaution {
+		change.Note = k.tuning.Cautious.Why
+	} else if change.Changed() {
+		change.Note = option.note
 	}
-	return c
+	return change
 }
 
 // varied names the options that the search may change for the requirements.
 func (k *knobs) varied() []string {
+	asked := &k.lock.Asked
 	names := []string{k.lease.Name}
-	if k.deadline != nil && k.lock.Asked.HasRequirements() {
+	if k.deadline != nil && asked.HasRequirements() {
 		names = append(names, k.deadline.Name)
 	}
-	if k.pace != nil && (k.lock.Asked.MaxFailover != "" || k.lock.Asked.Outage != "" && k.tuning.Interval != "") {
+
+	shortensForFailover := asked.MaxFailover != ""
+	scalesForOutage := asked.Outage != "" && k.tuning.Interval != ""
+	if k.pace != nil && (shortensForFailover || scalesForOutage) {
 		names = append(names, k.pace.Name)
 	}
 	return names
 }
 
-// fixed names the product's other options that the required outage and failover depend on.
+// fixed names the options that the required outage and failover depend on, but that the search
+// leaves alone.
 func (k *knobs) fixed() (names []string) {
+	loops := cmp.Or(k.product, k.takeover)
 	var used []string
 	if k.lock.Asked.Outage != "" {
 		used = append(used, k.product.Uses(true)...)
 	}
 	if k.lock.Asked.MaxFailover != "" {
-		used = append(used, cmp.Or(k.product, k.takeover).Uses(false)...)
+		used = append(used, loops.Uses(false)...)
 	}
-	for _, o := range k.lock.Entry.Options() {
-		if !slices.Contains(used, cmp.Or(o.Flag, o.Name)) || o.Flag == k.lease.Flag {
+
+	for _, option := range k.lock.Entry.Options() {
+		if !slices.Contains(used, cmp.Or(option.Flag, option.Name)) {
 			continue
 		}
-		if isOff := o.Loop && parse(cmp.Or(k.product, k.takeover).Option(o.Name)) == 0; !isOff && !slices.Contains(k.varied(), o.Name) && k.enabled[o.Name] == "" {
-			names = append(names, o.Name)
+		searched := option.Flag == k.lease.Flag || slices.Contains(k.varied(), option.Name) || k.enabled[option.Name] != ""
+		if searched {
+			continue
+		}
+		turnedOff := option.Loop && parseDuration(loops.Option(option.Name)) == 0
+		if !turnedOff {
+			names = append(names, option.Name)
 		}
 	}
 	return names
@@ -222,51 +259,62 @@ func (k *knobs) trial(c choice) trial {
 	return t
 }
 
+// valid reports whether the product accepts a choice as it is.
 func (k *knobs) valid(c choice) bool { return k.trial(c).values != nil }
 
+// newTrial applies a choice to the lock's model and to the models of its loops. It returns the
+// zero trial if one of them refuses the choice, or if the choice is not fit to recommend.
 func (k *knobs) newTrial(c choice) trial {
-	t, loopOptions := trial{values: map[string]*big.Rat{}}, subject.Merged(k.enabled, nil)
-	k.each(c, func(n *knob, d time.Duration) {
+	t := trial{values: map[string]*big.Rat{}}
+	loopOptions := subject.Merged(k.enabled, nil)
+	k.each(c, func(option *knob, value time.Duration) {
 		switch {
-		case n.Flag != "":
-			t.values[n.Flag] = big.NewRat(int64(d), 1)
-		case n.Count:
-			loopOptions[n.Name] = n.text(d)
+		case option.Flag != "":
+			t.values[option.Flag] = big.NewRat(int64(value), 1)
+		case option.Count:
+			loopOptions[option.Name] = option.text(value)
 		default:
-			loopOptions[n.Name] = text(d)
+			loopOptions[option.Name] = durationText(value)
 		}
 	})
+
 	settings, err := k.lock.Settings.WithDurations(k.lock.Model, t.values)
 	if err != nil {
 		return trial{}
 	}
-	if k.product != nil {
-		if t.product, err = k.product.With(settings, loopOptions); err != nil {
-			return trial{}
-		}
+	switch {
+	case k.product != nil:
+		t.product, err = k.product.With(settings, loopOptions)
+	case k.takeover != nil:
+		t.takeover, err = k.takeover.With(settings, nil)
 	}
-	if k.takeover != nil {
-		if t.takeover, err = k.takeover.With(settings, nil); err != nil {
-			return trial{}
-		}
+	if err != nil {
+		return trial{}
 	}
-	if c != k.present && (k.adjusted(settings) || t.product != nil && c.lease < time.Duration(max(k.tuning.Renewals, 2))*t.product.Renewal()) {
+	if c == k.present { // the user's own settings are judged as they are
+		return t
+	}
+
+	// A new lease must span at least two renewals, so that one slow renewal does not end it.
+	renewals := time.Duration(max(k.tuning.Renewals, 2))
+	leaseTooShort := t.product != nil && c.lease < renewals*t.product.Renewal()
+	if leaseTooShort || k.adjusted(settings) {
 		return trial{}
 	}
 	return t
 }
 
-// adjusted reports whether the product changes a value of some settings that it now takes as given.
+// adjusted reports whether the product would clamp a value of new settings in a way that it does
+// not clamp the present ones.
 func (k *knobs) adjusted(settings murphi.Settings) bool {
-	return slices.ContainsFunc(settings.DurationNotes(k.lock.Model), func(note string) bool {
-		return !slices.Contains(k.lock.Settings.DurationNotes(k.lock.Model), note)
-	})
+	isNew := func(note string) bool { return !slices.Contains(k.lock.Settings.DurationNotes(k.lock.Model), note) }
+	return slices.ContainsFunc(settings.DurationNotes(k.lock.Model), isNew)
 }
 
-func text(d time.Duration) string { return murphi.TimeSpan.Text(big.NewRat(int64(d), 1)) }
+func durationText(d time.Duration) string { return murphi.TimeSpan.Text(big.NewRat(int64(d), 1)) }
 
-// parse reads a duration that is known to be valid. It returns 0 for "".
-func parse(text string) time.Duration {
+// parseDuration reads a duration that is known to be valid. It returns 0 for "".
+func parseDuration(text string) time.Duration {
 	d, _ := time.ParseDuration(text)
 	return d
 }

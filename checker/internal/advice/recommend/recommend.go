@@ -21,74 +21,101 @@ import (
 
 // Add sets t.Recommendation, if the check has something to meet and a lease to meet it with.
 // survey is the one that found t.
-func Add(ctx context.Context, c subject.Check, survey *limits.Survey, t *report.Tolerances) error {
-	r := requirementsOf(c)
-	asked := isAsked(r)
-	inNeed := t.Unsafe || availability.TuningOf(c.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
-	if !c.Asked.HasRequirements() && (!t.HasLease || !asked && !inNeed) {
+func Add(ctx context.Context, check subject.Check, survey *limits.Survey, t *report.Tolerances) error {
+	asked := isAsked(requirementsOf(check))
+
+	// Without a requirement, recommend settings only if the present ones are unsafe.
+	unsafeInPartition := availability.TuningOf(check.Entry.Name).Partition && slices.Contains(t.NeedLongerLease, "partition")
+	wantsLease := t.HasLease && (asked || t.Unsafe || unsafeInPartition)
+	if !wantsLease && !check.Asked.HasRequirements() {
 		return nil
 	}
-	if c.Asked.MaxFailover != "" && t.Availability.Gap != "" && (!t.HasLease || t.Availability.Longest == "") {
-		t.Recommendation = withoutSearch(c, t.Availability)
-		return nil
-	}
-	if t.Limit != nil { // there are no margins to compare with
-		if r.Undecided = true; asked {
-			t.Recommendation = r
+
+	if check.Asked.MaxFailover != "" && t.Availability.Gap != "" { // the product's loops are not modelled
+		leaseBoundsFailover := t.HasLease && t.Availability.Longest != ""
+		if !leaseBoundsFailover {
+			t.Recommendation = withoutSearch(check, t.Availability)
+			return nil
 		}
-		return nil
 	}
-	if name, value := untestedOption(c); name != "" && availability.TuningOf(c.Entry.Name).Partition {
-		if r.Obstacle = "the model does not cover --" + name + " " + value; asked {
-			t.Recommendation = r
-		}
-		return nil
-	}
-	j, err := newJudge(ctx, c, survey, t)
-	if err != nil {
+
+	r, limit, err := find(ctx, check, survey, t)
+	switch {
+	case r == nil:
 		return err
-	}
-	if err := fill(j, r); err != nil {
-		return err
-	}
-	addAlternatives(j, r)
-	limit, err := j.outcome()
-	if limit != nil {
-		r = requirementsOf(c)
-		r.Undecided = true
-	}
-	if asked {
-		t.Recommendation, t.Limit = r, limit
-	} else if r.Options != "" {
+	case asked:
+		t.Recommendation = r
+		t.Limit = limit
+	case r.Options != "": // a user who did not ask hears only of a success
 		t.Recommendation = r
 	}
 	return err
 }
 
+// find returns the recommendation for a lock with the present tolerances, and the limit that left
+// it undecided, if any. The recommendation is nil only after an error.
+func find(ctx context.Context, check subject.Check, survey *limits.Survey, present *report.Tolerances) (*report.Recommendation, *checker.Limit, error) {
+	r := requirementsOf(check)
+	if present.Limit != nil { // there are no margins to compare with
+		r.Undecided = true
+		return r, present.Limit, nil
+	}
+	name, value := untestedOption(check)
+	if name != "" && availability.TuningOf(check.Entry.Name).Partition { // settings would promise safety in a partition
+		r.Obstacle = "the model does not cover --" + name + " " + value
+		return r, nil, nil
+	}
+
+	j, err := newJudge(ctx, check, survey, present)
+	if err != nil {
+		return nil, nil, err
+	}
+	if err := fill(j, r); err != nil {
+		return nil, nil, err
+	}
+	addAlternatives(j, r)
+
+	limit, err := j.outcome()
+	if limit != nil { // discard what rests on an unfinished search
+		r = requirementsOf(check)
+		r.Undecided = true
+	}
+	return r, limit, err
+}
+
 // addAlternatives adds the product's own remedies, which the search does not vary.
 func addAlternatives(j *judge, r *report.Recommendation) {
-	if r.Keep && !r.Conflict {
+	presentSettingsSuffice := r.Keep && !r.Conflict
+	if presentSettingsSuffice {
 		return
 	}
 	if r.Outage != "" && r.Remedy.Advice == "" {
 		r.Remedy = report.OutageRemedy(j.tuning.Instead)
 	}
-	if a := j.before.Availability; r.MaxFailover != "" && parse(a.Longest) > parse(r.MaxFailover) {
-		r.Shortenings = slices.DeleteFunc(slices.Clone(a.Shortenings), func(s report.Shortening) bool {
-			return s.Price == "" || slices.ContainsFunc(r.Varied, func(name string) bool { return slices.Contains(s.Lowers, name) })
-		})
+
+	present := j.before.Availability
+	failoverTooSlow := r.MaxFailover != "" && parseDuration(present.Longest) > parseDuration(r.MaxFailover)
+	if !failoverTooSlow {
+		return
 	}
+	r.Shortenings = slices.DeleteFunc(slices.Clone(present.Shortenings), func(s report.Shortening) bool {
+		alreadyVaried := slices.ContainsFunc(r.Varied, func(name string) bool { return slices.Contains(s.Lowers, name) })
+		return alreadyVaried || s.Price == ""
+	})
 }
 
-// withoutSearch answers for the failover time of a lock whose lease, if it has one, does not bound that.
-func withoutSearch(c subject.Check, a *report.Availability) *report.Recommendation {
-	r := &report.Recommendation{MaxFailover: c.Asked.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
-	if r.Keep = a.Longest != "" && parse(a.Longest) <= parse(r.MaxFailover); !r.Keep {
-		r.Obstacle = "no lease bounds the takeover: " + a.FailoverText()
+// withoutSearch answers --max-failover for a lock whose failover time no lease bounds. There is
+// nothing to tune, so the present settings either meet the requirement or none do.
+func withoutSearch(check subject.Check, present *report.Availability) *report.Recommendation {
+	r := &report.Recommendation{MaxFailover: check.Asked.MaxFailover, RecommendationDetails: &report.RecommendationDetails{}}
+	r.Keep = present.Longest != "" && parseDuration(present.Longest) <= parseDuration(r.MaxFailover)
+	if !r.Keep {
+		r.Obstacle = "no lease bounds the takeover: " + present.FailoverText()
 	}
 	return r
 }
 
+// isAsked reports whether the user gave any requirement for the settings to meet.
 func isAsked(r *report.Recommendation) bool {
 	return r.Pause+r.Delay+r.Work+r.Outage+r.MaxFailover != ""
 }
@@ -115,130 +142,207 @@ func requirementsOf(c subject.Check) *report.Recommendation {
 	return r
 }
 
-// fill searches, and describes what it finds.
+// fill searches for settings, and describes them in r. If none meet all requirements, it says what
+// stands in the way, and looks for a concession.
 func fill(j *judge, r *report.Recommendation) error {
 	chosen, found, fast := choose(j)
-	if !found && j.partition != nil && !j.tuning.Partition { // only a product's tuning promises that
+
+	// Safety in a partition is a must only if the product's tuning promises it.
+	partitionOptional := j.partition != nil && !j.tuning.Partition
+	if !found && partitionOptional {
 		j.dropPartition()
 		chosen, found, fast = choose(j)
 	}
-	r.Varied, r.Fixed = j.varied(), j.fixed()
+
+	r.Varied = j.varied()
+	r.Fixed = j.fixed()
 	if j.undecided {
 		return nil
-	} else if !found {
+	}
+	if !found {
 		r.Obstacle, r.Remedy = obstacle(j)
 		return concede(j, r)
 	}
-	r.Conflict, r.Keep = !fast, chosen == j.present && j.enabled == nil
-	r.Settings = j.changes(chosen)
-	options, words := map[string]string{}, []string{}
-	for _, o := range r.Settings {
-		if words = append(words, "--"+o.Name, o.After); !r.Keep {
-			options[o.Name] = o.After
-		}
+
+	r.Conflict = !fast
+	addSettings(j, chosen, r)
+	options := map[string]string{}
+	if !r.Keep {
+		options = optionValues(r.Settings)
 	}
-	r.Options = strings.Join(words, " ")
-	if r.Partition = j.partition == j.safety; !r.Partition && j.partition != nil {
+	if err := addCommand(j, options, r); err != nil {
+		return err
+	}
+	if err := addFigures(j, chosen, r); err != nil {
+		return err
+	}
+	if err := recheck(j, options); err != nil {
+		return err
+	}
+
+	if r.Conflict {
+		return concede(j, r)
+	}
+	return nil
+}
+
+// addSettings adds the chosen options to r, and whether they are safe in a partition.
+func addSettings(j *judge, chosen choice, r *report.Recommendation) {
+	r.Keep = chosen == j.present && j.enabled == nil
+	r.Settings = j.changes(chosen)
+	var flags []string
+	for _, option := range r.Settings {
+		flags = append(flags, "--"+option.Name, option.After)
+	}
+	r.Options = strings.Join(flags, " ")
+
+	// The two surveys differ if safety in a partition needs parameters that the user lacks.
+	r.Partition = j.partition == j.safety
+	if !r.Partition && j.partition != nil {
 		r.Caution = j.tuning.PartitionCaution
 	}
-	confirmed := subject.Change{Options: options}
-	if !isAsked(r) && r.Partition && j.lock.Asked.Faults == "" { // which is then the reason for it
-		confirmed.Faults = "partition=1"
+}
+
+// optionValues returns the recommended values by the options' names.
+func optionValues(settings []report.OptionChange) map[string]string {
+	values := map[string]string{}
+	for _, option := range settings {
+		values[option.Name] = option.After
 	}
-	c, err := j.lock.With(confirmed)
+	return values
+}
+
+// addCommand adds to r the check that confirms the options, unless they miss the failover time.
+func addCommand(j *judge, options map[string]string, r *report.Recommendation) error {
+	change := subject.Change{Options: options}
+	partitionIsTheReason := r.Partition && !isAsked(r) && j.lock.Asked.Faults == ""
+	if partitionIsTheReason {
+		change.Faults = "partition=1"
+	}
+
+	confirming, err := j.lock.With(change)
 	if err != nil {
 		return err
 	}
 	if !r.Conflict {
-		r.Command = c.Command(subject.Requirements)
+		r.Command = confirming.Command(subject.Requirements)
 	}
-	if err := compare(j, chosen, r); err != nil {
-		return err
-	}
-	r.Shorter = chosen.below(j.present)
-	r.Trade = r.Shorter || r.NoLongerSurvived != nil ||
-		slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
-	if err := recheck(j, options); err != nil || !r.Conflict {
-		return err
-	}
-	return concede(j, r)
+	return nil
 }
 
-// concede looks for settings that meet the user's requirements without one of our own
-// conditions, or without both. Safety in a partition goes last, so settings without it really lack it.
+// addFigures adds to r the figures before and after the change, and whether it gives up a margin.
+func addFigures(j *judge, chosen choice, r *report.Recommendation) error {
+	if err := addSafetyFigures(j, chosen, r); err != nil {
+		return err
+	}
+	addAvailabilityFigures(j, chosen, r)
+
+	// A slower failover is the expected price of a longer lease, so it is no trade.
+	losesMargin := slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
+	r.Shorter = chosen.below(j.present)
+	r.Trade = r.Shorter || losesMargin || r.NoLongerSurvived != nil
+	return nil
+}
+
+// concede sets r.Concession to settings that meet the user's requirements once we drop our own:
+// the headroom, safety in a partition, or both. The headroom goes first, so settings that are
+// said to be unsafe in a partition really are.
 func concede(j *judge, r *report.Recommendation) error {
-	partition, undecided := j.partition, j.undecided
-	defer func() { j.partition, j.undecided = partition, undecided }() // the answer with our conditions stands
-	for _, c := range []report.Concession{{Headroom: true}, {Partition: true}, {Headroom: true, Partition: true}} {
-		if j.undecided || !isAsked(r) || c.Partition && partition == nil {
+	if !isAsked(r) {
+		return nil
+	}
+	// The main result stands, even if these further searches are undecided.
+	partition := j.partition
+	undecided := j.undecided
+	defer func() {
+		j.partition = partition
+		j.undecided = undecided
+	}()
+
+	concessions := []report.Concession{{Headroom: true}}
+	if partition != nil {
+		concessions = append(concessions, report.Concession{Partition: true}, report.Concession{Headroom: true, Partition: true})
+	}
+	for _, concession := range concessions {
+		if j.undecided {
 			break
 		}
-		if j.setHeadroom(!c.Headroom); c.Partition {
+		j.setHeadroom(!concession.Headroom)
+		if concession.Partition {
 			j.dropPartition()
 		}
-		chosen, _, fast := choose(j)
-		if !fast || j.undecided {
+		chosen, _, meetsAll := choose(j)
+		if !meetsAll || j.undecided {
 			continue
 		}
-		options := map[string]string{}
-		c.Settings = j.changes(chosen)
-		for _, o := range c.Settings {
-			options[o.Name] = o.After
-		}
-		confirmed, err := j.lock.With(subject.Change{Options: options})
+
+		concession.Settings = j.changes(chosen)
+		options := optionValues(concession.Settings)
+		confirming, err := j.lock.With(subject.Change{Options: options})
 		if err != nil {
 			return err
 		}
-		c.Command, r.Concession = confirmed.Command(subject.Requirements), &c
+		concession.Command = confirming.Command(subject.Requirements)
+		r.Concession = &concession
 		return recheck(j, options)
 	}
 	return nil
 }
 
-// recheck checks the options as the user will give them, apart from the search's shortcuts.
+// recheck checks recommended options as the user will give them, without the search's shortcuts.
+// If they fail, the search has a bug, and recheck returns an internal error.
 func recheck(j *judge, options map[string]string) error {
 	change := subject.Change{Options: options, Task: "settings"}
 	if j.lock.Single() == nil {
 		change.Faults = cmp.Or(j.lock.Asked.Faults, "none")
 	}
-	c, err := j.lock.With(change)
+	configured, err := j.lock.With(change)
 	if err != nil {
 		return err
 	}
-	res, err := probe.Decide(j.ctx, c, subject.Effort{First: true})
+	answer, err := probe.Decide(j.ctx, configured, subject.Effort{First: true})
 	if err != nil {
 		return err
 	}
-	j.limit = cmp.Or(j.limit, res.Limit)
-	failed := res.Verdict == checker.Unsafe
-	if p, err := availability.ProductOf(c.Config); err == nil {
-		failed = failed || j.productOutlasts(p) == sweep.Unsafe
+	j.limit = cmp.Or(j.limit, answer.Limit)
+
+	failed := answer.Verdict == checker.Unsafe
+	product, err := availability.ProductOf(configured.Config)
+	hasLoops := err == nil
+	if hasLoops && !failed {
+		failed = j.productOutlasts(product) == sweep.Unsafe
 	}
 	if failed {
-		return &checker.InternalError{Model: c.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
+		return &checker.InternalError{Model: configured.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
 	}
 	return nil
 }
 
 // obstacle says, as a clause, which requirement no settings meet, and what would help.
 func obstacle(j *judge) (string, report.OutageRemedy) {
-	c := j.present
+	// What fails with the most generous durations fails with all.
+	generous := j.present
 	if j.deadline != nil {
-		c.deadline = j.longestDeadline()
+		generous.deadline = j.longestDeadline()
 	}
-	c = j.withAmpleLease(c)
-	if p := j.trial(c).product; p != nil {
+	generous = j.withAmpleLease(generous)
+
+	if product := j.trial(generous).product; product != nil {
 		for _, kind := range j.kinds {
-			if remedy, known := p.Remedy(string(kind), j.outage); known && j.loops.Outlasts(p, j.outage, kind) == sweep.Unsafe {
+			remedy, known := product.Remedy(string(kind), j.outage)
+			if known && j.loops.Outlasts(product, j.outage, kind) == sweep.Unsafe {
 				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
 			}
 		}
-		if remedy, known := p.Remedy("pause", subject.WithHeadroom(parse(j.lock.Asked.Pause))); known && j.lock.Asked.Pause != "" {
+		pause := j.lock.Asked.Pause
+		remedy, known := product.Remedy("pause", subject.WithHeadroom(parseDuration(pause)))
+		if known && pause != "" {
 			return "no durations make the pause safe", remedy
 		}
 	}
+
 	leases := j.leases(j.present, subject.RoundValues())
-	why := fmt.Sprintf("no %s of up to %s is enough", j.lease.Name, text(leases[len(leases)-1]))
+	why := fmt.Sprintf("no %s of up to %s is enough", j.lease.Name, durationText(leases[len(leases)-1]))
 	if faults := j.lock.Asked.Faults; faults != "" && faults != "none" {
 		why += " with --faults " + faults
 	}
