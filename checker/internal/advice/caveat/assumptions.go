@@ -52,41 +52,63 @@ func (c check) restricted() report.Qualifier {
 	return report.Qualifier{Mark: report.Restricted, Why: text}
 }
 
+// hasParams reports whether the check has all these values of parameters.
 func (c check) hasParams(params map[string]string) bool {
-	for flag, value := range params {
-		if c.Settings.Params[flag] != value {
-			return false
-		}
-	}
-	return true
+	return subject.Includes(c.Settings.Params, params)
 }
 
+// assumptions returns what a SAFE verdict takes for granted, in the order in which it is shown.
 func (c check) assumptions() report.CaveatList {
-	declared := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed)
-	for _, d := range c.Entry.Caveats {
-		if c.hasShortDurations(d) {
-			declared = append(declared, d)
-		}
-	}
-	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.mainAssumption(), FromCatalogue(declared))
+	all := slices.Concat(c.defaultDurations(), c.jobTimeScope(), c.mainAssumption(), c.declaredCaveats())
+
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
-	guard := c.FlagOf("guard")
-	if c.Library && c.Fenced(c.Settings.Params) && c.Settings.Params[guard] != c.DefaultOf(guard) && len(all.Of(report.CaveatPrecondition)) == 0 {
+	fencedByFlag := c.Fenced(c.Settings.Params) && c.guard() != c.DefaultOf(c.FlagOf("guard"))
+	if c.Library && fencedByFlag && len(all.Of(report.CaveatPrecondition)) == 0 {
 		all = append(all, report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", ""))
 	}
-	if s := subject.Selection(c.Model); s != nil && !slices.ContainsFunc(c.Properties, func(name string) bool { return !slices.Contains(s.Properties, name) }) {
-		all = slices.Insert(all, 0, report.Assumption(report.CaveatPrecondition, s.Assumes, ""))
-	}
-	if c.enables([]string{"delay"}) {
+	all = append(c.selectionAssumption(), all...)
+
+	if c.Enables("delay") {
 		return append(all, c.awaitedWrite()...)
 	}
 	return append(all, c.deadHoldersWrite()...)
 }
 
-// hasShortDurations reports whether a caveat has [specs.Caveat.Below], and applies.
+// declaredCaveats returns the entry's caveats that apply to the check.
+func (c check) declaredCaveats() report.CaveatList {
+	applying := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed)
+	for _, caveat := range c.Entry.Caveats {
+		if c.hasShortDurations(caveat) {
+			applying = append(applying, caveat)
+		}
+	}
+	return FromCatalogue(applying)
+}
+
+// selectionAssumption returns the condition under which a `selects` annotation may narrow the
+// properties, as the version check does. It returns nil if the check has further properties anyway.
+func (c check) selectionAssumption() report.CaveatList {
+	selection := subject.Selection(c.Model)
+	if selection == nil {
+		return nil
+	}
+	for _, property := range c.Properties {
+		if !slices.Contains(selection.Properties, property) {
+			return nil
+		}
+	}
+	return report.CaveatList{report.Assumption(report.CaveatPrecondition, selection.Assumes, "")}
+}
+
+// hasShortDurations reports whether a caveat is about durations below some limits
+// ([specs.Caveat.Below]), and the check is timed and has such durations.
 func (c check) hasShortDurations(caveat specs.Caveat) bool {
+	if caveat.Below == nil || !c.Asked.Timed {
+		return false
+	}
 	for flag, limit := range caveat.Below {
-		if d, ok := c.DurationOf(flag); !ok || d.Value.Cmp(big.NewRat(int64(limit), 1)) >= 0 {
+		duration, exists := c.DurationOf(flag)
+		if !exists || duration.Value.Cmp(big.NewRat(int64(limit), 1)) >= 0 {
 			return false
 		}
 	}
@@ -95,26 +117,30 @@ func (c check) hasShortDurations(caveat specs.Caveat) bool {
 			return false
 		}
 	}
-	return caveat.Below != nil && c.Asked.Timed
+	return true
 }
 
-// mainAssumption states the catalogue's. If the request overrides a product's
-// parameters, that may no longer fit, so it states the model's own.
+// mainAssumption returns the entry's main assumption, unless the check drops it. One that neither
+// a flag nor durations can drop is a precondition.
 func (c check) mainAssumption() report.CaveatList {
-	a := c.Entry.Assumes
-	if c.Entry.Base != "" && !c.hasParams(c.Entry.Params) {
-		a.That, a.Unless, a.Untimed = strings.Join(c.Model.Head.Untimed, "; "), nil, true
+	// A product's assumption may no longer fit once its parameters change, but the model's does.
+	assumes := c.Entry.Assumes
+	modifiesProduct := c.Entry.Base != "" && !c.hasParams(c.Entry.Params)
+	if modifiesProduct {
+		assumes = specs.Assumption{That: strings.Join(c.Model.Head.Untimed, "; "), Untimed: true}
 	}
-	kind, more := report.CaveatAssumed, ""
+
+	replacedByDurations := assumes.Untimed && c.Asked.Timed
 	switch {
-	case !a.Applies(c.Settings.Params) || a.Untimed && c.Asked.Timed:
+	case replacedByDurations || !assumes.Applies(c.Settings.Params):
 		return nil
-	case len(a.Unless) > 0:
-		more = "To drop this assumption, use " + phrase.Flags(a.Unless) + "."
-	case !a.Untimed:
-		kind = report.CaveatPrecondition
+	case len(assumes.Unless) > 0:
+		howToDrop := "To drop this assumption, use " + phrase.Flags(assumes.Unless) + "."
+		return report.CaveatList{report.Assumption(report.CaveatAssumed, assumes.That, howToDrop)}
+	case assumes.Untimed:
+		return report.CaveatList{report.Assumption(report.CaveatAssumed, assumes.That, "")}
 	}
-	return report.CaveatList{report.Assumption(kind, a.That, more)}
+	return report.CaveatList{report.Assumption(report.CaveatPrecondition, assumes.That, "")}
 }
 
 // defaultDurations lists the durations of a timed check that come neither from the user
@@ -123,24 +149,38 @@ func (c check) defaultDurations() report.CaveatList {
 	if !c.Asked.Timed {
 		return nil
 	}
-	var flags, clauses []string
-	for _, d := range relevance.UsedDurations(c.Config) {
-		_, faultOn := c.BoundedFault(d.Flag)
-		boundsFault := d.Flag == c.BoundFlag("pause") || d.Flag == c.BoundFlag("delay")
-		if c.isExample(d) && !c.Given(d.Flag) && (faultOn || !boundsFault) {
-			flags, clauses = append(flags, "--"+d.Flag+" "+d.Text), append(clauses, c.assumedValue(d))
-		}
-	}
-	if flags == nil {
+	assumed := c.assumedDurations()
+	if assumed == nil {
 		return nil
 	}
-	if len(clauses) > 1 && !c.Survey { // the result has a sentence on how long the work may take
-		if i := slices.Index(flags, "--work 0s"); i >= 0 {
-			clauses = slices.Delete(clauses, i, i+1)
+
+	var flags, clauses []string
+	for _, d := range assumed {
+		flags = append(flags, "--"+d.Flag+" "+d.Text)
+
+		// The result of a check has a sentence of its own on how long the work may take.
+		saidElsewhere := d.Flag == "work" && d.Value.Sign() == 0 && !c.Survey
+		if !saidElsewhere || len(assumed) == 1 {
+			clauses = append(clauses, c.assumedValue(d))
 		}
 	}
 	text := "SAFE assumes values that you did not give: " + strings.Join(flags, ", ") + "."
 	return report.CaveatList{{Kind: report.CaveatAssumed, Text: text, Brief: strings.Join(clauses, ", ")}}
+}
+
+// assumedDurations returns the durations that matter to the check, and have only an example value.
+func (c check) assumedDurations() (assumed []murphi.DurationSetting) {
+	for _, d := range relevance.UsedDurations(c.Config) {
+		boundsFault := d.Flag == c.BoundFlag("pause") || d.Flag == c.BoundFlag("delay")
+		_, faultEnabled := c.BoundedFault(d.Flag)
+		if boundsFault && !faultEnabled {
+			continue
+		}
+		if c.isExample(d) && !c.Given(d.Flag) {
+			assumed = append(assumed, d)
+		}
+	}
+	return assumed
 }
 
 // assumedValue says in a few words what the value of a duration means.
@@ -158,13 +198,14 @@ func (c check) assumedValue(d murphi.DurationSetting) string {
 	return "--" + d.Flag + " " + d.Text
 }
 
+// isExample reports whether the default of a duration is only the library's example: the user's
+// model does not declare it, no other duration determines it, and no source is cited for it.
 func (c check) isExample(d murphi.DurationSetting) bool {
 	value, listed := c.Entry.Durations[d.Flag]
 	if !listed {
 		value = d.Ann.Default.String()
 	}
-	_, formula := d.Parse(value)
-	return c.inLibrary(d.Ann.Start) && formula == nil && c.Entry.Sources[d.Flag] == ""
+	return c.inLibrary(d.Ann.Start) && !subject.IsFormula(d, value) && c.Entry.Sources[d.Flag] == ""
 }
 
 // inLibrary reports whether a declaration is the library's rather than the user's.

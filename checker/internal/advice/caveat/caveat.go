@@ -24,62 +24,89 @@ type check struct{ *subject.Config }
 // Apply sets the caveats of a report that has a result.
 func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 	c := check{config}
-	switch res := r.Result; {
+	res := r.Result
+	missedCover := res.Limit != nil && res.Limit.Kind == checker.LimitCovers
+	switch {
 	case res.Verdict == checker.Safe:
 		c.qualifySafe(ctx, r)
 	case res.Verdict == checker.Unsafe:
-		r.CaveatList = slices.Concat(c.pitfalls(ctx, res), c.approximations(r.Violation()))
-		r.Caveats = r.CaveatList.Texts()
-	case res.Limit != nil && res.Limit.Kind == checker.LimitCovers && !c.Asked.Strict:
-		r.CaveatList = list(report.CaveatUntested, "In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers.")
-		r.Caveats = r.CaveatList.Texts()
+		setCaveats(r, c.pitfalls(ctx, res), c.approximations(r.Violation()))
+	case missedCover && !c.Asked.Strict:
+		const text = "In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."
+		setCaveats(r, list(report.CaveatUntested, text))
 	}
 	r.Notes = append(r.Notes, c.quorumNote()...)
-	rest := c.ignored()
-	if r.Result.Sliced {
-		rest = slices.Concat(rest, list(report.CaveatSliced, "States are counted without the variables that could no longer change the result."))
+
+	minor := c.ignored()
+	if res.Sliced {
+		minor = slices.Concat(minor, list(report.CaveatSliced, "States are counted without the variables that could no longer change the result."))
 	}
-	// These matter less beside a counterexample, which needs the room.
-	if r.CaveatList = append(r.CaveatList, rest...); r.Result.Verdict == checker.Safe {
-		r.Caveats = append(r.Caveats, rest.Texts()...)
+	r.CaveatList = append(r.CaveatList, minor...)
+
+	// Their texts matter less beside a counterexample, which needs the room.
+	if res.Verdict == checker.Safe {
+		r.Caveats = append(r.Caveats, minor.Texts()...)
 	} else {
-		r.Notes = append(r.Notes, rest.Of(report.CaveatSliced).Texts()...)
+		r.Notes = append(r.Notes, minor.Of(report.CaveatSliced).Texts()...)
 	}
+}
+
+// setCaveats replaces the caveats of a report, which holds them both as data and as texts.
+func setCaveats(r *report.Report, lists ...report.CaveatList) {
+	r.CaveatList = slices.Concat(lists...)
+	r.Caveats = r.CaveatList.Texts()
+}
+
+// addCaveat appends a caveat to both forms of a report's list.
+func addCaveat(r *report.Report, caveat report.Caveat) {
+	r.CaveatList = append(r.CaveatList, caveat)
+	r.Caveats = append(r.Caveats, caveat.Text)
 }
 
 // ApplyToFigures sets the caveats of a report that stands for many timed checks. idle
 // are the fault kinds that never fired in them, and fatal those that break the lock. A
 // varied duration is not assumed.
 func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Report, idle, fatal []string, varied ...string) {
-	c := check{new(*config)}
-	c.Settings.Faults = slices.DeleteFunc(slices.Clone(c.Settings.Faults), func(f murphi.FaultBudget) bool { return slices.Contains(fatal, f.Kind) })
-	c.Asked.Params, c.Survey = subject.Merged(c.Asked.Params, nil), true
+	// The conditions are those of what is called safe: without the fatal faults, and with each
+	// varied duration counted as given.
+	safePart := check{new(*config)}
+	safePart.Survey = true
+	isFatal := func(f murphi.FaultBudget) bool { return slices.Contains(fatal, f.Kind) }
+	safePart.Settings.Faults = slices.DeleteFunc(slices.Clone(config.Settings.Faults), isFatal)
+	safePart.Asked.Params = subject.Merged(config.Asked.Params, nil)
 	for _, flag := range varied {
-		c.Asked.Params[flag] = ""
+		safePart.Asked.Params[flag] = ""
 	}
-	given := check{new(*config)}
-	given.Asked.LoopOptions = nil // the failover uses them
-	r.CaveatList = slices.Concat(neverFired(idle), check{config}.pitfalls(ctx, nil), c.conditions(), given.ignored())
-	r.Qualifier = c.restricted()
-	r.Caveats = r.CaveatList.Texts()
+
+	// The figure for the failover uses the options of the loops, so those are not ignored.
+	withoutLoopOptions := check{new(*config)}
+	withoutLoopOptions.Asked.LoopOptions = nil
+
+	setCaveats(r, neverFired(idle), check{config}.pitfalls(ctx, nil), safePart.conditions(), withoutLoopOptions.ignored())
+	r.Qualifier = safePart.restricted()
 }
 
+// qualifySafe adds to a SAFE report everything that limits it: faults that never fired,
+// restrictions, likely mistakes in the model, assumptions, and whether it could have failed at all.
 func (c check) qualifySafe(ctx context.Context, r *report.Report) {
-	r.ReachedHazards = c.reachedHazards(r.Result)
+	res := r.Result
+	r.ReachedHazards = c.reachedHazards(res)
 	untested := c.qualifyFaults(r)
 	if r.Qualifier.Mark == report.NotApplicable { // there is no race to miss, and no fault to restrict
-		r.CaveatList = c.assumptions()
-		r.Caveats = r.CaveatList.Texts()
+		setCaveats(r, c.assumptions())
 		return
 	}
+
 	r.Qualifier = r.Qualifier.And(c.restricted())
-	found := c.findPitfalls(ctx, r.Result)
-	r.CaveatList = slices.Concat(c.missedCovers(r.Result), neverFired(untested), c.warnings(found, true), c.unreachableHazards(r.Result), c.conditions())
-	r.Caveats = r.CaveatList.Texts()
-	// Hazards are about safety, and starvation needs no fault.
-	if r.Vacuous = c.vacuity(r.Result, found.Unwritten != nil); c.Asked.Fair {
-		r.Vacuous = ""
-	} else if r.Vacuous != "" { // text has it in the headline
+	mistakes := c.findPitfalls(ctx, res)
+	setCaveats(r, c.missedCovers(res), neverFired(untested), c.warnings(mistakes, true), c.unreachableHazards(res), c.conditions())
+
+	// A check of fairness is never vacuous: hazards are about safety, and starvation needs no fault.
+	r.Vacuous = ""
+	if !c.Asked.Fair {
+		r.Vacuous = c.vacuity(res, mistakes.Unwritten != nil)
+	}
+	if r.Vacuous != "" { // r.Caveats omits it, because text has it in the headline
 		r.CaveatList = slices.Concat(labelled(report.CaveatVacuous, r.Vacuous), r.CaveatList)
 	}
 }
@@ -108,50 +135,68 @@ func FromCatalogue(declared []specs.Caveat) (all report.CaveatList) {
 // Ignored returns what the request's options imply, and its settings that have no effect.
 func Ignored(config *subject.Config) report.CaveatList { return check{config}.ignored() }
 
-// UseDurations records that the verdict of an untimed check is about its durations too. Those that
-// a timed check uses no longer count as ignored. It reports whether the request has any.
+// UseDurations records that the verdict of an untimed check is about its durations too. It removes
+// the caveats that call those durations ignored, and reports whether the request had any such.
 func UseDurations(untimed *subject.Config, r *report.Report) bool {
-	c := check{new(*untimed)}
+	withDurations := check{new(*untimed)}
 	for _, d := range relevance.UsedDurations(untimed) {
-		c.Used = append(slices.Clip(c.Used), d.Flag)
+		withDurations.Used = append(slices.Clip(withDurations.Used), d.Flag)
 	}
-	still := c.ignored()
-	used := slices.DeleteFunc(Ignored(untimed), func(x report.Caveat) bool { return slices.Contains(still, x) })
-	r.CaveatList = slices.DeleteFunc(r.CaveatList, func(x report.Caveat) bool { return slices.Contains(used, x) })
-	r.Caveats = slices.DeleteFunc(r.Caveats, func(text string) bool { return slices.Contains(used.Texts(), text) })
-	return len(used) > 0
+	stillIgnored := withDurations.ignored()
+	outdated := slices.DeleteFunc(Ignored(untimed), func(c report.Caveat) bool { return slices.Contains(stillIgnored, c) })
+
+	r.CaveatList = slices.DeleteFunc(r.CaveatList, func(c report.Caveat) bool { return slices.Contains(outdated, c) })
+	r.Caveats = slices.DeleteFunc(r.Caveats, func(text string) bool { return slices.Contains(outdated.Texts(), text) })
+	return len(outdated) > 0
 }
 
 // ignored returns a caveat for each setting of the request that has no effect.
 func (c check) ignored() report.CaveatList {
-	all := slices.Concat(c.Asked.Caveats, c.clamped())
-	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
-		i := slices.IndexFunc(c.Entry.Options(), func(o specs.Option) bool { return o.Name == name && o.Loop })
-		if i < 0 || slices.Contains(c.Used, name) {
-			continue
-		}
-		// A deployed file has such options whatever the check is about.
-		inFile := slices.ContainsFunc(c.Asked.Sources, func(s report.Source) bool { return s.Option == name })
-		if !inFile || !c.Entry.Options()[i].Lenient {
-			all = append(all, NoEffect("--"+name, "without the --outage or --max-failover that it concerns"))
-		}
-	}
-	for _, s := range relevance.Settings(c.Config) {
-		switch setting := "--" + s.Flag + " " + phrase.Quote(s.Value); {
-		case s.Value == "":
-		case s.Timed && !c.Asked.Timed:
-			all = append(all, NoEffect(setting, "without --pause, --delay or --timing bounded"))
-		case s.Matters(c.Config):
-		case s.Flag == subject.JobTimeFlag && c.Library && c.JobTime() == nil:
-			all = append(all, NoEffect(setting, "on this model, whose job may take any time"))
-		default:
-			all = append(all, NoEffect(setting, "here, so the verdict is the same without it"))
-		}
-	}
-	if c.Asked.Prove {
+	all := slices.Concat(c.Asked.Caveats, c.clamped(), c.ignoredLoopOptions(), c.ignoredSettings())
+	if c.Asked.Prove { // a proof covers any number of clients
 		if flag := proof.ClientsFlag(c.Model); c.Given(flag) {
 			all = append(all, NoEffect("--"+flag, "on a proof"))
 		}
+	}
+	return all
+}
+
+// ignoredLoopOptions returns a caveat for each given option that only a check of availability would use.
+func (c check) ignoredLoopOptions() (all report.CaveatList) {
+	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
+		options := c.Entry.Options()
+		i := slices.IndexFunc(options, func(o specs.Option) bool { return o.Name == name && o.Loop })
+		if i < 0 || slices.Contains(c.Used, name) {
+			continue
+		}
+
+		// A deployed file has such options whatever the check is about.
+		fromFile := slices.ContainsFunc(c.Asked.Sources, func(s report.Source) bool { return s.Option == name })
+		if fromFile && options[i].Lenient {
+			continue
+		}
+		all = append(all, NoEffect("--"+name, "without the --outage or --max-failover that it concerns"))
+	}
+	return all
+}
+
+// ignoredSettings returns a caveat for each given parameter or duration that cannot change the verdict.
+func (c check) ignoredSettings() (all report.CaveatList) {
+	for _, setting := range relevance.Settings(c.Config) {
+		var where string
+		switch {
+		case setting.Value == "":
+			continue
+		case setting.Timed && !c.Asked.Timed:
+			where = "without --pause, --delay or --timing bounded"
+		case setting.Matters(c.Config):
+			continue
+		case setting.Flag == subject.JobTimeFlag && c.Library && c.JobTime() == nil:
+			where = "on this model, whose job may take any time"
+		default:
+			where = "here, so the verdict is the same without it"
+		}
+		all = append(all, NoEffect("--"+setting.Flag+" "+phrase.Quote(setting.Value), where))
 	}
 	return all
 }
@@ -173,14 +218,17 @@ func NoEffect(setting, where string) report.Caveat {
 	return report.Caveat{Kind: report.CaveatIgnored, Text: setting + " has no effect " + where + "."}
 }
 
+// list returns a list of one caveat.
 func list(kind report.CaveatKind, text string) report.CaveatList {
 	return report.CaveatList{{Kind: kind, Text: text}}
 }
 
+// labelled returns a list of one caveat, whose text is the label of its kind and then a clause.
 func labelled(kind report.CaveatKind, clause string) report.CaveatList {
 	return report.CaveatList{report.Labelled(kind, clause+".")}
 }
 
+// faultKinds returns the enabled kinds of fault.
 func (c check) faultKinds() (kinds []string) {
 	for _, f := range c.Settings.Faults {
 		kinds = append(kinds, f.Kind)
@@ -189,6 +237,4 @@ func (c check) faultKinds() (kinds []string) {
 }
 
 // enables reports whether one of the fault kinds is enabled.
-func (c check) enables(kinds []string) bool {
-	return slices.ContainsFunc(c.faultKinds(), func(kind string) bool { return slices.Contains(kinds, kind) })
-}
+func (c check) enables(kinds []string) bool { return slices.ContainsFunc(kinds, c.Enables) }

@@ -43,9 +43,8 @@ func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 		return report.FittingDurations
 	}
 
-	asksIfTimed := slices.ContainsFunc(c.Model.Consts, func(k *murphi.ConstDecl) bool { return k.Timing })
 	switch {
-	case !asksIfTimed:
+	case !asksIfTimed(c.Model):
 		return report.AllDurations
 	case !c.Library || len(c.Asked.Invariants) > 0: // an added invariant may tell a pause from slow work
 		return report.AnyLease
@@ -90,13 +89,13 @@ func (c check) unlimited(kind string) bool {
 	return slices.Contains(c.Settings.Faults, fault) && alone.restricted().Mark == ""
 }
 
+// guard returns how storage checks a write, which is "none" if the model has no such parameter.
 func (c check) guard() string { return cmp.Or(c.Settings.Params[c.FlagOf("guard")], "none") }
 
+// messagesTakeTime reports whether the request has latency or a write timeout.
 func (c check) messagesTakeTime() bool {
-	travel, hasTravel := c.Duration("travel")
-	hasLatency := hasTravel && travel.Value.Sign() > 0
 	writeTimeout := cmp.Or(c.Values()[subject.WriteTimeoutFlag], syntax.Never)
-	return hasLatency || writeTimeout != syntax.Never
+	return c.hasLatency() || writeTimeout != syntax.Never
 }
 
 // renewsInTime reports whether a lease outlasts the interval between renewals and two round trips.

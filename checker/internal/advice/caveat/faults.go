@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -15,28 +16,33 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// qualifyFaults marks a SAFE report whose faults did not all fire, and returns those
-// that could have affected the lock.
+// qualifyFaults sets the qualifier of a SAFE report if some requested faults never fired. It
+// returns those that were left untested. The others cannot affect the real lock, and get a note.
 func (c check) qualifyFaults(r *report.Report) (untested []string) {
-	idle := slices.DeleteFunc(c.faultKinds(), func(kind string) bool { return probe.Of(c.Model, r.Result).Fired(kind) })
-	fired := len(idle) < len(c.Settings.Faults)
-	var reasons []string
+	idle := slices.DeleteFunc(c.faultKinds(), probe.Of(c.Model, r.Result).Fired)
+	someFired := len(idle) < len(c.Settings.Faults)
+
+	var exemptions []string
 	actsAs := ""
-	for _, kind := range append(idle, c.Immune...) {
-		if x := c.Entry.NotApplicable[kind]; c.Entry.Exempt(kind, c.Settings.Params) {
-			reasons, r.Notes = append(reasons, x.Reason), append(r.Notes, kind+" does not apply: "+x.Reason)
-			actsAs = cmp.Or(actsAs, x.ActsAs)
-		} else {
+	for _, kind := range slices.Concat(idle, c.Immune) {
+		if !c.Entry.Exempt(kind, c.Settings.Params) {
 			untested = append(untested, kind)
+			continue
 		}
+		exemption := c.Entry.NotApplicable[kind]
+		exemptions = append(exemptions, exemption.Reason)
+		r.Notes = append(r.Notes, kind+" does not apply: "+exemption.Reason)
+		actsAs = cmp.Or(actsAs, exemption.ActsAs)
 	}
-	switch why := strings.Join(untested, ", ") + " never fired"; {
-	case untested != nil && fired:
+
+	why := strings.Join(untested, ", ") + " never fired"
+	switch {
+	case untested != nil && someFired:
 		r.Qualifier = report.Qualifier{Mark: report.Partial, Why: why}
 	case untested != nil:
 		r.Qualifier = report.Qualifier{Mark: report.Untested, Why: why}
-	case reasons != nil && !fired:
-		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(reasons), "; ")}
+	case exemptions != nil && !someFired:
+		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(exemptions), "; ")}
 	}
 	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), c.waits)
 	return untested
@@ -46,10 +52,11 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 // have made it harmless, as with a clock jump that is too small to end a lease.
 func (c check) waits(kind string) bool {
 	return c.Asked.Timed && slices.ContainsFunc(c.Model.Rules, func(r *syntax.Rule) bool {
-		return r.Ann.Fault != nil && r.Ann.Fault.Kind == kind && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
+		return subject.IsFault(r, kind) && r.Ann.Delay != nil && c.Settings.Delay(r).Earliest.Sign() > 0
 	})
 }
 
+// neverFired returns the caveat for enabled kinds of fault that did not occur, or nil for none.
 func neverFired(kinds []string) report.CaveatList {
 	if len(kinds) == 0 {
 		return nil
@@ -80,49 +87,67 @@ func (c check) omissions() report.CaveatList {
 // faultWords are the words for a fault kind that do not contain its name.
 var faultWords = map[string][]string{"loss": {"lost", "loses"}, "freeze": {"frozen"}, "clock-jump": {"clock jump"}}
 
-// Concerns returns the fault kinds, or "fencing", that a leaves-out text is about. Models
-// that predate the keyword concerns only mention them.
+// Concerns returns the fault kinds, or "fencing", that a model's `leaves-out` text is about. If
+// the annotation does not list them after `concerns`, they are those that the text mentions.
 func Concerns(m *murphi.Model, text string) (kinds []string) {
 	if declared := m.Head.ConcernsOf(text); declared != nil {
 		return declared
 	}
+
+	mentions := func(word string) bool { return strings.Contains(" "+strings.ToLower(text), " "+word) }
 	for _, kind := range slices.Concat(murphi.FaultKinds, m.FaultKinds(), []string{"fencing"}) {
-		if slices.ContainsFunc(append([]string{kind}, faultWords[kind]...), func(word string) bool { return strings.Contains(" "+strings.ToLower(text), " "+word) }) {
+		if mentions(kind) || slices.ContainsFunc(faultWords[kind], mentions) {
 			kinds = append(kinds, kind)
 		}
 	}
 	return kinds
 }
 
-// vacuity says why a SAFE result means little, or returns "". That is so if storage accepts
-// no write, if there is one client, or if the search reached none of the model's hazards. It is not
-// expected to reach one under --faults none, or if the protocol itself prevents them.
+// vacuity says why a SAFE check could not have failed, or returns "". unwritten says that the
+// search for mistakes has found that no write changes storage.
 func (c check) vacuity(res *checker.Result, unwritten bool) string {
-	accepting := roles.Rules(c.Model, "accept")
-	taken := func(r *syntax.Rule) bool {
-		return res.Proof != nil || r.Index >= len(res.Rules) || res.Rules[r.Index].Taken > 0
-	}
-	if c.Model.Annotated() && accepting != nil && !slices.ContainsFunc(accepting, taken) || unwritten {
+	switch {
+	case unwritten || c.acceptsNoWrite(res):
 		return report.NoWrite
-	} else if c.clients() == 1 {
+	case c.clients() == 1:
 		return report.OneClient
-	} else if c.wantsNoFault() {
+	case c.wantsNoFault(): // no hazard is expected then
+		return ""
+	case c.challenged(res): // if a fault reaches no hazard, the protocol prevents it
 		return ""
 	}
+
 	var missed []string
-	for _, h := range murphi.Hazards(c.Model, c.Settings) {
-		if h.Vacuous {
+	for _, hazard := range murphi.Hazards(c.Model, c.Settings) {
+		if hazard.Vacuous {
 			continue
 		}
-		if slices.ContainsFunc(res.Covers, func(c checker.CoverResult) bool { return c.Name == h.Name && c.Reached }) {
+		reached := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == hazard.Name && cover.Reached })
+		if reached {
 			return ""
 		}
-		missed = append(missed, strconv.Quote(h.Name))
+		missed = append(missed, strconv.Quote(hazard.Name))
 	}
-	if len(missed) == 0 || c.challenged(res) {
+	if missed == nil {
 		return ""
 	}
 	return "the search never reached " + phrase.Or(missed)
+}
+
+// acceptsNoWrite reports whether the model has rules by which storage accepts a write, and the
+// search is known to have taken none of them.
+func (c check) acceptsNoWrite(res *checker.Result) bool {
+	accepting := roles.Rules(c.Model, "accept")
+	if !c.Model.Annotated() || accepting == nil {
+		return false
+	}
+	for _, rule := range accepting {
+		counted := res.Proof == nil && rule.Index < len(res.Rules)
+		if !counted || res.Rules[rule.Index].Taken > 0 {
+			return false
+		}
+	}
+	return true
 }
 
 // wantsNoFault reports whether the request leaves out every fault on purpose. One that lists a
@@ -137,11 +162,14 @@ func (c check) wantsNoFault() bool {
 // library are for all configurations, and most checks miss some.
 func (c check) missedCovers(res *checker.Result) report.CaveatList {
 	var names []string
-	for _, r := range c.Model.Properties {
-		applies, conditional := syntax.ConstValue(r.Ann.When)
-		missed := slices.ContainsFunc(res.Covers, func(q checker.CoverResult) bool { return q.Name == r.Title && !q.Reached })
-		if missed && !r.Ann.Hazard && (applies != 0 || !conditional) && !c.inLibrary(r.Start) {
-			names = append(names, r.Title)
+	for _, property := range c.Model.Properties {
+		// Hazards have a warning of their own.
+		if property.Ann.Hazard || subject.SwitchedOff(property) || c.inLibrary(property.Start) {
+			continue
+		}
+		missed := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == property.Title && !cover.Reached })
+		if missed {
+			names = append(names, property.Title)
 		}
 	}
 	if names == nil {
@@ -161,24 +189,40 @@ func (c check) challenged(res *checker.Result) bool {
 }
 
 // approximations says why a counterexample, which may be nil, could be a false alarm.
-func (c check) approximations(q *checker.PropertyResult) report.CaveatList {
-	if q == nil {
+func (c check) approximations(violation *checker.PropertyResult) report.CaveatList {
+	if violation == nil {
 		return nil
 	}
-	kinds := slices.DeleteFunc([]string{"freeze", "clock-jump"}, func(kind string) bool {
-		return !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind })
-	})
-	if c.Asked.Timed && len(kinds) > 0 {
-		rest := strings.Join(kinds, " and ") + ", so this may be a false alarm."
-		return report.CaveatList{{Kind: report.CaveatApproximate, Text: "The model over-approximates " + rest, Brief: "The model exaggerates " + rest}}
+
+	// A timed model gives these faults more runs than a real system has.
+	var exaggerated []string
+	for _, kind := range []string{"freeze", "clock-jump"} {
+		occurs := slices.ContainsFunc(violation.Trace.Steps, func(step checker.Step) bool { return step.Fault == kind })
+		if occurs && c.Asked.Timed {
+			exaggerated = append(exaggerated, kind)
+		}
 	}
-	// Only the built-in starvation freedom counts a client that stops waiting.
-	if q.Trace.Loop == nil || slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == q.Name }) {
+	if exaggerated == nil {
+		return c.voluntaryStarvation(violation)
+	}
+	rest := strings.Join(exaggerated, " and ") + ", so this may be a false alarm."
+	return report.CaveatList{{Kind: report.CaveatApproximate, Text: "The model over-approximates " + rest, Brief: "The model exaggerates " + rest}}
+}
+
+// voluntaryStarvation warns if a client may starve only because it keeps giving up. Only the
+// built-in starvation freedom counts such a client; a model's own property says who is waiting.
+func (c check) voluntaryStarvation(violation *checker.PropertyResult) report.CaveatList {
+	trace := violation.Trace
+	declared := slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == violation.Name })
+	if trace.Loop == nil || declared {
 		return nil
 	}
-	for _, step := range q.Trace.Instances[*q.Trace.Loop:] {
-		if rule := c.Model.Rules[step.Rule]; rule.HasRole("optional") {
-			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". A client that always gives up waiting counts as starved, even if the lock is fair.")
+
+	for _, step := range trace.Instances[*trace.Loop:] {
+		rule := c.Model.Rules[step.Rule]
+		if rule.HasRole("optional") {
+			const why = "A client that always gives up waiting counts as starved, even if the lock is fair."
+			return list(report.CaveatApproximate, "The loop has the optional step "+rule.Title+". "+why)
 		}
 	}
 	return nil

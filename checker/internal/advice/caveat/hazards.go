@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi/syntax"
 )
@@ -15,10 +16,8 @@ func (c check) userHazards(res *checker.Result) (reached, missed []*syntax.Rule)
 		return nil, nil
 	}
 	for _, r := range c.Model.Properties {
-		applies, conditional := syntax.ConstValue(r.Ann.When)
-		switchedOff := conditional && applies == 0
 		i := slices.IndexFunc(res.Covers, func(q checker.CoverResult) bool { return q.Name == r.Title })
-		if !r.Ann.Hazard || switchedOff || i < 0 {
+		if !r.Ann.Hazard || subject.SwitchedOff(r) || i < 0 {
 			continue
 		}
 		if res.Covers[i].Reached {
@@ -30,6 +29,7 @@ func (c check) userHazards(res *checker.Result) (reached, missed []*syntax.Rule)
 	return reached, missed
 }
 
+// reachedHazards returns the sorted titles of the hazards that the search of a user's model reached.
 func (c check) reachedHazards(res *checker.Result) (titles []string) {
 	reached, _ := c.userHazards(res)
 	for _, r := range reached {

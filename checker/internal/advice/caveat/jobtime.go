@@ -7,19 +7,32 @@ import (
 	"lockcheck/checker/report"
 )
 
-// jobTimeScope says what the job's time must include. The library's job has no messages for
-// storage's responses, and a job time ends it however long its steps are.
+// jobTimeScope returns the caveats about what the job's time includes in a timed check.
 func (c check) jobTimeScope() (all report.CaveatList) {
-	total, params := c.JobTime(), c.Settings.Params
+	total := c.JobTime()
 	if !c.Asked.Timed || total == nil {
 		return nil
 	}
+
+	// The library's job has no messages for storage's responses. So if it makes several calls,
+	// the latency between them is not added to its time.
+	params := c.Settings.Params
 	severalCalls := cmp.Or(params["workload"], "write") != "write" || cmp.Or(params["writes"], "1") != "1"
-	if travel, ok := c.Duration("travel"); ok && travel.Value.Sign() > 0 && severalCalls && c.lateWriteMayHarm() {
+	if severalCalls && c.hasLatency() && c.lateWriteMayHarm() {
 		all = append(all, report.Assumption(report.CaveatAssumed, "the job's time includes its waits for storage (--job-time)", ""))
 	}
-	if step, ok := c.DurationOf("work"); ok && c.Given(step.Flag) && c.Given(subject.JobTimeFlag) && step.Value.Cmp(total) > 0 {
+
+	// --job-time ends the job however long --work makes each of its steps.
+	step, hasWork := c.DurationOf("work")
+	givesBoth := hasWork && c.Given(step.Flag) && c.Given(subject.JobTimeFlag)
+	if givesBoth && step.Value.Cmp(total) > 0 {
 		all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: "--work " + step.Text + " does not extend the job beyond --job-time."})
 	}
 	return all
+}
+
+// hasLatency reports whether a message takes time even without a fault.
+func (c check) hasLatency() bool {
+	travel, exists := c.Duration("travel")
+	return exists && travel.Value.Sign() > 0
 }

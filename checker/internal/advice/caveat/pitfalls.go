@@ -15,12 +15,12 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// AddWarnings adds those that a SAFE of the check would have to a report that calls some of its
-// faults or repairs safe.
+// AddWarnings adds the warnings about likely mistakes in the model to a report that is not SAFE
+// itself, but calls some faults or repairs safe. Those claims rest on the same model.
 func AddWarnings(ctx context.Context, config *subject.Config, r *report.Report) {
-	for _, w := range (check{config}).pitfalls(ctx, nil) {
-		if !slices.Contains(r.Caveats, w.Text) {
-			r.CaveatList, r.Caveats = append(r.CaveatList, w), append(r.Caveats, w.Text)
+	for _, warning := range (check{config}).pitfalls(ctx, nil) {
+		if !slices.Contains(r.Caveats, warning.Text) {
+			addCaveat(r, warning)
 		}
 	}
 }
@@ -37,7 +37,9 @@ func AddRunTimeError(config *subject.Config, figures *report.Report, res *checke
 		at := failure.At.Start
 		text := fmt.Sprintf("The model has a run-time error, which counts as unsafe (%s): %s. %s", check{config}.line(at), failure.Detail, fix)
 		warning := report.Caveat{Kind: report.CaveatApproximate, Text: text, Step: report.RunTimeError, File: at.File, Line: at.Line, Fix: fix}
-		figures.CaveatList, figures.Caveats = slices.Insert(figures.CaveatList, 0, warning), slices.Insert(figures.Caveats, 0, text)
+
+		figures.CaveatList = slices.Insert(figures.CaveatList, 0, warning)
+		figures.Caveats = slices.Insert(figures.Caveats, 0, text)
 		return true
 	}
 	return false
@@ -49,6 +51,8 @@ func (c check) pitfalls(ctx context.Context, res *checker.Result) report.CaveatL
 	return c.warnings(c.findPitfalls(ctx, res), res == nil || res.Verdict == checker.Safe)
 }
 
+// findPitfalls searches a user's model for the mistakes that could explain its result. res is nil
+// for figures, which count as SAFE.
 func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Findings {
 	if c.Library {
 		return pitfall.Findings{}
@@ -58,18 +62,29 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 		ctx, cancel = context.WithTimeout(ctx, c.Asked.Timeout)
 		defer cancel()
 	}
-	safe := res == nil || res.Verdict == checker.Safe
-	violates := func(kind string) bool {
-		return slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool { return q.Kind == kind && q.Decision == checker.Violated })
+
+	options := pitfall.Options{
+		Safe:       res == nil || res.Verdict == checker.Safe,
+		Timed:      c.Asked.Timed,
+		Ranks:      c.Ranks,
+		Properties: c.Properties,
 	}
-	stuck := !safe && violates("liveness") && !violates("run-time") // a step that fails is a dead end too
-	unviolated := c.Properties
-	if !safe {
-		unviolated = slices.DeleteFunc(slices.Clone(unviolated), probe.Of(c.Model, res).Violates)
+	if !options.Safe {
+		// A step that fails is a dead end too, but the result already shows its cause.
+		options.Stuck = violatesKind(res, "liveness") && !violatesKind(res, "run-time")
+		// A violated property can evidently fail, so it needs no examination.
+		options.Properties = slices.DeleteFunc(slices.Clone(c.Properties), probe.Of(c.Model, res).Violates)
 	}
-	return pitfall.Find(request.BeginSearch(ctx), c.Model, c.Settings, pitfall.Options{Safe: safe, Stuck: stuck, Timed: c.Asked.Timed, Ranks: c.Ranks, Properties: unviolated})
+	return pitfall.Find(request.BeginSearch(ctx), c.Model, c.Settings, options)
 }
 
+// violatesKind reports whether a result violates some property of a kind.
+func violatesKind(res *checker.Result, kind string) bool {
+	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Kind == kind && p.Decision == checker.Violated })
+}
+
+// warnings turns the likely mistakes in a model into caveats, the most serious first. safe says
+// that the result claims safety.
 func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatList) {
 	if found.Interrupted && safe {
 		const fix = "Allow more time with --timeout."
@@ -90,10 +105,12 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 	for _, x := range found.Withdrawn {
 		all = append(all, c.withdrawn(x))
 	}
+
 	// These make a SAFE wrong outright, whereas a gap often lies before a harmless step.
 	for _, x := range found.CheckedWrites {
 		// Such a guard says that storage checks the lock on purpose.
-		if !x.InStorage || !strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], "in-store") {
+		intended := x.InStorage && strings.HasPrefix(c.guard(), "in-store")
+		if !intended {
 			all = append(all, c.checkedWrite(x))
 		}
 	}
@@ -121,10 +138,12 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 	return all
 }
 
+// unwritten warns of a rule that should deliver a write, but never changes storage.
 func (c check) unwritten(delivery *syntax.Rule) report.Caveat {
 	return aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", "Check its condition, such as the direction in which it compares tokens.")
 }
 
+// inert warns of an invariant that cannot fail.
 func (c check) inert(x pitfall.Inert) report.Caveat {
 	if x.Variable == nil {
 		problem := fmt.Sprintf("the invariant %s (%s) is always true.", x.Property.Title, c.line(x.Property.Start))
@@ -134,11 +153,13 @@ func (c check) inert(x pitfall.Inert) report.Caveat {
 	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
 }
 
+// unjudged warns of a write that bypasses the variable on which an invariant relies.
 func (c check) unjudged(x pitfall.Unjudged) report.Caveat {
 	problem := fmt.Sprintf("%s writes to storage but never sets `%s`, so the invariant %s does not see that write.", c.locate(x.Write), x.Variable.Name, x.Property.Title)
 	return aboutRule(report.CaveatUntested, x.Write, problem, "Apply it with the same code as the other writes.")
 }
 
+// withdrawn warns of a step that takes back a write after it was sent.
 func (c check) withdrawn(x pitfall.Withdrawn) report.Caveat {
 	problem := fmt.Sprintf("by changing `%s`, %s cancels a write that is already on its way to %s. A real write would still arrive.",
 		x.Message.Name, c.locate(x.Step), c.locate(x.Delivery))
@@ -146,6 +167,8 @@ func (c check) withdrawn(x pitfall.Withdrawn) report.Caveat {
 		"Keep a sent write in a variable that only its delivery or loss clears, or mark the rule `--! atomic` if it makes storage abort the write.")
 }
 
+// checkedWrite warns that no pause can separate a check of the lock from the write, which hides
+// the usual race. If storage makes the check, that may be intended, so it is only a precondition.
 func (c check) checkedWrite(x pitfall.CheckedWrite) report.Caveat {
 	switch {
 	case x.InStorage:
@@ -160,11 +183,13 @@ func (c check) checkedWrite(x pitfall.CheckedWrite) report.Caveat {
 		"Move the check to an earlier step, or mark the rule `--! atomic` if storage makes the check as part of the write.")
 }
 
+// lateStart warns of a lease that runs out only after a fault, and so lasts longer than a real one.
 func (c check) lateStart(x pitfall.LateStart, safe bool) report.Caveat {
 	problem := fmt.Sprintf("The timer of %s starts only with a fault, such as %s, so the time before does not count.", c.locate(x.Timer), c.locate(x.Pause))
 	if x.Timer.Ann.Delay.While != nil {
 		problem = fmt.Sprintf("Even when its time is up, %s waits for a fault, such as %s.", c.locate(x.Timer), c.locate(x.Pause))
 	}
+
 	fix := "A lease ends with or without a fault, so remove the test for the fault from the guard"
 	if x.While != nil {
 		fix = fmt.Sprintf("A lease runs `while %s` and ends with or without a fault, so change the guard to `%s`", syntax.PrintExpr(x.While), syntax.PrintExpr(x.Guard))
@@ -172,6 +197,7 @@ func (c check) lateStart(x pitfall.LateStart, safe bool) report.Caveat {
 			fix += ", and add the constant `TIMED: false;  --! timing`"
 		}
 	}
+
 	kind := report.CaveatUntested
 	if !safe { // the margin beside the counterexample is too high
 		kind = report.CaveatApproximate
@@ -179,12 +205,14 @@ func (c check) lateStart(x pitfall.LateStart, safe bool) report.Caveat {
 	return located(report.Caveat{Kind: kind, Text: problem + " " + fix + "."}, x.Timer, fix+".")
 }
 
+// unconditional warns of a renewal that restarts the lease's timer even if it fails.
 func (c check) unconditional(x pitfall.Unconditional) report.Caveat {
 	problem := fmt.Sprintf("%s tests `%s` in its body, but restarts the timer of %s whenever it fires, so a renewal that fails still renews.",
 		c.locate(x.Renewal), x.Tested.Name, c.locate(x.Timer))
 	return aboutRule(report.CaveatUntested, x.Renewal, problem, "Move the test to its guard, and give a failure a rule of its own if it has an effect.")
 }
 
+// unexpired warns of a fault during which the lease cannot expire.
 func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
 	problem := fmt.Sprintf("the fault %s holds up %s, but %s cannot fire meanwhile, so the lease never runs out.",
 		x.Fault.Ann.Fault.Kind, c.locate(x.Blocked), c.locate(x.Expiry))
@@ -195,6 +223,8 @@ func (c check) unexpired(x pitfall.Unexpired) report.Caveat {
 	return aboutRule(report.CaveatUntested, x.Expiry, problem, fix)
 }
 
+// overdue states that a renewal which a fault has blocked succeeds the moment the fault ends. A
+// real client may wait for its next attempt.
 func (c check) overdue(x pitfall.Overdue) report.Caveat {
 	problem := fmt.Sprintf("%s, once overdue, succeeds as soon as the fault %s ends", c.locate(x.Renewal), x.Fault.Ann.Fault.Kind)
 	fix := "make its `while` false during the fault"
@@ -204,6 +234,7 @@ func (c check) overdue(x pitfall.Overdue) report.Caveat {
 	return aboutRule(report.CaveatPrecondition, x.Renewal, problem, "If an attempt that fails is repeated only an interval later, "+fix+".")
 }
 
+// deadEnd warns that the lock may look stuck only because a stopped client still counts as its holder.
 func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
 	problem := fmt.Sprintf("This may be a false alarm: after %s a client does nothing more, but still counts as using the lock, so %s never fires.",
 		c.locate(x.Step), c.locate(x.Expiry))
@@ -211,6 +242,8 @@ func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
 	return located(report.Caveat{Kind: report.CaveatApproximate, Text: problem + " " + fix}, x.Step, fix)
 }
 
+// pauseGap warns of a step before which a client never pauses. examined is the number of states
+// that were searched, or 0 if all were.
 func (c check) pauseGap(gap pitfall.Gap, examined int) report.Caveat {
 	problem := "a pause never comes directly before " + c.locate(gap.Step) + "."
 	if examined > 0 {
@@ -223,6 +256,7 @@ func (c check) pauseGap(gap pitfall.Gap, examined int) report.Caveat {
 	return aboutRule(report.CaveatUntested, gap.Step, problem, fix+", or mark the step `--! atomic` if no real pause can come there.")
 }
 
+// timerRestart warns of a fault that restarts a timer by accident, and says how to keep it running.
 func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat {
 	// A restart adds runs in which the rule fires late. If the rule has to wait, it also
 	// removes those in which it fires soon after the fault.
@@ -230,6 +264,7 @@ func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat 
 	if claimsSafety && c.Settings.Delay(r.Timer).Earliest.Sign() > 0 {
 		kind = report.CaveatUntested
 	}
+
 	fault := r.Fault.Ann.Fault.Kind
 	problem := fmt.Sprintf("The fault %s restarts the timer of %s, only because it disables the rule.", fault, c.locate(r.Timer))
 	fix := "To keep the timer running, add `while` and a condition that stays true during the fault after its delay."
@@ -240,7 +275,7 @@ func (c check) timerRestart(r pitfall.Restart, claimsSafety bool) report.Caveat 
 		if r.While != nil {
 			fix = fmt.Sprintf("To keep the timer running, change it to `while %s`.", syntax.PrintExpr(r.While))
 		}
-	case r.While == nil:
+	case r.While == nil: // there is no condition to suggest
 	case fault == "pause":
 		fix = fmt.Sprintf("To keep the timer running, add `while %s` after its delay.", syntax.PrintExpr(r.While))
 	default:
@@ -260,14 +295,19 @@ func aboutRule(kind report.CaveatKind, r *syntax.Rule, problem, fix string) repo
 	return located(report.Labelled(kind, problem+" "+fix), r, fix)
 }
 
+// located returns a caveat with the position of the rule that it is about, and with its fix.
 func located(c report.Caveat, r *syntax.Rule, fix string) report.Caveat {
-	c.Step, c.File, c.Line, c.Fix = r.Title, r.Start.File, r.Start.Line, fix
+	c.Step = r.Title
+	c.File = r.Start.File
+	c.Line = r.Start.Line
+	c.Fix = fix
 	return c
 }
 
 // locate names a rule and its line.
 func (c check) locate(r *syntax.Rule) string { return r.Describe() + " (" + c.line(r.Start) + ")" }
 
+// line writes a position as "line 12", or as "FILE:12" if it is in an included file.
 func (c check) line(at syntax.Pos) string {
 	if at.File != c.File {
 		return fmt.Sprintf("%s:%d", at.File, at.Line)

@@ -15,39 +15,58 @@ import (
 // Scope describes what a check covers: the model, its parameters, faults and durations,
 // and its assumptions. The report has no result.
 func Scope(p *subject.Config, symmetry bool) *report.Report {
+	c := check{p}
 	r := &report.Report{
-		Model: modelInfo(p), Config: config(p), Product: product(p), Assumptions: modelAssumptions(p),
-		Owners: report.OwnersOf(p.Model), Meanings: map[string]report.Meaning{}, Library: p.Library, Backend: p.Entry.Backend,
+		Model:       modelInfo(p),
+		Config:      config(p),
+		Product:     product(p),
+		Assumptions: modelAssumptions(p),
+		Owners:      report.OwnersOf(p.Model),
+		Meanings:    map[string]report.Meaning{},
+		Library:     p.Library,
+		Backend:     p.Entry.Backend,
+		Job:         job(p),
+		Clients:     c.clients(),
 	}
-	for _, k := range p.Model.Head.FaultKinds {
-		r.OwnFaults = subject.Merged(r.OwnFaults, map[string]string{k.Name: k.Help})
+	r.Config.Symmetry = symmetry
+	if restriction := c.restriction(); restriction != "" {
+		r.Assumptions = append(r.Assumptions, restriction)
 	}
-	r.Config.Symmetry, r.Job, r.Clients = symmetry, job(p), check{p}.clients()
-	if text := (check{p}).restriction(); text != "" {
-		r.Assumptions = append(r.Assumptions, text)
+
+	for _, kind := range p.Model.Head.FaultKinds {
+		r.OwnFaults = subject.Merged(r.OwnFaults, map[string]string{kind.Name: kind.Help})
 	}
-	for _, v := range p.Model.Vars {
-		if v.Role == "queue" {
-			r.Queue = v.Name
+	for _, variable := range p.Model.Vars {
+		if variable.Role == "queue" {
+			r.Queue = variable.Name
 		}
 	}
-	for _, q := range murphi.Properties(p.Model, p.Settings) {
-		r.Meanings[q.Name] = report.Meaning{Says: q.Means, Broken: q.Violation, Expression: q.Rule.Ann.Means == ""}
+	for _, property := range murphi.Properties(p.Model, p.Settings) {
+		r.Meanings[property.Name] = report.Meaning{Says: property.Means, Broken: property.Violation, Expression: property.Rule.Ann.Means == ""}
 	}
 	return r
 }
 
+// job describes how long the job of a timed check takes, and whether it outlasts a lease that is
+// never renewed. It returns nil if the job may take any time.
 func job(p *subject.Config) *report.Job {
 	if !p.Asked.Timed || p.JobTime() == nil {
 		return nil
 	}
+	total := p.JobTime()
+
 	work, _ := p.Duration("work")
 	j := &report.Job{Time: work.Text, Steps: 1, Flag: work.Flag, Step: work.Text}
-	if steps := subject.JobSteps(p.Model); steps > 1 && work.Flag != subject.JobTimeFlag {
-		j.Time, j.Steps = murphi.TimeSpan.Text(p.JobTime()), steps
+	steps := subject.JobSteps(p.Model)
+	if steps > 1 && work.Flag != subject.JobTimeFlag { // the flag bounds each step
+		j.Time = murphi.TimeSpan.Text(total)
+		j.Steps = steps
 	}
-	if lease, ok := p.Duration("lease"); ok && p.JobTime().Cmp(lease.Value) >= 0 {
-		if r := Renewal(p); r != nil && r.Every == "" {
+
+	lease, hasLease := p.Duration("lease")
+	if hasLease && total.Cmp(lease.Value) >= 0 {
+		renewal := Renewal(p)
+		if renewal != nil && renewal.Every == "" {
 			j.Outlasts = lease.Text
 		}
 	}
@@ -81,51 +100,72 @@ func matchesEntry(p *subject.Config) bool {
 
 // product lists the product's values that the request did not override.
 func product(p *subject.Config) *report.Product {
-	e := p.Entry
-	if e.Base == "" {
+	entry := p.Entry
+	if entry.Base == "" {
 		return nil
 	}
-	product := &report.Product{Name: e.Name, Protocol: e.Base}
+
+	product := &report.Product{Name: entry.Name, Protocol: entry.Base}
 	current := p.Values()
-	for _, v := range e.Values() {
-		v.Value = current[v.Flag] // the catalogue may hold a formula
-		if !p.Given(v.Flag) && p.Variant[v.Flag] == "" && !slices.Contains(e.Omit, v.Flag) {
-			product.Values = append(product.Values, report.ProductValue(v))
+	for _, value := range entry.Values() {
+		overridden := p.Given(value.Flag) || p.Variant[value.Flag] != ""
+		if !overridden {
+			value.Value = current[value.Flag] // the catalogue may hold a formula
+			product.Values = append(product.Values, report.ProductValue(value))
 		}
 	}
 	return product
 }
 
+// config returns the faults, parameters and durations of a check, as a report lists them.
 func config(p *subject.Config) report.Config {
-	m := p.Model
-	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants}
+	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants, Minor: relevance.MinorParams(p)}
 	c.Faults, c.FaultsOff = p.Faults()
-	for _, info := range murphi.Params(m) {
-		value := p.Settings.Params[info.Flag]
-		c.Params = append(c.Params, report.Param{Flag: info.Flag, Value: value, Default: p.Defaults[info.Flag]})
-		if info.Flag == "rounds" && value != "0" {
+	for _, param := range murphi.Params(p.Model) {
+		value := p.Settings.Params[param.Flag]
+		c.Params = append(c.Params, report.Param{Flag: param.Flag, Value: value, Default: p.Defaults[param.Flag]})
+		if param.Flag == "rounds" && value != "0" {
 			c.Rounds = value
 		}
 	}
-	c.Minor = relevance.MinorParams(p)
-	c.Unbounded = c.Rounds == "" && len(m.Ordinals) > 0 && p.Ranks && constant(m, "token-bound") == 0
-	if !p.Asked.Timed {
-		if slices.ContainsFunc(m.Consts, func(c *murphi.ConstDecl) bool { return c.Timing }) {
-			c.Timing = "any"
-		}
-		return c
-	}
-	c.Timing = "bounded"
-	directions := p.Settings.Directions(m)
-	for i, d := range p.Settings.Durations {
-		c.Durations = append(c.Durations, report.Duration{
-			Flag: d.Flag, Value: d.Text, Exact: report.ExactDuration(d), Short: report.Approximate(d),
-			Default: !p.Given(d.Flag), Idle: directions[i] == murphi.NoEffect,
-		})
+
+	// Tokens that are stored only by their order never run out, so clients can acquire forever.
+	endlessTokens := len(p.Model.Ordinals) > 0 && p.Ranks && constant(p.Model, "token-bound") == 0
+	c.Unbounded = endlessTokens && c.Rounds == ""
+
+	switch {
+	case p.Asked.Timed:
+		c.Timing = "bounded"
+		c.Durations = durations(p)
+	case asksIfTimed(p.Model):
+		c.Timing = "any"
 	}
 	return c
 }
 
+// asksIfTimed reports whether a model has a constant that tells it whether the check is timed.
+func asksIfTimed(m *syntax.Model) bool {
+	return slices.ContainsFunc(m.Consts, func(c *murphi.ConstDecl) bool { return c.Timing })
+}
+
+// durations returns the durations of a timed check, as a report lists them.
+func durations(p *subject.Config) (all []report.Duration) {
+	directions := p.Settings.Directions(p.Model)
+	for i, d := range p.Settings.Durations {
+		all = append(all, report.Duration{
+			Flag:    d.Flag,
+			Value:   d.Text,
+			Exact:   report.ExactDuration(d),
+			Short:   report.Approximate(d),
+			Default: !p.Given(d.Flag),
+			Idle:    directions[i] == murphi.NoEffect,
+		})
+	}
+	return all
+}
+
+// modelAssumptions returns the assumptions that the model declares. In a timed check, those about
+// timing give way to the durations, and to the ways in which the search over-approximates clocks.
 func modelAssumptions(p *subject.Config) []string {
 	head := &p.Model.Head
 	if !p.Asked.Timed {
@@ -147,10 +187,9 @@ func modelAssumptions(p *subject.Config) []string {
 	return all
 }
 
+// faultHasRole reports whether a rule for a kind of fault has a role.
 func faultHasRole(p *subject.Config, kind, role string) bool {
-	return slices.ContainsFunc(p.Model.Rules, func(r *syntax.Rule) bool {
-		return r.Ann.Fault != nil && r.Ann.Fault.Kind == kind && r.HasRole(role)
-	})
+	return slices.ContainsFunc(p.Model.Rules, func(r *syntax.Rule) bool { return subject.IsFault(r, kind) && r.HasRole(role) })
 }
 
 // renewalFlags are the names that models give to the interval between renewals.
@@ -164,9 +203,11 @@ func Renewal(p *subject.Config) *report.Renewal {
 	if lease < 0 || len(p.Settings.DurationNotes(p.Model)) > 0 {
 		return nil
 	}
+
 	r := &report.Renewal{Lease: used[lease].Text, Session: strings.HasPrefix(used[lease].Flag, "session")}
-	if i := slices.IndexFunc(used, func(d murphi.DurationSetting) bool { return slices.Contains(renewalFlags, d.Flag) }); i >= 0 {
-		r.Every = report.Rounded(used[i])
+	interval := slices.IndexFunc(used, func(d murphi.DurationSetting) bool { return slices.Contains(renewalFlags, d.Flag) })
+	if interval >= 0 {
+		r.Every = report.Rounded(used[interval])
 	}
 	return r
 }

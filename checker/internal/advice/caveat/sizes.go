@@ -1,6 +1,7 @@
 package caveat
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strconv"
@@ -27,28 +28,36 @@ func (c check) nodes() int {
 	return n
 }
 
-// clients returns [report.Report.Clients]. Without a parameter, they are the members of the
-// scalarset whose steps acquire the lock, or else of the only one that has steps.
+// clients returns how many clients compete for the lock, or 0 if that is unknown or, as in a
+// proof, any number.
 func (c check) clients() int {
 	if c.Asked.Prove || !c.Model.Annotated() {
 		return 0
-	} else if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {
+	}
+	if n, err := strconv.Atoi(c.Settings.Params[c.FlagOf("clients")]); err == nil {
 		return n
-	} else if !slices.ContainsFunc(c.Properties, words.LosesData) {
+	}
+	if !slices.ContainsFunc(c.Properties, words.LosesData) {
 		return 0 // it need not be about a race: a model of renewals has one holder
 	}
-	for _, rules := range [][]*syntax.Rule{roles.Rules(c.Model, "acquire"), c.Model.Rules} {
-		var actors []*murphi.Type
-		for _, r := range rules {
-			if len(r.Params) > 0 && r.Params[0].Type.Kind == murphi.Scalarset {
-				actors = append(actors, r.Params[0].Type)
-			}
-		}
-		if actors = slices.Compact(actors); len(actors) == 1 {
-			return int(actors[0].Size)
+	// Without a parameter, the clients are whoever acquires the lock, or else whoever takes steps.
+	return cmp.Or(countActors(roles.Rules(c.Model, "acquire")), countActors(c.Model.Rules))
+}
+
+// countActors returns the size of the scalarset that some rules take as their first parameter, or
+// 0 unless there is exactly one such type.
+func countActors(rules []*syntax.Rule) int {
+	var types []*murphi.Type
+	for _, rule := range rules {
+		if len(rule.Params) > 0 && rule.Params[0].Type.Kind == murphi.Scalarset {
+			types = append(types, rule.Params[0].Type)
 		}
 	}
-	return 0
+	types = slices.Compact(types)
+	if len(types) != 1 {
+		return 0
+	}
+	return int(types[0].Size)
 }
 
 // tokenBound says where the model's tokens end, or returns "" if they do not.
@@ -65,7 +74,8 @@ func (c check) tokenBound() string {
 
 // quorumNote says how many nodes may be down while clients can still acquire the lock.
 func (c check) quorumNote() []string {
-	needed, nodes := constant(c.Model, "quorum"), c.nodes()
+	needed := constant(c.Model, "quorum")
+	nodes := c.nodes()
 	if needed == 0 || needed > nodes {
 		return nil
 	}

@@ -24,12 +24,14 @@ func (c check) awaitedWrite() report.CaveatList {
 	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "no write times out and lands after the release", "")}
 }
 
-// NoteDelayLimit adds that assumption to a report that has a limit on delays, whatever its verdict.
+// NoteDelayLimit adds the assumption that no write times out to a report that has a limit on
+// delays, whatever its verdict, unless the report states it already.
 func NoteDelayLimit(config *subject.Config, r *report.Report) {
-	for _, c := range (check{config}).awaitedWrite() {
-		if !slices.ContainsFunc(r.CaveatList, func(known report.Caveat) bool { return known.Condition == c.Condition }) {
-			c.Text = "A limit on delays assumes that " + c.Condition + "."
-			r.CaveatList, r.Caveats = append(r.CaveatList, c), append(r.Caveats, c.Text)
+	for _, caveat := range (check{config}).awaitedWrite() {
+		stated := slices.ContainsFunc(r.CaveatList, func(known report.Caveat) bool { return known.Condition == caveat.Condition })
+		if !stated {
+			caveat.Text = "A limit on delays assumes that " + caveat.Condition + "."
+			addCaveat(r, caveat)
 		}
 	}
 }
@@ -37,28 +39,42 @@ func NoteDelayLimit(config *subject.Config, r *report.Report) {
 // deadHoldersWrite states that storage does not finish a crashed holder's write late. A check
 // with delays, or with the user's latency, tests that instead.
 func (c check) deadHoldersWrite() report.CaveatList {
-	if !c.enables([]string{"crash"}) || c.Asked.Timed && c.Given(c.FlagOf("travel")) ||
-		!c.lateWriteMayHarm() || !relevance.Uses(c.Config, c.FlagOf("lease")) {
+	testsLatency := c.Asked.Timed && c.Given(c.FlagOf("travel"))
+	if !c.Enables("crash") || testsLatency {
+		return nil
+	}
+	reliesOnLease := c.lateWriteMayHarm() && relevance.Uses(c.Config, c.FlagOf("lease"))
+	if !reliesOnLease {
 		return nil
 	}
 	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "a dead holder's write ends within what is left of its lease", "")}
 }
 
+// offersWriteTimeout reports whether the model has --write-timeout, and the check has no such timeout.
 func (c check) offersWriteTimeout() bool {
 	return slices.ContainsFunc(c.Model.Head.Unset, func(d *syntax.DurationAnn) bool { return d.Flag() == subject.WriteTimeoutFlag })
 }
 
-// lateWriteMayHarm reports whether the job is the library's, and storage's guard leaves a write
-// that outlives its hold able to violate a property. A user's own job may model timeouts itself.
+// lateWriteMayHarm reports whether a write that arrives after its sender has lost the lock can
+// violate a property, given storage's guard. It is false for a user's own job, which may model
+// timeouts itself.
 func (c check) lateWriteMayHarm() bool {
-	libraryJob := c.offersWriteTimeout() || slices.ContainsFunc(roles.Rules(c.Model, "deliver"), func(r *syntax.Rule) bool { return c.inLibrary(r.Start) })
-	params := c.Settings.Params
-	switch guard := params[c.FlagOf("guard")]; {
-	case !libraryJob:
+	inLibrary := func(r *syntax.Rule) bool { return c.inLibrary(r.Start) }
+	libraryJob := c.offersWriteTimeout() || slices.ContainsFunc(roles.Rules(c.Model, "deliver"), inLibrary)
+	if !libraryJob {
 		return false
-	case !c.Fenced(params):
+	}
+
+	params := c.Settings.Params
+	if !c.Fenced(params) {
+		guard := params[c.FlagOf("guard")]
 		return guard == "none" || guard == "plain-check"
 	}
-	return c.Entry.NoToken || c.Reads() && params["reads"] != "fenced" || params["workload"] == "two-resources" ||
-		slices.Contains(c.Properties, "no-write-after-newer-grant")
+
+	// Fencing rejects a late write only once the same resource has seen a higher token.
+	tokensMayNotRise := c.Entry.NoToken
+	unfencedRead := c.Reads() && params["reads"] != "fenced"
+	twoResources := params["workload"] == "two-resources"
+	forbidsAnyLateWrite := slices.Contains(c.Properties, "no-write-after-newer-grant")
+	return tokensMayNotRise || unfencedRead || twoResources || forbidsAnyLateWrite
 }
