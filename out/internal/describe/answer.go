@@ -38,7 +38,8 @@ func Answer(r *report.Report) string {
 	return "no violation so far, but the check could not finish"
 }
 
-// Lead is the [Answer] of a whole result. A harm that needs no fault comes before that of the counterexample.
+// Lead is the [Answer] of a whole result. If the lock has another harm that needs no fault,
+// Lead names that harm instead of the counterexample's, because it happens in normal operation.
 func Lead(r *report.Report) string {
 	if r.Faultless.Violated && r.Faultless.Property != r.Violation().Name {
 		return prose.OneLine(wording(r, r.Faultless.Property).Fails)
@@ -46,38 +47,50 @@ func Lead(r *report.Report) string {
 	return Answer(r)
 }
 
-// LeadCause is the [Cause] of the harm that [Lead] names.
+// LeadCause is the [Cause] of the harm that [Lead] names. If that harm needs no fault, it also
+// explains why the run that is shown has one.
 func LeadCause(r *report.Report) string {
-	const faultless = "This happens without any fault (--faults none)"
-	switch q := r.Violation(); {
-	case !r.Faultless.Violated:
-		return Cause(r, q)
-	case r.Faultless.Property == q.Name && q.FoundWith != "":
-		return faultless + ", but the run below has one."
-	case r.Faultless.Property == q.Name:
-		return faultless + ", but the shortest run has one."
-	default:
-		return faultless + ". The run below has a fault, and shows another harm: " + Failing(r, q) + "."
+	shown := r.Violation()
+	if !r.Faultless.Violated {
+		return Cause(r, shown)
 	}
+
+	const faultless = "This happens without any fault (--faults none)"
+	switch {
+	case r.Faultless.Property != shown.Name:
+		return faultless + ". The run below has a fault, and shows another harm: " + Failing(r, shown) + "."
+	case shown.FoundWith != "": // another search found the run, so it may not be the shortest
+		return faultless + ", but the run below has one."
+	}
+	return faultless + ", but the shortest run has one."
 }
 
-// wording says what a property means for the user. A model of their own speaks through its annotations.
-func wording(r *report.Report, name string) words.Property {
-	if p, ok := words.PropertyOf(r.Model.File, name); ok && r.Library {
-		return p
+// wording returns the phrases that describe a property. A user's model may give a standard name
+// another meaning, so its phrases come from its own annotations.
+func wording(r *report.Report, property string) words.Property {
+	standard, ok := words.PropertyOf(r.Model.File, property)
+	if ok && r.Library {
+		return standard
 	}
-	m := r.Meanings[name]
-	if m.Expression {
-		m.Says = "the property " + name + " holds"
+
+	meaning := r.Meanings[property]
+	if meaning.Expression { // source code does not fit into a sentence
+		meaning.Says = "the property " + property + " holds"
 	}
-	return words.Property{Holds: m.Says, Fails: cmp.Or(m.Broken, name+" is violated"), Harm: "violate " + name}
+	return words.Property{
+		Holds: meaning.Says,
+		Fails: cmp.Or(meaning.Broken, property+" is violated"),
+		Harm:  "violate " + property,
+	}
 }
 
 // Failing says what a violation means, as a clause.
 func Failing(r *report.Report, q *checker.PropertyResult) string {
+	if required := requirementOf(r, q.Name); required != nil {
+		return "for availability: " + missedRequirement(*required)
+	}
+
 	switch {
-	case requirementOf(r, q.Name) != nil:
-		return "for availability: " + missed(*requirementOf(r, q.Name))
 	case q.Kind == "deadlock":
 		return "a run can reach a state that no step leaves"
 	case q.Kind == "run-time":
@@ -93,55 +106,43 @@ func MissesRequirement(r *report.Report) bool {
 	return r.Violation() != nil && requirementOf(r, r.Violation().Name) != nil
 }
 
+// requirementOf returns the --outage or --max-failover requirement that a property decides, or nil.
 func requirementOf(r *report.Report, property string) *report.Requirement {
-	if i := slices.IndexFunc(r.Requirements, func(q report.Requirement) bool { return q.Property == property }); i >= 0 {
-		return &r.Requirements[i]
+	for i := range r.Requirements {
+		if r.Requirements[i].Property == property {
+			return &r.Requirements[i]
+		}
 	}
 	return nil
 }
 
-func missed(q report.Requirement) string {
+// missedRequirement says what can happen to a lock that misses a requirement, as a clause.
+func missedRequirement(q report.Requirement) string {
 	if q.Flag == "outage" {
 		return "the holder can lose the lock in an outage of " + q.Value
 	}
 	return "taking over from a dead holder can take more than " + q.Value
 }
 
-// onlyAvailability reports whether the model of a report is a product's loop.
+// onlyAvailability reports whether the check covers only an outage or a takeover, and so says
+// nothing about data. Its model is then that of a product's renewal and retry loops.
 func onlyAvailability(r *report.Report) bool {
 	return len(r.Result.Properties) > 0 && requirementOf(r, r.Result.Properties[0].Name) != nil
 }
 
-// safeScope says what a SAFE covers, because many readers stop at its first line.
+// safeScope says what a SAFE covers and what weakens it, because many readers stop at its first line.
 func safeScope(r *report.Report) string {
-	var covered []string
-	for _, q := range r.Requirements {
-		covered = append(covered, map[bool]string{true: "an outage of ", false: "a takeover within "}[q.Flag == "outage"]+q.Value)
+	if onlyAvailability(r) {
+		return "for availability only: " + phrase.And(checkedRequirements(r))
 	}
-	c := &r.Config
-	switch {
-	case onlyAvailability(r):
-		return "for availability only: " + phrase.And(covered)
-	case len(c.Faults) > 3 && len(c.FaultsOff) == 0 && c.Timing != "bounded":
-		covered = slices.Insert(covered, 0, "every fault that the model has")
-	default:
-		covered = slices.Concat(checkedFaults(r), covered)
-	}
-	scope := "for " + phrase.And(covered)
-	if r.Result.Proof != nil {
-		scope = "with " + phrase.And(covered)
-	}
-	switch {
-	case len(c.Faults) > 0:
-	case len(c.FaultsOff) == 0:
-		scope = "in every reachable state"
-	case covered == nil:
-		scope = "when nothing fails"
-	}
+
+	scope := checkedScope(r)
 	if r.Result.Proof != nil {
 		scope = "for any number of clients, " + scope
 	}
-	switch mark := r.Qualifier.Mark; {
+
+	mark := r.Qualifier.Mark
+	switch {
 	case r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient:
 		return scope + ", but vacuous: " + r.Vacuous
 	case r.Vacuous != "":
@@ -158,23 +159,67 @@ func safeScope(r *report.Report) string {
 	return scope
 }
 
-func checkedFaults(r *report.Report) (names []string) {
-	for _, f := range r.Config.Faults {
-		w := faultOf(r, f.Kind)
-		name := w.Plural
-		if f.Budget != nil && w.Lasting {
-			name = "only " + prose.Plural(*f.Budget, "step") + " of " + w.Short
-		} else if f.Budget != nil && *f.Budget == 1 {
-			name = "one " + w.Noun + w.Aside
-		} else if f.Budget != nil {
-			name = fmt.Sprintf("up to %d %s", *f.Budget, w.Plural)
+// checkedScope names the faults and requirements of a check, as a phrase that follows "SAFE".
+func checkedScope(r *report.Report) string {
+	const maxListed = 3
+	config := &r.Config
+	allEnabled := len(config.FaultsOff) == 0
+	if allEnabled && len(config.Faults) == 0 { // the model has no faults
+		return "in every reachable state"
+	}
+
+	// A timed check always lists its faults, because it covers each only up to some length.
+	faults := checkedFaults(r)
+	timed := config.Timing == "bounded"
+	if allEnabled && !timed && len(faults) > maxListed {
+		faults = []string{"every fault that the model has"}
+	}
+
+	covered := slices.Concat(faults, checkedRequirements(r))
+	switch {
+	case len(covered) == 0:
+		return "when nothing fails"
+	case r.Result.Proof != nil: // it follows "for any number of clients"
+		return "with " + phrase.And(covered)
+	}
+	return "for " + phrase.And(covered)
+}
+
+// checkedRequirements names each availability requirement of a check: "an outage of 30s".
+func checkedRequirements(r *report.Report) (names []string) {
+	for _, required := range r.Requirements {
+		if required.Flag == "outage" {
+			names = append(names, "an outage of "+required.Value)
+		} else {
+			names = append(names, "a takeover within "+required.Value)
 		}
-		if f.Length != "" {
-			name += " of up to " + f.Length
+	}
+	return names
+}
+
+// checkedFaults names each fault of a check with its bounds: "one client pause of up to 45s".
+func checkedFaults(r *report.Report) (names []string) {
+	for _, fault := range r.Config.Faults {
+		name := countedFault(faultOf(r, fault.Kind), fault.Budget)
+		if fault.Length != "" {
+			name += " of up to " + fault.Length
 		}
 		names = append(names, name)
 	}
 	return names
+}
+
+// countedFault names a fault that can occur budget times. A nil budget is unlimited.
+func countedFault(fault words.Fault, budget *int) string {
+	switch {
+	case budget == nil:
+		return fault.Plural
+	case fault.Lasting: // a lasting condition is no event, so its budget counts steps
+		return "only " + prose.Plural(*budget, "step") + " of " + fault.Short
+	case *budget == 1:
+		return "one " + fault.Noun + fault.Aside
+	}
+	return fmt.Sprintf("up to %d %s", *budget, fault.Plural)
 }
 
 // faultOf describes a fault in the terms of a report's lock.
@@ -184,171 +229,168 @@ func faultOf(r *report.Report, kind string) words.Fault {
 	return f
 }
 
-// Cause says what a violation takes, or returns "". Like [Answer], it needs no further search.
+// Cause says which faults a violation takes: "All it takes is a client pause." It returns "" if
+// there is no trace, or the model has no faults. Like [Answer], it needs no further search.
 func Cause(r *report.Report, q *checker.PropertyResult) string {
-	if q == nil || q.Trace == nil || len(r.Config.Faults)+len(r.Config.FaultsOff) == 0 {
+	if q == nil || q.Trace == nil {
 		return ""
 	}
-	if required := requirementOf(r, q.Name); required != nil && required.Outage != nil {
-		return "That means downtime. An unfenced holder that works on can also overwrite data."
-	} else if required != nil {
+	if len(r.Config.Faults) == 0 && len(r.Config.FaultsOff) == 0 {
+		return ""
+	}
+
+	// The answer has named the outage or the dead holder, so say what follows from it.
+	if required := requirementOf(r, q.Name); required != nil {
+		if required.Outage != nil {
+			return "That means downtime. An unfenced holder that works on can also overwrite data."
+		}
 		return "That means downtime. It says nothing about your data."
 	}
-	var kinds, names []string
-	count := map[string]int{}
-	for _, s := range q.Trace.Steps {
-		if count[s.Fault]++; s.Fault != "" && count[s.Fault] == 1 {
-			kinds = append(kinds, s.Fault)
+
+	faults := faultsInTrace(r, q.Trace)
+	if len(faults) == 0 {
+		if r.IgnoredTimers {
+			return "This needs no fault if the model's timers may fire at any time."
 		}
-	}
-	for _, kind := range kinds {
-		if f := faultOf(r, kind); count[kind] == 1 {
-			names = append(names, f.Name)
-		} else {
-			names = append(names, fmt.Sprintf("%d %s", count[kind], f.Plural))
-		}
-	}
-	switch faults := phrase.And(names); {
-	case names == nil && r.IgnoredTimers:
-		return "This needs no fault if the model's timers may fire at any time."
-	case names == nil:
 		return "This happens without any fault."
-	case r.Config.Timing == "any" && len(r.CaveatList.Of(report.CaveatIgnored)) > 0 && count["pause"]+count["freeze"]+count["delay"] > 0:
-		return "All it takes is " + faults + ", which can have any length in this check."
-	default:
-		return "All it takes is " + faults + "."
 	}
+
+	// A user who gave durations would assume that they bound the pause or delay.
+	ignoresDurations := r.Config.Timing == "any" && len(r.CaveatList.Of(report.CaveatIgnored)) > 0
+	if ignoresDurations && slices.ContainsFunc(q.Trace.Steps, pausesOrDelays) {
+		return "All it takes is " + phrase.And(faults) + ", which can have any length in this check."
+	}
+	return "All it takes is " + phrase.And(faults) + "."
 }
 
-// Promise says what a SAFE guarantees, and what a reader might wrongly add to that.
+// pausesOrDelays reports whether a step is a fault that holds up a client or a message.
+func pausesOrDelays(step checker.Step) bool {
+	return step.Fault == "pause" || step.Fault == "freeze" || step.Fault == "delay"
+}
+
+// faultsInTrace names and counts the faults of a trace, in the order in which they first occur.
+func faultsInTrace(r *report.Report, trace *checker.Trace) (names []string) {
+	var kinds []string
+	count := map[string]int{}
+	for _, step := range trace.Steps {
+		if step.Fault != "" {
+			kinds = appendNew(kinds, step.Fault)
+			count[step.Fault]++
+		}
+	}
+
+	for _, kind := range kinds {
+		fault := faultOf(r, kind)
+		if count[kind] == 1 {
+			names = append(names, fault.Name)
+		} else {
+			names = append(names, fmt.Sprintf("%d %s", count[kind], fault.Plural))
+		}
+	}
+	return names
+}
+
+// Promise says what a SAFE guarantees, and warns of what a reader might wrongly infer from it.
 func Promise(r *report.Report) []string {
 	if r.Result.Verdict != checker.Safe || onlyAvailability(r) {
 		return nil
 	}
-	var holds []string
-	for i, q := range r.Result.Properties {
-		if text := wording(r, q.Name).Holds; text != "" && (i == 0 || q.Kind == checker.KindLeadsTo) {
-			holds = append(holds, text)
-		}
-	}
-	if !r.Library && (holds == nil || r.Model.Title == "") { // plain Murphi has only expressions
+
+	// Plain Murphi has no annotations that put its properties into words.
+	guarantees := mainGuarantees(r)
+	annotated := len(guarantees) > 0 && r.Model.Title != ""
+	if !r.Library && !annotated {
 		return []string{AllHold(r.Result) + "."}
 	}
-	promise := strings.Join(holds, ", and ")
-	if except, _ := Except(r); promise != "" && except != "" { // it must not seem to deny the exceptions
+
+	// Below a warning that another fault loses data, the bare promise would seem to deny it.
+	promise := strings.Join(guarantees, ", and ")
+	warning, _ := Except(r)
+	if promise != "" && warning != "" {
 		promise = "SAFE means that " + promise
 	}
 	sentences := nonEmpty(prose.Sentence(promise))
-	e := cmp.Or(r.Exposure, &report.Exposure{})
-	if e.Reading.Untested() && e.Fenced {
+
+	exposure := cmp.Or(r.Exposure, &report.Exposure{})
+	if exposure.Fenced && exposure.Reading.Untested() {
 		sentences = append(sentences, "A job that reads first is untested, and needs the token checked on reads too.")
 	}
-	if e.BothAct == nil && slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool { return c.Name == "two believers" && c.Reached }) {
+
+	twoHolders := slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
+		return c.Name == "two believers" && c.Reached
+	})
+	listedAsRisk := exposure.BothAct != nil
+	if twoHolders && !listedAsRisk {
 		sentences = append(sentences, "Two clients can still both act as holder, so an email could be sent twice.")
 	}
 	return sentences
 }
 
-// Caveats returns those of a result as sentences.
-func Caveats(r *report.Report) []string {
-	if r.Vacuous == "" {
-		return r.Caveats
-	}
-	return append([]string{"This is vacuous: " + r.Vacuous + "."}, r.Caveats...)
-}
-
-// Conditions sorts the caveats of a result under a few labels. It omits only those that [Answer] has said.
-func Conditions(r *report.Report) Facts {
-	texts := map[string][]string{}
-	list := r.CaveatList
-	if list == nil { // a program made the report
-		for _, text := range Caveats(r) {
-			list = append(list, report.Caveat{Text: text})
+// mainGuarantees says what the most severe property and the leads-to properties guarantee.
+func mainGuarantees(r *report.Report) (clauses []string) {
+	for i, q := range r.Result.Properties {
+		isMain := i == 0 || q.Kind == checker.KindLeadsTo
+		if holds := wording(r, q.Name).Holds; isMain && holds != "" {
+			clauses = append(clauses, holds)
 		}
 	}
-	for _, c := range list {
-		label, text := "Note", cmp.Or(c.Brief, c.Text)
-		if c.Kind == report.CaveatIgnored && r.Bounded != nil { // the timed result uses the durations
-			continue
-		}
-		if c.Kind == report.CaveatRestricted && r.Result != nil && r.Result.Verdict == checker.Safe && r.Vacuous == "" && r.Qualifier.Mark == report.Restricted && !onlyAvailability(r) {
-			continue
-		}
-		switch c.Kind {
-		case report.CaveatAssumed, report.CaveatPrecondition, report.CaveatRestricted, report.CaveatConfig:
-			label = "Assumes"
-		case report.CaveatUntested:
-			label = "Untested"
-		case report.CaveatVacuous:
-			label = "Vacuous"
-		case report.CaveatIgnored:
-			label = "Ignored"
-		case report.CaveatSliced: // about the counts, which only the long result has
-			continue
-		}
-		if label != "Note" && !strings.Contains(text, ". ") {
-			text = strings.TrimSuffix(text, ".")
-		}
-		texts[label] = append(texts[label], text)
-	}
-	var facts Facts
-	for _, label := range []string{"Vacuous", "Untested", "Assumes", "Ignored", "Note"} {
-		facts = facts.With(label, texts[label]...)
-	}
-	return facts
-}
-
-// Unchecked names what a timed SAFE or a proof cannot decide, or returns "".
-func Unchecked(r *report.Report) string {
-	if r.Result.Verdict != checker.Safe {
-		return ""
-	}
-	return skipped(r)
-}
-
-func skipped(r *report.Report) string {
-	for _, s := range r.Skipped {
-		if s.Flags != "" {
-			return "whether " + wording(r, s.Name).Fails + "; that needs " + s.Flags
-		}
-	}
-	return ""
+	return clauses
 }
 
 // ModelName names what was checked.
 func ModelName(m report.Model) string { return strings.Join(nonEmpty(m.Name, m.Title), ": ") }
 
-// Searched says in one line what a SAFE was checked on.
+// Searched says in one line on which model, and at which size, a SAFE was checked.
 func Searched(r *report.Report) string {
 	text := cmp.Or(r.Model.Title, r.Model.Name) + ": every order of events"
-	var sizes []string
-	for _, p := range r.Config.Params {
-		if p.Flag == "clients" && r.Result.Proof == nil || p.Flag == "nodes" {
-			sizes = append(sizes, p.Value+" "+strings.TrimSuffix(p.Flag, map[bool]string{true: "s"}[p.Value == "1"]))
-		}
-	}
-	if sizes != nil {
+	if sizes := checkedSizes(r); len(sizes) > 0 {
 		text += " for " + phrase.And(sizes)
 	}
-	if e := r.Exposure; e != nil && e.Reading.Untested() && !e.Fenced { // [Promise] says so of a fenced lock
+
+	readsUntested := r.Exposure != nil && r.Exposure.Reading.Untested()
+	if readsUntested && !r.Exposure.Fenced { // for a fenced lock, [Promise] has this warning
 		text += " that write without reading"
 	}
+
 	if r.Config.Rounds != "" {
 		text += ", with at most " + r.Config.Rounds + " acquisitions each"
 	}
 	return text
 }
 
-// Opening is the whole answer after [Answer], for formats that are written in one piece.
-func Opening(r *report.Report) (sentences []string, facts Facts) {
-	if r.Result.Verdict != checker.Safe {
-		return nonEmpty(LeadCause(r), strings.Join(TimingClaim(r), " ")), append(Fix(r, false), Open(r)...)
+// checkedSizes returns phrases such as "2 clients" and "1 node". A proof holds for any number
+// of clients, so it has only the nodes.
+func checkedSizes(r *report.Report) (sizes []string) {
+	for _, param := range r.Config.Params {
+		boundsClients := param.Flag == "clients" && r.Result.Proof == nil
+		if !boundsClients && param.Flag != "nodes" {
+			continue
+		}
+		noun := param.Flag
+		if param.Value == "1" {
+			noun = strings.TrimSuffix(noun, "s")
+		}
+		sizes = append(sizes, param.Value+" "+noun)
 	}
-	sentences = append(Promise(r), strings.Join(TimingClaim(r), " "))
+	return sizes
+}
+
+// Opening returns what follows the [Answer]: the cause and the fix, or for a SAFE the promise
+// and the risks. It serves the formats that need not fit a screen, such as Markdown.
+func Opening(r *report.Report) (sentences []string, facts Facts) {
+	timing := strings.Join(TimingClaim(r), " ")
+	if r.Result.Verdict != checker.Safe {
+		facts = append(Fix(r, false), Open(r)...)
+		return nonEmpty(LeadCause(r), timing), facts
+	}
+
 	heading, risks := Exposed(r, 0)
+	sentences = append(Promise(r), timing, heading)
+
 	for _, risk := range risks {
 		facts = facts.With("Risk", prose.Sentence(risk.String()))
 	}
-	facts = append(facts, Open(r)...).With("Left out", Unmodelled(r))
-	return nonEmpty(append(sentences, heading)...), facts
+	facts = append(facts, Open(r)...)
+	facts = facts.With("Left out", Unmodelled(r))
+	return nonEmpty(sentences...), facts
 }

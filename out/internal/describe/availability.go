@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -28,10 +27,10 @@ func RequirementFigures(r *report.Report) (sentences []string) {
 			sentences = append(sentences, q.String())
 		case q.Flag == "outage":
 			sentences = append(sentences, prose.Sentence(q.Figure)+" Your outage lasts "+q.Value+".")
-		default:
+		default: // a takeover is too slow
 			sentences = append(sentences, prose.Sentence(q.Figure)+" You allow "+q.Value+".")
 			if a := q.Availability; a != nil {
-				sentences = append(sentences, strings.Join(shortenings(a.Shortenings, a.Gap == ""), " "))
+				sentences = append(sentences, fasterTakeover(a))
 			}
 		}
 	}
@@ -41,29 +40,39 @@ func RequirementFigures(r *report.Report) (sentences []string) {
 // Outages says which outages of the store the holder survives, and what helps against those
 // that cost the lock however short they are.
 func Outages(a *report.Availability) (sentences []string) {
-	if a.Gap != "" {
+	if a.Gap != "" { // there are no figures, and the text says why
 		return []string{a.OutageText()}
 	}
-	var survived, fatal []string
-	for _, kinds := range groupBy(report.OutageKinds(), func(kind report.OutageKind) [2]string {
-		if l := a.Outage(kind); l.LastSafe != "" || l.Undecided {
-			return [2]string{l.FirstUnsafe}
+
+	// Kinds of outage share a clause if they have the same limit and advice.
+	type outcome struct{ firstUnsafe, advice string }
+	groups := groupBy(report.OutageKinds(), func(kind report.OutageKind) outcome {
+		limit := a.Outage(kind)
+		if neverSafe(limit) {
+			return outcome{firstUnsafe: "0s", advice: a.Remedies[kind].Advice}
 		}
-		return [2]string{"0s", a.Remedies[kind].Advice}
-	}) {
-		switch l := a.Outage(kinds[0]); {
-		case l.Undecided:
-			fatal = append(fatal, "It is undecided how long an outage may last if "+outageKinds(kinds)+".")
-		case l.LastSafe == "":
-			fatal = append(fatal, strings.TrimSpace("Any outage can cost the lock if "+outageKinds(kinds)+". "+a.Remedies[kinds[0]].Advice))
+		return outcome{firstUnsafe: limit.FirstUnsafe}
+	})
+
+	var survived, warnings []string
+	for _, kinds := range groups {
+		limit := a.Outage(kinds[0])
+		condition := " if " + outageKinds(kinds)
+		switch {
+		case limit.Undecided:
+			warnings = append(warnings, "It is undecided how long an outage may last"+condition+".")
+		case neverSafe(limit):
+			advice := a.Remedies[kinds[0]].Advice
+			warnings = append(warnings, joined("Any outage can cost the lock"+condition+".", advice))
 		default:
-			survived = append(survived, "under "+l.FirstUnsafe+" if "+outageKinds(kinds))
+			survived = append(survived, "under "+limit.FirstUnsafe+condition)
 		}
 	}
+
 	if survived != nil {
 		sentences = append(sentences, "The holder keeps the lock through an outage of the store of "+series(survived, ", and ")+".")
 	}
-	return append(sentences, fatal...)
+	return append(sentences, warnings...)
 }
 
 // outageKinds joins the clauses of some kinds: "calls fail or responses are lost".
@@ -75,39 +84,32 @@ func outageKinds(kinds []report.OutageKind) string {
 	return series(clauses, " or ")
 }
 
-// series joins items with commas, and the last one with its own separator.
-func series(items []string, last string) string {
-	if n := len(items) - 1; n > 0 {
-		return strings.Join(items[:n], ", ") + last + items[n]
-	}
-	return strings.Join(items, "")
-}
-
-// groupBy collects the items that have the same key, in the order of their first.
-func groupBy[T any, K comparable](items []T, key func(T) K) (groups [][]T) {
-	for _, item := range items {
-		if i := slices.IndexFunc(groups, func(g []T) bool { return key(g[0]) == key(item) }); i >= 0 {
-			groups[i] = append(groups[i], item)
-		} else {
-			groups = append(groups, []T{item})
-		}
-	}
-	return groups
-}
-
-// Takeover says how long the lock is blocked after each way in which its holder can stop. Where
-// that is unknown, the safety spec still gives a lower bound.
+// Takeover says how long the lock is blocked after each way in which its holder can stop, and
+// what shortens or prolongs that wait.
 func Takeover(t *report.Tolerances) (sentences []string) {
 	a := cmp.Or(t.Availability, &report.Availability{})
-	for _, w := range a.Waits {
-		sentences = append(sentences, "After "+stopNames(w.After)+", "+waitText(w, a.OwnRetry)+".")
+	for _, wait := range a.Waits {
+		sentences = append(sentences, "After "+stopNames(wait.After)+", "+waitText(wait, a.OwnRetry)+".")
 	}
-	if worst := a.WorstWait(); worst.Longest == "" && !worst.Never {
-		sentences = append(sentences, prose.Sentence(takeover(t.Takeover)))
+
+	// If no wait is known, the lock's safety model still gives a lower bound.
+	worst := a.WorstWait()
+	waitKnown := worst.Longest != "" || worst.Never
+	if !waitKnown {
+		sentences = append(sentences, prose.Sentence(earliestTakeover(t.Takeover)))
 	}
-	return nonEmpty(append(sentences, strings.Join(nonEmpty(append(shortenings(a.Shortenings, a.Gap == ""), a.ProlongedText())...), " "))...)
+
+	sentences = append(sentences, joined(fasterTakeover(a), a.ProlongedText()))
+	return nonEmpty(sentences...)
 }
 
+// fasterTakeover says in one paragraph which settings shorten a takeover, or returns "".
+func fasterTakeover(a *report.Availability) string {
+	renewed := a.Gap == "" // only a lock that is renewed has all the figures
+	return joined(shortenings(a.Shortenings, renewed)...)
+}
+
+// stopNames lists ways in which a holder can stop: "a kill or dead machine".
 func stopNames(stops []report.Stop) string {
 	names := map[report.Stop]string{report.StopExit: "clean exit", report.StopKill: "kill", report.StopMachine: "dead machine"}
 	var all []string
@@ -117,8 +119,9 @@ func stopNames(stops []report.Stop) string {
 	return "a " + series(all, " or ")
 }
 
+// waitText says how long other clients wait for a holder that has stopped, as a clause. ownRetry
+// says that the application does the retrying, so that its interval adds to the wait.
 func waitText(w report.Wait, ownRetry bool) string {
-	var parts []string
 	switch {
 	case w.Never:
 		return "the lock stays blocked until someone deletes it"
@@ -126,12 +129,19 @@ func waitText(w report.Wait, ownRetry bool) string {
 		return "the wait is unknown: " + w.Unknown
 	case w.Shortest != "":
 		return "another client takes over after " + w.Shortest + " to " + w.Longest
-	case w.Longest != "0s":
+	}
+
+	var parts []string
+	if w.Longest != "" && w.Longest != "0s" {
 		parts = append(parts, w.Longest)
 	}
-	if parts = nonEmpty(append(parts, w.Plus)...); ownRetry {
+	if w.Plus != "" {
+		parts = append(parts, w.Plus)
+	}
+	if ownRetry {
 		parts = append(parts, "your retry interval")
 	}
+
 	if len(parts) == 0 {
 		return "another client takes over at once"
 	}
@@ -143,10 +153,11 @@ func waitText(w report.Wait, ownRetry bool) string {
 func shortenings(all []report.Shortening, renewed bool) (sentences []string) {
 	var others []string
 	for _, s := range all {
+		isLease := s.Price == "" // every other setting states its own price
 		switch {
-		case s.Price == "" && !renewed:
+		case isLease && !renewed:
 			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover work and pauses.")
-		case s.Price == "":
+		case isLease:
 			sentences = append(sentences, "A lower --"+s.Option+" cuts it, but must cover pauses.")
 		case s.To != "":
 			sentences = append(sentences, s.Option+" cuts it to "+s.To+" after "+stopNames(s.After)+", but "+s.Price+".")
@@ -160,14 +171,22 @@ func shortenings(all []report.Shortening, renewed bool) (sentences []string) {
 	return sentences
 }
 
+// assumptions lists what the figures of a threshold summary assume. The assumptions about
+// outages and failovers appear only if the summary has such a figure.
 func assumptions(t *report.Tolerances) []string {
-	all := []string{assumed("work time", t.Work) + ", " + assumed("one-way latency", t.Latency)}
-	switch a := t.Availability; {
-	case a == nil:
-	case a.Gap == "":
-		all = append(append(all, "no latency or drift in outage and failover; leases keep running"), a.Assumptions...)
-	case a.WorstWait().Longest != "":
-		all = append(append(all, "no latency, drift, clock skew or election in the failover"), a.Assumptions...)
+	all := []string{assumedDuration("work time", t.Work) + ", " + assumedDuration("one-way latency", t.Latency)}
+	a := t.Availability
+	if a == nil {
+		return all
 	}
-	return all
+
+	switch {
+	case a.Gap == "": // it has both figures
+		all = append(all, "no latency or drift in outage and failover; leases keep running")
+	case a.WorstWait().Longest != "": // it has only the failover time
+		all = append(all, "no latency, drift, clock skew or election in the failover")
+	default:
+		return all
+	}
+	return append(all, a.Assumptions...)
 }

@@ -20,6 +20,7 @@ type Diagnosed struct {
 	Path    func(file string) string // as the reader knows it; nil leaves it as it is
 }
 
+// path returns a file's name as the reader knows it, quoted if necessary.
 func (d Diagnosed) path(file string) string {
 	if d.Path != nil {
 		file = d.Path(file)
@@ -35,6 +36,7 @@ func (d Diagnosed) Line(at report.Place) string {
 	return fmt.Sprintf("%s:%d", d.path(at.File), at.Line)
 }
 
+// inBrackets returns " (a, b)" for the remarks that are not empty, or "" if all are.
 func inBrackets(remarks ...string) string {
 	remarks = nonEmpty(remarks...)
 	if len(remarks) == 0 {
@@ -43,24 +45,30 @@ func inBrackets(remarks ...string) string {
 	return " (" + strings.Join(remarks, ", ") + ")"
 }
 
-// Problem gives the value, what it tolerates and what is required. It is not capitalized if it
-// begins with a name.
+// Problem says in a sentence which setting fails the check, what it tolerates and what is
+// required. A setting's name keeps its case, even at the start of the sentence.
 func (d Diagnosed) Problem(p report.Problem) string {
-	s, required := p.Setting, d.requirer(p)
+	subject := subjectOf(p.Setting)
+	whoRequires := d.requirer(p)
+	reason := strings.TrimSuffix(p.Reason, ".")
+
 	switch p.Kind {
 	case report.ProblemInvalid:
-		return strings.TrimSuffix(p.Reason, ".") + "."
+		return reason + "."
 	case report.ProblemRejected:
-		return setting(s) + " is not valid: " + strings.TrimSuffix(p.Reason, ".") + "."
+		return setting(p.Setting) + " is not valid: " + reason + "."
 	case report.ProblemFaults:
 		if p.Required == "" {
-			return subjectOf(s) + " is unsafe even without a fault."
+			return subject + " is unsafe even without a fault."
 		}
-		return subjectOf(s) + " is unsafe under the faults that " + required + ": " + p.Required + "."
+		return subject + " is unsafe under the faults that " + whoRequires + ": " + p.Required + "."
 	case report.ProblemFailover:
-		return fmt.Sprintf("%s lets a takeover from a dead holder take %s, but %s at most %s.", subjectOf(s), cmp.Or(p.Limit, "longer"), required, p.Required)
+		return fmt.Sprintf("%s lets a takeover from a dead holder take %s, but %s at most %s.",
+			subject, cmp.Or(p.Limit, "longer"), whoRequires, p.Required)
 	}
-	return fmt.Sprintf("%s tolerates %s, but %s %s.", subjectOf(s), strings.TrimSpace(toleratedBy(p)+" "+p.Condition), required, p.Required)
+
+	tolerated := joined(toleratedBy(p), p.Condition)
+	return fmt.Sprintf("%s tolerates %s, but %s %s.", subject, tolerated, whoRequires, p.Required)
 }
 
 // Involved says that a problem also depends on a setting.
@@ -81,19 +89,21 @@ func toleratedBy(p report.Problem) string {
 	return string(p.Kind) + "s under " + p.Limit
 }
 
-// requirer says who demands what a problem misses, with the verb.
+// requirer says where a missed requirement comes from, as a subject and verb: "you require".
+// Its source is another setting, the command line, or a suite.
 func (d Diagnosed) requirer(p report.Problem) string {
 	switch {
 	case p.By != nil:
 		return phrase.Quote(p.By.Name) + inBrackets(d.Line(p.By.At)) + " allows"
 	case d.Suite == "":
 		return "you require"
-	case d.Suite == "-":
+	case d.Suite == "-": // standard input
 		return "the suite requires"
 	}
 	return d.path(d.Suite) + " requires"
 }
 
+// setting gives a setting's name and value: "ttl 30s", or "ttl = 2 * renew" for an expression.
 func setting(s report.Setting) string {
 	text := prose.OneLine(s.Text)
 	if strings.Contains(text, " ") { // an expression
@@ -102,7 +112,8 @@ func setting(s report.Setting) string {
 	return strings.TrimSpace(phrase.Quote(s.Name) + " " + text)
 }
 
-// subjectOf begins a sentence about what a setting allows.
+// subjectOf returns the subject of a sentence about what a setting tolerates. It points out a
+// default, because the reader would not find that value in their files.
 func subjectOf(s report.Setting) string {
 	switch {
 	case s.Name == "":
@@ -140,64 +151,100 @@ func (c Advice) Lines(prefix string) []string {
 	return nonEmpty(append(lines, strings.Join(c.Closing, " "))...)
 }
 
-// Advice describes the edits and what they cost.
-func (d Diagnosed) Advice() (c Advice) {
+// Advice describes the edits that make the check pass, and what they cost.
+func (d Diagnosed) Advice() Advice {
 	spare := ""
 	if d.Headroom {
-		spare = fmt.Sprintf(" with %d%% to spare", report.HeadroomPercent)
+		spare = withHeadroom()
 	}
-	for _, e := range d.Edits {
-		c.Edits = append(c.Edits, d.edit(e))
-	}
-	switch len(c.Edits) {
+
+	switch len(d.Edits) {
 	case 0:
-		if d.Obstacle != "" {
-			c.Opening, c.Closing = "No values were found that pass"+spare+": "+d.Obstacle+".", nonEmpty(d.Hint)
-		}
-		if d.Command != "" && slices.ContainsFunc(d.Problems, func(p report.Problem) bool { return p.Property == "" && !p.Invalid() }) {
-			c.Closing = append(c.Closing, "For other fixes, run: lockcheck check "+d.Command)
-		}
-		return c
+		return d.adviceWithoutEdits(spare)
 	case 1:
-		c.Opening, c.Edits = "To pass"+spare+", "+c.Edits[0]+".", nil
-	default:
-		c.Opening = "To pass" + spare + ", make these changes together:"
+		return Advice{Opening: "To pass" + spare + ", " + d.edit(d.Edits[0]) + ".", Closing: d.consequences()}
 	}
+
+	advice := Advice{Opening: "To pass" + spare + ", make these changes together:", Closing: d.consequences()}
+	for _, edit := range d.Edits {
+		advice.Edits = append(advice.Edits, d.edit(edit))
+	}
+	return advice
+}
+
+// adviceWithoutEdits says why no values make the check pass, and where else to look. spare names
+// the headroom that was sought, or is empty.
+func (d Diagnosed) adviceWithoutEdits(spare string) (advice Advice) {
+	if d.Obstacle != "" {
+		advice.Opening = "No values were found that pass" + spare + ": " + d.Obstacle + "."
+		advice.Closing = nonEmpty(d.Hint)
+	}
+
+	// The check command knows repairs such as fencing, but they only help with safety.
+	hasSafetyProblem := slices.ContainsFunc(d.Problems, func(p report.Problem) bool {
+		aboutAvailability := p.Property != ""
+		return !aboutAvailability && !p.Invalid()
+	})
+	if hasSafetyProblem && d.Command != "" {
+		advice.Closing = append(advice.Closing, "For other fixes, run: lockcheck check "+d.Command)
+	}
+	return advice
+}
+
+// consequences says which figures the edits make worse, and what the user must still see to.
+func (d Diagnosed) consequences() (sentences []string) {
 	var costs []string
-	for _, f := range d.Costs {
-		costs = append(costs, cost(f))
+	for _, figure := range d.Costs {
+		costs = append(costs, cost(figure))
 	}
 	if costs != nil {
-		c.Closing = []string{"Then " + series(costs, ", and ") + "."}
+		sentences = append(sentences, "Then "+series(costs, ", and ")+".")
 	}
-	if slices.ContainsFunc(d.Edits, func(e report.Edit) bool { return e.From == report.FromDefault && e.Beside != "" }) {
-		c.Closing = append(c.Closing, "Make sure that your program reads what you add.")
+
+	// A new key makes the check pass even if the user's program never reads it.
+	addsKey := func(e report.Edit) bool { return e.From == report.FromDefault && e.Beside != "" }
+	if slices.ContainsFunc(d.Edits, addsKey) {
+		sentences = append(sentences, "Make sure that your program reads what you add.")
 	}
-	c.Closing = nonEmpty(append(c.Closing, prose.Sentence(d.Caution))...)
-	return c
+
+	sentences = append(sentences, prose.Sentence(d.Caution))
+	return nonEmpty(sentences...)
 }
 
+// edit says how to change one setting, as an imperative clause. That depends on where its
+// present value comes from.
 func (d Diagnosed) edit(e report.Edit) string {
-	name, to, remarks := phrase.Quote(e.Name), prose.OneLine(e.To), inBrackets(d.Line(e.At), e.Note)
-	switch {
-	case e.From == report.FromRequest && d.Suite == "":
-		return "give --" + name + " " + to + remarks + ", and deploy that value"
-	case e.From == report.FromRequest:
-		return "set " + name + " to " + to + remarks + ", and deploy that value"
-	case e.From == report.FromDefault && e.Beside != "":
-		return "add " + name + " " + to + " beside " + phrase.Quote(e.Beside) + remarks
-	case e.From == report.FromDefault:
-		return "set " + name + " to " + to + " in your deployment" + remarks + ", and let the check read that file"
-	case e.Keep != "" && e.Verbatim:
-		return "replace " + prose.OneLine(e.Text) + " with " + to + " in " + name + remarks + ", and " + e.Keep
-	case e.Keep != "":
-		return "give " + name + " its own value of " + to + remarks + ", and " + e.Keep
-	case !e.Verbatim:
-		return "give " + name + " the value " + to + remarks + ", which may take a finer unit"
+	name := phrase.Quote(e.Name)
+	value := prose.OneLine(e.To)
+	remarks := inBrackets(d.Line(e.At), e.Note)
+
+	switch e.From {
+	case report.FromRequest: // changing a flag or a suite does not change the deployment
+		if d.Suite == "" {
+			return "give --" + name + " " + value + remarks + ", and deploy that value"
+		}
+		return "set " + name + " to " + value + remarks + ", and deploy that value"
+	case report.FromDefault: // no file has the setting yet
+		if e.Beside != "" {
+			return "add " + name + " " + value + " beside " + phrase.Quote(e.Beside) + remarks
+		}
+		return "set " + name + " to " + value + " in your deployment" + remarks + ", and let the check read that file"
 	}
-	return "set " + name + " to " + to + remarks
+
+	// The value is in a file. If it refers to a constant, other users of that must keep theirs.
+	sharedValue := e.Keep != ""
+	switch {
+	case sharedValue && e.Verbatim:
+		return "replace " + prose.OneLine(e.Text) + " with " + value + " in " + name + remarks + ", and " + e.Keep
+	case sharedValue:
+		return "give " + name + " its own value of " + value + remarks + ", and " + e.Keep
+	case !e.Verbatim: // the value is not in the file's notation
+		return "give " + name + " the value " + value + remarks + ", which may take a finer unit"
+	}
+	return "set " + name + " to " + value + remarks
 }
 
+// cost describes a figure that the edits make worse: "pauses are safe only under 5s (now 8s)".
 func cost(f report.FigureChange) string {
 	text := "pauses are safe only under "
 	switch {
@@ -214,17 +261,23 @@ func cost(f report.FigureChange) string {
 	return text + f.After + " (now " + f.Before + ")"
 }
 
-// Located returns each problem after its line, and then the change.
+// Located returns a line for each problem, prefixed with its file and line number if they are
+// known, and then the lines of the advice.
 func (d Diagnosed) Located(editPrefix string) (lines []string) {
-	for _, p := range d.Problems {
-		lines = append(lines, strings.TrimPrefix(d.Line(p.Setting.At)+": ", ": ")+d.Problem(p))
+	for _, problem := range d.Problems {
+		line := d.Problem(problem)
+		if place := d.Line(problem.Setting.At); place != "" {
+			line = place + ": " + line
+		}
+		lines = append(lines, line)
 	}
 	return append(lines, d.Advice().Lines(editPrefix)...)
 }
 
 // Deployed says which setting makes a check of config files UNSAFE. It is empty if none does.
 func Deployed(r *report.Report) Facts {
-	if r.Diagnosis == nil || !slices.ContainsFunc(r.Diagnosis.Problems, func(p report.Problem) bool { return p.Setting.Name != "" }) {
+	namesSetting := func(p report.Problem) bool { return p.Setting.Name != "" }
+	if r.Diagnosis == nil || !slices.ContainsFunc(r.Diagnosis.Problems, namesSetting) {
 		return nil
 	}
 	return Diagnosed{Diagnosis: r.Diagnosis}.Facts()
@@ -233,5 +286,7 @@ func Deployed(r *report.Report) Facts {
 // Facts returns the problems and the change under a label each.
 func (d Diagnosed) Facts() Facts {
 	lines := d.Located("- ")
-	return Facts{}.With("Setting", lines[:len(d.Problems)]...).With("Change", lines[len(d.Problems):]...)
+	problems := lines[:len(d.Problems)]
+	advice := lines[len(d.Problems):]
+	return Facts{}.With("Setting", problems...).With("Change", advice...)
 }

@@ -3,7 +3,6 @@ package describe
 import (
 	"cmp"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -12,41 +11,61 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
+// byProminence returns a sorted copy of effects, in which the faults that matter most come first.
 func byProminence(effects []report.FaultEffect) []report.FaultEffect {
-	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int { return words.CompareProminence(a.Kind, b.Kind) })
-}
-
-// breaking returns the faults that break the lock. It omits a suspended VM if it counts as a pause does.
-func breaking(effects []report.FaultEffect) []report.FaultEffect {
-	pause := report.EffectOf(effects, "pause")
-	return slices.DeleteFunc(byProminence(report.WithOutcome(effects, report.Breaks)), func(e report.FaultEffect) bool {
-		return e.Kind == "freeze" && pause.Outcome == report.Breaks && e.From == pause.From
+	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int {
+		return words.CompareProminence(a.Kind, b.Kind)
 	})
 }
 
-// harmOf says what some faults that break the lock can do, after "can".
-func harmOf(r *report.Report, effects []report.FaultEffect) string {
-	var harms []string
-	data := true
-	for _, e := range effects {
-		property := cmp.Or(e.Property, r.Exposure.Property)
-		harms, data = appendNew(harms, wording(r, property).Harm), data && words.LosesData(property)
+// kindsOf returns the fault kind of each effect.
+func kindsOf(effects []report.FaultEffect) (kinds []string) {
+	for _, effect := range effects {
+		kinds = append(kinds, effect.Kind)
 	}
-	if len(harms) > 1 && data {
+	return kinds
+}
+
+// breaking returns the faults that break the lock, the most prominent first. It omits a suspended
+// VM ("freeze") if a pause of the same length breaks the lock too, because that is no further risk.
+func breaking(effects []report.FaultEffect) []report.FaultEffect {
+	broken := byProminence(report.WithOutcome(effects, report.Breaks))
+	pause := report.EffectOf(effects, "pause")
+	if pause.Outcome != report.Breaks {
+		return broken
+	}
+	return slices.DeleteFunc(broken, func(e report.FaultEffect) bool { return e.Kind == "freeze" && e.From == pause.From })
+}
+
+// losesUpdate reports whether a job that reads first is known to be unsafe. job may be nil.
+func losesUpdate(job *report.ReadingJob) bool { return job != nil && job.Outcome == report.Breaks }
+
+// harmOf says what some faults that break the lock can do, as a phrase that follows "can". Several
+// ways to lose data are summed up. Without faults, it gives the harm of the most severe property.
+func harmOf(r *report.Report, effects []report.FaultEffect) string {
+	var properties, harms []string
+	for _, effect := range effects {
+		property := cmp.Or(effect.Property, r.Exposure.Property)
+		properties = append(properties, property)
+		harms = appendNew(harms, wording(r, property).Harm)
+	}
+
+	if len(harms) > 1 && every(properties, words.LosesData) {
 		return "lose data"
 	}
 	return cmp.Or(phrase.Or(harms), wording(r, r.Exposure.Property).Harm)
 }
 
-// ownFaults names the faults of the check itself, apart from one kind, or returns "".
-func ownFaults(r *report.Report, except string) string {
-	own := slices.DeleteFunc(slices.Clone(r.Config.Faults), func(f report.Fault) bool {
-		return f.Kind == except || report.EffectOf(r.Exposure.Faults, f.Kind).Outcome != ""
+// accompanyingFaults names the faults of the user's check that a further kind of fault needs
+// to break the lock: "your pause", or "your faults".
+func accompanyingFaults(r *report.Report, further string) string {
+	own := filter(r.Config.Faults, func(f report.Fault) bool {
+		listedSeparately := report.EffectOf(r.Exposure.Faults, f.Kind).Outcome != ""
+		return f.Kind != further && !listedSeparately
 	})
-	switch {
-	case len(own) == 0:
-		return ""
-	case len(own) == 1 && slices.Contains([]string{"pause", "delay", "partition", "crash"}, own[0].Kind):
+
+	plainNouns := []string{"pause", "delay", "partition", "crash"} // unlike "loss", these read well after "your"
+	if len(own) == 1 && slices.Contains(plainNouns, own[0].Kind) {
 		return "your " + own[0].Kind
 	}
 	return "your faults"
@@ -56,13 +75,19 @@ func ownFaults(r *report.Report, except string) string {
 // and counts the other risks. It returns "" if no fault or job is known to break the lock.
 func Except(r *report.Report) (clause string, more int) {
 	e := r.Exposure
-	if e == nil || r.Result.Verdict != checker.Safe || len(breaking(e.Faults)) == 0 && (e.Reading == nil || e.Reading.Outcome != report.Breaks) {
+	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
 	}
+	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) {
+		return "", 0
+	}
+
 	_, risks := Exposed(r, 0)
 	return "outside this check, " + risks[0].Text, len(risks) - 1
 }
 
+// shortNames names faults in a few words each. A fault that does harm only from some length
+// is called "long", so that the text does not claim that every such fault does.
 func shortNames(r *report.Report, effects []report.FaultEffect) (names []string) {
 	for _, f := range effects {
 		switch w := faultOf(r, f.Kind); {
@@ -98,103 +123,159 @@ func lostUpdate(job *report.ReadingJob) string {
 	return "A job that reads first can lose an update. Fence its reads (" + job.Flags + ")."
 }
 
-// Exposed says what the jobs and the faults do that a SAFE left out, the worst harm first. To save
-// rows, up to fold of the last faults share one. The two likeliest keep theirs.
+// Exposed lists the risks from the jobs and faults that a SAFE left out, the worst first, with a
+// heading. To save rows, up to fold of the last faults share one.
 func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	e := r.Exposure
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", nil
 	}
-	if e.Reading != nil && e.Reading.Outcome == report.Breaks {
+
+	if losesUpdate(e.Reading) {
 		risks = append(risks, Risk{"a job that reads first can lose an update", e.Reading.ShownBy})
 	}
-	broken := breaking(e.Faults)
-	harmful := slices.Concat(broken, report.WithOutcome(e.Faults, report.Minor))
-	shown := max(len(harmful)-fold, 2)
-	if shown >= len(harmful)-1 {
-		shown = len(harmful)
-	}
-	for _, f := range harmful[:shown] {
-		name := faultOf(r, f.Kind).Short
-		if f.From != "" {
-			name += " of " + f.From
-		}
-		if f.Combined {
-			name += ", with " + cmp.Or(ownFaults(r, f.Kind), "your faults") + ","
-		}
-		risks = append(risks, Risk{name + " can " + wording(r, cmp.Or(f.Property, e.Property)).Harm, f.Flags})
-	}
-	if more := len(harmful) - shown; more > 0 {
-		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", "--brief=false"})
-	}
+	risks = append(risks, faultRisks(r, fold)...)
 	if e.BothAct != nil {
 		risks = append(risks, Risk{"two clients can still both act as holder", e.BothAct.Flags})
 	}
-	open := report.WithOutcome(e.Faults, report.NotDecided)
-	reads := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
-	switch {
-	case len(broken)+len(open) > 0 || e.Size != "" || len(e.Faults) == len(report.WithOutcome(e.Faults, report.NotModelled)):
-	case r.CaveatList.HidesRuns():
-		heading = "The model may miss a violation, so resolve its warning first."
-	case !reads && e.Reading != nil && e.Reading.Outcome == report.Harmless: // it was tried under the check's faults only
-		heading = "No other single fault can " + harmOf(r, nil) + " if " + blindJob + "."
-	default:
-		heading = "No other single fault in the model can " + harmOf(r, nil) + "."
-	}
+
+	heading = noOtherFault(r)
 	if risks != nil {
-		heading = strings.TrimSpace(heading + " But outside this check:")
+		heading = joined(heading, "But outside this check:")
 	}
 	return heading, risks
 }
 
-// Open says what the budget of the advice left undecided, and at which size the advice was found.
-func Open(r *report.Report) Facts {
-	e := cmp.Or(r.Exposure, &report.Exposure{})
-	var topics []string
-	command := "explain"
-	showsFix := r.Result == nil || r.Result.Verdict != checker.Safe
-	switch faults := report.WithOutcome(e.Faults, report.NotDecided); {
-	case showsFix && e.FixUndecided:
-		topics = append(topics, "whether "+e.Untried+" repairs it")
-	case showsFix && e.Fix != nil && slices.ContainsFunc(e.Fix.Faults, func(f report.FaultEffect) bool {
-		return f.Outcome == report.NotDecided && !slices.Contains(e.Fix.NotFor, f.Kind)
-	}):
-		topics = append(topics, "what the fix leaves")
-	case len(faults) > 0:
-		topics = append(topics, prose.Plural(len(faults), "other fault"))
-	case e.Reading != nil && e.Reading.Outcome == report.NotDecided:
-		topics = append(topics, "a job that reads")
+// faultRisks returns a risk for each fault outside the check that does harm. Up to fold of the
+// last ones are only counted, but the first two are always named.
+func faultRisks(r *report.Report, fold int) (risks []Risk) {
+	const alwaysNamed = 2
+	e := r.Exposure
+	harmful := slices.Concat(breaking(e.Faults), report.WithOutcome(e.Faults, report.Minor))
+	named := max(len(harmful)-fold, alwaysNamed)
+	if named >= len(harmful)-1 { // counting a single fault would save no row
+		named = len(harmful)
 	}
-	open := func(l *report.FaultLimit) bool { return l != nil && l.Undecided }
-	if open(r.Work) || open(r.Single) || r.Single == nil && r.Margin != nil && r.Margin.Limit != "" {
-		if topics = append(topics, "a time limit"); len(topics) == 1 {
-			command = "threshold"
+
+	for _, fault := range harmful[:named] {
+		name := faultOf(r, fault.Kind).Short
+		if fault.From != "" {
+			name += " of " + fault.From
 		}
+		if fault.Combined {
+			name += ", with " + accompanyingFaults(r, fault.Kind) + ","
+		}
+		harm := wording(r, cmp.Or(fault.Property, e.Property)).Harm
+		risks = append(risks, Risk{name + " can " + harm, fault.Flags})
 	}
-	var facts Facts
-	if topics != nil {
-		facts = facts.With("Undecided", strings.Join(topics, ", and ")+"; run `lockcheck "+command+"`")
+
+	if more := len(harmful) - named; more > 0 {
+		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", "--brief=false"})
 	}
-	if e.Size != "" && (e.Fix != nil || e.Faults != nil || r.Remedies != nil || r.Single != nil || r.Bounded != nil) {
+	return risks
+}
+
+// noOtherFault says that no single fault outside a SAFE check breaks the lock. It returns "" unless
+// the model has such faults, and searches of the requested size have ruled out each.
+func noOtherFault(r *report.Report) string {
+	e := r.Exposure
+	count := func(outcome report.Outcome) int { return len(report.WithOutcome(e.Faults, outcome)) }
+	someMayBreak := count(report.Breaks) > 0 || count(report.NotDecided) > 0
+	noneModelled := count(report.NotModelled) == len(e.Faults)
+	checkedSmaller := e.Size != ""
+	if someMayBreak || noneModelled || checkedSmaller {
+		return ""
+	}
+	if r.CaveatList.HidesRuns() {
+		return "The model may miss a violation, so resolve its warning first."
+	}
+
+	// A job that reads was tried only under the check's own faults. If it passed, no risk
+	// mentions it, so this claim about other faults must exclude it.
+	ownJobReads := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == "no-lost-update" })
+	readingPassed := e.Reading != nil && e.Reading.Outcome == report.Harmless
+	if readingPassed && !ownJobReads {
+		return "No other single fault can " + harmOf(r, nil) + " if " + blindJob + "."
+	}
+	return "No other single fault in the model can " + harmOf(r, nil) + "."
+}
+
+// Open says what the advice left undecided when its budget ran out, and which command decides
+// that. It also says if the advice was found on a smaller check than the user asked for.
+func Open(r *report.Report) (facts Facts) {
+	e := cmp.Or(r.Exposure, &report.Exposure{})
+
+	topic := undecidedAdvice(r, e)
+	switch {
+	case topic != "" && timeLimitUndecided(r):
+		facts = facts.With("Undecided", topic+", and a time limit; run `lockcheck explain`")
+	case topic != "":
+		facts = facts.With("Undecided", topic+"; run `lockcheck explain`")
+	case timeLimitUndecided(r):
+		facts = facts.With("Undecided", "a time limit; run `lockcheck threshold`")
+	}
+
+	hasRepairs := e.Fix != nil || r.Remedies != nil
+	hasTiming := r.Single != nil || r.Bounded != nil
+	hasAdvice := hasRepairs || hasTiming || e.Faults != nil
+	if hasAdvice && e.Size != "" {
 		facts = facts.With("Advice", "checked only with "+e.Size)
 	}
 	return facts
 }
 
-// Unmodelled names the faults about which a SAFE can say nothing, or returns "".
+// undecidedAdvice names the most important open question about repairs, faults and jobs, or returns "".
+func undecidedAdvice(r *report.Report, e *report.Exposure) string {
+	showsFix := r.Result == nil || r.Result.Verdict != checker.Safe
+	faults := report.WithOutcome(e.Faults, report.NotDecided)
+	switch {
+	case showsFix && e.FixUndecided:
+		return "whether " + e.Untried + " repairs it"
+	case showsFix && hasUndecidedFault(e.Fix):
+		return "what the fix leaves"
+	case len(faults) > 0:
+		return prose.Plural(len(faults), "other fault")
+	case e.Reading != nil && e.Reading.Outcome == report.NotDecided:
+		return "a job that reads"
+	}
+	return ""
+}
+
+// hasUndecidedFault reports whether a longer search could tell more about a fix, which may be nil.
+// The faults against which the model cannot judge the fix do not count.
+func hasUndecidedFault(fix *report.Fix) bool {
+	return fix != nil && slices.ContainsFunc(fix.Faults, func(f report.FaultEffect) bool {
+		return f.Outcome == report.NotDecided && !slices.Contains(fix.NotFor, f.Kind)
+	})
+}
+
+// timeLimitUndecided reports whether the search for the longest safe work or fault ended early.
+func timeLimitUndecided(r *report.Report) bool {
+	if r.Work != nil && r.Work.Undecided {
+		return true
+	}
+	if r.Single != nil { // the limit for a single fault takes the place of the margin
+		return r.Single.Undecided
+	}
+	return r.Margin != nil && r.Margin.Limit != ""
+}
+
+// Unmodelled names the faults that the model lacks, about which a SAFE says nothing, or returns "".
 func Unmodelled(r *report.Report) string {
 	if r.Exposure == nil || r.Result.Verdict != checker.Safe {
 		return ""
 	}
 	absent := report.WithOutcome(r.Exposure.Faults, report.NotModelled)
-	ofStore := slices.DeleteFunc(words.Faults(""), func(f words.Fault) bool { return !f.OfStore })
-	others := slices.DeleteFunc(slices.Clone(absent), func(e report.FaultEffect) bool { return words.FaultOf("", e.Kind).OfStore })
-	names := shortNames(r, absent)
-	if len(absent)-len(others) == len(ofStore) {
-		names = append(shortNames(r, others), "failures of "+words.Store(r.Backend))
-	}
-	if names == nil {
+	if len(absent) == 0 {
 		return ""
+	}
+	names := shortNames(r, absent)
+
+	// If the model lacks every fault of the lock's store, one phrase stands for them all.
+	storeFaults := filter(words.Faults(""), func(f words.Fault) bool { return f.OfStore })
+	absentElsewhere := filter(absent, func(e report.FaultEffect) bool { return !words.FaultOf("", e.Kind).OfStore })
+	if len(absent)-len(absentElsewhere) == len(storeFaults) {
+		names = append(shortNames(r, absentElsewhere), "failures of "+words.Store(r.Backend))
 	}
 	return "the model lacks " + phrase.And(names)
 }

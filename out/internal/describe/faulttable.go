@@ -15,38 +15,63 @@ import (
 // happens, its effect and, if there is a repair, its effect with that.
 func FaultTable(r *report.Report) (rows [][]string) {
 	e := r.Exposure
-	fix := e.Fix
-	for _, f := range byGroup(e.Faults) {
-		if f.Outcome == report.Immune {
-			continue
-		}
-		row := []string{f.Kind, faultOf(r, f.Kind).What, effectCell(f)}
-		if fix == nil {
-			rows = append(rows, row)
-			continue
-		}
-		then := report.EffectOf(fix.Faults, f.Kind)
-		rows = append(rows, append(row, effectCell(then)))
-		if then.Property != f.Property && violates(f, then.Property) { // or the fix would seem to trade one harm for another
-			rows[len(rows)-1][2] += ","
-			rows = append(rows, []string{"", "", effectCell(then), ""})
+	for _, fault := range byGroup(e.Faults) {
+		if fault.Outcome != report.Immune { // [FaultTableNotes] lists those
+			rows = append(rows, faultRows(r, fault)...)
 		}
 	}
 	if rows == nil {
 		return nil
 	}
 	if e.Reading != nil {
-		what := "the job reads, under the check's own faults"
-		if e.Reading.Fault != "" {
-			what = "the job reads, under " + faultOf(r, e.Reading.Fault).Short
-		}
-		row := []string{"reads first", what, effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
-		if fix != nil {
-			row = append(row, effectCell(report.FaultEffect{Outcome: cmp.Or(fix.Reading, &report.ReadingJob{Outcome: report.NotDecided}).Outcome}))
-		}
-		rows = append(rows, row)
+		rows = append(rows, readingRow(r))
 	}
-	return slices.Insert(rows, 0, []string{"fault", "what happens", "now", "with fix"}[:len(rows[0])])
+
+	heading := []string{"fault", "what happens", "now"}
+	if e.Fix != nil {
+		heading = append(heading, "with fix")
+	}
+	return slices.Insert(rows, 0, heading)
+}
+
+// faultRows returns the one or two rows of a [FaultTable] for a fault's effect on the present lock.
+func faultRows(r *report.Report, now report.FaultEffect) [][]string {
+	what := faultOf(r, now.Kind).What
+	fix := r.Exposure.Fix
+	if fix == nil {
+		return [][]string{{now.Kind, what, effectCell(now)}}
+	}
+
+	// If the lock already has the harm that the fix leaves, list both under "now". Otherwise
+	// the fix would seem to trade one harm for another.
+	withFix := report.EffectOf(fix.Faults, now.Kind)
+	hasBothHarms := withFix.Property != now.Property && violates(now, withFix.Property)
+	if hasBothHarms {
+		return [][]string{
+			{now.Kind, what, effectCell(now) + ",", effectCell(withFix)},
+			{"", "", effectCell(withFix), ""},
+		}
+	}
+	return [][]string{{now.Kind, what, effectCell(now), effectCell(withFix)}}
+}
+
+// readingRow returns the row of a [FaultTable] for a job that reads before it writes.
+func readingRow(r *report.Report) []string {
+	e := r.Exposure
+	what := "the job reads, under the check's own faults"
+	if e.Reading.Fault != "" {
+		what = "the job reads, under " + faultOf(r, e.Reading.Fault).Short
+	}
+	row := []string{"reads first", what, effectCell(report.FaultEffect{Outcome: e.Reading.Outcome})}
+	if e.Fix == nil {
+		return row
+	}
+
+	withFix := report.NotDecided
+	if e.Fix.Reading != nil {
+		withFix = e.Fix.Reading.Outcome
+	}
+	return append(row, effectCell(report.FaultEffect{Outcome: withFix}))
 }
 
 // violates reports whether a fault that spares the most severe property is known to violate another.
@@ -54,37 +79,49 @@ func violates(f report.FaultEffect, property string) bool {
 	return f.Trial != nil && slices.Contains(f.Trial.Violated, property)
 }
 
-// lesserHarms explains the less severe harms of a [FaultTable]. Of a harm in the repair's column,
-// it says whether the lock has it anyway.
+// lesserHarms explains the less severe harms of a [FaultTable], with one sentence for all
+// faults that do the same harm.
 func lesserHarms(r *report.Report) (sentences []string) {
 	type harm struct{ property, ending string }
-	var harms []harm
+	var harms []harm // the keys of faults, in order
 	faults := map[harm][]report.FaultEffect{}
-	add := func(f report.FaultEffect, ending string) {
-		h := harm{f.Property, ending}
-		if faults[h] = append(faults[h], f); len(faults[h]) == 1 {
-			harms = append(harms, h)
+	add := func(fault report.FaultEffect, ending string) {
+		key := harm{fault.Property, ending}
+		if faults[key] == nil {
+			harms = append(harms, key)
 		}
+		faults[key] = append(faults[key], fault)
 	}
+
+	fix := cmp.Or(r.Exposure.Fix, &report.Fix{})
 	for _, now := range r.Exposure.Faults {
-		then := report.EffectOf(cmp.Or(r.Exposure.Fix, &report.Fix{}).Faults, now.Kind)
-		if now.Outcome == report.Minor && now.Property != then.Property {
+		withFix := report.EffectOf(fix.Faults, now.Kind)
+		if now.Outcome == report.Minor && now.Property != withFix.Property {
 			add(now, ".")
 		}
-		switch {
-		case then.Outcome != report.Minor:
-		case violates(now, then.Property):
-			add(then, ", with or without the fix.")
-		case now.Spares():
-			add(then, " with the fix.")
-		default: // the search of the lock as it is stopped before it decided this harm
-			add(then, " with the fix. The lock may have that harm anyway; to test it, check that fault with --property "+then.Property+".")
+		if withFix.Outcome == report.Minor {
+			add(withFix, roleOfFix(now, withFix.Property))
 		}
 	}
+
 	for _, h := range harms {
-		sentences = append(sentences, "After "+phrase.Or(shortNames(r, faults[h]))+", "+wording(r, h.property).Fails+h.ending)
+		causes := phrase.Or(shortNames(r, faults[h]))
+		sentences = append(sentences, "After "+causes+", "+wording(r, h.property).Fails+h.ending)
 	}
 	return sentences
+}
+
+// roleOfFix ends a sentence about a property that the repaired lock violates. It says whether
+// the same fault violates it now too, so that the reader does not wrongly blame the fix.
+func roleOfFix(now report.FaultEffect, property string) string {
+	switch {
+	case violates(now, property):
+		return ", with or without the fix."
+	case now.Spares():
+		return " with the fix."
+	}
+	// The search of the present lock stopped before it decided this property.
+	return " with the fix. The lock may have that harm anyway; to test it, check that fault with --property " + property + "."
 }
 
 // byGroup orders faults as the help does. A model's own come last.
@@ -92,34 +129,50 @@ func byGroup(effects []report.FaultEffect) []report.FaultEffect {
 	standard := words.Faults("")
 	rank := func(e report.FaultEffect) int {
 		i := slices.IndexFunc(standard, func(f words.Fault) bool { return f.Kind == e.Kind })
-		return (i + len(standard) + 1) % (len(standard) + 1)
+		if i < 0 {
+			return len(standard)
+		}
+		return i
 	}
 	return slices.SortedStableFunc(slices.Values(effects), func(a, b report.FaultEffect) int { return rank(a) - rank(b) })
 }
 
+// effectCell returns the text of a cell in a [FaultTable]: the length from which the fault
+// does harm if that is known, or else its outcome.
 func effectCell(e report.FaultEffect) string {
 	if e.From != "" {
 		return "from " + e.From
 	}
-	return map[report.Outcome]string{
-		report.Breaks: "UNSAFE", report.Minor: words.HarmLabel(e.Property), report.Harmless: "safe", report.Immune: "safe",
-		report.NotModelled: "untested", report.NotDecided: "unknown",
-	}[e.Outcome]
+
+	switch e.Outcome {
+	case report.Breaks:
+		return "UNSAFE"
+	case report.Minor:
+		return words.HarmLabel(e.Property)
+	case report.Harmless, report.Immune:
+		return "safe"
+	case report.NotModelled:
+		return "untested"
+	case report.NotDecided:
+		return "unknown"
+	}
+	return ""
 }
 
-// ExceptTogether is [Except] as a sentence above a [FaultTable]. An explanation also knows the
-// faults that only break the lock together.
+// ExceptTogether warns of the worst risk that a SAFE does not cover, above a [FaultTable]. Unlike
+// [Except], it also knows the faults that only break the lock together. It may return "".
 func ExceptTogether(e *report.Explanation) string {
-	switch except, more := Except(e.Report); {
-	case except == "" && combinations(e) == "":
-		return ""
-	case except == "":
+	worst, more := Except(e.Report)
+	breakTogether := combinations(e) != ""
+	switch {
+	case worst == "" && breakTogether:
 		return "But outside this check, some faults together can break the lock."
-	case more > 0 || combinations(e) != "":
-		return "But " + except + "; more below."
-	default:
-		return "But " + except + "."
+	case worst == "":
+		return ""
+	case more > 0 || breakTogether:
+		return "But " + worst + "; more below."
 	}
+	return "But " + worst + "."
 }
 
 // FaultTableCaption says how to read a [FaultTable].
@@ -138,39 +191,61 @@ func FaultTableCaption(r *report.Report) string {
 	return text + ", with " + LeaseText(r.Renewal) + "."
 }
 
-// FaultTableNotes explains the marks of a [FaultTable], and gives the repair.
-func FaultTableNotes(e *report.Explanation) Facts {
+// FaultTableNotes returns the facts below a [FaultTable]: the harms that its cells cannot explain,
+// the repair, and what the table leaves out.
+func FaultTableNotes(e *report.Explanation) (facts Facts) {
 	r := e.Report
-	x := r.Exposure
-	facts := Facts{}.With("Also", lesserHarms(r)...).With("Together", combinations(e))
-	switch broken := breaking(x.Faults); {
-	case x.Fix != nil: // the table shows what it leaves
-		facts = facts.With("Fix", fixText(x.Fix, true, false)).With(CodeLabel, Recipes(r)...)
-	case len(broken) > 0:
-		facts = facts.With("Fix", noFix(r, x.Property, broken))
+	exposure := r.Exposure
+	facts = facts.With("Also", lesserHarms(r)...)
+	facts = facts.With("Together", combinations(e))
+
+	if exposure.Fix != nil { // it needs no "Even so", because the table shows what remains
+		facts = facts.With("Fix", fixText(exposure.Fix, true, false))
+		facts = facts.With(CodeLabel, Recipes(r)...)
+	} else if broken := breaking(exposure.Faults); len(broken) > 0 {
+		facts = facts.With("Fix", noFix(r, exposure.Property, broken))
 	}
-	if x.Reading != nil && x.Reading.Outcome == report.Breaks && x.Reading.Flags != "" {
-		facts = facts.With("Reads", lostUpdate(x.Reading))
-	} else if x.Fix != nil && x.Fix.Reading != nil && x.Fix.Reading.Flags != "" {
-		facts = facts.With("Reads", "With the fix, the job that reads has "+x.Fix.Reading.Flags+" too.")
-	}
-	var immune []string
-	for _, f := range report.WithOutcome(x.Faults, report.Immune) {
-		if f.ActsAs == "" {
-			immune = append(immune, faultOf(r, f.Kind).Name)
-		} else {
-			facts = facts.With("Note", f.Reason)
-		}
-	}
-	if immune != nil {
-		facts = facts.With("No effect", prose.Sentence(phrase.And(immune)+" cannot affect this lock; `lockcheck show` says why"))
-	}
+
+	facts = facts.With("Reads", readingNote(exposure))
+	facts = append(facts, immunityNotes(r)...)
 	return facts.With("Untested", untestedByTable(r))
 }
 
-// untestedByTable names the harm that a timed [FaultTable] cannot find, whatever the verdict, or returns "".
+// readingNote names the flags that a job which reads first needs, now or with the fix. It
+// returns "" if none are known.
+func readingNote(e *report.Exposure) string {
+	if losesUpdate(e.Reading) && e.Reading.Flags != "" {
+		return lostUpdate(e.Reading)
+	}
+	triedWithFix := e.Fix != nil && e.Fix.Reading != nil
+	if triedWithFix && e.Fix.Reading.Flags != "" {
+		return "With the fix, the job that reads has " + e.Fix.Reading.Flags + " too."
+	}
+	return ""
+}
+
+// immunityNotes lists the faults that cannot affect the lock. One that can still cause another
+// kind of fault is not harmless, so it gets a note with its reason instead.
+func immunityNotes(r *report.Report) (facts Facts) {
+	var harmless []string
+	for _, fault := range report.WithOutcome(r.Exposure.Faults, report.Immune) {
+		if fault.ActsAs == "" {
+			harmless = append(harmless, faultOf(r, fault.Kind).Name)
+		} else {
+			facts = facts.With("Note", fault.Reason)
+		}
+	}
+
+	if harmless == nil {
+		return facts
+	}
+	return facts.With("No effect", prose.Sentence(phrase.And(harmless)+" cannot affect this lock; `lockcheck show` says why"))
+}
+
+// untestedByTable names a harm that a [FaultTable] did not look for, or returns "". Timed searches
+// cannot decide liveness, so a timed table omits it even if the check itself was untimed and has it.
 func untestedByTable(r *report.Report) string {
-	for _, q := range r.Result.Properties { // the check itself may be untimed
+	for _, q := range r.Result.Properties {
 		if r.Exposure.Timed && q.Kind == "liveness" {
 			return "whether " + wording(r, q.Name).Fails + "; that needs --timing any"
 		}
@@ -178,35 +253,59 @@ func untestedByTable(r *report.Report) string {
 	return skipped(r)
 }
 
-// combinations names the sets of faults that break the lock although each is harmless alone.
+// combinations names the sets of faults that break the lock although each is harmless alone. It
+// has a sentence for each harm, and is "" if there is no such set.
 func combinations(e *report.Explanation) string {
 	var harms Shared
-	pause := slices.IndexFunc(e.Sets.Kinds, func(k report.Fault) bool { return k.Kind == "pause" })
-	freeze := slices.IndexFunc(e.Sets.Kinds, func(k report.Fault) bool { return k.Kind == "freeze" })
-	for _, s := range e.Sets.Minimal {
-		if pause >= 0 && freeze >= 0 && s.Budgets[freeze] != 0 { // skip a suspended VM that counts as a pause does
-			asPause := slices.Clone(s.Budgets)
-			asPause[pause], asPause[freeze] = asPause[pause]+asPause[freeze], 0
-			if slices.ContainsFunc(e.Sets.Minimal, func(m report.FaultSet) bool { return slices.Equal(m.Budgets, asPause) }) {
-				continue
-			}
+	for _, set := range e.Sets.Minimal {
+		if duplicatesPause(e, set) {
+			continue
 		}
-		var names []string
-		total := 0
-		for i, n := range s.Budgets {
-			if f := faultOf(e.Report, e.Sets.Kinds[i].Kind); n == 1 {
-				names, total = append(names, f.Name), total+1
-			} else if n != 0 {
-				names, total = append(names, "several "+f.Plural), total+2
-			}
-		}
-		if total > 1 {
-			harms.Add(phrase.And(names), Failing(s.Report, s.Report.Violation()))
+		if name := combinationName(e, set); name != "" {
+			harms.Add(name, Failing(set.Report, set.Report.Violation()))
 		}
 	}
+
 	var sentences []string
 	for _, harm := range harms.texts {
-		sentences = append(sentences, prose.Sentence(harm+" after "+strings.Join(harms.names[harm], "; or ")))
+		causes := strings.Join(harms.names[harm], "; or ")
+		sentences = append(sentences, prose.Sentence(harm+" after "+causes))
 	}
 	return strings.Join(sentences, " ")
+}
+
+// duplicatesPause reports whether a set has a suspended VM ("freeze"), and the same set with a
+// pause in its place is listed too. The reader would learn nothing from both.
+func duplicatesPause(e *report.Explanation, set report.FaultSet) bool {
+	pause := slices.IndexFunc(e.Sets.Kinds, func(f report.Fault) bool { return f.Kind == "pause" })
+	freeze := slices.IndexFunc(e.Sets.Kinds, func(f report.Fault) bool { return f.Kind == "freeze" })
+	modelHasBoth := pause >= 0 && freeze >= 0
+	if !modelHasBoth || set.Budgets[freeze] == 0 {
+		return false
+	}
+
+	asPause := slices.Clone(set.Budgets)
+	asPause[pause] += asPause[freeze]
+	asPause[freeze] = 0
+	return slices.ContainsFunc(e.Sets.Minimal, func(other report.FaultSet) bool { return slices.Equal(other.Budgets, asPause) })
+}
+
+// combinationName names the faults of a set. It returns "" for a single fault, which has its own row.
+func combinationName(e *report.Explanation, set report.FaultSet) string {
+	var names []string
+	repeats := false
+	for i, budget := range set.Budgets {
+		fault := faultOf(e.Report, e.Sets.Kinds[i].Kind)
+		if budget == 1 {
+			names = append(names, fault.Name)
+		} else if budget != 0 {
+			names = append(names, "several "+fault.Plural)
+			repeats = true
+		}
+	}
+
+	if len(names) < 2 && !repeats {
+		return ""
+	}
+	return phrase.And(names)
 }

@@ -2,7 +2,6 @@ package describe
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -22,28 +21,50 @@ const (
 // A brief result has this many columns beside a label, and this many lines for a fix.
 const briefColumns, briefFixLines = 70, 3
 
-// Fix says what to do about an UNSAFE, and what that leaves.
+// Fix says what to do about an UNSAFE, how to verify and implement that, and which harm remains.
 func Fix(r *report.Report, brief bool) Facts {
-	q, e, facts := r.Violation(), r.Exposure, Deployed(r)
-	switch {
-	case q == nil || q.Kind == "run-time": // no setting repairs a bug in the model
+	facts := Deployed(r)
+	violation := r.Violation()
+	if violation == nil || violation.Kind == "run-time" { // no setting repairs a bug in the model
 		return facts
-	case e == nil: // a program may have added only the list
-		if i := slices.IndexFunc(r.Remedies, func(m report.Remedy) bool { return m.Params != nil && m.Verdict == checker.Safe }); i >= 0 {
-			return facts.With("Fix", fixText(&report.Fix{Flags: r.Remedies[i].Flags, Title: r.Remedies[i].Title}, true, brief))
-		}
-		return facts
-	case r.Faultless.Violated && r.Faultless.Property != q.Name && (e.Fix == nil || e.Fix.Leaves != ""):
+	}
+	e := r.Exposure
+	if e == nil { // a caller of the Go API may have asked only for the list of remedies
+		return facts.With("Fix", firstSafeRemedy(r.Remedies, brief))
+	}
+
+	// A lock that also fails without any fault must be repaired for that first, unless
+	// the fix stops both harms.
+	otherFaultlessHarm := r.Faultless.Violated && r.Faultless.Property != violation.Name
+	fixStopsAll := e.Fix != nil && e.Fix.Leaves == ""
+	if otherFaultlessHarm && !fixStopsAll {
 		return facts.With("First", "Repair the harm that needs no fault. Add --faults none to see its run.")
 	}
-	if facts = facts.With("First", longerLease(e.Lease)); e.Fix == nil {
-		return facts.With("Fix", noFix(r, q.Name, askedFaults(r)))
+
+	facts = facts.With("First", longerLease(e.Lease))
+	if e.Fix == nil {
+		return facts.With("Fix", noFix(r, violation.Name, askedFaults(r)))
 	}
-	verified := r.Command != "" && !e.Fix.Unverified
-	if facts = facts.With("Fix", fixText(e.Fix, !verified, brief)); verified {
+
+	// The fix names its flags only if no command shows them.
+	hasCommand := r.Command != "" && !e.Fix.Unverified
+	facts = facts.With("Fix", fixText(e.Fix, !hasCommand, brief))
+	if hasCommand {
 		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
 	}
-	return facts.With(CodeLabel, Recipes(r)...).With("Even so", leftBy(r, brief))
+	facts = facts.With(CodeLabel, Recipes(r)...)
+	return facts.With("Even so", leftBy(r, brief))
+}
+
+// firstSafeRemedy describes the first change to the lock that makes it SAFE, or returns "".
+func firstSafeRemedy(remedies []report.Remedy, brief bool) string {
+	for _, remedy := range remedies {
+		changesLock := remedy.Params != nil // the others only switch faults off
+		if changesLock && remedy.Verdict == checker.Safe {
+			return fixText(&report.Fix{Flags: remedy.Flags, Title: remedy.Title}, true, brief)
+		}
+	}
+	return ""
 }
 
 // longerLease says which lease the work needs, because no other repair lets such a job finish.
@@ -58,26 +79,39 @@ func longerLease(l *report.LongerLease) string {
 	return text + "."
 }
 
-// Recipes returns the command that prints code for the fix, if a recipe shows it. A recipe guards
-// one record, and sends no sequence number.
+// Recipes returns the command that prints code for the fix, or nil if no recipe implements that fix.
 func Recipes(r *report.Report) []string {
 	e := r.Exposure
-	if e == nil || e.Fix == nil || e.Recipe == "" || !words.LosesData(e.Fix.Property) {
+	if e == nil || e.Fix == nil {
 		return nil
 	}
-	beyond := func(p report.Param) bool {
-		value := cmp.Or(e.Fix.Params[p.Flag], p.Value)
-		return value == "two-resources" || value == "token-sequence"
-	}
-	switch {
-	case e.Version != nil && e.Fix.After != "": // its recipe has no lock to change
+	if e.Recipe == "" || !words.LosesData(e.Fix.Property) { // recipes only protect data
 		return nil
-	case e.Version != nil:
+	}
+
+	fixIsVersionCheck := e.Version != nil
+	if fixIsVersionCheck {
+		if e.Fix.After != "" { // the lock must change too, but this recipe has no lock
+			return nil
+		}
 		return []string{"lockcheck code " + e.Recipe + " --part version-check"}
-	case e.VersionCheck || replaces(e, askedFaults(r)) || slices.ContainsFunc(r.Config.Params, beyond):
+	}
+
+	hasOwnRecipe := !e.VersionCheck
+	needsOtherLock := replaces(e, askedFaults(r))
+	if !hasOwnRecipe || needsOtherLock || exceedsRecipe(r) {
 		return nil
 	}
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
+}
+
+// exceedsRecipe reports whether the repaired lock needs more than a recipe does. A recipe guards
+// one record, and sends no sequence number.
+func exceedsRecipe(r *report.Report) bool {
+	return slices.ContainsFunc(r.Config.Params, func(p report.Param) bool {
+		value := cmp.Or(r.Exposure.Fix.Params[p.Flag], p.Value)
+		return value == "two-resources" || value == "token-sequence"
+	})
 }
 
 // askedFaults returns the faults of the check itself.
@@ -88,13 +122,17 @@ func askedFaults(r *report.Report) (faults []report.FaultEffect) {
 	return faults
 }
 
-// replaces reports whether the lock's replacement is the cure for one of some faults.
+// replaces reports whether the advice has another lock to offer against one of the given faults.
 func replaces(e *report.Exposure, faults []report.FaultEffect) bool {
-	cured := func(f report.FaultEffect) bool { return slices.Contains(e.Replacement.Faults, f.Kind) }
-	return e.Replacement != nil && (e.Replacement.Faults == nil || slices.ContainsFunc(faults, cured))
+	if e.Replacement == nil {
+		return false
+	}
+	withstood := e.Replacement.Faults
+	if withstood == nil { // it withstands every fault
+		return true
+	}
+	return slices.ContainsFunc(faults, func(f report.FaultEffect) bool { return slices.Contains(withstood, f.Kind) })
 }
-
-func joined(sentences ...string) string { return strings.Join(nonEmpty(sentences...), " ") }
 
 // subjects are the words that begin a title which states what is true after a repair.
 var subjects = []string{"a", "an", "the", "each", "every", "both", "your", "storage", "reads", "writes"}
@@ -117,28 +155,35 @@ func fixText(fix *report.Fix, withFlags, brief bool) string {
 	if withFlags {
 		text += " (" + fix.Flags + ")"
 	}
-	text = joined(prose.Sentence(instruction(fix.After)), prose.Sentence(text))
-	if whole := joined(text, fix.Token); !brief || len(prose.Wrap(whole, briefColumns)) <= briefFixLines {
-		return whole
+	prerequisite := instruction(fix.After)
+	text = joined(prose.Sentence(prerequisite), prose.Sentence(text))
+
+	withToken := joined(text, fix.Token)
+	if brief && len(prose.Wrap(withToken, briefColumns)) > briefFixLines {
+		return text
 	}
-	return text
+	return withToken
 }
 
 // ShortRepair names the fix as an imperative clause, for a table. It returns "" if there is none.
 func ShortRepair(e *report.Exposure) string {
 	switch fix := e.Fix; {
-	case e.SameJob:
+	case e.SameJob: // both holders run the same job, so checking its writes is not enough
 		return "make the job idempotent"
 	case fix == nil && e.Replacement != nil:
 		return prose.Uncapitalize(e.Replacement.Title)
 	case fix == nil:
 		return ""
 	}
+
 	text := instruction(e.Fix.Title)
 	if e.Fix.Fencing {
 		text = "fence reads and writes"
 	}
-	text = strings.Join(nonEmpty(prose.Uncapitalize(instruction(e.Fix.After)), prose.Uncapitalize(text)), ", and ")
+	text = prose.Uncapitalize(text)
+	if prerequisite := instruction(e.Fix.After); prerequisite != "" {
+		text = prose.Uncapitalize(prerequisite) + ", and " + text
+	}
 	return text + " (" + e.Fix.Flags + ")"
 }
 
@@ -151,44 +196,64 @@ func fixSize(e *report.Exposure) string {
 }
 
 // leftBy names the worst harm that is known to remain with the fix, or returns "". If brief, it
-// names as many faults as fit on one line.
-func leftBy(r *report.Report, brief bool) (text string) {
+// names only as many faults as fit on one line, and counts the rest.
+func leftBy(r *report.Report, brief bool) string {
 	fix := r.Exposure.Fix
-	left := breaking(fix.Faults)
-	switch {
-	case fix.NeedsFault:
+	if fix.NeedsFault {
 		return "A fault can still " + wording(r, fix.Left.Property).Harm + "."
-	case fix.Leaves != "" && (len(left) == 0 || fix.Leaves == r.Exposure.Property || words.LosesData(fix.Leaves)):
-		return prose.Sentence(wording(r, fix.Left.Property).Fails)
 	}
-	names := shortNames(r, left)
-	for n := len(names); n > 0 && (text == "" || brief && prose.Columns(text) > briefColumns); n-- {
-		if text = phrase.Or(names); n < len(names) {
-			text = fmt.Sprint(strings.Join(names[:n], ", "), " or ", prose.Plural(len(names)-n, "other fault"))
+
+	// A harm that remains in the user's own check comes first, unless it is a lesser one
+	// and other faults still break the lock.
+	faults := breaking(fix.Faults)
+	if fix.Leaves != "" {
+		severe := fix.Leaves == r.Exposure.Property || words.LosesData(fix.Leaves)
+		if severe || len(faults) == 0 {
+			return prose.Sentence(wording(r, fix.Left.Property).Fails)
 		}
-		text = prose.Sentence(text + " can " + harmOf(r, left))
+	}
+	if len(faults) == 0 {
+		return ""
+	}
+
+	names := shortNames(r, faults)
+	harm := " can " + harmOf(r, faults)
+	text := prose.Sentence(phrase.Or(names) + harm)
+	if !brief {
+		return text
+	}
+	for named := len(names) - 1; named > 0 && prose.Columns(text) > briefColumns; named-- {
+		rest := prose.Plural(len(names)-named, "other fault")
+		text = prose.Sentence(strings.Join(names[:named], ", ") + " or " + rest + harm)
 	}
 	return text
 }
 
-// noFix says what helps against some faults where no repair of the lock is known to. No search
-// backs that, so it has no command.
+// noFix gives general advice for a property that some faults violate, when no repair of the lock
+// is known to help. No search backs this advice, so it has no command.
 func noFix(r *report.Report, property string, faults []report.FaultEffect) string {
-	e, w := r.Exposure, wording(r, property)
-	remedy, data := w.Remedy, words.LosesData(property)
-	if replaces(e, faults) && data {
+	e := r.Exposure
+	violated := wording(r, property)
+	losesData := words.LosesData(property)
+	hasReplacement := replaces(e, faults)
+
+	remedy := violated.Remedy
+	if hasReplacement && losesData {
 		remedy = prose.Sentence(e.Replacement.Title)
 	}
+
+	// Readers expect fencing to protect data, so say why it is not the advice.
+	losesDataDespiteToken := e.FencingFails && losesData
 	switch {
 	case e.SameJob:
 		return "Both holders run the same job, so checking its writes is not enough. " + words.Idempotent
-	case replaces(e, faults) && e.Replacement.Recipe == "": // the product has no setting that helps
+	case hasReplacement && e.Replacement.Recipe == "": // the product has no setting that helps
 		return prose.Sentence(e.Replacement.Title)
-	case e.NoToken && w.NeedsToken():
+	case e.NoToken && violated.NeedsToken():
 		return joined("This lock has no fencing token.", remedy)
-	case e.FixUndecided: // [Open] says so
+	case e.FixUndecided: // a repair may yet exist, as [Open] says
 		return ""
-	case e.FencingFails && data && remedy != "":
+	case losesDataDespiteToken && remedy != "":
 		return joined("This lock's own fencing token is not enough for these faults.", remedy)
 	}
 	return remedy

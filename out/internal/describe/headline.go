@@ -2,13 +2,11 @@ package describe
 
 import (
 	"cmp"
-	"fmt"
 	"slices"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
@@ -29,40 +27,49 @@ func Conclusion(m *report.Matrix) string {
 	}
 }
 
-// bestLocks names the protocols that no fault breaks, with all their conditions.
+// bestLocks names the protocols that no fault breaks. all is sorted, and its first protocol is
+// good. One sentence must be true of every protocol named, so it has the conditions of them all.
 func bestLocks(all []summary) string {
-	var names, needs []string
-	first, only, faults := all[0].row, true, "every fault here"
-	job := first
+	best := all[0].row
+	var named, others []*report.MatrixRow
 	for _, s := range all {
-		sameClaim := promise(s.row, 1) == promise(first, 1) && fewFaults(s.row) == fewFaults(first)
-		if s.rank != rankGood || !sameClaim {
-			only = only && slices.ContainsFunc(s.row.Cells, breaks)
-			continue
-		}
-		names = append(names, s.row.Name())
-		if s.row.Workload == "write" { // the weakest claim
-			job = s.row
-		}
-		for _, condition := range conditions(s.row) {
-			needs = appendNew(needs, condition)
-		}
-		if s.row.Cell("all").Qualifier.Mark == report.Partial {
-			faults = "every modelled fault"
+		sameClaim := promise(s.row, 1) == promise(best, 1) && fewFaults(s.row) == fewFaults(best)
+		if s.rank == rankGood && sameClaim {
+			named = append(named, s.row)
+		} else {
+			others = append(others, s.row)
 		}
 	}
-	text := someNames(names) + " " + promise(first, len(names)) + " under " + cmp.Or(fewFaults(first), faults)
-	if only && fewFaults(first) == "" && len(names) < len(all) {
+
+	var names, needs []string
+	simplestJob := best
+	for _, row := range named {
+		names = append(names, row.Name())
+		needs = appendNew(needs, conditions(row)...)
+		if row.Workload == "write" {
+			simplestJob = row
+		}
+	}
+
+	faults := "every fault here"
+	if slices.ContainsFunc(named, lacksSomeFault) {
+		faults = "every modelled fault"
+	}
+	text := someNames(names) + " " + promise(best, len(names)) + " under " + cmp.Or(fewFaults(best), faults)
+
+	// "Only" also claims that the others fail. It would be wrong of an undecided protocol, or
+	// of one that fails under a fault that the best one does not model.
+	othersFail := len(others) > 0 && every(others, isBroken)
+	if othersFail && fewFaults(best) == "" {
 		text = "Only " + text
 	}
-	return text + scopeOf(job, needs) + "."
+	return text + scopeOf(simplestJob, needs) + "."
 }
 
 // fewFaults names the faults of a model that has so few that "every fault" would mislead.
 // It returns "" for any other model.
 func fewFaults(row *report.MatrixRow) string {
-	hasEveryRow := row.Cell("all").Qualifier.Mark != report.Partial
-	if row.Backend != "" && hasEveryRow { // a library lock that "every fault here" describes
+	if row.Backend != "" && !lacksSomeFault(row) { // a library lock that "every fault here" describes
 		return ""
 	}
 
@@ -80,7 +87,8 @@ func fewFaults(row *report.MatrixRow) string {
 	return faultList(row, kinds) + " (no other fault is modelled)"
 }
 
-// promise says what n protocols like that of a row do if their most severe property holds.
+// promise says what it means that a protocol's most severe property holds: "keeps data safe".
+// The verb agrees with a subject of n protocols.
 func promise(row *report.MatrixRow, n int) string {
 	switch {
 	case row.Worst == "":
@@ -91,112 +99,158 @@ func promise(row *report.MatrixRow, n int) string {
 	return prose.Verb(n, "satisfies ", "satisfy ") + row.Worst
 }
 
-// noGoodLock names the protocol that a repair makes good. If there is none, it tells the protocols
-// apart by a client pause, because every deployment has those.
+// noGoodLock is the conclusion if no protocol is good as it is. It names those that a repair
+// makes good, or else tells the protocols apart by a client pause.
 func noGoodLock(all []summary) string {
-	text := "No lock here is safe under every fault."
-	var survivors, needs, repaired []string
-	var first *report.MatrixRow // of the repaired
-	broken, flags := 0, ""
+	opening := "No lock here is known to be safe under every fault."
+	if every(all, func(s summary) bool { return isBroken(s.row) }) {
+		opening = "No lock here is safe under every fault."
+	}
+
+	if repaired := goodWithFix(all); repaired != "" {
+		return joined(opening, repaired)
+	}
+	return joined(opening, underPause(all))
+}
+
+// goodWithFix names the best protocol that has a [completeFix], together with the others for which
+// the same flags give the same promise. It returns "" if no protocol has one.
+func goodWithFix(all []summary) string {
+	fixable := filter(all, func(s summary) bool { return completeFix(s.row) != "" })
+	if len(fixable) == 0 {
+		return ""
+	}
+
+	best := fixable[0].row
+	flags := completeFix(best)
+	var names []string
+	for _, s := range fixable {
+		if completeFix(s.row) == flags && promise(s.row, 1) == promise(best, 1) {
+			names = append(names, s.row.Name())
+		}
+	}
+
+	claim := someNames(names) + " " + promise(best, len(names))
+	return "With " + flags + ", " + claim + " under each single modelled fault" + scopeOf(best, nil) + "."
+}
+
+// underPause says which protocols withstand a client pause, the fault that every deployment has.
+// It returns "" if it can recommend none, but cannot say either that a pause breaks them all.
+func underPause(all []summary) string {
+	var survivors, needs []string
+	broken := 0
 	for _, s := range all {
-		if !slices.ContainsFunc(s.row.Cells, breaks) {
-			text = "No lock here is known to be safe under every fault."
-		}
-		if fix := completeFix(s.row); fix != "" && (first == nil || fix == flags && promise(s.row, 1) == promise(first, 1)) {
-			first, flags, repaired = cmp.Or(first, s.row), fix, append(repaired, s.row.Name())
-		}
-		if c := s.row.Cell("pause"); survivesPause(s.row) && s.rank < rankUnusable {
+		pause := s.row.Cell("pause")
+		pauseBreaks := pause != nil && breaks(*pause)
+		durationsMayHelp := s.row.Timed != nil // the cells ignore the model's own durations
+		switch {
+		case survivesPause(s.row) && s.rank < rankUnusable:
 			survivors = append(survivors, s.row.Name())
-			for _, condition := range jobCondition(s.row) {
-				needs = appendNew(needs, condition)
-			}
-		} else if c != nil && breaks(*c) && s.row.Timed == nil { // its own durations might save it
+			needs = appendNew(needs, jobCondition(s.row)...)
+		case pauseBreaks && !durationsMayHelp:
 			broken++
 		}
 	}
-	withstand := someNames(survivors) + prose.Verb(len(survivors), " withstands", " withstand") + " a client pause" + provided(needs) + "."
-	switch {
-	case repaired != nil:
-		return text + " With " + flags + ", " + someNames(repaired) + " " + promise(first, len(repaired)) + " under each single modelled fault" + scopeOf(first, nil) + "."
-	case broken == len(all):
-		return text + " A client pause breaks each of them."
-	case survivors == nil:
-		return text
-	case broken > 0 && broken+len(survivors) == len(all):
-		return text + " Only " + withstand
+
+	if broken == len(all) {
+		return "A client pause breaks each of them."
 	}
-	return text + " " + withstand
+	if len(survivors) == 0 {
+		return ""
+	}
+
+	verb := prose.Verb(len(survivors), "withstands", "withstand")
+	text := someNames(survivors) + " " + verb + " a client pause" + provided(needs) + "."
+	othersFail := broken > 0 && broken+len(survivors) == len(all)
+	if othersFail {
+		return "Only " + text
+	}
+	return text
 }
 
-// completeFix returns the flags of the advised repair if that leaves no single fault to break the lock, or else "".
+// completeFix returns the flags of a broken protocol's repair, if that is fencing and is known to
+// withstand every single fault. Otherwise it returns "", because a headline has no room for caveats.
 func completeFix(row *report.MatrixRow) string {
-	e := row.Advice
-	if e == nil || e.Fix == nil || !e.Fix.Fencing || e.Size != "" || !slices.ContainsFunc(row.Cells, breaks) {
+	if row.Advice == nil || row.Advice.Fix == nil {
 		return ""
 	}
-	open := func(f report.FaultEffect) bool { return f.Outcome == report.Breaks || f.Outcome == report.NotDecided }
-	if fix := e.Fix; len(fix.Faults) == 0 || slices.ContainsFunc(fix.Faults, open) || fix.Unverified {
+	fix := row.Advice.Fix
+	if !fix.Fencing || !isBroken(row) {
 		return ""
 	}
-	return e.Fix.Flags
+
+	verifiedAtFullSize := !fix.Unverified && row.Advice.Size == ""
+	withstandsEachFault := len(fix.Faults) > 0 && every(fix.Faults, func(f report.FaultEffect) bool {
+		return f.Outcome != report.Breaks && f.Outcome != report.NotDecided
+	})
+	if !verifiedAtFullSize || !withstandsEachFault {
+		return ""
+	}
+	return fix.Flags
 }
 
-func survivesPause(row *report.MatrixRow) bool {
-	return plainSafe(row.Cell("pause"))
-}
-
-// breaks reports whether a cell violates the most severe property.
-func breaks(c report.MatrixCell) bool { return c.Worst == checker.Violated }
-
-// cellHarm says what can happen in an UNSAFE cell, after "can".
-func cellHarm(row *report.MatrixRow, c *report.MatrixCell) string {
-	return rowWording(row, cmp.Or(c.Harm, c.Property)).Harm
-}
-
-// underSomeFaults sorts the protocols by their worst cell.
+// underSomeFaults is the conclusion of a table that has only some faults. It ranks nothing, and
+// only groups the protocols by their worst cell: "In these checks, a is SAFE; b can overwrite data."
 func underSomeFaults(m *report.Matrix) string {
-	const safe, open = "SAFE", "not fully checked"
-	outcomes, names, faults := []string{safe}, map[string][]string{}, MatrixFaults(m.Rows)
-	harms := map[string]bool{} // the outcomes that have a verb of their own
-	for _, row := range m.Rows {
-		outcome := safe
-		worst := slices.IndexFunc(row.Cells, breaks)
-		if worst < 0 {
-			worst = slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" })
-		}
-		switch {
-		case worst >= 0:
-			outcome = "can " + cellHarm(&row, &row.Cells[worst])
-			if words.LosesData(row.Worst) && !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Worst != checker.Holds }) {
-				outcome += ", but not " + rowWording(&row, row.Worst).Harm
-			}
-			harms[outcome] = true
-		case len(row.Cells) < len(faults) || slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return !plainSafe(&c) && c.Qualifier.Mark != report.NotApplicable }):
-			outcome = open
-		case !slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return plainSafe(&c) }):
-			outcome = "not affected"
-		}
-		outcomes, names[outcome] = appendNew(outcomes, outcome), append(names[outcome], row.Name())
-	}
-	var clauses []string
-	for _, outcome := range outcomes {
-		if n := len(names[outcome]); n > 0 && harms[outcome] {
-			clauses = append(clauses, someNames(names[outcome])+" "+outcome)
-		} else if n > 0 {
-			clauses = append(clauses, someNames(names[outcome])+prose.Verb(n, " is ", " are ")+outcome)
-		}
-	}
+	faults := MatrixFaults(m.Rows)
 	if len(faults) == 0 {
 		return ""
+	}
+
+	outcomes := []rowOutcome{{state: "SAFE"}} // these protocols come first
+	protocols := map[rowOutcome][]string{}
+	for _, row := range m.Rows {
+		outcome := outcomeOf(&row, len(faults))
+		if !slices.Contains(outcomes, outcome) {
+			outcomes = append(outcomes, outcome)
+		}
+		protocols[outcome] = append(protocols[outcome], row.Name())
+	}
+
+	var clauses []string
+	for _, outcome := range outcomes {
+		names := protocols[outcome]
+		if len(names) == 0 {
+			continue
+		}
+		predicate := prose.Verb(len(names), "is ", "are ") + outcome.state
+		if outcome.state == "" {
+			predicate = "can " + outcome.harm
+		}
+		clauses = append(clauses, someNames(names)+" "+predicate)
 	}
 	return "In these checks, " + strings.Join(clauses, "; ") + "."
 }
 
-// someNames lists the first few names, and counts the rest.
-func someNames(names []string) string {
-	const few = 4
-	if len(names) > few+1 {
-		names = append(names[:few:few], fmt.Sprint(len(names)-few, " more"))
+// A rowOutcome sums up the cells of one protocol. One of its fields is set.
+type rowOutcome struct {
+	harm  string // follows "can"
+	state string // follows "is"
+}
+
+// outcomeOf sums up a protocol by its worst cell. It is SAFE only if it has a cell for each of
+// the table's faults, and at least one of those faults can affect it.
+func outcomeOf(row *report.MatrixRow, tableFaults int) rowOutcome {
+	worst := slices.IndexFunc(row.Cells, breaks)
+	if worst < 0 {
+		worst = slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" })
 	}
-	return phrase.And(names)
+	if worst >= 0 {
+		harm := cellHarm(row, &row.Cells[worst])
+		onlyLesser := every(row.Cells, func(c report.MatrixCell) bool { return c.Worst == checker.Holds })
+		if onlyLesser && words.LosesData(row.Worst) {
+			harm += ", but not " + rowHarm(row)
+		}
+		return rowOutcome{harm: harm}
+	}
+
+	applicable := filter(row.Cells, func(c report.MatrixCell) bool { return c.Qualifier.Mark != report.NotApplicable })
+	allSafe := every(applicable, func(c report.MatrixCell) bool { return plainSafe(&c) })
+	switch {
+	case len(row.Cells) < tableFaults || !allSafe:
+		return rowOutcome{state: "not fully checked"}
+	case len(applicable) == 0:
+		return rowOutcome{state: "not affected"}
+	}
+	return rowOutcome{state: "SAFE"}
 }

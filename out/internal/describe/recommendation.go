@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -13,8 +14,8 @@ import (
 // ConfirmLabel marks the fact whose text is a command.
 const ConfirmLabel = "Confirm"
 
-// Recommendation gives the settings that meet some requirements and what they change, or says
-// why there are none. If that is undecided, the summary lists it with all else that is.
+// Recommendation gives the settings that meet the user's requirements and what they change, or
+// says why there are none. It is empty if that is undecided, which [ToleranceConditions] reports.
 func Recommendation(r *report.Recommendation) (facts Facts) {
 	if r == nil || r.Undecided {
 		return nil
@@ -24,33 +25,52 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 	if r.ModelOnly {
 		label = "Suggested"
 	}
+
+	// The cases in which there are no settings to recommend.
+	noSettings := r.Options == ""
 	switch {
 	case r.Concession != nil:
 		return concessionFacts(r)
-	case r.Options == "" && r.Keep:
-		return facts.With(label, keep(r))
-	case r.Options == "" && r.Varied == nil:
+	case noSettings && r.Keep: // the lock has no lease
+		return facts.With(label, keepText(r))
+	case noSettings && r.Varied == nil: // there was nothing to try
 		return facts.With(label, "Nothing, because "+r.Obstacle+".")
-	case r.Options == "":
+	case noSettings:
 		return facts.With(label, "No setting meets "+requirements(r)+": "+r.Obstacle+".", r.Remedy.Advice, varied(r))
 	case r.Conflict:
-		return facts.With("Conflict", conflict(r), r.Remedy.Advice, varied(r))
-	case r.Keep:
-		facts = facts.With(label, keep(r), partition(r))
-	case r.Trade:
-		facts = facts.With("Trade", slices.Concat([]string{trade(r)}, optionChanges(r.Settings), []string{partition(r)})...)
-	default:
-		facts = facts.With(label, slices.Concat([]string{"For " + requirements(r) + ", use:"}, optionChanges(r.Settings),
-			[]string{strings.TrimSpace(partition(r) + " No safety figure gets worse.")})...)
+		return facts.With("Conflict", conflictText(r), r.Remedy.Advice, varied(r))
 	}
+
+	switch {
+	case r.Keep:
+		facts = facts.With(label, keepText(r), partitionText(r))
+	case r.Trade:
+		facts = facts.With("Trade", settingLines(tradeText(r), r.Settings, partitionText(r))...)
+	default:
+		opening := "For " + requirements(r) + ", use:"
+		closing := joined(partitionText(r), "No safety figure gets worse.")
+		facts = facts.With(label, settingLines(opening, r.Settings, closing)...)
+	}
+
 	if r.ModelOnly {
 		facts = facts.With("Untested", "This comes from the model alone, because no test runs a real client of this lock. Try it before you rely on it.")
 	}
 	if !r.Keep {
-		facts = facts.With("Effect", FigureChanges(r)...).With("Also", append(alternatives(r), r.Remedy.Advice)...)
+		facts = facts.With("Effect", FigureChanges(r)...)
+		facts = facts.With("Also", append(alternatives(r), r.Remedy.Advice)...)
 	}
-	return facts.With("Still at risk", risks(r)...).With(ConfirmLabel, "lockcheck check "+r.Command)
+	facts = facts.With("Still at risk", remainingRisks(r)...)
+	return facts.With(ConfirmLabel, "lockcheck check "+r.Command)
 }
+
+// asksToSurvive reports whether the user gave a pause, delay, work time or outage that the lock
+// must survive. The only other requirement is a takeover time.
+func asksToSurvive(r *report.Recommendation) bool {
+	return cmp.Or(r.Pause, r.Delay, r.Work, r.Outage) != ""
+}
+
+// withHeadroom names the margin that recommended settings keep: " with 20% to spare".
+func withHeadroom() string { return fmt.Sprintf(" with %d%% to spare", report.HeadroomPercent) }
 
 // alternatives names the other ways to shorten a takeover. Their figures are for the present
 // settings, unlike the figures above them.
@@ -64,7 +84,8 @@ func alternatives(r *report.Recommendation) []string {
 	return shortenings(all, true)
 }
 
-// concession says which of lockcheck's own conditions the requirements rule out.
+// concession says what the user must give up to meet their requirements: the headroom or the
+// safety in a partition, both of which lockcheck adds unasked.
 func concession(r *report.Recommendation) string {
 	var costs []string
 	if r.Concession.Headroom {
@@ -76,98 +97,120 @@ func concession(r *report.Recommendation) string {
 	return "only settings that " + series(costs, " and ") + " meet " + requirementsWith(r, "")
 }
 
+// concessionFacts gives the settings for a user who accepts the [concession], and says what
+// happens otherwise.
 func concessionFacts(r *report.Recommendation) Facts {
 	why := "Otherwise, " + r.Obstacle + "."
 	if r.Conflict {
 		why = "Otherwise, a takeover can need " + r.Availability.Longest + "."
 	}
-	lines := slices.Concat([]string{"If you accept that, use:"}, optionChanges(r.Concession.Settings), []string{why, r.Remedy.Advice})
+	lines := settingLines("If you accept that, use:", r.Concession.Settings, why, r.Remedy.Advice)
 	return Facts{}.With("Trade", lines...).With(ConfirmLabel, "lockcheck check "+r.Concession.Command)
 }
 
-// risks says what the settings do not cover.
-func risks(r *report.Recommendation) (sentences []string) {
+// remainingRisks says what the recommended settings do not cover. It names the outages that can
+// still cost the lock only if the user asked about availability; [Outages] has them otherwise.
+func remainingRisks(r *report.Recommendation) (sentences []string) {
 	if r.Caution != "" {
 		sentences = append(sentences, prose.Sentence(r.Caution))
 	}
-	if r.Outage+r.MaxFailover == "" { // the request is about safety, and [Outages] has them
+	if r.Outage == "" && r.MaxFailover == "" {
 		return sentences
 	}
-	for _, same := range groupBy(r.Risks, func(risk report.OutageRisk) [2]string { return [2]string{risk.From, risk.Advice} }) {
+
+	limitAndAdvice := func(risk report.OutageRisk) [2]string { return [2]string{risk.From, risk.Advice} }
+	for _, group := range groupBy(r.Risks, limitAndAdvice) {
 		var kinds []report.OutageKind
-		for _, risk := range same {
+		for _, risk := range group {
 			kinds = append(kinds, risk.Kind)
 		}
-		sentences = append(sentences, same[0].Text(outageKinds(kinds)))
+		sentences = append(sentences, group[0].Text(outageKinds(kinds)))
 	}
 	return sentences
 }
 
-func keep(r *report.Recommendation) string {
+// keepText says that the present settings suffice. It advises keeping them only if tests of a
+// real client back the model.
+func keepText(r *report.Recommendation) string {
 	if r.ModelOnly {
 		return "Your settings already meet " + requirements(r) + "."
 	}
 	return "Your settings already meet " + requirements(r) + ": keep them."
 }
 
-// tradeCost says what the required takeover costs.
+// tradeCost says what the user gives up for the takeover time that they require.
 func tradeCost(r *report.Recommendation) string {
-	worse := r.NoLongerSurvived != nil || slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
-	switch text := "a takeover within " + r.MaxFailover; {
-	case !r.Shorter:
-		return text + " lowers some of your present margins"
-	case worse:
-		return text + " needs shorter durations, which tolerate less"
-	default:
-		return text + " needs shorter durations"
+	takeover := "a takeover within " + r.MaxFailover
+	if !r.Shorter {
+		return takeover + " lowers some of your present margins"
 	}
+
+	toleratesLess := func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" }
+	if r.NoLongerSurvived != nil || slices.ContainsFunc(r.Figures, toleratesLess) {
+		return takeover + " needs shorter durations, which tolerate less"
+	}
+	return takeover + " needs shorter durations"
 }
 
-func trade(r *report.Recommendation) string {
-	rest := *r
-	rest.MaxFailover = ""
+// tradeText introduces settings that give up some margin for a faster takeover.
+func tradeText(r *report.Recommendation) string {
 	text := prose.Sentence(tradeCost(r)) + " The smallest change"
-	if r.Pause+r.Delay+r.Work+r.Outage != "" {
-		text += " that also meets " + requirements(&rest)
+	if asksToSurvive(r) {
+		others := *r
+		others.MaxFailover = "" // the first sentence has named it
+		text += " that also meets " + requirements(&others)
 	}
 	return text + " is:"
 }
 
 // requirements names what was asked: "a pause of 5s with 20% to spare, and a takeover within 1m".
 func requirements(r *report.Recommendation) string {
-	return requirementsWith(r, fmt.Sprintf(" with %d%% to spare", report.HeadroomPercent))
+	return requirementsWith(r, withHeadroom())
 }
 
+// requirementsWith names what was asked. spare follows the durations that the lock must survive,
+// but not the takeover time, which gets no headroom.
 func requirementsWith(r *report.Recommendation, spare string) string {
-	var wanted []string
-	for _, w := range [][2]string{{"a pause of ", r.Pause}, {"a delay of ", r.Delay}, {"work that takes ", r.Work}, {"an outage of ", r.Outage}} {
-		if w[1] != "" {
-			wanted = append(wanted, w[0]+w[1])
+	var survive []string
+	add := func(what, duration string) {
+		if duration != "" {
+			survive = append(survive, what+duration)
 		}
 	}
-	switch {
-	case wanted == nil && r.MaxFailover == "" && r.Partition:
-		return "safety in a partition"
-	case wanted == nil && r.MaxFailover == "":
-		return "safety under these faults"
-	case wanted == nil:
-		return "a takeover within " + r.MaxFailover
-	case r.MaxFailover == "":
-		return series(wanted, " and ") + spare
+	add("a pause of ", r.Pause)
+	add("a delay of ", r.Delay)
+	add("work that takes ", r.Work)
+	add("an outage of ", r.Outage)
+
+	var parts []string
+	if survive != nil {
+		parts = append(parts, series(survive, " and ")+spare)
 	}
-	return series(wanted, " and ") + spare + ", and a takeover within " + r.MaxFailover
+	if r.MaxFailover != "" {
+		parts = append(parts, "a takeover within "+r.MaxFailover)
+	}
+
+	switch {
+	case parts != nil:
+		return strings.Join(parts, ", and ")
+	case r.Partition:
+		return "safety in a partition"
+	}
+	return "safety under these faults"
 }
 
-func partition(r *report.Recommendation) string {
+// partitionText says that the settings are also safe in a partition, or returns "".
+func partitionText(r *report.Recommendation) string {
 	if !r.Partition {
 		return ""
 	}
 	return fmt.Sprintf("They are safe in a partition, with %d%% to spare.", report.HeadroomPercent)
 }
 
-func conflict(r *report.Recommendation) string {
+// conflictText says that no settings give the required takeover time, and how close they come.
+func conflictText(r *report.Recommendation) string {
 	var conditions []string
-	if r.Pause+r.Delay+r.Work+r.Outage != "" {
+	if asksToSurvive(r) {
 		conditions = append(conditions, "meets the rest")
 	}
 	if r.Partition {
@@ -189,48 +232,61 @@ func varied(r *report.Recommendation) string {
 	return text + "."
 }
 
-func optionChanges(settings []report.OptionChange) (lines []string) {
-	for _, o := range settings {
-		remark := "now " + o.Before
-		if o.InEffect != "" {
-			remark += ", which runs as " + o.InEffect
-		} else if !o.Changed() {
+// settingLines returns the opening, a line such as "--ttl 45s (now 30s)" for each setting, and the closing.
+func settingLines(opening string, settings []report.OptionChange, closing ...string) []string {
+	lines := []string{opening}
+	for _, option := range settings {
+		remark := "now " + option.Before
+		if option.InEffect != "" {
+			remark += ", which runs as " + option.InEffect
+		} else if !option.Changed() {
 			remark = "as now"
 		}
-		if o.Note != "" {
-			remark += "; " + o.Note
+		if option.Note != "" {
+			remark += "; " + option.Note
 		}
-		lines = append(lines, "--"+o.Name+" "+o.After+" ("+remark+")")
+		lines = append(lines, "--"+option.Name+" "+option.After+" ("+remark+")")
 	}
-	return lines
+	return append(lines, closing...)
 }
 
-// FigureChanges gives each figure with the present settings and with the recommended ones. Unless
-// they are a trade, it leaves out those that stay, and outages that nobody asked about.
+// FigureChanges compares the recommended settings with the present ones, in lines such as
+// "safe pause: under 45s (now 30s)".
 func FigureChanges(r *report.Recommendation) (lines []string) {
-	figures := slices.DeleteFunc(slices.Clone(r.Figures), func(f report.FigureChange) bool {
-		return !r.Trade && (f.Before == f.After || f.Figure == "outage" && r.Outage == "")
-	})
-	for _, same := range groupBy(figures, func(f report.FigureChange) report.FigureChange {
-		f.Kind = ""
-		if slices.Contains([]string{"freeze", "delay", "clock-jump"}, f.Figure) {
-			f.Figure = "pause"
-		}
-		return f
-	}) {
-		f := same[0]
-		remark := "now " + limit(f, "", f.Before)
-		if f.Before == f.After {
+	figures := r.Figures
+	if !r.Trade { // to judge a trade, the user needs every figure
+		figures = filter(figures, func(f report.FigureChange) bool {
+			unaskedOutage := f.Figure == "outage" && r.Outage == ""
+			return f.Before != f.After && !unaskedOutage
+		})
+	}
+
+	for _, group := range groupBy(figures, figureKey) {
+		figure := group[0]
+		remark := "now " + figureValue(figure, "", figure.Before)
+		if figure.Before == figure.After {
 			remark = "as now"
-		} else if f.Worse {
+		} else if figure.Worse {
 			remark += "; worse"
 		}
-		lines = append(lines, figureName(r, same)+": "+limit(f, "under ", f.After)+" ("+remark+")")
+		lines = append(lines, figureName(r, group)+": "+figureValue(figure, "under ", figure.After)+" ("+remark+")")
 	}
+
 	if r.NoLongerSurvived != nil {
 		lines = append(lines, "no longer safe from: "+strings.Join(r.NoLongerSurvived, ", ")+" (worse)")
 	}
 	return lines
+}
+
+// figureKey is equal for figures that can share a line. They have the same values, and differ
+// only in the kind of outage, or in the fault whose length they limit: "safe pause or delay".
+func figureKey(f report.FigureChange) report.FigureChange {
+	f.Kind = ""
+	switch f.Figure {
+	case "freeze", "delay", "clock-jump":
+		f.Figure = "pause"
+	}
+	return f
 }
 
 // figureName names some figures that have the same values.
@@ -238,8 +294,10 @@ func figureName(r *report.Recommendation, same []report.FigureChange) string {
 	var faults []string
 	var kinds []report.OutageKind
 	for _, f := range same {
-		faults, kinds = append(faults, strings.ReplaceAll(f.Figure, "-", " ")), append(kinds, f.Kind)
+		faults = append(faults, strings.ReplaceAll(f.Figure, "-", " "))
+		kinds = append(kinds, f.Kind)
 	}
+
 	switch f := same[0]; {
 	case f.Figure == "failover":
 		return "longest takeover"
@@ -257,7 +315,9 @@ func figureName(r *report.Recommendation, same []report.FigureChange) string {
 	return "safe " + series(faults, " or ")
 }
 
-func limit(f report.FigureChange, under, value string) string {
+// figureValue formats one value of a figure. A takeover time stands as it is. Any other value is
+// the first unsafe size of a fault: it follows prefix, unless any size is safe, or none.
+func figureValue(f report.FigureChange, prefix, value string) string {
 	switch {
 	case f.Figure == "failover":
 		return value
@@ -266,10 +326,11 @@ func limit(f report.FigureChange, under, value string) string {
 	case value == "0s" || value == "0%":
 		return "none"
 	}
-	return under + value
+	return prefix + value
 }
 
-// leaseLimit gives the exact lease that some faults need. It is no advice, so it has no flag.
+// leaseLimit gives the shortest lease that is safe with some faults. That lease has no headroom,
+// so the sentence offers no flag to copy.
 func leaseLimit(l report.Lease) string {
 	faults := l.Faults
 	if l.Partition {

@@ -8,21 +8,24 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
 
 // This file answers the question of threshold in the user's words: what does my lock survive?
 
-// HasRequirements reports whether the user asked for settings that meet something.
+// HasRequirements reports whether the user gave a duration that the settings must meet, such as --pause.
 func HasRequirements(t *report.Tolerances) bool {
 	r := t.Recommendation
-	return r != nil && r.Pause+r.Delay+r.Work+r.Outage+r.MaxFailover != ""
+	return r != nil && (asksToSurvive(r) || r.MaxFailover != "")
 }
 
-// TolerancesAnswer returns the clause that opens a summary.
+// TolerancesAnswer returns the clause that opens a threshold summary. It reports unsafe settings
+// first, then answers the user's requirements, and otherwise names a fault that the lock survives.
 func TolerancesAnswer(t *report.Tolerances) string {
+	isRunTimeError := func(c report.Caveat) bool { return c.Step == report.RunTimeError }
 	switch {
-	case slices.ContainsFunc(t.Request.CaveatList, func(c report.Caveat) bool { return c.Step == report.RunTimeError }):
+	case slices.ContainsFunc(t.Request.CaveatList, isRunTimeError):
 		return "the model has a run-time error"
 	case t.Unsafe && len(t.Request.Config.Faults) > 0:
 		return "your settings are unsafe with " + phrase.And(checkedFaults(t.Request))
@@ -31,8 +34,10 @@ func TolerancesAnswer(t *report.Tolerances) string {
 	case HasRequirements(t):
 		return requirementsAnswer(t.Recommendation)
 	}
-	for _, l := range t.Limits {
-		if l.Fault == "pause" && !l.Partition && l.LastSafe != "" && !l.Undecided {
+
+	// Prefer the pause, because every deployment has pauses.
+	for _, l := range filter(t.Limits, hasSafeSize) {
+		if l.Fault == "pause" && !l.Partition {
 			return "your lock is safe from " + limitsText(t.Request, []report.FaultLimit{l})
 		}
 	}
@@ -42,21 +47,32 @@ func TolerancesAnswer(t *report.Tolerances) string {
 	return "no fault was found that your lock is safe from"
 }
 
+// requirementsAnswer says whether the present settings, other settings or none meet the
+// user's requirements, as a clause.
 func requirementsAnswer(r *report.Recommendation) string {
 	r = r.WithDetails()
-	switch wanted := requirements(r); {
+	wanted := requirements(r)
+
+	// The cases in which there are no settings to recommend.
+	noSettings := r.Options == ""
+	nothingToVary := r.Varied == nil
+	switch {
 	case r.Undecided:
 		return "it is undecided which settings meet " + wanted
 	case r.Concession != nil:
 		return concession(r)
-	case r.Keep && r.Options == "":
+	case noSettings && r.Keep: // the lock has no lease
 		return "your settings meet " + wanted
-	case r.Varied == nil && r.Pause+r.Delay+r.Work+r.Outage == "":
+	case nothingToVary && !asksToSurvive(r): // only the takeover time is missed
 		return "your settings do not meet " + wanted
-	case r.Varied == nil:
+	case nothingToVary:
 		return "no settings can be recommended for " + wanted
-	case r.Options == "" || r.Conflict:
+	case noSettings || r.Conflict:
 		return "no settings meet " + wanted
+	}
+
+	// If no test of a real client backs the model, state the finding but give no instruction.
+	switch {
 	case r.ModelOnly && r.Keep:
 		return "in the model, your settings meet " + wanted
 	case r.ModelOnly && !r.Trade:
@@ -67,37 +83,46 @@ func requirementsAnswer(r *report.Recommendation) string {
 		return tradeCost(r)
 	case r.Partition:
 		return "change your settings to meet " + wanted + "; the new ones are also safe in a partition"
-	default:
-		return "change your settings to meet " + wanted
 	}
+	return "change your settings to meet " + wanted
 }
 
-// TolerancesExcept continues the answer with the harm of unsafe settings, or else with the faults
-// that no lease stops. It may return "".
+// TolerancesExcept returns the warning below [TolerancesAnswer]: the harm of unsafe settings, or
+// else the jobs and faults that break the lock at any size. It returns "" if none is known.
 func TolerancesExcept(t *report.Tolerances) string {
 	if t.Violated != "" {
 		return wording(t.Request, t.Violated).Fails
-	} else if t.Unsafe {
+	}
+	if t.Unsafe {
 		return ""
 	}
-	kinds := unsafeKinds(t, t.Fatal)
-	if !HasRequirements(t) { // recommended settings may stop the others
-		kinds = unsafeKinds(t, slices.Concat(t.Fatal, t.NeedLongerLease))
+
+	kinds := t.Fatal
+	if !HasRequirements(t) { // otherwise the recommended lease may stop these
+		kinds = slices.Concat(kinds, t.NeedLongerLease)
 	}
-	names := shortNames(t.Request, slices.DeleteFunc(kinds, func(e report.FaultEffect) bool { return effectOf(t, e.Kind).Outcome == report.Minor }))
+	severe := filter(unsafeAtAnySize(t, kinds), func(e report.FaultEffect) bool {
+		return effectOf(t, e.Kind).Outcome != report.Minor
+	})
+	names := shortNames(t.Request, severe)
 	if readingBreaks(t) {
 		names = slices.Insert(names, 0, "a job that reads first")
 	}
-	const opening, room = "NOT safe from ", 78 - len("THRESHOLD  ")
-	text := ""
-	for n := len(names); n > 0 && (text == "" || len(text) > room); n-- { // name as many as fit on one line
-		if text = opening + phrase.Or(names); n < len(names) {
-			text = opening + phrase.And(append(names[:n:n], fmt.Sprint(len(names)-n, " more")))
-		}
+	if len(names) == 0 {
+		return ""
+	}
+
+	// Name as many as fit on one line, and count the rest.
+	const opening = "NOT safe from "
+	const room = 78 - len("THRESHOLD  ")
+	text := opening + phrase.Or(names)
+	for named := len(names) - 1; named > 0 && len(text) > room; named-- {
+		text = fmt.Sprintf("%s%s and %d more", opening, strings.Join(names[:named], ", "), len(names)-named)
 	}
 	return text
 }
 
+// effectOf returns what a kind of fault does to the lock, or a zero outcome if that was not checked.
 func effectOf(t *report.Tolerances, kind string) report.FaultEffect {
 	return report.EffectOf(cmp.Or(t.Exposure, &report.Exposure{}).Faults, kind)
 }
@@ -110,48 +135,59 @@ func harmFrom(t *report.Tolerances, kind string) string {
 	return ""
 }
 
-// byHarm splits some kinds of fault into those that do the same harm, and gives each group a clause.
-func byHarm(t *report.Tolerances, kinds []string, name func([]string) string) (items []string) {
-	for _, same := range groupBy(kinds, func(kind string) string { return harmFrom(t, kind) }) {
-		if text, harm := name(same), harmFrom(t, same[0]); harm == "" {
-			items = append(items, text)
-		} else {
-			items = append(items, text+" can "+harm)
+// byHarm groups fault kinds by their harm, and returns a clause for each group: "a crash can
+// overwrite data". name gives a group's subject, which stands alone if the harm is unknown.
+func byHarm(t *report.Tolerances, kinds []string, name func([]string) string) (clauses []string) {
+	harmOfKind := func(kind string) string { return harmFrom(t, kind) }
+	for _, group := range groupBy(kinds, harmOfKind) {
+		clause := name(group)
+		if harm := harmOfKind(group[0]); harm != "" {
+			clause += " can " + harm
 		}
+		clauses = append(clauses, clause)
 	}
-	return items
+	return clauses
 }
 
-// readingBreaks reports whether a job that reads first can lose an update in a pause that is safe
-// for a blind write. Where a long pause loses data anyway, the limit speaks for both jobs.
+// readingBreaks reports whether a job that reads first needs its own warning: it can lose an update
+// although no pause breaks a job that only writes. Otherwise the pause's limit applies to both jobs.
 func readingBreaks(t *report.Tolerances) bool {
-	e := t.Exposure
-	return e != nil && e.Reading != nil && e.Reading.Outcome == report.Breaks && effectOf(t, "pause").Outcome != report.Breaks
+	if t.Exposure == nil {
+		return false
+	}
+	pauseBreaks := effectOf(t, "pause").Outcome == report.Breaks
+	return losesUpdate(t.Exposure.Reading) && !pauseBreaks
 }
 
-// ToleranceFix names the fix and what it leaves, if a fault or a job can break the lock.
+// ToleranceFix names the fix and the harm that remains with it, if a fault or a job can break the lock.
 func ToleranceFix(t *report.Tolerances) (facts Facts) {
-	r, e := *t.Request, t.Exposure
-	if r.Exposure = e; e == nil {
+	e := t.Exposure
+	if e == nil {
 		return nil
 	}
-	if t.Unsafe || len(breaking(e.Faults)) > 0 {
-		if facts = facts.With("Fix", joined(prose.Sentence(ShortRepair(e)), fixSize(e))); e.Fix != nil {
-			facts = facts.With("Even so", leftBy(&r, true))
-		}
+
+	needsFix := t.Unsafe || len(breaking(e.Faults)) > 0
+	if needsFix {
+		facts = facts.With("Fix", joined(prose.Sentence(ShortRepair(e)), fixSize(e)))
 	}
+	if needsFix && e.Fix != nil {
+		withAdvice := *t.Request
+		withAdvice.Exposure = e
+		facts = facts.With("Even so", leftBy(&withAdvice, true))
+	}
+
 	if readingBreaks(t) && e.Reading.Flags != "" {
 		facts = facts.With("Reads", lostUpdate(e.Reading))
 	}
 	return facts
 }
 
-// unsafeKinds returns those of some kinds that have no limit to speak for them, and the
-// faults that are unsafe at any size.
-func unsafeKinds(t *report.Tolerances, kinds []string) (effects []report.FaultEffect) {
-	for _, l := range t.Limits {
-		if !l.Partition && !l.Undecided && l.LastSafe == "" && slices.Contains(kinds, l.Fault) {
-			effects = append(effects, report.FaultEffect{Kind: l.Fault})
+// unsafeAtAnySize narrows unsafe fault kinds to those without a safe size, the most prominent
+// first. Either their limit is zero or, like a crash, they have no size.
+func unsafeAtAnySize(t *report.Tolerances, kinds []string) (effects []report.FaultEffect) {
+	for _, limit := range filter(t.Limits, neverSafe) {
+		if !limit.Partition && slices.Contains(kinds, limit.Fault) {
+			effects = append(effects, report.FaultEffect{Kind: limit.Fault})
 		}
 	}
 	for _, kind := range withoutLimit(t, kinds) {
@@ -159,6 +195,12 @@ func unsafeKinds(t *report.Tolerances, kinds []string) (effects []report.FaultEf
 	}
 	return byProminence(effects)
 }
+
+// hasSafeSize reports whether a fault is known to be safe up to some size.
+func hasSafeSize(l report.FaultLimit) bool { return !l.Undecided && l.LastSafe != "" }
+
+// neverSafe reports whether a fault is known to be unsafe however small it is.
+func neverSafe(l report.FaultLimit) bool { return !l.Undecided && l.LastSafe == "" }
 
 // LockText names a lock with its lease, as a sentence.
 func LockText(r *report.Report) string {
@@ -184,10 +226,13 @@ func SafeFrom(t *report.Tolerances) List {
 	return List{heading, safeFrom(t)}
 }
 
+// safeFrom names the faults that the lock survives: first those with a limit, then those
+// without a size, and last the limits that apply during a partition.
 func safeFrom(t *report.Tolerances) (items []string) {
 	var inPartition []string
-	for _, same := range limitGroups(t, func(l report.FaultLimit) bool { return l.LastSafe != "" && !l.Undecided }) {
-		if text := limitsText(t.Request, same); same[0].Partition {
+	for _, same := range limitGroups(t, hasSafeSize) {
+		text := limitsText(t.Request, same)
+		if same[0].Partition {
 			inPartition = append(inPartition, text)
 		} else {
 			items = append(items, text)
@@ -202,87 +247,106 @@ func safeFrom(t *report.Tolerances) (items []string) {
 	return items
 }
 
-// UnsafeFrom lists what breaks the present settings.
+// UnsafeFrom lists the faults and jobs that do harm with the present settings.
 func UnsafeFrom(t *report.Tolerances) List {
 	var items []string
-	for _, same := range limitGroups(t, func(l report.FaultLimit) bool { return l.LastSafe == "" && !l.Undecided }) {
-		items = append(items, limitsText(t.Request, same))
+	for _, group := range limitGroups(t, neverSafe) {
+		items = append(items, limitsText(t.Request, group))
 	}
+
+	// The faults that a longer lease would stop.
 	advice := "A lease of " + t.LongerLease + " would be safe."
-	if t.Recommendation != nil { // a second figure would compete with its lease
+	if t.Recommendation != nil { // a second figure would compete with the recommended lease
 		advice = "A longer lease helps."
 	}
 	name := func(kinds []string) string { return phrase.Or(namesOf(t.Request, kinds)) }
 	for _, text := range byHarm(t, withoutLimit(t, t.NeedLongerLease), name) {
 		items = append(items, text+". "+advice)
 	}
-	var fatal []string
-	for _, e := range unsafeKinds(t, withoutLimit(t, t.Fatal)) {
-		fatal = append(fatal, e.Kind)
-	}
+
+	// The faults that it would not stop.
+	fatal := withoutLimit(t, t.Fatal)
+	slices.SortStableFunc(fatal, words.CompareProminence)
 	for _, text := range byHarm(t, fatal, name) {
 		if t.HasLease {
 			text += ", even with a lease of " + t.LongerLease
 		}
 		items = append(items, text)
 	}
-	for _, l := range t.Limits { // the others lose data, as the reader expects
-		if l.LastSafe != "" && !l.Partition && effectOf(t, l.Fault).Outcome == report.Minor {
-			items = append(items, "a "+faultOf(t.Request, l.Fault).Noun+" of "+l.FirstUnsafe+" can "+harmFrom(t, l.Fault))
+
+	// Readers assume that a fault beyond its limit loses data, so name only a lesser harm.
+	for _, limit := range t.Limits {
+		ordinaryLimit := limit.LastSafe != "" && !limit.Partition
+		if ordinaryLimit && effectOf(t, limit.Fault).Outcome == report.Minor {
+			noun := faultOf(t.Request, limit.Fault).Noun
+			items = append(items, "a "+noun+" of "+limit.FirstUnsafe+" can "+harmFrom(t, limit.Fault))
 		}
 	}
+
 	if readingBreaks(t) {
 		items = append(items, "a job that reads first can lose an update (--workload rmw)")
 	}
 	return List{"With your settings, these can do harm:", items}
 }
 
-// limitGroups collects the selected limits that one clause can state.
+// limitGroups groups the selected limits that have the same values, so that one clause can state them.
 func limitGroups(t *report.Tolerances, selected func(report.FaultLimit) bool) [][]report.FaultLimit {
-	limits := slices.DeleteFunc(slices.Clone(t.Limits), func(l report.FaultLimit) bool { return !selected(l) })
-	return groupBy(limits, func(l report.FaultLimit) report.FaultLimit {
-		if l.Fault != "drift" && budget(l) == "" {
-			l.Fault, l.Faults = "", ""
+	return groupBy(filter(t.Limits, selected), func(key report.FaultLimit) report.FaultLimit {
+		// The clause does not say how a limit was checked.
+		key.Flag = ""
+		key.Command = ""
+		key.Claims = report.LimitClaims{}
+
+		// Drift is a rate, and a fault with a budget is counted, so each needs its own clause.
+		needsOwnClause := key.Fault == "drift" || budget(key) != ""
+		if !needsOwnClause {
+			key.Fault = ""
+			key.Faults = ""
 		}
-		l.Flag, l.Command, l.Claims = "", "", report.LimitClaims{}
-		return l
+		return key
 	})
 }
 
 // limitsText names faults that have the same limit: "a client pause or delayed message under 20s".
-func limitsText(r *report.Report, same []report.FaultLimit) string {
-	l := same[0]
-	var names []string
-	for _, each := range same {
-		names = append(names, faultOf(r, each.Fault).Noun)
+func limitsText(r *report.Report, group []report.FaultLimit) string {
+	limit := group[0]
+	var nouns []string
+	for _, each := range group {
+		nouns = append(nouns, faultOf(r, each.Fault).Noun)
 	}
-	text := "a " + phrase.Or(names)
-	if count := budget(l); count != "" && count != "1" {
-		text = "up to " + count + " " + faultOf(r, l.Fault).Plural + ", each"
+	text := "a " + phrase.Or(nouns)
+	if count := budget(limit); count != "" && count != "1" {
+		text = "up to " + count + " " + faultOf(r, limit.Fault).Plural + ", each"
 	}
-	switch drift := l.Fault == "drift"; {
-	case drift && l.LastSafe == "":
+
+	drift := limit.Fault == "drift"
+	noneSafe := limit.LastSafe == ""
+	allSafe := limit.FirstUnsafe == ""
+	switch {
+	case drift && noneSafe:
 		text = "any clock drift"
-	case drift && l.FirstUnsafe == "":
-		text = "clocks that run fast or slow by " + l.LastSafe + ", the most tried"
+	case drift && allSafe:
+		text = "clocks that run fast or slow by " + limit.LastSafe + ", the most tried"
 	case drift:
-		text = "clocks that run fast or slow by under " + l.FirstUnsafe
-	case l.LastSafe == "":
+		text = "clocks that run fast or slow by under " + limit.FirstUnsafe
+	case noneSafe:
 		text += ", however short"
-	case l.FirstUnsafe == "":
-		text += " of " + l.LastSafe + ", the longest tried"
+	case allSafe:
+		text += " of " + limit.LastSafe + ", the longest tried"
 	default:
-		text += " under " + l.FirstUnsafe
+		text += " under " + limit.FirstUnsafe
 	}
-	if l.Partition && l.LastSafe == "" {
+
+	if limit.Partition && noneSafe { // [safeFrom] says this once for all safe limits
 		text = "during a partition, " + text
 	}
-	if l.Sampled {
+	if limit.Sampled {
 		text += " (only some values were tried)"
 	}
 	return text
 }
 
+// namesOf returns the full name of each fault kind, in the terms of a report's lock.
 func namesOf(r *report.Report, kinds []string) (names []string) {
 	for _, kind := range kinds {
 		names = append(names, faultOf(r, kind).Name)
@@ -298,7 +362,7 @@ func Downtime(t *report.Tolerances) (paragraphs []string) {
 	return append(paragraphs, Takeover(t)...)
 }
 
-// openSettings names the recommendation if it is undecided.
+// openSettings returns an item for the list of undecided questions, if the recommendation is one.
 func openSettings(t *report.Tolerances) []string {
 	if r := t.Recommendation; r != nil && r.Undecided {
 		return []string{"which settings to use"}
@@ -306,60 +370,86 @@ func openSettings(t *report.Tolerances) []string {
 	return nil
 }
 
-// ToleranceConditions returns what the figures of a brief summary rest on, and what it left open.
+// ToleranceConditions returns what a brief summary left undecided, and what its figures assume.
 func ToleranceConditions(t *report.Tolerances) Facts {
-	open := namesOf(t.Request, t.Undecided)
-	for _, l := range t.Limits {
-		if l.Undecided {
-			open = append(open, duringPartition(l.Partition)+faultOf(t.Request, l.Fault).Name)
+	undecided := namesOf(t.Request, t.Undecided)
+	for _, limit := range t.Limits {
+		if limit.Undecided {
+			undecided = append(undecided, duringPartition(limit.Partition)+faultOf(t.Request, limit.Fault).Name)
 		}
 	}
-	open = append(open, openSettings(t)...)
-	r := *t.Request
-	if a := t.Availability; a != nil && (a.Gap == "" || a.Longest != "") { // only a bound rests on them
-		assumed := a.Assumptions
-		if slices.ContainsFunc(r.Config.Durations, func(d report.Duration) bool {
-			return (d.Flag == "travel" || d.Flag == "drift") && d.Value != "0s" && d.Value != "0%"
-		}) { // otherwise a caveat says that of all figures
-			assumed = append([]string{"no latency or drift in an outage or takeover"}, assumed...)
-		}
-		for _, text := range assumed {
-			r.CaveatList = append(slices.Clip(r.CaveatList), report.Caveat{Kind: report.CaveatAssumed, Text: text})
-		}
+	undecided = append(undecided, openSettings(t)...)
+
+	// Add the assumptions to a copy of the caveats, so that all appear under one label.
+	request := *t.Request
+	request.CaveatList = slices.Clone(request.CaveatList)
+	for _, text := range downtimeAssumptions(t) {
+		request.CaveatList = append(request.CaveatList, report.Caveat{Kind: report.CaveatAssumed, Text: text})
 	}
-	facts := append(Facts{}.With("Undecided", phrase.And(open)), Conditions(&r)...)
+
+	facts := Facts{}.With("Undecided", phrase.And(undecided))
+	facts = append(facts, Conditions(&request)...)
 	return facts.With("Options", t.Request.Origins...).With("Note", t.Notes...)
 }
 
-// ThresholdAnswer returns the clause that opens the result for one varied duration.
+// downtimeAssumptions returns what the outage and takeover times assume, if the summary has any.
+func downtimeAssumptions(t *report.Tolerances) []string {
+	a := t.Availability
+	hasFigures := a != nil && (a.Gap == "" || a.Longest != "")
+	if !hasFigures {
+		return nil
+	}
+
+	// These figures ignore --travel and --drift. If both are zero, a caveat says so of all figures.
+	hasLatencyOrDrift := slices.ContainsFunc(t.Request.Config.Durations, func(d report.Duration) bool {
+		isZero := d.Value == "0s" || d.Value == "0%"
+		return (d.Flag == "travel" || d.Flag == "drift") && !isZero
+	})
+	if hasLatencyOrDrift {
+		return append([]string{"no latency or drift in an outage or takeover"}, a.Assumptions...)
+	}
+	return a.Assumptions
+}
+
+// ThresholdAnswer says for which values of one varied duration the lock is safe, as the clause
+// that opens the result.
 func ThresholdAnswer(t *report.Threshold) string {
-	flag, harm := "--"+t.Flag, "it is unsafe"
+	flag := "--" + t.Flag
+	if t.Effect == report.NoEffect {
+		return flag + " makes no difference under these faults"
+	}
+	allDecided := len(t.Stretches) > 0 && every(t.Stretches, func(s report.Stretch) bool { return s.Answer != "undecided" })
+	if t.Limit != nil || !allDecided {
+		return "not every value of " + flag + " is decided"
+	}
+
+	harm := "it is unsafe"
 	if t.Beyond != nil && t.Beyond.Violation() != nil {
 		harm = Failing(t.Beyond, t.Beyond.Violation())
 	}
-	decided := slices.DeleteFunc(slices.Clone(t.Stretches), func(s report.Stretch) bool { return s.Answer == "undecided" })
+
+	lowest := t.Stretches[0]
+	highest := t.Stretches[len(t.Stretches)-1]
+	anyValue := "any " + flag + " from " + lowest.From + " to " + highest.To
 	switch {
-	case t.Effect == report.NoEffect:
-		return flag + " makes no difference under these faults"
-	case t.Limit != nil || len(decided) == 0 || len(decided) < len(t.Stretches):
-		return "not every value of " + flag + " is decided"
 	case t.FirstUnsafe == "":
-		return "safe with any " + flag + " from " + decided[0].From + " to " + decided[len(decided)-1].To
+		return "safe with " + anyValue
 	case t.LastSafe == "":
-		return "with any " + flag + " from " + decided[0].From + " to " + decided[len(decided)-1].To + ", " + harm
+		return "with " + anyValue + ", " + harm
 	case len(Flips(t)) > 1:
 		return "safe only with some values of " + flag + "; with " + t.FirstUnsafe + ", " + harm
-	case decided[0].Answer == "safe":
+	case lowest.Answer == "safe":
 		return "safe up to " + flag + " " + t.LastSafe + "; from " + t.FirstUnsafe + ", " + harm
 	}
 	return "safe from " + flag + " " + t.LastSafe + " on; up to " + t.FirstUnsafe + ", " + harm
 }
 
-// Flips lists the places at which the verdict changes.
+// Flips lists the values at which the verdict changes: "safe at 29s, unsafe at 30s".
 func Flips(t *report.Threshold) (flips []string) {
 	for i := 1; i < len(t.Stretches); i++ {
-		if a, b := t.Stretches[i-1], t.Stretches[i]; a.Answer != b.Answer {
-			flips = append(flips, a.Answer+" at "+a.To+", "+b.Answer+" at "+b.From)
+		below, above := t.Stretches[i-1], t.Stretches[i]
+		if below.Answer != above.Answer {
+			flips = append(flips, below.Answer+" at "+below.To+", "+above.Answer+" at "+above.From)
 		}
 	}
 	return flips

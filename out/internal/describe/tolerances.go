@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/out/internal/prose"
 )
 
@@ -27,7 +26,8 @@ func FaultLimit(l report.FaultLimit) string {
 	return "last safe " + l.LastSafe + ", first unsafe " + l.FirstUnsafe
 }
 
-// Single gives the limit for a single fault, or "" for nil. renewal may be nil.
+// Single says from which length a single fault is unsafe. It returns "" if the limit is nil or
+// undecided. renewal is the lease to name, and may be nil.
 func Single(l *report.FaultLimit, renewal *report.Renewal) string {
 	switch {
 	case l == nil || l.Undecided:
@@ -50,69 +50,96 @@ func MainTolerances(t *report.Tolerances) (facts Facts) {
 	return facts.With("Failover", Takeover(t)...).With("Assuming", assumptions(t)...)
 }
 
+// withLimits appends a fact for each of the given faults, which lists all limits of that fault.
 func withLimits(facts Facts, t *report.Tolerances, faults ...string) Facts {
 	for _, fault := range faults {
-		var texts []string
-		for _, l := range t.Limits {
-			if l.Fault == fault {
-				counted := ""
-				if n := budget(l); n != "" {
-					counted = l.Fault + "=" + n + ": "
-				}
-				text := duringPartition(l.Partition) + counted + FaultLimit(l)
-				if !l.Partition && effectOf(t, fault).Outcome == report.Minor {
-					text += ", which can " + harmFrom(t, fault)
-				}
-				texts = append(texts, text)
+		var lines []string
+		for _, limit := range t.Limits {
+			if limit.Fault == fault {
+				lines = append(lines, limitLine(t, limit))
 			}
 		}
-		facts = facts.With(prose.Capitalize(strings.ReplaceAll(fault, "-", " ")), texts...)
+		label := prose.Capitalize(strings.ReplaceAll(fault, "-", " "))
+		facts = facts.With(label, lines...)
 	}
 	return facts
 }
 
-// Tolerances lists what a lock survives with its settings, and what that assumes.
+// limitLine gives a limit after its circumstances: "pause=2: last safe 14.999s, first unsafe 15s".
+func limitLine(t *report.Tolerances, limit report.FaultLimit) string {
+	text := duringPartition(limit.Partition)
+	if count := budget(limit); count != "" {
+		text += limit.Fault + "=" + count + ": "
+	}
+	text += FaultLimit(limit)
+
+	// Readers take "unsafe" for lost data, so name a lesser harm. It was checked without a partition.
+	if !limit.Partition && effectOf(t, limit.Fault).Outcome == report.Minor {
+		text += ", which can " + harmFrom(t, limit.Fault)
+	}
+	return text
+}
+
+// Tolerances returns the long summary: what a lock survives with its settings, and what that assumes.
 func Tolerances(t *report.Tolerances) Facts {
+	// The limits.
 	facts := withLimits(MainTolerances(t), t, "delay", "drift", "clock-jump")
-	if l := t.WorkLimit; l != nil && len(t.Leases) > 0 {
-		facts = facts.With("Work", "with "+t.Leases[0].Faults+", "+workLimit(*l, t.Request.Job))
+	if t.WorkLimit != nil && len(t.Leases) > 0 {
+		facts = facts.With("Work", "with "+t.Leases[0].Faults+", "+workLimit(*t.WorkLimit, t.Request.Job))
 	}
-	var leases, settings []string
-	for _, l := range t.Leases {
-		leases = append(leases, leaseLimit(l))
+	var leases []string
+	for _, lease := range t.Leases {
+		leases = append(leases, leaseLimit(lease))
 	}
+	facts = facts.With("Lease", leases...)
+
+	// The faults and jobs that have no limit.
+	facts = facts.With("Broken by one", brokenByOne(t)...)
+	if readingBreaks(t) {
+		facts = facts.With("Reading job", "can lose an update (--workload rmw)")
+	}
+	if survived := withoutLimit(t, t.Survived); len(survived) > 0 {
+		facts = facts.With("Safe with one", commaList(survived)+" (the client may still lose the lock)")
+	}
+	facts = facts.With("Undecided", commaList(slices.Concat(t.Undecided, openSettings(t))))
+
+	// What was checked.
+	var settings []string
 	for _, d := range t.Settings {
 		settings = append(settings, d.Flag+" "+cmp.Or(d.Short, d.Value))
 	}
-	fatal := ""
-	if t.HasLease {
-		fatal = " (even with a lease of " + t.LongerLease + ")"
+	facts = facts.With("Settings", commaList(settings))
+	facts = facts.With("Options", t.Request.Origins...)
+	if config := t.Request.Config; len(config.Faults) > 0 {
+		config.FaultsOff = nil // the summary has tried those too
+		facts = facts.With("Also allowed", Faults(&config))
 	}
-	var broken []string
-	for _, text := range byHarm(t, withoutLimit(t, t.Fatal), func(same []string) string { return kinds(same, "") }) {
-		broken = append(broken, text+fatal)
+
+	facts = append(facts, ToleranceFix(t)...)
+	return facts.With("Caveat", t.Request.Caveats...).With("Note", t.Notes...)
+}
+
+// brokenByOne lists the faults without a size of which a single one does harm, and says whether a
+// longer lease helps.
+func brokenByOne(t *report.Tolerances) (lines []string) {
+	for _, text := range byHarm(t, withoutLimit(t, t.Fatal), commaList) {
+		if t.HasLease {
+			text += " (even with a lease of " + t.LongerLease + ")"
+		}
+		lines = append(lines, text)
 	}
+
 	for _, kind := range withoutLimit(t, t.NeedLongerLease) {
-		broken = append(broken, byHarm(t, []string{kind}, phrase.Or)[0]+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
+		text := kind
+		if harm := harmFrom(t, kind); harm != "" {
+			text += " can " + harm
+		}
+		lines = append(lines, text+" (re-checked: SAFE with "+t.LongerLeaseFlags[kind]+")")
 	}
-	facts = facts.With("Lease", leases...).With("Broken by one", broken...).With("Reading job", readingText(t)).
-		With("Safe with one", kinds(withoutLimit(t, t.Survived), " (the client may still lose the lock)")).With("Undecided", kinds(slices.Concat(t.Undecided, openSettings(t)), "")).
-		With("Settings", strings.Join(settings, ", ")).With("Options", t.Request.Origins...)
-	if c := t.Request.Config; len(c.Faults) > 0 {
-		c.FaultsOff = nil
-		facts = facts.With("Also allowed", Faults(&c))
-	}
-	return append(facts, ToleranceFix(t)...).With("Caveat", t.Request.Caveats...).With("Note", t.Notes...)
+	return lines
 }
 
-func readingText(t *report.Tolerances) string {
-	if !readingBreaks(t) {
-		return ""
-	}
-	return "can lose an update (--workload rmw)"
-}
-
-// withoutLimit returns those of some fault kinds that have no limit to speak for them.
+// withoutLimit drops the fault kinds that have an entry in t.Limits, which describes them more precisely.
 func withoutLimit(t *report.Tolerances, kinds []string) (rest []string) {
 	for _, kind := range kinds {
 		if !slices.ContainsFunc(t.Limits, func(l report.FaultLimit) bool { return l.Fault == kind }) {
@@ -122,7 +149,8 @@ func withoutLimit(t *report.Tolerances, kinds []string) (rest []string) {
 	return rest
 }
 
-// budget says how many faults of its kind a limit is for, if the limit records that.
+// budget returns how many faults of its kind a limit allows: "2" for a pause that was checked
+// with --faults pause=2. It returns "" if the limit's faults give no number.
 func budget(l report.FaultLimit) string {
 	for fault := range strings.SplitSeq(l.Faults, ",") {
 		if count, ok := strings.CutPrefix(fault, l.Fault+"="); ok {
@@ -132,6 +160,7 @@ func budget(l report.FaultLimit) string {
 	return ""
 }
 
+// duringPartition returns the prefix of a limit that applies in a partition, or else "".
 func duringPartition(partition bool) string {
 	if partition {
 		return "during a partition: "
@@ -139,21 +168,18 @@ func duringPartition(partition bool) string {
 	return ""
 }
 
-func kinds(list []string, suffix string) string {
-	if len(list) == 0 {
-		return ""
-	}
-	return strings.Join(list, ", ") + suffix
-}
-
-func assumed(what string, d *report.Duration) string {
+// assumedDuration names a duration that the figures assume, with the flag that changes it:
+// "work time 0s (--work)". d is nil if no such duration affects the model.
+func assumedDuration(what string, d *report.Duration) string {
 	if d == nil {
 		return "no setting for " + what
 	}
 	return fmt.Sprintf("%s %s (--%s)", what, d.Value, d.Flag)
 }
 
-func takeover(after string) string {
+// earliestTakeover puts [report.Tolerances.Takeover] into words: the least time for which a
+// crashed holder blocks the others. It returns "" if that is unknown.
+func earliestTakeover(after string) string {
 	switch after {
 	case "":
 		return ""
