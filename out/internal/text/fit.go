@@ -1,6 +1,6 @@
 package text
 
-// The priorities of blocks.
+// The priorities of blocks, from the highest to the lowest.
 const (
 	always = iota
 	essential
@@ -14,31 +14,39 @@ type block struct {
 	priority int
 }
 
+// block captures what write prints, so that [printer.fit] can decide later whether to show it.
 func (p *printer) block(priority int, write func(*printer)) block {
 	b := block{newPrinter(p.opt), priority}
 	write(b.printer)
 	return b
 }
 
-// fit writes, in their order, the blocks of highest priority that keep the
-// output within a total number of rows. It exceeds that only for those that are always shown.
-func (p *printer) fit(rows int, blocks []block) {
-	room, keep := rows-p.rows(), make([]bool, len(blocks))
+// fit writes as many blocks as keep the whole output within maxRows. It chooses them by priority,
+// but writes them in their given order. Blocks of priority always are written even if they do not fit.
+func (p *printer) fit(maxRows int, blocks []block) {
+	room := maxRows - p.rows()
+	chosen := make([]bool, len(blocks))
 	for priority := always; priority <= optional; priority++ {
 		for i, b := range blocks {
-			if b.priority == priority && (b.rows() <= room || priority == always) {
-				keep[i], room = true, room-b.rows()
+			if b.priority != priority {
+				continue
+			}
+			if priority == always || b.rows() <= room {
+				chosen[i] = true
+				room -= b.rows()
 			}
 		}
 	}
+
 	for i, b := range blocks {
-		if keep[i] {
-			p.lines, p.overflow = append(p.lines, b.lines...), p.overflow+b.overflow
+		if chosen[i] {
+			p.lines = append(p.lines, b.lines...)
+			p.overflow += b.overflow
 		}
 	}
 }
 
-// rowsOf counts the rows of the blocks that have at least some priority.
+// rowsOf counts the rows of the blocks that have the given priority or a higher one, which is a lower number.
 func rowsOf(blocks []block, priority int) (rows int) {
 	for _, b := range blocks {
 		if b.priority <= priority {

@@ -14,43 +14,53 @@ import (
 	"lockcheck/out/internal/term"
 )
 
-// Gate says whether a new suite passes today and, if not, why and what would. origins say how its
-// config files were read.
+// Gate says whether a new suite passes today and, if not, why and what would make it pass.
+// origins say how its config files were read.
 func Gate(w io.Writer, suite *report.Comparison, origins []string, opt term.TextOptions) error {
 	p := newPrinter(opt)
 	p.labelWidth = briefLabelWidth
 	p.blank()
-	some := func(is func(*report.Compared) bool) bool {
-		return slices.ContainsFunc(suite.Checks, func(c report.Compared) bool { return is(&c) })
-	}
-	switch {
-	case some(func(c *report.Compared) bool { return c.Report == nil }):
-		p.styled("The gate fails today, because the product rejects your settings.", term.Bad)
-	case some((*report.Compared).Failed):
-		p.styled("The gate fails today.", term.Bad)
-	case some((*report.Compared).Open):
-		p.styled("The gate fails today, because a check is not decided.", term.Caution)
-	default:
-		p.styled("The gate passes today.", term.Good)
-	}
+	p.gateHeadline(suite)
+
+	// The checks share most of their caveats, so those are listed once, at the end.
 	var conditions describe.Facts
+	severalChecks := len(suite.Checks) > 1
 	for i := range suite.Checks {
-		c := &suite.Checks[i]
-		if len(suite.Checks) > 1 {
+		check := &suite.Checks[i]
+		if severalChecks {
 			p.blank()
-			p.paragraphs(c.Name + ":")
+			p.paragraphs(check.Name + ":")
 		}
-		p.gateCheck(c)
-		if c.Report != nil && !c.Failed() {
-			conditions = merged(conditions, describe.Conditions(withoutDoubts(c.Report)))
+		p.gateCheck(check)
+		if check.Report != nil && !check.Failed() {
+			conditions = merged(conditions, describe.Conditions(withoutDoubts(check.Report)))
 		}
 	}
-	if len(suite.Checks) > 1 {
+
+	if severalChecks {
 		p.blank()
 	}
 	p.facts(conditions)
 	p.field("Options", origins...)
 	return p.flush(w)
+}
+
+// gateHeadline says whether a suite passes, going by its worst check.
+func (p *printer) gateHeadline(suite *report.Comparison) {
+	rejected := func(c report.Compared) bool { return c.Report == nil }
+	failed := func(c report.Compared) bool { return c.Failed() }
+	undecided := func(c report.Compared) bool { return c.Open() }
+
+	switch {
+	case slices.ContainsFunc(suite.Checks, rejected):
+		p.styled("The gate fails today, because the product rejects your settings.", term.Bad)
+	case slices.ContainsFunc(suite.Checks, failed):
+		p.styled("The gate fails today.", term.Bad)
+	case slices.ContainsFunc(suite.Checks, undecided):
+		p.styled("The gate fails today, because a check is not decided.", term.Caution)
+	default:
+		p.styled("The gate passes today.", term.Good)
+	}
 }
 
 // TableGate writes the outcome of a table's gate, if it has one: the cells that fail it, and the
@@ -66,12 +76,16 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	for _, f := range g.Failures {
 		p.wrap("- ", f.Cells()+": "+f.Reason, term.Plain)
 	}
-	if g.Failures != nil && g.Failures[0].Example.Property != nil {
-		f := g.Failures[0].Example.Unabridged()
-		p.story(scene.New(f.Check.Report, f.Check.Report.Paced(f.Property)), p.rows()+briefRows)
+
+	hasCounterexample := g.Failures != nil && g.Failures[0].Example.Property != nil
+	if hasCounterexample {
+		example := g.Failures[0].Example.Unabridged()
+		r := example.Check.Report
+		p.story(scene.New(r, r.Paced(example.Property)), p.rows()+briefRows)
 		p.blank()
-		p.command("See why", "lockcheck check "+f.Check.Command)
+		p.command("See why", "lockcheck check "+example.Check.Command)
 	}
+
 	p.paragraphs(g.Notes...)
 	if err := p.flush(w); err != nil {
 		return err
@@ -80,18 +94,23 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	return err
 }
 
+// gateCheck writes the answer of one check in a suite and, if it fails, the settings or faults to blame.
 func (p *printer) gateCheck(c *report.Compared) {
-	if c.Report != nil && !c.Failed() && c.Open() {
-		p.paragraphs(prose.Sentence(cmp.Or(finding.Finding{Check: c}.Undecided(), "the search ended before all properties were decided")))
-	}
-	if c.Report != nil {
+	if c.Report != nil { // a check with rejected settings has only a diagnosis
+		if c.Open() && !c.Failed() {
+			reason := finding.Finding{Check: c}.Undecided()
+			p.paragraphs(prose.Sentence(cmp.Or(reason, "the search ended before all properties were decided")))
+		}
 		p.headlineOf(c.Report)
+
+		// The report's own caveats follow all checks. The others come from the search for pins.
 		for _, caveat := range c.Caveats {
-			if !slices.Contains(c.Report.CaveatList, caveat) { // from the search for pins
+			if !slices.Contains(c.Report.CaveatList, caveat) {
 				p.paragraphs(caveat.Text)
 			}
 		}
 	}
+
 	if c.Diagnosis != nil {
 		p.facts(finding.Diagnosed(c, nil).Facts())
 	} else if c.Failed() {
@@ -101,7 +120,7 @@ func (p *printer) gateCheck(c *report.Compared) {
 	}
 }
 
-// merged adds to some facts the texts of others that they lack.
+// merged adds more facts to all. Facts with the same label become one, without repeating a text.
 func merged(all, more describe.Facts) describe.Facts {
 	for _, f := range more {
 		i := slices.IndexFunc(all, func(known describe.Fact) bool { return known.Label == f.Label })
@@ -118,7 +137,8 @@ func merged(all, more describe.Facts) describe.Facts {
 	return all
 }
 
-// doubts returns the warnings that other values may be deployed. They follow the headline of a SAFE or of figures.
+// doubts returns the warnings that the deployed values may differ from those read from config files.
+// They could void a SAFE or a threshold's figures, so they follow that headline. Other verdicts get none.
 func doubts(r *report.Report) report.CaveatList {
 	if r.Result != nil && r.Result.Verdict != checker.Safe {
 		return nil
@@ -126,9 +146,12 @@ func doubts(r *report.Report) report.CaveatList {
 	return r.CaveatList.Of(report.CaveatConfig).Warnings()
 }
 
-// withoutDoubts returns a report without the caveats that its headline has given.
+// withoutDoubts returns a copy of a report without its [doubts], so that they are not printed twice.
 func withoutDoubts(r *report.Report) *report.Report {
+	printed := doubts(r)
 	rest := *r
-	rest.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), func(c report.Caveat) bool { return slices.Contains(doubts(r), c) })
+	rest.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), func(c report.Caveat) bool {
+		return slices.Contains(printed, c)
+	})
 	return &rest
 }

@@ -2,49 +2,64 @@ package text
 
 import (
 	"fmt"
+	"slices"
 
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/term"
 )
 
-// story writes as many key steps as fit within a total number of rows.
-func (p *printer) story(s *scene.Scene, rows int) {
+// story writes the key steps of a run. Steps can wrap, so it tries ever fewer of them until the
+// whole output fits within maxRows.
+func (p *printer) story(s *scene.Scene, maxRows int) {
 	p.blank()
 	start := len(p.lines)
-	for n := maxStory; n > 0; n-- {
-		p.lines = p.lines[:start]
-		p.storySteps(s, s.Outline(n))
-		if p.rows() <= rows {
+	for count := maxStory; count > 0; count-- {
+		p.lines = p.lines[:start] // discard the previous attempt
+		p.storySteps(s, s.Outline(count))
+		if p.rows() <= maxRows {
 			return
 		}
 	}
 }
 
+// storySteps writes some steps of a run as a numbered list. It marks the faults, the outcome, and
+// the start of a loop that repeats for ever.
 func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
-	if len(steps) < len(s.Steps) {
+	abridged := len(steps) < len(s.Steps)
+	if abridged {
 		p.styled("The key steps:", term.Bold)
 	}
-	timeWidth, repeats := 0, s.Repeats()
+
+	timeWidth := 0
 	for _, step := range steps {
 		timeWidth = max(timeWidth, prose.Columns(step.Time))
 	}
+	loopStart := slices.IndexFunc(steps, func(step *scene.Step) bool { return scene.Repeats(s.Trace, step.Index) })
+	occurrences := s.Repeats()
+
 	for i, step := range steps {
-		if scene.Repeats(s.Trace, step.Index) && (i == 0 || !scene.Repeats(s.Trace, steps[i-1].Index)) {
+		if i == loopStart {
 			p.styled(scene.LoopHeading, term.Bad)
 		}
-		prefix, text, style := fmt.Sprintf("%3d. ", step.Index), s.Caption(step), term.Plain
+
+		prefix := fmt.Sprintf("%3d. ", step.Index)
 		if s.Timed() {
 			prefix += fmt.Sprintf("%*s  ", timeWidth, step.Time)
 		}
-		if n := repeats[step.Index-1]; n > 1 && len(steps) < len(s.Steps) {
-			text += fmt.Sprintf(" (first of %d times)", n)
+
+		text := s.Caption(step)
+		if times := occurrences[step.Index-1]; abridged && times > 1 {
+			text += fmt.Sprintf(" (first of %d times)", times)
 		}
+		style := term.Plain
 		if step.Fault != "" {
-			text, style = text+" [fault: "+step.Fault+"]", term.Caution
+			text += " [fault: " + step.Fault + "]"
+			style = term.Caution
 		}
 		if step.Final {
-			text, style = text+" ["+step.Outcome+"]", term.Bad
+			text += " [" + step.Outcome + "]"
+			style = term.Bad
 		}
 		p.wrap(prefix, text, style)
 	}

@@ -14,10 +14,12 @@ import (
 func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p := newPrinter(opt)
 	p.thresholdHeadline(describe.TolerancesAnswer(t), t.Limit)
+	indent := prose.Pad("", len("THRESHOLD  "))
 	for _, text := range doubts(t.Request).Texts() {
-		p.wrap(prose.Pad("", len("THRESHOLD  ")), text, term.Caution)
+		p.wrap(indent, text, term.Caution)
 	}
-	p.wrap(prose.Pad("", len("THRESHOLD  ")), describe.TolerancesExcept(t), term.Caution)
+	p.wrap(indent, describe.TolerancesExcept(t), term.Caution)
+
 	if p.opt.Brief {
 		p.briefTolerances(t)
 		return p.flush(w)
@@ -29,62 +31,92 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	return p.flush(w)
 }
 
-// briefTolerances puts the recommendation first if the user asked for one.
+// briefTolerances writes the body of a threshold summary for one screen. If the user gave
+// requirements, the recommendation answers them, so it comes before the present figures.
 func (p *printer) briefTolerances(t *report.Tolerances) {
-	const maxSqueezed = 4 // rows over the limit; a longer text scrolls anyway, and needs its blank lines
-	r, asked := t.Recommendation, describe.HasRequirements(t)
 	p.paragraphs(describe.LockText(t.Request))
 	if t.Unsafe {
 		p.command("See how", "lockcheck check "+t.Request.Command)
 	}
-	if asked {
-		p.recommendation(r)
-	}
-	// The effect of a change already compares with the present figures.
-	if compared := asked && r.Options != "" && !r.Keep && !r.Conflict; compared {
-		p.bullets(describe.UnsafeFrom(t))
-	} else if !t.Unsafe {
-		p.bullets(describe.SafeFrom(t), describe.UnsafeFrom(t))
-		p.paragraphs(describe.Downtime(t)...)
+
+	if describe.HasRequirements(t) {
+		p.recommendation(t.Recommendation)
+		p.presentFigures(t)
 	} else {
-		p.blank()
-		p.paragraphs(describe.Takeover(t)...)
+		p.presentFigures(t)
+		p.recommendation(t.Recommendation)
 	}
-	if !asked {
-		p.recommendation(r)
-	}
+
 	p.blank()
 	rest := *t
 	rest.Request = withoutDoubts(t.Request)
 	p.facts(append(describe.ToleranceFix(t), describe.ToleranceConditions(&rest)...))
-	p.fit(briefLimitRows, []block{p.block(optional, func(b *printer) { b.field("More", moreHint) })})
-	if p.rows() <= briefLimitRows+maxSqueezed {
-		for i := slices.Index(p.lines, ""); i >= 0 && p.rows() > briefLimitRows; i = slices.Index(p.lines, "") {
-			p.lines = slices.Delete(p.lines, i, i+1)
-		}
+
+	hint := p.block(optional, func(b *printer) { b.field("More", moreHint) })
+	p.fit(briefLimitRows, []block{hint})
+	p.dropBlankLines(briefLimitRows)
+}
+
+// presentFigures writes what the lock does and does not survive with its present settings.
+func (p *printer) presentFigures(t *report.Tolerances) {
+	r := t.Recommendation
+	foundSettings := describe.HasRequirements(t) && r.Options != "" && !r.Conflict
+	switch {
+	case foundSettings && !r.Keep: // the effect of that change has given the present limits
+		p.bullets(describe.UnsafeFrom(t))
+	case t.Unsafe: // it survives nothing
+		p.blank()
+		p.paragraphs(describe.Takeover(t)...)
+	default:
+		p.bullets(describe.SafeFrom(t), describe.UnsafeFrom(t))
+		p.paragraphs(describe.Downtime(t)...)
 	}
 }
 
-func (p *printer) bullets(lists ...describe.List) {
-	for i, l := range slices.DeleteFunc(lists, func(l describe.List) bool { return l.Items == nil }) {
-		if i == 0 {
-			p.blank()
+// dropBlankLines removes blank lines, from the top, until the output fits within maxRows.
+// A much longer text scrolls anyway, so it keeps them.
+func (p *printer) dropBlankLines(maxRows int) {
+	const maxExcess = 4
+	if p.rows() > maxRows+maxExcess {
+		return
+	}
+
+	for p.rows() > maxRows {
+		blank := slices.Index(p.lines, "")
+		if blank < 0 {
+			return
 		}
-		p.paragraphs(l.Heading)
-		for _, item := range l.Items {
+		p.lines = slices.Delete(p.lines, blank, blank+1)
+	}
+}
+
+// bullets writes the lists that have items, each under its heading, after one blank line.
+func (p *printer) bullets(lists ...describe.List) {
+	lists = slices.DeleteFunc(lists, func(list describe.List) bool { return list.Items == nil })
+	if len(lists) == 0 {
+		return
+	}
+
+	p.blank()
+	for _, list := range lists {
+		p.paragraphs(list.Heading)
+		for _, item := range list.Items {
 			p.wrap("- ", item, term.Plain)
 		}
 	}
 }
 
+// recommendation writes the recommended settings, if any, and the command that confirms them.
 func (p *printer) recommendation(r *report.Recommendation) {
 	facts := describe.Recommendation(r)
 	if len(facts) == 0 {
 		return
 	}
 	p.blank()
-	width := p.labelWidth
-	p.labelWidth = labelWidth // its labels are long
+
+	// Labels such as "Still at risk" need the wide column, even in a brief summary.
+	previousWidth := p.labelWidth
+	p.labelWidth = labelWidth
 	for _, f := range facts {
 		if f.Label == describe.ConfirmLabel {
 			p.command(f.Label, f.Texts[0])
@@ -92,5 +124,5 @@ func (p *printer) recommendation(r *report.Recommendation) {
 			p.field(f.Label, f.Texts...)
 		}
 	}
-	p.labelWidth = width
+	p.labelWidth = previousWidth
 }
