@@ -1,7 +1,6 @@
 package availability
 
 import (
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -16,13 +15,23 @@ import (
 	"lockcheck/checker/request"
 )
 
-// A requirement is a requested outage or failover time, which a model of a loop decides.
-type requirement struct{ flag, value, faults, property string }
-
-func allRequirements(r *request.Request) []requirement {
-	return []requirement{{"outage", r.Outage, faultsOf(Kinds(r)...), keepsLock}, {"max-failover", r.MaxFailover, "crash", failsOver}}
+// A requirement is a requested outage or failover time, such as --outage 10s. The model of the
+// product's renewal or waiting loop decides it.
+type requirement struct {
+	flag, value string // value is empty if the request does not give the flag
+	faults      string // to enable in the loop model
+	property    string // of the loop model; it holds if the requirement is met
 }
 
+// allRequirements returns both requirements, whether or not the request gives their flags.
+func allRequirements(r *request.Request) []requirement {
+	return []requirement{
+		{flag: "outage", value: r.Outage, faults: faultsOf(Kinds(r)...), property: keepsLock},
+		{flag: "max-failover", value: r.MaxFailover, faults: "crash", property: failsOver},
+	}
+}
+
+// requirements returns the requirements that a request gives.
 func requirements(r *request.Request) []requirement {
 	return slices.DeleteFunc(allRequirements(r), func(q requirement) bool { return q.value == "" })
 }
@@ -53,52 +62,72 @@ func Uses(c *subject.Config) (flags []string) {
 
 // Validate returns the first requirement that cannot be decided for a lock, and why.
 func Validate(c *subject.Config) (flag, value string, err error) {
-	switch kind := c.Asked.OutageKind; {
-	case kind != "" && kind != "all" && !slices.Contains(report.OutageKinds(), report.OutageKind(kind)):
-		return "outage-kind", kind, errors.New("--outage-kind: want fail, hang, silent, lost-response or all")
-	case kind != "" && c.Asked.Outage == "":
-		return "outage-kind", kind, errors.New("--outage-kind needs the length of the outage, such as --outage 10s")
-	}
-	for _, q := range requirements(&c.Asked) {
-		if d, invalid := time.ParseDuration(q.value); invalid != nil || d < 0 || d > 24*time.Hour {
-			err = errors.New("want a duration of at most 24h with its unit, such as 30s")
-		} else if _, err = q.setup(c); errors.Is(err, errNeverRenews) {
-			err = fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)
-		} else if errors.Is(err, errNoLoops) {
-			err = fmt.Errorf("%w; the products with such a model are %s", err, covered)
+	if kind := c.Asked.OutageKind; kind != "" {
+		known := kind == "all" || slices.Contains(report.OutageKinds(), report.OutageKind(kind))
+		if !known {
+			return "outage-kind", kind, errors.New("--outage-kind: want fail, hang, silent, lost-response or all")
 		}
-		if err != nil {
+		if c.Asked.Outage == "" {
+			return "outage-kind", kind, errors.New("--outage-kind needs the length of the outage, such as --outage 10s")
+		}
+	}
+
+	for _, q := range requirements(&c.Asked) {
+		if err := q.validate(c); err != nil {
 			return q.flag, q.value, fmt.Errorf("--%s: %w", q.flag, err)
 		}
 	}
 	return "", "", nil
 }
 
+// validate returns an error if the value is not a duration, or no model can decide it for the lock.
+func (q requirement) validate(c *subject.Config) error {
+	length, err := time.ParseDuration(q.value)
+	if err != nil || length < 0 || length > 24*time.Hour {
+		return errors.New("want a duration of at most 24h with its unit, such as 30s")
+	}
+
+	_, err = q.setup(c)
+	switch {
+	case errors.Is(err, errNeverRenews):
+		return fmt.Errorf("%s never renews its lock, so an outage does not shorten it", c.Name)
+	case errors.Is(err, errNoLoops):
+		return fmt.Errorf("%w; the products with such a model are %s", err, covered)
+	}
+	return err
+}
+
+// setup returns the loop model that decides the requirement, configured with the lock's settings.
 func (q requirement) setup(c *subject.Config) (setup, error) {
 	if q.property == keepsLock {
-		p, err := ProductOf(c)
+		product, err := ProductOf(c)
 		if err != nil {
 			return setup{}, err
 		}
-		return p.outage, nil
+		return product.outage, nil
 	}
-	p, err := TakeoverOf(c)
+
+	product, err := TakeoverOf(c)
 	if err != nil {
 		return setup{}, err
 	}
-	if !p.hasLoops() {
-		_, err = p.meets(parse(q.value))
+	if !product.hasLoops() {
+		// The model has only the worst known wait, so it must not pass if another wait is unknown.
+		_, err = product.meets(durationOrZero(q.value))
 	}
-	return p.failover, err
+	return product.failover, err
 }
 
+// loop returns the check of a loop model against the required duration.
 func (q requirement) loop(c subject.Check, s setup) (subject.Check, error) {
-	value := q.value
-	if d, _ := time.ParseDuration(value); q.property == failsOver && d%resolution != 0 {
-		value = text(d.Truncate(resolution)) // the model allows any takeover less than 1ms late
-	}
 	params := subject.Merged(s.params, s.durations)
-	params[q.flag] = value
+	params[q.flag] = q.value
+
+	// The model allows a takeover that is less than 1ms late, so a fraction has to round down.
+	required := durationOrZero(q.value)
+	if q.property == failsOver && required%resolution != 0 {
+		params[q.flag] = formatDuration(required.Truncate(resolution))
+	}
 	return c.With(subject.Change{Loop: s.file, Faults: q.faults, Durations: params})
 }
 
@@ -120,53 +149,92 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 	if err != nil {
 		return nil, err
 	}
+
+	// `check k8s --outage 10s` does not ask about safety. That report then counts only if it has
+	// a violation, or if a limit ended a search that might have found one.
+	safetyIsIncidental := c.Implied && safety.Result.Verdict != checker.Unsafe
 	var reports []*report.Report
-	unasked := c.Implied && safety.Result.Verdict != checker.Unsafe // it contributes only a violation
-	// A search that a limit has ended might have found one.
-	if !unasked || safety.Result.Limit != nil {
+	if !safetyIsIncidental || safety.Result.Limit != nil {
 		reports = append(reports, safety)
 	}
-	about := c.Report(nil)
+
+	lock := c.Report(nil)
 	var decided []report.Requirement
 	var conditions report.CaveatList
 	for _, q := range requirements(&c.Asked) {
-		r, assumes, err := q.check(ctx, c)
+		loop, assumes, err := q.check(ctx, c)
 		if err != nil {
 			return nil, err
 		}
+		attributeToLock(loop, lock)
+		reports = append(reports, loop)
+
+		result := q.result(&c.Asked, loop.Result.Verdict, figures)
+		decided = append(decided, result)
 		if assumes != "" {
-			conditions = append(conditions, report.Caveat{Kind: report.CaveatPrecondition, Text: fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)})
+			conditions = append(conditions, precondition(fmt.Sprintf("The result for --%s assumes that %s.", q.flag, assumes)))
 		}
-		r.Model.Name, r.Model.Title, r.Library, r.Origins = about.Model.Name, about.Model.Title, true, about.Origins
-		r.Sources = about.Sources
-		result := q.result(&c.Asked, r.Result.Verdict, figures)
 		conditions = append(conditions, limitations(result)...)
-		reports, decided = append(reports, r), append(decided, result)
 	}
+
 	r := merge(reports)
-	r.Command, r.Requirements = about.Command, decided
-	if unasked && r.Result.Verdict == checker.Safe {
+	r.Command = lock.Command
+	r.Requirements = decided
+
+	if safetyIsIncidental && r.Result.Verdict == checker.Safe {
 		addCaveats(r, report.Caveat{Kind: report.CaveatUntested, Text: "Safety under faults was not checked; add --pause or --faults for that."})
 	}
-	if unasked && safety.Result.Verdict == checker.Incomplete {
+	if safetyIsIncidental && safety.Result.Verdict == checker.Incomplete {
 		r.Notes = append(r.Notes, "whether these durations are safe without any fault is undecided; --timing bounded --faults none checks that")
 	}
 	addCaveats(r, conditions...)
 	if r != safety {
-		addCaveats(r, caveat.Ignored(c.Config)...)
-		if r.Result.Verdict == checker.Unsafe {
-			r.Notes = append(r.Notes, advice(decided, TuningOf(c.Entry.Name).Instead.Advice)...)
-			r.Notes = append(r.Notes, "to search for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
-		}
+		completeLoopReport(c, r)
 	}
-	for _, role := range []string{"travel", "drift"} {
-		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 {
-			addCaveats(r, report.Caveat{Kind: report.CaveatIgnored, Text: fmt.Sprintf("The outage and the failover were checked without --%s.", d.Flag)})
-		}
-	}
+	addCaveats(r, ignoredByLoops(c)...)
 	return r, nil
 }
 
+// attributeToLock makes the report of a loop model name the lock that the user asked about, and
+// the sources of its settings.
+func attributeToLock(loop, lock *report.Report) {
+	loop.Model.Name = lock.Model.Name
+	loop.Model.Title = lock.Model.Title
+	loop.Library = true
+	loop.Origins = lock.Origins
+	loop.Sources = lock.Sources
+}
+
+// completeLoopReport prepares the report of a loop to be shown in place of the safety report.
+// It adds the caveats about ignored settings, and advice on a missed requirement.
+func completeLoopReport(c subject.Check, r *report.Report) {
+	addCaveats(r, caveat.Ignored(c.Config)...)
+	if r.Result.Verdict != checker.Unsafe {
+		return
+	}
+	r.Notes = append(r.Notes, outageAdvice(r.Requirements, TuningOf(c.Entry.Name).Instead.Advice)...)
+	r.Notes = append(r.Notes, "to search for settings that meet the requirements: lockcheck threshold "+c.Command(subject.Figures))
+}
+
+// ignoredByLoops returns caveats for the check's latency and clock drift, which no loop model has.
+func ignoredByLoops(c subject.Check) (all report.CaveatList) {
+	for _, role := range []string{"travel", "drift"} {
+		if d, ok := c.Duration(role); ok && d.Value.Sign() > 0 {
+			text := fmt.Sprintf("The outage and the failover were checked without --%s.", d.Flag)
+			all = append(all, report.Caveat{Kind: report.CaveatIgnored, Text: text})
+		}
+	}
+	return all
+}
+
+func precondition(text string) report.Caveat {
+	return report.Caveat{Kind: report.CaveatPrecondition, Text: text}
+}
+
+// hasOwnLimit reports whether the user has chosen how far a search goes.
+func hasOwnLimit(r *request.Request) bool { return r.MaxStates != 0 || r.MaxDepth != nil }
+
+// addCaveats appends to both forms in which a report holds its caveats.
 func addCaveats(r *report.Report, caveats ...report.Caveat) {
 	r.CaveatList = append(r.CaveatList, caveats...)
 	r.Caveats = append(r.Caveats, report.CaveatList(caveats).Texts()...)
@@ -177,7 +245,8 @@ func addCaveats(r *report.Report, caveats ...report.Caveat) {
 // loops cost far more, so those keep the lower limit.
 const verdictZones = 100_000
 
-// check returns the report of the loop, and what the product adds to its assumptions.
+// check searches the requirement's loop model. It returns the report, and what the product adds
+// to the model's assumptions.
 func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Report, assumes string, err error) {
 	s, err := q.setup(c.Config)
 	if err != nil {
@@ -187,26 +256,31 @@ func (q requirement) check(ctx context.Context, c subject.Check) (r *report.Repo
 	if err != nil {
 		return nil, "", err
 	}
+
 	effort := subject.Effort{First: c.Asked.First}
-	if s.file == "loop/deadline.murphi" && c.Asked.MaxStates == 0 && c.Asked.MaxDepth == nil {
+	if s.file == "loop/deadline.murphi" && !hasOwnLimit(&c.Asked) {
 		effort.States = verdictZones
 	}
 	res, err := loop.Search(ctx, effort)
 	if err != nil {
 		return nil, "", err
 	}
+
 	r = loop.Report(res)
-	r.Skipped = nil
+	r.Skipped = nil // the user did not ask about the loop's other properties
 	return r, s.assumes, nil
 }
 
-// result says whether a requirement is met, and gives the figure.
+// result pairs the verdict on a requirement with the lock's own figure, such as its failover time.
 func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *report.Availability) report.Requirement {
-	r := report.Requirement{Flag: q.flag, Value: q.value, Property: q.property, Verdict: verdict, Figure: a.FailoverText(), Availability: a}
-	if q.property != keepsLock {
+	r := report.Requirement{Flag: q.flag, Value: q.value, Property: q.property, Verdict: verdict, Availability: a}
+	if q.property == failsOver {
+		r.Figure = a.FailoverText()
 		return r
 	}
-	r.Outage, r.Figure = &report.OutageScope{Kinds: Kinds(asked)}, a.OutageText()
+
+	r.Outage = &report.OutageScope{Kinds: Kinds(asked)}
+	r.Figure = a.OutageText()
 	if asked.OutageKind != "" {
 		r.Figure = a.OutageTextOf(r.Outage.Kinds...)
 	}
@@ -218,52 +292,71 @@ func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *
 
 // limitations says what can still break a requirement that is met.
 func limitations(q report.Requirement) (all report.CaveatList) {
-	for _, risk := range cmp.Or(q.Outage, &report.OutageScope{}).Risks {
-		all = append(all, risk.Caveat())
+	if q.Outage != nil {
+		for _, risk := range q.Outage.Risks {
+			all = append(all, risk.Caveat())
+		}
 	}
-	if text := q.Availability.ProlongedText(); text != "" && q.Property == failsOver && q.Verdict == checker.Safe {
-		all = append(all, report.Caveat{Kind: report.CaveatPrecondition, Text: text})
+
+	failoverMet := q.Property == failsOver && q.Verdict == checker.Safe
+	if !failoverMet {
+		return all
 	}
-	if q.Availability.OwnRetry && q.Property == failsOver && q.Verdict == checker.Safe {
-		all = append(all, report.Caveat{Kind: report.CaveatPrecondition, Text: "The result for --max-failover leaves out the interval at which your application retries."})
+	if text := q.Availability.ProlongedText(); text != "" {
+		all = append(all, precondition(text))
+	}
+	if q.Availability.OwnRetry {
+		all = append(all, precondition("The result for --max-failover leaves out the interval at which your application retries."))
 	}
 	return all
 }
 
-// advice says why a required outage costs the lock, if that is not just a short lease. instead
-// is the product's own remedy for outages, or "".
-func advice(decided []report.Requirement, instead string) (notes []string) {
+// outageAdvice says why the holder loses the lock in a required outage, if the reason is not just
+// a short lease. productRemedy is the product's own remedy for outages, or "".
+func outageAdvice(decided []report.Requirement, productRemedy string) (notes []string) {
 	for _, q := range decided {
-		if q.Outage != nil && q.Verdict == checker.Unsafe && instead != "" {
-			notes = append(notes, instead)
+		if q.Outage == nil {
+			continue
 		}
-		for _, kind := range cmp.Or(q.Outage, &report.OutageScope{}).Kinds {
-			from, text := q.Availability.Outage(kind).FirstUnsafe, q.Availability.Remedies[kind].Advice
-			if from != "" && parse(from) <= parse(q.Value) && text != "" && !slices.Contains(notes, text) {
-				notes = append(notes, text)
+		if q.Verdict == checker.Unsafe && productRemedy != "" {
+			notes = append(notes, productRemedy)
+		}
+
+		for _, kind := range q.Outage.Kinds {
+			advice := q.Availability.Remedies[kind].Advice
+			isNew := advice != "" && !slices.Contains(notes, advice)
+			if isNew && losesLockWithin(q.Availability, kind, q.Value) {
+				notes = append(notes, advice)
 			}
 		}
 	}
 	return notes
 }
 
-// merge returns the first report with the worst verdict. It adds the properties of the other
-// models, without their traces, and to a SAFE what they assume.
+// merge returns the first report with the worst verdict, and adds the properties of the other
+// reports to it. A SAFE rests on all the models, so it also gets their assumptions.
 func merge(reports []*report.Report) *report.Report {
 	severity := map[checker.Verdict]int{checker.Incomplete: 1, checker.Unsafe: 2}
-	r := slices.MaxFunc(reports, func(a, b *report.Report) int { return severity[a.Result.Verdict] - severity[b.Result.Verdict] })
+	worst := slices.MaxFunc(reports, func(a, b *report.Report) int {
+		return severity[a.Result.Verdict] - severity[b.Result.Verdict]
+	})
+
 	for _, other := range reports {
-		for _, q := range other.Result.Properties {
-			if !slices.ContainsFunc(r.Result.Properties, func(own checker.PropertyResult) bool { return own.Name == q.Name }) {
-				q.Trace = nil
-				r.Result.Properties, r.Meanings[q.Name] = append(r.Result.Properties, q), other.Meanings[q.Name]
+		for _, property := range other.Result.Properties {
+			sameName := func(own checker.PropertyResult) bool { return own.Name == property.Name }
+			if slices.ContainsFunc(worst.Result.Properties, sameName) {
+				continue
 			}
+			property.Trace = nil // its steps belong to another model
+			worst.Result.Properties = append(worst.Result.Properties, property)
+			worst.Meanings[property.Name] = other.Meanings[property.Name]
 		}
+
 		for _, text := range other.Assumptions {
-			if r.Result.Verdict == checker.Safe && !slices.Contains(r.Assumptions, text) {
-				r.Assumptions = append(r.Assumptions, text)
+			if worst.Result.Verdict == checker.Safe && !slices.Contains(worst.Assumptions, text) {
+				worst.Assumptions = append(worst.Assumptions, text)
 			}
 		}
 	}
-	return r
+	return worst
 }

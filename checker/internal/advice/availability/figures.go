@@ -28,10 +28,16 @@ const (
 // AddFigures adds the outage and the failover time to the tolerances of a lock.
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
-	if wrong := refuted(a, t.Takeover); wrong != nil && !c.Library {
-		setUnknown(a, wrong)
+	if !c.Library { // tests check the declarations of the library
+		if contradiction := checkDeclaration(a, t.Takeover); contradiction != nil {
+			setUnknown(a, contradiction)
+		}
 	}
-	if t.Availability = a; ctx.Err() != nil { // otherwise the figure says that it is undecided, and those about safety stand
+	t.Availability = a
+
+	// A figure whose search was too large says so itself, and the figures about safety stand.
+	// Only an interruption or a timeout makes the whole result incomplete.
+	if ctx.Err() != nil {
 		t.Limit = cmp.Or(t.Limit, limit)
 	}
 	return err
@@ -40,21 +46,28 @@ func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) erro
 // measure finds the figures of a lock, or says why there are none. The limit is what
 // left a figure undecided, if anything did.
 func measure(ctx context.Context, c subject.Check) (*report.Availability, *checker.Limit, error) {
-	v := NewSurvey(ctx, c)
-	p, err := ProductOf(c.Config)
-	if err != nil {
-		a := &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}
-		if p, err := TakeoverOf(c.Config); err == nil {
-			v.AddFailover(a, p)
-		} else {
-			setUnknown(a, err)
-		}
-		limit, err := v.Outcome()
-		return a, limit, err
+	survey := NewSurvey(ctx, c)
+	figures := survey.ownFigures()
+	limit, err := survey.Outcome()
+	return figures, limit, err
+}
+
+// ownFigures finds the figures for the lock's own settings. A lock whose outages are not
+// modelled, such as one that never renews, may still have a takeover time.
+func (v *Survey) ownFigures() *report.Availability {
+	product, err := ProductOf(v.lock.Config)
+	if err == nil {
+		return v.Figures(product)
 	}
-	a := v.Figures(p)
-	limit, err := v.Outcome()
-	return a, limit, err
+
+	a := &report.Availability{Gap: err.Error(), NeverRenews: errors.Is(err, errNeverRenews)}
+	product, err = TakeoverOf(v.lock.Config)
+	if err != nil {
+		setUnknown(a, err)
+		return a
+	}
+	v.AddFailover(a, product)
+	return a
 }
 
 // A Survey checks the loop models of a lock, with its own settings or others.
@@ -71,41 +84,59 @@ func NewSurvey(ctx context.Context, c subject.Check) *Survey {
 	return &Survey{ctx: ctx, lock: c, oracles: map[string]*limits.Oracle{}}
 }
 
-// Outcome returns what first left a check undecided.
+// Outcome returns the first limit and the first error that left one of the survey's checks undecided.
 func (v *Survey) Outcome() (limit *checker.Limit, err error) {
 	err = v.err
 	for _, o := range v.order {
 		stopped, failed := o.Outcome()
-		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
+		limit = cmp.Or(limit, stopped)
+		err = cmp.Or(err, failed)
 	}
-	if limit != nil && v.ctx.Err() == nil && v.lock.Asked.MaxStates == 0 && v.lock.Asked.MaxDepth == nil {
+
+	// Our own budget means nothing to the user, so name what exhausts it: thousands of retries.
+	budgetRanOut := limit != nil && v.ctx.Err() == nil && !hasOwnLimit(&v.lock.Asked)
+	if budgetRanOut {
 		limit = report.Undecided("the lease is too long for the interval between retries or polls")
 	}
 	return limit, err
 }
 
-// oracle returns the oracle for one property of a loop, or nil after an error.
+// oracle returns the cached oracle for one property of a loop, or nil after an error. One oracle
+// serves all values of the durations, so the key has only their names.
 func (v *Survey) oracle(s setup, faults, property string) *limits.Oracle {
 	key := fmt.Sprint(s.file, s.params, slices.Sorted(maps.Keys(s.durations)), faults, property)
-	if v.oracles[key] == nil && v.err == nil {
-		loop, err := v.lock.With(subject.Change{Loop: s.file, Faults: faults, Properties: []string{property}, Durations: subject.Merged(s.params, s.durations)})
-		var o *limits.Oracle
-		if err == nil {
-			o, err = limits.NewOracle(v.ctx, loop)
-		}
-		if v.err = err; err == nil {
-			v.oracles[key], v.order = o, append(v.order, o)
-		}
+	if v.oracles[key] != nil || v.err != nil {
+		return v.oracles[key]
 	}
-	return v.oracles[key]
+
+	loop, err := v.lock.With(subject.Change{
+		Loop:       s.file,
+		Faults:     faults,
+		Properties: []string{property},
+		Durations:  subject.Merged(s.params, s.durations),
+	})
+	if err != nil {
+		v.err = err
+		return nil
+	}
+	o, err := limits.NewOracle(v.ctx, loop)
+	if err != nil {
+		v.err = err
+		return nil
+	}
+
+	v.oracles[key] = o
+	v.order = append(v.order, o)
+	return o
 }
 
+// check decides one property of a loop, with the duration of flag set to d.
 func (v *Survey) check(s setup, faults, property, flag string, d time.Duration) sweep.Answer {
 	o := v.oracle(s, faults, property)
 	if o == nil {
 		return sweep.Open
 	}
-	return o.Check(subject.Merged(s.durations, map[string]string{flag: text(d)}))
+	return o.Check(subject.Merged(s.durations, map[string]string{flag: formatDuration(d)}))
 }
 
 // Outlasts checks whether the holder keeps the lock through an outage.
@@ -115,11 +146,13 @@ func (v *Survey) Outlasts(p *Product, outage time.Duration, kind report.OutageKi
 
 // FailsOver checks whether a waiting client takes over in time.
 func (v *Survey) FailsOver(p *Product, within time.Duration) sweep.Answer {
-	if !p.hasLoops() {
-		met, _ := p.meets(within)
-		return map[bool]sweep.Answer{true: sweep.Safe, false: sweep.Unsafe}[met]
+	if p.hasLoops() {
+		return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
 	}
-	return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
+	if met, _ := p.meets(within); met { // an unknown wait is not in time
+		return sweep.Safe
+	}
+	return sweep.Unsafe
 }
 
 // faultsOf returns the faults of the loop models for some kinds of outage.
@@ -137,52 +170,65 @@ func faultsOf(kinds ...report.OutageKind) string {
 // Figures finds the outages that the holder survives, and the failover time.
 func (v *Survey) Figures(p *Product) *report.Availability {
 	a := &report.Availability{
-		Failing: v.outageLimit(p, report.OutageFail), Hanging: v.outageLimit(p, report.OutageHang),
-		Silent: v.outageLimit(p, report.OutageSilent), LostResponse: v.outageLimit(p, report.OutageLostResponse),
-		Remedies: map[report.OutageKind]report.OutageRemedy{},
+		Failing:      v.outageLimit(p, report.OutageFail),
+		Hanging:      v.outageLimit(p, report.OutageHang),
+		Silent:       v.outageLimit(p, report.OutageSilent),
+		LostResponse: v.outageLimit(p, report.OutageLostResponse),
+		Remedies:     map[report.OutageKind]report.OutageRemedy{},
 	}
 	if p.outage.assumes != "" {
 		a.Assumptions = []string{p.outage.assumes}
 	}
+
 	for _, kind := range report.OutageKinds() {
-		remedy, ok := p.Remedy(string(kind), parse(a.Outage(kind).FirstUnsafe))
-		if !ok {
-			remedy.Option = limits.OptionFor(v.lock, cmp.Or(p.holderLimit(), v.lock.FlagOf("lease"))).Name
+		remedy, known := p.Remedy(string(kind), durationOrZero(a.Outage(kind).FirstUnsafe))
+		if !known { // lengthen what ends the hold: the holder's own deadline, or else the lease
+			flag := cmp.Or(p.holderLimit(), v.lock.FlagOf("lease"))
+			remedy.Option = limits.OptionFor(v.lock, flag).Name
 		}
 		a.Remedies[kind] = remedy
 	}
+
 	v.AddFailover(a, p)
 	return a
 }
 
 // AddFailover adds the takeover times of a product to a.
 func (v *Survey) AddFailover(a *report.Availability, p *Product) {
-	if a.RenewedBy = p.group.RenewedBy; p.failover.assumes != "" {
+	a.RenewedBy = p.group.RenewedBy
+	if p.failover.assumes != "" {
 		a.Assumptions = append(a.Assumptions, p.failover.assumes)
 	}
-	if !p.hasLoops() {
-		p.addWaits(a, report.Wait{})
-		a.Shortenings = v.shortenings(p, report.Wait{})
-		return
+
+	var loop report.Wait
+	if p.hasLoops() {
+		loop = v.waitInLoop(p)
 	}
-	longest, ok := v.first(p.failover, "crash", failsOver, "max-failover", sweep.Safe)
-	shortest, found := v.first(p.failover, "crash", blocked, "max-failover", sweep.Unsafe)
-	if shortest > 0 {
-		shortest += resolution // the model's time is up that much after max-failover
-	}
-	loop := report.Wait{Unknown: "its search did not finish"}
-	if ok && found {
-		loop = report.Wait{Shortest: text(shortest), Longest: text(longest)}
-	}
-	if p.addWaits(a, loop); a.Longest != "" {
+	p.addWaits(a, loop)
+	if p.hasLoops() && a.Longest != "" {
 		a.Claim = p.claim(request.Request{MaxFailover: a.Longest}, false)
 	}
 	a.Shortenings = v.shortenings(p, loop)
 }
 
-// first returns the least value of a duration that gives the answer, which all larger
+// waitInLoop searches the product's loop model for the shortest and the longest time from the
+// holder's crash to a takeover.
+func (v *Survey) waitInLoop(p *Product) report.Wait {
+	longest, foundLongest := v.leastWith(p.failover, "crash", failsOver, "max-failover", sweep.Safe)
+	shortest, foundShortest := v.leastWith(p.failover, "crash", blocked, "max-failover", sweep.Unsafe)
+	if !foundLongest || !foundShortest {
+		return report.Wait{Unknown: "its search did not finish"}
+	}
+
+	if shortest > 0 {
+		shortest += resolution // the model's time is up that much after max-failover
+	}
+	return report.Wait{Shortest: formatDuration(shortest), Longest: formatDuration(longest)}
+}
+
+// leastWith returns the least value of a duration that gives the answer, which all larger
 // values must give too.
-func (v *Survey) first(s setup, faults, property, flag string, answer sweep.Answer) (time.Duration, bool) {
+func (v *Survey) leastWith(s setup, faults, property, flag string, answer sweep.Answer) (time.Duration, bool) {
 	o := v.oracle(s, faults, property)
 	if o == nil {
 		return 0, false
@@ -190,27 +236,34 @@ func (v *Survey) first(s setup, faults, property, flag string, answer sweep.Answ
 	return o.Least(s.durations, flag, answer, 4*longest)
 }
 
+// outageLimit finds the shortest outage of one kind in which the holder can lose the lock.
 func (v *Survey) outageLimit(p *Product, kind report.OutageKind) report.FaultLimit {
 	fault := faultsOf(kind)
-	d, found := v.first(p.outage, fault, keepsLock, "outage", sweep.Unsafe)
+	firstUnsafe, found := v.leastWith(p.outage, fault, keepsLock, "outage", sweep.Unsafe)
 	limit := report.FaultLimit{Fault: fault, Flag: "outage", Faults: fault, Undecided: !found}
-	if found {
-		limit.FirstUnsafe = text(d)
+	if !found {
+		return limit
 	}
-	if found && d > 0 {
-		limit.LastSafe = text(d - resolution)
+
+	if firstUnsafe > 0 {
+		limit.LastSafe = formatDuration(firstUnsafe - resolution)
+		limit.Claims[0] = p.claim(request.Request{Outage: limit.LastSafe, OutageKind: string(kind)}, false)
 	}
-	for i, length := range []string{limit.LastSafe, limit.FirstUnsafe} {
-		if length != "" {
-			limit.Claims[i] = p.claim(request.Request{Outage: length, OutageKind: string(kind)}, i > 0)
-		}
-	}
+	limit.FirstUnsafe = formatDuration(firstUnsafe)
+	limit.Claims[1] = p.claim(request.Request{Outage: limit.FirstUnsafe, OutageKind: string(kind)}, true)
 	return limit
 }
 
-// claim returns the claim that the product's settings miss or meet one requirement.
+// claim returns the command that shows that the product's settings miss or meet the one
+// requirement of r.
 func (p *Product) claim(r request.Request, violated bool) report.Claim {
-	property := map[bool]string{true: keepsLock, false: failsOver}[r.Outage != ""]
-	r.Variant, r.Params, r.LoopOptions = p.config.Asked.Variant, p.config.Asked.Params, p.config.Asked.LoopOptions
+	property := failsOver
+	if r.Outage != "" {
+		property = keepsLock
+	}
+
+	r.Variant = p.config.Asked.Variant
+	r.Params = p.config.Asked.Params
+	r.LoopOptions = p.config.Asked.LoopOptions
 	return report.Claim{Command: r.Command(p.config.Name), Property: property, Violated: violated}
 }

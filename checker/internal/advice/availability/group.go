@@ -6,6 +6,7 @@ package availability
 import (
 	"bytes"
 	"io/fs"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -49,8 +50,13 @@ type loopValues struct {
 	Durations, Params map[string]string
 }
 
-// A condition holds if all parameters and options have the values of When, and none that of Unless.
+// A condition holds if each parameter or option in When has its value there, and none in Unless has.
 type condition struct{ When, Unless map[string]string }
+
+// names returns the parameters and options that a condition tests.
+func (c condition) names() []string {
+	return slices.AppendSeq(slices.Collect(maps.Keys(c.When)), maps.Keys(c.Unless))
+}
 
 // A cause is a reason to lose the lock that is not just a short lease. Of several that apply
 // to an outage, the first is shown.
@@ -102,6 +108,7 @@ var groups = sync.OnceValue(func() (all []group) {
 	return all
 })
 
+// groupOf returns the group of a library entry, or nil if its loops are not modelled.
 func groupOf(entry string) *group {
 	if i := slices.IndexFunc(groups(), func(g group) bool { return slices.Contains(g.Entries, entry) }); i >= 0 {
 		return &groups()[i]
@@ -120,8 +127,8 @@ func TuningOf(entry string) Tuning {
 	return Tuning{}
 }
 
-// tests reports whether a case of one of the loops depends on a parameter.
-func (g *group) tests(flag string) bool {
+// dependsOn reports whether a case of one of the loops depends on a parameter.
+func (g *group) dependsOn(flag string) bool {
 	for _, c := range slices.Concat(g.Outage.Cases, g.Failover.Cases) {
 		if c.When[flag] != "" || c.Unless[flag] != "" {
 			return true

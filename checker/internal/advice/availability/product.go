@@ -57,21 +57,29 @@ func ProductOf(c *subject.Config) (*Product, error) { return productOf(c, false)
 // Its error is a clause that says why the takeover is unknown.
 func TakeoverOf(c *subject.Config) (*Product, error) {
 	p, err := productOf(c, true)
-	if !errors.Is(err, errNeverRenews) && !errors.Is(err, errNoLoops) {
-		return p, err
+	if errors.Is(err, errNeverRenews) || errors.Is(err, errNoLoops) {
+		return productWithoutLoops(c)
 	}
+	return p, err
+}
+
+// productWithoutLoops returns a product whose takeover time comes from its declarations.
+func productWithoutLoops(c *subject.Config) (*Product, error) {
 	options := subject.Merged(c.Entry.Takeover.Options, nil)
 	for _, name := range slices.Sorted(maps.Keys(options)) {
-		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
+		value := c.Asked.LoopOptions[name]
+		if value == productoptions.Unknown {
 			return nil, unreadable(name)
-		} else if value != "" && value != "0" { // a count of 0 selects the default
+		}
+		if value != "" && value != "0" { // a count of 0 selects the default
 			options[name] = value
 		}
 	}
 	return (&Product{config: c, group: &group{}, options: options}).With(c.Settings, nil)
 }
 
-// productOf returns a product that, if failoverOnly is set, may be wrong about outages.
+// productOf returns a product with loop models. A setting that the models do not know is an error,
+// because their figures could be wrong with it. failoverOnly ignores the options for outages.
 func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 	params := c.Settings.Params
 	if c.Entry.Name != "" && cmp.Or(params["renewal"], params["extend"]) == "off" {
@@ -81,21 +89,26 @@ func productOf(c *subject.Config, failoverOnly bool) (*Product, error) {
 	if g == nil {
 		return nil, fmt.Errorf("%w for %s", errNoLoops, c.Name)
 	}
+
 	for _, flag := range slices.Sorted(maps.Keys(params)) {
-		if params[flag] != c.DefaultOf(flag) && !slices.Contains(unrelated, flag) && !g.tests(flag) {
+		modelled := params[flag] == c.DefaultOf(flag) || slices.Contains(unrelated, flag) || g.dependsOn(flag)
+		if !modelled {
 			return nil, notModelled(flag, params[flag])
 		}
 	}
+
 	options := subject.Merged(g.Options, nil)
 	for _, name := range slices.Sorted(maps.Keys(c.Asked.LoopOptions)) {
 		if failoverOnly && slices.Contains(g.OutageOnly, name) {
 			continue
 		}
-		if value := c.Asked.LoopOptions[name]; value == productoptions.Unknown {
+		value := c.Asked.LoopOptions[name]
+		switch {
+		case value == productoptions.Unknown:
 			return nil, unreadable(name)
-		} else if options[name] != "" {
+		case options[name] != "":
 			options[name] = value
-		} else if value != g.Only[name] {
+		case value != g.Only[name]:
 			return nil, notModelled(name, value)
 		}
 	}
@@ -113,19 +126,22 @@ func notModelled(name, value string) error {
 // With returns the product with other durations, and with some of the options that only the
 // loops use replaced. Its error is like that of [ProductOf].
 func (p *Product) With(settings murphi.Settings, options map[string]string) (*Product, error) {
-	q := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options)}
-	err := q.evaluate()
-	if err == nil && !q.hasLoops() {
-		q.failover = q.declaredSetup()
-		return q, nil
+	changed := &Product{config: p.config, group: p.group, settings: settings, options: subject.Merged(p.options, options)}
+	err := changed.evaluate()
+	if err != nil {
+		return changed, err
 	}
-	if err == nil {
-		q.outage, err = q.configure(q.group.Outage)
+	if !changed.hasLoops() {
+		changed.failover = changed.declaredSetup()
+		return changed, nil
 	}
-	if err == nil {
-		q.failover, err = q.configure(q.group.Failover)
+
+	changed.outage, err = changed.configure(p.group.Outage)
+	if err != nil {
+		return changed, err
 	}
-	return q, err
+	changed.failover, err = changed.configure(p.group.Failover)
+	return changed, err
 }
 
 func (p *Product) hasLoops() bool { return p.group.Failover.Model != "" }
@@ -133,7 +149,8 @@ func (p *Product) hasLoops() bool { return p.group.Failover.Model != "" }
 // Option returns the value of an option that only the loops use, or "".
 func (p *Product) Option(name string) string { return p.options[name] }
 
-// InEffect returns the value that the product makes of a duration, if it may adjust that.
+// InEffect returns the duration that the product really uses for a flag. It reports false if the
+// product always takes that setting as it is given.
 func (p *Product) InEffect(flag string) (d time.Duration, adjusts bool) {
 	expression, adjusts := p.group.Tune.InEffect[flag]
 	if !adjusts {
@@ -144,7 +161,7 @@ func (p *Product) InEffect(flag string) (d time.Duration, adjusts bool) {
 }
 
 // Renewal returns the longest time between two renewals.
-func (p *Product) Renewal() time.Duration { return parse(p.outage.durations["renew"]) }
+func (p *Product) Renewal() time.Duration { return durationOrZero(p.outage.durations["renew"]) }
 
 // Uses returns the flags and options that the outage depends on, or else the failover.
 func (p *Product) Uses(outage bool) []string {
@@ -159,27 +176,37 @@ func identifier(name string) string { return strings.ToUpper(separators.Replace(
 
 var separators = strings.NewReplacer("-", "_", ".", "_")
 
-// evaluate sets p.values.
-func (p *Product) evaluate() (err error) {
+// evaluate fills p.values with the durations and options, clamped to the product's limits. It
+// returns an error for a value that the loop models do not cover.
+func (p *Product) evaluate() error {
 	p.values = map[string]*big.Rat{}
 	for _, d := range p.settings.Durations {
 		p.values[d.Ann.Name] = d.Value
 	}
 	for _, name := range slices.Sorted(maps.Keys(p.options)) {
-		if p.values[identifier(name)], err = murphi.Evaluate(p.options[name], nil); err != nil {
+		value, err := murphi.Evaluate(p.options[name], nil)
+		if err != nil {
 			return notModelled(name, p.options[name])
 		}
+		p.values[identifier(name)] = value
 	}
-	for _, l := range p.config.Entry.Limits {
-		if name := identifier(l.Flag); l.Value == "" {
-			clamped := fmt.Sprintf("max(min(%s, %s), %s)", name, cmp.Or(l.Max, name), cmp.Or(l.Min, "0s"))
-			if p.values[name], err = murphi.Evaluate(clamped, p.values); err != nil {
-				return err
-			}
+
+	for _, limit := range p.config.Entry.Limits {
+		if limit.Value != "" { // it is not a range
+			continue
 		}
+		name := identifier(limit.Flag)
+		formula := fmt.Sprintf("max(min(%s, %s), %s)", name, cmp.Or(limit.Max, name), cmp.Or(limit.Min, "0s"))
+		clamped, err := murphi.Evaluate(formula, p.values)
+		if err != nil {
+			return err
+		}
+		p.values[name] = clamped
 	}
+
 	for _, name := range slices.Sorted(maps.Keys(p.group.Least)) {
-		if least := p.group.Least[name]; p.values[identifier(name)].Cmp(nanoseconds(least)) < 0 {
+		least := p.group.Least[name]
+		if p.values[identifier(name)].Cmp(nanoseconds(least)) < 0 {
 			return fmt.Errorf("not modelled with --%s below %v", name, least)
 		}
 	}
@@ -202,23 +229,29 @@ func (p *Product) holds(c condition) bool {
 	return true
 }
 
+// configure applies the cases of a loop that hold for the product, and then evaluates the loop's
+// durations with the product's settings.
 func (p *Product) configure(l loop) (setup, error) {
 	s := setup{file: "loop/" + l.Model + ".murphi", durations: map[string]string{}, params: l.Params, assumes: l.Assumes}
 	expressions := l.Durations
 	for _, c := range l.Cases {
-		s.uses = slices.Concat(s.uses, slices.Collect(maps.Keys(c.When)), slices.Collect(maps.Keys(c.Unless)))
+		s.uses = append(s.uses, c.names()...)
 		if p.holds(c.condition) {
-			expressions, s.params, s.assumes = subject.Merged(expressions, c.Durations), subject.Merged(s.params, c.Params), cmp.Or(c.Assumes, s.assumes)
+			expressions = subject.Merged(expressions, c.Durations)
+			s.params = subject.Merged(s.params, c.Params)
+			s.assumes = cmp.Or(c.Assumes, s.assumes)
 		}
 	}
+
 	for flag, expression := range expressions {
 		d, err := p.length(expression)
 		if err != nil {
 			return s, err
 		}
-		s.durations[flag] = text(d)
+		s.durations[flag] = formatDuration(d)
 		s.uses = append(s.uses, p.namesIn(expression)...)
 	}
+
 	s.uses = slices.AppendSeq(s.uses, maps.Keys(p.group.Only))
 	slices.Sort(s.uses)
 	s.uses = slices.Compact(s.uses)
@@ -244,7 +277,7 @@ func (p *Product) length(expression string) (time.Duration, error) {
 	}
 	ns, _ := v.Float64()
 	if ns > float64(longest) {
-		return 0, fmt.Errorf("not modelled with a duration above %s", text(longest))
+		return 0, fmt.Errorf("not modelled with a duration above %s", formatDuration(longest))
 	}
 	return max(0, time.Duration(ns)+resolution-1).Truncate(resolution), nil
 }
@@ -257,10 +290,10 @@ const (
 
 func nanoseconds(d time.Duration) *big.Rat { return big.NewRat(int64(d), 1) }
 
-func text(d time.Duration) string { return murphi.TimeSpan.Text(nanoseconds(d)) }
+func formatDuration(d time.Duration) string { return murphi.TimeSpan.Text(nanoseconds(d)) }
 
-// parse reads a duration that is known to be valid. It returns 0 for "".
-func parse(text string) time.Duration {
+// durationOrZero reads a duration that is known to be valid. It returns 0 for "".
+func durationOrZero(text string) time.Duration {
 	d, _ := time.ParseDuration(text)
 	return d
 }

@@ -23,24 +23,37 @@ func Kinds(r *request.Request) []report.OutageKind {
 	return []report.OutageKind{report.OutageKind(r.OutageKind)}
 }
 
-// Risks returns the kinds of outage that a request is not about, and that can cost the lock
-// within its outage. Without one, it returns those that can at any length.
+// Risks returns the kinds of outage that a request does not check, but in which the holder can
+// lose the lock within the required time. For example, --outage 10s does not check a silent
+// connection. Without --outage, it returns the kinds that can cost the lock at any length.
 func Risks(a *report.Availability, r *request.Request) (risks []report.OutageRisk) {
 	for _, kind := range report.OutageKinds() {
-		from := a.Outage(kind).FirstUnsafe
-		if from != "" && parse(from) <= parse(r.Outage) && !slices.Contains(Kinds(r), kind) {
-			risks = append(risks, report.OutageRisk{Kind: kind, From: from, OutageRemedy: a.Remedies[kind]})
+		checked := slices.Contains(Kinds(r), kind)
+		if !checked && losesLockWithin(a, kind, r.Outage) {
+			risks = append(risks, report.OutageRisk{Kind: kind, From: a.Outage(kind).FirstUnsafe, OutageRemedy: a.Remedies[kind]})
 		}
 	}
 	return risks
 }
 
-// causes returns the causes that apply to a pause, or to a kind of outage, of some length.
-func (p *Product) causes(kind string, length time.Duration) []cause {
-	return slices.DeleteFunc(slices.Clone(p.group.Causes), func(c cause) bool {
+// losesLockWithin reports whether an outage of that kind and length is known to cost the lock.
+func losesLockWithin(a *report.Availability, kind report.OutageKind, length string) bool {
+	from := a.Outage(kind).FirstUnsafe
+	return from != "" && durationOrZero(from) <= durationOrZero(length)
+}
+
+// causes returns the product's reasons to lose the lock in a pause, or a kind of outage, of some length.
+func (p *Product) causes(kind string, length time.Duration) (all []cause) {
+	for _, c := range p.group.Causes {
+		if !slices.Contains(c.Kinds, kind) || !p.holds(c.condition) {
+			continue
+		}
 		from, err := p.length(cmp.Or(c.From, "0s"))
-		return !slices.Contains(c.Kinds, kind) || !p.holds(c.condition) || err != nil || length < from
-	})
+		if err == nil && length >= from {
+			all = append(all, c)
+		}
+	}
+	return all
 }
 
 // Remedy says what helps against a "pause", or a kind of outage, of some length. It reports
@@ -52,7 +65,8 @@ func (p *Product) Remedy(kind string, length time.Duration) (report.OutageRemedy
 	return report.OutageRemedy{}, false
 }
 
-// Needs returns the options that are off, and without which no lease outlasts some outages.
+// Needs returns the options to turn on for some kinds of outage. Without them even the shortest
+// such outage costs the lock, so a longer lease would not help.
 func (p *Product) Needs(kinds []report.OutageKind) (options map[string]string) {
 	for _, kind := range kinds {
 		for _, c := range p.causes(string(kind), 0) {

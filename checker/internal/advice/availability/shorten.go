@@ -20,61 +20,73 @@ import (
 // of its loop model, if it has one.
 func (v *Survey) shortenings(p *Product, loop report.Wait) (all []report.Shortening) {
 	lease := specs.Shortening{Lower: []string{p.config.FlagOf("lease")}}
-	for _, d := range append([]specs.Shortening{lease}, p.config.Entry.Takeover.Shorten...) {
-		s := report.Shortening{Option: d.Option, Price: d.Price}
-		if length, err := p.length(d.To); err == nil {
-			s.To = text(length)
-		}
-		var options []string
-		for _, stop := range report.Stops() {
-			w, _ := p.wait(stop, loop)
-			if !p.applies(d.Case, stop) || s.To != "" && w.Longest != "" && parse(s.To) >= parse(w.Longest) {
-				continue
-			}
-			helps := d.Lower == nil
-			for _, name := range d.Lower {
-				if !v.cuts(p, name, stop, w) {
-					continue
-				}
-				helps = true
-				if option := limits.OptionFor(v.lock, name).Name; !slices.Contains(options, option) {
-					options = append(options, option)
-				}
-			}
-			if helps {
-				s.After = append(s.After, stop)
-			}
-		}
-		if s.Lowers = options; options != nil && d.Price != "" {
-			s.Option = "a lower "
-		}
-		if s.Option += strings.Join(options, " and "); s.After != nil {
+	for _, candidate := range append([]specs.Shortening{lease}, p.config.Entry.Takeover.Shorten...) {
+		if s := v.tryShortening(p, candidate, loop); s.After != nil {
 			all = append(all, s)
 		}
 	}
 	return all
 }
 
-// cuts reports whether lowering one flag or option shortens w, the wait after a stop. Any gain
-// counts for the lease. Another setting must save a tenth, to be worth its price.
-func (v *Survey) cuts(p *Product, name string, stop report.Stop, w report.Wait) bool {
-	target := parse(w.Longest) - resolution
+// tryShortening finds the stops after which a candidate shortens the wait, and lists them in
+// After. A candidate either sets an option, or lowers settings that the product already has.
+func (v *Survey) tryShortening(p *Product, candidate specs.Shortening, loop report.Wait) report.Shortening {
+	s := report.Shortening{Option: candidate.Option, Price: candidate.Price}
+	if length, err := p.length(candidate.To); err == nil {
+		s.To = formatDuration(length)
+	}
+
+	for _, stop := range report.Stops() {
+		w, _ := p.wait(stop, loop)
+		alreadyAsShort := s.To != "" && w.Longest != "" && durationOrZero(w.Longest) <= durationOrZero(s.To)
+		if alreadyAsShort || !p.applies(candidate.Case, stop) {
+			continue
+		}
+
+		helps := candidate.Lower == nil // for an option to set, we rely on the catalogue
+		for _, name := range candidate.Lower {
+			if !v.loweringShortens(p, name, stop, w) {
+				continue
+			}
+			helps = true
+			if option := limits.OptionFor(v.lock, name).Name; !slices.Contains(s.Lowers, option) {
+				s.Lowers = append(s.Lowers, option)
+			}
+		}
+		if helps {
+			s.After = append(s.After, stop)
+		}
+	}
+
+	if s.Lowers != nil && candidate.Price != "" {
+		s.Option = "a lower "
+	}
+	s.Option += strings.Join(s.Lowers, " and ")
+	return s
+}
+
+// loweringShortens reports whether lowering one flag or option shortens w, the wait after a stop.
+// Any gain counts for the lease. Another setting must save a tenth, to be worth its price.
+func (v *Survey) loweringShortens(p *Product, name string, stop report.Stop, w report.Wait) bool {
+	target := durationOrZero(w.Longest) - resolution
 	if name != p.config.FlagOf("lease") {
 		target -= target / 10
 	}
 	if target < 0 || p.values[identifier(name)] == nil {
 		return false
 	}
-	// A cap on the setting can hide a small step, and the product can refuse a large one.
+
+	// A cap on the setting can hide a small step, and the product can reject a large one.
 	return slices.ContainsFunc([]float64{0.5, 0.1, 0.01, 0.9}, func(factor float64) bool {
-		q, err := p.scaled(name, factor)
+		lowered, err := p.scaled(name, factor)
 		if err != nil {
 			return false
-		} else if w.Shortest != "" { // only a loop model gives a range
-			return v.FailsOver(q, target) == sweep.Safe
 		}
-		lower, _ := q.wait(stop, report.Wait{})
-		return lower.Longest != "" && parse(lower.Longest) <= target
+		if w.Shortest != "" { // only a loop model gives a range
+			return v.FailsOver(lowered, target) == sweep.Safe
+		}
+		after, _ := lowered.wait(stop, report.Wait{})
+		return after.Longest != "" && durationOrZero(after.Longest) <= target
 	})
 }
 
@@ -82,13 +94,17 @@ func (v *Survey) cuts(p *Product, name string, stop report.Stop, w report.Wait) 
 // zero, which often turns a setting off.
 func (p *Product) scaled(name string, factor float64) (*Product, error) {
 	value, _ := p.values[identifier(name)].Float64()
-	d := max(time.Duration(value*factor).Truncate(resolution), resolution)
-	if _, err := strconv.Atoi(p.options[name]); err == nil { // a count
-		return p.With(p.settings, map[string]string{name: strconv.Itoa(max(int(value*factor), 1))})
-	} else if p.options[name] != "" {
-		return p.With(p.settings, map[string]string{name: text(d)})
+	value *= factor
+	if _, err := strconv.Atoi(p.options[name]); err == nil {
+		count := max(int(value), 1)
+		return p.With(p.settings, map[string]string{name: strconv.Itoa(count)})
 	}
-	settings, err := p.settings.WithDurations(p.config.Model, map[string]*big.Rat{name: nanoseconds(d)})
+
+	length := max(time.Duration(value).Truncate(resolution), resolution)
+	if p.options[name] != "" {
+		return p.With(p.settings, map[string]string{name: formatDuration(length)})
+	}
+	settings, err := p.settings.WithDurations(p.config.Model, map[string]*big.Rat{name: nanoseconds(length)})
 	if err != nil {
 		return nil, err
 	}

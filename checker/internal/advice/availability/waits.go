@@ -5,7 +5,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"maps"
 	"reflect"
 	"slices"
 	"time"
@@ -37,72 +36,108 @@ func declarations(e specs.Entry, m *syntax.Model) []specs.Wait {
 	return all
 }
 
-// applies reports whether a declaration is about a stop, and about the product's settings.
+// applies reports whether a declaration covers a way to stop, such as a kill, with the product's
+// settings. A declaration that lists no stops covers all.
 func (p *Product) applies(c specs.Case, stop report.Stop) bool {
-	return (c.After == nil || slices.Contains(c.After, string(stop))) && p.holds(condition{c.When, c.Unless})
+	coversStop := c.After == nil || slices.Contains(c.After, string(stop))
+	return coversStop && p.holds(condition{c.When, c.Unless})
 }
 
 // retry returns the formula for the waiter's interval, or "" if the application chooses it.
 func (p *Product) retry() string {
-	if t := p.config.Entry.Takeover; len(t.Polls) == 0 || !p.holds(condition{When: t.Polls}) {
-		return t.Retry
+	takeover := p.config.Entry.Takeover
+	applicationPolls := len(takeover.Polls) > 0 && p.holds(condition{When: takeover.Polls})
+	if applicationPolls {
+		return ""
 	}
-	return ""
+	return takeover.Retry
 }
 
-// wait returns the wait after a stop, and the flags and options that it depends on. loop is the
-// figure of the product's loop model, if it has one.
+// wait returns how long the lock is blocked after its holder stops, and the flags and options
+// that this depends on. loop is the figure of the product's loop model, if it has one.
 func (p *Product) wait(stop report.Stop, loop report.Wait) (w report.Wait, uses []string) {
-	d := specs.Wait{Unknown: "the model declares no `--! takeover` for it"}
-	for _, each := range declarations(p.config.Entry, p.config.Model) {
-		uses = slices.Concat(uses, slices.Collect(maps.Keys(each.When)), slices.Collect(maps.Keys(each.Unless)))
-		if p.applies(each.Case, stop) && (!each.IfShorter || p.improves(each, d)) {
-			d = each
-		}
-	}
-	if p.hasLoops() && (stop != report.StopExit || d.After == nil) {
+	declared, uses := p.declarationFor(stop)
+
+	// A loop model has only a crash. A clean exit may release the lock, so it can have its own wait.
+	exitIsDeclared := stop == report.StopExit && declared.After != nil
+	if p.hasLoops() && !exitIsDeclared {
 		return loop, p.failover.uses
-	} else if d.Within == "" {
-		return report.Wait{Never: d.Never, Unknown: d.Unknown}, uses
 	}
-	formula := d.Within + " + " + cmp.Or(p.retry(), "0s")
+	if declared.Within == "" {
+		return report.Wait{Never: declared.Never, Unknown: declared.Unknown}, uses
+	}
+
+	// A waiter notices the free lock only at its next attempt.
+	formula := declared.Within + " + " + cmp.Or(p.retry(), "0s")
 	length, err := p.length(formula)
 	if err != nil {
 		return report.Wait{Unknown: err.Error()}, uses
 	}
-	return report.Wait{Longest: text(length), Plus: d.Plus}, append(uses, p.namesIn(formula)...)
+	return report.Wait{Longest: formatDuration(length), Plus: declared.Plus}, append(uses, p.namesIn(formula)...)
 }
 
-// improves reports whether a wait says more than another bound that also holds. It does not if
-// that bound is shorter, or already meets the required takeover time.
+// declarationFor returns the last declared wait that applies to a stop, and the flags and options
+// that the choice depends on.
+func (p *Product) declarationFor(stop report.Stop) (chosen specs.Wait, uses []string) {
+	chosen = specs.Wait{Unknown: "the model declares no `--! takeover` for it"}
+	for _, w := range declarations(p.config.Entry, p.config.Model) {
+		uses = append(uses, condition{w.When, w.Unless}.names()...)
+		if !p.applies(w.Case, stop) {
+			continue
+		}
+		if !w.IfShorter || p.improves(w, chosen) {
+			chosen = w
+		}
+	}
+	return chosen, uses
+}
+
+// improves reports whether the wait w should replace another bound that also holds. It should not
+// if that bound is shorter, or already meets the required takeover time.
 func (p *Product) improves(w, bound specs.Wait) bool {
 	length, err := p.length(w.Within)
-	most, unknown := p.length(bound.Within)
-	return err == nil && (unknown != nil || length < most && most > parse(p.config.Asked.MaxFailover))
+	if err != nil {
+		return false
+	}
+	boundLength, err := p.length(bound.Within)
+	if err != nil {
+		return true
+	}
+	boundSuffices := boundLength <= durationOrZero(p.config.Asked.MaxFailover)
+	return length < boundLength && !boundSuffices
 }
 
-// addWaits sets the waits of a.
+// addWaits lists in a the wait after each way to stop; stops with equal waits share an entry.
+// It sets the overall range only if all waits are known.
 func (p *Product) addWaits(a *report.Availability, loop report.Wait) {
 	for _, stop := range report.Stops() {
 		w, _ := p.wait(stop, loop)
-		if i := slices.IndexFunc(a.Waits, func(same report.Wait) bool { same.After = nil; return reflect.DeepEqual(same, w) }); i >= 0 {
-			a.Waits[i].After = append(a.Waits[i].After, stop)
-		} else {
-			w.After = []report.Stop{stop}
+		i := slices.IndexFunc(a.Waits, func(listed report.Wait) bool {
+			listed.After = nil
+			return reflect.DeepEqual(listed, w)
+		})
+		if i < 0 {
+			i = len(a.Waits)
 			a.Waits = append(a.Waits, w)
 		}
+		a.Waits[i].After = append(a.Waits[i].After, stop)
 	}
-	if a.OwnRetry = p.retry() == "" && slices.ContainsFunc(a.Waits, func(w report.Wait) bool { return w.Longest != "" }); unbounded(a) == nil {
-		a.Shortest, a.Longest = loop.Shortest, a.WorstWait().Longest
+
+	hasFigure := slices.ContainsFunc(a.Waits, func(w report.Wait) bool { return w.Longest != "" })
+	a.OwnRetry = hasFigure && p.retry() == ""
+	if whyUnknown(a) == nil {
+		a.Shortest = loop.Shortest
+		a.Longest = a.WorstWait().Longest
 	}
 }
 
-// unbounded says why the worst wait is not known, or returns nil.
-func unbounded(a *report.Availability) error {
+// whyUnknown says why the worst wait is not known, or returns nil.
+func whyUnknown(a *report.Availability) error {
 	for _, w := range a.Waits {
 		if w.Unknown != "" {
 			return errors.New("the takeover time is unknown: " + w.Unknown)
-		} else if w.Plus != "" {
+		}
+		if w.Plus != "" {
 			return errors.New("the takeover time is unknown: it includes " + w.Plus)
 		}
 	}
@@ -118,45 +153,60 @@ func (p *Product) declared() *report.Availability {
 
 // declaredSetup returns the model that turns the worst declared wait into a trace.
 func (p *Product) declaredSetup() setup {
+	s := setup{file: declaredModel, assumes: p.config.Entry.Takeover.Assumes}
 	worst := p.declared().WorstWait()
-	s := setup{file: declaredModel, params: map[string]string{"expires": "false"}, assumes: p.config.Entry.Takeover.Assumes}
-	if !worst.Never {
-		s.durations, s.params = map[string]string{"wait": worst.Longest}, nil
-	}
-	for _, stop := range report.Stops() {
-		_, uses := p.wait(stop, report.Wait{})
-		s.uses = append(s.uses, uses...)
+	if worst.Never {
+		s.params = map[string]string{"expires": "false"}
+	} else {
+		s.durations = map[string]string{"wait": worst.Longest}
 	}
 	if !p.config.Library && worst.Longest != "" {
 		s.assumes = "the model's `--! takeover` is not too short"
+	}
+
+	for _, stop := range report.Stops() {
+		_, uses := p.wait(stop, report.Wait{})
+		s.uses = append(s.uses, uses...)
 	}
 	return s
 }
 
 // meets decides a required takeover time from the declarations. One known wait that is too long
-// decides it, whatever the others are.
+// decides it. Otherwise an unknown wait is an error, which names an option that would bound it.
 func (p *Product) meets(within time.Duration) (bool, error) {
 	a := p.declared()
-	if worst := a.WorstWait(); worst.Never || parse(worst.Longest) > within {
+	worst := a.WorstWait()
+	if worst.Never || durationOrZero(worst.Longest) > within {
 		return false, nil
 	}
-	err := unbounded(a)
+
+	unknown := whyUnknown(a)
+	if unknown == nil {
+		return true, nil
+	}
 	for _, s := range p.config.Entry.Takeover.Shorten {
-		if err != nil && s.Option != "" && p.applies(s.Case, report.StopKill) {
-			return false, fmt.Errorf("%w; set %s", err, s.Option)
+		if s.Option != "" && p.applies(s.Case, report.StopKill) {
+			return false, fmt.Errorf("%w; set %s", unknown, s.Option)
 		}
 	}
-	return err == nil, err
+	return false, unknown
 }
 
-// refuted says why the declaration of a user's model is wrong, if the model itself blocks the
-// others for longer than that. earliest is [report.Tolerances.Takeover].
-func refuted(a *report.Availability, earliest string) error {
-	if a.Longest == "" || earliest != "never" && parse(earliest) <= parse(a.Longest) || earliest == "never" && parse(a.Longest) > 24*time.Hour {
+// checkDeclaration returns an error if a model declares a shorter takeover time than its own rules
+// allow, such as 10s for a lease of 30s. earliest is [report.Tolerances.Takeover].
+func checkDeclaration(a *report.Availability, earliest string) error {
+	if a.Longest == "" {
 		return nil
 	}
-	if earliest == "never" {
+
+	declared := durationOrZero(a.Longest)
+	plausible := declared >= durationOrZero(earliest)
+	if earliest == "never" { // the search may have looked no further than a day
 		earliest = "24h"
+		plausible = declared > 24*time.Hour
+	}
+	if plausible {
+		return nil
 	}
 	return fmt.Errorf("`--! takeover` gives %s, but in the model a crash blocks the others for %s or more", a.Longest, earliest)
 }
@@ -168,10 +218,13 @@ func Confirm(ctx context.Context, c subject.Check) error {
 	if err != nil || c.Library || c.Asked.MaxFailover == "" {
 		return nil //nolint:nilerr // Validate reports that error
 	}
-	return refuted(p.declared(), limits.EarliestTakeover(ctx, c))
+	return checkDeclaration(p.declared(), limits.EarliestTakeover(ctx, c))
 }
 
-// setUnknown replaces all waits by one reason.
+// setUnknown replaces all waits, and what follows from them, by the reason why they are unknown.
 func setUnknown(a *report.Availability, why error) {
-	a.Waits, a.Longest, a.OwnRetry, a.Shortenings = []report.Wait{{After: report.Stops(), Unknown: why.Error()}}, "", false, nil
+	a.Waits = []report.Wait{{After: report.Stops(), Unknown: why.Error()}}
+	a.Longest = ""
+	a.OwnRetry = false
+	a.Shortenings = nil
 }
