@@ -12,27 +12,41 @@ import (
 // without the overlay too, where a longer deadline would meet the short lease that the overlay
 // hides. So it gets the overlay's values as well, unless it is sound without them.
 func (m *member) protectBases(ctx context.Context, p patch) patch {
-	whole, err := m.plan(p)
+	overlaid, err := m.plan(p)
 	if err != nil {
 		return p
 	}
+
 	for _, base := range m.lowerLayers() {
-		edited := slices.ContainsFunc(p.sorted(base), func(e edit) bool { return base.layer(e.At.File) >= 0 })
-		if !edited || !base.affectedBy(p) || base.isSound(ctx, p) {
+		if !base.harmedBy(ctx, p) {
 			continue
 		}
-		if _, err := base.plan(patch{}); err != nil { // it is not deployed by itself
-			continue
-		}
-		req, _ := base.resolve(p) // affectedBy has read the files
-		note := "for deployments without " + phrase.Quote(m.Request.ConfigFiles[len(base.Request.ConfigFiles)].Name)
-		for _, o := range m.tunable(m.sources()) {
-			if d := valueOf(whole, o.Flag); d != parse(req.Params[o.Flag]) && base.slots(o)[0] != m.slots(o)[0] {
-				p = base.set(p, o, d, false, note)
+		baseRequest, _ := base.resolve(p) // harmedBy has read the files
+		overlay := m.Request.ConfigFiles[len(base.Request.ConfigFiles)]
+		note := "for deployments without " + phrase.Quote(overlay.Name)
+		for _, option := range m.tunable(m.sources()) {
+			value := valueOf(overlaid, option.Flag)
+			if value == durationOrZero(baseRequest.Params[option.Flag]) {
+				continue
+			}
+			overridden := base.slots(option)[0] != m.slots(option)[0]
+			if overridden {
+				p = base.set(p, option, value, false, note)
 			}
 		}
 	}
 	return p
+}
+
+// harmedBy reports whether a patch edits the check's files and leaves their settings unsound.
+// Files that were invalid before do not count, since they cannot be deployed by themselves.
+func (m *member) harmedBy(ctx context.Context, p patch) bool {
+	edited := slices.ContainsFunc(p.sorted(m), func(e edit) bool { return m.layer(e.At.File) >= 0 })
+	if !edited || !m.affectedBy(p) || m.isSound(ctx, p) {
+		return false
+	}
+	_, err := m.plan(patch{})
+	return err == nil
 }
 
 // lowerLayers returns the check without its last file, without its last two and so on, as far as
@@ -41,22 +55,29 @@ func (m *member) lowerLayers() []*member {
 	if m.bases != nil {
 		return m.bases
 	}
+
 	m.bases = []*member{}
 	for n := len(m.Request.ConfigFiles) - 1; n > 0; n-- {
-		c := *m.Check
-		c.Request.ConfigFiles = c.Request.ConfigFiles[:n]
-		if base := (&member{Check: &c, texts: m.texts}); base.sources() != nil && m.overlays(base) {
+		check := *m.Check
+		check.Request.ConfigFiles = check.Request.ConfigFiles[:n]
+		base := &member{Check: &check, texts: m.texts}
+		if base.sources() != nil && m.overlays(base) {
 			m.bases = append(m.bases, base)
 		}
 	}
 	return m.bases
 }
 
-// overlays reports whether the check's further files set options where the base has its own. A
-// server's file beside a client's does not.
+// overlays reports whether a file that base lacks sets an option that has a place in the files of
+// base. A production profile does that. A server's file beside a client's does not.
 func (m *member) overlays(base *member) bool {
-	for _, s := range m.sources() {
-		if o, _ := m.option(s.Option); base.layer(s.File) < 0 && base.slots(o)[0].At != (report.Place{}) {
+	for _, source := range m.sources() {
+		if base.layer(source.File) >= 0 {
+			continue
+		}
+		option, _ := m.option(source.Option)
+		hasPlaceInBase := base.slots(option)[0].At != report.Place{}
+		if hasPlaceInBase {
 			return true
 		}
 	}
@@ -68,6 +89,6 @@ func (m *member) isSound(ctx context.Context, p patch) bool {
 	if _, err := m.plan(p); err != nil {
 		return false
 	}
-	t := m.tolerances(ctx, p)
-	return t == nil || t.Recommendation == nil || t.Recommendation.Keep
+	advice := recommendationOf(m.tolerances(ctx, p))
+	return advice == nil || advice.Keep
 }

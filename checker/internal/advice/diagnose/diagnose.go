@@ -11,7 +11,6 @@ package diagnose
 import (
 	"context"
 	"fmt"
-	"maps"
 	"slices"
 
 	"lockcheck/checker"
@@ -49,40 +48,53 @@ func (c *Check) failed() bool { return c.Report == nil || c.Report.Result.Verdic
 // maxDiagnosed bounds the extra searches of a suite in which a whole matrix fails.
 const maxDiagnosed = 20
 
-// All returns the diagnosis of each check, which is nil for one that passes.
+// All returns the diagnosis of each check. It is nil for a check that passes, and for the failed
+// checks after the first maxDiagnosed.
 func All(ctx context.Context, checks []Check) []*report.Diagnosis {
-	var members []*member
-	all, texts, failed := make([]*report.Diagnosis, len(checks)), fileCache{}, 0
+	diagnoses := make([]*report.Diagnosis, len(checks))
+	texts := fileCache{}
+
+	// The checks that pass are members too, because an edit must not break them.
+	var members, failed []*member
 	for i := range checks {
 		m := &member{Check: &checks[i], texts: texts}
 		if m.failed() {
-			failed++
-			if failed > maxDiagnosed {
+			if len(failed) == maxDiagnosed {
 				continue
 			}
 			m.diagnosis = &report.Diagnosis{}
-			all[i] = m.diagnosis
+			diagnoses[i] = m.diagnosis
+			failed = append(failed, m)
 		}
 		members = append(members, m)
 	}
-	for _, m := range members {
-		if m.failed() {
-			m.diagnose(ctx, members)
-			for i, p := range m.diagnosis.Problems {
-				if p.Setting.At.Line > 0 && p.Setting.At.Column == 0 { // unknown, but reports count from 1
-					m.diagnosis.Problems[i].Setting.At.Column = 1
-				}
-			}
-		}
+
+	for _, m := range failed {
+		m.diagnose(ctx, members)
+		fillUnknownColumns(m.diagnosis.Problems)
 	}
-	for i, d := range all {
+
+	for i, d := range diagnoses {
 		if d != nil && d.Problems == nil { // a file has changed since the check
-			all[i] = nil
+			diagnoses[i] = nil
 		}
 	}
-	return all
+	return diagnoses
 }
 
+// fillUnknownColumns points a problem without a column at the start of its line, because reports
+// count columns from 1.
+func fillUnknownColumns(problems []report.Problem) {
+	for i := range problems {
+		at := &problems[i].Setting.At
+		if at.Line > 0 && at.Column == 0 {
+			at.Column = 1
+		}
+	}
+}
+
+// diagnose fills in the diagnosis of a failed check: its problems, and either edits that suit all
+// members or the reason why there are none.
 func (m *member) diagnose(ctx context.Context, members []*member) {
 	if m.Request.Timeout > 0 {
 		var cancel func()
@@ -92,35 +104,44 @@ func (m *member) diagnose(ctx context.Context, members []*member) {
 	d := m.diagnosis
 	defer func() { // the verdict stands, whatever goes wrong with other values
 		if r := recover(); r != nil {
-			d.Edits, d.Obstacle = nil, fmt.Sprint("the search met a bug in lockcheck: ", r)
+			d.Edits = nil
+			d.Obstacle = fmt.Sprint("the search met a bug in lockcheck: ", r)
 		}
 	}()
+
 	if _, err := m.resolve(patch{}); err != nil {
 		d.Problems = []report.Problem{m.invalid(err)}
 		return
 	}
 	d.Headroom = m.needsHeadroom()
-	c, invalid := m.plan(patch{})
+
+	// The missed requirements come first, because they are quick to find and the time may run out.
+	plan, planErr := m.plan(patch{})
 	var misses []miss
-	if invalid == nil && m.Report != nil {
-		misses = m.misses(ctx, c) // first, because they are quick to find and the time may run out
+	if planErr == nil && m.Report != nil {
+		misses = m.misses(ctx, plan)
 	}
-	own, why := m.solve(ctx)
-	if invalid != nil {
-		d.Problems = []report.Problem{m.refused(invalid, own)}
+	fix, why := m.solve(ctx)
+	solved := why == nil
+
+	if planErr != nil {
+		d.Problems = []report.Problem{m.refused(planErr, fix)}
 	}
-	for _, p := range misses {
-		if p.Kind != report.ProblemFaults || why == nil { // otherwise nothing shows that a setting is at fault
-			p.Setting = m.blame(c, p.suspect, own)
-			p.Related = &report.Related{Involved: involved(p.Setting, slices.DeleteFunc(slices.Clone(m.sources()), func(s report.Source) bool { return m.tunable([]report.Source{s}) == nil }))}
+	for _, missed := range misses {
+		// If a fault such as a failover breaks the lock, only a fix shows that a setting is to blame.
+		if missed.Kind != report.ProblemFaults || solved {
+			missed.Setting = m.blame(plan, missed.suspect, fix)
+			missed.Related = &report.Related{Involved: involved(missed.Setting, m.tunableSources())}
 		}
-		d.Problems = append(d.Problems, p.Problem)
+		d.Problems = append(d.Problems, missed.Problem)
 	}
-	if why == nil && d.Edits == nil { // an earlier check's edits may already cover this one
-		why = reconcile(ctx, m, own, members)
+
+	if solved && d.Edits == nil { // an earlier check's edits may already cover this one
+		why = reconcile(ctx, m, fix, members)
 	}
 	if why != nil {
-		d.Obstacle, d.Hint = why.clause, why.hint
+		d.Obstacle = why.clause
+		d.Hint = why.hint
 	}
 }
 
@@ -130,35 +151,38 @@ const maxRounds = 4
 // reconcile extends the edits for one check until they suit all checks that they affect, such
 // as that of an overlay which inherits an edited value. Those that failed then get these edits.
 func reconcile(ctx context.Context, first *member, p patch, members []*member) *obstacle {
-	var rival *member
+	var objector *member // the last check, other than the first, that the edits did not suit
 	for range maxRounds {
 		settled := true
+		accept := func(revised patch) {
+			settled = settled && revised.sameEdits(p)
+			p = revised
+		}
+
 		var affected []*member
 		for _, m := range members {
-			if !m.affectedBy(p) {
+			if !m.affectedBy(p) || m.unfixable(ctx) {
 				continue
 			}
-			if m.failed() {
-				if _, why := m.solve(ctx); why != nil { // it fails with or without the edits, and says so itself
-					continue
-				}
-			}
 			revised, why := m.repair(ctx, p)
-			changed := why != nil || !maps.Equal(revised.edits, p.edits)
-			if changed && m != first {
-				rival = m
+			suited := why == nil && revised.sameEdits(p)
+			if !suited && m != first {
+				objector = m
 			}
-			if why != nil && (rival == nil || why.undecided) {
-				return why
-			} else if why != nil {
-				return conflictWith(rival)
+			if why != nil {
+				if objector == nil || why.undecided {
+					return why
+				}
+				return conflictWith(objector)
 			}
-			p, settled, affected = revised, settled && !changed, append(affected, m)
+			accept(revised)
+			affected = append(affected, m)
 		}
+
 		for _, m := range affected {
-			revised := m.protectBases(ctx, p)
-			p, settled = revised, settled && maps.Equal(revised.edits, p.edits)
+			accept(m.protectBases(ctx, p))
 		}
+
 		if settled {
 			for _, m := range affected {
 				m.adopt(ctx, p)
@@ -166,12 +190,23 @@ func reconcile(ctx context.Context, first *member, p patch, members []*member) *
 			return nil
 		}
 	}
-	return conflictWith(rival)
+	return conflictWith(objector)
 }
 
+// unfixable reports whether the check has failed, and no edit is found that makes it pass. Its own
+// diagnosis says so, and it must not block the edits for other checks.
+func (m *member) unfixable(ctx context.Context) bool {
+	if !m.failed() {
+		return false
+	}
+	_, why := m.solve(ctx)
+	return why != nil
+}
+
+// conflictWith returns the obstacle that the check m, which may be nil, needs other values.
 func conflictWith(m *member) *obstacle {
 	if m == nil {
-		return noneTried
+		return allFailed
 	}
 	return &obstacle{
 		clause: "those that pass this check fail the check " + phrase.Quote(m.Name) + ", which reads the same settings",
@@ -179,38 +214,48 @@ func conflictWith(m *member) *obstacle {
 	}
 }
 
-// adopt makes a patch the advice for a check that failed.
+// adopt makes a patch the advice for a check that failed, with the figures that it makes worse.
 func (m *member) adopt(ctx context.Context, p patch) {
 	if !m.failed() {
 		return
 	}
+
 	d := m.diagnosis
 	d.Edits = nil
 	for _, e := range p.sorted(m) {
-		if !m.has(e.slot) && e.Note == "" {
+		if !m.readsSlot(e.slot) && e.Note == "" {
 			e.Note = "for the check " + phrase.Quote(e.check)
 		}
 		d.Edits = append(d.Edits, e.Edit)
 	}
+
 	after := m.tolerances(ctx, p)
-	d.Costs = costs(m.tolerances(ctx, patch{}), after)
+	before := m.tolerances(ctx, patch{})
+	d.Costs = costs(before, after)
 	if after != nil && after.Recommendation != nil {
 		d.Caution = after.Recommendation.Caution
 	}
 }
 
-// costs returns the main figures that get worse. Either tolerances may be nil.
+// costs returns the main figures that get worse, as the failover does with a longer lease. Either
+// tolerances may be nil. Without the old ones, the new failover time counts as a cost.
 func costs(before, after *report.Tolerances) (all []report.FigureChange) {
-	was := figures(before)
+	oldFigures := figures(before)
 	for _, f := range figures(after) {
-		if i := slices.IndexFunc(was, func(w report.FigureChange) bool { return w.Figure == f.Figure && w.Partition == f.Partition }); i >= 0 {
-			f.Before = was[i].After
+		i := slices.IndexFunc(oldFigures, func(old report.FigureChange) bool {
+			return old.Figure == f.Figure && old.Partition == f.Partition
+		})
+		if i >= 0 {
+			f.Before = oldFigures[i].After
 		} else if before != nil {
 			continue
 		}
-		f.Worse = parse(f.After) < parse(f.Before)
+
+		growth := durationOrZero(f.After) - durationOrZero(f.Before)
 		if f.Figure == "failover" {
-			f.Worse = parse(f.After) > parse(f.Before)
+			f.Worse = growth > 0
+		} else { // a pause or an outage that the lock survives
+			f.Worse = growth < 0
 		}
 		if f.Worse {
 			all = append(all, f)
@@ -219,13 +264,17 @@ func costs(before, after *report.Tolerances) (all []report.FigureChange) {
 	return all
 }
 
-// figures returns the failover, the pauses and the outage as the After of changes.
+// figures returns the failover time and the limits of outages and pauses, as far as they are
+// known. Each value is in the field After.
 func figures(t *report.Tolerances) (all []report.FigureChange) {
 	if t == nil {
 		return nil
 	}
 	if a := t.Availability; a != nil {
-		all = append(all, report.FigureChange{Figure: "failover", After: a.Longest}, report.FigureChange{Figure: "outage", Kind: report.OutageFail, After: a.Failing.FirstUnsafe})
+		all = append(all,
+			report.FigureChange{Figure: "failover", After: a.Longest},
+			report.FigureChange{Figure: "outage", Kind: report.OutageFail, After: a.Failing.FirstUnsafe},
+		)
 	}
 	for _, l := range t.Limits {
 		if l.Fault == "pause" && !l.Undecided {

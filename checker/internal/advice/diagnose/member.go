@@ -15,7 +15,7 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// A member is a check, and what is known of it with each patch that was tried.
+// A member is one check of the suite, with cached results for each patch that was tried.
 type member struct {
 	*Check
 	texts     fileCache
@@ -34,21 +34,28 @@ type solution struct {
 	why   *obstacle
 }
 
-// A memo calls a function once for each key.
-type memo[T any] map[string]func() (T, error)
+// A memo caches the results of a function, errors included, by key. Its zero value is empty.
+type memo[T any] map[string]memoEntry[T]
 
-func (m *memo[T]) get(key string, compute func() (T, error)) (T, error) {
-	if (*m)[key] == nil {
-		value, err := compute()
-		if *m == nil {
-			*m = memo[T]{}
-		}
-		(*m)[key] = func() (T, error) { return value, err }
-	}
-	return (*m)[key]()
+type memoEntry[T any] struct {
+	value T
+	err   error
 }
 
-// resolve reads the patched files.
+func (m *memo[T]) get(key string, compute func() (T, error)) (T, error) {
+	if cached, ok := (*m)[key]; ok {
+		return cached.value, cached.err
+	}
+
+	value, err := compute()
+	if *m == nil {
+		*m = memo[T]{}
+	}
+	(*m)[key] = memoEntry[T]{value, err}
+	return value, err
+}
+
+// resolve reads the patched files, and returns the request with their values as parameters.
 func (m *member) resolve(p patch) (request.Request, error) {
 	return m.resolved.get(fmt.Sprint(p.sorted(m)), func() (request.Request, error) {
 		req, err := m.request(p)
@@ -59,6 +66,7 @@ func (m *member) resolve(p patch) (request.Request, error) {
 	})
 }
 
+// plan returns the check of the patched files, or an error if they are invalid.
 func (m *member) plan(p patch) (Plan, error) {
 	req, err := m.resolve(p)
 	if err != nil {
@@ -72,15 +80,18 @@ func settingsKey(req request.Request) string {
 	return fmt.Sprint(req.Params, req.LoopOptions, req.Pause, req.Delay, req.Outage)
 }
 
-// affectedBy reports whether a patch changes what the check reads.
+// affectedBy reports whether a patch changes the check's settings, or makes its files unreadable.
 func (m *member) affectedBy(p patch) bool {
-	concerned := false
+	onlyOtherFiles := true
 	for s := range p.edits {
-		concerned = concerned || s.From != report.FromFile || m.layer(s.At.File) >= 0
+		if s.From != report.FromFile || m.layer(s.At.File) >= 0 {
+			onlyOtherFiles = false
+		}
 	}
-	if !concerned {
+	if onlyOtherFiles {
 		return false
 	}
+
 	before, err := m.resolve(patch{})
 	if err != nil {
 		return false
@@ -89,32 +100,39 @@ func (m *member) affectedBy(p patch) bool {
 	return err != nil || settingsKey(before) != settingsKey(after)
 }
 
-// demands are the roles of the durations that say what the lock has to withstand.
-var demands = []string{"max-pause", "max-delay", "work"}
+// demandRoles are the roles of the durations that say what the lock has to withstand.
+var demandRoles = []string{"max-pause", "max-delay", "work"}
 
-// stretched returns a resolved request whose pause, delay, work time and outage have headroom.
-func (m *member) stretched(req request.Request) request.Request {
-	stretch := func(length string) string {
-		if parse(length) <= 0 {
+// withHeadroom returns a resolved request with a longer pause, delay, work time and outage. An edit
+// has to pass that too, so that we never advise a value at the very limit.
+func (m *member) withHeadroom(req request.Request) request.Request {
+	lengthen := func(length string) string {
+		d := durationOrZero(length)
+		if d <= 0 {
 			return length
 		}
-		return subject.WithHeadroom(parse(length)).String()
+		return subject.WithHeadroom(d).String()
 	}
-	req.Pause, req.Delay, req.Outage, req.Params = stretch(req.Pause), stretch(req.Delay), stretch(req.Outage), maps.Clone(req.Params)
-	for _, role := range demands {
+
+	req.Pause = lengthen(req.Pause)
+	req.Delay = lengthen(req.Delay)
+	req.Outage = lengthen(req.Outage)
+	req.Params = maps.Clone(req.Params)
+	for _, role := range demandRoles {
 		if flag := subject.FlagOf(m.Model, role); req.Params[flag] != "" {
-			req.Params[flag] = stretch(req.Params[flag])
+			req.Params[flag] = lengthen(req.Params[flag])
 		}
 	}
 	return req
 }
 
+// needsHeadroom reports whether the check requires any length of time that headroom applies to.
 func (m *member) needsHeadroom() bool {
 	req, _ := m.resolve(patch{}) // the caller has seen it succeed
-	return settingsKey(req) != settingsKey(m.stretched(req))
+	return settingsKey(req) != settingsKey(m.withHeadroom(req))
 }
 
-// run returns the result of a resolved request.
+// run checks a resolved request up to its first violation, and caches the report.
 func (m *member) run(ctx context.Context, req request.Request) (*report.Report, error) {
 	return m.checked.get(settingsKey(req), func() (*report.Report, error) {
 		req.First = true
@@ -126,27 +144,40 @@ func (m *member) run(ctx context.Context, req request.Request) (*report.Report, 
 	})
 }
 
-// verify runs the whole check on the patched files. It returns nil if that passes.
+// verify runs the whole check on the patched files, and again with headroom if that is set. It
+// returns nil if the check passes.
 func (m *member) verify(ctx context.Context, p patch, headroom bool) *obstacle {
 	req, err := m.resolve(p)
 	if err != nil {
-		return noneTried
+		return allFailed
 	}
-	requests := []request.Request{req}
-	if headroom {
-		requests = append(requests, m.stretched(req))
+	r, why := m.expectSafe(ctx, req)
+	if why != nil {
+		return why
 	}
-	for i, req := range requests {
-		switch r, err := m.run(ctx, req); {
-		case err != nil || r.Result.Verdict == checker.Unsafe:
-			return noneTried
-		case r.Result.Verdict == checker.Incomplete:
-			return undecided(ctx)
-		case i == 0 && len(r.CaveatList.Of(m.FailOn...)) > 0:
-			return &obstacle{clause: "with those that meet the requirements, fail-on rejects the result", hint: strings.Join(r.CaveatList.Of(m.FailOn...).Texts(), " ")}
+	if rejected := r.CaveatList.Of(m.FailOn...); len(rejected) > 0 {
+		return &obstacle{
+			clause: "with those that meet the requirements, fail-on rejects the result",
+			hint:   strings.Join(rejected.Texts(), " "),
 		}
 	}
-	return nil
+
+	if headroom {
+		_, why = m.expectSafe(ctx, m.withHeadroom(req))
+	}
+	return why
+}
+
+// expectSafe returns the report of a resolved request if it is SAFE, and otherwise an obstacle.
+func (m *member) expectSafe(ctx context.Context, req request.Request) (*report.Report, *obstacle) {
+	r, err := m.run(ctx, req)
+	switch {
+	case err != nil || r.Result.Verdict == checker.Unsafe:
+		return nil, allFailed
+	case r.Result.Verdict == checker.Incomplete:
+		return nil, undecided(ctx)
+	}
+	return r, nil
 }
 
 // surveyStates bounds each search of a survey, which tries faults that the check does not have
@@ -160,31 +191,47 @@ func (m *member) tolerances(ctx context.Context, p patch) *report.Tolerances {
 	if err != nil || !m.usesDurations(req) {
 		return nil
 	}
-	t, _ := m.surveyed.get(settingsKey(req), func() (*report.Tolerances, error) {
-		c, err := m.Plan(req)
+	t, err := m.surveyed.get(settingsKey(req), func() (*report.Tolerances, error) {
+		survey, err := m.planSurvey(req)
 		if err != nil {
 			return nil, err
 		}
-		if !req.Timed && subject.SingleFaults(&req) == nil { // only the work, the outage and the failover depend on durations
-			req.Faults, req.Properties, req.Invariants, req.Fair, req.Prove, req.Deadlock = "", nil, nil, false, false, nil
-		} else if req.Faults == "" && c.Single() == nil { // a survey would leave out the default faults
-			req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: c.Settings.Faults}.String()
-		}
-		req.Timed = true
-		req.Limits = request.Limits{MaxStates: cmp.Or(req.MaxStates, surveyStates), Workers: req.Workers, Memory: req.Memory}
-		if c, err = m.Plan(req); err != nil {
-			return nil, err
-		}
-		t, err := c.Tolerances(ctx)
-		if err != nil {
-			return nil, err
-		}
-		return t, nil
+		return survey.Tolerances(ctx)
 	})
+	if err != nil {
+		return nil
+	}
 	return t
+}
+
+// planSurvey turns a resolved request into the timed check that `lockcheck threshold` would survey.
+func (m *member) planSurvey(req request.Request) (Plan, error) {
+	c, err := m.Plan(req)
+	if err != nil {
+		return Plan{}, err
+	}
+
+	faultsAreUntimed := !req.Timed && subject.SingleFaults(&req) == nil
+	switch {
+	case faultsAreUntimed: // only the work, the outage and the failover depend on durations
+		req.Faults = ""
+		req.Properties = nil
+		req.Invariants = nil
+		req.Fair = false
+		req.Prove = false
+		req.Deadlock = nil
+	case req.Faults == "" && c.Single() == nil: // a survey would leave out the default faults
+		req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: c.Settings.Faults}.String()
+	}
+
+	req.Timed = true
+	req.Limits = request.Limits{MaxStates: cmp.Or(req.MaxStates, surveyStates), Workers: req.Workers, Memory: req.Memory}
+	return m.Plan(req)
 }
 
 // usesDurations is false for a resolved request whose verdict no duration can change.
 func (m *member) usesDurations(req request.Request) bool {
-	return req.Timed || subject.SingleFaults(&req) != nil || req.HasRequirements() || req.Params[subject.FlagOf(m.Model, "work")] != ""
+	timed := req.Timed || subject.SingleFaults(&req) != nil
+	givesWorkTime := req.Params[subject.FlagOf(m.Model, "work")] != ""
+	return timed || givesWorkTime || req.HasRequirements()
 }

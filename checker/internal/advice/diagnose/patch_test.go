@@ -65,7 +65,7 @@ func TestSetLeavesSharedDefinitionsAlone(t *testing.T) {
 			if text := fmt.Sprintf("%d %s=%s %s", e.At.Line, e.Text, e.To, e.Keep); !strings.HasPrefix(text, test.want+" ") || (e.Keep == "") != (text == test.want+" ") {
 				t.Errorf("got  %s\nwant %s", text, test.want)
 			}
-			if req, err := m.resolve(p); err != nil || parse(req.Params[o.Flag]) != 50*time.Second {
+			if req, err := m.resolve(p); err != nil || durationOrZero(req.Params[o.Flag]) != 50*time.Second {
 				t.Errorf("the edited file gives %v, %v", req.Params, err)
 			}
 		})

@@ -47,14 +47,17 @@ func (m *member) sources() []report.Source {
 }
 
 // slots returns all places that have to change in order to change an option, those of the
-// latest file first.
+// latest file first. There is always at least one.
 func (m *member) slots(o specs.Option) (all []slot) {
-	same := func(name string) bool {
+	isSynonym := func(name string) bool {
 		other, _ := m.option(name)
-		return other.Name == o.Name || o.Flag != "" && other.Flag == o.Flag
+		sameFlag := o.Flag != "" && other.Flag == o.Flag
+		return sameFlag || other.Name == o.Name
 	}
+
+	// A value in the request overrides the files, so editing those would change nothing.
 	for _, name := range slices.Sorted(maps.Keys(m.Request.Params)) {
-		if same(name) {
+		if isSynonym(name) {
 			given := report.Setting{Name: name, Text: m.Request.Params[name], From: report.FromRequest, At: m.Places[name]}
 			all = append(all, slot{Setting: given, option: name})
 		}
@@ -62,39 +65,48 @@ func (m *member) slots(o specs.Option) (all []slot) {
 	if all != nil {
 		return all
 	}
-	for _, s := range m.latestFirst() {
-		if s.Option == o.Name || same(s.Option) && s.Flags[o.Flag] != "" { // leaseTime -1 sets no lease
-			all = append(all, m.slotsOf(s)...)
+
+	for _, source := range m.latestFirst() {
+		setsSameFlag := source.Flags[o.Flag] != "" && isSynonym(source.Option) // leaseTime -1 sets no lease
+		if source.Option == o.Name || setsSameFlag {
+			all = append(all, m.slotsOf(source)...)
 		}
 	}
 	if all != nil {
 		return all
 	}
-	return m.vacancies(o)
+	return m.insertionSlots(o)
 }
 
-// slotsOf returns the slot of a source or, if that is a shared definition, those of its uses.
+// slotsOf returns the slot of a source. If that is a definition which other code uses too, such as
+// a constant TIMEOUT, it returns the places where the option uses it, so that only those change.
 func (m *member) slotsOf(source report.Source) (all []slot) {
-	own := slotAt(source)
-	for _, u := range m.uses() {
-		if slotAt(u.Source) != own {
+	definition := slotAt(source)
+	for _, use := range m.uses() {
+		if slotAt(use.Source) != definition {
 			continue
 		}
-		s := own
+
+		s := definition
 		s.derived = true
-		if u.Shared != "" {
-			s.defined, s.Name, s.Text, s.At, s.keep = own.Setting, u.Key, u.Text, u.At, keepClause(u)
+		if use.Shared != "" {
+			s.defined = definition.Setting
+			s.Name = use.Key
+			s.Text = use.Text
+			s.At = use.At
+			s.keep = keepClause(use)
 		}
 		if !slices.Contains(all, s) {
 			all = append(all, s)
 		}
 	}
 	if all == nil {
-		return []slot{own}
+		return []slot{definition}
 	}
 	return all
 }
 
+// keepClause tells the user how to preserve a shared definition while editing one of its uses.
 func keepClause(u options.Use) string {
 	name := phrase.Quote(u.Shared)
 	if anchor, ok := strings.CutPrefix(u.Shared, "&"); ok {
@@ -111,28 +123,37 @@ func keepClause(u options.Use) string {
 
 // uses returns where the unchanged files set an option through a constant, variable or anchor.
 func (m *member) uses() []options.Use {
-	all, _ := m.used.get("", func() ([]options.Use, error) {
+	all, _ := m.used.get("", func() ([]options.Use, error) { // invalid files have none
 		req, err := m.request(patch{})
-		s, invalid := options.Of(m.Model, m.Entry).Translate(req.Params)
-		if err != nil || invalid != nil {
+		if err != nil {
+			return nil, err
+		}
+		settings, invalid := options.Of(m.Model, m.Entry).Translate(req.Params)
+		if invalid != nil {
 			return nil, nil
 		}
+
 		var files []options.File
 		for _, f := range req.ConfigFiles {
 			files = append(files, options.File(f))
 		}
-		return s.Uses(files), nil
+		return settings.Uses(files), nil
 	})
 	return all
 }
 
+// slotAt returns the slot of a value that a file sets.
 func slotAt(s report.Source) slot {
 	at := report.Place{File: s.File, Line: s.Line, Column: s.Column}
-	return slot{Setting: report.Setting{Name: s.Key, Text: s.Text, From: report.FromFile, At: at}, option: s.Option, notation: s.Notation}
+	setting := report.Setting{Name: s.Key, Text: s.Text, From: report.FromFile, At: at}
+	return slot{Setting: setting, option: s.Option, notation: s.Notation}
 }
 
+// latestFirst returns the sources, starting with those of the file that overrides all others.
 func (m *member) latestFirst() []report.Source {
-	return slices.SortedStableFunc(slices.Values(m.sources()), func(a, b report.Source) int { return m.layer(b.File) - m.layer(a.File) })
+	return slices.SortedStableFunc(slices.Values(m.sources()), func(a, b report.Source) int {
+		return m.layer(b.File) - m.layer(a.File)
+	})
 }
 
 // layer returns the position of a file among the check's, or -1.
@@ -140,32 +161,39 @@ func (m *member) layer(file string) int {
 	return slices.IndexFunc(m.Request.ConfigFiles, func(f request.ConfigFile) bool { return f.Name == file })
 }
 
-// vacancies returns the slots of an option that has its default. They are beside an option of the
-// latest file, which no other file can override, in each component that sets that option.
-func (m *member) vacancies(o specs.Option) (all []slot) {
-	vacant := slot{Setting: report.Setting{Name: o.Name, From: report.FromDefault}, option: o.Name}
-	var first report.Source
-	for _, s := range m.latestFirst() {
-		other, _ := m.option(s.Option)
-		if !belongsBeside(o, other) || all != nil && (s.Option != first.Option || s.File != first.File) {
+// insertionSlots returns where to add an option that no file sets: beside a related option in the
+// latest possible file, so that no other overrides it. If several components of that file set the
+// related option, each gets a slot. Without a related option, the one slot has no place.
+func (m *member) insertionSlots(o specs.Option) (all []slot) {
+	added := slot{Setting: report.Setting{Name: o.Name, From: report.FromDefault}, option: o.Name}
+	var chosen report.Source // the neighbour of the slots so far
+	for _, source := range m.latestFirst() {
+		neighbour, _ := m.option(source.Option)
+		choseAnother := all != nil && (source.Option != chosen.Option || source.File != chosen.File)
+		if choseAnother || !belongsBeside(o, neighbour) {
 			continue
 		}
-		key, named := options.Respell(s.Key, other, o)
+
+		key, named := options.Respell(source.Key, neighbour, o)
 		if !named { // a constant or a variable, which may be defined far from the options
-			vacant.Beside = cmp.Or(vacant.Beside, other.Name)
+			added.Beside = cmp.Or(added.Beside, neighbour.Name)
 			continue
 		}
-		vacant.Name, vacant.Beside, vacant.At = key, s.Key, slotAt(s).At
-		vacant.selector = m.Request.ConfigFiles[m.layer(s.File)].Selector
-		if o.Unit == other.Unit {
-			vacant.notation = s.Notation
+
+		added.Name = key
+		added.Beside = source.Key
+		added.At = slotAt(source).At
+		added.selector = m.Request.ConfigFiles[m.layer(source.File)].Selector
+		if o.Unit == neighbour.Unit {
+			added.notation = source.Notation
 		}
-		if !slices.Contains(all, vacant) {
-			first, all = s, append(all, vacant)
+		if !slices.Contains(all, added) {
+			chosen = source
+			all = append(all, added)
 		}
 	}
 	if all == nil {
-		return []slot{vacant}
+		return []slot{added}
 	}
 	return all
 }
@@ -173,18 +201,25 @@ func (m *member) vacancies(o specs.Option) (all []slot) {
 // belongsBeside reports whether a product sets two options in the same place. Those of a server,
 // a job, a connection or a section of their own do not stand with the lock's durations.
 func belongsBeside(o, other specs.Option) bool {
-	return !o.Lenient && !other.Lenient && other.Values == nil && other.OnlyUnder == nil &&
-		(o.Beside == nil) == (other.Beside == nil) && (o.PerJob == nil) == (other.PerJob == nil)
+	peripheral := o.Lenient || other.Lenient
+	standsApart := other.Values != nil || other.OnlyUnder != nil
+	sameScope := (o.Beside == nil) == (other.Beside == nil) && (o.PerJob == nil) == (other.PerJob == nil)
+	return sameScope && !peripheral && !standsApart
 }
 
-// has reports whether the check takes an option's value from a slot.
-func (m *member) has(s slot) bool {
-	o, known := m.option(s.option)
+// readsSlot reports whether the check takes an option's value from a slot.
+func (m *member) readsSlot(s slot) bool {
+	option, known := m.option(s.option)
 	if !known {
 		return false
 	}
-	own := m.slots(o)
-	if s.From == report.FromDefault && own[0].From == report.FromDefault && s.At.File != "" { // an overlay inherits what its base gains
+	own := m.slots(option)
+
+	// A check that uses the default would add the option to its last file. But it also inherits
+	// the option if another check adds it to their common base.
+	addsToFile := s.From == report.FromDefault && s.At.File != ""
+	usesDefault := own[0].From == report.FromDefault
+	if addsToFile && usesDefault {
 		return slices.ContainsFunc(m.Request.ConfigFiles, func(f request.ConfigFile) bool {
 			return f.Name == s.At.File && (f.Selector == s.selector || f.Selector == "")
 		})
@@ -192,16 +227,18 @@ func (m *member) has(s slot) bool {
 	return slices.Contains(own, s)
 }
 
-// optionName returns the name of a slot if it is the option's. A constant may serve several options.
+// optionName returns the option's name as the slot spells it. If the slot is a constant with an
+// unrelated name, which may serve several options, it returns the product's name for the option.
 func (m *member) optionName(s slot) string {
-	o, _ := m.option(s.option)
-	if _, named := options.Respell(s.Name, o, o); named || s.From != report.FromFile {
+	option, _ := m.option(s.option)
+	_, namesOption := options.Respell(s.Name, option, option)
+	if namesOption || s.From != report.FromFile {
 		return s.Name
 	}
 	return s.option
 }
 
-// inCaseOf writes a word such as true as a sample does: Python has True.
+// inCaseOf capitalises a word like sample, so that false replaces Python's True as False.
 func inCaseOf(sample, word string) string {
 	switch {
 	case sample == strings.ToLower(sample):
