@@ -45,7 +45,8 @@ func OfFault(ctx context.Context, p subject.Check, kind, flag string, budget int
 		return report.FaultLimit{Undecided: true}, err
 	}
 	o.properties = properties
-	limit := o.findLimit(kind, flag, func() {})
+
+	limit := o.findLimit(kind, flag, limitSearch{largestFirst: true})
 	_, err = o.Outcome()
 	return limit, err
 }

@@ -16,98 +16,152 @@ import (
 	"lockcheck/specs"
 )
 
-// addLeases finds the shortest lease that survives the requested pause, delay and work.
+// addLeases finds the shortest lease that survives the requested pause, delay and work. If the
+// lock survives a partition, but then needs another lease for them, it adds that one too.
 func (s *toleranceSurvey) addLeases() error {
-	var words []string
-	for _, f := range s.p.Single() {
-		i := slices.IndexFunc(s.p.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == f.Kind })
-		if i >= 0 && s.p.Settings.Faults[i].Max > 1 {
-			words = append(words, fmt.Sprintf("%d %ss of %s", s.p.Settings.Faults[i].Max, f.Kind, f.Length))
-		} else {
-			words = append(words, "a "+f.Kind+" of "+f.Length)
-		}
+	demands := s.describeDemands()
+	if demands == "" || !s.HasLease {
+		return nil
 	}
-	if work, ok := s.p.Duration("work"); ok && words == nil && s.Unsafe && s.p.Given(work.Flag) {
-		words = append(words, "work that takes "+s.p.AsGiven(work))
+
+	lease, err := s.leaseFor(demands, false)
+	if err != nil {
+		return err
 	}
-	for _, partition := range []bool{false, true} {
-		if words == nil || !s.HasLease || partition && !slices.Contains(s.Survived, "partition") {
-			break
-		}
-		key, change := s.request(partition)
-		if limit, capped := LeaseCap(s.p); capped {
-			key, change.Durations = key+" uncapped", map[string]string{limit.Flag: s.p.FlagOf("lease")}
-		}
-		o, err := s.cached(key, change)
+	s.Leases = append(s.Leases, lease)
+
+	if slices.Contains(s.Survived, "partition") {
+		inPartition, err := s.leaseFor(demands, true)
 		if err != nil {
 			return err
 		}
-		lease := o.shortestLease()
-		raiseCap(s.p, &lease)
-		lease.Faults, lease.Partition = strings.Join(words, " and "), partition
-		if !partition || lease.Value != s.Leases[0].Value {
-			s.Leases = append(s.Leases, lease)
+		if inPartition.Value != lease.Value {
+			s.Leases = append(s.Leases, inPartition)
 		}
 	}
-	if option := OptionFor(s.p, s.p.FlagOf("lease")); s.Leases != nil && option.Note != "" {
+
+	if option := OptionFor(s.check, s.check.FlagOf("lease")); option.Note != "" {
 		note := option.Name + ": " + option.Note
-		s.Request.Notes, s.Notes = append(s.Request.Notes, note), append(s.Notes, note)
+		s.Request.Notes = append(s.Request.Notes, note)
+		s.Notes = append(s.Notes, note)
 	}
 	return nil
 }
 
-// shortestLease bisects although the verdict need not be monotone in the lease,
-// which other durations follow. The lease that it returns was itself checked.
+// describeDemands says what a lease has to survive, as in "2 pauses of 8s and a delay of 1s", or
+// returns "". The work time counts only without those, and only if the settings are unsafe.
+func (s *toleranceSurvey) describeDemands() string {
+	var parts []string
+	budgets := s.check.Settings.Faults
+	for _, f := range s.check.Single() {
+		i := slices.IndexFunc(budgets, func(b murphi.FaultBudget) bool { return b.Kind == f.Kind })
+		if i >= 0 && budgets[i].Max > 1 {
+			parts = append(parts, fmt.Sprintf("%d %ss of %s", budgets[i].Max, f.Kind, f.Length))
+		} else {
+			parts = append(parts, "a "+f.Kind+" of "+f.Length)
+		}
+	}
+	if parts != nil {
+		return strings.Join(parts, " and ")
+	}
+
+	work, ok := s.check.Duration("work")
+	if ok && s.Unsafe && s.check.Given(work.Flag) {
+		return "work that takes " + s.check.AsGiven(work)
+	}
+	return ""
+}
+
+// leaseFor finds the shortest lease under the requested faults, which demands describes, and under
+// a partition too if that is set.
+func (s *toleranceSurvey) leaseFor(demands string, partition bool) (report.Lease, error) {
+	key, change := s.withRequestedFaults(partition)
+
+	// A cap such as ZooKeeper's maxSessionTimeout would hide all longer leases, so it follows the lease.
+	if limit, capped := LeaseCap(s.check); capped {
+		key += " uncapped"
+		change.Durations = map[string]string{limit.Flag: s.check.FlagOf("lease")}
+	}
+	o, err := s.cached(key, change)
+	if err != nil {
+		return report.Lease{}, err
+	}
+
+	lease := o.shortestLease()
+	lease.Faults = demands
+	lease.Partition = partition
+	raiseCap(s.check, &lease)
+	return lease, nil
+}
+
+// shortestLease bisects for the shortest safe lease, in whole units of the product's option. Other
+// durations follow the lease, so the verdict need not be monotone in it. But the lease that is
+// returned was itself checked.
 func (o *oracle) shortestLease() report.Lease {
 	d, _ := o.Duration("lease")
 	option := OptionFor(o.Check, d.Flag)
-	unit, _ := time.ParseDuration("1" + option.Unit)
+	unit, _ := time.ParseDuration("1" + option.Unit) // 0 if the option takes a duration
 	step := max(unit, time.Millisecond)
 	l := &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: big.NewRat(int64(step), 1)}
 	last, _ := l.index(defaultEnd[d.Dimension])
+
+	// Start at the current lease. Under the longest one, renewals make a deep search.
 	near, _ := l.index(d.Value)
-	if near = max(near, 1); !l.valid(near) { // rounded down to the option's unit
+	near = max(near, 1)
+	if !l.valid(near) { // it was rounded down to the option's unit
 		near++
 	}
-	// Not the longest lease first, under which renewals make a deep search.
-	f := l.find(sweep.NearFirst, 1, near, max(last, near), false, false)
-	if f.Open || !f.HasSafe {
-		return report.Lease{Undecided: f.Open, Longest: d.Dimension.Text(l.value(f.hi))}
+	found := l.find(sweep.NearFirst, 1, near, max(last, near), false, false)
+	if found.Open || !found.HasSafe {
+		return report.Lease{Undecided: found.Open, Longest: d.Dimension.Text(l.value(found.hi))}
 	}
-	value := time.Duration(f.Safe) * step
-	lease := report.Lease{Any: !f.HasUnsafe, Value: value.String(), Option: fmt.Sprintf("--%s %v", option.Name, value)}
-	if lease.Claim = o.Claim("", false, map[string]string{d.Flag: lease.Value}); unit > 0 {
+
+	value := time.Duration(found.Safe) * step
+	lease := report.Lease{Any: !found.HasUnsafe, Value: value.String()}
+	lease.Claim = o.Claim("", false, map[string]string{d.Flag: lease.Value})
+	if unit > 0 {
 		lease.Option = fmt.Sprintf("--%s %d", option.Name, value/unit)
+	} else {
+		lease.Option = fmt.Sprintf("--%s %v", option.Name, value)
 	}
 	return lease
 }
 
-// checkLongerLease lengthens the lease, first with the durations that follow it, such as the
-// renewal interval, and then without those that a user can keep as they are. It returns the
-// lease, and the flags of the last check.
+// checkLongerLease checks whether a lease that is [report.LeaseFactor] times as long, or else the
+// longest valid one, makes the lock safe. It also returns that lease, and the flags of its last check.
 func (o *oracle) checkLongerLease() (verdict sweep.Answer, length, flags string) {
 	lease, _ := o.Duration("lease")
 	l := &line{oracle: o, flag: lease.Flag, first: lease.Value, step: defaultStep[lease.Dimension]}
-	last, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
-	_, last = sweep.Ends(0, last, 0, l.valid)
-	values, length := l.at(last), lease.Dimension.Text(l.value(last))
+	wanted, _ := l.index(new(big.Rat).Mul(lease.Value, big.NewRat(report.LeaseFactor, 1)))
+	_, longest := sweep.Ends(0, wanted, 0, l.valid)
+
+	values := l.at(longest)
+	length = lease.Dimension.Text(l.value(longest))
 	flags = "--" + lease.Flag + " " + length
 	if limit, capped := LeaseCap(o.Check); capped {
-		values[limit.Flag], flags = values[lease.Flag], flags+" --"+limit.Flag+" "+length
+		values[limit.Flag] = values[lease.Flag]
+		flags += " --" + limit.Flag + " " + length
 	}
-	if verdict = o.At(values); verdict == sweep.Safe {
+	verdict = o.At(values)
+	if verdict == sweep.Safe {
 		return verdict, length, flags
 	}
-	changed := len(values)
+
+	// A default such as a renewal every TTL/3 has grown with the lease, which may cancel the gain.
+	// Try again with such durations as they are now, where a user can set them.
+	triedValues := len(values)
 	for _, d := range o.Settings.Durations {
-		if !d.Given && d.Follows(lease.Ann.Name) && adjustable(o.Check, d.Flag) {
-			text := report.Rounded(d)
-			if v, err := d.Parse(text); err == nil {
-				values[d.Flag], flags = v, flags+" --"+d.Flag+" "+text
-			}
+		followsLease := !d.Given && d.Follows(lease.Ann.Name)
+		if !followsLease || !adjustable(o.Check, d.Flag) {
+			continue
+		}
+		current := report.Rounded(d)
+		if value, err := d.Parse(current); err == nil {
+			values[d.Flag] = value
+			flags += " --" + d.Flag + " " + current
 		}
 	}
-	if len(values) > changed {
+	if len(values) > triedValues {
 		verdict = o.At(values)
 	}
 	return verdict, length, flags
@@ -120,14 +174,21 @@ func adjustable(p subject.Check, flag string) bool {
 	return len(known) == 0 || slices.ContainsFunc(known, func(o specs.Option) bool { return o.Flag == flag && o.Counts == nil })
 }
 
-// OptionFor returns the product's option that sets a flag and changes nothing else
-// in the plan. Of several, it takes the most specific.
+// OptionFor returns the product's option that sets a flag and changes nothing else in the check.
+// Redisson's leaseTime, for example, also turns renewal off. Of several such options it takes the
+// one that implies most, and without any it returns the flag itself.
 func OptionFor(p subject.Check, flag string) specs.Option {
-	best, most := specs.Option{Name: flag, Flag: flag}, -1
 	current := subject.Merged(subject.Merged(p.Values(), p.Entry.Durations), p.Asked.Params) // with formulas as written
-	for _, o := range p.Entry.Options() {
-		if o.Flag == flag && len(o.Sets) > most && maps.Equal(subject.Merged(current, o.Sets), current) {
-			best, most = o, len(o.Sets)
+	best := specs.Option{Name: flag, Flag: flag}
+	mostImplied := -1
+	for _, option := range p.Entry.Options() {
+		if option.Flag != flag || len(option.Sets) <= mostImplied {
+			continue
+		}
+		changesNothingElse := maps.Equal(subject.Merged(current, option.Sets), current)
+		if changesNothingElse {
+			best = option
+			mostImplied = len(option.Sets)
 		}
 	}
 	return best
@@ -138,14 +199,17 @@ func LeaseCap(p subject.Check) (specs.Option, bool) {
 	return options.Of(p.Model, p.Entry).Find(OptionFor(p, p.FlagOf("lease")).LimitedBy)
 }
 
-// raiseCap adds the cap to the options for a lease, if that exceeds it.
+// raiseCap appends a higher cap to lease.Option, if the server's present cap would shorten that lease.
 func raiseCap(p subject.Check, lease *report.Lease) {
-	o, capped := LeaseCap(p)
-	value, _ := time.ParseDuration(lease.Value)
-	for _, d := range p.Settings.Durations {
-		if capped && d.Flag == o.Flag && d.Value.Cmp(big.NewRat(int64(value), 1)) < 0 {
-			unit, _ := time.ParseDuration("1" + o.Unit)
-			lease.Option += fmt.Sprintf(" --%s %d", o.Name, value/unit)
-		}
+	option, capped := LeaseCap(p)
+	if !capped {
+		return
+	}
+
+	needed, _ := time.ParseDuration(lease.Value)
+	present, ok := p.DurationOf(option.Flag)
+	if ok && present.Value.Cmp(big.NewRat(int64(needed), 1)) < 0 {
+		unit, _ := time.ParseDuration("1" + option.Unit)
+		lease.Option += fmt.Sprintf(" --%s %d", option.Name, needed/unit)
 	}
 }

@@ -17,25 +17,31 @@ type line struct {
 	known       map[int]sweep.Answer // verdicts that need no check
 }
 
-// lineOf returns the values of d from zero in default steps, and the index of the last. For a
-// time, that is twice the lease, or enough days to outlast all the lock's durations in a row.
+// lineOf returns the values of d from zero in default steps, and the index of the last one to try.
+// For a time, that is twice the lease, or enough whole days to outlast all the lock's durations
+// in a row, whichever is more.
 func (o *oracle) lineOf(d murphi.DurationSetting) (l *line, last int) {
 	l = &line{oracle: o, flag: d.Flag, first: new(big.Rat), step: defaultStep[d.Dimension]}
 	end, _ := l.index(defaultEnd[d.Dimension])
 	if d.Dimension != murphi.TimeSpan {
 		return l, end
 	}
-	sum := new(big.Rat)
+
+	total := new(big.Rat)
+	leaseSteps := 0
 	for _, other := range o.Settings.Durations {
-		if _, boundsFault := o.BoundedFault(other.Flag); other.Dimension == murphi.TimeSpan && !boundsFault {
-			sum.Add(sum, other.Value)
+		_, boundsFault := o.BoundedFault(other.Flag)
+		if other.Dimension == murphi.TimeSpan && !boundsFault {
+			total.Add(total, other.Value)
 		}
-		if steps, _ := l.index(other.Value); other.Flag == o.FlagOf("lease") {
-			last = 2 * steps
+		if other.Flag == o.FlagOf("lease") {
+			leaseSteps, _ = l.index(other.Value)
 		}
 	}
-	steps, _ := l.index(sum)
-	return l, max(last, (steps/end+1)*end)
+
+	totalSteps, _ := l.index(total)
+	days := totalSteps/end + 1 // the default end is one day
+	return l, max(2*leaseSteps, days*end)
 }
 
 // A flip is where the verdict changes among the valid values from lo to hi.
@@ -44,26 +50,30 @@ type flip struct {
 	lo, hi int
 }
 
-// find searches the valid values around index near, from first to last. If grows is set,
-// a larger value is never safer. With repeats, it first tries the smallest value: unlimited
-// short faults make for the deepest searches, and the violation may need none.
+// find returns where the verdict flips among the valid values from index first to last, starting
+// at near. grows says that a larger value is never safer. repeats says that the duration bounds a
+// fault that may occur any number of times.
 func (l *line) find(how sweep.Strategy, first, near, last int, grows, repeats bool) flip {
 	lo, hi := sweep.Ends(first, last, near, l.valid)
+
+	// Many short faults make for the deepest searches. If even the smallest value is unsafe,
+	// trying that first avoids them.
 	if repeats {
 		smallest := l.verdict(lo)
-		if l.remember(lo, smallest); smallest == sweep.Unsafe {
+		l.remember(lo, smallest)
+		if smallest == sweep.Unsafe {
 			near = lo
 		}
 	}
 	return flip{how.Search(lo, hi, near, grows, l.verdict), lo, hi}
 }
 
-func (l *line) remember(i int, a sweep.Answer) sweep.Answer {
+// remember records the verdict for value i, so that it is not checked again.
+func (l *line) remember(i int, a sweep.Answer) {
 	if l.known == nil {
 		l.known = map[int]sweep.Answer{}
 	}
 	l.known[i] = a
-	return a
 }
 
 func (l *line) value(i int) *big.Rat {
@@ -71,6 +81,7 @@ func (l *line) value(i int) *big.Rat {
 	return v.Mul(v, l.step).Add(v, l.first)
 }
 
+// at returns value i by its flag, as an oracle takes durations.
 func (l *line) at(i int) map[string]*big.Rat { return map[string]*big.Rat{l.flag: l.value(i)} }
 
 // index returns the greatest i whose value is at most v, or false on overflow.
@@ -88,6 +99,7 @@ func (l *line) index(v *big.Rat) (int, bool) {
 // is reports whether value i is exactly v.
 func (l *line) is(i int, v *big.Rat) bool { return l.value(i).Cmp(v) == 0 }
 
+// verdict checks the lock with value i, unless the verdict is known.
 func (l *line) verdict(i int) sweep.Answer {
 	if a, ok := l.known[i]; ok {
 		return a

@@ -15,30 +15,44 @@ import (
 
 // newMargin returns an empty margin, or nil if d bounds no enabled fault.
 func newMargin(p subject.Check, d murphi.DurationSetting) *report.Margin {
-	f, ok := p.BoundedFault(d.Flag)
+	fault, ok := p.BoundedFault(d.Flag)
 	if !ok {
 		return nil
 	}
-	m := &report.Margin{Flag: d.Flag, Fault: f.Kind, Value: d.Text, Budget: f.Budget, Per: f.Per}
+
+	m := &report.Margin{Flag: d.Flag, Fault: fault.Kind, Value: d.Text, Budget: fault.Budget, Per: fault.Per}
 	if work, ok := p.Duration("work"); ok && relevance.Uses(p.Config, work.Flag) {
-		m.Work, m.WorkFlag, m.WorkTime = "--"+work.Flag+" "+work.Text, work.Flag, work.Text
+		m.Work = "--" + work.Flag + " " + work.Text
+		m.WorkFlag = work.Flag
+		m.WorkTime = work.Text
 	}
 	return m
 }
 
-// fill records the flip that was found in a line.
+// fill records in m where the verdict flips. text formats the line's value with an index.
 func (l *line) fill(m *report.Margin, f flip, text func(int) string) {
-	m.Step, m.Checks, m.End = text(1), l.Checks, text(f.hi)
+	m.Step = text(1)
+	m.End = text(f.hi)
+	m.Checks = l.Checks
+
 	if f.HasSafe {
-		m.Adds = f.HasUnsafe && l.value(f.Safe).Cmp(l.step) <= 0
-		m.LastSafe, m.Below = text(f.Safe), murphi.TimeSpan.Text(threeDigits(l.value(f.Safe)))
+		lastSafe := l.value(f.Safe)
+		m.LastSafe = text(f.Safe)
+		m.Below = murphi.TimeSpan.Text(threeDigits(lastSafe))
+		m.Adds = f.HasUnsafe && lastSafe.Cmp(l.step) <= 0
 	}
 	if f.HasUnsafe {
 		m.FirstUnsafe = text(f.Unsafe)
-		if v := l.value(f.Unsafe); !f.Open && f.HasSafe && threeDigits(v).Cmp(v) == 0 && l.safeBefore(v) {
+
+		// "Below 20s" reads better than "below 19.9s", where it is true.
+		firstUnsafe := l.value(f.Unsafe)
+		exact := f.HasSafe && !f.Open
+		isRound := threeDigits(firstUnsafe).Cmp(firstUnsafe) == 0
+		if exact && isRound && l.safeBefore(firstUnsafe) {
 			m.Below = m.FirstUnsafe
 		}
 	}
+
 	m.Claims = l.claims(l.flag, m.LastSafe, m.FirstUnsafe)
 	if f.Open && l.Limit != nil {
 		m.Limit = report.LimitText(l.Limit)
@@ -61,22 +75,37 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 	if !p.Asked.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
 		return nil
 	}
-	for _, c := range subject.Bounds {
-		d, ok := p.Duration(c.Role)
-		if !ok || newMargin(p, d) == nil || direction(p, d) == murphi.NoEffect {
+	d, ok := marginDuration(p)
+	if !ok {
+		return nil
+	}
+
+	r.Margin = newMargin(p, d)
+	if direction(p, d) != murphi.Grows { // bisection needs a longer fault to be no safer
+		r.Margin.Unclear = true
+		return nil
+	}
+
+	err := searchMargin(ctx, p, r.Margin, d, r.Result.Verdict)
+	if r.Margin.Fault == "delay" && r.Margin.LastSafe != "" {
+		caveat.NoteDelayLimit(p.Config, r)
+	}
+	return err
+}
+
+// marginDuration returns the first duration that bounds an enabled fault and can affect the verdict.
+func marginDuration(p subject.Check) (murphi.DurationSetting, bool) {
+	for _, bound := range subject.Bounds {
+		d, ok := p.Duration(bound.Role)
+		if !ok {
 			continue
 		}
-		r.Margin = newMargin(p, d)
-		if r.Margin.Unclear = direction(p, d) != murphi.Grows; r.Margin.Unclear {
-			return nil
+		_, boundsFault := p.BoundedFault(d.Flag)
+		if boundsFault && direction(p, d) != murphi.NoEffect {
+			return d, true
 		}
-		err := searchMargin(ctx, p, r.Margin, d, r.Result.Verdict)
-		if r.Margin.Fault == "delay" && r.Margin.LastSafe != "" {
-			caveat.NoteDelayLimit(p.Config, r)
-		}
-		return err
 	}
-	return nil
+	return murphi.DurationSetting{}, false
 }
 
 // searchMargin fills in m by bisection, given the verdict at d's own value.
@@ -89,19 +118,30 @@ func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murp
 	if err != nil {
 		return err
 	}
+
+	// Start at the check's own value, whose verdict is known unless it had to be rounded down.
+	known := sweep.Safe
+	if verdict == checker.Unsafe {
+		known = sweep.Unsafe
+	}
 	l, last := o.lineOf(d)
 	near, _ := l.index(d.Value)
-	if last = max(last, near); l.is(near, d.Value) {
-		l.remember(near, map[checker.Verdict]sweep.Answer{checker.Safe: sweep.Safe, checker.Unsafe: sweep.Unsafe}[verdict])
+	last = max(last, near)
+	if l.is(near, d.Value) {
+		l.remember(near, known)
 	}
 	if !l.valid(near) && near < last {
 		near++
 	}
-	f := l.find(sweep.EndFirst, 0, near, last, true, verdict == checker.Unsafe && m.Budget == nil)
-	l.fill(m, f, func(i int) string { return d.Dimension.Text(l.value(i)) })
-	if m.Limit != "" && o.Left < 0 {
+
+	repeats := m.Budget == nil
+	found := l.find(sweep.EndFirst, 0, near, last, true, repeats && known == sweep.Unsafe)
+	l.fill(m, found, func(i int) string { return d.Dimension.Text(l.value(i)) })
+
+	budgetRanOut := m.Limit != "" && o.Left < 0
+	if budgetRanOut {
 		m.Limit = "the work budget ran out; `lockcheck threshold --vary " + d.Flag + "` has none"
-		if m.Budget == nil {
+		if repeats {
 			m.Limit += ", and --faults " + m.Fault + "=1 is much faster"
 		}
 	}
@@ -114,16 +154,21 @@ func searchMargin(ctx context.Context, p subject.Check, m *report.Margin, d murp
 
 // AddWorkLimit sets r.Work for a timed SAFE that depends on how long the work takes.
 func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error {
-	work, ok := p.Duration("work")
-	if !p.Asked.Timed || r.Result.Verdict != checker.Safe || !ok || !relevance.Uses(p.Config, work.Flag) || ctx.Err() != nil {
+	timedSafe := p.Asked.Timed && r.Result.Verdict == checker.Safe
+	if !timedSafe || ctx.Err() != nil {
 		return nil
 	}
+	work, ok := p.Duration("work")
+	if !ok || !relevance.Uses(p.Config, work.Flag) {
+		return nil
+	}
+
 	o, err := newOracle(ctx, p, quickMarginBudget, "work time")
 	if err != nil {
 		return err
 	}
 	// Most locks renew while they work, and have no limit. Trying that has a budget of its own.
-	r.Work = new(o.findLimit("work", work.Flag, func() { o.Left = quickMarginBudget }))
+	r.Work = new(o.findLimit("work", work.Flag, limitSearch{largestFirst: true, freshBudget: quickMarginBudget}))
 	_, err = o.Outcome()
 	return err
 }

@@ -16,7 +16,8 @@ import (
 // unlimited is the budget of a search that the user asked for.
 const unlimited = math.MaxInt64
 
-// oracle gives a probe's oracle the searches of this package.
+// An oracle decides one timed check for any durations. It adds this package's searches for limits
+// to a [probe.Oracle].
 type oracle struct {
 	*probe.Oracle
 	properties []string // those that count along a line; nil is all
@@ -28,7 +29,7 @@ func newOracle(ctx context.Context, p subject.Check, budget int64, task string) 
 	return &oracle{Oracle: o}, err
 }
 
-// report returns the report of [probe.Oracle.Result], or nil.
+// report returns the full report of the check with other durations, or nil if it has no result.
 func (o *oracle) report(values map[string]*big.Rat) (*report.Report, error) {
 	p, res, err := o.Result(values)
 	if res == nil {
@@ -44,8 +45,12 @@ func warnOfRunTimeError(figures *report.Report, oracles []*oracle) {
 		if o.Library || o.LastUnsafe == nil {
 			continue
 		}
-		// The figures stand even if this longer search fails.
-		if p, res, _ := o.Result(*o.LastUnsafe); res != nil && caveat.AddRunTimeError(p.Config, figures, res) {
+		check, res, _ := o.Result(*o.LastUnsafe)
+		if res == nil { // the figures stand even if this longer search fails
+			continue
+		}
+		warned := caveat.AddRunTimeError(check.Config, figures, res)
+		if warned {
 			return
 		}
 	}

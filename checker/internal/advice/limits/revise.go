@@ -13,22 +13,26 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// request returns the change to the check's own faults, its pause and delay among them.
-func (s *survey) request(partition bool) (key string, change subject.Change) {
+// withRequestedFaults returns the change to the faults that the user gave with --faults, --pause or
+// --delay, plus one partition if that is set. Default faults do not count. key is for [survey.cached].
+func (s *survey) withRequestedFaults(partition bool) (key string, change subject.Change) {
 	faults := murphi.FaultSet{Mode: murphi.FaultsListed}
-	if s.p.Asked.Faults != "" || s.p.Single() != nil {
-		faults.List = s.p.Settings.Faults
+	if s.check.Asked.Faults != "" || s.check.Single() != nil {
+		faults.List = s.check.Settings.Faults
 	}
 	if partition {
-		faults = subject.WithOne(s.p.Model, faults, "partition")
+		faults = subject.WithOne(s.check.Model, faults, "partition")
 	}
 	return "requested " + faults.String(), subject.Change{Faults: faults.String()}
 }
 
-// requested returns an oracle for the check's own faults.
-func (s *survey) requested(partition bool) (*oracle, error) { return s.cached(s.request(partition)) }
+// requested returns an oracle for the faults that the user gave, plus one partition if that is set.
+func (s *survey) requested(partition bool) (*oracle, error) {
+	return s.cached(s.withRequestedFaults(partition))
+}
 
-// answer checks durations with an oracle that may have failed to build.
+// answer checks durations with o. If err says that o could not be built, the answer is open, and
+// [Survey.Outcome] returns the error.
 func (v *Survey) answer(o *oracle, err error, values map[string]*big.Rat) sweep.Answer {
 	if err != nil {
 		v.err = cmp.Or(v.err, err)
@@ -49,48 +53,63 @@ func (v *Survey) Survives(values map[string]*big.Rat, kinds ...string) sweep.Ans
 	return v.answer(o, err, values)
 }
 
-// KeepsLimit checks that other durations are safe wherever a limit of the survey says that its own are.
+// KeepsLimit checks that other durations still survive the largest safe size of a limit. If the
+// lock survives a pause of 20s now, it checks them with a pause of 20s.
 func (v *Survey) KeepsLimit(values map[string]*big.Rat, l report.FaultLimit) sweep.Answer {
-	d, _ := v.lock.p.DurationOf(l.Flag)
-	last, err := d.Parse(l.LastSafe)
-	if err != nil { // none is safe
+	d, _ := v.lock.check.DurationOf(l.Flag)
+	lastSafe, err := d.Parse(l.LastSafe)
+	if err != nil { // no size is safe, so there is nothing to keep
 		return sweep.Safe
 	}
 	values = maps.Clone(values)
-	values[l.Flag] = last
+	values[l.Flag] = lastSafe
 	if l.Fault == "work" {
 		return v.MeetsRequest(values, false)
 	}
-	kinds := []string{l.Fault}
+
+	var kinds []string
+	if l.Fault != "drift" { // which has no rule to enable
+		kinds = append(kinds, l.Fault)
+	}
 	if l.Partition {
 		kinds = append(kinds, "partition")
 	}
-	return v.Survives(values, slices.DeleteFunc(kinds, func(kind string) bool { return kind == "drift" })...)
+	return v.Survives(values, kinds...)
 }
 
-// Revised returns what of t depends on the durations, for other durations: Unsafe, Limits and
-// WorkLimit, and whether a partition and the kinds of t.Survived are Survived.
+// Revised finds the tolerances t again for other durations, such as recommended ones. It fills in
+// only what a comparison needs: Unsafe, Limits, WorkLimit, and which faults are still Survived.
 func (v *Survey) Revised(t *report.Tolerances, values map[string]*big.Rat) (*report.Tolerances, error) {
-	s := &toleranceSurvey{survey: newSurvey(v.lock.ctx, v.lock.p, v.lock.budget)}
-	s.background, s.values, s.origin = v.lock.background, values, v.lock
-	if s.Unsafe = v.Survives(values) == sweep.Unsafe; s.Unsafe {
+	c := v.lock.check
+	s := &toleranceSurvey{survey: newSurvey(v.lock.ctx, c, v.lock.budget)}
+	s.background = v.lock.background
+	s.values = values
+	s.origin = v.lock
+
+	s.Unsafe = v.Survives(values) == sweep.Unsafe
+	if s.Unsafe {
 		return &s.Tolerances, nil
 	}
-	for _, kind := range subject.FaultKinds(s.p.Model, s.p.Entry, nil) {
-		exempt := s.p.Entry.Exempt(kind, s.p.Settings.Params)
-		switch {
-		case exempt || !slices.Contains(s.p.Model.FaultKinds(), kind):
-		case kind != "partition" && kind != "clock-jump" && !slices.Contains(t.Survived, kind):
-		case v.Survives(values, kind) == sweep.Safe:
+
+	// Partitions and clock jumps are always checked, because further limits depend on them.
+	recheck := append([]string{"partition", "clock-jump"}, t.Survived...)
+	for _, kind := range subject.FaultKinds(c.Model, c.Entry, nil) {
+		applies := slices.Contains(c.Model.FaultKinds(), kind) && !c.Entry.Exempt(kind, c.Settings.Params)
+		if !applies || !slices.Contains(recheck, kind) {
+			continue
+		}
+		if v.Survives(values, kind) == sweep.Safe {
 			s.Survived = append(s.Survived, kind)
-		default:
+		} else {
 			s.Fatal = append(s.Fatal, kind)
 		}
 	}
+
 	err := s.addAllLimits()
-	if err == nil {
-		s.Limit, err = s.outcome()
+	if err != nil {
+		return &s.Tolerances, err
 	}
+	s.Limit, err = s.outcome()
 	return &s.Tolerances, err
 }
 

@@ -17,32 +17,38 @@ import (
 // A survey runs timed checks of one lock under different faults.
 type survey struct {
 	ctx        context.Context
-	p          subject.Check
+	check      subject.Check
 	background murphi.FaultSet // accompanies every check
 	budget     int64           // of each oracle; see marginBudget
 	oracles    []*oracle
 	byFaults   map[string]*oracle // those of [survey.under]
-	// values replaces durations of p, by flag. The oracles of origin then lend their graphs.
+	// values replaces durations of check, by flag. The oracles of origin then lend their graphs.
 	values map[string]*big.Rat
 	origin *survey
 }
 
-func newSurvey(ctx context.Context, p subject.Check, budget int64) *survey {
-	return &survey{ctx: ctx, p: p, budget: budget, byFaults: map[string]*oracle{}, background: murphi.FaultSet{Mode: murphi.FaultsListed}}
+func newSurvey(ctx context.Context, c subject.Check, budget int64) *survey {
+	return &survey{
+		ctx:        ctx,
+		check:      c,
+		background: murphi.FaultSet{Mode: murphi.FaultsListed},
+		budget:     budget,
+		byFaults:   map[string]*oracle{},
+	}
 }
 
-// with returns the change to one fault of each kind instead of the check's own.
-func (s *survey) with(kinds ...string) subject.Change {
+// withFaults returns the change to a timed check with the background faults and one of each kind.
+func (s *survey) withFaults(kinds ...string) subject.Change {
 	faults := s.background
 	for _, kind := range kinds {
-		faults = subject.WithOne(s.p.Model, faults, kind)
+		faults = subject.WithOne(s.check.Model, faults, kind)
 	}
 	return subject.Change{Timed: true, Faults: faults.String(), Probe: len(kinds) > 0}
 }
 
 // under returns an oracle for one fault of each kind.
 func (s *survey) under(kinds ...string) (*oracle, error) {
-	change := s.with(kinds...)
+	change := s.withFaults(kinds...)
 	return s.cached(change.Faults, change)
 }
 
@@ -58,25 +64,29 @@ func (s *survey) cached(key string, change subject.Change) (*oracle, error) {
 	return o, err
 }
 
+// derive builds the oracle for a change. A survey of other durations takes it from the original
+// survey, whose state graph it can reuse.
 func (s *survey) derive(key string, change subject.Change) (*oracle, error) {
 	if s.origin == nil {
-		p, err := s.p.With(change)
+		changed, err := s.check.With(change)
 		if err != nil {
 			return nil, err
 		}
-		return s.oracle(p)
+		return s.addOracle(changed)
 	}
-	lender, err := s.origin.cached(key, change)
+
+	original, err := s.origin.cached(key, change)
 	if err != nil {
 		return nil, err
 	}
-	retimed, err := lender.Retimed(s.values)
+	retimed, err := original.Retimed(s.values)
 	o := &oracle{Oracle: retimed}
 	s.oracles = append(s.oracles, o)
 	return o, err
 }
 
-func (s *survey) oracle(p subject.Check) (*oracle, error) {
+// addOracle builds an oracle for p, whose outcome then counts for the survey.
+func (s *survey) addOracle(p subject.Check) (*oracle, error) {
 	o, err := newOracle(s.ctx, p, s.budget, "--faults "+faultList(p))
 	s.oracles = append(s.oracles, o)
 	return o, err
@@ -87,56 +97,73 @@ func faultList(p subject.Check) string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String()
 }
 
-// outcome is [probe.Oracle.Outcome] for the first check that has one.
+// outcome returns the first limit and the first error that left one of the survey's checks undecided.
 func (s *survey) outcome() (limit *checker.Limit, err error) {
 	for _, o := range s.oracles {
 		stopped, failed := o.Outcome()
-		limit, err = cmp.Or(limit, stopped), cmp.Or(err, failed)
+		limit = cmp.Or(limit, stopped)
+		err = cmp.Or(err, failed)
 	}
 	return limit, err
 }
 
 // limitOf finds the value at which a duration breaks the lock.
-func (o *oracle) limitOf(fault, flag string) report.FaultLimit { return o.findLimit(fault, flag, nil) }
+func (o *oracle) limitOf(fault, flag string) report.FaultLimit {
+	return o.findLimit(fault, flag, limitSearch{})
+}
 
-// findLimit is limitOf. If endTried is set, it first tries the largest value, which is
-// faster where there is no limit, and then calls endTried.
-func (o *oracle) findLimit(fault, flag string, endTried func()) report.FaultLimit {
+// A limitSearch says how to look for a limit.
+type limitSearch struct {
+	largestFirst bool  // try the largest value first, which is faster where there is no limit
+	freshBudget  int64 // if not zero, the oracle's budget after that first try
+}
+
+// findLimit bisects for the value from which the duration of flag breaks the lock. If larger values
+// are not known to be worse, the result holds only for those tried, and is marked as Sampled.
+func (o *oracle) findLimit(fault, flag string, how limitSearch) report.FaultLimit {
 	d, _ := o.DurationOf(flag)
-	direction := direction(o.Check, d)
-	found := report.FaultLimit{
-		Fault: fault, Flag: flag,
-		Sampled: direction != murphi.Grows && direction != murphi.NoEffect,
-	}
+	effect := direction(o.Check, d)
+	monotone := effect == murphi.Grows || effect == murphi.NoEffect
+
+	// Most limits are near the lease.
 	l, last := o.lineOf(d)
 	start := last / 2
 	if lease, ok := o.Duration("lease"); ok && lease.Dimension == d.Dimension {
 		start, _ = l.index(lease.Value)
 	}
 	_, last = sweep.Ends(0, last, 0, l.valid)
-	if endTried != nil && !found.Sampled {
-		if l.remember(last, l.verdict(last)) == sweep.Safe {
+
+	if how.largestFirst && monotone {
+		largest := l.verdict(last)
+		l.remember(last, largest)
+		if largest == sweep.Safe {
 			start = last
 		}
-		endTried()
+		if how.freshBudget != 0 {
+			o.Left = how.freshBudget
+		}
 	}
-	f := l.find(sweep.RoundFirst, 0, min(start, last), last, true, false)
-	if found.Undecided = f.Open; f.HasSafe {
-		found.LastSafe = d.Dimension.Text(l.value(f.Safe))
+	found := l.find(sweep.RoundFirst, 0, min(start, last), last, true, false)
+
+	limit := report.FaultLimit{Fault: fault, Flag: flag, Sampled: !monotone, Undecided: found.Open}
+	if found.HasSafe {
+		limit.LastSafe = d.Dimension.Text(l.value(found.Safe))
 	}
-	if f.HasUnsafe {
-		found.FirstUnsafe = d.Dimension.Text(l.value(f.Unsafe))
+	if found.HasUnsafe {
+		limit.FirstUnsafe = d.Dimension.Text(l.value(found.Unsafe))
 	}
-	found.Claims = o.claims(flag, found.LastSafe, found.FirstUnsafe)
-	return found
+	limit.Claims = o.claims(flag, limit.LastSafe, limit.FirstUnsafe)
+	return limit
 }
 
-// claims returns those of the two values of a duration, where they exist, between which the verdict flips.
+// claims returns the commands that confirm a limit: one with the last safe value of a duration,
+// and one with the first unsafe value. Either value may be "".
 func (o *oracle) claims(flag, safe, unsafe string) (both report.LimitClaims) {
-	for i, value := range []string{safe, unsafe} {
-		if value != "" {
-			both[i] = o.Claim("", i > 0, map[string]string{flag: value})
-		}
+	if safe != "" {
+		both[0] = o.Claim("", false, map[string]string{flag: safe})
+	}
+	if unsafe != "" {
+		both[1] = o.Claim("", true, map[string]string{flag: unsafe})
 	}
 	return both
 }
@@ -145,45 +172,70 @@ func (o *oracle) claims(flag, safe, unsafe string) (both report.LimitClaims) {
 // survive without other faults, or nil if they survive none. A short search may
 // leave it undecided.
 func singleLimit(ctx context.Context, p subject.Check, kind string) (*report.FaultLimit, error) {
+	// The result suggests --pause or --delay. A freeze has no such flag, and a model may have
+	// taken the name for a duration of its own.
 	flag := p.BoundFlag(kind)
-	if flag == "" || kind == "freeze" || p.FlagOf(kind) != "" { // there is no flag --KIND to suggest
+	hasShorthand := flag != "" && kind != "freeze" && p.FlagOf(kind) == ""
+	if !hasShorthand {
 		return nil, nil
 	}
 	if probe.Spent(ctx) {
 		return &report.FaultLimit{Fault: kind, Flag: flag, Undecided: true}, nil
 	}
+
 	o, err := newSurvey(ctx, p, quickMarginBudget).under(kind)
 	if err != nil {
 		return nil, nil // the request has no timed counterpart
 	}
 	limit := o.limitOf(kind, flag)
-	if _, err := o.Outcome(); err != nil || limit.Undecided {
+	_, err = o.Outcome()
+	if err != nil || limit.Undecided {
 		return &limit, err
-	} else if limit.Sampled || limit.LastSafe == "" {
+	}
+	if limit.Sampled || limit.LastSafe == "" {
 		return nil, nil
 	}
 	return &limit, nil
 }
 
-// noMargin reports whether a margin says little, because faults repeat and add up.
+// noMargin reports whether a margin says little because its fault may repeat without limit: enough
+// pauses of 1ms outlast any lease.
 func noMargin(m *report.Margin) bool {
-	return m != nil && m.Budget == nil && (m.LastSafe == "" || m.Adds || m.Limit != "")
+	repeats := m != nil && m.Budget == nil
+	if !repeats {
+		return false
+	}
+	nearZero := m.LastSafe == "" || m.Adds
+	undecided := m.Limit != ""
+	return nearZero || undecided
 }
 
-// AddSingleLimit sets r.Single for a product, whose users want to know which pause
-// it survives, and in place of a margin that says little.
+// AddSingleLimit sets r.Single, the longest single pause or delay that the settings survive. That
+// replaces a margin that says little. It also follows an untimed UNSAFE of a product, or of given
+// durations, whose user wants to know how long the pause has to be.
 func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err error) {
-	kind := "pause"
-	switch m := cmp.Or(r.Bounded, r).Margin; {
-	case noMargin(m):
-		kind = m.Fault
-	case m != nil || p.Asked.Timed || r.Result.Verdict != checker.Unsafe || r.Product == nil && r.Bounded == nil:
+	margin := cmp.Or(r.Bounded, r).Margin
+	untimedUnsafe := !p.Asked.Timed && r.Result.Verdict == checker.Unsafe
+	hasRealDurations := r.Product != nil || r.Bounded != nil
+
+	var kind string
+	switch {
+	case noMargin(margin):
+		kind = margin.Fault
+	case margin == nil && untimedUnsafe && hasRealDurations:
+		kind = "pause"
+	default:
 		return nil
 	}
+
 	// Text omits it beside a run without that fault: it would suggest that a shorter one helps.
-	if q := r.Violation(); q == nil || !p.Asked.ShortAdvice || slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == kind }) {
+	violation := r.Violation()
+	isKind := func(s checker.Step) bool { return s.Fault == kind }
+	omitted := p.Asked.ShortAdvice && violation != nil && !slices.ContainsFunc(violation.Trace.Steps, isKind)
+	if !omitted {
 		r.Single, err = singleLimit(ctx, p, kind)
 	}
+
 	if r.Bounded != nil && noMargin(r.Bounded.Margin) {
 		r.Bounded.Single = r.Single
 	}

@@ -29,7 +29,8 @@ type Survey struct {
 	OnFigure func(*report.Tolerances)
 }
 
-// NewSurvey returns the survey of a timed check.
+// NewSurvey returns the survey of a timed check. The faults that --faults names accompany every
+// figure, except the one of --pause or --delay, which the survey adds where it needs it.
 func NewSurvey(ctx context.Context, p subject.Check) *Survey {
 	s := newSurvey(ctx, p, unlimited)
 	if p.Asked.Faults != "" {
@@ -42,38 +43,29 @@ func NewSurvey(ctx context.Context, p subject.Check) *Survey {
 
 // Tolerances finds the limit of each fault that has a size, and the effect of the others.
 func (v *Survey) Tolerances() (*report.Tolerances, error) {
-	s, p := &toleranceSurvey{survey: v.lock, onFigure: v.OnFigure}, v.lock.p
-	calm, err := s.under()
+	s := &toleranceSurvey{survey: v.lock, onFigure: v.OnFigure}
+	baseline, err := s.under() // no fault is added
 	if err != nil {
 		return nil, err
 	}
-	s.Request = calm.Report(nil)
-	if s.Request.Notes = p.Settings.DurationNotes(p.Model); !p.Library { // otherwise they are caveats
+
+	s.Request = baseline.Report(nil)
+	s.Request.Notes = s.check.Settings.DurationNotes(s.check.Model)
+	if !s.check.Library { // otherwise they are caveats
 		s.Notes = slices.Clone(s.Request.Notes)
 	}
-	s.Request.Renewal = caveat.Renewal(calm.Config)
-	_, s.HasLease = p.Duration("lease")
-	if s.Unsafe = calm.At(nil) == sweep.Unsafe; calm.Err != nil {
-		return nil, calm.Err
-	} else if s.Unsafe {
-		a, failed := probe.Decide(s.ctx, calm.Check, subject.Effort{States: harmBudget, Headline: true})
-		s.Violated, err = report.Classify(a.Result, words.Severe(calm.Properties)).Property, probe.Bug(failed)
-	} else {
-		err = s.addFigures()
+	s.Request.Renewal = caveat.Renewal(baseline.Config)
+	_, s.HasLease = s.check.Duration("lease")
+
+	s.Unsafe = baseline.At(nil) == sweep.Unsafe
+	if baseline.Err != nil {
+		return nil, baseline.Err
 	}
-	if err == nil {
-		err = s.addLeases()
-	}
-	if err == nil {
-		s.addDurations()
-		err = s.addCaveats()
-	}
-	if err == nil {
-		s.Limit, err = s.outcome()
-	}
+	err = s.complete(baseline)
 	return new(s.Tolerances), err
 }
 
+// A toleranceSurvey is a survey with the tolerances that it has found so far.
 type toleranceSurvey struct {
 	*survey
 	report.Tolerances
@@ -82,23 +74,60 @@ type toleranceSurvey struct {
 	onFigure func(*report.Tolerances)
 }
 
+// complete runs the remaining stages, once the verdict without an added fault is known. Settings
+// that are unsafe already have no limits, but a longer lease may still repair them.
+func (s *toleranceSurvey) complete(baseline *oracle) (err error) {
+	if s.Unsafe {
+		err = s.addViolation(baseline)
+	} else {
+		err = s.addFigures()
+	}
+	if err != nil {
+		return err
+	}
+
+	if err := s.addLeases(); err != nil {
+		return err
+	}
+	s.addDurations()
+	if err := s.addCaveats(); err != nil {
+		return err
+	}
+	s.Limit, err = s.outcome()
+	return err
+}
+
+// addViolation names the most severe property that a short search finds violated.
+func (s *toleranceSurvey) addViolation(unsafe *oracle) error {
+	answer, err := probe.Decide(s.ctx, unsafe.Check, subject.Effort{States: harmBudget, Headline: true})
+	s.Violated = report.Classify(answer.Result, words.Severe(unsafe.Properties)).Property
+	return probe.Bug(err)
+}
+
+// announce passes the tolerances so far to [Survey.OnFigure].
 func (s *toleranceSurvey) announce() {
 	if s.onFigure != nil {
 		s.onFigure(&s.Tolerances)
 	}
 }
 
+// addFigures finds the effect of each fault without a length, such as a crash, then the takeover
+// time, and then the limits of the other faults.
 func (s *toleranceSurvey) addFigures() error {
-	t := s.p
-	for _, kind := range subject.FaultKinds(t.Model, t.Entry, nil) {
-		if t.BoundFlag(kind) == "" && slices.Contains(s.p.Model.FaultKinds(), kind) {
-			if err := s.classify(kind); err != nil {
-				return err
-			}
+	c := s.check
+	for _, kind := range subject.FaultKinds(c.Model, c.Entry, nil) {
+		hasLength := c.BoundFlag(kind) != ""
+		if hasLength || !slices.Contains(c.Model.FaultKinds(), kind) {
+			continue
+		}
+		if err := s.classify(kind); err != nil {
+			return err
 		}
 	}
-	if s.Takeover, s.TakeoverUndecided = s.takeover(); s.Takeover != "" && t.Entry.Recovery != "" {
-		s.Recovery = t.Entry.Recovery
+
+	s.Takeover, s.TakeoverUndecided = s.takeover()
+	if s.Takeover != "" && c.Entry.Recovery != "" {
+		s.Recovery = c.Entry.Recovery
 		s.Request.Notes = append(s.Request.Notes, report.RecoveryNote+s.Recovery)
 	}
 	return s.addAllLimits()
@@ -120,35 +149,46 @@ func (s *toleranceSurvey) addAllLimits() error {
 	return s.addWorkLimit()
 }
 
-// addClockJumpLimits finds how far a clock may jump. To survive the default size is then
-// no longer to survive any jump.
+// addClockJumpLimits finds how far a clock may jump.
 func (s *toleranceSurvey) addClockJumpLimits() error {
 	const kind = "clock-jump"
-	if !slices.Contains(slices.Concat(s.Survived, s.NeedLongerLease, s.Fatal, s.idle), kind) {
+	classified := slices.Concat(s.Survived, s.NeedLongerLease, s.Fatal, s.idle)
+	if !slices.Contains(classified, kind) {
 		return nil
 	}
 	o, err := s.under(kind)
 	if err != nil {
 		return err
 	}
+
+	isJump := func(other string) bool { return other == kind }
 	for _, role := range []string{"max-jump", "max-skew"} {
-		if d, ok := o.Duration(role); ok && relevance.Uses(o.Config, d.Flag) {
-			limit, isJump := o.limitOf(kind, d.Flag), func(k string) bool { return k == kind }
-			if limit.FirstUnsafe != "" || limit.Undecided {
-				s.Survived, s.idle = slices.DeleteFunc(s.Survived, isJump), slices.DeleteFunc(s.idle, isJump)
-			}
-			if !slices.Contains(s.idle, kind) {
-				s.Limits = append(s.Limits, limit)
-			}
+		d, ok := o.Duration(role)
+		if !ok || !relevance.Uses(o.Config, d.Flag) {
+			continue
+		}
+
+		// classify tried only the default size. If a larger jump may do harm, the lock must not
+		// be said to survive clock jumps.
+		limit := o.limitOf(kind, d.Flag)
+		if mayHarm(limit) {
+			s.Survived = slices.DeleteFunc(s.Survived, isJump)
+			s.idle = slices.DeleteFunc(s.idle, isJump)
+		}
+		if !slices.Contains(s.idle, kind) {
+			s.Limits = append(s.Limits, limit)
 		}
 	}
 	return nil
 }
 
+// mayHarm reports whether some size of a fault is unsafe, or could not be shown to be safe.
+func mayHarm(l report.FaultLimit) bool { return l.FirstUnsafe != "" || l.Undecided }
+
 // addWorkLimit finds how long the work may take with the requested pause and delay.
 func (s *toleranceSurvey) addWorkLimit() error {
-	work, ok := s.p.Duration("work")
-	if !ok || s.p.Single() == nil || !relevance.Uses(s.p.Config, work.Flag) {
+	work, ok := s.check.Duration("work")
+	if !ok || s.check.Single() == nil || !relevance.Uses(s.check.Config, work.Flag) {
 		return nil
 	}
 	o, err := s.requested(false)
@@ -160,18 +200,21 @@ func (s *toleranceSurvey) addWorkLimit() error {
 
 // addCaveats qualifies the figures, which together involve every fault of the model.
 func (s *toleranceSurvey) addCaveats() error {
-	p, err := s.p.With(subject.Change{Timed: true, Faults: "all"})
+	allFaults, err := s.check.With(subject.Change{Timed: true, Faults: "all"})
 	if err != nil {
 		return err
 	}
-	var varied []string
+
+	var variedFlags []string
 	for _, role := range []string{"max-pause", "max-delay", "max-jump", "max-skew"} {
-		varied = append(varied, p.FlagOf(role))
+		variedFlags = append(variedFlags, allFaults.FlagOf(role))
 	}
-	fatal := slices.DeleteFunc(slices.Clone(s.Fatal), func(kind string) bool {
+	hasLimit := func(kind string) bool {
 		return slices.ContainsFunc(s.Limits, func(l report.FaultLimit) bool { return l.Fault == kind })
-	})
-	caveat.ApplyToFigures(s.ctx, p.Config, s.Request, s.idle, fatal, varied...)
+	}
+	alwaysFatal := slices.DeleteFunc(slices.Clone(s.Fatal), hasLimit)
+
+	caveat.ApplyToFigures(s.ctx, allFaults.Config, s.Request, s.idle, alwaysFatal, variedFlags...)
 	warnOfRunTimeError(s.Request, s.oracles)
 	return nil
 }
@@ -182,28 +225,12 @@ func (s *toleranceSurvey) classify(kind string) error {
 	if err != nil {
 		return err
 	}
-	now, longer, flags := o.At(nil), sweep.Unsafe, ""
-	if now == sweep.Unsafe && s.HasLease {
-		longer, s.LongerLease, flags = o.checkLongerLease()
-	}
-	if now == sweep.Safe || now == sweep.Unsafe {
-		s.Claims = append(s.Claims, o.Claim("", now == sweep.Unsafe, nil))
-	}
-	if flags != "" && (longer == sweep.Safe || longer == sweep.Unsafe) {
-		s.Claims = append(s.Claims, report.Claim{Command: o.CommandWith(nil) + " " + flags, Violated: longer == sweep.Unsafe})
-	}
-	switch {
-	case now == sweep.Safe:
-		if exempt := s.p.Entry.Exempt(kind, s.p.Settings.Params); !exempt && o.Fires(kind) {
-			s.Survived = append(s.Survived, kind)
-		} else if !exempt {
-			s.idle = append(s.idle, kind)
-		}
-	case now == sweep.Unsafe && longer == sweep.Safe:
-		s.NeedLongerLease = append(s.NeedLongerLease, kind)
-		s.LongerLeaseFlags = subject.Merged(s.LongerLeaseFlags, map[string]string{kind: flags})
-	case now == sweep.Unsafe && longer != sweep.Open:
-		s.Fatal = append(s.Fatal, kind)
+
+	switch o.At(nil) {
+	case sweep.Safe:
+		s.classifySafe(o, kind)
+	case sweep.Unsafe:
+		s.classifyUnsafe(o, kind)
 	default:
 		s.Undecided = append(s.Undecided, kind)
 	}
@@ -211,45 +238,120 @@ func (s *toleranceSurvey) classify(kind string) error {
 	return nil
 }
 
-// addLimits finds the limit of each fault that has a size. It leaves out those of
-// a freeze or during a partition if they repeat a figure.
+// classifySafe records a fault that did no harm. The lock survives it only if it really occurred.
+func (s *toleranceSurvey) classifySafe(o *oracle, kind string) {
+	s.Claims = append(s.Claims, o.Claim("", false, nil))
+	if s.check.Entry.Exempt(kind, s.check.Settings.Params) {
+		return
+	}
+	if o.Fires(kind) {
+		s.Survived = append(s.Survived, kind)
+	} else {
+		s.idle = append(s.idle, kind)
+	}
+}
+
+// classifyUnsafe records a fault that breaks the lock. It is fatal unless a longer lease helps.
+func (s *toleranceSurvey) classifyUnsafe(o *oracle, kind string) {
+	s.Claims = append(s.Claims, o.Claim("", true, nil))
+	if !s.HasLease {
+		s.Fatal = append(s.Fatal, kind)
+		return
+	}
+
+	verdict, length, flags := o.checkLongerLease()
+	s.LongerLease = length
+	if verdict == sweep.Safe || verdict == sweep.Unsafe {
+		s.Claims = append(s.Claims, report.Claim{Command: o.CommandWith(nil) + " " + flags, Violated: verdict == sweep.Unsafe})
+	}
+
+	switch verdict {
+	case sweep.Safe:
+		s.NeedLongerLease = append(s.NeedLongerLease, kind)
+		s.LongerLeaseFlags = subject.Merged(s.LongerLeaseFlags, map[string]string{kind: flags})
+	case sweep.Open:
+		s.Undecided = append(s.Undecided, kind)
+	default:
+		s.Fatal = append(s.Fatal, kind)
+	}
+}
+
+// A sizedFault is a fault whose harm depends on a duration.
+type sizedFault struct {
+	kind string
+	role string // of that duration
+	like string // another kind whose limit it usually shares, or ""
+}
+
+var sizedFaults = []sizedFault{
+	{kind: "pause", role: "max-pause"},
+	{kind: "freeze", role: "max-pause", like: "pause"},
+	{kind: "delay", role: "max-delay"},
+	{kind: "drift", role: "drift"},
+}
+
+// addLimits finds the limit of each fault that has a size. during is empty, or "partition".
 func (s *toleranceSurvey) addLimits(during ...string) error {
-	for _, c := range []struct{ fault, role, like string }{
-		{"pause", "max-pause", "pause"}, {"freeze", "max-pause", "pause"}, {"delay", "max-delay", "delay"}, {"drift", "drift", "drift"},
-	} {
-		kinds := during
-		d, ok := s.p.Duration(c.role)
-		if !ok {
-			continue
-		} else if c.fault != "drift" {
-			if kinds = append([]string{c.fault}, during...); s.p.BoundFlag(c.fault) == "" || !slices.Contains(subject.FaultKinds(s.p.Model, s.p.Entry, nil), c.fault) {
-				continue
-			}
-		}
-		o, err := s.under(kinds...)
-		if err != nil {
+	for _, f := range sizedFaults {
+		if err := s.addLimit(f, during); err != nil {
 			return err
-		}
-		var known *report.FaultLimit
-		for i, l := range s.Limits {
-			if l.Fault == c.like || l.Fault == c.fault {
-				known = &s.Limits[i]
-			}
-		}
-		if known == nil || !o.survives(c.role, known.LastSafe) {
-			limit := o.limitOf(c.fault, d.Flag)
-			if s.p.Asked.Faults != "" && slices.ContainsFunc(s.p.Settings.Faults, func(f murphi.FaultBudget) bool { return f.Kind == c.fault }) {
-				limit.Faults = faultList(o.Check)
-			}
-			if limit.Partition = during != nil; c.fault == "drift" || limit.FirstUnsafe != "" || limit.Undecided || o.Fires(c.fault) {
-				s.Limits = append(s.Limits, limit)
-				s.announce()
-			} else if during == nil {
-				s.idle = append(s.idle, c.fault)
-			}
 		}
 	}
 	return nil
+}
+
+// addLimit finds the limit of one fault, if the lock has that fault and the figure would be new.
+func (s *toleranceSurvey) addLimit(f sizedFault, during []string) error {
+	c := s.check
+	size, ok := c.Duration(f.role)
+	if !ok {
+		return nil
+	}
+
+	kinds := during
+	hasRules := f.kind != "drift" // drift only widens the timers, so there is nothing to enable
+	if hasRules {
+		modelled := c.BoundFlag(f.kind) != "" && slices.Contains(subject.FaultKinds(c.Model, c.Entry, nil), f.kind)
+		if !modelled {
+			return nil
+		}
+		kinds = append([]string{f.kind}, during...)
+	}
+	o, err := s.under(kinds...)
+	if err != nil {
+		return err
+	}
+	if s.repeatsFigure(o, f) {
+		return nil
+	}
+
+	limit := o.limitOf(f.kind, size.Flag)
+	limit.Partition = during != nil
+	enabled := slices.ContainsFunc(c.Settings.Faults, func(b murphi.FaultBudget) bool { return b.Kind == f.kind })
+	if c.Asked.Faults != "" && enabled { // the user's budget applies, as in pause=2
+		limit.Faults = faultList(o.Check)
+	}
+
+	// "Any length is safe" would mislead if the fault never occurred.
+	neverFired := hasRules && !mayHarm(limit) && !o.Fires(f.kind)
+	if !neverFired {
+		s.Limits = append(s.Limits, limit)
+		s.announce()
+	} else if during == nil {
+		s.idle = append(s.idle, f.kind)
+	}
+	return nil
+}
+
+// repeatsFigure reports whether the last related limit also holds under the oracle's faults. A
+// freeze, or a pause in a partition, gets its own figure only if it is worse than a plain pause.
+func (s *toleranceSurvey) repeatsFigure(o *oracle, f sizedFault) bool {
+	for _, known := range slices.Backward(s.Limits) {
+		if known.Fault == f.kind || known.Fault == f.like {
+			return o.survives(f.role, known.LastSafe)
+		}
+	}
+	return false
 }
 
 // survives reports whether the lock is safe with a value for the duration of a role.
@@ -259,19 +361,26 @@ func (o *oracle) survives(role, value string) bool {
 	return err == nil && o.At(map[string]*big.Rat{d.Flag: v}) == sweep.Safe
 }
 
-// addDurations lists the durations that the figures depend on.
+// addDurations lists the durations that the figures depend on. If the lease is not among them, it
+// drops the advice on leases.
 func (s *toleranceSurvey) addDurations() {
-	t := s.p
+	c := s.check
 	for i, d := range s.Request.Config.Durations {
 		used := slices.ContainsFunc(s.oracles, func(o *oracle) bool { return !o.observed && relevance.Uses(o.Config, d.Flag) })
+		varied := d.Flag == c.FlagOf("max-pause") || d.Flag == c.FlagOf("max-delay")
+		if !used || varied {
+			if d.Flag == c.FlagOf("lease") {
+				s.HasLease = false
+			}
+			continue
+		}
+
 		switch {
-		case !used || d.Flag == t.FlagOf("max-pause") || d.Flag == t.FlagOf("max-delay"):
-			s.HasLease = s.HasLease && d.Flag != t.FlagOf("lease")
-		case d.Flag == t.FlagOf("travel"):
+		case d.Flag == c.FlagOf("travel"):
 			s.Latency = &d
-		case d.Flag == t.FlagOf("work"):
+		case d.Flag == c.FlagOf("work"):
 			s.Work = &d
-		case s.p.Settings.Durations[i].Value.Sign() > 0:
+		case c.Settings.Durations[i].Value.Sign() > 0:
 			s.Settings = append(s.Settings, d)
 		}
 	}
