@@ -17,27 +17,43 @@ type code struct {
 	calls  map[*syntax.Func]*access
 
 	read     variables // see onlyRecords
-	verdicts variables // see judged
+	verdicts variables // see judgedVariables
 }
 
 func newCode(m *syntax.Model) *code {
-	return &code{model: m, roles: map[string][]*syntax.Rule{}, bodies: map[*syntax.Rule]*access{}, calls: map[*syntax.Func]*access{}}
+	return &code{
+		model:  m,
+		roles:  map[string][]*syntax.Rule{},
+		bodies: map[*syntax.Rule]*access{},
+		calls:  map[*syntax.Func]*access{},
+	}
 }
 
-// is reports whether a rule has a role.
-func (c *code) is(r *syntax.Rule, role string) bool {
+// anyRule reports whether the model has a matching rule.
+func (c *code) anyRule(matches func(*syntax.Rule) bool) bool {
+	return slices.ContainsFunc(c.model.Rules, matches)
+}
+
+// isRule returns a test that matches only r.
+func isRule(r *syntax.Rule) func(*syntax.Rule) bool {
+	return func(other *syntax.Rule) bool { return other == r }
+}
+
+// hasRole reports whether a rule has a role such as "expire", be it declared or inferred.
+func (c *code) hasRole(r *syntax.Rule, role string) bool {
 	if _, known := c.roles[role]; !known {
 		c.roles[role] = roles.Rules(c.model, role)
 	}
 	return slices.Contains(c.roles[role], r)
 }
 
-// delivers reports whether a rule is the arrival of a request at storage.
+// delivers reports whether a rule is the arrival of a request at storage. Its role says so, or a
+// label of storage such as D1.
 func (c *code) delivers(r *syntax.Rule) bool {
-	return !isFault(r) && (c.is(r, "deliver") || strings.HasPrefix(r.Ann.Line, "D"))
+	return !isFault(r) && (c.hasRole(r, "deliver") || strings.HasPrefix(r.Ann.Line, "D"))
 }
 
-// body returns the access of a rule's body.
+// body returns the variables that a rule's body reads and writes.
 func (c *code) body(r *syntax.Rule) *access {
 	if c.bodies[r] == nil {
 		c.bodies[r] = newAccess(c.calls)
@@ -80,12 +96,14 @@ type access struct {
 	calls         map[*syntax.Func]*access
 }
 
+// newAccess returns an empty access. calls caches those of functions, and may be shared.
 func newAccess(calls map[*syntax.Func]*access) *access {
 	return &access{variables{}, variables{}, variables{}, calls}
 }
 
+// expr records the variables that an expression uses.
 func (a *access) expr(e syntax.Expr) {
-	syntax.InspectExpr(e, func(e syntax.Expr) bool {
+	syntax.InspectExpr(e, func(e syntax.Expr) (descend bool) {
 		if _, fixed := constant(e); fixed {
 			return false
 		}
@@ -97,10 +115,16 @@ func (a *access) expr(e syntax.Expr) {
 				a.reads[v] = true
 			}
 		case *syntax.Cond:
-			if c, fixed := constant(e.C); fixed {
-				a.expr(map[bool]syntax.Expr{true: e.X, false: e.Y}[c])
-				return false
+			holds, fixed := constant(e.C)
+			if !fixed {
+				return true
 			}
+			if holds {
+				a.expr(e.X)
+			} else {
+				a.expr(e.Y)
+			}
+			return false
 		case *syntax.Call:
 			a.call(e.Func, e.Args)
 		}
@@ -108,11 +132,15 @@ func (a *access) expr(e syntax.Expr) {
 	})
 }
 
+// test records the variables of a condition, both as tested and as read.
 func (a *access) test(e syntax.Expr) {
-	(&access{a.tests, a.writes, a.tests, a.calls}).expr(e)
+	condition := *a
+	condition.reads = a.tests // whatever it reads is tested
+	condition.expr(e)
 	maps.Copy(a.reads, a.tests)
 }
 
+// call records what a function uses. An argument that is passed by reference counts as written.
 func (a *access) call(f *syntax.Func, args []syntax.Expr) {
 	if a.calls[f] == nil { // otherwise it is known, or the call is recursive
 		a.calls[f] = newAccess(a.calls)
@@ -128,12 +156,14 @@ func (a *access) call(f *syntax.Func, args []syntax.Expr) {
 	}
 }
 
+// write records an assignment to a state variable, or to a part of one.
 func (a *access) write(designator syntax.Expr) {
 	if v := stateVariable(designator); v != nil {
 		a.writes[v] = true
 	}
 }
 
+// stmts records the variables that some statements use.
 func (a *access) stmts(list []syntax.Stmt) {
 	for _, s := range list {
 		switch s := s.(type) {
@@ -148,15 +178,7 @@ func (a *access) stmts(list []syntax.Stmt) {
 		case *syntax.UndefineStmt:
 			a.write(s.X)
 		case *syntax.IfStmt:
-			for _, clause := range s.Clauses {
-				taken, fixed := constant(clause.Cond)
-				if a.test(clause.Cond); taken || !fixed {
-					a.stmts(clause.Body)
-				}
-				if taken {
-					break
-				}
-			}
+			a.ifStmt(s)
 		case *syntax.SwitchStmt:
 			a.test(s.X)
 			for _, body := range possibleCases(s) {
@@ -176,7 +198,22 @@ func (a *access) stmts(list []syntax.Stmt) {
 	}
 }
 
-// possibleCases returns the bodies that a switch can run.
+// ifStmt records the conditions and the branches that the constants do not rule out.
+func (a *access) ifStmt(s *syntax.IfStmt) {
+	for _, clause := range s.Clauses {
+		a.test(clause.Cond)
+		alwaysTaken, fixed := constant(clause.Cond)
+		if alwaysTaken || !fixed {
+			a.stmts(clause.Body)
+		}
+		if alwaysTaken {
+			return
+		}
+	}
+}
+
+// possibleCases returns the bodies that a switch can run. If it switches on a constant, such as a
+// parameter, that leaves out the cases for other constants and all after the one that matches.
 func possibleCases(s *syntax.SwitchStmt) (bodies [][]syntax.Stmt) {
 	value, fixed := syntax.ConstValue(s.X)
 	for _, c := range s.Cases {
@@ -195,7 +232,8 @@ func possibleCases(s *syntax.SwitchStmt) (bodies [][]syntax.Stmt) {
 	return bodies
 }
 
-// constant returns the value of a condition that the constants decide, as in FENCED & x.
+// constant returns the value of a condition that the constants decide, such as FENCED & x if FENCED
+// is false. For any other condition, both results are false.
 func constant(e syntax.Expr) (value, fixed bool) {
 	switch e := e.(type) {
 	case nil:
@@ -207,16 +245,26 @@ func constant(e syntax.Expr) (value, fixed bool) {
 		}
 	case *syntax.Binary:
 		if e.Op == syntax.And || e.Op == syntax.Or {
-			x, fixedX := constant(e.X)
-			y, fixedY := constant(e.Y)
-			if deciding := e.Op == syntax.Or; fixedX && x == deciding || fixedY && y == deciding {
-				return deciding, true
-			}
-			return fixedX && fixedY && x, fixedX && fixedY
+			return constantAndOr(e)
 		}
 	}
 	v, fixed := syntax.ConstValue(e)
 	return fixed && v != 0, fixed
+}
+
+// constantAndOr is [constant] for x & y, which one false operand decides, and for x | y, which one
+// true operand decides.
+func constantAndOr(e *syntax.Binary) (value, fixed bool) {
+	deciding := e.Op == syntax.Or
+	x, fixedX := constant(e.X)
+	y, fixedY := constant(e.Y)
+	switch {
+	case fixedX && x == deciding, fixedY && y == deciding:
+		return deciding, true
+	case fixedX && fixedY:
+		return !deciding, true
+	}
+	return false, false
 }
 
 // stateVariable returns the variable that a designator is part of, or nil if that is a local
@@ -233,10 +281,11 @@ func conjuncts(e syntax.Expr) []syntax.Expr { return operands(syntax.And, e) }
 
 // operands splits a chain such as a & b & c. A nil expression has none.
 func operands(op syntax.Op, e syntax.Expr) []syntax.Expr {
+	if e == nil {
+		return nil
+	}
 	if b, ok := e.(*syntax.Binary); ok && b.Op == op {
 		return append(operands(op, b.X), operands(op, b.Y)...)
-	} else if e == nil {
-		return nil
 	}
 	return []syntax.Expr{e}
 }

@@ -9,6 +9,7 @@ import (
 
 func isFault(r *syntax.Rule) bool { return r.Ann.Fault != nil }
 
+// isPause reports whether a rule is a pause that the check enables.
 func isPause(r *syntax.Rule) bool { return isFault(r) && !r.Off && r.Ann.Fault.Kind == "pause" }
 
 // stalls reports whether a rule stops a whole client, whether or not it is switched on.
@@ -16,18 +17,18 @@ func stalls(r *syntax.Rule) bool {
 	return isFault(r) && (r.Ann.Fault.Kind == "pause" || r.Ann.Fault.Kind == "freeze")
 }
 
-// suspends reports whether a rule is a fault that real timers may outlast. A crash ends
-// them. A freeze stops them, which a restart covers and a running timer would not.
+// suspends reports whether a rule is an enabled fault in which real timers keep running, such as a
+// pause or a partition. A crash ends the timers, and a freeze stops them.
 func suspends(r *syntax.Rule) bool {
 	return isFault(r) && !r.Off && r.Ann.Fault.Kind != "crash" && r.Ann.Fault.Kind != "freeze"
 }
 
-// recovers reports whether only a fault leads to a rule, as to the end of a pause.
+// recovers reports whether a rule fires only after some fault, like the one that ends a pause.
 func (g *graph) recovers(r *syntax.Rule) bool { return !isFault(r) && !g.ordinary[r] }
 
 // recovery returns a site during a fault, and those on the way to the fault's end.
 func (g *graph) recovery(during site) iter.Seq[site] {
-	return g.around(during, func(_ site, e edge) bool { return g.recovers(e.rule) })
+	return g.reachable(during, func(_ site, e edge) bool { return g.recovers(e.rule) })
 }
 
 // interruption is a fault that strikes the party of an enabled step.
@@ -36,18 +37,23 @@ type interruption struct {
 	before, during site
 }
 
-// strikes returns a few interruptions of a rule by each fault that matches.
-func (g *graph) strikes(r *syntax.Rule, matches func(*syntax.Rule) bool) iter.Seq[interruption] {
+// interruptions yields places where a matching fault strikes a party that could take the rule r,
+// at most maxTried for each fault.
+func (g *graph) interruptions(r *syntax.Rule, matches func(*syntax.Rule) bool) iter.Seq[interruption] {
 	return func(yield func(interruption) bool) {
 		tried := map[*syntax.Rule]int{}
+		wanted := func(fault *syntax.Rule) bool { return matches(fault) && tried[fault] < maxTried }
+
 		for _, at := range g.sites[r] {
-			if !g.can(at, func(f *syntax.Rule) bool { return matches(f) && tried[f] < maxTried }) {
+			if !g.can(at, wanted) { // cheaper than following every move
 				continue
 			}
 			for e, during := range g.moves(at) {
-				if !matches(e.rule) || tried[e.rule] == maxTried {
+				if !wanted(e.rule) {
 					continue
-				} else if tried[e.rule]++; !yield(interruption{e.rule, at, during}) {
+				}
+				tried[e.rule]++
+				if !yield(interruption{fault: e.rule, before: at, during: during}) {
 					return
 				}
 			}
@@ -57,7 +63,7 @@ func (g *graph) strikes(r *syntax.Rule, matches func(*syntax.Rule) bool) iter.Se
 
 // pauseBlocks reports whether a pause can disable a rule.
 func (g *graph) pauseBlocks(r *syntax.Rule) bool {
-	for x := range g.strikes(r, isPause) {
+	for x := range g.interruptions(r, isPause) {
 		if !g.enabled(x.during) {
 			return true
 		}
@@ -65,33 +71,31 @@ func (g *graph) pauseBlocks(r *syntax.Rule) bool {
 	return false
 }
 
-// returns reports whether the fault disables the step, and the end of the fault enables it
-// again without asking for a restart.
-func (g *graph) returns(x interruption) bool {
-	if g.enabled(x.during) {
+// blocksTemporarily reports whether the fault disables the step, and the end of the fault enables
+// it again without declaring that its timer restarts.
+func (g *graph) blocksTemporarily(hit interruption) bool {
+	if g.enabled(hit.during) {
 		return false
 	}
-	for end, after := range g.moves(x.during) {
-		if g.recovers(end.rule) && g.isNew(x, end.rule) && !restartsTimer(end.rule, x.before.rule) && g.enabled(after) {
+	for e, after := range g.moves(hit.during) {
+		// A rule that was enabled before this fault ends another one.
+		endsFault := g.recovers(e.rule) && !g.can(hit.before, isRule(e.rule))
+		if endsFault && !restartsTimer(e.rule, hit.before.rule) && g.enabled(after) {
 			return true
 		}
 	}
 	return false
 }
 
-// isNew reports whether the party could not take a rule before the fault.
-func (g *graph) isNew(x interruption, r *syntax.Rule) bool {
-	return !g.can(x.before, func(other *syntax.Rule) bool { return other == r })
-}
-
-// split divides a condition of the interrupted step into the conjuncts that the fault makes
-// false, such as !cut[c], and the rest. Both are nil unless the former test only for faults.
-func (g *graph) split(x interruption, condition syntax.Expr) (tests, rest syntax.Expr) {
+// splitCondition divides a condition of the interrupted step into the conjuncts that the fault
+// makes false, such as !cut[c], and the rest. If a false conjunct also reads the protocol's own
+// variables, the two cannot be separated, and both results are nil.
+func (g *graph) splitCondition(x interruption, condition syntax.Expr) (tests, rest syntax.Expr) {
 	for _, part := range conjuncts(condition) {
 		switch {
 		case g.holds(part, x.during):
 			rest = join(syntax.And, rest, part)
-		case g.reads(part).any(g.changes):
+		case g.reads(part).any(g.changesWithoutFaults):
 			return nil, nil
 		default:
 			tests = join(syntax.And, tests, part)
@@ -100,25 +104,33 @@ func (g *graph) split(x interruption, condition syntax.Expr) (tests, rest syntax
 	return tests, rest
 }
 
-// changes reports whether a variable changes in a run without faults.
-func (g *graph) changes(v *syntax.VarDecl) bool {
+// changesWithoutFaults reports whether a variable changes in a run without faults.
+func (g *graph) changesWithoutFaults(v *syntax.VarDecl) bool {
 	if g.changing == nil && g.starts > 0 {
-		g.changing = variables{}
-		start, cells := g.values(0), g.cellVariables()
-		values := slices.Clone(start)
-		for _, n := range g.visited[:g.faultFree] {
-			g.program.Unpack(g.states.State(int(n)), values)
-			for i, value := range values {
-				if value != start[i] {
-					g.changing[cells[i]] = true
-				}
-			}
-		}
+		g.changing = g.variablesChangedIn(g.visited[:g.faultFree])
 	}
 	return g.changing[v]
 }
 
-// marksFault reports whether only faults other than a pause change a variable.
+// variablesChangedIn returns the variables in which any of the states differs from the first start state.
+func (g *graph) variablesChangedIn(states []int32) variables {
+	changed := variables{}
+	cells := g.cellVariables()
+	start := g.values(0)
+	values := slices.Clone(start)
+	for _, state := range states {
+		g.program.Unpack(g.states.State(int(state)), values)
+		for i, value := range values {
+			if value != start[i] {
+				changed[cells[i]] = true
+			}
+		}
+	}
+	return changed
+}
+
+// marksFault reports whether a variable changes only through faults other than a pause, like cut[c].
 func (g *graph) marksFault(v *syntax.VarDecl) bool {
-	return !slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return stalls(r) && g.body(r).writes[v] }) && !g.changes(v)
+	setByPause := g.anyRule(func(r *syntax.Rule) bool { return stalls(r) && g.body(r).writes[v] })
+	return !setByPause && !g.changesWithoutFaults(v)
 }

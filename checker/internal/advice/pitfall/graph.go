@@ -31,7 +31,7 @@ type graph struct {
 	// ordinary holds the rules that fire in a run without faults.
 	ordinary map[*syntax.Rule]bool
 	sites    map[*syntax.Rule][]site // where each rule is enabled, in the order of the sample
-	changing variables               // see changes
+	changing variables               // see changesWithoutFaults
 
 	steps     map[uint32]*step
 	renamings map[string]*renaming
@@ -51,64 +51,91 @@ type step struct {
 	args []int64
 }
 
-// site is a state, and a step whose party is being followed through it.
+// A site is a state, and a step whose party is being followed through it. A party is whom the
+// step's arguments name, usually a client. The step need not be enabled in the state.
 type site struct {
 	state int32
 	*step
 }
 
+// A renaming says which party of an edge's target each party of its source has become. Symmetry
+// reduction keeps one of all the states that differ only in such names.
 type renaming struct{ images []uint8 }
 
-// sample expands states until it has about size edges, of which at most half need no fault.
-func sample(ctx context.Context, c *code, p *vm.Program, ranks bool, size int) *graph {
+// newGraph returns a graph without states.
+func newGraph(ctx context.Context, c *code, p *vm.Program, ranks bool) *graph {
 	g := &graph{
-		code: c, ctx: ctx, program: p, machine: p.NewMachine(), states: store.NewIndex(p.Words()),
+		code:       c,
+		ctx:        ctx,
+		program:    p,
+		machine:    p.NewMachine(),
 		successors: model.Successors{WantPerms: true, CoverStmts: make([]bool, p.CoverStmts())},
 		probe:      sync.OnceValue(func() *naive.Probe { return naive.NewProbe(p.Tree, ranks) }),
-		ordinary:   map[*syntax.Rule]bool{}, sites: map[*syntax.Rule][]site{},
-		steps: map[uint32]*step{}, renamings: map[string]*renaming{}, offsets: map[*syntax.Type]int{},
+		states:     store.NewIndex(p.Words()),
+		ordinary:   map[*syntax.Rule]bool{},
+		sites:      map[*syntax.Rule][]site{},
+		steps:      map[uint32]*step{},
+		renamings:  map[string]*renaming{},
+		offsets:    map[*syntax.Type]int{},
 	}
+
 	offset := 0
 	for _, t := range p.PermTypes() {
 		g.offsets[t] = offset
 		offset += int(t.Size)
 	}
-	open, afterFault := &frontier{seen: map[uint64]int{}}, &frontier{seen: map[uint64]int{}}
-	g.machine.Starts(&g.successors)
-	for s := range slices.Chunk(g.successors.States, p.Words()) {
-		open.push(0, g.add(s))
-	}
-	g.starts = g.states.Len()
-	size -= g.visit(open, afterFault, size/2)
-	g.faultFree = len(g.visited)
-	g.visit(afterFault, afterFault, size)
-	g.partial = open.size+afterFault.size > 0
 	return g
 }
 
-// visit adds open states to the sample, and returns the number of their edges.
+// sample returns a graph with about size edges. It spends up to half of them on runs without
+// faults, which show how the lock normally works, and the rest on states after a fault.
+func sample(ctx context.Context, c *code, p *vm.Program, ranks bool, size int) *graph {
+	g := newGraph(ctx, c, p, ranks)
+	faultFree := &frontier{seen: map[uint64]int{}}
+	afterFault := &frontier{seen: map[uint64]int{}}
+
+	g.machine.Starts(&g.successors)
+	for state := range slices.Chunk(g.successors.States, p.Words()) {
+		faultFree.push(0, g.add(state))
+	}
+	g.starts = g.states.Len()
+
+	spent := g.visit(faultFree, afterFault, size/2)
+	g.faultFree = len(g.visited)
+
+	g.visit(afterFault, afterFault, size-spent)
+	g.partial = faultFree.size+afterFault.size > 0
+	return g
+}
+
+// visit moves states from open into the sample, until it has added size states and edges together.
+// Successors that need a fault go to afterFault, which may be open itself.
 func (g *graph) visit(open, afterFault *frontier, size int) (added int) {
 	for open.size > 0 && added < size && g.ctx.Err() == nil {
-		n := open.pop()
-		if g.edges[n] != nil {
+		state := open.pop()
+		if g.edges[state] != nil { // it was queued more than once
 			continue
 		}
-		edges := g.from(n)
-		g.visited, added = append(g.visited, n), added+1+len(edges)
+		edges := g.edgesFrom(state)
+		g.visited = append(g.visited, state)
+		added += 1 + len(edges)
+
 		for _, e := range edges {
-			g.sites[e.rule] = append(g.sites[e.rule], site{n, e.step})
-			if isFault(e.rule) || open == afterFault {
+			g.sites[e.rule] = append(g.sites[e.rule], site{state, e.step})
+			needsFault := isFault(e.rule) || open == afterFault
+			if needsFault {
 				afterFault.push(situation(edges, e), e.to)
-				continue
+			} else {
+				g.ordinary[e.rule] = true
+				open.push(situation(edges, e), e.to)
 			}
-			g.ordinary[e.rule] = true
-			open.push(situation(edges, e), e.to)
 		}
 	}
 	return added
 }
 
-// situation hashes the rule of an edge with the others that its party could take instead.
+// situation hashes the rule of an edge with the others that its party could take instead. That
+// stands for the party's place in its program, by which a [frontier] finds rare steps.
 func situation(edges []edge, e edge) uint64 {
 	hash := uint64(e.rule.Index + 1)
 	for _, other := range edges {
@@ -127,21 +154,30 @@ type frontier struct {
 	size   int
 }
 
+// push queues a state that was reached in a situation. The more often that has been seen, the
+// later the state is expanded.
 func (f *frontier) push(situation uint64, state int32) {
-	const common = 32
+	const common = 32 // from here on, all share the last queue
 	rank := min(f.seen[situation], common)
-	if f.seen[situation]++; rank == len(f.queues) {
+	f.seen[situation]++
+
+	if rank == len(f.queues) {
 		f.queues = append(f.queues, nil)
 	}
-	f.queues[rank], f.size = append(f.queues[rank], state), f.size+1
+	f.queues[rank] = append(f.queues[rank], state)
+	f.size++
 }
 
-func (f *frontier) pop() (state int32) {
+// pop removes the oldest state among those of the rarest situations. The frontier must not be empty.
+func (f *frontier) pop() int32 {
 	rank := slices.IndexFunc(f.queues, func(q []int32) bool { return len(q) > 0 })
-	state, f.queues[rank], f.size = f.queues[rank][0], f.queues[rank][1:], f.size-1
+	state := f.queues[rank][0]
+	f.queues[rank] = f.queues[rank][1:]
+	f.size--
 	return state
 }
 
+// add returns the number of a state, and stores it without edges if it is new.
 func (g *graph) add(state []uint64) int32 {
 	n := g.states.Add(state)
 	if n == len(g.edges) {
@@ -150,31 +186,44 @@ func (g *graph) add(state []uint64) int32 {
 	return int32(n)
 }
 
-// from returns the edges of a state, which it expands if the sample has not.
-func (g *graph) from(state int32) []edge {
+// edgesFrom returns the edges of a state, which it expands if the sample has not.
+func (g *graph) edgesFrom(state int32) []edge {
 	out := &g.successors
 	if g.edges[state] != nil || out.NeedRoom {
 		return g.edges[state]
 	}
+
 	out.Reset()
-	if g.machine.Expand(g.states.State(int(state)), out); out.NeedRoom {
+	g.machine.Expand(g.states.State(int(state)), out)
+	if out.NeedRoom { // testSamples starts again with a wider program
 		return nil
 	}
-	words, size := g.program.Words(), g.program.PermSize()
+
+	words := g.program.Words()
+	permSize := g.program.PermSize()
 	edges := make([]edge, len(out.Instances))
 	for i, id := range out.Instances {
-		images := out.Perms[i*size:][:size]
-		rename := g.renamings[string(images)]
-		if rename == nil {
-			rename = &renaming{slices.Clone(images)}
-			g.renamings[string(images)] = rename
+		edges[i] = edge{
+			step:   g.step(id),
+			to:     g.add(out.States[i*words:][:words]),
+			rename: g.renaming(out.Perms[i*permSize:][:permSize]),
 		}
-		edges[i] = edge{g.step(id), g.add(out.States[i*words:][:words]), rename}
 	}
 	g.edges[state] = edges
 	return edges
 }
 
+// renaming returns the one copy of a renaming that all edges share.
+func (g *graph) renaming(images []uint8) *renaming {
+	r := g.renamings[string(images)]
+	if r == nil {
+		r = &renaming{slices.Clone(images)}
+		g.renamings[string(images)] = r
+	}
+	return r
+}
+
+// step returns the one step of a rule instance, so that steps can be compared as pointers.
 func (g *graph) step(id uint32) *step {
 	s := g.steps[id]
 	if s == nil {
@@ -193,7 +242,7 @@ func (g *graph) after(at site, e edge) site {
 // moves returns the edges of a site's party, each with the site that it leads to.
 func (g *graph) moves(at site) iter.Seq2[edge, site] {
 	return func(yield func(edge, site) bool) {
-		for _, e := range g.from(at.state) {
+		for _, e := range g.edgesFrom(at.state) {
 			if sameParty(e.step, at.step) && !yield(e, g.after(at, e)) {
 				return
 			}
@@ -203,46 +252,66 @@ func (g *graph) moves(at site) iter.Seq2[edge, site] {
 
 // can reports whether a site's party has a step of a matching rule.
 func (g *graph) can(at site, matches func(*syntax.Rule) bool) bool {
-	return slices.ContainsFunc(g.from(at.state), func(e edge) bool { return matches(e.rule) && sameParty(e.step, at.step) })
+	return slices.ContainsFunc(g.edgesFrom(at.state), func(e edge) bool { return matches(e.rule) && sameParty(e.step, at.step) })
 }
 
+// enabled reports whether a site's own step can fire in its state.
 func (g *graph) enabled(at site) bool {
-	return slices.ContainsFunc(g.from(at.state), func(e edge) bool { return e.step == at.step })
+	return slices.ContainsFunc(g.edgesFrom(at.state), func(e edge) bool { return e.step == at.step })
 }
 
-// around returns a site, and the nearest ones that its party reaches by the steps that follow accepts.
-func (g *graph) around(start site, follow func(from site, e edge) bool) iter.Seq[site] {
-	const nearest = 32
+// reachable yields start, and then the nearest sites that its party reaches by the steps that
+// follow accepts, in breadth-first order.
+func (g *graph) reachable(start site, follow func(from site, e edge) bool) iter.Seq[site] {
+	const maxSites = 32
 	return func(yield func(site) bool) {
-		found := []site{start}
-		for i := 0; i < min(len(found), nearest) && yield(found[i]); i++ {
-			for e, next := range g.moves(found[i]) {
-				if !slices.Contains(found, next) && follow(found[i], e) {
-					found = append(found, next)
+		queue := []site{start}
+		for i := 0; i < min(len(queue), maxSites); i++ {
+			at := queue[i]
+			if !yield(at) {
+				return
+			}
+			for e, next := range g.moves(at) {
+				if !slices.Contains(queue, next) && follow(at, e) {
+					queue = append(queue, next)
 				}
 			}
 		}
 	}
 }
 
-// sameParty reports whether two steps can concern one party: they do not name different
-// clients, or different nodes.
+// sameParty reports whether two steps can concern one party: they do not name different clients,
+// or different nodes. A step's party is its first argument of each type, other than a token.
 func sameParty(a, b *step) bool {
-	for i, q := range a.rule.Params {
-		isFirst := slices.IndexFunc(a.rule.Params, func(p *syntax.Quantifier) bool { return sameType(p.Type, q.Type) }) == i
-		j := slices.IndexFunc(b.rule.Params, func(p *syntax.Quantifier) bool { return sameType(p.Type, q.Type) })
-		if isFirst && j >= 0 && !q.Type.Ordinal && a.args[i] != b.args[j] {
+	for i, param := range a.rule.Params {
+		namesParty := !param.Type.Ordinal && firstParam(a.rule, param.Type) == i
+		if !namesParty {
+			continue
+		}
+		j := firstParam(b.rule, param.Type)
+		if j >= 0 && a.args[i] != b.args[j] {
 			return false
 		}
 	}
 	return true
 }
 
-func sameType(a, b *syntax.Type) bool {
-	return a == b || a != nil && b != nil && a.Kind == syntax.Range && b.Kind == syntax.Range && a.Lo == b.Lo && a.Hi == b.Hi && !a.Ordinal && !b.Ordinal
+// firstParam returns the index of a rule's first parameter of type t, or -1.
+func firstParam(r *syntax.Rule, t *syntax.Type) int {
+	return slices.IndexFunc(r.Params, func(param *syntax.Quantifier) bool { return sameType(param.Type, t) })
 }
 
-// few returns the first of some sites. The order of the sample makes them differ.
+// sameType reports whether two types, which may be nil, name the same parties. Equal ranges do,
+// because a model may write 1..N in each ruleset.
+func sameType(a, b *syntax.Type) bool {
+	if a == b {
+		return true
+	}
+	isPlainRange := func(t *syntax.Type) bool { return t != nil && t.Kind == syntax.Range && !t.Ordinal }
+	return isPlainRange(a) && isPlainRange(b) && a.Lo == b.Lo && a.Hi == b.Hi
+}
+
+// few returns the first maxTried sites. They are varied, because a sample takes rare situations first.
 func few(sites []site) []site { return sites[:min(len(sites), maxTried)] }
 
 // maxTried bounds how often a test tries one rule, or one rule with one fault.

@@ -16,6 +16,7 @@ type Inert struct {
 	Variable *syntax.VarDecl // nil if the invariant is constant
 }
 
+// inert finds the checked invariants that cannot fail.
 func (c *code) inert(checked []string) (all []Inert) {
 	changeable := changeableVariables(c.model)
 	for _, p := range c.invariants(checked) {
@@ -81,6 +82,7 @@ func assignmentsOf(rules []*syntax.Rule) assignments {
 	return a
 }
 
+// add records an assignment. A variable keeps a literal value only while all its assignments agree.
 func (a assignments) add(designator syntax.Expr, value assignedValue) {
 	v := stateVariable(designator)
 	if v == nil {
@@ -96,6 +98,7 @@ func (a assignments) add(designator syntax.Expr, value assignedValue) {
 	a.values[v] = value
 }
 
+// visit records the assignments of some statements, and of the functions that they call.
 func (a assignments) visit(body []syntax.Stmt) {
 	for _, s := range body {
 		switch s := s.(type) {
@@ -121,7 +124,8 @@ func (a assignments) visit(body []syntax.Stmt) {
 	}
 }
 
-// visitCall ignores a node that is not a call.
+// visitCall records the assignments of the function that n calls, if n is a call. An argument that
+// is passed by reference may get any value.
 func (a assignments) visitCall(n syntax.Node) {
 	f, args := syntax.Callee(n)
 	if f == nil {
@@ -179,6 +183,7 @@ func literal(e syntax.Expr) (value int64, known bool) {
 	return 0, false
 }
 
+// literalBinary is [literal] for a binary operation. One operand can decide &, | and ->.
 func literalBinary(e *syntax.Binary) (value int64, known bool) {
 	if e.Op == syntax.Implies {
 		return literal(join(syntax.Or, negation(e.X), e.Y))

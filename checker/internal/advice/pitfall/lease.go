@@ -19,20 +19,23 @@ type expiry struct {
 }
 
 // endsLease reports whether a rule has the role of ending a lease, or the client's trust in it.
-func (c *code) endsLease(r *syntax.Rule) bool { return c.is(r, "expire") || c.is(r, "validity") }
+func (c *code) endsLease(r *syntax.Rule) bool {
+	return c.hasRole(r, "expire") || c.hasRole(r, "validity")
+}
 
+// expiries finds the rules that wait for a pause, such as one with the guard holds(c) & paused[c].
 func (g *graph) expiries() (all []expiry) {
 	for _, r := range g.model.Rules {
+		if isFault(r) {
+			continue
+		}
 		for _, pause := range g.model.Rules {
-			if isFault(r) || !stalls(pause) {
-				continue
-			}
-			status := g.body(pause).writes
-			if !g.endsLease(r) && (g.body(r).writes.any(status.has) || !g.enables(pause, r)) || !g.reads(r.Guard).any(status.has) {
+			if !stalls(pause) || !g.mayWaitFor(r, pause) {
 				continue
 			}
 			x := expiry{rule: r, pause: pause}
-			if x.gate = g.gateOf(x); x.gate != nil {
+			x.gate = g.gateOf(x)
+			if x.gate != nil {
 				all = append(all, x)
 				break
 			}
@@ -41,13 +44,29 @@ func (g *graph) expiries() (all []expiry) {
 	return all
 }
 
-// enables reports whether a fault enables a rule somewhere in the sample.
+// mayWaitFor is a quick test of whether the rule r could be an expiry that waits for a pause. A rule
+// without that role must be enabled by the pause, and must not be the one that resumes the client.
+func (g *graph) mayWaitFor(r, pause *syntax.Rule) bool {
+	status := g.body(pause).writes
+	if !g.endsLease(r) {
+		resumes := g.body(r).writes.any(status.has)
+		if resumes || !g.enables(pause, r) {
+			return false
+		}
+	}
+	return g.reads(r.Guard).any(status.has)
+}
+
+// enables reports whether a fault enables a rule for its own party somewhere in the sample.
 func (g *graph) enables(fault, r *syntax.Rule) bool {
-	isRule := func(other *syntax.Rule) bool { return other == r }
 	for _, at := range g.sites[fault] {
 		for _, e := range g.edges[at.state] {
-			if e.step == at.step && slices.ContainsFunc(g.edges[e.to], func(next edge) bool { return next.rule == r }) &&
-				!g.can(at, isRule) && g.can(g.after(at, e), isRule) {
+			if e.step != at.step {
+				continue
+			}
+			// This comes first, so that no state beyond the sample is expanded.
+			follows := slices.ContainsFunc(g.edges[e.to], func(next edge) bool { return next.rule == r })
+			if follows && !g.can(at, isRule(r)) && g.can(g.after(at, e), isRule(r)) {
 				return true
 			}
 		}
@@ -55,27 +74,34 @@ func (g *graph) enables(fault, r *syntax.Rule) bool {
 	return false
 }
 
-// gateOf returns the gate of a rule, or nil if a pause does not enable it. The first states
-// of the sample have every phase of a hold.
+// gateOf returns the conjunct of an expiry's guard that its pause makes true, or nil if the pause
+// does not enable it. It tries only the first states of the sample, which have every phase of a hold.
 func (g *graph) gateOf(x expiry) syntax.Expr {
 	const phases = 16
-	for _, n := range g.visited[:min(g.faultFree, phases)] {
-		if s := g.waiting(x, site{n, nil}); s != nil {
-			parts := conjuncts(x.rule.GuardWithoutTop())
-			return parts[slices.IndexFunc(parts, func(part syntax.Expr) bool { return !g.holds(part, site{n, s}) })]
+	for _, state := range g.visited[:min(g.faultFree, phases)] {
+		waiting := g.waitingForPause(x, site{state, nil})
+		if waiting == nil {
+			continue
+		}
+		for _, part := range conjuncts(x.rule.GuardWithoutTop()) {
+			if !g.holds(part, site{state, waiting}) {
+				return part
+			}
 		}
 	}
 	return nil
 }
 
-// waiting returns an instance of the rule that is disabled only because a site's party is not
-// paused, or nil. If the site has no step, that may be any party.
-func (g *graph) waiting(x expiry, at site) *step {
-	guard, state := x.rule.GuardWithoutTop(), g.values(at.state)
-	for _, paused := range g.force(state, x.pause, at.step) {
+// waitingForPause returns an instance of an expiry that is disabled only because a site's party is
+// not paused, or nil. If the site has no step, that may be any party.
+func (g *graph) waitingForPause(x expiry, at site) *step {
+	guard := x.rule.GuardWithoutTop()
+	running := g.values(at.state)
+	for _, paused := range g.force(running, x.pause, at.step) {
 		for _, args := range g.probe().Instances(x.rule) {
-			if s := (&step{rule: x.rule, args: args}); g.holdsIn(paused, guard, s) && !g.holdsIn(state, guard, s) {
-				return s
+			instance := &step{rule: x.rule, args: args}
+			if g.holdsIn(paused, guard, instance) && !g.holdsIn(running, guard, instance) {
+				return instance
 			}
 		}
 	}
@@ -101,24 +127,45 @@ type LateStart struct {
 	Declare bool
 }
 
+// lateStarts finds the expiries whose timer starts only with a pause. For holds(c) & paused[c], it
+// proposes the guard holds(c) & (TIMED | paused[c]).
 func (g *graph) lateStarts(expiries []expiry, s murphi.Settings) (all []LateStart) {
-	timed, declared := &syntax.Ident{Name: "TIMED"}, false
-	if i := slices.IndexFunc(g.model.Consts, func(c *syntax.ConstDecl) bool { return c.Timing }); i >= 0 {
-		timed.Name, declared = g.model.Consts[i].Name, true
-	}
+	timed, declared := g.timingConstant()
 	isTimed := func(e syntax.Expr) bool { return declared && syntax.PrintExpr(e) == timed.Name }
+
 	for _, x := range expiries {
-		if x.rule.Ann.Delay == nil || s.Delay(x.rule).Earliest.Sign() <= 0 || restartsTimer(x.pause, x.rule) {
+		takesTime := x.rule.Ann.Delay != nil && s.Delay(x.rule).Earliest.Sign() > 0
+		if !takesTime || restartsTimer(x.pause, x.rule) {
 			continue
 		}
-		// Such a rule was written for timers, as a health check that a pause fails is.
-		if slices.ContainsFunc(conjuncts(x.rule.Guard), isTimed) || x.rule.Ann.Delay.While != nil && !g.is(x.rule, "expire") {
+
+		// Such a rule was written with timers in mind, like a health check that fails in a pause.
+		onlyIfTimed := slices.ContainsFunc(conjuncts(x.rule.Guard), isTimed)
+		otherTimer := x.rule.Ann.Delay.While != nil && !g.hasRole(x.rule, "expire")
+		if onlyIfTimed || otherTimer {
 			continue
 		}
-		guard := x.withGate(join(syntax.Or, append([]syntax.Expr{timed}, operands(syntax.Or, x.gate)...)...))
-		all = append(all, LateStart{x.rule, x.pause, x.withGate(nil), guard, !declared})
+
+		alternatives := append([]syntax.Expr{timed}, operands(syntax.Or, x.gate)...)
+		all = append(all, LateStart{
+			Timer:   x.rule,
+			Pause:   x.pause,
+			While:   x.withGate(nil),
+			Guard:   x.withGate(join(syntax.Or, alternatives...)),
+			Declare: !declared,
+		})
 	}
 	return all
+}
+
+// timingConstant returns the model's `--! timing` constant, or the usual name if it declares none.
+func (c *code) timingConstant() (name *syntax.Ident, declared bool) {
+	for _, decl := range c.model.Consts {
+		if decl.Timing {
+			return &syntax.Ident{Name: decl.Name}, true
+		}
+	}
+	return &syntax.Ident{Name: "TIMED"}, false
 }
 
 // Unexpired is a fault that holds up a client, although the client's lease can expire only
@@ -129,38 +176,82 @@ type Unexpired struct {
 	Guard syntax.Expr
 }
 
+// unexpired finds the faults that stop a client from keeping its lease, but in which the lease
+// cannot expire. For example, a partition blocks renewals, and the expiry waits for paused[c].
 func (g *graph) unexpired(expiries []expiry) (all []Unexpired) {
 	for _, x := range expiries {
-		// A client keeps its lease by renewing it, or if there is no renewal, by making progress.
-		keeps := func(r *syntax.Rule) bool { return !isFault(r) && restartsTimer(r, x.rule) }
-		if !slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return keeps(r) && !g.is(r, "acquire") }) {
-			keeps = func(r *syntax.Rule) bool { return g.ordinary[r] && r != x.rule }
-		}
-		done, tested := map[*syntax.Rule]bool{}, g.reads(x.gate)
-		for _, f := range g.model.Rules { // the guard may exclude a fault on purpose
-			done[f] = !suspends(f) || f == x.pause || g.body(f).writes.any(func(v *syntax.VarDecl) bool { return tested[v] && g.marksFault(v) })
-		}
+		keepsLease := g.leaseKeepers(x)
+		suspects := g.faultsIgnoredBy(x)
+		isSuspect := func(fault *syntax.Rule) bool { return suspects[fault] }
+
 		for _, r := range g.model.Rules {
-			for at := range g.strikes(r, func(f *syntax.Rule) bool { return !done[f] && keeps(r) }) {
-				heldUp := restartsTimer(at.fault, r) || g.returns(at) && !g.can(at.during, keeps)
-				if !heldUp || g.expiresDuring(x, at.during) || g.waiting(x, at.during) == nil {
-					continue
+			if !keepsLease(r) {
+				continue
+			}
+			for hit := range g.interruptions(r, isSuspect) {
+				if g.shouldExpire(x, hit, keepsLease) {
+					all = append(all, Unexpired{Expiry: x.rule, Fault: hit.fault, Blocked: r, Guard: g.guardIncluding(x, hit)})
+					delete(suspects, hit.fault)
 				}
-				found := Unexpired{Expiry: x.rule, Fault: at.fault, Blocked: r}
-				if test, _ := g.split(at, r.GuardWithoutTop()); test != nil && slices.Equal(r.Scope, x.rule.Scope) {
-					found.Guard = x.withGate(join(syntax.Or, x.gate, negation(test)))
-				}
-				all, done[at.fault] = append(all, found), true
 			}
 		}
 	}
 	return all
 }
 
+// leaseKeepers returns a test for the rules by which a client avoids an expiry: its renewals or, if
+// the model has none, all steps with which it makes progress.
+func (g *graph) leaseKeepers(x expiry) func(*syntax.Rule) bool {
+	restartsLease := func(r *syntax.Rule) bool { return !isFault(r) && restartsTimer(r, x.rule) }
+	hasRenewal := g.anyRule(func(r *syntax.Rule) bool { return restartsLease(r) && !g.hasRole(r, "acquire") })
+	if hasRenewal {
+		return restartsLease
+	}
+	return func(r *syntax.Rule) bool { return g.ordinary[r] && r != x.rule }
+}
+
+// faultsIgnoredBy returns the faults that may hold up a client, and that an expiry's gate does not
+// test for. A gate that mentions a fault may exclude it on purpose.
+func (g *graph) faultsIgnoredBy(x expiry) map[*syntax.Rule]bool {
+	tested := g.reads(x.gate)
+	isTestedMark := func(v *syntax.VarDecl) bool { return tested[v] && g.marksFault(v) }
+
+	ignored := map[*syntax.Rule]bool{}
+	for _, fault := range g.model.Rules {
+		if suspends(fault) && fault != x.pause && !g.body(fault).writes.any(isTestedMark) {
+			ignored[fault] = true
+		}
+	}
+	return ignored
+}
+
+// shouldExpire reports whether an interruption leaves a client unable to keep its lease, while the
+// expiry x still waits for a pause.
+func (g *graph) shouldExpire(x expiry, hit interruption, keepsLease func(*syntax.Rule) bool) bool {
+	heldUp := restartsTimer(hit.fault, hit.before.rule) // the fault skips a renewal
+	if !heldUp {
+		heldUp = g.blocksTemporarily(hit) && !g.can(hit.during, keepsLease)
+	}
+	return heldUp && !g.expiresDuring(x, hit.during) && g.waitingForPause(x, hit.during) != nil
+}
+
+// guardIncluding returns a guard with which the lease also expires in an interruption, or nil. It
+// takes the test for the fault from the blocked rule, which must have the same names in scope.
+func (g *graph) guardIncluding(x expiry, hit interruption) syntax.Expr {
+	blocked := hit.before.rule
+	noFault, _ := g.splitCondition(hit, blocked.GuardWithoutTop())
+	if noFault == nil || !slices.Equal(blocked.Scope, x.rule.Scope) {
+		return nil
+	}
+	return x.withGate(join(syntax.Or, x.gate, negation(noFault)))
+}
+
 // expiresDuring reports whether a lease can expire while a fault still blocks a step of its holder.
 func (g *graph) expiresDuring(x expiry, blocked site) bool {
-	for at := range g.around(blocked, func(from site, e edge) bool { return g.recovers(e.rule) && !g.enabled(g.after(from, e)) }) {
-		if g.can(at, func(r *syntax.Rule) bool { return r == x.rule || g.is(r, "expire") }) {
+	staysBlocked := func(from site, e edge) bool { return g.recovers(e.rule) && !g.enabled(g.after(from, e)) }
+	expires := func(r *syntax.Rule) bool { return r == x.rule || g.hasRole(r, "expire") }
+	for at := range g.reachable(blocked, staysBlocked) {
+		if g.can(at, expires) {
 			return true
 		}
 	}
@@ -174,32 +265,44 @@ type DeadEnd struct {
 	Believes     *syntax.Func
 }
 
+// deadEnds looks for a dead end for each expiry whose gate calls believes. The usual cause is a new
+// final phase, such as "gave up", that believes does not exclude.
 func (g *graph) deadEnds(expiries []expiry) (all []DeadEnd) {
 	believes := subject.Believes(g.model)
 	for _, x := range expiries {
-		gate := newAccess(map[*syntax.Func]*access{})
-		if gate.expr(x.gate); gate.calls[believes] == nil {
+		called := map[*syntax.Func]*access{}
+		newAccess(called).expr(x.gate)
+		if called[believes] == nil {
 			continue
 		}
 		if r := g.deadEnd(x); r != nil {
-			all = append(all, DeadEnd{r, x.rule, believes})
+			all = append(all, DeadEnd{Step: r, Expiry: x.rule, Believes: believes})
 		}
 	}
 	return all
 }
 
+// deadEnd returns a rule after which its client can make no progress, while the expiry of that
+// client's lease still waits for a pause. It returns nil if the sample has none.
 func (g *graph) deadEnd(x expiry) *syntax.Rule {
-	for _, n := range g.visited {
-		for _, e := range g.edges[n] {
-			if isFault(e.rule) || e.to == n || len(e.args) == 0 {
+	for _, state := range g.visited {
+		for _, e := range g.edges[state] {
+			namesParty := len(e.args) > 0
+			if !namesParty || !makesProgress(state, e) {
 				continue
 			}
-			last := g.after(site{n, e.step}, e)
-			continues := func(next edge) bool { return !isFault(next.rule) && next.to != e.to && sameParty(next.step, last.step) }
-			if !slices.ContainsFunc(g.from(e.to), continues) && g.waiting(x, last) != nil {
+
+			last := g.after(site{state, e.step}, e)
+			continues := slices.ContainsFunc(g.edgesFrom(last.state), func(next edge) bool {
+				return makesProgress(last.state, next) && sameParty(next.step, last.step)
+			})
+			if !continues && g.waitingForPause(x, last) != nil {
 				return e.rule
 			}
 		}
 	}
 	return nil
 }
+
+// makesProgress reports whether an edge leaves its state without a fault.
+func makesProgress(from int32, e edge) bool { return !isFault(e.rule) && e.to != from }

@@ -31,7 +31,8 @@ type position struct {
 	party int64
 }
 
-// gaps looks further after the pauses if it finds one, since the missing step may need those of others.
+// gaps finds the steps that no pause can precede. Before it reports any from a partial sample, it
+// expands more states after the pauses, because a step may first need those of other clients.
 func (g *graph) gaps(s murphi.Settings) []Gap {
 	all := g.gapsWithin(s, 0)
 	if all != nil && g.partial {
@@ -40,89 +41,121 @@ func (g *graph) gaps(s murphi.Settings) []Gap {
 	return all
 }
 
+// gapsWithin finds the gaps of each kind of party, for which it may expand spare further states.
 func (g *graph) gapsWithin(s murphi.Settings, spare int) (all []Gap) {
-	limited := slices.ContainsFunc(s.Faults, func(b murphi.FaultBudget) bool { return b.Kind == "pause" && b.Max != murphi.Unbounded })
+	pausesAreLimited := slices.ContainsFunc(s.Faults, func(b murphi.FaultBudget) bool {
+		return b.Kind == "pause" && b.Max != murphi.Unbounded
+	})
 	for _, p := range g.pausings() {
 		p.spare = spare
-		preceded, resumed, lasting := p.afterPause()
-		if preceded == nil { // the result says that no pause fired
+		all = append(all, p.findGaps(pausesAreLimited)...)
+	}
+	return all
+}
+
+// findGaps returns the party's own steps that are never its next step after a pause.
+func (p *pausing) findGaps(pausesAreLimited bool) (all []Gap) {
+	followsPause, followsRenewal, lasting := p.afterPause()
+	if followsPause == nil { // the result says that no pause fired
+		return nil
+	}
+	first := p.firstSteps()
+
+	for _, r := range p.model.Rules {
+		needsPause := p.own[r] && !first[r] && !r.Ann.Atomic && !p.hasRole(r, "deliver")
+		if !needsPause || followsPause[r] {
 			continue
 		}
-		first := p.firstSteps()
-		for _, r := range g.model.Rules {
-			if !p.own[r] || preceded[r] || first[r] || r.Ann.Atomic || g.is(r, "deliver") {
-				continue
-			}
-			// With a limit on pauses, a step that follows a fault may find them used up. One that the
-			// fault itself enables is no step in a client's program, unlike a retry.
-			if !g.ordinary[r] && (limited || slices.ContainsFunc(g.model.Rules, func(f *syntax.Rule) bool { return isFault(f) && g.enables(f, r) })) {
-				continue
-			}
-			// Only a pause that lasts has a place to resume at.
-			if diverted := slices.ContainsFunc(g.sites[r], func(at site) bool { return g.can(at, isPause) }); !diverted || lasting && !resumed[r] {
-				all = append(all, Gap{r, p.pauses[0], diverted})
-			}
+
+		// With a limit on pauses, a step that follows a fault may find them used up. One that the
+		// fault itself enables is no step in a client's program, unlike a retry.
+		if !p.ordinary[r] && (pausesAreLimited || p.enabledByFault(r)) {
+			continue
+		}
+
+		// If a pause can strike before the step, the client should resume there, perhaps after
+		// a renewal. Only a pause that lasts has a place to resume at.
+		pausable := slices.ContainsFunc(p.sites[r], func(at site) bool { return p.can(at, isPause) })
+		resumesElsewhere := lasting && !followsRenewal[r]
+		if !pausable || resumesElsewhere {
+			all = append(all, Gap{Step: r, Pause: p.pauses[0], Diverted: pausable})
 		}
 	}
 	return all
 }
 
-// pausings groups the pause rules by the type of their first parameter.
+func (g *graph) enabledByFault(r *syntax.Rule) bool {
+	return g.anyRule(func(fault *syntax.Rule) bool { return isFault(fault) && g.enables(fault, r) })
+}
+
+// pausings groups the pause rules by the kind of party that they stop, which is the type of their
+// first parameter.
 func (g *graph) pausings() (all []*pausing) {
 	for _, r := range g.model.Rules {
 		if !isPause(r) {
 			continue
 		}
 		var party *syntax.Type
-		if len(r.Params) > 0 && !r.Params[0].Type.Ordinal {
+		if len(r.Params) > 0 && !r.Params[0].Type.Ordinal { // a token is no party
 			party = r.Params[0].Type
 		}
+
 		i := slices.IndexFunc(all, func(p *pausing) bool { return sameType(p.party, party) })
 		if i < 0 {
-			i, all = len(all), append(all, &pausing{graph: g, party: party, own: map[*syntax.Rule]bool{}})
+			i = len(all)
+			all = append(all, &pausing{graph: g, party: party, own: map[*syntax.Rule]bool{}})
 		}
 		all[i].pauses = append(all[i].pauses, r)
 	}
+
 	for _, p := range all {
 		p.findOwnSteps()
 	}
 	return all
 }
 
-// findOwnSteps fills own. A label such as S1 does not tell a client's call from the
-// service's own step, but only the call has to wait for a pause to end.
+// findOwnSteps marks in p.own the rules that the party runs itself: those labelled as its steps,
+// and those that its pause would block. The second test finds a client's call to the service,
+// whose label, such as S1, is like that of the service's own steps.
 func (p *pausing) findOwnSteps() {
 	for r, sites := range p.sites {
-		if _, concerned := p.partyOf(sites[0].step); concerned && !isFault(r) {
-			labelled := p.model.Annotated() && r.ActorParam() >= 0 && sameType(r.Params[r.ActorParam()].Type, p.party)
-			timeout := p.is(r, "expire") || p.is(r, "timer") // in the client's lane, but it may run by itself
-			p.own[r] = labelled && !timeout || p.wouldBlock(sites[0])
+		_, concerned := p.partyOf(sites[0].step)
+		if !concerned || isFault(r) {
+			continue
 		}
+
+		actor := r.ActorParam()
+		labelled := p.model.Annotated() && actor >= 0 && sameType(r.Params[actor].Type, p.party)
+		timeout := p.hasRole(r, "expire") || p.hasRole(r, "timer") // in the client's lane, but it may run by itself
+		p.own[r] = (labelled && !timeout) || p.wouldBlock(sites[0])
 	}
 }
 
-// wouldBlock reports whether a pause would disable a step, if its guard let it strike there.
+// wouldBlock reports whether any pause of its party would disable a site's step.
 func (p *pausing) wouldBlock(at site) bool {
-	guard := at.rule.GuardWithoutTop()
-	return slices.ContainsFunc(p.pauses, func(pause *syntax.Rule) bool {
-		for e, during := range p.moves(at) {
-			if e.rule == pause {
-				return !p.enabled(during)
-			}
-		}
-		return p.reads(guard).any(p.body(pause).writes.has) &&
-			slices.ContainsFunc(p.force(p.values(at.state), pause, at.step), func(paused naive.Values) bool { return !p.holdsIn(paused, guard, at.step) })
-	})
+	return slices.ContainsFunc(p.pauses, func(pause *syntax.Rule) bool { return p.wouldDisable(pause, at) })
 }
 
-// param returns the index of the parameter that names a rule's party, or -1.
-func (p *pausing) param(r *syntax.Rule) int {
-	return slices.IndexFunc(r.Params, func(q *syntax.Quantifier) bool { return sameType(q.Type, p.party) })
+// wouldDisable reports whether a pause disables a site's step. If the model allows no pause there,
+// which may be the very mistake, the interpreter forces one.
+func (g *graph) wouldDisable(pause *syntax.Rule, at site) bool {
+	for e, during := range g.moves(at) {
+		if e.rule == pause {
+			return !g.enabled(during)
+		}
+	}
+
+	guard := at.rule.GuardWithoutTop()
+	if !g.reads(guard).any(g.body(pause).writes.has) {
+		return false
+	}
+	disabledIn := func(paused naive.Values) bool { return !g.holdsIn(paused, guard, at.step) }
+	return slices.ContainsFunc(g.force(g.values(at.state), pause, at.step), disabledIn)
 }
 
 // partyOf returns whom a step concerns. If the pause names nobody, all steps concern one party.
 func (p *pausing) partyOf(s *step) (party int64, ok bool) {
-	if i := p.param(s.rule); i >= 0 {
+	if i := firstParam(s.rule, p.party); i >= 0 {
 		return s.args[i], true
 	}
 	return 0, p.party == nil
@@ -133,7 +166,8 @@ func (p *pausing) concerns(s *step, party int64) bool {
 	return ok && who == party
 }
 
-// follow takes a party across an edge, which may rename it.
+// follow returns a party's position after an edge. Symmetry reduction may rename the party, so
+// that client A of one state is client B of the next.
 func (p *pausing) follow(e edge, party int64) position {
 	if offset, symmetric := p.offsets[p.party]; symmetric {
 		party = int64(e.rename.images[offset+int(party)])
@@ -141,71 +175,92 @@ func (p *pausing) follow(e edge, party int64) position {
 	return position{e.to, party}
 }
 
-// nextSteps returns the rules that concern a party at the positions, or after any steps
-// of others and any of its own for which passes is true.
-func (p *pausing) nextSteps(open []position, passes func(position, *syntax.Rule) bool) map[*syntax.Rule]bool {
-	met, seen := map[*syntax.Rule]bool{}, map[position]bool{}
-	for len(open) > 0 && p.ctx.Err() == nil {
-		at := open[0]
-		if open = open[1:]; seen[at] {
+// nextSteps returns the rules that can be a party's next step from some positions. Its breadth-first
+// search continues past the steps of other parties, and past the party's own that skips accepts.
+func (p *pausing) nextSteps(queue []position, skips func(position, *syntax.Rule) bool) map[*syntax.Rule]bool {
+	next := map[*syntax.Rule]bool{}
+	seen := map[position]bool{}
+	for len(queue) > 0 && p.ctx.Err() == nil {
+		at := queue[0]
+		queue = queue[1:]
+		if seen[at] {
 			continue
 		}
 		seen[at] = true
-		if p.edges[at.state] == nil && p.spare > 0 {
+
+		edges := p.edges[at.state]
+		if edges == nil && p.spare > 0 { // the state is beyond the sample
 			p.spare--
-			p.from(at.state)
+			edges = p.edgesFrom(at.state)
 		}
-		for _, e := range p.edges[at.state] {
-			mine := p.concerns(e.step, at.party)
-			if mine {
-				met[e.rule] = true
+		for _, e := range edges {
+			ofParty := p.concerns(e.step, at.party)
+			if ofParty {
+				next[e.rule] = true
 			}
-			if !mine || passes(at, e.rule) {
-				open = append(open, p.follow(e, at.party))
+			if !ofParty || skips(at, e.rule) {
+				queue = append(queue, p.follow(e, at.party))
 			}
 		}
 	}
-	return met
+	return next
 }
 
-// afterPause returns the rules that can be a party's next step after a pause, or nil if
-// there is no pause, and those that can be if a renewal may come first. A pause is lasting if
-// a step of its own ends it.
+// afterPause returns the rules that can be a party's next step after a pause, or nil if no pause
+// fired. afterRenewal also has those that can follow if a renewal comes first. lasting says that
+// a separate rule ends the pause, so that it is more than one step.
 func (p *pausing) afterPause() (next, afterRenewal map[*syntax.Rule]bool, lasting bool) {
-	for _, r := range p.model.Rules { // complete the pauses that the sample cuts short
-		for x := range p.strikes(r, isPause) {
-			if !p.own[r] || p.reaches(x.during, func(next *syntax.Rule) bool { return next == r }) {
+	p.expandPauses()
+	paused := p.pausedPositions()
+	if paused == nil {
+		return nil, nil, false
+	}
+
+	firesInPause := map[*syntax.Rule]bool{} // such as the expiry of the party's lease
+	for _, at := range paused {
+		for _, e := range p.edges[at.state] {
+			if p.concerns(e.step, at.party) {
+				firesInPause[e.rule] = true
+				lasting = lasting || p.recovers(e.rule)
+			}
+		}
+	}
+
+	outsideProgram := func(at position, r *syntax.Rule) bool {
+		stillPaused := !p.ordinary[r] && !p.canPause(at) // a pause may take several steps to end
+		return !p.own[r] || firesInPause[r] || stillPaused
+	}
+	next = p.nextSteps(slices.Clone(paused), outsideProgram)
+	afterRenewal = p.nextSteps(paused, func(at position, r *syntax.Rule) bool {
+		renews := r.Ann.Restarts != nil
+		return renews || outsideProgram(at, r)
+	})
+	return next, afterRenewal, lasting
+}
+
+// expandPauses follows a pause before each of the party's steps to its end, which adds those states
+// to the graph. A sample that ends in the middle of the pause would otherwise show a gap.
+func (p *pausing) expandPauses() {
+	for _, r := range p.model.Rules {
+		for hit := range p.interruptions(r, isPause) {
+			if !p.own[r] || p.canAfterRecovery(hit.during, isRule(r)) {
 				break
 			}
 		}
 	}
-	var paused []position
-	unblocked := map[*syntax.Rule]bool{} // such as the expiry of the party's lease
-	for _, n := range p.visited {
-		for _, e := range p.edges[n] {
-			if !slices.Contains(p.pauses, e.rule) {
-				continue
-			}
-			party, _ := p.partyOf(e.step)
-			at := p.follow(e, party)
-			paused = append(paused, at)
-			for _, then := range p.edges[at.state] {
-				if p.concerns(then.step, at.party) {
-					unblocked[then.rule] = true
-					lasting = lasting || !p.ordinary[then.rule] && !isFault(then.rule)
-				}
+}
+
+// pausedPositions returns the position of the paused party just after each pause in the sample.
+func (p *pausing) pausedPositions() (all []position) {
+	for _, state := range p.visited {
+		for _, e := range p.edges[state] {
+			if slices.Contains(p.pauses, e.rule) {
+				party, _ := p.partyOf(e.step)
+				all = append(all, p.follow(e, party))
 			}
 		}
 	}
-	if paused == nil {
-		return nil, nil, false
-	}
-	passes := func(at position, r *syntax.Rule) bool {
-		stillPaused := !p.ordinary[r] && !p.canPause(at) // a pause may take several steps to end
-		return !p.own[r] || unblocked[r] || stillPaused
-	}
-	next = p.nextSteps(slices.Clone(paused), passes)
-	return next, p.nextSteps(paused, func(at position, r *syntax.Rule) bool { return passes(at, r) || r.Ann.Restarts != nil }), lasting
+	return all
 }
 
 // firstSteps returns the rules with which a party can begin. A pause before one is no
@@ -225,5 +280,7 @@ func (p *pausing) firstSteps() map[*syntax.Rule]bool {
 }
 
 func (p *pausing) canPause(at position) bool {
-	return slices.ContainsFunc(p.edges[at.state], func(e edge) bool { return slices.Contains(p.pauses, e.rule) && p.concerns(e.step, at.party) })
+	return slices.ContainsFunc(p.edges[at.state], func(e edge) bool {
+		return slices.Contains(p.pauses, e.rule) && p.concerns(e.step, at.party)
+	})
 }

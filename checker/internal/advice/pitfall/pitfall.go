@@ -66,12 +66,13 @@ func Find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options) 
 	return find(ctx, m, s, opt, largestSample)
 }
 
+// find is [Find] with samples of at most limit edges.
 func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, limit int) (found Findings) {
 	c := newCode(m)
-	faulty := slices.ContainsFunc(m.Rules, suspends) || slices.ContainsFunc(m.Rules, stalls)
-	if faulty && (opt.Safe || opt.Timed || opt.Stuck) || opt.Safe && slices.ContainsFunc(m.Rules, c.delivers) {
+	if c.needsSample(opt) {
 		found = c.testSamples(ctx, s, opt, limit)
 	}
+
 	// A gate may accept a violation of one invariant because another holds, so any verdict needs this.
 	found.Inert = c.inert(opt.Properties)
 	if opt.Safe && !found.Interrupted {
@@ -80,9 +81,20 @@ func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, 
 	return found
 }
 
-// testSamples tests larger and larger samples until one has no findings or confirms those of
-// the last. Only the whole graph confirms a gap, which says that something never happens.
-func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, limit int) (last Findings) {
+// needsSample reports whether any test of the state graph applies. Those about writes need a SAFE
+// and a delivery to storage. The others need a fault that holds up a client.
+func (c *code) needsSample(opt Options) bool {
+	rules := c.model.Rules
+	holdsUpClients := slices.ContainsFunc(rules, suspends) || slices.ContainsFunc(rules, stalls)
+	if opt.Safe {
+		return holdsUpClients || slices.ContainsFunc(rules, c.delivers)
+	}
+	return holdsUpClients && (opt.Timed || opt.Stuck)
+}
+
+// testSamples tests larger and larger samples until one confirms the findings of the previous one,
+// or the first has none. Only the whole graph confirms that something never happens.
+func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, limit int) Findings {
 	compile := vm.Options{Properties: []string{}}
 	if !opt.Ranks {
 		compile.Ranks = vm.Off
@@ -91,37 +103,55 @@ func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, 
 	if err != nil {
 		return Findings{}
 	}
-	for size := min(firstSample, limit); ; {
+
+	var previous Findings
+	size := min(firstSample, limit)
+	for {
 		g := sample(ctx, c, program, opt.Ranks, size)
-		switch found := g.test(s, opt); {
-		case ctx.Err() != nil:
+		found := g.test(s, opt)
+		if ctx.Err() != nil {
 			return Findings{Interrupted: true}
-		case g.successors.NeedRoom:
-			program = program.WithRoom().(*vm.Program)
-		case !g.partial || found.Gaps == nil && found.Unwritten == nil && reflect.DeepEqual(found, last):
-			return found
-		case size >= limit:
-			found.Gaps = slices.DeleteFunc(found.Gaps, func(gap Gap) bool { return gap.Diverted })
-			found.States, found.Unwritten = len(g.visited), nil
-			return found
-		default:
-			last, size = found, min(size*sampleGrowth, limit)
 		}
+		if g.successors.NeedRoom { // a state did not fit, so take this sample again
+			program = program.WithRoom().(*vm.Program)
+			continue
+		}
+
+		needsWholeGraph := found.Gaps != nil || found.Unwritten != nil
+		confirmed := !needsWholeGraph && reflect.DeepEqual(found, previous)
+		if confirmed || !g.partial {
+			return found
+		}
+
+		// Of what the largest sample cannot confirm, report only plain gaps, with the sample's size.
+		if size >= limit {
+			found.Gaps = slices.DeleteFunc(found.Gaps, func(gap Gap) bool { return gap.Diverted })
+			found.Unwritten = nil
+			found.States = len(g.visited)
+			return found
+		}
+		previous = found
+		size = min(size*sampleGrowth, limit)
 	}
 }
 
+// test looks in one sample for the mistakes that could have caused the check's result. A missing
+// pause, for example, hides runs, so it casts doubt on a SAFE but not on an UNSAFE.
 func (g *graph) test(s murphi.Settings, opt Options) (found Findings) {
 	expiries := g.expiries()
 	if opt.Safe {
-		found.Gaps, found.CheckedWrites = g.gaps(s), g.checkedWrites(expiries)
-		found.Withdrawn, found.Unconditional = g.withdrawn(), g.unconditional(expiries)
+		found.Gaps = g.gaps(s)
+		found.CheckedWrites = g.checkedWrites(expiries)
+		found.Withdrawn = g.withdrawn()
+		found.Unconditional = g.unconditional(expiries)
 		found.Unwritten = g.idleDelivery()
 	}
 	if opt.Stuck {
 		found.DeadEnds = g.deadEnds(expiries)
 	}
 	if opt.Timed {
-		found.Restarts, found.LateStarts = g.restarts(s), g.lateStarts(expiries, s)
+		found.Restarts = g.restarts(s)
+		found.LateStarts = g.lateStarts(expiries, s)
 	}
 	if opt.Safe && opt.Timed {
 		found.Overdue = g.overdue(s)

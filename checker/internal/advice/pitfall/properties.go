@@ -7,21 +7,28 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// judged returns the variables in which the invariants look for a bad write.
-func (c *code) judged() variables {
-	if c.verdicts == nil {
-		c.verdicts = variables{}
-		for _, p := range c.model.Properties {
-			if p.Prop == syntax.Invariant {
-				maps.Copy(c.verdicts, c.reads(p.Expr))
+// judgedVariables returns the variables in which the invariants look for a bad write: the data in
+// storage, and records such as stale. The lock's own state, such as its holder, is not among them.
+func (c *code) judgedVariables() variables {
+	if c.verdicts != nil {
+		return c.verdicts
+	}
+
+	c.verdicts = variables{}
+	for _, p := range c.model.Properties {
+		if p.Prop != syntax.Invariant {
+			continue
+		}
+		for v := range c.reads(p.Expr) {
+			if v.History || inStorage(v) || c.onlyRecords(v) {
+				c.verdicts[v] = true
 			}
 		}
-		maps.DeleteFunc(c.verdicts, func(v *syntax.VarDecl, _ bool) bool { return !v.History && !inStorage(v) && !c.onlyRecords(v) })
 	}
 	return c.verdicts
 }
 
-// invariants returns those with some titles.
+// invariants returns the model's invariants that have one of the titles.
 func (c *code) invariants(titles []string) []*syntax.Rule {
 	return slices.DeleteFunc(slices.Clone(c.model.Properties), func(p *syntax.Rule) bool {
 		return p.Prop != syntax.Invariant || !slices.Contains(titles, p.Title)
@@ -35,27 +42,22 @@ type Unjudged struct {
 	Variable        *syntax.VarDecl // what the other writes set for the property
 }
 
+// unjudged finds the writes that bypass a checked invariant, as a second write path does if it
+// forgets to update stale.
 func (c *code) unjudged(checked []string) (all []Unjudged) {
-	isWrite := func(r *syntax.Rule) bool {
-		return !isFault(r) && !c.is(r, "acquire") && (c.is(r, "accept") || c.body(r).writes.any(inStorage))
-	}
+	judged := c.judgedVariables()
+
 	// Where no write sets the variable, the invariant is inert or not about writes.
 	setByWrite := func(v *syntax.VarDecl) bool {
-		return c.judged()[v] && slices.ContainsFunc(c.model.Rules, func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
-	}
-	// A step without a role may only prepare a write, unless it changes data that no delivery uses.
-	separate := func(v *syntax.VarDecl) bool {
-		return inStorage(v) && !slices.ContainsFunc(c.model.Rules, func(r *syntax.Rule) bool {
-			return c.delivers(r) && (c.body(r).reads[v] || c.body(r).writes[v] || c.reads(r.Guard)[v])
-		})
+		return judged[v] && c.anyRule(func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
 	}
 	for _, r := range c.model.Rules {
-		if !c.delivers(r) && !c.is(r, "write") && !c.body(r).writes.any(separate) || !isWrite(r) || c.body(r).writes.any(c.judged().has) {
+		if !c.completesWrite(r) || c.body(r).writes.any(judged.has) {
 			continue
 		}
 		for _, p := range c.invariants(checked) {
 			if v := c.reads(p.Expr).first(setByWrite); v != nil {
-				all = append(all, Unjudged{r, p, v})
+				all = append(all, Unjudged{Write: r, Property: p, Variable: v})
 				break
 			}
 		}
@@ -63,30 +65,45 @@ func (c *code) unjudged(checked []string) (all []Unjudged) {
 	return all
 }
 
-// idleDelivery returns the last rule that delivers a write to storage, if no state of the sample shows
-// the effect of one. Those effects are in storage, or in variables that only deliveries assign.
-func (g *graph) idleDelivery() (delivery *syntax.Rule) {
-	has := func(role string) bool {
-		return slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return g.is(r, role) })
+// completesWrite reports whether a client's write takes effect in a rule.
+func (c *code) completesWrite(r *syntax.Rule) bool {
+	if isFault(r) || c.hasRole(r, "acquire") { // an acquire may tell storage of the new token
+		return false
 	}
-	if has("accept") && has("reject") { // the search shows which of them fires, even if a write leaves no trace
+	writes := c.body(r).writes
+	if c.delivers(r) || c.hasRole(r, "write") {
+		return c.hasRole(r, "accept") || writes.any(inStorage)
+	}
+
+	// A step without a role may only prepare a write, unless it changes data that no delivery uses.
+	return writes.any(func(v *syntax.VarDecl) bool { return inStorage(v) && !c.usedByDelivery(v) })
+}
+
+func (c *code) usedByDelivery(v *syntax.VarDecl) bool {
+	return c.anyRule(func(r *syntax.Rule) bool {
+		return c.delivers(r) && (c.body(r).reads[v] || c.body(r).writes[v] || c.reads(r.Guard)[v])
+	})
+}
+
+// idleDelivery returns the last rule that delivers a write to storage, if no state of the sample
+// shows the effect of a write. Storage that rejects everything is safe for the wrong reason.
+func (g *graph) idleDelivery() *syntax.Rule {
+	modelHas := func(role string) bool {
+		return g.anyRule(func(r *syntax.Rule) bool { return g.hasRole(r, role) })
+	}
+	if modelHas("accept") && modelHas("reject") { // the search shows which of them fires, even if a write leaves no trace
 		return nil
 	}
-	effects := variables{}
-	for _, r := range g.model.Rules {
-		if g.delivers(r) && g.changesData(r) {
-			delivery = r
-			maps.Copy(effects, g.body(r).writes)
-		}
-	}
-	for _, r := range g.model.Rules {
-		maps.DeleteFunc(effects, func(v *syntax.VarDecl, _ bool) bool { return !inStorage(v) && !g.delivers(r) && g.body(r).writes[v] })
-	}
+
 	// A variable that records only violations never changes in a safe model.
-	if len(g.visited) == 0 || !effects.any(func(v *syntax.VarDecl) bool { return !v.History && !g.judged()[v] }) {
+	effects, delivery := g.effectsOfWrites()
+	shouldChange := func(v *syntax.VarDecl) bool { return !v.History && !g.judgedVariables()[v] }
+	if len(g.visited) == 0 || !effects.any(shouldChange) {
 		return nil
 	}
-	cells, start := g.cellVariables(), g.values(0)
+
+	cells := g.cellVariables()
+	start := g.values(0)
 	for _, state := range g.visited {
 		for i, value := range g.values(state) {
 			if effects[cells[i]] && value != start[i] {
@@ -95,4 +112,23 @@ func (g *graph) idleDelivery() (delivery *syntax.Rule) {
 		}
 	}
 	return delivery
+}
+
+// effectsOfWrites returns the variables that show that storage has accepted a write, and the last
+// rule that delivers one. Outside storage, a variable shows that only if no other rule assigns it.
+func (c *code) effectsOfWrites() (effects variables, lastDelivery *syntax.Rule) {
+	effects = variables{}
+	for _, r := range c.model.Rules {
+		if c.delivers(r) && c.changesData(r) {
+			lastDelivery = r
+			maps.Copy(effects, c.body(r).writes)
+		}
+	}
+
+	for _, r := range c.model.Rules {
+		if !c.delivers(r) {
+			maps.DeleteFunc(effects, func(v *syntax.VarDecl, _ bool) bool { return !inStorage(v) && c.body(r).writes[v] })
+		}
+	}
+	return effects, lastDelivery
 }

@@ -20,25 +20,37 @@ func restartsTimer(r, timer *syntax.Rule) bool {
 	return slices.ContainsFunc(r.Ann.Restarts, func(a *syntax.RestartAnn) bool { return a.Rule == timer.Name })
 }
 
-// canRestart reports whether a rule has a timer whose value matters.
+// canRestart reports whether a rule has a timer that a restart would change, and that a `while`
+// could keep running. With the delay [0, 0] or [0, inf), the elapsed time does not matter.
 func canRestart(r *syntax.Rule, s murphi.Settings) bool {
-	if r.Ann.Delay == nil || isFault(r) ||
-		slices.ContainsFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type.Ordinal }) { // it cannot have a while
+	if r.Ann.Delay == nil || isFault(r) {
 		return false
 	}
+	choosesToken := slices.ContainsFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type.Ordinal })
+	if choosesToken { // such a rule cannot have a while
+		return false
+	}
+
 	d := s.Delay(r)
-	return d.Earliest.Sign() > 0 || d.Latest != nil && d.Latest.Sign() > 0
+	hasDeadline := d.Latest != nil && d.Latest.Sign() > 0
+	return hasDeadline || d.Earliest.Sign() > 0
 }
 
+// restarts finds the timers that a fault restarts by accident, as a pause does to a heartbeat with
+// the guard !paused[c].
 func (g *graph) restarts(s murphi.Settings) (all []Restart) {
+	leavesProtocolAlone := func(fault *syntax.Rule) bool {
+		return suspends(fault) && !g.body(fault).writes.any(g.changesWithoutFaults)
+	}
 	for _, timer := range g.model.Rules {
 		if !canRestart(timer, s) {
 			continue
 		}
+
 		// A while may restart a timer in a partition on purpose, but no real timer stops in a pause.
 		found := g.restartBy(timer, isPause)
 		if found == nil && timer.Ann.Delay.While == nil {
-			found = g.restartBy(timer, func(f *syntax.Rule) bool { return suspends(f) && !g.body(f).writes.any(g.changes) })
+			found = g.restartBy(timer, leavesProtocolAlone)
 		}
 		if found != nil {
 			all = append(all, *found)
@@ -47,19 +59,22 @@ func (g *graph) restarts(s murphi.Settings) (all []Restart) {
 	return all
 }
 
-func (g *graph) restartBy(timer *syntax.Rule, faults func(*syntax.Rule) bool) *Restart {
+// restartBy returns the first matching fault that makes a timer's condition false for a while
+// without declaring a restart, or nil. That condition is the rule's `while`, or else its guard.
+func (g *graph) restartBy(timer *syntax.Rule, matches func(*syntax.Rule) bool) *Restart {
 	condition := timer.Ann.Delay.While
 	if condition == nil {
 		condition = timer.GuardWithoutTop()
 	}
 	tested := g.reads(condition)
-	stops := func(f *syntax.Rule) bool {
-		return faults(f) && !restartsTimer(f, timer) && g.body(f).writes.any(tested.has)
+	mayStopTimer := func(fault *syntax.Rule) bool {
+		return matches(fault) && !restartsTimer(fault, timer) && g.body(fault).writes.any(tested.has)
 	}
-	for x := range g.strikes(timer, stops) {
-		if g.returns(x) && !g.holds(condition, x.during) {
-			_, while := g.split(x, condition)
-			return &Restart{timer, x.fault, while}
+
+	for hit := range g.interruptions(timer, mayStopTimer) {
+		if g.blocksTemporarily(hit) && !g.holds(condition, hit.during) {
+			_, while := g.splitCondition(hit, condition)
+			return &Restart{Timer: timer, Fault: hit.fault, While: while}
 		}
 	}
 	return nil
@@ -72,32 +87,61 @@ type Unconditional struct {
 	Tested         *syntax.VarDecl
 }
 
-// renewals yields each rule that restarts the timer of another, with the first such timer.
+// renewals yields each rule, other than a fault, that restarts the timer of another rule.
 func (g *graph) renewals(yield func(renewal, timer *syntax.Rule) bool) {
 	for _, r := range g.model.Rules {
-		timers := slices.DeleteFunc(slices.Clone(g.model.Rules), func(timer *syntax.Rule) bool { return timer == r || !restartsTimer(r, timer) })
-		lease := slices.IndexFunc(timers, func(timer *syntax.Rule) bool { return g.is(timer, "expire") })
-		if !isFault(r) && len(timers) > 0 && !yield(r, timers[max(lease, 0)]) {
+		if isFault(r) {
+			continue
+		}
+		timer := g.renewedBy(r)
+		if timer != nil && !yield(r, timer) {
 			return
 		}
 	}
 }
 
+// renewedBy returns another rule whose timer r restarts, or nil. It prefers the expiry of a lease.
+func (c *code) renewedBy(r *syntax.Rule) (first *syntax.Rule) {
+	for _, timer := range c.model.Rules {
+		if timer == r || !restartsTimer(r, timer) {
+			continue
+		}
+		if c.hasRole(timer, "expire") {
+			return timer
+		}
+		if first == nil {
+			first = timer
+		}
+	}
+	return first
+}
+
+// unconditional finds the renewals that test for a fault in their body instead of their guard, as
+// in `if !cut[c] then ...`, and that can fire in this fault while the lease is running.
 func (g *graph) unconditional(expiries []expiry) (all []Unconditional) {
-	for r, timer := range g.renewals {
-		guarded := g.reads(r.Guard)
-		tested := func(v *syntax.VarDecl) bool { return g.body(r).tests[v] && !guarded[v] && g.marksFault(v) }
-		for x := range g.strikes(r, func(f *syntax.Rule) bool { return suspends(f) && g.body(f).writes.any(tested) }) {
-			// Without timers, the lease's rule still waits for a pause.
-			running := g.can(x.during, func(next *syntax.Rule) bool { return next == timer }) ||
-				slices.ContainsFunc(expiries, func(e expiry) bool { return e.rule == timer && g.waiting(e, x.during) != nil })
-			if running && g.enabled(x.during) {
-				all = append(all, Unconditional{r, timer, g.body(x.fault).writes.first(tested)})
+	for renewal, timer := range g.renewals {
+		inGuard := g.reads(renewal.Guard)
+		isMarkInBody := func(v *syntax.VarDecl) bool { return g.body(renewal).tests[v] && !inGuard[v] && g.marksFault(v) }
+		setsMark := func(fault *syntax.Rule) bool { return suspends(fault) && g.body(fault).writes.any(isMarkInBody) }
+
+		for hit := range g.interruptions(renewal, setsMark) {
+			if g.timerRuns(timer, hit.during, expiries) && g.enabled(hit.during) {
+				mark := g.body(hit.fault).writes.first(isMarkInBody)
+				all = append(all, Unconditional{Renewal: renewal, Timer: timer, Tested: mark})
 				break
 			}
 		}
 	}
 	return all
+}
+
+// timerRuns reports whether a timer's rule is enabled for a site's party. In an untimed check, a
+// lease also counts as running while its expiry only waits for a pause.
+func (g *graph) timerRuns(timer *syntax.Rule, at site, expiries []expiry) bool {
+	if g.can(at, isRule(timer)) {
+		return true
+	}
+	return slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == timer && g.waitingForPause(x, at) != nil })
 }
 
 // Overdue is a renewal whose timer keeps running in a fault that disables it. It then succeeds
@@ -108,15 +152,21 @@ type Overdue struct {
 	Test syntax.Expr
 }
 
+// overdue finds the renewals whose timer keeps running in a fault such as a partition. A pause does
+// not count, because a real client does renew as soon as it resumes.
 func (g *graph) overdue(s murphi.Settings) (all []Overdue) {
-	for r := range g.renewals {
-		if r.Ann.Delay == nil || r.Ann.Delay.While == nil || s.Delay(r).Earliest.Sign() <= 0 {
+	failsRenewal := func(fault *syntax.Rule) bool { return suspends(fault) && !isPause(fault) }
+	for renewal := range g.renewals {
+		delay := renewal.Ann.Delay
+		hasWhile := delay != nil && delay.While != nil
+		if !hasWhile || s.Delay(renewal).Earliest.Sign() <= 0 {
 			continue
 		}
-		for x := range g.strikes(r, func(f *syntax.Rule) bool { return suspends(f) && !isPause(f) }) {
-			if g.returns(x) && g.holds(r.Ann.Delay.While, x.during) {
-				test, _ := g.split(x, r.GuardWithoutTop())
-				all = append(all, Overdue{r, x.fault, test})
+
+		for hit := range g.interruptions(renewal, failsRenewal) {
+			if g.blocksTemporarily(hit) && g.holds(delay.While, hit.during) {
+				test, _ := g.splitCondition(hit, renewal.GuardWithoutTop())
+				all = append(all, Overdue{Renewal: renewal, Fault: hit.fault, Test: test})
 				break
 			}
 		}

@@ -16,34 +16,60 @@ type Withdrawn struct {
 	Message        *syntax.VarDecl // holds the write on its way
 }
 
+// withdrawn finds the rules that take back a write on its way to storage, each once.
 func (g *graph) withdrawn() (all []Withdrawn) {
 	// Where nothing sends a write, a step of storage is the whole write, which a client may skip.
-	sends := slices.ContainsFunc(g.model.Rules, func(r *syntax.Rule) bool { return g.is(r, "write") && !g.delivers(r) })
-	done := map[*syntax.Rule]bool{}
-	for _, delivery := range g.model.Rules {
-		if !g.delivers(delivery) || !g.changesData(delivery) || !sends && !delivery.HasRole("deliver") {
-			continue
+	hasSender := g.anyRule(func(r *syntax.Rule) bool { return g.hasRole(r, "write") && !g.delivers(r) })
+
+	reported := map[*syntax.Rule]bool{}
+	for _, r := range g.model.Rules {
+		deliversWrite := g.delivers(r) && g.changesData(r)
+		writeWasSent := hasSender || r.HasRole("deliver")
+		if deliversWrite && writeWasSent {
+			all = append(all, g.withdrawnBefore(r, reported)...)
 		}
-		// The message is what the delivery waits for and then consumes.
-		awaited := g.reads(delivery.Guard)
-		message := func(v *syntax.VarDecl) bool { return awaited[v] && g.body(delivery).writes[v] && !inStorage(v) }
-		suspect := func(r *syntax.Rule) bool {
-			return !done[r] && !g.delivers(r) && (!isFault(r) || stalls(r)) && !r.Ann.Atomic && g.body(r).writes.any(message)
+	}
+	return all
+}
+
+// withdrawnBefore follows a client from states in which its write could be delivered, and finds the
+// steps after which the write no longer arrives. It skips the rules in reported, and adds to them.
+func (g *graph) withdrawnBefore(delivery *syntax.Rule, reported map[*syntax.Rule]bool) (all []Withdrawn) {
+	// The message is what the delivery waits for and then consumes.
+	awaited := g.reads(delivery.Guard)
+	isMessage := func(v *syntax.VarDecl) bool { return awaited[v] && g.body(delivery).writes[v] && !inStorage(v) }
+	changesMessage := func(r *syntax.Rule) bool { return g.body(r).writes.any(isMessage) }
+
+	// A fault such as a lost message may drop the write. A pause may not.
+	isSuspect := func(r *syntax.Rule) bool {
+		mayDrop := g.delivers(r) || r.Ann.Atomic || (isFault(r) && !stalls(r))
+		return !mayDrop && !reported[r] && changesMessage(r)
+	}
+	if !g.anyRule(isSuspect) {
+		return nil
+	}
+
+	keepsWrite := func(from site, e edge) bool {
+		if g.delivers(e.rule) {
+			return false
 		}
-		if !slices.ContainsFunc(g.model.Rules, suspect) {
-			continue
+		if isFault(e.rule) && !g.onlyMarksParty(e.rule) {
+			return false
 		}
-		keepsWrite := func(from site, e edge) bool {
-			return !g.delivers(e.rule) && (!isFault(e.rule) || g.lasts(e.rule)) &&
-				(!g.body(e.rule).writes.any(message) || g.arrives(g.after(from, e)))
-		}
-		for _, sent := range few(g.sites[delivery]) {
-			for at := range g.around(sent, keepsWrite) {
-				for e, next := range g.moves(at) {
-					// A write that storage already refuses is not on its way, unlike one that waits for a fault to end.
-					if suspect(e.rule) && (g.recovers(e.rule) || g.arrives(at)) && !g.arrives(next) {
-						all, done[e.rule] = append(all, Withdrawn{e.rule, delivery, g.body(e.rule).writes.first(message)}), true
-					}
+		return !changesMessage(e.rule) || g.arrives(g.after(from, e))
+	}
+	for _, sent := range few(g.sites[delivery]) {
+		for at := range g.reachable(sent, keepsWrite) {
+			for e, next := range g.moves(at) {
+				if !isSuspect(e.rule) {
+					continue
+				}
+				// A write that storage already rejects is not on its way, unlike one that waits
+				// for a fault to end.
+				onItsWay := g.recovers(e.rule) || g.arrives(at)
+				if onItsWay && !g.arrives(next) {
+					all = append(all, Withdrawn{Step: e.rule, Delivery: delivery, Message: g.body(e.rule).writes.first(isMessage)})
+					reported[e.rule] = true
 				}
 			}
 		}
@@ -51,15 +77,20 @@ func (g *graph) withdrawn() (all []Withdrawn) {
 	return all
 }
 
-// lasts reports whether a fault only marks a party, so that a write can outlast it.
-func (g *graph) lasts(fault *syntax.Rule) bool {
-	return stalls(fault) || suspends(fault) && !g.body(fault).writes.any(g.changes)
+// onlyMarksParty reports whether a fault only sets a mark such as paused[c] or cut[c], and leaves
+// the protocol's own variables alone. A write can outlast such a fault.
+func (g *graph) onlyMarksParty(fault *syntax.Rule) bool {
+	if stalls(fault) {
+		return true
+	}
+	return suspends(fault) && !g.body(fault).writes.any(g.changesWithoutFaults)
 }
 
 // arrives reports whether a site's party has a write that arrives, at the latest when its faults end.
-func (g *graph) arrives(at site) bool { return g.reaches(at, g.delivers) }
+func (g *graph) arrives(at site) bool { return g.canAfterRecovery(at, g.delivers) }
 
-func (g *graph) reaches(during site, matches func(*syntax.Rule) bool) bool {
+// canAfterRecovery reports whether a site's party can take a matching rule, now or as its faults end.
+func (g *graph) canAfterRecovery(during site, matches func(*syntax.Rule) bool) bool {
 	for at := range g.recovery(during) {
 		if g.can(at, matches) {
 			return true
@@ -71,18 +102,35 @@ func (g *graph) reaches(during site, matches func(*syntax.Rule) bool) bool {
 // changesData reports whether a rule changes the data that the lock protects, or its record
 // for the invariants.
 func (c *code) changesData(r *syntax.Rule) bool {
-	writes := c.body(r).writes
-	if c.is(r, "acquire") { // it may tell storage of the new token
+	if c.hasRole(r, "acquire") { // it may tell storage of the new token
 		return false
 	}
-	// A step without a role is a write if it sets all that a delivery sets for the invariants.
-	// Where roles tell, storage's reads and rejections do not count.
-	marked := slices.ContainsFunc(c.model.Rules, func(d *syntax.Rule) bool { return d.HasRole("accept") })
-	imitates := func(d *syntax.Rule) bool {
-		set := c.body(d).writes
-		return c.delivers(d) && (!marked || d.HasRole("accept")) && set.any(c.judged().has) && !set.any(func(v *syntax.VarDecl) bool { return c.judged()[v] && !writes[v] })
+	writes := c.body(r).writes
+	if writes.any(inStorage) {
+		return true
 	}
-	return writes.any(inStorage) || writes.any(c.judged().has) && (c.is(r, "write") || slices.ContainsFunc(c.model.Rules, imitates))
+	if !writes.any(c.judgedVariables().has) {
+		return false
+	}
+	return c.hasRole(r, "write") || c.recordsLikeDelivery(r)
+}
+
+// recordsLikeDelivery reports whether a rule sets all that some delivery sets for the invariants.
+// That makes it a write, even if it has no role.
+func (c *code) recordsLikeDelivery(r *syntax.Rule) bool {
+	judged := c.judgedVariables()
+	omitted := func(v *syntax.VarDecl) bool { return judged[v] && !c.body(r).writes[v] }
+
+	// Where roles tell them apart, storage's reads and rejections do not count.
+	acceptsAreMarked := c.anyRule(func(other *syntax.Rule) bool { return other.HasRole("accept") })
+	return c.anyRule(func(delivery *syntax.Rule) bool {
+		mayAccept := delivery.HasRole("accept") || !acceptsAreMarked
+		if !c.delivers(delivery) || !mayAccept {
+			return false
+		}
+		recorded := c.body(delivery).writes
+		return recorded.any(judged.has) && !recorded.any(omitted)
+	})
 }
 
 // A CheckedWrite is a step that checks the lock, and after which no pause can hold up the
@@ -95,42 +143,73 @@ type CheckedWrite struct {
 	InStorage bool
 }
 
+// checkedWrites finds the steps that both depend on the lease and make a write unstoppable, as in
+// `if holds(c) then write`. Of the steps of storage, it reports only the first.
 func (g *graph) checkedWrites(expiries []expiry) (all []CheckedWrite) {
-	if !slices.ContainsFunc(g.model.Rules, isPause) {
+	if !g.anyRule(isPause) {
 		return nil
 	}
-	// A timer that waits for its client to resume is a step of its own, which a pause can follow.
-	ends := slices.DeleteFunc(slices.Clone(g.model.Rules), func(r *syntax.Rule) bool {
-		waits := slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == r })
-		return g.sites[r] == nil || isFault(r) || !g.endsLease(r) && !waits || g.pauseBlocks(r)
-	})
-	inStorage := false
+
+	leaseEnds := g.leaseEndsInPause(expiries)
+	reportedStorage := false
 	for _, r := range g.model.Rules {
-		found := CheckedWrite{Check: r}
-		switch {
-		case isFault(r) || g.is(r, "expire") || g.is(r, "reject"): // accepting and rejecting are one check
+		write, ok := g.unstoppableWrite(r)
+		if !ok || (write.InStorage && reportedStorage) {
 			continue
-		case g.delivers(r) || g.changesData(r):
-			if found.InStorage = g.delivers(r) || strings.HasPrefix(r.Ann.Line, "S"); r.Ann.Atomic || found.InStorage && inStorage {
-				continue
-			}
-		default:
-			if found.Delivery = g.sentBy(r); found.Delivery == nil || found.Delivery.Ann.Atomic || g.pauseBlocks(found.Delivery) {
-				continue
-			}
 		}
-		if slices.ContainsFunc(ends, func(end *syntax.Rule) bool { return g.dependsOn(r, end) }) {
-			all, inStorage = append(all, found), inStorage || found.InStorage
+		checksLease := slices.ContainsFunc(leaseEnds, func(end *syntax.Rule) bool { return g.dependsOn(r, end) })
+		if checksLease {
+			all = append(all, write)
+			reportedStorage = reportedStorage || write.InStorage
 		}
 	}
 	return all
 }
 
+// leaseEndsInPause returns the rules of the sample that can end a lease while its holder is paused.
+// A timer that waits for its client to resume is a step of that client, which a pause can follow.
+func (g *graph) leaseEndsInPause(expiries []expiry) (all []*syntax.Rule) {
+	for _, r := range g.model.Rules {
+		if g.sites[r] == nil || isFault(r) {
+			continue
+		}
+		ends := g.endsLease(r) || slices.ContainsFunc(expiries, func(x expiry) bool { return x.rule == r })
+		if ends && !g.pauseBlocks(r) {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
+// unstoppableWrite reports whether a rule writes at once, or sends a write that no pause can hold
+// up. It is false if the model says with `--! atomic` that this is intended.
+func (g *graph) unstoppableWrite(r *syntax.Rule) (CheckedWrite, bool) {
+	if isFault(r) || g.hasRole(r, "expire") || g.hasRole(r, "reject") { // accepting and rejecting are one check
+		return CheckedWrite{}, false
+	}
+	if g.delivers(r) || g.changesData(r) {
+		onServer := g.delivers(r) || strings.HasPrefix(r.Ann.Line, "S")
+		return CheckedWrite{Check: r, InStorage: onServer}, !r.Ann.Atomic
+	}
+
+	delivery := g.sentBy(r)
+	if delivery == nil || delivery.Ann.Atomic || g.pauseBlocks(delivery) {
+		return CheckedWrite{}, false
+	}
+	return CheckedWrite{Check: r, Delivery: delivery}, true
+}
+
 // sentBy returns the delivery that a rule enables in a run without faults, or nil.
 func (g *graph) sentBy(r *syntax.Rule) *syntax.Rule {
+	if !g.ordinary[r] {
+		return nil
+	}
 	for _, at := range few(g.sites[r]) {
+		if g.can(at, g.delivers) { // an earlier step has sent it
+			continue
+		}
 		for _, e := range g.edges[at.state] {
-			if e.step != at.step || !g.ordinary[r] || g.can(at, g.delivers) {
+			if e.step != at.step {
 				continue
 			}
 			for next := range g.moves(g.after(at, e)) {
@@ -143,16 +222,24 @@ func (g *graph) sentBy(r *syntax.Rule) *syntax.Rule {
 	return nil
 }
 
-// dependsOn reports whether a step would be disabled, or do something else, had its lease just ended.
-func (g *graph) dependsOn(r, end *syntax.Rule) bool {
-	if ended := g.body(end).writes; !g.reads(r.Guard).any(ended.has) && !g.body(r).reads.any(ended.has) {
+// dependsOn reports whether the rule r would be disabled, or do something else, had leaseEnd just
+// ended its client's lease.
+func (g *graph) dependsOn(r, leaseEnd *syntax.Rule) bool {
+	lease := g.body(leaseEnd).writes
+	readsLease := g.reads(r.Guard).any(lease.has) || g.body(r).reads.any(lease.has)
+	if !readsLease {
 		return false
 	}
+
 	for _, at := range few(g.sites[r]) {
 		for _, before := range []naive.Values{g.values(at.state), g.unwritten(at)} {
 			usual := g.attempt(before, at.step)
-			for _, expired := range g.force(before, end, at.step) {
-				if usual.Next != nil && g.differs(before, usual.Next, expired, g.attempt(expired, at.step)) {
+			if usual.Next == nil {
+				continue
+			}
+			for _, expired := range g.force(before, leaseEnd, at.step) {
+				late := g.attempt(expired, at.step)
+				if g.differs(before, usual.Next, expired, late) {
 					return true
 				}
 			}
@@ -164,27 +251,33 @@ func (g *graph) dependsOn(r, end *syntax.Rule) bool {
 // unwritten returns a site's state, with the data and the records that its step assigns as they
 // were at the start. A holder's second write would otherwise change nothing, and look skipped.
 func (g *graph) unwritten(at site) naive.Values {
-	values, start := slices.Clone(g.values(at.state)), g.values(0)
+	values := g.values(at.state)
+	start := g.values(0)
 	for i, v := range g.cellVariables() {
-		if g.body(at.rule).writes[v] && (inStorage(v) || v.Owner == syntax.OwnerEnvironment) {
+		isDataOrRecord := inStorage(v) || v.Owner == syntax.OwnerEnvironment
+		if isDataOrRecord && g.body(at.rule).writes[v] {
 			values[i] = start[i]
 		}
 	}
 	return values
 }
 
-// differs compares a step before and after the end of a lease.
+// differs reports whether the end of a lease changes what a step does. With the lease, the step
+// leads from the state before to usual. Without it, late is the attempt from the state expired.
 func (g *graph) differs(before, usual, expired naive.Values, late naive.Attempt) bool {
 	if late.Next == nil {
-		return !late.Enabled && late.Failure == nil
+		disabled := !late.Enabled && late.Failure == nil
+		return disabled
 	}
+
 	cells := g.cellVariables()
-	for i, v := range g.program.Decode(g.states.State(0)) {
-		same := usual[i] == late.Next[i]
-		if v.Type.Ordinal { // ranks shift when the lease's token goes
-			same = (usual[i] == 0) == (late.Next[i] == 0)
+	for i, cell := range g.program.Decode(g.states.State(0)) {
+		sameResult := usual[i] == late.Next[i]
+		if cell.Type.Ordinal { // ranks shift when the lease's token goes
+			sameResult = (usual[i] == 0) == (late.Next[i] == 0)
 		}
-		if !same && before[i] == expired[i] && !g.onlyRecords(cells[i]) {
+		changedByExpiry := before[i] != expired[i]
+		if !sameResult && !changedByExpiry && !g.onlyRecords(cells[i]) {
 			return true
 		}
 	}
@@ -200,5 +293,6 @@ func (c *code) onlyRecords(v *syntax.VarDecl) bool {
 			maps.Copy(c.read, c.reads(r.Guard))
 		}
 	}
-	return v.History || !c.read[v] && !inStorage(v)
+	partOfProtocol := c.read[v] || inStorage(v)
+	return v.History || !partOfProtocol
 }
