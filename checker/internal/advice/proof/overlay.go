@@ -33,19 +33,20 @@ func Overlay(p subject.Check) string {
 // applyOverlay merges the overlay, if there is one, into an unchecked model.
 // Functions and properties replace their namesakes in place, preceded by any new
 // declarations before them. Rules replace theirs at the end of the model.
-func applyOverlay(p subject.Check, m *syntax.Model) error {
-	name := Overlay(p)
+func applyOverlay(c subject.Check, m *syntax.Model) error {
+	name := Overlay(c)
 	if name == "" {
 		return nil
 	}
-	overlay, diags := murphi.Load(p.Fsys, name)
+	overlay, diags := murphi.Load(c.Fsys, name)
 	if diags.HasErrors() {
 		return subject.InvalidModel(errors.New(diags[0].String()), diags)
 	}
 	m.Sources = append(m.Sources, overlay.Sources...)
-	var added []syntax.Item
+
+	var pending []syntax.Item // the overlay's items since the last replacement
 	for _, item := range overlay.Items {
-		added = append(added, item)
+		pending = append(pending, item)
 		at := slices.IndexFunc(m.Items, func(old syntax.Item) bool { return sameName(old, item) })
 		if at < 0 {
 			continue
@@ -53,13 +54,18 @@ func applyOverlay(p subject.Check, m *syntax.Model) error {
 		if r, ok := item.(*syntax.Rule); ok {
 			r.Ann = m.Items[at].(*syntax.Rule).Ann
 		}
-		m.Items, added = slices.Replace(m.Items, at, at+1, added...), nil
+		m.Items = slices.Replace(m.Items, at, at+1, pending...)
+		pending = nil
 	}
-	syntax.InspectRules(added, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { m.Items = withoutRule(m.Items, r) })
-	m.Items = append(m.Items, added...)
+
+	syntax.InspectRules(pending, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		m.Items = withoutRule(m.Items, r)
+	})
+	m.Items = append(m.Items, pending...)
 	return nil
 }
 
+// sameName reports whether two items declare the same function, rule or property.
 func sameName(a, b syntax.Item) bool {
 	switch a := a.(type) {
 	case *syntax.Func:
@@ -72,6 +78,7 @@ func sameName(a, b syntax.Item) bool {
 	return false
 }
 
+// withoutRule removes the namesakes of r from items, and from the rulesets among them.
 func withoutRule(items []syntax.Item, r *syntax.Rule) []syntax.Item {
 	for _, item := range items {
 		if set, ok := item.(*syntax.Ruleset); ok {

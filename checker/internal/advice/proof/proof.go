@@ -43,138 +43,169 @@ func Obstacle(p subject.Check) string {
 	return ""
 }
 
-func problemOf(p subject.Check) views.Problem {
-	return views.Problem{Properties: p.Properties, Load: func(n int) (*syntax.Model, *syntax.Type, error) { return loadClients(p, n) }}
+// problemOf states a check for package views, which loads the model with different numbers of clients.
+func problemOf(c subject.Check) views.Problem {
+	return views.Problem{
+		Properties: c.Properties,
+		Load:       func(n int) (*syntax.Model, *syntax.Type, error) { return loadClients(c, n) },
+	}
 }
 
 // Prove searches small instances, then the abstraction, and then, if that leaves
 // the result open, larger instances.
-func Prove(ctx context.Context, p subject.Check, l Options) (*checker.Result, error) {
+func Prove(ctx context.Context, c subject.Check, opt Options) (*checker.Result, error) {
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	judge := checker.NewRunJudge(p.Properties, p.TraceOptions())
+	judge := checker.NewRunJudge(c.Properties, c.TraceOptions())
 	for row := range judge.SpecRow() {
 		if name, kind := judge.Claim(row); kind != property.Liveness { // it may share an invariant's name
 			res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: kind})
 		}
 	}
-	c, err := findClients(p.Model)
+
+	clients, err := findClients(c.Model)
 	if err != nil {
 		res.Limit = &checker.Limit{Kind: checker.LimitUnsupported, Value: err.Error(), Depth: -1}
 		return res, nil
 	}
-	res.Proof.Type = c.decl.Name
-	if err := Refute(ctx, p, l, res, 1, fewClients); err != nil || res.Verdict == checker.Unsafe {
+	res.Proof.Type = clients.decl.Name
+
+	err = Refute(ctx, c, opt, res, 1, fewClients)
+	if err != nil || res.Verdict == checker.Unsafe {
 		return res, err
 	}
-	if err := Abstract(ctx, p, l, res); err != nil || res.Verdict == checker.Safe {
+	err = Abstract(ctx, c, opt, res)
+	if err != nil || res.Verdict == checker.Safe {
 		return res, err
 	}
-	return res, Refute(ctx, p, l, res, fewClients+1, manyClients)
+	return res, Refute(ctx, c, opt, res, fewClients+1, manyClients)
 }
 
-// Refute searches a range of numbers of clients until it finds a violation, which
-// then replaces res, or reaches a limit.
-func Refute(ctx context.Context, p subject.Check, l Options, res *checker.Result, from, to int) error {
+// Refute searches a range of numbers of clients until it finds a violation, which then replaces
+// res, or reaches a limit. Otherwise res.Proof.Clients records up to which number all are safe.
+func Refute(ctx context.Context, c subject.Check, opt Options, res *checker.Result, from, to int) error {
 	for n := from; n <= to; n++ {
-		q, err := WithClients(p, n, false)
+		instance, err := WithClients(c, n, false)
 		if err != nil { // the model does not exist in this size
 			continue
 		}
-		found, err := l.Search(ctx, q, cmp.Or(l.MaxStates, concreteStates))
+		found, err := opt.Search(ctx, instance, cmp.Or(opt.MaxStates, concreteStates))
 		if err != nil {
 			return err
-		} else if found == nil {
+		}
+		if found == nil {
 			continue
 		}
-		found.Covers = ownCovers(p, q, found.Covers)
+		found.Covers = ownCovers(c, instance, found.Covers)
+
 		switch {
 		case found.Verdict == checker.Unsafe:
-			found.Proof = &checker.Proof{Type: res.Proof.Type, Clients: n}
-			for i := range found.Properties {
-				if q := &found.Properties[i]; q.Decision == checker.Holds { // only for n clients
-					q.Decision = checker.Undecided
-				}
-			}
-			*res = *found
+			adoptViolation(res, found, n)
 			return nil
-		case !report.Reproducible(found):
-			res.Limit, found.Limit.Depth = found.Limit, -1
+		case !report.Reproducible(found): // such as a timeout, which the result has to name
+			res.Limit = found.Limit
+			res.Limit.Depth = -1
 			return nil
-		case found.Limit != nil && found.Limit.Kind != checker.LimitCovers:
+		case found.Limit != nil && found.Limit.Kind != checker.LimitCovers: // more clients would not fit either
 			return nil
-		case res.Proof.Clients == n-1:
+		}
+
+		if res.Proof.Clients == n-1 {
 			res.Proof.Clients = n
 		}
 		// A cover that is missed here may be reached with more clients.
-		res.Covers = slices.DeleteFunc(found.Covers, func(c checker.CoverResult) bool { return !c.Reached })
+		res.Covers = slices.DeleteFunc(found.Covers, func(cover checker.CoverResult) bool { return !cover.Reached })
 	}
 	return nil
 }
 
-// Abstract attempts the proof, and records in res that it holds or why it may not.
-func Abstract(ctx context.Context, p subject.Check, l Options, res *checker.Result) error {
-	problem := problemOf(p)
-	problem.MaxStates, problem.Memory, problem.Workers = cmp.Or(l.MaxStates, abstractStates), l.Memory, l.Workers
-	if p.Progress != nil {
-		problem.Progress = func(s *views.Stats) {
-			p.Progress(checker.Progress{Phase: checker.PhaseSearch, States: s.States, Memory: s.Memory}, "proof")
+// adoptViolation replaces res by the UNSAFE result for one number of clients. The properties that
+// hold there become undecided, because more clients might violate them.
+func adoptViolation(res, found *checker.Result, clients int) {
+	found.Proof = &checker.Proof{Type: res.Proof.Type, Clients: clients}
+	for i, p := range found.Properties {
+		if p.Decision == checker.Holds {
+			found.Properties[i].Decision = checker.Undecided
 		}
 	}
+	*res = *found
+}
+
+// Abstract attempts the proof, and records in res that it holds or why it may not.
+func Abstract(ctx context.Context, c subject.Check, opt Options, res *checker.Result) error {
+	problem := problemOf(c)
+	problem.MaxStates = cmp.Or(opt.MaxStates, abstractStates)
+	problem.Memory = opt.Memory
+	problem.Workers = opt.Workers
+	if c.Progress != nil {
+		problem.Progress = func(s *views.Stats) {
+			c.Progress(checker.Progress{Phase: checker.PhaseSearch, States: s.States, Memory: s.Memory}, "proof")
+		}
+	}
+
 	stats, err := views.Prove(ctx, problem)
-	res.States, res.Proof.Width = stats.Views, stats.Width
+	res.States = stats.Views
+	res.Proof.Width = stats.Width
 	if stats.Width > 0 {
-		res.Proof.Model = Overlay(p)
-		if err := countSteps(p, res, stats.Taken); err != nil {
+		res.Proof.Model = Overlay(c)
+		if err := countSteps(c, res, stats.Taken); err != nil {
 			return err
 		}
 	}
-	limit := func(kind, value string) { res.Limit = &checker.Limit{Kind: kind, Value: value, Depth: -1} }
+
+	setLimit := func(kind, value string) { res.Limit = &checker.Limit{Kind: kind, Value: value, Depth: -1} }
 	switch {
 	case err == nil:
-		res.Verdict, res.Limit = checker.Safe, nil
+		res.Verdict = checker.Safe
+		res.Limit = nil
 		for i := range res.Properties {
 			res.Properties[i].Decision = checker.Holds
 		}
-	case errors.As(err, new(*views.Alarm)):
-		limit(checker.LimitAbstraction, err.Error())
+	case errors.As(err, new(*views.Alarm)): // not UNSAFE, because the abstraction has more runs than the model
+		setLimit(checker.LimitAbstraction, err.Error())
 	case errors.As(err, new(*views.Unsupported)):
-		limit(checker.LimitUnsupported, err.Error())
+		setLimit(checker.LimitUnsupported, err.Error())
 	case errors.Is(err, views.ErrStates):
-		limit(checker.LimitStates, strconv.FormatInt(problem.MaxStates, 10))
+		setLimit(checker.LimitStates, strconv.FormatInt(problem.MaxStates, 10))
 	case errors.Is(err, views.ErrMemory):
-		limit(checker.LimitMemory, strconv.FormatInt(problem.Memory, 10))
+		setLimit(checker.LimitMemory, strconv.FormatInt(problem.Memory, 10))
 	case errors.As(err, new(*crosscheck.Difference)):
-		return &checker.InternalError{Model: p.Name, Reason: err.Error()}
+		return &checker.InternalError{Model: c.Name, Reason: err.Error()}
 	case ctx.Err() != nil:
-		res.Limit = p.Interruption(ctx)
+		res.Limit = c.Interruption(ctx)
 	default:
 		return err
 	}
 	return nil
 }
 
-// countSteps records the steps of the abstraction under the rules of p's own model.
-func countSteps(p subject.Check, res *checker.Result, taken []uint64) error {
+// countSteps records how often the abstraction took each rule. taken is indexed by the rules of
+// the proved model, which an overlay reorders, so the check's own rules are then found by title.
+func countSteps(c subject.Check, res *checker.Result, taken []uint64) error {
 	for _, n := range taken {
 		res.Transitions += int64(n)
 	}
-	var restated *syntax.Model
+
+	var overlaid *syntax.Model
 	if res.Proof.Model != "" {
 		var err error
-		if restated, _, err = loadClients(p, fewClients); err != nil {
+		overlaid, _, err = loadClients(c, fewClients)
+		if err != nil {
 			return err
 		}
 	}
-	for i, r := range p.Model.Rules {
-		if restated != nil {
-			i = slices.IndexFunc(restated.Rules, func(q *syntax.Rule) bool { return q.Title == r.Title })
+
+	for i, r := range c.Model.Rules {
+		if overlaid != nil {
+			i = slices.IndexFunc(overlaid.Rules, func(other *syntax.Rule) bool { return other.Title == r.Title })
 		}
-		res.Rules = append(res.Rules, checker.RuleCount{Name: r.Title, Off: r.Off, Enabled: int64(taken[i]), Taken: int64(taken[i])})
+		count := int64(taken[i])
+		res.Rules = append(res.Rules, checker.RuleCount{Name: r.Title, Off: r.Off, Enabled: count, Taken: count})
 	}
 	return nil
 }
 
-// Describe sets the number of clients that the result of a proof is about.
+// Describe makes the report of a proof show the number of clients that it is about: that of the
+// counterexample, or else "any".
 func Describe(m *syntax.Model, r *report.Report) {
 	r.DecideWith = ""
 	c, err := findClients(m)
