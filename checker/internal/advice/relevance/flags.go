@@ -36,14 +36,16 @@ func Uses(p *subject.Config, flag string) bool {
 // UsedDurations returns the durations that a timed check depends on.
 func UsedDurations(p *subject.Config) []murphi.DurationSetting {
 	live := scenario(p, true).LiveRules()
-	return slices.DeleteFunc(slices.Clone(p.Settings.Durations), func(d murphi.DurationSetting) bool { return !slices.ContainsFunc(live, delayUses(p, d)) })
+	unused := func(d murphi.DurationSetting) bool { return !slices.ContainsFunc(live, delayUses(p, d)) }
+	return slices.DeleteFunc(slices.Clone(p.Settings.Durations), unused)
 }
 
 // delayUses returns a test of whether a rule's delay depends on d.
 func delayUses(p *subject.Config, d murphi.DurationSetting) func(*murphi.Rule) bool {
+	uses := func(b *murphi.Bound) bool { return mentions(p, b, d.Ann.Name, map[string]bool{}) }
 	return func(r *murphi.Rule) bool {
 		delay := r.Ann.Delay
-		return delay != nil && (mentions(p, delay.Earliest, d.Ann.Name, map[string]bool{}) || mentions(p, delay.Latest, d.Ann.Name, map[string]bool{}))
+		return delay != nil && (uses(delay.Earliest) || uses(delay.Latest))
 	}
 }
 
@@ -81,14 +83,18 @@ func Settings(p *subject.Config) []Setting {
 	var all []Setting
 	for _, info := range murphi.Params(p.Model) {
 		value := p.Asked.Params[info.Flag]
-		if value == p.DefaultOf(info.Flag) {
+		if value == p.DefaultOf(info.Flag) { // repeating a default deserves no warning
 			value = ""
 		}
-		all = append(all, Setting{info.Flag, value, p.Asked.Timed, func(s Scenario) bool { return s.Depends(info.Const) }})
+		matters := func(s Scenario) bool { return s.Depends(info.Const) }
+		all = append(all, Setting{Flag: info.Flag, Value: value, Timed: p.Asked.Timed, matters: matters})
 	}
 	for _, d := range p.Settings.Durations {
-		all = append(all, Setting{d.Flag, p.Asked.Params[d.Flag], true, anyLiveRule(delayUses(p, d))})
+		matters := anyLiveRule(delayUses(p, d))
+		all = append(all, Setting{Flag: d.Flag, Value: p.Asked.Params[d.Flag], Timed: true, matters: matters})
 	}
+
+	// A flag can be used outside the model, for example by the loop that decides --outage.
 	for i, s := range all {
 		if slices.Contains(p.Used, s.Flag) {
 			all[i].Value = ""
@@ -97,20 +103,22 @@ func Settings(p *subject.Config) []Setting {
 	return all
 }
 
-// faultSettings returns the faults that the request enables by name.
+// faultSettings returns the faults that the request enables by name, except those to which the
+// lock is known to be immune. Each matters if one of its rules can fire.
 func faultSettings(p *subject.Config) []Setting {
 	var all []Setting
 	set, _ := murphi.ParseFaultsFor(p.Model, p.Asked.Faults) // fails only if empty
-	for _, b := range set.List {
-		if b.Max != 0 && !slices.Contains(p.Immune, b.Kind) {
-			all = append(all, Setting{"faults", b.Kind, p.Asked.Timed, anyLiveRule(func(r *murphi.Rule) bool {
-				return r.Ann.Fault != nil && r.Ann.Fault.Kind == b.Kind
-			})})
+	for _, fault := range set.List {
+		if fault.Max == 0 || slices.Contains(p.Immune, fault.Kind) {
+			continue
 		}
+		injects := func(r *murphi.Rule) bool { return r.Ann.Fault != nil && r.Ann.Fault.Kind == fault.Kind }
+		all = append(all, Setting{Flag: "faults", Value: fault.Kind, Timed: p.Asked.Timed, matters: anyLiveRule(injects)})
 	}
 	return all
 }
 
+// anyLiveRule returns a test of whether a matching rule may fire in a scenario.
 func anyLiveRule(match func(*murphi.Rule) bool) func(Scenario) bool {
 	return func(s Scenario) bool { return slices.ContainsFunc(s.LiveRules(), match) }
 }
@@ -126,17 +134,21 @@ func DurationsIn(p *subject.Config, expression string) (flags []string) {
 	return flags
 }
 
-// mentions reports whether b uses a duration, directly or through the default of
-// another that is not in seen.
+// mentions reports whether the expression b uses the duration called name, directly or through
+// a default: RENEW uses TTL if it defaults to TTL/3 and is not given. seen holds the durations
+// whose defaults have been visited.
 func mentions(p *subject.Config, b *murphi.Bound, name string, seen map[string]bool) bool {
 	switch {
 	case b == nil:
 		return false
-	case b.X != nil:
+	case b.X != nil: // an operation
 		return mentions(p, b.X, name, seen) || mentions(p, b.Y, name, seen)
-	case b.Name() == name || seen[b.Name()]:
-		return b.Name() == name
+	case b.Name() == name:
+		return true
+	case seen[b.Name()]:
+		return false
 	}
+
 	seen[b.Name()] = true
 	return slices.ContainsFunc(p.Settings.Durations, func(d murphi.DurationSetting) bool {
 		return d.Ann.Name == b.Name() && !d.Given && mentions(p, d.Ann.Default, name, seen)
@@ -198,42 +210,64 @@ func changes(p *subject.Config, except string) []change {
 // enablers returns flags that would make a setting matter: a few that do so
 // alone or, failing that, one minimal combination.
 func enablers(p *subject.Config, s Setting) []string {
-	works := func(changes ...change) bool { return s.matters(scenario(p, s.Timed, changes...)) }
-	changes := changes(p, s.Flag)
+	enables := func(changes ...change) bool { return s.matters(scenario(p, s.Timed, changes...)) }
+	candidates := changes(p, s.Flag)
+
 	var hints []string
-	for _, c := range changes {
-		if len(hints) < maxHints && works(c) {
+	for _, c := range candidates {
+		if len(hints) < maxHints && enables(c) {
 			hints = append(hints, "--"+c.flag+" "+c.value)
 		}
 	}
 	if s.Timed == p.Asked.Timed && s.matters(scenario(p, !s.Timed)) {
-		hints = append(hints, map[bool]string{false: "--timing bounded", true: "--timing any"}[s.Timed])
+		otherTiming := "--timing bounded"
+		if s.Timed {
+			otherTiming = "--timing any"
+		}
+		hints = append(hints, otherTiming)
 	}
-	if len(hints) > 0 || !works(changes...) {
+	if len(hints) > 0 || !enables(candidates...) {
 		return hints
 	}
-	// Start from all changes at once. Drop each fault that is not needed, and
-	// narrow each parameter to its current value or else to the first that works.
+
+	needed, ok := minimalChanges(candidates, enables)
+	if !ok {
+		return nil
+	}
 	flags := map[string]string{}
-	var kept []change
-	for len(changes) > 0 {
-		n := 1
-		for n < len(changes) && changes[n].param != nil && changes[n].param == changes[0].param {
-			n++
-		}
-		options := changes[:n]
-		changes = changes[n:]
-		others := slices.Concat(kept, changes)
-		if works(others...) {
-			continue
-		}
-		i := slices.IndexFunc(options, func(c change) bool { return works(append(others, c)...) })
-		if i < 0 {
-			return nil
-		}
-		c := options[i]
-		kept = append(kept, c)
+	for _, c := range needed { // all faults share one flag
 		flags[c.flag] = strings.TrimPrefix(flags[c.flag]+","+c.value, ",")
 	}
 	return []string{phrase.Flags(flags)}
+}
+
+// minimalChanges narrows changes that together enable a setting. It drops each fault and parameter
+// that is not needed, and keeps the first value that works of every other parameter. It reports
+// false if no single value of a parameter works.
+func minimalChanges(remaining []change, enables func(...change) bool) (needed []change, ok bool) {
+	for len(remaining) > 0 {
+		alternatives := leadingAlternatives(remaining)
+		remaining = remaining[len(alternatives):]
+		others := slices.Concat(needed, remaining)
+		if enables(others...) {
+			continue
+		}
+
+		i := slices.IndexFunc(alternatives, func(c change) bool { return enables(append(others, c)...) })
+		if i < 0 {
+			return nil, false
+		}
+		needed = append(needed, alternatives[i])
+	}
+	return needed, true
+}
+
+// leadingAlternatives returns the start of a list of changes: one fault, or all values of one parameter.
+func leadingAlternatives(all []change) []change {
+	param := all[0].param
+	n := 1
+	for param != nil && n < len(all) && all[n].param == param {
+		n++
+	}
+	return all[:n]
 }

@@ -13,21 +13,31 @@ import (
 // were requested or differ from the model's default, the sizes that bound the
 // verdict, and the choice that the first repair changes.
 func MinorParams(p *subject.Config) (flags []string) {
-	const few = 4
+	const few = 4 // a summary shows this many in full
 	params := murphi.Params(p.Model)
 	if len(params) <= few {
 		return nil
 	}
+
 	var repair map[string]string
 	if repairs := p.Repairs(); len(repairs) > 0 {
 		repair = repairs[0].Params
 	}
-	live := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
+
+	// The number of replicas, say, bounds nothing if no rule of a replica can fire.
+	liveRules := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
+	countsIdleParties := func(size *syntax.ConstDecl) bool {
+		return countsParties(size, p.Model.Rules) && !countsParties(size, liveRules())
+	}
+
 	for _, info := range params {
-		switch flag := info.Flag; {
-		case p.Given(flag) || p.Settings.Params[flag] != p.Defaults[flag] || repair[flag] != "":
-		case info.Values != nil || countsParties(info.Const, p.Model.Rules) && !countsParties(info.Const, live()):
-			flags = append(flags, flag)
+		chosen := p.Given(info.Flag) || p.Settings.Params[info.Flag] != p.Defaults[info.Flag]
+		if chosen || repair[info.Flag] != "" {
+			continue
+		}
+		isEnum := info.Values != nil
+		if isEnum || countsIdleParties(info.Const) {
+			flags = append(flags, info.Flag)
 		}
 	}
 	return flags
