@@ -19,6 +19,9 @@ func init() {
 	}
 }
 
+// Exhaustive says that sweeps run in full, because the build has the tag exhaustive.
+const Exhaustive = exhaustive
+
 // Full reports whether slow tests run. They do with -update, so that it reaches every
 // golden file.
 func Full() bool {

@@ -183,6 +183,9 @@ func (q *quietPipe) Write(p []byte) (int, error) {
 	return n, err
 }
 
+// Commands returns the command tree, to read its help and flags. To run a command, call [Main].
+func Commands() *cobra.Command { return new(app).root() }
+
 // root builds the command tree.
 func (a *app) root() *cobra.Command {
 	version := false

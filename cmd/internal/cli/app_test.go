@@ -36,7 +36,7 @@ func TestExitTable(t *testing.T) {
 		}
 	}
 	seen := map[Exit]bool{}
-	for _, e := range exitTable {
+	for _, e := range ExitTable {
 		seen[e.Status] = true
 	}
 	for _, e := range []Exit{0, 1, 2, 3, 70, 130} {

@@ -40,7 +40,7 @@ func TestCommandsPage(t *testing.T) {
 	}
 	page.WriteString(commandsIntroduction + strings.Join(links, ", ") + "\n")
 	page.WriteString("\n## Exit status\n\nEvery command can exit with 2 or 70. Otherwise it exits with 0, unless its section says more.\n\n| status | meaning |\n|---|---|\n")
-	for _, e := range exitTable {
+	for _, e := range ExitTable {
 		fmt.Fprintf(&page, "| %d | %s |\n", e.Status, helpAsMarkdown(e.Means))
 	}
 	for _, c := range commands {

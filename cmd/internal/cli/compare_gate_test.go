@@ -13,6 +13,8 @@ import (
 
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/matrix"
+	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -170,7 +172,7 @@ func requireOneHarm(t *testing.T, table []string) {
 
 // Under each single fault, a copy has its original's cell, and passes the same gates.
 func TestCopiesGateAsTheirOriginals(t *testing.T) {
-	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(textbookNames(), name) })
+	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
 	if !everything {
 		names = effort.Pick([]string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
 	}

@@ -80,7 +80,7 @@ func TestGraphvizCrossesNoText(t *testing.T) {
 		"etcd-no-recheck", "redlock-clock-jump", "redlock --nodes 3 --faults delay", "redlock --nodes 3 --faults duplicate",
 	} {
 		source := run(t, strings.Fields("graph --format dot "+args)...).out
-		laidOut, err := runGraphviz(t.Context(), strings.NewReader(source), "json0")
+		laidOut, err := RunGraphviz(t.Context(), strings.NewReader(source), "json0")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -139,7 +139,7 @@ func TestGraphvizKeepsTheTimeAxis(t *testing.T) {
 		for _, m := range regexp.MustCompile(`<TD WIDTH="(\d+)"`).FindAllStringSubmatch(firstRow, -1) {
 			want += numbers(m[1])[0]
 		}
-		laidOut, err := runGraphviz(t.Context(), strings.NewReader(source), "json0")
+		laidOut, err := RunGraphviz(t.Context(), strings.NewReader(source), "json0")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -173,7 +173,7 @@ func TestEveryViewFitsAPage(t *testing.T) {
 			if got.exit != ExitOK || regexp.MustCompile(`\b(size|dpi|ratio)=`).MatchString(got.out) {
 				t.Fatalf("%s as %s is refused or scaled: %s", name, view, got.err)
 			}
-			picture, err := runGraphviz(t.Context(), strings.NewReader(got.out), "png")
+			picture, err := RunGraphviz(t.Context(), strings.NewReader(got.out), "png")
 			if err != nil {
 				t.Fatal(err)
 			}

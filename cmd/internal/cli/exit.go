@@ -20,8 +20,8 @@ const (
 	ExitKilled     Exit = 130 // the second Ctrl-C
 )
 
-// exitTable explains the statuses, for help and README.
-var exitTable = []struct {
+// ExitTable explains the statuses, for help and README.
+var ExitTable = []struct {
 	Status Exit
 	Means  string
 }{

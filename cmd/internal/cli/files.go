@@ -10,6 +10,8 @@ import (
 	"os"
 	"path/filepath"
 	"sync/atomic"
+
+	"lockcheck/cmd/internal/worktree"
 )
 
 // pending is a file that is being written: its contents appear under its name
@@ -30,7 +32,7 @@ type pending struct {
 // create opens a file for writing without touching what it holds now. That it
 // cannot be written, or is an input, is found here, before any work is done.
 func (g *fileGuard) create(name string) (*pending, error) {
-	p := &pending{name: name, path: linked(name), mode: 0o644}
+	p := &pending{name: name, path: worktree.FollowLinks(name), mode: 0o644}
 	info, err := os.Stat(p.path)
 	if err := g.check(name, info); err != nil {
 		return nil, err
@@ -70,29 +72,6 @@ func (p *pending) Write(b []byte) (int, error) {
 		err = fmt.Errorf("cannot write %s: %w", p.name, reason(err))
 	}
 	return n, err
-}
-
-// linked follows links to the file that a name stands for. It need not exist.
-func linked(name string) string {
-	const most = 40 // links of links, as systems follow them
-	for range most {
-		if real, err := filepath.EvalSymlinks(name); err == nil {
-			return real
-		}
-		dir, err := filepath.EvalSymlinks(filepath.Dir(name))
-		if err != nil {
-			return name
-		}
-		name = filepath.Join(dir, filepath.Base(name))
-		to, err := os.Readlink(name)
-		if err != nil {
-			return name
-		}
-		if name = to; !filepath.IsAbs(to) {
-			name = filepath.Join(dir, to)
-		}
-	}
-	return name
 }
 
 // isSame reports whether two files are one, under whatever names. What is no

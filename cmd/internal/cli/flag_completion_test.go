@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"weak"
+
+	"lockcheck/cmd/internal/scaffold"
 )
 
 func TestFlagValuesComplete(t *testing.T) {
@@ -14,7 +16,7 @@ func TestFlagValuesComplete(t *testing.T) {
 		"__complete check ttl --format":       "json",
 		"__completeNoDesc check ttl --timing": "bounded",
 		"__complete threshold ttl --vary":     "max-pause",
-		"__complete init --from":              heartbeatStarter,
+		"__complete init --from":              scaffold.HeartbeatStarter,
 	} {
 		if got := run(t, append(strings.Fields(line), "")...); !slices.Contains(strings.Fields(got.out), want) {
 			t.Errorf("%s: got %q, want %s among them", line, got.out, want)

@@ -48,7 +48,7 @@ func compareDrawing(t *testing.T, file, source string) {
 	if _, err := exec.LookPath("dot"); err != nil && *update {
 		t.Skip(file + " is left as it is: drawing it needs Graphviz")
 	}
-	picture, err := runGraphviz(t.Context(), strings.NewReader(source), "svg")
+	picture, err := RunGraphviz(t.Context(), strings.NewReader(source), "svg")
 	if err != nil {
 		t.Fatal(err)
 	}

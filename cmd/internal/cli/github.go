@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
+	"lockcheck/cmd/internal/worktree"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
@@ -114,17 +115,17 @@ func (a *app) repositoryPath(suite string) func(string) string {
 	if !a.env.inGitHubActions() {
 		return nil
 	}
-	root := repositoryOf(cmp.Or(suite, "-"))
+	root := worktree.Of(cmp.Or(suite, "-"))
 	if workspace := a.env.Getenv("GITHUB_WORKSPACE"); root == "" && workspace != "" { // a checkout without git
-		root = repository(realPath(workspace))
+		root = worktree.Root(worktree.RealPath(workspace))
 	}
 	return func(file string) string {
 		if file == "-" {
 			return file
 		}
-		path, inside := root.path(file)
+		path, inside := root.Path(file)
 		if !inside { // the suite may come from a second checkout
-			path, _ = repositoryOf(file).path(file)
+			path, _ = worktree.Of(file).Path(file)
 		}
 		return path
 	}

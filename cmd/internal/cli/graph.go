@@ -194,7 +194,7 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		a.message("writing SVG; to pipe into Graphviz, add --format dot")
 	}
 	if o.needsGraphviz() {
-		if picture, err = runGraphviz(ctx, picture, o.format); err != nil {
+		if picture, err = RunGraphviz(ctx, picture, o.format); err != nil {
 			return err
 		}
 	}

@@ -16,8 +16,8 @@ import (
 // dotTimeout ends a layout that is slow although its graph is within the limits on size.
 const dotTimeout = time.Minute
 
-// runGraphviz converts DOT to a picture.
-func runGraphviz(ctx context.Context, source io.Reader, format string) (*bytes.Buffer, error) {
+// RunGraphviz converts DOT to a picture.
+func RunGraphviz(ctx context.Context, source io.Reader, format string) (*bytes.Buffer, error) {
 	ctx, cancel := context.WithTimeout(ctx, dotTimeout)
 	defer cancel()
 	var picture, stderr bytes.Buffer

@@ -93,7 +93,7 @@ func (cancel cancelOnRead) Read([]byte) (int, error) {
 func TestInterruptEndsDot(t *testing.T) {
 	fakeDot(t, "exec sleep 120")
 	ctx, cancel := context.WithCancel(t.Context())
-	if _, err := runGraphviz(ctx, cancelOnRead(cancel), "svg"); !errors.Is(err, stategraph.ErrInterrupted) {
+	if _, err := RunGraphviz(ctx, cancelOnRead(cancel), "svg"); !errors.Is(err, stategraph.ErrInterrupted) {
 		t.Errorf("got %v, want an interruption", err)
 	}
 }

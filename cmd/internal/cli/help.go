@@ -121,7 +121,7 @@ var commandSynonyms = map[string]string{
 // exitHelp returns the template for the exit statuses below each help text.
 func exitHelp() string {
 	var table strings.Builder
-	for _, e := range exitTable {
+	for _, e := range ExitTable {
 		fmt.Fprintf(&table, "  %-4d %s\n", e.Status, e.Means)
 	}
 	return `{{if or (not .HasParent) (eq .Name "check") (eq .Name "explain")}}

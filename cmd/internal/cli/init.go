@@ -1,8 +1,7 @@
 package cli
 
 import (
-	"cmp"
-	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -11,11 +10,10 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/checker"
-	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/specs"
 )
 
@@ -105,7 +103,7 @@ func (a *app) initCommand() *cobra.Command {
 	fixedValues(cmd, "expect", expectChoices...)
 	cmd.Flags().StringVar(&o.model, "model", "", "write a starter model to `FILE` instead of a suite")
 	cmd.Flags().StringVar(&o.from, "from", "", "with --model, copy the starter or library model `NAME`")
-	_ = cmd.Flags().SetAnnotation("from", protocolValues, []string{heartbeatStarter})
+	_ = cmd.Flags().SetAnnotation("from", protocolValues, []string{scaffold.HeartbeatStarter})
 	cmd.Flags().BoolVar(&o.force, "force", false, "overwrite an existing file")
 	return cmd
 }
@@ -128,16 +126,16 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	if to == nil {
 		file = usualSuite
 	}
-	first, err := firstSuiteOf(t, file)
+	ctx, release := a.interruptible(stopping, to.discardIf)
+	defer release()
+	text, err := scaffold.Suite(ctx, t, file)
+	if ctx.Err() != nil {
+		return errKilled
+	}
 	if err != nil {
 		return err
 	}
-	ctx, release := a.interruptible(stopping, to.discardIf)
-	defer release()
-	if err := cmp.Or(first.decideTimed(ctx, t), first.allowCaveats(ctx, t)); err != nil {
-		return err
-	}
-	return a.writeStarter(to, first.String(), fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file)))
+	return a.writeStarter(to, text, fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file)))
 }
 
 // create opens a new file, or returns nil for stdout.
@@ -170,66 +168,20 @@ func (a *app) writeStarter(to *pending, text, next string) error {
 	return err
 }
 
-// firstStates limits the timed search, so that init stays quick.
-const firstStates = 100_000
-
-// decideTimed runs the timed check, whose verdict the catalogue does not list.
-// If that takes too long, the suite omits the check and says so.
-func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
-	i := slices.IndexFunc(s.checks, func(c firstCheck) bool { return c.bounded })
-	if i < 0 {
-		return nil
+func (a *app) runInitModel(o *initOptions) error {
+	first, err := scaffold.ModelOf(o.from)
+	if errors.Is(err, scaffold.ErrUnknownModel) {
+		starters := scaffold.StarterNames()
+		hint := suggestWord(o.from, slices.Concat(starters, specs.KnownNames()))
+		return fmt.Errorf("--from %s: want %s, or a name from `lockcheck list`%s", phrase.Quote(o.from), strings.Join(starters, ", "), hint)
 	}
-	p, err := t.Plan(verify.Request{Faults: s.checks[i].faults, Timed: true, Limits: verify.Limits{MaxStates: firstStates, First: true}})
 	if err != nil {
 		return err
 	}
-	unused := p.UnusedFlags()
-	s.durations = slices.DeleteFunc(s.durations, func(d firstDuration) bool { return slices.Contains(unused, d.flag) })
-	r, err := p.Check(ctx)
-	switch {
-	case err != nil:
+	to, err := o.create(&a.guard, o.model)
+	if err != nil {
 		return err
-	case ctx.Err() != nil:
-		return errKilled
-	case r.Result.Verdict == checker.Incomplete:
-		s.checks, s.untimed = slices.Delete(s.checks, i, i+1), true
-	default:
-		s.checks[i].verdict = r.Result.Verdict.String()
 	}
-	return nil
-}
-
-// allowCaveats exempts each SAFE check from the kinds of caveat that it has today, such
-// as a check of a fault from what the model leaves out.
-func (s *firstSuite) allowCaveats(ctx context.Context, t *verify.Target) error {
-	for i, c := range s.checks {
-		if c.verdict != checker.Safe.String() {
-			continue
-		}
-		p, err := t.Plan(verify.Request{Faults: c.faults, Timed: c.bounded, Limits: verify.Limits{MaxStates: firstStates}})
-		if err != nil {
-			return err
-		}
-		r, err := p.Check(ctx)
-		if err != nil {
-			return err
-		} else if ctx.Err() != nil {
-			return errKilled
-		}
-		kinds := slices.DeleteFunc(slices.Clone(firstFailOn), func(kind string) bool { return len(r.CaveatList.Of(report.CaveatKind(kind))) > 0 })
-		if len(kinds) < len(firstFailOn) {
-			s.checks[i].failOn = kinds
-		}
-	}
-	return nil
-}
-
-// plainYAML writes a text so that YAML reads that text.
-func plainYAML(s string) string {
-	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_=.,/%"
-	if s != "" && strings.Trim(s, plain) == "" && !strings.ContainsAny(s[:1], "-=,%") {
-		return s
-	}
-	return fmt.Sprintf("%q", s)
+	defer to.discardIf()
+	return a.writeStarter(to, first.Text, fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, phrase.Shell(o.model), first.Flags))
 }

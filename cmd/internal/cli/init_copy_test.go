@@ -8,6 +8,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -15,7 +16,7 @@ import (
 // A copy, alone in a folder, is checked as its library entry is, with and without time.
 func TestInitCopiesTheLibrary(t *testing.T) {
 	effort.Slow(t)
-	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(textbookNames(), name) })
+	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
 	// These have durations other than their spec's, a formula, limits, faults with a number, and
 	// properties that are on request.
 	sample := []string{"etcdctl", "proper-lockfile", "k8s", "redlock-pause-after-check", "etcd-recheck"}
@@ -56,7 +57,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 	checks = effort.Names(t, checks, "redlock-extend")
 	if everything {
 		checks = append(checks, "chubby-sequencer --lock-delay hold", "chubby-sequencer --lock-delay hold --pause 1s")
-		for _, name := range slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(textbookNames(), name) }) {
+		for _, name := range slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) }) {
 			checks = append(checks, name, name+" --pause 1s", name+" --fencing")
 		}
 	}

@@ -5,18 +5,15 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"path/filepath"
 	"slices"
 	"strings"
-	"unicode"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
-	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/out"
 )
 
@@ -59,15 +56,9 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	if err != nil {
 		return err
 	}
-	dir, _ := repositoryOf("-").path(".")
-	job := ciJob{root: repositoryOf("-"), dir: dir, input: "protocols", subject: strings.Join(names, ","), args: append(flags, "--baseline", filepath.ToSlash(file))}
-	for i, word := range slices.Concat(job.args, names, []string{dir}) {
-		switch {
-		case filepath.IsAbs(word):
-			return fmt.Errorf("%s: a CI job cannot use an absolute path; give it from the current folder", phrase.Quote(word))
-		case strings.Contains(word, "${{") || i < len(job.args) && strings.ContainsFunc(word, unicode.IsSpace):
-			return fmt.Errorf("%s: the job cannot pass on a space or ${{ here; write it without", phrase.Quote(word))
-		}
+	job, err := scaffold.TableJob(names, flags, file)
+	if err != nil {
+		return err
 	}
 	if err := o.mayWrite(file); err != nil {
 		return err
@@ -81,29 +72,12 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	if a.exit != ExitOK {
 		text, a.exit = fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(file)), ExitOK
 	}
-	text += " Run it with:\nlockcheck " + job.command() + "\n"
+	text += " Run it with:\nlockcheck " + job.Command() + "\n"
 	if o.expect == "" && compare.table != nil {
-		text += acceptedDataLoss(compare.table)
+		text += scaffold.AcceptedDataLoss(compare.table)
 	}
-	_, err = io.WriteString(a.env.Out, out.Harmless(text+job.text()))
+	_, err = io.WriteString(a.env.Out, out.Harmless(text+job.Text()))
 	return err
-}
-
-// acceptedDataLoss warns of each user's model that already loses data. Such a cell cannot
-// get worse, so the baseline still passes if someone deletes a token check that was switched off.
-func acceptedDataLoss(table *report.Matrix) (warnings string) {
-	for _, row := range table.Rows {
-		for _, cell := range row.Cells {
-			if !words.LosesData(cell.Property) || cell.Check.Report.Library {
-				continue
-			}
-			warnings += "\nWarning: " + phrase.Quote(row.Name()) + " already loses data, and this gate accepts that.\n" +
-				"To protect the data, run init again with a repair and --force. To find one:\n" +
-				"lockcheck check " + cell.Command + "\n"
-			break
-		}
-	}
-	return warnings
 }
 
 // tableFlags returns the flags that init was given, as arguments of compare.

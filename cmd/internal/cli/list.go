@@ -3,17 +3,13 @@ package cli
 import (
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
-	"lockcheck/out"
+	"lockcheck/cmd/internal/listing"
 	"lockcheck/specs"
 )
-
-// coreLine opens the whole list.
-const coreLine = "The core locks   ttl, ttl-fencing, redlock, zkqueue, zkqueue-fencing\n"
 
 func (a *app) listCommand() *cobra.Command {
 	format, all := "text", false
@@ -35,18 +31,17 @@ func (a *app) listCommand() *cobra.Command {
 			case err != nil:
 				return err
 			case word != "" && format == "text":
-				return listMatches(a.env.Out, word, entries)
+				return a.listMatches(word, entries)
 			case len(entries) == 0:
 				return noMatch(word)
 			case format == "md":
-				return listMarkdown(a.env.Out, entries)
+				return listing.Markdown(a.env.Out, entries)
 			case format == "json":
-				return listJSON(a.env.Out, entries)
+				return listing.JSON(a.env.Out, entries)
 			case a.env.OutTerminal && !all && len(args) == 0:
-				return listOverview(a.env.Out, entries)
+				return listing.Overview(a.env.Out, entries)
 			}
-			_, err = io.WriteString(a.env.Out, coreLine+"\n"+entryLines(entries))
-			return err
+			return listing.Text(a.env.Out, entries)
 		},
 	}
 	cmd.Flags().Var(choiceValue{&format, []string{"text", "md", "json"}}, "format", "output format")
@@ -63,103 +58,21 @@ func noArguments(cmd *cobra.Command, args []string) error {
 	return nil
 }
 
-// backendGroup holds the entries whose lock one system stores.
-type backendGroup struct {
-	name                string
-	products, protocols []specs.Entry
-}
-
-// byBackend groups entries in order of first appearance.
-func byBackend(entries []specs.Entry) []backendGroup {
-	var groups []backendGroup
-	for _, e := range entries {
-		i := slices.IndexFunc(groups, func(g backendGroup) bool { return g.name == e.Backend })
-		if i < 0 {
-			i = len(groups)
-			groups = append(groups, backendGroup{name: e.Backend})
-		}
-		if e.Base != "" {
-			groups[i].products = append(groups[i].products, e)
-		} else {
-			groups[i].protocols = append(groups[i].protocols, e)
-		}
+// listMatches prints what a query finds. It is an error if that is nothing.
+func (a *app) listMatches(query string, entries []specs.Entry) error {
+	text, err := listing.Matches(query, entries)
+	if err != nil {
+		return err
 	}
-	return groups
-}
-
-// restriction returns, in parentheses, how a SAFE entry narrows the faults.
-func restriction(e specs.Entry) string {
-	var parts []string
-	if e.Restriction != "" {
-		parts = append(parts, "restricted: "+e.Restriction)
+	if text == "" {
+		return noMatch(query)
 	}
-	if e.Faults == "none" {
-		parts = append(parts, "checked without faults")
-	} else if e.Faults != "" && e.Faults != "all" {
-		parts = append(parts, "checked only under "+strings.ReplaceAll(e.Faults, ",", ", "))
-	}
-	if e.Verdict != "safe" || parts == nil {
-		return ""
-	}
-	return " (" + strings.Join(parts, "; ") + ")"
-}
-
-// entryLines gives one line per entry. It reads no spec, which keeps it fast.
-func entryLines(entries []specs.Entry) string {
-	width := 0
-	for _, e := range entries {
-		width = max(width, len(e.Name)+1)
-	}
-	var b strings.Builder
-	section := func(heading string, entries []specs.Entry) {
-		if len(entries) > 0 {
-			fmt.Fprintln(&b, heading)
-		}
-		for _, e := range entries {
-			lead := fmt.Sprintf("  %-6s  %-*s ", strings.ToUpper(e.Verdict), width, e.Name+":")
-			fmt.Fprintln(&b, lead+strings.Join(out.Wrap(e.Title+restriction(e), 80-len(lead)), "\n"+strings.Repeat(" ", len(lead))))
-		}
-	}
-	for _, g := range byBackend(entries) {
-		section(g.name+": products", g.products)
-		section(g.name+": protocols", g.protocols)
-		b.WriteByte('\n')
-	}
-	b.WriteString("Verdicts are those of `lockcheck check NAME`, under the entry's default faults.\n")
-	b.WriteString("`lockcheck list WORD` filters; `lockcheck show NAME` describes one entry.\n")
-	return b.String()
-}
-
-// listOverview fits the library on a screen: the names of each store's main
-// protocols and products. A main protocol is the store's first of its spec.
-func listOverview(w io.Writer, entries []specs.Entry) error {
-	const column = 15
-	var b strings.Builder
-	b.WriteString(coreLine)
-	variants := 0
-	for _, g := range byBackend(entries) {
-		var names []string
-		for i, e := range g.protocols {
-			if slices.ContainsFunc(g.protocols[:i], func(earlier specs.Entry) bool { return earlier.Spec == e.Spec }) {
-				variants++
-			} else {
-				names = append(names, e.Name)
-			}
-		}
-		for _, e := range g.products {
-			names = append(names, e.Name)
-		}
-		store, _, _ := strings.Cut(g.name, " (")
-		for _, line := range out.Wrap(strings.Join(names, ", "), 80-column-2) {
-			fmt.Fprintf(&b, "%-*s  %s\n", column, store, line)
-			store = ""
-		}
-	}
-	fmt.Fprintf(&b, `
-lockcheck check NAME  checks one, and lockcheck show NAME describes it
-lockcheck list WORD   finds a store, API name or symptom: redis, setnx, stuck
-lockcheck list --all  adds verdicts and %d variants, such as ttl-watchdog
-`, variants)
-	_, err := io.WriteString(w, b.String())
+	_, err = io.WriteString(a.env.Out, text)
 	return err
+}
+
+func noMatch(query string) error {
+	return fmt.Errorf("no product or protocol mentions %q%s\n"+
+		"Model your own lock with `lockcheck init --model mine.murphi`, or test its code\nwith `lockcheck live`",
+		query, suggestWord(strings.ToLower(query), specs.KnownNames()))
 }

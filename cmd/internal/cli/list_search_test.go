@@ -5,20 +5,22 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/internal/listing"
 )
 
 func TestIndexOfRealBugs(t *testing.T) {
 	cases := regexp.MustCompile("(?s)\n### ([^\n]+)\n\n(.*?)(?: Sources?: |\n\n```).*?# bug: UNSAFE\n([^\n]+)")
 	page := readManualPage(t, "real-bugs.md")
-	var bugs []topic
+	var bugs []listing.Topic
 	for _, m := range cases.FindAllStringSubmatch(page, -1) {
-		bugs = append(bugs, topic{m[1], m[2], m[3]})
+		bugs = append(bugs, listing.Topic{Title: m[1], Text: m[2], Command: m[3]})
 	}
 	text, err := json.MarshalIndent(bugs, "", " ")
 	if want := strings.Count(page, "\n### "); err != nil || len(bugs) != want {
 		t.Fatalf("found %d of %d cases: %v", len(bugs), want, err)
 	}
-	compareGolden(t, "real-bugs.json", string(text)+"\n")
+	compareGolden(t, "../listing/real-bugs.json", string(text)+"\n")
 }
 
 func TestListFindsBugsAndFlagsWithTheirCommands(t *testing.T) {

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -14,7 +15,7 @@ import (
 func textbookFile(name string) string { return "../../../specs/textbook/" + name + ".murphi" }
 
 func TestStartersFitAPage(t *testing.T) {
-	if names := textbookNames(); !slices.Equal(names, []string{"redlock", "ttl", "zkqueue"}) {
+	if names := scaffold.TextbookNames(); !slices.Equal(names, []string{"redlock", "ttl", "zkqueue"}) {
 		t.Fatalf("the textbook has %v", names)
 	}
 	for _, file := range starterFiles {

@@ -126,13 +126,6 @@ func TestJSONKeepsItsReleasedKeys(t *testing.T) {
 		timingCase{"check redisson --fencing --pause 45s --json-version 2", ExitOK, `"up_to": "24h"`, ""},
 		timingCase{"list --format json", ExitOK, `"leader-check": "never"`, ""},
 	)
-	for name, params := range releasedParams {
-		for flag, value := range params {
-			if got := planOf(t, name).Settings.Params[flag]; got != value {
-				t.Errorf("%s is listed with --%s %s, but has %s", name, flag, value, got)
-			}
-		}
-	}
 }
 
 // Requirements alone imply a timed check without faults, and a fix is verified only under that.

@@ -1,4 +1,4 @@
-package cli
+package listing
 
 import (
 	"encoding/json"
@@ -66,8 +66,8 @@ func listedProtocols() (map[string]*listedProtocol, error) {
 	return all, nil
 }
 
-// listJSON prints an array of protocols, each with its products.
-func listJSON(w io.Writer, entries []specs.Entry) error {
+// JSON prints an array of protocols, each with its products.
+func JSON(w io.Writer, entries []specs.Entry) error {
 	all, err := listedProtocols()
 	if err != nil {
 		return err
@@ -89,7 +89,8 @@ func listJSON(w io.Writer, entries []specs.Entry) error {
 	return enc.Encode(list)
 }
 
-func listMarkdown(w io.Writer, entries []specs.Entry) error {
+// Markdown prints a table of the products and one of the protocols for each store.
+func Markdown(w io.Writer, entries []specs.Entry) error {
 	all, err := listedProtocols()
 	if err != nil {
 		return err
@@ -109,9 +110,9 @@ func listMarkdown(w io.Writer, entries []specs.Entry) error {
 		for _, e := range g.products {
 			var values []string
 			for _, v := range e.Values() {
-				values = append(values, fmt.Sprintf("`--%s %s`%s", v.Flag, v.Value, citation(e, v)))
+				values = append(values, fmt.Sprintf("`--%s %s`%s", v.Flag, v.Value, Citation(e, v)))
 			}
-			row("`"+e.Name+"`", e.Title, strings.ToUpper(e.Verdict)+restriction(e), "`"+e.Base+"`", basis(e), strings.Join(values, "<br>"))
+			row("`"+e.Name+"`", e.Title, strings.ToUpper(e.Verdict)+restriction(e), "`"+e.Base+"`", Basis(e), strings.Join(values, "<br>"))
 		}
 		if len(g.protocols) > 0 {
 			b.WriteString("\n| protocol | what it is | verdict | fault kinds that break it alone | states | with 3 clients | basis |\n|---|---|---|---|---|---|---|\n")
@@ -124,17 +125,17 @@ func listMarkdown(w io.Writer, entries []specs.Entry) error {
 	return err
 }
 
-// basis says what an entry rests on, and which versions it describes.
-func basis(e specs.Entry) string {
+// Basis says what an entry rests on, and which versions it describes.
+func Basis(e specs.Entry) string {
 	if e.Versions == "" {
 		return e.Basis()
 	}
 	return e.Basis() + "; describes " + e.Versions
 }
 
-// citation returns a value's source in parentheses. A duration without one is
+// Citation returns a value's source in parentheses. A duration without one is
 // labelled an example.
-func citation(e specs.Entry, v specs.Value) string {
+func Citation(e specs.Entry, v specs.Value) string {
 	switch {
 	case v.Source != "":
 		return " (" + v.Source + ")"
@@ -160,7 +161,7 @@ func (l *listedProtocol) cells() []string {
 		})
 		kinds = fmt.Sprintf("none of %d", len(modelled))
 	}
-	return []string{"`" + l.Name + "`", what, l.Verdict + restriction(e), kinds, stateCount(l.measured.Default()), stateCount(l.measured.WithClients("3")), basis(e)}
+	return []string{"`" + l.Name + "`", what, l.Verdict + restriction(e), kinds, stateCount(l.measured.Default()), stateCount(l.measured.WithClients("3")), Basis(e)}
 }
 
 func stateCount(x specs.Expect) string {

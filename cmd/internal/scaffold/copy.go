@@ -1,4 +1,4 @@
-package cli
+package scaffold
 
 import (
 	"cmp"
@@ -26,14 +26,14 @@ type specCopy struct {
 }
 
 // copyOfEntry returns a library entry as one file, with the entry's values as its defaults.
-func copyOfEntry(e *specs.Entry) (firstModel, error) {
+func copyOfEntry(e *specs.Entry) (Model, error) {
 	text, err := withParts(e.Spec, map[string]bool{})
 	if err != nil {
-		return firstModel{}, err
+		return Model{}, err
 	}
 	m, diags := syntax.Parse(&syntax.Source{Name: e.Spec, Text: text})
 	if err := diags.Err(); err != nil {
-		return firstModel{}, err
+		return Model{}, err
 	}
 	c := &specCopy{e, strings.Split(text, "\n"), m}
 	params := c.setParams()
@@ -41,14 +41,14 @@ func copyOfEntry(e *specs.Entry) (firstModel, error) {
 	c.setProperties()
 	c.markUnpaused(params)
 	c.disableCovers()
-	first := firstModel{command: "check"}
+	first := Model{Command: "check"}
 	header := fmt.Sprintf("-- A copy of %s from lockcheck's library, with its parts and its defaults.\n", e.Name)
 	if !c.setFaults() {
-		first.flags = " --faults " + e.Faults
-		header += "-- The library checks it with" + first.flags + ".\n"
+		first.Flags = " --faults " + e.Faults
+		header += "-- The library checks it with" + first.Flags + ".\n"
 	}
 	c.describe(params)
-	first.text, diags = syntax.Format(&syntax.Source{Name: e.Spec, Text: header + "--\n" + strings.Join(c.lines, "\n")})
+	first.Text, diags = syntax.Format(&syntax.Source{Name: e.Spec, Text: header + "--\n" + strings.Join(c.lines, "\n")})
 	return first, diags.Err()
 }
 

@@ -1,15 +1,34 @@
-package cli
+package scaffold
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
 )
+
+// Suite returns a commented suite that expects today's verdicts of a library lock. file is the
+// name under which it will be saved.
+func Suite(ctx context.Context, t *verify.Target, file string) (string, error) {
+	s, err := firstSuiteOf(t, file)
+	if err != nil {
+		return "", err
+	}
+	if err := s.decideTimed(ctx, t); err != nil {
+		return "", err
+	}
+	if err := s.allowCaveats(ctx, t); err != nil {
+		return "", err
+	}
+	return s.String(), nil
+}
 
 // firstSuite is the suite that init writes.
 type firstSuite struct {
@@ -175,4 +194,68 @@ func (c *firstCheck) expect(b *strings.Builder) {
 	for _, name := range c.violated {
 		fmt.Fprintf(b, "      %s: violated\n", plainYAML(name))
 	}
+}
+
+// firstStates limits the timed search, so that init stays quick.
+const firstStates = 100_000
+
+// decideTimed runs the timed check, whose verdict the catalogue does not list.
+// If that takes too long, the suite omits the check and says so.
+func (s *firstSuite) decideTimed(ctx context.Context, t *verify.Target) error {
+	i := slices.IndexFunc(s.checks, func(c firstCheck) bool { return c.bounded })
+	if i < 0 {
+		return nil
+	}
+	p, err := t.Plan(verify.Request{Faults: s.checks[i].faults, Timed: true, Limits: verify.Limits{MaxStates: firstStates, First: true}})
+	if err != nil {
+		return err
+	}
+	unused := p.UnusedFlags()
+	s.durations = slices.DeleteFunc(s.durations, func(d firstDuration) bool { return slices.Contains(unused, d.flag) })
+	r, err := p.Check(ctx)
+	switch {
+	case err != nil:
+		return err
+	case ctx.Err() != nil:
+		return ctx.Err()
+	case r.Result.Verdict == checker.Incomplete:
+		s.checks, s.untimed = slices.Delete(s.checks, i, i+1), true
+	default:
+		s.checks[i].verdict = r.Result.Verdict.String()
+	}
+	return nil
+}
+
+// allowCaveats exempts each SAFE check from the kinds of caveat that it has today, such
+// as a check of a fault from what the model leaves out.
+func (s *firstSuite) allowCaveats(ctx context.Context, t *verify.Target) error {
+	for i, c := range s.checks {
+		if c.verdict != checker.Safe.String() {
+			continue
+		}
+		p, err := t.Plan(verify.Request{Faults: c.faults, Timed: c.bounded, Limits: verify.Limits{MaxStates: firstStates}})
+		if err != nil {
+			return err
+		}
+		r, err := p.Check(ctx)
+		if err != nil {
+			return err
+		} else if ctx.Err() != nil {
+			return ctx.Err()
+		}
+		kinds := slices.DeleteFunc(slices.Clone(firstFailOn), func(kind string) bool { return len(r.CaveatList.Of(report.CaveatKind(kind))) > 0 })
+		if len(kinds) < len(firstFailOn) {
+			s.checks[i].failOn = kinds
+		}
+	}
+	return nil
+}
+
+// plainYAML writes a text so that YAML reads that text.
+func plainYAML(s string) string {
+	const plain = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789-_=.,/%"
+	if s != "" && strings.Trim(s, plain) == "" && !strings.ContainsAny(s[:1], "-=,%") {
+		return s
+	}
+	return fmt.Sprintf("%q", s)
 }

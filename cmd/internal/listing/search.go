@@ -1,11 +1,10 @@
-package cli
+package listing
 
 import (
 	"cmp"
 	_ "embed"
 	"encoding/json"
 	"fmt"
-	"io"
 	"slices"
 	"strings"
 	"unicode"
@@ -22,23 +21,24 @@ import (
 //go:embed real-bugs.json
 var realBugs []byte
 
-// topic is a real bug or a flag, with a command that shows it.
-type topic struct {
+// Topic is a real bug or a flag, with a command that shows it.
+type Topic struct {
 	Title   string `json:"title"`
 	Text    string `json:"text"`
 	Command string `json:"command"`
 }
 
-// listMatches prints the fault, the entries, the real bugs and the flags that a query matches.
-func listMatches(w io.Writer, query string, entries []specs.Entry) error {
-	var bugs []topic
+// Matches describes the fault, the real bugs and the flags that a query matches, and the entries
+// that [specs.Search] found for it. It returns "" if there are none.
+func Matches(query string, entries []specs.Entry) (string, error) {
+	var bugs []Topic
 	if err := json.Unmarshal(realBugs, &bugs); err != nil {
-		return err
+		return "", err
 	}
-	bugs = slices.DeleteFunc(bugs, func(t topic) bool { return !mentions(t.Title+" "+t.Text+" "+t.Command, query) })
+	bugs = slices.DeleteFunc(bugs, func(t Topic) bool { return !mentions(t.Title+" "+t.Text+" "+t.Command, query) })
 	flags, err := matchingFlags(query)
 	if err != nil {
-		return err
+		return "", err
 	}
 	var sections []string
 	if hint := words.Hint(query); hint != "" {
@@ -53,20 +53,10 @@ func listMatches(w io.Writer, query string, entries []specs.Entry) error {
 	if len(flags) > 0 {
 		sections = append(sections, "Flags\n"+topicLines(flags))
 	}
-	if sections == nil {
-		return noMatch(query)
-	}
-	_, err = io.WriteString(w, strings.Join(sections, "\n"))
-	return err
+	return strings.Join(sections, "\n"), nil
 }
 
-func noMatch(query string) error {
-	return fmt.Errorf("no product or protocol mentions %q%s\n"+
-		"Model your own lock with `lockcheck init --model mine.murphi`, or test its code\nwith `lockcheck live`",
-		query, suggestWord(strings.ToLower(query), specs.KnownNames()))
-}
-
-func topicLines(topics []topic) string {
+func topicLines(topics []Topic) string {
 	var b strings.Builder
 	for _, t := range topics {
 		fmt.Fprintf(&b, "  %s\n    %s\n", strings.Join(out.Wrap(t.Title, 78), "\n  "), t.Command)
@@ -76,7 +66,7 @@ func topicLines(topics []topic) string {
 
 // matchingFlags returns each parameter and duration that mentions a query, with the first
 // protocol that accepts it.
-func matchingFlags(query string) (found []topic, err error) {
+func matchingFlags(query string) (found []Topic, err error) {
 	entries, err := specs.Entries()
 	seen := map[string]bool{}
 	for _, e := range entries {
@@ -90,12 +80,12 @@ func matchingFlags(query string) (found []topic, err error) {
 		}
 		try := func(flag, value, help string, timed bool) {
 			title := "--" + flag + ": " + help
-			if !mentions(title+" "+value, query) || slices.ContainsFunc(found, func(t topic) bool { return t.Title == title }) {
+			if !mentions(title+" "+value, query) || slices.ContainsFunc(found, func(t Topic) bool { return t.Title == title }) {
 				return
 			}
 			req := verify.Request{Params: map[string]string{flag: value}, Timed: timed}
 			if _, err := target.Plan(req); err == nil {
-				found = append(found, topic{Title: title, Command: "lockcheck check " + req.Command(e.Name)})
+				found = append(found, Topic{Title: title, Command: "lockcheck check " + req.Command(e.Name)})
 			}
 		}
 		for _, p := range murphi.Params(target.Peek()) {

@@ -1,4 +1,4 @@
-package cli
+package scaffold
 
 import (
 	"os"
@@ -10,6 +10,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/cmd/internal/worktree"
 )
 
 const gitHubJob = `
@@ -78,26 +79,27 @@ const gitLabTool = `  variables:
 // goTool matches the line of a go.mod that makes lockcheck a tool of the module.
 var goTool = regexp.MustCompile(`(?m)^\s*(tool\s+)?lockcheck/cmd/lockcheck\s*(//.*)?$`)
 
-// A ciJob runs compare in CI.
-type ciJob struct {
-	root    repository
+// A Job runs compare in CI.
+type Job struct {
+	root    worktree.Root
 	dir     string // where it runs, from the root
 	input   string // the action's input for the subject: suite or protocols
 	subject string
 	args    []string
 }
 
-func suiteJob(suite string) ciJob {
-	root := repositoryOf(suite)
-	path, _ := root.path(suite)
+// SuiteJob returns the job that runs a suite from the root of its repository.
+func SuiteJob(suite string) Job {
+	root := worktree.Of(suite)
+	path, _ := root.Path(suite)
 	if strings.HasPrefix(path, "-") {
 		path = "./" + path
 	}
-	return ciJob{root: root, dir: ".", input: "suite", subject: filepath.ToSlash(path)}
+	return Job{root: root, dir: ".", input: "suite", subject: filepath.ToSlash(path)}
 }
 
-// command returns the arguments of lockcheck, for a shell.
-func (j ciJob) command() string {
+// Command returns the arguments of lockcheck, for a shell.
+func (j Job) Command() string {
 	text := "compare " + phrase.Shell(j.subject)
 	for _, arg := range j.args {
 		text += " " + phrase.Shell(arg)
@@ -105,9 +107,9 @@ func (j ciJob) command() string {
 	return text
 }
 
-// text returns the job for the service that the repository uses, or else for both. Only the user
+// Text returns the job for the service that the repository uses, or else for both. Only the user
 // knows where their copy of lockcheck is, unless their go.mod says it.
-func (j ciJob) text() string {
+func (j Job) Text() string {
 	const indent, junit = "\n        ", ` --report "junit=$CI_PROJECT_DIR/lockcheck.xml"`
 	root, cd, inputs := j.root, "", indent+j.input+": "+yamlText(j.subject)
 	if j.args != nil {
@@ -117,15 +119,15 @@ func (j ciJob) text() string {
 		cd, inputs = "cd "+phrase.Shell("./"+j.dir)+" && ", inputs+indent+"working-directory: "+yamlText(j.dir)
 	}
 	gitHub := [2]string{" Replace\nOWNER and REF with the owner of your copy of lockcheck and a commit of it.", gitHubAction + inputs}
-	gitLab := [2]string{" Set LOCKCHECK and REF to the address of\nyour copy of lockcheck and a commit of it.", gitLabBuild + yamlText(cd+"$CI_PROJECT_DIR/.lockcheck/$REF "+j.command()+junit)}
+	gitLab := [2]string{" Set LOCKCHECK and REF to the address of\nyour copy of lockcheck and a commit of it.", gitLabBuild + yamlText(cd+"$CI_PROJECT_DIR/.lockcheck/$REF "+j.Command()+junit)}
 	if module, err := os.ReadFile(filepath.Join(string(root), "go.mod")); root != "" && err == nil && goTool.Match(module) {
-		run := cd + "GOTOOLCHAIN=auto go tool lockcheck " + j.command()
+		run := cd + "GOTOOLCHAIN=auto go tool lockcheck " + j.Command()
 		gitHub, gitLab = [2]string{"", gitHubTool + yamlText(run)}, [2]string{"", gitLabTool + yamlText(run+junit)}
 	}
 	fill := func(job string, parts [2]string) string {
 		return strings.NewReplacer("{replace}", parts[0], "{run}", parts[1]).Replace(job)
 	}
-	switch onGitHub, onGitLab := root.has(".github/workflows"), root.has(".gitlab-ci.yml"); {
+	switch onGitHub, onGitLab := root.Has(".github/workflows"), root.Has(".gitlab-ci.yml"); {
 	case onGitHub && !onGitLab:
 		return fill(gitHubJob, gitHub)
 	case onGitLab && !onGitHub:

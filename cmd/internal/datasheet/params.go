@@ -1,4 +1,4 @@
-package cli
+package datasheet
 
 import (
 	"fmt"
@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
@@ -144,4 +145,29 @@ func (s *sheet) variants() {
 		}
 		s.item(v.Name, v.Title+" ("+phrase.Flags(params)+")", width)
 	}
+}
+
+// EntryFlags returns the flags by which a catalogue entry differs from its spec.
+func EntryFlags(t *verify.Target) (flags []string) {
+	e := t.Entry
+	if e == nil {
+		return nil
+	}
+	values := map[string]string{}
+	maps.Copy(values, e.Params)
+	for _, d := range murphi.Durations(t.Peek()) {
+		if value := t.Default(d); value != phrase.FlagNames(d.Ann.Default.String()) {
+			values[d.Flag] = value
+		}
+	}
+	if e.Faults != "" {
+		values["faults"] = e.Faults
+	}
+	for _, flag := range slices.Sorted(maps.Keys(values)) {
+		flags = append(flags, "--"+flag, phrase.Shell(values[flag]))
+	}
+	for _, name := range e.Properties {
+		flags = append(flags, "--property", name)
+	}
+	return flags
 }

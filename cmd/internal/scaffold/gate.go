@@ -1,0 +1,159 @@
+package scaffold
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"maps"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/batch"
+	"lockcheck/cmd/internal/suite"
+	"lockcheck/cmd/internal/worktree"
+	"lockcheck/model/murphi"
+)
+
+// A Gate is a suite that holds deployed files to some requirements.
+type Gate struct {
+	File     string // of the suite
+	Protocol string // as the user named it
+	Target   *verify.Target
+	Request  verify.Request
+	FailOn   []report.CaveatKind
+
+	// Jobs are the user's jobs that get a check each, or nil if one check covers the files.
+	// [Gate.Prepare] sets it.
+	Jobs []verify.Job
+}
+
+// Prepare replaces line selectors, which a suite cannot hold, and finds the jobs.
+func (g *Gate) Prepare(timingGiven bool) (err error) {
+	if g.Request.ConfigFiles, err = g.Target.WithoutLines(g.Request); err != nil {
+		return err
+	}
+	if g.Jobs, err = g.Target.Jobs(g.Request); err != nil {
+		return err
+	} else if g.Jobs == nil {
+		return g.complete(g.Request.ConfigFiles, timingGiven)
+	}
+	for _, job := range g.Jobs {
+		if err := g.complete(job.ConfigFiles, timingGiven); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// complete makes sure that the gate checks something, and that the durations of some files count in it.
+func (g *Gate) complete(files []verify.ConfigFile, timingGiven bool) error {
+	r := &g.Request
+	withFiles := func() verify.Request {
+		req := *r
+		req.ConfigFiles = files
+		return req
+	}
+	resolved, err := g.Target.Resolve(withFiles())
+	if err != nil {
+		return err
+	}
+	single, work := r.Pause+r.Delay != "", g.Target.FlagOf("work")
+	hasFaults := r.Faults != "" && (r.Faults != "none" || resolved.Params[work] != "")
+	hasWork := slices.ContainsFunc(slices.Collect(maps.Keys(r.Params)), func(name string) bool {
+		flag, _ := g.Target.Option(name)
+		return flag != "" && flag == work
+	})
+	hasDurations := slices.ContainsFunc(murphi.Durations(g.Target.Peek()), func(d murphi.DurationInfo) bool { return resolved.Params[d.Flag] != "" })
+	switch {
+	case !single && !hasFaults && !hasWork && !r.HasRequirements() && (!r.Timed || r.Faults == "none"):
+		return errors.New("a gate needs a requirement, or it would pass whatever you deploy; " +
+			"add the --pause, --delay, --work, --outage or --faults to survive, or a --max-failover. `lockcheck threshold` shows what your settings tolerate")
+	case single && timingGiven && !r.Timed:
+		return errors.New("--pause and --delay make a timed check; omit --timing any")
+	case single || timingGiven || r.Fair || r.Prove:
+	case hasFaults:
+		r.Timed = r.Timed || hasDurations
+	case hasWork && !r.HasRequirements():
+		r.Timed, r.Faults = true, "none"
+	}
+	// A value that the product rejects is a failure of the gate, which the user has to hear about.
+	if _, err := g.Target.Plan(withFiles()); err != nil && !errors.As(err, new(*report.SourceError)) {
+		return err
+	}
+	return nil
+}
+
+// Pinned adds the proposed pins to the text of the suite. After an error it returns the text as it is.
+func (g *Gate) Pinned(ctx context.Context, text []byte) ([]byte, []suite.Pin, error) {
+	s, err := suite.Load(func(string) ([]byte, error) { return text, nil }, filepath.ToSlash(g.File))
+	if err != nil || g.Request.ConfigFiles == nil {
+		return text, nil, err
+	}
+	pins, _, err := batch.New(s, batch.Options{}).Repin(ctx, s.Gates[0], "")
+	if err != nil {
+		return text, nil, err
+	}
+	withPins, err := suite.WithPins(text, pins)
+	if err == nil && len(withPins) > suite.MaxBytes {
+		err = errors.New("the options' names occur too often")
+	}
+	if err != nil {
+		return text, nil, err
+	}
+	return withPins, pins, nil
+}
+
+// ReviewPins asks the user to confirm the pins, which are only a guess.
+func ReviewPins(file string, pins []suite.Pin) string {
+	if pins == nil {
+		return ""
+	}
+	ignored := slices.DeleteFunc(slices.Clone(pins), func(p suite.Pin) bool { return p.Text == suite.Read })
+	text := fmt.Sprintf("\nReview the pins in %s: %d read, %d ignored. They say which keys\nyour program reads, which lockcheck can only guess.\n",
+		phrase.Quote(file), len(pins)-len(ignored), len(ignored))
+	var files []string
+	for _, p := range ignored {
+		if name := phrase.Quote(p.File); !slices.Contains(files, name) {
+			files = append(files, name)
+		}
+	}
+	if files != nil {
+		text += "These files have values that no check reads:\n  " + strings.Join(files, "\n  ") + "\n"
+	}
+	return text
+}
+
+// Warnings names the changes that the gate will not notice.
+func (g *Gate) Warnings() (all []string) {
+	if g.Request.ConfigFiles == nil {
+		return []string{"the gate reads no deployed file, so no change to one can fail it; --config FILE adds one"}
+	}
+	root := worktree.Of(g.File)
+	for _, f := range g.Request.ConfigFiles {
+		if _, inside := root.Path(f.Name); root != "" && !inside {
+			all = append(all, phrase.Quote(f.Name)+" is outside the repository, so a CI job will not find it")
+		} else if strings.HasPrefix(g.fromSuite(f.Name), "../") {
+			all = append(all, phrase.Quote(f.Name)+" is not below the suite, so the gate will not notice a change to the templates or overlays in its subfolders")
+		}
+	}
+	for _, name := range slices.Sorted(maps.Keys(g.Request.Params)) {
+		if flag, _ := g.Target.Option(name); flag != "" && g.Target.Entry != nil && g.isDeployed(flag) {
+			all = append(all, "--"+name+" is stored in the suite and overrides the files, so the gate will not notice a change to that option")
+		}
+	}
+	return all
+}
+
+// isDeployed reports whether one of the product's options sets a flag.
+func (g *Gate) isDeployed(flag string) bool {
+	for _, o := range g.Target.Entry.Options() {
+		if o.Flag == flag {
+			return true
+		}
+	}
+	return false
+}

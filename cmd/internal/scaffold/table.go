@@ -1,0 +1,51 @@
+package scaffold
+
+import (
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"unicode"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+	"lockcheck/cmd/internal/worktree"
+)
+
+// TableJob returns the job that compares a table with its baseline, in the current folder.
+// It fails if an argument would not reach lockcheck unchanged, or would not work in another checkout.
+func TableJob(protocols, flags []string, baseline string) (Job, error) {
+	root := worktree.Of("-") // any name in the current folder
+	dir, _ := root.Path(".")
+	args := slices.Concat(flags, []string{"--baseline", filepath.ToSlash(baseline)})
+
+	for i, word := range slices.Concat(args, protocols, []string{dir}) {
+		if filepath.IsAbs(word) {
+			return Job{}, fmt.Errorf("%s: a CI job cannot use an absolute path; give it from the current folder", phrase.Quote(word))
+		}
+		evaluatedByGitHub := strings.Contains(word, "${{")
+		splitByAction := i < len(args) && strings.ContainsFunc(word, unicode.IsSpace)
+		if evaluatedByGitHub || splitByAction {
+			return Job{}, fmt.Errorf("%s: the job cannot pass on a space or ${{ here; write it without", phrase.Quote(word))
+		}
+	}
+	return Job{root: root, dir: dir, input: "protocols", subject: strings.Join(protocols, ","), args: args}, nil
+}
+
+// AcceptedDataLoss warns of each user's model that already loses data. Such a cell cannot
+// get worse, so the baseline still passes if someone deletes a token check that was switched off.
+func AcceptedDataLoss(table *report.Matrix) (warnings string) {
+	for _, row := range table.Rows {
+		for _, cell := range row.Cells {
+			if !words.LosesData(cell.Property) || cell.Check.Report.Library {
+				continue
+			}
+			warnings += "\nWarning: " + phrase.Quote(row.Name()) + " already loses data, and this gate accepts that.\n" +
+				"To protect the data, run init again with a repair and --force. To find one:\n" +
+				"lockcheck check " + cell.Command + "\n"
+			break
+		}
+	}
+	return warnings
+}
