@@ -31,7 +31,7 @@
 // kind alone. Write the verdict and the violated properties first, one row per
 // line. Then
 //
-//	go test ./cmd/internal/cli -run 'TestCatalogue$/^NAME' -update
+//	go test ./cmd/internal/librarycheck -run 'TestCatalogue$/^NAME' -update
 //
 // fills in the counts and the covers that were not reached. Read the diff: a cover
 // that is missed for no reason is a hole in the model.

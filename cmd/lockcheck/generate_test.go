@@ -11,14 +11,14 @@ import (
 
 // "go generate ./cmd/lockcheck" rewrites the generated parts of the manual, fastest first.
 //
-//go:generate go test ../internal/cli -run ^TestCommandsPage$ -update
-//go:generate go test ../internal/cli -run ^TestProtocolsPage$ -update
-//go:generate go test ../internal/cli -run ^TestIndexOfRealBugs$ -update
+//go:generate go test ../internal/manualcheck -run ^TestCommandsPage$ -update
+//go:generate go test ../internal/manualcheck -run ^TestProtocolsPage$ -update
+//go:generate go test ../internal/manualcheck -run ^TestIndexOfRealBugs$ -update
 //go:generate go test . -tags ci -run ^TestReadmeTable$ -update
 //go:generate go test . -tags ci -run ^TestDocsShowCurrentOutput$ -update
-//go:generate go test ../internal/cli -tags ci -run ^TestGallery$ -update
-//go:generate go test ../internal/cli -tags ci -run ^TestReadmePicture$ -update -v
-//go:generate go test ../internal/cli -tags ci -run ^TestTolerancesPage$ -update
+//go:generate go test ../internal/manualcheck -tags ci -run ^TestGallery$ -update
+//go:generate go test ../internal/manualcheck -tags ci -run ^TestReadmePicture$ -update -v
+//go:generate go test ../internal/manualcheck -tags ci -run ^TestTolerancesPage$ -update
 //go:generate go test ../../checker/verify -tags ci -run ^TestTableOfProofs$ -update -timeout 1h
 
 // go test succeeds if -run matches nothing, so a test that is renamed or moved

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"encoding/json"
@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -13,7 +15,7 @@ import (
 func followRecommendation(t *testing.T, product, requirements string) {
 	t.Helper()
 	args := product + " " + requirements
-	got := run(t, strings.Fields("threshold --format json --json-version 2 "+args)...)
+	got := clitest.Run(t, strings.Fields("threshold --format json --json-version 2 "+args)...)
 	var found struct {
 		Recommendation struct {
 			Options, Command string
@@ -23,13 +25,13 @@ func followRecommendation(t *testing.T, product, requirements string) {
 		}
 	}
 	r := &found.Recommendation
-	if err := json.Unmarshal([]byte(got.out), &found); err != nil || got.exit != ExitOK || r.Options == "" {
-		t.Fatalf("%s: exit status %d: %v %s%s", args, got.exit, err, got.err, got.out)
+	if err := json.Unmarshal([]byte(got.Out), &found); err != nil || got.Exit != cli.ExitOK || r.Options == "" {
+		t.Fatalf("%s: exit status %d: %v %s%s", args, got.Exit, err, got.Err, got.Out)
 	}
 	others, _, _ := strings.Cut(args, " --max-failover")
 	for _, check := range []string{r.Command, others + " " + r.Options + " --max-failover " + r.Availability.Longest} {
-		if got := run(t, strings.Fields("check --quiet "+check)...); got.exit != ExitOK {
-			t.Errorf("check %s: exit status %d %s", check, got.exit, got.err)
+		if got := clitest.Run(t, strings.Fields("check --quiet "+check)...); got.Exit != cli.ExitOK {
+			t.Errorf("check %s: exit status %d %s", check, got.Exit, got.Err)
 		}
 	}
 }
@@ -39,24 +41,24 @@ func TestRecommendationPassesCheck(t *testing.T) {
 }
 
 func TestConflictingRequirements(t *testing.T) {
-	got := run(t, strings.Fields("threshold k8s --outage 60s --max-failover 30s")...)
-	if text := strings.Join(strings.Fields(got.out), " "); !strings.Contains(text, "a takeover can need 1m35.4s. The search varied leader-elect-lease-duration") || strings.Contains(text, "Recommended") {
-		t.Errorf("got %s%s", got.out, got.err)
+	got := clitest.Run(t, strings.Fields("threshold k8s --outage 60s --max-failover 30s")...)
+	if text := strings.Join(strings.Fields(got.Out), " "); !strings.Contains(text, "a takeover can need 1m35.4s. The search varied leader-elect-lease-duration") || strings.Contains(text, "Recommended") {
+		t.Errorf("got %s%s", got.Out, got.Err)
 	}
 }
 
 func TestLongerLeaseWorksWhenFollowed(t *testing.T) {
 	effort.Slow(t)
 	advice := regexp.MustCompile(`loss[a-z ]* \(re-checked: SAFE with ([^)]*)\)`)
-	flags := advice.FindStringSubmatch(run(t, "threshold", "bullmq").out)
+	flags := advice.FindStringSubmatch(clitest.Run(t, "threshold", "bullmq").Out)
 	if flags == nil {
 		t.Fatal("bullmq has no advice for a lost message")
 	}
-	if got := run(t, strings.Fields("check bullmq --quiet --timing bounded --faults loss=1 "+flags[1])...); got.exit != ExitOK {
-		t.Errorf("%s: exit status %d %s", flags[1], got.exit, got.err)
+	if got := clitest.Run(t, strings.Fields("check bullmq --quiet --timing bounded --faults loss=1 "+flags[1])...); got.Exit != cli.ExitOK {
+		t.Errorf("%s: exit status %d %s", flags[1], got.Exit, got.Err)
 	}
 	// It always renews at half of the lease.
-	if got := run(t, "threshold", "consul-go"); got.exit != ExitOK || advice.MatchString(got.out) {
-		t.Errorf("consul-go: got %s%s", got.out, got.err)
+	if got := clitest.Run(t, "threshold", "consul-go"); got.Exit != cli.ExitOK || advice.MatchString(got.Out) {
+		t.Errorf("consul-go: got %s%s", got.Out, got.Err)
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -16,6 +16,8 @@ import (
 
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -152,10 +154,10 @@ func (o outcome) String() string {
 	return string(text)
 }
 
-func decode[T any](t *testing.T, what string, r ran) (v T) {
+func decode[T any](t *testing.T, what string, r clitest.Output) (v T) {
 	t.Helper()
-	if err := json.Unmarshal([]byte(r.out), &v); err != nil {
-		t.Fatalf("%s: %v\n%s", what, err, r.err)
+	if err := json.Unmarshal([]byte(r.Out), &v); err != nil {
+		t.Fatalf("%s: %v\n%s", what, err, r.Err)
 	}
 	return v
 }
@@ -193,12 +195,12 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 	outcomes, byKey, planner := make([]string, len(draws)), map[string]string{}, verify.Planner{Capacity: 100}
 	var entries []string
 	for i, d := range draws {
-		checked := run(t, append([]string{"check", "--json"}, d.args()...)...)
+		checked := clitest.Run(t, append([]string{"check", "--json"}, d.args()...)...)
 		p, err := planner.Plan(target, d.request())
-		if (err != nil) != (checked.exit == ExitUsage) {
-			t.Errorf("%s: check says %q, the API %v", d.args(), checked.err, err)
+		if (err != nil) != (checked.Exit == cli.ExitUsage) {
+			t.Errorf("%s: check says %q, the API %v", d.args(), checked.Err, err)
 		}
-		if err != nil || checked.exit == ExitUsage {
+		if err != nil || checked.Exit == cli.ExitUsage {
 			continue
 		}
 		want := decode[outcome](t, fmt.Sprint(d.args()), checked)
@@ -215,7 +217,7 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 		if err := cmp.Or(err, out.JSON(&text, r)); err != nil {
 			t.Fatal(err)
 		}
-		same("the API", decode[outcome](t, "the API", ran{out: text.String()}))
+		same("the API", decode[outcome](t, "the API", clitest.Output{Out: text.String()}))
 		if other, seen := byKey[p.Key()]; seen && other != outcomes[i] {
 			t.Errorf("%s shares its key with a request whose result differs", d.args())
 		}
@@ -223,12 +225,12 @@ func agree(t *testing.T, random *rand.Rand, draws []draw) []string {
 
 		for _, command := range []string{r.Command, d.request().Command(d.protocol)} {
 			words := shellWords(command)
-			if got, want := resolvedKey(planForTest(t, words[0], words[1:])), resolvedKey(p); got != want {
+			if got, want := resolvedKey(cli.PlanForTest(t, words[0], words[1:])), resolvedKey(p); got != want {
 				t.Errorf("%s is printed as %s:\n got %s\nwant %s", d.args(), command, got, want)
 			}
 		}
 		planner.Release(p)
-		same(r.Command, decode[outcome](t, r.Command, run(t, append([]string{"check", "--json"}, shellWords(r.Command)...)...)))
+		same(r.Command, decode[outcome](t, r.Command, clitest.Run(t, append([]string{"check", "--json"}, shellWords(r.Command)...)...)))
 
 		agreeInTable(t, d, want)
 		if entry := d.entry(target, i); entry != "" {
@@ -253,8 +255,8 @@ func agreeInTable(t *testing.T, d draw, want outcome) {
 	case faults > 1: // each has a row of its own
 		return
 	}
-	table := run(t, append([]string{"compare", "--full", "--format", "json"}, d.args()...)...)
-	if table.exit == ExitUsage && (strings.Contains(table.err, "applies to none") || strings.Contains(table.err, "model")) {
+	table := clitest.Run(t, append([]string{"compare", "--full", "--format", "json"}, d.args()...)...)
+	if table.Exit == cli.ExitUsage && (strings.Contains(table.Err, "applies to none") || strings.Contains(table.Err, "model")) {
 		return // a table refuses a repair that overrides its entry, and a fault that is not modelled
 	}
 	got := decode[struct {
@@ -285,14 +287,14 @@ func agreeInSuites(t *testing.T, random *rand.Rand, entries []string, draws []dr
 	for _, c := range []struct{ jobs, build string }{{"1", "a"}, {"2", "b"}, {"2", "a"}, {"1", "b"}} { // cold, then warm
 		random.Shuffle(len(entries), func(i, j int) { entries[i], entries[j] = entries[j], entries[i] })
 		var stdout, stderr bytes.Buffer
-		env := testEnv(&stdout, &stderr)
+		env := clitest.Env(&stdout, &stderr)
 		env.In, env.Cache, env.Build = strings.NewReader("version: 1\nchecks:\n"+strings.Join(entries, "")), cache, func() string { return c.build }
-		Main([]string{"compare", "-", "--format", "json", "--jobs", c.jobs}, env)
+		cli.Main([]string{"compare", "-", "--format", "json", "--jobs", c.jobs}, env)
 		type check struct {
 			Name   string
 			Result outcome
 		}
-		checks := decode[struct{ Checks []check }](t, "the suite", ran{out: stdout.String(), err: stderr.String()}).Checks
+		checks := decode[struct{ Checks []check }](t, "the suite", clitest.Output{Out: stdout.String(), Err: stderr.String()}).Checks
 		if len(checks) != len(entries) {
 			t.Fatalf("the suite has %d results for %d checks", len(checks), len(entries))
 		}
@@ -360,7 +362,7 @@ func TestRandomRequestsAgree(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Sample(t, entries, entryName, "redis", "etcd-go") {
+	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redis", "etcd-go") {
 		i := slices.IndexFunc(entries, func(other specs.Entry) bool { return other.Name == e.Name }) // the same seed in any sample
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()

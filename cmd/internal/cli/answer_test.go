@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"fmt"
@@ -11,6 +11,8 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -35,7 +37,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.Sample(t, entries, entryName, "redisson", "k8s-lease-fencing", "sqs") {
+	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)
@@ -79,7 +81,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 }
 
 func TestBriefSafeCountsTheWarningsThatItOmits(t *testing.T) {
-	brief, long := run(t, "check", "ttl", "--pause", "1s", "--brief").out, run(t, "check", "ttl", "--pause", "1s").out
+	brief, long := clitest.Run(t, "check", "ttl", "--pause", "1s", "--brief").Out, clitest.Run(t, "check", "ttl", "--pause", "1s").Out
 	omitted := strings.Count(long, "can overwrite data") - strings.Count(brief, "can overwrite data")
 	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults can do harm", omitted)) || strings.Contains(long, "more faults") {
 		t.Errorf("want a row for %d faults, in the brief result only:\n%s\n%s", omitted, brief, long)
@@ -145,9 +147,9 @@ func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
 	for _, name := range effort.Names(t, names, "zkqueue-fencing", "consul-go") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
-			got := run(t, "check", name, "--brief")
-			if strings.Contains(got.out, "\nUndecided") || fix.MatchString(got.out) != (got.exit == ExitUnsafe && name != "liquibase") { // no setting frees its lock
-				t.Errorf("want nothing undecided, and a fix of up to three lines for an UNSAFE:\n%s", got.out)
+			got := clitest.Run(t, "check", name, "--brief")
+			if strings.Contains(got.Out, "\nUndecided") || fix.MatchString(got.Out) != (got.Exit == cli.ExitUnsafe && name != "liquibase") { // no setting frees its lock
+				t.Errorf("want nothing undecided, and a fix of up to three lines for an UNSAFE:\n%s", got.Out)
 			}
 		})
 	}

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"encoding/json"
@@ -10,6 +10,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -36,9 +38,9 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 		t.Run(string(kind), func(t *testing.T) {
 			t.Parallel()
 			dir := t.TempDir()
-			least := map[string]Exit{}
+			least := map[string]cli.Exit{}
 			if kind == report.CaveatVacuous || kind == report.CaveatUntested { // a gate never passes these checks
-				least["suite"] = ExitIncomplete
+				least["suite"] = cli.ExitIncomplete
 			}
 			suite := filepath.Join(dir, "suite.yaml")
 			text := "version: 1\nchecks:\n- {name: one, expect: safe, protocol: '" + c.protocol + "', faults: " + c.faults + ", " + c.section + ": {" + c.flag + ": " + c.value + "}"
@@ -52,9 +54,9 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 				for _, format := range formats {
 					args = append(slices.Clip(args), "--report", format+"="+filepath.Join(dir, name+"."+format))
 				}
-				r := run(t, append(args, "--json-version", "2")...)
-				if r.exit != least[name] || !strings.Contains(oneLine(r.out), c.text) {
-					t.Errorf("%s: exit %d, or no %q:\n%s%s", name, r.exit, c.text, r.out, r.err)
+				r := clitest.Run(t, append(args, "--json-version", "2")...)
+				if r.Exit != least[name] || !strings.Contains(oneLine(r.Out), c.text) {
+					t.Errorf("%s: exit %d, or no %q:\n%s%s", name, r.Exit, c.text, r.Out, r.Err)
 				}
 				for _, format := range formats {
 					if got, err := os.ReadFile(filepath.Join(dir, name+"."+format)); err != nil || !strings.Contains(oneLine(string(got)), c.text) {
@@ -69,17 +71,17 @@ func TestEveryCaveatInEveryFormat(t *testing.T) {
 			if !strings.Contains(strings.Join(result.Caveats.Of(kind).Texts(), " "), c.text) {
 				t.Errorf("caveats: %v", result.Caveats)
 			}
-			absent := slices.DeleteFunc(failOnNames(), func(name string) bool { return len(result.Caveats.Of(report.CaveatKind(name))) > 0 })
-			for list, want := range map[string]Exit{string(kind): ExitIncomplete, strings.Join(absent, ","): ExitOK} {
+			absent := slices.DeleteFunc(cli.FailOnNames(), func(name string) bool { return len(result.Caveats.Of(report.CaveatKind(name))) > 0 })
+			for list, want := range map[string]cli.Exit{string(kind): cli.ExitIncomplete, strings.Join(absent, ","): cli.ExitOK} {
 				if err := os.WriteFile(suite, []byte(text+", fail-on: ["+list+"]}\n"), 0o666); err != nil {
 					t.Fatal(err)
 				}
-				if r := run(t, append(check, "--quiet", "--fail-on", list)...); r.exit != want {
-					t.Errorf("check --fail-on %s: exit %d, want %d", list, r.exit, want)
+				if r := clitest.Run(t, append(check, "--quiet", "--fail-on", list)...); r.Exit != want {
+					t.Errorf("check --fail-on %s: exit %d, want %d", list, r.Exit, want)
 				}
 				want = max(want, least["suite"])
-				if r := run(t, "compare", suite, "--format", "junit"); r.exit != want || strings.Contains(r.out, "<error") != (want != ExitOK) {
-					t.Errorf("fail-on: %s: exit %d, want %d:\n%s", list, r.exit, want, r.out)
+				if r := clitest.Run(t, "compare", suite, "--format", "junit"); r.Exit != want || strings.Contains(r.Out, "<error") != (want != cli.ExitOK) {
+					t.Errorf("fail-on: %s: exit %d, want %d:\n%s", list, r.Exit, want, r.Out)
 				}
 			}
 		})

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -9,6 +9,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -22,11 +24,11 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Rows(t, entries, entryName, "ttl", "redisson", "zkqueue-fencing") {
+	for _, e := range effort.Rows(t, entries, clitest.EntryName, "ttl", "redisson", "zkqueue-fencing") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}
-			if !everything {
+			if !effort.Exhaustive {
 				args, req.MaxStates = append(args, "--max-states", "500"), 500
 			}
 			target, err := verify.Open(e.Name)
@@ -45,9 +47,9 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 			if err := out.JSON(&want, r); err != nil {
 				t.Fatal(err)
 			}
-			got := run(t, args...)
-			if diff := cmp.Diff(want.String(), got.out); diff != "" || got.exit != ofVerdict(r.Result.Verdict) {
-				t.Errorf("exit status %d, %s(-API +CLI):\n%s", got.exit, got.err, diff)
+			got := clitest.Run(t, args...)
+			if diff := cmp.Diff(want.String(), got.Out); diff != "" || got.Exit != cli.OfVerdict(r.Result.Verdict) {
+				t.Errorf("exit status %d, %s(-API +CLI):\n%s", got.Exit, got.Err, diff)
 			}
 		})
 	}
@@ -58,10 +60,10 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 func TestVerdictComesFirst(t *testing.T) {
 	var stdout bytes.Buffer
 	presses, stopped := make(chan struct{}), make(chan struct{})
-	env := testEnv(nil, nil)
+	env := clitest.Env(nil, nil)
 	env.Err = io.Discard
 	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
-	env.Kill = func(Exit) { close(stopped) }
+	env.Kill = func(cli.Exit) { close(stopped) }
 	env.Out = writer(func(b []byte) (int, error) {
 		if stdout.Len() == 0 {
 			presses <- struct{}{}
@@ -71,10 +73,10 @@ func TestVerdictComesFirst(t *testing.T) {
 		return stdout.Write(b)
 	})
 	args := []string{"check", "ttl", "--timing", "bounded", "--faults", "pause=1", "--max-pause", "40s"}
-	if exit := Main(args, env); exit != ExitUnsafe || !strings.HasPrefix(stdout.String(), "UNSAFE") {
+	if exit := cli.Main(args, env); exit != cli.ExitUnsafe || !strings.HasPrefix(stdout.String(), "UNSAFE") {
 		t.Fatalf("exit status %d:\n%s", exit, &stdout)
 	}
-	whole := run(t, args...).out
+	whole := clitest.Run(t, args...).Out
 	for _, detail := range []string{"Would stop:", "Margin"} {
 		if strings.Contains(stdout.String(), detail) || !strings.Contains(whole, detail) {
 			t.Errorf("%q does not follow the verdict:\n%s", detail, &stdout)
@@ -83,7 +85,7 @@ func TestVerdictComesFirst(t *testing.T) {
 }
 
 func TestHelpListsEveryFault(t *testing.T) {
-	help := run(t, "help", "faults").out
+	help := clitest.Run(t, "help", "faults").Out
 	_, reserved, _ := strings.Cut(help, "The names")
 	reserved, _, _ = strings.Cut(reserved, "are reserved")
 	for _, kind := range murphi.FaultKinds {

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"os"
@@ -7,6 +7,9 @@ import (
 	"testing"
 
 	"go.yaml.in/yaml/v3"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // texts returns all strings of a YAML document, by the key above them.
@@ -43,7 +46,7 @@ func TestFilesForCI(t *testing.T) {
 	for i, m := range regexp.MustCompile("(?s)```yaml\n(.*?)```").FindAllStringSubmatch(string(text), -1) {
 		documents["docs/reference/ci.md, example "+string(rune('1'+i))] = m[1]
 	}
-	compare, _, err := (&app{env: Env{Getenv: func(string) string { return "" }}}).root().Find([]string{"compare"})
+	compare, _, err := cli.Commands().Find([]string{"compare"})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -100,11 +103,11 @@ func TestPreCommitHook(t *testing.T) {
 	}
 	hook := append(strings.Fields(hooks[0].Entry)[1:], hooks[0].Args...)
 	t.Chdir(t.TempDir())
-	if got := run(t, hook...); got.exit != ExitOK || !strings.Contains(got.err, "nothing to check") {
+	if got := clitest.Run(t, hook...); got.Exit != cli.ExitOK || !strings.Contains(got.Err, "nothing to check") {
 		t.Errorf("without a suite: %+v", got)
 	}
-	run(t, "init", "lease")
-	if got := run(t, hook...); got.exit != ExitOK || !strings.Contains(got.out, "as expected") {
+	clitest.Run(t, "init", "lease")
+	if got := clitest.Run(t, hook...); got.Exit != cli.ExitOK || !strings.Contains(got.Out, "as expected") {
 		t.Errorf("with a suite: %+v", got)
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"cmp"
@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -116,7 +117,7 @@ func drawRequest(t *testing.T, seed uint64) string {
 func planOf(t *testing.T, args string) *verify.Plan {
 	t.Helper()
 	words := shellWords(args)
-	return planForTest(t, words[0], words[1:])
+	return cli.PlanForTest(t, words[0], words[1:])
 }
 
 // confirmStates bounds a direct check, and the verdict of a drawn request.

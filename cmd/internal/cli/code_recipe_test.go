@@ -1,10 +1,11 @@
-package cli
+package cli_test
 
 import (
 	"regexp"
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/out/code"
 	"lockcheck/specs"
 )
@@ -21,8 +22,8 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 		}
 		for part, name := range map[string]string{"recipe": e.Recipe, specs.VersionCheck: specs.VersionCheck} {
 			want, _ := code.RecipeIn(name, e.Language)
-			if got := run(t, "code", e.Name, "--part", part); got.exit != 0 || got.err != "" || got.out != want.Text {
-				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.exit, got.err, name)
+			if got := clitest.Run(t, "code", e.Name, "--part", part); got.Exit != 0 || got.Err != "" || got.Out != want.Text {
+				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.Exit, got.Err, name)
 			}
 		}
 	}
@@ -35,8 +36,8 @@ func TestCommandsInRecipesSucceed(t *testing.T) {
 		match := command.FindStringSubmatch(strings.ReplaceAll(file.Text, "\\\n//", ""))
 		if match == nil {
 			t.Errorf("the recipe %s quotes no command", name)
-		} else if got := run(t, strings.Fields(match[1])...); got.exit != 0 {
-			t.Errorf("%s: exit status %v\n%s", match[0], got.exit, got.err)
+		} else if got := clitest.Run(t, strings.Fields(match[1])...); got.Exit != 0 {
+			t.Errorf("%s: exit status %v\n%s", match[0], got.Exit, got.Err)
 		}
 	}
 }

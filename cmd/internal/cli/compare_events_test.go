@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -8,6 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // atLines calls do before each line that is written.
@@ -43,10 +46,10 @@ func TestEventsAreLive(t *testing.T) {
 			presses <- struct{}{} // while there is more to do
 		}
 	}
-	env := testEnv(&bytes.Buffer{}, &bytes.Buffer{})
+	env := clitest.Env(&bytes.Buffer{}, &bytes.Buffer{})
 	env.Out = &stdout
 	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
-	if exit := Main([]string{"compare", suite, "--jobs", "1", "--format", "events", "--report", "events=" + file}, env); exit != ExitIncomplete {
+	if exit := cli.Main([]string{"compare", suite, "--jobs", "1", "--format", "events", "--report", "events=" + file}, env); exit != cli.ExitIncomplete {
 		t.Errorf("exit status %d", exit)
 	}
 	var got []string
@@ -70,41 +73,5 @@ func TestEventsAreLive(t *testing.T) {
 	}
 	if there, err := os.ReadFile(file); err != nil || !bytes.Equal(there, stdout.Bytes()) {
 		t.Errorf("the file holds %q, %v", there, err)
-	}
-}
-
-// TestPublishedFile: what is published is there at once, and stays when the rest
-// is discarded.
-func TestPublishedFile(t *testing.T) {
-	dir := t.TempDir()
-	name := filepath.Join(dir, "events")
-	for _, before := range []string{"", "old"} {
-		if before != "" {
-			if err := os.WriteFile(name, []byte(before), 0o600); err != nil {
-				t.Fatal(err)
-			}
-		}
-		p, err := new(fileGuard).create(name)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if text, _ := os.ReadFile(name); string(text) != before {
-			t.Errorf("opened, and it holds %q", text)
-		}
-		if err := p.publish(); err != nil {
-			t.Fatal(err)
-		}
-		fmt.Fprintln(p, "one")
-		if text, _ := os.ReadFile(name); string(text) != "one\n" {
-			t.Errorf("written, and it holds %q", text)
-		}
-		p.discard()
-		if text, _ := os.ReadFile(name); string(text) != "one\n" {
-			t.Errorf("discarded, and it holds %q", text)
-		}
-		if all, err := os.ReadDir(dir); err != nil || len(all) != 1 {
-			t.Errorf("%v, %v", all, err)
-		}
-		os.Remove(name)
 	}
 }

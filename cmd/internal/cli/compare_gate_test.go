@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"encoding/csv"
@@ -13,7 +13,8 @@ import (
 
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/matrix"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
@@ -62,10 +63,10 @@ var (
 
 func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	t.Chdir(t.TempDir())
-	run(t, "init", "--model", "row.murphi")
-	run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
-	run(t, "init", "--model", "book.murphi", "--from", "ttl")
-	outcomes := map[Exit]int{}
+	clitest.Run(t, "init", "--model", "row.murphi")
+	clitest.Run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
+	clitest.Run(t, "init", "--model", "book.murphi", "--from", "ttl")
+	outcomes := map[cli.Exit]int{}
 	for seed := range effort.Pick(uint64(16), 120) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
@@ -85,14 +86,14 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			table := slices.Concat([]string{"compare"}, columns, flags, []string{faults})
 			t.Log(table)
-			exit := run(t, append(table, "--quiet", "--expect=safe")...).exit
-			if outcomes[exit]++; exit == ExitUnsafe {
+			exit := clitest.Run(t, append(table, "--quiet", "--expect=safe")...).Exit
+			if outcomes[exit]++; exit == cli.ExitUnsafe {
 				requireOneHarm(t, table)
 			}
-			if exit != ExitOK {
+			if exit != cli.ExitOK {
 				return
 			}
-			if got := run(t, append(table, "--format=json", "--expect=no-data-loss")...); got.exit != ExitOK {
+			if got := clitest.Run(t, append(table, "--format=json", "--expect=no-data-loss")...); got.Exit != cli.ExitOK {
 				t.Errorf("it is safe, but no-data-loss gives %+v", got)
 			}
 			for _, column := range columns {
@@ -111,7 +112,7 @@ func requireSafe(t *testing.T, column string, flags []string, faults string) {
 	check := []string{"check", column, "--quiet"}
 	for _, flag := range flags {
 		switch {
-		case run(t, append(check, flag, "--max-depth=1")...).exit != ExitUsage:
+		case clitest.Run(t, append(check, flag, "--max-depth=1")...).Exit != cli.ExitUsage:
 			check = append(check, flag)
 		case slices.Contains(jobFlags, flag):
 			t.Errorf("%s passes, although check refuses %s", column, flag)
@@ -119,7 +120,7 @@ func requireSafe(t *testing.T, column string, flags []string, faults string) {
 			faults = "--faults=pause"
 		}
 	}
-	if got := run(t, append(check, faults)...); got.exit != ExitOK {
+	if got := clitest.Run(t, append(check, faults)...); got.Exit != cli.ExitOK {
 		t.Errorf("%s passes, but %v %s gives %+v", column, check, faults, got)
 	}
 }
@@ -127,7 +128,7 @@ func requireSafe(t *testing.T, column string, flags []string, faults string) {
 // requireOneHarm runs a table once for each format, because the format decides which searches run.
 func requireOneHarm(t *testing.T, table []string) {
 	t.Helper()
-	in := func(format string) string { return run(t, append(table, "--format="+format)...).out }
+	in := func(format string) string { return clitest.Run(t, append(table, "--format="+format)...).Out }
 	var want, inJSON []string
 	records, err := csv.NewReader(strings.NewReader(in("csv"))).ReadAll()
 	if err != nil {
@@ -173,13 +174,13 @@ func requireOneHarm(t *testing.T, table []string) {
 // Under each single fault, a copy has its original's cell, and passes the same gates.
 func TestCopiesGateAsTheirOriginals(t *testing.T) {
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
-	if !everything {
+	if !effort.Exhaustive {
 		names = effort.Pick([]string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			run(t, "init", "--model", "copy.murphi", "--from", name)
+			clitest.Run(t, "init", "--model", "copy.murphi", "--from", name)
 			target, err := verify.Library(name)
 			if err != nil {
 				t.Fatal(err)
@@ -191,13 +192,13 @@ func TestCopiesGateAsTheirOriginals(t *testing.T) {
 			for _, fault := range append(target.FaultKinds(), "none") {
 				gates := func(model string) string {
 					table := append([]string{"compare", model, "--faults=" + fault}, flags...)
-					got := run(t, append(table, "--expect=safe", "--baseline="+model+".json", "--update-baseline")...)
-					stored, err := replacedBaseline(model+".json", true)
+					got := clitest.Run(t, append(table, "--expect=safe", "--baseline="+model+".json", "--update-baseline")...)
+					stored, err := cli.ReplacedBaseline(model+".json", true)
 					if stored == nil {
 						t.Fatalf("%v: %v %+v", table, err, got)
 					}
 					cell := stored.Checks[0] // no-data-loss follows from what it violates and what holds
-					return fmt.Sprint("status ", got.exit, ", ", cell.Cell, ", ", cell.Holds)
+					return fmt.Sprint("status ", got.Exit, ", ", cell.Cell, ", ", cell.Holds)
 				}
 				if got, want := gates("copy.murphi"), gates(name); got != want {
 					t.Errorf("%s: the copy has %s; want %s", fault, got, want)

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -7,6 +7,9 @@ import (
 	"strings"
 	"testing"
 	"unicode/utf16"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // TestInterruptedCompare: Ctrl-C leaves what is known, and says that it is not
@@ -20,16 +23,16 @@ func TestInterruptedCompare(t *testing.T) {
 		t.Fatal(err)
 	}
 	var stdout, stderr bytes.Buffer
-	env := testEnv(&stdout, &stderr)
+	env := clitest.Env(&stdout, &stderr)
 	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
-	env.Kill = func(Exit) { t.Error("killed") }
+	env.Kill = func(cli.Exit) { t.Error("killed") }
 	dir := t.TempDir()
 	args := []string{"compare", file, "--jobs", "1"}
 	for _, form := range []string{"junit", "sarif", "md", "html", "json", "events"} {
 		args = append(args, "--report", form+"="+filepath.Join(dir, form))
 	}
-	if exit := Main(args, env); exit != ExitIncomplete {
-		t.Errorf("exit status %d, want %d", exit, ExitIncomplete)
+	if exit := cli.Main(args, env); exit != cli.ExitIncomplete {
+		t.Errorf("exit status %d, want %d", exit, cli.ExitIncomplete)
 	}
 	for _, want := range []string{"? large", "? next", "not checked: next: interrupted before it\n", "2 checks: 0 as expected"} {
 		if !strings.Contains(stdout.String(), want) {
@@ -46,8 +49,8 @@ func TestInterruptedCompare(t *testing.T) {
 	}
 	presses <- struct{}{}
 	stdout.Reset()
-	if exit := Main([]string{"compare", "etcd", "zkqueue", "--jobs", "1"}, env); exit != ExitIncomplete {
-		t.Errorf("the matrix: exit status %d, want %d", exit, ExitIncomplete)
+	if exit := cli.Main([]string{"compare", "etcd", "zkqueue", "--jobs", "1"}, env); exit != cli.ExitIncomplete {
+		t.Errorf("the matrix: exit status %d, want %d", exit, cli.ExitIncomplete)
 	}
 	if !strings.Contains(stdout.String(), "PARTIAL: the run was interrupted; ") {
 		t.Errorf("a partial matrix does not say so:\n%s", &stdout)
@@ -64,7 +67,7 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 	}
 	const suite = "version: 1\nchecks:\n- {name: café, protocol: lease, faults: Crash}\n"
 	save("s.yaml", suite)
-	run(t, "compare", "s.yaml", "--baseline", "b.json", "--update-baseline")
+	clitest.Run(t, "compare", "s.yaml", "--baseline", "b.json", "--update-baseline")
 	baseline, err := os.ReadFile("b.json")
 	if err != nil {
 		t.Fatal(err)
@@ -72,11 +75,11 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 	for command, text := range map[string]string{
 		"compare input --baseline b.json": suite,
 		"compare s.yaml --baseline input": string(baseline),
-		"replay input":                    run(t, "check", "lease", "--guard", "none", "--format", "json").out,
+		"replay input":                    clitest.Run(t, "check", "lease", "--guard", "none", "--format", "json").Out,
 	} {
-		read := func(text string) ran {
+		read := func(text string) clitest.Output {
 			save("input", text)
-			return run(t, strings.Fields(command)...)
+			return clitest.Run(t, strings.Fields(command)...)
 		}
 		var wide []byte
 		for _, unit := range utf16.Encode([]rune("\uFEFF" + text)) {
@@ -84,18 +87,18 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 		}
 		want := read(text)
 		for _, saved := range []string{"\uFEFF" + text, string(wide), strings.ReplaceAll(text, "\n", "\r"), strings.ReplaceAll(text, "é", "\xe9")} {
-			if got := read(saved); got != want || got.err != "" {
+			if got := read(saved); got != want || got.Err != "" {
 				t.Errorf("%s of %.20q: %+v", command, saved, got)
 			}
 		}
 		conflict := strings.Replace(text, "\n", "\n<<<<<<< HEAD\n=======\n>>>>>>> other\n", 1)
-		if got := read(conflict); got.exit != ExitUsage || !strings.Contains(got.err, "input:2:") || !strings.Contains(got.err, "merge conflict") {
+		if got := read(conflict); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "input:2:") || !strings.Contains(got.Err, "merge conflict") {
 			t.Errorf("%s with a conflict: %+v", command, got)
 		}
-		if err := os.Truncate("input", maxBaselineBytes+1); err != nil {
+		if err := os.Truncate("input", cli.MaxBaselineBytes+1); err != nil {
 			t.Fatal(err)
 		}
-		if got := run(t, strings.Fields(command)...); got.exit != ExitUsage || !strings.Contains(got.err, "too large") {
+		if got := clitest.Run(t, strings.Fields(command)...); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "too large") {
 			t.Errorf("%s of a large file: %+v", command, got)
 		}
 	}

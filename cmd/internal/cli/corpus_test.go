@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -14,12 +14,12 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
-	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
 	"lockcheck/checker/naive"
-	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // TestCorpus checks every model of testdata/corpus as a user would, and holds
@@ -75,28 +75,9 @@ func readExpectations(t *testing.T, text string) expectations {
 func (e expectations) flags(t *testing.T) []string {
 	var flags []string
 	for _, line := range e["check"] {
-		flags = append(flags, wordsOf(t, line)...)
+		flags = append(flags, clitest.Words(t, line)...)
 	}
 	return flags
-}
-
-// words cuts a line at spaces; a word in double quotes may hold some.
-func wordsOf(t *testing.T, line string) []string {
-	var all []string
-	for line = strings.TrimSpace(line); line != ""; line = strings.TrimSpace(line) {
-		if line[0] != '"' {
-			word, rest, _ := strings.Cut(line, " ")
-			all, line = append(all, word), rest
-			continue
-		}
-		quoted, err := strconv.QuotedPrefix(line)
-		if err != nil {
-			t.Fatalf("%s: %v", line, err)
-		}
-		word, _ := strconv.Unquote(quoted)
-		all, line = append(all, word), line[len(quoted):]
-	}
-	return all
 }
 
 // answer is the part of a result that the corpus and the interpreter know.
@@ -120,19 +101,19 @@ type covered struct {
 func checkCorpusModel(t *testing.T, file string, want expectations) {
 	flags := want.flags(t)
 	var text, result bytes.Buffer
-	status := Main(append([]string{"check", file}, flags...), testEnv(&text, &text))
+	status := cli.Main(append([]string{"check", file}, flags...), clitest.Env(&text, &text))
 	if got := strconv.Itoa(int(status)); got != want["exit"][0] {
 		t.Errorf("exit status %s, want %s; it says\n%s", got, want["exit"][0], &text)
 	}
 	for _, line := range want["says"] {
-		if say := wordsOf(t, line)[0]; !strings.Contains(unwrapped(text.String()), say) {
+		if say := clitest.Words(t, line)[0]; !strings.Contains(unwrapped(text.String()), say) {
 			t.Errorf("nothing says %q:\n%s", say, &text)
 		}
 	}
-	if status == ExitUsage || t.Failed() {
+	if status == cli.ExitUsage || t.Failed() {
 		return
 	}
-	Main(append([]string{"check", file, "--format", "json"}, flags...), testEnv(&result, &text))
+	cli.Main(append([]string{"check", file, "--format", "json"}, flags...), clitest.Env(&result, &text))
 	got := readAnswer(t, result.Bytes())
 	want.hold(t, got)
 	if slices.Contains(flags, "--first") {
@@ -145,10 +126,6 @@ func checkCorpusModel(t *testing.T, file string, want expectations) {
 
 // unwrapped joins the lines of wrapped text.
 func unwrapped(s string) string { return strings.Join(strings.Fields(s), " ") }
-
-func testEnv(out, err *bytes.Buffer) Env {
-	return Env{In: strings.NewReader(""), Out: out, Err: err, Getenv: func(string) string { return "" }, Now: stoppedClock}
-}
 
 func readAnswer(t *testing.T, text []byte) answer {
 	var r struct {
@@ -211,7 +188,7 @@ func (e expectations) hold(t *testing.T, got answer) {
 		"violated": verdicts, "holds": verdicts, "undecided": verdicts, "covered": covers, "uncovered": covers,
 	} {
 		for _, line := range e[key] {
-			w := wordsOf(t, line)
+			w := clitest.Words(t, line)
 			if verdict := strings.Join(append([]string{key}, w[1:]...), " "); found[w[0]] != verdict {
 				t.Errorf("%q is %q, want %q", w[0], found[w[0]], verdict)
 			}
@@ -229,7 +206,7 @@ func (e expectations) hold(t *testing.T, got answer) {
 // naiveAnswer asks the interpreter the same question.
 func naiveAnswer(t *testing.T, file string, flags []string) answer {
 	var a answer
-	p := planForTest(t, file, flags)
+	p := cli.PlanForTest(t, file, flags)
 	opt := naive.Options{
 		Symmetry: p.Symmetry, Ranks: p.Ranks, Properties: p.Properties,
 		Deadlock: naive.Deadlock(p.Deadlock), MaxStates: int(p.Request.MaxStates), MaxDepth: p.Request.MaxDepth,
@@ -256,31 +233,6 @@ func naiveAnswer(t *testing.T, file string, flags []string) answer {
 		a.Properties = append(a.Properties, b)
 	}
 	return a
-}
-
-// planForTest understands flags as the check command does.
-func planForTest(t *testing.T, file string, flags []string) *verify.Plan {
-	t.Helper()
-	var p *verify.Plan
-	var r requestFlags
-	a := &app{env: testEnv(&bytes.Buffer{}, &bytes.Buffer{})}
-	root := &cobra.Command{Use: "test", SilenceErrors: true, SilenceUsage: true}
-	cmd := &cobra.Command{Use: "check", RunE: func(cmd *cobra.Command, args []string) error {
-		var err error
-		p, err = a.plan(cmd, args[0], &r, true)
-		return err
-	}}
-	r.addRequestFlags(cmd, request.Check)
-	root.AddCommand(cmd)
-	args := append([]string{"check", file}, flags...)
-	if err := a.addParameters(root, args); err != nil {
-		t.Fatal(err)
-	}
-	root.SetArgs(args)
-	if err := root.Execute(); err != nil {
-		t.Fatal(err)
-	}
-	return p
 }
 
 func namedSteps(t *testing.T, p *verify.Plan, trace *naive.Trace) []string {

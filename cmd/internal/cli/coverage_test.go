@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"cmp"
@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
@@ -44,7 +45,7 @@ func TestCoverage(t *testing.T) {
 		"redlock --fencing":                             report.FittingDurations,
 		"redlock" + version:                             report.AllDurations,
 		"redlock --property grant-exclusion" + version:  report.AnyLease,
-		heartbeatFile + " --fencing":                    report.AnyLease,
+		clitest.HeartbeatFile + " --fencing":            report.AnyLease,
 	} {
 		if got := planOf(t, args).Coverage(nil); got != want {
 			t.Errorf("%s: got level %d, want %d", args, got, want)

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -17,6 +17,8 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -54,7 +56,7 @@ func TestCutSearches(t *testing.T) {
 	}
 	if effort.Full() {
 		cases = append(cases,
-			newCutCase("check", editedFile(t, heartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
+			newCutCase("check", editedFile(t, clitest.HeartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
 			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
 			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
@@ -80,7 +82,7 @@ func drawCutCase(t *testing.T, seed int) cutCase {
 	random := rand.New(rand.NewPCG(97, uint64(seed)))
 	pick := func(values ...string) string { return values[random.IntN(len(values))] }
 	form := cutForms[seed%len(cutForms)]
-	locks := []string{heartbeatFile, "row-lease", "k8s-lease", "rwlock", "sqs", "dynamodb-lock", "mongodb", "pg-advisory", "lock-file"}
+	locks := []string{clitest.HeartbeatFile, "row-lease", "k8s-lease", "rwlock", "sqs", "dynamodb-lock", "mongodb", "pg-advisory", "lock-file"}
 	advises := form == "check" || form == "explain" || form == "threshold"
 	if !advises { // a gate has only a few searches
 		locks = append(locks, "ttl", "redisson", "redlock", "zkqueue", "etcd")
@@ -135,7 +137,7 @@ func (c *expiring) Err() error {
 }
 
 // run runs a command with the cut, and counts its searches. cache is a directory, or "".
-func (c cut) run(t *testing.T, args []string, cache string) (ran, int64) {
+func (c cut) run(t *testing.T, args []string, cache string) (clitest.Output, int64) {
 	root, interrupt := context.WithCancel(t.Context())
 	defer interrupt()
 	var searches atomic.Int64
@@ -152,14 +154,14 @@ func (c cut) run(t *testing.T, args []string, cache string) (ran, int64) {
 	}
 
 	var stdout, stderr bytes.Buffer
-	exit := Main(args, Env{
-		In: strings.NewReader(""), Out: &stdout, Err: &stderr, Now: stoppedClock,
+	exit := cli.Main(args, cli.Env{
+		In: strings.NewReader(""), Out: &stdout, Err: &stderr, Now: clitest.StoppedClock,
 		Getenv:  func(string) string { return "" },
 		Cache:   cache,
 		Build:   func() string { return "test" },
 		Context: request.WithSearchHook(root, hook),
 	})
-	return ran{exit, stdout.String(), stderr.String()}, searches.Load()
+	return clitest.Output{Exit: exit, Out: stdout.String(), Err: stderr.String()}, searches.Load()
 }
 
 func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
@@ -169,11 +171,11 @@ func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
 		args = append(args, "--workers=1")
 	}
 	whole, searches := cut{}.run(t, args, "")
-	if whole.exit == ExitUsage || searches == 0 {
-		t.Fatalf("%v ran %d searches, with status %d\n%s", args, searches, whole.exit, whole.err)
+	if whole.Exit == cli.ExitUsage || searches == 0 {
+		t.Fatalf("%v ran %d searches, with status %d\n%s", args, searches, whole.Exit, whole.Err)
 	}
-	t.Logf("status %d after %d searches", whole.exit, searches)
-	known := promisesOf(t, whole.out)
+	t.Logf("status %d after %d searches", whole.Exit, searches)
+	known := promisesOf(t, whole.Out)
 	stored := c.takeBaseline(t, baseline)
 
 	// A bisection has hundreds of searches that are all alike, so the later ones are sampled.
@@ -185,10 +187,10 @@ func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
 		for _, k := range []cut{{n, 0, false}, {n, random.Int64N(12), true}} {
 			cache := t.TempDir()
 			got, _ := k.run(t, args, cache)
-			if got.exit != whole.exit && got.exit != ExitIncomplete {
-				t.Fatalf("%+v: status %d became %d\n%s", k, whole.exit, got.exit, got.err)
+			if got.Exit != whole.Exit && got.Exit != cli.ExitIncomplete {
+				t.Fatalf("%+v: status %d became %d\n%s", k, whole.Exit, got.Exit, got.Err)
 			}
-			for _, excess := range promisesOf(t, got.out).beyond(t, known, k.signal) {
+			for _, excess := range promisesOf(t, got.Out).beyond(t, known, k.signal) {
 				t.Errorf("%+v: %s", k, excess)
 			}
 			if now := c.takeBaseline(t, baseline); now != "" && now != stored {
@@ -199,8 +201,8 @@ func (c cutCase) cutEachSearch(t *testing.T, random *rand.Rand) {
 				continue
 			}
 			again, _ := cut{}.run(t, args, cache)
-			if c.takeBaseline(t, baseline) != stored || again.exit != whole.exit {
-				t.Errorf("%+v: the cache changed the next run, whose status is %d\n%s", k, again.exit, again.out)
+			if c.takeBaseline(t, baseline) != stored || again.Exit != whole.Exit {
+				t.Errorf("%+v: the cache changed the next run, whose status is %d\n%s", k, again.Exit, again.Out)
 			}
 		}
 	}
@@ -238,7 +240,7 @@ func (c cutCase) commandLine(t *testing.T, baseline string) []string {
 		before := c.with(c.changed, "")
 		delete(before.flags, c.changed)
 		before.flags["faults"] = c.flags["faults"]
-		run(t, compare(before, "--baseline", baseline, "--update-baseline")...)
+		clitest.Run(t, compare(before, "--baseline", baseline, "--update-baseline")...)
 		return compare(c.draw, "--baseline", baseline)
 	}
 	return append([]string{c.form}, c.args()...)

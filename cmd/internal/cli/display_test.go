@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -15,9 +17,9 @@ import (
 func onTerminal(t *testing.T, command string) string {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	env := testEnv(&stdout, &stderr)
+	env := clitest.Env(&stdout, &stderr)
 	env.OutTerminal = true
-	if exit := Main(strings.Fields(command+" --color never"), env); exit == ExitUsage || exit == ExitInternal {
+	if exit := cli.Main(strings.Fields(command+" --color never"), env); exit == cli.ExitUsage || exit == cli.ExitInternal {
 		t.Fatalf("%s: exit status %d: %s", command, exit, &stderr)
 	}
 	return stdout.String()
@@ -26,7 +28,7 @@ func onTerminal(t *testing.T, command string) string {
 func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
 	const check = "check lease --rounds 1 --guard none "
 	for terminal, piped := range map[string]string{"": "--brief", "--brief=false": "", "--full": "--full"} {
-		got, want := onTerminal(t, check+terminal), run(t, strings.Fields(check+piped)...).out
+		got, want := onTerminal(t, check+terminal), clitest.Run(t, strings.Fields(check+piped)...).Out
 		if got != want || strings.Contains(got, "Why false:") != (terminal != "") {
 			t.Errorf("%q on a terminal:\n%s\n%q in a pipe:\n%s", terminal, got, piped, want)
 		}
@@ -40,7 +42,7 @@ func TestBriefFitsTheScreen(t *testing.T) {
 		"ttl", "ttl-fencing", "ttl --clients 1", "ttl --max-states 100", "zkqueue-orphan",
 		"ttl --timing bounded --faults pause=1 --max-pause 40s",
 	}
-	if everything {
+	if effort.Exhaustive {
 		entries, err := specs.Entries()
 		if err != nil {
 			t.Fatal(err)
@@ -64,12 +66,12 @@ func TestErrorsWrapBetweenWordsOnlyOnATerminal(t *testing.T) {
 	for _, args := range [][]string{{"check", "shedlock"}, {"check", "ttl", "--nonsense"}, {"check", "k8s", "--config", path},
 		{"check", "k8s", "--config", "two  spaces/" + path}} {
 		var stderr strings.Builder
-		Main(args, Env{Out: io.Discard, Err: &stderr, ErrTerminal: true, Getenv: func(string) string { return "" }, Now: stoppedClock})
-		if piped := run(t, args...).err; piped == stderr.String() || strings.ReplaceAll(piped, "\n", " ") != strings.ReplaceAll(stderr.String(), "\n", " ") {
+		cli.Main(args, cli.Env{Out: io.Discard, Err: &stderr, ErrTerminal: true, Getenv: func(string) string { return "" }, Now: clitest.StoppedClock})
+		if piped := clitest.Run(t, args...).Err; piped == stderr.String() || strings.ReplaceAll(piped, "\n", " ") != strings.ReplaceAll(stderr.String(), "\n", " ") {
 			t.Errorf("a terminal gets\n%s\nand a pipe\n%s", &stderr, piped)
 		}
 		for line := range strings.Lines(stderr.String()) {
-			if len(line) > terminalWidth+1 && !strings.Contains(line, path) {
+			if len(line) > cli.TerminalWidth+1 && !strings.Contains(line, path) {
 				t.Errorf("too wide: %s", line)
 			}
 		}

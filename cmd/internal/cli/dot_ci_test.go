@@ -1,6 +1,6 @@
 //go:build ci
 
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -15,6 +15,9 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // Graphviz draws everything that leaves as dot, without a word of complaint.
@@ -30,14 +33,14 @@ func TestGraphvizDrawsTheGraphs(t *testing.T) {
 		"graph ttl --what phases", "graph ttl --what beliefs", "graph ttl --what depth", "graph ttl --what beliefs --symmetry off",
 		"graph zkqueue --what phases", "graph etcd --what phases", "graph chubby --what beliefs", "graph lease --guard none --what depth",
 	} {
-		got := run(t, strings.Fields(command)...)
-		if got.exit == ExitUsage || got.exit == ExitInternal {
-			t.Errorf("%s: exit status %d: %s", command, got.exit, got.err)
+		got := clitest.Run(t, strings.Fields(command)...)
+		if got.Exit == cli.ExitUsage || got.Exit == cli.ExitInternal {
+			t.Errorf("%s: exit status %d: %s", command, got.Exit, got.Err)
 			continue
 		}
 		var picture, trouble bytes.Buffer
 		c := exec.Command("dot", "-Tsvg")
-		c.Stdin, c.Stdout, c.Stderr = strings.NewReader(got.out), &picture, &trouble
+		c.Stdin, c.Stdout, c.Stderr = strings.NewReader(got.Out), &picture, &trouble
 		if err := c.Run(); err != nil || trouble.Len() > 0 || !strings.Contains(picture.String(), "</svg>") {
 			t.Errorf("%s: dot: %v: %s", command, err, trouble.String())
 		}
@@ -56,8 +59,8 @@ func TestPicturesFitASlide(t *testing.T) {
 		{"ttl"}, {"redlock", "--faults", "delay"}, {"zkqueue"}, {"zkqueue-orphan"}, {counter},
 		{"ttl", "--timing", "bounded", "--faults", "pause=1", "--max-pause", "40s"}, {"k8s", "--outage", "60s"},
 	} {
-		if got := run(t, append([]string{"graph", "-o", file}, args...)...); got.exit != ExitOK {
-			t.Fatalf("%s: %s", args, got.err)
+		if got := clitest.Run(t, append([]string{"graph", "-o", file}, args...)...); got.Exit != cli.ExitOK {
+			t.Fatalf("%s: %s", args, got.Err)
 		}
 		data, err := os.ReadFile(file)
 		if err != nil {
@@ -68,8 +71,8 @@ func TestPicturesFitASlide(t *testing.T) {
 			t.Errorf("%s: %d x %d pixels, error %v", args, size.Width, size.Height, err)
 		}
 	}
-	if got := run(t, "graph", "ttl", "--format", "pdf"); !strings.HasPrefix(got.out, "%PDF") {
-		t.Errorf("no PDF: %s", got.err)
+	if got := clitest.Run(t, "graph", "ttl", "--format", "pdf"); !strings.HasPrefix(got.Out, "%PDF") {
+		t.Errorf("no PDF: %s", got.Err)
 	}
 }
 
@@ -79,8 +82,8 @@ func TestGraphvizCrossesNoText(t *testing.T) {
 		"ttl", "ttl --faults delay", "ttl-fencing --faults failover", "ttl --fair --faults none", "zkqueue", "zkqueue-orphan",
 		"etcd-no-recheck", "redlock-clock-jump", "redlock --nodes 3 --faults delay", "redlock --nodes 3 --faults duplicate",
 	} {
-		source := run(t, strings.Fields("graph --format dot "+args)...).out
-		laidOut, err := RunGraphviz(t.Context(), strings.NewReader(source), "json0")
+		source := clitest.Run(t, strings.Fields("graph --format dot "+args)...).Out
+		laidOut, err := cli.RunGraphviz(t.Context(), strings.NewReader(source), "json0")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -132,14 +135,14 @@ func TestGraphvizCrossesNoText(t *testing.T) {
 // Graphviz keeps the widths of a time axis only if every text fits its cell.
 func TestGraphvizKeepsTheTimeAxis(t *testing.T) {
 	for _, args := range []string{"etcd --pause 100s", "patroni --outage 60s", "ttl --timing bounded --faults pause --max-pause 2s"} {
-		source := run(t, strings.Fields("graph --format dot "+args)...).out
+		source := clitest.Run(t, strings.Fields("graph --format dot "+args)...).Out
 		_, axis, _ := strings.Cut(source, "<TR><TD><TABLE BORDER=\"0\" CELLSPACING=\"0\" CELLPADDING=\"0\">")
 		firstRow, _, _ := strings.Cut(axis, "\n")
 		want := 0.0
 		for _, m := range regexp.MustCompile(`<TD WIDTH="(\d+)"`).FindAllStringSubmatch(firstRow, -1) {
 			want += numbers(m[1])[0]
 		}
-		laidOut, err := RunGraphviz(t.Context(), strings.NewReader(source), "json0")
+		laidOut, err := cli.RunGraphviz(t.Context(), strings.NewReader(source), "json0")
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -162,18 +165,14 @@ func numbers(text string) (all []float64) {
 	return all
 }
 
-func TestReadmePicture(t *testing.T) {
-	compareDrawing(t, "../../../docs/race.svg", run(t, "graph", "ttl", "--format", "dot").out)
-}
-
 func TestEveryViewFitsAPage(t *testing.T) {
 	for _, name := range coreModels {
-		for _, view := range graphViews {
-			got := run(t, "graph", name, "--what", view, "--format", "dot")
-			if got.exit != ExitOK || regexp.MustCompile(`\b(size|dpi|ratio)=`).MatchString(got.out) {
-				t.Fatalf("%s as %s is refused or scaled: %s", name, view, got.err)
+		for _, view := range cli.GraphViews {
+			got := clitest.Run(t, "graph", name, "--what", view, "--format", "dot")
+			if got.Exit != cli.ExitOK || regexp.MustCompile(`\b(size|dpi|ratio)=`).MatchString(got.Out) {
+				t.Fatalf("%s as %s is refused or scaled: %s", name, view, got.Err)
 			}
-			picture, err := RunGraphviz(t.Context(), strings.NewReader(got.out), "png")
+			picture, err := cli.RunGraphviz(t.Context(), strings.NewReader(got.Out), "png")
 			if err != nil {
 				t.Fatal(err)
 			}

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"context"
@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 )
 
@@ -63,8 +64,8 @@ func TestCheckStopsOnceItsOutputIsDecided(t *testing.T) {
 			t.Parallel()
 			var decided []string
 			spy := &reportSpy{}
-			env := Env{Out: io.Discard, Err: t.Output(), Getenv: func(string) string { return "" }, Backend: spy}
-			if exit := Main(append([]string{"check", file}, strings.Fields(flags)...), env); exit != ofVerdict(checker.Unsafe) {
+			env := cli.Env{Out: io.Discard, Err: t.Output(), Getenv: func(string) string { return "" }, Backend: spy}
+			if exit := cli.Main(append([]string{"check", file}, strings.Fields(flags)...), env); exit != cli.OfVerdict(checker.Unsafe) {
 				t.Fatalf("exit status %d", exit)
 			}
 			for _, p := range spy.report.Result.Properties {

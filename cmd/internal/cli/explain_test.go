@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -14,6 +14,8 @@ import (
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -49,10 +51,10 @@ type explained struct {
 // explain runs the command.
 func explain(t *testing.T, args ...string) *explained {
 	t.Helper()
-	got := run(t, append([]string{"explain", "--quiet", "--format", "json"}, args...)...)
+	got := clitest.Run(t, append([]string{"explain", "--quiet", "--format", "json"}, args...)...)
 	e := &explained{}
-	if err := json.Unmarshal([]byte(got.out), e); err != nil {
-		t.Fatalf("%v: %s", err, got.err)
+	if err := json.Unmarshal([]byte(got.Out), e); err != nil {
+		t.Fatalf("%v: %s", err, got.Err)
 	}
 	return e
 }
@@ -75,7 +77,7 @@ func flagOf(faults map[string]*int) string {
 // explainedProtocols are those whose explanation is held to a table.
 func explainedProtocols() []string {
 	names := effort.Pick([]string{"lease"}, []string{"ttl", "lease"})
-	if everything {
+	if effort.Exhaustive {
 		names = append(names, "etcd", "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
 	}
 	return names
@@ -95,9 +97,9 @@ func TestExplain(t *testing.T) {
 			}
 			question := withoutFaults(args)
 			for _, s := range e.Sets.Minimal {
-				got := run(t, append(strings.Fields(strings.TrimPrefix(s.Command, "lockcheck ")), "--format", "json")...)
+				got := clitest.Run(t, append(strings.Fields(strings.TrimPrefix(s.Command, "lockcheck ")), "--format", "json")...)
 				claim := fmt.Sprintf("{%s violated %d}", s.Property, s.Steps)
-				if first := firstOf(t, got.out); got.exit != ExitUnsafe || first != claim {
+				if first := firstOf(t, got.Out); got.Exit != cli.ExitUnsafe || first != claim {
 					t.Errorf("%s says %s, not %s", s.Command, first, claim)
 				}
 				for kind, n := range s.Faults {
@@ -106,8 +108,8 @@ func TestExplain(t *testing.T) {
 						*less[kind] = *n - 1
 					}
 					command := append(append([]string{"check"}, question...), "--quiet", "--faults", flagOf(less))
-					if got := run(t, command...); got.exit != ExitOK {
-						t.Errorf("lockcheck %s: exit status %d, although the set is said to be smallest", strings.Join(command, " "), got.exit)
+					if got := clitest.Run(t, command...); got.Exit != cli.ExitOK {
+						t.Errorf("lockcheck %s: exit status %d, although the set is said to be smallest", strings.Join(command, " "), got.Exit)
 					}
 				}
 			}
@@ -184,7 +186,7 @@ func (e *explained) table() string {
 func compareTable(t *testing.T, name, got string) {
 	t.Helper()
 	file := filepath.Join("testdata", "explain", strings.ReplaceAll(name, " ", "_")+".txt")
-	if *update {
+	if *clitest.Update {
 		if err := os.WriteFile(file, []byte(got), 0o644); err != nil {
 			t.Fatal(err)
 		}
@@ -202,12 +204,12 @@ func compareTable(t *testing.T, name, got string) {
 // TestExplainInterrupted: Ctrl-C leaves what is known, and says what is not.
 func TestExplainInterrupted(t *testing.T) {
 	var stdout, stderr bytes.Buffer
-	env := testEnv(&stdout, &stderr)
+	env := clitest.Env(&stdout, &stderr)
 	presses := make(chan struct{}, 1)
 	presses <- struct{}{}
 	env.Interrupts = func() (<-chan struct{}, func()) { return presses, func() {} }
-	if got := Main([]string{"explain", "ttl-fencing", "--clients", "6", "--faults", "pause,crash"}, env); got != ExitIncomplete {
-		t.Errorf("exit status %d, want %d; stderr: %s", got, ExitIncomplete, &stderr)
+	if got := cli.Main([]string{"explain", "ttl-fencing", "--clients", "6", "--faults", "pause,crash"}, env); got != cli.ExitIncomplete {
+		t.Errorf("exit status %d, want %d; stderr: %s", got, cli.ExitIncomplete, &stderr)
 	}
 	for _, want := range []string{"INCOMPLETE", "Not proved    with any number of each of crash, pause", "Interrupted"} {
 		if !strings.Contains(stdout.String(), want) {

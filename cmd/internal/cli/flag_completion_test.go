@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -8,6 +8,8 @@ import (
 	"testing"
 	"weak"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/scaffold"
 )
 
@@ -18,8 +20,8 @@ func TestFlagValuesComplete(t *testing.T) {
 		"__complete threshold ttl --vary":     "max-pause",
 		"__complete init --from":              scaffold.HeartbeatStarter,
 	} {
-		if got := run(t, append(strings.Fields(line), "")...); !slices.Contains(strings.Fields(got.out), want) {
-			t.Errorf("%s: got %q, want %s among them", line, got.out, want)
+		if got := clitest.Run(t, append(strings.Fields(line), "")...); !slices.Contains(strings.Fields(got.Out), want) {
+			t.Errorf("%s: got %q, want %s among them", line, got.Out, want)
 		}
 	}
 }
@@ -28,7 +30,7 @@ func TestFlagValuesComplete(t *testing.T) {
 func TestMainRetainsNothing(t *testing.T) {
 	out := new(bytes.Buffer)
 	retained := weak.Make(out)
-	if exit := Main([]string{"check", "ttl", "--faults", "none", "--quiet"}, testEnv(out, new(bytes.Buffer))); exit != ExitOK {
+	if exit := cli.Main([]string{"check", "ttl", "--faults", "none", "--quiet"}, clitest.Env(out, new(bytes.Buffer))); exit != cli.ExitOK {
 		t.Fatalf("exit status %d", exit)
 	}
 	runtime.GC()

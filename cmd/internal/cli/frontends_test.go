@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"encoding/json"
@@ -11,6 +11,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio/engine"
 	"lockcheck/model/effort"
 	"lockcheck/out"
@@ -36,9 +37,9 @@ func TestFrontEndsAgree(t *testing.T) {
 				}
 			}
 			args := []string{"check", "ttl", "--timing", c.timing, "--faults", "pause=1", "--ttl", c.ttl}
-			text := run(t, args...).out
+			text := clitest.Run(t, args...).Out
 			var result map[string]any
-			must(json.Unmarshal([]byte(run(t, append(args, "--format", "json")...).out), &result))
+			must(json.Unmarshal([]byte(clitest.Run(t, append(args, "--format", "json")...).Out), &result))
 			if result[c.detail] == nil {
 				t.Errorf("the result has no %s", c.detail)
 			}
@@ -63,7 +64,7 @@ func TestFrontEndsAgree(t *testing.T) {
 			file := filepath.Join(t.TempDir(), "suite.yaml")
 			must(os.WriteFile(file, fmt.Appendf(nil, suite, c.ttl, c.timing), 0o644))
 			var compared struct{ Checks []check }
-			must(json.Unmarshal([]byte(run(t, "compare", file, "--format", "json").out), &compared))
+			must(json.Unmarshal([]byte(clitest.Run(t, "compare", file, "--format", "json").Out), &compared))
 			delete(result, c.detail) // a suite runs no further searches
 			same("suite", []check{{"", r.Command, result}}, compared.Checks)
 		})

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"os"
@@ -6,7 +6,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/google/go-cmp/cmp"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 // TestGolden compares whole results of library protocols with testdata/golden.
@@ -33,11 +34,11 @@ func TestGolden(t *testing.T) {
 	} {
 		t.Run(c.file, func(t *testing.T) {
 			t.Parallel()
-			got := run(t, strings.Fields(c.command)...)
-			if got.exit == ExitUsage || got.exit == ExitInternal || got.err != "" {
-				t.Fatalf("exit status %d: %s", got.exit, got.err)
+			got := clitest.Run(t, strings.Fields(c.command)...)
+			if got.Exit == cli.ExitUsage || got.Exit == cli.ExitInternal || got.Err != "" {
+				t.Fatalf("exit status %d: %s", got.Exit, got.Err)
 			}
-			compareGolden(t, filepath.Join("testdata", "golden", c.file), got.out)
+			clitest.CompareGolden(t, filepath.Join("testdata", "golden", c.file), got.Out)
 		})
 	}
 }
@@ -46,7 +47,7 @@ func TestGolden(t *testing.T) {
 func TestFormats(t *testing.T) {
 	for name, text := range inEveryFormat(t, "ttl") {
 		if name != "html" { // mostly style and script; package out tests its content
-			compareGolden(t, filepath.Join("testdata", "golden", "formats", "ttl."+name), text)
+			clitest.CompareGolden(t, filepath.Join("testdata", "golden", "formats", "ttl."+name), text)
 		}
 	}
 }
@@ -56,14 +57,14 @@ func inEveryFormat(t *testing.T, protocol string) map[string]string {
 	t.Helper()
 	dir := t.TempDir()
 	args := []string{"check", protocol}
-	for _, name := range namesOf(formats) {
+	for _, name := range cli.FormatNames {
 		args = append(args, "--report", name+"="+filepath.Join(dir, name))
 	}
-	if got := run(t, args...); got.exit != ExitOK && got.exit != ExitUnsafe {
-		t.Fatalf("exit status %d: %s", got.exit, got.err)
+	if got := clitest.Run(t, args...); got.Exit != cli.ExitOK && got.Exit != cli.ExitUnsafe {
+		t.Fatalf("exit status %d: %s", got.Exit, got.Err)
 	}
 	texts := map[string]string{}
-	for _, name := range namesOf(formats) {
+	for _, name := range cli.FormatNames {
 		text, err := os.ReadFile(filepath.Join(dir, name))
 		if err != nil {
 			t.Fatal(err)
@@ -71,22 +72,4 @@ func inEveryFormat(t *testing.T, protocol string) map[string]string {
 		texts[name] = string(text)
 	}
 	return texts
-}
-
-// compareGolden compares text with a file, or rewrites the file under -update.
-func compareGolden(t *testing.T, file, text string) {
-	t.Helper()
-	if *update {
-		if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		return
-	}
-	want, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(string(want), text); diff != "" {
-		t.Errorf("%s differs (-want +got); run the test with -update if that is meant:\n%s", file, diff)
-	}
 }

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"context"
@@ -14,6 +14,8 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/stategraph"
 	"lockcheck/model/effort"
 )
@@ -23,8 +25,8 @@ func everyProgressLine(command string) string {
 	var stderr strings.Builder
 	var ticks atomic.Int64
 	env := discardingEnv(&stderr)
-	env.Now = func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * plainPause) }
-	Main(strings.Fields(command), env)
+	env.Now = func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * cli.PlainPause) }
+	cli.Main(strings.Fields(command), env)
 	return stderr.String()
 }
 
@@ -66,8 +68,8 @@ func TestDenseGraphNeedsNoLayout(t *testing.T) {
 	if err := os.WriteFile(file, []byte(model), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if got := run(t, "graph", file, "--what", "states"); !strings.Contains(got.out, `layout="nop"`) {
-		t.Errorf("dot would lay out %d edges: %s", strings.Count(got.out, "->"), got.err)
+	if got := clitest.Run(t, "graph", file, "--what", "states"); !strings.Contains(got.Out, `layout="nop"`) {
+		t.Errorf("dot would lay out %d edges: %s", strings.Count(got.Out, "->"), got.Err)
 	}
 }
 
@@ -93,23 +95,23 @@ func (cancel cancelOnRead) Read([]byte) (int, error) {
 func TestInterruptEndsDot(t *testing.T) {
 	fakeDot(t, "exec sleep 120")
 	ctx, cancel := context.WithCancel(t.Context())
-	if _, err := RunGraphviz(ctx, cancelOnRead(cancel), "svg"); !errors.Is(err, stategraph.ErrInterrupted) {
+	if _, err := cli.RunGraphviz(ctx, cancelOnRead(cancel), "svg"); !errors.Is(err, stategraph.ErrInterrupted) {
 		t.Errorf("got %v, want an interruption", err)
 	}
 }
 
 func TestMissingLayoutNamesItsPlugin(t *testing.T) {
 	fakeDot(t, `echo 'Layout type: "nop" not recognized. Use one of: dot' >&2; exit 1`)
-	if got := run(t, "graph", "ttl", "--what", "states", "--format", "png"); got.exit != ExitUsage || !strings.Contains(got.err, "neato plugin") {
-		t.Errorf("exit status %d: %s", got.exit, got.err)
+	if got := clitest.Run(t, "graph", "ttl", "--what", "states", "--format", "png"); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "neato plugin") {
+		t.Errorf("exit status %d: %s", got.Exit, got.Err)
 	}
 }
 
 func TestMaxStatesLimitsTheCheckAndThePicture(t *testing.T) {
 	for _, args := range []string{"ttl-fencing --what depth", "ttl --faults none --what states"} {
-		got := run(t, strings.Fields("graph --max-states 10 "+args)...)
-		if !regexp.MustCompile(`INCOMPLETE.*The \d\d? states within.*Deeper rows are not counted`).MatchString(got.out) {
-			t.Errorf("%s: %.800s%s", args, got.out, got.err)
+		got := clitest.Run(t, strings.Fields("graph --max-states 10 "+args)...)
+		if !regexp.MustCompile(`INCOMPLETE.*The \d\d? states within.*Deeper rows are not counted`).MatchString(got.Out) {
+			t.Errorf("%s: %.800s%s", args, got.Out, got.Err)
 		}
 	}
 }

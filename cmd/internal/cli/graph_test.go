@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"io"
@@ -7,12 +7,15 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 )
 
 var coreModels = []string{"ttl", "ttl-fencing", "redlock-clock-jump", "zkqueue"}
 
-func discardingEnv(stderr io.Writer) Env {
-	return Env{Out: io.Discard, Err: stderr, Getenv: func(string) string { return "" }, Now: stoppedClock}
+func discardingEnv(stderr io.Writer) cli.Env {
+	return cli.Env{Out: io.Discard, Err: stderr, Getenv: func(string) string { return "" }, Now: clitest.StoppedClock}
 }
 
 func TestSVGInAPipeNamesTheDotFormat(t *testing.T) {
@@ -23,15 +26,15 @@ func TestSVGInAPipeNamesTheDotFormat(t *testing.T) {
 		var stderr strings.Builder
 		env := discardingEnv(&stderr)
 		env.OutPipe = c.pipe
-		exit := Main(strings.Fields("graph lease --guard none --rounds 1 "+c.flags), env)
-		if exit != ExitOK || strings.Contains(stderr.String(), "--format dot") != c.hint {
+		exit := cli.Main(strings.Fields("graph lease --guard none --rounds 1 "+c.flags), env)
+		if exit != cli.ExitOK || strings.Contains(stderr.String(), "--format dot") != c.hint {
 			t.Errorf("%+v: exit status %d: %q", c, exit, stderr.String())
 		}
 	}
 }
 
 func TestSidesHaveShortHeadingsAndAlignedSteps(t *testing.T) {
-	sides := strings.Split(run(t, "graph", "ttl", "ttl-fencing").out, "<g transform")[1:]
+	sides := strings.Split(clitest.Run(t, "graph", "ttl", "ttl-fencing").Out, "<g transform")[1:]
 	var middles [2][]float64
 	for i, side := range sides {
 		if n := strings.Count(side, `class="note `); n == 0 || n > 2 {
@@ -55,7 +58,7 @@ func BenchmarkViews(b *testing.B) {
 		measure := func(label string, args ...string) {
 			b.Run(name+"/"+label, func(b *testing.B) {
 				for b.Loop() {
-					if exit := Main(args, discardingEnv(io.Discard)); exit != ExitOK && exit != ExitUnsafe {
+					if exit := cli.Main(args, discardingEnv(io.Discard)); exit != cli.ExitOK && exit != cli.ExitUnsafe {
 						b.Fatalf("exit status %d", exit)
 					}
 				}
@@ -63,7 +66,7 @@ func BenchmarkViews(b *testing.B) {
 		}
 		measure("check", "check", name)
 		measure("timed-check", "check", name, "--timing", "bounded")
-		for _, view := range graphViews {
+		for _, view := range cli.GraphViews {
 			measure(view, "graph", name, "--what", view, "--format", "dot")
 		}
 	}

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -13,9 +13,11 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/model/effort"
-
 	"github.com/spf13/pflag"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // inputFiles are a user's files: a model in two parts, and what refers to it.
@@ -49,8 +51,8 @@ func enterInputs(t *testing.T, files map[string]string) (unchanged func(command 
 
 func TestOutputsDoNotReplaceInputs(t *testing.T) {
 	unchanged := enterInputs(t, inputFiles)
-	run(t, "check", "m.murphi", "--report", "json=race.json")
-	run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
+	clitest.Run(t, "check", "m.murphi", "--report", "json=race.json")
+	clitest.Run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
 	const model, configured, suite = "m.murphi part.murphi", "m.murphi part.murphi app.json", "suite.yaml more.yaml m.murphi part.murphi app.json"
 	for command, inputs := range map[string]string{
 		"check m.murphi --config app.json --format json --output=":           configured,
@@ -82,8 +84,8 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 				if strings.HasSuffix(command, "--update-baseline --baseline=") {
 					want = "will not replace " + output
 				}
-				if r := run(t, args...); r.exit != ExitUsage || !strings.Contains(r.err, want) {
-					t.Errorf("%s: exit %d: %s", args, r.exit, r.err)
+				if r := clitest.Run(t, args...); r.Exit != cli.ExitUsage || !strings.Contains(r.Err, want) {
+					t.Errorf("%s: exit %d: %s", args, r.Exit, r.Err)
 				}
 				unchanged(args...)
 			}
@@ -109,7 +111,7 @@ func TestOutputsDoNotReplaceStandardInput(t *testing.T) {
 			t.Fatal(err)
 		}
 		var output bytes.Buffer
-		Main(strings.Fields(command), Env{In: in, Out: &output, Err: &output, Getenv: func(string) string { return "" }, Now: stoppedClock})
+		cli.Main(strings.Fields(command), cli.Env{In: in, Out: &output, Err: &output, Getenv: func(string) string { return "" }, Now: clitest.StoppedClock})
 		if _ = in.Close(); !strings.Contains(output.String(), stdin+" is standard input and would be overwritten") {
 			t.Errorf("%s < %s: %s", command, stdin, &output)
 		}
@@ -122,7 +124,7 @@ func TestOutputsDoNotReplaceStandardInput(t *testing.T) {
 func TestNoFlagReplacesTheModel(t *testing.T) {
 	unchanged := enterInputs(t, inputFiles)
 	refused := 0
-	for _, cmd := range new(app).root().Commands() {
+	for _, cmd := range cli.Commands().Commands() {
 		if cmd.Name() == "studio" { // it takes no input, and would start a server
 			continue
 		}
@@ -132,7 +134,7 @@ func TestNoFlagReplacesTheModel(t *testing.T) {
 			}
 			for _, value := range []string{"m.murphi", "json=m.murphi"} {
 				args := []string{cmd.Name(), "m.murphi", "--" + f.Name, value}
-				refused += strings.Count(run(t, args...).err, "would be overwritten")
+				refused += strings.Count(clitest.Run(t, args...).Err, "would be overwritten")
 				unchanged(args...)
 			}
 		})
@@ -144,7 +146,11 @@ func TestNoFlagReplacesTheModel(t *testing.T) {
 
 // TestOnlyTheGuardWritesFiles fails if a command opens an output by itself.
 func TestOnlyTheGuardWritesFiles(t *testing.T) {
-	names, _ := filepath.Glob("*.go")
+	var names []string
+	for _, dir := range []string{".", "../datasheet", "../listing", "../scaffold", "../worktree"} {
+		files, _ := filepath.Glob(dir + "/*.go")
+		names = append(names, files...)
+	}
 	guarded := 0
 	for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
 		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
@@ -196,21 +202,21 @@ func TestOtherFilesAreNotQuoted(t *testing.T) {
 	}
 	enterInputs(t, files)
 	commands := []string{"check @.murphi", "compare @.suite", "compare @.includes", "compare suite.yaml --baseline @", "show @ --source"}
-	for _, cmd := range new(app).root().Commands() {
-		if cmd.Annotations[takesParameters] != "" || slices.Contains([]string{"compare", "show", "fmt", "replay"}, cmd.Name()) {
+	for _, cmd := range cli.Commands().Commands() {
+		if cmd.Annotations[cli.TakesParameters] != "" || slices.Contains([]string{"compare", "show", "fmt", "replay"}, cmd.Name()) {
 			commands = append(commands, cmd.Name()+" @", cmd.Name()+" redisson @")
 		}
 	}
 	for name := range secrets {
 		for _, command := range commands {
 			command = strings.ReplaceAll(command, "@", name)
-			if r := run(t, strings.Fields(command)...); r.exit != ExitUsage || strings.Contains(r.out+r.err, "Qz7") || strings.Contains(r.err, "'Q'") {
-				t.Errorf("%s: exit %d: %s%s", command, r.exit, r.out, r.err)
+			if r := clitest.Run(t, strings.Fields(command)...); r.Exit != cli.ExitUsage || strings.Contains(r.Out+r.Err, "Qz7") || strings.Contains(r.Err, "'Q'") {
+				t.Errorf("%s: exit %d: %s%s", command, r.Exit, r.Out, r.Err)
 			}
 		}
 		for _, command := range []string{"check", "threshold", "compare"} {
-			if r := run(t, command, "redisson", name); !strings.Contains(r.err, "--config") {
-				t.Errorf("%s redisson %s does not point to --config: %s", command, name, r.err)
+			if r := clitest.Run(t, command, "redisson", name); !strings.Contains(r.Err, "--config") {
+				t.Errorf("%s redisson %s does not point to --config: %s", command, name, r.Err)
 			}
 		}
 	}
@@ -225,8 +231,8 @@ func TestBrokenModelsOfAnyNameAreQuoted(t *testing.T) {
 	}
 	enterInputs(t, models)
 	for name := range models {
-		if r := run(t, "check", name); !strings.Contains(r.err, "x = false;") {
-			t.Errorf("%s: %s", name, r.err)
+		if r := clitest.Run(t, "check", name); !strings.Contains(r.Err, "x = false;") {
+			t.Errorf("%s: %s", name, r.Err)
 		}
 	}
 }

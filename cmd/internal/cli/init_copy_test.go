@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"slices"
@@ -8,6 +8,8 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
@@ -20,26 +22,26 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 	// These have durations other than their spec's, a formula, limits, faults with a number, and
 	// properties that are on request.
 	sample := []string{"etcdctl", "proper-lockfile", "k8s", "redlock-pause-after-check", "etcd-recheck"}
-	if !everything {
+	if !effort.Exhaustive {
 		names = effort.Pick(sample[:3], sample)
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			t.Chdir(t.TempDir())
-			wrote := run(t, "init", "--model", "mine.murphi", "--from", name)
-			_, next, _ := strings.Cut(wrote.out, "Next: lockcheck check ")
-			if formatted := run(t, "fmt", "--check", "mine.murphi"); next == "" || formatted.exit != ExitOK {
+			wrote := clitest.Run(t, "init", "--model", "mine.murphi", "--from", name)
+			_, next, _ := strings.Cut(wrote.Out, "Next: lockcheck check ")
+			if formatted := clitest.Run(t, "fmt", "--check", "mine.murphi"); next == "" || formatted.Exit != cli.ExitOK {
 				t.Fatalf("%+v\n%+v", wrote, formatted)
 			}
 			compare := func(library, copied string) {
 				const limit = " --max-states 5000"
-				want, got := verdictOf(t, strings.Fields(library+limit)...), verdictOf(t, strings.Fields(copied+limit)...)
+				want, got := clitest.Check(t, strings.Fields(library+limit)...), clitest.Check(t, strings.Fields(copied+limit)...)
 				if diff := cmp.Diff(decisions(want), decisions(got)); diff != "" {
 					t.Errorf("%s (-library, +copy):\n%s", copied, diff)
 				}
 			}
 			compare(name, next)
-			if run(t, "check", name, "--pause", "1s", "--max-states", "1").exit != ExitUsage {
+			if clitest.Run(t, "check", name, "--pause", "1s", "--max-states", "1").Exit != cli.ExitUsage {
 				compare(name+" --pause 1s", "mine.murphi --pause 1s")
 			}
 		})
@@ -55,7 +57,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 		"ttl-in-store --faults pause", "rwlock --faults crash",
 	}
 	checks = effort.Names(t, checks, "redlock-extend")
-	if everything {
+	if effort.Exhaustive {
 		checks = append(checks, "chubby-sequencer --lock-delay hold", "chubby-sequencer --lock-delay hold --pause 1s")
 		for _, name := range slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) }) {
 			checks = append(checks, name, name+" --pause 1s", name+" --fencing")
@@ -65,10 +67,10 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 		t.Run(line, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			args := append(strings.Fields(line), "--first", "--max-states", "300000")
-			if everything && run(t, slices.Concat([]string{"check", "--quiet"}, args)...).exit != ExitOK {
+			if effort.Exhaustive && clitest.Run(t, slices.Concat([]string{"check", "--quiet"}, args)...).Exit != cli.ExitOK {
 				t.Skip("the library is not SAFE here")
 			}
-			_, next, _ := strings.Cut(run(t, "init", "--model", "mine.murphi", "--from", args[0]).out, "Next: lockcheck ")
+			_, next, _ := strings.Cut(clitest.Run(t, "init", "--model", "mine.murphi", "--from", args[0]).Out, "Next: lockcheck ")
 			if slices.Contains(args, "--pause") {
 				next = "check mine.murphi"
 			}
@@ -84,7 +86,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 }
 
 // decisions returns what a result says, whatever the order of its properties.
-func decisions(v *verdict) map[string]any {
+func decisions(v *clitest.Result) map[string]any {
 	all := map[string]any{"verdict": v.Verdict, "states": v.States, "config": v.Config}
 	for _, p := range v.Properties {
 		all[p.Name] = p.Verdict

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -6,6 +6,9 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -13,9 +16,9 @@ import (
 func fitsScreens(t *testing.T, command string, maxLines int) string {
 	t.Helper()
 	var stdout, stderr bytes.Buffer
-	env := testEnv(&stdout, &stderr)
+	env := clitest.Env(&stdout, &stderr)
 	env.OutTerminal = true
-	if exit := Main(strings.Fields(command), env); exit != ExitOK {
+	if exit := cli.Main(strings.Fields(command), env); exit != cli.ExitOK {
 		t.Fatalf("%s: exit status %d: %s", command, exit, &stderr)
 	}
 	lines := slices.Collect(strings.Lines(stdout.String()))
@@ -45,16 +48,16 @@ func TestListOnATerminal(t *testing.T) {
 		t.Error("list shows a variant")
 	}
 	for terminal, piped := range map[string]string{"list --all": "list", "list stuck": "list stuck"} {
-		if fitsScreens(t, terminal, 1000) != run(t, strings.Fields(piped)...).out {
+		if fitsScreens(t, terminal, 1000) != clitest.Run(t, strings.Fields(piped)...).Out {
 			t.Errorf("%s on a terminal differs from %s in a pipe", terminal, piped)
 		}
 	}
 }
 
 func TestShowOnATerminal(t *testing.T) {
-	names := []string{"ttl", "redlock", "zkqueue", "redisson", "patroni", textbookFile("ttl")}
+	names := []string{"ttl", "redlock", "zkqueue", "redisson", "patroni", clitest.TextbookFile("ttl")}
 	maxLines := 60
-	if everything {
+	if effort.Exhaustive {
 		names, maxLines = specs.KnownNames(), 75 // some entries have many notes
 	}
 	for _, name := range names {
@@ -62,7 +65,7 @@ func TestShowOnATerminal(t *testing.T) {
 			t.Errorf("show %s does not lead to the rest:\n%s", name, text)
 		}
 	}
-	if fitsScreens(t, "show lease --all", 100) != run(t, "show", "lease").out {
+	if fitsScreens(t, "show lease --all", 100) != clitest.Run(t, "show", "lease").Out {
 		t.Error("show --all on a terminal differs from show in a pipe")
 	}
 }
@@ -81,7 +84,7 @@ func TestListFindsSymptomsAndAPINames(t *testing.T) {
 		}
 	}
 	for word, names := range want {
-		got := run(t, "list", word).out
+		got := clitest.Run(t, "list", word).Out
 		for _, name := range names {
 			if !strings.Contains(got, " "+name+":") {
 				t.Errorf("list %s omits %s", word, name)

@@ -1,6 +1,6 @@
 //go:build unix
 
-package cli
+package cli_test
 
 import (
 	"os"
@@ -8,14 +8,16 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"lockcheck/cmd/internal/cli"
 )
 
 // live replaces its process, so the test runs it in a copy of itself.
 func TestLiveRunsTheOtherProgram(t *testing.T) {
 	const variable = "TEST_LIVE_PROGRAM"
 	if program := os.Getenv(variable); program != "" {
-		env := Env{Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Program: program}
-		os.Exit(int(Main([]string{"live", "test", "--config", "x", "--help", "--", "a b"}, env)))
+		env := cli.Env{Out: os.Stdout, Err: os.Stderr, Getenv: os.Getenv, Program: program}
+		os.Exit(int(cli.Main([]string{"live", "test", "--config", "x", "--help", "--", "a b"}, env)))
 	}
 	self, err := os.Executable()
 	if err != nil {
@@ -24,7 +26,7 @@ func TestLiveRunsTheOtherProgram(t *testing.T) {
 	packaged, onPath, empty := t.TempDir(), t.TempDir(), t.TempDir()
 	for dir, name := range map[string]string{packaged: "packaged", onPath: "on PATH"} {
 		script := "#!/bin/sh\nprintf '%s|' '" + name + "' \"$@\"; exit 3\n"
-		if err := os.WriteFile(filepath.Join(dir, liveProgram), []byte(script), 0o755); err != nil {
+		if err := os.WriteFile(filepath.Join(dir, cli.LiveProgram), []byte(script), 0o755); err != nil {
 			t.Fatal(err)
 		}
 	}

@@ -1,6 +1,6 @@
 //go:build ci && linux
 
-package cli
+package cli_test
 
 import (
 	"fmt"
@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // TestPeakMemoryFollowsTheLimit: at most 64 MiB lie beyond --memory, for
@@ -23,7 +25,7 @@ func TestPeakMemoryFollowsTheLimit(t *testing.T) {
 		"four words a state":     "ttl-fencing --clients 4",
 	} {
 		t.Run(shape, func(t *testing.T) {
-			if strings.HasPrefix(args, "lease") && !everything {
+			if strings.HasPrefix(args, "lease") && !effort.Exhaustive {
 				t.Skip("needs -tags exhaustive")
 			}
 			_, peak := peakOf(t, append([]string{"check", "--quiet", "--memory", "16MiB"}, strings.Fields(args)...)...)

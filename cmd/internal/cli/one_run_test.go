@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"encoding/json"
@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio/engine"
 )
 
@@ -64,7 +65,7 @@ func TestOutputsShowTheSameRun(t *testing.T) {
 				if safe && command == "check --full" { // the text of a SAFE has no run
 					continue
 				}
-				text, last := run(t, strings.Fields(command+" "+name+" --ttl 10s --pause 15s")...).out, 0
+				text, last := clitest.Run(t, strings.Fields(command+" "+name+" --ttl 10s --pause 15s")...).Out, 0
 				steps := pattern.FindAllStringSubmatch(strings.ReplaceAll(text, "<br/>", " "), -1)
 				for _, step := range steps {
 					n, _ := strconv.Atoi(step[1])
@@ -89,24 +90,24 @@ func milliseconds(time string) string {
 
 func TestDataFormatsKeepTheShortestRun(t *testing.T) {
 	race := strings.Fields("check ttl --ttl 10s --pause 15s")
-	text := strings.Join(strings.Fields(run(t, race...).out), " ")
+	text := strings.Join(strings.Fields(clitest.Run(t, race...).Out), " ")
 	for _, want := range []string{"violated after 15 steps", "The shortest has 13 steps", "diverges at step 15"} {
 		if !strings.Contains(text, want) {
 			t.Errorf("want %q in %s", want, text)
 		}
 	}
-	if steps := verdictOf(t, race[1:]...).rules("no-stale-write"); len(steps) != 13 {
+	if steps := clitest.Check(t, race[1:]...).Rules("no-stale-write"); len(steps) != 13 {
 		t.Errorf("JSON has the steps %v, want 13", steps)
 	}
 	var itf struct{ States []any }
-	if err := json.Unmarshal([]byte(run(t, append(race, "--format", "itf")...).out), &itf); err != nil || len(itf.States) != 14 {
+	if err := json.Unmarshal([]byte(clitest.Run(t, append(race, "--format", "itf")...).Out), &itf); err != nil || len(itf.States) != 14 {
 		t.Errorf("ITF has %d states, want 14: %v", len(itf.States), err)
 	}
 }
 
 func TestMarkdownShowsThePacedRun(t *testing.T) {
 	for _, command := range []string{"check ttl", "compare ttl --expect safe --no-cache"} {
-		got := run(t, strings.Fields(command+" --ttl 10s --pause 15s --format md")...).out
+		got := clitest.Run(t, strings.Fields(command+" --ttl 10s --pause 15s --format md")...).Out
 		if !strings.Contains(got, "15. at 15s, storage accepts") || !strings.Contains(got, "The shortest has 13") || strings.Contains(got, "violated after 13") {
 			t.Errorf("%s: want a run of 15 steps that ends at 15s:\n%s", command, got)
 		}
@@ -114,7 +115,7 @@ func TestMarkdownShowsThePacedRun(t *testing.T) {
 }
 
 func TestSafePictureShowsTheWholePause(t *testing.T) {
-	if got := run(t, "graph", "ttl", "--pause", "5s").out; !strings.Contains(got, "at 5s: A resumes") {
+	if got := clitest.Run(t, "graph", "ttl", "--pause", "5s").Out; !strings.Contains(got, "at 5s: A resumes") {
 		t.Error(got)
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/cmd/internal/cli"
 	"lockcheck/model/effort"
 )
 
@@ -40,13 +41,13 @@ func TestInterruptedThresholdKeepsWhatIsKnown(t *testing.T) {
 	var stdout bytes.Buffer
 	var ticks atomic.Int64
 	stderr := &interrupter{after: "  loss: safe\n", presses: make(chan struct{})}
-	exit := Main(strings.Fields("threshold zookeeper --fencing --pause 15s --faults crash,stale-leader=1,delay --brief"), Env{
+	exit := cli.Main(strings.Fields("threshold zookeeper --fencing --pause 15s --faults crash,stale-leader=1,delay --brief"), cli.Env{
 		In: strings.NewReader(""), Out: &stdout, Err: stderr,
 		Getenv:     func(string) string { return "" },
 		Interrupts: func() (<-chan struct{}, func()) { return stderr.presses, func() {} },
-		Now:        func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * plainPause) },
+		Now:        func() time.Time { return time.Unix(0, 0).Add(time.Duration(ticks.Add(1)) * cli.PlainPause) },
 	})
-	if exit != ExitIncomplete {
+	if exit != cli.ExitIncomplete {
 		t.Errorf("exit status %d", exit)
 	}
 	progress := stderr.text.String()

@@ -1,10 +1,12 @@
-package cli
+package cli_test
 
 import (
 	"strings"
 	"testing"
 
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
@@ -26,7 +28,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Sample(t, entries, entryName, "redis") {
+	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redis") {
 		if len(e.Options()) == 0 && e.Base == "" {
 			continue
 		}
@@ -40,12 +42,12 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 				return
 			}
 			args := append([]string{e.Name, "--pause", "1s"}, realisticFlags(target, "0.01%")...)
-			r := run(t, append([]string{"check", "--json-version", "2"}, args...)...)
-			if r.exit > ExitUnsafe || !strings.Contains(r.out, `"verdict"`) || strings.Contains(r.out, `"complete": false`) {
-				t.Errorf("check %v: exit %d: %s", args, r.exit, r.err)
+			r := clitest.Run(t, append([]string{"check", "--json-version", "2"}, args...)...)
+			if r.Exit > cli.ExitUnsafe || !strings.Contains(r.Out, `"verdict"`) || strings.Contains(r.Out, `"complete": false`) {
+				t.Errorf("check %v: exit %d: %s", args, r.Exit, r.Err)
 			}
-			if r := run(t, append([]string{"threshold"}, args...)...); r.exit != ExitOK {
-				t.Errorf("threshold %v: exit %d: %s%s", args, r.exit, r.out, r.err)
+			if r := clitest.Run(t, append([]string{"threshold"}, args...)...); r.Exit != cli.ExitOK {
+				t.Errorf("threshold %v: exit %d: %s%s", args, r.Exit, r.Out, r.Err)
 			}
 		})
 	}
@@ -59,8 +61,8 @@ func TestThresholdFigures(t *testing.T) {
 		"threshold sqs --pause 9h":                     "is 9h0m1s, with nothing to spare",
 		"threshold redis --drift 0.0007% --travel 1us": "Pause last safe 29.999s, first unsafe 30s",
 	} {
-		if r := run(t, strings.Fields(command)...); !strings.Contains(oneLine(r.out), want) {
-			t.Errorf("%s: no %q in\n%s%s", command, want, r.out, r.err)
+		if r := clitest.Run(t, strings.Fields(command)...); !strings.Contains(oneLine(r.Out), want) {
+			t.Errorf("%s: no %q in\n%s%s", command, want, r.Out, r.Err)
 		}
 	}
 }

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"bytes"
@@ -13,15 +13,10 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
-
-// starterFiles are the models that users are invited to edit. Each has a table of edits
-// in the folder "edits" beside it.
-var starterFiles = []string{
-	"../../../specs/starter/starter.murphi", heartbeatFile,
-	textbookFile("ttl"), textbookFile("redlock"), textbookFile("zkqueue"),
-}
 
 type starterEdit struct {
 	Name, Why string
@@ -62,7 +57,7 @@ func editedFile(t *testing.T, file string, replace ...[2]string) string {
 
 // modelResult is the part of a result or of a threshold summary that these tests read.
 type modelResult struct {
-	verdict
+	clitest.Result
 	Caveats report.CaveatList
 	Limits  []struct {
 		Fault       string
@@ -72,10 +67,10 @@ type modelResult struct {
 
 func resultOf(t *testing.T, args ...string) *modelResult {
 	t.Helper()
-	got := run(t, append(args, "--format", "json", "--json-version", "2")...)
+	got := clitest.Run(t, append(args, "--format", "json", "--json-version", "2")...)
 	r := &modelResult{}
-	if err := json.Unmarshal([]byte(got.out), r); err != nil {
-		t.Fatalf("%v: %v\n%s", args, err, got.err)
+	if err := json.Unmarshal([]byte(got.Out), r); err != nil {
+		t.Fatalf("%v: %v\n%s", args, err, got.Err)
 	}
 	return r
 }
@@ -98,7 +93,7 @@ func readEdits(t *testing.T, file string) (edits []starterEdit) {
 // UNSAFE, and a right one must become SAFE.
 func TestStarterEdits(t *testing.T) {
 	effort.Slow(t)
-	for _, file := range starterFiles {
+	for _, file := range clitest.StarterFiles {
 		edits := slices.DeleteFunc(readEdits(t, file), func(e starterEdit) bool { return e.Why == "" || e.Checks == nil })
 		if len(edits) < 10 {
 			t.Errorf("%s has only %d edits with a reason and a check", file, len(edits))
@@ -125,13 +120,13 @@ func (c editCheck) run(t *testing.T, file string) editCheck {
 	}
 	args := append([]string{command, file}, strings.Fields(c.Flags)...)
 	if c.Error != "" {
-		if got := run(t, args...); got.exit != ExitUsage || !strings.Contains(got.err, c.Error) {
-			c.Error = got.out + got.err
+		if got := clitest.Run(t, args...); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, c.Error) {
+			c.Error = got.Out + got.Err
 		}
 		return c
 	}
 	r := resultOf(t, args...)
-	got := editCheck{Flags: c.Flags, Violates: append(r.violated(), "")[0]}
+	got := editCheck{Flags: c.Flags, Violates: append(r.Violated(), "")[0]}
 	for _, w := range r.aboutSteps() {
 		got.Warns = strings.TrimSpace(got.Warns + " " + w.Step)
 	}
@@ -139,7 +134,7 @@ func (c editCheck) run(t *testing.T, file string) editCheck {
 		t.Errorf("%s: undecided", c.Flags)
 	}
 	if c.Steps > 0 {
-		got.Steps = r.length(got.Violates)
+		got.Steps = r.Length(got.Violates)
 	}
 	for _, l := range r.Limits {
 		if l.Fault == "pause" {

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"errors"
@@ -10,15 +10,17 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/studio"
 )
 
 // opened runs the studio command until visit has looked at its page, which a
 // browser is told of, and returns what it prints and its exit status.
-func opened(t *testing.T, visit func(url string), args ...string) (stdout string, status Exit) {
+func opened(t *testing.T, visit func(url string), args ...string) (stdout string, status cli.Exit) {
 	t.Helper()
 	var out, stderr strings.Builder
-	env := testEnv(nil, nil)
+	env := clitest.Env(nil, nil)
 	env.Out, env.Err = &out, &stderr
 	press := make(chan struct{})
 	env.Interrupts = func() (<-chan struct{}, func()) { return press, func() {} }
@@ -29,7 +31,7 @@ func opened(t *testing.T, visit func(url string), args ...string) (stdout string
 		}()
 		return nil
 	}
-	status = Main(append([]string{"studio"}, args...), env)
+	status = cli.Main(append([]string{"studio"}, args...), env)
 	return out.String(), status
 }
 
@@ -46,7 +48,7 @@ func TestStudioOpensItsPageAndEndsWithCtrlC(t *testing.T) {
 		text, _ := io.ReadAll(w.Body)
 		page = string(text)
 	}, "--listen", "127.0.0.1:0")
-	if status != ExitOK || !strings.Contains(page, "lockcheck") {
+	if status != cli.ExitOK || !strings.Contains(page, "lockcheck") {
 		t.Errorf("exit status %d, page %.100q", status, page)
 	}
 	if !regexp.MustCompile(`^http://127\.0\.0\.1:\d+/$`).MatchString(at) || stdout != "The studio is at "+at+"\n" {
@@ -82,16 +84,16 @@ func TestStudioExport(t *testing.T) {
 	t.Setenv("PATH", "") // without Go; the browser tests cover the export that compiles
 	dir := filepath.Join(t.TempDir(), "site")
 	var out, stderr strings.Builder
-	env := testEnv(nil, nil)
+	env := clitest.Env(nil, nil)
 	env.Out, env.Err = &out, &stderr
-	status := Main([]string{"studio", "--export", dir}, env)
+	status := cli.Main([]string{"studio", "--export", dir}, env)
 	if !studio.HasWASM() {
-		if _, err := os.Stat(dir); status != ExitUsage || !errors.Is(err, os.ErrNotExist) || !strings.Contains(stderr.String(), "in a clone") {
+		if _, err := os.Stat(dir); status != cli.ExitUsage || !errors.Is(err, os.ErrNotExist) || !strings.Contains(stderr.String(), "in a clone") {
 			t.Errorf("exit status %d, %v: %s", status, err, stderr.String())
 		}
 		return
 	}
-	if status != ExitOK {
+	if status != cli.ExitOK {
 		t.Fatalf("exit status %d: %s", status, stderr.String())
 	}
 	for _, name := range []string{"index.html", "studio.json", "checker.wasm", "wasm_exec.js", "vendor/preact.js"} {
@@ -99,7 +101,7 @@ func TestStudioExport(t *testing.T) {
 			t.Errorf("%s: %v", name, err)
 		}
 	}
-	if status := Main([]string{"studio", "--export", dir}, env); status != ExitUsage || !strings.Contains(stderr.String(), "exists") {
+	if status := cli.Main([]string{"studio", "--export", dir}, env); status != cli.ExitUsage || !strings.Contains(stderr.String(), "exists") {
 		t.Errorf("again: exit status %d: %s", status, stderr.String())
 	}
 	if all, _ := filepath.Glob(filepath.Join(filepath.Dir(dir), ".*")); all != nil {

@@ -1,8 +1,10 @@
-package cli
+package cli_test
 
 import (
 	"os"
 	"testing"
+
+	"lockcheck/cmd/internal/cli"
 )
 
 // statusFile is the variable that turns the test binary into lockcheck. It names
@@ -12,7 +14,7 @@ const statusFile = "LOCKCHECK_TEST_STATUS"
 // TestMain has no build tag, or CI would run all everyday tests again under that tag.
 func TestMain(m *testing.M) {
 	if file := os.Getenv(statusFile); file != "" {
-		exit := Main(os.Args[1:], System())
+		exit := cli.Main(os.Args[1:], cli.System())
 		status, _ := os.ReadFile("/proc/self/status")
 		_ = os.WriteFile(file, status, 0o600)
 		os.Exit(int(exit))

@@ -1,10 +1,12 @@
-package cli
+package cli_test
 
 import (
 	"encoding/json"
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -34,13 +36,13 @@ func TestThresholdFormulas(t *testing.T) {
 		"ttl --vary max-pause --faults pause=1 --drift 1%", "ttl --vary ttl --faults pause=1 --max-pause 12s") {
 		t.Run(c.command, func(t *testing.T) {
 			t.Parallel()
-			got := run(t, append([]string{"threshold"}, strings.Fields(c.command+" --format json")...)...)
+			got := clitest.Run(t, append([]string{"threshold"}, strings.Fields(c.command+" --format json")...)...)
 			var found struct {
 				LastSafe    string `json:"last_safe"`
 				FirstUnsafe string `json:"first_unsafe"`
 			}
-			if err := json.Unmarshal([]byte(got.out), &found); err != nil || got.exit != ExitOK {
-				t.Fatalf("exit status %d, %v: %s", got.exit, err, got.err)
+			if err := json.Unmarshal([]byte(got.Out), &found); err != nil || got.Exit != cli.ExitOK {
+				t.Fatalf("exit status %d, %v: %s", got.Exit, err, got.Err)
 			}
 			if found.LastSafe != c.safe || found.FirstUnsafe != c.unsafe {
 				t.Errorf("%s: last safe %s, first unsafe %s, want %s, %s", c.formula, found.LastSafe, found.FirstUnsafe, c.safe, c.unsafe)

@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"os"
@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -25,8 +27,8 @@ func checkCases(t *testing.T, cases ...timingCase) {
 func TestInterruptedTimedSearchIsIncomplete(t *testing.T) {
 	for _, signal := range []bool{false, true} {
 		got, _ := cut{search: 2, signal: signal}.run(t, strings.Fields("check "+away), "")
-		if got.exit != ExitIncomplete || !strings.HasPrefix(got.out, "INCOMPLETE") || strings.Contains(got.out, "no effect") {
-			t.Errorf("signal %t: status %d\n%s", signal, got.exit, got.out)
+		if got.Exit != cli.ExitIncomplete || !strings.HasPrefix(got.Out, "INCOMPLETE") || strings.Contains(got.Out, "no effect") {
+			t.Errorf("signal %t: status %d\n%s", signal, got.Exit, got.Out)
 		}
 	}
 }
@@ -35,15 +37,15 @@ func TestUndecidedTableIsNeitherPassedNorStored(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "baseline.json")
 	gate := append(strings.Fields("compare "+away), "--baseline", file)
 	got, _ := cut{search: 2}.run(t, append(gate, "--update-baseline"), "")
-	if _, err := os.Stat(file); err == nil || got.exit != ExitIncomplete {
-		t.Fatalf("the update has status %d, and the file the error %v", got.exit, err)
+	if _, err := os.Stat(file); err == nil || got.Exit != cli.ExitIncomplete {
+		t.Fatalf("the update has status %d, and the file the error %v", got.Exit, err)
 	}
 
 	safe := strings.Fields("compare " + strings.Replace(away, "5s", "60s", 1))
-	run(t, append(safe, "--baseline", file, "--update-baseline")...)
-	for search, want := range map[int64]Exit{0: ExitUnsafe, 2: ExitIncomplete} {
-		if got, _ := (cut{search: search}).run(t, gate, ""); got.exit != want {
-			t.Errorf("with search %d cut: status %d, want %d\n%s", search, got.exit, want, got.out)
+	clitest.Run(t, append(safe, "--baseline", file, "--update-baseline")...)
+	for search, want := range map[int64]cli.Exit{0: cli.ExitUnsafe, 2: cli.ExitIncomplete} {
+		if got, _ := (cut{search: search}).run(t, gate, ""); got.Exit != want {
+			t.Errorf("with search %d cut: status %d, want %d\n%s", search, got.Exit, want, got.Out)
 		}
 	}
 }
@@ -52,16 +54,16 @@ func TestTimedSearchHasOnlyTheUsersLimits(t *testing.T) {
 	effort.Slow(t)
 	const large = "check " + away + " --clients 3 --travel 10ms --workload rmw --property no-lost-update --quiet"
 	checkCases(t,
-		timingCase{large, ExitUnsafe, "", ""},
-		timingCase{large + " --max-states 1000000", ExitUnsafe, "", ""},
-		timingCase{large + " --max-states 30000", ExitIncomplete, "", ""},
+		timingCase{large, cli.ExitUnsafe, "", ""},
+		timingCase{large + " --max-states 1000000", cli.ExitUnsafe, "", ""},
+		timingCase{large + " --max-states 30000", cli.ExitIncomplete, "", ""},
 	)
 }
 
 func TestDurationsThatCannotBeCheckedAreUndecided(t *testing.T) {
 	checkCases(t,
-		timingCase{"check ttl --faults none --ttl 9000h --travel 1ns", ExitIncomplete, "The durations cannot be checked", ""},
-		timingCase{"check " + away + " --nodes 3 --property no-deadlock --property no-stale-write --quiet", ExitUnsafe, "", ""},
+		timingCase{"check ttl --faults none --ttl 9000h --travel 1ns", cli.ExitIncomplete, "The durations cannot be checked", ""},
+		timingCase{"check " + away + " --nodes 3 --property no-deadlock --property no-stale-write --quiet", cli.ExitUnsafe, "", ""},
 	)
 }
 
@@ -72,63 +74,63 @@ func TestGuardedLockNeedsNoTimedSearch(t *testing.T) {
 	}
 	for _, lock := range effort.Pick(locks[:2], locks) {
 		got, searches := cut{}.run(t, strings.Fields("compare "+lock+" --ttl 10s --faults default --expect safe --fail-on ignored --format json"), "")
-		if got.exit != ExitOK || searches != 1 {
-			t.Errorf("%s: status %d after %d searches\n%s%s", lock, got.exit, searches, got.out, got.err)
+		if got.Exit != cli.ExitOK || searches != 1 {
+			t.Errorf("%s: status %d after %d searches\n%s%s", lock, got.Exit, searches, got.Out, got.Err)
 		}
 	}
 }
 
 func TestFencingDoesNotExcuseALeaseShorterThanTheLatency(t *testing.T) {
-	timingCase{"check ttl-fencing --ttl 1s --travel 2s --quiet", ExitUnsafe, "", ""}.check(t, "")
+	timingCase{"check ttl-fencing --ttl 1s --travel 2s --quiet", cli.ExitUnsafe, "", ""}.check(t, "")
 }
 
 func TestUndecidedHarmLooksUndecided(t *testing.T) {
 	const table = "compare zkqueue-fencing --faults duplicate,pause --max-states 3000"
 	checkCases(t,
-		timingCase{table, ExitOK, "whether it can also overwrite data was not decided", ""},
-		timingCase{table + " --format md", ExitOK, "❔ **repeats, more?**", ""},
-		timingCase{table + " --format json", ExitOK, "may also lose data", ""},
-		timingCase{table + " --expect no-data-loss", ExitIncomplete, "may also lose data", ""},
+		timingCase{table, cli.ExitOK, "whether it can also overwrite data was not decided", ""},
+		timingCase{table + " --format md", cli.ExitOK, "❔ **repeats, more?**", ""},
+		timingCase{table + " --format json", cli.ExitOK, "may also lose data", ""},
+		timingCase{table + " --expect no-data-loss", cli.ExitIncomplete, "may also lose data", ""},
 	)
 }
 
 func TestSizeIsNoPartOfAFix(t *testing.T) {
-	timingCase{"compare FILE --clients 3", ExitOK, "(--fencing). That was checked only with --clients 2.", ""}.check(t, heartbeatFile)
+	timingCase{"compare FILE --clients 3", cli.ExitOK, "(--fencing). That was checked only with --clients 2.", ""}.check(t, clitest.HeartbeatFile)
 }
 
 func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {
 	checkCases(t,
-		timingCase{"check redisson --faults all --brief", ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
-		timingCase{"graph ttl --faults all --max-states 3000 --what depth --format dot", ExitOK, "a way to the violation", "shortest"},
-		timingCase{"compare redisson --faults all --max-states 3000 --expect no-data-loss", ExitUnsafe, "no-stale-write", "not decided"},
+		timingCase{"check redisson --faults all --brief", cli.ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
+		timingCase{"graph ttl --faults all --max-states 3000 --what depth --format dot", cli.ExitOK, "a way to the violation", "shortest"},
+		timingCase{"compare redisson --faults all --max-states 3000 --expect no-data-loss", cli.ExitUnsafe, "no-stale-write", "not decided"},
 	)
 }
 
 func TestFaultWithoutBudgetIsVacuous(t *testing.T) {
 	checkCases(t,
-		timingCase{"check ttl --faults pause=0 --fail-on vacuous --quiet", ExitIncomplete, "", ""},
-		timingCase{"check ttl --faults none --fail-on vacuous --quiet", ExitOK, "", ""},
+		timingCase{"check ttl --faults pause=0 --fail-on vacuous --quiet", cli.ExitIncomplete, "", ""},
+		timingCase{"check ttl --faults none --fail-on vacuous --quiet", cli.ExitOK, "", ""},
 	)
 }
 
 func TestLatencyMakesAMissingWriteTimeoutMatter(t *testing.T) {
 	const gate = "compare ttl-fencing row-lease --faults none --timing bounded --write-timeout 1s --expect safe"
 	checkCases(t,
-		timingCase{gate + " --travel 2s", ExitIncomplete, "--write-timeout 1s is not modelled", ""},
-		timingCase{gate + " --travel 10ms", ExitOK, "", ""},
+		timingCase{gate + " --travel 2s", cli.ExitIncomplete, "--write-timeout 1s is not modelled", ""},
+		timingCase{gate + " --travel 10ms", cli.ExitOK, "", ""},
 	)
 }
 
 func TestJSONKeepsItsReleasedKeys(t *testing.T) {
 	const safe = "check redisson --ttl 30s --pause 15s --json-version 2"
 	checkCases(t,
-		timingCase{safe, ExitOK, `"recipes": [ "lockcheck code redisson --part recipe" ]`, `"fix": null`},
-		timingCase{"check redisson --fencing --pause 45s --json-version 2", ExitOK, `"up_to": "24h"`, ""},
-		timingCase{"list --format json", ExitOK, `"leader-check": "never"`, ""},
+		timingCase{safe, cli.ExitOK, `"recipes": [ "lockcheck code redisson --part recipe" ]`, `"fix": null`},
+		timingCase{"check redisson --fencing --pause 45s --json-version 2", cli.ExitOK, `"up_to": "24h"`, ""},
+		timingCase{"list --format json", cli.ExitOK, `"leader-check": "never"`, ""},
 	)
 }
 
 // Requirements alone imply a timed check without faults, and a fix is verified only under that.
 func TestFixKeepsTheImpliedCheck(t *testing.T) {
-	timingCase{"check k8s --outage 1s --shutdown 60s --json-version 2", ExitUnsafe, "--faults none --timing bounded --fencing", ""}.check(t, "")
+	timingCase{"check k8s --outage 1s --shutdown 60s --json-version 2", cli.ExitUnsafe, "--faults none --timing bounded --fencing", ""}.check(t, "")
 }

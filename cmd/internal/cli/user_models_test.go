@@ -1,16 +1,15 @@
-package cli
+package cli_test
 
 import (
 	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
-
-const heartbeatFile = "../../../specs/starter/heartbeat.murphi"
 
 func (r *modelResult) aboutSteps() (all report.CaveatList) {
 	for _, c := range r.Caveats {
@@ -22,12 +21,12 @@ func (r *modelResult) aboutSteps() (all report.CaveatList) {
 }
 
 func TestUneditedStartersHaveNoPitfall(t *testing.T) {
-	for _, file := range starterFiles {
+	for _, file := range clitest.StarterFiles {
 		checks := []string{"--fencing", "--fencing --faults pause=1", "--fencing --faults pause --clients 3"}
 		switch file {
-		case textbookFile("redlock"): // a pause breaks it unless a client is alone
+		case clitest.TextbookFile("redlock"): // a pause breaks it unless a client is alone
 			checks = []string{"--faults all --clients 1", "--faults pause --property recoverable"}
-		case heartbeatFile:
+		case clitest.HeartbeatFile:
 			checks = append([]string{"--pause 8s --faults crash"}, checks...)
 		}
 		for _, flags := range effort.Pick(checks[:1], checks) {
@@ -51,7 +50,7 @@ func lineOf(t *testing.T, file, rule string) int {
 
 // A second check of the lock looks safe if the pause lists its phases.
 func TestWarnsOfAStepThatNoPausePrecedes(t *testing.T) {
-	file := editedFile(t, textbookFile("ttl"), append(readEdits(t, textbookFile("ttl"))[0].Replace,
+	file := editedFile(t, clitest.TextbookFile("ttl"), append(readEdits(t, clitest.TextbookFile("ttl"))[0].Replace,
 		[2]string{"status[c] = running ==> begin status[c] := paused;", "runs(c, working) | runs(c, done) ==> begin status[c] := paused;"})...)
 	r := resultOf(t, "check", file, "--faults", "pause")
 	got := r.aboutSteps()
@@ -63,19 +62,19 @@ func TestWarnsOfAStepThatNoPausePrecedes(t *testing.T) {
 		t.Errorf("%#v", c)
 	}
 	for _, command := range []string{"check", "compare"} {
-		if got := run(t, command, file, "--faults", "pause", "--fail-on", "untested"); got.exit != ExitIncomplete || !strings.Contains(got.out, "Write") {
+		if got := clitest.Run(t, command, file, "--faults", "pause", "--fail-on", "untested"); got.Exit != cli.ExitIncomplete || !strings.Contains(got.Out, "Write") {
 			t.Errorf("%s: %+v", command, got)
 		}
 	}
 	atomic := editedFile(t, file, [2]string{"line W1", "line W1 atomic"})
-	if got := run(t, "check", atomic, "--faults", "pause", "--fail-on", "untested"); got.exit != ExitOK {
+	if got := clitest.Run(t, "check", atomic, "--faults", "pause", "--fail-on", "untested"); got.Exit != cli.ExitOK {
 		t.Errorf("marked atomic: %+v", got)
 	}
 }
 
 // Following the warning gives the right limit, and removes the warning.
 func TestWarnsOfARestartedTimer(t *testing.T) {
-	file := editedFile(t, heartbeatFile, [2]string{" while renews(c)", ""})
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{" while renews(c)", ""})
 	for args, kind := range map[string]report.CaveatKind{
 		"threshold": report.CaveatUntested, "threshold --vary max-pause --faults pause=1": report.CaveatUntested,
 		"check --pause 5s": report.CaveatUntested, "check --pause 10s": report.CaveatApproximate,
@@ -135,85 +134,60 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{"version := version + 1;", "version += 1;", "x := x + 1"},
 		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 42), test it first"},
 	} {
-		got := run(t, "check", editedFile(t, heartbeatFile, [2]string{c[0], c[1]}))
-		if got.exit != ExitUsage || strings.Count(got.err, "error:") != 1 || !strings.Contains(got.err, c[2]) {
-			t.Errorf("%s: want one error with %q, got status %d\n%s", c[1], c[2], got.exit, got.err)
+		got := clitest.Run(t, "check", editedFile(t, clitest.HeartbeatFile, [2]string{c[0], c[1]}))
+		if got.Exit != cli.ExitUsage || strings.Count(got.Err, "error:") != 1 || !strings.Contains(got.Err, c[2]) {
+			t.Errorf("%s: want one error with %q, got status %d\n%s", c[1], c[2], got.Exit, got.Err)
 		}
 	}
 }
 
 func TestPauseFlagShowsTheLinesToAdd(t *testing.T) {
-	got := run(t, "check", starterFiles[0], "--pause", "8s")
-	if got.exit != ExitUsage || strings.Count(got.err, "--!") != 2 ||
-		!strings.Contains(got.err, `--! duration MAX_PAUSE 8s "longest pause"`) || !strings.Contains(got.err, "--! delay [0, MAX_PAUSE]") {
+	got := clitest.Run(t, "check", clitest.StarterFiles[0], "--pause", "8s")
+	if got.Exit != cli.ExitUsage || strings.Count(got.Err, "--!") != 2 ||
+		!strings.Contains(got.Err, `--! duration MAX_PAUSE 8s "longest pause"`) || !strings.Contains(got.Err, "--! delay [0, MAX_PAUSE]") {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestRunTimeErrorIsShownFirst(t *testing.T) {
-	file := editedFile(t, starterFiles[0], [2]string{"phase[c] = done & !paused[c] ==>", "phase[c] = done & holder == c ==>"})
-	lines := strings.Split(run(t, "check", file, "--brief").out, "\n")
+	file := editedFile(t, clitest.StarterFiles[0], [2]string{"phase[c] = done & !paused[c] ==>", "phase[c] = done & holder == c ==>"})
+	lines := strings.Split(clitest.Run(t, "check", file, "--brief").Out, "\n")
 	if lines[0] != "UNSAFE  the model has a run-time error" || strings.Contains(strings.Join(lines, "\n"), "\nFix") ||
 		!strings.HasPrefix(lines[2], "mine.murphi:") || !strings.HasSuffix(lines[2], "holder is undefined") {
 		t.Error(strings.Join(lines, "\n"))
 	}
 }
 
-func writeModel(t *testing.T, text string) string {
-	t.Helper()
-	file := filepath.Join(t.TempDir(), "m.murphi")
-	if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
-		t.Fatal(err)
-	}
-	return file
-}
-
-// ticketModel is stuck only if its tickets run out, or with --faults crash.
-const ticketModel = `--! protocol tickets "Tickets"
-const TOP: 2;
-type ticket: 0..TOP;  --! ordinal
-var desk: array [1..2] of record issued: ticket; waiting, open: boolean; end;
-liveness "served" !desk[1].waiting;
-const ONE: 1;
-startstate begin clear desk; desk[1].open := true; end;
-ruleset i: 1..ONE do alias d: desk[i] do
-  rule "Arrive" !d.waiting ==> begin d.waiting := true; end;
-  rule "Serve" d.waiting & d.issued < TOP & d.open ==> begin d.issued := d.issued + 1; d.waiting := false; end;
-  rule "Close"  --! fault crash
-    d.open ==> begin d.open := false; end;
-end; end;
-`
-
 func TestRunningOutOfTokensIsNoViolation(t *testing.T) {
-	tickets := writeModel(t, ticketModel)
+	tickets := clitest.WriteModel(t, clitest.TicketModel)
 	for _, c := range []struct {
 		args            string
-		bounded, export Exit
+		bounded, export cli.Exit
 	}{
-		{tickets + " --faults none", ExitIncomplete, ExitOK},
-		{tickets + " --faults crash", ExitUnsafe, ExitUnsafe},
-		{textbookFile("redlock") + " --faults none", ExitIncomplete, ExitOK},
+		{tickets + " --faults none", cli.ExitIncomplete, cli.ExitOK},
+		{tickets + " --faults crash", cli.ExitUnsafe, cli.ExitUnsafe},
+		{clitest.TextbookFile("redlock") + " --faults none", cli.ExitIncomplete, cli.ExitOK},
 	} {
 		args := strings.Fields(c.args)
 		for _, deadlock := range []string{"off", "stuck"} {
-			if got := run(t, append([]string{"check", "--ranks", "off", "--deadlock", deadlock}, args...)...); got.exit != c.bounded {
+			if got := clitest.Run(t, append([]string{"check", "--ranks", "off", "--deadlock", deadlock}, args...)...); got.Exit != c.bounded {
 				t.Errorf("%s --deadlock %s: %+v", c.args, deadlock, got)
 			}
 		}
-		exported := run(t, append([]string{"export"}, args...)...)
-		if got := run(t, "check", writeModel(t, exported.out)); got.exit != c.export {
+		exported := clitest.Run(t, append([]string{"export"}, args...)...)
+		if got := clitest.Run(t, "check", clitest.WriteModel(t, exported.Out)); got.Exit != c.export {
 			t.Errorf("the export of %s: %+v", c.args, got)
 		}
 	}
 }
 
 func TestTooManyTimers(t *testing.T) {
-	for count, want := range map[string]Exit{"255": ExitOK, "256": ExitUsage} {
-		file := writeModel(t, `var rung: boolean; startstate begin rung := false; end;
+	for count, want := range map[string]cli.Exit{"255": cli.ExitOK, "256": cli.ExitUsage} {
+		file := clitest.WriteModel(t, `var rung: boolean; startstate begin rung := false; end;
 			ruleset alarm: 1..`+count+` do rule "Ring"  --! delay [3s, 4s]
 			!rung ==> begin rung := true; end; end;`)
-		got := run(t, "check", file, "--timing", "bounded")
-		if got.exit != want || want == ExitUsage && !strings.Contains(got.err, "256 of them for rule Ring; the limit is 255") {
+		got := clitest.Run(t, "check", file, "--timing", "bounded")
+		if got.Exit != want || want == cli.ExitUsage && !strings.Contains(got.Err, "256 of them for rule Ring; the limit is 255") {
 			t.Errorf("%s timers: %+v", count, got)
 		}
 	}

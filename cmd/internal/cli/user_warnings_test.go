@@ -1,4 +1,4 @@
-package cli
+package cli_test
 
 import (
 	"os"
@@ -9,6 +9,8 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/model/effort"
 )
 
@@ -25,11 +27,11 @@ func TestFollowingAWarning(t *testing.T) {
 		file, edit, old string
 		want            editCheck
 	}{
-		{starterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))", editCheck{Limit: "8s"}},
-		{heartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
-		{starterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))",
+		{clitest.StarterFiles[0], "add timers, and leave the condition of Expire", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))", editCheck{Limit: "8s"}},
+		{clitest.HeartbeatFile, "remove TIMED from Expire", "holds(c) & (paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", editCheck{Limit: "18s"}},
+		{clitest.StarterFiles[0], "add a slow network that Expire does not know", "holds(c) & (paused[c] | !believes(c) & !in_flight(c))",
 			editCheck{Flags: "--faults delay", Violates: "no-stale-write"}},
-		{heartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
+		{clitest.HeartbeatFile, "add a partition to the condition of Heartbeat", "while renews(c)",
 			editCheck{Flags: "--faults partition=1 --timing bounded", Violates: "no-stale-write"}},
 	} {
 		file := editedFile(t, c.file, editNamed(t, c.file, c.edit).Replace...)
@@ -87,7 +89,7 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 // Only events of version 1, and the CSV and ShiViz of an UNSAFE, have no place for a warning.
 func TestEveryFormatHasTheWarnings(t *testing.T) {
 	effort.Slow(t)
-	file := editedFile(t, heartbeatFile, [2]string{" while renews(c)", ""})
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{" while renews(c)", ""})
 	suite := filepath.Join(filepath.Dir(file), "suite.yaml")
 	if err := os.WriteFile(suite, []byte("version: 1\nchecks:\n- {name: too long, protocol: mine.murphi, pause: 15s}\n"), 0o644); err != nil {
 		t.Fatal(err)
@@ -107,9 +109,9 @@ func TestEveryFormatHasTheWarnings(t *testing.T) {
 			if !slices.Contains(args, suite) {
 				args = append(args, file)
 			}
-			got := run(t, args...)
-			if !strings.Contains(got.out+space.ReplaceAllString(got.out, " "), "restarts the timer of rule Heartbeat") {
-				t.Errorf("%s --format %s has no warning\n%s", c[0], format, got.err)
+			got := clitest.Run(t, args...)
+			if !strings.Contains(got.Out+space.ReplaceAllString(got.Out, " "), "restarts the timer of rule Heartbeat") {
+				t.Errorf("%s --format %s has no warning\n%s", c[0], format, got.Err)
 			}
 		}
 	}
@@ -119,13 +121,13 @@ func TestEveryFormatHasTheWarnings(t *testing.T) {
 func TestExplainWarnsOfItsSafeFaults(t *testing.T) {
 	old := "../../lockcheck/testdata/compat/0.4.0/my-ttl.murphi"
 	file := editedFile(t, old, [2]string{"runs(c, working) ==> begin phase", "runs(c, working) & holds(c) ==> begin phase"})
-	if got := run(t, "explain", file, "--format", "json"); got.exit != ExitUnsafe || !strings.Contains(got.out, "Untested: rule Write") {
+	if got := clitest.Run(t, "explain", file, "--format", "json"); got.Exit != cli.ExitUnsafe || !strings.Contains(got.Out, "Untested: rule Write") {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestRestrictionOfAUsersModel(t *testing.T) {
-	file := editedFile(t, heartbeatFile, [2]string{"--! repair", `--! restricted clients=3 "three only" concerns crash
+	file := editedFile(t, clitest.HeartbeatFile, [2]string{"--! repair", `--! restricted clients=3 "three only" concerns crash
 		--! restricted-untimed "without timers"
 		--! repair`})
 	for flags, want := range map[string]string{
@@ -140,40 +142,40 @@ func TestRestrictionOfAUsersModel(t *testing.T) {
 
 // An interval of 0 stops time, which must not end a sweep that merely starts there.
 func TestSweepFromAnIntervalOfZero(t *testing.T) {
-	got := run(t, "threshold", heartbeatFile, "--vary", "heartbeat", "--from", "0", "--to", "20s", "--step", "10s", "--faults", "pause=1")
-	if got.exit != ExitOK || !strings.Contains(got.out, "last safe 10s, first unsafe 20s") || !strings.Contains(got.out, "0s: a duration of 0") {
+	got := clitest.Run(t, "threshold", clitest.HeartbeatFile, "--vary", "heartbeat", "--from", "0", "--to", "20s", "--step", "10s", "--faults", "pause=1")
+	if got.Exit != cli.ExitOK || !strings.Contains(got.Out, "last safe 10s, first unsafe 20s") || !strings.Contains(got.Out, "0s: a duration of 0") {
 		t.Errorf("%+v", got)
 	}
-	got = run(t, "map", heartbeatFile, "--x", "heartbeat=0s..10s:2", "--y", "ttl=30s..40s:2", "--faults", "pause=1", "--format", "csv")
-	if got.exit != ExitOK || !strings.Contains(got.out, `0s,30s,refused,"a duration of 0`) {
+	got = clitest.Run(t, "map", clitest.HeartbeatFile, "--x", "heartbeat=0s..10s:2", "--y", "ttl=30s..40s:2", "--faults", "pause=1", "--format", "csv")
+	if got.Exit != cli.ExitOK || !strings.Contains(got.Out, `0s,30s,refused,"a duration of 0`) {
 		t.Errorf("%+v", got)
 	}
 }
 
 func TestModelErrorNamesItsFileOnce(t *testing.T) {
-	file := editedFile(t, heartbeatFile, editNamed(t, heartbeatFile, "retry the acquire without any delay").Replace...)
-	if got := run(t, "check", file, "--pause", "1s"); !strings.HasPrefix(got.err, "lockcheck: "+file+":") || strings.Count(got.err, "mine.murphi") != 1 {
-		t.Error(got.err)
+	file := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "retry the acquire without any delay").Replace...)
+	if got := clitest.Run(t, "check", file, "--pause", "1s"); !strings.HasPrefix(got.Err, "lockcheck: "+file+":") || strings.Count(got.Err, "mine.murphi") != 1 {
+		t.Error(got.Err)
 	}
 }
 
 // A step that fails hides what would follow it.
 func TestRunTimeErrorClaimsNothing(t *testing.T) {
-	file := editedFile(t, starterFiles[0], editNamed(t, starterFiles[0], "rewrite Acquire and leave out the turns").Replace...)
-	if got := run(t, "check", file, "--brief").out; !strings.Contains(got, "each acquire needs") || strings.Contains(got, "Even so") {
+	file := editedFile(t, clitest.StarterFiles[0], editNamed(t, clitest.StarterFiles[0], "rewrite Acquire and leave out the turns").Replace...)
+	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "each acquire needs") || strings.Contains(got, "Even so") {
 		t.Error(got)
 	}
 }
 
 // Figures have no counterexample that would show the error, and must not blame the durations.
 func TestFiguresNameARunTimeError(t *testing.T) {
-	always := editedFile(t, heartbeatFile, editNamed(t, heartbeatFile, "rewrite Acquire and leave out the turns").Replace...)
-	afterExpiry := editedFile(t, heartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
+	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out the turns").Replace...)
+	afterExpiry := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
 	for file, want := range map[string]string{always: "each acquire needs", afterExpiry: "undefined"} {
-		if got := run(t, "threshold", file).out; !strings.HasPrefix(got, "THRESHOLD  the model has a run-time error") || !strings.Contains(got, want) {
+		if got := clitest.Run(t, "threshold", file).Out; !strings.HasPrefix(got, "THRESHOLD  the model has a run-time error") || !strings.Contains(got, want) {
 			t.Error(got)
 		}
-		got := run(t, "map", file, "--faults", "pause=1", "--x", "max-pause=1s..20s:2", "--y", "ttl=20s..40s:2", "--format", "csv").out
+		got := clitest.Run(t, "map", file, "--faults", "pause=1", "--x", "max-pause=1s..20s:2", "--y", "ttl=20s..40s:2", "--format", "csv").Out
 		if !strings.Contains(got, "run-time error") || !strings.Contains(got, want) {
 			t.Error(got)
 		}

@@ -158,7 +158,7 @@ func catalogueRow(lock string, x specs.Expect) coreRow {
 }
 
 // everydayRows returns the core rows, and those that an everyday run of TestCatalogue in
-// cmd/internal/cli checks for the core models. The smallest come first.
+// cmd/internal/librarycheck checks for the core models. The smallest come first.
 func everydayRows(t *testing.T) []coreRow {
 	rows, _ := readCoreRows(t)
 	entries, err := specs.Expected()

@@ -1,9 +1,0 @@
-//go:build ci && !exhaustive
-
-package cli
-
-// How much of the catalogue the tests cover under these build tags.
-const (
-	largestCatalogueRow = 30_000 // states
-	everything          = false  // whether sweeps run in full
-)

@@ -1,0 +1,82 @@
+package manualcheck
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
+)
+
+// configEcho matches the lines in which a suite says what it read from a file.
+var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n`)
+
+func TestTutorial(t *testing.T) {
+	effort.Slow(t)
+	for _, page := range []string{"check-your-settings.md", "model-your-lock.md", "model-your-clocks.md"} {
+		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/guides/"+page) })
+	}
+}
+
+// followTutorial runs each sh block, applies each diff block to the model, saves each yaml
+// block and whole model under the name before it, and looks for the lines of each text block in the last
+// output.
+func followTutorial(t *testing.T, file string) {
+	read := func(name string) string {
+		text, err := os.ReadFile(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return string(text)
+	}
+	write := func(name, text string) {
+		if err := os.WriteFile(name, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	page := read(file)
+	t.Chdir(t.TempDir())
+	var last clitest.Output
+	verdicts := map[string]int{}
+	for _, block := range regexp.MustCompile("(?s)(?:`([\\w.]+)`:\n\n)?```(\\w+)\n(.*?)```").FindAllStringSubmatch(page, -1) {
+		switch kind, body := block[2], block[3]; kind {
+		case "sh":
+			for line := range strings.Lines(body) {
+				command, verdict, _ := strings.Cut(strings.TrimSpace(line), "# ")
+				last = clitest.Run(t, strings.Fields(command)[1:]...)
+				warned := configEcho.ReplaceAllString(last.Err, "") != ""
+				if last.Exit != map[string]cli.Exit{"UNSAFE": cli.ExitUnsafe}[verdict] || warned {
+					t.Fatalf("%sexit status %d\n%s%s", line, last.Exit, last.Out, last.Err)
+				}
+				verdicts[verdict]++
+			}
+		case "diff":
+			before := regexp.MustCompile(`(?m)^(\+.*\n|.)`).ReplaceAllString(body, "")
+			after := regexp.MustCompile(`(?m)^(-.*\n|.)`).ReplaceAllString(body, "")
+			if strings.Count(read("mine.murphi"), before) != 1 {
+				t.Fatalf("the diff does not apply:\n%s", body)
+			}
+			write("mine.murphi", strings.Replace(read("mine.murphi"), before, after, 1))
+		case "yaml":
+			write(block[1], body)
+		case "murphi":
+			if strings.HasSuffix(block[1], ".murphi") {
+				write(block[1], body)
+			} else if !strings.Contains(read("mine.murphi"), body) {
+				t.Errorf("the model does not contain:\n%s", body)
+			}
+		case "text":
+			for line := range strings.Lines(body) {
+				if !strings.Contains(last.Out, line) {
+					t.Errorf("no line %q in:\n%s", line, last.Out)
+				}
+			}
+		}
+	}
+	if verdicts["SAFE"] == 0 || verdicts["UNSAFE"] == 0 {
+		t.Errorf("the tutorial ran only %v", verdicts)
+	}
+}
