@@ -230,6 +230,30 @@ func (w *recipeWorker) finish(t *testing.T) {
 	}
 }
 
+// startAndRead starts a job, and leaves it between its read and its write.
+func (w *recipeWorker) startAndRead(t *testing.T, id, amount int) {
+	t.Helper()
+	w.start(id, amount, recipePatience)
+	w.await(t, nil)
+	if !w.computing {
+		t.Fatalf("the job did not read: %s", w.outcome)
+	}
+}
+
+func (w *recipeWorker) finishAs(t *testing.T, want string) {
+	t.Helper()
+	w.finish(t)
+	if w.outcome != want {
+		t.Errorf("the job's outcome is %s, want %s", w.outcome, want)
+	}
+}
+
+func (w *recipeWorker) runJob(t *testing.T, id, amount int, want string) {
+	t.Helper()
+	w.start(id, amount, recipePatience)
+	w.finishAs(t, want)
+}
+
 // stepGate is a proxy for all connections of one client. From a chosen message on it holds
 // all their traffic, which to the servers looks like a pause or a partition.
 type stepGate struct {

@@ -33,15 +33,8 @@ type recipeCase struct {
 	guards map[string][2]string // by name, the replacement that removes a guard
 }
 
-var javaTokenGuards = map[string][2]string{
-	"read guard":  {`SET max_token = ?"`, `SET max_token = least(max_token, ?)"`},
-	"write guard": {"?, max_token = ?\"\n      + \" WHERE id = ? AND max_token <= ?", "?, max_token = ?\" + \" WHERE id = ? AND 0 <= ?"},
-}
-
-var goTokenGuards = map[string][2]string{
-	"read guard":  {"SET max_token = $2", "SET max_token = least(max_token, $2)"},
-	"write guard": {"$3, max_token = $2\n\t\tWHERE id = $1 AND max_token <= $2", "$3, max_token = $2 WHERE id = $1"},
-}
+// The read's comparison is no such guard: it only keeps an old holder from failing a newer one's job.
+var tokenGuards = map[string][2]string{"write guard": {"AND max_token = ", "AND max_token >= "}}
 
 var versionGuards = map[string][2]string{"comparison": {"AND version = ", "AND version >= "}}
 
@@ -52,10 +45,11 @@ var recipeCases = map[string]recipeCase{
 	"row-lease": {"lease_worker.py", nil,
 		expireBySQL("UPDATE leases SET lock_until = '-infinity' WHERE id = $1"),
 		map[string][2]string{"write guard": {"AND EXISTS (", "AND NULL IS DISTINCT FROM EXISTS ("}}},
-	"redisson": {"RedissonWorker.java", server.Redis, expireRedisKey, javaTokenGuards},
-	"curator":  {"CuratorWorker.java", server.ZooKeeper, expireZnodes, javaTokenGuards},
-	"etcd-go":  {"etcd/worker.go", server.Etcd, expireEtcdLeases, goTokenGuards},
-	"redis":    {"redis/worker.go", server.Redis, expireRedisKey, goTokenGuards},
+	"redisson": {"RedissonWorker.java", server.Redis, expireRedisKey, tokenGuards},
+	"curator":  {"CuratorWorker.java", server.ZooKeeper, expireZnodes, tokenGuards},
+	"kazoo":    {"kazoo_worker.py", server.ZooKeeper, expireZnodes, tokenGuards},
+	"etcd-go":  {"etcd/worker.go", server.Etcd, expireEtcdLeases, tokenGuards},
+	"redis":    {"redis/worker.go", server.Redis, expireRedisKey, tokenGuards},
 	"consul-go": {"consul/worker.go", server.Consul, expireConsulSessions,
 		map[string][2]string{"session check": {"{Verb: api.KVCheckSession, Key: lockKey, Session: session},", ""}}},
 
@@ -74,11 +68,7 @@ func TestRecipes(t *testing.T) {
 		if _, err := exec.LookPath("consul"); err != nil && c.service == server.Consul {
 			t.Skip(err)
 		}
-		dir := t.TempDir()
-		noError(t, runIn(".", program, "code", filepath.Base(t.Name()), "--part", "recipe", "-o", dir))
-		files, err := os.ReadDir(dir)
-		noError(t, err)
-		file, text := files[0].Name(), readFile(t, dir, files[0].Name())
+		file, text := printRecipe(t, filepath.Base(t.Name()))
 		r := newRecipeRun(t, c, text)
 		t.Run("as printed", func(t *testing.T) {
 			command := buildRecipe(t, c.worker, file, text, true)
@@ -92,10 +82,7 @@ func TestRecipes(t *testing.T) {
 		})
 		for name, edit := range c.guards {
 			t.Run("without the "+name, func(t *testing.T) {
-				if strings.Count(text, edit[0]) != 1 {
-					t.Fatalf("the recipe does not contain %q once", edit[0])
-				}
-				err := r.losesNoUpdate(t, buildRecipe(t, c.worker, file, strings.Replace(text, edit[0], edit[1], 1), false))
+				err := r.losesNoUpdate(t, buildRecipe(t, c.worker, file, replaceOnce(t, text, edit[0], edit[1]), false))
 				if !errors.Is(err, errLostUpdate) {
 					t.Fatalf("got %v, want a lost update", err)
 				}
@@ -112,6 +99,29 @@ func (r *recipeRun) losesNoUpdate(t *testing.T, command []string) error {
 		}
 	}
 	return r.everyTrial(t, command)
+}
+
+// printRecipe returns the file name and text of a product's recipe.
+func printRecipe(t *testing.T, product string) (file, text string) {
+	dir := t.TempDir()
+	noError(t, runIn(".", program, "code", product, "--part", "recipe", "-o", dir))
+	files, err := os.ReadDir(dir)
+	noError(t, err)
+	return files[0].Name(), readFile(t, dir, files[0].Name())
+}
+
+// recipeCommand returns the command that runs a product's recipe as it is printed.
+func recipeCommand(t *testing.T, product string) []string {
+	file, text := printRecipe(t, product)
+	return buildRecipe(t, recipeCases[product].worker, file, text, false)
+}
+
+func replaceOnce(t *testing.T, recipe, old, replacement string) string {
+	t.Helper()
+	if strings.Count(recipe, old) != 1 {
+		t.Fatalf("the recipe does not contain %q once", old)
+	}
+	return strings.Replace(recipe, old, replacement, 1)
 }
 
 var recipeJars = fixture("recipe-jars", `cp testdata/recipes/pom.xml "$OUT"
@@ -137,7 +147,7 @@ func buildRecipe(t *testing.T, worker, file, text string, lint bool) []string {
 		add("serve.py")
 		if lint {
 			noError(t, runIn(dir, bin+"ruff", "check", "--select", "E,F,W,I,B,UP,SIM", "."))
-			noError(t, runIn(dir, bin+"mypy", "--strict", "."))
+			noError(t, runIn(dir, bin+"mypy", "--strict", "--follow-untyped-imports", "--untyped-calls-exclude=kazoo", "--untyped-calls-exclude=etcd3", "."))
 		}
 		return []string{bin + "python", sources[0]}
 	case ".mjs":
@@ -190,7 +200,9 @@ func newRecipeRun(t *testing.T, c recipeCase, recipe string) *recipeRun {
 			r.service = startServer(t, c.service).Addr
 		}
 	}
-	r.expire = c.expire(t, r)
+	if c.expire != nil {
+		r.expire = c.expire(t, r)
+	}
 	return r
 }
 
@@ -217,6 +229,13 @@ func (r *recipeRun) balance(t *testing.T, id int) (balance int) {
 	balance, err = strconv.Atoi(string(pair.Value))
 	noError(t, err)
 	return balance
+}
+
+func (r *recipeRun) expectBalance(t *testing.T, id, want int) {
+	t.Helper()
+	if got := r.balance(t, id); got != want {
+		t.Errorf("the balance is %d, want %d", got, want)
+	}
 }
 
 func expireBySQL(statement string) func(*testing.T, *recipeRun) func(int) error {

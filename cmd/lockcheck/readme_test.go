@@ -52,17 +52,23 @@ func TestReadmeTable(t *testing.T) {
 	}
 }
 
-// The README's SQL is that of a recipe, which CI runs on real servers.
+// The README's SQL is that of each fenced recipe, which CI runs on real servers.
 func TestReadmeSQLIsTheRecipes(t *testing.T) {
-	recipe, _ := code.Recipe("etcd-go")
-	oneLine := func(text string) string { return strings.Join(strings.Fields(text), " ") }
 	statements := regexp.MustCompile(`(?s)UPDATE .*?RETURNING balance`).FindAllString(manual(t)["../../README.md"], -1)
 	if len(statements) != 2 {
 		t.Errorf("found %d statements, want a read and a write", len(statements))
 	}
-	for _, statement := range statements {
-		if !strings.Contains(oneLine(recipe.Text), oneLine(statement)) {
-			t.Errorf("the recipe lacks %q", statement)
+
+	// The languages differ in their placeholders, and in how a string spans lines.
+	placeholder := regexp.MustCompile(`\$\d|%\(\w+\)s`)
+	space := regexp.MustCompile(`"\s+\+ " |\s+`)
+	normalize := func(text string) string { return space.ReplaceAllString(placeholder.ReplaceAllString(text, "?"), " ") }
+	for _, name := range []string{"curator", "etcd-go", "kazoo", "redis", "redisson"} {
+		recipe, _ := code.Recipe(name)
+		for _, want := range append(statements, "docs/guides/adopt-fencing.md") {
+			if !strings.Contains(normalize(recipe.Text), normalize(want)) {
+				t.Errorf("the recipe %s lacks %q", name, want)
+			}
 		}
 	}
 }

@@ -184,10 +184,8 @@ name: etcd-go
 aliases: [clientv3]
 base: etcd
 title: concurrency.Mutex (Go)
-params: {token: header}
 durations: {renew: ttl/3, poll: 500ms}
 sources:
-  token: etcd-io/etcd client/v3/concurrency/mutex.go
   ttl: etcd-io/etcd client/v3/concurrency/session.go
   renew: etcd-io/etcd client/v3/lease.go
   poll: etcd-io/etcd client/v3/lease.go
@@ -196,10 +194,11 @@ notes:
   - "A leader that stalls and is replaced can revoke healthy leases when it resumes, even in 3.7.3: --faults stale-leader."
   - "The client does not resend a transaction or delete that may have reached the server."
   - "If you reuse a Session after a failed Unlock: --session kept."
+  - "If your token is Mutex.Header().Revision: --token header. Holders of two lock names can get the same one."
 versions: etcd client 3.5 to 3.7, server from 3.5.13
 run-against: etcd client 3.7.3, server 3.4
 verdict: unsafe
-token: Use Mutex.Header().Revision as the token; for data in etcd, put Mutex.IsOwner() in each transaction.
+token: Use the create revision of Mutex.Key() as the token; for data in etcd, put Mutex.IsOwner() in each transaction.
 caveats:
   - {kind: assumed, when: {recheck: "yes"}, faults: [pause, freeze, partition, renewal-stops, reap], assumes: the client is 3.5 or later, text: "For 3.4, use --recheck no."}
   - {kind: assumed, when: {session: fresh}, faults: [delay, loss, partition], assumes: each attempt has a new Session, text: "If you reuse one, use --session kept."}

@@ -237,7 +237,7 @@ notes:
 limits:
   - {flag: session-timeout, min: MIN_SESSION_TIMEOUT}
 versions: kazoo 2.11
-recipe: version-check
+recipe: kazoo
 language: python
 run-against: kazoo 2.11.0
 verdict: unsafe

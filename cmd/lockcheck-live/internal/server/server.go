@@ -83,6 +83,9 @@ func (g *Group) Start(p *Product) (*Server, error) {
 	return s, s.Restart()
 }
 
+// Dir returns the directory with the server's files.
+func (s *Server) Dir() string { return s.dir }
+
 // Stop ends the server without a clean shutdown, like a crash.
 func (s *Server) Stop() {
 	if s.process == nil {

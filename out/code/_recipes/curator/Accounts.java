@@ -7,6 +7,9 @@
 // - ZooKeeper keeps its data. A new or restored ensemble issues lower tokens.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
+// Before you deploy this, change the lock service or restore a backup, read
+// docs/guides/adopt-fencing.md in lockcheck's manual.
+//
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          max_token bigint NOT NULL DEFAULT 0);
 import java.sql.SQLException;
@@ -21,12 +24,12 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 
 final class Accounts {
-  // The read raises max_token too. Otherwise an old holder could still write
-  // between the new holder's read and its write.
+  // The read records the token, and the write requires that it is still there.
+  // It is not if a newer holder has read the row, or it was inserted again.
   static final String READ = "UPDATE accounts SET max_token = ?"
       + " WHERE id = ? AND max_token <= ? RETURNING balance";
-  static final String WRITE = "UPDATE accounts SET balance = ?, max_token = ?"
-      + " WHERE id = ? AND max_token <= ? RETURNING balance";
+  static final String WRITE = "UPDATE accounts SET balance = ?"
+      + " WHERE id = ? AND max_token = ? RETURNING balance";
   static final String EXISTS =
       "SELECT 1 FROM accounts WHERE id = ? AND max_token IS NOT NULL";
   static Duration maxWait = Duration.ofSeconds(10); // for the lock
@@ -45,7 +48,7 @@ final class Accounts {
       if (stat == null) throw new CancellationException("lock lost");
       long token = stat.getCzxid(); // the sequence number can restart at 0
       long balance = fenced(db, id, READ, token, id, token);
-      fenced(db, id, WRITE, job.applyAsLong(balance), token, id, token);
+      fenced(db, id, WRITE, job.applyAsLong(balance), id, token);
     } finally {
       boolean interrupted = Thread.interrupted(); // it would abort the release
       try {

@@ -1,5 +1,5 @@
 // Package accounts updates a balance in PostgreSQL under etcd's mutex. The
-// fencing token is the revision at which the mutex was acquired.
+// fencing token is the create revision of the holder's own key.
 //
 // Conditions:
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
@@ -7,6 +7,9 @@
 //   - The etcd client is 3.5 or later. Earlier ones do not recheck their key.
 //   - etcd keeps its data. A new or restored cluster issues lower tokens.
 //   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
+//
+// Before you deploy this, change the lock service or restore a backup, read
+// docs/guides/adopt-fencing.md in lockcheck's manual.
 //
 // Schema:
 //
@@ -26,13 +29,13 @@ import (
 	"go.etcd.io/etcd/client/v3/concurrency"
 )
 
-// The read raises max_token too. Otherwise an old holder could still write
-// between the new holder's read and its write.
+// The read records the token, and the write requires that it is still there.
+// It is not if a newer holder has read the row, or it was inserted again.
 const (
 	read = `UPDATE accounts SET max_token = $2
 		WHERE id = $1 AND max_token <= $2 RETURNING balance`
-	write = `UPDATE accounts SET balance = $3, max_token = $2
-		WHERE id = $1 AND max_token <= $2 RETURNING balance`
+	write = `UPDATE accounts SET balance = $3
+		WHERE id = $1 AND max_token = $2 RETURNING balance`
 	exists = `SELECT FROM accounts WHERE id = $1 AND max_token IS NOT NULL`
 )
 
@@ -77,7 +80,16 @@ func Update(ctx context.Context, etcd *clientv3.Client, db *pgxpool.Pool,
 	if err != nil {
 		return fmt.Errorf("%w: %w", ErrNotAcquired, err)
 	}
-	token := mutex.Header().Revision
+	// Not mutex.Header().Revision: while a lock is being renamed, the holders of
+	// its two names can get the same one.
+	key, err := etcd.Get(wait, mutex.Key())
+	if err != nil {
+		return fmt.Errorf("%w: %w", ErrNotAcquired, err)
+	}
+	if len(key.Kvs) == 0 {
+		return ErrLockLost
+	}
+	token := key.Kvs[0].CreateRevision
 	balance, err := fenced(ctx, db, read, id, token)
 	if err != nil {
 		return err

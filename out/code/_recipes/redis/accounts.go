@@ -10,6 +10,9 @@
 //   - The lease is not renewed. A job that outlasts it may get ErrLockLost.
 //   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
+// Before you deploy this, change the lock service or restore a backup, read
+// docs/guides/adopt-fencing.md in lockcheck's manual.
+//
 // A lost counter starts again at 1, so every call fails with ErrLockLost until
 // the counter reaches the row's max_token. To reseed it, stop the writers, and
 // run this for each row, here one with id 1 and max_token 500:
@@ -44,13 +47,13 @@ const (
 		return redis.call('DEL', KEYS[1])`
 )
 
-// The read raises max_token too. Otherwise an old holder could still write
-// between the new holder's read and its write.
+// The read records the token, and the write requires that it is still there.
+// It is not if a newer holder has read the row, or it was inserted again.
 const (
 	read = `UPDATE accounts SET max_token = $2
 		WHERE id = $1 AND max_token <= $2 RETURNING balance`
-	write = `UPDATE accounts SET balance = $3, max_token = $2
-		WHERE id = $1 AND max_token <= $2 RETURNING balance`
+	write = `UPDATE accounts SET balance = $3
+		WHERE id = $1 AND max_token = $2 RETURNING balance`
 	exists = `SELECT FROM accounts WHERE id = $1 AND max_token IS NOT NULL`
 )
 
@@ -67,8 +70,12 @@ var (
 // Update replaces an account's balance with the result of job.
 func Update(ctx context.Context, rdb redis.Scripter, db *pgxpool.Pool, id int64,
 	lease time.Duration, job func(balance int64) (int64, error)) error {
-	lock, owner := fmt.Sprint("account:", id), rand.Text()
-	keys := []string{lock, "{" + lock + "}:token"} // in one slot of a cluster
+	// If you rename the lock, keep the counter's name, or tokens start again at 1.
+	// A cluster needs both in one slot, so put {account:ID} in the new name.
+	lock := fmt.Sprint("account:", id)
+	counter := fmt.Sprintf("{account:%d}:token", id)
+	keys := []string{lock, counter}
+	owner := rand.Text()
 
 	// Even an acquire that returns an error may have been granted.
 	defer func() {

@@ -4,9 +4,13 @@
 // - Redis never loses the token's counter. A failover (Sentinel, Cluster), a
 //   restart or an allkeys eviction policy can, and then data can be lost. If
 //   one can happen, use instead: lockcheck code redisson --part version-check
+// - The lock keeps its name, because each name has its own counter.
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - Every writer uses this lock and these two statements, with autocommit.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
+//
+// Before you deploy this, change the lock service or restore a backup, read
+// docs/guides/adopt-fencing.md in lockcheck's manual.
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //                          max_token bigint NOT NULL DEFAULT 0);
@@ -27,12 +31,12 @@ import javax.sql.DataSource;
 import org.redisson.api.RedissonClient;
 
 final class Accounts {
-  // The read raises max_token too. Otherwise an old holder could still write
-  // between the new holder's read and its write.
+  // The read records the token, and the write requires that it is still there.
+  // It is not if a newer holder has read the row, or it was inserted again.
   static final String READ = "UPDATE accounts SET max_token = ?"
       + " WHERE id = ? AND max_token <= ? RETURNING balance";
-  static final String WRITE = "UPDATE accounts SET balance = ?, max_token = ?"
-      + " WHERE id = ? AND max_token <= ? RETURNING balance";
+  static final String WRITE = "UPDATE accounts SET balance = ?"
+      + " WHERE id = ? AND max_token = ? RETURNING balance";
   static final String EXISTS =
       "SELECT 1 FROM accounts WHERE id = ? AND max_token IS NOT NULL";
   static Duration maxWait = Duration.ofSeconds(10); // for the lock
@@ -48,7 +52,7 @@ final class Accounts {
     if (token == null) throw new TimeoutException("lock not acquired");
     try {
       long balance = fenced(db, id, READ, token, id, token);
-      fenced(db, id, WRITE, job.applyAsLong(balance), token, id, token);
+      fenced(db, id, WRITE, job.applyAsLong(balance), id, token);
     } finally {
       boolean interrupted = Thread.interrupted(); // it would abort the release
       try {

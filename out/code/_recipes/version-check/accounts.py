@@ -22,6 +22,10 @@ With redis-py (kazoo and python-etcd3 call the limit timeout):
   lock = redis.Redis().lock("account:1", timeout=30)
   update(lambda wait: lock.acquire(blocking_timeout=wait), lock.release,
          db, 1, lambda balance: balance + 10)
+
+python-etcd3 fails with the latest protobuf and tenacity. These versions work:
+
+  pip install etcd3==0.12.0 protobuf==3.20.3 tenacity==6.2.0
 """
 
 import contextlib

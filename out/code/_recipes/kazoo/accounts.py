@@ -1,0 +1,75 @@
+"""Updates a balance in PostgreSQL under kazoo's Lock, with psycopg 3.
+
+The fencing token is the czxid of the holder's own znode. Conditions:
+- One call covers one row. Two calls are not atomic, as a transfer must be.
+- Every writer uses this lock and these two statements, with autocommit.
+- ZooKeeper keeps its data. A new or restored ensemble issues lower tokens.
+- Against a failover of PostgreSQL, commits wait for a synchronous standby.
+
+Before you deploy this, change the lock service or restore a backup, read
+docs/guides/adopt-fencing.md in lockcheck's manual.
+
+  CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
+                         max_token bigint NOT NULL DEFAULT 0);
+"""
+
+import contextlib
+from collections.abc import Callable
+
+import psycopg
+from kazoo.client import KazooClient
+from kazoo.exceptions import KazooException, LockTimeout
+from psycopg.pq import TransactionStatus
+from psycopg.rows import tuple_row
+
+# The read records the token, and the write requires that it is still there.
+# It is not if a newer holder has read the row, or it was inserted again.
+READ = """UPDATE accounts SET max_token = %(token)s
+  WHERE id = %(id)s AND max_token <= %(token)s RETURNING balance"""
+WRITE = """UPDATE accounts SET balance = %(balance)s
+  WHERE id = %(id)s AND max_token = %(token)s RETURNING balance"""
+EXISTS = "SELECT 1 FROM accounts WHERE id = %(id)s AND max_token IS NOT NULL"
+MAX_WAIT = 10.0  # in seconds; kazoo starts again if the waiter ahead gives up
+
+
+class LockLost(Exception):
+    """The job wrote nothing. After a psycopg.Error, it may have."""
+
+
+def update(
+    zk: KazooClient, db: psycopg.Connection, id: int, job: Callable[[int], int]
+) -> None:
+    """Replaces an account's balance with the result of job."""
+    status = db.info.transaction_status
+    if not db.autocommit or status == TransactionStatus.INTRANS:
+        raise ValueError("db needs autocommit=True, outside a transaction")
+
+    lock = zk.Lock(f"/accounts/{id}")
+    try:
+        acquired = lock.acquire(timeout=MAX_WAIT)
+    except LockTimeout:
+        acquired = False
+    if not acquired:
+        raise TimeoutError("lock not acquired")
+
+    try:
+        znode = zk.exists(f"{lock.path}/{lock.node}")
+        if znode is None:
+            raise LockLost("lock lost")
+        # Unlike the czxid, the znode's sequence number can restart at 0.
+        args = {"id": id, "token": znode.czxid}
+        balance = _fenced(db, READ, args)
+        _fenced(db, WRITE, args | {"balance": job(balance)})
+    finally:
+        with contextlib.suppress(KazooException):  # the write's outcome stands
+            lock.release()
+
+
+def _fenced(db: psycopg.Connection, sql: str, args: dict[str, int]) -> int:
+    row = db.cursor(row_factory=tuple_row).execute(sql, args).fetchone()
+    if row is not None:
+        balance: int = row[0]
+        return balance
+    if db.execute(EXISTS, args).rowcount == 0:
+        raise LookupError("no such account, or its max_token is NULL")
+    raise LockLost("lock lost")
