@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -14,6 +13,8 @@ import (
 
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
+	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/recipe"
 	"lockcheck/out/code"
 	"lockcheck/specs"
 )
@@ -77,7 +78,7 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 		return err
 	}
 	if o.part == "recipe" || o.part == specs.VersionCheck {
-		return a.writeRecipe(o, t.Entry)
+		return a.writeRecipe(o, p)
 	}
 	if o.language != "" && o.language != "go" {
 		return fmt.Errorf("--language %s needs --part recipe or --part version-check; a generated client is in Go", o.language)
@@ -118,15 +119,18 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 }
 
 // writeRecipe keeps standard output to the recipe alone, so that it compiles when redirected.
-func (a *app) writeRecipe(o *codeOptions, e *specs.Entry) error {
-	if e.Recipe == "" && o.part == "recipe" {
-		return fmt.Errorf("%s: no recipe suits this lock; `lockcheck check %[1]s` names its repair", e.Name)
+func (a *app) writeRecipe(o *codeOptions, p *verify.Plan) error {
+	choice, found := recipe.ForLock(p, o.language)
+	if o.part == specs.VersionCheck {
+		choice = recipe.VersionCheck(p, o.language)
+	} else if !found {
+		return fmt.Errorf("%s: no recipe suits this lock; `lockcheck check %[1]s` names its repair", p.Target.Entry.Name)
 	}
-	language := cmp.Or(o.language, e.Language)
-	file, found := code.RecipeIn(e.Recipe, language)
-	if !found || o.part == specs.VersionCheck {
-		file, _ = code.RecipeIn(specs.VersionCheck, language) // it exists in every language
+	if choice.Warning != "" {
+		a.warn(choice.Warning)
 	}
+
+	file := choice.File
 	if o.output == "" {
 		_, err := io.WriteString(a.env.Out, file.Text)
 		return err

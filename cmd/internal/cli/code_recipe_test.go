@@ -22,7 +22,13 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 		}
 		for part, name := range map[string]string{"recipe": e.Recipe, specs.VersionCheck: specs.VersionCheck} {
 			want, _ := code.RecipeIn(name, e.Language)
-			if got := clitest.Run(t, "code", e.Name, "--part", part); got.Exit != 0 || got.Err != "" || got.Out != want.Text {
+			got := clitest.Run(t, "code", e.Name, "--part", part)
+			differs := func(flag string) bool {
+				implemented := specs.RecipeParams(name)[flag]
+				return implemented != "" && e.Params[flag] != "" && e.Params[flag] != implemented
+			}
+			wantWarning := part == "recipe" && (differs("guard") || differs("token"))
+			if got.Exit != 0 || (got.Err != "") != wantWarning || got.Out != want.Text {
 				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.Exit, got.Err, name)
 			}
 		}

@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/cmd/internal/recipe"
 	"lockcheck/out/code"
 )
 
@@ -24,7 +25,7 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 	files, notes, err := code.Render(q)
 	a := &Code{Files: []File{}, Notes: append([]string{}, notes...)}
 	entry := p.Target.Entry
-	recipe, found := code.RecipeIn(entry.Recipe, entry.Language)
+	choice, found := recipe.ForLock(p, "")
 	switch {
 	case err != nil && !found:
 		return nil, &refusal{"setup", err}
@@ -32,12 +33,15 @@ func (e *Engine) code(r *CodeRequest) (*Code, error) {
 		a.Notes = []string{"No client is generated for " + q.Name + ": " + err.Error() + "."}
 	}
 	if found {
-		a.Recipe = &Recipe{File: recipe.Name, For: entry.Recipe}
+		a.Recipe = &Recipe{File: choice.File.Name, For: choice.Name}
 		at := len(files)
 		if entry.Recipe == entry.Name || entry.Base != "" { // a product's own client serves its users best
 			at = 0
 		}
-		files = slices.Insert(files, at, recipe)
+		files = slices.Insert(files, at, choice.File)
+	}
+	if choice.Warning != "" {
+		a.Notes = append(a.Notes, "In "+choice.File.Name+", "+choice.Warning+".")
 	}
 	var fatal []string
 	for _, kind := range entry.Replacement.Faults {

@@ -27,3 +27,12 @@ func TestCodeWarnsOfAFailover(t *testing.T) {
 		}
 	}
 }
+
+func TestCodeSaysThatTheRecipeHasAnotherGuard(t *testing.T) {
+	for protocol, want := range map[string]bool{"zkqueue": false, "zkqueue-fencing": false, "zkqueue-in-store": true} {
+		notes := askFor[Code](t, OpCode, CodeRequest{Setup: Setup{Protocol: protocol}}).Notes
+		if strings.Contains(strings.Join(notes, " "), "the recipe implements") != want {
+			t.Errorf("%s: %q", protocol, notes)
+		}
+	}
+}

@@ -1,0 +1,85 @@
+// Package recipe chooses the recipe that the command code and the studio show, and says
+// where it differs from what the user asked for.
+package recipe
+
+import (
+	"cmp"
+	"fmt"
+
+	"lockcheck/checker/verify"
+	"lockcheck/out/code"
+	"lockcheck/specs"
+)
+
+// Choice is the recipe for a plan of a library protocol.
+type Choice struct {
+	Name    string // as in [specs.Entry.Recipe]
+	File    code.File
+	Warning string // how it differs from the request, or ""
+}
+
+// translations pairs the recipes that use the same token and SQL in different languages.
+var translations = map[string]string{"curator": "kazoo", "kazoo": "curator"}
+
+// ForLock returns the lock's own recipe, or the version check if that is the plan's guard or
+// the only recipe in the language. An empty language means the product's. found is false if
+// no recipe suits the lock.
+func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
+	entry := p.Target.Entry
+	if entry.Recipe == "" {
+		return Choice{}, false
+	}
+	if p.Settings.Params["guard"] == guardOf(specs.VersionCheck) {
+		return VersionCheck(p, language), true
+	}
+
+	language = cmp.Or(language, entry.Language, "go")
+	for _, name := range []string{entry.Recipe, translations[entry.Recipe]} {
+		if file, found := code.RecipeIn(name, language); found {
+			return Choice{Name: name, File: file, Warning: difference(p, name)}, true
+		}
+	}
+
+	// Neither recipe notices the other's writes, so workers in two languages would lose updates.
+	choice = VersionCheck(p, language)
+	choice.Warning = fmt.Sprintf("%s has no recipe in %s, so this is the version check (--guard %s); every writer of the row must use it",
+		entry.Name, language, guardOf(specs.VersionCheck))
+	return choice, true
+}
+
+// VersionCheck returns the recipe that works under any lock. An empty language means the product's.
+func VersionCheck(p *verify.Plan, language string) Choice {
+	choice := Choice{Name: specs.VersionCheck}
+	choice.File, _ = code.RecipeIn(choice.Name, cmp.Or(language, p.Target.Entry.Language)) // it exists in every language
+
+	// To ask for the version check is to replace a protocol's own guard, such as that of ttl-fencing.
+	if givesGuard(p) {
+		choice.Warning = difference(p, choice.Name)
+	}
+	return choice
+}
+
+// difference names the plan's guard or token if the recipe has another, and otherwise returns "".
+func difference(p *verify.Plan, recipe string) string {
+	for _, flag := range []string{"guard", "token"} {
+		implemented := specs.RecipeParams(recipe)[flag]
+		asked := p.Settings.Params[flag]
+		if implemented == "" || asked == "" || asked == implemented {
+			continue
+		}
+
+		// Most locks have no guard by default, and their recipe is there to add one.
+		unguardedByDefault := flag == "guard" && asked == "none" && !givesGuard(p)
+		if !unguardedByDefault {
+			return fmt.Sprintf("the recipe implements --%s %s, not --%[1]s %[3]s", flag, implemented, asked)
+		}
+	}
+	return ""
+}
+
+// givesGuard reports whether the user chose the plan's guard with a flag.
+func givesGuard(p *verify.Plan) bool {
+	return p.Request.Fencing || p.Request.NoFencing || p.Request.Params["guard"] != ""
+}
+
+func guardOf(recipe string) string { return specs.RecipeParams(recipe)["guard"] }
