@@ -150,9 +150,13 @@ func (f *testFlags) startTarget(group *server.Group, started *nodes, opt *explor
 			}
 		}
 		client := redis.NewClient(&redis.Options{Addr: s.Addr, Protocol: 2, DisableIdentity: true, ReadTimeout: opt.Timeout})
-		*started, opt.Upstreams = append(*started, targetServer{s, client}), append(opt.Upstreams, s.Addr)
+		*started = append(*started, targetServer{s, client})
+		opt.Upstreams = append(opt.Upstreams, s.Addr)
 	}
-	opt.Server, report.Server, report.Flags = f.target, (*started)[0].Version, []string{"--target", f.target}
+
+	report.Server = (*started)[0].Version
+	report.Flags = []string{"--target", f.target}
+	opt.Server = f.target
 	opt.Fractions = product != server.Etcd && product != server.Consul
 	switch product {
 	case server.Postgres:
@@ -175,6 +179,9 @@ func (f *testFlags) checkUpstreams(ctx context.Context, opt *explore.Options, re
 		}
 		_ = conn.Close()
 	}
-	opt.Server, report.Server, report.Flags = "server", f.upstream, []string{"--upstream", f.upstream}
+
+	report.Server = f.upstream
+	report.Flags = []string{"--upstream", f.upstream}
+	opt.Server = "server"
 	return nil
 }

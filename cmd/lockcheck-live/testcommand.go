@@ -128,10 +128,12 @@ func (f *testFlags) validate(given func(flag string) bool) error {
 	}
 	f.VaryLease = !given("lease")
 	var err error
-	if f.Allow, err = properties("--allow", f.allow); err != nil {
+	f.Allow, err = properties("--allow", f.allow)
+	if err != nil {
 		return err
 	}
-	if f.Require, err = properties("--require", f.require); err != nil {
+	f.Require, err = properties("--require", f.require)
+	if err != nil {
 		return err
 	}
 	if i := slices.IndexFunc(f.allow, func(name string) bool { return slices.Contains(f.require, name) }); i >= 0 {

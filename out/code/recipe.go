@@ -24,7 +24,8 @@ func RecipeLanguages() []string { return slices.Sorted(maps.Keys(recipeFiles)) }
 // if no recipe has that name.
 func Recipe(name string) (f File, found bool) {
 	for _, language := range RecipeLanguages() {
-		if f, found = RecipeIn(name, language); found {
+		f, found = RecipeIn(name, language)
+		if found {
 			break
 		}
 	}

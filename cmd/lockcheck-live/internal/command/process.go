@@ -117,7 +117,8 @@ type lineWriter struct {
 
 func (w *lineWriter) Write(data []byte) (int, error) {
 	for _, b := range data {
-		if w.line = append(w.line, b); b == '\n' || len(w.line) == maxLine {
+		w.line = append(w.line, b)
+		if b == '\n' || len(w.line) == maxLine {
 			w.flush()
 		}
 	}

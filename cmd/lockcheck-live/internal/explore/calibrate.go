@@ -17,7 +17,8 @@ import (
 func (t *tester) calibrate(ctx context.Context) (undecided string, err error) {
 	for range attempts {
 		r := t.execute(ctx, Schedule{workload: solo}, make(chan struct{}, 1))
-		if h := (*hang)(nil); r.err != nil || errors.As(r.failure, &h) {
+		var hung *hang
+		if r.err != nil || errors.As(r.failure, &hung) {
 			return "", cmp.Or(r.err, r.failure)
 		}
 		undecided, err = "", r.failure
@@ -27,12 +28,16 @@ func (t *tester) calibrate(ctx context.Context) (undecided string, err error) {
 		if undecided != "" || err != nil {
 			continue
 		}
+
 		a, b := r.clients[0], r.clients[1]
 		learned := &lexicon{}
 		learned.learn(a)
 		learned.learn(b)
+
 		// Runs at the same time would share the lock, and blame it for their own faults.
-		if release := r.find("A", toldRelease); !learned.nameVisible && release != nil && b.grant.at > release.at && r.slowCall(a) == "" {
+		release := r.find("A", toldRelease)
+		seemsShared := !learned.nameVisible && release != nil && b.grant.at > release.at
+		if seemsShared && r.slowCall(a) == "" {
 			err = errors.New("the command does not seem to use LOCK_NAME: one lock had to wait for another")
 			continue
 		}
@@ -40,7 +45,9 @@ func (t *tester) calibrate(ctx context.Context) (undecided string, err error) {
 		if undecided != "" {
 			continue
 		}
-		t.lexicon, t.traits = learned, r.soloTraits(a)
+
+		t.lexicon = learned
+		t.traits = r.soloTraits(a)
 		t.traits.printDelay = min(t.traits.printDelay, r.soloTraits(b).printDelay)
 		return "", nil
 	}
@@ -84,7 +91,8 @@ const warmUp = "warm up before printing ready, for example by acquiring and rele
 // slowCall explains why a client's call on a free lock leaves no time to test it, or
 // returns "". A rival would need as long while the holder's lease runs.
 func (r *run) slowCall(c *client) string {
-	took, expired := c.grant.at-r.find(c.name, toldAcquire).at, c.grant.until <= c.grant.at
+	took := c.grant.at - r.find(c.name, toldAcquire).at
+	expired := c.grant.until <= c.grant.at
 	switch {
 	case took > r.leases(0.7) && (expired || !c.traits.Background):
 		return fmt.Sprintf("the command's first call took %s on a free lock, with a lease of %v; %s", seconds(took), r.Lease, warmUp)
@@ -130,7 +138,11 @@ var ErrIgnoresTTL = errors.New("the command ignores LOCK_TTL_MS")
 // checkTTL rejects a command whose lock outlasts every fault because it asks for a longer
 // TTL than it was given. Its lock would seem stuck, or its bugs would not show.
 func (t *tester) checkTTL(tr *trial) error {
-	if tr.schedule != holderCrash || tr.problem != "" || t.traits.TTL < t.leases(2) || tr.run.expiryTime() < t.leases(takeoverLeases) {
+	if tr.schedule != holderCrash || tr.problem != "" {
+		return nil
+	}
+	outlastsFaults := t.traits.TTL >= t.leases(2) && tr.run.expiryTime() >= t.leases(takeoverLeases)
+	if !outlastsFaults {
 		return nil
 	}
 	return fmt.Errorf("%w, which is %d: its lock has a TTL of %v. Use the variable, or pass --lease %[3]v", ErrIgnoresTTL, t.Lease.Milliseconds(), t.traits.TTL)

@@ -59,7 +59,9 @@ func (r *run) learnOtherKeys(c *client) error {
 // checkClaim compares the validity that a client has just printed with the servers. A key
 // that is missing proves nothing, because a fault or another client may have removed it.
 func (r *run) checkClaim(c *client, e *event, until time.Time) {
-	if r.Servers == nil || until.IsZero() || r.schedule.workload == solo || r.schedule.ServerFault() != "" {
+	canCompare := r.Servers != nil && !until.IsZero()
+	exemptRun := r.schedule.workload == solo || r.schedule.ServerFault() != ""
+	if !canCompare || exemptRun {
 		return
 	}
 	go func() {

@@ -51,7 +51,8 @@ type event struct {
 
 func (r *run) log(c *client, kind eventKind, text string) *event {
 	e := &event{at: r.now(), client: c.name, kind: kind, text: text, cpuWait: c.cpuWait}
-	if r.events = append(r.events, e); len(r.events) == maxEvents {
+	r.events = append(r.events, e)
+	if len(r.events) == maxEvents {
 		r.err = errors.New("the command sends requests or prints lines without a break; let it sleep between attempts")
 	}
 	return e

@@ -102,33 +102,53 @@ func newClassifier(l *lexicon, lock string) *classifier {
 	}
 }
 
-// classify fills in an exchange. A handshake is whatever precedes the first mention of
-// the lock or a lease, and the same requests at the start of a later connection.
+// classify fills in an exchange's shape, and whether it is a handshake. Any other exchange
+// also gets its number within its phase.
 func (c *classifier) classify(x *exchange) {
-	x.shape, x.number, x.repeat, x.handshake = c.lexicon.shape(x.request, c.lock), 0, false, true
-	if x.kind == wire.Setup {
+	x.shape = c.lexicon.shape(x.request, c.lock)
+	x.number = 0
+	x.repeat = false
+	x.handshake = c.trackHandshake(x)
+	if x.handshake {
 		return
 	}
-	if slices.Contains(exchangePhases, x.phase) && (!c.lexicon.nameVisible || x.ttl > 0 || bytes.Contains(x.request, []byte(c.lock))) {
-		c.begun, c.inUse[x.conn] = true, c.inUse[x.conn] || !c.begun
-	}
-	if !c.begun {
-		c.opening[x.shape] = true
-	}
-	if !c.inUse[x.conn] && c.opening[x.shape] {
-		return
-	}
-	c.inUse[x.conn], x.handshake = true, false
+
 	// A call may return at a quorum, before its request to another server has left.
-	if nodes := c.sentTo[sentShape{c.lastCall, x.shape}]; x.phase == holding && nodes != 0 && !nodes.has(x.node) {
-		x.phase = c.lastCall
-	} else if x.phase != holding {
+	reached := c.sentTo[sentShape{c.lastCall, x.shape}]
+	completesLastCall := reached != 0 && !reached.has(x.node)
+	if x.phase != holding {
 		c.lastCall = x.phase
+	} else if completesLastCall {
+		x.phase = c.lastCall
 	}
+
 	if !slices.Contains(c.shapes[x.phase], x.shape) {
 		c.shapes[x.phase] = append(c.shapes[x.phase], x.shape)
 	}
+	x.number = slices.Index(c.shapes[x.phase], x.shape) + 1
+
 	key := sentShape{x.phase, x.shape}
-	x.number, x.repeat = slices.Index(c.shapes[x.phase], x.shape)+1, c.sentTo[key]&(1<<x.node) != 0
+	x.repeat = c.sentTo[key]&(1<<x.node) != 0
 	c.sentTo[key] |= 1 << x.node
+}
+
+// trackHandshake reports whether an exchange is part of a handshake, and records where that
+// ends. A handshake is whatever precedes the first mention of the lock or a lease, and the
+// same requests at the start of a later connection.
+func (c *classifier) trackHandshake(x *exchange) bool {
+	if x.kind == wire.Setup {
+		return true
+	}
+	if !c.begun {
+		mayMentionLock := !c.lexicon.nameVisible || x.ttl > 0 || bytes.Contains(x.request, []byte(c.lock))
+		c.begun = mayMentionLock && slices.Contains(exchangePhases, x.phase)
+		if !c.begun {
+			c.opening[x.shape] = true
+			return true
+		}
+	} else if !c.inUse[x.conn] && c.opening[x.shape] {
+		return true
+	}
+	c.inUse[x.conn] = true
+	return false
 }

@@ -30,7 +30,8 @@ func (r *run) retryInterval(c *client) time.Duration {
 	classifier := newClassifier(r.lexicon, c.lock)
 	for _, recorded := range c.exchanges {
 		x := *recorded // the lexicon has grown since the run
-		if classifier.classify(&x); x.handshake || !x.acquires() || x.response == nil {
+		classifier.classify(&x)
+		if x.handshake || !x.acquires() || x.response == nil {
 			continue
 		}
 		key := fmt.Sprint(x.node, x.shape)

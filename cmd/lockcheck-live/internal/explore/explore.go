@@ -126,7 +126,9 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 	for _, p := range Properties {
 		result.Findings = append(result.Findings, t.decide(p, trials, undecided))
 	}
-	result.Traits, result.Retries, result.Elapsed = t.traits, t.retries, time.Since(result.Started)
+	result.Traits = t.traits
+	result.Retries = t.retries
+	result.Elapsed = time.Since(result.Started)
 	return result, nil
 }
 

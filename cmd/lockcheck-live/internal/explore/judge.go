@@ -29,7 +29,8 @@ func spans(events []*event) []span {
 		s := states[e.client]
 		closeSpan := func(reported bool) {
 			if s.open != nil && s.until > s.open.at {
-				all = append(all, span{s.open, e, min(e.at, s.until), s.until != never && (!reported || s.until <= e.at)})
+				exact := s.until != never && (!reported || s.until <= e.at)
+				all = append(all, span{from: s.open, end: e, to: min(e.at, s.until), exact: exact})
 			}
 			s.open = nil
 		}
@@ -137,7 +138,8 @@ func (r *run) judgeContinuity(j *judgement) {
 		for _, x := range relied[:i] {
 			length := y.to - y.from.at
 			tolerance, doubt := r.margins(y.exact, y.end.cpuWait)
-			if x.from.kind != acquired || x.from.at <= grant.at || x.to > y.from.at || length <= tolerance {
+			heldInBetween := x.from.kind == acquired && x.from.at > grant.at && x.to <= y.from.at
+			if !heldInBetween || length <= tolerance {
 				continue
 			}
 			summary := fmt.Sprintf("%s went on relying on the lock for %s after %s had held it", y.from.client, seconds(length), x.from.client)
@@ -149,8 +151,9 @@ func (r *run) judgeContinuity(j *judgement) {
 			} else if y.from.kind == renewed {
 				r.violate(j, MutualExclusion, summary, 0, y.from)
 			} else { // the steps must show what it did after it resumed
-				last := r.events[slices.IndexFunc(r.events, func(e *event) bool { return e.at >= y.to })-1]
-				r.violate(j, MutualExclusion, summary, 0, last, &event{at: y.to, client: y.from.client, kind: blocked, text: y.from.client + " still relies on the lock"})
+				afterSpan := slices.IndexFunc(r.events, func(e *event) bool { return e.at >= y.to })
+				stillRelies := &event{at: y.to, client: y.from.client, kind: blocked, text: y.from.client + " still relies on the lock"}
+				r.violate(j, MutualExclusion, summary, 0, r.events[afterSpan-1], stillRelies)
 			}
 		}
 	}
@@ -169,7 +172,13 @@ func (r *run) judgeValidity(j *judgement) {
 			key := fmt.Sprint(x.node, x.shape)
 			previous := attempts[key]
 			attempts[key] = x
-			if previous != nil && previous.response != nil && !previous.faulted && x.sent-previous.sent < r.leases(0.5) && x.sent >= c.grant.until && !r.disturbed() {
+			if previous == nil || previous.response == nil || previous.faulted {
+				continue
+			}
+
+			promptRetry := x.sent-previous.sent < r.leases(0.5)
+			sentAfterValidity := x.sent >= c.grant.until
+			if promptRetry && sentAfterValidity && !r.disturbed() {
 				r.violate(j, ValidOnAcquire, c.name+" got a lock that had already expired: its validity is counted from an earlier attempt than the one that succeeded", 0, c.grant)
 			}
 		}
@@ -218,13 +227,19 @@ func (r *run) timesOut(c *client, since time.Duration) bool {
 // judgeHandover checks that B need not wait for the lease of a lock that A has released.
 func (r *run) judgeHandover(j *judgement) {
 	a, b := r.find("A", acquired), r.find("B", acquired)
-	if r.schedule.workload != handover || a == nil || b == nil || b.at-r.firstRequest("A") < r.leases(0.8) {
+	if r.schedule.workload != handover || a == nil || b == nil {
+		return
+	}
+	acquiredBeforeExpiry := b.at-r.firstRequest("A") < r.leases(0.8)
+	if acquiredBeforeExpiry {
 		return
 	}
 	// A's time on the free lock shows what an acquisition costs.
-	wait, cost := b.at-r.firstRequest("B"), a.at-r.firstRequest("A")
+	cost := a.at - r.firstRequest("A")
+	wait := b.at - r.firstRequest("B")
 	summary := fmt.Sprintf("B had to wait %s for a lock that A had released", seconds(wait))
-	if wait-cost-b.cpuWait-2*r.lag > r.leases(0.4) && !r.disturbed() {
+	unexplainedWait := wait - cost - b.cpuWait - 2*r.lag
+	if unexplainedWait > r.leases(0.4) && !r.disturbed() {
 		r.violate(j, ReleaseFrees, summary, 0, b)
 	} else {
 		j.doubt(ReleaseFrees, summary)
@@ -246,7 +261,9 @@ func (r *run) explainOverlap(x, y span, overlap time.Duration) (Property, string
 	meddled := slices.ContainsFunc(r.events, func(e *event) bool {
 		return e.client == "A" && e.kind == delivered && x.from.at < e.at && e.at < y.from.at
 	})
-	if first != "A" && second != "A" && meddled && (r.traits.Background || y.from.at-x.from.at < r.leases(0.9)) {
+	betweenOthers := first != "A" && second != "A"
+	cannotHaveExpired := r.traits.Background || y.from.at-x.from.at < r.leases(0.9)
+	if betweenOthers && meddled && cannotHaveExpired {
 		return NoWrongRelease, fmt.Sprintf("a request of A ended %s's grant, so %[1]s and %s both relied on the lock for %s", first, second, length)
 	}
 	return MutualExclusion, fmt.Sprintf("%s and %s both relied on the lock for %s", first, second, length)
@@ -262,26 +279,48 @@ func (r *run) judgeTokens(j *judgement) {
 			grants = append(grants, s.from)
 		}
 	}
-	for i, y := range grants {
-		// A may have been granted the lock long before it printed so, unless its validity says otherwise.
-		if y.client == "A" && r.network.hit() && y.until == never || y.until == never && r.disturbed() {
+
+	for i, newer := range grants {
+		// After a fault or under load, a client may have been granted the lock long before it
+		// printed so, unless its validity says otherwise.
+		hitByFault := newer.client == "A" && r.network.hit()
+		orderUnknown := newer.until == never && (hitByFault || r.disturbed())
+		if orderUnknown {
 			continue
 		}
-		for _, x := range grants[:i] {
-			if *y.token > *x.token {
+		for _, older := range grants[:i] {
+			if *newer.token > *older.token {
 				continue
 			}
-			r.violate(j, TokensRise, fmt.Sprintf("%s got token %d after %s had held the lock with token %d", y.client, *y.token, x.client, *x.token), 0, y)
-			resume := r.find(x.client, resumed)
-			if resume != nil && resume.at > y.at && slices.ContainsFunc(relied, func(s span) bool { return s.from == x && s.end.kind == paused && s.to == s.end.at }) {
-				write := func(grant *event, at time.Duration, which string) *event {
-					return &event{at: at, client: grant.client, kind: wrote, text: fmt.Sprintf("simulated storage accepts %s, with token %d", which, *grant.token)}
-				}
-				r.violate(j, NoStaleWrite, "storage that checks tokens would accept an old holder's write after a newer holder's", 0, resume,
-					write(y, y.at, y.client+"'s write"), write(x, resume.at, "the write that "+x.client+" began before its pause"))
-			}
+			summary := fmt.Sprintf("%s got token %d after %s had held the lock with token %d", newer.client, *newer.token, older.client, *older.token)
+			r.violate(j, TokensRise, summary, 0, newer)
+			r.judgeStaleWrite(j, relied, older, newer)
 		}
 	}
+}
+
+// judgeStaleWrite takes two grants whose tokens did not rise. If the older holder was paused
+// until after the newer grant, storage would accept its write last.
+func (r *run) judgeStaleWrite(j *judgement, relied []span, older, newer *event) {
+	resume := r.find(older.client, resumed)
+	if resume == nil || resume.at <= newer.at {
+		return
+	}
+	pausedWhileRelying := slices.ContainsFunc(relied, func(s span) bool {
+		return s.from == older && s.end.kind == paused && s.to == s.end.at
+	})
+	if !pausedWhileRelying {
+		return
+	}
+
+	write := func(grant *event, at time.Duration, which string) *event {
+		text := fmt.Sprintf("simulated storage accepts %s, with token %d", which, *grant.token)
+		return &event{at: at, client: grant.client, kind: wrote, text: text}
+	}
+	newerWrite := write(newer, newer.at, newer.client+"'s write")
+	staleWrite := write(older, resume.at, "the write that "+older.client+" began before its pause")
+	const summary = "storage that checks tokens would accept an old holder's write after a newer holder's"
+	r.violate(j, NoStaleWrite, summary, 0, resume, newerWrite, staleWrite)
 }
 
 // firstRequest returns when a client's first request for the lock reached the server.

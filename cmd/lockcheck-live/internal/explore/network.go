@@ -40,12 +40,16 @@ func (r *run) route(c *client, p packet) {
 		r.deliver(c, p)
 		return
 	}
-	if x := p.starts; p.Request && n.targets[p.stream.node] != nil && (p.Data == nil || x != nil && !x.periodic()) {
+
+	closes := p.Request && p.Data == nil
+	startsOperation := p.Request && p.starts != nil && !p.starts.periodic()
+	if n.targets[p.stream.node] != nil && (closes || startsOperation) {
 		n.notice(r, c)
 	}
-	if p.Request && p.Data == nil && p.stream.delayed {
+	if closes && p.stream.delayed {
 		n.timedOut = true
 	}
+
 	r.strike(p)
 	hit := n.active && s.nodes.has(p.stream.node)
 	switch {
@@ -69,7 +73,8 @@ func (r *run) route(c *client, p packet) {
 // server was lost. The first request to get through again is A's retry, because a clean-up
 // that slipped in before it would hide the old key.
 func (r *run) refusesAfterLoss(p packet) bool {
-	switch n, x := &r.network, p.starts; {
+	n, x := &r.network, p.starts
+	switch {
 	case !n.refused[p.stream.node]:
 		return false
 	case r.now() < n.began.at+r.schedule.duration:
@@ -87,17 +92,25 @@ func (r *run) strike(p packet) {
 	n, s := &r.network, r.schedule
 	if x := p.starts; x != nil && p.Request {
 		if r.isTarget(x) {
-			n.targets[x.node], n.shape, x.faulted = x, x.shape, true
-		} else if s.then == partition && n.hit() && n.second == nil && x.phase == holding && !x.handshake && (x.repeat || s.phase != holding) {
+			n.targets[x.node] = x
+			n.shape = x.shape
+			x.faulted = true
+		} else if r.startsSecondPartition(x) {
 			x.faulted = true
 			n.second = r.logFault(partition, 0, x)
 		}
 	}
+
 	target, at := n.targets[p.stream.node], p.starts
 	if s.fault.hitsResponse() {
 		at = p.answers
 	}
-	if target == nil || at != target || n.hit() && s.fault.lasts() && !n.active {
+	atTarget := target != nil && at == target
+	if !atTarget {
+		return
+	}
+	faultEnded := n.hit() && s.fault.lasts() && !n.active
+	if faultEnded {
 		return
 	}
 	if !n.hit() {
@@ -109,18 +122,31 @@ func (r *run) strike(p packet) {
 		p.Conn.Close()
 		n.refused[p.stream.node] = s.then == refuse
 		if s.then == refuse && n.second == nil {
-			n.second, n.active = r.logFault(refuse, s.nodes, nil), true
+			n.second = r.logFault(refuse, s.nodes, nil)
+			n.active = true
 		}
 	case "delay":
 		p.stream.delayed = s.duration == 0 || r.now() < n.began.at+s.duration
 	}
 }
 
+// startsSecondPartition reports whether a request of A is its first renewal since the first
+// fault, in a schedule that cuts A off there.
+func (r *run) startsSecondPartition(x *exchange) bool {
+	due := r.schedule.then == partition && r.network.hit() && r.network.second == nil
+	isRenewal := x.phase == holding && !x.handshake
+	// If the first fault hit a renewal, the other requests of that renewal do not count.
+	isNext := x.repeat || r.schedule.phase != holding
+	return due && isRenewal && isNext
+}
+
 // isTarget reports whether the fault starts at a request of A. It hits the same request
 // on each of its servers.
 func (r *run) isTarget(x *exchange) bool {
 	n, s := &r.network, r.schedule
-	if s.exchange == 0 || x.handshake || x.phase != s.phase || !s.nodes.has(x.node) || n.targets[x.node] != nil {
+	inFaultPhase := s.exchange != 0 && !x.handshake && x.phase == s.phase
+	serverAwaitsFault := s.nodes.has(x.node) && n.targets[x.node] == nil
+	if !inFaultPhase || !serverAwaitsFault {
 		return false
 	}
 	if n.shape != "" {
@@ -135,7 +161,8 @@ func (r *run) isTarget(x *exchange) bool {
 // inject starts the first fault at an exchange, or at none.
 func (r *run) inject(x *exchange) {
 	a, s := r.clients[0], r.schedule
-	r.network.began, r.network.active = r.logFault(s.fault, s.nodes, x), s.fault.lasts()
+	r.network.began = r.logFault(s.fault, s.nodes, x)
+	r.network.active = s.fault.lasts()
 	switch s.fault {
 	case pause:
 		a.paused = true
@@ -157,9 +184,12 @@ const requestMark = "\x00"
 
 func (r *run) logFault(f fault, nodes nodeSet, x *exchange) *event {
 	servers := r.serverNames(nodes)
-	request, response, sending := "A's "+requestMark, "the response", " as it sends "+requestMark
+	request := "A's " + requestMark
+	response := "the response"
+	sending := " as it sends " + requestMark
 	if len(r.Upstreams) > 1 {
-		request, response = request+" to "+servers, response+" of "+servers
+		request += " to " + servers
+		response += " of " + servers
 	}
 	if x == nil {
 		sending = ""
@@ -237,11 +267,15 @@ func (r *run) heal() {
 	if !n.active {
 		return
 	}
-	n.active, n.over, r.progress = false, true, r.now()
+	n.active = false
+	n.over = true
+	r.progress = r.now()
+
 	r.endDelay()
 	if r.schedule.fault == pause {
 		a.process.Signal(syscall.SIGCONT)
-		a.paused, a.workFrom = false, r.log(a, resumed, "A resumes").at
+		a.paused = false
+		a.workFrom = r.log(a, resumed, "A resumes").at
 	} else if r.schedule.fault.kind() == "partition" || n.second != nil {
 		r.log(a, healed, "the partition ends")
 	}

@@ -24,7 +24,8 @@ func (t *tester) points(r *run, p phase) []point {
 	var all []point
 	for _, recorded := range a.exchanges {
 		x := *recorded // the lexicon has grown since the run
-		if classifier.classify(&x); x.handshake || x.phase != p {
+		classifier.classify(&x)
+		if x.handshake || x.phase != p {
 			continue
 		}
 		if x.number > len(all) {
@@ -76,8 +77,10 @@ func (t *tester) firstShape(clients []*client) string {
 		classifier := newClassifier(t.lexicon, c.lock)
 		for _, recorded := range c.exchanges {
 			x := *recorded // the lexicon has grown since the run
-			if classifier.classify(&x); !x.handshake && !x.periodic() {
-				if votes[x.shape]++; 2*votes[x.shape] > len(clients) {
+			classifier.classify(&x)
+			if !x.handshake && !x.periodic() {
+				votes[x.shape]++
+				if 2*votes[x.shape] > len(clients) {
 					return x.shape
 				}
 				break
@@ -211,7 +214,9 @@ func (t *tester) planExchange(at Schedule, x point, sets nodeSets) []Schedule {
 		all = append(all, failed)
 	}
 	// After a rival has come and gone, a late request may renew a free lock, or reuse a token.
-	if at.phase == holding || at.phase == renewing || at.phase != waiting && t.traits.Tokens {
+	mayRenew := at.phase == holding || at.phase == renewing
+	mayReuseToken := at.phase != waiting && t.traits.Tokens
+	if mayRenew || mayReuseToken {
 		all = append(all, at.with(delayRequest, 0).untilReleased())
 	}
 	if len(t.Upstreams) == 1 {
@@ -267,22 +272,15 @@ func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 	var points []Schedule
 	patience := map[Schedule]time.Duration{}
 	for _, tr := range trials {
-		s, r := tr.schedule, tr.run
-		gaveUp := r.network.gaveUp
-		switch loss := r.find("A", lost); {
-		case !s.delaysGrant() || s.nodes != newNodeSets(len(t.Upstreams)).majority || !r.network.hit():
-			continue
-		case s.duration == 0 && t.leases(0.05) < gaveUp && gaveUp < t.leases(0.6):
-		case r.network.timedOut && min(gaveUp, s.duration) > t.leases(0.1): // load has made A's timeout seem longer
-			gaveUp = min(gaveUp, s.duration)
-		case s.then != "" && s.duration > t.leases(0.2) && loss != nil && loss.at < r.network.began.at+s.duration:
-			gaveUp = max(loss.at-r.network.began.at, t.leases(0.05))
-		default:
+		gaveUp, found := t.responseTimeout(tr)
+		if !found {
 			continue
 		}
+		s := tr.schedule
 		s.duration, s.then = 0, ""
 		if patience[s] == 0 {
-			points, patience[s] = append(points, s), gaveUp
+			points = append(points, s)
+			patience[s] = gaveUp
 		}
 		patience[s] = min(patience[s], gaveUp)
 	}
@@ -291,4 +289,31 @@ func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 		shorter = append(shorter, t.shortDelays(s, (patience[s]*7/10).Round(time.Millisecond))...)
 	}
 	return slices.DeleteFunc(shorter, func(s Schedule) bool { return !t.selects(s) })
+}
+
+// responseTimeout returns how long A waited for a delayed grant in a trial, if it gave up early.
+func (t *tester) responseTimeout(tr *trial) (timeout time.Duration, found bool) {
+	s, network := tr.schedule, &tr.run.network
+	delayedMajority := s.delaysGrant() && s.nodes == newNodeSets(len(t.Upstreams)).majority
+	if !delayedMajority || !network.hit() {
+		return 0, false
+	}
+
+	gaveUpEarly := t.leases(0.05) < network.gaveUp && network.gaveUp < t.leases(0.6)
+	if s.duration == 0 && gaveUpEarly {
+		return network.gaveUp, true
+	}
+
+	// Load can make A's timeout seem longer than the delay that caused it.
+	timeout = min(network.gaveUp, s.duration)
+	if network.timedOut && timeout > t.leases(0.1) {
+		return timeout, true
+	}
+
+	loss := tr.run.find("A", lost)
+	lostDuringDelay := loss != nil && loss.at < network.began.at+s.duration
+	if s.then != "" && s.duration > t.leases(0.2) && lostDuringDelay {
+		return max(loss.at-network.began.at, t.leases(0.05)), true
+	}
+	return 0, false
 }

@@ -91,7 +91,8 @@ func (r *run) startClient(name, lock string) error {
 // time of a start, which it may yet need.
 func (r *run) watchStart(c *client) {
 	elapsed, cost := r.now()-c.started, r.traits.start
-	if c.hasSlot && cost.sleeps() && elapsed > cost.cpu && !c.process.Busy() {
+	mayBeAsleep := cost.sleeps() && elapsed > cost.cpu
+	if c.hasSlot && mayBeAsleep && !c.process.Busy() {
 		r.freeSlot(c)
 	}
 	if elapsed > r.Timeout {

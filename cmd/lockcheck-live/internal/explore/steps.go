@@ -26,31 +26,7 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 	events = events[slices.IndexFunc(events, func(e *event) bool { return e.kind == toldAcquire }):]
 	origin := events[0].at
 
-	var shown []*event
-	counts := map[*event]int{}
-	first := map[string]*event{} // the event that stands for repetitions, until something else happens
-	lastRenewal := map[string]*event{}
-	for _, e := range events {
-		if e.kind == renewed {
-			lastRenewal[e.client] = e
-		}
-	}
-	for _, e := range events {
-		if x := e.exchange; x != nil && e.kind != held && (x.handshake || x.kind == wire.Ping && !x.faulted) || e.kind == renewed && e != lastRenewal[e.client] {
-			continue
-		}
-		if x := e.exchange; x != nil && !x.faulted {
-			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", outline(x.response))
-			if first[key] != nil {
-				counts[first[key]]++
-				continue
-			}
-			first[key] = e
-		} else if x != nil || slices.Contains([]eventKind{acquired, toldRelease, healed, arrived, resumed}, e.kind) {
-			clear(first)
-		}
-		shown, counts[e] = append(shown, e), 1
-	}
+	shown, counts := foldRepetitions(withoutRoutineEvents(events))
 	tell := func(group []*event) Step {
 		step := r.step(group, origin, words)
 		for _, s := range relied {
@@ -59,7 +35,9 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 			}
 		}
 		byCount := func(a, b *event) int { return counts[a] - counts[b] }
-		if least, most := counts[slices.MinFunc(group, byCount)], counts[slices.MaxFunc(group, byCount)]; least < most {
+		least := counts[slices.MinFunc(group, byCount)]
+		most := counts[slices.MaxFunc(group, byCount)]
+		if least < most {
 			step.Text += fmt.Sprintf(" (%d to %d times)", least, most)
 		} else if most > 1 {
 			step.Text += fmt.Sprintf(" (%d times)", most)
@@ -77,6 +55,51 @@ func (r *run) steps(last *event, more []*event) ([]Step, []Script) {
 	return steps, words.scripts
 }
 
+// withoutRoutineEvents omits the handshakes and pings that no fault has touched, and all but
+// each client's last renewal.
+func withoutRoutineEvents(events []*event) []*event {
+	lastRenewal := map[string]*event{}
+	for _, e := range events {
+		if e.kind == renewed {
+			lastRenewal[e.client] = e
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(events), func(e *event) bool {
+		if e.kind == renewed {
+			return e != lastRenewal[e.client]
+		}
+		if e.exchange == nil || e.kind == held {
+			return false
+		}
+		routinePing := e.exchange.kind == wire.Ping && !e.exchange.faulted
+		return e.exchange.handshake || routinePing
+	})
+}
+
+// foldRepetitions keeps only the first of a client's equal exchanges, such as a waiter's
+// attempts, until something else happens. counts says how many events each stands for.
+func foldRepetitions(events []*event) (shown []*event, counts map[*event]int) {
+	counts = map[*event]int{}
+	first := map[string]*event{}
+	turningPoints := []eventKind{acquired, toldRelease, healed, arrived, resumed}
+	for _, e := range events {
+		x := e.exchange
+		if x != nil && !x.faulted {
+			key := fmt.Sprint(e.client, e.kind, x.node, x.shape, "\n", outline(x.response))
+			if first[key] != nil {
+				counts[first[key]]++
+				continue
+			}
+			first[key] = e
+		} else if x != nil || slices.Contains(turningPoints, e.kind) {
+			clear(first)
+		}
+		shown = append(shown, e)
+		counts[e] = 1
+	}
+	return shown, counts
+}
+
 // groupRequests joins a client's identical requests to different servers. A request moves
 // only past those to other servers, so the order at each server stays as it was.
 func groupRequests(events []*event) [][]*event {
@@ -88,7 +111,8 @@ next:
 			if slices.ContainsFunc(groups[i], func(other *event) bool { return other.exchange == nil || other.exchange.node == x.node }) {
 				break
 			}
-			if e.kind != pushed && e.kind == head.kind && e.client == head.client && bytes.Equal(x.request, head.exchange.request) {
+			sameKindAndClient := e.kind == head.kind && e.client == head.client
+			if e.kind != pushed && sameKindAndClient && bytes.Equal(x.request, head.exchange.request) {
 				groups[i] = append(groups[i], e)
 				continue next
 			}
@@ -122,22 +146,28 @@ func (r *run) step(group []*event, origin time.Duration, words *wording) Step {
 		s.Place, s.Unasked = AtServer, true
 		_, s.Node = r.schedule.serverFault()
 	}
-	switch x := e.exchange; e.kind {
+
+	x := e.exchange
+	switch e.kind {
 	case held:
 		request := "new connection" // its handshake may contain a password
 		if !x.handshake {
 			request = words.request(x, longText)
 		}
-		s.Unasked, s.Text = true, fmt.Sprintf("the partition holds %s's %s", e.client, request)
+		s.Unasked = true
+		s.Text = fmt.Sprintf("the partition holds %s's %s", e.client, request)
 		if len(r.Upstreams) > 1 {
 			s.Text += " to " + r.serverNames(nodesOf(group))
 		}
 	case delivered:
-		request, gets, late := words.request(x, longText), "gets", ""
+		request := words.request(x, longText)
+		gets := "gets"
 		if len(group) > 1 {
 			gets = "get"
 		}
-		if r.schedule.fault == delayRequest && !slices.ContainsFunc(group, func(e *event) bool { return !e.exchange.faulted }) {
+		late := ""
+		allFaulted := !slices.ContainsFunc(group, func(e *event) bool { return !e.exchange.faulted })
+		if r.schedule.fault == delayRequest && allFaulted {
 			late = "late "
 		}
 		s.Place, s.Node = AtServer, x.node
@@ -145,7 +175,8 @@ func (r *run) step(group []*event, origin time.Duration, words *wording) Step {
 		s.Label = cmp.Or(verb.FindString(request), s.Label)
 	case pushed:
 		s.Unasked = true
-		s.Place, s.Node, s.Text = AtServer, x.node, fmt.Sprintf("%s sends %s %s", r.ServerName(x.node), e.client, words.readable(x.response, mediumText))
+		s.Place, s.Node = AtServer, x.node
+		s.Text = fmt.Sprintf("%s sends %s %s", r.ServerName(x.node), e.client, words.readable(x.response, mediumText))
 	case expired:
 		s.Unasked = true
 	case wrote:

@@ -60,7 +60,8 @@ func (r *run) receive(c *client, node int, chunk proxy.Chunk) {
 		r.route(c, r.guessPacket(c, s, chunk))
 	}
 	for _, part := range parts {
-		if chunk.Data = part.Data; !s.broken {
+		chunk.Data = part.Data
+		if !s.broken {
 			r.route(c, r.decodedPacket(c, s, chunk, part.Message))
 		}
 	}

@@ -64,8 +64,12 @@ func (t *tester) needsAnotherRun(tr *trial, all []*trial) bool {
 // obstacle returns a property whose violation in the latest run, without a fault, makes
 // it pointless to try faults.
 func (tr *trial) obstacle() Property {
+	if tr.schedule.fault != "" {
+		return ""
+	}
 	for _, p := range []Property{MutualExclusion, Recoverable, CallsReturn, ValidOnAcquire} {
-		if tr.schedule.fault == "" && tr.witnessed(p) && (tr.schedule.workload != longHold || p == ValidOnAcquire) {
+		affectsOtherRuns := tr.schedule.workload != longHold || p == ValidOnAcquire
+		if affectsOtherRuns && tr.witnessed(p) {
 			return p
 		}
 	}

@@ -31,7 +31,9 @@ func (r *run) newWording() *wording {
 		}
 		for _, v := range randomValue.FindAllString(w.hide.Replace(string(e.exchange.request)+" "+string(e.exchange.response)), -1) {
 			isWord := !strings.ContainsAny(v, "0123456789=") && v != strings.ToUpper(v)
-			if w.owners[v] == "" && !isWord && strings.Trim(v, "0123456789") != "" && !r.lexicon.constant(v) {
+			isNumber := strings.Trim(v, "0123456789") == ""
+			isRandom := !isWord && !isNumber && !r.lexicon.constant(v)
+			if isRandom && w.owners[v] == "" {
 				w.owners[v] = e.client
 			}
 		}

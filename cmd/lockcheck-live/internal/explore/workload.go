@@ -155,7 +155,8 @@ func (r *run) playLateRequest(a, b, c *client) {
 	if a.grant == nil { // it waits for the response, so nothing overtakes the request
 		return
 	}
-	if r.unreached = !r.hasTimeLeft(a); r.unreached {
+	r.unreached = !r.hasTimeLeft(a)
+	if r.unreached {
 		return
 	}
 	r.acquire(c, acquiring)
@@ -175,7 +176,9 @@ func (r *run) dismiss(c *client) {
 // awaitTakeover waits, while a fault lasts, for the rival to acquire.
 func (r *run) awaitTakeover(a, rival *client) bool {
 	limit := r.leases(takeoverLeases)
-	if s := r.schedule; s.nodes != 0 && 2*len(s.nodes.members()) < len(r.Upstreams) && s.fault != pause && s.then == "" {
+	s := r.schedule
+	hitsMinority := s.nodes != 0 && 2*len(s.nodes.members()) < len(r.Upstreams)
+	if hitsMinority && s.fault != pause && s.then == "" {
 		limit /= 2 // A may well keep the lock without a minority
 	}
 	acquired := r.await(limit, func() bool { return rival.grant != nil })
@@ -253,7 +256,8 @@ func (r *run) playServerFault(a, b *client) {
 	f, node := r.schedule.serverFault()
 	if r.schedule.then != "" {
 		r.await(r.leases(takeoverLeases), func() bool { return !a.acquires() })
-		if r.unreached = !r.hasTimeLeft(a); r.unreached {
+		r.unreached = !r.hasTimeLeft(a)
+		if r.unreached {
 			return
 		}
 		r.network.second = r.logFault(f, r.schedule.thenNodes, nil)

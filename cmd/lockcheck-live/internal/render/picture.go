@@ -99,7 +99,8 @@ func (r *Report) trace(steps []explore.Step) *checker.Trace {
 			sender[s.Client], response[s.Client] = i+1, 0
 		case s.Place == explore.AtServer:
 			step.Line, step.Args = lines[s.Place], server
-			if response[s.Client] = i + 1; !s.Unasked {
+			response[s.Client] = i + 1
+			if !s.Unasked {
 				flow(sender[s.Client])
 			}
 		default:

@@ -98,12 +98,17 @@ func (r *Report) counterexample(f explore.Finding, above []explore.Finding) stri
 	if lease := v.Schedule.Lease(); lease > 0 {
 		with += fmt.Sprintf(", at a lease of %v", lease)
 	}
-	heading, label := fmt.Sprintf("%s is violated %s, in %d of %s:", f.Property, with, v.Seen, plural(v.Seen+v.Missed, "run")), "Replay  "
+	heading := fmt.Sprintf("%s is violated %s, in %d of %s:", f.Property, with, v.Seen, plural(v.Seen+v.Missed, "run"))
+	label := "Replay  "
 	if v.Seen == 1 {
 		label = "Retry   " // it may well pass
 	}
 	lines := []string{hang("", heading), hang("", v.Summary+"."), ""}
-	skipped, source, scripts := 0, explore.Property(""), slices.Clone(v.Scripts)
+
+	// Steps and scripts that a violation above has shown are not repeated.
+	skipped := 0
+	var source explore.Property
+	scripts := slices.Clone(v.Scripts)
 	for _, other := range above {
 		if n := sharedSteps(v, other.Violation); n > max(1, skipped) {
 			skipped, source = n, other.Property

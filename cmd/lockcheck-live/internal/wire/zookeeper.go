@@ -108,7 +108,9 @@ func zooKeeperOperation(code int32, j *jute) string {
 	case "multi", "multiRead":
 		var ops []string
 		for len(*j) > 0 {
-			code, done, _ := j.int(), j.bool(), j.int()
+			code := j.int()
+			done := j.bool()
+			j.int() // the error code
 			if done || strings.HasPrefix(zooKeeperOps[code], "multi") {
 				break
 			}
@@ -121,7 +123,9 @@ func zooKeeperOperation(code int32, j *jute) string {
 	case "create":
 		j.text() // the data
 		for acls := j.int(); acls > 0 && len(*j) > 0; acls-- {
-			_, _, _ = j.int(), j.text(), j.text()
+			j.int()  // the permissions
+			j.text() // the scheme
+			j.text() // the id
 		}
 		text += createModes[j.int()]
 		if code == 21 {
@@ -151,9 +155,14 @@ func (z *zooKeeper) response(j *jute) *Message {
 		}
 		return &Message{Text: "SessionExpired", Request: z.connect}
 	}
-	xid, _, code := j.int(), j.long(), j.int()
+
+	xid := j.int()
+	j.long() // the zxid
+	code := j.int()
 	if xid == notificationXID {
-		event, _, path := zk.EventType(j.int()), j.int(), j.text()
+		event := zk.EventType(j.int())
+		j.int() // the session's state
+		path := j.text()
 		return &Message{Text: strings.TrimPrefix(event.String(), "Event") + " " + path}
 	}
 	call, known := z.pending[xid]
