@@ -43,6 +43,8 @@ type Exposure struct {
 	Reading *ReadingJob
 	// Recipe is the name for "lockcheck code NAME --part recipe", or empty.
 	Recipe string
+	// RecipeParams are the parameters that this recipe implements, such as its guard, by flag.
+	RecipeParams map[string]string
 	// VersionCheck says that this recipe compares a version, because the lock has no recipe of its own.
 	VersionCheck bool
 	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.

@@ -105,12 +105,14 @@ func Recipes(r *report.Report) []string {
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
 }
 
-// exceedsRecipe reports whether the repaired lock needs more than a recipe does. A recipe guards
-// one record, and sends no sequence number.
+// exceedsRecipe reports whether the repaired lock needs something that its recipe lacks. A recipe
+// protects one record, with one guard and one kind of token.
 func exceedsRecipe(r *report.Report) bool {
 	return slices.ContainsFunc(r.Config.Params, func(p report.Param) bool {
 		value := cmp.Or(r.Exposure.Fix.Params[p.Flag], p.Value)
-		return value == "two-resources" || value == "token-sequence"
+		implemented, fixed := r.Exposure.RecipeParams[p.Flag]
+		differs := fixed && value != implemented
+		return differs || value == "two-resources"
 	})
 }
 

@@ -210,6 +210,7 @@ func newExposure(check subject.Check) *report.Exposure {
 	}
 	if check.Entry.Recipe != "" {
 		e.Recipe = check.Entry.Name
+		e.RecipeParams = specs.RecipeParams(check.Entry.Recipe)
 		e.VersionCheck = check.Entry.Recipe == specs.VersionCheck
 	}
 	if other := check.Entry.Replacement; other.Title != "" {
