@@ -2,8 +2,8 @@ package cli
 
 import (
 	"errors"
+	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -35,13 +35,18 @@ func (a *app) addCaveatFlags(root *cobra.Command) {
 
 // implyJSON makes --json-version select JSON, unless other flags say where output goes.
 func (a *app) implyJSON(cmd *cobra.Command) error {
-	f := cmd.Flags()
-	switch {
-	case a.jsonVersion == 0 || f.Lookup("format") == nil || f.Changed("report") || f.Changed("json"):
-	case !f.Changed("format"):
-		return f.Set("format", "json")
-	case !slices.Contains([]string{"json", eventsFormat}, cmd.Flag("format").Value.String()):
-		return errors.New("--json-version " + strconv.FormatInt(a.jsonVersion, 10) + " contradicts --format " + cmd.Flag("format").Value.String())
+	flags := cmd.Flags()
+	format := flags.Lookup("format")
+	outputChosen := flags.Changed("report") || flags.Changed("json")
+	if a.jsonVersion == 0 || format == nil || outputChosen {
+		return nil
+	}
+
+	if !format.Changed {
+		return flags.Set("format", "json")
+	}
+	if !slices.Contains([]string{"json", eventsFormat}, format.Value.String()) {
+		return fmt.Errorf("--json-version %d contradicts --format %s", a.jsonVersion, format.Value)
 	}
 	return nil
 }

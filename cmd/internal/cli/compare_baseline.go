@@ -22,7 +22,8 @@ const maxBaselineBytes = 64 << 20
 func (a *app) readBaseline(o *compareOptions, ofTable bool) (_ *report.Baseline, err error) {
 	if o.baseline == "" || o.initial {
 		return nil, nil
-	} else if o.update {
+	}
+	if o.update {
 		o.replaced, err = replacedBaseline(o.baseline, ofTable)
 		return nil, err
 	}
@@ -44,12 +45,18 @@ func (a *app) readBaseline(o *compareOptions, ofTable bool) (_ *report.Baseline,
 
 var errSharedBaseline = errors.New("a table and a suite cannot share a baseline; name another file")
 
+// parseBaseline reads the baseline of a table or of a suite, and rejects the other kind.
 func parseBaseline(text []byte, ofTable bool) (*report.Baseline, error) {
 	b, err := report.ReadBaseline(text)
-	if err == nil && len(b.Checks) > 0 && (b.Checks[0].Cell != "") != ofTable {
+	if err != nil || len(b.Checks) == 0 {
+		return b, err
+	}
+
+	storesTable := b.Checks[0].Cell != ""
+	if storesTable != ofTable {
 		return nil, errSharedBaseline
 	}
-	return b, err
+	return b, nil
 }
 
 // damagedBaseline matches an empty file, and a baseline that was cut short or has a merge conflict.
@@ -69,7 +76,8 @@ func replacedBaseline(name string, ofTable bool) (*report.Baseline, error) {
 		return nil, err
 	}
 	b, err := parseBaseline(text, ofTable)
-	if errors.Is(err, errSharedBaseline) || err != nil && !damagedBaseline.Match(text) {
+	notABaseline := err != nil && !damagedBaseline.Match(text)
+	if notABaseline || errors.Is(err, errSharedBaseline) {
 		return nil, fmt.Errorf("--update-baseline will not replace %s: %w", phrase.Quote(name), err)
 	}
 	return b, nil
@@ -94,12 +102,17 @@ func (a *app) writeBaseline(o *compareOptions, f *compareFiles, c compared) erro
 		a.exit = cmp.Or(a.exit, ExitIncomplete)
 		return nil
 	}
+
 	if err := b.Write(f.baseline); err != nil {
 		return err
 	}
-	if err := f.baseline.commit(); err != nil || o.quiet || o.initial {
+	if err := f.baseline.commit(); err != nil {
 		return err
 	}
+	if o.quiet || o.initial {
+		return nil
+	}
+
 	text := "Wrote " + name + ", which accepts every result of this run."
 	if o.replaced != nil {
 		text = "Updated " + name + "; no outcome has changed."

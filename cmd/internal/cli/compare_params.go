@@ -20,21 +20,27 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 	hides := func(name string) bool {
 		return check.Flag(name) != nil && !slices.Contains(reservedFlags, name)
 	}
-	if !slices.ContainsFunc(args, func(arg string) bool {
+	mayBeParameter := func(arg string) bool {
 		name, _, _ := strings.Cut(strings.TrimPrefix(arg, "--"), "=")
 		return strings.HasPrefix(arg, "--") && name != "help" && (hides(name) || flags.Lookup(name) == nil)
-	}) {
+	}
+	if !slices.ContainsFunc(args, mayBeParameter) {
 		return // do not parse the models twice for nothing
 	}
+
 	names := positionals(flags, args)
 	if cmd.Name() == "init" { // its last argument may be the file to write
 		names, _ = initArguments(names)
 	}
-	if names = splitNames(names); len(names) == 0 {
-		names = specs.Names()
-	} else if len(names) == 1 && isSuite(names[0]) || slices.Contains(names, "-") {
+	names = splitNames(names)
+	runsSuite := len(names) == 1 && isSuite(names[0])
+	if runsSuite || slices.Contains(names, "-") {
 		return
 	}
+	if len(names) == 0 {
+		names = specs.Names()
+	}
+
 	declare := func(flag, help string) {
 		f := &pflag.Flag{Name: flag, Usage: help, Value: paramValue{new(""), "VALUE"}, Annotations: map[string][]string{paramOf: names}}
 		if old := flags.Lookup(flag); old == nil && flag != "help" {

@@ -24,9 +24,11 @@ const noNewPlaces = "same"
 func (a *app) updatePins(s *suite.Suite, choice string, timeout time.Duration) error {
 	if s.File == "-" {
 		return errors.New("--update-pins needs a file, not standard input")
-	} else if choice == noNewPlaces {
+	}
+	if choice == noNewPlaces {
 		choice = ""
 	}
+
 	ctx, cancel := verify.WithTimeout(context.Background(), timeout)
 	defer cancel()
 	b := batch.New(s, batch.Options{})
@@ -34,14 +36,17 @@ func (a *app) updatePins(s *suite.Suite, choice string, timeout time.Duration) e
 		pins, warnings, err := b.Repin(ctx, gate, choice)
 		if ctx.Err() != nil {
 			return fmt.Errorf("%s: --timeout %v was up before the pins were updated; raise it, or list large folders under exclude", phrase.Quote(gate.File), timeout)
-		} else if err != nil {
+		}
+		if err != nil {
 			return err
 		}
 		for _, warning := range warnings {
 			a.warn(out.Harmless(warning))
 		}
+
 		changes := pinChanges(gate.Pins, pins)
-		if changes == "" && (gate.Pinned || pins == nil) {
+		addsFirstPins := !gate.Pinned && pins != nil
+		if changes == "" && !addsFirstPins {
 			continue
 		}
 		if err := a.writePins(filepath.FromSlash(gate.File), pins); err != nil {
@@ -67,20 +72,24 @@ func (a *app) writePins(file string, pins []suite.Pin) error {
 		return err
 	}
 	defer to.discardIf()
-	return a.deliver(to, func(w io.Writer) error { _, err := w.Write(text); return err })
+	return a.deliverBytes(to, text)
 }
 
-// pinChanges returns the pins that go and those that come, as the lines of a diff.
-func pinChanges(before, after []suite.Pin) (text string) {
-	for _, side := range []struct {
-		sign         string
-		pins, others []suite.Pin
-	}{{"-", before, after}, {"+", after, before}} {
-		for _, p := range side.pins {
-			if !slices.ContainsFunc(side.others, func(q suite.Pin) bool { q.At = p.At; return p == q }) {
-				text += fmt.Sprintf("%s %s: %s: %s\n", side.sign, phrase.Quote(p.File), p.Key, p.Text)
-			}
+// pinChanges returns the removed and the added pins, as the lines of a diff.
+func pinChanges(before, after []suite.Pin) string {
+	return pinsMissingFrom(after, before, "-") + pinsMissingFrom(before, after, "+")
+}
+
+// pinsMissingFrom returns a line that starts with sign for each of pins that others lacks.
+func pinsMissingFrom(others, pins []suite.Pin, sign string) (lines string) {
+	for _, pin := range pins {
+		isSame := func(other suite.Pin) bool {
+			other.At = pin.At // a pin may move within the suite
+			return other == pin
+		}
+		if !slices.ContainsFunc(others, isSame) {
+			lines += fmt.Sprintf("%s %s: %s: %s\n", sign, phrase.Quote(pin.File), pin.Key, pin.Text)
 		}
 	}
-	return text
+	return lines
 }

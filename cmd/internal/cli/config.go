@@ -24,6 +24,8 @@ func (a *app) readConfigFiles(cmd *cobra.Command, args []string) error {
 	if !ok { // a model's own parameter
 		return nil
 	}
+
+	stdinTaken := slices.Contains(args, "-") || cmd.Name() == "step"
 	texts := map[string][]byte{} // a file may come with several selectors
 	for i := range v.request.ConfigFiles {
 		f := &v.request.ConfigFiles[i]
@@ -36,19 +38,8 @@ func (a *app) readConfigFiles(cmd *cobra.Command, args []string) error {
 			f.Text = texts[name]
 			continue
 		}
-		var text []byte
-		var err error
-		switch {
-		case name != "-":
-			if err = a.guard.protect(f.Name); err == nil {
-				text, err = textfile.ReadFile(f.Name, maxConfig)
-			}
-		case slices.Contains(args, "-") || cmd.Name() == "step":
-			err = errors.New("--config -: this command already reads standard input; name a file")
-		default:
-			a.guard.protectStdin(a.env.In)
-			text, err = textfile.Read(a.env.In, f.Name, maxConfig)
-		}
+
+		text, err := a.readConfig(name, stdinTaken)
 		if err != nil {
 			return err
 		}
@@ -56,4 +47,20 @@ func (a *app) readConfigFiles(cmd *cobra.Command, args []string) error {
 		texts[name] = f.Text
 	}
 	return nil
+}
+
+// readConfig protects and reads one file of --config. "-" is standard input, unless the command needs that.
+func (a *app) readConfig(name string, stdinTaken bool) ([]byte, error) {
+	if name == "-" {
+		if stdinTaken {
+			return nil, errors.New("--config -: this command already reads standard input; name a file")
+		}
+		a.guard.protectStdin(a.env.In)
+		return textfile.Read(a.env.In, "stdin", maxConfig)
+	}
+
+	if err := a.guard.protect(name); err != nil {
+		return nil, err
+	}
+	return textfile.ReadFile(name, maxConfig)
 }

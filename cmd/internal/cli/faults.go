@@ -12,13 +12,15 @@ import (
 var reservedFaults = []string{"reorder", "drift", "session-late"}
 
 func faultsHelp() string {
-	text, group := faultsIntroduction, ""
+	text := faultsIntroduction
+	group := ""
 	for _, f := range words.Faults("") {
 		if slices.Contains(reservedFaults, f.Kind) {
 			continue
 		}
 		if f.Group != group {
-			text, group = text+"\nFaults of the "+strings.Replace(f.Group, "service", "lock service", 1)+":\n", f.Group
+			group = f.Group
+			text += "\nFaults of the " + strings.Replace(f.Group, "service", "lock service", 1) + ":\n"
 		}
 		text += fmt.Sprintf("  %-14s %s\n", f.Kind, f.What)
 	}

@@ -198,3 +198,11 @@ func (a *app) deliver(file *pending, write func(io.Writer) error) error {
 	}
 	return file.commit()
 }
+
+// deliverBytes is deliver for finished contents.
+func (a *app) deliverBytes(file *pending, contents []byte) error {
+	return a.deliver(file, func(w io.Writer) error {
+		_, err := w.Write(contents)
+		return err
+	})
+}

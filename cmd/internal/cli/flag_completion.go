@@ -44,19 +44,22 @@ func (a *app) registerCompletions(cmd *cobra.Command) {
 	}
 }
 
+// completions returns the values that complete a flag, or false if it has no such annotation.
 func (a *app) completions(f *pflag.Flag) (values []string, ok bool) {
-	if values, ok = f.Annotations[listedValues]; ok {
-		return values, true
+	if listed, ok := f.Annotations[listedValues]; ok {
+		return listed, true
 	}
-	if values, ok = f.Annotations[protocolValues]; ok {
-		return append(values, specs.KnownNames()...), true
+	if listed, ok := f.Annotations[protocolValues]; ok {
+		return append(listed, specs.KnownNames()...), true
 	}
-	if _, ok = f.Annotations[durationValues]; ok && a.target != nil {
+
+	_, takesDuration := f.Annotations[durationValues]
+	if takesDuration && a.target != nil {
 		for _, d := range murphi.Durations(a.target.Peek()) {
 			if !d.Ann.Optional() {
 				values = append(values, d.Flag)
 			}
 		}
 	}
-	return values, ok
+	return values, takesDuration
 }

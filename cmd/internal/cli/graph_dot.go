@@ -22,9 +22,13 @@ func RunGraphviz(ctx context.Context, source io.Reader, format string) (*bytes.B
 	defer cancel()
 	var picture, stderr bytes.Buffer
 	cmd := exec.CommandContext(ctx, "dot", "-T"+format)
-	cmd.Stdin, cmd.Stdout, cmd.Stderr = source, &picture, &stderr
+	cmd.Stdin = source
+	cmd.Stdout = &picture
+	cmd.Stderr = &stderr
 	cmd.WaitDelay = time.Second // if dot is a wrapper script, its child keeps the pipes open
-	switch err := cmd.Run(); {
+
+	err := cmd.Run()
+	switch {
 	case err == nil:
 		return &picture, nil
 	case errors.Is(ctx.Err(), context.DeadlineExceeded):

@@ -3,7 +3,6 @@ package cli
 import (
 	"errors"
 	"fmt"
-	"io"
 	"os"
 	"slices"
 	"strings"
@@ -158,10 +157,7 @@ func (o *initOptions) mayWrite(file string) error {
 
 // writeStarter writes text and, unless it went to stdout, says what to run next.
 func (a *app) writeStarter(to *pending, text, next string) error {
-	err := a.deliver(to, func(w io.Writer) error {
-		_, err := io.WriteString(w, text)
-		return err
-	})
+	err := a.deliverBytes(to, []byte(text))
 	if err == nil && to != nil {
 		_, err = fmt.Fprintln(a.env.Out, next)
 	}

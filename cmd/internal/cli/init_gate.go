@@ -40,7 +40,9 @@ func refuseStreams(protocol string, files []verify.ConfigFile) error {
 	}
 	for _, f := range files {
 		name := verify.SplitConfig(f).Name
-		if info, err := os.Stat(name); name == "-" || err == nil && !info.Mode().IsRegular() && !info.IsDir() {
+		info, err := os.Stat(name)
+		isPipeOrDevice := err == nil && !info.Mode().IsRegular() && !info.IsDir()
+		if name == "-" || isPipeOrDevice {
 			return fmt.Errorf("--config %s: a gate reads its files at each run, so it needs a file of your repository; "+
 				"for rendered output, write it to a file here and in the CI job", phrase.Quote(name))
 		}
@@ -48,6 +50,7 @@ func refuseStreams(protocol string, files []verify.ConfigFile) error {
 	return nil
 }
 
+// runInitGate writes a gate, says whether it passes today, and prints its CI job.
 func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string) error {
 	if path, _ := worktree.Of(file).Path(file); strings.Contains(path, "${{") {
 		return fmt.Errorf("%s: GitHub would evaluate the ${{ in this name; choose another", phrase.Quote(path))
@@ -61,47 +64,53 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err := g.Prepare(cmd.Flags().Changed("timing")); err != nil {
 		return err
 	}
+
 	to, err := o.create(&a.guard, file)
 	if err != nil {
 		return err
 	}
 	defer to.discardIf()
-	said := a.env.Out
+	messages := a.env.Out
 	if to == nil { // stdout is the suite
-		g.File, said = usualSuite, a.env.Err
+		g.File = usualSuite
+		messages = a.env.Err
 	}
+
 	text, err := g.Text()
 	if err != nil {
 		return err
 	}
 	ctx, release := a.interruptible(stopping, to.discardIf)
-	text, pins, unpinned := g.Pinned(ctx, text)
-	if release(); errors.Is(unpinned, context.Canceled) {
+	text, pins, pinErr := g.Pinned(ctx, text)
+	release()
+	if errors.Is(pinErr, context.Canceled) {
 		return errKilled
 	}
+
 	c, origins, err := a.tryGate(g.File, text, to)
 	if err != nil {
 		return err
 	}
-	if err := a.deliver(to, func(w io.Writer) error { _, err := w.Write(text); return err }); err != nil {
+	if err := a.deliverBytes(to, text); err != nil {
 		return err
 	}
-	if unpinned != nil {
-		a.warn("the gate has no pins: " + unpinned.Error() + "; list the folders that are not deployed under exclude, and run compare with --update-pins")
+
+	if pinErr != nil {
+		a.warn("the gate has no pins: " + pinErr.Error() + "; list the folders that are not deployed under exclude, and run compare with --update-pins")
 	}
 	for _, warning := range g.Warnings() {
 		a.warn(warning)
 	}
 	if to != nil {
-		fmt.Fprintf(said, "Wrote %s. Run it with: lockcheck compare %s\n", phrase.Quote(file), phrase.Shell(file))
+		fmt.Fprintf(messages, "Wrote %s. Run it with: lockcheck compare %s\n", phrase.Quote(file), phrase.Shell(file))
 	}
 	if g.Jobs != nil {
-		fmt.Fprintln(said, scaffold.JobsRemark)
+		fmt.Fprintln(messages, scaffold.JobsRemark)
 	}
-	if err := out.GateText(said, c, origins, out.TextOptions{Colour: to != nil && a.colour("auto")}); err != nil {
+	if err := out.GateText(messages, c, origins, out.TextOptions{Colour: to != nil && a.colour("auto")}); err != nil {
 		return err
 	}
-	_, err = io.WriteString(said, out.Harmless(scaffold.ReviewPins(g.File, pins)+scaffold.SuiteJob(g.File).Text()))
+	_, err = io.WriteString(messages, out.Harmless(scaffold.ReviewPins(g.File, pins)+scaffold.SuiteJob(g.File).Text()))
 	return err
 }
 
@@ -124,7 +133,12 @@ func (a *app) tryGate(file string, text []byte, to *pending) (*report.Comparison
 		return nil, nil, errKilled
 	}
 	for _, k := range b.Comparison.Checks {
-		if k.Report == nil && (k.Diagnosis == nil || k.Diagnosis.Problems[0].Kind != report.ProblemRejected) {
+		if k.Report != nil {
+			continue
+		}
+		// A deployed value that the product rejects fails the gate. Any other error makes it invalid.
+		rejectsValue := k.Diagnosis != nil && k.Diagnosis.Problems[0].Kind == report.ProblemRejected
+		if !rejectsValue {
 			return nil, nil, b.ModelError()
 		}
 	}

@@ -46,12 +46,15 @@ func namesTable(args []string) bool {
 // runInitTable stores today's table as a baseline, and prints the job that compares with it.
 func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) error {
 	protocols, file := initArguments(args)
-	names, file := splitNames(protocols), cmp.Or(file, usualBaseline)
+	names := splitNames(protocols)
+	file = cmp.Or(file, usualBaseline)
 	if file == "-" || hasExtension(file, ".yaml", ".yml") {
 		return fmt.Errorf("%s: the gate for a table is a baseline, so name a JSON file, or none", phrase.Quote(file))
-	} else if len(names) == 1 && isSuite(names[0]) {
+	}
+	if len(names) == 1 && isSuite(names[0]) {
 		return fmt.Errorf("%s: a table takes library names and .murphi files", phrase.Quote(names[0]))
 	}
+
 	flags, err := tableFlags(cmd)
 	if err != nil {
 		return err
@@ -63,14 +66,18 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 	if err := o.mayWrite(file); err != nil {
 		return err
 	}
+
 	compare := &compareOptions{baseline: file, update: true, initial: true, format: "text", appearance: appearance{colour: "auto", brief: true}}
-	compare.matrix.Request, compare.matrix.Expect = o.Request, o.expect
+	compare.matrix.Request = o.Request
+	compare.matrix.Expect = o.expect
 	if err := a.runCompare(cmd, compare, names); err != nil {
 		return err
 	}
+
 	text := fmt.Sprintf("\nWrote %s; commit it.\nThe gate accepts the cells above, and fails when one changes.", phrase.Quote(file))
 	if a.exit != ExitOK {
-		text, a.exit = fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(file)), ExitOK
+		text = fmt.Sprintf("\nWrote %s, but the gate fails today.", phrase.Quote(file))
+		a.exit = ExitOK // init itself has succeeded
 	}
 	text += " Run it with:\nlockcheck " + job.Command() + "\n"
 	if o.expect == "" && compare.table != nil {

@@ -17,13 +17,17 @@ func addOptionFlags(flags *pflag.FlagSet, t *verify.Target, args []string) {
 		if !strings.HasPrefix(arg, "--") || flags.Lookup(name) != nil {
 			continue
 		}
-		flag, found := t.Option(name)
+		duration, found := t.Option(name)
 		if !found {
 			continue
 		}
 		f := flags.VarPF(paramValue{new(""), "VALUE"}, name, "", "")
-		f.Hidden, f.Annotations = true, map[string][]string{paramOf: {t.Name}}
-		if next := slices.Index(args, arg) + 1; flag == "" && (next == len(args) || strings.HasPrefix(args[next], "-")) {
+		f.Hidden = true
+		f.Annotations = map[string][]string{paramOf: {t.Name}}
+
+		next := slices.Index(args, arg) + 1
+		valueFollows := next < len(args) && !strings.HasPrefix(args[next], "-")
+		if duration == "" && !valueFollows {
 			f.NoOptDefVal = "true" // a switch, such as --leader-elect
 		}
 	}

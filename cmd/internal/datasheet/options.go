@@ -6,39 +6,50 @@ import (
 	"strings"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/specs"
 )
 
 // options lists the product's own names for its settings.
 func (s *sheet) options(reservedFlags []string) {
-	if len(s.entry.Options()) == 0 {
+	options := s.entry.Options()
+	if len(options) == 0 {
 		return
 	}
+
 	s.title("The product's options (as flags in any case style, or with --config FILE)")
 	width := 0
-	for _, o := range s.entry.Options() {
-		width = max(width, len(o.Name)+2)
+	for _, option := range options {
+		width = max(width, len(option.Name)+2)
 	}
-	for _, o := range s.entry.Options() {
-		var facts []string
-		add := func(on bool, fact string) {
-			if on {
-				facts = append(facts, strings.TrimSpace(fact))
-			}
-		}
-		sets := maps.Clone(o.Sets)
-		maps.DeleteFunc(sets, func(flag, _ string) bool { return slices.Contains(s.entry.Omit, flag) })
-		add(o.Flag != "", "sets --"+o.Flag+" "+phrase.Flags(sets))
-		add(o.Unit != "" && !o.Count, "a number is in "+o.Unit)
-		for _, value := range slices.Sorted(maps.Keys(o.Values)) {
-			add(len(o.Values[value]) > 0 && o.Untested[value] == "", value+" is "+phrase.Flags(o.Values[value]))
-		}
-		add(o.Note != "", o.Note)
-		for _, name := range o.Also {
-			if slices.Contains(reservedFlags, name) {
-				name += " in a file"
-			}
-			add(true, "also "+name)
-		}
-		s.item("--"+o.Name, strings.Join(facts, "; "), width)
+	for _, option := range options {
+		s.item("--"+option.Name, strings.Join(s.optionFacts(option, reservedFlags), "; "), width)
 	}
+}
+
+// optionFacts says what an option sets in the model, and gives its unit and its other names.
+func (s *sheet) optionFacts(option specs.Option, reservedFlags []string) (facts []string) {
+	if option.Flag != "" {
+		alsoSets := maps.Clone(option.Sets)
+		maps.DeleteFunc(alsoSets, func(flag, _ string) bool { return slices.Contains(s.entry.Omit, flag) })
+		facts = append(facts, strings.TrimSpace("sets --"+option.Flag+" "+phrase.Flags(alsoSets)))
+	}
+	if option.Unit != "" && !option.Count {
+		facts = append(facts, "a number is in "+option.Unit)
+	}
+	for _, value := range slices.Sorted(maps.Keys(option.Values)) {
+		modelled := len(option.Values[value]) > 0 && option.Untested[value] == ""
+		if modelled {
+			facts = append(facts, value+" is "+phrase.Flags(option.Values[value]))
+		}
+	}
+	if option.Note != "" {
+		facts = append(facts, strings.TrimSpace(option.Note))
+	}
+	for _, name := range option.Also {
+		if slices.Contains(reservedFlags, name) {
+			name += " in a file"
+		}
+		facts = append(facts, "also "+name)
+	}
+	return facts
 }

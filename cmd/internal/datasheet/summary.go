@@ -49,7 +49,8 @@ func (s *sheet) choices() {
 		faults = append(faults, f.Kind)
 	}
 	for _, kind := range m.FaultKinds() {
-		if !slices.Contains(faults, kind) && s.entry.NotApplicable[kind].Reason == "" && !slices.Contains(s.entry.NotModelled, kind) {
+		canOccur := s.entry.NotApplicable[kind].Reason == "" && !slices.Contains(s.entry.NotModelled, kind)
+		if canOccur && !slices.Contains(faults, kind) {
 			others = append(others, kind)
 		}
 	}

@@ -135,9 +135,14 @@ func (c *specCopy) setProperties() {
 		return
 	}
 	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-		listed, i := slices.Contains(c.entry.Properties, r.Name), r.Start.Line-1
+		isCheckable := r.Kind == syntax.Property && (r.Prop == syntax.Invariant || r.Prop == syntax.Liveness)
+		if !isCheckable {
+			return
+		}
+
+		listed := slices.Contains(c.entry.Properties, r.Name)
+		i := r.Start.Line - 1
 		switch {
-		case r.Kind != syntax.Property || r.Prop != syntax.Invariant && r.Prop != syntax.Liveness:
 		case !listed && !r.Ann.OnRequest:
 			c.lines[i] = "--! on-request\n" + c.lines[i]
 		case listed && r.Ann.OnRequest:

@@ -31,14 +31,20 @@ type Gate struct {
 	Jobs []verify.Job
 }
 
-// Prepare replaces line selectors, which a suite cannot hold, and finds the jobs.
+// Prepare validates the gate, finds its jobs, and adds the timing that its flags imply. timingGiven
+// says that the user gave --timing. Call it before the other methods.
 func (g *Gate) Prepare(timingGiven bool) (err error) {
-	if g.Request.ConfigFiles, err = g.Target.WithoutLines(g.Request); err != nil {
+	// A selector that is a line number would select something else after an edit.
+	g.Request.ConfigFiles, err = g.Target.WithoutLines(g.Request)
+	if err != nil {
 		return err
 	}
-	if g.Jobs, err = g.Target.Jobs(g.Request); err != nil {
+	g.Jobs, err = g.Target.Jobs(g.Request)
+	if err != nil {
 		return err
-	} else if g.Jobs == nil {
+	}
+
+	if g.Jobs == nil {
 		return g.complete(g.Request.ConfigFiles, timingGiven)
 	}
 	for _, job := range g.Jobs {
@@ -49,42 +55,63 @@ func (g *Gate) Prepare(timingGiven bool) (err error) {
 	return nil
 }
 
-// complete makes sure that the gate checks something, and that the durations of some files count in it.
+// complete makes sure that the gate checks something, and that the durations in one job's files count in it.
 func (g *Gate) complete(files []verify.ConfigFile, timingGiven bool) error {
-	r := &g.Request
-	withFiles := func() verify.Request {
-		req := *r
-		req.ConfigFiles = files
-		return req
-	}
-	resolved, err := g.Target.Resolve(withFiles())
+	resolved, err := g.Target.Resolve(g.requestFor(files))
 	if err != nil {
 		return err
 	}
-	single, work := r.Pause+r.Delay != "", g.Target.FlagOf("work")
-	hasFaults := r.Faults != "" && (r.Faults != "none" || resolved.Params[work] != "")
-	hasWork := slices.ContainsFunc(slices.Collect(maps.Keys(r.Params)), func(name string) bool {
-		flag, _ := g.Target.Option(name)
-		return flag != "" && flag == work
-	})
-	hasDurations := slices.ContainsFunc(murphi.Durations(g.Target.Peek()), func(d murphi.DurationInfo) bool { return resolved.Params[d.Flag] != "" })
-	switch {
-	case !single && !hasFaults && !hasWork && !r.HasRequirements() && (!r.Timed || r.Faults == "none"):
+
+	req := &g.Request
+	hasPauseOrDelay := req.Pause != "" || req.Delay != ""
+	workIsKnown := resolved.Params[g.Target.FlagOf("work")] != ""
+	hasFaults := req.Faults != "" && (req.Faults != "none" || workIsKnown) // slow work can fail without a fault
+	hasWork := g.flagsSetWork()
+	timedWithFaults := req.Timed && req.Faults != "none"
+
+	canFail := hasPauseOrDelay || hasFaults || hasWork || timedWithFaults || req.HasRequirements()
+	if !canFail {
 		return errors.New("a gate needs a requirement, or it would pass whatever you deploy; " +
 			"add the --pause, --delay, --work, --outage or --faults to survive, or a --max-failover. `lockcheck threshold` shows what your settings tolerate")
-	case single && timingGiven && !r.Timed:
+	}
+	if hasPauseOrDelay && timingGiven && !req.Timed {
 		return errors.New("--pause and --delay make a timed check; omit --timing any")
-	case single || timingGiven || r.Fair || r.Prove:
+	}
+
+	flagsDecideTiming := hasPauseOrDelay || timingGiven || req.Fair || req.Prove
+	switch {
+	case flagsDecideTiming:
 	case hasFaults:
-		r.Timed = r.Timed || hasDurations
-	case hasWork && !r.HasRequirements():
-		r.Timed, r.Faults = true, "none"
+		isSet := func(d murphi.DurationInfo) bool { return resolved.Params[d.Flag] != "" }
+		req.Timed = req.Timed || slices.ContainsFunc(murphi.Durations(g.Target.Peek()), isSet)
+	case hasWork && !req.HasRequirements():
+		req.Timed = true
+		req.Faults = "none"
 	}
-	// A value that the product rejects is a failure of the gate, which the user has to hear about.
-	if _, err := g.Target.Plan(withFiles()); err != nil && !errors.As(err, new(*report.SourceError)) {
-		return err
+
+	_, err = g.Target.Plan(g.requestFor(files))
+	if errors.As(err, new(*report.SourceError)) {
+		return nil // the gate is valid, and will fail on the deployed value that the product rejects
 	}
-	return nil
+	return err
+}
+
+// requestFor returns the gate's request with other config files.
+func (g *Gate) requestFor(files []verify.ConfigFile) verify.Request {
+	req := g.Request
+	req.ConfigFiles = files
+	return req
+}
+
+// flagsSetWork reports whether one of the user's flags says how long the work takes.
+func (g *Gate) flagsSetWork() bool {
+	for name := range g.Request.Params {
+		flag, _ := g.Target.Option(name)
+		if flag != "" && flag == g.Target.FlagOf("work") {
+			return true
+		}
+	}
+	return false
 }
 
 // Pinned adds the proposed pins to the text of the suite. After an error it returns the text as it is.
@@ -141,7 +168,8 @@ func (g *Gate) Warnings() (all []string) {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(g.Request.Params)) {
-		if flag, _ := g.Target.Option(name); flag != "" && g.Target.Entry != nil && g.isDeployed(flag) {
+		flag, _ := g.Target.Option(name)
+		if g.isDeployed(flag) {
 			all = append(all, "--"+name+" is stored in the suite and overrides the files, so the gate will not notice a change to that option")
 		}
 	}
@@ -150,6 +178,9 @@ func (g *Gate) Warnings() (all []string) {
 
 // isDeployed reports whether one of the product's options sets a flag.
 func (g *Gate) isDeployed(flag string) bool {
+	if flag == "" || g.Target.Entry == nil {
+		return false
+	}
 	for _, o := range g.Target.Entry.Options() {
 		if o.Flag == flag {
 			return true

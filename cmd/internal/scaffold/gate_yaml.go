@@ -20,42 +20,79 @@ import (
 // JobsRemark reminds the user of a gate with several jobs that it does not cover new ones.
 const JobsRemark = "Each job has a check. When you add a job with its own values, add one for it."
 
-// Text writes the suite. Its keys come from the table of settings, as the flags do.
+// Text returns the suite as YAML. With several jobs, the requirements become the suite's defaults.
 func (g *Gate) Text() ([]byte, error) {
-	r, protocol := g.Request, g.Protocol
-	r.ConfigFiles = nil
-	if g.Target.Entry == nil {
-		protocol = g.fromSuite(protocol)
-		if !strings.ContainsAny(protocol, "./") {
-			protocol = "./" + protocol
-		}
-	}
+	root := &yaml.Node{Kind: yaml.MappingNode}
 	check := &yaml.Node{Kind: yaml.MappingNode}
+	checks := []*yaml.Node{check}
 	if g.Jobs == nil {
 		setKey(check, "name", textNode(filepath.Base(g.Protocol)))
-	}
-	setKey(check, "protocol", textNode(protocol))
-	if g.Jobs == nil {
+		setKey(check, "protocol", textNode(g.protocolInSuite()))
 		g.setConfig(check, g.Request.ConfigFiles)
+	} else {
+		setKey(check, "protocol", textNode(g.protocolInSuite()))
+		setKey(root, "defaults", check)
+		checks = g.jobChecks()
 	}
-	for _, s := range request.Of(request.Init) {
-		switch values := s.Values(&r); {
+	g.setSettings(check)
+	g.setParams(check)
+	g.setExpectation(check)
+	setKey(root, "checks", &yaml.Node{Kind: yaml.SequenceNode, Content: checks})
+
+	text := bytes.NewBufferString("# `lockcheck compare` with this file fails unless the lock meets these requirements.\nversion: 1\n")
+	encoder := yaml.NewEncoder(text)
+	encoder.SetIndent(2)
+	encoder.CompactSeqIndent()
+	err := errors.Join(encoder.Encode(root), encoder.Close())
+	return text.Bytes(), err
+}
+
+// protocolInSuite returns the library name, or the path of the user's model from the suite.
+func (g *Gate) protocolInSuite() string {
+	if g.Target.Entry != nil {
+		return g.Protocol
+	}
+	path := g.fromSuite(g.Protocol)
+	if !strings.ContainsAny(path, "./") { // it would read as a library name
+		return "./" + path
+	}
+	return path
+}
+
+// setSettings adds the flags that all protocols share, with the keys from the table of settings.
+func (g *Gate) setSettings(check *yaml.Node) {
+	req := g.requestFor(nil) // setConfig adds the files
+	for _, setting := range request.Of(request.Init) {
+		values := setting.Values(&req)
+		switch {
 		case values == nil:
 		case len(values) > 1:
-			setKey(check, s.Key, listNode(values))
-		case s.Kind() == request.Switch || s.Kind() == request.Number:
-			setKey(check, s.Key, &yaml.Node{Kind: yaml.ScalarNode, Value: values[0]})
+			setKey(check, setting.Key, listNode(values))
+		case setting.Kind() == request.Switch || setting.Kind() == request.Number:
+			setKey(check, setting.Key, &yaml.Node{Kind: yaml.ScalarNode, Value: values[0]})
 		default:
-			setKey(check, s.Key, textNode(values[0]))
+			setKey(check, setting.Key, textNode(values[0]))
 		}
 	}
-	for _, name := range slices.Sorted(maps.Keys(r.Params)) {
+}
+
+// setParams adds the protocol's own flags, under params or durations.
+func (g *Gate) setParams(check *yaml.Node) {
+	durations := murphi.Durations(g.Target.Peek())
+	for _, name := range slices.Sorted(maps.Keys(g.Request.Params)) {
+		durationOfOption, _ := g.Target.Option(name)
+		isDuration := slices.ContainsFunc(durations, func(d murphi.DurationInfo) bool { return d.Flag == name })
 		section := "params."
-		if flag, _ := g.Target.Option(name); flag != "" || slices.ContainsFunc(murphi.Durations(g.Target.Peek()), func(d murphi.DurationInfo) bool { return d.Flag == name }) {
+		if isDuration || durationOfOption != "" {
 			section = "durations."
 		}
-		setKey(check, section+strings.ReplaceAll(name, ".", "-"), &yaml.Node{Kind: yaml.ScalarNode, Value: r.Params[name]})
+		key := section + strings.ReplaceAll(name, ".", "-")
+		setKey(check, key, &yaml.Node{Kind: yaml.ScalarNode, Value: g.Request.Params[name]})
 	}
+}
+
+// setExpectation makes a check fail unless it is SAFE, without the caveats of --fail-on.
+func (g *Gate) setExpectation(check *yaml.Node) {
 	var kinds []string
 	for _, kind := range g.FailOn {
 		kinds = append(kinds, string(kind))
@@ -64,25 +101,13 @@ func (g *Gate) Text() ([]byte, error) {
 		setKey(check, "fail-on", listNode(kinds))
 	}
 	setKey(check, "expect", textNode("safe"))
-
-	b := bytes.NewBufferString("# `lockcheck compare` with this file fails unless the lock meets these requirements.\nversion: 1\n")
-	root, checks := &yaml.Node{Kind: yaml.MappingNode}, []*yaml.Node{check}
-	if g.Jobs != nil {
-		setKey(root, "defaults", check)
-		checks = g.jobChecks()
-	}
-	setKey(root, "checks", &yaml.Node{Kind: yaml.SequenceNode, Content: checks})
-	e := yaml.NewEncoder(b)
-	e.SetIndent(2)
-	e.CompactSeqIndent()
-	err := errors.Join(e.Encode(root), e.Close())
-	return b.Bytes(), err
 }
 
 func (g *Gate) jobChecks() (checks []*yaml.Node) {
 	count := map[string]int{}
 	for _, job := range g.Jobs {
-		check, name := &yaml.Node{Kind: yaml.MappingNode}, job.Name
+		check := &yaml.Node{Kind: yaml.MappingNode}
+		name := job.Name
 		count[name]++
 		if count[name] > 1 {
 			name = fmt.Sprintf("%s (%d)", name, count[name])
@@ -146,7 +171,11 @@ func (g *Gate) fromSuite(file string) string {
 		return filepath.Join(worktree.WorkingDir(), path)
 	}
 	rel, err := filepath.Rel(filepath.Dir(absolute(g.File)), absolute(file))
-	if _, inside := worktree.Of(g.File).Path(file); err != nil || filepath.IsAbs(file) && !inside && strings.HasPrefix(rel, "..") {
+
+	// A file such as /etc/app.yaml does not move with the checkout.
+	_, inRepository := worktree.Of(g.File).Path(file)
+	staysInPlace := filepath.IsAbs(file) && !inRepository && strings.HasPrefix(rel, "..")
+	if err != nil || staysInPlace {
 		rel = absolute(file)
 	}
 	return filepath.ToSlash(rel)

@@ -107,33 +107,71 @@ func (j Job) Command() string {
 	return text
 }
 
-// Text returns the job for the service that the repository uses, or else for both. Only the user
-// knows where their copy of lockcheck is, unless their go.mod says it.
+// Text returns the job for the CI service that the repository uses, or else for both.
 func (j Job) Text() string {
-	const indent, junit = "\n        ", ` --report "junit=$CI_PROJECT_DIR/lockcheck.xml"`
-	root, cd, inputs := j.root, "", indent+j.input+": "+yamlText(j.subject)
+	onGitHub := j.root.Has(".github/workflows")
+	onGitLab := j.root.Has(".gitlab-ci.yml")
+	switch {
+	case onGitHub && !onGitLab:
+		return j.forGitHub()
+	case onGitLab && !onGitHub:
+		return j.forGitLab()
+	}
+	return j.forGitHub() + j.forGitLab()
+}
+
+func (j Job) forGitHub() string {
+	if j.hasGoTool() {
+		return fillJob(gitHubJob, "", gitHubTool+yamlText(j.script(runGoTool)))
+	}
+
+	const indent = "\n        "
+	inputs := indent + j.input + ": " + yamlText(j.subject)
 	if j.args != nil {
 		inputs += indent + "args: " + yamlText(strings.Join(j.args, " "))
 	}
 	if j.dir != "." {
-		cd, inputs = "cd "+phrase.Shell("./"+j.dir)+" && ", inputs+indent+"working-directory: "+yamlText(j.dir)
+		inputs += indent + "working-directory: " + yamlText(j.dir)
 	}
-	gitHub := [2]string{" Replace\nOWNER and REF with the owner of your copy of lockcheck and a commit of it.", gitHubAction + inputs}
-	gitLab := [2]string{" Set LOCKCHECK and REF to the address of\nyour copy of lockcheck and a commit of it.", gitLabBuild + yamlText(cd+"$CI_PROJECT_DIR/.lockcheck/$REF "+j.Command()+junit)}
-	if module, err := os.ReadFile(filepath.Join(string(root), "go.mod")); root != "" && err == nil && goTool.Match(module) {
-		run := cd + "GOTOOLCHAIN=auto go tool lockcheck " + j.Command()
-		gitHub, gitLab = [2]string{"", gitHubTool + yamlText(run)}, [2]string{"", gitLabTool + yamlText(run+junit)}
+	const instructions = " Replace\nOWNER and REF with the owner of your copy of lockcheck and a commit of it."
+	return fillJob(gitHubJob, instructions, gitHubAction+inputs)
+}
+
+func (j Job) forGitLab() string {
+	const junit = ` --report "junit=$CI_PROJECT_DIR/lockcheck.xml"`
+	if j.hasGoTool() {
+		return fillJob(gitLabJob, "", gitLabTool+yamlText(j.script(runGoTool)+junit))
 	}
-	fill := func(job string, parts [2]string) string {
-		return strings.NewReplacer("{replace}", parts[0], "{run}", parts[1]).Replace(job)
+
+	const instructions = " Set LOCKCHECK and REF to the address of\nyour copy of lockcheck and a commit of it."
+	script := j.script("$CI_PROJECT_DIR/.lockcheck/$REF") + junit
+	return fillJob(gitLabJob, instructions, gitLabBuild+yamlText(script))
+}
+
+const runGoTool = "GOTOOLCHAIN=auto go tool lockcheck"
+
+// hasGoTool reports whether the repository's go.mod has lockcheck as a tool. If not, only the
+// user knows where their copy of lockcheck is, and has to fill that in.
+func (j Job) hasGoTool() bool {
+	if j.root == "" {
+		return false
 	}
-	switch onGitHub, onGitLab := root.Has(".github/workflows"), root.Has(".gitlab-ci.yml"); {
-	case onGitHub && !onGitLab:
-		return fill(gitHubJob, gitHub)
-	case onGitLab && !onGitHub:
-		return fill(gitLabJob, gitLab)
+	module, err := os.ReadFile(filepath.Join(string(j.root), "go.mod"))
+	return err == nil && goTool.Match(module)
+}
+
+// script returns the shell line that runs the job in its folder, with program as lockcheck.
+func (j Job) script(program string) string {
+	line := program + " " + j.Command()
+	if j.dir == "." {
+		return line
 	}
-	return fill(gitHubJob, gitHub) + fill(gitLabJob, gitLab)
+	return "cd " + phrase.Shell("./"+j.dir) + " && " + line
+}
+
+// fillJob fills in the template of a job.
+func fillJob(template, instructions, steps string) string {
+	return strings.NewReplacer("{replace}", instructions, "{run}", steps).Replace(template)
 }
 
 // yamlText writes a text on one line, so that YAML reads that text.

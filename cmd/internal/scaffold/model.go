@@ -40,7 +40,8 @@ var ErrUnknownModel = errors.New("unknown model")
 
 // ModelOf returns the short model of that name, or else a copy of the library's.
 func ModelOf(name string) (Model, error) {
-	switch folded := strings.ToLower(name); {
+	folded := strings.ToLower(name)
+	switch {
 	case name == "":
 		return Model{Text: specs.Starter, Command: "check"}, nil
 	case folded == HeartbeatStarter:

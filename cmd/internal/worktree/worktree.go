@@ -37,10 +37,16 @@ func WorkingDir() string {
 	return FollowLinks(dir)
 }
 
-// Path returns the slash-separated path of a file from the root, or false if it is outside.
-func (r Root) Path(file string) (string, bool) {
+// Path returns the slash-separated path of a file from the root. For a file outside the working
+// tree, it returns the file unchanged and false.
+func (r Root) Path(file string) (path string, inside bool) {
+	if r == "" {
+		return file, false
+	}
+
 	rel, err := filepath.Rel(string(r), RealPath(filepath.FromSlash(file)))
-	if r == "" || err != nil || rel == ".." || strings.HasPrefix(rel, ".."+string(filepath.Separator)) {
+	aboveRoot := rel == ".." || strings.HasPrefix(rel, ".."+string(filepath.Separator))
+	if err != nil || aboveRoot {
 		return file, false
 	}
 	return filepath.ToSlash(rel), true
