@@ -57,11 +57,25 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 		cmd.Annotations = map[string]string{paramOf: wholeTable}
 		for _, p := range murphi.Params(t.Peek()) {
 			declare(p.Flag, p.Help)
+			addListedValues(flags.Lookup(p.Flag), p.Values)
 		}
 		for _, d := range murphi.Durations(t.Peek()) {
 			declare(d.Flag, d.Ann.Help)
 		}
 		addOptionFlags(flags, t, args)
+	}
+}
+
+// addListedValues adds one model's values to a parameter that several models may share.
+func addListedValues(f *pflag.Flag, values []string) {
+	isParameter := f != nil && f.Annotations[paramOf] != nil
+	if !isParameter {
+		return
+	}
+	for _, value := range values {
+		if !slices.Contains(f.Annotations[listedValues], value) {
+			f.Annotations[listedValues] = append(f.Annotations[listedValues], value)
+		}
 	}
 }
 

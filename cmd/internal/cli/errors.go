@@ -12,8 +12,10 @@ import (
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
+	"lockcheck/cmd/internal/listing"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
 )
 
 // errKilled is the second Ctrl-C.
@@ -98,18 +100,41 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 	} else if _, rest, _ := strings.Cut(name, "-"); slices.Contains(flags, rest) && cmd.Flag(rest).Annotations[paramOf] != nil && !isTypo(name, flags) {
 		// --clock-drift means the model's --drift, but --lock-timeout is not the search's --timeout.
 		text += fmt.Sprintf("; did you mean --%s?", rest)
-	} else if hint := words.Hint(name); hint != "" && cmd.Flag("faults") != nil && !isTypo(name, flags) {
+	} else if hint := listing.FaultHint(name); hint != "" && cmd.Flag("faults") != nil && !isTypo(name, flags) {
 		return errors.New(text + "; " + hint)
+	} else if meant := listing.FlagsMeaning(name, a.settableFlags(cmd)); meant != nil {
+		text += "; did you mean " + phrase.Or(meant) + "?"
 	} else if s := murphi.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if cmd.Name() == "compare" && !params {
 		text += "; a suite sets parameters with its keys params and durations"
+	} else if related := listing.FlagsMentioning(name, a.settableFlags(cmd)); related != nil {
+		text += "; related flags: " + strings.Join(related, ", ")
 	} else if cmd.Annotations[paramOf] == wholeTable {
 		text += "; see `lockcheck show NAME`"
 	} else if params {
 		text += "; see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"
 	}
 	return errors.New(text)
+}
+
+// settableFlags returns the flags that a hint may suggest. It leaves out those that the lock's name
+// fixes, as ttl-fencing fixes --guard, and those that its product lacks.
+func (a *app) settableFlags(cmd *cobra.Command) (flags []listing.Flag) {
+	var entry specs.Entry // stays empty for a user's model and for a table
+	oneLock := a.target != nil && cmd.Annotations[paramOf] != wholeTable
+	if oneLock && a.target.Entry != nil {
+		entry = *a.target.Entry
+	}
+
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		_, fixed := entry.Fixed(f.Name)
+		if f.Hidden || fixed || slices.Contains(entry.Omit, f.Name) {
+			return
+		}
+		flags = append(flags, listing.Flag{Name: f.Name, Values: f.Annotations[listedValues], Help: f.Usage})
+	})
+	return flags
 }
 
 // negatesFault reports whether a flag tries to turn a fault off, as --no-pause does.

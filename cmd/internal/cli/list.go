@@ -26,7 +26,7 @@ func (a *app) listCommand() *cobra.Command {
 		ValidArgsFunction: cobra.NoFileCompletions,
 		RunE: func(_ *cobra.Command, args []string) error {
 			word := strings.Join(args, " ")
-			entries, err := specs.Search(word)
+			entries, err := listing.Search(word)
 			switch {
 			case err != nil:
 				return err

@@ -7,9 +7,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"unicode"
 
-	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
@@ -28,8 +26,27 @@ type Topic struct {
 	Command string `json:"command"`
 }
 
+// Search returns the entries that mention a query. If none does, it returns those whose name or
+// title has another term for it, such as cas for "compare-and-swap".
+func Search(query string) ([]specs.Entry, error) {
+	found, err := specs.Search(query)
+	if err != nil || len(found) > 0 {
+		return found, err
+	}
+
+	entries, err := specs.Entries()
+	otherTerms := equivalents(query)[1:]
+	for _, entry := range entries {
+		mentioned := func(term string) bool { return containsTerm(entry.Name+" "+entry.Title, term) }
+		if slices.ContainsFunc(otherTerms, mentioned) {
+			found = append(found, entry)
+		}
+	}
+	return found, err
+}
+
 // Matches describes the fault, the real bugs and the flags that a query matches, and the entries
-// that [specs.Search] found for it. It returns "" if there are none.
+// that [Search] found for it. It returns "" if there are none.
 func Matches(query string, entries []specs.Entry) (string, error) {
 	var bugs []Topic
 	if err := json.Unmarshal(realBugs, &bugs); err != nil {
@@ -41,7 +58,7 @@ func Matches(query string, entries []specs.Entry) (string, error) {
 		return "", err
 	}
 	var sections []string
-	if hint := words.Hint(query); hint != "" {
+	if hint := FaultHint(query); hint != "" {
 		sections = append(sections, strings.Join(out.Wrap("With any protocol: "+hint+".", 80), "\n")+"\n")
 	}
 	if len(entries) > 0 {
@@ -64,68 +81,75 @@ func topicLines(topics []Topic) string {
 	return b.String()
 }
 
-// matchingFlags returns each parameter and duration that mentions a query, with the first
-// protocol that accepts it.
+// matchingFlags returns each parameter and duration that matches a query, with a command for the
+// first protocol that accepts it.
 func matchingFlags(query string) (found []Topic, err error) {
 	entries, err := specs.Entries()
-	seen := map[string]bool{}
-	for _, e := range entries {
-		if e.Base != "" || seen[e.Spec] {
+	if err != nil {
+		return nil, err
+	}
+
+	terms := equivalents(query)
+	searchedSpecs := map[string]bool{}
+	foundTitles := map[string]bool{}
+	for _, entry := range entries {
+		if entry.Base != "" || searchedSpecs[entry.Spec] {
 			continue
 		}
-		seen[e.Spec] = true
-		target, err := verify.Library(e.Name)
+		searchedSpecs[entry.Spec] = true
+		target, err := verify.Library(entry.Name)
 		if err != nil {
 			return nil, err
 		}
-		try := func(flag, value, help string, timed bool) {
-			title := "--" + flag + ": " + help
-			if !mentions(title+" "+value, query) || slices.ContainsFunc(found, func(t Topic) bool { return t.Title == title }) {
-				return
+
+		for _, s := range settingsOf(target) {
+			title := "--" + s.flag + ": " + s.help
+			matches := mentions(title+" "+s.value, query) || isOneOf(s.flag, terms) || isOneOf(s.value, terms)
+			if !matches || foundTitles[title] {
+				continue
 			}
-			req := verify.Request{Params: map[string]string{flag: value}, Timed: timed}
-			if _, err := target.Plan(req); err == nil {
-				found = append(found, Topic{Title: title, Command: "lockcheck check " + req.Command(e.Name)})
+			if command := s.command(target); command != "" {
+				found = append(found, Topic{Title: title, Command: command})
+				foundTitles[title] = true
 			}
-		}
-		for _, p := range murphi.Params(target.Peek()) {
-			standard := cmp.Or(e.Params[p.Flag], p.Default)
-			for _, value := range p.Values {
-				if value != standard {
-					try(p.Flag, value, p.Help, false)
-				}
-			}
-			try(p.Flag, standard, p.Help, false)
-		}
-		for _, d := range murphi.Durations(target.Peek()) {
-			try(d.Flag, target.Default(d), d.Ann.Help, true)
 		}
 	}
-	return found, err
+	return found, nil
 }
 
-// mentions reports whether a text has every word of a query, whatever its case and ending.
-func mentions(text, query string) bool {
-	has, wanted := stems(text), stems(query)
-	return len(wanted) > 0 && !slices.ContainsFunc(wanted, func(stem string) bool { return !slices.Contains(has, stem) })
+// A setting is a flag of a model with one value.
+type setting struct {
+	flag, value, help string
+	isDuration        bool
 }
 
-// synonyms maps a word that users search for to the one that the library uses.
-var synonyms = map[string]string{"quorum": "majority", "uuid": "guid"}
-
-// stems splits a text into words, and reduces "expires", "expired" and "expiry" to one.
-func stems(text string) []string {
-	const shortest = 4
-	all := strings.FieldsFunc(strings.ToLower(text), func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) })
-	for i, word := range all {
-		word = cmp.Or(synonyms[word], word)
-		all[i] = word
-		for _, ending := range []string{"ing", "ed", "es", "s", "e", "y"} {
-			if stem, ok := strings.CutSuffix(word, ending); ok && len(stem) >= shortest {
-				all[i] = stem
-				break
+// settingsOf returns every value of a library lock's parameters, and its default durations. A
+// parameter's default comes last, because another value makes the better example.
+func settingsOf(target *verify.Target) (all []setting) {
+	for _, param := range murphi.Params(target.Peek()) {
+		byDefault := cmp.Or(target.Entry.Params[param.Flag], param.Default)
+		for _, value := range param.Values {
+			if value != byDefault {
+				all = append(all, setting{flag: param.Flag, value: value, help: param.Help})
 			}
 		}
+		all = append(all, setting{flag: param.Flag, value: byDefault, help: param.Help})
+	}
+	for _, duration := range murphi.Durations(target.Peek()) {
+		all = append(all, setting{flag: duration.Flag, value: target.Default(duration), help: duration.Ann.Help, isDuration: true})
 	}
 	return all
+}
+
+// command returns a valid check of a lock with the setting, or "". It adds a job that reads if
+// the setting needs one, as a version check does.
+func (s setting) command(target *verify.Target) string {
+	for _, params := range []map[string]string{{}, {"workload": "rmw"}} {
+		params[s.flag] = s.value
+		req := verify.Request{Params: params, Timed: s.isDuration}
+		if _, err := target.Plan(req); err == nil {
+			return "lockcheck check " + req.Command(target.Name)
+		}
+	}
+	return ""
 }

@@ -1,4 +1,5 @@
-// Package listing lists and searches the library of locks, for `lockcheck list`.
+// Package listing lists and searches the library of locks, for `lockcheck list`. With the same
+// vocabulary, it finds the flags that a user may have meant by an unknown one.
 package listing
 
 import (

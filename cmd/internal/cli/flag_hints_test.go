@@ -1,0 +1,66 @@
+package cli_test
+
+import (
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+)
+
+func TestUnknownFlagLeadsToTheJobOrRemedy(t *testing.T) {
+	own := clitest.WriteModel(t, `type mode: enum { eager, lazy };
+const CLEANUP: eager; --! param cleanup "when the janitor deletes a key"
+var x: boolean; startstate x := true end; rule true ==> x := !x end;`)
+
+	for command, want := range map[string]string{
+		"check redis --job debit":        "did you mean --workload?",
+		"check redsync --renew":          "did you mean --extend?",
+		"check redis --extend":           "did you mean --renewal or --renew?",
+		"check redis --fenced":           "did you mean --fencing?", // not --reads fenced, which alone fences nothing
+		"check redis --cas":              "did you mean --guard compare-version?",
+		"check redis --compare-and-swap": "did you mean --guard compare-version?",
+		"check redis --swap":             "use --faults pause",
+		"graph redis --rmw":              "did you mean --workload rmw?",
+		"compare redis etcd --cas":       "did you mean --guard compare-version?",
+		"compare redis etcd --job debit": "did you mean --workload?", // not --jobs
+		"check redis --checkpoint":       "related flags: --run-dir",
+		"check OWN --lazy":               "did you mean --cleanup lazy?",
+		"check OWN --janitor":            "related flags: --cleanup",
+
+		// The name fixes the guard, the model has none, or too many descriptions have the word.
+		"check ttl-fencing --cas": "--help`",
+		"check OWN --cas":         "--help`",
+		"check redis --whether":   "--help`",
+	} {
+		args := strings.Fields(command)
+		if args[1] == "OWN" {
+			args[1] = own
+		}
+		got := clitest.Run(t, args...)
+		isOneLine := strings.Count(got.Err, "\n") == 1
+		if got.Exit != cli.ExitUsage || !isOneLine || !strings.HasSuffix(got.Err, want+"\n") {
+			t.Errorf("%s: exit status %d, %q; want one line that ends in %q", command, got.Exit, got.Err, want)
+		}
+	}
+}
+
+func TestListKnowsOtherTermsForARemedy(t *testing.T) {
+	for _, query := range []string{"compare-and-swap", "Compare and Swap"} {
+		got := clitest.Run(t, "list", query).Out
+		for _, want := range []string{" cas:", "--guard compare-version --workload rmw"} {
+			if !strings.Contains(got, want) {
+				t.Errorf("list %s lacks %q:\n%s", query, want, got)
+			}
+		}
+		for _, unrelated := range []string{"--faults pause", "Hazelcast", "compare-and-delete"} {
+			if strings.Contains(got, unrelated) {
+				t.Errorf("list %s has %q:\n%s", query, unrelated, got)
+			}
+		}
+	}
+
+	if got := clitest.Run(t, "list", "compare-and-swap", "--format", "json"); !strings.Contains(got.Out, `"name": "cas"`) {
+		t.Errorf("the JSON lacks cas: %+v", got)
+	}
+}

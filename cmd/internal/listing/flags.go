@@ -1,0 +1,54 @@
+package listing
+
+import "strings"
+
+// A Flag is what a search knows of one flag of a command.
+type Flag struct {
+	Name   string
+	Values []string // nil unless it takes one of a few words
+	Help   string
+}
+
+// maxSuggestions is the most flags that a hint names. A word that matches more says too little.
+const maxSuggestions = 3
+
+// FlagsMeaning returns the flags that a word is another name for, such as "--workload" for "job".
+// If there are none, it returns those with such a value, such as "--guard compare-version" for "cas".
+func FlagsMeaning(word string, flags []Flag) []string {
+	terms := equivalents(word)
+	var byName, byValue []string
+	for _, flag := range flags {
+		if isOneOf(flag.Name, terms) {
+			byName = append(byName, "--"+flag.Name)
+		}
+		for _, value := range flag.Values {
+			if isOneOf(value, terms) {
+				byValue = append(byValue, "--"+flag.Name+" "+value)
+			}
+		}
+	}
+
+	if byName != nil {
+		return ifFew(byName)
+	}
+	return ifFew(byValue)
+}
+
+// FlagsMentioning returns the flags that have a word in their name, values or description.
+func FlagsMentioning(word string, flags []Flag) []string {
+	var found []string
+	for _, flag := range flags {
+		text := flag.Name + " " + strings.Join(flag.Values, " ") + " " + flag.Help
+		if mentions(text, word) {
+			found = append(found, "--"+flag.Name)
+		}
+	}
+	return ifFew(found)
+}
+
+func ifFew(suggestions []string) []string {
+	if len(suggestions) > maxSuggestions {
+		return nil
+	}
+	return suggestions
+}
