@@ -13,7 +13,6 @@ import (
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/listing"
-	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -104,7 +103,7 @@ func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
 		return errors.New(text + "; " + hint)
 	} else if meant := listing.FlagsMeaning(name, a.settableFlags(cmd)); meant != nil {
 		text += "; did you mean " + phrase.Or(meant) + "?"
-	} else if s := murphi.Suggest(name, flags); s != "" {
+	} else if s := syntax.Suggest(name, flags); s != "" {
 		text += fmt.Sprintf("; did you mean --%s?", s)
 	} else if cmd.Name() == "compare" && !params {
 		text += "; a suite sets parameters with its keys params and durations"
@@ -165,5 +164,5 @@ func (a *app) leaseFlag(name string) string {
 
 // isTypo reports whether a flag of several words is close to a known one, as --max-puase is.
 func isTypo(name string, flags []string) bool {
-	return strings.Contains(name, "-") && murphi.Suggest(name, flags) != ""
+	return strings.Contains(name, "-") && syntax.Suggest(name, flags) != ""
 }

@@ -77,6 +77,8 @@ func TestPublishedFile(t *testing.T) {
 		if all, err := os.ReadDir(dir); err != nil || len(all) != 1 {
 			t.Errorf("%v, %v", all, err)
 		}
-		os.Remove(name)
+		if err := os.Remove(name); err != nil {
+			t.Fatal(err)
+		}
 	}
 }

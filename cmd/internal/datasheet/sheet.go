@@ -13,6 +13,7 @@ import (
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/cmd/internal/scaffold"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
@@ -166,7 +167,7 @@ var (
 
 // pseudoCode prints the labelled lines of the head comments, those of the
 // parts after the protocol's own.
-func (s *sheet) pseudoCode(sources []*murphi.Source) {
+func (s *sheet) pseudoCode(sources []*syntax.Source) {
 	type block struct {
 		file  string
 		lines []string
@@ -195,7 +196,7 @@ func (s *sheet) pseudoCode(sources []*murphi.Source) {
 // labelledLines returns the pseudo-code of a file: the indented lines of its
 // head comment from the first labelled one to the next paragraph. A line that
 // goes on below is one line.
-func labelledLines(src *murphi.Source) []string {
+func labelledLines(src *syntax.Source) []string {
 	var lines []string
 	for _, text := range headComment(src) {
 		switch {
@@ -212,7 +213,7 @@ func labelledLines(src *murphi.Source) []string {
 
 // headComment returns the comment lines that a file begins with, without
 // their dashes.
-func headComment(src *murphi.Source) []string {
+func headComment(src *syntax.Source) []string {
 	var lines []string
 	for i, c := range src.Comments {
 		if c.Start.Line != i+1 || strings.HasPrefix(c.Text, "--!") || !strings.HasPrefix(c.Text, "--") {
@@ -247,7 +248,7 @@ func (s *sheet) rules() {
 }
 
 // ruleCall is a rule with the names of its parameters.
-func ruleCall(r *murphi.Rule) string {
+func ruleCall(r *syntax.Rule) string {
 	var names []string
 	for _, q := range r.Params {
 		names = append(names, q.Name)
@@ -339,7 +340,7 @@ func (s *sheet) properties() {
 	}
 	covers := map[string]bool{}
 	for _, r := range m.Properties {
-		if r.Prop == murphi.Cover {
+		if r.Prop == syntax.Cover {
 			covers[r.Title] = true
 		}
 	}
