@@ -82,3 +82,14 @@ func TestReadmeQuotesTheTextbookModel(t *testing.T) {
 		t.Errorf("the model lacks one of %q", quoted)
 	}
 }
+
+func TestReadmeIntroducesMurphiAndAJobThatReads(t *testing.T) {
+	readme := manual(t)["../../README.md"]
+	if _, after, _ := strings.Cut(readme, "Murphi"); !strings.HasPrefix(after, ", a ") {
+		t.Error("the first mention of Murphi does not say what it is")
+	}
+	// TestDocsVerdicts runs a command with such a comment.
+	if !regexp.MustCompile(`(?m)^lockcheck check .*--workload rmw.*# (UN)?SAFE`).MatchString(readme) {
+		t.Error("no example has --workload rmw and its verdict")
+	}
+}
