@@ -141,7 +141,8 @@ func Involved(c *report.Compared, path func(string) string) (notes []Note) {
 	for _, p := range c.Diagnosis.Problems {
 		for _, s := range cmp.Or(p.Related, &report.Related{}).Involved {
 			if !seen[s.At] {
-				seen[s.At], notes = true, append(notes, Note{s.At, Diagnosed(c, path).Involved(p, s)})
+				seen[s.At] = true
+				notes = append(notes, Note{s.At, Diagnosed(c, path).Involved(p, s)})
 			}
 		}
 	}

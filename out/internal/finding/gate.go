@@ -43,13 +43,17 @@ func GateOf(m *report.Matrix) *Gate {
 	if m.Gate == nil {
 		return nil
 	}
-	g, differ := &Gate{Level: LevelOf(m.Gate.Comparison), failed: map[string]bool{}}, map[string]int{}
+
+	g := &Gate{Level: LevelOf(m.Gate.Comparison), failed: map[string]bool{}}
+	differ := map[string]int{} // how many cells differ from the suite, and from the baseline
+	sameSource := func(a, b report.Difference) bool { return a.From == b.From }
 	for i := range m.Gate.Checks {
 		k := &m.Gate.Checks[i]
-		for _, d := range slices.CompactFunc(slices.Clone(k.Differences), func(a, b report.Difference) bool { return a.From == b.From }) {
+		for _, d := range slices.CompactFunc(slices.Clone(k.Differences), sameSource) {
 			differ[d.From]++
 		}
-		if g.failed[k.Name] = k.Failed(); k.Failed() || k.Open() {
+		g.failed[k.Name] = k.Failed()
+		if k.Failed() || k.Open() {
 			g.add(k)
 		}
 	}
@@ -71,10 +75,18 @@ func (g *Gate) Fails(m *report.Matrix, c *report.MatrixCell) bool {
 	})
 }
 
+// rank puts failures with a counterexample first, and undecided cells last.
 func (f Failure) rank() int {
-	return slices.Index([]bool{f.Example.Property != nil, f.Example.Check.Failed(), true}, true)
+	switch {
+	case f.Example.Property != nil:
+		return 0
+	case f.Example.Check.Failed():
+		return 1
+	}
+	return 2
 }
 
+// add records a cell that does not pass. It joins an earlier failure of the same protocol and reason.
 func (g *Gate) add(k *report.Compared) {
 	f := Failure{Example: Finding{Check: k}, Reason: strings.ToUpper(k.Verdict())}
 	if !k.Failed() {
@@ -89,12 +101,14 @@ func (g *Gate) add(k *report.Compared) {
 		f.Reason += ": " + prose.Clip(describe.Failing(full.Check.Report, full.Property))
 	}
 	f.Reason += "."
-	protocol, faults := cmp.Or(k.Cell.Protocol, k.Name), k.Cell.Faults
-	i := slices.IndexFunc(g.Failures, func(other Failure) bool { return other.Protocol == protocol && other.Reason == f.Reason })
-	if f.Protocol = protocol; i < 0 {
-		i, g.Failures = len(g.Failures), append(g.Failures, f)
+
+	f.Protocol = cmp.Or(k.Cell.Protocol, k.Name)
+	i := slices.IndexFunc(g.Failures, func(other Failure) bool { return other.Protocol == f.Protocol && other.Reason == f.Reason })
+	if i < 0 {
+		i = len(g.Failures)
+		g.Failures = append(g.Failures, f)
 	}
-	g.Failures[i].Faults = append(g.Failures[i].Faults, faults)
+	g.Failures[i].Faults = append(g.Failures[i].Faults, k.Cell.Faults)
 }
 
 func gateTitle(g *report.Gate, unexpected, changed int) string {

@@ -2,11 +2,10 @@ package graphviz
 
 import (
 	"fmt"
+	"github.com/emicklei/dot"
 	"io"
 	"slices"
 	"strings"
-
-	"github.com/emicklei/dot"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
@@ -38,7 +37,10 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 			p.addClass(i)
 		}
 	}
-	title, notes, legend := r.Model.Name+" by "+f.By, []string(nil), []sequence.Meaning(nil)
+
+	title := r.Model.Name + " by " + f.By
+	var notes []string
+	var legend []sequence.Meaning
 	if f.Shown != nil {
 		s := scene.New(r, f.Shown)
 		title, notes = runHeading(r, f.Shown, s)
@@ -49,7 +51,8 @@ func Folded(w io.Writer, r *report.Report, f *report.Fold) error {
 	}
 	edges := slices.DeleteFunc(slices.Clone(f.Edges), func(e report.FoldEdge) bool { return e.From == e.To })
 	if len(edges) > maxFoldEdges {
-		if edges = p.grow(edges); len(edges) == 0 && f.Shown != nil {
+		edges = p.grow(edges)
+		if len(edges) == 0 && f.Shown != nil {
 			notes = append(notes, "Only the steps of this run are drawn.")
 		} else {
 			notes = append(notes, "Some steps are left out, so a box without an exit need not be a dead end.")
@@ -86,7 +89,8 @@ func (p *foldPicture) addClass(i int) {
 		b.Lines = append(b.Lines, sequence.Line{Text: l, Bold: true})
 	}
 	for _, v := range c.Violates {
-		b.Tone, b.Lines = sequence.ViolationTone, append(b.Lines, sequence.Line{Text: "violates " + v.Name})
+		b.Tone = sequence.ViolationTone
+		b.Lines = append(b.Lines, sequence.Line{Text: "violates " + v.Name})
 	}
 	p.nodes[i] = p.g.Node(fmt.Sprintf("c%04d", i))
 	box(p.nodes[i], b)
@@ -116,7 +120,8 @@ func (p *foldPicture) addPath(s *scene.Scene) {
 	for i := 1; i <= last; i++ {
 		from, to := p.Path[i-1], -1
 		if i < last {
-			to, told = p.Path[i], append(told, stepBox(s, i, columns, 4))
+			to = p.Path[i]
+			told = append(told, stepBox(s, i, columns, 4))
 		} else {
 			box(p.node(to), stepBox(s, i, columns, 4))
 		}
@@ -126,7 +131,8 @@ func (p *foldPicture) addPath(s *scene.Scene) {
 		if from != to {
 			stroke := stepStroke(s, i-len(told)) // red only if the edge is the last step alone
 			arrow(p.g.Edge(p.node(from), p.node(to)), stroke, told...).Attr("weight", "20")
-			p.drawn[[2]int{from, to}], told = true, nil
+			p.drawn[[2]int{from, to}] = true
+			told = nil
 		}
 	}
 }
@@ -158,7 +164,7 @@ func (p *foldPicture) grow(edges []report.FoldEdge) (kept []report.FoldEdge) {
 
 func (p *foldPicture) addEdge(e report.FoldEdge) {
 	const columns, maxSentences = 22, 2
-	stroke, sentences := sequence.OtherStroke, e.Sentences
+	sentences := e.Sentences
 	if sentences == nil {
 		for _, rule := range e.Rules {
 			sentences = append(sentences, rule.Name)
@@ -167,8 +173,12 @@ func (p *foldPicture) addEdge(e report.FoldEdge) {
 	if len(sentences) > maxSentences {
 		sentences = []string{sentences[0], "another step"}
 	}
-	if stroke.Dashed = e.Faults; e.To < 0 {
+	lines := prose.WrapAtMost(strings.Join(sentences, ", or "), columns, 6)
+
+	stroke := sequence.OtherStroke
+	stroke.Dashed = e.Faults
+	if e.To < 0 { // it leads to the violation
 		stroke.Colour = sequence.Red
 	}
-	arrow(p.g.Edge(p.node(e.From), p.node(e.To)), stroke, textBox(sequence.MutedTone, prose.WrapAtMost(strings.Join(sentences, ", or "), columns, 6)...))
+	arrow(p.g.Edge(p.node(e.From), p.node(e.To)), stroke, textBox(sequence.MutedTone, lines...))
 }

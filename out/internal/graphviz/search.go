@@ -2,11 +2,10 @@ package graphviz
 
 import (
 	"fmt"
+	"github.com/emicklei/dot"
 	"io"
 	"math"
 	"slices"
-
-	"github.com/emicklei/dot"
 
 	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
@@ -42,9 +41,12 @@ func Search(w io.Writer, r *report.Report, t *report.SearchTree) error {
 		levels = max(levels, len(p.scene.Steps)+1)
 	}
 	for _, l := range t.Levels {
-		p.widest, p.dots = max(p.widest, l.States), p.dots || l.Parents != nil
+		p.widest = max(p.widest, l.States)
+		p.dots = p.dots || l.Parents != nil
 	}
-	p.g, p.pitch = newPicture(p.heading(r)), min(levelHeight, treeHeight/float64(min(levels, maxLevels)))
+
+	p.g = newPicture(p.heading(r))
+	p.pitch = min(levelHeight, treeHeight/float64(min(levels, maxLevels)))
 	p.g.Attrs("layout", "nop", "splines", "line", "outputorder", "edgesfirst")
 	p.count(-0.7, "states")
 	var above, path []dot.Node
@@ -73,7 +75,8 @@ func (p *searchPicture) heading(r *report.Report) (title string, notes []string,
 	if p.scene != nil || p.Partial {
 		scope = fmt.Sprintf("The %s within %s of the start", prose.Plural(total, "state"), prose.Plural(max(len(p.Levels)-1, 0), "step"))
 	}
-	if scope += ", in a row for each step."; p.Partial {
+	scope += ", in a row for each step."
+	if p.Partial {
 		scope += " Deeper rows are not counted."
 	}
 	scale := "Widths are to scale."
@@ -158,7 +161,8 @@ func (p *searchPicture) addLevel(level int, row float64, above []dot.Node) (dots
 	for i, parent := range l.Parents {
 		n := p.node(p.x(level, i), row)
 		n.Attrs("shape", "point", "width", "0.035", "color", sequence.Muted)
-		if dots = append(dots, n); above != nil {
+		dots = append(dots, n)
+		if above != nil {
 			p.g.Edge(above[parent], n).Attrs("dir", "none", "color", sequence.TreeStroke.Colour, "penwidth", "0.5")
 		}
 	}

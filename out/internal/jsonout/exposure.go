@@ -72,7 +72,9 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 		return all
 	}
 	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: readingOf(e.Reading), Recipes: describe.Recipes(r)}
-	if j.Size, j.SameJob = e.Size, e.SameJob; e.Lease != nil {
+	j.Size = e.Size
+	j.SameJob = e.SameJob
+	if e.Lease != nil {
 		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal}
 	}
 	repair := func(fix *report.Fix) *jsonFix {

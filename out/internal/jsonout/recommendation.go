@@ -102,7 +102,10 @@ func availabilityOf(a *report.Availability) *jsonAvailability {
 		j.Shortenings = append(j.Shortenings, jsonShortening{s.After, s.Option, s.To, s.Price})
 	}
 	if a.Gap == "" {
-		j.Failing, j.Hanging, j.Silent, j.LostResponse = jsonLimitOf(&a.Failing), jsonLimitOf(&a.Hanging), jsonLimitOf(&a.Silent), jsonLimitOf(&a.LostResponse)
+		j.Failing = jsonLimitOf(&a.Failing)
+		j.Hanging = jsonLimitOf(&a.Hanging)
+		j.Silent = jsonLimitOf(&a.Silent)
+		j.LostResponse = jsonLimitOf(&a.LostResponse)
 	}
 	return j
 }

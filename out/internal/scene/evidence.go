@@ -85,7 +85,9 @@ func (s *Scene) watches(step *Step) (text string) {
 // watch_of, a client's own entry stands for the queue's parent.
 func (s *Scene) watched(client string, step int) string {
 	for _, o := range stateAfter(s.Trace, step).Observed {
-		if o.Func != "watch_of" || o.Arg != client || o.Value == "" || o.Value == "0" || s.Queues == nil {
+		isOwnWatch := o.Func == "watch_of" && o.Arg == client
+		isSet := o.Value != "" && o.Value != "0"
+		if !isOwnWatch || !isSet || s.Queues == nil {
 			continue
 		}
 		for _, w := range s.waiters[step] {

@@ -46,7 +46,9 @@ type logReader struct {
 }
 
 func (l *logReader) grants() []map[string]int {
-	all, count, granted := []map[string]int{{}}, 0, map[string]bool{}
+	all := []map[string]int{{}}
+	count := 0
+	granted := map[string]bool{} // the client's current attempt has its number
 	for i := 1; i <= len(l.trace.Steps); i++ {
 		latest := maps.Clone(all[i-1])
 		for _, c := range l.Clients {
@@ -88,7 +90,8 @@ func (l *logReader) writes(grants []map[string]int) []Write {
 		highest := max(seen[resource], remembered)
 		w.Highest = numberText(highest)
 		if w.Accepted {
-			newest[resource], seen[resource] = max(newest[resource], grants[sent][c]), max(seen[resource], token)
+			newest[resource] = max(newest[resource], grants[sent][c])
+			seen[resource] = max(seen[resource], token)
 		} else if known {
 			highest = remembered // 0 if storage checks something else
 		}
@@ -144,7 +147,8 @@ func (l *logReader) idle(step int, client string) bool {
 // model has that function. An empty arg selects its first result.
 func (l *logReader) observe(step int, function, arg string) (n int, known bool) {
 	for _, o := range stateAfter(l.trace, step).Observed {
-		if o.Func == function && (o.Arg == arg || o.Arg == "" || arg == "") {
+		argMatches := o.Arg == arg || o.Arg == "" || arg == ""
+		if o.Func == function && argMatches {
 			n, _ = strconv.Atoi(o.Value)
 			return n, o.Value != ""
 		}

@@ -140,7 +140,9 @@ func Outline(s *scene.Scene, n int) (*Diagram, bool) {
 func build(s *scene.Scene, rows []Row) *Diagram {
 	lanes := len(s.Parties)
 	d := &Diagram{Rows: rows, Columns: captionColumns}
-	if d.Cards = !s.HasNodes() && (lanes <= 2 || lanes <= maxCardLanes && len(rows) <= maxCardRows); d.Cards {
+	cardsFit := lanes <= 2 || (lanes <= maxCardLanes && len(rows) <= maxCardRows)
+	d.Cards = cardsFit && !s.HasNodes()
+	if d.Cards {
 		d.Columns = min(rowColumns/max(lanes, 1), 28+6*len(rows)) // a short trace does not need the whole width
 	}
 	for _, p := range s.Parties {
@@ -150,7 +152,8 @@ func build(s *scene.Scene, rows []Row) *Diagram {
 	var drawn []Stroke
 	for i := range rows {
 		d.fill(s, &rows[i], previous)
-		previous, drawn = rows[i].Last, append(drawn, rows[i].Above...)
+		previous = rows[i].Last
+		drawn = append(drawn, rows[i].Above...)
 	}
 	d.addArrows(s)
 	d.Legend = Legend(s, drawn)

@@ -45,7 +45,8 @@ func (a *axis) scale(left int, reference nanos) {
 	drawn := make([]nanos, len(a.instants))
 	for i, in := range a.instants[1:] {
 		length := in.time - a.instants[i].time
-		if in.shortened = length > maxRatio*reference; in.shortened {
+		in.shortened = length > maxRatio*reference
+		if in.shortened {
 			length = reference
 		}
 		drawn[i+1] = drawn[i] + length
@@ -78,7 +79,8 @@ func stacked(cells []Cell) (rows [][]Cell) {
 	for _, c := range cells {
 		i := slices.IndexFunc(rows, func(row []Cell) bool { return row[len(row)-1].Right <= c.Left })
 		if i < 0 {
-			i, rows = len(rows), append(rows, nil)
+			i = len(rows)
+			rows = append(rows, nil)
 		}
 		rows[i] = append(rows[i], c)
 	}

@@ -68,7 +68,8 @@ func Bars(r *report.Report, s *scene.Scene) []Bar {
 	}
 	for i, t := range f.timers {
 		// A model may stop all its timers at the violation, but a lease or an outage goes on.
-		if s.Outcome == scene.Violation && t.To == len(s.Steps) && !t.Fired && !t.Restarted {
+		endsAtViolation := s.Outcome == scene.Violation && t.To == len(s.Steps)
+		if endsAtViolation && !t.Fired && !t.Restarted {
 			f.timers[i].To = 0
 		}
 	}
@@ -155,7 +156,9 @@ func (f *finder) addFaults() {
 // timerOfFault returns the timer that ends the fault of a step, or one that could.
 func (f *finder) timerOfFault(step int) (found report.Timer, ok bool) {
 	for _, t := range f.timers {
-		if t.Kind == report.FaultTimer && t.From == step && (!ok || t.Fired && !found.Fired) {
+		startsHere := t.Kind == report.FaultTimer && t.From == step
+		better := !ok || (t.Fired && !found.Fired)
+		if startsHere && better {
 			found, ok = t, true
 		}
 	}
@@ -165,7 +168,8 @@ func (f *finder) timerOfFault(step int) (found report.Timer, ok bool) {
 // addOthers adds the timers that fired after a wait, and those that must still fire.
 func (f *finder) addOthers() {
 	for _, t := range f.timers {
-		if t.Kind != report.OtherTimer || !t.Fired && (t.To > 0 || !t.Enabled || t.Latest == nil) {
+		mustStillFire := t.To == 0 && t.Enabled && t.Latest != nil
+		if t.Kind != report.OtherTimer || !(t.Fired || mustStillFire) {
 			continue
 		}
 		lane := max(f.Lane(scene.ServiceLane), 0)
@@ -174,13 +178,16 @@ func (f *finder) addOthers() {
 		} else if t.Actor != "" {
 			lane = f.Lane(t.Actor)
 		}
-		b, help, until := f.ofTimer(Timer, lane, "timer", t), "", ""
+		b := f.ofTimer(Timer, lane, "timer", t)
 		if t.Latest != nil && b.length() > nanosOf(t.Latest)+1 { // a fault held it up, and has its own bar
 			continue
 		}
+
+		var help, until string
 		length := b.length().String()
 		if s, ok := f.settingOf(t); ok { // the steps of a backoff, wait1 to wait12, share a row
-			b.Track, help = cmp.Or(strings.TrimRight(s.Flag, "0123456789"), s.Flag), length+": "+s.Help
+			b.Track = cmp.Or(strings.TrimRight(s.Flag, "0123456789"), s.Flag)
+			help = length + ": " + s.Help
 		}
 		if t.Fired {
 			until = length + " until " + f.Caption(&f.Steps[t.To-1])
@@ -234,7 +241,8 @@ func rowsOf(bars []Bar) (rows [][]Bar) {
 			return row[0].Lane == b.Lane && row[0].Track == b.Track && row[len(row)-1].end <= b.start
 		})
 		if i < 0 {
-			i, rows = len(rows), append(rows, nil)
+			i = len(rows)
+			rows = append(rows, nil)
 		}
 		rows[i] = append(rows[i], b)
 	}
@@ -257,7 +265,9 @@ func condensed(row []Bar) []Bar {
 	var total nanos
 	count := 0
 	for _, part := range joined {
-		b.To, b.end, b.Due, total = part.To, part.end, part.Due, total+part.length()
+		b.To, b.end = part.To, part.end
+		b.Due = part.Due
+		total += part.length()
 		if part.Kind != Overdue {
 			count++
 		}

@@ -108,7 +108,8 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 	b.Legend = sequence.Legend(s, b.strokes)
 	b.addRemark()
 	b.Title, b.Notes = sequence.Title(r, q, s)
-	if v := r.Violation(); v != nil && v.Name == q.Name && s.Outcome == scene.Violation && describe.Cause(r, q) != "" {
+	decidesVerdict := r.Violation() != nil && r.Violation().Name == q.Name
+	if decidesVerdict && s.Outcome == scene.Violation && describe.Cause(r, q) != "" {
 		b.Title, b.Notes = sequence.Verdict(r)
 		// The run need not have the shortest unsafe pause, so say where the limit is.
 		b.Notes = slices.Concat(b.Notes, describe.Requirements(r), []string{describe.Cause(r, q), describe.Tolerance(r.Margin, r.Renewal)})
@@ -154,7 +155,8 @@ func (b *builder) buildAxis(bars []Bar, writes []scene.Write) {
 		for lane := range steps {
 			now := steps[lane][in]
 			if last := len(now) - 1; last > 0 && now[last].Final { // the outcome has a box of its own
-				b.marks[lane], now = append(b.marks[lane], centred(in.x, b.boxOf(now[:last], bars, writes))), now[last:]
+				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now[:last], bars, writes)))
+				now = now[last:]
 			}
 			if now != nil {
 				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now, bars, writes)))
@@ -244,9 +246,11 @@ func (b *builder) addAxis() {
 		times = append(times, centred(in.x, sequence.Box{Tone: sequence.InkTone, Lines: []sequence.Line{{Text: in.time.String(), Bold: true}}}))
 		if in.shortened {
 			gap := centred((from+in.x)/2, sequence.Box{Tone: sequence.MutedTone, Lines: []sequence.Line{{Text: axisBreak}}})
-			line, from = append(line, Cell{Left: from, Right: gap.Left, Stroke: sequence.AxisStroke}, gap), gap.Right
+			line = append(line, Cell{Left: from, Right: gap.Left, Stroke: sequence.AxisStroke}, gap)
+			from = gap.Right
 		}
-		line, from = append(line, Cell{Left: from, Right: in.x, Stroke: sequence.AxisStroke}), in.x
+		line = append(line, Cell{Left: from, Right: in.x, Stroke: sequence.AxisStroke})
+		from = in.x
 	}
 	for _, row := range slices.Backward(stacked(times)) {
 		b.addRow(0, false, row)
@@ -258,19 +262,24 @@ func (b *builder) addAxis() {
 func (b *builder) addLane(lane int) {
 	rows := stacked(append([]Cell{{Right: b.left, Box: sequence.Heading(b.scene, b.scene.Parties[lane], false)}}, b.marks[lane]...))
 	var cells []Cell
-	marks, x, done := rows[0], 0, 0
+	marks := rows[0]
+	x := 0    // where the cells so far end
+	done := 0 // the number of steps before the instant
 	for _, in := range b.instants {
 		for done < len(b.scene.Steps) && at(b.scene, done+1) < in.time {
 			done++
 		}
 		line := func(to int) {
 			if stroke := sequence.Lifeline(b.scene, lane, done); to > x {
-				cells, b.strokes, x = append(cells, Cell{Left: x, Right: to, Stroke: stroke}), append(b.strokes, stroke), to
+				cells = append(cells, Cell{Left: x, Right: to, Stroke: stroke})
+				b.strokes = append(b.strokes, stroke)
+				x = to
 			}
 		}
 		for ; len(marks) > 0 && marks[0].Left < in.x; marks = marks[1:] {
 			line(marks[0].Left)
-			cells, x = append(cells, marks[0]), marks[0].Right
+			cells = append(cells, marks[0])
+			x = marks[0].Right
 		}
 		if done < len(b.scene.Steps) {
 			line(in.x)
@@ -293,7 +302,8 @@ var tones = map[Kind]sequence.Tone{
 func (b *builder) addBars(row []Bar) {
 	cells, below := []Cell{text(0, b.left, sequence.MutedTone, trackName(row[0]), Right)}, []Cell(nil)
 	for _, bar := range row {
-		left, right, tone := b.instantAt(bar.start).x, b.instantAt(bar.end).x, tones[bar.Kind]
+		left, right := b.instantAt(bar.start).x, b.instantAt(bar.end).x
+		tone := tones[bar.Kind]
 		if i := slices.IndexFunc(bar.Labels, func(l string) bool { return widthOf(l, false) <= right-left }); i >= 0 {
 			cells = append(cells, text(left, right, tone, prose.OneLine(bar.Labels[i]), Centre))
 			continue

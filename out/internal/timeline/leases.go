@@ -46,7 +46,9 @@ func (f *finder) leasesOf(client string) (all []report.Timer) {
 // of a waiting client, measures that of the latest holder.
 func (f *finder) ownerOf(t report.Timer) string {
 	for _, arg := range t.Args {
-		if lane := f.Lane(arg); lane >= 0 && f.Parties[lane].Kind == scene.Client && (arg != t.Actor || f.claims(arg, t.From)) {
+		lane := f.Lane(arg)
+		isClient := lane >= 0 && f.Parties[lane].Kind == scene.Client
+		if isClient && (arg != t.Actor || f.claims(arg, t.From)) {
 			return arg
 		}
 	}
@@ -117,7 +119,8 @@ func (f *finder) addRenewal(lane int, t report.Timer, renewed bool) {
 	}
 	late := b
 	b.To, b.end = noStep, b.start+nanosOf(t.Renewal)
-	late.Kind, late.From, late.start = Overdue, noStep, b.end
+	late.Kind = Overdue
+	late.From, late.start = noStep, b.end
 	f.add(b, "due after "+b.length().String())
 	if length := late.length().String(); renewed {
 		f.add(late, "renewed "+length+" late", length+" late")
