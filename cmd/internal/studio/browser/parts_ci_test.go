@@ -33,6 +33,18 @@ func TestTabsKeepTheirSettings(t *testing.T) {
 	b.exists(`[name="jumps"][value="0"]:checked`)
 }
 
+func TestClockJumpsAreVisible(t *testing.T) {
+	b := open(t, inProgram(), "", usual)
+	b.click(`[data-preset="redlock-jump"]`)
+	b.says(".pane h2", "Counterexample")
+	b.says(".pane h2", "stale write accepted")
+	b.says(".row.fault", "clock jumps ahead")
+	b.until(`$$(".pane").length === 1 && $$(".row.fault").length === 1`)
+
+	b.load("#v=1&protocol=redlock&ttl=10s&faults=none&stop=none&jump=15s&jumps=3")
+	b.says(".timeline .jump", "3 jumps")
+}
+
 func TestRedlockFencingSwitch(t *testing.T) {
 	b := open(t, inProgram(), "", usual)
 	b.click(`[data-tab="redlock"]`)

@@ -13,7 +13,7 @@ interface Protocol {
   params: Param[]; durations: Param[]; faults: { kind: string; name: string; help: string }[];
   defaultFaults: string; enabledFaults: string; properties?: string[]; lease: string; pause?: string; scripted: boolean;
 }
-interface Preset { id: string; title: string; text: string; setup: Setup; script: Script }
+interface Preset { id: string; title: string; text: string; setup: Setup; script: Script; timing?: string }
 interface Catalog {
   tool: string; protocols: Protocol[]; presets: Preset[]; lessons: { id: string; title: string }[]; properties: { name: string }[];
   starter: string; textbook: string[]; maxSource: number;

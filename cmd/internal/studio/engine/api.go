@@ -411,6 +411,7 @@ type Preset struct {
 	Text   string `json:"text"`
 	Setup  Setup  `json:"setup"`
 	Script Script `json:"script"`
+	Timing string `json:"timing,omitempty"` // of its check; empty for "bounded"
 }
 
 // Lesson is an explanation: paragraphs, and claims that the page can check.

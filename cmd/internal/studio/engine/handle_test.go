@@ -3,6 +3,7 @@ package engine
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 )
@@ -14,7 +15,7 @@ func TestPresets(t *testing.T) {
 		"fenced":       {"free", ""},
 		"safe":         {"free", ""},
 		"zkqueue":      {"broken", "no-stale-write"},
-		"redlock-jump": {"", "grant-exclusion"},
+		"redlock-jump": {"", ""}, // the page shows its counterexample instead
 	}
 	for _, p := range presets {
 		r := askFor[Run](t, OpRun, RunRequest{Setup: p.Setup, Script: p.Script})
@@ -39,6 +40,18 @@ func TestPresets(t *testing.T) {
 	}
 	if len(want) != len(presets) {
 		t.Errorf("%d presets, and %d are looked at", len(presets), len(want))
+	}
+}
+
+func TestClockJumpPresetLosesDataWithOneJump(t *testing.T) {
+	p := presets[slices.IndexFunc(presets, func(p Preset) bool { return p.ID == "redlock-jump" })]
+	setup := Setup{Protocol: p.Setup.Protocol, Faults: p.Setup.Faults}
+	run := askFor[Check](t, OpCheck, CheckRequest{Setup: setup, Timing: p.Timing}).Run
+	if run == nil || run.Violations[0].Property != "no-stale-write" {
+		t.Fatal("the check finds no stale write")
+	}
+	if jumps := strings.Count(run.SVG, "FAULT: clock-jump"); jumps != 1 || p.Script.Nodes != 1 {
+		t.Errorf("the counterexample has %d jumps, and the script %d; want one", jumps, p.Script.Nodes)
 	}
 }
 

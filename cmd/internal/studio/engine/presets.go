@@ -28,8 +28,11 @@ var presets = []Preset{
 	},
 	{
 		ID: "redlock-jump", Title: "Redlock clock jump",
-		Text:   "The clocks of most nodes jump ahead while a client holds their keys. The keys expire early, and a second client acquires the lock too.",
-		Setup:  Setup{Protocol: "redlock", Params: map[string]string{"ttl": "10s", "max-jump": "15s"}, Faults: "clock-jump=3"},
-		Script: Script{Stop: "none", Jump: "15s", Nodes: 3},
+		Text:   "A client has its key on three of five nodes. One node's clock jumps ahead and expires that key, so a second client gets a majority too.",
+		Setup:  Setup{Protocol: "redlock", Params: map[string]string{"ttl": "10s", "max-jump": "15s"}, Faults: "clock-jump=1"},
+		Script: Script{Stop: "none", Jump: "15s", Nodes: 1},
+		// The script gives the client every node, so it survives one jump, and the page shows the
+		// check's counterexample instead. A timed check would exaggerate the jump.
+		Timing: "any",
 	},
 }

@@ -90,8 +90,8 @@ const blank = {
 };
 
 /** @param {Preset} preset @returns {State} */
-export const ofPreset = ({ setup, script }) => ({
-  ...blank, ...setup, params: without(setup.params, [bounds[script.stop], 'max-jump']),
+export const ofPreset = ({ setup, script, timing = blank.timing }) => ({
+  ...blank, ...setup, timing, params: without(setup.params, [bounds[script.stop], 'max-jump']),
   stop: script.stop, for: script.for || blank.for, jump: script.jump ?? '', jumps: script.nodes ?? 0,
 });
 
@@ -157,8 +157,8 @@ export function initial(catalog, tab = 'race') {
       return { ...blank, tab, timing: 'any' };
     case 'queue':
       return { ...blank, tab, protocol: 'zkqueue', ...unpaused };
-    case 'redlock': // One jump is enough, though no simple schedule shows it. Only a timed check exaggerates a jump.
-      return withSchedule({ ...ofPreset(catalog.presets.find((p) => p.setup.protocol === tab) ?? catalog.presets[0]), tab }, { jumps: 1, timing: 'any' });
+    case 'redlock':
+      return { ...ofPreset(catalog.presets.find((p) => p.setup.protocol === tab) ?? catalog.presets[0]), tab };
     default:
       return { ...ofPreset(catalog.presets[0]), tab };
   }

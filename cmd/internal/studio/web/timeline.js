@@ -67,6 +67,15 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
         ${signs[toneOf(w)]} ${w.token ? `token ${w.token}` : 'write'}</span>`;
   });
 
+  // A clock jump takes no time, so it has a mark instead of a bar. Jumps at the same time share one.
+  const jumps = view.steps.filter((step) => step.fault === 'clock-jump').map((step) => step.number);
+  const jumpMarks = jumps.flatMap((step) => {
+    const together = jumps.filter((other) => time(other) === time(step));
+    if (step !== together[0]) return [];
+    const label = together.length > 1 ? `${together.length} jumps` : 'jump';
+    return html`<span class="span fault jump ${later(step)}" style=${{ left: x(step) }}>${label}</span>`;
+  });
+
   // When the first client's lease expires, or would have without its release.
   const leases = barsOf('lease', a).filter((bar) => !first || bar.from <= first.to);
   const expiry = leases.at(-1)?.due ?? Infinity;
@@ -75,6 +84,7 @@ export function Timeline({ run: { view, moments, writes, bars = [] }, now, span 
   return html`<div class="timeline" aria-hidden="true">
     <b>${a}’s lease</b><div>${expiry <= span && html`<span class="expiry" style=${{ left: percent(expiry) }}>lease ends</span>`}
       ${leases.map(draw)}</div>
+    ${jumps.length > 0 && html`<b>Clocks</b><div>${jumpMarks}</div>`}
     <b>Client ${a}</b><div>${barsOf('fault', a).map(draw)}</div>
     <b class="tall">Storage</b><div>${arrivals}</div>
     <b>Client ${b}</b><div>${barsOf('fault', b).map(draw)}
