@@ -95,3 +95,13 @@ func (p *Plan) UnusedFlags() []string { return relevance.UnusedFlags(p.config())
 // fault that has no effect, with the flags that would give it one. A parameter
 // that is set to its default gets no warning.
 func (p *Plan) FlagWarnings() []string { return relevance.FlagWarnings(p.config()) }
+
+// SharedFlagWarnings is [Plan.FlagWarnings] for one or more plans of the same request. A flag
+// that affects any of them gets no warning.
+func SharedFlagWarnings(first *Plan, others ...*Plan) []string {
+	var configs []*subject.Config
+	for _, other := range others {
+		configs = append(configs, other.config())
+	}
+	return relevance.FlagWarnings(first.config(), configs...)
+}

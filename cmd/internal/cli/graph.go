@@ -6,13 +6,12 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"github.com/spf13/cobra"
 	"io"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -167,6 +166,11 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		}
 		plans = append(plans, p)
 	}
+	if !o.quiet {
+		if err := a.showWarningsAndProgress(plans...); err != nil {
+			return err
+		}
+	}
 	ctx, file, end, err := a.begin(o.output)
 	if err != nil {
 		return err
@@ -212,7 +216,7 @@ func (a *app) planGraph(cmd *cobra.Command, o *graphOptions, name string) (*veri
 			flags.Timed = true
 		}
 	}
-	return a.plan(cmd, name, &flags, o.quiet)
+	return a.plan(cmd, name, &flags, true)
 }
 
 // draw writes the picture, or DOT if Graphviz is to make it. p is the plan of the first run.

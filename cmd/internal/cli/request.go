@@ -4,10 +4,9 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
+	"github.com/spf13/cobra"
 	"slices"
 	"strings"
-
-	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
 	"lockcheck/checker/request"
@@ -108,14 +107,26 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 	if quiet {
 		return p, nil
 	}
-	p.Request.Progress = a.progress.show
-	for _, warning := range p.FlagWarnings() {
+	return p, a.showWarningsAndProgress(p)
+}
+
+// showWarningsAndProgress prints the warnings about one or more plans of the same request, and
+// makes their searches report progress.
+func (a *app) showWarningsAndProgress(plans ...*verify.Plan) error {
+	for _, warning := range verify.SharedFlagWarnings(plans[0], plans[1:]...) {
 		a.warn(warning)
 	}
-	if p.Warnings != nil {
-		err = p.Warnings.Render(a.env.Err)
+
+	for _, p := range plans {
+		p.Request.Progress = a.progress.show
+		if p.Warnings == nil {
+			continue
+		}
+		if err := p.Warnings.Render(a.env.Err); err != nil {
+			return err
+		}
 	}
-	return p, err
+	return nil
 }
 
 // specError prints the trace that leads to a model error and returns the error

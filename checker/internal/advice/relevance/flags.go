@@ -49,11 +49,12 @@ func delayUses(p *subject.Config, d murphi.DurationSetting) func(*murphi.Rule) b
 	}
 }
 
-// FlagWarnings returns a message for each requested setting that has no effect.
-func FlagWarnings(p *subject.Config) []string {
+// FlagWarnings returns a message for each requested setting that has no effect, neither on p nor
+// on any of the other checks that got the same flags.
+func FlagWarnings(p *subject.Config, others ...*subject.Config) []string {
 	var warnings []string
 	for _, s := range slices.Concat(Settings(p), faultSettings(p)) {
-		if s.Value == "" || s.Matters(p) {
+		if s.Value == "" || s.Matters(p) || slices.ContainsFunc(others, s.mattersInOther) {
 			continue
 		}
 		text := fmt.Sprintf("--%s %s makes no difference", s.Flag, phrase.Quote(s.Value))
@@ -77,6 +78,16 @@ type Setting struct {
 
 // Matters reports whether the flag may affect a check.
 func (s Setting) Matters(p *subject.Config) bool { return s.matters(scenario(p, s.Timed)) }
+
+// mattersInOther reports whether the same flag may affect a check of another model.
+func (s Setting) mattersInOther(other *subject.Config) bool {
+	if s.Flag != "faults" {
+		return Uses(other, s.Flag)
+	}
+	return slices.ContainsFunc(faultSettings(other), func(fault Setting) bool {
+		return fault.Value == s.Value && fault.Matters(other)
+	})
+}
 
 // Settings returns the parameters and durations of a check.
 func Settings(p *subject.Config) []Setting {
