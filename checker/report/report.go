@@ -27,7 +27,7 @@ type Report struct {
 	Sources  []Source           // the places in config files of the values in effect
 	Notes    []string           // remarks on this verdict
 
-	// Roles lists, for the roles of writes, the numbers of the rules that have them. Phase is
+	// Roles lists, for the roles of reads and writes, the numbers of the rules that have them. Phase is
 	// the variable that has the role "phase", if any. Both include conventional names.
 	Roles map[string][]int
 	Phase string
@@ -226,7 +226,18 @@ type Config struct {
 	Rounds    string
 	// Minor lists the Params, all at their defaults, that a summary can omit.
 	Minor []string
+	// Changed is what sets this lock apart from the one that its name stands for.
+	Changed ChangedSettings
 }
+
+// ChangedSettings are the settings that a request changed.
+type ChangedSettings struct {
+	Params    []ChangedSetting // those that differ from the protocol's or product's own values
+	Durations []ChangedSetting // those that were given, even if the check ignores them, except a [Fault.Length]
+}
+
+// ChangedSetting is a parameter or duration with the value that a request gave it.
+type ChangedSetting struct{ Flag, Value string }
 
 // Param is a model parameter and its value.
 type Param struct{ Flag, Value, Default string }

@@ -18,11 +18,11 @@ import (
 
 // This file gives pictures what a trace alone does not say.
 
-// writeRoles returns, by role, the numbers of the rules that send, deliver, accept or reject a write.
-// Pictures follow a write through a trace by them.
-func (p *Plan) writeRoles() map[string][]int {
+// storageRoles returns, by role, the numbers of the rules that send, deliver, accept or reject a write,
+// or serve a read. Pictures follow the data through a trace by them.
+func (p *Plan) storageRoles() map[string][]int {
 	numbers := map[string][]int{}
-	for _, role := range []string{"write", "deliver", "accept", "reject"} {
+	for _, role := range []string{"write", "deliver", "accept", "reject", "read"} {
 		for _, rule := range roles.Rules(p.Model, role) {
 			numbers[role] = append(numbers[role], rule.Index)
 		}

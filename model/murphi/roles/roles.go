@@ -15,7 +15,7 @@ import (
 // conventional lists the names that imply a role in a model that gives that role to nothing.
 var conventional = map[string][]string{
 	"acquire": {"Acquire", "Ask"}, "expire": {"Expire", "EndSession"}, "write": {"Write"},
-	"deliver": {"Apply", "Refuse"}, "accept": {"Apply"}, "reject": {"Refuse"},
+	"deliver": {"Apply", "Refuse"}, "accept": {"Apply"}, "reject": {"Refuse"}, "read": {"Serve"},
 	"stall": {"Pause", "Freeze"}, "resume": {"Resume", "Thaw"}, "validity": {"TimeUp", "TimeUpLater"},
 	"renew": {"Renew", "Heartbeat", "SendKeepAlive", "Refresh"},
 

@@ -204,5 +204,5 @@ func NoTrace(r *report.Report) string {
 	if q := r.Violation(); q != nil && q.Shortest != nil {
 		return r.Model.Name + ": " + noNext(r, q)
 	}
-	return fmt.Sprintf("%s is %s: there is no counterexample to show.", r.Model.Name, Verdict(r))
+	return fmt.Sprintf("%s is %s: there is no counterexample to show.", Subject(r), Verdict(r))
 }

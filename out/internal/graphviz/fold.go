@@ -123,7 +123,9 @@ func (p *foldPicture) addPath(s *scene.Scene) {
 			to = p.Path[i]
 			told = append(told, stepBox(s, i, columns, 4))
 		} else {
-			box(p.node(to), stepBox(s, i, columns, 4))
+			outcome := stepBox(s, i, columns, 4)
+			outcome.Lines = append(outcome.Lines, holders(s.Belief, last).Lines...)
+			box(p.node(to), outcome)
 		}
 		if len(told) > maxTold {
 			told = slices.Replace(told, maxTold/2, maxTold/2+2, textBox(sequence.MutedTone, "..."))

@@ -3,12 +3,11 @@ package graphviz
 import (
 	"cmp"
 	"fmt"
+	"github.com/emicklei/dot"
 	"io"
 	"slices"
 	"strconv"
 	"strings"
-
-	"github.com/emicklei/dot"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -69,6 +68,7 @@ func addRun(g *dot.Graph, r *report.Report, q *checker.PropertyResult, heights s
 	for _, row := range d.Rows {
 		d.addStep(row)
 	}
+	d.addFinal()
 	if heights != nil {
 		d.align(heights)
 	}
@@ -198,6 +198,19 @@ func (d *grid) addStep(row sequence.Row) {
 			"fontcolor", row.Caption.Text, "label", dot.HTML(fmt.Sprintf(
 				`<TABLE BORDER="0" CELLSPACING="0"><TR><TD WIDTH="%d" ALIGN="LEFT" BALIGN="LEFT" BGCOLOR="%s">%s</TD></TR></TABLE>`,
 				d.Columns*15/2, row.Caption.Fill, label(row.Caption))))
+	}
+}
+
+// addFinal continues the lifelines below the last step.
+func (d *grid) addFinal() {
+	if d.Final == nil {
+		return
+	}
+	r := d.addRow()
+	for lane, s := range d.Final {
+		i := d.index(column{lane: lane})
+		show(d.down[r][i], s).Attrs("headclip", "false", "tailclip", "false")
+		d.nodes[r][i].Attr("height", "0.5")
 	}
 }
 

@@ -92,7 +92,8 @@ func verdictOf(r *report.Report) verdict {
 }
 
 func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *page {
-	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: describe.ModelName(r.Model), Command: describe.Command(r)}
+	about := describe.ModelName(report.Model{Name: describe.Subject(r), Title: r.Model.Title})
+	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: about, Command: describe.Command(r)}
 	for _, q := range r.Result.Properties {
 		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(q), describe.Meaning(r, q)})
 	}

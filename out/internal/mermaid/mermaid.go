@@ -36,7 +36,7 @@ func Diagram(r *report.Report, q *checker.PropertyResult) string {
 		title, notes := sequence.Verdict(r)
 		m.scope = append([]string{title}, sequence.Subtitle(notes)...)
 	} else {
-		m.scope = r.CaveatList.Warnings().Texts()
+		m.scope = append(r.CaveatList.Warnings().Texts(), sequence.Shorter(r, q)...)
 	}
 	m.believing = make([]bool, len(m.scene.Parties))
 	m.addSteps()
@@ -64,7 +64,7 @@ func (m *diagram) head(r *report.Report) string {
 	if len(m.scene.Parties) > maxWideLanes {
 		m.line(&b, "%s", narrowLanes)
 	}
-	m.line(&b, "accTitle: %s", escape(r.Model.Name+": "+m.scene.Title))
+	m.line(&b, "accTitle: %s", escape(describe.Subject(r)+": "+m.scene.Title))
 	m.line(&b, "accDescr: %s", escape(m.scene.Summary()))
 	if len(m.scene.Parties) == 0 {
 		m.line(&b, "participant p0 as %s", escapeName(r.Model.Name))

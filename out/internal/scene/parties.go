@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
+	"lockcheck/out/internal/prose"
 )
 
 // Kind is the role of a party.
@@ -155,6 +156,15 @@ func (s *Scene) Heading(p Party) string {
 		return "system"
 	}
 	return p.Name
+}
+
+// ShortName shortens a party's name to a width, but keeps it distinct from those of the others.
+func (s *Scene) ShortName(name string, width int) string {
+	var names []string
+	for _, p := range s.Parties {
+		names = append(names, p.Name)
+	}
+	return prose.Abbreviate(name, names, width)
 }
 
 // HasNodes reports whether the service consists of nodes with their own lanes.

@@ -39,6 +39,20 @@ func WriteLogOf(r *report.Report, t *checker.Trace) WriteLog {
 	return WriteLog{grants, l.writes(grants)}
 }
 
+// Reader returns the client whose read reaches storage in a step, or "".
+func (s *Scene) Reader(r *report.Report, step *Step) string {
+	l := &logReader{r, s.Trace, s.Belief}
+	if s.Parties[step.Lane].Kind != Storage || !l.hasRole(step.Index, "read") {
+		return ""
+	}
+	for _, client := range l.Clients {
+		if l.concerns(step.Index, client) {
+			return client
+		}
+	}
+	return ""
+}
+
 type logReader struct {
 	report *report.Report
 	trace  *checker.Trace

@@ -4,7 +4,6 @@ import (
 	"slices"
 	"strings"
 
-	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 )
 
@@ -163,6 +162,17 @@ func Lifeline(s *scene.Scene, lane, after int) Stroke {
 	return idle
 }
 
+// FinalLifelines returns the look of each lane after the last step, or nil if all are idle.
+func FinalLifelines(s *scene.Scene) (strokes []Stroke) {
+	for lane := range s.Parties {
+		strokes = append(strokes, Lifeline(s, lane, len(s.Steps)))
+	}
+	if !slices.ContainsFunc(strokes, func(stroke Stroke) bool { return stroke != idle }) {
+		return nil
+	}
+	return strokes
+}
+
 // Legend explains the lifelines that are drawn.
 func Legend(s *scene.Scene, drawn []Stroke) []Meaning {
 	var stops []string
@@ -173,7 +183,7 @@ func Legend(s *scene.Scene, drawn []Stroke) []Meaning {
 	}
 	all := []Meaning{{holds, scene.MarkText[scene.Holds]}, {stopped, strings.Join(stops, " or ")}, {stale, scene.MarkText[scene.Stale]}}
 	for _, c := range s.Belief.Clients {
-		all = append(all, Meaning{keyStroke(s, c), "node has " + prose.Truncate(c, 12) + "'s key"})
+		all = append(all, Meaning{keyStroke(s, c), "node has " + s.ShortName(c, 12) + "'s key"})
 	}
 	return slices.DeleteFunc(all, func(m Meaning) bool { return !slices.Contains(drawn, m.Stroke) })
 }

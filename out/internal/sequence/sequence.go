@@ -36,6 +36,7 @@ const (
 type Diagram struct {
 	Headings []Box // by lane
 	Rows     []Row
+	Final    []Stroke // by lane: the lifeline below the last row; nil if that would show nothing new
 	Arrows   []Arrow
 	Legend   []Meaning
 	Cards    bool // the words are in the lanes; otherwise each row has a caption
@@ -155,15 +156,24 @@ func build(s *scene.Scene, rows []Row) *Diagram {
 		previous = rows[i].Last
 		drawn = append(drawn, rows[i].Above...)
 	}
+
+	// The last step may be the one that makes a second holder, so the lifelines go on below it.
+	final := FinalLifelines(s)
+	if len(rows) == 0 || !slices.Equal(final, rows[len(rows)-1].Above) {
+		d.Final = final
+	}
+
 	d.addArrows(s)
-	d.Legend = Legend(s, drawn)
+	d.Legend = Legend(s, append(drawn, d.Final...))
 	d.LoopRow = slices.IndexFunc(rows, func(r Row) bool { return scene.Repeats(s.Trace, r.Last) })
 	return d
 }
 
 // Heading names the lane of a party, in two lines if it is narrow.
 func Heading(s *scene.Scene, p scene.Party, narrow bool) Box {
-	b, text := Box{Tone: heading}, s.Heading(p)
+	const nameColumns = 20
+	b := Box{Tone: heading}
+	text := s.Heading(scene.Party{Name: s.ShortName(p.Name, nameColumns), Kind: p.Kind})
 	if p.Kind == scene.Client && slices.Contains(s.Belief.Clients, p.Name) {
 		text = "client " + text
 		if len(s.Keys) > 0 {
@@ -175,7 +185,7 @@ func Heading(s *scene.Scene, p scene.Party, narrow bool) Box {
 		lines = strings.SplitN(text, " ", 2)
 	}
 	for _, l := range lines {
-		b.Lines = append(b.Lines, Line{prose.Truncate(l, 20), true})
+		b.Lines = append(b.Lines, Line{l, true})
 	}
 	return b
 }
@@ -194,7 +204,7 @@ func (d *Diagram) fill(s *scene.Scene, row *Row, previous int) {
 		tone, number = folded, "..."
 		words = Box{tone, d.wrap(scene.IdleText(row.Last-row.First+1, s.Offset+row.Last))}
 	case owner != "" && owner != scene.NoteAfter(s.Keys, step.Lane, previous):
-		number += ": " + prose.Truncate(owner, 8)
+		number += ": " + s.ShortName(owner, 8)
 		if !step.Final && step.Fault == "" {
 			tone = keyTone(s, owner)
 		}

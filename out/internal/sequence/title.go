@@ -2,6 +2,7 @@ package sequence
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -20,11 +21,33 @@ func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title s
 		title, notes = Verdict(r)
 		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
 	}
-	notes = append(Warning(r), s.Summary())
+	notes = slices.Concat(Warning(r), Shorter(r, q), []string{s.Summary()})
 	if s.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" || q.Trace.Loop != nil {
 		notes = append(notes, describe.Reason(q))
 	}
-	return r.Model.Name + ": " + s.Title, notes
+	return describe.Subject(r) + ": " + s.Title, notes
+}
+
+// Shorter returns a note if the search found a shorter counterexample than the one that is drawn,
+// or else nil. A timed picture lets a fault last its full length, which can take more steps.
+func Shorter(r *report.Report, drawn *checker.PropertyResult) []string {
+	if r.Result == nil || drawn.Decision != checker.Violated {
+		return nil
+	}
+	i := slices.IndexFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return q.Name == drawn.Name && q.Trace != nil })
+	if i < 0 {
+		return nil
+	}
+	found := r.Result.Properties[i]
+	if len(found.Trace.Steps) >= len(drawn.Trace.Steps) {
+		return nil
+	}
+
+	other := "the shortest"
+	if found.FoundWith != "" { // the search had fewer faults, so it may have missed the shortest
+		other = "a shorter one"
+	}
+	return []string{fmt.Sprintf("This run has %d steps; %s has %d.", len(drawn.Trace.Steps), other, len(found.Trace.Steps))}
 }
 
 // Subtitle fits notes into the two lines below a title. The most important notes come first,
@@ -46,9 +69,15 @@ func Subtitle(notes []string) []string {
 	return prose.WrapAtMost(strings.Join(kept, " "), NoteColumns, maxLines)
 }
 
-// WrapTitle breaks a title into lines of similar length.
+// WrapTitle breaks a long title after its colon if both parts then fit, or else into lines of similar length.
 func WrapTitle(title string) []string {
 	lines := prose.WrapAtMost(title, TitleColumns, TitleLines)
+	before, after, hasColon := strings.Cut(prose.OneLine(title), ": ")
+	partsFit := max(prose.Columns(before+":"), prose.Columns(after)) <= TitleColumns
+	if len(lines) > 1 && hasColon && partsFit {
+		return []string{before + ":", after}
+	}
+
 	for columns := TitleColumns - 1; len(lines) > 1; columns-- {
 		narrower := prose.Wrap(title, columns)
 		if len(narrower) > len(lines) || strings.Join(narrower, " ") != title {
@@ -69,7 +98,7 @@ func Verdict(r *report.Report) (title string, notes []string) {
 	if notes == nil && r.Result.Verdict == checker.Safe && len(r.Config.FaultsOff)+len(r.CaveatList) > 0 {
 		notes = []string{"Other faults or jobs may break it. `lockcheck check` lists them, and its assumptions."}
 	}
-	return r.Model.Name + selection(r) + " is " + describe.Verdict(r) + separator + answer, notes
+	return describe.Subject(r) + selection(r) + " is " + describe.Verdict(r) + separator + answer, notes
 }
 
 // selection names the properties of a SAFE that omits others, which its example run may violate.

@@ -51,6 +51,9 @@ func (d *document) lanes(l *layout) {
 				top = l.boxes[i].y
 			}
 		}
+		if l.Final != nil {
+			d.stroke("life", l.Final[lane], heading.x, top, heading.x, l.height-margin)
+		}
 	}
 	for _, a := range l.Arrows {
 		d.message(l, a)

@@ -4,15 +4,16 @@ import "lockcheck/out/internal/sequence"
 
 // Sizes in pixels.
 const (
-	margin     = 14.0
-	fontSize   = sequence.FontSize
-	titleSize  = 18.0
-	lineHeight = 17.0
-	padding    = 7.0  // between a box and its text, at each side
-	rowGap     = 8.0  // between the boxes of two rows
-	cardGap    = 30.0 // between the widest cards of two lanes
-	markerGap  = 8.0  // the same for headings and step numbers
-	swatch     = 26.0 // of an item of the legend
+	margin      = 14.0
+	fontSize    = sequence.FontSize
+	titleSize   = 18.0
+	lineHeight  = 17.0
+	padding     = 7.0  // between a box and its text, at each side
+	rowGap      = 8.0  // between the boxes of two rows
+	cardGap     = 30.0 // between the widest cards of two lanes
+	markerGap   = 8.0  // the same for headings and step numbers
+	finalHeight = 26.0 // of the lifelines below the last row
+	swatch      = 26.0 // of an item of the legend
 )
 
 // frame is a rectangle, by its centre.
@@ -141,6 +142,9 @@ func (l *layout) placeRows(heights sequence.Heights) {
 			l.captions[i].y = l.boxes[i].y
 		}
 		y += rowGap + h
+	}
+	if l.Final != nil {
+		y += finalHeight
 	}
 	l.height = y + margin
 }

@@ -82,7 +82,7 @@ func TestStepsAreToScale(t *testing.T) {
 	r.Violation().Trace.Times = []*big.Rat{new(big.Rat), big.NewRat(1e9, 1), big.NewRat(4e9, 1)}
 	r.Timers = func(*checker.Trace) []report.Timer { return []report.Timer{} }
 	p := draw(t, r)
-	if a, b, c := p.find(t, "step 1").X, p.find(t, "step 2").X, p.find(t, "step 3").X; b <= a || c-a != 4*(b-a) || b != p.find(t, "1s").X {
+	if a, b, c := p.find(t, "1. enters").X, p.find(t, "2. waits").X, p.find(t, "3. fails").X; b <= a || c-a != 4*(b-a) || b != p.find(t, "1s").X {
 		t.Errorf("0s, 1s and 4s are at %v, %v and %v", a, b, c)
 	}
 }

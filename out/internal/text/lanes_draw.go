@@ -17,8 +17,12 @@ func (p *diagram) draw() *term.Canvas {
 	if p.times != nil {
 		c.Put(p.left()-2-len("time"), 0, "time", term.Bold)
 	}
+	var names []string
 	for _, l := range p.lanes {
-		c.Put(l.x, 0, prose.Truncate(l.name, l.w), term.Bold)
+		names = append(names, l.name)
+	}
+	for _, l := range p.lanes {
+		c.Put(l.x, 0, prose.Abbreviate(l.name, names, l.w), term.Bold)
 	}
 	y := 1
 	for i := range p.rows {

@@ -5,7 +5,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -74,7 +73,12 @@ const BandColour = "#e2e8f0"
 type builder struct {
 	*Chart
 	axis
+	report  *report.Report
 	scene   *scene.Scene
+	bars    []Bar
+	writes  []scene.Write
+	final   []sequence.Stroke // by lane: the lifeline after the last step, or nil
+	right   int               // where the axis and the marks end
 	marked  []*scene.Step
 	marks   [][]Cell // by lane
 	left    int      // where the headings end
@@ -92,8 +96,17 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 	if bars == nil {
 		return nil
 	}
-	b := &builder{Chart: &Chart{Story: cmp.Or(scene.Story(q.Trace), s.Title)}, scene: s, marked: markedSteps(s)}
-	b.buildAxis(bars, scene.WriteLogOf(r, q.Trace).Writes)
+
+	b := &builder{
+		Chart:  &Chart{Story: cmp.Or(scene.Story(q.Trace), s.Title)},
+		report: r,
+		scene:  s,
+		bars:   bars,
+		writes: scene.WriteLogOf(r, q.Trace).Writes,
+		final:  sequence.FinalLifelines(s),
+		marked: markedSteps(s),
+	}
+	b.buildAxis()
 	b.addAxis()
 	rows := rowsOf(bars)
 	for lane := range s.Parties {
@@ -106,13 +119,17 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 	}
 	b.Rows = append(b.Rows, Row{Height: laneGap, Banded: true})
 	b.Legend = sequence.Legend(s, b.strokes)
-	b.addRemark()
+	b.addRemark(alone)
+
 	b.Title, b.Notes = sequence.Title(r, q, s)
 	decidesVerdict := r.Violation() != nil && r.Violation().Name == q.Name
 	if decidesVerdict && s.Outcome == scene.Violation && describe.Cause(r, q) != "" {
 		b.Title, b.Notes = sequence.Verdict(r)
 		// The run need not have the shortest unsafe pause, so say where the limit is.
 		b.Notes = slices.Concat(b.Notes, describe.Requirements(r), []string{describe.Cause(r, q), describe.Tolerance(r.Margin, r.Renewal)})
+		for _, note := range sequence.Shorter(r, q) { // those notes leave it no room
+			b.addRow(0, false, []Cell{text(0, b.Width, sequence.MutedTone, note, Right)})
+		}
 	}
 	if alone {
 		b.addCaptions()
@@ -128,9 +145,9 @@ func markedSteps(s *scene.Scene) []*scene.Step {
 }
 
 // buildAxis places the instants and the marks of the steps.
-func (b *builder) buildAxis(bars []Bar, writes []scene.Write) {
+func (b *builder) buildAxis() {
 	start, reference := b.instantAt(0), at(b.scene, len(b.scene.Steps))
-	for _, bar := range bars {
+	for _, bar := range b.bars {
 		b.instantAt(bar.start)
 		b.instantAt(bar.end)
 		b.left = max(b.left, widthOf(trackName(bar), false))
@@ -146,7 +163,7 @@ func (b *builder) buildAxis(bars []Bar, writes []scene.Write) {
 	for _, step := range b.marked {
 		in := b.instantAt(at(b.scene, step.Index))
 		steps[step.Lane][in] = append(steps[step.Lane][in], step)
-		overhang = max(overhang, centred(0, b.boxOf(steps[step.Lane][start], bars, writes)).Right/2)
+		overhang = max(overhang, centred(0, b.boxOf(steps[step.Lane][start])).Right/2)
 	}
 	b.scale(b.left+laneGap+overhang, reference)
 	b.marks = make([][]Cell, len(steps))
@@ -155,68 +172,20 @@ func (b *builder) buildAxis(bars []Bar, writes []scene.Write) {
 		for lane := range steps {
 			now := steps[lane][in]
 			if last := len(now) - 1; last > 0 && now[last].Final { // the outcome has a box of its own
-				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now[:last], bars, writes)))
+				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now[:last])))
 				now = now[last:]
 			}
 			if now != nil {
-				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now, bars, writes)))
+				b.marks[lane] = append(b.marks[lane], centred(in.x, b.boxOf(now)))
 			}
 		}
 	}
-}
 
-// boxOf returns the mark of a party's steps at one instant. Those without a keyword share lines.
-func (b *builder) boxOf(steps []*scene.Step, bars []Bar, writes []scene.Write) (box sequence.Box) {
-	const columns = 14
-	var opening string
-	var shared []string // the numbers on the last line, if it has no keyword
-	for _, step := range steps {
-		if tone := sequence.ToneOf(b.scene, step); tone.Width > box.Width || tone.Width == box.Width && step.Key {
-			box.Tone = tone
-		}
-		if step.Final {
-			box.Lines, shared = append(box.Lines, sequence.Line{Text: step.Outcome, Bold: true}), nil
-		}
-		number, word := strconv.Itoa(step.Index), b.keyword(step, bars, writes)
-		switch last := len(box.Lines) - 1; {
-		case word != "":
-			box.Lines, shared = append(box.Lines, sequence.Line{Text: number + ". " + prose.Truncate(word, 24)}), nil
-		case shared != nil && len(box.Lines[last].Text) < columns:
-			shared = append(shared, number)
-			box.Lines[last].Text = opening + "steps " + strings.Join(shared, ", ")
-		default:
-			opening = ""
-			if last >= 0 && shared == nil && !step.Final { // "resumes" above "step 14" would read as one phrase
-				opening = "then "
-			}
-			box.Lines, shared = append(box.Lines, sequence.Line{Text: opening + "step " + number}), []string{number}
-		}
+	last := b.instants[len(b.instants)-1]
+	b.right = last.x + widthOf(last.time.String(), true)/2
+	for _, mark := range slices.Concat(b.marks...) {
+		b.right = max(b.right, mark.Right)
 	}
-	return box
-}
-
-// keyword names a write, a fault, an expiry, a resumption, a key or a grant. It is "" for other steps.
-func (b *builder) keyword(step *scene.Step, bars []Bar, writes []scene.Write) string {
-	belief, key := b.scene.Belief, scene.NoteAfter(b.scene.Keys, step.Lane, step.Index)
-	write := slices.IndexFunc(writes, func(w scene.Write) bool { return w.Step == step.Index })
-	owner := slices.IndexFunc(belief.Clients, func(c string) bool { return belief.Holds[step.Index][c] && !belief.Holds[step.Index-1][c] })
-	switch {
-	case write >= 0 && writes[write].Accepted:
-		return writes[write].Client + "'s write"
-	case write >= 0:
-		return writes[write].Client + "'s write, rejected"
-	case step.Fault != "":
-		return step.Fault
-	case slices.ContainsFunc(bars, func(bar Bar) bool { return bar.expires && bar.To == step.Index }):
-		return "expiry"
-	case slices.ContainsFunc(b.scene.Pauses, func(p scene.Interval) bool { return p.Ended && p.To == step.Index && p.Note != "crashed" }):
-		return "resumes"
-	case key != "" && key != scene.NoteAfter(b.scene.Keys, step.Lane, step.Index-1):
-		return key + "'s key"
-	case owner >= 0:
-		return "grant to " + belief.Clients[owner]
-	}
-	return ""
 }
 
 func text(left, right int, tone sequence.Tone, s string, align Align) Cell {
@@ -252,10 +221,24 @@ func (b *builder) addAxis() {
 		line = append(line, Cell{Left: from, Right: in.x, Stroke: sequence.AxisStroke})
 		from = in.x
 	}
+	if b.final != nil {
+		left, right := b.finalColumn()
+		times = append(times, text(left, right, sequence.MutedTone, b.finalHeading(), Centre))
+	}
 	for _, row := range slices.Backward(stacked(times)) {
 		b.addRow(0, false, row)
 	}
 	b.addRow(0, true, line)
+}
+
+// finalHeading is the heading of the [builder.finalColumn].
+func (b *builder) finalHeading() string { return "after step " + strconv.Itoa(len(b.scene.Steps)) }
+
+// finalColumn returns the edges of the column that shows who has the lock in the end. It lies
+// beside the axis, because that state has no length.
+func (b *builder) finalColumn() (left, right int) {
+	left = b.right + laneGap
+	return left, left + widthOf(b.finalHeading(), false)
 }
 
 // addLane adds the row of a party: its steps, and between them its lifeline.
@@ -285,6 +268,12 @@ func (b *builder) addLane(lane int) {
 			line(in.x)
 		}
 	}
+	if b.final != nil {
+		left, right := b.finalColumn()
+		cells = append(cells, Cell{Left: left, Right: right, Stroke: b.final[lane]})
+		b.strokes = append(b.strokes, b.final[lane])
+	}
+
 	b.addRow(laneGap, true, cells)
 	for _, row := range rows[1:] {
 		b.addRow(rowGap, true, row)
@@ -317,13 +306,13 @@ func (b *builder) addBars(row []Bar) {
 	}
 }
 
-// addRemark explains the axis.
-func (b *builder) addRemark() {
+// addRemark explains the axis, and says if the captions, where there are any, omit steps.
+func (b *builder) addRemark(hasCaptions bool) {
 	remark := "Time is to scale. Steps at the same time happen in the order of their numbers."
 	if slices.ContainsFunc(b.instants, func(in *instant) bool { return in.shortened }) {
 		remark += " An interval with " + axisBreak + " is shortened."
 	}
-	if n := len(b.scene.Steps); len(b.marked) < n {
+	if n := len(b.scene.Steps); hasCaptions && len(b.marked) < n {
 		remark += fmt.Sprintf(" %d of %d steps are shown.", len(b.marked), n)
 	}
 	b.Width = max(b.Width, widthOf(remark, false))

@@ -203,6 +203,7 @@ func attributeToLock(loop, lock *report.Report) {
 	loop.Library = true
 	loop.Origins = lock.Origins
 	loop.Sources = lock.Sources
+	loop.Config.Changed = lock.Config.Changed
 }
 
 // completeLoopReport prepares the report of a loop to be shown in place of the safety report.

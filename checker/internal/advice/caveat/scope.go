@@ -121,6 +121,7 @@ func product(p *subject.Config) *report.Product {
 func config(p *subject.Config) report.Config {
 	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants, Minor: relevance.MinorParams(p)}
 	c.Faults, c.FaultsOff = p.Faults()
+	c.Changed = changedSettings(p, c.Faults)
 	for _, param := range murphi.Params(p.Model) {
 		value := p.Settings.Params[param.Flag]
 		c.Params = append(c.Params, report.Param{Flag: param.Flag, Value: value, Default: p.Defaults[param.Flag]})
@@ -141,6 +142,23 @@ func config(p *subject.Config) report.Config {
 		c.Timing = "any"
 	}
 	return c
+}
+
+// changedSettings returns the value of [report.Config.Changed] for a check with the given faults.
+func changedSettings(p *subject.Config, faults []report.Fault) (changed report.ChangedSettings) {
+	for _, param := range murphi.Params(p.Model) {
+		if value := p.Settings.Params[param.Flag]; value != p.DefaultOf(param.Flag) {
+			changed.Params = append(changed.Params, report.ChangedSetting{Flag: param.Flag, Value: value})
+		}
+	}
+
+	for _, d := range p.Settings.Durations {
+		isItsLength := func(f report.Fault) bool { return f.Length != "" && p.BoundFlag(f.Kind) == d.Flag }
+		if p.Given(d.Flag) && !slices.ContainsFunc(faults, isItsLength) {
+			changed.Durations = append(changed.Durations, report.ChangedSetting{Flag: d.Flag, Value: p.AsGiven(d)})
+		}
+	}
+	return changed
 }
 
 // asksIfTimed reports whether a model has a constant that tells it whether the check is timed.
