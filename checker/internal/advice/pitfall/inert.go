@@ -18,11 +18,12 @@ type Inert struct {
 
 // inert finds the checked invariants that cannot fail.
 func (c *code) inert(checked []string) (all []Inert) {
-	changeable := changeableVariables(c.model)
+	inRules := assignmentsOf(c.model.Rules)
+	changeable := changeableVariables(c.model, inRules)
 	for _, p := range c.invariants(checked) {
 		if value, known := literal(p.Expr); known && value != 0 {
 			all = append(all, Inert{Property: p})
-		} else if v := c.unchangedRecord(p, changeable); v != nil {
+		} else if v := c.unchangedRecord(p, inRules, changeable); v != nil {
 			all = append(all, Inert{p, v})
 		}
 	}
@@ -30,133 +31,53 @@ func (c *code) inert(checked []string) (all []Inert) {
 }
 
 // unchangedRecord returns a variable that has to change for an invariant to fail and cannot, or nil.
-func (c *code) unchangedRecord(invariant *syntax.Rule, changeable variables) *syntax.VarDecl {
+func (c *code) unchangedRecord(invariant *syntax.Rule, inRules assignments, changeable variables) *syntax.VarDecl {
 	read := c.reads(invariant.Expr)
 	if len(read) > 0 && !read.any(changeable.has) {
 		return read.first(read.has)
 	}
 
 	// In `if turn < last_writer then stale := true`, last_writer records the run too.
-	tested := variables{}
-	for _, r := range c.model.Rules {
-		setsHistory := c.body(r).writes.any(func(v *syntax.VarDecl) bool { return read[v] && v.History })
-		if setsHistory {
-			maps.Copy(tested, c.body(r).tests)
+	deciding := variables{}
+	for v := range read {
+		if !v.History {
+			continue
+		}
+		for _, e := range inRules.decidedBy[v] {
+			maps.Copy(deciding, c.reads(e))
 		}
 	}
-	return tested.first(func(v *syntax.VarDecl) bool {
-		return !changeable[v] && !read[v] && v.Owner == syntax.OwnerEnvironment
+	return deciding.first(func(v *syntax.VarDecl) bool {
+		// A boolean or an enum that only the start state sets describes the setup, as remote[c] does.
+		isRecord := v.Owner == syntax.OwnerEnvironment && elementType(v.Type).Kind != syntax.Enum
+		return isRecord && !changeable[v] && !read[v]
 	})
 }
 
-// changeableVariables returns those to which some rule may give another value than the first.
-func changeableVariables(m *syntax.Model) variables {
+// elementType returns the type of the values in an array of any depth, or else t itself.
+func elementType(t *syntax.Type) *syntax.Type {
+	for t.Kind == syntax.Array {
+		t = t.Elem
+	}
+	return t
+}
+
+// changeableVariables returns the variables to which some rule may give another value than the first.
+func changeableVariables(m *syntax.Model, inRules assignments) variables {
 	initial := assignmentsOf(m.Starts)
+	inProperties := assignmentsOf(m.Properties)
+
 	changeable := variables{}
-	for v, later := range assignmentsOf(m.Rules).values {
+	for v, later := range inRules.values {
 		restoresInitialValue := later.isLiteral && later == initial.values[v]
-		if !restoresInitialValue {
+
+		// A start state may skip its assignment, or set only a part of an array.
+		mayBeUndefined := inRules.undefinedIsUsed[v] || inProperties.undefinedIsUsed[v]
+		if mayBeUndefined || !restoresInitialValue {
 			changeable[v] = true
 		}
 	}
 	return changeable
-}
-
-// assignedValue is the one literal that some code assigns to a variable, if there is only one.
-type assignedValue struct {
-	isLiteral bool
-	value     int64
-}
-
-// assignments holds what some rules assign under any parameters, in the functions that they call too.
-type assignments struct {
-	values  map[*syntax.VarDecl]assignedValue
-	visited map[*syntax.Func]bool
-}
-
-func assignmentsOf(rules []*syntax.Rule) assignments {
-	a := assignments{map[*syntax.VarDecl]assignedValue{}, map[*syntax.Func]bool{}}
-	for _, r := range rules {
-		a.visit(r.Body)
-	}
-	return a
-}
-
-// add records an assignment. A variable keeps a literal value only while all its assignments agree.
-func (a assignments) add(designator syntax.Expr, value assignedValue) {
-	v := stateVariable(designator)
-	if v == nil {
-		return
-	}
-
-	// A part of an array or record may start out undefined, although another has this value.
-	whole := designator.Of() == v.Type
-	earlier, seen := a.values[v]
-	if !whole || seen && earlier != value {
-		value = assignedValue{}
-	}
-	a.values[v] = value
-}
-
-// visit records the assignments of some statements, and of the functions that they call.
-func (a assignments) visit(body []syntax.Stmt) {
-	for _, s := range body {
-		switch s := s.(type) {
-		case *syntax.Assign:
-			value, known := literal(s.Src)
-			a.add(s.Dst, assignedValue{known, value})
-		case *syntax.ClearStmt:
-			a.add(s.X, assignedValue{})
-		case *syntax.UndefineStmt:
-			a.add(s.X, assignedValue{})
-		}
-
-		a.visitCall(s)
-		for _, e := range syntax.StmtExprs(s) {
-			syntax.InspectExpr(e, func(e syntax.Expr) bool {
-				a.visitCall(e)
-				return true
-			})
-		}
-		for _, nested := range liveBodies(s) {
-			a.visit(nested)
-		}
-	}
-}
-
-// visitCall records the assignments of the function that n calls, if n is a call. An argument that
-// is passed by reference may get any value.
-func (a assignments) visitCall(n syntax.Node) {
-	f, args := syntax.Callee(n)
-	if f == nil {
-		return
-	}
-	for i, p := range f.Params {
-		if p.Var {
-			a.add(args[i], assignedValue{})
-		}
-	}
-	if !a.visited[f] {
-		a.visited[f] = true
-		a.visit(f.Body)
-	}
-}
-
-// liveBodies returns the bodies of a statement, without those behind a condition such as `if false`.
-func liveBodies(s syntax.Stmt) (bodies [][]syntax.Stmt) {
-	branches, ok := s.(*syntax.IfStmt)
-	if !ok {
-		return syntax.Bodies(s)
-	}
-	for _, clause := range branches.Clauses {
-		value, known := literal(clause.Cond)
-		if !known {
-			bodies = append(bodies, clause.Body)
-		} else if value != 0 {
-			return append(bodies, clause.Body)
-		}
-	}
-	return bodies
 }
 
 // literal returns the value of an expression that its literals decide, as in `true | stale`.
@@ -179,6 +100,8 @@ func literal(e syntax.Expr) (value int64, known bool) {
 		}
 	case *syntax.Binary:
 		return literalBinary(e)
+	case *syntax.Call:
+		return literalResult(e.Func)
 	}
 	return 0, false
 }
@@ -206,4 +129,20 @@ func literalBinary(e *syntax.Binary) (value int64, known bool) {
 		return values[0], true
 	}
 	return syntax.ConstValue(e)
+}
+
+// literalResult returns the result of a function whose body starts with a statement such as
+// `return true`. It follows no further call, because that may be recursive.
+func literalResult(f *syntax.Func) (value int64, known bool) {
+	if len(f.Body) == 0 {
+		return 0, false
+	}
+	first, returns := f.Body[0].(*syntax.ReturnStmt)
+	if !returns {
+		return 0, false
+	}
+	if name, ok := first.X.(*syntax.Ident); ok {
+		return literal(name)
+	}
+	return 0, false
 }
