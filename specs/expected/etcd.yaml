@@ -29,7 +29,7 @@ etcd:
   - {faults: pause, params: {guard: reject-lower, token: header}, verdict: safe, states: 4909, transitions: 17388, depth: 37}
   - {faults: pause, params: {guard: in-store, token: random}, verdict: unsafe, violated: [tokens-increase], length: 8, states: 11979, transitions: 47110, depth: 36, note: "the transaction looks at the key, not at the token"}
   - {faults: none, params: {clients: "3"}, verdict: safe, states: 181, transitions: 486, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: reap=1, params: {recheck: "no", guard: token-sequence}, properties: [applied-in-order], verdict: safe, states: 776, transitions: 1865, depth: 26, note: "a client without a grant does not repeat the write of another"}
+  - {faults: reap=1, params: {recheck: "no", guard: token-sequence}, properties: [applied-in-order], verdict: safe, states: 586, transitions: 1400, depth: 26, note: "a client without a grant does not repeat the write of another"}
   - {faults: "reap=1,duplicate=1", params: {guard: compare-version, workload: rmw}, verdict: safe, states: 5670, transitions: 17543, depth: 52}
   - {faults: pause, params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 14474, transitions: 54031, depth: 63}
 
@@ -55,8 +55,8 @@ etcd-fencing:
   - {faults: reap, params: {workload: two-resources}, verdict: unsafe, violated: [no-cross-resource-stale-write], length: 13, states: 3169, transitions: 8641, depth: 44, note: "each resource has its own mark"}
   - {faults: reap, params: {workload: two-resources, registers: shared}, verdict: safe, states: 1903, transitions: 5199, depth: 31}
   - {faults: stale-leader, params: {leader-check: on-revoke}, verdict: safe, states: 518, transitions: 1860, depth: 24}
-  - {params: {recheck: "no"}, verdict: unsafe, violated: [no-false-start], length: 11, states: 25432, transitions: 147306, depth: 39, note: "only the beginning is false; revisions keep writes in order"}
-  - {faults: reap=1, params: {clients: "3", recheck: "no"}, properties: [no-stale-write], verdict: safe, states: 2408, transitions: 7798, depth: 27, note: "also with a third client, older than the one that begins falsely"}
+  - {params: {recheck: "no"}, verdict: unsafe, violated: [no-false-start], length: 11, states: 13808, transitions: 78402, depth: 31, note: "only the beginning is false; revisions keep writes in order"}
+  - {faults: reap=1, params: {clients: "3", recheck: "no"}, properties: [no-stale-write], verdict: safe, states: 1738, transitions: 5616, depth: 27, note: "also with a third client, older than the one that begins falsely"}
   - {params: {clients: "3"}, verdict: safe, states: 416306, transitions: 3771107, depth: 38, seconds: 5}
 
 etcd-in-store:
@@ -84,22 +84,22 @@ etcd-in-store:
 
 etcd-no-recheck:
   - {faults: none, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1906, transitions: 5961, depth: 43}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1906, transitions: 5961, depth: 43}
   - {faults: crash, verdict: safe, states: 132, transitions: 314, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 2945, transitions: 8868, depth: 48}
-  - {faults: loss, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1454, transitions: 4301, depth: 47}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1776, transitions: 5532, depth: 43}
+  - {faults: loss, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1070, transitions: 3175, depth: 43}
   - {faults: duplicate, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1082, transitions: 2546, depth: 48}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3119, transitions: 9437, depth: 48}
-  - {faults: reap, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 17, states: 1801, transitions: 4350, depth: 42}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-false-start], length: 17, states: 4147, transitions: 11955, depth: 48}
+  - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 794, transitions: 1878, depth: 43}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1906, transitions: 5961, depth: 43}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1906, transitions: 5961, depth: 43}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 1906, transitions: 5961, depth: 43}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write, no-false-start], length: 17, states: 1005, transitions: 2431, depth: 39}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write, grant-exclusion, no-false-start], length: 17, states: 2511, transitions: 7440, depth: 39}
   - {faults: clock-jump, verdict: safe, states: 64, transitions: 127, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 5436, transitions: 25065, depth: 48, seconds: 0.1}
-  - {faults: "pause,crash,delay", params: {guard: reject-lower}, verdict: unsafe, violated: [no-false-start], length: 12, states: 3652, transitions: 17049, depth: 36, note: "revisions keep writes in order, but the beginning is false"}
-  - {faults: "pause,crash,delay", params: {guard: in-store}, verdict: unsafe, violated: [no-false-start], length: 12, states: 2860, transitions: 13581, depth: 32}
+  - {verdict: unsafe, violated: [no-stale-write, no-false-start], length: 19, states: 3523, transitions: 16668, depth: 43, seconds: 0.1}
+  - {faults: "pause,crash,delay", params: {guard: reject-lower}, verdict: unsafe, violated: [no-false-start], length: 12, states: 2657, transitions: 12684, depth: 31, note: "revisions keep writes in order, but the beginning is false"}
+  - {faults: "pause,crash,delay", params: {guard: in-store}, verdict: unsafe, violated: [no-false-start], length: 12, states: 2493, transitions: 12192, depth: 32}
 
 etcd-recheck:
   - {faults: none, verdict: safe, states: 72, transitions: 141, depth: 14, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

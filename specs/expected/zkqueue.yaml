@@ -20,10 +20,10 @@ zkqueue:
   - {faults: pause, properties: [mutual-exclusion], verdict: unsafe, violated: [mutual-exclusion], length: 10, states: 2167, transitions: 7544, depth: 42, note: "the recipe's claim that no two clients think they have the lock"}
   - {faults: reap, properties: [no-write-after-newer-grant], verdict: unsafe, violated: [no-write-after-newer-grant], length: 8, states: 989, transitions: 3071, depth: 36}
   - {params: {hits: waiters}, verdict: safe, states: 326, transitions: 1192, depth: 27, unreached: [two believers, a late write is attempted, a write is refused], note: "with the second list, faults that hit only waiting clients do nothing"}
-  - {faults: "pause,delay,partition,reap", params: {hits: waiters, recheck: "no"}, verdict: unsafe, violated: [no-stale-write], length: 22, states: 2727, transitions: 13677, depth: 47, note: "without it they do"}
+  - {faults: "pause,delay,partition,reap", params: {hits: waiters, recheck: "no"}, verdict: unsafe, violated: [no-stale-write], length: 22, states: 2629, transitions: 13375, depth: 46, note: "without it they do"}
   - {faults: none, params: {clients: "3"}, verdict: safe, states: 224, transitions: 576, depth: 21, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: none, params: {clients: "3", interrupt: deletes}, verdict: safe, states: 892, transitions: 3008, depth: 26, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 10388, transitions: 34486, depth: 59, note: "a node in the middle leaves, and the one behind it believes"}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 4050, transitions: 13494, depth: 50, note: "a node in the middle leaves, and the one behind it believes"}
   - {faults: crash, params: {clients: "3"}, verdict: safe, states: 1602, transitions: 7416, depth: 28, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
   - {faults: partition, params: {suspended: stops}, verdict: unsafe, violated: [no-stale-write], length: 14, states: 12250, transitions: 57642, depth: 47, note: "not distinguished: a stop that may come late"}
   - {faults: pause, params: {token: second-command, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, tokens-increase, no-wrong-refusal], length: 19, states: 21255, transitions: 76150, depth: 78, note: "the older holder asks for its number later"}
@@ -79,7 +79,7 @@ zkqueue-in-store:
   - {faults: "pause,crash,delay,partition,reap", verdict: safe, states: 23358, transitions: 184181, depth: 30, note: "what the early models found safe, together"}
   - {faults: reap, params: {session: recreated}, verdict: safe, states: 1257, transitions: 3492, depth: 25}
   - {params: {workload: rmw}, verdict: safe, states: 8806, transitions: 49849, depth: 34}
-  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 10388, transitions: 34486, depth: 59, note: "a node of one's own is not the lock"}
+  - {faults: none, params: {clients: "3", interrupt: deletes, recheck: "no"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 17, states: 4050, transitions: 13494, depth: 50, note: "a node of one's own is not the lock"}
   - {params: {clients: "3"}, verdict: safe, states: 177375, transitions: 1536521, depth: 39, seconds: 5}
 
 zkqueue-sequence-token:
@@ -169,21 +169,21 @@ zkqueue-release-forgotten:
 
 zkqueue-no-recheck:
   - {faults: none, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused], note: "two clients: who is told is the next"}
-  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 24, states: 935, transitions: 2911, depth: 49}
-  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 24, states: 935, transitions: 2911, depth: 49}
-  - {faults: crash, verdict: safe, states: 130, transitions: 268, depth: 22, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 23, states: 825, transitions: 2487, depth: 47}
-  - {faults: loss, verdict: unsafe, violated: [no-stale-write], length: 23, states: 747, transitions: 2137, depth: 47}
+  - {faults: pause, verdict: unsafe, violated: [no-stale-write], length: 24, states: 933, transitions: 2909, depth: 49}
+  - {faults: freeze, verdict: unsafe, violated: [no-stale-write], length: 24, states: 933, transitions: 2909, depth: 49}
+  - {faults: crash, verdict: safe, states: 129, transitions: 266, depth: 26, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
+  - {faults: delay, verdict: unsafe, violated: [no-stale-write], length: 23, states: 815, transitions: 2461, depth: 47}
+  - {faults: loss, verdict: unsafe, violated: [no-stale-write], length: 23, states: 709, transitions: 2055, depth: 47}
   - {faults: duplicate, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1187, transitions: 3757, depth: 49}
-  - {faults: restart, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1187, transitions: 3757, depth: 49}
-  - {faults: failover, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1187, transitions: 3757, depth: 49}
+  - {faults: partition, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1129, transitions: 3615, depth: 49}
+  - {faults: restart, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1129, transitions: 3615, depth: 49}
+  - {faults: failover, verdict: unsafe, violated: [no-stale-write], length: 24, states: 1129, transitions: 3615, depth: 49}
   - {faults: clock-jump, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}
-  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 22, states: 507, transitions: 1312, depth: 45}
-  - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write], length: 23, states: 645, transitions: 1613, depth: 47}
-  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write], length: 23, states: 645, transitions: 1805, depth: 47}
-  - {verdict: unsafe, violated: [no-stale-write], length: 23, states: 1361, transitions: 5658, depth: 47, seconds: 0.1, note: "faults hit waiting clients only"}
-  - {faults: crash, params: {clients: "3"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 19, states: 11020, transitions: 35190, depth: 65, note: "a node in the middle leaves"}
+  - {faults: reap, verdict: unsafe, violated: [no-stale-write], length: 22, states: 499, transitions: 1292, depth: 45}
+  - {faults: renewal-stops, verdict: unsafe, violated: [no-stale-write], length: 23, states: 635, transitions: 1587, depth: 47}
+  - {faults: stale-leader, verdict: unsafe, violated: [no-stale-write], length: 23, states: 635, transitions: 1779, depth: 47}
+  - {verdict: unsafe, violated: [no-stale-write], length: 23, states: 1333, transitions: 5572, depth: 47, seconds: 0.1, note: "faults hit waiting clients only"}
+  - {faults: crash, params: {clients: "3"}, verdict: unsafe, violated: [no-stale-write, no-false-start, fifo], length: 19, states: 4288, transitions: 13696, depth: 56, note: "a node in the middle leaves"}
 
 zkqueue-suspended:
   - {faults: none, verdict: safe, states: 66, transitions: 120, depth: 17, unreached: [second client acquires after expiry, two believers, a late write is attempted, a write is refused]}

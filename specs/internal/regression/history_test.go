@@ -1,15 +1,14 @@
 package regression_test
 
-import (
-	"strings"
-	"testing"
-)
+import "testing"
 
 // The history must order a client that works without a grant among the real holders.
 func TestOrderOfClientWithoutGrant(t *testing.T) {
 	const (
 		noListing = "zkqueue --recheck no --property no-stale-write "
 		fenced    = noListing + "--guard reject-lower "
+
+		twoWaiters = "--recheck no --clients 3 --guard reject-lower --property applied-in-order "
 	)
 
 	for _, c := range []struct{ name, args, want string }{
@@ -20,18 +19,28 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		{"it is newer than an earlier znode", fenced + "--watch parent --resend no --faults loss=2", "safe"},
 		{"it loses an adopted znode while it waits", fenced + "--clients 3 --lost timer-keeps-node --faults partition=1", "safe"},
 		{"it works twice under an adopted znode", fenced + "--lost timer-keeps-node --faults partition=2", "safe"},
+		{"it is not older than its own duplicate", fenced + "--clients 3 --faults crash=2,duplicate=1", "safe"},
+		{"its znode is gone before an older one's turn", fenced + "--clients 3 --watch parent --faults reap=1", "safe"},
+		{"two of them are two jobs", "zkqueue " + twoWaiters + "--watch parent --faults none", "safe"},
+		{"two of them are two jobs in etcd", "etcd " + twoWaiters + "--faults reap=2", "safe"},
 		{"it writes another resource", "zkqueue --recheck no --clients 3 --faults crash=1 --workload two-resources --property no-cross-resource-stale-write", "unsafe"},
 		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			row := coreRow{args: c.args}
-			got, err := row.search(t, libraryTarget(t, row.lock()))
+			req := row.request()
+			req.MaxStates = 100_000
+			plan, err := libraryPlan(row.lock(), req)
+			if err != nil {
+				t.Fatal(err)
+			}
+			r, err := plan.Search(t.Context())
 			if err != nil {
 				t.Fatal(err)
 			}
 
-			if !strings.HasPrefix(got.verdict, c.want) {
-				t.Errorf("%s is %s, want %s", c.args, got.verdict, c.want)
+			if got := r.Result.Verdict.String(); got != c.want {
+				t.Errorf("%s is %s, want %s", c.args, got, c.want)
 			}
 		})
 	}
