@@ -83,4 +83,6 @@ named_tests() {
 	for name in "${names[@]}"; do
 		grep -F -e "--- PASS: $name (" <<<"$output" || fail "$output"$'\n'"$name did not run"
 	done
+	# A test also passes if its subtests skip, as they may on a busy machine.
+	grep -F -e '--- SKIP' <<<"$output" || true
 }
