@@ -10,70 +10,160 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
 	"lockcheck/model/gomodel"
 )
 
 // CheckModel checks a protocol that is written in Go, by default under all its faults.
-// The report has the verdict and a shortest counterexample for each violated invariant.
+// The report has the verdict and a shortest counterexample for each violated property.
+// For a SAFE, its Exposure says what the faults do that the options left out.
 //
-// The options may select faults, invariants and deadlocks, and limit the search. One that
+// The options may select faults, properties and deadlocks, and limit the search. One that
 // needs a Murphi model, such as [Timed], gives a [*RequestError]. An invalid model, or a
 // function of it that panics or is found not to be deterministic, gives an error too.
 func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Option) (*report.Report, error) {
-	req := NewRequest(options...)
-	sys, err := gosystem.New(m)
-	if err := cmp.Or(err, refuseMurphiSettings(req), validate(&req)); err != nil {
+	c := goCheck[S]{model: m, req: NewRequest(options...)}
+	if err := cmp.Or(refuseMurphiSettings(c.req), validate(&c.req)); err != nil {
 		return nil, err
 	}
-	if err := sys.SelectFaults(req.Faults); err != nil {
-		return nil, &RequestError{"faults", req.Faults, err}
-	}
-	if err := sys.SelectInvariants(req.Properties); err != nil {
-		return nil, &RequestError{Flag: "property", Err: err}
-	}
-	opt := engineLimits(req.Limits)
-	if !slices.Contains(req.Properties, "all") { // otherwise an unbounded model would never show its race
-		opt.ViolationBudget, opt.Awaited = quickStates, req.Properties
-	}
-	if req.Deadlock != nil {
-		opt.Deadlock = *req.Deadlock
-	}
-	if req.Progress != nil {
-		opt.Progress = func(p checker.Progress) { req.Progress(Progress{Progress: p}) }
-	}
-	ctx, cancel := WithTimeout(ctx, req.Timeout)
-	defer cancel()
-	r, err := sys.Check(opt, func(opt checker.Options) (*checker.Result, error) {
-		own, err := searchSystem(request.BeginSearch(ctx), sys, opt, req.Limits, "")
-		if err != nil {
-			return nil, err
-		}
-		res, _ := report.Decide(report.Evidence{Own: own})
-		return res, nil
-	})
+	sys, err := c.system(c.req.Faults)
 	if err != nil {
 		return nil, err
 	}
+
+	ctx, cancel := WithTimeout(ctx, c.req.Timeout)
+	defer cancel()
+	r, err := c.decide(ctx, sys)
+	if err != nil {
+		return nil, err
+	}
+	if err := addGoCaveats(sys, r); err != nil {
+		return nil, err
+	}
+	if err := c.addAdvice(ctx, r); err != nil {
+		return nil, err
+	}
+	return r, nil
+}
+
+// A goCheck is a Go model and what the user asks about it.
+type goCheck[S any] struct {
+	model *gomodel.Model[S]
+	req   Request
+}
+
+// isCell reports whether the check is a cell of a table, whose other cells have the other faults.
+func (c goCheck[S]) isCell() bool { return c.req.Headline }
+
+// system returns the model with the requested properties, under a list of faults.
+func (c goCheck[S]) system(faults string) (*gosystem.System[S], error) {
+	sys, err := gosystem.New(c.model)
+	if err != nil {
+		return nil, err
+	}
+	if err := sys.SelectFaults(faults); err != nil {
+		return nil, &RequestError{"faults", faults, err}
+	}
+	if err := sys.SelectProperties(c.req.Properties); err != nil {
+		return nil, &RequestError{Flag: "property", Err: err}
+	}
+	return sys, nil
+}
+
+// options returns the engine's options for the request's own search.
+func (c goCheck[S]) options() checker.Options {
+	opt := engineLimits(c.req.Limits)
+	opt.Decisive = report.RunTimeError // a panic
+
+	// A Reachable condition may need a fault, so a table requires it only in its row of all
+	// faults. The other cells get a mark.
+	opt.Strict = !c.isCell() || c.req.Faults == "all" || c.req.Strict
+
+	if !slices.Contains(c.req.Properties, "all") { // otherwise an unbounded model would never show its race
+		opt.ViolationBudget = quickStates
+		opt.Awaited = c.req.Properties
+	}
+	if c.req.Deadlock != nil {
+		opt.Deadlock = *c.req.Deadlock
+	}
+	if c.req.Progress != nil {
+		opt.Progress = func(p checker.Progress) { c.req.Progress(Progress{Progress: p}) }
+	}
+	return opt
+}
+
+func (c goCheck[S]) search(ctx context.Context, sys *gosystem.System[S], opt checker.Options) (*report.Report, error) {
+	return sys.Check(func() (*checker.Result, error) {
+		return searchSystem(request.BeginSearch(ctx), sys, opt, c.req.Limits, "")
+	})
+}
+
+// goHarmStates limits the search for lost data after a lesser violation.
+const goHarmStates = 2_000_000
+
+// decide runs the searches for the verdict and the worst harm.
+func (c goCheck[S]) decide(ctx context.Context, sys *gosystem.System[S]) (*report.Report, error) {
+	r, err := c.search(ctx, sys, c.options())
+	if err != nil {
+		return nil, err
+	}
+	evidence := report.Evidence{Model: r.Model, Own: r.Result}
+
+	// Two holders appear some steps before a stale write, and must not hide it. A table follows up by itself.
+	harm := slices.IndexFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return words.LosesData(p.Name) })
+	harmIsOpen := harm >= 0 && r.Result.Properties[harm].Decision == checker.Undecided
+	if harmIsOpen && endedAtLimit(r, checker.LimitBudget) && !c.isCell() {
+		opt := c.options()
+		opt.Decisive = r.Result.Properties[harm].Name
+		opt.ViolationBudget = goHarmStates
+		longer, err := c.searchAlso(ctx, c.req.Faults, opt)
+		if err != nil {
+			return nil, err
+		}
+		evidence.Further = []report.Finding{{Result: longer, Runs: report.SameRuns}}
+	}
+
+	r.Result, _ = report.Decide(evidence)
 	r.Tool = Tool
-	if limit := r.Result.Limit; limit != nil && limit.Kind == checker.LimitBudget {
+	if endedAtLimit(r, checker.LimitBudget) {
 		r.DecideWith = `verify.Properties("all")`
 	}
 	return r, nil
+}
+
+func endedAtLimit(r *report.Report, kinds ...string) bool {
+	return r.Result.Limit != nil && slices.Contains(kinds, r.Result.Limit.Kind)
+}
+
+// addGoCaveats says what a SAFE did not test, or why a search may never end.
+func addGoCaveats[S any](sys *gosystem.System[S], r *report.Report) error {
+	if r.Result.Verdict == checker.Safe {
+		gosystem.WarnOfUnreached(r)
+		return sys.WarnOfIdleSteps(r)
+	}
+
+	if endedAtLimit(r, checker.LimitTime, checker.LimitStates, checker.LimitMemory, checker.LimitDisk) {
+		if note := sys.GrowingField(); note != "" {
+			r.Notes = append(r.Notes, note)
+		}
+	}
+	return nil
 }
 
 // goSettings are the fields of a request that [CheckModel] obeys. RunDir is not among
 // them, because a checkpoint cannot tell whether a model's functions have changed.
 var goSettings = []string{
 	"Faults", "Properties", "Deadlock", "Progress", "Untimed", "NoRanks", "NoSymmetry", "Strict",
-	"MaxStates", "MaxDepth", "Timeout", "First", "Workers", "Memory", "InMemory", "CacheStats",
+	"MaxStates", "MaxDepth", "Timeout", "First", "Headline", "Workers", "Memory", "InMemory", "CacheStats",
 }
 
 func refuseMurphiSettings(req Request) error {
-	v := reflect.ValueOf(req)
-	for _, f := range reflect.VisibleFields(v.Type()) {
-		if !f.Anonymous && !v.FieldByIndex(f.Index).IsZero() && !slices.Contains(goSettings, f.Name) {
-			return &RequestError{Err: fmt.Errorf("the setting %s needs a Murphi model; see docs/reference/go-api.md", f.Name)}
+	value := reflect.ValueOf(req)
+	for _, field := range reflect.VisibleFields(value.Type()) {
+		isSet := !field.Anonymous && !value.FieldByIndex(field.Index).IsZero()
+		if isSet && !slices.Contains(goSettings, field.Name) {
+			return &RequestError{Err: fmt.Errorf("the setting %s needs a Murphi model; see docs/reference/go-api.md", field.Name)}
 		}
 	}
 	return nil

@@ -1,5 +1,5 @@
 // Package gomodel describes a protocol in Go: a struct for its state, the steps
-// that change the state, and the invariants that every state must satisfy.
+// that change the state, and the properties that the protocol must have.
 //
 // Check a model with [lockcheck/checker/verify.CheckModel], or in a test with
 // [lockcheck/checker/locktest.SafeModel]. They try every order of the steps, and
@@ -26,7 +26,7 @@ const (
 
 // A Model is a protocol whose state is the struct S. The fields of S may be
 // booleans, integers, and arrays and structs of those. Traces print a boolean or
-// integer with its String method, if it has one.
+// integer with its String method, if it has one. S may take up to 1,024 bytes.
 //
 // A finished model may be checked any number of times, also concurrently.
 type Model[S any] struct {
@@ -53,10 +53,26 @@ func (m *Model[S]) Fault(kind, party, sentence string, guard func(S) bool, effec
 	m.def.Steps = append(m.def.Steps, definition.Step[S]{Label: label(sentence), Party: party, Fault: true, Kind: kind, Guard: guard, Effect: effect})
 }
 
-// Invariant requires that a condition holds in every reachable state. A model needs
-// at least one. Add the most severe first, because a result shows the first that is violated.
+// Says gives the step or fault that was added last a sentence that depends on the state,
+// such as "storage rejects A's write with token 1". The function gets the states before and
+// after the step, and is called only for traces. If it returns "", the fixed sentence is shown.
+func (m *Model[S]) Says(sentence func(before, after S) string) {
+	m.def.Sentences = append(m.def.Sentences, definition.Sentence[S]{Label: label("Says"), Step: len(m.def.Steps) - 1, Text: sentence})
+}
+
+// Invariant requires that a condition holds in every reachable state.
+//
+// A model needs at least one property: an invariant or a [Model.Recoverable]. Add the
+// most severe first, because a result shows the first that is violated.
 func (m *Model[S]) Invariant(name string, holds func(S) bool) {
 	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Invariant: true, Holds: holds})
+}
+
+// Recoverable requires that the model never gets stuck: from every reachable state, some
+// steps that are not faults lead to a state in which goal is true. It does not require
+// that every run takes those steps.
+func (m *Model[S]) Recoverable(name string, goal func(S) bool) {
+	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Recoverable: true, Holds: goal})
 }
 
 // Reachable requires that a condition holds in some reachable state. Otherwise the verdict

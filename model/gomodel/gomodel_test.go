@@ -152,7 +152,7 @@ func TestInvalidRequests(t *testing.T) {
 		"Fencing needs a Murphi model":    func(r *verify.Request) { r.Fencing = true },
 		"RunDir needs a Murphi model":     func(r *verify.Request) { r.RunDir = t.TempDir() },
 		`unknown fault "crash"`:           verify.Faults("pause,crash"),
-		`unknown invariant "stale"`:       verify.Properties("stale"),
+		`unknown property "stale"`:        verify.Properties("stale"),
 		"must not be negative":            verify.MaxStates(-1),
 	} {
 		err := errorOf(t, lease(true), option)

@@ -1,15 +1,18 @@
 package gosystem
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"unsafe"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
 
-// layout describes the memory of a state's struct, which is also its packed form.
+// layout describes the memory of a state's struct.
 type layout struct {
 	fields []field
 	mask   []uint64 // by word: the bits of the fields, without padding
@@ -22,43 +25,76 @@ type field struct {
 	typ    reflect.Type
 }
 
+// maxBytes is the size of the largest state that the search can store.
+const maxBytes = 1024
+
+const wordBytes = 8
+
+// newLayout returns the layout of a state's type, or says why the search cannot store that type.
 func newLayout(t reflect.Type) (layout, error) {
-	l := layout{mask: make([]uint64, (t.Size()+7)/8)}
 	if t.Kind() != reflect.Struct || t.Size() == 0 {
-		return l, fmt.Errorf("the state has type %s; use a struct with at least one field", t)
+		return layout{}, fmt.Errorf("the state has type %s; use a struct with at least one field", t)
 	}
+	if t.Size() > maxBytes {
+		return layout{}, tooLarge(t, maxBytes)
+	}
+
+	l := layout{mask: make([]uint64, (t.Size()+wordBytes-1)/wordBytes)}
 	err := l.add(field{typ: t})
 	return l, err
 }
 
+// tooLarge returns the error for a struct of more than limit bytes.
+func tooLarge(t reflect.Type, limit int) error {
+	bySize := func(a, b reflect.StructField) int { return cmp.Compare(a.Type.Size(), b.Type.Size()) }
+	largest := slices.MaxFunc(slices.Collect(t.Fields()), bySize)
+	return fmt.Errorf("the state takes %s bytes, and the limit is %s; its largest field is %s, with %s bytes",
+		report.Number(int64(t.Size())), report.Number(int64(limit)), largest.Name, report.Number(int64(largest.Type.Size())))
+}
+
 // add records the booleans and integers within f.
 func (l *layout) add(f field) error {
-	switch t := f.typ; {
-	case t.Kind() == reflect.Struct:
-		for sub := range t.Fields() {
-			if sub.Name == "_" {
-				continue
-			}
-			if err := l.add(field{strings.TrimPrefix(f.path+"."+sub.Name, "."), f.offset + sub.Offset, sub.Type}); err != nil {
+	kind := f.typ.Kind()
+	if kind == reflect.Struct || kind == reflect.Array {
+		for _, part := range f.parts() {
+			if err := l.add(part); err != nil {
 				return err
 			}
 		}
-	case t.Kind() == reflect.Array:
-		for i := range t.Len() {
-			if err := l.add(field{fmt.Sprintf("%s[%d]", f.path, i), f.offset + uintptr(i)*t.Elem().Size(), t.Elem()}); err != nil {
-				return err
-			}
-		}
-	case reflect.Bool <= t.Kind() && t.Kind() <= reflect.Uint64:
-		l.fields = append(l.fields, f)
-		bytes := unsafe.Slice((*byte)(f.in(l.mask)), t.Size())
-		for i := range bytes {
-			bytes[i] = 0xff
-		}
-	default:
-		return fmt.Errorf("the state's field %s has type %s; use booleans, integers, and arrays and structs of those", f.path, t)
+		return nil
+	}
+
+	isBoolOrInteger := reflect.Bool <= kind && kind <= reflect.Uint64
+	if !isBoolOrInteger {
+		return fmt.Errorf("the state's field %s has type %s; use booleans, integers, and arrays and structs of those", f.path, f.typ)
+	}
+
+	l.fields = append(l.fields, f)
+	mask := f.bytes(l.mask)
+	for i := range mask {
+		mask[i] = 0xff
 	}
 	return nil
+}
+
+// parts returns the elements of an array, or the fields of a struct.
+func (f field) parts() (parts []field) {
+	if f.typ.Kind() == reflect.Array {
+		element := f.typ.Elem()
+		for i := range f.typ.Len() {
+			path := fmt.Sprintf("%s[%d]", f.path, i)
+			parts = append(parts, field{path, f.offset + uintptr(i)*element.Size(), element})
+		}
+		return parts
+	}
+
+	for member := range f.typ.Fields() {
+		if member.Name != "_" { // Go's == ignores a blank field too
+			path := strings.TrimPrefix(f.path+"."+member.Name, ".")
+			parts = append(parts, field{path, f.offset + member.Offset, member.Type})
+		}
+	}
+	return parts
 }
 
 // clearPadding makes equal structs equal words. Go leaves the content of padding undefined.
@@ -68,14 +104,19 @@ func (l *layout) clearPadding(state []uint64) {
 	}
 }
 
-func (f field) in(state []uint64) unsafe.Pointer {
+func (f field) address(state []uint64) unsafe.Pointer {
 	return unsafe.Add(unsafe.Pointer(&state[0]), f.offset)
+}
+
+// bytes returns the field's memory within a state.
+func (f field) bytes(state []uint64) []byte {
+	return unsafe.Slice((*byte)(f.address(state)), f.typ.Size())
 }
 
 // text prints the field. Going by its address lets fmt call String on an unexported field too.
 func (f field) text(state []uint64) string {
-	return phrase.OneLine(fmt.Sprint(reflect.NewAt(f.typ, f.in(state)).Elem()))
+	return phrase.OneLine(fmt.Sprint(reflect.NewAt(f.typ, f.address(state)).Elem()))
 }
 
-// view returns a packed state as its struct. That is safe because newLayout rejects pointers.
+// view returns a state as its struct. That is safe because newLayout rejects pointers.
 func view[S any](state []uint64) *S { return (*S)(unsafe.Pointer(&state[0])) }

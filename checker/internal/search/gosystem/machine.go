@@ -1,49 +1,83 @@
 package gosystem
 
 import (
-	"cmp"
-	"fmt"
 	"slices"
 
-	"lockcheck/checker/report/phrase"
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
 
-// Starts implements [model.Machine]. A System needs no scratch space, so it is its own machine.
+// These methods implement [model.System]. Each step is a rule with one instance.
+// A System needs no scratch space, so it is its own machine.
+
+func (s *System[S]) Words() int                              { return s.words }
+func (s *System[S]) Asserts() int                            { return 0 }
+func (s *System[S]) CoverStmts() int                         { return 0 }
+func (s *System[S]) PermSize() int                           { return 0 }
+func (s *System[S]) PermBlocks() []int                       { return nil }
+func (s *System[S]) Instance(id uint32) model.Instance       { return model.Instance{Rule: int(id)} }
+func (s *System[S]) MapInstance(id uint32, _ []uint8) uint32 { return id }
+func (s *System[S]) NewMachine() model.Machine               { return s }
+
+func (s *System[S]) Rules() (rules []model.RuleInfo) {
+	for _, st := range s.steps {
+		rules = append(rules, model.RuleInfo{Name: st.Name, Fault: st.fault != "", Off: st.off, Actor: -1, ActorOffset: -1})
+	}
+	return rules
+}
+
+func (s *System[S]) Properties() (all []model.PropertyInfo) {
+	for _, c := range s.conditions {
+		all = append(all, model.PropertyInfo{Name: c.Name, Kind: c.kind, Instances: 1})
+	}
+	return all
+}
+
+// Starts implements [model.Machine].
 func (s *System[S]) Starts(out *model.Successors) {
-	for i, start := range s.model.Definition().Starts {
-		state := make([]uint64, s.words)
-		*view[S](state) = start
-		s.clearPadding(state)
-		out.States, out.Instances = append(out.States, state...), append(out.Instances, uint32(i))
+	for i, start := range s.starts() {
+		out.States = append(out.States, start...)
+		out.Instances = append(out.Instances, uint32(i))
 	}
 }
 
-// Expand implements [model.Machine].
+// panicFailure stands for a panic in the search, which then ends with the current level.
+var panicFailure = murphi.Failure{Kind: murphi.ErrorRaised}
+
+// Expand implements [model.Machine]. If a step panics, the state gets no successors.
 func (s *System[S]) Expand(state []uint64, out *model.Successors) {
-	id, first := 0, len(out.Instances)
+	const none = -1
+	running := none // the step whose guard or effect has been called
+	first := len(out.Instances)
 	defer func() {
-		if id < len(s.steps) {
-			s.recordPanic(s.steps[id].label, state, recover())
-			out.States, out.Instances = out.States[:first*s.words], out.Instances[:first]
-			out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(id), InGuard: true, Failure: panicFailure})
+		if running == none {
+			return
 		}
+		s.recordPanic(s.steps[running].label, state, recover())
+		out.States = out.States[:first*s.words]
+		out.Instances = out.Instances[:first]
+		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(running), InGuard: true, Failure: panicFailure})
 	}()
+
 	current := view[S](state)
 	for i, st := range s.steps {
-		if id = i; st.off || !st.guard(*current) || st.counter > 0 && state[st.counter] == st.budget {
+		running = i
+		if st.off || !st.guard(*current) || st.spent(state) {
 			continue
 		}
-		n := len(out.States)
-		out.States, out.Instances = append(out.States, state...), append(out.Instances, uint32(i))
-		st.effect(view[S](out.States[n:]))
+		offset := len(out.States)
+		out.States = append(out.States, state...)
+		out.Instances = append(out.Instances, uint32(i))
+		st.effect(view[S](out.States[offset:]))
 	}
-	id = len(s.steps)
+	running = none
+
 	// This is a second pass because a processor stalls when it reads a word right after writing a byte of it.
 	for i := first; i < len(out.Instances); i++ {
-		rule, next := out.Instances[i], s.successor(out, i)
+		rule := out.Instances[i]
 		st := s.steps[rule]
+		next := out.States[i*s.words:][:s.words]
+
 		s.clearPadding(next)
 		if !st.moved.Load() && !slices.Equal(state, next) {
 			st.moved.Store(true)
@@ -58,46 +92,30 @@ func (s *System[S]) Expand(state []uint64, out *model.Successors) {
 	}
 }
 
-func (s *System[S]) successor(out *model.Successors, i int) []uint64 {
-	return out.States[i*s.words:][:s.words]
-}
-
-// after returns the successor that a step gave, or nil.
-func (s *System[S]) after(out *model.Successors, step int) []uint64 {
-	if i := slices.Index(out.Instances, uint32(step)); i >= 0 {
-		return s.successor(out, i)
-	}
-	return nil
-}
-
-// Evaluate implements [model.Machine].
+// Evaluate implements [model.Machine]. If a condition panics, it and the later ones count as
+// neither violated nor reached.
 func (s *System[S]) Evaluate(state []uint64, ev *model.Evaluation) {
-	ev.Values, ev.Quiet = ev.Values[:0], true
+	ev.Values = ev.Values[:0]
+	ev.Quiet = true
 	defer func() {
-		if rest := s.conditions[len(ev.Values):]; len(rest) > 0 {
-			s.recordPanic(rest[0].label, state, recover())
-			for _, c := range rest {
-				ev.Values = append(ev.Values, c.invariant)
-			}
-			ev.Failures, ev.Quiet = append(ev.Failures, panicFailure), false
+		unevaluated := s.conditions[len(ev.Values):]
+		if len(unevaluated) == 0 {
+			return
 		}
+		s.recordPanic(unevaluated[0].label, state, recover())
+		for _, c := range unevaluated {
+			ev.Values = append(ev.Values, c.isProperty())
+		}
+		ev.Failures = append(ev.Failures, panicFailure)
+		ev.Quiet = false
 	}()
+
 	for i := range s.conditions {
 		c := &s.conditions[i]
 		holds := c.holds(*view[S](state))
-		ev.Values, ev.Quiet = append(ev.Values, holds), ev.Quiet && holds == c.invariant
-	}
-}
-
-// panicFailure stands for a panic in the search, which then ends with the current level.
-var panicFailure = murphi.Failure{Kind: murphi.ErrorRaised}
-
-// recordPanic keeps the panic in the least state, so that the error does not depend on the workers.
-func (s *System[S]) recordPanic(at label, state []uint64, value any) {
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	if s.panicked == nil || slices.Compare(state, s.panicState) < 0 {
-		reason := phrase.OneLine(fmt.Sprint(cmp.Or(value, any("runtime.Goexit"))))
-		s.panicked, s.panicState = at.errorf("panic: %s, in state %+v", reason, *view[S](state)), slices.Clone(state)
+		ev.Values = append(ev.Values, holds)
+		if holds != c.isProperty() { // a property is false, or a Reachable is true
+			ev.Quiet = false
+		}
 	}
 }

@@ -4,59 +4,88 @@ import (
 	"cmp"
 	"math/rand/v2"
 	"slices"
-
-	"lockcheck/model"
 )
+
+// This file tests that the user's functions depend only on the state. If one reads a variable
+// of its closure, the search misses runs, and can report a wrong SAFE.
 
 // A visit is what the user's functions returned for one state.
 type visit struct {
-	state []uint64
-	out   model.Successors
-	ev    model.Evaluation
-}
-
-func (s *System[S]) visit(state []uint64) *visit {
-	v := &visit{state: state}
-	s.Evaluate(state, &v.ev)
-	s.Expand(state, &v.out)
-	return v
+	state      []uint64
+	successors map[int][]uint64 // by enabled step
+	values     []bool           // by condition
 }
 
 // sample takes seeded random walks. They repeat the states of a small model, so
 // a step that only rarely varies is noticed too.
-func (s *System[S]) sample() (visits []*visit) {
+func (s *System[S]) sample() (visits []visit) {
 	const size, walkLength = 1000, 50
-	var starts model.Successors
-	s.Starts(&starts)
-	random, choices := rand.New(rand.NewPCG(0, 0)), &starts
+	random := rand.New(rand.NewPCG(0, 0))
+	starts := s.starts()
+
+	var choices [][]uint64
 	for len(visits) < size && s.panicked == nil {
-		if len(choices.Instances) == 0 || len(visits)%walkLength == 0 {
-			choices = &starts
+		if len(choices) == 0 || len(visits)%walkLength == 0 {
+			choices = starts
 		}
-		v := s.visit(s.successor(choices, random.IntN(len(choices.Instances))))
-		visits, choices = append(visits, v), &v.out
+		v := visit{state: choices[random.IntN(len(choices))], successors: map[int][]uint64{}}
+
+		for _, c := range s.conditions {
+			v.values = append(v.values, s.test(c.label, c.holds, v.state))
+		}
+		choices = nil
+		for i, st := range s.steps {
+			if next := s.take(st, v.state); next != nil {
+				v.successors[i] = next
+				choices = append(choices, next)
+			}
+		}
+		visits = append(visits, v)
 	}
 	return visits
 }
 
 // revisit returns an error if a function has panicked, or no longer returns what it did.
-func (s *System[S]) revisit(visits []*visit) error {
-	for _, old := range visits {
-		now := s.visit(old.state)
-		for i, st := range s.steps {
-			if !slices.Equal(s.after(&old.out, i), s.after(&now.out, i)) {
-				return s.impure(st.label, old.state)
-			}
+//
+// It goes through the sample backwards, and then at random. The original order would hide a
+// variable in a closure: a client's GET would again set it just before its SET reads it.
+func (s *System[S]) revisit(sample []visit) error {
+	var steps []int
+	for i := range slices.Backward(s.steps) {
+		steps = append(steps, i)
+	}
+	for _, v := range slices.Backward(sample) {
+		if err := s.repeat(v, steps); err != nil {
+			return err
 		}
-		for i, c := range s.conditions {
-			if old.ev.Values[i] != now.ev.Values[i] {
-				return s.impure(c.label, old.state)
-			}
+	}
+
+	random := rand.New(rand.NewPCG(1, 1))
+	for _, i := range random.Perm(len(sample)) {
+		if err := s.repeat(sample[i], random.Perm(len(s.steps))); err != nil {
+			return err
 		}
 	}
 	return s.panicked
 }
 
+// repeat calls the functions of a visit again, with the steps in the given order.
+func (s *System[S]) repeat(v visit, steps []int) error {
+	for _, i := range steps {
+		if !slices.Equal(s.take(s.steps[i], v.state), v.successors[i]) {
+			return s.impure(s.steps[i].label, v.state)
+		}
+	}
+	for i, c := range s.conditions {
+		if s.test(c.label, c.holds, v.state) != v.values[i] {
+			return s.impure(c.label, v.state)
+		}
+	}
+	return nil
+}
+
+// impure returns the error for a function whose result has changed, unless a panic explains that.
 func (s *System[S]) impure(at label, state []uint64) error {
-	return cmp.Or(s.panicked, at.errorf("different results for the same state %+v; keep all that changes in the state, and use no clock, random number or map order", *view[S](state)))
+	const advice = "keep every variable that changes in the state, not in a closure, and use no clock, random number or map order"
+	return cmp.Or(s.panicked, at.errorf("different results for the same state %+v; %s", *view[S](state), advice))
 }

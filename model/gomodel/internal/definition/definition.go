@@ -7,6 +7,7 @@ type Model[S any] struct {
 	Label
 	Starts      []S
 	Steps       []Step[S]
+	Sentences   []Sentence[S]
 	Conditions  []Condition[S]
 	Clients     []Client[S]
 	Assumptions []string
@@ -28,11 +29,20 @@ type Step[S any] struct {
 	Effect func(*S)
 }
 
-// Condition is an invariant, or else a condition that must be reachable.
+// Sentence describes a step by the states before and after it.
+type Sentence[S any] struct {
+	Label
+	Step int // an index of Steps, or -1 if no step was declared before it
+	Text func(before, after S) string
+}
+
+// Condition is an invariant, a goal that must stay within reach, or else a condition
+// that some state must satisfy.
 type Condition[S any] struct {
 	Label
-	Invariant bool
-	Holds     func(S) bool
+	Invariant   bool
+	Recoverable bool
+	Holds       func(S) bool
 }
 
 // Client describes a party's relation to the lock.

@@ -1,0 +1,149 @@
+package gosystem
+
+import (
+	"bytes"
+	"slices"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/trace"
+	"lockcheck/model"
+	"lockcheck/model/gomodel"
+	"lockcheck/model/murphi"
+)
+
+// replay adds sentences and values to a counterexample, and confirms that the
+// property's condition is false at its end.
+func (s *System[S]) replay(property string, t *checker.Trace) error {
+	state := s.starts()[t.StartInstance]
+	t.Start = s.describeState(state)
+	t.StartRule = s.describeStart(state)
+
+	t.Steps = nil
+	for _, instance := range t.Instances {
+		st := s.steps[instance.Rule]
+		next := s.take(st, state)
+		if next == nil {
+			return s.impure(st.label, state)
+		}
+		t.Steps = append(t.Steps, s.describeStep(instance.Rule, state, next))
+		state = next
+	}
+
+	for _, c := range s.conditions {
+		if c.Name != property {
+			continue
+		}
+		if s.test(c.label, c.holds, state) {
+			return s.impure(c.label, state)
+		}
+		if c.kind == murphi.Liveness {
+			t.Continued = s.continued(t, state)
+		}
+	}
+	return s.panicked
+}
+
+// continued extends a trace whose last state is stuck, to show what the parties then do in vain,
+// such as one round of retries. It returns nil if they can do nothing.
+func (s *System[S]) continued(t *checker.Trace, state []uint64) *checker.Trace {
+	const maxSteps = 8
+	longer := *t
+	longer.Steps = slices.Clone(t.Steps)
+	longer.Instances = slices.Clone(t.Instances)
+
+	seen := map[string]bool{}
+	for len(seen) < maxSteps && !seen[keyOf(state)] {
+		seen[keyOf(state)] = true
+		rule, next := s.nextAttempt(state)
+		if next == nil {
+			break
+		}
+		longer.Steps = append(longer.Steps, s.describeStep(rule, state, next))
+		longer.Instances = append(longer.Instances, model.Instance{Rule: rule})
+		state = next
+	}
+
+	if len(longer.Steps) == len(t.Steps) {
+		return nil
+	}
+	return &longer
+}
+
+// nextAttempt returns the first enabled step that is no fault, and the state after it. It prefers
+// a step that changes the state. The state is nil if there is no such step.
+func (s *System[S]) nextAttempt(state []uint64) (rule int, after []uint64) {
+	for i, st := range s.steps {
+		if st.fault != "" {
+			continue
+		}
+		next := s.take(st, state)
+		if next != nil && !slices.Equal(next, state) {
+			return i, next
+		}
+		if after == nil {
+			rule, after = i, next
+		}
+	}
+	return rule, after
+}
+
+// describeStart tells one start state from the others, by the fields in which they differ.
+// It returns "" if the model has only one.
+func (s *System[S]) describeStart(start []uint64) string {
+	starts := s.starts()
+	var values []string
+	for _, f := range s.fields {
+		differs := func(other []uint64) bool { return !bytes.Equal(f.bytes(other), f.bytes(start)) }
+		if slices.ContainsFunc(starts, differs) {
+			values = append(values, f.path+" = "+f.text(start))
+		}
+	}
+	return strings.Join(values, ", ")
+}
+
+// describeStep labels a step as the library does: C, S or D for its party, and a number.
+func (s *System[S]) describeStep(rule int, before, after []uint64) checker.Step {
+	st := s.steps[rule]
+	sentence := s.sentence(st, before, after)
+	step := checker.Step{Rule: sentence, Say: sentence, Party: st.party, Actor: "env", Fault: st.fault}
+	step.State = s.describeState(after)
+
+	letter := "C"
+	switch st.party {
+	case gomodel.Service:
+		letter = "S"
+	case gomodel.Storage:
+		letter = "D"
+	default:
+		step.Actor = st.party
+	}
+	if st.fault == "" {
+		step.Line = letter + strconv.Itoa(rule+1)
+	}
+
+	for _, f := range s.fields {
+		from, to := f.text(before), f.text(after)
+		if from != to {
+			step.Changes = append(step.Changes, trace.Change{Path: f.path, From: &from, To: &to})
+		}
+	}
+	return step
+}
+
+// describeState lists the fields, and each client's relation to the lock.
+func (s *System[S]) describeState(state []uint64) (described trace.State) {
+	for _, f := range s.fields {
+		described.Vars = append(described.Vars, trace.Var{Path: f.path, Value: f.text(state), Defined: true})
+	}
+
+	for _, client := range s.model.Definition().Clients {
+		believes := s.test(label(client.Label), client.Believes, state)
+		holds := s.test(label(client.Label), client.Holds, state)
+		described.Observed = append(described.Observed,
+			trace.Observation{Func: "believes", Arg: client.Name, Value: strconv.FormatBool(believes)},
+			trace.Observation{Func: "holds", Arg: client.Name, Value: strconv.FormatBool(holds)})
+	}
+	return described
+}

@@ -1,0 +1,152 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/search/gosystem"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
+)
+
+// The budget of each search for advice on a Go model. The depth has its own limit, because
+// a counter without a bound adds only a few states with each level.
+const (
+	goAdviceStates = 200_000
+	goAdviceDepth  = 2_000
+)
+
+// addAdvice checks the model under other faults than the requested ones. It never changes the verdict.
+func (c goCheck[S]) addAdvice(ctx context.Context, r *report.Report) error {
+	switch {
+	case c.isCell():
+		return nil
+	case r.Result.Verdict == checker.Safe:
+		return c.addExposure(ctx, r)
+	case r.Violation() != nil:
+		return c.addFaultless(ctx, r)
+	}
+	return nil
+}
+
+// adviceOptions returns the options of a search that need only say which properties hold.
+func (c goCheck[S]) adviceOptions() checker.Options {
+	opt := c.options()
+	opt.MaxStates = min(cmp.Or(opt.MaxStates, goAdviceStates), goAdviceStates)
+	opt.MaxDepth = cmp.Or(opt.MaxDepth, new(goAdviceDepth))
+	opt.NoTraces = true
+	opt.Strict = false
+	opt.First = false
+	opt.ViolationBudget = 0
+	opt.Progress = nil
+	return opt
+}
+
+// searchAlso runs a search that the user did not ask for. A panic there leaves only that search
+// undecided. A function that is not deterministic is still an error, because the search may have
+// changed a variable on which the model's next check depends.
+func (c goCheck[S]) searchAlso(ctx context.Context, faults string, opt checker.Options) (*checker.Result, error) {
+	sys, err := c.system(faults)
+	if err != nil {
+		return nil, err
+	}
+	r, err := c.search(ctx, sys, opt)
+	if errors.Is(err, gosystem.ErrPanic) {
+		return &checker.Result{Verdict: checker.Incomplete}, nil
+	}
+	if err != nil {
+		return nil, err
+	}
+	return r.Result, nil
+}
+
+// addFaultless sets r.Faultless. A shortest counterexample may take a fault although the model is
+// broken without any, and its reader would blame that fault.
+func (c goCheck[S]) addFaultless(ctx context.Context, r *report.Report) error {
+	shown := r.Violation()
+	if !slices.ContainsFunc(shown.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
+		return nil
+	}
+
+	opt := c.adviceOptions()
+	opt.Decisive = shown.Name
+	res, err := c.searchAlso(ctx, "none", opt)
+	if err != nil {
+		return err
+	}
+
+	for _, p := range res.Properties { // the shown property if possible, or else the most severe
+		preferred := p.Name == shown.Name || !r.Faultless.Violated
+		if p.Decision == checker.Violated && preferred {
+			r.Faultless = report.Claim{Property: p.Name, Violated: true}
+		}
+	}
+	return nil
+}
+
+// addExposure finds what each fault does that a SAFE has left out.
+func (c goCheck[S]) addExposure(ctx context.Context, r *report.Report) error {
+	if r.Config.FaultsOff == nil {
+		return nil
+	}
+
+	r.Exposure = &report.Exposure{Property: r.Result.Properties[0].Name}
+	for _, kind := range r.Config.FaultsOff {
+		effect, err := c.effectOfKind(ctx, r, kind)
+		if err != nil {
+			return err
+		}
+		effect.Kind = kind
+		r.Exposure.Faults = append(r.Exposure.Faults, effect)
+	}
+	return nil
+}
+
+// effectOfKind tries a kind of fault alone and, unless that breaks the lock, with the faults of the SAFE.
+func (c goCheck[S]) effectOfKind(ctx context.Context, safe *report.Report, kind string) (report.FaultEffect, error) {
+	alone, err := c.effectOfFaults(ctx, safe, kind)
+	if err != nil || alone.Outcome == report.Breaks || safe.Config.Faults == nil {
+		return alone, err
+	}
+
+	var list []string
+	for _, own := range safe.Config.Faults {
+		if own.Budget == nil {
+			list = append(list, own.Kind)
+		} else {
+			list = append(list, fmt.Sprint(own.Kind, "=", *own.Budget))
+		}
+	}
+	combined, err := c.effectOfFaults(ctx, safe, strings.Join(append(list, kind), ","))
+	if alone.Outcome == report.Minor && combined.Outcome != report.Breaks {
+		return alone, err
+	}
+	combined.Combined = combined.Property != ""
+	return combined, err
+}
+
+// effectOfFaults says what a list of faults does to the properties of a SAFE.
+func (c goCheck[S]) effectOfFaults(ctx context.Context, safe *report.Report, faults string) (report.FaultEffect, error) {
+	var properties []string
+	for _, p := range safe.Result.Properties {
+		properties = append(properties, p.Name)
+	}
+
+	opt := c.adviceOptions()
+	opt.Decisive = properties[0]
+	res, err := c.searchAlso(ctx, faults, opt)
+	if err != nil {
+		return report.FaultEffect{}, err
+	}
+
+	effect := report.Classify(res, words.Severe(properties))
+	if effect.Property != "" {
+		effect.Flags = fmt.Sprintf("verify.Faults(%q)", faults)
+	}
+	return effect, nil
+}
