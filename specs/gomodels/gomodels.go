@@ -4,6 +4,10 @@
 //
 // The models have no clock. Instead they assume that work fits in the lease, so a
 // lease can expire only once a fault has made its holder late, or the holder is gone.
+// Likewise a write reaches storage at once, unless a fault delays it.
+//
+// Among equally short counterexamples, a result prefers the steps that were declared
+// first. So each model declares the pause, its most common fault, before the others.
 package gomodels
 
 import "fmt"
@@ -25,7 +29,7 @@ const (
 	acquiring
 	waiting
 	working
-	writing    // its write is on the way to storage
+	writing    // its write is delayed on the way to storage
 	unanswered // it waits for the response to a lost write
 	releasing
 )
@@ -35,6 +39,9 @@ func (p phase) String() string {
 }
 
 func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
+
+// canWrite reports whether storage can get the client's write.
+func (p phase) canWrite() bool { return p == working || p == writing }
 
 // history lets an invariant see a stale write. No party reads it.
 type history struct {

@@ -32,7 +32,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 	for _, f := range all.Config.Faults {
 		kinds = append(kinds, f.Kind)
 	}
-	properties := []string{"no-stale-write", "mutual-exclusion"}
+	properties := []string{"no-stale-write", "recoverable", "mutual-exclusion"}
 	for _, kind := range kinds {
 		t.Run(protocol+"/"+kind, func(t *testing.T) {
 			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...))

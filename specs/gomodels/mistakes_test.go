@@ -152,10 +152,7 @@ func overrunLease(m *gomodel.Model[ttlState], c int) {
 }
 
 func sendCurrentToken(m *gomodel.Model[ttlState], c int) {
-	setEffect(m, c, "{c} sends its write", func(s *ttlState) {
-		s.Client[c].Token = s.Counter
-		s.Client[c].Phase = writing
-	})
+	beforeSending(m, c, func(s *ttlState) { s.Client[c].Token = s.Counter })
 	delayTokenRequest(m, c)
 }
 
@@ -165,12 +162,24 @@ func fetchTokenLater(m *gomodel.Model[ttlState], c int) {
 		s.Key = s.Attempts
 		s.Client[c] = ttlClient{Phase: working, Value: s.Key}
 	})
-	setEffect(m, c, "{c} sends its write", func(s *ttlState) {
+	beforeSending(m, c, func(s *ttlState) {
 		s.Counter++
 		s.Client[c].Token = s.Counter
-		s.Client[c].Phase = writing
 	})
 	delayTokenRequest(m, c)
+}
+
+// beforeSending adds an action to each step in which a write that will arrive leaves the client.
+func beforeSending(m *gomodel.Model[ttlState], c int, action func(*ttlState)) {
+	for _, sentence := range []string{"storage receives {c}'s write", "{c}'s write is delayed"} {
+		effect := m.Definition().Steps[stepIndex(m, c, sentence)].Effect
+		setEffect(m, c, sentence, func(s *ttlState) {
+			if s.Client[c].Phase == working {
+				action(s)
+			}
+			effect(s)
+		})
+	}
 }
 
 func delayTokenRequest(m *gomodel.Model[ttlState], c int) {

@@ -8,6 +8,9 @@ import (
 
 const nodes, majority = 3, 2
 
+// redlockAttempts is below maxAttempts, because a third attempt multiplies the states.
+const redlockAttempts = 2
+
 type redlockState struct {
 	Attempts, Acquisitions uint8
 	Key                    [nodes]uint8 // each node's value, or 0
@@ -20,7 +23,7 @@ type redlockClient struct {
 	Value       uint8       // unique to this attempt
 	Contacted   [nodes]bool // it has sent SET to the node, and no release yet
 	Votes       uint8
-	Late        bool
+	Late        bool  // a fault has held it up, so its keys may expire
 	Acquisition uint8 // for the history
 }
 
@@ -28,12 +31,17 @@ type redlockClient struct {
 // if a majority accepted, and its own clock then says that the keys are still valid.
 func Redlock() *gomodel.Model[redlockState] {
 	type state = redlockState
-	const maxAttempts = 2 // a third multiplies the states
 	var start state
 	m := gomodel.New("Redlock on three nodes", start)
-	m.Assumes(bounds(len(start.Client), maxAttempts))
+	m.Assumes(bounds(len(start.Client), redlockAttempts))
 	m.Assumes("without a fault, the work finishes within the lease")
 
+	for c := range start.Client {
+		addRedlockClient(m, c)
+		for n := range nodes {
+			addRedlockRequests(m, c, n)
+		}
+	}
 	for n := range nodes {
 		node := fmt.Sprint("node ", n)
 		locked := func(s state) bool { return s.Key[n] != 0 }
@@ -43,69 +51,101 @@ func Redlock() *gomodel.Model[redlockState] {
 		m.Fault("restart", gomodel.Service, node+" restarts without its key", locked, expire)
 	}
 
-	for c := range start.Client {
-		name := clientName(c)
-		in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
-		enter := func(p phase) func(*state) { return func(s *state) { s.Client[c].Phase = p } }
-		running := func(s state) bool { return s.Client[c].Phase == acquiring || s.Client[c].Phase == working }
-		overrun := func(s *state) { s.Client[c].Late = true }
-		reset := func(s *state) { s.Client[c] = redlockClient{} }
-		m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, func(s state) bool { return s.keysOf(c) >= majority })
-
-		m.Step(name, name+" starts an attempt",
-			func(s state) bool { return s.Client[c].Phase == idle && s.Attempts < maxAttempts },
-			func(s *state) {
-				s.Attempts++
-				s.Client[c] = redlockClient{Phase: acquiring, Value: s.Attempts}
-			})
-		for n := range nodes {
-			m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's SET NX", n, name),
-				func(s state) bool { return s.Client[c].Phase == acquiring && !s.Client[c].Contacted[n] },
-				func(s *state) {
-					me := &s.Client[c]
-					if me.Contacted[n] = true; s.Key[n] == 0 {
-						s.Key[n] = me.Value
-						me.Votes++
-					}
-				})
-			unreleased := func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted[n] }
-			m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's release", n, name), unreleased, func(s *state) {
-				if s.Client[c].Contacted[n] = false; s.Key[n] == s.Client[c].Value {
-					s.Key[n] = 0
-				}
-			})
-			m.Fault("loss", name, fmt.Sprintf("%s's release to node %d is lost", name, n), unreleased,
-				func(s *state) { s.Client[c].Contacted[n] = false })
-		}
-		m.Step(name, name+" has a majority in time",
-			func(s state) bool {
-				return s.Client[c].Phase == acquiring && s.Client[c].Votes >= majority && !s.Client[c].Late
-			},
-			func(s *state) {
-				s.Acquisitions++
-				s.Client[c].Phase, s.Client[c].Acquisition = working, s.Acquisitions
-			})
-		m.Step(name, name+" gives up", in(acquiring), enter(releasing))
-		m.Step(name, name+" sends its write", in(working), enter(writing))
-		m.Step(gomodel.Storage, "storage accepts "+name+"'s write", in(writing), func(s *state) {
-			s.History.write(s.Client[c].Acquisition)
-			s.Client[c].Phase = releasing
-		})
-		m.Step(name, name+" finishes",
-			func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
-
-		m.Fault("pause", name, name+" pauses", running, overrun)
-		m.Fault("delay", name, name+"'s write is delayed", in(writing), overrun)
-		m.Fault("crash", name, name+" crashes", running, reset)
-	}
-
 	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
+	m.Recoverable("recoverable", func(s state) bool { return s.Key == start.Key && s.Client == start.Client })
 	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
-	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
+	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == redlockAttempts })
 	m.Reachable("the vote is split", func(s state) bool { return s.keysOf(0) > 0 && s.keysOf(1) > 0 })
 	return m
 }
 
+// addRedlockClient adds the steps and the faults of client c.
+func addRedlockClient(m *gomodel.Model[redlockState], c int) {
+	type state = redlockState
+	name := clientName(c)
+	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
+	reset := func(s *state) { s.Client[c] = redlockClient{} }
+	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, func(s state) bool { return s.keysOf(c) >= majority })
+
+	m.Step(name, name+" starts an attempt",
+		func(s state) bool { return s.Client[c].Phase == idle && s.Attempts < redlockAttempts },
+		func(s *state) {
+			s.Attempts++
+			s.Client[c] = redlockClient{Phase: acquiring, Value: s.Attempts}
+		})
+	m.Step(name, name+" has a majority in time",
+		func(s state) bool {
+			me := s.Client[c]
+			return me.Phase == acquiring && me.Votes >= majority && !me.Late
+		},
+		func(s *state) {
+			s.Acquisitions++
+			s.Client[c].Acquisition = s.Acquisitions
+			s.Client[c].Phase = working
+		})
+	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s write",
+		func(s state) bool { return s.Client[c].Phase.canWrite() },
+		func(s *state) {
+			s.History.write(s.Client[c].Acquisition)
+			s.Client[c].Phase = releasing
+		})
+	m.Step(name, name+" finishes",
+		func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
+
+	running := func(s state) bool { return s.Client[c].Phase == acquiring || s.Client[c].Phase == working }
+	m.Fault("pause", name, name+" pauses until its keys expire", running, func(s *state) {
+		s.Client[c].Late = true
+		for n := range nodes {
+			s.deleteKey(c, n)
+		}
+	})
+	m.Fault("delay", name, name+"'s write is delayed", in(working), func(s *state) {
+		s.Client[c].Phase = writing
+		s.Client[c].Late = true
+	})
+	m.Fault("crash", name, name+" crashes", running, reset)
+}
+
+// addRedlockRequests adds the requests of client c to node n.
+func addRedlockRequests(m *gomodel.Model[redlockState], c, n int) {
+	type state = redlockState
+	name := clientName(c)
+
+	m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's SET NX", n, name),
+		func(s state) bool { return s.Client[c].Phase == acquiring && !s.Client[c].Contacted[n] },
+		func(s *state) {
+			me := &s.Client[c]
+			me.Contacted[n] = true
+			if s.Key[n] == 0 {
+				s.Key[n] = me.Value
+				me.Votes++
+			}
+		})
+	m.Says(func(before, _ state) string {
+		if before.Key[n] == 0 {
+			return fmt.Sprintf("node %d sets %s's key", n, name)
+		}
+		return fmt.Sprintf("node %d refuses %s, because it has a key", n, name)
+	})
+
+	unreleased := func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted[n] }
+	m.Step(gomodel.Service, fmt.Sprintf("node %d runs %s's release", n, name), unreleased, func(s *state) {
+		s.Client[c].Contacted[n] = false
+		s.deleteKey(c, n)
+	})
+	m.Fault("loss", name, fmt.Sprintf("%s's release to node %d is lost", name, n), unreleased,
+		func(s *state) { s.Client[c].Contacted[n] = false })
+}
+
+// deleteKey removes a node's key if it has the client's value.
+func (s *redlockState) deleteKey(client, node int) {
+	if s.Key[node] == s.Client[client].Value {
+		s.Key[node] = 0
+	}
+}
+
+// keysOf counts the nodes whose key has the client's value.
 func (s redlockState) keysOf(client int) (n int) {
 	for _, value := range s.Key {
 		if value != 0 && value == s.Client[client].Value {

@@ -1,6 +1,10 @@
 package gomodels
 
-import "lockcheck/model/gomodel"
+import (
+	"fmt"
+
+	"lockcheck/model/gomodel"
+)
 
 type ttlState struct {
 	Attempts uint8
@@ -15,7 +19,7 @@ type ttlClient struct {
 	Phase phase
 	Value uint8 // unique to this attempt, like a real client's random value
 	Token uint8
-	Late  bool
+	Late  bool // a fault has held it up, so its key may expire
 }
 
 // TTL is a lock on one Redis key. A client acquires it with SET NX PX, writes to
@@ -27,70 +31,109 @@ func TTL() *gomodel.Model[ttlState] { return ttl("TTL lock", false) }
 func TTLFencing() *gomodel.Model[ttlState] { return ttl("TTL lock with fencing", true) }
 
 func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
-	type state = ttlState
-	var start state
+	var start ttlState
 	m := gomodel.New(title, start)
 	m.Assumes(bounds(len(start.Client), maxAttempts))
 	m.Assumes("without a fault, the work finishes within the lease")
 
-	locked := func(s state) bool { return s.Key != 0 }
-	expire := func(s *state) { s.Key = 0 }
-	m.Step(gomodel.Service, "the key expires", ttlState.overdue, expire)
-	m.Fault("clock-jump", gomodel.Service, "Redis's clock jumps, and the key expires", locked, expire)
-	m.Fault("restart", gomodel.Service, "Redis restarts without its data",
-		func(s state) bool { return s.Key != 0 || s.Counter != 0 },
-		func(s *state) { s.Key, s.Counter = 0, 0 })
-	m.Fault("failover", gomodel.Service, "a replica takes over without the last acquisition", locked,
-		func(s *state) { s.Key, s.Counter = 0, max(s.Counter, 1)-1 })
-
 	for c := range start.Client {
-		name := clientName(c)
-		in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
-		enter := func(p phase) func(*state) { return func(s *state) { s.Client[c].Phase = p } }
-		owns := func(s state) bool { return s.Key != 0 && s.Key == s.Client[c].Value }
-		overrun := func(s *state) { s.Client[c].Late = true }
-		reset := func(s *state) { s.Client[c] = ttlClient{} }
-		m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, owns)
+		addTTLClient(m, c, fenced)
+	}
+	addRedis(m)
 
-		m.Step(name, name+" acquires the lock",
-			func(s state) bool { return s.Client[c].Phase == idle && s.Key == 0 && s.Attempts < maxAttempts },
-			func(s *state) {
-				s.Attempts++
-				if fenced {
-					s.Counter++
-				}
-				s.Key = s.Attempts
-				s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter}
-			})
-		m.Step(name, name+" sends its write", in(working), enter(writing))
-		m.Step(gomodel.Storage, "storage receives "+name+"'s write", in(writing), func(s *state) {
+	m.Invariant("no-stale-write", func(s ttlState) bool { return !s.History.Stale })
+	m.Recoverable("recoverable", func(s ttlState) bool { return s.Key == 0 && s.Client == start.Client })
+	m.Invariant("mutual-exclusion", func(s ttlState) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
+	m.Reachable("the last holder writes", func(s ttlState) bool { return s.History.Newest == maxAttempts })
+	return m
+}
+
+// addTTLClient adds the steps and the faults of client c.
+func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
+	type state = ttlState
+	name := clientName(c)
+	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
+	owns := func(s state) bool { return s.Key != 0 && s.Key == s.Client[c].Value }
+	reset := func(s *state) { s.Client[c] = ttlClient{} }
+	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, owns)
+
+	withToken := func(s state) string {
+		if !fenced {
+			return ""
+		}
+		return fmt.Sprint(" with token ", s.Client[c].Token)
+	}
+
+	m.Step(name, name+" acquires the lock",
+		func(s state) bool { return s.Client[c].Phase == idle && s.Key == 0 && s.Attempts < maxAttempts },
+		func(s *state) {
+			s.Attempts++
+			if fenced {
+				s.Counter++
+			}
+			s.Key = s.Attempts
+			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter}
+		})
+	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after) })
+
+	accepts := func(s state) bool { return !fenced || s.Client[c].Token >= s.Highest }
+	m.Step(gomodel.Storage, "storage receives "+name+"'s write",
+		func(s state) bool { return s.Client[c].Phase.canWrite() },
+		func(s *state) {
 			me := &s.Client[c]
-			if !fenced || me.Token >= s.Highest {
+			if accepts(*s) {
 				s.Highest = me.Token
 				s.History.write(me.Value)
 			}
 			me.Phase = releasing
 		})
-		m.Step(name, name+" releases the lock", in(releasing), func(s *state) {
-			if owns(*s) {
-				s.Key = 0
-			}
-			reset(s)
-		})
+	m.Says(func(before, _ state) string {
+		if accepts(before) {
+			return "storage accepts " + name + "'s write" + withToken(before)
+		}
+		return "storage rejects " + name + "'s write" + withToken(before)
+	})
 
-		m.Fault("pause", name, name+" pauses", in(working), overrun)
-		m.Fault("delay", name, name+"'s write is delayed", in(writing), overrun)
-		m.Fault("crash", name, name+" crashes", in(working), reset)
-		m.Fault("loss", name, name+"'s write is lost", in(writing),
-			func(s *state) { s.Client[c].Phase, s.Client[c].Late = unanswered, true })
-		m.Step(name, name+"'s write times out", in(unanswered), enter(releasing))
-		m.Fault("loss", name, name+"'s release is lost", in(releasing), reset)
-	}
+	m.Step(name, name+"'s write times out", in(unanswered), func(s *state) { s.Client[c].Phase = releasing })
+	m.Step(name, name+" releases the lock", in(releasing), func(s *state) {
+		if owns(*s) {
+			s.Key = 0
+		}
+		reset(s)
+	})
 
-	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
-	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
-	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
-	return m
+	m.Fault("pause", name, name+" pauses until its lease expires",
+		func(s state) bool { return s.Client[c].Phase == working && owns(s) },
+		func(s *state) { s.Key = 0 })
+	m.Fault("delay", name, name+"'s write is delayed", in(working), func(s *state) {
+		s.Client[c].Phase = writing
+		s.Client[c].Late = true
+	})
+	m.Fault("crash", name, name+" crashes", in(working), reset)
+	m.Fault("loss", name, name+"'s write is lost", in(working), func(s *state) {
+		s.Client[c].Phase = unanswered
+		s.Client[c].Late = true
+	})
+	m.Fault("loss", name, name+"'s release is lost", in(releasing), reset)
+}
+
+// addRedis adds the expiry of the key, and the faults of the server.
+func addRedis(m *gomodel.Model[ttlState]) {
+	type state = ttlState
+	locked := func(s state) bool { return s.Key != 0 }
+	expire := func(s *state) { s.Key = 0 }
+	m.Step(gomodel.Service, "the key expires", ttlState.overdue, expire)
+
+	m.Fault("clock-jump", gomodel.Service, "Redis's clock jumps, and the key expires", locked, expire)
+	m.Fault("failover", gomodel.Service, "a replica takes over without the last acquisition", locked, func(s *state) {
+		s.Key = 0
+		if s.Counter > 0 {
+			s.Counter--
+		}
+	})
+	m.Fault("restart", gomodel.Service, "Redis restarts without its data",
+		func(s state) bool { return s.Key != 0 || s.Counter != 0 },
+		func(s *state) { s.Key, s.Counter = 0, 0 })
 }
 
 // overdue reports whether the key exists and its owner is late or gone.

@@ -37,57 +37,79 @@ func ZooKeeperQueue() *gomodel.Model[queueState] {
 	}
 
 	for c := range start.Client {
-		name := clientName(c)
-		in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
-		queued := func(s state) bool { return s.Exists[s.Client[c].Znode] }
-		lowest := func(s state) bool { return queued(s) && s.predecessor(c) == 0 }
-		missPings := func(s *state) { s.Client[c].Late = true }
-		reset := func(s *state) { s.Client[c] = queueClient{} }
-		m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, lowest)
-
-		m.Step(name, name+" creates its znode",
-			func(s state) bool { return s.Client[c].Phase == idle && s.Sequence < maxAttempts },
-			func(s *state) {
-				s.Sequence++
-				s.Exists[s.Sequence] = true
-				s.Client[c] = queueClient{Phase: acquiring, Znode: s.Sequence}
-			})
-		m.Step(name, name+" lists the znodes", in(acquiring), func(s *state) {
-			switch {
-			case lowest(*s):
-				s.Client[c].Phase = working
-			case queued(*s):
-				s.Client[c].Phase, s.Client[c].Watch = waiting, s.predecessor(c)
-			default: // its session has expired
-				reset(s)
-			}
-		})
-		// The predecessor may have been a waiter that died, so the client must list again.
-		m.Step(name, name+"'s watch fires",
-			func(s state) bool { return s.Client[c].Phase == waiting && !s.Exists[s.Client[c].Watch] },
-			func(s *state) { s.Client[c].Phase, s.Client[c].Watch = acquiring, 0 })
-		m.Step(name, name+" sends its write", in(working), func(s *state) { s.Client[c].Phase = writing })
-		m.Step(gomodel.Storage, "storage accepts "+name+"'s write", in(writing), func(s *state) {
-			s.History.write(s.Client[c].Znode)
-			s.Client[c].Phase = releasing
-		})
-		m.Step(name, name+" deletes its znode", in(releasing), func(s *state) {
-			s.Exists[s.Client[c].Znode] = false
-			reset(s)
-		})
-
-		m.Fault("pause", name, name+" pauses", queued, missPings)
-		m.Fault("delay", name, name+"'s pings are delayed", queued, missPings)
-		m.Fault("loss", name, name+"'s pings are lost", queued, missPings)
-		m.Fault("partition", name, name+" is cut off from ZooKeeper", queued, missPings)
-		m.Fault("crash", name, name+" crashes", func(s state) bool { return queued(s) && s.Client[c].Phase != writing }, reset)
+		addQueueClient(m, c)
 	}
 
 	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
-	m.Invariant("mutual-exclusion", func(s state) bool { return s.count(working)+s.count(writing) <= 1 })
+	m.Recoverable("recoverable", func(s state) bool { return s.Exists == start.Exists && s.Client == start.Client })
+	m.Invariant("mutual-exclusion", func(s state) bool { return s.count(working) <= 1 })
 	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
 	m.Reachable("two clients wait", func(s state) bool { return s.count(waiting) == 2 })
 	return m
+}
+
+// addQueueClient adds the steps and the faults of client c.
+func addQueueClient(m *gomodel.Model[queueState], c int) {
+	type state = queueState
+	name := clientName(c)
+	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
+	queued := func(s state) bool { return s.Exists[s.Client[c].Znode] }
+	lowest := func(s state) bool { return queued(s) && s.predecessor(c) == 0 }
+	reset := func(s *state) { s.Client[c] = queueClient{} }
+	m.Client(name, in(working), lowest)
+
+	m.Step(name, name+" creates its znode",
+		func(s state) bool { return s.Client[c].Phase == idle && s.Sequence < maxAttempts },
+		func(s *state) {
+			s.Sequence++
+			s.Exists[s.Sequence] = true
+			s.Client[c] = queueClient{Phase: acquiring, Znode: s.Sequence}
+		})
+	m.Says(func(_, after state) string { return fmt.Sprint(name, " creates znode ", after.Sequence) })
+
+	m.Step(name, name+" lists the znodes", in(acquiring), func(s *state) {
+		switch {
+		case lowest(*s):
+			s.Client[c].Phase = working
+		case queued(*s):
+			s.Client[c].Phase = waiting
+			s.Client[c].Watch = s.predecessor(c)
+		default: // its session has expired
+			reset(s)
+		}
+	})
+	m.Says(func(_, after state) string {
+		switch after.Client[c].Phase {
+		case working:
+			return name + " finds its znode first, and starts work"
+		case waiting:
+			return fmt.Sprint(name, " watches znode ", after.Client[c].Watch)
+		}
+		return name + " finds that its session has expired"
+	})
+
+	// The predecessor may have been a waiter that died, so the client must list again.
+	m.Step(name, name+"'s watch fires",
+		func(s state) bool { return s.Client[c].Phase == waiting && !s.Exists[s.Client[c].Watch] },
+		func(s *state) {
+			s.Client[c].Phase = acquiring
+			s.Client[c].Watch = 0
+		})
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s write", in(working), func(s *state) {
+		s.History.write(s.Client[c].Znode)
+		s.Client[c].Phase = releasing
+	})
+	m.Step(name, name+" deletes its znode", in(releasing), func(s *state) {
+		s.Exists[s.Client[c].Znode] = false
+		reset(s)
+	})
+
+	missPings := func(s *state) { s.Client[c].Late = true }
+	m.Fault("pause", name, name+" pauses", queued, missPings)
+	m.Fault("delay", name, name+"'s pings are delayed", queued, missPings)
+	m.Fault("loss", name, name+"'s pings are lost", queued, missPings)
+	m.Fault("partition", name, name+" is cut off from ZooKeeper", queued, missPings)
+	m.Fault("crash", name, name+" crashes", queued, reset)
 }
 
 // predecessor returns the highest znode below a client's, or 0.
