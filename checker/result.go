@@ -138,7 +138,8 @@ type RuleCount struct {
 // naive interpreter.
 type Trace struct {
 	Start State
-	// StartRule and StartArgs name the start state.
+	// StartRule and StartArgs name the start state. For a Go model with several,
+	// StartRule has the values that tell it from the others.
 	StartRule string
 	StartArgs []Arg
 	Steps     []Step

@@ -6,10 +6,15 @@
 //
 // A name is a model file, relative to the test's directory, or a protocol or
 // product of the library. The verdict is that of "lockcheck check".
-// [SafeModel] and [UnsafeModel] take a protocol that is written in Go.
+// [SafeModel] and [UnsafeModel] take a protocol that is written in Go, and
+// [Baseline] holds a table of several locks to a file.
+//
+// A search ends shortly before the timeout of "go test". A test that fails with a
+// counterexample saves its picture in [testing.T.ArtifactDir].
 package locktest
 
 import (
+	"io"
 	"strings"
 	"testing"
 
@@ -50,11 +55,18 @@ func UnsafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Opt
 
 func expectModel[S any](t testing.TB, want checker.Verdict, m *gomodel.Model[S], options []verify.Option) *report.Report {
 	t.Helper()
-	r, err := verify.CheckModel(t.Context(), m, options...)
+	ctx, cancel := beforeDeadline(t)
+	defer cancel()
+	r, err := verify.CheckModel(ctx, m, options...)
 	if err != nil {
 		t.Fatalf("cannot check the model: %v", err)
 	}
-	return requireVerdict(t, want, r.Model.Name, r, out.TextOptions{Full: true})
+
+	requireVerdict(t, want, r.Model.Name, r, out.TextOptions{Full: true})
+	if want == checker.Safe { // its bounds, and the faults that would break it
+		t.Logf("\n%s", resultText(r, out.TextOptions{Brief: true}))
+	}
+	return r
 }
 
 func expect(t testing.TB, want checker.Verdict, name string, options []verify.Option) *report.Report {
@@ -75,29 +87,45 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 	for _, warning := range plan.FlagWarnings() {
 		t.Log("warning:", warning)
 	}
-	r, err := plan.Check(t.Context())
+	ctx, cancel := beforeDeadline(t)
+	defer cancel()
+	r, err := plan.Check(ctx)
 	must(err)
 	if r.Result.Verdict != want {
-		if err := plan.AddRepairs(t.Context(), r); err != nil {
+		if err := plan.AddRepairs(ctx, r); err != nil {
 			t.Log("cannot check repairs:", err)
 		}
 	}
-	return requireVerdict(t, want, name, r, out.TextOptions{})
-}
-
-func requireVerdict(t testing.TB, want checker.Verdict, name string, r *report.Report, opt out.TextOptions) *report.Report {
-	t.Helper()
-	// A test may check one client on purpose, so what the result leaves untested is only logged.
-	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}}, nil)
-	if got := r.Result.Verdict; j.Differences != nil || got == checker.Incomplete {
-		var text strings.Builder
-		if err := out.Text(&text, r, opt); err != nil {
-			t.Log("cannot print the result:", err)
-		}
-		t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(got.String()), strings.ToUpper(want.String()), &text)
-	}
+	requireVerdict(t, want, name, r, out.TextOptions{})
 	for _, c := range r.CaveatList {
 		t.Log("caveat:", c)
 	}
 	return r
+}
+
+func requireVerdict(t testing.TB, want checker.Verdict, name string, r *report.Report, opt out.TextOptions) {
+	t.Helper()
+	// A test may check one client on purpose, so what the result leaves untested does not fail it.
+	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}}, nil)
+	got := r.Result.Verdict
+	if j.Differences == nil && got != checker.Incomplete {
+		return
+	}
+
+	text := resultText(r, opt)
+	if r.Violation() != nil {
+		text += "\n" + savePicture(t, "trace.svg", func(w io.Writer) error { return out.SVG(w, r, nil) })
+	}
+	if limit := r.Result.Limit; limit != nil && limit.Kind == checker.LimitTime {
+		text += "\nA search ends at verify.Timeout, or shortly before the -timeout of go test."
+	}
+	t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(got.String()), strings.ToUpper(want.String()), text)
+}
+
+func resultText(r *report.Report, opt out.TextOptions) string {
+	var text strings.Builder
+	if err := out.Text(&text, r, opt); err != nil {
+		return "cannot print the result: " + err.Error()
+	}
+	return text.String()
 }

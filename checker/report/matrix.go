@@ -23,12 +23,18 @@ type Matrix struct {
 	Gate *Gate
 }
 
+// HasGoModel reports whether a row is a Go model, so that no command line can repeat the table.
+func (m *Matrix) HasGoModel() bool {
+	return slices.ContainsFunc(m.Rows, func(row MatrixRow) bool { return row.GoModel })
+}
+
 // MatrixRow is one protocol, optionally with a different storage guard.
 type MatrixRow struct {
 	Family   string // the spec's name; rows of a family have the same fault kinds
 	Protocol string
 	Backend  string // the catalogue's name for the system that holds the lock; empty for a user's model
 	Guard    string // empty for the protocol's own
+	GoModel  bool   // the model is written in Go, so its cells have no Command
 	Cells    []MatrixCell
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
 

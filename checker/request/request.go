@@ -91,7 +91,8 @@ type Limits struct {
 	// assertions, run-time errors, deadlocks and covers. It has no effect on a
 	// request for "all" properties.
 	Selected bool
-	// Headline stops a search as soon as [report.Report.Violation] is known.
+	// Headline stops a search as soon as [report.Report.Violation] is known. Tables set it.
+	// For a Go model it omits the advice instead, and a Reachable is required only under "all" faults.
 	Headline bool
 	// SliceAfter is the number of states beyond which a search may drop the variables
 	// that no undecided property depends on. It changes only counts. 0 is 500,000.

@@ -233,6 +233,9 @@ func (t *Target) modelError(m *murphi.Model, diags murphi.Diagnostics) *ModelErr
 	for _, d := range diags {
 		if d.Code == syntax.NotModel && d.Span.Start.File == t.File {
 			d.Hint = "to read a product's settings from it, name the product and add --config " + phrase.Shell(cmp.Or(t.Argument, t.Name))
+			if strings.HasSuffix(t.File, ".go") {
+				d.Hint = "a Go model is checked by `go test`, see docs/reference/go-api.md; " + d.Hint
+			}
 		}
 		d.Span.Start.File = path(d.Span.Start.File)
 		e.Diagnostics = append(e.Diagnostics, d)

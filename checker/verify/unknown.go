@@ -28,7 +28,7 @@ func unknownName(name string, protocols []specs.Entry) error {
 	}
 	choices := cmp.Or(listMentions(name), listBackends(protocols))
 	return fmt.Errorf("unknown protocol %q: it is not in the library\n%s"+
-		"Or describe your own: lockcheck init --model mine.murphi", name, choices)
+		"Or describe your own: lockcheck init --model mine.murphi, or mine.go", name, choices)
 }
 
 // similarNames returns the nearest names in the library, quoted, if name misspells one or is part of one.

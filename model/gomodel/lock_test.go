@@ -41,3 +41,31 @@ func lease(fenced bool) *gomodel.Model[state] {
 	m.Reachable("a second holder writes", func(s state) bool { return s.Written == 2 })
 	return m
 }
+
+type election struct{ Leads, Waits, Expired bool }
+
+func candidate(newSession bool) *gomodel.Model[election] {
+	m := gomodel.New("candidate", election{})
+	m.Assumes("one candidate")
+	leads := func(s election) bool { return s.Leads }
+
+	m.Step("A", "A campaigns", func(s election) bool { return !s.Leads && !s.Waits }, func(s *election) {
+		s.Leads = !s.Expired
+		s.Waits = s.Expired
+	})
+	m.Says(func(before, after election) string {
+		if after.Leads {
+			return "A campaigns and wins"
+		}
+		return "A campaigns with its expired session, and fails"
+	})
+	m.Step("A", "A prepares to retry", func(s election) bool { return s.Waits }, func(s *election) {
+		*s = election{Expired: !newSession}
+	})
+	m.Fault("pause", "A", "A pauses until its session expires", leads, func(s *election) {
+		*s = election{Expired: true}
+	})
+
+	m.Recoverable("has-leader", leads)
+	return m
+}

@@ -85,7 +85,7 @@ func (c check) configure(req *verify.Request) {
 
 func violatedInGo[S any](t *testing.T, m *gomodel.Model[S], c check) bool {
 	t.Helper()
-	r, err := verify.CheckModel(t.Context(), m, c.configure)
+	r, err := verify.CheckModel(t.Context(), m, c.configure, withoutAdvice)
 	noError(t, err)
 	return violated(t, r, c)
 }

@@ -35,7 +35,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 	properties := []string{"no-stale-write", "recoverable", "mutual-exclusion"}
 	for _, kind := range kinds {
 		t.Run(protocol+"/"+kind, func(t *testing.T) {
-			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...))
+			got, err := verify.CheckModel(t.Context(), m, verify.Faults(kind), verify.Properties(properties...), withoutAdvice)
 			noError(t, err)
 			plan, err := target.Plan(verify.Request{Faults: kind, Params: params, Properties: properties, Limits: verify.Limits{Selected: true}})
 			noError(t, err)
@@ -52,6 +52,12 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 			}
 		})
 	}
+}
+
+// withoutAdvice checks a Go model as a table does, but still requires each Reachable.
+func withoutAdvice(req *verify.Request) {
+	req.Headline = true
+	req.Strict = true
 }
 
 func noError(t *testing.T, err error) {

@@ -278,6 +278,9 @@ func protect(model string, do func() error) (err error) {
 // run runs a job with its share of the workers and memory.
 func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	started, check := time.Now(), &b.checks[j.checks[0]]
+	if check.GoModel != nil {
+		return b.runGoModel(ctx, j, shares)
+	}
 	p, err := b.plan(j)
 	if err != nil {
 		j.skipped, j.invalid = phrase.OneLine(suiteText(check, err)), true
@@ -297,7 +300,7 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	} else if err != nil {
 		return fmt.Errorf("check %q: %w", check.Name, err)
 	}
-	if l := r.Result.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil {
+	if l := r.Result.Limit; l != nil && l.Kind == checker.LimitTime && ctx.Err() != nil && b.opt.Timeout > 0 {
 		l.Value = b.opt.Timeout.String()
 	}
 	j.report, j.restore = b.retain(withSources(r, p, cmp.Or(j.command, command(check))), j, compact)

@@ -32,7 +32,7 @@ func newPlanner(memory int64) *planner {
 // suite gives relative to itself.
 func targetName(c *suite.Check) (name string, isFile bool) {
 	name = c.Protocol.Text
-	if !strings.ContainsAny(name, `./\`) {
+	if c.GoModel != nil || !strings.ContainsAny(name, `./\`) {
 		return name, false
 	}
 	if !filepath.IsAbs(name) {
@@ -44,8 +44,11 @@ func targetName(c *suite.Check) (name string, isFile bool) {
 	return name, true
 }
 
-// command returns the arguments of "lockcheck check" that repeat a check.
+// command returns the arguments of "lockcheck check" that repeat a check, or "" for a Go model.
 func command(c *suite.Check) string {
+	if c.GoModel != nil {
+		return ""
+	}
 	name, isFile := targetName(c)
 	req := c.Request
 	req.Untimed = req.Untimed && isFile // only a user's model can be timed by default

@@ -41,7 +41,7 @@ func (t *Table) adviceQueries(showsRepair func(*report.MatrixRow) bool) []batch.
 
 	var queries []batch.AdviceQuery
 	for _, r := range t.rows {
-		if len(r.Cells) == 0 || r.Advice != nil {
+		if r.GoModel || len(r.Cells) == 0 || r.Advice != nil {
 			continue
 		}
 		wantsRepair := offersRepairs && showsRepair(r.MatrixRow) && r.breaksWithoutCombinedFaults()
@@ -121,7 +121,7 @@ func (t *Table) addTimedResults(ctx context.Context, b *batch.Batch) error {
 	var searches followUps
 	var marginErr error
 	for _, r := range t.rows {
-		if !slices.ContainsFunc(r.cells, unsafeUntimed) || !r.column.IgnoresOwnTimers(&t.req.Request) {
+		if r.GoModel || !slices.ContainsFunc(r.cells, unsafeUntimed) || !r.column.IgnoresOwnTimers(&t.req.Request) {
 			continue
 		}
 		check := withDurations(r.column.Target, r.cells[0].request)

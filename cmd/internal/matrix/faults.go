@@ -116,7 +116,9 @@ func missing(label string, protocol *column, params map[string]string, all []*co
 	}
 	own := protocol.FaultKindsWith(params)
 	if set.Mode == murphi.FaultsAll {
-		own = append(own, protocol.Peek().FaultKinds()...) // the check itself says if one never fires
+		if protocol.goModel == nil {
+			own = append(own, protocol.Peek().FaultKinds()...) // the check itself says if one never fires
+		}
 		for _, t := range all {
 			kinds = append(kinds, slices.DeleteFunc(t.FaultKinds(), t.Exempts)...)
 		}

@@ -184,6 +184,9 @@ func inheritedFrom(subset *cell) string {
 
 // hasSeverity reports whether the model annotates a property with a severity.
 func (r *row) hasSeverity(property string) (found bool) {
+	if r.GoModel { // it declares its properties in the order of their severity
+		return true
+	}
 	syntax.InspectRules(r.column.Peek().Items, nil, func(rule *syntax.Rule, _ []*syntax.Quantifier) {
 		if rule.Name == property && rule.Ann.Severity > 0 {
 			found = true

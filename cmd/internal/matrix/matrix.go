@@ -27,10 +27,11 @@ type Request struct {
 	// Protocols are library names or files. Without any, the matrix has the
 	// whole library, and the first protocol of each spec with every guard.
 	Protocols []string
-	Expect    string           // the verdict that every cell should have, [report.NoDataLoss], or empty
-	Baseline  bool             // the cells are stored in a baseline, or compared with one
-	Stored    *report.Baseline // the one to compare with, or nil
-	Full      bool             // default numbers of nodes, and every guard for every protocol
+	GoModels  map[string]suite.GoModel // those of the Protocols that are written in Go
+	Expect    string                   // the verdict that every cell should have, [report.NoDataLoss], or empty
+	Baseline  bool                     // the cells are stored in a baseline, or compared with one
+	Stored    *report.Baseline         // the one to compare with, or nil
+	Full      bool                     // default numbers of nodes, and every guard for every protocol
 	// ReadTimeout limits the time for reading config files.
 	ReadTimeout time.Duration
 
@@ -59,7 +60,9 @@ type Table struct {
 
 // A column is a protocol and what it takes of the request.
 type column struct {
-	*verify.Target
+	*verify.Target // nil for a Go model
+	goModel        *goModel
+
 	params   map[string]string // those of the request that apply
 	skipped  []setting         // those that do not
 	refusal  error             // about a number that is out of its range
@@ -89,7 +92,7 @@ type cell struct {
 // New lays out the matrix.
 func New(req Request) (*Table, error) {
 	t := &Table{req: req, Matrix: report.Matrix{Tool: verify.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
-	columns, err := open(req.Protocols)
+	columns, err := open(req)
 	if err != nil {
 		return nil, err
 	}
@@ -105,6 +108,10 @@ func New(req Request) (*Table, error) {
 	var omitted error
 	seen := map[string]bool{} // specs
 	for _, target := range columns {
+		if target.goModel != nil {
+			t.addGoRow(target)
+			continue
+		}
 		guards := []string{""}
 		if !t.Selected && (req.Full || !seen[target.File]) && target.params[target.FlagOf("guard")] == "" {
 			guards = append(guards, otherGuards(target.Target)...)
@@ -140,12 +147,21 @@ func New(req Request) (*Table, error) {
 }
 
 // open opens each protocol once, or the whole library.
-func open(names []string) ([]*column, error) {
+func open(req Request) ([]*column, error) {
+	names := req.Protocols
 	if len(names) == 0 {
 		names = specs.Names()
 	}
 	var columns []*column
 	for _, name := range names {
+		if check := req.GoModels[name]; check != nil {
+			c, err := openGoModel(name, check, req.Request)
+			if err != nil {
+				return nil, err
+			}
+			columns = append(columns, c)
+			continue
+		}
 		t, err := verify.Open(name)
 		if err != nil {
 			return nil, err
@@ -153,7 +169,10 @@ func open(names []string) ([]*column, error) {
 		if err := t.Err(); err != nil {
 			return nil, err
 		}
-		if !slices.ContainsFunc(columns, func(other *column) bool { return other.Name == t.Name }) {
+		if req.GoModels[t.Name] != nil { // name is another spelling of t.Name
+			return nil, fmt.Errorf("two locks are named %q", t.Name)
+		}
+		if !slices.ContainsFunc(columns, func(other *column) bool { return other.name() == t.Name }) {
 			columns = append(columns, &column{Target: t, params: map[string]string{}})
 		}
 	}
@@ -304,6 +323,9 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 
 // slowWork returns a cell without faults whose work takes up to twice the lease, or nil.
 func (t *Table) slowWork(target *column, params map[string]string) *cell {
+	if target.goModel != nil {
+		return nil
+	}
 	work, lease := target.workFlag(), target.FlagOf("lease")
 	if !t.Selected || !t.EveryFault || t.req.Timed || work == "" || lease == "" || params[work]+params["job-time"] != "" {
 		return nil
@@ -327,11 +349,14 @@ func (t *Table) slowWork(target *column, params map[string]string) *cell {
 
 // declaredTimed reports whether a protocol is timed in a table that is not.
 func (t *Table) declaredTimed(target *column) bool {
-	return target.TimedByDefault() && !t.req.Timed && !t.req.Untimed
+	return target.goModel == nil && target.TimedByDefault() && !t.req.Timed && !t.req.Untimed
 }
 
 // cell returns the cell of a protocol under one set of faults.
 func (t *Table) cell(target *column, params map[string]string, faults string) *cell {
+	if target.goModel != nil {
+		return t.goCell(target.goModel, faults)
+	}
 	c := &cell{request: t.check(target, params)}
 	req := &c.request.Request
 	req.Faults, req.Pause, req.Delay = faults, lengthIn(faults, target, "pause", req.Pause), lengthIn(faults, target, "delay", req.Delay)

@@ -15,7 +15,7 @@ func Requirements(req Request) (*suite.Suite, []string, error) {
 	if len(req.Protocols) == 0 {
 		return nil, nil, errors.New("--outage and --max-failover need the products to compare, such as k8s etcd-go")
 	}
-	columns, err := open(req.Protocols)
+	columns, err := open(req)
 	if err != nil {
 		return nil, nil, err
 	}

@@ -212,6 +212,9 @@ func (c *column) takesAsRequirement(flag string) bool {
 // model, and notes where the values came from.
 func (t *Table) resolveOptions() error {
 	for _, target := range t.columns {
+		if target.goModel != nil {
+			continue
+		}
 		resolved, err := target.Resolve(verify.Request{
 			Params:      target.params,
 			ConfigFiles: t.req.ConfigFiles,

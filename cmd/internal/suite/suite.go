@@ -10,6 +10,7 @@
 package suite
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -37,6 +38,8 @@ type Check struct {
 
 	// Only tables set these.
 	Cell report.CellID
+	// GoModel, if set, runs the check. Protocol is then only a name.
+	GoModel GoModel
 	// Subsets is the number of checks just before this one whose runs are all runs of
 	// this one, because they have a subset of its faults.
 	Subsets      int
@@ -51,6 +54,9 @@ type Check struct {
 	Expect           Value     // a verdict or [report.NoDataLoss]; no text: any
 	ExpectProperties []Setting // what is expected of single properties
 }
+
+// A GoModel checks a model that is written in Go, whatever the type of its state.
+type GoModel func(context.Context, request.Request) (*report.Report, error)
 
 // Value is a text and where it stands.
 type Value struct {

@@ -55,7 +55,7 @@ func LeadCause(r *report.Report) string {
 		return Cause(r, shown)
 	}
 
-	const faultless = "This happens without any fault (--faults none)"
+	faultless := "This happens without any fault" + Setting(r, " (--faults none)", "")
 	switch {
 	case r.Faultless.Property != shown.Name:
 		return faultless + ". The run below has a fault, and shows another harm: " + Failing(r, shown) + "."
@@ -69,12 +69,13 @@ func LeadCause(r *report.Report) string {
 // another meaning, so its phrases come from its own annotations.
 func wording(r *report.Report, property string) words.Property {
 	standard, ok := words.PropertyOf(r.Model.File, property)
-	if ok && r.Library {
+	if ok && (r.Library || r.GoModel) { // a Go model has no annotations, so it speaks through names
 		return standard
 	}
 
 	meaning := r.Meanings[property]
-	if meaning.Expression { // source code does not fit into a sentence
+	undescribed := r.GoModel && meaning.Says == ""
+	if meaning.Expression || undescribed { // source code does not fit into a sentence
 		meaning.Says = "the property " + property + " holds"
 	}
 	return words.Property{
@@ -299,7 +300,8 @@ func Promise(r *report.Report) []string {
 	// Plain Murphi has no annotations that put its properties into words.
 	guarantees := mainGuarantees(r)
 	annotated := len(guarantees) > 0 && r.Model.Title != ""
-	if !r.Library && !annotated {
+	described := r.GoModel && r.Meanings[r.Result.Properties[0].Name].Says != ""
+	if !r.Library && !annotated && !described {
 		return []string{AllHold(r.Result) + "."}
 	}
 

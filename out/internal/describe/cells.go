@@ -35,6 +35,9 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 	if p, ok := words.PropertyOf(row.Family+".murphi", property); ok && row.Backend != "" {
 		return p
 	}
+	if p, ok := words.PropertyOf("", property); ok && row.GoModel {
+		return p
+	}
 	name := cmp.Or(property, "a property")
 	return words.Property{Fails: name + " is violated", Harm: "violate " + name}
 }

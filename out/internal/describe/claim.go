@@ -34,6 +34,9 @@ func VerdictClaim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
+		if r.GoModel { // a test prints only the long result, which must not hide that the data is safe
+			return nonEmpty(first, mostSevere(r, r.Violation()), Start(r, q))
+		}
 		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
@@ -58,6 +61,14 @@ func VerdictClaim(r *report.Report) []string {
 	return []string{prose.Sentence(report.LimitText(res.Limit)), boundedClaim(res)}
 }
 
+// Start says in which of a Go model's start states a trace begins, or returns "" if there is only one.
+func Start(r *report.Report, q *checker.PropertyResult) string {
+	if !r.GoModel || q.Trace.StartRule == "" {
+		return ""
+	}
+	return "The run starts with " + q.Trace.StartRule + "."
+}
+
 // onlyUnreached reports whether a search finished, and is incomplete only because of an unreached cover.
 func onlyUnreached(res *checker.Result) bool {
 	return res.Limit != nil && res.Limit.Kind == checker.LimitCovers
@@ -77,7 +88,7 @@ func Circumstances(r *report.Report) []string {
 	case r.Meanings[q.Name].Broken == "" || q.Trace.Why.Failure != nil:
 		reason = Reason(q)
 	}
-	return append(nonEmpty(scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, mostSevere(r, q)), RequirementFigures(r)...)
+	return append(nonEmpty(scene.LoopText(q.Trace), countText(r, q), refutation(r.Result.Proof), reason, mostSevere(r, q), Start(r, q)), RequirementFigures(r)...)
 }
 
 // mostSevere says what becomes of the most severe property where a lesser violation is shown.
@@ -85,7 +96,7 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	first := &r.Result.Properties[0]
 	w, mayLoseData := wording(r, first.Name), words.LosesData(first.Name) && first.Decision == checker.Undecided
 	switch {
-	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData || onlyAvailability(r):
+	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData && !r.GoModel || onlyAvailability(r):
 		return ""
 	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
 		return ""

@@ -170,7 +170,7 @@ func faultRisks(r *report.Report, fold int) (risks []Risk) {
 	}
 
 	if more := len(harmful) - named; more > 0 {
-		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", "--brief=false"})
+		risks = append(risks, Risk{prose.Plural(more, "more fault") + " can do harm", Setting(r, "--brief=false", "see Report.Exposure")})
 	}
 	return risks
 }
@@ -207,6 +207,12 @@ func Open(r *report.Report) (facts Facts) {
 
 	topic := undecidedAdvice(r, e)
 	switch {
+	case topic != "" && r.GoModel:
+		var kinds []string
+		for _, effect := range report.WithOutcome(e.Faults, report.NotDecided) {
+			kinds = append(kinds, effect.Kind)
+		}
+		facts = facts.With("Undecided", topic+"; add "+phrase.Or(kinds)+" to verify.Faults")
 	case topic != "" && timeLimitUndecided(r):
 		facts = facts.With("Undecided", topic+", and a time limit; run `lockcheck explain`")
 	case topic != "":

@@ -104,6 +104,9 @@ func markNotes(m *report.Matrix, brief bool) []string {
 	if len(exempt) > maxReasons && (brief || !m.Selected) {
 		return append(starred, "n/a: the lock has no such fault. lockcheck show NAME says why, and what a SAFE assumes.")
 	}
+	if m.HasGoModel() { // the notes list its assumptions
+		return append(append(starred, exempt...), "SAFE holds within a model's size and assumptions.")
+	}
 	return append(append(starred, exempt...), "SAFE holds within a model's size and assumptions, which lockcheck check lists.")
 }
 

@@ -60,7 +60,11 @@ func GateOf(m *report.Matrix) *Gate {
 	slices.SortStableFunc(g.Failures, func(a, b Failure) int { return a.rank() - b.rank() })
 	g.Title = gateTitle(m.Gate, differ["suite"], differ["baseline"])
 	if differ["baseline"] > 0 {
-		g.Notes = append(g.Notes, "If the change is intended, run this `lockcheck compare` again with --update-baseline, and commit "+phrase.Quote(m.Gate.Baseline)+".")
+		update := "run this `lockcheck compare` again with --update-baseline"
+		if m.HasGoModel() {
+			update = "run the test with LOCKCHECK_UPDATE=1"
+		}
+		g.Notes = append(g.Notes, "If the change is intended, "+update+", and commit "+phrase.Quote(m.Gate.Baseline)+".")
 	}
 	if (m.Gate.Expect == report.NoDataLoss || m.Gate.Expect == "safe") && g.Level == Good {
 		g.Notes = append(g.Notes, uncovered(m)...)

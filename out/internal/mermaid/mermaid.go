@@ -38,6 +38,9 @@ func Diagram(r *report.Report, q *checker.PropertyResult) string {
 	} else {
 		m.scope = append(r.CaveatList.Warnings().Texts(), sequence.Shorter(r, q)...)
 	}
+	if start := describe.Start(r, q); start != "" {
+		m.scope = append(m.scope, start)
+	}
 	m.believing = make([]bool, len(m.scene.Parties))
 	m.addSteps()
 	return m.head(r) + m.shortened() + m.tail()

@@ -22,6 +22,9 @@ func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title s
 		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
 	}
 	notes = slices.Concat(Warning(r), Shorter(r, q), []string{s.Summary()})
+	if start := describe.Start(r, q); start != "" {
+		notes = append(notes, start)
+	}
 	if s.Outcome == scene.Violation && r.Meanings[q.Name].Broken == "" || q.Trace.Loop != nil {
 		notes = append(notes, describe.Reason(q))
 	}

@@ -76,7 +76,11 @@ func (p *printer) briefDetails(r *report.Report) {
 	add(always, describe.Open(r))
 	add(always, describe.Conditions(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
-		field(important, "Assumes", r.Assumptions...)
+		priority := important
+		if r.GoModel { // nothing else states its bounds
+			priority = always
+		}
+		field(priority, "Assumes", r.Assumptions...)
 		field(important, "Holds", describe.Names(r, checker.Holds))
 	}
 	field(always, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete

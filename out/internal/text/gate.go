@@ -83,7 +83,10 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 		r := example.Check.Report
 		p.story(scene.New(r, r.Paced(example.Property)), p.rows()+briefRows)
 		p.blank()
-		p.command("See why", "lockcheck check "+example.Check.Command)
+		p.paragraphs(describe.Start(r, example.Property))
+		if !r.GoModel {
+			p.command("See why", "lockcheck check "+example.Check.Command)
+		}
 	}
 
 	p.paragraphs(g.Notes...)

@@ -53,6 +53,9 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 
 // next says what to run for more. The command comes last on its line, so that it can be copied.
 func (t *matrixPrinter) next() {
+	if t.m.HasGoModel() { // the hints are for the command line
+		return
+	}
 	more := ""
 	if t.brief && describe.Grouped(t.m) {
 		more = "More: compare --brief=false. "

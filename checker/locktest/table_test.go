@@ -1,0 +1,181 @@
+package locktest_test
+
+import (
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"sync"
+	"testing"
+	"time"
+
+	"lockcheck/checker/locktest"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/model/gomodel"
+	"lockcheck/out"
+	"lockcheck/specs/gomodels"
+)
+
+// failureOf returns the message with which a test fails, on one line, or "".
+func failureOf(t *testing.T, test func(testing.TB)) string {
+	r := &recorder{TB: t}
+	var wg sync.WaitGroup
+	wg.Go(func() { test(r) })
+	wg.Wait()
+	t.Log(r.failure)
+	return strings.Join(strings.Fields(r.failure), " ")
+}
+
+func wantParts(t *testing.T, text string, parts ...string) {
+	t.Helper()
+	for _, part := range parts {
+		if !strings.Contains(text, part) {
+			t.Errorf("no %q in:\n%s", part, text)
+		}
+	}
+}
+
+func noError(t *testing.T, err error) {
+	t.Helper()
+	if err != nil {
+		t.Fatal(err)
+	}
+}
+
+type attempts struct{ Retries int }
+
+func always(attempts) bool { return true }
+
+func endless() *gomodel.Model[attempts] {
+	m := gomodel.New("endless", attempts{})
+	m.Fault("loss", "A", "A retries", always, func(s *attempts) { s.Retries++ })
+	m.Invariant("not-negative", func(s attempts) bool { return s.Retries >= 0 })
+	return m
+}
+
+func mine[S any](m *gomodel.Model[S]) []locktest.Lock {
+	return []locktest.Lock{locktest.Model("mine", m)}
+}
+
+func TestCompareMixesLanguages(t *testing.T) {
+	locks := []locktest.Lock{
+		locktest.Model("fenced", gomodels.TTLFencing()), locktest.Protocol("ttl"), locktest.Model("queue", gomodels.ZooKeeperQueue()),
+	}
+	var texts []string
+	for _, workers := range []int64{1, 3} {
+		table, err := locktest.Compare(t.Context(), locks, verify.Faults("pause,clock-jump"), func(r *verify.Request) { r.Workers = workers })
+		noError(t, err)
+		var text strings.Builder
+		noError(t, out.MatrixText(&text, table.Matrix, out.TextOptions{}))
+		noError(t, out.MatrixCSV(&text, table.Matrix))
+		texts = append(texts, text.String())
+	}
+
+	t.Log(texts[0])
+	wantParts(t, texts[0], "fenced,,pause,unsafe,3,mutual-exclusion,", "ttl,,pause,unsafe,13,no-stale-write,ttl --faults pause",
+		"queue,,pause,unsafe,8,no-stale-write,", "A dash: not", "queue assumes: 3 clients")
+	if texts[0] != texts[1] {
+		t.Errorf("three workers give:\n%s", texts[1])
+	}
+}
+
+func TestEveryFormatOfATable(t *testing.T) {
+	table, err := locktest.Compare(t.Context(), mine(gomodels.TTL()))
+	noError(t, err)
+	table.Checks.Checks[1].Wanted.Verdict = "safe" // the formats for CI describe only failures
+	table.Checks.Checks[1].Judge()
+
+	var text strings.Builder
+	inspect := func(err error) {
+		t.Helper()
+		noError(t, err)
+		wantParts(t, text.String(), "mine", "pause")
+		if strings.Contains(text.String(), "lockcheck check") {
+			t.Errorf("a command for a Go model in:\n%s", &text)
+		}
+		text.Reset()
+	}
+	inspect(out.MatrixText(&text, table.Matrix, out.TextOptions{}))
+	for _, write := range []func(io.Writer, *report.Matrix) error{out.MatrixMarkdown, out.MatrixHTML, out.MatrixJSON, out.MatrixCSV} {
+		inspect(write(&text, table.Matrix))
+	}
+	for _, write := range []func(io.Writer, *report.Comparison) error{out.JUnit, out.SARIF, out.Events, out.Annotations} {
+		inspect(write(&text, table.Checks))
+	}
+}
+
+func TestInvalidTables(t *testing.T) {
+	ttl := locktest.Model("ttl", gomodels.TTL())
+	none := verify.Faults("none")
+	for want, c := range map[string]struct {
+		locks  []locktest.Lock
+		option verify.Option
+	}{
+		"has no Go model":          {nil, none},
+		"needs a name":             {[]locktest.Lock{{}}, none},
+		"two locks":                {[]locktest.Lock{ttl, ttl}, none},
+		`are named "ttl"`:          {[]locktest.Lock{ttl, locktest.Protocol("TTL")}, none},
+		"unknown protocol":         {[]locktest.Lock{ttl, locktest.Protocol("nonesuch")}, none},
+		"mine: the model has no":   {mine[attempts](nil), none},
+		"Params needs a Murphi":    {[]locktest.Lock{locktest.Protocol("zkqueue"), ttl}, verify.Param("clients", 3)},
+		`unknown fault "paws"`:     {[]locktest.Lock{ttl}, verify.Faults("paws")},
+		`unknown property "stale"`: {[]locktest.Lock{ttl}, verify.Properties("stale")},
+	} {
+		_, err := locktest.Compare(t.Context(), c.locks, c.option)
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("got error %v, want %s", err, want)
+		}
+	}
+}
+
+func TestCellThatMissesAReachableIsMarked(t *testing.T) {
+	m := endless()
+	m.Reachable("a retry", func(s attempts) bool { return s.Retries == 1 })
+	table, err := locktest.Compare(t.Context(), mine(m), verify.Faults("none,loss=1"))
+	noError(t, err)
+	row := table.Matrix.Rows[0]
+	if row.Cell("none").Qualifier.Mark != report.Partial || row.Cell("loss=1").Qualifier.Mark != "" {
+		t.Errorf("the cells are %+v", row.Cells)
+	}
+}
+
+func TestBaseline(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "testdata", "locks.json")
+	run := func(update string, locks []locktest.Lock, options ...verify.Option) string {
+		t.Setenv("LOCKCHECK_UPDATE", update)
+		return failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, locks, options...) })
+	}
+	fenced := mine(gomodels.TTLFencing())
+
+	wantParts(t, run("1", mine(endless()), verify.MaxStates(9)), "was not updated", "mine: The field Retries keeps growing")
+	wantParts(t, run("", fenced), "there is no baseline", "LOCKCHECK_UPDATE=1")
+	if failure := run("1", fenced) + run("", fenced); failure != "" {
+		t.Fatal(failure)
+	}
+
+	wantParts(t, run("", mine(gomodels.TTL())), "3 of 9 cells differ", "mine under pause, delay and clock-jump",
+		"storage accepts A's write [VIOLATION]", "run the test with LOCKCHECK_UPDATE=1", "table.html")
+	wantParts(t, run("", fenced, verify.Faults("pause")), "8 of 9 cells differ")
+	wantParts(t, run("", fenced, verify.MaxStates(1)), "9 of 9 cells are not decided")
+
+	noError(t, os.WriteFile(file, []byte("package mine"), 0o644))
+	wantParts(t, run("1", fenced), "delete it, or name another file")
+}
+
+func TestFailureSavesItsPicture(t *testing.T) {
+	wantParts(t, failureOf(t, func(t testing.TB) { locktest.SafeModel(t, gomodels.TTL()) }), "trace.svg")
+	picture, err := os.ReadFile(filepath.Join(t.ArtifactDir(), "trace.svg"))
+	noError(t, err)
+	wantParts(t, string(picture), "<svg", "A pauses")
+}
+
+// overdue is a test whose time is up.
+type overdue struct{ testing.TB }
+
+func (overdue) Deadline() (time.Time, bool) { return time.Unix(0, 0), true }
+
+func TestSearchEndsAtTheDeadlineOfTheTest(t *testing.T) {
+	failure := failureOf(t, func(t testing.TB) { locktest.SafeModel(overdue{t}, endless(), verify.MaxStates(1000)) })
+	wantParts(t, failure, "endless is INCOMPLETE", "The field Retries keeps growing", "the -timeout of go test")
+}

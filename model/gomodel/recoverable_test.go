@@ -1,0 +1,154 @@
+package gomodel_test
+
+import (
+	"fmt"
+	"math/rand/v2"
+	"reflect"
+	"slices"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/locktest"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+	"lockcheck/model/gomodel"
+	"lockcheck/out"
+)
+
+type edge struct {
+	from, to int
+	fault    bool
+}
+
+// canReach searches backwards from the goals, along the edges that are not faults.
+func canReach(edges []edge, goals []int) []int {
+	found := slices.Clone(goals)
+	for i := 0; i < len(found); i++ {
+		for _, e := range edges {
+			if e.to == found[i] && !e.fault && !slices.Contains(found, e.from) {
+				found = append(found, e.from)
+			}
+		}
+	}
+	return found
+}
+
+// stepsToLeave returns the length of a shortest run from node 0 out of some nodes, or -1.
+func stepsToLeave(edges []edge, nodes []int, faults int) int {
+	type position struct{ node, faults int }
+	queue := []position{{0, faults}}
+	depth := map[position]int{queue[0]: 0}
+	for ; len(queue) > 0; queue = queue[1:] {
+		p := queue[0]
+		if !slices.Contains(nodes, p.node) {
+			return depth[p]
+		}
+		for _, e := range edges {
+			next := position{e.to, p.faults}
+			if e.fault {
+				next.faults--
+			}
+			_, seen := depth[next]
+			if e.from == p.node && next.faults >= 0 && !seen {
+				depth[next] = depth[p] + 1
+				queue = append(queue, next)
+			}
+		}
+	}
+	return -1
+}
+
+func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
+	lengths := map[int]int{}
+	for seed := range effort.Pick[uint64](30, 300) {
+		random := rand.New(rand.NewPCG(seed, 2))
+		nodes := 3 + random.IntN(12)
+		m := gomodel.New("graph", count{})
+		var edges []edge
+		for i := range 3 * nodes {
+			e := edge{random.IntN(nodes), random.IntN(nodes), i%4 == 0}
+			edges = append(edges, e)
+			move := func(s *count) { s.N = e.to }
+			if e.fault {
+				m.Fault("glitch", "A", fmt.Sprint(e), at(e.from), move)
+			} else {
+				m.Step("A", fmt.Sprint(e), at(e.from), move)
+			}
+		}
+		goals := []int{random.IntN(nodes), random.IntN(nodes)}
+		m.Recoverable("goal", func(s count) bool { return slices.Contains(goals, s.N) })
+
+		budget := random.IntN(4)
+		faults := verify.Faults(fmt.Sprint("glitch=", budget))
+		if budget == 3 {
+			budget = nodes // a shortest run needs no more
+			faults = verify.Faults("all")
+		}
+		recovering := canReach(edges, goals)
+		want := stepsToLeave(edges, recovering, budget)
+		lengths[min(want, 2)]++
+
+		r := check(t, m, faults, workers(1))
+		got := -1
+		if r.Result.Verdict != checker.Safe {
+			run := r.Violation().Trace.Instances
+			got = len(run)
+			if got > 0 && slices.Contains(recovering, edges[run[got-1].Rule].to) {
+				t.Errorf("seed %d: the trace does not end in a stuck state", seed)
+			}
+		}
+		if got != want {
+			t.Errorf("seed %d: stuck after %d steps, want %d", seed, got, want)
+		}
+		if !reflect.DeepEqual(r, check(t, m, faults, workers(4))) {
+			t.Errorf("seed %d: four workers give another report", seed)
+		}
+	}
+	if len(lengths) < 4 {
+		t.Errorf("the sample is too weak: lengths %v", lengths)
+	}
+}
+
+type tickets struct {
+	Last   uint8
+	Ticket [2]uint8
+	Done   [2]bool
+}
+
+// readWriteQueue serves each client once. Unless fixed, the reader also waits for a writer behind it.
+func readWriteQueue(fixed bool) *gomodel.Model[tickets] {
+	m := gomodel.New("queue", tickets{})
+	for c, name := range []string{"reader", "writer"} {
+		m.Step(name, "the "+name+" queues", func(s tickets) bool { return s.Ticket[c] == 0 }, func(s *tickets) {
+			s.Last++
+			s.Ticket[c] = s.Last
+		})
+		queued := func(s tickets, c int) bool { return s.Ticket[c] != 0 && !s.Done[c] }
+		waitsForAll := name == "reader" && !fixed
+		mayRun := func(s tickets) bool {
+			blocked := queued(s, 1-c) && (waitsForAll || s.Ticket[1-c] < s.Ticket[c])
+			return queued(s, c) && !blocked
+		}
+		m.Step(name, "the "+name+" works", mayRun, func(s *tickets) { s.Done[c] = true })
+	}
+	m.Recoverable("all-finish", func(s tickets) bool { return s.Done[0] && s.Done[1] })
+	return m
+}
+
+func TestRecoverableTellsStuckFromFinished(t *testing.T) {
+	wantText(t, locktest.SafeModel(t, readWriteQueue(true)), out.TextOptions{Brief: true}, `The goal "all-finish" always stays within reach`)
+	wantText(t, locktest.UnsafeModel(t, readWriteQueue(false)), out.TextOptions{Brief: true},
+		`a run can get stuck, with the goal "all-finish" out of reach`, "1. the reader queues 2. the writer queues [VIOLATION]")
+
+	if got := check(t, readWriteQueue(true), verify.MaxStates(2)).Result.Verdict; got != checker.Incomplete {
+		t.Errorf("a search that stopped early is %s", got)
+	}
+}
+
+func TestEveryFormatShowsAStuckRun(t *testing.T) {
+	wantInEveryFormat(t, check(t, candidate(false)), "A pauses until")
+
+	stuckAtStart := counter()
+	stuckAtStart.Recoverable("negative", at(-1))
+	wantInEveryFormat(t, check(t, stuckAtStart), "")
+}
