@@ -7,11 +7,13 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 )
 
-func TestFromAnotherModule(t *testing.T) {
+// userModule returns the folder of a new module that imports lockcheck.
+func userModule(t *testing.T) string {
 	must := func(err error) {
 		t.Helper()
 		if err != nil {
@@ -23,10 +25,15 @@ func TestFromAnotherModule(t *testing.T) {
 	sums, err := os.ReadFile(filepath.Join(root, "go.sum"))
 	must(err)
 	dir := t.TempDir()
-	must(os.CopyFS(dir, os.DirFS("testdata/user")))
 	must(os.WriteFile(filepath.Join(dir, "go.sum"), sums, 0o644))
 	module := fmt.Appendf(nil, "module user\n\nrequire lockcheck v0.0.0\n\nreplace lockcheck => %q\n", root)
 	must(os.WriteFile(filepath.Join(dir, "go.mod"), module, 0o644))
+	return dir
+}
+
+func TestFromAnotherModule(t *testing.T) {
+	dir := userModule(t)
+	noError(t, os.CopyFS(dir, os.DirFS("testdata/user")))
 
 	output, _ := exec.Command("go", "-C", dir, "test", "-mod=mod", "-vet=off", "-v").CombinedOutput()
 	for _, want := range []string{
@@ -38,4 +45,47 @@ func TestFromAnotherModule(t *testing.T) {
 			t.Errorf("no %q in:\n%s", want, output)
 		}
 	}
+}
+
+const candidateTests = `package user
+
+import (
+	"os"
+	"testing"
+
+	"lockcheck/checker/locktest"
+	"lockcheck/model/gomodel"
+)
+
+var fixed = os.Getenv("FIXED") == "1"
+
+func TestCandidate(t *testing.T) { locktest.SafeModel(t, candidate(fixed)) }
+
+func TestGate(t *testing.T) {
+	locktest.Baseline(t, "testdata/locks.json", []locktest.Lock{locktest.Model("mine", candidate(fixed))})
+}
+`
+
+func TestCandidateOfTheManualFromAnotherModule(t *testing.T) {
+	page, err := os.ReadFile("../../docs/reference/go-api.md")
+	noError(t, err)
+	model := regexp.MustCompile("type election [^`]*").Find(page)
+	dir := userModule(t)
+	noError(t, os.WriteFile(filepath.Join(dir, "candidate_test.go"), append([]byte(candidateTests), model...), 0o644))
+
+	goTest := func(env ...string) string {
+		cmd := exec.Command("go", "-C", dir, "test", "-mod=mod", "-vet=off", "-v", "-artifacts")
+		cmd.Env = append(os.Environ(), env...)
+		output, _ := cmd.CombinedOutput()
+		t.Logf("%s", output)
+		return string(output)
+	}
+	wantParts(t, goTest("FIXED=1", "LOCKCHECK_UPDATE=1"), "--- PASS: TestCandidate", "--- PASS: TestGate")
+	wantParts(t, goTest("FIXED=1"), "PASSED: no cell differs")
+
+	broken := goTest()
+	wantParts(t, broken, "--- FAIL: TestCandidate", "with its expired session, and fails", "--- FAIL: TestGate", "2 of 3 cells differ")
+	picture, err := os.ReadFile(regexp.MustCompile(`\S+trace\.svg`).FindString(broken))
+	noError(t, err)
+	wantParts(t, string(picture), "<svg", "A pauses")
 }

@@ -31,7 +31,8 @@ func (a *app) checkCommand() *cobra.Command {
 		Short: "Check a protocol, a product or your own Murphi model",
 		Long: "check explores every reachable state and reports SAFE, UNSAFE with a shortest\n" +
 			"counterexample, or INCOMPLETE if it reaches a limit first. The file - is\n" +
-			"standard input.\n" +
+			"standard input. A model in Go is checked by `go test`; `lockcheck init --model\n" +
+			"mine.go` writes one.\n" +
 			"\n" +
 			"Once a violation is known, a large search stops early and lists the undecided\n" +
 			"properties. Those that --property names are always decided. --property all, ITF\n" +

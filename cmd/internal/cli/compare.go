@@ -60,7 +60,8 @@ func (a *app) compareCommand() *cobra.Command {
 			"them without faults, under each fault alone, and under all faults together.\n" +
 			"UNSAFE cells do not fail the command unless you add --expect. With\n" +
 			"--baseline, a changed cell fails it; `lockcheck init A,B,C` sets that up.\n" +
-			"The protocols' parameters and durations are flags too, such as --clients 3.\n\n" +
+			"The protocols' parameters and durations are flags too, such as --clients 3.\n" +
+			"For models in Go, locktest.Baseline runs the same table in `go test`.\n\n" +
 			"With a suite, a YAML file (- is standard input), compare runs its checks and\n" +
 			"fails if a verdict is not the expected one. `lockcheck init` writes a suite.\n" +
 			"Its baseline also records state counts, which change when a model does.\n\n" +
@@ -152,7 +153,7 @@ func (a *app) runCompare(cmd *cobra.Command, o *compareOptions, args []string) e
 // isSuite reports whether a sole argument names a suite. A suite's file can have
 // any name but a model's.
 func isSuite(name string) bool {
-	if hasExtension(name, ".murphi", ".m") {
+	if hasExtension(name, ".murphi", ".m", ".go") {
 		return false
 	}
 	if info, err := os.Stat(name); err == nil && !info.IsDir() {

@@ -49,11 +49,12 @@ func (a *app) initCommand() *cobra.Command {
 			"init --model FILE writes a small, commented model of a lease on a database row,\n" +
 			"to edit into your own protocol. --from heartbeat writes one with clocks, and\n" +
 			"ttl, redlock or zkqueue the textbook model of that lock. Any other name from\n" +
-			"`lockcheck list` copies the library's detailed model with its defaults.",
+			"`lockcheck list` copies the library's detailed model with its defaults. If FILE\n" +
+			"ends in .go, init writes a small lock in Go, and its test.",
 		Example: "  lockcheck init ttl,redlock,mine.murphi\n" +
 			"  lockcheck init k8s --config values.yaml --pause 20s --outage 30s\n" +
 			"  lockcheck init ttl-fencing\n  lockcheck init redlock redlock.yaml\n  lockcheck init --model mine.murphi\n" +
-			"  lockcheck init --model mine.murphi --from heartbeat",
+			"  lockcheck init --model mine.murphi --from heartbeat\n  lockcheck init --model mine.go",
 		Annotations: map[string]string{takesParameters: "yes"},
 		Args: func(cmd *cobra.Command, args []string) error {
 			gate := gateFlag(cmd.Flags())
@@ -165,6 +166,9 @@ func (a *app) writeStarter(to *pending, text, next string) error {
 }
 
 func (a *app) runInitModel(o *initOptions) error {
+	if strings.HasSuffix(o.model, ".go") {
+		return a.runInitGoModel(o)
+	}
 	first, err := scaffold.ModelOf(o.from)
 	if errors.Is(err, scaffold.ErrUnknownModel) {
 		starters := scaffold.StarterNames()

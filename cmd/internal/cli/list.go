@@ -73,6 +73,6 @@ func (a *app) listMatches(query string, entries []specs.Entry) error {
 
 func noMatch(query string) error {
 	return fmt.Errorf("no product or protocol mentions %q%s\n"+
-		"Model your own lock with `lockcheck init --model mine.murphi`, or test its code\nwith `lockcheck live`",
+		"Model your own lock with `lockcheck init --model mine.murphi` or `mine.go`, or\ntest its code with `lockcheck live`",
 		query, suggestWord(strings.ToLower(query), specs.KnownNames()))
 }
