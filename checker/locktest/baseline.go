@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/gotable"
+	"lockcheck/model/textfile"
 	"lockcheck/out"
 )
 
@@ -63,7 +64,8 @@ func Baseline(t testing.TB, file string, locks []Lock, options ...verify.Option)
 
 // readBaseline returns nil if the file does not exist.
 func readBaseline(file string) (*report.Baseline, error) {
-	text, err := os.ReadFile(file)
+	const maxBytes = 64 << 20
+	text, err := textfile.ReadFile(file, maxBytes)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, nil
 	}
