@@ -155,7 +155,7 @@ func TestBaseline(t *testing.T) {
 	}
 
 	wantParts(t, run("", mine(gomodels.TTL())), "3 of 9 cells differ", "mine under pause, delay and clock-jump",
-		"storage accepts A's write [VIOLATION]", "run the test with LOCKCHECK_UPDATE=1", "table.html")
+		"A writes, and storage accepts it [VIOLATION]", "run the test with LOCKCHECK_UPDATE=1", "table.html")
 	wantParts(t, run("", fenced, verify.Faults("pause")), "8 of 9 cells differ")
 	wantParts(t, run("", fenced, verify.MaxStates(1)), "9 of 9 cells are not decided")
 

@@ -40,9 +40,6 @@ func (p phase) String() string {
 
 func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
 
-// canWrite reports whether storage can get the client's write.
-func (p phase) canWrite() bool { return p == working || p == writing }
-
 // history lets an invariant see a stale write. No party reads it.
 type history struct {
 	Newest uint8 // the latest acquisition that has written

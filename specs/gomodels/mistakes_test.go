@@ -171,12 +171,10 @@ func fetchTokenLater(m *gomodel.Model[ttlState], c int) {
 
 // beforeSending adds an action to each step in which a write that will arrive leaves the client.
 func beforeSending(m *gomodel.Model[ttlState], c int, action func(*ttlState)) {
-	for _, sentence := range []string{"storage receives {c}'s write", "{c}'s write is delayed"} {
+	for _, sentence := range []string{"{c} writes", "{c}'s write is delayed"} {
 		effect := m.Definition().Steps[stepIndex(m, c, sentence)].Effect
 		setEffect(m, c, sentence, func(s *ttlState) {
-			if s.Client[c].Phase == working {
-				action(s)
-			}
+			action(s)
 			effect(s)
 		})
 	}

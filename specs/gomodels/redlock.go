@@ -84,12 +84,13 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 			s.Client[c].Phase = working
 		})
 	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })
-	m.Step(gomodel.Storage, "storage accepts "+name+"'s write",
-		func(s state) bool { return s.Client[c].Phase.canWrite() },
-		func(s *state) {
-			s.History.write(s.Client[c].Acquisition)
-			s.Client[c].Phase = releasing
-		})
+
+	write := func(s *state) {
+		s.History.write(s.Client[c].Acquisition)
+		s.Client[c].Phase = releasing
+	}
+	m.Step(name, name+" writes, and storage accepts it", in(working), write)
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", in(writing), write)
 	m.Step(name, name+" finishes",
 		func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
 

@@ -51,7 +51,7 @@ func TestDefaultResultsTellTheLibrarysStory(t *testing.T) {
 		"redlock": locktest.UnsafeModel(t, gomodels.Redlock()),
 		"zkqueue": locktest.UnsafeModel(t, gomodels.ZooKeeperQueue()),
 	} {
-		wantStory(t, inGo, opening, "A pauses", "storage accepts B's write", "storage accepts A's write [VIOLATION]")
+		wantStory(t, inGo, opening, "A pauses", "B writes", "A writes, and storage accepts it [VIOLATION]")
 		wantStory(t, locktest.Unsafe(t, protocol, verify.Faults("pause"), func(r *verify.Request) { r.Headline = true }), opening)
 
 		for _, step := range inGo.Violation().Trace.Steps {
@@ -68,7 +68,7 @@ func TestFencingSurvivesAPauseButNotAFailover(t *testing.T) {
 	wantStory(t, locktest.UnsafeModel(t, gomodels.TTLFencing(), verify.Faults("pause")),
 		"two clients can act as holder at once", "Even so, an old holder never overwrites a newer holder's data")
 	wantStory(t, locktest.UnsafeModel(t, gomodels.TTLFencing()),
-		"[fault: failover]", "B acquires the lock with token 1", "storage accepts A's write with token 1 [VIOLATION]")
+		"[fault: failover]", "B acquires the lock with token 1", "A writes with token 1, and storage accepts it [VIOLATION]")
 }
 
 func TestStepsOfDisabledFaultsGiveNoWarning(t *testing.T) {

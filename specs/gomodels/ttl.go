@@ -77,22 +77,26 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after) })
 
 	accepts := func(s state) bool { return !fenced || s.Client[c].Token >= s.Highest }
-	m.Step(gomodel.Storage, "storage receives "+name+"'s write",
-		func(s state) bool { return s.Client[c].Phase.canWrite() },
-		func(s *state) {
-			me := &s.Client[c]
-			if accepts(*s) {
-				s.Highest = me.Token
-				s.History.write(me.Value)
-			}
-			me.Phase = releasing
-		})
-	m.Says(func(before, _ state) string {
-		if accepts(before) {
-			return "storage accepts " + name + "'s write" + withToken(before)
+	write := func(s *state) {
+		me := &s.Client[c]
+		if accepts(*s) {
+			s.Highest = me.Token
+			s.History.write(me.Value)
 		}
-		return "storage rejects " + name + "'s write" + withToken(before)
+		me.Phase = releasing
+	}
+	response := func(s state) string {
+		if accepts(s) {
+			return "storage accepts "
+		}
+		return "storage rejects "
+	}
+	m.Step(name, name+" writes", in(working), write)
+	m.Says(func(before, _ state) string {
+		return name + " writes" + withToken(before) + ", and " + response(before) + "it"
 	})
+	m.Step(gomodel.Storage, name+"'s delayed write arrives", in(writing), write)
+	m.Says(func(before, _ state) string { return response(before) + name + "'s delayed write" + withToken(before) })
 
 	m.Step(name, name+"'s write times out", in(unanswered), func(s *state) { s.Client[c].Phase = releasing })
 	m.Step(name, name+" releases the lock", in(releasing), func(s *state) {

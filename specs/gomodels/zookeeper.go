@@ -95,7 +95,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 			s.Client[c].Phase = acquiring
 			s.Client[c].Watch = 0
 		})
-	m.Step(gomodel.Storage, "storage accepts "+name+"'s write", in(working), func(s *state) {
+	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
 		s.History.write(s.Client[c].Znode)
 		s.Client[c].Phase = releasing
 	})

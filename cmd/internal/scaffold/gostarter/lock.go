@@ -43,7 +43,7 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 			})
 
 		accepts := func(s lockState) bool { return !fenced || s.Client[c].Token >= s.Highest }
-		m.Step(gomodel.Storage, "storage receives "+name+"'s write",
+		m.Step(name, name+" writes",
 			func(s lockState) bool { return believes(s) && !s.Client[c].Wrote },
 			func(s *lockState) {
 				if accepts(*s) {
@@ -54,9 +54,9 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 			})
 		m.Says(func(before, after lockState) string {
 			if accepts(before) {
-				return "storage accepts " + name + "'s write"
+				return name + " writes, and storage accepts it"
 			}
-			return fmt.Sprintf("storage rejects %s's write with token %d", name, before.Client[c].Token)
+			return fmt.Sprintf("%s writes, but storage rejects token %d", name, before.Client[c].Token)
 		})
 
 		m.Step(name, name+" releases the lock",
