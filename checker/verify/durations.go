@@ -87,16 +87,18 @@ func adviceSteps() []step {
 	return []step{(*inquiry).tryWorstTiming, (*inquiry).searchQuickly, (*inquiry).retryWorstTiming, (*inquiry).excuseDefaults}
 }
 
-// inquire returns the evidence for a verdict. own is the result of the plan's search within l.
+// inquire returns the evidence for a verdict. own is the result of the plan's search within l. It
+// takes the steps in order, until no search with the durations could change the result.
 func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, l Limits, steps []step) (report.Evidence, error) {
 	// These belong to the plan's own search.
-	l.Strict, l.Resume, l.AllShortest = false, false, false
-	l.RunDir, l.Next = "", 0
+	l.Strict = false
+	l.RunDir, l.Resume = "", false
+	l.AllShortest, l.Next = false, 0
 
 	in := &inquiry{Evidence: p.evidence(own), plan: p, limits: l}
 	in.Durations = need
 	if in.AwaitsDurations() && p.Coverage(nil) == report.AllDurations {
-		in.add(own, report.MoreRuns)
+		in.add(own, report.MoreRuns) // the plan's own search has every timed run already
 	}
 
 	for _, next := range steps {
@@ -214,7 +216,7 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 
 	l := in.limits
 	l.MaxStates = min(states, cmp.Or(in.plan.Request.MaxStates, states))
-	l.First = in.Own.Verdict != checker.Unsafe
+	l.First = in.Own.Verdict != checker.Unsafe // after an UNSAFE, it must get past the known violation
 	l.Headline = true
 	l.Quick, l.Selected = false, false
 	q.noTraces = true
@@ -223,7 +225,9 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 	if err != nil {
 		return probe.Bug(err)
 	}
-	if anyHolds(res.Properties) || !report.Reproducible(res) {
+
+	interrupted := !report.Reproducible(res)
+	if anyHolds(res.Properties) || interrupted {
 		in.add(res, report.MoreRuns)
 	}
 	return nil

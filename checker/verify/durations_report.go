@@ -26,7 +26,8 @@ func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report
 
 	r := p.reportOf(ctx, res)
 	p.noteDurations(r)
-	if res.Verdict == checker.Safe && r.IgnoredTimers && !p.givesDurations() && p.restrictedUntimed() {
+	ignoresDefaults := r.IgnoredTimers && !p.givesDurations() && p.restrictedUntimed()
+	if res.Verdict == checker.Safe && ignoresDefaults {
 		p.warnOfDefaults(ctx, r)
 	}
 	return r

@@ -77,12 +77,20 @@ func openDataLoss(res *checker.Result) (open []string) {
 	return open
 }
 
+// triesSingleFaults reports whether a search stopped at a size, so that one with fewer faults may get
+// further. A check that has found no violation within the user's --max-states stays INCOMPLETE, which
+// a suite may expect.
 func (p *Plan) triesSingleFaults(own *checker.Result) bool {
 	req := &p.Request
 	wantsShortest := req.AllShortest || req.Next > 0
-	if own.Limit == nil || own.Durations != checker.DurationsIgnored || req.Prove || req.Fair || wantsShortest {
+	if req.Prove || req.Fair || wantsShortest {
 		return false
 	}
+	ownSearchStopped := own.Limit != nil && own.Durations == checker.DurationsIgnored
+	if !ownSearchStopped {
+		return false
+	}
+
 	if req.Headline { // a table follows up on a cell that stopped by itself
 		return tooLarge(own)
 	}
