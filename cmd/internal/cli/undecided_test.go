@@ -134,3 +134,7 @@ func TestJSONKeepsItsReleasedKeys(t *testing.T) {
 func TestFixKeepsTheImpliedCheck(t *testing.T) {
 	timingCase{"check k8s --outage 1s --shutdown 60s --json-version 2", cli.ExitUnsafe, "--faults none --timing bounded --fencing", ""}.check(t, "")
 }
+
+func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
+	timingCase{"check redisson --fencing --token random --work 100s --faults pause --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
+}

@@ -98,7 +98,14 @@ func (c check) messagesTakeTime() bool {
 	return c.hasLatency() || writeTimeout != syntax.Never
 }
 
-// renewsInTime reports whether a lease outlasts the interval between renewals and two round trips.
+// generatesTokenWithGrant reports whether a step of work, such as drawing a random token, may come
+// between the grant and the start of the job.
+func (c check) generatesTokenWithGrant() bool {
+	return c.Settings.Params["taken"] == "with-grant" && c.Settings.Params["token"] != "counter"
+}
+
+// renewsInTime reports whether a lease outlasts the interval between renewals, two round trips and
+// the time to generate a token.
 func (c check) renewsInTime() bool {
 	value := func(flag string) *big.Rat {
 		d, _ := c.DurationOf(flag)
@@ -111,6 +118,9 @@ func (c check) renewsInTime() bool {
 	silence := new(big.Rat).Add(value("renew"), value("poll"))
 	silence.Quo(silence, slowClock)
 	silence.Add(silence, new(big.Rat).Mul(big.NewRat(4, 1), value("travel")))
+	if c.generatesTokenWithGrant() {
+		silence.Add(silence, value("work"))
+	}
 
 	// The rule's delay, unlike the flag, allows for drift and for a server that shortens the lease.
 	expiries := roles.Rules(c.Model, "expire")
