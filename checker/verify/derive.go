@@ -232,15 +232,16 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 	return r.withSettings(settings, params).subject(), err
 }
 
-// Search decides the properties for an analysis. Unless that wants traces, which must belong to the
-// plan's own model, an untimed result is also held to the request's durations.
+// Search decides the properties for an analysis. Unless that needs traces of the plan's own
+// model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
 	r.noTraces, r.sliced = effort.NoTraces, effort.Sliced
 	defer func() { r.noTraces, r.sliced = false, false }()
 
 	limits := r.limitsFor(effort)
 	res, err := r.search(ctx, limits)
-	if err != nil || !effort.NoTraces {
+	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
+	if err != nil || needsOwnTraces {
 		return res, err
 	}
 
@@ -279,6 +280,9 @@ func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, li
 	}
 
 	res, _ := report.Decide(evidence)
+	if !r.noTraces {
+		return res, nil
+	}
 	res.Rules = own.Rules // callers number them by the plan's model
 	for _, finding := range evidence.Further {
 		res.Zones = max(res.Zones, finding.Result.Zones) // they count against the budget

@@ -5,7 +5,6 @@ import (
 	"context"
 	"slices"
 
-	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/exposure"
@@ -50,10 +49,6 @@ func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
 		return nil, err
 	}
 
-	undecided := r.DurationsUndecided || r.Result.Verdict == checker.Incomplete
-	if undecided && p.durationNeed() != report.NotNeeded {
-		withdrawSafeSets(explanation.Sets, r.Result.Limit)
-	}
 	r.Renewal = caveat.Renewal(table.config())
 	r.Exposure = effects
 	if err := p.addTableCaveats(ctx, table, r); err != nil {
@@ -127,14 +122,4 @@ func (p *Plan) checkToExplain(ctx context.Context) (*Plan, *report.Report, error
 		return timed.checkToExplain(ctx)
 	}
 	return p, r, nil
-}
-
-// withdrawSafeSets makes the safe sets of faults undecided. They were found without the durations.
-func withdrawSafeSets(sets *report.FaultSets, why *checker.Limit) {
-	sets.Open = append(sets.Open, sets.Safe...)
-	sets.Safe = nil
-	sets.Limit = cmp.Or(sets.Limit, why)
-	for i := range sets.Minimal {
-		sets.Minimal[i].Proved = false
-	}
 }

@@ -14,7 +14,8 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// FaultSets finds the minimal sets of faults that make the plan unsafe.
+// FaultSets finds the minimal sets of faults that make the plan unsafe. Each set gets
+// the verdict that a check with those faults would give, so the durations count too.
 //
 // The search relies on monotonicity: enabling a fault only adds behaviours, and
 // can add a default property but never remove one.
@@ -108,7 +109,7 @@ func (o *faultOracle) search(v faultsets.Vector) (subject.Check, *checker.Result
 	if err != nil {
 		return p, nil, err
 	}
-	res, err := p.Search(o.ctx, subject.Effort{First: true})
+	res, err := p.Search(o.ctx, subject.Effort{First: true, TimedTraces: true})
 	return p, res, err
 }
 
@@ -178,7 +179,7 @@ func (o *faultOracle) needed(q checker.PropertyResult, allowed faultsets.Vector)
 func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 	p, res, err := o.search(v)
 	if err == nil && (len(p.Properties) == 0 || !probe.Of(p.Model, res).Violates(p.Properties[0])) {
-		res, err = p.Search(o.ctx, subject.Effort{})
+		res, err = p.Search(o.ctx, subject.Effort{TimedTraces: true})
 	}
 	if err != nil {
 		return nil, err
@@ -195,5 +196,22 @@ func (o *faultOracle) report(v faultsets.Vector) (*report.Report, error) {
 			r.Command += " --property " + phrase.Shell(r.Result.Properties[0].Name)
 		}
 	}
-	return r, nil
+	return asTimedIfNeeded(p, r), nil
+}
+
+// asTimedIfNeeded returns r, a report of p. If only the durations break an untimed p, the trace is a
+// timed one, so it returns the same result as a report of the timed check.
+func asTimedIfNeeded(p subject.Check, r *report.Report) *report.Report {
+	if p.Asked.Timed || r.Result.Zones == 0 {
+		return r
+	}
+	timed, err := p.With(subject.Change{Timed: true})
+	if err != nil { // the request also names a property without a timed form
+		return r
+	}
+
+	about := timed.Report(nil)
+	about.Result = r.Result
+	about.Command = r.Command
+	return about
 }

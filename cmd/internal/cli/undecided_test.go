@@ -138,3 +138,11 @@ func TestFixKeepsTheImpliedCheck(t *testing.T) {
 func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
 	timingCase{"check redisson --fencing --token random --work 100s --faults pause --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
 }
+
+func TestExplainHoldsEachSetOfFaultsToTheDurations(t *testing.T) {
+	const slowJob = "explain rwlock --faults pause,crash --brief=false --full"
+	checkCases(t,
+		timingCase{slowJob + " --work 100s", ExitUnsafe, "It breaks without any fault.", "SAFE with any"},
+		timingCase{slowJob + " --work 1s", ExitUnsafe, "SAFE with any number of crash", ""},
+	)
+}

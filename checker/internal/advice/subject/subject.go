@@ -110,6 +110,9 @@ type Effort struct {
 	Headline bool  // stop once the most severe property is violated
 	NoTraces bool  // only decide the properties
 	Sliced   bool  // drop the variables that no property depends on, even in a small search
+	// TimedTraces accepts the traces of a timed search, if the durations overturn an untimed result.
+	// With neither this nor NoTraces, an untimed search ignores the durations.
+	TimedTraces bool
 }
 
 // ModelError is the error of a derived check whose model is invalid.
