@@ -13,6 +13,8 @@ type Evidence struct {
 	Model Model
 	// Durations says whether the properties must also hold with durations that Own ignores.
 	Durations Need
+	// MustHold names the properties that a gate relies on, even beside an UNSAFE.
+	MustHold []string
 	// Own is the result of the request's own search, which lists every property to decide.
 	Own *checker.Result
 	// Further holds the results of related searches, in the order in which they ran.
@@ -114,13 +116,14 @@ func (e Evidence) AwaitsDurations() bool {
 }
 
 // needsDurations reports whether the request's own result makes a promise that durations could
-// break. An UNSAFE makes one only if it says that the data is safe.
+// break. An UNSAFE makes one only if it says that the data is safe, or that one of MustHold holds.
 func (e Evidence) needsDurations() bool {
 	switch {
 	case e.Durations == NotNeeded || e.Own == nil:
 		return false
 	case e.Own.Verdict == checker.Unsafe:
-		return e.dataDecision(e.Own) == checker.Holds
+		holds := func(property string) bool { return decisionOf(e.Own, property) == checker.Holds }
+		return e.dataDecision(e.Own) == checker.Holds || slices.ContainsFunc(e.MustHold, holds)
 	}
 	return hasDecision(e.Own, checker.Holds)
 }
@@ -236,7 +239,7 @@ func (e Evidence) worstViolation(res *checker.Result) (severity, steps int) {
 
 // severity ranks a violation with a positive number, in three tiers: lost data, then a model's own
 // invariants, which may stand for lost data, then the lesser harms. Within a tier, the property that
-// the request lists earlier is the more severe.
+// the request lists earlier is the more severe. One of MustHold outranks them all, since it fails a gate.
 func (e Evidence) severity(p checker.PropertyResult) int {
 	all := e.Own.Properties
 	position := slices.IndexFunc(all, func(q checker.PropertyResult) bool { return q.Name == p.Name })
@@ -247,6 +250,8 @@ func (e Evidence) severity(p checker.PropertyResult) int {
 
 	tierSize := len(all) + 1
 	switch {
+	case slices.Contains(e.MustHold, p.Name):
+		return 3*tierSize + withinTier
 	case words.LosesData(p.Name):
 		return 2*tierSize + withinTier
 	case e.Model.guardsData(p):

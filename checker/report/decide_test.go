@@ -106,3 +106,18 @@ func TestRunTimeErrorDecidesNoHarm(t *testing.T) {
 		t.Errorf("got %s", e.Outcome)
 	}
 }
+
+// Beside lost data, a lesser property needs the durations only if a gate relies on it.
+func TestPropertyThatMustHoldNeedsTheDurations(t *testing.T) {
+	for timed, want := range map[string]checker.Decision{"-+": checker.Holds, "--": checker.Violated, "-?": checker.Undecided} {
+		res, _ := report.Decide(report.Evidence{
+			Own:       outcome("-++"),
+			Durations: report.Required,
+			MustHold:  []string{"applied-in-order"},
+			Further:   []report.Finding{{Result: outcome(timed), OfDurations: true}},
+		})
+		if got := res.Properties[1].Decision; got != want {
+			t.Errorf("after the timed result %s: got %s, want %s", timed, got, want)
+		}
+	}
+}

@@ -65,6 +65,10 @@ type Request struct {
 	// plain Murphi model has those that Rumur reports.
 	Deadlock *checker.Deadlock
 
+	// MustHold names the properties that the caller expects to hold, even beside an UNSAFE. An untimed
+	// check confirms them with the request's durations, as it does a SAFE.
+	MustHold []string
+
 	// ShortAdvice omits what only JSON version 2 shows, such as what a fix does for a job that
 	// reads. That can take longer than all other advice.
 	ShortAdvice bool

@@ -87,6 +87,7 @@ func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
 // changedRequest applies a change to a copy of p's request, and validates the result.
 func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 	req := p.Request
+	req.MustHold = nil // no gate relies on a derived check
 
 	// Other values for the product's options must still meet --outage and --max-failover. Every
 	// other derived check is only about safety.

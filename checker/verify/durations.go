@@ -97,6 +97,7 @@ func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Resul
 
 	in := &inquiry{Evidence: p.evidence(own), plan: p, limits: l}
 	in.Durations = need
+	in.MustHold = p.Request.MustHold
 	if in.AwaitsDurations() && p.Coverage(nil) == report.AllDurations {
 		in.add(own, report.MoreRuns) // the plan's own search has every timed run already
 	}
@@ -164,7 +165,7 @@ func (in *inquiry) awaited() (names []string) {
 	}
 	about := report.Report{Model: in.Model}
 	for _, q := range in.Own.Properties {
-		if about.GuardsData(q) {
+		if about.GuardsData(q) || slices.Contains(in.MustHold, q.Name) {
 			names = append(names, q.Name)
 		}
 	}
@@ -249,7 +250,8 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	}
 
 	l := in.limits
-	l.Quick, l.Headline = true, true
+	l.Quick = true
+	l.Headline = in.MustHold == nil // those must be decided even after the most severe violation
 	err := in.addTimed(in.timed.search(ctx, l))
 	if optional {
 		in.giveUp()

@@ -146,3 +146,21 @@ func TestExplainHoldsEachSetOfFaultsToTheDurations(t *testing.T) {
 		timingCase{slowJob + " --work 1s", ExitUnsafe, "SAFE with any number of crash", ""},
 	)
 }
+
+func TestSuiteHoldsAnExpectedPropertyToTheDurations(t *testing.T) {
+	const suite = `version: 1
+checks:
+- name: a
+  protocol: ttl
+  faults: pause
+  durations: {ttl: 1s, travel: LATENCY}
+  expect: {properties: {no-stale-write: violated, no-false-start: holds}}
+`
+	for latency, want := range map[string]Exit{"10ms": ExitOK, "2s": ExitUnsafe} {
+		file := filepath.Join(t.TempDir(), "suite.yaml")
+		if err := os.WriteFile(file, []byte(strings.Replace(suite, "LATENCY", latency, 1)), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		timingCase{"compare FILE", want, "", ""}.check(t, file)
+	}
+}

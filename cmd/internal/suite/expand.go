@@ -72,8 +72,19 @@ func (e *entry) over(d *entry) Check {
 	return c
 }
 
-// bind sets c.Request from c.Settings.
+// expectedToHold returns the properties that the check expects to hold.
+func (c *Check) expectedToHold() (names []string) {
+	for _, property := range c.ExpectProperties {
+		if property.Text == "holds" {
+			names = append(names, property.Name)
+		}
+	}
+	return names
+}
+
+// bind sets c.Request from c.Settings and the expected properties.
 func (c *Check) bind() {
+	c.Request.MustHold = c.expectedToHold()
 	c.Request.Params = map[string]string{}
 	for _, s := range c.Settings {
 		switch {
