@@ -55,6 +55,7 @@ func (p *Plan) with(change subject.Change) (*Plan, error) {
 		answers:   p.answers,
 		probe:     change.Probe,
 		advisory:  change.Advisory,
+		onlyHarms: change.OnlyHarms,
 	}
 	err = derived.configure(change, (*Plan).adoptRelative)
 
@@ -116,7 +117,7 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 		p.overrideParams(&req, change.Params)
 	}
 	req.Params = subject.Merged(req.Params, change.Durations)
-	if change.DefaultDurations && p.used == nil { // otherwise some of them shape the untimed model
+	if change.OnlyHarms && p.used == nil { // otherwise some of them shape the untimed model
 		for _, duration := range p.Settings.Durations {
 			delete(req.Params, duration.Flag)
 		}
@@ -292,8 +293,8 @@ func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, li
 }
 
 // skipsDefaults reports whether this search for a warning omits the timed check with a model's
-// default durations; see [Plan.defaultsAreMinor].
-func (r runner) skipsDefaults() bool { return r.advisory && r.defaultsAreMinor() }
+// default durations; see [subject.Change.OnlyHarms].
+func (r runner) skipsDefaults() bool { return r.onlyHarms && r.durationNeed() == report.BestEffort }
 
 // Key is the cache key of the check's answer. It keeps one that skips the durations apart from one that does not.
 func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsDefaults()) }

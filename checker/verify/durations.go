@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
@@ -139,7 +140,7 @@ func (in *inquiry) addTimed(res *checker.Result, err error) error {
 // searchQuickly runs a small timed search, which decides most requests.
 func (in *inquiry) searchQuickly(ctx context.Context) error {
 	p := in.plan
-	timed, err := p.timedPlan(p.Request)
+	timed, err := p.timedForInquiry()
 	if errors.Is(err, errNoTimedProperty) {
 		in.Durations = report.NotNeeded
 		return nil
@@ -156,6 +157,15 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 	err = in.addTimed(timed.search(ctx, quickLimits(in.limits)))
 	in.exceedsQuick = tooLarge(in.last().Result)
 	return err
+}
+
+// timedForInquiry returns the plan with its durations. The probes of several faults share one timed
+// program, unless they name properties, of which [Plan.timedPlan] may have to drop some.
+func (p *Plan) timedForInquiry() (*Plan, error) {
+	if p.probe && p.varies && len(p.Request.Properties) == 0 {
+		return p.with(subject.Change{Timed: true, Safety: true, Probe: true})
+	}
+	return p.timedPlan(p.Request)
 }
 
 // awaited returns the properties that the timed search must decide even after another violation.
@@ -221,7 +231,7 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 	l.Headline = true
 	l.Quick, l.Selected = false, false
 	q.noTraces = true
-	q.sliced = in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
+	q.sliced = in.plan.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
 	res, err := q.search(ctx, l)
 	if err != nil {
 		return probe.Bug(err)
@@ -264,7 +274,7 @@ func (in *inquiry) excuseDefaults(ctx context.Context) error {
 	if in.Durations != report.BestEffort || !in.exceedsQuick {
 		return nil
 	}
-	if in.plan.defaultsAreMinor() || !in.suspectsDefaults(ctx) {
+	if !in.suspectsDefaults(ctx) {
 		in.giveUp()
 	}
 	return nil

@@ -58,8 +58,8 @@ func (p *Plan) noteDurations(r *report.Report) {
 }
 
 // defaultsAreMinor reports whether the only durations are the defaults of a user's model, whose
-// storage checks tokens or versions. Its verdict still gets the quick check, but a warning beside
-// it does not, and a quick check that gives up is only a note.
+// storage checks tokens or versions. It gets the same searches as any other model. But its data rarely
+// depends on time, so a quick check that gives up is only a note, which --fail-on does not reject.
 func (p *Plan) defaultsAreMinor() bool {
 	checksVersions := p.Settings.Params[p.Target.FlagOf("guard")] == subject.VersionGuard
 	return p.durationNeed() == report.BestEffort && (p.Fenced() || checksVersions)

@@ -60,6 +60,7 @@ type Plan struct {
 	varies    bool      // its family is likely to be searched under further faults
 	probe     bool      // see subject.Change
 	advisory  bool      // likewise
+	onlyHarms bool      // likewise
 	noTraces  bool      // set during a search
 	sliced    bool      // likewise
 	awaited   []string  // properties that even a quick search must decide

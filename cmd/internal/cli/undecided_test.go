@@ -164,3 +164,23 @@ checks:
 		timingCase{"compare FILE", want, "", ""}.check(t, file)
 	}
 }
+
+// The edited storage checks its token only in an untimed run, so being fenced proves nothing.
+func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
+	file := editedFile(t, heartbeatFile,
+		[2]string{"MAX_PAUSE 8s", "MAX_PAUSE 60s"},
+		[2]string{"GUARD = none |", "GUARD = none | TIMED |"},
+	)
+	const promise = "No other single fault"
+	timingCase{"check FILE --fencing --faults crash", ExitOK, "--faults pause", promise}.check(t, file)
+	timingCase{"check FILE --fencing --faults crash --json-version 2", ExitOK, `"outcome": "breaks"`, ""}.check(t, file)
+	timingCase{"check FILE --fencing --faults crash", ExitOK, promise, ""}.check(t, heartbeatFile)
+}
+
+func TestLeaseAddsNoSearchToTheWarningsOfAFencedLock(t *testing.T) {
+	_, without := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause"), "")
+	_, with := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause --ttl 10s"), "")
+	if with > without {
+		t.Errorf("%d searches with a lease, and %d without", with, without)
+	}
+}

@@ -29,7 +29,7 @@ func OfSafe(ctx context.Context, check subject.Check) (*report.Exposure, error) 
 		e.Reading = &report.ReadingJob{Outcome: report.Harmless, Claim: check.Claim(lostUpdate, false, nil)}
 	}
 	e.BothAct = t.bothAct(ctx)
-	e.Faults = append(t.column(ctx, scenario{beside: true}), t.unmodelled()...)
+	e.Faults = append(t.otherFaults(ctx), t.unmodelled()...)
 
 	if !check.Asked.ShortAdvice {
 		t.fenceReads(ctx, e.Reading, nil)

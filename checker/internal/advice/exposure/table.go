@@ -349,7 +349,7 @@ func (t *table) derive(ctx context.Context, s scenario, change subject.Change) (
 	change.Probe = true
 	change.Advisory = t.budget == checkBudget
 	// Durations rarely add to the harms of a guarded lock, and each would take a second search.
-	change.DefaultDurations = t.onlyHarms && !t.check.Asked.Timed && t.guarded(s.repair)
+	change.OnlyHarms = t.onlyHarms && !t.check.Asked.Timed && t.guarded(s.repair)
 
 	derived, err := t.check.With(change)
 	return derived, err == nil

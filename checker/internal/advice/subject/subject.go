@@ -78,8 +78,9 @@ type Change struct {
 	// Advisory skips the cross-check, which costs more than a small search. It is for checks
 	// whose outcome is only advice beside a verdict of the same model.
 	Advisory bool
-	// DefaultDurations drops the durations of an untimed request, if its own search ignores them all.
-	DefaultDurations bool
+	// OnlyHarms says that the caller reports a violation, and promises nothing if there is none. So an
+	// untimed check drops the durations that its own search ignores, and no timed check follows it.
+	OnlyHarms bool
 
 	Timed      bool     // use the durations, with no fault but Faults
 	Untimed    bool     // ignore them, likewise
