@@ -65,7 +65,7 @@ func (p *Plan) proofCommand(req Request) string {
 }
 
 // smallerRequests returns ways to shrink a request: one less of each number that it raised, such as
-// --clients 3 for --clients 4, and lastly only its first fault.
+// --clients 3 for --clients 4, and lastly only its likeliest fault.
 func (p *Plan) smallerRequests(req Request) (all []Request) {
 	for _, param := range murphi.Params(p.Model) {
 		count, err := strconv.Atoi(req.Params[param.Flag])
@@ -79,7 +79,7 @@ func (p *Plan) smallerRequests(req Request) (all []Request) {
 
 	flagAddsFault := req.Pause != "" || req.Delay != "" // --faults cannot remove that one
 	if len(p.Settings.Faults) > 1 && !flagAddsFault {
-		req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults[:1]}.String()
+		req.Faults = p.singleFaults()[0]
 		all = append(all, req)
 	}
 	return all
