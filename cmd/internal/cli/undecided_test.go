@@ -136,7 +136,16 @@ func TestFixKeepsTheImpliedCheck(t *testing.T) {
 }
 
 func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
-	timingCase{"check redisson --fencing --token random --work 100s --faults pause --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
+	const slow = "check redisson --fencing --work 100s --faults pause --quiet"
+	checkCases(t,
+		timingCase{slow + " --token random --property no-false-start", ExitUnsafe, "", ""},
+		timingCase{slow + " --token snowflake --ticks short --property no-stale-write", ExitUnsafe, "", ""},
+	)
+}
+
+func TestGuardDoesNotExcuseAClientThatNoticesAPartitionTooLate(t *testing.T) {
+	const late = "check zkqueue-session-recreated --fencing --session-timeout 10s --notice 10s --faults partition"
+	timingCase{late + " --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
 }
 
 func TestExplainHoldsEachSetOfFaultsToTheDurations(t *testing.T) {

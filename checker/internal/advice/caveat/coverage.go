@@ -26,7 +26,8 @@ import (
 //     needs delays of any number and length too.
 //  3. Other timers outlast what they guard against. No fault removes that assumption: even fenced
 //     Redlock loses data if a restarted node returns too soon. So the model must have no such
-//     timer, or storage must protect the data without the lock's help.
+//     timer, or storage must protect the data without the lock's help. The time that the service
+//     takes to generate a token counts as one, because no client's pause stands for it.
 //  4. No property tells a pause from mere slowness. Only no-false-start does, because it excuses a
 //     client that a fault has hit. So it needs a lease that cannot run out before the work starts,
 //     unless there is a fault. "All durations" then means all that keep to this.
@@ -52,7 +53,7 @@ func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 		return report.AnyLease
 	case slices.Contains(c.Properties, "no-false-start") && !c.renewsInTime():
 		return report.AnyLease
-	case c.guard() != "none" && c.timesOnlyItsLease(), c.needsNoLock():
+	case c.guard() != "none" && c.timesOnlyItsLease() && !c.generatesTokenWithGrant(), c.needsNoLock():
 		return report.AllDurations
 	}
 	return report.AnyLease
@@ -98,14 +99,14 @@ func (c check) messagesTakeTime() bool {
 	return c.hasLatency() || writeTimeout != syntax.Never
 }
 
-// generatesTokenWithGrant reports whether a step of work, such as drawing a random token, may come
-// between the grant and the start of the job.
+// generatesTokenWithGrant reports whether the service draws a random or time-based token for each
+// grant. An untimed lease waits for that step even during a pause, but a timed one can expire first.
 func (c check) generatesTokenWithGrant() bool {
 	return c.Settings.Params["taken"] == "with-grant" && c.Settings.Params["token"] != "counter"
 }
 
-// renewsInTime reports whether a lease outlasts the interval between renewals, two round trips and
-// the time to generate a token.
+// renewsInTime reports whether a lease outlasts two round trips and the longest silence of a client
+// that suspects nothing: the interval between renewals, or the time that it takes to notice a partition.
 func (c check) renewsInTime() bool {
 	value := func(flag string) *big.Rat {
 		d, _ := c.DurationOf(flag)
@@ -116,11 +117,11 @@ func (c check) renewsInTime() bool {
 		return false
 	}
 	silence := new(big.Rat).Add(value("renew"), value("poll"))
+	if notice := value("notice"); notice.Cmp(silence) > 0 {
+		silence.Set(notice)
+	}
 	silence.Quo(silence, slowClock)
 	silence.Add(silence, new(big.Rat).Mul(big.NewRat(4, 1), value("travel")))
-	if c.generatesTokenWithGrant() {
-		silence.Add(silence, value("work"))
-	}
 
 	// The rule's delay, unlike the flag, allows for drift and for a server that shortens the lease.
 	expiries := roles.Rules(c.Model, "expire")
