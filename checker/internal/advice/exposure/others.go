@@ -15,18 +15,25 @@ import (
 
 // otherFaults returns what each fault that a SAFE left out does beside the check's own.
 //
-// Holding each to the durations takes a second, larger search. Text only lists the harms, so for a
-// guarded lock it can do without. But if no fault breaks the lock, text promises that no single
-// fault does, and that must hold with the durations.
+// Holding each combination to the durations takes a second, larger search. So for a guarded lock it
+// looks for harms without them, and then confirms only what the output promises: that a fault alone
+// does not break the lock.
 func (t *table) otherFaults(ctx context.Context) []report.FaultEffect {
-	if !t.check.Asked.ShortAdvice || !t.durationsRarelyMatter() {
+	// JSON version 2 gives every fault's outcome. A lock of the library can afford the exact one,
+	// because its second search is usually untimed.
+	listsEveryFault := !t.check.Asked.ShortAdvice
+	exact := listsEveryFault && t.check.Library
+	if exact || !t.durationsRarelyMatter() {
 		return t.column(ctx, scenario{beside: true})
 	}
 
 	harms := &table{check: t.check, budget: t.budget, kinds: t.kinds, onlyHarms: true}
 	effects := harms.column(ctx, scenario{beside: true})
 	t.recordBug(harms.err)
-	if len(report.WithOutcome(effects, report.Breaks)) > 0 {
+
+	// Text promises that no other single fault breaks the lock, unless it lists one that does.
+	someBreak := len(report.WithOutcome(effects, report.Breaks)) > 0
+	if someBreak && !listsEveryFault {
 		return effects
 	}
 	return probe.Map(ctx, t.check.Config, effects, t.confirmAlone)
@@ -50,15 +57,17 @@ func (t *table) durationsRarelyMatter() bool {
 	return check.Given(lease) || hasOwnDefaults
 }
 
-// confirmAlone returns an effect that was found without the durations, unless with them the fault
-// alone breaks the lock or is undecided.
+// confirmAlone checks an effect that was found without the durations. It returns the effect of the
+// fault alone with them, unless that shows less.
 func (t *table) confirmAlone(ctx context.Context, effect report.FaultEffect) report.FaultEffect {
 	if !effect.Spares() || t.keepsSevereProperties(ctx, effect.Kind) {
 		return effect
 	}
 
 	alone := t.search(ctx, scenario{fault: effect.Kind}).FaultEffect
-	if alone.Outcome != report.Breaks && alone.Outcome != report.NotDecided {
+	neverFires := alone.Outcome == report.NotModelled || alone.Outcome == report.Immune
+	keepsLesserHarm := effect.Outcome == report.Minor && alone.Spares()
+	if neverFires || keepsLesserHarm {
 		return effect
 	}
 	alone.Kind = effect.Kind
