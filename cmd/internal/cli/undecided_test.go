@@ -144,7 +144,7 @@ func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
 }
 
 func TestGuardDoesNotExcuseAClientThatNoticesAPartitionTooLate(t *testing.T) {
-	const late = "check zkqueue-session-recreated --fencing --session-timeout 10s --notice 10s --wake-up pings --faults partition"
+	const late = "check zkqueue-session-recreated --fencing --session-timeout 10s --notice 10s --faults pause,partition"
 	timingCase{late + " --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
 }
 
