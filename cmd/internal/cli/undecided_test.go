@@ -138,21 +138,21 @@ func TestFixKeepsTheImpliedCheck(t *testing.T) {
 func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
 	const slow = "check redisson --fencing --work 100s --faults pause --quiet"
 	checkCases(t,
-		timingCase{slow + " --token random --property no-false-start", ExitUnsafe, "", ""},
-		timingCase{slow + " --token snowflake --ticks short --property no-stale-write", ExitUnsafe, "", ""},
+		timingCase{slow + " --token random --property no-false-start", cli.ExitUnsafe, "", ""},
+		timingCase{slow + " --token snowflake --ticks short --property no-stale-write", cli.ExitUnsafe, "", ""},
 	)
 }
 
 func TestGuardDoesNotExcuseAClientThatNoticesAPartitionTooLate(t *testing.T) {
 	const late = "check zkqueue-session-recreated --fencing --session-timeout 10s --notice 10s --faults pause,partition"
-	timingCase{late + " --property no-false-start --quiet", ExitUnsafe, "", ""}.check(t, "")
+	timingCase{late + " --property no-false-start --quiet", cli.ExitUnsafe, "", ""}.check(t, "")
 }
 
 func TestExplainHoldsEachSetOfFaultsToTheDurations(t *testing.T) {
 	const slowJob = "explain rwlock --faults pause,crash --brief=false --full"
 	checkCases(t,
-		timingCase{slowJob + " --work 100s", ExitUnsafe, "It breaks without any fault.", "SAFE with any"},
-		timingCase{slowJob + " --work 1s", ExitUnsafe, "SAFE with any number of crash", ""},
+		timingCase{slowJob + " --work 100s", cli.ExitUnsafe, "It breaks without any fault.", "SAFE with any"},
+		timingCase{slowJob + " --work 1s", cli.ExitUnsafe, "SAFE with any number of crash", ""},
 	)
 }
 
@@ -165,7 +165,7 @@ checks:
   durations: {ttl: 1s, travel: LATENCY}
   expect: {properties: {no-stale-write: violated, no-false-start: holds}}
 `
-	for latency, want := range map[string]Exit{"10ms": ExitOK, "2s": ExitUnsafe} {
+	for latency, want := range map[string]cli.Exit{"10ms": cli.ExitOK, "2s": cli.ExitUnsafe} {
 		file := filepath.Join(t.TempDir(), "suite.yaml")
 		if err := os.WriteFile(file, []byte(strings.Replace(suite, "LATENCY", latency, 1)), 0o644); err != nil {
 			t.Fatal(err)
@@ -176,14 +176,14 @@ checks:
 
 // The edited storage checks its token only in an untimed run, so being fenced proves nothing.
 func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
-	file := editedFile(t, heartbeatFile,
+	file := editedFile(t, clitest.HeartbeatFile,
 		[2]string{"MAX_PAUSE 8s", "MAX_PAUSE 60s"},
 		[2]string{"GUARD = none |", "GUARD = none | TIMED |"},
 	)
 	const promise = "No other single fault"
-	timingCase{"check FILE --fencing --faults crash", ExitOK, "--faults pause", promise}.check(t, file)
-	timingCase{"check FILE --fencing --faults crash --json-version 2", ExitOK, `"outcome": "breaks"`, ""}.check(t, file)
-	timingCase{"check FILE --fencing --faults crash", ExitOK, promise, ""}.check(t, heartbeatFile)
+	timingCase{"check FILE --fencing --faults crash", cli.ExitOK, "--faults pause", promise}.check(t, file)
+	timingCase{"check FILE --fencing --faults crash --json-version 2", cli.ExitOK, `"outcome": "breaks"`, ""}.check(t, file)
+	timingCase{"check FILE --fencing --faults crash", cli.ExitOK, promise, ""}.check(t, clitest.HeartbeatFile)
 }
 
 func TestLeaseAddsNoSearchToTheWarningsOfAFencedLock(t *testing.T) {
