@@ -24,6 +24,10 @@ type Entry struct {
 	Notes    []string `yaml:"notes"`    // where the product differs from the model
 	Omit     []string `yaml:"omit"`     // flags that the product has no setting for; `show` hides them
 
+	// ModifiedTitle is the title of a product in a check that changes its parameters. It is needed
+	// only if Title states one of them.
+	ModifiedTitle string `yaml:"modified-title"`
+
 	// CannotChange lists flags whose repairs a product does not inherit, because its
 	// users cannot make them.
 	CannotChange []string `yaml:"cannot-change"`
@@ -158,6 +162,7 @@ type Restriction struct {
 	Params  map[string]string `yaml:"params"`
 	Text    string            `yaml:"text"`
 	Untimed bool              `yaml:"untimed"` // a timed check uses durations instead
+	Faults  []string          `yaml:"faults"`  // the kinds that it concerns; empty: all
 }
 
 // Basis says what the entry rests on: a run of the product, its source, or

@@ -14,7 +14,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
 )
 
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
@@ -43,10 +43,8 @@ func (p *Plan) durationNeed() report.Need {
 // restrictedUntimed reports whether the model declares that its untimed check assumes what its
 // durations need not ensure.
 func (p *Plan) restrictedUntimed() bool {
-	differs := func(v syntax.ParamValue) bool { return p.Settings.Params[v.Flag] != v.Value }
-	return slices.ContainsFunc(p.Model.Head.Restrictions, func(r *syntax.RestrictionAnn) bool {
-		return r.Untimed && !slices.ContainsFunc(r.Params, differs)
-	})
+	restrictions := p.config().Restrictions(p.Settings.Params)
+	return slices.ContainsFunc(restrictions, func(r specs.Restriction) bool { return r.Untimed })
 }
 
 // Coverage says for which durations the properties that hold in the plan's untimed check hold too.

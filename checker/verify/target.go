@@ -31,14 +31,14 @@ type Target struct {
 	// Argument names the target on a command line, if Name does not.
 	Argument string
 
-	once     sync.Once
-	parsed   *murphi.Model
-	warnings murphi.Diagnostics // from parsing
-	checksum string
-	released map[string]bool // see releasedSources
-	exempt   map[string]specs.Exemption
-	err      error
-	answers  sync.Map // see package probe
+	once      sync.Once
+	parsed    *murphi.Model
+	warnings  murphi.Diagnostics // from parsing
+	checksum  string
+	released  map[string]bool // see releasedSources
+	described specs.Entry     // of a user's model; see entry
+	err       error
+	answers   sync.Map // see package probe
 }
 
 // Open returns the library protocol or product of that name, or else the model
@@ -118,7 +118,7 @@ func (t *Target) Peek() *murphi.Model {
 		if diags.HasErrors() {
 			t.err = t.modelError(m, diags)
 		} else if t.Entry == nil {
-			t.exempt = exemptions(m)
+			t.described, t.err = t.describeUsersModel(m)
 		}
 	})
 	return t.parsed
@@ -193,29 +193,6 @@ func loadShared(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
 	}
 	spec, _ := librarySpecs.LoadOrStore(file, sync.OnceValues(func() (*murphi.Model, murphi.Diagnostics) { return parse(fsys, file) }))
 	return spec.(loaded)()
-}
-
-// entry returns the catalogue entry, which for a user's model has only its exemptions.
-func (t *Target) entry() specs.Entry {
-	if t.Entry == nil {
-		t.Peek()
-		return specs.Entry{NotApplicable: t.exempt}
-	}
-	return *t.Entry
-}
-
-// exemptions returns the faults that a model declares not applicable, unless its defaults are the exception.
-func exemptions(m *murphi.Model) map[string]specs.Exemption {
-	all, defaults := map[string]specs.Exemption{}, map[string]string{}
-	for _, p := range murphi.Params(m) {
-		defaults[p.Flag] = p.Default
-	}
-	for _, x := range m.Head.Exemptions {
-		if unless := subject.ParamMap(x.Unless); (specs.Assumption{That: x.Why, Unless: unless}).Applies(defaults) {
-			all[x.Kind] = specs.Exemption{Reason: x.Why, Unless: unless}
-		}
-	}
-	return all
 }
 
 // Exempts reports whether the catalogue or the model says that a kind of fault cannot affect the lock.

@@ -231,6 +231,9 @@ func mergeHead(h, part *syntax.Head) {
 	h.Concerns = append(h.Concerns, part.Concerns...)
 	h.Restrictions = append(h.Restrictions, part.Restrictions...)
 	h.Exemptions = append(h.Exemptions, part.Exemptions...)
+	if h.BasedOn == nil {
+		h.BasedOn = part.BasedOn
+	}
 	if h.DefaultFaults == nil {
 		h.DefaultFaults = part.DefaultFaults
 	}

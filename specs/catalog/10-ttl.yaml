@@ -311,6 +311,7 @@ takeover: {retry: 0s}
 name: redisson-fenced
 base: ttl-fencing
 title: Redisson RFencedLock, token checked
+modified-title: Redisson RFencedLock, modified
 params: {renewal: checked, hold-count: looping}
 durations: {ttl: 30s, renew: ttl/3}
 sources:
@@ -531,6 +532,7 @@ name: python-etcd3
 base: ttl
 backend: etcd
 title: python-etcd3 Lock (one key, no renewal)
+modified-title: python-etcd3 Lock, modified
 params: {service: etcd}
 durations: {ttl: 60s}
 sources:

@@ -59,7 +59,7 @@ func smallerSizes(check subject.Check, unsafe bool) map[string]string {
 		usual, _ := strconv.Atoi(check.DefaultOf(clients))
 		lower(clients, max(usual, 2))
 	}
-	if unsafe && check.Library {
+	if unsafe && check.Catalogued() {
 		lower(check.FlagOf("nodes"), 3)
 	}
 	return sizes

@@ -8,7 +8,6 @@ import (
 	"path"
 	"regexp"
 	"slices"
-	"strconv"
 	"strings"
 
 	"lockcheck/checker/report/phrase"
@@ -41,6 +40,7 @@ func copyOfEntry(e *specs.Entry) (Model, error) {
 	c.setProperties()
 	c.markUnpaused(params)
 	c.disableCovers()
+	c.dropOtherRepairs(params)
 	first := Model{Command: "check"}
 	header := fmt.Sprintf("-- A copy of %s from lockcheck's library, with its parts and its defaults.\n", e.Name)
 	if !c.setFaults() {
@@ -168,36 +168,43 @@ func (c *specCopy) setFaults() bool {
 	return true
 }
 
-// describe renames the protocol, and adds what the catalogue knows and the spec does not.
+// describe renames the protocol, and adds what the catalogue knows and the spec does not. It
+// writes out the facts that an edit may invalidate. The caveats come with `based-on`.
 func (c *specCopy) describe(params map[string]string) {
-	e, protocol := c.entry, c.model.Head.Protocol
-	notes := []string{fmt.Sprintf("protocol my-%s %q", e.Name, cmp.Or(e.Title, protocol.Title))}
-	if e.Assumes.Applies(params) {
-		key := "assumes"
-		if e.Assumes.Untimed {
-			key = "assumes-untimed"
-		}
-		notes = append(notes, key+" "+strconv.Quote(e.Assumes.That))
-	}
+	e := c.entry
+	protocol := c.model.Head.Protocol
+	notes := []string{fmt.Sprintf("protocol my-%s %q", e.Name, cmp.Or(e.Title, protocol.Title)), "based-on " + e.Name}
 	notes = slices.Concat(notes, restrictions(e, params), exemptions(e))
-	var properties []string
-	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { properties = append(properties, r.Name) })
-	for _, caveat := range e.CaveatsFor(params, c.model.FaultKinds(), properties, true) {
-		notes = append(notes, "assumes "+strconv.Quote(caveat.Text))
-	}
 	for _, r := range e.Repairs {
 		notes = append(notes, fmt.Sprintf("repair %s %q", paramList(r.Params), r.Title))
 	}
+
 	// A value that the product would replace is refused, so the copy never checks one.
-	for _, l := range e.Limits {
-		for _, bound := range [][2]string{{">=", l.Min}, {"<=", l.Max}} {
-			if bound[1] != "" {
-				why := cmp.Or(l.Refused, e.Name+" replaces a value beyond "+phrase.FlagNames(bound[1]))
-				notes = append(notes, fmt.Sprintf("requires %s %s %s %q", durationName(l.Flag), bound[0], bound[1], why))
-			}
+	require := func(limit specs.Limit, comparison, bound string) {
+		if bound != "" {
+			why := cmp.Or(limit.Refused, e.Name+" replaces a value beyond "+phrase.FlagNames(bound))
+			notes = append(notes, fmt.Sprintf("requires %s %s %s %q", durationName(limit.Flag), comparison, bound, why))
 		}
 	}
+	for _, limit := range e.Limits {
+		require(limit, ">=", limit.Min)
+		require(limit, "<=", limit.Max)
+	}
 	c.replace(protocol.Span, strings.Join(notes, "\n--! "))
+}
+
+// dropOtherRepairs removes the spec's repairs if the entry's replace them. One that the entry has
+// already made stays, because it tells `graph` which safeguard a SAFE rests on.
+func (c *specCopy) dropOtherRepairs(params map[string]string) {
+	if len(c.entry.Repairs) == 0 {
+		return
+	}
+	differs := func(v syntax.ParamValue) bool { return params[v.Flag] != v.Value }
+	for _, repair := range c.model.Head.Repairs {
+		if slices.ContainsFunc(repair.Params, differs) {
+			c.lines[repair.Start.Line-1] = ""
+		}
+	}
 }
 
 // paramList returns values as an annotation has them: FLAG=VALUE,...

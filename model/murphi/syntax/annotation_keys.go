@@ -22,6 +22,7 @@ var annotationKeys map[string]annotationKey
 func init() {
 	annotationKeys = map[string]annotationKey{
 		"protocol":           {kind: fileTarget, read: (*annScanner).protocol},
+		"based-on":           {kind: fileTarget, unreserved: true, read: (*annScanner).basedOn},
 		"family":             {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Family })},
 		"source":             {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Source })},
 		"assumes":            {kind: fileTarget, read: headStrings(func(h *Head) *[]string { return &h.Assumes })},
@@ -134,6 +135,14 @@ func (s *annScanner) leavesOut(_ *annTarget, off int) {
 			h.Concerns = append(h.Concerns, &ConcernsAnn{Span: s.spanFrom(off), Text: text, Kinds: kinds})
 		}
 	}
+}
+
+func (s *annScanner) basedOn(_ *annTarget, off int) {
+	name := s.name("the name of a lock in the library", isHyphenName, hyphenHint)
+	if s.head().BasedOn != nil {
+		s.failAt(off, s.off, "the file is based on two locks", "")
+	}
+	s.head().BasedOn = &BasedOnAnn{Span: s.spanFrom(off), Name: name}
 }
 
 func (s *annScanner) defaultFaults(_ *annTarget, off int) {

@@ -33,6 +33,14 @@ type Head struct {
 	Unset []*DurationAnn
 
 	Takeovers []*TakeoverAnn // of those about one way to stop, the last counts
+
+	BasedOn *BasedOnAnn // may be nil
+}
+
+// BasedOnAnn is `based-on NAME`: the lock of the library whose caveats apply to the model too.
+type BasedOnAnn struct {
+	Span
+	Name string
 }
 
 // TakeoverAnn is `takeover X "why" [after STOP,...]`: the latest time after its holder stops at

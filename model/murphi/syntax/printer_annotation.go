@@ -11,6 +11,9 @@ func (p *printer) head(h *Head) {
 	if h.Protocol != nil {
 		note("protocol", h.Protocol.Name, quote(h.Protocol.Title))
 	}
+	if h.BasedOn != nil {
+		note("based-on", h.BasedOn.Name)
+	}
 	for _, list := range []struct {
 		key   string
 		texts []string

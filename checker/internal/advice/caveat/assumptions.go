@@ -23,30 +23,28 @@ func (c check) restriction() string {
 	return faults + tokens
 }
 
-// faultRestriction returns the restriction that the model declares or the parameters impose, or
-// else the entry's own, unless the request lifts it.
+// faultRestriction says how the check's parameters weaken its faults, or else how the entry does
+// as a whole. It returns "" if neither does.
 func (c check) faultRestriction() string {
-	for _, r := range c.Model.Head.Restrictions {
-		if c.hasParams(subject.ParamMap(r.Params)) && (!r.Untimed || !c.Asked.Timed) && (r.Kinds == nil || c.enables(r.Kinds)) {
-			return r.Text
-		}
+	if active := c.Restrictions(c.Settings.Params); active != nil {
+		return active[0].Text
 	}
-	e, params := c.Entry, c.Settings.Params
-	for _, r := range e.RestrictedBy {
-		if c.hasParams(r.Params) && (!r.Untimed || !c.Asked.Timed) {
-			return r.Text
-		}
-	}
-	if len(e.Assumes.Unless) > 0 && !e.Assumes.Applies(params) {
+
+	// The flags that drop an entry's assumption lift its restriction too.
+	assumes := c.Entry.Assumes
+	lifted := len(assumes.Unless) > 0 && !assumes.Applies(c.Settings.Params)
+	if lifted {
 		return ""
 	}
-	return e.Restriction
+	return c.Entry.Restriction
 }
 
-// restricted is restriction as a mark, unless it concerns only disabled faults.
+// restricted returns the mark that a SAFE gets for the check's restriction. It is empty if there
+// is none, or if the only one is the entry's and concerns faults that are turned off.
 func (c check) restricted() report.Qualifier {
 	text := c.restriction()
-	if text == "" || text == c.Entry.Restriction && c.Entry.Restricts != nil && !c.enables(c.Entry.Restricts) {
+	concernsOtherFaults := text == c.Entry.Restriction && c.Entry.Restricts != nil && !c.enables(c.Entry.Restricts)
+	if text == "" || concernsOtherFaults {
 		return report.Qualifier{}
 	}
 	return report.Qualifier{Mark: report.Restricted, Why: text}
@@ -63,7 +61,7 @@ func (c check) assumptions() report.CaveatList {
 
 	// An entry that is fenced only by a flag has no precondition about that in the catalogue.
 	fencedByFlag := c.Fenced(c.Settings.Params) && c.guard() != c.DefaultOf(c.FlagOf("guard"))
-	if c.Library && fencedByFlag && len(all.Of(report.CaveatPrecondition)) == 0 {
+	if c.Catalogued() && fencedByFlag && len(all.Of(report.CaveatPrecondition)) == 0 {
 		all = append(all, report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", ""))
 	}
 	all = append(c.selectionAssumption(), all...)
@@ -198,14 +196,15 @@ func (c check) assumedValue(d murphi.DurationSetting) string {
 	return "--" + d.Flag + " " + d.Text
 }
 
-// isExample reports whether the default of a duration is only the library's example: the user's
-// model does not declare it, no other duration determines it, and no source is cited for it.
+// isExample reports whether the default of a duration is only the library's example: the user
+// did not write it, no other duration determines it, and no source is cited for it.
 func (c check) isExample(d murphi.DurationSetting) bool {
 	value, listed := c.Entry.Durations[d.Flag]
 	if !listed {
 		value = d.Ann.Default.String()
 	}
-	return c.inLibrary(d.Ann.Start) && !subject.IsFormula(d, value) && c.Entry.Sources[d.Flag] == ""
+	fromLibrary := c.Catalogued() || c.inLibrary(d.Ann.Start)
+	return fromLibrary && !subject.IsFormula(d, value) && c.Entry.Sources[d.Flag] == ""
 }
 
 // inLibrary reports whether a declaration is the library's rather than the user's.

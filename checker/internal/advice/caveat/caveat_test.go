@@ -145,3 +145,8 @@ func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
 		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>", "!stale;", "!stale;\nliveness \"recovers\" isundefined(holder);")
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more")
 }
+
+func TestTitleOfAModifiedProductStatesNoParameter(t *testing.T) {
+	r := advicetest.Must(advicetest.Plan(advicetest.Library("python-etcd3"), "faults=none renewal=checked").Check(t.Context()))
+	advicetest.Equal(t, "title", r.Model.Title, "python-etcd3 Lock, modified")
+}

@@ -1,6 +1,7 @@
 package caveat
 
 import (
+	"cmp"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -73,19 +74,26 @@ func job(p *subject.Config) *report.Job {
 	return j
 }
 
+// modelInfo returns the name and title of the checked lock. A library protocol whose parameters
+// were changed falls back to the title of its spec. A product does not, because that title may
+// name another product.
 func modelInfo(p *subject.Config) report.Model {
 	info := report.Model{Name: filepath.Base(p.Name), File: filepath.Base(p.File)}
-	if h := p.Model.Head.Protocol; h != nil {
-		info.Name, info.Title = h.Name, h.Title
+	if protocol := p.Model.Head.Protocol; protocol != nil {
+		info.Name = protocol.Name
+		info.Title = protocol.Title
 	}
-	if e := p.Entry; p.Library {
-		info.Name = e.Name
-		if e.Title != "" && matchesEntry(p) {
-			info.Title = e.Title
-		} else if e.Base != "" { // the spec's title may name another product
-			name, _, _ := strings.Cut(e.Title, ", ") // the rest may state a parameter that has changed
-			info.Title = name + ", modified"
-		}
+	if !p.Library {
+		return info
+	}
+
+	entry := p.Entry
+	info.Name = entry.Name
+	switch {
+	case entry.Title != "" && matchesEntry(p):
+		info.Title = entry.Title
+	case entry.Base != "":
+		info.Title = cmp.Or(entry.ModifiedTitle, entry.Title+", modified")
 	}
 	return info
 }

@@ -68,7 +68,7 @@ func (t *table) recordBug(err error) {
 func (t *table) unmodelled() (absent []report.FaultEffect) {
 	known := subject.FaultKinds(t.check.Model, t.check.Entry, t.check.Settings.Params)
 	for _, f := range words.Faults("") {
-		if t.check.Library && !f.Reserved && !slices.Contains(known, f.Kind) {
+		if t.check.Catalogued() && !f.Reserved && !slices.Contains(known, f.Kind) {
 			absent = append(absent, report.FaultEffect{Kind: f.Kind, Outcome: report.NotModelled})
 		}
 	}

@@ -44,7 +44,7 @@ func candidates(check subject.Check, violation *checker.PropertyResult) []candid
 
 	// A protocol that shows one bug declares only the repair of that bug, but needs fencing too.
 	guard := check.FlagOf("guard")
-	isProtocol := check.Library && check.Entry.Base == ""
+	isProtocol := check.Catalogued() && check.Entry.Base == ""
 	offersFencing := slices.ContainsFunc(list.all, func(c candidate) bool { return check.Fenced(c.Params) })
 	if isProtocol && !fenced && !offersFencing && check.FencingGuard() != "" {
 		list.add(specs.Repair{Params: params{guard: check.FencingGuard()}, Title: "storage rejects stale fencing tokens"}, candidate{})
@@ -119,11 +119,12 @@ func practical(check subject.Check, change params) bool {
 		}
 	}
 
-	restricted := func(values params) bool {
-		return slices.ContainsFunc(check.Entry.RestrictedBy, func(r specs.Restriction) bool {
-			return subject.Includes(values, r.Params) && (!r.Untimed || !check.Asked.Timed)
-		})
+	present := check.Restrictions(check.Settings.Params)
+	for _, restriction := range check.Restrictions(subject.Merged(check.Settings.Params, change)) {
+		isNew := !slices.ContainsFunc(present, func(r specs.Restriction) bool { return r.Text == restriction.Text })
+		if isNew {
+			return false
+		}
 	}
-	addsRestriction := !restricted(check.Settings.Params) && restricted(subject.Merged(check.Settings.Params, change))
-	return !addsRestriction
+	return true
 }

@@ -23,7 +23,7 @@ type Config struct {
 	Fsys    fs.FS       // holds the model
 	File    string      // in Fsys
 	Library bool        // the model is the library's
-	Entry   specs.Entry // empty unless it is
+	Entry   specs.Entry // all that is known of the lock; see [Describe]
 
 	Model      *syntax.Model
 	Warnings   syntax.Diagnostics
@@ -184,18 +184,14 @@ func (c *Config) BoundedFault(flag string) (report.Fault, bool) {
 	return report.Fault{}, false
 }
 
-// Repairs returns the catalogue entry's repairs, or else the model's.
-func (c *Config) Repairs() (repairs []specs.Repair) {
-	if c.Entry.NoToken && c.Fenced(c.Settings.Params) { // a design to study is replaced, not tuned
-		return slices.DeleteFunc(slices.Clone(c.Entry.Repairs), func(r specs.Repair) bool { return r.Params[c.FlagOf("guard")] == "" })
+// Repairs returns the declared repairs that advice may offer. If the check uses a token that the
+// real lock lacks, as with Redlock's, it offers only to replace that guard and not to tune it.
+func (c *Config) Repairs() []specs.Repair {
+	if c.Entry.NoToken && c.Fenced(c.Settings.Params) {
+		keepsGuard := func(r specs.Repair) bool { return r.Params[c.FlagOf("guard")] == "" }
+		return slices.DeleteFunc(slices.Clone(c.Entry.Repairs), keepsGuard)
 	}
-	if len(c.Entry.Repairs) > 0 {
-		return c.Entry.Repairs
-	}
-	for _, r := range c.Model.Head.Repairs {
-		repairs = append(repairs, specs.Repair{Params: ParamMap(r.Params), Title: r.Title})
-	}
-	return repairs
+	return c.Entry.Repairs
 }
 
 // VersionGuard is the value of a guard that accepts a write only if the record is unchanged since its read.

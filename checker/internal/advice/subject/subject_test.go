@@ -70,7 +70,7 @@ func config(t *testing.T, text string, req request.Request) *subject.Config {
 	if diags = append(diags, murphi.Check(m, murphi.CheckOptions{})...); diags.HasErrors() {
 		t.Fatal(diags)
 	}
-	return &subject.Config{Model: m, Settings: settings, Asked: req, Defaults: map[string]string{"guard": "none", "workload": "blind"}}
+	return &subject.Config{Model: m, Entry: subject.Describe(m, specs.Entry{}), Settings: settings, Asked: req, Defaults: map[string]string{"guard": "none", "workload": "blind"}}
 }
 
 func equal(t *testing.T, what string, got any, want string) {

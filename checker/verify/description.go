@@ -1,0 +1,59 @@
+package verify
+
+import (
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
+)
+
+// entry returns the description of the target's lock: the catalogue's facts about it, merged with
+// the annotations of its model.
+func (t *Target) entry() specs.Entry {
+	m := t.Peek()
+	if t.Entry == nil {
+		return t.described
+	}
+	return subject.Describe(m, *t.Entry)
+}
+
+// describeUsersModel returns the description of a valid model that is not the library's. It fails
+// if `based-on` names a lock that the library lacks.
+func (t *Target) describeUsersModel(m *murphi.Model) (specs.Entry, error) {
+	basedOn := m.Head.BasedOn
+	if basedOn == nil {
+		return subject.Describe(m, specs.Entry{}), nil
+	}
+	original, err := Library(basedOn.Name)
+	if err != nil {
+		return specs.Entry{}, t.modelError(m, murphi.Diagnostics{{
+			Severity: syntax.Error,
+			Span:     basedOn.Span,
+			Code:     "annotation",
+			Message:  "the library has no lock " + basedOn.Name,
+			Hint:     "use a name from `lockcheck list`, or delete this line",
+		}})
+	}
+
+	facts := subject.Inherited(m, *original.Entry)
+	facts.Sources = t.durationSources(m, original)
+	return subject.Describe(m, facts), nil
+}
+
+// durationSources says, by flag, where the default durations of a copy come from. The source of a
+// value that the user has changed or added is the model's file. The others keep their source, or
+// remain examples that a SAFE lists as assumed.
+func (t *Target) durationSources(m *murphi.Model, original *Target) map[string]string {
+	originalDefaults := map[string]string{}
+	for _, d := range murphi.Durations(original.Peek()) {
+		originalDefaults[d.Flag] = original.Default(d)
+	}
+
+	sources := subject.Merged(original.Entry.Sources, nil)
+	for _, d := range murphi.Durations(m) {
+		if t.Default(d) != originalDefaults[d.Flag] {
+			sources[d.Flag] = t.File
+		}
+	}
+	return sources
+}

@@ -1,0 +1,136 @@
+package scaffold
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+)
+
+func must[T any](v T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return v
+}
+
+// editedCopy returns the detailed copy of a lock, with pairs of old and new text replaced.
+func editedCopy(t *testing.T, name string, edits ...string) *verify.Target {
+	t.Helper()
+	text := must(copyOfEntry(must(verify.Library(name)).Entry)).Text
+	for i := 0; i < len(edits); i += 2 {
+		if !strings.Contains(text, edits[i]) {
+			t.Fatalf("the copy of %s lacks %q", name, edits[i])
+		}
+	}
+	return verify.FromText("copy.murphi", strings.NewReplacer(edits...).Replace(text))
+}
+
+// planWith plans a check with flags that are written as "faults=pause nodes=3".
+func planWith(target *verify.Target, flags string) *verify.Plan {
+	req := verify.Request{Params: map[string]string{}}
+	for word := range strings.FieldsSeq(flags) {
+		flag, value, _ := strings.Cut(word, "=")
+		switch flag {
+		case "faults":
+			req.Faults = value
+		case "pause":
+			req.Pause = value
+		default:
+			req.Params[flag] = value
+		}
+	}
+	return must(target.Plan(req))
+}
+
+// adviceOf returns the verdict, caveats and repairs of a check, without the model's name.
+func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any {
+	t.Helper()
+	p := planWith(target, flags)
+	r := must(p.Check(t.Context()))
+	advice := map[string]any{"verdict": r.Result.Verdict, "caveats": r.CaveatList, "qualifier": r.Qualifier}
+	if r.Violation() == nil {
+		return advice
+	}
+
+	if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+		t.Fatal(err)
+	}
+	for _, remedy := range r.Remedies {
+		advice[remedy.Flags] = []any{remedy.Title, remedy.Verdict, remedy.NotFor}
+	}
+	e := r.Exposure
+	advice["without a fix"] = []any{e.Replacement, e.NoToken, e.SameJob, e.FencingFails}
+	if fix := e.Fix; fix != nil {
+		advice["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves, e.Size}
+	}
+	return advice
+}
+
+func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
+	checks := []string{
+		"ttl faults=failover", // the original refuses to keep the data in Redis
+		"ttl-fencing faults=reap",
+		"redlock nodes=3 faults=pause=1",
+		"redlock-extend nodes=3 faults=pause=1 pauses=anywhere", // undoing that flag assumes the fault away
+		"zkqueue pause=1s",
+		"zkqueue-fencing faults=crash",
+	}
+	more := []string{"redisson faults=pause", "bullmq faults=pause", "redlock-extend nodes=3", "ttl guard=reject-lower faults=pause"}
+	for _, lock := range []string{"ttl", "ttl-fencing", "redlock nodes=3", "zkqueue", "zkqueue-fencing"} {
+		for _, flags := range []string{"faults=pause", "faults=crash", "faults=restart=1", "faults=pause=1 workload=rmw", "pause=1s"} {
+			more = append(more, lock+" "+flags)
+		}
+	}
+
+	for _, check := range effort.Pick(checks, append(more, checks...)) {
+		t.Run(check, func(t *testing.T) {
+			name, flags, _ := strings.Cut(check, " ")
+			want := adviceOf(t, must(verify.Library(name)), flags)
+			got := adviceOf(t, editedCopy(t, name), flags)
+			if diff := cmp.Diff(want, got); diff != "" {
+				t.Errorf("(-library, +copy):\n%s", diff)
+			}
+		})
+	}
+}
+
+// An edit can add a timer or a replica, so nothing that vouches for the original vouches for a copy.
+func TestCopyInheritsNoArgumentForSafety(t *testing.T) {
+	if got := planWith(must(verify.Library("ttl-fencing")), "").Coverage(nil); got != report.AllDurations {
+		t.Errorf("the original has the coverage %v", got)
+	}
+	namesake := verify.FromText("ttl.murphi", must(ModelOf("ttl-fencing")).Text)
+	if got := planWith(namesake, "").Coverage(nil); got != report.AnyLease {
+		t.Errorf("a copy with the name of the spec has the coverage %v", got)
+	}
+
+	replicated := editedCopy(t, "redlock", "--! not-applicable failover", "-- ")
+	if replicated.Exempts("failover") || !replicated.Exempts("stale-leader") {
+		t.Error("a copy must be immune to exactly the faults that its own text names")
+	}
+}
+
+func TestEditedDurationIsNoLongerAssumed(t *testing.T) {
+	edited := editedCopy(t, "ttl", "duration TTL 30s", "duration TTL 12s")
+	caveats := strings.Join(must(planWith(edited, "pause=1s").Check(t.Context())).Caveats, "\n")
+	if strings.Contains(caveats, "--ttl") || !strings.Contains(caveats, "--work 0s") {
+		t.Errorf("the caveats are:\n%s", caveats)
+	}
+}
+
+func TestInvalidBasedOn(t *testing.T) {
+	for line, want := range map[string]string{
+		"based-on tll":                  "the library has no lock tll",
+		"based-on ttl based-on redlock": "based on two locks",
+	} {
+		err := editedCopy(t, "ttl", "based-on ttl", line).Err()
+		if err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("%s: got %v, want %q", line, err, want)
+		}
+	}
+}
