@@ -93,12 +93,19 @@ func Find(name string) (e Entry, found bool) {
 // decodeEntries reads a catalogue file, which has one YAML document per entry.
 func decodeEntries(file, text string) ([]Entry, error) {
 	var all []Entry
+	var shared []Caveat
 	for d := strict(text); ; {
 		var e Entry
 		if err := d.Decode(&e); errors.Is(err, io.EOF) {
 			return all, nil
 		} else if err != nil {
 			return nil, yamlError(file, err)
+		}
+		if len(all) == 0 {
+			shared = e.SharedCaveats
+		}
+		if e.Base == "" { // a product gets them from its base
+			e.Caveats = append(e.Caveats, shared...)
 		}
 		for i := range e.Caveats {
 			e.Caveats[i].completeText()

@@ -79,6 +79,8 @@ type Entry struct {
 	// Caveats are shown beside a SAFE verdict; see [Entry.CaveatsFor]. A product has
 	// those of its base too.
 	Caveats []Caveat `yaml:"caveats"`
+	// SharedCaveats are added to the Caveats of every entry in a file. Its first entry states them.
+	SharedCaveats []Caveat `yaml:"shared-caveats"`
 
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
 	Assumes Assumption `yaml:"assumes"`
@@ -89,6 +91,9 @@ type Entry struct {
 	// Token says how the product's users get a fencing token, as sentences. It is shown where fencing helps.
 	Token   string   `yaml:"token"`
 	Repairs []Repair `yaml:"repairs"` // candidates; each is checked before it is suggested
+	// UndoTitles words the repairs that set a flag back to its default, by that flag and value:
+	// "--release compare". The first entry of a file states them for all.
+	UndoTitles map[string]string `yaml:"undo-titles"`
 	// SameJob says that the next holder repeats the job of the last, as in a queue. No check of the
 	// writes stops a second effect, so the advice is to make the job idempotent.
 	SameJob bool `yaml:"same-job"`
@@ -290,6 +295,7 @@ func (e Entry) inherit(base Entry) Entry {
 func (e *Entry) shareWithFamily(from Entry) {
 	e.NotApplicable = overlay(from.NotApplicable, e.NotApplicable)
 	e.RestrictedBy, e.DefaultsWith, e.NoToken = from.RestrictedBy, from.DefaultsWith, from.NoToken
+	e.UndoTitles = from.UndoTitles
 	e.Prevention = overlay(from.Prevention, e.Prevention)
 	e.Takeover.inherit(from.Takeover)
 	e.Recipe = cmp.Or(e.Recipe, from.Recipe)

@@ -36,6 +36,10 @@ repairs:
   # These faults also lose data in the lock's store, which the model leaves out.
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
+undo-titles:
+  --release compare: &atomic-release "release in one atomic step, which deletes the key only if it has this acquisition's value"
+  --release compare-client: "release in one atomic step, which deletes the key only if it has this client's id"
+  --renewal checked: "renew in one atomic step, which extends the lease only if it is still the holder's"
 takeover:
   waits:
     - {within: TTL}
@@ -59,7 +63,7 @@ assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
-  - {params: {release: compare}, title: release the lock only if it is still this acquisition's}
+  - {params: {release: compare}, title: *atomic-release}
   - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}

@@ -31,6 +31,8 @@ repairs:
   - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
   - {params: {watch-validity: "on"}, title: the holder stops when its validity ends}
+undo-titles:
+  --release compare: "release in one atomic step, which deletes the key only if it has this acquisition's value"
 takeover:
   waits:
     - {within: TTL}

@@ -19,6 +19,8 @@ repairs:
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {guard: in-store-sequence}, title: each write checks the lock and a sequence number}
   - {params: {release: by-revision}, title: the delete compares the key's revision}
+shared-caveats:
+  - {kind: precondition, when: {session: kept|shared-by-all}, properties: [recoverable], assumes: a client replaces its Session once that has expired}
 takeover:
   # etcd grants at least 2s, and looks for expired leases every 500ms.
   retry: 0s

@@ -55,11 +55,12 @@ func Suspects(p *subject.Config) (flags []string) {
 	return flags
 }
 
-// Reversals returns the changes that each undo a suspect flag. A title names what the user typed,
-// which may only imply the flag: Redisson's leaseTime implies --renewal off.
+// Reversals returns the changes that each undo a suspect flag. A title says what to change in the
+// code, if the catalogue knows. Otherwise it names what the user typed, which
+// may only imply the flag: Redisson's leaseTime implies --renewal off.
 func Reversals(config *subject.Config) (all []specs.Repair) {
 	for _, suspect := range suspects(config) {
-		title := "undo " + suspect.flag
+		title := cmp.Or(config.Entry.UndoTitles[phrase.Flags(suspect.undo)], "undo "+suspect.flag)
 		if config.Asked.NoFencing && config.Fenced(suspect.undo) {
 			title = "undo --fencing=false"
 		}

@@ -92,6 +92,11 @@ func (s *Scene) Outline(n int) []*Step {
 		return s.consumes(step.Index, len(s.counterexample.Steps)) && step.Lane >= 0 && s.Parties[step.Lane].Kind == Client &&
 			slices.ContainsFunc(s.Steps[step.Index:], func(later Step) bool { return later.Fault == "crash" })
 	}
+	// A pause makes the last response stale, such as that to the GET of a release in two steps.
+	goesStale := func(step *Step) bool {
+		leadsToPause := func(l Link) bool { return l.From == step.Index && s.Steps[l.To-1].Fault == "pause" }
+		return s.serves(step.Lane) && slices.ContainsFunc(s.Cause.Flows, leadsToPause)
+	}
 	repeats := s.Repeats()
 	rank := func(step *Step) int {
 		if repeats[step.Index-1] == 0 && !step.Final && s.Trace.Loop == nil {
@@ -101,7 +106,7 @@ func (s *Scene) Outline(n int) []*Step {
 			step.Index == len(s.Steps) || step.Final,
 			StartsLoop(s.Trace, step.Index) || s.starves(step),
 			step.Key && step.Fault != "",
-			step.Key || sentEarly(step),
+			step.Key || sentEarly(step) || goesStale(step),
 			afterFault[step.Index],
 			count(s.Belief.Believes[step.Index]) > count(s.Belief.Believes[step.Index-1]),
 			slices.ContainsFunc(s.Pauses, func(p Interval) bool { return p.Ended && p.To == step.Index }),

@@ -43,6 +43,7 @@ func Inherited(m *syntax.Model, original specs.Entry) specs.Entry {
 		SameJob:       original.SameJob,
 		NoToken:       original.NoToken,
 		Token:         original.Token,
+		UndoTitles:    original.UndoTitles,
 		Replacement:   original.Replacement,
 		Repairs:       declaredRepairs(m),
 		NotApplicable: declaredExemptions(m),
