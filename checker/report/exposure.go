@@ -33,6 +33,8 @@ type Exposure struct {
 	FencingFails bool
 	// Fenced says that storage checks one already.
 	Fenced bool
+	// ChecksVersion says that storage compares versions already, and that this suits the job.
+	ChecksVersion bool
 	// NoToken says that the lock has no fencing token.
 	NoToken bool
 	// FixUndecided says that Fix is nil although a repair that was not decided might help.
@@ -77,6 +79,8 @@ type ReadingJob struct {
 	ShownBy  string // the flags to add to the check
 	Claim    Claim  // of Outcome
 	Repaired Claim  // of Flags, if Outcome is [Breaks]
+
+	UnfencedRead bool // storage checks the token on its write, but not on its read
 }
 
 // Untested reports whether nothing is known of the job. It is false for nil.
@@ -102,7 +106,10 @@ type Fix struct {
 	Params map[string]string
 	// Fencing says that Flags begin with --fencing.
 	Fencing bool
-	// Property is the violated one, which holds under Command.
+	// FencesRead says, beside Fencing, that the job reads and that Command fences the read too.
+	FencesRead bool
+	// Property holds under Command. It is the violated one, or no-lost-update if a version check
+	// makes a stale write harmless.
 	Property string
 	// Against is the fault that violates it, if the request itself is SAFE. Command then has that fault.
 	Against string

@@ -51,6 +51,8 @@ type RecommendationDetails struct {
 	Shorter bool // a duration is below the one in effect, which makes a Trade
 	// ModelOnly says that no test runs a real client of this lock, so the settings are only a suggestion.
 	ModelOnly bool
+	// AssumedLease is the present lease if that is the library's default, and empty if it is the user's.
+	AssumedLease string
 
 	// Varied names the options that the search varied, and Fixed those that the outage or
 	// the failover also depend on.

@@ -26,6 +26,7 @@ var claimRequests = flag.Int("claims", 0, "the number of requests that TestClaim
 // survive a check that is planned from scratch, from the command that a user would type.
 func TestClaims(t *testing.T) {
 	requests := []string{"check ttl", "check patroni --job-time 90s", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease",
+		"check redis --workload rmw --faults failover",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
 	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
@@ -273,8 +274,36 @@ func (c *claimCollector) keepsRequest(r *report.Report) {
 		return fmt.Sprint(p.Target.Name, p.Settings.Faults, p.Request.Timed, p.Settings.Params["workload"], p.Settings.Params["writes"])
 	}
 	asked, typed, verified := planOf(c.t, request), planOf(c.t, request+" "+fix.Flags), planOf(c.t, fix.Command)
-	if question(asked) != question(verified) || verified.Request.MaxStates > 0 || !maps.Equal(typed.Request.Params, verified.Request.Params) || fix.Property != r.Violation().Name {
+	if question(asked) != question(verified) || verified.Request.MaxStates > 0 || !maps.Equal(typed.Request.Params, verified.Request.Params) {
 		c.t.Errorf("%s is not %s with %s, for %s", fix.Command, request, fix.Flags, r.Violation().Name)
+	}
+	c.restoresProperty(r, asked)
+}
+
+// restoresProperty requires that a fix restores the violated property. For a job that reads, the
+// fix of a stale write must stop the lost update, and only a version check may do no more than that.
+func (c *claimCollector) restoresProperty(r *report.Report, asked *verify.Plan) {
+	const lostUpdate = "no-lost-update"
+	fix := r.Exposure.Fix
+	violated := r.Violation().Name
+	reads := asked.Settings.Params["workload"] == "rmw"
+	versionCheck := fix.Params["guard"] == "compare-version"
+
+	if reads && violated == "no-stale-write" && slices.Contains(asked.Properties, lostUpdate) && !fix.Unverified {
+		c.claims[report.Claim{Command: fix.Command, Property: lostUpdate}] = true
+		if versionCheck && fix.Property == lostUpdate {
+			violated = lostUpdate
+		}
+	}
+	if fix.Property != violated {
+		c.t.Errorf("%s restores %s, not %s", fix.Command, fix.Property, violated)
+	}
+
+	if versionCheck {
+		c.claims[report.Claim{Command: r.Command + " " + r.Exposure.Size + " " + fix.Flags}] = true
+		if !reads || r.Exposure.SameJob {
+			c.t.Errorf("the version check does not protect the job of %s", r.Command)
+		}
 	}
 }
 

@@ -95,7 +95,7 @@ func TestUndecidedHarmLooksUndecided(t *testing.T) {
 }
 
 func TestSizeIsNoPartOfAFix(t *testing.T) {
-	timingCase{"compare FILE --clients 3", cli.ExitOK, "(--fencing). That was checked only with --clients 2.", ""}.check(t, clitest.HeartbeatFile)
+	timingCase{"compare FILE --clients 3", cli.ExitOK, "(--fencing) and any read. That was checked only with --clients 2.", ""}.check(t, clitest.HeartbeatFile)
 }
 
 func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {

@@ -115,6 +115,15 @@ func (r Risk) String() string {
 // blindJob is the condition of a claim that is not known to hold for a job that reads.
 const blindJob = "the job writes without reading"
 
+// readingRisk says, as a clause, that a job which reads is not safe. If its writes are fenced it
+// names the read as the cause, or it would seem to contradict the advice to fence.
+func readingRisk(job *report.ReadingJob) string {
+	if job.UnfencedRead {
+		return "an unfenced read can cause a lost update"
+	}
+	return "a job that reads first can lose an update"
+}
+
 // lostUpdate says that a job which reads is not safe, and what to add. It fits on one line.
 func lostUpdate(job *report.ReadingJob) string {
 	if job.Flags == "" {
@@ -132,7 +141,7 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	}
 
 	if losesUpdate(e.Reading) {
-		risks = append(risks, Risk{"a job that reads first can lose an update", e.Reading.ShownBy})
+		risks = append(risks, Risk{readingRisk(e.Reading), e.Reading.ShownBy})
 	}
 	risks = append(risks, faultRisks(r, fold)...)
 	if e.BothAct != nil {

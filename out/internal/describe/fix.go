@@ -22,8 +22,12 @@ const (
 const briefColumns, briefFixLines = 70, 3
 
 // Fix says what to do about an UNSAFE, how to verify and implement that, and which harm remains.
+// For the SAFE that verifies a version check, it gives the command for the code.
 func Fix(r *report.Report, brief bool) Facts {
 	facts := Deployed(r)
+	if verifiesVersionCheck(r) {
+		return facts.With(CodeLabel, versionCheckRecipe(r.Exposure))
+	}
 	violation := r.Violation()
 	if violation == nil || violation.Kind == "run-time" { // no setting repairs a bug in the model
 		return facts
@@ -94,7 +98,7 @@ func Recipes(r *report.Report) []string {
 		if e.Fix.After != "" { // the lock must change too, but this recipe has no lock
 			return nil
 		}
-		return []string{"lockcheck code " + e.Recipe + " --part version-check"}
+		return []string{versionCheckRecipe(e)}
 	}
 
 	hasOwnRecipe := !e.VersionCheck
@@ -103,6 +107,17 @@ func Recipes(r *report.Report) []string {
 		return nil
 	}
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
+}
+
+// verifiesVersionCheck reports whether a result shows that a version check which has a recipe is SAFE.
+func verifiesVersionCheck(r *report.Report) bool {
+	e := r.Exposure
+	return e != nil && e.ChecksVersion && e.Recipe != "" && r.Result.Verdict == checker.Safe
+}
+
+// versionCheckRecipe returns the command that prints the version check for a lock.
+func versionCheckRecipe(e *report.Exposure) string {
+	return "lockcheck code " + e.Recipe + " --part version-check"
 }
 
 // exceedsRecipe reports whether the repaired lock needs something that its recipe lacks. A recipe
@@ -150,15 +165,24 @@ func instruction(title string) string {
 
 // fixText describes a repair in the product's terms. If brief, it may omit how to get the token.
 func fixText(fix *report.Fix, withFlags, brief bool) string {
+	// --fencing alone fences only writes, so the text must not promise more than Verify checks.
 	text := instruction(fix.Title)
-	if fix.Fencing {
+	ifJobReads := ""
+	switch {
+	case fix.FencesRead:
 		text = "let storage reject stale fencing tokens, on reads and writes"
+	case fix.Fencing && fix.Token != "": // leave room for the token
+		text = "let storage reject writes with stale tokens"
+		ifJobReads = "Fence any read too."
+	case fix.Fencing:
+		text = "let storage reject writes with stale fencing tokens"
+		ifJobReads = "If the job reads first, fence that read too."
 	}
 	if withFlags {
 		text += " (" + fix.Flags + ")"
 	}
 	prerequisite := instruction(fix.After)
-	text = joined(prose.Sentence(prerequisite), prose.Sentence(text))
+	text = joined(prose.Sentence(prerequisite), prose.Sentence(text), ifJobReads)
 
 	withToken := joined(text, fix.Token)
 	if brief && len(prose.Wrap(withToken, briefColumns)) > briefFixLines {
@@ -179,14 +203,18 @@ func ShortRepair(e *report.Exposure) string {
 	}
 
 	text := instruction(e.Fix.Title)
-	if e.Fix.Fencing {
+	ifJobReads := "" // it follows the flags, which do not cover it
+	if e.Fix.FencesRead {
 		text = "fence reads and writes"
+	} else if e.Fix.Fencing {
+		text = "fence writes"
+		ifJobReads = " and any read"
 	}
 	text = prose.Uncapitalize(text)
 	if prerequisite := instruction(e.Fix.After); prerequisite != "" {
 		text = prose.Uncapitalize(prerequisite) + ", and " + text
 	}
-	return text + " (" + e.Fix.Flags + ")"
+	return text + " (" + e.Fix.Flags + ")" + ifJobReads
 }
 
 // fixSize says that a fix was found on a smaller check than was asked for, or returns "".

@@ -132,10 +132,22 @@ func remainingRisks(r *report.Recommendation) (sentences []string) {
 // keepText says that the present settings suffice. It advises keeping them only if tests of a
 // real client back the model.
 func keepText(r *report.Recommendation) string {
+	if r.AssumedLease != "" {
+		return "With a lease of " + r.AssumedLease + ", the settings meet " + requirements(r) + "."
+	}
 	if r.ModelOnly {
 		return "Your settings already meet " + requirements(r) + "."
 	}
 	return "Your settings already meet " + requirements(r) + ": keep them."
+}
+
+// presentSettingsMeet begins the clause that the checked settings suffice. It calls them the
+// user's only if the user gave the lease.
+func presentSettingsMeet(r *report.Recommendation) string {
+	if r.AssumedLease != "" {
+		return "the assumed lease of " + r.AssumedLease + " meets "
+	}
+	return "your settings meet "
 }
 
 // tradeCost says what the user gives up for the takeover time that they require.

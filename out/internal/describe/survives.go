@@ -74,9 +74,11 @@ func requirementsAnswer(r *report.Recommendation) string {
 	// If no test of a real client backs the model, state the finding but give no instruction.
 	switch {
 	case r.ModelOnly && r.Keep:
-		return "in the model, your settings meet " + wanted
+		return "in the model, " + presentSettingsMeet(r) + wanted
 	case r.ModelOnly && !r.Trade:
 		return "in the model, you need other settings to meet " + wanted
+	case r.Keep && r.AssumedLease != "":
+		return presentSettingsMeet(r) + wanted
 	case r.Keep:
 		return "keep your durations: they meet " + wanted
 	case r.Trade:
@@ -284,9 +286,9 @@ func UnsafeFrom(t *report.Tolerances) List {
 	}
 
 	if readingBreaks(t) {
-		items = append(items, "a job that reads first can lose an update (--workload rmw)")
+		items = append(items, readingRisk(t.Exposure.Reading)+" (--workload rmw)")
 	}
-	return List{"With your settings, these can do harm:", items}
+	return List{"With the checked settings, these can do harm:", items}
 }
 
 // limitGroups groups the selected limits that have the same values, so that one clause can state them.

@@ -4,7 +4,6 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/pitfall"
@@ -109,7 +108,7 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 	// These make a SAFE wrong outright, whereas a gap often lies before a harmless step.
 	for _, x := range found.CheckedWrites {
 		// Such a guard says that storage checks the lock on purpose.
-		intended := x.InStorage && strings.HasPrefix(c.guard(), "in-store")
+		intended := x.InStorage && c.DataInLockStore()
 		if !intended {
 			all = append(all, c.checkedWrite(x))
 		}

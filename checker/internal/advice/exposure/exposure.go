@@ -208,6 +208,7 @@ func newExposure(check subject.Check) *report.Exposure {
 		NoToken:  check.FencingGuard() == "",
 		Fenced:   check.Fenced(check.Settings.Params),
 	}
+	e.ChecksVersion = check.ChecksVersion(check.Settings.Params) && !check.Entry.SameJob
 	if check.Entry.Recipe != "" {
 		e.Recipe = check.Entry.Name
 		e.RecipeParams = specs.RecipeParams(check.Entry.Recipe)

@@ -37,7 +37,11 @@ func (t *table) readingAdvice(ctx context.Context, extraFaults []string) *report
 	if t.fencesOnlyWrites() && !slices.Contains(extraFaults, "pause") {
 		extraFaults = append([]string{"pause"}, extraFaults...)
 	}
-	return t.reading(ctx, nil, extraFaults)
+	job := t.reading(ctx, nil, extraFaults)
+	if job != nil {
+		job.UnfencedRead = t.fencesOnlyWrites()
+	}
+	return job
 }
 
 // fencesOnlyWrites reports whether storage checks the token on writes, and could on reads but does not.

@@ -189,6 +189,10 @@ func fill(j *judge, r *report.Recommendation) error {
 // addSettings adds the chosen options to r, and whether they are safe in a partition.
 func addSettings(j *judge, chosen choice, r *report.Recommendation) {
 	r.Keep = chosen == j.present && j.enabled == nil
+	if j.lock.Library && !j.lock.Given(j.lease.Flag) {
+		r.AssumedLease = durationText(j.present.lease)
+	}
+
 	r.Settings = j.changes(chosen)
 	var flags []string
 	for _, option := range r.Settings {

@@ -50,12 +50,27 @@ func candidates(check subject.Check, violation *checker.PropertyResult) []candid
 		list.add(specs.Repair{Params: params{guard: check.FencingGuard()}, Title: "storage rejects stale fencing tokens"}, candidate{})
 	}
 
-	// A job that only writes has no version to compare.
-	if check.Reads() && check.Offers(guard, subject.VersionGuard) {
-		const title = "write only if the row's version is still the one that was read, and otherwise compute the write again in a new transaction"
-		list.add(specs.Repair{Params: params{guard: subject.VersionGuard}, Title: title}, candidate{})
+	// A job that only writes has no version to compare. In a queue, the second holder would read
+	// the new version and apply the same job again.
+	if check.Reads() && !check.Entry.SameJob && check.Offers(guard, subject.VersionGuard) {
+		list.add(versionCheck(check), candidate{})
 	}
 	return list.all
+}
+
+// versionCheck returns the repair in which storage compares the version that the job has read.
+func versionCheck(check subject.Check) specs.Repair {
+	guard := check.FlagOf("guard")
+	repair := specs.Repair{
+		Params: params{guard: subject.VersionGuard},
+		Title:  "write only if the row's version is still the one that was read, and otherwise compute the write again in a new transaction",
+	}
+	// The model's storage never fails. But if the data is in the lock's store, a fault that loses
+	// the lock can lose the latest version too.
+	if check.DataInLockStore() {
+		repair.NotFor = []string{"failover", "restart", "stale-leader"}
+	}
+	return repair
 }
 
 // A candidateList collects the distinct repairs that suit a check.

@@ -33,7 +33,7 @@ func (s *Search) Fix(ctx context.Context, e *report.Exposure) error {
 		e.FixUndecided = found.untried != ""
 		e.Untried = found.untried
 		e.FencingFails = e.Fenced || found.fencingFails
-	case found.fix.Params[s.check.FlagOf("guard")] == subject.VersionGuard:
+	case s.check.ChecksVersion(found.fix.Params):
 		e.Version = found.fix
 		e.VersionFirst = true
 	}
@@ -57,6 +57,13 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 			continue
 		}
 
+		// Fencing leads wherever it protects the data. The version check would only look better
+		// because it is not judged by lesser harms, such as a lock that a clock jump grants twice.
+		isVersionCheck := s.check.ChecksVersion(change)
+		if isVersionCheck && s.protectsByFencing(found.fix) {
+			continue
+		}
+
 		t := s.try(ctx, set, change)
 		if t.works() {
 			found.fix = s.describe(t)
@@ -67,7 +74,8 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		if !decided {
 			undecided = append(undecided, set...)
 		}
-		if found.fix == nil && len(set) == 1 && t.invalid == nil {
+		mayBePartial := len(set) == 1 && t.invalid == nil && !isVersionCheck // that is offered only if SAFE
+		if found.fix == nil && mayBePartial {
 			found.fix, decided = s.partial(ctx, t)
 		}
 		if !decided && found.untried == "" {
@@ -75,12 +83,21 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		}
 
 		// A trial stops at its first violation, so one of the property alone knows more.
-		ofProperty := cmp.Or(s.trials[trialKey(set, s.property)], t)
-		if s.check.Fenced(change) && ofProperty.answer.Violates(s.property) {
+		ofProperty := cmp.Or(s.trials[trialKey(set, s.required()...)], t)
+		if s.check.Fenced(change) && slices.ContainsFunc(s.required(), ofProperty.answer.Violates) {
 			found.fencingFails = true
 		}
 	}
 	return found
+}
+
+// protectsByFencing reports whether a partial fix, which may be nil, leaves a fenced lock that is
+// not known to lose data.
+func (s *Search) protectsByFencing(fix *report.Fix) bool {
+	if fix == nil || fix.NeedsFault || words.LosesData(fix.Leaves) {
+		return false
+	}
+	return s.check.Fenced(subject.Merged(s.check.Settings.Params, fix.Params))
 }
 
 // overlap reports whether two sets have a candidate in common.
@@ -94,7 +111,7 @@ func overlap(a, b []int) bool {
 func (s *Search) partial(ctx context.Context, whole *trial) (fix *report.Fix, decided bool) {
 	ofProperty := whole
 	if !whole.answer.Violates(s.property) { // it may have stopped at another violation
-		ofProperty = s.try(ctx, whole.set, whole.params, s.property)
+		ofProperty = s.try(ctx, whole.set, whole.params, s.required()...)
 	}
 
 	switch {
@@ -124,7 +141,7 @@ func (s *Search) describe(t *trial) *report.Fix {
 	fix := &report.Fix{
 		Flags:    phrase.Flags(t.params),
 		Params:   t.params,
-		Property: s.property,
+		Property: s.goal(t),
 		Command:  s.check.CommandWith(t.params, t.properties...),
 	}
 
@@ -164,6 +181,8 @@ func (s *Search) useFencingFlag(fix *report.Fix, t *trial) {
 	others := maps.Clone(t.params)
 	delete(others, guard)
 	fix.Fencing = true
+	repaired := subject.Merged(s.check.Settings.Params, t.params)
+	fix.FencesRead = s.check.Reads() && repaired[s.check.FlagOf("reads")] == "fenced"
 	fix.Flags = strings.TrimSpace("--fencing " + phrase.Flags(others))
 	fix.Command = s.check.CommandWith(others, t.properties...) + " --fencing"
 }

@@ -73,7 +73,7 @@ func (s *Search) remedy(ctx context.Context, t *trial) report.Remedy {
 	remedy := s.outcome(s.candidates[t.set[0]].Remedy, answer)
 
 	// The search for the fix may have decided the property alone, with a larger budget.
-	ofProperty := s.trials[trialKey(t.set, s.property)]
+	ofProperty := s.trials[trialKey(t.set, s.required()...)]
 	if ofProperty != nil && ofProperty.works() {
 		remedy.Property = checker.Holds
 	}

@@ -1,6 +1,6 @@
 // Package repair finds the changes that stop a violation. It tries sets of candidates on the
-// user's request, the smallest first, and keeps the model, the job, the faults and the violated
-// property. [Search.Fix], [Search.AddRemedies] and [Search.Minimal] are views of that one list.
+// user's request, the smallest first, and keeps the model, the job and the faults.
+// [Search.Fix], [Search.AddRemedies] and [Search.Minimal] are views of that one list.
 package repair
 
 import (
@@ -128,7 +128,7 @@ func (s *Search) try(ctx context.Context, set []int, change params, properties .
 }
 
 // plan sets the check of a trial. A change must not pass by deselecting the violated property, so
-// that is selected again if necessary.
+// that is selected again if necessary. [Search.goal] has the one exception.
 func (s *Search) plan(t *trial) (err error) {
 	change := subject.Change{Task: phrase.Flags(t.params), Params: t.params, Properties: t.properties}
 	t.check, err = s.check.With(change)
@@ -136,7 +136,7 @@ func (s *Search) plan(t *trial) (err error) {
 		return err
 	}
 
-	deselects := slices.Contains(s.check.Properties, s.property) && !slices.Contains(t.check.Properties, s.property)
+	deselects := slices.Contains(s.check.Properties, s.property) && !slices.Contains(t.check.Properties, s.goal(t))
 	if !deselects {
 		return nil
 	}
@@ -144,6 +144,32 @@ func (s *Search) plan(t *trial) (err error) {
 	change.Properties = t.properties
 	t.check, err = s.check.With(change)
 	return err
+}
+
+const staleWrite, lostUpdate = "no-stale-write", "no-lost-update"
+
+// goal returns the property that a planned trial must restore. That is the violated one, except
+// that a version check may leave a stale write: an old holder can still write last, but only on
+// data that it has read, so no update is lost. The exception does not apply if the user asks for
+// no-stale-write by name, because the trial then still checks it.
+func (s *Search) goal(t *trial) string {
+	if s.property != staleWrite || !s.check.ChecksVersion(t.params) || t.check.Config == nil {
+		return s.property
+	}
+	judgedByUpdates := slices.Contains(t.check.Properties, lostUpdate) && !slices.Contains(t.check.Properties, staleWrite)
+	if judgedByUpdates {
+		return lostUpdate
+	}
+	return s.property
+}
+
+// required returns the properties that even a partial fix must restore. It is no use to a job that
+// reads if its stale write is stopped, but it still loses an update.
+func (s *Search) required() []string {
+	if s.property == staleWrite && s.check.Reads() && slices.Contains(s.check.Properties, lostUpdate) {
+		return []string{staleWrite, lostUpdate}
+	}
+	return []string{s.property}
 }
 
 // needsFault reports whether a trial undoes a flag that violates the property without any fault.

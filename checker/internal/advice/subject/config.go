@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"maps"
 	"slices"
+	"strings"
 	"sync"
 
 	"lockcheck/checker"
@@ -213,6 +214,16 @@ var fencingGuards = []string{"reject-lower", "fencing", "token-sequence", "token
 // Fenced reports whether some parameters make storage compare fencing tokens.
 func (c *Config) Fenced(params map[string]string) bool {
 	return slices.Contains(fencingGuards, params[c.FlagOf("guard")])
+}
+
+// ChecksVersion reports whether some parameters make storage compare the version that the job has read.
+func (c *Config) ChecksVersion(params map[string]string) bool {
+	return params[c.FlagOf("guard")] == VersionGuard
+}
+
+// DataInLockStore reports whether the check's guard keeps the data in the store of the lock.
+func (c *Config) DataInLockStore() bool {
+	return strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], "in-store")
 }
 
 // Offers reports whether the model has a parameter that can take a value.

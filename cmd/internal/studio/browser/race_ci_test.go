@@ -18,7 +18,7 @@ func TestFirstScreenShowsTheRaceAndItsRepair(t *testing.T) {
 		b.verdict("unsafe")
 		b.says(".selected h2", "Without fencing: ✗ stale write accepted")
 		b.says(".other h2", "With fencing: ⊘ stale write rejected")
-		b.says(".other .scope .except", "outside this check, a job that reads first can lose an update (and ")
+		b.says(".other .scope .except", "outside this check, an unfenced read can cause a lost update (and ")
 		b.inView(".selected .write.bad", ".other .write.fenced", "#for")
 		if width == 1280 {
 			b.inView(".selected .row.bad[aria-current]", ".other .row.fenced[aria-current]", ".verdict")

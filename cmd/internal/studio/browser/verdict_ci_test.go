@@ -98,7 +98,7 @@ func TestGreenEndsWithTheSettingsThatEarnedIt(t *testing.T) {
 	b.eval(`window.sawGreen = false; $("#for-text").value = "25s"; $("#for-text").dispatchEvent(new Event("input"))`)
 	b.verdict("unsafe")
 	b.says(".selected h2", "stale write accepted")
-	b.says(".other .scope", "SAFE for the selected faults, but outside this check, a job that reads first can lose an update")
+	b.says(".other .scope", "SAFE for the selected faults, but outside this check, an unfenced read can cause a lost update")
 	if value[bool](b, "sawGreen") {
 		t.Error("the page stayed green for a pause of 25s")
 	}

@@ -1,0 +1,133 @@
+package repair_test
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"lockcheck/checker/internal/advice/advicetest"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+)
+
+// advise returns the result of an UNSAFE check, with its fix and remedies.
+func advise(t *testing.T, target *verify.Target, flags string) *report.Report {
+	t.Helper()
+	p := advicetest.Plan(target, flags)
+	r := advicetest.Must(p.Check(t.Context()))
+	if r.Violation() == nil {
+		t.Fatalf("%s %s is %s", target.Name, flags, r.Result.Verdict)
+	}
+	if err := p.Complete(t.Context(), r, verify.Details{Repairs: true}); err != nil {
+		t.Fatal(err)
+	}
+	return r
+}
+
+// fixOf sums up the fix of a result.
+func fixOf(r *report.Report) string {
+	e := r.Exposure
+	switch {
+	case e.FixUndecided:
+		return "undecided: " + e.Untried
+	case e.Fix == nil:
+		return "none"
+	case e.Fix.Leaves != "":
+		return e.Fix.Flags + ", leaves " + e.Fix.Leaves
+	}
+	return e.Fix.Flags
+}
+
+// switches is a model whose tests say under which repairs each property holds.
+const switches = `--! protocol switches "Three repairs"
+--! repair a=true "the first"
+--! repair b=true "the second"
+--! repair c=true "the third"
+-- more annotations
+const
+  A: false;  --! param a "a repair"
+  B: false;  --! param b "a repair"
+  C: false;  --! param c "a repair"
+  -- more constants
+var n: 0..200;
+startstate begin n := 0; end;
+rule "Crash"  --! fault crash
+  n < 200 ==> begin n := n + 1; end;
+invariant "major" n < 1 | MAJOR;  --! severity 1
+invariant "minor" n < 2 | MINOR;  --! severity 2
+`
+
+func TestChoiceOfTheFix(t *testing.T) {
+	for _, c := range []struct{ name, major, minor, annotation, constant, want string }{
+		{name: "the first that works", major: "B | C", minor: "true", want: "--b true"},
+		{name: "one change before two", major: "(A & B) | C", minor: "true", want: "--c true"},
+		{name: "a pair before a partial fix", major: "A", minor: "C", want: "--a true --c true"},
+		{name: "the first partial fix", major: "B | C", minor: "false", want: "--b true, leaves minor"},
+		{name: "no fix of another property", major: "false", minor: "A", want: "none"},
+		{name: "no more than two changes", major: "(A & B & C)", minor: "true", want: "none"},
+		{name: "no restriction of the fault", major: "A | B", minor: "true", annotation: `--! restricted a=true "few crashes"`, want: "--b true"},
+		{name: "no second restriction", major: "A | B", minor: "true", annotation: `--! restricted "no pauses" restricted a=true "few crashes"`, want: "--b true"},
+		{name: "a restriction of another fault", major: "A | B", minor: "true", annotation: `--! restricted a=true "few pauses" concerns pause`, want: "--a true"},
+		{name: "no deselecting the property", major: "B", minor: "true", constant: `NARROW: A;  --! selects minor "only that matters"`, want: "--b true"},
+		{name: "no change that the model refuses", major: "A | B", minor: "true", constant: `BAD: A;  --! refuses "not that"`, want: "--b true"},
+	} {
+		model := advicetest.Text(switches, "MAJOR", c.major, "MINOR", c.minor, "-- more annotations", c.annotation, "-- more constants", c.constant)
+		advicetest.Equal(t, c.name, fixOf(advise(t, model, "")), c.want)
+	}
+}
+
+func TestExplanationListsOnlyMinimalSets(t *testing.T) {
+	for major, want := range map[string]string{
+		"(A & B) | C": "[part part enough] [[2] [0 1]]",
+		"(A & B & C)": "[part part part] [[0 1 2]]",
+		"B":           "[useless enough useless] [[1]]",
+	} {
+		p := advicetest.Plan(advicetest.Text(switches, "MAJOR", major, "MINOR", "true"), "")
+		repairs := advicetest.Must(p.Explain(t.Context())).Repairs
+
+		var uses []report.Use
+		for _, change := range repairs.Changes {
+			uses = append(uses, change.Use)
+		}
+		var sets [][]int
+		for _, set := range repairs.Sets {
+			sets = append(sets, set.Changes)
+		}
+		advicetest.Equal(t, major, fmt.Sprint(uses, sets), want)
+	}
+}
+
+func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
+	model := advicetest.Text(switches, `"major"`, `"no-stale-write"`, "MAJOR", "A", `"minor"`, `"no-lost-update"`, "MINOR", "false",
+		"-- more annotations", "type workload_t: enum { write, rmw };", "-- more constants", `WORKLOAD: rmw;  --! param workload "the job"`)
+	advicetest.Equal(t, "fix", fixOf(advise(t, model, "")), "none")
+}
+
+func TestWhenTheVersionCheckIsOffered(t *testing.T) {
+	const versionCheck = "--guard compare-version"
+	for _, c := range []struct{ name, lock, flags, want string }{
+		{"fencing works", "ttl", "workload=rmw faults=pause=1", "--fencing --reads fenced"},
+		{"fencing protects the data", "ttl", "workload=rmw faults=clock-jump=1", "--fencing --reads fenced, leaves grant-exclusion"},
+		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
+		{"there is no token", "redlock", "workload=rmw nodes=3 faults=delay=1", versionCheck},
+		{"the job only writes", "redis", "faults=failover=1", "none"},
+		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
+		{"both holders run the same job", "bullmq", "workload=rmw faults=failover=1", "none"},
+		{"the fault hits the data too", "ttl-in-store", "workload=rmw faults=stale-leader=1", "none"},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			r := advise(t, advicetest.Library(c.lock), c.flags)
+			advicetest.Equal(t, "fix", fixOf(r), c.want)
+			if c.want == "none" && strings.Contains(fmt.Sprint(r.Remedies), versionCheck) {
+				t.Errorf("the remedies are %v", r.Remedies)
+			}
+		})
+	}
+}
+
+// The second repair fails too, but only beyond the limit on states.
+func TestUnfinishedSearchIsNoFix(t *testing.T) {
+	model := advicetest.Text(switches, "MAJOR", "(B & n < 200)", "MINOR", "true")
+	explanation := advicetest.Must(advicetest.Plan(model, "max-states=50").Explain(t.Context()))
+	advicetest.Equal(t, "fix", fixOf(explanation.Report), "undecided: --b true")
+}
