@@ -117,7 +117,7 @@ func TestSafeResultListsEachRiskWithItsFlag(t *testing.T) {
 	if err := html.Result(&b, r, nil, 1<<22); err != nil {
 		t.Fatal(err)
 	}
-	inOrder(t, b.String(), "SAFE", "outside this check", "can lose an update", "workload rmw", "failover can overwrite data", "faults failover",
+	inOrder(t, b.String(), "SAFE", "outside this check", "can cause a lost update", "workload rmw", "failover can overwrite data", "faults failover",
 		"can repeat a write", "faults duplicate", "both act as holder")
 }
 
