@@ -113,7 +113,6 @@ func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 		{"the job only writes", "redis", "faults=failover=1", "none"},
 		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
 		{"both holders run the same job", "bullmq", "workload=rmw faults=failover=1", "none"},
-		{"the fault hits the data too", "ttl-in-store", "workload=rmw faults=stale-leader=1", "none"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			r := advise(t, advicetest.Library(c.lock), c.flags)
@@ -130,4 +129,12 @@ func TestUnfinishedSearchIsNoFix(t *testing.T) {
 	model := advicetest.Text(switches, "MAJOR", "(B & n < 200)", "MINOR", "true")
 	explanation := advicetest.Must(advicetest.Plan(model, "max-states=50").Explain(t.Context()))
 	advicetest.Equal(t, "fix", fixOf(explanation.Report), "undecided: --b true")
+}
+
+// A version check stops a repeated write, but a failover of the lock's store can lose the version.
+func TestNoVersionCheckIfAFailoverHitsTheData(t *testing.T) {
+	for faults, want := range map[string]string{"duplicate=1": "true", "duplicate=1,failover=1": "false"} {
+		r := advise(t, advicetest.Library("ttl-in-store"), "workload=rmw property=applied-in-order faults="+faults)
+		advicetest.Equal(t, faults, strings.Contains(fmt.Sprint(r.Remedies), "--guard compare-version"), want)
+	}
 }
