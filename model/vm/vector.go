@@ -219,11 +219,7 @@ func (v *vector) step(in *instr) {
 	case opStore:
 		v.store(in.leaf(), &r[in.a], s)
 	case opStoreBits:
-		v.written[in.w] |= uint64(in.x)
-		for set := uint64(in.x); set != 0; set &= set - 1 {
-			i := bits.TrailingZeros64(set) & 63
-			v.work[in.w][i].assign(uniform(uint64(in.y)>>i), s)
-		}
+		v.storeBits(int(in.w), uint64(in.x), uint64(in.y), s)
 	case opAddK:
 		v.addConstant(&r[in.a], &r[in.b], in.x, s)
 	case opAddFast, opAdd:
@@ -232,6 +228,12 @@ func (v *vector) step(in *instr) {
 		v.calculate(in)
 	case opMint:
 		v.mint(in)
+	case opRefLocal:
+		r[in.a].assign(v.constant(int64(len(v.code.layout.leaves))+int64(in.b)), s)
+	case opCopy:
+		v.copy(in)
+	case opFill:
+		v.fill(in)
 	case opRefStep, opRefAdd, opGet, opGetAny, opPut:
 		for n := 0; !s.empty() && (n < freeOperands || v.spend()); n++ {
 			b, where := r[in.b].anyValue(s)
@@ -299,24 +301,6 @@ func (v *vector) store(f field, code *number, states plane) {
 	v.written[f.word] |= f.mask << f.shift
 	for i := range width {
 		v.work[f.word][int(f.shift)+i].assign(code[i], states)
-	}
-}
-
-// reference applies an instruction to states in which register b has the same value.
-// Every reference is to a leaf, since opRefLocal sets states aside.
-func (v *vector) reference(in *instr, b int64, states plane) {
-	a, fields := &v.regs[in.a], v.code.layout.fields
-	switch in.op {
-	case opRefStep:
-		a.assign(v.constant(b*in.x+in.y), states)
-	case opRefAdd:
-		v.addConstant(a, &v.regs[in.c], b*in.x+in.y, states)
-	case opPut:
-		if !fields[b].erased {
-			v.store(fields[b], a, states)
-		}
-	default:
-		a.assign(v.load(fields[b], states), states)
 	}
 }
 
