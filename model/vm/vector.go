@@ -1,6 +1,10 @@
 package vm
 
-import "math/bits"
+import (
+	"math/bits"
+
+	"lockcheck/model/murphi"
+)
 
 // vector runs a block on all states of a batch at once. The states are bit-sliced, so
 // an instruction is a few logical operations on planes. A conditional jump splits the
@@ -19,6 +23,7 @@ type vector struct {
 	targets               []uint64 // the set of instructions at which states are waiting
 	running, fired, aside plane
 	budget                int // left for this block
+	ticks                 int // in this block; no single state has had more
 }
 
 // Beyond these sizes, a vector would take too much memory.
@@ -52,6 +57,7 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 	v.fired = plane{}
 	v.aside = plane{}
 	v.budget = vectorBudget
+	v.ticks = 0
 	if len(code) > maxVectorBlock || v.code.frame > maxVectorFrame {
 		v.aside = states
 		return nil
@@ -61,6 +67,10 @@ func (v *vector) run(bl *block, states plane, covers []bool) (fire *instr) {
 		switch in, to := &code[at], int(code[at].t)-bl.entry; {
 		case in.op >= opJump && in.op <= opJumpIsnt && at < to && to <= len(code):
 			v.suspend(v.jumping(in), to, len(code))
+		case in.op == opJump && 0 <= to && to <= at: // another round of a while loop
+			if v.spend() {
+				at = to - 1
+			}
 		case in.op == opNext:
 			if v.repeats(in) && v.spend() {
 				at = to - 1
@@ -228,6 +238,12 @@ func (v *vector) step(in *instr) {
 		v.calculate(in)
 	case opMint:
 		v.mint(in)
+	case opReset: // the count stays an upper bound
+	case opTick:
+		v.ticks++
+		if v.ticks > murphi.MaxInstructions {
+			v.setAside(s)
+		}
 	case opRefLocal:
 		r[in.a].assign(v.constant(int64(len(v.code.layout.leaves))+int64(in.b)), s)
 	case opCopy:
