@@ -1,0 +1,56 @@
+package vm
+
+import (
+	"slices"
+	"testing"
+)
+
+// messageModel has start states with every mix of defined and undefined fields.
+const messageModel = `
+type message: record kind: 1..3; body: -1..1; end;
+var box: array [0..2] of message; at: 0..2; open: boolean;
+function swapped(m: message): message; var r: message;
+begin r := m; if !isundefined(m.body) then r.body := 0 - m.body; end; return r; end;
+ruleset i: 0..2; kind: 0..3; body: -2..1 do startstate begin
+  at := i; open := true; box[2].kind := 2; box[2].body := 1;
+  if kind > 0 then box[0].kind := kind; end;
+  if body > -2 then box[0].body := body; end;
+end; end;
+`
+
+func TestVectorRunsRecordsAndLoops(t *testing.T) {
+	for name, effect := range map[string]string{
+		"copy in the state": "box[at] := box[2 - at]",
+		"through a local":   "m := box[at]; m.kind := 1; box[1] := m",
+		"undefined local":   "m.body := 0; box[at] := m",
+		"result":            "box[1] := swapped(box[at])",
+		"undefine":          "undefine box[at]",
+		"test a reference":  "open := isundefined(box[at].kind)",
+		"local array":       "all := box; all[at].kind := 3; box[1] := all[0]; box[0].kind := all[at].kind",
+		"while":             "while isundefined(box[at].kind) do at := at + 1; open := !open; end",
+	} {
+		t.Run(name, func(t *testing.T) {
+			text := messageModel + "rule var m: message; all: array [0..2] of message; begin " + effect + "; end;"
+			agree(t, text)
+
+			p := load(t, text, Options{})
+			m, starts := newMachine(p), successorsOf(p)
+			m.Starts(starts)
+			compareStream(t, name, m, slices.Collect(slices.Chunk(starts.States, p.Words())))
+
+			b := newBatch(p)
+			b.run(&p.main.chains[ruleChain].blocks[0], b.load(starts.States), nil)
+			if !b.aside.empty() {
+				t.Error("states are set aside")
+			}
+		})
+	}
+}
+
+func TestVectorLeavesFailuresToTheMachine(t *testing.T) {
+	agree(t, messageModel+"rule begin open := box[at].kind = 1; end;")
+	agree(t, messageModel+"rule var all: array [0..2] of message; begin all := box; open := all[at].kind = 1; end;")
+	agree(t, `var x: 0..1;
+ruleset i: 0..1 do startstate begin x := i; end; end;
+rule begin while x = 1 do x := 1; end; end;`)
+}
