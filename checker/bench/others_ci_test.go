@@ -43,3 +43,17 @@ func TestOthersUpdatesThePage(t *testing.T) {
 		t.Errorf("got error %v and page\n%s", err, got)
 	}
 }
+
+func TestOthersMeasuresAnyFile(t *testing.T) {
+	const counter = "var n: 0..9; startstate begin n := 0; end; rule n < 9 ==> begin n := n + 1; end; invariant n < 10;"
+	file := filepath.Join(t.TempDir(), "my counter.m")
+	if err := os.WriteFile(file, []byte(counter), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	table, err := exec.CommandContext(t.Context(), "./others", "--runs", "1", file).CombinedOutput()
+	for _, row := range []string{"| `my counter.m` | lockcheck | 10 |", "| Rumur, heuristic | 10 |"} {
+		if err != nil || !strings.Contains(string(table), row) {
+			t.Errorf("want %q, got error %v and\n%s", row, err, table)
+		}
+	}
+}

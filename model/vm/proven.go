@@ -6,6 +6,9 @@ import "slices"
 // there: on the only way to the load, with nothing but reading in between, lies
 // a test for that, or another load of the leaf. `!isundefined(x) & x = y` is how
 // specs ask who holds a lock.
+//
+// The check itself costs little. But a slice must keep every variable whose load can fail,
+// so without this it could not drop such a variable.
 func (b *bytecode) dropProven() {
 	entered := b.entered()
 	b.traps = slices.DeleteFunc(b.traps, func(t trap) bool {

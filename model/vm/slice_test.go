@@ -32,6 +32,7 @@ func TestSliceKeepsWhatFlowsIntoAPropertyOrCanFail(t *testing.T) {
 		"if index = 1 then noise := source; end; target := 1;":                     "target",
 		"noise := source + 1; target := 1;":                                        "source target", // it can overflow
 		"noise := unset; target := 1;":                                             "target unset",
+		"if !isundefined(unset) then noise := unset; end; target := 1;":            "target", // see dropProven
 		"undefine pairs; pairs.right := source; target := pairs.right;":            "source target",
 		"noise := gaps[index]; target := 1;":                                       "gaps index target",
 		"for i: digit do if i = index then target := source; end; end;":            "index source target",
