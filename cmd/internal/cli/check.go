@@ -29,7 +29,7 @@ func (a *app) checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check PROTOCOL|FILE",
 		Short: "Check a protocol, a product or your own Murphi model",
-		Long: "check explores every reachable state and reports SAFE, UNSAFE with a shortest\n" +
+		Long: "check explores every reachable state and reports SAFE, UNSAFE with a\n" +
 			"counterexample, or INCOMPLETE if it reaches a limit first. The file - is\n" +
 			"standard input. A model in Go is checked by `go test`; `lockcheck init --model\n" +
 			"mine.go` writes one.\n" +

@@ -26,7 +26,7 @@ var ExitTable = []struct {
 	Means  string
 }{
 	{ExitOK, "SAFE: all reachable states were visited, every requested property holds"},
-	{ExitUnsafe, "UNSAFE: a property is violated; a shortest counterexample is shown"},
+	{ExitUnsafe, "UNSAFE: a property is violated; a counterexample is shown"},
 	{ExitUsage, "invalid arguments or input; the message gives the cause"},
 	{ExitIncomplete, "INCOMPLETE: a limit came first, or --strict or --fail-on rejects a SAFE"},
 	{ExitInternal, "an internal error: a bug in lockcheck"},
