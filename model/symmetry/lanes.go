@@ -1,6 +1,9 @@
 package symmetry
 
-import "math/bits"
+import (
+	"math/bits"
+	"slices"
+)
 
 // laneKeys computes numbers from the lanes of a type, several words of them:
 // two lanes are equal exactly if all their words are.
@@ -31,49 +34,8 @@ type keyGlobal struct {
 // is said without names: to something, to the lane itself.
 type keyRef struct {
 	fields    []bitField // by lane
-	slots     []refSlot  // the same, prepared for mark
 	own       bool
 	word, bit uint8
-}
-
-// refSlot holds the codes with which a slot refers to nothing and to its own lane, shifted
-// into place. Where there is no such code, it holds bits that the slot never has.
-type refSlot struct {
-	mask, nothing, itself uint64
-	word                  uint8
-}
-
-func newRefSlot(f bitField, lane int, own bool) refSlot {
-	mask := f.mask << f.shift
-	slot := refSlot{mask: mask, nothing: ^mask, itself: ^mask, word: f.word}
-	if f.undef {
-		slot.nothing = 0
-	}
-	if code := uint64(int64(lane) - f.bias); own && code <= f.mask {
-		slot.itself = code << f.shift
-	}
-	return slot
-}
-
-// mark adds 0 to a lane's key if its slot refers to nothing, 2 if to the lane itself, and
-// otherwise 1. The cases are unpredictable, so it is written to compile without branches.
-//
-//go:noinline
-func (x *keyRef) mark(s, keys []uint64) {
-	slots := x.slots[:len(keys)]
-	other := uint64(1) << (x.bit & 63)
-	for e := range slots {
-		slot := &slots[e]
-		code := s[slot.word] & slot.mask
-		kind := other
-		if code == slot.itself {
-			kind = 2 * other
-		}
-		if code == slot.nothing {
-			kind = 0
-		}
-		keys[e] |= kind
-	}
 }
 
 func (p *Packing) laneKeys(typ int, pieces []piece) laneKeys {
@@ -101,9 +63,7 @@ func (p *Packing) laneKeys(typ int, pieces []piece) laneKeys {
 	for i := range g.refs {
 		x := keyRef{own: g.refs[i].own}
 		for t := range g.tuples {
-			f := p.fields[g.slots[t*g.width+g.refs[i].family]]
-			x.fields = append(x.fields, f)
-			x.slots = append(x.slots, newRefSlot(f, t, x.own))
+			x.fields = append(x.fields, p.fields[g.slots[t*g.width+g.refs[i].family]])
 		}
 		x.word, x.bit = room(2)
 		k.refs = append(k.refs, x)
@@ -133,11 +93,35 @@ func (k *laneKeys) fill(word int, s []uint64, keys []uint64) {
 			}
 		}
 	}
+	// References are costly to read, and needed only to break ties. Whether there is a tie
+	// does not depend on names, so all states of a class still get the same keys.
+	if len(k.refs) == 0 || !hasDuplicate(keys) {
+		return
+	}
 	for i := range k.refs {
-		if x := &k.refs[i]; int(x.word) == word {
-			x.mark(s, keys)
+		x := &k.refs[i]
+		if int(x.word) != word {
+			continue
+		}
+		for e := range keys {
+			switch v := x.fields[e].value(s); {
+			case v == Undefined:
+			case x.own && v == int64(e):
+				keys[e] |= 2 << (x.bit & 63)
+			default:
+				keys[e] |= 1 << (x.bit & 63)
+			}
 		}
 	}
+}
+
+func hasDuplicate(keys []uint64) bool {
+	for i, key := range keys {
+		if slices.Contains(keys[:i], key) {
+			return true
+		}
+	}
+	return false
 }
 
 // ascending reports whether each key is greater than the one before it, or at
