@@ -33,6 +33,7 @@ var (
 type Search struct {
 	check      subject.Check
 	property   string
+	foundWith  string // the single fault that showed the violation, if all together were too many
 	reach      Reach
 	candidates []candidate
 	trials     map[string]*trial
@@ -44,6 +45,7 @@ func New(check subject.Check, violation *checker.PropertyResult, reach Reach) *S
 	return &Search{
 		check:      check,
 		property:   violation.Name,
+		foundWith:  violation.FoundWith,
 		reach:      reach,
 		candidates: candidates(check, violation),
 		trials:     map[string]*trial{},
@@ -120,11 +122,29 @@ func (s *Search) try(ctx context.Context, set []int, change params, properties .
 
 	t.invalid = s.plan(t)
 	if t.invalid == nil {
-		effort := subject.Effort{States: s.reach.States, First: true, Sliced: properties != nil}
-		t.answer, t.invalid = probe.Decide(ctx, t.check, effort)
+		t.answer, t.invalid = s.decide(ctx, t.check, properties != nil)
 	}
 	s.recordError(probe.Bug(t.invalid))
 	return t
+}
+
+// decide searches a trial's check up to its first violation. If only a single fault was small enough
+// to show the violation, a trial of that property starts with it too. Without time, more faults only
+// add runs, so a repair that fails under one fails under all.
+func (s *Search) decide(ctx context.Context, check subject.Check, ofProperty bool) (probe.Answer, error) {
+	effort := subject.Effort{States: s.reach.States, First: true, Sliced: ofProperty}
+	if !ofProperty || s.foundWith == "" || check.Asked.Timed {
+		return probe.Decide(ctx, check, effort)
+	}
+
+	oneFault := subject.Change{Task: "--faults " + s.foundWith, Faults: s.foundWith, Properties: []string{s.property}}
+	if smaller, err := check.With(oneFault); err == nil {
+		answer, err := probe.Decide(ctx, smaller, effort)
+		if err != nil || answer.Violates(s.property) {
+			return answer, err
+		}
+	}
+	return probe.Decide(ctx, check, effort)
 }
 
 // plan sets the check of a trial. A change must not pass by deselecting the violated property, so
