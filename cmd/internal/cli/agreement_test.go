@@ -272,6 +272,13 @@ func agreeInTable(t *testing.T, d draw, want outcome) {
 		return
 	}
 	for _, cell := range got.Rows[0].Cells {
+		// A table that reaches the limit tries each fault alone, so it may decide more.
+		if want.Verdict == "incomplete" && cell.Verdict == "unsafe" {
+			unlimited := d.with("max-states", "10000000").with("property", cell.Property)
+			if confirmed := clitest.Run(t, append([]string{"check", "--first", "--quiet"}, unlimited.args()...)...); confirmed.Exit == cli.ExitUnsafe {
+				continue
+			}
+		}
 		violated := strings.Contains(want.String(), fmt.Sprintf(`"Name":%q,"Verdict":"violated"`, cell.Property))
 		if cell.Verdict != want.Verdict || cell.Verdict == "unsafe" && !violated {
 			t.Errorf("%s:\ncheck: %s\nits cell: %+v", d.args(), want, cell)

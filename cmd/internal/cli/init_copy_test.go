@@ -34,7 +34,7 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 				t.Fatalf("%+v\n%+v", wrote, formatted)
 			}
 			compare := func(library, copied string) {
-				const limit = " --max-states 5000"
+				const limit = " --max-states 20000" // less would cut the quick check of a copy's durations short
 				want, got := clitest.Check(t, strings.Fields(library+limit)...), clitest.Check(t, strings.Fields(copied+limit)...)
 				if diff := cmp.Diff(decisions(want), decisions(got)); diff != "" {
 					t.Errorf("%s (-library, +copy):\n%s", copied, diff)
