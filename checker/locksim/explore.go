@@ -182,9 +182,10 @@ func (e *explorer) run(s schedule) *World {
 	case errors.Is(err, errCallBlocked):
 		// The search goes on, since another schedule may show a violation as the cause.
 		e.blockedRuns++
-		if e.blockedRuns == 1 {
+		switch e.blockedRuns {
+		case 1:
 			e.leak = leakText + "\n\n" + strings.Join(bubbleStacks(), "\n\n") + "\n" + e.replayLine(s.String())
-		} else if e.blockedRuns == maxBlockedRuns {
+		case maxBlockedRuns:
 			e.stop(fmt.Sprintf("%d schedules ended with a call of the lock still blocked.", maxBlockedRuns))
 		}
 	case errors.Is(err, errDeadlock):
