@@ -26,7 +26,7 @@ const briefColumns, briefFixLines = 70, 3
 func Fix(r *report.Report, brief bool) Facts {
 	facts := Deployed(r)
 	if verifiesVersionCheck(r) {
-		return facts.With(CodeLabel, versionCheckRecipe(r.Exposure))
+		return append(facts, VerifiedCode(r)...)
 	}
 	violation := r.Violation()
 	if violation == nil || violation.Kind == "run-time" { // no setting repairs a bug in the model
@@ -107,6 +107,14 @@ func Recipes(r *report.Report) []string {
 		return nil
 	}
 	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
+}
+
+// VerifiedCode returns the command that prints the version check, if a result shows it to be SAFE.
+func VerifiedCode(r *report.Report) Facts {
+	if !verifiesVersionCheck(r) {
+		return nil
+	}
+	return Facts{}.With(CodeLabel, versionCheckRecipe(r.Exposure))
 }
 
 // verifiesVersionCheck reports whether a result shows that a version check which has a recipe is SAFE.

@@ -208,7 +208,7 @@ func (p *printer) searchDetails(r *report.Report) {
 		if r.Exposure != nil {
 			p.group(func() { p.exposed(r, 0) })
 		}
-		p.group(func() { p.facts(describe.Open(r)) })
+		p.group(func() { p.facts(append(describe.VerifiedCode(r), describe.Open(r)...)) })
 		p.claim(r)
 	}
 	p.blank()
