@@ -27,7 +27,8 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 				implemented := specs.RecipeParams(name)[flag]
 				return implemented != "" && e.Params[flag] != "" && e.Params[flag] != implemented
 			}
-			wantWarning := part == "recipe" && (differs("guard") || differs("token"))
+			replacesFencing := name == specs.VersionCheck && !e.NoToken
+			wantWarning := part == "recipe" && (differs("guard") || differs("token") || replacesFencing)
 			if got.Exit != 0 || (got.Err != "") != wantWarning || got.Out != want.Text {
 				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.Exit, got.Err, name)
 			}

@@ -36,7 +36,11 @@ func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
 	language = cmp.Or(language, entry.Language, "go")
 	for _, name := range []string{entry.Recipe, translations[entry.Recipe]} {
 		if file, found := code.RecipeIn(name, language); found {
-			return Choice{Name: name, File: file, Warning: difference(p, name)}, true
+			choice = Choice{Name: name, File: file, Warning: difference(p, name)}
+			if name == specs.VersionCheck && !entry.NoToken { // the lock's fix may have advised fencing
+				choice.Warning = cmp.Or(choice.Warning, "this recipe checks a version, not a fencing token; every writer of the row must use it")
+			}
+			return choice, true
 		}
 	}
 

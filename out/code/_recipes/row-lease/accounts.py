@@ -3,6 +3,7 @@
 It suits a job that is too long for one transaction. Conditions:
 - One call covers one row. Two calls are not atomic, as a transfer must be.
 - The data is in the lease's database, and every write checks the lease.
+- Deletes and inserts acquire the row's lease too.
 - The connection is READ COMMITTED, with autocommit=True.
 - The lease outlasts the job; it is not renewed. A late job gets LockLost.
 - Against a failover of PostgreSQL, commits wait for a synchronous standby.

@@ -11,6 +11,7 @@
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
 //   - The job can run again, and has no other side effects.
 //   - Every writer increments the version, and a deleted id is never reused.
+//   - Stop the old workers first: the check cannot see their writes.
 //   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 // Schema:
