@@ -140,6 +140,52 @@ func TestCellThatMissesAReachableIsMarked(t *testing.T) {
 	}
 }
 
+func TestRowWithTheMostFaultsMustReachAReachable(t *testing.T) {
+	m := gomodel.New("idle", attempts{})
+	m.Fault("loss", "A", "A retries", always, func(s *attempts) { s.Retries = 1 })
+	m.Fault("crash", "A", "A crashes", always, func(s *attempts) { s.Retries = 0 })
+	m.Invariant("true", always)
+	m.Reachable("a second retry", func(s attempts) bool { return s.Retries == 2 })
+
+	for faults, widest := range map[string]string{"": "all", "all,none": "all", "none": "none", "none,loss": "loss", "loss,crash": "loss,crash"} {
+		table, err := locktest.Compare(t.Context(), mine(m), verify.Faults(faults))
+		noError(t, err)
+		for _, cell := range table.Matrix.Rows[0].Cells {
+			if (cell.Verdict == "incomplete") != (cell.Faults == widest) {
+				t.Errorf("with the faults %q, the cell %s is %s", faults, cell.Faults, cell.Verdict)
+			}
+		}
+	}
+}
+
+// overlapping is granted twice after a pause. Unless it recovers, it then retries for ever.
+func overlapping(recovers bool) *gomodel.Model[attempts] {
+	paused := func(s attempts) bool { return s.Retries == 1 }
+	m := gomodel.New("overlapping", attempts{})
+	m.Fault("pause", "A", "A pauses", always, func(s *attempts) { s.Retries = 1 })
+	m.Step("A", "A retries", paused, func(s *attempts) {
+		if recovers {
+			s.Retries = 0
+		}
+	})
+	m.Invariant("mutual-exclusion", func(s attempts) bool { return !paused(s) })
+	m.Recoverable("idle", func(s attempts) bool { return !paused(s) })
+	return m
+}
+
+func TestUnsafeCellDoesNotHideASecondViolation(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "locks.json")
+	pause := verify.Faults("pause")
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, mine(overlapping(true)), pause)
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	locktest.Baseline(t, file, mine(overlapping(true)), pause)
+
+	failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(overlapping(false)), pause) })
+	wantParts(t, failure, "now UNSAFE (mutual-exclusion) and also violates idle", `the goal "idle" out of reach`,
+		"2. A retries [STILL STUCK]")
+}
+
 func TestBaseline(t *testing.T) {
 	file := filepath.Join(t.TempDir(), "testdata", "locks.json")
 	run := func(update string, locks []locktest.Lock, options ...verify.Option) string {

@@ -40,6 +40,8 @@ type BaselineCheck struct {
 	Holds string `json:"holds,omitempty"`
 	// Reaches has a line for each of [Report.ReachedHazards].
 	Reaches string `json:"reaches,omitempty"`
+
+	violates string // like Holds, for the violated properties of today's cell; it is not stored
 }
 
 // BaselineCounts are the statistics of a search.

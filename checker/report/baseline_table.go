@@ -143,7 +143,8 @@ func (c *MatrixCell) stored(check *Compared) BaselineCheck {
 	if detail != "" {
 		record.Cell += " (" + detail + ")"
 	}
-	record.Holds = strings.Join(c.propertiesToStore(check.Report.Result), ",")
+	record.Holds = strings.Join(c.propertiesToStore(check.Report), ",")
+	record.violates = strings.Join(slices.Sorted(maps.Keys(tracesOf(check.Report.Result))), ",")
 	record.Reaches = check.Report.storedHazards()
 	return record
 }
@@ -161,10 +162,14 @@ func (c *MatrixCell) isVacuous(check *Compared) bool {
 // propertiesToStore returns, sorted, the properties that hold and that every later run will decide
 // too. A search may stop at a violation. After a lesser one, such as a lock that is granted twice,
 // a table goes on to decide only whether data is lost.
-func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
-	for _, property := range res.Properties {
+//
+// A Go model's own search goes on, so all that it decides is stored. Otherwise a fenced lock, which
+// is granted twice by design, would pass its gate although it can now also get stuck.
+func (c *MatrixCell) propertiesToStore(r *Report) (names []string) {
+	isOwnGoSearch := r.GoModel && c.Why == ""
+	for _, property := range r.Result.Properties {
 		worseThanShown := words.LosesData(property.Name) && !words.LosesData(c.Property)
-		alwaysDecided := c.Verdict == "safe" || worseThanShown
+		alwaysDecided := c.Verdict == "safe" || worseThanShown || isOwnGoSearch
 		if property.Decision == checker.Holds && alwaysDecided {
 			names = append(names, property.Name)
 		}
@@ -174,10 +179,13 @@ func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
 }
 
 // describeAgainst returns the text of the cell. If that equals the stored text although the check
-// now tests less, it adds what is missing: "SAFE without checking no-stale-write".
+// now violates more or tests less, it adds what has changed: "SAFE without checking no-stale-write".
 func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
 	if c.Cell != stored.Cell {
 		return c.Cell
+	}
+	if property := c.hiddenViolation(stored); property != "" {
+		return c.Cell + " and also violates " + property
 	}
 
 	holding := strings.Split(c.Holds, ",")
@@ -195,6 +203,21 @@ func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
 		return c.outcome() + " without reaching the hazard " + phrase.Or(lost)
 	}
 	return c.Cell
+}
+
+// hiddenViolation returns a property that held in the stored cell and is now violated, although
+// the cell's text is the same. It returns "" if there is none.
+func (c BaselineCheck) hiddenViolation(stored BaselineCheck) string {
+	if c.Cell != stored.Cell {
+		return ""
+	}
+	violated := strings.Split(c.violates, ",")
+	for name := range strings.SplitSeq(stored.Holds, ",") {
+		if slices.Contains(violated, name) {
+			return name
+		}
+	}
+	return ""
 }
 
 // eachCell visits the cells of a table with their checks, which c has in the same order.
@@ -285,7 +308,8 @@ func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
 	if text == was.Cell {
 		return nil
 	}
-	return []Difference{changedCell(s.Cell.Property, s.Check.Cell, text)}
+	blamed := cmp.Or(now.hiddenViolation(was), s.Cell.Property)
+	return []Difference{changedCell(blamed, s.Check.Cell, text)}
 }
 
 // dropVacuous removes the mark "vacuous" from a stored cell.

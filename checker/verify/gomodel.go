@@ -76,9 +76,7 @@ func (c goCheck[S]) options() checker.Options {
 	opt := engineLimits(c.req.Limits)
 	opt.Decisive = report.RunTimeError // a panic
 
-	// A Reachable condition may need a fault, so a table requires it only in its row of all
-	// faults. The other cells get a mark.
-	opt.Strict = !c.isCell() || c.req.Faults == "all" || c.req.Strict
+	opt.Strict = !c.isCell() || c.req.Strict // a table decides which cell must reach every Reachable
 
 	if !slices.Contains(c.req.Properties, "all") { // otherwise an unbounded model would never show its race
 		opt.ViolationBudget = quickStates

@@ -106,6 +106,15 @@ func (s faultSets) of(kinds []string) []faultSet {
 	return sets
 }
 
+// widest returns the index of the set that has the most faults of a Go model, whose default is all.
+func widest(sets []faultSet) int {
+	hasAll := func(set faultSet) bool { return set.flag == "all" || set.flag == "default" }
+	if i := slices.IndexFunc(sets, hasAll); i >= 0 {
+		return i
+	}
+	return len(sets) - 1 // the listed kinds together come last
+}
+
 // missing returns the kinds that a row of the table stands for, and that a
 // protocol does not model. "all" stands for every kind that another one models.
 func missing(label string, protocol *column, params map[string]string, all []*column) []string {

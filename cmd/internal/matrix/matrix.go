@@ -300,6 +300,10 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
 			c.request.Subsets, c.subsets = set.subsets, r.cells[i-set.subsets:i]
 		}
+		// A Go model's Reachable may need any of the table's faults. The other cells only get a mark.
+		if r.GoModel && i == widest(sets) {
+			c.request.Request.Strict = true
+		}
 		c.request.ListedFaults = !t.EveryFault && i >= len(t.faults.keywords)
 		kinds := missing(set.label, target, params, t.columns)
 		if len(kinds) > 0 {

@@ -81,7 +81,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	if hasCounterexample {
 		example := g.Failures[0].Example.Unabridged()
 		r := example.Check.Report
-		p.story(scene.New(r, r.Paced(example.Property)), p.rows()+briefRows)
+		p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
 		p.blank()
 		p.paragraphs(describe.Start(r, example.Property))
 		if !r.GoModel {
