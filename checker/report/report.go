@@ -74,6 +74,9 @@ type Report struct {
 
 	// Faultless is a violation that needs no fault, if the counterexample that is shown takes one.
 	Faultless Claim
+	// FaultlessUndecided says that the search of a Go model without its faults ended early, so the
+	// violation that is shown may need none.
+	FaultlessUndecided bool
 	// Exposure says what other faults would do, and what a repair leaves. It may be nil.
 	Exposure *Exposure
 	// Renewal is the lease of a check that uses durations, or nil.

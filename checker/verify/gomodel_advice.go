@@ -86,6 +86,11 @@ func (c goCheck[S]) addFaultless(ctx context.Context, r *report.Report) error {
 			r.Faultless = report.Claim{Property: p.Name, Violated: true}
 		}
 	}
+
+	needsFault := slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool {
+		return p.Name == shown.Name && p.Decision == checker.Holds
+	})
+	r.FaultlessUndecided = !needsFault && !r.Faultless.Violated
 	return nil
 }
 

@@ -92,6 +92,23 @@ func TestViolationThatNeedsNoFaultSaysSo(t *testing.T) {
 	wantInBothTexts(t, check(t, other), "small is violated This happens without any fault. The run below has a fault")
 }
 
+func TestFaultIsNotBlamedIfTheSearchWithoutItEndsEarly(t *testing.T) {
+	m := gomodel.New("slow", count{})
+	m.Step("A", "A counts", always, func(s *count) { s.N++ })
+	m.Fault("pause", "A", "A pauses", at(0), set(5000))
+	m.Invariant("small", func(s count) bool { return s.N < 5000 })
+	wantInBothTexts(t, check(t, m), "This run has a client pause. The search without faults did not finish.")
+	wantInBothTexts(t, check(t, lease(false)), "All it takes is a client pause.")
+}
+
+func TestBriefResultNamesNoOptionOfItsRenderer(t *testing.T) {
+	var text strings.Builder
+	noError(t, out.Text(&text, check(t, lease(true)), out.TextOptions{Brief: true}))
+	if strings.Contains(text.String(), "long result") {
+		t.Errorf("a test's author cannot ask for the long result:\n%s", &text)
+	}
+}
+
 func TestTraceNamesItsStart(t *testing.T) {
 	m := gomodel.New("starts", state{}, state{Owner: 7})
 	m.Step("A", "A writes", always, func(s *state) { s.Written = s.Owner })

@@ -256,6 +256,10 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 		return "This happens without any fault."
 	}
 
+	if r.FaultlessUndecided {
+		return "This run has " + phrase.And(faults) + ". The search without faults did not finish."
+	}
+
 	// A user who gave durations would assume that they bound the pause or delay.
 	ignoresDurations := r.Config.Timing == "any" && len(r.CaveatList.Of(report.CaveatIgnored)) > 0
 	if ignoresDurations && slices.ContainsFunc(q.Trace.Steps, pausesOrDelays) {

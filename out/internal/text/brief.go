@@ -95,7 +95,9 @@ func (p *printer) briefDetails(r *report.Report) {
 		field(essential, "Checked", describe.Searched(r))
 	}
 	blocks = append(blocks, p.block(essential, func(b *printer) { b.next(r) }))
-	field(optional, "More", describe.Setting(r, moreHint, "omit TextOptions.Brief for the long result"))
+	if !r.GoModel { // it has no command line
+		field(optional, "More", moreHint)
+	}
 	const blanks = 2 // around the risks
 	if risks := p.risksWithin(r, rows-p.rows()-rowsOf(blocks, essential)-blanks); risks.rows() > 0 {
 		blocks = slices.Insert(blocks, 1, risks, p.block(important, (*printer).blank))
