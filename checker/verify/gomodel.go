@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
+	"lockcheck/model"
 	"lockcheck/model/gomodel"
 )
 
@@ -92,8 +93,8 @@ func (c goCheck[S]) options() checker.Options {
 }
 
 func (c goCheck[S]) search(ctx context.Context, sys *gosystem.System[S], opt checker.Options) (*report.Report, error) {
-	return sys.Check(func() (*checker.Result, error) {
-		return searchSystem(request.BeginSearch(ctx), sys, opt, c.req.Limits, "")
+	return sys.Check(func(packed model.System) (*checker.Result, error) {
+		return searchSystem(request.BeginSearch(ctx), packed, opt, c.req.Limits, "")
 	})
 }
 

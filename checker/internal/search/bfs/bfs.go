@@ -147,8 +147,18 @@ func (s *search) run(from int) error {
 		if err := s.expand(depth); err != nil {
 			return err
 		}
+		if s.Limit == nil && s.droppedStates() {
+			return ErrNeedRoom
+		}
 	}
 	return nil
+}
+
+// droppedStates reports whether the system has left out successors that do not fit its layout.
+// A Go model does that instead of setting NeedRoom, because it widens by the values of a whole level.
+func (s *search) droppedStates() bool {
+	system, ok := s.System.(interface{ DroppedStates() bool })
+	return ok && system.DroppedStates()
 }
 
 // expand computes level depth+1.

@@ -27,16 +27,13 @@ func (s *System[S]) starts() (states [][]uint64) {
 // take returns the state after a step, or nil if the step is not enabled or panics.
 func (s *System[S]) take(st *step[S], state []uint64) []uint64 {
 	defer s.catchPanic(&st.label, state)
-	if st.off || !st.guard(*view[S](state)) || st.spent(state) {
+	if !st.isEnabled(state) {
 		return nil
 	}
 
 	next := slices.Clone(state)
-	st.effect(view[S](next))
+	st.apply(next)
 	s.clearPadding(next)
-	if st.counter > 0 {
-		next[st.counter]++
-	}
 	return next
 }
 

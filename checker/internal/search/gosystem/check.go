@@ -11,19 +11,20 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
 
-// Check calls search, which must run the engine on s, and reports its result. It
+// Check calls search, which must run the engine on its argument, and reports its result. It
 // returns an error instead if one of the user's functions panics or is not deterministic.
-func (s *System[S]) Check(search func() (*checker.Result, error)) (*report.Report, error) {
+func (s *System[S]) Check(search func(model.System) (*checker.Result, error)) (*report.Report, error) {
 	def := s.model.Definition()
 	sample := s.sample()
 	if err := s.revisit(sample); err != nil {
 		return nil, err
 	}
 
-	res, searchErr := search()
+	res, searchErr := search(s.packed())
 	// A step beyond the sample may have changed a variable outside the state.
 	if err := s.revisit(sample); err != nil {
 		return nil, err

@@ -70,11 +70,17 @@ func (l *layout) add(f field) error {
 	}
 
 	l.fields = append(l.fields, f)
-	mask := f.bytes(l.mask)
-	for i := range mask {
-		mask[i] = 0xff
-	}
+	f.setAllBits(l.mask)
 	return nil
+}
+
+func (f field) isBool() bool { return f.typ.Kind() == reflect.Bool }
+
+func (f field) setAllBits(state []uint64) {
+	memory := f.bytes(state)
+	for i := range memory {
+		memory[i] = 0xff
+	}
 }
 
 // parts returns the elements of an array, or the fields of a struct.
@@ -102,6 +108,16 @@ func (l *layout) clearPadding(state []uint64) {
 	for i, mask := range l.mask {
 		state[i] &= mask
 	}
+}
+
+// structsDiffer reports whether two states differ in a field, and not only in a counter of faults.
+func (l *layout) structsDiffer(a, b []uint64) bool {
+	for i, mask := range l.mask {
+		if (a[i]^b[i])&mask != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 func (f field) address(state []uint64) unsafe.Pointer {

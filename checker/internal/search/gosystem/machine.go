@@ -1,42 +1,46 @@
 package gosystem
 
 import (
-	"slices"
-
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
 
-// These methods implement [model.System]. Each step is a rule with one instance.
-// A System needs no scratch space, so it is its own machine.
+// A machine runs the user's functions on packed states, for one worker.
+type machine[S any] struct {
+	*packedSystem[S]
+	packed, plain []uint64 // the two forms of the state that was loaded last
 
-func (s *System[S]) Words() int                              { return s.words }
-func (s *System[S]) Asserts() int                            { return 0 }
-func (s *System[S]) CoverStmts() int                         { return 0 }
-func (s *System[S]) PermSize() int                           { return 0 }
-func (s *System[S]) PermBlocks() []int                       { return nil }
-func (s *System[S]) Instance(id uint32) model.Instance       { return model.Instance{Rule: int(id)} }
-func (s *System[S]) MapInstance(id uint32, _ []uint8) uint32 { return id }
-func (s *System[S]) NewMachine() model.Machine               { return s }
+	// The successors of that state, before they are packed.
+	successors []uint64
+	rules      []uint32
 
-func (s *System[S]) Rules() (rules []model.RuleInfo) {
-	for _, st := range s.steps {
-		rules = append(rules, model.RuleInfo{Name: st.Name, Fault: st.fault != "", Off: st.off, Actor: -1, ActorOffset: -1})
-	}
-	return rules
+	_ [cacheLine]byte // against false sharing between workers
 }
 
-func (s *System[S]) Properties() (all []model.PropertyInfo) {
-	for _, c := range s.conditions {
-		all = append(all, model.PropertyInfo{Name: c.Name, Kind: c.kind, Instances: 1})
-	}
-	return all
+const cacheLine = 64
+
+func newMachine[S any](p *packedSystem[S]) *machine[S] {
+	m := &machine[S]{packedSystem: p}
+	m.packed = make([]uint64, p.packing.words, p.packing.words+cacheLine)
+	m.plain = append(make([]uint64, 0, p.system.words+cacheLine), p.packing.origin...)
+	m.successors = make([]uint64, 0, cacheLine)
+	m.rules = make([]uint32, 0, cacheLine)
+	return m
 }
 
-// Starts implements [model.Machine].
-func (s *System[S]) Starts(out *model.Successors) {
-	for i, start := range s.starts() {
-		out.States = append(out.States, start...)
+// load returns the plain form of a state. It is valid until the next call.
+func (m *machine[S]) load(packed []uint64) []uint64 {
+	m.packing.unpack(m.plain, m.packed, packed)
+	copy(m.packed, packed)
+	return m.plain
+}
+
+// Starts implements [model.Machine]. Every packing has room for the start states.
+func (m *machine[S]) Starts(out *model.Successors) {
+	for i, start := range m.system.starts() {
+		packed := make([]uint64, m.packing.words)
+		m.packing.repack(packed, m.packing.origin, start)
+		out.States = append(out.States, packed...)
 		out.Instances = append(out.Instances, uint32(i))
 	}
 }
@@ -45,56 +49,68 @@ func (s *System[S]) Starts(out *model.Successors) {
 var panicFailure = murphi.Failure{Kind: murphi.ErrorRaised}
 
 // Expand implements [model.Machine]. If a step panics, the state gets no successors.
-func (s *System[S]) Expand(state []uint64, out *model.Successors) {
-	const none = -1
-	running := none // the step whose guard or effect has been called
-	first := len(out.Instances)
-	defer func() {
-		if running == none {
-			return
-		}
-		s.recordPanic(s.steps[running].label, state, recover())
-		out.States = out.States[:first*s.words]
-		out.Instances = out.Instances[:first]
-		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(running), InGuard: true, Failure: panicFailure})
-	}()
-
-	current := view[S](state)
-	for i, st := range s.steps {
-		running = i
-		if st.off || !st.guard(*current) || st.spent(state) {
-			continue
-		}
-		offset := len(out.States)
-		out.States = append(out.States, state...)
-		out.Instances = append(out.Instances, uint32(i))
-		st.effect(view[S](out.States[offset:]))
+func (m *machine[S]) Expand(packed []uint64, out *model.Successors) {
+	state := m.load(packed)
+	if !m.runSteps(state, out) {
+		return
 	}
-	running = none
 
 	// This is a second pass because a processor stalls when it reads a word right after writing a byte of it.
-	for i := first; i < len(out.Instances); i++ {
-		rule := out.Instances[i]
-		st := s.steps[rule]
-		next := out.States[i*s.words:][:s.words]
+	for i, rule := range m.rules {
+		next := m.successors[i*len(state):][:len(state)]
+		offset := len(out.States)
+		out.States = append(out.States, packed...)
+		changed, fits := m.packing.repack(out.States[offset:], state, next)
 
-		s.clearPadding(next)
-		if !st.moved.Load() && !slices.Equal(state, next) {
+		if st := m.system.steps[rule]; !st.moved.Load() && changed && m.system.structsDiffer(state, next) {
 			st.moved.Store(true)
 		}
-		if st.counter > 0 {
-			next[st.counter]++
-		}
-		if out.Enabled != nil {
+		if out.Enabled != nil { // also for a dropped successor, or its source would look like a deadlock
 			out.Enabled[rule]++
 			out.Taken[rule]++
+		}
+
+		if fits {
+			out.Instances = append(out.Instances, rule)
+		} else {
+			out.States = out.States[:offset]
+			m.drop(next)
 		}
 	}
 }
 
+// runSteps fills m.successors and m.rules. If a step panics, it adds a failure to out and reports false.
+func (m *machine[S]) runSteps(state []uint64, out *model.Successors) (finished bool) {
+	running := 0 // the step whose guard or effect has been called
+	defer func() {
+		if finished {
+			return
+		}
+		m.system.recordPanic(m.system.steps[running].label, state, recover())
+		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(running), InGuard: true, Failure: panicFailure})
+	}()
+
+	m.successors = m.successors[:0]
+	m.rules = m.rules[:0]
+	current := view[S](state)
+	for i, st := range m.system.steps {
+		running = i
+		if st.off || !st.guard(*current) || st.spent(state) { // isEnabled, which Go would not inline
+			continue
+		}
+		offset := len(m.successors)
+		m.successors = append(m.successors, state...)
+		m.rules = append(m.rules, uint32(i))
+		st.apply(m.successors[offset:])
+	}
+	return true
+}
+
 // Evaluate implements [model.Machine]. If a condition panics, it and the later ones count as
 // neither violated nor reached.
-func (s *System[S]) Evaluate(state []uint64, ev *model.Evaluation) {
+func (m *machine[S]) Evaluate(packed []uint64, ev *model.Evaluation) {
+	s := m.system
+	state := m.load(packed)
 	ev.Values = ev.Values[:0]
 	ev.Quiet = true
 	defer func() {

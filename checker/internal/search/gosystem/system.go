@@ -1,8 +1,8 @@
 // Package gosystem adapts a model that is written in Go to the search. It validates
 // the model, runs its steps, and describes the result in its terms.
 //
-// Only machine.go exchanges states with the search. The other files call the model's
-// functions one at a time, on states of their own.
+// Only machine.go exchanges states with the search, and those are packed (packing.go). The
+// other files call the model's functions one at a time, on plain states of their own.
 package gosystem
 
 import (
@@ -62,6 +62,18 @@ type step[S any] struct {
 // spent reports whether the step is a fault whose budget is used up in a state.
 func (st *step[S]) spent(state []uint64) bool {
 	return st.counter > 0 && state[st.counter] == st.budget
+}
+
+func (st *step[S]) isEnabled(state []uint64) bool {
+	return !st.off && st.guard(*view[S](state)) && !st.spent(state)
+}
+
+// apply changes a state into its successor, and may leave anything in its padding.
+func (st *step[S]) apply(state []uint64) {
+	st.effect(view[S](state))
+	if st.counter > 0 {
+		state[st.counter]++
+	}
 }
 
 type condition[S any] struct {

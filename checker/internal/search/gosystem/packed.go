@@ -1,0 +1,81 @@
+package gosystem
+
+import (
+	"slices"
+	"sync"
+
+	"lockcheck/model"
+)
+
+// A packedSystem is a System with one packing of its states, as the search sees it.
+//
+// It drops a successor that does not fit. The search then finishes the level, and starts again
+// with [packedSystem.WithRoom]. So the next packing does not depend on the workers.
+type packedSystem[S any] struct {
+	system   *System[S]
+	packing  *packing
+	cells    []cell
+	ranges   []valueRange // for which the packing has room
+	restarts int          // that came before it
+
+	mu   sync.Mutex
+	seen []valueRange // ranges and the dropped successors' values, or nil if none was dropped
+}
+
+// packed returns the system with its first packing.
+func (s *System[S]) packed() *packedSystem[S] {
+	cells := s.cells(s.words)
+	return newPackedSystem(s, cells, s.guessRanges(cells), 0)
+}
+
+func newPackedSystem[S any](s *System[S], cells []cell, ranges []valueRange, restarts int) *packedSystem[S] {
+	return &packedSystem[S]{system: s, packing: newPacking(s.words, cells, ranges), cells: cells, ranges: ranges, restarts: restarts}
+}
+
+// drop records a plain state that does not fit.
+func (p *packedSystem[S]) drop(plain []uint64) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	if p.seen == nil {
+		p.seen = slices.Clone(p.ranges)
+	}
+	include(p.seen, p.cells, plain)
+}
+
+// DroppedStates tells the search that a level is incomplete.
+func (p *packedSystem[S]) DroppedStates() bool {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	return p.seen != nil
+}
+
+// WithRoom implements [model.Roomier].
+func (p *packedSystem[S]) WithRoom() model.System {
+	restart := p.restarts + 1
+	return newPackedSystem(p.system, p.cells, widen(p.cells, p.ranges, p.seen, restart), restart)
+}
+
+// These methods implement [model.System]. Each step is a rule with one instance.
+
+func (p *packedSystem[S]) Words() int                              { return p.packing.words }
+func (p *packedSystem[S]) Asserts() int                            { return 0 }
+func (p *packedSystem[S]) CoverStmts() int                         { return 0 }
+func (p *packedSystem[S]) PermSize() int                           { return 0 }
+func (p *packedSystem[S]) PermBlocks() []int                       { return nil }
+func (p *packedSystem[S]) Instance(id uint32) model.Instance       { return model.Instance{Rule: int(id)} }
+func (p *packedSystem[S]) MapInstance(id uint32, _ []uint8) uint32 { return id }
+func (p *packedSystem[S]) NewMachine() model.Machine               { return newMachine(p) }
+
+func (p *packedSystem[S]) Rules() (rules []model.RuleInfo) {
+	for _, st := range p.system.steps {
+		rules = append(rules, model.RuleInfo{Name: st.Name, Fault: st.fault != "", Off: st.off, Actor: -1, ActorOffset: -1})
+	}
+	return rules
+}
+
+func (p *packedSystem[S]) Properties() (all []model.PropertyInfo) {
+	for _, c := range p.system.conditions {
+		all = append(all, model.PropertyInfo{Name: c.Name, Kind: c.kind, Instances: 1})
+	}
+	return all
+}

@@ -1,0 +1,130 @@
+package gosystem
+
+import (
+	"math"
+	"math/bits"
+	"math/rand/v2"
+	"slices"
+)
+
+// This file guesses which values each cell takes. A wrong guess costs a restart of the search,
+// but never changes its result.
+
+// A valueRange includes both of its ends.
+type valueRange struct{ low, high int64 }
+
+// width returns how many bits tell the values apart.
+func (r valueRange) width() int { return bits.Len64(uint64(r.high - r.low)) }
+
+func (r valueRange) union(other valueRange) valueRange {
+	return valueRange{min(r.low, other.low), max(r.high, other.high)}
+}
+
+// fullRange returns every value that a cell can hold.
+func (c *cell) fullRange() valueRange {
+	return valueRange{math.MinInt64 >> (64 - c.bits), math.MaxInt64 >> (64 - c.bits)}
+}
+
+// doubled returns a range around r of twice its width, so that a counter outgrows only a few.
+func (c *cell) doubled(r valueRange) valueRange {
+	full := c.fullRange()
+	width := 2 * r.width()
+	if width >= c.bits {
+		return full
+	}
+	margin := (int64(lowBits(width)) - (r.high - r.low)) / 2
+	return valueRange{max(r.low, full.low+margin) - margin, min(r.high, full.high-margin) + margin}
+}
+
+// include extends each cell's range to its value in a plain state.
+func include(ranges []valueRange, cells []cell, plain []uint64) {
+	for i := range cells {
+		value := cells[i].value(plain)
+		ranges[i] = ranges[i].union(valueRange{value, value})
+	}
+}
+
+// guessRanges returns the values that the cells take in the start states and on random walks.
+func (s *System[S]) guessRanges(cells []cell) []valueRange {
+	starts := s.starts()
+	ranges := make([]valueRange, len(cells))
+	for i, c := range cells {
+		value := c.value(starts[0])
+		ranges[i] = valueRange{value, value}
+		if c.isBool { // a flag such as Stale is rarely set, and costs only a bit
+			ranges[i] = valueRange{0, 1}
+		}
+	}
+
+	for _, start := range starts {
+		include(ranges, cells, start)
+	}
+	s.walk(starts, func(plain []uint64) { include(ranges, cells, plain) })
+	return ranges
+}
+
+// walk calls visit with the states of seeded random walks. It ignores a panic, because the walks
+// may go beyond the limits of the search.
+func (s *System[S]) walk(starts [][]uint64, visit func(plain []uint64)) {
+	const maxMoves, maxGuards, walkLength = 10_000, 200_000, 500
+	defer func() { _ = recover() }()
+
+	random := rand.New(rand.NewPCG(0, 0))
+	state := make([]uint64, s.words)
+	var enabled []*step[S]
+	for move := range min(maxMoves, maxGuards/len(s.steps)) {
+		if len(enabled) == 0 || move%walkLength == 0 {
+			copy(state, starts[random.IntN(len(starts))])
+		}
+
+		enabled = enabled[:0]
+		for _, st := range s.steps {
+			if st.isEnabled(state) {
+				enabled = append(enabled, st)
+			}
+		}
+		if len(enabled) > 0 {
+			enabled[random.IntN(len(enabled))].apply(state)
+			visit(state)
+		}
+	}
+}
+
+// maxRestarts bounds the cost of wrong guesses: the last restart gives every cell its full range.
+const maxRestarts = 5
+
+// widen returns the ranges for a restart, counted from 1. old are the ranges that were too small,
+// and seen also includes the values that did not fit.
+func widen(cells []cell, old, seen []valueRange, restart int) []valueRange {
+	ranges := slices.Clone(seen)
+	outgrown := map[string]valueRange{} // by family
+	for i, c := range cells {
+		if seen[i] == old[i] {
+			continue
+		}
+		ranges[i] = c.doubled(seen[i])
+		if other, exists := outgrown[c.family]; exists {
+			outgrown[c.family] = seen[i].union(other)
+		} else {
+			outgrown[c.family] = seen[i]
+		}
+	}
+
+	// A queue outgrows one element after another, so later restarts widen the whole array.
+	for i, c := range cells {
+		values, inOutgrownFamily := outgrown[c.family]
+		switch {
+		case restart >= maxRestarts:
+			ranges[i] = c.fullRange()
+		case restart > 1 && inOutgrownFamily:
+			ranges[i] = c.clamp(ranges[i].union(values))
+		}
+	}
+	return ranges
+}
+
+// clamp drops the values that a cell cannot hold. The halves of a field share a family with whole ones.
+func (c *cell) clamp(r valueRange) valueRange {
+	full := c.fullRange()
+	return valueRange{max(r.low, full.low), min(r.high, full.high)}
+}
