@@ -124,10 +124,33 @@ func decodeXORs(dst []uint64, width int, data []byte) bool {
 		return false
 	}
 	complete := len(xors) == 0 || slices.Max(xors[len(xors)-width:]) != 0
-	for i, before := range dst[:len(xors)] { // reads what it wrote a key earlier
-		xors[i] ^= before
-	}
+	accumulateXORs(dst, width)
 	return len(data)%2 == 0 && complete
+}
+
+// accumulateXORs turns the XORs that follow the first key into keys. For the common widths it
+// keeps the previous key in registers, because reading it back would wait for its store.
+//
+//go:noinline
+func accumulateXORs(words []uint64, width int) {
+	var a, b, c uint64
+	switch width {
+	case 2:
+		for ; len(words) >= 2; words = words[2:] {
+			a, b = a^words[0], b^words[1]
+			words[0], words[1] = a, b
+		}
+	case 3:
+		for ; len(words) >= 3; words = words[3:] {
+			a, b, c = a^words[0], b^words[1], c^words[2]
+			words[0], words[1], words[2] = a, b, c
+		}
+	default:
+		xors := words[width:]
+		for i, before := range words[:len(xors)] {
+			xors[i] ^= before
+		}
+	}
 }
 
 // lowByte is the offset of a word's lowest byte in memory: 0, or 7 on a big-endian machine.
