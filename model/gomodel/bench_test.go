@@ -186,5 +186,6 @@ func benchmarkAgainstMap[S comparable](b *testing.B, m *gomodel.Model[S], states
 	})
 }
 
-func BenchmarkLogs(b *testing.B)    { benchmarkAgainstMap(b, wideLogs(), 390_625) }
-func BenchmarkLamport(b *testing.B) { benchmarkAgainstMap(b, lamportMutex(5), 422_899) }
+func BenchmarkLogs(b *testing.B)         { benchmarkAgainstMap(b, wideLogs(), 390_625) }
+func BenchmarkLamportSmall(b *testing.B) { benchmarkAgainstMap(b, lamportMutex(5), 422_899) }
+func BenchmarkLamportLarge(b *testing.B) { benchmarkAgainstMap(b, lamportMutex(7), 1_640_863) }
