@@ -63,8 +63,10 @@ func (w *World) violation(p Property, last int) *Violation {
 		}
 	}
 	for _, e := range slices.Backward(v.events) {
-		if e.key || causes[e] || e.kind == writeEvent && p == NoStaleWrite {
-			v.steps, causes[e.cause] = append(v.steps, e), true
+		showsStaleWrite := e.kind == writeEvent && p == NoStaleWrite
+		if e.key || causes[e] || showsStaleWrite {
+			v.steps = append(v.steps, e)
+			causes[e.cause] = true
 		}
 	}
 	slices.Reverse(v.steps)

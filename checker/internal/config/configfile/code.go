@@ -220,11 +220,14 @@ var (
 // afterType returns the index of the value in "ttl: int = 5" or "var ttl int = 5", or 0.
 func (c *source) afterType(i int) int {
 	j, line := i+1, c.at(i).line
+	isDeclaration := c.at(i-1).is("var", "const") || c.at(j).is("time", "int", "int64")
+	typeComesFirst := c.language == csharp || c.language == php
 	if c.at(j).is(":") {
 		j++
-	} else if !c.at(i-1).is("var", "const") && !c.at(j).is("time", "int", "int64") || c.language == csharp || c.language == php {
-		return 0 // in these two, the type comes first
+	} else if !isDeclaration || typeComesFirst {
+		return 0
 	}
+
 	for ; j < i+10 && c.at(j).line == line; j++ {
 		if t := c.at(j); t.is("=") {
 			return j + 1

@@ -68,9 +68,12 @@ func (c *source) declarations() names {
 		} else if c.reads(i) {
 			n.read[t.text], n.passed[t.text] = true, true
 		}
+
+		mayBeParameter := i < parametersEnd && !isUpperCase(t.text) && !c.at(i-1).is("=", ".")
 		if c.isParameter(i, open) {
-			n.parameters[t.text], n.definitions[t.text] = true, nil
-		} else if c.rebinds(i) || i < parametersEnd && !isUpperCase(t.text) && !c.at(i-1).is("=", ".") {
+			n.parameters[t.text] = true
+			n.definitions[t.text] = nil
+		} else if mayBeParameter || c.rebinds(i) {
 			n.definitions[t.text] = nil
 		}
 	}

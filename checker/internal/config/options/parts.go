@@ -49,9 +49,14 @@ type jobGroup struct {
 // if the selectors already choose among them.
 func (s *Settings) Jobs(given []File) (all []Job, err error) {
 	r, err := s.selected(given)
-	if err != nil || !r.selection.hasJobs || r.selection.narrowed[inJob] && r.hasSubtree() {
+	if err != nil {
 		return nil, err
 	}
+	jobIsSelected := r.selection.narrowed[inJob] && r.hasSubtree()
+	if !r.selection.hasJobs || jobIsSelected {
+		return nil, nil
+	}
+
 	groups := r.jobGroups()
 	if len(groups) < 2 {
 		return nil, nil

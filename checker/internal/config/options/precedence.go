@@ -300,11 +300,17 @@ func (v *view) dropOtherSwitches() {
 	}
 	hasOwn := slices.ContainsFunc(v.kept, func(c candidate) bool { return isSwitch(c) && applies(c) })
 	v.drop(func(c candidate) bool {
-		// Without a switch of their own, the settings must stand in a section like this one.
-		// Otherwise it may be an argument of the component whose configuration they are.
-		if !isSwitch(c) || applies(c) || !hasOwn && !parents[strings.Join(c.Key.Parent.Path(1), "")] {
+		if !isSwitch(c) || applies(c) {
 			return false
 		}
+
+		// Without a switch of their own, the settings must stand in a section like this one.
+		// Otherwise it may be an argument of the component whose configuration they are.
+		inSimilarSection := parents[strings.Join(c.Key.Parent.Path(1), "")]
+		if !hasOwn && !inSimilarSection {
+			return false
+		}
+
 		v.otherSwitches = append(v.otherSwitches, c)
 		if !c.isValid() {
 			v.note(c, fmt.Sprintf("%s: %s is another component's switch, and does not apply", c.place(), c.path()), "")

@@ -152,7 +152,9 @@ func (w *worker) apply(v *pair) error {
 	for side, b := range v.sides {
 		for _, e := range b.effects[done[side]:] {
 			for _, f := range v.sides[1-side].byHeader[e.header] {
-				if e.idle && f.idle || side == 1 && f.index >= done[0] { // side 0 has had two new ones
+				bothIdle := e.idle && f.idle
+				appliedBySide0 := side == 1 && f.index >= done[0] // both effects are new
+				if bothIdle || appliedBySide0 {
 					continue
 				}
 				o.effects[side], o.effects[1-side] = e, f

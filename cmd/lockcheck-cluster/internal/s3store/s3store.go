@@ -51,7 +51,7 @@ func (c Config) Open(ctx context.Context, location string) (*Store, error) {
 	if !strings.HasPrefix(location, scheme) {
 		return nil, fmt.Errorf("%s: want a path or an s3:// URL", location)
 	}
-	if u, err := url.Parse(c.Endpoint); c.Endpoint != "" && (err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https") {
+	if c.Endpoint != "" && !isHTTPURL(c.Endpoint) {
 		return nil, fmt.Errorf("--s3-endpoint %s: want an http:// or https:// URL", c.Endpoint)
 	}
 	httpClient := awshttp.NewBuildableClient().WithTimeout(requestTimeout).
@@ -181,4 +181,12 @@ func rootCause(err error) error {
 		err = errors.Unwrap(err)
 	}
 	return err
+}
+
+func isHTTPURL(text string) bool {
+	u, err := url.Parse(text)
+	if err != nil || u.Host == "" {
+		return false
+	}
+	return u.Scheme == "http" || u.Scheme == "https"
 }
