@@ -141,11 +141,13 @@ func (a *app) specError(p *verify.Plan, err error) error {
 			return err
 		}
 	}
-	what := strings.TrimSpace(spec.Error())
-	if place, ok := strings.CutPrefix(what, p.Target.File+":"); ok && p.Target.Entry == nil {
-		what = p.Target.Name + ":" + place // the file as the user wrote it
-	} else {
-		what = p.Target.Name + ": " + what
+	what := p.Target.Name + ": " + strings.TrimSpace(spec.Error())
+	at := spec.Failure.At.Start
+	inUsersFile := p.Target.Entry == nil && at.Line > 0 && at.File == p.Target.File
+	if inUsersFile {
+		renamed := *spec
+		renamed.Failure.At.Start.File = p.Target.Name // the file as the user wrote it
+		what = strings.TrimSpace(renamed.Error())
 	}
 	if spec.Failure.Kind == murphi.MintBelowLive {
 		what += "\nto model a counter that starts again, leave it as it is, and let a ruleset choose an earlier token"

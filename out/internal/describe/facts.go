@@ -27,6 +27,9 @@ func (f Facts) With(label string, texts ...string) Facts {
 	return append(f, Fact{label, texts})
 }
 
+// ParamsLabel is the label of the parameters in a [Request].
+const ParamsLabel = "Checked for"
+
 // Request describes what was checked. It only counts the minor parameters.
 func Request(r *report.Report) Facts { return request(r, r.Config.Minor) }
 
@@ -56,7 +59,7 @@ func request(r *report.Report, omit []string) Facts {
 		With("Product", Product(r.Product)).
 		With("Sources", sources(r.Product)...).
 		With("Options", r.Origins...).
-		With("Checked for", strings.Join(params, ", ")).
+		With(ParamsLabel, strings.Join(params, ", ")).
 		With("Faults", Faults(c)).
 		With("Timing", Timing(c)).
 		With("Fairness", Fairness(c)).

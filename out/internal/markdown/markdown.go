@@ -192,7 +192,7 @@ func (m *document) request() {
 			facts = facts.With("never reached", describe.Covers(m.r.Result, false))
 		}
 		for _, f := range facts {
-			if f.Label == "Checked for" { // listed above, as flags
+			if f.Label == describe.ParamsLabel { // listed above, as flags
 				continue
 			}
 			for _, text := range f.Texts {

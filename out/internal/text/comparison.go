@@ -150,12 +150,17 @@ func differenceLines(c *report.Comparison, colour bool) string {
 // adviceLines indents the advice below its check's errors. An edit stays on one line.
 func adviceLines(c describe.Advice) (text string) {
 	const indent, bullet = "    ", "- "
-	for _, line := range c.Lines(bullet) {
-		wrapped := prose.Wrap(line, term.Width-len(indent))
-		if strings.HasPrefix(line, bullet) {
-			wrapped = []string{line}
+	paragraph := func(sentences string) {
+		if sentences != "" {
+			wrapped := prose.Wrap(sentences, term.Width-len(indent))
+			text += indent + strings.Join(wrapped, "\n"+indent) + "\n"
 		}
-		text += indent + strings.Join(wrapped, "\n"+indent) + "\n"
 	}
+
+	paragraph(c.Opening)
+	for _, edit := range c.Edits {
+		text += indent + bullet + edit + "\n"
+	}
+	paragraph(strings.Join(c.Closing, " "))
 	return text
 }
