@@ -108,6 +108,7 @@ func (p *Plan) blameDuration(ctx context.Context) string {
 }
 
 // isSafeWith reports whether a quick search shows a timed plan to be SAFE with only these durations.
+// The others return to their defaults, so leaving one out shows whether it causes the violation.
 func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool {
 	q, err := p.Retime(durations)
 	if err != nil {

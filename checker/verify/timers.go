@@ -179,6 +179,7 @@ func actorOf(clock naive.Timer) string {
 }
 
 // durationsOf returns the flags in the bounds of a rule's delay, those of the upper bound first.
+// The first flag stands for the rule, and its deadline is what a timer counts towards.
 func durationsOf(rule *syntax.Rule) (flags []string) {
 	if rule.Ann.Delay == nil {
 		return nil

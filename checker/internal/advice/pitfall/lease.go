@@ -246,7 +246,9 @@ func (g *graph) guardIncluding(x expiry, hit interruption) syntax.Expr {
 	return x.withGate(join(syntax.Or, x.gate, negation(noFault)))
 }
 
-// expiresDuring reports whether a lease can expire while a fault still blocks a step of its holder.
+// expiresDuring reports whether a lease can expire while a fault still blocks a step of its holder,
+// as a partition blocks its renewal. It follows recoveries that leave that step blocked, because the
+// lease may expire only after one, such as the client noticing the partition.
 func (g *graph) expiresDuring(x expiry, blocked site) bool {
 	staysBlocked := func(from site, e edge) bool { return g.recovers(e.rule) && !g.enabled(g.after(from, e)) }
 	expires := func(r *syntax.Rule) bool { return r == x.rule || g.hasRole(r, "expire") }
