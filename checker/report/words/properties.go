@@ -89,3 +89,6 @@ func LosesData(property string) bool {
 
 // NeedsToken reports whether the remedy is a better fencing token.
 func (p Property) NeedsToken() bool { return p.Remedy == consensusToken }
+
+// TwoBelievers names the cover in which two clients act as holder. A SAFE that reaches it warns of that.
+const TwoBelievers = "two believers"

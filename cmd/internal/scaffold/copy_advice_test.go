@@ -1,12 +1,15 @@
 package scaffold
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -53,6 +56,9 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 	p := planWith(target, flags)
 	r := must(p.Check(t.Context()))
 	advice := map[string]any{"verdict": r.Result.Verdict, "caveats": r.CaveatList, "qualifier": r.Qualifier}
+	advice["two holders"] = slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
+		return c.Name == words.TwoBelievers && c.Reached && r.Violation() == nil
+	})
 	if r.Violation() == nil {
 		return advice
 	}
@@ -64,7 +70,8 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 		advice[remedy.Flags] = []any{remedy.Title, remedy.Verdict, remedy.NotFor}
 	}
 	e := r.Exposure
-	advice["without a fix"] = []any{e.Replacement, e.NoToken, e.SameJob, e.FencingFails}
+	advice["replacement"] = e.Replacement
+	advice["without a fix"] = []any{e.NoToken, e.SameJob, e.FencingFails}
 	if fix := e.Fix; fix != nil {
 		advice["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves, e.Size}
 	}
@@ -77,6 +84,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 		"ttl-fencing faults=reap",
 		"redlock nodes=3 faults=pause=1",
 		"redlock-extend nodes=3 faults=pause=1 pauses=anywhere", // undoing that flag assumes the fault away
+		"redlock-extend nodes=3 faults=pause=1",                 // it is SAFE, but two clients act as holder
 		"zkqueue pause=1s",
 		"zkqueue-fencing faults=crash",
 	}
@@ -94,6 +102,34 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 			got := adviceOf(t, editedCopy(t, name), flags)
 			if diff := cmp.Diff(want, got); diff != "" {
 				t.Errorf("(-library, +copy):\n%s", diff)
+			}
+		})
+	}
+}
+
+// For these locks init writes a shorter model. It has fewer repairs to try, and adds its own caveats.
+func TestTextbookCopyGetsTheFixAndCaveatsOfItsOriginal(t *testing.T) {
+	checks := []string{
+		"ttl faults=pause", "ttl faults=failover", "ttl faults=crash", "ttl faults=pause guard=reject-lower",
+		"redlock nodes=3 faults=pause=1", "redlock nodes=3 faults=crash=1",
+		"zkqueue faults=pause", "zkqueue faults=crash", "zkqueue faults=pause guard=reject-lower",
+	}
+	for _, check := range checks {
+		t.Run(check, func(t *testing.T) {
+			name, flags, _ := strings.Cut(check, " ")
+			want := adviceOf(t, must(verify.Library(name)), flags)
+			got := adviceOf(t, verify.FromText("copy.murphi", must(ModelOf(name)).Text), flags)
+			for _, key := range []string{"verdict", "two holders", "fix", "replacement"} {
+				if diff := cmp.Diff(want[key], got[key]); diff != "" {
+					t.Errorf("%s (-library, +copy):\n%s", key, diff)
+				}
+			}
+
+			for _, caveat := range want["caveats"].(report.CaveatList) {
+				same := func(c report.Caveat) bool { return c.Kind == caveat.Kind && c.Condition == caveat.Condition }
+				if !slices.ContainsFunc(got["caveats"].(report.CaveatList), same) {
+					t.Errorf("the copy lacks the caveat %s", caveat)
+				}
 			}
 		})
 	}

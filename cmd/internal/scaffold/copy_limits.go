@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
@@ -89,11 +90,12 @@ func (c *specCopy) markUnpaused(params map[string]string) {
 	}
 }
 
-// disableCovers turns the covers other than hazards into comments. Most checks miss some of the
-// library's, which in a user's model would make each SAFE vacuous.
+// disableCovers turns the covers into comments, except those from which a SAFE takes its warnings.
+// Most checks miss some of the library's, which in a user's model would make each SAFE vacuous.
 func (c *specCopy) disableCovers() {
 	syntax.InspectRules(c.model.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-		if r.Kind != syntax.Property || r.Prop != syntax.Cover || r.Ann.Hazard {
+		isCover := r.Kind == syntax.Property && r.Prop == syntax.Cover
+		if !isCover || r.Ann.Hazard || r.Name == words.TwoBelievers {
 			return
 		}
 		first := r.Start.Line - 1

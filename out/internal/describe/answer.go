@@ -323,7 +323,7 @@ func Promise(r *report.Report) []string {
 	}
 
 	twoHolders := slices.ContainsFunc(r.Result.Covers, func(c checker.CoverResult) bool {
-		return c.Name == "two believers" && c.Reached
+		return c.Name == words.TwoBelievers && c.Reached
 	})
 	listedAsRisk := exposure.BothAct != nil
 	if twoHolders && !listedAsRisk {

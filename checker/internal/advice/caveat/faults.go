@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
@@ -164,7 +165,9 @@ func (c check) missedCovers(res *checker.Result) report.CaveatList {
 	var names []string
 	for _, property := range c.Model.Properties {
 		// Hazards have a warning of their own.
-		if property.Ann.Hazard || subject.SwitchedOff(property) || c.inLibrary(property.Start) {
+		copiedFromLibrary := c.Catalogued() && property.Title == words.TwoBelievers
+		fromLibrary := copiedFromLibrary || c.inLibrary(property.Start)
+		if property.Ann.Hazard || subject.SwitchedOff(property) || fromLibrary {
 			continue
 		}
 		missed := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == property.Title && !cover.Reached })

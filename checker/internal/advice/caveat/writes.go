@@ -43,11 +43,19 @@ func (c check) deadHoldersWrite() report.CaveatList {
 	if !c.Enables("crash") || testsLatency {
 		return nil
 	}
-	reliesOnLease := c.lateWriteMayHarm() && relevance.Uses(c.Config, c.FlagOf("lease"))
+
+	hasLease := c.isTextbookCopy() || relevance.Uses(c.Config, c.FlagOf("lease"))
+	reliesOnLease := hasLease && c.lateWriteMayHarm()
 	if !reliesOnLease {
 		return nil
 	}
 	return report.CaveatList{report.Assumption(report.CaveatPrecondition, "a dead holder's write ends within what is left of its lease", "")}
+}
+
+// isTextbookCopy reports whether the model is based on a lock of the library, but has no durations.
+// Its lease waits for a write that is in flight, as the library's does.
+func (c check) isTextbookCopy() bool {
+	return c.Model.Head.BasedOn != nil && len(c.Model.Head.Durations) == 0
 }
 
 // offersWriteTimeout reports whether the model has --write-timeout, and the check has no such timeout.
@@ -60,7 +68,7 @@ func (c check) offersWriteTimeout() bool {
 // timeouts itself.
 func (c check) lateWriteMayHarm() bool {
 	inLibrary := func(r *syntax.Rule) bool { return c.inLibrary(r.Start) }
-	libraryJob := c.offersWriteTimeout() || slices.ContainsFunc(roles.Rules(c.Model, "deliver"), inLibrary)
+	libraryJob := c.offersWriteTimeout() || c.isTextbookCopy() || slices.ContainsFunc(roles.Rules(c.Model, "deliver"), inLibrary)
 	if !libraryJob {
 		return false
 	}
@@ -68,7 +76,8 @@ func (c check) lateWriteMayHarm() bool {
 	params := c.Settings.Params
 	if !c.Fenced(params) {
 		guard := params[c.FlagOf("guard")]
-		return guard == "none" || guard == "plain-check"
+		unguardedCopy := guard == "" && c.isTextbookCopy()
+		return unguardedCopy || guard == "none" || guard == "plain-check"
 	}
 
 	// Fencing rejects a late write only once the same resource has seen a higher token.
