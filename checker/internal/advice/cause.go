@@ -47,7 +47,8 @@ func suspects(config *subject.Config) (all []suspect) {
 	return all
 }
 
-// Suspects returns the flags, with their values, that [Attribute] may blame.
+// Suspects returns the flags, with their values, that [Attribute] may blame. They decide which
+// violation a result shows, so they are part of its cache key.
 func Suspects(p *subject.Config) (flags []string) {
 	for _, s := range suspects(p) {
 		flags = append(flags, s.flag)

@@ -150,8 +150,8 @@ func stepsToShow(steps []naive.Became) int {
 func coverExample(ctx context.Context, check subject.Check, covers []checker.CoverResult, effort subject.Effort) (*checker.PropertyResult, error) {
 	var deepest checker.CoverResult
 	for _, cover := range covers {
-		declared := slices.ContainsFunc(check.Model.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Cover && r.Title == cover.Name })
-		if declared && cover.Reached && cover.Depth > deepest.Depth {
+		isNamedCover := slices.ContainsFunc(check.Model.Properties, func(r *syntax.Rule) bool { return r.Prop == syntax.Cover && r.Title == cover.Name })
+		if isNamedCover && cover.Reached && cover.Depth > deepest.Depth {
 			deepest = cover
 		}
 	}
