@@ -36,12 +36,13 @@ func requirements(r *request.Request) []requirement {
 	return slices.DeleteFunc(allRequirements(r), func(q requirement) bool { return q.value == "" })
 }
 
-// Decides reports whether a requirement of the request is about a property.
+// Decides reports whether a property is that of the request's --outage or --max-failover. A loop
+// model decides it, and not the lock's own model.
 func Decides(r *request.Request, property string) bool {
 	return slices.ContainsFunc(requirements(r), func(q requirement) bool { return q.property == property })
 }
 
-// FlagFor returns the flag that requires a property, or "".
+// FlagFor returns the flag, outage or max-failover, that makes a check decide a property, or "".
 func FlagFor(property string) string {
 	for _, q := range allRequirements(&request.Request{}) {
 		if q.property == property {
@@ -51,7 +52,8 @@ func FlagFor(property string) string {
 	return ""
 }
 
-// Uses returns the flags and options that the loops of the check's requirements depend on.
+// Uses returns the flags and options that the loops of the check's requirements depend on. They must
+// not be reported as having no effect, even if the check of safety ignores them.
 func Uses(c *subject.Config) (flags []string) {
 	for _, q := range requirements(&c.Asked) {
 		s, _ := q.setup(c) // see Validate
@@ -232,7 +234,8 @@ func precondition(text string) report.Caveat {
 	return report.Caveat{Kind: report.CaveatPrecondition, Text: text}
 }
 
-// hasOwnLimit reports whether the user has chosen how far a search goes.
+// hasOwnLimit reports whether the user gave --max-states or --max-depth, which replace our own
+// bounds on the size of a loop's search.
 func hasOwnLimit(r *request.Request) bool { return r.MaxStates != 0 || r.MaxDepth != nil }
 
 // addCaveats appends to both forms in which a report holds its caveats.
@@ -291,7 +294,7 @@ func (q requirement) result(asked *request.Request, verdict checker.Verdict, a *
 	return r
 }
 
-// limitations says what can still break a requirement that is met.
+// limitations returns the caveats that say what can still break a requirement that is met.
 func limitations(q report.Requirement) (all report.CaveatList) {
 	if q.Outage != nil {
 		for _, risk := range q.Outage.Risks {

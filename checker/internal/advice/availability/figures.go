@@ -20,16 +20,16 @@ import (
 
 // The properties of the loop models.
 const (
-	keepsLock = "keeps-lock"
-	failsOver = "fails-over"
-	blocked   = "blocked"
+	keepsLock = "keeps-lock" // the holder keeps the lock through the outage
+	failsOver = "fails-over" // a waiter takes over within max-failover
+	blocked   = "blocked"    // no waiter does; it gives the shortest takeover time
 )
 
 // AddFigures adds the outage and the failover time to the tolerances of a lock.
 func AddFigures(ctx context.Context, c subject.Check, t *report.Tolerances) error {
 	a, limit, err := measure(ctx, c)
-	if !c.Library { // tests check the declarations of the library
-		if contradiction := checkDeclaration(a, t.Takeover); contradiction != nil {
+	if !c.Library { // tests check the takeover times that the library declares
+		if contradiction := checkDeclaredTakeover(a, t.Takeover); contradiction != nil {
 			setUnknown(a, contradiction)
 		}
 	}
@@ -75,7 +75,7 @@ type Survey struct {
 	ctx     context.Context
 	lock    subject.Check
 	oracles map[string]*limits.Oracle // by model, parameters, faults and property
-	order   []*limits.Oracle
+	order   []*limits.Oracle          // the same, as they were made, so that Outcome is reproducible
 	err     error
 }
 
@@ -84,7 +84,8 @@ func NewSurvey(ctx context.Context, c subject.Check) *Survey {
 	return &Survey{ctx: ctx, lock: c, oracles: map[string]*limits.Oracle{}}
 }
 
-// Outcome returns the first limit and the first error that left one of the survey's checks undecided.
+// Outcome returns the first limit on resources, and the first error, that left one of the survey's
+// checks undecided.
 func (v *Survey) Outcome() (limit *checker.Limit, err error) {
 	err = v.err
 	for _, o := range v.order {
@@ -149,7 +150,9 @@ func (v *Survey) FailsOver(p *Product, within time.Duration) sweep.Answer {
 	if p.hasLoops() {
 		return v.check(p.failover, "crash", failsOver, "max-failover", within.Truncate(resolution))
 	}
-	if met, _ := p.meets(within); met { // an unknown wait is not in time
+
+	// Without modelled loops, the declared takeover time decides. An unknown wait is not in time.
+	if met, _ := p.meets(within); met {
 		return sweep.Safe
 	}
 	return sweep.Unsafe
@@ -183,7 +186,7 @@ func (v *Survey) Figures(p *Product) *report.Availability {
 	for _, kind := range report.OutageKinds() {
 		remedy, known := p.Remedy(string(kind), durationOrZero(a.Outage(kind).FirstUnsafe))
 		if !known { // lengthen what ends the hold: the holder's own deadline, or else the lease
-			flag := cmp.Or(p.holderLimit(), v.lock.FlagOf("lease"))
+			flag := cmp.Or(p.holderDeadline(), v.lock.FlagOf("lease"))
 			remedy.Option = limits.OptionFor(v.lock, flag).Name
 		}
 		a.Remedies[kind] = remedy
@@ -236,7 +239,8 @@ func (v *Survey) leastWith(s setup, faults, property, flag string, answer sweep.
 	return o.Least(s.durations, flag, answer, 4*longest)
 }
 
-// outageLimit finds the shortest outage of one kind in which the holder can lose the lock.
+// outageLimit finds the shortest outage of one kind in which the holder can lose the lock, and the
+// commands that confirm it.
 func (v *Survey) outageLimit(p *Product, kind report.OutageKind) report.FaultLimit {
 	fault := faultsOf(kind)
 	firstUnsafe, found := v.leastWith(p.outage, fault, keepsLock, "outage", sweep.Unsafe)

@@ -16,10 +16,11 @@ import (
 	"lockcheck/specs"
 )
 
-// A group is the entries that share their loops.
+// A group is the catalogue entries that share the models of their loops: the holder's renewals, and
+// a waiter's retries.
 type group struct {
 	Entries []string
-	Source  string
+	Source  string // where the facts about the loops come from
 	// Options holds the defaults of the options that only the loops use: durations and counts.
 	Options map[string]string
 	// Least holds, by flag or option, the values below which the product behaves differently.
@@ -29,7 +30,7 @@ type group struct {
 	// OutageOnly lists the options that matter only if calls fail, which none does in a takeover.
 	OutageOnly []string `yaml:"outage-only"`
 
-	Outage, Failover loop
+	Outage, Failover loop   // the models that decide --outage and --max-failover
 	RenewedBy        string `yaml:"renewed-by"` // see report.Availability
 	Causes           []cause
 	Tune             Tuning
@@ -116,7 +117,8 @@ func groupOf(entry string) *group {
 	return nil
 }
 
-// HasLoops reports whether the loops of a library entry are modelled.
+// HasLoops reports whether the renewal and retry loops of a library entry are modelled, which
+// --outage needs.
 func HasLoops(entry string) bool { return groupOf(entry) != nil }
 
 // TuningOf returns the tuning of a library entry. It is empty for any other lock.
@@ -127,7 +129,8 @@ func TuningOf(entry string) Tuning {
 	return Tuning{}
 }
 
-// dependsOn reports whether a case of one of the loops depends on a parameter.
+// dependsOn reports whether a case of one of the loops depends on a parameter. The loop models then
+// cover its values other than the default too.
 func (g *group) dependsOn(flag string) bool {
 	for _, c := range slices.Concat(g.Outage.Cases, g.Failover.Cases) {
 		if c.When[flag] != "" || c.Unless[flag] != "" {

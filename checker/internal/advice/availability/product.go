@@ -46,7 +46,7 @@ var (
 	errNoLoops     = errors.New("not modelled")
 )
 
-// covered names one entry of each group.
+// covered names one entry of each group, for the error about a lock whose loops are not modelled.
 const covered = "k8s, etcd-go, curator, kazoo, consul-go, redisson, bullmq, patroni and dynamodb"
 
 // ProductOf returns the product of a check. Its error is a clause that says why the loops are
@@ -144,6 +144,8 @@ func (p *Product) With(settings murphi.Settings, options map[string]string) (*Pr
 	return changed, err
 }
 
+// hasLoops reports whether models of the product's loops give its figures. Otherwise it has only the
+// takeover time that the catalogue or the model declares.
 func (p *Product) hasLoops() bool { return p.group.Failover.Model != "" }
 
 // Option returns the value of an option that only the loops use, or "".
@@ -163,7 +165,8 @@ func (p *Product) InEffect(flag string) (d time.Duration, adjusts bool) {
 // Renewal returns the longest time between two renewals.
 func (p *Product) Renewal() time.Duration { return durationOrZero(p.outage.durations["renew"]) }
 
-// Uses returns the flags and options that the outage depends on, or else the failover.
+// Uses returns the flags and options that the loop for an outage depends on or, if outage is false,
+// those of the failover.
 func (p *Product) Uses(outage bool) []string {
 	if outage {
 		return p.outage.uses
@@ -213,7 +216,7 @@ func (p *Product) evaluate() error {
 	return nil
 }
 
-// holds reports whether the product meets a condition.
+// holds reports whether the product's options and parameters meet a condition.
 func (p *Product) holds(c condition) bool {
 	value := func(name string) string { return cmp.Or(p.options[name], p.settings.Params[name]) }
 	for name, wanted := range c.When {

@@ -78,9 +78,9 @@ func (p *Product) Needs(kinds []report.OutageKind) (options map[string]string) {
 	return options
 }
 
-// holderLimit returns the flag of the deadline at which the holder gives up before its lease
+// holderDeadline returns the flag of the deadline at which the holder gives up before its lease
 // ends, or "".
-func (p *Product) holderLimit() string {
+func (p *Product) holderDeadline() string {
 	if _, isFlag := p.config.DurationOf(p.group.Tune.Deadline); isFlag && p.group.Outage.Model == "deadline" {
 		return p.group.Tune.Deadline
 	}

@@ -20,7 +20,8 @@ import (
 
 const declaredModel = "loop/declared.murphi"
 
-// Declares reports whether a lock declares anything about its takeover.
+// Declares reports whether a lock states its takeover time, in the catalogue or with `--! takeover`.
+// That is enough to decide --max-failover without a model of its loops.
 func Declares(e specs.Entry, m *syntax.Model) bool { return len(declarations(e, m)) > 0 }
 
 // declarations returns the waits of a catalogue entry, or of a user's model.
@@ -144,8 +145,8 @@ func whyUnknown(a *report.Availability) error {
 	return nil
 }
 
-// declared returns the figures of a product without loops.
-func (p *Product) declared() *report.Availability {
+// declaredFigures returns the takeover times that a product without loops declares.
+func (p *Product) declaredFigures() *report.Availability {
 	a := &report.Availability{}
 	p.addWaits(a, report.Wait{})
 	return a
@@ -154,7 +155,7 @@ func (p *Product) declared() *report.Availability {
 // declaredSetup returns the model that turns the worst declared wait into a trace.
 func (p *Product) declaredSetup() setup {
 	s := setup{file: declaredModel, assumes: p.config.Entry.Takeover.Assumes}
-	worst := p.declared().WorstWait()
+	worst := p.declaredFigures().WorstWait()
 	if worst.Never {
 		s.params = map[string]string{"expires": "false"}
 	} else {
@@ -174,7 +175,7 @@ func (p *Product) declaredSetup() setup {
 // meets decides a required takeover time from the declarations. One known wait that is too long
 // decides it. Otherwise an unknown wait is an error, which names an option that would bound it.
 func (p *Product) meets(within time.Duration) (bool, error) {
-	a := p.declared()
+	a := p.declaredFigures()
 	worst := a.WorstWait()
 	if worst.Never || durationOrZero(worst.Longest) > within {
 		return false, nil
@@ -192,9 +193,9 @@ func (p *Product) meets(within time.Duration) (bool, error) {
 	return false, unknown
 }
 
-// checkDeclaration returns an error if a model declares a shorter takeover time than its own rules
-// allow, such as 10s for a lease of 30s. earliest is [report.Tolerances.Takeover].
-func checkDeclaration(a *report.Availability, earliest string) error {
+// checkDeclaredTakeover returns an error if a model declares a shorter takeover time than its own
+// rules allow, such as 10s for a lease of 30s. earliest is [report.Tolerances.Takeover].
+func checkDeclaredTakeover(a *report.Availability, earliest string) error {
 	if a.Longest == "" {
 		return nil
 	}
@@ -218,7 +219,7 @@ func Confirm(ctx context.Context, c subject.Check) error {
 	if err != nil || c.Library || c.Asked.MaxFailover == "" {
 		return nil //nolint:nilerr // Validate reports that error
 	}
-	return checkDeclaration(p.declared(), limits.EarliestTakeover(ctx, c))
+	return checkDeclaredTakeover(p.declaredFigures(), limits.EarliestTakeover(ctx, c))
 }
 
 // setUnknown replaces all waits, and what follows from them, by the reason why they are unknown.
