@@ -197,7 +197,8 @@ func (c check) assumedValue(d murphi.DurationSetting) string {
 }
 
 // isExample reports whether the default of a duration is only the library's example: the user
-// did not write it, no other duration determines it, and no source is cited for it.
+// did not write it, no other duration determines it, and no source is cited for it. A SAFE lists
+// such a value as assumed.
 func (c check) isExample(d murphi.DurationSetting) bool {
 	value, listed := c.Entry.Durations[d.Flag]
 	if !listed {
@@ -207,7 +208,8 @@ func (c check) isExample(d murphi.DurationSetting) bool {
 	return fromLibrary && !subject.IsFormula(d, value) && c.Entry.Sources[d.Flag] == ""
 }
 
-// inLibrary reports whether a declaration is the library's rather than the user's.
+// inLibrary reports whether a declaration is the library's rather than the user's. A user's model
+// has those of the parts that it includes.
 func (c check) inLibrary(at syntax.Pos) bool {
 	return c.Library || slices.ContainsFunc(c.Model.Sources, func(s *syntax.Source) bool { return s.Library && s.Name == at.File })
 }

@@ -63,10 +63,10 @@ func addCaveat(r *report.Report, caveat report.Caveat) {
 	r.Caveats = append(r.Caveats, caveat.Text)
 }
 
-// ApplyToFigures sets the caveats of a report that stands for many timed checks. idle
+// ApplyToFigures sets the caveats of a report that stands for many timed checks. unfired
 // are the fault kinds that never fired in them, and fatal those that break the lock. A
 // varied duration is not assumed.
-func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Report, idle, fatal []string, varied ...string) {
+func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Report, unfired, fatal []string, varied ...string) {
 	// The conditions are those of what is called safe: without the fatal faults, and with each
 	// varied duration counted as given.
 	safePart := check{new(*config)}
@@ -82,7 +82,7 @@ func ApplyToFigures(ctx context.Context, config *subject.Config, r *report.Repor
 	withoutLoopOptions := check{new(*config)}
 	withoutLoopOptions.Asked.LoopOptions = nil
 
-	setCaveats(r, neverFired(idle), check{config}.pitfalls(ctx, nil), safePart.conditions(), withoutLoopOptions.ignored())
+	setCaveats(r, neverFired(unfired), check{config}.pitfalls(ctx, nil), safePart.conditions(), withoutLoopOptions.ignored())
 	r.Qualifier = safePart.restricted()
 }
 
@@ -150,7 +150,8 @@ func UseDurations(untimed *subject.Config, r *report.Report) bool {
 	return len(outdated) > 0
 }
 
-// ignored returns a caveat for each setting of the request that has no effect.
+// ignored returns the caveats that the request's options bring with them, and one for each setting
+// that has no effect.
 func (c check) ignored() report.CaveatList {
 	all := slices.Concat(c.Asked.Caveats, c.clamped(), c.ignoredLoopOptions(), c.ignoredSettings())
 	if c.Asked.Prove { // a proof covers any number of clients
@@ -170,7 +171,7 @@ func (c check) ignoredLoopOptions() (all report.CaveatList) {
 			continue
 		}
 
-		// A deployed file has such options whatever the check is about.
+		// A deployed file has lenient options, which most checks do not need, whatever the check is about.
 		fromFile := slices.ContainsFunc(c.Asked.Sources, func(s report.Source) bool { return s.Option == name })
 		if fromFile && options[i].Lenient {
 			continue

@@ -20,12 +20,12 @@ import (
 // qualifyFaults sets the qualifier of a SAFE report if some requested faults never fired. It
 // returns those that were left untested. The others cannot affect the real lock, and get a note.
 func (c check) qualifyFaults(r *report.Report) (untested []string) {
-	idle := slices.DeleteFunc(c.faultKinds(), probe.Of(c.Model, r.Result).Fired)
-	someFired := len(idle) < len(c.Settings.Faults)
+	unfired := slices.DeleteFunc(c.faultKinds(), probe.Of(c.Model, r.Result).Fired)
+	someFired := len(unfired) < len(c.Settings.Faults)
 
 	var exemptions []string
 	actsAs := ""
-	for _, kind := range slices.Concat(idle, c.Immune) {
+	for _, kind := range slices.Concat(unfired, c.Immune) {
 		if !c.Entry.Exempt(kind, c.Settings.Params) {
 			untested = append(untested, kind)
 			continue
@@ -45,6 +45,8 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	case exemptions != nil && !someFired:
 		r.Qualifier = report.Qualifier{Mark: report.NotApplicable, ActsAs: actsAs, Why: strings.Join(slices.Compact(exemptions), "; ")}
 	}
+
+	// A check that lists one of these faults cannot meet an expectation.
 	r.IdleFaults = slices.DeleteFunc(slices.Clone(untested), c.waits)
 	return untested
 }
@@ -120,7 +122,7 @@ func (c check) vacuity(res *checker.Result, unwritten bool) string {
 
 	var missed []string
 	for _, hazard := range murphi.Hazards(c.Model, c.Settings) {
-		if hazard.Vacuous {
+		if hazard.Vacuous { // it does not apply with these parameters and faults
 			continue
 		}
 		reached := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == hazard.Name && cover.Reached })
@@ -136,7 +138,7 @@ func (c check) vacuity(res *checker.Result, unwritten bool) string {
 }
 
 // acceptsNoWrite reports whether the model has rules by which storage accepts a write, and the
-// search is known to have taken none of them.
+// search is known to have taken none of them. Such a lock is safe only because it gets no work done.
 func (c check) acceptsNoWrite(res *checker.Result) bool {
 	accepting := roles.Rules(c.Model, "accept")
 	if !c.Model.Annotated() || accepting == nil {
@@ -181,7 +183,8 @@ func (c check) missedCovers(res *checker.Result) report.CaveatList {
 	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))
 }
 
-// challenged reports whether a fault occurred.
+// challenged reports whether any fault occurred in the search. Only then does an unreached hazard
+// show that the protocol prevents it.
 func (c check) challenged(res *checker.Result) bool {
 	for i, count := range res.Rules {
 		if count.Taken > 0 && c.Model.Rules[i].Ann.Fault != nil {
@@ -216,8 +219,8 @@ func (c check) approximations(violation *checker.PropertyResult) report.CaveatLi
 // built-in starvation freedom counts such a client; a model's own property says who is waiting.
 func (c check) voluntaryStarvation(violation *checker.PropertyResult) report.CaveatList {
 	trace := violation.Trace
-	declared := slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == violation.Name })
-	if trace.Loop == nil || declared {
+	isModelsOwn := slices.ContainsFunc(c.Model.Properties, func(r *murphi.Rule) bool { return r.Ann.LeadsTo != nil && r.Title == violation.Name })
+	if trace.Loop == nil || isModelsOwn {
 		return nil
 	}
 

@@ -30,6 +30,7 @@ func (c check) userHazards(res *checker.Result) (reached, missed []*syntax.Rule)
 }
 
 // reachedHazards returns the sorted titles of the hazards that the search of a user's model reached.
+// A baseline stores them, so that its gate fails if an edit to the model makes one unreachable.
 func (c check) reachedHazards(res *checker.Result) (titles []string) {
 	reached, _ := c.userHazards(res)
 	for _, r := range reached {
@@ -45,8 +46,8 @@ func (c check) reachedHazards(res *checker.Result) (titles []string) {
 func (c check) unreachableHazards(res *checker.Result) (all report.CaveatList) {
 	_, disabled := c.Faults()
 	triesEverything := len(disabled) == 0 && !c.Asked.Timed
-	vacuousAnyway := !c.challenged(res) || c.clients() == 1
-	if !triesEverything || vacuousAnyway {
+	noRaceAnyway := !c.challenged(res) || c.clients() == 1
+	if !triesEverything || noRaceAnyway {
 		return nil
 	}
 

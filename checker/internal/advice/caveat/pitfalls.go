@@ -77,7 +77,7 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 	return pitfall.Find(request.BeginSearch(ctx), c.Model, c.Settings, options)
 }
 
-// violatesKind reports whether a result violates some property of a kind.
+// violatesKind reports whether a result violates some property of a kind, such as "liveness".
 func violatesKind(res *checker.Result, kind string) bool {
 	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Kind == kind && p.Decision == checker.Violated })
 }

@@ -60,7 +60,8 @@ func countActors(rules []*syntax.Rule) int {
 	return int(types[0].Size)
 }
 
-// tokenBound says where the model's tokens end, or returns "" if they do not.
+// tokenBound names the highest token of a model that bounds them, or returns "". A SAFE is then
+// restricted to the runs that need no higher one.
 func (c check) tokenBound() string {
 	bound := constant(c.Model, "token-bound")
 	switch {

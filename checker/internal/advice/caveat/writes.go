@@ -36,8 +36,9 @@ func NoteDelayLimit(config *subject.Config, r *report.Report) {
 	}
 }
 
-// deadHoldersWrite states that storage does not finish a crashed holder's write late. A check
-// with delays, or with the user's latency, tests that instead.
+// deadHoldersWrite states the assumption that storage does not finish a crashed holder's write late.
+// Its caller skips it if delays are enabled, and a timed check with the user's latency tests that
+// instead.
 func (c check) deadHoldersWrite() report.CaveatList {
 	testsLatency := c.Asked.Timed && c.Given(c.FlagOf("travel"))
 	if !c.Enables("crash") || testsLatency {
@@ -58,7 +59,8 @@ func (c check) isTextbookCopy() bool {
 	return c.Model.Head.BasedOn != nil && len(c.Model.Head.Durations) == 0
 }
 
-// offersWriteTimeout reports whether the model has --write-timeout, and the check has no such timeout.
+// offersWriteTimeout reports whether the model has --write-timeout, and the check leaves it unset,
+// so that a holder waits for its write forever.
 func (c check) offersWriteTimeout() bool {
 	return slices.ContainsFunc(c.Model.Head.Unset, func(d *syntax.DurationAnn) bool { return d.Flag() == subject.WriteTimeoutFlag })
 }
