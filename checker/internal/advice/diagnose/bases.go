@@ -84,7 +84,8 @@ func (m *member) overlays(base *member) bool {
 	return false
 }
 
-// isSound reports whether the patched settings are valid, and nothing better is recommended.
+// isSound reports whether the patched settings are valid, and nothing better is recommended. A base
+// file that is not sound gets the values of its overlay too.
 func (m *member) isSound(ctx context.Context, p patch) bool {
 	if _, err := m.plan(p); err != nil {
 		return false

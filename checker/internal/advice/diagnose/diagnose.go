@@ -43,6 +43,7 @@ type Plan struct {
 	Tolerances func(context.Context) (*report.Tolerances, error)
 }
 
+// failed reports whether the check is UNSAFE or invalid, and so needs a diagnosis.
 func (c *Check) failed() bool { return c.Report == nil || c.Report.Result.Verdict != checker.Safe }
 
 // maxDiagnosed bounds the extra searches of a suite in which a whole matrix fails.
@@ -265,7 +266,7 @@ func costs(before, after *report.Tolerances) (all []report.FigureChange) {
 }
 
 // figures returns the failover time and the limits of outages and pauses, as far as they are
-// known. Each value is in the field After.
+// known. Each value is in the field After, for [costs] to compare.
 func figures(t *report.Tolerances) (all []report.FigureChange) {
 	if t == nil {
 		return nil

@@ -21,14 +21,15 @@ type member struct {
 	texts     fileCache
 	diagnosis *report.Diagnosis // nil if the check passes
 
-	used     memo[[]options.Use]
-	resolved memo[request.Request]
-	surveyed memo[*report.Tolerances]
-	checked  memo[*report.Report]
-	solution *solution
-	bases    []*member // see lowerLayers
+	used     memo[[]options.Use]      // see uses
+	resolved memo[request.Request]    // by patch
+	surveyed memo[*report.Tolerances] // by [settingsKey]
+	checked  memo[*report.Report]     // likewise
+	solution *solution                // nil until [member.solve] has searched
+	bases    []*member                // see lowerLayers
 }
 
+// A solution is the edits that make one check pass, or the reason why there are none.
 type solution struct {
 	patch patch
 	why   *obstacle
@@ -81,6 +82,7 @@ func settingsKey(req request.Request) string {
 }
 
 // affectedBy reports whether a patch changes the check's settings, or makes its files unreadable.
+// Such a check has to accept the patch too.
 func (m *member) affectedBy(p patch) bool {
 	onlyOtherFiles := true
 	for s := range p.edits {
@@ -126,7 +128,8 @@ func (m *member) withHeadroom(req request.Request) request.Request {
 	return req
 }
 
-// needsHeadroom reports whether the check requires any length of time that headroom applies to.
+// needsHeadroom reports whether the check requires any length of time that headroom applies to. The
+// advice then says that its edits keep a margin.
 func (m *member) needsHeadroom() bool {
 	req, _ := m.resolve(patch{}) // the caller has seen it succeed
 	return settingsKey(req) != settingsKey(m.withHeadroom(req))
@@ -229,7 +232,8 @@ func (m *member) planSurvey(req request.Request) (Plan, error) {
 	return m.Plan(req)
 }
 
-// usesDurations is false for a resolved request whose verdict no duration can change.
+// usesDurations is false for a resolved request whose verdict no duration can change. Such a request
+// gets no survey of tolerances.
 func (m *member) usesDurations(req request.Request) bool {
 	timed := req.Timed || subject.SingleFaults(&req) != nil
 	givesWorkTime := req.Params[subject.FlagOf(m.Model, "work")] != ""

@@ -29,7 +29,7 @@ type edit struct {
 	report.Edit
 	slot  slot
 	value string // as a flag takes it
-	check string // that needs it
+	check string // the name of the check that needs it
 }
 
 // with returns the patch with e as the edit of its slot. If e restores the file's own text, the

@@ -216,6 +216,7 @@ func (m *member) exceeds(ctx context.Context, c Plan, d demand, without []demand
 }
 
 // isolate returns a timed check for the demand d, in which the other demands in without are zero.
+// The length at which it fails is then that of d alone.
 func isolate(c Plan, d demand, without []demand) (subject.Check, bool) {
 	timed := c.Check
 	if !c.Asked.Timed { // its only demand is the work, which can outlast the lease without a fault

@@ -17,7 +17,7 @@ import (
 // An obstacle is the reason why a check has no edits.
 type obstacle struct {
 	clause, hint string
-	undecided    bool
+	undecided    bool // a search ended early, so edits may exist after all
 }
 
 var (
@@ -128,6 +128,7 @@ func isSaferValue(defaults Plan, option specs.Option, word string, current map[s
 	return !isCount && areDefaults(defaults, flags)
 }
 
+// includesRepair reports whether one of some flags has the value of a declared repair.
 func includesRepair(c Plan, flags map[string]string) bool {
 	for flag, value := range flags {
 		if c.IsRepair(flag, value) {
@@ -137,6 +138,7 @@ func includesRepair(c Plan, flags map[string]string) bool {
 	return false
 }
 
+// areDefaults reports whether all of some flags have the lock's default values.
 func areDefaults(c Plan, flags map[string]string) bool {
 	for flag, value := range flags {
 		if c.DefaultOf(flag) != value {

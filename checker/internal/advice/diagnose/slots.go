@@ -40,7 +40,7 @@ func (m *member) option(name string) (specs.Option, bool) {
 	return v.Find(name)
 }
 
-// sources returns the places in the unchanged files of the values in effect.
+// sources returns where the unchanged files set the values that are in effect.
 func (m *member) sources() []report.Source {
 	req, _ := m.resolve(patch{}) // none if the files cannot be read
 	return req.Sources
@@ -198,8 +198,9 @@ func (m *member) insertionSlots(o specs.Option) (all []slot) {
 	return all
 }
 
-// belongsBeside reports whether a product sets two options in the same place. Those of a server,
-// a job, a connection or a section of their own do not stand with the lock's durations.
+// belongsBeside reports whether a product sets two options in the same place, so that an edit may
+// add o next to other. Those of a server, a job, a connection or a section of their own do not stand
+// with the lock's durations.
 func belongsBeside(o, other specs.Option) bool {
 	peripheral := o.Lenient || other.Lenient
 	standsApart := other.Values != nil || other.OnlyUnder != nil
@@ -207,7 +208,8 @@ func belongsBeside(o, other specs.Option) bool {
 	return sameScope && !peripheral && !standsApart
 }
 
-// readsSlot reports whether the check takes an option's value from a slot.
+// readsSlot reports whether the check takes an option's value from a slot. If not, an edit of that
+// slot is for another check.
 func (m *member) readsSlot(s slot) bool {
 	option, known := m.option(s.option)
 	if !known {

@@ -40,7 +40,8 @@ func (m *member) planWith(req request.Request, flag string, d time.Duration) (Pl
 	return c, err == nil
 }
 
-// withoutSettings returns the request with the product's defaults in place of the files.
+// withoutSettings returns the request with the product's defaults in place of its files and
+// parameters.
 func (m *member) withoutSettings() request.Request {
 	req := m.Request
 	req.ConfigFiles, req.Params = nil, nil
