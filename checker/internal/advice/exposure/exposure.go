@@ -73,7 +73,7 @@ type Query struct {
 	Kinds   []string // the faults to try, each alone; nil stands for all
 	Beside  bool     // the check's own faults accompany each of them
 	Reading bool     // try a job that reads first
-	Spared  []string // further faults for that job, each alone
+	Spared  []string // further faults to try on that job, each alone, such as those that spare a blind write
 	// RepairOf is the check whose fix is wanted, or nil. It has the same model.
 	RepairOf *subject.Check
 	// Repairs is the search for that fix, if the caller has one.

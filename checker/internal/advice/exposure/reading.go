@@ -44,7 +44,8 @@ func (t *table) readingAdvice(ctx context.Context, extraFaults []string) *report
 	return job
 }
 
-// fencesOnlyWrites reports whether storage checks the token on writes, and could on reads but does not.
+// fencesOnlyWrites reports whether storage checks the token on writes, and could on reads but does
+// not. A job that reads first may then still lose an update.
 func (t *table) fencesOnlyWrites() bool {
 	return t.check.Fenced(t.check.Settings.Params) && t.check.FencedReads() != nil
 }

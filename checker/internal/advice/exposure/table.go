@@ -123,7 +123,8 @@ func (t *table) search(ctx context.Context, s scenario) cell {
 	return t.combine(ctx, alone, together())
 }
 
-// hasSizedFault reports whether a duration bounds one of the check's own faults.
+// hasSizedFault reports whether a duration bounds the length or size of one of the check's own
+// faults, as --max-pause does in a timed check.
 func (t *table) hasSizedFault() bool {
 	return slices.ContainsFunc(t.check.Settings.Faults, func(f murphi.FaultBudget) bool { return limits.SizeOf(t.check, f.Kind) != "" })
 }
@@ -288,8 +289,8 @@ func (t *table) measureSizes(ctx context.Context, faulty subject.Check, kind, si
 		return undecided
 	}
 
-	// Classify the fault at its limit and not at its default size: lesser properties may fail
-	// only at a large size too, and a small clock jump never fires.
+	// Classify the fault at the size that was found, not at its default: lesser properties may
+	// fail only at a large size too, and a small clock jump never fires.
 	duration, _ := faulty.DurationOf(sizeFlag)
 	size, _ := duration.Parse(cmp.Or(limit.FirstUnsafe, limit.LastSafe))
 	effect := undecided
@@ -355,7 +356,8 @@ func (t *table) derive(ctx context.Context, s scenario, change subject.Change) (
 	return derived, err == nil
 }
 
-// guarded reports whether storage checks each write once a repair, which may be nil, is made.
+// guarded reports whether storage checks each write once a repair, which may be nil, is made. Such a
+// lock usually survives a fault of any length, so the table picks its searches to confirm that.
 func (t *table) guarded(repair params) bool {
 	return cmp.Or(subject.Merged(t.check.Settings.Params, repair)[t.check.FlagOf("guard")], "none") != "none"
 }
