@@ -25,7 +25,7 @@ func NewOracle(ctx context.Context, p subject.Check) (*Oracle, error) {
 	return &Oracle{o}, err
 }
 
-// Outcome returns what left a query undecided.
+// Outcome returns the limit on resources, or the error, that left a query undecided.
 func (x *Oracle) Outcome() (*checker.Limit, error) { return x.o.Outcome() }
 
 // Check returns the verdict with some durations replaced, by flag.
@@ -60,7 +60,8 @@ func (x *Oracle) Least(durations map[string]string, flag string, answer sweep.An
 	return time.Duration(found.Unsafe) * time.Millisecond, found.HasUnsafe && !found.Open
 }
 
-// resetBudget gives the next query a full budget, or none if an earlier one reached a limit.
+// resetBudget gives the next query a full budget. Once a query was undecided, even for lack of
+// budget, it gives none, so the rest are undecided too.
 func (x *Oracle) resetBudget() {
 	x.o.Left = askBudget
 	if x.o.Limit != nil {

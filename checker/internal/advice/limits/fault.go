@@ -9,7 +9,8 @@ import (
 	"lockcheck/checker/report"
 )
 
-// SizeOf returns the flag of the duration that gives a fault of a timed check its size, or "".
+// SizeOf returns the flag of the duration that gives a fault of a timed check its size, such as
+// max-pause for a pause. It returns "" if there is none, or it has no effect.
 func SizeOf(p subject.Check, kind string) string {
 	flags := []string{p.BoundFlag(kind)}
 	if kind == "clock-jump" {

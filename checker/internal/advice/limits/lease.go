@@ -168,7 +168,7 @@ func (o *oracle) checkLongerLease() (verdict sweep.Answer, length, flags string)
 }
 
 // adjustable reports whether a user can set a duration: it is false if the product's
-// options are known, and none sets it.
+// options are known, and none sets it. Advice must not depend on changing such a duration.
 func adjustable(p subject.Check, flag string) bool {
 	known := p.Entry.Options()
 	return len(known) == 0 || slices.ContainsFunc(known, func(o specs.Option) bool { return o.Flag == flag && o.Counts == nil })

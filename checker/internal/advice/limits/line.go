@@ -44,7 +44,7 @@ func (o *oracle) lineOf(d murphi.DurationSetting) (l *line, last int) {
 	return l, max(2*leaseSteps, days*end)
 }
 
-// A flip is where the verdict changes among the valid values from lo to hi.
+// A flip is where the verdict changes among the valid values, whose indexes run from lo to hi.
 type flip struct {
 	sweep.Flip
 	lo, hi int
@@ -96,7 +96,7 @@ func (l *line) index(v *big.Rat) (int, bool) {
 	return int(i.Int64()), true
 }
 
-// is reports whether value i is exactly v.
+// is reports whether value i is exactly v, so that the verdict for v holds for it.
 func (l *line) is(i int, v *big.Rat) bool { return l.value(i).Cmp(v) == 0 }
 
 // verdict checks the lock with value i, unless the verdict is known.
@@ -107,6 +107,7 @@ func (l *line) verdict(i int) sweep.Answer {
 	return l.At(l.at(i), l.properties...)
 }
 
+// valid reports whether the model accepts value i together with the other durations.
 func (l *line) valid(i int) bool { return l.invalid(i) == nil }
 
 // invalid returns the reason if value i is refused.

@@ -65,9 +65,8 @@ func (l *line) safeBefore(v *big.Rat) bool {
 	return l.At(map[string]*big.Rat{l.flag: new(big.Rat).Sub(v, big.NewRat(1, 1))}) == sweep.Safe
 }
 
-// The transitions that the checks for one margin may take together, with and
-// without Quick. Those in deep levels count up to eight times, because
-// each is compared with more zones.
+// The work that the checks for one margin may take together, with and without Quick, in the unit
+// of [probe.Meter.Left].
 const quickMarginBudget, marginBudget = 2_000_000, 40_000_000
 
 // AddMargin sets r.Margin to the longest pause or delay that a timed check tolerates.
@@ -173,7 +172,7 @@ func AddWorkLimit(ctx context.Context, p subject.Check, r *report.Report) error 
 	return err
 }
 
-// threeDigits rounds down to three significant digits.
+// threeDigits rounds down to three significant digits. A limit that is rounded down stays safe.
 func threeDigits(v *big.Rat) *big.Rat {
 	unit, ten := big.NewRat(1, 1), big.NewRat(10, 1)
 	for new(big.Rat).Quo(v, unit).Cmp(big.NewRat(1000, 1)) >= 0 {

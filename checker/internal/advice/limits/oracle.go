@@ -20,8 +20,8 @@ const unlimited = math.MaxInt64
 // to a [probe.Oracle].
 type oracle struct {
 	*probe.Oracle
-	properties []string // those that count along a line; nil is all
-	observed   bool     // the model has the takeover observer
+	properties []string // those whose violation makes a value unsafe; nil is all
+	observed   bool     // the model has the takeover observer, so it is not the lock as the user runs it
 }
 
 func newOracle(ctx context.Context, p subject.Check, budget int64, task string) (*oracle, error) {

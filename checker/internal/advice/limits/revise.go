@@ -47,7 +47,8 @@ func (v *Survey) MeetsRequest(values map[string]*big.Rat, partition bool) sweep.
 	return v.answer(o, err, values)
 }
 
-// Survives checks other durations under one fault of each kind, as the figures are checked.
+// Survives checks whether the lock is safe with other durations under one fault of each kind, beside
+// those that accompany every figure.
 func (v *Survey) Survives(values map[string]*big.Rat, kinds ...string) sweep.Answer {
 	o, err := v.lock.under(kinds...)
 	return v.answer(o, err, values)
@@ -113,7 +114,7 @@ func (v *Survey) Revised(t *report.Tolerances, values map[string]*big.Rat) (*rep
 	return &s.Tolerances, err
 }
 
-// Outcome returns what first left a check undecided.
+// Outcome returns the first limit on resources, and the first error, that left a check undecided.
 func (v *Survey) Outcome() (*checker.Limit, error) {
 	limit, err := v.lock.outcome()
 	return limit, cmp.Or(v.err, err)

@@ -18,10 +18,10 @@ import (
 type survey struct {
 	ctx        context.Context
 	check      subject.Check
-	background murphi.FaultSet // accompanies every check
-	budget     int64           // of each oracle; see marginBudget
-	oracles    []*oracle
-	byFaults   map[string]*oracle // those of [survey.under]
+	background murphi.FaultSet    // accompanies every check
+	budget     int64              // of each oracle; see marginBudget
+	oracles    []*oracle          // all, as they were made
+	byKey      map[string]*oracle // those of [survey.cached]
 	// values replaces durations of check, by flag. The oracles of origin then lend their graphs.
 	values map[string]*big.Rat
 	origin *survey
@@ -33,7 +33,7 @@ func newSurvey(ctx context.Context, c subject.Check, budget int64) *survey {
 		check:      c,
 		background: murphi.FaultSet{Mode: murphi.FaultsListed},
 		budget:     budget,
-		byFaults:   map[string]*oracle{},
+		byKey:      map[string]*oracle{},
 	}
 }
 
@@ -54,12 +54,12 @@ func (s *survey) under(kinds ...string) (*oracle, error) {
 
 // cached returns the oracle for a change, which it makes only once for each key.
 func (s *survey) cached(key string, change subject.Change) (*oracle, error) {
-	if o := s.byFaults[key]; o != nil {
+	if o := s.byKey[key]; o != nil {
 		return o, nil
 	}
 	o, err := s.derive(key, change)
 	if err == nil {
-		s.byFaults[key] = o
+		s.byKey[key] = o
 	}
 	return o, err
 }
@@ -97,7 +97,8 @@ func faultList(p subject.Check) string {
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: p.Settings.Faults}.String()
 }
 
-// outcome returns the first limit and the first error that left one of the survey's checks undecided.
+// outcome returns the first limit on resources, and the first error, that left one of the survey's
+// checks undecided.
 func (s *survey) outcome() (limit *checker.Limit, err error) {
 	for _, o := range s.oracles {
 		stopped, failed := o.Outcome()
@@ -168,7 +169,7 @@ func (o *oracle) claims(flag, safe, unsafe string) (both report.LimitClaims) {
 	return both
 }
 
-// singleLimit returns the longest single pause or delay that the plan's settings
+// singleLimit returns the longest single pause or delay that the check's settings
 // survive without other faults, or nil if they survive none. A short search may
 // leave it undecided.
 func singleLimit(ctx context.Context, p subject.Check, kind string) (*report.FaultLimit, error) {

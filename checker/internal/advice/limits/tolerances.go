@@ -69,7 +69,7 @@ func (v *Survey) Tolerances() (*report.Tolerances, error) {
 type toleranceSurvey struct {
 	*survey
 	report.Tolerances
-	idle []string // the fault kinds that never fired
+	unfired []string // the fault kinds that never fired
 
 	onFigure func(*report.Tolerances)
 }
@@ -152,7 +152,7 @@ func (s *toleranceSurvey) addAllLimits() error {
 // addClockJumpLimits finds how far a clock may jump.
 func (s *toleranceSurvey) addClockJumpLimits() error {
 	const kind = "clock-jump"
-	classified := slices.Concat(s.Survived, s.NeedLongerLease, s.Fatal, s.idle)
+	classified := slices.Concat(s.Survived, s.NeedLongerLease, s.Fatal, s.unfired)
 	if !slices.Contains(classified, kind) {
 		return nil
 	}
@@ -173,16 +173,17 @@ func (s *toleranceSurvey) addClockJumpLimits() error {
 		limit := o.limitOf(kind, d.Flag)
 		if mayHarm(limit) {
 			s.Survived = slices.DeleteFunc(s.Survived, isJump)
-			s.idle = slices.DeleteFunc(s.idle, isJump)
+			s.unfired = slices.DeleteFunc(s.unfired, isJump)
 		}
-		if !slices.Contains(s.idle, kind) {
+		if !slices.Contains(s.unfired, kind) {
 			s.Limits = append(s.Limits, limit)
 		}
 	}
 	return nil
 }
 
-// mayHarm reports whether some size of a fault is unsafe, or could not be shown to be safe.
+// mayHarm reports whether some size of a fault is unsafe, or could not be shown to be safe. The lock
+// must then not be listed as surviving that fault.
 func mayHarm(l report.FaultLimit) bool { return l.FirstUnsafe != "" || l.Undecided }
 
 // addWorkLimit finds how long the work may take with the requested pause and delay.
@@ -198,7 +199,8 @@ func (s *toleranceSurvey) addWorkLimit() error {
 	return err
 }
 
-// addCaveats qualifies the figures, which together involve every fault of the model.
+// addCaveats adds the caveats of the figures. Together those involve every fault of the model, so
+// the caveats are those of a check with all faults.
 func (s *toleranceSurvey) addCaveats() error {
 	allFaults, err := s.check.With(subject.Change{Timed: true, Faults: "all"})
 	if err != nil {
@@ -214,7 +216,7 @@ func (s *toleranceSurvey) addCaveats() error {
 	}
 	alwaysFatal := slices.DeleteFunc(slices.Clone(s.Fatal), hasLimit)
 
-	caveat.ApplyToFigures(s.ctx, allFaults.Config, s.Request, s.idle, alwaysFatal, variedFlags...)
+	caveat.ApplyToFigures(s.ctx, allFaults.Config, s.Request, s.unfired, alwaysFatal, variedFlags...)
 	warnOfRunTimeError(s.Request, s.oracles)
 	return nil
 }
@@ -247,7 +249,7 @@ func (s *toleranceSurvey) classifySafe(o *oracle, kind string) {
 	if o.Fires(kind) {
 		s.Survived = append(s.Survived, kind)
 	} else {
-		s.idle = append(s.idle, kind)
+		s.unfired = append(s.unfired, kind)
 	}
 }
 
@@ -338,7 +340,7 @@ func (s *toleranceSurvey) addLimit(f sizedFault, during []string) error {
 		s.Limits = append(s.Limits, limit)
 		s.announce()
 	} else if during == nil {
-		s.idle = append(s.idle, f.kind)
+		s.unfired = append(s.unfired, f.kind)
 	}
 	return nil
 }
@@ -354,7 +356,8 @@ func (s *toleranceSurvey) repeatsFigure(o *oracle, f sizedFault) bool {
 	return false
 }
 
-// survives reports whether the lock is safe with a value for the duration of a role.
+// survives reports whether the lock is safe with a value for the duration of a role. It is false if
+// the value is "" or the search is undecided.
 func (o *oracle) survives(role, value string) bool {
 	d, _ := o.Duration(role)
 	v, err := d.Parse(value)
