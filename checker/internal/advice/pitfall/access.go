@@ -12,7 +12,7 @@ import (
 // code answers what can be read off a model's source, and caches the answers.
 type code struct {
 	model  *syntax.Model
-	roles  map[string][]*syntax.Rule
+	roles  map[string][]*syntax.Rule // see hasRole
 	bodies map[*syntax.Rule]*access
 	calls  map[*syntax.Func]*access
 
@@ -86,6 +86,8 @@ func (vs variables) any(matches func(*syntax.VarDecl) bool) bool { return vs.fir
 
 func (vs variables) has(v *syntax.VarDecl) bool { return vs[v] }
 
+// inStorage reports whether a variable belongs to the storage that the lock protects, and not to the
+// lock service or a client.
 func inStorage(v *syntax.VarDecl) bool { return v.Owner == syntax.OwnerStorage }
 
 // access says which variables some code uses, in the functions that it calls too. It leaves
@@ -198,7 +200,7 @@ func (a *access) stmts(list []syntax.Stmt) {
 	}
 }
 
-// ifStmt records the conditions and the branches that the constants do not rule out.
+// ifStmt records the conditions of an if statement, and the clauses that the constants do not rule out.
 func (a *access) ifStmt(s *syntax.IfStmt) {
 	for _, clause := range s.Clauses {
 		a.test(clause.Cond)

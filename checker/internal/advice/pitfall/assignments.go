@@ -91,7 +91,7 @@ func clearedValue(t *syntax.Type) assignedValue {
 	return assignedValue{isLiteral: true, value: lowest}
 }
 
-// visitIf visits the branches of an if, except those that a condition such as `false` rules out.
+// visitIf visits the clauses of an if statement, except those that a condition such as `false` rules out.
 func (a assignments) visitIf(s *syntax.IfStmt) {
 	var condition syntax.Expr
 	for _, clause := range s.Clauses {
@@ -127,6 +127,8 @@ func (a assignments) visitExpr(e syntax.Expr) {
 	})
 }
 
+// allowUndefined records that the code accepts an undefined value in the variables of some operands.
+// Such a variable may change even if it is only ever assigned its initial value.
 func (a assignments) allowUndefined(operands ...syntax.Expr) {
 	for _, e := range operands {
 		if v := stateVariable(e); v != nil {

@@ -61,7 +61,8 @@ func (g *graph) interruptions(r *syntax.Rule, matches func(*syntax.Rule) bool) i
 	}
 }
 
-// pauseBlocks reports whether a pause can disable a rule.
+// pauseBlocks reports whether a pause can disable a rule. Such a rule waits for the paused client,
+// unlike one that the service or storage takes by itself.
 func (g *graph) pauseBlocks(r *syntax.Rule) bool {
 	for x := range g.interruptions(r, isPause) {
 		if !g.enabled(x.during) {
@@ -72,7 +73,8 @@ func (g *graph) pauseBlocks(r *syntax.Rule) bool {
 }
 
 // blocksTemporarily reports whether the fault disables the step, and the end of the fault enables
-// it again without declaring that its timer restarts.
+// it again without declaring that its timer restarts. The step is then only held up, as a renewal is
+// by a partition.
 func (g *graph) blocksTemporarily(hit interruption) bool {
 	if g.enabled(hit.during) {
 		return false
@@ -104,7 +106,8 @@ func (g *graph) splitCondition(x interruption, condition syntax.Expr) (tests, re
 	return tests, rest
 }
 
-// changesWithoutFaults reports whether a variable changes in a run without faults.
+// changesWithoutFaults reports whether a variable changes in a run without faults. That tells the
+// protocol's own variables from those that only mark a fault.
 func (g *graph) changesWithoutFaults(v *syntax.VarDecl) bool {
 	if g.changing == nil && g.starts > 0 {
 		g.changing = g.variablesChangedIn(g.visited[:g.faultFree])

@@ -108,11 +108,11 @@ func sample(ctx context.Context, c *code, p *vm.Program, ranks bool, size int) *
 	return g
 }
 
-// visit moves states from open into the sample, until it has added size states and edges together.
-// Successors that need a fault go to afterFault, which may be open itself.
-func (g *graph) visit(open, afterFault *frontier, size int) (added int) {
-	for open.size > 0 && added < size && g.ctx.Err() == nil {
-		state := open.pop()
+// visit moves states from pending into the sample, until it has added size states and edges together.
+// Successors that need a fault go to afterFault, which may be pending itself.
+func (g *graph) visit(pending, afterFault *frontier, size int) (added int) {
+	for pending.size > 0 && added < size && g.ctx.Err() == nil {
+		state := pending.pop()
 		if g.edges[state] != nil { // it was queued more than once
 			continue
 		}
@@ -122,12 +122,12 @@ func (g *graph) visit(open, afterFault *frontier, size int) (added int) {
 
 		for _, e := range edges {
 			g.sites[e.rule] = append(g.sites[e.rule], site{state, e.step})
-			needsFault := isFault(e.rule) || open == afterFault
+			needsFault := isFault(e.rule) || pending == afterFault
 			if needsFault {
 				afterFault.push(situation(edges, e), e.to)
 			} else {
 				g.ordinary[e.rule] = true
-				open.push(situation(edges, e), e.to)
+				pending.push(situation(edges, e), e.to)
 			}
 		}
 	}
@@ -149,8 +149,8 @@ func situation(edges []edge, e edge) uint64 {
 // frontier holds the states to expand, those after the rarest situation first. A small sample
 // then reaches every step of a client, where a breadth-first one interleaves only the early steps.
 type frontier struct {
-	seen   map[uint64]int
-	queues [][]int32 // by how often the situation had been seen
+	seen   map[uint64]int // how often each situation has been pushed
+	queues [][]int32      // by how often the situation had been seen
 	size   int
 }
 

@@ -306,5 +306,6 @@ func (g *graph) deadEnd(x expiry) *syntax.Rule {
 	return nil
 }
 
-// makesProgress reports whether an edge leaves its state without a fault.
+// makesProgress reports whether an edge leaves its state without a fault. A client that has no such
+// edge has stopped for good.
 func makesProgress(from int32, e edge) bool { return !isFault(e.rule) && e.to != from }

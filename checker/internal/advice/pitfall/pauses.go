@@ -84,6 +84,8 @@ func (p *pausing) findGaps(pausesAreLimited bool) (all []Gap) {
 	return all
 }
 
+// enabledByFault reports whether some fault enables a rule, as a partition enables the step that
+// notices it.
 func (g *graph) enabledByFault(r *syntax.Rule) bool {
 	return g.anyRule(func(fault *syntax.Rule) bool { return isFault(fault) && g.enables(fault, r) })
 }
@@ -161,6 +163,7 @@ func (p *pausing) partyOf(s *step) (party int64, ok bool) {
 	return 0, p.party == nil
 }
 
+// concerns reports whether a step names a party as its first argument of that type.
 func (p *pausing) concerns(s *step, party int64) bool {
 	who, ok := p.partyOf(s)
 	return ok && who == party
@@ -279,6 +282,8 @@ func (p *pausing) firstSteps() map[*syntax.Rule]bool {
 	return p.nextSteps(starts, func(position, *syntax.Rule) bool { return false })
 }
 
+// canPause reports whether a pause can strike the party at a position. If none can, an earlier one
+// may not have ended.
 func (p *pausing) canPause(at position) bool {
 	return slices.ContainsFunc(p.edges[at.state], func(e edge) bool {
 		return slices.Contains(p.pauses, e.rule) && p.concerns(e.step, at.party)

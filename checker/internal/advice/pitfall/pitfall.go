@@ -54,8 +54,8 @@ type Findings struct {
 type Options struct {
 	Safe  bool // it claims safety, so mistakes that hide runs matter
 	Stuck bool // it violates a liveness property
-	Timed bool
-	Ranks bool
+	Timed bool // it uses the durations, so mistakes in timers matter
+	Ranks bool // it stores tokens only by their order
 	// Properties are those that it checks, without the violated ones.
 	Properties []string
 }
@@ -66,11 +66,11 @@ func Find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options) 
 	return find(ctx, m, s, opt, largestSample)
 }
 
-// find is [Find] with samples of at most limit edges.
-func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, limit int) (found Findings) {
+// find is [Find] with samples of at most maxEdges edges.
+func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, maxEdges int) (found Findings) {
 	c := newCode(m)
 	if c.needsSample(opt) {
-		found = c.testSamples(ctx, s, opt, limit)
+		found = c.testSamples(ctx, s, opt, maxEdges)
 	}
 
 	// A gate may accept a violation of one invariant because another holds, so any verdict needs this.
@@ -94,7 +94,7 @@ func (c *code) needsSample(opt Options) bool {
 
 // testSamples tests larger and larger samples until one confirms the findings of the previous one,
 // or the first has none. Only the whole graph confirms that something never happens.
-func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, limit int) Findings {
+func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, maxEdges int) Findings {
 	compile := vm.Options{Properties: []string{}}
 	if !opt.Ranks {
 		compile.Ranks = vm.Off
@@ -105,7 +105,7 @@ func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, 
 	}
 
 	var previous Findings
-	size := min(firstSample, limit)
+	size := min(firstSample, maxEdges)
 	for {
 		g := sample(ctx, c, program, opt.Ranks, size)
 		found := g.test(s, opt)
@@ -124,14 +124,14 @@ func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, 
 		}
 
 		// Of what the largest sample cannot confirm, report only plain gaps, with the sample's size.
-		if size >= limit {
+		if size >= maxEdges {
 			found.Gaps = slices.DeleteFunc(found.Gaps, func(gap Gap) bool { return gap.Diverted })
 			found.Unwritten = nil
 			found.States = len(g.visited)
 			return found
 		}
 		previous = found
-		size = min(size*sampleGrowth, limit)
+		size = min(size*sampleGrowth, maxEdges)
 	}
 }
 
@@ -144,7 +144,7 @@ func (g *graph) test(s murphi.Settings, opt Options) (found Findings) {
 		found.CheckedWrites = g.checkedWrites(expiries)
 		found.Withdrawn = g.withdrawn()
 		found.Unconditional = g.unconditional(expiries)
-		found.Unwritten = g.idleDelivery()
+		found.Unwritten = g.ineffectiveDelivery()
 	}
 	if opt.Stuck {
 		found.DeadEnds = g.deadEnds(expiries)

@@ -65,7 +65,8 @@ func (c *code) unjudged(checked []string) (all []Unjudged) {
 	return all
 }
 
-// completesWrite reports whether a client's write takes effect in a rule.
+// completesWrite reports whether a client's write takes effect in a rule. Such a rule must update
+// what the invariants read, or they miss the write.
 func (c *code) completesWrite(r *syntax.Rule) bool {
 	if isFault(r) || c.hasRole(r, "acquire") { // an acquire may tell storage of the new token
 		return false
@@ -79,15 +80,16 @@ func (c *code) completesWrite(r *syntax.Rule) bool {
 	return writes.any(func(v *syntax.VarDecl) bool { return inStorage(v) && !c.usedByDelivery(v) })
 }
 
+// usedByDelivery reports whether the arrival of a request at storage reads or writes a variable.
 func (c *code) usedByDelivery(v *syntax.VarDecl) bool {
 	return c.anyRule(func(r *syntax.Rule) bool {
 		return c.delivers(r) && (c.body(r).reads[v] || c.body(r).writes[v] || c.reads(r.Guard)[v])
 	})
 }
 
-// idleDelivery returns the last rule that delivers a write to storage, if no state of the sample
-// shows the effect of a write. Storage that rejects everything is safe for the wrong reason.
-func (g *graph) idleDelivery() *syntax.Rule {
+// ineffectiveDelivery returns the last rule that delivers a write to storage, if no state of the
+// sample shows the effect of a write. Storage that rejects everything is safe for the wrong reason.
+func (g *graph) ineffectiveDelivery() *syntax.Rule {
 	modelHas := func(role string) bool {
 		return g.anyRule(func(r *syntax.Rule) bool { return g.hasRole(r, role) })
 	}

@@ -15,7 +15,8 @@ type Restart struct {
 	While syntax.Expr
 }
 
-// restartsTimer reports whether firing a rule sets the timer of another to 0.
+// restartsTimer reports whether a rule declares with `restarts` that it sets the timer of another to
+// 0, as a renewal does to the expiry.
 func restartsTimer(r, timer *syntax.Rule) bool {
 	return slices.ContainsFunc(r.Ann.Restarts, func(a *syntax.RestartAnn) bool { return a.Rule == timer.Name })
 }

@@ -284,7 +284,8 @@ func (g *graph) differs(before, usual, expired naive.Values, late naive.Attempt)
 	return false
 }
 
-// onlyRecords reports whether only properties care about a variable.
+// onlyRecords reports whether a variable only records the run for the properties, so that its value
+// cannot change what the protocol does.
 func (c *code) onlyRecords(v *syntax.VarDecl) bool {
 	if c.read == nil {
 		c.read = variables{}
