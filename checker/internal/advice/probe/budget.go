@@ -48,14 +48,15 @@ func Grant(ctx context.Context, work int64) {
 	b.left = max(b.left, 0) + work
 }
 
-// Spent reports whether no further search may start.
+// Spent reports whether no further search may start, because the budget is used up or ctx has ended.
 func Spent(ctx context.Context) bool {
 	b := budgetOf(ctx)
 	exhausted := b != nil && b.left <= 0
 	return exhausted || ctx.Err() != nil
 }
 
-// Allowance lowers a limit on states or zones, where 0 is none, to what the budget of ctx allows.
+// Allowance lowers a search's limit on states, or on zones if it is timed, to what the budget of ctx
+// still pays for. A limit of 0 means none, so even a spent budget allows one state.
 func Allowance(ctx context.Context, states int64, timed bool) int64 {
 	b := budgetOf(ctx)
 	if b == nil {

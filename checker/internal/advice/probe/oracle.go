@@ -22,10 +22,10 @@ type Oracle struct {
 	subject.Check
 	*Meter
 
-	Checks     int                  // that were asked for
-	Limit      *checker.Limit       // the first that stopped a check
+	Checks     int                  // how many verdicts were asked for, cached ones included
+	Limit      *checker.Limit       // the first limit on resources, such as time, that stopped a check
 	Err        error                // the first; nothing is checked after it
-	LastUnsafe *map[string]*big.Rat // the values of that check, or nil
+	LastUnsafe *map[string]*big.Rat // the durations of the latest unsafe check, or nil
 
 	graph *timed.Graph
 	known map[string]sweep.Answer // of the graph, by the values of all durations
@@ -90,16 +90,19 @@ func NewOracle(ctx context.Context, c subject.Check, budget int64, task string) 
 	return o, err
 }
 
-// Retimed returns an oracle with other durations as its own. It shares o's graph and budget.
+// Retimed returns an oracle whose own durations are replaced by values. It shares o's graph, budget
+// and cached verdicts.
 func (o *Oracle) Retimed(values map[string]*big.Rat) (*Oracle, error) {
 	c, err := o.WithDurations(values)
 	return &Oracle{Check: c, Meter: o.Meter, graph: o.graph, known: o.known}, err
 }
 
+// context returns the context for a search, which also ends when the meter runs out.
 func (o *Oracle) context() context.Context { return metered{o.ctx, o.Meter} }
 
 // At returns the verdict with some durations replaced, by flag. It is about the named
-// properties, or else all.
+// properties, or else all. It is Refused if the model rejects those values, and Open if the search
+// did not finish.
 func (o *Oracle) At(values map[string]*big.Rat, properties ...string) sweep.Answer {
 	if o.Err != nil || o.Stopped() {
 		o.Limit = cmp.Or(o.Limit, o.Interruption(o.context()))
@@ -189,7 +192,8 @@ func (o *Oracle) Result(values map[string]*big.Rat) (subject.Check, *checker.Res
 }
 
 // Fires reports whether a kind of fault may occur with the check's durations. Only a search that
-// visits every state can show that it does not.
+// visits every state can show that it does not. A lock is said to survive a fault only if that fault
+// occurred.
 func (o *Oracle) Fires(kind string) bool {
 	_, res, _ := o.Result(nil)
 	visitedAll := res != nil && res.Verdict == checker.Safe

@@ -52,7 +52,8 @@ func (a Answer) Violated() (names []string) {
 	return names
 }
 
-// Fired reports whether the search took a fault of that kind.
+// Fired reports whether the search took a fault of that kind. If it did not, a SAFE says nothing
+// about that fault.
 func (a Answer) Fired(kind string) bool {
 	for i, count := range a.Rules {
 		if count.Taken > 0 && subject.IsFault(a.model.Rules[i], kind) {
@@ -88,7 +89,8 @@ func DecideFor(ctx context.Context, check subject.Check, states int64, property 
 	return Decide(ctx, check, subject.Effort{States: states})
 }
 
-// WithoutFaults runs a quick search of a check without its faults. Its error is a [Bug].
+// WithoutFaults runs a quick search of a check without its faults, to tell whether a violation needs
+// any. Its error is a [Bug].
 func WithoutFaults(ctx context.Context, check subject.Check) (subject.Check, Answer, error) {
 	change := subject.WithFaults(check.Config, "none")
 	change.Task = "--faults none"
