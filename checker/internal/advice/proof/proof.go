@@ -51,8 +51,8 @@ func problemOf(c subject.Check) views.Problem {
 	}
 }
 
-// Prove searches small instances, then the abstraction, and then, if that leaves
-// the result open, larger instances.
+// Prove searches small instances, then the abstraction, and then, if that does not prove the
+// properties, larger instances for a counterexample.
 func Prove(ctx context.Context, c subject.Check, opt Options) (*checker.Result, error) {
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
 	judge := checker.NewRunJudge(c.Properties, c.TraceOptions())
