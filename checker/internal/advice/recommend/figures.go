@@ -78,7 +78,8 @@ func addAvailabilityFigures(j *judge, chosen choice, r *report.Recommendation) {
 	r.Figures = append(r.Figures, availabilityChanges(before, r.Availability)...)
 }
 
-// figuresOf returns one limit for each figure that some tolerances have.
+// figuresOf returns one limit for each figure, such as the safe pause in a partition, that any of
+// the tolerances has. It only names the figure; [firstUnsafe] looks up its values.
 func figuresOf(all ...*report.Tolerances) (figures []report.FaultLimit) {
 	for _, t := range all {
 		for _, l := range limitsOf(t) {

@@ -21,7 +21,7 @@ import (
 type judge struct {
 	*knobs
 	ctx    context.Context
-	before *report.Tolerances
+	before *report.Tolerances // with the present settings
 
 	safety *limits.Survey
 	// partition is nil if the lock need not be safe in a partition. It differs from safety if
@@ -29,13 +29,13 @@ type judge struct {
 	partition *limits.Survey
 	loops     *availability.Survey
 
-	headroom *big.Rat      // the factor by which the requirements are exceeded
-	outage   time.Duration // with headroom
-	kinds    []report.OutageKind
+	headroom *big.Rat            // the factor by which the requirements are exceeded
+	outage   time.Duration       // with headroom
+	kinds    []report.OutageKind // of the required outage; nil if there is none
 
 	safe      map[string]sweep.Answer // by durations
 	undecided bool                    // an answer that the search needed is missing
-	limit     *checker.Limit
+	limit     *checker.Limit          // the first that stopped the new figures or the re-check
 }
 
 // newJudge returns the judge of a check, whose present tolerances survey has found.
@@ -86,7 +86,8 @@ func (j *judge) dropPartition() {
 	clear(j.safe)
 }
 
-// outcome returns the limit that left the recommendation undecided, or nil, and the first error.
+// outcome returns the limit on resources that left the recommendation undecided, or nil, and the
+// first error.
 func (j *judge) outcome() (*checker.Limit, error) {
 	safetyLimit, safetyErr := j.safety.Outcome()
 	partitionLimit, partitionErr := cmp.Or(j.partition, j.safety).Outcome()

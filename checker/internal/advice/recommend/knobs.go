@@ -25,7 +25,8 @@ type choice struct {
 	pace     time.Duration // the interval between renewals, or a wait that delays a takeover
 }
 
-// below reports whether one of the values is less than in another choice.
+// below reports whether one of the values is less than in another choice. A recommendation that
+// shortens any duration is shown as a trade.
 func (c choice) below(other choice) bool {
 	return c.lease < other.lease || c.deadline < other.deadline || c.pace < other.pace
 }
@@ -33,8 +34,8 @@ func (c choice) below(other choice) bool {
 // A knob is an option that the search varies. It has no Flag if only the loops use it.
 type knob struct {
 	specs.Option
-	floor time.Duration
-	note  string
+	floor time.Duration // the least value to recommend
+	note  string        // what a change needs or costs; see [report.OptionChange]
 }
 
 // knobs holds the options of one lock, and turns choices into settings.
@@ -250,6 +251,7 @@ type trial struct {
 	product, takeover *availability.Product
 }
 
+// trial is [knobs.newTrial] with a cache.
 func (k *knobs) trial(c choice) trial {
 	t, known := k.trials[c]
 	if !known {

@@ -130,7 +130,7 @@ func untestedOption(c subject.Check) (name, value string) {
 	return "", ""
 }
 
-// requirementsOf returns a recommendation that holds only what the check asks for.
+// requirementsOf returns a recommendation that has the check's requirements, and no settings yet.
 func requirementsOf(c subject.Check) *report.Recommendation {
 	r := &report.Recommendation{
 		Pause: c.Asked.Pause, Delay: c.Asked.Delay, Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover,
