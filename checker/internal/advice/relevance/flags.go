@@ -89,7 +89,8 @@ func (s Setting) mattersInOther(other *subject.Config) bool {
 	})
 }
 
-// Settings returns the parameters and durations of a check.
+// Settings returns the parameters and durations of a check, each with the test of whether it
+// matters.
 func Settings(p *subject.Config) []Setting {
 	var all []Setting
 	for _, info := range murphi.Params(p.Model) {
@@ -166,7 +167,7 @@ func mentions(p *subject.Config, b *murphi.Bound, name string, seen map[string]b
 	})
 }
 
-// scenario returns the plan's configuration with some changes applied. A
+// scenario returns the check's configuration with some changes applied. A
 // parameter that several of them set may have any value.
 func scenario(p *subject.Config, timed bool, changes ...change) Scenario {
 	s := Scenario{Model: p.Model, Timed: timed, Constants: map[*murphi.ConstDecl]int64{}, Faults: map[string]bool{}}

@@ -26,7 +26,7 @@ func MinorParams(p *subject.Config) (flags []string) {
 
 	// The number of replicas, say, bounds nothing if no rule of a replica can fire.
 	liveRules := sync.OnceValue(scenario(p, p.Asked.Timed).LiveRules)
-	countsIdleParties := func(size *syntax.ConstDecl) bool {
+	countsInactiveParties := func(size *syntax.ConstDecl) bool {
 		return countsParties(size, p.Model.Rules) && !countsParties(size, liveRules())
 	}
 
@@ -36,7 +36,7 @@ func MinorParams(p *subject.Config) (flags []string) {
 			continue
 		}
 		isEnum := info.Values != nil
-		if isEnum || countsIdleParties(info.Const) {
+		if isEnum || countsInactiveParties(info.Const) {
 			flags = append(flags, info.Flag)
 		}
 	}
