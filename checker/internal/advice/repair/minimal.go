@@ -28,7 +28,7 @@ func (s *Search) Minimal(ctx context.Context, r *report.Report) (*report.Repairs
 
 		change := report.Change{Remedy: remedy, Use: use}
 		for _, property := range remedy.Others {
-			if !unrepaired.Violates(property) {
+			if !unrepaired.Violates(property) { // the change may be what violates it
 				change.Opened = append(change.Opened, property)
 			}
 		}
@@ -47,11 +47,11 @@ func (s *Search) Minimal(ctx context.Context, r *report.Report) (*report.Repairs
 	return found, s.err
 }
 
-// trialGroups sorts the trials of an explanation. A trial can be in two groups.
+// trialGroups classifies the trials of an explanation. A trial can be in two groups.
 type trialGroups struct {
-	singles   []*trial // of one candidate
-	working   []*trial
-	undecided []*trial
+	singles   []*trial       // of one candidate
+	working   []*trial       // SAFE, and without a smaller set that is
+	undecided []*trial       // their searches ended early
 	limit     *checker.Limit // the first that left a trial undecided
 }
 
@@ -88,7 +88,7 @@ func isSubset(part, whole []int) bool {
 }
 
 // useOf classifies the candidate of a single trial. One that does not help is listed only if it is
-// declared and valid, because only then do users expect it to help.
+// a valid repair that the model or the catalogue names, because only then do users expect it to help.
 func (s *Search) useOf(single *trial, remedy report.Remedy, tried trialGroups) (use report.Use, listed bool) {
 	index := single.set[0]
 	hasCandidate := func(t *trial) bool { return slices.Contains(t.set, index) }
