@@ -33,7 +33,7 @@ type Config struct {
 	Properties []string          // those that are checked, the most severe first
 	Immune     []string          // requested fault kinds that cannot affect the lock and have no rule
 	Deadlock   checker.Deadlock
-	Ranks      bool
+	Ranks      bool // tokens are stored only by their order
 
 	Asked   request.Request   // with the product's options translated into flags
 	Variant map[string]string // the parameters that Asked.Variant sets
@@ -49,7 +49,7 @@ type Config struct {
 	Cache    *sync.Map                             // the probe's, shared by all checks of the model
 }
 
-// SingleFault is the fault of --pause or --delay.
+// SingleFault is the fault of --pause or --delay: one pause or delay of at most Length.
 type SingleFault struct{ Kind, Length string }
 
 // SingleFaults returns the faults that a request gives with --pause and --delay.
@@ -172,7 +172,8 @@ func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
 	return fault
 }
 
-// BoundedFault returns the enabled fault whose length a duration bounds.
+// BoundedFault returns the enabled fault whose length the duration of flag bounds, such as the pause
+// for --max-pause.
 func (c *Config) BoundedFault(flag string) (report.Fault, bool) {
 	enabled, _ := c.Faults()
 	for _, bound := range Bounds {
@@ -185,8 +186,9 @@ func (c *Config) BoundedFault(flag string) (report.Fault, bool) {
 	return report.Fault{}, false
 }
 
-// Repairs returns the declared repairs that advice may offer. If the check uses a token that the
-// real lock lacks, as with Redlock's, it offers only to replace that guard and not to tune it.
+// Repairs returns the repairs, declared by the model or the catalogue, that advice may offer. If the
+// check uses a token that the real lock lacks, as with Redlock's, it offers only to replace that
+// guard and not to tune it.
 func (c *Config) Repairs() []specs.Repair {
 	if c.Entry.NoToken && c.Fenced(c.Settings.Params) {
 		keepsGuard := func(r specs.Repair) bool { return r.Params[c.FlagOf("guard")] == "" }
@@ -221,7 +223,8 @@ func (c *Config) ChecksVersion(params map[string]string) bool {
 	return params[c.FlagOf("guard")] == VersionGuard
 }
 
-// DataInLockStore reports whether the check's guard keeps the data in the store of the lock.
+// DataInLockStore reports whether the check's guard keeps the data in the store of the lock. Storage
+// can then check the lock as part of a write, but a failure of that store hits the data too.
 func (c *Config) DataInLockStore() bool {
 	return strings.HasPrefix(c.Settings.Params[c.FlagOf("guard")], "in-store")
 }
@@ -263,7 +266,7 @@ func (c *Config) TokenGuard() string {
 	return ""
 }
 
-// TraceOptions returns the options for evaluating single traces.
+// TraceOptions returns the options for replaying and judging a single trace, without a search.
 func (c *Config) TraceOptions() checker.Options {
 	return checker.Options{Tree: c.Model, Ranks: c.Ranks, Deadlock: c.Deadlock}
 }

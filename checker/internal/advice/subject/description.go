@@ -102,7 +102,9 @@ func declaredExemptions(m *syntax.Model) map[string]specs.Exemption {
 // or is based on one. An argument about the model's rules needs [Config.Library] instead.
 func (c *Config) Catalogued() bool { return c.Library || c.Model.Head.BasedOn != nil }
 
-// Restrictions returns the ways in which the model weakens the check's faults with some parameters.
+// Restrictions returns the ways in which the model weakens the check's faults with some parameters,
+// such as that a holder never pauses after some step. A SAFE under one of them is marked as
+// restricted.
 func (c *Config) Restrictions(params map[string]string) (active []specs.Restriction) {
 	for _, r := range c.Entry.RestrictedBy {
 		replacedByDurations := r.Untimed && c.Asked.Timed

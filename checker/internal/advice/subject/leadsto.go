@@ -6,7 +6,8 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// Triggers returns the covers that declare a leads-to property.
+// Triggers returns the covers that declare a leads-to property: whenever one holds, its goal must
+// follow.
 func Triggers(m *syntax.Model) []*syntax.Rule {
 	return slices.DeleteFunc(slices.Clone(m.Properties), func(r *syntax.Rule) bool {
 		return r.Ann.LeadsTo == nil || SwitchedOff(r)
@@ -26,7 +27,7 @@ func LeadsToNames(m *syntax.Model) []string {
 }
 
 // StarvationProperty returns "for each client, true leads to believes(c)". Fairness
-// makes an idle client request the lock, so no state needs to be exempt.
+// makes a client that is not waiting request the lock, so no state needs to be exempt.
 func StarvationProperty(believes *syntax.Func) syntax.Item {
 	at := believes.Span
 	clientType := &syntax.TypeName{Span: at, Name: believes.Params[0].Type.String()}

@@ -96,7 +96,8 @@ func IsFault(rule *syntax.Rule, kind string) bool {
 	return rule.Ann.Fault != nil && rule.Ann.Fault.Kind == kind
 }
 
-// SwitchedOff reports whether a property has a `when` that is false with the model's parameters.
+// SwitchedOff reports whether a property or cover has a `when` that is false with the model's
+// parameters. The check then ignores it.
 func SwitchedOff(property *syntax.Rule) bool {
 	applies, conditional := syntax.ConstValue(property.Ann.When)
 	return conditional && applies == 0

@@ -2,7 +2,8 @@ package subject
 
 import "lockcheck/model/murphi/syntax"
 
-// Selection returns the first `selects` annotation of a checked model whose constant is true, or nil.
+// Selection returns the first `selects` annotation of a type-checked model whose constant is true, or
+// nil. It chooses the properties of a request that names none.
 func Selection(m *syntax.Model) *syntax.SelectsAnn {
 	for _, d := range m.Consts {
 		if d.Selects != nil && d.Val != 0 {
@@ -12,7 +13,8 @@ func Selection(m *syntax.Model) *syntax.SelectsAnn {
 	return nil
 }
 
-// Refusal returns the reason why a checked model rejects its parameters, or "".
+// Refusal returns the reason why a type-checked model rejects its parameters with a `refuses`
+// annotation, or "".
 func Refusal(m *syntax.Model) string {
 	for _, d := range m.Consts {
 		if d.Refuses != "" && d.Val != 0 {

@@ -39,7 +39,8 @@ type Runner interface {
 	Graph(progress func(checker.Progress)) (*timed.Graph, error)
 	// Report describes the check and its result, which may be nil.
 	Report(*checker.Result) *report.Report
-	// Skips reports whether the check would omit a property under other faults.
+	// Skips reports whether the check would omit a property under other faults, as it does one
+	// that applies only with a fault that they lack.
 	Skips(property string, faults []murphi.FaultBudget) bool
 	// Key holds everything that the result depends on.
 	Key() string
@@ -105,7 +106,7 @@ func WithFaults(c *Config, list string) Change {
 
 // Effort says how far a search goes.
 type Effort struct {
-	States   int64 // 0: within the request's own limits
+	States   int64 // the most states, or zones if timed; 0 leaves the request's own limits
 	First    bool  // stop after the first level with a violation
 	Quick    bool  // stop soon after a violation
 	Headline bool  // stop once the most severe property is violated
