@@ -34,8 +34,8 @@ func (k OutageKind) Clause() string {
 // Availability says how long an outage of the store the holder survives, and how long a
 // takeover from a dead holder takes. It makes no claim about safety.
 type Availability struct {
-	// Gap says why there are no figures, or only those of a takeover, as a clause: "not modelled for redlock". It is
-	// empty if there are.
+	// Gap says why there are no figures for outages, as a clause: "not modelled for redlock". It is
+	// empty if there are. The takeover time may be known either way.
 	Gap string
 	// NeverRenews says that the lock is not renewed, so that no outage shortens it.
 	NeverRenews bool
@@ -165,7 +165,7 @@ func (r OutageRisk) problem(kind string) string {
 	return outage + " can still cost the lock if " + kind + "."
 }
 
-// Outage returns the limit for a kind of outage.
+// Outage returns the length from which a kind of outage can cost the lock.
 func (a *Availability) Outage(kind OutageKind) FaultLimit {
 	return map[OutageKind]FaultLimit{
 		OutageFail:         a.Failing,

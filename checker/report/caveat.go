@@ -61,7 +61,8 @@ const NoWrite = "storage never accepts a write"
 // OneClient is [Report.Vacuous] for a lock that is safe only because nobody competes for it.
 const OneClient = "one client cannot race"
 
-// IsWarning reports whether the caveat is about a likely mistake in a user's model, or a gap in their files.
+// IsWarning reports whether the caveat is about a likely mistake in a user's model, or a gap in
+// their files. Only those have a Fix.
 func (c Caveat) IsWarning() bool { return c.Fix != "" }
 
 // CaveatKind classifies a caveat.

@@ -36,7 +36,7 @@ type Finding struct {
 	Result *checker.Result // nil if the search did not run
 	// OfDurations says that it is about the request with its durations, and not as it was made.
 	OfDurations bool
-	Runs        Runs
+	Runs        Runs // compared with those of that request
 	// GaveUp says that the search ended early, but not at a signal or a limit of the user's.
 	GaveUp bool
 }
@@ -179,7 +179,8 @@ func (e Evidence) isUnconfirmed(p checker.PropertyResult) bool {
 	return p.Decision == checker.Holds && hasTimedForm && !e.holdsWithDurations(p.Name)
 }
 
-// holdsAsAsked reports whether a further search proves a property for the request as it was made.
+// holdsAsAsked reports whether a further search proves a property for the request as it was made, so
+// that it holds although the request's own search left it undecided.
 func (e Evidence) holdsAsAsked(property string) bool {
 	return slices.ContainsFunc(e.Further, func(f Finding) bool { return !f.OfDurations && f.proves(property) })
 }
@@ -260,7 +261,8 @@ func (e Evidence) severity(p checker.PropertyResult) int {
 	return withinTier
 }
 
-// dataDecision says whether the data is safe in res. It is undecided if no property is about data.
+// dataDecision says whether the properties that guard data hold in res. It is undecided if there are
+// none.
 func (e Evidence) dataDecision(res *checker.Result) checker.Decision {
 	some := func(d checker.Decision) bool {
 		return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool { return p.Decision == d && e.Model.guardsData(p) })

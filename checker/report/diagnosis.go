@@ -66,7 +66,8 @@ type Related struct {
 	Choices  [][]string // see [SourceError]
 }
 
-// Invalid reports whether the check could not run.
+// Invalid reports whether the check could not run, so that the problem is an error in the settings
+// and not a missed requirement.
 func (p Problem) Invalid() bool { return p.Kind == ProblemRejected || p.Kind == ProblemInvalid }
 
 // Setting is an option of a product, and the place that gives it its value.

@@ -12,7 +12,7 @@ import (
 type Stored struct {
 	Check  BaselineCheck // zero if the baseline lacks the check
 	Cell   *MatrixCell   // today's cell, if the check belongs to a table
-	Strict bool          // a changed count is an error
+	Strict bool          // a changed count, such as that of states, is an error
 }
 
 // A Judgement says how a result compares with what was expected of it. It fails if a difference is
@@ -28,11 +28,14 @@ type Judgement struct {
 	Untested string
 	// Rejected holds the caveats because of which a SAFE is not accepted.
 	Rejected CaveatList
-	// Uncompared says that the baseline's counts may be of a whole model, and today's are of a slice.
+	// Uncompared says that the counts of states were not compared, because the baseline's may be of
+	// a whole model, and today's are of a slice.
 	Uncompared bool
 }
 
-// Open reports whether the result cannot pass, even if nothing differs.
+// Open reports whether the result cannot pass, even if nothing differs: it is unfinished, does not
+// test what is expected, or has a caveat that --fail-on rejects. Unless something fails, the exit
+// status is then 3.
 func (j Judgement) Open() bool { return j.Unfinished || j.Untested != "" || len(j.Rejected) > 0 }
 
 // Judge holds the result of a check to c.Wanted and c.FailOn, and to a baseline unless stored is
@@ -131,11 +134,14 @@ func (c *Compared) pending() string {
 	return ""
 }
 
+// expectsSomething reports whether the user gave an expectation, as opposed to only a baseline or
+// none.
 func (w Wanted) expectsSomething() bool {
 	return w.Verdict != "" || w.NoDataLoss || w.Properties != nil
 }
 
-// reliesOnSafety reports whether a gate would pass because the search found no violation.
+// reliesOnSafety reports whether a gate would pass because the search found no violation. It must
+// then not pass if the search could not have found one.
 func (c *Compared) reliesOnSafety() bool {
 	if c.Wanted.NoDataLoss { // even beside an UNSAFE, it relies on the properties that guard data
 		return true
@@ -161,7 +167,7 @@ func (c *Compared) whyNoPass(wanted []WantedProperty) string {
 
 // cannotFail says why the check could not have found a violation, or returns "".
 func (r *Report) cannotFail() string {
-	inert := r.CaveatList.Of(CaveatVacuous).Warnings()
+	inert := r.CaveatList.Of(CaveatVacuous).Warnings() // such as for an invariant that is always true
 	hasInvariant := slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Kind == "invariant" })
 	switch {
 	case r.Vacuous == NoWrite:

@@ -32,7 +32,7 @@ type Recommendation struct {
 	// Obstacle says why Options is empty, as a clause. Remedy may say what would help.
 	Obstacle  string
 	Remedy    OutageRemedy
-	Undecided bool
+	Undecided bool // a search ended early, so only the requirements are set
 
 	// RecommendationDetails is never nil in a result. As a pointer, it keeps this type comparable.
 	*RecommendationDetails
@@ -108,5 +108,5 @@ type FigureChange struct {
 	// Before and After are the first unsafe value, or the longest failover. Zero means that
 	// the lock is unsafe at any size, and empty that no limit was found.
 	Before, After string
-	Worse         bool
+	Worse         bool // the lock tolerates less, or fails over more slowly
 }

@@ -21,8 +21,8 @@ type Tolerances struct {
 	// Violated is the most severe property that an Unsafe lock violates, or empty if that is undecided.
 	Violated string
 
-	Limits []FaultLimit
-	Leases []Lease // for a requested pause, delay or work time
+	Limits []FaultLimit // for the faults that have a size, such as a pause
+	Leases []Lease      // for a requested pause, delay or work time
 	// WorkLimit is how long the work may take with the requested pause or delay, or nil.
 	WorkLimit *FaultLimit
 
@@ -57,10 +57,11 @@ type Tolerances struct {
 	Recovery string
 	Notes    []string
 
-	Limit *checker.Limit // the first that left something undecided, or nil
+	Limit *checker.Limit // the first limit on resources that left something undecided, or nil
 }
 
-// UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on.
+// UnsafeKinds returns the kinds of fault that are unsafe alone, at least from some size on. They are
+// those whose harm is worth a search.
 func (t *Tolerances) UnsafeKinds() []string {
 	kinds := append([]string{}, t.Fatal...) // never nil, which a survey takes for all kinds
 	kinds = append(kinds, t.NeedLongerLease...)
@@ -99,14 +100,14 @@ const LeaseFactor = 10
 
 // FaultLimit is the size at which a fault starts to break a lock.
 type FaultLimit struct {
-	Fault     string // "pause", "freeze", "delay", "drift", "clock-jump" or "work"
+	Fault     string // "pause", "freeze", "delay", "drift", "clock-jump", "work", or the fault of an outage
 	Flag      string // the duration that sets its size
 	Faults    string // those of its checks, as --faults takes them, if the request lists Fault too
 	Partition bool   // the fault occurs during a partition
 	// Either is empty if there is no such value. Unless Undecided, they are a
 	// millisecond or 0.01% apart.
 	LastSafe, FirstUnsafe string
-	Undecided             bool
+	Undecided             bool   // a search ended early
 	Sampled               bool   // the verdict is not known to be monotone, so it may differ at untried values
 	Command               string // the arguments of "lockcheck check" for one such fault, or empty
 	Claims                LimitClaims
