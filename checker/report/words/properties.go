@@ -87,7 +87,8 @@ func LosesData(property string) bool {
 	return slices.Contains([]string{"no-stale-write", "no-lost-update", "no-lost-write", "no-reverted-write", "no-cross-resource-stale-write"}, property)
 }
 
-// NeedsToken reports whether the remedy is a better fencing token.
+// NeedsToken reports whether the remedy is to take the fencing token from a consensus store. Advice
+// then points out if the lock has no token at all.
 func (p Property) NeedsToken() bool { return p.Remedy == consensusToken }
 
 // TwoBelievers names the cover in which two clients act as holder. A SAFE that reaches it warns of that.
