@@ -35,6 +35,8 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 	return alternatives
 }
 
+// endedAtResourceLimit reports whether a search is INCOMPLETE for lack of states, memory or time, or
+// was interrupted. A smaller check might then finish.
 func endedAtResourceLimit(res *checker.Result) bool {
 	kinds := []string{checker.LimitStates, checker.LimitMemory, checker.LimitTime, checker.LimitInterrupt}
 	return res.Verdict == checker.Incomplete && res.Limit != nil && slices.Contains(kinds, res.Limit.Kind)
@@ -85,7 +87,8 @@ func (p *Plan) smallerRequests(req Request) (all []Request) {
 	return all
 }
 
-// exceedsDefault reports whether a parameter is a number above the model's default.
+// exceedsDefault reports whether a parameter is a number above the model's default, as --clients 4
+// is. Lowering it makes the search smaller.
 func (p *Plan) exceedsDefault(flag string) bool {
 	value, valueErr := strconv.Atoi(p.Settings.Params[flag])
 	standard, standardErr := strconv.Atoi(p.config().Defaults[flag])

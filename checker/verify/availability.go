@@ -136,7 +136,8 @@ func selectImpliedCheck(req *Request) {
 	req.Deadlock = nil
 }
 
-// dropRequirements leaves only what req asks about safety.
+// dropRequirements removes --outage, --outage-kind and --max-failover, which leaves what req asks
+// about safety.
 func dropRequirements(req *Request) {
 	req.Outage, req.OutageKind = "", ""
 	req.MaxFailover = ""

@@ -32,6 +32,8 @@ func (p *Plan) crossCheck(transitions int64) error {
 	return c.err
 }
 
+// anyHolds reports whether a search has shown that some property holds. Unlike a violation, which is
+// replayed, such a result needs [Plan.crossCheck].
 func anyHolds(properties []checker.PropertyResult) bool {
 	return slices.ContainsFunc(properties, func(q checker.PropertyResult) bool { return q.Decision == checker.Holds })
 }

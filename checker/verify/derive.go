@@ -17,7 +17,8 @@ import (
 	"lockcheck/specs"
 )
 
-// loopZones bounds each check of a loop. Only thousands of retries within a lease reach it.
+// loopZones bounds each check of a loop, unless the request or the effort gives a size.
+// Only thousands of retries within a lease reach it.
 const loopZones = 5_000
 
 var loopTargets sync.Map // file name to *Target, so that each is parsed once

@@ -20,7 +20,8 @@ import (
 // An untimed model assumes that its durations fit together, such as that a restarted node stays
 // away for a whole lease. This file gathers the evidence on that, for [report.Decide].
 
-// givesDurations reports whether an untimed request sets durations that a timed check could use.
+// givesDurations reports whether an untimed request sets durations that a timed check could use. Its
+// SAFE must then hold with those durations too.
 func (p *Plan) givesDurations() bool {
 	req := &p.Request
 	given := func(d murphi.DurationSetting) bool { return req.Params[d.Flag] != "" }
@@ -41,7 +42,8 @@ func (p *Plan) durationNeed() report.Need {
 }
 
 // restrictedUntimed reports whether the model declares that its untimed check assumes what its
-// durations need not ensure.
+// durations need not ensure. Its default durations then only add a caveat, and cannot overturn a
+// SAFE.
 func (p *Plan) restrictedUntimed() bool {
 	restrictions := p.config().Restrictions(p.Settings.Params)
 	return slices.ContainsFunc(restrictions, func(r specs.Restriction) bool { return r.Untimed })
@@ -187,7 +189,8 @@ func quickLimits(l Limits) Limits {
 	return l
 }
 
-// tooLarge reports whether a search stopped at its limit on states or zones.
+// tooLarge reports whether a search stopped at its limit on states or zones, so that a larger or a
+// simpler one may still decide.
 func tooLarge(res *checker.Result) bool {
 	return res.Limit != nil && res.Limit.Kind == checker.LimitStates
 }
@@ -267,7 +270,9 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 	return err
 }
 
-// excuseDefaults gives up on a model's default durations where the verdict of a check would.
+// excuseDefaults gives up on a model's default durations if the quick timed search was too large and
+// nothing suggests that they break the lock. A check does the same in [inquiry.searchFully], so
+// advice agrees with it.
 func (in *inquiry) excuseDefaults(ctx context.Context) error {
 	if in.Durations != report.BestEffort || !in.exceedsQuick {
 		return nil
@@ -278,7 +283,8 @@ func (in *inquiry) excuseDefaults(ctx context.Context) error {
 	return nil
 }
 
-// giveUp records that the last search, if it ran out of states, was as large as it needs to be.
+// giveUp marks the last search as given up if it ran out of states, so that [report.Decide] leaves a
+// model's default durations untested instead of answering INCOMPLETE.
 func (in *inquiry) giveUp() {
 	if tooLarge(in.last().Result) {
 		in.last().GaveUp = true

@@ -80,7 +80,8 @@ func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
 	}
 }
 
-// addUntested puts a caveat of the kind "untested" before all others, where even a brief result shows it.
+// addUntested adds a caveat of the kind "untested". It goes first, because a picture has room for
+// only one.
 func addUntested(r *report.Report, text string) {
 	c := report.Labelled(report.CaveatUntested, text)
 	r.CaveatList = slices.Insert(r.CaveatList, 0, c)

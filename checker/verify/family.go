@@ -38,7 +38,8 @@ func everyFault(m *murphi.Model, faults []murphi.FaultBudget, budget int) murphi
 	return murphi.FaultSet{Mode: murphi.FaultsListed, List: faults}
 }
 
-// hasBudget reports whether a fault may occur only so often, as in pause=1.
+// hasBudget reports whether a fault may occur only so often, as in pause=1. That adds a counter to
+// the model.
 func hasBudget(f murphi.FaultBudget) bool { return f.Max != murphi.Unbounded }
 
 // relatives are the plans that derive from one request. They may be made and searched concurrently.

@@ -98,7 +98,8 @@ func (t *Target) SearchOptions(ctx context.Context, dir string, exclude []string
 	return options.Occurrences(ctx, readings, options.Folder{Dir: dir, Exclude: exclude, Skip: skip})
 }
 
-// readsSameSettings reports whether two resolved requests have the same values from the same lines.
+// readsSameSettings reports whether two resolved requests have the same values from the same lines,
+// so that the selector of one can replace that of the other.
 func readsSameSettings(a, b Request) bool {
 	sameLine := func(x, y report.Source) bool { return x.File == y.File && x.Line == y.Line }
 	return maps.Equal(a.Params, b.Params) && slices.EqualFunc(a.Sources, b.Sources, sameLine)

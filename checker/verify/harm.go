@@ -21,8 +21,8 @@ const singleFaultStates = 2_000_000
 
 // withSingleFaults returns own with the data loss that one of the plan's faults shows, if any.
 func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*checker.Result, error) {
-	open := openDataLoss(own)
-	if open == nil || !p.triesSingleFaults(own) {
+	undecided := undecidedDataLoss(own)
+	if undecided == nil || !p.triesSingleFaults(own) {
 		return own, nil
 	}
 
@@ -35,7 +35,7 @@ func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*chec
 	for _, fault := range p.singleFaults() {
 		change := subject.WithFaults(p.config(), fault)
 		change.Task = "--faults " + fault
-		change.Properties = open
+		change.Properties = undecided
 		change.Advisory = true // only a violation counts, and that is replayed
 		q, err := p.subject().With(change)
 		if err != nil {
@@ -63,18 +63,18 @@ func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*chec
 	return own, nil
 }
 
-// openDataLoss returns the undecided properties about lost data, or nil if one is violated.
-func openDataLoss(res *checker.Result) (open []string) {
+// undecidedDataLoss returns the undecided properties about lost data, or nil if one is violated already.
+func undecidedDataLoss(res *checker.Result) (undecided []string) {
 	for _, q := range res.Properties {
 		switch {
 		case !words.LosesData(q.Name):
 		case q.Decision == checker.Violated:
 			return nil
 		case q.Decision == checker.Undecided:
-			open = append(open, q.Name)
+			undecided = append(undecided, q.Name)
 		}
 	}
-	return open
+	return undecided
 }
 
 // triesSingleFaults reports whether a search stopped at a size, so that one with fewer faults may get

@@ -28,8 +28,8 @@ func (p *Plan) leaseText() string {
 	if !config.Library && config.FlagOf("lease") == "" { // a user's model may have one without the role
 		return "?"
 	}
-	lease, declared := config.Duration("lease")
-	if !declared || !relevance.Uses(config, lease.Flag) {
+	lease, hasLease := config.Duration("lease")
+	if !hasLease || !relevance.Uses(config, lease.Flag) {
 		return "none"
 	}
 

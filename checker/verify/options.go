@@ -44,6 +44,8 @@ func SplitConfig(f ConfigFile) ConfigFile {
 	return f
 }
 
+// isFileOrStdin reports whether the part of FILE#PATH before a # names a file, or is "-" for
+// standard input.
 func isFileOrStdin(name string) bool {
 	if name == "-" {
 		return true
@@ -206,7 +208,8 @@ func (p *Plan) applyOverrun(params map[string]string) {
 	}
 }
 
-// UsesUntimed reports whether a duration affects the plan even without timing.
+// UsesUntimed reports whether a duration affects the plan even without timing, as --work does if it
+// outlasts the lease. A table must not call such a duration ignored.
 func (p *Plan) UsesUntimed(flag string) bool { return slices.Contains(p.used, flag) }
 
 // A settingsError is the failure to configure a model.

@@ -17,8 +17,8 @@ import (
 type Planner struct {
 	Capacity int // how many released plans it keeps
 
-	mu   sync.Mutex
-	idle []*Plan // the most recently released last
+	mu       sync.Mutex
+	released []*Plan // the most recent last
 }
 
 // Plan is like [Target.Plan]. The plan is the caller's until it calls Release.
@@ -36,9 +36,9 @@ func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
 func (pl *Planner) takeDonor(p *Plan, match faultMatch) *Plan {
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
-	for i, donor := range pl.idle {
+	for i, donor := range pl.released {
 		if p.fits(donor, match) {
-			pl.idle = slices.Delete(pl.idle, i, i+1)
+			pl.released = slices.Delete(pl.released, i, i+1)
 			return donor
 		}
 	}
@@ -51,9 +51,9 @@ func (pl *Planner) Release(p *Plan) {
 	defer pl.mu.Unlock()
 	p.graph = nil // it and the relatives may be large
 	p.relatives.lineages.Clear()
-	pl.idle = append(pl.idle, p)
-	if len(pl.idle) > pl.Capacity {
-		pl.idle = slices.Delete(pl.idle, 0, 1)
+	pl.released = append(pl.released, p)
+	if len(pl.released) > pl.Capacity {
+		pl.released = slices.Delete(pl.released, 0, 1)
 	}
 }
 

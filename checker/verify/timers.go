@@ -38,7 +38,8 @@ func (p *Plan) offerTimers(r *report.Report, t *checker.Trace) {
 	}
 }
 
-// takesTime reports whether t, which may be nil, is a timed trace in which some time passes.
+// takesTime reports whether t, which may be nil, is a timed trace in which some time passes. Only
+// such a trace is drawn on a time axis.
 func takesTime(t *checker.Trace) bool {
 	if t == nil || len(t.Steps) == 0 || len(t.Times) != len(t.Steps) {
 		return false

@@ -16,7 +16,8 @@ import (
 // unaskedZones limits a timed check that the user did not ask for.
 const unaskedZones = 100_000
 
-// TimedByDefault reports whether the model declares that its checks use its durations.
+// TimedByDefault reports whether the model has `--! timed-by-default`, so that a check uses its
+// durations unless the request says otherwise.
 func (t *Target) TimedByDefault() bool { return t.Err() == nil && t.Peek().Head.TimedByDefault }
 
 // IgnoresOwnTimers reports whether a request leaves out the timers of a user's model. Its

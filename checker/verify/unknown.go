@@ -13,7 +13,8 @@ import (
 	"lockcheck/specs"
 )
 
-// looksLikeFile tells mine.murphi from a library's name such as Hangfire.Mongo.
+// looksLikeFile tells mine.murphi from a library's name such as Hangfire.Mongo. If neither exists,
+// that decides whether the error is about a missing file or an unknown protocol.
 func looksLikeFile(name string) bool {
 	extension := strings.ToLower(filepath.Ext(name))
 	return strings.ContainsAny(name, `/\`) || strings.HasPrefix(extension, ".mur") ||
