@@ -95,7 +95,8 @@ func unexpectedlyUnsafe(result *report.Compared) bool {
 	})
 }
 
-// rulesOutSafe reports whether a SAFE would contradict an expectation, such as that of a known violation.
+// rulesOutSafe reports whether a SAFE would contradict an expectation, such as that of a known
+// violation. Such a check gets no diagnosis, since no edit that makes it SAFE would pass.
 func rulesOutSafe(wanted report.Wanted) bool {
 	if wanted.Verdict != "" && wanted.Verdict != checker.Safe.String() {
 		return true

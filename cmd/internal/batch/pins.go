@@ -20,7 +20,7 @@ import (
 // A pinGroup is the checks of one protocol in one file of a suite, which share their pins.
 type pinGroup struct {
 	*Batch
-	gate     suite.Gate
+	gate     suite.Gate // that file, with its pins
 	protocol string
 	members  []int // indexes of the checks
 
@@ -254,7 +254,8 @@ func (b *Batch) comparePins(ctx context.Context) (errs suite.ErrorList) {
 	return errs
 }
 
-// Unpinned returns the files of the suite that check config files without pins.
+// Unpinned returns the files of the suite that check config files without pins. Their gates would
+// miss a new overlay or a renamed key.
 func (b *Batch) Unpinned() (files []string) {
 	for _, gate := range b.gates {
 		if !gate.Pinned && b.pinGroups(gate) != nil {

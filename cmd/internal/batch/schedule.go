@@ -12,7 +12,7 @@ import (
 func (b *Batch) waves() [2][]*job {
 	var ordinary, large []*job
 	for _, j := range b.jobs {
-		knownLarge := b.firstCheck(j).Request.SliceAfter > 0
+		knownLarge := b.firstCheck(j).Request.SliceAfter > 0 // a table sets it for the search that decides a cell's harm
 		if knownLarge {
 			large = append(large, j)
 		} else {
