@@ -36,7 +36,7 @@ func (t *Table) AddAdvice(ctx context.Context, b *batch.Batch, showsRepair func(
 
 // adviceQueries returns a query for each row that still needs a repair, or a check of a job that reads.
 func (t *Table) adviceQueries(showsRepair func(*report.MatrixRow) bool) []batch.AdviceQuery {
-	// A repair answers the open question of which lock to use. A gate or a list of faults asks a narrower one.
+	// A repair answers the general question of which lock to use. A gate or a list of faults asks a narrower one.
 	offersRepairs := t.EveryFault && t.req.Expect == "" && !t.req.Baseline
 
 	var queries []batch.AdviceQuery
@@ -53,7 +53,8 @@ func (t *Table) adviceQueries(showsRepair func(*report.MatrixRow) bool) []batch.
 	return queries
 }
 
-// breaksWithoutCombinedFaults reports whether a cell other than "all" is UNSAFE.
+// breaksWithoutCombinedFaults reports whether a cell other than "all" is UNSAFE. Only such a row
+// gets a repair.
 func (r *row) breaksWithoutCombinedFaults() bool {
 	return slices.ContainsFunc(r.faultCells(), func(c *cell) bool { return c.Verdict == "unsafe" && c.Faults != "all" })
 }

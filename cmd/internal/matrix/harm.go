@@ -29,7 +29,7 @@ func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDa
 // are the properties about lost data, and the model's most severe one. It returns nil if the result
 // already loses data, since nothing is worse.
 func (r *row) harms(result *report.Compared, decision checker.Decision) (names []string) {
-	gateIsOpen := result.Wanted.NoDataLoss && !losesData(result.Report)
+	gateMayPass := result.Wanted.NoDataLoss && !losesData(result.Report)
 	for i, property := range result.Report.Result.Properties { // the most severe first
 		aboutData := words.LosesData(property.Name)
 		if aboutData && property.Decision == checker.Violated {
@@ -39,7 +39,7 @@ func (r *row) harms(result *report.Compared, decision checker.Decision) (names [
 			continue
 		}
 
-		gateNeedsIt := gateIsOpen && result.Report.GuardsData(property)
+		gateNeedsIt := gateMayPass && result.Report.GuardsData(property)
 		mostSevere := i == 0 && (property.Kind == "invariant" || r.hasSeverity(property.Name))
 		if aboutData || gateNeedsIt || mostSevere {
 			names = append(names, property.Name)
@@ -48,8 +48,8 @@ func (r *row) harms(result *report.Compared, decision checker.Decision) (names [
 	return names
 }
 
-// openHarms returns the harms that an UNSAFE cell has yet to rule out.
-func (r *row) openHarms(c *cell) []string {
+// undecidedHarms returns the harms that an UNSAFE cell has yet to rule out.
+func (r *row) undecidedHarms(c *cell) []string {
 	if c.result.Verdict() != checker.Unsafe.String() {
 		return nil
 	}
@@ -66,24 +66,24 @@ func losesData(r *report.Report) bool {
 // inheritHarm decides a cell's harm without a search, if a subset of its faults shows it. For
 // example, if a pause alone causes a stale write, then all faults together do too.
 func (r *row) inheritHarm(c *cell) {
-	open := r.openHarms(c)
-	if open == nil {
+	undecided := r.undecidedHarms(c)
+	if undecided == nil {
 		return
 	}
 
-	worst := open[0]
+	worst := undecided[0]
 	subset := c.subsetViolating(worst)
-	nothingLeftOpen := len(open) == 1 || words.LosesData(worst)
-	if subset != nil && nothingLeftOpen {
+	settlesHarm := len(undecided) == 1 || words.LosesData(worst)
+	if subset != nil && settlesHarm {
 		c.addEvidence(subset.result, report.FewerRuns)
 		c.Why = inheritedFrom(subset)
 	}
 }
 
-// harmCheck returns the check that decides the open harms of a cell. It reports false if the table needs none.
+// harmCheck returns the check of a cell for its undecided harms. It reports false if the table needs none.
 func (t *Table) harmCheck(r *row, c *cell) (suite.Check, bool) {
 	check := c.request
-	check.Request.Properties = r.openHarms(c)
+	check.Request.Properties = r.undecidedHarms(c)
 	check.Request.SliceAfter = harmSlice
 	check.Request.Quick = false
 	if !t.req.gatesHarm() {
@@ -95,8 +95,9 @@ func (t *Table) harmCheck(r *row, c *cell) (suite.Check, bool) {
 	return check, wanted && check.Request.Properties != nil
 }
 
-// searchHarmUntimed queues an untimed search that may rule out the open harms of a timed cell, if its
-// result would hold for all durations. It can be sliced, so it is far smaller than a timed search.
+// searchHarmUntimed queues an untimed search that may rule out the undecided harms of a timed cell,
+// if its result would hold for all durations. It can be sliced, so it is far smaller than a timed
+// search.
 func (t *Table) searchHarmUntimed(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
 	if !needed || !check.Request.Timed {
@@ -117,8 +118,8 @@ func (t *Table) searchHarmUntimed(r *row, c *cell, searches *followUps) {
 	searches.add(check, func(result *report.Compared) { c.addEvidence(result, report.MoreRuns) })
 }
 
-// searchHarm queues a search of a cell for its open harms alone. If that ends early, the cell says
-// that it may also lose data, and a gate that depends on the harm cannot pass.
+// searchHarm queues a search of a cell for its undecided harms alone. If that ends early, the cell
+// says that it may also lose data, and a gate that depends on the harm cannot pass.
 func (t *Table) searchHarm(r *row, c *cell, searches *followUps) {
 	check, needed := t.harmCheck(r, c)
 	if !needed {
@@ -130,7 +131,7 @@ func (t *Table) searchHarm(r *row, c *cell, searches *followUps) {
 
 	searches.add(check, func(result *report.Compared) {
 		c.addEvidence(result, report.SameRuns)
-		if r.openHarms(c) == nil || !endedEarly(result) {
+		if r.undecidedHarms(c) == nil || !endedEarly(result) {
 			return
 		}
 		c.openHarm = "it is UNSAFE, and may also lose data: " + whyEnded(result)
@@ -182,7 +183,8 @@ func inheritedFrom(subset *cell) string {
 	return "already violated with --faults " + subset.Faults + "; steps and command are those of that check"
 }
 
-// hasSeverity reports whether the model annotates a property with a severity.
+// hasSeverity reports whether the model annotates a property with a severity. Only then does the
+// order of its properties say which harm is worse.
 func (r *row) hasSeverity(property string) (found bool) {
 	if r.GoModel { // it declares its properties in the order of their severity
 		return true
@@ -244,7 +246,8 @@ func (c *cell) showHarm() {
 	c.Also = strings.Join(c.otherHarmLabels(), ", ")
 }
 
-// showViolationOf makes a cell show the violation of a cell with a subset of its faults.
+// showViolationOf makes an UNSAFE cell show a more severe violation, found by a cell with a subset
+// of its faults.
 func (c *cell) showViolationOf(subset *cell) {
 	c.Property = subset.Property
 	c.Steps = subset.Steps

@@ -98,12 +98,14 @@ func (t *Table) gapOf(s setting, target *column, plan *verify.Plan) (g gap, cove
 	return g, true // the flag belongs to another lock's design, as --nodes does to Redlock
 }
 
-// isWorkFlag reports whether a flag bounds the work in any column.
+// isWorkFlag reports whether a flag bounds the work in any column. It then belongs to the question,
+// and must reach the other columns too.
 func (t *Table) isWorkFlag(flag string) bool {
 	return slices.ContainsFunc(t.columns, func(c *column) bool { return c.workFlag() == flag })
 }
 
-// allowsAnyJobTime reports whether the column's plan is known to put no bound on the job.
+// allowsAnyJobTime reports whether the column's plan is known to put no bound on the job. Its result
+// then covers whatever time the user gave.
 func (c *column) allowsAnyJobTime(plan *verify.Plan) bool {
 	_, jobTime := plan.LeaseAndJobTime()
 	return c.isTimedLibraryLock() && jobTime == "any"
@@ -209,12 +211,12 @@ func workload(plan *verify.Plan) string {
 		return "rmw"
 	}
 
-	declared := plan.Settings.Params[plan.Target.FlagOf("workload")]
+	flagValue := plan.Settings.Params[plan.Target.FlagOf("workload")]
 	libraryLockWithData := plan.Target.Entry != nil && slices.ContainsFunc(plan.Properties, words.LosesData)
-	if declared == "" && libraryLockWithData {
+	if flagValue == "" && libraryLockWithData {
 		return "write"
 	}
-	return declared
+	return flagValue
 }
 
 // describeJob records which job a row checks. If that only writes, it also records the flags that

@@ -61,10 +61,10 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 // because the baseline is compared with the whole table.
 func (t *Table) isFinal(r *row, c *cell) bool {
 	coversRequest := len(c.gaps) == 0 && !c.anyLength
-	return t.req.Stored == nil && coversRequest && r.openHarms(c) == nil
+	return t.req.Stored == nil && coversRequest && r.undecidedHarms(c) == nil
 }
 
-// gatherEvidence decides what the cells' own searches left open: whether an UNSAFE cell also
+// gatherEvidence decides what the cells' own searches left undecided: whether an UNSAFE cell also
 // loses data, and whether a cell covers the flags that its model lacks.
 func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
 	for _, r := range t.rows {
@@ -95,7 +95,8 @@ func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
 // faultCells returns the cells of the row's sets of faults, which excludes the cell for slow work.
 func (r *row) faultCells() []*cell { return r.cells[:len(r.Cells)] }
 
-// hasTimedResult reports whether a timed search gave the cell's report, which must exist.
+// hasTimedResult reports whether a timed search gave the cell's report, which must exist. In an
+// untimed table, the model's or the user's durations have then decided the cell.
 func (c *cell) hasTimedResult() bool { return c.result.Report.Result.Zones > 0 }
 
 // fill copies the results into the cells, and adds the notes that depend on them.
@@ -103,7 +104,7 @@ func (t *Table) fill() {
 	for _, r := range t.rows {
 		r.Caveats = map[string]report.CaveatList{}
 		for _, c := range r.cells {
-			r.dropIdleCaveats(c)
+			r.dropLayoutCaveats(c)
 			c.fill(r.severe)
 			r.Caveats[c.Faults] = c.result.Caveats
 		}
@@ -135,11 +136,11 @@ func (t *Table) noteIncomplete() {
 	}
 }
 
-// dropIdleCaveats removes the caveats of a cell that result from the table's layout, and not from
+// dropLayoutCaveats removes the caveats of a cell that result from the table's layout, and not from
 // the user's request. They would otherwise fail a gate with --fail-on.
-func (r *row) dropIdleCaveats(c *cell) {
+func (r *row) dropLayoutCaveats(c *cell) {
 	slowWork := c.Faults == report.SlowWork
-	isIdle := func(caveat report.Caveat) bool {
+	fromLayout := func(caveat report.Caveat) bool {
 		switch caveat.Kind {
 		case report.CaveatVacuous: // a cell without faults is not meant to reach a race
 			return slowWork || c.Faults == "none"
@@ -153,7 +154,7 @@ func (r *row) dropIdleCaveats(c *cell) {
 		}
 		return false
 	}
-	c.result.Caveats = slices.DeleteFunc(slices.Clone(c.result.Caveats), isIdle)
+	c.result.Caveats = slices.DeleteFunc(slices.Clone(c.result.Caveats), fromLayout)
 }
 
 // fill copies the cell's result into the fields that the outputs show. severe is as in [row].

@@ -140,8 +140,8 @@ func (c *column) setParam(flag, value string) (isDuration bool, err error) {
 func (c *column) rejectParam(flag string, cause error) error {
 	// A number out of range, such as too many clients, must not fall back to the default.
 	// The column is refused when its row is added.
-	param, declared := c.param(flag)
-	isNumber := declared && param.Values == nil
+	param, hasParam := c.param(flag)
+	isNumber := hasParam && param.Values == nil
 	if isNumber {
 		c.refusal = fmt.Errorf("%s: %w", c.Name, cause)
 		return nil
