@@ -102,7 +102,8 @@ func Failing(r *report.Report, q *checker.PropertyResult) string {
 	return prose.OneLine(wording(r, q.Name).Fails)
 }
 
-// MissesRequirement reports whether the violation that a report shows is one of availability.
+// MissesRequirement reports whether the violation that a report shows is one of availability. Its
+// [Answer] then continues the verdict without a colon: "UNSAFE for availability".
 func MissesRequirement(r *report.Report) bool {
 	return r.Violation() != nil && requirementOf(r, r.Violation().Name) != nil
 }

@@ -8,7 +8,8 @@ import (
 	"lockcheck/checker/report"
 )
 
-// Caveats returns the caveats of a result as sentences. A vacuous verdict is the first.
+// Caveats returns the caveats of a result as sentences. If the check could not have failed, the
+// first says so.
 func Caveats(r *report.Report) []string {
 	if r.Vacuous == "" {
 		return r.Caveats

@@ -15,7 +15,8 @@ func plainSafe(c *report.MatrixCell) bool {
 	return c != nil && c.Verdict == "safe" && c.Qualifier.Mark == ""
 }
 
-// Lesser reports whether a cell is UNSAFE although the most severe property holds.
+// Lesser reports whether a cell is UNSAFE although its severe properties hold, as when the lock gets
+// stuck but loses no data. A table of selected protocols names that harm instead of UNSAFE.
 func Lesser(c *report.MatrixCell) bool { return c.Verdict == "unsafe" && c.Worst == checker.Holds }
 
 // HarmOpen reports whether a cell has a lesser harm, and a limit ended its search before the
@@ -61,7 +62,7 @@ func rowHarm(row *report.MatrixRow, faults ...string) string {
 	return "lose data"
 }
 
-// isBroken reports whether some cell of a protocol violates its most severe property.
+// isBroken reports whether some cell of a protocol [breaks] it. A lesser harm does not count.
 func isBroken(row *report.MatrixRow) bool { return slices.ContainsFunc(row.Cells, breaks) }
 
 // failingFaults returns the faults that break a protocol by themselves. They may include "none".
@@ -77,17 +78,20 @@ func failingFaults(row *report.MatrixRow) (faults []string) {
 // slowWorkBreaks reports whether work that outlasts the lease is known to break a protocol.
 func slowWorkBreaks(row *report.MatrixRow) bool { return row.SlowWork != nil && breaks(*row.SlowWork) }
 
-// lacksSomeFault reports whether the table has a fault that a protocol's model does not have.
+// lacksSomeFault reports whether the table has a fault that a protocol's model does not have. A
+// claim about it then says "modelled fault" instead of "fault here".
 func lacksSomeFault(row *report.MatrixRow) bool {
 	return row.Cell("all").Qualifier.Mark == report.Partial
 }
 
-// hasUndecidedCell reports whether some cell leaves the most severe property undecided.
+// hasUndecidedCell reports whether some cell leaves a severe property undecided, so that the
+// protocol must not be called good.
 func hasUndecidedCell(row *report.MatrixRow) bool {
 	return slices.ContainsFunc(row.Cells, func(c report.MatrixCell) bool { return c.Worst == checker.Undecided })
 }
 
-// hasQualifiedCell reports whether some SAFE of a protocol is vacuous, or has a mark that weakens it.
+// hasQualifiedCell reports whether some SAFE of a protocol has a caveat that it never reached the
+// dangerous situation, or a mark that weakens it. The protocol is then only partly tested.
 func hasQualifiedCell(row *report.MatrixRow) bool {
 	return slices.ContainsFunc(row.Cells, func(cell report.MatrixCell) bool {
 		if len(row.Caveats[cell.Faults].Of(report.CaveatVacuous)) > 0 {
@@ -117,7 +121,8 @@ func survivesPause(row *report.MatrixRow) bool {
 	return plainSafe(row.Cell("pause"))
 }
 
-// breaks reports whether a cell violates the most severe property.
+// breaks reports whether a cell violates a severe property: the most severe, or another about lost
+// data. In a model without severities, any violation counts.
 func breaks(c report.MatrixCell) bool { return c.Worst == checker.Violated }
 
 // cellHarm says what can happen in an UNSAFE cell, after "can".

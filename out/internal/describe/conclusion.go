@@ -53,7 +53,8 @@ func summaries(m *report.Matrix) (all []summary) {
 	return all
 }
 
-// doubtful reports whether the cells alone would make the protocol look better than it is.
+// doubtful reports whether the cells alone would make the protocol look better than it is. Even a
+// brief table then shows its summary.
 func (s summary) doubtful() bool {
 	return s.rank == rankPartlyTested || s.rank == rankUndecided || s.rank == rankUnusable
 }
@@ -222,7 +223,8 @@ func summariseGood(row *report.MatrixRow) string {
 	return "is good where correctness matters" + scope + ": " + faults + " can " + rowHarm(row) + ", alone or together."
 }
 
-// hasEverydayHarm reports whether a cell has a lesser harm from one of the [everyday] faults.
+// hasEverydayHarm reports whether a cell has a lesser harm from one of the [everyday] faults. That
+// rules the protocol out, even if it loses no data.
 func hasEverydayHarm(c report.MatrixCell) bool {
 	return Lesser(&c) && slices.Contains(everyday, c.Faults)
 }

@@ -239,7 +239,7 @@ func Open(r *report.Report) (facts Facts) {
 	return facts
 }
 
-// undecidedAdvice names the most important open question about repairs, faults and jobs, or returns "".
+// undecidedAdvice names the most important undecided question about repairs, faults and jobs, or returns "".
 func undecidedAdvice(r *report.Report, e *report.Exposure) string {
 	showsFix := r.Result == nil || r.Result.Verdict != checker.Safe
 	faults := report.WithOutcome(e.Faults, report.NotDecided)

@@ -74,7 +74,8 @@ func readingRow(r *report.Report) []string {
 	return append(row, effectCell(report.FaultEffect{Outcome: withFix}))
 }
 
-// violates reports whether a fault that spares the most severe property is known to violate another.
+// violates reports whether a fault that spares the most severe property is known to violate the
+// given, lesser one. It is false for a fault that breaks the lock, whose search stopped there.
 func violates(f report.FaultEffect, property string) bool {
 	return f.Trial != nil && slices.Contains(f.Trial.Violated, property)
 }

@@ -23,7 +23,8 @@ func rowOrder() []words.Fault {
 	return order
 }
 
-// Grouped reports whether a table has so many kinds of fault that they are grouped.
+// Grouped reports whether a table has so many kinds of fault that its rows are grouped by what
+// fails: the client, the network or the service.
 func Grouped(m *report.Matrix) bool {
 	const few = 8
 	return m.Selected && m.EveryFault && len(MatrixFaults(m.Rows)) > few

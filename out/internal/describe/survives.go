@@ -364,8 +364,8 @@ func Downtime(t *report.Tolerances) (paragraphs []string) {
 	return append(paragraphs, Takeover(t)...)
 }
 
-// openSettings returns an item for the list of undecided questions, if the recommendation is one.
-func openSettings(t *report.Tolerances) []string {
+// undecidedSettings returns an item for the list of undecided questions, if the recommendation is one.
+func undecidedSettings(t *report.Tolerances) []string {
 	if r := t.Recommendation; r != nil && r.Undecided {
 		return []string{"which settings to use"}
 	}
@@ -380,7 +380,7 @@ func ToleranceConditions(t *report.Tolerances) Facts {
 			undecided = append(undecided, duringPartition(limit.Partition)+faultOf(t.Request, limit.Fault).Name)
 		}
 	}
-	undecided = append(undecided, openSettings(t)...)
+	undecided = append(undecided, undecidedSettings(t)...)
 
 	// Add the assumptions to a copy of the caveats, so that all appear under one label.
 	request := *t.Request

@@ -101,7 +101,7 @@ func Tolerances(t *report.Tolerances) Facts {
 	if survived := withoutLimit(t, t.Survived); len(survived) > 0 {
 		facts = facts.With("Safe with one", commaList(survived)+" (the client may still lose the lock)")
 	}
-	facts = facts.With("Undecided", commaList(slices.Concat(t.Undecided, openSettings(t))))
+	facts = facts.With("Undecided", commaList(slices.Concat(t.Undecided, undecidedSettings(t))))
 
 	// What was checked.
 	var settings []string
