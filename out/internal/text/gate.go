@@ -49,7 +49,7 @@ func Gate(w io.Writer, suite *report.Comparison, origins []string, opt term.Text
 func (p *printer) gateHeadline(suite *report.Comparison) {
 	rejected := func(c report.Compared) bool { return c.Report == nil }
 	failed := func(c report.Compared) bool { return c.Failed() }
-	undecided := func(c report.Compared) bool { return c.Open() }
+	undecided := func(c report.Compared) bool { return c.Open() } // also untested, or rejected by --fail-on
 
 	switch {
 	case slices.ContainsFunc(suite.Checks, rejected):

@@ -6,7 +6,7 @@ import (
 	"lockcheck/out/internal/describe"
 )
 
-// limitHints says how to get past each kind of limit.
+// limitHints says how to get past each kind of limit that can end a search early.
 var limitHints = map[string]string{
 	checker.LimitStates:      "raise --max-states",
 	checker.LimitDepth:       "raise --max-depth",
