@@ -13,13 +13,15 @@ import (
 )
 
 // turningPoints returns the indices of the steps that carry the story: faults, write timeouts,
-// changes of owner, the start of a stale belief, storage steps and the last step.
+// changes of owner, the start of a stale belief, responses that a pause makes stale, storage
+// steps and the last step.
 func turningPoints(t *checker.Trace) []int {
 	b := BeliefOf(t)
+	staleResponses := responsesBeforePauses(t)
 	var steps []int
 	for i := range t.Steps {
 		s := &t.Steps[i]
-		turns := s.Fault != "" || slices.Contains(s.Roles, "write-timeout") ||
+		turns := s.Fault != "" || slices.Contains(s.Roles, "write-timeout") || slices.Contains(staleResponses, i) ||
 			strings.HasPrefix(s.Line, storageLine) || i == len(t.Steps)-1
 		for _, c := range b.Clients {
 			// The last release of a timed run is there only because time passes.
@@ -30,6 +32,27 @@ func turningPoints(t *checker.Trace) []int {
 		}
 		if turns && !slices.Contains(t.Idle, i+1) {
 			steps = append(steps, i)
+		}
+	}
+	return steps
+}
+
+// responsesBeforePauses returns the indices of the service's last response to each client that then
+// pauses. The client acts on that response when it resumes, although it may no longer be true.
+// An example is the GET of a release in two steps.
+func responsesBeforePauses(t *checker.Trace) (steps []int) {
+	lastCause := map[int]int{} // by step; flows count steps from 1
+	for _, flow := range t.Flows {
+		lastCause[flow.To] = max(lastCause[flow.To], flow.From)
+	}
+
+	for i := range t.Steps {
+		cause := lastCause[i+1] - 1
+		if t.Steps[i].Fault != "pause" || cause < 0 {
+			continue
+		}
+		if strings.HasPrefix(t.Steps[cause].Line, serviceLine) || t.Steps[cause].Party == ServiceLane {
+			steps = append(steps, cause)
 		}
 	}
 	return steps
@@ -92,11 +115,6 @@ func (s *Scene) Outline(n int) []*Step {
 		return s.consumes(step.Index, len(s.counterexample.Steps)) && step.Lane >= 0 && s.Parties[step.Lane].Kind == Client &&
 			slices.ContainsFunc(s.Steps[step.Index:], func(later Step) bool { return later.Fault == "crash" })
 	}
-	// A pause makes the last response stale, such as that to the GET of a release in two steps.
-	goesStale := func(step *Step) bool {
-		leadsToPause := func(l Link) bool { return l.From == step.Index && s.Steps[l.To-1].Fault == "pause" }
-		return s.serves(step.Lane) && slices.ContainsFunc(s.Cause.Flows, leadsToPause)
-	}
 	repeats := s.Repeats()
 	rank := func(step *Step) int {
 		if repeats[step.Index-1] == 0 && !step.Final && s.Trace.Loop == nil {
@@ -106,7 +124,7 @@ func (s *Scene) Outline(n int) []*Step {
 			step.Index == len(s.Steps) || step.Final,
 			StartsLoop(s.Trace, step.Index) || s.starves(step),
 			step.Key && step.Fault != "",
-			step.Key || sentEarly(step) || goesStale(step),
+			step.Key || sentEarly(step),
 			afterFault[step.Index],
 			count(s.Belief.Believes[step.Index]) > count(s.Belief.Believes[step.Index-1]),
 			slices.ContainsFunc(s.Pauses, func(p Interval) bool { return p.Ended && p.To == step.Index }),
