@@ -36,7 +36,8 @@ func (a *app) codeCommand() *cobra.Command {
 		Long: "With --part recipe, code prints a short program that protects a job that reads\n" +
 			"and then writes. It is in the product's language, and opens with its\n" +
 			"conditions. --part version-check prints the recipe that works under any lock.\n" +
-			"So does --part recipe, unless the lock has its own in that language.\n" +
+			"So does --guard compare-version, and --part recipe unless the lock has its own\n" +
+			"in that language.\n" +
 			"\n" +
 			"Otherwise it generates Go for a protocol: a lock client for Redis, ZooKeeper,\n" +
 			"etcd or Consul, the storage guard, and the durations as constants. It rejects\n" +
@@ -73,6 +74,9 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	if t.Entry == nil {
 		return fmt.Errorf("code supports only library protocols, not %s", phrase.Quote(name))
 	}
+	if err := o.followVersionGuard(cmd); err != nil {
+		return err
+	}
 	p, err := a.plan(cmd, name, &o.requestFlags, true) // the code may use a flag that a check ignores
 	if err != nil {
 		return err
@@ -93,7 +97,7 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	if o.part != "all" {
 		notes = nil // they are about the Go code, and would not be valid SQL or Lua
 	}
-	if err != nil && t.Entry.Recipe == t.Entry.Name {
+	if err != nil && recipe.OwnSuits(p) {
 		return fmt.Errorf("%s: %w; --part recipe prints its recipe", name, err)
 	}
 	if err != nil {
@@ -116,6 +120,23 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	writeNotes(&b, notes)
 	_, err = io.WriteString(a.env.Out, strings.TrimRight(b.String(), "\n")+"\n")
 	return err
+}
+
+// followVersionGuard lets --guard compare-version alone print the version check. That guard has no
+// other code than its recipe, and suits only a job that reads.
+func (o *codeOptions) followVersionGuard(cmd *cobra.Command) error {
+	given := givenParams(cmd.Flags())
+	if given["guard"] != specs.RecipeParams(specs.VersionCheck)["guard"] {
+		return nil
+	}
+
+	if o.part == "all" {
+		o.part = "recipe"
+	}
+	if given["workload"] != "" || cmd.Flags().Lookup("workload") == nil {
+		return nil
+	}
+	return cmd.Flags().Set("workload", "rmw")
 }
 
 // writeRecipe keeps standard output to the recipe alone, so that it compiles when redirected.

@@ -51,6 +51,12 @@ func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
 	return choice, true
 }
 
+// OwnSuits reports whether the lock has a recipe of its own, with the plan's guard and token.
+func OwnSuits(p *verify.Plan) bool {
+	choice, found := ForLock(p, "")
+	return found && choice.Name == p.Target.Entry.Name && choice.Warning == ""
+}
+
 // VersionCheck returns the recipe that works under any lock. An empty language means the product's.
 func VersionCheck(p *verify.Plan, language string) Choice {
 	choice := Choice{Name: specs.VersionCheck}
