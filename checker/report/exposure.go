@@ -102,6 +102,11 @@ type Fix struct {
 	Token   string // if the repair only adds a token check, how to get the product's token, as sentences
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
+	// FullSizeCommand is Command with the request's own clients and nodes, if the repair was checked
+	// at a smaller [Exposure.Size], and otherwise empty. It is not known to be SAFE.
+	FullSizeCommand string
+	// Selects lists the properties that Command selects in place of the request's, or is nil.
+	Selects []string
 	// Params are the parameters that the repair changes, by flag.
 	Params map[string]string
 	// Fencing says that Flags begin with --fencing.

@@ -133,6 +133,9 @@ func addExposureOfSmallest(ctx context.Context, check subject.Check, r *report.R
 		return check, repairs, err
 	}
 	r.Exposure.Size = sizeFlags
+	if fix := r.Exposure.Fix; fix != nil && sizeFlags != "" {
+		fix.FullSizeCommand = repair.Command(check, fix)
+	}
 	return small, repairs, nil
 }
 

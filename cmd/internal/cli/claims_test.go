@@ -26,7 +26,7 @@ var claimRequests = flag.Int("claims", 0, "the number of requests that TestClaim
 // survive a check that is planned from scratch, from the command that a user would type.
 func TestClaims(t *testing.T) {
 	requests := []string{"check ttl", "check patroni --job-time 90s", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease",
-		"check redis --workload rmw --faults failover",
+		"check redis --workload rmw --faults failover", "check ttl --clients 3 --faults pause=1",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
 	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
@@ -278,6 +278,18 @@ func (c *claimCollector) keepsRequest(r *report.Report) {
 		c.t.Errorf("%s is not %s with %s, for %s", fix.Command, request, fix.Flags, r.Violation().Name)
 	}
 	c.restoresProperty(r, asked)
+	c.keepsSize(r)
+}
+
+// keepsSize requires that the printed Verify has the parameters of the request and the fix, and no other size.
+func (c *claimCollector) keepsSize(r *report.Report) {
+	fix := r.Exposure.Fix
+	printed := cmp.Or(fix.FullSizeCommand, fix.Command)
+	got := planOf(c.t, printed).Settings.Params
+	want := planOf(c.t, r.Command+" "+fix.Flags).Settings.Params
+	if !maps.Equal(got, want) {
+		c.t.Errorf("%s is not %s with %s", printed, r.Command, fix.Flags)
+	}
 }
 
 // restoresProperty requires that a fix restores the violated property. For a job that reads, the

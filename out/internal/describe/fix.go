@@ -54,7 +54,8 @@ func Fix(r *report.Report, brief bool) Facts {
 	hasCommand := r.Command != "" && !e.Fix.Unverified
 	facts = facts.With("Fix", fixText(e.Fix, !hasCommand, brief))
 	if hasCommand {
-		facts = facts.With(VerifyLabel, "lockcheck check "+e.Fix.Command)
+		// A SAFE for three nodes says nothing about the user's five, so Verify keeps their size.
+		facts = facts.With(VerifyLabel, "lockcheck check "+cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command))
 	}
 	facts = facts.With(CodeLabel, Recipes(r)...)
 	return facts.With("Even so", leftBy(r, brief))

@@ -142,7 +142,7 @@ func (s *Search) describe(t *trial) *report.Fix {
 		Flags:    phrase.Flags(t.params),
 		Params:   t.params,
 		Property: s.goal(t),
-		Command:  s.check.CommandWith(t.params, t.properties...),
+		Selects:  t.properties,
 	}
 
 	var titles []string
@@ -158,7 +158,18 @@ func (s *Search) describe(t *trial) *report.Fix {
 		fix.Token = s.check.Entry.Token
 		s.useFencingFlag(fix, t)
 	}
+	fix.Command = Command(s.check, fix)
 	return fix
+}
+
+// Command returns the arguments of "lockcheck check" for a check with a fix.
+func Command(check subject.Check, fix *report.Fix) string {
+	if !fix.Fencing {
+		return check.CommandWith(fix.Params, fix.Selects...)
+	}
+	others := maps.Clone(fix.Params)
+	delete(others, check.FlagOf("guard"))
+	return check.CommandWith(others, fix.Selects...) + " --fencing"
 }
 
 // onlyAddsFencing reports whether a candidate makes storage check the tokens of an unfenced lock,
@@ -184,5 +195,4 @@ func (s *Search) useFencingFlag(fix *report.Fix, t *trial) {
 	repaired := subject.Merged(s.check.Settings.Params, t.params)
 	fix.FencesRead = s.check.Reads() && repaired[s.check.FlagOf("reads")] == "fenced"
 	fix.Flags = strings.TrimSpace("--fencing " + phrase.Flags(others))
-	fix.Command = s.check.CommandWith(others, t.properties...) + " --fencing"
 }
