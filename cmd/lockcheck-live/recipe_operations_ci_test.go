@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/hashicorp/consul/api"
 	clientv3 "go.etcd.io/etcd/client/v3"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
@@ -40,6 +41,82 @@ func TestRecipeOperations(t *testing.T) {
 			if c.service == server.Etcd {
 				t.Run("two names granted at once", func(t *testing.T) { r.survivesGrantsAtOneRevision(t, a, b) })
 			}
+		})
+	}
+}
+
+// The model's guard in-store checks only the lock. The recipes with that guard also check that the
+// row is unchanged, because the lock does not exclude a DELETE, or a holder of another name.
+func TestInStoreRecipeOperations(t *testing.T) {
+	t.Parallel()
+	renamings := map[string]*strings.Replacer{
+		"consul-go": strings.NewReplacer("/.lock", "/.renamed"),
+		"row-lease": strings.NewReplacer("VALUES (%(id)s", "VALUES (-%(id)s", "leases WHERE id = %", "leases WHERE id = -%"),
+	}
+	for name, renaming := range renamings {
+		t.Run(name, func(t *testing.T) {
+			c := recipeCases[name]
+			file, text := printRecipe(t, name)
+			r := newRecipeRun(t, c, text)
+			a := startRecipeWorker(t, buildRecipe(t, c.worker, file, text, true), r.storage, r.service)
+			b := startRecipeWorker(t, buildRecipe(t, c.worker, file, renaming.Replace(text), false), r.storage, r.service)
+
+			t.Run("row inserted again", func(t *testing.T) { r.keepsReinsertedRow(t, a) })
+			t.Run("renamed lock", func(t *testing.T) {
+				id := r.openAccount(t)
+				a.startAndRead(t, id, 1)
+				b.runJob(t, id, 2, "acknowledged")
+				a.finishAs(t, "rejected")
+				r.expectBalance(t, id, 2)
+			})
+			t.Run("lock lost but row unchanged", func(t *testing.T) {
+				id := r.openAccount(t)
+				a.startAndRead(t, id, 1)
+				noError(t, r.expire(id))
+				a.finishAs(t, "rejected")
+				r.expectBalance(t, id, 0)
+			})
+		})
+	}
+}
+
+// The advisory lock's job also locks its row, so other writers wait for it.
+func TestAdvisoryRecipeOperations(t *testing.T) {
+	t.Parallel()
+	c := recipeCases["pg-advisory"]
+	file, text := printRecipe(t, "pg-advisory")
+	r := newRecipeRun(t, c, text)
+	renamed := replaceOnce(t, text, "xact_lock(?)", "xact_lock(-?)")
+	a := startRecipeWorker(t, buildRecipe(t, c.worker, file, text, true), r.storage, r.service)
+	b := startRecipeWorker(t, buildRecipe(t, c.worker, file, renamed, false), r.storage, r.service)
+
+	id := r.openAccount(t)
+	a.startAndRead(t, id, 1)
+	_, err := r.db.Exec("DELETE FROM accounts WHERE id IN (SELECT id FROM accounts FOR UPDATE NOWAIT)")
+	if err == nil || !strings.Contains(err.Error(), "could not obtain lock") {
+		t.Fatalf("a DELETE during the job got the error %v, want it to find the row locked", err)
+	}
+	b.startAs("impatient", id, 2, recipePatience)
+	b.finishAs(t, "busy")
+	a.finishAs(t, "acknowledged")
+	b.runJob(t, id, 2, "acknowledged")
+	r.expectBalance(t, id, 3)
+}
+
+// A row that is inserted again has another version, so the job runs again on the new balance.
+func TestVersionCheckOnReinsertedRow(t *testing.T) {
+	t.Parallel()
+	for _, name := range []string{"redsync", "redis-py", "node-redlock", "spring-redis"} {
+		t.Run(name, func(t *testing.T) {
+			_, text := printRecipe(t, name)
+			r := newRecipeRun(t, recipeCases[name], text)
+			w := startRecipeWorker(t, recipeCommand(t, name), r.storage, r.service)
+
+			id := r.openAccount(t)
+			w.startAndRead(t, id, 1)
+			r.reinsert(t, id, 100)
+			w.finishAs(t, "acknowledged")
+			r.expectBalance(t, id, 101)
 		})
 	}
 }
@@ -87,12 +164,25 @@ func TestPythonEtcd3Versions(t *testing.T) {
 func (r *recipeRun) keepsReinsertedRow(t *testing.T, w *recipeWorker) {
 	id := r.openAccount(t)
 	w.startAndRead(t, id, 1)
-	r.exec(t, fmt.Sprintf("DELETE FROM accounts WHERE id = %d; INSERT INTO accounts (id, balance) VALUES (%[1]d, 100)", id))
+	r.reinsert(t, id, 100)
 	w.finishAs(t, "rejected")
 	r.expectBalance(t, id, 100)
 
 	w.runJob(t, id, 1, "acknowledged")
 	r.expectBalance(t, id, 101)
+}
+
+// reinsert deletes an account and creates it again, without its lock.
+func (r *recipeRun) reinsert(t *testing.T, id, balance int) {
+	if r.consul == nil {
+		r.exec(t, fmt.Sprintf("DELETE FROM accounts WHERE id = %d; INSERT INTO accounts (id, balance) VALUES (%[1]d, %d)", id, balance))
+		return
+	}
+	key := fmt.Sprint(id)
+	_, err := r.consul.KV().Delete(key, nil)
+	noError(t, err)
+	_, err = r.consul.KV().Put(&api.KVPair{Key: key, Value: fmt.Append(nil, balance)}, nil)
+	noError(t, err)
 }
 
 // rejectsOlderHolder lets two workers, whose locks do not exclude each other, read the same balance.

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -30,28 +31,28 @@ type recipeCase struct {
 	// expire returns a function that takes an account's lock from its holder, as the
 	// service does when a lease ends. Leases are long, so that load cannot end one.
 	expire func(t *testing.T, r *recipeRun) func(id int) error
-	guards map[string][2]string // by name, the replacement that removes a guard
+	guards map[string][]string // by name, the pairs of old and new text that remove a guard
 }
 
 // The read's comparison is no such guard: it only keeps an old holder from failing a newer one's job.
-var tokenGuards = map[string][2]string{"write guard": {"AND max_token = ", "AND max_token >= "}}
+var tokenGuards = map[string][]string{"write guard": {"AND max_token = ", "AND max_token >= "}}
 
-var versionGuards = map[string][2]string{"comparison": {"AND version = ", "AND version >= "}}
+var versionGuards = map[string][]string{"comparison": {"AND version = ", "AND version >= "}}
 
 var recipeCases = map[string]recipeCase{
 	"pg-advisory": {"AdvisoryWorker.java", nil,
 		expireBySQL("SELECT pg_terminate_backend(pid) FROM pg_locks WHERE locktype = 'advisory' AND objid = $1"),
-		map[string][2]string{"shared transaction": {`query(tx, "UPDATE`, `query(db.getConnection(), "UPDATE`}}},
+		map[string][]string{"shared transaction": {`query(tx, "UPDATE`, `query(db.getConnection(), "UPDATE`, " FOR NO KEY UPDATE", ""}}},
 	"row-lease": {"lease_worker.py", nil,
 		expireBySQL("UPDATE leases SET lock_until = '-infinity' WHERE id = $1"),
-		map[string][2]string{"write guard": {"AND EXISTS (", "AND NULL IS DISTINCT FROM EXISTS ("}}},
+		map[string][]string{"write guard": {"AND EXISTS (", "AND NULL IS DISTINCT FROM EXISTS (", " AND xmin = %(xmin)s::xid", ""}}},
 	"redisson": {"RedissonWorker.java", server.Redis, expireRedisKey, tokenGuards},
 	"curator":  {"CuratorWorker.java", server.ZooKeeper, expireZnodes, tokenGuards},
 	"kazoo":    {"kazoo_worker.py", server.ZooKeeper, expireZnodes, tokenGuards},
 	"etcd-go":  {"etcd/worker.go", server.Etcd, expireEtcdLeases, tokenGuards},
 	"redis":    {"redis/worker.go", server.Redis, expireRedisKey, tokenGuards},
 	"consul-go": {"consul/worker.go", server.Consul, expireConsulSessions,
-		map[string][2]string{"session check": {"{Verb: api.KVCheckSession, Key: lockKey, Session: session},", ""}}},
+		map[string][]string{"write guard": {"{Verb: api.KVCheckSession, Key: lockKey, Session: session},", "", "api.KVCAS", "api.KVSet"}}},
 
 	"redsync":      {"redsync/worker.go", server.Redis, expireRedisKey, versionGuards},
 	"redis-py":     {"version_worker.py", server.Redis, expireRedisKey, versionGuards},
@@ -60,14 +61,11 @@ var recipeCases = map[string]recipeCase{
 }
 
 // TestRecipes interrupts a job at each of its steps, while a second job updates the same
-// balance. The recipe must lose no update, and without any one of its guards it must. It must
+// balance. The recipe must lose no update, and without its guard it must. It must
 // also survive its callers, and a version check must survive a failover of its lock.
 func TestRecipes(t *testing.T) {
 	t.Parallel()
 	concurrently(t, 2, recipeCases, func(t *testing.T, c recipeCase) {
-		if _, err := exec.LookPath("consul"); err != nil && c.service == server.Consul {
-			t.Skip(err)
-		}
 		file, text := printRecipe(t, filepath.Base(t.Name()))
 		r := newRecipeRun(t, c, text)
 		t.Run("as printed", func(t *testing.T) {
@@ -80,9 +78,13 @@ func TestRecipes(t *testing.T) {
 				r.reseedsCounter(t, command, text)
 			}
 		})
-		for name, edit := range c.guards {
+		for name, edits := range c.guards {
 			t.Run("without the "+name, func(t *testing.T) {
-				err := r.losesNoUpdate(t, buildRecipe(t, c.worker, file, replaceOnce(t, text, edit[0], edit[1]), false))
+				unguarded := text
+				for edit := range slices.Chunk(edits, 2) {
+					unguarded = replaceOnce(t, unguarded, edit[0], edit[1])
+				}
+				err := r.losesNoUpdate(t, buildRecipe(t, c.worker, file, unguarded, false))
 				if !errors.Is(err, errLostUpdate) {
 					t.Fatalf("got %v, want a lost update", err)
 				}
@@ -183,6 +185,9 @@ func newRecipeRun(t *testing.T, c recipeCase, recipe string) *recipeRun {
 	r := &recipeRun{versioned: strings.Contains(recipe, "version + 1"), extension: filepath.Ext(c.worker)}
 	var err error
 	if c.service == server.Consul {
+		if _, err := exec.LookPath("consul"); err != nil {
+			t.Skip(err)
+		}
 		r.storage = startServer(t, c.service).Addr
 		r.consul, err = api.NewClient(&api.Config{Address: r.storage, Scheme: "http"})
 		noError(t, err)

@@ -66,9 +66,11 @@ func Update(ctx context.Context, consul *api.Client, key string,
 	if err != nil {
 		return err
 	}
+	// The index rejects the write if the key was changed without this lock: if it
+	// was deleted and put again, or while the lock is being renamed.
 	ok, _, _, err := consul.KV().Txn(api.KVTxnOps{
 		{Verb: api.KVCheckSession, Key: lockKey, Session: session},
-		{Verb: api.KVSet, Key: key, Value: balance},
+		{Verb: api.KVCAS, Key: key, Value: balance, Index: pair.ModifyIndex},
 	}, q)
 	if err == nil && !ok {
 		return ErrLockLost

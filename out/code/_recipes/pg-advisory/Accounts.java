@@ -50,7 +50,9 @@ final class Accounts {
             + "; SET LOCAL idle_in_transaction_session_timeout = "
             + maxIdle.toMillis());
         query(tx, "SELECT 1 FROM pg_advisory_xact_lock(?)", id);
-        long old = query(tx, "SELECT balance FROM accounts WHERE id = ?", id);
+        // The row's lock holds off a DELETE, and a job with another lock key.
+        long old = query(tx,
+            "SELECT balance FROM accounts WHERE id = ? FOR NO KEY UPDATE", id);
         query(tx, "UPDATE accounts SET balance = ? WHERE id = ? RETURNING 1",
             job.applyAsLong(old), id);
         committing = true;

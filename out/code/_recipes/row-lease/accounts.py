@@ -3,7 +3,6 @@
 It suits a job that is too long for one transaction. Conditions:
 - One call covers one row. Two calls are not atomic, as a transfer must be.
 - The data is in the lease's database, and every write checks the lease.
-- Deletes and inserts acquire the row's lease too.
 - The connection is READ COMMITTED, with autocommit=True.
 - The lease outlasts the job; it is not renewed. A late job gets LockLost.
 - Against a failover of PostgreSQL, commits wait for a synchronous standby.
@@ -26,9 +25,11 @@ from psycopg.rows import tuple_row
 ACQUIRE = """INSERT INTO leases VALUES (%(id)s, %(me)s, now() + %(lease)s)
   ON CONFLICT (id) DO UPDATE SET locked_by = %(me)s,
     lock_until = excluded.lock_until WHERE leases.lock_until <= now()"""
-READ = "SELECT balance FROM accounts WHERE id = %(id)s"
-# FOR SHARE makes a takeover wait until this write has committed.
-WRITE = """UPDATE accounts SET balance = %(balance)s WHERE id = %(id)s
+READ = "SELECT balance, xmin FROM accounts WHERE id = %(id)s"
+# FOR SHARE makes a takeover wait until this write has committed. xmin differs
+# if the row was inserted again, or written under a lease with another id.
+WRITE = """UPDATE accounts SET balance = %(balance)s
+  WHERE id = %(id)s AND xmin = %(xmin)s::xid
   AND EXISTS (SELECT FROM leases WHERE id = %(id)s AND locked_by = %(me)s
     AND lock_until > now() FOR SHARE)"""
 RELEASE = "DELETE FROM leases WHERE id = %(id)s AND locked_by = %(me)s"
@@ -52,8 +53,9 @@ def update(
             if time.monotonic() > deadline:
                 raise TimeoutError("lock not acquired")
             time.sleep(0.1)
-        balance = job(_read(db, id))
-        if db.execute(WRITE, args | {"balance": balance}).rowcount == 0:
+        balance, xmin = _read(db, id)
+        row = {"balance": job(balance), "xmin": xmin}
+        if db.execute(WRITE, args | row).rowcount == 0:
             _read(db, id)  # raises if the account was deleted meanwhile
             raise LockLost
     finally:
@@ -61,9 +63,8 @@ def update(
             db.execute(RELEASE, args)
 
 
-def _read(db: psycopg.Connection, id: int) -> int:
+def _read(db: psycopg.Connection, id: int) -> tuple[int, str]:
     row = db.cursor(row_factory=tuple_row).execute(READ, {"id": id}).fetchone()
     if row is None:
         raise LookupError("no such account")
-    balance: int = row[0]
-    return balance
+    return row[0], row[1]

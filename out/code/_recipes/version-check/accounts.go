@@ -10,14 +10,15 @@
 //   - Each attempt is a new transaction, or a retry may read the old row again.
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
 //   - The job can run again, and has no other side effects.
-//   - Every writer increments the version, and a deleted id is never reused.
+//   - Every writer increments the version.
+//   - A new row starts at a random version, or it could match a deleted one.
 //   - Stop the old workers first: the check cannot see their writes.
 //   - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 // Schema:
 //
 //	CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
-//	                       version bigint NOT NULL DEFAULT 0);
+//	  version bigint NOT NULL DEFAULT floor(random() * 1e15));
 //
 // With rs from redsync.New, and pool from pgxpool.New:
 //

@@ -10,12 +10,13 @@
 // - Each attempt is a new transaction, or a retry may read the old row again.
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - The job can run again, and has no other side effects.
-// - Every writer increments the version, and a deleted id is never reused.
+// - Every writer increments the version.
+// - A new row starts at a random version, or it could match a deleted one.
 // - Stop the old workers first: the check cannot see their writes.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
-//                          version bigint NOT NULL DEFAULT 0);
+//     version bigint NOT NULL DEFAULT floor(random() * 1e15));
 //
 // With node-redlock:
 //
@@ -82,7 +83,7 @@ export async function compareAndSet(db, id, job) {
     const [row] = (await db.query(READ, [id])).rows;
     if (!row) throw new NoAccount("no such account");
     if (row.version === null) {
-      throw new TypeError("version is NULL; declare it NOT NULL DEFAULT 0");
+      throw new TypeError("version is NULL; declare it NOT NULL");
     }
     const balance = await job(BigInt(row.balance));
     try {
