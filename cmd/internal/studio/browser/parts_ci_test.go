@@ -40,9 +40,11 @@ func TestClockJumpsAreVisible(t *testing.T) {
 	b.says(".pane h2", "stale write accepted")
 	b.says(".row.fault", "clock jumps ahead")
 	b.until(`$$(".pane").length === 1 && $$(".row.fault").length === 1`)
+	b.shoot("one-clock-jump")
 
 	b.load("#v=1&protocol=redlock&ttl=10s&faults=none&stop=none&jump=15s&jumps=3")
 	b.says(".timeline .jump", "3 jumps")
+	b.shoot("three-clock-jumps")
 }
 
 func TestRedlockFencingSwitch(t *testing.T) {
