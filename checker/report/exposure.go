@@ -111,7 +111,9 @@ type Fix struct {
 	Params map[string]string
 	// Fencing says that Flags begin with --fencing.
 	Fencing bool
-	// FencesRead says, beside Fencing, that the job reads and that Command fences the read too.
+	// FencesWrites says that the repair is what --fencing does, even if Flags name its guard instead.
+	FencesWrites bool
+	// FencesRead says, beside FencesWrites, that the job reads and that Command fences the read too.
 	FencesRead bool
 	// Property holds under Command. It is the violated one, or no-lost-update if a version check
 	// makes a stale write harmless.

@@ -83,7 +83,7 @@ var Settings = []*Setting{
 	{Scope: Resolved, field: func(r *Request) any { return &r.Params }},
 	{
 		Flag: "fencing", Key: "fencing", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.Fencing },
-		Help: "let storage check the protocol's fencing tokens",
+		Help: "let storage check the protocol's fencing tokens on writes",
 	},
 	{
 		Flag: "pause", Key: "pause", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.Pause },

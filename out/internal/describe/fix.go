@@ -180,10 +180,10 @@ func fixText(fix *report.Fix, withFlags, brief bool) string {
 	switch {
 	case fix.FencesRead:
 		text = "let storage reject stale fencing tokens, on reads and writes"
-	case fix.Fencing && fix.Token != "": // leave room for the token
+	case fix.FencesWrites && fix.Token != "": // leave room for the token
 		text = "let storage reject writes with stale tokens"
 		ifJobReads = "Fence any read too."
-	case fix.Fencing:
+	case fix.FencesWrites:
 		text = "let storage reject writes with stale fencing tokens"
 		ifJobReads = "If the job reads first, fence that read too."
 	}
@@ -215,7 +215,7 @@ func ShortRepair(e *report.Exposure) string {
 	ifJobReads := "" // it follows the flags, which do not cover it
 	if e.Fix.FencesRead {
 		text = "fence reads and writes"
-	} else if e.Fix.Fencing {
+	} else if e.Fix.FencesWrites {
 		text = "fence writes"
 		ifJobReads = " and any read"
 	}

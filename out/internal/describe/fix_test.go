@@ -15,8 +15,8 @@ func TestFixSaysWhatToDo(t *testing.T) {
 		want string
 	}{
 		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
-		{report.Fix{Title: "add fencing tokens", Fencing: true, FencesRead: true}, "Let storage reject stale fencing tokens, on reads and writes."},
-		{report.Fix{Title: "add fencing tokens", Fencing: true, Token: "Use the czxid."}, "Let storage reject writes with stale tokens. Fence any read too. Use the czxid."},
+		{report.Fix{Title: "add fencing tokens", FencesWrites: true, FencesRead: true}, "Let storage reject stale fencing tokens, on reads and writes."},
+		{report.Fix{Title: "add fencing tokens", FencesWrites: true, Token: "Use the czxid."}, "Let storage reject writes with stale tokens. Fence any read too. Use the czxid."},
 		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Make sure that storage checks the token and a number. Use the czxid."},
 		{report.Fix{Title: "use a token", Token: strings.Repeat("It is long. ", 20)}, "Use a token."},
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},

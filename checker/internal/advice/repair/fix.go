@@ -156,7 +156,7 @@ func (s *Search) describe(t *trial) *report.Fix {
 
 	if s.onlyAddsFencing(s.candidates[t.set[last]]) { // a larger repair describes its own token
 		fix.Token = s.check.Entry.Token
-		s.useFencingFlag(fix, t)
+		s.describeFencing(fix, t)
 	}
 	fix.Command = Command(s.check, fix)
 	return fix
@@ -180,19 +180,24 @@ func (s *Search) onlyAddsFencing(c candidate) bool {
 	return len(change) == 1 && s.check.Fenced(change) && !s.check.Fenced(s.check.Settings.Params)
 }
 
-// useFencingFlag writes a fix's "--guard reject-lower" as "--fencing", which users know. It cannot
-// if that flag selects another guard, or would contradict a guard of the request or the catalogue.
-func (s *Search) useFencingFlag(fix *report.Fix, t *trial) {
+// describeFencing marks a fix that adds the guard of --fencing, and says whether it fences the read.
+func (s *Search) describeFencing(fix *report.Fix, t *trial) {
 	guard := s.check.FlagOf("guard")
-	_, fixed := s.check.Entry.Fixed(guard)
-	if t.params[guard] != s.check.FencingGuard() || fixed || s.check.Given(guard) {
+	if t.params[guard] != s.check.FencingGuard() {
 		return
 	}
+	repaired := subject.Merged(s.check.Settings.Params, t.params)
+	fix.FencesWrites = true
+	fix.FencesRead = s.check.Reads() && repaired[s.check.FlagOf("reads")] == "fenced"
 
+	// Users know "--fencing" better than "--guard reject-lower", but that flag would contradict a
+	// guard of the request or the catalogue.
+	_, fixed := s.check.Entry.Fixed(guard)
+	if fixed || s.check.Given(guard) {
+		return
+	}
 	others := maps.Clone(t.params)
 	delete(others, guard)
 	fix.Fencing = true
-	repaired := subject.Merged(s.check.Settings.Params, t.params)
-	fix.FencesRead = s.check.Reads() && repaired[s.check.FlagOf("reads")] == "fenced"
 	fix.Flags = strings.TrimSpace("--fencing " + phrase.Flags(others))
 }
