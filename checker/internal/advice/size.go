@@ -26,13 +26,24 @@ func Smallest(ctx context.Context, check subject.Check, violation *checker.Prope
 		return check, ""
 	}
 
-	if violation != nil {
-		answer, _ := probe.DecideFor(ctx, smaller, sideStates, violation.Name)
-		if !answer.Violates(violation.Name) {
-			return check, ""
-		}
+	if violation != nil && !reproduces(ctx, smaller, violation) {
+		return check, ""
 	}
 	return smaller, phrase.Flags(sizes)
+}
+
+// reproduces reports whether a short search finds a violation in another check too. If all faults
+// together were too many to find it at first, it tries only the fault that showed it. Without time,
+// more faults only add runs.
+func reproduces(ctx context.Context, check subject.Check, violation *checker.PropertyResult) bool {
+	if violation.FoundWith != "" && !check.Asked.Timed {
+		oneFault := subject.Change{Task: "--faults " + violation.FoundWith, Faults: violation.FoundWith, Properties: []string{violation.Name}}
+		if narrower, err := check.With(oneFault); err == nil {
+			check = narrower
+		}
+	}
+	answer, _ := probe.DecideFor(ctx, check, sideStates, violation.Name)
+	return answer.Violates(violation.Name)
 }
 
 // smallerSizes returns the parameters that lower a check to the default number of clients and to

@@ -64,7 +64,7 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 			continue
 		}
 
-		t := s.try(ctx, set, change)
+		t := s.tryAsFix(ctx, set, change)
 		if t.works() {
 			found.fix = s.describe(t)
 			return found

@@ -21,11 +21,14 @@ import (
 type Reach struct {
 	Changes int
 	States  int64
+	// VersionStates, if not 0, is a separate budget for the version check as a fix. It is the last
+	// repair before another product, so it is worth a longer search: redsync's takes 600,000 states.
+	VersionStates int64
 }
 
 // The reach of advice beside a verdict, and that of an explanation.
 var (
-	Quick    = Reach{Changes: 2, States: 200_000}
+	Quick    = Reach{Changes: 2, States: 200_000, VersionStates: 1_000_000}
 	Thorough = Reach{Changes: 3}
 )
 
@@ -125,6 +128,20 @@ func (s *Search) try(ctx context.Context, set []int, change params, properties .
 		t.answer, t.invalid = s.decide(ctx, t.check, properties != nil)
 	}
 	s.recordError(probe.Bug(t.invalid))
+	return t
+}
+
+// tryAsFix is [Search.try], but gives the version check alone the budget of [Reach.VersionStates].
+func (s *Search) tryAsFix(ctx context.Context, set []int, change params) *trial {
+	hasOwnBudget := s.reach.VersionStates > 0 && len(set) == 1 && s.check.ChecksVersion(change)
+	if !hasOwnBudget {
+		return s.try(ctx, set, change)
+	}
+
+	longer := *s // it shares the cache of trials
+	longer.reach.States = s.reach.VersionStates
+	t := longer.try(probe.WithBudget(ctx, s.reach.VersionStates), set, change)
+	s.recordError(longer.err)
 	return t
 }
 
