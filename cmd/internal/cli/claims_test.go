@@ -26,7 +26,8 @@ var claimRequests = flag.Int("claims", 0, "the number of requests that TestClaim
 // survive a check that is planned from scratch, from the command that a user would type.
 func TestClaims(t *testing.T) {
 	requests := []string{"check ttl", "check patroni --job-time 90s", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease",
-		"check redis --workload rmw --faults failover", "check ttl --clients 3 --faults pause=1",
+		"check redis --workload rmw --faults failover", "check redis --workload rmw --faults pause=1", "check redis --faults failover=1",
+		"check ttl --clients 3 --faults pause=1",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
 	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
