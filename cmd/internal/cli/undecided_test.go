@@ -135,11 +135,22 @@ func TestFixKeepsTheImpliedCheck(t *testing.T) {
 	timingCase{"check k8s --outage 1s --shutdown 60s --json-version 2", cli.ExitUnsafe, "--faults none --timing bounded --fencing", ""}.check(t, "")
 }
 
-func TestGuardDoesNotExcuseATokenThatTakesLongerThanTheLease(t *testing.T) {
-	const slow = "check redisson --fencing --work 100s --faults pause --quiet"
+// --work bounds a client's steps. A token that comes with the grant takes none of them.
+func TestSlowWorkDelaysOnlyATokenThatIsTakenLater(t *testing.T) {
+	const slow = " --fencing --token snowflake --ticks short --work 100s --faults none --timing bounded --quiet"
 	checkCases(t,
-		timingCase{slow + " --token random --property no-false-start", cli.ExitUnsafe, "", ""},
-		timingCase{slow + " --token snowflake --ticks short --property no-stale-write", cli.ExitUnsafe, "", ""},
+		timingCase{"check redisson" + slow, cli.ExitOK, "", ""},
+		timingCase{"check chubby" + slow, cli.ExitOK, "", ""},
+		timingCase{"check ttl --taken later" + slow, cli.ExitUnsafe, "", ""},
+	)
+}
+
+// Each of these can end a session at the instant of the grant, so it must wait for the token.
+func TestSessionDoesNotExpireBeforeItsTokenExists(t *testing.T) {
+	const ordered = " --fencing --token snowflake --ticks short --lock-delay absent --property tokens-increase --quiet"
+	checkCases(t,
+		timingCase{"check chubby --renewal checked --job-time 1s --pause 60s" + ordered, cli.ExitOK, "", ""},
+		timingCase{"check chubby --generators 1 --backwards waits --faults clock-jump=1" + ordered, cli.ExitOK, "", ""},
 	)
 }
 

@@ -26,8 +26,7 @@ import (
 //     needs delays of any number and length too.
 //  3. Other timers outlast what they guard against. No fault removes that assumption: even fenced
 //     Redlock loses data if a restarted node returns too soon. So the model must have no such
-//     timer, or storage must protect the data without the lock's help. The time that the service
-//     takes to generate a token counts as one, because no client's pause stands for it.
+//     timer, or storage must protect the data without the lock's help.
 //  4. No property tells a pause from mere slowness. Only no-false-start does, because it excuses a
 //     client that a fault has hit. So it needs a lease that cannot run out before the work starts,
 //     unless there is a fault. "All durations" then means all that keep to this.
@@ -53,7 +52,7 @@ func Coverage(config *subject.Config, r *report.Report) report.Coverage {
 		return report.AnyLease
 	case slices.Contains(c.Properties, "no-false-start") && !c.renewsInTime():
 		return report.AnyLease
-	case c.guard() != "none" && c.timesOnlyItsLease() && !c.generatesTokenWithGrant(), c.needsNoLock():
+	case c.guard() != "none" && c.timesOnlyItsLease(), c.needsNoLock():
 		return report.AllDurations
 	}
 	return report.AnyLease
@@ -97,12 +96,6 @@ func (c check) guard() string { return cmp.Or(c.Settings.Params[c.FlagOf("guard"
 func (c check) messagesTakeTime() bool {
 	writeTimeout := cmp.Or(c.Values()[subject.WriteTimeoutFlag], syntax.Never)
 	return c.hasLatency() || writeTimeout != syntax.Never
-}
-
-// generatesTokenWithGrant reports whether the service draws a random or time-based token for each
-// grant. An untimed lease waits for that step even during a pause, but a timed one can expire first.
-func (c check) generatesTokenWithGrant() bool {
-	return c.Settings.Params["taken"] == "with-grant" && c.Settings.Params["token"] != "counter"
 }
 
 // renewsInTime reports whether a lease outlasts two round trips and the longest silence of a client
