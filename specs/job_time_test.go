@@ -96,12 +96,13 @@ func TestShorterJobIsNeverWorse(t *testing.T) {
 }
 
 // A ZooKeeper follower answers a waiter's listing before the leader has renewed the session.
-// etcd and Hazelcast hand the lock to a waiter without any renewal.
+// etcd, Hazelcast, Chubby and Consul hand the lock to a waiter without any renewal.
 func TestShortJobDoesNotHelpAWaiter(t *testing.T) {
 	for _, f := range []formula{
 		{spec: "zkqueue", params: "session-timeout=9s renew=3s"},
 		{spec: "etcd", params: "ttl=9s renew=3s"},
 		{spec: "fenced-lock", params: "session-ttl=9s heartbeat-interval=3s"},
+		{spec: "chubby", params: "renewal=checked lease=9s renew=3s own-lease=8s lock-delay=absent"},
 	} {
 		f.faults = "pause=1"
 		got := f.unsafePause(t, Files(), "1s")
