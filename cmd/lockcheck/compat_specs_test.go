@@ -31,6 +31,29 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	}
 }
 
+// Such a copy orders its waiters with fewer calls to the history than today's spec. It must gain
+// the corrected UNSAFE, and keep the SAFE that fencing earns.
+func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
+	specs, err := zip.OpenReader("../internal/recording/specs-0.8.0.zip")
+	noError(t, err)
+	text, err := fs.ReadFile(specs, "zkqueue.murphi")
+	noError(t, err)
+	noError(t, specs.Close())
+	t.Chdir(t.TempDir())
+	noError(t, os.WriteFile("mine.murphi", text, 0o644))
+
+	const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
+	for flags, want := range map[string]int{
+		"--clients 3 --faults crash=1":              1,
+		"--fencing --watch parent --faults reap=1":  0,
+		"--fencing --watch parent --faults pause=1": 0,
+	} {
+		if _, status := runProgram(t, check+flags); status != want {
+			t.Errorf("%s: exit status %d, want %d", flags, status, want)
+		}
+	}
+}
+
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
 func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 	effort.Slow(t)
