@@ -197,6 +197,25 @@ func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
 	timingCase{"check FILE --fencing --faults crash", cli.ExitOK, promise, ""}.check(t, clitest.HeartbeatFile)
 }
 
+// One fault that breaks a guarded lock must not hide another that needs the durations to do so.
+func TestWarningsOfAGuardedLockAllowForItsDurations(t *testing.T) {
+	const lockDelay = "check chubby-quiesce --fencing --workload rmw --faults none --brief=false"
+	checkCases(t,
+		timingCase{lockDelay, cli.ExitOK, "--faults reap", "--faults delay"},
+		timingCase{lockDelay + " --ttl 12s", cli.ExitOK, "--faults delay", ""},
+	)
+
+	// This storage checks its token only in an untimed run, and a new fault corrupts it in any run.
+	file := editedFile(t, clitest.HeartbeatFile,
+		[2]string{"MAX_PAUSE 8s", "MAX_PAUSE 60s"},
+		[2]string{"GUARD = none |", "GUARD = none | TIMED |"},
+		[2]string{`  rule "Work"`, "  rule \"Corrupt\"  --! fault restart\n    true ==> begin stale := true; end;\n  rule \"Work\""},
+	)
+	for _, fault := range []string{"restart", "pause"} {
+		timingCase{"check FILE --fencing --faults crash", cli.ExitOK, "--faults " + fault, ""}.check(t, file)
+	}
+}
+
 func TestLeaseAddsNoSearchToTheWarningsOfAFencedLock(t *testing.T) {
 	_, without := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause"), "")
 	_, with := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause --ttl 10s"), "")

@@ -15,15 +15,11 @@ import (
 
 // otherFaults returns what each fault that a SAFE left out does beside the check's own.
 //
-// Holding each combination to the durations takes a second, larger search. So for a guarded lock it
-// looks for harms without them, and then confirms only what the output promises: that a fault alone
-// does not break the lock.
+// Holding each combination to the durations takes a second, larger search. So where that is
+// unnecessary or too costly, it looks for harms without them, and then tries each fault alone with them.
 func (t *table) otherFaults(ctx context.Context) []report.FaultEffect {
-	// JSON version 2 gives every fault's outcome. A lock of the library can afford the exact one,
-	// because its second search is usually untimed.
-	listsEveryFault := !t.check.Asked.ShortAdvice
-	exact := listsEveryFault && t.check.Library
-	if exact || !t.durationsRarelyMatter() {
+	covered := caveat.Coverage(t.check.Config, nil) == report.AllDurations
+	if !t.defersDurations(covered) {
 		return t.column(ctx, scenario{beside: true})
 	}
 
@@ -31,30 +27,38 @@ func (t *table) otherFaults(ctx context.Context) []report.FaultEffect {
 	effects := harms.column(ctx, scenario{beside: true})
 	t.recordBug(harms.err)
 
-	// Text promises that no other single fault breaks the lock, unless it lists one that does.
+	// With that coverage, the searches beside the check's pauses have included the durations. One may
+	// have been too large, which matters only if the output says that a fault does no harm.
 	someBreak := len(report.WithOutcome(effects, report.Breaks)) > 0
-	if someBreak && !listsEveryFault {
+	listsOnlyHarms := t.check.Asked.ShortAdvice && someBreak
+	if covered && listsOnlyHarms {
 		return effects
 	}
 	return probe.Map(ctx, t.check.Config, effects, t.confirmAlone)
 }
 
-// durationsRarelyMatter reports whether an untimed check of a guarded lock has durations, of a kind
-// that is unlikely to add a harm. A lease is one. The time for which a restarted Redlock node stays
-// away is not, because fencing does not make up for it.
-func (t *table) durationsRarelyMatter() bool {
+// defersDurations reports whether an untimed check of a guarded lock looks for harms without its
+// durations first. covered says that the check's own faults stand for any durations.
+func (t *table) defersDurations(covered bool) bool {
 	check := t.check
 	if check.Asked.Timed || !t.guarded(nil) {
 		return false
 	}
 
-	lease := check.FlagOf("lease")
-	givenBesideLease := func(d murphi.DurationSetting) bool { return d.Flag != lease && check.Given(d.Flag) }
-	if slices.ContainsFunc(check.Settings.Durations, givenBesideLease) {
-		return caveat.Coverage(check.Config, nil) == report.AllDurations
+	given := func(d murphi.DurationSetting) bool { return check.Given(d.Flag) }
+	if check.Library {
+		// Without that coverage, a guard does not make up for the durations: enough delayed messages
+		// outlast Chubby's lock-delay. JSON version 2 gives every outcome, so it is always exact.
+		return covered && check.Asked.ShortAdvice && slices.ContainsFunc(check.Settings.Durations, given)
 	}
-	hasOwnDefaults := !check.Library && len(check.Settings.Durations) > 0
-	return check.Given(lease) || hasOwnDefaults
+
+	// A user's model needs a timed search, which is too large for every combination of faults.
+	lease := check.FlagOf("lease")
+	givenBesideLease := func(d murphi.DurationSetting) bool { return d.Flag != lease && given(d) }
+	if slices.ContainsFunc(check.Settings.Durations, givenBesideLease) {
+		return covered
+	}
+	return len(check.Settings.Durations) > 0
 }
 
 // confirmAlone checks an effect that was found without the durations. It returns the effect of the
