@@ -39,6 +39,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"stale is only reset", unfenced("stale := true", "stale := false"), 3, 1},
 		{"stale is set in dead code", unfenced("if its_turn <", "if false & its_turn <"), 3, 1},
 		{"the invariant is replaced", unfenced(`"no-stale-write" !stale`, `"other" newest <= version`), 3, 1},
+		{"the invariant is on request", unfenced("severity 1", "severity 1 on-request"), 3, 1},
 		{"a paused lease never expires", unfenced("(paused[c] | ", "("), 0, 1},
 		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},

@@ -56,6 +56,9 @@ func TestFilesForCI(t *testing.T) {
 		if strings.Contains(text, "&& go build") {
 			t.Errorf("%s builds without GOTOOLCHAIN=auto, which fails with an older Go", name)
 		}
+		if strings.Contains(text, "rules:") {
+			t.Errorf("%s has GitLab rules, which can create a pipeline without the user's tests", name)
+		}
 		var n yaml.Node
 		if err := yaml.Unmarshal([]byte(text), &n); err != nil {
 			t.Errorf("%s: %v", name, err)
