@@ -154,10 +154,15 @@ func (s *search) run(from int) error {
 	return nil
 }
 
-// droppedStates reports whether the system has left out successors that do not fit its layout.
-// A Go model does that instead of setting NeedRoom, because it widens by the values of a whole level.
+// A Dropper is a system that leaves out the successors that do not fit its layout, instead of
+// setting NeedRoom. The search finishes the level first, so the system sees all that did not fit.
+type Dropper interface {
+	model.Roomier
+	DroppedStates() bool
+}
+
 func (s *search) droppedStates() bool {
-	system, ok := s.System.(interface{ DroppedStates() bool })
+	system, ok := s.System.(Dropper)
 	return ok && system.DroppedStates()
 }
 

@@ -8,9 +8,9 @@ import (
 // The search stores packed states, in which a field has only the bits that its values need. The
 // user's functions get plain states: the struct as it lies in memory, and the counters of faults.
 
-// A cell is a number within one word of a plain state: a field, or a counter of faults. A field
-// that straddles two words, as it can on a 32-bit processor, has a cell in each.
-type cell struct {
+// A scalar is a number within one word of a plain state: a field, or a counter of faults. A field
+// that straddles two words, as it can on a 32-bit processor, has a scalar in each.
+type scalar struct {
 	word, shift, bits int
 	family            string // the path without indices, which the elements of an array share
 	isBool            bool
@@ -18,8 +18,8 @@ type cell struct {
 
 var arrayIndex = regexp.MustCompile(`\[\d+\]`)
 
-// cells returns the cells of a plain state of so many words. Padding has none.
-func (l *layout) cells(words int) (all []cell) {
+// scalars returns the scalars of a plain state of so many words. Padding has none.
+func (l *layout) scalars(words int) (all []scalar) {
 	for _, f := range l.fields {
 		family := arrayIndex.ReplaceAllLiteralString(f.path, "[]")
 		first := int(f.offset / wordBytes)
@@ -29,24 +29,24 @@ func (l *layout) cells(words int) (all []cell) {
 		withinMasks.setAllBits(masks[:])
 		for i, mask := range masks {
 			if mask != 0 {
-				all = append(all, cell{first + i, bits.TrailingZeros64(mask), bits.OnesCount64(mask), family, f.isBool()})
+				all = append(all, scalar{first + i, bits.TrailingZeros64(mask), bits.OnesCount64(mask), family, f.isBool()})
 			}
 		}
 	}
 
 	for word := len(l.mask); word < words; word++ {
-		all = append(all, cell{word: word, bits: 64})
+		all = append(all, scalar{word: word, bits: 64})
 	}
 	return all
 }
 
-// value reads a cell as signed, whatever its type. So 255 in a byte, a common mark for
+// value reads a scalar as signed, whatever its type. So 255 in a byte, a common mark for
 // "nobody", is -1, which is close to the other values.
-func (c *cell) value(plain []uint64) int64 {
+func (c *scalar) value(plain []uint64) int64 {
 	return int64(plain[c.word]<<(64-c.shift-c.bits)) >> (64 - c.bits)
 }
 
-// A slot is the place of a cell in a packed state. It holds the cell's distance from base.
+// A slot is the place of a scalar in a packed state. It holds the scalar's distance from base.
 type slot struct {
 	base                    uint64
 	plainMask, packedMask   uint64 // before shifting
@@ -65,8 +65,8 @@ type packing struct {
 	ofPackedBit []*slot
 }
 
-// newPacking gives each cell room for its range of values.
-func newPacking(plainWords int, cells []cell, ranges []valueRange) *packing {
+// newPacking gives each scalar room for its range of values.
+func newPacking(plainWords int, scalars []scalar, ranges []valueRange) *packing {
 	p := &packing{
 		words:       1,
 		origin:      make([]uint64, plainWords),
@@ -74,8 +74,8 @@ func newPacking(plainWords int, cells []cell, ranges []valueRange) *packing {
 		ofPlainByte: make([]*slot, plainWords*wordBytes),
 	}
 
-	slots := make([]slot, len(cells))
-	for i, c := range cells {
+	slots := make([]slot, len(scalars))
+	for i, c := range scalars {
 		width := ranges[i].width()
 		if len(p.ofPackedBit)+width > 64*p.words { // a slot lies within one word
 			p.ofPackedBit = append(p.ofPackedBit, make([]*slot, 64*p.words-len(p.ofPackedBit))...)

@@ -7,7 +7,7 @@ import (
 	"slices"
 )
 
-// This file guesses which values each cell takes. A wrong guess costs a restart of the search,
+// This file guesses which values each scalar takes. A wrong guess costs a restart of the search,
 // but never changes its result.
 
 // A valueRange includes both of its ends.
@@ -20,13 +20,13 @@ func (r valueRange) union(other valueRange) valueRange {
 	return valueRange{min(r.low, other.low), max(r.high, other.high)}
 }
 
-// fullRange returns every value that a cell can hold.
-func (c *cell) fullRange() valueRange {
+// fullRange returns every value that a scalar can hold.
+func (c *scalar) fullRange() valueRange {
 	return valueRange{math.MinInt64 >> (64 - c.bits), math.MaxInt64 >> (64 - c.bits)}
 }
 
 // doubled returns a range around r of twice its width, so that a counter outgrows only a few.
-func (c *cell) doubled(r valueRange) valueRange {
+func (c *scalar) doubled(r valueRange) valueRange {
 	full := c.fullRange()
 	width := 2 * r.width()
 	if width >= c.bits {
@@ -36,19 +36,19 @@ func (c *cell) doubled(r valueRange) valueRange {
 	return valueRange{max(r.low, full.low+margin) - margin, min(r.high, full.high-margin) + margin}
 }
 
-// include extends each cell's range to its value in a plain state.
-func include(ranges []valueRange, cells []cell, plain []uint64) {
-	for i := range cells {
-		value := cells[i].value(plain)
+// include extends each scalar's range to its value in a plain state.
+func include(ranges []valueRange, scalars []scalar, plain []uint64) {
+	for i := range scalars {
+		value := scalars[i].value(plain)
 		ranges[i] = ranges[i].union(valueRange{value, value})
 	}
 }
 
-// guessRanges returns the values that the cells take in the start states and on random walks.
-func (s *System[S]) guessRanges(cells []cell) []valueRange {
+// guessRanges returns the values that the scalars take in the start states and on random walks.
+func (s *System[S]) guessRanges(scalars []scalar) []valueRange {
 	starts := s.starts()
-	ranges := make([]valueRange, len(cells))
-	for i, c := range cells {
+	ranges := make([]valueRange, len(scalars))
+	for i, c := range scalars {
 		value := c.value(starts[0])
 		ranges[i] = valueRange{value, value}
 		if c.isBool { // a flag such as Stale is rarely set, and costs only a bit
@@ -57,14 +57,14 @@ func (s *System[S]) guessRanges(cells []cell) []valueRange {
 	}
 
 	for _, start := range starts {
-		include(ranges, cells, start)
+		include(ranges, scalars, start)
 	}
-	s.walk(starts, func(plain []uint64) { include(ranges, cells, plain) })
+	s.walk(starts, func(plain []uint64) { include(ranges, scalars, plain) })
 	return ranges
 }
 
-// walk calls visit with the states of seeded random walks. It ignores a panic, because the walks
-// may go beyond the limits of the search.
+// walk calls visit with the states of seeded random walks. They are longer than those of
+// [System.sample], and keep no state. A panic is ignored, because it may lie beyond the limits of the search.
 func (s *System[S]) walk(starts [][]uint64, visit func(plain []uint64)) {
 	const maxMoves, maxGuards, walkLength = 10_000, 200_000, 500
 	defer func() { _ = recover() }()
@@ -90,15 +90,16 @@ func (s *System[S]) walk(starts [][]uint64, visit func(plain []uint64)) {
 	}
 }
 
-// maxRestarts bounds the cost of wrong guesses: the last restart gives every cell its full range.
+// maxRestarts bounds the cost of wrong guesses: the last restart gives every scalar its full range.
+// It must stay below the limit of [checker.Check].
 const maxRestarts = 5
 
 // widen returns the ranges for a restart, counted from 1. old are the ranges that were too small,
 // and seen also includes the values that did not fit.
-func widen(cells []cell, old, seen []valueRange, restart int) []valueRange {
+func widen(scalars []scalar, old, seen []valueRange, restart int) []valueRange {
 	ranges := slices.Clone(seen)
 	outgrown := map[string]valueRange{} // by family
-	for i, c := range cells {
+	for i, c := range scalars {
 		if seen[i] == old[i] {
 			continue
 		}
@@ -111,7 +112,7 @@ func widen(cells []cell, old, seen []valueRange, restart int) []valueRange {
 	}
 
 	// A queue outgrows one element after another, so later restarts widen the whole array.
-	for i, c := range cells {
+	for i, c := range scalars {
 		values, inOutgrownFamily := outgrown[c.family]
 		switch {
 		case restart >= maxRestarts:
@@ -123,8 +124,9 @@ func widen(cells []cell, old, seen []valueRange, restart int) []valueRange {
 	return ranges
 }
 
-// clamp drops the values that a cell cannot hold. The halves of a field share a family with whole ones.
-func (c *cell) clamp(r valueRange) valueRange {
+// clamp drops the values that a scalar cannot hold. On a 32-bit processor, an array can have
+// both whole elements and halves.
+func (c *scalar) clamp(r valueRange) valueRange {
 	full := c.fullRange()
 	return valueRange{max(r.low, full.low), min(r.high, full.high)}
 }

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"sync"
 
+	"lockcheck/checker/internal/search/bfs"
 	"lockcheck/model"
 )
 
@@ -14,7 +15,7 @@ import (
 type packedSystem[S any] struct {
 	system   *System[S]
 	packing  *packing
-	cells    []cell
+	scalars  []scalar
 	ranges   []valueRange // for which the packing has room
 	restarts int          // that came before it
 
@@ -24,12 +25,12 @@ type packedSystem[S any] struct {
 
 // packed returns the system with its first packing.
 func (s *System[S]) packed() *packedSystem[S] {
-	cells := s.cells(s.words)
-	return newPackedSystem(s, cells, s.guessRanges(cells), 0)
+	scalars := s.scalars(s.words)
+	return newPackedSystem(s, scalars, s.guessRanges(scalars), 0)
 }
 
-func newPackedSystem[S any](s *System[S], cells []cell, ranges []valueRange, restarts int) *packedSystem[S] {
-	return &packedSystem[S]{system: s, packing: newPacking(s.words, cells, ranges), cells: cells, ranges: ranges, restarts: restarts}
+func newPackedSystem[S any](s *System[S], scalars []scalar, ranges []valueRange, restarts int) *packedSystem[S] {
+	return &packedSystem[S]{system: s, packing: newPacking(s.words, scalars, ranges), scalars: scalars, ranges: ranges, restarts: restarts}
 }
 
 // drop records a plain state that does not fit.
@@ -39,10 +40,12 @@ func (p *packedSystem[S]) drop(plain []uint64) {
 	if p.seen == nil {
 		p.seen = slices.Clone(p.ranges)
 	}
-	include(p.seen, p.cells, plain)
+	include(p.seen, p.scalars, plain)
 }
 
-// DroppedStates tells the search that a level is incomplete.
+var _ bfs.Dropper = (*packedSystem[struct{}])(nil)
+
+// DroppedStates implements [bfs.Dropper].
 func (p *packedSystem[S]) DroppedStates() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
@@ -52,7 +55,7 @@ func (p *packedSystem[S]) DroppedStates() bool {
 // WithRoom implements [model.Roomier].
 func (p *packedSystem[S]) WithRoom() model.System {
 	restart := p.restarts + 1
-	return newPackedSystem(p.system, p.cells, widen(p.cells, p.ranges, p.seen, restart), restart)
+	return newPackedSystem(p.system, p.scalars, widen(p.scalars, p.ranges, p.seen, restart), restart)
 }
 
 // These methods implement [model.System]. Each step is a rule with one instance.

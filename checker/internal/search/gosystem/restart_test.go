@@ -38,7 +38,7 @@ func search[S any](t *testing.T, m *gomodel.Model[S], opt checker.Options, full 
 	r, err := s.Check(func(sys model.System) (*checker.Result, error) {
 		p := sys.(*packedSystem[S])
 		if full {
-			p = newPackedSystem(s, p.cells, widen(p.cells, p.ranges, p.ranges, maxRestarts), maxRestarts)
+			p = newPackedSystem(s, p.scalars, widen(p.scalars, p.ranges, p.ranges, maxRestarts), maxRestarts)
 		}
 		return checker.Check(t.Context(), watched[S]{p, &restarts}, opt)
 	})
@@ -266,6 +266,31 @@ func TestPanicBeyondTheLimitOfTheSearchIsNoError(t *testing.T) {
 	})
 	m.Invariant("true", always)
 	if r, _ := search(t, m, checker.Options{MaxDepth: new(5)}, false); r.Verdict != checker.Incomplete {
+		t.Errorf("the verdict is %s", r.Verdict)
+	}
+}
+
+// The last level is inspected but not expanded, so a dropped successor causes no restart there.
+func TestDroppedSuccessorIsNoDeadlock(t *testing.T) {
+	type state struct{ N, Late int }
+	m := gomodel.New("fork", state{})
+	m.Step("A", "A counts", func(s state) bool { return s.N < 510 }, func(s *state) { s.N++ })
+	m.Step("A", "A skips", func(s state) bool { return s.N == 508 }, func(s *state) { s.N = 511 })
+	m.Step("A", "A toggles", func(s state) bool { return s.N >= 510 }, func(s *state) { s.Late = 1<<20 - s.Late })
+	m.Invariant("true", always)
+
+	r, restarts := search(t, m, checker.Options{MaxDepth: new(509), Deadlock: checker.DeadlockStuck}, false)
+	if r.Verdict != checker.Incomplete || restarts != nil {
+		t.Errorf("the verdict is %s after %d restarts", r.Verdict, len(restarts))
+	}
+}
+
+func TestEveryStartStateFits(t *testing.T) {
+	type state struct{ N int }
+	m := gomodel.New("starts", state{}, state{1 << 20})
+	m.Step("A", "A resets", always, func(s *state) { s.N = 0 })
+	m.Invariant("zero", func(s state) bool { return s.N == 0 })
+	if r, _ := search(t, m, checker.Options{}, false); r.Verdict != checker.Unsafe {
 		t.Errorf("the verdict is %s", r.Verdict)
 	}
 }
