@@ -181,3 +181,26 @@ func TestMistakesInSays(t *testing.T) {
 	m.Says(sentence)
 	wantError(t, errorOf(t, m), "call it once")
 }
+
+func TestFlagThatAClosureSetsForGoodIsAnError(t *testing.T) {
+	for _, reader := range []string{"an earlier guard", "a later effect"} {
+		renewing := false
+		m := counter()
+		if reader == "an earlier guard" {
+			m.Fault("pause", "A", "A's lease expires", func(count) bool { return !renewing }, set(101))
+		}
+		m.Step("A", "A starts its watchdog", always, func(*count) { renewing = true })
+		if reader == "a later effect" {
+			m.Fault("pause", "A", "A is slow", always, func(s *count) {
+				if !renewing {
+					s.N = 101
+				}
+			})
+		}
+
+		_, err := verify.CheckModel(t.Context(), m)
+		if err == nil || !strings.Contains(err.Error(), "not in a closure") {
+			t.Errorf("if %s reads the flag, the error is %v", reader, err)
+		}
+	}
+}

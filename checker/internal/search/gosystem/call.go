@@ -26,11 +26,21 @@ func (s *System[S]) starts() (states [][]uint64) {
 
 // take returns the state after a step, or nil if the step is not enabled or panics.
 func (s *System[S]) take(st *step[S], state []uint64) []uint64 {
-	defer s.catchPanic(&st.label, state)
-	if !st.isEnabled(state) {
+	if !s.enables(st, state) {
 		return nil
 	}
+	return s.successor(st, state)
+}
 
+// enables reports whether a step can occur in a state. A guard that panics counts as false.
+func (s *System[S]) enables(st *step[S], state []uint64) bool {
+	defer s.catchPanic(&st.label, state)
+	return st.isEnabled(state)
+}
+
+// successor returns the state after an enabled step, or nil if its effect panics.
+func (s *System[S]) successor(st *step[S], state []uint64) []uint64 {
+	defer s.catchPanic(&st.label, state)
 	next := slices.Clone(state)
 	st.apply(next)
 	s.clearPadding(next)

@@ -33,9 +33,12 @@ func (s *System[S]) sample() (visits []visit) {
 		for _, c := range s.conditions {
 			v.values = append(v.values, s.test(c.label, c.holds, v.state))
 		}
+
+		// A flag in a closure that is set for good shows only if its reader runs first. So all guards
+		// come before any effect, and the steps that were declared last, usually faults, go first.
 		choices = nil
-		for i, st := range s.steps {
-			if next := s.take(st, v.state); next != nil {
+		for _, i := range slices.Backward(s.enabledSteps(v.state)) {
+			if next := s.successor(s.steps[i], v.state); next != nil {
 				v.successors[i] = next
 				choices = append(choices, next)
 			}
@@ -43,6 +46,15 @@ func (s *System[S]) sample() (visits []visit) {
 		visits = append(visits, v)
 	}
 	return visits
+}
+
+func (s *System[S]) enabledSteps(state []uint64) (enabled []int) {
+	for i, st := range s.steps {
+		if s.enables(st, state) {
+			enabled = append(enabled, i)
+		}
+	}
+	return enabled
 }
 
 // revisit returns an error if a function has panicked, or no longer returns what it did.
