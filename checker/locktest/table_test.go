@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"lockcheck/checker"
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
@@ -158,32 +159,72 @@ func TestRowWithTheMostFaultsMustReachAReachable(t *testing.T) {
 	}
 }
 
-// overlapping is granted twice after a pause. Unless it recovers, it then retries for ever.
-func overlapping(recovers bool) *gomodel.Model[attempts] {
-	paused := func(s attempts) bool { return s.Retries == 1 }
-	m := gomodel.New("overlapping", attempts{})
-	m.Fault("pause", "A", "A pauses", always, func(s *attempts) { s.Retries = 1 })
-	m.Step("A", "A retries", paused, func(s *attempts) {
-		if recovers {
-			s.Retries = 0
-		}
-	})
-	m.Invariant("mutual-exclusion", func(s attempts) bool { return !paused(s) })
-	m.Recoverable("idle", func(s attempts) bool { return !paused(s) })
+// An edit changes the model of [overlapping].
+type edit struct{ getsStuck, neverWrites, neverPauses, noReachable, newProperty bool }
+
+type holder struct{ Paused, Written, Lost bool }
+
+// overlapping is granted twice after a pause. It has a step that never fires, so no cell is a plain SAFE.
+func overlapping(e edit) *gomodel.Model[holder] {
+	paused := func(s holder) bool { return s.Paused }
+	m := gomodel.New("overlapping", holder{})
+	m.Step("A", "A gives up", func(s holder) bool { return s.Lost }, func(s *holder) { s.Lost = false })
+	m.Step("A", "A writes", func(s holder) bool { return !e.neverWrites && !s.Paused }, func(s *holder) { s.Written = true })
+	m.Step("A", "A retries", paused, func(s *holder) { s.Paused = e.getsStuck })
+	m.Fault("pause", "A", "A pauses", func(holder) bool { return !e.neverPauses }, func(s *holder) { s.Paused = true })
+	m.Fault("crash", "A", "A crashes", func(holder) bool { return !e.neverPauses }, func(s *holder) { s.Written = false })
+
+	m.Invariant("no-stale-write", func(s holder) bool { return !s.Lost })
+	m.Invariant("after a pause, one believer", func(s holder) bool { return !s.Paused })
+	m.Recoverable("after a pause, idle", func(s holder) bool { return !s.Paused })
+	if !e.noReachable {
+		m.Reachable("a write", func(s holder) bool { return s.Written })
+	}
+	if e.newProperty {
+		m.Invariant("writes first", func(s holder) bool { return !s.Paused || s.Written })
+	}
 	return m
 }
 
-func TestUnsafeCellDoesNotHideASecondViolation(t *testing.T) {
-	file := filepath.Join(t.TempDir(), "locks.json")
-	pause := verify.Faults("pause")
-	t.Setenv("LOCKCHECK_UPDATE", "1")
-	locktest.Baseline(t, file, mine(overlapping(true)), pause)
-	t.Setenv("LOCKCHECK_UPDATE", "")
-	locktest.Baseline(t, file, mine(overlapping(true)), pause)
+func TestCellHidesNoFurtherFinding(t *testing.T) {
+	for _, c := range []struct {
+		faults string
+		edit   edit
+		want   []string
+	}{
+		{"pause", edit{}, nil},
+		{"crash", edit{}, nil},
+		{"pause", edit{getsStuck: true}, []string{"and violates after a pause, idle", "out of reach", "2. A retries [STILL STUCK]"}},
+		{"pause", edit{newProperty: true}, []string{"and violates writes first"}},
+		{"pause", edit{noReachable: true}, []string{"no longer reaches 'a write'"}},
+		{"pause", edit{neverWrites: true}, []string{"not decided", `"a write" is never reached`}},
+		{"crash", edit{neverPauses: true}, []string{"leaves 'A crashes' untested"}},
+	} {
+		file := filepath.Join(t.TempDir(), "locks.json")
+		t.Setenv("LOCKCHECK_UPDATE", "1")
+		locktest.Baseline(t, file, mine(overlapping(edit{})), verify.Faults(c.faults))
 
-	failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(overlapping(false)), pause) })
-	wantParts(t, failure, "now UNSAFE (mutual-exclusion) and also violates idle", `the goal "idle" out of reach`,
-		"2. A retries [STILL STUCK]")
+		t.Setenv("LOCKCHECK_UPDATE", "")
+		failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(overlapping(c.edit)), verify.Faults(c.faults)) })
+		wantParts(t, failure, c.want...)
+		if c.want == nil && failure != "" {
+			t.Errorf("the unchanged model fails under %s", c.faults)
+		}
+	}
+}
+
+func TestLesserViolationDoesNotVouchForAModelThatDoesNothing(t *testing.T) {
+	failure := failureOf(t, func(t testing.TB) { locktest.SafeModel(t, overlapping(edit{neverWrites: true})) })
+	wantParts(t, failure, `"a write" is never reached`, `"A writes" never fired`)
+	if strings.Contains(failure, "Even so") {
+		t.Errorf("the result vouches for the data: %s", failure)
+	}
+
+	table, err := locktest.Compare(t.Context(), mine(overlapping(edit{neverWrites: true})), verify.Faults("pause"))
+	noError(t, err)
+	if worst := table.Matrix.Rows[0].Cell("pause").Worst; worst != checker.Undecided {
+		t.Errorf("in the table, no-stale-write is %s", worst)
+	}
 }
 
 func TestBaseline(t *testing.T) {

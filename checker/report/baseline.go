@@ -40,8 +40,8 @@ type BaselineCheck struct {
 	Holds string `json:"holds,omitempty"`
 	// Reaches has a line for each of [Report.ReachedHazards].
 	Reaches string `json:"reaches,omitempty"`
-
-	violates string // like Holds, for the violated properties of today's cell; it is not stored
+	// Findings are the [Report.Findings] of a Go model's cell.
+	Findings string `json:"findings,omitempty"`
 }
 
 // BaselineCounts are the statistics of a search.

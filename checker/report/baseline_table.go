@@ -143,14 +143,15 @@ func (c *MatrixCell) stored(check *Compared) BaselineCheck {
 	if detail != "" {
 		record.Cell += " (" + detail + ")"
 	}
-	record.Holds = strings.Join(c.propertiesToStore(check.Report), ",")
-	record.violates = strings.Join(slices.Sorted(maps.Keys(tracesOf(check.Report.Result))), ",")
+	record.Holds = strings.Join(c.propertiesToStore(check.Report.Result), ",")
 	record.Reaches = check.Report.storedHazards()
+	record.Findings = c.Findings
 	return record
 }
 
-// isVacuous reports whether the cell's check never reached the situation that it is meant to test.
-// That is to be expected under a fault that cannot affect the lock, so such a cell does not count.
+// isVacuous reports whether a baseline marks the cell "vacuous": its check never reached the situation
+// that it is meant to test. That is to be expected under a fault that cannot affect the lock, so such
+// a cell gets no mark.
 func (c *MatrixCell) isVacuous(check *Compared) bool {
 	if check.Report.Vacuous == NoWrite {
 		return true
@@ -162,14 +163,10 @@ func (c *MatrixCell) isVacuous(check *Compared) bool {
 // propertiesToStore returns, sorted, the properties that hold and that every later run will decide
 // too. A search may stop at a violation. After a lesser one, such as a lock that is granted twice,
 // a table goes on to decide only whether data is lost.
-//
-// A Go model's own search goes on, so all that it decides is stored. Otherwise a fenced lock, which
-// is granted twice by design, would pass its gate although it can now also get stuck.
-func (c *MatrixCell) propertiesToStore(r *Report) (names []string) {
-	isOwnGoSearch := r.GoModel && c.Why == ""
-	for _, property := range r.Result.Properties {
+func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
+	for _, property := range res.Properties {
 		worseThanShown := words.LosesData(property.Name) && !words.LosesData(c.Property)
-		alwaysDecided := c.Verdict == "safe" || worseThanShown || isOwnGoSearch
+		alwaysDecided := c.Verdict == "safe" || worseThanShown
 		if property.Decision == checker.Holds && alwaysDecided {
 			names = append(names, property.Name)
 		}
@@ -179,13 +176,13 @@ func (c *MatrixCell) propertiesToStore(r *Report) (names []string) {
 }
 
 // describeAgainst returns the text of the cell. If that equals the stored text although the check
-// now violates more or tests less, it adds what has changed: "SAFE without checking no-stale-write".
+// now tests less or finds more, it adds what has changed: "SAFE without checking no-stale-write".
 func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
 	if c.Cell != stored.Cell {
 		return c.Cell
 	}
-	if property := c.hiddenViolation(stored); property != "" {
-		return c.Cell + " and also violates " + property
+	if changes := c.changedFindings(stored); changes != "" {
+		return c.Cell + " and " + changes
 	}
 
 	holding := strings.Split(c.Holds, ",")
@@ -203,21 +200,6 @@ func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
 		return c.outcome() + " without reaching the hazard " + phrase.Or(lost)
 	}
 	return c.Cell
-}
-
-// hiddenViolation returns a property that held in the stored cell and is now violated, although
-// the cell's text is the same. It returns "" if there is none.
-func (c BaselineCheck) hiddenViolation(stored BaselineCheck) string {
-	if c.Cell != stored.Cell {
-		return ""
-	}
-	violated := strings.Split(c.violates, ",")
-	for name := range strings.SplitSeq(stored.Holds, ",") {
-		if slices.Contains(violated, name) {
-			return name
-		}
-	}
-	return ""
 }
 
 // eachCell visits the cells of a table with their checks, which c has in the same order.
@@ -308,7 +290,7 @@ func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
 	if text == was.Cell {
 		return nil
 	}
-	blamed := cmp.Or(now.hiddenViolation(was), s.Cell.Property)
+	blamed := cmp.Or(was.newViolation(check.Report.Result), s.Cell.Property)
 	return []Difference{changedCell(blamed, s.Check.Cell, text)}
 }
 

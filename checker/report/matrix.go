@@ -77,6 +77,7 @@ type MatrixCell struct {
 	Worst     checker.Decision // for [MatrixRow.Worst]
 	Harm      string           // the property that makes Worst violated
 	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
+	Findings  string           // for a baseline: the [Report.Findings] of a Go model's own search
 
 	Check *Compared // has the counterexample of Property; it may be nil
 }

@@ -35,6 +35,8 @@ type Report struct {
 	Clients int
 	// IdleFaults are the kinds that a SAFE says nothing about, because they never occurred.
 	IdleFaults []string
+	// IdleSteps are the sentences of a Go model's steps that played no part in a property that holds.
+	IdleSteps []string
 	// DurationsUndecided says that the check with the durations ended early. It is derived from Result.
 	DurationsUndecided bool
 	// IgnoredTimers says that the check leaves out the timers of a user's model.

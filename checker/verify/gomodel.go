@@ -135,9 +135,10 @@ func endedAtLimit(r *report.Report, kinds ...string) bool {
 	return r.Result.Limit != nil && slices.Contains(kinds, r.Result.Limit.Kind)
 }
 
-// addGoCaveats says what a SAFE did not test, or why a search may never end.
+// addGoCaveats says what was not tested for the properties that hold, or why a search may never end.
 func addGoCaveats[S any](sys *gosystem.System[S], r *report.Report) error {
-	if r.Result.Verdict == checker.Safe {
+	besideViolation := r.Result.Verdict == checker.Unsafe && r.UpholdsSomething()
+	if r.Result.Verdict == checker.Safe || besideViolation {
 		gosystem.WarnOfUnreached(r)
 		return sys.WarnOfIdleSteps(r)
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/suite"
@@ -73,6 +74,24 @@ func (t *Table) goCell(m *goModel, faults string) *cell {
 	check.Request.Faults = faults
 	check.Request.Headline = true
 	return &cell{request: check}
+}
+
+// recordGoFindings keeps what a Go cell's own search has found, before other evidence replaces its report.
+func (c *cell) recordGoFindings() {
+	r := c.result.Report
+	if r == nil || !r.GoModel {
+		return
+	}
+	c.Findings = r.Findings()
+
+	// As a SAFE would be INCOMPLETE, a lesser violation must not vouch for the other properties.
+	unreached := slices.IndexFunc(r.Result.Covers, func(cover checker.CoverResult) bool { return !cover.Reached })
+	vouches := r.Result.Verdict == checker.Unsafe && r.UpholdsSomething()
+	if c.request.Request.Strict && vouches && unreached >= 0 {
+		c.openHarm = fmt.Sprintf("%q is never reached", r.Result.Covers[unreached].Name)
+		c.result.Pending = c.openHarm
+		c.missesReachable = true
+	}
 }
 
 // noteGrowth repeats, once for each Go model, the note that names a field which keeps growing.

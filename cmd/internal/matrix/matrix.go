@@ -87,6 +87,8 @@ type cell struct {
 	openHarm string // why its harm is not fully decided, or empty
 	// anyLength says that the model has no durations, so the cell lets a fault last longer than was asked.
 	anyLength bool
+	// missesReachable says that a Go model's properties may hold only because it does too little.
+	missesReachable bool
 }
 
 // New lays out the matrix.

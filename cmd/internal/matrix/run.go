@@ -32,6 +32,7 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 	// Report cells as they finish, up to the first one that needs more evidence.
 	reported := 0
 	err := b.Run(ctx, func(i int) {
+		cells[i].recordGoFindings()
 		if i == reported && t.isFinal(rowOf[i], cells[i]) {
 			cells[i].judge()
 			done(i)
@@ -164,6 +165,9 @@ func (c *cell) fill(severe []string) {
 	c.Command = result.Command
 	c.Verdict = result.Verdict()
 	c.Worst, c.Harm = decision(result, severe)
+	if c.missesReachable && c.Worst == checker.Holds {
+		c.Worst = checker.Undecided
+	}
 
 	if c.Verdict == checker.Safe.String() {
 		c.Qualifier = c.Qualifier.And(result.Qualifier())

@@ -100,6 +100,8 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return ""
 	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
 		return ""
+	case first.Decision == checker.Holds && r.GoModel && Covers(r.Result, false) != "": // it may hold because nothing happens
+		return ""
 	case first.Decision == checker.Holds:
 		if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
 			return "With storage's check (--guard " + r.Config.Params[i].Value + "), " + w.Holds + " under these faults."

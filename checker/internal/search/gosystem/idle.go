@@ -6,11 +6,12 @@ import (
 	"slices"
 	"strconv"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 )
 
-// WarnOfIdleSteps qualifies r, a SAFE from [System.Check], with the steps that played no part in it.
+// WarnOfIdleSteps qualifies r, a complete search by [System.Check], with the steps that played no part in it.
 // Such a step usually has a wrong guard or effect.
 func (s *System[S]) WarnOfIdleSteps(r *report.Report) error {
 	var idle []int
@@ -41,6 +42,7 @@ func (s *System[S]) WarnOfIdleSteps(r *report.Report) error {
 		if needsOtherFaults[i] && !slices.Contains(r.IdleFaults, st.fault) {
 			continue
 		}
+		r.IdleSteps = append(r.IdleSteps, st.Name)
 		if r.Result.Rules[i].Taken == 0 {
 			neverFired = append(neverFired, strconv.Quote(st.Name))
 		} else {
@@ -99,7 +101,7 @@ func warnOfSteps(r *report.Report, steps []string, problem string) {
 	markPartial(r, count+" "+problem, phrase.And(steps)+" "+problem+".")
 }
 
-// WarnOfUnreached qualifies a SAFE with the Reachable conditions that its search did not reach.
+// WarnOfUnreached qualifies a complete search with the Reachable conditions that it did not reach.
 func WarnOfUnreached(r *report.Report) {
 	for _, cover := range r.Result.Covers {
 		if !cover.Reached {
@@ -109,9 +111,11 @@ func WarnOfUnreached(r *report.Report) {
 	}
 }
 
-// markPartial gives a SAFE a clause for its headline, and a caveat with the details.
+// markPartial adds a caveat with the details, and gives a SAFE a clause for its headline.
 func markPartial(r *report.Report, clause, details string) {
-	r.Qualifier = r.Qualifier.And(report.Qualifier{Mark: report.Partial, Why: clause})
+	if r.Result.Verdict == checker.Safe {
+		r.Qualifier = r.Qualifier.And(report.Qualifier{Mark: report.Partial, Why: clause})
+	}
 	r.CaveatList = append(r.CaveatList, report.Labelled(report.CaveatUntested, details))
 	r.Caveats = r.CaveatList.Texts()
 }
