@@ -30,7 +30,7 @@ const (
 type Details struct {
 	Repairs  bool // and all other advice: what other faults do, and the limits for the work and for a single fault
 	Brief    bool // of that advice, only what a brief result shows
-	Branches bool
+	Branches bool // the steps that the counterexample could have taken instead
 	// FixBesideSafe adds to that advice a fix for the faults that a SAFE left out. Only JSON version 2 shows it.
 	FixBesideSafe bool
 }
