@@ -64,12 +64,24 @@ func (c check) assumptions() report.CaveatList {
 	if c.Catalogued() && fencedByFlag && len(all.Of(report.CaveatPrecondition)) == 0 {
 		all = append(all, report.Assumption(report.CaveatPrecondition, "storage checks the token atomically with every write", ""))
 	}
-	all = append(c.selectionAssumption(), all...)
+	all = slices.Concat(c.selectionAssumption(), c.idComesWithGrant(), all)
 
 	if c.Enables("delay") {
 		return append(all, c.awaitedWrite()...)
 	}
 	return append(all, c.deadHoldersWrite()...)
+}
+
+// idComesWithGrant states that a time-based token is generated in the step of the grant. Most clients
+// generate such an id themselves, and a pause before that gives the old holder the higher token.
+func (c check) idComesWithGrant() report.CaveatList {
+	params := c.Settings.Params
+	timeBased := params["token"] == "snowflake" || params["token"] == "ulid"
+	if !timeBased || params["taken"] != "with-grant" || !c.Fenced(params) {
+		return nil
+	}
+	return report.CaveatList{report.Assumption(report.CaveatAssumed,
+		"the id is generated atomically with the grant", "If your client generates it, use --taken later.")}
 }
 
 // declaredCaveats returns the entry's caveats that apply to the check.

@@ -92,6 +92,8 @@ func TestAssumptionsEndWhereTheRequestLiftsThem(t *testing.T) {
 	ttl := library("ttl")
 	says(t, ttl, "faults=none", inTime, "use --hold overruns", "!"+atomic, "!"+defaults)
 	says(t, ttl, "faults=none hold=overruns guard=reject-lower", "!"+inTime, atomic)
+	says(t, ttl, "faults=none guard=reject-lower token=snowflake ticks=short", "generated atomically with the grant")
+	says(t, ttl, "faults=none guard=reject-lower token=snowflake ticks=short taken=later", "!generated atomically")
 	says(t, ttl, "pause=1s", defaults+": --ttl ", "!--max-pause", "!--max-delay")
 	says(t, ttl, "pause=1s ttl=20s", defaults, "!--ttl")
 }
