@@ -151,7 +151,7 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 
 	timed.task = cmp.Or(p.task, "--timing bounded")
 	timed.noTraces = p.noTraces
-	timed.advisory = p.noTraces
+	timed.advisory = p.noTraces // a search for advice skips the cross-check of the timed program
 	timed.awaited = in.awaited()
 	in.timed = timed
 	err = in.addTimed(timed.search(ctx, quickLimits(in.limits)))

@@ -139,7 +139,7 @@ func Shown(ctx context.Context, check subject.Check, states int64) (shown *check
 // AddFaultless sets r.Faultless. A shortest counterexample may take a fault although the lock is
 // broken without any, and its reader would blame that fault.
 func AddFaultless(ctx context.Context, check subject.Check, r *report.Report) error {
-	asksAboutOneFault := check.Single() != nil
+	asksAboutOneFault := check.PauseAndDelay() != nil
 	if asksAboutOneFault || check.Asked.Prove || r.IgnoredTimers {
 		return nil
 	}

@@ -259,7 +259,7 @@ func untestedByTable(r *report.Report) string {
 func combinations(e *report.Explanation) string {
 	var harms Shared
 	for _, set := range e.Sets.Minimal {
-		if duplicatesPause(e, set) {
+		if freezeDuplicatesPause(e, set) {
 			continue
 		}
 		if name := combinationName(e, set); name != "" {
@@ -275,9 +275,9 @@ func combinations(e *report.Explanation) string {
 	return strings.Join(sentences, " ")
 }
 
-// duplicatesPause reports whether a set has a suspended VM ("freeze"), and the same set with a
+// freezeDuplicatesPause reports whether a set has a suspended VM ("freeze"), and the same set with a
 // pause in its place is listed too. The reader would learn nothing from both.
-func duplicatesPause(e *report.Explanation, set report.FaultSet) bool {
+func freezeDuplicatesPause(e *report.Explanation, set report.FaultSet) bool {
 	pause := slices.IndexFunc(e.Sets.Kinds, func(f report.Fault) bool { return f.Kind == "pause" })
 	freeze := slices.IndexFunc(e.Sets.Kinds, func(f report.Fault) bool { return f.Kind == "freeze" })
 	modelHasBoth := pause >= 0 && freeze >= 0

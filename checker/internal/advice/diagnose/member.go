@@ -223,7 +223,7 @@ func (m *member) planSurvey(req request.Request) (Plan, error) {
 		req.Fair = false
 		req.Prove = false
 		req.Deadlock = nil
-	case req.Faults == "" && c.Single() == nil: // a survey would leave out the default faults
+	case req.Faults == "" && c.PauseAndDelay() == nil: // a survey would leave out the default faults
 		req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: c.Settings.Faults}.String()
 	}
 

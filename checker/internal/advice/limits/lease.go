@@ -48,12 +48,12 @@ func (s *toleranceSurvey) addLeases() error {
 	return nil
 }
 
-// describeDemands says what a lease has to survive, as in "2 pauses of 8s and a delay of 1s", or
-// returns "". The work time counts only without those, and only if the settings are unsafe.
+// describeDemands says what --pause and --delay ask a lease to survive, as in "2 pauses of 8s and a
+// delay of 1s", or returns "". The work time counts only without those, and only if the settings are unsafe.
 func (s *toleranceSurvey) describeDemands() string {
 	var parts []string
 	budgets := s.check.Settings.Faults
-	for _, f := range s.check.Single() {
+	for _, f := range s.check.PauseAndDelay() {
 		i := slices.IndexFunc(budgets, func(b murphi.FaultBudget) bool { return b.Kind == f.Kind })
 		if i >= 0 && budgets[i].Max > 1 {
 			parts = append(parts, fmt.Sprintf("%d %ss of %s", budgets[i].Max, f.Kind, f.Length))

@@ -87,8 +87,8 @@ func newGraph(ctx context.Context, c *code, p *vm.Program, ranks bool) *graph {
 	return g
 }
 
-// sample returns a graph with about size edges. It spends up to half of them on runs without
-// faults, which show how the lock normally works, and the rest on states after a fault.
+// sample returns a graph with about size states and edges together. It spends up to half of them on
+// runs without faults, which show how the lock normally works, and the rest on states after a fault.
 func sample(ctx context.Context, c *code, p *vm.Program, ranks bool, size int) *graph {
 	g := newGraph(ctx, c, p, ranks)
 	faultFree := &frontier{seen: map[uint64]int{}}

@@ -175,7 +175,7 @@ func (j *judge) decideSafety(c choice) sweep.Answer {
 	}
 
 	answer = j.stopsInTime(c)
-	if answer != sweep.Safe || j.lock.Single() == nil {
+	if answer != sweep.Safe || j.lock.PauseAndDelay() == nil {
 		return answer
 	}
 	return j.partition.MeetsRequest(values, true)

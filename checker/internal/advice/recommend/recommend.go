@@ -100,7 +100,8 @@ func addAlternatives(j *judge, r *report.Recommendation) {
 	}
 	r.Shortenings = slices.DeleteFunc(slices.Clone(present.Shortenings), func(s report.Shortening) bool {
 		alreadyVaried := slices.ContainsFunc(r.Varied, func(name string) bool { return slices.Contains(s.Lowers, name) })
-		return alreadyVaried || s.Price == ""
+		isLease := s.Price == "" // every other setting states its own price
+		return alreadyVaried || isLease
 	})
 }
 
@@ -297,7 +298,7 @@ func concede(j *judge, r *report.Recommendation) error {
 // If they fail, the search has a bug, and recheck returns an internal error.
 func recheck(j *judge, options map[string]string) error {
 	change := subject.Change{Options: options, Task: "settings"}
-	if j.lock.Single() == nil {
+	if j.lock.PauseAndDelay() == nil {
 		change.Faults = cmp.Or(j.lock.Asked.Faults, "none")
 	}
 	configured, err := j.lock.With(change)

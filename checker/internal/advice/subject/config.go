@@ -62,8 +62,8 @@ func SingleFaults(r *request.Request) (all []SingleFault) {
 	return all
 }
 
-// Single returns the faults of --pause and --delay.
-func (c *Config) Single() []SingleFault { return SingleFaults(&c.Asked) }
+// PauseAndDelay returns the faults of --pause and --delay.
+func (c *Config) PauseAndDelay() []SingleFault { return SingleFaults(&c.Asked) }
 
 // FlagOf is the function [FlagOf] for the check's model.
 func (c *Config) FlagOf(role string) string { return FlagOf(c.Model, role) }
@@ -90,7 +90,7 @@ func (c *Config) DurationOf(flag string) (murphi.DurationSetting, bool) {
 // setting the durations that bound their faults.
 func (c *Config) Given(flag string) bool {
 	_, ok := c.Asked.Params[flag]
-	return ok || slices.ContainsFunc(c.Single(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
+	return ok || slices.ContainsFunc(c.PauseAndDelay(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
 }
 
 // AsGiven returns the formula that the request gives for a duration, such as "2*ttl", or else the

@@ -98,7 +98,7 @@ type Change struct {
 // give are kept, but not their faults.
 func WithFaults(c *Config, list string) Change {
 	change := Change{Faults: list, Timed: c.Asked.Timed, Durations: map[string]string{}}
-	for _, f := range c.Single() {
+	for _, f := range c.PauseAndDelay() {
 		change.Durations[c.BoundFlag(f.Kind)] = f.Length
 	}
 	return change
