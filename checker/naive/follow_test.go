@@ -93,7 +93,7 @@ func TestAScheduleIsFollowedWithAGuardOn(t *testing.T) {
 		{"the guard refuses the late write", "pause", map[string]string{"guard": "reject-lower"}, true,
 			"13 Apply(A) becomes Refuse(A): accepts(A, token_of(A), stamp_of(A), work[A].sent) is false: shown[A].token = 1, at[A].value = 1, work[A].sent = 1, mark[1] = 2"},
 		{"without the fault the lease lasts", "none", nil, true, `4 Pause(A): the fault pause is switched off
-5 Expire(A): TIMED | may_expire(A) is false: at[A].value = 1, lease = 1, body[A] = well, at[A].phase = granted
+5 Expire(A): TIMED ? token_ready(A) : may_expire(A) is false: at[A].value = 1, lease = 1, body[A] = well, at[A].phase = granted
 6 Grant(B) becomes Deny(B): isundefined(owner) is false: owner = A
 7 Resume(A): body[A] = paused is false: body[A] = well
 10 Learn(B): at[B].phase = granted is false: at[B].phase = idle
