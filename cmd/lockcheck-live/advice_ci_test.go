@@ -30,9 +30,9 @@ type advice struct {
 	Partition bool
 	Settings  []struct{ Name, After, Unit string }
 	Figures   []struct {
-		Figure, After string
-		Partition     bool
-		Kind          string `json:"outage_kind"`
+		Figure, Before, After string
+		Partition             bool
+		Kind                  string `json:"outage_kind"`
 	}
 }
 

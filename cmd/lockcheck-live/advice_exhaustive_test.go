@@ -8,9 +8,7 @@ import (
 	"crypto/rand"
 	"errors"
 	"fmt"
-	"io"
 	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -79,22 +77,6 @@ func dynamoDBHolder(t *testing.T) []string {
 	return []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", dynamoDB(t) + ":" + dynamoDB(t) + "/lib/*", "DynamoDBLock"}
 }
 
-func pageHas(url, text string) bool {
-	response, err := (&http.Client{Timeout: 5 * time.Second}).Get(url)
-	if err != nil {
-		return false
-	}
-	defer func() { _ = response.Body.Close() }()
-	body, _ := io.ReadAll(response.Body)
-	return strings.Contains(string(body), text)
-}
-
-func awaitPage(t *testing.T, url, text string) {
-	ctx, cancel := context.WithTimeout(t.Context(), longWait)
-	defer cancel()
-	noError(t, server.Poll(ctx, func() (bool, error) { return pageHas(url, text), nil }))
-}
-
 func TestAdviceForOtherLibraries(t *testing.T) {
 	t.Parallel()
 	const s = time.Second
@@ -134,9 +116,6 @@ func TestAdviceWhenTheEtcdLeaderFreezes(t *testing.T) {
 		ctx, stop := context.WithCancel(t.Context())
 		defer stop()
 		cluster := startEtcdCluster(ctx, t, func(addr string) string { return addr })
-		for _, addr := range cluster.addrs {
-			awaitPage(t, "http://"+addr+"/health", `"health":"true"`)
-		}
 		var holders [2][]holderProcess
 		for i := range 24 {
 			holder := startHolder(t, argv, []advice{without, with}[i%2].env(t), strings.Join(cluster.addrs, ","), "lock"+rand.Text())
@@ -189,7 +168,7 @@ func modelStopsAfter(t *testing.T, flags string) time.Duration {
 	const ttl = 10 * time.Minute
 	for _, f := range adviceFor(t, fmt.Sprintf("patroni --pause 1s --ttl %v %s", ttl, flags)).Figures {
 		if f.Figure == "pause" && f.Partition {
-			return ttl - durationOf(t, f.After)
+			return ttl - durationOf(t, f.Before) // After is for the recommended ttl
 		}
 	}
 	t.Fatal("lockcheck has no figure for a pause in a partition")

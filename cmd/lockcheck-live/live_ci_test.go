@@ -143,10 +143,15 @@ func (test liveTest) violations(t *testing.T, file, output string) map[string]st
 // checkReplays runs printed commands as a user would, with the tag exhaustive.
 func checkReplays(t *testing.T, replays map[string]string) {
 	t.Helper()
+
+	// The other Go programs must stay off the path, or the example named etcd would hide the server.
+	bin := t.TempDir()
+	noError(t, os.Symlink(filepath.Join(goPrograms(t), "lockcheck-live"), filepath.Join(bin, "lockcheck-live")))
+
 	for property, line := range replays {
 		for attempt := 1; exhaustive; attempt++ {
 			cmd := exec.Command("sh", "-c", line)
-			cmd.Env = append(os.Environ(), "PATH="+goPrograms(t)+":"+os.Getenv("PATH"))
+			cmd.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"))
 			output, _ := cmd.CombinedOutput()
 			if regexp.MustCompile(property + ` +VIOLATED`).Match(output) {
 				break

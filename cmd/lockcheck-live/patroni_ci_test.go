@@ -9,8 +9,10 @@ import (
 	"database/sql"
 	"encoding/json"
 	"fmt"
+	"io"
 	"maps"
 	"net"
+	"net/http"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -249,8 +251,8 @@ type etcdCluster struct {
 	processes         []*os.Process
 }
 
-// startEtcdCluster starts three members with the default timeouts. Each tells clients the address
-// that advertise returns for its own.
+// startEtcdCluster starts three members with the default timeouts, and waits until they are ready.
+// Each tells clients the address that advertise returns for its own.
 func startEtcdCluster(ctx context.Context, t *testing.T, advertise func(addr string) string) (c etcdCluster) {
 	var peers, names []string
 	for i := range 3 {
@@ -265,7 +267,28 @@ func startEtcdCluster(ctx context.Context, t *testing.T, advertise func(addr str
 		startLogged(t, cmd)
 		c.processes = append(c.processes, cmd.Process)
 	}
+
+	for _, addr := range c.addrs {
+		awaitPage(t, "http://"+addr+"/health", `"health":"true"`)
+		awaitPage(t, "http://"+addr+"/version", `"etcdcluster":"3.`) // Patroni exits on "not_decided"
+	}
 	return c
+}
+
+func pageHas(url, text string) bool {
+	response, err := (&http.Client{Timeout: 5 * time.Second}).Get(url)
+	if err != nil {
+		return false
+	}
+	defer func() { _ = response.Body.Close() }()
+	body, _ := io.ReadAll(response.Body)
+	return strings.Contains(string(body), text)
+}
+
+func awaitPage(t *testing.T, url, text string) {
+	ctx, cancel := context.WithTimeout(t.Context(), longWait)
+	defer cancel()
+	noError(t, server.Poll(ctx, func() (bool, error) { return pageHas(url, text), nil }))
 }
 
 func freeAddr(t *testing.T) string {
