@@ -92,12 +92,15 @@ func isSubset(part, whole []int) bool {
 func (s *Search) useOf(single *trial, remedy report.Remedy, tried trialGroups) (use report.Use, listed bool) {
 	index := single.set[0]
 	hasCandidate := func(t *trial) bool { return slices.Contains(t.set, index) }
+	helpsInASet := slices.ContainsFunc(tried.working, hasCandidate)
 	leavesAnotherViolation := remedy.Verdict == checker.Unsafe && remedy.Property == checker.Holds
 
 	switch {
 	case single.works():
 		return report.Enough, true
-	case slices.ContainsFunc(tried.working, hasCandidate):
+	case helpsInASet && single.undecided():
+		return report.Unclear, true // it may be enough by itself
+	case helpsInASet:
 		return report.Part, true
 	case leavesAnotherViolation || remedy.NeedsFault:
 		return report.Mends, true

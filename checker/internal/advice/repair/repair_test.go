@@ -97,6 +97,15 @@ func TestExplanationListsOnlyMinimalSets(t *testing.T) {
 	}
 }
 
+// The first repair only shortens the search, so the second may well be enough.
+func TestUndecidedRepairIsNotCalledInsufficient(t *testing.T) {
+	model := advicetest.Text(switches, "n < 200 ==>", "n < (A ? 10 : 200) ==>", "MAJOR", "B", "MINOR", "true")
+	repairs := advicetest.Must(advicetest.Plan(model, "max-states=50").Explain(t.Context())).Repairs
+	advicetest.Equal(t, "the set that works", repairs.Sets[0].Flags, "--a true --b true")
+	advicetest.Equal(t, "the first repair", string(repairs.Changes[0].Use), "part")
+	advicetest.Equal(t, "the second repair", string(repairs.Changes[1].Use), "unclear")
+}
+
 func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 	model := advicetest.Text(switches, `"major"`, `"no-stale-write"`, "MAJOR", "A", `"minor"`, `"no-lost-update"`, "MINOR", "false",
 		"-- more annotations", "type workload_t: enum { write, rmw };", "-- more constants", `WORKLOAD: rmw;  --! param workload "the job"`)
