@@ -21,7 +21,7 @@ func (c *code) inert(checked []string) (all []Inert) {
 	inRules := assignmentsOf(c.model.Rules)
 	changeable := changeableVariables(c.model, inRules)
 	for _, p := range c.invariants(checked) {
-		if value, known := literal(p.Expr); known && value != 0 {
+		if isTautology(p.Expr) {
 			all = append(all, Inert{Property: p})
 		} else if v := c.unchangedRecord(p, inRules, changeable); v != nil {
 			all = append(all, Inert{p, v})
