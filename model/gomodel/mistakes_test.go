@@ -166,6 +166,25 @@ func TestGrowingFieldIsNamed(t *testing.T) {
 	}
 }
 
+func TestBitMaskIsNotGrowing(t *testing.T) {
+	type state struct {
+		Byte uint8
+		Word uint32
+	}
+	m := gomodel.New("masks", state{})
+	for i := range 20 {
+		m.Step("A", fmt.Sprint("A flips bit ", i, " of the byte"), always, func(s *state) { s.Byte ^= 1 << (i % 8) })
+		m.Step("A", fmt.Sprint("A flips bit ", i, " of the word"), always, func(s *state) { s.Word ^= 1 << i })
+	}
+	m.Step("A", "A clears the byte", always, func(s *state) { s.Byte = 0 })
+	m.Invariant("true", always)
+
+	r := check(t, m, verify.MaxStates(100))
+	if r.Result.Verdict != checker.Incomplete || r.Notes != nil {
+		t.Errorf("the verdict is %s, with the notes %q", r.Result.Verdict, r.Notes)
+	}
+}
+
 func TestMistakesInSays(t *testing.T) {
 	sentence := func(before, _ count) string { return fmt.Sprint(1 / before.N) }
 

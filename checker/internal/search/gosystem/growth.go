@@ -14,7 +14,8 @@ type growth struct {
 	field
 	values  map[string]bool
 	changes int
-	lastNew int // the number of the latest state in which it took a new value
+	carries bool // some change has both set and cleared bits, as adding does
+	lastNew int  // the number of the latest state in which it took a new value
 }
 
 // GrowingField returns a sentence on the field that most likely keeps the search from ending,
@@ -59,17 +60,28 @@ func (g *growth) record(before, after []uint64, number int) {
 		return
 	}
 	g.changes++
+	g.carries = g.carries || setsAndClearsBits(g.bytes(before), value)
 	if !g.values[string(value)] {
 		g.values[string(value)] = true
 		g.lastNew = number
 	}
 }
 
+func setsAndClearsBits(before, after []byte) bool {
+	var set, cleared byte
+	for i := range before {
+		set |= after[i] &^ before[i]
+		cleared |= before[i] &^ after[i]
+	}
+	return set != 0 && cleared != 0
+}
+
 // looksUnbounded reports whether a byte has wrapped around, or a larger field has had as many
-// values and still took new ones in the second half of the explored states.
+// values and still took new ones in the second half of the explored states. A bit mask has
+// many values too, but its changes do not carry.
 func (g *growth) looksUnbounded(states int) bool {
 	const valuesOfByte = 256
-	if len(g.values) < valuesOfByte {
+	if len(g.values) < valuesOfByte || !g.carries {
 		return false
 	}
 	return g.typ.Size() == 1 || g.lastNew > states/2
