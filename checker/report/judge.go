@@ -167,10 +167,12 @@ func (c *Compared) whyNoPass(wanted []WantedProperty) string {
 
 // cannotFail says why the check could not have found a violation, or returns "".
 func (r *Report) cannotFail() string {
-	inert := r.CaveatList.Of(CaveatVacuous).Warnings() // such as for an invariant that is always true
+	// Such a warning is about an invariant that cannot fail, or a rule that never changes storage.
+	inert := r.CaveatList.Of(CaveatVacuous).Warnings()
+	namesRule := len(inert) > 0 && !slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Name == inert[0].Step })
 	hasInvariant := slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Kind == "invariant" })
 	switch {
-	case r.Vacuous == NoWrite:
+	case r.Vacuous == NoWrite || namesRule: // a check of fairness has only the warning
 		return NoWrite + ", so no write can be shown to survive"
 	case len(inert) > 0:
 		return "no rule can violate " + inert[0].Step

@@ -82,3 +82,17 @@ func TestJudge(t *testing.T) {
 		}
 	}
 }
+
+func TestWhyAVacuousSafeDoesNotPass(t *testing.T) {
+	for step, want := range map[string]string{
+		"no-lost-write": "no rule can violate no-lost-write",
+		"Accept":        "storage never accepts a write, so no write can be shown to survive",
+	} {
+		c := &comparison(result()).Checks[0]
+		c.Wanted.Verdict = "safe"
+		c.Report.CaveatList = report.CaveatList{{Kind: report.CaveatVacuous, Step: step, Fix: "Correct it."}}
+		if got := report.Judge(c, nil).Untested; got != want {
+			t.Errorf("with a warning about %s: got %q, want %q", step, got, want)
+		}
+	}
+}
