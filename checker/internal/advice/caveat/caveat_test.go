@@ -45,7 +45,7 @@ ruleset c: client do
   rule "Lose"  --! fault loss
     false ==> begin end;
 end;
-invariant "sane" forall c: client do down[c] | !down[c] end;
+invariant "sane" forall c: client do down[c] -> exists d: client do down[d] end end;
 cover "danger" false;  --! hazard
 cover "someone is down" exists c: client do down[c] end;
 `

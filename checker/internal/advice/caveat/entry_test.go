@@ -252,8 +252,8 @@ func TestVacuityCountsOnlyWhatCouldHappen(t *testing.T) {
 }
 
 func TestIgnoredSettingIsNotShownBesideACounterexample(t *testing.T) {
-	for invariant, want := range map[string]bool{"down[c] | !down[c]": true, "!down[c]": false} {
-		r := advicetest.Must(plan(edited(small, "down[c] | !down[c]", invariant), "faults=crash spare=true").Check(t.Context()))
+	for invariant, want := range map[string]bool{"down[c] -> exists d: client do down[d] end": true, "!down[c]": false} {
+		r := advicetest.Must(plan(edited(small, "down[c] -> exists d: client do down[d] end", invariant), "faults=crash spare=true").Check(t.Context()))
 		if len(r.CaveatList.Of(report.CaveatIgnored)) != 1 || strings.Contains(fmt.Sprint(r.Caveats), "no effect") != want {
 			t.Errorf("%v: %q of %q", r.Result.Verdict, r.Caveats, r.CaveatList)
 		}
