@@ -8,3 +8,6 @@
   language: golang
   always_run: true # a suite reads settings from files of any type, and notices deleted ones
   pass_filenames: false
+  # Without this list, it would also run for the commit message, and after a commit or a checkout.
+  stages: [pre-commit, pre-merge-commit, pre-push, manual]
+  minimum_pre_commit_version: 3.2.0 # for these names

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/cmd/internal/suite"
+	"lockcheck/cmd/internal/worktree"
 )
 
 // gitIgnored returns a function that reports whether git ignores a file or folder. Such files get no
@@ -35,6 +36,9 @@ func listIgnored(ctx context.Context, dir string) map[string]bool {
 	git := exec.CommandContext(ctx, "git", "-c", "core.fsmonitor=",
 		"ls-files", "-z", "--others", "--ignored", "--exclude-standard", "--directory", ":/")
 	git.Dir = dir
+	if worktree.Of(path.Join(dir, ".gitignore")) != "" {
+		git.Env = slices.DeleteFunc(git.Environ(), locatesRepository)
+	}
 	output, _ := git.Output() // without git or a repository, nothing is ignored
 
 	ignored := map[string]bool{}
@@ -45,4 +49,12 @@ func listIgnored(ctx context.Context, dir string) map[string]bool {
 		}
 	}
 	return ignored
+}
+
+// locatesRepository reports whether an environment variable keeps git from finding the repository
+// by itself. Git exports these to its hooks, for a command that runs at the root. With GIT_DIR set,
+// git takes any subfolder for the root, and so misses the .gitignore above it.
+func locatesRepository(variable string) bool {
+	name, _, _ := strings.Cut(variable, "=")
+	return slices.Contains([]string{"GIT_DIR", "GIT_WORK_TREE", "GIT_COMMON_DIR", "GIT_INDEX_FILE"}, name)
 }

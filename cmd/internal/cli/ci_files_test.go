@@ -3,6 +3,7 @@ package cli_test
 import (
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -59,6 +60,9 @@ func TestFilesForCI(t *testing.T) {
 		if strings.Contains(text, "rules:") {
 			t.Errorf("%s has GitLab rules, which can create a pipeline without the user's tests", name)
 		}
+		if strings.Contains(text, "image: golang") && !strings.Contains(text, "stage: NAME") {
+			t.Errorf("%s does not say what a GitLab pipeline without the stage test needs", name)
+		}
 		var n yaml.Node
 		if err := yaml.Unmarshal([]byte(text), &n); err != nil {
 			t.Errorf("%s: %v", name, err)
@@ -92,6 +96,7 @@ func TestPreCommitHook(t *testing.T) {
 	var hooks []struct {
 		Entry  string
 		Args   []string
+		Stages []string
 		Always bool `yaml:"always_run"`
 	}
 	text, err := os.ReadFile("../../../.pre-commit-hooks.yaml")
@@ -103,6 +108,10 @@ func TestPreCommitHook(t *testing.T) {
 	}
 	if !hooks[0].Always {
 		t.Error("the hook skips some commits, although a suite can read any file")
+	}
+	afterwards := func(stage string) bool { return strings.HasPrefix(stage, "post-") || strings.HasSuffix(stage, "-msg") }
+	if stages := hooks[0].Stages; !slices.Contains(stages, "pre-commit") || slices.ContainsFunc(stages, afterwards) {
+		t.Errorf("with the stages %v, the hook does not run once for each commit", stages)
 	}
 	hook := append(strings.Fields(hooks[0].Entry)[1:], hooks[0].Args...)
 	t.Chdir(t.TempDir())

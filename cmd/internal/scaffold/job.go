@@ -44,6 +44,7 @@ For GitLab, add this to .gitlab-ci.yml.{replace}
 
 lockcheck:
   image: golang:1.26
+  # If your pipeline has no stage named test, add "stage: NAME" here.
   # If your test job has rules, copy them here, so both run in one pipeline.
 {run}
   artifacts:
