@@ -184,7 +184,10 @@ func (c *pipeline) result() *Result {
 		r.Covers = append(r.Covers, cr)
 	}
 	for i, rule := range c.sys.Rules() {
-		r.Rules = append(r.Rules, RuleCount{rule.Name, rule.Off, int64(s.Enabled[i]), int64(s.Taken[i])})
+		r.Rules = append(r.Rules, RuleCount{
+			Name: rule.Name, Off: rule.Off, Optional: rule.Optional,
+			Enabled: int64(s.Enabled[i]), Taken: int64(s.Taken[i]),
+		})
 	}
 	r.conclude(s.Found.Any(), c.opt.Strict)
 	return r

@@ -11,8 +11,8 @@ import (
 	"lockcheck/model/murphi"
 )
 
-// Deadlock says which states count as deadlocks. Steps of faults never help a
-// state out of one.
+// Deadlock says which states count as deadlocks. Faults and optional steps never
+// help a state out of one.
 type Deadlock uint8
 
 const (

@@ -132,6 +132,7 @@ type RuleCount struct {
 	Name           string
 	Off            bool
 	Enabled, Taken int64
+	Optional       bool `json:",omitempty"` // see [model.RuleInfo]
 }
 
 // Trace is a concrete run from a start state to a violation, replayed by the

@@ -56,6 +56,9 @@ type RuleInfo struct {
 	Name  string
 	Fault bool // the environment's doing
 	Off   bool // switched off: never enabled
+	// Optional says that the rule may never fire, although it is no fault. Like a fault,
+	// it neither keeps a goal within reach nor ends a deadlock.
+	Optional bool
 	// Actor is the index of the parameter that names the acting client, or -1
 	// when the step is the environment's.
 	Actor int

@@ -60,6 +60,15 @@ func (m *Model[S]) Says(sentence func(before, after S) string) {
 	m.def.Sentences = append(m.def.Sentences, definition.Sentence[S]{Label: label("Says"), Step: len(m.def.Steps) - 1, Text: sentence})
 }
 
+// Optional marks the step that was added last as one that may happen, but that no goal of
+// [Model.Recoverable] may rely on. Examples are a timeout, the expiry of a long lease, and a
+// client that happens to want the lock again. Each can end a wait, and so hide a hang.
+//
+// The step is part of every search. It is not a fault, and nothing warns if it never fires.
+func (m *Model[S]) Optional() {
+	m.def.Optionals = append(m.def.Optionals, definition.Optional{Label: label("Optional"), Step: len(m.def.Steps) - 1})
+}
+
 // Invariant requires that a condition holds in every reachable state.
 //
 // A model needs at least one property: an invariant or a [Model.Recoverable]. Add the
@@ -69,8 +78,9 @@ func (m *Model[S]) Invariant(name string, holds func(S) bool) {
 }
 
 // Recoverable requires that the model never gets stuck: from every reachable state, some
-// steps that are not faults lead to a state in which goal is true. It does not require
-// that every run takes those steps.
+// steps lead to a state in which goal is true. Faults and [Model.Optional] steps do not
+// count, but any other step does, even a timeout. It does not require that every run
+// takes those steps.
 func (m *Model[S]) Recoverable(name string, goal func(S) bool) {
 	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Recoverable: true, Holds: goal})
 }

@@ -16,16 +16,16 @@ import (
 )
 
 type edge struct {
-	from, to int
-	fault    bool
+	from, to        int
+	fault, optional bool
 }
 
-// canReach searches backwards from the goals, along the edges that are not faults.
+// canReach searches backwards from the goals, along the edges that are neither faults nor optional.
 func canReach(edges []edge, goals []int) []int {
 	found := slices.Clone(goals)
 	for i := 0; i < len(found); i++ {
 		for _, e := range edges {
-			if e.to == found[i] && !e.fault && !slices.Contains(found, e.from) {
+			if e.to == found[i] && !e.fault && !e.optional && !slices.Contains(found, e.from) {
 				found = append(found, e.from)
 			}
 		}
@@ -60,19 +60,25 @@ func stepsToLeave(edges []edge, nodes []int, faults int) int {
 
 func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
 	lengths := map[int]int{}
-	for seed := range effort.Pick[uint64](30, 300) {
+	decidedByOptional := 0 // models that would be SAFE with ordinary steps instead
+	for seed := range effort.Pick[uint64](60, 600) {
 		random := rand.New(rand.NewPCG(seed, 2))
 		nodes := 3 + random.IntN(12)
 		m := gomodel.New("graph", count{})
-		var edges []edge
+		var edges, ordinary []edge
 		for i := range 3 * nodes {
-			e := edge{random.IntN(nodes), random.IntN(nodes), i%4 == 0}
+			e := edge{from: random.IntN(nodes), to: random.IntN(nodes), fault: i%4 == 0}
+			ordinary = append(ordinary, e)
+			e.optional = seed%2 == 1 && !e.fault && random.IntN(3) == 0
 			edges = append(edges, e)
 			move := func(s *count) { s.N = e.to }
 			if e.fault {
 				m.Fault("glitch", "A", fmt.Sprint(e), at(e.from), move)
 			} else {
 				m.Step("A", fmt.Sprint(e), at(e.from), move)
+			}
+			if e.optional {
+				m.Optional()
 			}
 		}
 		goals := []int{random.IntN(nodes), random.IntN(nodes)}
@@ -87,6 +93,9 @@ func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
 		recovering := canReach(edges, goals)
 		want := stepsToLeave(edges, recovering, budget)
 		lengths[min(want, 2)]++
+		if want >= 0 && stepsToLeave(ordinary, canReach(ordinary, goals), budget) < 0 {
+			decidedByOptional++
+		}
 
 		r := check(t, m, faults, workers(1))
 		got := -1
@@ -104,8 +113,8 @@ func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
 			t.Errorf("seed %d: four workers give another report", seed)
 		}
 	}
-	if len(lengths) < 4 {
-		t.Errorf("the sample is too weak: lengths %v", lengths)
+	if len(lengths) < 4 || decidedByOptional < 3 {
+		t.Errorf("the sample is too weak: lengths %v, and optional steps decide %d models", lengths, decidedByOptional)
 	}
 }
 

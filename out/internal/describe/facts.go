@@ -229,7 +229,7 @@ func Coverage(r *report.Report, full bool) Facts {
 	}
 	var unused []string
 	for _, c := range res.Rules {
-		if !c.Off && !done[c.Name] {
+		if !c.Off && !c.Optional && !done[c.Name] {
 			unused, done[c.Name] = append(unused, c.Name), true
 		}
 	}

@@ -12,14 +12,14 @@ import (
 )
 
 // WarnOfIdleSteps qualifies r, a complete search by [System.Check], with the steps that played no part in it.
-// Such a step usually has a wrong guard or effect.
+// Such a step usually has a wrong guard or effect. An optional step does not: a correct lock may never need it.
 func (s *System[S]) WarnOfIdleSteps(r *report.Report) error {
 	var idle []int
 	occurred := map[string]bool{} // by kind of fault
 	for i, st := range s.steps {
 		if st.moved.Load() {
 			occurred[st.fault] = true
-		} else if !st.off {
+		} else if !st.off && !st.optional {
 			idle = append(idle, i)
 		}
 	}

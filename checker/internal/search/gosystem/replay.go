@@ -71,11 +71,11 @@ func (s *System[S]) continued(t *checker.Trace, state []uint64) *checker.Trace {
 	return &longer
 }
 
-// nextAttempt returns the first enabled step that is no fault, and the state after it. It prefers
+// nextAttempt returns the first reliable step that is enabled, and the state after it. It prefers
 // a step that changes the state. The state is nil if there is no such step.
 func (s *System[S]) nextAttempt(state []uint64) (rule int, after []uint64) {
 	for i, st := range s.steps {
-		if st.fault != "" {
+		if !st.isReliable() {
 			continue
 		}
 		next := s.take(st, state)

@@ -71,7 +71,10 @@ func (p *packedSystem[S]) NewMachine() model.Machine               { return newM
 
 func (p *packedSystem[S]) Rules() (rules []model.RuleInfo) {
 	for _, st := range p.system.steps {
-		rules = append(rules, model.RuleInfo{Name: st.Name, Fault: st.fault != "", Off: st.off, Actor: -1, ActorOffset: -1})
+		rules = append(rules, model.RuleInfo{
+			Name: st.Name, Fault: st.fault != "", Optional: st.optional, Off: st.off,
+			Actor: -1, ActorOffset: -1,
+		})
 	}
 	return rules
 }

@@ -55,9 +55,13 @@ type step[S any] struct {
 
 	label
 	party, fault string
+	optional     bool
 	says         func(before, after S) string // or nil
 	saysAt       label
 }
+
+// isReliable reports whether a goal may rely on the step.
+func (st *step[S]) isReliable() bool { return st.fault == "" && !st.optional }
 
 // spent reports whether the step is a fault whose budget is used up in a state.
 func (st *step[S]) spent(state []uint64) bool {
@@ -111,6 +115,9 @@ func newSystem[S any](m *gomodel.Model[S], l layout) *System[S] {
 	for _, d := range def.Sentences {
 		s.steps[d.Step].says = d.Text
 		s.steps[d.Step].saysAt = label(d.Label)
+	}
+	for _, d := range def.Optionals {
+		s.steps[d.Step].optional = true
 	}
 
 	for _, d := range def.Conditions {

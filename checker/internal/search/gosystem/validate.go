@@ -37,6 +37,15 @@ func validate[S any](m *gomodel.Model[S]) (err error) {
 		lastDescribed = sentence.Step
 	}
 
+	lastOptional := -1
+	for _, optional := range def.Optionals {
+		at := label(optional.Label)
+		require(optional.Step > lastOptional, at, "call it once, after the Step that it marks")
+		marksFault := optional.Step >= 0 && def.Steps[optional.Step].Fault
+		require(!marksFault, at, "it follows a Fault, on which no goal relies anyway; call it after a Step")
+		lastOptional = optional.Step
+	}
+
 	hasProperty := false
 	names := []string{"all", report.RunTimeError, "no-deadlock"} // requests and results use these
 	for _, condition := range def.Conditions {

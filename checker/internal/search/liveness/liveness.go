@@ -1,5 +1,5 @@
 // Package liveness decides whether each liveness predicate can be reached from
-// every state without taking a fault (AG EF p).
+// every state without taking a fault or an optional step (AG EF p).
 //
 // It keeps one bit per state and goal, set at first where the goal holds. A state with
 // an unset bit is open. Sweeps over the levels, alternately forwards and backwards, copy

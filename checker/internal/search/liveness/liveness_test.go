@@ -73,7 +73,7 @@ func reaches(w *worker.Worker, state uint64, goal int, seen map[uint64]bool) boo
 	var out model.Successors
 	w.Expand([]uint64{state}, &out)
 	for i, next := range out.States {
-		if !w.IsFault(out.Instances[i]) && reaches(w, next, goal, seen) {
+		if w.IsReliable(out.Instances[i]) && reaches(w, next, goal, seen) {
 			return true
 		}
 	}

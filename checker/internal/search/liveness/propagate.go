@@ -7,7 +7,7 @@ import (
 	"lockcheck/model"
 )
 
-// step is a transition without a fault, between the states with these numbers.
+// step is a reliable transition between the states with these numbers.
 type step struct{ from, to int64 }
 
 const stepBytes = 16
@@ -77,13 +77,13 @@ func (l *Analysis) collectOpen(w *worker.Worker, s *span) error {
 	})
 }
 
-// expand adds to the worker's batch the successors that some states have without a fault,
+// expand adds to the worker's batch the successors that some states have by reliable steps,
 // and follows them whenever there are enough.
 func (l *Analysis) expand(w *worker.Worker, s *span, states []uint64, numbers []int64) (err error) {
 	b, words := &l.locals[w.ID].batch, l.Words
 	add := func(source func(successor int) int) {
 		for i, instance := range b.out.Instances {
-			if !w.IsFault(instance) { // a machine may ignore NoFaults
+			if w.IsReliable(instance) { // a machine may ignore NoFaults
 				b.successors = append(b.successors, b.out.States[i*words:][:words]...)
 				b.from = append(b.from, numbers[source(i)])
 			}

@@ -70,8 +70,11 @@ func (w *Worker) EvaluateInto(ev *model.Evaluation, state []uint64) {
 	w.Machine.Evaluate(state, ev)
 }
 
-// IsFault reports whether a rule instance is a fault.
-func (w *Worker) IsFault(instance uint32) bool { return w.rules[w.index.of(instance)].Fault }
+// IsReliable reports whether a rule instance counts as a way to a goal or out of a deadlock.
+// Faults and optional steps do not, because they may never happen.
+func (w *Worker) IsReliable(instance uint32) bool { return isReliable(&w.rules[w.index.of(instance)]) }
+
+func isReliable(rule *model.RuleInfo) bool { return !rule.Fault && !rule.Optional }
 
 // Inspect expands a state into w.Scratch and records the violations of the
 // state itself: failing guards and deadlock. It reports whether a step fails.
@@ -98,11 +101,11 @@ func (w *Worker) InspectFailures(depth int, found *property.Findings) (stepFails
 }
 
 // Deadlocked reports whether a state with the given successors is a deadlock.
-// Faults do not count as a way out, but a step that only lacks a token does.
+// Only reliable steps count as a way out, including one that only lacks a token.
 func (w *Worker) Deadlocked(state []uint64, out *model.Successors) bool {
 	selfLoops := 0
 	for i, id := range out.Instances {
-		if w.IsFault(id) {
+		if !w.IsReliable(id) {
 			continue
 		}
 		if !w.pool.stuttering || !slices.Equal(state, out.States[i*len(state):][:len(state)]) {
@@ -125,14 +128,14 @@ func (w *Worker) OutOfTokens(state []uint64) bool {
 	return out.TopBit
 }
 
-// enabledSteps counts the enabled non-fault instances, including those that
+// enabledSteps counts the enabled reliable instances, including those that
 // fail or that an assume discards.
 func (w *Worker) enabledSteps(state []uint64) int {
 	out := w.pool.NewSuccessors()
 	w.Machine.Expand(state, &out)
 	n := 0
 	for i, count := range out.Enabled {
-		if !w.rules[i].Fault {
+		if isReliable(&w.rules[i]) {
 			n += int(count)
 		}
 	}

@@ -8,6 +8,7 @@ type Model[S any] struct {
 	Starts      []S
 	Steps       []Step[S]
 	Sentences   []Sentence[S]
+	Optionals   []Optional
 	Conditions  []Condition[S]
 	Clients     []Client[S]
 	Assumptions []string
@@ -34,6 +35,12 @@ type Sentence[S any] struct {
 	Label
 	Step int // an index of Steps, or -1 if no step was declared before it
 	Text func(before, after S) string
+}
+
+// Optional marks a step that no goal may rely on.
+type Optional struct {
+	Label
+	Step int // an index of Steps, or -1 if no step was declared before it
 }
 
 // Condition is an invariant, a goal that must stay within reach, or else a condition
