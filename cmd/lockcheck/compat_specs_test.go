@@ -34,23 +34,31 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 // Such a copy orders its waiters with fewer calls to the history than today's spec. It must gain
 // the corrected UNSAFE, and keep the SAFE that fencing earns.
 func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
-	specs, err := zip.OpenReader("../internal/recording/specs-0.8.0.zip")
-	noError(t, err)
-	text, err := fs.ReadFile(specs, "zkqueue.murphi")
-	noError(t, err)
-	noError(t, specs.Close())
-	t.Chdir(t.TempDir())
-	noError(t, os.WriteFile("mine.murphi", text, 0o644))
-
-	const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
-	for flags, want := range map[string]int{
+	const adopts = "--fencing --lost timer-keeps-node "
+	statuses := map[string]int{
 		"--clients 3 --faults crash=1":              1,
 		"--fencing --watch parent --faults reap=1":  0,
 		"--fencing --watch parent --faults pause=1": 0,
-	} {
-		if _, status := runProgram(t, check+flags); status != want {
-			t.Errorf("%s: exit status %d, want %d", flags, status, want)
-		}
+		adopts + "--faults partition=1":             0,
+		adopts + "--faults partition=2":             0,
+	}
+	for _, release := range effort.Pick([]string{"0.8.0"}, []string{"0.2.0", "0.8.0"}) {
+		t.Run(release, func(t *testing.T) {
+			specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+			noError(t, err)
+			text, err := fs.ReadFile(specs, "zkqueue.murphi")
+			noError(t, err)
+			noError(t, specs.Close())
+			t.Chdir(t.TempDir())
+			noError(t, os.WriteFile("mine.murphi", text, 0o644))
+
+			const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
+			for flags, want := range statuses {
+				if _, status := runProgram(t, check+flags); status != want {
+					t.Errorf("%s: exit status %d, want %d", flags, status, want)
+				}
+			}
+		})
 	}
 }
 
