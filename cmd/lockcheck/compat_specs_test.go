@@ -13,7 +13,7 @@ import (
 
 // A user's copy of a released spec includes today's parts.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
-	for _, release := range []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"} {
+	for _, release := range []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"} {
 		specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
 		noError(t, err)
 		names, err := fs.Glob(specs, "*.murphi")

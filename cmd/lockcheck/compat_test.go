@@ -4,12 +4,14 @@ import (
 	"archive/tar"
 	"bytes"
 	"compress/gzip"
+	"encoding/json"
 	"errors"
 	"io"
 	"maps"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -129,6 +131,52 @@ func TestLaterReleaseFilesOpen(t *testing.T) {
 			}
 		})
 	}
+}
+
+func TestNinthReleaseFilesOpen(t *testing.T) {
+	effort.Slow(t)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	t.Chdir("testdata/compat/0.9.0")
+	const gate = "compare zkqueue,my-lock.murphi --faults pause --baseline lockcheck-baseline.json"
+	for args, want := range map[string]int{
+		gate + " --fencing":               0,
+		gate:                              1,
+		"check my-redlock.murphi --quiet": 1,
+		"replay no-lock-v2.json":          1,
+		"check my-zkqueue.murphi --fencing --recheck no --lost timer-keeps-node --faults partition=1 --property no-stale-write --quiet": 0,
+	} {
+		if output, status := runProgram(t, args); status != want {
+			t.Errorf("%s: exit status %d, want %d:\n%s", args, status, want, output)
+		}
+	}
+
+	output, _ := runProgram(t, "check redisson --ttl 30s --pause 15s --format json --json-version 2")
+	var stored, today any
+	noError(t, json.Unmarshal(fileContents(t, "safe-with-fix-v2.json"), &stored))
+	noError(t, json.Unmarshal([]byte(output), &today))
+	kept := keyPaths("", today)
+	for _, key := range keyPaths("", stored) {
+		if !slices.Contains(kept, key) {
+			t.Errorf("the result has lost the key %s", key)
+		}
+	}
+}
+
+// keyPaths lists the keys of a JSON value at any depth, such as .fix.command.
+func keyPaths(prefix string, value any) (paths []string) {
+	switch value := value.(type) {
+	case map[string]any:
+		for key, member := range value {
+			paths = append(paths, prefix+"."+key)
+			paths = append(paths, keyPaths(prefix+"."+key, member)...)
+		}
+	case []any:
+		for _, element := range value {
+			paths = append(paths, keyPaths(prefix, element)...)
+		}
+	}
+	return paths
 }
 
 func TestReleaseReportsMatchSchemas(t *testing.T) {

@@ -1,0 +1,30 @@
+package main
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"lockcheck/model/effort"
+)
+
+// The stored tests use the Go names that release 0.9.0 added, and hold a table to its baseline.
+func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
+	effort.Slow(t)
+	const samples, baseline = "testdata/compat/0.9.0/", "go-table-baseline.json"
+	dir := t.TempDir()
+	noError(t, os.WriteFile(filepath.Join(dir, baseline), fileContents(t, samples+baseline), 0o644))
+
+	args := []string{"test"}
+	for _, name := range []string{"mine.go", "mine_test.go", "table_test.go"} {
+		source := filepath.Join(dir, name)
+		noError(t, os.WriteFile(source, fileContents(t, samples+name+".txt"), 0o644))
+		args = append(args, source)
+	}
+
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	if output, err := exec.Command("go", args...).CombinedOutput(); err != nil {
+		t.Errorf("%v\n%s", err, output)
+	}
+}
