@@ -37,6 +37,7 @@ repairs:
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
 undo-titles:
+  --token counter: take the token from a counter that rises atomically with the grant
   --release compare: &atomic-release "release in one atomic step, which deletes the key only if it has this acquisition's value"
   --release compare-client: "release in one atomic step, which deletes the key only if it has this client's id"
   --renewal checked: "renew in one atomic step, which extends the lease only if it is still the holder's"
@@ -135,7 +136,7 @@ verdict: unsafe
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
-  - {params: {counter: durable}, title: the counter survives a restart}
+  - {params: {counter: durable}, title: "a restart loses no increment of the counter, which in Redis needs appendfsync always"}
 ---
 name: ttl-fencing-failover
 spec: ttl.murphi
@@ -150,8 +151,8 @@ properties: [no-stale-write, no-lost-update, no-cross-resource-stale-write, no-f
 restriction: two grants at once are not checked
 verdict: unsafe
 repairs:
-  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
-  - {params: {guard: reject-lower-or-equal}, title: storage accepts each token once}
+  - {params: {guard: token-owner}, title: "storage rejects a lower token, and an equal one from another client"}
+  - {params: {guard: reject-lower-or-equal}, title: "storage accepts only a token above the highest so far, and the job writes once per grant"}
 ---
 name: ttl-fencing-restart
 spec: ttl.murphi
@@ -166,8 +167,8 @@ properties: [no-stale-write, no-lost-update, no-cross-resource-stale-write, toke
 restriction: two grants at once are not checked
 verdict: unsafe
 repairs:
-  - {params: {counter: durable}, title: the counter survives a restart}
-  - {params: {guard: token-owner}, title: storage rejects an equal token from another client}
+  - {params: {counter: durable}, title: "a restart loses no increment of the counter, which in Redis needs appendfsync always"}
+  - {params: {guard: token-owner}, title: "storage rejects a lower token, and an equal one from another client"}
 ---
 name: ttl-second-command
 spec: ttl.murphi
@@ -191,7 +192,7 @@ params: {token: snowflake, guard: reject-lower}
 durations: {ttl: 30s}
 verdict: unsafe
 repairs:
-  - {params: {generators: "1", backwards: waits}, title: "use one generator, whose ids never decrease"}
+  - {params: {generators: "1", backwards: waits}, title: "let the lock service issue the id with the grant, from one generator whose ids never decrease"}
 ---
 name: ttl-two-resources
 spec: ttl.murphi
@@ -383,7 +384,7 @@ language: java
 verdict: unsafe
 token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
 repairs:
-  - {params: {release: compare, guard: reject-lower}, title: "turn on safeUpdate, add a fencing token of your own, and let storage reject older tokens"}
+  - {params: {release: compare, guard: reject-lower}, title: "turn on safeUpdate, issue a fencing token in the script that acquires the lock, and let storage reject older tokens"}
   - {params: {release: compare}, title: turn on safeUpdate}
 caveats:
   - *no-token

@@ -206,7 +206,7 @@ not-applicable:
 not-modelled: [stale-leader]
 verdict: unsafe
 repairs:
-  - {params: {token: counter}, title: the token outlives the key (ModifyIndex)}
+  - {params: {token: counter}, title: "read the key once and, if it has your session, use its ModifyIndex as the token"}
 limits:
   - {flag: locked, max: 60s}
 takeover:

@@ -218,6 +218,9 @@ sources:
 notes:
   - "A leader that stalls and is replaced can revoke healthy leases when it resumes, even in 3.7.3: --faults stale-leader."
   - "The client does not resend a transaction or delete that may have reached the server."
+  - "ETCD_LOCK_REV is the revision of a response (--token header). It can exceed the next holder's create revision (--token counter), so never mix the two on one lock."
 versions: etcd from 3.5.13
 verdict: unsafe
-token: Use ETCD_LOCK_REV as the token.
+token: Use the create revision of $ETCD_LOCK_KEY as the token, not ETCD_LOCK_REV.
+repairs:
+  - {params: {guard: reject-lower, token: counter}, title: "use the create revision from `etcdctl get $ETCD_LOCK_KEY -w fields` as the token, and let storage reject stale tokens"}

@@ -72,7 +72,7 @@ faults: none
 verdict: unsafe
 repairs:
   - {params: {parent: kept}, title: the parent is never removed}
-  - {params: {token: counter}, title: the czxid is the token}
+  - {params: {token: counter}, title: use the czxid of your own znode as the token}
 ---
 name: zkqueue-herd
 spec: zkqueue.murphi

@@ -23,6 +23,7 @@ language: java
 notes:
   - A partition never gives two holders, but a write sent just before isExpired() turns true can land after the next holder's.
 assumes: {that: the holder stops as soon as isExpired() is true}
+token: "Write your own lock client: its acquiring put raises the token, and it never deletes the item."
 repairs:
   - {params: {guard: in-store}, title: "put a new random value in withAdditionalAttributes for each acquisition, and write with TransactWriteItems and a ConditionCheck that the lock item still has it"}
   - {params: {guard: reject-lower}, title: "write your own lock client: the acquiring put raises a counter that storage checks, and the item is never deleted"}

@@ -12,11 +12,12 @@ verdict: unsafe
 recipe: row-lease
 language: python
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
+token: Use an attempt number that the acquiring UPDATE increments and returns.
 repairs:
-  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
+  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check lock_until and a locked_by that no other running client has"}
   - {params: {guard: reject-lower}, title: storage checks an attempt number that the acquiring UPDATE returns}
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {unlock: checked}, title: unlock only where locked_by matches}
+  - {params: {unlock: checked}, title: "give each running client its own locked_by, and unlock only where it matches"}
   - {params: {clock: database}, title: use the database's clock}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 takeover:
@@ -78,7 +79,7 @@ notes:
   - The lease is not renewed, so pass the job's run time as --work.
 cannot-change: [guard, reads]
 repairs:
-  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until"}
+  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until; locked_by is the host, so let no two runs overlap on one host"}
 caveats:
   - {kind: assumed, when: {guard: reject-lower, reads: plain|fenced}, text: "ShedLock's table has no attempt number, so SAFE assumes a lock provider of your own."}
 ---

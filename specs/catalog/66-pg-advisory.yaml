@@ -20,8 +20,9 @@ notes:
   - A crash can free the lock at once, so a write in flight on another connection can land after the next holder's.
 defaults-with:
   - {when: {commit: before-unlock|after-unlock}, params: {workload: rmw}}
+token: &counter-row Increment a counter row on the lock's connection, and commit before you use it as the token.
 repairs:
-  - {params: {guard: same-session}, title: "write through the connection that holds the lock, and commit before you unlock"}
+  - {params: {guard: same-session}, title: "write through the connection that holds the lock, never reconnect during a hold, and commit before you unlock"}
   - &commit-first {params: {commit: before-unlock}, title: "commit before you unlock: with Spring, take the lock outside the @Transactional method"}
   - params: {commit: before-unlock, guard: same-session}
     title: "write through the lock's connection, and commit before you unlock: with Spring, take the lock outside the @Transactional method"
@@ -144,6 +145,7 @@ sources:
   wait-timeout: mysql/mysql-server include/mysql_com.h
 omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
+token: *counter-row
 repairs:
   - {params: {guard: same-session}, title: "read and write through the connection that called GET_LOCK, with the driver's reconnecting off, and commit before you unlock"}
   - {params: {replication: synchronous}, title: "use semi-synchronous replication that never times out"}

@@ -14,8 +14,9 @@ verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
 caveats:
   - {kind: precondition, when: {takeover: expired, guard: none}, assumes: "your own code renews the lease (--renew), as the SDK does not"}
+token: &kept-counter Use a counter in the lock object as the token, so a release must mark that object as free and not delete it.
 repairs:
-  - {params: {takeover: expired, guard: reject-lower}, title: take over expired locks and fence the writes}
+  - {params: {takeover: expired, guard: reject-lower}, title: "take over expired locks, and fence the writes with a counter in the lock object, which a release marks as free instead of deleting"}
   - {params: {guard: reject-lower}, title: "storage checks a counter in the lock object, which a release marks as free instead of deleting"}
   - {params: {conditional: enforced}, title: use a server that enforces preconditions}
   - {params: {acquire: if-none-match}, title: create the object with If-None-Match}
@@ -58,6 +59,7 @@ not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 recipe: version-check
 language: java
+token: *kept-counter
 repairs:
   - {params: {guard: in-store}, title: "write only to the leased blob, with the lease ID"}
 limits:

@@ -16,6 +16,7 @@ notes:
 verdict: unsafe
 recipe: version-check
 language: java
+token: Use the fence from lockAndGetFence() as the token.
 repairs:
   - {params: {guard: reject-lower, mode: cp}, title: "set cp-member-count to 3 or more, and let storage check the fence from lockAndGetFence()"}
   - {params: {guard: reject-lower}, title: storage checks the fence from lockAndGetFence()}

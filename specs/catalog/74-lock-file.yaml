@@ -8,8 +8,8 @@ products: [lock files, job reapers]
 durations: {stale: 10s}
 verdict: unsafe
 repairs:
-  - {params: {fence: breaker}, title: stop the old holder before breaking its lock}
-  - {params: {fence: watchdog}, title: a watchdog resets a holder that does not refresh}
+  - {params: {fence: breaker}, title: stop the old holder and discard its writes in flight before breaking its lock}
+  - {params: {fence: watchdog}, title: "a watchdog resets a holder that does not refresh, and discards its writes in flight"}
   - {params: {break: atomic}, title: check and remove a stale file in one operation}
   - {params: {release: compare}, title: remove only the client's own file}
   - {params: {refresh: "on"}, title: refresh the file while working}

@@ -18,8 +18,8 @@ const (
 	CodeLabel   = "Code"
 )
 
-// A brief result has this many columns beside a label, and this many lines for a fix.
-const briefColumns, briefFixLines = 70, 3
+// A brief result has this many columns beside a label.
+const briefColumns = 70
 
 // Fix says what to do about an UNSAFE, how to verify and implement that, and which harm remains.
 // For the SAFE that verifies a version check, it gives the command for the code.
@@ -66,7 +66,7 @@ func firstSafeRemedy(remedies []report.Remedy, brief bool) string {
 	for _, remedy := range remedies {
 		changesLock := remedy.Params != nil // the others only switch faults off
 		if changesLock && remedy.Verdict == checker.Safe {
-			return fixText(&report.Fix{Flags: remedy.Flags, Title: remedy.Title}, true, brief)
+			return fixText(&report.Fix{Flags: remedy.Flags, Title: remedy.Title, Params: remedy.Params}, true, brief)
 		}
 	}
 	return ""
@@ -172,33 +172,45 @@ func instruction(title string) string {
 	return title
 }
 
-// fixText describes a repair in the product's terms. If brief, it may omit how to get the token.
+// fixText describes a repair in the product's terms, with every condition that its check assumes.
+// If brief, it uses shorter words where it must also say how to get the token.
 func fixText(fix *report.Fix, withFlags, brief bool) string {
-	// --fencing alone fences only writes, so the text must not promise more than Verify checks.
+	short := brief && fix.Token != ""
 	text := instruction(fix.Title)
-	ifJobReads := ""
 	switch {
 	case fix.FencesRead:
 		text = "let storage reject stale fencing tokens, on reads and writes"
-	case fix.FencesWrites && fix.Token != "": // leave room for the token
+	case fix.FencesWrites && short:
 		text = "let storage reject writes with stale tokens"
-		ifJobReads = "Fence any read too."
 	case fix.FencesWrites:
 		text = "let storage reject writes with stale fencing tokens"
-		ifJobReads = "If the job reads first, fence that read too."
 	}
 	if withFlags {
 		text += " (" + fix.Flags + ")"
 	}
 	prerequisite := instruction(fix.After)
-	text = joined(prose.Sentence(prerequisite), prose.Sentence(text), ifJobReads)
-
-	withToken := joined(text, fix.Token)
-	if brief && len(prose.Wrap(withToken, briefColumns)) > briefFixLines {
-		return text
-	}
-	return withToken
+	return joined(prose.Sentence(prerequisite), prose.Sentence(text), guardCondition(fix, short), fix.Token)
 }
+
+// guardCondition says what a repair of storage's check needs beyond its title, or returns "".
+func guardCondition(fix *report.Fix, short bool) string {
+	fencesRead := fix.FencesRead || fix.Params["reads"] == "fenced"
+	fencesWrites := fix.FencesWrites || fix.Params["guard"] == "reject-lower"
+	switch {
+	case addsVersionCheck(fix):
+		return "Both holders' updates then count, so a job that must run once also needs a unique key."
+	case fencesRead: // if it only compares, the old holder can still write after the new one's read
+		return "The read must record its token, as a write does."
+	case fencesWrites && short:
+		return "Fence any read too."
+	case fencesWrites:
+		return "If the job reads first, fence that read too."
+	}
+	return ""
+}
+
+// addsVersionCheck reports whether a repair makes storage compare the version that the job has read.
+func addsVersionCheck(fix *report.Fix) bool { return fix.Params["guard"] == "compare-version" }
 
 // ShortRepair names the fix as an imperative clause, for a table. It returns "" if there is none.
 func ShortRepair(e *report.Exposure) string {
@@ -212,18 +224,21 @@ func ShortRepair(e *report.Exposure) string {
 	}
 
 	text := instruction(e.Fix.Title)
-	ifJobReads := "" // it follows the flags, which do not cover it
-	if e.Fix.FencesRead {
+	condition := "" // it follows the flags, which do not cover it
+	switch {
+	case e.Fix.FencesRead:
 		text = "fence reads and writes"
-	} else if e.Fix.FencesWrites {
+	case e.Fix.FencesWrites:
 		text = "fence writes"
-		ifJobReads = " and any read"
+		condition = " and any read"
+	case addsVersionCheck(e.Fix):
+		condition = ", with a unique key if the job must run once"
 	}
 	text = prose.Uncapitalize(text)
 	if prerequisite := instruction(e.Fix.After); prerequisite != "" {
 		text = prose.Uncapitalize(prerequisite) + ", and " + text
 	}
-	return text + " (" + e.Fix.Flags + ")" + ifJobReads
+	return text + " (" + e.Fix.Flags + ")" + condition
 }
 
 // fixSize says that a fix was found on a smaller check than was asked for, or returns "".

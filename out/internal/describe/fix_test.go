@@ -10,15 +10,16 @@ import (
 )
 
 func TestFixSaysWhatToDo(t *testing.T) {
+	long := strings.Repeat("It is long. ", 20) + "It ends."
 	for _, c := range []struct {
 		fix  report.Fix
 		want string
 	}{
 		{report.Fix{Title: "use the database's clock"}, "Use the database's clock."},
-		{report.Fix{Title: "add fencing tokens", FencesWrites: true, FencesRead: true}, "Let storage reject stale fencing tokens, on reads and writes."},
+		{report.Fix{Title: "add fencing tokens", FencesWrites: true, FencesRead: true}, "Let storage reject stale fencing tokens, on reads and writes. The read must record its token, as a write does."},
 		{report.Fix{Title: "add fencing tokens", FencesWrites: true, Token: "Use the czxid."}, "Let storage reject writes with stale tokens. Fence any read too. Use the czxid."},
 		{report.Fix{Title: "storage checks the token and a number", Token: "Use the czxid."}, "Make sure that storage checks the token and a number. Use the czxid."},
-		{report.Fix{Title: "use a token", Token: strings.Repeat("It is long. ", 20)}, "Use a token."},
+		{report.Fix{Title: "use a token", Token: long}, "Use a token. " + long},
 		{report.Fix{Title: "The counter survives a restart"}, "Make sure that the counter survives a restart."},
 		{report.Fix{Title: "undo --release blind", After: "storage checks the token"}, "Make sure that storage checks the token. Undo --release blind."},
 	} {
@@ -41,6 +42,19 @@ func TestEveryRepairOfTheCatalogueIsAnInstruction(t *testing.T) {
 			}
 			if verb, _, _ := strings.Cut(text, " "); !slices.Contains(verbs, verb) {
 				t.Errorf("%s: %q is nothing to do", name, text)
+			}
+		}
+	}
+}
+
+// A Fix words plain fencing itself, so what a title says about the token must be in Token too.
+func TestFencingKeepsTheSourceOfItsToken(t *testing.T) {
+	for _, name := range specs.KnownNames() {
+		e, _ := specs.Find(name)
+		for _, r := range e.Repairs {
+			onlyFences := len(r.Params) == 1 && r.Params["guard"] == "reject-lower"
+			if onlyFences && r.Title != "storage rejects stale fencing tokens" && e.Token == "" {
+				t.Errorf("%s: the Fix would lose %q; give the entry a token", name, r.Title)
 			}
 		}
 	}

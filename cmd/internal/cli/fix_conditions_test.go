@@ -1,0 +1,28 @@
+package cli_test
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli/clitest"
+)
+
+// Each of these repairs loses data or repeats a job without the condition that its check assumes.
+func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
+	for command, want := range map[string]string{
+		"ttl-snowflake": `Let the lock service issue the id with the grant`,
+		"ttl --fencing --token snowflake --faults none": `counter that rises atomically with the grant`,
+		"redis --workload rmw --faults failover":        `Both holders' updates then count, so a job that must run once also needs a unique key`,
+		"ttl-fencing --workload rmw --faults pause":     `The read must record its token`,
+		"redis-py --workload rmw --faults pause":        `The read must record its token.* a bare INCR is unsafe`,
+		"etcdctl --faults pause":                        `create revision from .etcdctl get \$ETCD_LOCK_KEY -w fields.* fence that read too\. Verify .* --token counter`,
+		"cron-lock":                                     `run the job only if that succeeds, and keep the row`,
+	} {
+		got := clitest.Run(t, strings.Fields("check "+command+" --brief")...)
+		unwrapped := strings.Join(strings.Fields(got.Out), " ")
+		if !regexp.MustCompile(` Fix .*` + want).MatchString(unwrapped) {
+			t.Errorf("check %s: want a Fix with %q in\n%s%s", command, want, got.Out, got.Err)
+		}
+	}
+}
