@@ -119,8 +119,9 @@ func (a *app) execute(args []string) (err error) {
 	}
 	if isCompletionRequest(args) {
 		a.registerCompletions(root)
+	} else {
+		eachOnce(root) // cobra parses the flags twice when it completes
 	}
-	eachOnce(root)
 	root.SetArgs(args)
 	return root.Execute()
 }

@@ -34,6 +34,8 @@ func isCompletionRequest(args []string) bool {
 // registerCompletions hands the annotated values to cobra. Only a completion request calls it,
 // because cobra keeps each flag in a global map, and with it the command's models and output.
 func (a *app) registerCompletions(cmd *cobra.Command) {
+	// A model's parameters are unknown until its name is complete, as in "check --guard none tt".
+	cmd.FParseErrWhitelist.UnknownFlags = true
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
 		if values, ok := a.completions(f); ok {
 			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
@@ -44,10 +46,13 @@ func (a *app) registerCompletions(cmd *cobra.Command) {
 	}
 }
 
-// completions returns the values that complete a flag, or false if it has no such annotation.
+// completions returns the values that complete a flag, or false if none are known.
 func (a *app) completions(f *pflag.Flag) (values []string, ok bool) {
 	if listed, ok := f.Annotations[listedValues]; ok {
 		return listed, true
+	}
+	if choice, ok := f.Value.(choiceValue); ok {
+		return choice.choices, true
 	}
 	if listed, ok := f.Annotations[protocolValues]; ok {
 		return append(listed, specs.KnownNames()...), true

@@ -38,8 +38,9 @@ func (a *app) mapCommand() *cobra.Command {
 	}
 	f := cmd.Flags()
 	f.SortFlags = false
-	f.StringVar(&o.x, "x", "", "the horizontal duration and its `RANGE`: ttl=1s..60s")
-	f.StringVar(&o.y, "y", "", "the vertical duration and its `RANGE`: max-pause=0s..60s:1s")
+	// cobra completes a flag of one letter only if that is its shorthand too.
+	f.StringVarP(&o.x, "x", "x", "", "the horizontal duration and its `RANGE`: ttl=1s..60s")
+	f.StringVarP(&o.y, "y", "y", "", "the vertical duration and its `RANGE`: max-pause=0s..60s:1s")
 	o.addRequestFlags(cmd, request.Map)
 	o.document.addFlags(cmd, namesOf(mapFormats), "output format")
 	completeDurations(cmd, "x")
