@@ -1,7 +1,7 @@
 name: ttl
 spec: ttl.murphi
 title: Lease lock without fencing
-keywords: [GC pause]
+keywords: [GC pause, Kleppmann]
 family: single service
 backend: Redis
 products: ["Redis SET NX PX"]
@@ -51,6 +51,7 @@ takeover:
 name: ttl-fencing
 spec: ttl.murphi
 title: Lease lock with fencing tokens
+keywords: [Kleppmann]
 family: single service
 backend: Redis
 products: ["Redis with a counter as token and a conditional write"]

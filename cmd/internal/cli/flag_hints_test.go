@@ -6,12 +6,17 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
+	"lockcheck/model/murphi"
 )
 
 func TestUnknownFlagLeadsToTheJobOrRemedy(t *testing.T) {
 	own := clitest.WriteModel(t, `type mode: enum { eager, lazy };
 const CLEANUP: eager; --! param cleanup "when the janitor deletes a key"
-var x: boolean; startstate x := true end; rule true ==> x := !x end;`)
+var x: boolean; startstate x := true end; rule true ==> x := !x end;
+--! fault-kind flood "the disk is flooded"
+rule "Flood" --! fault flood
+  x ==> x := false end;`)
 
 	for command, want := range map[string]string{
 		"check redis --job debit":        "did you mean --workload?",
@@ -25,6 +30,12 @@ var x: boolean; startstate x := true end; rule true ==> x := !x end;`)
 		"compare redis etcd --cas":       "did you mean --guard compare-version?",
 		"compare redis etcd --job debit": "did you mean --workload?", // not --jobs
 		"check redis --checkpoint":       "related flags: --run-dir",
+		"code redis --lang python":       "did you mean --language?",
+		"check redis --failovr":          "use --faults failover",
+		"check redis --jump 5s":          "use --faults clock-jump", // --max-jump injects none
+		"check redis --late":             "use --faults delay",
+		"check redis --paus 5s":          "did you mean --pause?",
+		"check OWN --flood":              "use --faults flood",
 		"check OWN --lazy":               "did you mean --cleanup lazy?",
 		"check OWN --janitor":            "related flags: --cleanup",
 
@@ -41,6 +52,28 @@ var x: boolean; startstate x := true end; rule true ==> x := !x end;`)
 		isOneLine := strings.Count(got.Err, "\n") == 1
 		if got.Exit != cli.ExitUsage || !isOneLine || !strings.HasSuffix(got.Err, want+"\n") {
 			t.Errorf("%s: exit status %d, %q; want one line that ends in %q", command, got.Exit, got.Err, want)
+		}
+	}
+}
+
+func TestFaultNameAsFlagLeadsToThatFault(t *testing.T) {
+	var requests []string
+	for _, cmd := range cli.Commands().Commands() {
+		for _, lock := range []string{"redis", "redlock", "etcd", "cron-lock"} {
+			if cmd.Flag("faults") != nil {
+				requests = append(requests, cmd.Name()+" "+lock)
+			}
+		}
+	}
+
+	for _, request := range effort.Names(t, requests, "check redis", "threshold cron-lock") {
+		for _, kind := range murphi.FaultKinds {
+			// The second flag keeps the command from running if the first exists, as --pause does.
+			got := clitest.Run(t, strings.Fields(request+" --"+kind+"=1s --xylophone")...)
+			isFlag := strings.Contains(got.Err, "--xylophone")
+			if !isFlag && !strings.HasSuffix(got.Err, "use --faults "+kind+"\n") {
+				t.Errorf("%s --%s: %s", request, kind, got.Err)
+			}
 		}
 	}
 }

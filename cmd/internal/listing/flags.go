@@ -34,6 +34,17 @@ func FlagsMeaning(word string, flags []Flag) []string {
 	return ifFew(byValue)
 }
 
+// FlagsBeginning returns the flags that a word abbreviates, such as "--language" for "lang".
+func FlagsBeginning(word string, flags []Flag) []string {
+	var found []string
+	for _, flag := range flags {
+		if strings.HasPrefix(flag.Name, word) {
+			found = append(found, "--"+flag.Name)
+		}
+	}
+	return ifFew(found)
+}
+
 // FlagsMentioning returns the flags that have a word in their name, values or description.
 func FlagsMentioning(word string, flags []Flag) []string {
 	var found []string

@@ -1,0 +1,200 @@
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+	"lockcheck/cmd/internal/listing"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
+)
+
+// unknownFlag says in one line what the user may have meant, or else where the flags are listed.
+func (a *app) unknownFlag(cmd *cobra.Command, name string) error {
+	// The flag may well belong to the model that could not be loaded.
+	if a.target != nil && a.target.Err() != nil {
+		return a.target.Err()
+	}
+	if a.targetErr != nil {
+		return a.targetErr
+	}
+
+	text := fmt.Sprintf("%s has no flag --%s", cmd.Name(), name)
+	if of := cmd.Annotations[paramOf]; of != "" {
+		text = fmt.Sprintf("%s has no parameter --%s, and %s has no such flag", of, name, cmd.Name())
+	}
+	if hint := a.flagHint(cmd, name); hint != "" {
+		text += "; " + hint
+	}
+	return errors.New(text)
+}
+
+// flagHint returns the likeliest way to get what an unknown flag asks for, as a clause, or "".
+func (a *app) flagHint(cmd *cobra.Command, name string) string {
+	var flags []string
+	hasParams := false
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if !f.Hidden {
+			flags = append(flags, f.Name)
+			hasParams = hasParams || f.Annotations[paramOf] != nil
+		}
+	})
+
+	// A fault's name wins over a similar flag. For example, --max-failover limits a wait and
+	// injects no failover, so its SAFE would seem to answer a question that it does not.
+	faults := a.faultKinds(cmd)
+	if kind := faultNamed(name, faults); kind != "" {
+		return faultHint(kind)
+	}
+
+	if flag := flagWithValue(cmd, name); flag != "" {
+		return didYouMean("--" + flag + " " + name)
+	}
+	if strings.HasPrefix(name, "fail") && cmd.Flag("expect") != nil && words.Hint(name) == "" {
+		return "to fail on a violation, give --expect safe"
+	}
+	if slices.Contains(flags, "max-"+name) {
+		return didYouMean("--max-" + name)
+	}
+	if lease := a.leaseFlag(name); lease != "" {
+		return "its lease is --" + lease
+	}
+	if name == "commit" && cmd.Annotations[paramOf] != "" {
+		return "unlocking before the commit affects every lock alike: see `lockcheck check pg-advisory --commit after-unlock`"
+	}
+	if faults != nil && negatesFault(name) {
+		return "to leave a fault out, list only the others with --faults, or give --faults none"
+	}
+
+	// --clock-drift means the model's --drift, but --lock-timeout is not the search's --timeout.
+	_, rest, _ := strings.Cut(name, "-")
+	endsInParam := slices.Contains(flags, rest) && cmd.Flag(rest).Annotations[paramOf] != nil
+	if endsInParam && !isTypo(name, flags) {
+		return didYouMean("--" + rest)
+	}
+	if hint := listing.FaultHint(name); hint != "" && faults != nil && !isTypo(name, flags) {
+		return hint
+	}
+
+	settable := a.settableFlags(cmd)
+	if meant := listing.FlagsMeaning(name, settable); meant != nil {
+		return didYouMean(meant...)
+	}
+	if similar := syntax.Suggest(name, flags); similar != "" {
+		return didYouMean("--" + similar)
+	}
+	if longer := listing.FlagsBeginning(name, settable); longer != nil {
+		return didYouMean(longer...)
+	}
+	if cmd.Name() == "compare" && !hasParams {
+		return "a suite sets parameters with its keys params and durations"
+	}
+	if related := listing.FlagsMentioning(name, settable); related != nil {
+		return "related flags: " + strings.Join(related, ", ")
+	}
+
+	switch {
+	case cmd.Annotations[paramOf] == wholeTable:
+		return "see `lockcheck show NAME`"
+	case hasParams:
+		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"
+	}
+	return ""
+}
+
+func didYouMean(flags ...string) string { return "did you mean " + phrase.Or(flags) + "?" }
+
+// faultKinds returns the standard faults and the model's own, or nil if the command takes none.
+func (a *app) faultKinds(cmd *cobra.Command) []string {
+	if cmd.Flag("faults") == nil {
+		return nil
+	}
+	if a.target == nil {
+		return murphi.FaultKinds
+	}
+	return slices.Concat(murphi.FaultKinds, a.target.FaultKinds())
+}
+
+// faultNamed returns the kind of fault that a flag names, or "". The name may be the kind's last
+// word, as --jump is. A long one may have a typo, which in a short one gives another word.
+func faultNamed(flag string, kinds []string) string {
+	if slices.Contains(kinds, flag) {
+		return flag
+	}
+	for _, kind := range kinds {
+		isReserved := words.FaultOf("", kind).Reserved // "late" means a delay, not session-late
+		if !isReserved && strings.HasSuffix(kind, "-"+flag) {
+			return kind
+		}
+	}
+
+	const longName = 7
+	if kind := syntax.Suggest(flag, kinds); len(kind) >= longName {
+		return kind
+	}
+	return ""
+}
+
+// faultHint says how to inject a standard fault or a model's own.
+func faultHint(kind string) string {
+	if slices.Contains(murphi.FaultKinds, kind) {
+		return words.Hint(kind)
+	}
+	return "for that fault, use --faults " + kind
+}
+
+// flagWithValue returns the flag that a value was most likely meant for, or "".
+func flagWithValue(cmd *cobra.Command, value string) string {
+	for _, flag := range []string{"format", "part", "what"} {
+		if f := cmd.Flag(flag); f != nil && slices.Contains(f.Annotations[listedValues], value) {
+			return flag
+		}
+	}
+	return ""
+}
+
+// settableFlags returns the flags that a hint may suggest. It leaves out those that the lock's name
+// fixes, as ttl-fencing fixes --guard, and those that its product lacks.
+func (a *app) settableFlags(cmd *cobra.Command) (flags []listing.Flag) {
+	var entry specs.Entry // stays empty for a user's model and for a table
+	oneLock := a.target != nil && cmd.Annotations[paramOf] != wholeTable
+	if oneLock && a.target.Entry != nil {
+		entry = *a.target.Entry
+	}
+
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		_, fixed := entry.Fixed(f.Name)
+		if f.Hidden || fixed || slices.Contains(entry.Omit, f.Name) {
+			return
+		}
+		flags = append(flags, listing.Flag{Name: f.Name, Values: f.Annotations[listedValues], Help: f.Usage})
+	})
+	return flags
+}
+
+// negatesFault reports whether a flag tries to turn a fault off, as --no-pause does.
+func negatesFault(flag string) bool {
+	first, rest, _ := strings.Cut(flag, "-")
+	return slices.Contains([]string{"no", "without", "disable", "skip"}, first) && (rest == "faults" || words.Hint(rest) != "")
+}
+
+// leaseFlag returns the protocol's flag for the lease if name is another product's, or else "".
+func (a *app) leaseFlag(name string) string {
+	if a.target == nil || !slices.Contains([]string{"ttl", "lease", "lease-time", "lease-duration", "session-timeout"}, name) {
+		return ""
+	}
+	return a.target.FlagOf("lease")
+}
+
+// isTypo reports whether a flag of several words is close to a known one, as --max-puase is.
+func isTypo(name string, flags []string) bool {
+	return strings.Contains(name, "-") && syntax.Suggest(name, flags) != ""
+}
