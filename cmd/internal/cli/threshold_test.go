@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"encoding/json"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -48,5 +49,22 @@ func TestThresholdFormulas(t *testing.T) {
 				t.Errorf("%s: last safe %s, first unsafe %s, want %s, %s", c.formula, found.LastSafe, found.FirstUnsafe, c.safe, c.unsafe)
 			}
 		})
+	}
+}
+
+// A summary either assumes equal clock rates or calls some drift safe, but never both.
+func TestThresholdStatesDriftOnce(t *testing.T) {
+	type row struct{ args, want, never string }
+	rows := []row{
+		{"redis --ttl 60s", `Assumes equal clock rates`, `fast or slow`},
+		{"redis --ttl 60s --work 40s", `can do harm:.* fast or slow by 50% .*Assumes equal clock rates`, `fast or slow by under`},
+		{"redis --ttl 60s --work 40s --drift 1%", `fast or slow by under 50%`, `equal clock rates`},
+	}
+	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args }, "redis --ttl 60s") {
+		got := clitest.Run(t, strings.Fields("threshold --brief "+c.args)...).Out
+		unwrapped := strings.Join(strings.Fields(got), " ")
+		if !regexp.MustCompile(c.want).MatchString(unwrapped) || strings.Contains(unwrapped, c.never) {
+			t.Errorf("%s: want %q and not %q in\n%s", c.args, c.want, c.never, got)
+		}
 	}
 }

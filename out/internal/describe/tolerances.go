@@ -190,3 +190,24 @@ func earliestTakeover(after string) string {
 	}
 	return "a crash just after acquiring blocks the others for " + after + " or more"
 }
+
+// SplitDrift takes the safe drift out of a brief summary whose other figures assume equal clock
+// rates, because "safe from drift" would contradict that. It returns the rest, and the drifts that
+// do harm as items for [UnsafeFrom].
+func SplitDrift(t *report.Tolerances) (rest *report.Tolerances, harms []string) {
+	isZeroDrift := func(d report.Duration) bool { return d.Flag == "drift" && d.Value == "0%" }
+	if !slices.ContainsFunc(t.Request.Config.Durations, isZeroDrift) {
+		return t, nil
+	}
+
+	rest = new(*t)
+	rest.Limits = nil
+	for _, limit := range t.Limits {
+		if limit.Fault != "drift" || !hasSafeSize(limit) {
+			rest.Limits = append(rest.Limits, limit)
+		} else if limit.FirstUnsafe != "" {
+			harms = append(harms, "clocks that run fast or slow by "+limit.FirstUnsafe+" (--drift)")
+		}
+	}
+	return rest, harms
+}

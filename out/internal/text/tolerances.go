@@ -13,6 +13,10 @@ import (
 // Tolerances writes what a lock survives, and the settings that it needs.
 func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p := newPrinter(opt)
+	var unsafeDrift []string
+	if p.opt.Brief {
+		t, unsafeDrift = describe.SplitDrift(t)
+	}
 	p.thresholdHeadline(describe.TolerancesAnswer(t), t.Limit)
 	indent := prose.Pad("", len("THRESHOLD  "))
 	for _, text := range doubts(t.Request).Texts() {
@@ -21,7 +25,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p.wrap(indent, describe.TolerancesExcept(t), term.Caution)
 
 	if p.opt.Brief {
-		p.briefTolerances(t)
+		p.briefTolerances(t, unsafeDrift)
 		return p.flush(w)
 	}
 	p.blank()
@@ -33,7 +37,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 
 // briefTolerances writes the body of a threshold summary for one screen. If the user gave
 // requirements, the recommendation answers them, so it comes before the present figures.
-func (p *printer) briefTolerances(t *report.Tolerances) {
+func (p *printer) briefTolerances(t *report.Tolerances, unsafeDrift []string) {
 	p.paragraphs(describe.LockText(t.Request))
 	if t.Unsafe {
 		p.command("See how", "lockcheck check "+t.Request.Command)
@@ -41,9 +45,9 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 
 	if describe.HasRequirements(t) {
 		p.recommendation(t.Recommendation)
-		p.presentFigures(t)
+		p.presentFigures(t, unsafeDrift)
 	} else {
-		p.presentFigures(t)
+		p.presentFigures(t, unsafeDrift)
 		p.recommendation(t.Recommendation)
 	}
 
@@ -58,17 +62,20 @@ func (p *printer) briefTolerances(t *report.Tolerances) {
 }
 
 // presentFigures writes what the lock does and does not survive with its present settings.
-func (p *printer) presentFigures(t *report.Tolerances) {
+func (p *printer) presentFigures(t *report.Tolerances, unsafeDrift []string) {
+	unsafe := describe.UnsafeFrom(t)
+	unsafe.Items = append(unsafe.Items, unsafeDrift...)
+
 	r := t.Recommendation
 	foundSettings := describe.HasRequirements(t) && r.Options != "" && !r.Conflict
 	switch {
 	case foundSettings && !r.Keep: // the effect of that change has given the present limits
-		p.bullets(describe.UnsafeFrom(t))
+		p.bullets(unsafe)
 	case t.Unsafe: // it survives nothing
 		p.blank()
 		p.paragraphs(describe.Takeover(t)...)
 	default:
-		p.bullets(describe.SafeFrom(t), describe.UnsafeFrom(t))
+		p.bullets(describe.SafeFrom(t), unsafe)
 		p.paragraphs(describe.Downtime(t)...)
 	}
 }
