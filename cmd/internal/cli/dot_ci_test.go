@@ -80,7 +80,7 @@ func TestPicturesFitASlide(t *testing.T) {
 func TestGraphvizCrossesNoText(t *testing.T) {
 	for _, args := range []string{
 		"ttl", "ttl --faults delay", "ttl-fencing --faults failover", "ttl --fair --faults none", "zkqueue", "zkqueue-orphan",
-		"etcd-no-recheck", "redlock-clock-jump", "redlock --nodes 3 --faults delay", "redlock --nodes 3 --faults duplicate",
+		"redis --workload rmw --faults pause,failover", "etcd-no-recheck", "redlock-clock-jump", "redlock --nodes 3 --faults delay", "redlock --nodes 3 --faults duplicate",
 	} {
 		source := clitest.Run(t, strings.Fields("graph --format dot "+args)...).Out
 		laidOut, err := cli.RunGraphviz(t.Context(), strings.NewReader(source), "json0")

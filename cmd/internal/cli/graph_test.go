@@ -53,6 +53,22 @@ func TestSidesHaveShortHeadingsAndAlignedSteps(t *testing.T) {
 
 // BenchmarkViews measures each view, without Graphviz, beside the check of its model. A view
 // should take at most three times as long; for the timeline, as long as the timed check.
+// A uses what it has read only nine steps later, but the response is not under way for that long.
+func TestResponseToAReadIsAPlainArrow(t *testing.T) {
+	request := "graph redis --workload rmw --faults pause,failover --format "
+	source := clitest.Run(t, strings.Fields(request+"dot")...).Out
+	if vertical := regexp.MustCompile(`class="prompt".*weight="1000"`).FindString(source); vertical != "" {
+		t.Errorf("a message runs down a column: %s", vertical)
+	}
+
+	// The read is step 5, and each row is one subgraph.
+	_, row, _ := strings.Cut(source, "label=<5. ")
+	row, _, _ = strings.Cut(row, "subgraph")
+	if !strings.Contains(row, `dir="back"`) {
+		t.Errorf("no arrow returns along the row of the read: %s", row)
+	}
+}
+
 func BenchmarkViews(b *testing.B) {
 	for _, name := range coreModels {
 		measure := func(label string, args ...string) {

@@ -169,6 +169,13 @@ func show(e dot.Edge, s sequence.Stroke) dot.Edge {
 	return e
 }
 
+// bridge fills the gap that dot leaves at a node where two edges of a vertical line meet.
+func bridge(n dot.Node, s sequence.Stroke) {
+	if !s.Dashed {
+		n.Attrs("style", "filled", "fillcolor", s.Colour, "width", fmt.Sprintf("%.3f", s.Width/72), "height", "0.04")
+	}
+}
+
 func (d *grid) addHeadings() {
 	r := d.addRow()
 	for lane, heading := range d.Headings {
@@ -188,8 +195,8 @@ func (d *grid) addStep(row sequence.Row) {
 	for lane, s := range row.Above {
 		i := d.index(column{lane: lane})
 		show(d.down[r][i], s).Attrs("headclip", "false", "tailclip", "false")
-		if lane != row.Lane && !s.Dashed { // dot leaves a gap where two edges meet
-			d.nodes[r][i].Attrs("style", "filled", "fillcolor", s.Colour, "width", fmt.Sprintf("%.3f", s.Width/72), "height", "0.04")
+		if lane != row.Lane {
+			bridge(d.nodes[r][i], s)
 		}
 	}
 	box(d.nodes[r][d.index(column{lane: row.Lane})], row.Box)
@@ -245,6 +252,8 @@ func (d *grid) addArrows() {
 		case sequence.Level:
 			d.nodes[to][source].Attrs("shape", "circle", "style", "filled", "color", a.Colour, "fillcolor", "white", "width", "0.11", "height", "0.11")
 			last = d.horizontal(to, source, target, a.Stroke)
+		case sequence.Return:
+			last = d.horizontal(from, source, target, a.Stroke)
 		}
 		point(last, side, a.Lost)
 	}
@@ -274,6 +283,9 @@ func (d *grid) horizontal(row, from, to int, s sequence.Stroke) (last dot.Edge) 
 func (d *grid) vertical(column, from, to int, s sequence.Stroke) {
 	for r := from + 1; r <= to; r++ {
 		show(d.down[r][column], s).Attrs("headclip", "false", "tailclip", strconv.FormatBool(r == from+1))
+		if r < to {
+			bridge(d.nodes[r][column], s)
+		}
 	}
 }
 

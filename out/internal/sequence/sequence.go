@@ -102,6 +102,9 @@ const (
 	Level
 	// Elbow runs down beside the sender's lane and then along the receiver's row.
 	Elbow
+	// Return runs along the sender's row to the receiver's lifeline. It is for a response
+	// from storage, which the client has at once but may use only many steps later.
+	Return
 )
 
 // Arrow is a message.
@@ -275,6 +278,8 @@ func (d *Diagram) addArrows(s *scene.Scene) {
 			route = Level
 		case to == from+1:
 			route = Direct
+		case s.Parties[d.Rows[from].Lane].Kind == scene.Storage && !m.Late && !m.Lost:
+			route = Return
 		}
 		d.Arrows = append(d.Arrows, Arrow{arrowStroke(s, m), from, to, route, m.Lost})
 	}

@@ -86,6 +86,10 @@ func (d *document) message(l *layout, a sequence.Arrow) {
 	case sequence.Elbow:
 		x := l.headings[l.Rows[a.From].Lane].edge(side) + float64(side)*l.gap/3
 		way = []float64{from.edge(side), from.y, x, from.y, x, to.y}
+	case sequence.Return:
+		const clearance = 5 // half of the widest lifeline
+		d.arrow(a.Stroke, a.Lost, from.edge(side), from.y, to.x-float64(side*clearance), from.y)
+		return
 	}
 	d.arrow(a.Stroke, a.Lost, append(way, to.edge(-side), to.y)...)
 }
