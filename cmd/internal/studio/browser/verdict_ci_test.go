@@ -135,3 +135,28 @@ func TestTheWholeQueueFitsAPhone(t *testing.T) {
 	b.until(`$$(".entry").every((e) => e.getBoundingClientRect().right <= e.closest(".pane").getBoundingClientRect().right)`)
 	b.shoot("queue-390")
 }
+
+func TestTheQueueHasPlaceholdersAndOneSize(t *testing.T) {
+	b := open(t, inProgram(), "#v=1&tab=lessons", usual)
+	// Each run waits until the test lets it go.
+	b.onLoad(`{ const send = fetch; window.held = []; window.fetch = (url, options) => url === "api/run"
+		? new Promise((go) => held.push(go)).then(() => send(url, options)) : send(url, options); }`)
+	b.load("#v=1&protocol=zkqueue&faults=none&stop=none&tab=queue")
+	b.says(".placeholder", "Playing the schedule")
+	b.shoot("queue-waiting")
+
+	b.eval("held.shift()()")
+	b.says(".placeholder", "Playing the thundering herd")
+	b.exists(".queue")
+	b.shoot("queue-waiting-for-herd")
+
+	b.eval("held.shift()()")
+	b.exists("#tally")
+	b.exists("#advice li")
+	b.until(`!$(".placeholder, .busy")`)
+	b.says("#advice", "for 4 clients")
+	if text := b.text("#advice"); strings.Contains(text, "--clients 2") {
+		t.Errorf("the advice names a second size: %s", text)
+	}
+	b.shoot("queue-done")
+}

@@ -9,7 +9,7 @@ import { inPageWords } from './labels.js';
 import { LessonLink } from './lessons.js';
 import { outcomeOf, stepIn } from './outcome.js';
 import { Pane } from './pane.js';
-import { Choice } from './parts.js';
+import { Busy, Choice } from './parts.js';
 import { Controls, stepText, usePlayer } from './player.js';
 import { ProtocolPicker } from './settings.js';
 import { useShare } from './share.js';
@@ -40,6 +40,9 @@ export function QueueTab({ backend, state: linked, catalog, onState, openTab }) 
   useShare({ check: request, run: isFound || !run ? undefined : runRequest(crowded('before')) });
   const pane = { run, stale, step: player.now, onStep: player.goto, evidence: { ...evidenceOf(check), excluded: !coversSchedule(state, protocol) } };
   const queue = run && html`<${QueueView} run=${run} now=${player.now} name="own" />`;
+  const herdPane = watches && (herd.result
+    ? html`<${Herd} run=${herd.result} stale=${herd.stale} />`
+    : herd.busy && html`<${Placeholder} what="Playing the thundering herd" />`);
   return html`<p class="intro">Clients queue under the lock’s node, and the first (●) holds the lock. The others wait, each with a watch (arrow) that wakes it. The queue alone does not protect the data.
       ${' '}<${LessonLink} id="queue" ...${{ catalog, openTab }} /></p>
     <div class="toolbar">
@@ -51,12 +54,13 @@ export function QueueTab({ backend, state: linked, catalog, onState, openTab }) 
     </div>
     <${VerdictBar} check=${check} error=${inPageWords(shown.error ?? herd.error, protocol)} more="advice" />
     <${Unplayable} reason=${shown.unplayable} />
+    ${!run && schedule.busy && html`<div class="pair"><${Placeholder} what="Playing the schedule" /></div>`}
     ${run && html`<div class="pair">
       <div>${fails
         ? html`<${Pane} title=${isFound ? 'Counterexample' : 'This schedule'} ...${pane} />`
         : html`<${Pane} title=${watches ? 'Each watches its predecessor' : 'This schedule'} ...${pane}>${queue}<//>`}
         <${Controls} ...${{ run, player }} /></div>
-      ${fails ? html`<div class="panel">${queue}</div>` : watches && herd.result && html`<${Herd} run=${herd.result} stale=${herd.stale} />`}
+      ${fails ? html`<div class="panel">${queue}</div>` : herdPane}
     </div>`}
     ${run && !fails && watches && herd.result && html`<${Tally} own=${run} herd=${herd.result} />`}
     <${Advice} check=${check} />`;
@@ -71,6 +75,9 @@ function useQueuePlayer(run, step, onStep, selected) {
   const opening = run && (!selected || outcomeOf(run).tone !== 'bad') ? handOvers(run)[0] : undefined;
   return usePlayer(run, step ?? (opening ? opening.step - 1 : null), (n) => onStep(n ?? (run ? stepIn(run, null) : null)), selected);
 }
+
+/** Keeps the place of a run that the engine has not returned yet. @param {{what: string}} props */
+const Placeholder = ({ what }) => html`<div class="panel placeholder"><${Busy} what=${what} /></div>`;
 
 /** @param {{run: Run, stale: boolean}} props */
 function Herd({ run, stale }) {
