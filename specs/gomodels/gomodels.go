@@ -40,13 +40,24 @@ func (p phase) String() string {
 
 func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
 
-// history lets an invariant see a stale write. No party reads it.
+// history lets an invariant see a stale write. No party reads it. It numbers the acquisitions
+// in their true order, because a broken lock's tokens may repeat or go back.
 type history struct {
-	Newest uint8 // the latest acquisition that has written
-	Stale  bool  // an earlier one wrote after it
+	Acquisitions uint8
+	Newest       uint8 // the latest acquisition that has written
+	Stale        bool  // an earlier one wrote after it
+}
+
+// acquire returns the next number. Call it in every step that lets a client start work.
+func (h *history) acquire() uint8 {
+	h.Acquisitions++
+	return h.Acquisitions
 }
 
 func (h *history) write(acquisition uint8) {
+	if acquisition == 0 {
+		panic("a step that lets a client start work must call History.acquire")
+	}
 	h.Stale = h.Stale || acquisition < h.Newest
 	h.Newest = max(h.Newest, acquisition)
 }

@@ -12,10 +12,10 @@ const nodes, majority = 3, 2
 const redlockAttempts = 2
 
 type redlockState struct {
-	Attempts, Acquisitions uint8
-	Key                    [nodes]uint8 // each node's value, or 0
-	Client                 [2]redlockClient
-	History                history
+	Attempts uint8
+	Key      [nodes]uint8 // each node's value, or 0
+	Client   [2]redlockClient
+	History  history
 }
 
 type redlockClient struct {
@@ -79,8 +79,7 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 			return me.Phase == acquiring && me.Votes >= majority && !me.Late
 		},
 		func(s *state) {
-			s.Acquisitions++
-			s.Client[c].Acquisition = s.Acquisitions
+			s.Client[c].Acquisition = s.History.acquire()
 			s.Client[c].Phase = working
 		})
 	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })

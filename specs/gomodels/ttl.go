@@ -16,10 +16,11 @@ type ttlState struct {
 }
 
 type ttlClient struct {
-	Phase phase
-	Value uint8 // unique to this attempt, like a real client's random value
-	Token uint8
-	Late  bool // a fault has held it up, so its key may expire
+	Phase       phase
+	Value       uint8 // unique to this attempt, like a real client's random value
+	Token       uint8
+	Late        bool  // a fault has held it up, so its key may expire
+	Acquisition uint8 // for the history
 }
 
 // TTL is a lock on one Redis key. A client acquires it with SET NX PX, writes to
@@ -72,7 +73,7 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 				s.Counter++
 			}
 			s.Key = s.Attempts
-			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter}
+			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter, Acquisition: s.History.acquire()}
 		})
 	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after) })
 
@@ -81,7 +82,7 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 		me := &s.Client[c]
 		if accepts(*s) {
 			s.Highest = me.Token
-			s.History.write(me.Value)
+			s.History.write(me.Acquisition)
 		}
 		me.Phase = releasing
 	}

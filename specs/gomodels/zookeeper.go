@@ -17,7 +17,8 @@ type queueState struct {
 type queueClient struct {
 	Phase        phase
 	Znode, Watch uint8
-	Late         bool // its pings have missed the session timeout
+	Late         bool  // its pings have missed the session timeout
+	Acquisition  uint8 // for the history
 }
 
 // ZooKeeperQueue is ZooKeeper's lock recipe. Each client creates an ephemeral, sequential
@@ -71,6 +72,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 		switch {
 		case lowest(*s):
 			s.Client[c].Phase = working
+			s.Client[c].Acquisition = s.History.acquire()
 		case queued(*s):
 			s.Client[c].Phase = waiting
 			s.Client[c].Watch = s.predecessor(c)
@@ -96,7 +98,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 			s.Client[c].Watch = 0
 		})
 	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
-		s.History.write(s.Client[c].Znode)
+		s.History.write(s.Client[c].Acquisition)
 		s.Client[c].Phase = releasing
 	})
 	m.Step(name, name+" deletes its znode", in(releasing), func(s *state) {
