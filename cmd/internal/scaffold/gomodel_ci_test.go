@@ -1,0 +1,182 @@
+//go:build ci
+
+package scaffold
+
+import (
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+)
+
+// What the starter's failing test says of each harm.
+const (
+	staleWrite   = "no-stale-write is violated"
+	grantedTwice = "grant-exclusion is violated"
+	lockedOut    = "no-wrong-refusal is violated"
+	stuck        = "recoverable is violated"
+	raceIsHidden = "--- FAIL: TestLockModelNeedsFencing"
+)
+
+const (
+	goTokenCheck = "s.Client[c].Token >= s.Highest"
+	goRemember   = "s.Highest = s.Client[c].Token"
+	goRelease    = "if holds(*s) {\ns.Owner = 0\n}"
+	goExpiry     = "s.Client[c].Leased = false"
+)
+
+var goStarterEdits = []struct {
+	name    string
+	replace []string // pairs of a text that occurs once, and its replacement; without indentation
+	finds   string   // empty if the edit is harmless
+}{
+	{"the token never rises", []string{"s.Issued++", "s.Issued = 1"}, staleWrite},
+	{"acquire returns no token", []string{", Token: s.Issued", ""}, staleWrite},
+	{"the token is the client's id", []string{"Token: s.Issued", "Token: id"}, staleWrite},
+	{"the token comes from storage", []string{"Token: s.Issued", "Token: s.Highest + 1"}, staleWrite},
+	{"the counter rises only on release", []string{"s.Issued++", "", goRelease, goRelease + "\ns.Issued++"}, staleWrite},
+	{"expiry deletes the counter", []string{goExpiry, goExpiry + "\ns.Issued = 0"}, staleWrite},
+	{"release deletes the counter", []string{goRelease, goRelease + "\ns.Issued = 0"}, staleWrite},
+
+	{"the write has the service's last token", []string{"accepted := ", "s.Client[c].Token = s.Issued\naccepted := "}, staleWrite},
+	{"the token is issued with the write", []string{"s.Issued++", "", "accepted := ", "s.Issued++\ns.Client[c].Token = s.Issued\naccepted := "}, staleWrite},
+
+	{"storage checks nothing", []string{goTokenCheck, "true"}, staleWrite},
+	{"storage rejects only a repeated token", []string{goTokenCheck, "s.Client[c].Token != s.Highest"}, staleWrite},
+	{"storage compares the wrong way round", []string{goTokenCheck, "s.Client[c].Token <= s.Highest"}, lockedOut},
+	{"storage allows no gap between tokens", []string{goTokenCheck, "s.Client[c].Token == s.Highest+1"}, lockedOut},
+
+	{"storage does not remember the token", []string{goRemember, ""}, staleWrite},
+	{"storage counts writes instead", []string{goRemember, "s.Highest++"}, staleWrite},
+	{"release clears storage's token", []string{goRelease, goRelease + "\ns.Highest = 0"}, staleWrite},
+
+	{"acquire ignores the owner", []string{" && s.Owner == 0 &&", " &&"}, grantedTwice},
+	{"acquire does not record the owner", []string{"s.Owner = id\n", ""}, grantedTwice},
+	{"release ignores the owner", []string{goRelease, "s.Owner = 0"}, grantedTwice},
+	{"release keeps the client at work", []string{"}\ns.Client[c] = lockClient{}", "}"}, grantedTwice},
+
+	{"an old timer expires the next holder's lease", []string{"return holds(s) && !believes(s)", "return s.Owner != 0 && !believes(s)"}, grantedTwice},
+	{"a dead holder's lease never expires", []string{"return holds(s) && !believes(s)", "return false"}, stuck},
+	{"expiry does not free the lock", []string{"s.Owner = 0\n" + goExpiry, goExpiry}, stuck},
+	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
+	{"acquire is not recorded", []string{"s.recordGrant(c)", "s.Turns++"}, raceIsHidden},
+
+	{"nothing is edited", nil, ""},
+	{"a step is renamed", []string{" acquires the lock", " runs SET NX"}, ""},
+	{"a variable is added", []string{"Wrote  bool", "Wrote, Logged bool", "s.Client[c].Wrote = true", "s.Client[c].Wrote, s.Client[c].Logged = true, true"}, ""},
+	{"tokens have gaps", []string{"s.Issued++", "s.Issued += 10"}, ""},
+	{"storage rejects an equal token, and each holder writes once", []string{goTokenCheck, "s.Client[c].Token > s.Highest"}, ""},
+}
+
+// goBaselineTests holds each copy to the table of the unedited starter.
+const goBaselineTests = `package gostarter
+
+import (
+	"testing"
+
+	"lockcheck/checker/locktest"
+)
+
+func TestBaseline(t *testing.T) {
+	file := t.TempDir() + "/locks.json"
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, []locktest.Lock{locktest.Model("mine", lockModel(true))})
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	for name, lock := range map[string]locktest.Lock{%s} {
+		t.Run(name, func(t *testing.T) { locktest.Baseline(t, file, []locktest.Lock{lock}) })
+	}
+}
+`
+
+// TestGoStarterEdits runs the starter's own tests, and a baseline, after each edit. To compile
+// only once, it adds all the edited copies to the starter's package, each with names of its own.
+func TestGoStarterEdits(t *testing.T) {
+	declared := regexp.MustCompile(`\b(lock(State|Client|Model)|TestLockModel\w+)\b`)
+	files := map[string]string{}
+	var columns string
+	for i, e := range goStarterEdits {
+		suffix := fmt.Sprint("Copy", i)
+		files[suffix+".go"] = declared.ReplaceAllString(editGoStarter(t, e.replace), "${1}"+suffix)
+		files[suffix+"_test.go"] = declared.ReplaceAllString(goStarterTest, "${1}"+suffix)
+		columns += fmt.Sprintf(`%q: locktest.Model("mine", lockModel%s(true)),`, suffix, suffix)
+	}
+	files["baseline_test.go"] = fmt.Sprintf(goBaselineTests, columns)
+	results := testGoStarterWith(t, files)
+
+	for i, e := range goStarterEdits {
+		t.Run(e.name, func(t *testing.T) {
+			suffix := fmt.Sprint("Copy", i)
+			safe, unsafe := results["TestLockModelIsSafe"+suffix], results["TestLockModelNeedsFencing"+suffix]
+			baseline := results["TestBaseline/"+suffix]
+
+			if e.finds == "" {
+				if safe.action != "pass" || unsafe.action != "pass" || baseline.action != "pass" {
+					t.Errorf("a harmless edit fails:\n%s%s%s", safe.output, unsafe.output, baseline.output)
+				}
+				return
+			}
+			if safe.action != "fail" && unsafe.action != "fail" || !strings.Contains(safe.output+unsafe.output, e.finds) {
+				t.Errorf("want a failure with %q:\n%s%s", e.finds, safe.output, unsafe.output)
+			}
+			// The table has only the fenced lock, in which a hidden race need not show.
+			if e.finds != raceIsHidden && baseline.action != "fail" {
+				t.Errorf("the baseline does not fail:\n%s", baseline.output)
+			}
+		})
+	}
+}
+
+func editGoStarter(t *testing.T, replace []string) string {
+	t.Helper()
+	text := strings.ReplaceAll(goStarter, "\t", "")
+	for pair := range slices.Chunk(replace, 2) {
+		if n := strings.Count(text, pair[0]); n != 1 {
+			t.Fatalf("the starter has %q %d times", pair[0], n)
+		}
+		text = strings.Replace(text, pair[0], pair[1], 1)
+	}
+	return text
+}
+
+type goTestResult struct{ action, output string }
+
+// testGoStarterWith runs go test on the starter's package with further files, and returns each test's result.
+func testGoStarterWith(t *testing.T, files map[string]string) map[string]goTestResult {
+	t.Helper()
+	dir := t.TempDir()
+	write := func(name string, text []byte) string {
+		path := filepath.Join(dir, name)
+		if err := os.WriteFile(path, text, 0o644); err != nil {
+			t.Fatal(err)
+		}
+		return path
+	}
+	added := map[string]string{}
+	for name, text := range files {
+		added[filepath.Join("gostarter", name)] = write(name, []byte(text))
+	}
+	overlay, err := json.Marshal(map[string]any{"Replace": added})
+	if err != nil {
+		t.Fatal(err)
+	}
+
+	goTest := exec.CommandContext(t.Context(), "go", "test", "-json", "-vet=off", "-overlay", write("overlay.json", overlay), "./gostarter")
+	events, _ := goTest.CombinedOutput() // most of the tests must fail
+
+	results := map[string]goTestResult{}
+	for line := range strings.Lines(string(events)) {
+		var event struct{ Test, Action, Output string }
+		if json.Unmarshal([]byte(line), &event) == nil && event.Test != "" {
+			results[event.Test] = goTestResult{event.Action, results[event.Test].output + event.Output}
+		}
+	}
+	if len(results) == 0 {
+		t.Fatalf("no test ran:\n%s", events)
+	}
+	return results
+}
