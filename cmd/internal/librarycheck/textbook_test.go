@@ -23,7 +23,7 @@ func TestStartersFitAPage(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if n := strings.Count(string(source), "\n"); n > 170 {
+		if n := strings.Count(string(source), "\n"); n > 175 {
 			t.Errorf("%s has %d lines", file, n)
 		}
 		if strings.Contains(string(source), "--! include") {

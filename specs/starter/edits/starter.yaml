@@ -56,7 +56,6 @@
   why: The next client waits longer, but the row still becomes free.
   replace:
     - ["if holds(c) then undefine holder; end; reset(c);", "reset(c);"]
-    - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults none}
     - {flags: --fencing}
@@ -116,7 +115,6 @@
         rule "Crash"  --! fault crash
           !paused[c] ==> begin reset(c); end;
         rule "Resume"
-    - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults crash}
     - {flags: --fencing}
@@ -197,7 +195,7 @@
   replace:
     - [" last_writer := its_turn;", ""]
   checks:
-    - {flags: "", warns: no-stale-write}
+    - {flags: "", warns: no-stale-write storage receives a late write}
 
 - name: add timers, and leave the condition of Expire
   why: The lease then begins with the pause, and the limit misses the 4 s of work before it.
@@ -242,7 +240,7 @@
   replace:
     - ["begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); clear sent[c]; end; end;"]
   checks:
-    - {flags: "", warns: Resume}
+    - {flags: "", warns: Resume storage receives a late write}
 
 - name: release without waiting for the response
   why: The next holder can write first, without any fault.
@@ -309,12 +307,13 @@
     - {flags: --fencing, warns: Upload}
 
 - name: the client polls the row, and the write waits for a good poll
-  why: The write stays in its variable but can never arrive, which is the same as cancelling it.
+  why: The write stays in its variable but can never arrive, which is the same as cancelling it. It also blocks the next write.
   replace:
     - ["    in_flight(c) & !paused[c] ==>", "    in_flight(c) & !paused[c] & phase[c] = writing ==>"]
     - ["paused[c] ==> begin paused[c] := false; end;", "paused[c] ==> begin paused[c] := false; if believes(c) & !holds(c) then phase[c] := done; end; end;"]
   checks:
-    - {flags: "", warns: Resume}
+    - {flags: --property no-stale-write, warns: Resume storage receives a late write}
+    - {flags: "", violates: recoverable}
 
 - name: a cache is filled after the fenced write
   why: An old holder can overwrite the cache, which the invariant does not see. The rule has no role that marks it as a write.
