@@ -135,7 +135,8 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	if err != nil {
 		return err
 	}
-	return a.writeStarter(to, text, fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file)))
+	next := fmt.Sprintf("Wrote %s. Next: lockcheck compare %s", phrase.Quote(file), phrase.Shell(file))
+	return a.writeStarter(to, text, next+"\n\n"+scaffold.Watched([]string{name}, nil))
 }
 
 // create opens a new file, or returns nil for stdout.
@@ -183,5 +184,11 @@ func (a *app) runInitModel(o *initOptions) error {
 		return err
 	}
 	defer to.discardIf()
-	return a.writeStarter(to, first.Text, fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, phrase.Shell(o.model), first.Flags))
+
+	file := phrase.Shell(o.model)
+	next := fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, file, first.Flags)
+	if first.Gate != "" {
+		next += fmt.Sprintf("\nOnce it is SAFE, keep it so in CI:\nlockcheck init %s %s", file, first.Gate)
+	}
+	return a.writeStarter(to, first.Text, next)
 }

@@ -110,7 +110,8 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err := out.GateText(messages, c, origins, out.TextOptions{Colour: to != nil && a.colour("auto")}); err != nil {
 		return err
 	}
-	_, err = io.WriteString(messages, out.Harmless(scaffold.ReviewPins(g.File, pins)+scaffold.SuiteJob(g.File).Text()))
+	watched := "\n" + scaffold.Watched([]string{name}, g.Request.ConfigFiles) + "\n"
+	_, err = io.WriteString(messages, out.Harmless(watched+scaffold.ReviewPins(g.File, pins)+scaffold.SuiteJob(g.File).Text()))
 	return err
 }
 

@@ -80,6 +80,7 @@ func (a *app) runInitTable(cmd *cobra.Command, o *initOptions, args []string) er
 		a.exit = ExitOK // init itself has succeeded
 	}
 	text += " Run it with:\nlockcheck " + job.Command() + "\n"
+	text += "\n" + scaffold.Watched(names, o.ConfigFiles) + "\n"
 	if o.expect == "" && compare.table != nil {
 		text += scaffold.AcceptedDataLoss(compare.table)
 	}

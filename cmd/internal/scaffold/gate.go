@@ -157,6 +157,9 @@ func ReviewPins(file string, pins []suite.Pin) string {
 // Warnings names the changes that the gate will not notice.
 func (g *Gate) Warnings() (all []string) {
 	if g.Request.ConfigFiles == nil {
+		if g.Target.Entry != nil {
+			return nil // Watched says that it notices none
+		}
 		return []string{"the gate reads no deployed file, so no change to one can fail it; --config FILE adds one"}
 	}
 	root := worktree.Of(g.File)

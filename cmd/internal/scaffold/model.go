@@ -33,7 +33,11 @@ type Model struct {
 	Command string // takes the file
 	Flags   string // follow the file; empty or with a leading space
 	Remark  string // a line to print first, or empty
+	Gate    string // the flags of init that gate the model, or empty
 }
+
+// starterGate also fails if an edit only hides the race, as when a pause never ends.
+const starterGate = "--expect safe --fail-on untested,vacuous"
 
 // ErrUnknownModel means that a name is neither a starter nor in the library.
 var ErrUnknownModel = errors.New("unknown model")
@@ -43,7 +47,7 @@ func ModelOf(name string) (Model, error) {
 	folded := strings.ToLower(name)
 	switch {
 	case name == "":
-		return Model{Text: specs.Starter, Command: "check"}, nil
+		return Model{Text: specs.Starter, Command: "check", Gate: starterGate}, nil
 	case folded == HeartbeatStarter:
 		return Model{Text: specs.HeartbeatStarter, Command: "threshold"}, nil
 	case slices.Contains(TextbookNames(), folded):

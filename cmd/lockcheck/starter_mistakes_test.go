@@ -1,0 +1,124 @@
+package main
+
+import (
+	"os"
+	"regexp"
+	"strings"
+	"testing"
+
+	"lockcheck/model/effort"
+)
+
+// A starterEdit changes the fenced Murphi starter.
+type starterEdit struct {
+	name    string
+	replace []string // pairs of a text that occurs once, and its replacement
+	finds   string   // what the failing gate must report; empty if the edit is harmless
+}
+
+const (
+	staleWrite   = "no-stale-write"
+	grantedTwice = "granted twice"
+	stuck        = "stuck"
+	lostHazard   = "hazard"
+
+	starterRelease = "if holds(c) then undefine holder; end; reset(c);"
+	starterExpiry  = "holds(c) & (paused[c] | !believes(c) & !in_flight(c))"
+)
+
+var starterEdits = []starterEdit{
+	{"the token never rises", []string{"version := version + 1; ", "", " & version < TOP", ""}, staleWrite},
+	{"acquire returns no token", []string{"token[c] := version; ", ""}, staleWrite},
+	{"the token comes from storage", []string{"token[c] := version;", "token[c] := newest;"}, staleWrite},
+	{"the token is issued after the grant", []string{
+		"version := version + 1; token[c] := version; ", "", " & version < TOP", "",
+		"working & !paused[c] ==> begin", "working & !paused[c] & version < TOP ==> begin version := version + 1; token[c] := version;",
+	}, staleWrite},
+
+	{"the write has no token", []string{"sent[c].token := token[c]; ", ""}, staleWrite},
+	{"the write has the service's last token", []string{"sent[c].token := token[c];", "sent[c].token := version;"}, staleWrite},
+
+	{"storage checks nothing", []string{"sent[c].token >= newest", "true"}, staleWrite},
+	{"storage rejects only a repeated token", []string{"sent[c].token >= newest", "sent[c].token != newest"}, staleWrite},
+	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, "never accepts a write"},
+	{"the client checks instead of storage", []string{
+		"sent[c].token >= newest", "true", "phase[c] := ready;", "phase[c] := token[c] >= newest ? ready : done;",
+	}, staleWrite},
+
+	{"storage does not remember the token", []string{"newest := its_token; ", ""}, staleWrite},
+	{"storage keeps its first token", []string{"newest := its_token;", "if newest = 0 then newest := its_token; end;"}, staleWrite},
+	{"release clears storage's token", []string{starterRelease, "newest := 0; " + starterRelease}, staleWrite},
+	{"expiry clears storage's token", []string{"expired[c] := believes(c);", "expired[c] := believes(c); newest := 0;"}, staleWrite},
+
+	{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, grantedTwice},
+	{"acquire does not record the holder", []string{"holder := c; ", ""}, grantedTwice},
+	{"release ignores the holder", []string{starterRelease, "undefine holder; reset(c);"}, grantedTwice},
+	{"the row is freed before the write", []string{"phase[c] := ready;", "phase[c] := ready; if holds(c) then undefine holder; end;"}, grantedTwice},
+	{"no client releases, and only a paused lease expires", []string{starterRelease, "reset(c);", starterExpiry, "holds(c) & paused[c]"}, stuck},
+
+	{"an old timer expires the next holder's lease", []string{starterExpiry, "believes(c) & paused[c]"}, grantedTwice},
+	{"expiry does not free the row", []string{"begin undefine holder; expired", "begin expired"}, lostHazard},
+	{"a paused lease never expires", []string{"(paused[c] | ", "("}, lostHazard},
+	{"a pause never ends", []string{"begin paused[c] := false; end;", "begin end;", "    paused[c] ==>", "    false ==>"}, lostHazard},
+
+	{"a step is renamed", []string{`rule "Work"`, `rule "Compute"`, "prepares its write", "computes"}, ""},
+	{"a variable is added", []string{
+		"  stale: boolean; ", "  used: boolean;  --! owner service\n  stale: boolean; ",
+		"stale := false;", "stale := false; used := false;", "holder := c;", "holder := c; used := true;",
+	}, ""},
+	{"storage rejects an equal token, and each holder writes once", []string{"sent[c].token >= newest", "sent[c].token > newest"}, ""},
+	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
+}
+
+// TestStarterGate follows the advice of init --model, and then edits the model.
+func TestStarterGate(t *testing.T) {
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	t.Chdir(t.TempDir())
+	const model = "mine.murphi"
+
+	printed, _ := runProgram(t, "init --model "+model)
+	starter := strings.Replace(string(fileContents(t, model)), "GUARD: none", "GUARD: fencing", 1)
+	noError(t, os.WriteFile(model, []byte(starter), 0o644))
+	printed, _ = runProgram(t, printedCommand(t, printed, "init"))
+	withBaseline := printedCommand(t, printed, "compare")
+	// A mistake may be there before the baseline is stored, so the gate must also work without one.
+	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
+
+	name := func(e starterEdit) string { return e.name }
+	everyday := []string{"a pause never ends", "no client releases, and only a paused lease expires", "a step is renamed"}
+	for _, e := range effort.Rows(t, starterEdits, name, everyday...) {
+		t.Run(e.name, func(t *testing.T) {
+			noError(t, os.WriteFile(model, []byte(e.apply(t, starter)), 0o644))
+			for _, gate := range []string{withBaseline, withoutBaseline} {
+				output, status := runProgram(t, gate)
+				passes, fails := status == 0, status == 1 || status == 3
+				reported := strings.Contains(strings.Join(strings.Fields(output), " "), e.finds)
+				if e.finds == "" && !passes || e.finds != "" && !(fails && reported) {
+					t.Errorf("%s: exit status %d, want it to find %q:\n%s", gate, status, e.finds, output)
+				}
+			}
+		})
+	}
+}
+
+func (e starterEdit) apply(t *testing.T, text string) string {
+	t.Helper()
+	for i := 0; i < len(e.replace); i += 2 {
+		if n := strings.Count(text, e.replace[i]); n != 1 {
+			t.Fatalf("the starter has %q %d times", e.replace[i], n)
+		}
+		text = strings.Replace(text, e.replace[i], e.replace[i+1], 1)
+	}
+	return text
+}
+
+// printedCommand returns the arguments of the first line of output that runs a command.
+func printedCommand(t *testing.T, output, command string) string {
+	t.Helper()
+	line := regexp.MustCompile(`(?m)^lockcheck (` + command + ` .*)$`).FindStringSubmatch(output)
+	if line == nil {
+		t.Fatalf("no line runs %s:\n%s", command, output)
+	}
+	return line[1]
+}
