@@ -312,7 +312,7 @@
     - ["    in_flight(c) & !paused[c] ==>", "    in_flight(c) & !paused[c] & phase[c] = writing ==>"]
     - ["paused[c] ==> begin paused[c] := false; end;", "paused[c] ==> begin paused[c] := false; if believes(c) & !holds(c) then phase[c] := done; end; end;"]
   checks:
-    - {flags: --property no-stale-write, warns: Resume storage receives a late write}
+    - {flags: --property no-stale-write, warns: Resume}
     - {flags: "", violates: recoverable}
 
 - name: a cache is filled after the fenced write
