@@ -36,8 +36,12 @@ type BaselineCheck struct {
 	Counts  *BaselineCounts `json:"counts"` // nil unless the result is [Reproducible]
 	// Cell is set for a table: the verdict, with the violated property or the mark of a SAFE.
 	Cell string `json:"cell,omitempty"`
-	// Holds lists, separated by commas, the properties on which the cell of a table rests.
+	// Holds lists, separated by commas, the properties on which the cell of a table rests. For a
+	// user's Murphi model, also in a suite, it lists all that hold and could have failed.
 	Holds string `json:"holds,omitempty"`
+	// Constant lists likewise the invariants of such a model that no rule can violate. It is nil for
+	// other models, and in the baselines of release 0.9.0 and earlier.
+	Constant *string `json:"constant,omitempty"`
 	// Reaches has a line for each of [Report.ReachedHazards].
 	Reaches string `json:"reaches,omitempty"`
 	// Findings are the [Report.Findings] of a Go model's cell.
@@ -70,10 +74,19 @@ func BaselineOf(c *Comparison) (*Baseline, error) {
 		if l := k.Report.Result.Limit; l != nil && l.Kind == checker.LimitInterrupt {
 			return nil, fmt.Errorf("check %q was interrupted", k.Name)
 		}
-		b.Checks = append(b.Checks, BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: k.Report.storedHazards()})
+		b.Checks = append(b.Checks, storedCheck(k))
 	}
 	slices.SortFunc(b.Checks, func(x, y BaselineCheck) int { return strings.Compare(x.Name, y.Name) })
 	return b, nil
+}
+
+// storedCheck returns what a baseline records of a suite's check, which must have a report.
+func storedCheck(k *Compared) BaselineCheck {
+	record := BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: k.Report.storedHazards()}
+	if k.Report.isUsersMurphi() {
+		record.recordProperties(k, holdingProperties(k.Report.Result))
+	}
+	return record
 }
 
 func countsOf(res *checker.Result) *BaselineCounts {
@@ -193,7 +206,7 @@ func (s *Stored) compareCheck(k *Compared, j *Judgement) {
 		j.Changes = []Difference{{Severity: Warning, From: "baseline", Kind: "missing"}}
 	case k.Report != nil && s.Check.Verdict == k.Verdict():
 		s.compareCounts(k.Report.Result, j)
-		j.Changes = append(j.Changes, diffHazards(s.Check, k.Report)...)
+		j.Changes = slices.Concat(j.Changes, diffHazards(s.Check, k.Report), diffProperties(s.Check, k))
 	case !j.Open():
 		j.Changes = []Difference{{Severity: Error, From: "baseline", Kind: "verdict", Want: s.Check.Verdict, Got: k.Verdict()}}
 	}

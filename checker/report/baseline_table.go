@@ -2,6 +2,7 @@ package report
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -136,31 +137,44 @@ func (c *MatrixCell) stored(check *Compared) BaselineCheck {
 		return record
 	}
 
-	detail := c.Property + string(c.Qualifier.Mark)
+	detail := c.Property + string(c.ownMark(check))
 	if c.isVacuous(check) {
-		detail = strings.TrimPrefix(detail+", vacuous", ", ")
+		detail = strings.TrimPrefix(detail+", "+vacuousMark, ", ")
 	}
 	if detail != "" {
 		record.Cell += " (" + detail + ")"
 	}
-	record.Holds = strings.Join(c.propertiesToStore(check.Report.Result), ",")
+	record.recordProperties(check, slices.Concat(c.propertiesToStore(check.Report.Result), strings.Split(c.Upheld, "\n")))
 	record.Reaches = check.Report.storedHazards()
 	record.Findings = c.Findings
 	return record
 }
 
+// ownMark returns the mark that the cell would have in a table of its own. In the row "all", a table
+// also marks a model that lacks a fault of another column.
+func (c *MatrixCell) ownMark(check *Compared) Mark {
+	if c.Faults == "all" && c.Qualifier.Mark == Partial {
+		return check.Qualifier().Mark
+	}
+	return c.Qualifier.Mark
+}
+
+const vacuousMark = "vacuous"
+
 // isVacuous reports whether a baseline marks the cell "vacuous": its check never reached the situation
 // that it is meant to test. That is to be expected under a fault that cannot affect the lock, so such
 // a cell gets no mark.
 func (c *MatrixCell) isVacuous(check *Compared) bool {
-	if check.Report.Vacuous == NoWrite {
+	if check.Report.acceptsNoWrite() {
 		return true
 	}
+	missesSituation := func(caveat Caveat) bool { return caveat.About != AboutConstantInvariant }
+	weakened := slices.ContainsFunc(check.Caveats.Of(CaveatVacuous), missesSituation) || len(check.constantsReliedOn()) > 0
 	claimsSafety := c.Verdict == "safe" && c.Qualifier.Mark != NotApplicable
-	return claimsSafety && len(check.Caveats.Of(CaveatVacuous)) > 0
+	return claimsSafety && weakened
 }
 
-// propertiesToStore returns, sorted, the properties that hold and that every later run will decide
+// propertiesToStore returns the properties that hold and that every later run will decide
 // too. A search may stop at a violation. After a lesser one, such as a lock that is granted twice,
 // a table goes on to decide only whether data is lost.
 func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
@@ -171,35 +185,22 @@ func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
 			names = append(names, property.Name)
 		}
 	}
-	slices.Sort(names)
 	return names
 }
 
-// describeAgainst returns the text of the cell. If that equals the stored text although the check
-// now tests less or finds more, it adds what has changed: "SAFE without checking no-stale-write".
-func (c BaselineCheck) describeAgainst(stored BaselineCheck) string {
-	if c.Cell != stored.Cell {
-		return c.Cell
-	}
+// losses says what a check no longer tests or now finds, although its outcome is the stored one. The
+// text continues that outcome, as in "SAFE without checking no-stale-write". It is "" if nothing is lost.
+func (c BaselineCheck) losses(stored BaselineCheck) string {
 	if changes := c.changedFindings(stored); changes != "" {
-		return c.Cell + " and " + changes
+		return " and " + changes
 	}
-
-	holding := strings.Split(c.Holds, ",")
-	var unchecked []string
-	for name := range strings.SplitSeq(stored.Holds, ",") {
-		if name != "" && !slices.Contains(holding, name) {
-			unchecked = append(unchecked, name)
-		}
+	if lost := c.describeLostProperties(stored); lost != "" {
+		return lost
 	}
-	if unchecked != nil {
-		return c.Cell + " without checking " + phrase.And(unchecked)
-	}
-
 	if lost := c.lostHazards(stored); lost != nil {
-		return c.outcome() + " without reaching the hazard " + phrase.Or(lost)
+		return " without reaching the hazard " + phrase.Or(lost)
 	}
-	return c.Cell
+	return ""
 }
 
 // eachCell visits the cells of a table with their checks, which c has in the same order.
@@ -219,13 +220,13 @@ func BaselineOfTable(m *Matrix, c *Comparison) (*Baseline, error) {
 		// A SAFE that leaves something untested can be stored, because its cell has a mark for that.
 		hasUnmarkedGap := check.Open() && check.Verdict() != checker.Safe.String()
 		if Judge(&check, nil).Unfinished || hasUnmarkedGap {
-			return nil, fmt.Errorf("the cell %q was not decided", check.Name)
+			return nil, errors.New(strings.TrimSuffix(fmt.Sprintf("the cell %q was not decided: %s", check.Name, check.Untested), ": "))
 		}
 	}
 
 	cells := storedCells(m, c)
 	slices.SortFunc(cells, compareNames)
-	cells = slices.Compact(cells) // m.murphi and ./m.murphi have the same cells
+	cells = slices.CompactFunc(cells, func(a, b BaselineCheck) bool { return a.Name == b.Name }) // m.murphi and ./m.murphi have the same cells
 	return &Baseline{Schema: BaselineSchema, Checks: cells}, nil
 }
 
@@ -236,6 +237,25 @@ func storedCells(m *Matrix, c *Comparison) []BaselineCheck {
 		cells = append(cells, cell.stored(check))
 	})
 	return cells
+}
+
+// CellsOf returns what the baseline records of each cell of a table, which need not have run.
+func (b *Baseline) CellsOf(m *Matrix) map[*MatrixCell]BaselineCheck {
+	var cells []*MatrixCell
+	var today []BaselineCheck
+	for _, row := range m.Rows {
+		for _, cell := range row.AllCells() {
+			cells = append(cells, cell)
+			today = append(today, BaselineCheck{Name: strings.TrimPrefix(row.CheckName(cell.Faults), "./")})
+		}
+	}
+
+	byID := b.cellsFor(today)
+	stored := map[*MatrixCell]BaselineCheck{}
+	for i, cell := range cells {
+		stored[cell] = byID[today[i].id()]
+	}
+	return stored
 }
 
 // CompareTable records an error in the check of each cell that differs from the baseline. It adds a
@@ -283,19 +303,45 @@ func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
 		return nil
 	}
 
-	if !s.Cell.isVacuous(check) { // older releases also gave that mark to sound cells
-		was.Cell = dropVacuous.Replace(was.Cell)
+	text := now.Cell
+	if s.Cell.reword(was.Cell, check) == now.Cell {
+		lost := now.losses(was)
+		if lost == "" {
+			return nil
+		}
+		text += lost
 	}
-	text := now.describeAgainst(was)
-	if text == was.Cell {
-		return nil
-	}
-	blamed := cmp.Or(was.newViolation(check.Report.Result), s.Cell.Property)
-	return []Difference{changedCell(blamed, s.Check.Cell, text)}
+	blamed := cmp.Or(s.Cell.Broken, was.newViolation(check.Report.Result), s.Cell.Property)
+	return []Difference{changedCell(blamed, was.Cell, text)}
 }
 
-// dropVacuous removes the mark "vacuous" from a stored cell.
-var dropVacuous = strings.NewReplacer(" (vacuous)", "", ", vacuous)", ")")
+// reword removes the marks from a stored text that only an older release would give to this cell.
+func (c *MatrixCell) reword(stored string, check *Compared) string {
+	if !c.isVacuous(check) {
+		stored = dropVacuous.Replace(stored)
+	}
+	if c.Verdict != checker.Safe.String() {
+		return stored
+	}
+
+	// The mark "partial" also stood for the faults of other columns, and for a Go step that never fires.
+	own := c.ownMark(check)
+	byOtherColumns := c.Faults == "all" && (own == "" || c.Qualifier.Mark == Partial)
+	byIdleStep := own == "" && check.Report.IdleSteps != nil
+	switch {
+	case !byOtherColumns && !byIdleStep:
+		return stored
+	case own == "":
+		return dropPartial.Replace(stored)
+	}
+	return strings.Replace(stored, string(Partial), string(own), 1)
+}
+
+// These remove a mark from a stored cell.
+var (
+	dropVacuous = strings.NewReplacer(" (vacuous)", "", ", vacuous)", ")")
+	dropPartial = strings.NewReplacer(" (partial)", "", "(partial, ", "(")
+)
 
 // storesLesserHarm reports whether an older release stored the same result, but named the violation
 // that a flag causes where the cell now names the lost data.
@@ -326,7 +372,10 @@ func (b *Baseline) Changes(old *Baseline) (lines []string) {
 		was, existed := unmatched[now.id()]
 		delete(unmatched, now.id())
 
-		outcome := cmp.Or(now.describeAgainst(was), now.outcome())
+		outcome := now.outcome()
+		if outcome == was.outcome() {
+			outcome += now.losses(was)
+		}
 		switch {
 		case !existed:
 			lines = append(lines, now.Name+": new, "+outcome)

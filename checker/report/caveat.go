@@ -21,6 +21,8 @@ type Caveat struct {
 	Problem string `json:"-"`
 	// Unfinished says that the search for caveats ended early, so that some may be missing.
 	Unfinished bool `json:"-"`
+	// About identifies the caveats that can keep a gate from passing.
+	About Topic `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
 	Step string `json:"step,omitempty"` // the rule's name
@@ -28,6 +30,15 @@ type Caveat struct {
 	Line int    `json:"line,omitempty"`
 	Fix  string `json:"fix,omitempty"` // what to change, in one or more sentences
 }
+
+// A Topic is what a caveat is about. Most caveats have the zero value.
+type Topic uint8
+
+// The topics.
+const (
+	AboutConstantInvariant Topic = iota + 1 // no rule can violate the invariant that Step names
+	AboutNoWrite                            // storage never accepts a write
+)
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.
 func Assumption(kind CaveatKind, condition, more string) Caveat {

@@ -69,6 +69,8 @@ type Wanted struct {
 	Properties []WantedProperty
 	NoDataLoss bool // [Compared.Judge] then fills in Properties
 	Baseline   bool // the result is stored in a baseline, or compared with one
+
+	Selected []string // the properties that the request names
 }
 
 // WantedProperty is what a suite expects of a property.

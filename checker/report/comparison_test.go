@@ -178,20 +178,20 @@ func TestCellSaysIfItIsVacuous(t *testing.T) {
 	vacuous := report.CaveatList{{Kind: report.CaveatVacuous}}
 	cases := []struct {
 		report.MatrixCell
-		caveats   report.CaveatList
-		why, want string
+		caveats report.CaveatList
+		want    string
 	}{
-		{report.MatrixCell{Verdict: "safe"}, nil, "", "SAFE"},
-		{report.MatrixCell{Verdict: "safe"}, vacuous, "", "SAFE (vacuous)"},
-		{report.MatrixCell{Verdict: "safe"}, nil, report.NoWrite, "SAFE (vacuous)"},
-		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.Untested}}, vacuous, "", "SAFE (untested, vacuous)"},
-		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}}, vacuous, "", "SAFE (n/a)"},
-		{report.MatrixCell{Verdict: "unsafe", Property: "p"}, vacuous, "", "UNSAFE (p)"},
+		{report.MatrixCell{Verdict: "safe"}, nil, "SAFE"},
+		{report.MatrixCell{Verdict: "safe"}, vacuous, "SAFE (vacuous)"},
+		{report.MatrixCell{Verdict: "safe"}, report.CaveatList{{About: report.AboutNoWrite}}, "SAFE (vacuous)"},
+		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.Untested}}, vacuous, "SAFE (untested, vacuous)"},
+		{report.MatrixCell{Verdict: "safe", Qualifier: report.Qualifier{Mark: report.NotApplicable}}, vacuous, "SAFE (n/a)"},
+		{report.MatrixCell{Verdict: "unsafe", Property: "p"}, vacuous, "UNSAFE (p)"},
 	}
 	table, checks := &report.Matrix{}, &report.Comparison{}
 	for i, c := range cases {
 		table.Rows = append(table.Rows, report.MatrixRow{Cells: []report.MatrixCell{c.MatrixCell}})
-		checks.Checks = append(checks.Checks, report.Compared{Name: fmt.Sprint(i), Caveats: c.caveats, Report: &report.Report{Result: result(), Vacuous: c.why}})
+		checks.Checks = append(checks.Checks, report.Compared{Name: fmt.Sprint(i), Caveats: c.caveats, Report: &report.Report{Result: result(), CaveatList: c.caveats}})
 	}
 	b, err := report.BaselineOfTable(table, checks)
 	if err != nil {

@@ -134,22 +134,6 @@ func (c *Compared) pending() string {
 	return ""
 }
 
-// expectsSomething reports whether the user gave an expectation, as opposed to only a baseline or
-// none.
-func (w Wanted) expectsSomething() bool {
-	return w.Verdict != "" || w.NoDataLoss || w.Properties != nil
-}
-
-// reliesOnSafety reports whether a gate would pass because the search found no violation. It must
-// then not pass if the search could not have found one.
-func (c *Compared) reliesOnSafety() bool {
-	if c.Wanted.NoDataLoss { // even beside an UNSAFE, it relies on the properties that guard data
-		return true
-	}
-	gated := c.Wanted.expectsSomething() || c.Wanted.Baseline
-	return gated && c.Report.Result.Verdict == checker.Safe
-}
-
 // whyNoPass says why a result that contradicts no expectation does not pass either, or returns "".
 // A baseline accepts what is Uncovered, because it records that in the cell's mark.
 func (c *Compared) whyNoPass(wanted []WantedProperty) string {
@@ -159,25 +143,6 @@ func (c *Compared) whyNoPass(wanted []WantedProperty) string {
 		return c.Uncovered
 	case c.Wanted.NoDataLoss && !checksData:
 		return "no property about lost data, such as no-stale-write, is checked; select one, or expect safe"
-	case c.reliesOnSafety():
-		return c.Report.cannotFail()
 	}
-	return ""
-}
-
-// cannotFail says why the check could not have found a violation, or returns "".
-func (r *Report) cannotFail() string {
-	// Such a warning is about an invariant that cannot fail, or a rule that never changes storage.
-	inert := r.CaveatList.Of(CaveatVacuous).Warnings()
-	namesRule := len(inert) > 0 && !slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Name == inert[0].Step })
-	hasInvariant := slices.ContainsFunc(r.Result.Properties, func(p checker.PropertyResult) bool { return p.Kind == "invariant" })
-	switch {
-	case r.Vacuous == NoWrite || namesRule: // a check of fairness has only the warning
-		return NoWrite + ", so no write can be shown to survive"
-	case len(inert) > 0:
-		return "no rule can violate " + inert[0].Step
-	case r.Clients == 1 && hasInvariant:
-		return OneClient
-	}
-	return ""
+	return c.cannotFail()
 }

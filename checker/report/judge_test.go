@@ -83,16 +83,53 @@ func TestJudge(t *testing.T) {
 	}
 }
 
+func TestWhichConstantInvariantsAGateReliesOn(t *testing.T) {
+	safe, unsafe := report.Wanted{Verdict: "safe"}, report.Wanted{Verdict: "unsafe"}
+	noDataLoss, baseline := report.Wanted{NoDataLoss: true}, report.Wanted{Baseline: true}
+	expectsTodo := report.Wanted{Properties: []report.WantedProperty{{Name: "todo", Decision: "holds"}}}
+	for _, c := range []struct {
+		name     string
+		wanted   report.Wanted
+		violated []string
+		constant string
+		passes   bool
+	}{
+		{"a placeholder", safe, nil, "todo", true},
+		{"a placeholder under no-data-loss", noDataLoss, nil, "todo", true},
+		{"a placeholder beside a violation", baseline, []string{"grant-exclusion"}, "todo", true},
+		{"an expected placeholder", expectsTodo, []string{"grant-exclusion"}, "todo", false},
+		{"a selected placeholder", report.Wanted{Verdict: "safe", Selected: []string{"todo"}}, nil, "todo", false},
+		{"lost data", safe, nil, "no-lost-write", false},
+		{"lost data beside a violation", baseline, []string{"grant-exclusion"}, "no-lost-write", false},
+		{"lost data beside an expected violation", unsafe, []string{"grant-exclusion"}, "no-lost-write", false},
+		{"no gate", report.Wanted{}, nil, "no-lost-write", true},
+	} {
+		k := &comparison(result(c.violated...)).Checks[0]
+		res := k.Report.Result
+		res.Properties[0].Kind = "invariant"
+		res.Properties = append(res.Properties, checker.PropertyResult{Name: "todo", Kind: "invariant", Decision: checker.Holds})
+		k.Wanted = c.wanted
+		k.Report.CaveatList = report.CaveatList{{Kind: report.CaveatVacuous, About: report.AboutConstantInvariant, Step: c.constant}}
+
+		k.Judge()
+		if k.Open() == c.passes || !c.passes && k.Untested != "no rule can violate "+c.constant {
+			t.Errorf("%s: got %+v", c.name, report.Judge(k, nil))
+		}
+	}
+}
+
 func TestWhyAVacuousSafeDoesNotPass(t *testing.T) {
-	for step, want := range map[string]string{
-		"no-lost-write": "no rule can violate no-lost-write",
-		"Accept":        "storage never accepts a write, so no write can be shown to survive",
+	for about, want := range map[report.Topic]string{
+		report.AboutConstantInvariant: "no rule can violate the-only-one",
+		report.AboutNoWrite:           "storage never accepts a write, so no write can be shown to survive",
+		0:                             "",
 	} {
 		c := &comparison(result()).Checks[0]
 		c.Wanted.Verdict = "safe"
-		c.Report.CaveatList = report.CaveatList{{Kind: report.CaveatVacuous, Step: step, Fix: "Correct it."}}
+		c.Report.Result.Properties = []checker.PropertyResult{{Name: "the-only-one", Kind: "invariant", Decision: checker.Holds}}
+		c.Report.CaveatList = report.CaveatList{{Kind: report.CaveatVacuous, About: about, Step: "the-only-one", Fix: "Correct it."}}
 		if got := report.Judge(c, nil).Untested; got != want {
-			t.Errorf("with a warning about %s: got %q, want %q", step, got, want)
+			t.Errorf("with a warning of topic %d: got %q, want %q", about, got, want)
 		}
 	}
 }

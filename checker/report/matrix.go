@@ -78,6 +78,8 @@ type MatrixCell struct {
 	Harm      string           // the property that makes Worst violated
 	Also      string           // for people: the other harms that its faults do alone, such as "stuck"
 	Findings  string           // for a baseline: the [Report.Findings] of a Go model's own search
+	Upheld    string           // for a baseline: the properties of a user's model that hold, one on each line
+	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 
 	Check *Compared // has the counterexample of Property; it may be nil
 }

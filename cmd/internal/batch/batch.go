@@ -107,6 +107,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 			k.Wanted = report.Wanted{NoDataLoss: true}
 		}
 		k.Cell, k.FailOn, k.Wanted.Baseline = check.Cell, slices.Concat(check.FailOn, opt.FailOn), opt.Baseline
+		k.Wanted.Selected = check.Request.Properties
 		for _, p := range check.ExpectProperties {
 			k.Wanted.Properties = append(k.Wanted.Properties, report.WantedProperty{Name: p.Name, Decision: p.Text, At: p.KeyAt})
 		}

@@ -131,6 +131,7 @@ func (t *Table) searchHarm(r *row, c *cell, searches *followUps) {
 
 	searches.add(check, func(result *report.Compared) {
 		c.addEvidence(result, report.SameRuns)
+		c.learn(result, report.SameRuns)
 		if r.undecidedHarms(c) == nil || !endedEarly(result) {
 			return
 		}

@@ -89,6 +89,9 @@ type cell struct {
 	anyLength bool
 	// missesReachable says that a Go model's properties may hold only because it does too little.
 	missesReachable bool
+
+	stored     report.BaselineCheck // zero unless the baseline to compare with has the cell
+	properties []decidedProperty    // of a user's Murphi model in a table with a baseline, the most severe first
 }
 
 // New lays out the matrix.

@@ -18,12 +18,18 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 	b.Reuse(t.plans)
 	t.plans = nil
 
+	var stored map[*report.MatrixCell]report.BaselineCheck
+	if t.req.Stored != nil {
+		stored = t.req.Stored.CellsOf(&t.Matrix)
+	}
+
 	// Both lists are indexed like the checks of the batch.
 	var cells []*cell
 	var rowOf []*row
 	for _, r := range t.rows {
 		for _, c := range r.cells {
 			c.result = &b.Comparison.Checks[len(cells)]
+			c.stored = stored[c.MatrixCell]
 			cells = append(cells, c)
 			rowOf = append(rowOf, r)
 		}
@@ -33,6 +39,7 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 	reported := 0
 	err := b.Run(ctx, func(i int) {
 		cells[i].recordGoFindings()
+		t.recordProperties(rowOf[i], cells[i])
 		if i == reported && t.isFinal(rowOf[i], cells[i]) {
 			cells[i].judge()
 			done(i)
@@ -51,6 +58,9 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 	}
 	t.fill()
 	t.gate(b.Comparison)
+	for i, c := range cells {
+		rowOf[i].explainChange(c, &b.Comparison.Checks[i])
+	}
 
 	for i := reported; i < len(b.Comparison.Checks); i++ {
 		done(i)
@@ -59,14 +69,15 @@ func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) e
 }
 
 // isFinal reports whether a cell's own search settles its outcome. With a baseline it never does,
-// because the baseline is compared with the whole table.
+// because the baseline is made from the whole table.
 func (t *Table) isFinal(r *row, c *cell) bool {
 	coversRequest := len(c.gaps) == 0 && !c.anyLength
-	return t.req.Stored == nil && coversRequest && r.undecidedHarms(c) == nil
+	hasBaseline := t.req.Baseline || t.req.Stored != nil
+	return !hasBaseline && coversRequest && r.undecidedHarms(c) == nil
 }
 
 // gatherEvidence decides what the cells' own searches left undecided: whether an UNSAFE cell also
-// loses data, and whether a cell covers the flags that its model lacks.
+// loses data, whether a cell covers the flags that its model lacks, and what a baseline stores.
 func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
 	for _, r := range t.rows {
 		if t.Selected && len(t.req.Properties) == 0 {
@@ -78,7 +89,9 @@ func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
 	}
 
 	// Each stage sees the results of the one before, so the cheap untimed search can save the timed one.
-	stages := []func(*row, *cell, *followUps){t.searchHarmUntimed, t.searchHarm, (*row).closeGaps}
+	stages := []func(*row, *cell, *followUps){
+		t.searchHarmUntimed, t.searchHarm, (*row).closeGaps, t.searchOtherProperties, t.confirmStoredProperties,
+	}
 	for _, addSearch := range stages {
 		var searches followUps
 		for _, r := range t.rows {
@@ -144,7 +157,8 @@ func (r *row) dropLayoutCaveats(c *cell) {
 	fromLayout := func(caveat report.Caveat) bool {
 		switch caveat.Kind {
 		case report.CaveatVacuous: // a cell without faults is not meant to reach a race
-			return slowWork || c.Faults == "none"
+			withoutFaults := slowWork || c.Faults == "none"
+			return withoutFaults && caveat.About != report.AboutConstantInvariant
 		case report.CaveatAssumed: // the user of an untimed table need not give durations
 			return slowWork
 		case report.CaveatIgnored: // a setting that matters only under one fault is not ignored by the table
@@ -161,6 +175,7 @@ func (r *row) dropLayoutCaveats(c *cell) {
 // fill copies the cell's result into the fields that the outputs show. severe is as in [row].
 func (c *cell) fill(severe []string) {
 	result := c.result
+	c.fillProperties()
 	c.Check = result
 	c.Command = result.Command
 	c.Verdict = result.Verdict()

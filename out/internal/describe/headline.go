@@ -20,11 +20,42 @@ func Conclusion(m *report.Matrix) string {
 		return prose.OneLine(underSomeFaults(m))
 	case len(all) == 1:
 		return all[0].String()
+	case leadsWithPassing(m, all):
+		return prose.OneLine(passingLocks(all))
 	case all[0].rank == rankGood:
 		return prose.OneLine(bestLocks(all))
 	default:
 		return prose.OneLine(noGoodLock(all))
 	}
+}
+
+// passes reports whether every cell of the protocol is SAFE, without a mark or caveat that weakens it.
+func (s summary) passes() bool {
+	isSafe := func(c *report.MatrixCell) bool { return c.Verdict == checker.Safe.String() }
+	return s.rank <= rankPartlyTested && every(s.row.AllCells(), isSafe) && !hasQualifiedCell(s.row)
+}
+
+// leadsWithPassing reports whether the ranking alone would not say which columns pass. For example, a
+// model of one bug and its fix may lack a pause, or the bug may only leave the lock stuck.
+func leadsWithPassing(m *report.Matrix, all []summary) bool {
+	if !slices.ContainsFunc(all, summary.passes) {
+		return false
+	}
+	rankDiffers := func(s summary) bool { return s.passes() != (s.rank == rankGood) }
+	return all[0].rank != rankGood || m.HasGoModel() && slices.ContainsFunc(all, rankDiffers)
+}
+
+// passingLocks names the protocols that pass in every cell, with the conditions of them all.
+func passingLocks(all []summary) string {
+	passing := filter(all, summary.passes)
+	var names, needs []string
+	for _, s := range passing {
+		names = append(names, s.row.Name())
+		needs = appendNew(needs, conditions(s.row)...)
+	}
+
+	claim := prose.Verb(len(names), "is SAFE under every fault that it models", "are SAFE under every fault that they model")
+	return joined(someNames(names)+" "+claim+scopeOf(passing[0].row, needs)+".", goodWithFix(all))
 }
 
 // bestLocks names the protocols that no fault breaks. all is sorted, and its first protocol is

@@ -103,11 +103,15 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 
 	// A check of fairness is never vacuous: hazards are about safety, and starvation needs no fault.
 	r.Vacuous = ""
-	if !c.Asked.Fair {
-		r.Vacuous = c.vacuity(res, mistakes.Unwritten != nil)
+	if c.Asked.Fair {
+		return
 	}
+	var about report.Topic
+	r.Vacuous, about = c.vacuity(res, mistakes.Unwritten != nil)
 	if r.Vacuous != "" { // r.Caveats omits it, because text has it in the headline
-		r.CaveatList = slices.Concat(labelled(report.CaveatVacuous, r.Vacuous), r.CaveatList)
+		caveat := report.Labelled(report.CaveatVacuous, r.Vacuous+".")
+		caveat.About = about
+		r.CaveatList = slices.Insert(r.CaveatList, 0, caveat)
 	}
 }
 

@@ -108,16 +108,16 @@ func Concerns(m *murphi.Model, text string) (kinds []string) {
 
 // vacuity says why a SAFE check could not have failed, or returns "". unwritten says that the
 // search for mistakes has found that no write changes storage.
-func (c check) vacuity(res *checker.Result, unwritten bool) string {
+func (c check) vacuity(res *checker.Result, unwritten bool) (why string, about report.Topic) {
 	switch {
 	case unwritten || c.acceptsNoWrite(res):
-		return report.NoWrite
+		return report.NoWrite, report.AboutNoWrite
 	case c.clients() == 1:
-		return report.OneClient
+		return report.OneClient, 0
 	case c.wantsNoFault(): // no hazard is expected then
-		return ""
+		return "", 0
 	case c.challenged(res): // if a fault reaches no hazard, the protocol prevents it
-		return ""
+		return "", 0
 	}
 
 	var missed []string
@@ -127,14 +127,14 @@ func (c check) vacuity(res *checker.Result, unwritten bool) string {
 		}
 		reached := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == hazard.Name && cover.Reached })
 		if reached {
-			return ""
+			return "", 0
 		}
 		missed = append(missed, strconv.Quote(hazard.Name))
 	}
 	if missed == nil {
-		return ""
+		return "", 0
 	}
-	return "the search never reached " + phrase.Or(missed)
+	return "the search never reached " + phrase.Or(missed), 0
 }
 
 // acceptsNoWrite reports whether the model has rules by which storage accepts a write, and the

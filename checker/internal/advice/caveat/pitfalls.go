@@ -139,17 +139,23 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 
 // unwritten warns of a rule that should deliver a write, but never changes storage.
 func (c check) unwritten(delivery *syntax.Rule) report.Caveat {
-	return aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", "Check its condition, such as the direction in which it compares tokens.")
+	warning := aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", "Check its condition, such as the direction in which it compares tokens.")
+	warning.About = report.AboutNoWrite
+	return warning
 }
 
 // inert warns of an invariant that cannot fail.
 func (c check) inert(x pitfall.Inert) report.Caveat {
-	if x.Variable == nil {
-		problem := fmt.Sprintf("the invariant %s (%s) is always true.", x.Property.Title, c.line(x.Property.Start))
-		return aboutRule(report.CaveatVacuous, x.Property, problem, "Make it depend on the state.")
+	problem := fmt.Sprintf("the invariant %s (%s) is always true.", x.Property.Title, c.line(x.Property.Start))
+	fix := "Make it depend on the state."
+	if x.Variable != nil {
+		problem = fmt.Sprintf("no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
+		fix = "If you rewrote the rule that did, put the assignment back."
 	}
-	problem := fmt.Sprintf("no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
-	return aboutRule(report.CaveatVacuous, x.Property, problem, "If you rewrote the rule that did, put the assignment back.")
+
+	warning := aboutRule(report.CaveatVacuous, x.Property, problem, fix)
+	warning.About = report.AboutConstantInvariant
+	return warning
 }
 
 // unjudged warns of a write that bypasses the variable on which an invariant relies.
