@@ -164,7 +164,7 @@ type edit struct{ getsStuck, neverWrites, neverPauses, noReachable, newProperty 
 
 type holder struct{ Paused, Written, Lost bool }
 
-// overlapping is granted twice after a pause. It has a step that never fires, so no cell is a plain SAFE.
+// overlapping is granted twice after a pause. It has a step that never fires.
 func overlapping(e edit) *gomodel.Model[holder] {
 	paused := func(s holder) bool { return s.Paused }
 	m := gomodel.New("overlapping", holder{})
@@ -211,6 +211,39 @@ func TestCellHidesNoFurtherFinding(t *testing.T) {
 			t.Errorf("the unchanged model fails under %s", c.faults)
 		}
 	}
+}
+
+// orphaning leaves its lock behind after a lost response. The fix never needs the step that cleans up.
+func orphaning(fixed bool) *gomodel.Model[holder] {
+	m := gomodel.New("orphaning", holder{})
+	m.Fault("loss", "A", "A's response is lost", func(s holder) bool { return !s.Paused }, func(s *holder) { s.Paused = true })
+	m.Step("A", "A retries", func(s holder) bool { return s.Paused }, func(s *holder) { s.Paused, s.Lost = false, !fixed })
+	m.Step("A", "A logs the orphan", func(s holder) bool { return s.Lost }, func(s *holder) { s.Written = true })
+	m.Invariant("mutual-exclusion", func(s holder) bool { return s.Lost || !s.Written })
+	m.Recoverable("free", func(s holder) bool { return !s.Lost && !s.Paused })
+	return m
+}
+
+func TestFixWithAnIdleStepRanksAboveItsBug(t *testing.T) {
+	locks := []locktest.Lock{locktest.Model("bug", orphaning(false)), locktest.Model("fix", orphaning(true))}
+	table, err := locktest.Compare(t.Context(), locks)
+	noError(t, err)
+	var text strings.Builder
+	noError(t, out.MatrixText(&text, table.Matrix, out.TextOptions{}))
+	if !strings.HasPrefix(text.String(), "fix is SAFE") || strings.Contains(text.String(), "partial") {
+		t.Errorf("the table is:\n%s", &text)
+	}
+	wantParts(t, text.String(), `"A logs the orphan" never fired`)
+
+	// Release 0.9.0 stored these cells as partial.
+	file := filepath.Join(t.TempDir(), "locks.json")
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, locks[1:])
+	stored, err := os.ReadFile(file)
+	noError(t, err)
+	noError(t, os.WriteFile(file, []byte(strings.ReplaceAll(string(stored), `"SAFE"`, `"SAFE (partial)"`)), 0o644))
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	locktest.Baseline(t, file, locks[1:])
 }
 
 func TestLesserViolationDoesNotVouchForAModelThatDoesNothing(t *testing.T) {

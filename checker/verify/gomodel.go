@@ -39,7 +39,7 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 	if err != nil {
 		return nil, err
 	}
-	if err := addGoCaveats(sys, r); err != nil {
+	if err := c.addCaveats(sys, r); err != nil {
 		return nil, err
 	}
 	if err := c.addAdvice(ctx, r); err != nil {
@@ -135,12 +135,12 @@ func endedAtLimit(r *report.Report, kinds ...string) bool {
 	return r.Result.Limit != nil && slices.Contains(kinds, r.Result.Limit.Kind)
 }
 
-// addGoCaveats says what was not tested for the properties that hold, or why a search may never end.
-func addGoCaveats[S any](sys *gosystem.System[S], r *report.Report) error {
+// addCaveats says what was not tested for the properties that hold, or why a search may never end.
+func (c goCheck[S]) addCaveats(sys *gosystem.System[S], r *report.Report) error {
 	besideViolation := r.Result.Verdict == checker.Unsafe && r.UpholdsSomething()
 	if r.Result.Verdict == checker.Safe || besideViolation {
 		gosystem.WarnOfUnreached(r)
-		return sys.WarnOfIdleSteps(r)
+		return sys.WarnOfIdleSteps(r, c.isCell())
 	}
 
 	if endedAtLimit(r, checker.LimitTime, checker.LimitStates, checker.LimitMemory, checker.LimitDisk) {

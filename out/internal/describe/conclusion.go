@@ -76,19 +76,19 @@ func BriefShowsRepair(m *report.Matrix, row *report.MatrixRow) bool {
 // it, and what a job that reads first needs.
 func Assessments(m *report.Matrix, brief bool) []string {
 	all := summaries(m)
-	return slices.Concat(summarySentences(all, brief), repairSentences(m, all, brief), readingSentences(m))
+	return slices.Concat(summarySentences(m, all, brief), repairSentences(m, all, brief), readingSentences(m))
 }
 
 // summarySentences says what each protocol is good for. Protocols with the same summary share a
 // sentence. If brief, it omits the summaries that are evident from the cells.
-func summarySentences(all []summary, brief bool) (sentences []string) {
+func summarySentences(m *report.Matrix, all []summary, brief bool) (sentences []string) {
 	if len(all) == 1 { // that summary is the table's [Conclusion]
 		return nil
 	}
 
 	var shared Shared
 	for _, s := range all {
-		if brief && !s.doubtful() {
+		if recommended(m, s.row) || brief && !s.doubtful() {
 			continue
 		}
 		if s.rank == rankPause && words.LosesData(s.row.Worst) { // its cell gives the reason
@@ -116,7 +116,7 @@ func repairSentences(m *report.Matrix, all []summary, brief bool) (sentences []s
 			continue
 		}
 		if !brief || BriefShowsRepair(m, s.row) {
-			fixes.Add(s.row.Name(), repairText(s.row))
+			fixes.Add(s.row.Name(), repairText(s.row, all, brief))
 		}
 	}
 
@@ -259,7 +259,7 @@ func conditions(row *report.MatrixRow) (all []string) {
 
 // repairText names the best repair of a protocol and the harms that remain with it. The text
 // follows "Fix:". It is "" if no repair is known.
-func repairText(row *report.MatrixRow) string {
+func repairText(row *report.MatrixRow, all []summary, brief bool) string {
 	advice := row.Advice
 	if advice == nil {
 		return ""
@@ -273,10 +273,27 @@ func repairText(row *report.MatrixRow) string {
 	}
 
 	if remaining := breaking(advice.Fix.Faults); len(remaining) > 0 {
-		text += ", which fails after " + faultList(row, kindsOf(remaining))
+		text += ", which fails after " + remainingFaults(row, kindsOf(remaining), all, brief)
 	}
 	if property := advice.Fix.Leaves; property != "" {
 		text += "; even then, " + rowWording(row, property).Fails
 	}
 	return joined(text+".", fixSize(advice))
+}
+
+// remainingFaults names the faults that break a repaired protocol. If the summary of another protocol
+// lists the same ones, as that of its fenced form does, it refers to that.
+func remainingFaults(row *report.MatrixRow, kinds []string, all []summary, brief bool) string {
+	list := faultList(row, kinds)
+	if brief || len(kinds) == 1 { // a brief table omits such summaries
+		return list
+	}
+
+	for _, other := range all {
+		listsItsFaults := other.rank == rankConditional || other.rank == rankAtRisk
+		if other.row != row && listsItsFaults && faultList(other.row, failingFaults(other.row)) == list {
+			return "the same faults as " + other.row.Name()
+		}
+	}
+	return list
 }

@@ -58,14 +58,37 @@ func passingLocks(all []summary) string {
 	return joined(someNames(names)+" "+claim+scopeOf(passing[0].row, needs)+".", goodWithFix(all))
 }
 
+// equallyGood returns the first protocol, which must be good, and the others of which the same is true.
+func equallyGood(all []summary) []summary {
+	best := all[0].row
+	return filter(all, func(s summary) bool {
+		sameClaim := promise(s.row, 1) == promise(best, 1) && fewFaults(s.row) == fewFaults(best)
+		return s.rank == rankGood && sameClaim
+	})
+}
+
+// recommended reports whether the [Conclusion] says that a protocol is good, and gives its conditions.
+// The text below the table does not repeat either.
+func recommended(m *report.Matrix, row *report.MatrixRow) bool {
+	all := summaries(m)
+	if all == nil || all[0].rank != rankGood {
+		return false
+	}
+	named := equallyGood(all)
+	if leadsWithPassing(m, all) {
+		named = filter(all, summary.passes)
+	}
+	return slices.ContainsFunc(named, func(s summary) bool { return s.row.Name() == row.Name() && s.rank == rankGood })
+}
+
 // bestLocks names the protocols that no fault breaks. all is sorted, and its first protocol is
 // good. One sentence must be true of every protocol named, so it has the conditions of them all.
 func bestLocks(all []summary) string {
 	best := all[0].row
+	good := equallyGood(all)
 	var named, others []*report.MatrixRow
 	for _, s := range all {
-		sameClaim := promise(s.row, 1) == promise(best, 1) && fewFaults(s.row) == fewFaults(best)
-		if s.rank == rankGood && sameClaim {
+		if slices.Contains(good, s) {
 			named = append(named, s.row)
 		} else {
 			others = append(others, s.row)

@@ -113,18 +113,25 @@ func markNotes(m *report.Matrix, brief bool) []string {
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
 // short, it gives only the condition of an assumption, and no omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
-	var caveats, conditions Shared
+	var caveats, assumed Shared
 	all := summaries(m)
 	for _, row := range m.Rows {
 		// The conclusion states the preconditions of a good protocol, but not those of the next best.
 		favourite := all != nil && all[0].rank != rankGood && survivesPause(&row)
+		var inConclusion []string
+		if recommended(m, &row) {
+			inConclusion = conditions(&row)
+		}
 		for _, cell := range row.Cells {
 			for _, c := range row.Caveats[cell.Faults] {
-				minor := c.Kind == report.CaveatPrecondition && !favourite || c.Kind == report.CaveatUntested && cell.Qualifier.Mark == ""
+				omission := c.Kind == report.CaveatUntested && cell.Qualifier.Mark == "" && !row.GoModel // there it is an idle step
+				minor := c.Kind == report.CaveatPrecondition && !favourite || omission
+				onlyCondition := !c.IsWarning() && (short || c.Brief == c.Condition)
 				switch {
+				case onlyCondition && slices.Contains(inConclusion, c.Condition):
 				case !c.IsWarning() && (cell.Verdict != "safe" || short && minor):
 				case short && c.Condition != "" && !c.IsWarning():
-					conditions.Add(row.Name(), c.Condition)
+					assumed.Add(row.Name(), c.Condition)
 				default:
 					caveats.Add(row.Name(), c.Text)
 				}
@@ -132,8 +139,8 @@ func caveatNotes(m *report.Matrix, short bool) []string {
 		}
 	}
 	var notes []string
-	for _, same := range groupBy(conditions.texts, func(text string) string { return strings.Join(conditions.names[text], ", ") }) {
-		notes = append(notes, strings.Join(conditions.names[same[0]], ", ")+": SAFE assumes that "+strings.Join(same, ", and that ")+".")
+	for _, same := range groupBy(assumed.texts, func(text string) string { return strings.Join(assumed.names[text], ", ") }) {
+		notes = append(notes, strings.Join(assumed.names[same[0]], ", ")+": SAFE assumes that "+strings.Join(same, ", and that ")+".")
 	}
 	return append(notes, caveats.Sentences()...)
 }

@@ -13,7 +13,10 @@ import (
 
 // WarnOfIdleSteps qualifies r, a complete search by [System.Check], with the steps that played no part in it.
 // Such a step usually has a wrong guard or effect. An optional step does not: a correct lock may never need it.
-func (s *System[S]) WarnOfIdleSteps(r *report.Report) error {
+//
+// The cell of a table gets a mark only for a fault that never occurred. A fix often leaves a step idle
+// that its bug needs, and a mark would rank the fix below the bug.
+func (s *System[S]) WarnOfIdleSteps(r *report.Report, isCell bool) error {
 	var idle []int
 	occurred := map[string]bool{} // by kind of fault
 	for i, st := range s.steps {
@@ -49,8 +52,10 @@ func (s *System[S]) WarnOfIdleSteps(r *report.Report) error {
 			neverMoved = append(neverMoved, strconv.Quote(st.Name))
 		}
 	}
-	warnOfSteps(r, neverFired, "never fired")
-	warnOfSteps(r, neverMoved, "never changed the state")
+
+	marks := !isCell || r.IdleFaults != nil
+	warnOfSteps(r, neverFired, "never fired", marks)
+	warnOfSteps(r, neverMoved, "never changed the state", marks)
 	return nil
 }
 
@@ -90,15 +95,20 @@ func (s *System[S]) activeWithAllFaults(steps []int) (map[int]bool, error) {
 	return active, err
 }
 
-func warnOfSteps(r *report.Report, steps []string, problem string) {
+func warnOfSteps(r *report.Report, steps []string, problem string, marks bool) {
 	if len(steps) == 0 {
 		return
 	}
+	addUntested(r, phrase.And(steps)+" "+problem+".")
+	if !marks {
+		return
+	}
+
 	count := "1 step"
 	if len(steps) > 1 {
 		count = fmt.Sprint(len(steps), " steps")
 	}
-	markPartial(r, count+" "+problem, phrase.And(steps)+" "+problem+".")
+	markPartial(r, count+" "+problem)
 }
 
 // WarnOfUnreached qualifies a complete search with the Reachable conditions that it did not reach.
@@ -106,16 +116,20 @@ func WarnOfUnreached(r *report.Report) {
 	for _, cover := range r.Result.Covers {
 		if !cover.Reached {
 			problem := strconv.Quote(cover.Name) + " is never reached"
-			markPartial(r, problem, problem+" under some of the faults.")
+			markPartial(r, problem)
+			addUntested(r, problem+" under some of the faults.")
 		}
 	}
 }
 
-// markPartial adds a caveat with the details, and gives a SAFE a clause for its headline.
-func markPartial(r *report.Report, clause, details string) {
+// markPartial gives a SAFE a clause for its headline.
+func markPartial(r *report.Report, clause string) {
 	if r.Result.Verdict == checker.Safe {
 		r.Qualifier = r.Qualifier.And(report.Qualifier{Mark: report.Partial, Why: clause})
 	}
+}
+
+func addUntested(r *report.Report, details string) {
 	r.CaveatList = append(r.CaveatList, report.Labelled(report.CaveatUntested, details))
 	r.Caveats = r.CaveatList.Texts()
 }
