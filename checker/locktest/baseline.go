@@ -13,7 +13,6 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/gotable"
 	"lockcheck/model/textfile"
 	"lockcheck/out"
 )
@@ -47,11 +46,10 @@ func Baseline(t testing.TB, file string, locks []Lock, options ...verify.Option)
 
 	ctx, cancel := beforeDeadline(t)
 	defer cancel()
-	matrix, checks, err := gotable.Run(ctx, req, filepath.ToSlash(file))
+	table, err := runTable(ctx, req, filepath.ToSlash(file))
 	if err != nil {
 		t.Fatalf("cannot compare the locks: %v", err)
 	}
-	table := &Table{matrix, checks}
 
 	if updating {
 		table.store(t, file, stored)

@@ -8,16 +8,17 @@ import (
 	"strings"
 	"unicode"
 
+	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/gotable"
 	"lockcheck/model/gomodel"
 )
 
 // A Lock is a column of a table. [Model] and [Protocol] return one.
 type Lock struct {
 	name  string
-	check gotable.GoModel // nil for a Murphi model
+	check suite.GoModel // nil for a Murphi model
 }
 
 // Model returns the column of a Go model. The name is its heading, and identifies it in a baseline.
@@ -46,15 +47,11 @@ func Compare(ctx context.Context, locks []Lock, options ...verify.Option) (*Tabl
 	if err != nil {
 		return nil, err
 	}
-	matrix, checks, err := gotable.Run(ctx, req, "")
-	if err != nil {
-		return nil, err
-	}
-	return &Table{matrix, checks}, nil
+	return runTable(ctx, req, "")
 }
 
-func tableRequest(locks []Lock, options []verify.Option) (gotable.Request, error) {
-	req := gotable.Request{Request: verify.NewRequest(options...), GoModels: map[string]gotable.GoModel{}}
+func tableRequest(locks []Lock, options []verify.Option) (matrix.Request, error) {
+	req := matrix.Request{Request: verify.NewRequest(options...), GoModels: map[string]suite.GoModel{}}
 	for _, lock := range locks {
 		if strings.TrimSpace(lock.name) == "" || strings.ContainsFunc(lock.name, unicode.IsControl) {
 			return req, fmt.Errorf("a lock needs a name of one line, not %q", lock.name)

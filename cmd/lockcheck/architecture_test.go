@@ -46,9 +46,10 @@ func TestArchitecture(t *testing.T) {
 	}
 	// The rest of the code runs in a browser too, and knows no command line.
 	restricted := map[string][]string{
-		"os":                   {"cmd/", "checker/verify", "checker/storage", "checker/locksim", "checker/locktest", "model/textfile"},
+		"os":                   {"cmd/", "checker/verify", "checker/storage", "checker/locksim", "checker/locktest", "checker/compare", "model/textfile"},
 		"syscall":              {"cmd/", "checker/storage"},
 		"lockcheck/checker":    {"checker", "cmd/", "out"},
+		"lockcheck/cmd":        {"cmd/"},
 		"net/http":             {"cmd/"},
 		"github.com/spf13":     {"cmd/internal/cli", "cmd/internal/distributed"},
 		"github.com/emicklei":  {"out/internal/graphviz"},

@@ -13,11 +13,11 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/matrix"
-	"lockcheck/cmd/internal/suite"
 	"lockcheck/specs"
 )
 

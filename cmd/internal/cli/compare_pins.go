@@ -10,10 +10,10 @@ import (
 	"slices"
 	"time"
 
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/batch"
-	"lockcheck/cmd/internal/suite"
 	"lockcheck/out"
 )
 

@@ -11,13 +11,13 @@ import (
 	"strings"
 	"time"
 
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/matrix"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/batch"
-	"lockcheck/cmd/internal/matrix"
-	"lockcheck/cmd/internal/suite"
 	"lockcheck/out"
 )
 

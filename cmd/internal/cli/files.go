@@ -11,7 +11,7 @@ import (
 	"path/filepath"
 	"sync/atomic"
 
-	"lockcheck/cmd/internal/worktree"
+	"lockcheck/checker/compare/worktree"
 )
 
 // pending is a file that is being written: its contents appear under its name

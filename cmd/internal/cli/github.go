@@ -9,10 +9,10 @@ import (
 	"os"
 	"sync"
 
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/suite"
-	"lockcheck/cmd/internal/worktree"
 	"lockcheck/model/murphi"
 	"lockcheck/out"
 )

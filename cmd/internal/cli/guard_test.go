@@ -147,7 +147,7 @@ func TestNoFlagReplacesTheModel(t *testing.T) {
 // TestOnlyTheGuardWritesFiles fails if a command opens an output by itself.
 func TestOnlyTheGuardWritesFiles(t *testing.T) {
 	var names []string
-	for _, dir := range []string{".", "../datasheet", "../listing", "../scaffold", "../worktree"} {
+	for _, dir := range []string{".", "../datasheet", "../listing", "../scaffold"} {
 		files, _ := filepath.Glob(dir + "/*.go")
 		names = append(names, files...)
 	}

@@ -14,12 +14,12 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/scaffold"
-	"lockcheck/cmd/internal/suite"
-	"lockcheck/cmd/internal/worktree"
 	"lockcheck/out"
 )
 

@@ -9,12 +9,12 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/batch"
-	"lockcheck/cmd/internal/suite"
-	"lockcheck/cmd/internal/worktree"
 	"lockcheck/model/murphi"
 )
 

@@ -11,9 +11,9 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/worktree"
 	"lockcheck/model/murphi"
 )
 

@@ -9,8 +9,8 @@ import (
 
 	"go.yaml.in/yaml/v3"
 
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/cmd/internal/worktree"
 )
 
 const gitHubJob = `

@@ -4,9 +4,9 @@ import (
 	"fmt"
 	"testing"
 
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/verify"
-	"lockcheck/cmd/internal/batch"
-	"lockcheck/cmd/internal/suite"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )

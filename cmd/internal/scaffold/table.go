@@ -7,10 +7,10 @@ import (
 	"strings"
 	"unicode"
 
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/cmd/internal/worktree"
 )
 
 // TableJob returns the job that compares a table with its baseline, in the current folder.

@@ -1,0 +1,60 @@
+package batch
+
+import (
+	"encoding/json"
+	"sync/atomic"
+
+	"lockcheck/checker"
+	"lockcheck/checker/compare/internal/filecache"
+	"lockcheck/checker/verify"
+)
+
+// A Cache holds the results of earlier runs of the same build. A cached
+// counterexample is replayed by the interpreter before it is used.
+type Cache struct {
+	store         *filecache.Store
+	build         string
+	lookups, hits atomic.Int64
+}
+
+// OpenCache returns the cache in dir for the program that build identifies.
+func OpenCache(dir, build string) *Cache {
+	return &Cache{store: filecache.Open(dir, 256<<20), build: build + "\n"}
+}
+
+// Stats returns how many results were found, and how many were looked for.
+func (c *Cache) Stats() (hits, lookups int64) { return c.hits.Load(), c.lookups.Load() }
+
+// Close evicts old entries and returns the first error in storing a result.
+func (c *Cache) Close() error {
+	c.store.Trim()
+	return c.store.Err()
+}
+
+// get returns the cached result of p, or nil.
+func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
+	if c == nil {
+		return nil
+	}
+	c.lookups.Add(1)
+	text, ok := c.store.Get(c.build + key)
+	var compact checker.Result
+	if !ok || json.Unmarshal(text, &compact) != nil {
+		return nil
+	}
+	res, err := p.Restore(&compact)
+	if err != nil {
+		return nil
+	}
+	c.hits.Add(1)
+	return res
+}
+
+func (c *Cache) put(key string, value any) {
+	if c == nil {
+		return
+	}
+	if text, err := json.Marshal(value); err == nil {
+		c.store.Put(c.build+key, text)
+	}
+}

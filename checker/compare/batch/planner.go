@@ -1,0 +1,158 @@
+package batch
+
+import (
+	"cmp"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/verify"
+)
+
+// planBytes is roughly the memory of a compiled library model.
+const planBytes = 2 << 20
+
+// A planner opens the models of checks, each once, and makes their plans.
+type planner struct {
+	verify.Planner
+
+	mu      sync.Mutex
+	targets map[string]*verify.Target
+}
+
+func newPlanner(memory int64) *planner {
+	return &planner{Planner: verify.Planner{Capacity: int(max(memory/planBytes, 2))}, targets: map[string]*verify.Target{}}
+}
+
+// targetName returns a check's library name, or the path of its model, which a
+// suite gives relative to itself.
+func targetName(c *suite.Check) (name string, isFile bool) {
+	name = c.Protocol.Text
+	if c.GoModel != nil || !strings.ContainsAny(name, `./\`) {
+		return name, false
+	}
+	if !filepath.IsAbs(name) {
+		name = path.Join(path.Dir(c.Protocol.At.File), name)
+	}
+	if !strings.ContainsAny(name, "./") { // Join dropped what tells ./ttl from ttl
+		name = "./" + name
+	}
+	return name, true
+}
+
+// command returns the arguments of "lockcheck check" that repeat a check, or "" for a Go model.
+func command(c *suite.Check) string {
+	if c.GoModel != nil {
+		return ""
+	}
+	name, isFile := targetName(c)
+	req := c.Request
+	req.Untimed = req.Untimed && isFile // only a user's model can be timed by default
+	text := req.Command(name)
+	if c.Request.Timeout > 0 { // a suite may expect the INCOMPLETE that it causes
+		text += " --timeout " + c.Request.Timeout.String()
+	}
+	return text
+}
+
+// pinnedCommand returns a command that gives the values as flags, if the pins make the check read
+// its files otherwise than "lockcheck check" would. If not, it returns "".
+func pinnedCommand(c *suite.Check, t *verify.Target, resolved verify.Request) string {
+	if !slices.ContainsFunc(c.Request.ConfigFiles, func(f verify.ConfigFile) bool { return len(f.Pins) > 0 }) {
+		return ""
+	}
+	plain := *c
+	plain.Request.ConfigFiles = slices.Clone(c.Request.ConfigFiles)
+	for i := range plain.Request.ConfigFiles {
+		plain.Request.ConfigFiles[i].Pins = map[string]bool{}
+	}
+	if guessed, err := t.Resolve(plain.Request); err == nil && maps.Equal(guessed.Params, resolved.Params) && maps.Equal(guessed.LoopOptions, resolved.LoopOptions) {
+		return ""
+	}
+	plain.Request = resolved
+	plain.Request.Params, plain.Request.LoopOptions = maps.Clone(resolved.Params), nil
+	maps.Copy(plain.Request.Params, resolved.LoopOptions)
+	return command(&plain)
+}
+
+// target opens the model of a check.
+func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
+	name, isFile := targetName(c)
+	pl.mu.Lock()
+	defer pl.mu.Unlock()
+	if t := pl.targets[name]; t != nil {
+		return t, nil
+	}
+	open := verify.Library
+	if isFile {
+		open = verify.Open
+	}
+	t, err := open(name)
+	pl.targets[name] = t
+	return t, err
+}
+
+// Reuse lets the batch take over the models of some plans, before it runs. The caller must not use
+// the plans afterwards.
+func (b *Batch) Reuse(plans []*verify.Plan) {
+	for _, p := range plans {
+		b.planner.targets[p.Target.Name] = p.Target
+		b.planner.Release(p)
+	}
+}
+
+// plan returns a plan for a job, which is the caller's until it releases it.
+func (b *Batch) plan(j *job) (*verify.Plan, error) {
+	c := &b.checks[j.checks[0]]
+	t, err := b.planner.target(c)
+	if err != nil {
+		return nil, err
+	}
+	req := c.Request
+	if req.ConfigFiles != nil { // read them once: they may be large, and may change during the run
+		if j.resolved == nil {
+			req.Timeout = cmp.Or(b.opt.Timeout, req.Timeout)
+			resolved, err := t.Resolve(req)
+			if err != nil {
+				return nil, err
+			}
+			resolved.Timeout = c.Request.Timeout
+			j.resolved, j.command = &resolved, pinnedCommand(c, t, resolved)
+		}
+		req = *j.resolved
+	}
+	return b.planner.Plan(t, req)
+}
+
+// ModelFiles returns the paths of the user's models, their includes and config files.
+func (b *Batch) ModelFiles() []string {
+	files := map[string]bool{}
+	for i := range b.checks {
+		for _, config := range b.checks[i].Request.ConfigFiles {
+			files[verify.SplitConfig(config).Name] = true
+		}
+		if t, err := b.planner.target(&b.checks[i]); err == nil {
+			for _, path := range t.Paths() {
+				files[path] = true
+			}
+		}
+	}
+	return slices.Sorted(maps.Keys(files))
+}
+
+// Origins says, once each, how [Batch.Validate] read the checks' config files and product options.
+func (b *Batch) Origins() (lines []string) {
+	seen := map[string]bool{}
+	for _, j := range b.jobs {
+		for _, line := range j.origins {
+			if !seen[line] {
+				seen[line], lines = true, append(lines, line)
+			}
+		}
+	}
+	return lines
+}

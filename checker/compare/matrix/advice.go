@@ -1,0 +1,167 @@
+package matrix
+
+import (
+	"cmp"
+	"context"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+)
+
+// AddAdvice gathers the facts for the conclusion below the table. Call it after [Table.Run]; it
+// changes no cell. A row that withstands a pause is also checked with a job that reads before it
+// writes. A row that a fault breaks gets the repair that a check of its protocol gives, if
+// showsRepair says that the output will show it.
+func (t *Table) AddAdvice(ctx context.Context, b *batch.Batch, showsRepair func(*report.MatrixRow) bool) error {
+	if err := t.addTimedResults(ctx, b); err != nil {
+		return err
+	}
+	if len(t.req.Properties) > 0 { // the user asks only about those properties
+		return nil
+	}
+
+	if err := b.Advise(ctx, t.adviceQueries(showsRepair)); err != nil {
+		return err
+	}
+
+	// The job that reads may have ruled out the best lock. The output then shows the repairs of the others.
+	repairs := slices.DeleteFunc(t.adviceQueries(showsRepair), func(query batch.AdviceQuery) bool { return !query.Repair })
+	return b.Advise(ctx, repairs)
+}
+
+// adviceQueries returns a query for each row that still needs a repair, or a check of a job that reads.
+func (t *Table) adviceQueries(showsRepair func(*report.MatrixRow) bool) []batch.AdviceQuery {
+	// A repair answers the general question of which lock to use. A gate or a list of faults asks a narrower one.
+	offersRepairs := t.EveryFault && t.req.Expect == "" && !t.req.Baseline
+
+	var queries []batch.AdviceQuery
+	for _, r := range t.rows {
+		if r.GoModel || len(r.Cells) == 0 || r.Advice != nil {
+			continue
+		}
+		wantsRepair := offersRepairs && showsRepair(r.MatrixRow) && r.breaksWithoutCombinedFaults()
+		query := r.adviceQuery(wantsRepair)
+		if query.Repair || query.Spared != nil {
+			queries = append(queries, query)
+		}
+	}
+	return queries
+}
+
+// breaksWithoutCombinedFaults reports whether a cell other than "all" is UNSAFE. Only such a row
+// gets a repair.
+func (r *row) breaksWithoutCombinedFaults() bool {
+	return slices.ContainsFunc(r.faultCells(), func(c *cell) bool { return c.Verdict == "unsafe" && c.Faults != "all" })
+}
+
+// adviceQuery returns the query that fills in the row's Reading and, with wantsRepair, its Advice.
+func (r *row) adviceQuery(wantsRepair bool) batch.AdviceQuery {
+	// A cell stops at its first violation, but advice has to know all of them.
+	req := r.cells[len(r.Cells)-1].request.Request
+	req.Headline = false
+	req.Quick = false
+	req.ShortAdvice = true
+
+	query := batch.AdviceQuery{Target: r.column.Target, Request: req, Repair: wantsRepair}
+	if r.needsReadingJob() {
+		query.Spared = r.toleratedFaults()
+	}
+	query.Record = func(advice *report.Exposure) {
+		r.Reading = cmp.Or(r.Reading, advice.Reading)
+		if wantsRepair {
+			r.Advice = advice
+		}
+	}
+	return query
+}
+
+// needsReadingJob reports whether the row has yet to be checked with a job that reads first. That
+// matters only if the table could suggest that the lock withstands a pause: ttl-fencing does for
+// a blind write, but loses an update if the read is not fenced.
+func (r *row) needsReadingJob() bool {
+	checksPause := slices.ContainsFunc(r.faultCells(), func(c *cell) bool { return r.singleFault(c) == "pause" })
+	pause := r.Cell("pause")
+	brokenByPause := pause != nil && pause.Worst == checker.Violated
+	return r.Reading == nil && checksPause && !brokenByPause
+}
+
+// toleratedFaults returns the fault kinds that apply to the lock, and that alone do not break it.
+func (r *row) toleratedFaults() []string {
+	kinds := []string{} // in a query, nil would mean not to check the job that reads
+	for _, c := range r.faultCells() {
+		kind := r.singleFault(c)
+		tolerated := c.Worst == checker.Holds && c.Qualifier.Mark != report.NotApplicable
+		if kind != "" && tolerated {
+			kinds = append(kinds, kind)
+		}
+	}
+	return kinds
+}
+
+// singleFault returns the only fault kind of a cell, such as "pause" for "pause=1". It returns ""
+// for a list of kinds, and for a keyword such as "all".
+func (r *row) singleFault(c *cell) string {
+	kind, _, _ := strings.Cut(c.Faults, "=")
+	if strings.Contains(c.Faults, ",") || !slices.Contains(r.column.FaultKinds(), kind) {
+		return ""
+	}
+	return kind
+}
+
+// addTimedResults repeats the check of each user's model that is UNSAFE while its timers are ignored,
+// this time with its durations. A lock with a heartbeat, for example, may be safe only because of
+// them. If the model is then SAFE, the result also gets the longest safe pause.
+func (t *Table) addTimedResults(ctx context.Context, b *batch.Batch) error {
+	unsafeUntimed := func(c *cell) bool { return c.Verdict == "unsafe" && !c.hasTimedResult() }
+
+	var searches followUps
+	var marginErr error
+	for _, r := range t.rows {
+		if r.GoModel || !slices.ContainsFunc(r.cells, unsafeUntimed) || !r.column.IgnoresOwnTimers(&t.req.Request) {
+			continue
+		}
+		check := withDurations(r.column.Target, r.cells[0].request)
+		check.Request.MaxStates = cmp.Or(t.req.MaxStates, followUpStates)
+		searches.add(check, func(result *report.Compared) {
+			err := r.recordTimedResult(ctx, check.Request, result)
+			marginErr = cmp.Or(marginErr, err)
+		})
+	}
+
+	if err := searches.run(ctx, b); err != nil {
+		return err
+	}
+	return marginErr
+}
+
+// recordTimedResult stores the result of the timed request req, and adds the longest safe pause if it is SAFE.
+func (r *row) recordTimedResult(ctx context.Context, req verify.Request, result *report.Compared) error {
+	r.Timed = result.Unabridged().Report
+	if result.Verdict() != checker.Safe.String() {
+		return nil
+	}
+
+	plan, err := r.column.Plan(req)
+	if err != nil {
+		return err
+	}
+	return plan.AddMargin(ctx, r.Timed)
+}
+
+// withDurations turns a check into a timed one with one pause, or without faults if the model
+// does not bound a pause.
+func withDurations(target *verify.Target, check suite.Check) suite.Check {
+	check.Request.Timed = true
+	check.Request.Faults = "none"
+
+	boundsPause := target.FlagOf("max-pause") != "" && slices.Contains(target.FaultKinds(), "pause")
+	if boundsPause {
+		check.Request.Faults = "pause=1"
+	}
+	return check
+}

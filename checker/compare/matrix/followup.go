@@ -1,0 +1,53 @@
+package matrix
+
+import (
+	"cmp"
+	"context"
+
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report"
+)
+
+// followUpStates limits a further search that no gate depends on, unless the request has a limit.
+const followUpStates = 20_000_000
+
+// followUps collects the searches that the cells need after their own, so that they can run in parallel.
+type followUps struct {
+	suite  suite.Suite
+	record []func(*report.Compared) // receives the result of the check with the same index
+}
+
+// add queues a check, and the function that receives its result.
+func (f *followUps) add(check suite.Check, record func(*report.Compared)) {
+	check.Subsets = 0 // it refers to the preceding checks of the table, which this suite lacks
+	f.suite.Checks = append(f.suite.Checks, check)
+	f.record = append(f.record, record)
+}
+
+// run runs the queued checks with the models and resources of b. It records the results in the
+// order in which the checks were added, so the outcome does not depend on which finishes first.
+func (f *followUps) run(ctx context.Context, b *batch.Batch) error {
+	sibling := b.Sibling(&f.suite)
+	if err := sibling.Run(ctx, nil); err != nil {
+		return err
+	}
+
+	for i, record := range f.record {
+		record(&sibling.Comparison.Checks[i])
+	}
+	return nil
+}
+
+// endedEarly reports whether a limit or a signal stopped a search, or kept it from starting.
+func endedEarly(result *report.Compared) bool {
+	return result.Report == nil || result.Report.Result.Limit != nil
+}
+
+// whyEnded tells the user what stopped a search that ended early.
+func whyEnded(result *report.Compared) string {
+	if result.Report != nil && result.Report.Result.Limit != nil {
+		return report.LimitText(result.Report.Result.Limit)
+	}
+	return cmp.Or(result.Skipped, "the search ended early")
+}

@@ -1,0 +1,95 @@
+package matrix
+
+import (
+	"reflect"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/report"
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+	"lockcheck/out"
+)
+
+// conclude returns the row of one protocol, with all that its conclusion rests on.
+func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
+	t.Helper()
+	table := decide(t, Request{Protocols: []string{name}, Request: req})
+	b := batch.New(&table.Suite, batch.Options{})
+	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
+		t.Fatal(err)
+	}
+	return &table.Rows[0]
+}
+
+func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
+	effort.Slow(t)
+	for other, want := range map[string]bool{"zkqueue-fencing": false, "ttl-fencing": true} {
+		table := decide(t, Request{Protocols: []string{"ttl", other}})
+		shows := func(row *report.MatrixRow) bool { return out.BriefShowsRepair(&table.Matrix, row) }
+		if err := table.AddAdvice(t.Context(), batch.New(&table.Suite, batch.Options{}), shows); err != nil {
+			t.Fatal(err)
+		}
+		if got := table.Rows[0].Advice != nil; got != want || table.Rows[1].Reading == nil {
+			t.Errorf("beside %s: ttl has a repair: %t, want %t; reading job: %v", other, got, want, table.Rows[1].Reading)
+		}
+		if table.Rows[0].Reading != nil {
+			t.Errorf("beside %s: a job that reads was tried for ttl, which a pause breaks anyway", other)
+		}
+	}
+}
+
+// matchFencedReads checks directly, for a job that reads, each fault that a conclusion calls harmless
+// with fencing.
+func matchFencedReads(t *testing.T, protocols ...string) {
+	t.Helper()
+	compared := 0
+	for _, name := range protocols {
+		target, err := verify.Library(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		reading := verify.Request{Fencing: true, Params: map[string]string{"workload": "rmw", "reads": "fenced"}}
+		if _, err := target.Plan(reading); err != nil {
+			t.Logf("%s has no job with fenced reads: %v", name, err)
+			continue
+		}
+		writes := conclude(t, name, verify.Request{})
+		if writes.Advice == nil || writes.Advice.Fix == nil || writes.Advice.Fix.Flags != "--fencing" {
+			continue
+		}
+		reads := conclude(t, name, reading)
+		for _, e := range writes.Advice.Fix.Faults {
+			if !e.Spares() {
+				continue
+			}
+			compared++
+			if got := reads.Cell(e.Kind); got.Worst != checker.Holds {
+				t.Errorf("%s --faults %s, for a reading job: %v %s", name, e.Kind, got.Worst, got.Harm)
+			}
+		}
+	}
+	if compared < 10 {
+		t.Errorf("only %d cells were compared", compared)
+	}
+}
+
+func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
+	effort.Slow(t)
+	matchFencedReads(t, "ttl", "etcd")
+}
+
+func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
+	table := layOut(t, Request{Protocols: []string{"ttl"}})
+	b := batch.New(&table.Suite, batch.Options{})
+	if err := table.Run(t.Context(), b, func(int) {}); err != nil {
+		t.Fatal(err)
+	}
+	if err := table.AddAdvice(t.Context(), b, func(*report.MatrixRow) bool { return true }); err != nil {
+		t.Fatal(err)
+	}
+	if got, want := table.Rows[0].Advice, conclude(t, "ttl", verify.Request{}).Advice; got.Fix == nil || !reflect.DeepEqual(got, want) {
+		t.Errorf("got %+v, but with new models %+v", got, want)
+	}
+}

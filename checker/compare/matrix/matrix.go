@@ -1,0 +1,400 @@
+// Package matrix compares protocols under faults. It turns a table of protocols
+// and faults into a suite with one check per cell, and the suite's results back
+// into the table.
+//
+// It supports lockcheck's own packages and is no part of the API: any release may change it.
+package matrix
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"path"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"strings"
+	"time"
+
+	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/verify"
+	"lockcheck/model/murphi"
+	"lockcheck/specs"
+)
+
+// Request selects the cells of a matrix.
+type Request struct {
+	// Protocols are library names or files. Without any, the matrix has the
+	// whole library, and the first protocol of each spec with every guard.
+	Protocols []string
+	GoModels  map[string]suite.GoModel // those of the Protocols that are written in Go
+	Expect    string                   // the verdict that every cell should have, [report.NoDataLoss], or empty
+	Baseline  bool                     // the cells are stored in a baseline, or compared with one
+	Stored    *report.Baseline         // the one to compare with, or nil
+	Full      bool                     // default numbers of nodes, and every guard for every protocol
+	// ReadTimeout limits the time for reading config files.
+	ReadTimeout time.Duration
+
+	// Each cell has these settings, as far as they apply to its protocol. For Faults
+	// see parseFaults; Outage and MaxFailover are for [Requirements].
+	verify.Request
+}
+
+// smallCluster is the number of nodes unless Request.Full is set. With 5, a few
+// cells take longer than all others together.
+const smallCluster = 3
+
+// A Table is a matrix and the checks of its cells, in row order.
+type Table struct {
+	report.Matrix
+	Suite suite.Suite
+
+	req       Request
+	columns   []*column
+	rows      []*row
+	faults    faultSets
+	plans     []*verify.Plan // made to validate the rows; the cells reuse their models
+	durations []string       // the flags of the request that only a timed check uses
+	reduced   []string       // protocols that have a small cluster
+}
+
+// A column is a protocol and what it takes of the request.
+type column struct {
+	*verify.Target // nil for a Go model
+	goModel        *goModel
+
+	params   map[string]string // those of the request that apply
+	skipped  []setting         // those that do not
+	refusal  error             // about a number that is out of its range
+	resolved verify.Request    // has the caveats and sources of the product's options
+}
+
+// A row is the cells of a column with one guard. Only the whole library's table has several guards.
+type row struct {
+	*report.MatrixRow
+	column *column
+	cells  []*cell  // in the order of [report.MatrixRow.AllCells]
+	severe []string // the properties whose violation breaks the lock, or nil if all count alike
+}
+
+// A cell owns its request and, from [Table.Run] on, its result.
+type cell struct {
+	*report.MatrixCell
+	request  suite.Check
+	result   *report.Compared
+	subsets  []*cell // those whose runs are all runs of this one
+	gaps     []gap
+	openHarm string // why its harm is not fully decided, or empty
+	// anyLength says that the model has no durations, so the cell lets a fault last longer than was asked.
+	anyLength bool
+	// missesReachable says that a Go model's properties may hold only because it does too little.
+	missesReachable bool
+
+	stored     report.BaselineCheck // zero unless the baseline to compare with has the cell
+	properties []decidedProperty    // of a user's Murphi model in a table with a baseline, the most severe first
+}
+
+// New lays out the matrix.
+func New(req Request) (*Table, error) {
+	t := &Table{req: req, Matrix: report.Matrix{Tool: verify.Tool, Properties: req.Properties, Selected: len(req.Protocols) > 0}}
+	columns, err := open(req)
+	if err != nil {
+		return nil, err
+	}
+	t.addSingleFaults()
+	t.EveryFault = t.req.Faults == ""
+	if t.faults, err = parseFaults(t.req.Faults, columns); err != nil {
+		return nil, err
+	}
+	t.columns = columns
+	if err := t.resolveSettings(); err != nil {
+		return nil, err
+	}
+	var omitted error
+	seen := map[string]bool{} // specs
+	for _, target := range columns {
+		if target.goModel != nil {
+			t.addGoRow(target)
+			continue
+		}
+		guards := []string{""}
+		if !t.Selected && (req.Full || !seen[target.File]) && target.params[target.FlagOf("guard")] == "" {
+			guards = append(guards, otherGuards(target.Target)...)
+		}
+		seen[target.File] = true
+		for _, guard := range guards {
+			err := t.addRow(target, guard)
+			if err != nil && t.Selected {
+				return nil, err
+			}
+			if err != nil && guard == "" {
+				omitted = cmp.Or(omitted, err)
+				t.Notes = append(t.Notes, "Left out: "+phrase.OneLine(err.Error()))
+			}
+		}
+	}
+	t.Rows = make([]report.MatrixRow, len(t.rows))
+	for i, r := range t.rows {
+		t.Rows[i], r.MatrixRow = *r.MatrixRow, &t.Rows[i]
+	}
+	if len(t.Rows) == 0 && len(req.Properties) > 0 {
+		return nil, fmt.Errorf("--property: no protocol has it: %w", omitted)
+	} else if len(t.Rows) == 0 {
+		return nil, omitted
+	}
+	if !t.Selected && slices.ContainsFunc(t.Suite.Checks, func(c suite.Check) bool { return c.Subsets > 0 }) {
+		t.Notes = append(t.Notes, "Where one fault suffices, the steps under combined faults may be those under that fault.")
+	}
+	if len(t.reduced) > 0 {
+		t.Notes = append(t.Notes, fmt.Sprintf("Checked with %d nodes: %s. --full uses the default number.", smallCluster, strings.Join(t.reduced, ", ")))
+	}
+	return t, nil
+}
+
+// open opens each protocol once, or the whole library.
+func open(req Request) ([]*column, error) {
+	names := req.Protocols
+	if len(names) == 0 {
+		names = specs.Names()
+	}
+	var columns []*column
+	for _, name := range names {
+		if check := req.GoModels[name]; check != nil {
+			c, err := openGoModel(name, check, req.Request)
+			if err != nil {
+				return nil, err
+			}
+			columns = append(columns, c)
+			continue
+		}
+		t, err := verify.Open(name)
+		if err != nil {
+			return nil, err
+		}
+		if err := t.Err(); err != nil {
+			return nil, err
+		}
+		if req.GoModels[t.Name] != nil { // name is another spelling of t.Name
+			return nil, fmt.Errorf("two locks are named %q", t.Name)
+		}
+		if !slices.ContainsFunc(columns, func(other *column) bool { return other.name() == t.Name }) {
+			columns = append(columns, &column{Target: t, params: map[string]string{}})
+		}
+	}
+	return columns, nil
+}
+
+// freeParam returns the parameter of a role if a library entry leaves it at the
+// default, or the zero value. The matrix never changes a user's model.
+func freeParam(t *verify.Target, role string) murphi.ParamInfo {
+	flag := t.FlagOf(role)
+	for _, p := range murphi.Params(t.Peek()) {
+		if p.Flag == flag && t.Entry != nil && t.Entry.Params[flag] == "" {
+			return p
+		}
+	}
+	return murphi.ParamInfo{}
+}
+
+func otherGuards(t *verify.Target) []string {
+	p := freeParam(t, "guard")
+	return slices.DeleteFunc(slices.Clone(p.Values), func(v string) bool { return v == p.Default })
+}
+
+// addRow adds a protocol, unless it lacks the requested faults or properties.
+func (t *Table) addRow(target *column, guard string) error {
+	if target.refusal != nil {
+		return target.refusal
+	}
+	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}}
+	if target.Entry != nil {
+		r.Backend = target.Entry.Backend
+	}
+	params := maps.Clone(target.params)
+	if guard != "" {
+		params[target.FlagOf("guard")] = guard
+	}
+	nodes := freeParam(target.Target, "nodes")
+	n, _ := strconv.Atoi(nodes.Default)
+	reduced := n > smallCluster && !t.req.Full && params[nodes.Flag] == ""
+	if reduced {
+		params[nodes.Flag] = strconv.Itoa(smallCluster)
+	}
+	sets, mayBeEmpty := t.faults.of(target.FaultKindsWith(params)), t.Selected && t.req.Expect == ""
+	switch refusal, lacksTime := t.refusesLease(target), t.req.Timed && !target.hasDurations(); {
+	case len(sets) == 0 && !mayBeEmpty:
+		return fmt.Errorf("%s does not model %s", target.Name, t.req.Faults)
+	case refusal != nil && !mayBeEmpty:
+		return refusal
+	case refusal != nil:
+		t.Notes = append(t.Notes, "Not checked: "+refusal.Error()+".")
+	case lacksTime && !t.Selected:
+		return fmt.Errorf("%s has no durations", target.Name)
+	case lacksTime && mayBeEmpty:
+		t.Notes = append(t.Notes, "A timed check does not apply to "+target.Name+", which has no durations.")
+	default:
+		gaps, err := t.planRow(r, params)
+		if err != nil {
+			return err
+		}
+		t.addCells(r, params, sets, gaps)
+	}
+	t.rows = append(t.rows, r)
+	if reduced && guard == "" {
+		t.reduced = append(t.reduced, target.Name)
+	}
+	return nil
+}
+
+// planRow validates a row's settings, describes its job, and returns what it leaves out of the question.
+func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
+	target := r.column
+	// The library's defaults are valid and slow to plan, but a guard that compares refuses a blind write.
+	if !t.Selected && len(t.req.Properties)+len(target.params)+len(target.skipped) == 0 && !t.req.Timed && !strings.HasPrefix(r.Guard, "compare-") {
+		return nil, nil
+	}
+	p, err := t.plan(target, t.cell(target, params, "all"))
+	if err != nil {
+		return nil, err
+	}
+	switch {
+	case t.declaredTimed(target):
+		t.Notes = append(t.Notes, r.Name()+" is checked with its durations, because it is timed by default.")
+	case p.Request.Timed:
+		r.Lease, r.JobTime = p.LeaseAndJobTime()
+		if target.Entry != nil && r.JobTime == "any" && p.Request.Params["job-time"] != "" {
+			t.Notes = append(t.Notes, r.Name()+" is checked with a job of any length, not with --job-time.")
+		}
+	case t.req.Timed:
+		t.Notes = append(t.Notes, r.Name()+" has no durations, so it is checked with faults of any length.")
+	}
+	t.durations = slices.DeleteFunc(t.durations, func(flag string) bool {
+		sets, _ := target.Option(flag)
+		return t.declaredTimed(target) || p.UsesUntimed(sets) || flag == "config" && p.UsesUntimed("work")
+	})
+	if len(target.params) > 0 || t.req.Timed || target.Entry == nil {
+		for _, note := range slices.Concat(p.Request.Origins, p.Settings.DurationNotes(p.Model)) {
+			t.Notes = append(t.Notes, r.Name()+": "+note)
+		}
+	}
+	r.describeJob(p)
+	return t.gaps(target, p), nil
+}
+
+// plan plans a cell, and keeps the plan unless the table has the whole library.
+func (t *Table) plan(target *column, c *cell) (*verify.Plan, error) {
+	p, err := target.Plan(c.request.Request)
+	if err == nil && t.Selected {
+		t.plans = append(t.plans, p)
+	}
+	return p, err
+}
+
+// addCells gives a row a cell for each set of faults, and one for slow work.
+func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps []gap) {
+	target := r.column
+	add := func(c *cell, shown *report.MatrixCell, faults string) {
+		c.MatrixCell, shown.Faults = shown, faults
+		c.request.Name, c.request.Cell = r.CheckName(faults), report.CellID{Protocol: r.Name(), Faults: faults}
+		c.gaps = slices.DeleteFunc(slices.Clone(gaps), func(g gap) bool { return !g.affects(c.request.Request.Faults) })
+		r.cells, t.Suite.Checks = append(r.cells, c), append(t.Suite.Checks, c.request)
+	}
+	r.Cells = make([]report.MatrixCell, len(sets))
+	for i, set := range sets {
+		c := t.cell(target, params, set.flag)
+		if !t.req.Timed && !t.declaredTimed(target) { // the deadline of a fault's rule can rule out runs
+			c.request.Subsets, c.subsets = set.subsets, r.cells[i-set.subsets:i]
+		}
+		// A Go model's Reachable may need any of the table's faults. The other cells only get a mark.
+		if r.GoModel && i == widest(sets) {
+			c.request.Request.Strict = true
+		}
+		c.request.ListedFaults = !t.EveryFault && i >= len(t.faults.keywords)
+		kinds := missing(set.label, target, params, t.columns)
+		if len(kinds) > 0 {
+			r.Cells[i].Qualifier = report.Qualifier{Mark: report.Partial, Why: "does not model " + strings.Join(kinds, ", ")}
+		}
+		c.request.Caveats = slices.Concat(verify.TableCaveats(kinds, nil), c.request.Caveats)
+		lacks := missing(t.faults.listed(), target, params, nil)
+		if len(sets) == len(t.faults.keywords) { // no cell stands for the listed kinds
+			c.request.Caveats = append(c.request.Caveats, verify.TableCaveats(lacks, nil)...)
+		}
+		if i == len(sets)-1 && t.req.Expect != "unsafe" { // a further fault would not make it safe
+			c.request.Uncovered = notModelled(lacks)
+		}
+		add(c, &r.Cells[i], set.label)
+	}
+	if c := t.slowWork(target, params); c != nil {
+		r.SlowWork = &report.MatrixCell{}
+		add(c, r.SlowWork, report.SlowWork)
+	}
+}
+
+// slowWork returns a cell without faults whose work takes up to twice the lease, or nil.
+func (t *Table) slowWork(target *column, params map[string]string) *cell {
+	if target.goModel != nil {
+		return nil
+	}
+	work, lease := target.workFlag(), target.FlagOf("lease")
+	if !t.Selected || !t.EveryFault || t.req.Timed || work == "" || lease == "" || params[work]+params["job-time"] != "" {
+		return nil
+	}
+	c := t.cell(target, maps.Clone(params), "none")
+	c.request.Request.Timed, c.request.Request.Params[work] = true, "2*"+lease
+	if _, err := t.plan(target, c); err != nil { // the model refuses such work
+		return nil
+	}
+	if b := t.req.Stored; b != nil && !b.HasSlowWork() {
+		const note = "The baseline has no row for slow work; --update-baseline adds it."
+		if !slices.Contains(t.Notes, note) {
+			t.Notes = append(t.Notes, note)
+		}
+		if t.req.Expect == "" { // nothing would gate the cell
+			return nil
+		}
+	}
+	return c
+}
+
+// declaredTimed reports whether a protocol is timed in a table that is not.
+func (t *Table) declaredTimed(target *column) bool {
+	return target.goModel == nil && target.TimedByDefault() && !t.req.Timed && !t.req.Untimed
+}
+
+// cell returns the cell of a protocol under one set of faults.
+func (t *Table) cell(target *column, params map[string]string, faults string) *cell {
+	if target.goModel != nil {
+		return t.goCell(target.goModel, faults)
+	}
+	c := &cell{request: t.check(target, params)}
+	req := &c.request.Request
+	req.Faults, req.Pause, req.Delay = faults, lengthIn(faults, target, "pause", req.Pause), lengthIn(faults, target, "delay", req.Delay)
+	req.Headline, req.Quick = true, len(req.Properties) == 0
+	if !target.hasDurations() {
+		c.anyLength = req.Pause+req.Delay != ""
+		req.Timed, req.Pause, req.Delay = false, "", ""
+		if c.anyLength {
+			req.Faults = unlimited(faults)
+		}
+	}
+	return c
+}
+
+// check returns the table's request for one protocol. resolveSettings has turned its config
+// files and Fencing into params.
+func (t *Table) check(target *column, params map[string]string) suite.Check {
+	c := suite.Check{Request: t.req.Request}
+	c.Request.Params, c.Request.ConfigFiles, c.Request.Fencing = params, nil, false
+	c.Request.Sources = target.resolved.Sources
+	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
+	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect
+	if target.Entry == nil {
+		c.At.File = target.Name
+		if filepath.IsLocal(target.Name) {
+			c.Protocol.Text = "./" + target.Name // a file, even without an extension
+		}
+	}
+	return c
+}

@@ -1,0 +1,204 @@
+package matrix
+
+import (
+	"context"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/report"
+)
+
+// Run runs b, the batch of t.Suite, and then decides, judges and fills in every cell. It calls done
+// for each check of b.Comparison in order, once nothing can change its outcome.
+func (t *Table) Run(ctx context.Context, b *batch.Batch, done func(check int)) error {
+	b.Reuse(t.plans)
+	t.plans = nil
+
+	var stored map[*report.MatrixCell]report.BaselineCheck
+	if t.req.Stored != nil {
+		stored = t.req.Stored.CellsOf(&t.Matrix)
+	}
+
+	// Both lists are indexed like the checks of the batch.
+	var cells []*cell
+	var rowOf []*row
+	for _, r := range t.rows {
+		for _, c := range r.cells {
+			c.result = &b.Comparison.Checks[len(cells)]
+			c.stored = stored[c.MatrixCell]
+			cells = append(cells, c)
+			rowOf = append(rowOf, r)
+		}
+	}
+
+	// Report cells as they finish, up to the first one that needs more evidence.
+	reported := 0
+	err := b.Run(ctx, func(i int) {
+		cells[i].recordGoFindings()
+		t.recordProperties(rowOf[i], cells[i])
+		if i == reported && t.isFinal(rowOf[i], cells[i]) {
+			cells[i].judge()
+			done(i)
+			reported++
+		}
+	})
+	if err != nil {
+		return err
+	}
+
+	if err := t.gatherEvidence(ctx, b); err != nil {
+		return err
+	}
+	for _, c := range cells[reported:] {
+		c.judge()
+	}
+	t.fill()
+	t.gate(b.Comparison)
+	for i, c := range cells {
+		rowOf[i].explainChange(c, &b.Comparison.Checks[i])
+	}
+
+	for i := reported; i < len(b.Comparison.Checks); i++ {
+		done(i)
+	}
+	return nil
+}
+
+// isFinal reports whether a cell's own search settles its outcome. With a baseline it never does,
+// because the baseline is made from the whole table.
+func (t *Table) isFinal(r *row, c *cell) bool {
+	coversRequest := len(c.gaps) == 0 && !c.anyLength
+	hasBaseline := t.req.Baseline || t.req.Stored != nil
+	return !hasBaseline && coversRequest && r.undecidedHarms(c) == nil
+}
+
+// gatherEvidence decides what the cells' own searches left undecided: whether an UNSAFE cell also
+// loses data, whether a cell covers the flags that its model lacks, and what a baseline stores.
+func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
+	for _, r := range t.rows {
+		if t.Selected && len(t.req.Properties) == 0 {
+			r.findSevere()
+		}
+		for _, c := range r.cells {
+			r.inheritHarm(c)
+		}
+	}
+
+	// Each stage sees the results of the one before, so the cheap untimed search can save the timed one.
+	stages := []func(*row, *cell, *followUps){
+		t.searchHarmUntimed, t.searchHarm, (*row).closeGaps, t.searchOtherProperties, t.confirmStoredProperties,
+	}
+	for _, addSearch := range stages {
+		var searches followUps
+		for _, r := range t.rows {
+			for _, c := range r.cells {
+				addSearch(r, c, &searches)
+			}
+		}
+		if err := searches.run(ctx, b); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// faultCells returns the cells of the row's sets of faults, which excludes the cell for slow work.
+func (r *row) faultCells() []*cell { return r.cells[:len(r.Cells)] }
+
+// hasTimedResult reports whether a timed search gave the cell's report, which must exist. In an
+// untimed table, the model's or the user's durations have then decided the cell.
+func (c *cell) hasTimedResult() bool { return c.result.Report.Result.Zones > 0 }
+
+// fill copies the results into the cells, and adds the notes that depend on them.
+func (t *Table) fill() {
+	for _, r := range t.rows {
+		r.Caveats = map[string]report.CaveatList{}
+		for _, c := range r.cells {
+			r.dropLayoutCaveats(c)
+			c.fill(r.severe)
+			r.Caveats[c.Faults] = c.result.Caveats
+		}
+	}
+	t.noteDurations()
+	t.noteIncomplete()
+	t.noteGrowth()
+}
+
+// noteIncomplete adds a note for each limit that left cells INCOMPLETE, with the first few of those cells.
+func (t *Table) noteIncomplete() {
+	namesByReason := map[string][]string{}
+	for _, r := range t.rows {
+		for _, c := range r.cells {
+			if c.Verdict == checker.Incomplete.String() && c.Why != "" {
+				namesByReason[c.Why] = append(namesByReason[c.Why], c.result.Name)
+			}
+		}
+	}
+
+	const maxNames = 10
+	for _, why := range slices.Sorted(maps.Keys(namesByReason)) {
+		names := namesByReason[why]
+		list := strings.Join(names[:min(len(names), maxNames)], ", ")
+		if len(names) > maxNames {
+			list += fmt.Sprintf(" and %d more", len(names)-maxNames)
+		}
+		t.Notes = append(t.Notes, fmt.Sprintf("INCOMPLETE: %s: %s.", list, why))
+	}
+}
+
+// dropLayoutCaveats removes the caveats of a cell that result from the table's layout, and not from
+// the user's request. They would otherwise fail a gate with --fail-on.
+func (r *row) dropLayoutCaveats(c *cell) {
+	slowWork := c.Faults == report.SlowWork
+	fromLayout := func(caveat report.Caveat) bool {
+		switch caveat.Kind {
+		case report.CaveatVacuous: // a cell without faults is not meant to reach a race
+			withoutFaults := slowWork || c.Faults == "none"
+			return withoutFaults && caveat.About != report.AboutConstantInvariant
+		case report.CaveatAssumed: // the user of an untimed table need not give durations
+			return slowWork
+		case report.CaveatIgnored: // a setting that matters only under one fault is not ignored by the table
+			usesSetting := func(other *cell) bool {
+				return other.result.Report != nil && !slices.Contains(other.result.Caveats, caveat)
+			}
+			return slices.ContainsFunc(r.faultCells(), usesSetting)
+		}
+		return false
+	}
+	c.result.Caveats = slices.DeleteFunc(slices.Clone(c.result.Caveats), fromLayout)
+}
+
+// fill copies the cell's result into the fields that the outputs show. severe is as in [row].
+func (c *cell) fill(severe []string) {
+	result := c.result
+	c.fillProperties()
+	c.Check = result
+	c.Command = result.Command
+	c.Verdict = result.Verdict()
+	c.Worst, c.Harm = decision(result, severe)
+	if c.missesReachable && c.Worst == checker.Holds {
+		c.Worst = checker.Undecided
+	}
+
+	if c.Verdict == checker.Safe.String() {
+		c.Qualifier = c.Qualifier.And(result.Qualifier())
+		return
+	}
+
+	c.Qualifier = report.Qualifier{} // a qualifier only weakens a SAFE
+	switch c.Verdict {
+	case checker.Unsafe.String():
+		c.showHarm()
+		if c.openHarm != "" && c.Harm == "" {
+			c.Why = strings.TrimPrefix(c.Why+"; "+c.openHarm, "; ")
+		}
+	case checker.Incomplete.String():
+		if limit := result.Report.Result.Limit; limit != nil {
+			c.Why = report.LimitText(limit)
+		}
+	}
+}

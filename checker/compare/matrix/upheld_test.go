@@ -1,0 +1,186 @@
+package matrix
+
+import (
+	"bytes"
+	"context"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/checker/compare/batch"
+	"lockcheck/checker/report"
+)
+
+// A failover grants this lock twice, and a pause makes a write stale. Its other properties hold.
+const tinyModel = `--! protocol tiny "A lock with known harms"
+var twice, stale, wrong: boolean; count: 0..40;
+startstate begin twice := false; stale := false; wrong := false; count := 0; end;
+rule "Count" true ==> begin assert count <= 40 "in range"; count := (count + 1) % 30; end;
+rule "Corrupt" count = 35 & (twice | stale) ==> begin wrong := true; end;
+rule "Failover"  --! fault failover
+  !twice ==> begin twice := true; end;
+rule "Pause"  --! fault pause
+  !stale ==> begin stale := true; end;
+--! severity 1
+invariant "no-stale-write" !stale;
+--! severity 2
+invariant "grant-exclusion" !twice;
+--! severity 3
+invariant "right, to the cent" !wrong;
+`
+
+// withEdits writes the tiny model after replacing pairs of texts, and returns its name.
+func withEdits(t *testing.T, pairs ...string) string {
+	t.Helper()
+	text := tinyModel
+	for pair := range slices.Chunk(pairs, 2) {
+		if !strings.Contains(text, pair[0]) {
+			t.Fatalf("the model lacks %q", pair[0])
+		}
+		text = strings.Replace(text, pair[0], pair[1], 1)
+	}
+	if err := os.WriteFile("tiny.murphi", []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return "tiny.murphi"
+}
+
+// runGate runs a table that is stored in a baseline, or compared with req.Stored.
+func runGate(ctx context.Context, t *testing.T, req Request) (*Table, *report.Comparison) {
+	t.Helper()
+	req.Baseline = true
+	table := layOut(t, req)
+	b := batch.New(&table.Suite, batch.Options{Baseline: true})
+	if err := table.Run(ctx, b, func(int) {}); err != nil || b.ModelError() != nil {
+		t.Fatal(err, b.ModelError())
+	}
+	return table, b.Comparison
+}
+
+// store returns the baseline of a table, as it is read back from a file.
+func store(t *testing.T, req Request) *report.Baseline {
+	t.Helper()
+	table, checks := runGate(t.Context(), t, req)
+	baseline, err := report.BaselineOfTable(&table.Matrix, checks)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var file bytes.Buffer
+	if err := baseline.Write(&file); err != nil {
+		t.Fatal(err)
+	}
+	baseline, err = report.ReadBaseline(file.Bytes())
+	if err != nil {
+		t.Fatal(err)
+	}
+	return baseline
+}
+
+func tableOf(faults string, protocols ...string) Request {
+	req := Request{Protocols: protocols}
+	req.Faults = faults
+	return req
+}
+
+func TestBaselineWatchesPropertiesBesideAViolation(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const own = "right, to the cent"
+	for _, faults := range []string{"failover", "pause", "all", ""} {
+		req := tableOf(faults, withEdits(t))
+		req.Stored = store(t, req)
+		for _, cell := range req.Stored.Checks {
+			if !cell.Upholds(own) || !cell.Upholds(report.RunTimeError) {
+				t.Errorf("%s upholds only %q", cell.Name, cell.Holds)
+			}
+		}
+
+		for _, c := range []struct {
+			name  string
+			edits []string
+			want  string
+		}{
+			{"no edit", nil, ""},
+			{"a renamed rule", []string{`"Count"`, `"Tick"`}, ""},
+			{"a new invariant", []string{"--! severity 1", `invariant "low" count < 31;` + "\n--! severity 1"}, ""},
+			{"a placeholder", []string{"--! severity 1", `invariant "todo" true;` + "\n--! severity 1"}, ""},
+			{"a violation", []string{"count = 35", "count = 25"}, "no longer upholds right"},
+			{"a deletion", []string{"--! severity 3\n" + `invariant "right, to the cent" !wrong;`, ""}, "no longer upholds right"},
+			{"a constant", []string{"!wrong;", "true;"}, "no rule can violate right"},
+		} {
+			withEdits(t, c.edits...)
+			table, checks := runGate(t.Context(), t, req)
+			if table.Failed != (c.want != "") || table.Failed && !strings.Contains(strings.Join(table.Gate.Notes, "\n"), c.want) {
+				t.Errorf("faults %q, %s: %q", faults, c.name, table.Gate.Notes)
+			}
+
+			last := checks.Checks[len(checks.Checks)-1]
+			showsOwn := slices.ContainsFunc(last.Report.Result.Properties, func(p checker.PropertyResult) bool { return p.Name == own && p.Trace != nil })
+			if c.name == "a violation" && !showsOwn {
+				t.Errorf("faults %q: %s has no counterexample of the broken property", faults, last.Name)
+			}
+		}
+	}
+}
+
+func TestUndecidedStoredPropertyDoesNotPass(t *testing.T) {
+	t.Chdir(t.TempDir())
+	req := tableOf("pause", withEdits(t))
+	req.Stored = store(t, req)
+	req.MaxStates = 10
+	if _, checks := runGate(t.Context(), t, req); checks.Tally().Open != 1 {
+		t.Errorf("got %+v", checks.Tally())
+	}
+
+	// The same limit does not keep a table from being stored.
+	req.Stored = nil
+	table, _ := runGate(t.Context(), t, req)
+	if !strings.Contains(strings.Join(table.Notes, "\n"), "The baseline does not watch") || store(t, req).Checks[0].Holds != "" {
+		t.Errorf("got the notes %q", table.Notes)
+	}
+}
+
+// Older baselines list a constant invariant among those that hold.
+func TestOlderBaselineWithAConstantInvariant(t *testing.T) {
+	t.Chdir(t.TempDir())
+	const hazard = "cover \"counts\"  --! hazard\n  count = 1;\n--! severity 1"
+	req := tableOf("none", withEdits(t, "--! severity 1", hazard, `"right, to the cent" !wrong`, `"todo" true`))
+	for _, c := range []struct {
+		name, cell, reaches string
+		fails               bool
+	}{
+		{"release 0.8.0", "SAFE", "", false},
+		{"release 0.9.0", "SAFE (vacuous)", "counts", false},
+		{"release 0.9.0, while it could fail", "SAFE", "counts", true},
+	} {
+		req.Stored = &report.Baseline{Checks: []report.BaselineCheck{
+			{Name: "tiny.murphi --faults none", Verdict: "safe", Cell: c.cell, Holds: "no-stale-write,todo", Reaches: c.reaches},
+		}}
+		if table, _ := runGate(t.Context(), t, req); table.Failed != c.fails {
+			t.Errorf("%s: %q", c.name, table.Gate.Notes)
+		}
+	}
+}
+
+func TestStoredCellDoesNotDependOnOtherColumns(t *testing.T) {
+	t.Chdir(t.TempDir())
+	safe := withEdits(t, "!twice ==> begin twice := true", "count = 1 ==> begin twice := count > 35; count := 0",
+		"!stale ==> begin stale := true", "count = 2 ==> begin stale := count > 35; count := 0")
+	other := strings.Replace(tinyModel, "fault failover", "fault crash", 1)
+	if err := os.WriteFile("other.murphi", []byte(other), 0o644); err != nil {
+		t.Fatal(err)
+	}
+
+	both := tableOf("all", "other.murphi", safe)
+	both.Stored = store(t, both)
+	alone := store(t, tableOf("all", safe))
+	if changes := alone.Changes(both.Stored); len(changes) != 1 || !strings.HasPrefix(changes[0], "other.murphi") {
+		t.Errorf("removing a column gives the changes %q", changes)
+	}
+
+	both.Stored.Checks[1].Cell = "SAFE (partial)" // as older releases stored it
+	if table, _ := runGate(t.Context(), t, both); table.Failed {
+		t.Errorf("an older baseline fails: %q", table.Gate.Notes)
+	}
+}
