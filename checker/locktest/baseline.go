@@ -1,16 +1,17 @@
 package locktest
 
 import (
-	"bytes"
-	"errors"
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"testing"
 
+	"lockcheck/checker/compare/atomicfile"
+	"lockcheck/checker/compare/baseline"
+	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/model/textfile"
@@ -30,19 +31,18 @@ func Baseline(t testing.TB, file string, locks []Lock, options ...verify.Option)
 		t.Fatalf("cannot compare the locks: %v", err)
 	}
 
-	// An update reads the file too, so that it cannot overwrite one of another kind.
+	stored := baseline.File{Name: file, OfTable: true, Updater: updateVariable + "=1"}
 	updating := os.Getenv(updateVariable) == "1"
-	stored, err := readBaseline(file)
-	if err != nil {
-		t.Fatalf("cannot use %s: %v; delete it, or name another file", file, err)
+	var replaced *report.Baseline
+	if updating {
+		replaced, err = stored.Replaced()
+	} else {
+		req.Stored, err = stored.Read(textfile.ReadFile)
 	}
-	if stored == nil && !updating {
-		t.Fatalf("there is no baseline %s; run the test with %s=1 to write it", file, updateVariable)
+	if err != nil {
+		t.Fatalf("%v", err)
 	}
 	req.Baseline = true
-	if !updating {
-		req.Stored = stored
-	}
 
 	ctx, cancel := beforeDeadline(t)
 	defer cancel()
@@ -52,33 +52,12 @@ func Baseline(t testing.TB, file string, locks []Lock, options ...verify.Option)
 	}
 
 	if updating {
-		table.store(t, file, stored)
+		table.store(t, stored, replaced)
 	} else {
 		table.requirePass(t)
 	}
 	t.Logf("\n%s", table.text())
 	return table
-}
-
-// readBaseline returns nil if the file does not exist.
-func readBaseline(file string) (*report.Baseline, error) {
-	const maxBytes = 64 << 20
-	text, err := textfile.ReadFile(file, maxBytes)
-	if errors.Is(err, fs.ErrNotExist) {
-		return nil, nil
-	}
-	if err != nil {
-		return nil, err
-	}
-
-	stored, err := report.ReadBaseline(text)
-	if err != nil {
-		return nil, err
-	}
-	if len(stored.Checks) > 0 && stored.Checks[0].Cell == "" {
-		return nil, errors.New("it is the baseline of a suite, not of a table")
-	}
-	return stored, nil
 }
 
 func (table *Table) requirePass(t testing.TB) {
@@ -91,23 +70,50 @@ func (table *Table) requirePass(t testing.TB) {
 	t.Fatalf("\n%s\n%s", table.text(), saved)
 }
 
-// store writes the baseline, and logs how it differs from the old one, which may be nil.
-func (table *Table) store(t testing.TB, file string, old *report.Baseline) {
+// store writes the baseline, and logs how it differs from the one that it replaces, which may be nil.
+func (table *Table) store(t testing.TB, file baseline.File, replaced *report.Baseline) {
 	t.Helper()
-	baseline, err := report.BaselineOfTable(table.Matrix, table.Checks)
+	b, err := file.Of(table.Matrix, table.Checks)
 	if err != nil {
-		t.Fatalf("%s was not updated: %v\n\n%s", file, err, table.text())
+		t.Fatalf("%v\n\n%s", err, table.text())
 	}
-	if err := writeFile(file, baseline.Write); err != nil {
-		t.Fatalf("%s was not updated: %v", file, err)
+	if err := claim(file.Name, t.Name(), b); err != nil {
+		t.Fatalf("%v", err)
 	}
 
-	t.Logf("wrote %s, which accepts every result of this run", file)
-	if old != nil {
-		for _, change := range baseline.Changes(old) {
-			t.Log(change)
-		}
+	to, err := create(file.Name)
+	if err != nil {
+		t.Fatalf("%v", err)
 	}
+	defer to.Discard()
+	summary, err := baseline.Store(to, b, replaced)
+	if err != nil {
+		t.Fatalf("%v", err)
+	}
+	t.Logf("%s", summary)
+}
+
+// An update is what one test has stored in a file.
+type update struct{ test, contents string }
+
+// updates holds the first update of each file in this process, by its real path.
+var updates sync.Map
+
+// claim fails if another test has stored a different baseline in a file. Both updates would pass,
+// and the next run would fail the first test.
+func claim(file, test string, b *report.Baseline) error {
+	var contents strings.Builder
+	if err := b.Write(&contents); err != nil {
+		return err
+	}
+
+	own := update{test, contents.String()}
+	value, _ := updates.LoadOrStore(worktree.RealPath(file), own)
+	first := value.(update)
+	if first.test != own.test && first.contents != own.contents {
+		return fmt.Errorf("%s has stored another table in %s; give each table its own file", first.test, file)
+	}
+	return nil
 }
 
 func (table *Table) text() string {
@@ -118,14 +124,23 @@ func (table *Table) text() string {
 	return text.String()
 }
 
+// create opens a file for writing, and creates its folder.
+func create(name string) (*atomicfile.File, error) {
+	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+		return nil, err
+	}
+	return atomicfile.Create(name)
+}
+
 // writeFile creates a file and its folder, unless write fails.
 func writeFile(name string, write func(io.Writer) error) error {
-	var content bytes.Buffer
-	if err := write(&content); err != nil {
+	file, err := create(name)
+	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(filepath.Dir(name), 0o777); err != nil {
+	defer file.Discard()
+	if err := write(file); err != nil {
 		return err
 	}
-	return os.WriteFile(name, content.Bytes(), 0o666)
+	return file.Commit()
 }

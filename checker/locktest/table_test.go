@@ -198,7 +198,8 @@ func TestCellHidesNoFurtherFinding(t *testing.T) {
 		{"pause", edit{newProperty: true}, []string{"and violates writes first"}},
 		{"pause", edit{noReachable: true}, []string{"no longer reaches 'a write'"}},
 		{"pause", edit{neverWrites: true}, []string{"not decided", `"a write" is never reached`}},
-		{"crash", edit{neverPauses: true}, []string{"leaves 'A crashes' untested"}},
+		{"crash", edit{neverPauses: true}, []string{"now SAFE (partial)", `"A crashes" never fired`}},
+		{"pause", edit{neverWrites: true, noReachable: true}, []string{"leaves 'A writes' untested"}},
 	} {
 		file := filepath.Join(t.TempDir(), "locks.json")
 		t.Setenv("LOCKCHECK_UPDATE", "1")
@@ -280,7 +281,7 @@ func TestBaseline(t *testing.T) {
 	wantParts(t, run("", fenced, verify.MaxStates(1)), "9 of 9 cells are not decided")
 
 	noError(t, os.WriteFile(file, []byte("package mine"), 0o644))
-	wantParts(t, run("1", fenced), "delete it, or name another file")
+	wantParts(t, run("1", fenced), "will not replace")
 }
 
 func TestFailureSavesItsPicture(t *testing.T) {

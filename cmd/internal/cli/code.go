@@ -197,7 +197,7 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 	var open []*pending
 	undo := func() {
 		for _, p := range open {
-			p.discard()
+			p.Discard()
 		}
 		for _, d := range made {
 			_ = os.Remove(d) // which succeeds only if nothing is in it
@@ -228,7 +228,7 @@ func (a *app) writeDirectory(dir string, files []code.File, force bool) (err err
 		}
 	}
 	for _, p := range open {
-		if err := p.commit(); err != nil {
+		if err := p.Commit(); err != nil {
 			return err
 		}
 	}

@@ -28,7 +28,7 @@ func (a *app) beginEvents(o *compareOptions, files *compareFiles, c *report.Comp
 		}
 		w := io.Writer(a.env.Out)
 		if f.file != nil {
-			if err := f.file.publish(); err != nil {
+			if err := f.file.Publish(); err != nil {
 				return nil, err
 			}
 			w = f.file
@@ -54,7 +54,7 @@ func (l *liveEvents) end(c *report.Comparison) error {
 	for i, s := range l.streams {
 		err := s.End(c)
 		if f := l.files[i]; f != nil && err == nil {
-			err = f.commit()
+			err = f.Commit()
 		}
 		errs = append(errs, err)
 	}

@@ -40,8 +40,8 @@ func (o *compareOptions) open(g *fileGuard, formats []form[compared]) (_ *compar
 	if f.baseline, err = g.create(o.baseline); err != nil {
 		return nil, err
 	}
-	if i := slices.IndexFunc(others, f.baseline.isSame); i >= 0 {
-		return nil, fmt.Errorf("--baseline: the baseline and a report would be written to one file, %s", others[i].name)
+	if i := slices.IndexFunc(others, f.baseline.IsSame); i >= 0 {
+		return nil, fmt.Errorf("--baseline: the baseline and a report would be written to one file, %s", others[i].Name)
 	}
 	return f, nil
 }
@@ -57,9 +57,9 @@ func (f *compareFiles) outputs() []*pending {
 
 // discard leaves everything that was not put in place as it was.
 func (f *compareFiles) discard() {
-	f.answer.discardIf()
+	f.answer.Discard()
 	discardFiles(f.reports)
-	f.baseline.discardIf()
+	f.baseline.Discard()
 }
 
 // textOnStdout reports whether stdout has no document, to which nothing can be

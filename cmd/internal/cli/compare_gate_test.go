@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/compare/baseline"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
@@ -190,18 +191,21 @@ func TestCopiesGateAsTheirOriginals(t *testing.T) {
 				flags = append(flags, "--"+flag+"=3")
 			}
 			for _, fault := range append(target.FaultKinds(), "none") {
-				gates := func(model string) string {
+				gates := func(model string) (outcome string, holds []string) {
 					table := append([]string{"compare", model, "--faults=" + fault}, flags...)
 					got := clitest.Run(t, append(table, "--expect=safe", "--baseline="+model+".json", "--update-baseline")...)
-					stored, err := cli.ReplacedBaseline(model+".json", true)
+					stored, err := baseline.File{Name: model + ".json", OfTable: true}.Replaced()
 					if stored == nil {
 						t.Fatalf("%v: %v %+v", table, err, got)
 					}
 					cell := stored.Checks[0] // no-data-loss follows from what it violates and what holds
-					return fmt.Sprint("status ", got.Exit, ", ", cell.Cell, ", ", cell.Holds)
+					return fmt.Sprint("status ", got.Exit, ", ", cell.Cell), strings.FieldsFunc(cell.Holds, func(r rune) bool { return r == ',' })
 				}
-				if got, want := gates("copy.murphi"), gates(name); got != want {
-					t.Errorf("%s: the copy has %s; want %s", fault, got, want)
+				got, copyHolds := gates("copy.murphi")
+				want, holds := gates(name)
+				lacks := slices.DeleteFunc(holds, func(property string) bool { return slices.Contains(copyHolds, property) })
+				if got != want || len(lacks) > 0 { // a user's model also stores what holds beside a violation
+					t.Errorf("--faults %s: the copy has %s and does not uphold %q; want %s", fault, got, lacks, want)
 				}
 			}
 		})

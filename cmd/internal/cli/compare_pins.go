@@ -71,7 +71,7 @@ func (a *app) writePins(file string, pins []suite.Pin) error {
 	if err != nil {
 		return err
 	}
-	defer to.discardIf()
+	defer to.Discard()
 	return a.deliverBytes(to, text)
 }
 

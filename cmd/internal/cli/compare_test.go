@@ -8,6 +8,7 @@ import (
 	"testing"
 	"unicode/utf16"
 
+	baselinefile "lockcheck/checker/compare/baseline"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
 )
@@ -95,7 +96,7 @@ func TestStoredFilesInAnyEncoding(t *testing.T) {
 		if got := read(conflict); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "input:2:") || !strings.Contains(got.Err, "merge conflict") {
 			t.Errorf("%s with a conflict: %+v", command, got)
 		}
-		if err := os.Truncate("input", cli.MaxBaselineBytes+1); err != nil {
+		if err := os.Truncate("input", baselinefile.MaxBytes+1); err != nil {
 			t.Fatal(err)
 		}
 		if got := clitest.Run(t, strings.Fields(command)...); got.Exit != cli.ExitUsage || !strings.Contains(got.Err, "too large") {

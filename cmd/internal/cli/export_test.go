@@ -14,19 +14,17 @@ import (
 // Most tests are in package cli_test, because their helpers import this package. They need these names.
 
 const (
-	LiveProgram      = liveProgram
-	MaxBaselineBytes = maxBaselineBytes
-	PlainPause       = plainPause
-	TakesParameters  = takesParameters
-	TerminalWidth    = terminalWidth
+	LiveProgram     = liveProgram
+	PlainPause      = plainPause
+	TakesParameters = takesParameters
+	TerminalWidth   = terminalWidth
 )
 
 var (
-	FormatNames      = namesOf(formats)
-	FailOnNames      = failOnNames
-	GraphViews       = graphViews
-	OfVerdict        = ofVerdict
-	ReplacedBaseline = replacedBaseline
+	FormatNames = namesOf(formats)
+	FailOnNames = failOnNames
+	GraphViews  = graphViews
+	OfVerdict   = ofVerdict
 )
 
 // PlanForTest understands flags as the check command does.

@@ -63,14 +63,14 @@ func TestPublishedFile(t *testing.T) {
 		if text, _ := os.ReadFile(name); string(text) != before {
 			t.Errorf("opened, and it holds %q", text)
 		}
-		if err := p.publish(); err != nil {
+		if err := p.Publish(); err != nil {
 			t.Fatal(err)
 		}
 		fmt.Fprintln(p, "one")
 		if text, _ := os.ReadFile(name); string(text) != "one\n" {
 			t.Errorf("written, and it holds %q", text)
 		}
-		p.discard()
+		p.Discard()
 		if text, _ := os.ReadFile(name); string(text) != "one\n" {
 			t.Errorf("discarded, and it holds %q", text)
 		}

@@ -70,7 +70,7 @@ func (g *fileGuard) openFiles(specs, names []string, answer *pending) (files []r
 	defer func() {
 		if err != nil {
 			for _, f := range files {
-				f.file.discardIf()
+				f.file.Discard()
 			}
 			files = nil
 		}
@@ -94,9 +94,9 @@ func (g *fileGuard) openFiles(specs, names []string, answer *pending) (files []r
 				return files, err
 			}
 			for _, other := range append([]reportFile{{file: answer}}, files...) {
-				if w.file.isSame(other.file) {
-					w.file.discard()
-					return files, sameFile(other.file.name, file, other.file == answer)
+				if w.file.IsSame(other.file) {
+					w.file.Discard()
+					return files, sameFile(other.file.Name, file, other.file == answer)
 				}
 			}
 		}
@@ -118,7 +118,7 @@ func sameFile(first, second string, output bool) error {
 
 func discardFiles(files []reportFile) {
 	for _, f := range files {
-		f.file.discardIf()
+		f.file.Discard()
 	}
 }
 

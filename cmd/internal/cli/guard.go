@@ -31,7 +31,7 @@ func (g *fileGuard) protect(names ...string) error {
 		}
 	}
 	for _, p := range g.outputs {
-		if err := g.check(p.name, p.was); err != nil {
+		if err := g.check(p.Name, p.Previous); err != nil {
 			return err
 		}
 	}

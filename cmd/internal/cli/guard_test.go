@@ -166,10 +166,10 @@ func TestOnlyTheGuardWritesFiles(t *testing.T) {
 				}
 			case *ast.SelectorExpr:
 				call := types.ExprString(n)
-				if !slices.Contains(strings.Fields("os.Create os.CreateTemp os.OpenFile os.WriteFile os.Rename os.Truncate os.CopyFS"), call) {
+				if !slices.Contains(strings.Fields("atomicfile.Create os.Create os.CreateTemp os.OpenFile os.WriteFile os.Rename os.Truncate os.CopyFS"), call) {
 					break
 				}
-				if guarded++; receiver != "*fileGuard" && receiver != "*pending" {
+				if guarded++; receiver != "*fileGuard" {
 					t.Errorf("%s calls %s; open outputs with fileGuard.create", name, call)
 				}
 			}

@@ -122,11 +122,11 @@ func (a *app) runInit(o *initOptions, name, file string) error {
 	if err != nil {
 		return err
 	}
-	defer to.discardIf()
+	defer to.Discard()
 	if to == nil {
 		file = usualSuite
 	}
-	ctx, release := a.interruptible(stopping, to.discardIf)
+	ctx, release := a.interruptible(stopping, to.Discard)
 	defer release()
 	text, err := scaffold.Suite(ctx, t, file)
 	if ctx.Err() != nil {
@@ -183,7 +183,7 @@ func (a *app) runInitModel(o *initOptions) error {
 	if err != nil {
 		return err
 	}
-	defer to.discardIf()
+	defer to.Discard()
 
 	file := phrase.Shell(o.model)
 	next := fmt.Sprintf("%sWrote %s. Next: lockcheck %s %s%s", first.Remark, phrase.Quote(o.model), first.Command, file, first.Flags)

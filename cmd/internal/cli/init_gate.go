@@ -69,7 +69,7 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err != nil {
 		return err
 	}
-	defer to.discardIf()
+	defer to.Discard()
 	messages := a.env.Out
 	if to == nil { // stdout is the suite
 		g.File = usualSuite
@@ -80,7 +80,7 @@ func (a *app) runInitGate(cmd *cobra.Command, o *initOptions, name, file string)
 	if err != nil {
 		return err
 	}
-	ctx, release := a.interruptible(stopping, to.discardIf)
+	ctx, release := a.interruptible(stopping, to.Discard)
 	text, pins, pinErr := g.Pinned(ctx, text)
 	release()
 	if errors.Is(pinErr, context.Canceled) {

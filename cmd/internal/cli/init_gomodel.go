@@ -34,17 +34,17 @@ func (a *app) runInitGoModel(o *initOptions) error {
 	if err != nil {
 		return err
 	}
-	defer modelFile.discard()
+	defer modelFile.Discard()
 	testFile, err := o.create(&a.guard, testName)
 	if err != nil {
 		return err
 	}
-	defer testFile.discard()
+	defer testFile.Discard()
 
 	if _, err := io.WriteString(modelFile, model); err != nil {
 		return err
 	}
-	if err := modelFile.commit(); err != nil {
+	if err := modelFile.Commit(); err != nil {
 		return err
 	}
 	next := fmt.Sprintf("Wrote %s and %s.\n%s", phrase.Quote(o.model), phrase.Quote(testName), goStarterSteps)
