@@ -114,7 +114,7 @@ func (b *builder) fill(n int32, found *successors) {
 	out := &b.out
 	running := clockSet(b.g.running.row(n))
 	x := b.g.node(n)
-	b.table.MustMatch(&b.ev) // findings are cached, so the judge sees few evaluations
+	b.table.MustMatch(&b.ev) // findings are cached, so the evaluator sees few evaluations
 	b.listTaken()
 	x.timers = b.timersOf(running)
 	x.findings = b.findingsOf()
@@ -216,13 +216,13 @@ func bit(set bool) byte {
 
 // findingsOf numbers the findings of the state that was just evaluated.
 func (b *builder) findingsOf() int32 {
-	judge := b.g.judge
+	evaluator := b.g.judge
 	for i := range b.ev.Failures {
-		b.failed = append(b.failed, int32(judge.Failure(&b.ev.Failures[i])))
+		b.failed = append(b.failed, int32(evaluator.Failure(&b.ev.Failures[i])))
 	}
 	b.covers = b.covers[:0]
 	for _, c := range b.out.GuardCovers {
-		b.covers = append(b.covers, int32(judge.Statement(c)))
+		b.covers = append(b.covers, int32(evaluator.Statement(c)))
 	}
 	k := append(b.key[:0].withList(b.failed).withList(b.covers), bit(b.out.TopBit))
 	for i, v := range b.ev.Values[:b.verdicts] {
@@ -234,7 +234,7 @@ func (b *builder) findingsOf() int32 {
 	b.key = k
 	return b.g.findings.number(b.findings, k, func() findings {
 		f := findings{broken: slices.Clone(b.failed), guardCovers: slices.Clone(b.covers), topBit: b.out.TopBit}
-		broken, reached := judge.State(&b.ev)
+		broken, reached := evaluator.State(&b.ev)
 		for _, row := range broken {
 			f.broken = append(f.broken, int32(row))
 		}

@@ -122,8 +122,8 @@ func (p *Plan) replayed(own, found *checker.Result, fault string) *checker.Resul
 		if i < 0 || loss.Decision != checker.Violated || !words.LosesData(loss.Name) {
 			continue
 		}
-		judge := p.NewJudge()
-		trace, err := judge.Again(judge.Row(loss.Name), loss.Trace, p.Settings.Delay)
+		evaluator := p.NewJudge()
+		trace, err := evaluator.Again(evaluator.Row(loss.Name), loss.Trace, p.Settings.Delay)
 		if err != nil {
 			continue
 		}

@@ -116,21 +116,21 @@ func (p *Plan) playSchedule(fault string) *script.Played {
 // untilViolation returns the trace of a run up to where it first breaks the same invariant as
 // violation. It returns nil if it does not within [maxPacedSteps].
 func (p *Plan) untilViolation(violation *checker.PropertyResult, run *naive.Run, times []*big.Rat) *checker.Trace {
-	judge := p.NewJudge()
-	invariant := judge.Row(violation.Name)
+	evaluator := p.NewJudge()
+	invariant := evaluator.Row(violation.Name)
 	if invariant < 0 || violation.Kind != "invariant" || p.Request.Cover != "" {
 		return nil
 	}
 
 	shortest := len(violation.Trace.Steps)
 	for steps := shortest; steps <= min(len(times), maxPacedSteps); steps++ {
-		if !slices.Contains(judge.BrokenInvariants(run.Until(steps)), invariant) {
+		if !slices.Contains(evaluator.BrokenInvariants(run.Until(steps)), invariant) {
 			continue
 		}
 
-		whole := judge.Tell(run, times)
+		whole := evaluator.Tell(run, times)
 		prefix := &checker.Trace{StartInstance: whole.StartInstance, Instances: whole.Instances[:steps], Times: times[:steps]}
-		confirmed, err := judge.Again(invariant, prefix, p.Settings.Delay)
+		confirmed, err := evaluator.Again(invariant, prefix, p.Settings.Delay)
 		if err != nil {
 			return nil
 		}

@@ -33,32 +33,32 @@ type Property struct {
 
 // Properties returns the properties of a plan that a finite run can violate.
 func Properties(p *verify.Plan) (all []Property) {
-	judge := p.NewJudge()
-	for row := range judge.SpecRow() {
-		all = append(all, propertyAt(judge, row))
+	evaluator := p.NewJudge()
+	for row := range evaluator.SpecRow() {
+		all = append(all, propertyAt(evaluator, row))
 	}
 	return all
 }
 
 // Find returns the one of [Properties] that has a name, or nil.
 func Find(p *verify.Plan, name string) *Property {
-	if judge := p.NewJudge(); judge.Row(name) >= 0 {
-		return new(propertyAt(judge, judge.Row(name)))
+	if evaluator := p.NewJudge(); evaluator.Row(name) >= 0 {
+		return new(propertyAt(evaluator, evaluator.Row(name)))
 	}
 	return nil
 }
 
-func propertyAt(judge *checker.Judge, row int) Property {
-	name, kind := judge.Claim(row)
-	return Property{name, kind, row == judge.SpecRow(), row}
+func propertyAt(evaluator *checker.Judge, row int) Property {
+	name, kind := evaluator.Claim(row)
+	return Property{name, kind, row == evaluator.SpecRow(), row}
 }
 
 // Run is a finite run of a plan's model.
 type Run struct {
-	Plan  *verify.Plan
-	Times []*big.Rat // of the steps, in nanoseconds; nil if the run is untimed
-	judge *checker.Judge
-	run   *naive.Run
+	Plan      *verify.Plan
+	Times     []*big.Rat // of the steps, in nanoseconds; nil if the run is untimed
+	evaluator *checker.Judge
+	run       *naive.Run
 }
 
 // OfTrace takes the steps of a trace again.
@@ -91,7 +91,7 @@ func Retrace(p *verify.Plan, steps []Recorded, times []*big.Rat) (*Run, *Misfit)
 }
 
 // Trace describes the run.
-func (r *Run) Trace() *checker.Trace { return r.judge.Tell(r.run, r.Times) }
+func (r *Run) Trace() *checker.Trace { return r.evaluator.Tell(r.run, r.Times) }
 
 // Validate returns an error if the run breaks a time bound or ends in a model error.
 func (r *Run) Validate() error {
@@ -100,7 +100,7 @@ func (r *Run) Validate() error {
 			return fmt.Errorf("the steps cannot happen at these times: %w", err)
 		}
 	}
-	if f := r.run.Failure; f != nil && r.judge.Failure(f) == r.judge.SpecRow() {
+	if f := r.run.Failure; f != nil && r.evaluator.Failure(f) == r.evaluator.SpecRow() {
 		return fmt.Errorf("the run ends in a model error: %s", f.Detail)
 	}
 	return nil
@@ -129,14 +129,14 @@ func (r *Run) Violations(from int) (all []Violation) {
 		from = last
 	}
 	for n := from; n <= last; n++ {
-		run, broken := r.run, r.judge.Broken
+		run, broken := r.run, r.evaluator.Broken
 		if n < last { // only the last step can fail
-			run, broken = r.run.Until(n), r.judge.BrokenInvariants
+			run, broken = r.run.Until(n), r.evaluator.BrokenInvariants
 		}
 		for _, row := range broken(run) {
 			if !slices.ContainsFunc(all, func(v Violation) bool { return v.row == row }) {
-				why, _ := r.judge.Why(row, run)
-				all = append(all, Violation{propertyAt(r.judge, row), n, why})
+				why, _ := r.evaluator.Why(row, run)
+				all = append(all, Violation{propertyAt(r.evaluator, row), n, why})
 			}
 		}
 	}
@@ -160,13 +160,13 @@ func (r *Run) MostSevere() *Property {
 func (r *Run) Report(q *Property, origin report.Origin) (*report.Report, error) {
 	t := r.Trace()
 	if q == nil {
-		return r.Plan.TraceReport(r.judge, t, -1, origin), nil
+		return r.Plan.TraceReport(r.evaluator, t, -1, origin), nil
 	}
-	switch r.judge.Judge(q.row, r.run, t) {
+	switch r.evaluator.Judge(q.row, r.run, t) {
 	case checker.Kept:
 		return nil, fmt.Errorf("%s is not violated at the end", q.Name)
 	case checker.Open:
 		return nil, fmt.Errorf("deciding %s takes a search; run `lockcheck check`", q.Name)
 	}
-	return r.Plan.TraceReport(r.judge, t, q.row, origin), nil
+	return r.Plan.TraceReport(r.evaluator, t, q.row, origin), nil
 }

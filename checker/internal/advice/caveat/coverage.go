@@ -139,12 +139,12 @@ func (c check) timesOnlyItsLease() bool {
 	return false
 }
 
-// needsNoLock reports whether storage compares what the job has read, and only storage is judged.
+// needsNoLock reports whether storage compares what the job has read, and only storage is checked.
 func (c check) needsNoLock() bool {
 	compares := c.guard() == subject.VersionGuard || c.guard() == "compare-owner"
-	judgesLock := slices.ContainsFunc(c.Model.Properties, func(p *murphi.Rule) bool {
+	checksLock := slices.ContainsFunc(c.Model.Properties, func(p *murphi.Rule) bool {
 		aboutStorage := words.LosesData(p.Title) || p.Title == "applied-in-order"
 		return p.Prop == murphi.Invariant && !aboutStorage && slices.Contains(c.Properties, p.Title)
 	})
-	return compares && !judgesLock
+	return compares && !checksLock
 }

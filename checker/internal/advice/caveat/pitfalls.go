@@ -98,8 +98,8 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 	for _, x := range found.Inert {
 		all = append(all, c.inert(x))
 	}
-	for _, x := range found.Unjudged {
-		all = append(all, c.unjudged(x))
+	for _, x := range found.Unobserved {
+		all = append(all, c.unobserved(x))
 	}
 	for _, x := range found.Withdrawn {
 		all = append(all, c.withdrawn(x))
@@ -158,8 +158,8 @@ func (c check) inert(x pitfall.Inert) report.Caveat {
 	return warning
 }
 
-// unjudged warns of a write that bypasses the variable on which an invariant relies.
-func (c check) unjudged(x pitfall.Unjudged) report.Caveat {
+// unobserved warns of a write that bypasses the variable on which an invariant relies.
+func (c check) unobserved(x pitfall.Unobserved) report.Caveat {
 	problem := fmt.Sprintf("%s writes to storage but never sets `%s`, so the invariant %s does not see that write.", c.locate(x.Write), x.Variable.Name, x.Property.Title)
 	return aboutRule(report.CaveatUntested, x.Write, problem, "Apply it with the same code as the other writes.")
 }

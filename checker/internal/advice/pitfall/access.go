@@ -17,7 +17,7 @@ type code struct {
 	calls  map[*syntax.Func]*access
 
 	read     variables // see onlyRecords
-	verdicts variables // see judgedVariables
+	verdicts variables // see observedVariables
 }
 
 func newCode(m *syntax.Model) *code {

@@ -31,7 +31,7 @@ const (
 // Findings are the pitfalls of a model, each kind in the order of its rules.
 type Findings struct {
 	Inert         []Inert
-	Unjudged      []Unjudged
+	Unobserved    []Unobserved
 	Withdrawn     []Withdrawn
 	Gaps          []Gap
 	CheckedWrites []CheckedWrite
@@ -76,7 +76,7 @@ func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, 
 	// A gate may accept a violation of one invariant because another holds, so any verdict needs this.
 	found.Inert = c.inert(opt.Properties)
 	if opt.Safe && !found.Interrupted {
-		found.Unjudged = c.unjudged(opt.Properties)
+		found.Unobserved = c.unobserved(opt.Properties)
 	}
 	return found
 }

@@ -188,7 +188,7 @@ func TestOtherPitfalls(t *testing.T) {
 		{"it is dropped when a pause ends", "pause", untimed, [][]string{delivered, {"phase[c] = stopped ==>", "runs(c, stopped) ==>",
 			"paused ==> begin status", "paused ==> begin if !holds(c) then phase[c] := idle; end; status"}}, "Resume withdraws phase"},
 		{"an expiry cancels it", "none", untimed, [][]string{delivered, {"holds(c) ==> begin undefine", "holds(c) ==> begin phase[c] := idle; undefine"}}, "Expire withdraws phase"},
-		{"a second write that the invariant does not see", "none", untimed, [][]string{delivered, flushed}, "unjudged Flush"},
+		{"a second write that the invariant does not see", "none", untimed, [][]string{delivered, flushed}, "unobserved Flush"},
 		{"a second write that it sees", "none", untimed, [][]string{delivered, flushed, {"data := false; end;", "data := false; bad := !holds(c); end;"}}, ""},
 
 		{"a lease that a pause starts", "pause", timed, [][]string{gated}, "late Expire: holds(c) & (TIMED | status[c] = paused)"},
@@ -314,8 +314,8 @@ func describe(found Findings) string {
 	for _, x := range found.Withdrawn {
 		all = append(all, x.Step.Name+" withdraws "+x.Message.Name)
 	}
-	for _, x := range found.Unjudged {
-		all = append(all, "unjudged "+x.Write.Name)
+	for _, x := range found.Unobserved {
+		all = append(all, "unobserved "+x.Write.Name)
 	}
 	for _, x := range found.Inert {
 		if x.Variable == nil {

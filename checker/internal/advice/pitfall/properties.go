@@ -7,9 +7,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// judgedVariables returns the variables in which the invariants look for a bad write: the data in
+// observedVariables returns the variables in which the invariants look for a bad write: the data in
 // storage, and records such as stale. The lock's own state, such as its holder, is not among them.
-func (c *code) judgedVariables() variables {
+func (c *code) observedVariables() variables {
 	if c.verdicts != nil {
 		return c.verdicts
 	}
@@ -35,29 +35,29 @@ func (c *code) invariants(titles []string) []*syntax.Rule {
 	})
 }
 
-// Unjudged is a write to storage that the invariant about writes cannot see, because its code
+// Unobserved is a write to storage that the invariant about writes cannot see, because its code
 // assigns no variable that an invariant reads.
-type Unjudged struct {
+type Unobserved struct {
 	Write, Property *syntax.Rule
 	Variable        *syntax.VarDecl // what the other writes set for the property
 }
 
-// unjudged finds the writes that bypass a checked invariant, as a second write path does if it
+// unobserved finds the writes that bypass a checked invariant, as a second write path does if it
 // forgets to update stale.
-func (c *code) unjudged(checked []string) (all []Unjudged) {
-	judged := c.judgedVariables()
+func (c *code) unobserved(checked []string) (all []Unobserved) {
+	observed := c.observedVariables()
 
 	// Where no write sets the variable, the invariant is inert or not about writes.
 	setByWrite := func(v *syntax.VarDecl) bool {
-		return judged[v] && c.anyRule(func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
+		return observed[v] && c.anyRule(func(r *syntax.Rule) bool { return c.changesData(r) && c.body(r).writes[v] })
 	}
 	for _, r := range c.model.Rules {
-		if !c.completesWrite(r) || c.body(r).writes.any(judged.has) {
+		if !c.completesWrite(r) || c.body(r).writes.any(observed.has) {
 			continue
 		}
 		for _, p := range c.invariants(checked) {
 			if v := c.reads(p.Expr).first(setByWrite); v != nil {
-				all = append(all, Unjudged{Write: r, Property: p, Variable: v})
+				all = append(all, Unobserved{Write: r, Property: p, Variable: v})
 				break
 			}
 		}
@@ -99,7 +99,7 @@ func (g *graph) ineffectiveDelivery() *syntax.Rule {
 
 	// A variable that records only violations never changes in a safe model.
 	effects, delivery := g.effectsOfWrites()
-	shouldChange := func(v *syntax.VarDecl) bool { return !v.History && !g.judgedVariables()[v] }
+	shouldChange := func(v *syntax.VarDecl) bool { return !v.History && !g.observedVariables()[v] }
 	if len(g.visited) == 0 || !effects.any(shouldChange) {
 		return nil
 	}

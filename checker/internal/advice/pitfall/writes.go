@@ -109,7 +109,7 @@ func (c *code) changesData(r *syntax.Rule) bool {
 	if writes.any(inStorage) {
 		return true
 	}
-	if !writes.any(c.judgedVariables().has) {
+	if !writes.any(c.observedVariables().has) {
 		return false
 	}
 	return c.hasRole(r, "write") || c.recordsLikeDelivery(r)
@@ -118,8 +118,8 @@ func (c *code) changesData(r *syntax.Rule) bool {
 // recordsLikeDelivery reports whether a rule sets all that some delivery sets for the invariants.
 // That makes it a write, even if it has no role.
 func (c *code) recordsLikeDelivery(r *syntax.Rule) bool {
-	judged := c.judgedVariables()
-	omitted := func(v *syntax.VarDecl) bool { return judged[v] && !c.body(r).writes[v] }
+	observed := c.observedVariables()
+	omitted := func(v *syntax.VarDecl) bool { return observed[v] && !c.body(r).writes[v] }
 
 	// Where roles tell them apart, storage's reads and rejections do not count.
 	acceptsAreMarked := c.anyRule(func(other *syntax.Rule) bool { return other.HasRole("accept") })
@@ -129,7 +129,7 @@ func (c *code) recordsLikeDelivery(r *syntax.Rule) bool {
 			return false
 		}
 		recorded := c.body(delivery).writes
-		return recorded.any(judged.has) && !recorded.any(omitted)
+		return recorded.any(observed.has) && !recorded.any(omitted)
 	})
 }
 

@@ -55,9 +55,9 @@ func problemOf(c subject.Check) views.Problem {
 // properties, larger instances for a counterexample.
 func Prove(ctx context.Context, c subject.Check, opt Options) (*checker.Result, error) {
 	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	judge := checker.NewRunJudge(c.Properties, c.TraceOptions())
-	for row := range judge.SpecRow() {
-		if name, kind := judge.Claim(row); kind != property.Liveness { // it may share an invariant's name
+	evaluator := checker.NewRunJudge(c.Properties, c.TraceOptions())
+	for row := range evaluator.SpecRow() {
+		if name, kind := evaluator.Claim(row); kind != property.Liveness { // it may share an invariant's name
 			res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: kind})
 		}
 	}

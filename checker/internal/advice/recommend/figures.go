@@ -14,19 +14,19 @@ import (
 var faultOrder = []string{"pause", "freeze", "delay", "work", "drift", "clock-jump"}
 
 // addSafetyFigures adds to r the faults that the lock tolerates now and with the chosen settings.
-func addSafetyFigures(j *judge, chosen choice, r *report.Recommendation) (err error) {
-	before := j.before
+func addSafetyFigures(e *evaluator, chosen choice, r *report.Recommendation) (err error) {
+	before := e.before
 	after := before
 	if !r.Keep {
-		after, err = j.safety.Revised(before, j.trial(chosen).values)
+		after, err = e.safety.Revised(before, e.trial(chosen).values)
 		if err != nil {
 			return err
 		}
-		j.limit = cmp.Or(j.limit, after.Limit)
+		e.limit = cmp.Or(e.limit, after.Limit)
 	}
 
 	for _, figure := range figuresOf(before, after) {
-		duration, _ := j.lock.DurationOf(figure.Flag)
+		duration, _ := e.lock.DurationOf(figure.Flag)
 		r.Figures = append(r.Figures, safetyChange(figure, duration, before, after))
 	}
 
@@ -59,19 +59,19 @@ func safetyChange(figure report.FaultLimit, duration murphi.DurationSetting, bef
 
 // addAvailabilityFigures adds to r the outages and the failover time, now and with the chosen
 // settings. If the product's loops are not modelled, at most the failover time is known.
-func addAvailabilityFigures(j *judge, chosen choice, r *report.Recommendation) {
-	before := j.before.Availability
-	settings := j.trial(chosen)
+func addAvailabilityFigures(e *evaluator, chosen choice, r *report.Recommendation) {
+	before := e.before.Availability
+	settings := e.trial(chosen)
 	switch {
-	case j.product != nil:
+	case e.product != nil:
 		r.Availability = before
 		if !r.Keep {
-			r.Availability = j.loops.Figures(settings.product)
+			r.Availability = e.loops.Figures(settings.product)
 		}
-		r.Risks = availability.Risks(r.Availability, &j.lock.Asked)
+		r.Risks = availability.Risks(r.Availability, &e.lock.Asked)
 	case settings.takeover != nil:
 		r.Availability = &report.Availability{Gap: before.Gap, NeverRenews: before.NeverRenews}
-		j.loops.AddFailover(r.Availability, settings.takeover)
+		e.loops.AddFailover(r.Availability, settings.takeover)
 	default:
 		return
 	}

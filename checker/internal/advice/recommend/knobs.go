@@ -293,7 +293,7 @@ func (k *knobs) newTrial(c choice) trial {
 	if err != nil {
 		return trial{}
 	}
-	if c == k.present { // the user's own settings are judged as they are
+	if c == k.present { // the user's own settings are evaluated as they are
 		return t
 	}
 

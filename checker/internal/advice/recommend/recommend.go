@@ -66,16 +66,16 @@ func find(ctx context.Context, check subject.Check, survey *limits.Survey, prese
 		return r, nil, nil
 	}
 
-	j, err := newJudge(ctx, check, survey, present)
+	e, err := newEvaluator(ctx, check, survey, present)
 	if err != nil {
 		return nil, nil, err
 	}
-	if err := fill(j, r); err != nil {
+	if err := fill(e, r); err != nil {
 		return nil, nil, err
 	}
-	addAlternatives(j, r)
+	addAlternatives(e, r)
 
-	limit, err := j.outcome()
+	limit, err := e.outcome()
 	if limit != nil { // discard what rests on an unfinished search
 		r = requirementsOf(check)
 		r.Undecided = true
@@ -84,16 +84,16 @@ func find(ctx context.Context, check subject.Check, survey *limits.Survey, prese
 }
 
 // addAlternatives adds the product's own remedies, which the search does not vary.
-func addAlternatives(j *judge, r *report.Recommendation) {
+func addAlternatives(e *evaluator, r *report.Recommendation) {
 	presentSettingsSuffice := r.Keep && !r.Conflict
 	if presentSettingsSuffice {
 		return
 	}
 	if r.Outage != "" && r.Remedy.Advice == "" {
-		r.Remedy = report.OutageRemedy(j.tuning.Instead)
+		r.Remedy = report.OutageRemedy(e.tuning.Instead)
 	}
 
-	present := j.before.Availability
+	present := e.before.Availability
 	failoverTooSlow := r.MaxFailover != "" && parseDuration(present.Longest) > parseDuration(r.MaxFailover)
 	if !failoverTooSlow {
 		return
@@ -145,56 +145,56 @@ func requirementsOf(c subject.Check) *report.Recommendation {
 
 // fill searches for settings, and describes them in r. If none meet all requirements, it says what
 // stands in the way, and looks for a concession.
-func fill(j *judge, r *report.Recommendation) error {
-	chosen, found, fast := choose(j)
+func fill(e *evaluator, r *report.Recommendation) error {
+	chosen, found, fast := choose(e)
 
 	// Safety in a partition is a must only if the product's tuning promises it.
-	partitionOptional := j.partition != nil && !j.tuning.Partition
+	partitionOptional := e.partition != nil && !e.tuning.Partition
 	if !found && partitionOptional {
-		j.dropPartition()
-		chosen, found, fast = choose(j)
+		e.dropPartition()
+		chosen, found, fast = choose(e)
 	}
 
-	r.Varied = j.varied()
-	r.Fixed = j.fixed()
-	if j.undecided {
+	r.Varied = e.varied()
+	r.Fixed = e.fixed()
+	if e.undecided {
 		return nil
 	}
 	if !found {
-		r.Obstacle, r.Remedy = obstacle(j)
-		return concede(j, r)
+		r.Obstacle, r.Remedy = obstacle(e)
+		return concede(e, r)
 	}
 
 	r.Conflict = !fast
-	addSettings(j, chosen, r)
+	addSettings(e, chosen, r)
 	options := map[string]string{}
 	if !r.Keep {
 		options = optionValues(r.Settings)
 	}
-	if err := addCommand(j, options, r); err != nil {
+	if err := addCommand(e, options, r); err != nil {
 		return err
 	}
-	if err := addFigures(j, chosen, r); err != nil {
+	if err := addFigures(e, chosen, r); err != nil {
 		return err
 	}
-	if err := recheck(j, options); err != nil {
+	if err := recheck(e, options); err != nil {
 		return err
 	}
 
 	if r.Conflict {
-		return concede(j, r)
+		return concede(e, r)
 	}
 	return nil
 }
 
 // addSettings adds the chosen options to r, and whether they are safe in a partition.
-func addSettings(j *judge, chosen choice, r *report.Recommendation) {
-	r.Keep = chosen == j.present && j.enabled == nil
-	if j.lock.Library && !j.lock.Given(j.lease.Flag) {
-		r.AssumedLease = durationText(j.present.lease)
+func addSettings(e *evaluator, chosen choice, r *report.Recommendation) {
+	r.Keep = chosen == e.present && e.enabled == nil
+	if e.lock.Library && !e.lock.Given(e.lease.Flag) {
+		r.AssumedLease = durationText(e.present.lease)
 	}
 
-	r.Settings = j.changes(chosen)
+	r.Settings = e.changes(chosen)
 	var flags []string
 	for _, option := range r.Settings {
 		flags = append(flags, "--"+option.Name, option.After)
@@ -202,9 +202,9 @@ func addSettings(j *judge, chosen choice, r *report.Recommendation) {
 	r.Options = strings.Join(flags, " ")
 
 	// The two surveys differ if safety in a partition needs parameters that the user lacks.
-	r.Partition = j.partition == j.safety
-	if !r.Partition && j.partition != nil {
-		r.Caution = j.tuning.PartitionCaution
+	r.Partition = e.partition == e.safety
+	if !r.Partition && e.partition != nil {
+		r.Caution = e.tuning.PartitionCaution
 	}
 }
 
@@ -218,14 +218,14 @@ func optionValues(settings []report.OptionChange) map[string]string {
 }
 
 // addCommand adds to r the check that confirms the options, unless they miss the failover time.
-func addCommand(j *judge, options map[string]string, r *report.Recommendation) error {
+func addCommand(e *evaluator, options map[string]string, r *report.Recommendation) error {
 	change := subject.Change{Options: options}
-	partitionIsTheReason := r.Partition && !isAsked(r) && j.lock.Asked.Faults == ""
+	partitionIsTheReason := r.Partition && !isAsked(r) && e.lock.Asked.Faults == ""
 	if partitionIsTheReason {
 		change.Faults = "partition=1"
 	}
 
-	confirming, err := j.lock.With(change)
+	confirming, err := e.lock.With(change)
 	if err != nil {
 		return err
 	}
@@ -236,15 +236,15 @@ func addCommand(j *judge, options map[string]string, r *report.Recommendation) e
 }
 
 // addFigures adds to r the figures before and after the change, and whether it gives up a margin.
-func addFigures(j *judge, chosen choice, r *report.Recommendation) error {
-	if err := addSafetyFigures(j, chosen, r); err != nil {
+func addFigures(e *evaluator, chosen choice, r *report.Recommendation) error {
+	if err := addSafetyFigures(e, chosen, r); err != nil {
 		return err
 	}
-	addAvailabilityFigures(j, chosen, r)
+	addAvailabilityFigures(e, chosen, r)
 
 	// A slower failover is the expected price of a longer lease, so it is no trade.
 	losesMargin := slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure != "failover" })
-	r.Shorter = chosen.below(j.present)
+	r.Shorter = chosen.below(e.present)
 	r.Trade = r.Shorter || losesMargin || r.NoLongerSurvived != nil
 	return nil
 }
@@ -252,16 +252,16 @@ func addFigures(j *judge, chosen choice, r *report.Recommendation) error {
 // concede sets r.Concession to settings that meet the user's requirements once we drop our own:
 // the headroom, safety in a partition, or both. The headroom goes first, so settings that are
 // said to be unsafe in a partition really are.
-func concede(j *judge, r *report.Recommendation) error {
+func concede(e *evaluator, r *report.Recommendation) error {
 	if !isAsked(r) {
 		return nil
 	}
 	// The main result stands, even if these further searches are undecided.
-	partition := j.partition
-	undecided := j.undecided
+	partition := e.partition
+	undecided := e.undecided
 	defer func() {
-		j.partition = partition
-		j.undecided = undecided
+		e.partition = partition
+		e.undecided = undecided
 	}()
 
 	concessions := []report.Concession{{Headroom: true}}
@@ -269,53 +269,53 @@ func concede(j *judge, r *report.Recommendation) error {
 		concessions = append(concessions, report.Concession{Partition: true}, report.Concession{Headroom: true, Partition: true})
 	}
 	for _, concession := range concessions {
-		if j.undecided {
+		if e.undecided {
 			break
 		}
-		j.setHeadroom(!concession.Headroom)
+		e.setHeadroom(!concession.Headroom)
 		if concession.Partition {
-			j.dropPartition()
+			e.dropPartition()
 		}
-		chosen, _, meetsAll := choose(j)
-		if !meetsAll || j.undecided {
+		chosen, _, meetsAll := choose(e)
+		if !meetsAll || e.undecided {
 			continue
 		}
 
-		concession.Settings = j.changes(chosen)
+		concession.Settings = e.changes(chosen)
 		options := optionValues(concession.Settings)
-		confirming, err := j.lock.With(subject.Change{Options: options})
+		confirming, err := e.lock.With(subject.Change{Options: options})
 		if err != nil {
 			return err
 		}
 		concession.Command = confirming.Command(subject.Requirements)
 		r.Concession = &concession
-		return recheck(j, options)
+		return recheck(e, options)
 	}
 	return nil
 }
 
 // recheck checks recommended options as the user will give them, without the search's shortcuts.
 // If they fail, the search has a bug, and recheck returns an internal error.
-func recheck(j *judge, options map[string]string) error {
+func recheck(e *evaluator, options map[string]string) error {
 	change := subject.Change{Options: options, Task: "settings"}
-	if j.lock.PauseAndDelay() == nil {
-		change.Faults = cmp.Or(j.lock.Asked.Faults, "none")
+	if e.lock.PauseAndDelay() == nil {
+		change.Faults = cmp.Or(e.lock.Asked.Faults, "none")
 	}
-	configured, err := j.lock.With(change)
+	configured, err := e.lock.With(change)
 	if err != nil {
 		return err
 	}
-	answer, err := probe.Decide(j.ctx, configured, subject.Effort{First: true})
+	answer, err := probe.Decide(e.ctx, configured, subject.Effort{First: true})
 	if err != nil {
 		return err
 	}
-	j.limit = cmp.Or(j.limit, answer.Limit)
+	e.limit = cmp.Or(e.limit, answer.Limit)
 
 	failed := answer.Verdict == checker.Unsafe
 	product, err := availability.ProductOf(configured.Config)
 	hasLoops := err == nil
 	if hasLoops && !failed {
-		failed = j.productOutlasts(product) == sweep.Unsafe
+		failed = e.productOutlasts(product) == sweep.Unsafe
 	}
 	if failed {
 		return &checker.InternalError{Model: configured.Name, Reason: fmt.Sprintf("the recommendation %v fails its re-check", options)}
@@ -324,31 +324,31 @@ func recheck(j *judge, options map[string]string) error {
 }
 
 // obstacle says, as a clause, which requirement no settings meet, and what would help.
-func obstacle(j *judge) (string, report.OutageRemedy) {
+func obstacle(e *evaluator) (string, report.OutageRemedy) {
 	// What fails with the most generous durations fails with all.
-	generous := j.present
-	if j.deadline != nil {
-		generous.deadline = j.longestDeadline()
+	generous := e.present
+	if e.deadline != nil {
+		generous.deadline = e.longestDeadline()
 	}
-	generous = j.withAmpleLease(generous)
+	generous = e.withAmpleLease(generous)
 
-	if product := j.trial(generous).product; product != nil {
-		for _, kind := range j.kinds {
-			remedy, known := product.Remedy(string(kind), j.outage)
-			if known && j.loops.Outlasts(product, j.outage, kind) == sweep.Unsafe {
+	if product := e.trial(generous).product; product != nil {
+		for _, kind := range e.kinds {
+			remedy, known := product.Remedy(string(kind), e.outage)
+			if known && e.loops.Outlasts(product, e.outage, kind) == sweep.Unsafe {
 				return "no durations keep the lock through the outage if " + kind.Clause(), remedy
 			}
 		}
-		pause := j.lock.Asked.Pause
+		pause := e.lock.Asked.Pause
 		remedy, known := product.Remedy("pause", subject.WithHeadroom(parseDuration(pause)))
 		if known && pause != "" {
 			return "no durations make the pause safe", remedy
 		}
 	}
 
-	leases := j.leases(j.present, subject.RoundValues())
-	why := fmt.Sprintf("no %s of up to %s is enough", j.lease.Name, durationText(leases[len(leases)-1]))
-	if faults := j.lock.Asked.Faults; faults != "" && faults != "none" {
+	leases := e.leases(e.present, subject.RoundValues())
+	why := fmt.Sprintf("no %s of up to %s is enough", e.lease.Name, durationText(leases[len(leases)-1]))
+	if faults := e.lock.Asked.Faults; faults != "" && faults != "none" {
 		why += " with --faults " + faults
 	}
 	return why, report.OutageRemedy{}

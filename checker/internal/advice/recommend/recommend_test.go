@@ -104,7 +104,7 @@ func TestFigureThatRepeatedAnotherIsComparedWithThatOne(t *testing.T) {
 	advicetest.Equal(t, "from 10s to 12s", got, "[pause false 4s>6s; pause true 4s>5s; freeze false 4s>5s;]")
 }
 
-func TestFailoverThatNoLeaseBoundsIsOnlyJudged(t *testing.T) {
+func TestFailoverThatNoLeaseBoundsIsOnlyEvaluated(t *testing.T) {
 	unleased := lease("pause partition "+allButPauseAndPartition, "--! takeover TTL", "--! takeover 10s", "TTL", "HOLD")
 	advicetest.Equal(t, "in time", summary(recommendation(t, unleased, "max-failover=10s")), "keep unconfirmed")
 	if r := recommendation(t, unleased, "max-failover=9s"); r.Keep || !strings.HasPrefix(r.Obstacle, "no lease bounds the takeover") {

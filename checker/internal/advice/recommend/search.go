@@ -13,42 +13,42 @@ import (
 // choose returns settings that meet the requirements. It first lengthens the present durations
 // until they are safe and outlast the outage, and then shortens them to meet the failover time.
 // If found is true and fast is false, no settings meet that time too, and these come closest.
-func choose(j *judge) (c choice, found, fast bool) {
-	c = j.present
-	if needsLongerDurations(j) {
-		scaled, ok := scale(j)
-		if ok && j.passes(scaled, j.failsOver) {
+func choose(e *evaluator) (c choice, found, fast bool) {
+	c = e.present
+	if needsLongerDurations(e) {
+		scaled, ok := scale(e)
+		if ok && e.passes(scaled, e.failsOver) {
 			return scaled, true, true
 		}
-		c, ok = grow(j, c)
+		c, ok = grow(e, c)
 		if !ok {
 			return c, false, false
 		}
 	}
 
-	if j.passes(c, j.failsOver) {
+	if e.passes(c, e.failsOver) {
 		return c, true, true
 	}
-	if shorter, ok := shorten(j, c); ok {
+	if shorter, ok := shorten(e, c); ok {
 		return shorter, true, true
 	}
-	if quickest, ok := fastest(j); ok {
+	if quickest, ok := fastest(e); ok {
 		c = quickest
 	}
-	return c, true, j.passes(c, j.failsOver)
+	return c, true, e.passes(c, e.failsOver)
 }
 
 // passes reports whether a choice is valid, and known to pass all tests.
-func (j *judge) passes(c choice, tests ...test) bool { return j.allOf(tests...)(c) == sweep.Safe }
+func (e *evaluator) passes(c choice, tests ...test) bool { return e.allOf(tests...)(c) == sweep.Safe }
 
 // needsLongerDurations reports whether the present settings miss a requirement other than the
 // failover time.
-func needsLongerDurations(j *judge) bool {
-	if j.present.deadline < j.cautious || !j.passes(j.present, j.outlasts, j.isSafe) {
+func needsLongerDurations(e *evaluator) bool {
+	if e.present.deadline < e.cautious || !e.passes(e.present, e.outlasts, e.isSafe) {
 		return true
 	}
 	// An option that is turned on for one kind of outage may cost the margin for another.
-	return j.enabled != nil && !j.passes(j.present, j.keepsOutages)
+	return e.enabled != nil && !e.passes(e.present, e.keepsOutages)
 }
 
 // factors are the round numbers by which [scale] may multiply the durations.
@@ -57,12 +57,12 @@ var factors = []float64{1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 12, 15, 20, 25, 30, 40, 
 // scale multiplies all durations until they outlast the outage, which keeps the proportions that
 // the user has chosen. It reports false if the outage is not the problem, or if those proportions
 // are unsafe in a partition.
-func scale(j *judge) (choice, bool) {
-	if j.tuning.Interval == "" {
+func scale(e *evaluator) (choice, bool) {
+	if e.tuning.Interval == "" {
 		return choice{}, false
 	}
-	outageTooLong := j.allOf(j.outlasts)(j.present) == sweep.Unsafe
-	if !outageTooLong || !j.passes(j.present, j.stopsInTime) {
+	outageTooLong := e.allOf(e.outlasts)(e.present) == sweep.Unsafe
+	if !outageTooLong || !e.passes(e.present, e.stopsInTime) {
 		return choice{}, false
 	}
 
@@ -70,44 +70,44 @@ func scale(j *judge) (choice, bool) {
 		multiply := func(d time.Duration) time.Duration {
 			return wholeSeconds(time.Duration(min(float64(d)*factors[i], math.MaxInt64/2)))
 		}
-		return choice{multiply(j.present.lease), multiply(j.present.deadline), multiply(j.present.pace)}
+		return choice{multiply(e.present.lease), multiply(e.present.deadline), multiply(e.present.pace)}
 	}
-	c, ok := firstPassing(len(factors), scaledAt, j.allOf(j.outlasts, j.keepsOutages))
+	c, ok := firstPassing(len(factors), scaledAt, e.allOf(e.outlasts, e.keepsOutages))
 	if !ok {
 		return c, false
 	}
-	return grow(j, c)
+	return grow(e, c)
 }
 
 // grow raises the deadline and then the lease until they meet the requirements and keep the margins.
-func grow(j *judge, c choice) (choice, bool) {
-	c, ok := withLeastDeadline(j, c, j.allOf(j.outlasts, j.keepsOutages))
+func grow(e *evaluator, c choice) (choice, bool) {
+	c, ok := withLeastDeadline(e, c, e.allOf(e.outlasts, e.keepsOutages))
 	if !ok {
 		return c, false
 	}
 
 	// The margins take many checks, and the lease that meets the requirements usually keeps them.
 	// So find that lease first.
-	meetsRequirements := j.allOf(j.outlasts, j.isSafe)
-	c, ok = withLeastLease(j, c, subject.RoundValues(), meetsRequirements)
+	meetsRequirements := e.allOf(e.outlasts, e.isSafe)
+	c, ok = withLeastLease(e, c, subject.RoundValues(), meetsRequirements)
 	if !ok {
 		return c, false
 	}
-	return withLeastLease(j, c, subject.RoundValues(), j.allOf(meetsRequirements, j.keepsOutages, j.keepsSafety))
+	return withLeastLease(e, c, subject.RoundValues(), e.allOf(meetsRequirements, e.keepsOutages, e.keepsSafety))
 }
 
 // shorten returns the choice nearest to the present one that is no longer than c and fails over
 // in time. It prefers one that keeps the present margins, even if that has to renew more often.
-func shorten(j *judge, c choice) (choice, bool) {
+func shorten(e *evaluator, c choice) (choice, bool) {
 	var candidates []choice
-	for _, pace := range j.paces() {
-		shorter, ok := fit(j, choice{c.lease, c.deadline, pace})
+	for _, pace := range e.paces() {
+		shorter, ok := fit(e, choice{c.lease, c.deadline, pace})
 		if ok {
 			candidates = append(candidates, shorter)
 		}
 		// If this pace alone suffices, a shorter one would only be a larger change.
 		paceSuffices := ok && shorter.lease == c.lease && shorter.deadline == c.deadline
-		if paceSuffices || j.undecided {
+		if paceSuffices || e.undecided {
 			break
 		}
 	}
@@ -115,9 +115,9 @@ func shorten(j *judge, c choice) (choice, bool) {
 		return c, false
 	}
 
-	slices.SortStableFunc(candidates, func(a, b choice) int { return cmp.Compare(distance(a, j.present), distance(b, j.present)) })
+	slices.SortStableFunc(candidates, func(a, b choice) int { return cmp.Compare(distance(a, e.present), distance(b, e.present)) })
 	for _, candidate := range candidates {
-		if j.passes(candidate, j.keepsOutages, j.keepsSafety) {
+		if e.passes(candidate, e.keepsOutages, e.keepsSafety) {
 			return candidate, true
 		}
 	}
@@ -125,25 +125,25 @@ func shorten(j *judge, c choice) (choice, bool) {
 }
 
 // fit lowers the lease until it fails over in time, and then the deadline until it suits the lease.
-func fit(j *judge, c choice) (choice, bool) {
+func fit(e *evaluator, c choice) (choice, bool) {
 	// The shortest deadline that outlasts the outage leaves the lease the most room to shrink.
 	least := c
-	if j.deadline != nil {
-		least.deadline = j.deadline.floor
+	if e.deadline != nil {
+		least.deadline = e.deadline.floor
 	}
-	least, ok := withLeastDeadline(j, least, j.allOf(j.outlasts))
+	least, ok := withLeastDeadline(e, least, e.allOf(e.outlasts))
 	if !ok {
 		return c, false
 	}
 
 	// Find the longest lease that fails over in time.
-	leases, leaseAt := downFrom(c.lease, j.lease.floor)
+	leases, leaseAt := downFrom(c.lease, e.lease.floor)
 	withLease := func(i int) choice { return choice{leaseAt(i), least.deadline, c.pace} }
 	fitted, ok := firstPassing(leases, withLease, func(c choice) sweep.Answer {
-		if !j.valid(c) { // too short, which the search must not take for too long
+		if !e.valid(c) { // too short, which the search must not take for too long
 			return sweep.Safe
 		}
-		return j.allOf(j.failsOver)(c)
+		return e.allOf(e.failsOver)(c)
 	})
 	if !ok {
 		return c, false
@@ -152,22 +152,22 @@ func fit(j *judge, c choice) (choice, bool) {
 	// Find the longest deadline that is safe with that lease.
 	deadlines, deadlineAt := downFrom(max(c.deadline, least.deadline), least.deadline)
 	withDeadline := func(i int) choice { return choice{fitted.lease, deadlineAt(i), c.pace} }
-	result, ok := firstPassing(deadlines, withDeadline, j.allOf(j.isSafe))
-	return result, ok && j.passes(result, j.outlasts, j.failsOver)
+	result, ok := firstPassing(deadlines, withDeadline, e.allOf(e.isSafe))
+	return result, ok && e.passes(result, e.outlasts, e.failsOver)
 }
 
 // fastest returns the choice with the shortest failover that meets the other requirements.
-func fastest(j *judge) (choice, bool) {
-	paces := j.paces()
-	c := choice{lease: j.lease.floor, pace: paces[len(paces)-1]}
-	if j.deadline != nil {
-		c.deadline = j.deadline.floor
+func fastest(e *evaluator) (choice, bool) {
+	paces := e.paces()
+	c := choice{lease: e.lease.floor, pace: paces[len(paces)-1]}
+	if e.deadline != nil {
+		c.deadline = e.deadline.floor
 	}
-	c, ok := withLeastDeadline(j, c, j.allOf(j.outlasts))
+	c, ok := withLeastDeadline(e, c, e.allOf(e.outlasts))
 	if !ok {
 		return c, false
 	}
-	return withLeastLease(j, c, subject.FineValues(), j.allOf(j.outlasts, j.isSafe))
+	return withLeastLease(e, c, subject.FineValues(), e.allOf(e.outlasts, e.isSafe))
 }
 
 // distance adds up the relative changes between two choices. Halving a value counts as much as
@@ -181,19 +181,19 @@ func distance(a, b choice) float64 {
 
 // withLeastDeadline raises the deadline, if there is one, in whole seconds until it passes a test.
 // The test gets an ample lease, so that only the deadline can fail it.
-func withLeastDeadline(j *judge, c choice, passes test) (choice, bool) {
-	if j.deadline == nil {
+func withLeastDeadline(e *evaluator, c choice, passes test) (choice, bool) {
+	if e.deadline == nil {
 		return c, true
 	}
-	lowest := wholeSeconds(max(c.deadline, j.cautious))
-	count := int((j.longestDeadline() + 2*c.pace) / time.Second)
+	lowest := wholeSeconds(max(c.deadline, e.cautious))
+	count := int((e.longestDeadline() + 2*c.pace) / time.Second)
 	withDeadline := func(i int) choice { return choice{c.lease, lowest + time.Duration(i)*time.Second, c.pace} }
-	return firstPassing(count, withDeadline, func(c choice) sweep.Answer { return passes(j.withAmpleLease(c)) })
+	return firstPassing(count, withDeadline, func(c choice) sweep.Answer { return passes(e.withAmpleLease(c)) })
 }
 
 // withLeastLease raises the lease through some values until it passes a test.
-func withLeastLease(j *judge, c choice, values []time.Duration, passes test) (choice, bool) {
-	leases := j.leases(c, values)
+func withLeastLease(e *evaluator, c choice, values []time.Duration, passes test) (choice, bool) {
+	leases := e.leases(c, values)
 	return firstPassing(len(leases), func(i int) choice { return choice{leases[i], c.deadline, c.pace} }, passes)
 }
 
@@ -223,14 +223,14 @@ const day = 24 * time.Hour
 
 // longestDeadline is more than any outage needs: a call can wait for a third of the deadline,
 // and a dead connection last for a minute.
-func (j *judge) longestDeadline() time.Duration {
-	return wholeSeconds(2*max(j.outage, j.present.deadline) + 10*time.Minute)
+func (e *evaluator) longestDeadline() time.Duration {
+	return wholeSeconds(2*max(e.outage, e.present.deadline) + 10*time.Minute)
 }
 
 // withAmpleLease returns the choice with a lease that ends long after the deadline.
-func (j *judge) withAmpleLease(c choice) choice {
-	c.lease = wholeSeconds(max(c.lease, j.present.lease) + 4*(c.deadline+c.pace+j.outage) + time.Minute)
-	if !j.valid(c) {
+func (e *evaluator) withAmpleLease(c choice) choice {
+	c.lease = wholeSeconds(max(c.lease, e.present.lease) + 4*(c.deadline+c.pace+e.outage) + time.Minute)
+	if !e.valid(c) {
 		c.lease = min(c.lease, day)
 	}
 	return c
@@ -238,16 +238,16 @@ func (j *judge) withAmpleLease(c choice) choice {
 
 // leases returns the leases to try: that of a choice, and then the longer ones among some sorted
 // values. They end at a day or ten times the longest requirement, or at the product's maximum.
-func (j *judge) leases(c choice, values []time.Duration) []time.Duration {
-	longest := max(c.lease, c.deadline, j.outage, parseDuration(j.lock.Asked.Pause), parseDuration(j.lock.Asked.Delay))
-	if work, ok := j.lock.Duration("work"); ok {
+func (e *evaluator) leases(c choice, values []time.Duration) []time.Duration {
+	longest := max(c.lease, c.deadline, e.outage, parseDuration(e.lock.Asked.Pause), parseDuration(e.lock.Asked.Delay))
+	if work, ok := e.lock.Duration("work"); ok {
 		longest = max(longest, parseDuration(work.Text))
 	}
 	from, _ := slices.BinarySearch(values, c.lease+1)
 	to, _ := slices.BinarySearch(values, max(day, 10*longest)+1)
 	all := slices.Concat([]time.Duration{c.lease}, values[from:max(from, to)])
 
-	valid := func(i int) bool { return j.valid(choice{all[i], c.deadline, c.pace}) }
+	valid := func(i int) bool { return e.valid(choice{all[i], c.deadline, c.pace}) }
 	if valid(len(all) - 1) {
 		return all
 	}
@@ -263,13 +263,13 @@ func (j *judge) leases(c choice, values []time.Duration) []time.Duration {
 
 // paces returns the present interval or wait, and then the shorter ones to try, in descending
 // order: round values above a minute, and every second below.
-func (j *judge) paces() []time.Duration {
-	all := []time.Duration{j.present.pace}
-	if j.pace == nil {
+func (e *evaluator) paces() []time.Duration {
+	all := []time.Duration{e.present.pace}
+	if e.pace == nil {
 		return all
 	}
 	for _, pace := range slices.Backward(subject.FineValues()) {
-		if pace >= j.present.pace || pace < j.pace.floor {
+		if pace >= e.present.pace || pace < e.pace.floor {
 			continue
 		}
 		if pace <= time.Minute || slices.Contains(subject.RoundValues(), pace) {

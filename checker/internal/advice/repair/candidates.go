@@ -116,11 +116,11 @@ func (l *candidateList) withFencedReads(repair specs.Repair) specs.Repair {
 func (l *candidateList) suits(repair specs.Repair) bool {
 	// Some repairs survive a fault only because the model simplifies it. For example, a real
 	// failover also loses the data that a repair has moved into the lock's store.
-	cannotJudge := slices.ContainsFunc(l.check.Settings.Faults, func(f murphi.FaultBudget) bool { return slices.Contains(repair.NotFor, f.Kind) })
+	ruledOut := slices.ContainsFunc(l.check.Settings.Faults, func(f murphi.FaultBudget) bool { return slices.Contains(repair.NotFor, f.Kind) })
 	changesJob := repair.Params[l.check.FlagOf("workload")] != ""
 	changesNothing := subject.Includes(l.current, repair.Params)
 	fencesAbsentRead := !l.check.Reads() && maps.Equal(repair.Params, l.check.FencedReads())
-	return !cannotJudge && !changesJob && !changesNothing && !fencesAbsentRead
+	return !ruledOut && !changesJob && !changesNothing && !fencesAbsentRead
 }
 
 // practical reports whether users can make a change. They cannot change their product's code, nor

@@ -193,8 +193,8 @@ func (s *Search) goal(t *trial) string {
 	if s.property != staleWrite || !s.check.ChecksVersion(t.params) || t.check.Config == nil {
 		return s.property
 	}
-	judgedByUpdates := slices.Contains(t.check.Properties, lostUpdate) && !slices.Contains(t.check.Properties, staleWrite)
-	if judgedByUpdates {
+	checksOnlyUpdates := slices.Contains(t.check.Properties, lostUpdate) && !slices.Contains(t.check.Properties, staleWrite)
+	if checksOnlyUpdates {
 		return lostUpdate
 	}
 	return s.property

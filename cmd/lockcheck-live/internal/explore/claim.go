@@ -94,12 +94,12 @@ func (r *run) recordClaim(e *event, until time.Time, servers []map[string]time.T
 	}
 }
 
-// judgeClaims finds a validity that ends after the key has expired on so many servers
+// checkClaims finds a validity that ends after the key has expired on so many servers
 // that no majority is left.
-func (r *run) judgeClaims(j *judgement) {
+func (r *run) checkClaims(f *findings) {
 	for _, c := range r.claims {
 		excess := slices.Sorted(slices.Values(c.excess))[len(c.excess)/2]
-		if excess <= rounding || j.violations[MutualExclusion] != nil {
+		if excess <= rounding || f.violations[MutualExclusion] != nil {
 			continue
 		}
 		var nodes nodeSet
@@ -113,8 +113,8 @@ func (r *run) judgeClaims(j *judgement) {
 			key = "majority"
 		}
 		text := fmt.Sprintf("%s's key on %s expires at least %s before that", name, r.serverNames(nodes), seconds(excess))
-		r.violate(j, MutualExclusion, fmt.Sprintf("%s claims the lock until %s after its %s expires, so a rival can acquire while %[1]s relies on it", name, seconds(excess), key),
+		r.violate(f, MutualExclusion, fmt.Sprintf("%s claims the lock until %s after its %s expires, so a rival can acquire while %[1]s relies on it", name, seconds(excess), key),
 			0, c.event, &event{at: c.event.at, client: name, kind: expired, text: text})
-		j.violations[MutualExclusion].excess = excess
+		f.violations[MutualExclusion].excess = excess
 	}
 }

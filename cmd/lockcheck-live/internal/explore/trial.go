@@ -17,7 +17,7 @@ const attempts = 4
 type trial struct {
 	schedule Schedule
 	run      *run
-	judgement
+	findings
 	problem string // why the latest run is inconclusive, or ""
 
 	runs         int
@@ -132,7 +132,7 @@ func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int)
 }
 
 func (tr *trial) record(r *run) {
-	tr.run, tr.judgement = r, r.judge()
+	tr.run, tr.findings = r, r.checkProperties()
 	tr.problem = tr.findProblem()
 	tr.runs++
 	for _, p := range Properties {

@@ -41,7 +41,7 @@ func history(text string, lag time.Duration) *run {
 	return r
 }
 
-func TestJudge(t *testing.T) {
+func TestPropertiesOfARun(t *testing.T) {
 	const ms = time.Millisecond
 	for name, c := range map[string]struct {
 		events string
@@ -73,12 +73,12 @@ func TestJudge(t *testing.T) {
 		"token falls after a release":  {"1 A acquired token=2, 600 A release, 601 B acquired token=1", 0, "tokens-rise 0s"},
 		"old grant printed late":       {"1 A fault, 1000 B acquired token=2, 1100 B release, 1200 A acquired token=1", 0, ""},
 	} {
-		j := history(c.events, c.lag).judge()
+		f := history(c.events, c.lag).checkProperties()
 		var got []string
 		for _, p := range Properties {
-			if v := j.violations[p]; v != nil {
+			if v := f.violations[p]; v != nil {
 				got = append(got, fmt.Sprint(p, " ", v.Overlap))
-			} else if j.doubts[p] != "" {
+			} else if f.doubts[p] != "" {
 				got = append(got, string(p)+"?")
 			}
 		}
@@ -125,8 +125,8 @@ func TestTimeoutsUnderLoadAreNoStuckLock(t *testing.T) {
 		b := r.clients[1]
 		r.stuck, b.phase, b.lastClose = r.find("B", blocked), acquiring, c.lastClose
 		b.exchanges = []*exchange{{sent: 8 * time.Second, answered: 8*time.Second + c.latency}}
-		if j := r.judge(); (j.violations[Recoverable] != nil) != c.violated || (j.doubts[Recoverable] != "") == c.violated {
-			t.Errorf("%s: got %v and %v", name, j.violations, j.doubts)
+		if f := r.checkProperties(); (f.violations[Recoverable] != nil) != c.violated || (f.doubts[Recoverable] != "") == c.violated {
+			t.Errorf("%s: got %v and %v", name, f.violations, f.doubts)
 		}
 	}
 }
@@ -139,8 +139,8 @@ func TestRedlockMustAcquireWithoutAMinority(t *testing.T) {
 		a := r.clients[0]
 		r.stuck, a.phase, a.lastClose = r.find("A", blocked), acquiring, 8*time.Second
 		a.exchanges = []*exchange{{node: slowNode, sent: 8 * time.Second}}
-		if j := r.judge(); (j.violations[Recoverable] != nil) != violated || (j.doubts[Recoverable] != "") == violated {
-			t.Errorf("without a response from server %d: got %v and %v", slowNode+1, j.violations, j.doubts)
+		if f := r.checkProperties(); (f.violations[Recoverable] != nil) != violated || (f.doubts[Recoverable] != "") == violated {
+			t.Errorf("without a response from server %d: got %v and %v", slowNode+1, f.violations, f.doubts)
 		}
 	}
 }

@@ -17,8 +17,8 @@ import (
 	"lockcheck/checker/timed/sweep"
 )
 
-// A judge decides whether a choice meets the requirements, and whether it keeps the margins.
-type judge struct {
+// An evaluator decides whether a choice meets the requirements, and whether it keeps the margins.
+type evaluator struct {
 	*knobs
 	ctx    context.Context
 	before *report.Tolerances // with the present settings
@@ -38,9 +38,9 @@ type judge struct {
 	limit     *checker.Limit          // the first that stopped the new figures or the re-check
 }
 
-// newJudge returns the judge of a check, whose present tolerances survey has found.
-func newJudge(ctx context.Context, check subject.Check, survey *limits.Survey, present *report.Tolerances) (*judge, error) {
-	j := &judge{
+// newEvaluator returns the evaluator of a check, whose present tolerances survey has found.
+func newEvaluator(ctx context.Context, check subject.Check, survey *limits.Survey, present *report.Tolerances) (*evaluator, error) {
+	e := &evaluator{
 		knobs:  newKnobs(check),
 		ctx:    ctx,
 		before: present,
@@ -49,57 +49,57 @@ func newJudge(ctx context.Context, check subject.Check, survey *limits.Survey, p
 		kinds:  availability.Kinds(&check.Asked),
 		safe:   map[string]sweep.Answer{},
 	}
-	j.setHeadroom(true)
+	e.setHeadroom(true)
 	// Calls that fail are retried, so they make the longest search. Another kind may decide first.
-	slices.Reverse(j.kinds)
+	slices.Reverse(e.kinds)
 
 	// New settings must be safe in a partition if the product can be, or the present ones are.
-	if j.tuning.Partition || slices.Contains(present.Survived, "partition") {
-		j.partition = survey
+	if e.tuning.Partition || slices.Contains(present.Survived, "partition") {
+		e.partition = survey
 	}
 	// If that takes other parameters too, the durations must suffice once the user has set those.
-	if !subject.Includes(check.Settings.Params, j.tuning.PartitionNeeds) {
-		repaired, err := check.With(subject.Change{Params: j.tuning.PartitionNeeds, Force: true})
+	if !subject.Includes(check.Settings.Params, e.tuning.PartitionNeeds) {
+		repaired, err := check.With(subject.Change{Params: e.tuning.PartitionNeeds, Force: true})
 		if err != nil {
 			return nil, err
 		}
-		j.partition = limits.NewSurvey(ctx, repaired)
+		e.partition = limits.NewSurvey(ctx, repaired)
 	}
-	return j, nil
+	return e, nil
 }
 
 // setHeadroom says whether a choice must exceed the requirements by [report.HeadroomPercent], or
 // only meet them. It forgets the cached results.
-func (j *judge) setHeadroom(on bool) {
-	j.headroom = big.NewRat(1, 1)
-	j.outage = parseDuration(j.lock.Asked.Outage)
+func (e *evaluator) setHeadroom(on bool) {
+	e.headroom = big.NewRat(1, 1)
+	e.outage = parseDuration(e.lock.Asked.Outage)
 	if on {
-		j.headroom = big.NewRat(100+report.HeadroomPercent, 100)
-		j.outage = subject.WithHeadroom(j.outage)
+		e.headroom = big.NewRat(100+report.HeadroomPercent, 100)
+		e.outage = subject.WithHeadroom(e.outage)
 	}
-	clear(j.safe)
+	clear(e.safe)
 }
 
 // dropPartition stops requiring that the lock is safe in a partition.
-func (j *judge) dropPartition() {
-	j.partition = nil
-	clear(j.safe)
+func (e *evaluator) dropPartition() {
+	e.partition = nil
+	clear(e.safe)
 }
 
 // outcome returns the limit on resources that left the recommendation undecided, or nil, and the
 // first error.
-func (j *judge) outcome() (*checker.Limit, error) {
-	safetyLimit, safetyErr := j.safety.Outcome()
-	partitionLimit, partitionErr := cmp.Or(j.partition, j.safety).Outcome()
-	loopLimit, loopErr := j.loops.Outcome()
+func (e *evaluator) outcome() (*checker.Limit, error) {
+	safetyLimit, safetyErr := e.safety.Outcome()
+	partitionLimit, partitionErr := cmp.Or(e.partition, e.safety).Outcome()
+	loopLimit, loopErr := e.loops.Outcome()
 	err := cmp.Or(safetyErr, partitionErr, loopErr)
 
 	// If the search got all its results, a survey's limit only hit a figure that nobody requires.
-	searchComplete := !j.undecided && j.ctx.Err() == nil
+	searchComplete := !e.undecided && e.ctx.Err() == nil
 	if searchComplete {
-		return j.limit, err
+		return e.limit, err
 	}
-	return cmp.Or(safetyLimit, partitionLimit, loopLimit, j.limit), err
+	return cmp.Or(safetyLimit, partitionLimit, loopLimit, e.limit), err
 }
 
 // A test decides one thing about a choice.
@@ -107,15 +107,15 @@ type test func(choice) sweep.Answer
 
 // allOf returns a test that runs some tests in order, and is Safe if each of them is. A choice that
 // the product refuses is Unsafe. An undecided test marks the whole search as undecided.
-func (j *judge) allOf(tests ...test) test {
+func (e *evaluator) allOf(tests ...test) test {
 	return func(c choice) sweep.Answer {
-		if !j.valid(c) {
+		if !e.valid(c) {
 			return sweep.Unsafe
 		}
 		for _, t := range tests {
 			switch t(c) {
 			case sweep.Open:
-				j.undecided = true
+				e.undecided = true
 				return sweep.Open
 			case sweep.Unsafe, sweep.Refused:
 				return sweep.Unsafe
@@ -127,20 +127,20 @@ func (j *judge) allOf(tests ...test) test {
 
 // outlasts tests that the holder keeps the lock through the required outage. It passes if the
 // product's loops are not modelled.
-func (j *judge) outlasts(c choice) sweep.Answer {
-	if j.product == nil {
+func (e *evaluator) outlasts(c choice) sweep.Answer {
+	if e.product == nil {
 		return sweep.Safe
 	}
-	return j.productOutlasts(j.trial(c).product)
+	return e.productOutlasts(e.trial(c).product)
 }
 
 // productOutlasts tests that a configured product keeps the lock through each required kind of outage.
-func (j *judge) productOutlasts(p *availability.Product) sweep.Answer {
-	if j.kinds == nil { // the holder must at least keep the lock while the store is up
-		return j.loops.Outlasts(p, 0, report.OutageHang)
+func (e *evaluator) productOutlasts(p *availability.Product) sweep.Answer {
+	if e.kinds == nil { // the holder must at least keep the lock while the store is up
+		return e.loops.Outlasts(p, 0, report.OutageHang)
 	}
-	for _, kind := range j.kinds {
-		if a := j.loops.Outlasts(p, j.outage, kind); a != sweep.Safe {
+	for _, kind := range e.kinds {
+		if a := e.loops.Outlasts(p, e.outage, kind); a != sweep.Safe {
 			return a
 		}
 	}
@@ -148,51 +148,51 @@ func (j *judge) productOutlasts(p *availability.Product) sweep.Answer {
 }
 
 // failsOver tests that another client takes over within --max-failover, if that is given.
-func (j *judge) failsOver(c choice) sweep.Answer {
-	if j.lock.Asked.MaxFailover == "" {
+func (e *evaluator) failsOver(c choice) sweep.Answer {
+	if e.lock.Asked.MaxFailover == "" {
 		return sweep.Safe
 	}
-	settings := j.trial(c)
-	return j.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(j.lock.Asked.MaxFailover))
+	settings := e.trial(c)
+	return e.loops.FailsOver(cmp.Or(settings.product, settings.takeover), parseDuration(e.lock.Asked.MaxFailover))
 }
 
-// isSafe is [judge.decideSafety] with a cache.
-func (j *judge) isSafe(c choice) sweep.Answer {
-	key := fmt.Sprint(j.trial(c).values)
-	if j.safe[key] == sweep.Unasked {
-		j.safe[key] = j.decideSafety(c)
+// isSafe is [evaluator.decideSafety] with a cache.
+func (e *evaluator) isSafe(c choice) sweep.Answer {
+	key := fmt.Sprint(e.trial(c).values)
+	if e.safe[key] == sweep.Unasked {
+		e.safe[key] = e.decideSafety(c)
 	}
-	return j.safe[key]
+	return e.safe[key]
 }
 
 // decideSafety tests that the lock survives the required pause, delay and work. If it has to be
 // safe in a partition, it must also survive one alone, and then one with that pause or delay.
-func (j *judge) decideSafety(c choice) sweep.Answer {
-	values := j.stretched(c)
-	answer := j.safety.MeetsRequest(values, false)
-	if answer != sweep.Safe || j.partition == nil {
+func (e *evaluator) decideSafety(c choice) sweep.Answer {
+	values := e.stretched(c)
+	answer := e.safety.MeetsRequest(values, false)
+	if answer != sweep.Safe || e.partition == nil {
 		return answer
 	}
 
-	answer = j.stopsInTime(c)
-	if answer != sweep.Safe || j.lock.PauseAndDelay() == nil {
+	answer = e.stopsInTime(c)
+	if answer != sweep.Safe || e.lock.PauseAndDelay() == nil {
 		return answer
 	}
-	return j.partition.MeetsRequest(values, true)
+	return e.partition.MeetsRequest(values, true)
 }
 
 // stretched returns the durations of a choice, and the given pause, delay and work with headroom.
-func (j *judge) stretched(c choice) map[string]*big.Rat {
-	values := maps.Clone(j.trial(c).values)
-	lock, err := j.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
+func (e *evaluator) stretched(c choice) map[string]*big.Rat {
+	values := maps.Clone(e.trial(c).values)
+	lock, err := e.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
 	if err != nil {
 		return values
 	}
 
 	for _, role := range []string{"max-pause", "max-delay", "work"} {
 		required, exists := lock.Duration(role)
-		if exists && j.lock.Given(required.Flag) {
-			values[required.Flag] = new(big.Rat).Mul(required.Value, j.headroom)
+		if exists && e.lock.Given(required.Flag) {
+			values[required.Flag] = new(big.Rat).Mul(required.Value, e.headroom)
 		}
 	}
 	return values
@@ -200,15 +200,15 @@ func (j *judge) stretched(c choice) map[string]*big.Rat {
 
 // stopsInTime tests that the lease outlasts, with headroom, the time that a holder needs to stop
 // in a partition. That time is no single duration, so a larger clock drift supplies the headroom.
-func (j *judge) stopsInTime(c choice) sweep.Answer {
-	if j.partition == nil {
+func (e *evaluator) stopsInTime(c choice) sweep.Answer {
+	if e.partition == nil {
 		return sweep.Safe
 	}
-	values := j.stretched(c)
-	if drift, ok := j.lock.Duration("drift"); ok {
-		values[drift.Flag] = slowerDrift(drift.Value, j.headroom)
+	values := e.stretched(c)
+	if drift, ok := e.lock.Duration("drift"); ok {
+		values[drift.Flag] = slowerDrift(drift.Value, e.headroom)
 	}
-	return j.partition.Survives(values, "partition")
+	return e.partition.Survives(values, "partition")
 }
 
 // slowerDrift returns the drift that slows a holder by a further factor. A drift d slows it by
@@ -221,16 +221,16 @@ func slowerDrift(drift, factor *big.Rat) *big.Rat {
 }
 
 // keepsOutages tests that the holder survives the outages that it survives now.
-func (j *judge) keepsOutages(c choice) sweep.Answer {
-	if j.product == nil {
+func (e *evaluator) keepsOutages(c choice) sweep.Answer {
+	if e.product == nil {
 		return sweep.Safe
 	}
 	for _, kind := range report.OutageKinds() {
-		survived := j.before.Availability.Outage(kind).LastSafe
+		survived := e.before.Availability.Outage(kind).LastSafe
 		if survived == "" {
 			continue
 		}
-		answer := j.loops.Outlasts(j.trial(c).product, parseDuration(survived), kind)
+		answer := e.loops.Outlasts(e.trial(c).product, parseDuration(survived), kind)
 		if answer != sweep.Safe {
 			return answer
 		}
@@ -239,15 +239,15 @@ func (j *judge) keepsOutages(c choice) sweep.Answer {
 }
 
 // keepsSafety tests that no figure about safety is worse than now.
-func (j *judge) keepsSafety(c choice) sweep.Answer {
-	values := j.trial(c).values
-	for _, limit := range limitsOf(j.before) {
-		if answer := j.safety.KeepsLimit(values, limit); answer != sweep.Safe {
+func (e *evaluator) keepsSafety(c choice) sweep.Answer {
+	values := e.trial(c).values
+	for _, limit := range limitsOf(e.before) {
+		if answer := e.safety.KeepsLimit(values, limit); answer != sweep.Safe {
 			return answer
 		}
 	}
-	for _, kind := range j.before.Survived {
-		if answer := j.safety.Survives(values, kind); answer != sweep.Safe {
+	for _, kind := range e.before.Survived {
+		if answer := e.safety.Survives(values, kind); answer != sweep.Safe {
 			return answer
 		}
 	}

@@ -62,46 +62,46 @@ func spans(events []*event) []span {
 	return all
 }
 
-// judgement is what one run shows.
-type judgement struct {
+// findings are what one run shows.
+type findings struct {
 	violations map[Property]*Violation
 	doubts     map[Property]string // possible violations that load could explain
 	takeover   bool
 }
 
-func (j *judgement) doubt(p Property, what string) {
-	j.doubts[p] = what + ", which the load on this machine could explain"
+func (f *findings) doubt(p Property, what string) {
+	f.doubts[p] = what + ", which the load on this machine could explain"
 }
 
 // violate records a violation that ends with the event last, unless p already has one.
-func (r *run) violate(j *judgement, p Property, summary string, overlap time.Duration, last *event, more ...*event) {
-	if j.violations[p] == nil {
+func (r *run) violate(f *findings, p Property, summary string, overlap time.Duration, last *event, more ...*event) {
+	if f.violations[p] == nil {
 		steps, scripts := r.steps(last, more)
-		j.violations[p] = &Violation{Schedule: r.schedule, Summary: summary, Overlap: overlap, Steps: steps, Scripts: scripts}
+		f.violations[p] = &Violation{Schedule: r.schedule, Summary: summary, Overlap: overlap, Steps: steps, Scripts: scripts}
 	}
 }
 
-// judge checks the properties on the run's events.
-func (r *run) judge() judgement {
-	j := judgement{violations: map[Property]*Violation{}, doubts: map[Property]string{}}
-	r.judgeOverlaps(&j)
-	r.judgeContinuity(&j)
-	r.judgeClaims(&j)
-	r.judgeValidity(&j)
-	r.judgeTokens(&j)
-	r.judgeCalls(&j)
-	r.judgeHandover(&j)
+// checkProperties checks the properties on the run's events.
+func (r *run) checkProperties() findings {
+	f := findings{violations: map[Property]*Violation{}, doubts: map[Property]string{}}
+	r.checkOverlaps(&f)
+	r.checkContinuity(&f)
+	r.checkClaims(&f)
+	r.checkValidity(&f)
+	r.checkTokens(&f)
+	r.checkCalls(&f)
+	r.checkHandover(&f)
 	if a, b := r.find("A", acquired), r.find("B", acquired); a != nil && b != nil && r.schedule.fault.kind() != "loss" {
 		release := r.find("A", released)
-		j.takeover = r.network.hit() && a.at < b.at && (release == nil || release.at > b.at)
+		f.takeover = r.network.hit() && a.at < b.at && (release == nil || release.at > b.at)
 	}
-	return j
+	return f
 }
 
-// judgeOverlaps finds two clients that rely on the lock at once. Unless validities prove
+// checkOverlaps finds two clients that rely on the lock at once. Unless validities prove
 // that, the overlap must be longer than a holder needs to report a loss, and than load
 // can have made it.
-func (r *run) judgeOverlaps(j *judgement) {
+func (r *run) checkOverlaps(f *findings) {
 	relied := spans(r.events)
 	for i, y := range relied {
 		for _, x := range relied[:i] {
@@ -112,9 +112,9 @@ func (r *run) judgeOverlaps(j *judgement) {
 			}
 			p, summary := r.explainOverlap(x, y, overlap)
 			if overlap <= tolerance+doubt || p == NoWrongRelease && r.disturbed() {
-				j.doubt(p, "two clients overlapped for "+seconds(overlap))
+				f.doubt(p, "two clients overlapped for "+seconds(overlap))
 			} else {
-				r.violate(j, p, summary, overlap, y.from)
+				r.violate(f, p, summary, overlap, y.from)
 			}
 		}
 	}
@@ -129,9 +129,9 @@ func (r *run) margins(exact bool, cpuWait time.Duration) (tolerance, doubt time.
 	return r.leases(0.1), 2*r.lag + cpuWait
 }
 
-// judgeContinuity finds a client that goes on relying on its hold after another client has
+// checkContinuity finds a client that goes on relying on its hold after another client has
 // held the lock. The two need not run at once: the first has missed the other's writes.
-func (r *run) judgeContinuity(j *judgement) {
+func (r *run) checkContinuity(f *findings) {
 	relied := spans(r.events)
 	for i, y := range relied {
 		grant := r.find(y.from.client, acquired)
@@ -147,22 +147,22 @@ func (r *run) judgeContinuity(j *judgement) {
 				summary = fmt.Sprintf("%s printed renewed after %s had held the lock: the renewal acquired it again, unnoticed", y.from.client, x.from.client)
 			}
 			if length <= tolerance+doubt {
-				j.doubt(MutualExclusion, summary)
+				f.doubt(MutualExclusion, summary)
 			} else if y.from.kind == renewed {
-				r.violate(j, MutualExclusion, summary, 0, y.from)
+				r.violate(f, MutualExclusion, summary, 0, y.from)
 			} else { // the steps must show what it did after it resumed
 				afterSpan := slices.IndexFunc(r.events, func(e *event) bool { return e.at >= y.to })
 				stillRelies := &event{at: y.to, client: y.from.client, kind: blocked, text: y.from.client + " still relies on the lock"}
-				r.violate(j, MutualExclusion, summary, 0, r.events[afterSpan-1], stillRelies)
+				r.violate(f, MutualExclusion, summary, 0, r.events[afterSpan-1], stillRelies)
 			}
 		}
 	}
 }
 
-// judgeValidity finds a lock that is returned with a validity that had ended before the
+// checkValidity finds a lock that is returned with a validity that had ended before the
 // successful attempt began. Neither load nor a fault explains that, if the server had
 // answered another attempt shortly before.
-func (r *run) judgeValidity(j *judgement) {
+func (r *run) checkValidity(f *findings) {
 	for _, c := range r.expiredGrants() {
 		attempts := map[string]*exchange{} // the latest, by server and shape
 		for _, x := range c.exchanges {
@@ -179,7 +179,7 @@ func (r *run) judgeValidity(j *judgement) {
 			promptRetry := x.sent-previous.sent < r.leases(0.5)
 			sentAfterValidity := x.sent >= c.grant.until
 			if promptRetry && sentAfterValidity && !r.disturbed() {
-				r.violate(j, ValidOnAcquire, c.name+" got a lock that had already expired: its validity is counted from an earlier attempt than the one that succeeded", 0, c.grant)
+				r.violate(f, ValidOnAcquire, c.name+" got a lock that had already expired: its validity is counted from an earlier attempt than the one that succeeded", 0, c.grant)
 			}
 		}
 	}
@@ -192,8 +192,8 @@ func (r *run) expiredGrants() []*client {
 	})
 }
 
-// judgeCalls tells a lock that nobody can acquire from a call that hangs.
-func (r *run) judgeCalls(j *judgement) {
+// checkCalls tells a lock that nobody can acquire from a call that hangs.
+func (r *run) checkCalls(f *findings) {
 	e := r.stuck
 	if e == nil || r.schedule.fault != "" && !r.network.hit() { // runs without a fault have shown otherwise
 		return
@@ -207,9 +207,9 @@ func (r *run) judgeCalls(j *judgement) {
 		summary = "A missed B's release, and keeps waiting for a lock that is free"
 	}
 	if r.disturbed() || r.timesOut(r.client(e.client), e.at-r.patience()/2) {
-		j.doubt(p, summary)
+		f.doubt(p, summary)
 	} else {
-		r.violate(j, p, summary, 0, e)
+		r.violate(f, p, summary, 0, e)
 	}
 }
 
@@ -224,8 +224,8 @@ func (r *run) timesOut(c *client, since time.Duration) bool {
 	return c.lastClose > since && (r.lag > r.leases(0.05) || slices.ContainsFunc(c.exchanges, slow))
 }
 
-// judgeHandover checks that B need not wait for the lease of a lock that A has released.
-func (r *run) judgeHandover(j *judgement) {
+// checkHandover checks that B need not wait for the lease of a lock that A has released.
+func (r *run) checkHandover(f *findings) {
 	a, b := r.find("A", acquired), r.find("B", acquired)
 	if r.schedule.workload != handover || a == nil || b == nil {
 		return
@@ -240,9 +240,9 @@ func (r *run) judgeHandover(j *judgement) {
 	summary := fmt.Sprintf("B had to wait %s for a lock that A had released", seconds(wait))
 	unexplainedWait := wait - cost - b.cpuWait - 2*r.lag
 	if unexplainedWait > r.leases(0.4) && !r.disturbed() {
-		r.violate(j, ReleaseFrees, summary, 0, b)
+		r.violate(f, ReleaseFrees, summary, 0, b)
 	} else {
-		j.doubt(ReleaseFrees, summary)
+		f.doubt(ReleaseFrees, summary)
 	}
 }
 
@@ -269,9 +269,9 @@ func (r *run) explainOverlap(x, y span, overlap time.Duration) (Property, string
 	return MutualExclusion, fmt.Sprintf("%s and %s both relied on the lock for %s", first, second, length)
 }
 
-// judgeTokens compares the tokens of clients that relied on the lock. Storage is
+// checkTokens compares the tokens of clients that relied on the lock. Storage is
 // simulated: it rejects a token below the highest that it has accepted.
-func (r *run) judgeTokens(j *judgement) {
+func (r *run) checkTokens(f *findings) {
 	relied := spans(r.events)
 	var grants []*event
 	for _, s := range relied {
@@ -293,15 +293,15 @@ func (r *run) judgeTokens(j *judgement) {
 				continue
 			}
 			summary := fmt.Sprintf("%s got token %d after %s had held the lock with token %d", newer.client, *newer.token, older.client, *older.token)
-			r.violate(j, TokensRise, summary, 0, newer)
-			r.judgeStaleWrite(j, relied, older, newer)
+			r.violate(f, TokensRise, summary, 0, newer)
+			r.checkStaleWrite(f, relied, older, newer)
 		}
 	}
 }
 
-// judgeStaleWrite takes two grants whose tokens did not rise. If the older holder was paused
+// checkStaleWrite takes two grants whose tokens did not rise. If the older holder was paused
 // until after the newer grant, storage would accept its write last.
-func (r *run) judgeStaleWrite(j *judgement, relied []span, older, newer *event) {
+func (r *run) checkStaleWrite(f *findings, relied []span, older, newer *event) {
 	resume := r.find(older.client, resumed)
 	if resume == nil || resume.at <= newer.at {
 		return
@@ -320,7 +320,7 @@ func (r *run) judgeStaleWrite(j *judgement, relied []span, older, newer *event) 
 	newerWrite := write(newer, newer.at, newer.client+"'s write")
 	staleWrite := write(older, resume.at, "the write that "+older.client+" began before its pause")
 	const summary = "storage that checks tokens would accept an old holder's write after a newer holder's"
-	r.violate(j, NoStaleWrite, summary, 0, resume, newerWrite, staleWrite)
+	r.violate(f, NoStaleWrite, summary, 0, resume, newerWrite, staleWrite)
 }
 
 // firstRequest returns when a client's first request for the lock reached the server.
