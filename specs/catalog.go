@@ -129,7 +129,7 @@ func decodeEntries(file, text string) ([]Entry, error) {
 		if _, err := fs.Stat(files, e.Spec); err != nil {
 			return nil, fmt.Errorf("%s: %s: there is no spec %q", file, e.Name, e.Spec)
 		}
-		if e.Verdict != "safe" && e.Verdict != "unsafe" {
+		if e.Verdict != verdictSafe && e.Verdict != verdictUnsafe {
 			return nil, fmt.Errorf("%s: %s: verdict must be safe or unsafe, not %q", file, e.Name, e.Verdict)
 		}
 		all = append(all, e)

@@ -112,7 +112,7 @@ func (m Measured) WithClients(n string) Expect {
 func (m Measured) NeedsNoFault() bool {
 	return slices.ContainsFunc(m.Rows, func(x Expect) bool {
 		none := x.Faults == "none" || x.Faults == "" && m.Faults == "none"
-		return x.Plain() && none && x.Verdict == "unsafe"
+		return x.Plain() && none && x.Verdict == verdictUnsafe
 	})
 }
 
@@ -124,9 +124,12 @@ func (m Measured) BrokenBy() []string {
 		if x.Faults == "" {
 			x.Faults = m.Faults
 		}
-		if k := x.Kind(); x.Plain() && k != "" && x.Verdict == "unsafe" && !slices.Contains(kinds, k) {
+		if k := x.Kind(); x.Plain() && k != "" && x.Verdict == verdictUnsafe && !slices.Contains(kinds, k) {
 			kinds = append(kinds, k)
 		}
 	}
 	return kinds
 }
+
+// The verdicts of an entry or a row.
+const verdictSafe, verdictUnsafe = "safe", "unsafe"

@@ -12,6 +12,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/words"
 )
 
 // BaselineSchema identifies the file format of a baseline.
@@ -147,7 +148,7 @@ func ReadBaseline(text []byte) (*Baseline, error) {
 			return nil, fmt.Errorf("check %d has no name", i+1)
 		case seen[c.Name]:
 			return nil, fmt.Errorf("duplicate check %q", c.Name)
-		case !slices.Contains([]string{"safe", "unsafe", "incomplete"}, c.Verdict):
+		case !slices.Contains([]string{words.Safe, words.Unsafe, words.Incomplete}, c.Verdict):
 			return nil, fmt.Errorf("check %q has the verdict %q; want safe, unsafe or incomplete", c.Name, c.Verdict)
 		}
 		seen[c.Name] = true

@@ -170,7 +170,7 @@ func (c *MatrixCell) isVacuous(check *Compared) bool {
 	}
 	missesSituation := func(caveat Caveat) bool { return caveat.About != AboutConstantInvariant }
 	weakened := slices.ContainsFunc(check.Caveats.Of(CaveatVacuous), missesSituation) || len(check.constantsReliedOn()) > 0
-	claimsSafety := c.Verdict == "safe" && c.Qualifier.Mark != NotApplicable
+	claimsSafety := c.Verdict == words.Safe && c.Qualifier.Mark != NotApplicable
 	return claimsSafety && weakened
 }
 
@@ -180,7 +180,7 @@ func (c *MatrixCell) isVacuous(check *Compared) bool {
 func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
 	for _, property := range res.Properties {
 		worseThanShown := words.LosesData(property.Name) && !words.LosesData(c.Property)
-		alwaysDecided := c.Verdict == "safe" || worseThanShown
+		alwaysDecided := c.Verdict == words.Safe || worseThanShown
 		if property.Decision == checker.Holds && alwaysDecided {
 			names = append(names, property.Name)
 		}
@@ -297,8 +297,8 @@ func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
 
 	// An UNSAFE whose harm is undecided still differs from a SAFE. So does a SAFE that has stopped
 	// testing anything, but with one client any cell may look SAFE.
-	newlyUnsafe := now.Verdict == "unsafe" && was.Verdict != "unsafe"
-	decidedSafe := now.Verdict == "safe" && !j.Unfinished && check.Report.Clients != 1
+	newlyUnsafe := now.Verdict == words.Unsafe && was.Verdict != words.Unsafe
+	decidedSafe := now.Verdict == words.Safe && !j.Unfinished && check.Report.Clients != 1
 	if j.Open() && !newlyUnsafe && !decidedSafe {
 		return nil
 	}

@@ -61,22 +61,36 @@ func Decide(e Evidence) (res *checker.Result, source int) {
 		return &checker.Result{Verdict: checker.Incomplete}, -1
 	}
 	source = e.worstFinding()
-	if source >= 0 {
+	if e.overturns(source) {
 		return e.resultOf(source), source
 	}
 
-	res = new(*e.Own)
+	res = e.asAsked(source)
+	if e.needsDurations(res) {
+		e.applyDurations(res)
+	}
+	res.Verdict = verdictOf(res)
+	return res, source
+}
+
+// overturns reports whether the most severe violation is in a search with the durations.
+func (e Evidence) overturns(source int) bool { return source >= 0 && e.Further[source].OfDurations }
+
+// asAsked returns all that is known of the request as it was made, without its durations. source is
+// the index of the most severe finding, or -1.
+func (e Evidence) asAsked(source int) *checker.Result {
+	res := new(*e.Own)
+	if source >= 0 && !e.overturns(source) {
+		res = e.resultOf(source)
+	}
+
 	res.Properties = slices.Clone(res.Properties)
 	for i, p := range res.Properties {
 		if p.Decision == checker.Undecided && e.holdsAsAsked(p.Name) {
 			res.Properties[i].Decision = checker.Holds
 		}
 	}
-	if e.needsDurations() {
-		e.applyDurations(res)
-	}
-	res.Verdict = verdictOf(res)
-	return res, -1
+	return res
 }
 
 // resultOf returns the result of a finding. If a later search was interrupted, so is that result,
@@ -104,28 +118,28 @@ func verdictOf(res *checker.Result) checker.Verdict {
 
 // AwaitsDurations reports whether a further search with the durations could still change the result.
 func (e Evidence) AwaitsDurations() bool {
-	if !e.needsDurations() {
+	res, source := Decide(e)
+	if e.Own == nil || !e.needsDurations(e.asAsked(source)) {
 		return false
 	}
-	res, source := Decide(e)
-	if source < 0 {
+	if !e.overturns(source) {
 		return res.Durations == checker.DurationsUndecided
 	}
 	// A lesser harm settles the verdict, but not whether data is lost.
 	return e.dataDecision(res) == checker.Undecided && slices.ContainsFunc(res.Properties, e.Model.guardsData)
 }
 
-// needsDurations reports whether the request's own result makes a promise that durations could
+// needsDurations reports whether a result of [Evidence.asAsked] makes a promise that durations could
 // break. An UNSAFE makes one only if it says that the data is safe, or that one of MustHold holds.
-func (e Evidence) needsDurations() bool {
+func (e Evidence) needsDurations(asked *checker.Result) bool {
 	switch {
-	case e.Durations == NotNeeded || e.Own == nil:
+	case e.Durations == NotNeeded:
 		return false
-	case e.Own.Verdict == checker.Unsafe:
-		holds := func(property string) bool { return decisionOf(e.Own, property) == checker.Holds }
-		return e.dataDecision(e.Own) == checker.Holds || slices.ContainsFunc(e.MustHold, holds)
+	case asked.Verdict == checker.Unsafe:
+		holds := func(property string) bool { return decisionOf(asked, property) == checker.Holds }
+		return e.dataDecision(asked) == checker.Holds || slices.ContainsFunc(e.MustHold, holds)
 	}
-	return hasDecision(e.Own, checker.Holds)
+	return hasDecision(asked, checker.Holds)
 }
 
 // applyDurations sets res.Durations, and makes each property undecided that holds in the untimed

@@ -1,12 +1,14 @@
 package report_test
 
 import (
+	"fmt"
 	"reflect"
 	"strings"
 	"testing"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 // The marks of undecided, holds and violated.
@@ -74,6 +76,9 @@ func TestDecide(t *testing.T) {
 		{"one fault loses data", "?-?", report.NotNeeded, findings{longer, related("-??", fewer), longer}, "unsafe -??", 1, false},
 		{"one fault does not", "?-?", report.NotNeeded, findings{related("+++", fewer)}, "unsafe ?-?", -1, false},
 		{"a second search spares the data", "?-?", report.NotNeeded, findings{related("+", same)}, "unsafe +-?", -1, false},
+		{"which then needs the durations", "?-?", report.Required, findings{related("+", same)}, "unsafe ?-?", -1, true},
+		{"and they confirm it", "?-?", report.Required, findings{related("+", same), timed("+-", same)}, "unsafe +-?", -1, false},
+		{"so does a worse one that spares it", "??-", report.Required, findings{related("+--", same)}, "unsafe ?--", 0, true},
 	} {
 		e := report.Evidence{Own: outcome(c.own), Durations: c.need, Further: c.further}
 		res, source := report.Decide(e)
@@ -90,6 +95,17 @@ func TestDecide(t *testing.T) {
 		}
 		if !reflect.DeepEqual(e.Own, outcome(c.own)) {
 			t.Errorf("%s: the evidence has changed", c.name)
+		}
+	}
+}
+
+func TestWordsSpellTheCheckersConstants(t *testing.T) {
+	for word, constant := range map[string]fmt.Stringer{
+		words.Safe: checker.Safe, words.Unsafe: checker.Unsafe, words.Incomplete: checker.Incomplete,
+		words.Holds: checker.Holds, words.Violated: checker.Violated, words.Undecided: checker.Undecided,
+	} {
+		if word != constant.String() {
+			t.Errorf("%q is not %q", word, constant)
 		}
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 )
 
@@ -56,7 +57,7 @@ func (t *Table) adviceQueries(showsRepair func(*report.MatrixRow) bool) []batch.
 // breaksWithoutCombinedFaults reports whether a cell other than "all" is UNSAFE. Only such a row
 // gets a repair.
 func (r *row) breaksWithoutCombinedFaults() bool {
-	return slices.ContainsFunc(r.faultCells(), func(c *cell) bool { return c.Verdict == "unsafe" && c.Faults != "all" })
+	return slices.ContainsFunc(r.faultCells(), func(c *cell) bool { return c.Verdict == words.Unsafe && c.Faults != "all" })
 }
 
 // adviceQuery returns the query that fills in the row's Reading and, with wantsRepair, its Advice.
@@ -117,7 +118,7 @@ func (r *row) singleFault(c *cell) string {
 // this time with its durations. A lock with a heartbeat, for example, may be safe only because of
 // them. If the model is then SAFE, the result also gets the longest safe pause.
 func (t *Table) addTimedResults(ctx context.Context, b *batch.Batch) error {
-	unsafeUntimed := func(c *cell) bool { return c.Verdict == "unsafe" && !c.hasTimedResult() }
+	unsafeUntimed := func(c *cell) bool { return c.Verdict == words.Unsafe && !c.hasTimedResult() }
 
 	var searches followUps
 	var marginErr error

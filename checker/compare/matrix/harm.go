@@ -267,7 +267,7 @@ func (c *cell) otherHarmLabels() (labels []string) {
 	for _, subset := range c.subsets {
 		label := words.HarmLabel(subset.Property)
 		isNew := label != shown && !slices.Contains(labels, label)
-		if subset.Verdict == "unsafe" && isNew {
+		if subset.Verdict == words.Unsafe && isNew {
 			labels = append(labels, label)
 		}
 	}

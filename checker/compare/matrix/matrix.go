@@ -19,6 +19,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -321,7 +322,7 @@ func (t *Table) addCells(r *row, params map[string]string, sets []faultSet, gaps
 		if len(sets) == len(t.faults.keywords) { // no cell stands for the listed kinds
 			c.request.Caveats = append(c.request.Caveats, verify.TableCaveats(lacks, nil)...)
 		}
-		if i == len(sets)-1 && t.req.Expect != "unsafe" { // a further fault would not make it safe
+		if i == len(sets)-1 && t.req.Expect != words.Unsafe { // a further fault would not make it safe
 			c.request.Uncovered = notModelled(lacks)
 		}
 		add(c, &r.Cells[i], set.label)

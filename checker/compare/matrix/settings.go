@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
@@ -249,7 +250,7 @@ func (t *Table) noteDurations() {
 	var anyUnsafe, anyOverturned bool
 	for _, r := range t.rows {
 		for _, c := range r.faultCells() {
-			if c.Verdict != "unsafe" {
+			if c.Verdict != words.Unsafe {
 				continue
 			}
 			anyUnsafe = true

@@ -7,6 +7,8 @@ import (
 	"slices"
 
 	"go.yaml.in/yaml/v3"
+
+	"lockcheck/checker/report/words"
 )
 
 // check reads an entry of the list of checks and appends what it stands for.
@@ -75,7 +77,7 @@ func (e *entry) over(d *entry) Check {
 // expectedToHold returns the properties that the check expects to hold.
 func (c *Check) expectedToHold() (names []string) {
 	for _, property := range c.ExpectProperties {
-		if property.Text == "holds" {
+		if property.Text == words.Holds {
 			names = append(names, property.Name)
 		}
 	}

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/out"
 	"lockcheck/specs"
 )
@@ -56,7 +57,7 @@ func restriction(e specs.Entry) string {
 	} else if e.Faults != "" && e.Faults != "all" {
 		parts = append(parts, "checked only under "+strings.ReplaceAll(e.Faults, ",", ", "))
 	}
-	if e.Verdict != "safe" || parts == nil {
+	if e.Verdict != words.Safe || parts == nil {
 		return ""
 	}
 	return " (" + strings.Join(parts, "; ") + ")"

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -111,7 +112,7 @@ func (s *firstSuite) choose(m specs.Measured) {
 		case !x.Plain() || x.Faults == s.checks[0].faults:
 		case x.Faults == "none":
 			add("Without faults.", "no faults", x.Faults, x)
-		case kind != "" && x.Verdict == "unsafe" && x.States < mostFirst:
+		case kind != "" && x.Verdict == words.Unsafe && x.States < mostFirst:
 			add(says, kind+" alone", x.Faults, x)
 			says = ""
 		}

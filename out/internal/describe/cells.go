@@ -12,12 +12,12 @@ import (
 
 // plainSafe reports whether a cell exists, and is SAFE without a qualifying mark.
 func plainSafe(c *report.MatrixCell) bool {
-	return c != nil && c.Verdict == "safe" && c.Qualifier.Mark == ""
+	return c != nil && c.Verdict == words.Safe && c.Qualifier.Mark == ""
 }
 
 // Lesser reports whether a cell is UNSAFE although its severe properties hold, as when the lock gets
 // stuck but loses no data. A table of selected protocols names that harm instead of UNSAFE.
-func Lesser(c *report.MatrixCell) bool { return c.Verdict == "unsafe" && c.Worst == checker.Holds }
+func Lesser(c *report.MatrixCell) bool { return c.Verdict == words.Unsafe && c.Worst == checker.Holds }
 
 // HarmOpen reports whether a cell has a lesser harm, and a limit ended its search before the
 // most severe property was decided. Such a cell may still lose data.
@@ -25,7 +25,7 @@ func HarmOpen(c *report.MatrixCell) bool {
 	if c.Check == nil || c.Check.Report == nil {
 		return false
 	}
-	hasHarm := c.Verdict == "unsafe" && c.Property != report.RunTimeError
+	hasHarm := c.Verdict == words.Unsafe && c.Property != report.RunTimeError
 	endedEarly := c.Check.Report.Result.Limit != nil
 	return hasHarm && endedEarly && c.Worst == checker.Undecided
 }

@@ -287,7 +287,7 @@ type rowOutcome struct {
 func outcomeOf(row *report.MatrixRow, tableFaults int) rowOutcome {
 	worst := slices.IndexFunc(row.Cells, breaks)
 	if worst < 0 {
-		worst = slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" })
+		worst = slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == words.Unsafe })
 	}
 	if worst >= 0 {
 		harm := cellHarm(row, &row.Cells[worst])

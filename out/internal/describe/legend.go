@@ -179,7 +179,7 @@ func (t *legendTerms) add(row *report.MatrixRow, c *report.MatrixCell) {
 	case HarmOpen(c):
 		sentence := openLabel(c) + ": can " + violated.Harm + "; whether it can also " + worst.Harm + " was not decided."
 		t.undecided = appendNew(t.undecided, sentence)
-	case c.Verdict == "unsafe":
+	case c.Verdict == words.Unsafe:
 		t.severe = appendNew(t.severe, cellHarm(row, c))
 	}
 }

@@ -129,7 +129,7 @@ func caveatNotes(m *report.Matrix, short bool) []string {
 				onlyCondition := !c.IsWarning() && (short || c.Brief == c.Condition)
 				switch {
 				case onlyCondition && slices.Contains(inConclusion, c.Condition):
-				case !c.IsWarning() && (cell.Verdict != "safe" || short && minor):
+				case !c.IsWarning() && (cell.Verdict != words.Safe || short && minor):
 				case short && c.Condition != "" && !c.IsWarning():
 					assumed.Add(row.Name(), c.Condition)
 				default:

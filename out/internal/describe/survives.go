@@ -420,7 +420,7 @@ func ThresholdAnswer(t *report.Threshold) string {
 	if t.Effect == report.NoEffect {
 		return flag + " makes no difference under these faults"
 	}
-	allDecided := len(t.Stretches) > 0 && every(t.Stretches, func(s report.Stretch) bool { return s.Answer != "undecided" })
+	allDecided := len(t.Stretches) > 0 && every(t.Stretches, func(s report.Stretch) bool { return s.Answer != words.Undecided })
 	if t.Limit != nil || !allDecided {
 		return "not every value of " + flag + " is decided"
 	}
@@ -440,7 +440,7 @@ func ThresholdAnswer(t *report.Threshold) string {
 		return "with " + anyValue + ", " + harm
 	case len(Flips(t)) > 1:
 		return "safe only with some values of " + flag + "; with " + t.FirstUnsafe + ", " + harm
-	case lowest.Answer == "safe":
+	case lowest.Answer == words.Safe:
 		return "safe up to " + flag + " " + t.LastSafe + "; from " + t.FirstUnsafe + ", " + harm
 	}
 	return "safe from " + flag + " " + t.LastSafe + " on; up to " + t.FirstUnsafe + ", " + harm

@@ -2,6 +2,7 @@ package finding
 
 import (
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 )
 
@@ -45,11 +46,11 @@ func LevelOfCell(c *report.MatrixCell) Level {
 		return Caution
 	case describe.HarmOpen(c):
 		return Unknown
-	case c.Verdict == "unsafe":
+	case c.Verdict == words.Unsafe:
 		return Bad
 	case c.Qualifier.Mark == report.NotApplicable:
 		return Neutral
-	case c.Verdict == "safe" && c.Qualifier.Mark == "":
+	case c.Verdict == words.Safe && c.Qualifier.Mark == "":
 		return Good
 	}
 	return Unknown

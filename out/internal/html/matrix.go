@@ -6,6 +6,7 @@ import (
 	"strconv"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
 )
@@ -30,7 +31,7 @@ func cellTraces(m *report.Matrix) (all []cellTrace, ids map[*report.MatrixCell]s
 	ids = map[*report.MatrixCell]string{}
 	for _, row := range m.Rows {
 		for _, c := range row.AllCells() {
-			if !m.Selected || c.Check == nil || c.Verdict != "unsafe" {
+			if !m.Selected || c.Check == nil || c.Verdict != words.Unsafe {
 				continue
 			}
 			for _, f := range finding.Of(c.Check.Unabridged()) {

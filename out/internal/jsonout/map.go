@@ -6,6 +6,7 @@ import (
 	"io"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 type (
@@ -82,7 +83,7 @@ func (v Version) Map(w io.Writer, m *report.Map) error {
 func mapJSONCell(m *report.Map, x, y int) ([]byte, error) {
 	c := m.Cells[y][x]
 	j := jsonCell{X: m.X.Values[x], Y: m.Y.Values[y], Answer: c.Answer, Why: Optional(c.Why), Command: m.Command(x, y)}
-	if c.Answer == "safe" || c.Answer == "unsafe" {
+	if c.Answer == words.Safe || c.Answer == words.Unsafe {
 		j.From = &[2]int{c.X, c.Y}
 	}
 	if c.Property != "" {

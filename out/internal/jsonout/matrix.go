@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 )
 
 // MatrixSchema identifies the format.
@@ -50,7 +51,7 @@ func (v Version) Matrix(w io.Writer, m *report.Matrix) error {
 		r := jsonMatrixRow{Protocol: m.Rows[i].Protocol, Guard: Optional(m.Rows[i].Guard), Cells: []jsonMatrixCell{}}
 		for _, c := range m.Rows[i].Cells {
 			k := jsonMatrixCell{Faults: c.Faults, Verdict: Optional(c.Verdict), Property: Optional(c.Property), Why: Optional(cmp.Or(c.Why, c.Qualifier.String())), Command: c.Command}
-			if k.caveatKeys = v.caveats(m.Rows[i].Caveats[c.Faults]); c.Verdict == "unsafe" {
+			if k.caveatKeys = v.caveats(m.Rows[i].Caveats[c.Faults]); c.Verdict == words.Unsafe {
 				k.Steps = &c.Steps
 			}
 			r.Cells = append(r.Cells, k)

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
 )
@@ -50,7 +51,7 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 			if namesHarm { // it may be the name of a user's property
 				text = Escape(describe.Cell(m, c))
 			}
-			if c != nil && c.Verdict == "unsafe" && (!grouped || !namesHarm) {
+			if c != nil && c.Verdict == words.Unsafe && (!grouped || !namesHarm) {
 				text = "**" + text + "**"
 				if m.Selected && !grouped {
 					text += " " + Escape(c.Property)

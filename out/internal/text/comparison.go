@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
 	"lockcheck/out/internal/prose"
@@ -45,9 +46,9 @@ func caveatLines(c *report.Comparison) (lines []string) {
 
 func styleOfVerdict(verdict string) term.Style {
 	switch verdict {
-	case "safe":
+	case words.Safe:
 		return term.Good
-	case "unsafe":
+	case words.Unsafe:
 		return term.Bad
 	}
 	return term.Caution
@@ -110,7 +111,7 @@ func differenceLines(c *report.Comparison, colour bool) string {
 		}
 		for _, d := range k.Differences {
 			text, level := d.String(), d.Severity.String()
-			if d.Kind == "verdict" && k.Verdict() == "unsafe" {
+			if d.Kind == "verdict" && k.Verdict() == words.Unsafe {
 				r := k.Unabridged().Report
 				text += ": " + strings.TrimSpace(describe.Answer(r)+". "+describe.Cause(r, r.Violation()))
 			}

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/term"
@@ -51,9 +52,9 @@ func mapRow(m *report.Map, y int, colour bool) string {
 		}
 		as := term.Plain
 		switch answer {
-		case "unsafe":
+		case words.Unsafe:
 			as = term.Bad
-		case "refused", "undecided":
+		case words.Refused, words.Undecided:
 			as = term.Dim
 		}
 		b.WriteString(term.Paint(strings.Repeat(signOf(answer), n), as, colour))

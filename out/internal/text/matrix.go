@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/term"
@@ -74,10 +75,10 @@ func (t *matrixPrinter) next() {
 
 func firstUnsafe(m *report.Matrix) *report.MatrixCell {
 	for _, row := range m.Rows {
-		if c := row.Cell("pause"); c != nil && c.Verdict == "unsafe" { // the easiest to follow
+		if c := row.Cell("pause"); c != nil && c.Verdict == words.Unsafe { // the easiest to follow
 			return c
 		}
-		if i := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == "unsafe" }); i >= 0 {
+		if i := slices.IndexFunc(row.Cells, func(c report.MatrixCell) bool { return c.Verdict == words.Unsafe }); i >= 0 {
 			return &row.Cells[i]
 		}
 	}
@@ -233,7 +234,7 @@ func (t *matrixPrinter) addViolations(row string, column int, names []string, ce
 	first := ""
 	var below []string
 	for i, c := range cells {
-		if c == nil || c.Verdict != "unsafe" {
+		if c == nil || c.Verdict != words.Unsafe {
 			continue
 		}
 		if first = cmp.Or(first, prose.OneLine(c.Property)); prose.OneLine(c.Property) != first {
@@ -287,7 +288,7 @@ func MatrixCSV(w io.Writer, m *report.Matrix) error {
 	for _, row := range m.Rows {
 		for _, c := range row.Cells {
 			steps := ""
-			if c.Verdict == "unsafe" {
+			if c.Verdict == words.Unsafe {
 				steps = strconv.Itoa(c.Steps)
 			} else if notes := cellNotes(row, c); notes != "" { // a new column would break readers
 				c.Property = "(" + notes + ")"

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker/report/words"
 	"lockcheck/cmd/internal/cli"
 )
 
@@ -44,7 +45,7 @@ func Check(t *testing.T, args ...string) *Result {
 func (v *Result) Violated() []string {
 	var names []string
 	for _, p := range v.Properties {
-		if p.Verdict == "violated" {
+		if p.Verdict == words.Violated {
 			names = append(names, p.Name)
 		}
 	}
@@ -78,7 +79,7 @@ func (v *Result) Rules(property string) []string {
 func ExpectViolation(t *testing.T, args []string, want string) {
 	t.Helper()
 	v := Check(t, args...)
-	if got := append(v.Violated(), "")[0]; got != want || (v.Verdict == "safe") != (want == "") {
+	if got := append(v.Violated(), "")[0]; got != want || (v.Verdict == words.Safe) != (want == "") {
 		t.Errorf("%s: %s, violates %q, want %q", strings.Join(args, " "), v.Verdict, got, want)
 	}
 }
