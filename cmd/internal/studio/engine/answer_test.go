@@ -5,6 +5,8 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/out"
 )
 
@@ -36,6 +38,22 @@ func TestTheAnswerHasTheSentencesOfTheTerminal(t *testing.T) {
 		if c.Run != nil && !slices.ContainsFunc(c.Run.Bars, func(b out.Bar) bool { return b.Track == "lease" && b.End == 10 }) {
 			t.Errorf("the counterexample has the bars %+v", c.Run.Bars)
 		}
+	}
+}
+
+func TestTheSmallerSizeIsNamedOnlyIfAPromiseRestsOnIt(t *testing.T) {
+	r := &report.Report{
+		Result:   &checker.Result{Verdict: checker.Safe},
+		Exposure: &report.Exposure{Size: "--clients 2", Faults: []report.FaultEffect{{Kind: "pause", Outcome: report.Breaks}}},
+	}
+	namesSize := func(f out.AnswerFact) bool { return strings.Contains(f.Texts[0], "--clients 2") }
+	if facts := answerOf(r).Facts; slices.ContainsFunc(facts, namesSize) {
+		t.Errorf("a list of risks has a size of its own: %v", facts)
+	}
+
+	r.Single = &report.FaultLimit{Fault: "pause", LastSafe: "24h"}
+	if facts := answerOf(r).Facts; !slices.ContainsFunc(facts, namesSize) {
+		t.Errorf("a safe pause lacks its size: %v", facts)
 	}
 }
 

@@ -5,8 +5,10 @@ import (
 	"context"
 	"encoding/json"
 	"io"
+	"slices"
 	"strings"
 
+	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/out"
@@ -25,7 +27,7 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 	c := &Check{
 		Verdict: r.Result.Verdict.String(), Says: strings.Join(out.Said(r), " "), Margin: out.MarginText(r), Text: text.String(),
 		Command: "lockcheck check " + r.Command, Remedies: []Remedy{}, Meanings: map[string]string{}, Caveats: caveats(r),
-		Answer: out.AnswerOf(r),
+		Answer: answerOf(r),
 	}
 	if r.Vacuous != "" {
 		c.Says = "Vacuous: " + r.Vacuous + ". " + c.Says
@@ -46,6 +48,17 @@ func (e *Engine) check(ctx context.Context, req *CheckRequest, progress func(any
 		c.Run, err = counterexample(p, r)
 	}
 	return c, err
+}
+
+// answerOf returns the terminal's answer, but names only the check's own size beside a SAFE whose
+// advice is a list of risks. A harm that fewer clients suffer is one for more clients too.
+func answerOf(r *report.Report) out.Answer {
+	answer := out.AnswerOf(r)
+	onlyRisks := r.Result.Verdict == checker.Safe && r.Single == nil // a safe pause may not carry over
+	if onlyRisks {
+		answer.Facts = slices.DeleteFunc(answer.Facts, func(f out.AnswerFact) bool { return f.Label == "Advice" })
+	}
+	return answer
 }
 
 // report runs a check as the command line does.

@@ -92,13 +92,11 @@ export function VerdictBar({ check, error, more, children }) {
 export function Advice({ check }) {
   const answer = answerOf(check);
   if (!answer || check.stale) return null;
-  // Advice may come from fewer clients. A repair must say so, but a risk that they show holds for more too.
-  const facts = answer.facts.filter(({ label }) => label !== 'Advice' || check.result?.verdict !== 'safe');
   return html`<div class="advice" id="advice" tabindex="-1">
     ${check.details.busy && html`<${Busy} what="Checking the other faults" />`}
     ${answer.exposed && html`<p>${answer.exposed}</p>`}
     ${answer.risks.length > 0 && html`<ul>${answer.risks.map((text) => html`<li>${withCode(capital(text))}</li>`)}</ul>`}
-    <dl class="figures">${facts.map(({ label, texts }) => html`<dt>${label}</dt>
+    <dl class="figures">${answer.facts.map(({ label, texts }) => html`<dt>${label}</dt>
       <dd>${texts.map((text) => html`<div>${label === 'Verify' || label === 'Code' ? html`<code>${text}</code>` : withCode(text)}</div>`)}</dd>`)}</dl>
   </div>`;
 }
