@@ -4,7 +4,9 @@ import (
 	"context"
 	"fmt"
 	"math/rand/v2"
+	"os"
 	"reflect"
+	"sync/atomic"
 	"testing"
 	"unsafe"
 
@@ -154,6 +156,52 @@ func TestLimits(t *testing.T) {
 	r, err := verify.CheckModel(ctx, referenceLease(4), func(r *verify.Request) { r.Progress = func(verify.Progress) { cancel() } })
 	if noError(t, err); r.Result.Verdict != checker.Incomplete {
 		t.Errorf("a cancelled search is %s", r.Result.Verdict)
+	}
+}
+
+// The last level of this model has most of its states, and they do not fit in memory.
+func TestCancelEndsALevelThatHasSpilled(t *testing.T) {
+	temporary := t.TempDir()
+	t.Setenv("TMPDIR", temporary)
+	const width, lastLevel = 120, 120 * 120
+	type wide struct {
+		Level, N int
+		Pad      [20]uint64
+	}
+
+	m := gomodel.New("wide", wide{})
+	for i := range width {
+		m.Step("A", fmt.Sprint("A picks ", i), func(s wide) bool { return s.Level < 2 }, func(s *wide) {
+			s.Level++
+			s.N = s.N*width + i
+			for j := range s.Pad {
+				s.Pad[j] = uint64(s.N) * 0x9e3779b97f4a7c15
+			}
+		})
+	}
+
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	var searching atomic.Bool
+	var evaluated atomic.Int64 // after the cancellation
+	m.Invariant("cancels", func(s wide) bool {
+		if searching.Load() && s.Level == 2 {
+			cancel()
+			evaluated.Add(1)
+		}
+		return true
+	})
+
+	r, err := verify.CheckModel(ctx, m, func(r *verify.Request) {
+		r.Memory = 1 << 20
+		r.Progress = func(verify.Progress) { searching.Store(true) }
+	})
+	noError(t, err)
+	if r.Result.Verdict != checker.Incomplete || evaluated.Load() > lastLevel/4 {
+		t.Errorf("%s, after evaluating %d more states", r.Result.Verdict, evaluated.Load())
+	}
+	if left, _ := os.ReadDir(temporary); len(left) > 0 {
+		t.Errorf("%s remains", left[0].Name())
 	}
 }
 

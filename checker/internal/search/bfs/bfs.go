@@ -22,7 +22,7 @@ import (
 
 // Options configure a search. The limits are those of checker.Options.
 type Options struct {
-	Store store.Config // Run sets Words and Executor
+	Store store.Config // Run sets Words, Executor and Stopped
 	// Manifest is the run directory's current manifest, or nil without one.
 	Manifest *store.Manifest
 	Cluster  Cluster // if set, it runs the search
@@ -72,6 +72,7 @@ func Run(ctx context.Context, pool *worker.Pool, opt Options) (*Result, error) {
 	if opt.Cluster != nil {
 		return &s.Result, s.coordinate()
 	}
+	s.opt.Store.Stopped = s.stopped
 	from, begin := 0, s.start
 	if m := opt.Manifest; m != nil && m.Level >= 0 {
 		from, begin = m.Level, s.resume
@@ -125,7 +126,7 @@ func (s *search) run(from int) error {
 	for depth := from; s.Limit == nil; depth++ {
 		if depth > from {
 			if err := s.checkpoint(depth, false); err != nil {
-				return s.stopIfDiskFull(err, depth, s.Tally)
+				return s.stopAtLimit(err, depth, s.Tally)
 			}
 		}
 		if s.Store.LevelLen(depth) == 0 {
@@ -173,7 +174,7 @@ func (s *search) expand(depth int) error {
 	for done, last := 0, false; !last; {
 		var err error
 		if done, last, err = s.round(depth, done); err != nil {
-			return s.stopIfDiskFull(err, depth, before)
+			return s.stopAtLimit(err, depth, before)
 		}
 		s.progress(depth, done, &before)
 		if s.outOfMemory() {

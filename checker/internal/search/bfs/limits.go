@@ -152,11 +152,15 @@ func (s *search) rollBack(limit *Limit, depth int, before Tally) {
 	s.Store.Truncate(depth + 1)
 }
 
-// stopIfDiskFull turns a full disk into a limit, and returns other errors.
-func (s *search) stopIfDiskFull(err error, depth int, before Tally) error {
-	if !errors.Is(err, store.ErrFull) {
+// stopAtLimit turns a full disk or a stopped store into a limit, and returns other errors.
+func (s *search) stopAtLimit(err error, depth int, before Tally) error {
+	switch {
+	case errors.Is(err, store.ErrFull):
+		s.rollBack(&Limit{Kind: LimitDisk, Depth: depth - 1}, depth, before)
+	case errors.Is(err, store.ErrStopped):
+		s.rollBack(Interrupted(s.ctx, depth-1), depth, before)
+	default:
 		return err
 	}
-	s.rollBack(&Limit{Kind: LimitDisk, Depth: depth - 1}, depth, before)
 	return nil
 }

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"math/rand/v2"
 	"slices"
+
+	"lockcheck/checker/internal/search/store"
 )
 
 // This file tests that the user's functions depend only on the state. If one reads a variable
@@ -12,8 +14,16 @@ import (
 // A visit is what the user's functions returned for one state.
 type visit struct {
 	state      []uint64
-	successors map[int][]uint64 // by enabled step
-	values     []bool           // by condition
+	successors map[int]uint64 // the fingerprints, by enabled step
+	values     []bool         // by condition
+}
+
+// fingerprint stands for a state, which may take a kilobyte. It is 0 only for nil.
+func fingerprint(state []uint64) uint64 {
+	if state == nil {
+		return 0
+	}
+	return store.Hash(state) | 1
 }
 
 // sample takes seeded random walks. They repeat the states of a small model, so
@@ -28,7 +38,7 @@ func (s *System[S]) sample() (visits []visit) {
 		if len(choices) == 0 || len(visits)%walkLength == 0 {
 			choices = starts
 		}
-		v := visit{state: choices[random.IntN(len(choices))], successors: map[int][]uint64{}}
+		v := visit{state: choices[random.IntN(len(choices))], successors: map[int]uint64{}}
 
 		for _, c := range s.conditions {
 			v.values = append(v.values, s.test(c.label, c.holds, v.state))
@@ -39,7 +49,7 @@ func (s *System[S]) sample() (visits []visit) {
 		choices = nil
 		for _, i := range slices.Backward(s.enabledSteps(v.state)) {
 			if next := s.successor(s.steps[i], v.state); next != nil {
-				v.successors[i] = next
+				v.successors[i] = fingerprint(next)
 				choices = append(choices, next)
 			}
 		}
@@ -84,7 +94,7 @@ func (s *System[S]) revisit(sample []visit) error {
 // repeat calls the functions of a visit again, with the steps in the given order.
 func (s *System[S]) repeat(v visit, steps []int) error {
 	for _, i := range steps {
-		if !slices.Equal(s.take(s.steps[i], v.state), v.successors[i]) {
+		if fingerprint(s.take(s.steps[i], v.state)) != v.successors[i] {
 			return s.impure(s.steps[i].label, v.state)
 		}
 	}

@@ -27,7 +27,7 @@ import (
 // Limits bound the memory that makes an analysis faster. Results do not depend on them.
 type Limits struct {
 	IndexBytes int64 // for numbering the states
-	CacheBytes int64 // for the steps of open states
+	CacheBytes int64 // for the steps of open states, and again for successors that wait for their numbers
 }
 
 // Analysis records which goals are reachable from each state.

@@ -27,7 +27,11 @@ type batch struct {
 
 // The words of successors that are looked up at once. Those for the index stay in the
 // processor's cache. The store needs many, because it decodes a whole block for each.
-const indexLookupWords, storeLookupWords = 1 << 12, 1 << 20
+const (
+	indexLookupWords    = 1 << 12
+	minStoreLookupWords = 1 << 17
+	maxStoreLookupWords = 1 << 20
+)
 
 // maxSpanSteps bounds the steps that are collected for one span.
 func (l *Analysis) maxSpanSteps() int { return int(min(l.limits.CacheBytes/stepBytes, 1<<20)) }
@@ -63,7 +67,10 @@ func (l *Analysis) lookupWords() int {
 	if l.index != nil {
 		return indexLookupWords
 	}
-	return storeLookupWords
+
+	const copies = 4 // the batch, and three in which the store sorts it
+	affordable := l.limits.CacheBytes / (8 * copies * int64(len(l.Workers)))
+	return int(min(max(affordable, minStoreLookupWords), maxStoreLookupWords))
 }
 
 // collectOpen puts the open states of a span in the worker's batch.

@@ -1,6 +1,9 @@
 package store
 
-import "slices"
+import (
+	"errors"
+	"slices"
+)
 
 // maintain runs after each level: it merges visited runs, spills to files and
 // deletes obsolete files as needed.
@@ -77,6 +80,9 @@ func (s *runStore[K]) mergeNewest() error {
 func (s *runStore[K]) mergeFrom(from int) error {
 	old := s.visited[from:]
 	r, err := s.merge(old)
+	if errors.Is(err, ErrStopped) { // the old runs are as good, only slower
+		return nil
+	}
 	if err != nil {
 		return err
 	}
@@ -103,20 +109,9 @@ func (s *runStore[K]) merge(old []visitedRun[K]) (*run[K], error) {
 		for _, r := range slices.Backward(old) { // small ones first
 			all = append(all, newRunStream(pool.cursor(r.run, s.opt.blobs), ranges[i]))
 		}
-		from := pool.unionAll(all)
-		for {
-			keys, err := from.next()
-			if err != nil {
-				return err
-			}
-			if keys == nil {
-				merged[i], err = w.end()
-				return err
-			}
-			if err := w.add(keys); err != nil {
-				return err
-			}
-		}
+		parts, err := w.finishWith(until(s.opt.stopped, pool.unionAll(all)))
+		merged[i] = parts
+		return err
 	})
 	return join(slices.Concat(merged...)), err
 }

@@ -11,7 +11,7 @@ func (s *runStore[K]) Flush(last bool, onNew NewStates) error {
 		return nil
 	}
 	name := s.name("level")
-	parts, err := s.deduplicate(name, onNew)
+	parts, err := s.deduplicate(name, s.opt.stopped, onNew)
 	if err != nil {
 		return err
 	}
@@ -26,7 +26,7 @@ func (s *runStore[K]) Flush(last bool, onNew NewStates) error {
 
 func (s *runStore[K]) Discard() (bool, error) {
 	some := make([]bool, s.Workers)
-	_, err := s.deduplicate("", func(worker int, _ []uint64) { some[worker] = true })
+	_, err := s.deduplicate("", nil, func(worker int, _ []uint64) { some[worker] = true })
 	for i := range s.locals {
 		s.locals[i].recent.reset()
 	}
@@ -34,8 +34,8 @@ func (s *runStore[K]) Discard() (bool, error) {
 }
 
 // deduplicate consumes the candidates and passes the new ones to onNew. Unless
-// name is empty, it also stores them and returns their parts.
-func (s *runStore[K]) deduplicate(name string, onNew NewStates) ([]*part[K], error) {
+// name is empty, it also stores them and returns their parts. stopped may be nil.
+func (s *runStore[K]) deduplicate(name string, stopped func() bool, onNew NewStates) ([]*part[K], error) {
 	err := s.Parallel(len(s.locals), func(_, i int) error {
 		s.locals[i].sort()
 		return nil
@@ -56,9 +56,12 @@ func (s *runStore[K]) deduplicate(name string, onNew NewStates) ([]*part[K], err
 	if s.narrowLevels++; !s.isNarrow() {
 		s.narrowLevels = 0
 	}
+	if err := s.reduceSegments(stopped); err != nil {
+		return nil, err
+	}
 	found := make([][]*part[K], len(ranges))
 	err = s.Parallel(len(ranges), func(worker, i int) error {
-		parts, err := s.deduplicateRange(worker, ranges[i], pieces[i], taskName(name, i), onNew)
+		parts, err := s.deduplicateRange(worker, ranges[i], pieces[i], taskName(name, i), stopped, onNew)
 		found[i] = parts
 		return err
 	})
@@ -98,7 +101,7 @@ func taskName(name string, i int) string {
 
 // deduplicateRange handles one key range. pieces are the slices of the workers'
 // buffers that fall in it.
-func (s *runStore[K]) deduplicateRange(worker int, in keyRange[K], pieces [][]K, name string, onNew NewStates) ([]*part[K], error) {
+func (s *runStore[K]) deduplicateRange(worker int, in keyRange[K], pieces [][]K, name string, stopped func() bool, onNew NewStates) ([]*part[K], error) {
 	b, pool := s.opt.blobs, &s.locals[worker].pool
 	pool.reset()
 	var all []stream[K]
@@ -112,7 +115,7 @@ func (s *runStore[K]) deduplicateRange(worker int, in keyRange[K], pieces [][]K,
 	}
 	h := &s.locals[worker]
 	from := &h.difference
-	from.from, from.runs = pool.unionAll(all), from.runs[:0]
+	from.from, from.runs = until(stopped, pool.unionAll(all)), from.runs[:0]
 	for _, r := range s.visited {
 		c := pool.cursor(r.run, b)
 		if s.narrowLevels > 0 {

@@ -17,6 +17,22 @@ type key interface {
 	[1]uint64 | [2]uint64 | [3]uint64 | [4]uint64 | [5]uint64 | [6]uint64 | [8]uint64 | [16]uint64 | [64]uint64 | [128]uint64
 }
 
+// keyWords returns the width of the key that holds a state of w words.
+func keyWords(w int) int {
+	for _, width := range []int{1, 2, 3, 4, 5, 6, 8, 16, 64} {
+		if w <= width {
+			return width
+		}
+	}
+	return 128
+}
+
+// keyBytes returns the size of a key.
+func keyBytes[K key]() int {
+	var k K
+	return 8 * len(k)
+}
+
 // below is 1 if a < b, else 0, without a branch: most comparisons of a merge
 // could go either way.
 func below[K key](a, b *K) uint64 {

@@ -25,7 +25,7 @@ func (k *cursorPool[K]) cursor(r *run[K], b *blobs) *cursor[K] {
 // union returns the union of two streams.
 func (k *cursorPool[K]) union(a, b stream[K]) *union[K] {
 	if k.u == len(k.unions) {
-		k.unions = append(k.unions, &union[K]{out: make([]K, unionKeys)})
+		k.unions = append(k.unions, &union[K]{out: make([]K, unionKeys[K]())})
 	}
 	u := k.unions[k.u]
 	k.u++

@@ -123,6 +123,22 @@ func (w *runWriter[K]) endPart() error {
 	return nil
 }
 
+// finishWith adds all keys of a stream, and returns the parts.
+func (w *runWriter[K]) finishWith(from stream[K]) ([]*part[K], error) {
+	for {
+		keys, err := from.next()
+		if err != nil {
+			return nil, err
+		}
+		if keys == nil {
+			return w.end()
+		}
+		if err := w.add(keys); err != nil {
+			return nil, err
+		}
+	}
+}
+
 // end returns the parts.
 func (w *runWriter[K]) end() ([]*part[K], error) {
 	if len(w.blocks) > 0 {

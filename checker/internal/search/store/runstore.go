@@ -78,7 +78,7 @@ const (
 func (s *runStore[K]) bufferKeys() int {
 	n := s.opt.MaxBuffer
 	if s.opt.memory > 0 {
-		n = min(n, int(s.opt.memory/8/int64(8*s.w)/int64(s.Workers)))
+		n = min(n, int(s.opt.memory/8/int64(keyBytes[K]())/int64(s.Workers)))
 	}
 	return max(n, s.opt.MinBuffer)
 }
@@ -253,21 +253,11 @@ func (s *runStore[K]) spillBuffer(worker int) error {
 	if len(h.buf) <= cap(h.buf)/4 {
 		return nil
 	}
-	if err := s.segments.overflowTo(s.opt.blobs); err != nil {
-		return err
-	}
-	opt := s.opt
-	opt.blobs = s.segments
-	h.writer.begin(&opt, fmt.Sprintf("segment-%05d-%d-%d", s.serial, worker, h.flushes))
-	h.flushes++
-	if err := h.writer.add(h.buf); err != nil {
-		return err
-	}
-	parts, err := h.writer.end()
+	segment, err := s.writeSegment(worker, &keysStream[K]{h.buf})
 	if err != nil {
 		return err
 	}
-	h.segments = append(h.segments, join(parts))
+	h.segments = append(h.segments, segment)
 	h.buf = h.buf[:0]
 	return nil
 }

@@ -14,7 +14,10 @@
 // valid whenever the process dies (checkpoint.go, rundir.go).
 package store
 
-import "cmp"
+import (
+	"cmp"
+	"errors"
+)
 
 // Store is a set of packed states, partitioned into levels.
 //
@@ -39,7 +42,8 @@ type Store interface {
 	// Add proposes candidates for the last level.
 	Add(worker int, states []uint64) error
 	// Flush inserts the candidates that are new and passes each to onNew once.
-	// It may postpone that until it is called with last set.
+	// It may postpone that until it is called with last set. If it returns
+	// [ErrStopped], truncate the last level.
 	Flush(last bool, onNew NewStates) error
 	// Discard drops the candidates and reports whether any of them was new.
 	Discard() (bool, error)
@@ -71,6 +75,9 @@ type Store interface {
 	restore(m *Manifest) (Store, error)
 }
 
+// ErrStopped says that [Config.Stopped] has ended an operation early.
+var ErrStopped = errors.New("the search was stopped")
+
 // NewStates receives newly inserted states on a worker's goroutine.
 type NewStates func(worker int, states []uint64)
 
@@ -90,50 +97,71 @@ type Config struct {
 	Run    *RunDir                   // takes precedence over Spill; optional
 	Cache  Cache                     // optional
 	Tuning *Tuning                   // nil means the default
+
+	// Stopped, if set, is polled during merges, which can take minutes for a large
+	// level. Once it has returned true, it must keep doing so.
+	Stopped func() bool
 }
 
 // options is a Config with its defaults resolved.
 type options struct {
 	Tuning
-	memory int64
-	blobs  *blobs
-	cache  Cache
+	memory  int64
+	blobs   *blobs
+	cache   Cache
+	stopped func() bool // or nil
 }
 
 func (c *Config) options() options {
-	opt := options{Tuning: *cmp.Or(c.Tuning, tuningFor(c.Words)), memory: c.Memory, cache: c.Cache}
+	opt := options{Tuning: *cmp.Or(c.Tuning, tuningFor(c.Words)), memory: c.Memory, cache: c.Cache, stopped: c.Stopped}
 	opt.blobs = newBlobs(c.Memory/3, nil, c.Spill)
 	if c.Run != nil {
 		opt.blobs.dir = c.Run.Directory
 	}
 	if c.Memory > 0 {
-		opt.MaxHashed = min(opt.MaxHashed, c.Memory/2/tableBytes(c.Words))
-		opt.MinHashed = min(opt.MinHashed, opt.MaxHashed)
+		c.limitTables(&opt.Tuning)
 	}
 	return opt
+}
+
+// limitTables makes the hash tables fit in memory. They exceed their share by the successors of one
+// round, and their conversion copies them. That matters only for wide keys, which therefore get a
+// smaller share and shorter rounds.
+func (c *Config) limitTables(t *Tuning) {
+	const widestNarrowKey, assumedSuccessors = 16, 16
+	width := keyWords(c.Words)
+	fitting := c.Memory / 2 / tableBytes(width)
+	if width > widestNarrowKey {
+		fitting /= 4
+		chunks := fitting / assumedSuccessors / int64(t.ChunkStates)
+		t.RoundChunks = int(min(int64(t.RoundChunks), max(chunks, int64(c.Workers))))
+	}
+
+	t.MaxHashed = min(t.MaxHashed, fitting)
+	t.MinHashed = min(t.MinHashed, t.MaxHashed)
 }
 
 // New returns an empty store.
 func New(cfg Config) Store {
 	w, c, opt := cfg.Words, cfg.Executor, cfg.options()
-	switch {
-	case w <= 1:
+	switch keyWords(w) {
+	case 1:
 		return newHashStore[[1]uint64](w, c, opt)
-	case w <= 2:
+	case 2:
 		return newHashStore[[2]uint64](w, c, opt)
-	case w <= 3:
+	case 3:
 		return newHashStore[[3]uint64](w, c, opt)
-	case w <= 4:
+	case 4:
 		return newHashStore[[4]uint64](w, c, opt)
-	case w <= 5:
+	case 5:
 		return newHashStore[[5]uint64](w, c, opt)
-	case w <= 6:
+	case 6:
 		return newHashStore[[6]uint64](w, c, opt)
-	case w <= 8:
+	case 8:
 		return newHashStore[[8]uint64](w, c, opt)
-	case w <= 16:
+	case 16:
 		return newHashStore[[16]uint64](w, c, opt)
-	case w <= 64:
+	case 64:
 		return newHashStore[[64]uint64](w, c, opt)
 	}
 	return newHashStore[[128]uint64](w, c, opt)

@@ -15,13 +15,34 @@ type keyRange[K key] struct {
 type keysStream[K key] struct{ keys []K }
 
 func (s *keysStream[K]) next() ([]K, error) {
-	n := min(len(s.keys), unionKeys)
+	n := min(len(s.keys), unionKeys[K]())
 	if n == 0 {
 		return nil, nil
 	}
 	keys := s.keys[:n]
 	s.keys = s.keys[n:]
 	return keys, nil
+}
+
+// stoppableStream fails with [ErrStopped] once stopped returns true.
+type stoppableStream[K key] struct {
+	from    stream[K]
+	stopped func() bool
+}
+
+// until makes a stream stoppable, unless stopped is nil.
+func until[K key](stopped func() bool, from stream[K]) stream[K] {
+	if stopped == nil {
+		return from
+	}
+	return &stoppableStream[K]{from, stopped}
+}
+
+func (s *stoppableStream[K]) next() ([]K, error) {
+	if s.stopped() {
+		return nil, ErrStopped
+	}
+	return s.from.next()
 }
 
 // clip returns the sorted keys that lie in a range.
@@ -78,7 +99,10 @@ type union[K key] struct {
 
 // unionKeys is how many keys a union yields at a time: small, so that a tree
 // of unions stays in the second-level cache.
-const unionKeys = 1024
+func unionKeys[K key]() int {
+	const maxKeys, maxBytes = 1024, 32 << 10
+	return min(maxKeys, maxBytes/keyBytes[K]())
+}
 
 func (u *union[K]) next() ([]K, error) {
 	if err := refill(u.a, &u.as, &u.endA); err != nil {

@@ -28,7 +28,7 @@ type Tuning struct {
 	NarrowShare int
 	// Visited runs are merged when there are more than MaxRuns, unless levels are
 	// wide and a worker's cursors on all runs fit in CursorBytes. At least
-	// MinMerged are merged at once, to limit write amplification.
+	// MinMerged are merged at once, to limit write amplification. MaxRuns is at least 2.
 	MaxRuns, MinMerged int
 	CursorBytes        int64
 	// SampleStates is how many states a distributed search looks at to choose
@@ -59,12 +59,19 @@ var DefaultTuning = Tuning{
 }
 
 // tuningFor adapts DefaultTuning to the width of a state. Wide states cost more
-// each, so they need smaller units of work to keep all workers busy.
+// each, so they need smaller units of work to keep all workers busy. The widest take a
+// kilobyte, so the sizes also have limits in bytes.
 func tuningFor(words int) *Tuning {
 	t := DefaultTuning
 	if words > 1 {
 		t.BlockKeys, t.PartBlocks, t.MinTaskBlocks, t.MaxTaskBlocks = 512, 1024, 4, 256
 		t.SortedLevel = 1 << 11
 	}
+
+	const maxChunkBytes, maxBlockBytes, maxMinBufferBytes = 16 << 10, 128 << 10, 1 << 20
+	keyBytes := 8 * keyWords(words)
+	t.ChunkStates = min(t.ChunkStates, maxChunkBytes/keyBytes)
+	t.BlockKeys = min(t.BlockKeys, maxBlockBytes/keyBytes)
+	t.MinBuffer = min(t.MinBuffer, maxMinBufferBytes/keyBytes)
 	return &t
 }
