@@ -14,7 +14,10 @@
 package locktest
 
 import (
+	"context"
+	"fmt"
 	"io"
+	"slices"
 	"strings"
 	"testing"
 
@@ -41,7 +44,8 @@ func Unsafe(t testing.TB, name string, options ...verify.Option) *report.Report 
 }
 
 // SafeModel is [Safe] for a protocol that is written in Go. Its counterexample
-// lists the fields that each step changes.
+// lists the fields that each step changes. If that run has a fault although the
+// model breaks without any, a run without faults follows it.
 func SafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Option) *report.Report {
 	t.Helper()
 	return expectModel(t, checker.Safe, m, options)
@@ -62,11 +66,34 @@ func expectModel[S any](t testing.TB, want checker.Verdict, m *gomodel.Model[S],
 		t.Fatalf("cannot check the model: %v", err)
 	}
 
-	requireVerdict(t, want, r.Model.Name, r, out.TextOptions{Full: true})
+	if !meets(want, r) {
+		text := resultText(r, out.TextOptions{Full: true}) + faultlessRun(ctx, m, options, r)
+		fail(t, want, r.Model.Name, r, text)
+	}
 	if want == checker.Safe { // its bounds, and the faults that would break it
 		t.Logf("\n%s", resultText(r, out.TextOptions{Brief: true}))
 	}
 	return r
+}
+
+// faultlessRun returns the counterexample behind r.Faultless as text, or "" if there is none.
+// The shortest run may use a fault to skip the very steps that contain the bug.
+func faultlessRun[S any](ctx context.Context, m *gomodel.Model[S], options []verify.Option, r *report.Report) string {
+	if !r.Faultless.Violated {
+		return ""
+	}
+
+	withoutFaults := func(req *verify.Request) {
+		req.Faults = "none"
+		if r.Faultless.Property != "no-deadlock" { // which is no property of the model
+			req.Properties = []string{r.Faultless.Property}
+		}
+	}
+	faultless, err := verify.CheckModel(ctx, m, append(slices.Clip(options), withoutFaults)...)
+	if err != nil {
+		return fmt.Sprintf("\nCannot check the model without faults: %v\n", err)
+	}
+	return "\nWith verify.Faults(\"none\"):\n\n" + resultText(faultless, out.TextOptions{Full: true})
 }
 
 func expect(t testing.TB, want checker.Verdict, name string, options []verify.Option) *report.Report {
@@ -96,30 +123,32 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 			t.Log("cannot check repairs:", err)
 		}
 	}
-	requireVerdict(t, want, name, r, out.TextOptions{})
+	if !meets(want, r) {
+		fail(t, want, name, r, resultText(r, out.TextOptions{}))
+	}
 	for _, c := range r.CaveatList {
 		t.Log("caveat:", c)
 	}
 	return r
 }
 
-func requireVerdict(t testing.TB, want checker.Verdict, name string, r *report.Report, opt out.TextOptions) {
-	t.Helper()
+// meets reports whether a result passes a test that wants a verdict.
+func meets(want checker.Verdict, r *report.Report) bool {
 	// A test may check one client on purpose, so what the result leaves untested does not fail it.
 	j := report.Judge(&report.Compared{Report: r, Wanted: report.Wanted{Verdict: want.String()}}, nil)
-	got := r.Result.Verdict
-	if j.Differences == nil && got != checker.Incomplete {
-		return
-	}
+	return j.Differences == nil && r.Result.Verdict != checker.Incomplete
+}
 
-	text := resultText(r, opt)
+// fail stops the test with the text of a result, and saves its picture.
+func fail(t testing.TB, want checker.Verdict, name string, r *report.Report, text string) {
+	t.Helper()
 	if r.Violation() != nil {
 		text += "\n" + savePicture(t, "trace.svg", func(w io.Writer) error { return out.SVG(w, r, nil) })
 	}
 	if limit := r.Result.Limit; limit != nil && limit.Kind == checker.LimitTime {
 		text += "\nA search ends at verify.Timeout, or shortly before the -timeout of go test."
 	}
-	t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(got.String()), strings.ToUpper(want.String()), text)
+	t.Fatalf("%s is %s, want %s\n\n%s", name, strings.ToUpper(r.Result.Verdict.String()), strings.ToUpper(want.String()), text)
 }
 
 func resultText(r *report.Report, opt out.TextOptions) string {

@@ -13,15 +13,22 @@ import (
 // beforeDeadline returns a context that ends shortly before the timeout of "go test". That
 // timeout panics, and would print nothing about the search.
 func beforeDeadline(t testing.TB) (context.Context, context.CancelFunc) {
-	test, isTest := t.(interface{ Deadline() (time.Time, bool) }) // a benchmark has none
-	if !isTest {
-		return context.WithCancel(t.Context())
-	}
-	deadline, limited := test.Deadline()
+	deadline, limited := deadlineOf(t)
 	if !limited {
 		return context.WithCancel(t.Context())
 	}
 	return context.WithTimeout(t.Context(), searchTime(time.Until(deadline)))
+}
+
+// deadlineOf returns the time at which "go test" panics. A benchmark has none. Nor has a test
+// inside synctest.Test, whose clock is fake: Deadline panics there, and nothing else reveals that.
+func deadlineOf(t testing.TB) (deadline time.Time, limited bool) {
+	test, isTest := t.(interface{ Deadline() (time.Time, bool) })
+	if !isTest {
+		return time.Time{}, false
+	}
+	defer func() { _ = recover() }()
+	return test.Deadline()
 }
 
 // searchTime leaves part of the remaining time for stopping the search and describing it.
