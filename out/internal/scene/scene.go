@@ -30,6 +30,7 @@ type Scene struct {
 	Queues   []string   // the waiters after each step; nil without a queue
 	Cause    *Cause
 	Belief   *Belief
+	GoModel  bool // its steps have no roles, and it has no messages
 
 	counterexample *checker.Trace // Trace without the steps after the violation
 	waiters        [][]waiter     // what Queues describes
@@ -83,7 +84,7 @@ func Shown(r *report.Report) *checker.PropertyResult {
 // New builds the scene of a property's trace.
 func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	t := q.Trace
-	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), counterexample: t}
+	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), GoModel: r.GoModel, counterexample: t}
 	s.writes = sync.OnceValue(func() []Write { return WriteLogOf(r, t).Writes })
 	switch {
 	case q.Kind == report.Cover:

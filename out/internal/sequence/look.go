@@ -106,6 +106,7 @@ type Stroke struct {
 var (
 	idle    = Stroke{"idle", faint, 2, false}
 	holds   = Stroke{"holds", blue, 6, false}
+	owns    = Stroke{"owns", "#93c5fd", 6, false}
 	stale   = Stroke{"stale", Red, 9, false}
 	stopped = Stroke{"stopped", "#f59e0b", 4, true}
 )
@@ -158,6 +159,8 @@ func Lifeline(s *scene.Scene, lane, after int) Stroke {
 		return holds
 	case mark == scene.Stale:
 		return stale
+	case mark == scene.Owns && s.GoModel: // in Murphi, this is mostly a grant or release whose arrow is drawn
+		return owns
 	}
 	return idle
 }
@@ -181,7 +184,10 @@ func Legend(s *scene.Scene, drawn []Stroke) []Meaning {
 			stops = append(stops, p.Note)
 		}
 	}
-	all := []Meaning{{holds, scene.MarkText[scene.Holds]}, {stopped, strings.Join(stops, " or ")}, {stale, scene.MarkText[scene.Stale]}}
+	all := []Meaning{
+		{holds, scene.MarkText[scene.Holds]}, {owns, scene.MarkText[scene.Owns]},
+		{stopped, strings.Join(stops, " or ")}, {stale, scene.MarkText[scene.Stale]},
+	}
 	for _, c := range s.Belief.Clients {
 		all = append(all, Meaning{keyStroke(s, c), "node has " + s.ShortName(c, 12) + "'s key"})
 	}

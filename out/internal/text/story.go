@@ -11,8 +11,16 @@ import (
 
 // story writes the key steps of a run. Steps can wrap, so it tries ever fewer of them until the
 // whole output fits within maxRows.
+//
+// A short run of a Go model is written whole, because nothing says which of its steps matter.
 func (p *printer) story(s *scene.Scene, maxRows int) {
+	const shortGoRun = 30 // steps
 	p.blank()
+	if s.GoModel && len(s.Steps) <= shortGoRun {
+		p.storySteps(s, s.Outline(len(s.Steps)))
+		return
+	}
+
 	start := len(p.lines)
 	for count := maxStory; count > 0; count-- {
 		p.lines = p.lines[:start] // discard the previous attempt
