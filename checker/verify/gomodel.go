@@ -42,6 +42,9 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 	if err := c.addCaveats(sys, r); err != nil {
 		return nil, err
 	}
+	if note := sys.NoteOnGoals(r); note != "" && !c.isCell() { // a table would repeat it for each column
+		r.Notes = append(r.Notes, note)
+	}
 	if err := c.addAdvice(ctx, r); err != nil {
 		return nil, err
 	}

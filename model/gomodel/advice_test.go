@@ -111,8 +111,8 @@ func TestBriefResultNamesNoOptionOfItsRenderer(t *testing.T) {
 
 func TestTraceNamesItsStart(t *testing.T) {
 	m := gomodel.New("starts", state{}, state{Owner: 7})
-	m.Step("A", "A writes", always, func(s *state) { s.Written = s.Owner })
-	m.Invariant("unwritten", func(s state) bool { return s.Written == 0 })
+	m.Step("A", "A writes", always, func(s *state) { s.Highest = s.Owner })
+	m.Invariant("unwritten", func(s state) bool { return s.Highest == 0 })
 	r := check(t, m)
 	wantInBothTexts(t, r, "The run starts with Owner = 7.")
 	wantInEveryFormat(t, r, "Owner = 7", "json", "shiviz") // JSON has the whole state, and ShiViz has only events

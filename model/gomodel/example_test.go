@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/verify"
+	"lockcheck/model/gomodel"
 	"lockcheck/out"
 )
 
@@ -17,6 +18,21 @@ func TestLease(t *testing.T) {
 	locktest.SafeModel(t, lease(false), verify.Faults("none"))
 	locktest.UnsafeModel(t, lease(false), verify.Faults("pause=1"))
 	locktest.SafeModel(t, lease(true))
+}
+
+// Storage accepts these writes, so a model that judged them by their tokens would stay SAFE.
+func TestLeaseNoticesWrongTokens(t *testing.T) {
+	for name, restart := range map[string]func(*state){
+		"the service forgets its counter": func(s *state) { s.Issued, s.Owner = 0, 0 },
+		"the service repeats a token":     func(s *state) { s.Issued, s.Owner = s.Issued-1, 0 },
+		"storage forgets its token":       func(s *state) { s.Highest = 0 },
+	} {
+		t.Run(name, func(t *testing.T) {
+			m := lease(true)
+			m.Fault("restart", gomodel.Service, name, func(s state) bool { return s.Issued > 0 }, restart)
+			locktest.UnsafeModel(t, m, verify.Properties("no-stale-write"))
+		})
+	}
 }
 
 // The function lease is the lock that opens docs/reference/go-api.md.
@@ -39,8 +55,9 @@ func Example() {
 	//   5. A writes [VIOLATION]
 }
 
+// The function waiter, in docs/reference/go-api.md, misses a release. Its timeout is Optional.
 func ExampleModel_Recoverable() {
-	r, err := verify.CheckModel(context.Background(), candidate(false))
+	r, err := verify.CheckModel(context.Background(), waiter(false))
 	if err != nil {
 		log.Fatal(err)
 	}
@@ -48,13 +65,11 @@ func ExampleModel_Recoverable() {
 		log.Fatal(err)
 	}
 	// Output:
-	// UNSAFE  a run can get stuck, with the goal "has-leader" out of reach
-	// All it takes is a client pause.
+	// UNSAFE  a run can get stuck, with the goal "A-acquires" out of reach
 	//
-	//   1. A campaigns and wins
-	//   2. A pauses until its session expires [fault: pause] [VIOLATION]
-	//   3. A campaigns with its expired session, and fails
-	//   4. A prepares to retry [STILL STUCK]
+	//   1. A finds the lock taken
+	//   2. B releases the lock [VIOLATION]
+	//   3. A starts to watch the lock [STILL STUCK]
 }
 
 func TestLocks(t *testing.T) {

@@ -57,6 +57,11 @@ func TestOptionalStepIsNoWayOut(t *testing.T) {
 	locktest.SafeModel(t, retriedAcquire(true, true))
 }
 
+func TestTimeoutDoesNotHideAMissedWakeUp(t *testing.T) {
+	wantInBothTexts(t, locktest.UnsafeModel(t, waiter(false)), `"A times out" can still happen, but no goal may rely on an optional step`)
+	locktest.SafeModel(t, waiter(true))
+}
+
 func TestOptionalStepMayNeverFire(t *testing.T) {
 	r := locktest.SafeModel(t, retriedAcquire(true, true))
 	if r.IdleSteps != nil || r.CaveatList != nil || r.Qualifier.Mark != "" {

@@ -154,6 +154,71 @@ func TestRecoverableTellsStuckFromFinished(t *testing.T) {
 	}
 }
 
+type election struct{ Leads, Waits, Expired bool }
+
+// candidate retries for ever with its expired session, unless it gets a new one.
+func candidate(newSession bool) *gomodel.Model[election] {
+	m := gomodel.New("candidate", election{})
+	m.Assumes("one candidate")
+	leads := func(s election) bool { return s.Leads }
+
+	m.Step("A", "A campaigns", func(s election) bool { return !s.Leads && !s.Waits }, func(s *election) {
+		s.Leads = !s.Expired
+		s.Waits = s.Expired
+	})
+	m.Says(func(before, after election) string {
+		if after.Leads {
+			return "A campaigns and wins"
+		}
+		return "A campaigns with its expired session, and fails"
+	})
+	m.Step("A", "A prepares to retry", func(s election) bool { return s.Waits }, func(s *election) {
+		*s = election{Expired: !newSession}
+	})
+	m.Fault("pause", "A", "A pauses until its session expires", leads, func(s *election) {
+		*s = election{Expired: true}
+	})
+
+	m.Recoverable("has-leader", leads)
+	return m
+}
+
+func TestStuckRunShowsOneRoundOfRetries(t *testing.T) {
+	locktest.SafeModel(t, candidate(true))
+	r := locktest.UnsafeModel(t, candidate(false))
+	wantText(t, r, out.TextOptions{Brief: true},
+		"[fault: pause] [VIOLATION] 3. A campaigns with its expired session, and fails 4. A prepares to retry [STILL STUCK]")
+	if r.Notes != nil {
+		t.Errorf("a client that retries gets the notes %q", r.Notes)
+	}
+}
+
+func TestSafeGoalNamesOptional(t *testing.T) {
+	const note = "A goal may rely on any step without m.Optional(), even a timeout."
+	wantInBothTexts(t, check(t, candidate(true)), note)
+	wantNoText(t, check(t, lease(true)), "Optional")
+
+	unselected := counter()
+	unselected.Recoverable("full", at(100))
+	wantNoText(t, check(t, unselected, verify.Properties("bounded")), "Optional")
+}
+
+func TestStuckStateWithoutStepsMentionsBounds(t *testing.T) {
+	type terms struct {
+		Term  uint8
+		Leads bool
+	}
+	leads := func(s terms) bool { return s.Leads }
+	m := gomodel.New("election", terms{})
+	m.Step("A", "A wins", func(s terms) bool { return !s.Leads && s.Term < 2 }, func(s *terms) { *s = terms{s.Term + 1, true} })
+	m.Step("A", "A resigns", leads, func(s *terms) { s.Leads = false })
+	m.Fault("crash", "A", "A crashes", always, func(s *terms) { s.Leads = false })
+	m.Recoverable("has-leader", leads)
+	wantInBothTexts(t, locktest.UnsafeModel(t, m), "No step is enabled at the end of this run. If a bound in a guard is the cause")
+
+	wantNoText(t, check(t, waiter(false)), "bound in a guard")
+}
+
 func TestEveryFormatShowsAStuckRun(t *testing.T) {
 	wantInEveryFormat(t, check(t, candidate(false)), "A pauses until")
 
