@@ -27,7 +27,7 @@ func (p *Plan) alternatives(res *checker.Result) *report.Alternatives {
 		return alternatives
 	}
 
-	choseStorage := p.Request.RunDir != "" || p.Request.InMemory || p.cluster != nil
+	choseStorage := p.Request.RunDir != "" || p.Request.InMemory
 	alternatives.RunDir = !choseStorage && res.Limit.Kind != checker.LimitMemory
 	if p.exceedsDefault("clients") { // a proof costs more than a check of the default size
 		alternatives.Proof = p.proofCommand(req)

@@ -20,7 +20,12 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 	if err := refuseRequirements(&p.Request, "a distributed search"); err != nil {
 		return nil, err
 	}
-	defer func(before Limits) { p.Request.Limits, p.cluster = before, nil }(p.Request.Limits)
-	p.cluster, p.Request.RunDir, p.Request.Resume = c, "", false
-	return p.Check(ctx)
+
+	s := searchSettings{Limits: p.Request.Limits, cluster: c}
+	s.RunDir, s.Resume = "", false
+	r, err := p.check(ctx, s, true)
+	if err == nil && r.Alternatives != nil {
+		r.Alternatives.RunDir = false
+	}
+	return r, err
 }

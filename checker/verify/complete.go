@@ -196,18 +196,14 @@ func (p *Plan) addTimedResult(ctx context.Context, r *report.Report, d Details) 
 // checkAsAdvice is [Plan.Check] for a timed result that only accompanies the verdict. It searches
 // no further than the output needs and the budget of ctx allows.
 func (p *Plan) checkAsAdvice(ctx context.Context, d Details) (*report.Report, error) {
-	saved := p.Request.Limits
-	defer func() { p.Request.Limits = saved }()
-
-	if d.Brief {
-		p.Request.First = true
-	}
+	s := within(p.Request.Limits)
+	s.First = s.First || d.Brief
 	if d.Repairs && !p.decidesEverything() {
 		// A zone can cost much more than ZoneCost, so what earlier stages left is not added.
 		const maxZones = limitWork / probe.ZoneCost
-		p.Request.MaxStates = min(probe.Allowance(ctx, saved.MaxStates, true), maxZones)
+		s.MaxStates = min(probe.Allowance(ctx, s.MaxStates, true), maxZones)
 	}
-	return p.Check(ctx)
+	return p.check(ctx, s, true)
 }
 
 // addTimedDetails adds the selected details to a report of [Plan.checkAsAdvice].

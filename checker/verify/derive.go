@@ -51,7 +51,7 @@ func (p *Plan) with(change subject.Change) (*Plan, error) {
 	derived := &Plan{
 		Target:    target,
 		Request:   req,
-		task:      change.Task,
+		label:     change.Task,
 		relatives: p.relatives,
 		answers:   p.answers,
 		probe:     change.Probe,
@@ -238,11 +238,8 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 // Search decides the properties for an analysis. Unless that needs traces of the plan's own
 // model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
-	r.noTraces, r.sliced = effort.NoTraces, effort.Sliced
-	defer func() { r.noTraces, r.sliced = false, false }()
-
-	limits := r.limitsFor(effort)
-	res, err := r.search(ctx, limits)
+	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced}
+	res, err := r.search(ctx, s)
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
 	if err != nil || needsOwnTraces {
 		return res, err
@@ -252,7 +249,7 @@ func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Res
 	if effort.States > 0 {
 		steps = adviceSteps()
 	}
-	return r.decideWithDurations(ctx, res, limits, steps)
+	return r.decideWithDurations(ctx, res, s, steps)
 }
 
 // limitsFor returns the limits of a search for an analysis. An effort with a number of states
@@ -272,18 +269,18 @@ func (r runner) limitsFor(effort subject.Effort) Limits {
 
 // decideWithDurations holds the result of a search for advice to the durations, as a check would.
 // Otherwise advice could print a command as SAFE that is UNSAFE when the user runs it.
-func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, limits Limits, steps []step) (*checker.Result, error) {
+func (r runner) decideWithDurations(ctx context.Context, own *checker.Result, s searchSettings, steps []step) (*checker.Result, error) {
 	need := r.durationNeed()
 	if r.skipsDefaults() {
 		need = report.NotNeeded
 	}
-	evidence, err := r.inquire(ctx, need, own, limits, steps)
+	evidence, err := r.inquire(ctx, need, own, s, steps)
 	if err != nil {
 		return nil, err
 	}
 
 	res, _ := report.Decide(evidence)
-	if !r.noTraces {
+	if !s.noTraces {
 		return res, nil
 	}
 	res.Rules = own.Rules // callers number them by the plan's model
@@ -304,7 +301,7 @@ func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsD
 // the plan's last search, if there is one, because the margin needs most of those states again.
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 	req := &r.Request
-	options := r.options(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers})
+	options := r.options(within(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers}))
 	options.Progress = progress
 	options.Strict = false
 	if r.graph == nil {

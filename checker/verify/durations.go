@@ -68,9 +68,9 @@ func (p *Plan) ForAllDurations() *Plan {
 // An inquiry runs the searches that a result of its plan still needs.
 type inquiry struct {
 	report.Evidence
-	plan   *Plan
-	limits Limits
-	timed  *Plan // nil until a step needs it
+	plan     *Plan
+	settings searchSettings // from which those of each search are derived
+	timed    *Plan          // nil until a step needs it
 	// exceedsQuick says that the quick timed search ran out of states.
 	exceedsQuick bool
 }
@@ -88,15 +88,15 @@ func adviceSteps() []step {
 	return []step{(*inquiry).tryWorstTiming, (*inquiry).searchQuickly, (*inquiry).retryWorstTiming, (*inquiry).excuseDefaults}
 }
 
-// inquire returns the evidence for a verdict. own is the result of the plan's search within l. It
+// inquire returns the evidence for a verdict. own is the result of the plan's search with s. It
 // takes the steps in order, until no search with the durations could change the result.
-func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, l Limits, steps []step) (report.Evidence, error) {
+func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, s searchSettings, steps []step) (report.Evidence, error) {
 	// These belong to the plan's own search.
-	l.Strict = false
-	l.RunDir, l.Resume = "", false
-	l.AllShortest, l.Next = false, 0
+	s.Strict = false
+	s.RunDir, s.Resume, s.cluster = "", false, nil
+	s.AllShortest, s.Next = false, 0
 
-	in := &inquiry{Evidence: p.evidence(own), plan: p, limits: l}
+	in := &inquiry{Evidence: p.evidence(own), plan: p, settings: s}
 	in.Durations = need
 	in.MustHold = p.Request.MustHold
 	if in.AwaitsDurations() && p.Coverage(nil) == report.AllDurations {
@@ -139,8 +139,7 @@ func (in *inquiry) addTimed(res *checker.Result, err error) error {
 
 // searchQuickly runs a small timed search, which decides most requests.
 func (in *inquiry) searchQuickly(ctx context.Context) error {
-	p := in.plan
-	timed, err := p.timedForInquiry()
+	timed, err := in.plan.timedForInquiry()
 	if errors.Is(err, errNoTimedProperty) {
 		in.Durations = report.NotNeeded
 		return nil
@@ -149,14 +148,17 @@ func (in *inquiry) searchQuickly(ctx context.Context) error {
 		return in.addTimed(nil, err)
 	}
 
-	timed.task = cmp.Or(p.task, "--timing bounded")
-	timed.noTraces = p.noTraces
-	timed.advisory = p.noTraces // a search for advice skips the cross-check of the timed program
-	timed.awaited = in.awaited()
+	timed.advisory = in.settings.noTraces // a search for advice skips the cross-check of the timed program
 	in.timed = timed
-	err = in.addTimed(timed.search(ctx, quickLimits(in.limits)))
+	err = in.addTimed(timed.search(ctx, in.timedSettings(quickLimits(in.settings.Limits))))
 	in.exceedsQuick = tooLarge(in.last().Result)
 	return err
+}
+
+// timedSettings returns the settings of a search of in.timed.
+func (in *inquiry) timedSettings(l Limits) searchSettings {
+	task := cmp.Or(in.plan.label, "--timing bounded")
+	return searchSettings{Limits: l, task: task, noTraces: in.settings.noTraces, awaited: in.awaited()}
 }
 
 // timedForInquiry returns the plan with its durations. The probes of several faults share one timed
@@ -170,7 +172,7 @@ func (p *Plan) timedForInquiry() (*Plan, error) {
 
 // awaited returns the properties that the timed search must decide even after another violation.
 func (in *inquiry) awaited() (names []string) {
-	if in.limits.Quick && in.Own.Verdict != checker.Unsafe { // any violation will do
+	if in.settings.Quick && in.Own.Verdict != checker.Unsafe { // any violation will do
 		return nil
 	}
 	about := report.Report{Model: in.Model}
@@ -197,7 +199,7 @@ func tooLarge(res *checker.Result) bool {
 
 // searchWorstTiming is [inquiry.searchWorstTimingUpTo] with only the user's limits.
 func (in *inquiry) searchWorstTiming(ctx context.Context) error {
-	return in.searchWorstTimingUpTo(ctx, in.limits.MaxStates)
+	return in.searchWorstTimingUpTo(ctx, in.settings.MaxStates)
 }
 
 // tryWorstTiming is [inquiry.searchWorstTimingUpTo] the size at which a timed search would probably be
@@ -226,14 +228,14 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 		return nil
 	}
 
-	l := in.limits
-	l.MaxStates = min(states, cmp.Or(in.plan.Request.MaxStates, states))
-	l.First = in.Own.Verdict != checker.Unsafe // after an UNSAFE, it must get past the known violation
-	l.Headline = true
-	l.Quick, l.Selected = false, false
-	q.noTraces = true
-	q.sliced = in.plan.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
-	res, err := q.search(ctx, l)
+	s := in.settings
+	s.MaxStates = min(states, cmp.Or(in.plan.Request.MaxStates, states))
+	s.First = in.Own.Verdict != checker.Unsafe // after an UNSAFE, it must get past the known violation
+	s.Headline = true
+	s.Quick, s.Selected = false, false
+	s.noTraces = true
+	s.sliced = s.sliced || in.Own.Verdict == checker.Unsafe // a slice drops what only the violated properties need
+	res, err := q.search(ctx, s)
 	if err != nil {
 		return probe.Bug(err)
 	}
@@ -247,7 +249,7 @@ func (in *inquiry) searchWorstTimingUpTo(ctx context.Context, states int64) erro
 
 // searchFully repeats a quick search that was too small, with only the user's limits.
 func (in *inquiry) searchFully(ctx context.Context) error {
-	reachedUsersLimit := in.limits.MaxStates > 0 && in.limits.MaxStates < quickZones
+	reachedUsersLimit := in.settings.MaxStates > 0 && in.settings.MaxStates < quickZones
 	if !in.exceedsQuick || reachedUsersLimit {
 		return nil
 	}
@@ -260,10 +262,10 @@ func (in *inquiry) searchFully(ctx context.Context) error {
 		return nil
 	}
 
-	l := in.limits
+	l := in.settings.Limits
 	l.Quick = true
 	l.Headline = in.MustHold == nil // those must be decided even after the most severe violation
-	err := in.addTimed(in.timed.search(ctx, l))
+	err := in.addTimed(in.timed.search(ctx, in.timedSettings(l)))
 	if optional {
 		in.giveUp()
 	}
@@ -294,14 +296,14 @@ func (in *inquiry) giveUp() {
 // suspectsDefaults reports whether a quick timed search with no fault or one alone finds a worse
 // violation, or is interrupted. More faults could hide that violation, by making the search too large.
 func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
-	l := quickLimits(in.limits)
+	l := quickLimits(in.settings.Limits)
 	l.First = in.Own.Verdict != checker.Unsafe
 	for _, faults := range append([]string{"none"}, in.timed.singleFaults()...) {
 		q, err := in.timed.SwitchFaults(faults)
 		if err != nil {
 			continue
 		}
-		res, err := q.search(ctx, l)
+		res, err := q.search(ctx, within(l))
 		if err != nil {
 			continue
 		}

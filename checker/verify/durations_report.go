@@ -67,7 +67,7 @@ func (p *Plan) defaultsAreMinor() bool {
 
 // warnOfDefaults adds a caveat to a restricted SAFE unless the model's own durations bear it out.
 func (p *Plan) warnOfDefaults(ctx context.Context, r *report.Report) {
-	e, err := p.inquire(ctx, report.BestEffort, r.Result, p.Request.Limits, verdictSteps())
+	e, err := p.inquire(ctx, report.BestEffort, r.Result, within(p.Request.Limits), verdictSteps())
 	res, source := report.Decide(e)
 	switch {
 	case source >= 0:
@@ -117,6 +117,6 @@ func (p *Plan) isSafeWith(ctx context.Context, durations map[string]string) bool
 	}
 	l := quickLimits(p.Request.Limits)
 	l.First = true
-	res, err := q.search(ctx, l)
+	res, err := q.search(ctx, within(l))
 	return err == nil && res.Verdict == checker.Safe
 }

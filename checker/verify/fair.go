@@ -85,9 +85,9 @@ func (p *Plan) selectLeadsTo(named []string) error {
 }
 
 // searchFair runs the ordinary search, and then decides the leads-to properties.
-func (p *Plan) searchFair(ctx context.Context, l Limits) (*checker.Result, error) {
-	l.Quick, l.Selected = false, false
-	res, err := p.searchUntimed(ctx, l)
+func (p *Plan) searchFair(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	s.Quick, s.Selected = false, false
+	res, err := p.searchUntimed(ctx, s)
 	if err != nil {
 		return nil, err
 	}
@@ -106,7 +106,7 @@ func (p *Plan) searchFair(ctx context.Context, l Limits) (*checker.Result, error
 		return nil, err
 	}
 	q.Request.Progress = p.Request.Progress
-	decided, limit, err := checker.CheckFair(ctx, q.System, q.options(l), p.fairness.claims)
+	decided, limit, err := checker.CheckFair(ctx, q.System, q.options(within(s.Limits)), p.fairness.claims)
 	if err != nil && !errors.Is(err, ctx.Err()) {
 		return nil, err
 	} else if err != nil {

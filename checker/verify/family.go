@@ -151,8 +151,8 @@ func (p *Plan) compileWithEveryFault(options vm.Options) *compiled {
 
 // searchShared runs a small untimed search on the family's program. It returns nil if that
 // does not apply, or if the search is larger or fails; the plan's own program then decides.
-func (p *Plan) searchShared(ctx context.Context, limits Limits) *checker.Result {
-	if !p.suitsSharedProgram(limits) {
+func (p *Plan) searchShared(ctx context.Context, s searchSettings) *checker.Result {
+	if !p.suitsSharedProgram(s) {
 		return nil
 	}
 	sharing := *p
@@ -160,18 +160,18 @@ func (p *Plan) searchShared(ctx context.Context, limits Limits) *checker.Result 
 		return nil
 	}
 
-	allowed := limits.MaxStates
-	if !p.sliced { // otherwise it continues on a slice, which the family shares too
-		limits.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
+	allowed := s.MaxStates
+	if !s.sliced { // otherwise it continues on a slice, which the family shares too
+		s.MaxStates = min(cmp.Or(allowed, sharedStates), sharedStates)
 	}
-	res, err := sharing.runEngine(ctx, limits)
+	res, err := sharing.runEngine(ctx, s)
 	if err != nil {
 		return nil
 	}
 
 	// The result stands if the plan's own program would stop at the same level.
 	endedByItself := res.Limit == nil || res.Limit.Kind == checker.LimitBudget
-	reachedCallersLimit := tooLarge(res) && limits.MaxStates == allowed
+	reachedCallersLimit := tooLarge(res) && s.MaxStates == allowed
 	if endedByItself || reachedCallersLimit {
 		return res
 	}
@@ -180,9 +180,9 @@ func (p *Plan) searchShared(ctx context.Context, limits Limits) *checker.Result 
 
 // suitsSharedProgram reports whether a search should try the family's program first. That pays off
 // for one of many small searches, such as a table's cell, whose plan is not compiled yet.
-func (p *Plan) suitsSharedProgram(limits Limits) bool {
-	oneOfMany := limits.Headline || p.varies || p.sliced
+func (p *Plan) suitsSharedProgram(s searchSettings) bool {
+	oneOfMany := s.Headline || p.varies || s.sliced
 	usesOtherEngine := p.Request.Timed || p.Request.Prove || p.Request.Fair
-	setUpAsLarge := limits.SliceAfter > 0 || limits.RunDir != "" || p.cluster != nil
+	setUpAsLarge := s.SliceAfter > 0 || s.RunDir != "" || s.cluster != nil
 	return oneOfMany && p.System == nil && !usesOtherEngine && !setUpAsLarge
 }

@@ -20,7 +20,8 @@ import (
 const singleFaultStates = 2_000_000
 
 // withSingleFaults returns own with the data loss that one of the plan's faults shows, if any.
-func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*checker.Result, error) {
+// maxStates is the limit of the search that gave own.
+func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result, maxStates int64) (*checker.Result, error) {
 	undecided := undecidedDataLoss(own)
 	if undecided == nil || !p.triesSingleFaults(own) {
 		return own, nil
@@ -30,7 +31,7 @@ func (p *Plan) withSingleFaults(ctx context.Context, own *checker.Result) (*chec
 	if p.Request.Timed {
 		states = unaskedZones
 	}
-	effort := subject.Effort{States: cmp.Or(p.Request.MaxStates, states), First: true}
+	effort := subject.Effort{States: cmp.Or(maxStates, states), First: true}
 
 	for _, fault := range p.singleFaults() {
 		change := subject.WithFaults(p.config(), fault)

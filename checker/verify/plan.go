@@ -45,7 +45,6 @@ type Plan struct {
 	graph    *timed.Graph      // of the last timed search, until an analysis takes it
 	skipped  []report.Skipped
 	implicit []string // requested assertions, no-run-time-error and no-deadlock
-	task     string   // see Progress.Task
 
 	asked        Request           // see command
 	recipe       recipe            // of Model
@@ -55,17 +54,13 @@ type Plan struct {
 	implied      bool              // likewise
 
 	// Of a derived plan:
+	label     string // of the change that derived it; see Progress.Task
 	relatives *relatives
 	answers   *sync.Map // an [Advisor]'s, in place of the target's
 	varies    bool      // its family is likely to be searched under further faults
 	probe     bool      // see subject.Change
 	advisory  bool      // likewise
 	onlyHarms bool      // likewise
-	noTraces  bool      // set during a search
-	sliced    bool      // likewise
-	awaited   []string  // properties that even a quick search must decide
-
-	cluster checker.Cluster // set during [Plan.CheckOn]
 }
 
 // A recipe is all that a plan's model is made from, other than its target. [Plan.resolve]
@@ -110,7 +105,7 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 
 // newPlan makes a plan that shares nothing. Of the change, only the task and the edits of the model count.
 func (t *Target) newPlan(req Request, c subject.Change) (*Plan, error) {
-	p := &Plan{Target: t, Request: req, task: c.Task, relatives: new(relatives)}
+	p := &Plan{Target: t, Request: req, label: c.Task, relatives: new(relatives)}
 	return p, p.configure(c, nil)
 }
 

@@ -37,13 +37,17 @@ const sliceStates = 500_000
 // check ends early, the verdict is INCOMPLETE.
 //
 // [Plan.Complete] is a separate step, so that a caller can show the verdict first.
-func (p *Plan) Check(ctx context.Context) (*report.Report, error) { return p.check(ctx, true) }
+func (p *Plan) Check(ctx context.Context) (*report.Report, error) {
+	return p.check(ctx, within(p.Request.Limits), true)
+}
 
 // Search is [Plan.Check] for a caller that needs only the result. It skips the analyses that
 // qualify one, so the report may lack caveats, and names no flag as the cause of a violation.
-func (p *Plan) Search(ctx context.Context) (*report.Report, error) { return p.check(ctx, false) }
+func (p *Plan) Search(ctx context.Context) (*report.Report, error) {
+	return p.check(ctx, within(p.Request.Limits), false)
+}
 
-func (p *Plan) check(ctx context.Context, qualify bool) (*report.Report, error) {
+func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
 	if err := validate(&p.Request); err != nil {
 		return nil, err
 	}
@@ -52,16 +56,16 @@ func (p *Plan) check(ctx context.Context, qualify bool) (*report.Report, error) 
 	if p.Request.HasRequirements() {
 		return checkRequirements(ctx, p)
 	}
-	return p.checkWithin(ctx, p.Request.Limits, qualify)
+	return p.checkWithin(ctx, s, qualify)
 }
 
-func (p *Plan) checkWithin(ctx context.Context, l Limits, qualify bool) (*report.Report, error) {
+func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
 	need := p.durationNeed()
-	own, err := p.search(ctx, l)
+	own, err := p.search(ctx, s)
 	if err != nil {
 		return nil, err
 	}
-	evidence, err := p.inquire(ctx, need, own, l, verdictSteps())
+	evidence, err := p.inquire(ctx, need, own, s, verdictSteps())
 	if err != nil {
 		return nil, err
 	}
@@ -71,7 +75,7 @@ func (p *Plan) checkWithin(ctx context.Context, l Limits, qualify bool) (*report
 		return searcher.resultOnly(res), nil
 	}
 
-	res, err = searcher.withSingleFaults(ctx, res)
+	res, err = searcher.withSingleFaults(ctx, res, s.MaxStates)
 	if err != nil {
 		return nil, err
 	}
@@ -82,59 +86,59 @@ func (p *Plan) checkWithin(ctx context.Context, l Limits, qualify bool) (*report
 		return nil, err
 	}
 	r := p.describe(ctx, res)
-	r.AllShortest, r.Next = l.AllShortest, int(l.Next)
+	r.AllShortest, r.Next = s.AllShortest, int(s.Next)
 	return r, nil
 }
 
 // search runs the timed or the untimed engine.
-func (p *Plan) search(ctx context.Context, l Limits) (*checker.Result, error) {
-	return p.runEngine(request.BeginSearch(ctx), l)
+func (p *Plan) search(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	return p.runEngine(request.BeginSearch(ctx), s)
 }
 
-func (p *Plan) runEngine(ctx context.Context, l Limits) (*checker.Result, error) {
-	if res := p.searchShared(ctx, l); res != nil {
+func (p *Plan) runEngine(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	if res := p.searchShared(ctx, s); res != nil {
 		return res, nil
 	}
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}
-	ctx, cancel := WithTimeout(ctx, l.Timeout)
+	ctx, cancel := WithTimeout(ctx, s.Timeout)
 	defer cancel()
 	run := p.searchUntimed
 	switch {
 	case p.Request.Timed:
 		run = p.searchTimed
 	case p.Request.Prove:
-		run = func(ctx context.Context, l Limits) (*checker.Result, error) {
-			return proof.Prove(ctx, p.subject(), p.proofOptions(l))
+		run = func(ctx context.Context, s searchSettings) (*checker.Result, error) {
+			return proof.Prove(ctx, p.subject(), p.proofOptions(s.Limits))
 		}
 	case p.fairness != nil:
 		run = p.searchFair
 	}
-	res, err := run(ctx, l)
+	res, err := run(ctx, s)
 	if err == nil && anyHolds(res.Properties) {
 		err = p.crossCheck(res.Transitions)
 	}
 	if err != nil {
 		return nil, err
 	}
-	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && l.Timeout > 0 {
-		res.Limit.Value = l.Timeout.String()
+	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && s.Timeout > 0 {
+		res.Limit.Value = s.Timeout.String()
 	}
 	p.sortBySeverity(res)
 	return res, nil
 }
 
-func (p *Plan) searchUntimed(ctx context.Context, l Limits) (*checker.Result, error) {
+func (p *Plan) searchUntimed(ctx context.Context, s searchSettings) (*checker.Result, error) {
 	identity := ""
-	if l.RunDir != "" {
+	if s.RunDir != "" {
 		identity = fmt.Sprintf("%s, request %.6x, by %s", p.Target.Name, sha256.Sum256([]byte(p.key(request.StateSpace))), Tool)
 	}
-	return searchSystem(ctx, p.System, p.options(l), l, identity)
+	return searchSystem(ctx, p.System, p.options(s), s.Limits, identity)
 }
 
-func (p *Plan) searchTimed(ctx context.Context, l Limits) (*checker.Result, error) {
-	g, err := p.newGraph(p.options(l))
+func (p *Plan) searchTimed(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	g, err := p.newGraph(p.options(s))
 	if err != nil {
 		return nil, err
 	}
@@ -163,48 +167,6 @@ func engineLimits(l Limits) checker.Options {
 		First: l.First, MaxStates: l.MaxStates, MaxDepth: l.MaxDepth, AllShortest: l.AllShortest, Next: int(l.Next),
 		Memory: memory, Workers: cmp.Or(int(l.Workers), defaultWorkers(runtime.GOMAXPROCS(0), memory)),
 	}
-}
-
-// options translates limits into the options of both engines.
-func (p *Plan) options(l Limits) checker.Options {
-	opt := engineLimits(l)
-	opt.Tree, opt.Ranks, opt.Deadlock, opt.Cluster = p.Model, p.Ranks, p.Deadlock, p.cluster
-	opt.Strict, opt.NaturalOrder, opt.NoTraces = l.Strict || p.coversRequired(), p.Model.Annotated(), p.noTraces
-	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
-	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
-		opt.SliceAfter = cmp.Or(l.SliceAfter, sliceStates)
-		if p.sliced {
-			opt.SliceAfter = 1
-		}
-		// A slice for selected properties omits much more. Advice has its own, smaller budgets.
-		opt.SliceEarly = l.SliceAfter == 0 && !p.noTraces && len(p.Request.Properties) > 0 && !p.allProperties()
-	}
-	if l.Headline {
-		opt.Decisive = p.Decisive()
-	}
-	if l.Quick || l.Selected && !p.allProperties() {
-		opt.ViolationBudget = quickStates
-		if p.Request.Timed {
-			opt.ViolationBudget = quickZones
-		}
-		opt.Awaited = p.awaited
-		if !l.Quick {
-			opt.Awaited = slices.Concat(p.Properties, p.implicit)
-		}
-	}
-	if show := p.showProgress(); show != nil {
-		opt.Progress = func(s checker.Progress) { show(s, p.task) }
-	}
-	return opt
-}
-
-// Decisive returns the property whose violation a report shows whatever else is
-// violated, or "" if there is none.
-func (p *Plan) Decisive() string {
-	if len(p.Properties) == 0 || !p.noTraces && advice.Suspects(p.config()) != nil {
-		return ""
-	}
-	return p.Properties[0]
 }
 
 // coversRequired reports whether an unreached cover rules out SAFE even without

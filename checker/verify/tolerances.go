@@ -136,7 +136,7 @@ func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), p.options(p.Request.Limits).Workers)
+	m, err := limits.Map(ctx, p.subject(), limits.Grid(g), engineLimits(p.Request.Limits).Workers)
 	return m, asRequestError(err)
 }
 

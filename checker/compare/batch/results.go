@@ -65,9 +65,9 @@ func (b *Batch) withinStateLimit(p *verify.Plan) *checker.Result {
 	if limit == 0 || p.Request.Timed { // a timed search limits its zones
 		return nil
 	}
-	p.Request.MaxStates = 0
-	entry, ok := b.searches.Load(sha256.Sum256([]byte(p.Key())))
-	p.Request.MaxStates = limit
+	unlimited := *p
+	unlimited.Request.MaxStates = 0
+	entry, ok := b.searches.Load(sha256.Sum256([]byte(unlimited.Key())))
 	if !ok {
 		return nil
 	}

@@ -1,0 +1,68 @@
+package verify
+
+import (
+	"cmp"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+)
+
+// searchSettings are the arguments of one search. A plan says what is checked, and is the same for
+// all of its searches.
+type searchSettings struct {
+	Limits
+
+	task     string          // names the search in its progress, if the plan's label does not
+	noTraces bool            // only the decisions are needed
+	sliced   bool            // drop what no undecided property needs from the first state on
+	awaited  []string        // properties that even a quick search must decide
+	cluster  checker.Cluster // nil for a search on this machine
+}
+
+// within returns the settings of an ordinary search.
+func within(l Limits) searchSettings { return searchSettings{Limits: l} }
+
+// options translates the settings of a search into the options of both engines.
+func (p *Plan) options(s searchSettings) checker.Options {
+	opt := engineLimits(s.Limits)
+	opt.Tree, opt.Ranks, opt.Deadlock, opt.Cluster = p.Model, p.Ranks, p.Deadlock, s.cluster
+	opt.Strict, opt.NaturalOrder, opt.NoTraces = s.Strict || p.coversRequired(), p.Model.Annotated(), s.noTraces
+	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
+	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
+		opt.SliceAfter = cmp.Or(s.SliceAfter, sliceStates)
+		if s.sliced {
+			opt.SliceAfter = 1
+		}
+		// A slice for selected properties omits much more. Advice has its own, smaller budgets.
+		opt.SliceEarly = s.SliceAfter == 0 && !s.noTraces && len(p.Request.Properties) > 0 && !p.allProperties()
+	}
+	if s.Headline {
+		opt.Decisive = p.decisive(s)
+	}
+	if s.Quick || s.Selected && !p.allProperties() {
+		opt.ViolationBudget = quickStates
+		if p.Request.Timed {
+			opt.ViolationBudget = quickZones
+		}
+		opt.Awaited = s.awaited
+		if !s.Quick {
+			opt.Awaited = slices.Concat(p.Properties, p.implicit)
+		}
+	}
+	if show := p.showProgress(); show != nil {
+		opt.Progress = func(progress checker.Progress) { show(progress, cmp.Or(s.task, p.label)) }
+	}
+	return opt
+}
+
+// Decisive returns the property whose violation a report shows whatever else is
+// violated, or "" if there is none.
+func (p *Plan) Decisive() string { return p.decisive(searchSettings{}) }
+
+func (p *Plan) decisive(s searchSettings) string {
+	if len(p.Properties) == 0 || !s.noTraces && advice.Suspects(p.config()) != nil {
+		return ""
+	}
+	return p.Properties[0]
+}
