@@ -41,6 +41,8 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"the invariant is replaced", unfenced(`"no-stale-write" !stale`, `"other" newest <= version`), 3, 1},
 		{"the invariant is on request", unfenced("severity 1", "severity 1 on-request"), 3, 1},
 		{"a paused lease never expires", unfenced("(paused[c] | ", "("), 0, 1},
+		{"a pause never ends", unfenced("    paused[c] ==>", "    false ==>"), 0, 1},
+		{"the lock gets stuck", []string{"if holds(c) then undefine holder; end;", "", " | !believes(c) & !in_flight(c))", ")"}, 0, 1},
 		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 3, 1},

@@ -89,7 +89,6 @@
   why: The heartbeats stop with the work, so the row still becomes free.
   replace:
     - ["if holds(c) then undefine holder; end; reset(c);", "reset(c);"]
-    - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults none}
     - {flags: "", limit: 18s}
@@ -100,7 +99,30 @@
     - ["if holds(c) then undefine holder; end; reset(c);", "undefine holder; reset(c);"]
   checks:
     - {flags: --pause 1s, violates: no-stale-write}
-    - {flags: --fencing, limit: none}
+    - {flags: --fencing, violates: grant-exclusion}
+    - {flags: --fencing --property no-stale-write, limit: none}
+
+- name: acquire without checking the expiry time
+  why: Two clients hold the row at once. Fencing still keeps their writes in order.
+  replace:
+    - [" & isundefined(holder) &", " &"]
+  checks:
+    - {flags: --fencing --faults none, violates: grant-exclusion}
+
+- name: keep sending heartbeats after a crash
+  why: A helper process that outlives its client keeps the row for ever.
+  replace:
+    - ["(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)"]
+  checks:
+    - {flags: --faults none}
+    - {flags: --faults crash, violates: recoverable, warns: Expire}
+
+- name: a pause never ends
+  why: The old holder's write never arrives, so the SAFE must be marked.
+  replace:
+    - ["    paused[c] ==> begin paused[c] := false; end;", "    false ==> begin end;"]
+  checks:
+    - {flags: "", warns: storage receives a late write}
 
 - name: send heartbeats from another process
   why: The holder's pause no longer stops them, so its row never expires while it works.
@@ -221,7 +243,6 @@
   replace:
     - ["writing, done", "writing, done, gone"]
     - ["if holds(c) then undefine holder; end; reset(c);", "phase[c] := gone;"]
-    - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults none, violates: recoverable, warns: Release}
 
@@ -231,7 +252,6 @@
     - ["writing, done", "writing, done, gone"]
     - ["if holds(c) then undefine holder; end; reset(c);", "phase[c] := gone;"]
     - ["phase[c] != done;", "phase[c] != done & phase[c] != gone;"]
-    - ["invariant \"no-stale-write\" !stale;", "invariant \"no-stale-write\" !stale;\nliveness \"recoverable\" isundefined(holder);"]
   checks:
     - {flags: --faults none}
 
