@@ -109,13 +109,13 @@
   checks:
     - {flags: --fencing --faults none, violates: grant-exclusion}
 
-- name: keep sending heartbeats after a crash
-  why: A helper process that outlives its client keeps the row for ever.
+- name: set no expiry time
+  why: Only a release frees the row, so a crashed holder keeps it for ever.
   replace:
-    - ["(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)"]
+    - ["holds(c) & (TIMED | paused[c] | (believes(c) ? !renews(c) : !in_flight(c)))", "false"]
   checks:
     - {flags: --faults none}
-    - {flags: --faults crash, violates: recoverable, warns: Expire}
+    - {flags: --faults crash, violates: recoverable}
 
 - name: a pause never ends
   why: The old holder's write never arrives, so the SAFE must be marked.
@@ -244,7 +244,8 @@
     - ["writing, done", "writing, done, gone"]
     - ["if holds(c) then undefine holder; end; reset(c);", "phase[c] := gone;"]
   checks:
-    - {flags: --faults none, violates: recoverable, warns: Release}
+    - {flags: --faults none --property recoverable, violates: recoverable, warns: Release}
+    - {flags: --faults none, violates: grant-exclusion, warns: Release}
 
 - name: exit instead of releasing, and say so in believes
   why: The heartbeats stop, so the row expires.
