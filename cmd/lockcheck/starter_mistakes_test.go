@@ -47,6 +47,7 @@ var starterEdits = []starterEdit{
 
 	{"storage does not remember the token", []string{"newest := its_token; ", ""}, staleWrite},
 	{"storage keeps its first token", []string{"newest := its_token;", "if newest = 0 then newest := its_token; end;"}, staleWrite},
+	{"storage remembers a rejected token too", []string{"    clear sent[c];\n", "    newest := sent[c].token; clear sent[c];\n"}, staleWrite},
 	{"release clears storage's token", []string{starterRelease, "newest := 0; " + starterRelease}, staleWrite},
 	{"expiry clears storage's token", []string{"expired[c] := believes(c);", "expired[c] := believes(c); newest := 0;"}, staleWrite},
 

@@ -44,15 +44,20 @@ var goStarterEdits = []struct {
 	{"release deletes the counter", []string{goRelease, goRelease + "\ns.Issued = 0"}, staleWrite},
 
 	{"the write has the service's last token", []string{"accepted := ", "s.Client[c].Token = s.Issued\naccepted := "}, staleWrite},
-	{"the token is issued with the write", []string{"s.Issued++", "", "accepted := ", "s.Issued++\ns.Client[c].Token = s.Issued\naccepted := "}, staleWrite},
+	{"the token is issued with the first write", []string{
+		"s.Issued++", "", ", Token: s.Issued", "",
+		"accepted := ", "if s.Client[c].Token == 0 {\ns.Issued++\ns.Client[c].Token = s.Issued\n}\naccepted := ",
+	}, staleWrite},
 
 	{"storage checks nothing", []string{goTokenCheck, "true"}, staleWrite},
 	{"storage rejects only a repeated token", []string{goTokenCheck, "s.Client[c].Token != s.Highest"}, staleWrite},
 	{"storage compares the wrong way round", []string{goTokenCheck, "s.Client[c].Token <= s.Highest"}, lockedOut},
-	{"storage allows no gap between tokens", []string{goTokenCheck, "s.Client[c].Token == s.Highest+1"}, lockedOut},
+	{"storage rejects an equal token", []string{goTokenCheck, "s.Client[c].Token > s.Highest"}, lockedOut},
+	{"storage allows no gap between tokens", []string{goTokenCheck, "s.Client[c].Token == s.Highest || s.Client[c].Token == s.Highest+1"}, lockedOut},
 
 	{"storage does not remember the token", []string{goRemember, ""}, staleWrite},
-	{"storage counts writes instead", []string{goRemember, "s.Highest++"}, staleWrite},
+	{"storage counts holders instead", []string{goRemember, "s.Highest = min(s.Highest+1, s.Client[c].Token)"}, staleWrite},
+	{"storage remembers a rejected token too", []string{"if accepted {", "{"}, staleWrite},
 	{"release clears storage's token", []string{goRelease, goRelease + "\ns.Highest = 0"}, staleWrite},
 
 	{"acquire ignores the owner", []string{" && s.Owner == 0 &&", " &&"}, grantedTwice},
@@ -68,9 +73,9 @@ var goStarterEdits = []struct {
 
 	{"nothing is edited", nil, ""},
 	{"a step is renamed", []string{" acquires the lock", " runs SET NX"}, ""},
-	{"a variable is added", []string{"Wrote  bool", "Wrote, Logged bool", "s.Client[c].Wrote = true", "s.Client[c].Wrote, s.Client[c].Logged = true, true"}, ""},
+	{"a variable is added", []string{"Active bool", "Active, Wrote bool", "accepted := ", "s.Client[c].Wrote = true\naccepted := "}, ""},
 	{"tokens have gaps", []string{"s.Issued++", "s.Issued += 10"}, ""},
-	{"storage rejects an equal token, and each holder writes once", []string{goTokenCheck, "s.Client[c].Token > s.Highest"}, ""},
+	{"the lease is left to expire", []string{goRelease, ""}, ""},
 }
 
 // goBaselineTests holds each copy to the table of the unedited starter.

@@ -36,8 +36,9 @@ type Model struct {
 	Gate    string // the flags of init that gate the model, or empty
 }
 
-// starterGate also fails if an edit only hides the race, as when a pause never ends.
-const starterGate = "--expect safe --fail-on untested,vacuous"
+// starterGate also fails if an edit only hides the race, as when a pause never ends. Some
+// mistakes need a third client, such as storage that remembers a token which it has rejected.
+const starterGate = "--clients 3 --expect safe --fail-on untested,vacuous"
 
 // ErrUnknownModel means that a name is neither a starter nor in the library.
 var ErrUnknownModel = errors.New("unknown model")

@@ -24,7 +24,6 @@ type lockState struct {
 type lockClient struct {
 	Active bool // from its acquire to its release
 	Token  uint8
-	Wrote  bool
 
 	// These too are only for the properties.
 	Turn   uint8 // the number of its grant
@@ -55,17 +54,15 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 				s.recordGrant(c)
 			})
 
+		// A holder may write any number of times.
 		accepts := func(s lockState) bool { return !fenced || s.Client[c].Token >= s.Highest }
-		m.Step(name, name+" writes",
-			func(s lockState) bool { return believes(s) && !s.Client[c].Wrote },
-			func(s *lockState) {
-				accepted := accepts(*s)
-				if accepted {
-					s.Highest = s.Client[c].Token
-				}
-				s.Client[c].Wrote = true
-				s.recordWrite(c, accepted)
-			})
+		m.Step(name, name+" writes", believes, func(s *lockState) {
+			accepted := accepts(*s)
+			if accepted {
+				s.Highest = s.Client[c].Token
+			}
+			s.recordWrite(c, accepted)
+		})
 		m.Says(func(before, after lockState) string {
 			if accepts(before) {
 				return name + " writes, and storage accepts it"
@@ -73,14 +70,12 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 			return fmt.Sprintf("%s writes, but storage rejects token %d", name, before.Client[c].Token)
 		})
 
-		m.Step(name, name+" releases the lock",
-			func(s lockState) bool { return s.Client[c].Wrote },
-			func(s *lockState) {
-				if holds(*s) {
-					s.Owner = 0
-				}
-				s.Client[c] = lockClient{}
-			})
+		m.Step(name, name+" releases the lock", believes, func(s *lockState) {
+			if holds(*s) {
+				s.Owner = 0
+			}
+			s.Client[c] = lockClient{}
+		})
 
 		// There is no clock: a lease runs out only if its holder pauses or is gone.
 		expire := func(s *lockState) {
