@@ -37,9 +37,9 @@ type AnswerFact struct {
 
 // AnswerOf returns the answer of a report, with what Plan.Complete has added to it.
 func AnswerOf(r *report.Report) Answer {
-	a := Answer{Clause: describe.Lead(r), Sentences: []string{}, Risks: []string{}, Facts: []AnswerFact{}}
+	a := Answer{Clause: describe.Answer(r), Sentences: []string{}, Risks: []string{}, Facts: []AnswerFact{}}
 	facts := slices.Concat(describe.Fix(r, false), describe.Open(r), describe.Conditions(r))
-	sentences := slices.Concat([]string{describe.LeadCause(r)}, describe.Promise(r), describe.TimingClaim(r))
+	sentences := slices.Concat([]string{describe.LeadCause(r), describe.FaultlessHarm(r)}, describe.Promise(r), describe.TimingClaim(r))
 	switch r.Result.Verdict {
 	case checker.Safe:
 		heading, risks := describe.Exposed(r, 0)

@@ -313,7 +313,7 @@ func violatedAtOnce() *Report {
 	return r
 }
 
-// twoAnswers is an answer for any timing, and one with numbers.
+// twoAnswers is an untimed result with the timed one that accompanies it.
 func twoAnswers() *Report {
 	r := unsafe()
 	r.Bounded = safe()

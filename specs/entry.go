@@ -85,6 +85,8 @@ type Entry struct {
 	Verdict string     `yaml:"verdict"` // under the default faults: safe or unsafe
 	Assumes Assumption `yaml:"assumes"`
 	Remark  string     `yaml:"remark"` // shown as a note with every verdict
+	// RemarkSuggests lists the faults that Remark tells the user to try. A check that has them all omits it.
+	RemarkSuggests []string `yaml:"remark-suggests"`
 	// Prevention says, by fault kind, how a deployment avoids that fault. It is shown as a note if
 	// the counterexample has the fault, and is inherited like NotApplicable.
 	Prevention map[string]string `yaml:"prevention"`
@@ -263,7 +265,9 @@ func (e Entry) Values() []Value {
 func (e Entry) inherit(base Entry) Entry {
 	e.Spec, e.Family = base.Spec, base.Family
 	e.Backend = cmp.Or(e.Backend, base.Backend)
-	e.Remark = cmp.Or(e.Remark, base.Remark)
+	if e.Remark == "" {
+		e.Remark, e.RemarkSuggests = base.Remark, base.RemarkSuggests
+	}
 	e.Faults = cmp.Or(e.Faults, base.Faults)
 	e.Params = overlay(base.Params, e.Params)
 	e.Durations = overlay(base.Durations, e.Durations)

@@ -27,6 +27,10 @@ type Exposure struct {
 	SameJob bool
 	// BothAct says how two clients can act as holder at once although storage checks their writes, or is nil.
 	BothAct *FaultEffect
+	// ExtraClient is what one more client does to a SAFE check. It is nil unless a harm was found.
+	ExtraClient *FaultEffect
+	// Enough is for an untimed UNSAFE whose run has a pause or a delay. It may be nil.
+	Enough *SufficientFault
 	// Lease comes before Fix, for an UNSAFE whose work outlasts its lease. Otherwise it is nil.
 	Lease *LongerLease
 	// FencingFails says that a fencing token was tried or is in use, and does not help.
@@ -59,6 +63,16 @@ func (e *Exposure) Best() *Fix {
 		return e.Version
 	}
 	return e.Fix
+}
+
+// A SufficientFault is the shortest single pause or delay that causes the violation of an untimed check,
+// if the check's durations apply and nothing else fails.
+type SufficientFault struct {
+	Fault      string // "pause" or "delay"
+	Length     string
+	JobTime    string // how long the job takes beside it, or empty if that plays no part
+	BoundGiven bool   // the request bounds that fault, as with --max-pause
+	Claim      Claim
 }
 
 // LongerLease is a lease that covers the work, and the requested pause and delay, with headroom.

@@ -65,7 +65,8 @@ func (p *Plan) AddCause(ctx context.Context, r *report.Report) error {
 	return p.extend(ctx, r, advice.AddFaultless)
 }
 
-// addAdvice spends one budget on the fix, the warnings, the limits and the list of repairs, in that order.
+// addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
+// repairs, in that order.
 func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Report, d Details) error {
 	r.Renewal = caveat.Renewal(check.Config)
 	if r.Result.Verdict == checker.Incomplete {
@@ -87,20 +88,21 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 		}
 	}
 
+	if err := p.addEnough(ctx, small, r); err != nil {
+		return err
+	}
+
 	probe.Grant(budgeted, limitWork)
 	figuresCtx := budgeted
 	if p.decidesEverything() {
 		figuresCtx = ctx
 	}
-	toTime := p
-	if d.Brief { // it shows only the verdict of the timed check, for which the small size will do
-		toTime = planOf(small)
-	}
 	err = cmp.Or(
 		p.AddMargin(figuresCtx, r),
-		toTime.addTimedResult(figuresCtx, r, d),
+		p.addTimedAdvice(figuresCtx, small, r, d),
 		limits.AddWorkLimit(budgeted, check, r),
 		limits.AddSingleLimit(budgeted, small, r),
+		addExtraClient(budgeted, check, r),
 	)
 	p.suggestCommand(r.Single)
 	if err != nil || d.Brief || repairs == nil {
@@ -112,6 +114,40 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 		return err
 	}
 	return p.addTimedRemedies(budgeted, r)
+}
+
+// addEnough finds which pause or delay is enough for an untimed violation, if the durations are the
+// user's. It has a budget of its own, so that the sentence is the same in every format.
+func (p *Plan) addEnough(ctx context.Context, small subject.Check, r *report.Report) (err error) {
+	hasOwnDurations := p.givesDurations() && !p.Request.Prove || r.IgnoredTimers
+	if !hasOwnDurations || r.Violation() == nil || r.Exposure == nil {
+		return nil
+	}
+	r.Exposure.Enough, err = limits.Enough(probe.WithBudget(ctx, limitWork), small, r.Violation())
+	return err
+}
+
+// addTimedAdvice is [Plan.addTimedResult] for a result with advice. JSON holds the whole timed result.
+// Text only says whether the durations prevent the violation, for which the small size will do, and
+// omits even that if it can say which pause is enough.
+func (p *Plan) addTimedAdvice(ctx context.Context, small subject.Check, r *report.Report, d Details) error {
+	onlyText := d.Brief || p.Request.ShortAdvice && !p.decidesEverything()
+	if !onlyText {
+		return p.addTimedResult(ctx, r, d)
+	}
+	if r.Exposure != nil && r.Exposure.Enough != nil {
+		return nil
+	}
+	return planOf(small).addTimedResult(ctx, r, Details{Repairs: true, Brief: true})
+}
+
+// addExtraClient warns of a harm that one more client causes in a SAFE check.
+func addExtraClient(ctx context.Context, check subject.Check, r *report.Report) (err error) {
+	if r.Result.Verdict != checker.Safe || r.Exposure == nil {
+		return nil
+	}
+	r.Exposure.ExtraClient, err = exposure.WithExtraClient(ctx, check)
+	return err
 }
 
 // decidesEverything reports whether the request lets no search stop early after a violation, as for
@@ -214,25 +250,13 @@ func (p *Plan) addTimedDetails(ctx context.Context, r *report.Report, d Details)
 		}
 	}
 
-	// Where pauses repeat, text gives the limit for a single one in place of the margin.
-	config := p.config()
-	pause, hasLength := config.BoundedFault(config.BoundFlag("pause"))
-	pausesRepeat := hasLength && pause.Budget == nil
-	isTextWithAdvice := d.Repairs && p.Request.Quick && p.Request.ShortAdvice
-	showsMargin := !pausesRepeat || !isTextWithAdvice
-	if showsMargin {
-		if err := p.AddMargin(ctx, r); err != nil {
-			return err
-		}
-	}
-
-	if !d.Repairs {
+	if d.Brief { // it needs only the verdict
 		return nil
 	}
-	r.Renewal = caveat.Renewal(config)
-	if d.Brief {
-		return nil
+	if err := p.AddMargin(ctx, r); err != nil || !d.Repairs {
+		return err
 	}
+	r.Renewal = caveat.Renewal(p.config())
 	return limits.AddWorkLimit(ctx, p.subject(), r)
 }
 

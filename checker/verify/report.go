@@ -76,7 +76,7 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	if res.Verdict != checker.Safe || !r.Library || !p.Request.Timed { // otherwise they are caveats
 		r.Notes = append(r.Notes, p.Settings.DurationNotes(p.Model)...)
 	}
-	if remark := p.Target.entry().Remark; remark != "" && res.Verdict != checker.Incomplete {
+	if remark := p.remark(); remark != "" && res.Verdict != checker.Incomplete {
 		r.Notes = append(r.Notes, remark)
 	}
 	if v := r.Violation(); v != nil && v.Trace != nil {
@@ -87,6 +87,16 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 		}
 	}
 	return r
+}
+
+// remark returns the catalogue's note on the lock, unless it suggests faults that the check has already.
+func (p *Plan) remark() string {
+	entry, config := p.Target.entry(), p.config()
+	isOff := func(kind string) bool { return !config.Enables(kind) }
+	if entry.RemarkSuggests != nil && !slices.ContainsFunc(entry.RemarkSuggests, isOff) {
+		return ""
+	}
+	return entry.Remark
 }
 
 // checksum identifies the source files of a model.

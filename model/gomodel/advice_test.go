@@ -89,7 +89,7 @@ func TestViolationThatNeedsNoFaultSaysSo(t *testing.T) {
 	other := counter()
 	other.Fault("pause", "A", "A pauses", at(0), set(101))
 	other.Invariant("small", func(s count) bool { return s.N < 5 })
-	wantInBothTexts(t, check(t, other), "small is violated This happens without any fault. The run below has a fault")
+	wantInBothTexts(t, check(t, other), "bounded is violated All it takes is a client pause. Even without a fault, small is violated")
 }
 
 func TestFaultIsNotBlamedIfTheSearchWithoutItEndsEarly(t *testing.T) {

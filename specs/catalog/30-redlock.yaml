@@ -22,6 +22,7 @@ replacement:
   title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, lock in the job's own transaction
   recipe: pg-advisory
 remark: "A clock jump can give two holders: `check redlock-clock-jump`."
+remark-suggests: [clock-jump]
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 caveats:
   - {kind: assumed, faults: [partition], unless: {check: none}, text: "SAFE in a partition needs a request timeout, which node-redlock lacks."}

@@ -16,6 +16,7 @@ sources:
   safety-margin: patroni/patroni docs/watchdog.rst
 verdict: unsafe
 remark: A watchdog does not cover a pause between acquiring the key and promoting, or a frozen machine; see --faults pause,freeze.
+remark-suggests: [pause, freeze]
 notes:
   - A partition is UNSAFE for arbitrary timing because PostgreSQL may stop too late. Use --timing bounded with --shutdown to check your durations.
   - The default watchdog mode, automatic, runs without a watchdog if /dev/watchdog is not accessible.

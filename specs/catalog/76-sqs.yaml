@@ -13,6 +13,7 @@ sources:
 verdict: unsafe
 assumes: {that: buffering and work end within the visibility timeout, unless: {hold: overruns}, untimed: true}
 remark: A standard queue can deliver a message twice whatever the timeout; see --faults duplicate.
+remark-suggests: [duplicate]
 repairs:
   - {params: {handler: idempotent}, title: "store the message ID under a unique key, in the same transaction as the effect"}
   - {params: {extend: from-receipt}, title: "call ChangeMessageVisibility at every half of the timeout, for buffered and running messages"}

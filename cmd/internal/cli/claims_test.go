@@ -27,7 +27,7 @@ var claimRequests = flag.Int("claims", 0, "the number of requests that TestClaim
 func TestClaims(t *testing.T) {
 	requests := []string{"check ttl", "check patroni --job-time 90s", "check pg-advisory --fencing --pause 5s", "explain row-lease --faults pause", "threshold terraform", "compare k8s-lease",
 		"check redis --workload rmw --faults failover", "check redis --workload rmw --faults pause=1", "check redis --faults failover=1",
-		"check ttl --clients 3 --faults pause=1",
+		"check ttl --clients 3 --faults pause=1", "check redis --ttl 60s --faults pause", "check zkqueue --recheck no --faults crash",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
 	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
@@ -235,6 +235,8 @@ func (c *claimCollector) visit(statement any) {
 		limit(s.Claims, s.LastSafe, s.FirstUnsafe)
 	case report.Margin:
 		limit(s.Claims, s.LastSafe, s.FirstUnsafe)
+	case report.SufficientFault:
+		backed(s.Claim, true, " "+s.Length)
 	case report.Recommendation:
 		c.claims[report.Claim{Command: s.Command}] = true
 	case report.Fix:
@@ -257,6 +259,9 @@ func (c *claimCollector) addPrinted(r *report.Report) {
 	}
 	if e.Reading != nil {
 		shows(e.Reading.ShownBy, e.Reading.Claim)
+	}
+	if extra := e.ExtraClient; extra != nil { // it was found at the request's own size
+		c.claims[report.Claim{Command: r.Command + " " + extra.Flags, Property: extra.Property, Violated: true}] = true
 	}
 	switch {
 	case e.Fix == nil:

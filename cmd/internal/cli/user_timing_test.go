@@ -29,11 +29,12 @@ func (c timingCase) check(t *testing.T, file string) {
 
 func TestIgnoredTimersGetBothResults(t *testing.T) {
 	const safe = "it is SAFE without faults and for one client pause of up to 8s."
+	const prevented = "With them, this cannot happen with one client pause of up to 8s (--timing bounded --faults pause=1)."
 	file := editedFile(t, clitest.HeartbeatFile, restsOnTimers)
 	cases := []timingCase{
-		{"check FILE --brief", cli.ExitUnsafe, safe, "This happens without any fault"},
-		{"check FILE --brief --faults none", cli.ExitUnsafe, "it is SAFE without faults.", ""},
-		{"check FILE --brief --faults pause", cli.ExitUnsafe, "it is UNSAFE for client pauses", ""},
+		{"check FILE --brief", cli.ExitUnsafe, prevented, "This happens without any fault"},
+		{"check FILE --brief --faults none", cli.ExitUnsafe, "With them, this cannot happen when nothing fails (--timing bounded).", ""},
+		{"check FILE --brief --faults pause", cli.ExitUnsafe, "With them, this can still happen with client pauses", ""},
 		{"check FILE --format json", cli.ExitUnsafe, `"bounded": {`, ""},
 		{"compare FILE --no-cache --faults none,crash", cli.ExitOK, safe, ""},
 		{"compare FILE --no-cache --faults none", cli.ExitOK, "pause under 18s is safe", "has a warning"},
@@ -44,7 +45,7 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 		c.check(t, file)
 	}
 	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})
-	timingCase{"check FILE --brief", cli.ExitUnsafe, "it is UNSAFE for one client pause", "it is SAFE"}.check(t, slow)
+	timingCase{"check FILE --brief", cli.ExitUnsafe, "this can still happen with one client pause", "cannot happen"}.check(t, slow)
 }
 
 // A SAFE that may miss a violation makes no further claims, and is not quoted without its warning.
@@ -54,7 +55,7 @@ func TestWarningLimitsClaims(t *testing.T) {
 		rule "Work"`})
 	cases := []timingCase{
 		{"check FILE --pause 60s", cli.ExitOK, "cancels a write", "24h"},
-		{"check FILE --brief", cli.ExitUnsafe, "That SAFE has a warning", "24h"},
+		{"check FILE --brief", cli.ExitUnsafe, "To use them, add --timing bounded.", "cannot happen"},
 		{"check FILE --pause 60s --brief --fencing", cli.ExitOK, "may miss a violation", "No other single fault"},
 		{"check FILE --pause 60s --format json", cli.ExitOK, "cancels a write", `"margin"`},
 		{"compare FILE --no-cache --faults none", cli.ExitOK, "That SAFE has a warning", "24h"},

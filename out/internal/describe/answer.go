@@ -38,31 +38,28 @@ func Answer(r *report.Report) string {
 	return "no violation so far, but the check could not finish"
 }
 
-// Lead is the [Answer] of a whole result. If the lock has another harm that needs no fault,
-// Lead names that harm instead of the counterexample's, because it happens in normal operation.
-func Lead(r *report.Report) string {
-	if r.Faultless.Violated && r.Faultless.Property != r.Violation().Name {
-		return prose.OneLine(wording(r, r.Faultless.Property).Fails)
-	}
-	return Answer(r)
-}
-
-// LeadCause is the [Cause] of the harm that [Lead] names. If that harm needs no fault, it also
-// explains why the run that is shown has one.
+// LeadCause is the [Cause] of the violation that a result shows. If that needs no fault although
+// its run has one, it says so, because the reader would blame that fault.
 func LeadCause(r *report.Report) string {
 	shown := r.Violation()
-	if !r.Faultless.Violated {
+	if !r.Faultless.Violated || r.Faultless.Property != shown.Name {
 		return Cause(r, shown)
 	}
 
 	faultless := "This happens without any fault" + Setting(r, " (--faults none)", "")
-	switch {
-	case r.Faultless.Property != shown.Name:
-		return faultless + ". The run below has a fault, and shows another harm: " + Failing(r, shown) + "."
-	case shown.FoundWith != "": // another search found the run, so it may not be the shortest
+	if shown.FoundWith != "" { // another search found the run, so it may not be the shortest
 		return faultless + ", but the run below has one."
 	}
 	return faultless + ", but the shortest run has one."
+}
+
+// FaultlessHarm names a harm that needs no fault, if a result shows another one. Otherwise it returns "".
+func FaultlessHarm(r *report.Report) string {
+	if !r.Faultless.Violated || r.Faultless.Property == r.Violation().Name {
+		return ""
+	}
+	harm := prose.OneLine(wording(r, r.Faultless.Property).Fails)
+	return "Even without a fault, " + harm + Setting(r, " (--faults none)", `; see verify.Faults("none")`) + "."
 }
 
 // wording returns the phrases that describe a property. A user's model may give a standard name
@@ -260,18 +257,7 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 	if r.FaultlessUndecided {
 		return "This run has " + phrase.And(faults) + ". The search without faults did not finish."
 	}
-
-	// A user who gave durations would assume that they bound the pause or delay.
-	ignoresDurations := r.Config.Timing == "any" && len(r.CaveatList.Of(report.CaveatIgnored)) > 0
-	if ignoresDurations && slices.ContainsFunc(q.Trace.Steps, pausesOrDelays) {
-		return "All it takes is " + phrase.And(faults) + ", which can have any length in this check."
-	}
 	return "All it takes is " + phrase.And(faults) + "."
-}
-
-// pausesOrDelays reports whether a step is a fault that holds up a client or a message.
-func pausesOrDelays(step checker.Step) bool {
-	return step.Fault == "pause" || step.Fault == "freeze" || step.Fault == "delay"
 }
 
 // faultsInTrace names and counts the faults of a trace, in the order in which they first occur.
@@ -388,7 +374,7 @@ func Opening(r *report.Report) (sentences []string, facts Facts) {
 	timing := strings.Join(TimingClaim(r), " ")
 	if r.Result.Verdict != checker.Safe {
 		facts = append(Fix(r, false), Open(r)...)
-		return nonEmpty(LeadCause(r), timing), facts
+		return nonEmpty(LeadCause(r), FaultlessHarm(r), timing), facts
 	}
 
 	heading, risks := Exposed(r, 0)

@@ -50,8 +50,8 @@ func Conditions(r *report.Report) Facts {
 // redundantInBrief reports whether a kind of caveat adds nothing to a brief result.
 func redundantInBrief(r *report.Report, kind report.CaveatKind) bool {
 	switch kind {
-	case report.CaveatIgnored: // an accompanying timed result does use the durations
-		return r.Bounded != nil
+	case report.CaveatIgnored: // the advice does use the durations
+		return r.Bounded != nil || enoughOf(r) != nil
 	case report.CaveatRestricted:
 		return answerNamesRestriction(r)
 	case report.CaveatSliced: // it is about the state counts, which only the long result has

@@ -95,11 +95,14 @@ func Circumstances(r *report.Report) []string {
 func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 	first := &r.Result.Properties[0]
 	w, mayLoseData := wording(r, first.Name), words.LosesData(first.Name) && first.Decision == checker.Undecided
+	undecided := undecidedData(r)
 	switch {
 	case first == shown || r.Origin != "" || r.Meanings[first.Name].Broken == "" && !mayLoseData && !r.GoModel || onlyAvailability(r):
 		return ""
 	case shown.Kind == "run-time": // a step that fails ends its run, so nothing is known to hold
 		return ""
+	case first.Decision == checker.Holds && undecided != nil: // the promise would seem to cover all data
+		return notDecided(r, undecided)
 	case first.Decision == checker.Holds && r.GoModel && Covers(r.Result, false) != "": // it may hold because nothing happens
 		return ""
 	case first.Decision == checker.Holds:
@@ -109,12 +112,44 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return "Even so, " + w.Holds + " under these faults."
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
-	case r.Result.Limit == nil:
-		return "Whether " + w.Fails + " is not decided."
-	case r.Result.Limit.Kind != checker.LimitBudget: // no property lifts it
-		return "Whether " + w.Fails + " is not decided: " + report.LimitText(r.Result.Limit) + "."
+	case mayLoseData && undecided != nil:
+		return notDecided(r, undecided)
 	}
-	return "Whether " + w.Fails + " is not decided; add " + Setting(r, "--property all", `verify.Properties("all")`) + "."
+	return notDecided(r, []string{first.Name})
+}
+
+// undecidedData returns the undecided properties about lost data, or nil if one is violated.
+func undecidedData(r *report.Report) (undecided []string) {
+	for _, q := range r.Result.Properties {
+		switch {
+		case !words.LosesData(q.Name):
+		case q.Decision == checker.Violated:
+			return nil
+		case q.Decision == checker.Undecided:
+			undecided = append(undecided, q.Name)
+		}
+	}
+	return undecided
+}
+
+// notDecided says that some properties are undecided, and how to decide only those. Deciding all
+// properties can take many times as long.
+func notDecided(r *report.Report, properties []string) string {
+	harm := "data can be lost"
+	if len(properties) == 1 {
+		harm = wording(r, properties[0]).Fails
+	}
+	text := "Whether " + harm + " is not decided"
+
+	switch limit := r.Result.Limit; {
+	case limit == nil:
+		return text + "."
+	case limit.Kind != checker.LimitBudget: // no property lifts it
+		return text + ": " + report.LimitText(limit) + "."
+	}
+	flags := "--property " + strings.Join(properties, " --property ")
+	option := `verify.Properties("` + strings.Join(properties, `", "`) + `")`
+	return text + "; add " + Setting(r, flags, option) + "."
 }
 
 // Scope says where the properties of a SAFE result hold.

@@ -78,7 +78,7 @@ func Except(r *report.Report) (clause string, more int) {
 	if e == nil || r.Result.Verdict != checker.Safe {
 		return "", 0
 	}
-	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) {
+	if len(breaking(e.Faults)) == 0 && !losesUpdate(e.Reading) && !extraClientBreaks(e) {
 		return "", 0
 	}
 
@@ -143,7 +143,13 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 	if losesUpdate(e.Reading) {
 		risks = append(risks, Risk{readingRisk(e.Reading), e.Reading.ShownBy})
 	}
+	if extraClientBreaks(e) { // it needs no further fault, so it comes before those
+		risks = append(risks, extraClientRisk(r))
+	}
 	risks = append(risks, faultRisks(r, fold)...)
+	if e.ExtraClient != nil && !extraClientBreaks(e) {
+		risks = append(risks, extraClientRisk(r))
+	}
 	if e.BothAct != nil {
 		risks = append(risks, Risk{"two clients can still both act as holder", e.BothAct.Flags})
 	}
@@ -153,6 +159,17 @@ func Exposed(r *report.Report, fold int) (heading string, risks []Risk) {
 		heading = joined(heading, "But outside this check:")
 	}
 	return heading, risks
+}
+
+// extraClientBreaks reports whether one more client is known to cause the most severe harm.
+func extraClientBreaks(e *report.Exposure) bool {
+	return e.ExtraClient != nil && e.ExtraClient.Outcome == report.Breaks
+}
+
+// extraClientRisk names the harm that one more client is known to cause.
+func extraClientRisk(r *report.Report) Risk {
+	effect := r.Exposure.ExtraClient
+	return Risk{"one more client can " + wording(r, effect.Property).Harm, effect.Flags}
 }
 
 // faultRisks returns a risk for each fault outside the check that does harm. Up to fold of the
@@ -231,7 +248,7 @@ func Open(r *report.Report) (facts Facts) {
 	}
 
 	hasRepairs := e.Fix != nil || r.Remedies != nil
-	hasTiming := r.Single != nil || r.Bounded != nil
+	hasTiming := r.Single != nil || r.Bounded != nil || e.Enough != nil
 	hasAdvice := hasRepairs || hasTiming || e.Faults != nil
 	if hasAdvice && e.Size != "" {
 		facts = facts.With("Advice", "checked only with "+e.Size)
@@ -266,6 +283,9 @@ func hasUndecidedFault(fix *report.Fix) bool {
 
 // timeLimitUndecided reports whether the search for the longest safe work or fault ended early.
 func timeLimitUndecided(r *report.Report) bool {
+	if r.Config.Timing != "bounded" { // its text has no such limit
+		return false
+	}
 	if r.Work != nil && r.Work.Undecided {
 		return true
 	}

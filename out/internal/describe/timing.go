@@ -158,48 +158,28 @@ func MarginText(r *report.Report) string {
 	return text
 }
 
-// GivenDurations lists the durations that the user set: "with ttl 30s".
-func GivenDurations(c *report.Config) string {
-	var given []string
-	for _, d := range c.Durations {
-		if !d.Default {
-			given = append(given, d.Flag+" "+d.Value)
-		}
-	}
-	return "with " + cmp.Or(strings.Join(given, ", "), "the model's durations")
-}
-
 // TimingClaim says how the verdict depends on the durations.
 func TimingClaim(r *report.Report) []string {
-	var timed string
-	if q := r.Violation(); r.Bounded != nil && q != nil && q.Kind == "liveness" {
-		return []string{"A timed check does not test this, so it is unknown whether the durations prevent it."}
+	shown := r.Violation()
+	var ignored, single string
+	switch {
+	case shown != nil && r.Config.Timing != "bounded":
+		ignored = ignoredDurations(r, shown)
+	case shown == nil || r.Single != nil && hasFault(shown.Trace, r.Single.Fault):
+		// Beside a run without that fault, it would suggest that a shorter one avoids the violation.
+		single = Single(r.Single, r.Renewal)
 	}
-	if b := r.Bounded; b != nil {
-		timed = "This check lets any step take any time. " + prose.Sentence(GivenDurations(&b.Config)+" and --timing bounded, it is "+Verdict(b))
-		if b.Result.Verdict == checker.Incomplete {
-			timed = "This check lets any step take any time. To use your durations, add --timing bounded."
-		}
-		if !slices.ContainsFunc(b.Config.Durations, func(d report.Duration) bool { return !d.Default }) {
-			timed = "This check ignores the model's durations. " + withOwnDurations(b)
-		}
-		if r.Single == nil {
-			timed = strings.TrimSpace(timed + " " + MarginText(b))
-		}
-		timed = strings.TrimSpace(timed + " " + timedWarning(b))
-	}
-	single := Single(r.Single, r.Renewal)
-	if q := r.Violation(); q != nil && single != "" && !slices.ContainsFunc(q.Trace.Steps, func(s checker.Step) bool { return s.Fault == r.Single.Fault }) {
-		single = "" // it would suggest that shorter pauses avoid this violation
-	}
-	if q := r.Violation(); q != nil && timed+single == "" && r.Renewal != nil && r.Config.Timing != "bounded" && slices.ContainsFunc(q.Trace.Steps, deadlineMayHelp) {
-		timed = "This check lets any step take any time. To use the lock's durations, add --timing bounded."
-	}
+
 	work := WorkTime(r)
 	if m, w := r.Margin, r.Work; w != nil && w.FirstUnsafe == "" && !w.Undecided && m != nil && m.FirstUnsafe == "" && MarginText(r) != "" {
 		work = "" // slow work is no worse than a pause of any length
 	}
-	return nonEmpty(timed, downtime(r), jobTime(r), MarginText(r), work, single)
+	return nonEmpty(ignored, downtime(r), jobTime(r), MarginText(r), work, single)
+}
+
+// hasFault reports whether a trace has a kind of fault.
+func hasFault(trace *checker.Trace, kind string) bool {
+	return slices.ContainsFunc(trace.Steps, func(step checker.Step) bool { return step.Fault == kind })
 }
 
 // downtime says how to find out whether a real restart or failover is long enough to do harm.
@@ -239,6 +219,3 @@ func timedWarning(b *report.Report) string {
 	}
 	return "That SAFE has a warning about the model, which a timed check shows."
 }
-
-// deadlineMayHelp reports whether a step is a fault that a holder can notice in time.
-func deadlineMayHelp(s checker.Step) bool { return s.Fault == "partition" || s.Fault == "loss" }

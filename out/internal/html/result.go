@@ -40,8 +40,6 @@ type page struct {
 	Model                report.Model
 	Tool, About, Command string
 	Properties           []property
-	Bounded              *verdict // the timed result, if there is one
-	BoundedHeading       string
 
 	Traced                  bool // whether the remaining fields are set
 	Heading, Story, LeftOut string
@@ -85,7 +83,7 @@ func verdictOf(r *report.Report) verdict {
 	}
 	opening, advice := describe.Opening(r)
 	return verdict{
-		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Lead(r)), Opening: opening, Advice: advice,
+		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Answer(r)), Opening: opening, Advice: advice,
 		Claim: describe.Claim(r), Warnings: describe.Caveats(r),
 		Facts: facts.With("Note", r.Notes...),
 	}
@@ -96,9 +94,6 @@ func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *pag
 	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: about, Command: describe.Command(r)}
 	for _, q := range r.Result.Properties {
 		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(q), describe.Meaning(r, q)})
-	}
-	if b := r.Bounded; b != nil {
-		p.Bounded, p.BoundedHeading = new(verdictOf(b)), prose.Sentence(describe.GivenDurations(&b.Config))
 	}
 	if shown != nil {
 		p.addTrace(r, shown, maxSteps)

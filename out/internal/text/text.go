@@ -69,7 +69,7 @@ var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, chec
 // answer writes the verdict with the clause that goes with it, and the cause of a violation.
 func (p *printer) answer(r *report.Report) {
 	p.headlineOf(r)
-	p.paragraphs(describe.LeadCause(r))
+	p.paragraphs(describe.LeadCause(r), describe.FaultlessHarm(r))
 }
 
 func (p *printer) headlineOf(r *report.Report) {
@@ -77,7 +77,7 @@ func (p *printer) headlineOf(r *report.Report) {
 	if r.Vacuous != "" {
 		style = term.Caution
 	}
-	p.hang(word, style, word+"  ", describe.Lead(r), term.Plain)
+	p.hang(word, style, word+"  ", describe.Answer(r), term.Plain)
 	for _, text := range doubts(r).Texts() {
 		p.wrap(prose.Pad("", len("SAFE  ")), text, term.Caution)
 	}
@@ -147,15 +147,6 @@ func (p *printer) details(r *report.Report) {
 	}
 	if p.opt.Stats {
 		p.stats(r.Result.Rules)
-	}
-	if b := r.Bounded; b != nil {
-		p.blank()
-		p.line(strings.Repeat("-", term.Width))
-		p.paragraphs(prose.Sentence(describe.GivenDurations(&b.Config)) + " The exit status is that of the untimed check above; --timing bounded checks only these durations.")
-		p.blank()
-		timed := *b
-		timed.Remedies, timed.Counterfactual = nil, nil // one list of repairs is enough
-		p.result(&timed)
 	}
 }
 

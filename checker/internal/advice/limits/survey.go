@@ -173,13 +173,10 @@ func (o *oracle) claims(flag, safe, unsafe string) (both report.LimitClaims) {
 // survive without other faults, or nil if they survive none. A short search may
 // leave it undecided.
 func singleLimit(ctx context.Context, p subject.Check, kind string) (*report.FaultLimit, error) {
-	// The result suggests --pause or --delay. A freeze has no such flag, and a model may have
-	// taken the name for a duration of its own.
-	flag := p.BoundFlag(kind)
-	hasShorthand := flag != "" && kind != "freeze" && p.FlagOf(kind) == ""
-	if !hasShorthand {
+	if !hasShorthand(p, kind) { // the result suggests that flag
 		return nil, nil
 	}
+	flag := p.BoundFlag(kind)
 	if probe.Spent(ctx) {
 		return &report.FaultLimit{Fault: kind, Flag: flag, Undecided: true}, nil
 	}
@@ -212,8 +209,8 @@ func noMargin(m *report.Margin) bool {
 }
 
 // AddSingleLimit sets r.Single, the longest single pause or delay that the settings survive. That
-// replaces a margin that says little. It also follows an untimed UNSAFE of a product, or of given
-// durations, whose user wants to know how long the pause has to be.
+// replaces a margin that says little. JSON version 2 also has it after an untimed UNSAFE of a product,
+// or of given durations; text then uses [Enough].
 func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err error) {
 	margin := cmp.Or(r.Bounded, r).Margin
 	untimedUnsafe := !p.Asked.Timed && r.Result.Verdict == checker.Unsafe
@@ -232,7 +229,7 @@ func AddSingleLimit(ctx context.Context, p subject.Check, r *report.Report) (err
 	// Text omits it beside a run without that fault: it would suggest that a shorter one helps.
 	violation := r.Violation()
 	isKind := func(s checker.Step) bool { return s.Fault == kind }
-	omitted := p.Asked.ShortAdvice && violation != nil && !slices.ContainsFunc(violation.Trace.Steps, isKind)
+	omitted := p.Asked.ShortAdvice && violation != nil && (untimedUnsafe || !slices.ContainsFunc(violation.Trace.Steps, isKind))
 	if !omitted {
 		r.Single, err = singleLimit(ctx, p, kind)
 	}
