@@ -81,6 +81,7 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 	if err != nil {
 		return err
 	}
+	p.dropRepeatedRemark(r)
 	if d.FixBesideSafe && repairs == nil && r.Exposure != nil {
 		// It has a budget of its own, so that the other advice is the same in every format.
 		if err := exposure.AddFix(probe.WithBudget(ctx, adviceWork), small, r.Exposure); err != nil {

@@ -99,6 +99,20 @@ func (p *Plan) remark() string {
 	return entry.Remark
 }
 
+// dropRepeatedRemark removes the catalogue's note from a SAFE whose warnings name the faults that it suggests.
+func (p *Plan) dropRepeatedRemark(r *report.Report) {
+	entry := p.Target.entry()
+	if entry.RemarkSuggests == nil || r.Exposure == nil {
+		return
+	}
+	for _, kind := range entry.RemarkSuggests {
+		if !report.EffectOf(r.Exposure.Faults, kind).Claim.Violated {
+			return
+		}
+	}
+	r.Notes = slices.DeleteFunc(r.Notes, func(note string) bool { return note == entry.Remark })
+}
+
 // checksum identifies the source files of a model.
 func checksum(m *murphi.Model) string {
 	h := sha256.New()

@@ -187,6 +187,19 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 	}
 }
 
+func TestFactStandsOnce(t *testing.T) {
+	for _, c := range []struct{ args, fact string }{
+		{"check ttl --clients 1 --faults none --brief", "one client cannot race"},
+		{"check redlock --nodes 3 --faults none", "clock jump can"},
+		{"check " + clitest.HeartbeatFile, "old holder overwrote a newer holder's data"},
+	} {
+		text := oneLine(clitest.Run(t, strings.Fields(c.args)...).Out)
+		if n := strings.Count(text, c.fact); n != 1 {
+			t.Errorf("%s says %q %d times:\n%s", c.args, c.fact, n, text)
+		}
+	}
+}
+
 func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 	cases := []timingCase{
 		{"check sqs --faults duplicate --brief", cli.ExitUnsafe, "", "see --faults duplicate"},

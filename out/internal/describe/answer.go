@@ -142,7 +142,7 @@ func safeScope(r *report.Report) string {
 
 	mark := r.Qualifier.Mark
 	switch {
-	case r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient:
+	case answerExplainsVacuity(r):
 		return scope + ", but vacuous: " + r.Vacuous
 	case r.Vacuous != "":
 		return scope + ", but vacuous: no race ever occurs"

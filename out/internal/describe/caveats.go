@@ -47,6 +47,22 @@ func Conditions(r *report.Report) Facts {
 	return facts
 }
 
+// ConditionsBelowAnswer is [Conditions] for a result that opens with its [Answer], which may say
+// already why a SAFE is vacuous.
+func ConditionsBelowAnswer(r *report.Report) Facts {
+	facts := Conditions(r)
+	if !answerExplainsVacuity(r) {
+		return facts
+	}
+	return filter(facts, func(f Fact) bool { return f.Label != "Vacuous" })
+}
+
+// answerExplainsVacuity reports whether [Answer] ends in "but vacuous:" and the report's own reason.
+func answerExplainsVacuity(r *report.Report) bool {
+	hasShortReason := r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient
+	return hasShortReason && !onlyAvailability(r)
+}
+
 // redundantInBrief reports whether a kind of caveat adds nothing to a brief result.
 func redundantInBrief(r *report.Report, kind report.CaveatKind) bool {
 	switch kind {

@@ -74,7 +74,7 @@ func (p *printer) briefDetails(r *report.Report) {
 	}
 	add(always, describe.Fix(r, true))
 	add(always, describe.Open(r))
-	add(always, describe.Conditions(withoutDoubts(r)))
+	add(always, describe.ConditionsBelowAnswer(withoutDoubts(r)))
 	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
 		priority := important
 		if r.GoModel { // nothing else states its bounds

@@ -5,6 +5,7 @@ import (
 	"cmp"
 	"fmt"
 	"io"
+	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -124,7 +125,9 @@ func (p *printer) claim(r *report.Report) {
 	if r.Result.Verdict == checker.Safe {
 		p.paragraphs(describe.VerdictClaim(r)...)
 	} else {
-		p.paragraphs(describe.Claim(r)...)
+		// A user's model has one phrase for a violation, which the headline has used.
+		repeatsHeadline := func(text string) bool { return text == prose.Sentence(describe.Answer(r)) }
+		p.paragraphs(slices.DeleteFunc(describe.Claim(r), repeatsHeadline)...)
 	}
 	for _, text := range describe.Caveats(r) {
 		p.wrap("", text, term.Caution)
