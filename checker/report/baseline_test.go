@@ -165,3 +165,27 @@ func TestNoDataLoss(t *testing.T) {
 		}
 	}
 }
+
+func TestUndecidedRunIsNotStored(t *testing.T) {
+	table := &report.Matrix{Rows: []report.MatrixRow{{Cells: []report.MatrixCell{{Verdict: "safe"}}}}}
+	for name, change := range map[string]func(*report.Compared){
+		"no result":        func(k *report.Compared) { k.Report = nil },
+		"a further search": func(k *report.Compared) { k.Pending = "a search did not finish" },
+		"the search for mistakes": func(k *report.Compared) {
+			k.Report.CaveatList = report.CaveatList{{Unfinished: true}}
+		},
+		"a limit": func(k *report.Compared) { k.Report.Result.Verdict = checker.Incomplete },
+	} {
+		c := comparison(result())
+		c.Checks[0].Wanted.Baseline = true
+		change(&c.Checks[0])
+		if _, err := report.BaselineOfTable(table, c); err == nil {
+			t.Errorf("%s: the table was stored", name)
+		}
+	}
+
+	interrupted := with(result("p"), func(r *checker.Result) { r.Limit = &checker.Limit{Kind: checker.LimitInterrupt} })
+	if _, err := report.BaselineOf(comparison(interrupted)); err == nil {
+		t.Error("an interrupted suite was stored")
+	}
+}
