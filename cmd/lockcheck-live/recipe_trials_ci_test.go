@@ -151,10 +151,15 @@ func (r *recipeRun) trial(t *testing.T, gate *stepGate, a, b *recipeWorker, step
 //	ended        is cancelled or interrupted before the call (Go and Java)
 //	careless     has a lock without a release method (JavaScript)
 //	impatient    waits 200 ms for the lock
+//	hasty        is both fresh and impatient
 //	threads      runs two jobs in each of four threads, without printing "read"
+//
+// For each line on file descriptor 3, it cancels its call and prints "cancelled". JavaScript has
+// neither that nor the caller hasty.
 type recipeWorker struct {
-	in    io.Writer
-	lines chan string
+	in, cancellations io.Writer
+	lines             chan string
+	cancelled         chan struct{}
 
 	computing, hasRead bool
 	outcome            string
@@ -171,12 +176,20 @@ func startRecipeWorker(t *testing.T, command []string, storage, service string) 
 	noError(t, err)
 	out, err := cmd.StdoutPipe()
 	noError(t, err)
+	requests, cancellations, err := os.Pipe()
+	noError(t, err)
+	t.Cleanup(func() { _ = errors.Join(requests.Close(), cancellations.Close()) })
+	cmd.ExtraFiles = []*os.File{requests}
 	noError(t, cmd.Start())
-	w := &recipeWorker{in: in, lines: make(chan string, 4)}
+	w := &recipeWorker{in: in, cancellations: cancellations, lines: make(chan string, 4), cancelled: make(chan struct{}, 1)}
 	go func() {
 		defer close(w.lines)
 		for lines := bufio.NewScanner(out); lines.Scan(); {
-			w.lines <- lines.Text()
+			if lines.Text() == "cancelled" {
+				w.cancelled <- struct{}{}
+			} else {
+				w.lines <- lines.Text()
+			}
 		}
 	}()
 	t.Cleanup(func() {
@@ -214,6 +227,16 @@ func (w *recipeWorker) await(t *testing.T, trapped <-chan struct{}) (isTrapped b
 		t.Fatal("a worker hangs")
 	}
 	return false
+}
+
+// cancel returns when the call has got its exception, interrupt or cancelled context.
+func (w *recipeWorker) cancel(t *testing.T) {
+	fmt.Fprintln(w.cancellations)
+	select {
+	case <-w.cancelled:
+	case <-time.After(recipePatience):
+		t.Fatal("a worker ignores its cancellation")
+	}
 }
 
 func (w *recipeWorker) proceed() {

@@ -1,3 +1,6 @@
+import java.io.FileInputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -35,9 +38,12 @@ final class Worker {
         pool.setDataSource(direct);
         pool.setMaxActive(2);
         pool.setDefaultTransactionIsolation(Connection.TRANSACTION_REPEATABLE_READ);
+        Thread main = Thread.currentThread();
+        new Thread(() -> forwardCancellations(main)).start();
         while (lines.hasNextLine()) {
             String[] job = lines.nextLine().split(" ");
-            setMaxWait.accept(Duration.ofMillis(job[3].equals("impatient") ? 200 : 45_000));
+            Thread.interrupted(); // clears the previous call's cancellation
+            setMaxWait.accept(Duration.ofMillis(job[3].matches("impatient|hasty") ? 200 : 45_000));
             try {
                 run(recipe, Long.parseLong(job[0]), Long.parseLong(job[1]), Duration.ofMillis(Long.parseLong(job[2])), job[3]);
                 System.out.println("acknowledged");
@@ -49,6 +55,17 @@ final class Worker {
             }
         }
         System.exit(0); // the clients' threads would keep the process alive
+    }
+
+    static void forwardCancellations(Thread main) {
+        try (var requests = new FileInputStream("/dev/fd/3")) {
+            while (requests.read() >= 0) {
+                main.interrupt();
+                System.out.println("cancelled");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     static String outcome(Exception e, Predicate<Exception> isRejection) {
@@ -73,7 +90,7 @@ final class Worker {
             }
             return balance + amount;
         };
-        if (caller.equals("fresh")) {
+        if (caller.matches("fresh|hasty")) {
             recipe.update(direct, id, lease, job);
             return;
         }

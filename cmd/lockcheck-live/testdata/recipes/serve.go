@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/jackc/pgx/v5/pgxpool"
@@ -32,6 +33,13 @@ func must[T any](value T, err error) T {
 // serve runs jobs as recipeWorker in recipe_trials_ci_test.go describes.
 func serve(errRejected error, update func(context.Context, call) error) {
 	shared := must(pgxpool.New(context.Background(), "pool_max_conns=2"))
+	var cancelCall atomic.Pointer[context.CancelFunc]
+	go func() {
+		for requests := bufio.NewScanner(os.NewFile(3, "cancellations")); requests.Scan(); {
+			(*cancelCall.Load())()
+			fmt.Println("cancelled")
+		}
+	}()
 	for lines := bufio.NewScanner(os.Stdin); lines.Scan(); {
 		var amount int64
 		var caller string
@@ -39,13 +47,14 @@ func serve(errRejected error, update func(context.Context, call) error) {
 		must(fmt.Sscan(lines.Text(), &c.id, &amount, &c.lease, &caller))
 		c.lease *= time.Millisecond
 		ctx, cancel := context.WithCancel(context.Background())
+		cancelCall.Store(&cancel)
 		c.job = func(balance int64) (int64, error) {
 			switch caller {
 			case "throws":
 				return 0, errThrown
 			case "cancelled":
 				cancel()
-			case "fresh", "pooled":
+			case "fresh", "hasty", "pooled":
 				fmt.Println("read")
 				lines.Scan()
 			}
@@ -60,6 +69,9 @@ func serve(errRejected error, update func(context.Context, call) error) {
 				threads.Go(func() { errs[i] = errors.Join(update(ctx, c), update(ctx, c)) })
 			}
 			threads.Wait()
+		case "hasty":
+			MaxWait = 200 * time.Millisecond
+			fallthrough
 		case "fresh":
 			c.db = must(pgxpool.New(ctx, ""))
 			errs[0] = update(ctx, c)

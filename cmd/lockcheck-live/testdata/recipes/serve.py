@@ -1,6 +1,9 @@
 """Runs jobs as recipeWorker in recipe_trials_ci_test.go describes."""
 
+import os
+import signal
 import sys
+import threading
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -14,9 +17,28 @@ Job = Callable[[int], int]
 Recipe = Callable[[psycopg.Connection, int, timedelta, Job], None]
 
 
+class TimeLimit(Exception):
+    """A signal handler raises it, like Celery's soft time limit."""
+
+
+running = threading.Event()
+
+
+def cancel(*_: object) -> None:
+    os.write(1, b"cancelled\n")  # print is not reentrant
+    if running.is_set():
+        raise TimeLimit
+
+
+def forward_cancellations(main_thread: int) -> None:
+    with open(3) as requests:
+        for _ in requests:
+            signal.pthread_kill(main_thread, signal.SIGUSR1)
+
+
 def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
     account, amount, lease, caller = line.split()
-    accounts.MAX_WAIT = 0.2 if caller == "impatient" else 45
+    accounts.MAX_WAIT = 0.2 if caller in ("impatient", "hasty") else 45
 
     def job(balance: int) -> int:
         if caller == "throws":
@@ -29,7 +51,11 @@ def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
         return balance + int(amount)
 
     def call(db: psycopg.Connection) -> None:
-        recipe(db, int(account), timedelta(milliseconds=int(lease)), job)
+        running.set()
+        try:
+            recipe(db, int(account), timedelta(milliseconds=int(lease)), job)
+        finally:
+            running.clear()
 
     def pooled() -> None:
         with pool.connection() as db:
@@ -38,7 +64,7 @@ def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
     if caller == "threads":
         with ThreadPoolExecutor(4) as threads:
             list(threads.map(lambda _: pooled(), range(8)))
-    elif caller in ("fresh", "manual", "transaction"):
+    elif caller in ("fresh", "hasty", "manual", "transaction"):
         db = psycopg.connect(autocommit=caller != "manual")
         try:
             if caller == "transaction":
@@ -58,8 +84,13 @@ def serve(recipe: Recipe, rejection: type[Exception]) -> None:
         ValueError: "refused",
         ArithmeticError: "thrown",
     }
+    signal.signal(signal.SIGUSR1, cancel)
+    main_thread = [threading.get_ident()]
+    threading.Thread(None, forward_cancellations, args=main_thread, daemon=True).start()
     with ConnectionPool(min_size=0, max_size=2, kwargs={"autocommit": True}) as pool:
         for line in sys.stdin:
+            if line.isspace():  # a cancelled job has not read it
+                continue
             try:
                 run(recipe, pool, line)
                 print("acknowledged", flush=True)

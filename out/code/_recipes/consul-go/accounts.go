@@ -54,7 +54,10 @@ func Update(ctx context.Context, consul *api.Client, key string,
 	if held, err := lock.Lock(wait.Done()); held == nil {
 		return errors.Join(ErrNotAcquired, err, wait.Err())
 	}
-	defer func() { _ = lock.Unlock() }()
+	defer func() {
+		cancel() // Unlock has no timeout; if it hangs, the session must expire
+		_ = lock.Unlock()
+	}()
 	q := (&api.QueryOptions{RequireConsistent: true}).WithContext(ctx)
 	pair, _, err := consul.KV().Get(key, q)
 	if err != nil {

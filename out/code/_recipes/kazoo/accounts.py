@@ -14,11 +14,13 @@ docs/guides/adopt-fencing.md in lockcheck's manual.
 """
 
 import contextlib
-from collections.abc import Callable
+from collections.abc import Callable, Iterator
 
 import psycopg
 from kazoo.client import KazooClient
-from kazoo.exceptions import KazooException, LockTimeout
+from kazoo.exceptions import ConnectionClosedError, LockTimeout, NoNodeError
+from kazoo.recipe.lock import Lock
+from kazoo.retry import KazooRetry
 from psycopg.pq import TransactionStatus
 from psycopg.rows import tuple_row
 
@@ -44,15 +46,7 @@ def update(
     if not db.autocommit or status == TransactionStatus.INTRANS:
         raise ValueError("db needs autocommit=True, outside a transaction")
 
-    lock = zk.Lock(f"/accounts/{id}")
-    try:
-        acquired = lock.acquire(timeout=MAX_WAIT)
-    except LockTimeout:
-        acquired = False
-    if not acquired:
-        raise TimeoutError("lock not acquired")
-
-    try:
+    with locked(zk, f"/accounts/{id}") as lock:
         znode = zk.exists(f"{lock.path}/{lock.node}")
         if znode is None:
             raise LockLost("lock lost")
@@ -60,9 +54,40 @@ def update(
         args = {"id": id, "token": znode.czxid}
         balance = _fenced(db, READ, args)
         _fenced(db, WRITE, args | {"balance": job(balance)})
+
+
+@contextlib.contextmanager
+def locked(zk: KazooClient, path: str) -> Iterator[Lock]:
+    """Holds a lock, and deletes its znode however the wait or the job ends."""
+    lock = zk.Lock(path)
+    try:
+        try:
+            acquired = lock.acquire(timeout=MAX_WAIT)
+        except LockTimeout:
+            acquired = False
+        if not acquired:
+            raise TimeoutError("lock not acquired")
+        yield lock
     finally:
-        with contextlib.suppress(KazooException):  # the write's outcome stands
-            lock.release()
+        # A failed acquire() can leave a znode, which release() ignores. It
+        # would block the lock for as long as the session lives. In a thread,
+        # the retries outlast an outage, and an exception here cannot end them.
+        zk.handler.spawn(_release, zk, lock).join(timeout=5)
+
+
+def _release(zk: KazooClient, lock: Lock) -> None:
+    def delete_own_znodes() -> None:
+        zk.sync(lock.path)  # after a reconnect, this server may lag behind
+        for name in zk.get_children(lock.path):
+            if name.startswith(lock.prefix):
+                zk.delete(f"{lock.path}/{name}")
+
+    # Not zk.retry, which the client's command_retry may limit.
+    retry = KazooRetry(
+        max_tries=-1, max_delay=1, sleep_func=zk.handler.sleep_func
+    )
+    with contextlib.suppress(NoNodeError, ConnectionClosedError):
+        retry(delete_own_znodes)
 
 
 def _fenced(db: psycopg.Connection, sql: str, args: dict[str, int]) -> int:

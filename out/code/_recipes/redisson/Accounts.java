@@ -56,7 +56,11 @@ final class Accounts {
     } finally {
       boolean interrupted = Thread.interrupted(); // it would abort the release
       try {
-        lock.unlock();
+        // The lock is reentrant. After a lost release or grant, this thread
+        // holds it twice, and a single unlock() would extend the old hold.
+        do {
+          lock.unlock();
+        } while (lock.isHeldByCurrentThread());
       } catch (RuntimeException e) {
         // The lease has expired or will; the write's outcome stands.
       }

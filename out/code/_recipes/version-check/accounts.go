@@ -57,7 +57,8 @@ var (
 	ErrOutcomeUnknown = errors.New("outcome unknown")
 )
 
-// Lock is a *redsync.Mutex, or a wrapper around another lock.
+// Lock is a *redsync.Mutex, or a wrapper around another lock. If either method
+// fails, the lock must expire by itself, which a ZooKeeper node does not.
 type Lock interface {
 	LockContext(context.Context) error
 	UnlockContext(context.Context) (bool, error)

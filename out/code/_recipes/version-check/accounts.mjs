@@ -24,6 +24,7 @@
 //     (balance) => balance + 10n);
 //
 // With redis-semaphore, acquire is () => mutex.acquire().then(() => mutex).
+// Any other lock must also expire by itself if its acquire or release fails.
 
 /** @import { Pool } from "pg" */
 /** @typedef {(balance: bigint) => bigint | Promise<bigint>} Job */

@@ -18,12 +18,15 @@ rare. Conditions:
   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
     version bigint NOT NULL DEFAULT floor(random() * 1e15));
 
-With redis-py (kazoo and python-etcd3 call the limit timeout):
+With redis-py (python-etcd3 calls the limit timeout):
 
   db = psycopg.connect("postgresql://localhost/bank", autocommit=True)
   lock = redis.Redis().lock("account:1", timeout=30)
   update(lambda wait: lock.acquire(blocking_timeout=wait), lock.release,
          db, 1, lambda balance: balance + 10)
+
+update needs a lock that expires if acquire or release fails. kazoo's does not,
+so call compare_and_set inside locked() of `lockcheck code kazoo --part recipe`.
 
 python-etcd3 fails with the latest protobuf and tenacity. These versions work:
 
