@@ -104,9 +104,9 @@ func (r *recipeRun) losesNoUpdate(t *testing.T, command []string) error {
 }
 
 // printRecipe returns the file name and text of a product's recipe.
-func printRecipe(t *testing.T, product string) (file, text string) {
+func printRecipe(t *testing.T, product string, flags ...string) (file, text string) {
 	dir := t.TempDir()
-	noError(t, runIn(".", program, "code", product, "--part", "recipe", "-o", dir))
+	noError(t, runIn(".", append([]string{program, "code", product, "--part", "recipe", "-o", dir}, flags...)...))
 	files, err := os.ReadDir(dir)
 	noError(t, err)
 	return files[0].Name(), readFile(t, dir, files[0].Name())
@@ -139,14 +139,21 @@ func buildRecipe(t *testing.T, worker, file, text string, lint bool) []string {
 	}
 	add := func(name string) string { return write(filepath.Base(name), readFile(t, "testdata/recipes", name)) }
 	sources := []string{add(worker), write(file, strings.Replace(text, "\npackage accounts\n", "\npackage main\n", 1))}
+	// The workers for MySQL take no lock, and share no code with the others.
+	addShared := func(name string) {
+		if filepath.Dir(worker) != "mysql" {
+			sources = append(sources, add(name))
+		}
+	}
 	switch filepath.Ext(file) {
 	case ".java":
 		classPath := dir + ":" + recipeJars(t) + "/lib/*"
-		noError(t, runIn(dir, append([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-Xlint:all,-auxiliaryclass", "-Werror", "-cp", classPath, add("Worker.java")}, sources...)...))
-		return []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath, strings.TrimSuffix(worker, ".java")}
+		addShared("Worker.java")
+		noError(t, runIn(dir, append([]string{"javac", "-J-XX:TieredStopAtLevel=1", "-Xlint:all,-auxiliaryclass", "-Werror", "-cp", classPath}, sources...)...))
+		return []string{"java", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath, strings.TrimSuffix(filepath.Base(worker), ".java")}
 	case ".py":
 		bin := python(t) + "/venv/bin/"
-		add("serve.py")
+		addShared("serve.py")
 		if lint {
 			noError(t, runIn(dir, bin+"ruff", "check", "--select", "E,F,W,I,B,UP,SIM", "."))
 			noError(t, runIn(dir, bin+"mypy", "--strict", "--follow-untyped-imports", "--untyped-calls-exclude=kazoo", "--untyped-calls-exclude=etcd3", "."))
@@ -161,7 +168,7 @@ func buildRecipe(t *testing.T, worker, file, text string, lint bool) []string {
 		}
 		return []string{"node", sources[0]}
 	default:
-		sources = append(sources, add("serve.go"))
+		addShared("serve.go")
 		if lint {
 			noError(t, runIn(".", append([]string{"go", "vet"}, sources...)...))
 		}

@@ -41,7 +41,7 @@ func sqlPart(files []File) ([]File, error) {
 	if schema < 0 || !strings.Contains(b.String(), "max_token") {
 		return nil, errors.New("--part guard needs a lock with tokens and a guard that compares them, such as --guard reject-lower")
 	}
-	const usage = "-- Check the row count of each statement: 0 means that the token is stale or the row\n-- is missing, and the holder must stop.\n"
+	const usage = "-- These statements are for PostgreSQL. Check the row count of each: 0 means that the\n-- token is stale or the row is missing, and the holder must stop.\n"
 	return []File{files[schema], {Name: "guard.sql", Media: files[schema].Media, Text: usage + b.String()}}, nil
 }
 

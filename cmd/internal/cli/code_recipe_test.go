@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -22,6 +23,9 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 		}
 		for part, name := range map[string]string{"recipe": e.Recipe, specs.VersionCheck: specs.VersionCheck} {
 			want, _ := code.RecipeIn(name, e.Language)
+			if runsOnMySQL(e) {
+				want, _ = code.RecipeIn(name+"-mysql", e.Language)
+			}
 			got := clitest.Run(t, "code", e.Name, "--part", part)
 			differs := func(flag string) bool {
 				implemented := specs.RecipeParams(name)[flag]
@@ -31,6 +35,38 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 			wantWarning := part == "recipe" && (differs("guard") || differs("token") || replacesFencing)
 			if got.Exit != 0 || (got.Err != "") != wantWarning || got.Out != want.Text {
 				t.Errorf("code %s --part %s: exit status %v and %q, want only the recipe %s", e.Name, part, got.Exit, got.Err, name)
+			}
+		}
+	}
+}
+
+func runsOnMySQL(e specs.Entry) bool {
+	return strings.Contains(e.Title, "MySQL") || strings.Contains(e.Title, "MariaDB")
+}
+
+// TestMySQLRecipes in cmd/lockcheck-live runs what these commands print.
+func TestMySQLProductsGetOnlyMySQL(t *testing.T) {
+	entries, err := specs.Entries()
+	if err != nil {
+		t.Fatal(err)
+	}
+	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return !runsOnMySQL(e) })
+	if len(entries) == 0 {
+		t.Fatal("no product runs on MySQL")
+	}
+	for _, e := range entries {
+		for _, language := range code.RecipeLanguages() {
+			want, _ := code.RecipeIn("version-check-mysql", language)
+			for _, part := range []string{"recipe", specs.VersionCheck} {
+				got := clitest.Run(t, "code", e.Name, "--part", part, "--language", language)
+				if got.Out != want.Text || !strings.Contains(got.Out, "in MySQL") {
+					t.Errorf("code %s --part %s --language %s does not print the recipe for MySQL", e.Name, part, language)
+				}
+			}
+		}
+		for _, part := range []string{"all", "guard", "scripts"} { // a generated client's SQL is PostgreSQL's
+			if got := clitest.Run(t, "code", e.Name, "--fencing", "--part", part); got.Out != "" {
+				t.Errorf("code %s --part %s prints:\n%s", e.Name, part, got.Out)
 			}
 		}
 	}

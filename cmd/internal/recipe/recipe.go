@@ -21,6 +21,17 @@ type Choice struct {
 // translations pairs the recipes that use the same token and SQL in different languages.
 var translations = map[string]string{"curator": "kazoo", "kazoo": "curator"}
 
+// versionChecks names the version check of each product whose database is not PostgreSQL.
+var versionChecks = map[string]string{"mysql": "version-check-mysql"}
+
+// fileOf returns a recipe in a language, and in the SQL of the product's database.
+func fileOf(entry *specs.Entry, name, language string) (file code.File, found bool) {
+	if name == specs.VersionCheck {
+		name = cmp.Or(versionChecks[entry.Name], name)
+	}
+	return code.RecipeIn(name, language)
+}
+
 // ForLock returns the lock's own recipe, or the version check if that is the plan's guard or
 // the only recipe in the language. An empty language means the product's. found is false if
 // no recipe suits the lock.
@@ -35,7 +46,7 @@ func ForLock(p *verify.Plan, language string) (choice Choice, found bool) {
 
 	language = cmp.Or(language, entry.Language, "go")
 	for _, name := range []string{entry.Recipe, translations[entry.Recipe]} {
-		if file, found := code.RecipeIn(name, language); found {
+		if file, found := fileOf(entry, name, language); found {
 			choice = Choice{Name: name, File: file, Warning: difference(p, name)}
 			if name == specs.VersionCheck && !entry.NoToken { // the lock's fix may have advised fencing
 				choice.Warning = cmp.Or(choice.Warning, "this recipe checks a version, not a fencing token; every writer of the row must use it")
@@ -60,7 +71,7 @@ func OwnSuits(p *verify.Plan) bool {
 // VersionCheck returns the recipe that works under any lock. An empty language means the product's.
 func VersionCheck(p *verify.Plan, language string) Choice {
 	choice := Choice{Name: specs.VersionCheck}
-	choice.File, _ = code.RecipeIn(choice.Name, cmp.Or(language, p.Target.Entry.Language)) // it exists in every language
+	choice.File, _ = fileOf(p.Target.Entry, choice.Name, cmp.Or(language, p.Target.Entry.Language)) // it exists in every language
 
 	// To ask for the version check is to replace a protocol's own guard, such as that of ttl-fencing.
 	if givesGuard(p) {

@@ -135,6 +135,33 @@ func PostgresEnv(env []string) (login []string, at func(addr string) []string) {
 	}
 }
 
+// MySQL is a new instance with the database "test", whose user root has [MySQLPassword].
+var MySQL = &Product{
+	name: "MySQL", program: "mysqld", install: "mysql-server", stop: syscall.SIGKILL,
+	ready: responds("\x01\x00\x00\x01\x00", "_password"), // the greeting names the way to log in
+	configure: func(s *Server, ports []string) error {
+		if err := s.requireVersion(8, 0, "--version"); err != nil {
+			return err
+		}
+		setup := filepath.Join(s.dir, "setup.sql")
+		statements := "ALTER USER root@localhost IDENTIFIED BY '" + MySQLPassword + "';\nCREATE DATABASE test;\n"
+		if err := os.WriteFile(setup, []byte(statements), 0o600); err != nil {
+			return err
+		}
+		common := []string{"--no-defaults", "--datadir=" + filepath.Join(s.dir, "data"), "--innodb-buffer-pool-size=16M",
+			"--innodb-flush-method=nosync", "--performance-schema=OFF"}
+		if os.Geteuid() == 0 {
+			common = append(common, "--user=root")
+		}
+		s.args = slices.Concat(common, []string{"--bind-address=" + loopback, "--port=" + ports[0], "--socket=socket", "--mysqlx=OFF", "--sync-binlog=0"})
+		_, err := s.run(s.program, append(common, "--initialize-insecure", "--init-file="+setup)...)
+		return err
+	},
+}
+
+// MySQLPassword keeps other local users out.
+var MySQLPassword = rand.Text()
+
 // Consul is a single server that keeps its state across a restart.
 var Consul = &Product{
 	name: "Consul", program: "consul", install: "consul", stop: syscall.SIGKILL,

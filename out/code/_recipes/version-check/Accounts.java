@@ -14,9 +14,8 @@
 // - A new row starts at a random version, or it could match a deleted one.
 // - Stop the old workers first: the check cannot see their writes.
 // - Against a failover of the database, commits wait for a synchronous standby.
-//   MySQL stops waiting after rpl_semi_sync_source_timeout, so raise that.
 //
-// In PostgreSQL:
+// In PostgreSQL (for MySQL, see lockcheck code mysql --part version-check):
 //
 //   CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL,
 //     version bigint NOT NULL DEFAULT floor(random() * 1e15));
