@@ -56,15 +56,68 @@ func TestFencingGuide(t *testing.T) {
 	r.exec(t, unfencedJob)
 	stage("after the unfenced worker", allSucceed)
 
+	// The guide must ask for a reset exactly if the jobs fail without one.
+	restored := func(what string) {
+		if guideAsksForReset(t, what) {
+			stage("restored "+what, allFail)
+			r.exec(t, guideStatement(t, "UPDATE"))
+		}
+		stage("followed the guide for "+what, allSucceed)
+	}
 	restoreZooKeeper()
-	stage("ZooKeeper restored", allFail)
-	r.exec(t, guideStatement(t, "UPDATE"))
-	stage("ZooKeeper restored and tokens reset", allSucceed)
+	restored("the lock service")
+	stage("before the backup", func(t *testing.T, w *recipeWorker) {
+		for range 3 { // etcd must stay behind these tokens until the end of the test
+			allSucceed(t, w)
+		}
+	})
+	restoreOlderRows := r.backUpRows(t, "before_reset")
 
 	command, service = recipeCommand(t, "etcd-go"), startServer(t, server.Etcd).Addr
 	stage("moved to etcd", allFail)
 	r.exec(t, guideStatement(t, "UPDATE"))
 	stage("moved to etcd and tokens reset", allSucceed)
+
+	restoreNewerRows := r.backUpRows(t, "after_reset")
+	stage("after the backup", allSucceed)
+	restoreNewerRows()
+	restored("the database, from after the last reset")
+	restoreOlderRows()
+	restored("the database, from before the last reset")
+}
+
+// A job that only writes is delayed, while the next holder deletes the row and inserts it again.
+func TestGuideInsertsRowAgain(t *testing.T) {
+	t.Parallel()
+	r := newRecipeRun(t, recipeCase{}, "CREATE TABLE accounts (id bigint PRIMARY KEY, balance bigint NOT NULL);")
+	r.exec(t, guideStatement(t, "ALTER TABLE"))
+	write := replaceOnce(t, readmeStatements(t)[0], "SET ", "SET balance = $3, ") // as the README says
+	const oldToken, newToken, lateBalance, newBalance = 1, 2, 10, 20
+
+	for insertedToken, want := range map[int]int{newToken: newBalance, 0: lateBalance} {
+		id := r.openAccount(t)
+		r.exec(t, "DELETE FROM accounts")
+		_, err := r.db.Exec(guideStatement(t, "INSERT"), id, insertedToken, newBalance)
+		noError(t, err)
+		_, err = r.db.Exec(write, id, oldToken, lateBalance)
+		noError(t, err)
+		r.expectBalance(t, id, want)
+	}
+}
+
+// guideAsksForReset reads a row of the guide's table of restores.
+func guideAsksForReset(t *testing.T, restored string) bool {
+	row := regexp.MustCompile(`\| ` + restored + ` \| (yes|no) \|`).FindStringSubmatch(readFile(t, "../../docs/guides", "adopt-fencing.md"))
+	if row == nil {
+		t.Fatalf("the guide does not say what to do after restoring %s", restored)
+	}
+	return row[1] == "yes"
+}
+
+// backUpRows copies the accounts into a new table, and returns a function that restores them.
+func (r *recipeRun) backUpRows(t *testing.T, table string) (restore func()) {
+	r.exec(t, "CREATE TABLE "+table+" AS TABLE accounts")
+	return func() { r.exec(t, "TRUNCATE accounts; INSERT INTO accounts TABLE "+table) }
 }
 
 // guideStatement returns the guide's SQL statement that begins with a keyword.
