@@ -64,7 +64,7 @@ func TestGeneratedClients(t *testing.T) {
 
 func startServer(t *testing.T, product *server.Product) *server.Server {
 	t.Helper()
-	group, _ := server.NewGroup(t.Context(), time.Minute)
+	group, _ := server.NewGroup(t.Context(), 3*time.Minute)
 	t.Cleanup(group.Close)
 	s, err := group.Start(product)
 	noError(t, err)

@@ -4,6 +4,7 @@ import os
 import signal
 import sys
 import threading
+import time
 from collections.abc import Callable
 from concurrent.futures import ThreadPoolExecutor
 from datetime import timedelta
@@ -21,19 +22,38 @@ class TimeLimit(Exception):
     """A signal handler raises it, like Celery's soft time limit."""
 
 
-running = threading.Event()
+class Canceller:
+    """Raises TimeLimit in a running call, for each line on file descriptor 3."""
+
+    def __init__(self) -> None:
+        self.running = False
+        self.requests: list[str] = []
+        self.main_thread = threading.get_ident()
+        signal.signal(signal.SIGUSR1, self.handle)
+        threading.Thread(target=self.forward, daemon=True).start()
+
+    def forward(self) -> None:
+        with open(3) as lines:
+            for line in lines:
+                self.requests.append(line)
+                # Python misses a signal that comes just before it blocks. psycopg
+                # looks for one only after it has waited 0.1 s without another.
+                while self.requests:
+                    signal.pthread_kill(self.main_thread, signal.SIGUSR1)
+                    time.sleep(0.5)
+
+    def handle(self, *_: object) -> None:
+        try:
+            self.requests.pop()
+        except IndexError:
+            return
+        was_running, self.running = self.running, False
+        os.write(1, b"cancelled\n")  # print is not reentrant
+        if was_running:
+            raise TimeLimit
 
 
-def cancel(*_: object) -> None:
-    os.write(1, b"cancelled\n")  # print is not reentrant
-    if running.is_set():
-        raise TimeLimit
-
-
-def forward_cancellations(main_thread: int) -> None:
-    with open(3) as requests:
-        for _ in requests:
-            signal.pthread_kill(main_thread, signal.SIGUSR1)
+canceller = Canceller()
 
 
 def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
@@ -51,11 +71,11 @@ def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
         return balance + int(amount)
 
     def call(db: psycopg.Connection) -> None:
-        running.set()
+        canceller.running = True
         try:
             recipe(db, int(account), timedelta(milliseconds=int(lease)), job)
         finally:
-            running.clear()
+            canceller.running = False
 
     def pooled() -> None:
         with pool.connection() as db:
@@ -84,9 +104,6 @@ def serve(recipe: Recipe, rejection: type[Exception]) -> None:
         ValueError: "refused",
         ArithmeticError: "thrown",
     }
-    signal.signal(signal.SIGUSR1, cancel)
-    main_thread = [threading.get_ident()]
-    threading.Thread(None, forward_cancellations, args=main_thread, daemon=True).start()
     with ConnectionPool(min_size=0, max_size=2, kwargs={"autocommit": True}) as pool:
         for line in sys.stdin:
             if line.isspace():  # a cancelled job has not read it
