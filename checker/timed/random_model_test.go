@@ -15,6 +15,8 @@ type modelMaker struct {
 	chooses bool // tokens are chosen, not minted
 	rules   []*ruleSketch
 	names   int
+
+	sharesWhile bool // a rule with a token parameter may have a `while`
 }
 
 // ruleSketch is what other rules must know of one to restart its clock.
@@ -29,7 +31,7 @@ type param struct{ name, typ string }
 
 // randomTimed returns the model of a seed, and the faults to check it with.
 func randomTimed(seed uint64) (text, faults string) {
-	m := &modelMaker{r: rand.New(rand.NewPCG(seed, 0x7e4)), chooses: seed%3 == 0}
+	m := &modelMaker{r: rand.New(rand.NewPCG(seed, 0x7e4)), chooses: seed%3 == 0, sharesWhile: seed%2 == 1}
 	if m.chance(60) {
 		m.line(`--! protocol random "random model"`)
 	}
@@ -155,8 +157,10 @@ func (m *modelMaker) delay(r *ruleSketch) string {
 	if r.fault != "" || m.chance(30) {
 		text = fmt.Sprintf("delay [%s, inf)", seconds(max(low, 0), half))
 	}
-	if !slices.Contains(r.params, param{"t", "token"}) && m.chance(40) {
-		text += " while " + m.guard(r.params, 2)
+	choosesToken := slices.Contains(r.params, param{"t", "token"})
+	if (m.sharesWhile || !choosesToken) && m.chance(40) {
+		shared := slices.DeleteFunc(slices.Clone(r.params), func(p param) bool { return p == param{"t", "token"} })
+		text += " while " + m.guard(shared, 2)
 	}
 	return text
 }

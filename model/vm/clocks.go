@@ -29,8 +29,7 @@ func (p *Program) compileClocks(l *layout) ([]*table, error) {
 		if d == nil || r.Off {
 			continue
 		}
-		of := *r
-		of.Params = slices.DeleteFunc(slices.Clone(r.Params), func(q *syntax.Quantifier) bool { return q.Type.Ordinal })
+		of := withoutOrdinals(r)
 		tables, err := p.tables([]*syntax.Rule{&of}, l)
 		if err != nil {
 			return nil, err
@@ -42,7 +41,7 @@ func (p *Program) compileClocks(l *layout) ([]*table, error) {
 		if d.While == nil {
 			continue
 		}
-		condition := *r // a cover: where it fails it is false
+		condition := of // a cover: where it fails it is false
 		condition.Kind, condition.Prop, condition.Guard, condition.Expr = syntax.Property, syntax.Cover, nil, d.While
 		if tables, err = p.tables([]*syntax.Rule{&condition}, l); err != nil {
 			return nil, err
@@ -51,6 +50,17 @@ func (p *Program) compileClocks(l *layout) ([]*table, error) {
 		p.clocks[i].condition = 0 // settled by number
 	}
 	return conditions, nil
+}
+
+// withoutOrdinals returns a copy of r that has one instance for each of r's clocks.
+func withoutOrdinals(r *syntax.Rule) syntax.Rule {
+	shared := *r
+	shared.Params = slices.DeleteFunc(slices.Clone(r.Params), func(q *syntax.Quantifier) bool { return q.Type.Ordinal })
+	shared.Scope = slices.DeleteFunc(slices.Clone(r.Scope), func(d syntax.Decl) bool {
+		q, isQuantifier := d.(*syntax.Quantifier)
+		return isQuantifier && q.Type.Ordinal
+	})
+	return shared
 }
 
 // numberConditions numbers the instances of conditions behind those of the

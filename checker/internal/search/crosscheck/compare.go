@@ -169,6 +169,9 @@ func (c *comparison) properties(s []uint64) error {
 	values, failures := c.ev.Values, c.ev.Failures
 	compare := func(r *syntax.Rule, e syntax.Expr, ifFailed bool) error {
 		for _, args := range c.probe.Instances(r) {
+			if r.Kind != syntax.Property && sharesClock(r, args) {
+				continue
+			}
 			want, failure := c.probe.Evaluate(e, r, args, ifFailed)
 			if failure != nil {
 				if len(failures) == 0 || violation(&failures[0]) != violation(failure) {
@@ -203,6 +206,17 @@ func (c *comparison) properties(s []uint64) error {
 		return fmt.Errorf("a property wrongly gives %s", violation(&failures[0]))
 	}
 	return nil
+}
+
+// sharesClock reports whether an earlier instance has the same clock, as it does if they differ
+// only in ordinal parameters.
+func sharesClock(r *syntax.Rule, args []int64) bool {
+	for i, q := range r.Params {
+		if q.Type.Ordinal && args[i] != 0 {
+			return true
+		}
+	}
+	return false
 }
 
 // violation names the property that a failure violates. Where it happens may depend

@@ -82,7 +82,8 @@ func TestDelaysOfRules(t *testing.T) {
 		{"a fault that may wait", "", rules("rule \"Come\" --! fault crash delay [1s, inf)")},
 		{"a fault that must happen", "rule Come is a fault, and a fault is never forced to happen (write `inf)` for its latest delay)", rules("rule \"Come\" --! fault crash delay [0, 1s]")},
 		{"a clock by the guard, for a choice", "", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do\nrule \"Go\" --! delay [0, 1s]\n x < 3 & t = 0 ==> begin x := 3; end;\nend;")},
-		{"a clock of its own, for a choice", "rule Go chooses a value of an ordinal type, and all its values share one clock (leave it out", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do\nrule \"Go\" --! delay [0, 1s] while x = 0\n x < 3 & t = 0 ==> begin x := 3; end;\nend;")},
+		{"a clock of its own, for a choice", "rule Go chooses a value of an ordinal type, and all its values share one clock (do not use that value", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do\nrule \"Go\" --! delay [0, 1s] while t = 0\n x < 3 & t = 0 ==> begin x := 3; end;\nend;")},
+		{"a clock of its own, through an alias", "rule Go chooses a value of an ordinal type, and all its values share one clock (do not use that value", annotated("", "type token: 0..3; --! ordinal", "ruleset t: token do alias a: t = 0 do\nrule \"Go\" --! delay [0, 1s] while a\n x < 3 & t = 0 ==> begin x := 3; end;\nend; end;")},
 		{"no delays at all", "", annotated("", "", "ruleset c: client do\nrule \"Go\" --! line C1\n at[c] ==> begin at[c] := false; end;\nend;")},
 	})
 }

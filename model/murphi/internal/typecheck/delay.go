@@ -20,8 +20,8 @@ func (c *checker) delayAnnotations() {
 		if d != nil && d.Latest != nil && r.Ann.Fault != nil {
 			c.Errorf(d, "duration", "write `inf)` for its latest delay", "%s is a fault, and a fault is never forced to happen", r.Describe())
 		}
-		if d != nil && d.While != nil && slices.ContainsFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type.Ordinal }) {
-			c.Errorf(d.While, "duration", "leave it out: the clock runs while the rule is enabled for some value",
+		if d != nil && d.While != nil && whileSeesOrdinal(r) {
+			c.Errorf(d.While, "duration", "do not use that value in the `while` or around the rule",
 				"%s chooses a value of an ordinal type, and all its values share one clock", r.Describe())
 		}
 	}
@@ -34,6 +34,31 @@ func (c *checker) delayAnnotations() {
 				"%s is a client step but has no delay", r.Describe())
 		}
 	}
+}
+
+// whileSeesOrdinal reports whether evaluating a rule's `while` needs the value of an ordinal
+// parameter. The enclosing aliases and ranges are evaluated with it.
+func whileSeesOrdinal(r *syntax.Rule) (sees bool) {
+	evaluated := []syntax.Expr{r.Ann.Delay.While}
+	for _, d := range r.Scope {
+		switch d := d.(type) {
+		case *syntax.AliasDecl:
+			evaluated = append(evaluated, d.Value)
+		case *syntax.Quantifier:
+			evaluated = append(evaluated, d.RangeExprs()...)
+		}
+	}
+
+	for _, e := range evaluated {
+		syntax.InspectExpr(e, func(x syntax.Expr) bool {
+			if id, isName := x.(*syntax.Ident); isName {
+				q, isQuantifier := id.Decl.(*syntax.Quantifier)
+				sees = sees || isQuantifier && q.Type.Ordinal && slices.Contains(r.Params, q)
+			}
+			return true
+		})
+	}
+	return sees
 }
 
 // restartAnnotation checks a `restarts` annotation of the rule by.
