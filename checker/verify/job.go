@@ -70,8 +70,8 @@ func (p *Plan) declareJobTime() *syntax.DurationAnn {
 	return job
 }
 
-// divideJobTime gives each step of the job an equal share of its time: with two steps,
-// --job-time 10s means --work 5s. It follows the type check, which evaluates the number of steps.
+// divideJobTime sets the time of the job's steps from --job-time. It follows the type check, which
+// evaluates the number of steps.
 func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 	work := declaration(p.Model, subject.FlagOf(p.Model, "work"))
 	steps := subject.JobSteps(p.Model)
@@ -88,7 +88,7 @@ func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 
 	// The job takes over the role, so that limits and advice name the flag that the user gave.
 	job.Role, work.Role = "work", ""
-	work.Default = syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
+	work.Default = p.stepTime(job, steps)
 	dropWorkAfterJob(p.Model, work)
 
 	settings, valid := murphi.Retime(p.Model, p.Settings, p.recipe.Config)
@@ -101,6 +101,27 @@ func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 		err = fmt.Errorf("%w: %w", err, settings.Invalid)
 	}
 	return &RequestError{subject.JobTimeFlag, value, err}
+}
+
+// stepTime returns the longest time of one step. If a rule ends the job in time, any step may take
+// all of it. Otherwise each gets an equal share, so that with two steps --job-time 10s means
+// --work 5s. That omits the other divisions, and the result says so.
+func (p *Plan) stepTime(job *syntax.DurationAnn, steps int64) *syntax.Bound {
+	if steps > 1 && p.endsJobInTime(job) {
+		return syntax.ParseBound(job.Name)
+	}
+
+	if steps > 1 {
+		equalShares := fmt.Sprintf("each of the job's %d steps takes at most an equal share of --job-time", steps)
+		p.Model.Head.Assumes = append(slices.Clip(p.Model.Head.Assumes), equalShares)
+	}
+	return syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
+}
+
+// endsJobInTime reports whether a timed check has a rule whose delay is the job's time.
+func (p *Plan) endsJobInTime(job *syntax.DurationAnn) bool {
+	isJob := func(d murphi.DurationSetting) bool { return d.Flag == job.Flag() }
+	return slices.ContainsFunc(relevance.UsedDurations(p.config()), isJob)
 }
 
 // dropWorkAfterJob removes the work time from the steps that follow the job's last write.

@@ -7,6 +7,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 	const (
 		noListing = "zkqueue --recheck no --property no-stale-write "
 		fenced    = noListing + "--guard reject-lower "
+		withIDs   = fenced + "--clients 3 --faults crash=1 --generators 1 "
 
 		twoWaiters = "--recheck no --clients 3 --guard reject-lower --property applied-in-order "
 	)
@@ -24,12 +25,16 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		{"two of them are two jobs", "zkqueue " + twoWaiters + "--watch parent --faults none", "safe"},
 		{"two of them are two jobs in etcd", "etcd " + twoWaiters + "--faults reap=2", "safe"},
 		{"it writes another resource", "zkqueue --recheck no --clients 3 --faults crash=1 --workload two-resources --property no-cross-resource-stale-write", "unsafe"},
+		{"its job begins with its id", withIDs + "--token snowflake --ticks short", "safe"},
+		{"its id can be lower than an older one", withIDs + "--token random", "unsafe"},
+		{"its id comes after its job has begun", withIDs + "--token snowflake --ticks short --taken later", "unsafe"},
+		{"its id stops nothing without a guard", noListing + "--clients 3 --faults crash=1 --token snowflake --ticks short", "unsafe"},
 		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			row := coreRow{args: c.args}
 			req := row.request()
-			req.MaxStates = 100_000
+			req.MaxStates, req.First = 100_000, true
 			plan, err := libraryPlan(row.lock(), req)
 			if err != nil {
 				t.Fatal(err)
