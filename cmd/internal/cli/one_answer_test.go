@@ -210,3 +210,12 @@ func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 		c.check(t, "")
 	}
 }
+
+func TestFixIsForTheHarmShown(t *testing.T) {
+	const usualFix = "Fix This lock has no fencing token. Use etcd or ZooKeeper with fencing."
+	timingCase{"check redlock --fencing --nodes 3 --brief", cli.ExitUnsafe, usualFix, "First"}.check(t, "")
+}
+
+func TestLastRemainingFaultIsNamed(t *testing.T) {
+	timingCase{"check ttl --brief", cli.ExitUnsafe, "or a replaced primary that still serves can overwrite data", "1 other fault"}.check(t, "")
+}

@@ -37,14 +37,6 @@ func Fix(r *report.Report, brief bool) Facts {
 		return facts.With("Fix", firstSafeRemedy(r.Remedies, brief))
 	}
 
-	// A lock that also fails without any fault must be repaired for that first, unless
-	// the fix stops both harms.
-	otherFaultlessHarm := r.Faultless.Violated && r.Faultless.Property != violation.Name
-	fixStopsAll := e.Fix != nil && e.Fix.Leaves == ""
-	if otherFaultlessHarm && !fixStopsAll {
-		return facts.With("First", "Repair the harm that needs no fault. Add --faults none to see its run.")
-	}
-
 	facts = facts.With("First", longerLease(e.Lease))
 	if e.Fix == nil {
 		return facts.With("Fix", noFix(r, violation.Name, askedFaults(r)))
@@ -250,7 +242,7 @@ func fixSize(e *report.Exposure) string {
 }
 
 // leftBy names the worst harm that is known to remain with the fix, or returns "". If brief, it
-// names only as many faults as fit on one line, and counts the rest.
+// shortens a long list of faults to one line, and counts the rest.
 func leftBy(r *report.Report, brief bool) string {
 	fix := r.Exposure.Fix
 	if fix.NeedsFault {
@@ -273,10 +265,11 @@ func leftBy(r *report.Report, brief bool) string {
 	names := shortNames(r, faults)
 	harm := " can " + harmOf(r, faults)
 	text := prose.Sentence(phrase.Or(names) + harm)
-	if !brief {
+	const alwaysNamed = 3 // "or 1 other fault" would hide a name to save a few words
+	if !brief || len(names) <= alwaysNamed {
 		return text
 	}
-	for named := len(names) - 1; named > 0 && prose.Columns(text) > briefColumns; named-- {
+	for named := len(names) - 2; named > 0 && prose.Columns(text) > briefColumns; named-- {
 		rest := prose.Plural(len(names)-named, "other fault")
 		text = prose.Sentence(strings.Join(names[:named], ", ") + " or " + rest + harm)
 	}
