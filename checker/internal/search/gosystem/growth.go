@@ -22,10 +22,12 @@ type growth struct {
 // GrowingField returns a sentence on the field that most likely keeps the search from ending,
 // or "" if no field looks like a counter without a bound.
 func (s *System[S]) GrowingField() string {
+	// This runs after a timeout, in the little time that a test has left. So wide states are fewer.
+	const maxWords = 16 * exploredStates
 	var explored []transition
 	complete := s.explore(func(before, after []uint64) bool {
 		explored = append(explored, transition{before, after})
-		return true
+		return len(explored)*s.words <= maxWords
 	})
 	if complete {
 		return ""
