@@ -161,8 +161,9 @@ func build(s *scene.Scene, rows []Row) *Diagram {
 	}
 
 	// The last step may be the one that makes a second holder, so the lifelines go on below it.
+	// They also do for an owner that has given up, which is often why a run is stuck.
 	final := FinalLifelines(s)
-	if len(rows) == 0 || !slices.Equal(final, rows[len(rows)-1].Above) {
+	if len(rows) == 0 || !slices.Equal(final, rows[len(rows)-1].Above) || slices.Contains(final, owns) {
 		d.Final = final
 	}
 
