@@ -32,7 +32,7 @@ jobs:
         with:
           go-version-file: go.mod
       - uses: mamba-org/setup-micromamba@d7c9bd84e824b79d2af72a2d4196c7f4300d3476 # v3.0.0
-        with: # .ci/run installs Temporal, SeaweedFS, Consul and Node with it
+        with: # .ci/run installs Temporal, SeaweedFS, Consul, MySQL and Node with it
           micromamba-version: 2.0.2-0
           init-shell: none
       - run: .ci/run all ${{ matrix.steps }}
