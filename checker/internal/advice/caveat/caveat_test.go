@@ -148,6 +148,14 @@ func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
 	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more")
 }
 
+func TestClientThatHasNotStoppedInTheLockIsNoFalseAlarm(t *testing.T) {
+	crashed := edited(specs.HeartbeatStarter, "(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)")
+	says(t, crashed, "faults=crash", "(unsafe)", "!false alarm")
+
+	failing := edited(specs.Starter, "    clear sent[c];\n", "    assert last_writer = 0; clear sent[c];\n")
+	says(t, failing, "faults=none", "(unsafe)", "!false alarm")
+}
+
 func TestTitleOfAModifiedProductStatesNoParameter(t *testing.T) {
 	r := advicetest.Must(advicetest.Plan(advicetest.Library("python-etcd3"), "faults=none renewal=checked").Check(t.Context()))
 	advicetest.Equal(t, "title", r.Model.Title, "python-etcd3 Lock, modified")

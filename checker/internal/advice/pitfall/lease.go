@@ -277,16 +277,16 @@ func (g *graph) deadEnds(expiries []expiry) (all []DeadEnd) {
 		if called[believes] == nil {
 			continue
 		}
-		if r := g.deadEnd(x); r != nil {
+		if r := g.deadEnd(x, believes); r != nil {
 			all = append(all, DeadEnd{Step: r, Expiry: x.rule, Believes: believes})
 		}
 	}
 	return all
 }
 
-// deadEnd returns a rule after which its client can make no progress, while the expiry of that
-// client's lease still waits for a pause. It returns nil if the sample has none.
-func (g *graph) deadEnd(x expiry) *syntax.Rule {
+// deadEnd returns a rule after which its client can make no progress but still believes that it has
+// the lock, while the expiry of its lease waits for a pause. It returns nil if the sample has none.
+func (g *graph) deadEnd(x expiry, believes *syntax.Func) *syntax.Rule {
 	for _, state := range g.visited {
 		for _, e := range g.edges[state] {
 			namesParty := len(e.args) > 0
@@ -298,12 +298,37 @@ func (g *graph) deadEnd(x expiry) *syntax.Rule {
 			continues := slices.ContainsFunc(g.edgesFrom(last.state), func(next edge) bool {
 				return makesProgress(last.state, next) && sameParty(next.step, last.step)
 			})
-			if !continues && g.waitingForPause(x, last) != nil {
+			if continues || !g.holdsOfParty(believes, last) {
+				continue
+			}
+			if g.waitingForPause(x, last) != nil && !g.hasFailingStep(last) {
 				return e.rule
 			}
 		}
 	}
 	return nil
+}
+
+// holdsOfParty evaluates a function of one parameter for a site's party. It is false if the party has another type.
+func (g *graph) holdsOfParty(f *syntax.Func, at site) bool {
+	i := firstParam(at.rule, f.Params[0].Type)
+	if i < 0 {
+		return false
+	}
+	party := at.rule.Params[i]
+	argument := &syntax.Ident{Name: party.Name, Decl: party}
+	return g.holds(&syntax.Call{Name: f.Name, Func: f, Args: []syntax.Expr{argument}}, at)
+}
+
+// hasFailingStep reports whether a step of a site's party fails, as at an assertion. Such a step has no edge.
+func (g *graph) hasFailingStep(at site) bool {
+	g.probe().Enter(g.values(at.state), nil)
+	for a := range g.probe().Attempts(g.model.Rules) {
+		if a.Failure != nil && sameParty(&step{rule: g.model.Rules[a.Rule], args: a.Args}, at.step) {
+			return true
+		}
+	}
+	return false
 }
 
 // makesProgress reports whether an edge leaves its state without a fault. A client that has no such
