@@ -231,7 +231,8 @@ func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
 	j.Changes = diffCounts(was, now, s.Strict)
 
 	// The stored search went further, and the rest of this one might have found a new violation.
-	endedEarly := !Reproducible(res) || res.Durations == checker.DurationsUndecided
+	outgrewLimit := res.Limit != nil && s.Check.leavesUndecided(res)
+	endedEarly := !Reproducible(res) || res.Durations == checker.DurationsUndecided || outgrewLimit
 	if endedEarly && res.Verdict == checker.Unsafe && hasDecision(res, checker.Undecided) {
 		j.Unfinished = true
 		j.Untested = cmp.Or(j.Untested, "it may violate more than the baseline records: "+LimitText(res.Limit))

@@ -1,6 +1,7 @@
 package report
 
 import (
+	"regexp"
 	"slices"
 	"strings"
 
@@ -20,6 +21,33 @@ func (c BaselineCheck) hasConstant(invariant string) bool {
 
 // listHas searches a comma-separated list without splitting it, because a name may contain a comma.
 func listHas(list, name string) bool { return strings.Contains(","+list+",", ","+name+",") }
+
+// positionalName matches what a property without a name is called. A new line or another folder
+// changes that, so a baseline compares only how many of each kind hold.
+var positionalName = regexp.MustCompile(`^(?:(assert) at .+:|(invariant|liveness) )\d+$`)
+
+// unnamedKind returns "assert", "invariant" or "liveness", or "" for a property that has a name.
+func unnamedKind(property string) string {
+	match := positionalName.FindStringSubmatch(property)
+	if match == nil {
+		return ""
+	}
+	return match[1] + match[2]
+}
+
+// unnamedLike returns the upheld properties of the same kind as an unnamed one, or nil for one with a name.
+func (c BaselineCheck) unnamedLike(property string) []string {
+	kind := unnamedKind(property)
+	if kind == "" {
+		return nil
+	}
+	return slices.DeleteFunc(strings.Split(c.Holds, ","), func(name string) bool { return unnamedKind(name) != kind })
+}
+
+// MayHaveMoved reports whether an unnamed property could be an upheld one that is missing among today's.
+func (c BaselineCheck) MayHaveMoved(property string, today []string) bool {
+	return slices.ContainsFunc(c.unnamedLike(property), func(name string) bool { return !slices.Contains(today, name) })
+}
 
 // isUsersMurphi reports whether lockcheck has searched the model for constant invariants.
 func (r *Report) isUsersMurphi() bool { return !r.Library && !r.GoModel }
@@ -44,6 +72,13 @@ func holdingProperties(res *checker.Result) (names []string) {
 	return names
 }
 
+// leavesUndecided reports whether a result does not decide a property that held when the check was stored.
+func (c BaselineCheck) leavesUndecided(res *checker.Result) bool {
+	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool {
+		return p.Decision == checker.Undecided && c.Upholds(p.Name)
+	})
+}
+
 // hadOnlyRealInvariants reports whether everything in Holds is known to have been able to fail. Older
 // baselines lack Constant. But those that record hazards also mark a constant invariant as vacuous.
 func (c BaselineCheck) hadOnlyRealInvariants() bool {
@@ -53,8 +88,9 @@ func (c BaselineCheck) hadOnlyRealInvariants() bool {
 // lostProperties returns the stored properties that c does not uphold, split by whether they have become constant.
 func (c BaselineCheck) lostProperties(stored BaselineCheck) (constant, others []string) {
 	for name := range strings.SplitSeq(stored.Holds, ",") {
+		onlyMoved := unnamedKind(name) != "" && len(c.unnamedLike(name)) >= len(stored.unnamedLike(name))
 		switch {
-		case name == "" || c.Upholds(name):
+		case name == "" || c.Upholds(name) || onlyMoved:
 		case !c.hasConstant(name):
 			others = append(others, name)
 		case stored.hadOnlyRealInvariants():

@@ -306,6 +306,9 @@ func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
 	text := now.Cell
 	if s.Cell.reword(was.Cell, check) == now.Cell {
 		lost := now.losses(was)
+		if lost == "" && s.Cell.Broken != "" { // another unnamed property has taken its place
+			lost = " and no longer upholds " + s.Cell.Broken
+		}
 		if lost == "" {
 			return nil
 		}

@@ -25,6 +25,7 @@ const (
 // A decidedProperty is a property of a cell, with the check that has decided it.
 type decidedProperty struct {
 	name     string
+	kind     string
 	decision checker.Decision
 	source   report.Compared
 }
@@ -36,7 +37,7 @@ func (t *Table) recordProperties(r *row, c *cell) {
 		return
 	}
 	for _, property := range c.result.Report.Result.Properties {
-		c.properties = append(c.properties, decidedProperty{property.Name, property.Decision, *c.result})
+		c.properties = append(c.properties, decidedProperty{property.Name, property.Kind, property.Decision, *c.result})
 	}
 }
 
@@ -49,7 +50,7 @@ func (c *cell) learn(related *report.Compared, runs report.Runs) {
 		i := slices.IndexFunc(c.properties, func(p decidedProperty) bool { return p.name == found.Name })
 		counts := found.Decision == checker.Violated || runs == report.SameRuns
 		if i >= 0 && c.properties[i].decision == checker.Undecided && counts {
-			c.properties[i] = decidedProperty{found.Name, found.Decision, *related}
+			c.properties[i] = decidedProperty{found.Name, found.Kind, found.Decision, *related}
 		}
 	}
 }
@@ -63,15 +64,24 @@ func (c *cell) propertiesThatAre(decision checker.Decision) (names []string) {
 	return names
 }
 
-// unconfirmed returns the undecided properties that held when the cell was stored.
-func (c *cell) unconfirmed() []string {
-	return slices.DeleteFunc(c.propertiesThatAre(checker.Undecided), func(name string) bool { return !c.stored.Upholds(name) })
+// heldWhenStored reports whether a property held when the cell was stored, or may have under another position.
+func (c *cell) heldWhenStored(property string) bool {
+	var today []string
+	for _, p := range c.properties {
+		today = append(today, p.name)
+	}
+	return c.stored.Upholds(property) || c.stored.MayHaveMoved(property, today)
 }
 
-// propertyCheck returns the check of a cell for some of its properties, which does not stop at the first violation.
-func (c *cell) propertyCheck(properties []string) suite.Check {
+// unconfirmed returns the undecided properties that held when the cell was stored.
+func (c *cell) unconfirmed() []string {
+	return slices.DeleteFunc(c.propertiesThatAre(checker.Undecided), func(name string) bool { return !c.heldWhenStored(name) })
+}
+
+// fullCheck returns the check of a cell without the stop at its first violation. It selects no
+// properties, because a request cannot name them all, such as one that needs a third client.
+func (c *cell) fullCheck() suite.Check {
 	check := c.request
-	check.Request.Properties = properties
 	check.Request.SliceAfter = harmSlice
 	check.Request.Quick = false
 	check.Request.Headline = false
@@ -92,7 +102,7 @@ func (t *Table) searchOtherProperties(_ *row, c *cell, searches *followUps) {
 		return
 	}
 
-	check := c.propertyCheck(undecided)
+	check := c.fullCheck()
 	check.Request.MaxStates = cmp.Or(t.req.MaxStates, upheldStates)
 	if c.hasTimedResult() {
 		check.Request.MaxStates = cmp.Or(t.req.MaxStates, upheldZones)
@@ -117,7 +127,7 @@ func (*Table) confirmStoredProperties(_ *row, c *cell, searches *followUps) {
 	if len(c.unconfirmed()) == 0 || c.result.Verdict() != checker.Unsafe.String() {
 		return
 	}
-	searches.add(c.propertyCheck(c.unconfirmed()), func(result *report.Compared) {
+	searches.add(c.fullCheck(), func(result *report.Compared) {
 		c.learn(result, report.SameRuns)
 		if left := c.unconfirmed(); len(left) > 0 && c.brokenProperty() == nil {
 			c.result.Pending = cmp.Or(c.result.Pending, notDecided(left, result))
@@ -130,13 +140,18 @@ func notDecided(properties []string, result *report.Compared) string {
 }
 
 // brokenProperty returns the most severe property that held when the cell was stored and is now violated, or nil.
-func (c *cell) brokenProperty() *decidedProperty {
+// A liveness property comes last, because a run that ends at a failed assertion also looks stuck.
+func (c *cell) brokenProperty() (broken *decidedProperty) {
 	for i, p := range c.properties {
-		if p.decision == checker.Violated && c.stored.Upholds(p.name) {
+		if p.decision != checker.Violated || !c.heldWhenStored(p.name) {
+			continue
+		}
+		if p.kind != "liveness" {
 			return &c.properties[i]
 		}
+		broken = cmp.Or(broken, &c.properties[i])
 	}
-	return nil
+	return broken
 }
 
 // fillProperties gives the cell's decisions to the baseline.

@@ -124,6 +124,56 @@ func TestBaselineWatchesPropertiesBesideAViolation(t *testing.T) {
 	}
 }
 
+func TestBaselineBlamesAnAssertionBeforeTheRunThatItEnds(t *testing.T) {
+	t.Chdir(t.TempDir())
+	goal := []string{"--! severity 1", "--! severity 4\nliveness \"restarts\" count = 0;\n--! severity 1"}
+	req := tableOf("failover", withEdits(t, goal...))
+	req.Stored = store(t, req)
+
+	withEdits(t, append(goal, "count <= 40", "count <= 20")...)
+	_, checks := runGate(t.Context(), t, req)
+	if got := checks.Checks[0].Differences; len(got) != 1 || got[0].Name != "in range" {
+		t.Errorf("got the differences %+v", got)
+	}
+}
+
+// A request cannot select either of these properties.
+func TestBaselineWatchesPropertiesThatCannotBeSelected(t *testing.T) {
+	t.Chdir(t.TempDir())
+	req := tableOf("pause", withEdits(t, ` "in range"`, "",
+		"var twice", "const CLIENTS: 2;  --! param clients 1..4 \"clients\"\nvar twice", "--! severity 3", "--! severity 3 min-clients 3"))
+	cell := store(t, req).Checks[0]
+	if !cell.Upholds("right, to the cent") || !strings.Contains(cell.Holds, "assert at") {
+		t.Errorf("it upholds only %q", cell.Holds)
+	}
+}
+
+func TestUnnamedPropertiesMayMove(t *testing.T) {
+	t.Chdir(t.TempDir())
+	unnamed := []string{` "in range"`, "", `"right, to the cent" `, ""}
+	newLine := []string{"var twice", "\nvar twice"}
+	for _, faults := range []string{"none", "failover", "pause"} {
+		req := tableOf(faults, withEdits(t, unnamed...))
+		req.Stored = store(t, req)
+		for _, c := range []struct {
+			name  string
+			edits []string
+			fails bool
+		}{
+			{"a new line", nil, false},
+			{"an earlier invariant", []string{"--! severity 1", `invariant "low" count < 31;` + "\n--! severity 1"}, false},
+			{"a deletion", []string{"assert count <= 40;", ""}, true},
+			{"a violation", []string{"count <= 40", "count <= 20"}, true},
+			{"a violation beside a new assertion", []string{"assert count <= 40;", "assert count <= 40;\nassert count <= 20;"}, true},
+		} {
+			withEdits(t, slices.Concat(unnamed, newLine, c.edits)...)
+			if table, checks := runGate(t.Context(), t, req); table.Failed != c.fails {
+				t.Errorf("faults %q, %s: %q, %+v", faults, c.name, table.Gate.Notes, checks.Tally())
+			}
+		}
+	}
+}
+
 func TestUndecidedStoredPropertyDoesNotPass(t *testing.T) {
 	t.Chdir(t.TempDir())
 	req := tableOf("pause", withEdits(t))

@@ -1,0 +1,26 @@
+package report
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+)
+
+func TestSuiteThatOutgrowsItsLimitDoesNotPass(t *testing.T) {
+	limited := &checker.Result{
+		Verdict: checker.Unsafe,
+		Limit:   &checker.Limit{Kind: checker.LimitStates},
+		Properties: []checker.PropertyResult{
+			{Name: "grant-exclusion", Decision: checker.Violated},
+			{Name: "balance-is-right", Decision: checker.Undecided},
+		},
+	}
+	for holds, unfinished := range map[string]bool{"balance-is-right": true, "": false} {
+		stored := Stored{Check: BaselineCheck{Counts: countsOf(limited), Holds: holds}}
+		var j Judgement
+		stored.compareCounts(limited, &j)
+		if j.Unfinished != unfinished {
+			t.Errorf("with %q stored as holding: %+v", holds, j)
+		}
+	}
+}
