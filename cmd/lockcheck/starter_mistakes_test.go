@@ -35,11 +35,19 @@ var starterEdits = []starterEdit{
 		"working & !paused[c] ==> begin", "working & !paused[c] & version < TOP ==> begin version := version + 1; token[c] := version;",
 	}, staleWrite},
 
+	{"a client keeps its first token", []string{
+		"token[c] := version;", "if token[c] = 0 then token[c] := version; end;",
+		"idle; token[c] := 0;", "idle;", "do reset(c);", "do reset(c); token[c] := 0;",
+	}, staleWrite},
+	{"a client fetches the token again after a pause", []string{
+		"begin paused[c] := false; end;", "begin paused[c] := false; if believes(c) then token[c] := version; end; end;",
+	}, staleWrite},
 	{"the write has no token", []string{"sent[c].token := token[c]; ", ""}, staleWrite},
 	{"the write has the service's last token", []string{"sent[c].token := token[c];", "sent[c].token := version;"}, staleWrite},
 
 	{"storage checks nothing", []string{"sent[c].token >= newest", "true"}, staleWrite},
 	{"storage rejects only a repeated token", []string{"sent[c].token >= newest", "sent[c].token != newest"}, staleWrite},
+	{"storage accepts any token while the row is free", []string{"sent[c].token >= newest", "sent[c].token >= newest | isundefined(holder)"}, staleWrite},
 	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, "never accepts a write"},
 	{"the client checks instead of storage", []string{
 		"sent[c].token >= newest", "true", "phase[c] := ready;", "phase[c] := token[c] >= newest ? ready : done;",
@@ -48,10 +56,16 @@ var starterEdits = []starterEdit{
 	{"storage does not remember the token", []string{"newest := its_token; ", ""}, staleWrite},
 	{"storage keeps its first token", []string{"newest := its_token;", "if newest = 0 then newest := its_token; end;"}, staleWrite},
 	{"storage remembers a rejected token too", []string{"    clear sent[c];\n", "    newest := sent[c].token; clear sent[c];\n"}, staleWrite},
+	{"storage keeps a token for each client", []string{
+		"newest: token_t;", "newest: array [client] of token_t;", "newest := 0;", "clear newest;", "newest := its_token; ", "",
+		">= newest then", ">= newest[c] then newest[c] := sent[c].token;",
+	}, staleWrite},
+	{"acquire clears storage's token", []string{"holder := c;", "holder := c; newest := 0;"}, staleWrite},
 	{"release clears storage's token", []string{starterRelease, "newest := 0; " + starterRelease}, staleWrite},
 	{"expiry clears storage's token", []string{"expired[c] := believes(c);", "expired[c] := believes(c); newest := 0;"}, staleWrite},
 
 	{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, grantedTwice},
+	{"acquire takes the row from a paused holder", []string{"& isundefined(holder) &", "& (isundefined(holder) | paused[holder]) &"}, grantedTwice},
 	{"acquire does not record the holder", []string{"holder := c; ", ""}, grantedTwice},
 	{"release ignores the holder", []string{starterRelease, "undefine holder; reset(c);"}, grantedTwice},
 	{"the row is freed before the write", []string{"phase[c] := ready;", "phase[c] := ready; if holds(c) then undefine holder; end;"}, grantedTwice},
@@ -68,6 +82,10 @@ var starterEdits = []starterEdit{
 		"stale := false;", "stale := false; used := false;", "holder := c;", "holder := c; used := true;",
 	}, ""},
 	{"storage rejects an equal token, and each holder writes once", []string{"sent[c].token >= newest", "sent[c].token > newest"}, ""},
+	{"a phase is added", []string{
+		"working, ready", "working, reading, ready",
+		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Read\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
+	}, ""},
 	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
 }
 

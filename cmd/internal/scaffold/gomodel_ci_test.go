@@ -21,6 +21,7 @@ const (
 	lockedOut    = "no-wrong-refusal is violated"
 	stuck        = "recoverable is violated"
 	raceIsHidden = "--- FAIL: TestLockModelNeedsFencing"
+	noGrant      = "must call recordGrant"
 )
 
 const (
@@ -40,6 +41,7 @@ var goStarterEdits = []struct {
 	{"the token is the client's id", []string{"Token: s.Issued", "Token: id"}, staleWrite},
 	{"the token comes from storage", []string{"Token: s.Issued", "Token: s.Highest + 1"}, staleWrite},
 	{"the counter rises only on release", []string{"s.Issued++", "", goRelease, goRelease + "\ns.Issued++"}, staleWrite},
+	{"the counter wraps around", []string{"s.Issued++", "s.Issued = s.Issued%2 + 1"}, staleWrite},
 	{"expiry deletes the counter", []string{goExpiry, goExpiry + "\ns.Issued = 0"}, staleWrite},
 	{"release deletes the counter", []string{goRelease, goRelease + "\ns.Issued = 0"}, staleWrite},
 
@@ -51,11 +53,17 @@ var goStarterEdits = []struct {
 
 	{"storage checks nothing", []string{goTokenCheck, "true"}, staleWrite},
 	{"storage rejects only a repeated token", []string{goTokenCheck, "s.Client[c].Token != s.Highest"}, staleWrite},
+	{"storage accepts any token while the lock is free", []string{goTokenCheck, goTokenCheck + " || s.Owner == 0"}, staleWrite},
+	{"storage accepts the previous token too", []string{goTokenCheck, "s.Client[c].Token+1 >= s.Highest"}, staleWrite},
 	{"storage compares the wrong way round", []string{goTokenCheck, "s.Client[c].Token <= s.Highest"}, lockedOut},
 	{"storage rejects an equal token", []string{goTokenCheck, "s.Client[c].Token > s.Highest"}, lockedOut},
 	{"storage allows no gap between tokens", []string{goTokenCheck, "s.Client[c].Token == s.Highest || s.Client[c].Token == s.Highest+1"}, lockedOut},
 
 	{"storage does not remember the token", []string{goRemember, ""}, staleWrite},
+	{"storage keeps a token for each client", []string{
+		"Highest uint8", "Highest [2]uint8", goTokenCheck, goTokenCheck + "[c]", "s.Highest = ", "s.Highest[c] = ",
+	}, staleWrite},
+	{"storage counts writes instead", []string{goRemember, "s.Highest = min(s.Highest+1, 5)"}, lockedOut},
 	{"storage counts holders instead", []string{goRemember, "s.Highest = min(s.Highest+1, s.Client[c].Token)"}, staleWrite},
 	{"storage remembers a rejected token too", []string{"if accepted {", "{"}, staleWrite},
 	{"release clears storage's token", []string{goRelease, goRelease + "\ns.Highest = 0"}, staleWrite},
@@ -69,12 +77,15 @@ var goStarterEdits = []struct {
 	{"a dead holder's lease never expires", []string{"return holds(s) && !believes(s)", "return false"}, stuck},
 	{"expiry does not free the lock", []string{"s.Owner = 0\n" + goExpiry, goExpiry}, stuck},
 	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
-	{"acquire is not recorded", []string{"s.recordGrant(c)", "s.Turns++"}, raceIsHidden},
+	{"acquire only counts the turn", []string{"s.recordGrant(c)", "s.Turns++"}, noGrant},
+	{"acquire is not recorded", []string{"s.recordGrant(c)", ""}, noGrant},
+	{"writes are not recorded", []string{"s.recordWrite(c, accepted)", ""}, raceIsHidden},
 
 	{"nothing is edited", nil, ""},
 	{"a step is renamed", []string{" acquires the lock", " runs SET NX"}, ""},
 	{"a variable is added", []string{"Active bool", "Active, Wrote bool", "accepted := ", "s.Client[c].Wrote = true\naccepted := "}, ""},
 	{"tokens have gaps", []string{"s.Issued++", "s.Issued += 10"}, ""},
+	{"a token is used again after its release", []string{goRelease, "if holds(*s) {\ns.Owner = 0\ns.Issued--\n}"}, ""},
 	{"the lease is left to expire", []string{goRelease, ""}, ""},
 }
 

@@ -108,6 +108,9 @@ func (s *lockState) recordGrant(c int) {
 // recordWrite belongs in every step in which storage receives a write of client c.
 func (s *lockState) recordWrite(c int, accepted bool) {
 	writer := s.Client[c]
+	if writer.Active && writer.Turn == 0 {
+		panic("each step that gives a client the lock must call recordGrant")
+	}
 	if !accepted {
 		s.LockedOut = s.LockedOut || writer.Leased
 		return
