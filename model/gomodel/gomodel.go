@@ -44,7 +44,9 @@ func New[S any](name string, start S, more ...S) *Model[S] {
 //
 // For an action that has several possible outcomes, add a step for each.
 func (m *Model[S]) Step(party, sentence string, guard func(S) bool, effect func(*S)) {
-	m.def.Steps = append(m.def.Steps, definition.Step[S]{Label: label(sentence), Party: party, Guard: guard, Effect: effect})
+	m.def.Steps = append(m.def.Steps, definition.Step[S]{
+		Label: label(sentence), Party: party, Guard: guard, Effect: effect, Conditions: len(m.def.Conditions),
+	})
 }
 
 // Fault adds a step that a check can limit or disable by its kind. The kind is a
@@ -66,7 +68,9 @@ func (m *Model[S]) Says(sentence func(before, after S) string) {
 //
 // The step is part of every search. It is not a fault, and nothing warns if it never fires.
 func (m *Model[S]) Optional() {
-	m.def.Optionals = append(m.def.Optionals, definition.Optional{Label: label("Optional"), Step: len(m.def.Steps) - 1})
+	m.def.Optionals = append(m.def.Optionals, definition.Optional{
+		Label: label("Optional"), Step: len(m.def.Steps) - 1, Conditions: len(m.def.Conditions),
+	})
 }
 
 // Invariant requires that a condition holds in every reachable state.

@@ -62,6 +62,23 @@ func TestTimeoutDoesNotHideAMissedWakeUp(t *testing.T) {
 	locktest.SafeModel(t, waiter(true))
 }
 
+func TestOptionalGoesWithSaysAndBudgets(t *testing.T) {
+	for _, saysFirst := range []bool{false, true} {
+		m := retriedAcquire(false, true)
+		m.Step("A", "A gives up", func(s lostResponse) bool { return s.Granted }, func(s *lostResponse) { *s = lostResponse{} })
+		says := func() { m.Says(func(_, _ lostResponse) string { return "A resets the lock" }) }
+		if saysFirst {
+			says()
+			m.Optional()
+		} else {
+			m.Optional()
+			says()
+		}
+		locktest.SafeModel(t, m, verify.Faults("none"))
+		locktest.UnsafeModel(t, m, verify.Faults("loss=1"))
+	}
+}
+
 func TestOptionalStepMayNeverFire(t *testing.T) {
 	r := locktest.SafeModel(t, retriedAcquire(true, true))
 	if r.IdleSteps != nil || r.CaveatList != nil || r.Qualifier.Mark != "" {
@@ -102,7 +119,13 @@ func TestMisplacedOptionalIsAnError(t *testing.T) {
 	early.Optional()
 	wantError(t, errorOf(t, early), place+"call it once, after the Step")
 
+	late := counter()
+	late.Reachable("five", at(5))
+	late.Optional()
+	wantError(t, errorOf(t, late), place+"only a step can be optional")
+
 	twice := counter()
+	twice.Step("A", "A starts again", always, reset)
 	twice.Optional()
 	twice.Optional()
 	wantError(t, errorOf(t, twice), place+"call it once")

@@ -41,8 +41,11 @@ func validate[S any](m *gomodel.Model[S]) (err error) {
 	for _, optional := range def.Optionals {
 		at := label(optional.Label)
 		require(optional.Step > lastOptional, at, "call it once, after the Step that it marks")
-		marksFault := optional.Step >= 0 && def.Steps[optional.Step].Fault
-		require(!marksFault, at, "it follows a Fault, on which no goal relies anyway; call it after a Step")
+		if optional.Step >= 0 {
+			marked := def.Steps[optional.Step]
+			require(!marked.Fault, at, "it follows a Fault, on which no goal relies anyway; call it after a Step")
+			require(optional.Conditions == marked.Conditions, at, "only a step can be optional, not a condition; call it right after a Step")
+		}
 		lastOptional = optional.Step
 	}
 

@@ -28,6 +28,8 @@ type Step[S any] struct {
 	Kind   string // of a fault
 	Guard  func(S) bool
 	Effect func(*S)
+
+	Conditions int // how many were declared before it; 0 for a fault
 }
 
 // Sentence describes a step by the states before and after it.
@@ -40,7 +42,8 @@ type Sentence[S any] struct {
 // Optional marks a step that no goal may rely on.
 type Optional struct {
 	Label
-	Step int // an index of Steps, or -1 if no step was declared before it
+	Step       int // an index of Steps, or -1 if no step was declared before it
+	Conditions int // how many were declared before it
 }
 
 // Condition is an invariant, a goal that must stay within reach, or else a condition
