@@ -185,6 +185,22 @@ func TestBitMaskIsNotGrowing(t *testing.T) {
 	}
 }
 
+func TestRecordOfChoicesIsNotGrowing(t *testing.T) {
+	type state struct{ Choices int }
+	m := gomodel.New("choices", state{1})
+	for bit := range 2 {
+		m.Step("A", fmt.Sprint("A chooses ", bit), func(s state) bool { return s.Choices < 1<<20 }, func(s *state) {
+			s.Choices = 2*s.Choices + bit
+		})
+	}
+	m.Invariant("true", always)
+
+	r := check(t, m, verify.MaxStates(100))
+	if r.Result.Verdict != checker.Incomplete || r.Notes != nil {
+		t.Errorf("the verdict is %s, with the notes %q", r.Result.Verdict, r.Notes)
+	}
+}
+
 func TestMistakesInSays(t *testing.T) {
 	sentence := func(before, _ count) string { return fmt.Sprint(1 / before.N) }
 

@@ -10,7 +10,10 @@ import (
 )
 
 // A transition is a step of [System.explore] to a new state.
-type transition struct{ before, after []uint64 }
+type transition struct {
+	before, after []uint64
+	previous      int // the number of the transition that led to before, from 1, or 0 for a start state
+}
 
 // growth is how one field has changed during [System.explore].
 type growth struct {
@@ -25,8 +28,10 @@ func (s *System[S]) GrowingField() string {
 	// This runs after a timeout, in the little time that a test has left. So wide states are fewer.
 	const maxWords = 16 * exploredStates
 	var explored []transition
+	numbers := map[string]int{} // of the transitions, by the state after them
 	complete := s.explore(func(before, after []uint64) bool {
-		explored = append(explored, transition{before, after})
+		explored = append(explored, transition{before, after, numbers[keyOf(before)]})
+		numbers[keyOf(after)] = len(explored)
 		return len(explored)*s.words <= maxWords
 	})
 	if complete {
@@ -55,18 +60,23 @@ func (s *System[S]) GrowingField() string {
 
 // growthIn also reports whether the field looks unbounded: a byte has wrapped around, or a larger
 // field has had as many values and still took new ones in the second half of the transitions.
-// A bit mask has many values too, but its changes do not carry.
+// A bit mask has many values too, but its changes do not carry. So has a field that records the
+// choices of a short run, but no single run changes it often.
 func (f field) growthIn(start []uint64, explored []transition) (g growth, unbounded bool) {
 	g.field = f
 	values := map[string]bool{}
 	carries := false // some change has both set and cleared bits, as adding does
 	lastNew := 0     // the number of the latest transition to a new value
+
+	changesInRun := make([]int, len(explored)+1) // by the number of the run's last transition
 	for i, t := range explored {
+		changesInRun[i+1] = changesInRun[t.previous]
 		before, after := f.bytes(t.before), f.bytes(t.after)
 		if bytes.Equal(before, after) {
 			continue
 		}
 		g.changes++
+		changesInRun[i+1]++
 		carries = carries || setsAndClearsBits(before, after)
 		if !values[string(after)] {
 			values[string(after)] = true
@@ -76,7 +86,8 @@ func (f field) growthIn(start []uint64, explored []transition) (g growth, unboun
 
 	const valuesOfByte = 256
 	stillGrows := f.typ.Size() == 1 || lastNew > len(explored)/2
-	unbounded = len(values) >= valuesOfByte && carries && stillGrows
+	growsInOneRun := slices.Max(changesInRun) >= valuesOfByte/2
+	unbounded = len(values) >= valuesOfByte && carries && stillGrows && growsInOneRun
 
 	values[string(f.bytes(start))] = true
 	g.values = len(values)
