@@ -247,6 +247,58 @@ func TestFixWithAnIdleStepRanksAboveItsBug(t *testing.T) {
 	locktest.Baseline(t, file, locks[1:])
 }
 
+// leaderless gives its properties names that say what is wanted, not what goes wrong.
+func leaderless(fixed bool) *gomodel.Model[holder] {
+	m := gomodel.New("leaderless", holder{})
+	always := func(holder) bool { return true }
+	m.Step("A", "A resumes", func(s holder) bool { return s.Paused }, func(s *holder) { s.Paused = false })
+	m.Fault("pause", "A", "A pauses", always, func(s *holder) { s.Paused = true })
+	m.Fault("failover", "A", "A steps down", always, func(s *holder) { s.Paused, s.Lost = true, !fixed })
+	m.Fault("restart", "A", "A logs an error", always, func(s *holder) { s.Paused, s.Written = true, !fixed })
+	m.Invariant("mutual-exclusion", always)
+	m.Recoverable("has-leader", func(s holder) bool { return !s.Lost })
+	m.Invariant("quiet", func(s holder) bool { return !s.Written })
+	return m
+}
+
+func tableText(t *testing.T, locks []locktest.Lock, options ...verify.Option) string {
+	t.Helper()
+	table, err := locktest.Compare(t.Context(), locks, options...)
+	noError(t, err)
+	var text strings.Builder
+	noError(t, out.MatrixText(&text, table.Matrix, out.TextOptions{}))
+	return strings.Join(strings.Fields(text.String()), " ")
+}
+
+func TestTableExplainsTheUsersOwnProperties(t *testing.T) {
+	const stuck = `a run can get stuck, with the goal "has-leader" out of reach`
+	text := tableText(t, []locktest.Lock{locktest.Model("bug", leaderless(false)), locktest.Model("fix", leaderless(true))})
+	wantParts(t, text, "(failover) stuck SAFE has-leader", "(all) stuck, quiet SAFE", "stuck: "+stuck,
+		"bug is not usable as it is: "+stuck, "A cell that names a property violates it.")
+}
+
+func TestTableMentionsOptionalOnceForSafeGoals(t *testing.T) {
+	both := []locktest.Lock{locktest.Model("a", leaderless(true)), locktest.Model("b", leaderless(true))}
+	for text, want := range map[string]int{
+		tableText(t, both): 1,
+		tableText(t, mine(leaderless(false)), verify.Faults("failover")): 0,
+		tableText(t, mine(leaderless(true)), verify.Properties("quiet")): 0,
+	} {
+		if strings.Count(text, "m.Optional()") != want {
+			t.Errorf("want %d notes on Optional in:\n%s", want, text)
+		}
+	}
+}
+
+func TestGateOfOneCell(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "locks.json")
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, mine(leaderless(true)), verify.Faults("failover"))
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(leaderless(false)), verify.Faults("failover")) })
+	wantParts(t, failure, "FAILED: the only cell differs from the baseline.")
+}
+
 func TestLesserViolationDoesNotVouchForAModelThatDoesNothing(t *testing.T) {
 	failure := failureOf(t, func(t testing.TB) { locktest.SafeModel(t, overlapping(edit{neverWrites: true})) })
 	wantParts(t, failure, `"a write" is never reached`, `"A writes" never fired`)

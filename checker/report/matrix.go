@@ -4,6 +4,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report/words"
 )
 
 // Matrix holds the verdicts of several protocols under several sets of faults.
@@ -82,6 +83,20 @@ type MatrixCell struct {
 	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 
 	Check *Compared // has the counterexample of Property; it may be nil
+}
+
+// HarmLabel names the cell's violation in a word or two, such as "overlap". Any goal of a Go model
+// gives "stuck", because a name such as "has-leader" would say the opposite.
+func (c *MatrixCell) HarmLabel() string {
+	if c.Check == nil || c.Check.Report == nil || !c.Check.Report.GoModel {
+		return words.HarmLabel(c.Property)
+	}
+
+	isGoal := func(p checker.PropertyResult) bool { return p.Name == c.Property && p.Kind == "liveness" }
+	if slices.ContainsFunc(c.Check.Report.Result.Properties, isGoal) {
+		return words.Stuck
+	}
+	return words.HarmLabel(c.Property)
 }
 
 // SlowWork stands in place of the faults of [MatrixRow.SlowWork].

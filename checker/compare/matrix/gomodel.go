@@ -8,6 +8,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/internal/search/gosystem"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 )
@@ -102,5 +103,17 @@ func (t *Table) noteGrowth() {
 		if r.GoModel && first >= 0 {
 			t.Notes = append(t.Notes, r.Name()+": "+strings.Join(r.cells[first].result.Report.Notes, " "))
 		}
+	}
+}
+
+// noteSafeGoals says once what a goal may rely on, if a SAFE cell of a Go model has one.
+func (t *Table) noteSafeGoals() {
+	isGoal := func(p checker.PropertyResult) bool { return p.Kind == "liveness" && p.Decision == checker.Holds }
+	hasSafeGoal := func(c *cell) bool {
+		r := c.result.Report
+		return r != nil && r.Result.Verdict == checker.Safe && slices.ContainsFunc(r.Result.Properties, isGoal)
+	}
+	if slices.ContainsFunc(t.rows, func(r *row) bool { return r.GoModel && slices.ContainsFunc(r.cells, hasSafeGoal) }) {
+		t.Notes = append(t.Notes, gosystem.NoteOnSafeGoal)
 	}
 }

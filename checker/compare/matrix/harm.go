@@ -263,9 +263,9 @@ func (c *cell) showViolationOf(subset *cell) {
 
 // otherHarmLabels returns the harms that subsets of a cell's faults cause, other than the one that it shows.
 func (c *cell) otherHarmLabels() (labels []string) {
-	shown := words.HarmLabel(c.Property)
+	shown := c.HarmLabel()
 	for _, subset := range c.subsets {
-		label := words.HarmLabel(subset.Property)
+		label := subset.HarmLabel()
 		isNew := label != shown && !slices.Contains(labels, label)
 		if subset.Verdict == words.Unsafe && isNew {
 			labels = append(labels, label)

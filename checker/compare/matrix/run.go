@@ -126,6 +126,7 @@ func (t *Table) fill() {
 	t.noteDurations()
 	t.noteIncomplete()
 	t.noteGrowth()
+	t.noteSafeGoals()
 }
 
 // noteIncomplete adds a note for each limit that left cells INCOMPLETE, with the first few of those cells.

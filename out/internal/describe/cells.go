@@ -40,7 +40,17 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 		return p
 	}
 	name := cmp.Or(property, "a property")
-	return words.Property{Fails: name + " is violated", Harm: "violate " + name}
+	return words.Property{Fails: cmp.Or(goMeaning(row, property), name+" is violated"), Harm: "violate " + name}
+}
+
+// goMeaning says what a violation means, if the property is a goal of a Go model.
+func goMeaning(row *report.MatrixRow, property string) string {
+	for _, c := range row.Cells {
+		if row.GoModel && c.Check != nil && c.Check.Report != nil {
+			return c.Check.Report.Meanings[property].Broken
+		}
+	}
+	return ""
 }
 
 // rowHarm says what some faults can do to a protocol, as a phrase that follows "can". Without

@@ -233,7 +233,7 @@ func hasEverydayHarm(c report.MatrixCell) bool {
 // that stays stuck is ruled out however rare the fault is, because it never recovers.
 func unacceptableCell(row *report.MatrixRow) *report.MatrixCell {
 	for _, cell := range row.Cells {
-		stuck := Lesser(&cell) && cell.Property == "recoverable"
+		stuck := Lesser(&cell) && cell.HarmLabel() == words.Stuck
 		singleFault := cell.Faults != "all"
 		if hasEverydayHarm(cell) || (stuck && singleFault) {
 			return &cell

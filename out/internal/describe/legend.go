@@ -174,7 +174,11 @@ func (t *legendTerms) add(row *report.MatrixRow, c *report.MatrixCell) {
 		}
 		t.lesser = appendNew(t.lesser, term)
 	case Lesser(c):
-		t.lesser = appendNew(t.lesser, harmLabel(c)+": "+violated.Fails+".")
+		sentence := harmLabel(c) + ": " + violated.Fails + "."
+		if violated.Fails == c.HarmLabel()+" is violated" { // a user's property, of which only the name is known
+			sentence = "A cell that names a property violates it."
+		}
+		t.lesser = appendNew(t.lesser, sentence)
 		t.stillHolds = appendNew(t.stillHolds, cmp.Or(worst.Holds, row.Worst+" holds"))
 	case HarmOpen(c):
 		sentence := openLabel(c) + ": can " + violated.Harm + "; whether it can also " + worst.Harm + " was not decided."

@@ -66,7 +66,7 @@ func Cell(m *report.Matrix, c *report.MatrixCell) string {
 	return map[string]string{"safe": "ok", "unsafe": strconv.Itoa(c.Steps), "incomplete": "?", "": "."}[c.Verdict]
 }
 
-func harmLabel(c *report.MatrixCell) string { return prose.OneLine(words.HarmLabel(c.Property)) }
+func harmLabel(c *report.MatrixCell) string { return prose.OneLine(c.HarmLabel()) }
 
 func openLabel(c *report.MatrixCell) string { return harmLabel(c) + ", more?" }
 

@@ -118,19 +118,26 @@ func (g *Gate) add(k *report.Compared) {
 
 func gateTitle(g *report.Gate, unexpected, changed int) string {
 	cells := prose.Plural(len(g.Checks), "cell")
+	some := func(n int) string {
+		if n == 1 && len(g.Checks) == 1 {
+			return "the only cell"
+		}
+		return fmt.Sprintf("%d of %s", n, cells)
+	}
+
 	var failed, passed []string
 	if changed > 0 {
-		failed = append(failed, fmt.Sprintf("%d of %s %s from the baseline", changed, cells, prose.Verb(changed, "differs", "differ")))
+		failed = append(failed, fmt.Sprintf("%s %s from the baseline", some(changed), prose.Verb(changed, "differs", "differ")))
 	} else if g.Baseline != "" {
 		passed = append(passed, "no cell differs from the baseline")
 	}
 	if unexpected > 0 {
-		failed = append(failed, fmt.Sprintf("--expect %s does not hold in %d of %s", g.Expect, unexpected, cells))
+		failed = append(failed, fmt.Sprintf("--expect %s does not hold in %s", g.Expect, some(unexpected)))
 	} else if g.Expect != "" {
 		passed = append(passed, fmt.Sprintf("--expect %s holds in the %s checked", g.Expect, cells))
 	}
 	if open := g.Tally().Open; open > 0 {
-		failed = append(failed, fmt.Sprintf("%d of %s %s not decided", open, cells, prose.Verb(open, "is", "are")))
+		failed = append(failed, fmt.Sprintf("%s %s not decided", some(open), prose.Verb(open, "is", "are")))
 	}
 	if failed != nil {
 		return "FAILED: " + strings.Join(failed, ", and ") + "."

@@ -10,11 +10,14 @@ import (
 	"lockcheck/model/murphi"
 )
 
+// NoteOnSafeGoal qualifies a SAFE of a model that has a Recoverable goal.
+const NoteOnSafeGoal = "A goal may rely on any step without m.Optional(), even a timeout."
+
 // NoteOnGoals returns what the reader of a result must know about its Recoverable goals, or "".
 func (s *System[S]) NoteOnGoals(r *report.Report) string {
 	isGoal := func(c condition[S]) bool { return c.kind == murphi.Liveness }
 	if r.Result.Verdict == checker.Safe && slices.ContainsFunc(s.conditions, isGoal) {
-		return "A goal may rely on any step without m.Optional(), even a timeout."
+		return NoteOnSafeGoal
 	}
 
 	shown := r.Violation()
