@@ -135,3 +135,13 @@ func TestMisplacedOptionalIsAnError(t *testing.T) {
 	fault.Optional()
 	wantError(t, errorOf(t, fault), place+"it follows a Fault")
 }
+
+func TestBriefResultKeepsItsNoteAfterALongRun(t *testing.T) {
+	m := gomodel.New("long", count{})
+	m.Step("A", "A counts", func(s count) bool { return s.N < 25 }, func(s *count) { s.N++ })
+	m.Step("A", "A steps back", func(s count) bool { return s.N > 0 && s.N < 25 }, func(s *count) { s.N-- })
+	m.Step("A", "A times out", at(25), reset)
+	m.Optional()
+	m.Recoverable("idle", at(0))
+	wantText(t, locktest.UnsafeModel(t, m), out.TextOptions{Brief: true}, "25. A counts", `"A times out" can still happen`)
+}

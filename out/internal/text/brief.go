@@ -88,8 +88,12 @@ func (p *printer) briefDetails(r *report.Report) {
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
 	field(important, "Fairness", describe.Fairness(&r.Config))
+	notePriority := essential
+	if r.GoModel { // its run may fill the screen, and only a note says why it is stuck
+		notePriority = always
+	}
 	for _, note := range r.Notes {
-		field(essential, "Note", note)
+		field(notePriority, "Note", note)
 	}
 	if r.Result.Verdict == checker.Safe {
 		field(essential, "Checked", describe.Searched(r))
