@@ -77,15 +77,16 @@ func (table *Table) store(t testing.TB, file baseline.File, replaced *report.Bas
 	if err != nil {
 		t.Fatalf("%v\n\n%s", err, table.text())
 	}
-	if err := claim(file.Name, t.Name(), b); err != nil {
-		t.Fatalf("%v", err)
-	}
 
 	to, err := create(file.Name)
 	if err != nil {
 		t.Fatalf("%v", err)
 	}
 	defer to.Discard()
+	if err := claim(file.Name, t.Name(), b); err != nil { // its real path is known once its folder exists
+		t.Fatalf("%v", err)
+	}
+
 	summary, err := baseline.Store(to, b, replaced)
 	if err != nil {
 		t.Fatalf("%v", err)
@@ -132,7 +133,7 @@ func create(name string) (*atomicfile.File, error) {
 	return atomicfile.Create(name)
 }
 
-// writeFile creates a file and its folder, unless write fails.
+// writeFile replaces a file whole or not at all.
 func writeFile(name string, write func(io.Writer) error) error {
 	file, err := create(name)
 	if err != nil {

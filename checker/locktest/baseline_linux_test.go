@@ -20,6 +20,19 @@ func withFileLimit(t *testing.T, bytes uint64, run func()) {
 	run()
 }
 
+func TestTwoTestsCannotUpdateANewFolderBehindALink(t *testing.T) {
+	link := filepath.Join(t.TempDir(), "link")
+	noError(t, os.Symlink(t.TempDir(), link))
+	file := filepath.Join(link, "testdata", "locks.json")
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, mine(orphaning(true)))
+
+	t.Run("another table", func(t *testing.T) {
+		failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(orphaning(false))) })
+		wantParts(t, failure, "has stored another table")
+	})
+}
+
 func TestFailedUpdateKeepsTheOldBaseline(t *testing.T) {
 	const child = "LOCKTEST_FILE_LIMIT"
 	if os.Getenv(child) == "" { // the limit would also hit the log that "go test" keeps in this process

@@ -7,6 +7,7 @@ package atomicfile
 import (
 	"bufio"
 	"cmp"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -21,9 +22,10 @@ import (
 type File struct {
 	Name     string      // as the user wrote it
 	Previous fs.FileInfo // of the regular file that it replaces, or nil
+	// Mode is at first that of Previous. Zero leaves it to the umask, as [os.Create] does.
+	Mode fs.FileMode
 
-	path      string // with links followed
-	mode      fs.FileMode
+	path      string   // see Target
 	out       *os.File // a temporary file, unless it is written in place
 	buffer    *bufio.Writer
 	special   bool // not a regular file, such as /dev/stderr, so it is written in place
@@ -35,12 +37,21 @@ type File struct {
 // Create opens a file for writing without changing its contents. So a caller learns before any work
 // that the file cannot be written.
 func Create(name string) (*File, error) {
-	f := &File{Name: name, path: worktree.FollowLinks(name), mode: 0o644}
+	f := &File{Name: name, path: Target(name)}
 	if err := f.open(); err != nil {
 		return nil, f.writeError(err)
 	}
 	f.buffer = bufio.NewWriter(f.out)
 	return f, nil
+}
+
+// Target returns the path that [Create] writes for a name. It follows links, so that a rename does
+// not replace them. A special file keeps its name: in a pipeline, /dev/stderr links to no path.
+func Target(name string) string {
+	if info, err := os.Stat(name); err == nil && !info.Mode().IsRegular() {
+		return name
+	}
+	return worktree.FollowLinks(name)
 }
 
 func (f *File) open() error {
@@ -61,10 +72,12 @@ func (f *File) open() error {
 			return nil
 		}
 		_ = existing.Close() // nothing was written
-		f.mode, f.Previous = info.Mode().Perm(), info
+		f.Mode, f.Previous = info.Mode().Perm(), info
 	}
 
-	f.out, err = os.CreateTemp(filepath.Dir(f.path), "."+filepath.Base(f.path)+".*")
+	// os.CreateTemp would hide the umask, because it always asks for the mode 0600.
+	temporary := filepath.Join(filepath.Dir(f.path), "."+filepath.Base(f.path)+"."+rand.Text()[:10])
+	f.out, err = os.OpenFile(temporary, os.O_WRONLY|os.O_CREATE|os.O_EXCL, cmp.Or(f.Mode, 0o666))
 	return err
 }
 
@@ -116,8 +129,8 @@ func (f *File) Publish() error {
 // Commit puts the new contents in place.
 func (f *File) Commit() error {
 	err := f.buffer.Flush()
-	if err == nil && !f.inPlace() {
-		err = f.out.Chmod(f.mode)
+	if err == nil && !f.inPlace() && f.Mode != 0 {
+		err = f.out.Chmod(f.Mode)
 	}
 	err = cmp.Or(err, f.out.Close())
 	if err == nil && !f.inPlace() {

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"io"
@@ -16,7 +17,7 @@ type pending = atomicfile.File
 // create opens a file for writing without touching what it holds now. That it
 // cannot be written, or is an input, is found here, before any work is done.
 func (g *fileGuard) create(name string) (*pending, error) {
-	info, _ := os.Stat(name) // nil for a new file
+	info, _ := os.Stat(atomicfile.Target(name)) // nil for a new file
 	if err := g.check(name, info); err != nil {
 		return nil, err
 	}
@@ -24,6 +25,7 @@ func (g *fileGuard) create(name string) (*pending, error) {
 	if err != nil {
 		return nil, err
 	}
+	p.Mode = cmp.Or(p.Mode, 0o644) // whatever the umask
 	g.outputs = append(g.outputs, p)
 	return p, nil
 }

@@ -45,6 +45,24 @@ func TestWriteFile(t *testing.T) {
 	}
 }
 
+// A name leads to the input once it is cleaned, although the system cannot open it.
+func TestGuardChecksThePathThatIsWritten(t *testing.T) {
+	t.Chdir(t.TempDir())
+	if err := os.WriteFile("input", nil, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	var guard fileGuard
+	if err := guard.protect("input"); err != nil {
+		t.Fatal(err)
+	}
+
+	output, err := guard.create("missing/../input")
+	defer output.Discard()
+	if err == nil {
+		t.Error("the input was opened as an output")
+	}
+}
+
 // TestPublishedFile: what is published is there at once, and stays when the rest
 // is discarded.
 func TestPublishedFile(t *testing.T) {
