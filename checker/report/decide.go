@@ -55,7 +55,7 @@ const (
 //
 // A property holds only if each needed search has shown that, so a missing outcome leaves it
 // undecided. If a further search has a more severe violation than the request's own, Decide
-// returns that search's result and its index in e.Further. Otherwise source is -1.
+// starts from that search's result, and source is its index in e.Further. Otherwise source is -1.
 func Decide(e Evidence) (res *checker.Result, source int) {
 	if e.Own == nil {
 		return &checker.Result{Verdict: checker.Incomplete}, -1
@@ -97,11 +97,31 @@ func (e Evidence) asAsked(source int) *checker.Result {
 // or a cache or a baseline would take it for all that can be known.
 func (e Evidence) resultOf(source int) *checker.Result {
 	res := new(*e.Further[source].Result)
+	if e.Further[source].Runs == FewerRuns {
+		e.dropUnproved(res, e.Further[source].OfDurations)
+	}
+
 	last := e.Further[len(e.Further)-1].Result
 	if res.Limit != nil && last != nil && !Reproducible(last) {
 		res.Limit = &checker.Limit{Kind: last.Limit.Kind, Value: last.Limit.Value, Depth: res.Limit.Depth}
 	}
 	return res
+}
+
+// dropUnproved makes each property undecided that holds only in res, a search with fewer runs. If a
+// crash alone loses no data, for example, a crash and a pause together still may.
+func (e Evidence) dropUnproved(res *checker.Result, ofDurations bool) {
+	res.Properties = slices.Clone(res.Properties)
+	for i, p := range res.Properties {
+		proved := decisionOf(e.Own, p.Name) == checker.Holds || e.holdsAsAsked(p.Name)
+		if ofDurations {
+			proved = e.holdsWithDurations(p.Name)
+		}
+		if p.Decision == checker.Holds && !proved {
+			res.Properties[i].Decision = checker.Undecided
+			res.Limit = cmp.Or(res.Limit, Undecided("only some of the runs were searched"))
+		}
+	}
 }
 
 // verdictOf returns SAFE only if the search was complete and no property is undecided. Without
