@@ -35,7 +35,7 @@ repairs:
 caveats:
   - {kind: assumed, when: {release: after-stop}, assumes: the work stops before you cancel the context, text: Otherwise use --release before-stop.}
 takeover:
-  retry: 2.2*RETRY_PERIOD
+  retry: 2.2*RETRY_PERIOD # a waiter sleeps for the period, plus a jitter of up to 1.2 times that
   waits:
     - {after: [exit], unless: {release: never}, within: 0s}
   shorten:

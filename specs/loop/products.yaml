@@ -17,6 +17,7 @@
         params: {times-out: "true"}
   failover:
     model: poll
+    # A waiter sleeps for RETRY_PERIOD, plus a jitter of up to 1.2 times that.
     durations: {lease: "floor(LEASE_DURATION, 1s)", renew: RETRY_PERIOD, poll: 2.2*RETRY_PERIOD}
   causes:
     - kinds: [silent]
