@@ -25,7 +25,7 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 	s.RunDir, s.Resume = "", false
 	r, err := p.check(ctx, s, true)
 	if err == nil && r.Alternatives != nil {
-		r.Alternatives.RunDir = false
+		r.Alternatives.RunDir = false // the cluster has its own checkpoints
 	}
 	return r, err
 }

@@ -13,9 +13,9 @@ import (
 type searchSettings struct {
 	Limits
 
-	task     string          // names the search in its progress, if the plan's label does not
+	task     string          // names the search in its progress, in place of the plan's label
 	noTraces bool            // only the decisions are needed
-	sliced   bool            // drop what no undecided property needs from the first state on
+	sliced   bool            // slice from the first state on, and not only once the search is large
 	awaited  []string        // properties that even a quick search must decide
 	cluster  checker.Cluster // nil for a search on this machine
 }
@@ -26,8 +26,14 @@ func within(l Limits) searchSettings { return searchSettings{Limits: l} }
 // options translates the settings of a search into the options of both engines.
 func (p *Plan) options(s searchSettings) checker.Options {
 	opt := engineLimits(s.Limits)
-	opt.Tree, opt.Ranks, opt.Deadlock, opt.Cluster = p.Model, p.Ranks, p.Deadlock, s.cluster
-	opt.Strict, opt.NaturalOrder, opt.NoTraces = s.Strict || p.coversRequired(), p.Model.Annotated(), s.noTraces
+	opt.Tree = p.Model
+	opt.Ranks = p.Ranks
+	opt.Deadlock = p.Deadlock
+	opt.NaturalOrder = p.Model.Annotated()
+	opt.Strict = s.Strict || p.coversRequired()
+	opt.NoTraces = s.noTraces
+	opt.Cluster = s.cluster
+
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
 	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
 		opt.SliceAfter = cmp.Or(s.SliceAfter, sliceStates)
@@ -61,7 +67,12 @@ func (p *Plan) options(s searchSettings) checker.Options {
 func (p *Plan) Decisive() string { return p.decisive(searchSettings{}) }
 
 func (p *Plan) decisive(s searchSettings) string {
-	if len(p.Properties) == 0 || !s.noTraces && advice.Suspects(p.config()) != nil {
+	if len(p.Properties) == 0 {
+		return ""
+	}
+	// A report prefers the violation that one of the user's flags causes, even if it is less severe.
+	mayShowAnother := !s.noTraces && advice.Suspects(p.config()) != nil
+	if mayShowAnother {
 		return ""
 	}
 	return p.Properties[0]

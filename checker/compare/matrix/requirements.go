@@ -6,6 +6,7 @@ import (
 	"fmt"
 
 	"lockcheck/checker/compare/suite"
+	"lockcheck/checker/report/words"
 )
 
 // Requirements returns a suite that checks each protocol against the request's Outage and
@@ -20,7 +21,7 @@ func Requirements(req Request) (*suite.Suite, []string, error) {
 		return nil, nil, err
 	}
 
-	req.Expect = cmp.Or(req.Expect, "safe")
+	req.Expect = cmp.Or(req.Expect, words.Safe)
 	t := &Table{req: req, columns: columns}
 	if err := t.resolveSettings(); err != nil {
 		return nil, nil, err

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/internal/config/options"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/checker/timed/sweep"
 	"lockcheck/model/murphi"
 )
@@ -235,9 +236,9 @@ func (l *line) flip(t *report.Threshold, v murphi.DurationSetting, last int, tex
 	if hi < last {
 		t.Refused = append(t.Refused, report.Refusal{From: text(hi + 1), To: text(last), Why: l.invalid(hi + 1).Error()})
 	}
-	a, b := report.Stretch{From: text(lo), To: text(s.Safe), Answer: "safe"}, report.Stretch{From: text(s.Unsafe), To: text(hi), Answer: "unsafe"}
+	a, b := report.Stretch{From: text(lo), To: text(s.Safe), Answer: words.Safe}, report.Stretch{From: text(s.Unsafe), To: text(hi), Answer: words.Unsafe}
 	if !grows {
-		a, b = report.Stretch{From: text(lo), To: text(s.Unsafe), Answer: "unsafe"}, report.Stretch{From: text(s.Safe), To: text(hi), Answer: "safe"}
+		a, b = report.Stretch{From: text(lo), To: text(s.Unsafe), Answer: words.Unsafe}, report.Stretch{From: text(s.Safe), To: text(hi), Answer: words.Safe}
 	}
 	if s.HasSafe && grows || s.HasUnsafe && !grows {
 		t.Stretches = append(t.Stretches, a)

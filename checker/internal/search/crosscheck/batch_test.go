@@ -16,13 +16,13 @@ type faultyMachine struct {
 	*vm.Machine
 	corrupt     func(*model.Successors)
 	alwaysQuiet bool
-	misjudge    func(*model.Successors, *model.Evaluation)
+	misreport   func(*model.Successors, *model.Evaluation)
 }
 
 func (m faultyMachine) InspectEach(states []uint64, out *model.Successors, ev *model.Evaluation, done func(int)) {
 	m.Machine.InspectEach(states, out, ev, func(i int) {
-		if m.misjudge != nil {
-			m.misjudge(out, ev)
+		if m.misreport != nil {
+			m.misreport(out, ev)
 		}
 		done(i)
 	})
@@ -58,8 +58,8 @@ invariant x != 5;
 		"successor":       {corrupt: func(out *model.Successors) { out.States[0] ^= 1 }},
 		"count":           {corrupt: func(out *model.Successors) { out.Taken[0]++ }},
 		"deadlock":        {corrupt: func(out *model.Successors) { out.Moved[0] = 1<<64 - 1 }},
-		"timed successor": {misjudge: func(out *model.Successors, _ *model.Evaluation) { out.Reset() }},
-		"timed property":  {misjudge: func(_ *model.Successors, ev *model.Evaluation) { ev.Values[0] = true }},
+		"timed successor": {misreport: func(out *model.Successors, _ *model.Evaluation) { out.Reset() }},
+		"timed property":  {misreport: func(_ *model.Successors, ev *model.Evaluation) { ev.Values[0] = true }},
 		"property":        {alwaysQuiet: true},
 	} {
 		m.Machine = p.NewMachine().(*vm.Machine)
