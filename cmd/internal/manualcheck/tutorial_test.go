@@ -16,10 +16,17 @@ var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n
 
 func TestTutorial(t *testing.T) {
 	effort.Slow(t)
-	for _, page := range []string{"check-your-settings.md", "model-your-lock.md", "model-your-clocks.md"} {
-		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/guides/"+page) })
+	for _, page := range []string{
+		"guides/check-your-settings.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
+		"reference/results.md", "reference/timing.md", "reference/ci.md", "reference/config.md",
+	} {
+		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/"+page) })
 	}
 }
+
+// commentedStatus is the exit status that a command's comment promises. A command with a
+// numeric comment may also write to standard error, as a gate does.
+var commentedStatus = map[string]cli.Exit{"": 0, "SAFE": 0, "UNSAFE": 1, "exit 0": 0, "exit 1": 1, "exit 3": 3}
 
 // followTutorial runs each sh block, applies each diff block to the model, saves each yaml
 // block and whole model under the name before it, and looks for the lines of each text block in the last
@@ -39,19 +46,22 @@ func followTutorial(t *testing.T, file string) {
 	}
 	page := read(file)
 	t.Chdir(t.TempDir())
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
 	var last clitest.Output
-	verdicts := map[string]int{}
-	for _, block := range regexp.MustCompile("(?s)(?:`([\\w.]+)`:\n\n)?```(\\w+)\n(.*?)```").FindAllStringSubmatch(page, -1) {
+	statuses := map[cli.Exit]int{}
+	for _, block := range regexp.MustCompile("(?s)(?:`([\\w.-]+)`:\n\n)?```(\\w+)\n(.*?)```").FindAllStringSubmatch(page, -1) {
 		switch kind, body := block[2], block[3]; kind {
 		case "sh":
 			for line := range strings.Lines(body) {
-				command, verdict, _ := strings.Cut(strings.TrimSpace(line), "# ")
+				command, comment, _ := strings.Cut(strings.TrimSpace(line), "# ")
 				last = clitest.Run(t, strings.Fields(command)[1:]...)
-				warned := configEcho.ReplaceAllString(last.Err, "") != ""
-				if last.Exit != map[string]cli.Exit{"UNSAFE": cli.ExitUnsafe}[verdict] || warned {
+				want, known := commentedStatus[comment]
+				warned := configEcho.ReplaceAllString(last.Err, "") != "" && !strings.HasPrefix(comment, "exit")
+				if !known || last.Exit != want || warned {
 					t.Fatalf("%sexit status %d\n%s%s", line, last.Exit, last.Out, last.Err)
 				}
-				verdicts[verdict]++
+				statuses[last.Exit]++
 			}
 		case "diff":
 			before := regexp.MustCompile(`(?m)^(\+.*\n|.)`).ReplaceAllString(body, "")
@@ -61,7 +71,9 @@ func followTutorial(t *testing.T, file string) {
 			}
 			write("mine.murphi", strings.Replace(read("mine.murphi"), before, after, 1))
 		case "yaml":
-			write(block[1], body)
+			if block[1] != "" {
+				write(block[1], body)
+			}
 		case "murphi":
 			if strings.HasSuffix(block[1], ".murphi") {
 				write(block[1], body)
@@ -76,7 +88,7 @@ func followTutorial(t *testing.T, file string) {
 			}
 		}
 	}
-	if verdicts["SAFE"] == 0 || verdicts["UNSAFE"] == 0 {
-		t.Errorf("the tutorial ran only %v", verdicts)
+	if statuses[0] == 0 || statuses[cli.ExitUnsafe] == 0 {
+		t.Errorf("the page's commands ended only with the statuses %v", statuses)
 	}
 }
