@@ -1,6 +1,6 @@
-// Package model says what the engine needs to know of a model, and nothing of
-// the language it is written in: a [System] of packed states, run by
-// [Machine]s.
+// Package model says what the engine needs to know of a model: a [System] of
+// packed states, run by [Machine]s. It describes properties, types and failures
+// with the types of package murphi.
 //
 // The packages below it build such systems. Package murphi loads and checks
 // models, which textfile reads. Package vm compiles a checked tree to

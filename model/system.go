@@ -7,9 +7,9 @@ import (
 	"lockcheck/model/murphi/syntax"
 )
 
-// System is a transition system over packed states: all that the engine
-// needs, and nothing of the language. It is immutable and safe for concurrent
-// use; the work is done by Machines, one per worker.
+// System is a transition system over packed states, which the engine searches.
+// It is immutable and safe for concurrent use; the work is done by Machines,
+// one per worker.
 //
 // A packed state is Words() consecutive uint64. States handed out are already
 // canonical: reduced by symmetry and ranks where these are on, so that equal
