@@ -154,8 +154,13 @@ func (s *Search) describe(t *trial) *report.Fix {
 	fix.After = strings.Join(titles[:last], ", and ")
 	fix.Title = titles[last]
 
-	if s.onlyAddsFencing(s.candidates[t.set[last]]) { // a larger repair describes its own token
+	// A larger repair describes its own token, and so does one that changes the token.
+	addsFencing := func(i int) bool { return s.onlyAddsFencing(s.candidates[i]) }
+	changesToken := s.candidates[t.set[last]].Params[s.check.FlagOf("token")] != ""
+	if slices.ContainsFunc(t.set, addsFencing) && !changesToken {
 		fix.Token = s.check.Entry.Token
+	}
+	if addsFencing(t.set[last]) {
 		s.describeFencing(fix, t)
 	}
 	fix.Command = Command(s.check, fix)

@@ -76,6 +76,18 @@ func TestChoiceOfTheFix(t *testing.T) {
 	}
 }
 
+func TestPairWithFencingSaysHowToGetTheToken(t *testing.T) {
+	const fencing = `--! repair guard=reject-lower "storage rejects stale tokens"` + "\n"
+	const guard = "type guard_t: enum { none, reject_lower };\nconst GUARD: none;  --! param guard \"the check\"\nvar n:"
+	for place, next := range map[string]string{"first": "--! repair a=true", "last": "-- more annotations"} {
+		model := advicetest.Text(switches, `"Three repairs"`, `"Three repairs"`+"\n--! based-on redis", next, fencing+next,
+			"var n:", guard, "MAJOR", "(A & GUARD = reject_lower)", "MINOR", "true")
+		fix := advise(t, model, "").Exposure.Fix
+		advicetest.Equal(t, "the repair", fix.Params, "map[a:true guard:reject-lower]")
+		advicetest.Equal(t, "the token if fencing comes "+place, fix.Token, advicetest.Library("redis").Entry.Token)
+	}
+}
+
 func TestExplanationListsOnlyMinimalSets(t *testing.T) {
 	for major, want := range map[string]string{
 		"(A & B) | C": "[part part enough] [[2] [0 1]]",
