@@ -51,6 +51,8 @@ type Exposure struct {
 	Recipe string
 	// RecipeParams are the parameters that this recipe implements, such as its guard, by flag.
 	RecipeParams map[string]string
+	// RecipeFlags select the token of this recipe if the lock has another by default, or are empty.
+	RecipeFlags string
 	// VersionCheck says that this recipe compares a version, because the lock has no recipe of its own.
 	VersionCheck bool
 	// Replacement is another lock, for the faults that no repair of this one stops. It may be nil.
@@ -113,7 +115,7 @@ type Replacement struct {
 type Fix struct {
 	Flags   string // "--fencing"
 	Title   string // a clause, as the model or the catalogue declares it
-	Token   string // if the repair only adds a token check, how to get the product's token, as sentences
+	Token   string // if the repair or After only adds a token check, how to get the product's token, as sentences
 	Command string // the arguments of "lockcheck check" with the repair
 	Faults  []FaultEffect
 	// FullSizeCommand is Command with the request's own clients and nodes, if the repair was checked

@@ -26,3 +26,21 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 		}
 	}
 }
+
+// etcdctl's own token is not that of its fix and its recipe.
+func TestCodeOfAFixRunsWithoutWarning(t *testing.T) {
+	codeLine := regexp.MustCompile(`(?m)^Code +lockcheck (.*)$`)
+	for lock, want := range map[string]string{
+		"etcdctl": "code etcdctl --token counter --part recipe",
+		"etcd-go": "code etcd-go --part recipe",
+	} {
+		result := clitest.Run(t, "check", lock, "--faults", "pause", "--brief").Out
+		printed := codeLine.FindStringSubmatch(result)
+		if printed == nil || printed[1] != want {
+			t.Fatalf("want the command %q in\n%s", want, result)
+		}
+		if got := clitest.Run(t, strings.Fields(want)...); got.Err != "" || got.Out == "" {
+			t.Errorf("%s prints %d bytes and warns %q", want, len(got.Out), got.Err)
+		}
+	}
+}

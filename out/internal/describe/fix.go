@@ -99,7 +99,7 @@ func Recipes(r *report.Report) []string {
 	if !hasOwnRecipe || needsOtherLock || exceedsRecipe(r) {
 		return nil
 	}
-	return []string{"lockcheck code " + e.Recipe + " --part recipe"}
+	return []string{joined("lockcheck code", e.Recipe, e.RecipeFlags, "--part recipe")}
 }
 
 // VerifiedCode returns the command that prints the version check, if a result shows it to be SAFE.

@@ -212,6 +212,9 @@ func newExposure(check subject.Check) *report.Exposure {
 	if check.Entry.Recipe != "" {
 		e.Recipe = check.Entry.Name
 		e.RecipeParams = specs.RecipeParams(check.Entry.Recipe)
+		if token := e.RecipeParams["token"]; token != "" && token != check.DefaultOf("token") {
+			e.RecipeFlags = "--token " + token
+		}
 		e.VersionCheck = check.Entry.Recipe == specs.VersionCheck
 	}
 	if other := check.Entry.Replacement; other.Title != "" {
