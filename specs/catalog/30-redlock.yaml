@@ -3,6 +3,7 @@ spec: redlock.murphi
 title: Redlock on independent nodes
 family: quorum
 backend: Redlock (several Redis nodes)
+keywords: [Kleppmann, antirez]
 products: ["Redlock (Redis)", "Redisson RedissonRedLock (deprecated)", "RedLock.net"]
 properties: [no-stale-write, no-lost-update, grant-exclusion, no-false-start, recoverable]
 not-applicable:

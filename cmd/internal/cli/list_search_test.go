@@ -25,7 +25,7 @@ func TestHintsLeadToTheNextStep(t *testing.T) {
 	for command, want := range map[string]string{
 		"list":                        `^The core locks +ttl, ttl-fencing, redlock, zkqueue`,
 		"list xylophone":              `"xylophone"\n.*init --model.*\n.*lockcheck live`,
-		"list kleppmann":              `(?s) ttl: .* ttl-fencing: .* redlock-clock-jump: `,
+		"list kleppmann":              `(?s) ttl: .* ttl-fencing: .* redlock: .* redlock-clock-jump: `,
 		"list redlok":                 `did you mean redlock\?`,
 		"show ttl-fencing":            `init --model short.murphi --from ttl\n`,
 		"graph --all --out-dir .":     `graph has no flag --all\b`,
