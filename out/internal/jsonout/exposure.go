@@ -19,6 +19,12 @@ type (
 		Lease    *jsonLongerLease  `json:"longer_lease,omitempty"`
 		Size     string            `json:"checked_with,omitempty"`
 		SameJob  bool              `json:"same_job,omitempty"`
+		Client   *jsonExtraClient  `json:"extra_client,omitempty"`
+	}
+	jsonExtraClient struct {
+		Flags    string         `json:"flags"`
+		Outcome  report.Outcome `json:"outcome"`
+		Violated string         `json:"violated"`
 	}
 	jsonLongerLease struct {
 		Option       string `json:"option"`
@@ -74,6 +80,9 @@ func (v Version) exposure(r *report.Report) *jsonExposure {
 	j := &jsonExposure{Property: e.Property, Faults: effects(e.Faults), Reading: readingOf(e.Reading), Recipes: describe.Recipes(r)}
 	j.Size = e.Size
 	j.SameJob = e.SameJob
+	if client := e.ExtraClient; client != nil {
+		j.Client = &jsonExtraClient{client.Flags, client.Outcome, client.Property}
+	}
 	if e.Lease != nil {
 		j.Lease = &jsonLongerLease{e.Lease.Option, e.Lease.Value, e.Lease.Work, e.Lease.StopsRenewal}
 	}
