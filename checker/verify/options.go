@@ -202,7 +202,7 @@ func (p *Plan) applyOverrun(params map[string]string) {
 
 	params["hold"] = "overruns"
 	p.used = append(p.used, "work", subject.JobTimeFlag, "buffer", lease)
-	origin := fmt.Sprintf("the work can outlast --%s %s, which without timing means --hold overruns", lease, params[lease])
+	origin := fmt.Sprintf("the work can outlast --%s %s, so this check adds --hold overruns", lease, params[lease])
 	if !slices.Contains(p.Request.Origins, origin) { // a derived plan inherits it
 		p.Request.Origins = append(slices.Clone(p.Request.Origins), origin)
 	}

@@ -280,7 +280,7 @@ caveats:
     kind: assumed
     when: {guard: reject-lower|reject-lower-or-equal|token-sequence|token-owner|seal, token: counter}
     assumes: the token is issued only while the lock is yours
-    text: This lock has none; a bare INCR is --token second-command.
+    text: This lock issues no token; to check a bare INCR, use --token second-command.
   - &own-renewal
     kind: precondition
     when: {renewal: checked|unchecked, guard: none}

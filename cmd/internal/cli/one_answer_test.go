@@ -166,6 +166,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 		{"check redis --ttl 60s --format json --json-version 2", cli.ExitUnsafe, `"bounded": {`, ""},
 		{"check etcd --ttl 10s --brief", cli.ExitUnsafe, "a delay of 6.667s is enough. Give yours with --delay.", "bounded"},
 		{"check redlock --ttl 30s --nodes 3 --brief", cli.ExitUnsafe, "With a lease of 30s and a job of 15s, a delay of 13.5s", ""},
+		{"check redisson --job-time 2m --brief", cli.ExitUnsafe, "renewed every 10s, and a job of 2m, a pause of 20s is enough.", ""},
 		{"check redis --ttl 60s --faults failover --brief", cli.ExitUnsafe, "", "Limit"},
 		{"check k8s --ttl 30s --faults partition --brief", cli.ExitUnsafe, "ignores your durations, which may prevent this", ""},
 	}
@@ -176,13 +177,18 @@ func TestDurationsGetOneSentence(t *testing.T) {
 
 func TestSafeTriesOneMoreClient(t *testing.T) {
 	const warning = "But outside this check: one more client can overwrite data --clients "
+	const inJSON = `"extra_client": { "flags": "--clients 3", "outcome": "breaks", "violated": "no-stale-write" }`
 	cases := []timingCase{
 		{"check zkqueue --recheck no --faults crash --brief", cli.ExitOK, warning + "3", ""},
 		{"check FILE --clients 1 --faults pause", cli.ExitOK, "one more client can", ""},
+		{"check zkqueue --recheck no --faults crash --format json --json-version 2", cli.ExitOK, inJSON, ""},
+		{"check zkqueue --recheck no --faults crash --format json --json-version 1", cli.ExitOK, "", "extra_client"},
+		{"check zkqueue --recheck no --faults crash --format md", cli.ExitOK, "One more client can overwrite data", ""},
+		{"check zkqueue --recheck no --faults crash --format html", cli.ExitOK, "One more client can overwrite data", ""},
 		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check ttl --clients 1 --faults pause", cli.ExitOK, "", "one more client"}, // nobody queues
 	}
-	for _, c := range effort.Pick(cases[:2], cases) {
+	for _, c := range effort.Pick(cases[:3], cases) {
 		c.check(t, clitest.HeartbeatFile)
 	}
 }
@@ -191,6 +197,7 @@ func TestFactStandsOnce(t *testing.T) {
 	for _, c := range []struct{ args, fact string }{
 		{"check ttl --clients 1 --faults none --brief", "one client cannot race"},
 		{"check redlock --nodes 3 --faults none", "clock jump can"},
+		{"check ttl --faults pause", "an old holder"},
 		{"check " + clitest.HeartbeatFile, "old holder overwrote a newer holder's data"},
 	} {
 		text := oneLine(clitest.Run(t, strings.Fields(c.args)...).Out)
@@ -218,4 +225,9 @@ func TestFixIsForTheHarmShown(t *testing.T) {
 
 func TestLastRemainingFaultIsNamed(t *testing.T) {
 	timingCase{"check ttl --brief", cli.ExitUnsafe, "or a replaced primary that still serves can overwrite data", "1 other fault"}.check(t, "")
+}
+
+func TestReassuranceClaimsOnlyWhatWasChecked(t *testing.T) {
+	timingCase{"check ttl-snowflake --brief", cli.ExitUnsafe, "a newer holder's data despite client crashes, delayed messages and client pauses.", "these faults"}.check(t, "")
+	timingCase{"check ttl-fencing --workload rmw --faults pause --brief", cli.ExitUnsafe, "an update can be lost", "never overwrites"}.check(t, "")
 }

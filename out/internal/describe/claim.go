@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
@@ -17,7 +18,8 @@ import (
 // Verdict returns SAFE, UNSAFE or INCOMPLETE.
 func Verdict(r *report.Report) string { return strings.ToUpper(r.Result.Verdict.String()) }
 
-// Claim states the verdict in sentences. It needs neither repairs nor margin.
+// Claim states the verdict in the model's terms. It needs neither repairs nor margin, and leaves the
+// meaning of a violation to [Answer].
 func Claim(r *report.Report) []string { return append(VerdictClaim(r), Requirements(r)...) }
 
 // ViolatedAfter completes a sentence that starts with the name of a violated property.
@@ -37,7 +39,7 @@ func VerdictClaim(r *report.Report) []string {
 		if r.GoModel { // a test prints only the long result, which must not hide that the data is safe
 			return nonEmpty(first, mostSevere(r, r.Violation()), Start(r, q))
 		}
-		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), prose.Sentence(r.Meanings[q.Name].Broken), Longer(r, r.Violation()), refutation(res.Proof))
+		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
@@ -105,17 +107,33 @@ func mostSevere(r *report.Report, shown *checker.PropertyResult) string {
 		return notDecided(r, undecided)
 	case first.Decision == checker.Holds && r.GoModel && Covers(r.Result, false) != "": // it may hold because nothing happens
 		return ""
+	case first.Decision == checker.Holds && words.LosesData(shown.Name): // the promise would seem to contradict the headline
+		return ""
 	case first.Decision == checker.Holds:
-		if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
-			return "With storage's check (--guard " + r.Config.Params[i].Value + "), " + w.Holds + " under these faults."
-		}
-		return "Even so, " + w.Holds + " under these faults."
+		return stillHolds(r, w)
 	case first.Decision == checker.Violated:
 		return "In another run, " + Failing(r, first) + "."
 	case mayLoseData && undecided != nil:
 		return notDecided(r, undecided)
 	}
 	return notDecided(r, []string{first.Name})
+}
+
+// stillHolds says that a property holds although another one is violated, and what it was checked with.
+func stillHolds(r *report.Report, property words.Property) string {
+	const maxListed = 3
+	scope := "when nothing fails"
+	if faults := checkedFaults(r); len(faults) > maxListed {
+		scope = "despite the faults of this check"
+	} else if faults != nil {
+		scope = "despite " + phrase.And(faults)
+	}
+
+	opening := "Even so"
+	if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
+		opening = "With storage's check (--guard " + r.Config.Params[i].Value + ")"
+	}
+	return opening + ", " + property.Holds + " " + scope + "."
 }
 
 // undecidedData returns the undecided properties about lost data, or nil if one is violated.

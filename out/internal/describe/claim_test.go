@@ -17,7 +17,7 @@ func TestOnlyUndecidedDataPropertiesAreSuggested(t *testing.T) {
 		{open, open, "Whether data can be lost is not decided; add --property no-stale-write --property no-lost-update."},
 		{open, holds, "data is not decided; add --property no-stale-write."},
 		{holds, open, "is not decided; add --property no-lost-update."},
-		{holds, holds, "under these faults."},
+		{holds, holds, "a newer holder's data when nothing fails."},
 	} {
 		r := &report.Report{
 			Library:  true,

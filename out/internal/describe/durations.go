@@ -45,6 +45,9 @@ func enoughText(e *report.SufficientFault, lease *report.Renewal) string {
 		settings, length = LeaseText(lease), inUnitOf(lease.Lease, e.Length)
 	}
 	if e.JobTime != "" {
+		if lease != nil && lease.Every != "" { // it closes "a lease of 30s, renewed every 10s"
+			settings += ","
+		}
 		settings += " and a job of " + e.JobTime
 	}
 

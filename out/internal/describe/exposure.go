@@ -247,13 +247,24 @@ func Open(r *report.Report) (facts Facts) {
 		facts = facts.With("Undecided", "a time limit; run `lockcheck threshold`")
 	}
 
-	hasRepairs := e.Fix != nil || r.Remedies != nil
-	hasTiming := r.Single != nil || r.Bounded != nil || e.Enough != nil
-	hasAdvice := hasRepairs || hasTiming || e.Faults != nil
-	if hasAdvice && e.Size != "" {
-		facts = facts.With("Advice", "checked only with "+e.Size)
+	if topics := adviceTopics(r, e); topics != nil && e.Size != "" {
+		facts = facts.With("Advice", phrase.And(topics)+" were checked only with "+e.Size)
 	}
 	return facts
+}
+
+// adviceTopics names what the further searches of a result have tried.
+func adviceTopics(r *report.Report, e *report.Exposure) (topics []string) {
+	if r.Single != nil || r.Bounded != nil || e.Enough != nil {
+		topics = append(topics, "durations")
+	}
+	if e.Fix != nil || r.Remedies != nil {
+		topics = append(topics, "repairs")
+	}
+	if e.Faults != nil {
+		topics = append(topics, "other faults")
+	}
+	return topics
 }
 
 // undecidedAdvice names the most important undecided question about repairs, faults and jobs, or returns "".

@@ -5,7 +5,6 @@ import (
 	"cmp"
 	"fmt"
 	"io"
-	"slices"
 	"strings"
 
 	"lockcheck/checker"
@@ -125,9 +124,7 @@ func (p *printer) claim(r *report.Report) {
 	if r.Result.Verdict == checker.Safe {
 		p.paragraphs(describe.VerdictClaim(r)...)
 	} else {
-		// A user's model has one phrase for a violation, which the headline has used.
-		repeatsHeadline := func(text string) bool { return text == prose.Sentence(describe.Answer(r)) }
-		p.paragraphs(slices.DeleteFunc(describe.Claim(r), repeatsHeadline)...)
+		p.paragraphs(describe.Claim(r)...)
 	}
 	for _, text := range describe.Caveats(r) {
 		p.wrap("", text, term.Caution)
