@@ -88,8 +88,8 @@ func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 
 	// The job takes over the role, so that limits and advice name the flag that the user gave.
 	job.Role, work.Role = "work", ""
-	work.Default = p.stepTime(job, steps)
-	dropWorkAfterJob(p.Model, work)
+	p.setStepTime(work, job, steps)
+	replaceWork(roles.Rules(p.Model, "after-job"), work, "0s") // they follow the last write
 
 	settings, valid := murphi.Retime(p.Model, p.Settings, p.recipe.Config)
 	p.Settings = settings
@@ -103,34 +103,58 @@ func (p *Plan) divideJobTime(job *syntax.DurationAnn) error {
 	return &RequestError{subject.JobTimeFlag, value, err}
 }
 
-// stepTime returns the longest time of one step. If a rule ends the job in time, any step may take
+// setStepTime sets the longest time of one step. If a rule ends the job in time, any step may take
 // all of it. Otherwise each gets an equal share, so that with two steps --job-time 10s means
 // --work 5s. That omits the other divisions, and the result says so.
-func (p *Plan) stepTime(job *syntax.DurationAnn, steps int64) *syntax.Bound {
-	if steps > 1 && p.endsJobInTime(job) {
-		return syntax.ParseBound(job.Name)
+func (p *Plan) setStepTime(work, job *syntax.DurationAnn, steps int64) {
+	work.Default = syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
+	if steps == 1 {
+		return
 	}
 
-	if steps > 1 {
-		equalShares := fmt.Sprintf("each of the job's %d steps takes at most an equal share of --job-time", steps)
-		p.Model.Head.Assumes = append(slices.Clip(p.Model.Head.Assumes), equalShares)
+	if p.endsJobInTime(job) {
+		work.Default = syntax.ParseBound(job.Name)
+		unmarked := unmarkedRules(p.Model)
+		if unmarked == nil {
+			return
+		}
+		// A release is among them, and must not take a second job's time.
+		replaceWork(unmarked, work, fmt.Sprintf("%s/%d", work.Name, steps))
 	}
-	return syntax.ParseBound(fmt.Sprintf("%s/%d", job.Name, steps))
+	p.Model.Head.Assumes = append(slices.Clip(p.Model.Head.Assumes), subject.EqualShares(p.Model))
 }
 
-// endsJobInTime reports whether a timed check has a rule whose delay is the job's time.
+// endsJobInTime reports whether a timed check has a rule whose deadline is the job's time.
 func (p *Plan) endsJobInTime(job *syntax.DurationAnn) bool {
 	isJob := func(d murphi.DurationSetting) bool { return d.Flag == job.Flag() }
-	return slices.ContainsFunc(relevance.UsedDurations(p.config()), isJob)
+	isDeadline := func(r *syntax.Rule) (found bool) {
+		if delay := r.Ann.Delay; delay != nil && delay.Latest != nil {
+			delay.Latest.Leaves(func(leaf *syntax.Bound) { found = found || leaf.Name() == job.Name })
+		}
+		return found
+	}
+	return slices.ContainsFunc(p.Model.Rules, isDeadline) && slices.ContainsFunc(relevance.UsedDurations(p.config()), isJob)
 }
 
-// dropWorkAfterJob removes the work time from the steps that follow the job's last write.
-func dropWorkAfterJob(m *syntax.Model, work *syntax.DurationAnn) {
-	noWork := map[string]*syntax.Bound{work.Name: syntax.ParseBound("0s")}
-	for _, rule := range roles.Rules(m, "after-job") {
+// unmarkedRules returns the rules of the model's own file if only its parts say which steps follow
+// the job, as in a copy of ttl.murphi from lockcheck 0.6.0. Otherwise it returns nil.
+func unmarkedRules(m *syntax.Model) []*syntax.Rule {
+	isInPart := func(r *syntax.Rule) bool { return r.Start.File != m.Sources[0].Name }
+	afterJob := roles.Rules(m, "after-job")
+	isOwn := func(r *syntax.Rule) bool { return !isInPart(r) }
+	if afterJob == nil || slices.ContainsFunc(afterJob, isOwn) {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(m.Rules), isInPart)
+}
+
+// replaceWork puts a formula in the place of the work time in the delays of some rules.
+func replaceWork(rules []*syntax.Rule, work *syntax.DurationAnn, formula string) {
+	replacement := map[string]*syntax.Bound{work.Name: syntax.ParseBound(formula)}
+	for _, rule := range rules {
 		if delay := rule.Ann.Delay; delay != nil {
-			delay.Earliest = delay.Earliest.Substitute(noWork)
-			delay.Latest = delay.Latest.Substitute(noWork)
+			delay.Earliest = delay.Earliest.Substitute(replacement)
+			delay.Latest = delay.Latest.Substitute(replacement)
 		}
 	}
 }

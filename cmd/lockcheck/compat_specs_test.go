@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"lockcheck/checker"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
 )
@@ -119,5 +120,33 @@ invariant "no-reverted-write" forall c: client do compare_owner(c, c) end;
 `)
 	if got != want || warnings != 5 {
 		t.Errorf("%d states and %d warnings, want %d and 5", got, warnings, want)
+	}
+}
+
+// The release rules of this copy lack the role after-job. They keep their share of --job-time, while
+// the steps in the library's parts may take all of it.
+func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
+	specs, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	noError(t, err)
+	text, err := fs.ReadFile(specs, "ttl.murphi")
+	noError(t, err)
+	noError(t, specs.Close())
+
+	for _, c := range []struct {
+		params   map[string]string
+		property string
+		want     checker.Verdict
+	}{
+		{map[string]string{"job-time": "12s", "max-pause": "10s", "workload": "rmw", "release": "blind"}, "no-wrong-release", checker.Safe},
+		{map[string]string{"job-time": "20s", "max-pause": "15s", "guard": "reject-lower", "shows": "present-token"}, "no-stale-write", checker.Unsafe},
+	} {
+		request := verify.Request{Timed: true, Faults: "pause=1", Params: c.params, Properties: []string{c.property}}
+		p, err := verify.FromText("mine.murphi", string(text)).Plan(request)
+		noError(t, err)
+		r, err := p.Search(t.Context())
+		noError(t, err)
+		if r.Result.Verdict != c.want {
+			t.Errorf("%v: %v, want %v", c.params, r.Result.Verdict, c.want)
+		}
 	}
 }

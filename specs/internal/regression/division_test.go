@@ -36,13 +36,16 @@ var twoStepJobs = func() (all []twoStepJob) {
 		{"ttl --token random --taken later" + stale, "Draw", "Write"},
 		{"ttl " + fenced + "--workload rmw --property no-lost-update", "Read", "Write"},
 		{"ttl --workload rmw --release blind --property no-wrong-release", "Read", "Write"},
-		{"chubby --renewal off --own-lease 6s --locked 1s --workload rmw --property no-lost-update", "Read", "Write"},
+		{"chubby --renew 2s --renewal off --own-lease 6s --locked 1s --workload rmw --property no-lost-update", "Read", "Write"},
 	} {
 		for _, faults := range []string{"pause=1", "pause=2,delay=1"} {
 			all = append(all, twoStepJob{job.args + " --faults " + faults, job.first, job.last})
 		}
 	}
-	return all
+
+	// Redlock gives the whole time both before and after its extension, and a race needs only one.
+	const extends = "redlock --nodes 3 --extend owner --faults pause=1"
+	return append(all, twoStepJob{extends + stale, "Extend", "Write"})
 }()
 
 // The limit under --job-time is that of the worst division: no higher, which would be a wrong SAFE,
@@ -72,7 +75,7 @@ func TestJobTimeCoversEveryDivision(t *testing.T) {
 func (j twoStepJob) unsafePause(t *testing.T, lock *verify.Target, flags string) int {
 	const longest = 2*leaseSeconds + 1
 	pause := sort.Search(longest, func(seconds int) bool {
-		args := fmt.Sprintf("%s %s --timing bounded --ttl %ds --renew 2s --max-pause %ds", j.args, flags, leaseSeconds, seconds)
+		args := fmt.Sprintf("%s %s --timing bounded --ttl %ds --max-pause %ds", j.args, flags, leaseSeconds, seconds)
 		req := coreRow{args: args}.request()
 		req.First, req.MaxStates = true, 0
 		plan, err := lock.Plan(req)
@@ -92,13 +95,13 @@ func (j twoStepJob) unsafePause(t *testing.T, lock *verify.Target, flags string)
 }
 
 // withStepTimes returns a copy of a lock in which the named rules take up to these seconds, instead
-// of WORK.
+// of the work time.
 func withStepTimes(t *testing.T, lock *verify.Target, seconds map[string]int) *verify.Target {
 	files, edited := fstest.MapFS{}, map[string]bool{}
 	for _, source := range lock.Peek().Sources {
 		text := source.Text
 		for rule, n := range seconds {
-			delay := regexp.MustCompile(`delay \[0, WORK\](.*\n *rule "` + rule + `")`)
+			delay := regexp.MustCompile(`delay \[0, (?:WORK|MAX_HOLD)\]((?:.*\n *--! restarts)?.*\n *rule "` + rule + `")`)
 			edited[rule] = edited[rule] || delay.MatchString(text)
 			text = delay.ReplaceAllString(text, fmt.Sprintf("delay [0, %ds]${1}", n))
 		}
@@ -107,7 +110,7 @@ func withStepTimes(t *testing.T, lock *verify.Target, seconds map[string]int) *v
 
 	for rule := range seconds {
 		if !edited[rule] {
-			t.Fatalf("WORK bounds no rule %s", rule)
+			t.Fatalf("the work time bounds no rule %s", rule)
 		}
 	}
 	return &verify.Target{Name: lock.Name, Fsys: files, File: lock.File}
@@ -138,6 +141,7 @@ func TestEqualSharesAreStated(t *testing.T) {
 	}{
 		{modelWithTwoSteps, "5s", true},
 		{modelWithTwoSteps + ruleThatEndsTheJob, "10s", false},
+		{modelWithTwoSteps + strings.Replace(ruleThatEndsTheJob, "[0, JOB_TIME]", "[JOB_TIME, inf)", 1), "5s", true},
 	} {
 		plan, err := verify.FromText("mine.murphi", c.model).Plan(verify.Request{Timed: true, Params: map[string]string{"job-time": "10s"}})
 		if err != nil {
@@ -153,8 +157,9 @@ func TestEqualSharesAreStated(t *testing.T) {
 				t.Errorf("a step takes up to %s, want %s", d.Text, c.wantStep)
 			}
 		}
-		if states(r, "equal share") != c.wantAssumption {
-			t.Errorf("with steps of %s, the result assumes: %s", c.wantStep, strings.Join(r.Assumptions, "; "))
+		caveats := strings.Join(r.Caveats, " ") // unlike the list of assumptions, a brief result has these
+		if strings.Contains(caveats, "equal share") != c.wantAssumption {
+			t.Errorf("with steps of %s, the caveats are: %s", c.wantStep, caveats)
 		}
 	}
 }

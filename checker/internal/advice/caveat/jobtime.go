@@ -2,6 +2,7 @@ package caveat
 
 import (
 	"cmp"
+	"slices"
 
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
@@ -12,6 +13,10 @@ func (c check) jobTimeScope() (all report.CaveatList) {
 	total := c.JobTime()
 	if !c.Asked.Timed || total == nil {
 		return nil
+	}
+
+	if equalShares := subject.EqualShares(c.Model); slices.Contains(c.Model.Head.Assumes, equalShares) {
+		all = append(all, report.Assumption(report.CaveatAssumed, equalShares, ""))
 	}
 
 	// The library's job has no messages for storage's responses. So if it makes several calls,

@@ -1,6 +1,7 @@
 package subject
 
 import (
+	"fmt"
 	"math/big"
 	"slices"
 
@@ -26,6 +27,11 @@ func JobSteps(m *syntax.Model) int64 {
 		}
 	}
 	return 1
+}
+
+// EqualShares returns the assumption that a model gets if its steps cannot divide --job-time freely.
+func EqualShares(m *syntax.Model) string {
+	return fmt.Sprintf("each of the job's %d steps takes at most an equal share of --job-time", JobSteps(m))
 }
 
 // JobTime returns the longest time from acquiring the lock to the last write, without faults
