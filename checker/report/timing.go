@@ -25,6 +25,7 @@ type Margin struct {
 
 	Work               string // the work time that the search kept, if that matters: "--work 0s"
 	WorkFlag, WorkTime string // its parts
+	WorkSteps          int64  // how many steps of the job may each take WorkTime
 
 	Claims LimitClaims
 

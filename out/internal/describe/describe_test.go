@@ -40,6 +40,7 @@ func TestTolerance(t *testing.T) {
 		"A pause under 2s is safe if the work takes no time (--work).":                                                        {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "0s"},
 		"It is unsafe however short the pause is.":                                                                            {Budget: &one, LastSafe: "0s", FirstUnsafe: "1ms", Below: "0s"},
 		"A pause under 2s is safe if the work takes 5s.":                                                                      {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s"},
+		"A pause under 2s is safe if each of the job's 2 steps takes 5s.":                                                     {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s", WorkSteps: 2},
 		"3 pauses under 1m30s each are safe.":                                                                                 {Budget: &three, LastSafe: "1m30.001s", FirstUnsafe: "1m30.002s", Below: "1m30s"},
 		"Even a pause of 24h is safe, though the client may lose the lock.":                                                   {LastSafe: "24h", End: "24h"},
 		"The length of the pause does not matter: it is unsafe even with 0s.":                                                 {Budget: &one, FirstUnsafe: "0s"},

@@ -60,6 +60,8 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	case value == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work"):
 	case value == "0s":
 		faults += " if the work takes no time (" + flag + ")"
+	case m.WorkSteps > 1: // another division of the same total can have a lower limit
+		faults += fmt.Sprintf(" if each of the job's %d steps takes %s", m.WorkSteps, value)
 	default:
 		faults += " if the work takes " + value
 	}
@@ -143,10 +145,6 @@ func MarginText(r *report.Report) string {
 	if w := r.Work; m != nil && w != nil && w.Flag == "work" && !w.Undecided && w.FirstUnsafe == "" {
 		anyWork := *m
 		anyWork.WorkTime, m = "", &anyWork
-	}
-	if j := r.Job; m != nil && m.WorkTime != "" && j != nil && j.Steps > 1 && j.Time != "0s" {
-		m = new(*m)
-		m.WorkFlag, m.WorkTime = "job-time", j.Time
 	}
 	text := Tolerance(m, r.Renewal)
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {

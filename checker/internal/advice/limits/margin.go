@@ -25,6 +25,10 @@ func newMargin(p subject.Check, d murphi.DurationSetting) *report.Margin {
 		m.Work = "--" + work.Flag + " " + work.Text
 		m.WorkFlag = work.Flag
 		m.WorkTime = work.Text
+		m.WorkSteps = 1
+		if work.Flag != subject.JobTimeFlag {
+			m.WorkSteps = subject.JobSteps(p.Model)
+		}
 	}
 	return m
 }
