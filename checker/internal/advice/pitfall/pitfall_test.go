@@ -67,6 +67,10 @@ const (
 
 func TestFind(t *testing.T) {
 	withRetry := []string{"-- more", retry, "  holder: client;", "holder: client; lost: boolean;", "clear phase;", "clear phase; lost := false;"}
+	draws := func(guard string) []string {
+		return []string{"type\n", "type token: 0..3;  --! ordinal\n", "-- more", `ruleset t: token do rule "Draw"  --! delay [0, 2s]
+			` + guard + ` & status[c] = running ==> begin phase[c] := idle; end; end;`}
+	}
 	for _, c := range []struct {
 		name, faults string
 		edits        []string // old and new texts
@@ -107,6 +111,8 @@ func TestFind(t *testing.T) {
 		}, ""},
 
 		{"a pause restarts a timer", "pause", []string{freeWrite, slowWrite, "runs(c, checked) ==>", spelledOut}, "pause restarts Write while phase[c] = checked"},
+		{"the rule chooses a token", "pause", draws("phase[c] = done"), "pause restarts Draw while phase[c] = done"},
+		{"its guard tests the token", "pause", draws("phase[c] = done & t = 0"), "pause restarts Draw"},
 		{"the pause is preferred", "all", []string{freeWrite, slowWrite}, "pause restarts Write"},
 		{"a partition restarts a timer", "partition", []string{freeWrite, slowWrite, "runs(c, checked) ==>", spelledOut}, "partition restarts Write while phase[c] = checked"},
 		{"a guard with alternatives", "pause", []string{freeWrite, slowWrite, "runs(c, checked) ==>", "runs(c, checked) | runs(c, done) & holds(c) ==>"},

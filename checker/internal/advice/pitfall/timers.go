@@ -27,10 +27,6 @@ func canRestart(r *syntax.Rule, s murphi.Settings) bool {
 	if r.Ann.Delay == nil || isFault(r) {
 		return false
 	}
-	choosesToken := slices.ContainsFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type.Ordinal })
-	if choosesToken { // such a rule cannot have a while
-		return false
-	}
 
 	d := s.Delay(r)
 	hasDeadline := d.Latest != nil && d.Latest.Sign() > 0
@@ -50,7 +46,8 @@ func (g *graph) restarts(s murphi.Settings) (all []Restart) {
 
 		// A while may restart a timer in a partition on purpose, but no real timer stops in a pause.
 		found := g.restartBy(timer, isPause)
-		if found == nil && timer.Ann.Delay.While == nil {
+		// A rule that chooses a token is typically a call to the service, which a partition does delay.
+		if found == nil && timer.Ann.Delay.While == nil && !slices.ContainsFunc(timer.Params, isOrdinal) {
 			found = g.restartBy(timer, leavesProtocolAlone)
 		}
 		if found != nil {
@@ -75,10 +72,30 @@ func (g *graph) restartBy(timer *syntax.Rule, matches func(*syntax.Rule) bool) *
 	for hit := range g.interruptions(timer, mayStopTimer) {
 		if g.blocksTemporarily(hit) && !g.holds(condition, hit.during) {
 			_, while := g.splitCondition(hit, condition)
+			if usesChosenToken(timer, while) { // all the tokens share one timer, so that is no valid while
+				while = nil
+			}
 			return &Restart{Timer: timer, Fault: hit.fault, While: while}
 		}
 	}
 	return nil
+}
+
+func isOrdinal(q *syntax.Quantifier) bool { return q.Type.Ordinal }
+
+// usesChosenToken reports whether an expression, which may be nil, names an ordinal parameter of a rule.
+func usesChosenToken(r *syntax.Rule, e syntax.Expr) (uses bool) {
+	if e == nil {
+		return false
+	}
+	syntax.InspectExpr(e, func(x syntax.Expr) bool {
+		if id, isName := x.(*syntax.Ident); isName {
+			q, isQuantifier := id.Decl.(*syntax.Quantifier)
+			uses = uses || isQuantifier && isOrdinal(q) && slices.Contains(r.Params, q)
+		}
+		return true
+	})
+	return uses
 }
 
 // Unconditional is a renewal whose body tests for a fault. It restarts the lease's timer
