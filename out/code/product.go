@@ -31,7 +31,7 @@ func nodeMarker(q Question) string {
 // refuseBackend rejects a product that shares a spec with the client but not its server.
 func (f *family) refuseBackend(q Question) error {
 	if f.backend != "" && q.Backend != "" && q.Backend != f.backend {
-		return fmt.Errorf("there is no code for it: it runs on %s, and the client for its protocol runs on %s", q.Backend, f.backend)
+		return fmt.Errorf("%w: it runs on %s, and the client for its protocol runs on %s", ErrNoClient, q.Backend, f.backend)
 	}
 	return nil
 }

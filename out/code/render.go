@@ -2,6 +2,7 @@ package code
 
 import (
 	"embed"
+	"errors"
 	"fmt"
 	"maps"
 	"path"
@@ -13,12 +14,15 @@ import (
 //go:embed snippet
 var snippets embed.FS
 
+// ErrNoClient means that no client can be generated for a lock, whatever its settings.
+var ErrNoClient = errors.New("there is no code for it")
+
 // Render writes the files for a question, and what a reader should know about
 // them. It refuses what is a known mistake, and says which choice that is.
 func Render(q Question) (files []File, notes []string, err error) {
 	f, ok := families[q.Family]
 	if !ok {
-		return nil, nil, fmt.Errorf("there is no code for it; there is for %s", strings.Join(slices.Sorted(maps.Keys(families)), ", "))
+		return nil, nil, fmt.Errorf("%w; there is for %s", ErrNoClient, strings.Join(slices.Sorted(maps.Keys(families)), ", "))
 	}
 	if err := f.refuse(q); err != nil {
 		return nil, nil, err

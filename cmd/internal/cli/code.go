@@ -100,6 +100,9 @@ func (a *app) runCode(cmd *cobra.Command, o *codeOptions, name string) error {
 	if err != nil && recipe.OwnSuits(p) {
 		return fmt.Errorf("%s: %w; --part recipe prints its recipe", name, err)
 	}
+	if choice, found := recipe.ForLock(p, ""); found && errors.Is(err, code.ErrNoClient) && choice.Name == specs.VersionCheck {
+		return fmt.Errorf("%s: %w; --part recipe prints a version check for it", name, err)
+	}
 	if err != nil {
 		return fmt.Errorf("%s: %w", name, err)
 	}

@@ -5,6 +5,7 @@
 //   restart or an allkeys eviction policy can, and then data can be lost. If
 //   one can happen, use instead: lockcheck code redisson --part version-check
 // - The lock keeps its name, because each name has its own counter.
+// - The caller does not hold this lock: update releases every hold of it.
 // - One call covers one row. Two calls are not atomic, as a transfer must be.
 // - Every writer uses this lock and these two statements, with autocommit.
 // - Against a failover of PostgreSQL, commits wait for a synchronous standby.
