@@ -49,6 +49,7 @@ var starterEdits = []starterEdit{
 	{"storage rejects only a repeated token", []string{"sent[c].token >= newest", "sent[c].token != newest"}, staleWrite},
 	{"storage accepts any token while the row is free", []string{"sent[c].token >= newest", "sent[c].token >= newest | isundefined(holder)"}, staleWrite},
 	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, "never accepts a write"},
+	{"storage accepts only the first token", []string{"sent[c].token >= newest", "newest = 0 | sent[c].token = newest"}, "never exercised"},
 	{"the client checks instead of storage", []string{
 		"sent[c].token >= newest", "true", "phase[c] := ready;", "phase[c] := token[c] >= newest ? ready : done;",
 	}, staleWrite},
