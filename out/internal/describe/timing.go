@@ -111,7 +111,14 @@ func WorkTime(r *report.Report) string {
 	if r.Work == nil || r.Work.Undecided && r.Work.LastSafe == "" {
 		return ""
 	}
-	return prose.Sentence(workLimit(*r.Work, r.Job))
+	limit := workLimit(*r.Work, r.Job)
+	hasBound := !r.Work.Undecided && r.Work.LastSafe != "" && r.Work.FirstUnsafe != ""
+	if hasBound {
+		limit = "for this SAFE to hold, " + limit
+	} else if r.Work.Flag == "shutdown" {
+		limit = "in this check, " + limit
+	}
+	return prose.Sentence(limit)
 }
 
 // workLimit words the limit of the duration that bounds the steps of a job, which may be nil.
@@ -127,12 +134,10 @@ func workLimit(l report.FaultLimit, job *report.Job) string {
 		return work + " may take " + l.LastSafe + ", and perhaps longer"
 	case l.LastSafe == "":
 		return "it is unsafe however short " + work + " is"
-	case l.FirstUnsafe == "" && l.Flag == "shutdown":
-		return "under these faults, " + work + " may take even " + l.LastSafe
 	case l.FirstUnsafe == "":
 		return work + " may take even " + l.LastSafe
 	}
-	return "under these faults, " + work + " must take less than " + l.FirstUnsafe
+	return work + " must take less than " + l.FirstUnsafe
 }
 
 // MarginText is the [Tolerance] of a report, compared with the checked value.
@@ -150,7 +155,7 @@ func MarginText(r *report.Report) string {
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
 		text += " Yours can last " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " If you cannot fence, run `lockcheck threshold`."
+			text += " If you cannot fence, `lockcheck threshold` finds a safe lease."
 		}
 	}
 	return text
