@@ -205,6 +205,65 @@ func TestTablesRunsAndFilesHoldTheSameStates(t *testing.T) {
 	}
 }
 
+func TestTablesSortTheirLevels(t *testing.T) {
+	byLastWord := func(a, b []uint64) int {
+		a, b = slices.Clone(a), slices.Clone(b)
+		slices.Reverse(a)
+		slices.Reverse(b)
+		return slices.Compare(a, b)
+	}
+	for _, words := range []int{2, 7, 128} {
+		for _, workers := range []int{1, 3} {
+			cfg := config(words, alwaysHashed)
+			cfg.Workers, cfg.Tuning.SortedLevel = workers, 4
+			s, want, rnd := store.New(cfg), newReference(words), rand.New(rand.NewPCG(1, 2))
+			for _, n := range []int{1, 100, 0, 4, 300} {
+				s = want.add(t, s, random(rnd, words, n))
+			}
+			want.mustEqual(t, s)
+
+			last := slices.Collect(slices.Chunk(read(t, s, 4, 0), words))
+			if piece := last[:len(last)/workers]; !slices.IsSortedFunc(piece, byLastWord) {
+				t.Errorf("states of %d words are not sorted by %d workers", words, workers)
+			}
+		}
+	}
+}
+
+func TestWhenTablesBecomeRuns(t *testing.T) {
+	slow := []int{2000, 2000, 2000, 2000, 2000, 2500}
+	for _, c := range []struct {
+		name          string
+		words         int
+		levels        []int // their sizes
+		durable, want bool
+	}{
+		{name: "a quickly growing search", words: 2, levels: []int{1000, 3000}, want: true},
+		{name: "a slowly growing search", words: 2, levels: slices.Repeat(slow, 6)},
+		{name: "a run directory", words: 2, levels: slow, durable: true, want: true},
+		{name: "wide states", words: 5, levels: slow, want: true},
+	} {
+		cfg := config(c.words, 0)
+		cfg.Tuning = nil
+		if c.durable {
+			cfg.Run = &store.RunDir{Directory: files{}}
+		}
+		first, rnd := store.New(cfg), rand.New(rand.NewPCG(1, 2))
+		s := first
+		for level, n := range c.levels {
+			s.BeginLevel()
+			check(t, s.Add(0, distinct(rnd, c.words, n)))
+			check(t, s.Flush(true, func(int, []uint64) {}))
+			grown, _, err := s.Grow(level, 0)
+			check(t, err)
+			s = grown
+		}
+		if converted := s != first; converted != c.want {
+			t.Errorf("%s: converted is %t", c.name, converted)
+		}
+	}
+}
+
 func TestConversionKeepsTheUnexpandedRestOfALevel(t *testing.T) {
 	for done := range 5 {
 		s, want := store.New(config(1, 9)), newReference(1)

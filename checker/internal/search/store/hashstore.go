@@ -1,5 +1,7 @@
 package store
 
+import "slices"
+
 // hashStore keeps visited states in hash tables and levels in plain slices. The
 // tables are sharded, so that each has a single writer during a flush.
 type hashStore[K key] struct {
@@ -16,7 +18,7 @@ type hashStore[K key] struct {
 // hashLocal holds one worker's buffers.
 type hashLocal[K key] struct {
 	recent recent[K]
-	keys   []K // that passed the filter
+	keys   []K // that passed the filter, or that are being sorted
 	out    [shardCount][]K
 }
 
@@ -26,6 +28,10 @@ const (
 	shardBits  = 4
 	shardCount = 1 << shardBits
 	shardShift = 64 - shardBits
+
+	slotsPerCandidate = 16      // limits the candidates that Add does not look up
+	prefetchKeys      = 64      // at a time, so that their slots stay in the first-level cache
+	sortBytes         = 1 << 20 // the most that a worker sorts at a time
 )
 
 func newHashStore[K key](w int, c Executor, opt options) *hashStore[K] {
@@ -70,28 +76,38 @@ func (s *hashStore[K]) Read(_, level, chunk int) ([]uint64, error) {
 	return all[chunk*n : min((chunk+1)*n, len(all))], nil
 }
 
-// Add puts states that are not visited into the worker's buffers.
+// Add puts states into the worker's buffers. Flush looks them up in any case, so Add does that
+// only to keep visited states out of a buffer that is large for its table.
 func (s *hashStore[K]) Add(worker int, states []uint64) error {
 	h := &s.locals[worker]
 	h.keys = h.recent.filter(h.keys[:0], states, s.w)
 	for i := range h.keys {
 		k := &h.keys[i]
-		x := hash(k)
-		shard := x >> shardShift
-		if _, ok := s.shards[shard].find(k, x); !ok {
+		shard := hash(k) >> shardShift
+		small := len(h.out[shard])*s.Workers < len(s.shards[shard].slots)/slotsPerCandidate
+		if small || !s.has(k) {
 			h.out[shard] = append(h.out[shard], *k)
 		}
 	}
 	return nil
 }
 
-func (s *hashStore[K]) Flush(_ bool, onNew NewStates) error {
+func (s *hashStore[K]) has(k *K) bool {
+	h := hash(k)
+	_, ok := s.shards[h>>shardShift].find(k, h)
+	return ok
+}
+
+func (s *hashStore[K]) Flush(last bool, onNew NewStates) error {
 	err := s.Parallel(shardCount, func(worker, shard int) error {
 		t := &s.shards[shard]
 		merged := s.merged[shard][:0]
 		for i := range s.locals {
 			out := s.locals[i].out[shard]
 			for j := range out {
+				if j%prefetchKeys == 0 {
+					t.prefetch(out[j:min(j+prefetchKeys, len(out))])
+				}
 				if t.add(&out[j], hash(&out[j])) {
 					merged = appendWords(merged, out[j:j+1], s.w)
 				}
@@ -110,7 +126,27 @@ func (s *hashStore[K]) Flush(_ bool, onNew NewStates) error {
 		*level = append(*level, merged...)
 		s.count += int64(len(merged) / s.w)
 	}
+	if last && s.isSorted(len(s.levels)-1) {
+		return s.sort(*level)
+	}
 	return nil
+}
+
+// isSorted reports whether a complete level is large enough to be sorted.
+func (s *hashStore[K]) isSorted(level int) bool {
+	return s.opt.SortedLevel > 0 && s.LevelLen(level) >= s.opt.SortedLevel
+}
+
+// sort sorts distinct states in place. Their order only saves time, so the pieces are not merged.
+func (s *hashStore[K]) sort(states []uint64) error {
+	perWorker := max(len(states)/s.w/s.Workers+1, int(s.opt.SortedLevel))
+	pieces := slices.Collect(slices.Chunk(states, s.w*min(perWorker, sortBytes/keyBytes[K]())))
+	return s.Parallel(len(pieces), func(worker, i int) error {
+		h, n := &s.locals[worker], len(pieces[i])/s.w
+		h.keys = appendKeys(slices.Grow(h.keys[:0], 2*n), pieces[i], s.w)
+		appendWords(pieces[i][:0], sortKeys(h.keys, h.keys[n:2*n]), s.w)
+		return nil
+	})
 }
 
 func (s *hashStore[K]) Discard() (bool, error) {
@@ -119,7 +155,7 @@ func (s *hashStore[K]) Discard() (bool, error) {
 		h := &s.locals[i]
 		h.recent.reset()
 		for shard := range h.out {
-			some = some || len(h.out[shard]) > 0
+			some = some || slices.ContainsFunc(h.out[shard], func(k K) bool { return !s.has(&k) })
 			h.out[shard] = h.out[shard][:0]
 		}
 	}
@@ -127,9 +163,9 @@ func (s *hashStore[K]) Discard() (bool, error) {
 }
 
 func (s *hashStore[K]) Grow(level, done int) (Store, int, error) {
-	wide := s.LevelLen(level)*wideShare > s.count
-	large := s.opt.SortedLevel > 0 && s.LevelLen(level) >= s.opt.SortedLevel
-	if !large && (s.count <= s.opt.MinHashed || s.count <= s.opt.MaxHashed && !wide) {
+	wide := s.LevelLen(level)*s.opt.WideShare > s.count
+	early := s.isSorted(level) && s.LevelLen(len(s.levels)-1)*s.opt.EarlyShare > s.count
+	if !early && (s.count <= s.opt.MinHashed || s.count <= s.opt.MaxHashed && !wide) {
 		return s, done, nil
 	}
 	return newRunStore(s, level, done)

@@ -106,11 +106,17 @@ func sortMSD[K key](keys, tmp []K, word int) {
 			return
 		}
 	}
-	var ends [1 << 8]uint32
-	distribute(keys, tmp, ends[:], word, max(bits.Len64(differ)-8, 0))
+
+	// Empty buckets cost time, so the digit has no more values than there are keys, and ends in a bit that varies.
+	const maxBits = 8
+	shift := max(bits.Len64(differ)-min(bits.Len(uint(len(keys)))-1, maxBits), 0)
+	shift += bits.TrailingZeros64(differ >> shift)
+	var buckets [1 << maxBits]uint32
+	ends := buckets[:1<<bits.Len64(differ>>shift)]
+	distribute(keys, tmp, ends, word, shift)
 	copy(keys, tmp)
 	from := uint32(0)
-	for _, to := range &ends {
+	for _, to := range ends {
 		if to-from > 1 {
 			sortMSD(keys[from:to], tmp[from:to], word)
 		}

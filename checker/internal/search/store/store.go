@@ -117,6 +117,7 @@ func (c *Config) options() options {
 	opt.blobs = newBlobs(c.Memory/3, nil, c.Spill)
 	if c.Run != nil {
 		opt.blobs.dir = c.Run.Directory
+		opt.EarlyShare = anyShare // only runs have checkpoints
 	}
 	if c.Memory > 0 {
 		c.limitTables(&opt.Tuning)

@@ -34,6 +34,19 @@ func (t *table[K]) find(k *K, h uint64) (int, bool) {
 	}
 }
 
+// prefetch reads the home slots of some keys. Unlike those of find, its cache misses overlap,
+// because no branch depends on them. The result only keeps the compiler from removing the reads.
+//
+//go:noinline
+func (t *table[K]) prefetch(keys []K) (sum uint64) {
+	slots, mask := t.slots, len(t.slots)-1
+	for i := range keys {
+		home := int(hash(&keys[i]))
+		sum += slots[home&mask][0] + slots[(home+2)&mask][0] // probing often enters the next cache line
+	}
+	return sum
+}
+
 // add adds k, and reports whether it was new.
 func (t *table[K]) add(k *K, h uint64) bool {
 	i, ok := t.find(k, h)

@@ -4,12 +4,15 @@ package store
 // Tests make them tiny, so that a few hundred states exercise every code path.
 type Tuning struct {
 	// MinHashed states always stay in hash tables, and up to MaxHashed while
-	// levels hold less than 1/wideShare of all states: for such narrow levels,
+	// levels hold less than 1/WideShare of all states: for such narrow levels,
 	// scanning the sorted runs costs more than hashing.
-	MinHashed, MaxHashed int64
-	// SortedLevel, unless 0, is a size of level from which runs are used in any case.
+	MinHashed, MaxHashed, WideShare int64
+	// SortedLevel, unless 0, is a size from which a hash store sorts its levels too.
 	// Sorted states are alike, so a batch of them takes fewer instructions.
 	SortedLevel int64
+	// From that size, runs are used at once if the newest level holds more than 1/EarlyShare of
+	// all states. Such a search will soon need them, and an early conversion is cheaper.
+	EarlyShare int64
 	// ChunkStates is the chunk size of a hash store, and RoundChunks the number
 	// of chunks between flushes.
 	ChunkStates, RoundChunks int
@@ -36,12 +39,14 @@ type Tuning struct {
 	SampleStates int
 }
 
-const wideShare = 64
+// anyShare is an EarlyShare that every level has.
+const anyShare = 1 << 30
 
 // DefaultTuning holds the sizes used outside tests.
 var DefaultTuning = Tuning{
 	MinHashed:     1 << 16,
 	MaxHashed:     1 << 21,
+	WideShare:     64,
 	ChunkStates:   256,
 	RoundChunks:   64,
 	RecentBytes:   256 << 10,
@@ -66,6 +71,15 @@ func tuningFor(words int) *Tuning {
 	if words > 1 {
 		t.BlockKeys, t.PartBlocks, t.MinTaskBlocks, t.MaxTaskBlocks = 512, 1024, 4, 256
 		t.SortedLevel = 1 << 11
+	}
+
+	// Runs are cheap for one word, and tables take too much memory for many. In between, tables are
+	// faster unless a search grows quickly.
+	const maxHashedWords = 4
+	if words > maxHashedWords {
+		t.EarlyShare = anyShare
+	} else if words > 1 {
+		t.WideShare, t.EarlyShare = 7, 4
 	}
 
 	const maxChunkBytes, maxBlockBytes, maxMinBufferBytes = 16 << 10, 128 << 10, 1 << 20
