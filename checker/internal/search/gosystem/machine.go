@@ -1,6 +1,8 @@
 package gosystem
 
 import (
+	"slices"
+
 	"lockcheck/model"
 	"lockcheck/model/murphi"
 )
@@ -10,9 +12,11 @@ type machine[S any] struct {
 	*packedSystem[S]
 	packed, plain []uint64 // the two forms of the state that was loaded last
 
-	// The successors of that state, before they are packed.
+	// The successors of that state, before they are packed. Each step has room for one.
 	successors []uint64
 	rules      []uint32
+
+	moved []bool // by rule: this machine has set the step's flag
 
 	_ [cacheLine]byte // against false sharing between workers
 }
@@ -23,15 +27,15 @@ func newMachine[S any](p *packedSystem[S]) *machine[S] {
 	m := &machine[S]{packedSystem: p}
 	m.packed = make([]uint64, p.packing.words, p.packing.words+cacheLine)
 	m.plain = append(make([]uint64, 0, p.system.words+cacheLine), p.packing.origin...)
-	m.successors = make([]uint64, 0, cacheLine)
-	m.rules = make([]uint32, 0, cacheLine)
+	m.successors = make([]uint64, len(p.system.steps)*p.system.words+cacheLine)
+	m.rules = make([]uint32, len(p.system.steps)+cacheLine)
+	m.moved = make([]bool, len(p.system.steps))
 	return m
 }
 
 // load returns the plain form of a state. It is valid until the next call.
 func (m *machine[S]) load(packed []uint64) []uint64 {
 	m.packing.unpack(m.plain, m.packed, packed)
-	copy(m.packed, packed)
 	return m.plain
 }
 
@@ -51,59 +55,70 @@ var panicFailure = murphi.Failure{Kind: murphi.ErrorRaised}
 // Expand implements [model.Machine]. If a step panics, the state gets no successors.
 func (m *machine[S]) Expand(packed []uint64, out *model.Successors) {
 	state := m.load(packed)
-	if !m.runSteps(state, out) {
-		return
-	}
+	rules := m.runSteps(state, out)
 
-	// This is a second pass because a processor stalls when it reads a word right after writing a byte of it.
-	for i, rule := range m.rules {
-		next := m.successors[i*len(state):][:len(state)]
-		offset := len(out.States)
-		out.States = append(out.States, packed...)
-		changed, fits := m.packing.repack(out.States[offset:], state, next)
-
-		if st := m.system.steps[rule]; !st.moved.Load() && changed && m.system.structsDiffer(state, next) {
-			st.moved.Store(true)
-		}
-		if out.Enabled != nil { // also for a dropped successor, or its source would look like a deadlock
+	if out.Enabled != nil { // also for a dropped successor, or its source would look like a deadlock
+		for _, rule := range rules {
 			out.Enabled[rule]++
 			out.Taken[rule]++
 		}
+	}
 
-		if fits {
+	// This is a second pass because a processor stalls when it reads a word right after writing a byte of it.
+	end := len(out.States)
+	states := slices.Grow(out.States, len(rules)*len(packed))
+	successors := m.successors
+	for _, rule := range rules {
+		next := successors[:len(state)]
+		successors = successors[len(state):]
+		if !m.moved[rule] && m.system.structsDiffer(state, next) {
+			m.moved[rule] = true
+			m.system.steps[rule].moved.Store(true)
+		}
+
+		packedNext := states[end : end+len(packed)]
+		for word := range packedNext { // cheaper than copy for so few words
+			packedNext[word] = packed[word]
+		}
+		if m.packing.repack(packedNext, state, next) {
 			out.Instances = append(out.Instances, rule)
+			end += len(packed)
 		} else {
-			out.States = out.States[:offset]
 			m.drop(next)
 		}
 	}
+	out.States = states[:end]
 }
 
-// runSteps fills m.successors and m.rules. If a step panics, it adds a failure to out and reports false.
-func (m *machine[S]) runSteps(state []uint64, out *model.Successors) (finished bool) {
+// runSteps fills m.successors, and returns their rules. If a step panics, it adds a failure to out and returns none.
+func (m *machine[S]) runSteps(state []uint64, out *model.Successors) (rules []uint32) {
 	running := 0 // the step whose guard or effect has been called
 	defer func() {
-		if finished {
+		if rules != nil {
 			return
 		}
 		m.system.recordPanic(m.system.steps[running].label, state, recover())
 		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(running), InGuard: true, Failure: panicFailure})
 	}()
 
-	m.successors = m.successors[:0]
-	m.rules = m.rules[:0]
-	current := view[S](state)
+	// Go would copy *view(state) twice for each call, and the second copy would wait for the first.
+	current := *view[S](state)
+	n := 0
 	for i, st := range m.system.steps {
 		running = i
-		if st.off || !st.guard(*current) || st.spent(state) { // isEnabled, which Go would not inline
+		if st.off || !st.guard(current) || st.spent(state) { // isEnabled, which Go would not inline
 			continue
 		}
-		offset := len(m.successors)
-		m.successors = append(m.successors, state...)
-		m.rules = append(m.rules, uint32(i))
-		st.apply(m.successors[offset:])
+		next := m.successors[n*len(state):][:len(state)]
+		*view[S](next) = *view[S](state)
+		for counter := len(m.system.mask); counter < len(state); counter++ {
+			next[counter] = state[counter]
+		}
+		st.apply(next)
+		m.rules[n] = uint32(i)
+		n++
 	}
-	return true
+	return m.rules[:n]
 }
 
 // Evaluate implements [model.Machine]. If a condition panics, it and the later ones count as
@@ -126,9 +141,10 @@ func (m *machine[S]) Evaluate(packed []uint64, ev *model.Evaluation) {
 		ev.Quiet = false
 	}()
 
+	current := *view[S](state)
 	for i := range s.conditions {
 		c := &s.conditions[i]
-		holds := c.holds(*view[S](state))
+		holds := c.holds(current)
 		ev.Values = append(ev.Values, holds)
 		if holds != c.isProperty() { // a property is false, or a Reachable is true
 			ev.Quiet = false

@@ -48,91 +48,121 @@ func (c *scalar) value(plain []uint64) int64 {
 
 // A slot is the place of a scalar in a packed state. It holds the scalar's distance from base.
 type slot struct {
-	base                    uint64
-	plainMask, packedMask   uint64 // before shifting
-	plainWord, packedWord   uint16
-	plainShift, packedShift uint8
+	base, plainMask       uint64 // at the scalar's place in its plain word
+	excessMask            uint64 // the bits of plainMask for which a distance has no room
+	packedMask            uint64
+	plainWord, packedWord uint16
+	rotation              uint8 // to the left, from the plain word to the packed one
 }
 
 // A packing converts between plain and packed states. Both directions visit only the fields that
 // differ from those of a known state, because a step changes few, and the store's order puts
 // similar states next to each other.
 type packing struct {
-	words       int      // of a packed state
-	origin      []uint64 // the plain state whose packed form is all zeros
-	used        []uint64 // by plain word: the bits that are not padding
-	ofPlainByte []*slot
-	ofPackedBit []*slot
+	words  int      // of a packed state
+	origin []uint64 // the plain state whose packed form is all zeros
+	plain  []plainWord
+	packed []packedWord
+}
+
+type plainWord struct {
+	bitFields
+	slots [wordBytes]slot // by a scalar's highest byte
+}
+
+type packedWord struct {
+	bitFields
+	slots [64]*slot // by a slot's highest bit
+}
+
+// bitFields divides some bits of a word into fields.
+type bitFields struct {
+	highest uint64 // the highest bit of each field
+	lower   uint64 // their other bits
+}
+
+// add adds the field with the given bits, and returns the position of the highest.
+func (f *bitFields) add(mask uint64) int {
+	position := bits.Len64(mask) - 1
+	f.highest |= 1 << position
+	f.lower |= mask &^ (1 << position)
+	return position
+}
+
+// changed returns the highest bit of each field in which two words differ. A difference in the
+// lower bits carries into it.
+func (f *bitFields) changed(a, b uint64) uint64 {
+	diff := a ^ b
+	return ((diff&f.lower + f.lower) | diff) & f.highest
 }
 
 // newPacking gives each scalar room for its range of values.
 func newPacking(plainWords int, scalars []scalar, ranges []valueRange) *packing {
 	p := &packing{
-		words:       1,
-		origin:      make([]uint64, plainWords),
-		used:        make([]uint64, plainWords),
-		ofPlainByte: make([]*slot, plainWords*wordBytes),
+		origin: make([]uint64, plainWords),
+		plain:  make([]plainWord, plainWords),
+		packed: make([]packedWord, 1),
 	}
 
-	slots := make([]slot, len(scalars))
+	taken := 0 // bits of the last packed word
 	for i, c := range scalars {
 		width := ranges[i].width()
-		if len(p.ofPackedBit)+width > 64*p.words { // a slot lies within one word
-			p.ofPackedBit = append(p.ofPackedBit, make([]*slot, 64*p.words-len(p.ofPackedBit))...)
-			p.words++
+		if taken+width > 64 { // a slot lies within one word
+			p.packed = append(p.packed, packedWord{})
+			taken = 0
 		}
 
-		s := &slots[i]
+		plainMask := lowBits(c.bits) << c.shift
+		plain, packed := &p.plain[c.word], &p.packed[len(p.packed)-1]
+		s := &plain.slots[plain.add(plainMask)/8]
 		*s = slot{
-			base:      uint64(ranges[i].low),
-			plainMask: lowBits(c.bits), plainWord: uint16(c.word), plainShift: uint8(c.shift),
-			packedMask: lowBits(width), packedWord: uint16(p.words - 1), packedShift: uint8(len(p.ofPackedBit) % 64),
+			base:       uint64(ranges[i].low) << c.shift & plainMask,
+			plainMask:  plainMask,
+			excessMask: plainMask &^ (lowBits(width) << c.shift),
+			packedMask: lowBits(width) << taken,
+			plainWord:  uint16(c.word),
+			packedWord: uint16(len(p.packed) - 1),
+			rotation:   uint8((taken - c.shift) & 63),
 		}
-		for range width {
-			p.ofPackedBit = append(p.ofPackedBit, s)
+		if width > 0 {
+			packed.slots[packed.add(s.packedMask)] = s
 		}
-		for b := range c.bits / 8 {
-			p.ofPlainByte[c.word*wordBytes+c.shift/8+b] = s
-		}
-		p.origin[c.word] |= s.base & s.plainMask << c.shift
-		p.used[c.word] |= s.plainMask << c.shift
+		p.origin[c.word] |= s.base
+		taken += width
 	}
+	p.words = len(p.packed)
 	return p
 }
 
 func lowBits(n int) uint64 { return 1<<n - 1 }
 
-// repack turns packed, the packed form of before, into that of after. It reports whether the two
-// states differ. If a value does not fit, packed is left invalid.
-func (p *packing) repack(packed, before, after []uint64) (changed, fits bool) {
+// repack turns packed, the packed form of before, into that of after. If a value does not fit,
+// packed is left invalid.
+func (p *packing) repack(packed, before, after []uint64) (fits bool) {
+	words, before := p.plain[:len(after)], before[:len(after)]
 	var excess uint64
-	for word, used := range p.used {
-		for diff := (before[word] ^ after[word]) & used; diff != 0; {
-			s := p.ofPlainByte[word*wordBytes+bits.TrailingZeros64(diff)/8]
-			from, to := s.plainShift&63, s.packedShift&63
-
-			distance := (after[word]>>from - s.base) & s.plainMask
-			excess |= distance &^ s.packedMask
-			packed[s.packedWord] = packed[s.packedWord]&^(s.packedMask<<to) | distance<<to
-
-			diff &^= s.plainMask << from
-			changed = true
+	for i, plain := range after {
+		word := &words[i]
+		for changed := word.changed(before[i], plain); changed != 0; changed &= changed - 1 {
+			s := &word.slots[uint(bits.TrailingZeros64(changed))/8]
+			distance := (plain - s.base) & s.plainMask
+			excess |= distance & s.excessMask
+			packed[s.packedWord] = packed[s.packedWord]&^s.packedMask | bits.RotateLeft64(distance, int(s.rotation))
 		}
 	}
-	return changed, excess == 0
+	return excess == 0
 }
 
 // unpack turns plain, the plain form of the packed state before, into that of after.
+// It also copies after to before.
 func (p *packing) unpack(plain, before, after []uint64) {
-	for word, packed := range after {
-		for diff := before[word] ^ packed; diff != 0; {
-			s := p.ofPackedBit[word*64+bits.TrailingZeros64(diff)]
-			from, to := s.packedShift&63, s.plainShift&63
-
-			value := (packed>>from&s.packedMask + s.base) & s.plainMask
-			plain[s.plainWord] = plain[s.plainWord]&^(s.plainMask<<to) | value<<to
-
-			diff &^= s.packedMask << from
+	for i, packed := range after {
+		word := &p.packed[i]
+		for changed := word.changed(before[i], packed); changed != 0; changed &= changed - 1 {
+			s := word.slots[bits.TrailingZeros64(changed)]
+			distance := bits.RotateLeft64(packed&s.packedMask, -int(s.rotation))
+			plain[s.plainWord] = plain[s.plainWord]&^s.plainMask | (distance+s.base)&s.plainMask
 		}
+		before[i] = packed
 	}
 }

@@ -36,6 +36,13 @@ func (c *scalar) doubled(r valueRange) valueRange {
 	return valueRange{max(r.low, full.low+margin) - margin, min(r.high, full.high-margin) + margin}
 }
 
+// withHeadroom returns r with a quarter more values at the top, because a random walk rarely takes a
+// counter to its maximum. That costs at most one bit, and none for up to four values.
+func (c *scalar) withHeadroom(r valueRange) valueRange {
+	margin := int64(uint64(r.high-r.low) / 4)
+	return valueRange{r.low, min(r.high, c.fullRange().high-margin) + margin}
+}
+
 // include extends each scalar's range to its value in a plain state.
 func include(ranges []valueRange, scalars []scalar, plain []uint64) {
 	for i := range scalars {
@@ -44,7 +51,8 @@ func include(ranges []valueRange, scalars []scalar, plain []uint64) {
 	}
 }
 
-// guessRanges returns the values that the scalars take in the start states and on random walks.
+// guessRanges returns the values that the scalars take in the start states and on random walks,
+// with some headroom.
 func (s *System[S]) guessRanges(scalars []scalar) []valueRange {
 	starts := s.starts()
 	ranges := make([]valueRange, len(scalars))
@@ -60,6 +68,9 @@ func (s *System[S]) guessRanges(scalars []scalar) []valueRange {
 		include(ranges, scalars, start)
 	}
 	s.walk(starts, func(plain []uint64) { include(ranges, scalars, plain) })
+	for i := range scalars {
+		ranges[i] = scalars[i].withHeadroom(ranges[i])
+	}
 	return ranges
 }
 

@@ -103,13 +103,24 @@ func TestGrowingCounterCausesFewRestarts(t *testing.T) {
 	}
 }
 
+func TestCounterSlightlyBeyondTheWalksCausesNoRestart(t *testing.T) {
+	type state struct{ N int }
+	m := gomodel.New("counter", state{})
+	m.Step("A", "A counts", func(s state) bool { return s.N < 600 }, func(s *state) { s.N++ })
+	m.Invariant("true", always)
+
+	if r, restarts := search(t, m, checker.Options{Workers: 1}, false); r.States != 601 || len(restarts) > 0 {
+		t.Errorf("%d states after %d restarts", r.States, len(restarts))
+	}
+}
+
 func TestFieldsThatChangeLateCauseFewRestarts(t *testing.T) {
 	type state struct {
 		Time                   int
 		Queue                  [20]int
 		A, B, C, D, E, F, G, H int
 	}
-	const late = 600 // after every random walk has ended
+	const late = 1100 // after every random walk has ended
 	restartsOf := func(times int, change func(s *state, i int)) int {
 		m := gomodel.New("late", state{})
 		m.Step("A", "A waits", func(s state) bool { return s.Time < late+times }, func(s *state) {
