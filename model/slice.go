@@ -11,7 +11,8 @@ type Slicer interface {
 // properties, and the same runs with the same failures, except that:
 //   - a decided invariant may always hold, and a decided cover may never be reached;
 //   - a step that changed only the missing variables changes nothing;
-//   - ordinals are chosen and minted without regard to the missing variables.
+//   - of an ordinal that is only compared with 0, it may keep only whether it is 0;
+//   - ordinals are chosen and minted without regard to those and to the missing variables.
 type Slice interface {
 	System
 	// Projection returns a function that maps a state of the system that was sliced

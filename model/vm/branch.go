@@ -152,7 +152,7 @@ func (c *compiler) branchValue(e syntax.Expr, k int64, want bool, l *label) {
 	if n, ok := c.knownLeaf(e); ok && !c.layout.fields[n].undef {
 		f := &c.layout.fields[n]
 		lo, hi := c.bounds(c.layout.leaves[n].typ)
-		if k < lo || k > hi {
+		if k < lo || k > hi || c.layout.neverHas(n, k) {
 			if !want {
 				c.goTo(l)
 			}

@@ -19,6 +19,7 @@ type influence struct {
 	slots    map[string]int
 	slotOf   []int // by leaf
 	kept     big.Int
+	read     big.Int  // the slots that relevant code reads, as far as the passes have found
 	effects  []effect // by instruction
 	unknown  bool     // some instruction may read any slot
 }
@@ -29,9 +30,8 @@ type effect struct {
 	observable    bool // it matters even if nothing reads what it writes
 }
 
-// irrelevantSlots returns the slots that take bits and are outside the cone of
-// influence, or nil if the code cannot be analysed.
-func irrelevantSlots(b *bytecode, ordinals []*syntax.Type, decided map[int]bool) map[string]bool {
+// findInfluence returns the cone of influence, or nil if the code cannot be analysed.
+func findInfluence(b *bytecode, ordinals []*syntax.Type, decided map[int]bool) *influence {
 	a := &influence{b: b, ordinals: ordinals, slots: map[string]int{}, effects: make([]effect, len(b.code))}
 	for _, lf := range b.layout.leaves {
 		if _, ok := a.slots[lf.slot]; !ok {
@@ -53,17 +53,60 @@ func irrelevantSlots(b *bytecode, ordinals []*syntax.Type, decided map[int]bool)
 		}
 	}
 	a.dropPassingChecks()
-	for before := big.NewInt(-1); before.Cmp(&a.kept) != 0; {
-		before.Set(&a.kept)
-		a.pass()
+	for a.pass(); a.read.Cmp(&a.kept) != 0; a.pass() {
+		a.kept.Set(&a.read)
 	}
+	return a
+}
+
+// irrelevantSlots returns the slots that take bits and are outside the cone of influence.
+func (a *influence) irrelevantSlots() map[string]bool {
 	erased := map[string]bool{}
-	for i, lf := range b.layout.leaves {
-		if b.layout.fields[i].mask != 0 && a.kept.Bit(a.slotOf[i]) == 0 {
+	for i, lf := range a.b.layout.leaves {
+		if a.b.layout.fields[i].mask != 0 && a.kept.Bit(a.slotOf[i]) == 0 {
 			erased[lf.slot] = true
 		}
 	}
 	return erased
+}
+
+// unorderedSlots returns the kept slots of ordinals that relevant code only compares with 0, such as
+// a client's token if storage ignores it. It finds them by hiding those comparisons, after which
+// the effects no longer describe the code.
+func (a *influence) unorderedSlots() map[string]bool {
+	l := a.b.layout
+	var candidates []int
+	for _, t := range a.ordinals {
+		for _, n := range l.ordinals[t] {
+			if f := &l.fields[n]; f.mask != 0 && !f.undef {
+				candidates = append(candidates, int(n))
+			}
+		}
+	}
+
+	a.read.SetInt64(0)
+	for pc, in := range a.b.code {
+		isWholeLeaf := func(n int) bool {
+			f := &l.fields[n]
+			return f.word == in.w && f.mask<<f.shift == uint64(in.x)
+		}
+		testsForZero := (in.op == opJumpIs || in.op == opJumpIsnt) && in.y == 0
+		if testsForZero && slices.ContainsFunc(candidates, isWholeLeaf) {
+			a.effects[pc].reads.SetInt64(0)
+		}
+		if in.op == opCopy { // it would not cap what it writes
+			a.keep(&a.effects[pc].writes)
+		}
+	}
+	a.pass()
+
+	unordered := map[string]bool{}
+	for _, n := range candidates {
+		if slot := a.slotOf[n]; a.kept.Bit(slot) == 1 && a.read.Bit(slot) == 0 {
+			unordered[l.leaves[n].slot] = true
+		}
+	}
+	return unordered
 }
 
 // dropPassingChecks hides each opDefined whose register is defined on all ways to it.
@@ -99,7 +142,7 @@ func (a *influence) dropPassingChecks() {
 	}
 }
 
-// pass adds to a.kept what all code needs for the slots that are kept so far.
+// pass adds to a.read what all code needs for the slots that are kept so far.
 func (a *influence) pass() {
 	for _, ch := range a.b.chains {
 		for _, bl := range ch.blocks {
@@ -154,7 +197,7 @@ func (a *influence) follow(from, to int) {
 
 func (a *influence) keep(set *big.Int) {
 	for slot := range len(a.slots) {
-		a.kept.SetBit(&a.kept, slot, a.kept.Bit(slot)|set.Bit(slot))
+		a.read.SetBit(&a.read, slot, a.read.Bit(slot)|set.Bit(slot))
 	}
 }
 

@@ -33,6 +33,7 @@ type field struct {
 	shift  uint8
 	undef  bool
 	erased bool // see [Program.Slice]
+	capped bool // likewise
 }
 
 // load reads the leaf; Undefined if it is.
@@ -54,6 +55,9 @@ func (f *field) store(s *[maxWords]uint64, v int64) {
 func (f *field) code(v int64) uint64 {
 	if v == Undefined {
 		return 0
+	}
+	if f.capped {
+		v = min(v, 1)
 	}
 	return uint64(v - f.bias)
 }
@@ -96,14 +100,23 @@ type layout struct {
 	// greatest value that they can hold (meaningful under ranks).
 	ordinals map[*syntax.Type][]int32
 	room     map[*syntax.Type]int64
+	absent   map[string]uint64 // see [slotValues.absent]
+	capped   map[string]bool   // slots; see [Program.Slice]
 }
+
+// manyLeaves is a number of leaves of one ordinal type that hardly ever all hold different values.
+// Only then does a step need a rank beyond one per leaf, which can cost each leaf a bit.
+const manyLeaves = 7
 
 // layoutOptions are the choices that a layout depends on.
 type layoutOptions struct {
 	undefined func(slot string) bool // may it ever be undefined?
 	constant  map[string]int64       // slots that always have the same value
+	absent    map[string]uint64      // see [slotValues.absent]
 	erased    map[string]bool        // slots
+	capped    map[string]bool        // slots
 	ranks     bool
+	tight     bool                   // a type with [manyLeaves] gets no extra room
 	extra     map[*syntax.Type]int64 // room beyond one rank per leaf
 }
 
@@ -128,9 +141,10 @@ func newLayout(leaves *layout, opt layoutOptions) (*layout, error) {
 	l := &layout{
 		leaves: slices.Clone(leaves.leaves), base: leaves.base, sizes: leaves.sizes,
 		ordinals: map[*syntax.Type][]int32{}, room: map[*syntax.Type]int64{},
+		absent: opt.absent, capped: opt.capped,
 	}
 	for i := range l.leaves {
-		if t := l.leaves[i].typ; t.Ordinal && !opt.erased[l.leaves[i].slot] {
+		if t := l.leaves[i].typ; t.Ordinal && !opt.erased[l.leaves[i].slot] && !opt.capped[l.leaves[i].slot] {
 			if k, ok := opt.constant[l.leaves[i].slot]; ok && k <= 0 {
 				continue // 0 or undefined
 			}
@@ -141,6 +155,9 @@ func newLayout(leaves *layout, opt layoutOptions) (*layout, error) {
 		l.room[t] = t.Hi
 		if opt.ranks {
 			l.room[t] = int64(len(leaves)) + opt.extra[t]
+		}
+		if opt.ranks && opt.tight && len(leaves) >= manyLeaves {
+			l.room[t] = int64(len(leaves))
 		}
 	}
 	if err := l.place(opt); err != nil {
@@ -175,6 +192,12 @@ func (l *layout) add(t *syntax.Type, slot string, path []step) {
 		}
 		l.leaves = append(l.leaves, lf)
 	}
+}
+
+// neverHas reports whether leaf n is known never to have v, a value of its type.
+func (l *layout) neverHas(n int, v int64) bool {
+	lo, _ := l.leaves[n].typ.Bounds()
+	return l.absent[l.leaves[n].slot]>>uint64(v-lo)&1 == 1
 }
 
 // unpack writes the value of every leaf to vals.

@@ -190,6 +190,9 @@ func (c *compiler) store(p place, v operand) {
 	if p.kind == inState && c.layout.fields[p.n].erased {
 		return
 	}
+	if c.isCapped(p) && !v.constant {
+		v = c.atMostOne(v)
+	}
 	if p.kind == inState && !c.unranked(p.typ) && !v.constant {
 		f := &c.layout.fields[p.n]
 		c.emit(instr{op: opRoom, a: v.reg, x: int64(f.mask) + f.bias})
@@ -209,6 +212,24 @@ func (c *compiler) store(p place, v operand) {
 	case byReference:
 		c.emit(instr{op: opPut, a: c.register(v), b: uint16(p.n), t: c.slots(p)})
 	}
+}
+
+// isCapped reports whether a simple variable holds only whether its ordinal is 0.
+func (c *compiler) isCapped(p place) bool {
+	if p.kind == inState {
+		return c.layout.fields[p.n].capped
+	}
+	return c.layout.capped[p.part()]
+}
+
+// atMostOne returns 0 for the ordinal 0, and 1 for any other.
+func (c *compiler) atMostOne(v operand) operand {
+	r, done := c.reg(1), c.newLabel()
+	c.emit(instr{op: opSet, a: r})
+	c.jump(instr{op: opJumpEqK, a: v.reg}, done)
+	c.emit(instr{op: opSet, a: r, x: 1})
+	c.here(done)
+	return inReg(r, 0, 1)
 }
 
 // storeCode writes a code to a leaf of the state. Neighbouring writes of

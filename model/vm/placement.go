@@ -132,13 +132,18 @@ func (l *layout) families(opt layoutOptions) (list []family, types []*syntax.Typ
 func (l *layout) code(i int, opt layoutOptions) (width int, err error) {
 	lf, f := &l.leaves[i], &l.fields[i]
 	if f.erased = opt.erased[lf.slot]; f.erased {
-		f.bias, _ = lf.typ.Bounds()
+		// A comparison with a value that it never has was folded, so it must not read as that value.
+		least, _ := lf.typ.Bounds()
+		f.bias = least + int64(bits.TrailingZeros64(^opt.absent[lf.slot]))
 		return 0, nil
 	}
 	if k, ok := opt.constant[lf.slot]; ok {
 		f.bias, f.undef = k, k == Undefined
 		f.erased = opt.erased != nil // a slice may run a write that the model never does
 		return 0, nil
+	}
+	if f.capped = opt.capped[lf.slot]; f.capped {
+		return 1, nil
 	}
 	lo, hi := lf.typ.Bounds()
 	if lf.typ.Ordinal && opt.ranks {

@@ -43,6 +43,7 @@ type Options struct {
 
 	// Set by [Program.Slice].
 	erased  map[string]bool // slots
+	capped  map[string]bool // slots
 	decided map[int]bool    // properties of which only run-time errors count
 }
 
@@ -152,8 +153,10 @@ func compile(m *syntax.Model, opt Options, room int64) (*Program, error) {
 	}
 	if v := findValues(first.bytecode, p.startValues(l), p.renamed); v != nil {
 		lo.undefined, lo.constant = v.undefined, v.constants()
+		lo.absent = v.absent()
 	}
-	lo.erased = opt.erased
+	lo.erased, lo.capped = opt.erased, opt.capped
+	lo.tight = opt.erased != nil && room == 0 // only in a slice, whose layout no checkpoint stores
 	if l, err = newLayout(leaves, lo); err != nil {
 		return nil, err
 	}

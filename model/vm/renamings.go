@@ -66,6 +66,8 @@ func (p *Program) shape(l *layout) symmetry.Shape {
 		switch {
 		case symmetric:
 			slot.Kind, slot.Type = symmetry.Scalar, n
+		case l.fields[i].capped:
+			slot.Hi = 1
 		case lf.typ.Ordinal && p.ranked():
 			slot.Kind, slot.Type = symmetry.Ordinal, ordinal[lf.typ]
 		default:

@@ -10,8 +10,9 @@ import (
 
 var _ model.Slicer = (*Program)(nil)
 
-// Slice implements [model.Slicer]. An erased leaf takes no bits: it reads as the
-// least value of its type, and ignores writes.
+// Slice implements [model.Slicer]. An erased leaf takes no bits: it reads as the least value that
+// it may have, and ignores writes. An ordinal that is only compared with 0 is capped: it takes one
+// bit and has no rank, so states no longer differ in its order among the others.
 func (p *Program) Slice(decided []int) model.Slice {
 	var sliced *Program
 	if p.whole == nil {
@@ -38,11 +39,20 @@ func (p *Program) slice(decided []int) *Program {
 	for _, i := range decided {
 		opt.decided[i] = true
 	}
-	opt.erased = irrelevantSlots(p.main, p.Tree.Ordinals, opt.decided)
-	if len(opt.erased) == 0 || opt.Open || opt.Bounded {
+	cone := findInfluence(p.main, p.Tree.Ordinals, opt.decided)
+	if cone == nil || opt.Open || opt.Bounded {
+		return nil
+	}
+	opt.erased = cone.irrelevantSlots()
+	opt.capped = map[string]bool{}
+	if p.ranked() {
+		opt.capped = cone.unorderedSlots()
+	}
+	if len(opt.erased) == 0 && len(opt.capped) == 0 {
 		return nil
 	}
 	maps.Copy(opt.erased, p.opt.erased)
+	maps.Copy(opt.capped, p.opt.capped)
 	sliced, err := compile(p.Tree, opt, p.room)
 	if err != nil {
 		return nil

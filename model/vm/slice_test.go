@@ -38,6 +38,7 @@ func TestSliceKeepsWhatFlowsIntoAPropertyOrCanFail(t *testing.T) {
 		"for i: digit do if i = index then target := source; end; end;":            "index source target",
 		"assert source != index; target := 1;":                                     "index source target",
 		"local := 0; while local < index do local := local + 1; end; target := 1;": "index target",
+		"if index = 2 then target := source; end; target := 1;":                    "target", // index is never 2
 		"put_into(local, source); target := local;":                                "source target",
 	} {
 		for _, lim := range []limits{defaultLimits, general} {
@@ -61,6 +62,89 @@ func TestSliceKeepsWhatFlowsIntoAPropertyOrCanFail(t *testing.T) {
 	}
 }
 
+// The guard is always true, so the slice drops n. It must not then read as 0.
+func TestErasedVariableReadsAsOneOfItsValues(t *testing.T) {
+	whole := searchAll(t, load(t, `var n: 0..2; done: boolean;
+		startstate begin n := 1; done := false; end;
+		rule begin n := 2; end;
+		rule n != 0 ==> done := true; end;
+		invariant !done;`, Options{}))
+	compareWithProjection(t, "never 0", whole, whole.Slice(nil).(*Program))
+}
+
+// Each client keeps a copy of the last token, and may work only if it has one.
+const copiesTokens = `const TOP: 7;
+type client: scalarset(2);
+     token: 0..TOP; --! ordinal
+var last, other: token; chosen: client; works, unread: boolean;
+    copy, spare: array [client] of record value: token; end;
+startstate begin last := 0; other := 0; works := false; unread := false; clear copy; clear spare; end;
+ruleset c: client do
+  rule last < TOP ==> last := last + 1; copy[c].value := last; unread := true; end;
+  rule true ==> chosen := c; copy[c].value := 0; end;
+  rule copy[c].value != 0 ==> works := !works; end;
+  rule true ==> %s end;
+end;
+cover !works & last != 0;
+cover works & other != last;`
+
+func TestSliceCapsOrdinalsThatAreOnlyComparedWithZero(t *testing.T) {
+	for body, wantCapped := range map[string]bool{
+		"": true,
+		"if !isundefined(chosen) then copy[chosen].value := last; end;": true,
+		"unread := copy[c].value = last;":                               true,
+		"works := copy[c].value = last;":                                false,
+		"works := copy[c].value < last;":                                false,
+		"other := copy[c].value;":                                       false,
+		"assert copy[c].value <= last;":                                 false,
+		"spare[c].value := last; copy[c] := spare[c];":                  false,
+	} {
+		text := fmt.Sprintf(copiesTokens, body)
+		whole := searchAll(t, load(t, text, Options{}))
+		slice := whole.Slice(nil).(*Program)
+		if capped := len(slice.opt.capped) > 0; capped != wantCapped {
+			t.Errorf("%q: capped %v", body, slice.opt.capped)
+		}
+		compareWithProjection(t, body, whole, slice)
+	}
+}
+
+// The first layout of this slice has no room for an eighth rank, and the last step needs one.
+func TestTightSliceAsksForRoom(t *testing.T) {
+	const text = `const TOP: 9;
+		type token: 0..TOP; --! ordinal
+		var last: token; old: array [1..6] of token; n: 0..7; unread: boolean;
+		startstate begin last := 0; clear old; n := 0; unread := false; end;
+		rule n < 6 & last < TOP ==> n := n + 1; last := last + 1; old[n] := last; unread := true; end;
+		rule n >= 6 & last < TOP ==> n := 7; last := last + 1; end;
+		invariant forall i: 1..6 do old[i] <= last end;`
+	whole := searchAll(t, load(t, text, Options{}))
+	slice := whole.Slice(nil).(*Program)
+	if part := searchAll(t, slice); part.room == 0 {
+		t.Error("the slice needed no more room")
+	}
+	compareWithProjection(t, "tight", whole, slice)
+}
+
+// compareWithProjection checks that a slice has the verdicts and the projected states of the whole model.
+func compareWithProjection(t *testing.T, name string, whole *searcher, slice *Program) {
+	t.Helper()
+	part := searchAll(t, slice)
+	if batched := searchWith(t, part.Program, true); !maps.Equal(batched.seen, part.seen) {
+		t.Errorf("%s: the slice has %d states, but %d in batches", name, len(part.seen), len(batched.seen))
+	}
+	project := part.Projection(whole.Program)
+	projected := map[string]bool{}
+	for state := range whole.seen {
+		words := make([]uint64, whole.Words())
+		_, _ = binary.Decode([]byte(state), binary.LittleEndian, words)
+		projected[key(project(words))] = true
+	}
+	if !slices.Equal(part.Verdicts, whole.Verdicts) || !slices.Equal(part.Covers, whole.Covers) || !maps.Equal(projected, part.seen) {
+		t.Errorf("%s: %v in %d states, but %v in the %d of the slice", name, whole.Verdicts, len(projected), part.Verdicts, len(part.seen))
+	}
+}
+
 // A variable that nothing reads must not change what a search finds, and projecting the states of
 // the whole model must give those of the slice.
 func TestSliceIsTheProjectionOfTheWhole(t *testing.T) {
@@ -75,15 +159,7 @@ func TestSliceIsTheProjectionOfTheWhole(t *testing.T) {
 			continue
 		}
 		sliced++
-		part, project, projected := searchAll(t, slice), slice.Projection(whole.Program), map[string]bool{}
-		for state := range whole.seen {
-			words := make([]uint64, whole.Words())
-			_, _ = binary.Decode([]byte(state), binary.LittleEndian, words)
-			projected[key(project(words))] = true
-		}
-		if !slices.Equal(part.Verdicts, whole.Verdicts) || !slices.Equal(part.Covers, whole.Covers) || !maps.Equal(projected, part.seen) {
-			t.Errorf("%s: %v in %d states, but %v in the %d of the slice", name, whole.Verdicts, len(projected), part.Verdicts, len(part.seen))
-		}
+		compareWithProjection(t, name, whole, slice)
 	}
 	if sliced < len(models)/2 {
 		t.Errorf("only %d models have a slice", sliced)

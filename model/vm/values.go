@@ -344,6 +344,23 @@ func (v *slotValues) constants() map[string]int64 {
 	return found
 }
 
+// absent returns the values that each slot never has: bit i stands for the least value of its type
+// plus i. Code that waits for such a value is dead, so what it reads need not be kept in a slice.
+func (v *slotValues) absent() map[string]uint64 {
+	found := map[string]uint64{}
+	for n, set := range v.sets {
+		if set.all {
+			continue
+		}
+		values := set.codes
+		if v.fields[n].undef {
+			values >>= 1
+		}
+		found[v.slots[n]] = ^values
+	}
+	return found
+}
+
 // undefined reports whether a slot may be undefined.
 func (v *slotValues) undefined(slot string) bool {
 	n := v.number[slot]

@@ -3,6 +3,7 @@ package grammar
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"testing"
 
 	"lockcheck/checker"
@@ -13,8 +14,15 @@ func TestSlicesKeepTheResult(t *testing.T) {
 	// A variable that nothing reads makes slicing worthwhile from the first level on.
 	const unread = `var unread: 0..2;
 		ruleset i: 1..2 do rule "Unread" true ==> unread := i; end; end;`
+	// Of this token, a slice keeps only whether it is 0.
+	const capped = `rule "Copy" true ==> copied := issued; end;
+		rule "Use" copied != 0 ==> copied := 0; seen := !seen; end;`
+	declareCapped := strings.NewReplacer("var issued: token;", "var issued, copied: token;", "issued := 0; seen", "issued := 0; copied := 0; seen")
 	eachSeed(t, 400, "sliced", func(seed uint64) string {
 		text := Model(seed, Options{Careful: seed%4 != 0}) + unread
+		if seed%3 == 0 {
+			text = declareCapped.Replace(text) + capped
+		}
 		compile := []vm.Options{{}, {}, {}, {Generic: true}, {Ranks: vm.Off, Symmetry: vm.Off}}[seed%5]
 		p, err := load(text, compile)
 		if err != nil {
