@@ -238,7 +238,7 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 // Search decides the properties for an analysis. Unless that needs traces of the plan's own
 // model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
-	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced}
+	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced, until: effort.Until}
 	res, err := r.search(ctx, s)
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
 	if err != nil || needsOwnTraces {

@@ -60,6 +60,27 @@ func TestSlicedProbesDecideAsTheirOwnPrograms(t *testing.T) {
 	}
 }
 
+func TestSearchUntilViolationsStopsAfterTheLastOfThem(t *testing.T) {
+	check := plan("ttl", Faults("restart")).subject()
+	whole := must(check.Search(t.Context(), subject.Effort{NoTraces: true}))
+	for _, until := range [][]string{{"grant-exclusion"}, {"grant-exclusion", "no-stale-write"}, {"grant-exclusion", "no-false-start"}} {
+		got := must(check.Search(t.Context(), subject.Effort{NoTraces: true, Until: until}))
+		allViolated := true
+		for i, want := range whole.Properties {
+			if !slices.Contains(until, want.Name) {
+				continue
+			}
+			allViolated = allViolated && want.Decision == checker.Violated
+			if got.Properties[i].Decision != want.Decision {
+				t.Errorf("until %v: got %+v, want %+v", until, got.Properties[i], want)
+			}
+		}
+		if stopped := got.States < whole.States; stopped != allViolated {
+			t.Errorf("until %v: %d of %d states", until, got.States, whole.States)
+		}
+	}
+}
+
 // Without ranks the tokens run out, so a program with ranks would turn INCOMPLETE into SAFE.
 func TestSharedProgramHasTheSameReductions(t *testing.T) {
 	target, planner := must(Library("ttl-fencing")), &Planner{Capacity: 4}

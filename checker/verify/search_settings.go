@@ -17,6 +17,7 @@ type searchSettings struct {
 	noTraces bool            // only the decisions are needed
 	sliced   bool            // slice from the first state on, and not only once the search is large
 	awaited  []string        // properties that even a quick search must decide
+	until    []string        // stop once all of these properties are violated
 	cluster  checker.Cluster // nil for a search on this machine
 }
 
@@ -55,6 +56,10 @@ func (p *Plan) options(s searchSettings) checker.Options {
 		if !s.Quick {
 			opt.Awaited = slices.Concat(p.Properties, p.implicit)
 		}
+	}
+	if s.until != nil {
+		opt.ViolationBudget = 1
+		opt.Awaited = s.until
 	}
 	if show := p.showProgress(); show != nil {
 		opt.Progress = func(progress checker.Progress) { show(progress, cmp.Or(s.task, p.label)) }

@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -21,6 +22,7 @@ const sideStates = 100_000
 
 // A suspect is a flag of the request that may have introduced a violation.
 type suspect struct {
+	name string // "release"
 	flag string // with its value: "--release two-step"
 	undo map[string]string
 }
@@ -41,7 +43,7 @@ func suspects(config *subject.Config) (all []suspect) {
 		// For example, --hold overruns drops the assumption that the work ends within the lease.
 		dropsAssumption := config.Entry.Assumes.Unless[flag] == value && !config.IsRepair(flag, standard)
 		if !dropsAssumption {
-			all = append(all, suspect{flag: "--" + flag + " " + value, undo: map[string]string{flag: standard}})
+			all = append(all, suspect{name: flag, flag: "--" + flag + " " + value, undo: map[string]string{flag: standard}})
 		}
 	}
 	return all
@@ -97,16 +99,10 @@ func Attribute(ctx context.Context, check subject.Check, res *checker.Result) er
 	earliest := len(violations) // the index of the earliest violation that has a cause so far
 	cause := ""
 	for _, suspect := range suspects(check.Config) {
-		undone, err := check.With(subject.Change{Task: phrase.Flags(suspect.undo), Params: suspect.undo})
-		if err != nil || earliest == 0 {
-			continue
-		}
-		answer, err := probe.Decide(ctx, undone, subject.Effort{States: sideStates})
-		if probe.Bug(err) != nil {
+		gone, err := firstGoneWithout(ctx, check, suspect, violations[:earliest])
+		if err != nil {
 			return err
 		}
-
-		gone := slices.IndexFunc(violations[:earliest], func(v *checker.PropertyResult) bool { return answer.Holds(v.Name) })
 		if gone >= 0 {
 			earliest = gone
 			cause = suspect.flag
@@ -116,6 +112,35 @@ func Attribute(ctx context.Context, check subject.Check, res *checker.Result) er
 		violations[earliest].CausedBy = cause
 	}
 	return nil
+}
+
+// firstGoneWithout returns the index of the first violation whose property holds once a flag is
+// undone, or -1. Its error is a [probe.Bug].
+func firstGoneWithout(ctx context.Context, check subject.Check, s suspect, violations []*checker.PropertyResult) (int, error) {
+	if len(violations) == 0 || !relevance.Uses(check.Config, s.name) {
+		return -1, nil
+	}
+	undone, err := check.With(subject.Change{Task: phrase.Flags(s.undo), Params: s.undo})
+	if err != nil { // the request needs the flag
+		return -1, nil
+	}
+
+	// The flag is cleared as soon as the violations have recurred. One cannot recur if its property
+	// goes with the flag, as no-lost-update does with --workload rmw.
+	effort := subject.Effort{States: sideStates}
+	for _, v := range violations {
+		goesWithFlag := slices.Contains(check.Properties, v.Name) && !slices.Contains(undone.Properties, v.Name)
+		if !goesWithFlag {
+			effort.Until = append(effort.Until, v.Name)
+		}
+	}
+	if effort.Until == nil {
+		return -1, nil
+	}
+
+	answer, err := probe.Decide(ctx, undone, effort)
+	gone := slices.IndexFunc(violations, func(v *checker.PropertyResult) bool { return answer.Holds(v.Name) })
+	return gone, probe.Bug(err)
 }
 
 // Shown searches a check, and returns the violation that its result would show, without a trace:

@@ -112,6 +112,8 @@ type Effort struct {
 	Headline bool  // stop once the most severe property is violated
 	NoTraces bool  // only decide the properties
 	Sliced   bool  // drop the variables that no property depends on, even in a small search
+	// Until stops the search once all of these properties are violated.
+	Until []string
 	// TimedTraces accepts the traces of a timed search, if the durations overturn an untimed result.
 	// With neither this nor NoTraces, an untimed search ignores the durations.
 	TimedTraces bool
