@@ -56,6 +56,8 @@ counts_of() {
 		/^      "verdict":/ && !/"holds"/ && name !~ /"no-deadlock"/ {bad = 1} END {if (!bad && s) print s, t}' OFMT=%.0f "$2" ;;
 	rumur) awk '/No error found/ {ok = 1} /states, .* rules fired in/ {s = $1; t = $3} END {if (ok) print s, t}' "$2" ;;
 	spin) awk '/errors: 0$/ {ok = 1} /states, stored/ {s = $1} /transitions \(= stored/ {t = $1 - 1} /too small/ {ok = 0} END {if (ok) print s, t}' OFMT=%.0f "$2" ;;
+	go) awk '$6 == "states" && $8 == "transitions" {print $5, $7}' "$2" ;;
+	stateright) cat "$2" ;;
 	esac
 }
 

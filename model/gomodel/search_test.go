@@ -266,11 +266,14 @@ func referenceLease(rounds uint8) *gomodel.Model[referenceState] {
 	return m
 }
 
-// BenchmarkLease searches LEASE(3,6) with one worker.
+// BenchmarkLease searches LEASE(3,6) with one worker. checker/bench/others reads its metrics.
 func BenchmarkLease(b *testing.B) {
 	for b.Loop() {
-		if n := locktest.SafeModel(b, referenceLease(6), workers(1)).Result.States; n != 10_217_935 {
-			b.Fatalf("%d states", n)
+		r := locktest.SafeModel(b, referenceLease(6), workers(1)).Result
+		if r.States != 10_217_935 {
+			b.Fatalf("%d states", r.States)
 		}
+		b.ReportMetric(float64(r.States), "states")
+		b.ReportMetric(float64(r.Transitions), "transitions")
 	}
 }
