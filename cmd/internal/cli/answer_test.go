@@ -115,7 +115,11 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 		plain := flagsAndCommands.ReplaceAllString(strings.Join(strings.Fields(text.String()), " "), "")
 		safe, unsafe, _ := strings.Cut(plain, "these can do harm:")
 		for _, l := range found.Limits {
-			if l.LastSafe != "" && !strings.Contains(safe, l.FirstUnsafe) {
+			list := safe
+			if l.Fault == "drift" { // the other figures assume equal clock rates
+				list = unsafe
+			}
+			if l.LastSafe != "" && !strings.Contains(list, l.FirstUnsafe) {
 				t.Errorf("%s: the limit %+v is missing:\n%s", name, l, &text)
 			}
 		}
