@@ -47,7 +47,7 @@ func TestFromAnotherModule(t *testing.T) {
 	}
 }
 
-const candidateTests = `package user
+const waiterTests = `package user
 
 import (
 	"os"
@@ -59,19 +59,19 @@ import (
 
 var fixed = os.Getenv("FIXED") == "1"
 
-func TestCandidate(t *testing.T) { locktest.SafeModel(t, candidate(fixed)) }
+func TestWaiter(t *testing.T) { locktest.SafeModel(t, waiter(fixed)) }
 
 func TestGate(t *testing.T) {
-	locktest.Baseline(t, "testdata/locks.json", []locktest.Lock{locktest.Model("mine", candidate(fixed))})
+	locktest.Baseline(t, "testdata/locks.json", []locktest.Lock{locktest.Model("mine", waiter(fixed))})
 }
 `
 
-func TestCandidateOfTheManualFromAnotherModule(t *testing.T) {
+func TestWaiterOfTheManualFromAnotherModule(t *testing.T) {
 	page, err := os.ReadFile("../../docs/reference/go-api.md")
 	noError(t, err)
-	model := regexp.MustCompile("type election [^`]*").Find(page)
+	model := regexp.MustCompile("type watch [^`]*").Find(page)
 	dir := userModule(t)
-	noError(t, os.WriteFile(filepath.Join(dir, "candidate_test.go"), append([]byte(candidateTests), model...), 0o644))
+	noError(t, os.WriteFile(filepath.Join(dir, "waiter_test.go"), append([]byte(waiterTests), model...), 0o644))
 
 	goTest := func(env ...string) string {
 		cmd := exec.Command("go", "-C", dir, "test", "-mod=mod", "-vet=off", "-v", "-artifacts")
@@ -80,12 +80,12 @@ func TestCandidateOfTheManualFromAnotherModule(t *testing.T) {
 		t.Logf("%s", output)
 		return string(output)
 	}
-	wantParts(t, goTest("FIXED=1", "LOCKCHECK_UPDATE=1"), "--- PASS: TestCandidate", "--- PASS: TestGate")
+	wantParts(t, goTest("FIXED=1", "LOCKCHECK_UPDATE=1"), "--- PASS: TestWaiter", "--- PASS: TestGate")
 	wantParts(t, goTest("FIXED=1"), "PASSED: no cell differs")
 
 	broken := goTest()
-	wantParts(t, broken, "--- FAIL: TestCandidate", "with its expired session, and fails", "--- FAIL: TestGate", "2 of 3 cells differ")
+	wantParts(t, broken, "--- FAIL: TestWaiter", "A finds the lock taken", "--- FAIL: TestGate", "2 of 2 cells differ")
 	picture, err := os.ReadFile(regexp.MustCompile(`\S+trace\.svg`).FindString(broken))
 	noError(t, err)
-	wantParts(t, string(picture), "<svg", "A pauses")
+	wantParts(t, string(picture), "<svg", "B releases")
 }

@@ -32,6 +32,7 @@ func renamed(t *testing.T, spec, prefix string) string {
 	parsed := *load(t, spec).Peek()
 	parsed.Head.Includes, parsed.Head.Variants, parsed.Head.Repairs, parsed.Head.Restrictions = nil, nil, nil, nil
 	text := syntax.Print(&parsed)
+	text = regexp.MustCompile(`(?m)^ +`).ReplaceAllString(text, "") // with its parts, a spec is near the limit on size
 	text = regexp.MustCompile(`"`+oneOf(rules)+`"`).ReplaceAllString(text, `"`+prefix+`$1"`)
 	text = regexp.MustCompile(oneOf(durations)).ReplaceAllString(text, strings.ToUpper(prefix)+"$1")
 	// Sentences and keywords keep their words; only expressions change.
