@@ -93,7 +93,8 @@ func adviceSteps() []step {
 func (p *Plan) inquire(ctx context.Context, need report.Need, own *checker.Result, s searchSettings, steps []step) (report.Evidence, error) {
 	// These belong to the plan's own search.
 	s.Strict = false
-	s.RunDir, s.Resume, s.cluster = "", false, nil
+	s.RunDir, s.Resume = "", false
+	s.cluster = nil
 	s.AllShortest, s.Next = false, 0
 
 	in := &inquiry{Evidence: p.evidence(own), plan: p, settings: s}

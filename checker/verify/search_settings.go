@@ -36,7 +36,8 @@ func (p *Plan) options(s searchSettings) checker.Options {
 	opt.Cluster = s.cluster
 
 	// Plain Murphi, and a search without a reduction, keep the counts of other checkers.
-	if p.Model.Annotated() && p.Ranks && p.Symmetry && !p.Request.Fair {
+	usesReductions := p.Model.Annotated() && p.Ranks && p.Symmetry
+	if usesReductions && !p.Request.Fair {
 		opt.SliceAfter = cmp.Or(s.SliceAfter, sliceStates)
 		if s.sliced {
 			opt.SliceAfter = 1

@@ -142,7 +142,8 @@ func (l *layout) code(i int, opt layoutOptions) (width int, err error) {
 		f.erased = opt.erased != nil // a slice may run a write that the model never does
 		return 0, nil
 	}
-	if f.capped = opt.capped[lf.slot]; f.capped {
+	f.capped = opt.capped[lf.slot]
+	if f.capped {
 		return 1, nil
 	}
 	lo, hi := lf.typ.Bounds()

@@ -121,7 +121,9 @@ func (f *File) Publish() error {
 	if err != nil {
 		return f.writeError(err)
 	}
-	f.out, f.buffer, f.published = out, bufio.NewWriter(out), true
+	f.out = out
+	f.buffer = bufio.NewWriter(out)
+	f.published = true
 	f.closed.Store(false)
 	return nil
 }

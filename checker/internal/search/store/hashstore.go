@@ -165,7 +165,8 @@ func (s *hashStore[K]) Discard() (bool, error) {
 func (s *hashStore[K]) Grow(level, done int) (Store, int, error) {
 	wide := s.LevelLen(level)*s.opt.WideShare > s.count
 	early := s.isSorted(level) && s.LevelLen(len(s.levels)-1)*s.opt.EarlyShare > s.count
-	if !early && (s.count <= s.opt.MinHashed || s.count <= s.opt.MaxHashed && !wide) {
+	fitsTables := s.count <= s.opt.MinHashed || s.count <= s.opt.MaxHashed && !wide
+	if fitsTables && !early {
 		return s, done, nil
 	}
 	return newRunStore(s, level, done)
