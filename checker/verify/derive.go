@@ -62,7 +62,8 @@ func (p *Plan) with(change subject.Change) (*Plan, error) {
 
 	// A caller that tries one set of faults usually tries others, so a shared program pays off. But a
 	// budget, as in pause=1, adds a counter to the model, which only probes share across faults.
-	triesFaults := change.Faults != "" || p.varies
+	variesCell := p.Request.Headline && change.Params != nil // the row's other cells make the same change
+	triesFaults := change.Faults != "" || p.varies || variesCell
 	sharesModel := change.Probe || !slices.ContainsFunc(derived.Settings.Faults, hasBudget)
 	derived.varies = triesFaults && sharesModel
 

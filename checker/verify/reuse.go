@@ -29,7 +29,19 @@ func (pl *Planner) Plan(t *Target, req Request) (*Plan, error) {
 	if req.Headline {
 		match = anyFaults
 	}
-	return t.planFrom(req, func(p *Plan) *Plan { return pl.takeDonor(p, match) })
+
+	var donor *Plan
+	p, err := t.planFrom(req, func(p *Plan) *Plan {
+		donor = pl.takeDonor(p, match)
+		return donor
+	})
+
+	// Each cell of a row undoes the same flags to find the cause of its violation.
+	continuesRow := err == nil && req.Headline && donor != nil && donor.Request.Headline
+	if continuesRow {
+		p.relatives = donor.relatives
+	}
+	return p, err
 }
 
 // takeDonor removes and returns a released plan whose model fits p. It returns nil if there is none.
@@ -49,8 +61,10 @@ func (pl *Planner) takeDonor(p *Plan, match faultMatch) *Plan {
 func (pl *Planner) Release(p *Plan) {
 	pl.mu.Lock()
 	defer pl.mu.Unlock()
-	p.graph = nil // it and the relatives may be large
-	p.relatives.lineages.Clear()
+	p.graph = nil            // it and the relatives may be large
+	if !p.Request.Headline { // the next cell of a row needs them
+		p.relatives.lineages.Clear()
+	}
 	pl.released = append(pl.released, p)
 	if len(pl.released) > pl.Capacity {
 		pl.released = slices.Delete(pl.released, 0, 1)

@@ -1,0 +1,43 @@
+package verify
+
+import (
+	"reflect"
+	"testing"
+)
+
+// To find the cause of a violation, each cell checks the lock again without one of the user's flags.
+func TestCellsOfARowShareTheModelWithoutAFlag(t *testing.T) {
+	target := must(Library("ttl"))
+	planner := Planner{Capacity: 2}
+
+	var first *family
+	for _, faults := range []string{"pause", "delay", "reap"} {
+		req := NewRequest(Faults(faults))
+		req.Params = map[string]string{"release": "blind"}
+		req.Headline = true
+
+		cell := must(planner.Plan(target, req))
+		got := must(cell.Check(t.Context()))
+		want := must(must(must(Library("ttl")).Plan(req)).Check(t.Context()))
+		if !reflect.DeepEqual(got.Result, want.Result) || got.Violation().CausedBy != "--release blind" {
+			t.Errorf("--faults %s: the cell shows %+v, and a check of its own %+v", faults, got.Violation(), want.Violation())
+		}
+
+		var undone []*Plan
+		for _, l := range cell.relatives.lineages.Range {
+			if plans := l.(*lineage).plans; len(plans) > 0 && plans[0].Settings.Params["release"] == "compare" {
+				undone = plans
+			}
+		}
+		if len(undone) != 1 {
+			t.Fatalf("--faults %s: %d models without the flag, want 1", faults, len(undone))
+		}
+		if first == nil {
+			first = undone[0].family
+		}
+		if undone[0].family != first || len(first.programs) != 1 {
+			t.Errorf("--faults %s: the cell does not use the row's program", faults)
+		}
+		planner.Release(cell)
+	}
+}
