@@ -2,6 +2,7 @@ package batch
 
 import (
 	"context"
+	"slices"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -28,10 +29,19 @@ func (b *Batch) implying(ctx context.Context, j *job, plan *verify.Plan) *job {
 		reports = append(reports, subset.report)
 	}
 
-	if best := Witness(plan.Decisive(), reports); best >= 0 {
+	// A report prefers the violation that a flag causes, so j would show that one.
+	if len(plan.Properties) == 0 || slices.ContainsFunc(reports, blamesFlag) {
+		return nil
+	}
+	if best := Witness(plan.Properties[0], reports); best >= 0 {
 		return subsets[best]
 	}
 	return nil
+}
+
+// blamesFlag reports whether r, which may be nil, shows a violation that a flag of its request causes.
+func blamesFlag(r *report.Report) bool {
+	return r != nil && r.Violation() != nil && r.Violation().CausedBy != ""
 }
 
 // Witness chooses a counterexample for a check among the reports of subsets of its faults. It returns
