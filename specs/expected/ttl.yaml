@@ -41,7 +41,7 @@ ttl:
   - {faults: "pause,clock-jump,restart,failover", params: {guard: compare-version, workload: rmw}, properties: [no-lost-update], verdict: safe, states: 151557, transitions: 629505, depth: 63}
   - {faults: "pause,delay,failover", params: {guard: compare-owner, workload: rmw}, verdict: safe, states: 53588, transitions: 216616, depth: 62}
   - {faults: "delay,duplicate=1", params: {guard: compare-version, workload: rmw, writes: "2"}, verdict: safe, states: 119534, transitions: 478121, depth: 71}
-  - {faults: loss, params: {acquire-error: succeeds, guard: compare-version, workload: rmw}, verdict: safe, states: 32973, transitions: 111282, depth: 64, note: "it needs no lock at all"}
+  - {faults: loss, params: {acquire-error: succeeds, guard: compare-version, workload: rmw}, verdict: safe, states: 30590, transitions: 102753, depth: 64, note: "it needs no lock at all"}
   - {faults: pause, params: {guard: compare-version, workload: rmw}, properties: [no-stale-write], verdict: unsafe, violated: [no-stale-write], length: 17, states: 4027, transitions: 11977, depth: 60, note: "on data that it has read"}
   - {faults: "pause=1,duplicate=1", params: {guard: compare-owner, workload: rmw}, verdict: unsafe, violated: [no-lost-update, applied-in-order], length: 18, states: 61302, transitions: 187650, depth: 80, note: "a repeated read restores the old owner"}
 
