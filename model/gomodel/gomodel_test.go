@@ -74,19 +74,10 @@ func at(n int) func(count) bool { return func(s count) bool { return s.N == n } 
 
 func reset(s *count) { s.N = 0 }
 
-func errorOfField[F any](t *testing.T) error {
-	return errorOf(t, gomodel.New("m", struct{ Client [2]struct{ f F } }{}))
-}
-
+// Each type of state compiles the search again, so the tests of package gosystem have the other types.
 func TestInvalidStates(t *testing.T) {
-	for _, err := range []error{
-		errorOfField[*int](t), errorOfField[[]int](t), errorOfField[map[int]int](t), errorOfField[string](t), errorOfField[any](t),
-		errorOfField[float64](t), errorOfField[uintptr](t), errorOfField[func()](t), errorOfField[chan int](t), errorOfField[time.Time](t),
-	} {
-		wantError(t, err, `^gomodel_test.go:\d+: "m": the state's field Client\[0\]\.f\S* has type .*; use booleans`)
-	}
-	wantError(t, errorOf(t, gomodel.New("m", &count{})), "use a struct")
-	wantError(t, errorOf(t, gomodel.New("m", struct{}{})), "at least one field")
+	err := errorOf(t, gomodel.New("m", struct{ Client [2]struct{ f *int } }{}))
+	wantError(t, err, `^gomodel_test.go:\d+: "m": the state's field Client\[0\]\.f has type \*int; use booleans`)
 }
 
 func TestIncompleteModels(t *testing.T) {

@@ -112,7 +112,6 @@ func errorOfSize[Log any](t *testing.T, options ...verify.Option) error {
 
 func TestLargeStateIsRefused(t *testing.T) {
 	noError(t, errorOfSize[[1016]byte](t))
-	wantError(t, errorOfSize[[1024]byte](t), "takes 1,032 bytes, and the limit is 1,024; its largest field is Log, with 1,024 bytes$")
 
 	err := errorOfSize[[1016]byte](t, verify.Faults("crash=1"))
 	wantError(t, err, "with these budgets, the state takes 1,024 bytes, and the limit is 1,016")

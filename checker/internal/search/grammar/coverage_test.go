@@ -5,8 +5,8 @@ import (
 	"go/ast"
 	"go/parser"
 	gotoken "go/token"
-	gotypes "go/types"
 	"maps"
+	"os"
 	"reflect"
 	"slices"
 	"strings"
@@ -23,7 +23,11 @@ import (
 func language(t *testing.T) (kinds map[string][]string, positions map[string]string) {
 	kinds, positions = map[string][]string{"Item": strings.Fields("ConstDecl TypeDecl VarDecl Func Rule Ruleset AliasRule")}, map[string]string{}
 	for file, class := range map[string]string{"ast_expr": "Expr", "ast_stmt": "Stmt", "ast": "TypeExpr", "ast_annotation": ""} {
-		f, err := parser.ParseFile(gotoken.NewFileSet(), "../../../../model/murphi/syntax/"+file+".go", nil, 0)
+		source, err := os.ReadFile("../../../../model/murphi/syntax/" + file + ".go")
+		if err != nil {
+			t.Fatal(err)
+		}
+		f, err := parser.ParseFile(gotoken.NewFileSet(), file, source, 0)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -42,7 +46,8 @@ func language(t *testing.T) (kinds map[string][]string, positions map[string]str
 			}
 			for _, field := range node.Fields.List {
 				for _, id := range field.Names {
-					positions[name+"."+id.Name] = strings.TrimPrefix(gotypes.ExprString(field.Type), "[]")
+					typ := source[field.Type.Pos()-f.FileStart : field.Type.End()-f.FileStart]
+					positions[name+"."+id.Name] = strings.TrimPrefix(string(typ), "[]")
 				}
 			}
 		}
