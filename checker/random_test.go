@@ -17,6 +17,7 @@ import (
 	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/checker/internal/search/liveness"
 	"lockcheck/checker/naive"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -38,7 +39,7 @@ const mostRandomStates = 200
 func TestRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(40, 80, 2000)
+		n = checker.Effort(effort.Size(12, 40, 40), 80, 2000)
 	}
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int
@@ -65,7 +66,7 @@ func TestRandomModels(t *testing.T) {
 		}
 	}
 	t.Logf("%d models in two ways: %d violate something, %d do not, %d are refused", n, violated, complete, refused)
-	if *randomCount == 0 && (refused > n || violated < n/10 || complete < n/10) {
+	if *randomCount == 0 && !effort.Quick() && (refused > n || violated < n/10 || complete < n/10) {
 		t.Errorf("the generator makes too much of one kind")
 	}
 }
@@ -74,7 +75,7 @@ func TestRandomModels(t *testing.T) {
 func TestGrammarModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(40, 250, 5000)
+		n = checker.Effort(effort.Size(15, 40, 40), 250, 5000)
 	}
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
 		text := grammar.Model(seed, grammar.Options{})

@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         steps:
-          - tests
+          - tests all_rows
           - tools lint api portability
           - tools race
           - tools sweeps

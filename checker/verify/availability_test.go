@@ -66,7 +66,7 @@ func TestFailoverNamesOptionsThatPreventIt(t *testing.T) {
 }
 
 func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
-	for _, c := range []struct {
+	for _, c := range effort.Thin(3, []struct {
 		name, want string
 		options    []verify.Option
 	}{
@@ -76,7 +76,7 @@ func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
 		{"consul-go", "fail 0s MonitorRetries, silent 0s , lost-response 0s MonitorRetries", []verify.Option{verify.OutageKind(report.OutageHang)}},
 		{"dynamodb", "silent 0s leaseDuration, lost-response 0s ", nil},
 		{"patroni", "", nil},
-	} {
+	}) {
 		r, err := planFor(t, c.name, append(c.options, verify.Outage(4*time.Second))...).Check(t.Context())
 		if err != nil {
 			t.Fatal(err)

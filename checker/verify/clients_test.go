@@ -18,7 +18,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 	}
 	limits := Limits{MaxStates: 5000, Workers: 1, InMemory: true}
 	outcomes := map[string]int{}
-	for seed := range effort.Pick[uint64](75, 300) {
+	for seed := range effort.Size[uint64](25, 75, 300) {
 		p, err := FromText("m.murphi", grammar.Model(seed, grammar.Options{Varied: true, Careful: true})).Plan(Request{Prove: true})
 		if err != nil {
 			continue
@@ -36,7 +36,7 @@ func TestProofsOfGeneratedModels(t *testing.T) {
 			t.Fatalf("seed %d is proved, but %v with %d clients (error %v)", seed, res.Verdict, res.Proof.Clients, err)
 		}
 	}
-	if t.Log(outcomes); outcomes["proved"] < 10 {
+	if t.Log(outcomes); outcomes["proved"] < effort.Size(2, 10, 10) {
 		t.Error("too few models were proved")
 	}
 }

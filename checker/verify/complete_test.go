@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/report"
+	"lockcheck/model/effort"
 )
 
 // completed returns a report with its advice, and the most states that each task has visited.
@@ -20,6 +21,7 @@ func completed(t *testing.T, name string, req Request, d Details) (*report.Repor
 }
 
 func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
+	effort.Extra(t)
 	for _, brief := range []bool{true, false} {
 		r, states := completed(t, "kazoo", Request{Faults: "delay"}, Details{Repairs: true, Brief: brief})
 		if listed := states["--guard in-store"] > 0; listed == brief || r.Exposure.Fix == nil {

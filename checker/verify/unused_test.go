@@ -66,6 +66,7 @@ startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := f
 
 // The search confirms every claim of the analysis.
 func TestUnusedFlagsChangeNothing(t *testing.T) {
+	effort.Extra(t)
 	if testing.Short() {
 		t.Skip("runs many searches")
 	}

@@ -14,7 +14,7 @@ import (
 
 // A user's copy of a released spec includes today's parts.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
-	for _, release := range []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"} {
+	for _, release := range effort.Thin(8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"}) {
 		specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
 		noError(t, err)
 		names, err := fs.Glob(specs, "*.murphi")
@@ -54,7 +54,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 			noError(t, os.WriteFile("mine.murphi", text, 0o644))
 
 			const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
-			for flags, want := range statuses {
+			for flags, want := range effort.ThinMap(2, statuses) {
 				if _, status := runProgram(t, check+flags); status != want {
 					t.Errorf("%s: exit status %d, want %d", flags, status, want)
 				}

@@ -53,7 +53,7 @@ func runProgram(t *testing.T, args string) (string, int) {
 
 func TestReleaseFilesOpen(t *testing.T) {
 	inReleaseSamples(t)
-	for _, c := range []struct {
+	for _, c := range effort.Thin(2, []struct {
 		args   string
 		status int
 		output string
@@ -67,7 +67,7 @@ func TestReleaseFilesOpen(t *testing.T) {
 		{"replay steps.itf.json", 0, "2 steps"},
 		{"check own.murphi", 1, "one-holder is violated after 2 steps"},
 		{"replay own.json own.murphi", 1, "one-holder is violated after 2 steps"},
-	} {
+	}) {
 		if output, status := runProgram(t, c.args); status != c.status || !strings.Contains(output, c.output) {
 			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", c.args, status, c.status, c.output, output)
 		}

@@ -57,12 +57,16 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
-		// "[!ci] skip" keeps the rest of a script out of everyday runs.
+		// "[!ci] skip" keeps the rest of a script out of everyday runs, and "[quick] stop"
+		// out of a plain go test.
 		Condition: func(name string) (bool, error) {
-			if name != "ci" {
-				return false, fmt.Errorf("unknown condition %q", name)
+			switch name {
+			case "ci":
+				return effort.Full(), nil
+			case "quick":
+				return effort.Quick(), nil
 			}
-			return effort.Full(), nil
+			return false, fmt.Errorf("unknown condition %q", name)
 		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"status": status,

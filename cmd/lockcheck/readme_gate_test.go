@@ -5,6 +5,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // Users copy the README's two gates, so one of them must fail for each way to weaken the starter.
@@ -28,7 +30,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	}
 
 	unfenced := func(more ...string) []string { return append(more, "sent[c].token >= newest", "true") }
-	for _, c := range []struct {
+	for _, c := range effort.Thin(13, []struct {
 		name             string
 		replace          []string
 		expect, baseline int // exit statuses
@@ -47,7 +49,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 3, 1},
 		{"the token never rises", []string{"version := version + 1; ", "", " & version < TOP", ""}, 1, 1},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
 			noError(t, os.WriteFile(model, []byte(strings.NewReplacer(c.replace...).Replace(starter)), 0o644))
 			for gate, want := range map[string]int{expectGate: c.expect, baselineGate[1]: c.baseline} {

@@ -1,5 +1,6 @@
 // Package effort keeps the everyday tests quick. Slow tests and larger sweeps run with
-// the build tags ci and exhaustive, and with -update.
+// the build tags ci and exhaustive, and with -update. A plain "go test" runs a sample of
+// the everyday tests: see [Quick].
 //
 // It supports lockcheck's own packages and is no part of the API: any release may change it.
 package effort

@@ -83,7 +83,7 @@ func plainSearch(starts []padded, steps []randomStep, budget int, holds func(pad
 
 func TestRandomSystemsAgreeWithAPlainSearch(t *testing.T) {
 	verdicts, largest := map[checker.Verdict]int{}, 0
-	for seed := range effort.Pick[uint64](40, 200) {
+	for seed := range effort.Size[uint64](12, 40, 200) {
 		r := rand.New(rand.NewPCG(seed, 0))
 		starts := []padded{{}, {Last: uint8(r.IntN(2))}}
 		m := gomodel.New("random", starts[0], starts[1])
@@ -120,7 +120,7 @@ func TestRandomSystemsAgreeWithAPlainSearch(t *testing.T) {
 		verdicts[one.Result.Verdict]++
 		largest = max(largest, states)
 	}
-	if min(verdicts[checker.Safe], verdicts[checker.Unsafe]) < 5 || largest < 5000 {
+	if min(verdicts[checker.Safe], verdicts[checker.Unsafe]) < effort.Size(1, 5, 5) || largest < effort.Size(500, 5000, 5000) {
 		t.Errorf("the sample is too weak: verdicts %v, at most %d states", verdicts, largest)
 	}
 }

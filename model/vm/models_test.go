@@ -3,6 +3,8 @@ package vm
 import (
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // models are small models, one behaviour each. The machine must agree with
@@ -362,6 +364,9 @@ invariant "small" forall i: ix do isundefined(a[i]) | a[i] < 40000 end;`,
 
 func TestMachineAgreesWithTheInterpreter(t *testing.T) {
 	for name, text := range models {
+		if effort.Quick() && name == "instructions are counted for each evaluation" {
+			continue
+		}
 		t.Run(name, func(t *testing.T) { agree(t, text) })
 	}
 	for name, text := range ordinals {

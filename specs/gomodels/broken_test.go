@@ -16,6 +16,9 @@ import (
 // Two models can agree on a correct lock although one of them cannot see what a bug does.
 func TestBrokenLocksAgreeWithTheLibrary(t *testing.T) {
 	compareMistakes(t, gomodels.TTLMistakes, "ttl release=blind")
+	if effort.Quick() {
+		return
+	}
 	compareMistakes(t, gomodels.RedlockMistakes, "redlock check=none")
 	compareMistakes(t, gomodels.QueueMistakes, "zkqueue recheck=no")
 }

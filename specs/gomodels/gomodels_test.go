@@ -7,6 +7,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/model/gomodel"
 	"lockcheck/specs/gomodels"
 )
@@ -31,6 +32,9 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 	kinds := []string{"none"}
 	for _, f := range all.Config.Faults {
 		kinds = append(kinds, f.Kind)
+	}
+	if effort.Quick() {
+		kinds = kinds[:2]
 	}
 	properties := []string{"no-stale-write", "recoverable", "mutual-exclusion"}
 	for _, kind := range kinds {

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/out"
 	"lockcheck/specs/gomodels"
 )
@@ -15,6 +16,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the stored table")
 
 func TestTable(t *testing.T) {
+	effort.Extra(t)
 	if *update {
 		t.Setenv("LOCKCHECK_UPDATE", "1")
 	}

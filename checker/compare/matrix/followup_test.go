@@ -81,6 +81,7 @@ func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
 }
 
 func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
+	effort.Extra(t)
 	table := layOut(t, Request{Protocols: []string{"ttl"}})
 	b := batch.New(&table.Suite, batch.Options{})
 	if err := table.Run(t.Context(), b, func(int) {}); err != nil {

@@ -37,7 +37,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs") {
+	for _, e := range effort.Thin(3, effort.Sample(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs")) {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)
@@ -81,6 +81,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 }
 
 func TestBriefSafeCountsTheWarningsThatItOmits(t *testing.T) {
+	effort.Extra(t)
 	brief, long := clitest.Run(t, "check", "ttl", "--pause", "1s", "--brief").Out, clitest.Run(t, "check", "ttl", "--pause", "1s").Out
 	omitted := strings.Count(long, "can overwrite data") - strings.Count(brief, "can overwrite data")
 	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults can do harm", omitted)) || strings.Contains(long, "more faults") {
@@ -137,6 +138,7 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 
 // With default flags, the budget decides the fix and every warning of the core locks and the products.
 func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
+	effort.Extra(t)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
@@ -148,7 +150,7 @@ func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
 		}
 	}
 	fix := regexp.MustCompile(`(?m)^Fix .*\n(?: .*\n){0,2}(?:\S|\z)`)
-	for _, name := range effort.Names(t, names, "zkqueue-fencing", "consul-go") {
+	for _, name := range effort.Thin(2, effort.Names(t, names, "zkqueue-fencing", "consul-go")) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := clitest.Run(t, "check", name, "--brief")

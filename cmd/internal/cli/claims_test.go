@@ -29,7 +29,10 @@ func TestClaims(t *testing.T) {
 		"check redis --workload rmw --faults failover", "check redis --workload rmw --faults pause=1", "check redis --faults failover=1",
 		"check ttl --clients 3 --faults pause=1", "check redis --ttl 60s --faults pause", "check zkqueue --recheck no --faults crash",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
-	for seed := range cmp.Or(*claimRequests, effort.Pick(2, 24)) {
+	if effort.Quick() {
+		requests = requests[2:6] // small ones, with each kind of command
+	}
+	for seed := range cmp.Or(*claimRequests, effort.Size(0, 2, 24)) {
 		requests = append(requests, drawRequest(t, uint64(seed)))
 	}
 	for _, request := range requests {

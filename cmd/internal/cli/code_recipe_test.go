@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 	"lockcheck/out/code"
 	"lockcheck/specs"
 )
@@ -17,7 +18,7 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range entries {
+	for _, e := range effort.Thin(5, entries) {
 		if e.Recipe == "" {
 			continue
 		}
@@ -73,8 +74,9 @@ func TestMySQLProductsGetOnlyMySQL(t *testing.T) {
 }
 
 func TestCommandsInRecipesSucceed(t *testing.T) {
+	effort.Extra(t)
 	command := regexp.MustCompile(`lockcheck ((?:check|code) .*)`)
-	for _, name := range []string{"pg-advisory", "redis", "redisson"} {
+	for _, name := range effort.Thin(3, []string{"pg-advisory", "redis", "redisson"}) {
 		file, _ := code.Recipe(name)
 		match := command.FindStringSubmatch(strings.ReplaceAll(file.Text, "\\\n//", ""))
 		if match == nil {

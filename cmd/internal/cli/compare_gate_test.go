@@ -68,7 +68,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 	clitest.Run(t, "init", "--model", "beat.murphi", "--from", "heartbeat")
 	clitest.Run(t, "init", "--model", "book.murphi", "--from", "ttl")
 	outcomes := map[cli.Exit]int{}
-	for seed := range effort.Pick(uint64(16), 120) {
+	for seed := range effort.Size[uint64](4, 16, 120) {
 		r := rand.New(rand.NewPCG(seed, 1))
 		columns := []string{pick(r, "ttl", "ttl-fencing", "row-lease", "zkqueue-fencing"), pick(r, "row.murphi", "row.murphi", "beat.murphi", "book.murphi")}
 		target, err := verify.Open(pick(r, columns...))
@@ -102,7 +102,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 			}
 		})
 	}
-	if len(outcomes) != 4 {
+	if !effort.Quick() && len(outcomes) != 4 {
 		t.Errorf("the tables do not have every outcome: %v", outcomes)
 	}
 }

@@ -20,6 +20,7 @@ import (
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // TestCorpus checks every model of testdata/corpus as a user would, and holds
@@ -41,6 +42,9 @@ func TestCorpus(t *testing.T) {
 	}
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".murphi"), func(t *testing.T) {
+			if strings.HasSuffix(file, "fail-endless-loop.murphi") {
+				effort.Extra(t)
+			}
 			t.Parallel()
 			text, err := os.ReadFile(file)
 			if err != nil {

@@ -67,6 +67,9 @@ func TestCutSearches(t *testing.T) {
 	}
 
 	for i, c := range cases {
+		if effort.Quick() && c.form != "expect-safe" && c.form != "suite-baseline" {
+			continue
+		}
 		args := c.args()
 		args[0] = filepath.Base(args[0])
 		t.Run(c.form+" "+strings.Join(args, " "), func(t *testing.T) {

@@ -6,11 +6,12 @@ import (
 	"testing"
 
 	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
 )
 
 // Each of these repairs loses data or repeats a job without the condition that its check assumes.
 func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
-	for command, want := range map[string]string{
+	for command, want := range effort.ThinMap(4, map[string]string{
 		"ttl-snowflake": `Let the lock service issue the id with the grant`,
 		"ttl --fencing --token snowflake --faults none": `counter that rises atomically with the grant`,
 		"redis --workload rmw --faults failover":        `Both holders' updates then count, so a job that must run once also needs a unique key`,
@@ -18,7 +19,7 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 		"redis-py --workload rmw --faults pause":        `The read must record its token.* a bare INCR is unsafe`,
 		"etcdctl --faults pause":                        `create revision from .etcdctl get \$ETCD_LOCK_KEY -w fields.* fence that read too\. Verify .* --token counter`,
 		"cron-lock":                                     `run the job only if that succeeds, and keep the row`,
-	} {
+	}) {
 		got := clitest.Run(t, strings.Fields("check "+command+" --brief")...)
 		unwrapped := strings.Join(strings.Fields(got.Out), " ")
 		if !regexp.MustCompile(` Fix .*` + want).MatchString(unwrapped) {
@@ -30,10 +31,10 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 // etcdctl's own token is not that of its fix and its recipe.
 func TestCodeOfAFixRunsWithoutWarning(t *testing.T) {
 	codeLine := regexp.MustCompile(`(?m)^Code +lockcheck (.*)$`)
-	for lock, want := range map[string]string{
+	for lock, want := range effort.ThinMap(2, map[string]string{
 		"etcdctl": "code etcdctl --token counter --part recipe",
 		"etcd-go": "code etcd-go --part recipe",
-	} {
+	}) {
 		result := clitest.Run(t, "check", lock, "--faults", "pause", "--brief").Out
 		printed := codeLine.FindStringSubmatch(result)
 		if printed == nil || printed[1] != want {

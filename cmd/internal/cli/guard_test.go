@@ -5,7 +5,6 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
-	"go/types"
 	"maps"
 	"os"
 	"path/filepath"
@@ -54,7 +53,7 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 	clitest.Run(t, "check", "m.murphi", "--report", "json=race.json")
 	clitest.Run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
 	const model, configured, suite = "m.murphi part.murphi", "m.murphi part.murphi app.json", "suite.yaml more.yaml m.murphi part.murphi app.json"
-	for command, inputs := range map[string]string{
+	for command, inputs := range effort.ThinMap(3, map[string]string{
 		"check m.murphi --config app.json --format json --output=":           configured,
 		"check m.murphi --config app.json --report=json=":                    configured,
 		"prove m.murphi --config app.json --report=json=":                    configured,
@@ -70,7 +69,7 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 		"compare suite.yaml --baseline base.json --output=":                  "base.json " + suite,
 		"compare suite.yaml --baseline base.json --report=events=":           "base.json " + suite,
 		"compare suite.yaml --update-baseline --baseline=":                   suite,
-	} {
+	}) {
 		for input := range strings.FieldsSeq(inputs) {
 			dir := t.TempDir()
 			absolute, _ := filepath.Abs(input)
@@ -153,19 +152,24 @@ func TestOnlyTheGuardWritesFiles(t *testing.T) {
 	}
 	guarded := 0
 	for _, name := range slices.DeleteFunc(names, func(name string) bool { return strings.HasSuffix(name, "_test.go") }) {
-		file, err := parser.ParseFile(token.NewFileSet(), name, nil, 0)
+		source, err := os.ReadFile(name)
 		if err != nil {
 			t.Fatal(err)
 		}
+		file, err := parser.ParseFile(token.NewFileSet(), name, source, 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := func(n ast.Node) string { return string(source[n.Pos()-file.FileStart : n.End()-file.FileStart]) }
 		receiver := ""
 		ast.Inspect(file, func(n ast.Node) bool {
 			switch n := n.(type) {
 			case *ast.FuncDecl:
 				if receiver = ""; n.Recv != nil {
-					receiver = types.ExprString(n.Recv.List[0].Type)
+					receiver = text(n.Recv.List[0].Type)
 				}
 			case *ast.SelectorExpr:
-				call := types.ExprString(n)
+				call := text(n)
 				if !slices.Contains(strings.Fields("atomicfile.Create os.Create os.CreateTemp os.OpenFile os.WriteFile os.Rename os.Truncate os.CopyFS"), call) {
 					break
 				}

@@ -54,6 +54,7 @@ func TestThresholdFormulas(t *testing.T) {
 
 // A summary either assumes equal clock rates or calls some drift safe, but never both.
 func TestThresholdStatesDriftOnce(t *testing.T) {
+	effort.Extra(t)
 	type row struct{ args, want, never string }
 	rows := []row{
 		{"redis --ttl 60s", `Assumes equal clock rates`, `fast or slow`},

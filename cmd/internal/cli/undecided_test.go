@@ -16,7 +16,7 @@ const away = "redlock --ttl 30s --restart delayed --away 5s --faults restart"
 
 func checkCases(t *testing.T, cases ...timingCase) {
 	t.Helper()
-	for _, c := range cases {
+	for _, c := range effort.Thin(3, cases) {
 		t.Run(c.args, func(t *testing.T) {
 			t.Parallel()
 			c.check(t, "")
@@ -99,6 +99,7 @@ func TestSizeIsNoPartOfAFix(t *testing.T) {
 }
 
 func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {
+	effort.Extra(t)
 	checkCases(t,
 		timingCase{"check redisson --faults all --brief", cli.ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
 		timingCase{"graph ttl --faults all --max-states 3000 --what depth --format dot", cli.ExitOK, "a way to the violation", "shortest"},
@@ -199,6 +200,7 @@ func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
 
 // One fault that breaks a guarded lock must not hide another that needs the durations to do so.
 func TestWarningsOfAGuardedLockAllowForItsDurations(t *testing.T) {
+	effort.Extra(t)
 	const lockDelay = "check chubby-quiesce --fencing --workload rmw --faults none --brief=false"
 	checkCases(t,
 		timingCase{lockDelay, cli.ExitOK, "--faults reap", "--faults delay"},
@@ -217,6 +219,7 @@ func TestWarningsOfAGuardedLockAllowForItsDurations(t *testing.T) {
 }
 
 func TestLeaseAddsNoSearchToTheWarningsOfAFencedLock(t *testing.T) {
+	effort.Extra(t)
 	_, without := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause"), "")
 	_, with := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause --ttl 10s"), "")
 	if with > without {

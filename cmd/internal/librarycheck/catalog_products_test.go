@@ -18,7 +18,7 @@ func TestProductVerdicts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range entries {
+	for _, e := range effort.Thin(4, entries) {
 		if e.Base == "" || !due(0) {
 			continue
 		}

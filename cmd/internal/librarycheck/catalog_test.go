@@ -61,7 +61,7 @@ func TestCatalogue(t *testing.T) {
 	}
 	name := func(e specs.Measured) string { return e.Name }
 	whole := effort.Rows(t, entries, name, "ttl", "row-lease")
-	for _, e := range entries {
+	for _, e := range effort.Thin(6, entries) {
 		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {

@@ -57,6 +57,7 @@ var sharedFlags = []sharedFlag{
 }
 
 func TestSharedFlagsReachEveryLock(t *testing.T) {
+	effort.Extra(t)
 	for _, f := range effort.Rows(t, sharedFlags, func(f sharedFlag) string { return f.flag }, "ttl") {
 		for _, lock := range effort.Names(t, sharedFlagLocks, "zkqueue") {
 			if f.only != nil && !slices.Contains(f.only, lock) {

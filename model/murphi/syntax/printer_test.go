@@ -51,7 +51,7 @@ func sampleModels(t testing.TB) map[string]string {
 }
 
 func TestPrintParsesToTheSameTree(t *testing.T) {
-	for name, text := range sampleModels(t) {
+	for name, text := range effort.ThinMap(4, sampleModels(t)) {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			m := mustParse(t, name, text)
 			printed := Print(m)

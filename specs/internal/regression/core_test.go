@@ -10,6 +10,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 var update = flag.Bool("update", false, "rewrite the numbers in "+coreFile+", never the verdicts")
@@ -119,7 +120,7 @@ func readCoreRows(t *testing.T) (rows []coreRow, text string) {
 // TestCoreRows detects unintended changes to the core models. TestMutants measures how well.
 func TestCoreRows(t *testing.T) {
 	rows, text := readCoreRows(t)
-	for _, row := range rows {
+	for _, row := range effort.Thin(8, rows) {
 		switch got, err := row.search(t, libraryTarget(t, row.lock())); {
 		case err != nil:
 			t.Errorf("%s: %v", row.args, err)

@@ -1,6 +1,10 @@
 package regression_test
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/model/effort"
+)
 
 // The history must order a client that works without a grant among the real holders.
 func TestOrderOfClientWithoutGrant(t *testing.T) {
@@ -12,7 +16,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		twoWaiters = "--recheck no --clients 3 --guard reject-lower --property applied-in-order "
 	)
 
-	for _, c := range []struct{ name, args, want string }{
+	for _, c := range effort.Thin(4, []struct{ name, args, want string }{
 		{"it overtakes the holder", noListing + "--clients 3 --faults crash", "unsafe"},
 		{"its znode passes the store's check", noListing + "--clients 3 --faults crash=1 --guard in-store", "unsafe"},
 		{"its token fences off the holder", fenced + "--clients 3 --faults crash=1", "safe"},
@@ -30,7 +34,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		{"its id comes after its job has begun", withIDs + "--token snowflake --ticks short --taken later", "unsafe"},
 		{"its id stops nothing without a guard", noListing + "--clients 3 --faults crash=1 --token snowflake --ticks short", "unsafe"},
 		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
 			row := coreRow{args: c.args}
 			req := row.request()

@@ -112,7 +112,7 @@ func TestLostUpdateImpliesOverwrite(t *testing.T) {
 	for _, name := range locksWithReadingJobs(t) {
 		t.Run(name, func(t *testing.T) {
 			draws := effort.Pick(6, 15)
-			if hasQueue(libraryTarget(t, name)) { // it has more ways to start without a grant
+			if hasQueue(libraryTarget(t, name)) && !effort.Quick() { // it has more ways to start without a grant
 				draws *= 4
 			}
 

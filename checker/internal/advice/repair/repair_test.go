@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/internal/advice/advicetest"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 )
 
 // advise returns the result of an UNSAFE check, with its fix and remedies.
@@ -126,7 +127,7 @@ func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 
 func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 	const versionCheck = "--guard compare-version"
-	for _, c := range []struct{ name, lock, flags, want string }{
+	for _, c := range effort.Thin(4, []struct{ name, lock, flags, want string }{
 		{"fencing works", "ttl", "workload=rmw faults=pause=1", "--fencing --reads fenced"},
 		{"fencing protects the data", "ttl", "workload=rmw faults=clock-jump=1", "--fencing --reads fenced, leaves grant-exclusion"},
 		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
@@ -134,7 +135,7 @@ func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 		{"the job only writes", "redis", "faults=failover=1", "none"},
 		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
 		{"both holders run the same job", "bullmq", "workload=rmw faults=failover=1", "none"},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
 			r := advise(t, advicetest.Library(c.lock), c.flags)
 			advicetest.Equal(t, "fix", fixOf(r), c.want)

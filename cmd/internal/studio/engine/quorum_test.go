@@ -1,13 +1,17 @@
 package engine
 
-import "testing"
+import (
+	"testing"
+
+	"lockcheck/model/effort"
+)
 
 // Each setting that the page offers for Redlock has a schedule in which both clients write.
 func TestRedlockSchedules(t *testing.T) {
-	for _, params := range []string{
+	for _, params := range effort.Thin(3, []string{
 		"nodes=3 guard=reject-lower", "nodes=3 guard=reject-lower token=highest-counter", "nodes=3 guard=reject-lower token=written-back",
 		"nodes=2 guard=compare-version workload=rmw", "nodes=1 writes=2", "nodes=1 hold=overruns",
-	} {
+	}) {
 		for _, script := range []string{"pause 20s", "none jump 15s x1"} {
 			r, err := new(Engine).run(&RunRequest{Setup{Protocol: "redlock", Params: paramsOf(params)}, read(script)})
 			if err != nil {
