@@ -24,10 +24,24 @@ import (
 // needs a Murphi model, such as [Timed], gives a [*RequestError]. An invalid model, or a
 // function of it that panics or is found not to be deterministic, gives an error too.
 func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Option) (*report.Report, error) {
-	c := goCheck[S]{model: m, req: NewRequest(options...)}
-	if err := cmp.Or(refuseMurphiSettings(c.req), validate(&c.req)); err != nil {
+	req := NewRequest(options...)
+	if err := cmp.Or(refuseMurphiSettings(req), validate(&req)); err != nil {
 		return nil, err
 	}
+	loaded, err := gosystem.Load(m)
+	if err != nil {
+		return nil, err
+	}
+	return goCheck{model: loaded, req: req}.run(ctx)
+}
+
+// A goCheck is a Go model and what the user asks about it.
+type goCheck struct {
+	model *gosystem.Model
+	req   Request
+}
+
+func (c goCheck) run(ctx context.Context) (*report.Report, error) {
 	sys, err := c.system(c.req.Faults)
 	if err != nil {
 		return nil, err
@@ -51,21 +65,12 @@ func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Opti
 	return r, nil
 }
 
-// A goCheck is a Go model and what the user asks about it.
-type goCheck[S any] struct {
-	model *gomodel.Model[S]
-	req   Request
-}
-
 // isCell reports whether the check is a cell of a table, whose other cells have the other faults.
-func (c goCheck[S]) isCell() bool { return c.req.Headline }
+func (c goCheck) isCell() bool { return c.req.Headline }
 
 // system returns the model with the requested properties, under a list of faults.
-func (c goCheck[S]) system(faults string) (*gosystem.System[S], error) {
-	sys, err := gosystem.New(c.model)
-	if err != nil {
-		return nil, err
-	}
+func (c goCheck) system(faults string) (*gosystem.System, error) {
+	sys := gosystem.New(c.model)
 	if err := sys.SelectFaults(faults); err != nil {
 		return nil, &RequestError{"faults", faults, err}
 	}
@@ -76,7 +81,7 @@ func (c goCheck[S]) system(faults string) (*gosystem.System[S], error) {
 }
 
 // options returns the engine's options for the request's own search.
-func (c goCheck[S]) options() checker.Options {
+func (c goCheck) options() checker.Options {
 	opt := engineLimits(c.req.Limits)
 	opt.Decisive = report.RunTimeError // a panic
 
@@ -95,7 +100,7 @@ func (c goCheck[S]) options() checker.Options {
 	return opt
 }
 
-func (c goCheck[S]) search(ctx context.Context, sys *gosystem.System[S], opt checker.Options) (*report.Report, error) {
+func (c goCheck) search(ctx context.Context, sys *gosystem.System, opt checker.Options) (*report.Report, error) {
 	return sys.Check(func(packed model.System) (*checker.Result, error) {
 		return searchSystem(request.BeginSearch(ctx), packed, opt, c.req.Limits, "")
 	})
@@ -105,7 +110,7 @@ func (c goCheck[S]) search(ctx context.Context, sys *gosystem.System[S], opt che
 const goHarmStates = 2_000_000
 
 // decide runs the searches for the verdict and the worst harm.
-func (c goCheck[S]) decide(ctx context.Context, sys *gosystem.System[S]) (*report.Report, error) {
+func (c goCheck) decide(ctx context.Context, sys *gosystem.System) (*report.Report, error) {
 	r, err := c.search(ctx, sys, c.options())
 	if err != nil {
 		return nil, err
@@ -139,7 +144,7 @@ func endedAtLimit(r *report.Report, kinds ...string) bool {
 }
 
 // addCaveats says what was not tested for the properties that hold, or why a search may never end.
-func (c goCheck[S]) addCaveats(sys *gosystem.System[S], r *report.Report) error {
+func (c goCheck) addCaveats(sys *gosystem.System, r *report.Report) error {
 	besideViolation := r.Result.Verdict == checker.Unsafe && r.UpholdsSomething()
 	if r.Result.Verdict == checker.Safe || besideViolation {
 		gosystem.WarnOfUnreached(r)

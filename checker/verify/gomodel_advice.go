@@ -22,7 +22,7 @@ const (
 )
 
 // addAdvice checks the model under other faults than the requested ones. It never changes the verdict.
-func (c goCheck[S]) addAdvice(ctx context.Context, r *report.Report) error {
+func (c goCheck) addAdvice(ctx context.Context, r *report.Report) error {
 	switch {
 	case c.isCell():
 		return nil
@@ -35,7 +35,7 @@ func (c goCheck[S]) addAdvice(ctx context.Context, r *report.Report) error {
 }
 
 // adviceOptions returns the options of a search that need only say which properties hold.
-func (c goCheck[S]) adviceOptions() checker.Options {
+func (c goCheck) adviceOptions() checker.Options {
 	opt := c.options()
 	opt.MaxStates = min(cmp.Or(opt.MaxStates, goAdviceStates), goAdviceStates)
 	opt.MaxDepth = cmp.Or(opt.MaxDepth, new(goAdviceDepth))
@@ -50,7 +50,7 @@ func (c goCheck[S]) adviceOptions() checker.Options {
 // searchAlso runs a search that the user did not ask for. A panic there leaves only that search
 // undecided. A function that is not deterministic is still an error, because the search may have
 // changed a variable on which the model's next check depends.
-func (c goCheck[S]) searchAlso(ctx context.Context, faults string, opt checker.Options) (*checker.Result, error) {
+func (c goCheck) searchAlso(ctx context.Context, faults string, opt checker.Options) (*checker.Result, error) {
 	sys, err := c.system(faults)
 	if err != nil {
 		return nil, err
@@ -67,7 +67,7 @@ func (c goCheck[S]) searchAlso(ctx context.Context, faults string, opt checker.O
 
 // addFaultless sets r.Faultless. A shortest counterexample may take a fault although the model is
 // broken without any, and its reader would blame that fault.
-func (c goCheck[S]) addFaultless(ctx context.Context, r *report.Report) error {
+func (c goCheck) addFaultless(ctx context.Context, r *report.Report) error {
 	shown := r.Violation()
 	if !slices.ContainsFunc(shown.Trace.Steps, func(s checker.Step) bool { return s.Fault != "" }) {
 		return nil
@@ -95,7 +95,7 @@ func (c goCheck[S]) addFaultless(ctx context.Context, r *report.Report) error {
 }
 
 // addExposure finds what each fault does that a SAFE has left out.
-func (c goCheck[S]) addExposure(ctx context.Context, r *report.Report) error {
+func (c goCheck) addExposure(ctx context.Context, r *report.Report) error {
 	if r.Config.FaultsOff == nil {
 		return nil
 	}
@@ -113,7 +113,7 @@ func (c goCheck[S]) addExposure(ctx context.Context, r *report.Report) error {
 }
 
 // effectOfKind tries a kind of fault alone and, unless that breaks the lock, with the faults of the SAFE.
-func (c goCheck[S]) effectOfKind(ctx context.Context, safe *report.Report, kind string) (report.FaultEffect, error) {
+func (c goCheck) effectOfKind(ctx context.Context, safe *report.Report, kind string) (report.FaultEffect, error) {
 	alone, err := c.effectOfFaults(ctx, safe, kind)
 	if err != nil || alone.Outcome == report.Breaks || safe.Config.Faults == nil {
 		return alone, err
@@ -136,7 +136,7 @@ func (c goCheck[S]) effectOfKind(ctx context.Context, safe *report.Report, kind 
 }
 
 // effectOfFaults says what a list of faults does to the properties of a SAFE.
-func (c goCheck[S]) effectOfFaults(ctx context.Context, safe *report.Report, faults string) (report.FaultEffect, error) {
+func (c goCheck) effectOfFaults(ctx context.Context, safe *report.Report, faults string) (report.FaultEffect, error) {
 	var properties []string
 	for _, p := range safe.Result.Properties {
 		properties = append(properties, p.Name)

@@ -17,8 +17,7 @@ import (
 
 // Check calls search, which must run the engine on its argument, and reports its result. It
 // returns an error instead if one of the user's functions panics or is not deterministic.
-func (s *System[S]) Check(search func(model.System) (*checker.Result, error)) (*report.Report, error) {
-	def := s.model.Definition()
+func (s *System) Check(search func(model.System) (*checker.Result, error)) (*report.Report, error) {
 	sample := s.sample()
 	if err := s.revisit(sample); err != nil {
 		return nil, err
@@ -30,7 +29,7 @@ func (s *System[S]) Check(search func(model.System) (*checker.Result, error)) (*
 		return nil, err
 	}
 	if _, inconsistent := errors.AsType[*checker.InternalError](searchErr); inconsistent {
-		return nil, label(def.Label).errorf("a function of the model may not be deterministic: %w", searchErr)
+		return nil, s.errorf("a function of the model may not be deterministic: %w", searchErr)
 	}
 	if searchErr != nil {
 		return nil, searchErr
@@ -48,9 +47,9 @@ func (s *System[S]) Check(search func(model.System) (*checker.Result, error)) (*
 	}
 
 	return &report.Report{
-		Model:       report.Model{Name: def.Name, File: def.File, SHA256: s.checksum()},
+		Model:       report.Model{Name: s.Name, File: s.File, SHA256: s.checksum()},
 		Config:      s.config,
-		Assumptions: s.assumptions(),
+		Assumptions: s.bounds(),
 		Meanings:    s.meanings(),
 		Skipped:     s.skipped,
 		Result:      res,
@@ -59,20 +58,19 @@ func (s *System[S]) Check(search func(model.System) (*checker.Result, error)) (*
 }
 
 // checksum covers the start states and the sentences, because functions cannot be compared.
-func (s *System[S]) checksum() string {
+func (s *System) checksum() string {
 	var sentences []string
 	for _, st := range s.steps {
 		sentences = append(sentences, strconv.Quote(st.Name))
 	}
-	outline := fmt.Appendf(nil, "%+v %s", s.model.Definition().Starts, sentences)
+	outline := fmt.Appendf(nil, "%s %s", s.startText, sentences)
 	return fmt.Sprintf("%x", sha256.Sum256(outline))
 }
 
-// assumptions returns the bounds that the model states. A model that states none still has some.
-func (s *System[S]) assumptions() []string {
-	stated := s.model.Definition().Assumptions
-	if len(stated) > 0 {
-		return slices.Clone(stated)
+// bounds returns the bounds that the model states. A model that states none still has some.
+func (s *System) bounds() []string {
+	if len(s.assumptions) > 0 {
+		return slices.Clone(s.assumptions)
 	}
 
 	var parties []string
@@ -85,7 +83,7 @@ func (s *System[S]) assumptions() []string {
 }
 
 // meanings describes the properties that are named like one of the library's, and the goals.
-func (s *System[S]) meanings() map[string]report.Meaning {
+func (s *System) meanings() map[string]report.Meaning {
 	meanings := map[string]report.Meaning{}
 	for _, c := range s.conditions {
 		standard, isStandard := words.PropertyOf("", c.Name)

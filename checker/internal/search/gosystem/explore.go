@@ -14,7 +14,7 @@ const (
 // explore runs a seeded depth-first search, which gets far from the start much sooner than the
 // real search does. It calls found with each new state and its predecessor, until that returns
 // false. It reports whether it has seen every reachable state.
-func (s *System[S]) explore(found func(before, after []uint64) bool) (complete bool) {
+func (s *System) explore(found func(before, after []uint64) bool) (complete bool) {
 	random := rand.New(rand.NewPCG(0, 0))
 	seen := map[string]bool{}
 	guards := 0

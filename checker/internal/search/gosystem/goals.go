@@ -14,14 +14,14 @@ import (
 const NoteOnSafeGoal = "A goal may rely on any step without m.Optional(), even a timeout."
 
 // NoteOnGoals returns what the reader of a result must know about its Recoverable goals, or "".
-func (s *System[S]) NoteOnGoals(r *report.Report) string {
-	isGoal := func(c condition[S]) bool { return c.kind == murphi.Liveness }
+func (s *System) NoteOnGoals(r *report.Report) string {
+	isGoal := func(c condition) bool { return c.kind == murphi.Liveness }
 	if r.Result.Verdict == checker.Safe && slices.ContainsFunc(s.conditions, isGoal) {
 		return NoteOnSafeGoal
 	}
 
 	shown := r.Violation()
-	isShownGoal := func(c condition[S]) bool { return isGoal(c) && c.Name == shown.Name }
+	isShownGoal := func(c condition) bool { return isGoal(c) && c.Name == shown.Name }
 	if shown == nil || !slices.ContainsFunc(s.conditions, isShownGoal) {
 		return ""
 	}
@@ -29,7 +29,7 @@ func (s *System[S]) NoteOnGoals(r *report.Report) string {
 }
 
 // lastState returns the state in which a replayed trace ends, including its continuation.
-func (s *System[S]) lastState(t *checker.Trace) []uint64 {
+func (s *System) lastState(t *checker.Trace) []uint64 {
 	if t.Continued != nil {
 		t = t.Continued
 	}
@@ -42,7 +42,7 @@ func (s *System[S]) lastState(t *checker.Trace) []uint64 {
 
 // noteOnStuckState names the optional steps that are left. If no step at all is left, the model
 // may only have used up a counter, which a trace does not show.
-func (s *System[S]) noteOnStuckState(state []uint64) string {
+func (s *System) noteOnStuckState(state []uint64) string {
 	var optional []string
 	anyReliable := false
 	for _, i := range s.enabledSteps(state) {

@@ -24,7 +24,7 @@ type growth struct {
 
 // GrowingField returns a sentence on the field that most likely keeps the search from ending,
 // or "" if no field looks like a counter without a bound.
-func (s *System[S]) GrowingField() string {
+func (s *System) GrowingField() string {
 	// This runs after a timeout, in the little time that a test has left. So wide states are fewer.
 	const maxWords = 16 * exploredStates
 	var explored []transition

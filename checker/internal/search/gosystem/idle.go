@@ -16,7 +16,7 @@ import (
 //
 // The cell of a table gets a mark only for a fault that never occurred. A fix often leaves a step idle
 // that its bug needs, and a mark would rank the fix below the bug.
-func (s *System[S]) WarnOfIdleSteps(r *report.Report, isCell bool) error {
+func (s *System) WarnOfIdleSteps(r *report.Report, isCell bool) error {
 	var idle []int
 	occurred := map[string]bool{} // by kind of fault
 	for i, st := range s.steps {
@@ -61,14 +61,14 @@ func (s *System[S]) WarnOfIdleSteps(r *report.Report, isCell bool) error {
 
 // activeWithAllFaults returns those of the steps that are seen to change a state if no fault is
 // disabled or limited. A step that it misses only keeps its warning.
-func (s *System[S]) activeWithAllFaults(steps []int) (map[int]bool, error) {
+func (s *System) activeWithAllFaults(steps []int) (map[int]bool, error) {
 	hasBudget := s.words > len(s.mask)
 	restricted := hasBudget || s.config.FaultsOff != nil
 	if len(steps) == 0 || !restricted {
 		return nil, nil
 	}
 
-	all := newSystem(s.model, s.layout)
+	all := New(s.Model)
 	active := map[int]bool{}
 	tryIn := func(state []uint64) {
 		for _, i := range steps {

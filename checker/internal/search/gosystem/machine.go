@@ -8,13 +8,14 @@ import (
 )
 
 // A machine runs the user's functions on packed states, for one worker.
-type machine[S any] struct {
-	*packedSystem[S]
+type machine struct {
+	*packedSystem
 	packed, plain []uint64 // the two forms of the state that was loaded last
 
 	// The successors of that state, before they are packed. Each step has room for one.
 	successors []uint64
 	rules      []uint32
+	running    int // the step whose guard or effect was called last
 
 	moved []bool // by rule: this machine has set the step's flag
 
@@ -23,8 +24,8 @@ type machine[S any] struct {
 
 const cacheLine = 64
 
-func newMachine[S any](p *packedSystem[S]) *machine[S] {
-	m := &machine[S]{packedSystem: p}
+func newMachine(p *packedSystem) *machine {
+	m := &machine{packedSystem: p}
 	m.packed = make([]uint64, p.packing.words, p.packing.words+cacheLine)
 	m.plain = append(make([]uint64, 0, p.system.words+cacheLine), p.packing.origin...)
 	m.successors = make([]uint64, len(p.system.steps)*p.system.words+cacheLine)
@@ -34,13 +35,13 @@ func newMachine[S any](p *packedSystem[S]) *machine[S] {
 }
 
 // load returns the plain form of a state. It is valid until the next call.
-func (m *machine[S]) load(packed []uint64) []uint64 {
+func (m *machine) load(packed []uint64) []uint64 {
 	m.packing.unpack(m.plain, m.packed, packed)
 	return m.plain
 }
 
 // Starts implements [model.Machine]. Every packing has room for the start states.
-func (m *machine[S]) Starts(out *model.Successors) {
+func (m *machine) Starts(out *model.Successors) {
 	for i, start := range m.system.starts() {
 		packed := make([]uint64, m.packing.words)
 		m.packing.repack(packed, m.packing.origin, start)
@@ -53,7 +54,7 @@ func (m *machine[S]) Starts(out *model.Successors) {
 var panicFailure = murphi.Failure{Kind: murphi.ErrorRaised}
 
 // Expand implements [model.Machine]. If a step panics, the state gets no successors.
-func (m *machine[S]) Expand(packed []uint64, out *model.Successors) {
+func (m *machine) Expand(packed []uint64, out *model.Successors) {
 	state := m.load(packed)
 	rules := m.runSteps(state, out)
 
@@ -91,39 +92,21 @@ func (m *machine[S]) Expand(packed []uint64, out *model.Successors) {
 }
 
 // runSteps fills m.successors, and returns their rules. If a step panics, it adds a failure to out and returns none.
-func (m *machine[S]) runSteps(state []uint64, out *model.Successors) (rules []uint32) {
-	running := 0 // the step whose guard or effect has been called
+func (m *machine) runSteps(state []uint64, out *model.Successors) (rules []uint32) {
 	defer func() {
 		if rules != nil {
 			return
 		}
-		m.system.recordPanic(m.system.steps[running].label, state, recover())
-		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(running), InGuard: true, Failure: panicFailure})
+		m.system.recordPanic(m.system.steps[m.running].label, state, recover())
+		out.Failures = append(out.Failures, model.InstanceFailure{Instance: uint32(m.running), InGuard: true, Failure: panicFailure})
 	}()
-
-	// Go would copy *view(state) twice for each call, and the second copy would wait for the first.
-	current := *view[S](state)
-	n := 0
-	for i, st := range m.system.steps {
-		running = i
-		if st.off || !st.guard(current) || st.spent(state) { // isEnabled, which Go would not inline
-			continue
-		}
-		next := m.successors[n*len(state):][:len(state)]
-		*view[S](next) = *view[S](state)
-		for counter := len(m.system.mask); counter < len(state); counter++ {
-			next[counter] = state[counter]
-		}
-		st.apply(next)
-		m.rules[n] = uint32(i)
-		n++
-	}
+	n := m.system.typed.runSteps(m, state)
 	return m.rules[:n]
 }
 
 // Evaluate implements [model.Machine]. If a condition panics, it and the later ones count as
 // neither violated nor reached.
-func (m *machine[S]) Evaluate(packed []uint64, ev *model.Evaluation) {
+func (m *machine) Evaluate(packed []uint64, ev *model.Evaluation) {
 	s := m.system
 	state := m.load(packed)
 	ev.Values = ev.Values[:0]
@@ -140,14 +123,5 @@ func (m *machine[S]) Evaluate(packed []uint64, ev *model.Evaluation) {
 		ev.Failures = append(ev.Failures, panicFailure)
 		ev.Quiet = false
 	}()
-
-	current := *view[S](state)
-	for i := range s.conditions {
-		c := &s.conditions[i]
-		holds := c.holds(current)
-		ev.Values = append(ev.Values, holds)
-		if holds != c.isProperty() { // a property is false, or a Reachable is true
-			ev.Quiet = false
-		}
-	}
+	s.typed.evaluate(s.conditions, state, ev)
 }

@@ -53,7 +53,7 @@ func include(ranges []valueRange, scalars []scalar, plain []uint64) {
 
 // guessRanges returns the values that the scalars take in the start states and on random walks,
 // with some headroom.
-func (s *System[S]) guessRanges(scalars []scalar) []valueRange {
+func (s *System) guessRanges(scalars []scalar) []valueRange {
 	starts := s.starts()
 	ranges := make([]valueRange, len(scalars))
 	for i, c := range scalars {
@@ -76,13 +76,13 @@ func (s *System[S]) guessRanges(scalars []scalar) []valueRange {
 
 // walk calls visit with the states of seeded random walks. They are longer than those of
 // [System.sample], and keep no state. A panic is ignored, because it may lie beyond the limits of the search.
-func (s *System[S]) walk(starts [][]uint64, visit func(plain []uint64)) {
+func (s *System) walk(starts [][]uint64, visit func(plain []uint64)) {
 	const maxMoves, maxGuards, walkLength = 10_000, 200_000, 500
 	defer func() { _ = recover() }()
 
 	random := rand.New(rand.NewPCG(0, 0))
 	state := make([]uint64, s.words)
-	var enabled []*step[S]
+	var enabled []*step
 	for move := range min(maxMoves, maxGuards/len(s.steps)) {
 		if len(enabled) == 0 || move%walkLength == 0 {
 			copy(state, starts[random.IntN(len(starts))])

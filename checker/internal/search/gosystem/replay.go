@@ -15,7 +15,7 @@ import (
 
 // replay adds sentences and values to a counterexample, and confirms that the
 // property's condition is false at its end.
-func (s *System[S]) replay(property string, t *checker.Trace) error {
+func (s *System) replay(property string, t *checker.Trace) error {
 	state := s.starts()[t.StartInstance]
 	t.Start = s.describeState(state)
 	t.StartRule = s.describeStart(state)
@@ -47,7 +47,7 @@ func (s *System[S]) replay(property string, t *checker.Trace) error {
 
 // continued extends a trace whose last state is stuck, to show what the parties then do in vain,
 // such as one round of retries. It returns nil if they can do nothing.
-func (s *System[S]) continued(t *checker.Trace, state []uint64) *checker.Trace {
+func (s *System) continued(t *checker.Trace, state []uint64) *checker.Trace {
 	const maxSteps = 8
 	longer := *t
 	longer.Steps = slices.Clone(t.Steps)
@@ -73,7 +73,7 @@ func (s *System[S]) continued(t *checker.Trace, state []uint64) *checker.Trace {
 
 // nextAttempt returns the first reliable step that is enabled, and the state after it. It prefers
 // a step that changes the state. The state is nil if there is no such step.
-func (s *System[S]) nextAttempt(state []uint64) (rule int, after []uint64) {
+func (s *System) nextAttempt(state []uint64) (rule int, after []uint64) {
 	for i, st := range s.steps {
 		if !st.isReliable() {
 			continue
@@ -91,7 +91,7 @@ func (s *System[S]) nextAttempt(state []uint64) (rule int, after []uint64) {
 
 // describeStart tells one start state from the others, by the fields in which they differ.
 // It returns "" if the model has only one.
-func (s *System[S]) describeStart(start []uint64) string {
+func (s *System) describeStart(start []uint64) string {
 	starts := s.starts()
 	var values []string
 	for _, f := range s.fields {
@@ -104,7 +104,7 @@ func (s *System[S]) describeStart(start []uint64) string {
 }
 
 // describeStep labels a step as the library does: C, S or D for its party, and a number.
-func (s *System[S]) describeStep(rule int, before, after []uint64) checker.Step {
+func (s *System) describeStep(rule int, before, after []uint64) checker.Step {
 	st := s.steps[rule]
 	sentence := s.sentence(st, before, after)
 	step := checker.Step{Rule: sentence, Say: sentence, Party: st.party, Actor: "env", Fault: st.fault}
@@ -133,14 +133,14 @@ func (s *System[S]) describeStep(rule int, before, after []uint64) checker.Step 
 }
 
 // describeState lists the fields, and each client's relation to the lock.
-func (s *System[S]) describeState(state []uint64) (described trace.State) {
+func (s *System) describeState(state []uint64) (described trace.State) {
 	for _, f := range s.fields {
 		described.Vars = append(described.Vars, trace.Var{Path: f.path, Value: f.text(state), Defined: true})
 	}
 
-	for _, client := range s.model.Definition().Clients {
-		believes := s.test(label(client.Label), client.Believes, state)
-		holds := s.test(label(client.Label), client.Holds, state)
+	for _, client := range s.clients {
+		believes := s.test(client.label, client.believes, state)
+		holds := s.test(client.label, client.holds, state)
 		described.Observed = append(described.Observed,
 			trace.Observation{Func: "believes", Arg: client.Name, Value: strconv.FormatBool(believes)},
 			trace.Observation{Func: "holds", Arg: client.Name, Value: strconv.FormatBool(holds)})

@@ -12,8 +12,8 @@ import (
 //
 // It drops a successor that does not fit. The search then finishes the level, and starts again
 // with [packedSystem.WithRoom]. So the next packing does not depend on the workers.
-type packedSystem[S any] struct {
-	system   *System[S]
+type packedSystem struct {
+	system   *System
 	packing  *packing
 	scalars  []scalar
 	ranges   []valueRange // for which the packing has room
@@ -24,17 +24,17 @@ type packedSystem[S any] struct {
 }
 
 // packed returns the system with its first packing.
-func (s *System[S]) packed() *packedSystem[S] {
+func (s *System) packed() *packedSystem {
 	scalars := s.scalars(s.words)
 	return newPackedSystem(s, scalars, s.guessRanges(scalars), 0)
 }
 
-func newPackedSystem[S any](s *System[S], scalars []scalar, ranges []valueRange, restarts int) *packedSystem[S] {
-	return &packedSystem[S]{system: s, packing: newPacking(s.words, scalars, ranges), scalars: scalars, ranges: ranges, restarts: restarts}
+func newPackedSystem(s *System, scalars []scalar, ranges []valueRange, restarts int) *packedSystem {
+	return &packedSystem{system: s, packing: newPacking(s.words, scalars, ranges), scalars: scalars, ranges: ranges, restarts: restarts}
 }
 
 // drop records a plain state that does not fit.
-func (p *packedSystem[S]) drop(plain []uint64) {
+func (p *packedSystem) drop(plain []uint64) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	if p.seen == nil {
@@ -43,33 +43,33 @@ func (p *packedSystem[S]) drop(plain []uint64) {
 	include(p.seen, p.scalars, plain)
 }
 
-var _ bfs.Dropper = (*packedSystem[struct{}])(nil)
+var _ bfs.Dropper = (*packedSystem)(nil)
 
 // DroppedStates implements [bfs.Dropper].
-func (p *packedSystem[S]) DroppedStates() bool {
+func (p *packedSystem) DroppedStates() bool {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	return p.seen != nil
 }
 
 // WithRoom implements [model.Roomier].
-func (p *packedSystem[S]) WithRoom() model.System {
+func (p *packedSystem) WithRoom() model.System {
 	restart := p.restarts + 1
 	return newPackedSystem(p.system, p.scalars, widen(p.scalars, p.ranges, p.seen, restart), restart)
 }
 
 // These methods implement [model.System]. Each step is a rule with one instance.
 
-func (p *packedSystem[S]) Words() int                              { return p.packing.words }
-func (p *packedSystem[S]) Asserts() int                            { return 0 }
-func (p *packedSystem[S]) CoverStmts() int                         { return 0 }
-func (p *packedSystem[S]) PermSize() int                           { return 0 }
-func (p *packedSystem[S]) PermBlocks() []int                       { return nil }
-func (p *packedSystem[S]) Instance(id uint32) model.Instance       { return model.Instance{Rule: int(id)} }
-func (p *packedSystem[S]) MapInstance(id uint32, _ []uint8) uint32 { return id }
-func (p *packedSystem[S]) NewMachine() model.Machine               { return newMachine(p) }
+func (p *packedSystem) Words() int                              { return p.packing.words }
+func (p *packedSystem) Asserts() int                            { return 0 }
+func (p *packedSystem) CoverStmts() int                         { return 0 }
+func (p *packedSystem) PermSize() int                           { return 0 }
+func (p *packedSystem) PermBlocks() []int                       { return nil }
+func (p *packedSystem) Instance(id uint32) model.Instance       { return model.Instance{Rule: int(id)} }
+func (p *packedSystem) MapInstance(id uint32, _ []uint8) uint32 { return id }
+func (p *packedSystem) NewMachine() model.Machine               { return newMachine(p) }
 
-func (p *packedSystem[S]) Rules() (rules []model.RuleInfo) {
+func (p *packedSystem) Rules() (rules []model.RuleInfo) {
 	for _, st := range p.system.steps {
 		rules = append(rules, model.RuleInfo{
 			Name: st.Name, Fault: st.fault != "", Optional: st.optional, Off: st.off,
@@ -79,7 +79,7 @@ func (p *packedSystem[S]) Rules() (rules []model.RuleInfo) {
 	return rules
 }
 
-func (p *packedSystem[S]) Properties() (all []model.PropertyInfo) {
+func (p *packedSystem) Properties() (all []model.PropertyInfo) {
 	for _, c := range p.system.conditions {
 		all = append(all, model.PropertyInfo{Name: c.Name, Kind: c.kind, Instances: 1})
 	}

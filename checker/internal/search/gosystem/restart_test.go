@@ -14,33 +14,30 @@ import (
 )
 
 // watched remembers each packing that a search uses.
-type watched[S any] struct {
-	*packedSystem[S]
+type watched struct {
+	*packedSystem
 	all *[][]valueRange
 }
 
-func (w watched[S]) WithRoom() model.System {
-	wider := w.packedSystem.WithRoom().(*packedSystem[S])
+func (w watched) WithRoom() model.System {
+	wider := w.packedSystem.WithRoom().(*packedSystem)
 	*w.all = append(*w.all, wider.ranges)
-	return watched[S]{wider, w.all}
+	return watched{wider, w.all}
 }
 
 // search returns the result of a model, and the ranges of each restart. If full is set, every field
 // has all its bits from the start.
 func search[S any](t *testing.T, m *gomodel.Model[S], opt checker.Options, full bool) (*checker.Result, [][]valueRange) {
 	t.Helper()
-	s, err := New(m)
-	if err != nil {
-		t.Fatal(err)
-	}
+	s := systemOf(t, m)
 
 	var restarts [][]valueRange
 	r, err := s.Check(func(sys model.System) (*checker.Result, error) {
-		p := sys.(*packedSystem[S])
+		p := sys.(*packedSystem)
 		if full {
 			p = newPackedSystem(s, p.scalars, widen(p.scalars, p.ranges, p.ranges, maxRestarts), maxRestarts)
 		}
-		return checker.Check(t.Context(), watched[S]{p, &restarts}, opt)
+		return checker.Check(t.Context(), watched{p, &restarts}, opt)
 	})
 	if err != nil {
 		t.Fatal(err)
@@ -53,11 +50,16 @@ func always[S any](S) bool { return true }
 func wordsOf[S any](t *testing.T, m *gomodel.Model[S]) int {
 	t.Helper()
 	m.Invariant("true", always)
-	s, err := New(m)
+	return systemOf(t, m).packed().Words()
+}
+
+func systemOf[S any](t *testing.T, m *gomodel.Model[S]) *System {
+	t.Helper()
+	loaded, err := Load(m)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return s.packed().Words()
+	return New(loaded)
 }
 
 func TestFieldTakesOnlyTheBitsOfItsValues(t *testing.T) {

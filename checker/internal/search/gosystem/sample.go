@@ -28,7 +28,7 @@ func fingerprint(state []uint64) uint64 {
 
 // sample takes seeded random walks. They repeat the states of a small model, so
 // a step that only rarely varies is noticed too.
-func (s *System[S]) sample() (visits []visit) {
+func (s *System) sample() (visits []visit) {
 	const size, walkLength = 1000, 50
 	random := rand.New(rand.NewPCG(0, 0))
 	starts := s.starts()
@@ -58,7 +58,7 @@ func (s *System[S]) sample() (visits []visit) {
 	return visits
 }
 
-func (s *System[S]) enabledSteps(state []uint64) (enabled []int) {
+func (s *System) enabledSteps(state []uint64) (enabled []int) {
 	for i, st := range s.steps {
 		if s.enables(st, state) {
 			enabled = append(enabled, i)
@@ -71,7 +71,7 @@ func (s *System[S]) enabledSteps(state []uint64) (enabled []int) {
 //
 // It goes through the sample backwards, and then at random. The original order would hide a
 // variable in a closure: a client's GET would again set it just before its SET reads it.
-func (s *System[S]) revisit(sample []visit) error {
+func (s *System) revisit(sample []visit) error {
 	var steps []int
 	for i := range slices.Backward(s.steps) {
 		steps = append(steps, i)
@@ -92,7 +92,7 @@ func (s *System[S]) revisit(sample []visit) error {
 }
 
 // repeat calls the functions of a visit again, with the steps in the given order.
-func (s *System[S]) repeat(v visit, steps []int) error {
+func (s *System) repeat(v visit, steps []int) error {
 	for _, i := range steps {
 		if fingerprint(s.take(s.steps[i], v.state)) != v.successors[i] {
 			return s.impure(s.steps[i].label, v.state)
@@ -107,7 +107,7 @@ func (s *System[S]) repeat(v visit, steps []int) error {
 }
 
 // impure returns the error for a function whose result has changed, unless a panic explains that.
-func (s *System[S]) impure(at label, state []uint64) error {
+func (s *System) impure(at label, state []uint64) error {
 	const advice = "keep every variable that changes in the state, not in a closure, and use no clock, random number or map order"
-	return cmp.Or(s.panicked, at.errorf("different results for the same state %+v; %s", *view[S](state), advice))
+	return cmp.Or(s.panicked, at.errorf("different results for the same state %s; %s", s.typed.text(state), advice))
 }
