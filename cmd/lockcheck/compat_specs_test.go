@@ -6,6 +6,7 @@ import (
 	"os"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
@@ -32,8 +33,24 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	}
 }
 
-// Such a copy orders its waiters with fewer calls to the history than today's spec. It must gain
-// the corrected UNSAFE, and keep the SAFE that fencing earns.
+// To change the version check, a user copies its part too. Today's other parts then call that copy.
+func TestReleasedVersionCheckLoadsWithCurrentParts(t *testing.T) {
+	specs, err := zip.OpenReader("../internal/recording/specs-0.9.0.zip")
+	noError(t, err)
+	defer specs.Close()
+
+	copies := fstest.MapFS{}
+	for _, name := range []string{"ttl.murphi", "part/compare.murphi"} {
+		text, err := fs.ReadFile(specs, name)
+		noError(t, err)
+		copies[name] = &fstest.MapFile{Data: text}
+	}
+	_, err = verify.FromFS(copies, "ttl.murphi").Plan(verify.Request{})
+	noError(t, err)
+}
+
+// A copy of zkqueue orders its waiters with fewer calls to the history than today's spec. It must
+// gain the corrected UNSAFE, and keep the SAFE that fencing earns.
 func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 	const adopts = "--fencing --lost timer-keeps-node "
 	statuses := map[string]int{
