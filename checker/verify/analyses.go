@@ -6,6 +6,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/exposure"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/relevance"
@@ -90,6 +91,9 @@ func (p *Plan) Example(ctx context.Context, r *report.Report) (*checker.Property
 // the check, whether or not the request sets them. A duration counts as used if
 // a timed check would use it.
 func (p *Plan) UnusedFlags() []string { return relevance.UnusedFlags(p.config()) }
+
+// IgnoredSettings returns, without a search, the caveats on requested settings that have no effect.
+func (p *Plan) IgnoredSettings() report.CaveatList { return caveat.Ignored(p.config()) }
 
 // FlagWarnings returns a message for each requested parameter, duration and
 // fault that has no effect, with the flags that would give it one. A parameter

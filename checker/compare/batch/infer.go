@@ -33,10 +33,23 @@ func (b *Batch) implying(ctx context.Context, j *job, plan *verify.Plan) *job {
 	if len(plan.Properties) == 0 || slices.ContainsFunc(reports, blamesFlag) {
 		return nil
 	}
-	if best := Witness(plan.Properties[0], reports); best >= 0 {
-		return subsets[best]
+	best := Witness(plan.Properties[0], reports)
+	if best < 0 || usesFurtherSetting(plan, reports[best], reports) {
+		return nil
 	}
-	return nil
+	return subsets[best]
+}
+
+// usesFurtherSetting reports whether a setting matters to the plan, but to none of its subsets. With
+// the caveats of the witness, the table would say that the setting has no effect.
+func usesFurtherSetting(plan *verify.Plan, witness *report.Report, subsets []*report.Report) bool {
+	for _, ignored := range witness.CaveatList.Of(report.CaveatIgnored) {
+		usesSetting := func(r *report.Report) bool { return r != nil && !slices.Contains(r.CaveatList, ignored) }
+		if !slices.ContainsFunc(subsets, usesSetting) && !slices.Contains(plan.IgnoredSettings(), ignored) {
+			return true
+		}
+	}
+	return false
 }
 
 // blamesFlag reports whether r, which may be nil, shows a violation that a flag of its request causes.
