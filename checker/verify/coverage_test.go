@@ -66,13 +66,13 @@ func fires(t *testing.T, target *Target, kind string, params map[string]string) 
 }
 
 func TestQualifiers(t *testing.T) {
-	for _, c := range effort.Thin(4, []struct {
+	for _, c := range effort.Thin(2, []struct {
 		name, faults string
 		timed        bool
 		want         report.Mark
 	}{
-		{"ttl-fencing", "pause,renewal-stops", false, ""},
 		{"etcd", "clock-jump", false, report.NotApplicable},
+		{"ttl-fencing", "pause,renewal-stops", false, ""},
 		{"etcd-recheck", "pause", false, report.Restricted},
 		{"etcd-recheck", "pause=1", true, report.Restricted},
 	}) {

@@ -150,7 +150,7 @@ func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
 		}
 	}
 	fix := regexp.MustCompile(`(?m)^Fix .*\n(?: .*\n){0,2}(?:\S|\z)`)
-	for _, name := range effort.Thin(2, effort.Names(t, names, "zkqueue-fencing", "consul-go")) {
+	for _, name := range effort.Names(t, names, "zkqueue-fencing", "consul-go") {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := clitest.Run(t, "check", name, "--brief")

@@ -76,7 +76,7 @@ func TestMySQLProductsGetOnlyMySQL(t *testing.T) {
 func TestCommandsInRecipesSucceed(t *testing.T) {
 	effort.Extra(t)
 	command := regexp.MustCompile(`lockcheck ((?:check|code) .*)`)
-	for _, name := range effort.Thin(3, []string{"pg-advisory", "redis", "redisson"}) {
+	for _, name := range []string{"pg-advisory", "redis", "redisson"} {
 		file, _ := code.Recipe(name)
 		match := command.FindStringSubmatch(strings.ReplaceAll(file.Text, "\\\n//", ""))
 		if match == nil {

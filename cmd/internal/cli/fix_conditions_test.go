@@ -31,10 +31,10 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 // etcdctl's own token is not that of its fix and its recipe.
 func TestCodeOfAFixRunsWithoutWarning(t *testing.T) {
 	codeLine := regexp.MustCompile(`(?m)^Code +lockcheck (.*)$`)
-	for lock, want := range effort.ThinMap(2, map[string]string{
+	for lock, want := range map[string]string{
 		"etcdctl": "code etcdctl --token counter --part recipe",
 		"etcd-go": "code etcd-go --part recipe",
-	}) {
+	} {
 		result := clitest.Run(t, "check", lock, "--faults", "pause", "--brief").Out
 		printed := codeLine.FindStringSubmatch(result)
 		if printed == nil || printed[1] != want {

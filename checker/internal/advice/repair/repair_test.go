@@ -128,9 +128,9 @@ func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 	const versionCheck = "--guard compare-version"
 	for _, c := range effort.Thin(4, []struct{ name, lock, flags, want string }{
+		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
 		{"fencing works", "ttl", "workload=rmw faults=pause=1", "--fencing --reads fenced"},
 		{"fencing protects the data", "ttl", "workload=rmw faults=clock-jump=1", "--fencing --reads fenced, leaves grant-exclusion"},
-		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
 		{"there is no token", "redlock", "workload=rmw nodes=3 faults=delay=1", versionCheck},
 		{"the job only writes", "redis", "faults=failover=1", "none"},
 		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
