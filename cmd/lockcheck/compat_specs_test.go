@@ -2,6 +2,7 @@ package main
 
 import (
 	"archive/zip"
+	"bytes"
 	"io/fs"
 	"os"
 	"strings"
@@ -11,42 +12,53 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 // A user's copy of a released spec includes today's parts.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	for _, release := range effort.Thin(8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"}) {
-		specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+		archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
 		noError(t, err)
-		names, err := fs.Glob(specs, "*.murphi")
+		names, err := fs.Glob(archive, "*.murphi")
 		if err != nil || len(names) == 0 {
 			t.Fatal("no spec in the archive: ", err)
 		}
 		for _, name := range names {
-			text, err := fs.ReadFile(specs, name)
+			text, err := fs.ReadFile(archive, name)
 			noError(t, err)
 			if _, err := verify.FromText(name, string(text)).Plan(verify.Request{Faults: "all"}); err != nil {
 				t.Errorf("%s of %s: %v", name, release, err)
 			}
 		}
-		noError(t, specs.Close())
+		noError(t, archive.Close())
 	}
 }
 
-// To change the version check, a user copies its part too. Today's other parts then call that copy.
-func TestReleasedVersionCheckLoadsWithCurrentParts(t *testing.T) {
-	specs, err := zip.OpenReader("../internal/recording/specs-0.9.0.zip")
+// To change a part, a user copies it with the spec. Today's other parts then call that copy.
+func TestReleasedPartLoadsWithCurrentParts(t *testing.T) {
+	released, err := zip.OpenReader("../internal/recording/specs-0.9.0.zip")
 	noError(t, err)
-	defer specs.Close()
+	defer released.Close()
 
-	copies := fstest.MapFS{}
-	for _, name := range []string{"ttl.murphi", "part/compare.murphi"} {
-		text, err := fs.ReadFile(specs, name)
-		noError(t, err)
-		copies[name] = &fstest.MapFile{Data: text}
+	for _, spec := range effort.Thin(5, []string{"ttl.murphi", "zkqueue.murphi", "etcd.murphi", "chubby.murphi", "redlock.murphi"}) {
+		for _, source := range verify.FromFS(released, spec).Peek().Sources {
+			copies := fstest.MapFS{}
+			for _, name := range []string{spec, source.Name} {
+				text, err := fs.ReadFile(released, name)
+				noError(t, err)
+				copies[name] = &fstest.MapFile{Data: text}
+			}
+
+			current, _ := fs.ReadFile(specs.Files(), source.Name)
+			if bytes.Equal(current, copies[source.Name].Data) {
+				continue
+			}
+			if _, err := verify.FromFS(copies, spec).Plan(verify.Request{}); err != nil {
+				t.Errorf("%s with a copy of %s: %v", spec, source.Name, err)
+			}
+		}
 	}
-	_, err = verify.FromFS(copies, "ttl.murphi").Plan(verify.Request{})
-	noError(t, err)
 }
 
 // A copy of zkqueue orders its waiters with fewer calls to the history than today's spec. It must
@@ -62,11 +74,11 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 	}
 	for _, release := range effort.Pick([]string{"0.8.0"}, []string{"0.2.0", "0.8.0"}) {
 		t.Run(release, func(t *testing.T) {
-			specs, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+			archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
 			noError(t, err)
-			text, err := fs.ReadFile(specs, "zkqueue.murphi")
+			text, err := fs.ReadFile(archive, "zkqueue.murphi")
 			noError(t, err)
-			noError(t, specs.Close())
+			noError(t, archive.Close())
 			t.Chdir(t.TempDir())
 			noError(t, os.WriteFile("mine.murphi", text, 0o644))
 
@@ -83,11 +95,11 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
 func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 	effort.Slow(t)
-	specs, err := zip.OpenReader("../internal/recording/specs-0.1.0.zip")
+	archive, err := zip.OpenReader("../internal/recording/specs-0.1.0.zip")
 	noError(t, err)
 	t.Chdir(t.TempDir())
-	noError(t, os.CopyFS(".", specs))
-	noError(t, specs.Close())
+	noError(t, os.CopyFS(".", archive))
+	noError(t, archive.Close())
 	expect := func(args string, status int, text string) {
 		t.Helper()
 		if out, got := runProgram(t, args); got != status || !strings.Contains(out, text) {
@@ -112,11 +124,11 @@ func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 
 // A stored model may have any name that the parts have gained since its release.
 func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
-	specs, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	archive, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
 	noError(t, err)
-	text, err := fs.ReadFile(specs, "ttl.murphi")
+	text, err := fs.ReadFile(archive, "ttl.murphi")
 	noError(t, err)
-	noError(t, specs.Close())
+	noError(t, archive.Close())
 	check := func(own string) (states int64, warnings int) {
 		p, err := verify.FromText("mine.murphi", string(text)+own).Plan(verify.Request{Faults: "pause=1", Params: map[string]string{"guard": "compare-owner", "workload": "rmw"}})
 		noError(t, err)
@@ -143,11 +155,11 @@ invariant "no-reverted-write" forall c: client do compare_owner(c, c) end;
 // The release rules of this copy lack the role after-job. They keep their share of --job-time, while
 // the steps in the library's parts may take all of it.
 func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
-	specs, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	archive, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
 	noError(t, err)
-	text, err := fs.ReadFile(specs, "ttl.murphi")
+	text, err := fs.ReadFile(archive, "ttl.murphi")
 	noError(t, err)
-	noError(t, specs.Close())
+	noError(t, archive.Close())
 
 	for _, c := range []struct {
 		params   map[string]string
