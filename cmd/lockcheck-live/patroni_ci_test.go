@@ -11,7 +11,6 @@ import (
 	"fmt"
 	"io"
 	"maps"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -292,8 +291,7 @@ func awaitPage(t *testing.T, url, text string) {
 }
 
 func freeAddr(t *testing.T) string {
-	l, err := net.Listen("tcp", "127.0.0.1:0")
+	addr, err := server.ReserveAddr()
 	noError(t, err)
-	defer func() { noError(t, l.Close()) }()
-	return l.Addr().String()
+	return addr
 }

@@ -5,12 +5,10 @@ package server
 import (
 	"context"
 	"fmt"
-	"net"
 	"os"
 	"os/exec"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"sync/atomic"
 	"syscall"
@@ -72,7 +70,7 @@ func (g *Group) Start(p *Product) (*Server, error) {
 		return nil, err
 	}
 	g.servers = append(g.servers, s)
-	ports, err := freePorts(3)
+	ports, err := reservePorts(3)
 	if err != nil {
 		return nil, err
 	}
@@ -176,21 +174,6 @@ func (s *Server) run(program string, args ...string) (string, error) {
 func lastLine(output []byte) string {
 	text := strings.TrimSpace(string(output))
 	return text[strings.LastIndexByte(text, '\n')+1:]
-}
-
-const loopback = "127.0.0.1"
-
-func freePorts(n int) ([]string, error) {
-	var ports []string
-	for range n {
-		l, err := net.Listen("tcp", loopback+":0")
-		if err != nil {
-			return nil, err
-		}
-		defer func() { _ = l.Close() }() // after the loop, so that the ports differ
-		ports = append(ports, strconv.Itoa(l.Addr().(*net.TCPAddr).Port))
-	}
-	return ports, nil
 }
 
 // Poll calls done until it returns true or an error, or ctx ends.
