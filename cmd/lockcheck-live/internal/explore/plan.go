@@ -310,10 +310,14 @@ func (t *tester) responseTimeout(tr *trial) (timeout time.Duration, found bool) 
 		return timeout, true
 	}
 
+	// Under load, A may give up after the response has arrived, but before it has read it.
 	loss := tr.run.find("A", lost)
-	lostDuringDelay := loss != nil && loss.at < network.began.at+s.duration
-	if s.then != "" && s.duration > t.leases(0.2) && lostDuringDelay {
-		return max(loss.at-network.began.at, t.leases(0.05)), true
+	if loss == nil || s.then == "" || s.duration <= t.leases(0.2) {
+		return 0, false
+	}
+	lostAfter := loss.at - network.began.at
+	if lostAfter < s.duration || network.second == nil {
+		return max(min(lostAfter, s.duration), t.leases(0.05)), true
 	}
 	return 0, false
 }

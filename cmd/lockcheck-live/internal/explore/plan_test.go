@@ -73,6 +73,28 @@ func TestDelayThatTimesOutIsShortened(t *testing.T) {
 	}
 }
 
+// A holder that gives up before its next renewal has shown nothing about the deadline of a late response.
+func TestShorterDelayFollowsALossBeforeTheSecondFault(t *testing.T) {
+	const ms = time.Millisecond
+	for _, c := range []struct {
+		lostAfter time.Duration
+		second    *event
+		want      string
+	}{
+		{400 * ms, nil, "[hold.1:delay-response:280ms hold.1:delay-response:280ms+partition]"},
+		{670 * ms, nil, "[hold.1:delay-response:350ms hold.1:delay-response:350ms+partition]"},
+		{1000 * ms, &event{at: 830 * ms}, "[]"},
+	} {
+		tr := newTrials(Schedule{phase: holding, exchange: 1, fault: delayResponse, duration: 500 * ms, then: partition})[0]
+		tr.run = &run{network: network{began: &event{}, second: c.second}}
+		tr.run.events = []*event{{at: c.lostAfter, client: "A", kind: lost}}
+		tester := planner(1, Traits{Background: true}, "delay", "partition")
+		if got := fmt.Sprint(tester.planShorterDelays([]*trial{tr})); got != c.want {
+			t.Errorf("lost after %v: got %s, want %s", c.lostAfter, got, c.want)
+		}
+	}
+}
+
 func FuzzSchedule(f *testing.F) {
 	for _, nodes := range []int{1, 2, 3, MaxNodes} {
 		for i, s := range planner(nodes, Traits{Background: true, Tokens: true}, slices.Concat(DefaultFaults, ServerFaults)...).plan() {
