@@ -85,7 +85,8 @@ type liveTest struct {
 const maxAttempts = 4
 
 // check returns the test's output. A wrong PASSED or a false alarm fails at once, whatever
-// the load. Load may leave a property undecided, so that is tried again with a longer lease.
+// the load. Load may leave a property undecided, or show a violation in a schedule that a faster
+// run survives. Both are tried again with a longer lease.
 func (test liveTest) check(t *testing.T) string {
 	t.Helper()
 	file, lease := filepath.Join(t.TempDir(), "result.json"), cmp.Or(test.lease, time.Second)
@@ -103,15 +104,22 @@ func (test liveTest) check(t *testing.T) string {
 		if status != 2 {
 			replays = test.violations(t, file, output.String())
 		}
+		problem := fmt.Errorf("exit status %d, want violations of %v:\n%s", status, test.want, &output)
 		if status < 2 && len(replays) == len(test.want) {
 			t.Logf("attempt %d: %s", attempt, regexp.MustCompile(`(?m)^[A-Z]+  \d.*`).FindString(output.String()))
-			checkReplays(t, replays)
-			return output.String()
+			busy := overloaded()
+			problem = runReplays(t, replays)
+			if problem == nil {
+				return output.String()
+			}
+			if !busy {
+				t.Fatal(problem)
+			}
 		}
 		if attempt == maxAttempts {
-			t.Fatalf("exit status %d in %d attempts, want violations of %v:\n%s", status, attempt, test.want, &output)
+			t.Fatalf("in attempt %d: %v", attempt, problem)
 		}
-		t.Logf("trying again after:\n%s", &output)
+		t.Logf("trying again after: %v", problem)
 		awaitCalm(t)
 		lease *= 2
 	}
@@ -140,8 +148,8 @@ func (test liveTest) violations(t *testing.T, file, output string) map[string]st
 	return replays
 }
 
-// checkReplays runs printed commands as a user would, with the tag exhaustive.
-func checkReplays(t *testing.T, replays map[string]string) {
+// runReplays runs printed commands as a user would, with the tag exhaustive.
+func runReplays(t *testing.T, replays map[string]string) error {
 	t.Helper()
 
 	// The other Go programs must stay off the path, or the example named etcd would hide the server.
@@ -157,11 +165,12 @@ func checkReplays(t *testing.T, replays map[string]string) {
 				break
 			}
 			if cmd.ProcessState.ExitCode() != 3 || attempt == maxAttempts {
-				t.Fatalf("%s does not reproduce the violation of %s:\n%s", line, property, output)
+				return fmt.Errorf("%s does not reproduce the violation of %s:\n%s", line, property, output)
 			}
 			awaitCalm(t)
 		}
 	}
+	return nil
 }
 
 // awaitCalm gives an overloaded machine a minute to recover, before a test is tried again.
