@@ -39,7 +39,7 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 func TestReleasedPartLoadsWithCurrentParts(t *testing.T) {
 	released, err := zip.OpenReader("../internal/recording/specs-0.9.0.zip")
 	noError(t, err)
-	defer released.Close()
+	t.Cleanup(func() { noError(t, released.Close()) })
 
 	for _, spec := range effort.Thin(5, []string{"ttl.murphi", "zkqueue.murphi", "etcd.murphi", "chubby.murphi", "redlock.murphi"}) {
 		for _, source := range verify.FromFS(released, spec).Peek().Sources {
