@@ -17,8 +17,9 @@ func TestCellInheritsLostDataUnlessAFlagCausesAViolation(t *testing.T) {
 	}{
 		{"workload", "rmw", ""},
 		{"release", "blind", "--release blind"},
+		{"renewal", "unchecked", "--renewal unchecked"}, // a duplicate loses data whatever the flag
 	} {
-		req := verify.Request{Faults: "pause,crash", Params: map[string]string{tt.flag: tt.value}}
+		req := verify.Request{Faults: "pause,duplicate", Params: map[string]string{tt.flag: tt.value}}
 		table := layOut(t, Request{Protocols: []string{"ttl"}, Request: req})
 		if err := table.Run(t.Context(), batch.New(&table.Suite, batch.Options{Infer: true}), func(int) {}); err != nil {
 			t.Fatal(err)
