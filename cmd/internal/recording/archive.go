@@ -4,6 +4,7 @@ import (
 	"archive/zip"
 	"bytes"
 	"embed"
+	"go/version"
 	"io/fs"
 	"maps"
 	"path"
@@ -44,16 +45,27 @@ func (r *Recording) archived(t *verify.Target) (old *verify.Target, release stri
 // releases yields the version and library of each release, the newest first.
 func releases(yield func(string, *zip.Reader) bool) {
 	names, _ := fs.Glob(archives, "*.zip") // the pattern is valid
-	for _, name := range slices.Backward(names) {
+	slices.SortFunc(names, newestFirst)
+	for _, name := range names {
 		data, _ := archives.ReadFile(name) // embedded, and just listed
 		library, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
 		if err != nil {
 			panic(err) // the archive is part of the program
 		}
-		if !yield(strings.TrimSuffix(strings.TrimPrefix(name, "specs-"), ".zip"), library) {
+		if !yield(releaseOf(name), library) {
 			return
 		}
 	}
+}
+
+func releaseOf(archive string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(archive, "specs-"), ".zip")
+}
+
+// newestFirst compares archives by number, since by name 0.10.0 would precede 0.2.0.
+// Releases are numbered as Go's are.
+func newestFirst(a, b string) int {
+	return version.Compare("go"+releaseOf(b), "go"+releaseOf(a))
 }
 
 // releasedEntry returns the recorded spec of a released library, or nil if t is
