@@ -191,7 +191,7 @@ func requirementsWith(r *report.Recommendation, spare string) string {
 	}
 	add("a pause of ", r.Pause)
 	add("a delay of ", r.Delay)
-	add("work that takes ", r.Work)
+	add("a work time of ", r.Work)
 	add("an outage of ", r.Outage)
 
 	var parts []string
