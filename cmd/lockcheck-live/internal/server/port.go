@@ -4,6 +4,7 @@ import (
 	"errors"
 	"io"
 	"net"
+	"time"
 )
 
 const loopback = "127.0.0.1"
@@ -34,6 +35,10 @@ func ReserveAddr() (addr string, err error) {
 
 	// TIME_WAIT falls on the side that closes first.
 	if err := accepted.Close(); err != nil {
+		return "", err
+	}
+	// The deadline matters only if another program's connection was the one accepted.
+	if err := client.SetReadDeadline(time.Now().Add(time.Minute)); err != nil {
 		return "", err
 	}
 	_, err = io.Copy(io.Discard, client)
