@@ -5,6 +5,7 @@ import (
 	"bytes"
 	"io/fs"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"testing/fstest"
@@ -15,7 +16,8 @@ import (
 	"lockcheck/specs"
 )
 
-// A user's copy of a released spec includes today's parts.
+// A user's copy of a released spec includes today's parts. It must still read every part that it
+// read then, or the user's edited copy of that part would be ignored.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	for _, release := range effort.Thin(8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0"}) {
 		archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
@@ -27,12 +29,27 @@ func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 		for _, name := range names {
 			text, err := fs.ReadFile(archive, name)
 			noError(t, err)
-			if _, err := verify.FromText(name, string(text)).Plan(verify.Request{Faults: "all"}); err != nil {
+			stored := verify.FromText(name, string(text))
+			if _, err := stored.Plan(verify.Request{Faults: "all"}); err != nil {
 				t.Errorf("%s of %s: %v", name, release, err)
+			}
+
+			read := sourceNames(stored)
+			for _, part := range sourceNames(verify.FromFS(archive, name)) {
+				if !slices.Contains(read, part) {
+					t.Errorf("%s of %s no longer reads %s", name, release, part)
+				}
 			}
 		}
 		noError(t, archive.Close())
 	}
+}
+
+func sourceNames(t *verify.Target) (names []string) {
+	for _, source := range t.Peek().Sources {
+		names = append(names, source.Name)
+	}
+	return names
 }
 
 // To change a part, a user copies it with the spec. Today's other parts then call that copy.
@@ -56,6 +73,39 @@ func TestReleasedPartLoadsWithCurrentParts(t *testing.T) {
 			}
 			if _, err := verify.FromFS(copies, spec).Plan(verify.Request{}); err != nil {
 				t.Errorf("%s with a copy of %s: %v", spec, source.Name, err)
+			}
+		}
+	}
+}
+
+// One edit is in dequeue. The other is in pass_on, which today's parts wrap.
+func TestEditedCopyOfAPartDecidesTheVerdict(t *testing.T) {
+	const part = "part/queue-moves.murphi"
+	for _, release := range effort.Thin(2, []string{"0.8.0", "0.9.0"}) {
+		archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+		noError(t, err)
+		spec, err := fs.ReadFile(archive, "zkqueue.murphi")
+		noError(t, err)
+		text, err := fs.ReadFile(archive, part)
+		noError(t, err)
+		noError(t, archive.Close())
+
+		for _, c := range []struct {
+			from, to string
+			want     checker.Verdict
+		}{
+			{"", "", checker.Safe},
+			{"wake(d);", "", checker.Unsafe},
+			{"vacant := false;", "vacant := false; overtaken := true;", checker.Unsafe},
+		} {
+			edited := strings.Replace(string(text), c.from, c.to, 1)
+			copies := fstest.MapFS{"mine.murphi": {Data: spec}, part: {Data: []byte(edited)}}
+			p, err := verify.FromFS(copies, "mine.murphi").Plan(verify.Request{Faults: "none"})
+			noError(t, err)
+			r, err := p.Search(t.Context())
+			noError(t, err)
+			if r.Result.Verdict != c.want {
+				t.Errorf("%s with %q for %q: %v, want %v", release, c.to, c.from, r.Result.Verdict, c.want)
 			}
 		}
 	}
