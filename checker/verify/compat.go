@@ -6,7 +6,6 @@ import (
 	"slices"
 
 	"lockcheck/model/murphi"
-	"lockcheck/model/murphi/syntax"
 	"lockcheck/specs"
 )
 
@@ -71,45 +70,4 @@ func (p *Plan) applyReleasedConditions(declared []murphi.PropertyInfo) {
 			q.Needs, q.Vacuous = specs.Vacuous(q.Name, p.Settings.Params)
 		}
 	}
-}
-
-// redirectHandovers makes a copy of zkqueue.murphi from 0.8.0 or earlier call pass_on_in_order
-// where it calls pass_on, because today's parts reserve the number of a grant.
-// The parts cannot redefine pass_on, since a user's own queue-moves.murphi may declare it.
-func redirectHandovers(m *murphi.Model) {
-	const plain, ordered = "pass_on", "pass_on_in_order"
-	plainAt, orderedAt := procedureIndex(m, plain), procedureIndex(m, ordered)
-	if plainAt < 0 || plainAt > orderedAt || !inLibrary(m, m.Items[orderedAt]) {
-		return
-	}
-
-	redirect := func(n syntax.Node) {
-		if call, ok := n.(*syntax.CallStmt); ok && call.Name == plain {
-			call.Name = ordered
-		}
-	}
-	later := m.Items[orderedAt+1:]
-	for _, item := range later {
-		if f, ok := item.(*syntax.Func); ok {
-			syntax.Inspect(f.Body, redirect)
-		}
-	}
-	syntax.InspectRules(later, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
-		syntax.Inspect(r.Body, redirect)
-	})
-}
-
-// procedureIndex returns the index of a procedure in m.Items, or -1.
-func procedureIndex(m *murphi.Model, name string) int {
-	return slices.IndexFunc(m.Items, func(item syntax.Item) bool {
-		f, ok := item.(*syntax.Func)
-		return ok && f.Name == name
-	})
-}
-
-// inLibrary reports whether the library supplied the part that has an item.
-func inLibrary(m *murphi.Model, item syntax.Item) bool {
-	return slices.ContainsFunc(m.Sources, func(s *syntax.Source) bool {
-		return s.Library && s.Name == item.Place().Start.File
-	})
 }

@@ -177,7 +177,7 @@ var parse = func(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
 	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files()})
 	if !diags.HasErrors() {
 		annotateReleasedFiles(m)
-		redirectHandovers(m)
+		adaptHandovers(m)
 		normalizePresets(m)
 	}
 	return m, diags

@@ -78,36 +78,66 @@ func TestReleasedPartLoadsWithCurrentParts(t *testing.T) {
 	}
 }
 
-// One edit is in dequeue. The other is in pass_on, which today's parts wrap.
-func TestEditedCopyOfAPartDecidesTheVerdict(t *testing.T) {
-	const part = "part/queue-moves.murphi"
-	for _, release := range effort.Thin(2, []string{"0.8.0", "0.9.0"}) {
-		archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
-		noError(t, err)
-		spec, err := fs.ReadFile(archive, "zkqueue.murphi")
-		noError(t, err)
-		text, err := fs.ReadFile(archive, part)
-		noError(t, err)
-		noError(t, archive.Close())
+// releasedText returns a file of a released library.
+func releasedText(t *testing.T, release, name string) string {
+	t.Helper()
+	archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+	noError(t, err)
+	text, err := fs.ReadFile(archive, name)
+	noError(t, err)
+	noError(t, archive.Close())
+	return string(text)
+}
 
-		for _, c := range []struct {
-			from, to string
-			want     checker.Verdict
-		}{
-			{"", "", checker.Safe},
-			{"wake(d);", "", checker.Unsafe},
-			{"vacant := false;", "vacant := false; overtaken := true;", checker.Unsafe},
-		} {
-			edited := strings.Replace(string(text), c.from, c.to, 1)
-			copies := fstest.MapFS{"mine.murphi": {Data: spec}, part: {Data: []byte(edited)}}
-			p, err := verify.FromFS(copies, "mine.murphi").Plan(verify.Request{Faults: "none"})
+// A stored zkqueue runs the user's edits to its parts, and is otherwise as safe as today's.
+func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
+	const moves, helpers = "part/queue-moves.murphi", "part/zkqueue-helpers.murphi"
+	edit := func(from, to string) string {
+		return strings.Replace(releasedText(t, "0.8.0", moves), from, to, 1)
+	}
+	neverWakes := edit("wake(d);", "")
+	overtakes := edit("vacant := false;", "vacant := false; overtaken := true;")
+	overtakesAtOnce := edit("note_grant(t);", "overtaken := grants = 0; note_grant(t);")
+	commented := edit("vacant := false;", "vacant := false; -- mine")
+	ownCover := edit("vacant := false;", `vacant := false; cover "mine" true;`)
+	currentHelpers, err := fs.ReadFile(specs.Files(), helpers)
+	noError(t, err)
+
+	plain := verify.Request{Faults: "none"}
+	unchecked := verify.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
+	// This is SAFE only if waiters reserve their numbers.
+	adopts := verify.Request{
+		Faults: "partition=1", Properties: []string{"no-stale-write"},
+		Params: map[string]string{"recheck": "no", "guard": "reject-lower", "lost": "timer-keeps-node"},
+	}
+
+	for _, c := range []struct {
+		name, release string
+		appended      string // to the spec
+		part, text    string
+		request       verify.Request
+		want          checker.Verdict
+	}{
+		{"edited dequeue", "0.9.0", "", moves, neverWakes, plain, checker.Unsafe},
+		{"edited handover", "0.9.0", "", moves, overtakes, plain, checker.Unsafe},
+		{"edited handover without a recheck", "0.8.0", "", moves, overtakes, unchecked, checker.Unsafe},
+		{"edited grant of a free lock", "0.8.0", "", moves, overtakesAtOnce, unchecked, checker.Unsafe},
+		{"harmless edit of the handover", "0.8.0", "", moves, ownCover, unchecked, checker.Safe},
+		{"comment in the handover", "0.8.0", "", moves, commented, adopts, checker.Safe},
+		{"copy of today's helpers", "0.8.0", "", helpers, string(currentHelpers), adopts, checker.Safe},
+		{"name that the helpers have gained", "0.8.0", "procedure pass_on_in_order(); begin end;\n", "unused.murphi", "", adopts, checker.Safe},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			spec := releasedText(t, c.release, "zkqueue.murphi") + c.appended
+			copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, c.part: {Data: []byte(c.text)}}
+			p, err := verify.FromFS(copies, "mine.murphi").Plan(c.request)
 			noError(t, err)
 			r, err := p.Search(t.Context())
 			noError(t, err)
 			if r.Result.Verdict != c.want {
-				t.Errorf("%s with %q for %q: %v, want %v", release, c.to, c.from, r.Result.Verdict, c.want)
+				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
 			}
-		}
+		})
 	}
 }
 

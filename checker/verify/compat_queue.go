@@ -1,0 +1,82 @@
+package verify
+
+import (
+	"io/fs"
+	"slices"
+	"strings"
+
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+	"lockcheck/specs"
+)
+
+// adaptHandovers lets a copy of zkqueue.murphi from 0.8.0 or earlier work with today's
+// zkqueue-helpers.murphi. Such a copy calls pass_on, which knows nothing of the grant numbers
+// that the helpers reserve. The helpers cannot redefine pass_on, because the user's own
+// queue-moves.murphi may declare it.
+func adaptHandovers(m *murphi.Model) {
+	plain := findProcedure(m, "pass_on")
+	ordered := findProcedure(m, "pass_on_in_order")
+	reserve := findProcedure(m, "reserve_grant")
+	grant := findProcedure(m, "grant_reserved") // only today's helpers have it
+	if slices.Contains([]*syntax.Func{plain, ordered, reserve, grant}, nil) {
+		return
+	}
+
+	calls := callsAfter(m, ordered, plain.Name)
+	if calls == nil {
+		return
+	}
+	if isReleasedHandover(plain) {
+		for _, call := range calls {
+			call.Name = ordered.Name
+		}
+		return
+	}
+
+	// The user's edits must run, so pass_on makes every grant, and no number is reserved.
+	reserve.Body = nil
+	grant.Body = []syntax.Stmt{&syntax.CallStmt{Span: grant.Span, Name: plain.Name}}
+}
+
+// isReleasedHandover reports whether f is the library's pass_on, apart from comments and layout.
+func isReleasedHandover(f *syntax.Func) bool {
+	const part = "part/queue-moves.murphi"
+	text, _ := fs.ReadFile(specs.Files(), part) // embedded
+	library, _ := syntax.Parse(&syntax.Source{Name: part, Text: string(text)})
+
+	printBody := func(f *syntax.Func) string {
+		return syntax.PrintRule(&syntax.Rule{Locals: f.Locals, Body: f.Body})
+	}
+	return printBody(f) == printBody(findProcedure(library, "pass_on"))
+}
+
+// findProcedure returns the first procedure of that name, or nil. The loader appends underscores
+// to a library's name that the user declares too.
+func findProcedure(m *murphi.Model, name string) *syntax.Func {
+	for _, item := range m.Items {
+		if f, ok := item.(*syntax.Func); ok && strings.TrimRight(f.Name, "_") == name {
+			return f
+		}
+	}
+	return nil
+}
+
+// callsAfter returns the calls of a procedure in the declarations and rules that follow first.
+func callsAfter(m *murphi.Model, first syntax.Item, name string) (calls []*syntax.CallStmt) {
+	collect := func(n syntax.Node) {
+		if call, ok := n.(*syntax.CallStmt); ok && call.Name == name {
+			calls = append(calls, call)
+		}
+	}
+	later := m.Items[slices.Index(m.Items, first)+1:]
+	for _, item := range later {
+		if f, ok := item.(*syntax.Func); ok {
+			syntax.Inspect(f.Body, collect)
+		}
+	}
+	syntax.InspectRules(later, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) {
+		syntax.Inspect(r.Body, collect)
+	})
+	return calls
+}
