@@ -239,7 +239,9 @@ func (r *run) checkHandover(f *findings) {
 	wait := b.at - r.firstRequest("B")
 	summary := fmt.Sprintf("B had to wait %s for a lock that A had released", seconds(wait))
 	unexplainedWait := wait - cost - b.cpuWait - 2*r.lag
-	if unexplainedWait > r.leases(0.4) && !r.disturbed() {
+	// If load has used up A's lease before B asks, that lease cannot be what B waits for.
+	leaseLeft := r.firstRequest("A") + r.Lease - r.firstRequest("B")
+	if min(unexplainedWait, leaseLeft) > r.leases(0.4) && !r.disturbed() {
 		r.violate(f, ReleaseFrees, summary, 0, b)
 	} else {
 		f.doubt(ReleaseFrees, summary)

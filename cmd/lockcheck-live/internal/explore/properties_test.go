@@ -88,6 +88,26 @@ func TestPropertiesOfARun(t *testing.T) {
 	}
 }
 
+func TestHandoverBlamesOnlyALeaseThatWasLeft(t *testing.T) {
+	const promptRelease = "1 A request, 10 A acquired, 11 A release, 20 A released, 30 B request, "
+	for name, c := range map[string]struct {
+		events            string
+		violated, doubted bool
+	}{
+		"B acquires at once":     {promptRelease + "40 B acquired", false, false},
+		"B waits for the expiry": {promptRelease + "1010 B acquired", true, false},
+		"B had no CPU":           {promptRelease + "1010 B acquired starved=900", false, true},
+		"A's lease was over":     {"284 A request, 1473 A acquired, 1474 A release, 1709 A released, 2132 B request, 4340 B acquired", false, true},
+	} {
+		r := history(c.events, 0)
+		r.schedule.workload = handover
+		f := r.checkProperties()
+		if (f.violations[ReleaseFrees] != nil) != c.violated || (f.doubts[ReleaseFrees] != "") != c.doubted {
+			t.Errorf("%s: got the violations %v and the doubts %v", name, f.violations, f.doubts)
+		}
+	}
+}
+
 func TestExpiredGrant(t *testing.T) {
 	const ms = time.Millisecond
 	for name, c := range map[string]struct {
