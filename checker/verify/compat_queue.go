@@ -18,8 +18,9 @@ func adaptHandovers(m *murphi.Model) {
 	plain := findProcedure(m, "pass_on")
 	ordered := findProcedure(m, "pass_on_in_order")
 	reserve := findProcedure(m, "reserve_grant")
-	grant := findProcedure(m, "grant_reserved") // only today's helpers have it
-	if slices.Contains([]*syntax.Func{plain, ordered, reserve, grant}, nil) {
+	create := findProcedure(m, "create")
+	drop := findProcedure(m, "drop_unused_numbers") // only today's helpers have it
+	if slices.Contains([]*syntax.Func{plain, ordered, reserve, create, drop}, nil) {
 		return
 	}
 
@@ -34,9 +35,16 @@ func adaptHandovers(m *murphi.Model) {
 		return
 	}
 
+	if callsAfter(m, create, reserve.Name) != nil { // a copy from 0.9.0 reserves numbers itself
+		return
+	}
+
 	// The user's edits must run, so pass_on makes every grant, and no number is reserved.
 	reserve.Body = nil
-	grant.Body = []syntax.Stmt{&syntax.CallStmt{Span: grant.Span, Name: plain.Name}}
+	ordered.Body = []syntax.Stmt{
+		&syntax.CallStmt{Span: ordered.Span, Name: drop.Name},
+		&syntax.CallStmt{Span: ordered.Span, Name: plain.Name},
+	}
 }
 
 // isReleasedHandover reports whether f is the library's pass_on, apart from comments and layout.

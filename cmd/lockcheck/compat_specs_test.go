@@ -98,6 +98,8 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 	neverWakes := edit("wake(d);", "")
 	overtakes := edit("vacant := false;", "vacant := false; overtaken := true;")
 	overtakesAtOnce := edit("note_grant(t);", "overtaken := grants = 0; note_grant(t);")
+	neverExpires := edit("note_expiry();", "")
+	grantsAgain := edit("if vacant & !free() then", "if !free() then")
 	commented := edit("vacant := false;", "vacant := false; -- mine")
 	ownCover := edit("vacant := false;", `vacant := false; cover "mine" true;`)
 	currentHelpers, err := fs.ReadFile(specs.Files(), helpers)
@@ -105,6 +107,7 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 
 	plain := verify.Request{Faults: "none"}
 	unchecked := verify.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
+	crashes := verify.Request{Faults: "crash=1", Params: unchecked.Params, Properties: []string{"grant-exclusion"}}
 	// This is SAFE only if waiters reserve their numbers.
 	adopts := verify.Request{
 		Faults: "partition=1", Properties: []string{"no-stale-write"},
@@ -122,6 +125,10 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 		{"edited handover", "0.9.0", "", moves, overtakes, plain, checker.Unsafe},
 		{"edited handover without a recheck", "0.8.0", "", moves, overtakes, unchecked, checker.Unsafe},
 		{"edited grant of a free lock", "0.8.0", "", moves, overtakesAtOnce, unchecked, checker.Unsafe},
+		{"edited condition of the handover", "0.8.0", "", moves, grantsAgain, unchecked, checker.Unsafe},
+		{"grant that never ends", "0.8.0", "", moves, neverExpires, crashes, checker.Unsafe},
+		{"grant that never ends in a newer copy", "0.9.0", "", moves, neverExpires, crashes, checker.Unsafe},
+		{"newer copy that calls pass_on", "0.9.0", "procedure mine_too(); begin pass_on(); end;\n", moves, ownCover, adopts, checker.Safe},
 		{"harmless edit of the handover", "0.8.0", "", moves, ownCover, unchecked, checker.Safe},
 		{"comment in the handover", "0.8.0", "", moves, commented, adopts, checker.Safe},
 		{"copy of today's helpers", "0.8.0", "", helpers, string(currentHelpers), adopts, checker.Safe},
