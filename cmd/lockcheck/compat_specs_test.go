@@ -148,6 +148,37 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 	}
 }
 
+// In this copy of zkqueue an idle client can still have its znode, and so its grant.
+func TestReleasedQueueMayDeleteInTheBackground(t *testing.T) {
+	const moves = "part/queue-moves.murphi"
+	spec := releasedText(t, "0.8.0", "zkqueue.murphi")
+	for _, edit := range [][2]string{
+		{"work_done(c) & running(c) ==>\n  begin\n    at[c].phase := leaving;", "work_done(c) & running(c) ==>\n  begin\n    at[c].phase := idle;"},
+		{"at[c].phase = leaving & reaches_service(c)", "at[c].phase = idle & entry[c][mine] != 0"},
+		{"at[c].phase = idle & body[c] = well", "at[c].phase = idle & entry[c][mine] = 0 & body[c] = well"},
+	} {
+		if !strings.Contains(spec, edit[0]) {
+			t.Fatalf("the spec lacks %q", edit[0])
+		}
+		spec = strings.Replace(spec, edit[0], edit[1], 1)
+	}
+	released := releasedText(t, "0.8.0", moves)
+	edited := strings.Replace(released, "vacant := false;", `vacant := false; cover "mine" true;`, 1)
+
+	for name, part := range map[string]string{"released": released, "edited": edited} {
+		copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, moves: {Data: []byte(part)}}
+		for _, params := range []map[string]string{{}, {"recheck": "no"}, {"recheck": "no", "lost": "timer-keeps-node"}} {
+			p, err := verify.FromFS(copies, "mine.murphi").Plan(verify.Request{Faults: "none", Params: params})
+			noError(t, err)
+			r, err := p.Search(t.Context())
+			noError(t, err)
+			if r.Result.Verdict != checker.Safe {
+				t.Errorf("%s pass_on, %v: got %v, want SAFE", name, params, r.Result.Verdict)
+			}
+		}
+	}
+}
+
 // A copy of zkqueue orders its waiters with fewer calls to the history than today's spec. It must
 // gain the corrected UNSAFE, and keep the SAFE that fencing earns.
 func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
