@@ -148,34 +148,60 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 	}
 }
 
-// In this copy of zkqueue an idle client can still have its znode, and so its grant.
-func TestReleasedQueueMayDeleteInTheBackground(t *testing.T) {
+// In these copies of zkqueue a client becomes idle without reset, so it still has its grant number.
+func TestReleasedQueueWithEditedRelease(t *testing.T) {
 	const moves = "part/queue-moves.murphi"
-	spec := releasedText(t, "0.8.0", "zkqueue.murphi")
-	for _, edit := range [][2]string{
-		{"work_done(c) & running(c) ==>\n  begin\n    at[c].phase := leaving;", "work_done(c) & running(c) ==>\n  begin\n    at[c].phase := idle;"},
-		{"at[c].phase = leaving & reaches_service(c)", "at[c].phase = idle & entry[c][mine] != 0"},
-		{"at[c].phase = idle & body[c] = well", "at[c].phase = idle & entry[c][mine] = 0 & body[c] = well"},
-	} {
-		if !strings.Contains(spec, edit[0]) {
-			t.Fatalf("the spec lacks %q", edit[0])
-		}
-		spec = strings.Replace(spec, edit[0], edit[1], 1)
+	const finishes = "work_done(c) & running(c) ==>\n  begin\n    at[c].phase := "
+	deletesInBackground := map[string]string{
+		finishes + "leaving;":                        finishes + "idle;",
+		"at[c].phase = leaving & reaches_service(c)": "at[c].phase = idle & entry[c][mine] != 0",
+		"at[c].phase = idle & body[c] = well":        "at[c].phase = idle & entry[c][mine] = 0 & body[c] = well",
 	}
-	released := releasedText(t, "0.8.0", moves)
-	edited := strings.Replace(released, "vacant := false;", `vacant := false; cover "mine" true;`, 1)
+	neverResets := map[string]string{"remove(c, mine);\n    reset(c);": "remove(c, mine);\n    at[c].phase := idle;"}
+	ownCover := strings.Replace(releasedText(t, "0.8.0", moves), "vacant := false;", `vacant := false; cover "mine" true;`, 1)
 
-	for name, part := range map[string]string{"released": released, "edited": edited} {
-		copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}, moves: {Data: []byte(part)}}
-		for _, params := range []map[string]string{{}, {"recheck": "no"}, {"recheck": "no", "lost": "timer-keeps-node"}} {
-			p, err := verify.FromFS(copies, "mine.murphi").Plan(verify.Request{Faults: "none", Params: params})
+	plain := verify.Request{Faults: "none"}
+	unchecked := verify.Request{Faults: "none", Params: map[string]string{"recheck": "no"}}
+	fenced := verify.Request{Faults: "pause=1", Params: map[string]string{"recheck": "no", "guard": "reject-lower"}}
+	randomTokens := verify.Request{
+		Faults: "none", Properties: []string{"tokens-increase"},
+		Params: map[string]string{"recheck": "no", "clients": "1", "token": "random"},
+	}
+
+	for _, c := range []struct {
+		name, release string
+		edits         map[string]string
+		moves         string // the user's copy of that part, if any
+		request       verify.Request
+		want          checker.Verdict
+	}{
+		{"late delete", "0.8.0", deletesInBackground, "", unchecked, checker.Safe},
+		{"late delete with an edited handover", "0.8.0", deletesInBackground, ownCover, plain, checker.Safe},
+		{"late delete after a pause", "0.9.0", deletesInBackground, "", fenced, checker.Safe},
+		{"no reset", "0.8.0", neverResets, "", unchecked, checker.Safe},
+		{"no reset in a newer copy", "0.9.0", neverResets, "", unchecked, checker.Safe},
+		{"no reset with random tokens", "0.9.0", neverResets, "", randomTokens, checker.Unsafe},
+	} {
+		t.Run(c.name, func(t *testing.T) {
+			spec := releasedText(t, c.release, "zkqueue.murphi")
+			for from, to := range c.edits {
+				if strings.Count(spec, from) != 1 {
+					t.Fatalf("the spec does not have %q once", from)
+				}
+				spec = strings.Replace(spec, from, to, 1)
+			}
+			copies := fstest.MapFS{"mine.murphi": {Data: []byte(spec)}}
+			if c.moves != "" {
+				copies[moves] = &fstest.MapFile{Data: []byte(c.moves)}
+			}
+			p, err := verify.FromFS(copies, "mine.murphi").Plan(c.request)
 			noError(t, err)
 			r, err := p.Search(t.Context())
 			noError(t, err)
-			if r.Result.Verdict != checker.Safe {
-				t.Errorf("%s pass_on, %v: got %v, want SAFE", name, params, r.Result.Verdict)
+			if r.Result.Verdict != c.want {
+				t.Errorf("got %v, want %v", r.Result.Verdict, c.want)
 			}
-		}
+		})
 	}
 }
 
