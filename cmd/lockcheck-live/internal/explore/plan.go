@@ -271,6 +271,7 @@ func (t *tester) planServerFaults(sets nodeSets) []Schedule {
 func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 	var points []Schedule
 	patience := map[Schedule]time.Duration{}
+	floor := map[Schedule]time.Duration{}
 	for _, tr := range trials {
 		gaveUp, found := t.responseTimeout(tr)
 		if !found {
@@ -283,12 +284,23 @@ func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 			patience[s] = gaveUp
 		}
 		patience[s] = min(patience[s], gaveUp)
+		if t.shortensGradually(tr.schedule.duration) {
+			floor[s] = max(floor[s], tr.schedule.duration)
+		}
 	}
 	var shorter []Schedule
 	for _, s := range points {
-		shorter = append(shorter, t.shortDelays(s, (patience[s]*7/10).Round(time.Millisecond))...)
+		tooLong := max(patience[s], floor[s])
+		shorter = append(shorter, t.shortDelays(s, (tooLong*7/10).Round(time.Millisecond))...)
 	}
 	return slices.DeleteFunc(shorter, func(s Schedule) bool { return !t.selects(s) })
+}
+
+// shortensGradually reports whether the successor of a delay ignores how early A gave up. Load
+// can make that very early in one run. Without a validity, a delay that short shows nothing,
+// because the overlap stays within the time that A has to report a loss.
+func (t *tester) shortensGradually(delay time.Duration) bool {
+	return !t.traits.Validity && delay > t.leases(0.25)
 }
 
 // responseTimeout returns how long A waited for a delayed grant in a trial, if it gave up early.
