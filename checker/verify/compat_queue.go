@@ -11,9 +11,9 @@ import (
 )
 
 // adaptHandovers lets a copy of zkqueue.murphi from 0.8.0 or earlier work with today's
-// zkqueue-helpers.murphi. Such a copy calls pass_on, which knows nothing of the grant numbers
-// that the helpers reserve. The helpers cannot redefine pass_on, because the user's own
-// queue-moves.murphi may declare it.
+// zkqueue-helpers.murphi. Such a copy reserves no grant numbers, and calls pass_on, which
+// ignores them. The helpers cannot redefine pass_on, because the user's own queue-moves.murphi
+// may declare it.
 func adaptHandovers(m *murphi.Model) {
 	plain := findProcedure(m, "pass_on")
 	ordered := findProcedure(m, "pass_on_in_order")
@@ -28,23 +28,31 @@ func adaptHandovers(m *murphi.Model) {
 	if calls == nil {
 		return
 	}
-	if isReleasedHandover(plain) {
+	reservesItself := callsAfter(m, create, reserve.Name) != nil
+
+	switch {
+	case isReleasedHandover(plain):
 		for _, call := range calls {
 			call.Name = ordered.Name
 		}
-		return
+		if !reservesItself {
+			callFirst(create, reserve)
+		}
+	case !reservesItself: // the user's edits must run, so pass_on makes every grant
+		ordered.Body = []syntax.Stmt{
+			&syntax.CallStmt{Span: ordered.Span, Name: drop.Name},
+			&syntax.CallStmt{Span: ordered.Span, Name: plain.Name},
+		}
 	}
+}
 
-	if callsAfter(m, create, reserve.Name) != nil { // a copy from 0.9.0 reserves numbers itself
-		return
+// callFirst makes caller begin by passing its parameters to callee.
+func callFirst(caller, callee *syntax.Func) {
+	call := &syntax.CallStmt{Span: caller.Span, Name: callee.Name}
+	for _, p := range caller.Params {
+		call.Args = append(call.Args, &syntax.Ident{Span: p.Span, Name: p.Name})
 	}
-
-	// The user's edits must run, so pass_on makes every grant, and no number is reserved.
-	reserve.Body = nil
-	ordered.Body = []syntax.Stmt{
-		&syntax.CallStmt{Span: ordered.Span, Name: drop.Name},
-		&syntax.CallStmt{Span: ordered.Span, Name: plain.Name},
-	}
+	caller.Body = append([]syntax.Stmt{call}, caller.Body...)
 }
 
 // isReleasedHandover reports whether f is the library's pass_on, apart from comments and layout.

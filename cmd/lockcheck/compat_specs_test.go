@@ -148,7 +148,7 @@ func TestReleasedQueueWithCopiesOfParts(t *testing.T) {
 	}
 }
 
-// In these copies of zkqueue a client becomes idle without reset, so it still has its grant number.
+// In these copies of zkqueue a client releases without reset, so it still has its grant number.
 func TestReleasedQueueWithEditedRelease(t *testing.T) {
 	const moves = "part/queue-moves.murphi"
 	const finishes = "work_done(c) & running(c) ==>\n  begin\n    at[c].phase := "
@@ -158,6 +158,7 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 		"at[c].phase = idle & body[c] = well":        "at[c].phase = idle & entry[c][mine] = 0 & body[c] = well",
 	}
 	neverResets := map[string]string{"remove(c, mine);\n    reset(c);": "remove(c, mine);\n    at[c].phase := idle;"}
+	asksAgain := map[string]string{"remove(c, mine);\n    reset(c);": "remove(c, mine);\n    at[c].phase := creating;"}
 	ownCover := strings.Replace(releasedText(t, "0.8.0", moves), "vacant := false;", `vacant := false; cover "mine" true;`, 1)
 
 	plain := verify.Request{Faults: "none"}
@@ -181,6 +182,8 @@ func TestReleasedQueueWithEditedRelease(t *testing.T) {
 		{"no reset", "0.8.0", neverResets, "", unchecked, checker.Safe},
 		{"no reset in a newer copy", "0.9.0", neverResets, "", unchecked, checker.Safe},
 		{"no reset with random tokens", "0.9.0", neverResets, "", randomTokens, checker.Unsafe},
+		{"next znode at once", "0.8.0", asksAgain, "", unchecked, checker.Safe},
+		{"next znode at once with random tokens", "0.8.0", asksAgain, "", randomTokens, checker.Unsafe},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			spec := releasedText(t, c.release, "zkqueue.murphi")
