@@ -178,7 +178,7 @@ func (t *tester) explore(ctx context.Context) (trials []*trial, undecided string
 	}
 	trials = append(trials, faulted...)
 	for latest := faulted; len(latest) > 0 && err == nil; trials = append(trials, latest...) {
-		latest, err = t.try(ctx, t.planShorterDelays(latest)...)
+		latest, err = t.try(ctx, t.planNextDelays(latest, trials)...)
 	}
 	return trials, "", err
 }

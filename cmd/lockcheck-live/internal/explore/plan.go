@@ -271,7 +271,6 @@ func (t *tester) planServerFaults(sets nodeSets) []Schedule {
 func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 	var points []Schedule
 	patience := map[Schedule]time.Duration{}
-	floor := map[Schedule]time.Duration{}
 	for _, tr := range trials {
 		gaveUp, found := t.responseTimeout(tr)
 		if !found {
@@ -284,23 +283,42 @@ func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 			patience[s] = gaveUp
 		}
 		patience[s] = min(patience[s], gaveUp)
-		if t.shortensGradually(tr.schedule.duration) {
-			floor[s] = max(floor[s], tr.schedule.duration)
-		}
 	}
 	var shorter []Schedule
 	for _, s := range points {
-		tooLong := max(patience[s], floor[s])
-		shorter = append(shorter, t.shortDelays(s, (tooLong*7/10).Round(time.Millisecond))...)
+		shorter = append(shorter, t.shortDelays(s, (patience[s]*7/10).Round(time.Millisecond))...)
 	}
-	return slices.DeleteFunc(shorter, func(s Schedule) bool { return !t.selects(s) })
+	return shorter
 }
 
-// shortensGradually reports whether the successor of a delay ignores how early A gave up. Load
-// can make that very early in one run. Without a validity, a delay that short shows nothing,
-// because the overlap stays within the time that A has to report a loss.
-func (t *tester) shortensGradually(delay time.Duration) bool {
-	return !t.traits.Validity && delay > t.leases(0.25)
+// planGradualDelays lists delays 30 % below those in which a holder without a validity gave up.
+// Load can make it give up very early in one run, and a delay below that time may show nothing,
+// because an overlap counts only after a tenth of a lease.
+func (t *tester) planGradualDelays(trials []*trial) []Schedule {
+	var shorter []Schedule
+	for _, tr := range trials {
+		s := tr.schedule
+		_, gaveUp := t.responseTimeout(tr)
+		delay := (s.duration * 7 / 10).Round(time.Millisecond)
+		longEnough := delay > t.leases(0.2)
+		if gaveUp && longEnough && !t.traits.Validity {
+			s.then = ""
+			shorter = append(shorter, t.shortDelays(s, delay)...)
+		}
+	}
+	return shorter
+}
+
+// planNextDelays lists the schedules that follow from the latest trials and have not run yet.
+func (t *tester) planNextDelays(latest, all []*trial) []Schedule {
+	var next []Schedule
+	for _, s := range slices.Concat(t.planShorterDelays(latest), t.planGradualDelays(latest)) {
+		ran := slices.ContainsFunc(all, func(tr *trial) bool { return tr.schedule == s })
+		if t.selects(s) && !ran && !slices.Contains(next, s) {
+			next = append(next, s)
+		}
+	}
+	return next
 }
 
 // responseTimeout returns how long A waited for a delayed grant in a trial, if it gave up early.

@@ -67,7 +67,7 @@ func TestDelayThatTimesOutIsShortened(t *testing.T) {
 	} {
 		tr := newTrials(Schedule{phase: acquiring, exchange: 1, fault: delayResponse, duration: c.delay})[0]
 		tr.run = &run{network: network{began: &event{}, gaveUp: 300 * ms, timedOut: c.timedOut}}
-		if got := fmt.Sprint(planner(1, Traits{Validity: true}, "delay").planShorterDelays([]*trial{tr})); got != c.want {
+		if got := fmt.Sprint(planner(1, Traits{}, "delay").planShorterDelays([]*trial{tr})); got != c.want {
 			t.Errorf("%+v: got %s", c, got)
 		}
 	}
@@ -88,7 +88,7 @@ func TestShorterDelayFollowsALossBeforeTheSecondFault(t *testing.T) {
 		tr := newTrials(Schedule{phase: holding, exchange: 1, fault: delayResponse, duration: 500 * ms, then: partition})[0]
 		tr.run = &run{network: network{began: &event{}, second: c.second}}
 		tr.run.events = []*event{{at: c.lostAfter, client: "A", kind: lost}}
-		tester := planner(1, Traits{Background: true, Validity: true}, "delay", "partition")
+		tester := planner(1, Traits{Background: true}, "delay", "partition")
 		if got := fmt.Sprint(tester.planShorterDelays([]*trial{tr})); got != c.want {
 			t.Errorf("lost after %v: got %s, want %s", c.lostAfter, got, c.want)
 		}
@@ -99,28 +99,35 @@ func TestShorterDelayFollowsALossBeforeTheSecondFault(t *testing.T) {
 // delays that are long enough to show a wrong deadline of a holder without a validity.
 func TestEarlyLossSkipsNoUsefulDelay(t *testing.T) {
 	const ms = time.Millisecond
-	tester := planner(1, Traits{Background: true}, "delay", "partition")
-	lostEarly := func(s Schedule) *trial {
-		tr := newTrials(s)[0]
-		tr.run = &run{network: network{began: &event{}, gaveUp: 100 * ms}}
-		tr.run.events = []*event{{at: 100 * ms, client: "A", kind: lost}}
-		return tr
-	}
-	at := Schedule{phase: holding, exchange: 1, fault: delayResponse}
-	next := append(tester.shortDelays(at, 500*ms), at)
-	var delays []time.Duration
-	for range 10 {
-		var trials []*trial
-		for _, s := range next {
-			trials = append(trials, lostEarly(s))
+	for _, c := range []struct {
+		validity bool
+		want     []time.Duration
+	}{
+		{false, []time.Duration{70 * ms, 350 * ms, 245 * ms}},
+		{true, []time.Duration{70 * ms}},
+	} {
+		tester := planner(1, Traits{Background: true, Validity: c.validity}, "delay", "partition")
+		unlimited := Schedule{phase: holding, exchange: 1, fault: delayResponse}
+		next := append(tester.shortDelays(unlimited, 500*ms), unlimited)
+		var all []*trial
+		var delays []time.Duration
+		for range 10 {
+			latest := newTrials(next...)
+			for _, tr := range latest {
+				tr.run = &run{network: network{began: &event{}, gaveUp: 100 * ms}}
+				tr.run.events = []*event{{at: 100 * ms, client: "A", kind: lost}}
+			}
+			all = append(all, latest...)
+			next = tester.planNextDelays(latest, all)
+			for _, s := range next {
+				if s.then == partition {
+					delays = append(delays, s.duration)
+				}
+			}
 		}
-		next = tester.planShorterDelays(trials)
-		if len(next) > 0 {
-			delays = append(delays, next[0].duration)
+		if !slices.Equal(delays, c.want) {
+			t.Errorf("validity %v: got the delays %v, want %v", c.validity, delays, c.want)
 		}
-	}
-	if want := []time.Duration{350 * ms, 245 * ms, 70 * ms}; !slices.Equal(delays, want) {
-		t.Errorf("got the delays %v, want %v", delays, want)
 	}
 }
 
