@@ -293,7 +293,7 @@ func (t *tester) planShorterDelays(trials []*trial) []Schedule {
 
 // planGradualDelays lists delays 30 % below those in which a holder without a validity gave up.
 // Load can make it give up very early in one run, and a delay below that time may show nothing,
-// because an overlap counts only after a tenth of a lease.
+// because an overlap counts only after a tenth of a lease. The delays stay above twice that.
 func (t *tester) planGradualDelays(trials []*trial) []Schedule {
 	var shorter []Schedule
 	for _, tr := range trials {
