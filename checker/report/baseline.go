@@ -83,11 +83,11 @@ func BaselineOf(c *Comparison) (*Baseline, error) {
 
 // storedCheck returns what a baseline records of a suite's check, which must have a report.
 func storedCheck(k *Compared) BaselineCheck {
-	record := BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: k.Report.storedHazards()}
+	stored := BaselineCheck{Name: k.Name, Verdict: k.Verdict(), Counts: countsOf(k.Report.Result), Reaches: strings.Join(k.Report.ReachedHazards, "\n")}
 	if k.Report.isUsersMurphi() {
-		record.recordProperties(k, holdingProperties(k.Report.Result))
+		stored.recordProperties(k, holdingProperties(k.Report.Result))
 	}
-	return record
+	return stored
 }
 
 func countsOf(res *checker.Result) *BaselineCounts {
@@ -166,6 +166,7 @@ func invalidBaseline(text []byte, err error) error {
 		offset, cause = int(e.Offset)-1, strings.TrimPrefix(e.Field+": unexpected "+e.Value, ": ")
 	} else if key, ok := strings.CutPrefix(cause, "unknown field "); ok {
 		offset = bytes.Index(text, []byte(key))
+		cause += "; if a later release wrote the file, upgrade lockcheck"
 	}
 	return fmt.Errorf("line %d: invalid baseline: %s", 1+bytes.Count(text[:max(offset, 0)], []byte("\n")), cause)
 }
@@ -207,10 +208,28 @@ func (s *Stored) compareCheck(k *Compared, j *Judgement) {
 		j.Changes = []Difference{{Severity: Warning, From: "baseline", Kind: "missing"}}
 	case k.Report != nil && s.Check.Verdict == k.Verdict():
 		s.compareCounts(k.Report.Result, j)
-		j.Changes = slices.Concat(j.Changes, diffHazards(s.Check, k.Report), diffProperties(s.Check, k))
+		s.compareFacts(k, j)
 	case !j.Open():
 		j.Changes = []Difference{{Severity: Error, From: "baseline", Kind: "verdict", Want: s.Check.Verdict, Got: k.Verdict()}}
 	}
+}
+
+func (s *Stored) compareFacts(k *Compared, j *Judgement) {
+	checked := propertyNames(k.Report.Result)
+	was, now := s.Check.decode(checked), storedCheck(k).decode(checked)
+	for name := range tracesOf(k.Report.Result) { // a violation is certain even if the counts are not
+		now.add(violates, name)
+	}
+	if s.Check.Constant == nil && was.realInvariants { // a suite of release 0.9.0 did not list them
+		was.add(upholds, now.names(isConstant)...)
+	}
+
+	// The rules come last, because there may be many.
+	rules := slices.IndexFunc(j.Changes, func(d Difference) bool { return d.Kind == "rules" })
+	if rules < 0 {
+		rules = len(j.Changes)
+	}
+	j.Changes = slices.Insert(j.Changes, rules, diffRecords(was, now).differences(checked)...)
 }
 
 func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
@@ -219,11 +238,6 @@ func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
 		return
 	}
 
-	if now == nil { // the counts are unknown, but a new violation is certain
-		now = new(*was)
-		now.Traces = tracesOf(res)
-		maps.Copy(now.Traces, was.Traces)
-	}
 	if res.Sliced && mayBeWhole(was, now, res.Limit != nil) {
 		now.States, now.Transitions, now.Depth = was.States, was.Transitions, was.Depth
 		j.Uncompared = true
@@ -231,7 +245,7 @@ func (s *Stored) compareCounts(res *checker.Result, j *Judgement) {
 	j.Changes = diffCounts(was, now, s.Strict)
 
 	// The stored search went further, and the rest of this one might have found a new violation.
-	outgrewLimit := res.Limit != nil && s.Check.leavesUndecided(res)
+	outgrewLimit := res.Limit != nil && s.Check.decode(propertyNames(res)).leavesUndecided(res)
 	endedEarly := !Reproducible(res) || res.Durations == checker.DurationsUndecided || outgrewLimit
 	if endedEarly && res.Verdict == checker.Unsafe && hasDecision(res, checker.Undecided) {
 		j.Unfinished = true
@@ -279,13 +293,9 @@ func diffCounts(stored, now *BaselineCounts, strict bool) []Difference {
 	compare("states", "", stored.States, now.States)
 	compare("transitions", "", stored.Transitions, now.Transitions)
 	compare("depth", "", stored.Depth, now.Depth)
-	violated := map[bool]string{true: "violated", false: "not violated"}
-	for _, name := range union(slices.Collect(maps.Keys(stored.Traces)), slices.Collect(maps.Keys(now.Traces))) {
-		want, was := stored.Traces[name]
-		if got, is := now.Traces[name]; was != is {
-			all = append(all, Difference{Severity: Error, From: "baseline", Kind: "property", Name: name, Want: violated[was], Got: violated[is]})
-		} else {
-			compare("trace", name, stepCount(want), stepCount(got))
+	for _, name := range slices.Sorted(maps.Keys(stored.Traces)) {
+		if steps, violated := now.Traces[name]; violated {
+			compare("trace", name, stepCount(stored.Traces[name]), stepCount(steps))
 		}
 	}
 	taken := map[bool]string{true: "taken", false: "never taken"}

@@ -6,21 +6,33 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/report/phrase"
 )
 
 // A baseline stores the properties that hold in a check. Its gate fails if one of them is later
 // violated, deleted or made constant, even if the verdict stays the same.
 
 // Upholds reports whether a property held when the check was stored.
-func (c BaselineCheck) Upholds(property string) bool { return listHas(c.Holds, property) }
-
-func (c BaselineCheck) hasConstant(invariant string) bool {
-	return c.Constant != nil && listHas(*c.Constant, invariant)
+func (c BaselineCheck) Upholds(property string) bool {
+	return c.decode([]string{property}).has(upholds, property)
 }
 
-// listHas searches a comma-separated list without splitting it, because a name may contain a comma.
-func listHas(list, name string) bool { return strings.Contains(","+list+",", ","+name+",") }
+// Watched returns those of today's properties that held when the check was stored, or that have no name
+// and may have held at another position.
+func (c BaselineCheck) Watched(today []string) (watched []string) {
+	stored := c.decode(today)
+	for _, property := range today {
+		if stored.has(upholds, property) || stored.mayHaveMoved(property, today) {
+			watched = append(watched, property)
+		}
+	}
+	return watched
+}
+
+// Mentions reports whether the check has stored anything about one of today's properties.
+func (c BaselineCheck) Mentions(property string, today []string) bool {
+	stored := c.decode(today)
+	return stored.outcome.harm == property || stored.has(upholds, property) || stored.mayHaveMoved(property, today)
+}
 
 // positionalName matches what a property without a name is called. A new line or another folder
 // changes that, so a baseline compares only how many of each kind hold.
@@ -36,17 +48,21 @@ func unnamedKind(property string) string {
 }
 
 // unnamedLike returns the upheld properties of the same kind as an unnamed one, or nil for one with a name.
-func (c BaselineCheck) unnamedLike(property string) []string {
+func (r *record) unnamedLike(property string) []string {
 	kind := unnamedKind(property)
 	if kind == "" {
 		return nil
 	}
-	return slices.DeleteFunc(strings.Split(c.Holds, ","), func(name string) bool { return unnamedKind(name) != kind })
+	return slices.DeleteFunc(r.names(upholds), func(name string) bool { return unnamedKind(name) != kind })
 }
 
 // MayHaveMoved reports whether an unnamed property could be an upheld one that is missing among today's.
 func (c BaselineCheck) MayHaveMoved(property string, today []string) bool {
-	return slices.ContainsFunc(c.unnamedLike(property), func(name string) bool { return !slices.Contains(today, name) })
+	return c.decode(today).mayHaveMoved(property, today)
+}
+
+func (r *record) mayHaveMoved(property string, today []string) bool {
+	return slices.ContainsFunc(r.unnamedLike(property), func(name string) bool { return !slices.Contains(today, name) })
 }
 
 // isUsersMurphi reports whether lockcheck has searched the model for constant invariants.
@@ -54,11 +70,13 @@ func (r *Report) isUsersMurphi() bool { return !r.Library && !r.GoModel }
 
 // recordProperties sets Holds to those of the holding properties that could have failed.
 func (c *BaselineCheck) recordProperties(check *Compared, holding []string) {
+	var constant []string
 	if check.Report.isUsersMurphi() {
-		c.Constant = new(strings.Join(check.constantInvariants(), ","))
+		constant = check.constantInvariants()
+		c.Constant = new(strings.Join(constant, ","))
 	}
 
-	holding = slices.DeleteFunc(slices.Clone(holding), func(name string) bool { return name == "" || c.hasConstant(name) })
+	holding = slices.DeleteFunc(slices.Clone(holding), func(name string) bool { return slices.Contains(constant, name) })
 	slices.Sort(holding)
 	c.Holds = strings.Join(slices.Compact(holding), ",")
 }
@@ -73,71 +91,16 @@ func holdingProperties(res *checker.Result) (names []string) {
 }
 
 // leavesUndecided reports whether a result does not decide a property that held when the check was stored.
-func (c BaselineCheck) leavesUndecided(res *checker.Result) bool {
+func (r *record) leavesUndecided(res *checker.Result) bool {
 	return slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool {
-		return p.Decision == checker.Undecided && c.Upholds(p.Name)
+		return p.Decision == checker.Undecided && r.has(upholds, p.Name)
 	})
 }
 
-// hadOnlyRealInvariants reports whether everything in Holds is known to have been able to fail. Older
-// baselines lack Constant. But those that record hazards also mark a constant invariant as vacuous.
-func (c BaselineCheck) hadOnlyRealInvariants() bool {
-	return c.Constant != nil || c.Reaches != "" && !strings.Contains(c.Cell, vacuousMark)
-}
-
-// lostProperties returns the stored properties that c does not uphold, split by whether they have become constant.
-func (c BaselineCheck) lostProperties(stored BaselineCheck) (constant, others []string) {
-	for name := range strings.SplitSeq(stored.Holds, ",") {
-		onlyMoved := unnamedKind(name) != "" && len(c.unnamedLike(name)) >= len(stored.unnamedLike(name))
-		switch {
-		case name == "" || c.Upholds(name) || onlyMoved:
-		case !c.hasConstant(name):
-			others = append(others, name)
-		case stored.hadOnlyRealInvariants():
-			constant = append(constant, name)
-		}
+// propertyNames returns the properties of a result, the most severe first.
+func propertyNames(res *checker.Result) (names []string) {
+	for _, property := range res.Properties {
+		names = append(names, property.Name)
 	}
-	return constant, others
-}
-
-// describeLostProperties continues the text of a cell with the stored properties that it has lost, or returns "".
-func (c BaselineCheck) describeLostProperties(stored BaselineCheck) string {
-	constant, others := c.lostProperties(stored)
-	switch {
-	case others != nil && c.Verdict == checker.Safe.String():
-		return " without checking " + phrase.And(others)
-	case others != nil:
-		return " and no longer upholds " + phrase.And(others)
-	case constant != nil:
-		return ", but no rule can violate " + phrase.Or(constant)
-	}
-	return ""
-}
-
-// diffProperties returns an error for each stored property that a suite's check no longer tests. One
-// that is now violated is left to the comparison of the counterexamples.
-func diffProperties(stored BaselineCheck, k *Compared) (all []Difference) {
-	now := storedCheck(k)
-	constant, others := now.lostProperties(stored)
-	if stored.Constant == nil && stored.hadOnlyRealInvariants() { // that suite's baseline did not list them
-		constant = k.constantInvariants()
-	}
-
-	add := func(name, got string) {
-		all = append(all, Difference{Severity: Error, From: "baseline", Kind: "property", Name: name, Want: "tested", Got: got})
-	}
-	for _, name := range constant {
-		add(name, "constant")
-	}
-
-	var checked []string
-	for _, property := range k.Report.Result.Properties {
-		checked = append(checked, property.Name)
-	}
-	for _, name := range others {
-		if !listHas(strings.Join(checked, ","), name) {
-			add(name, "not checked")
-		}
-	}
-	return all
+	return names
 }

@@ -10,7 +10,6 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 )
 
@@ -128,26 +127,20 @@ const noCell = "not in the table"
 // stored returns what a baseline records of a cell. It has no counts, so that an edit to a model
 // changes the file only if it changes the table.
 func (c *MatrixCell) stored(check *Compared) BaselineCheck {
-	record := BaselineCheck{
+	stored := BaselineCheck{
 		Name:    strings.TrimPrefix(check.Name, "./"),
 		Verdict: c.Verdict,
 		Cell:    strings.ToUpper(c.Verdict),
 	}
 	if check.Report == nil {
-		return record
+		return stored
 	}
 
-	detail := c.Property + string(c.ownMark(check))
-	if c.isVacuous(check) {
-		detail = strings.TrimPrefix(detail+", "+vacuousMark, ", ")
-	}
-	if detail != "" {
-		record.Cell += " (" + detail + ")"
-	}
-	record.recordProperties(check, slices.Concat(c.propertiesToStore(check.Report.Result), strings.Split(c.Upheld, "\n")))
-	record.Reaches = check.Report.storedHazards()
-	record.Findings = c.Findings
-	return record
+	stored.Cell = outcome{c.Verdict, c.Property, c.ownMark(check), c.isVacuous(check)}.String()
+	stored.recordProperties(check, slices.Concat(c.propertiesToStore(check.Report.Result), splitLines(c.Upheld)))
+	stored.Reaches = strings.Join(check.Report.ReachedHazards, "\n")
+	stored.Findings = c.Findings
+	return stored
 }
 
 // ownMark returns the mark that the cell would have in a table of its own. In the row "all", a table
@@ -158,8 +151,6 @@ func (c *MatrixCell) ownMark(check *Compared) Mark {
 	}
 	return c.Qualifier.Mark
 }
-
-const vacuousMark = "vacuous"
 
 // isVacuous reports whether a baseline marks the cell "vacuous": its check never reached the situation
 // that it is meant to test. That is to be expected under a fault that cannot affect the lock, so such
@@ -186,21 +177,6 @@ func (c *MatrixCell) propertiesToStore(res *checker.Result) (names []string) {
 		}
 	}
 	return names
-}
-
-// losses says what a check no longer tests or now finds, although its outcome is the stored one. The
-// text continues that outcome, as in "SAFE without checking no-stale-write". It is "" if nothing is lost.
-func (c BaselineCheck) losses(stored BaselineCheck) string {
-	if changes := c.changedFindings(stored); changes != "" {
-		return " and " + changes
-	}
-	if lost := c.describeLostProperties(stored); lost != "" {
-		return lost
-	}
-	if lost := c.lostHazards(stored); lost != nil {
-		return " without reaching the hazard " + phrase.Or(lost)
-	}
-	return ""
 }
 
 // eachCell visits the cells of a table with their checks, which c has in the same order.
@@ -274,6 +250,7 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 		}
 		judgement := Judge(check, &Stored{Check: stored[id], Cell: cell})
 		check.Differences = append(check.Differences, judgement.Changes...)
+		check.Untested = cmp.Or(check.Untested, judgement.Untested)
 	})
 
 	for _, was := range sortedByName(gone) {
@@ -287,74 +264,70 @@ func (b *Baseline) CompareTable(m *Matrix, c *Comparison) {
 	}
 }
 
-// changesOfCell returns how a table's cell differs from its baseline, or nil if it is the same or
-// too little is decided to tell. j is the cell's judgement against its expectation.
-func (s *Stored) changesOfCell(check *Compared, j Judgement) []Difference {
-	was, now := s.Check, s.Cell.stored(check)
-	if check.Report == nil || was.storesLesserHarm(check.Report) {
-		return nil
+// compareCell is the part of [Judge] for the baseline of a table. A cell of which too little is decided
+// has no changes.
+func (s *Stored) compareCell(check *Compared, j *Judgement) {
+	if check.Report == nil {
+		return
+	}
+	checked := propertyNames(check.Report.Result)
+	known := slices.Concat(checked, splitLines(s.Cell.Upheld), check.constantInvariants())
+	was, now := s.Check.decode(known), s.Cell.stored(check).decode(known)
+	if was.storesLesserHarm(check.Report) {
+		return
+	}
+	if j.Differences == nil {
+		j.Untested = cmp.Or(j.Untested, check.cannotConfirm(was))
 	}
 
 	// An UNSAFE whose harm is undecided still differs from a SAFE. So does a SAFE that has stopped
 	// testing anything, but with one client any cell may look SAFE.
-	newlyUnsafe := now.Verdict == words.Unsafe && was.Verdict != words.Unsafe
-	decidedSafe := now.Verdict == words.Safe && !j.Unfinished && check.Report.Clients != 1
+	newlyUnsafe := now.outcome.verdict == words.Unsafe && was.outcome.verdict != words.Unsafe
+	decidedSafe := now.outcome.verdict == words.Safe && !j.Unfinished && check.Report.Clients != 1
 	if j.Open() && !newlyUnsafe && !decidedSafe {
-		return nil
+		return
 	}
 
-	text := now.Cell
-	if s.Cell.reword(was.Cell, check) == now.Cell {
-		lost := now.losses(was)
-		if lost == "" && s.Cell.Broken != "" { // another unnamed property has taken its place
-			lost = " and no longer upholds " + s.Cell.Broken
+	diff := diffRecords(was, now)
+	text := now.outcome.String()
+	if s.Cell.withoutOldMarks(was.outcome, check) == now.outcome {
+		clause := diff.clause()
+		if clause == "" && s.Cell.Broken != "" { // another unnamed property has taken its place
+			clause = " and no longer upholds " + s.Cell.Broken
 		}
-		if lost == "" {
-			return nil
+		if clause == "" {
+			return
 		}
-		text += lost
+		text += clause
 	}
-	blamed := cmp.Or(s.Cell.Broken, was.newViolation(check.Report.Result), s.Cell.Property)
-	return []Difference{changedCell(blamed, was.Cell, text)}
+	// The counterexample of a new violation explains the change, and that of an old one does not.
+	blamed := cmp.Or(s.Cell.Broken, diff.newViolation(checked), s.Cell.Property)
+	j.Changes = []Difference{changedCell(blamed, s.Check.Cell, text)}
 }
 
-// reword removes the marks from a stored text that only an older release would give to this cell.
-func (c *MatrixCell) reword(stored string, check *Compared) string {
-	if !c.isVacuous(check) {
-		stored = dropVacuous.Replace(stored)
-	}
-	if c.Verdict != checker.Safe.String() {
-		return stored
-	}
+// withoutOldMarks removes the marks from a stored outcome that only an older release would give to this cell.
+func (c *MatrixCell) withoutOldMarks(stored outcome, check *Compared) outcome {
+	stored.vacuous = stored.vacuous && c.isVacuous(check)
 
 	// The mark "partial" also stood for the faults of other columns, and for a Go step that never fires.
 	own := c.ownMark(check)
 	byOtherColumns := c.Faults == "all" && (own == "" || c.Qualifier.Mark == Partial)
 	byIdleStep := own == "" && check.Report.IdleSteps != nil
-	switch {
-	case !byOtherColumns && !byIdleStep:
-		return stored
-	case own == "":
-		return dropPartial.Replace(stored)
+	if stored.mark == Partial && (byOtherColumns || byIdleStep) {
+		stored.mark = own
 	}
-	return strings.Replace(stored, string(Partial), string(own), 1)
+	return stored
 }
-
-// These remove a mark from a stored cell.
-var (
-	dropVacuous = strings.NewReplacer(" (vacuous)", "", ", vacuous)", ")")
-	dropPartial = strings.NewReplacer(" (partial)", "", "(partial, ", "(")
-)
 
 // storesLesserHarm reports whether an older release stored the same result, but named the violation
 // that a flag causes where the cell now names the lost data.
-func (c BaselineCheck) storesLesserHarm(r *Report) bool {
-	violation := r.Violation()
+func (r *record) storesLesserHarm(today *Report) bool {
+	violation := today.Violation()
 	if violation == nil || violation.CausedBy == "" {
 		return false
 	}
-	promisesNothing := c.Holds == ""
-	return promisesNothing && c.Cell == "UNSAFE ("+violation.Name+")"
+	promisesNothing := r.names(upholds) == nil
+	return promisesNothing && r.outcome == outcome{verdict: words.Unsafe, harm: violation.Name}
 }
 
 // changedCell returns the error for a cell whose text has changed. was is empty for a new cell.
@@ -375,26 +348,26 @@ func (b *Baseline) Changes(old *Baseline) (lines []string) {
 		was, existed := unmatched[now.id()]
 		delete(unmatched, now.id())
 
-		outcome := now.outcome()
-		if outcome == was.outcome() {
-			outcome += now.losses(was)
+		text := now.summary()
+		if text == was.summary() {
+			text += diffRecords(was.decode(nil), now.decode(nil)).clause()
 		}
 		switch {
 		case !existed:
-			lines = append(lines, now.Name+": new, "+outcome)
-		case outcome != was.outcome():
-			lines = append(lines, now.Name+": "+changedCell("", was.outcome(), outcome).String())
+			lines = append(lines, now.Name+": new, "+text)
+		case text != was.summary():
+			lines = append(lines, now.Name+": "+changedCell("", was.summary(), text).String())
 		}
 	}
 
 	for _, was := range sortedByName(unmatched) {
-		lines = append(lines, was.Name+": removed, was "+was.outcome())
+		lines = append(lines, was.Name+": removed, was "+was.summary())
 	}
 	return lines
 }
 
-// outcome returns the cell of a table, or the verdict and the violated properties of a suite's check.
-func (c BaselineCheck) outcome() string {
+// summary returns the cell of a table, or the verdict and the violated properties of a suite's check.
+func (c BaselineCheck) summary() string {
 	text := strings.ToUpper(c.Verdict)
 	if c.Counts != nil && len(c.Counts.Traces) > 0 {
 		text += " (" + strings.Join(slices.Sorted(maps.Keys(c.Counts.Traces)), ", ") + ")"

@@ -15,7 +15,7 @@ func TestReadBaselineNamesCauseAndLine(t *testing.T) {
 		{"{", "line 1: invalid baseline: unexpected end"},
 		{"[]", "not a baseline"},
 		{`{"schema": "lockcheck/result/v1", "tool": ""}`, "reads lockcheck/baseline/v1"},
-		{head + `"check": []}`, `line 2: invalid baseline: unknown field "check"`},
+		{head + `"check": []}`, `line 2: invalid baseline: unknown field "check"; if a later release wrote the file, upgrade lockcheck`},
 		{head + "\"checks\": []}\n{}", "line 3: invalid baseline: invalid character '{'"},
 		{head + `"checks": [{"name": "a", "verdict": "sure"}]}`, `the verdict "sure"`},
 		{head + `"checks": [` + check + ", {}]}", "check 2 has no name"},

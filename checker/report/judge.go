@@ -45,7 +45,7 @@ func Judge(c *Compared, stored *Stored) Judgement {
 	switch {
 	case stored == nil:
 	case stored.Cell != nil:
-		j.Changes = stored.changesOfCell(c, j)
+		stored.compareCell(c, &j)
 	default:
 		stored.compareCheck(c, &j)
 	}

@@ -100,8 +100,8 @@ func TestWhichConstantInvariantsAGateReliesOn(t *testing.T) {
 		{"an expected placeholder", expectsTodo, []string{"grant-exclusion"}, "todo", false},
 		{"a selected placeholder", report.Wanted{Verdict: "safe", Selected: []string{"todo"}}, nil, "todo", false},
 		{"lost data", safe, nil, "no-lost-write", false},
-		{"lost data beside a violation", baseline, []string{"grant-exclusion"}, "no-lost-write", false},
-		{"lost data beside an expected violation", unsafe, []string{"grant-exclusion"}, "no-lost-write", false},
+		{"lost data beside a violation", baseline, []string{"grant-exclusion"}, "no-lost-write", true},
+		{"lost data beside an expected violation", unsafe, []string{"grant-exclusion"}, "no-lost-write", true},
 		{"no gate", report.Wanted{}, nil, "no-lost-write", true},
 	} {
 		k := &comparison(result(c.violated...)).Checks[0]

@@ -8,7 +8,7 @@ import (
 )
 
 // A gate must not pass because of something that could not have failed. This file decides what a
-// gate relies on. What its baseline adds to that is in baseline_properties.go.
+// gate relies on.
 
 // expectsSomething reports whether the user gave an expectation, as opposed to only a baseline or
 // none.
@@ -18,11 +18,17 @@ func (w Wanted) expectsSomething() bool {
 
 func (w Wanted) isGate() bool { return w.expectsSomething() || w.Baseline }
 
-// names reports whether the user has selected a property, or expects a decision for it.
-func (w Wanted) names(property string) bool {
-	isExpected := func(p WantedProperty) bool { return p.Name == property }
+// expectsToHold reports whether the user expects that of a property by name.
+func (w Wanted) expectsToHold(property string) bool {
+	isExpected := func(p WantedProperty) bool { return p.Name == property && p.Decision == words.Holds }
 	// With NoDataLoss, lockcheck fills in the expected properties itself.
-	return slices.Contains(w.Selected, property) || !w.NoDataLoss && slices.ContainsFunc(w.Properties, isExpected)
+	return !w.NoDataLoss && slices.ContainsFunc(w.Properties, isExpected)
+}
+
+// isEssential reports whether an invariant is about lost data, or the user has selected it. Any other
+// may be a placeholder.
+func (w Wanted) isEssential(invariant string) bool {
+	return words.LosesData(invariant) || slices.Contains(w.Selected, invariant)
 }
 
 // reliesOnSafety reports whether a gate would pass because the search found no violation. It must
@@ -49,9 +55,19 @@ func (c *Compared) cannotFail() string {
 	return ""
 }
 
-// constantsReliedOn returns the constant invariants that keep a gate from passing, whatever the verdict:
-// those about lost data, and those that the user names. Any other, such as a placeholder, only gets a
-// warning, unless the gate would then pass without a single real invariant.
+// cannotConfirm is like cannotFail for the invariants that held when a cell was stored.
+func (c *Compared) cannotConfirm(stored *record) string {
+	for _, invariant := range c.constantInvariants() {
+		if stored.has(upholds, invariant) && c.Wanted.isEssential(invariant) {
+			return "no rule can violate " + invariant
+		}
+	}
+	return ""
+}
+
+// constantsReliedOn returns the constant invariants that keep a gate from passing: those that it
+// expects to hold, and the essential ones if it relies on safety. Any other only gets a warning,
+// unless the gate would then pass without a single real invariant.
 func (c *Compared) constantsReliedOn() []string {
 	if !c.Wanted.isGate() {
 		return nil
@@ -63,7 +79,8 @@ func (c *Compared) constantsReliedOn() []string {
 		return constant
 	}
 	return slices.DeleteFunc(constant, func(invariant string) bool {
-		return !words.LosesData(invariant) && !c.Wanted.names(invariant)
+		reliedOn := c.Wanted.expectsToHold(invariant) || c.reliesOnSafety() && c.Wanted.isEssential(invariant)
+		return !reliedOn
 	})
 }
 

@@ -127,6 +127,7 @@ func (t *Table) fill() {
 	t.noteIncomplete()
 	t.noteGrowth()
 	t.noteSafeGoals()
+	t.noteUnstoredViolations()
 }
 
 // noteIncomplete adds a note for each limit that left cells INCOMPLETE, with the first few of those cells.

@@ -64,13 +64,44 @@ func (c *cell) propertiesThatAre(decision checker.Decision) (names []string) {
 	return names
 }
 
+func (c *cell) propertyNames() (names []string) {
+	for _, p := range c.properties {
+		names = append(names, p.name)
+	}
+	return names
+}
+
 // heldWhenStored reports whether a property held when the cell was stored, or may have under another position.
 func (c *cell) heldWhenStored(property string) bool {
-	var today []string
-	for _, p := range c.properties {
-		today = append(today, p.name)
+	return slices.Contains(c.stored.Watched(c.propertyNames()), property)
+}
+
+// unstored returns the properties with a decision in c of which the model's stored cells say nothing.
+// A cell stores only one violation, so such a property is new, or has never held.
+func (r *row) unstored(c *cell, decision checker.Decision) []string {
+	if c.stored.Constant == nil { // older baselines list too little
+		return nil
 	}
-	return c.stored.Upholds(property) || c.stored.MayHaveMoved(property, today)
+	today := c.propertyNames()
+	return slices.DeleteFunc(c.propertiesThatAre(decision), func(name string) bool {
+		return slices.ContainsFunc(r.cells, func(other *cell) bool { return other.stored.Mentions(name, today) })
+	})
+}
+
+// noteUnstoredViolations names the violations that neither the table shows nor its baseline knows.
+func (t *Table) noteUnstoredViolations() {
+	for _, r := range t.rows {
+		noted := map[string]bool{}
+		for _, c := range r.cells {
+			for _, name := range r.unstored(c, checker.Violated) {
+				if name == c.Property || noted[name] {
+					continue
+				}
+				noted[name] = true
+				t.Notes = append(t.Notes, fmt.Sprintf("%s also violates %q, which the baseline does not watch.", c.result.Name, name))
+			}
+		}
+	}
 }
 
 // unconfirmed returns the undecided properties that held when the cell was stored.
@@ -90,14 +121,14 @@ func (c *cell) fullCheck() suite.Check {
 
 // searchOtherProperties queues a limited search for all that an UNSAFE cell has left undecided. It is the
 // same search whether the baseline is stored or compared, so an unchanged model passes.
-func (t *Table) searchOtherProperties(_ *row, c *cell, searches *followUps) {
+func (t *Table) searchOtherProperties(r *row, c *cell, searches *followUps) {
 	for _, subset := range c.subsets {
 		c.learn(subset.result, report.FewerRuns)
 	}
 
 	undecided := c.propertiesThatAre(checker.Undecided)
 	storing := t.req.Stored == nil
-	needed := storing || len(c.unconfirmed()) > 0
+	needed := storing || len(c.unconfirmed()) > 0 || len(r.unstored(c, checker.Undecided)) > 0
 	if undecided == nil || !needed || c.result.Verdict() != checker.Unsafe.String() {
 		return
 	}

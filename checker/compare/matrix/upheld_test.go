@@ -234,3 +234,44 @@ func TestStoredCellDoesNotDependOnOtherColumns(t *testing.T) {
 		t.Errorf("an older baseline fails: %q", table.Gate.Notes)
 	}
 }
+
+func TestCommaInANameHidesNoDeletion(t *testing.T) {
+	t.Chdir(t.TempDir())
+	adding := func(names ...string) string {
+		text := ""
+		for _, name := range names {
+			text += `invariant "` + name + `" count < 31;` + "\n"
+		}
+		return withEdits(t, "--! severity 1", text+"--! severity 1")
+	}
+	for _, other := range []string{"low, always", "low,always", "always,low"} {
+		req := tableOf("none", adding("low", other))
+		req.Stored = store(t, req)
+		for _, kept := range [][]string{{"low", other}, {"low"}, {other}} {
+			adding(kept...)
+			if table, _ := runGate(t.Context(), t, req); table.Failed != (len(kept) == 1) {
+				t.Errorf("%q are left of low and %q: %q", kept, other, table.Gate.Notes)
+			}
+		}
+	}
+}
+
+func TestNewViolationBesideAStoredOneIsNamed(t *testing.T) {
+	t.Chdir(t.TempDir())
+	req := tableOf("", withEdits(t))
+	req.Stored = store(t, req)
+	names := func() bool {
+		table, _ := runGate(t.Context(), t, req)
+		return strings.Contains(strings.Join(table.Notes, "\n"), `--faults failover also violates "mine"`)
+	}
+
+	withEdits(t, "!wrong;", "!wrong;\ninvariant \"mine\" !twice | count < 20;")
+	if !names() {
+		t.Error("no note names the new invariant")
+	}
+	req.Stored = nil
+	req.Stored = store(t, req)
+	if names() {
+		t.Error("the note outlasts an update")
+	}
+}

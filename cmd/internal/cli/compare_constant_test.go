@@ -44,7 +44,8 @@ func TestGatesAndConstantInvariants(t *testing.T) {
 	gates := map[string][4]cli.Exit{ // by edit
 		"mine.murphi --faults failover --baseline table.json":       {passes, fails, open, fails},
 		"unsafe.yaml --baseline suite.json":                         {passes, fails, fails, fails},
-		"names.yaml":                                                {passes, open, open, fails},
+		"names.yaml":                                                {passes, open, passes, fails},
+		"mine.murphi --faults failover --expect unsafe":             {passes, passes, passes, passes},
 		"mine.murphi --faults failover --expect no-data-loss":       {passes, passes, open, fails},
 		"mine.murphi --faults none --expect safe":                   {passes, passes, open, fails},
 		"mine.murphi --faults none --expect safe --fail-on vacuous": {open, open, open, fails},
@@ -66,7 +67,7 @@ func TestGatesAndConstantInvariants(t *testing.T) {
 				t.Errorf("after the edit %q, %s: want exit status %d, got %+v", edit[1], gate, want[i], got)
 			}
 			warns := strings.Contains(strings.Join(strings.Fields(got.Out+got.Err), " "), "is always true")
-			if got.Exit == passes && !warns {
+			if got.Exit == passes && strings.HasSuffix(edit[1], "true;") && !warns {
 				t.Errorf("after the edit %q, %s passes without a warning: %+v", edit[1], gate, got)
 			}
 		}
