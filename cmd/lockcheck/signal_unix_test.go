@@ -5,6 +5,7 @@ package main
 import (
 	"os"
 	"os/exec"
+	"os/signal"
 	"strings"
 	"syscall"
 	"testing"
@@ -12,7 +13,17 @@ import (
 )
 
 // SIGTERM acts like Ctrl-C: a partial result, and no temporary files left.
-func TestSIGTERM(t *testing.T) {
+func TestSIGTERM(t *testing.T) { stopsCleanlyOn(t, syscall.SIGTERM) }
+
+func TestSIGHUP(t *testing.T) {
+	// If the tests run under nohup, this keeps the program from inheriting the ignored signal.
+	hangups := make(chan os.Signal, 1)
+	signal.Notify(hangups, syscall.SIGHUP)
+	defer signal.Stop(hangups)
+	stopsCleanlyOn(t, syscall.SIGHUP)
+}
+
+func stopsCleanlyOn(t *testing.T, sig os.Signal) {
 	dir := t.TempDir()
 	files := func() int {
 		entries, err := os.ReadDir(dir)
@@ -36,7 +47,7 @@ func TestSIGTERM(t *testing.T) {
 		case <-time.After(10 * time.Millisecond):
 		}
 	}
-	if err := cmd.Process.Signal(syscall.SIGTERM); err != nil {
+	if err := cmd.Process.Signal(sig); err != nil {
 		t.Fatal(err)
 	}
 	if err := <-exited; cmd.ProcessState.ExitCode() != 3 || !strings.Contains(stdout.String(), "no violation within") || files() > 0 {

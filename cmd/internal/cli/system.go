@@ -77,17 +77,20 @@ func openBrowser(url string) error {
 	return nil
 }
 
-// interrupts delivers Ctrl-C and SIGTERM until the returned function is called.
+// interrupts delivers Ctrl-C, SIGTERM and SIGHUP until the returned function is called.
 func interrupts() (<-chan struct{}, func()) {
 	signals := make(chan os.Signal, 2)
 	presses := make(chan struct{}, 2)
 	signal.Notify(signals, os.Interrupt, syscall.SIGTERM)
+	if !signal.Ignored(syscall.SIGHUP) { // nohup must keep a long search running
+		signal.Notify(signals, syscall.SIGHUP)
+	}
 	go func() {
 		// timeout(1) signals the process and then its group: that is one request.
 		const echo = 500 * time.Millisecond
 		var last time.Time
 		for s := range signals {
-			if s == syscall.SIGTERM && time.Since(last) < echo {
+			if s != os.Interrupt && time.Since(last) < echo {
 				continue
 			}
 			last = time.Now()
