@@ -180,6 +180,7 @@ func (p *Plan) config() *subject.Config {
 		File:    target.File,
 		Library: target.Entry != nil,
 		Entry:   target.entry(),
+		PartsOf: target.partsOf,
 		Cache:   cmp.Or(p.answers, &target.answers),
 
 		Model:      p.Model,

@@ -124,16 +124,15 @@ func (p *Plan) setStepTime(work, job *syntax.DurationAnn, steps int64) {
 	p.Model.Head.Assumes = append(slices.Clip(p.Model.Head.Assumes), subject.EqualShares(p.Model))
 }
 
-// endsJobInTime reports whether a timed check has a rule whose deadline is the job's time.
+// endsJobInTime reports whether the parameters enable a rule whose deadline is the job's time.
 func (p *Plan) endsJobInTime(job *syntax.DurationAnn) bool {
-	isJob := func(d murphi.DurationSetting) bool { return d.Flag == job.Flag() }
 	isDeadline := func(r *syntax.Rule) (found bool) {
 		if delay := r.Ann.Delay; delay != nil && delay.Latest != nil {
 			delay.Latest.Leaves(func(leaf *syntax.Bound) { found = found || leaf.Name() == job.Name })
 		}
 		return found
 	}
-	return slices.ContainsFunc(p.Model.Rules, isDeadline) && slices.ContainsFunc(relevance.UsedDurations(p.config()), isJob)
+	return slices.ContainsFunc(relevance.TimedRules(p.config()), isDeadline)
 }
 
 // unmarkedRules returns the rules of the model's own file if only its parts say which steps follow

@@ -36,6 +36,7 @@ type Target struct {
 	warnings  murphi.Diagnostics // from parsing
 	checksum  string
 	released  map[string]bool // see releasedSources
+	partsOf   string          // the release that supplies the library's parts; empty for today's
 	described specs.Entry     // of a user's model; see entry
 	err       error
 	answers   sync.Map // see package probe
@@ -113,7 +114,8 @@ func FromText(name, text string) *Target {
 // caller must not modify it. It is incomplete if [Target.Err] is not nil.
 func (t *Target) Peek() *murphi.Model {
 	t.once.Do(func() {
-		m, diags := loadShared(t.Fsys, t.File)
+		m, diags, release := t.load()
+		t.partsOf = release
 		t.parsed, t.warnings, t.checksum, t.released = m, diags, checksum(m), releasedSources(m)
 		if diags.HasErrors() {
 			t.err = t.modelError(m, diags)
@@ -174,7 +176,11 @@ func (t *Target) FlagOf(role string) (flag string) { return subject.FlagOf(t.Pee
 
 // parse is a variable so that a test can count its calls.
 var parse = func(fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
-	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: specs.Files()})
+	return parseWith(specs.Files(), fsys, file)
+}
+
+func parseWith(library, fsys fs.FS, file string) (*murphi.Model, murphi.Diagnostics) {
+	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: library})
 	if !diags.HasErrors() {
 		annotateReleasedFiles(m)
 		adaptHandovers(m)

@@ -9,15 +9,21 @@ import (
 	"lockcheck/model/effort"
 )
 
-// The stored tests use the Go names that release 0.9.0 added, and hold a table to its baseline.
+// The stored tests use the Go names that their release added, and hold a table to its baseline.
 func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
 	effort.Slow(t)
-	const samples, baseline = "testdata/compat/0.9.0/", "go-table-baseline.json"
+	passesStoredGoTests(t, "testdata/compat/0.9.0/", "table_test.go")
+	passesStoredGoTests(t, "testdata/compat/0.10.0/", "optional_test.go")
+}
+
+func passesStoredGoTests(t *testing.T, samples, tableTest string) {
+	t.Helper()
+	const baseline = "go-table-baseline.json"
 	dir := t.TempDir()
 	noError(t, os.WriteFile(filepath.Join(dir, baseline), fileContents(t, samples+baseline), 0o644))
 
 	args := []string{"test"}
-	for _, name := range []string{"mine.go", "mine_test.go", "table_test.go"} {
+	for _, name := range []string{"mine.go", "mine_test.go", tableTest} {
 		source := filepath.Join(dir, name)
 		noError(t, os.WriteFile(source, fileContents(t, samples+name+".txt"), 0o644))
 		args = append(args, source)

@@ -2,7 +2,6 @@ package main
 
 import (
 	"archive/zip"
-	"bytes"
 	"io/fs"
 	"os"
 	"slices"
@@ -20,7 +19,7 @@ import (
 // read then, or the user's edited copy of that part would be ignored.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
 	for _, release := range effort.Thin(8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"}) {
-		archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+		archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 		noError(t, err)
 		names, err := fs.Glob(archive, "*.murphi")
 		if err != nil || len(names) == 0 {
@@ -52,36 +51,10 @@ func sourceNames(t *verify.Target) (names []string) {
 	return names
 }
 
-// To change a part, a user copies it with the spec. Today's other parts then call that copy.
-func TestReleasedPartLoadsWithCurrentParts(t *testing.T) {
-	released, err := zip.OpenReader("../internal/recording/specs-0.9.0.zip")
-	noError(t, err)
-	t.Cleanup(func() { noError(t, released.Close()) })
-
-	for _, spec := range effort.Thin(5, []string{"ttl.murphi", "zkqueue.murphi", "etcd.murphi", "chubby.murphi", "redlock.murphi"}) {
-		for _, source := range verify.FromFS(released, spec).Peek().Sources {
-			copies := fstest.MapFS{}
-			for _, name := range []string{spec, source.Name} {
-				text, err := fs.ReadFile(released, name)
-				noError(t, err)
-				copies[name] = &fstest.MapFile{Data: text}
-			}
-
-			current, _ := fs.ReadFile(specs.Files(), source.Name)
-			if bytes.Equal(current, copies[source.Name].Data) {
-				continue
-			}
-			if _, err := verify.FromFS(copies, spec).Plan(verify.Request{}); err != nil {
-				t.Errorf("%s with a copy of %s: %v", spec, source.Name, err)
-			}
-		}
-	}
-}
-
 // releasedText returns a file of a released library.
 func releasedText(t *testing.T, release, name string) string {
 	t.Helper()
-	archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+	archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 	noError(t, err)
 	text, err := fs.ReadFile(archive, name)
 	noError(t, err)
@@ -221,7 +194,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 	}
 	for _, release := range effort.Pick([]string{"0.8.0"}, []string{"0.2.0", "0.8.0"}) {
 		t.Run(release, func(t *testing.T) {
-			archive, err := zip.OpenReader("../internal/recording/specs-" + release + ".zip")
+			archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 			noError(t, err)
 			text, err := fs.ReadFile(archive, "zkqueue.murphi")
 			noError(t, err)
@@ -242,7 +215,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
 func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 	effort.Slow(t)
-	archive, err := zip.OpenReader("../internal/recording/specs-0.1.0.zip")
+	archive, err := zip.OpenReader("../../specs/released/0.1.0.zip")
 	noError(t, err)
 	t.Chdir(t.TempDir())
 	noError(t, os.CopyFS(".", archive))
@@ -271,7 +244,7 @@ func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
 
 // A stored model may have any name that the parts have gained since its release.
 func TestNewLibraryNamesDoNotStopAStoredModel(t *testing.T) {
-	archive, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	archive, err := zip.OpenReader("../../specs/released/0.6.0.zip")
 	noError(t, err)
 	text, err := fs.ReadFile(archive, "ttl.murphi")
 	noError(t, err)
@@ -302,7 +275,7 @@ invariant "no-reverted-write" forall c: client do compare_owner(c, c) end;
 // The release rules of this copy lack the role after-job. They keep their share of --job-time, while
 // the steps in the library's parts may take all of it.
 func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
-	archive, err := zip.OpenReader("../internal/recording/specs-0.6.0.zip")
+	archive, err := zip.OpenReader("../../specs/released/0.6.0.zip")
 	noError(t, err)
 	text, err := fs.ReadFile(archive, "ttl.murphi")
 	noError(t, err)
@@ -323,6 +296,27 @@ func TestStoredModelReleasesWithinItsShareOfJobTime(t *testing.T) {
 		noError(t, err)
 		if r.Result.Verdict != c.want {
 			t.Errorf("%v: %v, want %v", c.params, r.Result.Verdict, c.want)
+		}
+	}
+}
+
+// In these copies, the only rule that ends the job is for a lease that is renewed.
+func TestStoredModelWithADisabledDeadlineGetsEqualShares(t *testing.T) {
+	archive, err := zip.OpenReader("../../specs/released/0.9.0.zip")
+	noError(t, err)
+	recordings := readFiles(t, "testdata/compat/*/shares-of-job-time.json")
+	t.Chdir(t.TempDir())
+	noError(t, os.CopyFS(".", archive))
+	noError(t, archive.Close())
+
+	output, status := runProgram(t, "check ttl.murphi --workload rmw --ttl 30s --job-time 10s --pause 15s --format json")
+	if status != 0 || !strings.Contains(output, "equal share") {
+		t.Errorf("exit status %d:\n%s", status, output)
+	}
+	for name, text := range recordings { // release 0.10.0 gave each step all of the time
+		noError(t, os.WriteFile("run.json", []byte(text), 0o644))
+		if _, status := runProgram(t, "replay run.json ttl.murphi"); status != 1 {
+			t.Errorf("replay of %s: exit status %d", name, status)
 		}
 	}
 }

@@ -11,6 +11,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -161,6 +162,38 @@ func TestNinthReleaseFilesOpen(t *testing.T) {
 			t.Errorf("the result has lost the key %s", key)
 		}
 	}
+}
+
+func TestTenthReleaseFilesOpen(t *testing.T) {
+	effort.Slow(t)
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	t.Setenv("GITHUB_ACTIONS", "")
+	dir := t.TempDir()
+	noError(t, os.CopyFS(dir, os.DirFS("testdata/compat/0.10.0")))
+	t.Chdir(dir)
+	expect := func(want int, commands ...string) {
+		t.Helper()
+		for _, args := range commands {
+			if output, status := runProgram(t, args); status != want {
+				t.Errorf("%s: exit status %d, want %d:\n%s", args, status, want, output)
+			}
+		}
+	}
+	const (
+		table  = "compare my-lock.murphi,own.murphi --faults pause --baseline lockcheck-baseline.json"
+		suite  = "compare suite.yaml --baseline suite-baseline.json"
+		fenced = "check my-ttl.murphi --fencing --faults pause --quiet"
+	)
+	expect(0, table, suite, fenced)
+	expect(1, "check my-lock.murphi --quiet", "check my-heartbeat.murphi --quiet", "replay job-time-v2.json")
+
+	noError(t, os.Mkdir("part", 0o755))
+	noError(t, os.Rename("part-guard.murphi", "part/guard.murphi"))
+	expect(0, fenced)
+
+	invariant := regexp.MustCompile(`("newest-was-issued")[^;]*`)
+	noError(t, os.WriteFile("own.murphi", invariant.ReplaceAll(fileContents(t, "own.murphi"), []byte("$1 true")), 0o644))
+	expect(1, table, suite)
 }
 
 // keyPaths lists the keys of a JSON value at any depth, such as .fix.command.

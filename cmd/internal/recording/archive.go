@@ -1,15 +1,10 @@
 package recording
 
 import (
-	"archive/zip"
-	"bytes"
-	"embed"
-	"go/version"
 	"io/fs"
 	"maps"
 	"path"
 	"slices"
-	"strings"
 	"testing/fstest"
 
 	"lockcheck/checker/verify"
@@ -17,16 +12,10 @@ import (
 	"lockcheck/specs"
 )
 
-// archives holds the library of every release, because correcting a spec can make
-// a stored run impossible. docs/internals/contributing.md says how to add one.
-//
-//go:embed specs-*.zip
-var archives embed.FS
-
 // archived returns t as it was in the release that r was recorded with, or nil.
 // The checksum decides, since builds between releases share a version number.
 func (r *Recording) archived(t *verify.Target) (old *verify.Target, release string) {
-	for release, library := range releases {
+	for release, library := range specs.Releases() {
 		switch {
 		case t.Entry != nil:
 			old = r.releasedEntry(t, library)
@@ -40,32 +29,6 @@ func (r *Recording) archived(t *verify.Target) (old *verify.Target, release stri
 		}
 	}
 	return nil, ""
-}
-
-// releases yields the version and library of each release, the newest first.
-func releases(yield func(string, *zip.Reader) bool) {
-	names, _ := fs.Glob(archives, "*.zip") // the pattern is valid
-	slices.SortFunc(names, newestFirst)
-	for _, name := range names {
-		data, _ := archives.ReadFile(name) // embedded, and just listed
-		library, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
-		if err != nil {
-			panic(err) // the archive is part of the program
-		}
-		if !yield(releaseOf(name), library) {
-			return
-		}
-	}
-}
-
-func releaseOf(archive string) string {
-	return strings.TrimSuffix(strings.TrimPrefix(archive, "specs-"), ".zip")
-}
-
-// newestFirst compares archives by number, since by name 0.10.0 would precede 0.2.0.
-// Releases are numbered as Go's are.
-func newestFirst(a, b string) int {
-	return version.Compare("go"+releaseOf(b), "go"+releaseOf(a))
 }
 
 // releasedEntry returns the recorded spec of a released library, or nil if t is
@@ -85,13 +48,14 @@ func (r *Recording) releasedEntry(t *verify.Target, library fs.FS) *verify.Targe
 }
 
 // withParts returns a user's model with its includes taken from a released library.
-func withParts(t *verify.Target, library *zip.Reader) *verify.Target {
+func withParts(t *verify.Target, library fs.FS) *verify.Target {
 	files := fstest.MapFS{}
-	for _, f := range library.File {
-		if text, err := fs.ReadFile(library, f.Name); err == nil { // not a directory
-			files[path.Join(path.Dir(t.File), f.Name)] = &fstest.MapFile{Data: text}
+	_ = fs.WalkDir(library, ".", func(name string, _ fs.DirEntry, _ error) error { // the archive is in memory
+		if text, err := fs.ReadFile(library, name); err == nil { // not a directory
+			files[path.Join(path.Dir(t.File), name)] = &fstest.MapFile{Data: text}
 		}
-	}
+		return nil
+	})
 	for _, s := range t.Peek().Sources {
 		if !s.Library {
 			files[s.Name] = &fstest.MapFile{Data: []byte(s.Text)}

@@ -13,7 +13,7 @@ func (r *Recording) Loop() *verify.Target {
 	if t := r.loopIn(specs.Loops()); t != nil {
 		return t
 	}
-	for _, library := range releases { // the model may since have been removed
+	for _, library := range specs.Releases() { // the model may since have been removed
 		if t := r.loopIn(library); t != nil {
 			return t
 		}

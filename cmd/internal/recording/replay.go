@@ -114,7 +114,15 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 	fractions := map[string]*big.Rat{} // such as 40/3s, which no flag can express
 	for _, d := range murphi.Durations(t.Peek()) {
 		text, ok := r.durations[d.Flag]
-		if !ok || d.Flag == derived {
+		if !ok {
+			continue
+		}
+		if d.Flag == derived { // releases differ in how they divide the job's time, so the recorded share counts
+			if share, err := d.Parse(text); err == nil {
+				fractions[d.Flag] = share
+			} else if share, ok := parseSeconds(text); ok {
+				fractions[d.Flag] = share
+			}
 			continue
 		}
 		if _, err := d.Parse(text); err == nil {

@@ -85,6 +85,9 @@ func violatesKind(res *checker.Result, kind string) bool {
 // warnings turns the likely mistakes in a model into caveats, the most serious first. safe says
 // that the result claims safety.
 func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatList) {
+	if c.PartsOf != "" {
+		all = append(all, oldParts(c.PartsOf))
+	}
 	if found.Interrupted && safe {
 		const fix = "Allow more time with --timeout."
 		unfinished := report.Labelled(report.CaveatUntested, "the search for common mistakes in the model did not finish. "+fix)
@@ -135,6 +138,13 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 		all = append(all, c.deadEnd(x))
 	}
 	return all
+}
+
+// oldParts warns that the model was loaded with the library's parts of an earlier release.
+func oldParts(release string) report.Caveat {
+	const fix = "Repeat your edits in a new copy."
+	problem := "Your copy of a library part does not fit today's other parts, so this check uses those of lockcheck " + release + ", which lack later corrections."
+	return report.Caveat{Kind: report.CaveatAssumed, Text: problem + " " + fix, Fix: fix}
 }
 
 // unwritten warns of a rule that should deliver a write, but never changes storage.

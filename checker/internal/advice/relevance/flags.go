@@ -33,9 +33,12 @@ func Uses(p *subject.Config, flag string) bool {
 	return slices.ContainsFunc(Settings(p), func(s Setting) bool { return s.Flag == flag && s.Matters(p) })
 }
 
+// TimedRules returns the rules that may fire in a timed check.
+func TimedRules(p *subject.Config) []*murphi.Rule { return scenario(p, true).LiveRules() }
+
 // UsedDurations returns the durations that a timed check depends on.
 func UsedDurations(p *subject.Config) []murphi.DurationSetting {
-	live := scenario(p, true).LiveRules()
+	live := TimedRules(p)
 	unused := func(d murphi.DurationSetting) bool { return !slices.ContainsFunc(live, delayUses(p, d)) }
 	return slices.DeleteFunc(slices.Clone(p.Settings.Durations), unused)
 }

@@ -25,6 +25,7 @@ type Config struct {
 	File    string      // in Fsys
 	Library bool        // the model is the library's
 	Entry   specs.Entry // all that is known of the lock; see [Describe]
+	PartsOf string      // the release that supplies the library's parts; empty for today's
 
 	Model      *syntax.Model
 	Warnings   syntax.Diagnostics
