@@ -1,0 +1,223 @@
+package releasecheck
+
+import (
+	"cmp"
+	"flag"
+	"fmt"
+	"io/fs"
+	"math/rand/v2"
+	"os"
+	"path/filepath"
+	"slices"
+	"sort"
+	"sync"
+	"testing"
+	"testing/fstest"
+	"time"
+
+	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
+	"lockcheck/specs"
+)
+
+var (
+	onlyRelease = flag.String("release", "", "compare with this `VERSION` instead of the last release")
+	requests    = flag.Int("requests", 0, "the number of requests to draw")
+)
+
+// Today's limit is higher, so that a model may grow without becoming INCOMPLETE.
+const releasedLimit, todaysLimit = " --max-states 30000", " --max-states 300000"
+
+// The exit statuses.
+const passes, fails, invalid = 0, 1, 2
+
+func TestAgreesWithRelease(t *testing.T) {
+	effort.Slow(t)
+	releases, count := 1, 36
+	if effort.Exhaustive {
+		releases, count = 2, 120
+	}
+	today := build(t, root)
+	for release, library := range specs.Releases() {
+		if releases == 0 || *onlyRelease != "" && release != *onlyRelease {
+			continue
+		}
+		releases--
+		t.Run(release, func(t *testing.T) {
+			c := &comparison{today: today, library: library, released: build(t, checkOut(t, release))}
+			c.notes = readCorrections(referencePage(t, "upgrading.md"), release)
+			t.Cleanup(func() { c.requireEveryKind(t) })
+			for seed := range cmp.Or(*requests, count) {
+				t.Run(fmt.Sprint(seed), func(t *testing.T) {
+					t.Parallel()
+					trial{c, t, t.TempDir()}.run(rand.New(rand.NewPCG(120, uint64(seed))))
+				})
+			}
+		})
+	}
+}
+
+type comparison struct {
+	released, today program
+	library         fs.FS // of the release
+	notes           corrections
+
+	mu       sync.Mutex
+	compared []string // a kind for each comparison
+}
+
+// requireEveryKind notices if the release rejects all commands of a kind, so that none was compared.
+func (c *comparison) requireEveryKind(t *testing.T) {
+	t.Logf("%d comparisons", len(c.compared))
+	for _, kind := range []string{"library", "copy", "includes", "replay", "gate", "table", "suite"} {
+		if !slices.Contains(c.compared, kind) {
+			t.Errorf("nothing of the kind %q was compared", kind)
+		}
+	}
+}
+
+// A trial compares the programs on one request, in a folder of its own.
+type trial struct {
+	*comparison
+	t   *testing.T
+	dir string
+}
+
+func (x trial) run(random *rand.Rand) {
+	entry := drawEntry(random)
+	r, answered := x.validPart(drawRequest(random, entry, x.library))
+	if !answered {
+		x.t.Skipf("the release does not decide %s within the limit", r)
+	}
+	x.t.Log(r)
+
+	models := map[string]string{"library": r.lock, "copy": "copy.murphi", "includes": x.copyWithOnePart(random, entry)}
+	x.old("init --model copy.murphi --from " + r.lock)
+	for _, r := range x.aroundLimit(r) {
+		for _, kind := range []string{"library", "copy", "includes"} {
+			x.compareCheck(kind, models[kind], r, pick(random, "json=run.json", "json=run.json --json-version 2", "itf=run.json"))
+		}
+	}
+
+	model := models[pick(random, "library", "copy")]
+	if random.IntN(2) == 0 {
+		x.compareSuite(model, r)
+	} else {
+		x.compareTable(model, r)
+	}
+}
+
+func (x trial) old(args string) int {
+	status, _ := x.released.run(x.t, x.dir, args)
+	return status
+}
+
+func (x trial) oldVerdict(r request) int { return x.old("check --quiet " + r.String() + releasedLimit) }
+
+// validPart drops the settings that the release rejects, and reports whether it decides the rest.
+func (x trial) validPart(r request) (valid request, decided bool) {
+	status := x.oldVerdict(r)
+	if status != invalid {
+		return r, status <= fails
+	}
+	valid = request{lock: r.lock}
+	for _, s := range r.settings {
+		more := valid.with(s.flag, s.value)
+		if x.old("check --quiet --max-states 1 "+more.String()) != invalid {
+			valid = more
+		}
+	}
+	return valid, x.oldVerdict(valid) <= fails
+}
+
+// aroundLimit gives a timed request the longest fault that the release finds safe, and the next longer one.
+// A change to a model's timing shows only near that limit.
+func (x trial) aroundLimit(r request) (both []request) {
+	fault := "pause"
+	if r.value(fault) == "" {
+		fault = "delay"
+	}
+	lease, err := time.ParseDuration(r.value("ttl"))
+	if err != nil || r.value(fault) == "" {
+		return []request{r}
+	}
+
+	const steps = 15
+	lasting := func(step int) request { return r.with(fault, (lease * time.Duration(step+1) / 12).String()) }
+	limit := sort.Search(steps, func(step int) bool { return x.oldVerdict(lasting(step)) != passes })
+	if limit > 0 {
+		both = append(both, lasting(limit-1))
+	}
+	if limit < steps {
+		both = append(both, lasting(limit))
+	}
+	return both
+}
+
+// copyWithOnePart saves the released spec with at most one of its parts, and returns its path.
+func (x trial) copyWithOnePart(random *rand.Rand, entry specs.Entry) string {
+	sources := verify.FromFS(x.library, entry.Spec).Peek().Sources
+	files := fstest.MapFS{}
+	for _, i := range []int{0, random.IntN(len(sources))} {
+		files[sources[i].Name] = &fstest.MapFile{Data: []byte(sources[i].Text)}
+	}
+	noError(x.t, os.CopyFS(filepath.Join(x.dir, "own"), files))
+	return "own/" + entry.Spec
+}
+
+// expect runs today's program. allowed says which other exit statuses are announced.
+func (x trial) expect(kind, args string, was int, allowed func(now int) bool) {
+	if was > fails {
+		return
+	}
+	x.mu.Lock()
+	x.compared = append(x.compared, kind)
+	x.mu.Unlock()
+
+	now, output := x.today.run(x.t, x.dir, args)
+	if now != was && !allowed(now) {
+		x.t.Errorf("%s: the exit status was %d and is %d. If that is a correction, list it in docs/reference/upgrading.md.\n%s", args, was, now, output)
+	}
+}
+
+func (x trial) compareCheck(kind, model string, r request, report string) {
+	check := "check --quiet " + model + " " + r.flags()
+	was := x.old(check + releasedLimit)
+	x.expect(kind, check+todaysLimit, was, func(now int) bool { return x.notes.allow(r, was, now) })
+	if was != fails {
+		return
+	}
+
+	x.old(check + releasedLimit + " --report " + report)
+	replay := "replay run.json " + model
+	x.expect("replay", replay, x.old(replay), func(int) bool { return false }) // a recording outlives any correction
+}
+
+func (x trial) compareTable(model string, r request) {
+	if r.value("faults") == "" { // a row for every fault takes too long
+		r = r.with("faults", "pause=1")
+	}
+	gated := r.with("expect", "no-data-loss")
+	gate := "compare " + model + " " + gated.flags()
+	was := x.old(gate + releasedLimit)
+	x.expect("gate", gate+todaysLimit, was, func(now int) bool { return x.notes.allow(gated, was, now) })
+
+	table := "compare --baseline table.json " + model + " " + r.flags()
+	x.expect("table", table+todaysLimit, x.old(table+releasedLimit+" --update-baseline"), x.announced(r))
+}
+
+// compareSuite uses the suite that the release's init writes for the request.
+func (x trial) compareSuite(model string, r request) {
+	if x.old("init "+model+" suite.yaml "+r.flags()+todaysLimit) != passes {
+		return
+	}
+	const suite = "compare suite.yaml --baseline suite.json"
+	x.expect("suite", suite, x.old(suite+" --update-baseline"), x.announced(r.with("expect", "safe")))
+}
+
+// announced allows any outcome but an error if the notes correct the request, since a baseline fails on a change in either direction.
+func (x trial) announced(r request) func(int) bool {
+	return func(now int) bool {
+		return now <= fails && slices.ContainsFunc(x.notes, func(c correction) bool { return c.concerns(r) })
+	}
+}
