@@ -1,6 +1,8 @@
 package murphi
 
 import (
+	"slices"
+
 	"lockcheck/model/murphi/internal/analysis"
 	"lockcheck/model/murphi/internal/diag"
 	"lockcheck/model/murphi/internal/typecheck"
@@ -25,6 +27,7 @@ func Check(m *syntax.Model, opt CheckOptions) syntax.Diagnostics {
 	r := &diag.Reporter{}
 	info := typecheck.Check(m, typecheck.Options{Consts: opt.Consts, FaultKinds: knownFaultKinds(m)}, r)
 	checkPresets(m, r)
+	checkImplications(m, r)
 	if !r.Failed() {
 		analysis.Run(m, info, opt.Symmetry, r)
 	}
@@ -66,5 +69,29 @@ func checkPresets(m *syntax.Model, r *diag.Reporter) {
 	}
 	for _, restriction := range m.Head.Restrictions {
 		check(restriction, "restriction", restriction.Params)
+	}
+}
+
+// checkImplications checks the features that the model's settings imply. It skips the library's parts,
+// whose flag may be hidden by one of the user's.
+func checkImplications(m *syntax.Model, r *diag.Reporter) {
+	params := Params(m)
+	check := func(at syntax.Node, feature syntax.ParamValue) {
+		inLibrary := slices.ContainsFunc(m.Sources, func(s *syntax.Source) bool { return s.Library && s.Name == at.Place().Start.File })
+		if feature.Flag == "" || inLibrary {
+			return
+		}
+		isNumber := slices.ContainsFunc(params, func(p ParamInfo) bool { return p.Flag == feature.Flag && p.Values == nil })
+		if isNumber {
+			r.Errorf(at, "annotation", "", "implies: %s is a number, and a feature is a boolean or an enum", feature.Flag)
+		} else if problem, hint := checkParam(params, nil, feature.Flag, feature.Value); problem != "" {
+			r.Errorf(at, "annotation", hint, "implies: %s", problem)
+		}
+	}
+	for _, d := range slices.Concat(m.Head.Durations, m.Head.Unset) {
+		check(d, d.Implies)
+	}
+	for _, p := range params {
+		check(p.Const.Param, p.Const.Param.Implies)
 	}
 }

@@ -251,8 +251,22 @@ func (s *annScanner) duration(_ *annTarget, off int) {
 	if s.keyword("role") {
 		d.Role = s.name("a role", isHyphenName, hyphenHint)
 	}
+	d.Implies = s.implication()
 	d.Span = s.spanFrom(off)
 	s.head().Durations = append(s.head().Durations, d)
+}
+
+// implication reads an optional `implies FLAG=VALUE`.
+func (s *annScanner) implication() ParamValue {
+	if !s.keyword("implies") {
+		return ParamValue{}
+	}
+	start := s.off
+	features := s.paramValues("implication")
+	if len(features) > 1 {
+		s.failAt(start, s.off, "a setting implies only one feature", "")
+	}
+	return features[0]
 }
 
 // takeover reads `X "why" [after STOP,...]`, where X may be inf.
@@ -315,6 +329,7 @@ func (s *annScanner) param(t *annTarget, off int) {
 		a.Hi = s.integer("the end of the range")
 	}
 	a.Help = s.str("a help text")
+	a.Implies = s.implication()
 	a.Span = s.spanFrom(off)
 	t.eachConst(func(d *ConstDecl) { d.Param = a })
 	if len(t.consts) > 1 {

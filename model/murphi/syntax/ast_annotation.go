@@ -142,7 +142,8 @@ type DurationAnn struct {
 	Name    string
 	Default *Bound
 	Help    string
-	Role    string // from a trailing `role NAME`
+	Role    string     // from a trailing `role NAME`
+	Implies ParamValue // from a trailing `implies FLAG=VALUE`
 }
 
 // Never is the value of an optional duration that is not set.
@@ -172,6 +173,7 @@ type ParamAnn struct {
 	HasRange bool
 	Lo, Hi   int64 // when HasRange
 	Help     string
+	Implies  ParamValue // from a trailing `implies FLAG=VALUE`
 }
 
 // RuleAnn holds the annotations of a rule or property.

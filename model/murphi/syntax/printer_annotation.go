@@ -47,7 +47,7 @@ func (p *printer) head(h *Head) {
 		note("fault-kind", k.Name, quote(k.Help))
 	}
 	for _, d := range h.Durations {
-		note("duration", d.Name, d.Default.String(), quote(d.Help), listNote("role", d.Role))
+		note("duration", d.Name, d.Default.String(), quote(d.Help), listNote("role", d.Role), impliesNote(d.Implies))
 	}
 	for _, r := range h.Requires {
 		key := "requires"
@@ -65,6 +65,10 @@ func (p *printer) head(h *Head) {
 	}
 }
 
+func impliesNote(feature ParamValue) string {
+	return noteIf(feature.Flag != "", "implies "+feature.Flag+"="+feature.Value)
+}
+
 func constNote(d *ConstDecl) string {
 	var param, timing, selects string
 	if a := d.Param; a != nil {
@@ -72,7 +76,7 @@ func constNote(d *ConstDecl) string {
 		if a.HasRange {
 			param += strconv.FormatInt(a.Lo, 10) + ".." + strconv.FormatInt(a.Hi, 10) + " "
 		}
-		param += quote(a.Help)
+		param += notes(quote(a.Help), impliesNote(a.Implies))
 	}
 	if d.Timing {
 		timing = "timing"
