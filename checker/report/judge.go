@@ -59,6 +59,9 @@ func (c *Compared) againstExpectation() Judgement {
 	}
 	j := Judgement{Properties: c.wantedProperties(), Rejected: c.Rejected()}
 	j.Differences = c.differences(j.Properties)
+	if j.Differences == nil {
+		j.Differences = c.lossWithThirdClient()
+	}
 
 	pending := c.pending()
 	undecided := func(w WantedProperty) bool { return decisionOf(c.Report.Result, w.Name) == checker.Undecided }
@@ -112,6 +115,23 @@ func (c *Compared) differences(wanted []WantedProperty) (all []Difference) {
 	return all
 }
 
+// rulesOutDataLoss reports whether SAFE or [NoDataLoss] is expected.
+func (w Wanted) rulesOutDataLoss() bool { return w.NoDataLoss || w.Verdict == words.Safe }
+
+// lossWithThirdClient returns an error if the expectation holds only for two clients.
+func (c *Compared) lossWithThirdClient() []Difference {
+	if c.ThirdClient == nil || !c.Wanted.rulesOutDataLoss() {
+		return nil
+	}
+	const flags = "--clients 3"
+	for _, p := range c.ThirdClient.Result.Properties {
+		if p.Decision == checker.Violated && words.LosesData(p.Name) {
+			return []Difference{{Severity: Error, From: "suite", Kind: "property", Name: p.Name, Want: words.Holds, Got: "violated with " + flags, With: flags}}
+		}
+	}
+	return nil
+}
+
 // lacksVerdict reports whether the result is an INCOMPLETE that nobody expects. A suite may expect
 // a check to reach its limit, but a signal shows nothing.
 func (c *Compared) lacksVerdict() bool {
@@ -128,6 +148,8 @@ func (c *Compared) pending() string {
 	switch {
 	case c.Pending != "":
 		return c.Pending
+	case c.Wanted.rulesOutDataLoss() && c.ThirdClient != nil && c.ThirdClient.Result.Verdict == checker.Incomplete:
+		return "the search with a third client did not finish: " + LimitText(c.ThirdClient.Result.Limit)
 	case c.reliesOnSafety() && c.Report.CaveatList.unfinished():
 		return "the search for common mistakes in the model did not finish"
 	}

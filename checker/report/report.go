@@ -263,12 +263,15 @@ type Fault struct {
 	Per    string   // "client" if the budget applies to each hold of a client
 	Rules  []string // the rules that inject it
 	Length string   // the longest, if a timed check bounds it
+	// IgnoredBound is the flag, with its value, by which the user has bounded it in an untimed check.
+	IgnoredBound string
 }
 
 // Meaning describes a property: what it guarantees, and what a violation means.
 type Meaning struct {
 	Says, Broken string
 	Expression   bool // Says is the property's expression, because the model does not describe it
+	MinClients   int  // fewer clients cannot violate it
 }
 
 // Place is a position in a suite or a model.

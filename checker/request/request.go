@@ -29,6 +29,10 @@ type Request struct {
 	NoRanks    bool              // keep token values, not only their order
 	NoSymmetry bool              // keep states that differ only in client names
 
+	// Literal keeps a setting in Params from turning on the feature that it describes. It is for a
+	// recording or a form, which holds settings that are not in use too.
+	Literal bool
+
 	// Config names a deployed file with the product's options. Params override it, and
 	// may use the product's names and units too.
 	Config string

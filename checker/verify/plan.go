@@ -86,8 +86,8 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	if err != nil {
 		return nil, err
 	}
-	p := &Plan{Target: t, Request: req, relatives: new(relatives)}
-	switch err := p.configure(subject.Change{}, reuse); {
+	p, err := t.planAsMeant(req, reuse)
+	switch {
 	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
 		return nil, withSources(err, req.Sources)
 	case err != nil:
@@ -100,6 +100,29 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 		return nil, withSources(&RequestError{flag, value, err}, req.Sources)
 	}
 	p.used = append(p.used, availability.Uses(p.config())...)
+	return p, nil
+}
+
+// planAsMeant configures a plan for a user's resolved request, together with what follows from its
+// settings. Derived checks inherit the outcome, and imply nothing themselves.
+func (t *Target) planAsMeant(req Request, reuse func(*Plan) bool) (*Plan, error) {
+	configure := func(req Request) (*Plan, error) {
+		p := &Plan{Target: t, Request: req, relatives: new(relatives)}
+		return p, p.configure(subject.Change{}, reuse)
+	}
+
+	req, used := t.withFeatures(req)
+	p, firstErr := configure(req)
+	for err := firstErr; err != nil; {
+		var flag string
+		req, flag = t.followLease(req, err)
+		if flag == "" {
+			return nil, firstErr
+		}
+		used = append(used, flag)
+		p, err = configure(req)
+	}
+	p.used = append(p.used, used...) // the check would differ without them, so they are not ignored
 	return p, nil
 }
 
@@ -286,9 +309,11 @@ func (p *Plan) params() (map[string]string, error) {
 }
 
 // variantParams returns the parameters that the requested variant sets.
-func (p *Plan) variantParams() map[string]string {
-	for _, v := range p.Model.Head.Variants {
-		if v.Name == p.Request.Variant {
+func (p *Plan) variantParams() map[string]string { return variantParams(p.Model, p.Request.Variant) }
+
+func variantParams(m *murphi.Model, variant string) map[string]string {
+	for _, v := range m.Head.Variants {
+		if v.Name == variant {
 			return subject.ParamMap(v.Params)
 		}
 	}

@@ -16,8 +16,8 @@ func TestFlagWarnings(t *testing.T) {
 		options []Option
 		want    string
 	}{
-		{[]Option{Param("renewer-ends", "never")}, "--renewer-ends never makes no difference here, but may with --renewal checked"},
-		{[]Option{Param("renew", "10s")}, "--renew 10s makes no difference here, but may with --renewal checked"},
+		{[]Option{Param("renewer-ends", "never"), Param("renewal", "off")}, "--renewer-ends never makes no difference here, but may with --renewal checked"},
+		{[]Option{Param("renew", "10s"), Param("renewal", "off")}, "--renew 10s makes no difference here, but may with --renewal checked"},
 		{[]Option{Faults("renewal-stops")}, "--faults renewal-stops makes no difference here, but may with --renewal checked"},
 		{[]Option{Param("max-delay", "1s"), Faults("pause")}, "--max-delay 1s makes no difference here, but may with --faults delay"},
 		{[]Option{Param("reads", "fenced")}, "--reads fenced makes no difference here, but may with --guard reject-lower --workload rmw"},

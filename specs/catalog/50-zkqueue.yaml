@@ -9,6 +9,8 @@ not-applicable:
   clock-jump: {reason: the server's expiry uses a monotonic clock; a jump of the client's clock is not modelled, source: apache/zookeeper ExpiryQueue.java}
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
+shared-caveats:
+  - {kind: assumed, when: {parent: container}, assumes: "each znode's name contains a GUID, so that a sequence number which returns names another znode"}
 verdict: unsafe
 recipe: curator
 language: java

@@ -67,6 +67,7 @@ limits:
 takeover: *azure
 ---
 name: terraform
+omit: [lease-duration, renew]
 base: object-store
 title: Terraform state lock on S3
 keywords: [stuck, deadlock, never released, force-unlock]

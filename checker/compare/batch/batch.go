@@ -58,13 +58,14 @@ type Batch struct {
 	// Comparison lists the checks. [Batch.Run] fills in their results.
 	Comparison *report.Comparison
 
-	given   Options
-	opt     Options // with the defaults filled in
-	checks  []suite.Check
-	gates   []suite.Gate
-	jobs    []*job // in the order of their first checks
-	jobOf   []*job // by check
-	planner *planner
+	given     Options
+	opt       Options // with the defaults filled in
+	checks    []suite.Check
+	gates     []suite.Gate
+	jobs      []*job // in the order of their first checks
+	jobOf     []*job // by check
+	planner   *planner
+	isSibling bool // its results are only evidence for the checks of another batch
 
 	searches *sync.Map    // request key to *search
 	lists    sync.Map     // see intern
@@ -86,6 +87,8 @@ type job struct {
 	skipped string                // why report is nil
 	invalid bool                  // because the model has an error
 	seconds float64
+
+	thirdClient *report.Report // see [report.Compared]
 }
 
 // New returns the batch for a suite.
@@ -132,6 +135,7 @@ func New(s *suite.Suite, opt Options) *Batch {
 func (b *Batch) Sibling(s *suite.Suite) *Batch {
 	sibling := New(s, b.given)
 	sibling.planner, sibling.searches = b.planner, b.searches
+	sibling.isSibling = true
 	return sibling
 }
 
@@ -199,13 +203,17 @@ func (b *Batch) Run(ctx context.Context, done func(check int)) error {
 }
 
 func (j *job) outOfMemory() bool {
-	return j.report != nil && j.report.Result.Limit != nil && j.report.Result.Limit.Kind == checker.LimitMemory
+	ranOut := func(r *report.Report) bool {
+		return r != nil && r.Result.Limit != nil && r.Result.Limit.Kind == checker.LimitMemory
+	}
+	return ranOut(j.report) || ranOut(j.thirdClient)
 }
 
 // record copies a finished job's outcome to one of its checks.
 func (b *Batch) record(i int) {
 	j, k := b.jobOf[i], &b.Comparison.Checks[i]
 	k.Report, k.Restore, k.Skipped = j.report, j.restore, j.skipped
+	k.ThirdClient = j.thirdClient
 	k.Command = cmp.Or(j.command, k.Command)
 	if i == j.checks[0] {
 		k.Seconds = j.seconds
@@ -291,8 +299,8 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	}
 	if subset := b.implying(ctx, j, p); subset != nil {
 		j.report, j.restore = subset.report, subset.restore
-		b.planner.Release(p)
-		return nil
+		defer b.planner.Release(p)
+		return b.tryThirdClient(ctx, j, p)
 	}
 	p.Request.Workers, p.Request.Memory = int64(max(b.opt.Workers/shares, 1)), b.opt.Memory/int64(shares)
 	p.Request.Progress = b.opt.Progress.searching(check.Name)
@@ -307,6 +315,9 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 		l.Value = b.opt.Timeout.String()
 	}
 	j.report, j.restore = b.retain(withSources(r, p, cmp.Or(j.command, command(check))), j, compact)
+	if err := b.tryThirdClient(ctx, j, p); err != nil {
+		return fmt.Errorf("check %q: %w", check.Name, err)
+	}
 	j.seconds = time.Since(started).Seconds()
 	b.planner.Release(p)
 	return nil

@@ -50,6 +50,14 @@ func (c *Cache) get(key string, p *verify.Plan) *checker.Result {
 	return res
 }
 
+func (c *Cache) has(key string) bool {
+	if c == nil {
+		return false
+	}
+	_, found := c.store.Get(c.build + key)
+	return found
+}
+
 func (c *Cache) put(key string, value any) {
 	if c == nil {
 		return

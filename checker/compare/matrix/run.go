@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 )
 
 // Run runs b, the batch of t.Suite, and then decides, judges and fills in every cell. It calls done
@@ -123,11 +124,51 @@ func (t *Table) fill() {
 			r.Caveats[c.Faults] = c.result.Caveats
 		}
 	}
+	t.noteClients()
 	t.noteDurations()
 	t.noteIncomplete()
 	t.noteGrowth()
 	t.noteSafeGoals()
 	t.noteUnstoredViolations()
+}
+
+// noteClients states the number of clients, unless the note on --clients does so for every column.
+func (t *Table) noteClients() {
+	locks := map[int][]string{} // by their number of clients
+	common, counted := 0, 0
+	for _, r := range t.rows {
+		i := slices.IndexFunc(r.cells, func(c *cell) bool { return c.result.Report != nil && c.result.Report.Clients > 0 })
+		if i < 0 || r.column.params["clients"] != "" {
+			continue
+		}
+		clients := r.cells[i].result.Report.Clients
+		locks[clients] = append(locks[clients], r.Protocol)
+		counted++
+		if len(locks[clients]) > len(locks[common]) {
+			common = clients
+		}
+	}
+
+	var clauses []string
+	for _, clients := range slices.Sorted(maps.Keys(locks)) {
+		count := fmt.Sprint(clients, " clients")
+		if clients == 1 {
+			count = "1 client"
+		}
+		const maxNamed = 5
+		names := slices.Compact(locks[clients])
+		switch {
+		case len(locks) == 1 && counted == len(t.rows):
+		case clients == common && len(names) > maxNamed:
+			count += " for most locks"
+		default:
+			count += " for " + phrase.And(names)
+		}
+		clauses = append(clauses, count)
+	}
+	if clauses != nil {
+		t.Notes = slices.Insert(t.Notes, 0, "Checked with "+strings.Join(clauses, ", and ")+".")
+	}
 }
 
 // noteIncomplete adds a note for each limit that left cells INCOMPLETE, with the first few of those cells.

@@ -160,7 +160,10 @@ func (c *column) enableFencing() error {
 	if err != nil {
 		return err
 	}
-	c.params = plan.Request.Params
+	flag := c.FlagOf("guard")
+	if guard, added := plan.Request.Params[flag]; added {
+		c.params[flag] = guard
+	}
 	return nil
 }
 

@@ -3,6 +3,7 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -69,6 +70,9 @@ func failOnNames() (names []string) {
 	return names
 }
 
+// namesHarm matches the words with which users try to make --fail-on fail on a verdict.
+var namesHarm = regexp.MustCompile(`(?i)unsafe|violat|loss|lost|stale|error|fail`)
+
 // failOnValue is a list of kinds of caveat.
 type failOnValue struct{ kinds *[]report.CaveatKind }
 
@@ -84,5 +88,8 @@ func (v failOnValue) Type() string { return "KINDS" }
 
 func (v failOnValue) Set(list string) (err error) {
 	*v.kinds, err = report.ParseFailOn(list)
+	if err != nil && namesHarm.MatchString(list) {
+		return errors.New("this flag is for the caveats of a SAFE; check fails on an UNSAFE anyway, and compare does with --expect no-data-loss")
+	}
 	return err
 }

@@ -164,6 +164,9 @@ func (a *app) runMatrix(o *compareOptions) error {
 	if err := a.guard.protect(b.ModelFiles()...); err != nil {
 		return err
 	}
+	if a.onlyLooksLikeGate(o) {
+		a.warn("an UNSAFE cell does not fail this command; to make it a gate, add --expect no-data-loss")
+	}
 	c := b.Comparison
 	if baseline != nil {
 		c.Baseline = filepath.ToSlash(o.baseline)
@@ -207,6 +210,16 @@ func (a *app) runMatrix(o *compareOptions) error {
 		return out.MatrixMarkdown(w, &t.Matrix)
 	})
 	return nil
+}
+
+// onlyLooksLikeGate reports whether a table that passes whatever its verdicts has a flag that is meant for CI.
+func (a *app) onlyLooksLikeGate(o *compareOptions) bool {
+	if o.matrix.Expect != "" || o.baseline != "" {
+		return false
+	}
+	listsFailures := !allFormats(o.format, o.reports, func(name string) bool { return name != "junit" && name != "sarif" && name != "github" })
+	onlyExitStatus := o.quiet && o.format == "text" && o.output == "" && len(o.reports) == 0
+	return len(a.failOn) > 0 || listsFailures || onlyExitStatus
 }
 
 // beginBatch returns the batch for a suite, and a context that an interrupt or

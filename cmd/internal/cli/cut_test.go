@@ -58,6 +58,7 @@ func TestCutSearches(t *testing.T) {
 		cases = append(cases,
 			newCutCase("check", editedFile(t, clitest.HeartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
 			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
+			newCutCase("expect-safe", "zkqueue --recheck no --faults crash"),
 			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
 		)

@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -37,13 +38,33 @@ func (a *app) registerCompletions(cmd *cobra.Command) {
 	// A model's parameters are unknown until its name is complete, as in "check --guard none tt".
 	cmd.FParseErrWhitelist.UnknownFlags = true
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if values, ok := a.completions(f); ok {
+		if f.Name == "faults" {
+			_ = cmd.RegisterFlagCompletionFunc(f.Name, a.completeFaults)
+		} else if values, ok := a.completions(f); ok {
 			_ = cmd.RegisterFlagCompletionFunc(f.Name, cobra.FixedCompletions(values, cobra.ShellCompDirectiveNoFileComp))
 		}
 	})
 	for _, sub := range cmd.Commands() {
 		a.registerCompletions(sub)
 	}
+}
+
+// completeFaults completes the last item of a list of faults.
+func (a *app) completeFaults(cmd *cobra.Command, _ []string, typed string) (values []string, _ cobra.ShellCompDirective) {
+	kinds := murphi.FaultKinds
+	if a.target != nil && cmd.Annotations[paramOf] != wholeTable {
+		kinds = a.target.FaultKinds()
+	}
+	earlier := typed[:strings.LastIndex(typed, ",")+1]
+	if earlier == "" {
+		kinds = slices.Concat([]string{"default", "none", "all"}, kinds)
+	}
+	for _, kind := range kinds {
+		if strings.HasPrefix(earlier+kind, typed) && !slices.Contains(strings.Split(earlier, ","), kind) {
+			values = append(values, earlier+kind)
+		}
+	}
+	return values, cobra.ShellCompDirectiveNoFileComp
 }
 
 // completions returns the values that complete a flag, or false if none are known.

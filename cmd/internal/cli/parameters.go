@@ -10,7 +10,9 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // paramOf marks flags that are parameters of a spec, and the command that has
@@ -96,7 +98,7 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 		if t.Entry != nil {
 			p.Default = cmp.Or(t.Entry.Params[p.Flag], p.Default)
 		}
-		declare(p.Flag, p.Default, kind, help, p.Const.Param.Start)
+		declare(p.Flag, p.Default, kind, withFeature(help, t, p.Flag, p.Const.Param.Implies), p.Const.Param.Start)
 		fixedValues(cmd, p.Flag, p.Values...)
 	}
 	for _, d := range murphi.Durations(t.Peek()) {
@@ -104,7 +106,7 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 		if d.Dimension == murphi.Percentage {
 			kind = "RATE"
 		}
-		declare(d.Flag, t.Default(d), kind, d.Ann.Help, d.Ann.Start)
+		declare(d.Flag, t.Default(d), kind, withFeature(d.Ann.Help, t, d.Flag, d.Ann.Implies), d.Ann.Start)
 	}
 	for _, shared := range [][2]string{{"ttl", "the lease, unless --" + t.FlagOf("lease") + " is given"}, {"job-time", "longest time from acquiring the lock to the last write"}} {
 		if _, found := t.Option(shared[0]); found && cmd.Flags().Lookup(shared[0]) == nil {
@@ -113,6 +115,15 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 	}
 	addOptionFlags(cmd.Flags(), t, rest)
 	return errors.Join(errs...)
+}
+
+// withFeature adds to the help of a setting the feature that it turns on, unless the library entry decides that.
+func withFeature(help string, t *verify.Target, flag string, feature syntax.ParamValue) string {
+	decided := t.Entry != nil && (t.Entry.Params[feature.Flag] != "" || slices.Contains(t.Entry.Omit, flag))
+	if feature.Flag == "" || decided {
+		return help
+	}
+	return help + "; turns on --" + feature.Flag + " " + feature.Value
 }
 
 // positionals returns the words that are neither a flag nor a flag's

@@ -11,6 +11,7 @@ import (
 
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/listing"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -80,6 +81,11 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 	if endsInParam && !isTypo(name, flags) {
 		return didYouMean("--" + rest)
 	}
+	if slices.Contains(renewalWords, name) && a.target != nil {
+		if hint := renewalHint(cmd, a.target); hint != "" {
+			return hint
+		}
+	}
 	if hint := listing.FaultHint(name); hint != "" && faults != nil && !isTypo(name, flags) {
 		return hint
 	}
@@ -106,6 +112,23 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return "see `lockcheck show NAME`"
 	case hasParams:
 		return "see `lockcheck " + cmd.Name() + " " + phrase.Shell(cmd.Annotations[paramOf]) + " --help`"
+	}
+	return ""
+}
+
+// renewalWords describe a lock that renews. As a fault, they would stop a renewal that it may not have.
+var renewalWords = []string{"watchdog", "heartbeat", "keepalive", "keep-alive"}
+
+// renewalHint names the flag that makes a lock renew, or the one for its interval if it does already.
+func renewalHint(cmd *cobra.Command, t *verify.Target) string {
+	for _, d := range t.Peek().Head.Durations {
+		if d.Flag() != "renew" {
+			continue
+		}
+		if feature := cmd.Flag(d.Implies.Flag); feature != nil && feature.DefValue != d.Implies.Value {
+			return didYouMean("--" + d.Implies.Flag + " " + d.Implies.Value)
+		}
+		return "it renews already, and --renew sets the interval"
 	}
 	return ""
 }

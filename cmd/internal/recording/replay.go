@@ -90,6 +90,7 @@ func (r *Recording) madeWith(t *verify.Target) bool {
 // plan applies the recorded configuration, narrowed to the recorded property.
 func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 	req := r.request
+	req.Literal = true
 	req.Params = maps.Clone(req.Params)
 	if r.kind == "deadlock" {
 		req.Deadlock = new(checker.DeadlockStuttering)

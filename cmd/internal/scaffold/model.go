@@ -1,6 +1,7 @@
 package scaffold
 
 import (
+	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -53,6 +54,9 @@ func ModelOf(name string) (Model, error) {
 		return Model{Text: specs.HeartbeatStarter, Command: "threshold"}, nil
 	case slices.Contains(TextbookNames(), folded):
 		text, err := fs.ReadFile(specs.Textbook(), folded+".murphi")
+		if folded == "zkqueue" { // a waiter's mistakes show only if another waits before it
+			text = bytes.Replace(text, []byte("CLIENTS: 2;"), []byte("CLIENTS: 3;"), 1)
+		}
 		return Model{Text: string(text), Command: "check"}, err
 	}
 	t, err := verify.Library(name)

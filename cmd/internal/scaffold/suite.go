@@ -143,7 +143,8 @@ func (s *firstSuite) String() string {
 	b.WriteString("  # Exit 3 if a SAFE has such a caveat. Add assumed once the durations are your own.\n")
 	fmt.Fprintf(&b, "  fail-on: [%s]\n", strings.Join(firstFailOn, ", "))
 	if s.clients != "" {
-		fmt.Fprintf(&b, "  params:\n    clients: %s # more clients take longer to check\n", s.clients)
+		// Giving the default would switch off the gate's short search with a third client.
+		fmt.Fprintf(&b, "  # There are %s clients. More take longer to check:\n  # params: {clients: N}\n", s.clients)
 	}
 	b.WriteString("\nchecks:\n")
 	for i, c := range s.checks {

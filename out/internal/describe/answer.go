@@ -139,6 +139,10 @@ func safeScope(r *report.Report) string {
 	if r.Result.Proof != nil {
 		scope = "for any number of clients, " + scope
 	}
+	narrowed := narrowedQuestion(r)
+	if narrowed != "" {
+		scope = narrowed + " " + scope
+	}
 
 	mark := r.Qualifier.Mark
 	switch {
@@ -156,6 +160,41 @@ func safeScope(r *report.Report) string {
 		return scope + ", with a restriction: " + r.Qualifier.Why
 	}
 	return scope
+}
+
+// narrowedQuestion opens the answer of a SAFE whose request leaves lost data unchecked, or returns "".
+// The faults of the check complete it.
+func narrowedQuestion(r *report.Report) string {
+	unchecked := uncheckedData(r)
+	if unchecked == "" {
+		return ""
+	}
+	var checked []string
+	for _, q := range r.Result.Properties {
+		if q.Kind != "run-time" && q.Kind != "assert" || len(checked) == 0 {
+			checked = append(checked, q.Name)
+		}
+	}
+	return "but " + unchecked + ": only " + phrase.And(checked) + " " + prose.Verb(len(checked), "was", "were") + ","
+}
+
+// uncheckedData says which kinds of lost data the request's own choice of properties omits, as a
+// clause, or returns "".
+func uncheckedData(r *report.Report) string {
+	var omitted []string
+	for _, s := range r.Skipped {
+		if s.Deselected && words.LosesData(s.Name) {
+			omitted = append(omitted, s.Name)
+		}
+	}
+	checksSome := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return words.LosesData(q.Name) })
+	switch {
+	case omitted == nil:
+		return ""
+	case checksSome:
+		return phrase.And(omitted) + " " + prose.Verb(len(omitted), "was", "were") + " not checked"
+	}
+	return "data loss was not checked"
 }
 
 // checkedScope names the faults and requirements of a check, as a phrase that follows "SAFE".
@@ -293,7 +332,7 @@ func Promise(r *report.Report) []string {
 	annotated := len(guarantees) > 0 && r.Model.Title != ""
 	described := r.GoModel && r.Meanings[r.Result.Properties[0].Name].Says != ""
 	if !r.Library && !annotated && !described {
-		return []string{AllHold(r.Result) + "."}
+		return []string{allTestedHold(r) + "."}
 	}
 
 	// Below a warning that another fault loses data, the bare promise would seem to deny it.

@@ -3,6 +3,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -43,7 +44,7 @@ func VerdictClaim(r *report.Report) []string {
 	case res.Proof != nil && res.Verdict != checker.Unsafe:
 		return proofClaim(res)
 	case res.Verdict == checker.Safe:
-		return []string{fmt.Sprintf("%s in %s (%s).", AllHold(res), Scope(r), Counts(res))}
+		return []string{fmt.Sprintf("%s in %s (%s).", allTestedHold(r), Scope(r), Counts(res))}
 	case res.Verdict == checker.Unsafe:
 		return nil
 	case r.Run != nil:
@@ -212,6 +213,27 @@ func AllHold(res *checker.Result) string {
 	return fmt.Sprintf("All %d properties hold", n)
 }
 
+// allTestedHold is [AllHold] without the properties that are [Untested].
+func allTestedHold(r *report.Report) string {
+	tested := filter(r.Result.Properties, func(q checker.PropertyResult) bool { return Untested(r, q) == "" })
+	return AllHold(&checker.Result{Properties: tested})
+}
+
+// Untested says why the search could not have violated a property that it reports as holding, or returns "".
+func Untested(r *report.Report, q checker.PropertyResult) string {
+	failed := func(p checker.PropertyResult) bool { return p.Kind == "run-time" && p.Decision == checker.Violated }
+	needed := r.Meanings[q.Name].MinClients
+	switch {
+	case q.Decision != checker.Holds:
+		return ""
+	case r.Clients > 0 && r.Clients < needed && r.Result.Proof == nil:
+		return fmt.Sprintf("untested: it needs --clients %d", needed)
+	case slices.ContainsFunc(r.Result.Properties, failed): // the error ends a run, or the property's own evaluation
+		return "untested beyond the run-time error"
+	}
+	return ""
+}
+
 // Counts returns the size of a search.
 func Counts(res *checker.Result) string {
 	if res.Proof != nil && res.Verdict != checker.Unsafe {
@@ -236,10 +258,10 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 }
 
 // Decision says whether a property holds.
-func Decision(q checker.PropertyResult) string {
+func Decision(r *report.Report, q checker.PropertyResult) string {
 	switch q.Decision {
 	case checker.Holds:
-		return "holds"
+		return cmp.Or(Untested(r, q), "holds")
 	case checker.Violated:
 		return "VIOLATED after " + prose.Plural(q.Depth, "step")
 	}

@@ -37,7 +37,7 @@ func (s summary) String() string { return prose.OneLine(s.row.Name() + " " + s.t
 // selected the protocols and the table has every fault, since a ranking needs the whole picture.
 // It never counts faults: one client pause matters more than several rare faults.
 func summaries(m *report.Matrix) (all []summary) {
-	if !m.Selected || !m.EveryFault {
+	if !m.Selected || !m.EveryFault || brokenByThirdClient(m) != nil {
 		return nil
 	}
 

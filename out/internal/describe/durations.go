@@ -17,9 +17,12 @@ import (
 
 // ignoredDurations says what the durations that an untimed check ignores mean for its violation, or returns "".
 func ignoredDurations(r *report.Report, shown *checker.PropertyResult) string {
+	unlimited := ignoredBounds(r, shown.Trace)
 	switch {
 	case enoughOf(r) != nil:
-		return enoughText(enoughOf(r), r.Renewal)
+		return unlimited + enoughText(enoughOf(r), r.Renewal)
+	case unlimited != "" && shown.Kind != "liveness":
+		return unlimited + "To use it, add --timing bounded."
 	case r.Bounded != nil && shown.Kind == "liveness":
 		return "A timed check does not test this, so it is unknown whether the durations prevent it."
 	case r.Bounded != nil:
@@ -28,6 +31,22 @@ func ignoredDurations(r *report.Report, shown *checker.PropertyResult) string {
 		return "This check ignores the lock's durations. To use them, add --timing bounded."
 	}
 	return ""
+}
+
+// ignoredBounds says that the faults of an untimed trace do not keep to the user's bounds, or returns "".
+// Its sentence ends in a space.
+func ignoredBounds(r *report.Report, trace *checker.Trace) string {
+	var faults, bounds []string
+	for _, fault := range r.Config.Faults {
+		if fault.IgnoredBound != "" && hasFault(trace, fault.Kind) {
+			faults = append(faults, faultOf(r, fault.Kind).Plural)
+			bounds = appendNew(bounds, fault.IgnoredBound)
+		}
+	}
+	if faults == nil {
+		return ""
+	}
+	return "This check ignores " + strings.Join(bounds, " ") + ", so " + phrase.And(faults) + " are unlimited. "
 }
 
 // enoughOf returns the pause or delay that is enough for a report's violation, or nil.

@@ -183,7 +183,7 @@ func Names(r *report.Report, d checker.Decision) string {
 	shown := r.Violation()
 	for i := range r.Result.Properties {
 		switch q := &r.Result.Properties[i]; {
-		case q == shown || q.Decision != d:
+		case q == shown || q.Decision != d || Untested(r, *q) != "":
 		case d == checker.Violated:
 			names = append(names, fmt.Sprintf("%s (%s)", q.Name, prose.Plural(q.Depth, "step")))
 		default:

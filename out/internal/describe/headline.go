@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/prose"
 )
@@ -16,6 +17,8 @@ func Conclusion(m *report.Matrix) string {
 	switch all := summaries(m); {
 	case !m.Selected:
 		return ""
+	case brokenByThirdClient(m) != nil:
+		return prose.OneLine(someNames(brokenByThirdClient(m)) + " can lose data with a third client, which the cells below do not have.")
 	case all == nil:
 		return prose.OneLine(underSomeFaults(m))
 	case len(all) == 1:
@@ -27,6 +30,19 @@ func Conclusion(m *report.Matrix) string {
 	default:
 		return prose.OneLine(noGoodLock(all))
 	}
+}
+
+// brokenByThirdClient names the protocols that fail the table's gate only with a third client.
+func brokenByThirdClient(m *report.Matrix) (names []string) {
+	if m.Gate == nil {
+		return nil
+	}
+	for _, check := range m.Gate.Checks {
+		if check.Failed() && check.Differences[0].With != "" {
+			names = appendNew(names, check.Cell.Protocol)
+		}
+	}
+	return names
 }
 
 // passes reports whether every cell of the protocol is SAFE, without a mark or caveat that weakens it.
@@ -272,6 +288,9 @@ func underSomeFaults(m *report.Matrix) string {
 			predicate = "can " + outcome.harm
 		}
 		clauses = append(clauses, someNames(names)+" "+predicate)
+	}
+	if len(m.Properties) > 0 && !slices.Contains(m.Properties, "all") {
+		return "In these checks of only " + phrase.And(m.Properties) + ", " + strings.Join(clauses, "; ") + "."
 	}
 	return "In these checks, " + strings.Join(clauses, "; ") + "."
 }

@@ -98,6 +98,8 @@ func (g *Gate) add(k *report.Compared) {
 		f.Reason = NotDecided + ": " + cmp.Or(f.Example.Undecided(), "the search ended early")
 	} else if last := k.Differences[len(k.Differences)-1]; last.Kind == "cell" {
 		f.Reason = last.String()
+	} else if last.With != "" {
+		f.Reason = "UNSAFE with " + last.With
 	}
 	all := Of(k)
 	if i := slices.IndexFunc(all, func(f Finding) bool { return f.Failed() && f.Counterexample() != nil }); i >= 0 {

@@ -93,7 +93,7 @@ func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *pag
 	about := describe.ModelName(report.Model{Name: describe.Subject(r), Title: r.Model.Title})
 	p := &page{verdict: verdictOf(r), Model: r.Model, Tool: r.Tool, About: about, Command: describe.Command(r)}
 	for _, q := range r.Result.Properties {
-		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(q), describe.Meaning(r, q)})
+		p.Properties = append(p.Properties, property{q.Name, q.Decision.String(), describe.Decision(r, q), describe.Meaning(r, q)})
 	}
 	if shown != nil {
 		p.addTrace(r, shown, maxSteps)

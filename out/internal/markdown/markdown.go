@@ -212,7 +212,7 @@ func (m *document) properties() {
 				m.paragraph(fmt.Sprintf("\n%s more are left out: the report would be too long.", prose.Plural(len(m.r.Result.Properties)-i, "property")))
 				return
 			}
-			m.line(fmt.Sprintf("| %s | %s | %s |", Code(prose.Clip(q.Name)), Escape(describe.Decision(q)), Escape(prose.Clip(describe.Meaning(m.r, q)))))
+			m.line(fmt.Sprintf("| %s | %s | %s |", Code(prose.Clip(q.Name)), Escape(describe.Decision(m.r, q)), Escape(prose.Clip(describe.Meaning(m.r, q)))))
 		}
 	})
 }

@@ -99,6 +99,9 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 
 // gateCheck writes the answer of one check in a suite and, if it fails, the settings or faults to blame.
 func (p *printer) gateCheck(c *report.Compared) {
+	if c.Failed() && c.Differences[0].With != "" {
+		c = finding.Of(c)[0].Check
+	}
 	if c.Report != nil { // a check with rejected settings has only a diagnosis
 		if c.Open() && !c.Failed() {
 			reason := finding.Finding{Check: c}.Undecided()

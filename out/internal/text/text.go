@@ -229,8 +229,8 @@ func (p *printer) properties(r *report.Report) {
 	}
 	label := "Properties"
 	for _, q := range r.Result.Properties {
-		text := describe.Decision(q)
-		if q.Decision == checker.Holds {
+		text := describe.Decision(r, q)
+		if q.Decision == checker.Holds && describe.Untested(r, q) == "" {
 			text = cmp.Or(describe.Meaning(r, q), text)
 		}
 		if prose.Columns(q.Name) > maxName {

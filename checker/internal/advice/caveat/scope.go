@@ -43,7 +43,7 @@ func Scope(p *subject.Config, symmetry bool) *report.Report {
 		}
 	}
 	for _, property := range murphi.Properties(p.Model, p.Settings) {
-		r.Meanings[property.Name] = report.Meaning{Says: property.Means, Broken: property.Violation, Expression: property.Rule.Ann.Means == ""}
+		r.Meanings[property.Name] = report.Meaning{Says: property.Means, Broken: property.Violation, Expression: property.Rule.Ann.Means == "", MinClients: property.Rule.Ann.MinClients}
 	}
 	return r
 }

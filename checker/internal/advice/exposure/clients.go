@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
@@ -33,11 +34,7 @@ func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEff
 		return nil, nil
 	}
 
-	states := int64(extraClientStates)
-	if check.Asked.Timed {
-		states /= probe.ZoneCost
-	}
-	answer, err := probe.Decide(ctx, larger, subject.Effort{States: states, Headline: true})
+	answer, err := probe.Decide(ctx, larger, subject.Effort{States: extraClientLimit(check), Headline: true})
 
 	// A step that fails with more clients is a limit of the model, and no harm of the lock.
 	violated := slices.DeleteFunc(answer.Violated(), func(name string) bool { return name == report.RunTimeError })
@@ -50,6 +47,46 @@ func WithExtraClient(ctx context.Context, check subject.Check) (*report.FaultEff
 		effect.Outcome = report.Breaks
 	}
 	return effect, nil
+}
+
+func extraClientLimit(check subject.Check) int64 {
+	if check.Asked.Timed {
+		return extraClientStates / probe.ZoneCost
+	}
+	return extraClientStates
+}
+
+// LossWithThirdClient implements the method of that name in package verify. It is the search of
+// [WithExtraClient] without what lost data does not depend on, so it gets at least as far.
+func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Report, error) {
+	flag := check.FlagOf("clients")
+	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
+	aboutData := slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
+	if !twoByDefault || len(aboutData) == 0 || !mayNeedExtraClient(check) {
+		return nil, nil
+	}
+
+	size := params{flag: "3"}
+	change := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true, OnlyHarms: !check.Asked.Timed}
+	larger, err := check.With(change)
+	if err != nil { // the model allows no more clients
+		return nil, nil
+	}
+	res, err := larger.Search(ctx, subject.Effort{States: extraClientLimit(check), Headline: true, Sliced: true})
+	if err != nil {
+		return nil, probe.Bug(err)
+	}
+
+	lost := slices.IndexFunc(aboutData, probe.Of(larger.Model, res).Violates)
+	switch {
+	case lost >= 0:
+		r := larger.Report(res)
+		r.Command = check.CommandWith(size, aboutData[lost])
+		return r, nil
+	case !report.Reproducible(res):
+		return check.Report(&checker.Result{Verdict: checker.Incomplete, Limit: res.Limit}), nil
+	}
+	return nil, nil
 }
 
 // mayNeedExtraClient reports whether a harm may need more clients than the check has. In a queue, a

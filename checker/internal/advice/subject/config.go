@@ -160,6 +160,9 @@ func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
 	if bounded && c.Asked.Timed {
 		fault.Length = length.Text
 	}
+	if !c.Asked.Timed {
+		fault.IgnoredBound = c.givenBound(budget.Kind)
+	}
 
 	for _, rule := range c.Model.Rules {
 		if !IsFault(rule, budget.Kind) {
@@ -171,6 +174,23 @@ func (c *Config) describeFault(budget murphi.FaultBudget) report.Fault {
 		}
 	}
 	return fault
+}
+
+// givenBound returns the request's bound on a kind of fault, such as "--max-jump 1s", or "".
+func (c *Config) givenBound(kind string) string {
+	if len(c.Asked.Params) == 0 {
+		return ""
+	}
+	flags := []string{c.BoundFlag(kind)}
+	if kind == "clock-jump" {
+		flags = []string{c.FlagOf("max-jump"), c.FlagOf("max-skew")}
+	}
+	for _, flag := range flags {
+		if d, ok := c.DurationOf(flag); ok && c.Given(flag) {
+			return "--" + flag + " " + d.Text
+		}
+	}
+	return ""
 }
 
 // BoundedFault returns the enabled fault whose length the duration of flag bounds, such as the pause

@@ -93,7 +93,7 @@ func (r *CheckRequest) fieldOf(err error) string {
 }
 
 func (r *CheckRequest) request() verify.Request {
-	return verify.Request{Params: r.Setup.Params, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded"}
+	return verify.Request{Params: r.Setup.Params, Literal: true, Faults: r.Setup.Faults, Properties: r.Properties, Timed: r.Timing == "bounded"}
 }
 
 // arguments returns the arguments of `lockcheck check` for the same request.

@@ -1,0 +1,20 @@
+package verify
+
+import (
+	"context"
+
+	"lockcheck/checker/internal/advice/exposure"
+	"lockcheck/checker/report"
+)
+
+// LossWithThirdClient runs the short search with which a gate looks for lost data that needs three
+// clients. It returns the report of that loss, or nil if it finds none. It searches only if the plan has
+// two clients by default, and its lock has a queue or is the user's own.
+//
+// If a timeout, a signal or a lack of memory ends the search, the report is that of the plan, with an
+// INCOMPLETE result.
+func (p *Plan) LossWithThirdClient(ctx context.Context) (*report.Report, error) {
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	return exposure.LossWithThirdClient(ctx, p.subject())
+}
