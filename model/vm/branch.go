@@ -5,32 +5,39 @@ import "lockcheck/model/murphi/syntax"
 // branch compiles a condition for its effect on control: it jumps to l if e
 // has the value want, and goes on otherwise. Operands are evaluated from left
 // to right, and only as far as needed.
-func (c *compiler) branch(e syntax.Expr, want bool, l *label) {
+func (c *compiler) branch(e syntax.Expr, want bool, l *label) { c.branchGuessing(e, noGuess, want, l) }
+
+// branchGuessing is branch with a guess for e. It passes that on to each operand in which e is
+// monotone, and the opposite guess to a negated one. Any other operand gets no guess.
+func (c *compiler) branchGuessing(e syntax.Expr, g guess, want bool, l *label) {
 	if k, ok := c.fold(e); ok {
 		if (k != 0) == want {
 			c.goTo(l)
 		}
 		return
 	}
+	if g != noGuess && c.branchOnStall(e, g, want, l) {
+		return
+	}
 	switch e := e.(type) {
 	case *syntax.Unary:
 		if e.Op == syntax.Not {
-			c.branch(e.X, !want, l)
+			c.branchGuessing(e.X, -g, !want, l)
 			return
 		}
 	case *syntax.Binary:
 		if e.Op <= syntax.Gt {
-			c.branchBinary(e, want, l)
+			c.branchBinary(e, g, want, l)
 			return
 		}
 	case *syntax.Cond:
-		c.branchCond(e, want, l)
+		c.branchCond(e, g, want, l)
 		return
 	case *syntax.Quant:
-		c.branchQuant(e, want, l)
+		c.branchQuant(e, g, want, l)
 		return
 	case *syntax.Call:
-		c.branchCall(e, want, l)
+		c.branchCall(e, g, want, l)
 		return
 	case *syntax.IsUndefined:
 		c.branchUndefined(e, want, l)
@@ -39,39 +46,40 @@ func (c *compiler) branch(e syntax.Expr, want bool, l *label) {
 	c.scratch(func() { c.branchValue(e, 1, want, l) })
 }
 
-func (c *compiler) branchBinary(e *syntax.Binary, want bool, l *label) {
+func (c *compiler) branchBinary(e *syntax.Binary, g guess, want bool, l *label) {
 	switch e.Op {
 	case syntax.And:
-		c.both(e.X, true, e.Y, true, want, l)
+		c.both(e.X, true, e.Y, true, g, want, l)
 	case syntax.Or:
-		c.both(e.X, false, e.Y, false, !want, l)
+		c.both(e.X, false, e.Y, false, -g, !want, l)
 	case syntax.Implies:
-		c.both(e.X, true, e.Y, false, !want, l)
+		c.both(e.X, true, e.Y, false, -g, !want, l)
 	default:
 		c.scratch(func() { c.branchCompare(e, want, l) })
 	}
 }
 
 // both jumps to l if "x is vx, and then y is vy" has the value want.
-func (c *compiler) both(x syntax.Expr, vx bool, y syntax.Expr, vy bool, want bool, l *label) {
+func (c *compiler) both(x syntax.Expr, vx bool, y syntax.Expr, vy bool, g guess, want bool, l *label) {
+	gx, gy := g.ifEquals(vx), g.ifEquals(vy)
 	if !want {
-		c.branch(x, !vx, l)
-		c.branch(y, !vy, l)
+		c.branchGuessing(x, gx, !vx, l)
+		c.branchGuessing(y, gy, !vy, l)
 		return
 	}
 	skip := c.newLabel()
-	c.branch(x, !vx, skip)
-	c.branch(y, vy, l)
+	c.branchGuessing(x, gx, !vx, skip)
+	c.branchGuessing(y, gy, vy, l)
 	c.here(skip)
 }
 
-func (c *compiler) branchCond(e *syntax.Cond, want bool, l *label) {
+func (c *compiler) branchCond(e *syntax.Cond, g guess, want bool, l *label) {
 	no, end := c.newLabel(), c.newLabel()
 	c.branch(e.C, false, no)
-	c.branch(e.X, want, l)
+	c.branchGuessing(e.X, g, want, l)
 	c.goTo(end)
 	c.here(no)
-	c.branch(e.Y, want, l)
+	c.branchGuessing(e.Y, g, want, l)
 	c.here(end)
 }
 
@@ -156,6 +164,10 @@ func (c *compiler) branchValue(e syntax.Expr, k int64, want bool, l *label) {
 			if !want {
 				c.goTo(l)
 			}
+			return
+		}
+		if f.merges(k) {
+			c.branchMerged(n, k, noGuess, want, l)
 			return
 		}
 		c.branchBits(f, f.code(k), want, l)

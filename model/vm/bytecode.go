@@ -71,16 +71,17 @@ const (
 
 	// Jumps to t.
 	opJump
-	opJumpEq   // if r[a] == r[b]
-	opJumpNe   // if r[a] != r[b]
-	opJumpLt   // if r[a] < r[b]
-	opJumpLe   // if r[a] <= r[b]
-	opJumpEqK  // if r[a] == x
-	opJumpNeK  // if r[a] != x
-	opJumpLtK  // if r[a] < x
-	opJumpGtK  // if r[a] > x
-	opJumpIs   // if s[w]&x == y
-	opJumpIsnt // if s[w]&x != y
+	opJumpEq      // if r[a] == r[b]
+	opJumpNe      // if r[a] != r[b]
+	opJumpLt      // if r[a] < r[b]
+	opJumpLe      // if r[a] <= r[b]
+	opJumpEqK     // if r[a] == x
+	opJumpNeK     // if r[a] != x
+	opJumpLtK     // if r[a] < x
+	opJumpGtK     // if r[a] > x
+	opJumpUnknown // unless leaf x has the merged code y; only for [neededStalls], and never run
+	opJumpIs      // if s[w]&x == y
+	opJumpIsnt    // if s[w]&x != y
 
 	// Calls. A callee's window begins at the caller's r[a]: its arguments lie
 	// in place, and it leaves its result in its r[0].
@@ -103,66 +104,67 @@ const (
 func (o opcode) String() string { return opNames[o] }
 
 var opNames = [...]string{
-	opSet:       "set",
-	opMove:      "move",
-	opUndef:     "undef",
-	opDefined:   "defined",
-	opLoad:      "load",
-	opLoadDef:   "load def",
-	opStore:     "store",
-	opStoreBits: "store bits",
-	opRefLocal:  "ref local",
-	opRefStep:   "ref step",
-	opRefAdd:    "ref add",
-	opGet:       "get",
-	opGetAny:    "get any",
-	opPut:       "put",
-	opCopy:      "copy",
-	opFill:      "fill",
-	opSame:      "same",
-	opRange:     "range",
-	opRoom:      "room",
-	opTick:      "tick",
-	opFail:      "fail",
-	opAdd:       "add",
-	opSub:       "sub",
-	opMul:       "mul",
-	opAddFast:   "add fast",
-	opAddK:      "add k",
-	opDiv:       "div",
-	opMod:       "mod",
-	opNeg:       "neg",
-	opBitNot:    "bit not",
-	opBitAnd:    "bit and",
-	opBitOr:     "bit or",
-	opBitXor:    "bit xor",
-	opShl:       "shl",
-	opShr:       "shr",
-	opMint:      "mint",
-	opSteps:     "steps",
-	opNext:      "next",
-	opJump:      "jump",
-	opJumpEq:    "jump eq",
-	opJumpNe:    "jump ne",
-	opJumpLt:    "jump lt",
-	opJumpLe:    "jump le",
-	opJumpEqK:   "jump eq k",
-	opJumpNeK:   "jump ne k",
-	opJumpLtK:   "jump lt k",
-	opJumpGtK:   "jump gt k",
-	opJumpIs:    "jump is",
-	opJumpIsnt:  "jump isnt",
-	opCall:      "call",
-	opReturn:    "return",
-	opBlock:     "block",
-	opReset:     "reset",
-	opCover:     "cover",
-	opPrune:     "prune",
-	opFire:      "fire",
-	opTopBit:    "top bit",
-	opChoose:    "choose",
-	opVerdict:   "verdict",
-	opReject:    "reject",
+	opSet:         "set",
+	opMove:        "move",
+	opUndef:       "undef",
+	opDefined:     "defined",
+	opLoad:        "load",
+	opLoadDef:     "load def",
+	opStore:       "store",
+	opStoreBits:   "store bits",
+	opRefLocal:    "ref local",
+	opRefStep:     "ref step",
+	opRefAdd:      "ref add",
+	opGet:         "get",
+	opGetAny:      "get any",
+	opPut:         "put",
+	opCopy:        "copy",
+	opFill:        "fill",
+	opSame:        "same",
+	opRange:       "range",
+	opRoom:        "room",
+	opTick:        "tick",
+	opFail:        "fail",
+	opAdd:         "add",
+	opSub:         "sub",
+	opMul:         "mul",
+	opAddFast:     "add fast",
+	opAddK:        "add k",
+	opDiv:         "div",
+	opMod:         "mod",
+	opNeg:         "neg",
+	opBitNot:      "bit not",
+	opBitAnd:      "bit and",
+	opBitOr:       "bit or",
+	opBitXor:      "bit xor",
+	opShl:         "shl",
+	opShr:         "shr",
+	opMint:        "mint",
+	opSteps:       "steps",
+	opNext:        "next",
+	opJump:        "jump",
+	opJumpEq:      "jump eq",
+	opJumpNe:      "jump ne",
+	opJumpLt:      "jump lt",
+	opJumpLe:      "jump le",
+	opJumpEqK:     "jump eq k",
+	opJumpNeK:     "jump ne k",
+	opJumpLtK:     "jump lt k",
+	opJumpGtK:     "jump gt k",
+	opJumpUnknown: "jump unknown",
+	opJumpIs:      "jump is",
+	opJumpIsnt:    "jump isnt",
+	opCall:        "call",
+	opReturn:      "return",
+	opBlock:       "block",
+	opReset:       "reset",
+	opCover:       "cover",
+	opPrune:       "prune",
+	opFire:        "fire",
+	opTopBit:      "top bit",
+	opChoose:      "choose",
+	opVerdict:     "verdict",
+	opReject:      "reject",
 }
 
 // instr is one instruction.

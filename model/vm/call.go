@@ -16,6 +16,7 @@ type callContext struct {
 	real   bool   // compiled once, called by opCall: ends with opReturn
 	branch *label // the result is only branched on: go there if it equals want
 	want   bool
+	guess  guess // for that result
 }
 
 // inPlace reports whether a call of f is compiled where it stands. In
@@ -61,10 +62,10 @@ func (c *compiler) callInto(result place, f *syntax.Func, args []syntax.Expr, at
 }
 
 // branchCall compiles the call of a boolean function as a condition.
-func (c *compiler) branchCall(e *syntax.Call, want bool, l *label) {
+func (c *compiler) branchCall(e *syntax.Call, g guess, want bool, l *label) {
 	c.scratch(func() {
 		if c.inPlace(e.Func) {
-			ctx := c.context(callContext{fn: e.Func, end: c.newLabel(), branch: l, want: want})
+			ctx := c.context(callContext{fn: e.Func, end: c.newLabel(), branch: l, want: want, guess: g})
 			c.body(ctx, c.arguments(e.Func, e.Args), e)
 		} else {
 			c.branchValue(e, 1, want, l)
@@ -180,7 +181,7 @@ func (c *compiler) returns(s *syntax.ReturnStmt) {
 	switch {
 	case s.X == nil:
 	case ctx.branch != nil:
-		c.branch(s.X, ctx.want, ctx.branch)
+		c.branchGuessing(s.X, ctx.guess, ctx.want, ctx.branch)
 	case ctx.fn.ResultType.Simple():
 		c.scratch(func() {
 			o := c.checked(c.expr(s.X), ctx.fn.ResultType, murphi.ValueOutOfRange, s.X)

@@ -73,7 +73,7 @@ func (c *compiler) hoist(ch *chooser, next *label) {
 		if ch.mentions(e) {
 			return
 		}
-		c.branch(e, false, next)
+		c.conjunct(e, next)
 		if len(c.traps) > traps {
 			c.code, c.traps, *next = c.code[:from], c.traps[:traps], was
 			return

@@ -53,6 +53,8 @@ type compiler struct {
 	args     []binding            // of the calls whose arguments are being compiled
 	contexts []*callContext       // no longer needed, to be used again
 	err      error                // first thing that cannot be compiled
+
+	forgetsStalls bool
 }
 
 // binding is what a name stands for: a constant or a place. The zero binding is that
@@ -92,6 +94,7 @@ func (p *Program) newCompiler(l *layout) *compiler {
 		bound:   make([]binding, m.Numbers),
 		funcsOf: map[*syntax.Func]int{}, ordinal: map[*syntax.Type]int{},
 		next: 1, used: 1,
+		forgetsStalls: p.opt.forgetsStalls,
 	}
 	for i, v := range m.Vars {
 		c.bind(v, binding{place: place{kind: inState, n: int(l.base[i]), typ: v.Type, slots: strconv.Itoa(i)}})

@@ -32,6 +32,17 @@ type effect struct {
 
 // findInfluence returns the cone of influence, or nil if the code cannot be analysed.
 func findInfluence(b *bytecode, ordinals []*syntax.Type, decided map[int]bool) *influence {
+	a := newInfluence(b, ordinals)
+	if !a.describeAll(decided) {
+		return nil
+	}
+	for a.pass(); a.read.Cmp(&a.kept) != 0; a.pass() {
+		a.kept.Set(&a.read)
+	}
+	return a
+}
+
+func newInfluence(b *bytecode, ordinals []*syntax.Type) *influence {
 	a := &influence{b: b, ordinals: ordinals, slots: map[string]int{}, effects: make([]effect, len(b.code))}
 	for _, lf := range b.layout.leaves {
 		if _, ok := a.slots[lf.slot]; !ok {
@@ -39,24 +50,27 @@ func findInfluence(b *bytecode, ordinals []*syntax.Type, decided map[int]bool) *
 		}
 		a.slotOf = append(a.slotOf, a.slots[lf.slot])
 	}
+	return a
+}
+
+// describeAll sets the effects of all instructions, and reports whether the code can be analysed.
+func (a *influence) describeAll(decided map[int]bool) bool {
+	b := a.b
 	const maxWork = 1 << 27
 	if len(b.code) > maxWork/(1+len(a.slotOf)+b.frame) {
-		return nil
+		return false
 	}
 	for pc := range b.code {
 		a.describe(pc)
 		if a.unknown {
-			return nil
+			return false
 		}
 		if b.code[pc].op == opVerdict && decided[b.stretchAt(pc).table.index] {
 			a.effects[pc].observable = false
 		}
 	}
 	a.dropPassingChecks()
-	for a.pass(); a.read.Cmp(&a.kept) != 0; a.pass() {
-		a.kept.Set(&a.read)
-	}
-	return a
+	return true
 }
 
 // irrelevantSlots returns the slots that take bits and are outside the cone of influence.
@@ -215,7 +229,7 @@ func (a *influence) describe(pc int) {
 		read(from...)
 	}
 	switch in.op {
-	case opEnd, opBlock, opJump, opRoom:
+	case opEnd, opBlock, opJump, opJumpUnknown, opRoom:
 	case opSet, opRefLocal:
 		assign(in.a)
 	case opUndef:

@@ -32,9 +32,13 @@ type field struct {
 	word   uint8
 	shift  uint8
 	undef  bool
-	erased bool // see [Program.Slice]
-	capped bool // likewise
+	erased bool        // see [Program.Slice]
+	capped bool        // likewise
+	merged mergedCodes // see [Program.ForgetStalls]
 }
+
+// merges reports whether v is one of the values that the leaf does not tell apart.
+func (f *field) merges(v int64) bool { return f.merged.has(uint64(v - f.bias)) }
 
 // load reads the leaf; Undefined if it is.
 func (f *field) load(s *[maxWords]uint64) int64 {
@@ -58,6 +62,9 @@ func (f *field) code(v int64) uint64 {
 	}
 	if f.capped {
 		v = min(v, 1)
+	}
+	if f.merges(v) {
+		return f.merged.stored()
 	}
 	return uint64(v - f.bias)
 }

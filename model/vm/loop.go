@@ -121,12 +121,12 @@ func (c *compiler) loopBounds(q *syntax.Quantifier, at syntax.Node, v, to, by ui
 
 // branchQuant compiles forall and exists as a condition. The first value that
 // decides the answer ends it.
-func (c *compiler) branchQuant(e *syntax.Quant, want bool, l *label) {
+func (c *compiler) branchQuant(e *syntax.Quant, g guess, want bool, l *label) {
 	decided, skip := l, c.newLabel()
 	if e.All == want {
 		decided = skip
 	}
-	c.loop(e.Var, e, c.costs.expr(e.Body), func() { c.branch(e.Body, !e.All, decided) })
+	c.loop(e.Var, e, c.costs.expr(e.Body), func() { c.branchGuessing(e.Body, g, !e.All, decided) })
 	if e.All == want {
 		c.goTo(l)
 	}

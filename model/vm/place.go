@@ -236,7 +236,7 @@ func (c *compiler) atMostOne(v operand) operand {
 // constants to one word become one instruction.
 func (c *compiler) storeCode(n int, code uint64) {
 	f := &c.layout.fields[n]
-	if f.mask == 0 {
+	if f.mask == 0 || c.layout.isForgotten(n) {
 		return // it has that value
 	}
 	mask, code := f.mask<<f.shift, code<<f.shift

@@ -1,6 +1,7 @@
 package vm
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -45,6 +46,8 @@ type Options struct {
 	erased  map[string]bool // slots
 	capped  map[string]bool // slots
 	decided map[int]bool    // properties of which only run-time errors count
+
+	forgetsStalls bool // set by [Program.ForgetStalls]
 }
 
 // Program is a compiled model. It implements [model.System] and
@@ -284,9 +287,18 @@ func (p *Program) compileRules(l *layout, old *bytecode) (c *compiler, err error
 
 // compileMain compiles rules, assumes and properties.
 func (p *Program) compileMain(l *layout, old *bytecode) error {
-	c, err := p.compileRules(l, old)
+	c, err := p.emitMain(l, old)
 	if err != nil {
 		return err
+	}
+	return p.finishMain(c)
+}
+
+// emitMain writes the code, which may still be changed before [Program.finishMain] indexes it.
+func (p *Program) emitMain(l *layout, old *bytecode) (*compiler, error) {
+	c, err := p.compileRules(l, old)
+	if err != nil {
+		return nil, err
 	}
 	var assumes []*syntax.Rule
 	for _, r := range p.Tree.Properties {
@@ -295,11 +307,11 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 		}
 	}
 	if p.props, err = p.tables(model.Evaluated(p.Tree, p.opt.Properties), l); err != nil {
-		return err
+		return nil, err
 	}
 	assumeTables, err := p.tables(assumes, l)
 	if err != nil {
-		return err
+		return nil, err
 	}
 	p.verdicts = nil
 	for _, t := range p.props {
@@ -310,13 +322,17 @@ func (p *Program) compileMain(l *layout, old *bytecode) error {
 	var conditions []*table
 	if p.opt.Bounded {
 		if conditions, err = p.compileClocks(l); err != nil {
-			return err
+			return nil, err
 		}
 		p.numberConditions(conditions)
 	}
 	c.properties(slices.Concat(p.props, conditions), p.opt.decided)
 	p.hasAssumes = len(assumes) > 0
 	c.assumes(assumeTables)
+	return c, c.err
+}
+
+func (p *Program) finishMain(c *compiler) error {
 	c.finish()
 	p.main = c.bytecode
 	if c.err != nil {
@@ -340,5 +356,8 @@ func (p *Program) WithRoom() model.System {
 		panic(fmt.Errorf("a roomier layout: %w", err))
 	}
 	bigger.Settings = p.Settings
+	if p.opt.forgetsStalls {
+		return cmp.Or(bigger.withoutStalls(), bigger)
+	}
 	return bigger
 }

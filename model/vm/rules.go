@@ -221,7 +221,7 @@ func (c *compiler) guard(t *table, next, side *label) (rest []syntax.Expr) {
 		from := len(c.code)
 		switch {
 		case !slices.Contains(r.TopConjuncts, e):
-			c.branch(e, false, next)
+			c.conjunct(e, next)
 			c.part(from, next)
 			if tops {
 				rest = append(rest, e)

@@ -34,13 +34,9 @@ func (p *Program) sharedSlice(decided []int) *Program {
 
 func (p *Program) slice(decided []int) *Program {
 	opt := p.opt
-	opt.decided = map[int]bool{}
-	maps.Copy(opt.decided, p.opt.decided)
-	for _, i := range decided {
-		opt.decided[i] = true
-	}
+	opt.decided = p.withDecided(decided)
 	cone := findInfluence(p.main, p.Tree.Ordinals, opt.decided)
-	if cone == nil || opt.Open || opt.Bounded {
+	if cone == nil || opt.Open || opt.Bounded || opt.forgetsStalls {
 		return nil
 	}
 	opt.erased = cone.irrelevantSlots()
@@ -59,6 +55,16 @@ func (p *Program) slice(decided []int) *Program {
 	}
 	sliced.Settings = p.Settings
 	return sliced
+}
+
+// withDecided returns the properties that p leaves out, and some more.
+func (p *Program) withDecided(more []int) map[int]bool {
+	decided := map[int]bool{}
+	maps.Copy(decided, p.opt.decided)
+	for _, i := range more {
+		decided[i] = true
+	}
+	return decided
 }
 
 // Projection implements [model.Slice].

@@ -4,6 +4,7 @@ import (
 	"sort"
 
 	"lockcheck/model"
+	"lockcheck/model/murphi/syntax"
 )
 
 // Words implements [model.System].
@@ -24,6 +25,7 @@ func (p *Program) Rules() []model.RuleInfo {
 	for _, t := range p.rules {
 		r := t.rule
 		info := model.RuleInfo{Name: r.Title, Fault: r.Ann.Fault != nil, Off: p.Tree.Rules[t.index].Off, Actor: r.ActorParam(), ActorOffset: -1}
+		info.Off = info.Off || p.onlyStalls(t.index)
 		if info.Actor >= 0 {
 			info.ActorOffset = t.params[info.Actor].offset
 		}
@@ -36,8 +38,12 @@ func (p *Program) Rules() []model.RuleInfo {
 func (p *Program) Properties() []model.PropertyInfo {
 	var infos []model.PropertyInfo
 	for _, t := range p.props {
+		kind := t.rule.Prop
+		if p.opt.forgetsStalls && kind == syntax.Liveness { // it is always true here, so no sweep is needed
+			kind = syntax.Invariant
+		}
 		infos = append(infos, model.PropertyInfo{
-			Name: t.rule.Title, Kind: t.rule.Prop, Instances: int(t.count), Tree: t.rule.Index,
+			Name: t.rule.Title, Kind: kind, Instances: int(t.count), Tree: t.rule.Index,
 		})
 	}
 	return infos

@@ -1,0 +1,183 @@
+package vm
+
+import (
+	"fmt"
+	"math/bits"
+	"slices"
+	"sync"
+
+	"lockcheck/model/murphi/syntax"
+)
+
+// Most states under many faults differ only in who is paused, delayed or cut off. This file derives a
+// program that forgets such stalls, and stalls_code.go compiles it. docs/internals/engine.md has the
+// argument for its soundness.
+
+// stallRole marks the variables that a program may try to forget.
+const stallRole = "stall"
+
+// mergedCodes is the set of a leaf's codes that a program does not tell apart. It stores the lowest
+// in place of the others.
+type mergedCodes uint16
+
+const maxMergedCodes = 16
+
+func (m mergedCodes) has(code uint64) bool { return m>>code&1 == 1 }
+func (m mergedCodes) stored() uint64       { return uint64(bits.TrailingZeros16(uint16(m))) }
+
+// ForgetStalls returns a slice for some invariants that also forgets as much as it can of the variables
+// with the role stall, or nil if it can forget nothing.
+//
+// Under [Program.Projection], each step of p is a step of the result or changes nothing, and each failure
+// is a failure. But the result has further steps. So a search of it shows only that the invariants
+// hold and that nothing fails. All its other properties are invariants that always hold, or covers
+// that are never reached.
+func (p *Program) ForgetStalls(invariants []string) *Program {
+	if p.whole == nil {
+		return p.forgetStalls(invariants)
+	}
+	// All the programs that are restricted from one share the result.
+	derive := sync.OnceValue(func() *Program { return p.whole.forgetStalls(invariants) })
+	once, _ := p.whole.slices.LoadOrStore(fmt.Sprintf("stalls %q", invariants), derive)
+	if shared := once.(func() *Program)(); shared != nil {
+		return shared.RestrictTo(p.Tree)
+	}
+	return nil
+}
+
+func (p *Program) forgetStalls(invariants []string) *Program {
+	if p.opt.Open || p.opt.Bounded || !p.ranked() || len(p.proposedStalls()) == 0 {
+		return nil
+	}
+	var others []int
+	for i, t := range p.props {
+		if t.rule.Prop != syntax.Invariant || !slices.Contains(invariants, t.rule.Title) {
+			others = append(others, i)
+		}
+	}
+
+	sliced := p.slice(others)
+	if sliced == nil {
+		sliced = new(*p)
+		sliced.opt.decided = p.withDecided(others)
+	}
+	return sliced.withoutStalls()
+}
+
+// withoutStalls begins by merging all values of each proposed variable, and separates those that
+// relevant code tests until there are none.
+func (p *Program) withoutStalls() *Program {
+	for merged := p.proposedStalls(); len(merged) > 0; {
+		coarse := new(*p)
+		coarse.whole, coarse.slices = nil, new(sync.Map)
+		coarse.opt.forgetsStalls = true
+		c, err := coarse.emitMain(p.main.layout.withMerged(merged), nil)
+		if err != nil || len(c.pending) > 0 { // a call that is not inlined may read anything
+			return nil
+		}
+		c.frame = c.used
+		c.dropProven()
+		c.dropIdleStores()
+
+		needed, ok := neededStalls(c.bytecode, p.Tree.Ordinals, p.opt.decided)
+		if !ok {
+			return nil
+		}
+		if len(needed) == 0 {
+			return coarse.finishWithoutStalls(c)
+		}
+		for slot, codes := range needed {
+			merged[slot] &^= codes
+			if bits.OnesCount16(uint16(merged[slot])) < 2 {
+				delete(merged, slot)
+			}
+		}
+	}
+	return nil
+}
+
+func (p *Program) finishWithoutStalls(c *compiler) *Program {
+	for pc, in := range c.code {
+		if in.op == opJumpUnknown { // both ways have the same outcome
+			c.skip(pc)
+		}
+	}
+	if p.finishMain(c) != nil {
+		return nil
+	}
+
+	// A rule such as Pause now changes nothing, and most transitions would be of that kind.
+	rules := &c.chains[ruleChain]
+	for i, bl := range rules.blocks {
+		firesLast := c.code[bl.to-1].op == opFire
+		if firesLast && c.changesNothing(bl) {
+			rules.groups[i/64].blocks &^= 1 << (i % 64)
+		}
+	}
+	return p
+}
+
+// onlyStalls reports whether a program has dropped all instances of a rule along with its stalls.
+func (p *Program) onlyStalls(rule int) bool {
+	if !p.opt.forgetsStalls {
+		return false
+	}
+	rules := &p.main.chains[ruleChain]
+	for i, bl := range rules.blocks {
+		if bl.table == rule && rules.groups[i/64].blocks>>(i%64)&1 == 1 {
+			return false
+		}
+	}
+	return true
+}
+
+// changesNothing reports whether a block that ends by firing can neither write nor fail before that.
+func (b *bytecode) changesNothing(bl block) bool {
+	return b.plain(bl.entry, bl.to-1, readOnly) && !b.canFail(bl.entry, bl.to)
+}
+
+// proposedStalls returns, by slot, all codes of the boolean and enum leaves with the role stall.
+func (p *Program) proposedStalls() map[string]mergedCodes {
+	l := p.main.layout
+	proposed := map[string]mergedCodes{}
+	for i, v := range p.Tree.Vars {
+		if v.Role != stallRole {
+			continue
+		}
+		for n := int(l.base[i]); n < int(l.base[i])+l.sizes.of(v.Type); n++ {
+			if codes := l.possibleCodes(n); codes != 0 {
+				proposed[l.leaves[n].slot] = codes
+			}
+		}
+	}
+	return proposed
+}
+
+// possibleCodes returns the codes that leaf n may have, or none if they cannot be merged.
+func (l *layout) possibleCodes(n int) (codes mergedCodes) {
+	t, f := l.leaves[n].typ, &l.fields[n]
+	if t.Kind != syntax.Enum || t.Count() > maxMergedCodes || f.undef || f.mask == 0 {
+		return 0
+	}
+	for value := range t.Count() {
+		if !l.neverHas(n, value) {
+			codes |= 1 << (value - f.bias)
+		}
+	}
+	return codes
+}
+
+// withMerged returns l with some codes merged, by slot. Every leaf keeps its bits.
+func (l *layout) withMerged(merged map[string]mergedCodes) *layout {
+	coarse := new(*l)
+	coarse.fields = slices.Clone(l.fields)
+	for n := range coarse.fields {
+		coarse.fields[n].merged = merged[l.leaves[n].slot]
+	}
+	return coarse
+}
+
+// isForgotten reports whether all values of leaf n are merged.
+func (l *layout) isForgotten(n int) bool {
+	return l.fields[n].merged != 0 && l.fields[n].merged == l.possibleCodes(n)
+}
