@@ -119,6 +119,7 @@ func BenchmarkLargeCheck(b *testing.B) {
 		{args: "check redlock --nodes 3 --faults all --format json", status: 1},
 		{args: "check zkqueue-fencing --clients 4"},
 		{args: "check ttl-fencing --clients 5 --property no-stale-write"},
+		{args: "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache --clients 3"},
 		{args: "compare --no-cache"},
 	})
 }

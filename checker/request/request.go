@@ -105,6 +105,9 @@ type Limits struct {
 	// SliceAfter is the number of states beyond which a search may drop the variables
 	// that no undecided property depends on. It changes only counts. 0 is 500,000.
 	SliceAfter int64
+	// HarmStates limits the search without stalls, which tries to rule out lost data once Quick has
+	// stopped at a lesser harm. 0 is 5 million, or with Headline no search. MaxStates replaces it.
+	HarmStates int64
 	Strict     bool // report INCOMPLETE instead of SAFE if a cover is never reached
 
 	AllShortest bool  // count the shortest counterexamples

@@ -203,6 +203,7 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.Selected }},
 	{Scope: Result, field: func(r *Request) any { return &r.Headline }},
 	{Scope: Result, field: func(r *Request) any { return &r.SliceAfter }},
+	{Scope: Result, field: func(r *Request) any { return &r.HarmStates }},
 	{Scope: Result, field: func(r *Request) any { return &r.MustHold }},
 	{Scope: Resources, field: func(r *Request) any { return &r.ShortAdvice }},
 	{Scope: Resources, field: func(r *Request) any { return &r.InMemory }},

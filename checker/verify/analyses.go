@@ -47,7 +47,7 @@ func (a *Advisor) Advise(ctx context.Context, p *Plan, spared []string, repair *
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 
-	query := exposure.Query{Kinds: noKinds(), Reading: spared != nil, Spared: append([]string{"pause"}, spared...)}
+	query := exposure.Query{Kinds: noKinds(), Reading: spared != nil, Spared: append([]string{"pause"}, spared...), Tolerated: spared}
 	if repair != nil {
 		query.RepairOf = new(a.withSharedCache(repair))
 	}

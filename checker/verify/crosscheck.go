@@ -14,6 +14,7 @@ type compiled struct {
 	program *vm.Program
 	once    sync.Once
 	err     error
+	proofs  sync.Map // see [Plan.searchCoarse]
 }
 
 // crossCheck compares the compiled model with the interpreter on a sample of states,

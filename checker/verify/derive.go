@@ -241,7 +241,11 @@ func (r runner) WithDurations(values map[string]*big.Rat) (subject.Check, error)
 // model, an untimed result is also held to the request's durations.
 func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Result, error) {
 	s := searchSettings{Limits: r.limitsFor(effort), noTraces: effort.NoTraces, sliced: effort.Sliced, until: effort.Until}
-	res, err := r.search(ctx, s)
+	search := r.search
+	if effort.ForgetStalls {
+		search = r.proveOrSearch
+	}
+	res, err := search(ctx, s)
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
 	if err != nil || needsOwnTraces {
 		return res, err

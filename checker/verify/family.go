@@ -24,8 +24,8 @@ type family struct {
 }
 
 // sharedStates is the size beyond which an untimed search gets a program of its own, which
-// has narrower states and less code.
-const sharedStates = 100_000
+// has narrower states and less code. It then starts again, which no search for a repair should have to.
+const sharedStates = 200_000
 
 // everyFault returns faults together with the model's other kinds, each of which may occur budget times.
 func everyFault(m *murphi.Model, faults []murphi.FaultBudget, budget int) murphi.FaultSet {

@@ -65,6 +65,11 @@ func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) 
 	if err != nil {
 		return nil, err
 	}
+	if qualify {
+		if own, err = p.ruleOutDataLoss(ctx, own, s); err != nil {
+			return nil, err
+		}
+	}
 	evidence, err := p.inquire(ctx, need, own, s, verdictSteps())
 	if err != nil {
 		return nil, err

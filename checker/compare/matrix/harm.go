@@ -2,6 +2,7 @@ package matrix
 
 import (
 	"cmp"
+	"math"
 	"slices"
 	"strings"
 
@@ -24,6 +25,18 @@ const (
 
 // gatesHarm reports whether the exit status depends on what an UNSAFE cell violates.
 func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDataLoss }
+
+// harmStates returns the [verify.Limits.HarmStates] of the cells, whose own checks try that search
+// before the exact ones in this file.
+func (t *Table) harmStates() int64 {
+	switch {
+	case t.req.gatesHarm():
+		return math.MaxInt64
+	case t.Selected:
+		return followUpStates
+	}
+	return 0
+}
 
 // harms returns the properties of a result that decide its harm and have the given decision. Those
 // are the properties about lost data, and the model's most severe one. It returns nil if the result

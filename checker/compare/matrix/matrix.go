@@ -373,6 +373,7 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 	req := &c.request.Request
 	req.Faults, req.Pause, req.Delay = faults, lengthIn(faults, target, "pause", req.Pause), lengthIn(faults, target, "delay", req.Delay)
 	req.Headline, req.Quick = true, len(req.Properties) == 0
+	req.HarmStates = t.harmStates()
 	if !target.hasDurations() {
 		c.anyLength = req.Pause+req.Delay != ""
 		req.Timed, req.Pause, req.Delay = false, "", ""

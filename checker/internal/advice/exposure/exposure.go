@@ -78,6 +78,8 @@ type Query struct {
 	RepairOf *subject.Check
 	// Repairs is the search for that fix, if the caller has one.
 	Repairs *repair.Search
+	// Tolerated are faults that are known not to break the lock alone, so they need no fix.
+	Tolerated []string
 	// Thorough gives each search a larger budget, and tries the fix under each of Kinds.
 	Thorough bool
 }
@@ -105,7 +107,7 @@ func Survey(ctx context.Context, check subject.Check, query Query) (*report.Expo
 		if !query.Thorough {
 			fixTable = newTable(*query.RepairOf, checkBudget)
 		}
-		fixTable.findFix(ctx, e)
+		fixTable.findFix(ctx, e, query.Tolerated)
 	}
 
 	e.Faults = t.column(ctx, scenario{beside: query.Beside})
@@ -122,7 +124,7 @@ func Survey(ctx context.Context, check subject.Check, query Query) (*report.Expo
 // findFix sets e.Fix for the violation that the table's check shows, and shrinks that check if a
 // smaller one has the violation too. For a check without a violation, it looks for the fix of
 // another fault.
-func (t *table) findFix(ctx context.Context, e *report.Exposure) {
+func (t *table) findFix(ctx context.Context, e *report.Exposure, tolerated []string) {
 	own, err := t.check.With(subject.Change{Task: "repairs"}) // a copy, because the caller may be searching t.check
 	if err != nil {
 		return
@@ -141,6 +143,7 @@ func (t *table) findFix(ctx context.Context, e *report.Exposure) {
 	if i := slices.Index(kinds, "pause"); i > 0 {
 		kinds[0], kinds[i] = kinds[i], kinds[0]
 	}
+	kinds = slices.DeleteFunc(kinds, func(kind string) bool { return slices.Contains(tolerated, kind) })
 	t.fixFirstOf(ctx, e, kinds)
 }
 

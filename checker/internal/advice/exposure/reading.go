@@ -4,6 +4,7 @@ import (
 	"context"
 	"math/big"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockcheck/checker/internal/advice/subject"
@@ -115,13 +116,17 @@ func (t *table) reading(ctx context.Context, repair params, extraFaults []string
 // faults, and then under each of extraFaults alone. The effect has a kind and flags only if it
 // needs an extra fault.
 func (t *table) firstHarm(ctx context.Context, changed params, property string, extraFaults []string) report.FaultEffect {
+	// With two clients, compiling the model without stalls costs more than these searches.
+	clients, _ := strconv.Atoi(t.check.Settings.Params[t.check.FlagOf("clients")])
+	effort := subject.Effort{States: t.budget.reading, ForgetStalls: clients > 2 && t.guarded(changed) && property == lostUpdate}
+
 	decide := func(faults subject.Change) cell {
 		faults.Properties = []string{property}
 		derived, ok := t.derive(ctx, scenario{repair: changed}, faults)
 		if !ok {
 			return undecided
 		}
-		return t.classify(ctx, derived, t.budget.reading)
+		return t.classifyWith(ctx, derived, effort)
 	}
 
 	// A pause usually suffices, whereas all the check's faults together can take millions of states.

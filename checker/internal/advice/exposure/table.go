@@ -313,10 +313,15 @@ func (t *table) measureSizes(ctx context.Context, faulty subject.Check, kind, si
 
 // classify searches a check, and returns its most severe harm.
 func (t *table) classify(ctx context.Context, check subject.Check, states int64) cell {
+	return t.classifyWith(ctx, check, subject.Effort{States: states})
+}
+
+func (t *table) classifyWith(ctx context.Context, check subject.Check, effort subject.Effort) cell {
 	if check.Asked.Timed {
-		states /= probe.ZoneCost
+		effort.States /= probe.ZoneCost
 	}
-	answer, err := probe.Decide(ctx, check, subject.Effort{States: states, Headline: true})
+	effort.Headline = true
+	answer, err := probe.Decide(ctx, check, effort)
 	t.recordBug(err)
 
 	effect := report.Classify(answer.Result, words.Severe(check.Properties))

@@ -112,6 +112,9 @@ type Effort struct {
 	Headline bool  // stop once the most severe property is violated
 	NoTraces bool  // only decide the properties
 	Sliced   bool  // drop the variables that no property depends on, even in a small search
+	// ForgetStalls first tries to prove the properties without the model's stalls. The result then has
+	// neither covers nor counts of rules.
+	ForgetStalls bool
 	// Until stops the search once all of these properties are violated.
 	Until []string
 	// TimedTraces accepts the traces of a timed search, if the durations overturn an untimed result.

@@ -1,0 +1,148 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/search/crosscheck"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/report"
+	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
+	"lockcheck/model/vm"
+)
+
+// harmStates is the default of [Limits.HarmStates].
+const harmStates = 5_000_000
+
+// ruleOutDataLoss returns own with its invariants about lost data decided, if a search that forgets stalls
+// proves them. A violation in that search may be no run of the model, so it decides nothing.
+func (p *Plan) ruleOutDataLoss(ctx context.Context, own *checker.Result, s searchSettings) (*checker.Result, error) {
+	invariants := undecidedDataLoss(own)
+	if invariants == nil || !p.stoppedBeforeDataLoss(own, s) || !p.mayForgetStalls(s) {
+		return own, nil
+	}
+	s.MaxStates = cmp.Or(s.MaxStates, s.HarmStates, harmStates)
+	found, err := p.searchWithoutStalls(ctx, invariants, s)
+	if err != nil || found == nil {
+		return own, probe.Bug(err)
+	}
+
+	res := new(*own)
+	if !report.Reproducible(found) { // so that no cache keeps the result
+		res.Limit = &checker.Limit{Kind: found.Limit.Kind, Value: found.Limit.Value, Depth: own.Limit.Depth}
+	}
+	if found.Verdict != checker.Safe {
+		return res, nil
+	}
+
+	res.Properties = slices.Clone(own.Properties)
+	for i, q := range res.Properties {
+		searched := q.Kind == property.Invariant && slices.Contains(invariants, q.Name)
+		isFailure := q.Kind == property.Assert || q.Kind == property.RunTime // any would have ended the search
+		if q.Decision == checker.Undecided && (searched || isFailure) {
+			res.Properties[i].Decision = checker.Holds
+		}
+	}
+	return res, nil
+}
+
+// stoppedBeforeDataLoss reports whether a search has stopped by itself after a violation, and its
+// caller would gain from knowing that no data is lost.
+func (p *Plan) stoppedBeforeDataLoss(own *checker.Result, s searchSettings) bool {
+	stoppedByItself := own.Limit != nil && own.Limit.Kind == checker.LimitBudget
+	wanted := s.HarmStates > 0 || !s.Headline
+	if !stoppedByItself || !wanted {
+		return false
+	}
+	// Otherwise the proof would have to be confirmed by a timed search, which has no budget.
+	return p.durationNeed() != report.Required || p.Coverage(nil) == report.AllDurations
+}
+
+// proveOrSearch is [Plan.search] for a caller that needs only the decisions.
+func (p *Plan) proveOrSearch(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	isGoal := func(r *murphi.Rule) bool { return r.Prop == murphi.Liveness && slices.Contains(p.Properties, r.Title) }
+	onlyInvariants := p.Deadlock == checker.DeadlockOff && !slices.ContainsFunc(p.Model.Properties, isGoal)
+	if !onlyInvariants || !p.mayForgetStalls(s) {
+		return p.search(ctx, s)
+	}
+
+	found, err := p.searchWithoutStalls(ctx, p.Properties, s)
+	if probe.Bug(err) != nil {
+		return nil, err
+	}
+	if found == nil || found.Verdict != checker.Safe {
+		return p.search(ctx, s)
+	}
+	found.Covers, found.Rules = nil, nil
+	return found, nil
+}
+
+// mayForgetStalls reports whether a search is of a kind that may be sliced, and has no limit on its depth.
+func (p *Plan) mayForgetStalls(s searchSettings) bool {
+	needsWholeStates := p.Request.Timed || p.Request.Prove || s.RunDir != "" || s.cluster != nil || p.Deadlock == checker.DeadlockStuttering
+	return !needsWholeStates && s.MaxDepth == nil && p.options(s).SliceAfter > 0
+}
+
+// searchWithoutStalls returns nil if the model has no stalls that it can forget.
+func (p *Plan) searchWithoutStalls(ctx context.Context, invariants []string, s searchSettings) (*checker.Result, error) {
+	if p.System == nil {
+		p = new(*p) // the shared program would slow down its exact search
+		p.useSharedProgram()
+	}
+	whole, isCompiled := p.System.(*vm.Program)
+	if !isCompiled || p.compiled == nil {
+		return nil, nil
+	}
+	coarse := whole.ForgetStalls(invariants)
+	if coarse == nil {
+		return nil, nil
+	}
+
+	res, err := p.searchCoarse(ctx, coarse, invariants, s)
+	if err != nil {
+		return nil, err
+	}
+	if res.Verdict != checker.Safe || p.advisory {
+		return res, nil
+	}
+
+	const minSampled, maxSampled = 300, 5000
+	switch err := crosscheck.Simulates(coarse, whole, invariants, int(min(minSampled+res.States/1000, maxSampled))); {
+	case errors.Is(err, crosscheck.ErrInvalidModel): // the exact search reports it
+		return nil, nil
+	case err != nil:
+		return nil, &checker.InternalError{Model: p.Target.Name, Reason: err.Error()}
+	}
+	return res, p.crossCheck(res.Transitions)
+}
+
+// searchCoarse searches a program without stalls. That program is the same under a pause, a delay or
+// a partition, so such plans share a proof.
+func (p *Plan) searchCoarse(ctx context.Context, coarse *vm.Program, invariants []string, s searchSettings) (*checker.Result, error) {
+	key := fmt.Sprintf("%q %d %v", invariants, s.MaxStates, coarse.Rules())
+	if proof, ok := p.compiled.proofs.Load(key); ok {
+		return new(proof.(checker.Result)), nil
+	}
+
+	limits := Limits{MaxStates: s.MaxStates, First: true, Workers: s.Workers, Memory: s.Memory, InMemory: s.InMemory}
+	opt := engineLimits(limits)
+	opt.NoTraces = true
+	opt.Progress = p.options(searchSettings{task: "lost data"}).Progress
+	res, err := searchSystem(request.BeginSearch(ctx), coarse, opt, limits, "")
+	if err != nil {
+		return nil, err
+	}
+	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && s.Timeout > 0 {
+		res.Limit.Value = s.Timeout.String()
+	}
+	if res.Verdict == checker.Safe {
+		p.compiled.proofs.Store(key, *res)
+	}
+	return res, nil
+}
