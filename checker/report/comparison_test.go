@@ -218,3 +218,15 @@ func TestSliceIsNotComparedWithABaselineWithoutCounts(t *testing.T) {
 		t.Errorf("got %+v, without comparing %v", c.Tally(), b.Uncompared)
 	}
 }
+
+func TestPinSaysWhatItFound(t *testing.T) {
+	for found, want := range map[string]string{
+		report.PinNew:  "ttl is new",
+		report.PinGone: "ttl is gone",
+		"5s":           `ttl is pinned as "30s", but is now "5s"`,
+	} {
+		if got := (report.Difference{Kind: "pin", Name: "ttl", Want: "30s", Got: found}).String(); got != want {
+			t.Errorf("got %q, want %q", got, want)
+		}
+	}
+}

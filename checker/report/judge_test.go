@@ -24,6 +24,9 @@ func TestJudge(t *testing.T) {
 	uncovered := func(k *report.Compared) { k.Uncovered = "the job is not modelled" }
 	pending := func(k *report.Compared) { k.Pending = "a search did not finish" }
 	unvetted := func(k *report.Compared) { k.Report.CaveatList = report.CaveatList{{Unfinished: true}} }
+	thirdClient := func(decisions string) func(*report.Compared) {
+		return func(k *report.Compared) { k.ThirdClient = &report.Report{Result: outcome(decisions)} }
+	}
 	failOn := func(k *report.Compared) {
 		k.Caveats = report.CaveatList{{Kind: report.CaveatUntested, Unfinished: true}}
 		k.FailOn = []report.CaveatKind{report.CaveatVacuous}
@@ -50,6 +53,12 @@ func TestJudge(t *testing.T) {
 		{"another job", "++", safe, nil, uncovered, "open"},
 		{"the model may have a mistake", "++", safe, nil, unvetted, "open"},
 		{"a caveat may be missing", "++", report.Wanted{}, nil, failOn, "open"},
+		{"a third client loses data", "++", safe, nil, thirdClient("-?"), "fails"},
+		{"also beside a lesser harm", "+-", noLoss, nil, thirdClient("-?"), "fails"},
+		{"it does a lesser harm", "++", safe, nil, thirdClient("+-"), "passes"},
+		{"its search was cut short", "++", safe, nil, thirdClient("??"), "open"},
+		{"a baseline is about two clients", "++", baseline, wasSafe, thirdClient("-?"), "passes"},
+		{"and does not wait for a third", "++", baseline, wasSafe, thirdClient("??"), "passes"},
 		{"as stored", "++", baseline, wasSafe, nil, "passes"},
 		{"no longer safe", "?-", baseline, wasSafe, nil, "fails"},
 		{"no longer decided", "??", baseline, wasSafe, nil, "open"},
