@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/request"
+	"lockcheck/model"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -134,15 +135,29 @@ func (p *Plan) searchCoarse(ctx context.Context, coarse *vm.Program, invariants 
 	opt := engineLimits(limits)
 	opt.NoTraces = true
 	opt.Progress = p.options(searchSettings{task: "lost data"}).Progress
-	res, err := searchSystem(request.BeginSearch(ctx), coarse, opt, limits, "")
+	system := &widening{Program: coarse}
+	res, err := searchSystem(request.BeginSearch(ctx), system, opt, limits, "")
 	if err != nil {
 		return nil, err
 	}
 	if res.Limit != nil && res.Limit.Kind == checker.LimitTime && s.Timeout > 0 {
 		res.Limit.Value = s.Timeout.String()
 	}
-	if res.Verdict == checker.Safe {
+	if res.Verdict == checker.Safe && !system.widened {
 		p.compiled.proofs.Store(key, *res)
 	}
 	return res, nil
+}
+
+// widening records that a search has needed room for more tokens. The wider program is compiled for
+// the faults of one plan, so its proof says nothing about the others.
+type widening struct {
+	*vm.Program
+	widened bool
+}
+
+// WithRoom implements [model.Roomier].
+func (w *widening) WithRoom() model.System {
+	w.widened = true
+	return w.Program.WithRoom()
 }

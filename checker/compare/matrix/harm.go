@@ -2,7 +2,6 @@ package matrix
 
 import (
 	"cmp"
-	"math"
 	"slices"
 	"strings"
 
@@ -27,12 +26,9 @@ const (
 func (r Request) gatesHarm() bool { return r.Baseline || r.Expect == report.NoDataLoss }
 
 // harmStates returns the [verify.Limits.HarmStates] of the cells, whose own checks try that search
-// before the exact ones in this file.
+// before the exact ones in this file. Even a gate limits it, because forgetting stalls can add states.
 func (t *Table) harmStates() int64 {
-	switch {
-	case t.req.gatesHarm():
-		return math.MaxInt64
-	case t.Selected:
+	if t.Selected || t.req.gatesHarm() {
 		return followUpStates
 	}
 	return 0
