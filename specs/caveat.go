@@ -29,6 +29,9 @@ type Caveat struct {
 	// to those that give, or do not give, these flags. [Entry.CaveatsFor] omits such a caveat.
 	Below map[string]time.Duration `yaml:"below"`
 	Given map[string]bool          `yaml:"given"`
+
+	// Selected limits it to requests that name this property. [Entry.CaveatsFor] ignores that.
+	Selected string `yaml:"selected"`
 }
 
 // completeText makes the text of a loaded caveat begin with its assumption.

@@ -52,7 +52,7 @@ func TestPauseMistakesAreDetected(t *testing.T) {
 		{"ttl.murphi", "return work_is_bounded() & works(c)", "return work_is_bounded() & running(c) & works(c)"},
 		{"ttl.murphi", "running(c) & has_token(c) & may_write(c)", "has_token(c) & may_write(c)"},
 		{"redlock.murphi", "[0, WORK] while at[c].phase = written", "[0, WORK]"},
-		{"sqs.murphi", "[0, WORK] while believes(c)", "[0, WORK]"},
+		{"sqs.murphi", "[0, WORK] while HOLD = fits & believes(c)", "[0, WORK]"},
 	} {
 		files := fstest.MapFS{}
 		for _, source := range loadSpec(t, Files(), c.spec).Sources {

@@ -115,17 +115,25 @@ func (c *Compared) differences(wanted []WantedProperty) (all []Difference) {
 	return all
 }
 
-// rulesOutDataLoss reports whether SAFE or [NoDataLoss] is expected.
-func (w Wanted) rulesOutDataLoss() bool { return w.NoDataLoss || w.Verdict == words.Safe }
+// rulesOut reports whether a property is about lost data, and its violation would fail the expectation.
+func (w Wanted) rulesOut(property string) bool {
+	return words.LosesData(property) && (w.NoDataLoss || w.Verdict == words.Safe || w.expectsToHold(property))
+}
+
+// awaitsThirdClient reports whether the expectation needs a search with a third client that was cut short.
+func (c *Compared) awaitsThirdClient() bool {
+	cutShort := c.ThirdClient != nil && c.ThirdClient.Result.Verdict == checker.Incomplete
+	return cutShort && slices.ContainsFunc(propertyNames(c.Report.Result), c.Wanted.rulesOut)
+}
 
 // lossWithThirdClient returns an error if the expectation holds only for two clients.
 func (c *Compared) lossWithThirdClient() []Difference {
-	if c.ThirdClient == nil || !c.Wanted.rulesOutDataLoss() {
+	if c.ThirdClient == nil {
 		return nil
 	}
 	const flags = "--clients 3"
 	for _, p := range c.ThirdClient.Result.Properties {
-		if p.Decision == checker.Violated && words.LosesData(p.Name) {
+		if p.Decision == checker.Violated && c.Wanted.rulesOut(p.Name) {
 			return []Difference{{Severity: Error, From: "suite", Kind: "property", Name: p.Name, Want: words.Holds, Got: "violated with " + flags, With: flags}}
 		}
 	}
@@ -148,7 +156,7 @@ func (c *Compared) pending() string {
 	switch {
 	case c.Pending != "":
 		return c.Pending
-	case c.Wanted.rulesOutDataLoss() && c.ThirdClient != nil && c.ThirdClient.Result.Verdict == checker.Incomplete:
+	case c.awaitsThirdClient():
 		return "the search with a third client did not finish: " + LimitText(c.ThirdClient.Result.Limit)
 	case c.reliesOnSafety() && c.Report.CaveatList.unfinished():
 		return "the search for common mistakes in the model did not finish"

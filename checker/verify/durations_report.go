@@ -101,9 +101,15 @@ func (p *Plan) blameDuration(ctx context.Context) string {
 	for _, d := range slices.Backward(p.Settings.Durations) {
 		others := maps.Clone(given)
 		delete(others, d.Flag)
-		if len(others) < len(given) && p.isSafeWith(ctx, others) {
-			return "your durations cause this: it is SAFE without --" + d.Flag + " " + phrase.Quote(given[d.Flag])
+		if len(others) == len(given) || !p.isSafeWith(ctx, others) {
+			continue
 		}
+		note := "your durations cause this: it is SAFE without --" + d.Flag + " " + phrase.Quote(given[d.Flag])
+		feature := d.Ann.Implies
+		if slices.Contains(p.Request.Origins, implication{d.Flag, feature}.origin(given[d.Flag])) {
+			note += ", if you give --" + feature.Flag + " " + feature.Value
+		}
+		return note
 	}
 	return "the durations cause this: a check that ignores them misses it"
 }

@@ -115,11 +115,11 @@ func TestMarginReusesTheGraphOfTheVerdict(t *testing.T) {
 
 // The shared program stops at sharedStates, which is no limit of the request.
 func TestSearchThatOutgrowsTheSharedProgramGoesOn(t *testing.T) {
-	const side = 317 // its square is just above sharedStates
-	const grid = header + `var x, y: 0..316; startstate begin x := 0; y := 0; end;
-rule x < 316 ==> begin x := x + 1; end;
-rule begin y := (y + 1) % 317; end;
-invariant "inside" x + y <= 632;`
+	const side = 448 // its square is just above sharedStates
+	const grid = header + `var x, y: 0..447; startstate begin x := 0; y := 0; end;
+rule x < 447 ==> begin x := x + 1; end;
+rule begin y := (y + 1) % 448; end;
+invariant "inside" x + y <= 894;`
 	for limit, want := range map[int64]checker.Verdict{0: checker.Safe, 2 * sharedStates: checker.Safe, 1000: checker.Incomplete} {
 		p := plan(grid, func(r *Request) { r.Headline, r.MaxStates = true, limit })
 		res := must(p.Check(t.Context())).Result

@@ -4,7 +4,10 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 
+	"lockcheck/checker/internal/advice/limits"
+	"lockcheck/checker/internal/advice/relevance"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
@@ -20,9 +23,13 @@ type implication struct {
 	feature syntax.ParamValue
 }
 
-// withFeatures returns a resolved request with the features that its settings turn on, and the flags of
-// those settings.
-func (t *Target) withFeatures(req Request) (changed Request, causes []string) {
+// origin is the entry of [Request.Origins] for the setting with this value.
+func (x implication) origin(value string) string {
+	return fmt.Sprintf("--%s %s turns on --%s %s", x.flag, value, x.feature.Flag, x.feature.Value)
+}
+
+// withFeatures returns a resolved request with the features that its settings turn on, and lists those.
+func (t *Target) withFeatures(req Request) (changed Request, applied []implication) {
 	if len(req.Params) == 0 {
 		return req, nil
 	}
@@ -39,17 +46,48 @@ func (t *Target) withFeatures(req Request) (changed Request, causes []string) {
 			staysOff[x.feature.Flag] = off
 		default:
 			req.Params[x.feature.Flag] = x.feature.Value
-			origin := fmt.Sprintf("--%s %s turns on --%s %s", x.flag, req.Params[x.flag], x.feature.Flag, x.feature.Value)
-			req.Origins = append(slices.Clip(req.Origins), origin)
-			causes = append(causes, x.flag)
+			req.Origins = append(slices.Clip(req.Origins), x.origin(req.Params[x.flag]))
+			applied = append(applied, x)
 		}
 	}
 	req.Params = subject.Merged(staysOff, req.Params)
-	return req, causes
+	return req, applied
+}
+
+// noteUse keeps the warnings about ignored flags to those that the user gave. A setting is in use if
+// its feature is.
+func (p *Plan) noteUse(x implication) {
+	if relevance.Uses(p.config(), x.feature.Flag) {
+		p.used = append(p.used, x.flag)
+	}
+	p.used = append(p.used, x.feature.Flag)
+}
+
+// varying returns p with the features of some durations that a threshold or a map varies, so that
+// each value gets the verdict that a check of it would. A name may be followed by "=" and a range.
+func (p *Plan) varying(names ...string) (*Plan, error) {
+	req := p.current()
+	for _, name := range names {
+		name, _, _ = strings.Cut(name, "=")
+		d, exists := limits.DurationNamed(p.subject(), name)
+		if !exists || req.Literal || slices.Contains(p.Target.entry().Omit, d.Flag) {
+			continue
+		}
+		feature := d.Ann.Implies
+		if _, isOpen := p.Target.openFeature(&req, feature); isOpen {
+			req.Params = subject.Merged(req.Params, map[string]string{feature.Flag: feature.Value})
+			req.Origins = append(slices.Clip(req.Origins), fmt.Sprintf("varying --%s turns on --%s %s", d.Flag, feature.Flag, feature.Value))
+		}
+	}
+	if len(req.Params) == len(p.asked.Params) {
+		return p, nil
+	}
+	return p.replan(req, sameFaults)
 }
 
 // implications returns the request's durations, and its choices other than the default, that imply a
-// feature. A setting that the product does not have implies nothing.
+// feature. A setting that the product does not have implies nothing. Nor does a duration of zero, which
+// commonly means disabled.
 func (t *Target) implications(req *Request) (all []implication) {
 	entry := t.entry()
 	add := func(flag, neutral string, feature syntax.ParamValue) {
@@ -58,8 +96,12 @@ func (t *Target) implications(req *Request) (all []implication) {
 			all = append(all, implication{flag, feature})
 		}
 	}
-	for _, d := range t.Peek().Head.Durations {
-		add(d.Flag(), syntax.Never, d.Implies)
+	for _, d := range murphi.Durations(t.Peek()) {
+		value, err := d.Parse(req.Params[d.Flag])
+		isZero := err == nil && value.Sign() == 0
+		if !isZero {
+			add(d.Flag, syntax.Never, d.Ann.Implies)
+		}
 	}
 	for _, p := range murphi.Params(t.Peek()) {
 		add(p.Flag, cmp.Or(entry.Params[p.Flag], p.Default), p.Const.Param.Implies)

@@ -111,7 +111,8 @@ func (t *Target) planAsMeant(req Request, reuse func(*Plan) bool) (*Plan, error)
 		return p, p.configure(subject.Change{}, reuse)
 	}
 
-	req, used := t.withFeatures(req)
+	req, implied := t.withFeatures(req)
+	var used []string
 	p, firstErr := configure(req)
 	for err := firstErr; err != nil; {
 		var flag string
@@ -123,6 +124,9 @@ func (t *Target) planAsMeant(req Request, reuse func(*Plan) bool) (*Plan, error)
 		p, err = configure(req)
 	}
 	p.used = append(p.used, used...) // the check would differ without them, so they are not ignored
+	for _, x := range implied {
+		p.noteUse(x)
+	}
 	return p, nil
 }
 

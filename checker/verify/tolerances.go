@@ -107,6 +107,10 @@ func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error
 	if err := refuseRequirements(&p.Request, "--vary"); err != nil {
 		return nil, err
 	}
+	p, err := p.varying(r.Flag)
+	if err != nil {
+		return nil, err
+	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
 	t, err := limits.Threshold(ctx, p.subject(), limits.Range(r))
@@ -132,6 +136,10 @@ type Grid struct {
 // verdict is provably monotone, it checks only the cells near the border.
 func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
 	if err := refuseRequirements(&p.Request, "a map"); err != nil {
+		return nil, err
+	}
+	p, err := p.varying(g.X, g.Y)
+	if err != nil {
 		return nil, err
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)

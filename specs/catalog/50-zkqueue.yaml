@@ -10,7 +10,7 @@ not-applicable:
 restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 shared-caveats:
-  - {kind: assumed, when: {parent: container}, assumes: "each znode's name contains a GUID, so that a sequence number which returns names another znode"}
+  - {kind: assumed, when: {parent: container}, selected: no-wrong-release, assumes: "each znode's name contains a GUID, so that a sequence number which returns names another znode"}
 verdict: unsafe
 recipe: curator
 language: java

@@ -44,6 +44,7 @@ sources:
   stale: &file moxystudio/node-proper-lockfile lib/lockfile.js
   break: *file
   release: *file
+omit: [safety-margin]
 cannot-change: [fence, break, release]
 replacement: {title: "no option makes it safe. Use it only to avoid duplicate work, and set stale well above your longest pause"}
 verdict: unsafe

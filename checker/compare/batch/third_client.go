@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/request"
@@ -39,8 +40,10 @@ func (b *Batch) mayPassAsSafe(j *job) bool {
 	if losesData || res.Verdict == checker.Incomplete {
 		return false
 	}
+	keepsData := func(p suite.Setting) bool { return words.LosesData(p.Name) && p.Text == words.Holds }
 	return slices.ContainsFunc(j.checks, func(i int) bool {
 		expected := b.checks[i].Expect.Text
-		return expected == report.NoDataLoss || expected == words.Safe && res.Verdict == checker.Safe
+		passesAsSafe := expected == words.Safe && res.Verdict == checker.Safe
+		return passesAsSafe || expected == report.NoDataLoss || slices.ContainsFunc(b.checks[i].ExpectProperties, keepsData)
 	})
 }

@@ -181,12 +181,7 @@ func narrowedQuestion(r *report.Report) string {
 // uncheckedData says which kinds of lost data the request's own choice of properties omits, as a
 // clause, or returns "".
 func uncheckedData(r *report.Report) string {
-	var omitted []string
-	for _, s := range r.Skipped {
-		if s.Deselected && words.LosesData(s.Name) {
-			omitted = append(omitted, s.Name)
-		}
-	}
+	omitted := omittedDataLoss(r)
 	checksSome := slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool { return words.LosesData(q.Name) })
 	switch {
 	case omitted == nil:
@@ -195,6 +190,15 @@ func uncheckedData(r *report.Report) string {
 		return phrase.And(omitted) + " " + prose.Verb(len(omitted), "was", "were") + " not checked"
 	}
 	return "data loss was not checked"
+}
+
+func omittedDataLoss(r *report.Report) (omitted []string) {
+	for _, s := range r.Skipped {
+		if s.Deselected && words.LosesData(s.Name) {
+			omitted = append(omitted, s.Name)
+		}
+	}
+	return omitted
 }
 
 // checkedScope names the faults and requirements of a check, as a phrase that follows "SAFE".

@@ -19,7 +19,7 @@ func Conclusion(m *report.Matrix) string {
 		return ""
 	case brokenByThirdClient(m) != nil:
 		return prose.OneLine(someNames(brokenByThirdClient(m)) + " can lose data with a third client, which the cells below do not have.")
-	case all == nil:
+	case all == nil || leavesDataUnchecked(m):
 		return prose.OneLine(underSomeFaults(m))
 	case len(all) == 1:
 		return all[0].String()
@@ -30,6 +30,11 @@ func Conclusion(m *report.Matrix) string {
 	default:
 		return prose.OneLine(noGoodLock(all))
 	}
+}
+
+// leavesDataUnchecked reports whether --property omits lost data, so that the table can recommend no lock.
+func leavesDataUnchecked(m *report.Matrix) bool {
+	return len(m.Properties) > 0 && !slices.Contains(m.Properties, "all") && !slices.ContainsFunc(m.Properties, words.LosesData)
 }
 
 // brokenByThirdClient names the protocols that fail the table's gate only with a third client.

@@ -23,6 +23,14 @@ func HasRequirements(t *report.Tolerances) bool {
 // TolerancesAnswer returns the clause that opens a threshold summary. It reports unsafe settings
 // first, then answers the user's requirements, and otherwise names a fault that the lock survives.
 func TolerancesAnswer(t *report.Tolerances) string {
+	omitted := omittedDataLoss(t.Request)
+	if omitted != nil && !t.Unsafe {
+		return "data loss (" + phrase.And(omitted) + ") was not checked; apart from that, " + whatItSurvives(t)
+	}
+	return whatItSurvives(t)
+}
+
+func whatItSurvives(t *report.Tolerances) string {
 	isRunTimeError := func(c report.Caveat) bool { return c.Step == report.RunTimeError }
 	switch {
 	case slices.ContainsFunc(t.Request.CaveatList, isRunTimeError):

@@ -87,6 +87,9 @@ func (c check) idComesWithGrant() report.CaveatList {
 // declaredCaveats returns the entry's caveats that apply to the check.
 func (c check) declaredCaveats() report.CaveatList {
 	applying := c.Entry.CaveatsFor(c.Settings.Params, c.faultKinds(), c.Properties, c.Asked.Timed)
+	applying = slices.DeleteFunc(applying, func(caveat specs.Caveat) bool {
+		return caveat.Selected != "" && !slices.Contains(c.Asked.Properties, caveat.Selected)
+	})
 	for _, caveat := range c.Entry.Caveats {
 		if c.hasShortDurations(caveat) {
 			applying = append(applying, caveat)

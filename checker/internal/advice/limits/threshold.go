@@ -80,15 +80,16 @@ func varied(p subject.Check, name, flag string) (murphi.DurationSetting, error) 
 	if !p.Asked.Timed {
 		return murphi.DurationSetting{}, fmt.Errorf("%s needs --timing bounded", flag)
 	}
+	if d, exists := DurationNamed(p, name); exists {
+		if p.Given(d.Flag) {
+			return d, fmt.Errorf("--%s is varied, so it cannot also be set; omit it", d.Flag)
+		}
+		return d, nil
+	}
+
 	var flags []string
 	for _, d := range p.Settings.Durations {
 		flags = append(flags, d.Flag)
-		if o, _ := options.Of(p.Model, p.Entry).Find(name); d.Flag == o.Flag || options.Fold(d.Flag) == options.Fold(strings.Join(strings.Fields(name), "")) {
-			if p.Given(d.Flag) {
-				return d, fmt.Errorf("--%s is varied, so it cannot also be set; omit it", d.Flag)
-			}
-			return d, nil
-		}
 	}
 	for _, d := range p.Model.Head.Unset {
 		if d.Flag() == name {
@@ -99,6 +100,18 @@ func varied(p subject.Check, name, flag string) (murphi.DurationSetting, error) 
 		return murphi.DurationSetting{}, fmt.Errorf("%s needs a duration of %s\npossible: %s", flag, p.Name, strings.Join(flags, ", "))
 	}
 	return murphi.DurationSetting{}, fmt.Errorf("%s: %s has %w", flag, p.Name, phrase.Unknown("duration", name, flags))
+}
+
+// DurationNamed returns the duration that has this flag, or this name in the product.
+func DurationNamed(p subject.Check, name string) (murphi.DurationSetting, bool) {
+	option, _ := options.Of(p.Model, p.Entry).Find(name)
+	folded := options.Fold(strings.Join(strings.Fields(name), ""))
+	for _, d := range p.Settings.Durations {
+		if d.Flag == option.Flag || options.Fold(d.Flag) == folded {
+			return d, true
+		}
+	}
+	return murphi.DurationSetting{}, false
 }
 
 // parseValue parses a value for d. Errors name the given flag.
