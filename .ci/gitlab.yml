@@ -2,6 +2,7 @@
 # a commit or tag of it, which is built once. Merge requests show the results as tests.
 lockcheck:
   image: golang:1.26
+  before_script: []  # your default one may not run in this image
   # If your pipeline has no stage named test, add "stage: NAME" here.
   # If your test job has rules, copy them here, so both run in one pipeline.
   cache: {key: lockcheck-$REF, paths: [.lockcheck], when: always}

@@ -63,6 +63,9 @@ func TestFilesForCI(t *testing.T) {
 		if strings.Contains(text, "image: golang") && !strings.Contains(text, "stage: NAME") {
 			t.Errorf("%s does not say what a GitLab pipeline without the stage test needs", name)
 		}
+		if strings.Contains(text, "image: golang") && !strings.Contains(text, "\n  before_script: []") {
+			t.Errorf("%s inherits a GitLab project's default before_script", name)
+		}
 		var n yaml.Node
 		if err := yaml.Unmarshal([]byte(text), &n); err != nil {
 			t.Errorf("%s: %v", name, err)

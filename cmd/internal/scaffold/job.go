@@ -44,6 +44,7 @@ For GitLab, add this to .gitlab-ci.yml.{replace}
 
 lockcheck:
   image: golang:1.26
+  before_script: []  # your default one may not run in this image
   # If your pipeline has no stage named test, add "stage: NAME" here.
   # If your test job has rules, copy them here, so both run in one pipeline.
 {run}
