@@ -37,6 +37,11 @@ func TestProductFacts(t *testing.T) {
 		{"k8s --faults none --identity shared --property mutual-exclusion", "mutual-exclusion"},
 		{"k8s-lease-fencing --faults reap=1", "no-stale-write"},
 		{"s3 --faults none --acquire head-then-put --guard reject-lower", "no-stale-write"},
+		// A late release writes an old counter back, unless it is conditional.
+		{"s3 --takeover expired --fencing --release get-then-delete --property no-stale-write", "no-stale-write"},
+		{"s3 --takeover expired --fencing --release if-match --property no-stale-write", ""},
+		{"s3 --faults pause --fencing --release get-then-delete --property no-stale-write", ""},
+		{"terraform --faults loss --fencing --property no-stale-write", "no-stale-write"},
 
 		// Loss includes renewals and responses, and SDKs retry.
 		{"terraform --faults loss" + timed, "no-stale-write no-wrong-release"},
