@@ -221,6 +221,11 @@ type Repair struct {
 	// NotFor lists the faults that it stops in the model only because the model simplifies
 	// them. It is never suggested against those.
 	NotFor []string `yaml:"not-for"`
+	// OnlyFor lists the faults that it is meant for. If it has any, it is tried only in a check
+	// with one of them, and there before the other repairs.
+	OnlyFor []string `yaml:"only-for"`
+	// When limits it to checks whose parameters have these values.
+	When map[string]string `yaml:"when"`
 }
 
 // Fixed returns the value of a parameter that a flag may not contradict. A

@@ -36,6 +36,11 @@ repairs:
   # These faults also lose data in the lock's store, which the model leaves out.
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
+  - &persistence
+    params: {counter: durable}
+    title: &persist "persist the token's counter: set appendonly yes and appendfsync always, first with CONFIG SET and then in redis.conf"
+    only-for: [restart]
+    when: {service: redis}
 undo-titles:
   --token counter: take the token from a counter that rises atomically with the grant
   --release compare: &atomic-release "release in one atomic step, which deletes the key only if it has this acquisition's value"
@@ -67,6 +72,7 @@ repairs:
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {release: compare}, title: *atomic-release}
   - {params: {renewal: checked}, title: a watchdog renews the holder's own lease}
+  - *persistence
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {params: {release: blind}, title: release does not check the owner, violated: [grant-exclusion, no-false-start, no-wrong-release]}
@@ -86,6 +92,7 @@ assumes: {that: storage checks the token atomically with every write}
 repairs:
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
+  - *persistence
 weakened:
   - {params: {guard: none}, title: storage checks nothing, violated: [no-stale-write]}
   - {faults: duplicate, params: {guard: reject-lower}, title: storage accepts an equal token again, violated: [applied-in-order]}
@@ -106,6 +113,7 @@ repairs:
   - {params: {guard: token-sequence}, title: storage checks the token and a sequence number}
   - {params: {guard: in-store}, title: "keep the data in the lock's store, and check the lock in each write's transaction", not-for: [failover, stale-leader, restart]}
   - {params: {reads: fenced}, title: reads carry the token too}
+  - *persistence
 ---
 name: ttl-in-store
 spec: ttl.murphi
@@ -137,7 +145,7 @@ verdict: unsafe
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
-  - {params: {counter: durable}, title: "a restart loses no increment of the counter, which in Redis needs appendfsync always"}
+  - {params: {counter: durable}, title: *persist}
 ---
 name: ttl-fencing-failover
 spec: ttl.murphi
@@ -154,6 +162,7 @@ verdict: unsafe
 repairs:
   - {params: {guard: token-owner}, title: "storage rejects a lower token, and an equal one from another client"}
   - {params: {guard: reject-lower-or-equal}, title: "storage accepts only a token above the highest so far, and the job writes once per grant"}
+  - *persistence
 ---
 name: ttl-fencing-restart
 spec: ttl.murphi
@@ -168,7 +177,7 @@ properties: [no-stale-write, no-lost-update, no-cross-resource-stale-write, toke
 restriction: two grants at once are not checked
 verdict: unsafe
 repairs:
-  - {params: {counter: durable}, title: "a restart loses no increment of the counter, which in Redis needs appendfsync always"}
+  - {params: {counter: durable}, title: *persist}
   - {params: {guard: token-owner}, title: "storage rejects a lower token, and an equal one from another client"}
 ---
 name: ttl-second-command
@@ -383,9 +392,9 @@ versions: ShedLock 6.10
 recipe: version-check
 language: java
 verdict: unsafe
-token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
+token: "ShedLock has no token, so write your own LockProvider with the scripts of `lockcheck code ttl-fencing`."
 repairs:
-  - {params: {release: compare, guard: reject-lower}, title: "turn on safeUpdate, issue a fencing token in the script that acquires the lock, and let storage reject older tokens"}
+  - {params: {release: compare, guard: reject-lower}, title: "write your own LockProvider with the scripts of `lockcheck code ttl-fencing`, and let storage reject stale tokens"}
   - {params: {release: compare}, title: turn on safeUpdate}
 caveats:
   - *no-token
@@ -410,7 +419,7 @@ restriction: no unlock arrives after the registry's next lock
 repairs:
   - {params: {release: compare}, title: compare and delete in one script}
 verdict: unsafe
-token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
+token: "The library has no token, so replace it with the scripts of `lockcheck code ttl-fencing`."
 caveats:
   - *no-token
 takeover: {retry: 100ms, assumes: the registry polls at its default interval}
@@ -522,7 +531,7 @@ versions: Symfony 5.4
 recipe: version-check
 language: python
 verdict: unsafe
-token: "Acquire with the script of `lockcheck code ttl-fencing`, as the library has no token."
+token: "The library has no token, so replace it with the scripts of `lockcheck code ttl-fencing`."
 caveats:
   - *own-renewal
   - *one-object

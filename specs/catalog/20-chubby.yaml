@@ -230,14 +230,14 @@ omit: [own-lease, grace]
 notes:
   - "The server expires a session after twice its TTL but promises only the TTL, which the model uses."
   - "A session also ends when its machine fails the default health check, whatever the TTL. If a pause stops only your process, or the session has no checks, use --health-check off."
-  - "api.Lock hides its session, and the one in the key may already be the next holder's. To check it, create your own and pass it as LockOptions.Session."
+  - "api.Lock hides its session, and the one in the key may already be the next holder's. To check it, pass your own as LockOptions.Session, which api.Lock does not renew."
   - "A repeated acquire by the session that holds the lock succeeds, and needs no second release."
 versions: Consul api 1.32
 run-against: Consul api 1.34.5, agent 1.7.3
 verdict: unsafe
-token: Create the session and pass it as LockOptions.Session. Read the key once and, if it has that session, use its ModifyIndex as the token.
+token: Pass a new session as LockOptions.Session, and renew it. Read the key once and, if it has that session, use its ModifyIndex as the token.
 repairs:
-  - {params: {guard: in-store}, title: "keep the data in Consul, pass a session of your own as LockOptions.Session, and check it with KVCheckSession in each write's transaction"}
+  - {params: {guard: in-store}, title: "keep the data in Consul, pass a new session as LockOptions.Session, renew it yourself, and check it with KVCheckSession in each write's transaction"}
 limits:
   - {flag: lease, min: 10s, max: 24h, refused: "Consul rejects this session TTL (if your servers lower session_ttl_min, check the protocol consul)"}
 recovery: if only the process stops, the server waits twice the TTL and then the lock-delay

@@ -12,13 +12,13 @@ verdict: unsafe
 recipe: row-lease
 language: python
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
-token: Use an attempt number that the acquiring UPDATE increments and returns.
+token: Increment an attempt number in the acquiring UPDATE, read it in that transaction, and never delete the row.
 repairs:
-  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check lock_until and a locked_by that no other running client has"}
-  - {params: {guard: reject-lower}, title: storage checks an attempt number that the acquiring UPDATE returns}
+  - {params: {guard: in-store}, title: "give each grant a new locked_by. Start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE)"}
+  - {params: {guard: reject-lower}, title: storage checks an attempt number from the acquiring transaction}
   - {params: {reads: fenced}, title: reads carry the token too}
-  - {params: {unlock: checked}, title: "give each running client its own locked_by, and unlock only where it matches"}
-  - {params: {clock: database}, title: use the database's clock}
+  - {params: {unlock: checked}, title: "give each grant a new locked_by, and unlock only where it matches"}
+  - {params: {clock: database}, title: use the database's clock in UTC}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 takeover:
   waits:
@@ -56,7 +56,7 @@ faults: "pause,delay,crash"
 verdict: unsafe
 assumes: {that: the task finishes within the lease, unless: {hold: overruns}, untimed: true}
 repairs:
-  - {params: {guard: in-store}, title: add FOR SHARE to the check}
+  - {params: {guard: in-store}, title: "add FOR SHARE (MariaDB: LOCK IN SHARE MODE) to the check"}
 ---
 name: shedlock-jdbc
 base: row-lease
@@ -79,7 +79,8 @@ notes:
   - The lease is not renewed, so pass the job's run time as --work.
 cannot-change: [guard, reads]
 repairs:
-  - {params: {guard: in-store}, title: "in each write's transaction, lock the row with SELECT FOR SHARE and check locked_by and lock_until; locked_by is the host, so let no two runs overlap on one host"}
+  - {params: {guard: in-store}, title: "start each write's transaction after the grant, and in it check locked_by and lock_until with SELECT FOR SHARE (MariaDB: LOCK IN SHARE MODE); locked_by is the host, so let no two runs overlap on one host"}
+  - {params: {unlock: checked}, title: "use ShedLock 7, whose unlock checks locked_by, and let no two runs overlap on one host"}
 caveats:
   - {kind: assumed, when: {guard: reject-lower, reads: plain|fenced}, text: "ShedLock's table has no attempt number, so SAFE assumes a lock provider of your own."}
 ---

@@ -10,7 +10,7 @@ verdict: unsafe
 notes:
   - lockAtLeastFor is a matter of durations, so it takes effect only with --timing bounded.
 repairs:
-  - {params: {key: firing}, title: "insert a unique row per scheduled time, run the job only if that succeeds, and keep the row"}
+  - {params: {key: firing}, title: "insert a unique row per scheduled time, run the job only once that has committed, and keep the row"}
 takeover:
   waits:
     - {unknown: "this model has no expiry; see shedlock-jdbc"}

@@ -23,9 +23,9 @@ defaults-with:
 token: &counter-row Increment a counter row on the lock's connection, and commit before you use it as the token.
 repairs:
   - {params: {guard: same-session}, title: "write through the connection that holds the lock, never reconnect during a hold, and commit before you unlock"}
-  - &commit-first {params: {commit: before-unlock}, title: "commit before you unlock: with Spring, take the lock outside the @Transactional method"}
+  - &commit-first {params: {commit: before-unlock}, title: "start the transaction after you lock, and commit before you unlock; a lock inside a @Transactional method does neither"}
   - params: {commit: before-unlock, guard: same-session}
-    title: "write through the lock's connection, and commit before you unlock: with Spring, take the lock outside the @Transactional method"
+    title: "take the lock, then start a transaction on the same connection, never reconnect, and commit before you unlock; a lock inside a @Transactional method has the wrong order"
   - {params: {guard: reject-lower}, title: storage checks a counter that is incremented and committed on the lock's connection}
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
@@ -37,7 +37,7 @@ caveats:
   - &lock-first
     kind: precondition
     when: {workload: rmw}
-    assumes: the read sees every earlier commit, as it does under READ COMMITTED if the lock comes first
+    assumes: the read sees every earlier commit, as it does after the lock in a new transaction or under READ COMMITTED
   - &commits-first
     kind: precondition
     when: {scope: session, commit: before-unlock, guard: same-session}
@@ -129,7 +129,7 @@ params: {pooler: transaction}
 faults: none
 verdict: unsafe
 repairs:
-  - {params: {scope: transaction, guard: same-session}, title: "use pg_advisory_xact_lock, and read and write in its transaction"}
+  - {params: {scope: transaction, guard: same-session}, title: "use pg_advisory_xact_lock, and read and write in later statements of its transaction"}
   - {params: {scope: transaction}, title: "use pg_advisory_xact_lock, and keep its transaction open during the work"}
   - {params: {pooler: session}, title: run the pooler in session mode}
 ---
@@ -147,9 +147,9 @@ omit: [idle-in-transaction, transaction-timeout]
 cannot-change: [scope]
 token: *counter-row
 repairs:
-  - {params: {guard: same-session}, title: "read and write through the connection that called GET_LOCK, with the driver's reconnecting off, and commit before you unlock"}
-  - {params: {replication: synchronous}, title: "use semi-synchronous replication that never times out"}
-remark: Semi-synchronous replication stops waiting after rpl_semi_sync_source_timeout, 10s by default. Raise that.
+  - {params: {guard: same-session}, title: "read and write through the connection that called GET_LOCK, with reconnecting off. Start a new transaction once you have the lock, and commit before you unlock"}
+  - {params: {replication: synchronous}, title: "turn on semi-synchronous replication with the largest timeout, and fail over only to a replica that has applied every acknowledged commit"}
+remark: "Semi-synchronous replication stops waiting after 10s. Raise rpl_semi_sync_source_timeout (MariaDB: rpl_semi_sync_master_timeout)."
 not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 assumes: {that: the work ends before the lock's connection has been idle for wait_timeout, untimed: true}

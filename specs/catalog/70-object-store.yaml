@@ -14,13 +14,13 @@ verdict: unsafe
 assumes: {that: the server enforces preconditions, unless: {conditional: ignored}}
 caveats:
   - {kind: precondition, when: {takeover: expired, guard: none}, assumes: "your own code renews the lease (--renew), as the SDK does not"}
-token: &kept-counter Use a counter in the lock object as the token, so a release must mark that object as free and not delete it.
+token: "Keep the token's counter in the lock object. Never delete it: acquire, renew and mark it as free with If-Match (GCS: ifGenerationMatch)."
 repairs:
-  - {params: {takeover: expired, guard: reject-lower}, title: "take over expired locks, and fence the writes with a counter in the lock object, which a release marks as free instead of deleting"}
-  - {params: {guard: reject-lower}, title: "storage checks a counter in the lock object, which a release marks as free instead of deleting"}
+  - {params: {takeover: expired, guard: reject-lower}, title: "take over expired locks, and fence the writes with a counter in the lock object. Never delete it: acquire, renew and mark it as free with If-Match (GCS: ifGenerationMatch)"}
+  - {params: {guard: reject-lower}, title: "storage checks a counter in the lock object. Never delete it: acquire, renew and mark it as free with If-Match (GCS: ifGenerationMatch)"}
   - {params: {conditional: enforced}, title: use a server that enforces preconditions}
-  - {params: {acquire: if-none-match}, title: create the object with If-None-Match}
-  - {params: {release: if-match}, title: delete the object with If-Match}
+  - {params: {acquire: if-none-match}, title: "create the object with If-None-Match, and replace it only with If-Match (GCS: ifGenerationMatch for both)"}
+  - {params: {release: if-match}, title: "put a new ID in the object for each grant, and release with If-Match (GCS: ifGenerationMatch). If it has the token's counter, mark it as free instead of deleting it"}
   - {params: {retry: checks-owner}, title: read the lock ID back when a retry fails}
 takeover:
   waits:
@@ -59,9 +59,10 @@ not-applicable: {clock-jump: null, renewal-stops: null}
 verdict: unsafe
 recipe: version-check
 language: java
-token: *kept-counter
+token: Increment a counter in the leased blob, with a lease ID that is new for each grant, and never delete that blob.
 repairs:
-  - {params: {guard: in-store}, title: "write only to the leased blob, with the lease ID"}
+  - {params: {guard: in-store}, title: "write only to the leased blob, with a lease ID that is new for each grant"}
+  - {params: {guard: reject-lower}, title: storage checks a counter in the leased blob}
 limits:
   - {flag: lease-duration, min: 15s, max: 60s, refused: "Azure rejects this lease; it allows 15s to 60s, or -1 for no expiry"}
 takeover: *azure
@@ -82,7 +83,7 @@ verdict: unsafe
 remark: Terraform has no setting for expiry, fencing or a conditional delete.
 replacement: {title: "serialize the runs in your CI system, so that no two overlap"}
 repairs:
-  - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "change Terraform itself: expire locks, fence the writes and delete with If-Match"}
+  - {params: {takeover: expired, guard: reject-lower, release: if-match}, title: "change Terraform itself: expire locks, fence the writes, and mark the object as free with If-Match"}
 caveats:
   - {kind: assumed, unless: {takeover: never, guard: none, release: get-then-delete, retry: gives-up}, text: "Terraform has no such setting, so SAFE assumes that you change its code."}
 # With -lock-timeout, a waiter doubles its delay from 1s to 16s.

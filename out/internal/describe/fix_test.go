@@ -32,7 +32,7 @@ func TestFixSaysWhatToDo(t *testing.T) {
 // A new title that begins with another verb needs that verb here.
 func TestEveryRepairOfTheCatalogueIsAnInstruction(t *testing.T) {
 	verbs := strings.Fields(`acquire add call change check commit compare create delete do fail give insert keep leave let lock look make never
-		provide put read refresh release remove run set start stop store take time turn unlock use write`)
+		persist provide put read refresh release remove run set start stop store take time turn unlock use write`)
 	for _, name := range specs.KnownNames() {
 		e, _ := specs.Find(name)
 		for _, r := range e.Repairs {

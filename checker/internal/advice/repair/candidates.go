@@ -21,6 +21,7 @@ type candidate struct {
 	report.Remedy
 	undoes   bool // it undoes a flag of the request
 	declared bool // the model or the catalogue names it as a repair
+	targeted bool // it is meant only for one of the check's faults
 }
 
 // candidates returns the changes to try, the most useful first.
@@ -34,12 +35,20 @@ func candidates(check subject.Check, violation *checker.PropertyResult) []candid
 		return list.all
 	}
 
+	for _, repair := range check.Repairs() {
+		if slices.ContainsFunc(repair.OnlyFor, check.Enables) {
+			list.add(repair, candidate{declared: true, targeted: true})
+		}
+	}
+
 	fenced := check.Fenced(list.current)
 	if fenced {
 		list.add(specs.Repair{Params: check.FencedReads(), Title: "let storage check the token on reads too"}, candidate{declared: true})
 	}
 	for _, repair := range check.Repairs() {
-		list.add(repair, candidate{declared: true})
+		if repair.OnlyFor == nil {
+			list.add(repair, candidate{declared: true})
+		}
 	}
 
 	// A protocol that shows one bug declares only the repair of that bug, but needs fencing too.
@@ -120,7 +129,8 @@ func (l *candidateList) suits(repair specs.Repair) bool {
 	changesJob := repair.Params[l.check.FlagOf("workload")] != ""
 	changesNothing := subject.Includes(l.current, repair.Params)
 	fencesAbsentRead := !l.check.Reads() && maps.Equal(repair.Params, l.check.FencedReads())
-	return !ruledOut && !changesJob && !changesNothing && !fencesAbsentRead
+	applies := subject.Includes(l.current, repair.When)
+	return applies && !ruledOut && !changesJob && !changesNothing && !fencesAbsentRead
 }
 
 // practical reports whether users can make a change. They cannot change their product's code, nor

@@ -74,7 +74,7 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		if !decided {
 			undecided = append(undecided, set...)
 		}
-		mayBePartial := len(set) == 1 && t.invalid == nil && !isVersionCheck // that is offered only if SAFE
+		mayBePartial := s.isOneRepair(set) && t.invalid == nil && !isVersionCheck // that is offered only if SAFE
 		if found.fix == nil && mayBePartial {
 			found.fix, decided = s.partial(ctx, t)
 		}
@@ -89,6 +89,12 @@ func (s *Search) findFix(ctx context.Context) (found findings) {
 		}
 	}
 	return found
+}
+
+// isOneRepair reports whether a set is a single candidate, perhaps with what that needs under one of
+// the check's faults. For example, fencing needs persistence if Redis restarts.
+func (s *Search) isOneRepair(set []int) bool {
+	return len(set) == 1 || len(set) == 2 && s.candidates[set[0]].targeted
 }
 
 // protectsByFencing reports whether a partial fix, which may be nil, leaves a fenced lock that is

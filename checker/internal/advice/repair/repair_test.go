@@ -2,6 +2,7 @@ package repair_test
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -86,6 +87,34 @@ func TestPairWithFencingSaysHowToGetTheToken(t *testing.T) {
 		fix := advise(t, model, "").Exposure.Fix
 		advicetest.Equal(t, "the repair", fix.Params, "map[a:true guard:reject-lower]")
 		advicetest.Equal(t, "the token if fencing comes "+place, fix.Token, advicetest.Library("redis").Entry.Token)
+	}
+}
+
+func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
+	for _, c := range []struct{ lock, flags, want string }{
+		{"redis", "guard=reject-lower", "--counter durable"},
+		{"redis", "guard=reject-lower workload=rmw reads=fenced", "--counter durable"},
+		{"redisson-fenced", "", "--counter durable"},
+		{"redis", "", "--fencing --counter durable"},
+	} {
+		fix := advise(t, advicetest.Library(c.lock), "faults=restart "+c.flags).Exposure.Fix
+		if fix == nil {
+			t.Fatalf("%s %s has no fix", c.lock, c.flags)
+		}
+		advicetest.Equal(t, c.lock+" "+c.flags, fix.Flags, c.want)
+		advicetest.Equal(t, "a failover", report.EffectOf(fix.Faults, "failover").Outcome, string(report.Breaks))
+	}
+}
+
+func TestPersistenceIsOfferedForNothingElse(t *testing.T) {
+	persists := func(r report.Remedy) bool { return r.Params["counter"] != "" }
+	for lock, flags := range map[string]string{"redis": "faults=pause", "python-etcd3": "faults=restart renewal=checked"} {
+		if slices.ContainsFunc(advise(t, advicetest.Library(lock), flags).Remedies, persists) {
+			t.Errorf("%s %s tries persistence", lock, flags)
+		}
+	}
+	if fix := advise(t, advicetest.Library("ttl-fencing"), "faults=restart,failover").Exposure.Fix; fix != nil {
+		t.Errorf("%s is offered against a failover", fix.Flags)
 	}
 }
 

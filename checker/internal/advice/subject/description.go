@@ -60,6 +60,8 @@ func Inherited(m *syntax.Model, original specs.Entry) specs.Entry {
 		same := slices.IndexFunc(original.Repairs, func(r specs.Repair) bool { return maps.Equal(r.Params, repair.Params) })
 		if same >= 0 {
 			facts.Repairs[i].NotFor = original.Repairs[same].NotFor
+			facts.Repairs[i].OnlyFor = original.Repairs[same].OnlyFor
+			facts.Repairs[i].When = original.Repairs[same].When
 		} else if model.Fenced(repair.Params) { // the user has given the lock a token
 			facts.NoToken = false
 		}
