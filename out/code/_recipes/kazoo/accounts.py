@@ -5,6 +5,9 @@ The fencing token is the czxid of the holder's own znode. Conditions:
 - Every writer uses this lock and these two statements, with autocommit.
 - ZooKeeper keeps its data. A new or restored ensemble issues lower tokens.
 - Against a failover of PostgreSQL, commits wait for a synchronous standby.
+- Each row leaves the empty znode /accounts/ID. If you have many rows, delete
+  the unused ones, but never recursively. Tokens keep rising, but a call that
+  starts just then can fail with NoNodeError.
 
 Before you deploy this, change the lock service or restore a backup, read
 docs/guides/adopt-fencing.md in lockcheck's manual.
@@ -18,7 +21,7 @@ from collections.abc import Callable, Iterator
 
 import psycopg
 from kazoo.client import KazooClient
-from kazoo.exceptions import ConnectionClosedError, LockTimeout, NoNodeError
+from kazoo.exceptions import ConnectionClosedError, NoNodeError
 from kazoo.recipe.lock import Lock
 from kazoo.retry import KazooRetry
 from psycopg.pq import TransactionStatus
@@ -31,7 +34,8 @@ READ = """UPDATE accounts SET max_token = %(token)s
 WRITE = """UPDATE accounts SET balance = %(balance)s
   WHERE id = %(id)s AND max_token = %(token)s RETURNING balance"""
 EXISTS = "SELECT 1 FROM accounts WHERE id = %(id)s AND max_token IS NOT NULL"
-MAX_WAIT = 10.0  # in seconds; kazoo starts again if the waiter ahead gives up
+MAX_WAIT = 10.0  # for the lock, in seconds
+MAX_RELEASE_WAIT = 5.0  # then the release continues in the background
 
 
 class LockLost(Exception):
@@ -46,36 +50,55 @@ def update(
     if not db.autocommit or status == TransactionStatus.INTRANS:
         raise ValueError("db needs autocommit=True, outside a transaction")
 
-    with locked(zk, f"/accounts/{id}") as lock:
-        znode = zk.exists(f"{lock.path}/{lock.node}")
-        if znode is None:
-            raise LockLost("lock lost")
-        # Unlike the czxid, the znode's sequence number can restart at 0.
-        args = {"id": id, "token": znode.czxid}
+    with locked(zk, f"/accounts/{id}") as token:
+        args = {"id": id, "token": token}
         balance = _fenced(db, READ, args)
         _fenced(db, WRITE, args | {"balance": job(balance)})
 
 
 @contextlib.contextmanager
-def locked(zk: KazooClient, path: str) -> Iterator[Lock]:
-    """Holds a lock, and deletes its znode however the wait or the job ends."""
+def locked(zk: KazooClient, path: str) -> Iterator[int]:
+    """Yields a lock's token, and releases however the wait or the job ends."""
     lock = zk.Lock(path)
-    try:
+    token = zk.handler.async_result()
+    ended = zk.handler.event_object()
+    released = zk.handler.event_object()
+
+    # While kazoo reconnects, its requests ignore every timeout. In a thread,
+    # they can outlast an outage, and the caller's exception cannot end them.
+    def hold() -> None:
         try:
-            acquired = lock.acquire(timeout=MAX_WAIT)
-        except LockTimeout:
-            acquired = False
-        if not acquired:
+            token.set(_acquire(zk, lock))
+        except Exception as e:
+            token.set_exception(e)
+        ended.wait()
+        _release(zk, lock)
+        released.set()
+
+    try:
+        zk.handler.spawn(hold)
+        token.wait(MAX_WAIT)
+        if not token.ready():
             raise TimeoutError("lock not acquired")
-        yield lock
+        yield token.get()
     finally:
-        # A failed acquire() can leave a znode, which release() ignores. It
-        # would block the lock for as long as the session lives. In a thread,
-        # the retries outlast an outage, and an exception here cannot end them.
-        zk.handler.spawn(_release, zk, lock).join(timeout=5)
+        ended.set()
+        lock.cancel()
+        released.wait(MAX_RELEASE_WAIT)
+
+
+def _acquire(zk: KazooClient, lock: Lock) -> int:
+    if not lock.acquire():
+        raise TimeoutError("lock not acquired")
+    znode = zk.exists(f"{lock.path}/{lock.node}")
+    if znode is None:
+        raise LockLost("lock lost")
+    return int(znode.czxid)  # the znode's sequence number can restart at 0
 
 
 def _release(zk: KazooClient, lock: Lock) -> None:
+    # A failed acquire() can leave a znode, which release() ignores. It would
+    # block the lock for as long as the session lives.
     def delete_own_znodes() -> None:
         zk.sync(lock.path)  # after a reconnect, this server may lag behind
         for name in zk.get_children(lock.path):

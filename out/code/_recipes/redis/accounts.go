@@ -5,6 +5,7 @@
 //   - Redis never loses the token's counter. A failover (Sentinel, Cluster), a
 //     restart or an allkeys eviction policy can, and then data can be lost. If
 //     one can happen, use instead: lockcheck code redis --part version-check
+//     Against a restart, appendonly yes with appendfsync always is enough.
 //   - One call covers one row. Two calls are not atomic, as a transfer must be.
 //   - Every writer uses this lock and these two statements.
 //   - The lease is not renewed. A job that outlasts it may get ErrLockLost.
@@ -39,10 +40,12 @@ import (
 
 // KEYS are the lock and its counter. ARGV are the owner and the lease in ms.
 // acquire accepts its own grant, because go-redis retries a lost response.
+// It returns the token as a string, because Lua rounds numbers above 2^53.
 const (
 	acquire = `redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2])
 		if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
-		return redis.call('INCR', KEYS[2])`
+		redis.call('INCR', KEYS[2])
+		return redis.call('GET', KEYS[2])`
 	release = `if redis.call('GET', KEYS[1]) ~= ARGV[1] then return 0 end
 		return redis.call('DEL', KEYS[1])`
 )

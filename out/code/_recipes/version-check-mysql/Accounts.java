@@ -15,6 +15,7 @@
 // - Stop the old workers first: the check cannot see their writes.
 // - Against a failover of MySQL, commits wait for a semi-synchronous replica.
 //   They stop waiting after rpl_semi_sync_source_timeout, so raise that.
+//   MariaDB calls it rpl_semi_sync_master_timeout.
 //
 // The schema needs MySQL 8.0.13 or later:
 //
@@ -28,6 +29,7 @@ import java.sql.SQLException;
 import java.util.ConcurrentModificationException;
 import java.util.NoSuchElementException;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongUnaryOperator;
 import javax.sql.DataSource;
 
@@ -37,6 +39,8 @@ final class Accounts {
   static final String WRITE = "UPDATE accounts"
       + " SET balance = ?, version = version + 1 WHERE id = ? AND version = ?";
   static final int MAX_ATTEMPTS = 5;
+  // A lock wait timeout, and a violated CHECK in MySQL and in MariaDB.
+  static final Set<Integer> NOT_WRITTEN = Set.of(1205, 3819, 4025);
 
   /** The job may have written, so a retry could apply it twice. */
   @SuppressWarnings("serial")
@@ -68,6 +72,7 @@ final class Accounts {
           mayHaveWritten = write.executeUpdate() == 1;
           if (mayHaveWritten) return;
         } catch (SQLException e) {
+          if (NOT_WRITTEN.contains(e.getErrorCode())) throw e;
           String state = Objects.toString(e.getSQLState(), "");
           if (state.equals("40001")) continue; // a deadlock is a conflict too
           // An invalid value or a violated constraint has written nothing.

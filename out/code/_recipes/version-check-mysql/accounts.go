@@ -15,6 +15,7 @@
 //   - Stop the old workers first: the check cannot see their writes.
 //   - Against a failover of MySQL, commits wait for a semi-synchronous replica.
 //     They stop waiting after rpl_semi_sync_source_timeout, so raise that.
+//     MariaDB calls it rpl_semi_sync_master_timeout.
 //
 // The schema needs MySQL 8.0.13 or later:
 //
@@ -32,6 +33,7 @@ import (
 	"database/sql"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/go-sql-driver/mysql"
@@ -43,6 +45,9 @@ const (
 		WHERE id = ? AND version = ?`
 	maxAttempts = 5
 )
+
+// A lock wait timeout, and a violated CHECK in MySQL and in MariaDB.
+var notWritten = []uint16{1205, 3819, 4025}
 
 // After ErrOutcomeUnknown the job may have written, so a retry could apply it
 // twice. After any other error it wrote nothing.
@@ -79,13 +84,15 @@ func CompareAndSet(ctx context.Context, db *sql.DB, id int64,
 		if err == nil {
 			rows, err = written.RowsAffected()
 		}
-		switch state := sqlState(err); {
+		switch state, number := errorCodes(err); {
 		case err == nil && rows == 1:
 			return nil
 		case err == nil, state == "40001":
 			continue // a newer version or a deadlock
 		case strings.HasPrefix(state, "22"), strings.HasPrefix(state, "23"):
 			return err // an invalid value or a violated constraint
+		case slices.Contains(notWritten, number):
+			return err
 		default:
 			return fmt.Errorf("%w: %w", ErrOutcomeUnknown, err)
 		}
@@ -93,10 +100,10 @@ func CompareAndSet(ctx context.Context, db *sql.DB, id int64,
 	return ErrConflict
 }
 
-func sqlState(err error) string {
+func errorCodes(err error) (sqlState string, number uint16) {
 	var response *mysql.MySQLError
 	if errors.As(err, &response) {
-		return string(response.SQLState[:])
+		return string(response.SQLState[:]), response.Number
 	}
-	return ""
+	return "", 0
 }

@@ -15,6 +15,7 @@
 // - Stop the old workers first: the check cannot see their writes.
 // - Against a failover of MySQL, commits wait for a semi-synchronous replica.
 //   They stop waiting after rpl_semi_sync_source_timeout, so raise that.
+//   MariaDB calls it rpl_semi_sync_master_timeout.
 //
 // The schema needs MySQL 8.0.13 or later:
 //
@@ -35,6 +36,8 @@ const READ = {
 const WRITE = `UPDATE accounts SET balance = ?, version = version + 1
   WHERE id = ? AND version = ?`;
 const MAX_ATTEMPTS = 5;
+// A lock wait timeout, and a violated CHECK in MySQL and in MariaDB.
+const NOT_WRITTEN = [1205, 3819, 4025];
 
 export class NoAccount extends Error {}
 export class Conflict extends Error {}
@@ -67,6 +70,8 @@ export async function compareAndSet(db, id, job) {
       if (state === "40001") continue; // a deadlock is a conflict too
       // An invalid value or a violated constraint has written nothing.
       if (/^2[23]/.test(state)) throw cause;
+      const errno = /** @type {{errno?: number}} */ (cause).errno ?? 0;
+      if (NOT_WRITTEN.includes(errno)) throw cause;
       throw new OutcomeUnknown("outcome unknown", { cause });
     }
   }

@@ -17,6 +17,7 @@ Conditions:
 - Stop the old workers first: the check cannot see their writes.
 - Against a failover of MySQL, commits wait for a semi-synchronous replica.
   They stop waiting after rpl_semi_sync_source_timeout, so raise that.
+  MariaDB calls it rpl_semi_sync_master_timeout.
 
 The schema needs MySQL 8.0.13 or later:
 
@@ -40,6 +41,8 @@ READ = "SELECT balance, version FROM accounts WHERE id = %s"
 WRITE = """UPDATE accounts SET balance = %s, version = version + 1
   WHERE id = %s AND version = %s"""
 MAX_ATTEMPTS = 5
+# A lock wait timeout, and a violated CHECK in MySQL and in MariaDB.
+NOT_WRITTEN = (1205, 3819, 4025)
 
 
 class Conflict(Exception):
@@ -73,6 +76,9 @@ def compare_and_set(
         except (pymysql.DataError, pymysql.IntegrityError):
             raise  # the database rejected the value
         except Exception as e:
-            if e.args[:1] != (LOCK_DEADLOCK,):  # a deadlock is a conflict too
+            number = e.args[0] if e.args else None
+            if number in NOT_WRITTEN:
+                raise
+            if number != LOCK_DEADLOCK:  # a deadlock is a conflict too
                 raise OutcomeUnknown from e
     raise Conflict
