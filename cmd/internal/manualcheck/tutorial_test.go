@@ -17,7 +17,7 @@ var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n
 func TestTutorial(t *testing.T) {
 	effort.Slow(t)
 	for _, page := range []string{
-		"guides/check-your-settings.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
+		"guides/check-your-settings.md", "guides/fence-with-redis.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
 		"reference/results.md", "reference/timing.md", "reference/ci.md", "reference/config.md",
 	} {
 		t.Run(page, func(t *testing.T) { followTutorial(t, "../../../docs/"+page) })
