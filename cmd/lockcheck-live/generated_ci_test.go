@@ -10,7 +10,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-	"time"
 
 	"github.com/redis/go-redis/v9"
 
@@ -64,11 +63,7 @@ func TestGeneratedClients(t *testing.T) {
 
 func startServer(t *testing.T, product *server.Product) *server.Server {
 	t.Helper()
-	group, _ := server.NewGroup(t.Context(), 3*time.Minute)
-	t.Cleanup(group.Close)
-	s, err := group.Start(product)
-	noError(t, err)
-	return s
+	return must(tryServer(t, product))(t)
 }
 
 func readFile(t *testing.T, dir, name string) string {
@@ -111,5 +106,11 @@ func TestScriptsPartOnRedis(t *testing.T) {
 		if got, err := client.Eval(t.Context(), readFile(t, dir, c.script+".lua"), []string{"lock", "token"}, c.owner, 600_000).Int(); err != nil || got != c.want {
 			t.Errorf("%+v: got %d, %v", c, got, err)
 		}
+	}
+
+	noError(t, client.Set(t.Context(), "token", largeCounter, 0).Err())
+	token, err := client.Eval(t.Context(), readFile(t, dir, "acquire.lua"), []string{"other lock", "token"}, "A", 600_000).Int64()
+	if err != nil || token != largeCounter+1 {
+		t.Errorf("the token after %d is %d, %v", largeCounter, token, err)
 	}
 }

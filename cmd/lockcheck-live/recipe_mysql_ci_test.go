@@ -15,10 +15,16 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/server"
 )
 
-func startMySQL(t *testing.T) (addr string) {
-	if _, err := exec.LookPath("mysqld"); err != nil {
-		t.Skip(err)
+// needMySQL skips a test unless mysqld is MySQL. Debian's is MariaDB.
+func needMySQL(t *testing.T) {
+	version, err := exec.Command("mysqld", "--version").Output()
+	if err != nil || strings.Contains(string(version), "MariaDB") {
+		t.Skip("MySQL is not installed")
 	}
+}
+
+func startMySQL(t *testing.T) (addr string) {
+	needMySQL(t)
 	return startServer(t, server.MySQL).Addr
 }
 
@@ -33,8 +39,13 @@ func openMySQL(t *testing.T, addr, options string) *sql.DB {
 // The workers have the callers fresh and manual of [recipeWorker], and Python's has transaction too.
 func TestMySQLRecipes(t *testing.T) {
 	t.Parallel()
-	addr := startMySQL(t)
+	t.Run("MySQL", func(t *testing.T) { testMySQLRecipes(t, startMySQL(t)) })
+	t.Run("MariaDB", func(t *testing.T) { testMySQLRecipes(t, startOrSkip(t, server.MariaDB).Addr) })
+}
+
+func testMySQLRecipes(t *testing.T, addr string) {
 	db := openMySQL(t, addr, "")
+	execAll(t, db, "SET GLOBAL innodb_lock_wait_timeout = 1")
 	for language, worker := range map[string]string{"go": "worker.go", "java": "Worker.java", "javascript": "worker.mjs", "python": "worker.py"} {
 		t.Run(language, func(t *testing.T) {
 			file, text := printRecipe(t, "mysql", "--language", language)
@@ -45,6 +56,7 @@ func TestMySQLRecipes(t *testing.T) {
 
 			m.conflicts(t)
 			m.writeErrors(t)
+			m.rejectedWrites(t)
 			m.w.runJob(t, 2, 1, "missing")
 			m.refuses(t, "manual")
 			if language == "python" { // the others take a pool
@@ -121,6 +133,27 @@ func (m *mysqlTrial) writeErrors(t *testing.T) {
 		}
 		m.expectBalance(t, c.name, c.balance)
 	}
+}
+
+// rejectedWrites provokes the errors whose SQLSTATE or exception does not say that nothing was written.
+func (m *mysqlTrial) rejectedWrites(t *testing.T) {
+	expect := func(pattern string) {
+		t.Helper()
+		m.w.start(1, 1, recipePatience)
+		m.w.finish(t)
+		if !regexp.MustCompile(pattern).MatchString(m.w.outcome) {
+			t.Errorf("got %q, want %s", m.w.outcome, pattern)
+		}
+		m.expectBalance(t, pattern, 0)
+	}
+	execAll(t, m.db, "UPDATE accounts SET balance = 0", "ALTER TABLE accounts ADD CONSTRAINT frozen CHECK (balance = 0)")
+	expect("^error: .*frozen")
+	execAll(t, m.db, "ALTER TABLE accounts DROP CONSTRAINT frozen")
+
+	blocker := newSession(t, m.db)
+	blocker.run("BEGIN", "SELECT id FROM accounts FOR UPDATE")
+	expect("^error: .*Lock wait timeout")
+	blocker.run("ROLLBACK")
 }
 
 func (m *mysqlTrial) refuses(t *testing.T, caller string) {

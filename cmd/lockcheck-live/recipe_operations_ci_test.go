@@ -229,3 +229,23 @@ func (r *recipeRun) survivesGrantsAtOneRevision(t *testing.T, a, b *recipeWorker
 	b.finishAs(t, "acknowledged")
 	r.expectBalance(t, id, 2)
 }
+
+// largeCounter has the size of a Snowflake id. Lua would round its successors.
+const largeCounter int64 = 1 << 60
+
+func TestRedisRecipeWithLargeCounter(t *testing.T) {
+	t.Parallel()
+	_, text := printRecipe(t, "redis")
+	r := newRecipeRun(t, recipeCases["redis"], text)
+	command := recipeCommand(t, "redis")
+	a := startRecipeWorker(t, command, r.storage, r.service)
+	b := startRecipeWorker(t, command, r.storage, r.service)
+	id := r.openAccount(t)
+	dialRedis(t, r.service).do("SET", fmt.Sprintf("{account:%d}:token", id), largeCounter)
+
+	a.startAndRead(t, id, 1)
+	noError(t, r.expire(id))
+	b.runJob(t, id, 2, "acknowledged")
+	a.finishAs(t, "rejected")
+	r.expectBalance(t, id, 2)
+}

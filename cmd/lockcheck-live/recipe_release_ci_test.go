@@ -153,6 +153,29 @@ func (r *releaseTrial) rivalAcquires(t *testing.T, id int, after string) {
 	}
 }
 
+// The outage ends only after the call has returned, so a call that waits for ZooKeeper hangs.
+func TestKazooRecipeGivesUpInAnOutage(t *testing.T) {
+	t.Parallel()
+	_, text := printRecipe(t, "kazoo")
+	r := newRecipeRun(t, recipeCase{worker: "kazoo_worker.py"}, text)
+	zooKeeper := startServer(t, server.ZooKeeper)
+	w := startRecipeWorker(t, recipeCommand(t, "kazoo"), r.storage, zooKeeper.Addr)
+	id := r.openAccount(t)
+	w.runJob(t, id, 1, "acknowledged")
+
+	// As the recipe says, the row's znode remains, and may be deleted.
+	admin := dialZooKeeper(t, zooKeeper.Addr)
+	await(t, func() bool { return admin.Delete(fmt.Sprint("/accounts/", id), -1) == nil })
+	admin.Close()
+
+	zooKeeper.Stop()
+	w.startAs("impatient", id, 1, recipePatience)
+	w.finishAs(t, "busy")
+	noError(t, zooKeeper.Restart())
+	w.runJob(t, id, 1, "acknowledged")
+	r.expectBalance(t, id, 2)
+}
+
 // Redisson's lock is reentrant, so a thread's next call joins the hold whose release was lost.
 // If that call released only once, a busy thread would extend the old hold for ever.
 func TestRedissonRecipeEndsALostHold(t *testing.T) {

@@ -33,6 +33,25 @@ type Product struct {
 	stop      syscall.Signal
 	configure func(s *Server, ports []string) error // sets s.args and s.Version
 	ready     func(ctx context.Context, addr string) bool
+	stock     bool
+	settings  []string // further arguments of the server
+}
+
+// Stock returns the product with its default settings, apart from its address, files and login and
+// the given arguments. Otherwise a server is tuned for speed and short leases.
+func (p *Product) Stock(settings ...string) *Product {
+	stock := *p
+	stock.stock = true
+	stock.settings = settings
+	return &stock
+}
+
+// tuning returns settings that a stock server does without.
+func (s *Server) tuning(settings ...string) []string {
+	if s.product.stock {
+		return nil
+	}
+	return settings
 }
 
 // Redis has no persistence, so a restart loses its keys.
@@ -40,8 +59,9 @@ var Redis = &Product{
 	name: "Redis", program: "redis-server", install: "redis-server", stop: syscall.SIGKILL,
 	ready: responds("PING\r\nQUIT\r\n", "+PONG"),
 	configure: func(s *Server, ports []string) error {
-		s.args = []string{"--bind", loopback, "--port", ports[0], "--save", "", "--appendonly", "no",
-			"--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "0", "--repl-diskless-load", "swapdb"}
+		s.args = []string{"--bind", loopback, "--port", ports[0]}
+		s.args = append(s.args, s.tuning("--save", "", "--appendonly", "no",
+			"--repl-diskless-sync", "yes", "--repl-diskless-sync-delay", "0", "--repl-diskless-load", "swapdb")...)
 		return s.requireVersion(6, 0, "--version")
 	},
 }
@@ -53,10 +73,10 @@ var Etcd = &Product{
 	configure: func(s *Server, ports []string) error {
 		client, peer := "http://"+s.Addr, "http://"+loopback+":"+ports[1]
 		s.args = []string{"--data-dir", "data", "--listen-client-urls", client, "--advertise-client-urls", client,
-			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer,
-			"--heartbeat-interval", "20", "--election-timeout", "200"}
+			"--listen-peer-urls", peer, "--initial-advertise-peer-urls", peer, "--initial-cluster", "default=" + peer}
+		s.args = append(s.args, s.tuning("--heartbeat-interval", "20", "--election-timeout", "200")...)
 		// A busy disk would stall it for longer than a lease. Versions without the option ignore it.
-		s.env = []string{"ETCD_UNSAFE_NO_FSYNC=true"}
+		s.env = s.tuning("ETCD_UNSAFE_NO_FSYNC=true")
 		return s.requireVersion(3, 4, "--version")
 	},
 }
@@ -78,8 +98,8 @@ var ZooKeeper = &Product{
 			return append([]string{"-Xmx128m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-XX:-UsePerfData", "-cp", classPath}, args...)
 		}
 		s.args = java("org.apache.zookeeper.server.ZooKeeperServerMain", "./zoo.cfg")
-		config := fmt.Sprintf("dataDir=./data\nclientPortAddress=%s\nclientPort=%s\ntickTime=100\nmaxSessionTimeout=600000\nmaxClientCnxns=0\n"+
-			"forceSync=no\npreAllocSize=1024\nadmin.enableServer=false\n", loopback, ports[0])
+		config := fmt.Sprintf("dataDir=./data\nclientPortAddress=%s\nclientPort=%s\nadmin.enableServer=false\n", loopback, ports[0])
+		config += strings.Join(s.tuning("tickTime=100", "maxSessionTimeout=600000", "maxClientCnxns=0", "forceSync=no", "preAllocSize=1024"), "\n")
 		if err := os.WriteFile(filepath.Join(s.dir, "zoo.cfg"), []byte(config), 0o600); err != nil {
 			return err
 		}
@@ -98,15 +118,11 @@ var Postgres = &Product{
 		if err := s.requireVersion(12, 0, "--version"); err != nil {
 			return err
 		}
-		if os.Geteuid() == 0 { // PostgreSQL does not run as root
-			const nobody = 65534
-			s.user = &syscall.Credential{Uid: nobody, Gid: nobody}
-			if err := os.Chown(s.dir, nobody, nobody); err != nil {
-				return err
-			}
+		if err := s.dropRoot(); err != nil {
+			return err
 		}
-		s.args = []string{"-D", "data", "-h", loopback, "-p", ports[0], "-k", "", "-c", "fsync=off", "-c", "shared_buffers=16MB",
-			"-c", "dynamic_shared_memory_type=mmap"}
+		s.args = []string{"-D", "data", "-h", loopback, "-p", ports[0], "-k", "", "-c", "dynamic_shared_memory_type=mmap"}
+		s.args = append(s.args, s.tuning("-c", "fsync=off", "-c", "shared_buffers=16MB")...)
 		if err := os.WriteFile(filepath.Join(s.dir, "password"), []byte(postgresPassword), 0o644); err != nil {
 			return err
 		}
@@ -114,6 +130,16 @@ var Postgres = &Product{
 			"-D", "data", "-U", "postgres", "-A", "password", "--pwfile", "password", "--no-sync", "--no-locale", "-E", "UTF8")
 		return err
 	},
+}
+
+// dropRoot lets a server that refuses to run as root run as the user nobody.
+func (s *Server) dropRoot() error {
+	if os.Geteuid() != 0 {
+		return nil
+	}
+	const nobody = 65534
+	s.user = &syscall.Credential{Uid: nobody, Gid: nobody}
+	return os.Chown(s.dir, nobody, nobody)
 }
 
 // postgresPassword keeps other local users out: a superuser can run programs.
@@ -143,20 +169,45 @@ var MySQL = &Product{
 		if err := s.requireVersion(8, 0, "--version"); err != nil {
 			return err
 		}
-		setup := filepath.Join(s.dir, "setup.sql")
-		statements := "ALTER USER root@localhost IDENTIFIED BY '" + MySQLPassword + "';\nCREATE DATABASE test;\n"
-		if err := os.WriteFile(setup, []byte(statements), 0o600); err != nil {
+		common, setup, err := s.mysqlFiles()
+		if err != nil {
 			return err
 		}
-		common := []string{"--no-defaults", "--datadir=" + filepath.Join(s.dir, "data"), "--innodb-buffer-pool-size=16M",
-			"--innodb-flush-method=nosync", "--performance-schema=OFF"}
-		if os.Geteuid() == 0 {
-			common = append(common, "--user=root")
-		}
-		s.args = slices.Concat(common, []string{"--bind-address=" + loopback, "--port=" + ports[0], "--socket=socket", "--mysqlx=OFF", "--sync-binlog=0"})
-		_, err := s.run(s.program, append(common, "--initialize-insecure", "--init-file="+setup)...)
+		common = append(common, s.tuning("--innodb-buffer-pool-size=16M", "--innodb-flush-method=nosync", "--performance-schema=OFF")...)
+		s.args = slices.Concat(common, []string{"--bind-address=" + loopback, "--port=" + ports[0], "--socket=socket", "--mysqlx=OFF"}, s.tuning("--sync-binlog=0"))
+		_, err = s.run(s.program, append(common, "--initialize-insecure", setup)...)
 		return err
 	},
+}
+
+// MariaDB has the same database and login as [MySQL].
+var MariaDB = &Product{
+	name: "MariaDB", program: "mariadbd", elsewhere: "/usr/sbin/mariadbd", install: "mariadb-server-core", stop: syscall.SIGKILL,
+	ready: MySQL.ready,
+	configure: func(s *Server, ports []string) error {
+		if err := s.requireVersion(10, 5, "--version"); err != nil {
+			return err
+		}
+		common, setup, err := s.mysqlFiles()
+		if err != nil {
+			return err
+		}
+		s.args = slices.Concat(common, []string{"--bind-address=" + loopback, "--port=" + ports[0], "--socket=socket", setup})
+		_, err = s.run("mariadb-install-db", append(common, "--skip-test-db", "--skip-name-resolve")...)
+		return err
+	},
+}
+
+// mysqlFiles returns the arguments that select the server's files, and the one that creates its
+// login and database.
+func (s *Server) mysqlFiles() (args []string, setup string, err error) {
+	args = []string{"--no-defaults", "--datadir=" + filepath.Join(s.dir, "data")}
+	if os.Geteuid() == 0 {
+		args = append(args, "--user=root")
+	}
+	file := filepath.Join(s.dir, "setup.sql")
+	statements := "ALTER USER root@localhost IDENTIFIED BY '" + MySQLPassword + "';\nCREATE DATABASE IF NOT EXISTS test;\n"
+	return args, "--init-file=" + file, os.WriteFile(file, []byte(statements), 0o600)
 }
 
 // MySQLPassword keeps other local users out.

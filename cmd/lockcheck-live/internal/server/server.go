@@ -78,7 +78,13 @@ func (g *Group) Start(p *Product) (*Server, error) {
 	if err := p.configure(s, ports); err != nil {
 		return nil, err
 	}
-	return s, s.Restart()
+	return s, s.RestartWith(p.settings...)
+}
+
+// RestartWith is [Server.Restart] with further arguments, which later restarts keep.
+func (s *Server) RestartWith(settings ...string) error {
+	s.args = append(s.args, settings...)
+	return s.Restart()
 }
 
 // Dir returns the directory with the server's files.

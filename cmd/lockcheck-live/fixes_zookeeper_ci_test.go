@@ -1,0 +1,51 @@
+//go:build ci
+
+package main
+
+import (
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/go-zookeeper/zk"
+
+	"lockcheck/cmd/lockcheck-live/internal/server"
+)
+
+var zooKeeperFixes = []fixTrial{
+	{"ZooKeeper: the czxid", tryCzxid, []string{
+		"Use the czxid of your own znode as the token, not its sequence number.",
+		"use the czxid of your own znode as the token",
+		"the parent is never removed",
+	}},
+}
+
+func dialZooKeeper(t *testing.T, addr string) *zk.Conn {
+	conn, _, err := zk.Connect([]string{addr}, recipePatience, zk.WithLogInfo(false))
+	noError(t, err)
+	t.Cleanup(conn.Close)
+	return conn
+}
+
+// A's znode is gone, and the empty parent is removed, as a container is.
+func tryCzxid(t *testing.T) {
+	conn := dialZooKeeper(t, startServer(t, server.ZooKeeper.Stock()).Addr)
+	acl := zk.WorldACL(zk.PermAll)
+	hold := func() (sequence, czxid int64) {
+		path := must(conn.Create("/lock/n-", nil, zk.FlagEphemeral|zk.FlagSequence, acl))(t)
+		_, znode, err := conn.Get(path)
+		noError(t, err)
+		noError(t, conn.Delete(path, -1))
+		return 1 + must(strconv.ParseInt(strings.TrimPrefix(path, "/lock/n-"), 10, 64))(t), znode.Czxid
+	}
+	must(conn.Create("/lock", nil, 0, acl))(t)
+	oldSequence, oldCzxid := hold()
+	sequence, _ := hold()
+	expectNoHarm(t, "a parent that stays", staleWriteLands(t, oldSequence, sequence))
+
+	noError(t, conn.Delete("/lock", -1))
+	must(conn.Create("/lock", nil, 0, acl))(t)
+	sequence, czxid := hold()
+	expectHarm(t, "the sequence number", staleWriteLands(t, oldSequence, sequence))
+	expectNoHarm(t, "the czxid", staleWriteLands(t, oldCzxid, czxid))
+}
