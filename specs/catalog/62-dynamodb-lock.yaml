@@ -25,7 +25,7 @@ notes:
 assumes: {that: the holder stops as soon as isExpired() is true}
 token: "Write your own lock client: its acquiring put raises the token, and it never deletes the item."
 repairs:
-  - {params: {guard: in-store}, title: "put a new random value in withAdditionalAttributes for each acquisition, read with ConsistentRead, and write with TransactWriteItems and a ConditionCheck that the lock item still has it"}
+  - {params: {guard: in-store}, title: "put a new random value in withAdditionalAttributes for each grant, and write with TransactWriteItems and a ConditionCheck that the lock item still has it. Read with ConsistentRead"}
   - {params: {guard: reject-lower}, title: "write your own lock client: the acquiring put raises a counter that storage checks, and the item is never deleted"}
   - {params: {holder-timer: request}, title: start the holder's timer before the request}
   - {params: {waiter-timer: response}, title: start the waiter's timer after the response}

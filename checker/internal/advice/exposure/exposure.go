@@ -149,6 +149,9 @@ func (t *table) findFix(ctx context.Context, e *report.Exposure, tolerated []str
 
 // fixFirstOf sets e.Fix for the first kind of fault that breaks the lock and that a single change stops.
 func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []string) {
+	// The one fix must answer for all kinds. Persistence stops only a Redis restart, so it must not
+	// displace the advice to use a lock that survives a failover too.
+	reach := repair.Reach{Changes: 1, States: t.budget.alone, General: len(kinds) > 1}
 	for _, kind := range kinds {
 		needsOwnFaults := report.EffectOf(e.Faults, kind).Combined
 		effect := t.search(ctx, scenario{fault: kind, beside: needsOwnFaults})
@@ -157,7 +160,7 @@ func (t *table) fixFirstOf(ctx context.Context, e *report.Exposure, kinds []stri
 		}
 
 		violation := &checker.PropertyResult{Name: effect.Property}
-		repairs := repair.New(effect.check, violation, repair.Reach{Changes: 1, States: t.budget.alone})
+		repairs := repair.New(effect.check, violation, reach)
 		t.recordBug(repairs.Fix(ctx, e))
 		if e.Fix != nil {
 			e.Fix.Against = kind

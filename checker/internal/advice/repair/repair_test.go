@@ -108,7 +108,7 @@ func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
 
 func TestPersistenceIsOfferedForNothingElse(t *testing.T) {
 	persists := func(r report.Remedy) bool { return r.Params["counter"] != "" }
-	for lock, flags := range map[string]string{"redis": "faults=pause", "python-etcd3": "faults=restart renewal=checked"} {
+	for lock, flags := range map[string]string{"redis": "faults=pause", "python-etcd3": "faults=restart,pause"} {
 		if slices.ContainsFunc(advise(t, advicetest.Library(lock), flags).Remedies, persists) {
 			t.Errorf("%s %s tries persistence", lock, flags)
 		}

@@ -24,6 +24,8 @@ type Reach struct {
 	// VersionStates, if not 0, is a separate budget for the version check as a fix. It is the last
 	// repair before another product, so it is worth a longer search: redsync's takes 600,000 states.
 	VersionStates int64
+	// General omits the repairs that are meant only for certain faults.
+	General bool
 }
 
 // The reach of advice beside a verdict, and that of an explanation.
@@ -45,12 +47,16 @@ type Search struct {
 
 // New returns the search for the repairs of a violation that a check has.
 func New(check subject.Check, violation *checker.PropertyResult, reach Reach) *Search {
+	all := candidates(check, violation)
+	if reach.General {
+		all = slices.DeleteFunc(all, func(c candidate) bool { return c.targeted })
+	}
 	return &Search{
 		check:      check,
 		property:   violation.Name,
 		foundWith:  violation.FoundWith,
 		reach:      reach,
-		candidates: candidates(check, violation),
+		candidates: all,
 		trials:     map[string]*trial{},
 	}
 }
