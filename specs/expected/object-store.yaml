@@ -19,7 +19,7 @@ object-store:
   - {faults: loss, params: {takeover: expired}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 689, transitions: 2888, depth: 30}
   - {faults: clock-jump, params: {takeover: expired}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 350, transitions: 1060, depth: 27}
   - {faults: none, params: {acquire: head-then-put, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 10, states: 1469, transitions: 3326, depth: 41}
-  - {faults: none, params: {conditional: ignored, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 8, states: 1257, transitions: 2939, depth: 29}
+  - {faults: none, params: {conditional: ignored, guard: reject-lower}, verdict: unsafe, violated: [no-stale-write, no-wrong-release], length: 8, states: 2155, transitions: 5054, depth: 33}
   - {faults: reap, params: {guard: reject-lower}, verdict: unsafe, violated: [no-stale-write], length: 9, states: 4677, transitions: 12826, depth: 43}
   - {params: {guard: reject-lower, takeover: expired}, verdict: safe, states: 7033, transitions: 47433, depth: 28}
 
