@@ -53,7 +53,7 @@ rule "Stutter" %t ==> begin x := x; end;
 --! fault crash
 rule "Crash" x = stuck ==> begin x := (x + 1) %% 300; end;
 `
-	for _, stuck := range lanes() {
+	for _, stuck := range lanes(t) {
 		for _, tt := range []struct {
 			stutters bool
 			kind     checker.Deadlock
@@ -85,7 +85,7 @@ ruleset i: 0..299 do startstate begin x := i; step := 0; end; end;
 rule "Begin" step = 0 ==> begin step := 1; end;
 rule "End" step = 1 ==> begin step := 2; assert x != %d "fails"; end;
 `
-	for _, x := range lanes() {
+	for _, x := range lanes(t) {
 		p, diags := vm.Load(fstest.MapFS{"m": {Data: fmt.Appendf(nil, text, x)}}, "m", vm.Options{})
 		if err := diags.Err(); err != nil {
 			t.Fatal(err)
@@ -106,7 +106,7 @@ rule "Begin" step = 0 ==> begin step := 1; end;
 rule "End" step = 1 & x != %d ==> begin step := 2; end;
 liveness "ends" step = 2;
 `
-	for _, x := range append(lanes(), -1) {
+	for _, x := range append(lanes(t), -1) {
 		p, diags := vm.Load(fstest.MapFS{"m": {Data: fmt.Appendf(nil, text, x)}}, "m", vm.Options{})
 		if err := diags.Err(); err != nil {
 			t.Fatal(err)
@@ -130,7 +130,7 @@ ruleset i: 0..299 do startstate begin x := i; done := false; end; end;
 rule "Stay" true ==> begin done := done; end;
 rule "Last" x = %d & %s ==> begin %s; end;
 `
-	for _, x := range lanes() {
+	for _, x := range lanes(t) {
 		for _, tt := range []struct {
 			guard, effect string
 			want          checker.Verdict
@@ -152,12 +152,12 @@ rule "Last" x = %d & %s ==> begin %s; end;
 	}
 }
 
-// lanes returns the numbers below 300, or in an everyday run those at the ends of words.
-func lanes() (all []int) {
+// lanes returns the numbers below 300, or at the lower levels those at the ends of words.
+func lanes(t *testing.T) (all []int) {
 	for i := range 300 {
 		all = append(all, i)
 	}
-	return effort.Pick([]int{0, 63, 64, 127, 128, 191, 192, 255, 256, 299}, all)
+	return effort.FewerRows(t, []int{0, 63, 64, 127, 128, 191, 192, 255, 256, 299}, all)
 }
 
 // withoutStream has machines that implement Batcher but not Streamer.

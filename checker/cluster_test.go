@@ -16,6 +16,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/grammar"
+	"lockcheck/model/effort"
 	"lockcheck/model/vm"
 )
 
@@ -92,7 +93,7 @@ func (c *serialCluster) mustEqualLocal(t *testing.T) {
 }
 
 func TestClusterEqualsLocalSearch(t *testing.T) {
-	for seed := range max(checker.Effort(10, 60, 1000), *randomCount) {
+	for seed := range max(effort.Size(10, 10, 60, 1000), *randomCount) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			c := newCluster(t, grammar.Model(uint64(seed), grammar.Options{Varied: true}), 1+seed%5)
 			if c == nil {

@@ -11,6 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/grammar"
+	"lockcheck/model/effort"
 	"lockcheck/model/vm"
 )
 
@@ -19,7 +20,7 @@ import (
 func TestExploreFindsWhatCheckFinds(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(20, 100, 2000)
+		n = effort.Size(20, 20, 100, 2000)
 	}
 	compared, failing := 0, 0
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {

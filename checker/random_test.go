@@ -39,7 +39,7 @@ const mostRandomStates = 200
 func TestRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(effort.Size(12, 40, 40), 80, 2000)
+		n = effort.Size(12, 40, 80, 2000)
 	}
 	t.Logf("seeds %d to %d", *randomSeed, *randomSeed+uint64(n)-1)
 	var refused, violated, complete int
@@ -66,7 +66,7 @@ func TestRandomModels(t *testing.T) {
 		}
 	}
 	t.Logf("%d models in two ways: %d violate something, %d do not, %d are refused", n, violated, complete, refused)
-	if *randomCount == 0 && !effort.Quick() && (refused > n || violated < n/10 || complete < n/10) {
+	if *randomCount == 0 && effort.Includes(t, effort.Standard) && (refused > n || violated < n/10 || complete < n/10) {
 		t.Errorf("the generator makes too much of one kind")
 	}
 }
@@ -75,7 +75,7 @@ func TestRandomModels(t *testing.T) {
 func TestGrammarModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(effort.Size(15, 40, 40), 250, 5000)
+		n = effort.Size(15, 40, 250, 5000)
 	}
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {
 		text := grammar.Model(seed, grammar.Options{})
@@ -158,7 +158,7 @@ var tierTurn int
 func compareTiers(t *testing.T, program *vm.Program, reduced bool, lim limits) {
 	opt := engineOptions(program, reduced, lim)
 	want, wantErr := checker.Check(context.Background(), program, opt)
-	for range checker.Effort(2, 3, len(checker.Tiers)) {
+	for range effort.Size(2, 2, 3, len(checker.Tiers)) {
 		tierTurn++
 		tier := checker.Tiers[1+tierTurn%(len(checker.Tiers)-1)]
 		opt.Workers = []int{1, 2, 3, 8}[tierTurn/2%4]

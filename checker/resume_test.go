@@ -53,7 +53,7 @@ func TestResumeAfterEveryChangeOfTheDirectory(t *testing.T) {
 	if whole.ops < 100 {
 		t.Errorf("the test is pointless: only %d changes", whole.ops)
 	}
-	for n := 0; n < whole.ops; n += Effort(11, 2, 1) {
+	for n := 0; n < whole.ops; n += effort.Size(11, 11, 2, 1) {
 		dir := crashAt(n, errCrash)
 		_, err := Check(context.Background(), smallLease, smallRun(dir, false))
 		if !errors.Is(err, errCrash) {
@@ -102,7 +102,7 @@ func TestFullDisk(t *testing.T) {
 	want := check(t, smallLease, Options{Workers: 1})
 	whole := &MemDir{}
 	check(t, smallLease, smallRun(whole, false))
-	for n := 1; n < whole.ops; n += Effort(29, 7, 1) {
+	for n := 1; n < whole.ops; n += effort.Size(29, 29, 7, 1) {
 		dir := crashAt(n, fmt.Errorf("no room: %w", ErrFull))
 		r, err := Check(context.Background(), smallLease, smallRun(dir, false))
 		if err != nil {
@@ -130,7 +130,7 @@ func ended(t *testing.T, n int) *MemDir {
 
 // Whatever happens to a file, it is noticed and named, or makes no difference.
 func TestDamagedFiles(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	want := check(t, smallLease, Options{Workers: 1})
 	whole := ended(t, 200)
 	names, _ := whole.List()

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/checker/naive"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
@@ -106,7 +107,7 @@ func TestShortestRunsOfSpecs(t *testing.T) {
 		{"lease.murphi", map[string]string{"clients": "2", "rounds": "1", "guard": "none"}, "default"},
 		{"lease.murphi", map[string]string{"clients": "3", "rounds": "1", "guard": "none"}, "default"},
 		{"ttl.murphi", nil, "pause=1"},
-	}[:checker.Effort(1, 2, 3)] {
+	}[:effort.Size(1, 1, 2, 3)] {
 		faults, err := murphi.ParseFaults(tt.faults)
 		if err != nil {
 			t.Fatal(err)
@@ -129,7 +130,7 @@ func TestShortestRunsOfSpecs(t *testing.T) {
 func TestShortestRunsOfRandomModels(t *testing.T) {
 	n := *randomCount
 	if n == 0 {
-		n = checker.Effort(5, 20, 500)
+		n = effort.Size(5, 5, 20, 500)
 	}
 	violated, many := 0, 0
 	for seed := *randomSeed; seed < *randomSeed+uint64(n); seed++ {

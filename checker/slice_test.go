@@ -23,7 +23,7 @@ func TestSlicedLocksKeepTheirResults(t *testing.T) {
 		}
 		return []any{r.Verdict, r.Limit, r.Properties, r.Covers, fired}
 	}
-	for spec, list := range effort.ThinMap(2, map[string]string{"ttl": "restart", "etcd": "reap", "zkqueue": "pause", "row-lease": "default"}) {
+	for spec, list := range effort.EveryNthEntry(t, 2, map[string]string{"ttl": "restart", "etcd": "reap", "zkqueue": "pause", "row-lease": "default"}) {
 		faults, err := murphi.ParseFaults(list)
 		p, diags := vm.Load(specs.Files(), spec+".murphi", vm.Options{Faults: faults})
 		if err := errors.Join(err, diags.Err()); err != nil {

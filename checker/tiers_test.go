@@ -88,7 +88,7 @@ func TestEveryTierHasTheSameResult(t *testing.T) {
 		{clients: 3, rounds: 1, fencing: true, liveness: true, words: 3},
 		{clients: 3, rounds: 1, liveness: true, words: 5},
 	} {
-		if sys.clients > 2 && !effort.Full() {
+		if sys.clients > 2 && !effort.Includes(t, effort.Extended) {
 			continue
 		}
 		for j, opt := range []Options{

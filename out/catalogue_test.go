@@ -1,5 +1,3 @@
-//go:build exhaustive
-
 package out
 
 import (
@@ -8,6 +6,7 @@ import (
 	"testing"
 
 	"lockcheck/checker"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 	"lockcheck/out/internal/scene"
@@ -18,6 +17,7 @@ import (
 // TestPicturesOfTheCatalogue draws every violated property of every protocol:
 // the pictures are well-formed, small, and no label lies on another.
 func TestPicturesOfTheCatalogue(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	entries, err := specs.All()
 	if err != nil {
 		t.Fatal(err)

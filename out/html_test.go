@@ -71,7 +71,7 @@ func TestPagesAreWellFormed(t *testing.T) {
 
 // TestPagesReproduceTheTrace takes counterexamples of the library.
 func TestPagesReproduceTheTrace(t *testing.T) {
-	for _, q := range effort.Thin(3, pictured) {
+	for _, q := range effort.EveryNthRow(t, 3, pictured) {
 		t.Run(q.String(), func(t *testing.T) {
 			r := q.report(t)
 			r.Counterfactual = halfway(r)

@@ -43,7 +43,7 @@ func TestSVGOfLibraryTraces(t *testing.T) {
 }
 
 func TestSVGOfTimedTraces(t *testing.T) {
-	for name, option := range effort.ThinMap(2, map[string]verify.Option{"redisson": verify.Pause(45 * time.Second), "k8s": verify.Outage(time.Minute)}) {
+	for name, option := range effort.EveryNthEntry(t, 2, map[string]verify.Option{"redisson": verify.Pause(45 * time.Second), "k8s": verify.Outage(time.Minute)}) {
 		r, err := verify.Check(t.Context(), name, option)
 		if err != nil {
 			t.Fatal(err)

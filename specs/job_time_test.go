@@ -33,7 +33,7 @@ var renewingLocks = []formula{
 
 // forRenewingLocks runs a test for each lock under a pause, alone and with a second fault.
 func forRenewingLocks(t *testing.T, test func(*testing.T, formula)) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	var rows []formula
 	for _, f := range renewingLocks {
 		for _, f.faults = range []string{"pause=1", "pause=2", "pause=1,delay=1", "pause=1,loss=1", "pause=1,partition=1"} {
@@ -47,7 +47,7 @@ func forRenewingLocks(t *testing.T, test func(*testing.T, formula)) {
 		}
 	}
 	name := func(f formula) string { return f.spec + " " + f.params + " " + f.faults }
-	for _, f := range effort.Sample(t, rows, name, "ttl renewal=checked ttl=9s renew=3s pause=1,delay=1") {
+	for _, f := range effort.NamedRows(t, rows, name, "ttl renewal=checked ttl=9s renew=3s pause=1,delay=1") {
 		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			test(t, f)

@@ -28,7 +28,7 @@ func unchecked(s seconds) int64 { return s["max-wait"] + 2*s["work"] + s["max-ho
 // TestRedlockFormulas says when a timing of Redlock is unsafe: if the last
 // write can come when the keys may have run out, TTL after the request.
 func TestRedlockFormulas(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, f := range redlockFormulas {
 		f.spec, f.params = "redlock", "nodes=3 watch-validity=on "+f.params
 		t.Run(f.params+" "+f.faults+" "+f.property, func(t *testing.T) {

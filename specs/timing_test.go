@@ -34,12 +34,12 @@ type formula struct {
 }
 
 // TestFormulas compares each formula with the checker on both sides of a
-// threshold, or with -tags exhaustive for all valid values of its durations.
+// threshold, or at the level exhaustive for all valid values of its durations.
 func TestFormulas(t *testing.T) {
 	name := func(f formula) string {
 		return strings.TrimSpace(strings.Join([]string{f.spec, f.params, f.faults, f.property}, " "))
 	}
-	for _, f := range effort.Rows(t, formulas, name, "ttl renew=0.5s pause=1", "ttl renew=0.5s max-pause=0s delay=1", "zkqueue session-timeout=20s pause=1") {
+	for _, f := range effort.NamedRows(t, formulas, name, "ttl renew=0.5s pause=1", "ttl renew=0.5s max-pause=0s delay=1", "zkqueue session-timeout=20s pause=1") {
 		t.Run(name(f), func(t *testing.T) {
 			t.Parallel()
 			f.check(t)
@@ -76,6 +76,7 @@ func (f formula) check(t *testing.T) {
 		return settings.WithDurations(m, values)
 	}
 	points := combinations(f.ranges)
+	exhaustive := effort.Includes(t, effort.Exhaustive)
 	if !exhaustive {
 		points = f.threshold(points, func(s seconds) bool { _, err := with(s); return err == nil })
 	}

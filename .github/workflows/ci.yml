@@ -16,7 +16,7 @@ jobs:
       fail-fast: false
       matrix:
         steps:
-          - tests all_rows
+          - tests standard_tests
           - tools lint api portability
           - tools race
           - tools sweeps
@@ -37,4 +37,4 @@ jobs:
           init-shell: none
       - run: .ci/run all ${{ matrix.steps }}
         env: # the whole sweeps take hours, so a push samples them
-          TAGS: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'ci' || 'ci,exhaustive' }}
+          LOCKCHECK_TESTS: ${{ (github.event_name == 'push' || github.event_name == 'pull_request') && 'extended' || 'exhaustive' }}

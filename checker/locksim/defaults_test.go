@@ -32,7 +32,7 @@ func findByDefault(t *testing.T, bug, style string) *locksim.Result {
 	}
 }
 
-// Each of these needs another part of the defaults. The build tag ci adds all
+// Each of these needs another part of the defaults. The level extended adds all
 // combinations of bug and style.
 func TestDefaults(t *testing.T) {
 	for _, c := range []struct {
@@ -91,7 +91,7 @@ func TestShortDelay(t *testing.T) {
 // A holder whose deadline counts from the response, with a margin for ordinary
 // latency, fails only if a slow response is followed by another fault.
 func TestShortDelayAndThenAFault(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	lock := styles["background+timeout"].setup(func(l *rowLock) {
 		l.Acquire = func(ctx context.Context) (time.Time, error) {
 			_, err := l.acquire(ctx)
@@ -113,7 +113,7 @@ func TestSlowRenewalAndThenAPartition(t *testing.T) {
 			return time.Now().Add(lease - time.Second), err
 		}
 	}
-	for _, name := range effort.Thin(2, []string{"background", "background+timeout"}) {
+	for _, name := range effort.EveryNthRow(t, 2, []string{"background", "background+timeout"}) {
 		t.Run(name, func(t *testing.T) {
 			o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Delay, locksim.Partition}, Hold: 2 * lease}
 			r := locksim.Explore(t, o, styles[name].setup(fromResponse))
@@ -229,7 +229,7 @@ func TestHeldAfterRelease(t *testing.T) {
 }
 
 func TestCallsThatNeverReturn(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for name, c := range map[string]struct {
 		edit func(*rowLock)
 		want string
@@ -291,7 +291,7 @@ func TestStoredReplayStrings(t *testing.T) {
 
 // The mutex is contended only if the holder is still working at 8s.
 func TestLimitInAnExtraWorkloadIsANote(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	r := locksim.Explore(t, locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Crash}}, setup(func(l *rowLock) {
 		l.Renew = func(ctx context.Context) (time.Time, error) {
 			if time.Until(l.row.Expires) < 2*time.Second {

@@ -68,7 +68,7 @@ func TestPlantedBugs(t *testing.T) {
 		{"two believers write", setup(unfenced, watchdog(lease)), only(locksim.Partition), "mutual-exclusion no-stale-write", "10s A's write is accepted"},
 		{"slow watchdog", setup(watchdog(lease)), only(locksim.Partition), "mutual-exclusion", "A is cut off from db"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.name },
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.name },
 		"stalled write",
 		"below the tolerance",
 		"above the tolerance",
@@ -140,7 +140,7 @@ func TestSeeds(t *testing.T) {
 }
 
 func TestIncomplete(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	var shared time.Duration
 	acquire := func(until time.Time, err error) locksim.Setup {
 		return setup(func(l *rowLock) { l.Acquire = func(context.Context) (time.Time, error) { return until, err } })
@@ -198,7 +198,7 @@ func TestIncomplete(t *testing.T) {
 }
 
 func TestMemoryDoesNotGrow(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	var heap []int64
 	runs, lock := 0, setup(unfenced)
 	locksim.Explore(t, locksim.Options{Lease: lease, Faults: 2, MaxSchedules: 2500}, func(w *locksim.World) func(*locksim.Client) locksim.Lock {

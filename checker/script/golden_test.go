@@ -60,7 +60,7 @@ var played = []playedRow{
 }
 
 func TestPlayed(t *testing.T) {
-	for _, r := range effort.Thin(4, effort.Rows(t, played, func(r playedRow) string { return r.file },
+	for _, r := range effort.EveryNthRow(t, 4, effort.NamedRows(t, played, func(r playedRow) string { return r.file },
 		"ttl-race", "ttl-delay", "ttl-freeze", "zkqueue-herd", "etcd-fenced", "chubby-lock-delay", "redlock-jump")) {
 		t.Run(r.file, func(t *testing.T) {
 			s := ready(t, r.spec, r.params, r.faults)
@@ -115,7 +115,7 @@ func TestEveryProtocol(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Rows(t, all, func(e specs.Entry) string { return e.Name }, "ttl-watchdog", "etcd-recheck") {
+	for _, e := range effort.NamedRows(t, all, func(e specs.Entry) string { return e.Name }, "ttl-watchdog", "etcd-recheck") {
 		if !slices.Contains(scripted, strings.TrimSuffix(e.Spec, ".murphi")) {
 			continue
 		}

@@ -31,7 +31,7 @@ var families = []struct {
 // Whatever a scripted run breaks, an exhaustive check with the same numbers finds
 // broken. And the same script gives the same run.
 func TestScriptsDoNoMoreThanTheModel(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	rounds := 12
 	if testing.Short() {
 		rounds = 6

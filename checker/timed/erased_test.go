@@ -20,8 +20,8 @@ import (
 // only real time has and for the order that replayUntimed speaks of. So what is safe for
 // any timing is safe for these numbers.
 func TestErasedTimes(t *testing.T) {
-	effort.Slow(t)
-	replayed, draws := map[string]int{}, erasedDraws
+	effort.SkipBelow(t, effort.Extended)
+	replayed, draws := map[string]int{}, effort.Size(1, 1, 3, 12)
 	for i, s := range sampledSetups() {
 		a := newArena(t, s)
 		untimed, err := untimedTree(s)

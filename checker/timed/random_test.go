@@ -1,6 +1,7 @@
 package timed
 
 import (
+	"cmp"
 	"errors"
 	"flag"
 	"fmt"
@@ -15,13 +16,14 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/search/grammar"
 	"lockcheck/checker/naive"
+	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 )
 
 var (
 	modelsSeed = flag.Uint64("models.seed", 1, "seed of the first random model")
-	modelsSets = flag.Int("models.n", usualModels, "how many random models to compare")
+	modelsSets = flag.Int("models.n", 0, "how many random models to compare, in place of the level's number")
 )
 
 // mostModelStates bounds both searches; models with more are passed over.
@@ -34,9 +36,9 @@ const halfSecond = 500_000_000
 // find what unit ticks find. A model is seen again with
 // go test ./checker/timed -run RandomModels -models.seed N -models.n 1.
 func TestRandomModels(t *testing.T) {
-	t.Logf("seeds %d to %d", *modelsSeed, *modelsSeed+uint64(*modelsSets)-1)
+	t.Logf("seeds %d to %d", *modelsSeed, *modelsSeed+uint64(modelCount())-1)
 	count := map[string]int{}
-	for seed := *modelsSeed; seed < *modelsSeed+uint64(*modelsSets); seed++ {
+	for seed := *modelsSeed; seed < *modelsSeed+uint64(modelCount()); seed++ {
 		text, faults := randomTimed(seed)
 		outcome, err := compareWithTicks(t, text, faults, halfSecond, mostModelStates)
 		if err != nil {
@@ -45,7 +47,7 @@ func TestRandomModels(t *testing.T) {
 		count[outcome]++
 	}
 	t.Logf("%v", count)
-	if n := *modelsSets; n >= 100 && (count["safe"] < n/10 || count["unsafe"] < n/5 || count["mistake"] > n/5 || count["refused"] > n/10) {
+	if n := modelCount(); n >= 100 && (count["safe"] < n/10 || count["unsafe"] < n/5 || count["mistake"] > n/5 || count["refused"] > n/10) {
 		t.Errorf("the generator makes too much of one kind: %v", count)
 	}
 }
@@ -53,7 +55,7 @@ func TestRandomModels(t *testing.T) {
 // TestGrammarModels is TestRandomModels for models that use every construct.
 func TestGrammarModels(t *testing.T) {
 	count := map[string]int{}
-	for seed := *modelsSeed; seed < *modelsSeed+uint64(*modelsSets); seed++ {
+	for seed := *modelsSeed; seed < *modelsSeed+uint64(modelCount()); seed++ {
 		text := grammar.Model(seed, grammar.Options{Timed: true})
 		outcome, err := compareWithTicks(t, text, "none", 2*halfSecond, 300)
 		if err != nil && outcome != "refused" {
@@ -61,7 +63,7 @@ func TestGrammarModels(t *testing.T) {
 		}
 		count[outcome]++
 	}
-	if t.Log(count); min(count["safe"], count["unsafe"]) < *modelsSets/20 {
+	if t.Log(count); min(count["safe"], count["unsafe"]) < modelCount()/20 {
 		t.Error("the models are one-sided")
 	}
 }
@@ -175,3 +177,7 @@ func TestCoverStatementsOutsideRuleBodies(t *testing.T) {
 		t.Error(outcome, err)
 	}
 }
+
+func usualModels() int { return effort.Size(60, 60, 400, 2_000) }
+
+func modelCount() int { return cmp.Or(*modelsSets, usualModels()) }

@@ -13,7 +13,8 @@ import (
 
 // A reordered random walk keeps its length and meets all time bounds.
 func TestReorderedWalksMeetTheirBounds(t *testing.T) {
-	const models, length = usualModels, 8
+	const length = 8
+	models := usualModels()
 	changed := 0
 	for seed := range uint64(models) {
 		text, list := randomTimed(seed)

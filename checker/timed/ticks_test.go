@@ -1,6 +1,7 @@
 package timed
 
 import (
+	"cmp"
 	"flag"
 	"fmt"
 	"maps"
@@ -19,7 +20,7 @@ import (
 
 var (
 	ticksSeed = flag.Uint64("ticks.seed", 1, "seed of the first random durations")
-	ticksSets = flag.Int("ticks.n", usualDurations, "how many sets of random durations to compare")
+	ticksSets = flag.Int("ticks.n", 0, "how many sets of random durations to compare, in place of the level's number")
 )
 
 // setup is a choice of all but durations.
@@ -62,6 +63,7 @@ func sampledSetups() []setup {
 	if testing.Short() {
 		return setups()[:2]
 	}
+	allSpecs := effort.Size(false, false, true)
 	return slices.DeleteFunc(setups(), func(s setup) bool { return !allSpecs && (s.spec != "ttl" || strings.Contains(s.faults, ",")) })
 }
 
@@ -122,18 +124,15 @@ func (a *arena) draw(r *rand.Rand) (murphi.Settings, string) {
 // agree on what is violated and what is reached, and on the fewest steps to it,
 // under random durations.
 func TestUnitTicks(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Logf("first seed %d", *ticksSeed)
 	all := sampledSetups()
-	if testing.Short() {
-		*ticksSets = min(*ticksSets, 4)
-	}
 	var arenas []*arena
 	for _, s := range all {
 		arenas = append(arenas, newArena(t, s))
 	}
 	sets, tooMany, compared := 0, 0, map[string]map[checker.Verdict]int{}
-	for seed := *ticksSeed; sets < *ticksSets; seed++ {
+	for seed := *ticksSeed; sets < durationSets(); seed++ {
 		r := rand.New(rand.NewPCG(seed, 5))
 		a := arenas[int(seed)%len(arenas)]
 		settings, words := a.draw(r)
@@ -143,7 +142,7 @@ func TestUnitTicks(t *testing.T) {
 			t.Fatalf("%s: %v", what, err)
 		}
 		unit := b.scale.Unit()
-		want, err := a.ticks.Check(settings.Delay, big.NewRat(unit.Num(), unit.Den()), mostTickStates)
+		want, err := a.ticks.Check(settings.Delay, big.NewRat(unit.Num(), unit.Den()), effort.Size(2_000, 2_000, 5_000, 30_000))
 		if err != nil {
 			t.Fatalf("%s: %v", what, err)
 		}
@@ -169,7 +168,7 @@ func TestUnitTicks(t *testing.T) {
 	}
 	t.Logf("compared %v; too many states for ticks: %d", compared, tooMany)
 	for _, a := range arenas {
-		if *ticksSets >= 1000 && (compared[a.spec][checker.Safe] == 0 || compared[a.spec][checker.Unsafe] == 0) {
+		if durationSets() >= 1000 && (compared[a.spec][checker.Safe] == 0 || compared[a.spec][checker.Unsafe] == 0) {
 			t.Errorf("%s: of either verdict there should be some: %v", a.spec, compared[a.spec])
 		}
 	}
@@ -205,3 +204,5 @@ func tickAnswer(r *naive.TickResult) map[string]int {
 	}
 	return found
 }
+
+func durationSets() int { return cmp.Or(*ticksSets, effort.Size(3, 3, 20, 2_000)) }

@@ -41,7 +41,7 @@ func answer(r *checker.Result) string {
 // TestSymmetry: client symmetry changes the numbers of states and zones, and
 // not a byte of the answer, traces and times included.
 func TestSymmetry(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	most := deep
 	smaller := 0
 	for _, q := range questions() {

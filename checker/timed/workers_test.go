@@ -36,7 +36,7 @@ func TestFischerHasTheCountsOfTChecker(t *testing.T) {
 func TestResultDoesNotDependOnWorkers(t *testing.T) {
 	unsafe := fischer(t, map[string]string{"clients": "6", "wait": "10s"})
 	pauses := question{"ttl", "pause", map[string]string{"max-pause": "2s"}}.load(t, vm.On)
-	for i, tt := range effort.Thin(2, []struct {
+	for i, tt := range effort.EveryNthRow(t, 2, []struct {
 		p      *vm.Program
 		memory int64
 	}{{unsafe, 0}, {pauses, 0}, {unsafe, 400 << 10}}) {

@@ -15,7 +15,7 @@ import (
 // are never answered and lose their response, and then the failover. L is the lease, and R the
 // time between renewals.
 func TestAvailabilityFigures(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range []struct{ settings, want string }{
 		// The last retry before the deadline; the deadline; L - R; L + 4.4R.
 		{"k8s", "8s 10s 0s 8s, 13s 23.8s"},

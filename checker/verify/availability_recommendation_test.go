@@ -53,9 +53,9 @@ func isSafe(t *testing.T, command string) bool {
 }
 
 func TestRecommendations(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	type row struct{ request, want string }
-	for _, c := range effort.Rows(t, []row{
+	for _, c := range effort.NamedRows(t, []row{
 		{"k8s --outage 60s", "leader-elect-lease-duration 15s>150s, leader-elect-renew-deadline 10s>100s, leader-elect-retry-period 2s>20s"},
 		{"k8s --pause 20s", "leader-elect-lease-duration 15s>40s"},
 		{"k8s --max-failover 30s", "keep"},
@@ -218,19 +218,16 @@ func (d draw) command(options []report.OptionChange, percent time.Duration) stri
 	return strings.Join(words, " ")
 }
 
-// recommendationDraws is raised by the tag exhaustive.
-var recommendationDraws = 1
-
 // The recommendation's own account of the figures is not used: check and a second threshold
 // see only the options that it prints.
 func TestRecommendationsKeepTheMargins(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	products := strings.Fields("k8s patroni dynamodb etcd-go etcdctl curator kazoo consul-go redisson bullmq symfony redis-py")
 	for i, product := range products {
 		t.Run(product, func(t *testing.T) {
 			t.Parallel()
 			r := rand.New(rand.NewPCG(49, uint64(i)))
-			for range recommendationDraws {
+			for range effort.Size(1, 1, 1, 40) {
 				checkRecommendation(t, drawRequest(r, product))
 			}
 		})
@@ -368,7 +365,7 @@ func worseFigures(t *testing.T, before, after *report.Tolerances) (worse []strin
 
 // A printed command must give the same result, also for options that set no flag of the model.
 func TestPrintedCommandsKeepOptions(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, command := range []string{
 		"consul-go --MonitorRetries 3 --MonitorRetryTime 1s --LockDelay 0 --outage 2s --outage-kind fail",
 		"etcd-go --DialKeepAliveTime 10s --DialKeepAliveTimeout 3s --outage 2s --outage-kind all",

@@ -12,7 +12,7 @@ import (
 )
 
 func TestRequirements(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const ms = time.Millisecond
 	type options = []verify.Option
 	for i, c := range []struct {
@@ -66,7 +66,7 @@ func TestFailoverNamesOptionsThatPreventIt(t *testing.T) {
 }
 
 func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
-	for _, c := range effort.Thin(3, []struct {
+	for _, c := range effort.EveryNthRow(t, 3, []struct {
 		name, want string
 		options    []verify.Option
 	}{

@@ -21,7 +21,7 @@ func completed(t *testing.T, name string, req Request, d Details) (*report.Repor
 }
 
 func TestBriefResultSearchesOnlyWhatItShows(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	for _, brief := range []bool{true, false} {
 		r, states := completed(t, "kazoo", Request{Faults: "delay"}, Details{Repairs: true, Brief: brief})
 		if listed := states["--guard in-store"] > 0; listed == brief || r.Exposure.Fix == nil {

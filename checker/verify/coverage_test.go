@@ -14,7 +14,7 @@ import (
 // For each entry and kind, the fault fires, or it is declared inapplicable, or it
 // is not modelled. A kind without a rule cannot fire and needs no search.
 func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
@@ -24,7 +24,7 @@ func TestEveryFaultFiresOrIsDeclared(t *testing.T) {
 			t.Errorf("the product %s names no versions", e.Name)
 		}
 	}
-	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "ttl", "redisson", "etcd", "row-lease") {
+	for _, e := range effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, "ttl", "redisson", "etcd", "row-lease") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, err := Library(e.Name)
@@ -66,7 +66,7 @@ func fires(t *testing.T, target *Target, kind string, params map[string]string) 
 }
 
 func TestQualifiers(t *testing.T) {
-	for _, c := range effort.Thin(2, []struct {
+	for _, c := range effort.EveryNthRow(t, 2, []struct {
 		name, faults string
 		timed        bool
 		want         report.Mark

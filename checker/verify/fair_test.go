@@ -90,7 +90,7 @@ func starves(g *naive.Graph) bool {
 }
 
 func TestFairAgreesWithNaiveSearch(t *testing.T) {
-	models := effort.Pick[uint64](40, 300)
+	models := effort.Size[uint64](40, 40, 300)
 	verdicts := map[checker.Verdict]uint64{}
 	for seed := range models {
 		text := randomFairModel(seed)

@@ -13,7 +13,7 @@ import (
 // The cell with duplicate has another property, and a budget needs its own model. The last
 // cell, which only the slow tests have, is too large. Rules choose the random tokens.
 func TestCellsOfARowShareAProgram(t *testing.T) {
-	for _, token := range effort.Pick([]string{"counter"}, []string{"counter", "random", "snowflake"}) {
+	for _, token := range effort.FewerRows(t, []string{"counter"}, []string{"counter", "random", "snowflake"}) {
 		cell := func(r *Request) {
 			r.Headline, r.MaxStates = true, sharedStates+1
 			r.Params = map[string]string{"token": token, "guard": "reject-lower"}
@@ -26,7 +26,7 @@ func TestCellsOfARowShareAProgram(t *testing.T) {
 			{"none", true}, {"pause", true}, {"failover", true}, {"duplicate", true}, {"crash", true}, {"pause=1", true},
 			{"loss", true}, {"pause,freeze,delay,loss,crash,partition,reap,clock-jump,duplicate", false},
 		} {
-			if !tt.shared && effort.Pick(true, false) {
+			if !tt.shared && !effort.Includes(t, effort.Extended) {
 				continue
 			}
 			p = must(p.SwitchFaults(tt.faults))

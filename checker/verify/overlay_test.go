@@ -20,9 +20,6 @@ import (
 	"lockcheck/model/vm"
 )
 
-// allProofs enables the tests of proofs that take minutes.
-var allProofs bool
-
 var queueLocks = []string{"zkqueue-fencing", "zkqueue-in-store", "etcd-fencing", "etcd-in-store"}
 
 func proofPlan(t *testing.T, name string, req Request) *Plan {
@@ -121,9 +118,7 @@ func TestOverlaysAgreeWithFourClients(t *testing.T) {
 		t.Run(name, func(t *testing.T) { compareOverlay(t, proofPlan(t, name, Request{Faults: "none"}), 4) })
 	}
 	t.Run("planted bug", func(t *testing.T) {
-		if !allProofs {
-			t.Skip("needs -tags exhaustive")
-		}
+		effort.SkipBelow(t, effort.Exhaustive)
 		const guard = "hears(c) & entry_before(at[c].key) = 0 ==>"
 		p := patchedPlan(t, proofPlan(t, "etcd-fencing", Request{Faults: "none"}), "etcd.murphi", guard,
 			"hears(c) & (entry_before(at[c].key) = 0 | entry_before(entry_before(entry_before(at[c].key))) != 0) ==>")
@@ -137,11 +132,11 @@ func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 	if testing.Short() {
 		t.Skip("single-threaded and slow")
 	}
-	for _, name := range effort.Names(t, queueLocks, "zkqueue-fencing", "etcd-in-store") {
+	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "etcd-in-store"}, queueLocks) {
 		kinds := append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...)
-		for _, faults := range effort.Names(t, kinds, "none", "reap") {
+		for _, faults := range effort.FewerRows(t, []string{"none", "reap"}, kinds) {
 			for clients := 1; clients <= 3; clients++ {
-				if clients == 3 && faults == "default" || !allProofs && clients != 2 && faults != "crash" {
+				if clients == 3 && faults == "default" || !effort.Includes(t, effort.Exhaustive) && clients != 2 && faults != "crash" {
 					continue
 				}
 				t.Run(fmt.Sprintf("%s/%s/%d", name, faults, clients), func(t *testing.T) {
@@ -153,9 +148,7 @@ func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 }
 
 func TestOverlaysAgreeForEachParameter(t *testing.T) {
-	if !allProofs {
-		t.Skip("needs -tags exhaustive")
-	}
+	effort.SkipBelow(t, effort.Exhaustive)
 	for _, name := range []string{"zkqueue", "etcd"} {
 		for _, param := range murphi.Params(proofPlan(t, name, Request{}).Model) {
 			for _, value := range param.Values {
@@ -243,7 +236,7 @@ func TestPlantedQueueBugsAreRefuted(t *testing.T) {
 		{"zkqueue-fencing", "part/zkqueue-helpers.murphi", "at[c].ahead = g", "at[c].ahead >= g", "no-herd", 3},
 		{"etcd-in-store", "etcd.murphi", "at[c].phase = checking & hears(c) & has_session(c)", "reads(c) & has_session(c)", "fifo", 2},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.name + "/" + c.property }, "zkqueue-in-store/no-stale-write") {
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.name + "/" + c.property }, "zkqueue-in-store/no-stale-write") {
 		t.Run(c.name+"/"+c.property, func(t *testing.T) {
 			p := proofPlan(t, c.name, Request{Faults: "reap", Properties: []string{c.property}})
 			if r, err := p.Check(t.Context()); err != nil || r.Result.Verdict != checker.Safe || r.Result.Proof.Model == "" {

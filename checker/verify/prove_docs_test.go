@@ -19,7 +19,7 @@ import (
 var updateDocs = flag.Bool("update", false, "rewrite the table in docs/reference/proofs.md")
 
 // TestTableOfProofs compares the manual with the proofs of the library's safe
-// protocols. An everyday run only looks for each row, and the tag ci repeats the proofs
+// protocols. A quick run only looks for each row, and the level extended repeats the proofs
 // of the queues.
 func TestTableOfProofs(t *testing.T) {
 	if testing.Short() {
@@ -38,7 +38,7 @@ func TestTableOfProofs(t *testing.T) {
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
 			row := ""
-			if allProofs || *updateDocs || effort.Full() && slices.Contains(queueLocks, name) {
+			if effort.Includes(t, effort.Exhaustive) || *updateDocs || effort.Includes(t, effort.Extended) && slices.Contains(queueLocks, name) {
 				row = proofRow(t, name)
 			}
 			const page = "../../docs/reference/proofs.md"

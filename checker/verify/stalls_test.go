@@ -78,7 +78,7 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 	acceptsIf := func(condition string) [2]string {
 		return [2]string{accepts, "& (" + condition + " | " + strings.Trim(accepts, "&") + ") &"}
 	}
-	for _, edit := range effort.Thin(2, [][2]string{
+	for _, edit := range effort.EveryNthRow(t, 2, [][2]string{
 		acceptsIf("cut[c]"),
 		acceptsIf("!(body[c] != shaken | cut[c])"),
 		{reject, "if cut[c] & body[c] = shaken then note_apply(c, own, 1, 1, false); end;"},
@@ -97,7 +97,7 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 
 func TestLesserHarmLeavesOnlyLostDataDecided(t *testing.T) {
 	target, _ := Library("zkqueue-fencing")
-	for _, c := range effort.Thin(3, []struct {
+	for _, c := range effort.EveryNthRow(t, 3, []struct {
 		request Request
 		want    checker.Decision
 	}{

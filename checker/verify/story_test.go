@@ -53,7 +53,7 @@ const (
 
 func TestNaturalOrder(t *testing.T) {
 	pause := func(d string) []Option { return []Option{Timed(), Faults("pause=1"), Param("max-pause", d)} }
-	for _, c := range effort.Thin(3, []struct {
+	for _, c := range effort.EveryNthRow(t, 3, []struct {
 		name    string
 		options []Option
 		want    string

@@ -10,7 +10,7 @@ import (
 
 // The expected times are the leases, plus Chubby's lock-delay.
 func TestTakeover(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for name, want := range map[string]string{
 		"ttl": "30s", "curator": "40s", "chubby": "1m12s", "liquibase": "never", "pg-advisory": "0s", "semaphore": "",
 	} {
@@ -29,7 +29,7 @@ func TestTakeover(t *testing.T) {
 }
 
 func TestShorthandOptions(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for want, option := range map[checker.Verdict]Option{checker.Safe: Fencing(), checker.Unsafe: Faults("crash")} {
 		r, err := Check(t.Context(), "ttl", Pause(20*time.Second), Delay(10*time.Second), option)
 		if err != nil {

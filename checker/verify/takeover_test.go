@@ -29,7 +29,7 @@ func waitsOf(t *testing.T, name string, options ...Option) (*Plan, *report.Avail
 }
 
 func TestEveryEntryAnswersNoEarlierThanItsSafetyModel(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	unknown := []string{"ttl-zombie-renewal", "etcd-shared-session", "etcd-left-behind", "cron-lock", "pg-advisory-pooled"}
 	for _, e := range must(specs.Entries()) {
 		if e.Name == "lease" { // it has no durations, so threshold refuses it

@@ -26,7 +26,7 @@ func TestInterruptedSweeps(t *testing.T) {
 }
 
 func TestBisectedMapEqualsFullMap(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	p := plan("ttl-watchdog", Timed(), Faults("pause=1"))
 	m := must(p.Map(t.Context(), Grid{X: "ttl=1s..60s:5", Y: "max-pause=0s..60s:10"}))
 	if m.Checks >= 5*10 {
@@ -45,7 +45,7 @@ func TestBisectedMapEqualsFullMap(t *testing.T) {
 func TestRetimeEqualsPlan(t *testing.T) {
 	base := plan("ttl-watchdog", Timed(), Faults("pause=1"), Param("renew", "1s"))
 	must(base.Check(t.Context()))
-	for _, durations := range effort.Thin(3, []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil}) {
+	for _, durations := range effort.EveryNthRow(t, 3, []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil}) {
 		base = must(base.Retime(durations))
 		got := must(base.Check(t.Context()))
 		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })
@@ -63,7 +63,7 @@ func TestRetimeEqualsPlan(t *testing.T) {
 
 // Unlimited pauses of 1ms take millions of steps to outlast this lease.
 func TestMarginBudget(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	if testing.Short() {
 		t.Skip("spends the whole budget twice")
 	}

@@ -66,12 +66,12 @@ startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := f
 
 // The search confirms every claim of the analysis.
 func TestUnusedFlagsChangeNothing(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	if testing.Short() {
 		t.Skip("runs many searches")
 	}
 	confirmed := 0
-	for _, name := range effort.Names(t, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}, "ttl", "etcd") {
+	for _, name := range effort.FewerRows(t, []string{"ttl", "etcd"}, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}) {
 		base := []Option{Faults("pause=1"), MaxStates(1500)}
 		p := plan(name, base...)
 		want, unused := must(p.Check(t.Context())).Result, p.UnusedFlags()

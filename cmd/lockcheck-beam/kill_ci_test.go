@@ -1,4 +1,4 @@
-//go:build ci && linux
+//go:build linux
 
 package main
 
@@ -18,6 +18,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/cmd/internal/distributed/proctest"
 	"lockcheck/cmd/lockcheck-beam/internal/runner"
+	"lockcheck/model/effort"
 )
 
 // deepViolation adds an invariant, which changes no count, so that one search of
@@ -33,10 +34,12 @@ func mustEqualLease(t *testing.T, p *proctest.Process, status int, flags ...stri
 }
 
 func TestLease(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	mustEqualLease(t, start(t, "beam", lease(5), "--run-dir", t.TempDir()), 0)
 }
 
 func TestKillAndResume(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	dir, args := t.TempDir(), lease(5)
 	p := start(t, "beam", args, deepViolation, "--run-dir", dir)
 	committed := manifest(dir, 18)
@@ -54,6 +57,7 @@ func TestKillAndResume(t *testing.T) {
 // TestWorkerKilled uses a job server and a worker in processes of their own.
 // Prism does not retry, so the driver has to.
 func TestWorkerKilled(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	dir, tmp, args := t.TempDir(), t.TempDir(), lease(5)
 	start(t, "prism", "", tmp+"/endpoint").Await(t, exists(tmp+"/endpoint"))
 	script := fmt.Sprintf("#!/bin/sh\necho $$ >%q\nTEST_PROGRAM=beam exec %q \"$@\"\n", tmp+"/pid", must(os.Executable()))

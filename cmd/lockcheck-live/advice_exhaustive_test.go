@@ -1,4 +1,4 @@
-//go:build ci && exhaustive && linux
+//go:build ci && linux
 
 package main
 
@@ -21,6 +21,7 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/command"
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 var (
@@ -78,6 +79,7 @@ func dynamoDBHolder(t *testing.T) []string {
 }
 
 func TestAdviceForOtherLibraries(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	const s = time.Second
 	redis, zooKeeper, anything := serverOf(server.Redis), serverOf(server.ZooKeeper), containing("")
@@ -109,6 +111,7 @@ func TestAdviceForOtherLibraries(t *testing.T) {
 
 // When etcd's leader dies silently, its clients keep their dead connections.
 func TestAdviceWhenTheEtcdLeaderFreezes(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	without, with := adviceFor(t, "etcd-go --ttl 10 --outage 5s"), adviceFor(t, "etcd-go --ttl 10 --outage 5s --outage-kind silent")
 	argv := goHolderOf("etcd")(t)
@@ -146,6 +149,7 @@ func TestAdviceWhenTheEtcdLeaderFreezes(t *testing.T) {
 }
 
 func TestAdviceForPatroniAtFullSize(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	concurrently(t, 2, map[string]func() func(proxy.Chunk) bool{"at a renewal": atRenewal, "after a renewal": afterRenewal},
 		func(t *testing.T, cutAt func() func(proxy.Chunk) bool) {
@@ -178,6 +182,7 @@ func modelStopsAfter(t *testing.T, flags string) time.Duration {
 // The model's time until an isolated primary stops is an upper bound, which Patroni nearly reaches.
 // The worst case needs its member list to expire just after a renewal.
 func TestPatroniStopsWhenTheModelSays(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	const ttl, retryTimeout = 20 * time.Second, 6 * time.Second
 	type setting struct {
@@ -219,6 +224,7 @@ func TestPatroniStopsWhenTheModelSays(t *testing.T) {
 
 // With safety_margin -1, a hang of 6s starves the watchdog and one of 4s does not.
 func TestPatroniWatchdogInAHang(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	const timeout = 15 * time.Second // half the ttl
 	despiteLoad(t, func() error {

@@ -1,4 +1,4 @@
-//go:build ci && exhaustive
+//go:build ci
 
 package main
 
@@ -14,6 +14,7 @@ import (
 
 	"lockcheck/cmd/lockcheck-live/internal/command"
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
+	"lockcheck/model/effort"
 )
 
 // These tests hold the outage and the failover that lockcheck threshold prints to the real
@@ -61,6 +62,7 @@ type incident struct {
 }
 
 func TestOutageAndFailoverOfRealLibraries(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	t.Parallel()
 	type setting struct {
 		args  []string

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 )
 
 // The examples with their pinned libraries. The slow variants wait before they print acquired,
@@ -73,7 +74,7 @@ func TestExamples(t *testing.T) {
 		file, flags string
 		seconds     int // of the lease
 		violates    string
-		schedule    string // the only one to run without the tag exhaustive; "-" is none
+		schedule    string // the only one to run below the level exhaustive; "-" is none
 	}
 	concurrently(t, 2, map[string]exampleCase{
 		"redis-py":            {"redis_lock.py", "--target redis", 1, "", ""},
@@ -95,7 +96,7 @@ func TestExamples(t *testing.T) {
 		"Consul":              {"consul_lock.py", "--target consul", 1, "", "-"},
 	}, func(t *testing.T, c exampleCase) {
 		if c.schedule == "-" {
-			needExhaustive(t)
+			effort.SkipBelow(t, effort.Exhaustive)
 		}
 		if _, err := exec.LookPath("consul"); err != nil && strings.Contains(c.flags, "consul") {
 			t.Skip(err)
@@ -104,7 +105,7 @@ func TestExamples(t *testing.T) {
 		if c.flags == "--upstream" {
 			test.flags += " " + startServer(t, server.Redis).Addr
 		}
-		if !exhaustive && c.schedule != "" {
+		if !effort.Includes(t, effort.Exhaustive) && c.schedule != "" {
 			test.flags += " --runs 1 --replay " + c.schedule
 			test.want = slices.DeleteFunc(test.want, func(p string) bool { return p != wrongRelease })
 		}

@@ -16,10 +16,9 @@ import (
 	"sync"
 	"testing"
 	"time"
-)
 
-// exhaustive is set by the build tag of that name.
-var exhaustive bool
+	"lockcheck/model/effort"
+)
 
 // concurrently runs subtests that mostly sleep, so more of them than -parallel allows.
 func concurrently[T any](t *testing.T, limit int, cases map[string]T, test func(*testing.T, T)) {
@@ -65,18 +64,11 @@ func fixture(name, script string) func(*testing.T) string {
 
 var goPrograms = fixture("go", `go build -o "$OUT" . ./testdata/planted ./testdata/redlock ./testdata/advisory ./examples/go/...`)
 
-// needExhaustive skips a slow test. .ci/run counts these by their message.
-func needExhaustive(t *testing.T) {
-	if !exhaustive {
-		t.Skip("it needs the tag exhaustive")
-	}
-}
-
 // liveTest is a run of lockcheck-live test, and the properties that it must report as violated.
 type liveTest struct {
 	flags           string
 	lease           time.Duration // 0 is one second
-	omitsLease      bool          // in every attempt; with the tag exhaustive, the first attempt omits one second too
+	omitsLease      bool          // in every attempt; at the level exhaustive, the first attempt omits one second too
 	command         []string
 	want, tolerated []string
 }
@@ -93,7 +85,7 @@ func (test liveTest) check(t *testing.T) string {
 	for attempt := 1; ; attempt++ {
 		var output strings.Builder
 		args := []string{"test", "--report", "json=" + file, "--timeout", longWait.String()}
-		if !test.omitsLease && (!exhaustive || lease != time.Second) {
+		if !test.omitsLease && (!effort.Includes(t, effort.Exhaustive) || lease != time.Second) {
 			args = append(args, "--lease", lease.String())
 		}
 		status := run(t.Context(), slices.Concat(args, strings.Fields(test.flags), test.command), &output, &output)
@@ -148,7 +140,7 @@ func (test liveTest) violations(t *testing.T, file, output string) map[string]st
 	return replays
 }
 
-// runReplays runs printed commands as a user would, with the tag exhaustive.
+// runReplays runs printed commands as a user would, at the level exhaustive.
 func runReplays(t *testing.T, replays map[string]string) error {
 	t.Helper()
 
@@ -157,7 +149,7 @@ func runReplays(t *testing.T, replays map[string]string) error {
 	noError(t, os.Symlink(filepath.Join(goPrograms(t), "lockcheck-live"), filepath.Join(bin, "lockcheck-live")))
 
 	for property, line := range replays {
-		for attempt := 1; exhaustive; attempt++ {
+		for attempt := 1; effort.Includes(t, effort.Exhaustive); attempt++ {
 			cmd := exec.Command("sh", "-c", line)
 			cmd.Env = append(os.Environ(), "PATH="+bin+":"+os.Getenv("PATH"))
 			output, _ := cmd.CombinedOutput()

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 const (
@@ -15,7 +17,7 @@ const (
 	wrongRelease = "no-wrong-release"
 )
 
-// plantedCase is a variant of a program in testdata. With the tag exhaustive, all run with
+// plantedCase is a variant of a program in testdata. At the level exhaustive, all run with
 // the default faults.
 type plantedCase struct {
 	violates string // the properties that must be reported
@@ -123,7 +125,7 @@ func (c plantedCase) check(t *testing.T, test liveTest) {
 	test.flags += " --require release-frees"
 	test.omitsLease = slices.ContainsFunc(test.command, roundsTTL.MatchString)
 	switch {
-	case exhaustive:
+	case effort.Includes(t, effort.Exhaustive):
 	case strings.Contains(c.quick, ":"):
 		test.flags += " --replay " + c.quick
 	default:
@@ -147,7 +149,7 @@ func testPlanted(t *testing.T, cases map[string]plantedCase, test func(*testing.
 	}
 	concurrently(t, 4, keys, func(t *testing.T, key string) {
 		if cases[key].quick == "" {
-			needExhaustive(t)
+			effort.SkipBelow(t, effort.Exhaustive)
 		}
 		cases[key].check(t, test(t, key))
 	})

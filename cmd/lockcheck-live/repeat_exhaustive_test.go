@@ -1,4 +1,4 @@
-//go:build ci && exhaustive
+//go:build ci
 
 package main
 
@@ -6,10 +6,13 @@ import (
 	"fmt"
 	"os/exec"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // TestTenOfTen checks that a verdict does not depend on luck, beside a busy core.
 func TestTenOfTen(t *testing.T) {
+	effort.SkipBelow(t, effort.Exhaustive)
 	busy := exec.CommandContext(t.Context(), "sh", "-c", "while :; do :; done")
 	noError(t, busy.Start())
 	t.Cleanup(func() { _ = busy.Wait() })

@@ -18,6 +18,7 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/command"
 	"lockcheck/cmd/lockcheck-live/internal/proxy"
 	"lockcheck/cmd/lockcheck-live/internal/server"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -100,7 +101,7 @@ func TestThresholdsHoldForRealLibraries(t *testing.T) {
 		p, limits := products[name], thresholds(t, name)
 		e := experiment{p, example(t, p.example), startServer(t, p.server).Addr, productLease}
 		phases := []float64{0.97} // the worst: just before a renewal
-		if exhaustive {
+		if effort.Includes(t, effort.Exhaustive) {
 			phases = append(phases, 0.01, 0.25, 0.5, 0.75, 0.9, 0.99)
 		}
 		faults := map[string]string{"pause": "pause", "request": "delay", "response": "delay"}

@@ -14,7 +14,7 @@ import (
 
 // The stored program uses every name that package gomodel exported in release 0.8.0.
 func TestReleaseGoModelKeepsItsResults(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const samples = "testdata/compat/0.8.0/"
 	dir := t.TempDir()
 	source := filepath.Join(dir, "main.go")

@@ -11,7 +11,7 @@ import (
 
 // The stored tests use the Go names that their release added, and hold a table to its baseline.
 func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	passesStoredGoTests(t, "testdata/compat/0.9.0/", "table_test.go")
 	passesStoredGoTests(t, "testdata/compat/0.10.0/", "optional_test.go")
 }

@@ -22,7 +22,7 @@ func TestReleasedSpecWithItsOwnPart(t *testing.T) {
 		}
 		for _, spec := range []string{"ttl.murphi", "zkqueue.murphi", "etcd.murphi", "chubby.murphi", "redlock.murphi"} {
 			t.Run(release+"/"+spec, func(t *testing.T) {
-				effort.Slow(t)
+				effort.SkipBelow(t, effort.Extended)
 				t.Parallel()
 				whole := verify.FromFS(library, spec)
 				for _, part := range whole.Peek().Sources[1:] {

@@ -18,7 +18,7 @@ import (
 // A user's copy of a released spec includes today's parts. It must still read every part that it
 // read then, or the user's edited copy of that part would be ignored.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
-	for _, release := range effort.Thin(8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"}) {
+	for _, release := range effort.EveryNthRow(t, 8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0"}) {
 		archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 		noError(t, err)
 		names, err := fs.Glob(archive, "*.murphi")
@@ -192,7 +192,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 		adopts + "--faults partition=1":             0,
 		adopts + "--faults partition=2":             0,
 	}
-	for _, release := range effort.Pick([]string{"0.8.0"}, []string{"0.2.0", "0.8.0"}) {
+	for _, release := range effort.FewerRows(t, []string{"0.8.0"}, []string{"0.2.0", "0.8.0"}) {
 		t.Run(release, func(t *testing.T) {
 			archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 			noError(t, err)
@@ -203,7 +203,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 			noError(t, os.WriteFile("mine.murphi", text, 0o644))
 
 			const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
-			for flags, want := range effort.ThinMap(2, statuses) {
+			for flags, want := range effort.EveryNthEntry(t, 2, statuses) {
 				if _, status := runProgram(t, check+flags); status != want {
 					t.Errorf("%s: exit status %d, want %d", flags, status, want)
 				}
@@ -214,7 +214,7 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 
 // The exit statuses and counts are those that 0.1.0 gives for a copy of its specs.
 func TestReleaseSpecsKeepTheirMeaning(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	archive, err := zip.OpenReader("../../specs/released/0.1.0.zip")
 	noError(t, err)
 	t.Chdir(t.TempDir())

@@ -54,7 +54,7 @@ func runProgram(t *testing.T, args string) (string, int) {
 
 func TestReleaseFilesOpen(t *testing.T) {
 	inReleaseSamples(t)
-	for _, c := range effort.Thin(2, []struct {
+	for _, c := range effort.EveryNthRow(t, 2, []struct {
 		args   string
 		status int
 		output string
@@ -77,7 +77,7 @@ func TestReleaseFilesOpen(t *testing.T) {
 
 // The my-* models include library parts, so they depend on the names in those.
 func TestSecondReleaseFilesOpen(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Chdir("testdata/compat/0.2.0")
 	for name := range readFiles(t, "*") {
 		args := "replay " + name
@@ -93,7 +93,7 @@ func TestSecondReleaseFilesOpen(t *testing.T) {
 }
 
 func TestLaterReleaseFilesOpen(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	for _, release := range []string{"0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0"} {
@@ -135,7 +135,7 @@ func TestLaterReleaseFilesOpen(t *testing.T) {
 }
 
 func TestNinthReleaseFilesOpen(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	t.Chdir("testdata/compat/0.9.0")
@@ -165,7 +165,7 @@ func TestNinthReleaseFilesOpen(t *testing.T) {
 }
 
 func TestTenthReleaseFilesOpen(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	dir := t.TempDir()

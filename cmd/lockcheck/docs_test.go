@@ -30,14 +30,14 @@ var manualRoot = flag.String("manual", "../..", "the `folder` with README.md and
 // TestDocsShowCurrentOutput compares each marked block with what its command
 // prints. With -update it rewrites the blocks.
 func TestDocsShowCurrentOutput(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	block := regexp.MustCompile(`(?ms)^(<!-- begin: lockcheck ([^\n]*) -->\n).*?<!-- end -->`)
 	for page, text := range manual(t) {
 		current := block.ReplaceAllStringFunc(text, func(old string) string {
 			match := block.FindStringSubmatch(old)
-			if strings.HasPrefix(match[2], "compare ") && !effort.Full() {
+			if strings.HasPrefix(match[2], "compare ") && !effort.Includes(t, effort.Extended) {
 				return old // a table takes dozens of checks
 			}
 			output, status := runProgram(t, match[2])
@@ -60,7 +60,7 @@ func TestDocsShowCurrentOutput(t *testing.T) {
 // TestDocsVerdicts runs each example on a library protocol whose comment starts
 // with a verdict.
 func TestDocsVerdicts(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	example := regexp.MustCompile(`(?m)^lockcheck ((?:check|explain|prove) [\w-]+ [^#'"\n]*)# (SAFE|UNSAFE)`)
 	pages := manual(t)
 	t.Chdir(t.TempDir())

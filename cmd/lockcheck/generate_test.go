@@ -14,12 +14,12 @@ import (
 //go:generate go test ../internal/manualcheck -run ^TestCommandsPage$ -update
 //go:generate go test ../internal/manualcheck -run ^TestProtocolsPage$ -update
 //go:generate go test ../internal/manualcheck -run ^TestIndexOfRealBugs$ -update
-//go:generate go test . -tags ci -run ^TestReadmeTable$ -update
-//go:generate go test . -tags ci -run ^TestDocsShowCurrentOutput$ -update
+//go:generate go test . -run ^TestReadmeTable$ -update
+//go:generate go test . -run ^TestDocsShowCurrentOutput$ -update
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestGallery$ -update
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestReadmePicture$ -update -v
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestTolerancesPage$ -update
-//go:generate go test ../../checker/verify -tags ci -run ^TestTableOfProofs$ -update -timeout 1h
+//go:generate go test ../../checker/verify -run ^TestTableOfProofs$ -update -timeout 1h
 
 // go test succeeds if -run matches nothing, so a test that is renamed or moved
 // would silently drop out of the command.

@@ -13,7 +13,6 @@ import (
 	"unicode/utf8"
 
 	"lockcheck/cmd/internal/cli"
-	"lockcheck/model/effort"
 	"lockcheck/out"
 
 	"github.com/rogpeppe/go-internal/testscript"
@@ -44,7 +43,7 @@ func TestScripts(t *testing.T) {
 	version2 := t.TempDir()
 	for _, name := range out.Schemas() {
 		if text, ok := out.SchemaTextV2(name); ok {
-			if err := os.WriteFile(filepath.Join(version2, name+".v2.json"), []byte(text), 0o666); err != nil {
+			if err := os.WriteFile(filepath.Join(version2, name+".v2.json"), closedSchema(t, text), 0o666); err != nil {
 				t.Fatal(err)
 			}
 		}
@@ -57,17 +56,6 @@ func TestScripts(t *testing.T) {
 		Dir:                 "testdata/script",
 		UpdateScripts:       *update,
 		RequireExplicitExec: true,
-		// "[!ci] skip" keeps the rest of a script out of everyday runs, and "[quick] stop"
-		// out of a plain go test.
-		Condition: func(name string) (bool, error) {
-			switch name {
-			case "ci":
-				return effort.Full(), nil
-			case "quick":
-				return effort.Quick(), nil
-			}
-			return false, fmt.Errorf("unknown condition %q", name)
-		},
 		Cmds: map[string]func(*testscript.TestScript, bool, []string){
 			"status": status,
 			"files":  files,
@@ -75,6 +63,7 @@ func TestScripts(t *testing.T) {
 			"narrow": narrow,
 			"edit":   edit,
 			"job":    job,
+			"level":  level,
 		},
 		Setup: func(env *testscript.Env) error {
 			// For scripts that empty the PATH, and as a file that is no text.
@@ -83,6 +72,7 @@ func TestScripts(t *testing.T) {
 			env.Setenv("SCHEMAS", schemas)
 			env.Setenv("SCHEMAS_V2", version2)
 			env.Setenv("TINY", tiny)
+			env.Values[scriptTest{}] = env.T()
 			// No run uses the results of another one, unless a script is about that.
 			env.Setenv("XDG_CACHE_HOME", "none")
 			return err

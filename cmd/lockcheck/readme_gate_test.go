@@ -30,7 +30,7 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	}
 
 	unfenced := func(more ...string) []string { return append(more, "sent[c].token >= newest", "true") }
-	for _, c := range effort.Thin(13, []struct {
+	for _, c := range effort.EveryNthRow(t, 13, []struct {
 		name             string
 		replace          []string
 		expect, baseline int // exit statuses

@@ -13,7 +13,7 @@ import (
 
 // TestReadmeTable checks each cell of the README's table. With -update it rewrites the table.
 func TestReadmeTable(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const fenced = " --workload rmw --reads fenced --property no-lost-update"
 	locks := [][2]string{
 		{"one Redis key", "ttl"}, {"Redis, fenced", "ttl-fencing" + fenced}, {"Redlock", "redlock --nodes 3"},

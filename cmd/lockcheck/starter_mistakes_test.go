@@ -107,7 +107,7 @@ func TestStarterGate(t *testing.T) {
 
 	name := func(e starterEdit) string { return e.name }
 	everyday := []string{"a pause never ends", "no client releases, and only a paused lease expires", "a step is renamed"}
-	for _, e := range effort.Rows(t, starterEdits, name, everyday...) {
+	for _, e := range effort.NamedRows(t, starterEdits, name, everyday...) {
 		t.Run(e.name, func(t *testing.T) {
 			noError(t, os.WriteFile(model, []byte(e.apply(t, starter)), 0o644))
 			for _, gate := range []string{withBaseline, withoutBaseline} {

@@ -1,77 +1,100 @@
-// Package effort keeps the everyday tests quick. Slow tests and larger sweeps run with
-// the build tags ci and exhaustive, and with -update. A plain "go test" runs a sample of
-// the everyday tests: see [Quick].
+// Package effort tells tests how much to run. The variable LOCKCHECK_TESTS chooses a [Level], and
+// whatever a test omits at that level is reported as SKIP.
+//
+// Call its functions within a test. Only then does Go's test cache see the variable.
 //
 // It supports lockcheck's own packages and is no part of the API: any release may change it.
 package effort
 
 import (
-	"crypto/sha256"
 	"flag"
+	"fmt"
+	"os"
 	"runtime/debug"
 	"slices"
+	"strings"
+	"sync"
 	"testing"
 )
 
+// variable is not a build tag, which would compile every test again for each level.
+const variable = "LOCKCHECK_TESTS"
+
+// A Level runs all that the lower ones do.
+type Level int
+
+// The levels.
+const (
+	Quick      Level = iota // a sample; the default
+	Standard                // every test that takes about a second or less
+	Extended                // the slow tests, and every row of each table
+	Exhaustive              // the largest sweeps
+)
+
+var levelNames = []string{"quick", "standard", "extended", "exhaustive"}
+
+// String returns the level as LOCKCHECK_TESTS spells it.
+func (l Level) String() string { return levelNames[l] }
+
 // Most tests have small heaps, and would spend a third of their time collecting them.
 func init() {
-	if !exhaustive {
+	if current() < Exhaustive {
 		debug.SetGCPercent(400)
 	}
 }
 
-// Exhaustive says that sweeps run in full, because the build has the tag exhaustive.
-const Exhaustive = exhaustive
-
-// Full reports whether slow tests run. They do with -update, so that it reaches every
-// golden file.
-func Full() bool {
-	update := flag.Lookup("update")
-	return tagged || update != nil && update.Value.String() == "true"
-}
-
-// Slow skips the test in an everyday run.
-func Slow(t testing.TB) {
-	t.Helper()
-	if !Full() {
-		t.Skip("slow; needs -tags ci")
-	}
-}
-
-// Pick returns the size of a sweep. With -short it is the everyday one.
-func Pick[T any](everyday, full T) T {
-	if Full() && !testing.Short() {
-		return full
-	}
-	return everyday
-}
-
-// Rows returns all rows of a sweep, or in an everyday run and with -short the named ones.
-// A name that matches no row fails the test.
-func Rows[T any](t testing.TB, all []T, name func(T) string, everyday ...string) []T {
-	t.Helper()
-	for _, want := range everyday {
-		if !slices.ContainsFunc(all, func(row T) bool { return name(row) == want }) {
-			t.Fatalf("no row is named %q", want)
+// current returns the chosen level. With -update it is at least Extended, which reaches every golden file.
+func current() Level {
+	level := Quick
+	if name := os.Getenv(variable); name != "" {
+		level = Level(slices.Index(levelNames, name))
+		if level < 0 {
+			fmt.Fprintf(os.Stderr, "%s=%s: want one of %s\n", variable, name, strings.Join(levelNames, ", "))
+			os.Exit(2)
 		}
 	}
-	named := slices.DeleteFunc(slices.Clone(all), func(row T) bool { return !slices.Contains(everyday, name(row)) })
-	return Pick(named, all)
+
+	if update := flag.Lookup("update"); update != nil && update.Value.String() == "true" {
+		return max(level, Extended)
+	}
+	return level
 }
 
-// Sample is [Rows] for a sweep that takes minutes, and is whole only with the tag exhaustive.
-// With ci it has the named rows and about a quarter of the others. A hash chooses those, so that
-// each test has its own quarter, and a new row does not change it.
-func Sample[T any](t testing.TB, all []T, name func(T) string, everyday ...string) []T {
-	t.Helper()
-	return slices.DeleteFunc(slices.Clone(Rows(t, all, name, everyday...)), func(row T) bool {
-		drawn := sha256.Sum256([]byte(t.Name() + " " + name(row)))[0]%4 == 0
-		return !exhaustive && !drawn && !slices.Contains(everyday, name(row))
-	})
+// SkipBelow skips a test, or the rest of a script, unless the level is at least the given one.
+func SkipBelow(t interface{ Skip(...any) }, level Level) {
+	if test, ok := t.(testing.TB); ok {
+		test.Helper()
+	}
+	if current() < level {
+		t.Skip(howToRun(level))
+	}
 }
 
-// Names is [Rows] for rows that are their own names.
-func Names(t testing.TB, all []string, everyday ...string) []string {
-	t.Helper()
-	return Rows(t, all, func(name string) string { return name }, everyday...)
+// Includes reports whether to run the part of a test that needs a level. If not, it adds a skipped subtest.
+func Includes(t *testing.T, level Level) bool {
+	if current() < level {
+		reportOmission(t, level)
+		return false
+	}
+	return true
+}
+
+func howToRun(level Level) string {
+	if current() >= level {
+		return "run it without -short"
+	}
+	return "run it with " + variable + "=" + level.String()
+}
+
+// reported holds the omissions that have a subtest, so that a loop adds only one.
+var reported sync.Map
+
+func reportOmission(t *testing.T, level Level) {
+	type omission struct {
+		test  *testing.T
+		level Level
+	}
+	if _, isRepeated := reported.LoadOrStore(omission{t, level}, true); !isRepeated {
+		t.Run(level.String()+" part", func(t *testing.T) { t.Skip(howToRun(level)) })
+	}
 }

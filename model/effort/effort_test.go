@@ -2,66 +2,60 @@ package effort
 
 import (
 	"flag"
-	"slices"
+	"fmt"
+	"os"
+	"os/exec"
+	"regexp"
 	"strconv"
+	"strings"
 	"testing"
 )
 
-var update = flag.Bool("update", false, "run everything")
+var (
+	_       = flag.Bool("update", false, "as in the packages with golden files")
+	keptRow = flag.String("kept-row", "", "run as the child process of TestLevels, and keep this row")
+)
 
-type recorder struct {
-	testing.TB
-	failed, skipped bool
+func useEveryHelper(t *testing.T) {
+	named := NamedRows(t, []int{1, 2, 3}, strconv.Itoa, *keptRow)
+	entries := EveryNthEntry(t, 2, map[string]int{"a": 1, "b": 2, "c": 3})
+	fmt.Println("ran", Size(10, 20, 30), named, entries, Includes(t, Exhaustive) || Includes(t, Exhaustive))
+	t.Run("slow", func(t *testing.T) { SkipBelow(t, Extended) })
 }
 
-func (r *recorder) Fatalf(string, ...any) { r.failed = true }
-func (r *recorder) Skip(...any)           { r.skipped = true }
+func TestLevels(t *testing.T) {
+	if *keptRow != "" {
+		useEveryHelper(t)
+		return
+	}
 
-func TestOnlyEverydayRunsAreCut(t *testing.T) {
-	defer func(old bool) { *update = old }(*update)
-	for _, *update = range []bool{false, true} {
-		full, r := tagged || *update, &recorder{TB: t}
-		want := []string{"b"}
-		if full && !testing.Short() {
-			want = []string{"a", "b"}
-		}
-		if got := Names(r, []string{"a", "b"}, "b"); !slices.Equal(got, want) || r.failed {
-			t.Errorf("update %t: got %q, want %q; failed: %t", *update, got, want, r.failed)
-		}
-		if Slow(r); r.skipped == full {
-			t.Errorf("update %t: skipped is %t", *update, r.skipped)
-		}
-		if Names(r, []string{"a"}, "a", "renamed"); !r.failed {
-			t.Errorf("update %t: a missing row goes unnoticed", *update)
-		}
-	}
-}
+	const quick, whole = "ran 10 [2] map[a:1 c:3] false", "ran 30 [1 2 3] map[a:1 b:2 c:3] "
+	const standard = "ran 20 [2] map[a:1 b:2 c:3] false"
+	advice := regexp.MustCompile(`run it (?:with LOCKCHECK_TESTS=|without )(\S+)`)
+	for _, c := range []struct{ level, flags, prints, skips string }{
+		{"", "", quick, "extended standard exhaustive extended"},
+		{"quick", "", quick, "extended standard exhaustive extended"},
+		{"standard", "", standard, "extended exhaustive extended"},
+		{"extended", "", whole + "false", "exhaustive"},
+		{"exhaustive", "", whole + "true", ""},
+		{"", "-update", whole + "false", "exhaustive"},
+		{"extended", "-test.short", standard, "-short exhaustive"},
+		{"all", "", "LOCKCHECK_TESTS=all: want one of quick, standard,", ""},
+		{"", "-kept-row=4", `no row is named "4"`, ""},
+	} {
+		t.Setenv(variable, c.level)
+		args := strings.Fields("-test.v -test.run=^TestLevels$ -kept-row=2 " + c.flags)
+		output, err := exec.CommandContext(t.Context(), os.Args[0], args...).CombinedOutput()
+		text := string(output)
 
-func TestSampleIsAQuarterThatDependsOnTheTest(t *testing.T) {
-	defer func(old bool) { *update = old }(*update)
-	*update = true
-	var all []int
-	for i := range 400 {
-		all = append(all, i)
-	}
-	least, most := 80, 120
-	if exhaustive {
-		least, most = len(all), len(all)
-	}
-	samples := map[string][]int{}
-	for _, name := range []string{"one", "another"} {
-		t.Run(name, func(t *testing.T) {
-			got := Sample(t, all, strconv.Itoa, "1", "2", "3")
-			samples[name] = got
-			if !testing.Short() && (len(got) < least || len(got) > most) {
-				t.Errorf("%d of %d rows", len(got), len(all))
-			}
-			if !slices.Contains(got, 1) || !slices.Contains(got, 2) || !slices.Contains(got, 3) {
-				t.Errorf("a named row is missing from %v", got)
-			}
-		})
-	}
-	if !exhaustive && !testing.Short() && slices.Equal(samples["one"], samples["another"]) {
-		t.Error("two tests have the same sample")
+		var skips []string
+		for _, match := range advice.FindAllStringSubmatch(text, -1) {
+			skips = append(skips, match[1])
+		}
+		skipsAsWanted := strings.Join(skips, " ") == c.skips && strings.Count(text, "--- SKIP") == len(skips)
+		endsAsWanted := (err == nil) == strings.HasPrefix(c.prints, "ran")
+		if !strings.Contains(text, c.prints) || !skipsAsWanted || !endsAsWanted {
+			t.Errorf("%+v: %v\n%s", c, err, text)
+		}
 	}
 }

@@ -130,7 +130,7 @@ func TestSentenceDependsOnTheState(t *testing.T) {
 }
 
 func TestLesserViolationDoesNotHideLostData(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	type grid struct{ X, Y int16 }
 	m := gomodel.New("grid", grid{})
 	m.Step("A", "right", always, func(s *grid) { s.X++ })

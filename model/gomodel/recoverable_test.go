@@ -113,7 +113,7 @@ func TestRecoverableAgreesWithABackwardSearch(t *testing.T) {
 			t.Errorf("seed %d: four workers give another report", seed)
 		}
 	}
-	if !effort.Quick() && (len(lengths) < 4 || decidedByOptional < 3) {
+	if effort.Includes(t, effort.Standard) && (len(lengths) < 4 || decidedByOptional < 3) {
 		t.Errorf("the sample is too weak: lengths %v, and optional steps decide %d models", lengths, decidedByOptional)
 	}
 }

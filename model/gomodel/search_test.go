@@ -207,7 +207,7 @@ func TestCancelEndsALevelThatHasSpilled(t *testing.T) {
 
 // TestLimits shows that this search does not fit in its memory.
 func TestSpillsToDisk(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	r := locktest.SafeModel(t, referenceLease(4), func(r *verify.Request) { r.Memory = 1 << 20 }).Result
 	if r.States != 1_091_225 || r.Transitions != 5_612_700 {
 		t.Errorf("%d states and %d transitions", r.States, r.Transitions)

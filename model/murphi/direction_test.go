@@ -84,7 +84,7 @@ func TestDirections(t *testing.T) {
 // TestDirectionsAgainstNumbers: what is said of random bounds holds between
 // random points. A follows from B where it is not given.
 func TestDirectionsAgainstNumbers(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	r := rand.New(rand.NewPCG(7, 1001))
 	zero := fraction{n: new(big.Int), d: big.NewInt(1)}
 	names := map[string]fraction{"A": zero, "B": zero, "R": zero}

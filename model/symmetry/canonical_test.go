@@ -59,7 +59,7 @@ func every(shape Shape, undefined bool, f func(vals []int64)) {
 // TestPatternCounts counts the canonical forms of all states of shapes whose
 // numbers of classes are known in print.
 func TestPatternCounts(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	relation := array{over: []int{0, 0}, kind: Plain, hi: 1}
 	matrix := array{over: []int{0, 1}, kind: Plain, hi: 1}
 	function := array{over: []int{0}, kind: Scalar}

@@ -96,7 +96,7 @@ func TestMatricesAgreeWithSingleStates(t *testing.T) {
 	fullKeys := 0
 	for rows := 1; rows <= maxRows; rows++ {
 		for cols := 1; cols <= maxColumns; cols++ {
-			for seed := range uint64(effort.Pick(4, 60)) {
+			for seed := range uint64(effort.Size(4, 4, 60)) {
 				rng := rand.New(rand.NewPCG(seed, uint64(100*rows+cols)))
 				s := sampleMatrix(t, rng, rows, cols, 1+rng.IntN(2*columnStates))
 				if !s.SortsLanes() && rows < cols { // otherwise the other type may be the rows
@@ -163,7 +163,7 @@ func TestABugInAnyLaneIsFound(t *testing.T) {
 		},
 	} {
 		undo := plant()
-		for lane = 0; lane < columnStates; lane += effort.Pick(columnStates/4-1, 1) {
+		for lane = 0; lane < columnStates; lane += effort.Size(columnStates/4-1, columnStates/4-1, 1) {
 			if s.agrees() {
 				t.Errorf("a bug of %s in lane %d is not found", name, lane)
 			}

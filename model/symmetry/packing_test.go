@@ -81,7 +81,7 @@ func (s *Scratch) canonise(state []uint64, perm []uint8) { s.Canonicalise(state,
 
 // TestLawsOnRandomShapes: the laws hold wherever slots lie.
 func TestLawsOnRandomShapes(t *testing.T) {
-	for seed := range effort.Pick[uint64](80, 250) {
+	for seed := range effort.Size[uint64](80, 80, 250) {
 		rng := rand.New(rand.NewPCG(seed, 4))
 		o := newOracle(randomShape(rng))
 		r := mustNew(t, o.shape)

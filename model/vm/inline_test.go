@@ -21,7 +21,7 @@ ruleset i: 1..%[1]d do rule x = i %% 4 ==> var b: array [1..%[2]d] of boolean; b
 }
 
 func TestInliningKeepsCodePerInstance(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	text := largeProcedure(256, 1)
 	b := load(t, text, Options{}).main
 	if blocks := len(b.chains[ruleChain].blocks); blocks != 256 || len(b.funcs) != 1 {

@@ -24,7 +24,7 @@ func withoutShortCuts() limits {
 func TestShortCutsChangeNothing(t *testing.T) {
 	for _, w := range workloads {
 		t.Run(w.name, func(t *testing.T) {
-			p, states := w.search(t, effort.Pick(300, 3000))
+			p, states := w.search(t, effort.Size(300, 300, 3000))
 			w.opt.limits = withoutShortCuts()
 			q, _ := w.search(t, 1)
 			if p.Words() != q.Words() {
@@ -57,7 +57,7 @@ func successorsOf(p *Program) *model.Successors {
 // TestFaultsAreLeftOut: what is left are the other steps.
 func TestFaultsAreLeftOut(t *testing.T) {
 	for _, w := range workloads {
-		p, states := w.search(t, effort.Pick(300, 3000))
+		p, states := w.search(t, effort.Size(300, 300, 3000))
 		m := p.NewMachine()
 		all, some := successorsOf(p), successorsOf(p)
 		some.NoFaults = true

@@ -11,7 +11,7 @@ import (
 
 func TestBatchesAgreeWithSingleStates(t *testing.T) {
 	for _, w := range workloads {
-		p, states := w.search(t, effort.Pick(300, 3000))
+		p, states := w.search(t, effort.Size(300, 300, 3000))
 		m := newMachine(p)
 		for some := range slices.Chunk(states, batchStates) {
 			compareStream(t, w.name, m, some)

@@ -70,7 +70,7 @@ func whole(files []code.File) string {
 // all of it is Go as gofmt writes it, or is refused by the name of a choice.
 func TestEveryCombination(t *testing.T) {
 	seen := map[string]bool{} // texts that were looked at
-	for _, spec := range effort.Names(t, specs, "redlock", "etcd") {
+	for _, spec := range effort.FewerRows(t, []string{"redlock", "etcd"}, specs) {
 		t.Run(spec, func(t *testing.T) {
 			base, rendered := question(t, spec, nil), 0
 			for _, params := range product(load(t, spec), "guard", "workload", "reads", "registers", "renewal", "extend", "suspended", "token") {

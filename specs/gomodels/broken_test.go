@@ -16,7 +16,7 @@ import (
 // Two models can agree on a correct lock although one of them cannot see what a bug does.
 func TestBrokenLocksAgreeWithTheLibrary(t *testing.T) {
 	compareMistakes(t, gomodels.TTLMistakes, "ttl release=blind")
-	if effort.Quick() {
+	if !effort.Includes(t, effort.Standard) {
 		return
 	}
 	compareMistakes(t, gomodels.RedlockMistakes, "redlock check=none")
@@ -25,7 +25,7 @@ func TestBrokenLocksAgreeWithTheLibrary(t *testing.T) {
 
 func compareMistakes[S any](t *testing.T, mistakes []gomodels.Mistake[S], everyday string) {
 	name := func(x gomodels.Mistake[S]) string { return x.Protocol + " " + x.Flag + "=" + x.Value }
-	for _, x := range effort.Rows(t, mistakes, name, everyday) {
+	for _, x := range effort.NamedRows(t, mistakes, name, everyday) {
 		t.Run(name(x), func(t *testing.T) { compareMistake(t, x) })
 	}
 }

@@ -33,7 +33,7 @@ func compare[S any](t *testing.T, m *gomodel.Model[S], protocol string, params m
 	for _, f := range all.Config.Faults {
 		kinds = append(kinds, f.Kind)
 	}
-	if effort.Quick() {
+	if !effort.Includes(t, effort.Standard) {
 		kinds = kinds[:2]
 	}
 	properties := []string{"no-stale-write", "recoverable", "mutual-exclusion"}

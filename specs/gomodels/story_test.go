@@ -16,7 +16,7 @@ import (
 var update = flag.Bool("update", false, "rewrite the stored table")
 
 func TestTable(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	if *update {
 		t.Setenv("LOCKCHECK_UPDATE", "1")
 	}

@@ -157,7 +157,7 @@ func sweep(n int, format string) []string {
 }
 
 func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	heap := func() int64 {
 		var m runtime.MemStats
 		runtime.GC()

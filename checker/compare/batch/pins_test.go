@@ -202,6 +202,6 @@ func checkRandomEdits(t *testing.T, rounds int, deployed oracle) {
 }
 
 func TestRandomEditsOfPinnedChart(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	checkRandomEdits(t, 100, simulated)
 }

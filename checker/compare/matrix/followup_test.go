@@ -24,7 +24,7 @@ func conclude(t *testing.T, name string, req verify.Request) *report.MatrixRow {
 }
 
 func TestBriefTableSearchesOnlyForRepairsThatItShows(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for other, want := range map[string]bool{"zkqueue-fencing": false, "ttl-fencing": true} {
 		table := decide(t, Request{Protocols: []string{"ttl", other}})
 		shows := func(row *report.MatrixRow) bool { return out.BriefShowsRepair(&table.Matrix, row) }
@@ -76,12 +76,12 @@ func matchFencedReads(t *testing.T, protocols ...string) {
 }
 
 func TestFencedReadsWithstandWhatFencedWritesDo(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	matchFencedReads(t, "ttl", "etcd")
 }
 
 func TestAdviceIsTheSameOnTheModelsOfTheCells(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	table := layOut(t, Request{Protocols: []string{"ttl"}})
 	b := batch.New(&table.Suite, batch.Options{})
 	if err := table.Run(t.Context(), b, func(int) {}); err != nil {

@@ -56,7 +56,7 @@ func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
 }
 
 func TestCandidatesSuitTheCheck(t *testing.T) {
-	for _, c := range effort.Thin(3, []struct{ protocol, words, offered, omitted string }{
+	for _, c := range effort.EveryNthRow(t, 3, []struct{ protocol, words, offered, omitted string }{
 		{"ttl", "faults=pause", "--guard in-store", "--reads fenced"},
 		{"ttl", "faults=failover", "--guard reject-lower", "--guard in-store"},
 		{"ttl-fencing", "faults=pause workload=rmw", "--reads fenced", "--workload"},

@@ -41,7 +41,7 @@ func TestRecommendationPassesCheck(t *testing.T) {
 }
 
 func TestConflictingRequirements(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	got := clitest.Run(t, strings.Fields("threshold k8s --outage 60s --max-failover 30s")...)
 	if text := strings.Join(strings.Fields(got.Out), " "); !strings.Contains(text, "a takeover can need 1m35.4s. The search varied leader-elect-lease-duration") || strings.Contains(text, "Recommended") {
 		t.Errorf("got %s%s", got.Out, got.Err)
@@ -49,7 +49,7 @@ func TestConflictingRequirements(t *testing.T) {
 }
 
 func TestLongerLeaseWorksWhenFollowed(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	advice := regexp.MustCompile(`loss[a-z ]* \(re-checked: SAFE with ([^)]*)\)`)
 	flags := advice.FindStringSubmatch(clitest.Run(t, "threshold", "bullmq").Out)
 	if flags == nil {

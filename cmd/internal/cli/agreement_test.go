@@ -317,7 +317,7 @@ func agreeInSuites(t *testing.T, random *rand.Rand, entries []string, draws []dr
 // Each base is checked beside every request that differs from it in one setting. That shows
 // a setting which a key forgets only if it changes some result, so the test requires that too.
 func TestEverySettingAgrees(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const own = "testdata/agreement.murphi"
 	bases := []draw{
 		{protocol: own, flags: map[string]string{}},
@@ -325,7 +325,7 @@ func TestEverySettingAgrees(t *testing.T) {
 		{protocol: own, flags: map[string]string{"pause": "5s"}},
 	}
 	matters := map[string]bool{}
-	if effort.Full() {
+	if effort.Includes(t, effort.Extended) {
 		bases = append(bases,
 			draw{protocol: "k8s", flags: map[string]string{"outage": "1s", "max-states": "700"}},
 			draw{protocol: "redis", flags: map[string]string{"faults": "crash", "max-states": "700"}})
@@ -364,12 +364,12 @@ func TestEverySettingAgrees(t *testing.T) {
 }
 
 func TestRandomRequestsAgree(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redis", "etcd-go") {
+	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redis", "etcd-go") {
 		i := slices.IndexFunc(entries, func(other specs.Entry) bool { return other.Name == e.Name }) // the same seed in any sample
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()

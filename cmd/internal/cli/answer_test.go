@@ -37,7 +37,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.Thin(3, effort.Sample(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs")) {
+	for _, e := range effort.EveryNthRow(t, 3, effort.NamedRows(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs")) {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)
@@ -81,7 +81,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 }
 
 func TestBriefSafeCountsTheWarningsThatItOmits(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	brief, long := clitest.Run(t, "check", "ttl", "--pause", "1s", "--brief").Out, clitest.Run(t, "check", "ttl", "--pause", "1s").Out
 	omitted := strings.Count(long, "can overwrite data") - strings.Count(brief, "can overwrite data")
 	if !strings.Contains(brief, fmt.Sprintf("\n  %d more faults can do harm", omitted)) || strings.Contains(long, "more faults") {
@@ -102,7 +102,7 @@ func TestEveryStandardFaultIsDescribed(t *testing.T) {
 
 // The summary of threshold states every limit and every fault that breaks the lock, in plain words.
 func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
-	for _, name := range effort.Pick([]string{"redis"}, []string{"redis", "patroni", "pg-advisory", "sqs", "etcd-go"}) {
+	for _, name := range effort.FewerRows(t, []string{"redis"}, []string{"redis", "patroni", "pg-advisory", "sqs", "etcd-go"}) {
 		target, _ := verify.Library(name)
 		p, err := target.Plan(verify.Request{Timed: true})
 		if err != nil {
@@ -138,7 +138,7 @@ func TestBriefTolerancesArePlainAndComplete(t *testing.T) {
 
 // With default flags, the budget decides the fix and every warning of the core locks and the products.
 func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
@@ -150,7 +150,7 @@ func TestDefaultAnswerIsWholeAndShort(t *testing.T) {
 		}
 	}
 	fix := regexp.MustCompile(`(?m)^Fix .*\n(?: .*\n){0,2}(?:\S|\z)`)
-	for _, name := range effort.Names(t, names, "zkqueue-fencing", "consul-go") {
+	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "consul-go"}, names) {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			got := clitest.Run(t, "check", name, "--brief")

@@ -19,7 +19,7 @@ func oneLine(text string) string { return strings.Join(strings.Fields(text), " "
 
 // Each kind of caveat is in every format, and only its own --fail-on rejects it.
 func TestEveryCaveatInEveryFormat(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	model, err := filepath.Abs("testdata/caveats.murphi")
 	if err != nil {
 		t.Fatal(err)

@@ -24,11 +24,11 @@ func TestAPIAgreesWithCLI(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Rows(t, entries, clitest.EntryName, "ttl", "redisson", "zkqueue-fencing") {
+	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "ttl", "redisson", "zkqueue-fencing") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			args, req := []string{"check", e.Name, "--format", "json"}, verify.Request{}
-			if !effort.Exhaustive {
+			if !effort.Includes(t, effort.Exhaustive) {
 				args, req.MaxStates = append(args, "--max-states", "500"), 500
 			}
 			target, err := verify.Open(e.Name)

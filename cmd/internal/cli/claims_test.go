@@ -29,7 +29,7 @@ func TestClaims(t *testing.T) {
 		"check redis --workload rmw --faults failover", "check redis --workload rmw --faults pause=1", "check redis --faults failover=1",
 		"check ttl --clients 3 --faults pause=1", "check redis --ttl 60s --faults pause", "check zkqueue --recheck no --faults crash",
 		"check ../../../specs/starter/starter.murphi --max-states 300", "check ../../../specs/starter/heartbeat.murphi --pause 1s"}
-	if effort.Quick() {
+	if !effort.Includes(t, effort.Standard) {
 		requests = requests[2:6] // small ones, with each kind of command
 	}
 	for seed := range cmp.Or(*claimRequests, effort.Size(0, 2, 24)) {

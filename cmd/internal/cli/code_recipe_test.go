@@ -18,7 +18,7 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Thin(5, entries) {
+	for _, e := range effort.EveryNthRow(t, 5, entries) {
 		if e.Recipe == "" {
 			continue
 		}
@@ -74,7 +74,7 @@ func TestMySQLProductsGetOnlyMySQL(t *testing.T) {
 }
 
 func TestCommandsInRecipesSucceed(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	command := regexp.MustCompile(`lockcheck ((?:check|code) .*)`)
 	for _, name := range []string{"pg-advisory", "redis", "redisson"} {
 		file, _ := code.Recipe(name)

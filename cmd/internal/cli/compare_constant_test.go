@@ -61,7 +61,7 @@ func TestGatesAndConstantInvariants(t *testing.T) {
 
 	for i, edit := range edits {
 		write("mine.murphi", strings.Replace(grantedTwice, edit[0], edit[1], 1))
-		for gate, want := range effort.ThinMap(2, gates) {
+		for gate, want := range effort.EveryNthEntry(t, 2, gates) {
 			got := clitest.Run(t, strings.Fields("compare "+gate)...)
 			if got.Exit != want[i] {
 				t.Errorf("after the edit %q, %s: want exit status %d, got %+v", edit[1], gate, want[i], got)

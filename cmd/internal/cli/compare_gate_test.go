@@ -102,7 +102,7 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 			}
 		})
 	}
-	if !effort.Quick() && len(outcomes) != 4 {
+	if effort.Includes(t, effort.Standard) && len(outcomes) != 4 {
 		t.Errorf("the tables do not have every outcome: %v", outcomes)
 	}
 }
@@ -175,8 +175,8 @@ func requireOneHarm(t *testing.T, table []string) {
 // Under each single fault, a copy has its original's cell, and passes the same gates.
 func TestCopiesGateAsTheirOriginals(t *testing.T) {
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
-	if !effort.Exhaustive {
-		names = effort.Pick([]string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
+	if !effort.Includes(t, effort.Exhaustive) {
+		names = effort.FewerRows(t, []string{"cas"}, []string{"cas", "ttl-fencing", "chubby-lock-delay-hold", "terraform", "sqs"})
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {

@@ -43,7 +43,7 @@ func TestCorpus(t *testing.T) {
 	for _, file := range files {
 		t.Run(strings.TrimSuffix(filepath.Base(file), ".murphi"), func(t *testing.T) {
 			if strings.HasSuffix(file, "fail-endless-loop.murphi") {
-				effort.Extra(t)
+				effort.SkipBelow(t, effort.Standard)
 			}
 			t.Parallel()
 			text, err := os.ReadFile(file)

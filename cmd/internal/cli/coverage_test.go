@@ -56,7 +56,7 @@ func TestCoverage(t *testing.T) {
 // What is said to hold for all durations must survive a timed search with random ones.
 func TestCoverageAgreesWithTimedSearch(t *testing.T) {
 	if *coverageRequests == 0 {
-		effort.Slow(t)
+		effort.SkipBelow(t, effort.Extended)
 	}
 	compared := 0
 	for seed := range cmp.Or(*coverageRequests, 30) {

@@ -54,7 +54,7 @@ func TestCutSearches(t *testing.T) {
 	for _, form := range cutForms {
 		cases = append(cases, newCutCase(form, slowJob))
 	}
-	if effort.Full() {
+	if effort.Includes(t, effort.Extended) {
 		cases = append(cases,
 			newCutCase("check", editedFile(t, clitest.HeartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
 			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
@@ -63,12 +63,12 @@ func TestCutSearches(t *testing.T) {
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
 		)
 	}
-	for seed := range cmp.Or(*cutRequests, effort.Pick(0, len(cutForms))) {
+	for seed := range cmp.Or(*cutRequests, effort.Size(0, 0, len(cutForms))) {
 		cases = append(cases, drawCutCase(t, seed))
 	}
 
 	for i, c := range cases {
-		if effort.Quick() && c.form != "expect-safe" && c.form != "suite-baseline" {
+		if !effort.Includes(t, effort.Standard) && c.form != "expect-safe" && c.form != "suite-baseline" {
 			continue
 		}
 		args := c.args()

@@ -34,9 +34,9 @@ func otherValues(p *verify.Plan) map[string]string {
 }
 
 func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
-	for _, lock := range effort.Names(t, []string{"ttl", "ttl-fencing", "redlock --nodes 3", "zkqueue", "zkqueue-fencing"}, "ttl") {
+	for _, lock := range effort.FewerRows(t, []string{"ttl"}, []string{"ttl", "ttl-fencing", "redlock --nodes 3", "zkqueue", "zkqueue-fencing"}) {
 		base := lock + " --pause 2s"
-		for flag, value := range effort.ThinMap(6, otherValues(planOf(t, base))) {
+		for flag, value := range effort.EveryNthEntry(t, 6, otherValues(planOf(t, base))) {
 			request := base + " --" + flag + " " + value
 			t.Run(request, func(t *testing.T) {
 				t.Parallel()

@@ -35,14 +35,14 @@ func TestBriefIsTheDefaultOnATerminal(t *testing.T) {
 	}
 }
 
-// With -tags exhaustive this covers every protocol and product.
+// At the level exhaustive this covers every protocol and product.
 func TestBriefFitsTheScreen(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	targets := []string{
 		"ttl", "ttl-fencing", "ttl --clients 1", "ttl --max-states 100", "zkqueue-orphan",
 		"ttl --timing bounded --faults pause=1 --max-pause 40s",
 	}
-	if effort.Exhaustive {
+	if effort.Includes(t, effort.Exhaustive) {
 		entries, err := specs.Entries()
 		if err != nil {
 			t.Fatal(err)

@@ -41,7 +41,7 @@ func (s *reportSpy) Check(ctx context.Context, p *verify.Plan) (_ *report.Report
 }
 
 func TestCheckStopsOnceItsOutputIsDecided(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	file := filepath.Join(t.TempDir(), "grid.murphi")
 	if err := os.WriteFile(file, []byte(grid), 0o644); err != nil {
 		t.Fatal(err)

@@ -75,9 +75,9 @@ func flagOf(faults map[string]*int) string {
 }
 
 // explainedProtocols are those whose explanation is held to a table.
-func explainedProtocols() []string {
-	names := effort.Pick([]string{"lease"}, []string{"ttl", "lease"})
-	if effort.Exhaustive {
+func explainedProtocols(t *testing.T) []string {
+	names := effort.FewerRows(t, []string{"lease"}, []string{"ttl", "lease"})
+	if effort.Includes(t, effort.Exhaustive) {
 		names = append(names, "etcd", "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
 	}
 	return names
@@ -87,7 +87,7 @@ func explainedProtocols() []string {
 // again: check gives the very violation that is claimed, and none with one
 // fault less, whatever the kind; and the rows of expected.yaml agree.
 func TestExplain(t *testing.T) {
-	for _, line := range explainedProtocols() {
+	for _, line := range explainedProtocols(t) {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			args := strings.Fields(line)

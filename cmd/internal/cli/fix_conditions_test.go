@@ -11,7 +11,7 @@ import (
 
 // Each of these repairs loses data or repeats a job without the condition that its check assumes.
 func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
-	for command, want := range effort.ThinMap(4, map[string]string{
+	for command, want := range effort.EveryNthEntry(t, 4, map[string]string{
 		"ttl-snowflake": `Let the lock service issue the id with the grant`,
 		"ttl --fencing --token snowflake --faults none": `counter that rises atomically with the grant`,
 		"redis --workload rmw --faults failover":        `Both holders' updates then count, so a job that must run once also needs a unique key`,

@@ -49,7 +49,7 @@ func TestCompletionWorksAfterEveryFlag(t *testing.T) {
 		}
 	}
 
-	for _, command := range effort.Names(t, commands, "check", "list") {
+	for _, command := range effort.FewerRows(t, []string{"check", "list"}, commands) {
 		flags := complete(t, command, "cron-lock", "--")
 		if len(flags) == 0 {
 			t.Errorf("%s: no flag completes", command)

@@ -66,7 +66,7 @@ func TestFaultNameAsFlagLeadsToThatFault(t *testing.T) {
 		}
 	}
 
-	for _, request := range effort.Names(t, requests, "check redis", "threshold cron-lock") {
+	for _, request := range effort.FewerRows(t, []string{"check redis", "threshold cron-lock"}, requests) {
 		for _, kind := range murphi.FaultKinds {
 			// The second flag keeps the command from running if the first exists, as --pause does.
 			got := clitest.Run(t, strings.Fields(request+" --"+kind+"=1s --xylophone")...)

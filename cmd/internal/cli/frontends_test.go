@@ -18,11 +18,11 @@ import (
 )
 
 func TestFrontEndsAgree(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	type row struct{ ttl, timing, detail string }
 	rows := []row{{"10s", "any", "bounded"}, {"10s", "bounded", "margin"}, {"1m", "bounded", "margin"}}
 	name := func(c row) string { return c.ttl + " " + c.timing }
-	for _, c := range effort.Rows(t, rows, name, "10s any") {
+	for _, c := range effort.NamedRows(t, rows, name, "10s any") {
 		t.Run(name(c), func(t *testing.T) {
 			must := func(err error) {
 				t.Helper()

@@ -47,7 +47,7 @@ func TestPicturesSearchOnlyForWhatTheyDraw(t *testing.T) {
 }
 
 func TestTooManyStatesAreRefusedBeforeTheCheck(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	if got := everyProgressLine("graph ttl-fencing --clients 5 --what beliefs"); !strings.HasPrefix(got, "lockcheck: ttl-fencing has more than 300,000 states") ||
 		!strings.HasSuffix(got, "; --clients 2\n") {
 		t.Error(got)

@@ -53,7 +53,7 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 	clitest.Run(t, "check", "m.murphi", "--report", "json=race.json")
 	clitest.Run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
 	const model, configured, suite = "m.murphi part.murphi", "m.murphi part.murphi app.json", "suite.yaml more.yaml m.murphi part.murphi app.json"
-	for command, inputs := range effort.ThinMap(3, map[string]string{
+	for command, inputs := range effort.EveryNthEntry(t, 3, map[string]string{
 		"check m.murphi --config app.json --format json --output=":           configured,
 		"check m.murphi --config app.json --report=json=":                    configured,
 		"prove m.murphi --config app.json --report=json=":                    configured,
@@ -186,7 +186,7 @@ func TestOnlyTheGuardWritesFiles(t *testing.T) {
 }
 
 func TestOtherFilesAreNotQuoted(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	secrets := map[string]string{
 		"app.properties": "db.password=Qz7\nredisson.lockWatchdogTimeout=45000\n",
 		"app.yaml":       "Qz7: Qz7\nversion: Qz7\n# assume role\n# by type\nmode: Qz7\n",

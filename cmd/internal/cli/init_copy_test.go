@@ -17,13 +17,13 @@ import (
 
 // A copy, alone in a folder, is checked as its library entry is, with and without time.
 func TestInitCopiesTheLibrary(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	names := slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) })
 	// These have durations other than their spec's, a formula, limits, faults with a number, and
 	// properties that are on request.
 	sample := []string{"etcdctl", "proper-lockfile", "k8s", "redlock-pause-after-check", "etcd-recheck"}
-	if !effort.Exhaustive {
-		names = effort.Pick(sample[:3], sample)
+	if !effort.Includes(t, effort.Exhaustive) {
+		names = effort.FewerRows(t, sample[:3], sample)
 	}
 	for _, name := range names {
 		t.Run(name, func(t *testing.T) {
@@ -50,14 +50,14 @@ func TestInitCopiesTheLibrary(t *testing.T) {
 
 // A copy has the restriction of its entry, and no warning about the library's own steps.
 func TestCopiesKeepTheirCaveats(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	checks := []string{
 		"etcd-recheck", "redlock-extend", "zkqueue-fencing", "redisson-fenced --faults delay", "redisson-fenced --faults crash",
 		"etcd-recheck --hits anyone --faults crash", "etcd-fencing --hits waiters --faults crash", "patroni --pause 1s", "k8s-lease-fencing",
 		"ttl-in-store --faults pause", "rwlock --faults crash",
 	}
-	checks = effort.Names(t, checks, "redlock-extend")
-	if effort.Exhaustive {
+	checks = effort.FewerRows(t, []string{"redlock-extend"}, checks)
+	if effort.Includes(t, effort.Exhaustive) {
 		checks = append(checks, "chubby-sequencer --lock-delay hold", "chubby-sequencer --lock-delay hold --pause 1s")
 		for _, name := range slices.DeleteFunc(specs.Names(), func(name string) bool { return slices.Contains(scaffold.TextbookNames(), name) }) {
 			checks = append(checks, name, name+" --pause 1s", name+" --fencing")
@@ -67,7 +67,7 @@ func TestCopiesKeepTheirCaveats(t *testing.T) {
 		t.Run(line, func(t *testing.T) {
 			t.Chdir(t.TempDir())
 			args := append(strings.Fields(line), "--first", "--max-states", "300000")
-			if effort.Exhaustive && clitest.Run(t, slices.Concat([]string{"check", "--quiet"}, args)...).Exit != cli.ExitOK {
+			if effort.Includes(t, effort.Exhaustive) && clitest.Run(t, slices.Concat([]string{"check", "--quiet"}, args)...).Exit != cli.ExitOK {
 				t.Skip("the library is not SAFE here")
 			}
 			_, next, _ := strings.Cut(clitest.Run(t, "init", "--model", "mine.murphi", "--from", args[0]).Out, "Next: lockcheck ")

@@ -57,7 +57,7 @@ func TestListOnATerminal(t *testing.T) {
 func TestShowOnATerminal(t *testing.T) {
 	names := []string{"ttl", "redlock", "zkqueue", "redisson", "patroni", clitest.TextbookFile("ttl")}
 	maxLines := 60
-	if effort.Exhaustive {
+	if effort.Includes(t, effort.Exhaustive) {
 		names, maxLines = specs.KnownNames(), 75 // some entries have many notes
 	}
 	for _, name := range names {

@@ -1,4 +1,4 @@
-//go:build ci && linux
+//go:build linux
 
 package cli_test
 
@@ -17,6 +17,7 @@ import (
 // TestPeakMemoryFollowsTheLimit: at most 64 MiB lie beyond --memory, for
 // searches that take more than that without a limit.
 func TestPeakMemoryFollowsTheLimit(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	const limit, beyond = 16, 64 // MiB
 	reference := "--symmetry off --ranks off"
 	for shape, args := range map[string]string{
@@ -25,8 +26,8 @@ func TestPeakMemoryFollowsTheLimit(t *testing.T) {
 		"four words a state":     "ttl-fencing --clients 4",
 	} {
 		t.Run(shape, func(t *testing.T) {
-			if strings.HasPrefix(args, "lease") && !effort.Exhaustive {
-				t.Skip("needs -tags exhaustive")
+			if strings.HasPrefix(args, "lease") {
+				effort.SkipBelow(t, effort.Exhaustive)
 			}
 			_, peak := peakOf(t, append([]string{"check", "--quiet", "--memory", "16MiB"}, strings.Fields(args)...)...)
 			if peak > limit+beyond {
@@ -43,6 +44,7 @@ func TestPeakMemoryFollowsTheLimit(t *testing.T) {
 // time or eight are, and stay below the limit with what is beyond it for a check,
 // and room for their results and runs, which are all there at the end.
 func TestPeakMemoryOfSuites(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	const limit, beyond, results = 16, 64, 32 // MiB
 	var b strings.Builder
 	b.WriteString("version: 1\ndefaults: {protocol: lease, symmetry: off, ranks: off}\nchecks:\n")
@@ -110,6 +112,7 @@ func underUlimit(t *testing.T, args string) *exec.Cmd {
 
 // A timed search cannot continue on disk, so it ends at the default limit.
 func TestDefaultMemoryRespectsUlimit(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	cmd := underUlimit(t, "check ttl-fencing --clients 5 --timing bounded --faults pause,crash,delay,loss")
 	if text, _ := cmd.CombinedOutput(); !regexp.MustCompile(`limit on memory was reached\s+\(\d+MiB\)`).Match(text) {
 		t.Errorf("exit status %d: %.2000s", cmd.ProcessState.ExitCode(), text)
@@ -119,6 +122,7 @@ func TestDefaultMemoryRespectsUlimit(t *testing.T) {
 // With a malloc arena per thread only some starts fail, because the threads race the
 // Go heap for address space.
 func TestStartsReliablyUnderUlimit(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	for start := range 200 {
 		if text, err := underUlimit(t, "version").CombinedOutput(); err != nil {
 			t.Fatalf("start %d: %v: %.200s", start+1, err, text)

@@ -81,13 +81,13 @@ func wantOneAnswer(t *testing.T, r *report.Report) {
 
 func TestLibraryResultHasOneAnswer(t *testing.T) {
 	requests := []string{"redlock --fencing --nodes 3", "redis --ttl 60s", "redis --ttl 60s --faults failover"}
-	for seed := range effort.Pick(3, 30) {
+	for seed := range effort.Size(3, 3, 30) {
 		if args, ok := strings.CutPrefix(drawRequest(t, uint64(1000+seed)), "check "); ok {
 			requests = append(requests, args)
 		}
 	}
 
-	for i, args := range effort.Thin(4, requests) {
+	for i, args := range effort.EveryNthRow(t, 4, requests) {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
 			p := planOf(t, args)
@@ -170,7 +170,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 		{"check redis --ttl 60s --faults failover --brief", cli.ExitUnsafe, "", "Limit"},
 		{"check k8s --ttl 30s --faults partition --brief", cli.ExitUnsafe, "ignores your durations, which may prevent this", ""},
 	}
-	for _, c := range effort.Thin(2, effort.Pick(cases[:2], cases)) {
+	for _, c := range effort.EveryNthRow(t, 2, effort.FewerRows(t, cases[:2], cases)) {
 		c.check(t, "")
 	}
 }
@@ -188,13 +188,13 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check ttl --clients 1 --faults pause", cli.ExitOK, "", "one more client"}, // nobody queues
 	}
-	for _, c := range effort.Thin(3, effort.Pick(cases[:3], cases)) {
+	for _, c := range effort.EveryNthRow(t, 3, effort.FewerRows(t, cases[:3], cases)) {
 		c.check(t, clitest.HeartbeatFile)
 	}
 }
 
 func TestFactStandsOnce(t *testing.T) {
-	for _, c := range effort.Thin(3, []struct{ args, fact string }{
+	for _, c := range effort.EveryNthRow(t, 3, []struct{ args, fact string }{
 		{"check ttl --clients 1 --faults none --brief", "one client cannot race"},
 		{"check redlock --nodes 3 --faults none", "clock jump can"},
 		{"check ttl --faults pause", "an old holder"},
@@ -213,7 +213,7 @@ func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 		{"check sqs --faults pause --brief", cli.ExitUnsafe, "see --faults duplicate", ""},
 		{"check redlock --faults clock-jump --nodes 3 --brief", cli.ExitUnsafe, "", "redlock-clock-jump"},
 	}
-	for _, c := range effort.Pick(cases[:2], cases) {
+	for _, c := range effort.FewerRows(t, cases[:2], cases) {
 		c.check(t, "")
 	}
 }

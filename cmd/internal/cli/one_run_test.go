@@ -44,7 +44,7 @@ func TestOutputsShowTheSameRun(t *testing.T) {
 		return regexp.MustCompile(`^[\w']+( [\w']+){0,2}`).FindString(html.UnescapeString(words))
 	}
 	for name, lease := range map[string]string{"ttl": "ttl", "ttl-fencing": "ttl", "redlock": "ttl", "zkqueue": "session-timeout"} {
-		if effort.Quick() && name != "ttl" {
+		if !effort.Includes(t, effort.Standard) && name != "ttl" {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
@@ -93,7 +93,7 @@ func milliseconds(time string) string {
 }
 
 func TestDataFormatsKeepTheShortestRun(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	race := strings.Fields("check ttl --ttl 10s --pause 15s")
 	text := strings.Join(strings.Fields(clitest.Run(t, race...).Out), " ")
 	for _, want := range []string{"violated after 15 steps", "The shortest has 13 steps", "diverges at step 15"} {
@@ -111,7 +111,7 @@ func TestDataFormatsKeepTheShortestRun(t *testing.T) {
 }
 
 func TestMarkdownShowsThePacedRun(t *testing.T) {
-	for _, command := range effort.Thin(2, []string{"check ttl", "compare ttl --expect safe --no-cache"}) {
+	for _, command := range effort.EveryNthRow(t, 2, []string{"check ttl", "compare ttl --expect safe --no-cache"}) {
 		got := clitest.Run(t, strings.Fields(command+" --ttl 10s --pause 15s --format md")...).Out
 		if !strings.Contains(got, "15. at 15s, storage accepts") || !strings.Contains(got, "The shortest has 13") || strings.Contains(got, "violated after 13") {
 			t.Errorf("%s: want a run of 15 steps that ends at 15s:\n%s", command, got)

@@ -37,7 +37,7 @@ func (w *interrupter) Write(b []byte) (int, error) {
 // A long threshold reports each fault when it is decided, and Ctrl-C keeps those in the result.
 // The clock advances with each report of the search, so the machine's speed does not matter.
 func TestInterruptedThresholdKeepsWhatIsKnown(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	var stdout bytes.Buffer
 	var ticks atomic.Int64
 	stderr := &interrupter{after: "  loss: safe\n", presses: make(chan struct{})}

@@ -23,12 +23,12 @@ func realisticFlags(target *verify.Target, drift string) (flags []string) {
 
 // Small drifts beside long pauses once overflowed in the margin, and lost the verdict.
 func TestSideSearchesKeepTheVerdict(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	entries, err := specs.Entries()
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Sample(t, entries, clitest.EntryName, "redis") {
+	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redis") {
 		if len(e.Options()) == 0 && e.Base == "" {
 			continue
 		}
@@ -54,7 +54,7 @@ func TestSideSearchesKeepTheVerdict(t *testing.T) {
 }
 
 func TestThresholdFigures(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for command, want := range map[string]string{
 		"threshold proper-lockfile":                    "Clock jump last safe 4.999s, first unsafe 5s",
 		"threshold redsync --nodes 3":                  "work time 4s (--max-hold)",

@@ -92,13 +92,13 @@ func readEdits(t *testing.T, file string) (edits []starterEdit) {
 // TestStarterEdits makes the edits that a user might make. A wrong repair must stay
 // UNSAFE, and a right one must become SAFE.
 func TestStarterEdits(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, file := range clitest.StarterFiles {
 		edits := slices.DeleteFunc(readEdits(t, file), func(e starterEdit) bool { return e.Why == "" || e.Checks == nil })
 		if len(edits) < 10 {
 			t.Errorf("%s has only %d edits with a reason and a check", file, len(edits))
 		}
-		for _, e := range effort.Pick(edits[:3], edits) {
+		for _, e := range effort.FewerRows(t, edits[:3], edits) {
 			t.Run(filepath.Base(file)+"/"+e.Name, func(t *testing.T) {
 				edited := editedFile(t, file, e.Replace...)
 				for _, want := range e.Checks {

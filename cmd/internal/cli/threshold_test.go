@@ -33,7 +33,7 @@ func TestThresholdFormulas(t *testing.T) {
 		{"delays of reply and write: P + 2D >= TTL - R", "ttl-watchdog --vary max-pause --faults pause=1,delay=2 --ttl 30s --renew 10s --max-delay 1500ms", "16.999s", "17s"},
 		{"delays of reply and write: P + 2D >= TTL - R", "ttl-watchdog --vary max-delay --faults pause=1,delay=2 --ttl 30s --renew 10s --max-pause 12s", "3.999s", "4s"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.command },
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.command },
 		"ttl --vary max-pause --faults pause=1 --drift 1%", "ttl --vary ttl --faults pause=1 --max-pause 12s") {
 		t.Run(c.command, func(t *testing.T) {
 			t.Parallel()
@@ -54,14 +54,14 @@ func TestThresholdFormulas(t *testing.T) {
 
 // A summary either assumes equal clock rates or calls some drift safe, but never both.
 func TestThresholdStatesDriftOnce(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	type row struct{ args, want, never string }
 	rows := []row{
 		{"redis --ttl 60s", `Assumes equal clock rates`, `fast or slow`},
 		{"redis --ttl 60s --work 40s", `can do harm:.* fast or slow by 50% .*Assumes equal clock rates`, `fast or slow by under`},
 		{"redis --ttl 60s --work 40s --drift 1%", `fast or slow by under 50%`, `equal clock rates`},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args }, "redis --ttl 60s") {
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.args }, "redis --ttl 60s") {
 		got := clitest.Run(t, strings.Fields("threshold --brief "+c.args)...).Out
 		unwrapped := strings.Join(strings.Fields(got), " ")
 		if !regexp.MustCompile(c.want).MatchString(unwrapped) || strings.Contains(unwrapped, c.never) {

@@ -16,7 +16,7 @@ const away = "redlock --ttl 30s --restart delayed --away 5s --faults restart"
 
 func checkCases(t *testing.T, cases ...timingCase) {
 	t.Helper()
-	for _, c := range effort.Thin(3, cases) {
+	for _, c := range effort.EveryNthRow(t, 3, cases) {
 		t.Run(c.args, func(t *testing.T) {
 			t.Parallel()
 			c.check(t, "")
@@ -51,7 +51,7 @@ func TestUndecidedTableIsNeitherPassedNorStored(t *testing.T) {
 }
 
 func TestTimedSearchHasOnlyTheUsersLimits(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const large = "check " + away + " --clients 3 --travel 10ms --workload rmw --property no-lost-update --quiet"
 	checkCases(t,
 		timingCase{large, cli.ExitUnsafe, "", ""},
@@ -72,7 +72,7 @@ func TestGuardedLockNeedsNoTimedSearch(t *testing.T) {
 		"ttl --guard in-store", "ttl --guard reject-lower", "ttl --guard in-store --clients 3", "redisson --fencing", "zkqueue-fencing", "etcd-fencing",
 		"ttl --guard compare-version --workload rmw", "redlock --guard compare-version --workload rmw",
 	}
-	for _, lock := range effort.Pick(locks[:2], locks) {
+	for _, lock := range effort.FewerRows(t, locks[:2], locks) {
 		got, searches := cut{}.run(t, strings.Fields("compare "+lock+" --ttl 10s --faults default --expect safe --fail-on ignored --format json"), "")
 		if got.Exit != cli.ExitOK || searches != 1 {
 			t.Errorf("%s: status %d after %d searches\n%s%s", lock, got.Exit, searches, got.Out, got.Err)
@@ -99,7 +99,7 @@ func TestSizeIsNoPartOfAFix(t *testing.T) {
 }
 
 func TestDataLossOfOneFaultShowsUnderAll(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	checkCases(t,
 		timingCase{"check redisson --faults all --brief", cli.ExitUnsafe, "overwrite a newer holder's data All it takes is a client pause", "not decided"},
 		timingCase{"graph ttl --faults all --max-states 3000 --what depth --format dot", cli.ExitOK, "a way to the violation", "shortest"},
@@ -200,7 +200,7 @@ func TestFencedModelIsPromisedNothingThatItsDefaultsBreak(t *testing.T) {
 
 // One fault that breaks a guarded lock must not hide another that needs the durations to do so.
 func TestWarningsOfAGuardedLockAllowForItsDurations(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	const lockDelay = "check chubby-quiesce --fencing --workload rmw --faults none --brief=false"
 	checkCases(t,
 		timingCase{lockDelay, cli.ExitOK, "--faults reap", "--faults delay"},
@@ -219,7 +219,7 @@ func TestWarningsOfAGuardedLockAllowForItsDurations(t *testing.T) {
 }
 
 func TestLeaseAddsNoSearchToTheWarningsOfAFencedLock(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	_, without := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause"), "")
 	_, with := cut{}.run(t, strings.Fields("check ttl-fencing --faults pause --ttl 10s"), "")
 	if with > without {

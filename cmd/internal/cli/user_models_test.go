@@ -29,7 +29,7 @@ func TestUneditedStartersHaveNoPitfall(t *testing.T) {
 		case clitest.HeartbeatFile:
 			checks = append([]string{"--pause 8s --faults crash"}, checks...)
 		}
-		for _, flags := range effort.Pick(checks[:1], checks) {
+		for _, flags := range effort.FewerRows(t, checks[:1], checks) {
 			if r := resultOf(t, append([]string{"check", file}, strings.Fields(flags)...)...); r.Verdict != "safe" || r.aboutSteps() != nil {
 				t.Errorf("%s %s: %s, %v", file, flags, r.Verdict, r.aboutSteps())
 			}

@@ -41,7 +41,7 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 		{"compare FILE --no-cache", cli.ExitOK, "relies on its durations", "even when nothing fails"},
 		{"check ttl --brief", cli.ExitUnsafe, "", "ignores the model's durations"},
 	}
-	for _, c := range effort.Pick(cases[:2], cases) {
+	for _, c := range effort.FewerRows(t, cases[:2], cases) {
 		c.check(t, file)
 	}
 	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})
@@ -60,14 +60,14 @@ func TestWarningLimitsClaims(t *testing.T) {
 		{"check FILE --pause 60s --format json", cli.ExitOK, "cancels a write", `"margin"`},
 		{"compare FILE --no-cache --faults none", cli.ExitOK, "That SAFE has a warning", "24h"},
 	}
-	for _, c := range effort.Pick(cases[:2], cases) {
+	for _, c := range effort.FewerRows(t, cases[:2], cases) {
 		c.check(t, file)
 	}
 }
 
 // The timed search of all faults together does not end in minutes.
 func TestTimedTableIsDecided(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	timingCase{"compare etcd-fencing --timing bounded --no-cache", cli.ExitOK, "is good where correctness matters", "decided"}.check(t, "")
 }
 
@@ -86,7 +86,7 @@ func TestTimedByDefault(t *testing.T) {
 		{"show FILE", cli.ExitOK, "", ""},
 		{"fmt FILE", cli.ExitOK, "--! timed-by-default", ""},
 	}
-	for _, c := range effort.Pick(cases[:2], cases) {
+	for _, c := range effort.FewerRows(t, cases[:2], cases) {
 		c.check(t, file)
 	}
 }

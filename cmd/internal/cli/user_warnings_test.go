@@ -88,7 +88,7 @@ func TestWarnsOfEditsToOldStarters(t *testing.T) {
 
 // Only events of version 1, and the CSV and ShiViz of an UNSAFE, have no place for a warning.
 func TestEveryFormatHasTheWarnings(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	file := editedFile(t, clitest.HeartbeatFile, [2]string{" while renews(c)", ""})
 	suite := filepath.Join(filepath.Dir(file), "suite.yaml")
 	if err := os.WriteFile(suite, []byte("version: 1\nchecks:\n- {name: too long, protocol: mine.murphi, pause: 15s}\n"), 0o644); err != nil {
@@ -104,7 +104,7 @@ func TestEveryFormatHasTheWarnings(t *testing.T) {
 		{"map --faults pause=1 --x max-pause=1s..20s:2 --y ttl=20s..40s:2", "text json csv svg"},
 	} {
 		formats := strings.Fields(c[1])
-		for _, format := range effort.Pick(formats[len(formats)-1:], formats) {
+		for _, format := range effort.FewerRows(t, formats[len(formats)-1:], formats) {
 			args := append(strings.Fields(c[0]), "--format", format)
 			if !slices.Contains(args, suite) {
 				args = append(args, file)

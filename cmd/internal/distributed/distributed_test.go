@@ -90,7 +90,7 @@ func TestWorkersDownloadEachFileOnce(t *testing.T) {
 
 // One slot's share of the memory is too little for the suite's timed checks.
 func TestSuite(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const args = "compare testdata/suite.yaml"
 	dir := t.TempDir()
 	mustEqualLocal(t, &inProcess{workers: []*Worker{{Memory: 1 << 30, Slots: 1 << 16}}}, args, "--run-dir", dir)

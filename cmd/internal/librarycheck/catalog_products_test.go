@@ -18,12 +18,12 @@ func TestProductVerdicts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.Thin(4, entries) {
+	for _, e := range effort.EveryNthRow(t, 4, entries) {
 		if e.Base == "" || !due(0) {
 			continue
 		}
 		args := []string{e.Name, "--first"}
-		if e.Spec == "redlock.murphi" && !effort.Exhaustive {
+		if e.Spec == "redlock.murphi" && !effort.Includes(t, effort.Exhaustive) {
 			args = append(args, "--nodes", "3")
 		}
 		if v := clitest.Check(t, args...); v.Verdict != e.Verdict {
@@ -48,7 +48,7 @@ func TestProductDefaults(t *testing.T) {
 		{"ttl --ttl 10s --work 500ms", "9.499s", "9.5s"},
 		{"etcd --ttl 10s --renew 3s --travel 1s", "4.999s", "5s"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args }, "redisson", "kazoo") {
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.args }, "redisson", "kazoo") {
 		if !due(0) {
 			continue
 		}

@@ -41,18 +41,21 @@ func measured(v *clitest.Result, row specs.Expect) specs.Expect {
 // dues counts what due was asked, with go test -short.
 var dues int
 
+// largestCatalogueRow is a number of states.
+func largestCatalogueRow() int64 { return effort.Size[int64](3_000, 3_000, 30_000, 1<<40) }
+
 // due reports whether a check with so many states is due: one with very many
-// waits for the tests with the tag ci, and short tests look at a sample.
+// waits for a higher level, and short tests look at a sample.
 func due(states int64) bool {
 	if testing.Short() {
 		dues++
 		return states <= 1000 && dues%20 == 0
 	}
-	return states <= largestCatalogueRow
+	return states <= largestCatalogueRow()
 }
 
-// TestCatalogue checks the rows of specs/expected. An everyday run takes the small
-// default rows, and the other small rows of a few protocols; the tag ci takes
+// TestCatalogue checks the rows of specs/expected. The level standard takes the small
+// default rows, and the other small rows of a few protocols; extended takes
 // all. With -update it fills in the numbers, never the verdicts.
 func TestCatalogue(t *testing.T) {
 	entries, err := specs.Expected()
@@ -60,13 +63,13 @@ func TestCatalogue(t *testing.T) {
 		t.Fatal(err)
 	}
 	name := func(e specs.Measured) string { return e.Name }
-	whole := effort.Rows(t, entries, name, "ttl", "row-lease")
-	for _, e := range effort.Thin(6, entries) {
+	whole := effort.NamedRows(t, entries, name, "ttl", "row-lease")
+	for _, e := range effort.EveryNthRow(t, 6, entries) {
 		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {
 			missing := row.Transitions == 0 || row.Sized() && row.Seconds == 0
-			if run := missing || effort.Pick(false, true) || (everyRow || row.Sized()) && due(row.States); !run {
+			if run := missing || len(whole) == len(entries) || (everyRow || row.Sized()) && due(row.States); !run {
 				continue
 			}
 			args := arguments(e.Entry, row)
@@ -181,7 +184,7 @@ func TestLeaseCounts(t *testing.T) {
 		{"--clients 4", 901, 0},
 		{"--clients 5", 2_896, 0},
 	} {
-		if row.states > 5*largestCatalogueRow {
+		if int64(row.states) > 5*largestCatalogueRow() && !effort.Includes(t, effort.Exhaustive) {
 			continue
 		}
 		t.Run(row.flags, func(t *testing.T) {

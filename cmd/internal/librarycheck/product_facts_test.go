@@ -11,7 +11,7 @@ import (
 // TestProductFacts compares results with what the products do according to
 // their source, a run of them or a public report.
 func TestProductFacts(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const (
 		timed   = " --timing bounded"
 		leaders = timed + " --property mutual-exclusion"
@@ -114,7 +114,7 @@ func TestProductFacts(t *testing.T) {
 }
 
 func TestProductWording(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range []struct{ args, has, lacks string }{
 		{"k8s --faults none --update conditional", "SAFE", "vacuous"},
 		{"k8s --faults none --update unconditional", "Would stop: --update conditional", "acquired (re-checked: SAFE"},

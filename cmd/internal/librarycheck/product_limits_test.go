@@ -15,7 +15,7 @@ import (
 // which the leader was cut off. The model gives an upper bound on the last commit, which a
 // real server exceeds by up to a second while it stops.
 func TestMeasuredPatroniDemotion(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range []struct {
 		ttl, loopWait, retryTimeout, lastCommit float64
 		flags                                   string
@@ -89,7 +89,7 @@ func TestProductLimits(t *testing.T) {
 		{transaction + "--transaction_timeout 9000 --idle_session_timeout 1000", "pause", "8.999s", "9s"},
 		{"pg-advisory --transaction_timeout 1000 --idle_session_timeout 9000", "pause", "8.999s", "9s"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args },
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.args },
 		"proper-lockfile --config lock.json", "pg-advisory --faults partition=1 --tcp_user_timeout 5000") {
 		for value, want := range map[string]string{c.safe: "safe", c.unsafe: "unsafe"} {
 			args := c.args + " --timing bounded --first --" + c.flag + " " + value
@@ -101,7 +101,7 @@ func TestProductLimits(t *testing.T) {
 }
 
 func TestProductLimitsInOutput(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	type row struct {
 		args string
 		exit cli.Exit
@@ -146,7 +146,7 @@ func TestProductLimitsInOutput(t *testing.T) {
 
 		{"check row-lease --clock client --timing bounded --max-skew 60s --max-pause 0s --max-delay 0s", 1, "clock is ahead"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.args },
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.args },
 		"check azure --x-ms-lease-duration 120",
 		"check proper-lockfile --update 100 --faults none",
 		"check sqs --visibility-timeout 1h --work 4h",

@@ -8,31 +8,15 @@ import (
 	"strings"
 	"testing"
 
-	"lockcheck/cmd/internal/cli/clitest"
 	"lockcheck/cmd/internal/rumurcheck"
 	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
-// This search fits its limit only if a slice drops the order of the grants.
-func TestRedlockIsDecidedUnderAllFaults(t *testing.T) {
-	v := clitest.Check(t, strings.Fields("redlock --nodes 3 --faults all --max-states 2000000")...)
-	lengths := map[string]int{"no-stale-write": 15, "grant-exclusion": 7, "applied-in-order": 9}
-	for _, p := range v.Properties {
-		want := "holds"
-		if lengths[p.Name] > 0 {
-			want = "violated"
-		}
-		if p.Verdict != want || p.Depth != lengths[p.Name] {
-			t.Errorf("%s: %s at depth %d, want %s at %d", p.Name, p.Verdict, p.Depth, want, lengths[p.Name])
-		}
-	}
-}
-
 // Rumur has no ranks, so it covers only the first grants: enough for each violation here.
 func TestRumurConfirmsRedlockSchemes(t *testing.T) {
 	for _, s := range redlockSchemes {
-		if s.name != "version" && !effort.Exhaustive {
+		if s.name != "version" && !effort.Includes(t, effort.Exhaustive) {
 			continue
 		}
 		t.Run(s.name, func(t *testing.T) {

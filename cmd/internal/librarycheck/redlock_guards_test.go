@@ -64,7 +64,7 @@ func (s redlockScheme) violates() map[string]bool {
 
 func TestRedlockSchemes(t *testing.T) {
 	redlock := specs.Entry{Name: "redlock", Spec: "redlock.murphi"}
-	for _, s := range effort.Rows(t, redlockSchemes, func(s redlockScheme) string { return s.name }, "written", "version") {
+	for _, s := range effort.NamedRows(t, redlockSchemes, func(s redlockScheme) string { return s.name }, "written", "version") {
 		t.Run(s.name, func(t *testing.T) {
 			for property, want := range s.violates() {
 				res := checkWeakened(t, redlock, specs.Weakening{Params: s.params(), Faults: s.faults, Properties: []string{property}, Replace: s.replace, With: s.with})

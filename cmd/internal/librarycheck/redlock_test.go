@@ -20,7 +20,7 @@ func TestRedlockAbstractions(t *testing.T) {
 		"--faults restart=1", "--faults none --release blind", "--faults loss --extend owner",
 		"--faults pause=1 --pauses after-check --extend owner", "--faults pause=1 --pauses after-check --extend reacquire",
 	} {
-		if i > 0 && !effort.Exhaustive {
+		if i > 0 && !effort.Includes(t, effort.Exhaustive) {
 			break
 		}
 		t.Run(flags, func(t *testing.T) {
@@ -52,7 +52,7 @@ func TestRedlockMajorityFlagFollowsTheHistory(t *testing.T) {
 		"--faults freeze,partition --check none", "--faults delay=1,duplicate=1 --value reused",
 		"--faults pause=1 --release blind --straggler late", "--faults pause=1 --clients 3", "--pause 10s --delay 10s",
 	} {
-		if i > 2 && !effort.Exhaustive {
+		if i > 2 && !effort.Includes(t, effort.Exhaustive) {
 			break
 		}
 		t.Run(flags, func(t *testing.T) {
@@ -61,5 +61,21 @@ func TestRedlockMajorityFlagFollowsTheHistory(t *testing.T) {
 				t.Errorf("the verdict is %s; violated: %q", v.Verdict, v.Violated())
 			}
 		})
+	}
+}
+
+// This search fits its limit only if a slice drops the order of the grants.
+func TestRedlockIsDecidedUnderAllFaults(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	v := clitest.Check(t, strings.Fields("redlock --nodes 3 --faults all --max-states 2000000")...)
+	lengths := map[string]int{"no-stale-write": 15, "grant-exclusion": 7, "applied-in-order": 9}
+	for _, p := range v.Properties {
+		want := "holds"
+		if lengths[p.Name] > 0 {
+			want = "violated"
+		}
+		if p.Verdict != want || p.Depth != lengths[p.Name] {
+			t.Errorf("%s: %s at depth %d, want %s at %d", p.Name, p.Verdict, p.Depth, want, lengths[p.Name])
+		}
 	}
 }

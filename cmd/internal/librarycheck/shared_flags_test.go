@@ -57,9 +57,9 @@ var sharedFlags = []sharedFlag{
 }
 
 func TestSharedFlagsReachEveryLock(t *testing.T) {
-	effort.Extra(t)
-	for _, f := range effort.Rows(t, sharedFlags, func(f sharedFlag) string { return f.flag }, "ttl") {
-		for _, lock := range effort.Names(t, sharedFlagLocks, "zkqueue") {
+	effort.SkipBelow(t, effort.Standard)
+	for _, f := range effort.NamedRows(t, sharedFlags, func(f sharedFlag) string { return f.flag }, "ttl") {
+		for _, lock := range effort.FewerRows(t, []string{"zkqueue"}, sharedFlagLocks) {
 			if f.only != nil && !slices.Contains(f.only, lock) {
 				continue
 			}
@@ -162,7 +162,7 @@ func TestJobTimeIsTheWholeJob(t *testing.T) {
 		"redlock --nodes 1 --max-wait 1ms", "redlock --nodes 1 --max-wait 1ms --workload rmw --writes 2",
 		"row-lease", "row-lease --workload rmw", "lock-file --refresh off",
 	}
-	for _, job := range effort.Names(t, jobs, "ttl --workload rmw") {
+	for _, job := range effort.FewerRows(t, []string{"ttl --workload rmw"}, jobs) {
 		for length, want := range map[string]cli.Exit{"29.9s": 0, "30.1s": cli.ExitUnsafe} {
 			args := "check " + job + " --ttl 30s --faults none --timing bounded --property mutual-exclusion --quiet --job-time " + length
 			if got := clitest.Run(t, strings.Fields(args)...); got.Exit != want {

@@ -38,7 +38,7 @@ func TestStartersFitAPage(t *testing.T) {
 // The textbook and the library were written independently. Under each fault of a
 // textbook spec, both must give the same verdict for the same reason.
 func TestTextbookAgreesWithTheLibrary(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range []struct {
 		name  string
 		flags []string

@@ -53,7 +53,7 @@ var witnesses = map[string]witness{
 
 // A property that nothing can violate would make every check of it SAFE.
 func TestEveryPropertyCanBeViolated(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, lock := range sharedFlagLocks {
 		target, err := verify.Library(lock)
 		if err != nil {

@@ -22,7 +22,7 @@ func TestWeakened(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	checked := effort.Rows(t, entries, func(m specs.Measured) string { return m.Name }, "ttl-fencing", "zkqueue-fencing")
+	checked := effort.NamedRows(t, entries, func(m specs.Measured) string { return m.Name }, "ttl-fencing", "zkqueue-fencing")
 	for _, m := range entries {
 		e := m.Entry
 		if e.Verdict == "safe" && len(e.Weakened) == 0 {

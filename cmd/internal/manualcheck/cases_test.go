@@ -39,7 +39,7 @@ func bugMechanisms(t *testing.T) map[string][]string {
 func TestRealBugs(t *testing.T) {
 	commands := caseCommand.FindAllStringSubmatch(clitest.ReferencePage(t, "real-bugs.md"), -1)
 	mechanisms := bugMechanisms(t)
-	for _, m := range effort.Rows(t, commands, func(m []string) string { return m[3] },
+	for _, m := range effort.NamedRows(t, commands, func(m []string) string { return m[3] },
 		"ttl --faults pause --property no-stale-write",
 		"ttl-watchdog --faults renewal-stops --property no-stale-write",
 		"ttl-fencing --faults reap --property no-stale-write",

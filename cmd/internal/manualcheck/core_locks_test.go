@@ -42,7 +42,7 @@ func TestCoreLocks(t *testing.T) {
 	if len(cells) != 5*16 {
 		t.Errorf("found %d cells, want 16 for each of 5 protocols", len(cells))
 	}
-	checked := effort.Rows(t, cells, func(c coreCell) string { return c.protocol }, "ttl")
+	checked := effort.NamedRows(t, cells, func(c coreCell) string { return c.protocol }, "ttl")
 	namedProperty := regexp.MustCompile("\\(`([\\w-]+)`\\)")
 	for _, c := range cells {
 		entry, _ := specs.Find(c.protocol)
@@ -69,7 +69,7 @@ func TestCoreLocks(t *testing.T) {
 		case "slow work": // longer than each default lease
 			args = append(args, "--faults", "none", "--timing", "bounded", work, "80s")
 		case "all": // deciding every property takes minutes
-			if !effort.Exhaustive {
+			if !effort.Includes(t, effort.Exhaustive) {
 				continue
 			}
 			args = append(args, "--faults", "all", "--property", "no-stale-write")
@@ -87,7 +87,7 @@ func TestCoreLocks(t *testing.T) {
 
 // TestCoreProducts pairs each behaviour of a product with a control that lacks it.
 func TestCoreProducts(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const (
 		redsync = "redsync --nodes 3 --property grant-exclusion --first "
 		late    = redsync + "--timing bounded --faults delay=1 --max-delay "

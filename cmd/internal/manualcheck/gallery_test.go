@@ -21,7 +21,7 @@ var galleryEntry = regexp.MustCompile("\\]\\(\\.\\./(gallery/[^)]*)\\)\n\n`lockc
 
 // TestGallery redraws the pictures in the docs. Run it with -update to rewrite them.
 func TestGallery(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	t.Chdir("../../..")
 	page, err := os.ReadFile("docs/reference/pictures.md")
 	if err != nil {

@@ -29,7 +29,7 @@ func TestTolerancesPage(t *testing.T) {
 	entries = slices.DeleteFunc(entries, func(e specs.Entry) bool { return e.Base == "" && !slices.Contains(standalone, e.Name) })
 	page := clitest.ReferencePage(t, "tolerances.md")
 	table := "| product | settings | work | pause | outage | failover | delay | drift | broken by one |\n|---|---|---|---|---|---|---|---|---|\n"
-	for _, e := range effort.Rows(t, entries, clitest.EntryName, "redisson") {
+	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redisson") {
 		row := toleranceRow(t, e.Name)
 		if table += row; !*clitest.Update && !strings.Contains(page, row) {
 			t.Errorf("run go generate ./cmd/lockcheck; tolerances.md lacks the row\n%s", row)

@@ -15,7 +15,7 @@ import (
 var configEcho = regexp.MustCompile(`(?m)^app\.yaml:\d+: .*\n|.* --update-pins\n`)
 
 func TestTutorial(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, page := range []string{
 		"guides/check-your-settings.md", "guides/fence-with-redis.md", "guides/model-your-lock.md", "guides/model-your-clocks.md",
 		"reference/results.md", "reference/timing.md", "reference/ci.md", "reference/config.md",

@@ -32,9 +32,9 @@ const releasedLimit, todaysLimit = " --max-states 30000", " --max-states 300000"
 const passes, fails, invalid = 0, 1, 2
 
 func TestAgreesWithRelease(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	releases, count := 1, 36
-	if effort.Exhaustive {
+	if effort.Includes(t, effort.Exhaustive) {
 		releases, count = 2, 120
 	}
 	today := build(t, root)

@@ -12,7 +12,7 @@ import (
 )
 
 func TestPacedRunsReplay(t *testing.T) {
-	for _, c := range effort.Thin(5, []struct {
+	for _, c := range effort.EveryNthRow(t, 5, []struct {
 		name     string
 		request  verify.Request
 		instants []time.Duration // in seconds

@@ -5,6 +5,7 @@ package rumurcheck
 import (
 	"bytes"
 	"encoding/json"
+	"slices"
 	"strings"
 	"testing"
 
@@ -20,7 +21,11 @@ import (
 // most TOP tokens. Liveness is confirmed too, through the variable calm of the
 // Export.
 func TestRumurAgrees(t *testing.T) {
-	for _, line := range effort.Sample(t, rumurChecks, func(line string) string { return line }, rumurCoreChecks...) {
+	checks := rumurChecks
+	if effort.Includes(t, effort.Exhaustive) {
+		checks = slices.Concat(checks, rumurVariants)
+	}
+	for _, line := range effort.FewerRows(t, rumurCoreChecks, checks) {
 		t.Run(line, func(t *testing.T) {
 			t.Parallel()
 			agreeWithRumur(t, line)
@@ -42,7 +47,6 @@ var rumurCoreChecks = []string{
 	clitest.TextbookFile("zkqueue") + " --faults partition",
 }
 
-// The tag ci runs a sample of the other rumurChecks; exhaustive runs all, and adds variants.
 var rumurChecks = append([]string{
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write",
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write --guard token-sequence",

@@ -14,11 +14,11 @@ import (
 )
 
 // TestRumurAgreesOnProducts compares the product specs with Rumur. Each spec's
-// first check is safe, so it compares state counts. The tag ci runs that check,
+// first check is safe, so it compares state counts. Each level runs that check,
 // and exhaustive runs all.
 func TestRumurAgreesOnProducts(t *testing.T) {
 	for _, checks := range rumurProductChecks {
-		if !effort.Exhaustive {
+		if !effort.Includes(t, effort.Exhaustive) {
 			checks = checks[:1]
 		}
 		for _, line := range checks {

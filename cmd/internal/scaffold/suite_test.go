@@ -13,7 +13,7 @@ import (
 
 // The suite for one protocol and one product of each spec fits its model.
 func TestInitWritesValidSuites(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	seen := map[string]bool{}
 	for _, name := range specs.KnownNames() {
 		target, err := verify.Library(name)
@@ -21,7 +21,7 @@ func TestInitWritesValidSuites(t *testing.T) {
 			t.Fatal(err)
 		}
 		kind := fmt.Sprint(target.File, target.Entry.Base == "")
-		if seen[kind] && !effort.Exhaustive {
+		if seen[kind] && !effort.Includes(t, effort.Exhaustive) {
 			continue
 		}
 		seen[kind] = true

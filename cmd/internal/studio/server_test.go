@@ -265,7 +265,7 @@ func TestSearchTimeout(t *testing.T) {
 
 // Concurrent clients each get the results of their own requests.
 func TestManyClients(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	_, url := serve(t, "")
 	want := map[string]string{}
 	bodies := []string{}

@@ -39,7 +39,7 @@ func words(text string) (list []string) {
 }
 
 func TestFormatKeepsEveryWordAndSettles(t *testing.T) {
-	for name, text := range effort.ThinMap(4, sampleModels(t)) {
+	for name, text := range effort.EveryNthEntry(t, 4, sampleModels(t)) {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			once := format(t, name, text)
 			if diff := cmp.Diff(mustParse(t, name, text), mustParse(t, "formatted", once), sameTree); diff != "" {

@@ -151,7 +151,7 @@ func TestDialect(t *testing.T) {
 		if ours := !ds.HasErrors(); ours != (who == "both" || who == "we") {
 			t.Errorf("%s: accepted by us: %v %v", entry, ours, ds)
 		}
-		if rumur == "" || !effort.Full() {
+		if rumur == "" || !effort.Includes(t, effort.Extended) {
 			continue
 		}
 		file := filepath.Join(dir, "m.m")

@@ -34,7 +34,7 @@ func mustParse(t *testing.T, name, text string) *Model {
 func sampleModels(t testing.TB) map[string]string {
 	t.Helper()
 	texts := map[string]string{}
-	for _, pattern := range []string{"testdata/models/*.murphi", effort.Pick("../../../specs/ttl.murphi", "../../../specs/*.murphi"), "../../../specs/part/*.murphi"} {
+	for _, pattern := range []string{"testdata/models/*.murphi", effort.Size("../../../specs/ttl.murphi", "../../../specs/ttl.murphi", "../../../specs/*.murphi"), "../../../specs/part/*.murphi"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)
@@ -51,7 +51,7 @@ func sampleModels(t testing.TB) map[string]string {
 }
 
 func TestPrintParsesToTheSameTree(t *testing.T) {
-	for name, text := range effort.ThinMap(4, sampleModels(t)) {
+	for name, text := range effort.EveryNthEntry(t, 4, sampleModels(t)) {
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			m := mustParse(t, name, text)
 			printed := Print(m)

@@ -129,7 +129,7 @@ var examples = map[string][]string{
 }
 
 func TestBars(t *testing.T) {
-	for command, want := range effort.ThinMap(2, examples) {
+	for command, want := range effort.EveryNthEntry(t, 2, examples) {
 		t.Run(command, func(t *testing.T) {
 			r := check(t, command)
 			if r == nil {
@@ -180,7 +180,7 @@ func TestEveryProductHasAReadableChart(t *testing.T) {
 		t.Fatal(err)
 	}
 	charts := 0
-	for _, e := range effort.Rows(t, entries, func(e specs.Entry) string { return e.Name }, "patroni") {
+	for _, e := range effort.NamedRows(t, entries, func(e specs.Entry) string { return e.Name }, "patroni") {
 		for _, flags := range []string{"pause=2h", "delay=2h", "faults=partition", "outage=2h", "max-failover=1s"} {
 			if e.Base == "" && e.Name != strings.TrimSuffix(e.Spec, ".murphi") { // a variant of a protocol
 				continue
@@ -204,7 +204,7 @@ func TestEveryProductHasAReadableChart(t *testing.T) {
 			})
 		}
 	}
-	if charts < effort.Pick(3, 80) {
+	if charts < effort.Size(3, 3, 80) {
 		t.Errorf("only %d charts", charts)
 	}
 }

@@ -120,7 +120,7 @@ func readCoreRows(t *testing.T) (rows []coreRow, text string) {
 // TestCoreRows detects unintended changes to the core models. TestMutants measures how well.
 func TestCoreRows(t *testing.T) {
 	rows, text := readCoreRows(t)
-	for _, row := range effort.Thin(8, rows) {
+	for _, row := range effort.EveryNthRow(t, 8, rows) {
 		switch got, err := row.search(t, libraryTarget(t, row.lock())); {
 		case err != nil:
 			t.Errorf("%s: %v", row.args, err)

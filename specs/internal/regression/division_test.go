@@ -51,14 +51,14 @@ var twoStepJobs = func() (all []twoStepJob) {
 // The limit under --job-time is that of the worst division: no higher, which would be a wrong SAFE,
 // and no lower, which would need a job that takes longer.
 func TestJobTimeCoversEveryDivision(t *testing.T) {
-	for _, job := range effort.Rows(t, twoStepJobs, twoStepJob.String, twoStepJobs[0].args) {
+	for _, job := range effort.NamedRows(t, twoStepJobs, twoStepJob.String, twoStepJobs[0].args) {
 		t.Run(job.args, func(t *testing.T) {
 			t.Parallel()
 			name := coreRow{args: job.args}.lock()
 			lock := &verify.Target{Name: name, Fsys: specs.Files(), File: name + ".murphi"} // no entry of chubby omits renewals
 
 			var limits []int
-			for _, first := range effort.Pick([]int{0, jobSeconds}, []int{0, 1, jobSeconds}) {
+			for _, first := range effort.FewerRows(t, []int{0, jobSeconds}, []int{0, 1, jobSeconds}) {
 				divided := withStepTimes(t, lock, map[string]int{job.first: first, job.last: jobSeconds - first})
 				limits = append(limits, job.unsafePause(t, divided, "--work 0s"))
 			}

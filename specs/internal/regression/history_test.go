@@ -16,7 +16,7 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		twoWaiters = "--recheck no --clients 3 --guard reject-lower --property applied-in-order "
 	)
 
-	for _, c := range effort.Thin(4, []struct{ name, args, want string }{
+	for _, c := range effort.EveryNthRow(t, 4, []struct{ name, args, want string }{
 		{"it overtakes the holder", noListing + "--clients 3 --faults crash", "unsafe"},
 		{"its znode passes the store's check", noListing + "--clients 3 --faults crash=1 --guard in-store", "unsafe"},
 		{"its token fences off the holder", fenced + "--clients 3 --faults crash=1", "safe"},

@@ -34,7 +34,7 @@ func TestIndependentModelsAgree(t *testing.T) {
 			}
 		}
 		for _, params := range c.variants {
-			for _, faults := range effort.Names(t, grid, "none", "pause") {
+			for _, faults := range effort.FewerRows(t, []string{"none", "pause"}, grid) {
 				request := verify.Request{Params: params, Faults: faults, Properties: c.properties}
 				got, want := decisionsOf(t, c.name, request), decisionsOf(t, "testdata/independent/"+c.name+".murphi", request)
 				if !maps.Equal(got, want) {

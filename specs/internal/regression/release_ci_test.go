@@ -1,5 +1,3 @@
-//go:build ci
-
 package regression_test
 
 import (
@@ -13,6 +11,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
+	"lockcheck/model/effort"
 	"lockcheck/specs"
 )
 
@@ -50,6 +49,7 @@ func verdicts(t *testing.T, name string, faults []string, timed bool, maxStates 
 }
 
 func TestChangedVerdictsAreAnnounced(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	if *recordRelease {
 		record(t)
 		return

@@ -166,7 +166,7 @@ func TestRandomRequests(t *testing.T) {
 
 // A repeated SET revives a write-back only if the validity check misses the expiry.
 func TestWrittenBackTokenNeedsTheValidityCheck(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, c := range []struct {
 		fault, check string
 		want         checker.Verdict

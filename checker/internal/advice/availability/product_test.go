@@ -154,12 +154,12 @@ func otherValues(p *Product) map[string][]string {
 }
 
 func TestEverySettingReachesALoopOrCannotMatter(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	loops := func(p *Product) string {
 		return fmt.Sprint(p.outage.durations, p.outage.params, p.failover.durations, p.failover.params)
 	}
 	for _, g := range groups() {
-		for _, entry := range effort.Pick(g.Entries[:1], g.Entries) {
+		for _, entry := range effort.FewerRows(t, g.Entries[:1], g.Entries) {
 			defaults, _ := configured(t, entry, nil)
 			for name, values := range otherValues(defaults) {
 				base := defaults

@@ -14,26 +14,6 @@ import (
 	"lockcheck/model/effort"
 )
 
-// A tier says which runs have a test. Most diagnoses of k8s take a second.
-type tier int
-
-const (
-	everyday tier = iota
-	inCI
-	exhaustive
-)
-
-var hasExhaustiveTag bool
-
-func (n tier) require(t *testing.T) {
-	t.Helper()
-	if n == exhaustive && !hasExhaustiveTag {
-		t.Skip("slow; needs -tags ci,exhaustive")
-	} else if n != everyday {
-		effort.Slow(t)
-	}
-}
-
 // A deployment is a product with the texts of its files, as pairs of a name and a text.
 type deployment struct {
 	product string
@@ -133,47 +113,47 @@ func TestDiagnose(t *testing.T) {
 	both := verify.Request{Pause: "5s", Outage: "30s"}
 	for name, test := range map[string]struct {
 		deployment
-		tier tier
-		want string
+		level effort.Level // most diagnoses of k8s take a second
+		want  string
 	}{
-		"an outage depends on the deadline": {deployment{"k8s", files{"v.yaml", election("85s", "20s", "10s")}, both}, inCI,
+		"an outage depends on the deadline": {deployment{"k8s", files{"v.yaml", election("85s", "20s", "10s")}, both}, effort.Extended,
 			"outage v.yaml:2 renewDeadline 10s; v.yaml:2 renewDeadline=45s"},
-		"without a required pause, the safe one is kept": {deployment{"k8s", files{"v.yaml", election("70s", "10s", "2s")}, outage}, exhaustive,
+		"without a required pause, the safe one is kept": {deployment{"k8s", files{"v.yaml", election("70s", "10s", "2s")}, outage}, effort.Exhaustive,
 			"outage v.yaml:2 renewDeadline 8s; v.yaml:1 leaseDuration=350s; v.yaml:2 renewDeadline=50s; v.yaml:3 retryPeriod=10s"},
-		"every place of an option": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nargs: [--leader-elect-lease-duration=15s]\n"}, pause}, exhaustive,
+		"every place of an option": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nargs: [--leader-elect-lease-duration=15s]\n"}, pause}, effort.Exhaustive,
 			"pause v.yaml:1 leaseDuration 13s; v.yaml:1 leaseDuration=40s; v.yaml:2 leader-elect-lease-duration=40s"},
-		"only the layer in effect": {deployment{"k8s", files{"v.yaml", election("60s", "10s", "2s"), "prod.yaml", "leaseDuration: 15s\n"}, pause}, exhaustive,
+		"only the layer in effect": {deployment{"k8s", files{"v.yaml", election("60s", "10s", "2s"), "prod.yaml", "leaseDuration: 15s\n"}, pause}, effort.Exhaustive,
 			"pause prod.yaml:1 leaseDuration 13s; prod.yaml:1 leaseDuration=40s"},
-		"the base stays valid by itself": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s"), "prod.yaml", "leaseDuration: 60s\n"}, both}, inCI,
+		"the base stays valid by itself": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s"), "prod.yaml", "leaseDuration: 60s\n"}, both}, effort.Extended,
 			"outage v.yaml:2 renewDeadline 8s; v.yaml:1 leaseDuration=60s; v.yaml:2 renewDeadline=40s"},
-		"a default is added in the file's style": {deployment{"k8s", files{".env", "LEADER_RETRY_PERIOD_MS=2000\n"}, pause}, exhaustive,
+		"a default is added in the file's style": {deployment{"k8s", files{".env", "LEADER_RETRY_PERIOD_MS=2000\n"}, pause}, effort.Exhaustive,
 			"pause .env:1 LEADER_LEASE_DURATION_MS 13s; .env:1 LEADER_LEASE_DURATION_MS=40000"},
-		"a switch": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nreleaseOnCancel: True\n"}, verify.Request{Faults: "partition", Timed: true}}, inCI,
+		"a switch": {deployment{"k8s", files{"v.yaml", "leaseDuration: 15s\nreleaseOnCancel: True\n"}, verify.Request{Faults: "partition", Timed: true}}, effort.Extended,
 			"faults v.yaml:2 releaseOnCancel; v.yaml:2 releaseOnCancel=False"},
-		"a switch that makes the check invalid": {deployment{"bullmq", files{"w.json", `{"skipLockRenewal": true}`}, verify.Request{Outage: "2s"}}, exhaustive,
+		"a switch that makes the check invalid": {deployment{"bullmq", files{"w.json", `{"skipLockRenewal": true}`}, verify.Request{Outage: "2s"}}, effort.Exhaustive,
 			"invalid w.json:1 skipLockRenewal; w.json:1 skipLockRenewal=false"},
-		"a rejected value": {deployment{"k8s", files{"v.yaml", election("30s", "50s", "10s")}, pause}, inCI,
+		"a rejected value": {deployment{"k8s", files{"v.yaml", election("30s", "50s", "10s")}, pause}, effort.Extended,
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=85s"},
-		"two rejected values": {deployment{"k8s", files{"v.yaml", election("5s", "10s", "20s")}, verify.Request{Pause: "2s"}}, exhaustive,
+		"two rejected values": {deployment{"k8s", files{"v.yaml", election("5s", "10s", "20s")}, verify.Request{Pause: "2s"}}, effort.Exhaustive,
 			"rejected v.yaml:1 leaseDuration; v.yaml:1 leaseDuration=15s; v.yaml:3 retryPeriod=2s"},
-		"the server's limit": {deployment{"zookeeper", files{"zoo.cfg", "tickTime=1000\n", "app.properties", "zk.sessionTimeoutMs=30000\n"}, pause}, exhaustive,
+		"the server's limit": {deployment{"zookeeper", files{"zoo.cfg", "tickTime=1000\n", "app.properties", "zk.sessionTimeoutMs=30000\n"}, pause}, effort.Exhaustive,
 			"pause zoo.cfg:1 tickTime 11.234s; zoo.cfg:1 maxSessionTimeout=40000; app.properties:1 sessionTimeoutMs=40000"},
-		"the work of the files is no knob": {deployment{"sqs", files{"s.yml", "provider:\n  timeout: 60\nQueue:\n  VisibilityTimeout: 30\n"}, verify.Request{Pause: "1s"}}, everyday,
+		"the work of the files is no knob": {deployment{"sqs", files{"s.yml", "provider:\n  timeout: 60\nQueue:\n  VisibilityTimeout: 30\n"}, verify.Request{Pause: "1s"}}, effort.Quick,
 			"work s.yml:4 VisibilityTimeout 30s; s.yml:4 VisibilityTimeout=75"},
-		"work that outlasts the lease, untimed": {deployment{"redis", files{"a.yaml", "lock:\n  EX: 30\n"}, verify.Request{Faults: "none", Params: map[string]string{"work": "1m"}}}, exhaustive,
+		"work that outlasts the lease, untimed": {deployment{"redis", files{"a.yaml", "lock:\n  EX: 30\n"}, verify.Request{Faults: "none", Params: map[string]string{"work": "1m"}}}, effort.Exhaustive,
 			"work a.yaml:2 EX 30s; a.yaml:2 EX=75"},
-		"a flag overrides the file": {deployment{"redisson", files{"r.yaml", "lockWatchdogTimeout: 90000\npingConnectionInterval: 1000\n"}, verify.Request{Pause: "45s", Params: map[string]string{"ttl": "20s"}}}, exhaustive,
+		"a flag overrides the file": {deployment{"redisson", files{"r.yaml", "lockWatchdogTimeout: 90000\npingConnectionInterval: 1000\n"}, verify.Request{Pause: "45s", Params: map[string]string{"ttl": "20s"}}}, effort.Exhaustive,
 			"pause :0 ttl 13.334s; :0 ttl=85s"},
-		"beyond the product's maximum": {deployment{"azure", files{"b.yaml", "lease_duration: 30\n"}, verify.Request{Pause: "100s"}}, inCI,
+		"beyond the product's maximum": {deployment{"azure", files{"b.yaml", "lease_duration: 30\n"}, verify.Request{Pause: "100s"}}, effort.Extended,
 			"pause b.yaml:1 lease_duration 15s; no x-ms-lease-duration of up to 1m is enough"},
-		"requirements that contradict": {deployment{"k8s", files{"v.yaml", election("85s", "50s", "10s")}, verify.Request{Pause: "40s", MaxFailover: "30s"}}, inCI,
+		"requirements that contradict": {deployment{"k8s", files{"v.yaml", election("85s", "50s", "10s")}, verify.Request{Pause: "40s", MaxFailover: "30s"}}, effort.Extended,
 			"max-failover v.yaml:1 leaseDuration 2m9s; with the fastest that are safe and meet the other requirements, a takeover can need 56.4s"},
-		"no line is at fault": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s")}, verify.Request{Faults: "reap", Timed: true}}, inCI,
+		"no line is at fault": {deployment{"k8s", files{"v.yaml", election("15s", "10s", "2s")}, verify.Request{Faults: "reap", Timed: true}}, effort.Extended,
 			"faults :0; a longer lease does not help"},
-		"a syntax error": {deployment{"k8s", files{"v.yaml", "a: 1\nleaseDuration: 15s: 2\n"}, pause}, everyday, "invalid v.yaml:2"},
+		"a syntax error": {deployment{"k8s", files{"v.yaml", "a: 1\nleaseDuration: 15s: 2\n"}, pause}, effort.Quick, "invalid v.yaml:2"},
 	} {
 		t.Run(name, func(t *testing.T) {
-			test.tier.require(t)
+			effort.SkipBelow(t, test.level)
 			d := verify.Diagnose(t.Context(), test.checked(t))[0]
 			if got := summary(d); got != test.want {
 				t.Errorf("got  %s\nwant %s", got, test.want)
@@ -188,7 +168,7 @@ func TestDiagnose(t *testing.T) {
 // A notation in whole minutes cannot write the values between a pause and a failover time, and
 // one constant cannot give two options different values.
 func TestDiagnoseWithoutNotation(t *testing.T) {
-	exhaustive.require(t)
+	effort.SkipBelow(t, effort.Exhaustive)
 	for _, d := range []deployment{
 		{"k8s", []string{"m.go", "var c = Config{\nLeaseDuration: 2 * time.Minute,\n}\n"}, verify.Request{Pause: "55s", MaxFailover: "100s"}},
 		{"k8s", []string{"m.go", "const T = 20 * time.Second\nvar c = Config{LeaseDuration: T, RenewDeadline: T}\n"}, verify.Request{Pause: "5s"}},
@@ -206,13 +186,13 @@ func TestDiagnoseWithoutNotation(t *testing.T) {
 
 // A change to the constant would multiply the other two durations once more.
 func TestDiagnoseProductsLikeLiterals(t *testing.T) {
-	inCI.require(t)
+	effort.SkipBelow(t, effort.Extended)
 	d := deployment{"k8s", []string{"m.go", "const beat = 2 * time.Second\nvar c = Config{\nLeaseDuration: 8 * beat,\nRenewDeadline: 5 * beat,\nRetryPeriod: beat,\n}\n"}, verify.Request{Pause: "40s", Outage: "20s"}}
 	_, got, _ := strings.Cut(summary(verify.Diagnose(t.Context(), d.checked(t))[0]), "8s; ")
 	if want := "m.go:3 LeaseDuration=50 * beat; m.go:4 RenewDeadline=20 * beat; m.go:5 RetryPeriod=8 * time.Second"; got != want {
 		t.Errorf("got  %s\nwant %s", got, want)
 	}
-	if !hasExhaustiveTag {
+	if !effort.Includes(t, effort.Exhaustive) {
 		return
 	}
 	d.files = []string{"v.yaml", election("16s", "10s", "2s")}
@@ -222,7 +202,7 @@ func TestDiagnoseProductsLikeLiterals(t *testing.T) {
 }
 
 func TestDiagnoseSuitsTheStricterCheck(t *testing.T) {
-	inCI.require(t)
+	effort.SkipBelow(t, effort.Extended)
 	files := []string{"s.yml", "VisibilityTimeout: 30\n"}
 	mild, strict := deployment{"sqs", files, verify.Request{Pause: "40s"}}, deployment{"sqs", files, verify.Request{Pause: "100s"}}
 	if d := verify.Diagnose(t.Context(), mild.checked(t), strict.checked(t))[0]; !passes(strict.edited(t, d.Edits).checked(t)) {
@@ -231,7 +211,7 @@ func TestDiagnoseSuitsTheStricterCheck(t *testing.T) {
 }
 
 func TestDiagnoseChecksThatShareFiles(t *testing.T) {
-	exhaustive.require(t)
+	effort.SkipBelow(t, effort.Exhaustive)
 	base := []string{"v.yaml", election("15s", "10s", "2s")}
 	withOverlay := append(slices.Clone(base), "prod.yaml", "leaseDuration: 30s\n")
 	for name, all := range map[string][]deployment{

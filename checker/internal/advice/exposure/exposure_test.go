@@ -83,7 +83,7 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	if len(want.Faults) != 2 || want.Best() == nil {
 		t.Fatalf("the table lacks a fault or the repair: %+v", want)
 	}
-	for _, workers := range effort.Thin(2, []int64{2, 8}) {
+	for _, workers := range effort.EveryNthRow(t, 2, []int64{2, 8}) {
 		if got := with(workers); !reflect.DeepEqual(got, want) {
 			t.Errorf("%d workers: got %+v, want %+v", workers, got, want)
 		}
@@ -91,7 +91,7 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 }
 
 func TestShortAdviceOmitsOnlyTheReadingJobOfTheFix(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	got, want := check(t, "ttl", verify.Request{ShortAdvice: true}).Exposure, check(t, "ttl", verify.Request{}).Exposure
 	if job := want.Fix.Reading; job == nil || job.Outcome != report.Harmless || job.Flags != "--reads fenced" {
 		t.Fatalf("the job that reads is %+v", job)
@@ -103,7 +103,7 @@ func TestShortAdviceOmitsOnlyTheReadingJobOfTheFix(t *testing.T) {
 
 // A check shows the violation that a flag causes, although the lock's own race is more severe.
 func TestRepairAnswersTheViolationThatACheckShows(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	req := verify.Request{Faults: "pause", Params: map[string]string{"release": "two-step"}}
 	r := check(t, "ttl", req)
 	if r.Violation().CausedBy == "" {

@@ -44,7 +44,7 @@ func TestLongerLeaseKeepsADurationThatFollowsIt(t *testing.T) {
 
 // ZooKeeper's client renews after a third of the session, and the servers grant at most 40s.
 func TestProductsFiguresAreInItsOwnUnitsAndRaiseItsCap(t *testing.T) {
-	effort.Extra(t)
+	effort.SkipBelow(t, effort.Standard)
 	got := tolerances(t, plan(advicetest.Product("kazoo", "pause"), "", "pause=60s"))
 	equal(t, "lease", got.Leases[0].Option, "--session_timeout 91 --maxSessionTimeout 91000")
 	equal(t, "recommended", got.Recommendation.Options, "--session_timeout 110 --maxSessionTimeout 110000")

@@ -59,7 +59,7 @@ func summary(r *report.Recommendation) string {
 // With a fifth of headroom, a pause P in a partition needs a lease above 7s + 1.2 P.
 func TestLeaseEqualsTheClosedForm(t *testing.T) {
 	plain, drifting := lease(allButPauseAndPartition, noDrift...), lease(allButPauseAndPartition)
-	for _, c := range effort.Thin(2, []struct {
+	for _, c := range effort.EveryNthRow(t, 2, []struct {
 		target      *verify.Target
 		words, want string
 	}{
@@ -132,7 +132,7 @@ func settings(r *report.Recommendation) (all []string) {
 // check such settings independently.
 func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 	k8s := advicetest.Product("k8s", "partition")
-	for words, want := range effort.ThinMap(3, map[string]string{
+	for words, want := range effort.EveryNthEntry(t, 3, map[string]string{
 		"outage=20s outage-kind=silent": "[15s>120s 10s>80s 2s>16s 0s>5s*] false 0", // it needs a timeout for calls too
 		"outage=60s max-failover=120s":  "[15s>100s 10s>75s 2s>2s] false 0",
 		"max-failover=20s":              "[15s>15s 10s>10s 2s>1s] true 1",
@@ -145,7 +145,7 @@ func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 }
 
 func TestProductsRulesLimitItsSettings(t *testing.T) {
-	for _, c := range effort.Thin(3, []struct{ product, words, want string }{
+	for _, c := range effort.EveryNthRow(t, 3, []struct{ product, words, want string }{
 		// The lease lasts for at least four heartbeats.
 		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
 		// The deadline is a number of retries.
@@ -169,7 +169,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 }
 
 func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
-	for _, c := range effort.Thin(3, []struct{ product, words, obstacle, option string }{
+	for _, c := range effort.EveryNthRow(t, 3, []struct{ product, words, obstacle, option string }{
 		{"consul", "outage=5s outage-kind=silent", "no durations keep the lock through the outage if calls are never answered", ""},
 		{"k8s", "release=before-stop pause=1s", "no leader-elect-lease-duration of up to 24h is enough", ""},
 		{"consul", "pause=60s", "no durations make the pause safe", "health-check"},

@@ -156,7 +156,7 @@ func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 
 func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 	const versionCheck = "--guard compare-version"
-	for _, c := range effort.Thin(4, []struct{ name, lock, flags, want string }{
+	for _, c := range effort.EveryNthRow(t, 4, []struct{ name, lock, flags, want string }{
 		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
 		{"fencing works", "ttl", "workload=rmw faults=pause=1", "--fencing --reads fenced"},
 		{"fencing protects the data", "ttl", "workload=rmw faults=clock-jump=1", "--fencing --reads fenced, leaves grant-exclusion"},

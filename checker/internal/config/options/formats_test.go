@@ -25,7 +25,7 @@ func readText(product string, files ...File) string {
 }
 
 func TestFilesAsPeopleWriteThem(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	const k8s = "--lease-duration 60s --renew-deadline 40s --retry-period 5s;"
 	for _, c := range []struct{ product, name, text, want string }{
 		{"k8s-lease", "a.yaml", "l2: {leaseDuration: 60s, leaseRenewDeadline: 40s, leaseRetryPeriod: 5s}", k8s + " ReleaseOnCancel is taken to be off"},

@@ -103,7 +103,7 @@ var restrictions = []struct{ positions, kinds string }{
 // TestEveryNodeInEveryPosition measures the valid models among those of TestStepsAgree.
 // It also checks that the shared traversal visits all their code.
 func TestEveryNodeInEveryPosition(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	if testing.Short() {
 		t.Skip("needs all seeds")
 	}

@@ -7,6 +7,8 @@ import (
 	"reflect"
 	"slices"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // attempt computes views of width 2 by one method. It returns nil if effects do not
@@ -31,6 +33,7 @@ const handOut = `ruleset c: client do rule at[c] = 1 ==> var t: token; begin
 
 func TestEffectsCoverJoins(t *testing.T) {
 	compared := uint64(0)
+	randomModels := effort.Size[uint64](150, 150, 150, 3000)
 	for seed := range randomModels {
 		text := randomModel(seed)
 		if seed%12 == 2 {

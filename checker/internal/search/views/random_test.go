@@ -128,10 +128,8 @@ func confirm(t *testing.T, p *prover, n, maxStates int) error {
 	return nil
 }
 
-var randomModels uint64 = 150
-
 func TestRandomModels(t *testing.T) {
-	models, proved := effort.Pick(24, randomModels), uint64(0)
+	models, proved := effort.Size[uint64](24, 24, 150, 3000), uint64(0)
 	for seed := range models {
 		text := randomModel(seed)
 		p, err := solve(t.Context(), problemOf(t, text))
@@ -153,7 +151,7 @@ func TestRandomModels(t *testing.T) {
 
 // TestGrammarModels is TestRandomModels for models that use every construct.
 func TestGrammarModels(t *testing.T) {
-	models, proved := effort.Pick(30, randomModels), uint64(0)
+	models, proved := effort.Size[uint64](30, 30, 150, 3000), uint64(0)
 	for seed := range models {
 		text := strings.ReplaceAll(grammar.Model(seed, grammar.Options{Careful: true}), "liveness", "cover")
 		text = strings.ReplaceAll(text, "invariant", "cover") // so that most proofs succeed

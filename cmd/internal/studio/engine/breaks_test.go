@@ -18,7 +18,7 @@ func TestVacuousVerdictSaysSo(t *testing.T) {
 
 // The search for breaking changes is its own, because it varies parameters too. On faults it agrees with check.
 func TestBreakingFaultsAreThoseOfCheck(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	lastKind := regexp.MustCompile(`--faults (?:\S+,)?([a-z-]+)`)
 	for _, setup := range []Setup{{Protocol: "ttl-fencing", Faults: "pause=1"}, {Protocol: "ttl", Faults: "none"}} {
 		var broken, warned []string
@@ -40,7 +40,7 @@ func TestBreakingFaultsAreThoseOfCheck(t *testing.T) {
 }
 
 func TestBreakingChangesLeadToCounterexamples(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for first, req := range map[string]CheckRequest{
 		"--max-pause 10s": {Setup: ttl("10s", "5s", "none"), Timing: "bounded"},
 		"--guard none":    {Setup: Setup{Protocol: "ttl-fencing", Faults: "pause=1"}},

@@ -30,7 +30,7 @@ func (s *stage) found(t *testing.T) map[string]*view {
 
 // The views are not of scripted runs only: counterexamples have them, too.
 func TestCounterexamplesHaveViews(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for _, q := range []struct {
 		spec, params, faults string
 		bounded              bool

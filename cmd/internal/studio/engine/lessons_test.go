@@ -29,7 +29,7 @@ func askFor[T any](t *testing.T, op string, body any) *T {
 
 // TestLessons makes every check that an explanation rests on.
 func TestLessons(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	seen := map[string]bool{}
 	for _, l := range lessons {
 		if len(l.Text) == 0 || len(l.Claims) < 2 {

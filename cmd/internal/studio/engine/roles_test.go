@@ -50,7 +50,7 @@ func renamed(t *testing.T, spec, prefix string) string {
 func panels(r *Run) []any { return []any{r.Intro, r.Moments, r.Writes, r.Violations, r.Ends} }
 
 func TestNamesDoNotMatter(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	type row struct{ spec, params, script string }
 	rows := []row{
 		{"ttl", "", "pause 45s"},
@@ -59,7 +59,7 @@ func TestNamesDoNotMatter(t *testing.T) {
 		{"redlock", "nodes=3", "pause 3s jump 6s x2"},
 		{"k8s-lease", "", "pause 20s"},
 	}
-	for _, c := range effort.Rows(t, rows, func(c row) string { return c.spec }, "zkqueue") {
+	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.spec }, "zkqueue") {
 		run := func(s Setup) []any {
 			s.Params = paramsOf(c.params)
 			r, err := new(Engine).run(&RunRequest{s, read(c.script)})
@@ -75,7 +75,7 @@ func TestNamesDoNotMatter(t *testing.T) {
 }
 
 func TestRenamedTTLHasTheSameResult(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	check := func(s Setup) *Check {
 		s.Faults = "pause=1"
 		c, err := new(Engine).check(t.Context(), &CheckRequest{Setup: s, Timing: "bounded", Explain: true}, func(any) {})

@@ -214,7 +214,7 @@ func TestScripted(t *testing.T) {
 		{"redlock-race", "redlock", "nodes=5", "pause 10s"},
 		{"redlock-jump", "redlock", "nodes=5", "pause 3s jump 6s x3"},
 	}
-	for _, r := range effort.Thin(4, effort.Rows(t, rows, func(r row) string { return r.file },
+	for _, r := range effort.EveryNthRow(t, 4, effort.NamedRows(t, rows, func(r row) string { return r.file },
 		"ttl-race", "ttl-fenced", "zkqueue-herd", "k8s-lease-race", "redlock-jump")) {
 		t.Run(r.file, func(t *testing.T) {
 			s, v, script := scripted(t, r.spec, r.params, r.script)
@@ -273,7 +273,7 @@ func TestSafeRaceAndFenced(t *testing.T) {
 
 // With n clients a hand-over of the herd wakes all that wait, else only one.
 func TestWokenPerHandOver(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	for watch, want := range map[string]string{"before": "[1 1 1]", "parent": "[3 2 1]"} {
 		for _, script := range []string{"none", "pause 50s"} {
 			_, v, _ := scripted(t, "zkqueue", "clients=4 watch="+watch, script)

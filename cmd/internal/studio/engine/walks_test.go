@@ -80,7 +80,7 @@ var watched = []struct{ spec, params, faults string }{
 // The page derives staleness from observed grants, and the specs record it in their
 // history. The two must agree, and a client that is called fenced off is rejected.
 func TestWhatStorageSays(t *testing.T) {
-	effort.Slow(t)
+	effort.SkipBelow(t, effort.Extended)
 	seen := map[string]int{}
 	for _, q := range watched {
 		s := set(t, q.spec, paramsOf(q.params), q.faults, false)

@@ -1,5 +1,0 @@
-//go:build exhaustive
-
-package views
-
-func init() { randomModels = 3000 }

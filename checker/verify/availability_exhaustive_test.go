@@ -1,5 +1,0 @@
-//go:build exhaustive
-
-package verify_test
-
-func init() { recommendationDraws = 40 }

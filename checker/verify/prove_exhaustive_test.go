@@ -1,5 +1,0 @@
-//go:build exhaustive
-
-package verify
-
-func init() { allProofs = true }

@@ -1,5 +1,0 @@
-//go:build ci && exhaustive
-
-package main
-
-func init() { exhaustive = true }

@@ -1,0 +1,43 @@
+package main
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"testing"
+
+	"github.com/rogpeppe/go-internal/testscript"
+
+	"lockcheck/model/effort"
+)
+
+// scriptTest is the key of a script's [testscript.T].
+type scriptTest struct{}
+
+// level NAME skips the rest of a script below that level of tests.
+func level(ts *testscript.TestScript, neg bool, args []string) {
+	for needed := effort.Standard; needed <= effort.Exhaustive; needed++ {
+		if !neg && len(args) == 1 && args[0] == needed.String() {
+			effort.SkipBelow(ts.Value(scriptTest{}).(testscript.T), needed)
+			return
+		}
+	}
+	ts.Fatalf("usage: level standard|extended|exhaustive")
+}
+
+func TestNoScriptPassesAfterStopping(t *testing.T) {
+	scripts, _ := filepath.Glob("testdata/script/*.txtar")
+	if len(scripts) == 0 {
+		t.Fatal("the scripts have moved")
+	}
+	stop := regexp.MustCompile(`(?m)^(\[.*\] +)?stop\b`)
+	for _, script := range scripts {
+		text, err := os.ReadFile(script)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if stop.Match(text) {
+			t.Errorf("%s: stop reports PASS; use level or skip", script)
+		}
+	}
+}

@@ -1,5 +1,0 @@
-//go:build ci && !exhaustive
-
-package effort
-
-const tagged, exhaustive = true, false

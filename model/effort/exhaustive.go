@@ -1,5 +1,0 @@
-//go:build exhaustive
-
-package effort
-
-const tagged, exhaustive = true, true

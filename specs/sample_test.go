@@ -1,5 +1,0 @@
-//go:build !exhaustive
-
-package specs
-
-const exhaustive = false
