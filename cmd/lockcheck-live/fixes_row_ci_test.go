@@ -19,8 +19,8 @@ var rowFixes = []fixTrial{
 		"Increment an attempt number in the acquiring UPDATE, read it in that transaction, and never delete the row.",
 		"use the database's clock in UTC",
 	}},
-	{"A unique key", onEveryDatabase(tryUpdateID, tryMessageID, tryFiringRow), []string{
-		"store each update's ID under a unique key, in the same transaction as its write, and retry with the same ID",
+	{"A unique key", onEveryDatabase(tryUpdateID, tryRollbackOnConflict, tryMessageID, tryFiringRow), []string{
+		"store each update's ID under a unique key, in the same transaction as its write. Roll back if the ID exists or the version has changed, and retry with the same ID",
 		"store the message ID under a unique key, in the same transaction as the effect",
 		"insert a unique row per scheduled time, run the job only once that has committed, and keep the row",
 	}},
@@ -146,25 +146,60 @@ func (db *database) newIDTable(unique bool) (a, b *session) {
 	return db.clients()
 }
 
+const readVersion = "SELECT version FROM account"
+
+// writeWithID starts a transaction that increments the balance if the account has the given version,
+// and stores the update's ID. It reports which of the two took effect.
+func (s *session) writeWithID(version int64) (written, stored bool) {
+	s.run("BEGIN")
+	write := fmt.Sprint("UPDATE account SET balance = balance + 1, version = version + 1 WHERE version = ", version)
+	result := must(s.conn.ExecContext(s.t.Context(), write))(s.t)
+	written = must(result.RowsAffected())(s.t) == 1
+	return written, s.succeeds(insertID, "duplicate")
+}
+
+func (s *session) commitIf(succeeded bool) {
+	if succeeded {
+		s.run("COMMIT")
+	} else {
+		s.run("ROLLBACK")
+	}
+}
+
+// retryUpdate makes one attempt as the fix says.
+func (s *session) retryUpdate() {
+	written, stored := s.writeWithID(s.run(readVersion))
+	s.commitIf(written && stored)
+}
+
 // A write times out, and lands just after its client has looked for its ID.
 func tryUpdateID(t *testing.T, db *database) {
-	update := func(s *session) {
-		version := s.run("BEGIN", "SELECT version FROM account")
-		s.run(fmt.Sprint(setBalance(s.run(readBalance)+1), ", version = version + 1 WHERE version = ", version))
-		if !s.succeeds(insertID, "duplicate") {
-			s.run("ROLLBACK")
-		}
-	}
 	expectCure(t, "unique key", func(fixed bool) bool {
 		first, retry := db.newIDTable(fixed)
-		update(first)
+		first.writeWithID(first.run(readVersion))
 		found := retry.run("SELECT count(*) FROM done") > 0
 		first.run("COMMIT")
 		if !found {
-			update(retry)
-			retry.run("COMMIT")
+			retry.retryUpdate()
 		}
 		return db.run(readBalance) != 1
+	})
+}
+
+// B writes after A's read. A's UPDATE then matches no row, which is no error.
+func tryRollbackOnConflict(t *testing.T, db *database) {
+	expectCure(t, "rollback after a conflict", func(fixed bool) bool {
+		a, b := db.newIDTable(true)
+		version := a.run(readVersion)
+		b.run(setBalance(1) + ", version = version + 1")
+		written, stored := a.writeWithID(version)
+		if fixed {
+			a.commitIf(written && stored)
+		} else {
+			a.commitIf(stored)
+		}
+		a.retryUpdate()
+		return db.run(readBalance) != 2
 	})
 }
 
@@ -180,11 +215,7 @@ func tryMessageID(t *testing.T, db *database) {
 		db.end(a)
 		for range 2 {
 			b.run("BEGIN", effect)
-			if b.succeeds(insertID, "duplicate") {
-				b.run("COMMIT")
-			} else {
-				b.run("ROLLBACK")
-			}
+			b.commitIf(b.succeeds(insertID, "duplicate"))
 		}
 		return db.run(readBalance) != 1
 	})
