@@ -17,7 +17,7 @@ var rowFixes = []fixTrial{
 		"give each grant a new locked_by, and unlock only where it matches",
 		"storage checks an attempt number from the acquiring transaction",
 		"Increment an attempt number in the acquiring UPDATE, read it in that transaction, and never delete the row.",
-		"use the database's clock in UTC",
+		"use the database's clock in sessions whose time zone is UTC",
 	}},
 	{"A unique key", onEveryDatabase(tryUpdateID, tryRollbackOnConflict, tryMessageID, tryFiringRow), []string{
 		"store each update's ID under a unique key, in the same transaction as its write. Roll back if the ID exists or the version has changed, and retry with the same ID",
@@ -27,9 +27,11 @@ var rowFixes = []fixTrial{
 }
 
 // newLease creates a free lease, and returns two clients.
-func (db *database) newLease() (a, b *session) {
+func (db *database) newLease() (a, b *session) { return db.newLeaseOfType(db.timestamp) }
+
+func (db *database) newLeaseOfType(lockUntil string) (a, b *session) {
 	db.run("DROP TABLE IF EXISTS lease",
-		"CREATE TABLE lease (id int PRIMARY KEY, locked_by text, attempt int, lock_until "+db.timestamp+")",
+		"CREATE TABLE lease (id int PRIMARY KEY, locked_by text, attempt int, lock_until "+lockUntil+")",
 		"INSERT INTO lease VALUES (1, '', 0, '2000-01-01')")
 	return db.clients()
 }
@@ -122,17 +124,27 @@ func tryAttemptNumber(t *testing.T, db *database) {
 	})
 }
 
-// B's clock, and the time zone of its session, are two hours ahead of A's.
+// B's clock, or the time zone of its session, is two hours from A's. Unless the zones agree, each
+// clock function is wrong for one type of column.
 func tryDatabaseClock(t *testing.T, db *database) {
-	grantedTwice := func(nowOfA, nowOfB string) bool {
-		a, b := db.newLease()
-		a.run(fmt.Sprintf(db.setTimeZone, "+00:00"), acquireLease("A", nowOfA))
-		b.run(fmt.Sprintf(db.setTimeZone, "+02:00"), acquireLease("B", nowOfB))
+	const utc = "+00:00"
+	grantedTwice := func(column, nowOfA, nowOfB, zoneOfB string) bool {
+		a, b := db.newLeaseOfType(column)
+		a.run(fmt.Sprintf(db.setTimeZone, utc), acquireLease("A", nowOfA))
+		b.run(fmt.Sprintf(db.setTimeZone, zoneOfB), acquireLease("B", nowOfB))
 		return db.run("SELECT attempt FROM lease") != 1
 	}
-	expectHarm(t, "the clients' clocks", grantedTwice(hour(0), hour(2)))
-	expectHarm(t, "now()", grantedTwice("now()", "now()"))
-	expectNoHarm(t, "UTC", grantedTwice(db.utc, db.utc))
+	expectHarm(t, "the clients' clocks", grantedTwice(db.timestamp, hour(0), hour(2), utc))
+	expectHarm(t, "now() in another zone", grantedTwice(db.timestamp, "now()", "now()", "+02:00"))
+	expectHarm(t, db.utc+" in another zone", grantedTwice(db.zonedTimestamp, db.utc, db.utc, "-02:00"))
+	for _, column := range []string{db.timestamp, db.zonedTimestamp} {
+		for _, now := range []string{"now()", db.utc} {
+			expectNoHarm(t, now+" and "+column+" in UTC", grantedTwice(column, now, now, utc))
+		}
+	}
+	for _, zone := range []string{"+02:00", "-02:00"} {
+		expectNoHarm(t, "now() and "+db.zonedTimestamp, grantedTwice(db.zonedTimestamp, "now()", "now()", zone))
+	}
 }
 
 const insertID = "INSERT INTO done VALUES (1)"

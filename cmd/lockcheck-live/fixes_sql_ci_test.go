@@ -24,6 +24,7 @@ type dialect struct {
 	shortLockWait   string
 	setTimeZone     string
 	timestamp, utc  string // the type without a time zone, and the time as that type
+	zonedTimestamp  string // the type that is converted to the session's time zone
 }
 
 var (
@@ -34,6 +35,7 @@ var (
 		sessionID: "SELECT pg_backend_pid()", kill: "SELECT pg_terminate_backend(%d)::int",
 		forShare: "FOR SHARE", shortLockWait: "SET lock_timeout = '1s'",
 		setTimeZone: "SET TIME ZONE INTERVAL '%s' HOUR TO MINUTE", timestamp: "timestamp", utc: "(now() AT TIME ZONE 'UTC')",
+		zonedTimestamp: "timestamptz",
 	}
 	mysqlDialect   = mysqlLike("MySQL", server.MySQL, "FOR SHARE")
 	mariaDBDialect = mysqlLike("MariaDB", server.MariaDB, "LOCK IN SHARE MODE")
@@ -47,6 +49,7 @@ func mysqlLike(name string, product *server.Product, forShare string) dialect {
 		sessionID: "SELECT CONNECTION_ID()", kill: "KILL %d",
 		forShare: forShare, shortLockWait: "SET innodb_lock_wait_timeout = 1",
 		setTimeZone: "SET time_zone = '%s'", timestamp: "datetime", utc: "UTC_TIMESTAMP()",
+		zonedTimestamp: "timestamp",
 	}
 }
 

@@ -18,7 +18,7 @@ repairs:
   - {params: {guard: reject-lower}, title: storage checks an attempt number from the acquiring transaction}
   - {params: {reads: fenced}, title: reads carry the token too}
   - {params: {unlock: checked}, title: "give each grant a new locked_by, and unlock only where it matches"}
-  - {params: {clock: database}, title: use the database's clock in UTC}
+  - {params: {clock: database}, title: use the database's clock in sessions whose time zone is UTC}
   - {params: {replication: synchronous}, title: fail over only to a synchronous standby}
 takeover:
   waits:
