@@ -191,6 +191,7 @@ durations: {ttl: 30s}
 verdict: unsafe
 repairs:
   - {params: {token: counter}, title: the token is issued atomically with the grant}
+  - *persistence
 ---
 name: ttl-snowflake
 spec: ttl.murphi
@@ -226,6 +227,7 @@ durations: {ttl: 30s}
 verdict: unsafe
 repairs:
   - {params: {shows: own-token}, title: the holder sends its own token}
+  - *persistence
 ---
 name: ttl-zombie-renewal
 spec: ttl.murphi
@@ -241,6 +243,7 @@ not-applicable: {renewal-stops: null}
 verdict: unsafe
 repairs:
   - {params: {renewer-ends: with-owner}, title: the watchdog ends with its owner}
+  - *persistence
 ---
 name: ttl-watchdog-stops
 spec: ttl.murphi
@@ -256,6 +259,7 @@ remark: The holder does not time its lease, so a grant or write that arrives lat
 assumes: {that: the holder notices a failed renewal and stops before the lease expires, untimed: true}
 repairs:
   - {params: {guard: reject-lower}, title: storage rejects stale fencing tokens}
+  - *persistence
 weakened:
   - {params: {on-renewal-failure: continues}, title: the holder keeps working, violated: [no-stale-write]}
 ---
@@ -270,6 +274,7 @@ faults: loss
 verdict: unsafe
 repairs:
   - {params: {acquire-error: fails}, title: an acquire error counts as failure}
+  - *persistence
 ---
 name: redis
 aliases: [valkey]

@@ -95,6 +95,8 @@ func TestPersistenceIsTheFixForARedisRestart(t *testing.T) {
 		{"redis", "guard=reject-lower", "--counter durable"},
 		{"redis", "guard=reject-lower workload=rmw reads=fenced", "--counter durable"},
 		{"redisson-fenced", "", "--counter durable"},
+		{"ttl-watchdog-stops", "guard=reject-lower", "--counter durable"},
+		{"ttl-second-command", "", "--counter durable --token counter"},
 		{"redis", "", "--fencing --counter durable"},
 	} {
 		fix := advise(t, advicetest.Library(c.lock), "faults=restart "+c.flags).Exposure.Fix
