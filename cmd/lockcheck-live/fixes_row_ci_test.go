@@ -20,7 +20,7 @@ var rowFixes = []fixTrial{
 		"use the database's clock in sessions whose time zone is UTC",
 	}},
 	{"A unique key", onEveryDatabase(tryUpdateID, tryRollbackOnConflict, tryMessageID, tryFiringRow), []string{
-		"store each update's ID under a unique key, in the same transaction as its write. Roll back if the ID exists or the version has changed, and retry with the same ID",
+		"store each update's ID under a unique key, in the same transaction as its write, and retry with the same ID. Roll back if the ID exists or the version has changed",
 		"store the message ID under a unique key, in the same transaction as the effect",
 		"insert a unique row per scheduled time, run the job only once that has committed, and keep the row",
 	}},

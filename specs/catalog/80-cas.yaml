@@ -11,7 +11,7 @@ verdict: safe
 assumes: {that: an update changes one record and has no side effects}
 repairs:
   - {params: {write: conditional}, title: write only if the version is unchanged}
-  - {params: {retry: checks-id}, title: "store each update's ID under a unique key, in the same transaction as its write. Roll back if the ID exists or the version has changed, and retry with the same ID"}
+  - {params: {retry: checks-id}, title: "store each update's ID under a unique key, in the same transaction as its write, and retry with the same ID. Roll back if the ID exists or the version has changed"}
   - {params: {lock: lease}, title: acquire a lease first}
   - {params: {lock: epoch}, title: each new holder first stores its epoch}
 weakened:
