@@ -24,7 +24,7 @@ func TestCheckFindsTheRaceAndItsFixIsSafe(t *testing.T) {
 }
 
 func TestGraphDrawsTheRace(t *testing.T) {
-	picture := clitest.Run(t, "graph", "ttl")
+	picture := clitest.Run(t, "graph", "ttl", "--format", "dot")
 	for _, want := range []string{"digraph", "lease expires", "storage accepts"} {
 		if picture.Exit != cli.ExitOK || !strings.Contains(picture.Out, want) {
 			t.Fatalf("exit %d, want %q in:\n%s", picture.Exit, want, picture.Out)
