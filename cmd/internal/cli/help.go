@@ -131,7 +131,7 @@ Exit status: {{if or (eq .Name "threshold") (eq .Name "map")}}0 done, 3 a limit 
 {{else if eq .Name "simulate"}}1 a run violates a property, 3 none does (which proves nothing),
 {{else if eq .Name "prove"}}0 proved, 1 a counterexample exists, 3 undecided,
 {{else if eq .Name "replay"}}0 the trace violates nothing, 1 it ends in a violation,
-{{else if eq .Name "compare"}}0 all as expected, 1 a result differs, 3 a limit was reached first,
+{{else if eq .Name "compare"}}0 all as expected, 1 a result differs, 3 undecided or untested,
 {{else}}0 done, {{end}}2 invalid arguments or input, 70 a bug in lockcheck.
 {{end}}`
 }

@@ -59,12 +59,13 @@ func readRelease(t *testing.T, version string) (release, upgradeTable) {
 	return r, readUpgradeTable(string(page), version)
 }
 
-// upgradeTable holds the rows under "Upgrading from VERSION", split into cells.
+// upgradeTable holds the changed results under "Upgrading from VERSION", split into cells.
 type upgradeTable [][]string
 
 func readUpgradeTable(page, version string) (rows upgradeTable) {
 	_, section, _ := strings.Cut(page, "\n## Upgrading from "+version+"\n")
 	section, _, _ = strings.Cut(section, "\n## ")
+	_, section, _ = strings.Cut(section, "### Changed results\n")
 	for line := range strings.Lines(section) {
 		if row, ok := strings.CutPrefix(line, "|"); ok {
 			rows = append(rows, strings.Split(row, "|"))
@@ -179,7 +180,7 @@ func TestEarlierChangesAreAnnounced(t *testing.T) {
 }
 
 func TestUpgradeTable(t *testing.T) {
-	table := readUpgradeTable("\n## Upgrading from 2\n| `a*`, `b` | `timed pause` | UNSAFE | why |\n## Upgrading from 1\n| `c` | `loss` | SAFE | why |\n", "2")
+	table := readUpgradeTable("\n## Upgrading from 2\n### Changed results\n| `a*`, `b` | `timed pause` | UNSAFE | why |\n## Upgrading from 1\n### Changed results\n| `c` | `loss` | SAFE | why |\n", "2")
 	for _, c := range []struct {
 		entry, prefix, fault, was, now string
 		problems                       int
