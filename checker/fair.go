@@ -39,7 +39,7 @@ func CheckFair(ctx context.Context, sys model.System, opt Options, claims []Lead
 		limits.Progress = func(states, bytes int64) { opt.Progress(Progress{Phase: PhaseSearch, States: states, Memory: bytes}) }
 	}
 	err = withRoom(sys, &opt, func(sys model.System, _ int) error {
-		g, err := fair.Build(ctx, sys, opt.Tree, limits)
+		g, err := fair.Build(ctx, sys, fair.MurphiActions(sys, opt.Tree), limits)
 		switch {
 		case err != nil:
 			return err

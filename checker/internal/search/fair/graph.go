@@ -3,8 +3,7 @@
 // It builds the whole state graph in memory. A property is violated if, after its
 // trigger and without passing its goal, a run can enter a fair component: a strongly
 // connected set of states without the goal, in which every action is either taken
-// or somewhere disabled. An action is a rule that is not a fault, with values for
-// its parameters other than ordinals.
+// or somewhere disabled. The caller says which rule instances form an action.
 package fair
 
 import (
@@ -40,23 +39,24 @@ type Graph struct {
 
 type edge struct {
 	to       int32
-	action   int32 // or fault
+	action   int32 // or NoAction
 	instance uint32
 }
 
-const fault = -1
+// NoAction is the action of a rule instance that a fair run need never take, such as a fault.
+const NoAction = -1
 
 func (g *Graph) states() int { return len(g.first) - 1 }
 
 func (g *Graph) from(s int32) []edge { return g.edges[g.first[s]:g.first[s+1]] }
 
-// Build explores sys, which must have been compiled from tree without symmetry.
-// Its error is that of ctx or [bfs.ErrNeedRoom].
-func Build(ctx context.Context, sys model.System, tree *syntax.Model, opt Options) (*Graph, error) {
+// Build explores sys, which must have no symmetry reduction. actionOf maps its rule instances to actions.
+// The error is that of ctx or [bfs.ErrNeedRoom].
+func Build(ctx context.Context, sys model.System, actionOf func(uint32) int32, opt Options) (*Graph, error) {
 	// Estimates that include spare capacity and the scratch space of Lasso.
 	const stateBytes, wordBytes, edgeBytes = 96, 16, 24
 	g, words := &Graph{first: []int{0}}, sys.Words()
-	index, machine, actionOf := store.NewIndex(words), sys.NewMachine(), numberActions(sys, tree)
+	index, machine := store.NewIndex(words), sys.NewMachine()
 	out := model.Successors{CoverStmts: make([]bool, sys.CoverStmts())}
 	var ev model.Evaluation
 	target := func(i int) int32 { return int32(index.Add(out.States[i*words : (i+1)*words])) }
@@ -103,8 +103,9 @@ func stopped(kind string, limit int64) *Graph {
 	return &Graph{Limit: &bfs.Limit{Kind: kind, Value: strconv.FormatInt(limit, 10), Depth: -1}}
 }
 
-// numberActions returns a function that maps rule instances to actions.
-func numberActions(sys model.System, tree *syntax.Model) func(uint32) int32 {
+// MurphiActions returns the actions of a system that was compiled from tree. Each is a rule
+// that is not a fault, with values for its parameters other than ordinals.
+func MurphiActions(sys model.System, tree *syntax.Model) func(uint32) int32 {
 	byInstance, byName := map[uint32]int32{}, map[string]int32{}
 	return func(id uint32) int32 {
 		if action, ok := byInstance[id]; ok {
@@ -119,7 +120,7 @@ func numberActions(sys model.System, tree *syntax.Model) func(uint32) int32 {
 		}
 		name := fmt.Sprint(in.Rule, args)
 		if _, ok := byName[name]; rule.Ann.Fault != nil {
-			byName[name] = fault
+			byName[name] = NoAction
 		} else if !ok {
 			byName[name] = int32(len(byName))
 		}

@@ -3,18 +3,21 @@ package fair
 import "slices"
 
 // Lasso is an infinite run: a stem, then a loop that repeats forever. If the loop
-// is empty, the run stays in a state where only faults are enabled.
+// is empty, the run stays in a state where no action is enabled.
 type Lasso struct {
 	Start      uint32
 	Stem, Loop []uint32 // rule instances
 }
+
+// Always is the trigger that holds in every state.
+const Always = -1
 
 // Lasso returns a fair run in which one property instance, the trigger, holds at
 // some point and another, the goal, never holds from there on. It returns nil if
 // there is none. The stem is a shortest one; the loop need not be.
 func (g *Graph) Lasso(trigger, goal int) *Lasso {
 	width := len(g.values) / g.states()
-	holds := func(s int32, property int) bool { return g.values[int(s)*width+property] }
+	holds := func(s int32, property int) bool { return property == Always || g.values[int(s)*width+property] }
 	component := g.fairComponents(func(s int32) bool { return holds(s, goal) })
 
 	// A node is a state and, in its lowest bit, whether a trigger awaits its goal.
@@ -53,7 +56,7 @@ func (g *Graph) loop(entry int32, component []int32) []edge {
 func (g *Graph) enabled(s int32) []int32 {
 	var actions []int32
 	for _, e := range g.from(s) {
-		if e.action != fault {
+		if e.action != NoAction {
 			actions = append(actions, e.action)
 		}
 	}
