@@ -60,3 +60,11 @@ func TestWorksInsideSynctest(t *testing.T) {
 		locktest.Safe(t, "testdata/user/mylock.murphi", verify.Faults("pause,crash"))
 	})
 }
+
+func TestPassingUnsafeModelLogsItsRun(t *testing.T) {
+	r := &recorder{TB: t}
+	locktest.UnsafeModel(r, impatient(false))
+	if !strings.Contains(r.log, "1. A pauses, and overwrites newer data") {
+		t.Errorf("the log lacks the run:\n%s", r.log)
+	}
+}

@@ -51,7 +51,8 @@ func SafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Optio
 	return expectModel(t, checker.Safe, m, options)
 }
 
-// UnsafeModel is [Unsafe] for a protocol that is written in Go.
+// UnsafeModel is [Unsafe] for a protocol that is written in Go. It logs the run that it
+// found, which "go test -v" shows.
 func UnsafeModel[S any](t testing.TB, m *gomodel.Model[S], options ...verify.Option) *report.Report {
 	t.Helper()
 	return expectModel(t, checker.Unsafe, m, options)
@@ -70,9 +71,8 @@ func expectModel[S any](t testing.TB, want checker.Verdict, m *gomodel.Model[S],
 		text := resultText(r, out.TextOptions{Full: true}) + faultlessRun(ctx, m, options, r)
 		fail(t, want, r.Model.Name, r, text)
 	}
-	if want == checker.Safe { // its bounds, and the faults that would break it
-		t.Logf("\n%s", resultText(r, out.TextOptions{Brief: true}))
-	}
+	// A SAFE has bounds, and an UNSAFE may have found another bug than the test is about.
+	t.Logf("\n%s", resultText(r, out.TextOptions{Brief: true}))
 	return r
 }
 

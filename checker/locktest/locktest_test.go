@@ -12,11 +12,13 @@ import (
 	"lockcheck/checker/verify"
 )
 
-// recorder captures the failure of a test.
+// recorder captures the log and the failure of a test.
 type recorder struct {
 	testing.TB
-	failure string
+	log, failure string
 }
+
+func (r *recorder) Logf(format string, args ...any) { r.log += fmt.Sprintf(format, args...) }
 
 func (r *recorder) Fatalf(format string, args ...any) {
 	r.failure = fmt.Sprintf(format, args...)

@@ -60,6 +60,10 @@ func tableRequest(locks []Lock, options []verify.Option) (matrix.Request, error)
 			return req, fmt.Errorf("two locks are named %q", lock.name)
 		}
 
+		if req.Fair && lock.check == nil {
+			return req, fmt.Errorf("a table with Fair takes only Go models; check %s with locktest.Safe", lock.name)
+		}
+
 		req.Protocols = append(req.Protocols, lock.name)
 		if lock.check != nil {
 			req.GoModels[lock.name] = lock.check

@@ -16,7 +16,8 @@ import (
 )
 
 // Fair also decides starvation freedom, or the model's own leads-to properties,
-// under weak fairness.
+// under weak fairness. For a Go model, every weakly fair run must then reach each
+// goal of Recoverable, so that a livelock is UNSAFE.
 func Fair() Option {
 	return func(r *Request) { r.Fair = true }
 }

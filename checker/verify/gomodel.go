@@ -3,6 +3,7 @@ package verify
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"slices"
@@ -20,7 +21,7 @@ import (
 // The report has the verdict and a shortest counterexample for each violated property.
 // For a SAFE, its Exposure says what the faults do that the options left out.
 //
-// The options may select faults, properties and deadlocks, and limit the search. One that
+// The options may select faults, properties, deadlocks and [Fair], and limit the search. One that
 // needs a Murphi model, such as [Timed], gives a [*RequestError]. An invalid model, or a
 // function of it that panics or is found not to be deterministic, gives an error too.
 func CheckModel[S any](ctx context.Context, m *gomodel.Model[S], options ...Option) (*report.Report, error) {
@@ -71,6 +72,9 @@ func (c goCheck) isCell() bool { return c.req.Headline }
 // system returns the model with the requested properties, under a list of faults.
 func (c goCheck) system(faults string) (*gosystem.System, error) {
 	sys := gosystem.New(c.model)
+	if c.req.Fair && !sys.HasGoal() {
+		return nil, &RequestError{Flag: "fair", Err: errors.New("the setting Fair needs a goal; declare one with Recoverable")}
+	}
 	if err := sys.SelectFaults(faults); err != nil {
 		return nil, &RequestError{"faults", faults, err}
 	}
@@ -102,7 +106,11 @@ func (c goCheck) options() checker.Options {
 
 func (c goCheck) search(ctx context.Context, sys *gosystem.System, opt checker.Options) (*report.Report, error) {
 	return sys.Check(func(packed model.System) (*checker.Result, error) {
-		return searchSystem(request.BeginSearch(ctx), packed, opt, c.req.Limits, "")
+		res, err := searchSystem(request.BeginSearch(ctx), packed, opt, c.req.Limits, "")
+		if err != nil || !c.req.Fair {
+			return res, err
+		}
+		return res, sys.RequireFairGoals(request.BeginSearch(ctx), res, opt)
 	})
 }
 
@@ -151,6 +159,10 @@ func (c goCheck) addCaveats(sys *gosystem.System, r *report.Report) error {
 		return sys.WarnOfIdleSteps(r, c.isCell())
 	}
 
+	if sys.LoopsUndecided() { // the states are finite, so no field keeps growing
+		r.Notes = append(r.Notes, "The search for loops did not finish. verify.Fair() needs all states and steps in memory.")
+		return nil
+	}
 	if endedAtLimit(r, checker.LimitTime, checker.LimitStates, checker.LimitMemory, checker.LimitDisk) {
 		if note := sys.GrowingField(); note != "" {
 			r.Notes = append(r.Notes, note)
@@ -162,7 +174,7 @@ func (c goCheck) addCaveats(sys *gosystem.System, r *report.Report) error {
 // goSettings are the fields of a request that [CheckModel] obeys. RunDir is not among
 // them, because a checkpoint cannot tell whether a model's functions have changed.
 var goSettings = []string{
-	"Faults", "Properties", "Deadlock", "Progress", "Untimed", "NoRanks", "NoSymmetry", "Strict",
+	"Faults", "Properties", "Deadlock", "Fair", "Progress", "Untimed", "NoRanks", "NoSymmetry", "Strict",
 	"MaxStates", "MaxDepth", "Timeout", "First", "Headline", "Workers", "Memory", "InMemory", "CacheStats",
 }
 

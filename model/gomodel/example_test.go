@@ -70,6 +70,8 @@ func ExampleModel_Recoverable() {
 	//   1. A finds the lock taken
 	//   2. B releases the lock [VIOLATION]
 	//   3. A starts to watch the lock [STILL STUCK]
+	//
+	// Stuck at  Released=true, Phase=2, Notified=false
 }
 
 func TestLocks(t *testing.T) {

@@ -83,8 +83,8 @@ func (m *Model[S]) Invariant(name string, holds func(S) bool) {
 
 // Recoverable requires that the model never gets stuck: from every reachable state, some
 // steps lead to a state in which goal is true. Faults and [Model.Optional] steps do not
-// count, but any other step does, even a timeout. It does not require that every run
-// takes those steps.
+// count, but any other step does, even a timeout. Only a check with
+// [lockcheck/checker/verify.Fair] requires that runs do reach the goal, and so finds a livelock.
 func (m *Model[S]) Recoverable(name string, goal func(S) bool) {
 	m.def.Conditions = append(m.def.Conditions, definition.Condition[S]{Label: label(name), Recoverable: true, Holds: goal})
 }

@@ -203,7 +203,7 @@ func TestSafeGoalNamesOptional(t *testing.T) {
 	wantNoText(t, check(t, unselected, verify.Properties("bounded")), "Optional")
 }
 
-func TestStuckStateWithoutStepsMentionsBounds(t *testing.T) {
+func TestStuckRunEndsWithItsState(t *testing.T) {
 	type terms struct {
 		Term  uint8
 		Leads bool
@@ -214,9 +214,14 @@ func TestStuckStateWithoutStepsMentionsBounds(t *testing.T) {
 	m.Step("A", "A resigns", leads, func(s *terms) { s.Leads = false })
 	m.Fault("crash", "A", "A crashes", always, func(s *terms) { s.Leads = false })
 	m.Recoverable("has-leader", leads)
-	wantInBothTexts(t, locktest.UnsafeModel(t, m), "No step is enabled at the end of this run. If a bound in a guard is the cause")
+	r := locktest.UnsafeModel(t, m)
+	wantInBothTexts(t, r, "Stuck at Term=2, Leads=false", "No step is enabled at the end of this run.")
+	wantNoText(t, r, "bound")
 
-	wantNoText(t, check(t, waiter(false)), "bound in a guard")
+	// The state is the one after the steps that follow the violation.
+	wantInBothTexts(t, check(t, waiter(false)), "Stuck at Released=true, Phase=2, Notified=false")
+	wantInBothTexts(t, check(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }), "Stuck at N=100")
+	wantNoText(t, check(t, lease(false)), "Stuck at")
 }
 
 func TestEveryFormatShowsAStuckRun(t *testing.T) {

@@ -114,6 +114,6 @@ func (t *Table) noteSafeGoals() {
 		return r != nil && r.Result.Verdict == checker.Safe && slices.ContainsFunc(r.Result.Properties, isGoal)
 	}
 	if slices.ContainsFunc(t.rows, func(r *row) bool { return r.GoModel && slices.ContainsFunc(r.cells, hasSafeGoal) }) {
-		t.Notes = append(t.Notes, gosystem.NoteOnSafeGoal)
+		t.Notes = append(t.Notes, gosystem.NoteOnSafeGoal(t.req.Fair))
 	}
 }

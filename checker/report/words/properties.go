@@ -1,6 +1,9 @@
 package words
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // A Property says what one of the library's properties means for the user, in clauses.
 type Property struct {
@@ -70,6 +73,9 @@ func PropertyOf(spec, name string) (Property, bool) {
 	}
 	return property, ok
 }
+
+// MissesGoal says that a goal of a Go model fails under fairness, whether a run loops or gets stuck.
+func MissesGoal(name string) string { return fmt.Sprintf("a run may never reach the goal %q", name) }
 
 // Severe returns those of a check's properties, the most severe first, whose violation breaks
 // the lock: the first, and every other that stands for lost data.

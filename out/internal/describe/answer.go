@@ -66,7 +66,8 @@ func FaultlessHarm(r *report.Report) string {
 // another meaning, so its phrases come from its own annotations.
 func wording(r *report.Report, property string) words.Property {
 	standard, ok := words.PropertyOf(r.Model.File, property)
-	if ok && (r.Library || r.GoModel) { // a Go model has no annotations, so it speaks through names
+	isFairGoal := r.GoModel && r.Config.Fair && r.Meanings[property].Says != standard.Holds
+	if ok && (r.Library || r.GoModel) && !isFairGoal { // a Go model has no annotations, so it speaks through names
 		return standard
 	}
 
@@ -362,10 +363,11 @@ func Promise(r *report.Report) []string {
 	return sentences
 }
 
-// mainGuarantees says what the most severe property and the leads-to properties guarantee.
+// mainGuarantees says what the most severe property and those about fair runs guarantee.
 func mainGuarantees(r *report.Report) (clauses []string) {
 	for i, q := range r.Result.Properties {
-		isMain := i == 0 || q.Kind == checker.KindLeadsTo
+		isFairGoal := r.GoModel && r.Config.Fair && q.Kind == "liveness"
+		isMain := i == 0 || q.Kind == checker.KindLeadsTo || isFairGoal
 		if holds := wording(r, q.Name).Holds; isMain && holds != "" {
 			clauses = append(clauses, holds)
 		}

@@ -46,9 +46,14 @@ func rowWording(row *report.MatrixRow, property string) words.Property {
 // goMeaning says what a violation means, if the property is a goal of a Go model.
 func goMeaning(row *report.MatrixRow, property string) string {
 	for _, c := range row.Cells {
-		if row.GoModel && c.Check != nil && c.Check.Report != nil {
-			return c.Check.Report.Meanings[property].Broken
+		if !row.GoModel || c.Check == nil || c.Check.Report == nil {
+			continue
 		}
+		broken := c.Check.Report.Meanings[property].Broken
+		if broken != "" && c.Check.Report.Config.Fair { // one cell may loop, and another get stuck
+			return words.MissesGoal(property)
+		}
+		return broken
 	}
 	return ""
 }

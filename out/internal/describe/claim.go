@@ -38,7 +38,7 @@ func VerdictClaim(r *report.Report) []string {
 			return nonEmpty(first, countText(r, q))
 		}
 		if r.GoModel { // a test prints only the long result, which must not hide that the data is safe
-			return nonEmpty(first, mostSevere(r, r.Violation()), Start(r, q))
+			return nonEmpty(first, scene.LoopText(q.Trace), mostSevere(r, r.Violation()), Start(r, q))
 		}
 		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
 	case res.Proof != nil && res.Verdict != checker.Unsafe:

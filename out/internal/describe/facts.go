@@ -62,7 +62,7 @@ func request(r *report.Report, omit []string) Facts {
 		With(ParamsLabel, strings.Join(params, ", ")).
 		With("Faults", Faults(c)).
 		With("Timing", Timing(c)).
-		With("Fairness", Fairness(c)).
+		With("Fairness", Fairness(r)).
 		With("Margin", MarginValues(r.Margin))
 }
 
@@ -129,9 +129,12 @@ func Faults(c *report.Config) string {
 }
 
 // Fairness states the fairness assumption, if there is one.
-func Fairness(c *report.Config) string {
-	if !c.Fair {
+func Fairness(r *report.Report) string {
+	if !r.Config.Fair {
 		return ""
+	}
+	if r.GoModel {
+		return "weak: a step that stays enabled is taken, unless it is a fault or optional"
 	}
 	return "weak: a step that stays enabled is taken, unless it is a fault; checked without symmetry reduction"
 }

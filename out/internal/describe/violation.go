@@ -55,12 +55,32 @@ func whyInWords(q *checker.PropertyResult) string {
 func Reason(q *checker.PropertyResult) string {
 	w := q.Trace.Why
 	if q.Trace.Loop != nil {
-		return w.Expr + " stays false forever"
+		return cmp.Or(w.Expr, q.Name) + " stays false forever"
 	}
 	if q.Kind == "liveness" && w.Failure == nil && w.Expr != "" {
 		return "from here no sequence of fault-free steps reaches " + cmp.Or(w.FalseConjunct, w.Expr) + operands(w)
 	}
 	return Falsified(w)
+}
+
+// StuckState lists the fields of the state in which a Go model's stuck run ends, such as "Owner=1".
+// It returns "" for any other run. A Murphi model has [Reason], which knows what its goal reads.
+func StuckState(r *report.Report, q *checker.PropertyResult) string {
+	isStuck := q.Kind == "deadlock" || q.Kind == "liveness" && q.Trace.Loop == nil
+	if !r.GoModel || !isStuck {
+		return ""
+	}
+
+	shown := cmp.Or(q.Trace.Continued, q.Trace)
+	state := shown.Start
+	if n := len(shown.Steps); n > 0 {
+		state = shown.Steps[n-1].State
+	}
+	var fields []string
+	for _, v := range state.Vars {
+		fields = append(fields, v.Path+"="+v.Value)
+	}
+	return strings.Join(fields, ", ")
 }
 
 // Falsified returns a text like "!stale is false: stale = true".

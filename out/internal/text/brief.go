@@ -43,6 +43,9 @@ func (p *printer) briefVerdict(r *report.Report) {
 		}
 		p.story(scene.Continued(r, q), rows)
 	}
+	if q != nil {
+		p.stuckState(r, q)
+	}
 }
 
 // briefDetails fills the rest of the screen, most important facts first.
@@ -87,7 +90,7 @@ func (p *printer) briefDetails(r *report.Report) {
 	field(always, "Untested", describe.Unchecked(r))
 	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
-	field(important, "Fairness", describe.Fairness(&r.Config))
+	field(important, "Fairness", describe.Fairness(r))
 	notePriority := essential
 	if r.GoModel { // its run may fill the screen, and only a note says why it is stuck
 		notePriority = always

@@ -82,6 +82,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 		example := g.Failures[0].Example.Unabridged()
 		r := example.Check.Report
 		p.story(scene.Continued(r, r.Paced(example.Property)), p.rows()+briefRows)
+		p.stuckState(r, example.Property)
 		p.blank()
 		p.paragraphs(describe.Start(r, example.Property))
 		if !r.GoModel {

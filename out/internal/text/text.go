@@ -62,6 +62,7 @@ func (p *printer) verdict(r *report.Report) {
 	}
 	p.blank()
 	p.trace(r, scene.Continued(r, q))
+	p.stuckState(r, q)
 }
 
 var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, checker.Unsafe: term.Bad, checker.Incomplete: term.Caution}

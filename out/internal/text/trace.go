@@ -45,6 +45,14 @@ func (p *printer) reason(r *report.Report, q *checker.PropertyResult) {
 	p.facts(describe.Why(r, q, p.opt.Full).With("Cause:", chains...))
 }
 
+// stuckState follows a stuck run of a Go model with its last state.
+func (p *printer) stuckState(r *report.Report, q *checker.PropertyResult) {
+	if state := describe.StuckState(r, q); state != "" {
+		p.blank()
+		p.field("Stuck at", state)
+	}
+}
+
 // trace writes lanes if they fit, or else a list of sentences or of changes.
 func (p *printer) trace(r *report.Report, s *scene.Scene) {
 	d := newDiagram(s, r.Owners)

@@ -50,7 +50,7 @@ func (s *System) Check(search func(model.System) (*checker.Result, error)) (*rep
 		Model:       report.Model{Name: s.Name, File: s.File, SHA256: s.checksum()},
 		Config:      s.config,
 		Assumptions: s.bounds(),
-		Meanings:    s.meanings(),
+		Meanings:    s.meanings(res),
 		Skipped:     s.skipped,
 		Result:      res,
 		GoModel:     true,
@@ -83,7 +83,7 @@ func (s *System) bounds() []string {
 }
 
 // meanings describes the properties that are named like one of the library's, and the goals.
-func (s *System) meanings() map[string]report.Meaning {
+func (s *System) meanings(res *checker.Result) map[string]report.Meaning {
 	meanings := map[string]report.Meaning{}
 	for _, c := range s.conditions {
 		standard, isStandard := words.PropertyOf("", c.Name)
@@ -97,5 +97,23 @@ func (s *System) meanings() map[string]report.Meaning {
 			}
 		}
 	}
+
+	for _, p := range res.Properties {
+		if s.config.Fair && s.goalIndex(p.Name) >= 0 {
+			meanings[p.Name] = fairMeaning(p, meanings[p.Name].Broken)
+		}
+	}
 	return meanings
+}
+
+// fairMeaning describes a goal under fairness. stuck says that it is out of reach.
+func fairMeaning(goal checker.PropertyResult, stuck string) report.Meaning {
+	meaning := report.Meaning{Says: fmt.Sprintf("every fair run reaches the goal %q", goal.Name), Broken: stuck}
+	switch {
+	case goal.Trace == nil: // under other faults, it may fail in either way
+		meaning.Broken = words.MissesGoal(goal.Name)
+	case goal.Trace.Loop != nil:
+		meaning.Broken = fmt.Sprintf("a run can loop forever without reaching the goal %q", goal.Name)
+	}
+	return meaning
 }

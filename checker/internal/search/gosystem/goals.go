@@ -1,6 +1,7 @@
 package gosystem
 
 import (
+	"fmt"
 	"slices"
 	"strconv"
 
@@ -11,21 +12,43 @@ import (
 )
 
 // NoteOnSafeGoal qualifies a SAFE of a model that has a Recoverable goal.
-const NoteOnSafeGoal = "A goal may rely on any step without m.Optional(), even a timeout."
+func NoteOnSafeGoal(fair bool) string {
+	const note = "A goal may rely on any step without m.Optional(), even a timeout."
+	if fair {
+		return note
+	}
+	return note + " To find a livelock too, add verify.Fair()."
+}
+
+// HasGoal reports whether a Recoverable is among the selected properties.
+func (s *System) HasGoal() bool {
+	return slices.ContainsFunc(s.conditions, func(c condition) bool { return c.kind == murphi.Liveness })
+}
 
 // NoteOnGoals returns what the reader of a result must know about its Recoverable goals, or "".
 func (s *System) NoteOnGoals(r *report.Report) string {
-	isGoal := func(c condition) bool { return c.kind == murphi.Liveness }
-	if r.Result.Verdict == checker.Safe && slices.ContainsFunc(s.conditions, isGoal) {
-		return NoteOnSafeGoal
+	if r.Result.Verdict == checker.Safe && s.HasGoal() {
+		return NoteOnSafeGoal(s.config.Fair)
 	}
 
 	shown := r.Violation()
-	isShownGoal := func(c condition) bool { return isGoal(c) && c.Name == shown.Name }
-	if shown == nil || !slices.ContainsFunc(s.conditions, isShownGoal) {
+	if shown == nil || s.goalIndex(shown.Name) < 0 {
 		return ""
 	}
+	if shown.Trace.Loop != nil {
+		return noteOnLoop(shown.Trace)
+	}
 	return s.noteOnStuckState(s.lastState(shown.Trace))
+}
+
+// noteOnLoop points out a fault that repeats forever, which keeps almost any lock from its goal.
+func noteOnLoop(t *checker.Trace) string {
+	for _, step := range t.Steps[*t.Loop:] {
+		if step.Fault != "" {
+			return fmt.Sprintf("The loop repeats a fault. To limit that, use verify.Faults(%q).", step.Fault+"=1")
+		}
+	}
+	return ""
 }
 
 // lastState returns the state in which a replayed trace ends, including its continuation.
@@ -40,8 +63,7 @@ func (s *System) lastState(t *checker.Trace) []uint64 {
 	return state
 }
 
-// noteOnStuckState names the optional steps that are left. If no step at all is left, the model
-// may only have used up a counter, which a trace does not show.
+// noteOnStuckState names the optional steps that are left, or says that no step is.
 func (s *System) noteOnStuckState(state []uint64) string {
 	var optional []string
 	anyReliable := false
@@ -57,8 +79,7 @@ func (s *System) noteOnStuckState(state []uint64) string {
 	case len(optional) > 0:
 		return "At the end of this run, " + phrase.And(optional) + " can still happen, but no goal may rely on an optional step."
 	case !anyReliable:
-		return "No step is enabled at the end of this run. If a bound in a guard is the cause, " +
-			"choose a goal that can still be true once that bound is reached."
+		return "No step is enabled at the end of this run."
 	}
 	return ""
 }

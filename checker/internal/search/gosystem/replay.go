@@ -38,7 +38,7 @@ func (s *System) replay(property string, t *checker.Trace) error {
 		if s.test(c.label, c.holds, state) {
 			return s.impure(c.label, state)
 		}
-		if c.kind == murphi.Liveness {
+		if c.kind == murphi.Liveness && t.Loop == nil {
 			t.Continued = s.continued(t, state)
 		}
 	}

@@ -30,7 +30,8 @@ func (s *System) packed() *packedSystem {
 }
 
 func newPackedSystem(s *System, scalars []scalar, ranges []valueRange, restarts int) *packedSystem {
-	return &packedSystem{system: s, packing: newPacking(s.words, scalars, ranges), scalars: scalars, ranges: ranges, restarts: restarts}
+	s.widest = &packedSystem{system: s, packing: newPacking(s.words, scalars, ranges), scalars: scalars, ranges: ranges, restarts: restarts}
+	return s.widest
 }
 
 // drop records a plain state that does not fit.

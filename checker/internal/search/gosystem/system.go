@@ -27,6 +27,9 @@ type System struct {
 	config     report.Config
 	skipped    []report.Skipped
 
+	loopsUndecided bool
+	widest         *packedSystem // the latest packing; after a complete search, every state fits it
+
 	mu         sync.Mutex
 	panicked   error    // in one of the user's functions
 	panicState []uint64 // in which that happened

@@ -1,0 +1,32 @@
+package verify
+
+import (
+	"testing"
+
+	"lockcheck/checker"
+	"lockcheck/model/gomodel"
+)
+
+func TestGoModelDecidesNamedPropertiesAfterAViolation(t *testing.T) {
+	type node struct{ N int } // of a binary tree
+	const leaves = 2 * quickStates
+	inner := func(s node) bool { return s.N < leaves }
+	m := gomodel.New("tree", node{1})
+	m.Step("A", "left", inner, func(s *node) { s.N = 2 * s.N })
+	m.Step("A", "right", inner, func(s *node) { s.N = 2*s.N + 1 })
+	m.Invariant("early", func(s node) bool { return s.N != 2 })
+	m.Invariant("late", func(s node) bool { return s.N != 2*leaves-1 })
+
+	for want, options := range map[checker.Decision][]Option{
+		checker.Undecided: nil,
+		checker.Violated:  {Properties("early", "late")},
+	} {
+		r, err := CheckModel(t.Context(), m, options...)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if late := r.Result.Properties[1]; late.Decision != want {
+			t.Errorf("%s is %s, want %s", late.Name, late.Decision, want)
+		}
+	}
+}
