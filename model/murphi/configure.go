@@ -150,6 +150,9 @@ func checkParam(infos []ParamInfo, durations []DurationInfo, flag, value string)
 	}
 	p := infos[i]
 	if p.Values != nil {
+		if p.choice(value) < 0 && strings.HasPrefix(value, "-") { // the next flag of a command line
+			return fmt.Sprintf("--%s needs a value before %q", flag, value), "possible: " + strings.Join(p.Values, ", ")
+		}
 		if p.choice(value) < 0 {
 			return fmt.Sprintf("--%s has no value %q", flag, value), oneOf(value, p.Values)
 		}

@@ -307,6 +307,9 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	r, compact, err := b.result(ctx, p)
 	if _, ok := errors.AsType[*checker.SpecError](err); ok || err != nil && p.System == nil && !errors.As(err, new(*checker.InternalError)) {
 		j.report, j.restore, j.skipped, j.invalid = nil, nil, "model error: "+phrase.OneLine(err.Error()), true
+		if remedy := report.ModelRemedy(err); remedy != "" {
+			j.skipped += "; " + remedy
+		}
 		return nil
 	} else if err != nil {
 		return fmt.Errorf("check %q: %w", check.Name, err)

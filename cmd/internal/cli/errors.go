@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
@@ -33,6 +34,9 @@ func (a *app) flagError(cmd *cobra.Command, err error) error {
 		}
 		return fmt.Errorf("--%s %s: %w", value.GetFlag().Name, phrase.Quote(value.GetValue()), reason)
 	case errors.As(err, &missing):
+		if choices := strings.Split(missing.GetFlag().Value.Type(), "|"); len(choices) > 1 {
+			return fmt.Errorf("--%s needs a value\npossible: %s", missing.GetSpecifiedName(), strings.Join(choices, ", "))
+		}
 		return fmt.Errorf("--%s needs a value", missing.GetSpecifiedName())
 	case errors.As(err, &none):
 		name := none.GetSpecifiedName()

@@ -4,15 +4,16 @@ import (
 	"cmp"
 	"errors"
 	"fmt"
-	"github.com/spf13/cobra"
 	"slices"
 	"strings"
 
+	"github.com/spf13/cobra"
+
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/checker/request"
 	"lockcheck/checker/storage"
 	"lockcheck/checker/verify"
-	"lockcheck/model/murphi"
 	"lockcheck/out"
 )
 
@@ -149,8 +150,8 @@ func (a *app) specError(p *verify.Plan, err error) error {
 		renamed.Failure.At.Start.File = p.Target.Name // the file as the user wrote it
 		what = strings.TrimSpace(renamed.Error())
 	}
-	if spec.Failure.Kind == murphi.MintBelowLive {
-		what += "\nto model a counter that starts again, leave it as it is, and let a ruleset choose an earlier token"
+	if remedy := report.ModelRemedy(spec); remedy != "" {
+		what += "\n" + remedy
 	}
 	return fmt.Errorf("%s\nthis is an error in the model, so its properties are undecided", what)
 }
