@@ -85,6 +85,9 @@ type Report struct {
 	Renewal *Renewal
 	// Job is the job of a check that uses durations. It is nil if the job may take any time.
 	Job *Job
+	// Tie names two timers that are due at once, if the run of [Report.Paced] needs them in one order.
+	// It is a sentence for pictures, which omit the longer one among the notes.
+	Tie string
 	// Downtime is set if the counterexample needs a restart or failover to cut off a client.
 	Downtime *Downtime
 	// Backend is the catalogue's name for the system that holds the lock, or empty.

@@ -18,6 +18,8 @@ import (
 // maxPacedSteps keeps a paced run readable, and bounds the cubic cost of finding its times.
 const maxPacedSteps = 60
 
+func canPace(t *checker.Trace) bool { return takesTime(t) && len(t.Steps) <= maxPacedSteps }
+
 // pacer returns [report.Report.Pace], which caches its traces.
 func (p *Plan) pacer() func(*checker.PropertyResult) *checker.Trace {
 	var paced sync.Map
@@ -33,14 +35,21 @@ func (p *Plan) pacer() func(*checker.PropertyResult) *checker.Trace {
 
 // pace returns a counterexample whose times are easy to read. It prefers the schedule that the
 // studio plays, and otherwise stretches the violation's own trace. The interpreter confirms either run.
+// If it can, it avoids a tie between two timers.
 func (p *Plan) pace(violation *checker.PropertyResult) *checker.Trace {
-	if !takesTime(violation.Trace) || len(violation.Trace.Steps) > maxPacedSteps {
+	if !canPace(violation.Trace) {
 		return violation.Trace
 	}
-	if scheduled := p.scheduledViolation(violation); scheduled != nil {
-		return scheduled
+	paced := p.scheduledViolation(violation)
+	if paced == nil {
+		paced = p.stretchFaults(violation)
 	}
-	return p.stretchFaults(violation)
+	for _, t := range []*checker.Trace{paced, violation.Trace} {
+		if untied := p.withoutTies(violation.Name, t); untied != nil {
+			return untied
+		}
+	}
+	return paced
 }
 
 // scheduledViolation returns the studio's schedule for a counterexample's only fault. It returns nil

@@ -61,6 +61,7 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	}
 	if r.Timers != nil {
 		r.Pace = p.pacer()
+		p.noteTie(r)
 	}
 	r.Alternatives = p.alternatives(res)
 	if v := r.Violation(); v != nil && v.CausedBy != "" {

@@ -36,7 +36,7 @@ func Diagram(r *report.Report, q *checker.PropertyResult) string {
 		title, notes := sequence.Verdict(r)
 		m.scope = append([]string{title}, sequence.Subtitle(notes)...)
 	} else {
-		m.scope = append(r.CaveatList.Warnings().Texts(), sequence.Shorter(r, q)...)
+		m.scope = slices.Concat(r.CaveatList.Warnings().Texts(), sequence.Tie(r, q), sequence.Shorter(r, q))
 	}
 	if start := describe.Start(r, q); start != "" {
 		m.scope = append(m.scope, start)

@@ -21,7 +21,7 @@ func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title s
 		title, notes = Verdict(r)
 		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
 	}
-	notes = slices.Concat(Warning(r), Shorter(r, q), []string{s.Summary()})
+	notes = slices.Concat(Warning(r), Tie(r, q), Shorter(r, q), []string{s.Summary()})
 	if start := describe.Start(r, q); start != "" {
 		notes = append(notes, start)
 	}
@@ -29,6 +29,14 @@ func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title s
 		notes = append(notes, describe.Reason(q))
 	}
 	return describe.Subject(r) + ": " + s.Title, notes
+}
+
+// Tie returns a note if the drawn counterexample depends on the order of two timers, or else nil.
+func Tie(r *report.Report, drawn *checker.PropertyResult) []string {
+	if r.Tie == "" || r.Violation() == nil || r.Violation().Name != drawn.Name {
+		return nil
+	}
+	return []string{r.Tie}
 }
 
 // Shorter returns a note if the search found a shorter counterexample than the one that is drawn,

@@ -127,7 +127,7 @@ func Of(r *report.Report, q *checker.PropertyResult, alone bool) *Chart {
 		b.Title, b.Notes = sequence.Verdict(r)
 		// The run need not have the shortest unsafe pause, so say where the limit is.
 		b.Notes = slices.Concat(b.Notes, describe.Requirements(r), []string{describe.Cause(r, q), describe.Tolerance(r.Margin, r.Renewal)})
-		for _, note := range sequence.Shorter(r, q) { // those notes leave it no room
+		for _, note := range slices.Concat(sequence.Tie(r, q), sequence.Shorter(r, q)) { // those notes leave them no room
 			b.addRow(0, false, []Cell{text(0, b.Width, sequence.MutedTone, note, Right)})
 		}
 	}

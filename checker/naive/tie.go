@@ -1,0 +1,165 @@
+package naive
+
+import (
+	"math/big"
+	"slices"
+	"time"
+
+	"lockcheck/model/murphi"
+)
+
+// A Tie is two timers that are due at once, in a run whose violation depends on their order.
+// A timer is a rule that has a minimum delay.
+type Tie struct {
+	Winner RunStep // fires first
+	Loser  RunStep // as it would have fired instead
+
+	deadline timeBound // the loser's, up to the last step that overtakes it
+}
+
+// TieFinder looks for ties in a counterexample, and for times that avoid them.
+type TieFinder struct {
+	Run      *Run
+	Delay    func(*murphi.Rule) murphi.Delay
+	Violates func(*Run) bool // whether another run ends in the same violation
+}
+
+// First returns the first tie if the steps are taken at the given times, or nil.
+func (f TieFinder) First(times []*big.Rat) *Tie {
+	at := append([]*big.Rat{new(big.Rat)}, times...) // by step, from the start state
+	clocks := newTimer(f.Run.machine)
+	timers := f.Run.Timers()
+	for step := 1; step < len(at); step++ {
+		if !f.isTimer(f.Run.path[step].rule) {
+			continue
+		}
+		for _, loser := range timers {
+			deadline := timeBound{from: loser.From, to: f.lastStepBefore(loser), limit: f.Delay(loser.Rule).Latest, upper: true, enabled: loser.From}
+			isPending := f.isTimer(loser.Rule) && deadline.limit != nil && deadline.from < step && step <= deadline.to
+			if !isPending || new(big.Rat).Add(at[loser.From], deadline.limit).Cmp(at[step]) != 0 {
+				continue
+			}
+
+			instance, enabled := f.instanceOf(clocks, loser, step)
+			if !enabled || f.survivesSwap(times, step, loser, instance) {
+				continue
+			}
+			if told, err := f.walkBefore(step).Outlook(instance); err == nil {
+				return &Tie{Winner: f.Run.Steps[step-1], Loser: told, deadline: deadline}
+			}
+		}
+	}
+	return nil
+}
+
+func (f TieFinder) isTimer(rule *murphi.Rule) bool { return f.Delay(rule).Earliest.Sign() > 0 }
+
+// lastStepBefore returns the last step that is taken while a timer waits.
+func (f TieFinder) lastStepBefore(t Timer) int {
+	switch {
+	case t.To == 0:
+		return len(f.Run.Steps)
+	case t.Fired:
+		return t.To - 1
+	}
+	return t.To
+}
+
+// instanceOf returns the rule instance of a timer, if that is enabled before a step.
+func (f TieFinder) instanceOf(clocks *timer, t Timer, step int) (instance Step, enabled bool) {
+	for _, try := range clocks.moment(f.Run.path[step].before).tries {
+		c := clocks.clocks[try.clock]
+		if c.rule == t.Rule && slices.Equal(f.Run.clockArgs(c), t.Args) && !try.dropped() {
+			return try.Step, true
+		}
+	}
+	return Step{}, false
+}
+
+func (f TieFinder) walkBefore(step int) *Walk {
+	return &Walk{run: &Run{machine: f.Run.machine, path: slices.Clone(f.Run.path[:step])}}
+}
+
+// survivesSwap reports whether the violation remains if a timer fires just before a step.
+// The order in which three keys expire, for example, does not matter.
+func (f TieFinder) survivesSwap(times []*big.Rat, step int, t Timer, instance Step) bool {
+	steps := f.Run.Taken()
+	times = slices.Clone(times)
+	if t.Fired {
+		steps = slices.Delete(steps, t.To-1, t.To)
+		times = slices.Delete(times, t.To-1, t.To)
+	}
+	steps = slices.Insert(steps, step-1, instance)
+	times = slices.Insert(times, step-1, times[step-1])
+
+	w := f.walkBefore(step)
+	for _, next := range steps[step-1:] {
+		if w.Take(next) != nil {
+			return false
+		}
+	}
+	swapped := w.Run()
+	return swapped.CheckTimes(f.Delay, times) == nil && f.Violates(swapped)
+}
+
+// Avoid returns valid times without a tie, or nil if it finds none. It postpones some of the given
+// times, so that each timer which lost a tie is due well after the steps that overtake it.
+func (f TieFinder) Avoid(times []*big.Rat) []*big.Rat {
+	if f.First(times) == nil {
+		return times
+	}
+	table := newTimetable(f.Run.machine, f.Run.path[0].after, f.Delay).after(f.Run.path[1:]...)
+	if table == nil {
+		return nil
+	}
+	table.times = append([]*big.Rat{new(big.Rat)}, times...)
+
+	var widest []*big.Rat
+	for _, gap := range f.gaps() {
+		separated := f.separate(*table, gap)
+		if separated == nil {
+			break
+		}
+		widest = separated
+	}
+	return widest
+}
+
+// separate returns times at which each tie has become a gap, or nil.
+func (f TieFinder) separate(table timetable, gap *big.Rat) []*big.Rat {
+	const maxTies = 8
+	table.bounds = slices.Clip(table.bounds)
+	for range maxTies {
+		times := table.times[1:]
+		if f.Run.CheckTimes(f.Delay, times) != nil {
+			return nil
+		}
+		tie := f.First(times)
+		if tie == nil {
+			return times
+		}
+
+		bound := tie.deadline
+		bound.limit = new(big.Rat).Sub(bound.limit, gap)
+		table.bounds = append(table.bounds, bound)
+		if bound.limit.Sign() < 0 || !table.solve(false) && !table.solve(true) {
+			return nil
+		}
+	}
+	return nil
+}
+
+// gaps returns, in rising order, the gaps that a reader can follow: round ones, and the time by
+// which one of the run's steps may be late.
+func (f TieFinder) gaps() (gaps []*big.Rat) {
+	for _, round := range []time.Duration{time.Microsecond, time.Millisecond, time.Second} {
+		gaps = append(gaps, big.NewRat(int64(round), 1))
+	}
+	for _, step := range f.Run.path[1:] {
+		if d := f.Delay(step.rule); d.Latest != nil && d.Latest.Cmp(d.Earliest) > 0 {
+			gaps = append(gaps, new(big.Rat).Sub(d.Latest, d.Earliest))
+		}
+	}
+	slices.SortFunc(gaps, (*big.Rat).Cmp)
+	return slices.CompactFunc(gaps, func(a, b *big.Rat) bool { return a.Cmp(b) == 0 })
+}

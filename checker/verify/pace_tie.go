@@ -1,0 +1,71 @@
+package verify
+
+import (
+	"cmp"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/naive"
+	"lockcheck/checker/report"
+)
+
+// A search takes each step as early as it can, so two timers of one length often end together. The
+// run then seems to need that coincidence, and looks the same before and after the real bug is fixed.
+
+// tieFinder returns the finder for a trace that violates a property, or nil if it is not of this model.
+func (p *Plan) tieFinder(property string, t *checker.Trace) *naive.TieFinder {
+	run, err := t.Replay(p.Model, p.Ranks)
+	if err != nil {
+		return nil
+	}
+	violates := func(other *naive.Run) bool {
+		judge := p.NewJudge()
+		return slices.Contains(judge.Broken(other), judge.Row(property))
+	}
+	return &naive.TieFinder{Run: run, Delay: p.Settings.Delay, Violates: violates}
+}
+
+// withoutTies returns a counterexample with times that need no tie, or nil if it finds none.
+func (p *Plan) withoutTies(property string, t *checker.Trace) *checker.Trace {
+	finder := p.tieFinder(property, t)
+	if finder == nil {
+		return nil
+	}
+	untied := *t
+	untied.Times = finder.Avoid(t.Times)
+	if untied.Times == nil {
+		return nil
+	}
+	return &untied
+}
+
+func (p *Plan) firstTie(violation *checker.PropertyResult) *naive.Tie {
+	finder := p.tieFinder(violation.Name, violation.Trace)
+	if finder == nil {
+		return nil
+	}
+	return finder.First(violation.Trace.Times)
+}
+
+// noteTie names a tie that remains in the run that a report shows.
+func (p *Plan) noteTie(r *report.Report) {
+	violation := r.Violation()
+	if violation == nil || !canPace(violation.Trace) || p.Request.Cover != "" || p.Request.HasRequirements() {
+		return
+	}
+	if p.firstTie(violation) == nil { // pacing costs more, and adds no tie
+		return
+	}
+	tie := p.firstTie(r.Paced(violation))
+	if tie == nil {
+		return
+	}
+
+	name := func(s naive.RunStep) string { return `"` + cmp.Or(s.Say, s.String()) + `"` }
+	r.Tie = name(tie.Winner) + " and " + name(tie.Loser) + " are due at the same moment."
+	note := r.Tie + " Either can come first, and this run needs them in that order."
+	if !r.Library {
+		note += " To rule it out, give " + tie.Loser.Rule + " a shorter delay."
+	}
+	r.Notes = append(r.Notes, note)
+}
