@@ -156,7 +156,7 @@ func (c *MatrixCell) ownMark(check *Compared) Mark {
 // that it is meant to test. That is to be expected under a fault that cannot affect the lock, so such
 // a cell gets no mark.
 func (c *MatrixCell) isVacuous(check *Compared) bool {
-	if check.Report.acceptsNoWrite() {
+	if check.Report.acceptsNoWrite() && c.Verdict != words.Unsafe {
 		return true
 	}
 	missesSituation := func(caveat Caveat) bool { return caveat.About != AboutConstantInvariant }

@@ -71,6 +71,7 @@ func (c check) findPitfalls(ctx context.Context, res *checker.Result) pitfall.Fi
 	if !options.Safe {
 		// A step that fails is a dead end too, but the result already shows its cause.
 		options.Stuck = violatesKind(res, "liveness") && !violatesKind(res, "run-time")
+		options.Refuses = probe.Of(c.Model, res).Violates("no-wrong-refusal")
 		// A violated property can evidently fail, so it needs no examination.
 		options.Properties = slices.DeleteFunc(slices.Clone(c.Properties), probe.Of(c.Model, res).Violates)
 	}

@@ -56,6 +56,8 @@ type Options struct {
 	Stuck bool // it violates a liveness property
 	Timed bool // it uses the durations, so mistakes in timers matter
 	Ranks bool // it stores tokens only by their order
+	// Refuses says that storage rejects a current holder. If it rejects them all, the data is safe only for that reason.
+	Refuses bool
 	// Properties are those that it checks, without the violated ones.
 	Properties []string
 }
@@ -82,11 +84,11 @@ func find(ctx context.Context, m *syntax.Model, s murphi.Settings, opt Options, 
 }
 
 // needsSample reports whether any test of the state graph applies. Those about writes need a SAFE
-// and a delivery to storage. The others need a fault that holds up a client.
+// or a refusal, and a delivery to storage. The others need a fault that holds up a client.
 func (c *code) needsSample(opt Options) bool {
 	rules := c.model.Rules
 	holdsUpClients := slices.ContainsFunc(rules, suspends) || slices.ContainsFunc(rules, stalls)
-	if opt.Safe {
+	if opt.Safe || opt.Refuses {
 		return holdsUpClients || slices.ContainsFunc(rules, c.delivers)
 	}
 	return holdsUpClients && (opt.Timed || opt.Stuck)
@@ -144,7 +146,9 @@ func (g *graph) test(s murphi.Settings, opt Options) (found Findings) {
 		found.CheckedWrites = g.checkedWrites(expiries)
 		found.Withdrawn = g.withdrawn()
 		found.Unconditional = g.unconditional(expiries)
-		found.Unwritten = g.ineffectiveDelivery()
+	}
+	if opt.Safe || opt.Refuses {
+		found.Unwritten = g.ineffectiveDelivery(opt.Refuses)
 	}
 	if opt.Stuck {
 		found.DeadEnds = g.deadEnds(expiries)

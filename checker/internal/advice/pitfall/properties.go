@@ -89,7 +89,8 @@ func (c *code) usedByDelivery(v *syntax.VarDecl) bool {
 
 // ineffectiveDelivery returns the last rule that delivers a write to storage, if no state of the
 // sample shows the effect of a write. Storage that rejects everything is safe for the wrong reason.
-func (g *graph) ineffectiveDelivery() *syntax.Rule {
+// If the model has noticed a refusal, its history changes without an accepted write, and so does not count.
+func (g *graph) ineffectiveDelivery(refuses bool) *syntax.Rule {
 	modelHas := func(role string) bool {
 		return g.anyRule(func(r *syntax.Rule) bool { return g.hasRole(r, role) })
 	}
@@ -108,7 +109,8 @@ func (g *graph) ineffectiveDelivery() *syntax.Rule {
 	start := g.values(0)
 	for _, state := range g.visited {
 		for i, value := range g.values(state) {
-			if effects[cells[i]] && value != start[i] {
+			showsWrite := effects[cells[i]] && (!refuses || !cells[i].History)
+			if showsWrite && value != start[i] {
 				return nil
 			}
 		}
