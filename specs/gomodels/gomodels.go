@@ -40,6 +40,9 @@ func (p phase) String() string {
 
 func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
 
+// A write carries its acquisition, because its client may have a later one when it arrives.
+type write struct{ Token, Acquisition uint8 }
+
 // history lets an invariant see a stale write. No party reads it. It numbers the acquisitions
 // in their true order, because a broken lock's tokens may repeat or go back.
 type history struct {

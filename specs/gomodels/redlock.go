@@ -15,6 +15,7 @@ type redlockState struct {
 	Attempts uint8
 	Key      [nodes]uint8 // each node's value, or 0
 	Client   [2]redlockClient
+	Delayed  [2]write // by client
 	History  history
 }
 
@@ -52,7 +53,9 @@ func Redlock() *gomodel.Model[redlockState] {
 	}
 
 	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
-	m.Recoverable("recoverable", func(s state) bool { return s.Key == start.Key && s.Client == start.Client })
+	m.Recoverable("recoverable", func(s state) bool { // a client can always give up, so ask the nodes too
+		return s.Attempts == redlockAttempts && s.Client == start.Client && s.allGrant()
+	})
 	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
 	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == redlockAttempts })
 	m.Reachable("the vote is split", func(s state) bool { return s.keysOf(0) > 0 && s.keysOf(1) > 0 })
@@ -84,12 +87,18 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 		})
 	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })
 
-	write := func(s *state) {
+	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
 		s.History.write(s.Client[c].Acquisition)
 		s.Client[c].Phase = releasing
-	}
-	m.Step(name, name+" writes, and storage accepts it", in(working), write)
-	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", in(writing), write)
+	})
+	delayed := func(s state) bool { return s.Delayed[c] != write{} }
+	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", delayed, func(s *state) {
+		s.History.write(s.Delayed[c].Acquisition)
+		s.Delayed[c] = write{}
+		if s.Client[c].Phase == writing {
+			s.Client[c].Phase = releasing
+		}
+	})
 	m.Step(name, name+" finishes",
 		func(s state) bool { return s.Client[c].Phase == releasing && s.Client[c].Contacted == [nodes]bool{} }, reset)
 
@@ -100,7 +109,8 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 			s.deleteKey(c, n)
 		}
 	})
-	m.Fault("delay", name, name+"'s write is delayed", in(working), func(s *state) {
+	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return s.Client[c].Phase == working && !delayed(s) }, func(s *state) {
+		s.Delayed[c] = write{Acquisition: s.Client[c].Acquisition}
 		s.Client[c].Phase = writing
 		s.Client[c].Late = true
 	})
@@ -117,13 +127,13 @@ func addRedlockRequests(m *gomodel.Model[redlockState], c, n int) {
 		func(s *state) {
 			me := &s.Client[c]
 			me.Contacted[n] = true
-			if s.Key[n] == 0 {
+			if s.grants(n) {
 				s.Key[n] = me.Value
 				me.Votes++
 			}
 		})
 	m.Says(func(before, _ state) string {
-		if before.Key[n] == 0 {
+		if before.grants(n) {
 			return fmt.Sprintf("node %d sets %s's key", n, name)
 		}
 		return fmt.Sprintf("node %d refuses %s, because it has a key", n, name)
@@ -136,6 +146,18 @@ func addRedlockRequests(m *gomodel.Model[redlockState], c, n int) {
 	})
 	m.Fault("loss", name, fmt.Sprintf("%s's release to node %d is lost", name, n), unreleased,
 		func(s *state) { s.Client[c].Contacted[n] = false })
+}
+
+// grants reports whether SET NX succeeds on a node. Add any further condition here, where the goal sees it.
+func (s redlockState) grants(node int) bool { return s.Key[node] == 0 }
+
+func (s redlockState) allGrant() bool {
+	for n := range nodes {
+		if !s.grants(n) {
+			return false
+		}
+	}
+	return true
 }
 
 // deleteKey removes a node's key if it has the client's value.

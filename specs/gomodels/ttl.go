@@ -12,6 +12,7 @@ type ttlState struct {
 	Counter  uint8 // the last token that Redis issued
 	Highest  uint8 // the highest token that storage has accepted
 	Client   [2]ttlClient
+	Delayed  [2]write // by client
 	History  history
 }
 
@@ -43,7 +44,9 @@ func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
 	addRedis(m)
 
 	m.Invariant("no-stale-write", func(s ttlState) bool { return !s.History.Stale })
-	m.Recoverable("recoverable", func(s ttlState) bool { return s.Key == 0 && s.Client == start.Client })
+	m.Recoverable("recoverable", func(s ttlState) bool { // every attempt can be granted and released
+		return s.Attempts == maxAttempts && s.Key == 0 && s.Client == start.Client
+	})
 	m.Invariant("mutual-exclusion", func(s ttlState) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
 	m.Reachable("the last holder writes", func(s ttlState) bool { return s.History.Newest == maxAttempts })
 	return m
@@ -58,11 +61,11 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 	reset := func(s *state) { s.Client[c] = ttlClient{} }
 	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, owns)
 
-	withToken := func(s state) string {
+	withToken := func(token uint8) string {
 		if !fenced {
 			return ""
 		}
-		return fmt.Sprint(" with token ", s.Client[c].Token)
+		return fmt.Sprint(" with token ", token)
 	}
 
 	m.Step(name, name+" acquires the lock",
@@ -75,29 +78,41 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 			s.Key = s.Attempts
 			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter, Acquisition: s.History.acquire()}
 		})
-	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after) })
+	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after.Client[c].Token) })
 
-	accepts := func(s state) bool { return !fenced || s.Client[c].Token >= s.Highest }
-	write := func(s *state) {
-		me := &s.Client[c]
-		if accepts(*s) {
-			s.Highest = me.Token
-			s.History.write(me.Acquisition)
+	newWrite := func(s state) write { return write{s.Client[c].Token, s.Client[c].Acquisition} }
+	accepts := func(s state, w write) bool { return !fenced || w.Token >= s.Highest }
+	receive := func(s *state, w write) {
+		if accepts(*s, w) {
+			s.Highest = w.Token
+			s.History.write(w.Acquisition)
 		}
-		me.Phase = releasing
 	}
-	response := func(s state) string {
-		if accepts(s) {
+	response := func(s state, w write) string {
+		if accepts(s, w) {
 			return "storage accepts "
 		}
 		return "storage rejects "
 	}
-	m.Step(name, name+" writes", in(working), write)
-	m.Says(func(before, _ state) string {
-		return name + " writes" + withToken(before) + ", and " + response(before) + "it"
+	m.Step(name, name+" writes", in(working), func(s *state) {
+		receive(s, newWrite(*s))
+		s.Client[c].Phase = releasing
 	})
-	m.Step(gomodel.Storage, name+"'s delayed write arrives", in(writing), write)
-	m.Says(func(before, _ state) string { return response(before) + name + "'s delayed write" + withToken(before) })
+	m.Says(func(before, _ state) string {
+		return name + " writes" + withToken(before.Client[c].Token) + ", and " + response(before, newWrite(before)) + "it"
+	})
+
+	delayed := func(s state) bool { return s.Delayed[c] != write{} }
+	m.Step(gomodel.Storage, name+"'s delayed write arrives", delayed, func(s *state) {
+		receive(s, s.Delayed[c])
+		s.Delayed[c] = write{}
+		if s.Client[c].Phase == writing {
+			s.Client[c].Phase = releasing
+		}
+	})
+	m.Says(func(before, _ state) string {
+		return response(before, before.Delayed[c]) + name + "'s delayed write" + withToken(before.Delayed[c].Token)
+	})
 
 	m.Step(name, name+"'s write times out", in(unanswered), func(s *state) { s.Client[c].Phase = releasing })
 	m.Step(name, name+" releases the lock", in(releasing), func(s *state) {
@@ -110,7 +125,8 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 	m.Fault("pause", name, name+" pauses until its lease expires",
 		func(s state) bool { return s.Client[c].Phase == working && owns(s) },
 		func(s *state) { s.Key = 0 })
-	m.Fault("delay", name, name+"'s write is delayed", in(working), func(s *state) {
+	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return s.Client[c].Phase == working && !delayed(s) }, func(s *state) {
+		s.Delayed[c] = newWrite(*s)
 		s.Client[c].Phase = writing
 		s.Client[c].Late = true
 	})

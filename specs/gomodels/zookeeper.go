@@ -42,7 +42,9 @@ func ZooKeeperQueue() *gomodel.Model[queueState] {
 	}
 
 	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
-	m.Recoverable("recoverable", func(s state) bool { return s.Exists == start.Exists && s.Client == start.Client })
+	m.Recoverable("recoverable", func(s state) bool { // every attempt can be made and finished
+		return s.Sequence == maxAttempts && s.Exists == start.Exists && s.Client == start.Client
+	})
 	m.Invariant("mutual-exclusion", func(s state) bool { return s.count(working) <= 1 })
 	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
 	m.Reachable("two clients wait", func(s state) bool { return s.count(waiting) == 2 })
