@@ -19,11 +19,12 @@ type starterEdit struct {
 const (
 	staleWrite   = "no-stale-write"
 	grantedTwice = "granted twice"
+	lockedOut    = "rejected the current holder"
 	stuck        = "stuck"
 	lostHazard   = "hazard"
 
 	starterRelease = "if holds(c) then undefine holder; end; reset(c);"
-	starterExpiry  = "holds(c) & (paused[c] | !believes(c) & !in_flight(c))"
+	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))"
 )
 
 var starterEdits = []starterEdit{
@@ -48,8 +49,8 @@ var starterEdits = []starterEdit{
 	{"storage checks nothing", []string{"sent[c].token >= newest", "true"}, staleWrite},
 	{"storage rejects only a repeated token", []string{"sent[c].token >= newest", "sent[c].token != newest"}, staleWrite},
 	{"storage accepts any token while the row is free", []string{"sent[c].token >= newest", "sent[c].token >= newest | isundefined(holder)"}, staleWrite},
-	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, "never accepts a write"},
-	{"storage accepts only the first token", []string{"sent[c].token >= newest", "newest = 0 | sent[c].token = newest"}, "never exercised"},
+	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, lockedOut},
+	{"storage accepts only the first token", []string{"sent[c].token >= newest", "newest = 0 | sent[c].token = newest"}, lockedOut},
 	{"the client checks instead of storage", []string{
 		"sent[c].token >= newest", "true", "phase[c] := ready;", "phase[c] := token[c] >= newest ? ready : done;",
 	}, staleWrite},
@@ -73,7 +74,7 @@ var starterEdits = []starterEdit{
 	{"no client releases, and only a paused lease expires", []string{starterRelease, "reset(c);", starterExpiry, "holds(c) & paused[c]"}, stuck},
 
 	{"an old timer expires the next holder's lease", []string{starterExpiry, "believes(c) & paused[c]"}, grantedTwice},
-	{"expiry does not free the row", []string{"begin undefine holder; expired", "begin expired"}, lostHazard},
+	{"expiry does not free the row", []string{"begin undefine holder; expired", "begin expired"}, stuck},
 	{"a paused lease never expires", []string{"(paused[c] | ", "("}, lostHazard},
 	{"a pause never ends", []string{"begin paused[c] := false; end;", "begin end;", "    paused[c] ==>", "    false ==>"}, lostHazard},
 

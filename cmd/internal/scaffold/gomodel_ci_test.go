@@ -25,11 +25,29 @@ const (
 )
 
 const (
-	goTokenCheck = "s.Client[c].Token >= s.Highest"
-	goRemember   = "s.Highest = s.Client[c].Token"
+	goTokenCheck = "w.Token >= s.Highest"
+	goRemember   = "s.Highest = w.Token"
 	goRelease    = "if holds(*s) {\ns.Owner = 0\n}"
 	goExpiry     = "s.Client[c].Leased = false"
+	goOverdue    = "return holds(s) && (!believes(s) || delayed(s))"
 )
+
+// withStep returns the replacement that gives each client a further step.
+func withStep(sentence, guard, effect string) []string {
+	const before = "// There is no clock"
+	step := fmt.Sprintf("m.Step(name, name+%q, func(s lockState) bool { return %s }, func(s *lockState) {\n%s\n})\n", " "+sentence, guard, effect)
+	return []string{before, step + before}
+}
+
+// withSecondResource lets a write go to either of two resources. highest is the token that storage compares with.
+func withSecondResource(highest string) []string {
+	return slices.Concat([]string{
+		"type lockWrite struct {", "type lockWrite struct {\nTo uint8",
+		"Highest uint8", "Highest [2]uint8", goTokenCheck, "w.Token >= " + highest, goRemember, "s.Highest[w.To] = w.Token",
+		"LastWriter uint8", "LastWriter [2]uint8", "< s.LastWriter", "< s.LastWriter[w.To]",
+		"s.LastWriter = ", "s.LastWriter[w.To] = ", "s.LastWriter ==", "s.LastWriter[1] ==",
+	}, withStep("writes the second resource", "believes(s)", "w := s.newWrite(c)\nw.To = 1\nreceive(s, w)"))
+}
 
 var goStarterEdits = []struct {
 	name    string
@@ -41,31 +59,33 @@ var goStarterEdits = []struct {
 	{"the token is the client's id", []string{"Token: s.Issued", "Token: id"}, staleWrite},
 	{"the token comes from storage", []string{"Token: s.Issued", "Token: s.Highest + 1"}, staleWrite},
 	{"the counter rises only on release", []string{"s.Issued++", "", goRelease, goRelease + "\ns.Issued++"}, staleWrite},
+	{"a token is used again after its release", []string{goRelease, "if holds(*s) {\ns.Owner = 0\ns.Issued--\n}"}, staleWrite},
 	{"the counter wraps around", []string{"s.Issued++", "s.Issued = s.Issued%2 + 1"}, staleWrite},
 	{"expiry deletes the counter", []string{goExpiry, goExpiry + "\ns.Issued = 0"}, staleWrite},
 	{"release deletes the counter", []string{goRelease, goRelease + "\ns.Issued = 0"}, staleWrite},
 
-	{"the write has the service's last token", []string{"accepted := ", "s.Client[c].Token = s.Issued\naccepted := "}, staleWrite},
+	{"the write has the service's last token", []string{"Token: s.Client[c].Token", "Token: s.Issued"}, staleWrite},
 	{"the token is issued with the first write", []string{
 		"s.Issued++", "", ", Token: s.Issued", "",
-		"accepted := ", "if s.Client[c].Token == 0 {\ns.Issued++\ns.Client[c].Token = s.Issued\n}\naccepted := ",
+		"return lockWrite{", "if s.Client[c].Token == 0 {\ns.Issued++\ns.Client[c].Token = s.Issued\n}\nreturn lockWrite{",
 	}, staleWrite},
 
 	{"storage checks nothing", []string{goTokenCheck, "true"}, staleWrite},
-	{"storage rejects only a repeated token", []string{goTokenCheck, "s.Client[c].Token != s.Highest"}, staleWrite},
+	{"storage rejects only a repeated token", []string{goTokenCheck, "w.Token != s.Highest"}, staleWrite},
 	{"storage accepts any token while the lock is free", []string{goTokenCheck, goTokenCheck + " || s.Owner == 0"}, staleWrite},
-	{"storage accepts the previous token too", []string{goTokenCheck, "s.Client[c].Token+1 >= s.Highest"}, staleWrite},
-	{"storage compares the wrong way round", []string{goTokenCheck, "s.Client[c].Token <= s.Highest"}, lockedOut},
-	{"storage rejects an equal token", []string{goTokenCheck, "s.Client[c].Token > s.Highest"}, lockedOut},
-	{"storage allows no gap between tokens", []string{goTokenCheck, "s.Client[c].Token == s.Highest || s.Client[c].Token == s.Highest+1"}, lockedOut},
+	{"storage asks only whether the sender owns the lock", []string{goTokenCheck, "holds(s)"}, staleWrite},
+	{"storage accepts the previous token too", []string{goTokenCheck, "w.Token+1 >= s.Highest"}, staleWrite},
+	{"storage compares the wrong way round", []string{goTokenCheck, "w.Token <= s.Highest"}, lockedOut},
+	{"storage rejects an equal token", []string{goTokenCheck, "w.Token > s.Highest"}, lockedOut},
+	{"storage allows no gap between tokens", []string{goTokenCheck, "w.Token == s.Highest || w.Token == s.Highest+1"}, lockedOut},
 
 	{"storage does not remember the token", []string{goRemember, ""}, staleWrite},
 	{"storage keeps a token for each client", []string{
 		"Highest uint8", "Highest [2]uint8", goTokenCheck, goTokenCheck + "[c]", "s.Highest = ", "s.Highest[c] = ",
 	}, staleWrite},
 	{"storage counts writes instead", []string{goRemember, "s.Highest = min(s.Highest+1, 5)"}, lockedOut},
-	{"storage counts holders instead", []string{goRemember, "s.Highest = min(s.Highest+1, s.Client[c].Token)"}, staleWrite},
-	{"storage remembers a rejected token too", []string{"if accepted {", "{"}, staleWrite},
+	{"storage counts holders instead", []string{goRemember, "s.Highest = min(s.Highest+1, w.Token)"}, staleWrite},
+	{"storage remembers a rejected token too", []string{"if accepted {\n" + goRemember, "{\n" + goRemember}, staleWrite},
 	{"release clears storage's token", []string{goRelease, goRelease + "\ns.Highest = 0"}, staleWrite},
 
 	{"acquire ignores the owner", []string{" && s.Owner == 0 &&", " &&"}, grantedTwice},
@@ -73,19 +93,29 @@ var goStarterEdits = []struct {
 	{"release ignores the owner", []string{goRelease, "s.Owner = 0"}, grantedTwice},
 	{"release keeps the client at work", []string{"}\ns.Client[c] = lockClient{}", "}"}, grantedTwice},
 
-	{"an old timer expires the next holder's lease", []string{"return holds(s) && !believes(s)", "return s.Owner != 0 && !believes(s)"}, grantedTwice},
-	{"a dead holder's lease never expires", []string{"return holds(s) && !believes(s)", "return false"}, stuck},
+	{"an old timer expires the next holder's lease", []string{goOverdue, "return s.Owner != 0 && !believes(s)"}, grantedTwice},
+	{"a dead holder's lease never expires", []string{goOverdue, "return false"}, stuck},
 	{"expiry does not free the lock", []string{"s.Owner = 0\n" + goExpiry, goExpiry}, stuck},
+	{"a column busy outlasts a dead holder's lease", []string{
+		"Highest uint8", "Busy bool\nHighest uint8", "s.Owner == 0 &&", "s.Owner == 0 && !s.Busy &&",
+		"s.Owner = id\n", "s.Owner, s.Busy = id, true\n", goRelease, goRelease + "\ns.Busy = false",
+	}, stuck},
 	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
 	{"acquire only counts the turn", []string{"s.recordGrant(c)", "s.Turns++"}, noGrant},
 	{"acquire is not recorded", []string{"s.recordGrant(c)", ""}, noGrant},
-	{"writes are not recorded", []string{"s.recordWrite(c, accepted)", ""}, raceIsHidden},
+	{"writes are not recorded", []string{"s.recordWrite(w, accepted)", ""}, raceIsHidden},
+
+	{"renewal", withStep("renews", "believes(s)", "if !holds(*s) {\ns.Client[c] = lockClient{}\n}"), ""},
+	{"renewal ignores the owner", withStep("renews", "believes(s)", "s.Owner = id\ns.Client[c].Leased = true"), grantedTwice},
+	{"a retry", withStep("retries", "believes(s) && delayed(s)", "receive(s, s.newWrite(c))"), ""},
+	{"a retry has the current token", withStep("retries", "believes(s) && delayed(s)", "w := s.Delayed[c]\nw.Token = s.Client[c].Token\nreceive(s, w)"), staleWrite},
+	{"a second resource", withSecondResource("s.Highest[w.To]"), ""},
+	{"a second resource checks the token of the first", withSecondResource("s.Highest[0]"), staleWrite},
 
 	{"nothing is edited", nil, ""},
 	{"a step is renamed", []string{" acquires the lock", " runs SET NX"}, ""},
 	{"a variable is added", []string{"Active bool", "Active, Wrote bool", "accepted := ", "s.Client[c].Wrote = true\naccepted := "}, ""},
 	{"tokens have gaps", []string{"s.Issued++", "s.Issued += 10"}, ""},
-	{"a token is used again after its release", []string{goRelease, "if holds(*s) {\ns.Owner = 0\ns.Issued--\n}"}, ""},
 	{"the lease is left to expire", []string{goRelease, ""}, ""},
 }
 
@@ -112,7 +142,7 @@ func TestBaseline(t *testing.T) {
 // TestGoStarterEdits runs the starter's own tests, and a baseline, after each edit. To compile
 // only once, it adds all the edited copies to the starter's package, each with names of its own.
 func TestGoStarterEdits(t *testing.T) {
-	declared := regexp.MustCompile(`\b(lock(State|Client|Model)|TestLockModel\w+)\b`)
+	declared := regexp.MustCompile(`\b(lock(State|Client|Write|Model)|TestLockModel\w+)\b`)
 	files := map[string]string{}
 	var columns string
 	for i, e := range goStarterEdits {

@@ -122,7 +122,8 @@
   replace:
     - ["    paused[c] ==> begin paused[c] := false; end;", "    false ==> begin end;"]
   checks:
-    - {flags: "", warns: storage receives a late write}
+    - {flags: --property no-stale-write, warns: storage receives a late write}
+    - {flags: "", violates: recoverable}
 
 - name: send heartbeats from another process
   why: The holder's pause no longer stops them, so its row never expires while it works.
@@ -287,3 +288,14 @@
     - ["begin send(c); phase[c] := writing; end;", "begin if holds(c) then send(c); phase[c] := writing; else phase[c] := done; end; end;"]
   checks:
     - {flags: --pause 40s, violates: no-stale-write}
+
+- name: a flag busy, which only a release clears
+  why: After a crash the lock looks free, but nobody can acquire it.
+  replace:
+    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; busy := false;"]
+    - ["& turns < TOP", "& turns < TOP & !busy"]
+    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
+    - ["if holds(c) then undefine holder; end; reset(c);", "if turn[c] != 0 then busy := false; end; if holds(c) then undefine holder; end; reset(c);"]
+  checks:
+    - {flags: --faults crash, violates: recoverable}

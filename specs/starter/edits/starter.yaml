@@ -8,11 +8,11 @@
     - ["phase[c] = ready & !paused[c] &", "phase[c] = checked & !paused[c] &"]
     - - "  rule \"Release\""
       - |-
-        rule "Recheck"  --! line C5
+        rule "Recheck"  --! line C6
           phase[c] = ready & !paused[c] ==> begin phase[c] := holds(c) ? checked : done; end;
         rule "Release"
   checks:
-    - {flags: "", violates: no-stale-write, steps: 13}
+    - {flags: --faults pause, violates: no-stale-write, steps: 13}
     - {flags: --fencing}
 
 - name: check the row while preparing the write
@@ -20,12 +20,12 @@
   replace:
     - ["begin phase[c] := ready; end;", "begin phase[c] := holds(c) ? ready : done; end;"]
   checks:
-    - {flags: "", violates: no-stale-write, steps: 11}
+    - {flags: --faults pause, violates: no-stale-write, steps: 11}
 
 - name: check the row in the write's own statement
   why: If the data is in the same database, the statement locks the row and writes, so only the holder writes. The result says that it assumes so.
   replace:
-    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
+    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) & sent[c].token = version then"]
   checks:
     - {flags: "", warns: Accept}
     - {flags: --clients 3, warns: Accept}
@@ -88,7 +88,7 @@
     - ["begin phase[c] := ready; end;", "begin phase[c] := token[c] >= newest ? ready : done; end;"]
     - ["if GUARD = none | sent[c].token >= newest then", "if true then"]
   checks:
-    - {flags: "", violates: no-stale-write}
+    - {flags: "", violates: no-stale-write, warns: no-wrong-refusal}
 
 - name: write twice
   why: The second write has the same token, which storage accepts until it has seen a higher one.
@@ -97,9 +97,9 @@
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
-        rule "Again"  --! line C5
+        rule "Again"  --! line C6
           phase[c] = between & !paused[c] ==> begin phase[c] := ready; end;
-        rule "Finish"  --! line C6
+        rule "Finish"  --! line C7
           phase[c] = between & !paused[c] ==> begin phase[c] := done; end;
         rule "Release"
   checks:
@@ -107,24 +107,37 @@
     - {flags: "", violates: no-stale-write}
     - {flags: --fencing}
 
-- name: add a crash
-  why: A crashed holder's lease expires like any other.
+- name: write twice, and reject an equal token
+  why: Storage then rejects the second write of the current holder.
   replace:
-    - - "  rule \"Resume\""
+    - ["sent[c].token >= newest", "sent[c].token > newest"]
+    - ["writing, done", "writing, between, done"]
+    - ["then phase[c] := done;", "then phase[c] := between;"]
+    - - "  rule \"Release\""
       - |-
-        rule "Crash"  --! fault crash
-          !paused[c] ==> begin reset(c); end;
-        rule "Resume"
+        rule "Again" phase[c] = between & !paused[c] ==> begin phase[c] := ready; end;
+        rule "Finish" phase[c] = between & !paused[c] ==> begin phase[c] := done; end;
+        rule "Release"
   checks:
-    - {flags: --faults crash}
-    - {flags: --fencing}
+    - {flags: --fencing --faults none, violates: no-wrong-refusal}
+
+- name: a column busy, which only a release clears
+  why: A dead holder's lease expires and the row has no holder, but nobody can acquire it.
+  replace:
+    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; busy := false;"]
+    - ["& isundefined(holder) &", "& isundefined(holder) & !busy &"]
+    - ["holder := c;", "holder := c; busy := true;"]
+    - ["end; reset(c);", "end; busy := false; reset(c);"]
+  checks:
+    - {flags: --fencing --faults crash, violates: recoverable}
 
 - name: check the row in the condition of Write
   why: The client can pause between that check and the arrival of its write.
   replace:
     - ["phase[c] = ready & !paused[c] &", "phase[c] = ready & !paused[c] & holds(c) &"]
   checks:
-    - {flags: "", violates: no-stale-write, steps: 11}
+    - {flags: --faults pause, violates: no-stale-write, steps: 11}
 
 - name: check the row in the condition of Accept, on purpose
   why: Storage makes the check, and the mark says that the user means it.
@@ -132,7 +145,7 @@
     - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & holds(c) ==>"]
     - ["line D1", "line D1 atomic"]
   checks:
-    - {flags: ""}
+    - {flags: --faults pause}
 
 - name: rewrite Acquire and leave out the turns
   why: Without them no write is ever stale, so the model must say what is missing.
@@ -140,7 +153,7 @@
     - [" & version < TOP & turns < TOP", ""]
     - ["version := version + 1; token[c] := version; phase[c] := working;\n    turns := turns + 1; turn[c] := turns;", "phase[c] := working;"]
   checks:
-    - {flags: "", violates: no-run-time-error}
+    - {flags: "", violates: no-run-time-error, warns: no-wrong-refusal}
     - {flags: --property no-stale-write, violates: no-run-time-error}
 
 - name: take the row by force, without a turn
@@ -148,7 +161,7 @@
   replace:
     - - "  rule \"Work\""
       - |-
-        rule "Seize"  --! line C5
+        rule "Seize"  --! line C6
           phase[c] = idle & !paused[c] & version < TOP ==>
         begin holder := c; version := version + 1; token[c] := version; phase[c] := working; end;
         rule "Work"
@@ -160,7 +173,7 @@
   replace:
     - - "  rule \"Work\""
       - |-
-        rule "Seize"  --! line C5
+        rule "Seize"  --! line C6
           phase[c] = idle & !paused[c] & version < TOP & turns < TOP ==>
         begin
           holder := c; version := version + 1; token[c] := version; phase[c] := working;
@@ -176,7 +189,7 @@
   replace:
     - - "  rule \"Work\""
       - |-
-        rule "Regain"  --! line C5
+        rule "Regain"  --! line C6
           phase[c] = working & !paused[c] & isundefined(holder) & version < TOP ==>
         begin holder := c; version := version + 1; token[c] := version; end;
         rule "Work"
@@ -195,7 +208,7 @@
   replace:
     - [" last_writer := its_turn;", ""]
   checks:
-    - {flags: "", warns: no-stale-write storage receives a late write}
+    - {flags: "", warns: no-stale-write storage receives a late write a pause alone makes a write late}
 
 - name: add timers, and leave the condition of Expire
   why: The lease then begins with the pause, and the limit misses the 4 s of work before it.
@@ -205,7 +218,8 @@
     - ["line C2", "line C2 delay [0, 4s] while phase[c] = working"]
     - ["line C3", "line C3 delay [0, 0]"]
     - ["line D1", "line D1 delay [0, 0]"]
-    - ["line C4", "line C4 delay [0, 0]"]
+    - ["line C4", "line C4 delay [0, inf)"]
+    - ["line C5", "line C5 delay [0, 0]"]
     - ["line S1", "line S1 delay [LEASE, LEASE]"]
     - ["\"Resume\"  --!", "\"Resume\"  --! delay [0, MAX_PAUSE]"]
   checks:
@@ -220,12 +234,12 @@
     - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & !slow[c] ==>"]
     - - "  rule \"Resume\""
       - |-
-        rule "Slow"  --! fault delay
+        rule "Slow"  --! fault partition
           !slow[c] ==> begin slow[c] := true; end;
         rule "Fast" slow[c] ==> begin slow[c] := false; end;
         rule "Resume"
   checks:
-    - {flags: --faults delay, warns: Expire}
+    - {flags: --faults partition, warns: Expire}
 
 - name: give up after a pause if the lease is lost
   why: The write may have been sent before the pause, and still arrives.
@@ -240,7 +254,8 @@
   replace:
     - ["begin paused[c] := false; end;", "begin paused[c] := false; if !holds(c) then reset(c); clear sent[c]; end; end;"]
   checks:
-    - {flags: "", warns: Resume storage receives a late write}
+    - {flags: --faults pause, warns: Resume}
+    - {flags: "", violates: no-stale-write}
 
 - name: release without waiting for the response
   why: The next holder can write first, without any fault.
@@ -266,7 +281,7 @@
   replace:
     - - "  rule \"Release\""
       - |-
-        rule "Resend"  --! line C5
+        rule "Resend"  --! line C6
           phase[c] = writing & !paused[c] ==> begin send(c); end;
         rule "Release"
   checks:
@@ -279,20 +294,19 @@
   checks:
     - {flags: --fencing, error: choose an earlier token}
 
-- name: the write joins on the owner only, and can time out
+- name: the write joins on the owner only
   why: The client can acquire the row again while its old write is on the way, and the owner then matches.
   replace:
-    - ["if GUARD = none | sent[c].token >= newest then apply(sent[c].token, sent[c].turn); end;", "if holds(c) then apply(sent[c].token, sent[c].turn); end;"]
-    - ["  rule \"Release\"", "  rule \"Timeout\" phase[c] = writing & !paused[c] ==> begin phase[c] := done; end;\n  rule \"Release\""]
+    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
   checks:
-    - {flags: "", violates: no-stale-write}
+    - {flags: --faults delay, violates: no-stale-write}
 
 - name: a write-behind queue after the token check
   why: The next holder can write before the queue is flushed.
   replace:
     - ["  stale: boolean; ", "  queued: array [client] of write_t;\n  stale: boolean; "]
     - ["stale := false;", "stale := false; clear queued;"]
-    - ["if GUARD = none | sent[c].token >= newest then apply(sent[c].token, sent[c].turn); end;", "if GUARD = none | sent[c].token >= newest then newest := sent[c].token; queued[c] := sent[c]; end;"]
+    - ["apply(sent[c].token, sent[c].turn);", "newest := sent[c].token; queued[c] := sent[c];"]
     - ["  rule \"Release\"", "  rule \"Flush\" queued[c].turn != 0 ==> begin apply(queued[c].token, queued[c].turn); clear queued[c]; end;\n  rule \"Release\""]
   checks:
     - {flags: --fencing --faults none, violates: no-stale-write}
@@ -312,8 +326,8 @@
     - ["    in_flight(c) & !paused[c] ==>", "    in_flight(c) & !paused[c] & phase[c] = writing ==>"]
     - ["paused[c] ==> begin paused[c] := false; end;", "paused[c] ==> begin paused[c] := false; if believes(c) & !holds(c) then phase[c] := done; end; end;"]
   checks:
-    - {flags: --property no-stale-write, warns: Resume}
-    - {flags: "", violates: recoverable}
+    - {flags: --faults pause --property no-stale-write, warns: Resume}
+    - {flags: --faults pause, violates: recoverable}
 
 - name: a cache is filled after the fenced write
   why: An old holder can overwrite the cache, which the invariant does not see. The rule has no role that marks it as a write.
@@ -325,3 +339,85 @@
     - ["  rule \"Release\"", "  rule \"Cache\" phase[c] = caching & !paused[c] ==> begin cache := token[c]; phase[c] := done; end;\n  rule \"Release\""]
   checks:
     - {flags: --fencing, warns: Cache}
+
+# Three extensions, each in a correct form and with a natural bug.
+
+- name: renew the lease
+  why: A client that finds the row no longer its own stops.
+  replace:
+    - - "  rule \"Release\""
+      - |-
+        rule "Renew"  --! line C6
+          believes(c) & !paused[c] ==> begin if !holds(c) then phase[c] := done; end; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing}
+    - {flags: "", violates: no-stale-write}
+
+- name: renew the lease without checking the holder
+  why: A late renewal extends the next holder's lease, and tells the old holder that it has one.
+  replace:
+    - - "  rule \"Release\""
+      - |-
+        rule "Renew"  --! line C6
+          believes(c) & !paused[c] ==> begin expired[c] := false; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing, violates: grant-exclusion}
+
+- name: retry a delayed write
+  why: Both copies carry the same token and turn.
+  replace:
+    - &first ["  stale: boolean; ", "  first: array [client] of write_t;  --! owner network\n  stale: boolean; "]
+    - &noFirst ["stale := false;", "stale := false; clear first;"]
+    - &retry
+      - "  rule \"Release\""
+      - |-
+        rule "Retry"  --! line C6
+          phase[c] = writing & !paused[c] & sent[c].delayed & first[c].turn = 0 ==>
+        begin first[c] := sent[c]; clear sent[c]; send(c); end;
+        rule "AcceptFirst"  --! line D2 role deliver
+          first[c].turn != 0 ==>
+        begin
+          if GUARD = none | first[c].token >= newest then apply(first[c].token, first[c].turn); else reject(first[c].turn); end;
+          clear first[c];
+        end;
+        rule "Release"
+  checks:
+    - {flags: --fencing}
+
+- name: retry a delayed write with the row's current version
+  why: The retry then has the next holder's token.
+  replace: [*first, *noFirst, *retry, ["clear sent[c]; send(c);", "clear sent[c]; token[c] := version; send(c);"]]
+  checks:
+    - {flags: --fencing, violates: no-stale-write}
+
+- name: write a second resource
+  why: Each resource checks and remembers tokens by itself.
+  replace:
+    - &target ["delayed: boolean; end;", "delayed, second: boolean; end;"]
+    - &second ["  stale: boolean; ", "  newest2: token_t;  --! owner storage\n  last_writer2: turn_t;  --! owner environment\n  stale: boolean; "]
+    - &noSecond ["stale := false;", "stale := false; newest2 := 0; last_writer2 := 0;"]
+    - &accept2
+      - "    if GUARD = none |"
+      - |-
+        if sent[c].second then
+          if GUARD = none | sent[c].token >= newest2 then
+            if sent[c].turn < last_writer2 then stale := true; end;
+            newest2 := sent[c].token; last_writer2 := sent[c].turn;
+          else reject(sent[c].turn); end;
+        elsif GUARD = none |
+    - &write2
+      - "  rule \"Release\""
+      - |-
+        rule "Write2"  --! line C6
+          phase[c] = ready & !paused[c] & !in_flight(c) ==> begin send(c); sent[c].second := true; phase[c] := writing; end;
+        rule "Release"
+  checks:
+    - {flags: --fencing}
+
+- name: write a second resource, and check the token of the first
+  why: The next holder may have written only the second.
+  replace: [*target, *second, *noSecond, *accept2, *write2, [">= newest2", ">= newest"]]
+  checks:
+    - {flags: --fencing, violates: no-stale-write}

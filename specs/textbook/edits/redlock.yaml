@@ -161,3 +161,14 @@
     - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then apply(turn[c]); end; phase[c] := done; end;\n  rule \"Release\""]
   checks:
     - {flags: --faults pause, warns: Accept Upload}
+
+- name: a flag busy, which only a release clears
+  why: After a crash the lock looks free, but nobody can acquire it.
+  replace:
+    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; busy := false;"]
+    - ["& turns < TOP", "& turns < TOP & !busy"]
+    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
+    - ["for n: node do if has_key(n, c) then undefine", "if turn[c] != 0 then busy := false; end; for n: node do if has_key(n, c) then undefine"]
+  checks:
+    - {flags: --faults crash, violates: recoverable}

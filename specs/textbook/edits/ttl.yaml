@@ -214,3 +214,14 @@
     - {flags: --fencing --faults restart --property no-stale-write, violates: no-stale-write}
     - {flags: --fencing --faults failover=1 --property no-stale-write, violates: no-stale-write}
     - {flags: --fencing}
+
+- name: a flag busy, which only a release clears
+  why: After a crash the lock looks free, but nobody can acquire it.
+  replace:
+    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; busy := false;"]
+    - ["& turns < TOP", "& turns < TOP & !busy"]
+    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
+    - ["phase[c] := idle; token[c] := 0; leased[c] := false;", "if turn[c] != 0 then busy := false; end; phase[c] := idle; token[c] := 0; leased[c] := false;"]
+  checks:
+    - {flags: --faults crash, violates: recoverable}

@@ -127,3 +127,14 @@
   checks:
     - {flags: --faults none}
     - {flags: --fencing}
+
+- name: a flag busy, which only a release clears
+  why: After a crash the lock looks free, but nobody can acquire it.
+  replace:
+    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; busy := false;"]
+    - ["& turns < TOP", "& turns < TOP & !busy"]
+    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
+    - ["znode[c] := 0; reset(c);", "if turn[c] != 0 then busy := false; end; znode[c] := 0; reset(c);"]
+  checks:
+    - {flags: --faults crash, violates: recoverable}

@@ -12,6 +12,7 @@ type lockState struct {
 	Issued  uint8 // the service's last token
 	Highest uint8 // the highest token that storage has accepted
 	Client  [2]lockClient
+	Delayed [2]lockWrite // each client's write that the network holds up, if any
 
 	// The real system lacks these. They let the properties judge the lock by
 	// the true order of its grants, because its tokens may be wrong.
@@ -30,6 +31,13 @@ type lockClient struct {
 	Leased bool  // its lease has not run out
 }
 
+// A lockWrite carries all that it needs, because its client may have
+// crashed or acquired the lock again by the time it arrives.
+type lockWrite struct {
+	Token uint8
+	Turn  uint8 // only for the properties: the grant under which it was sent
+}
+
 // lockModel is a lock with a lease. Edit it until it does what your client does.
 // lockcheck tries every order of the steps, so give each request its own step.
 func lockModel(fenced bool) *gomodel.Model[lockState] {
@@ -37,6 +45,7 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 	m := gomodel.New("my lock", lockState{})
 	m.Assumes(fmt.Sprintf("2 clients and at most %d acquisitions", maxTurns))
 	m.Assumes("without a fault, the work finishes within the lease")
+	m.Assumes("a client has at most one delayed write at a time")
 
 	for c, name := range []string{"A", "B"} {
 		id := uint8(c + 1)
@@ -54,20 +63,34 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 				s.recordGrant(c)
 			})
 
-		// A holder may write any number of times.
-		accepts := func(s lockState) bool { return !fenced || s.Client[c].Token >= s.Highest }
-		m.Step(name, name+" writes", believes, func(s *lockState) {
-			accepted := accepts(*s)
+		// What storage does with a write of this client.
+		accepts := func(s lockState, w lockWrite) bool { return !fenced || w.Token >= s.Highest }
+		receive := func(s *lockState, w lockWrite) {
+			accepted := accepts(*s, w)
 			if accepted {
-				s.Highest = s.Client[c].Token
+				s.Highest = w.Token
 			}
-			s.recordWrite(c, accepted)
+			s.recordWrite(w, accepted)
+		}
+		outcome := func(s lockState, w lockWrite) string {
+			if accepts(s, w) {
+				return ", and storage accepts it"
+			}
+			return fmt.Sprint(", but storage rejects token ", w.Token)
+		}
+
+		// A holder may write any number of times.
+		m.Step(name, name+" writes", believes, func(s *lockState) { receive(s, s.newWrite(c)) })
+		m.Says(func(before, after lockState) string { return name + " writes" + outcome(before, before.newWrite(c)) })
+
+		// The client need not wait for a delayed write, as after a timeout.
+		delayed := func(s lockState) bool { return s.Delayed[c] != lockWrite{} }
+		m.Step(gomodel.Storage, name+"'s delayed write arrives", delayed, func(s *lockState) {
+			receive(s, s.Delayed[c])
+			s.Delayed[c] = lockWrite{}
 		})
 		m.Says(func(before, after lockState) string {
-			if accepts(before) {
-				return name + " writes, and storage accepts it"
-			}
-			return fmt.Sprintf("%s writes, but storage rejects token %d", name, before.Client[c].Token)
+			return name + "'s delayed write arrives" + outcome(before, before.Delayed[c])
 		})
 
 		m.Step(name, name+" releases the lock", believes, func(s *lockState) {
@@ -77,23 +100,29 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 			s.Client[c] = lockClient{}
 		})
 
-		// There is no clock: a lease runs out only if its holder pauses or is gone.
+		// There is no clock: a lease runs out only if its holder is held up or gone.
 		expire := func(s *lockState) {
 			s.Owner = 0
 			s.Client[c].Leased = false
 		}
 		working := func(s lockState) bool { return holds(s) && believes(s) }
-		abandoned := func(s lockState) bool { return holds(s) && !believes(s) }
+		overdue := func(s lockState) bool { return holds(s) && (!believes(s) || delayed(s)) }
 		m.Fault("pause", name, name+" pauses until its lease expires", working, expire)
+		m.Fault("delay", name, name+" sends a write, which is delayed",
+			func(s lockState) bool { return believes(s) && !delayed(s) },
+			func(s *lockState) { s.Delayed[c] = s.newWrite(c) })
 		m.Fault("crash", name, name+" crashes", believes, func(s *lockState) { s.Client[c] = lockClient{} })
-		m.Step(gomodel.Service, name+"'s abandoned lease expires", abandoned, expire)
+		m.Step(gomodel.Service, name+"'s lease expires", overdue, expire)
 	}
 
 	// The most severe property comes first.
 	m.Invariant("no-stale-write", func(s lockState) bool { return !s.Stale })
 	m.Invariant("grant-exclusion", func(s lockState) bool { return !s.Client[0].Leased || !s.Client[1].Leased })
 	m.Invariant("no-wrong-refusal", func(s lockState) bool { return !s.LockedOut })
-	m.Recoverable("recoverable", func(s lockState) bool { return s.Owner == 0 })
+	// Every turn can be granted and ended. An empty Owner would not show that anyone can acquire the lock.
+	m.Recoverable("recoverable", func(s lockState) bool {
+		return s.Turns == maxTurns && !s.Client[0].Leased && !s.Client[1].Leased
+	})
 	m.Reachable("the last holder writes", func(s lockState) bool { return s.LastWriter == maxTurns })
 	return m
 }
@@ -105,16 +134,24 @@ func (s *lockState) recordGrant(c int) {
 	s.Client[c].Leased = true
 }
 
-// recordWrite belongs in every step in which storage receives a write of client c.
-func (s *lockState) recordWrite(c int, accepted bool) {
-	writer := s.Client[c]
-	if writer.Active && writer.Turn == 0 {
+// newWrite belongs in every step in which client c sends a write.
+func (s *lockState) newWrite(c int) lockWrite {
+	if s.Client[c].Turn == 0 {
 		panic("each step that gives a client the lock must call recordGrant")
 	}
-	if !accepted {
-		s.LockedOut = s.LockedOut || writer.Leased
+	return lockWrite{Token: s.Client[c].Token, Turn: s.Client[c].Turn}
+}
+
+// recordWrite belongs in every step in which storage receives a write.
+func (s *lockState) recordWrite(w lockWrite, accepted bool) {
+	if accepted {
+		s.Stale = s.Stale || w.Turn < s.LastWriter
+		s.LastWriter = w.Turn
 		return
 	}
-	s.Stale = s.Stale || writer.Turn < s.LastWriter
-	s.LastWriter = writer.Turn
+	for _, client := range s.Client {
+		if client.Leased && client.Turn == w.Turn {
+			s.LockedOut = true
+		}
+	}
 }

@@ -1,0 +1,35 @@
+package gostarter
+
+import (
+	"fmt"
+	"testing"
+
+	"lockcheck/checker/locktest"
+	"lockcheck/checker/verify"
+)
+
+// init does not copy this file.
+
+func TestBothStartersLoseDataWhereTTLDoes(t *testing.T) {
+	const murphiStarter = "../../../../specs/starter/starter.murphi"
+	for _, fault := range []string{"none", "pause", "delay", "crash"} {
+		for _, fenced := range []bool{false, true} {
+			t.Run(fmt.Sprint(fault, " fenced=", fenced), func(t *testing.T) {
+				expect, expectModel := locktest.Safe, locktest.SafeModel[lockState]
+				if !fenced && (fault == "pause" || fault == "delay") {
+					expect, expectModel = locktest.Unsafe, locktest.UnsafeModel[lockState]
+				}
+				faults, data := verify.Faults(fault), verify.Properties("no-stale-write")
+				fencing := func(r *verify.Request) { r.Fencing = fenced }
+
+				expect(t, "ttl", faults, data, fencing)
+				expect(t, murphiStarter, faults, data, fencing)
+				expectModel(t, lockModel(fenced), faults, data)
+			})
+		}
+	}
+}
+
+func TestStarterHasNoLivelock(t *testing.T) {
+	locktest.SafeModel(t, lockModel(true), verify.Fair())
+}
