@@ -3,6 +3,7 @@ package report_test
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"testing"
 
@@ -63,6 +64,8 @@ func TestDecide(t *testing.T) {
 		{"it may give up", "+++", report.BestEffort, findings{gaveUp}, "safe +++", -1, false},
 		{"but not be interrupted", "+++", report.BestEffort, findings{timed("??", same)}, "incomplete ??+", -1, true},
 		{"the durations confirm it", "+++", report.Required, findings{timed("??", same), timed("++", same)}, "safe +++", -1, false},
+		{"they lack an untimed property", "+++", report.Required, findings{timed("+", same)}, "safe +++", -1, false},
+		{"they show only a still lesser harm", "+-+", report.Required, findings{timed("+-", same)}, "unsafe +-+", -1, false},
 		{"they refute it", "+++", report.Required, findings{timed("-?", same)}, "unsafe -?", 0, false},
 		{"they show a lesser harm", "+++", report.Required, findings{timed("?-", same)}, "unsafe ?-", 0, true},
 		{"and then spare the data", "+++", report.Required, findings{timed("?-", same), timed("+-", same)}, "unsafe +-", 1, false},
@@ -138,6 +141,69 @@ func TestPropertyThatMustHoldNeedsTheDurations(t *testing.T) {
 		})
 		if got := res.Properties[1].Decision; got != want {
 			t.Errorf("after the timed result %s: got %s, want %s", timed, got, want)
+		}
+	}
+}
+
+// The kind of harm comes before the order of the request's properties, which here is the reverse.
+func TestMostSevereViolationIsShown(t *testing.T) {
+	listed := []string{"grant-exclusion", "applied-in-order", "mine", "mine-too", "no-stale-write", "no-lost-write", "gated", "gated-too"}
+	ascending := []string{"applied-in-order", "grant-exclusion", "mine-too", "mine", "no-lost-write", "no-stale-write", "gated-too", "gated"}
+	violating := func(violated string) *checker.Result {
+		res := &checker.Result{Verdict: checker.Unsafe}
+		for _, name := range listed {
+			res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: "invariant"})
+		}
+		res.Properties[slices.Index(listed, violated)].Decision = checker.Violated
+		return res
+	}
+
+	for i, own := range ascending {
+		for j, further := range ascending {
+			_, source := report.Decide(report.Evidence{
+				MustHold: []string{"gated", "gated-too"},
+				Own:      violating(own),
+				Further:  []report.Finding{{Result: violating(further)}},
+			})
+			if (source == 0) != (j > i) {
+				t.Errorf("%s, and then %s: got the source %d", own, further, source)
+			}
+		}
+	}
+}
+
+func TestResultSaysHowItsDurationsWereChecked(t *testing.T) {
+	for _, c := range []struct {
+		timed report.Finding
+		want  any
+	}{
+		{report.Finding{Result: outcome("++")}, checker.DurationsChecked},
+		{report.Finding{Result: outcome("++"), Runs: report.MoreRuns}, checker.DurationsCovered},
+		{report.Finding{Result: outcome("??"), GaveUp: true}, checker.DurationsUntested},
+		{report.Finding{Result: outcome("??")}, checker.DurationsUndecided},
+	} {
+		c.timed.OfDurations = true
+		res, _ := report.Decide(report.Evidence{Own: outcome("++"), Durations: report.BestEffort, Further: []report.Finding{c.timed}})
+		if res.Durations != c.want || res.Limit != nil && res.Limit.Kind != checker.LimitTime {
+			t.Errorf("got %v with the limit %v, want %v", res.Durations, res.Limit, c.want)
+		}
+	}
+}
+
+func TestPartlyUndecidedDataNeedsNoDurations(t *testing.T) {
+	own := checkWith("+no-stale-write; ?no-lost-write; -grant-exclusion").Report.Result
+	if (report.Evidence{Own: own, Durations: report.Required}).AwaitsDurations() {
+		t.Error("it promises that the data is safe")
+	}
+}
+
+func TestInterruptionAfterTheWorstFindingIsKept(t *testing.T) {
+	for _, kind := range []string{checker.LimitInterrupt, checker.LimitBudget} {
+		worst, last := outcome("-?"), outcome("??")
+		worst.Limit.Kind, last.Limit.Kind = checker.LimitBudget, kind
+		res, _ := report.Decide(report.Evidence{Own: outcome("?-"), Further: []report.Finding{{Result: worst}, {Result: last}}})
+		if res.Limit.Kind != kind {
+			t.Errorf("got %s, want %s", res.Limit.Kind, kind)
 		}
 	}
 }
