@@ -69,7 +69,8 @@ func TestDurationsThatCannotBeCheckedAreUndecided(t *testing.T) {
 
 func TestGuardedLockNeedsNoTimedSearch(t *testing.T) {
 	locks := []string{
-		"ttl --guard in-store", "ttl --guard reject-lower", "ttl --guard in-store --clients 3", "redisson --fencing", "zkqueue-fencing", "etcd-fencing",
+		"ttl --guard in-store", "ttl --guard reject-lower", "ttl --guard in-store --clients 3", "redisson --fencing",
+		"zkqueue-fencing --clients 2", "etcd-fencing --clients 2", // or the gate would try a third
 		"ttl --guard compare-version --workload rmw", "redlock --guard compare-version --workload rmw",
 	}
 	for _, lock := range effort.FewerRows(t, locks[:2], locks) {
