@@ -17,10 +17,9 @@ import (
 // pauseExceptions are the timers whose conditions may test for a pause. None of them times the
 // client's own work. Those of ZooKeeper start when the client resumes, also from a second pause.
 var pauseExceptions = map[string]string{
-	"lock-file.murphi Watchdog": "only an untimed check tests for a pause",
-	"zkqueue.murphi Reconnect":  "the client starts to sleep when it resumes and finds its connection gone",
-	"zkqueue.murphi LearnEnd":   "the client hears of the expiry only after it has resumed and reconnected",
-	"zkqueue.murphi Recreate":   "as LearnEnd",
+	"zkqueue.murphi Reconnect": "the client starts to sleep when it resumes and finds its connection gone",
+	"zkqueue.murphi LearnEnd":  "the client hears of the expiry only after it has resumed and reconnected",
+	"zkqueue.murphi Recreate":  "as LearnEnd",
 }
 
 // A step takes its time plus the pause. For that, the pause must block the step but leave its timer
@@ -124,7 +123,16 @@ func testsPause(e syntax.Expr) (found bool) {
 
 	syntax.InspectExpr(e, func(x syntax.Expr) bool {
 		visit(x)
-		return true
+		return !isTrueIfTimed(x)
 	})
 	return found
+}
+
+// isTrueIfTimed recognises `TIMED | ...`, of which a timed check evaluates no more.
+func isTrueIfTimed(e syntax.Expr) bool {
+	if either, isBinary := e.(*syntax.Binary); isBinary {
+		return either.Op == syntax.Or && isTrueIfTimed(either.X)
+	}
+	id, isName := e.(*syntax.Ident)
+	return isName && id.Name == "TIMED"
 }
