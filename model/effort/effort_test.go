@@ -19,7 +19,8 @@ var (
 func useEveryHelper(t *testing.T) {
 	named := NamedRows(t, []int{1, 2, 3}, strconv.Itoa, *keptRow)
 	entries := EveryNthEntry(t, 2, map[string]int{"a": 1, "b": 2, "c": 3})
-	fmt.Println("ran", Size(10, 20, 30), named, entries, Includes(t, Exhaustive) || Includes(t, Exhaustive))
+	Includes(t, Exhaustive) // asking twice must print one SKIP
+	fmt.Println("ran", Size(10, 20, 30), named, entries, Includes(t, Exhaustive))
 	t.Run("slow", func(t *testing.T) { SkipBelow(t, Extended) })
 }
 
