@@ -56,6 +56,15 @@ func TestLoopOfFaultsSuggestsABudget(t *testing.T) {
 	wantInBothTexts(t, locktest.UnsafeModel(t, polite(true), verify.Fair()), `The loop repeats a fault. To limit that, use verify.Faults("crash=1").`)
 }
 
+func TestSuggestedBudgetKeepsTheOtherFaults(t *testing.T) {
+	m := polite(true)
+	for _, kind := range []string{"pause", "delay", "loss"} {
+		m.Fault(kind, "A", "A suffers a "+kind, func(s flags) bool { return s.Leads[0] }, func(*flags) {})
+	}
+	r := locktest.UnsafeModel(t, m, verify.Faults("crash,pause=2,delay"), verify.Fair())
+	wantInBothTexts(t, r, `verify.Faults("crash=1,pause=2,delay")`)
+}
+
 func TestFairNeedsAGoal(t *testing.T) {
 	wantError(t, errorOf(t, counter(), verify.Fair()), "Fair needs a goal")
 	wantNoText(t, locktest.SafeModel(t, polite(false), verify.Fair(), verify.Properties("mutual-exclusion")), "fair run")

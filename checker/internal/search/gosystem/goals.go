@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -36,19 +37,35 @@ func (s *System) NoteOnGoals(r *report.Report) string {
 		return ""
 	}
 	if shown.Trace.Loop != nil {
-		return noteOnLoop(shown.Trace)
+		return s.noteOnLoop(shown.Trace)
 	}
 	return s.noteOnStuckState(s.lastState(shown.Trace))
 }
 
 // noteOnLoop points out a fault that repeats forever, which keeps almost any lock from its goal.
-func noteOnLoop(t *checker.Trace) string {
+func (s *System) noteOnLoop(t *checker.Trace) string {
 	for _, step := range t.Steps[*t.Loop:] {
 		if step.Fault != "" {
-			return fmt.Sprintf("The loop repeats a fault. To limit that, use verify.Faults(%q).", step.Fault+"=1")
+			return fmt.Sprintf("The loop repeats a fault. To limit that, use verify.Faults(%q).", s.faultsWithOne(step.Fault))
 		}
 	}
 	return ""
+}
+
+// faultsWithOne lists the faults of this check, with a budget of 1 for one kind.
+func (s *System) faultsWithOne(kind string) string {
+	var list []string
+	for _, fault := range s.config.Faults {
+		switch {
+		case fault.Kind == kind:
+			list = append(list, kind+"=1")
+		case fault.Budget != nil:
+			list = append(list, fmt.Sprint(fault.Kind, "=", *fault.Budget))
+		default:
+			list = append(list, fault.Kind)
+		}
+	}
+	return strings.Join(list, ",")
 }
 
 // lastState returns the state in which a replayed trace ends, including its continuation.
