@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/checker/locktest"
+	"lockcheck/checker/verify"
 )
 
 func contentsOf(t *testing.T, file string) string {
@@ -52,4 +53,17 @@ func TestTwoTestsCannotUpdateOneFile(t *testing.T) {
 	if contentsOf(t, file) != first {
 		t.Error("the first test's baseline was overwritten")
 	}
+}
+
+func TestBaselineNoticesThatFairIsDropped(t *testing.T) {
+	m := impatient(false)
+	m.Recoverable("done", func(s retries) bool { return s.Count == 2 })
+	file := t.TempDir() + "/locks.json"
+	t.Setenv("LOCKCHECK_UPDATE", "1")
+	locktest.Baseline(t, file, mine(m), verify.Fair())
+
+	t.Setenv("LOCKCHECK_UPDATE", "")
+	locktest.Baseline(t, file, mine(m), verify.Fair())
+	failure := failureOf(t, func(t testing.TB) { locktest.Baseline(t, file, mine(m)) })
+	wantParts(t, failure, "no longer uses Fair to rule out a livelock for 'done'")
 }

@@ -18,6 +18,9 @@ func (r *Report) Findings() string {
 		switch property.Decision {
 		case checker.Holds:
 			lines = append(lines, fact{upholds, property.Name}.String())
+			if r.Config.Fair && property.Kind == "liveness" {
+				lines = append(lines, fact{reachesFairly, property.Name}.String())
+			}
 		case checker.Violated:
 			lines = append(lines, fact{violates, property.Name}.String())
 		}
@@ -50,6 +53,7 @@ var factWords = [...]struct{ before, after string }{
 	leavesIdle:    {"leaves '", "' untested"},
 	reachesCover:  {"reaches '", "'"},
 	reachesHazard: {"reaches the hazard '", "'"},
+	reachesFairly: {"uses Fair to rule out a livelock for '", "'"},
 	upholds:       {"upholds ", ""},
 	violates:      {"violates ", ""},
 	isConstant:    {"cannot violate ", ""},

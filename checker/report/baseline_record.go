@@ -41,6 +41,7 @@ const (
 	leavesIdle factKind = iota // a step of a Go model
 	reachesCover
 	reachesHazard
+	reachesFairly // a goal of a Go model, on every fair run
 	upholds
 	violates
 	isConstant  // no rule can violate the invariant
