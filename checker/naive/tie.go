@@ -26,6 +26,24 @@ type TieFinder struct {
 
 // First returns the first tie if the steps are taken at the given times, or nil.
 func (f TieFinder) First(times []*big.Rat) *Tie {
+	return f.find(times, func(timeBound) bool { return true })
+}
+
+// Essential returns the first tie that no later times avoid, or else the first tie, or nil.
+// A small margin ends such a tie, whereas it would only move another.
+func (f TieFinder) Essential(times []*big.Rat) *Tie {
+	isUnavoidable := func(deadline timeBound) bool {
+		table := f.timetableAt(times)
+		return table == nil || !table.keepGap(deadline, f.gaps()[0])
+	}
+	if tie := f.find(times, isUnavoidable); tie != nil {
+		return tie
+	}
+	return f.First(times)
+}
+
+// find returns the first tie whose loser has a wanted deadline, or nil.
+func (f TieFinder) find(times []*big.Rat, wanted func(timeBound) bool) *Tie {
 	at := append([]*big.Rat{new(big.Rat)}, times...) // by step, from the start state
 	clocks := newTimer(f.Run.machine)
 	timers := f.Run.Timers()
@@ -41,7 +59,7 @@ func (f TieFinder) First(times []*big.Rat) *Tie {
 			}
 
 			instance, enabled := f.instanceOf(clocks, loser, step)
-			if !enabled || f.survivesSwap(times, step, loser, instance) {
+			if !enabled || f.survivesSwap(times, step, loser, instance) || !wanted(deadline) {
 				continue
 			}
 			if told, err := f.walkBefore(step).Outlook(instance); err == nil {
@@ -108,11 +126,10 @@ func (f TieFinder) Avoid(times []*big.Rat) []*big.Rat {
 	if f.First(times) == nil {
 		return times
 	}
-	table := newTimetable(f.Run.machine, f.Run.path[0].after, f.Delay).after(f.Run.path[1:]...)
+	table := f.timetableAt(times)
 	if table == nil {
 		return nil
 	}
-	table.times = append([]*big.Rat{new(big.Rat)}, times...)
 
 	var widest []*big.Rat
 	for _, gap := range f.gaps() {
@@ -123,6 +140,22 @@ func (f TieFinder) Avoid(times []*big.Rat) []*big.Rat {
 		widest = separated
 	}
 	return widest
+}
+
+// timetableAt returns the run's timetable with the given times, or nil if it has none.
+func (f TieFinder) timetableAt(times []*big.Rat) *timetable {
+	table := newTimetable(f.Run.machine, f.Run.path[0].after, f.Delay).after(f.Run.path[1:]...)
+	if table != nil {
+		table.times = append([]*big.Rat{new(big.Rat)}, times...)
+	}
+	return table
+}
+
+// keepGap tightens a deadline by a gap, and reports whether it has found times that meet it.
+func (t *timetable) keepGap(deadline timeBound, gap *big.Rat) bool {
+	deadline.limit = new(big.Rat).Sub(deadline.limit, gap)
+	t.bounds = append(t.bounds, deadline)
+	return deadline.limit.Sign() >= 0 && (t.solve(false) || t.solve(true))
 }
 
 // separate returns times at which each tie has become a gap, or nil.
@@ -138,11 +171,7 @@ func (f TieFinder) separate(table timetable, gap *big.Rat) []*big.Rat {
 		if tie == nil {
 			return times
 		}
-
-		bound := tie.deadline
-		bound.limit = new(big.Rat).Sub(bound.limit, gap)
-		table.bounds = append(table.bounds, bound)
-		if bound.limit.Sign() < 0 || !table.solve(false) && !table.solve(true) {
+		if !table.keepGap(tie.deadline, gap) {
 			return nil
 		}
 	}

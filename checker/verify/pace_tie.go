@@ -39,12 +39,12 @@ func (p *Plan) withoutTies(property string, t *checker.Trace) *checker.Trace {
 	return &untied
 }
 
-func (p *Plan) firstTie(violation *checker.PropertyResult) *naive.Tie {
+func (p *Plan) tieOf(violation *checker.PropertyResult) *naive.Tie {
 	finder := p.tieFinder(violation.Name, violation.Trace)
 	if finder == nil {
 		return nil
 	}
-	return finder.First(violation.Trace.Times)
+	return finder.Essential(violation.Trace.Times)
 }
 
 // noteTie names a tie that remains in the run that a report shows.
@@ -53,10 +53,10 @@ func (p *Plan) noteTie(r *report.Report) {
 	if violation == nil || !canPace(violation.Trace) || p.Request.Cover != "" || p.Request.HasRequirements() {
 		return
 	}
-	if p.firstTie(violation) == nil { // pacing costs more, and adds no tie
+	if p.tieOf(violation) == nil { // pacing costs more, and adds no tie
 		return
 	}
-	tie := p.firstTie(r.Paced(violation))
+	tie := p.tieOf(r.Paced(violation))
 	if tie == nil {
 		return
 	}
@@ -64,7 +64,8 @@ func (p *Plan) noteTie(r *report.Report) {
 	name := func(s naive.RunStep) string { return `"` + cmp.Or(s.Say, s.String()) + `"` }
 	r.Tie = name(tie.Winner) + " and " + name(tie.Loser) + " are due at the same moment."
 	note := r.Tie + " Either can come first, and this run needs them in that order."
-	if !r.Library {
+	sharesDelay := tie.Winner.Rule == tie.Loser.Rule
+	if !r.Library && !sharesDelay {
 		note += " To rule it out, give " + tie.Loser.Rule + " a shorter delay."
 	}
 	r.Notes = append(r.Notes, note)
