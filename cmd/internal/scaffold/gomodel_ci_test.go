@@ -60,6 +60,9 @@ var goStarterEdits = []struct {
 	{"the token comes from storage", []string{"Token: s.Issued", "Token: s.Highest + 1"}, staleWrite},
 	{"the counter rises only on release", []string{"s.Issued++", "", goRelease, goRelease + "\ns.Issued++"}, staleWrite},
 	{"a token is used again after its release", []string{goRelease, "if holds(*s) {\ns.Owner = 0\ns.Issued--\n}"}, staleWrite},
+	{"the token rises only when the holder changes", []string{
+		"Highest uint8", "Last, Highest uint8", "s.Issued++", "if s.Last != id {\ns.Issued++\n}\ns.Last = id",
+	}, staleWrite},
 	{"the counter wraps around", []string{"s.Issued++", "s.Issued = s.Issued%2 + 1"}, staleWrite},
 	{"expiry deletes the counter", []string{goExpiry, goExpiry + "\ns.Issued = 0"}, staleWrite},
 	{"release deletes the counter", []string{goRelease, goRelease + "\ns.Issued = 0"}, staleWrite},

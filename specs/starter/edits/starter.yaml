@@ -45,6 +45,26 @@
   checks:
     - {flags: --fencing, violates: no-stale-write}
 
+- name: increment the version only when the holder changes
+  why: A client that acquires the row again keeps its token, so its delayed write can undo its next one.
+  replace:
+    - ["  stale: boolean; ", "  last: client;  --! owner service\n  stale: boolean; "]
+    - ["version := version + 1; ", "if isundefined(last) | last != c then version := version + 1; end; last := c; "]
+  checks:
+    - {flags: --fencing --faults delay=1, violates: no-stale-write}
+    - {flags: "--fencing --faults pause,crash"}
+
+- name: a crashed client never restarts, and the goal says so
+  why: The lock is not stuck if nobody is left to acquire it.
+  replace:
+    - ["  stale: boolean; ", "  dead: array [client] of boolean;  --! owner environment\n  stale: boolean; "]
+    - ["stale := false;", "stale := false; clear dead;"]
+    - ["==> begin reset(c); end;", "==> begin reset(c); dead[c] := true; end;"]
+    - ["phase[c] = idle &", "phase[c] = idle & !dead[c] &"]
+    - ["do turn[c] != 0 end", "do turn[c] != 0 | dead[c] end"]
+  checks:
+    - {flags: --fencing}
+
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:

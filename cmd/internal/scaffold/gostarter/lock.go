@@ -120,6 +120,7 @@ func lockModel(fenced bool) *gomodel.Model[lockState] {
 	m.Invariant("grant-exclusion", func(s lockState) bool { return !s.Client[0].Leased || !s.Client[1].Leased })
 	m.Invariant("no-wrong-refusal", func(s lockState) bool { return !s.LockedOut })
 	// Every turn can be granted and ended. An empty Owner would not show that anyone can acquire the lock.
+	// If your clients can stop for good, also accept a state in which they all have.
 	m.Recoverable("recoverable", func(s lockState) bool {
 		return s.Turns == maxTurns && !s.Client[0].Leased && !s.Client[1].Leased
 	})
