@@ -277,6 +277,22 @@
     - {flags: --faults pause, warns: Resume}
     - {flags: "", violates: no-stale-write}
 
+- name: have one client
+  why: Its delayed write can undo its next one. Overtake postpones a write, and does not cancel it.
+  replace:
+    - &oneClient ["CLIENTS: 2;", "CLIENTS: 1;"]
+  checks:
+    - {flags: --faults delay, violates: no-stale-write}
+    - {flags: --fencing --faults delay}
+
+- name: never deliver an overtaken write
+  why: Overtake then cancels it, so the SAFE must be marked.
+  replace:
+    - *oneClient
+    - ["if passed[c].turn != 0 then sent[c] := passed[c]; clear passed[c]; end;", ""]
+  checks:
+    - {flags: --faults delay, warns: Overtake}
+
 - name: release without waiting for the response
   why: The next holder can write first, without any fault.
   replace:

@@ -40,10 +40,15 @@ func (g *graph) withdrawnBefore(delivery *syntax.Rule, reported map[*syntax.Rule
 	isMessage := func(v *syntax.VarDecl) bool { return awaited[v] && g.body(delivery).writes[v] && !inStorage(v) }
 	changesMessage := func(r *syntax.Rule) bool { return g.body(r).writes.any(isMessage) }
 
+	postpones := map[*syntax.Rule]bool{}
+	for _, r := range g.model.Rules {
+		postpones[r] = changesMessage(r) && g.setsAside(r, delivery, isMessage)
+	}
+
 	// A fault such as a lost message may drop the write. A pause may not.
 	isSuspect := func(r *syntax.Rule) bool {
 		mayDrop := g.delivers(r) || r.Ann.Atomic || (isFault(r) && !stalls(r))
-		return !mayDrop && !reported[r] && changesMessage(r)
+		return !mayDrop && !postpones[r] && !reported[r] && changesMessage(r)
 	}
 	if !g.anyRule(isSuspect) {
 		return nil
@@ -75,6 +80,19 @@ func (g *graph) withdrawnBefore(delivery *syntax.Rule, reported map[*syntax.Rule
 		}
 	}
 	return all
+}
+
+// setsAside reports whether a rule always moves a whole message to another variable of the network,
+// which the delivery reads. The write then arrives later.
+func (c *code) setsAside(r, delivery *syntax.Rule, isMessage func(*syntax.VarDecl) bool) bool {
+	return slices.ContainsFunc(r.Body, func(s syntax.Stmt) bool {
+		move, ok := s.(*syntax.Assign)
+		if !ok || move.Src.Of().Simple() {
+			return false
+		}
+		from, to := stateVariable(move.Src), stateVariable(move.Dst)
+		return isMessage(from) && c.body(delivery).reads[to] && to.Owner == syntax.OwnerNetwork
+	})
 }
 
 // onlyMarksParty reports whether a fault only sets a mark such as paused[c] or cut[c], and leaves
