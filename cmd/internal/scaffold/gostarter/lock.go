@@ -144,6 +144,7 @@ func (s *lockState) newWrite(c int) lockWrite {
 }
 
 // recordWrite belongs in every step in which storage receives a write.
+// If you add a second resource, give it its own Highest and LastWriter.
 func (s *lockState) recordWrite(w lockWrite, accepted bool) {
 	if accepted {
 		s.Stale = s.Stale || w.Turn < s.LastWriter
