@@ -158,6 +158,10 @@ func (*Table) confirmStoredProperties(_ *row, c *cell, searches *followUps) {
 	if len(c.unconfirmed()) == 0 || c.result.Verdict() != checker.Unsafe.String() {
 		return
 	}
+	// A cell that was SAFE fails whatever else it violates, and a bug can multiply the states.
+	if c.stored.Verdict == checker.Safe.String() && c.brokenProperty() != nil {
+		return
+	}
 	searches.add(c.fullCheck(), func(result *report.Compared) {
 		c.learn(result, report.SameRuns)
 		if left := c.unconfirmed(); len(left) > 0 && c.brokenProperty() == nil {

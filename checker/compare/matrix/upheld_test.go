@@ -275,3 +275,27 @@ func TestNewViolationBesideAStoredOneIsNamed(t *testing.T) {
 		t.Error("the note outlasts an update")
 	}
 }
+
+func TestCellThatWasSafeFailsWithoutAnUnlimitedSearch(t *testing.T) {
+	t.Chdir(t.TempDir())
+	for _, stored := range []struct {
+		edit     []string
+		searches int
+	}{
+		{[]string{"stale := true", "stale := count > 35"}, 0},
+		{[]string{"stale := true", "twice := true; stale := count > 35"}, 1},
+	} {
+		req := tableOf("pause", withEdits(t, stored.edit...))
+		req.Stored = store(t, req)
+		withEdits(t)
+		req.MaxStates = 10 // leaves the other properties undecided
+		table, checks := runGate(t.Context(), t, req)
+
+		var searches followUps
+		r := table.rows[0]
+		table.confirmStoredProperties(r, r.cells[0], &searches)
+		if got, failed := len(searches.record), checks.Checks[0].Failed(); got != stored.searches || !failed {
+			t.Errorf("was %s: %d searches, want %d; failed: %t", r.cells[0].stored.Cell, got, stored.searches, failed)
+		}
+	}
+}
