@@ -2,6 +2,8 @@ package main
 
 import (
 	"encoding/json"
+	"maps"
+	"path"
 	"testing"
 )
 
@@ -9,11 +11,12 @@ import (
 // can read what later releases write, but this release must describe all of its own.
 func closedSchema(t *testing.T, text string) []byte {
 	t.Helper()
-	var schema any
+	var schema map[string]any
 	if err := json.Unmarshal([]byte(text), &schema); err != nil {
 		t.Fatal(err)
 	}
-	closeObjects(schema)
+	definitions, _ := schema["$defs"].(map[string]any)
+	closeObjects(schema, definitions)
 	closed, err := json.Marshal(schema)
 	if err != nil {
 		t.Fatal(err)
@@ -21,15 +24,16 @@ func closedSchema(t *testing.T, text string) []byte {
 	return closed
 }
 
-func closeObjects(node any) {
+func closeObjects(node any, definitions map[string]any) {
 	switch node := node.(type) {
 	case []any:
 		for _, child := range node {
-			closeObjects(child)
+			closeObjects(child, definitions)
 		}
 	case map[string]any:
+		inlineExtended(node, definitions)
 		for _, child := range node {
-			closeObjects(child)
+			closeObjects(child, definitions)
 		}
 		// Without a type, the keys are only those of a condition.
 		_, listsKeys := node["properties"]
@@ -39,4 +43,19 @@ func closeObjects(node any) {
 			node["additionalProperties"] = false
 		}
 	}
+}
+
+// inlineExtended copies a definition into a node that adds keys to it, which the closed definition would reject.
+func inlineExtended(node, definitions map[string]any) {
+	reference, _ := node["$ref"].(string)
+	base, refers := definitions[path.Base(reference)].(map[string]any)
+	keys, extends := node["properties"].(map[string]any)
+	if !refers || !extends {
+		return
+	}
+	inherited, _ := base["properties"].(map[string]any)
+	maps.Copy(keys, inherited)
+	node["type"] = base["type"]
+	node["allOf"] = []any{map[string]any{"required": base["required"]}}
+	delete(node, "$ref")
 }
