@@ -58,7 +58,8 @@ func segments(all []element, class string) string {
 	var found []string
 	for _, e := range having(all, `class="`+class+`"`) {
 		way := map[string]string{"none": "-", "forward": ">", "back": "<"}[e.attribute("dir")]
-		if e.attribute("arrowhead") == "tee" {
+		tip := map[string]string{">": "arrowhead", "<": "arrowtail"}[way] // Graphviz draws only that end
+		if way != "-" && e.attribute(tip) == "tee" {
 			way += "|"
 		}
 		found = append(found, at[e.from]+way+at[e.to])
@@ -88,6 +89,9 @@ func TestArrowsOfLanesLeadFromSenderToReceiver(t *testing.T) {
 	steps[1].Args = []checker.Arg{{Value: "n1"}}
 	if got, want := arrows()[0], "2,0-2,1 2,1-2,2 2,2>2,3 3,0<3,1 3,1-3,2 3,2-3,3"; got != want {
 		t.Errorf("with a node: got %q, want %q", got, want)
+	}
+	if got := arrows()[1]; !strings.Contains(got, "<|") {
+		t.Errorf("a lost message that points backwards has no bar: %q", got)
 	}
 	says(t, graphviz.Lanes, r, q, "1. requests", "node n1")
 }
