@@ -3,6 +3,7 @@
 package browser
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -25,6 +26,29 @@ func TestFirstScreenShowsTheRaceAndItsRepair(t *testing.T) {
 			b.exists("#repairs li")
 			b.shoot("first-screen") // docs/studio.png is its top
 		}
+	}
+}
+
+func TestFirstScreenShowsTheStatusAndThePause(t *testing.T) {
+	for _, screen := range [][2]int64{{1366, 768}, {390, 844}} {
+		b := open(t, inProgram(), "", look{screen[0], "light"})
+		b.do(chromedp.EmulateViewport(screen[0], screen[1]))
+		b.exists(".other .scope .except")
+		b.inView(".selected .lock-figures", ".other .lock-figures")
+		b.says(".selected .lock-figures", "Lock broken")
+		for _, figure := range []string{"Token 2", "Storage’s token 2", "Waiting 0"} {
+			b.says(".other .lock-figures", figure)
+		}
+		for _, pane := range []string{".selected", ".other"} {
+			if screen[0] > 390 { // a phone has the steps below the settings
+				b.inView(pane + " .row[aria-current]")
+			}
+			b.until(`$("` + pane + ` .row.fault").getBoundingClientRect().top >= $("` + pane + ` .heads").getBoundingClientRect().bottom`)
+		}
+		b.shoot(fmt.Sprint("status-", screen[0]))
+
+		b.press(kb.Home)
+		b.says(".other .lock-figures", "Token none")
 	}
 }
 

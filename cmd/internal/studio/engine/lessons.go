@@ -95,6 +95,26 @@ var lessons = []Lesson{
 			{ID: "lock-index", Text: "Consul, LockIndex of a key that is deleted: tokens repeat.", Setup: Setup{Protocol: "consul-lock-index"}, Timing: "any", Verdict: "unsafe"},
 		},
 	},
+	{
+		ID: "time-ids", Title: "Snowflake ids and ULIDs as tokens",
+		Text: []string{
+			"A Snowflake id or a ULID begins with a timestamp, so it looks like a rising number. But a token must rise in the order of the grants.",
+			"Within one millisecond, ULIDs and the ids of different Snowflake generators come in any order. A clock that jumps back gives lower ids too.",
+			"An id works if the lock service issues it with the grant, from one generator whose ids never decrease.",
+		},
+		Claims: []Claim{
+			{ID: "snowflake", Text: "Snowflake ids from two generators: a later grant can get a lower token.", Setup: timeID("snowflake", "2", "with-grant"), Timing: "any", Verdict: "unsafe", Violated: []string{"tokens-increase"}},
+			{ID: "ulid", Text: "ULIDs, even from one generator: the same.", Setup: timeID("ulid", "1", "with-grant"), Timing: "any", Verdict: "unsafe", Violated: []string{"tokens-increase"}},
+			{ID: "late-id", Text: "A client pauses before it generates its id: a stale write is accepted.", Setup: timeID("snowflake", "1", "later"), Timing: "any", Verdict: "unsafe", Violated: []string{"no-stale-write"}},
+			{ID: "one-generator", Text: "Snowflake ids from one generator with a steady clock, issued with the grant: no stale write.", Setup: timeID("snowflake", "1", "with-grant"), Timing: "any", Verdict: "safe"},
+		},
+	},
+}
+
+// timeID is a fenced lease with one pause, whose tokens are time-based ids.
+func timeID(token, generators, taken string) Setup {
+	params := map[string]string{"guard": "reject-lower", "token": token, "generators": generators, "taken": taken}
+	return Setup{Protocol: "ttl", Params: params, Faults: "pause=1"}
 }
 
 // ttl is a lease with one pause.

@@ -28,8 +28,7 @@ export function Inspector({ run: { view, moments, writes }, now }) {
     `${w.client}, step ${w.step}${w.resource && `, resource ${w.resource}`}`, w.token, html`<b class=${toneOf(w)}>${verdicts[toneOf(w)]}</b>`, w.reason,
   ]);
   return html`<div class="inspector">
-    ${m.status && html`<p id="lock-status"><span class="badge">${m.status}</span> ${sentence(m.says)} <span class="soft">
-      Latest token: ${m.token || 'none'}. Highest at storage: ${m.lowest || 'none'}. Clients waiting: ${m.waiting}.</span></p>`}
+    ${m.status && html`<p id="lock-status"><span class="badge">${m.status}</span> ${sentence(m.says)}</p>`}
     ${table('beliefs', ['Client', 'Believes it holds', 'Holds', 'Token', 'Lease left'], clients)}
     ${table('writes', ['Write', 'Token', 'Result', 'Reason'], arrived)}
     ${table('changes', ['Changed variable', 'Before', 'After'], view.steps[now - 1]?.changes ?? [])}

@@ -1,11 +1,19 @@
 // @ts-check
-// One run on screen: its outcome, its timeline and its steps.
+// One run on screen: its outcome, its timeline, its status and its steps.
 
 import { html } from './vendor/preact.js';
 import { Lanes } from './lanes.js';
 import { judge, signs, stepIn } from './outcome.js';
 import { OutOfDate } from './parts.js';
 import { Timeline } from './timeline.js';
+
+/** The four figures of the lock after the current step. @param {{moment: Run['moments'][number]}} props */
+function Status({ moment }) {
+  const figures = [
+    ['Lock', moment.status], ['Token', moment.token || 'none'], ['Storage’s token', moment.lowest || 'none'], ['Waiting', moment.waiting],
+  ];
+  return html`<dl class="lock-figures">${figures.map(([name, value]) => html`<div><dt>${name}</dt> <dd>${value}</dd></div>`)}</dl>`;
+}
 
 /**
  * role is "selected" or "other" where two runs stand side by side. span is the length
@@ -24,6 +32,7 @@ export function Pane({ run, title, step, onStep, stale, evidence, role = '', spa
       <p>${!outcome.uneventful && html`<button class="link" data-go="outcome" onClick=${() => onStep(null)}>Step ${outcome.step}</button> `}${outcome.text}</p>
       <p class="scope">${outcome.scope}${'except' in outcome && outcome.except && html` <span class="except">${outcome.except}.</span>`}</p>
       ${span && timed ? html`<${Timeline} ...${{ run, now, span }} />` : null}
+      ${run.moments[now]?.status && html`<${Status} moment=${run.moments[now]} />`}
     </div>
     ${children ?? html`<${Lanes} ...${{ run, now, onStep }} label="Steps: ${title}" />`}
   </div>`;
