@@ -11,8 +11,7 @@ import (
 func TestCausesAreChainsOfTurningPoints(t *testing.T) {
 	r := unsafe()
 	wantAll(t, render(t, "text", r, TextOptions{}),
-		"Cause: 3 c1 stops -> 4 the lease of c1 runs out; c1 is not told -> 5 c2 is granted the lock with token 2 -> 8 the write of c2",
-		"-> 11 the write of c1 reaches storage, token 1 1 c1 is granted the lock with token 1 -> 4 Would")
+		"Cause: step 3 leads to step 11, through steps 4, 5 and 8 step 1 leads to step 4 Would")
 	q := r.Violation()
 	q.Trace.Flows, q.Trace.Decisive = nil, nil
 	if got := scene.New(r, q).Chains(); got != nil {

@@ -56,15 +56,17 @@ func Example() {
 	//   Acquire c2
 	//
 	// UNSAFE  one-holder is violated
-	//
-	// lock.m
-	// one-holder is violated after 2 steps, without any fault.
+	// held[c1] & held[c2] -> c1 = c2 is false: held[c1] = true, held[c2] = true
 	//
 	//   0  start: start state 1
 	//   1  Acquire(c: c1)
 	//        held[c1]: false -> true
 	//   2  Acquire(c: c2)   <-- VIOLATION
 	//        held[c2]: false -> true
+	//
+	// Details ------------------------------------------------------------------------
+	// lock.m
+	// one-holder is violated after 2 steps, without any fault.
 	//
 	// Why false:    held[c1] & held[c2] -> c1 = c2 is false: held[c1] = true, held[c2]
 	//               = true

@@ -20,8 +20,8 @@ type TextOptions = term.TextOptions
 // Text writes a result for a terminal, 80 columns wide.
 func Text(w io.Writer, r *report.Report, opt TextOptions) error { return text.Result(w, r, opt) }
 
-// TextVerdict writes the first part of [Text]: the verdict and the trace. It can
-// run before the repairs and the margin are computed.
+// TextVerdict writes the first part of [Text]: the verdict and, if brief, the key steps.
+// It can run before the repairs and the margin are computed.
 func TextVerdict(w io.Writer, r *report.Report, opt TextOptions) error {
 	return text.Verdict(w, r, opt)
 }

@@ -48,7 +48,7 @@ func TestALockThatNobodyHoldsNeedNotBeFree(t *testing.T) {
 	for _, row := range s.Belief.Rows() {
 		rows = append(rows, strings.Join(row[:], " "))
 	}
-	if want := "Real owner: A after 2, none but not free after 3"; !strings.Contains(strings.Join(rows, "\n"), want) {
+	if want := "Real owner: A after step 2, nobody (but the lock is not free) after step 3"; !strings.Contains(strings.Join(rows, "\n"), want) {
 		t.Errorf("%q, want %q", rows, want)
 	}
 }

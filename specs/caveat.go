@@ -68,3 +68,12 @@ func hasAll(params, wanted map[string]string) bool {
 	}
 	return true
 }
+
+// A Contrast says why a lock fails, where its cell alone would compare unfairly with another lock's.
+type Contrast struct {
+	Faults []string `yaml:"faults"` // one of these kinds breaks the lock
+	// Beside, if set, limits it to tables in which this entry is SAFE under that fault. Text then
+	// replaces that entry's caveat about the fault.
+	Beside string `yaml:"beside"`
+	Text   string `yaml:"text"` // a sentence, in which {lock} stands for the entry's name
+}

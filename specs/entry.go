@@ -90,6 +90,8 @@ type Entry struct {
 	// Prevention says, by fault kind, how a deployment avoids that fault. It is shown as a note if
 	// the counterexample has the fault, and is inherited like NotApplicable.
 	Prevention map[string]string `yaml:"prevention"`
+	// Contrasts are notes for a table that also has other kinds of lock. They are not inherited.
+	Contrasts []Contrast `yaml:"contrasts"`
 	// Token says how the product's users get a fencing token, as sentences. It is shown where fencing helps.
 	Token   string   `yaml:"token"`
 	Repairs []Repair `yaml:"repairs"` // candidates; each is checked before it is suggested

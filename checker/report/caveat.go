@@ -21,7 +21,7 @@ type Caveat struct {
 	Problem string `json:"-"`
 	// Unfinished says that the search for caveats ended early, so that some may be missing.
 	Unfinished bool `json:"-"`
-	// About identifies the caveats that can keep a gate from passing.
+	// About identifies the caveats that can keep a gate from passing, or that a table states elsewhere.
 	About Topic `json:"-"`
 
 	// A caveat about one rule of a user's model also has these parts of Text by themselves.
@@ -38,6 +38,8 @@ type Topic uint8
 const (
 	AboutConstantInvariant Topic = iota + 1 // no rule can violate the invariant that Step names
 	AboutNoWrite                            // storage never accepts a write
+	AboutTableFaults                        // the model lacks some faults of its table
+	AboutTableSetting                       // a setting of the table does not apply to the model
 )
 
 // Assumption returns the caveat that a SAFE assumes a condition. more holds further sentences.

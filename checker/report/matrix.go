@@ -22,6 +22,22 @@ type Matrix struct {
 	EveryFault bool
 	// Gate is nil unless the cells were held to an expectation, a baseline or --fail-on.
 	Gate *Gate
+	// CheckedWith has a phrase, such as "2 clients", for each of the Notes that states a size or a
+	// setting. People get these in one sentence.
+	CheckedWith map[string]TableSetting
+}
+
+// A TableSetting is a size or a flag that a table was checked with.
+type TableSetting struct {
+	Text   string // follows "Checked with"
+	Partly bool   // it applies only to some protocols, as Text says
+}
+
+// A Contrast explains UNSAFE cells that would make a protocol look worse than the others.
+type Contrast struct {
+	Text string // a sentence, in which {lock} stands for the protocol's name
+	// Covers is the text of another protocol's caveat that Text states too, or empty.
+	Covers string
 }
 
 // HasGoModel reports whether a row is a Go model, so that no command line can repeat the table.
@@ -38,6 +54,11 @@ type MatrixRow struct {
 	GoModel  bool   // the model is written in Go, so its cells have no Command
 	Cells    []MatrixCell
 	Caveats  map[string]CaveatList // by [MatrixCell.Faults]
+
+	// AddsFencing says that the protocol has its guard only from the table's --fencing.
+	AddsFencing bool
+	// Contrasts are only for people.
+	Contrasts []Contrast
 
 	// Workload and Writes describe the job as those flags do. Workload is empty if it is unknown.
 	Workload, Writes string

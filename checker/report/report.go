@@ -7,6 +7,7 @@ package report
 
 import (
 	"fmt"
+	"slices"
 
 	"lockcheck/checker"
 )
@@ -26,6 +27,8 @@ type Report struct {
 	Origins  []string           // how the product's options and a config file were read
 	Sources  []Source           // the places in config files of the values in effect
 	Notes    []string           // remarks on this verdict
+	// Background lists those of the Notes that bear neither on the request nor on the run that is shown.
+	Background []string
 
 	// Roles lists, for the roles of reads and writes, the numbers of the rules that have them. Phase is
 	// the variable that has the role "phase", if any. Both include conventional names.
@@ -149,6 +152,14 @@ func (r *Report) Violation() *checker.PropertyResult {
 	return shown
 }
 
+// Involves reports whether a kind of fault occurs in the counterexample or, without one, in the check.
+func (r *Report) Involves(fault string) bool {
+	if q := r.Violation(); q != nil {
+		return slices.ContainsFunc(q.Trace.Steps, func(step checker.Step) bool { return step.Fault == fault })
+	}
+	return slices.ContainsFunc(r.Config.Faults, func(f Fault) bool { return f.Kind == fault })
+}
+
 // Paced returns a violated property of r with the run that text and pictures show. In a timed
 // check, the rival acquires the lock as soon as it can, and a fault lasts as long as it may,
 // which can take more steps than q.Depth. q may be nil.
@@ -236,6 +247,9 @@ type Config struct {
 	Minor []string
 	// Changed is what sets this lock apart from the one that its name stands for.
 	Changed ChangedSettings
+	// Fencing is the parameter that --fencing has set, or would set. It is zero if the request or
+	// the lock chooses its guard in another way.
+	Fencing ChangedSetting
 }
 
 // ChangedSettings are the settings that a request changed.

@@ -64,6 +64,8 @@ type Request struct {
 	Fencing bool
 	// NoFencing, unless Fencing is set, switches off a fencing guard that the protocol has by default.
 	NoFencing bool
+	// GuardByFencing says that the guard in Params has replaced Fencing. It changes only the words of a result.
+	GuardByFencing bool
 
 	// Deadlock says which states are deadlocks. If nil, a protocol has none and a
 	// plain Murphi model has those that Rumur reports.

@@ -195,6 +195,7 @@ var Settings = []*Setting{
 	// Only programs set these.
 	{Scope: Resolved, field: func(r *Request) any { return &r.Untimed }},   // --timing sets it too
 	{Scope: Resolved, field: func(r *Request) any { return &r.NoFencing }}, // and --fencing=false this
+	{Scope: Resolved, field: func(r *Request) any { return &r.GuardByFencing }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Literal }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Origins }},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Sources }},

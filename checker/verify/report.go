@@ -79,6 +79,12 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	}
 	if remark := p.remark(); remark != "" && res.Verdict != checker.Incomplete {
 		r.Notes = append(r.Notes, remark)
+
+		// Other faults qualify a SAFE, but only distract from a run that needs none of them.
+		suggested := p.Target.entry().RemarkSuggests
+		if suggested != nil && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves) {
+			r.Background = append(r.Background, remark)
+		}
 	}
 	if v := r.Violation(); v != nil && v.Trace != nil {
 		for _, step := range v.Trace.Steps {
@@ -135,10 +141,14 @@ func (p *Plan) checksum() string {
 // check: fault kinds that the model lacks, and settings that do not apply to it.
 func TableCaveats(faults, settings []string) (all report.CaveatList) {
 	if len(faults) > 0 {
-		all = append(all, caveat.NotModelled(faults))
+		lacking := caveat.NotModelled(faults)
+		lacking.About = report.AboutTableFaults
+		all = append(all, lacking)
 	}
 	for _, setting := range settings {
-		all = append(all, caveat.NoEffect(setting, "on this protocol"))
+		skipped := caveat.NoEffect(setting, "on this protocol")
+		skipped.About = report.AboutTableSetting
+		all = append(all, skipped)
 	}
 	return all
 }

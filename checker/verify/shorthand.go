@@ -108,6 +108,7 @@ func (p *Plan) applyFencing() error {
 		return refuse(p.whyNoFencing() + p.otherGuardHint(flag))
 	}
 	Param(flag, guard)(req)
+	req.GuardByFencing = true
 	return nil
 }
 

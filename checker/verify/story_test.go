@@ -97,7 +97,7 @@ invariant "one" exists c: client do at[c] != 2 end;`
 }
 
 func TestExampleIsTheSurvivedRace(t *testing.T) {
-	for _, name := range []string{"ttl-fencing", "ttl-in-store", "k8s-lease-fencing"} {
+	for name, guard := range map[string]string{"ttl-fencing": "fencing", "ttl-in-store": "--guard in-store", "k8s-lease-fencing": "fencing"} {
 		for _, options := range [][]Option{{Faults("pause")}, {Timed(), Faults("pause=1"), Param("max-pause", "40s")}} {
 			p, r := checkLibrary(t, name, options...)
 			q, err := p.Example(t.Context(), r)
@@ -108,7 +108,7 @@ func TestExampleIsTheSurvivedRace(t *testing.T) {
 			if p.Request.Timed {
 				before = "40s" // the pause has its full length
 			}
-			if !strings.Contains(got, "Apply:B") || !strings.HasSuffix(got, before+" Resume:A Write:A Refuse:A") || !strings.HasPrefix(q.Name, "without --guard") || (q.Trace.Times != nil) != p.Request.Timed {
+			if !strings.Contains(got, "Apply:B") || !strings.HasSuffix(got, before+" Resume:A Write:A Refuse:A") || !strings.HasPrefix(q.Name, "without "+guard) || (q.Trace.Times != nil) != p.Request.Timed {
 				t.Errorf("%s: %s: %s", name, q.Name, got)
 			}
 		}

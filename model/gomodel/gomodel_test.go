@@ -183,7 +183,7 @@ func TestDeadlock(t *testing.T) {
 func TestTraceShowsChangesAndBeliefs(t *testing.T) {
 	wantText(t, check(t, lease(false)), out.TextOptions{Full: true},
 		"A acquires the lock Issued: 0 -> 1 Owner: 0 -> 1 Token[0]: 0 -> 1 Grants: 0 -> 1 Turn[0]: 0 -> 1 2 ! pause: A pauses past its lease Owner: 1 -> 0 3",
-		"Believed to hold: A after 1-5, B after 3-5", "Real owner: A after 1, none after 2, B after 3-5")
+		"Believed to hold: A after steps 1-5, B after steps 3-5", "Real owner: A after step 1, nobody after step 2, B after steps 3-5")
 }
 
 func TestStepsAppearAtTheirParty(t *testing.T) {

@@ -11,6 +11,8 @@ not-applicable:
 verdict: unsafe
 recipe: redis
 prevention: {reap: "Redis can evict a lock when full. Set maxmemory-policy noeviction."}
+contrasts: &no-timeout
+  - {faults: [partition], beside: redlock, text: "redlock is SAFE in a partition only with a request timeout, which {lock} and the library node-redlock lack."}
 replacement:
   faults: [failover, restart, stale-leader]
   title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, lock in the job's own transaction
@@ -288,6 +290,7 @@ notes:
 versions: Redis 7.0
 run-against: Redis 7.0
 verdict: unsafe
+contrasts: *no-timeout
 token: INCR a counter in the script that acquires the lock, and use it as the token.
 caveats:
   - &no-token

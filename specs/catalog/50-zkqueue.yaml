@@ -11,6 +11,8 @@ restricted-by:
   - {params: {hits: waiters}, text: faults never hit a holder}
 shared-caveats:
   - {kind: assumed, when: {parent: container}, selected: no-wrong-release, assumes: "each znode's name contains a GUID, so that a sequence number which returns names another znode"}
+contrasts: &session-expires
+  - {faults: [partition, restart, failover], text: "A partition, restart or failover breaks {lock} only if the session expires."}
 verdict: unsafe
 recipe: curator
 language: java
@@ -224,6 +226,7 @@ limits:
 versions: Curator 5.7, ZooKeeper 3.9
 run-against: Curator 5.7.1
 verdict: unsafe
+contrasts: *session-expires
 token: Use the czxid of your own znode as the token; a subclass can get its path from the protected getLockPath().
 ---
 name: kazoo
@@ -243,6 +246,7 @@ recipe: kazoo
 language: python
 run-against: kazoo 2.11.0
 verdict: unsafe
+contrasts: *session-expires
 token: Use the czxid of your own znode, lock.node under lock.path, as the token.
 caveats:
   - {kind: assumed, when: {resend: "yes"}, faults: [loss, partition], assumes: release() retries without limit, text: "If your command_retry can give up, use --resend no."}

@@ -70,6 +70,8 @@ type column struct {
 	skipped  []setting         // those that do not
 	refusal  error             // about a number that is out of its range
 	resolved verify.Request    // has the caveats and sources of the product's options
+
+	addsFencing bool // params has its guard from --fencing
 }
 
 // A row is the cells of a column with one guard. Only the whole library's table has several guards.
@@ -149,7 +151,8 @@ func New(req Request) (*Table, error) {
 		t.Notes = append(t.Notes, "Where one fault suffices, the steps under combined faults may be those under that fault.")
 	}
 	if len(t.reduced) > 0 {
-		t.Notes = append(t.Notes, fmt.Sprintf("Checked with %d nodes: %s. --full uses the default number.", smallCluster, strings.Join(t.reduced, ", ")))
+		t.noteSetting(fmt.Sprintf("%d nodes: %s. --full uses the default number", smallCluster, strings.Join(t.reduced, ", ")),
+			report.TableSetting{Text: fmt.Sprintf("%d nodes for %s (--full uses more)", smallCluster, phrase.And(t.reduced)), Partly: true})
 	}
 	return t, nil
 }
@@ -210,6 +213,7 @@ func (t *Table) addRow(target *column, guard string) error {
 		return target.refusal
 	}
 	r := &row{column: target, MatrixRow: &report.MatrixRow{Family: strings.TrimSuffix(target.File, path.Ext(target.File)), Protocol: target.Name, Guard: guard}}
+	r.AddsFencing = target.addsFencing
 	if target.Entry != nil {
 		r.Backend = target.Entry.Backend
 	}
@@ -389,6 +393,7 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 func (t *Table) check(target *column, params map[string]string) suite.Check {
 	c := suite.Check{Request: t.req.Request}
 	c.Request.Params, c.Request.ConfigFiles, c.Request.Fencing = params, nil, false
+	c.Request.GuardByFencing = target.addsFencing
 	c.Request.Sources = target.resolved.Sources
 	c.Caveats = slices.Concat(verify.TableCaveats(nil, texts(target.skipped)), target.resolved.Caveats)
 	c.Protocol.Text, c.Expect.Text = target.Name, t.req.Expect

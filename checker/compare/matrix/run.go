@@ -124,6 +124,7 @@ func (t *Table) fill() {
 			r.Caveats[c.Faults] = c.result.Caveats
 		}
 	}
+	t.addContrasts()
 	t.noteClients()
 	t.noteDurations()
 	t.noteIncomplete()
@@ -168,6 +169,7 @@ func (t *Table) noteClients() {
 	}
 	if clauses != nil {
 		t.Notes = slices.Insert(t.Notes, 0, "Checked with "+strings.Join(clauses, ", and ")+".")
+		t.listSetting(t.Notes[0], report.TableSetting{Text: strings.Join(clauses, ", and with "), Partly: len(locks) > 1 || counted < len(t.rows)})
 	}
 }
 

@@ -8,6 +8,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
 	"lockcheck/checker/verify"
@@ -164,6 +165,7 @@ func (c *column) enableFencing() error {
 	if guard, added := plan.Request.Params[flag]; added {
 		c.params[flag] = guard
 	}
+	c.addsFencing = plan.Request.GuardByFencing
 	return nil
 }
 
@@ -324,11 +326,28 @@ func (t *Table) apply(s setting, set func(*column) error) error {
 	case len(t.columns):
 		return fmt.Errorf("%s applies to none of the protocols: %w", s, firstReason)
 	case 0:
-		t.Notes = append(t.Notes, "Checked with "+s.String()+".")
+		t.noteSetting(s.String(), report.TableSetting{Text: s.String()})
 	default:
-		t.Notes = append(t.Notes, "Checked with "+s.String()+", which does not apply to "+strings.Join(skippedBy, ", ")+".")
+		t.noteSetting(s.String()+", which does not apply to "+strings.Join(skippedBy, ", "),
+			report.TableSetting{Text: s.String() + " except for " + phrase.And(skippedBy), Partly: true})
 	}
 	return nil
+}
+
+// noteSetting states what the table was checked with: alone in a note for programs, and as an item of
+// one list for people.
+func (t *Table) noteSetting(alone string, item report.TableSetting) {
+	note := "Checked with " + alone + "."
+	t.Notes = append(t.Notes, note)
+	t.listSetting(note, item)
+}
+
+// listSetting makes a note an item of the list for people.
+func (t *Table) listSetting(note string, item report.TableSetting) {
+	if t.CheckedWith == nil {
+		t.CheckedWith = map[string]report.TableSetting{}
+	}
+	t.CheckedWith[note] = item
 }
 
 // isTimedLibraryLock reports whether the column is a library model with durations. Only there does a

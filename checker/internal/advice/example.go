@@ -12,12 +12,14 @@ import (
 	"lockcheck/checker/naive"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
 // Example returns a run that illustrates a SAFE result, or nil: a race that the lock survives,
-// or else the result of fallback, or else a run to a cover.
+// or else the result of fallback, or else a run to a cover. The covers are about stale writes, so
+// a request for other properties gets a handover instead.
 func Example(ctx context.Context, check subject.Check, r *report.Report, fallback func() *checker.PropertyResult) (*checker.PropertyResult, error) {
 	if r.Result.Verdict != checker.Safe {
 		return nil, nil
@@ -27,10 +29,19 @@ func Example(ctx context.Context, check subject.Check, r *report.Report, fallbac
 		return nil, err
 	}
 
+	asked := check.Asked.Properties
+	ignoresData := len(asked) > 0 && !slices.ContainsFunc(check.Properties, words.LosesData)
+	aboutQueue := slices.Contains(check.Properties, "no-herd") || slices.Contains(check.Properties, "fifo")
+	if aboutQueue && ignoresData {
+		if example := handover(ctx, check); example != nil {
+			return example, nil
+		}
+	}
+
 	effort := subject.Effort{States: max(2*r.Result.States, sideStates), Quick: true}
 	for _, change := range weakenings(check) {
 		// Any error but a bug only means that the change does not fit the other parameters.
-		example, err := survivedRace(ctx, check, change, effort)
+		example, err := survivedRace(ctx, check, r.Config.Fencing, change, effort)
 		if example != nil || probe.Bug(err) != nil {
 			return example, err
 		}
@@ -38,6 +49,16 @@ func Example(ctx context.Context, check subject.Check, r *report.Report, fallbac
 
 	if example := fallback(); example != nil {
 		return example, nil
+	}
+	if ignoresData {
+		if example, err := avoidedMistake(ctx, check); example != nil || err != nil {
+			return example, err
+		}
+	}
+	if ignoresData || aboutQueue && len(r.Config.Faults) == 0 {
+		if example := handover(ctx, check); example != nil {
+			return example, nil
+		}
 	}
 	return coverExample(ctx, check, r.Result.Covers, effort)
 }
@@ -77,9 +98,62 @@ func weakenings(check subject.Check) []map[string]string {
 	return slices.Concat(undoRepair, restoreDefault, others)
 }
 
+// mistakeStates bounds the search of each variant. Most do not break the property.
+const mistakeStates = 3000
+
+// avoidedMistake returns a race of two clients that one of the model's variants loses, or nil.
+// Variants break properties that need no repair, because the defaults uphold them.
+func avoidedMistake(ctx context.Context, check subject.Check) (*checker.PropertyResult, error) {
+	// A pause takes the same steps in every variant, whereas a model may omit a harmless late message.
+	if check.Enables("pause") {
+		if paused, err := check.With(subject.Change{Task: "an example", Faults: "pause=1"}); err == nil {
+			check = paused
+		}
+	}
+	for _, variant := range check.Model.Head.Variants {
+		change := subject.ParamMap(variant.Params)
+		if len(change) != 1 {
+			continue
+		}
+		example, err := survivedRace(ctx, check, report.ChangedSetting{}, change, subject.Effort{States: mistakeStates, Quick: true})
+		if probe.Bug(err) != nil {
+			return nil, err
+		}
+		if example != nil && hasRivals(example.Trace) {
+			return example, nil
+		}
+	}
+	return nil, nil
+}
+
+func hasRivals(t *checker.Trace) bool {
+	clients := map[string]bool{}
+	for _, step := range t.Steps {
+		clients[step.Actor] = true
+	}
+	delete(clients, "env")
+	return len(clients) > 1
+}
+
+// weakenedBy names a change of one parameter in the user's words, such as "without --fencing".
+func weakenedBy(safe subject.Check, fencing report.ChangedSetting, change map[string]string) string {
+	for flag := range change {
+		safeguard := report.ChangedSetting{Flag: flag, Value: safe.Settings.Params[flag]}
+		switch {
+		case safeguard == fencing:
+			return "without --fencing"
+		case safe.Library && safeguard.Value == "reject-lower" && !safe.Given(flag):
+			return "without fencing"
+		case safeguard.Value != safe.Defaults[flag]:
+			return "without " + phrase.Flags(map[string]string{flag: safeguard.Value})
+		}
+	}
+	return "with " + phrase.Flags(change)
+}
+
 // survivedRace weakens a safe check by a change, and replays the resulting counterexample on the
 // safe check. It returns nil if there is none, or if the replay ends before it shows a difference.
-func survivedRace(ctx context.Context, safe subject.Check, change map[string]string, effort subject.Effort) (*checker.PropertyResult, error) {
+func survivedRace(ctx context.Context, safe subject.Check, fencing report.ChangedSetting, change map[string]string, effort subject.Effort) (*checker.PropertyResult, error) {
 	weak, err := safe.With(subject.Change{Task: phrase.Flags(change), Params: change, Force: true})
 	if err != nil {
 		return nil, err
@@ -93,11 +167,7 @@ func survivedRace(ctx context.Context, safe subject.Check, change map[string]str
 		return nil, err
 	}
 
-	safeguard := map[string]string{}
-	for flag := range change {
-		safeguard[flag] = safe.Settings.Params[flag]
-	}
-	name := fmt.Sprintf("without %s, the same race violates %s", phrase.Flags(safeguard), race.Name)
+	name := fmt.Sprintf("%s, the same race violates %s", weakenedBy(safe, fencing, change), race.Name)
 	return &checker.PropertyResult{Name: name, Kind: report.Example, Depth: len(trace.Steps), Trace: trace}, nil
 }
 

@@ -7,7 +7,7 @@ const Stuck = "stuck"
 var harms = map[string]string{
 	"grant-exclusion": "granted twice", "mutual-exclusion": "overlap",
 	"applied-in-order": "repeats", "applied-once": "repeats",
-	"recoverable": Stuck,
+	"recoverable": Stuck, "no-wrong-refusal": "locked out",
 }
 
 // HarmLabel names a violation that loses no data, briefly enough for a table's cell. A property

@@ -87,7 +87,11 @@ func TestRandomGatesAgreeWithCheck(t *testing.T) {
 		t.Run(strconv.FormatUint(seed, 10), func(t *testing.T) {
 			table := slices.Concat([]string{"compare"}, columns, flags, []string{faults})
 			t.Log(table)
-			exit := clitest.Run(t, append(table, "--quiet", "--expect=safe")...).Exit
+			gate := clitest.Run(t, append(table, "--quiet", "--expect=safe")...)
+			exit := gate.Exit
+			if exit > cli.ExitIncomplete {
+				t.Fatalf("the gate ends with %+v", gate)
+			}
 			if outcomes[exit]++; exit == cli.ExitUnsafe {
 				requireOneHarm(t, table)
 			}

@@ -6,12 +6,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"github.com/spf13/cobra"
 	"io"
 	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/spf13/cobra"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -67,6 +68,8 @@ SVG of the other views need Graphviz.`,
   lockcheck graph ttl --format dot | dot -Tpng > race.png
   lockcheck graph ttl ttl-fencing -o compared.svg
   lockcheck graph redisson --pause 45s -o pause.svg
+  lockcheck graph zkqueue-herd -o herd.svg
+  lockcheck graph zkqueue --property no-herd --clients 3 -o handover.svg
   lockcheck graph ttl-fencing -o fenced.html
   lockcheck graph ttl-fencing --cover "two believers" -o both.svg
   lockcheck graph ttl --what phases -o phases.pdf`,

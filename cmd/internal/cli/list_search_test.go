@@ -34,7 +34,7 @@ func TestHintsLeadToTheNextStep(t *testing.T) {
 
 		"check ttl-fencing --clients 4 --max-states 9 --brief": `check ttl-fencing --clients 3\n.*lockcheck prove ttl-fencing\n.*--run-dir`,
 		// Neither a proof nor a run directory supports a timed check.
-		"check ttl-fencing --clients 4 --max-states 9 --pause 1s": `check ttl-fencing --clients 3 --pause 1s\n$`,
+		"check ttl-fencing --clients 4 --max-states 9 --pause 1s": `check ttl-fencing --clients 3 --pause 1s\n\nDetails`,
 		"check ttl-fencing --faults pause,crash --max-states 9":   `check ttl-fencing --faults pause\nResume`,
 	} {
 		if got := clitest.Run(t, strings.Fields(command)...); !regexp.MustCompile(want).MatchString(got.Out + got.Err) {

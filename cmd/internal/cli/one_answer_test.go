@@ -209,8 +209,8 @@ func TestFactStandsOnce(t *testing.T) {
 
 func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 	cases := []timingCase{
-		{"check sqs --faults duplicate --brief", cli.ExitUnsafe, "", "see --faults duplicate"},
-		{"check sqs --faults pause --brief", cli.ExitUnsafe, "see --faults duplicate", ""},
+		{"check sqs --faults duplicate", cli.ExitUnsafe, "", "see --faults duplicate"},
+		{"check sqs --faults pause", cli.ExitUnsafe, "see --faults duplicate", ""},
 		{"check redlock --faults clock-jump --nodes 3 --brief", cli.ExitUnsafe, "", "redlock-clock-jump"},
 	}
 	for _, c := range effort.FewerRows(t, cases[:2], cases) {

@@ -179,6 +179,12 @@ func narrowedQuestion(r *report.Report) string {
 	return "but " + unchecked + ": only " + phrase.And(checked) + " " + prose.Verb(len(checked), "was", "were") + ","
 }
 
+// AnswerNamesProperties reports whether the [Answer] of a SAFE says which properties alone were checked.
+func AnswerNamesProperties(r *report.Report) bool {
+	narrowed := narrowedQuestion(r)
+	return narrowed != "" && strings.HasPrefix(Answer(r), narrowed)
+}
+
 // uncheckedData says which kinds of lost data the request's own choice of properties omits, as a
 // clause, or returns "".
 func uncheckedData(r *report.Report) string {
@@ -305,11 +311,15 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 }
 
 // faultsInTrace names and counts the faults of a trace, in the order in which they first occur.
+// A [lastingFault] comes last.
 func faultsInTrace(r *report.Report, trace *checker.Trace) (names []string) {
 	var kinds []string
 	count := map[string]int{}
-	for _, step := range trace.Steps {
-		if step.Fault != "" {
+	var lasting []string
+	for i, step := range trace.Steps {
+		if name := lastingFault(r, trace, i); name != "" {
+			lasting = appendNew(lasting, name)
+		} else if step.Fault != "" {
 			kinds = appendNew(kinds, step.Fault)
 			count[step.Fault]++
 		}
@@ -323,7 +333,26 @@ func faultsInTrace(r *report.Report, trace *checker.Trace) (names []string) {
 			names = append(names, fmt.Sprintf("%d %s", count[kind], fault.Plural))
 		}
 	}
-	return names
+	return append(names, lasting...)
+}
+
+// lastingFaults names the library's rules in which an untimed check loses or delays all renewals in one step.
+var lastingFaults = map[string]string{
+	"HoldUpKeepAlives": "delaying a client's keep-alives for a whole session",
+	"LoseKeepAlives":   "losing a client's keep-alives for a whole session",
+	"LoseSession":      "losing a client's heartbeats for a whole session",
+	"LoseHeartbeat":    "losing a client's heartbeats for a whole lease",
+	"LoseRenewal":      "losing a client's renewals until its lease ends",
+}
+
+// lastingFault names the fault at index i of a trace, if it lasts until a lease or session expires.
+// A lock that survives one lost renewal would otherwise seem to fail after it.
+func lastingFault(r *report.Report, trace *checker.Trace, i int) string {
+	expires := func(step checker.Step) bool { return slices.Contains(step.Roles, "expire") }
+	if r.Config.Timing != "any" || trace.Steps[i].Fault == "" || !slices.ContainsFunc(trace.Steps[i:], expires) {
+		return ""
+	}
+	return lastingFaults[trace.Steps[i].Rule]
 }
 
 // Promise says what a SAFE guarantees, and warns of what a reader might wrongly infer from it.
@@ -363,11 +392,11 @@ func Promise(r *report.Report) []string {
 	return sentences
 }
 
-// mainGuarantees says what the most severe property and those about fair runs guarantee.
+// mainGuarantees says what the most severe property guarantees, and those about lost updates and fair runs.
 func mainGuarantees(r *report.Report) (clauses []string) {
 	for i, q := range r.Result.Properties {
 		isFairGoal := r.GoModel && r.Config.Fair && q.Kind == "liveness"
-		isMain := i == 0 || q.Kind == checker.KindLeadsTo || isFairGoal
+		isMain := i == 0 || q.Name == "no-lost-update" && Untested(r, q) == "" || q.Kind == checker.KindLeadsTo || isFairGoal
 		if holds := wording(r, q.Name).Holds; isMain && holds != "" {
 			clauses = append(clauses, holds)
 		}
@@ -380,7 +409,7 @@ func ModelName(m report.Model) string { return strings.Join(nonEmpty(m.Name, m.T
 
 // Searched says in one line on which model, and at which size, a SAFE was checked.
 func Searched(r *report.Report) string {
-	text := cmp.Or(r.Model.Title, r.Model.Name) + ": every order of events"
+	text := cmp.Or(CheckedModel(r).Title, r.Model.Name) + ": every order of events"
 	if sizes := checkedSizes(r); len(sizes) > 0 {
 		text += " for " + phrase.And(sizes)
 	}

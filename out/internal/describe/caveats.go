@@ -57,6 +57,17 @@ func ConditionsBelowAnswer(r *report.Report) Facts {
 	return filter(facts, func(f Fact) bool { return f.Label != "Vacuous" })
 }
 
+// CaveatDetails returns the caveats that [Conditions] omits, rephrases or gives another label.
+func CaveatDetails(r *report.Report) (sentences []string) {
+	for _, c := range r.CaveatList {
+		rephrased := !strings.Contains(c.Text, c.Brief)
+		if redundantInBrief(r, c.Kind) || rephrased || c.Kind == report.CaveatRestricted {
+			sentences = append(sentences, c.Text)
+		}
+	}
+	return sentences
+}
+
 // answerExplainsVacuity reports whether [Answer] ends in "but vacuous:" and the report's own reason.
 func answerExplainsVacuity(r *report.Report) bool {
 	hasShortReason := r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient

@@ -37,7 +37,7 @@ func VerdictClaim(r *report.Report) []string {
 		if scene.Counterexample(r) == nil {
 			return nonEmpty(first, countText(r, q))
 		}
-		if r.GoModel { // a test prints only the long result, which must not hide that the data is safe
+		if r.GoModel { // no format may hide that the data is safe
 			return nonEmpty(first, scene.LoopText(q.Trace), mostSevere(r, r.Violation()), Start(r, q))
 		}
 		return nonEmpty(first, scene.LoopText(q.Trace), countText(r, q), Longer(r, r.Violation()), refutation(res.Proof))
@@ -132,7 +132,10 @@ func stillHolds(r *report.Report, property words.Property) string {
 
 	opening := "Even so"
 	if i := slices.IndexFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "guard" && p.Value != "none" }); i >= 0 {
-		opening = "With storage's check (--guard " + r.Config.Params[i].Value + ")"
+		opening = "With storage's check (" + Spell(r, "--guard "+r.Config.Params[i].Value) + ")"
+		if r.Library && r.Config.Params[i].Value == "reject-lower" {
+			opening = "With fencing"
+		}
 	}
 	return opening + ", " + property.Holds + " " + scope + "."
 }
@@ -250,7 +253,7 @@ func Counts(res *checker.Result) string {
 func Meaning(r *report.Report, q checker.PropertyResult) string {
 	switch q.Kind {
 	case "run-time":
-		return "no rule fails at run time"
+		return "the model itself runs without an error"
 	case "deadlock":
 		return "every reachable state has a next step"
 	}
@@ -274,9 +277,9 @@ func Command(r *report.Report) string {
 	case r.Command == "":
 		return ""
 	case r.Next > 0:
-		return fmt.Sprintf("lockcheck check %s --next=%d", r.Command, r.Next)
+		return fmt.Sprintf("%s --next=%d", CheckCommand(r, r.Command), r.Next)
 	}
-	return "lockcheck check " + r.Command
+	return CheckCommand(r, r.Command)
 }
 
 // WithWarnings appends the warnings about a user's model to a format's only free text.

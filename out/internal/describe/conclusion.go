@@ -31,7 +31,7 @@ type summary struct {
 	rank int
 }
 
-func (s summary) String() string { return prose.OneLine(s.row.Name() + " " + s.text) }
+func (s summary) String() string { return prose.OneLine(lockName(s.row) + " " + s.text) }
 
 // summaries returns a summary of each protocol, the best first. It returns nil unless the user
 // selected the protocols and the table has every fault, since a ranking needs the whole picture.
@@ -94,7 +94,7 @@ func summarySentences(m *report.Matrix, all []summary, brief bool) (sentences []
 		if s.rank == rankPause && words.LosesData(s.row.Worst) { // its cell gives the reason
 			s.text = duplicatesOnly + "."
 		}
-		shared.Add(s.row.Name(), s.text)
+		shared.Add(lockName(s.row), s.text)
 	}
 
 	for _, text := range shared.texts {
@@ -135,7 +135,8 @@ func readingSentences(m *report.Matrix) []string {
 	var warnings Shared
 	for _, row := range m.Rows {
 		looksSafe := !isBroken(&row) || survivesPause(&row)
-		if looksSafe {
+		inConclusion := recommended(m, &row) && jobCondition(&row) != nil && !losesUpdate(row.Reading)
+		if looksSafe && !inConclusion {
 			warnings.Add(row.Name(), forReadingJob(&row))
 		}
 	}
@@ -273,7 +274,7 @@ func repairText(row *report.MatrixRow, all []summary, brief bool) string {
 	}
 
 	if remaining := breaking(advice.Fix.Faults); len(remaining) > 0 {
-		text += ", which fails after " + remainingFaults(row, kindsOf(remaining), all, brief)
+		text += "; the lock still fails after " + remainingFaults(row, kindsOf(remaining), all, brief)
 	}
 	if property := advice.Fix.Leaves; property != "" {
 		text += "; even then, " + rowWording(row, property).Fails

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -27,6 +28,30 @@ func (f Facts) With(label string, texts ...string) Facts {
 	return append(f, Fact{label, texts})
 }
 
+// Without returns the facts less the statements that others make under the same label.
+func (f Facts) Without(others Facts) (rest Facts) {
+	for _, fact := range f {
+		isNew := func(text string) bool {
+			return !slices.ContainsFunc(others, func(o Fact) bool { return o.Label == fact.Label && slices.Contains(o.Texts, text) })
+		}
+		rest = rest.With(fact.Label, filter(fact.Texts, isNew)...)
+	}
+	return rest
+}
+
+// Notes returns the remarks on a verdict.
+func Notes(r *report.Report) (notes []string) {
+	for _, note := range r.Notes {
+		notes = append(notes, Spell(r, note))
+	}
+	return notes
+}
+
+// RelevantNotes returns the [Notes] that bear on what was asked, or on the run that is shown.
+func RelevantNotes(r *report.Report) []string {
+	return filter(Notes(r), func(note string) bool { return !slices.Contains(r.Background, note) })
+}
+
 // ParamsLabel is the label of the parameters in a [Request].
 const ParamsLabel = "Checked for"
 
@@ -41,7 +66,7 @@ func request(r *report.Report, omit []string) Facts {
 	var params []string
 	for _, p := range c.Params {
 		if len(omit) < 2 || !slices.Contains(omit, p.Flag) {
-			params = append(params, p.Flag+" "+p.Value)
+			params = append(params, strings.TrimPrefix(Spell(r, "--"+p.Flag+" "+p.Value), "--"))
 		}
 	}
 	if n := len(c.Params) - len(params); n > 0 {
@@ -149,7 +174,7 @@ func Timing(c *report.Config) string {
 	}
 	var given, defaults []string
 	for _, d := range c.Durations {
-		switch text := d.Flag + " " + d.Value; {
+		switch text := d.Flag + " " + cmp.Or(d.Short, d.Value); {
 		case d.Idle:
 		case d.Default:
 			defaults = append(defaults, text)

@@ -47,7 +47,7 @@ func Fix(r *report.Report, brief bool) Facts {
 	facts = facts.With("Fix", fixText(e.Fix, !hasCommand, brief))
 	if hasCommand {
 		// A SAFE for three nodes says nothing about the user's five, so Verify keeps their size.
-		facts = facts.With(VerifyLabel, "lockcheck check "+cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command))
+		facts = facts.With(VerifyLabel, CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command)))
 	}
 	facts = facts.With(CodeLabel, Recipes(r)...)
 	return facts.With("Even so", leftBy(r, brief))
@@ -180,8 +180,18 @@ func fixText(fix *report.Fix, withFlags, brief bool) string {
 	if withFlags {
 		text += " (" + fix.Flags + ")"
 	}
-	prerequisite := instruction(fix.After)
-	return joined(prose.Sentence(prerequisite), prose.Sentence(text), guardCondition(fix, short), fix.Token)
+	prerequisite := prose.Sentence(instruction(fix.After))
+	repair := joined(prose.Sentence(text), guardCondition(fix, short), fix.Token)
+	if protectsNewCounter(fix) {
+		return joined(repair, prerequisite)
+	}
+	return joined(prerequisite, repair)
+}
+
+// protectsNewCounter reports whether a repair introduces a token, and also changes how its counter is
+// stored. That change makes sense only after the token.
+func protectsNewCounter(fix *report.Fix) bool {
+	return fix.FencesWrites && fix.After != "" && fix.Params["counter"] != ""
 }
 
 // guardCondition says what a repair of storage's check needs beyond its title, or returns "".
@@ -227,6 +237,9 @@ func ShortRepair(e *report.Exposure) string {
 		condition = ", with a unique key if the job must run once"
 	}
 	text = prose.Uncapitalize(text)
+	if protectsNewCounter(e.Fix) {
+		return text + condition + ", and " + prose.Uncapitalize(instruction(e.Fix.After)) + " (" + e.Fix.Flags + ")"
+	}
 	if prerequisite := instruction(e.Fix.After); prerequisite != "" {
 		text = prose.Uncapitalize(prerequisite) + ", and " + text
 	}
@@ -296,6 +309,8 @@ func noFix(r *report.Report, property string, faults []report.FaultEffect) strin
 		return "Both holders run the same job, so checking its writes is not enough. " + words.Idempotent
 	case hasReplacement && e.Replacement.Recipe == "": // the product has no setting that helps
 		return prose.Sentence(e.Replacement.Title)
+	case e.NoToken && violated.NeedsToken() && slices.Contains(r.Config.Changed.Params, r.Config.Fencing):
+		return joined("Fencing needs a token that always rises, and this lock has none.", remedy)
 	case e.NoToken && violated.NeedsToken():
 		return joined("This lock has no fencing token.", remedy)
 	case e.FixUndecided: // a repair may yet exist, as [Open] says

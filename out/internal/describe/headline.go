@@ -26,7 +26,7 @@ func Conclusion(m *report.Matrix) string {
 	case leadsWithPassing(m, all):
 		return prose.OneLine(passingLocks(all))
 	case all[0].rank == rankGood:
-		return prose.OneLine(bestLocks(all))
+		return prose.OneLine(bestLocks(m, all))
 	default:
 		return prose.OneLine(noGoodLock(all))
 	}
@@ -71,7 +71,7 @@ func passingLocks(all []summary) string {
 	passing := filter(all, summary.passes)
 	var names, needs []string
 	for _, s := range passing {
-		names = append(names, s.row.Name())
+		names = append(names, lockName(s.row))
 		needs = appendNew(needs, conditions(s.row)...)
 	}
 
@@ -104,7 +104,7 @@ func recommended(m *report.Matrix, row *report.MatrixRow) bool {
 
 // bestLocks names the protocols that no fault breaks. all is sorted, and its first protocol is
 // good. One sentence must be true of every protocol named, so it has the conditions of them all.
-func bestLocks(all []summary) string {
+func bestLocks(m *report.Matrix, all []summary) string {
 	best := all[0].row
 	good := equallyGood(all)
 	var named, others []*report.MatrixRow
@@ -119,7 +119,7 @@ func bestLocks(all []summary) string {
 	var names, needs []string
 	simplestJob := best
 	for _, row := range named {
-		names = append(names, row.Name())
+		names = append(names, lockName(row))
 		needs = appendNew(needs, conditions(row)...)
 		if row.Workload == "write" {
 			simplestJob = row
@@ -131,6 +131,9 @@ func bestLocks(all []summary) string {
 		faults = "every modelled fault"
 	}
 	text := someNames(names) + " " + promise(best, len(names)) + " under " + cmp.Or(fewFaults(best), faults)
+	if GateListsUntested(m) && lacksSomeFault(best) {
+		text = strings.TrimSuffix(text, noOtherModelled)
+	}
 
 	// "Only" also claims that the others fail. It would be wrong of an undecided protocol, or
 	// of one that fails under a fault that the best one does not model.
@@ -140,6 +143,16 @@ func bestLocks(all []summary) string {
 	}
 	return text + scopeOf(simplestJob, needs) + "."
 }
+
+// GateListsUntested reports whether a table passes a gate on lost data, which then names the untested faults.
+func GateListsUntested(m *report.Matrix) bool {
+	if m.Gate == nil || m.Gate.Expect != report.NoDataLoss && m.Gate.Expect != words.Safe {
+		return false
+	}
+	return every(m.Gate.Checks, func(c report.Compared) bool { return !c.Failed() && !c.Open() })
+}
+
+const noOtherModelled = " (no other fault is modelled)"
 
 // fewFaults names the faults of a model that has so few that "every fault" would mislead.
 // It returns "" for any other model.
@@ -159,7 +172,7 @@ func fewFaults(row *report.MatrixRow) string {
 	if len(kinds) == 0 || len(kinds) > few {
 		return ""
 	}
-	return faultList(row, kinds) + " (no other fault is modelled)"
+	return faultList(row, kinds) + noOtherModelled
 }
 
 // promise says what it means that a protocol's most severe property holds: "keeps data safe".
@@ -201,7 +214,7 @@ func goodWithFix(all []summary) string {
 	var names []string
 	for _, s := range fixable {
 		if completeFix(s.row) == flags && promise(s.row, 1) == promise(best, 1) {
-			names = append(names, s.row.Name())
+			names = append(names, lockName(s.row))
 		}
 	}
 
@@ -220,7 +233,7 @@ func underPause(all []summary) string {
 		durationsMayHelp := s.row.Timed != nil // the cells ignore the model's own durations
 		switch {
 		case survivesPause(s.row) && s.rank < rankUnusable:
-			survivors = append(survivors, s.row.Name())
+			survivors = append(survivors, lockName(s.row))
 			needs = appendNew(needs, jobCondition(s.row)...)
 		case pauseBreaks && !durationsMayHelp:
 			broken++
@@ -279,7 +292,7 @@ func underSomeFaults(m *report.Matrix) string {
 		if !slices.Contains(outcomes, outcome) {
 			outcomes = append(outcomes, outcome)
 		}
-		protocols[outcome] = append(protocols[outcome], row.Name())
+		protocols[outcome] = append(protocols[outcome], lockName(&row))
 	}
 
 	var clauses []string

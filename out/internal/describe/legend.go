@@ -130,7 +130,11 @@ func legend(m *report.Matrix, brief bool) []string {
 		sentences = append(sentences, "UNSAFE: can "+phrase.Or(terms.severe)+".")
 	}
 	if terms.lesser != nil && terms.short {
-		sentences = append(sentences, "Less severe: "+strings.Join(terms.lesser, ", ")+".")
+		label := "Less severe: "
+		if terms.severe == nil {
+			label = "Less severe than lost data: "
+		}
+		sentences = append(sentences, label+strings.Join(terms.lesser, ", ")+".")
 	} else if terms.lesser != nil {
 		sentences = append(sentences, terms.lesser...)
 		sentences = append(sentences, "In those cells, "+phrase.And(terms.stillHolds)+".")
@@ -144,6 +148,9 @@ func legend(m *report.Matrix, brief bool) []string {
 	if slices.ContainsFunc(GridOf(m, brief).Rows, lacksCell) {
 		sentences = append(sentences, "A dash: not modelled, so nothing is known.")
 	}
+	if terms.partial {
+		sentences = append(sentences, "partial*: SAFE for those of the row's faults that were tested.")
+	}
 	return nonEmpty(strings.Join(sentences, " "))
 }
 
@@ -156,12 +163,16 @@ type legendTerms struct {
 	stillHolds    []string // what holds despite those harms
 	undecided     []string // sentences on the cells that may have a worse harm than they show
 	notApplicable bool     // some cell is "n/a"
+	partial       bool     // some cell is "partial*"
 }
 
 // add records the explanation that one cell needs, if any.
 func (t *legendTerms) add(row *report.MatrixRow, c *report.MatrixCell) {
 	if c.Qualifier.Mark == report.NotApplicable {
 		t.notApplicable = true
+	}
+	if c.Qualifier.Mark == report.Partial {
+		t.partial = true
 	}
 
 	violated := rowWording(row, c.Property)

@@ -26,7 +26,7 @@ func MapFacts(m *report.Map) Facts {
 
 // CellCommand returns the pattern of the command that checks one cell.
 func CellCommand(m *report.Map) string {
-	return fmt.Sprintf("lockcheck check %s --%s VALUE --%s VALUE", m.Question.Command, m.X.Flag, m.Y.Flag)
+	return fmt.Sprintf("lockcheck check %s --%s VALUE --%s VALUE", Spell(m.Question, m.Question.Command), m.X.Flag, m.Y.Flag)
 }
 
 func mapRefusals(m *report.Map) []string {

@@ -16,7 +16,8 @@ const ConfirmLabel = "Confirm"
 
 // Recommendation gives the settings that meet the user's requirements and what they change, or
 // says why there are none. It is empty if that is undecided, which [ToleranceConditions] reports.
-func Recommendation(r *report.Recommendation) (facts Facts) {
+func Recommendation(t *report.Tolerances) (facts Facts) {
+	r := t.Recommendation
 	if r == nil || r.Undecided {
 		return nil
 	}
@@ -30,7 +31,7 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 	noSettings := r.Options == ""
 	switch {
 	case r.Concession != nil:
-		return concessionFacts(r)
+		return concessionFacts(r).With(ConfirmLabel, CheckCommand(t.Request, r.Concession.Command))
 	case noSettings && r.Keep: // the lock has no lease
 		return facts.With(label, keepText(r))
 	case noSettings && r.Varied == nil: // there was nothing to try
@@ -60,7 +61,7 @@ func Recommendation(r *report.Recommendation) (facts Facts) {
 		facts = facts.With("Also", append(alternatives(r), r.Remedy.Advice)...)
 	}
 	facts = facts.With("Still at risk", remainingRisks(r)...)
-	return facts.With(ConfirmLabel, "lockcheck check "+r.Command)
+	return facts.With(ConfirmLabel, CheckCommand(t.Request, r.Command))
 }
 
 // asksToSurvive reports whether the user gave a pause, delay, work time or outage that the lock
@@ -105,7 +106,7 @@ func concessionFacts(r *report.Recommendation) Facts {
 		why = "Otherwise, a takeover can need " + r.Availability.Longest + "."
 	}
 	lines := settingLines("If you accept that, use:", r.Concession.Settings, why, r.Remedy.Advice)
-	return Facts{}.With("Trade", lines...).With(ConfirmLabel, "lockcheck check "+r.Concession.Command)
+	return Facts{}.With("Trade", lines...)
 }
 
 // remainingRisks says what the recommended settings do not cover. It names the outages that can

@@ -54,6 +54,7 @@ func Remedies(r *report.Report, property string) Facts {
 		if m.Flags == "--faults none" { // it shows that a fault is to blame, but nobody can deploy it
 			continue
 		}
+		m.Flags = Spell(r, m.Flags)
 		stops, text := Remedy(m, property)
 		groups[stops] = append(groups[stops], text)
 	}
@@ -75,7 +76,7 @@ func counterfactualText(r *report.Report) string {
 	if c.Steps[i].Step != nil {
 		now = strings.TrimRight(c.Steps[i].Step.Say, ". ")
 	}
-	return fmt.Sprintf("with %s the same schedule diverges at step %d: %s", c.Flags, i+1, now)
+	return fmt.Sprintf("with %s the same schedule diverges at step %d: %s", Spell(r, c.Flags), i+1, now)
 }
 
 // Impossible says that a repair rules a step out.

@@ -41,7 +41,9 @@ func changedSettings(r *report.Report) []string {
 	for _, setting := range settings {
 		name := "--" + setting.Flag + " " + setting.Value
 		mayFenceNothing := setting.Flag == "reads" && !fenced
-		if r.Library && !mayFenceNothing {
+		if setting == r.Config.Fencing {
+			name = "--fencing"
+		} else if r.Library && !mayFenceNothing {
 			name = cmp.Or(settingNames[setting], name)
 		}
 

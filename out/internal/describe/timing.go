@@ -18,17 +18,17 @@ func MarginValues(m *report.Margin) string {
 	case m == nil:
 		return ""
 	case m.Unclear:
-		return fmt.Sprintf("none given: the verdict is not known to be monotone in %s; see `lockcheck threshold`", m.Flag)
+		return fmt.Sprintf("unknown, because a shorter %s may not be safer; see `lockcheck threshold`", m.Flag)
 	case m.Limit != "" && m.LastSafe != "" && m.FirstUnsafe != "":
 		return fmt.Sprintf("%s %s is safe and %s unsafe; then %s", m.Flag, m.LastSafe, m.FirstUnsafe, m.Limit)
 	case m.Limit != "":
 		return "undecided: " + m.Limit
 	case m.FirstUnsafe == "":
-		return fmt.Sprintf("none: safe up to %s %s", m.Flag, m.End)
+		return fmt.Sprintf("no limit was found: even a %s of %s is safe", m.Flag, m.End)
 	case m.LastSafe == "":
-		return fmt.Sprintf("none: unsafe from %s %s on", m.Flag, m.FirstUnsafe)
+		return fmt.Sprintf("no value is safe, not even a %s of %s", m.Flag, m.FirstUnsafe)
 	}
-	return fmt.Sprintf("last safe %s %s, first unsafe %s (to %s)", m.Flag, m.LastSafe, m.FirstUnsafe, m.Step)
+	return fmt.Sprintf("a %s of %s is safe, and %s is not (tried in steps of %s)", m.Flag, m.LastSafe, m.FirstUnsafe, m.Step)
 }
 
 // Tolerance says up to which length a fault is safe, or "" if that is unknown. renewal may be nil.
@@ -155,7 +155,7 @@ func MarginText(r *report.Report) string {
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
 		text += " Yours can last " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " If you cannot fence, `lockcheck threshold` finds a safe lease."
+			text += " If you cannot fence, `lockcheck threshold` with the same arguments finds a safe lease."
 		}
 	}
 	return text

@@ -41,7 +41,7 @@ func Single(l *report.FaultLimit, renewal *report.Renewal) string {
 // MainTolerances lists the safe pause, the outage and the failover, and what they assume.
 func MainTolerances(t *report.Tolerances) (facts Facts) {
 	if t.Unsafe {
-		facts = facts.With("UNSAFE", "without any further fault: lockcheck check "+t.Request.Command)
+		facts = facts.With("UNSAFE", "without any further fault: "+Command(t.Request))
 	}
 	facts = withLimits(facts, t, "pause", "freeze")
 	if t.Availability != nil {

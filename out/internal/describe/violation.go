@@ -5,21 +5,24 @@ import (
 	"fmt"
 	"path"
 	"slices"
+	"strconv"
 	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/trace"
 	"lockcheck/model/murphi"
+	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 )
 
-// Why says why a property is false at the end of its trace. It uses the model's
-// sentences if it has them, and variables otherwise or if full is set.
+// Why says why a property is false at the end of its trace. It refers to steps if the
+// model has sentences for them, and to variables otherwise or if full is set.
 func Why(r *report.Report, q *checker.PropertyResult, full bool) Facts {
 	t := q.Trace
 	var facts Facts
-	if text := whyInWords(q); text != "" && !full && r.Meanings[q.Name].Broken != "" {
+	if text := whyInWords(r, q); text != "" && !full && r.Meanings[q.Name].Broken != "" {
 		return facts.With("Why false:", text)
 	}
 	if m := r.Meanings[q.Name]; m.Broken == "" && m.Says != t.Why.Expr && t.Why.Failure == nil {
@@ -34,21 +37,58 @@ func Why(r *report.Report, q *checker.PropertyResult, full bool) Facts {
 
 // whyInWords names the last step, and the latest step of another party without which
 // it would have been harmless. It returns "" if words cannot explain the violation.
-func whyInWords(q *checker.PropertyResult) string {
+func whyInWords(r *report.Report, q *checker.PropertyResult) string {
 	t, n := q.Trace, len(q.Trace.Steps)
 	if n == 0 || t.Why.Failure != nil || t.Loop != nil || scene.Sentence(&t.Steps[n-1]) == "" {
 		return ""
 	}
-	tell := func(step int) string { return fmt.Sprintf("%s (step %d)", scene.Sentence(&t.Steps[step-1]), step) }
 	if q.Kind == "liveness" {
-		return "after " + tell(n) + ", no sequence of fault-free steps leads out"
+		return fmt.Sprintf("after step %d, no sequence of fault-free steps leads out", n)
 	}
+	run := scene.New(r, q)
+	if run.Herd != nil {
+		return fmt.Sprintf("step %d fires the watches that were set in %s", n, stepNumbers(run.Herd))
+	}
+
 	for _, step := range slices.Backward(t.Decisive) {
-		if s := &t.Steps[step-1]; scene.Sentence(s) != "" && !slices.Equal(s.Args, t.Steps[n-1].Args) {
-			return tell(n) + " after " + tell(step)
+		if s := &t.Steps[step-1]; scene.Sentence(s) == "" || slices.Equal(s.Args, t.Steps[n-1].Args) {
+			continue
 		}
+		if format := overwrites[q.Name]; format != "" && run.AppliesWrite(step) && run.AppliesWrite(n) {
+			return fmt.Sprintf(format, n, step)
+		}
+		return fmt.Sprintf("step %d violates %s, but only after step %d", n, q.Name, step)
 	}
-	return tell(n)
+	return fmt.Sprintf("step %d violates %s", n, q.Name)
+}
+
+// overwrites relates the steps of a later and an earlier write, by the property that they violate.
+var overwrites = map[string]string{
+	"no-stale-write": "the old holder's write (step %d) lands after the newer holder's (step %d)",
+	"no-lost-update": "step %d overwrites the update of step %d without having read it",
+}
+
+// stepNumbers returns "step 5" or "steps 5 and 7".
+func stepNumbers(steps []int) string {
+	var numbers []string
+	for _, step := range steps {
+		numbers = append(numbers, strconv.Itoa(step))
+	}
+	return prose.Noun(len(steps), "step") + " " + phrase.And(numbers)
+}
+
+// Chain refers to a causal chain of two or more steps: "step 4 leads to step 13, through steps 5 and 7".
+func Chain(chain []scene.Point) string {
+	last := len(chain) - 1
+	text := fmt.Sprintf("step %d leads to step %d", chain[0].Number, chain[last].Number)
+	var between []int
+	for _, point := range chain[1:last] {
+		between = append(between, point.Number)
+	}
+	if between == nil {
+		return text
+	}
+	return text + ", through " + stepNumbers(between)
 }
 
 // Reason is [Falsified] for a property of any kind.

@@ -8,7 +8,6 @@ import (
 
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
-	"lockcheck/checker/report/words"
 	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 )
@@ -67,7 +66,7 @@ func GateOf(m *report.Matrix) *Gate {
 		}
 		g.Notes = append(g.Notes, "If the change is intended, "+update+", and commit "+phrase.Quote(m.Gate.Baseline)+".")
 	}
-	if (m.Gate.Expect == report.NoDataLoss || m.Gate.Expect == words.Safe) && g.Level == Good {
+	if describe.GateListsUntested(m) {
 		g.Notes = append(g.Notes, uncovered(m)...)
 	}
 	return g

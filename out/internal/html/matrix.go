@@ -38,7 +38,7 @@ func cellTraces(m *report.Matrix) (all []cellTrace, ids map[*report.MatrixCell]s
 				if q := f.Counterexample(); q != nil && q.Name == c.Property {
 					ids[c] = "trace-" + strconv.Itoa(len(all)+1)
 					name := finding.Failure{Protocol: row.Name(), Faults: []string{c.Faults}}.Cells()
-					all = append(all, cellTrace{pictureOf(f.Check, q, ids[c]+"-lanes"), ids[c], name, c.Command})
+					all = append(all, cellTrace{pictureOf(f.Check, q, ids[c]+"-lanes"), ids[c], name, describe.CellArguments(c)})
 					break
 				}
 			}
@@ -52,13 +52,13 @@ func Matrix(w io.Writer, m *report.Matrix) error {
 	gate := finding.GateOf(m)
 	traces, ids := cellTraces(m)
 	data := map[string]any{
-		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Job": describe.Job(m),
+		"Symbols": symbols, "Traces": traces, "IDs": ids, "Shared": sharedSVG(), "Job": describe.Job(m), "Arguments": describe.CellArguments,
 		"Gate": gate, "Fails": gate.Fails, "Level": finding.LevelOfCell, "Conclusion": describe.Conclusion(m),
 		"Matrix": m, "Grid": describe.GridOf(m, false), "Advice": describe.Assessments(m, false), "Notes": describe.MatrixNotes(m, false), "Cell": describe.Cell,
 	}
 	if gate != nil && gate.Failures != nil && gate.Failures[0].Example.Property != nil {
 		f := gate.Failures[0].Example.Unabridged()
-		data["Picture"], data["Command"] = pictureOf(f.Check, f.Property, "lanes"), f.Check.Command
+		data["Picture"], data["Command"] = pictureOf(f.Check, f.Property, "lanes"), describe.Spell(f.Check.Report, f.Check.Command)
 	}
 	page, err := execute(matrixTemplate(), data)
 	if err == nil {

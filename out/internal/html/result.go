@@ -85,7 +85,7 @@ func verdictOf(r *report.Report) verdict {
 	return verdict{
 		Verdict: describe.Verdict(r), Class: r.Result.Verdict.String(), Answer: prose.Capitalize(describe.Answer(r)), Opening: opening, Advice: advice,
 		Claim: describe.Claim(r), Warnings: describe.Caveats(r),
-		Facts: facts.With("Note", r.Notes...),
+		Facts: facts.With("Note", describe.Notes(r)...),
 	}
 }
 
@@ -104,7 +104,7 @@ func newPage(r *report.Report, shown *checker.PropertyResult, maxSteps int) *pag
 func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps int) {
 	s := scene.Tail(r, q, maxSteps)
 	p.Traced, p.Heading, p.Last = true, "The run", len(q.Trace.Steps)
-	p.Data, p.Chains, p.Beliefs = viewOf(r, s), s.Chains(), scene.BeliefOf(q.Trace).Rows()
+	p.Data, p.Chains, p.Beliefs = viewOf(r, s), s.Chains(), scene.BeliefRows(q.Trace, q.Name)
 	if s.Offset > 0 {
 		p.LeftOut = fmt.Sprintf("The run has %s; the first %s are left out here.", prose.Plural(p.Last, "step"), report.Number(int64(s.Offset)))
 	}
@@ -115,14 +115,14 @@ func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps in
 	case q.Kind == report.Example:
 		p.Heading, p.Remark = "An example run", s.Summary()
 	case q.Decision == checker.Violated:
-		p.Heading, p.Story = "How it happens", scene.Story(q.Trace)
+		p.Heading, p.Story = "How it happens", scene.New(r, q).InShort()
 		p.Why, p.Remedies = describe.Why(r, q, true), describe.Remedies(r, q.Name)
 		if reason := describe.Reason(q); reason != "" {
 			p.Broken = "Here " + q.Name + " is violated: " + reason + "."
 		}
 	}
 	if c := r.Counterfactual; c != nil && s.Offset <= c.Divergence() && c.Divergence() < len(c.Steps) {
-		p.Repaired = scheduleOf(c)
+		p.Repaired = scheduleOf(r, c)
 	}
 	p.Lanes = template.HTML(svg.Draw(r.Model.Name, s, svg.Options{Embedded: true}))
 	if chart := timeline.Of(r, q, false); chart != nil && s.Offset == 0 {
@@ -130,9 +130,9 @@ func (p *page) addTrace(r *report.Report, q *checker.PropertyResult, maxSteps in
 	}
 }
 
-func scheduleOf(c *report.Counterfactual) *schedule {
+func scheduleOf(r *report.Report, c *report.Counterfactual) *schedule {
 	from := c.Divergence()
-	o := &schedule{Heading: describe.CounterfactualTitle(c)}
+	o := &schedule{Heading: describe.Spell(r, describe.CounterfactualTitle(c))}
 	if from > 0 {
 		o.Same = describe.SameSteps(1, from)
 	}

@@ -26,7 +26,7 @@ func Result(w io.Writer, r *report.Report) error {
 	answer := strings.TrimPrefix(describe.Answer(r), "but ") // it cannot follow a colon
 	m.paragraph("### " + describe.Verdict(r) + ": " + Escape(prose.Clip(answer)))
 	m.opening()
-	m.paragraph("**" + Escape(describe.ModelName(r.Model)) + "**")
+	m.paragraph("**" + Escape(describe.ModelName(describe.CheckedModel(r))) + "**")
 	m.claim()
 	if m.q != nil {
 		m.trace()
@@ -94,7 +94,7 @@ func (m *document) claim() {
 
 func (m *document) trace() {
 	violated := m.q.Decision == checker.Violated
-	if story := scene.Story(m.q.Trace); story != "" && violated {
+	if story := scene.New(m.r, m.q).InShort(); story != "" && violated {
 		const maxStory = 2000
 		m.paragraph("In short: " + Escape(prose.Truncate(story, maxStory)))
 	}
@@ -175,7 +175,7 @@ func (m *document) why() {
 			m.line("- " + Code(prose.Clip(v.Path+" = "+v.New().String())))
 		}
 	}
-	for _, row := range scene.BeliefOf(t).Rows() {
+	for _, row := range scene.BeliefRows(t, m.q.Name) {
 		m.line("- " + Escape(row[0]+" "+prose.Clip(row[1])))
 	}
 }
@@ -185,10 +185,10 @@ func (m *document) request() {
 	c := &m.r.Config
 	m.folded("Checked for", func() {
 		for _, q := range c.Params {
-			m.line("- " + Code("--"+q.Flag+" "+q.Value))
+			m.line("- " + Code(describe.Spell(m.r, "--"+q.Flag+" "+q.Value)))
 		}
 		facts := slices.Concat(describe.Request(m.r), describe.Skipped(m.r)).
-			With("assumes", m.r.Assumptions...).With("note", m.r.Notes...).With("search", describe.Counts(m.r.Result))
+			With("assumes", m.r.Assumptions...).With("note", describe.Notes(m.r)...).With("search", describe.Counts(m.r.Result))
 		if m.r.Result.Verdict == checker.Safe {
 			facts = facts.With("never reached", describe.Covers(m.r.Result, false))
 		}

@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/finding"
 	"lockcheck/out/internal/prose"
 )
@@ -144,7 +145,7 @@ func again(k *report.Compared) string {
 	if k.Command == "" {
 		return ""
 	}
-	return "Again: " + Code("lockcheck check "+prose.Clip(k.Command)) + "\n\n"
+	return "Again: " + Code(describe.CheckCommand(k.Report, prose.Clip(k.Command))) + "\n\n"
 }
 
 // checkTable has a row for each check that fits. Checks that are as expected

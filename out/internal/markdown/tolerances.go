@@ -12,7 +12,7 @@ import (
 
 // Tolerances writes what a lock survives as a table of two columns.
 func Tolerances(w io.Writer, t *report.Tolerances) error {
-	facts := append(describe.Tolerances(t), describe.Recommendation(t.Recommendation)...)
+	facts := append(describe.Tolerances(t), describe.Recommendation(t)...)
 	if t.Limit != nil {
 		facts = facts.With("INCOMPLETE", report.LimitText(t.Limit))
 	}

@@ -102,6 +102,8 @@ func (m *diagram) addSteps() {
 		highlight := s.Final && s.Outcome != scene.Stuck
 		if highlight && s.Outcome == scene.Survived {
 			m.line(&text, "rect rgb(209, 250, 229)")
+		} else if s.Outcome == scene.Overlap {
+			m.line(&text, "rect rgb(254, 243, 199)")
 		} else if highlight {
 			m.line(&text, "rect rgb(255, 224, 224)")
 		}
@@ -127,7 +129,7 @@ func (m *diagram) allLanes() string {
 // step draws a step. Its sentence labels an arrow only if that starts at the party who acts.
 func (m *diagram) step(b *strings.Builder, s *scene.Step) {
 	text, kind := m.caption(s), m.scene.Parties[s.Lane].Kind
-	sent := slices.DeleteFunc(slices.Clone(m.scene.Messages), func(x scene.Message) bool { return x.From != s.Index })
+	sent := slices.DeleteFunc(slices.Clone(m.scene.Messages), func(x scene.Message) bool { return x.From != s.Index || m.scene.IsWakeUp(x) })
 	switch caller := m.scene.Lane(s.Subject); {
 	case !s.External && kind != scene.Client && caller >= 0 && m.scene.Parties[caller].Kind == scene.Client:
 		m.line(b, "p%d->>p%d: %s", caller, s.Lane, m.label(text, caller-s.Lane)) // a whole call, such as "A lists the znodes"
@@ -143,6 +145,10 @@ func (m *diagram) step(b *strings.Builder, s *scene.Step) {
 		} else {
 			m.message(b, x, "response")
 		}
+	}
+	for _, waiter := range m.scene.Woken(s) {
+		lane := m.scene.Lane(waiter)
+		m.line(b, "p%d->>p%d: %s", s.Lane, lane, m.label("wakes "+waiter, lane-s.Lane))
 	}
 }
 

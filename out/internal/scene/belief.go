@@ -120,9 +120,21 @@ func (b *Belief) Rows() [][2]string {
 		rows = append(rows, [2]string{"Real owner:", b.ownerSpans()})
 	}
 	if b.Known.Believes {
-		rows = append(rows, [2]string{"Two believers:", orNever(spans(len(b.Believes), func(i int) bool {
+		rows = append(rows, [2]string{"Two believers:", afterSteps(spans(len(b.Believes), func(i int) bool {
 			return count(b.Believes[i]) >= 2
 		}))})
+	}
+	return rows
+}
+
+// BeliefRows is [Belief.Rows] for a trace that violates a property. After a double grant, it must
+// not suggest that two clients cannot both act on theirs.
+func BeliefRows(t *checker.Trace, property string) [][2]string {
+	rows := BeliefOf(t).Rows()
+	for i, row := range rows {
+		if property == "grant-exclusion" && row[1] == never {
+			rows[i][1] = "not so far: this run ends as soon as the lock is granted twice"
+		}
 	}
 	return rows
 }
@@ -141,7 +153,7 @@ func (b *Belief) spansByClient(table []map[string]bool) string {
 	var parts []string
 	for _, c := range b.Clients {
 		if s := spans(len(table), func(i int) bool { return table[i][c] }); s != "" {
-			parts = append(parts, c+" after "+s)
+			parts = append(parts, c+" "+afterSteps(s))
 		}
 	}
 	if len(parts) == 0 {
@@ -163,9 +175,9 @@ func (b *Belief) ownerSpans() string {
 		case len(owners) > 0:
 			return strings.Join(owners, " and ")
 		case b.Taken(i):
-			return "none but not free"
+			return "nobody (but the lock is not free)"
 		}
-		return "none"
+		return "nobody"
 	}
 	var parts []string
 	for i := 0; i < len(b.Holds); {
@@ -173,8 +185,8 @@ func (b *Belief) ownerSpans() string {
 		for j+1 < len(b.Holds) && name(j+1) == name(i) {
 			j++
 		}
-		if i > 0 || name(i) != "none" {
-			parts = append(parts, name(i)+" after "+prose.Span(i, j))
+		if i > 0 || name(i) != "nobody" {
+			parts = append(parts, name(i)+" "+afterSteps(prose.Span(i, j)))
 		}
 		i = j + 1
 	}
@@ -201,11 +213,18 @@ func spans(n int, on func(int) bool) string {
 	return strings.Join(parts, ", ")
 }
 
-func orNever(s string) string {
-	if s == "" {
-		return "never"
+// never stands for an empty list of [spans].
+const never = "not in this run"
+
+// afterSteps turns a list of [spans] into a phrase.
+func afterSteps(list string) string {
+	switch {
+	case list == "":
+		return never
+	case strings.ContainsAny(list, "-,"):
+		return "after steps " + list
 	}
-	return "after " + s
+	return "after step " + list
 }
 
 // Table formats the beliefs after step i: a heading and a line for each client.

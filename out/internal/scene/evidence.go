@@ -10,12 +10,12 @@ import (
 )
 
 // Explained is [Scene.Caption] with the facts that a picture needs to show a cause: the
-// tokens that storage compares, a token that falls, and the watches that start or fire.
+// tokens that storage compares, and a token that falls.
 func (s *Scene) Explained(step *Step) string {
 	if reason := s.comparison(step); reason != "" {
 		return s.caption(step, "") + ": " + reason
 	}
-	return s.Caption(step) + s.fallingToken(step) + s.watches(step)
+	return s.Caption(step) + s.fallingToken(step)
 }
 
 // comparison says why storage rejects a write, or why a token lets a stale write pass.
@@ -23,6 +23,8 @@ func (s *Scene) comparison(step *Step) string {
 	for _, w := range s.writes() {
 		switch {
 		case w.Step != step.Index || w.Token == "":
+		case !w.Accepted && strings.Contains(step.Say, " receives "): // one rule for both outcomes
+			return w.Reason + ", so it is rejected"
 		case !w.Accepted:
 			return w.Reason
 		case w.Stale && w.Highest != "":
@@ -61,43 +63,4 @@ func (s *Scene) generated(step *Step) (client string, id int) {
 		}
 	}
 	return "", 0
-}
-
-// watches says whom a client starts to watch in a step, and which waiters the step wakes.
-func (s *Scene) watches(step *Step) (text string) {
-	var woken []string
-	for _, c := range s.Belief.Clients {
-		before, after := s.watched(c, step.Index-1), s.watched(c, step.Index)
-		switch {
-		case after != "" && after != before:
-			text += "; " + c + " now watches " + after
-		case before != "" && after == "" && !slices.ContainsFunc(step.Args, func(a checker.Arg) bool { return a.Value == c }):
-			woken = append(woken, c)
-		}
-	}
-	if woken != nil {
-		text += "; this wakes " + strings.Join(woken, " and ")
-	}
-	return text
-}
-
-// watched names what a client watches after a step, or returns "". By the convention of
-// watch_of, a client's own entry stands for the queue's parent.
-func (s *Scene) watched(client string, step int) string {
-	for _, o := range stateAfter(s.Trace, step).Observed {
-		isOwnWatch := o.Func == "watch_of" && o.Arg == client
-		isSet := o.Value != "" && o.Value != "0"
-		if !isOwnWatch || !isSet || s.Queues == nil {
-			continue
-		}
-		for _, w := range s.waiters[step] {
-			if w.number == o.Value && w.client == client {
-				return "the whole queue"
-			} else if w.number == o.Value {
-				return w.client
-			}
-		}
-		return "a deleted entry"
-	}
-	return ""
 }

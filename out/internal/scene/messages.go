@@ -33,6 +33,9 @@ func (s *Scene) addMessages(owners report.Owners) {
 		if len(f.Paths) > 0 && !slices.ContainsFunc(f.Paths, travels) { // the steps only share the state of the service
 			continue
 		}
+		if slices.Contains(from.Roles, "acquire") && slices.Equal(to.Roles, []string{"expire"}) { // a timer, not a message
+			continue
+		}
 		m := Message{From: f.From, To: f.To, Source: from.Lane, Target: to.Lane}
 		switch {
 		case to.Fault == "loss":
@@ -52,6 +55,23 @@ func (s *Scene) addMessages(owners report.Owners) {
 		s.Messages = append(s.Messages, m)
 	}
 	slices.SortStableFunc(s.Messages, func(a, b Message) int { return a.To - b.To })
+}
+
+// hideReadTokens takes the token off each read, and off the step that sends it, unless reads are fenced.
+func (s *Scene) hideReadTokens(r *report.Report) {
+	unfenced := slices.ContainsFunc(r.Config.Params, func(p report.Param) bool { return p.Flag == "reads" && p.Value == "plain" })
+	for i := range s.Steps {
+		read := &s.Steps[i]
+		if !unfenced || s.Reader(r, read) == "" {
+			continue
+		}
+		read.Token = ""
+		for _, m := range s.Messages {
+			if m.To == read.Index {
+				s.Steps[m.From-1].Token = ""
+			}
+		}
+	}
 }
 
 // addressee returns the lane for which a lost message was bound: the other party

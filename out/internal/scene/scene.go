@@ -29,6 +29,7 @@ type Scene struct {
 	Keys     []Interval // Note is the client whose key a node has
 	Queues   []string   // the waiters after each step; nil without a queue
 	Cause    *Cause
+	Herd     []int // if the violation is a herd, the steps that set its watches
 	Belief   *Belief
 	GoModel  bool // its steps have no roles, and it has no messages
 
@@ -40,10 +41,11 @@ type Scene struct {
 // The outcomes of a trace.
 const (
 	Violation = "VIOLATION"
-	Reached   = "REACHED"      // a cover
-	LoopEnd   = "END OF LOOP"  // the violation is that the loop repeats
-	Survived  = "NO VIOLATION" // an example run of a SAFE protocol
-	Stuck     = "STILL STUCK"  // marks the last step after a violation
+	Reached   = "REACHED"              // a cover
+	LoopEnd   = "END OF LOOP"          // the violation is that the loop repeats
+	Survived  = "NO VIOLATION"         // an example run of a SAFE protocol
+	Overlap   = "RUN WITH TWO HOLDERS" // marks the last step of such a run instead, if it is no success
+	Stuck     = "STILL STUCK"          // marks the last step after a violation
 )
 
 // Step is a step of the trace and its place in the scene.
@@ -115,6 +117,9 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	}
 	if n := len(s.Steps); n > 0 {
 		s.Steps[n-1].Outcome = s.Outcome
+		if s.Outcome == Survived && s.hasTwoHolders() {
+			s.Steps[n-1].Outcome = Overlap
+		}
 	}
 	for i, time := range Times(t, Milliseconds) {
 		s.Steps[i].Time = time
@@ -123,11 +128,31 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 		s.Steps[i].Key = true
 	}
 	s.addMessages(r.Owners)
+	s.hideReadTokens(r)
 	s.addPauses()
 	s.addBeliefs()
 	s.addKeys(r)
 	s.addQueues(r.Queue)
+	if q.Name == "no-herd" && s.Outcome == Violation && len(s.Steps) > 0 {
+		s.blameWatches()
+	}
 	return s
+}
+
+// hasTwoHolders reports whether a client that has lost the lock overwrites a newer
+// holder's data, or still acts beside it in the end without having been rejected.
+func (s *Scene) hasTwoHolders() bool {
+	if slices.ContainsFunc(s.writes(), func(w Write) bool { return w.Stale && w.Accepted }) {
+		return true
+	}
+	last := len(s.Steps)
+	if count(s.Belief.Believes[last]) < 2 {
+		return false
+	}
+	return slices.ContainsFunc(s.Belief.Clients, func(c string) bool {
+		rejected := slices.ContainsFunc(s.writes(), func(w Write) bool { return w.Client == c && !w.Accepted })
+		return s.Belief.Mark(c, last) == Stale && !rejected
+	})
 }
 
 // Tail builds the scene of the last n steps of a property's trace.

@@ -68,9 +68,11 @@ func Narration(s *checker.Step) string {
 // Sentence is the [Narration] without a full stop.
 func Sentence(s *checker.Step) string { return strings.TrimRight(Narration(s), ". ") }
 
-// Caption describes a step in words, with its token. Without a narration it
+// Caption describes a step in words, with its token and its watches. Without a narration it
 // falls back on the rule and its first assignments.
-func (s *Scene) Caption(step *Step) string { return s.caption(step, step.Token) }
+func (s *Scene) Caption(step *Step) string {
+	return s.caption(step, step.Token) + s.watches(step, "; ")
+}
 
 func (s *Scene) caption(step *Step, token string) string {
 	text := Sentence(step.Step)

@@ -60,10 +60,46 @@ func responsesBeforePauses(t *checker.Trace) (steps []int) {
 
 // Story tells the turning points of a trace in one sentence.
 func Story(t *checker.Trace) string {
+	return tell(t, turningPoints(t), func(i int) string { return Narration(&t.Steps[i]) })
+}
+
+// InShort is [Story] with the steps that explain a wake-up or a late write.
+func (s *Scene) InShort() string {
+	t := s.counterexample
+	points := turningPoints(t)
+	var indices []int
+	for i := range t.Steps {
+		step := &s.Steps[i]
+		turns := slices.Contains(points, i) && (s.Herd == nil || step.Key)
+		if turns || s.explainsWakeUp(step) || s.sendsEarly(step) {
+			indices = append(indices, i)
+		}
+	}
+	return tell(t, indices, func(i int) string {
+		sentence := Sentence(&t.Steps[i])
+		if sentence == "" {
+			return ""
+		}
+		return sentence + s.watches(&s.Steps[i], ", and ")
+	})
+}
+
+// sendsEarly reports whether a client sends the last step's message before a delay or a crash.
+// Without that step, the write would come from nowhere, or a dead client would seem to write.
+func (s *Scene) sendsEarly(step *Step) bool {
+	fromClient := step.Lane >= 0 && s.Parties[step.Lane].Kind == Client
+	if !fromClient || !s.consumes(step.Index, len(s.counterexample.Steps)) {
+		return false
+	}
+	return slices.ContainsFunc(s.Steps[step.Index:], func(later Step) bool { return later.Fault == "crash" || later.Fault == "delay" })
+}
+
+// tell joins the sentences of the steps at some indices, each with its number and time.
+func tell(t *checker.Trace, indices []int, sentence func(index int) string) string {
 	var parts []string
 	times := Times(t, Milliseconds)
-	for _, i := range turningPoints(t) {
-		if say := Narration(&t.Steps[i]); say != "" {
+	for _, i := range indices {
+		if say := sentence(i); say != "" {
 			at := strconv.Itoa(i + 1)
 			if len(parts) == 0 {
 				at = "step " + at
@@ -110,11 +146,6 @@ func (s *Scene) Outline(n int) []*Step {
 	for _, l := range s.Cause.Flows {
 		afterFault[l.To] = afterFault[l.To] || s.Steps[l.From-1].Fault != ""
 	}
-	// Without the step that sent the final write before a crash, a dead client would seem to write.
-	sentEarly := func(step *Step) bool {
-		return s.consumes(step.Index, len(s.counterexample.Steps)) && step.Lane >= 0 && s.Parties[step.Lane].Kind == Client &&
-			slices.ContainsFunc(s.Steps[step.Index:], func(later Step) bool { return later.Fault == "crash" })
-	}
 	repeats := s.Repeats()
 	rank := func(step *Step) int {
 		if repeats[step.Index-1] == 0 && !step.Final && s.Trace.Loop == nil {
@@ -124,7 +155,8 @@ func (s *Scene) Outline(n int) []*Step {
 			step.Index == len(s.Steps) || step.Final,
 			StartsLoop(s.Trace, step.Index) || s.starves(step),
 			step.Key && step.Fault != "",
-			step.Key || sentEarly(step),
+			step.Key || s.sendsEarly(step),
+			s.explainsWakeUp(step),
 			afterFault[step.Index],
 			count(s.Belief.Believes[step.Index]) > count(s.Belief.Believes[step.Index-1]),
 			slices.ContainsFunc(s.Pauses, func(p Interval) bool { return p.Ended && p.To == step.Index }),

@@ -53,6 +53,11 @@ func (s *Scene) Reader(r *report.Report, step *Step) string {
 	return ""
 }
 
+// AppliesWrite reports whether storage accepts a write in a step, which counts from 1.
+func (s *Scene) AppliesWrite(step int) bool {
+	return slices.ContainsFunc(s.writes(), func(w Write) bool { return w.Step == step && w.Accepted })
+}
+
 type logReader struct {
 	report *report.Report
 	trace  *checker.Trace

@@ -130,7 +130,7 @@ func ToneOf(s *scene.Scene, step *scene.Step) Tone {
 		return violation
 	case step.Outcome == scene.Survived:
 		return survived
-	case step.Fault != "":
+	case step.Fault != "", step.Outcome == scene.Overlap:
 		return fault
 	case step.Key:
 		return turning

@@ -82,9 +82,10 @@ type Line struct {
 	Bold bool
 }
 
-// Row shows one step, or a run of steps that do not matter.
+// Row shows one step, a run of steps that do not matter, or a waiter that a step wakes.
 type Row struct {
-	First, Last int // steps of the scene
+	First, Last int    // steps of the scene
+	Woken       string // that waiter, or empty
 	Lane        int
 	Box         Box      // in the lane: the words, or the step's number
 	Caption     Box      // the words, unless they are in the lane
@@ -116,8 +117,9 @@ type Arrow struct {
 }
 
 // Whole returns the diagram of all steps. Irrelevant ones share a row.
-func Whole(s *scene.Scene) *Diagram {
-	var rows []Row
+func Whole(s *scene.Scene) *Diagram { return build(s, allRows(s)) }
+
+func allRows(s *scene.Scene) (rows []Row) {
 	for i, step := range s.Steps {
 		if step.Idle && i > 0 && s.Steps[i-1].Idle {
 			rows[len(rows)-1].Last = step.Index
@@ -125,14 +127,14 @@ func Whole(s *scene.Scene) *Diagram {
 			rows = append(rows, Row{First: step.Index, Last: step.Index})
 		}
 	}
-	return build(s, rows)
+	return rows
 }
 
 // Outline is [Whole], reduced to the most important steps if it has more than n
 // rows. It reports whether it left steps out.
 func Outline(s *scene.Scene, n int) (*Diagram, bool) {
-	if d := Whole(s); len(d.Rows) <= n {
-		return d, false
+	if rows := allRows(s); len(rows) <= n {
+		return build(s, rows), false
 	}
 	var rows []Row
 	for _, step := range s.Outline(n) {
@@ -143,8 +145,9 @@ func Outline(s *scene.Scene, n int) (*Diagram, bool) {
 
 func build(s *scene.Scene, rows []Row) *Diagram {
 	lanes := len(s.Parties)
-	d := &Diagram{Rows: rows, Columns: captionColumns}
 	cardsFit := lanes <= 2 || (lanes <= maxCardLanes && len(rows) <= maxCardRows)
+	rows = withWakeUps(s, rows)
+	d := &Diagram{Rows: rows, Columns: captionColumns}
 	d.Cards = cardsFit && !s.HasNodes()
 	if d.Cards {
 		d.Columns = min(rowColumns/max(lanes, 1), 28+6*len(rows)) // a short trace does not need the whole width
@@ -204,6 +207,10 @@ func (d *Diagram) fill(s *scene.Scene, row *Row, previous int) {
 	tone, number := ToneOf(s, step), strconv.Itoa(s.Offset+step.Index)
 	words := Box{tone, d.words(s, step)}
 	switch owner := scene.NoteAfter(s.Keys, step.Lane, step.Index); {
+	case row.Woken != "":
+		row.Lane = s.Lane(row.Woken)
+		tone, number = wakeUpTone(s, step), "wakes"
+		words = Box{tone, d.wrap(wakeUpText(s, row))}
 	case step.Idle:
 		tone, number = folded, "..."
 		words = Box{tone, d.wrap(scene.IdleText(row.Last-row.First+1, s.Offset+row.Last))}
@@ -259,18 +266,20 @@ func (d *Diagram) wrap(text string) []Line {
 	return lines
 }
 
-// addArrows adds the messages of which both ends are shown, in different lanes.
+// addArrows adds the wake-ups, and the messages of which both ends are shown, in different lanes.
 func (d *Diagram) addArrows(s *scene.Scene) {
 	rowOf := map[int]int{}
 	for i, row := range d.Rows {
-		if !s.Steps[row.First-1].Idle {
+		if row.Woken != "" {
+			d.Arrows = append(d.Arrows, Arrow{Stroke: wakeUpStroke(row), From: rowOf[row.First], To: i, Route: Elbow})
+		} else if !s.Steps[row.First-1].Idle {
 			rowOf[row.First] = i
 		}
 	}
 	for _, m := range s.Messages {
 		from, sent := rowOf[m.From]
 		to, received := rowOf[m.To]
-		if !sent || !received || d.Rows[from].Lane == d.Rows[to].Lane {
+		if !sent || !received || d.Rows[from].Lane == d.Rows[to].Lane || s.IsWakeUp(m) {
 			continue
 		}
 		route := Elbow

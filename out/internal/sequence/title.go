@@ -117,6 +117,9 @@ func selection(r *report.Report) string {
 	if r.Result.Verdict != checker.Safe || !slices.ContainsFunc(r.Skipped, func(s report.Skipped) bool { return s.Deselected }) {
 		return ""
 	}
+	if describe.AnswerNamesProperties(r) {
+		return ""
+	}
 	var names []string
 	for _, q := range r.Result.Properties {
 		if q.Kind != "run-time" {

@@ -2,7 +2,6 @@ package text
 
 import (
 	"slices"
-	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -60,50 +59,14 @@ func (p *printer) briefDetails(r *report.Report) {
 		rows += briefRows
 	}
 	var blocks []block
-	add := func(priority int, facts describe.Facts) {
-		for _, f := range facts {
-			blocks = append(blocks, p.block(priority, func(b *printer) { b.facts(describe.Facts{f}) }))
-		}
-	}
-	field := func(priority int, label string, texts ...string) {
-		add(priority, describe.Facts{}.With(label, texts...))
-	}
 	blocks = append(blocks, p.block(map[bool]int{true: optional, false: always}[r.Result.Verdict == checker.Safe], (*printer).blank))
-	switch q := r.Violation(); {
-	case r.Walks != nil:
-		field(important, "Violated", describe.Hits(r.Walks.Violated, r.Walks.Runs)...)
-	case q != nil:
-		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
+	for _, f := range p.answerFacts(r) {
+		blocks = append(blocks, p.block(f.priority, func(b *printer) { b.facts(describe.Facts{f.Fact}) }))
 	}
-	add(always, describe.Fix(r, true))
-	add(always, describe.Open(r))
-	add(always, describe.ConditionsBelowAnswer(withoutDoubts(r)))
-	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
-		priority := important
-		if r.GoModel { // nothing else states its bounds
-			priority = always
-		}
-		field(priority, "Assumes", r.Assumptions...)
-		field(important, "Holds", describe.Names(r, checker.Holds))
-	}
-	field(always, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
-	field(always, "Untested", describe.Unchecked(r))
-	field(always, "Options", r.Origins...)
 	rows += max(len(r.Origins)-1, 0) // a file's values must not displace the notes on them
-	field(important, "Fairness", describe.Fairness(r))
-	notePriority := essential
-	if r.GoModel { // its run may fill the screen, and only a note says why it is stuck
-		notePriority = always
-	}
-	for _, note := range r.Notes {
-		field(notePriority, "Note", note)
-	}
-	if r.Result.Verdict == checker.Safe {
-		field(essential, "Checked", describe.Searched(r))
-	}
 	blocks = append(blocks, p.block(essential, func(b *printer) { b.next(r) }))
 	if !r.GoModel { // it has no command line
-		field(optional, "More", moreHint)
+		blocks = append(blocks, p.block(optional, func(b *printer) { b.field("More", moreHint) }))
 	}
 	const blanks = 2 // around the risks
 	if risks := p.risksWithin(r, rows-p.rows()-rowsOf(blocks, essential)-blanks); risks.rows() > 0 {
@@ -121,19 +84,4 @@ func (p *printer) risksWithin(r *report.Report, rows int) block {
 		}
 	}
 	return best
-}
-
-// next suggests what to run after this result.
-func (p *printer) next(r *report.Report) {
-	switch res := r.Result; {
-	case res.Verdict == checker.Incomplete && res.Limit != nil:
-		p.pastLimit(r)
-	case r.Command == "":
-	case r.Vacuous == report.NoWrite:
-		p.field("Next", "check the condition under which storage accepts a write")
-	case r.Vacuous != "":
-		p.field("Next", "allow more clients, faults or time, so that the race is possible")
-	case res.Verdict == checker.Unsafe:
-		p.command("Draw", drawCommand(r))
-	}
 }

@@ -120,7 +120,7 @@ func differenceLines(c *report.Comparison, colour bool) string {
 				text += ": " + strings.TrimSpace(describe.Answer(r)+". "+describe.Cause(r, r.Violation()))
 			}
 			if d.With != "" {
-				text += "; see lockcheck check " + k.ThirdClient.Command
+				text += "; see " + describe.Command(k.ThirdClient)
 			} else if k.Wanted.NoDataLoss && d.From == "suite" && d.Kind == "property" {
 				all := finding.Of(k)
 				text = all[slices.IndexFunc(all, func(f finding.Finding) bool { return f.Name() == d.Name })].Sentence()

@@ -38,7 +38,7 @@ func Explanation(w io.Writer, e *report.Explanation, opt term.TextOptions) error
 		p.field("Ask next", "run explain with one of these sets to see its repairs: --faults "+budgetFlags(e.Sets, e.Sets.Minimal[0].Budgets))
 	}
 	if e.Repairs != nil && len(e.Repairs.Changes) > 0 {
-		p.repairs(e.Repairs)
+		p.repairs(r, e.Repairs)
 		if r.Config.Timing == "any" {
 			p.field("", "Without time bounds, a change that only moves a deadline or reads a clock has no effect; try it with check --timing bounded.")
 		}
@@ -224,6 +224,7 @@ func (p *printer) set(f *report.FaultSets, s *report.FaultSet) {
 		lanes := newPrinter(term.TextOptions{Colour: p.opt.Colour})
 		lanes.blank()
 		lanes.trace(s.Report, scene.Continued(s.Report, q))
+		lanes.beliefs(q)
 		lanes.group(func() { lanes.reason(s.Report, q) })
 		p.lines = append(p.lines, lanes.lines...)
 	}
@@ -266,10 +267,10 @@ func (p *printer) proof(f *report.FaultSets) {
 	}
 }
 
-func (p *printer) repairs(r *report.Repairs) {
+func (p *printer) repairs(request *report.Report, r *report.Repairs) {
 	p.section("What would help under this check's faults")
 	for _, s := range r.Sets {
-		p.styled(s.Flags, term.Good)
+		p.styled(describe.Spell(request, s.Flags), term.Good)
 		for _, i := range s.Changes {
 			p.indented(prose.Sentence(r.Changes[i].Title))
 		}
@@ -285,7 +286,7 @@ func (p *printer) repairs(r *report.Repairs) {
 		var items []string
 		for i := range r.Changes {
 			if c := &r.Changes[i]; c.Use == group.use {
-				items = append(items, repairText(c, r.Property))
+				items = append(items, describe.Spell(request, repairText(c, r.Property)))
 			}
 		}
 		if items != nil {

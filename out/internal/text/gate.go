@@ -86,7 +86,7 @@ func TableGate(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 		p.blank()
 		p.paragraphs(describe.Start(r, example.Property))
 		if !r.GoModel {
-			p.command("See why", "lockcheck check "+example.Check.Command)
+			p.command("See why", describe.CheckCommand(r, example.Check.Command))
 		}
 	}
 

@@ -242,7 +242,7 @@ func (p *diagram) legend() string {
 	var parts []string
 	for _, s := range [][2]string{
 		{scene.Holds, scene.MarkText[scene.Holds]}, {scene.Stale, scene.MarkText[scene.Stale]},
-		{scene.Owns, scene.MarkText[scene.Owns]}, {"!", "fault"}, {"*", "environment"}, {"~", "in the network"},
+		{scene.Owns, scene.MarkText[scene.Owns]}, {"!", "fault"}, {"*", "outside event"}, {"~", "in the network"},
 	} {
 		if seen[s[0]] {
 			parts = append(parts, s[0]+" "+s[1])

@@ -36,10 +36,10 @@ func (p *printer) pastLimit(r *report.Report) {
 		return
 	}
 	if a.Smaller != "" {
-		p.command("Smaller", "lockcheck check "+a.Smaller)
+		p.command("Smaller", describe.CheckCommand(r, a.Smaller))
 	}
 	if a.Proof != "" {
-		p.command("Prove", "lockcheck prove "+a.Proof)
+		p.command("Prove", "lockcheck prove "+describe.Spell(r, a.Proof))
 	}
 	if a.RunDir {
 		p.field("Resume", "with --run-dir DIR, --resume continues a search that has stopped")

@@ -59,17 +59,17 @@ func (t *matrixPrinter) next() {
 	}
 	more := ""
 	if t.brief && describe.Grouped(t.m) {
-		more = "More: compare --brief=false. "
+		more = "More: add --brief=false. "
 	} else if describe.Grouped(t.m) {
-		more = "More: compare --format md. "
+		more = "More: add --format md. "
 	}
 	switch c := firstUnsafe(t.m); {
 	case c == nil || !t.m.Selected || t.m.Failed:
 		t.add(more)
 	case more == "":
-		t.add("See a counterexample: lockcheck check " + c.Command)
+		t.add("See a counterexample: lockcheck check " + describe.CellArguments(c))
 	default:
-		t.add(more + "See why: lockcheck check " + c.Command)
+		t.add(more + "See why: lockcheck check " + describe.CellArguments(c))
 	}
 }
 

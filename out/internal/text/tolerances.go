@@ -31,7 +31,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	p.blank()
 	p.paragraphs(describe.ModelName(t.Request.Model))
 	p.facts(describe.Tolerances(t))
-	p.recommendation(t.Recommendation)
+	p.recommendation(t)
 	return p.flush(w)
 }
 
@@ -40,15 +40,15 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 func (p *printer) briefTolerances(t *report.Tolerances, unsafeDrift []string) {
 	p.paragraphs(describe.LockText(t.Request))
 	if t.Unsafe {
-		p.command("See how", "lockcheck check "+t.Request.Command)
+		p.command("See how", describe.Command(t.Request))
 	}
 
 	if describe.HasRequirements(t) {
-		p.recommendation(t.Recommendation)
+		p.recommendation(t)
 		p.presentFigures(t, unsafeDrift)
 	} else {
 		p.presentFigures(t, unsafeDrift)
-		p.recommendation(t.Recommendation)
+		p.recommendation(t)
 	}
 
 	p.blank()
@@ -114,8 +114,8 @@ func (p *printer) bullets(lists ...describe.List) {
 }
 
 // recommendation writes the recommended settings, if any, and the command that confirms them.
-func (p *printer) recommendation(r *report.Recommendation) {
-	facts := describe.Recommendation(r)
+func (p *printer) recommendation(t *report.Tolerances) {
+	facts := describe.Recommendation(t)
 	if len(facts) == 0 {
 		return
 	}

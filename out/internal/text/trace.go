@@ -1,6 +1,7 @@
 package text
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"slices"
@@ -17,7 +18,9 @@ import (
 // Lanes writes a trace as lanes, followed by who believed what.
 func Lanes(w io.Writer, r *report.Report, t *checker.Trace, opt term.TextOptions) error {
 	p := newPrinter(opt)
-	p.trace(r, scene.New(r, &checker.PropertyResult{Trace: t}))
+	q := &checker.PropertyResult{Trace: t}
+	p.trace(r, scene.New(r, q))
+	p.beliefs(q)
 	return p.flush(w)
 }
 
@@ -36,11 +39,7 @@ func (p *printer) reason(r *report.Report, q *checker.PropertyResult) {
 	}
 	var chains []string
 	for _, chain := range s.Chains() {
-		var points []string
-		for _, point := range chain {
-			points = append(points, fmt.Sprint(point.Number, " ", point.Name))
-		}
-		chains = append(chains, strings.Join(points, " -> "))
+		chains = append(chains, describe.Chain(chain))
 	}
 	p.facts(describe.Why(r, q, p.opt.Full).With("Cause:", chains...))
 }
@@ -77,7 +76,11 @@ func (p *printer) trace(r *report.Report, s *scene.Scene) {
 		}
 		p.wrap("     Takes no part: ", strings.Join(d.idle, ", "), term.Plain)
 	}
-	for i, row := range d.belief.Rows() {
+}
+
+// beliefs says who held the lock during a run, and who believed so.
+func (p *printer) beliefs(q *checker.PropertyResult) {
+	for i, row := range scene.BeliefRows(cmp.Or(q.Trace.Continued, q.Trace), q.Name) {
 		if i == 0 {
 			p.blank()
 		}

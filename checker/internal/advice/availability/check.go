@@ -181,6 +181,7 @@ func Check(ctx context.Context, c subject.Check, safety *report.Report) (*report
 
 	r := merge(reports)
 	r.Command = lock.Command
+	r.Config.Fencing = lock.Config.Fencing
 	r.Requirements = decided
 
 	if safetyIsIncidental && r.Result.Verdict == checker.Safe {

@@ -36,6 +36,9 @@ func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 		setCaveats(r, list(report.CaveatUntested, text))
 	}
 	r.Notes = append(r.Notes, c.quorumNote()...)
+	if !concernsQuorum(r) {
+		r.Background = append(r.Background, c.quorumNote()...)
+	}
 
 	minor := c.ignored()
 	if res.Sliced {
@@ -192,7 +195,7 @@ func (c check) ignoredSettings() (all report.CaveatList) {
 		switch {
 		case setting.Value == "":
 			continue
-		case setting.Timed && !c.Asked.Timed:
+		case setting.Timed && !c.Asked.Timed && setting.MattersUnderSomeFault(c.Config):
 			where = "without --pause, --delay or --timing bounded"
 		case setting.Matters(c.Config):
 			continue

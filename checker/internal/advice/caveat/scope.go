@@ -2,6 +2,7 @@ package caveat
 
 import (
 	"cmp"
+	"maps"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -114,7 +115,12 @@ func product(p *subject.Config) *report.Product {
 	}
 
 	product := &report.Product{Name: entry.Name, Protocol: entry.Base}
-	current := p.Values()
+	current := maps.Clone(p.Values())
+	for _, d := range p.Settings.Durations {
+		if rounded := report.Approximate(d); rounded != d.Text {
+			current[d.Flag] = rounded
+		}
+	}
 	for _, value := range entry.Values() {
 		overridden := p.Given(value.Flag) || p.Variant[value.Flag] != ""
 		if !overridden {
@@ -130,6 +136,7 @@ func config(p *subject.Config) report.Config {
 	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants, Minor: relevance.MinorParams(p)}
 	c.Faults, c.FaultsOff = p.Faults()
 	c.Changed = changedSettings(p, c.Faults)
+	c.Fencing = fencingSetting(p)
 	for _, param := range murphi.Params(p.Model) {
 		value := p.Settings.Params[param.Flag]
 		c.Params = append(c.Params, report.Param{Flag: param.Flag, Value: value, Default: p.Defaults[param.Flag]})
@@ -150,6 +157,20 @@ func config(p *subject.Config) report.Config {
 		c.Timing = "any"
 	}
 	return c
+}
+
+// fencingSetting returns the value of [report.Config.Fencing].
+func fencingSetting(p *subject.Config) report.ChangedSetting {
+	flag := p.FlagOf("guard")
+	_, fixed := p.Entry.Fixed(flag)
+	chosen := fixed || p.Given(flag) || p.Asked.NoFencing || p.Fenced(p.Settings.Params)
+	if chosen && !p.Asked.GuardByFencing {
+		return report.ChangedSetting{}
+	}
+	if guard := p.TokenGuard(); guard != "" {
+		return report.ChangedSetting{Flag: flag, Value: guard}
+	}
+	return report.ChangedSetting{}
 }
 
 // changedSettings returns the value of [report.Config.Changed] for a check with the given faults.

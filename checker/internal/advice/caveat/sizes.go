@@ -6,6 +6,7 @@ import (
 	"slices"
 	"strconv"
 
+	"lockcheck/checker/report"
 	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
@@ -85,6 +86,14 @@ func (c check) quorumNote() []string {
 		down = strconv.Itoa(nodes - needed)
 	}
 	return []string{fmt.Sprintf("A client needs %d of %s, so %s may be down.", needed, countNodes(nodes), down)}
+}
+
+// concernsQuorum reports whether the request sets the size of the cluster, or a node can be out of reach.
+func concernsQuorum(r *report.Report) bool {
+	resized := slices.ContainsFunc(r.Config.Changed.Params, func(s report.ChangedSetting) bool {
+		return s.Flag == "nodes" || s.Flag == "quorum"
+	})
+	return resized || r.Involves("restart") || r.Involves("partition")
 }
 
 func countNodes(n int) string {

@@ -82,6 +82,16 @@ type Setting struct {
 // Matters reports whether the flag may affect a check.
 func (s Setting) Matters(p *subject.Config) bool { return s.matters(scenario(p, s.Timed)) }
 
+// MattersUnderSomeFault is [Setting.Matters] with all faults of the model enabled.
+func (s Setting) MattersUnderSomeFault(p *subject.Config) bool {
+	everyFault := scenario(p, s.Timed)
+	_, disabled := p.Faults()
+	for _, kind := range disabled {
+		everyFault.Faults[kind] = true
+	}
+	return s.matters(everyFault)
+}
+
 // mattersInOther reports whether the same flag may affect a check of another model.
 func (s Setting) mattersInOther(other *subject.Config) bool {
 	if s.Flag != "faults" {

@@ -71,8 +71,8 @@ func (b *tab) belief(label string) map[string]map[int]bool {
 		}
 		name := ""
 		for part := range strings.SplitSeq(strings.TrimSpace(rest), ", ") {
-			if who, span, named := strings.Cut(part, " after "); named {
-				name, part = who, span
+			if who, span, named := strings.Cut(part, " after step"); named {
+				name, part = who, strings.TrimLeft(span, "s ")
 			}
 			low, high, several := strings.Cut(part, "-")
 			if !several {

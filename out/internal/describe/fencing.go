@@ -1,0 +1,62 @@
+package describe
+
+import (
+	"slices"
+	"strings"
+
+	"lockcheck/checker/report"
+)
+
+// A report names the guard that --fencing selects, because programs read it. People read --fencing.
+
+// Spell writes --fencing in place of the guard that it stands for in a report, which may be nil.
+func Spell(r *report.Report, text string) string {
+	if r == nil || r.Config.Fencing.Flag == "" {
+		return text
+	}
+	guard := r.Config.Fencing
+	words := strings.Split(text, " ")
+	for i := range len(words) - 1 {
+		punctuation, hasValue := strings.CutPrefix(words[i+1], guard.Value)
+		if words[i] == "--"+guard.Flag && hasValue && strings.Trim(punctuation, ",.:;") == "" {
+			return strings.Join(slices.Replace(words, i, i+2, "--fencing"+punctuation), " ")
+		}
+	}
+	return text
+}
+
+// CheckCommand returns the command line for some arguments that derive from a report, which may be nil.
+func CheckCommand(r *report.Report, arguments string) string {
+	return "lockcheck check " + Spell(r, arguments)
+}
+
+// CellArguments returns the arguments of "lockcheck check" that repeat a cell.
+func CellArguments(c *report.MatrixCell) string {
+	if c.Check == nil {
+		return c.Command
+	}
+	return Spell(c.Check.Report, c.Command)
+}
+
+// CheckedModel returns the model of a report. If the request adds fencing, its title says so.
+func CheckedModel(r *report.Report) report.Model {
+	model := r.Model
+	product, modified := strings.CutSuffix(model.Title, ", modified")
+	changed := r.Config.Changed.Params
+	switch {
+	case model.Title == "" || strings.Contains(model.Title, "fencing") || !slices.Contains(changed, r.Config.Fencing):
+	case modified && len(changed) > 1:
+		model.Title = product + " with fencing, modified"
+	default:
+		model.Title = product + " with fencing"
+	}
+	return model
+}
+
+// lockName names a protocol of a table in a claim, which may be false without the table's --fencing.
+func lockName(row *report.MatrixRow) string {
+	if row.AddsFencing {
+		return row.Name() + " with fencing"
+	}
+	return row.Name()
+}

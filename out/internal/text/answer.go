@@ -1,0 +1,128 @@
+package text
+
+import (
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/out/internal/describe"
+	"lockcheck/out/internal/prose"
+	"lockcheck/out/internal/term"
+)
+
+// This file has the answer, with which both the brief and the long result begin.
+
+var verdictStyles = map[checker.Verdict]term.Style{checker.Safe: term.Good, checker.Unsafe: term.Bad, checker.Incomplete: term.Caution}
+
+// answer writes the verdict with the clause that goes with it, and the cause of a violation.
+func (p *printer) answer(r *report.Report) {
+	p.headlineOf(r)
+	p.paragraphs(describe.LeadCause(r), describe.FaultlessHarm(r))
+}
+
+func (p *printer) headlineOf(r *report.Report) {
+	style, word := verdictStyles[r.Result.Verdict], describe.Verdict(r)
+	if r.Vacuous != "" {
+		style = term.Caution
+	}
+	p.hang(word, style, word+"  ", describe.Answer(r), term.Plain)
+	for _, text := range doubts(r).Texts() {
+		p.wrap(prose.Pad("", len("SAFE  ")), text, term.Caution)
+	}
+}
+
+// safeSentences continues the answer of a SAFE.
+func (p *printer) safeSentences(r *report.Report) {
+	p.paragraphs(describe.Promise(r)...)
+	p.paragraphs(strings.Join(describe.TimingClaim(r), " "))
+	p.paragraphs(describe.RequirementFigures(r)...)
+}
+
+// exposed lists what a SAFE left out, each in a row with its flags. The flags form one column, as far
+// as they fit.
+func (p *printer) exposed(r *report.Report, fold int) {
+	heading, risks := describe.Exposed(r, fold)
+	p.paragraphs(heading)
+	room := func(risk describe.Risk) int { return term.Width - len("    ") - prose.Columns(risk.Flags) }
+	fits := func(risk describe.Risk) bool { return risk.Flags != "" && prose.Columns(risk.Text) <= room(risk) }
+	widest := 0
+	for _, risk := range risks {
+		if fits(risk) {
+			widest = max(widest, prose.Columns(risk.Text))
+		}
+	}
+	for _, risk := range risks {
+		if fits(risk) {
+			p.line("  " + prose.Pad(risk.Text, min(widest, room(risk))) + "  " + risk.Flags)
+		} else {
+			p.wrap("  ", risk.Text, term.Plain)
+			p.wrap("      ", risk.Flags, term.Plain)
+		}
+	}
+}
+
+// A rankedFact is a part of the answer, with its priority on a screen that has no room for all parts.
+type rankedFact struct {
+	describe.Fact
+	priority int
+}
+
+// answerFacts returns the advice and the qualifications of a result.
+func (p *printer) answerFacts(r *report.Report) (all []rankedFact) {
+	add := func(priority int, facts describe.Facts) {
+		for _, f := range facts {
+			all = append(all, rankedFact{f, priority})
+		}
+	}
+	field := func(priority int, label string, texts ...string) {
+		add(priority, describe.Facts{}.With(label, texts...))
+	}
+
+	switch q := r.Violation(); {
+	case r.Walks != nil:
+		field(important, "Violated", describe.Hits(r.Walks.Violated, r.Walks.Runs)...)
+	case q != nil:
+		field(always, "Limit", strings.Join(describe.TimingClaim(r), " "))
+	}
+	add(always, describe.Fix(r, p.opt.Brief))
+	add(always, describe.Open(r))
+	add(always, describe.ConditionsBelowAnswer(withoutDoubts(r)))
+	if r.Result.Verdict == checker.Safe && !r.Library { // the catalogue states an entry's main assumption as a caveat
+		priority := important
+		if r.GoModel { // nothing else states its bounds
+			priority = always
+		}
+		field(priority, "Assumes", r.Assumptions...)
+		field(important, "Holds", describe.Names(r, checker.Holds))
+	}
+	field(always, "Left out", describe.Unmodelled(r)) // or the list of risks would look complete
+	field(always, "Untested", describe.Unchecked(r))
+	field(always, "Options", r.Origins...)
+	field(important, "Fairness", describe.Fairness(r))
+	notePriority := essential
+	if r.GoModel { // its run may fill the screen, and only a note says why it is stuck
+		notePriority = always
+	}
+	for _, note := range describe.RelevantNotes(r) {
+		field(notePriority, "Note", note)
+	}
+	if r.Result.Verdict == checker.Safe {
+		field(essential, "Checked", describe.Searched(r))
+	}
+	return all
+}
+
+// next suggests what to run after this result.
+func (p *printer) next(r *report.Report) {
+	switch res := r.Result; {
+	case res.Verdict == checker.Incomplete && res.Limit != nil:
+		p.pastLimit(r)
+	case r.Command == "":
+	case r.Vacuous == report.NoWrite:
+		p.field("Next", "check the condition under which storage accepts a write")
+	case r.Vacuous != "":
+		p.field("Next", "allow more clients, faults or time, so that the race is possible")
+	case res.Verdict == checker.Unsafe && p.opt.Brief: // the long result has it among the details
+		p.command("Draw", drawCommand(r))
+	}
+}
