@@ -88,12 +88,22 @@ func TestEveryFormatIsDeterministicAndPrintable(t *testing.T) {
 	}
 }
 
+func TestVerdictAloneHasTheSteps(t *testing.T) {
+	var verdict, details strings.Builder
+	if err := errors.Join(TextVerdict(&verdict, unsafe(), TextOptions{}), TextDetails(&details, unsafe(), TextOptions{})); err != nil {
+		t.Fatal(err)
+	}
+	if !strings.Contains(verdict.String(), "VIOLATION") || strings.Contains(details.String(), "VIOLATION") {
+		t.Errorf("the verdict is:\n%s\nand the details are:\n%s", &verdict, &details)
+	}
+}
+
 // The verdict is printed before repairs and margin exist, and the details after.
 func TestVerdictThenDetailsIsText(t *testing.T) {
 	for name, r := range everyKindOfReport() {
 		early := *r
 		early.Remedies, early.Counterfactual, early.Margin, early.Bounded, early.Notes = nil, nil, nil, nil, nil
-		for _, opt := range []TextOptions{{}, {Brief: true}, {Full: true, Stats: true, Colour: true}} {
+		for _, opt := range []TextOptions{{AdviceFirst: true}, {Brief: true}, {AdviceFirst: true, Full: true, Stats: true, Colour: true}} {
 			var b strings.Builder
 			if err := errors.Join(TextVerdict(&b, &early, opt), TextDetails(&b, r, opt)); err != nil {
 				t.Fatal(err)

@@ -20,8 +20,9 @@ type TextOptions = term.TextOptions
 // Text writes a result for a terminal, 80 columns wide.
 func Text(w io.Writer, r *report.Report, opt TextOptions) error { return text.Result(w, r, opt) }
 
-// TextVerdict writes the first part of [Text]: the verdict and, if brief, the key steps.
-// It can run before the repairs and the margin are computed.
+// TextVerdict writes the first part of [Text]: the verdict and the trace. It can
+// run before the repairs and the margin are computed. With the option AdviceFirst, it leaves
+// a long trace to [TextDetails], which gives the order of [Text].
 func TextVerdict(w io.Writer, r *report.Report, opt TextOptions) error {
 	return text.Verdict(w, r, opt)
 }

@@ -114,6 +114,7 @@ func (d *display) needs(known []out.Format, reports []reportFile) (need verify.D
 func (a *app) resultOptions(d *display) out.TextOptions {
 	opt := a.textOptions(&d.appearance, true, d.full)
 	opt.Stats = d.stats
+	opt.AdviceFirst = true
 	return opt
 }
 

@@ -23,6 +23,9 @@ type TextOptions struct {
 	Brief  bool // fit one screen; Full and Stats override it
 
 	JSONVersion int // for JSON formats; 0 is 1
+
+	// AdviceFirst moves the steps of a long result that is written in two parts to the second, below the advice.
+	AdviceFirst bool
 }
 
 // Style is a kind of emphasis. It never carries meaning that the words do not.

@@ -17,7 +17,7 @@ import (
 func (p *printer) longDetails(r *report.Report) {
 	stated := p.longAnswer(r)
 	shown := scene.Shown(r)
-	if shown != nil {
+	if shown != nil && p.opt.AdviceFirst {
 		p.run(r, shown)
 	}
 

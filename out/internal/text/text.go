@@ -18,7 +18,7 @@ func Result(w io.Writer, r *report.Report, opt term.TextOptions) error {
 	return p.flush(w)
 }
 
-// Verdict writes what precedes the advice: the verdict and, if brief, the key steps. It does not
+// Verdict writes the verdict and, unless the advice is to come first, the steps. It does not
 // read repairs, margin, notes or the timed result, so it can run before they are computed.
 func Verdict(w io.Writer, r *report.Report, opt term.TextOptions) error {
 	p := newPrinter(opt)
@@ -34,6 +34,7 @@ func Details(w io.Writer, r *report.Report, opt term.TextOptions) error {
 }
 
 func (p *printer) result(r *report.Report) {
+	p.opt.AdviceFirst = true
 	p.verdict(r)
 	p.details(r)
 }
@@ -46,6 +47,9 @@ func (p *printer) verdict(r *report.Report) {
 	p.answer(r)
 	if r.Result.Verdict != checker.Safe { // the rest of a SAFE's answer takes further searches
 		p.paragraphs(describe.Circumstances(r)...)
+	}
+	if shown := scene.Shown(r); shown != nil && !p.opt.AdviceFirst {
+		p.run(r, shown)
 	}
 }
 
