@@ -33,7 +33,7 @@ func TestReferenceCounts(t *testing.T) {
 		{3, 1, 1_265, 4_971, 12},
 		{3, 2, 29_787, 138_924, 21},
 		{3, 3, 235_036, 1_169_100, 30},
-	}[:effort.Size(3, 3, 4, 5)] {
+	}[:effort.RowCount(t, 3, 3, 4, 5)] {
 		for _, words := range []int{1, 2, 3} {
 			t.Run(fmt.Sprintf("LEASE(%d,%d) in %d words", tt.clients, tt.rounds, words), func(t *testing.T) {
 				r := check(t, &lease{clients: tt.clients, rounds: tt.rounds, fencing: true, words: words}, Options{})

@@ -107,7 +107,7 @@ func TestShortestRunsOfSpecs(t *testing.T) {
 		{"lease.murphi", map[string]string{"clients": "2", "rounds": "1", "guard": "none"}, "default"},
 		{"lease.murphi", map[string]string{"clients": "3", "rounds": "1", "guard": "none"}, "default"},
 		{"ttl.murphi", nil, "pause=1"},
-	}[:effort.Size(1, 1, 2, 3)] {
+	}[:effort.RowCount(t, 1, 1, 2, 3)] {
 		faults, err := murphi.ParseFaults(tt.faults)
 		if err != nil {
 			t.Fatal(err)

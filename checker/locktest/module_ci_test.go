@@ -1,5 +1,3 @@
-//go:build ci
-
 package locktest_test
 
 import (
@@ -10,6 +8,8 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // userModule returns the folder of a new module that imports lockcheck.
@@ -32,6 +32,7 @@ func userModule(t *testing.T) string {
 }
 
 func TestFromAnotherModule(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	dir := userModule(t)
 	noError(t, os.CopyFS(dir, os.DirFS("testdata/user")))
 
@@ -67,6 +68,7 @@ func TestGate(t *testing.T) {
 `
 
 func TestWaiterOfTheManualFromAnotherModule(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	page, err := os.ReadFile("../../docs/reference/go-api.md")
 	noError(t, err)
 	model := regexp.MustCompile("type watch [^`]*").Find(page)

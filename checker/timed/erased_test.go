@@ -22,7 +22,7 @@ import (
 func TestErasedTimes(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	replayed, draws := map[string]int{}, effort.Size(1, 1, 3, 12)
-	for i, s := range sampledSetups() {
+	for i, s := range sampledSetups(t) {
 		a := newArena(t, s)
 		untimed, err := untimedTree(s)
 		if err != nil {
@@ -61,7 +61,7 @@ func TestErasedTimes(t *testing.T) {
 		}
 	}
 	t.Logf("replayed %v", replayed)
-	for _, s := range sampledSetups() {
+	for _, s := range sampledSetups(t) {
 		if replayed[s.spec] == 0 && !testing.Short() {
 			t.Errorf("%s: nothing was replayed", s.spec)
 		}

@@ -58,12 +58,12 @@ func setups() []setup {
 	}
 }
 
-// sampledSetups returns the setups that the build tags select.
-func sampledSetups() []setup {
+// sampledSetups returns the setups that the level selects.
+func sampledSetups(t *testing.T) []setup {
 	if testing.Short() {
 		return setups()[:2]
 	}
-	allSpecs := effort.Size(false, false, true)
+	allSpecs := effort.Includes(t, effort.Extended)
 	return slices.DeleteFunc(setups(), func(s setup) bool { return !allSpecs && (s.spec != "ttl" || strings.Contains(s.faults, ",")) })
 }
 
@@ -126,7 +126,7 @@ func (a *arena) draw(r *rand.Rand) (murphi.Settings, string) {
 func TestUnitTicks(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	t.Logf("first seed %d", *ticksSeed)
-	all := sampledSetups()
+	all := sampledSetups(t)
 	var arenas []*arena
 	for _, s := range all {
 		arenas = append(arenas, newArena(t, s))

@@ -16,9 +16,9 @@ import (
 //go:generate go test ../internal/manualcheck -run ^TestIndexOfRealBugs$ -update
 //go:generate go test . -run ^TestReadmeTable$ -update
 //go:generate go test . -run ^TestDocsShowCurrentOutput$ -update
-//go:generate go test ../internal/manualcheck -tags ci -run ^TestGallery$ -update
+//go:generate go test ../internal/manualcheck -run ^TestGallery$ -update
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestReadmePicture$ -update -v
-//go:generate go test ../internal/manualcheck -tags ci -run ^TestTolerancesPage$ -update
+//go:generate go test ../internal/manualcheck -run ^TestTolerancesPage$ -update
 //go:generate go test ../../checker/verify -run ^TestTableOfProofs$ -update -timeout 1h
 
 // go test succeeds if -run matches nothing, so a test that is renamed or moved

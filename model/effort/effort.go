@@ -27,8 +27,8 @@ type Level int
 const (
 	Quick      Level = iota // a sample; the default
 	Standard                // every test that takes about a second or less
-	Extended                // the slow tests, and every row of each table
-	Exhaustive              // the largest sweeps
+	Extended                // the slow tests, and most rows of tables
+	Exhaustive              // the largest rows and sweeps
 )
 
 var levelNames = []string{"quick", "standard", "extended", "exhaustive"}
@@ -43,7 +43,7 @@ func init() {
 	}
 }
 
-// current returns the chosen level. With -update it is at least Extended, which reaches every golden file.
+// current returns the chosen level. With -update it is at least Extended; a golden file above that tests the flag itself.
 func current() Level {
 	level := Quick
 	if name := os.Getenv(variable); name != "" {

@@ -61,3 +61,11 @@ func EveryNthEntry[T any](t *testing.T, n int, all map[string]T) map[string]T {
 	}
 	return sample
 }
+
+// RowCount is [Size] for the first rows of a table. It reports that the others are omitted.
+func RowCount(t *testing.T, byLevel ...int) int {
+	if top := Level(len(byLevel) - 1); sweepLevel() < top {
+		reportOmission(t, top)
+	}
+	return Size(byLevel...)
+}

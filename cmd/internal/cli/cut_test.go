@@ -68,7 +68,8 @@ func TestCutSearches(t *testing.T) {
 	}
 
 	for i, c := range cases {
-		if !effort.Includes(t, effort.Standard) && c.form != "expect-safe" && c.form != "suite-baseline" {
+		isQuick := c.form == "expect-safe" || c.form == "suite-baseline"
+		if *cutRequests == 0 && !isQuick && !effort.Includes(t, effort.Standard) {
 			continue
 		}
 		args := c.args()

@@ -77,7 +77,7 @@ func flagOf(faults map[string]*int) string {
 // explainedProtocols are those whose explanation is held to a table.
 func explainedProtocols(t *testing.T) []string {
 	names := effort.FewerRows(t, []string{"lease"}, []string{"ttl", "lease"})
-	if effort.Includes(t, effort.Exhaustive) {
+	if *clitest.Update || effort.Includes(t, effort.Exhaustive) {
 		names = append(names, "etcd", "zkqueue", "chubby", "ttl-fencing", "redlock-pause-after-check", "redlock", "etcd-recheck", "etcd-kept-session", "chubby --faults delay,loss,crash", "chubby-lock-delay-hold --new-master forgets")
 	}
 	return names

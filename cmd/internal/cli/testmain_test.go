@@ -11,7 +11,7 @@ import (
 // the file that receives the process's final /proc status.
 const statusFile = "LOCKCHECK_TEST_STATUS"
 
-// TestMain has no build tag, or CI would run all everyday tests again under that tag.
+// TestMain has no build tag, or CI would run all tests again under that tag.
 func TestMain(m *testing.M) {
 	if file := os.Getenv(statusFile); file != "" {
 		exit := cli.Main(os.Args[1:], cli.System())

@@ -29,7 +29,10 @@ func TestWeakened(t *testing.T) {
 			t.Errorf("%s is safe, and the catalogue does not say which weakened guard or dropped check would turn it unsafe", e.Name)
 		}
 		for _, w := range e.Weakened {
-			if !slices.ContainsFunc(checked, func(c specs.Measured) bool { return c.Name == e.Name }) || !due(4*m.Default().States) { // a weakened protocol has more states
+			if !slices.ContainsFunc(checked, func(c specs.Measured) bool { return c.Name == e.Name }) {
+				continue
+			}
+			if !due(4*m.Default().States) && !effort.Includes(t, effort.Exhaustive) { // a weakened protocol has more states
 				continue
 			}
 			t.Run(e.Name+"/"+w.Title, func(t *testing.T) {

@@ -95,7 +95,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 		}
 	}
 
-	for _, check := range effort.EveryNthRow(t, 6, effort.Size(checks, checks, append(more, checks...))) {
+	for _, check := range effort.EveryNthRow(t, 6, effort.FewerRows(t, checks, append(more, checks...))) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)

@@ -140,7 +140,7 @@ var dialect = []string{
 func TestDialect(t *testing.T) {
 	rumur, err := exec.LookPath("rumur")
 	if err != nil {
-		t.Log("rumur is not installed: only our own verdicts are checked")
+		t.Run("rumur", func(t *testing.T) { t.Skip("install rumur to compare its verdicts too") })
 	}
 	dir := t.TempDir()
 	for _, entry := range dialect {

@@ -34,7 +34,11 @@ func mustParse(t *testing.T, name, text string) *Model {
 func sampleModels(t testing.TB) map[string]string {
 	t.Helper()
 	texts := map[string]string{}
-	for _, pattern := range []string{"testdata/models/*.murphi", effort.Size("../../../specs/ttl.murphi", "../../../specs/ttl.murphi", "../../../specs/*.murphi"), "../../../specs/part/*.murphi"} {
+	library := effort.Size("../../../specs/ttl.murphi", "../../../specs/ttl.murphi", "../../../specs/*.murphi")
+	if test, ok := t.(*testing.T); ok {
+		effort.Includes(test, effort.Extended) // reports the omitted specs
+	}
+	for _, pattern := range []string{"testdata/models/*.murphi", library, "../../../specs/part/*.murphi"} {
 		names, err := filepath.Glob(pattern)
 		if err != nil {
 			t.Fatal(err)

@@ -157,9 +157,9 @@ func catalogueRow(lock string, x specs.Expect) coreRow {
 	return coreRow{args, outcome{verdict: verdict, counts: fmt.Sprintf("%d states, %d transitions", x.States, x.Transitions)}}
 }
 
-// everydayRows returns the core rows, and those that an everyday run of TestCatalogue in
+// standardRows returns the core rows, and those that an standard run of TestCatalogue in
 // cmd/internal/librarycheck checks for the core models. The smallest come first.
-func everydayRows(t *testing.T) []coreRow {
+func standardRows(t *testing.T) []coreRow {
 	rows, _ := readCoreRows(t)
 	entries, err := specs.Expected()
 	if err != nil {
@@ -206,13 +206,13 @@ func (m mutant) killer(t *testing.T, rows []coreRow) (string, error) {
 	return "", nil
 }
 
-// TestMutants logs which changes to the core models the everyday rows miss. A survivor does not
+// TestMutants logs which changes to the core models the standard rows miss. A survivor does not
 // fail it, because some changes have no effect. A mutant that the checker rejects is not counted.
 func TestMutants(t *testing.T) {
 	if *mutantCount == 0 {
 		t.Skip("needs -mutants")
 	}
-	rows := everydayRows(t)
+	rows := standardRows(t)
 	for _, name := range coreModels {
 		top := syntax.Pos{File: name + ".murphi", Line: 1, Col: 1}
 		comment := mutant{Span: syntax.Span{Start: top, End: top}, with: "-- Only the checksum changes.\n"}

@@ -1,5 +1,3 @@
-//go:build ci
-
 package scaffold
 
 import (
@@ -12,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"lockcheck/model/effort"
 )
 
 // What the starter's failing test says of each harm.
@@ -145,6 +145,7 @@ func TestBaseline(t *testing.T) {
 // TestGoStarterEdits runs the starter's own tests, and a baseline, after each edit. To compile
 // only once, it adds all the edited copies to the starter's package, each with names of its own.
 func TestGoStarterEdits(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
 	declared := regexp.MustCompile(`\b(lock(State|Client|Write|Model)|TestLockModel\w+)\b`)
 	files := map[string]string{}
 	var columns string
