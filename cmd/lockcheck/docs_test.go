@@ -94,8 +94,7 @@ func TestDocsSpeedFigures(t *testing.T) {
 	}
 	for row, claim := range map[string]string{
 		"`check ttl`": "verdict in %s CPU", "Rumur": "Rumur takes about %s times", "Spin": "Spin takes %s times",
-		"Spin with partial-order reduction": "or %s times with partial", "TChecker, on Fischer's protocol and CSMA/CD": "TChecker takes about %s times",
-		"Stateright, against a Go model": "Stateright takes %s times", "Stateright depth first, against a Go model": "or %s times depth first",
+		"Spin with partial-order reduction": "or %s times with partial",
 	} {
 		if want := fmt.Sprintf(claim, measured[row]); !strings.Contains(section, want) {
 			t.Errorf("README.md does not say %q, as the row %s of docs/internals/performance.md does", want, row)

@@ -176,16 +176,17 @@ func TestExampleIsTheRaceThatARepairSurvivesOrTheDeepestCover(t *testing.T) {
 
 func TestExampleRemovesADeclaredSafeguardFirst(t *testing.T) {
 	const cover, wall, sandbags = `it reaches "some water"`, "without --wall high,", "without --sandbags true,"
+	const defaultWall = "with --wall low," // the user did not type --wall high
 	highByDefault, undeclared := []string{"WALL: low", "WALL: high"}, []string{"--! repair wall", "-- "}
 	lower := []string{"? 5 : 2", "? 3 : 2"}
 	for _, c := range []struct {
 		edits       []string
 		words, want string
 	}{
-		{highByDefault, "faults=crash=1", wall},
+		{highByDefault, "faults=crash=1", defaultWall},
 		{undeclared, "faults=crash=1 wall=high", wall},
 		{slices.Concat(highByDefault, undeclared), "faults=crash=1", cover},
-		{slices.Concat(highByDefault, []string{"--! repair", "-- "}), "faults=crash=1", wall},
+		{slices.Concat(highByDefault, []string{"--! repair", "-- "}), "faults=crash=1", defaultWall},
 		{lower, "faults=crash=1,delay=1 wall=high sandbags=true", wall},
 		{slices.Concat(lower, undeclared), "faults=crash=1,delay=1 wall=high sandbags=true", sandbags},
 	} {

@@ -219,7 +219,7 @@ func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 }
 
 func TestFixIsForTheHarmShown(t *testing.T) {
-	const usualFix = "Fix This lock has no fencing token. Use etcd or ZooKeeper with fencing."
+	const usualFix = "Fix Fencing needs a token that always rises, and this lock has none. Use etcd or ZooKeeper with fencing."
 	timingCase{"check redlock --fencing --nodes 3 --brief", cli.ExitUnsafe, usualFix, "First"}.check(t, "")
 }
 

@@ -90,10 +90,12 @@ func TestArrowsOfLanesLeadFromSenderToReceiver(t *testing.T) {
 	if got, want := arrows()[0], "2,0-2,1 2,1-2,2 2,2>2,3 3,0<3,1 3,1-3,2 3,2-3,3"; got != want {
 		t.Errorf("with a node: got %q, want %q", got, want)
 	}
+	says(t, graphviz.Lanes, r, q, "1. requests", "node n1")
+
+	steps[4].Args = steps[1].Args // the message is lost on its way to the node
 	if got := arrows()[1]; !strings.Contains(got, "<|") {
 		t.Errorf("a lost message that points backwards has no bar: %q", got)
 	}
-	says(t, graphviz.Lanes, r, q, "1. requests", "node n1")
 }
 
 func TestLoopOfLanesLeadsAroundTheRightSide(t *testing.T) {
