@@ -20,7 +20,7 @@ var (
 	// A brief result joins several risks in one row, and shortens sentences at their punctuation.
 	briefRisks  = regexp.MustCompile(`(?m)^But outside this check:(\n  .*)*`)
 	riskFlag    = regexp.MustCompile(`(--[a-z-]+) (\S+)`)
-	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\n`)
+	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\\?\n`)
 	endOfAnswer = regexp.MustCompile(`(?m)^(In short:|Details -)`)
 )
 
