@@ -176,6 +176,7 @@ func shellWords(command string) []string {
 func resolvedKey(p *verify.Plan) string {
 	r := p.Request
 	r.Origins, r.Sources, r.Caveats = nil, nil, nil
+	r.GuardByFencing = false
 	if r.Pause+r.Delay == "" {
 		r.Faults = cmp.Or(r.Faults, "default")
 	}
