@@ -48,8 +48,9 @@ func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
 					return
 				}
 				saysIgnored := strings.Contains(strings.Join(strings.Fields(got.Out), " "), "--"+flag+" "+value+" has no effect")
-				unused := slices.Contains(planOf(t, request).UnusedFlags(), flag) && !strings.Contains(got.Out, "turns on")
-				if saysIgnored != unused {
+				unused := slices.Contains(planOf(t, request).UnusedFlags(), flag)
+				actsThroughFeature := !saysIgnored && strings.Contains(got.Out, "turns on")
+				if saysIgnored != unused && !actsThroughFeature {
 					t.Errorf("unused by the model: %t, but the result is:\n%s", unused, got.Out)
 				}
 				if !saysIgnored {

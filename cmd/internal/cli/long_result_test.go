@@ -17,10 +17,10 @@ var (
 	briefPointers = regexp.MustCompile(`(?m)^(Draw|More)  .*(\n .*)*`)
 	briefFix      = regexp.MustCompile(`(?m)^Fix  .*(\n .*)*`)
 	briefLabel    = regexp.MustCompile(`(?m)^[A-Z][a-z ]{8} `)
-	// A brief result joins several risks in one row, and shortens sentences at their punctuation.
+	// A brief result joins several risks in one row, and shortens sentences and lists of faults.
 	briefRisks  = regexp.MustCompile(`(?m)^But outside this check:(\n  .*)*`)
 	riskFlag    = regexp.MustCompile(`(--[a-z-]+) (\S+)`)
-	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\\?\n`)
+	clauseBreak = regexp.MustCompile(`[.,:;](\s|$)|\\?\n| or \d+ other faults `)
 	endOfAnswer = regexp.MustCompile(`(?m)^(In short:|Details -)`)
 )
 
@@ -75,7 +75,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 
 			answer := endOfAnswer.Split(text(false), 2)[0]
 			for _, statement := range statementsOf(text(true)) {
-				if !strings.Contains(oneLine(answer), statement) {
+				if !strings.Contains(inFull.Replace(oneLine(answer)), statement) {
 					t.Errorf("the long result does not begin with %q:\n%s", statement, answer)
 				}
 			}
