@@ -13,7 +13,9 @@ import (
 func (t *Table) addContrasts() {
 	for _, r := range t.rows {
 		isOtherKind := func(other *row) bool { return other.Family != r.Family }
-		if !t.Selected || r.GoModel || r.column.Entry == nil || r.column.changesDesign() || !slices.ContainsFunc(t.rows, isOtherKind) {
+		isCompared := t.Selected && slices.ContainsFunc(t.rows, isOtherKind)
+		isLibraryDesign := !r.GoModel && r.column.Entry != nil && !r.column.changesDesign()
+		if !isCompared || !isLibraryDesign {
 			continue
 		}
 		for _, declared := range r.column.Entry.Contrasts {
@@ -46,7 +48,8 @@ func (t *Table) contrast(r *row, declared specs.Contrast) (contrast report.Contr
 		if declared.Beside == "" {
 			return contrast, true
 		}
-		if contrast.Covers = t.caveatOfSafe(declared.Beside, fault); contrast.Covers != "" {
+		contrast.Covers = t.caveatOfSafe(declared.Beside, fault)
+		if contrast.Covers != "" {
 			return contrast, true
 		}
 	}
