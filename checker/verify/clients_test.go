@@ -14,7 +14,7 @@ import (
 // proof, so that the abstraction itself must notice every violation.
 func TestProofsOfGeneratedModels(t *testing.T) {
 	if testing.Short() {
-		t.Skip("single-threaded and slow")
+		t.Skip("single-threaded and slow; run it without -short")
 	}
 	limits := Limits{MaxStates: 5000, Workers: 1, InMemory: true}
 	outcomes := map[string]int{}

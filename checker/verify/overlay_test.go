@@ -130,7 +130,7 @@ func TestOverlaysAgreeWithFourClients(t *testing.T) {
 
 func TestOverlaysAgreeUnderEachFault(t *testing.T) {
 	if testing.Short() {
-		t.Skip("single-threaded and slow")
+		t.Skip("single-threaded and slow; run it without -short")
 	}
 	for _, name := range effort.FewerRows(t, []string{"zkqueue-fencing", "etcd-in-store"}, queueLocks) {
 		kinds := append([]string{"none", "default"}, proofPlan(t, name, Request{}).Model.FaultKinds()...)

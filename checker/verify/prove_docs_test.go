@@ -23,7 +23,7 @@ var updateDocs = flag.Bool("update", false, "rewrite the table in docs/reference
 // of the queues.
 func TestTableOfProofs(t *testing.T) {
 	if testing.Short() {
-		t.Skip("slow")
+		t.Skip("slow; run it without -short")
 	}
 	entries, err := specs.All()
 	if err != nil {

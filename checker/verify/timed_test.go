@@ -65,7 +65,7 @@ func TestRetimeEqualsPlan(t *testing.T) {
 func TestMarginBudget(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	if testing.Short() {
-		t.Skip("spends the whole budget twice")
+		t.Skip("spends the whole budget twice; run it without -short")
 	}
 	p := plan(header+`--! duration TTL 1h "lease"
 --! duration MAX_PAUSE 2h "pause"

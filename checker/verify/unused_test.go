@@ -68,7 +68,7 @@ startstate begin x := false; off := false; r.f := true; for i: 0..1 do a[i] := f
 func TestUnusedFlagsChangeNothing(t *testing.T) {
 	effort.SkipBelow(t, effort.Standard)
 	if testing.Short() {
-		t.Skip("runs many searches")
+		t.Skip("runs many searches; run it without -short")
 	}
 	confirmed := 0
 	for _, name := range effort.FewerRows(t, []string{"ttl", "etcd"}, []string{"ttl", "chubby", "etcd", "zkqueue", "redlock"}) {

@@ -105,7 +105,7 @@ var restrictions = []struct{ positions, kinds string }{
 func TestEveryNodeInEveryPosition(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	if testing.Short() {
-		t.Skip("needs all seeds")
+		t.Skip("needs all seeds; run it without -short")
 	}
 	kinds, positions := language(t)
 	missing := map[string]bool{}
