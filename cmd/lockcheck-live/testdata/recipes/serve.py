@@ -18,6 +18,11 @@ Job = Callable[[int], int]
 Recipe = Callable[[psycopg.Connection, int, timedelta, Job], None]
 
 
+def report(line: str) -> None:
+    """Writes a line at once. A signal handler can run in the middle of a print."""
+    os.write(1, f"{line}\n".encode())
+
+
 class TimeLimit(Exception):
     """A signal handler raises it, like Celery's soft time limit."""
 
@@ -48,7 +53,7 @@ class Canceller:
         except IndexError:
             return
         was_running, self.running = self.running, False
-        os.write(1, b"cancelled\n")  # print is not reentrant
+        report("cancelled")
         if was_running:
             raise TimeLimit
 
@@ -66,7 +71,7 @@ def run(recipe: Recipe, pool: ConnectionPool, line: str) -> None:
         if caller == "cancelled":
             raise KeyboardInterrupt
         if caller != "threads":
-            print("read", flush=True)
+            report("read")
             input()
         return balance + int(amount)
 
@@ -110,6 +115,6 @@ def serve(recipe: Recipe, rejection: type[Exception]) -> None:
                 continue
             try:
                 run(recipe, pool, line)
-                print("acknowledged", flush=True)
+                report("acknowledged")
             except (Exception, KeyboardInterrupt) as e:
-                print(outcomes.get(type(e), f"unknown: {e!r}"), flush=True)
+                report(outcomes.get(type(e), f"unknown: {e!r}"))
