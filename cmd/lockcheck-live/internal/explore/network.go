@@ -152,10 +152,33 @@ func (r *run) isTarget(x *exchange) bool {
 	if n.shape != "" {
 		return x.shape == n.shape
 	}
-	if i := slices.IndexFunc(r.reference[s.phase], func(p point) bool { return p.shape == x.shape }); i >= 0 {
-		return i+1 == s.exchange
+	return r.pointNumber(x) == s.exchange
+}
+
+// pointNumber returns which point of its phase a request of A is, from 1, or 0 for none.
+func (r *run) pointNumber(x *exchange) int {
+	if i := slices.IndexFunc(r.reference[x.phase], func(p point) bool { return p.shape == x.shape }); i >= 0 {
+		return i + 1
 	}
-	return x.kind == wire.Operation && x.number == s.exchange // its shape varies between runs
+	if x.kind != wire.Operation || r.isStray(x.phase, x.shape) {
+		return 0
+	}
+
+	// Its shape varies between runs, so only its position identifies it.
+	number := 0
+	for _, shape := range r.clients[0].classifier.shapes[x.phase][:x.number] {
+		if !r.isStray(x.phase, shape) {
+			number++
+		}
+	}
+	return number
+}
+
+// isStray reports whether a request is known only from other phases, like a background
+// renewal that leaves just after A is told to release.
+func (t *tester) isStray(sentIn phase, shape string) bool {
+	knownIn := func(p phase) bool { return hasShape(t.reference[p], shape) }
+	return !knownIn(sentIn) && slices.ContainsFunc(exchangePhases, knownIn)
 }
 
 // inject starts the first fault at an exchange, or at none.

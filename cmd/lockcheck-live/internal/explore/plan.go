@@ -17,6 +17,10 @@ type point struct {
 	blocks    bool    // and had no response until B released
 }
 
+func hasShape(points []point, shape string) bool {
+	return slices.ContainsFunc(points, func(p point) bool { return p.shape == shape })
+}
+
 // points lists the distinct exchanges of client A in a phase of a run.
 func (t *tester) points(r *run, p phase) []point {
 	a, release := r.clients[0], r.find("B", toldRelease)
@@ -40,8 +44,8 @@ func (t *tester) points(r *run, p phase) []point {
 	return all
 }
 
-// learnPoints numbers the exchanges. Those that a timer sends come last, and count
-// outside a hold only if they are part of the call.
+// learnPoints numbers the exchanges. Those that a timer sends come last. Keep-alives and
+// pings count outside a hold only if they are part of the call.
 func (t *tester) learnPoints(plain, contended, handover *run) {
 	t.reference = map[phase][]point{}
 	first := t.firstShape(slices.Concat(plain.clients, contended.clients, handover.clients))
@@ -52,12 +56,12 @@ func (t *tester) learnPoints(plain, contended, handover *run) {
 		}
 		var operations, periodic []point
 		for _, x := range t.points(source, p) {
-			same := func(other point) bool { return other.shape == x.shape }
+			partOfCall := hasShape(t.points(plain, call), x.shape) && hasShape(t.points(handover, call), x.shape)
+			lateRenewal := p == releasing && !partOfCall && hasShape(t.points(plain, holding), x.shape)
 			switch {
-			case !x.periodic:
+			case !x.periodic && !lateRenewal:
 				operations = append(operations, x)
-			case p == holding || p == renewing,
-				slices.ContainsFunc(t.points(plain, call), same) && slices.ContainsFunc(t.points(handover, call), same):
+			case !x.periodic, p == holding, p == renewing, partOfCall:
 				periodic = append(periodic, x)
 			}
 		}
