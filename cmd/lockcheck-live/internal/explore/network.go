@@ -1,12 +1,9 @@
 package explore
 
 import (
-	"slices"
 	"strings"
 	"syscall"
 	"time"
-
-	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
 // network is the state of the run's faults.
@@ -138,47 +135,6 @@ func (r *run) startsSecondPartition(x *exchange) bool {
 	// If the first fault hit a renewal, the other requests of that renewal do not count.
 	isNext := x.repeat || r.schedule.phase != holding
 	return due && isRenewal && isNext
-}
-
-// isTarget reports whether the fault starts at a request of A. It hits the same request
-// on each of its servers.
-func (r *run) isTarget(x *exchange) bool {
-	n, s := &r.network, r.schedule
-	inFaultPhase := s.exchange != 0 && !x.handshake && x.phase == s.phase
-	serverAwaitsFault := s.nodes.has(x.node) && n.targets[x.node] == nil
-	if !inFaultPhase || !serverAwaitsFault {
-		return false
-	}
-	if n.shape != "" {
-		return x.shape == n.shape
-	}
-	return r.pointNumber(x) == s.exchange
-}
-
-// pointNumber returns which point of its phase a request of A is, from 1, or 0 for none.
-func (r *run) pointNumber(x *exchange) int {
-	if i := slices.IndexFunc(r.reference[x.phase], func(p point) bool { return p.shape == x.shape }); i >= 0 {
-		return i + 1
-	}
-	if x.kind != wire.Operation || r.isStray(x.phase, x.shape) {
-		return 0
-	}
-
-	// Its shape varies between runs, so only its position identifies it.
-	number := 0
-	for _, shape := range r.clients[0].classifier.shapes[x.phase][:x.number] {
-		if !r.isStray(x.phase, shape) {
-			number++
-		}
-	}
-	return number
-}
-
-// isStray reports whether a request is known only from other phases, like a background
-// renewal that leaves just after A is told to release.
-func (t *tester) isStray(sentIn phase, shape string) bool {
-	knownIn := func(p phase) bool { return hasShape(t.reference[p], shape) }
-	return !knownIn(sentIn) && slices.ContainsFunc(exchangePhases, knownIn)
 }
 
 // inject starts the first fault at an exchange, or at none.

@@ -54,21 +54,22 @@ func (t *tester) learnPoints(plain, contended, handover *run) {
 		if p == waiting {
 			source, call = contended, acquiring
 		}
-		var operations, periodic []point
+		var operations, last []point
 		for _, x := range t.points(source, p) {
 			partOfCall := hasShape(t.points(plain, call), x.shape) && hasShape(t.points(handover, call), x.shape)
-			lateRenewal := p == releasing && !partOfCall && hasShape(t.points(plain, holding), x.shape)
+			// This is a guess, so such a request still gets its faults.
+			lateRenewal := p == releasing && !x.periodic && !partOfCall && hasShape(t.points(plain, holding), x.shape)
 			switch {
 			case !x.periodic && !lateRenewal:
 				operations = append(operations, x)
-			case !x.periodic, p == holding, p == renewing, partOfCall:
-				periodic = append(periodic, x)
+			case lateRenewal, p == holding, p == renewing, partOfCall:
+				last = append(last, x)
 			}
 		}
 		if i := slices.IndexFunc(operations, func(x point) bool { return x.shape == first }); i > 0 && call == acquiring {
 			operations = slices.Concat(operations[i:i+1], operations[:i], operations[i+1:])
 		}
-		t.reference[p] = append(operations, periodic...)
+		t.reference[p] = append(operations, last...)
 	}
 }
 

@@ -167,6 +167,8 @@ func (tr *trial) findProblem() string {
 		return "before the fault, " + r.stuck.text
 	case r.unreached:
 		return "A did not acquire in time without " + r.serverNames(tr.schedule.nodes)
+	case r.hitWrongRequest():
+		return "the fault hit another request of A"
 	case tr.missed():
 		return "A did not send that request, or got no response"
 	case tr.violations[ValidOnAcquire] != nil:

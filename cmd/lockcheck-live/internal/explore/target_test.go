@@ -4,6 +4,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
@@ -63,7 +65,7 @@ func TestFaultSkipsTheRequestOfAnotherPhase(t *testing.T) {
 	}
 }
 
-// A printed schedule must mean the same request when it is replayed.
+// A schedule of the release must mean the same request when it is replayed.
 func TestRenewalDoesNotRenumberTheRelease(t *testing.T) {
 	const words = "SET GET RENEW DEL"
 	recorded := func(hold, release string) *run {
@@ -82,5 +84,41 @@ func TestRenewalDoesNotRenumberTheRelease(t *testing.T) {
 	}
 	if want := []string{"GET", "DEL", "RENEW"}; !slices.Equal(got, want) {
 		t.Errorf("the release has the points %v, want %v", got, want)
+	}
+}
+
+func TestFaultAtAnotherRequestIsInconclusive(t *testing.T) {
+	for sent, inconclusive := range map[string]bool{"DEL": false, "DEL DEL": false, "NEW": false, "NEW DEL": true} {
+		a := newSender(sent)
+		a.send(releasing, sent)
+		tr := newTrials(Schedule{phase: releasing, exchange: 1, fault: loseRequest})[0]
+		tr.run = &run{tester: planner(1, Traits{}), schedule: tr.schedule, clients: []*client{a}}
+		tr.run.reference[releasing] = []point{{shape: "DEL"}}
+		tr.run.network = network{began: &event{}, shape: a.exchanges[0].shape}
+
+		if problem := tr.findProblem(); (problem != "") != inconclusive {
+			t.Errorf("%s: the problem is %q", sent, problem)
+		}
+	}
+}
+
+// Each renewal has two requests, 5 ms apart.
+func TestReleaseKeepsClearOfRenewals(t *testing.T) {
+	const ms = time.Millisecond
+	for interval := 100 * ms; interval <= 850*ms; interval += 25 * ms {
+		synctest.Test(t, func(t *testing.T) {
+			a := &client{grant: &event{}}
+			r := &run{tester: planner(1, Traits{Background: true}), clients: []*client{a}, start: time.Now()}
+			r.schedule = Schedule{phase: releasing, exchange: 1, fault: loseRequest}
+			for r.now() < r.endOfWork(a) {
+				time.Sleep(5 * ms)
+				if r.now() >= interval && r.now()%interval <= 5*ms {
+					a.exchanges = append(a.exchanges, &exchange{phase: holding, sent: r.now()})
+				}
+			}
+			if since := r.now() % interval; since < interval/5 || since > interval*2/3 {
+				t.Errorf("A renews every %v, and releases %v after a renewal", interval, since)
+			}
+		})
 	}
 }
