@@ -16,7 +16,7 @@ import (
 // that cannot be tested.
 func (t *tester) calibrate(ctx context.Context) (undecided string, err error) {
 	for range attempts {
-		r := t.execute(ctx, Schedule{workload: solo}, make(chan struct{}, 1))
+		r := t.execute(ctx, Schedule{workload: solo}, byGuess, make(chan struct{}, 1))
 		var hung *hang
 		if r.err != nil || errors.As(r.failure, &hung) {
 			return "", cmp.Or(r.err, r.failure)

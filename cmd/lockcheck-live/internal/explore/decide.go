@@ -23,7 +23,7 @@ func (t *tester) confirm(ctx context.Context, trials []*trial) error {
 			}
 			rounds[p]++
 			if !slices.Contains(repeated, tr) {
-				repeated, again = append(repeated, tr, tr), append(again, newTrials(tr.schedule, tr.schedule)...)
+				repeated, again = append(repeated, tr, tr), append(again, tr.repetitions(2)...)
 			}
 		}
 		if len(again) == 0 {

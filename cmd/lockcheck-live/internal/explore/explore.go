@@ -108,7 +108,7 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 		switch s := tr.schedule; {
 		case tr.refusesLease() && opt.Replay == nil:
 			result.LeaseRefusal = cmp.Or(result.LeaseRefusal, tr.problem)
-		case tr.missed() && (s.exchange > 1 || s.nodes != 0 || tr.run.unreached) && opt.Replay == nil:
+		case tr.missed() && (t.mayNotOccur(s) || tr.run.unreached) && opt.Replay == nil:
 			result.NotReached = append(result.NotReached, s)
 		case tr.violations[ValidOnAcquire] != nil:
 			result.Ran, undecided = append(result.Ran, s), cmp.Or(undecided, tr.problem)
@@ -192,7 +192,7 @@ func (t *tester) replay(ctx context.Context, faultless []*trial) ([]*trial, erro
 	}
 	tr := trials[0]
 	for runs := 1; runs < t.Runs && !tr.suspected() && tr.problem == ""; {
-		again := newTrials(slices.Repeat([]Schedule{tr.schedule}, min(t.Runs-runs, 4))...)
+		again := tr.repetitions(min(t.Runs-runs, 4))
 		if err := t.runAll(ctx, again, max(1, t.Jobs/2)); err != nil {
 			return nil, err
 		}

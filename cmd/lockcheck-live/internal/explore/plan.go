@@ -15,6 +15,8 @@ type point struct {
 	nodes     nodeSet // to which it was sent
 	contested bool    // it was sent while B held the lock
 	blocks    bool    // and had no response until B released
+
+	lateRenewal bool // it seems to be a renewal that coincided with the release
 }
 
 func hasShape(points []point, shape string) bool {
@@ -58,11 +60,11 @@ func (t *tester) learnPoints(plain, contended, handover *run) {
 		for _, x := range t.points(source, p) {
 			partOfCall := hasShape(t.points(plain, call), x.shape) && hasShape(t.points(handover, call), x.shape)
 			// This is a guess, so such a request still gets its faults.
-			lateRenewal := p == releasing && !x.periodic && !partOfCall && hasShape(t.points(plain, holding), x.shape)
+			x.lateRenewal = p == releasing && !x.periodic && !partOfCall && hasShape(t.points(plain, holding), x.shape)
 			switch {
-			case !x.periodic && !lateRenewal:
+			case !x.periodic && !x.lateRenewal:
 				operations = append(operations, x)
-			case lateRenewal, p == holding, p == renewing, partOfCall:
+			case x.lateRenewal, p == holding, p == renewing, partOfCall:
 				last = append(last, x)
 			}
 		}

@@ -15,6 +15,7 @@ type run struct {
 	*tester
 	ctx      context.Context
 	schedule Schedule
+	matching matching
 	inbox    chan func()
 	closed   chan struct{}
 	start    time.Time
@@ -108,12 +109,12 @@ func (r *run) fail(err error) {
 func newLockName() string { return "lockcheck" + strings.ToLower(rand.Text()[:12]) }
 
 // execute runs a schedule, once a slot of playing is free, and leaves no process behind.
-func (t *tester) execute(ctx context.Context, s Schedule, playing chan struct{}) *run {
+func (t *tester) execute(ctx context.Context, s Schedule, m matching, playing chan struct{}) *run {
 	if s.lease > 0 {
 		own := *t
 		own.Lease, t = s.lease, &own
 	}
-	r := &run{tester: t, ctx: ctx, schedule: s, inbox: make(chan func(), 64), closed: make(chan struct{}), start: time.Now()}
+	r := &run{tester: t, ctx: ctx, schedule: s, matching: m, inbox: make(chan func(), 64), closed: make(chan struct{}), start: time.Now()}
 	defer func() {
 		close(r.closed)
 		r.blameLease()

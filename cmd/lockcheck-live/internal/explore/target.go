@@ -7,6 +7,40 @@ import (
 	"lockcheck/cmd/lockcheck-live/internal/wire"
 )
 
+// matching says what a fault does with a request of unknown shape at its position.
+type matching int
+
+const (
+	byGuess    matching = iota // hit it, but reject the run if the known shape follows
+	byShape                    // skip it, because it is an additional request
+	byPosition                 // hit it, because the shape varies between runs
+)
+
+// nextMatching returns how the next run of a trial finds its request, given the latest.
+func (tr *trial) nextMatching() matching {
+	switch {
+	case tr.run.hitWrongRequest():
+		return byShape
+	case tr.matching == byShape && tr.missed():
+		return byPosition
+	}
+	return tr.matching
+}
+
+// pointOf returns the point at which a schedule's fault starts, or the zero point.
+func (t *tester) pointOf(s Schedule) point {
+	points := t.reference[s.phase]
+	if s.exchange == 0 || s.exchange > len(points) {
+		return point{}
+	}
+	return points[s.exchange-1]
+}
+
+// mayNotOccur reports whether a run of a correct lock can lack the request of a schedule.
+func (t *tester) mayNotOccur(s Schedule) bool {
+	return s.exchange > 1 || s.nodes != 0 || t.pointOf(s).lateRenewal
+}
+
 // isTarget reports whether the fault starts at a request of A. It hits the same request
 // on each of its servers.
 func (r *run) isTarget(x *exchange) bool {
@@ -27,11 +61,10 @@ func (r *run) pointNumber(x *exchange) int {
 	if i := slices.IndexFunc(r.reference[x.phase], func(p point) bool { return p.shape == x.shape }); i >= 0 {
 		return i + 1
 	}
-	if x.kind != wire.Operation || r.isStray(x.phase, x.shape) {
+	if r.matching == byShape || x.kind != wire.Operation || r.isStray(x.phase, x.shape) {
 		return 0
 	}
 
-	// A shape can vary between runs, so go by the position. hitWrongRequest checks that guess.
 	number := 0
 	for _, shape := range r.clients[0].classifier.shapes[x.phase][:x.number] {
 		if !r.isStray(x.phase, shape) {
@@ -51,20 +84,23 @@ func (t *tester) isStray(sentIn phase, shape string) bool {
 // hitWrongRequest reports whether the fault hit an unknown request, and A then sent the intended one.
 func (r *run) hitWrongRequest() bool {
 	s := r.schedule
-	if !r.network.hit() || s.exchange == 0 || s.exchange > len(r.reference[s.phase]) {
+	intended := r.pointOf(s).shape
+	if !r.network.hit() || intended == "" || r.matching == byPosition {
 		return false
 	}
-	intended := r.reference[s.phase][s.exchange-1].shape
 	return r.network.shape != intended && slices.Contains(r.clients[0].classifier.shapes[s.phase], intended)
 }
 
 // betweenRenewals reports whether a holder's last background renewal is over, and the next is
 // not due soon. A renewal can have the shape of the release, so only time tells them apart.
-func (c *client) betweenRenewals(now time.Duration) bool {
+func (c *client) betweenRenewals(now time.Duration, releaseShape string) bool {
+	// Only such a renewal counts, if there is one, because pings would hide its interval.
+	ambiguous := slices.Contains(c.classifier.shapes[holding], releaseShape)
+
 	last := c.grant.at
 	var interval time.Duration
 	for _, x := range c.exchanges {
-		if x.phase == holding {
+		if x.phase == holding && (!ambiguous || x.shape == releaseShape) {
 			interval = max(interval, x.sent-last)
 			last = x.sent
 		}

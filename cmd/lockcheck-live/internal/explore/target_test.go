@@ -85,6 +85,14 @@ func TestRenewalDoesNotRenumberTheRelease(t *testing.T) {
 	if want := []string{"GET", "DEL", "RENEW"}; !slices.Equal(got, want) {
 		t.Errorf("the release has the points %v, want %v", got, want)
 	}
+
+	// A lock that only stops renewing has no other point, and most runs lack this one.
+	for release, optional := range map[string]bool{"": true, "DEL": false} {
+		learner.learnPoints(recorded("RENEW", "RENEW "+release), recorded("", release), recorded("", release))
+		if got := learner.mayNotOccur(Schedule{phase: releasing, exchange: 1}); got != optional {
+			t.Errorf("the release sends %q, and its first point is optional: %v", release, got)
+		}
+	}
 }
 
 func TestFaultAtAnotherRequestIsInconclusive(t *testing.T) {
@@ -102,23 +110,74 @@ func TestFaultAtAnotherRequestIsInconclusive(t *testing.T) {
 	}
 }
 
-// Each renewal has two requests, 5 ms apart.
+// The runs without a fault sent DEL. Repeating the same guess would leave a correct lock undecided.
+func TestRepeatedRunsFindTheRequest(t *testing.T) {
+	for name, c := range map[string]struct {
+		runs []string
+		want string
+	}{
+		"an additional request": {[]string{"NEW DEL", "NEW DEL"}, "DEL"},
+		"a shape that varies":   {[]string{"NEW DEL", "NEW", "NEW DEL"}, "NEW"},
+	} {
+		tr := newTrials(Schedule{phase: releasing, exchange: 1, fault: loseRequest})[0]
+		for i, sent := range c.runs {
+			tr = tr.repetitions(1)[0]
+			a := newSender(sent)
+			a.send(releasing, sent)
+			r := &run{tester: planner(1, Traits{}), schedule: tr.schedule, matching: tr.matching, clients: []*client{a}}
+			r.reference[releasing] = []point{{shape: "DEL"}}
+			if hit := slices.IndexFunc(a.exchanges, r.isTarget); hit >= 0 {
+				r.network = network{began: &event{}, shape: a.exchanges[hit].shape}
+			}
+			tr.record(r)
+
+			if last := i == len(c.runs)-1; last != (tr.problem == "") {
+				t.Errorf("%s: run %d has the problem %q", name, i+1, tr.problem)
+			}
+		}
+		if got := tr.run.network.shape; got != c.want {
+			t.Errorf("%s: the fault hits %q, want %q", name, got, c.want)
+		}
+	}
+}
+
 func TestReleaseKeepsClearOfRenewals(t *testing.T) {
 	const ms = time.Millisecond
-	for interval := 100 * ms; interval <= 850*ms; interval += 25 * ms {
-		synctest.Test(t, func(t *testing.T) {
-			a := &client{grant: &event{}}
-			r := &run{tester: planner(1, Traits{Background: true}), clients: []*client{a}, start: time.Now()}
-			r.schedule = Schedule{phase: releasing, exchange: 1, fault: loseRequest}
-			for r.now() < r.endOfWork(a) {
-				time.Sleep(5 * ms)
-				if r.now() >= interval && r.now()%interval <= 5*ms {
-					a.exchanges = append(a.exchanges, &exchange{phase: holding, sent: r.now()})
+	for _, c := range []struct {
+		release string
+		ping    time.Duration
+	}{{"DEL", never}, {"EVAL", never}, {"EVAL", 335 * ms}, {"EVAL", 70 * ms}} {
+		for interval := 100 * ms; interval <= 850*ms; interval += 25 * ms {
+			synctest.Test(t, func(t *testing.T) {
+				since := timeOfRelease(c.release, interval, c.ping) % interval
+				if since < interval/5 || since > interval*2/3 {
+					t.Errorf("%v: A renews every %v, and releases %v after a renewal", c, interval, since)
 				}
-			}
-			if since := r.now() % interval; since < interval/5 || since > interval*2/3 {
-				t.Errorf("A renews every %v, and releases %v after a renewal", interval, since)
-			}
-		})
+			})
+		}
 	}
+}
+
+// timeOfRelease plays a hold that ends in a faulted release. Each renewal sends EVAL twice.
+func timeOfRelease(release string, renewalInterval, pingInterval time.Duration) time.Duration {
+	const step = 5 * time.Millisecond
+	a := newSender("EVAL PING")
+	a.grant = &event{}
+	r := &run{tester: planner(1, Traits{Background: true}), clients: []*client{a}, start: time.Now()}
+	r.schedule = Schedule{phase: releasing, exchange: 1, fault: loseRequest}
+	r.reference[releasing] = []point{{shape: release}}
+	send := func(request string) {
+		a.send(holding, request)
+		a.exchanges[len(a.exchanges)-1].sent = r.now()
+	}
+	for r.now() < r.endOfWork(a) {
+		time.Sleep(step)
+		if r.now() >= renewalInterval && r.now()%renewalInterval <= step {
+			send("EVAL")
+		}
+		if r.now()%pingInterval == 0 {
+			send("PING")
+		}
+	}
+	return r.now()
 }

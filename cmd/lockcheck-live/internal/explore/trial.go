@@ -16,6 +16,7 @@ const attempts = 4
 // trial is a schedule with its latest run, and what all its runs have shown.
 type trial struct {
 	schedule Schedule
+	matching matching // of the next run
 	run      *run
 	findings
 	problem string // why the latest run is inconclusive, or ""
@@ -29,6 +30,15 @@ func newTrials(schedules ...Schedule) []*trial {
 	var trials []*trial
 	for _, s := range schedules {
 		trials = append(trials, &trial{schedule: s, suspects: map[Property]*Violation{}, seen: map[Property]int{}, misses: map[Property]int{}})
+	}
+	return trials
+}
+
+// repetitions returns n new trials whose fault hits the same request.
+func (tr *trial) repetitions(n int) []*trial {
+	trials := newTrials(slices.Repeat([]Schedule{tr.schedule}, n)...)
+	for _, again := range trials {
+		again.matching = tr.matching
 	}
 	return trials
 }
@@ -113,7 +123,7 @@ func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int)
 		}
 		running.Go(func() {
 			defer func() { <-admitted }()
-			r := t.execute(ctx, tr.schedule, playing)
+			r := t.execute(ctx, tr.schedule, tr.matching, playing)
 			if r.err != nil {
 				cancel(r.err)
 				return
@@ -134,6 +144,7 @@ func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int)
 func (tr *trial) record(r *run) {
 	tr.run, tr.findings = r, r.checkProperties()
 	tr.problem = tr.findProblem()
+	tr.matching = tr.nextMatching()
 	tr.runs++
 	for _, p := range Properties {
 		if v := tr.violations[p]; v != nil {

@@ -87,7 +87,7 @@ func (r *run) endOfWork(c *client) time.Duration {
 		return never
 	case r.traits.Background && r.network.hit(): // long enough to expire if the fault stopped the renewals
 		return max(c.workFrom, r.network.began.at) + r.leases(1.5)
-	case r.traits.Background && r.schedule.phase == releasing && !c.betweenRenewals(r.now()):
+	case r.traits.Background && r.schedule.phase == releasing && !c.betweenRenewals(r.now(), r.pointOf(r.schedule).shape):
 		return c.grant.at + r.leases(2.5)
 	case r.traits.Background:
 		return c.grant.at + r.leases(1.5)
