@@ -13,12 +13,15 @@ type matching int
 const (
 	byGuess    matching = iota // hit it, but reject the run if the known shape follows
 	byShape                    // skip it, because it is an additional request
-	byPosition                 // hit it, because the shape varies between runs
+	byPosition                 // hit it, because the shape varies, or to confirm a violation
 )
 
 // nextMatching returns how the next run of a trial finds its request, given the latest.
 func (tr *trial) nextMatching() matching {
+	failsTest := func(p Property) bool { return tr.violations[p] != nil && !tr.run.Tolerates(p) }
 	switch {
+	case tr.run.hitWrongRequest() && slices.ContainsFunc(Properties, failsTest):
+		return byPosition
 	case tr.run.hitWrongRequest():
 		return byShape
 	case tr.matching == byShape && tr.missed():

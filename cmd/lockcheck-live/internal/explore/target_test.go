@@ -95,15 +95,20 @@ func TestRenewalDoesNotRenumberTheRelease(t *testing.T) {
 	}
 }
 
+// faultedRelease returns a trial whose fault was meant for DEL, and hit the first request sent.
+func faultedRelease(sent string) *trial {
+	a := newSender(sent)
+	a.send(releasing, sent)
+	tr := newTrials(Schedule{phase: releasing, exchange: 1, fault: loseRequest})[0]
+	tr.run = &run{tester: planner(1, Traits{}), schedule: tr.schedule, clients: []*client{a}}
+	tr.run.reference[releasing] = []point{{shape: "DEL"}}
+	tr.run.network = network{began: &event{}, shape: a.exchanges[0].shape}
+	return tr
+}
+
 func TestFaultAtAnotherRequestIsInconclusive(t *testing.T) {
 	for sent, inconclusive := range map[string]bool{"DEL": false, "DEL DEL": false, "NEW": false, "NEW DEL": true} {
-		a := newSender(sent)
-		a.send(releasing, sent)
-		tr := newTrials(Schedule{phase: releasing, exchange: 1, fault: loseRequest})[0]
-		tr.run = &run{tester: planner(1, Traits{}), schedule: tr.schedule, clients: []*client{a}}
-		tr.run.reference[releasing] = []point{{shape: "DEL"}}
-		tr.run.network = network{began: &event{}, shape: a.exchanges[0].shape}
-
+		tr := faultedRelease(sent)
 		if problem := tr.findProblem(); (problem != "") != inconclusive {
 			t.Errorf("%s: the problem is %q", sent, problem)
 		}
@@ -129,14 +134,41 @@ func TestRepeatedRunsFindTheRequest(t *testing.T) {
 			if hit := slices.IndexFunc(a.exchanges, r.isTarget); hit >= 0 {
 				r.network = network{began: &event{}, shape: a.exchanges[hit].shape}
 			}
+			tr.runs = attempts - 1 // load has spoiled the other attempts
 			tr.record(r)
 
-			if last := i == len(c.runs)-1; last != (tr.problem == "") {
-				t.Errorf("%s: run %d has the problem %q", name, i+1, tr.problem)
+			last := i == len(c.runs)-1
+			if last != (tr.problem == "") || last == r.needsAnotherRun(tr, nil) {
+				t.Errorf("%s: run %d has the problem %q, and is repeated: %v", name, i+1, tr.problem, r.needsAnotherRun(tr, nil))
+			}
+			if got := tr.misses[MutualExclusion]; got != count(last) {
+				t.Errorf("%s: run %d counts %d times against a violation", name, i+1, got)
 			}
 		}
 		if got := tr.run.network.shape; got != c.want {
 			t.Errorf("%s: the fault hits %q, want %q", name, got, c.want)
+		}
+	}
+}
+
+// A violation is real whichever request the fault hit, and only the same hit can confirm it.
+func TestViolationAtAnotherRequestIsRepeated(t *testing.T) {
+	for violated, want := range map[Property]matching{MutualExclusion: byPosition, ReleaseFrees: byShape} {
+		tr := faultedRelease("NEW DEL")
+		tr.violations = map[Property]*Violation{violated: {}}
+		if got := tr.nextMatching(); got != want {
+			t.Errorf("after a violation of %s the matching is %d, want %d", violated, got, want)
+		}
+	}
+}
+
+func TestInconclusiveRunsAreBounded(t *testing.T) {
+	tr := faultedRelease("DEL")
+	tr.run.inconclusive = "too late"
+	for runs := 1; runs <= attempts; runs++ {
+		tr.record(tr.run)
+		if got := tr.run.needsAnotherRun(tr, nil); got != (runs < attempts) {
+			t.Errorf("run %d is repeated: %v", runs, got)
 		}
 	}
 }

@@ -22,6 +22,7 @@ type trial struct {
 	problem string // why the latest run is inconclusive, or ""
 
 	runs         int
+	searches     int // runs that only showed how to find the request
 	suspects     map[Property]*Violation
 	seen, misses map[Property]int // runs with a violation, and conclusive ones without
 }
@@ -47,7 +48,7 @@ func (tr *trial) repetitions(n int) []*trial {
 func (t *tester) try(ctx context.Context, schedules ...Schedule) ([]*trial, error) {
 	trials := newTrials(schedules...)
 	pending := slices.Clone(trials)
-	for attempt := 0; attempt < attempts && len(pending) > 0; attempt++ {
+	for attempt := 0; len(pending) > 0; attempt++ {
 		if attempt > 0 {
 			t.retries += len(pending)
 		}
@@ -60,6 +61,9 @@ func (t *tester) try(ctx context.Context, schedules ...Schedule) ([]*trial, erro
 }
 
 func (t *tester) needsAnotherRun(tr *trial, all []*trial) bool {
+	if tr.runs-tr.searches >= attempts {
+		return false
+	}
 	if p := tr.obstacle(); p != "" { // one unlucky run must not end the test
 		return tr.seen[p] < 2
 	}
@@ -145,12 +149,14 @@ func (tr *trial) record(r *run) {
 	tr.run, tr.findings = r, r.checkProperties()
 	tr.problem = tr.findProblem()
 	tr.matching = tr.nextMatching()
+	searched := tr.matching != r.matching
+	tr.searches += count(searched)
 	tr.runs++
 	for _, p := range Properties {
 		if v := tr.violations[p]; v != nil {
 			tr.suspects[p] = v
 			tr.seen[p]++
-		} else if tr.doubts[p] == "" && (tr.problem == "" || tr.missed()) {
+		} else if !searched && tr.doubts[p] == "" && (tr.problem == "" || tr.missed()) {
 			tr.misses[p]++
 		}
 	}
