@@ -97,7 +97,7 @@ func (r *run) hitWrongRequest() bool {
 // betweenRenewals reports whether a holder's last background renewal is over, and the next is
 // not due soon. A renewal can have the shape of the release, so only time tells them apart.
 func (c *client) betweenRenewals(now time.Duration, releaseShape string) bool {
-	// Only such a renewal counts, if there is one, because pings would hide its interval.
+	// If the hold has requests of that shape, ignore the others: pings would hide the interval.
 	ambiguous := slices.Contains(c.classifier.shapes[holding], releaseShape)
 
 	last := c.grant.at

@@ -152,11 +152,14 @@ func (tr *trial) record(r *run) {
 	searched := tr.matching != r.matching
 	tr.searches += count(searched)
 	tr.runs++
+
+	wentWell := tr.problem == "" || tr.missed()
+	conclusive := wentWell && !searched
 	for _, p := range Properties {
 		if v := tr.violations[p]; v != nil {
 			tr.suspects[p] = v
 			tr.seen[p]++
-		} else if !searched && tr.doubts[p] == "" && (tr.problem == "" || tr.missed()) {
+		} else if conclusive && tr.doubts[p] == "" {
 			tr.misses[p]++
 		}
 	}
