@@ -45,6 +45,7 @@ var plantedBugs = map[string]plantedCase{
 	"release-in-two-steps explicit -timeout":           {wrongRelease, "delay"}, // after a pause, its timeout races the response
 	"release-retries-forever none":                     {"calls-return", ""},
 	"release-does-nothing none":                        {"release-frees", "none"},
+	"cleanup-deletes-lock none -cleanup":               {wrongRelease, "release.2:delay-request"},
 	"shared-owner-id background":                       {wrongRelease, ""},
 	"token-before-waiting none":                        {"tokens-rise", "delay"},
 	"token-expires-with-lock explicit":                 {"tokens-rise no-stale-write", "pause"},
@@ -71,6 +72,7 @@ var correctLocks = map[string]plantedCase{
 	"correct background": {}, "correct background -timeout": {},
 	"correct watchdog -retry 0.8": {},
 	"correct watchdog":            {quick: "default"}, "correct watchdog -timeout": {},
+	"correct none -cleanup": {quick: "release.2:delay-request"},
 }
 
 // redlockBugs is keyed by the bug, and further flags of testdata/redlock.

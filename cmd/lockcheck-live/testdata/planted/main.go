@@ -24,6 +24,7 @@ var (
 	timeout     = flag.Bool("timeout", false, "give up on a request after 0.3 leases")
 	notified    = flag.Bool("notified", false, "wait for a message from the holder instead of polling")
 	retry       = flag.Float64("retry", 0.05, "the leases between a waiter's attempts")
+	cleanup     = flag.Bool("cleanup", false, "send an additional request before the release if nobody has waited")
 	starveThird = flag.Bool("starve-third", false, "the third holder is slow to print, as if it had to wait for a CPU")
 
 	ctx      = context.Background()
@@ -59,6 +60,9 @@ func try() (int64, error) {
 
 // wait returns when it is worth trying again.
 func wait() {
+	if *cleanup {
+		db.Incr(ctx, name+":waiters")
+	}
 	if !*notified {
 		time.Sleep(time.Duration(*retry * float64(ttl)))
 		return
@@ -137,7 +141,21 @@ func renew() (time.Time, error) {
 	return until, nil
 }
 
+func deleteUnusedQueue() {
+	if db.Exists(ctx, name+":waiters").Val() > 0 {
+		return
+	}
+	key := name + ":queue"
+	if *bug == "cleanup-deletes-lock" {
+		key = name
+	}
+	db.Unlink(ctx, key)
+}
+
 func release() (err error) {
+	if *cleanup {
+		deleteUnusedQueue()
+	}
 	switch *bug {
 	case "release-does-nothing":
 	case "release-does-not-compare":
