@@ -14,13 +14,13 @@ func TestReleaseGoTableKeepsItsBaseline(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	passesStoredGoTests(t, "testdata/compat/0.9.0/", "table_test.go")
 	passesStoredGoTests(t, "testdata/compat/0.10.0/", "optional_test.go")
+	passesStoredGoTests(t, "testdata/compat/0.11.0/", "fair_test.go")
 }
 
 func passesStoredGoTests(t *testing.T, samples, tableTest string) {
 	t.Helper()
-	const baseline = "go-table-baseline.json"
 	dir := t.TempDir()
-	noError(t, os.WriteFile(filepath.Join(dir, baseline), fileContents(t, samples+baseline), 0o644))
+	noError(t, os.CopyFS(dir, os.DirFS(samples)))
 
 	args := []string{"test"}
 	for _, name := range []string{"mine.go", "mine_test.go", tableTest} {

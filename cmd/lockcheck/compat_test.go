@@ -164,14 +164,15 @@ func TestNinthReleaseFilesOpen(t *testing.T) {
 	}
 }
 
-func TestTenthReleaseFilesOpen(t *testing.T) {
-	effort.SkipBelow(t, effort.Extended)
+// inSamplesOf changes to a copy of a release's samples. It returns a function that checks exit statuses.
+func inSamplesOf(t *testing.T, release string) (expect func(want int, commands ...string)) {
+	t.Helper()
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")
 	dir := t.TempDir()
-	noError(t, os.CopyFS(dir, os.DirFS("testdata/compat/0.10.0")))
+	noError(t, os.CopyFS(dir, os.DirFS("testdata/compat/"+release)))
 	t.Chdir(dir)
-	expect := func(want int, commands ...string) {
+	return func(want int, commands ...string) {
 		t.Helper()
 		for _, args := range commands {
 			if output, status := runProgram(t, args); status != want {
@@ -179,6 +180,11 @@ func TestTenthReleaseFilesOpen(t *testing.T) {
 			}
 		}
 	}
+}
+
+func TestTenthReleaseFilesOpen(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	expect := inSamplesOf(t, "0.10.0")
 	const (
 		table  = "compare my-lock.murphi,own.murphi --faults pause --baseline lockcheck-baseline.json"
 		suite  = "compare suite.yaml --baseline suite-baseline.json"
@@ -194,6 +200,22 @@ func TestTenthReleaseFilesOpen(t *testing.T) {
 	invariant := regexp.MustCompile(`("newest-was-issued")[^;]*`)
 	noError(t, os.WriteFile("own.murphi", invariant.ReplaceAll(fileContents(t, "own.murphi"), []byte("$1 true")), 0o644))
 	expect(1, table, suite)
+}
+
+func TestEleventhReleaseFilesOpen(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	expect := inSamplesOf(t, "0.11.0")
+	const (
+		own   = "check own.murphi --faults pause --quiet"
+		table = "compare my-lock.murphi --baseline lockcheck-baseline.json"
+	)
+	expect(0, own, table+" --fencing", "compare suite.yaml --baseline suite-baseline.json")
+	expect(1, table, "replay implied-renewal-v2.json")
+	expect(1, "check my-lock.murphi --quiet", "check my-heartbeat.murphi --quiet", "check my-zkqueue.murphi --quiet")
+	for _, impliesBreaker := range []string{" --break-after 10s", " --notice logged"} {
+		expect(1, own+impliesBreaker)
+		expect(0, own+impliesBreaker+" --breaker off")
+	}
 }
 
 // keyPaths lists the keys of a JSON value at any depth, such as .fix.command.
