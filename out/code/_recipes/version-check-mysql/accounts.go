@@ -14,8 +14,8 @@
 //   - A new row starts at a random version, or it could match a deleted one.
 //   - Stop the old workers first: the check cannot see their writes.
 //   - Against a failover of MySQL, commits wait for a semi-synchronous replica.
-//     They stop waiting after rpl_semi_sync_source_timeout, so raise that.
-//     MariaDB calls it rpl_semi_sync_master_timeout.
+//     By default they stop waiting after 10s, so set it up as
+//     docs/reference/fixes.md in lockcheck's manual says.
 //
 // The schema needs MySQL 8.0.13 or later:
 //
