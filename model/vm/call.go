@@ -180,6 +180,9 @@ func (c *compiler) returns(s *syntax.ReturnStmt) {
 	ctx := c.fn
 	switch {
 	case s.X == nil:
+	case ctx.branch != nil && ctx.guess != noGuess && hasSideEffect(s.X):
+		// A guess could skip a call that sets a local variable, which a later operand reads.
+		c.branch(s.X, ctx.want, ctx.branch)
 	case ctx.branch != nil:
 		c.branchGuessing(s.X, ctx.guess, ctx.want, ctx.branch)
 	case ctx.fn.ResultType.Simple():

@@ -26,6 +26,9 @@ func (g stallModel) condition(depth int) string {
 		if g.IntN(25) == 0 { // these can fail, or cannot be guessed
 			return g.pick("unset = 1", "cut[c] = (n = 1)", "well = body[c]", "by_cases(c)", "cut[last]", "same(cut[c])")
 		}
+		if g.IntN(25) == 0 {
+			return "with_effect(c)"
+		}
 		return g.pick("cut[c]", "cut[c] = false", "body[c] = "+g.body(), "body[c] != "+g.body(), "running(c)", "n = 1", "phase[c] = 0", "phase[c] > n")
 	}
 	x, y := g.condition(g.IntN(depth)), g.condition(depth-1)
@@ -47,6 +50,15 @@ func (g stallModel) statement() string {
 		"noise := "+g.condition(1)+";", "phase[c] := (phase[c] + 1) % 3;", "n := phase[c];", "last := c;")
 }
 
+// withEffect returns the body of a function in which a stall decides whether a local variable is set.
+func (g stallModel) withEffect() string {
+	stall := g.pick("cut[c]", "!cut[c]", "running(c)", "body[c] = "+g.body())
+	sets := g.pick(stall+" | mark(x)", stall+" & mark(x)", stall+" -> mark(x)", "mark_unless_cut(c, x)",
+		"exists d: client do d = c & ("+stall+" | mark(x)) end")
+	reads := g.pick("isundefined(x)", "!isundefined(x)")
+	return g.pick("return ("+sets+") & "+reads+";", "return !("+sets+") | "+reads+";", "if "+sets+" then return "+reads+"; end; return false;")
+}
+
 func (g stallModel) String() string {
 	var rules string
 	for range 3 + g.IntN(4) {
@@ -59,6 +71,9 @@ var body: array [client] of enum { well, shaken, paused, crashed };  --! role st
 function running(c: client): boolean; begin return body[c] = well | body[c] = shaken; end;
 function by_cases(c: client): boolean; begin if cut[c] then return running(c); end; return n = 1; end;
 function same(b: boolean): boolean; begin return b; end;
+function mark(var x: boolean): boolean; begin x := true; return true; end;
+function mark_unless_cut(c: client; var x: boolean): boolean; begin return cut[c] | mark(x); end;
+function with_effect(c: client): boolean; var x: boolean; begin ` + g.withEffect() + ` end;
 ruleset c: client do
 startstate begin clear body; clear cut; clear phase; n := 0; noise := false; last := c; body[c] := ` + g.body() + `; end;
 rule running(c) ==> begin body[c] := paused; end;
