@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"io/fs"
+	"maps"
 	"math/rand/v2"
 	"os"
 	"path/filepath"
@@ -33,9 +34,12 @@ const passes, fails, invalid = 0, 1, 2
 
 func TestAgreesWithRelease(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
-	releases, count := 1, 36
+	releases, count := 1, 26
 	if effort.Includes(t, effort.Exhaustive) {
 		releases, count = 2, 120
+	}
+	if _, known := maps.Collect(specs.Releases())[*onlyRelease]; !known && *onlyRelease != "" {
+		t.Fatalf("-release %s: no such release", *onlyRelease)
 	}
 	today := build(t, root)
 	for release, library := range specs.Releases() {
@@ -47,10 +51,16 @@ func TestAgreesWithRelease(t *testing.T) {
 			c := &comparison{today: today, library: library, released: build(t, checkOut(t, release))}
 			c.notes = readCorrections(referencePage(t, "upgrading.md"), release)
 			t.Cleanup(func() { c.requireEveryKind(t) })
+			for i, r := range coreRequests() {
+				t.Run(r.String(), func(t *testing.T) {
+					t.Parallel()
+					trial{c, t, t.TempDir()}.runCore(rand.New(rand.NewPCG(131, uint64(i))), r)
+				})
+			}
 			for seed := range cmp.Or(*requests, count) {
 				t.Run(fmt.Sprint(seed), func(t *testing.T) {
 					t.Parallel()
-					trial{c, t, t.TempDir()}.run(rand.New(rand.NewPCG(120, uint64(seed))))
+					trial{c, t, t.TempDir()}.runDrawn(rand.New(rand.NewPCG(120, uint64(seed))))
 				})
 			}
 		})
@@ -83,17 +93,36 @@ type trial struct {
 	dir string
 }
 
-func (x trial) run(random *rand.Rand) {
+// runCore compares a request that the release must decide, on both sides of its limit if it is timed.
+func (x trial) runCore(random *rand.Rand, r request) {
+	sides := x.aroundLimit(r)
+	if r.value("pause") != "" && len(sides) != 2 {
+		x.t.Fatal("the release has no limit for the pause")
+	}
+	for _, side := range sides {
+		if x.oldVerdict(side) > fails {
+			x.t.Fatalf("the release does not decide %s", side)
+		}
+	}
+	x.compare(random, r, sides)
+}
+
+func (x trial) runDrawn(random *rand.Rand) {
 	entry := drawEntry(random)
 	r, answered := x.validPart(drawRequest(random, entry, x.library))
 	if !answered {
 		x.t.Skipf("the release does not decide %s within the limit", r)
 	}
 	x.t.Log(r)
+	x.compare(random, r, x.aroundLimit(r))
+}
 
+// compare runs the checks, and a gate on r, on the library's model and on copies of it.
+func (x trial) compare(random *rand.Rand, r request, checks []request) {
+	entry, _ := specs.Find(r.lock)
 	models := map[string]string{"library": r.lock, "copy": "copy.murphi", "includes": x.copyWithOnePart(random, entry)}
 	x.old("init --model copy.murphi --from " + r.lock)
-	for _, r := range x.aroundLimit(r) {
+	for _, r := range checks {
 		for _, kind := range []string{"library", "copy", "includes"} {
 			x.compareCheck(kind, models[kind], r, pick(random, "json=run.json", "json=run.json --json-version 2", "itf=run.json"))
 		}

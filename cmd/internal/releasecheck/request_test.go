@@ -49,6 +49,18 @@ func (r request) String() string { return r.lock + " " + r.flags() }
 
 func pick[T any](random *rand.Rand, values ...T) T { return values[random.IntN(len(values))] }
 
+// coreRequests returns an untimed and a timed request for each lock that no sample may miss. Fencing
+// has no limit on a pause, so the fenced locks are timed by when two clients act as holder.
+func coreRequests() (all []request) {
+	for _, lock := range []string{"ttl", "redlock --nodes 3", "zkqueue", "etcd"} {
+		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --pause 1s"))
+	}
+	for _, lock := range []string{"ttl-fencing", "zkqueue-fencing"} {
+		all = append(all, parseRequest(lock+" --faults pause"), parseRequest(lock+" --ttl 12s --pause 1s --property mutual-exclusion"))
+	}
+	return all
+}
+
 // drawEntry prefers the core locks, since most stored files are about them.
 func drawEntry(random *rand.Rand) specs.Entry {
 	name := pick(random, specs.KnownNames()...)
@@ -90,7 +102,9 @@ func drawRequest(random *rand.Rand, entry specs.Entry, released fs.FS) request {
 	params, durations := murphi.Params(spec), murphi.Durations(spec)
 	for range min(2, len(params)) {
 		p := pick(random, params...)
-		if p.Values == nil {
+		if p.Flag == "clients" { // one client cannot race, so it is SAFE whatever has changed
+			p.Values = []string{"2", "3"}
+		} else if p.Values == nil {
 			p.Values = []string{fmt.Sprint(p.Lo), fmt.Sprint(min(p.Lo+2, p.Hi))}
 		}
 		sometimes(40, p.Flag, p.Values...)
