@@ -70,7 +70,8 @@ func (e *Engine) export(ctx context.Context, r *ExportRequest) (*File, error) {
 
 // suite writes a suite that holds the check and expects what it finds.
 func (e *Engine) suite(ctx context.Context, r *ExportRequest) (*File, error) {
-	p, report, err := e.report(ctx, &CheckRequest{Setup: r.Setup, Timing: r.Timing, Properties: r.Properties}, func(any) {})
+	req := &CheckRequest{Setup: r.Setup, Timing: r.Timing, Properties: r.Properties}
+	p, report, err := e.report(ctx, req, func(any) {})
 	if err != nil {
 		return nil, err
 	}
@@ -87,9 +88,9 @@ func (e *Engine) suite(ctx context.Context, r *ExportRequest) (*File, error) {
 		when bool
 	}{{"params", false}, {"durations", true}} {
 		var lines []string
-		for _, flag := range slices.Sorted(maps.Keys(r.Setup.Params)) {
+		for _, flag := range slices.Sorted(maps.Keys(req.Setup.Params)) {
 			if durations[flag] == part.when {
-				lines = append(lines, "      "+flag+": "+strconv.Quote(r.Setup.Params[flag])+"\n")
+				lines = append(lines, "      "+flag+": "+strconv.Quote(req.Setup.Params[flag])+"\n")
 			}
 		}
 		if lines != nil {

@@ -56,7 +56,8 @@ func (r *CheckRequest) validate(maxStates int64) error {
 	return nil
 }
 
-// plan applies a request and the engine's limits to the request's target.
+// plan applies a request and the engine's limits to the request's target. It adds to the request each
+// feature that stays off although a setting describes it, because a command or a suite would turn it on.
 func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	t, err := r.Setup.target()
 	if err != nil {
@@ -72,11 +73,23 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
 	}
+	r.Setup.Params = withFeaturesOff(r.Setup.Params, p)
 	p.Request.Limits = verify.Limits{MaxStates: cmp.Or(r.MaxStates, maxStates), Timeout: e.Timeout, Memory: e.Memory, InMemory: true, Quick: r.Brief}
 	if t.Entry == nil {
 		p.Request.MaxDepth = new(maxDepth)
 	}
 	return p, nil
+}
+
+// withFeaturesOff returns a copy of a form's parameters with the choices that its plan has added.
+func withFeaturesOff(params map[string]string, p *verify.Plan) map[string]string {
+	params = maps.Clone(params)
+	for _, param := range murphi.Params(p.Target.Peek()) {
+		if params != nil && p.Request.Params[param.Flag] == param.Default {
+			params[param.Flag] = param.Default
+		}
+	}
+	return params
 }
 
 // fieldOf returns the path of the field that an error of [verify.Target.Plan] is about.
