@@ -11,8 +11,8 @@ import (
 // clients. It returns the report of that loss, or nil if it finds none. It searches only if the plan has
 // two clients by default, and its lock has a queue or is the user's own.
 //
-// If a timeout, a signal or a lack of memory ends the search, the report is that of the plan, with an
-// INCOMPLETE result.
+// If a timed plan has such a loss without its durations, the search goes on to the request's limits. If
+// one of those, a signal or a lack of memory ends it, the report is that of the plan, with an INCOMPLETE result.
 func (p *Plan) LossWithThirdClient(ctx context.Context) (*report.Report, error) {
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()

@@ -110,7 +110,8 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 		return
 	}
 	var about report.Topic
-	r.Vacuous, about = c.vacuity(res, mistakes.Unwritten != nil)
+	neverWrites := mistakes.Unwritten != nil && mistakes.States == 0 // of a sample, only the warning speaks
+	r.Vacuous, about = c.vacuity(res, neverWrites)
 	if r.Vacuous != "" { // r.Caveats omits it, because text has it in the headline
 		caveat := report.Labelled(report.CaveatVacuous, r.Vacuous+".")
 		caveat.About = about

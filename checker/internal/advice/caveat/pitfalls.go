@@ -97,7 +97,7 @@ func (c check) warnings(found pitfall.Findings, safe bool) (all report.CaveatLis
 		all = append(all, unfinished)
 	}
 	if found.Unwritten != nil {
-		all = append(all, c.unwritten(found.Unwritten))
+		all = append(all, c.unwritten(found.Unwritten, found.States))
 	}
 	for _, x := range found.Inert {
 		all = append(all, c.inert(x))
@@ -148,9 +148,14 @@ func oldParts(release string) report.Caveat {
 	return report.Caveat{Kind: report.CaveatAssumed, Text: problem + " " + fix, Fix: fix}
 }
 
-// unwritten warns of a rule that should deliver a write, but never changes storage.
-func (c check) unwritten(delivery *syntax.Rule) report.Caveat {
-	warning := aboutRule(report.CaveatVacuous, delivery, c.locate(delivery)+" never changes storage.", "Check its condition, such as the direction in which it compares tokens.")
+// unwritten warns of a rule that should deliver a write, but never changes storage. examined is the
+// number of states that were searched, or 0 if all were.
+func (c check) unwritten(delivery *syntax.Rule, examined int) report.Caveat {
+	problem := c.locate(delivery) + " never changes storage."
+	if examined > 0 {
+		problem = fmt.Sprintf("in the first %d states, %s", examined, problem)
+	}
+	warning := aboutRule(report.CaveatVacuous, delivery, problem, "Check its condition, such as the direction in which it compares tokens.")
 	warning.About = report.AboutNoWrite
 	return warning
 }

@@ -5,13 +5,11 @@ import (
 	"slices"
 	"strconv"
 
-	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
-	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -55,71 +53,6 @@ func extraClientLimit(check subject.Check) int64 {
 		return extraClientStates / probe.ZoneCost
 	}
 	return extraClientStates
-}
-
-// LossWithThirdClient implements the method of that name in package verify. It is the search of
-// [WithExtraClient] without what lost data does not depend on, so it gets at least as far.
-func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Report, error) {
-	flag := check.FlagOf("clients")
-	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
-	aboutData := slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
-	if !twoByDefault || len(aboutData) == 0 || !mayNeedExtraClient(check) {
-		return nil, nil
-	}
-
-	size := params{flag: "3"}
-	change := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true, OnlyHarms: !check.Asked.Timed}
-	found, gaveUp, err := searchForLoss(ctx, check, change, extraClientLimit(check))
-	if !gaveUp || len(check.Settings.Faults) < 2 {
-		return found, err
-	}
-
-	// Many faults can use up the budget before the race that one of them causes, and adding a
-	// fault must not turn a failure into a pass.
-	for _, fault := range check.Settings.Faults {
-		found, _, err = searchForLoss(ctx, check, withOnly(check, change, fault), extraClientLimit(check))
-		if found != nil || err != nil {
-			break
-		}
-	}
-	return found, err
-}
-
-// withOnly restricts a change to one of the check's faults. A timed search can afford that only once.
-func withOnly(check subject.Check, change subject.Change, fault murphi.FaultBudget) subject.Change {
-	if check.Asked.Timed {
-		change.Timed = true // this drops --pause and --delay
-		fault.Max = 1
-		if length, isBounded := check.DurationOf(check.BoundFlag(fault.Kind)); isBounded {
-			change.Durations = params{length.Flag: length.Text}
-		}
-	}
-	change.Faults = listed([]murphi.FaultBudget{fault})
-	return change
-}
-
-// searchForLoss returns a report if the changed check violates one of its properties, or is cut short.
-// gaveUp says that it has reached its limit on states instead.
-func searchForLoss(ctx context.Context, check subject.Check, change subject.Change, states int64) (found *report.Report, gaveUp bool, err error) {
-	larger, err := check.With(change)
-	if err != nil { // the model allows no more clients
-		return nil, false, nil
-	}
-	res, err := larger.Search(ctx, subject.Effort{States: states, Headline: true, Sliced: true})
-	if err != nil {
-		return nil, false, probe.Bug(err)
-	}
-
-	lost := slices.IndexFunc(change.Properties, probe.Of(larger.Model, res).Violates)
-	switch {
-	case lost >= 0:
-		found = larger.Report(res)
-		found.Command = larger.CommandWith(change.Params, change.Properties[lost])
-		return found, false, nil
-	case !report.Reproducible(res):
-		return check.Report(&checker.Result{Verdict: checker.Incomplete, Limit: res.Limit}), false, nil
-	}
-	return nil, res.Limit != nil, nil
 }
 
 // mayNeedExtraClient reports whether a harm may need more clients than the check has. In a queue, a

@@ -3,6 +3,7 @@ package pitfall
 import (
 	"context"
 	"iter"
+	"math/rand/v2"
 	"slices"
 	"sync"
 
@@ -132,6 +133,24 @@ func (g *graph) visit(pending, afterFault *frontier, size int) (added int) {
 		}
 	}
 	return added
+}
+
+// addRandomRuns adds the states of seeded runs without faults, which get deeper than the sample. It
+// records no sites for them.
+func (g *graph) addRandomRuns() {
+	const runs, length = 4, 10_000
+	random := rand.New(rand.NewPCG(1, 1))
+	for run := range runs {
+		state := int32(run % g.starts)
+		for range length {
+			ordinary := slices.DeleteFunc(slices.Clone(g.edgesFrom(state)), func(e edge) bool { return isFault(e.rule) })
+			if len(ordinary) == 0 {
+				break
+			}
+			state = ordinary[random.IntN(len(ordinary))].to
+			g.visited = append(g.visited, state)
+		}
+	}
 }
 
 // situation hashes the rule of an edge with the others that its party could take instead. That

@@ -44,7 +44,7 @@ type Findings struct {
 	// Unwritten is the rule that should apply writes, if storage never accepts one.
 	Unwritten *syntax.Rule
 	// States is the number of states examined if that is not all of them, and otherwise 0.
-	// A further state could close a gap.
+	// A further state could close a gap, or show a write.
 	States int
 	// Interrupted says that the context ended first, so that only Inert is known.
 	Interrupted bool
@@ -125,11 +125,15 @@ func (c *code) testSamples(ctx context.Context, s murphi.Settings, opt Options, 
 			return found
 		}
 
-		// Of what the largest sample cannot confirm, report only plain gaps, with the sample's size.
+		// Of what the largest sample cannot confirm, report plain gaps and a missing write, with the
+		// sample's size. A gate must not pass a lock that was never seen to write.
 		if size >= maxEdges {
 			found.Gaps = slices.DeleteFunc(found.Gaps, func(gap Gap) bool { return gap.Diverted })
-			found.Unwritten = nil
 			found.States = len(g.visited)
+			if found.Unwritten != nil {
+				g.addRandomRuns()
+				found.Unwritten = g.ineffectiveDelivery(opt.Refuses)
+			}
 			return found
 		}
 		previous = found

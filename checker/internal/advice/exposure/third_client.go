@@ -1,0 +1,138 @@
+package exposure
+
+import (
+	"context"
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+	"lockcheck/model/murphi"
+)
+
+// LossWithThirdClient implements the method of that name in package verify. It is the search of
+// [WithExtraClient] without what lost data does not depend on, so it gets at least as far.
+func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Report, error) {
+	flag := check.FlagOf("clients")
+	twoByDefault := check.Settings.Params[flag] == "2" && !check.Given(flag) && check.Variant[flag] == ""
+	aboutData := slices.DeleteFunc(slices.Clone(check.Properties), func(name string) bool { return !words.LosesData(name) })
+	if !twoByDefault || len(aboutData) == 0 || !mayNeedExtraClient(check) {
+		return nil, nil
+	}
+
+	size := params{flag: "3"}
+	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true, OnlyHarms: !check.Asked.Timed}
+	s := &lossSearch{check: check}
+	loss := s.find(ctx, three)
+	if loss == nil && s.cutBy != nil {
+		return check.Report(&checker.Result{Verdict: checker.Incomplete, Limit: s.cutBy}), s.err
+	}
+	return loss, s.err
+}
+
+// A lossSearch looks for lost data in variations of a check.
+type lossSearch struct {
+	check subject.Check
+	cutBy *checker.Limit // what has ended a search that the gate needs, or nil
+	err   error          // a bug in lockcheck
+}
+
+// find returns the report of a loss with three clients, or nil.
+func (s *lossSearch) find(ctx context.Context, three subject.Change) *report.Report {
+	loss, limit := s.run(ctx, three, extraClientLimit(s.check))
+	if limit == nil {
+		return loss
+	}
+
+	// Many faults can use up the budget before the race that one of them causes, and adding a
+	// fault must not turn a failure into a pass.
+	for _, fault := range s.singleFaults() {
+		if loss, _ := s.run(ctx, withOnly(s.check, three, fault), extraClientLimit(s.check)); loss != nil {
+			return loss
+		}
+	}
+
+	if !s.check.Asked.Timed || !s.suspects(ctx, three) {
+		return nil
+	}
+	const usersLimits = 0
+	loss, limit = s.run(ctx, three, usersLimits)
+	if limit != nil {
+		s.cutBy = limit
+	}
+	return loss
+}
+
+// singleFaults returns the check's faults if it has several.
+func (s *lossSearch) singleFaults() []murphi.FaultBudget {
+	if len(s.check.Settings.Faults) < 2 {
+		return nil
+	}
+	return s.check.Settings.Faults
+}
+
+// suspects reports whether, without timing, three clients lose data under faults that two survive. An
+// untimed search gets much further than a timed one, but only that can say if the durations allow the race.
+func (s *lossSearch) suspects(ctx context.Context, three subject.Change) bool {
+	three.Untimed = true
+	three.OnlyHarms = true
+	two := three
+	two.Params = nil
+	loses := func(change subject.Change, faults string) bool {
+		change.Faults = faults
+		loss, _ := s.run(ctx, change, extraClientStates)
+		return loss != nil
+	}
+
+	sets := []string{"none"}
+	for _, fault := range s.singleFaults() {
+		sets = append(sets, fault.String())
+	}
+	if all := s.check.Settings.Faults; len(all) > 0 {
+		sets = append(sets, listed(all))
+	}
+	return slices.ContainsFunc(sets, func(faults string) bool { return !loses(two, faults) && loses(three, faults) })
+}
+
+// run searches the changed check. It returns the report of a violation, or else the limit that ended
+// the search, if any.
+func (s *lossSearch) run(ctx context.Context, change subject.Change, states int64) (*report.Report, *checker.Limit) {
+	if s.cutBy != nil || s.err != nil {
+		return nil, nil
+	}
+	changed, err := s.check.With(change)
+	if err != nil { // the model allows no more clients
+		return nil, nil
+	}
+	res, err := changed.Search(ctx, subject.Effort{States: states, Headline: true, Sliced: true})
+	if err != nil {
+		s.err = probe.Bug(err)
+		return nil, nil
+	}
+
+	if lost := slices.IndexFunc(change.Properties, probe.Of(changed.Model, res).Violates); lost >= 0 {
+		loss := changed.Report(res)
+		loss.Command = changed.CommandWith(change.Params, change.Properties[lost])
+		return loss, nil
+	}
+	if !report.Reproducible(res) {
+		s.cutBy = res.Limit
+	}
+	return nil, res.Limit
+}
+
+// withOnly restricts a change to one of the check's faults. A timed search can afford that only once.
+func withOnly(check subject.Check, change subject.Change, fault murphi.FaultBudget) subject.Change {
+	if check.Asked.Timed {
+		change.Timed = true // this drops --pause and --delay
+		fault.Max = 1
+		if length, isBounded := check.DurationOf(check.BoundFlag(fault.Kind)); isBounded {
+			change.Durations = params{length.Flag: length.Text}
+		}
+	}
+	change.Faults = listed([]murphi.FaultBudget{fault})
+	return change
+}
