@@ -147,6 +147,8 @@ type Fix struct {
 	// Leaves is a property that the check still violates with the repair, or empty. Command then
 	// selects the property that the repair restores.
 	Leaves string
+	// Introduces lists the faults that do a harm only with the repair, the likeliest first.
+	Introduces []FaultEffect
 	// NeedsFault says that the repair only stops the violation that happens without any fault.
 	NeedsFault bool
 	// Unverified says that Command is not known to be SAFE.

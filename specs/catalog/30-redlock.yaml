@@ -30,7 +30,7 @@ caveats:
   - {kind: precondition, when: {token: written-back}, faults: [duplicate], assumes: clocks drift by less than the margin}
   - {kind: precondition, when: {token: highest-counter|written-back}, assumes: "no node loses its counter, and storage checks the token atomically", text: "This token is a design to study, not a part of Redlock."}
 repairs:
-  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {restart: delayed}, title: a restarted node stays down for longer than the longest TTL}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
   - {params: {watch-validity: "on"}, title: the holder stops when its validity ends}
 undo-titles:
@@ -51,7 +51,7 @@ faults: clock-jump=1
 properties: [no-stale-write, no-lost-update, grant-exclusion]
 verdict: unsafe
 repairs:
-  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {restart: delayed}, title: a restarted node stays down for longer than the longest TTL}
   - {params: {extend: owner}, title: the holder extends its own keys before it writes}
   - {params: {nodes: "7"}, title: add more nodes}
 ---
@@ -215,7 +215,7 @@ faults: "pause,delay,crash"
 versions: node-redlock 5.0.0-beta.2
 language: javascript
 repairs:
-  - {params: {restart: delayed}, title: a restarted node waits until its keys have expired}
+  - {params: {restart: delayed}, title: a restarted node stays down for longer than the longest TTL}
   - {params: {check: final}, title: your code checks the returned expiration before it starts}
 restriction: requests to the nodes time out
 verdict: unsafe

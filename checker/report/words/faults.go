@@ -68,12 +68,12 @@ var faults = []Fault{
 		Noun: "clock drift", Plural: "clock drift", What: "clocks run at different rates"},
 	{Kind: "reap", Label: "lock deleted", Group: "service", AtService: true,
 		Noun: "deleted lock", Plural: "deleted locks", What: "an operator or cleanup job deletes the lock",
-		Keywords: []string{"delete", "eviction", "evict", "maxmemory", "flush", "flushall", "force-unlock"}},
+		Keywords: []string{"delete", "eviction", "evict", "maxmemory", "force-unlock"}},
 	{Kind: "session-late", Group: "service", Reserved: true,
 		Noun: "late session expiry", Plural: "late session expiries", What: "a client learns late that its session ended"},
 	{Kind: "restart", Label: "server reboots", Group: "service", Rank: 4, AtService: true, OfStore: true,
 		Noun: "restart of {store}", Plural: "restarts of {store}", What: "a server restarts: downtime or lost writes",
-		Keywords: []string{"reboot", "persistence", "aof", "rdb", "fsync", "power-loss"}},
+		Keywords: []string{"reboot", "persistence", "aof", "rdb", "fsync", "power-loss", "flush", "flushall"}},
 	{Kind: "failover", Label: "new leader", Group: "service", Rank: 1, AtService: true, OfStore: true,
 		Noun: "failover of {store}", Plural: "failovers of {store}", What: "the leader changes: downtime or lost writes",
 		Keywords: []string{"sentinel", "cluster", "replica", "replication", "standby", "promotion", "elasticache", "switchover"}},
@@ -95,7 +95,7 @@ type store struct {
 
 var redisFaults = []Fault{
 	{Kind: "renewal-stops", Noun: "stopped watchdog", Plural: "stopped watchdogs", What: "the watchdog stops while the work continues"},
-	{Kind: "reap", Noun: "deleted key", Plural: "deleted keys", What: "only the lock's key is deleted or evicted"},
+	{Kind: "reap", Noun: "deleted lock key", Plural: "deleted lock keys", What: "only the lock's key is deleted or evicted"},
 	{Kind: "restart", Noun: "Redis restart", Plural: "Redis restarts", What: "Redis loses its keys by restart or eviction"},
 	{Kind: "failover", Noun: "Redis failover", Aside: " (Sentinel, Cluster)", Plural: "Redis failovers", What: "Sentinel or Cluster promotes a stale replica"},
 	{Kind: "stale-leader", Noun: "replaced primary that still serves", Plural: "replaced primaries that still serve", What: "a replaced primary keeps answering requests"},

@@ -53,7 +53,7 @@ var properties = map[string]Property{
 	"patroni.murphi recoverable":        {"the cluster can always get a primary", "the cluster can be left without a primary", "leave no primary", ""},
 	"rwlock.murphi mutual-exclusion":    {"a writer never works beside another holder", "a writer can work beside another holder", "let a writer overlap a holder", ""},
 	"semaphore.murphi mutual-exclusion": {"no more clients work than there are permits", "more clients can work than there are permits", "exceed the permits", ""},
-	"semaphore.murphi recoverable":      {"no permit is lost", "a permit can be lost for good", "lose a permit", ""},
+	"semaphore.murphi recoverable":      {"no permit is lost", "a permit can be lost for good", "lose a permit for good", ""},
 	"cron-lock.murphi mutual-exclusion": {"two nodes never run the job at once", "two nodes can run the job at once", "overlap two runs", ""},
 	"sqs.murphi mutual-exclusion":       {"two consumers never process a message at once", "two consumers can process a message at once", "overlap two consumers", ""},
 	"cas.murphi mutual-exclusion":       {"two clients never compute an update at once", "two clients can compute an update at once", "overlap two updates", ""},

@@ -20,11 +20,13 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 		"etcdctl --faults pause":                        `create revision from .etcdctl get \$ETCD_LOCK_KEY -w fields.* fence that read too\. Verify .* --token counter`,
 		"cron-lock":                                     `run the job only once that has committed, and keep the row`,
 
-		"mysql":                            `Start a new transaction once you have the lock.*rpl_semi_sync_master_timeout`,
-		"row-lease --faults pause":         `after the grant.*LOCK IN SHARE MODE`,
-		"redis --fencing --faults restart": `appendonly yes and appendfsync always.* Even so A Redis failover`,
-		"object-store":                     `Never delete it: .*mark it as free with If-Match`,
-		"cas --retry reapplies":            `under a unique key, in the same transaction`,
+		"mysql":                              `Start a new transaction once you have the lock.*rpl_semi_sync_master_timeout`,
+		"row-lease --faults pause":           `after the grant.*LOCK IN SHARE MODE`,
+		"redis --fencing --faults restart":   `appendonly yes and appendfsync always.* Even so A Redis failover`,
+		"mongodb":                            `transaction, which needs a replica set`,
+		"redlock --nodes 3 --faults restart": `stays down for longer than the longest TTL`,
+		"object-store":                       `Never delete it: .*mark it as free with If-Match`,
+		"cas --retry reapplies":              `under a unique key, in the same transaction`,
 	}) {
 		got := clitest.Run(t, strings.Fields("check "+command+" --brief")...)
 		unwrapped := strings.Join(strings.Fields(got.Out), " ")

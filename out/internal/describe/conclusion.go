@@ -276,7 +276,10 @@ func repairText(row *report.MatrixRow, all []summary, brief bool) string {
 	if remaining := breaking(advice.Fix.Faults); len(remaining) > 0 {
 		text += "; the lock still fails after " + remainingFaults(row, kindsOf(remaining), all, brief)
 	}
-	if property := advice.Fix.Leaves; property != "" {
+	for _, property := range introduced(advice.Fix) {
+		text += "; with this fix, " + rowWording(row, property).Fails
+	}
+	if property := advice.Fix.Leaves; property != "" && !slices.Contains(introduced(advice.Fix), property) {
 		text += "; even then, " + rowWording(row, property).Fails
 	}
 	return joined(text+".", fixSize(advice))

@@ -50,7 +50,7 @@ func Fix(r *report.Report, brief bool) Facts {
 		facts = facts.With(VerifyLabel, CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command)))
 	}
 	facts = facts.With(CodeLabel, Recipes(r)...)
-	return facts.With("Even so", leftBy(r, brief))
+	return facts.With("Even so", joined(introducedBy(r, brief), leftBy(r, brief)))
 }
 
 // firstSafeRemedy describes the first change to the lock that makes it SAFE, or returns "".
@@ -254,8 +254,39 @@ func fixSize(e *report.Exposure) string {
 	return "That was checked only with " + e.Size + "."
 }
 
-// leftBy names the worst harm that is known to remain with the fix, or returns "". If brief, it
-// shortens a long list of faults to one line, and counts the rest.
+// introducedBy names the harms that the fix itself brings, or returns "".
+func introducedBy(r *report.Report, brief bool) string {
+	fix := r.Exposure.Fix
+	var clauses []string
+	for _, property := range introduced(fix) {
+		faults := filter(fix.Introduces, func(f report.FaultEffect) bool { return f.Property == property })
+		clauses = append(clauses, faultsCanHarm(r, faults, brief))
+	}
+	if holdsWithoutFix(r) && !slices.Contains(introduced(fix), fix.Leaves) { // it may take several faults
+		clauses = append(clauses, wording(r, fix.Leaves).Fails)
+	}
+	if clauses == nil {
+		return ""
+	}
+	return "With this fix, " + strings.Join(clauses, ", and ") + "."
+}
+
+// introduced returns the properties that some fault violates only with the fix.
+func introduced(fix *report.Fix) (properties []string) {
+	for _, harm := range fix.Introduces {
+		properties = appendNew(properties, harm.Property)
+	}
+	return properties
+}
+
+// holdsWithoutFix reports whether the check has a violation with its fix that it does not have without.
+func holdsWithoutFix(r *report.Report) bool {
+	return slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool {
+		return q.Name == r.Exposure.Fix.Leaves && q.Decision == checker.Holds
+	})
+}
+
+// leftBy names the worst harm that is known to remain with the fix, or returns "".
 func leftBy(r *report.Report, brief bool) string {
 	fix := r.Exposure.Fix
 	if fix.NeedsFault {
@@ -265,7 +296,7 @@ func leftBy(r *report.Report, brief bool) string {
 	// A harm that remains in the user's own check comes first, unless it is a lesser one
 	// and other faults still break the lock.
 	faults := breaking(fix.Faults)
-	if fix.Leaves != "" {
+	if fix.Leaves != "" && !slices.Contains(introduced(fix), fix.Leaves) && !holdsWithoutFix(r) {
 		severe := fix.Leaves == r.Exposure.Property || words.LosesData(fix.Leaves)
 		if severe || len(faults) == 0 {
 			return prose.Sentence(wording(r, fix.Left.Property).Fails)
@@ -274,17 +305,22 @@ func leftBy(r *report.Report, brief bool) string {
 	if len(faults) == 0 {
 		return ""
 	}
+	return prose.Sentence(faultsCanHarm(r, faults, brief))
+}
 
+// faultsCanHarm says what some faults can do, as a clause. If brief, it shortens a long list of them
+// to one line, and counts the rest.
+func faultsCanHarm(r *report.Report, faults []report.FaultEffect, brief bool) string {
 	names := shortNames(r, faults)
 	harm := " can " + harmOf(r, faults)
-	text := prose.Sentence(phrase.Or(names) + harm)
+	text := phrase.Or(names) + harm
 	const alwaysNamed = 3 // "or 1 other fault" would hide a name to save a few words
 	if !brief || len(names) <= alwaysNamed {
 		return text
 	}
-	for named := len(names) - 2; named > 0 && prose.Columns(text) > briefColumns; named-- {
+	for named := len(names) - 2; named > 0 && prose.Columns(text+".") > briefColumns; named-- {
 		rest := prose.Plural(len(names)-named, "other fault")
-		text = prose.Sentence(strings.Join(names[:named], ", ") + " or " + rest + harm)
+		text = strings.Join(names[:named], ", ") + " or " + rest + harm
 	}
 	return text
 }

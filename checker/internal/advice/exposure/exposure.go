@@ -176,13 +176,17 @@ func (t *table) tryFix(ctx context.Context, e *report.Exposure) {
 	if fix == nil {
 		return
 	}
+	effects := t.column(ctx, scenario{repair: fix.Params})
+	fixesSevere := slices.Contains(words.Severe(t.check.Properties), fix.Property)
+	fix.Introduces = t.introduced(ctx, effects, fixesSevere)
+
 	// A short result shows only the faults, and only beside the fix of a severe violation.
 	short := t.check.Asked.ShortAdvice && t.budget != thoroughBudget
-	if short && !slices.Contains(words.Severe(t.check.Properties), fix.Property) {
+	if short && !fixesSevere {
 		return
 	}
 
-	fix.Faults = t.column(ctx, scenario{repair: fix.Params})
+	fix.Faults = effects
 	for i, effect := range fix.Faults {
 		// The model simplifies the faults of NotFor, so surviving one of them proves nothing.
 		conclusive := effect.Outcome == report.Breaks || effect.Outcome == report.Immune
@@ -199,6 +203,32 @@ func (t *table) tryFix(ctx context.Context, e *report.Exposure) {
 		breaksReading = []string{e.Reading.Fault}
 	}
 	fix.Reading = t.readingWith(ctx, fix.Params, breaksReading)
+}
+
+// introduced returns the harms among a repair's effects that the same fault does not do without the
+// repair. If listsBreaks, the result names the faults that break the repaired lock anyway.
+func (t *table) introduced(ctx context.Context, effects []report.FaultEffect, listsBreaks bool) (harms []report.FaultEffect) {
+	for _, kind := range byProminence(t.kinds) {
+		after := report.EffectOf(effects, kind)
+		var violated []string
+		switch {
+		case after.Outcome == report.Minor:
+			violated = after.Trial.Violated
+		case after.Outcome == report.Breaks && !listsBreaks:
+			violated = []string{after.Property}
+		default:
+			continue
+		}
+
+		before := t.search(ctx, scenario{fault: kind})
+		isNew := func(property string) bool { return before.Spares() && !slices.Contains(before.Trial.Violated, property) }
+		if worst := slices.IndexFunc(violated, isNew); worst >= 0 {
+			after.Property = violated[worst]
+			after.Claim.Property = violated[worst]
+			harms = append(harms, after)
+		}
+	}
+	return harms
 }
 
 // newTable returns a table with a row for each kind of fault that is known for the lock.
