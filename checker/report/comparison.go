@@ -44,6 +44,10 @@ type Compared struct {
 	Caveats CaveatList
 	FailOn  []CaveatKind
 
+	// AddsFeatures and Ambiguity are as in [MatrixRow].
+	AddsFeatures []ChangedSetting
+	Ambiguity    string
+
 	// Cell is the check's place in a table. It is zero for a check of a suite.
 	Cell CellID
 

@@ -57,6 +57,10 @@ type MatrixRow struct {
 
 	// AddsFencing says that the protocol has its guard only from the table's --fencing.
 	AddsFencing bool
+	// AddsFeatures holds the parameters that the table's settings have turned on, as --renew does --renewal.
+	AddsFeatures []ChangedSetting
+	// Ambiguity is as in [Report].
+	Ambiguity string
 	// Contrasts are only for people.
 	Contrasts []Contrast
 

@@ -27,6 +27,9 @@ type Report struct {
 	Origins  []string           // how the product's options and a config file were read
 	Sources  []Source           // the places in config files of the values in effect
 	Notes    []string           // remarks on this verdict
+	// Ambiguity warns that a flag may not mean what the user thinks, or is empty. It is no caveat, because
+	// it must not fail the gate of a user who meant the flag as it was read.
+	Ambiguity string
 	// Background lists those of the Notes that bear neither on the request nor on the run that is shown.
 	Background []string
 

@@ -54,13 +54,14 @@ func (t *Target) withFeatures(req Request) (changed Request, applied []implicati
 	return req, applied
 }
 
-// noteUse keeps the warnings about ignored flags to those that the user gave. A setting is in use if
-// its feature is.
+// noteUse records an implied feature. It keeps the warnings about ignored flags to those that the user
+// gave: a setting is in use if its feature is.
 func (p *Plan) noteUse(x implication) {
 	if relevance.Uses(p.config(), x.feature.Flag) {
 		p.used = append(p.used, x.flag)
 	}
 	p.used = append(p.used, x.feature.Flag)
+	p.features = append(p.features, report.ChangedSetting{Flag: x.feature.Flag, Value: x.feature.Value})
 }
 
 // varying returns p with the features of some durations that a threshold or a map varies, so that

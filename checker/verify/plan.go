@@ -46,12 +46,13 @@ type Plan struct {
 	skipped  []report.Skipped
 	implicit []string // requested assertions, no-run-time-error and no-deadlock
 
-	asked        Request           // see command
-	recipe       recipe            // of Model
-	structural   map[string]string // see structure
-	inapplicable []string          // requested fault kinds that the lock is immune to
-	used         []string          // see subject.Config
-	implied      bool              // likewise
+	asked        Request                 // see command
+	recipe       recipe                  // of Model
+	structural   map[string]string       // see structure
+	inapplicable []string                // requested fault kinds that the lock is immune to
+	used         []string                // see subject.Config
+	implied      bool                    // the request has only requirements, which imply this check
+	features     []report.ChangedSetting // see [Plan.ImpliedFeatures]
 
 	// Of a derived plan:
 	label     string // of the change that derived it; see Progress.Task

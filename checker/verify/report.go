@@ -20,6 +20,7 @@ func (p *Plan) Report() *report.Report {
 	r.Tool, r.Model.SHA256, r.Origins, r.Skipped = Tool, p.checksum(), p.Request.Origins, p.skipped
 	r.Sources, r.IgnoredTimers = p.Request.Sources, p.Target.IgnoresOwnTimers(&p.Request)
 	r.Roles, r.Phase = p.storageRoles(), roles.Variable(p.Model, "phase")
+	r.Ambiguity = p.TimeoutWarning(p.asked.Timeout)
 	if p.fairness != nil {
 		p.fairness.describe(r)
 	}

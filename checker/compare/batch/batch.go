@@ -88,7 +88,9 @@ type job struct {
 	invalid bool                  // because the model has an error
 	seconds float64
 
-	thirdClient *report.Report // see [report.Compared]
+	thirdClient *report.Report          // see [report.Compared]
+	features    []report.ChangedSetting // that its settings turn on
+	ambiguity   string                  // see [report.Report]
 }
 
 // New returns the batch for a suite.
@@ -214,6 +216,8 @@ func (b *Batch) record(i int) {
 	j, k := b.jobOf[i], &b.Comparison.Checks[i]
 	k.Report, k.Restore, k.Skipped = j.report, j.restore, j.skipped
 	k.ThirdClient = j.thirdClient
+	k.AddsFeatures = j.features
+	k.Ambiguity = j.ambiguity
 	k.Command = cmp.Or(j.command, k.Command)
 	if i == j.checks[0] {
 		k.Seconds = j.seconds
@@ -297,6 +301,8 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 		j.skipped, j.invalid = phrase.OneLine(suiteText(check, err)), true
 		return nil
 	}
+	j.features = p.ImpliedFeatures()
+	j.ambiguity = p.TimeoutWarning(cmp.Or(check.Request.Timeout, b.opt.Timeout))
 	if subset := b.implying(ctx, j, p); subset != nil {
 		j.report, j.restore = subset.report, subset.restore
 		defer b.planner.Release(p)

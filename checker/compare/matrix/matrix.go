@@ -284,6 +284,8 @@ func (t *Table) planRow(r *row, params map[string]string) ([]gap, error) {
 			t.Notes = append(t.Notes, r.Name()+": "+note)
 		}
 	}
+	r.AddsFeatures = p.ImpliedFeatures()
+	r.Ambiguity = p.TimeoutWarning(t.req.ReadTimeout)
 	r.describeJob(p)
 	return t.gaps(target, p), nil
 }

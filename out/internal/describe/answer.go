@@ -448,11 +448,11 @@ func Opening(r *report.Report) (sentences []string, facts Facts) {
 	timing := strings.Join(TimingClaim(r), " ")
 	if r.Result.Verdict != checker.Safe {
 		facts = append(Fix(r, false), Open(r)...)
-		return nonEmpty(LeadCause(r), FaultlessHarm(r), timing), facts
+		return nonEmpty(r.Ambiguity, LeadCause(r), FaultlessHarm(r), timing), facts
 	}
 
 	heading, risks := Exposed(r, 0)
-	sentences = append(Promise(r), timing, heading)
+	sentences = slices.Concat([]string{r.Ambiguity}, Promise(r), []string{timing, heading})
 
 	for _, risk := range risks {
 		facts = facts.With("Risk", prose.Sentence(risk.String()))

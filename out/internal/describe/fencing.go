@@ -52,11 +52,3 @@ func CheckedModel(r *report.Report) report.Model {
 	}
 	return model
 }
-
-// lockName names a protocol of a table in a claim, which may be false without the table's --fencing.
-func lockName(row *report.MatrixRow) string {
-	if row.AddsFencing {
-		return row.Name() + " with fencing"
-	}
-	return row.Name()
-}

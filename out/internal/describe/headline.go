@@ -14,6 +14,17 @@ import (
 
 // Conclusion says in a line or two which of the named protocols to choose. It returns "" for the whole library.
 func Conclusion(m *report.Matrix) string {
+	sentences := []string{choice(m)}
+	for _, row := range m.Rows {
+		if m.Selected && row.Ambiguity != "" {
+			sentences = append(sentences, "For "+row.Name()+", "+row.Ambiguity)
+		}
+	}
+	return joined(sentences...)
+}
+
+// choice is the [Conclusion] without its warnings.
+func choice(m *report.Matrix) string {
 	switch all := summaries(m); {
 	case !m.Selected:
 		return ""

@@ -76,3 +76,27 @@ var settingNames = map[report.ChangedSetting]string{
 	{Flag: "workload", Value: "rmw"}:          "a job that reads first",
 	{Flag: "hold", Value: "overruns"}:         "work that can outlast the lease",
 }
+
+// lockName names a protocol of a table in a claim, which may be false without what the table's flags add.
+func lockName(row *report.MatrixRow) string {
+	added := Features(row.AddsFeatures)
+	if row.AddsFencing {
+		added = append(added, "fencing")
+	}
+	if added == nil {
+		return row.Name()
+	}
+	return row.Name() + " with " + phrase.And(added)
+}
+
+// Features names parameters that were turned on, each to follow "with".
+func Features(settings []report.ChangedSetting) (names []string) {
+	for _, s := range settings {
+		if s.Flag == "renewal" || s.Flag == "extend" {
+			names = append(names, "renewal")
+		} else {
+			names = append(names, "--"+s.Flag+" "+s.Value)
+		}
+	}
+	return names
+}

@@ -8,6 +8,8 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/out/internal/describe"
 	"lockcheck/out/internal/prose"
 )
 
@@ -70,8 +72,14 @@ func Surplus(c *report.Comparison) string {
 }
 
 // Caveats says what a check's SAFE rests on, other than what leaves it undecided. Of
-// another verdict it returns the warnings.
+// another verdict it returns the warnings. Both begin with how an ambiguous flag was read.
 func Caveats(c *report.Compared) (texts []string) {
+	if c.AddsFeatures != nil {
+		texts = append(texts, "note: checked with "+phrase.And(describe.Features(c.AddsFeatures))+", which your settings imply.")
+	}
+	if c.Ambiguity != "" {
+		texts = append(texts, "note: "+c.Ambiguity)
+	}
 	for _, caveat := range c.Caveats {
 		if safe := c.Verdict() == checker.Safe.String(); safe && !slices.Contains(c.FailOn, caveat.Kind) || !safe && caveat.IsWarning() {
 			// Every passing run repeats these texts, so their advice is left to the command check.

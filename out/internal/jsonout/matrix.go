@@ -48,6 +48,9 @@ func (v Version) Matrix(w io.Writer, m *report.Matrix) error {
 		j.Notes = append(j.Notes, m.Gate.Notes...)
 	}
 	for i := range m.Rows {
+		if warning := m.Rows[i].Ambiguity; warning != "" {
+			j.Notes = append(j.Notes, m.Rows[i].Name()+": "+warning)
+		}
 		r := jsonMatrixRow{Protocol: m.Rows[i].Protocol, Guard: Optional(m.Rows[i].Guard), Cells: []jsonMatrixCell{}}
 		for _, c := range m.Rows[i].Cells {
 			k := jsonMatrixCell{Faults: c.Faults, Verdict: Optional(c.Verdict), Property: Optional(c.Property), Why: Optional(cmp.Or(c.Why, c.Qualifier.String())), Command: c.Command}

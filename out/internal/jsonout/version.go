@@ -89,6 +89,9 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 		Work: jsonLimitOf(r.Work), Single: jsonLimitOf(r.Single), Answer: describe.Answer(r), Exposure: v.exposure(r),
 		Diagnosis: v.diagnosis(describe.Diagnosed{Diagnosis: r.Diagnosis}),
 	}
+	if r.Ambiguity != "" {
+		j.Notes = append(j.Notes, r.Ambiguity)
+	}
 	for _, q := range r.Requirements {
 		outage := cmp.Or(q.Outage, &report.OutageScope{})
 		j.Requirements = append(j.Requirements, jsonRequirement{q.Flag, q.Value, q.Property, q.String(), outage.Kinds, risksOf(outage.Risks)})

@@ -26,9 +26,17 @@ func (p *printer) headlineOf(r *report.Report) {
 		style = term.Caution
 	}
 	p.hang(word, style, word+"  ", describe.Answer(r), term.Plain)
-	for _, text := range doubts(r).Texts() {
+	for _, text := range headlineWarnings(r) {
 		p.wrap(prose.Pad("", len("SAFE  ")), text, term.Caution)
 	}
+}
+
+// headlineWarnings returns the warnings that the lock checked may not be the user's.
+func headlineWarnings(r *report.Report) []string {
+	if r.Ambiguity == "" {
+		return doubts(r).Texts()
+	}
+	return append(doubts(r).Texts(), r.Ambiguity)
 }
 
 // safeSentences continues the answer of a SAFE.

@@ -19,7 +19,7 @@ func Tolerances(w io.Writer, t *report.Tolerances, opt term.TextOptions) error {
 	}
 	p.thresholdHeadline(describe.TolerancesAnswer(t), t.Limit)
 	indent := prose.Pad("", len("THRESHOLD  "))
-	for _, text := range doubts(t.Request).Texts() {
+	for _, text := range headlineWarnings(t.Request) {
 		p.wrap(indent, text, term.Caution)
 	}
 	p.wrap(indent, describe.TolerancesExcept(t), term.Caution)
