@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/verify"
+	"lockcheck/specs"
 )
 
 func resultOf(t *testing.T, text string, options ...verify.Option) *checker.Result {
@@ -82,5 +83,21 @@ func TestProofSkipsOnlyLiveness(t *testing.T) {
 		if res.Verdict != want || len(res.Properties) != 2 {
 			t.Errorf("%s: %v for %+v, want %v", claim, res.Verdict, res.Properties, want)
 		}
+	}
+}
+
+func TestProofLooksBeyondTheRangeOfClients(t *testing.T) {
+	text := strings.Replace(crowd, "N: 2;", `N: 2; --! param clients 2..2 "number of clients"`, 1)
+	res := resultOf(t, text+"ruleset c: client do rule n = 0 ==> n := 1; end; end; invariant n < 2;", verify.Prove())
+	if res.Verdict != checker.Safe {
+		t.Errorf("got %v at %+v", res.Verdict, res.Limit)
+	}
+}
+
+func TestStarterIsProvedForOneProperty(t *testing.T) {
+	res := resultOf(t, specs.Starter, verify.Prove(), verify.Param("guard", "fencing"), verify.Faults("pause"),
+		verify.Properties("no-stale-write"), verify.MaxStates(100_000))
+	if res.Verdict != checker.Safe {
+		t.Errorf("got %v at %+v", res.Verdict, res.Limit)
 	}
 }

@@ -70,9 +70,9 @@ func ClientsFlag(m *syntax.Model) string {
 	return c.flag()
 }
 
-// WithClients returns a check for n clients, even beyond the parameter's range.
-// If isolate is set, it is for the abstraction: the overlay applies, and any other
-// use of that number is a model error.
+// WithClients returns a check for n clients. If isolate is set, it is for the abstraction: n may
+// lie outside the parameter's range, the overlay applies, and any other use of that number is a
+// model error.
 func WithClients(p subject.Check, n int, isolate bool) (subject.Check, error) {
 	edit := func(m *syntax.Model, settings *murphi.Settings) error {
 		c, err := findClients(m)
@@ -88,6 +88,10 @@ func WithClients(p subject.Check, n int, isolate bool) (subject.Check, error) {
 		*c.number() = &syntax.Int{Span: c.set.Span, Value: int64(n)}
 		if isolate && c.size != nil {
 			c.set.Size, c.size.Name = &syntax.Int{Span: c.set.Span, Value: int64(n)}, "number of clients"
+		}
+		if isolate && c.flag() != "" {
+			c.size.Param = new(*c.size.Param)
+			c.size.Param.Lo, c.size.Param.Hi = min(c.size.Param.Lo, int64(n)), max(c.size.Param.Hi, int64(n))
 		}
 		// A liveness property in a ruleset would turn off symmetry. As an invariant it
 		// does not, and is selected as in an ordinary check.

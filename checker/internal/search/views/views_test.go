@@ -27,6 +27,8 @@ func TestBounds(t *testing.T) {
 		"true ==> if !some(1) then return; end; g := 1":                    "width 2, extra 2",
 		"true ==> switch g case 1: assume some(1); end":                    "width 2, extra 2",
 		"true ==> if some(1) then bad := true; end":                        "width 2, extra 0",
+		"true ==> if some(1) then end; g := 1":                             "width 2, extra 1, solo",
+		"true ==> if some(1) then else at[c] := 1; end; g := 1":            "width 2, extra 2",
 		"forall v: 1..2 do some(v) end ==> g := 1":                         "width 4, extra 3",
 		"true ==> for v: 1..2 do bad := some(v); end":                      "width 4, extra 3",
 		"forall v: 0..2 do some(v) end ==> g := 1":                         "more than 4 clients",
@@ -55,6 +57,27 @@ func TestBounds(t *testing.T) {
 		}
 		if got != want {
 			t.Errorf("%s: %s, want %s", rule, got, want)
+		}
+	}
+}
+
+func TestUnselectedFlagIsDroppedOnlyIfNothingReadsIt(t *testing.T) {
+	const setsFlag = `ruleset c: client do rule true ==> if some(0) then bad := true; end; end; end; invariant "low" g = 0;`
+	for reader, wantProof := range map[string]bool{
+		"":                          true,
+		"rule bad ==> g := 1; end;": false,
+		"rule true ==> if bad then g := 1; end; end;":                             false,
+		"alias b: bad do rule b ==> g := 1; end; end;":                            false,
+		"function f(): boolean; begin return bad; end; rule f() ==> g := 1; end;": false,
+		`invariant "low" bad -> g = 1;`:                                           false,
+	} {
+		problem := problemOf(t, declarations+setsFlag+reader)
+		problem.Properties = []string{"low"}
+		if _, err := Prove(t.Context(), problem); (err == nil) != wantProof {
+			t.Errorf("with %q: got %v", reader, err)
+		}
+		if _, b, _ := prepare(problem); wantProof && b.extra != 0 {
+			t.Errorf("the unread flag takes %d further clients", b.extra)
 		}
 	}
 }

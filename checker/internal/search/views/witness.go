@@ -224,6 +224,9 @@ func (a *analyzer) stmt(s scope, st syntax.Stmt) demand {
 				d = a.expr(s, c.Cond).branch(body, d)
 			}
 		}
+		if d.shared == nil && d.next.n > 0 && onlyTests(st) { // it does not matter which branch is taken
+			d.next = zero
+		}
 		return d
 	case *syntax.SwitchStmt:
 		if a.perClient(st.X.Of()) {
