@@ -16,11 +16,10 @@ import (
 
 // compiled is the model for one number of clients. Workers share it.
 type compiled struct {
-	client     *syntax.Type
+	sizedTree
+	source     programKey // of the program that initial restricts
 	initial    *vm.Program
 	properties []model.PropertyInfo
-	traps      map[syntax.Pos]string
-	leaves     []leaf
 
 	offered int
 	sample  [][]int64 // some of the states that it has run on
@@ -31,6 +30,7 @@ type machine struct {
 	*compiled
 	prover    *prover
 	program   *vm.Program // initial, or a copy with room for more tokens
+	key       programKey  // of the program that this restricts
 	vm        model.Machine
 	instances map[uint32]instance
 
@@ -58,7 +58,7 @@ func (w *worker) machine(key machineKey) (*machine, error) {
 	if err != nil {
 		return nil, err
 	}
-	m := &machine{compiled: c, prover: w.prover, result: make(state, w.size(key.clients))}
+	m := &machine{compiled: c, key: c.source, prover: w.prover, result: make(state, w.size(key.clients))}
 	m.use(c.initial)
 	if w.effects != nil {
 		m.pins = make([]int64, len(w.ordinals))
@@ -76,24 +76,21 @@ func (p *prover) compile(key machineKey) (*compiled, error) {
 	if c := p.programs[key]; c != nil {
 		return c, nil
 	}
-	tree, client, err := p.Load(key.clients)
+	tree, err := p.tree(key.clients)
 	if err != nil {
 		return nil, err
 	}
-	c := &compiled{client: client, traps: trapFlags(tree, p.Properties)}
-	for i, r := range tree.Rules {
-		// A step that depends on its actor alone is also taken in a view, which comes first.
-		unused := p.bounds.solo && key.extra > 0 && p.stats.Taken[i] == 0
-		r.Off = r.Off || unused || p.bounds.rules[i] < key.extra
-	}
-	_, c.leaves = layOut(tree, client)
-	if p.effects != nil {
-		addPins(tree)
-	}
-	c.initial, err = vm.Compile(tree, vm.Options{Open: true, Symmetry: vm.Off, Properties: p.Properties})
+	c := &compiled{sizedTree: *tree, source: programKey{clients: key.clients, pins: p.effects != nil}}
+	whole, err := p.program(c.source)
 	if err != nil {
-		return nil, &Unsupported{What: fmt.Sprintf("this model with %d clients: %v", key.clients, err)}
+		return nil, err
 	}
+	isNeedless := func(r *syntax.Rule) bool {
+		// A step that depends on its actor alone is also taken in a view, which comes first.
+		unused := p.bounds.solo && key.extra > 0 && p.stats.Taken[r.Index] == 0
+		return unused || p.bounds.rules[r.Index] < key.extra
+	}
+	c.initial = whole.RestrictTo(withRulesOff(withRulesOff(whole.Tree, p.Off), isNeedless))
 	c.properties, p.programs[key] = c.initial.Properties(), c
 	return c, nil
 }
@@ -106,7 +103,7 @@ func addPins(m *syntax.Model) {
 	for i, t := range m.Ordinals {
 		pin := &syntax.VarDecl{Name: fmt.Sprint("pin ", i), Type: t, Slot: len(m.Vars)}
 		m.AssignNumber(pin)
-		m.Vars = append(m.Vars, pin)
+		m.Vars = append(slices.Clip(m.Vars), pin)
 	}
 }
 
@@ -133,9 +130,9 @@ func (m *machine) use(p *vm.Program) {
 }
 
 func (m *machine) makeRoom() {
-	m.prover.compiling.Lock()
-	defer m.prover.compiling.Unlock()
-	m.use(m.program.WithRoom().(*vm.Program))
+	var whole *vm.Program
+	whole, m.key = m.prover.Cache.roomier(m.key)
+	m.use(whole.RestrictTo(m.program.Tree))
 }
 
 // run sets m.out to the successors of s, or to the start states if s is nil.

@@ -39,7 +39,7 @@ func (w *worker) charge() error {
 // exceeded returns the limit that so many more states and bytes would pass, if any.
 func (p *prover) exceeded(states, memory int64) error {
 	switch {
-	case p.stats.States+states > p.MaxStates:
+	case p.stats.States+states > p.MaxStates, p.MaxViews > 0 && p.stats.Views > p.MaxViews:
 		return ErrStates
 	case p.Memory > 0 && p.stats.Memory+memory > p.Memory:
 		return ErrMemory

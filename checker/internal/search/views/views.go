@@ -27,7 +27,11 @@ type Problem struct {
 	Load       func(clients int) (*syntax.Model, *syntax.Type, error)
 	Properties []string // invariants; assertions and run-time errors are implied
 
+	Off   func(*syntax.Rule) bool // switches off further rules of the trees; may be nil
+	Cache *Cache                  // may be nil
+
 	MaxStates int64        // to examine, including joined states
+	MaxViews  int64        // to keep; 0 is unlimited
 	Memory    int64        // bytes; 0 is unlimited
 	Workers   int          // the result does not depend on it
 	Progress  func(*Stats) // or nil
@@ -83,21 +87,22 @@ func Supported(problem Problem) error {
 }
 
 func prepare(problem Problem) (*shape, *bounds, error) {
-	tree, client, err := problem.Load(2)
+	problem.Cache = cmp.Or(problem.Cache, new(Cache))
+	tree, err := problem.tree(2)
 	if err != nil {
 		return nil, nil, err
 	}
-	trapFlags(tree, problem.Properties)
-	b, err := analyze(tree, client, problem.Properties)
+	b, err := analyze(withRulesOff(tree.model, problem.Off), tree.client, problem.Properties)
 	if err != nil {
 		return nil, nil, err
 	}
-	sh, _ := layOut(tree, client)
+	sh, _ := layOut(tree.model, tree.client)
 	return sh, b, nil
 }
 
 // solve returns the last attempt, or nil if there was none.
 func solve(ctx context.Context, problem Problem) (*prover, error) {
+	problem.Cache = cmp.Or(problem.Cache, new(Cache))
 	sh, b, err := prepare(problem)
 	if err != nil {
 		return nil, err
@@ -127,7 +132,7 @@ type prover struct {
 	stats   Stats
 	workers []*worker
 
-	compiling sync.Mutex // guards Load and programs
+	compiling sync.Mutex // guards programs
 	programs  map[machineKey]*compiled
 
 	queue []queued       // the views, and the joined states that will be joined again
@@ -155,6 +160,7 @@ type worker struct {
 }
 
 func newProver(problem Problem, sh *shape, b *bounds, width int) *prover {
+	problem.Cache = cmp.Or(problem.Cache, new(Cache))
 	p := &prover{
 		Problem: problem, shape: sh, bounds: b, programs: map[machineKey]*compiled{},
 		stats: Stats{Width: width, Taken: make([]uint64, len(b.rules))},
