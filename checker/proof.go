@@ -1,11 +1,13 @@
 package checker
 
-// Proof describes an attempt to decide safety for any number of clients. If the
-// verdict is not Unsafe, the result's states are views: see docs/reference/proofs.md.
+import "slices"
+
+// Proof describes an attempt to decide safety for any number of clients. Unless the
+// verdict is Unsafe or Asked is set, the result's states are views: see docs/reference/proofs.md.
 type Proof struct {
 	Type string // the scalarset of clients; "" if the model has none
 	// Clients is the number of clients in the counterexample. Without one, every
-	// number up to it was searched completely.
+	// number up to it was searched completely, from 1 or from Default.
 	Clients int
 	// Width is the number of clients in a view, besides those that global
 	// variables name. It is 0 if no views were computed.
@@ -13,6 +15,18 @@ type Proof struct {
 	// Model is the library file that restates the spec for the abstraction, or "" if
 	// the spec was used as it is.
 	Model string
+
+	// Asked is "any" or a number, if the proof follows a check with the Default number of clients.
+	// Liveness and deadlocks are then decided for that number, and the result's counts are those of
+	// an exact search. Views counts the states of the proof, if one succeeded.
+	Asked   string `json:",omitempty"`
+	Default int    `json:",omitempty"`
+	Views   int64  `json:",omitempty"`
+}
+
+// AwaitsProof reports whether some property is [PropertyResult.Unproved].
+func (r *Result) AwaitsProof() bool {
+	return slices.ContainsFunc(r.Properties, func(p PropertyResult) bool { return p.Unproved })
 }
 
 // The kinds of Limit that leave a proof undecided. Its Value gives the details.

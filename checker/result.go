@@ -104,6 +104,8 @@ type PropertyResult struct {
 	// FoundWith is the fault under which alone package verify found the trace, after the search of
 	// all faults had stopped. Other faults may then allow a shorter one.
 	FoundWith string `json:",omitempty"`
+	// Unproved says that an undecided property holds with [Proof.Default] clients.
+	Unproved bool `json:",omitempty"`
 }
 
 // Shortest counts the shortest concrete runs that violate a property. A run is

@@ -2,6 +2,7 @@ package bench_test
 
 import (
 	"bufio"
+	"cmp"
 	"flag"
 	"fmt"
 	"os"
@@ -82,6 +83,29 @@ func BenchmarkAdviceCost(b *testing.B) {
 				b.ReportMetric(answer/allowance, "share")
 			})
 		}
+	}
+}
+
+// BenchmarkAnyClients measures requests for any number of clients, and their ratio to the nearest
+// request without that. The binary of -base, if any, answers the latter.
+func BenchmarkAnyClients(b *testing.B) {
+	const table = "compare ttl ttl-fencing redlock zkqueue zkqueue-fencing --no-cache"
+	binary := binaryToMeasure(b)
+	for _, pair := range [][2]command{
+		{{args: "check ttl-fencing --clients 20"}, {args: "prove ttl-fencing"}},
+		{{args: "check zkqueue-fencing --clients 20"}, {args: "prove zkqueue-fencing"}},
+		{{args: table + " --clients any", status: 3}, {args: table + " --clients 3"}},
+	} {
+		b.Run(pair[0].args, func(b *testing.B) {
+			var ours, nearest time.Duration
+			for b.Loop() {
+				ours += pair[0].measure(b, binary)
+				nearest += pair[1].measure(b, cmp.Or(*base, binary))
+			}
+			b.ReportMetric(0, "ns/op")
+			b.ReportMetric(ours.Seconds()/float64(b.N), "cpu-s/op")
+			b.ReportMetric(ours.Seconds()/nearest.Seconds(), "ratio")
+		})
 	}
 }
 

@@ -14,6 +14,7 @@ type Gate struct {
 	*Comparison
 	Expect string   // a verdict, [NoDataLoss], or empty
 	Notes  []string // the failures, for formats that have no other place for them
+	Hint   string   // what to do about the undecided cells, in sentences, or empty
 }
 
 // GuardsData reports whether [NoDataLoss] needs a property to hold. It needs a model's own invariants

@@ -180,6 +180,7 @@ func (r *Report) Paced(q *checker.PropertyResult) *checker.PropertyResult {
 type Alternatives struct {
 	Smaller string // the arguments of a smaller check, or ""
 	Proof   string // the arguments of "lockcheck prove", or "" if a proof does not apply
+	Exact   string // the arguments of a check that gives a verdict where a proof gave none, or ""
 	RunDir  bool   // --run-dir would let the search resume
 }
 

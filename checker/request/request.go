@@ -29,6 +29,10 @@ type Request struct {
 	NoRanks    bool              // keep token values, not only their order
 	NoSymmetry bool              // keep states that differ only in client names
 
+	// AnyClients is [Any], or a number of clients above the model's range. A proof then follows the
+	// check with the default number. Target.Plan moves such a value here from Params.
+	AnyClients string
+
 	// Literal keeps a setting in Params from turning on the feature that it describes. It is for a
 	// recording or a form, which holds settings that are not in use too.
 	Literal bool
@@ -85,6 +89,9 @@ type Request struct {
 	Progress func(Progress) `json:"-"`
 }
 
+// Any is the number of clients that stands for every number.
+const Any = "any"
+
 // Limits say how far a search goes and which resources it may use.
 type Limits struct {
 	MaxStates int64         // stop after the level that exceeds this; 0 is unlimited
@@ -112,6 +119,11 @@ type Limits struct {
 	HarmStates int64
 	Strict     bool // report INCOMPLETE instead of SAFE if a cover is never reached
 
+	// InTable says that a check with AnyClients is one of many. Its proof, and its searches with more
+	// clients, then have small budgets, which TableStates replaces and MaxStates does not.
+	InTable     bool
+	TableStates int64
+
 	AllShortest bool  // count the shortest counterexamples
 	Next        int64 // return the counterexample this many places after the first
 
@@ -130,6 +142,8 @@ type Progress struct {
 	Task string // names a secondary search: "margin", "--faults pause"
 	// Known has what an analysis of many searches has decided so far, a line for each fault.
 	Known string
+	// Hint names a faster way to an answer, or is empty.
+	Hint string
 }
 
 // HasRequirements reports whether the request sets Outage or MaxFailover.

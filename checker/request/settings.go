@@ -81,6 +81,7 @@ var Settings = []*Setting{
 		Help: "read the product's options from a deployed or source `FILE`, or FILE#PATH for a part (a later one overrides; - is stdin)", Want: "the name of a file",
 	},
 	{Scope: Resolved, field: func(r *Request) any { return &r.Params }},
+	{Flag: "clients", Scope: Result, field: func(r *Request) any { return &r.AnyClients }}, // front ends take it as a parameter
 	{
 		Flag: "fencing", Key: "fencing", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.Fencing },
 		Help: "let storage check the protocol's fencing tokens on writes",
@@ -205,6 +206,8 @@ var Settings = []*Setting{
 	{Scope: Result, field: func(r *Request) any { return &r.Headline }},
 	{Scope: Result, field: func(r *Request) any { return &r.SliceAfter }},
 	{Scope: Result, field: func(r *Request) any { return &r.HarmStates }},
+	{Scope: Result, field: func(r *Request) any { return &r.InTable }},
+	{Scope: Result, field: func(r *Request) any { return &r.TableStates }},
 	{Scope: Result, field: func(r *Request) any { return &r.MustHold }},
 	{Scope: Resources, field: func(r *Request) any { return &r.ShortAdvice }},
 	{Scope: Resources, field: func(r *Request) any { return &r.InMemory }},

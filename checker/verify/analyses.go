@@ -1,6 +1,7 @@
 package verify
 
 import (
+	"cmp"
 	"context"
 	"sync"
 
@@ -52,7 +53,9 @@ func (a *Advisor) Advise(ctx context.Context, p *Plan, spared []string, repair *
 		query.RepairOf = new(a.withSharedCache(repair))
 	}
 	lock := withoutFaults(a.withSharedCache(p))
-	return exposure.Survey(probe.WithBudget(ctx, surveyWork), lock, query)
+	found, err := exposure.Survey(probe.WithBudget(ctx, surveyWork), lock, query)
+	cmp.Or(repair, p).noteAdviceSize(found, p.Request.AnyClients)
+	return found, err
 }
 
 // withSharedCache returns p as a check that caches its answers in the advisor, and not in its own target.

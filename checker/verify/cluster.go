@@ -17,6 +17,9 @@ func (p *Plan) CheckOn(ctx context.Context, c checker.Cluster) (*report.Report, 
 	if p.Request.Prove {
 		return nil, &RequestError{Flag: "prove", Err: errors.New("a proof cannot be distributed")}
 	}
+	if err := p.RequireExactClients("a distributed search"); err != nil {
+		return nil, err
+	}
 	if err := refuseRequirements(&p.Request, "a distributed search"); err != nil {
 		return nil, err
 	}

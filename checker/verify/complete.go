@@ -53,6 +53,9 @@ func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error 
 		}
 		return cmp.Or(p.AddMargin(ctx, r), p.addTimedResult(ctx, r, d))
 	})
+	if answersAnyClients(r.Result) {
+		p.noteAdviceSize(r.Exposure, r.Result.Proof.Asked)
+	}
 	return cmp.Or(branchesErr, err)
 }
 
@@ -158,7 +161,7 @@ func (p *Plan) decidesEverything() bool { return !p.Request.Quick && !p.Request.
 // addExposureOfSmallest is [addExposure] on the smallest check that shows the same violation, such
 // as one with two clients instead of four. It returns the check that it used.
 func addExposureOfSmallest(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, *repair.Search, error) {
-	small, sizeFlags := advice.Smallest(ctx, check, r.Violation())
+	small, sizeFlags := adviceSize(ctx, check, r)
 	repairs, err := addExposure(ctx, small, r)
 	if err != nil || r.Exposure == nil {
 		return small, repairs, err
@@ -264,7 +267,7 @@ func (p *Plan) addTimedDetails(ctx context.Context, r *report.Report, d Details)
 // extend runs an analysis that adds to a report, within the request's timeout. It skips a report
 // that shows another plan's model, such as that of a missed --outage.
 func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Context, subject.Check, *report.Report) error) error {
-	if p.PlanOf(r) != p { // margins and repairs are about safety
+	if p.PlanOf(r) != p || p.Target.resized { // margins and repairs are about safety
 		return nil
 	}
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)

@@ -90,7 +90,8 @@ func (p *Plan) loopPlan(change subject.Change) (*Plan, error) {
 // changedRequest applies a change to a copy of p's request, and validates the result.
 func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 	req := p.Request
-	req.MustHold = nil // no gate relies on a derived check
+	req.MustHold = nil  // no gate relies on a derived check
+	req.AnyClients = "" // and it has one size
 
 	// Other values for the product's options must still meet --outage and --max-failover. Every
 	// other derived check is only about safety.
@@ -363,6 +364,7 @@ func (r runner) Command(purpose subject.Purpose) string {
 func (r runner) CommandWith(params map[string]string, properties ...string) string {
 	req := r.asked
 	req.Limits = Limits{} // advice has limits of its own
+	req.AnyClients = ""
 	if properties != nil {
 		req.Properties = properties
 		req.Invariants = nil

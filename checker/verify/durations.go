@@ -319,8 +319,10 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 	return false
 }
 
-// searcher returns the plan that found a result of [Plan.Check]: p, or p with its durations.
+// searcher returns the plan that found a result of [Plan.Check]: p, or p with its durations or
+// with an exact number of clients.
 func (p *Plan) searcher(res *checker.Result) *Plan {
+	p = p.exactPlan(res)
 	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
 		return p
 	}

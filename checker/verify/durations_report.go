@@ -18,6 +18,9 @@ const quickCheckUnfinished = "a quick check with the durations did not finish; -
 
 // describe returns the full report of a result of [report.Decide].
 func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report {
+	if answersAnyClients(res) {
+		return p.describeAnyClients(ctx, res)
+	}
 	if timed := p.searcher(res); timed != p {
 		r := timed.reportOf(ctx, res)
 		r.Notes = slices.Insert(r.Notes, 0, timed.blameDuration(ctx))

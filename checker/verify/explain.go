@@ -21,6 +21,9 @@ import (
 // Command of each fault set's report holds only the flags to append to the
 // caller's command.
 func (p *Plan) Explain(ctx context.Context) (*report.Explanation, error) {
+	if err := p.RequireExactClients("explain"); err != nil {
+		return nil, err
+	}
 	if err := refuseRequirements(&p.Request, "explain"); err != nil {
 		return nil, err
 	}

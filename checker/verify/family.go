@@ -21,6 +21,7 @@ type family struct {
 
 	mu       sync.Mutex
 	programs map[string]*compiled // by their options; a fault can add a property
+	proofs   sync.Map             // see [Plan.proofCache]
 }
 
 // sharedStates is the size beyond which an untimed search gets a program of its own, which
@@ -85,10 +86,11 @@ func (p *Plan) showProgress() func(s checker.Progress, task string) {
 	}
 
 	shared := p.relatives
+	hint := p.proofHint()
 	return func(s checker.Progress, task string) {
 		shared.progress.Lock()
 		defer shared.progress.Unlock()
-		show(Progress{Progress: s, Task: task, Known: shared.known})
+		show(Progress{Progress: s, Task: task, Known: shared.known, Hint: hint(s.States)})
 	}
 }
 

@@ -80,6 +80,7 @@ func (t *Target) Plan(req Request) (*Plan, error) { return t.plan(req, nil) }
 // whether it supplied the model.
 func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	t.applyDefaultTiming(&req)
+	t.liftClients(&req)
 	if err := validate(&req); err != nil {
 		return nil, err
 	}

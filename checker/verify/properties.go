@@ -158,7 +158,7 @@ func (p *Plan) namedProperties(declared []murphi.PropertyInfo) ([]string, error)
 func (p *Plan) requireClients() error {
 	flag := p.Target.FlagOf("clients")
 	clients, err := strconv.Atoi(p.Settings.Params[flag])
-	if err != nil || p.Request.Prove {
+	if err != nil || p.Request.Prove || p.Request.AnyClients != "" {
 		return nil
 	}
 	for _, typed := range p.Request.Properties {

@@ -51,6 +51,9 @@ func firstConflict(with string, conflicts ...conflict) error {
 // TracePlan returns the plan on whose model the traces of res run. That is p,
 // unless res refutes a proof and so has its own number of clients.
 func (p *Plan) TracePlan(res *checker.Result) (*Plan, error) {
+	if answersAnyClients(res) {
+		return p.exactPlan(res), nil
+	}
 	if res.Proof == nil || res.Verdict != checker.Unsafe {
 		return p, nil
 	}

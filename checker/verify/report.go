@@ -36,7 +36,7 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 
 	// A result that comes straight from the engine has yet to meet the durations.
 	need := p.durationNeed()
-	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored {
+	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored && !answersAnyClients(res) {
 		evidence, _ := p.inquire(ctx, need, res, within(p.Request.Limits), verdictSteps()) // an error leaves them undecided
 		res, _ = report.Decide(evidence)
 	}

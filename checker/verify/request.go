@@ -49,7 +49,7 @@ func validate(r *Request) error {
 	case r.Resume && r.RunDir == "":
 		return invalid("resume", "--resume needs --run-dir, the directory of the search")
 	}
-	return cmp.Or(validateProof(r), validateFair(r))
+	return cmp.Or(validateProof(r), validateFair(r), validateAnyClients(r))
 }
 
 // normalize respells the variant and parameter values as the model does.

@@ -60,6 +60,26 @@ func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*repo
 }
 
 func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
+	res, err := p.decide(ctx, s, qualify)
+	if err == nil && p.Request.AnyClients != "" {
+		res, err = p.generalize(ctx, res, s, qualify)
+	}
+	if err != nil {
+		return nil, err
+	}
+	if !qualify {
+		return p.searcher(res).resultOnly(res), nil
+	}
+
+	r := p.describe(ctx, res)
+	if res.Zones == 0 {
+		r.AllShortest, r.Next = s.AllShortest, int(s.Next)
+	}
+	return r, nil
+}
+
+// decide runs the searches of a verdict, with the number of clients that the plan's model has.
+func (p *Plan) decide(ctx context.Context, s searchSettings, qualify bool) (*checker.Result, error) {
 	need := p.durationNeed()
 	own, err := p.search(ctx, s)
 	if err != nil {
@@ -75,24 +95,16 @@ func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) 
 		return nil, err
 	}
 	res, _ := report.Decide(evidence)
-	searcher := p.searcher(res)
 	if !qualify {
-		return searcher.resultOnly(res), nil
+		return res, nil
 	}
 
+	searcher := p.searcher(res)
 	res, err = searcher.withSingleFaults(ctx, res, s.MaxStates)
-	if err != nil {
-		return nil, err
+	if err != nil || searcher != p {
+		return res, err
 	}
-	if searcher != p {
-		return p.describe(ctx, res), nil
-	}
-	if err := advice.Attribute(ctx, p.subject(), res); err != nil {
-		return nil, err
-	}
-	r := p.describe(ctx, res)
-	r.AllShortest, r.Next = s.AllShortest, int(s.Next)
-	return r, nil
+	return res, advice.Attribute(ctx, p.subject(), res)
 }
 
 // search runs the timed or the untimed engine.

@@ -38,6 +38,7 @@ type Target struct {
 	released  map[string]bool // see releasedSources
 	partsOf   string          // the release that supplies the library's parts; empty for today's
 	described specs.Entry     // of a user's model; see entry
+	resized   bool            // see resizedTo; no command can name such a model
 	err       error
 	answers   sync.Map // see package probe
 }

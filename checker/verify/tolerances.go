@@ -19,6 +19,9 @@ import (
 // accompany every check. It adds the outage and the failover time. For the request's Pause,
 // Delay, work time, Outage and MaxFailover, it recommends settings that keep a margin.
 func (p *Plan) Tolerances(ctx context.Context) (*report.Tolerances, error) {
+	if err := p.RequireExactClients("threshold"); err != nil {
+		return nil, err
+	}
 	if !p.Request.Timed {
 		return nil, &RequestError{"timing", "any", errors.New("tolerances need --timing bounded")}
 	}
@@ -104,6 +107,9 @@ type Range struct {
 // flips. It bisects if the verdict is provably monotone in that duration, and
 // otherwise checks every value.
 func (p *Plan) Threshold(ctx context.Context, r Range) (*report.Threshold, error) {
+	if err := p.RequireExactClients("threshold"); err != nil {
+		return nil, err
+	}
 	if err := refuseRequirements(&p.Request, "--vary"); err != nil {
 		return nil, err
 	}
@@ -135,6 +141,9 @@ type Grid struct {
 // Map returns the verdict of a timed plan for every cell of a grid. Where the
 // verdict is provably monotone, it checks only the cells near the border.
 func (p *Plan) Map(ctx context.Context, g Grid) (*report.Map, error) {
+	if err := p.RequireExactClients("map"); err != nil {
+		return nil, err
+	}
 	if err := refuseRequirements(&p.Request, "a map"); err != nil {
 		return nil, err
 	}

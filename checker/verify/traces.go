@@ -24,6 +24,9 @@ func (p *Plan) Simulate(ctx context.Context, opt checker.WalkOptions) (*report.R
 	case p.Symmetry:
 		return nil, &RequestError{"symmetry", "on", errors.New("a simulation needs --symmetry off")}
 	}
+	if err := p.RequireExactClients("simulate"); err != nil {
+		return nil, err
+	}
 	if err := p.Compile(); err != nil {
 		return nil, err
 	}

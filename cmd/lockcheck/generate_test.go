@@ -19,6 +19,7 @@ import (
 //go:generate go test ../internal/manualcheck -run ^TestGallery$ -update
 //go:generate go test ../internal/manualcheck -tags ci -run ^TestReadmePicture$ -update -v
 //go:generate go test ../internal/manualcheck -run ^TestTolerancesPage$ -update
+//go:generate go test ../internal/manualcheck -run ^TestCoreProofs$ -update
 //go:generate go test ../../checker/verify -run ^TestTableOfProofs$ -update -timeout 1h
 
 // go test succeeds if -run matches nothing, so a test that is renamed or moved

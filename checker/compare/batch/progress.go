@@ -1,6 +1,7 @@
 package batch
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"sync"
@@ -24,6 +25,8 @@ type Progress struct {
 	phase       string
 	done, total int
 	drawn       bool
+	hint        string // see [verify.Progress.Hint]
+	hinted      bool   // it was printed
 }
 
 // NewProgress returns a Progress that writes to w, paced by the clock now.
@@ -64,8 +67,15 @@ func (p *Progress) searching(name string) func(verify.Progress) {
 		if s.Violated != "" {
 			detail = ", violation found" + detail
 		}
+		p.noteHint(s.Hint)
 		p.update(0, detail)
 	}
+}
+
+func (p *Progress) noteHint(hint string) {
+	p.mu.Lock()
+	defer p.mu.Unlock()
+	p.hint = cmp.Or(p.hint, hint)
 }
 
 func (p *Progress) update(finished int, detail string) {
@@ -80,6 +90,11 @@ func (p *Progress) update(finished int, detail string) {
 		return
 	}
 	p.due = now.Add(p.interval)
+	if p.hint != "" && !p.hinted {
+		p.clear()
+		_, _ = fmt.Fprintln(p.w, p.hint)
+		p.hinted = true
+	}
 	line := fmt.Sprintf("%d of %d %s, %s%s", p.done, p.total, p.phase, now.Sub(p.start).Round(time.Second), out.Harmless(detail))
 	if p.drawn = p.terminal; p.terminal {
 		_, _ = fmt.Fprintf(p.w, "\r\x1b[K%.79s", line)

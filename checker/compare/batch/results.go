@@ -62,7 +62,7 @@ func (b *Batch) result(ctx context.Context, p *verify.Plan) (*report.Report, *ch
 // run has one that stayed within the limit, or else nil.
 func (b *Batch) withinStateLimit(p *verify.Plan) *checker.Result {
 	limit := p.Request.MaxStates
-	if limit == 0 || p.Request.Timed { // a timed search limits its zones
+	if limit == 0 || p.Request.Timed || p.Request.AnyClients != "" { // those also limit zones, or a proof
 		return nil
 	}
 	unlimited := *p

@@ -15,7 +15,8 @@ import (
 // tryThirdClient looks for lost data with three clients, if the job's result may pass a gate that rules that out.
 func (b *Batch) tryThirdClient(ctx context.Context, j *job, p *verify.Plan) (err error) {
 	j.thirdClient = nil
-	if b.isSibling || !b.mayPassAsSafe(j) {
+	settled := p.Request.AnyClients != "" && !j.report.Result.AwaitsProof()
+	if b.isSibling || settled || !b.mayPassAsSafe(j) {
 		return nil
 	}
 	key := "no loss with a third client " + p.Key() + request.Key(&p.Request, request.Resolved) // the plan's key omits whether --clients is given
@@ -37,13 +38,14 @@ func (b *Batch) mayPassAsSafe(j *job) bool {
 	losesData := slices.ContainsFunc(res.Properties, func(p checker.PropertyResult) bool {
 		return p.Decision == checker.Violated && words.LosesData(p.Name)
 	})
-	if losesData || res.Verdict == checker.Incomplete {
+	// Asking for a proof must not turn the failure of a gate into an undecided one.
+	if losesData || res.Verdict == checker.Incomplete && !res.AwaitsProof() {
 		return false
 	}
 	keepsData := func(p suite.Setting) bool { return words.LosesData(p.Name) && p.Text == words.Holds }
 	return slices.ContainsFunc(j.checks, func(i int) bool {
 		expected := b.checks[i].Expect.Text
-		passesAsSafe := expected == words.Safe && res.Verdict == checker.Safe
+		passesAsSafe := expected == words.Safe && res.Verdict != checker.Unsafe
 		return passesAsSafe || expected == report.NoDataLoss || slices.ContainsFunc(b.checks[i].ExpectProperties, keepsData)
 	})
 }

@@ -129,6 +129,7 @@ func validateNames(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 		want, known := sectionOf[s.Name]
 		switch {
 		case s.Section == "" || s.Section == want:
+		case s.Section == "params" && t.NeedsProof(s.Name, s.Text):
 		case known:
 			errs = append(errs, errorAt(s.KeyAt, s.Name+" belongs under "+want))
 		default:
@@ -145,6 +146,9 @@ func validateNames(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 func validateValues(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 	for _, s := range c.Settings {
 		if s.Section == "" || s.Name == "job-time" { // only a plan's model has that duration
+			continue
+		}
+		if t.NeedsProof(s.Name, s.Text) {
 			continue
 		}
 		req, err := t.Resolve(verify.Request{Params: map[string]string{s.Name: s.Text}})

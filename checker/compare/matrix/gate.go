@@ -63,7 +63,7 @@ func (t *Table) gate(comparison *report.Comparison) {
 	t.Failed = failures != nil
 	gated := t.req.Expect != "" || t.req.Stored != nil
 	if t.Failed || gated {
-		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures}
+		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures, Hint: t.gatingTheRest()}
 	}
 }
 

@@ -101,7 +101,7 @@ func (t *Table) harmCheck(r *row, c *cell) (suite.Check, bool) {
 
 	// The whole library has hundreds of such cells, so there only a gate is worth the searches.
 	wanted := t.Selected || t.req.gatesHarm()
-	return check, wanted && check.Request.Properties != nil
+	return check, wanted && check.Request.Properties != nil && !c.lacksProof(check.Request.Properties)
 }
 
 // searchHarmUntimed queues an untimed search that may rule out the undecided harms of a timed cell,
@@ -124,6 +124,7 @@ func (t *Table) searchHarmUntimed(r *row, c *cell, searches *followUps) {
 	limits := check.Request.Limits
 	check.Request = untimed.Request
 	check.Request.Limits = limits
+	check.Request.AnyClients = timed.Request.AnyClients
 	searches.add(check, func(result *report.Compared) { c.addEvidence(result, report.MoreRuns) })
 }
 

@@ -104,6 +104,7 @@ func (t *Table) gatherEvidence(ctx context.Context, b *batch.Batch) error {
 			return err
 		}
 	}
+	t.markUnprovedHarms()
 	return nil
 }
 
@@ -126,6 +127,7 @@ func (t *Table) fill() {
 	}
 	t.addContrasts()
 	t.noteClients()
+	t.noteProofs()
 	t.noteDurations()
 	t.noteIncomplete()
 	t.noteGrowth()

@@ -84,6 +84,9 @@ func (t *Table) resolveSettings() error {
 
 // applyParam offers a parameter to every column, and records whether any takes it as a duration.
 func (t *Table) applyParam(s setting) error {
+	if t.needsProof(s) {
+		return t.applyAnyClients(s)
+	}
 	usedAsDuration := false
 	err := t.apply(s, func(target *column) error {
 		isDuration, err := target.setParam(s.flag, s.value)

@@ -64,6 +64,7 @@ func (a *app) addTableParameters(cmd *cobra.Command, args []string) {
 		}
 		addOptionFlags(flags, t, args)
 	}
+	declare("clients", "number of clients") // a proof needs no parameter
 }
 
 // addListedValues adds one model's values to a parameter that several models may share.

@@ -50,6 +50,7 @@ func TestCutSearches(t *testing.T) {
 	cases := []cutCase{
 		newCutCase("check", "k8s-lease --fencing true --faults crash"),
 		newCutCase("expect-safe", inert+" --faults pause"),
+		newCutCase("expect-no-data-loss", "lock-file-fenced --faults pause --clients any"),
 	}
 	for _, form := range cutForms {
 		cases = append(cases, newCutCase(form, slowJob))
@@ -59,6 +60,12 @@ func TestCutSearches(t *testing.T) {
 			newCutCase("check", editedFile(t, clitest.HeartbeatFile, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})+" --faults crash"),
 			newCutCase("check", "redlock --nodes 3 --restart delayed --faults restart --away 1s"),
 			newCutCase("expect-safe", "zkqueue --recheck no --faults crash"),
+			newCutCase("expect-no-data-loss", "zkqueue --recheck no --faults crash --clients 20"),
+			newCutCase("expect-no-data-loss", "ttl-fencing --faults clock-jump --clients any"),
+			newCutCase("update-baseline", "ttl-fencing --faults clock-jump --clients any"),
+			newCutCase("suite", "zkqueue-fencing --watch parent --faults none --clients any"),
+			newCutCase("expect-safe", "ttl --pause 1s --clients any"),
+			newCutCase("check", "ttl-fencing --faults duplicate --clients 20"),
 			newCutCase("check", "k8s --outage 1s --shutdown 60s"),
 			newCutCase("baseline", "ttl --faults duplicate --fencing true --ttl 10s"),
 		)

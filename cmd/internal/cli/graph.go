@@ -219,7 +219,11 @@ func (a *app) planGraph(cmd *cobra.Command, o *graphOptions, name string) (*veri
 			flags.Timed = true
 		}
 	}
-	return a.plan(cmd, name, &flags, true)
+	p, err := a.plan(cmd, name, &flags, true)
+	if err == nil && !o.drawsTrace() {
+		err = p.RequireExactClients("--what " + o.what)
+	}
+	return p, err
 }
 
 // draw writes the picture, or DOT if Graphviz is to make it. p is the plan of the first run.

@@ -10,6 +10,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/syntax"
@@ -95,6 +96,9 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 				kind, help = "VALUE", help+": "+strings.Join(p.Values, ", ")
 			}
 		}
+		if takesAnyClients(cmd) && t.NeedsProof(p.Flag, request.Any) {
+			kind = "N|any"
+		}
 		if t.Entry != nil {
 			p.Default = cmp.Or(t.Entry.Params[p.Flag], p.Default)
 		}
@@ -112,6 +116,10 @@ func (a *app) addParameters(root *cobra.Command, args []string) error {
 		if _, found := t.Option(shared[0]); found && cmd.Flags().Lookup(shared[0]) == nil {
 			declare(shared[0], "", "DURATION", shared[1], murphi.Pos{})
 		}
+	}
+	if takesAnyClients(cmd) && cmd.Flags().Lookup("clients") == nil { // a proof needs no parameter
+		declare("clients", "", request.Any, "", murphi.Pos{})
+		cmd.Flag("clients").Hidden = true
 	}
 	addOptionFlags(cmd.Flags(), t, rest)
 	return errors.Join(errs...)

@@ -26,6 +26,7 @@ type progress struct {
 	start, last time.Time
 	drawn       bool     // the line is on the screen
 	announced   bool     // a line has named a violation
+	hinted      bool     // a line has shown [verify.Progress.Hint]
 	known       []string // the lines of [verify.Progress.Known] that were printed
 }
 
@@ -63,6 +64,7 @@ func (p *progress) show(s verify.Progress) {
 	if t.Sub(p.start) >= plainPause {
 		p.showKnown(s.Known)
 	}
+	p.showHint(s.Hint)
 	line := progressLine(s, t.Sub(p.start))
 	if !p.terminal {
 		_, _ = fmt.Fprintln(p.w, line)
@@ -70,6 +72,18 @@ func (p *progress) show(s verify.Progress) {
 	}
 	_, _ = fmt.Fprintf(p.w, eraseLine+noWrap+"%.*s"+wrapAgain, progressWidth, line)
 	p.drawn = true
+}
+
+// showHint prints the first hint on a line of its own.
+func (p *progress) showHint(hint string) {
+	if hint == "" || p.hinted {
+		return
+	}
+	if p.drawn {
+		_, _ = io.WriteString(p.w, eraseLine)
+	}
+	_, _ = fmt.Fprintln(p.w, hint)
+	p.hinted = true
 }
 
 // showKnown prints what a long analysis has decided, each line once.

@@ -102,6 +102,11 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 	if err != nil {
 		return nil, invariantError(t, r.Invariants, err)
 	}
+	if !takesAnyClients(cmd) {
+		if err := p.RequireExactClients(cmd.Name()); err != nil {
+			return nil, err
+		}
+	}
 	if r.Memory > 0 && a.restoreHeap == nil {
 		a.restoreHeap = storage.LimitHeap(r.Memory)
 	}
@@ -109,6 +114,11 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 		return p, nil
 	}
 	return p, a.showWarningsAndProgress(p)
+}
+
+// takesAnyClients reports whether a command about one lock can answer for any number of clients.
+func takesAnyClients(cmd *cobra.Command) bool {
+	return slices.Contains([]string{"check", "graph", "init"}, cmd.Name())
 }
 
 // showWarningsAndProgress prints the warnings about one or more plans of the same request, and

@@ -19,7 +19,8 @@ func readCoreCells(t *testing.T) []coreCell {
 	t.Helper()
 	var cells []coreCell
 	var header []string
-	for line := range strings.Lines(clitest.ReferencePage(t, "core-locks.md")) {
+	page := proofTable.ReplaceAllString(clitest.ReferencePage(t, "core-locks.md"), "")
+	for line := range strings.Lines(page) {
 		if !strings.HasPrefix(line, "| ") {
 			continue
 		}

@@ -135,6 +135,9 @@ func (r *Recording) plan(t *verify.Target) (*verify.Plan, error) {
 		}
 	}
 	p, err := t.Plan(req)
+	if err == nil {
+		err = p.RequireExactClients("a recording")
+	}
 	if err != nil {
 		return nil, err
 	}

@@ -138,7 +138,7 @@ func safeScope(r *report.Report) string {
 
 	scope := checkedScope(r)
 	if r.Result.Proof != nil {
-		scope = "for any number of clients, " + scope
+		scope = "for any number of clients" + guessedType(r.Result) + ", " + scope
 	}
 	narrowed := narrowedQuestion(r)
 	if narrowed != "" {
@@ -422,13 +422,18 @@ func Searched(r *report.Report) string {
 	if r.Config.Rounds != "" {
 		text += ", with at most " + r.Config.Rounds + " acquisitions each"
 	}
+	if size := LivenessSize(r.Result); size != "" {
+		text += "; " + size
+	}
 	return text
 }
 
-// checkedSizes returns phrases such as "2 clients" and "1 node". A proof holds for any number
-// of clients, so it has only the nodes.
+// checkedSizes returns phrases such as "2 clients" and "1 node". That of "lockcheck prove" has only the nodes.
 func checkedSizes(r *report.Report) (sizes []string) {
 	for _, param := range r.Config.Params {
+		if param.Flag == "clients" && followsCheck(r.Result) {
+			sizes = append(sizes, "any number of clients")
+		}
 		boundsClients := param.Flag == "clients" && r.Result.Proof == nil
 		if !boundsClients && param.Flag != "nodes" {
 			continue

@@ -162,6 +162,9 @@ func notDecided(r *report.Report, properties []string) string {
 		harm = wording(r, properties[0]).Fails
 	}
 	text := "Whether " + harm + " is not decided"
+	if r.Result.AwaitsProof() {
+		text += " for any number of clients"
+	}
 
 	switch limit := r.Result.Limit; {
 	case limit == nil:
@@ -239,7 +242,7 @@ func Untested(r *report.Report, q checker.PropertyResult) string {
 
 // Counts returns the size of a search.
 func Counts(res *checker.Result) string {
-	if res.Proof != nil && res.Verdict != checker.Unsafe {
+	if res.Proof != nil && res.Verdict != checker.Unsafe && !followsCheck(res) {
 		return prose.Plural(res.States, "abstract state")
 	}
 	text := prose.Plural(res.States, "state")
@@ -264,7 +267,7 @@ func Meaning(r *report.Report, q checker.PropertyResult) string {
 func Decision(r *report.Report, q checker.PropertyResult) string {
 	switch q.Decision {
 	case checker.Holds:
-		return cmp.Or(Untested(r, q), "holds")
+		return cmp.Or(Untested(r, q), strings.TrimSpace("holds "+onlyWith(r.Result, q)))
 	case checker.Violated:
 		return "VIOLATED after " + prose.Plural(q.Depth, "step")
 	}

@@ -255,7 +255,8 @@ func Open(r *report.Report) (facts Facts) {
 
 // adviceTopics names what the further searches of a result have tried.
 func adviceTopics(r *report.Report, e *report.Exposure) (topics []string) {
-	if r.Single != nil || r.Bounded != nil || e.Enough != nil {
+	hasSmallLimit := r.Result != nil && followsCheck(r.Result) && (r.Margin != nil || r.Work != nil)
+	if r.Single != nil || r.Bounded != nil || e.Enough != nil || hasSmallLimit {
 		topics = append(topics, "durations")
 	}
 	if e.Fix != nil || r.Remedies != nil {

@@ -214,6 +214,8 @@ func Names(r *report.Report, d checker.Decision) string {
 		case q == shown || q.Decision != d || Untested(r, *q) != "":
 		case d == checker.Violated:
 			names = append(names, fmt.Sprintf("%s (%s)", q.Name, prose.Plural(q.Depth, "step")))
+		case onlyWith(r.Result, *q) != "":
+			names = append(names, q.Name+" ("+onlyWith(r.Result, *q)+")")
 		default:
 			names = append(names, q.Name)
 		}
@@ -283,6 +285,8 @@ func Method(r *report.Report) Facts {
 		return walks(r)
 	case r.Origin != "":
 		return Facts{}.With("Comes from", origins[r.Origin]+"; nothing is said about other runs")
+	case res.AwaitsProof() && res.Limit.Kind != checker.LimitBudget: // the limit is that of the proof
+		return Facts{}.With("Search", Counts(res)).With("No proof", report.LimitText(res.Limit))
 	case res.Limit != nil:
 		return Facts{}.With("Search", report.LimitText(res.Limit)+" after "+Counts(res))
 	case res.Verdict == checker.Unsafe && Undecided(r) != "":

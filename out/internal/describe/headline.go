@@ -29,7 +29,7 @@ func choice(m *report.Matrix) string {
 	case !m.Selected:
 		return ""
 	case brokenByThirdClient(m) != nil:
-		return prose.OneLine(someNames(brokenByThirdClient(m)) + " can lose data with a third client, which the cells below do not have.")
+		return prose.OneLine(someNames(brokenByThirdClient(m)) + " can lose data with a third client, which the cells below do not show.")
 	case all == nil || leavesDataUnchecked(m):
 		return prose.OneLine(underSomeFaults(m))
 	case len(all) == 1:

@@ -15,27 +15,70 @@ func proofClaim(res *checker.Result) []string {
 	if p.Model != "" {
 		restated = "The model for the proof is " + p.Model + ". That it has every run of the spec is tested with up to 4 clients, not proved."
 	}
+	if res.Verdict == checker.Safe && followsCheck(res) {
+		proved := &checker.Result{Properties: filter(res.Properties, func(q checker.PropertyResult) bool { return onlyWith(res, q) == "" })}
+		claim := fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(proved), prose.Plural(p.Views, "abstract state"))
+		return nonEmpty(claim, prose.Sentence(LivenessSize(res)), restated)
+	}
 	if res.Verdict == checker.Safe {
 		return nonEmpty(fmt.Sprintf("Proved for any number of clients%s. %s (%s).", clientType(p), AllHold(res), Counts(res)), restated)
 	}
 	searched := "Nothing is claimed."
-	if p.Clients > 0 {
+	switch {
+	case p.Clients == 0:
+	case followsCheck(res): // it began at the default number
+		searched = fmt.Sprintf("There is no violation with %s%s.", prose.Plural(p.Clients, "client"), clientType(p))
+	default:
 		searched = fmt.Sprintf("There is no violation with up to %s%s.", prose.Plural(p.Clients, "client"), clientType(p))
 	}
 	return nonEmpty("Not proved: "+report.LimitText(res.Limit)+".", restated, searched)
 }
 
+// followsCheck reports whether a proof was to extend a check with the default number of clients.
+func followsCheck(res *checker.Result) bool { return res.Proof != nil && res.Proof.Asked != "" }
+
+// onlyWith returns a phrase such as "with 2 clients" if a property is known to hold only for that
+// number although more were asked for, and otherwise "".
+func onlyWith(res *checker.Result, q checker.PropertyResult) string {
+	isLiveness := q.Kind == "liveness" || q.Kind == "deadlock"
+	if !followsCheck(res) || !isLiveness || q.Decision != checker.Holds {
+		return ""
+	}
+	if res.Proof.Default == 0 {
+		return "with the model's own clients"
+	}
+	return "with " + prose.Plural(res.Proof.Default, "client")
+}
+
+// LivenessSize says, as a clause, what a proof leaves to the check before it, or returns "".
+func LivenessSize(res *checker.Result) string {
+	for _, q := range res.Properties {
+		if size := onlyWith(res, q); size != "" {
+			return "whether it can get stuck was checked only " + size
+		}
+	}
+	return ""
+}
+
 // refutation says how many clients the counterexample to a proof has.
 func refutation(p *checker.Proof) string {
-	if p == nil {
+	if p == nil || p.Clients == 0 {
 		return ""
 	}
 	return fmt.Sprintf("The counterexample has %s%s.", prose.Plural(p.Clients, "client"), clientType(p))
 }
 
 func clientType(p *checker.Proof) string {
-	if p.Type == "client" {
+	if p.Type == "client" || p.Type == "" {
 		return ""
 	}
 	return " (type " + p.Type + ")"
+}
+
+// guessedType names the type that --clients was taken to mean, unless that is evident.
+func guessedType(res *checker.Result) string {
+	if !followsCheck(res) {
+		return ""
+	}
+	return clientType(res.Proof)
 }

@@ -66,6 +66,9 @@ func GateOf(m *report.Matrix) *Gate {
 		}
 		g.Notes = append(g.Notes, "If the change is intended, "+update+", and commit "+phrase.Quote(m.Gate.Baseline)+".")
 	}
+	if m.Gate.Hint != "" {
+		g.Notes = append(g.Notes, m.Gate.Hint)
+	}
 	if describe.GateListsUntested(m) {
 		g.Notes = append(g.Notes, uncovered(m)...)
 	}

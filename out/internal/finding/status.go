@@ -80,6 +80,9 @@ func Caveats(c *report.Compared) (texts []string) {
 	if c.Ambiguity != "" {
 		texts = append(texts, "note: "+c.Ambiguity)
 	}
+	if c.Verdict() == checker.Safe.String() && describe.LivenessSize(c.Report.Result) != "" {
+		texts = append(texts, "note: "+describe.LivenessSize(c.Report.Result)+".")
+	}
 	for _, caveat := range c.Caveats {
 		if safe := c.Verdict() == checker.Safe.String(); safe && !slices.Contains(c.FailOn, caveat.Kind) || !safe && caveat.IsWarning() {
 			// Every passing run repeats these texts, so their advice is left to the command check.

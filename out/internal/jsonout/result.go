@@ -155,7 +155,10 @@ func (v Version) resultOf(r *report.Report) *Document {
 		Properties:  []jsonProperty{}, Covers: []jsonCover{}, Rules: []jsonRule{},
 		States: Int(res.States), Zones: Int(res.Zones), Transitions: Int(res.Transitions), Depth: res.Depth,
 	}
-	j.Limit, j.Proof = limitOf(res.Limit), (*jsonProof)(res.Proof)
+	j.Limit = limitOf(res.Limit)
+	if p := res.Proof; p != nil {
+		j.Proof = &jsonProof{p.Type, p.Clients, p.Width, p.Model}
+	}
 	for _, p := range res.Properties {
 		q := jsonProperty{Name: p.Name, Kind: p.Kind, Verdict: p.Decision.String()}
 		if p.Decision == checker.Violated {

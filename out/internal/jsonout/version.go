@@ -92,6 +92,9 @@ func (v Version) resultKeys(r *report.Report) *resultKeys {
 	if r.Ambiguity != "" {
 		j.Notes = append(j.Notes, r.Ambiguity)
 	}
+	if size := describe.LivenessSize(r.Result); size != "" {
+		j.Notes = append(j.Notes, size)
+	}
 	for _, q := range r.Requirements {
 		outage := cmp.Or(q.Outage, &report.OutageScope{})
 		j.Requirements = append(j.Requirements, jsonRequirement{q.Flag, q.Value, q.Property, q.String(), outage.Kinds, risksOf(outage.Risks)})

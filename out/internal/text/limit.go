@@ -30,8 +30,14 @@ var goLimitHints = map[string]string{
 // pastLimit says what to do about a search that stopped at a limit.
 func (p *printer) pastLimit(r *report.Report) {
 	kind := r.Result.Limit.Kind
-	p.field("Next", describe.Setting(r, limitHints[kind], goLimitHints[kind]))
 	a := r.Alternatives
+	if a != nil && a.Exact != "" {
+		p.command("Check", describe.CheckCommand(r, a.Exact))
+		if kind == checker.LimitUnsupported { // its hint says no more
+			return
+		}
+	}
+	p.field("Next", describe.Setting(r, limitHints[kind], goLimitHints[kind]))
 	if a == nil {
 		return
 	}

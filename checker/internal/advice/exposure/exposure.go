@@ -221,7 +221,9 @@ func (t *table) introduced(ctx context.Context, effects []report.FaultEffect, li
 		}
 
 		before := t.search(ctx, scenario{fault: kind})
-		isNew := func(property string) bool { return before.Spares() && !slices.Contains(before.Trial.Violated, property) }
+		isNew := func(property string) bool {
+			return before.Spares() && !slices.Contains(before.Trial.Violated, property)
+		}
 		if worst := slices.IndexFunc(violated, isNew); worst >= 0 {
 			after.Property = violated[worst]
 			after.Claim.Property = violated[worst]

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/views"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -70,6 +71,61 @@ func ClientsFlag(m *syntax.Model) string {
 	return c.flag()
 }
 
+// ClientType returns the name of the scalarset whose size a proof leaves open, or "".
+func ClientType(m *syntax.Model) string {
+	c, err := findClients(m)
+	if err != nil {
+		return ""
+	}
+	return c.decl.Name
+}
+
+// VariesClients reports whether the scalarset of a proof is that of the lock's clients, and not, say, of
+// its nodes. flag is the parameter for their number, or "". m must be checked.
+func VariesClients(m *syntax.Model, flag string) bool {
+	c, err := findClients(m)
+	if err != nil || c.flag() != flag {
+		return false
+	}
+	takesOne := func(r *syntax.Rule) bool {
+		return slices.ContainsFunc(r.Params, func(q *syntax.Quantifier) bool { return q.Type == c.decl.Type })
+	}
+	acquiring := roles.Rules(m, "acquire")
+	return c.decl.Name == "client" || acquiring == nil || slices.ContainsFunc(acquiring, takesOne)
+}
+
+// Range returns the numbers of clients that a model allows: those of the parameter flag, or
+// without one its own number. Both are 0 if that is unknown.
+func Range(m *syntax.Model, flag string) (least, most int) {
+	for _, p := range murphi.Params(m) {
+		if p.Flag == flag {
+			return int(p.Lo), int(p.Hi)
+		}
+	}
+	c, err := findClients(m)
+	if err != nil {
+		return 0, 0
+	}
+	own := int((*c.number()).(*syntax.Int).Value)
+	return own, own
+}
+
+// Resize gives an unchecked model n clients.
+func Resize(m *syntax.Model, n int) error {
+	c, err := findClients(m)
+	if err == nil {
+		c.resize(n)
+	}
+	return err
+}
+
+func (c clientType) resize(n int) {
+	if len(c.decl.Names) < n {
+		c.decl.Names = nil
+	}
+	*c.number() = &syntax.Int{Span: c.set.Span, Value: int64(n)}
+}
+
 // WithClients returns a check for n clients. If isolate is set, it is for the abstraction: n may
 // lie outside the parameter's range, the overlay applies, and any other use of that number is a
 // model error.
@@ -82,10 +138,7 @@ func WithClients(p subject.Check, n int, isolate bool) (subject.Check, error) {
 		if c.flag() != "" {
 			settings.Params[c.flag()] = strconv.Itoa(n)
 		}
-		if len(c.decl.Names) < n {
-			c.decl.Names = nil
-		}
-		*c.number() = &syntax.Int{Span: c.set.Span, Value: int64(n)}
+		c.resize(n)
 		if isolate && c.size != nil {
 			c.set.Size, c.size.Name = &syntax.Int{Span: c.set.Span, Value: int64(n)}, "number of clients"
 		}

@@ -24,13 +24,18 @@ const (
 	abstractStates = 50_000_000
 	concreteStates = 1_000_000 // for each number of clients
 	fewClients     = 2         // searched before the abstraction, to find most bugs at once
-	manyClients    = 12        // searched if the abstraction fails
+	ManyClients    = 12        // searched if the abstraction fails
 )
+
+// examinedPerView turns a limit on views into one on all the states that a proof examines.
+const examinedPerView = 20
 
 // Options say how far a proof goes.
 type Options struct {
 	MaxStates, Memory int64
 	Workers           int
+	// Cache, if set, is shared with proofs that differ only in their unlimited faults.
+	Cache *views.Cache
 	// Search checks one number of clients. It returns nil if the model does not compile.
 	Search func(ctx context.Context, c subject.Check, maxStates int64) (*checker.Result, error)
 }
@@ -54,14 +59,7 @@ func problemOf(c subject.Check) views.Problem {
 // Prove searches small instances, then the abstraction, and then, if that does not prove the
 // properties, larger instances for a counterexample.
 func Prove(ctx context.Context, c subject.Check, opt Options) (*checker.Result, error) {
-	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
-	evaluator := checker.NewRunJudge(c.Properties, c.TraceOptions())
-	for row := range evaluator.SpecRow() {
-		if name, kind := evaluator.Claim(row); kind != property.Liveness { // it may share an invariant's name
-			res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: kind})
-		}
-	}
-
+	res := undecided(c, c.Properties)
 	clients, err := findClients(c.Model)
 	if err != nil {
 		res.Limit = &checker.Limit{Kind: checker.LimitUnsupported, Value: err.Error(), Depth: -1}
@@ -77,7 +75,47 @@ func Prove(ctx context.Context, c subject.Check, opt Options) (*checker.Result, 
 	if err != nil || res.Verdict == checker.Safe {
 		return res, err
 	}
-	return res, Refute(ctx, c, opt, res, fewClients+1, manyClients)
+	return res, Refute(ctx, c, opt, res, fewClients+1, ManyClients)
+}
+
+// undecided returns the result of a proof of some properties before any search.
+func undecided(c subject.Check, properties []string) *checker.Result {
+	res := &checker.Result{Verdict: checker.Incomplete, Proof: &checker.Proof{}}
+	evaluator := checker.NewRunJudge(properties, c.TraceOptions())
+	for row := range evaluator.SpecRow() {
+		if name, kind := evaluator.Claim(row); kind != property.Liveness { // it may share an invariant's name
+			res.Properties = append(res.Properties, checker.PropertyResult{Name: name, Kind: kind})
+		}
+	}
+	return res
+}
+
+// Invariants attempts the proof alone, of some invariants of an untimed check. Its verdict is never UNSAFE.
+// opt.MaxStates limits the views, which take the memory and most of the time.
+func Invariants(ctx context.Context, c subject.Check, names []string, opt Options) (*checker.Result, error) {
+	res := undecided(c, names)
+	problem := problemOf(c)
+	problem.Properties = names
+	problem.MaxViews = opt.MaxStates
+	opt.MaxStates *= examinedPerView
+	_, err := solve(ctx, c, problem, opt, res)
+	return res, err
+}
+
+// share makes a problem load the rules of every fault, and switch off those that its check lacks.
+func share(problem *views.Problem, c subject.Check, cache *views.Cache) {
+	problem.Cache = cache
+	problem.Off = func(r *syntax.Rule) bool { return r.Ann.Fault != nil && !c.Enables(r.Ann.Fault.Kind) }
+	problem.Load = func(n int) (*syntax.Model, *syntax.Type, error) {
+		m, client, err := loadClients(c, n)
+		if err != nil {
+			return nil, nil, err
+		}
+		for _, r := range m.Rules {
+			r.Off = r.Off && r.Ann.Fault == nil
+		}
+		return m, client, nil
+	}
 }
 
 // Refute searches a range of numbers of clients until it finds a violation, which then replaces
@@ -132,7 +170,18 @@ func adoptViolation(res, found *checker.Result, clients int) {
 
 // Abstract attempts the proof, and records in res that it holds or why it may not.
 func Abstract(ctx context.Context, c subject.Check, opt Options, res *checker.Result) error {
-	problem := problemOf(c)
+	stats, err := solve(ctx, c, problemOf(c), opt, res)
+	if err != nil || stats.Width == 0 {
+		return err
+	}
+	return countSteps(c, res, stats.Taken)
+}
+
+// solve is [Abstract] for a given problem, without the counts of steps.
+func solve(ctx context.Context, c subject.Check, problem views.Problem, opt Options, res *checker.Result) (views.Stats, error) {
+	if opt.Cache != nil {
+		share(&problem, c, opt.Cache)
+	}
 	problem.MaxStates = cmp.Or(opt.MaxStates, abstractStates)
 	problem.Memory = opt.Memory
 	problem.Workers = opt.Workers
@@ -147,9 +196,6 @@ func Abstract(ctx context.Context, c subject.Check, opt Options, res *checker.Re
 	res.Proof.Width = stats.Width
 	if stats.Width > 0 {
 		res.Proof.Model = Overlay(c)
-		if err := countSteps(c, res, stats.Taken); err != nil {
-			return err
-		}
 	}
 
 	setLimit := func(kind, value string) { res.Limit = &checker.Limit{Kind: kind, Value: value, Depth: -1} }
@@ -165,17 +211,17 @@ func Abstract(ctx context.Context, c subject.Check, opt Options, res *checker.Re
 	case errors.As(err, new(*views.Unsupported)):
 		setLimit(checker.LimitUnsupported, err.Error())
 	case errors.Is(err, views.ErrStates):
-		setLimit(checker.LimitStates, strconv.FormatInt(problem.MaxStates, 10))
+		setLimit(checker.LimitStates, strconv.FormatInt(cmp.Or(problem.MaxViews, problem.MaxStates), 10))
 	case errors.Is(err, views.ErrMemory):
 		setLimit(checker.LimitMemory, strconv.FormatInt(problem.Memory, 10))
 	case errors.As(err, new(*crosscheck.Difference)):
-		return &checker.InternalError{Model: c.Name, Reason: err.Error()}
+		return stats, &checker.InternalError{Model: c.Name, Reason: err.Error()}
 	case ctx.Err() != nil:
 		res.Limit = c.Interruption(ctx)
 	default:
-		return err
+		return stats, err
 	}
-	return nil
+	return stats, nil
 }
 
 // countSteps records how often the abstraction took each rule. taken is indexed by the rules of

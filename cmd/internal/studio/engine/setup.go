@@ -70,6 +70,9 @@ func (e *Engine) plan(r *CheckRequest) (*verify.Plan, error) {
 	req := r.request()
 	req.Untimed = r.Timing == "any"
 	p, err := t.Plan(req)
+	if err == nil {
+		err = p.RequireExactClients("the studio")
+	}
 	if err != nil {
 		return nil, &refusal{r.fieldOf(err), err}
 	}

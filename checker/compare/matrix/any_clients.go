@@ -1,0 +1,142 @@
+package matrix
+
+import (
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/report/words"
+)
+
+// With --clients any, each cell's own check attempts a proof. This file says what the table makes of those.
+
+// needsProof reports whether a setting asks for more clients than some column can search. A column without
+// the parameter counts only if all lack it; beside --clients 3 for the others, it has a gap.
+func (t *Table) needsProof(s setting) bool {
+	hasParam := func(c *column) bool {
+		_, found := c.param(s.flag)
+		return found
+	}
+	allLackIt := !slices.ContainsFunc(t.columns, hasParam)
+	return slices.ContainsFunc(t.columns, func(c *column) bool { return (allLackIt || hasParam(c)) && c.NeedsProof(s.flag, s.value) })
+}
+
+// applyAnyClients is [Table.applyParam] for such a setting. A column whose range has the number searches it.
+func (t *Table) applyAnyClients(s setting) error {
+	t.req.InTable = true
+	t.req.TableStates = t.req.MaxStates
+	return t.apply(s, func(c *column) error {
+		if c.NeedsProof(s.flag, s.value) {
+			c.params[s.flag] = s.value
+			return nil
+		}
+		_, err := c.setParam(s.flag, s.value)
+		return err
+	})
+}
+
+// lacksProof reports whether the proof of one of these properties has failed, so that a further check of the cell would too.
+func (c *cell) lacksProof(properties []string) bool {
+	return properties != nil && slices.ContainsFunc(c.result.Report.Result.Properties, func(p checker.PropertyResult) bool {
+		return p.Unproved && slices.Contains(properties, p.Name)
+	})
+}
+
+// markUnprovedHarms says of each UNSAFE cell without a proof that more clients may do worse.
+func (t *Table) markUnprovedHarms() {
+	for _, r := range t.rows {
+		for _, c := range r.cells {
+			if !c.lacksProof(r.undecidedHarms(c)) {
+				continue
+			}
+			c.openHarm = "it is UNSAFE, and more clients may also lose data: " + whyEnded(c.result)
+			if t.req.gatesHarm() {
+				c.result.Pending = c.openHarm
+			}
+		}
+	}
+}
+
+// noteProofs says what the table's proofs leave out or rest on.
+func (t *Table) noteProofs() {
+	var proved, restated []string
+	checksLiveness := false
+	isLiveness := func(p checker.PropertyResult) bool { return p.Kind == property.Liveness }
+	for _, r := range t.rows {
+		t.noteFurtherClients(r)
+		for _, c := range r.cells {
+			if c.proof().Views == 0 {
+				continue
+			}
+			proved = append(proved, r.Name())
+			checksLiveness = checksLiveness || slices.ContainsFunc(c.result.Report.Result.Properties, isLiveness)
+			if c.proof().Model != "" {
+				restated = append(restated, r.Name())
+			}
+		}
+	}
+	if proved == nil {
+		return
+	}
+
+	note := "SAFE is proved for any number of clients"
+	isSearched := func(c *cell) bool { return c.Verdict == words.Safe && c.proof().Views == 0 }
+	if slices.ContainsFunc(t.rows, func(r *row) bool { return slices.ContainsFunc(r.cells, isSearched) }) {
+		note = strings.Join(slices.Compact(proved), ", ") + ": " + note
+	}
+	if checksLiveness {
+		note += ", but whether a lock can get stuck was checked only with its default number"
+	}
+	t.Notes = append(t.Notes, note+".")
+	if restated != nil {
+		t.Notes = append(t.Notes, "The proofs for "+phrase.And(slices.Compact(restated))+" rest on a restated model, which is tested, not proved.")
+	}
+}
+
+// noteFurtherClients names the cells of a row whose violation takes more clients than the default.
+func (t *Table) noteFurtherClients(r *row) {
+	faults := map[int][]string{} // by number of clients
+	for _, c := range r.cells {
+		if proof := c.proof(); c.Verdict == words.Unsafe && proof.Clients > proof.Default {
+			faults[proof.Clients] = append(faults[proof.Clients], c.Faults)
+		}
+	}
+	for _, clients := range slices.Sorted(maps.Keys(faults)) {
+		t.Notes = append(t.Notes, fmt.Sprintf("The counterexample for %s has %d clients under --faults %s.", r.Name(), clients, phrase.Or(faults[clients])))
+	}
+}
+
+// proof returns the cell's attempt at a proof, or the zero value.
+func (c *cell) proof() checker.Proof {
+	if c.result.Report == nil || c.result.Report.Result.Proof == nil {
+		return checker.Proof{}
+	}
+	return *c.result.Report.Result.Proof
+}
+
+// gatingTheRest says what to do about a gate that is open for lack of a proof, or returns "".
+func (t *Table) gatingTheRest() string {
+	isUnproved := func(c *cell) bool {
+		if c.result.Report == nil {
+			return false
+		}
+		res := c.result.Report.Result
+		return res.AwaitsProof() && report.Reproducible(res) && c.result.Open() && !c.result.Failed()
+	}
+	var locks []string
+	for _, r := range t.rows {
+		if slices.ContainsFunc(r.cells, isUnproved) {
+			locks = append(locks, r.Name())
+		}
+	}
+	if locks == nil {
+		return ""
+	}
+	return "A cell without a proof cannot pass. Gate " + phrase.And(locks) + " without --clients. " +
+		"To gate the proved cells for any number, name only their locks and --faults in another command."
+}

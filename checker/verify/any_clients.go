@@ -1,0 +1,184 @@
+package verify
+
+import (
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"strconv"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/request"
+	"lockcheck/model/murphi"
+)
+
+// A request for any number of clients, or for more than its model allows, is planned with the default
+// number. This file makes its plans. any_clients_search.go decides it, and any_clients_report.go describes it.
+
+// clientsFlag returns the parameter that sets the number of clients, or "".
+func (t *Target) clientsFlag() string {
+	if flag := t.FlagOf("clients"); flag != "" {
+		return flag
+	}
+	if flag := proof.ClientsFlag(t.Peek()); flag != t.FlagOf("nodes") {
+		return flag
+	}
+	return ""
+}
+
+// NeedsProof reports whether a parameter asks for more clients than a search of the model can have:
+// "any", or a number above its range. A model without such a parameter takes "clients" in this sense.
+func (t *Target) NeedsProof(flag, value string) bool {
+	own := t.clientsFlag()
+	if flag != own && flag != "clients" {
+		return false
+	}
+	if problem, _ := murphi.CheckParam(t.Peek(), flag, value); problem == "" {
+		return false
+	}
+	if strings.EqualFold(strings.TrimSpace(value), request.Any) {
+		return true
+	}
+	asked, err := strconv.Atoi(strings.TrimSpace(value))
+	_, most := proof.Range(t.Peek(), own)
+	return err == nil && most > 0 && asked > most
+}
+
+// liftClients moves a number of clients that needs a proof from the parameters to AnyClients.
+func (t *Target) liftClients(req *Request) {
+	if len(req.Params) == 0 || t.Err() != nil {
+		return
+	}
+	for _, flag := range []string{"clients", t.clientsFlag()} {
+		value := req.Params[flag]
+		if !t.NeedsProof(flag, value) {
+			continue
+		}
+		req.Params = maps.Clone(req.Params)
+		delete(req.Params, flag)
+		if !req.Prove { // which is about any number already
+			req.AnyClients = strings.ToLower(strings.TrimSpace(value))
+		}
+	}
+}
+
+// validateAnyClients rejects the settings that only the search of one size can honour.
+func validateAnyClients(r *Request) error {
+	if r.AnyClients == "" {
+		return nil
+	}
+	if mostClients(r) < 1 {
+		return &RequestError{"clients", r.AnyClients, errors.New("--clients must be a positive number, or any")}
+	}
+	return firstConflict("--clients "+r.AnyClients+" needs a proof, which",
+		conflict{r.Prove, "prove", ""},
+		conflict{r.Fair, "fair", ""},
+		conflict{r.NoRanks, "ranks", " off"},
+		conflict{r.Cover != "", "cover", ""},
+		conflict{r.RunDir != "", "run-dir", ""},
+		conflict{r.AllShortest, "all-shortest", ""},
+		conflict{r.Next > 0, "next", ""},
+		conflict{r.Outage != "", "outage", ""},
+		conflict{r.MaxFailover != "", "max-failover", ""},
+	)
+}
+
+// mostClients returns how many clients a counterexample to AnyClients may have.
+func mostClients(r *Request) int {
+	if r.AnyClients == request.Any {
+		return math.MaxInt
+	}
+	most, _ := strconv.Atoi(r.AnyClients)
+	return most
+}
+
+// RequireExactClients returns an error if the request needs a proof. It is for an analysis, named by
+// user, that would otherwise answer for the default number of clients.
+func (p *Plan) RequireExactClients(user string) error {
+	asked := p.Request.AnyClients
+	if asked == "" {
+		return nil
+	}
+	allowed := "the model's own number of clients"
+	if flag := p.Target.clientsFlag(); flag != "" {
+		least, most := proof.Range(p.Target.Peek(), flag)
+		allowed = fmt.Sprintf("--%s from %d to %d", flag, least, most)
+	}
+	return &RequestError{"clients", asked, fmt.Errorf("%s: %s needs %s; lockcheck check takes --clients %s", p.Target.Name, user, allowed, asked)}
+}
+
+// clients returns the number of clients in the plan's model, or 0 if it is unknown.
+func (p *Plan) clients() int {
+	if p.Target.clientsFlag() == "" && proof.VariesClients(p.Model, "") {
+		_, fixed := proof.Range(p.Target.Peek(), "")
+		return fixed
+	}
+	n, _ := strconv.Atoi(p.Settings.Params[p.Target.clientsFlag()])
+	return n
+}
+
+// withClients returns the plan of p's request for exactly n clients.
+func (p *Plan) withClients(n int) (*Plan, error) {
+	if n == p.clients() {
+		exact := *p
+		exact.Request.AnyClients, exact.asked.AnyClients = "", ""
+		return &exact, nil
+	}
+
+	var exact *Plan
+	var err error
+	change := subject.Change{Task: "--clients " + strconv.Itoa(n)}
+	if flag := p.Target.clientsFlag(); flag != "" {
+		change.Params = map[string]string{flag: strconv.Itoa(n)}
+		exact, err = p.with(change)
+	} else {
+		req := p.Request
+		req.AnyClients = ""
+		exact, err = p.Target.resizedTo(n).newPlan(req, change)
+	}
+	if err != nil {
+		return nil, err
+	}
+
+	// Unlike a check for advice, it stands in for the user's own.
+	exact.Request.MustHold = p.Request.MustHold
+	exact.used, exact.features = p.used, p.features
+	exact.asked.Limits = p.asked.Limits
+	return exact, nil
+}
+
+// resizedTo returns a copy of a target without a parameter for its clients, which has n of them.
+func (t *Target) resizedTo(n int) *Target {
+	resized := &Target{
+		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
+		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
+		resized: true,
+	}
+	resized.once.Do(func() {
+		resized.parsed = t.Peek().Clone()
+		resized.err = proof.Resize(resized.parsed, n)
+	})
+	return resized
+}
+
+// answersAnyClients reports whether res, which may be nil, is the result of a request with AnyClients.
+func answersAnyClients(res *checker.Result) bool {
+	return res != nil && res.Proof != nil && res.Proof.Asked != ""
+}
+
+// exactPlan returns the plan whose search gave the traces and counts of a result. That is p, unless it has AnyClients.
+func (p *Plan) exactPlan(res *checker.Result) *Plan {
+	if p.Request.AnyClients == "" || !answersAnyClients(res) {
+		return p
+	}
+	if res.Verdict == checker.Unsafe {
+		if exact, err := p.withClients(res.Proof.Clients); err == nil { // only a corrupt cache fails, and its traces too
+			return exact
+		}
+	}
+	exact, _ := p.withClients(p.clients())
+	return exact
+}

@@ -1,0 +1,130 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"slices"
+	"strconv"
+	"strings"
+	"sync"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/advice/repair"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
+)
+
+// describeAnyClients returns the report of a request with AnyClients, which has the caveats of its exact search.
+func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *report.Report {
+	exact := *res
+	exact.Proof = nil
+	r := p.exactPlan(res).describe(ctx, &exact)
+	r.Result = res
+	r.Command = p.command()
+	r.Clients = 0
+	if res.Verdict == checker.Unsafe {
+		return r
+	}
+
+	for i, param := range r.Config.Params {
+		if param.Flag == p.Target.clientsFlag() {
+			r.Config.Params[i].Value = request.Any
+		}
+	}
+	if r.Alternatives != nil {
+		r.Alternatives.RunDir = false // a proof has no checkpoints
+	}
+	if res.Verdict == checker.Incomplete && res.Proof.Clients >= p.clients() && res.AwaitsProof() {
+		r.Alternatives = &report.Alternatives{Exact: p.exactCommand(res.Proof.Clients)}
+	}
+	if res.Verdict == checker.Safe && p.durationNeed() == report.BestEffort && res.Durations == checker.DurationsChecked {
+		r.Notes = append(r.Notes, fmt.Sprintf("the proof ignores the model's durations, which were checked with %d clients", p.clients()))
+	}
+	return r
+}
+
+// exactCommand returns the arguments of the request's check for n clients, or for the model's own
+// number if it has no parameter for that.
+func (p *Plan) exactCommand(n int) string {
+	req := p.asked
+	req.AnyClients = ""
+	req.Limits = Limits{}
+	if flag := p.Target.clientsFlag(); flag != "" {
+		p.overrideParams(&req, map[string]string{flag: strconv.Itoa(n)})
+	}
+	return p.commandFor(req)
+}
+
+// adviceSize returns the check on which to search for the advice of a report, and the flags that set
+// it apart from the request.
+func adviceSize(ctx context.Context, check subject.Check, r *report.Report) (subject.Check, string) {
+	if !answersAnyClients(r.Result) || planOf(check).clients() >= r.Result.Proof.Default {
+		return advice.Smallest(ctx, check, r.Violation())
+	}
+
+	// The run may have one client, but a fix must work among rivals.
+	size := map[string]string{planOf(check).Target.clientsFlag(): strconv.Itoa(r.Result.Proof.Default)}
+	usual, err := check.With(subject.Change{Params: size})
+	if err != nil {
+		return check, ""
+	}
+	return usual, phrase.Flags(size)
+}
+
+// noteAdviceSize says that the advice in e, which may be nil, was found with p's number of clients
+// although more were asked for. The command that verifies its fix gets the number that was asked.
+func (p *Plan) noteAdviceSize(e *report.Exposure, asked string) {
+	if e == nil || asked == "" {
+		return
+	}
+	flag := cmp.Or(p.Target.clientsFlag(), "clients")
+	if flags := strings.Fields(e.Size); !slices.Contains(flags, "--"+flag) && p.clients() > 0 {
+		e.Size = strings.Join(slices.Insert(flags, 0, "--"+flag, strconv.Itoa(p.clients())), " ")
+	}
+
+	if e.Fix != nil {
+		full := *p
+		full.asked.Params = subject.Merged(p.asked.Params, map[string]string{flag: asked})
+		e.Fix.FullSizeCommand = repair.Command(full.subject(), e.Fix)
+	}
+}
+
+// proofHint returns a function that gives the [Progress.Hint] of the plan's own search, by its size so far.
+func (p *Plan) proofHint() func(states int64) string {
+	// By then a search has cost far more than finding out whether a proof supports its model.
+	long := int64(300_000)
+	if p.Request.Timed {
+		long /= probe.ZoneCost
+	}
+	supported := sync.OnceValue(p.supportsAnyClients)
+	return func(states int64) string {
+		if states < long || !supported() {
+			return ""
+		}
+		return "--clients any tries a proof for every number of clients, which is often faster"
+	}
+}
+
+// supportsAnyClients reports whether a user's request has more clients than the default, and a proof could replace it.
+func (p *Plan) supportsAnyClients() bool {
+	flag := p.Target.clientsFlag()
+	if p.label != "" || p.Request.Prove || !p.exceedsDefault(flag) {
+		return false
+	}
+	req := p.asked
+	req.Params = subject.Merged(req.Params, map[string]string{flag: request.Any})
+	q, err := p.Target.Plan(req)
+	if err != nil {
+		return false
+	}
+	if q.Request.Timed || q.givesDurations() {
+		q = q.ForAllDurations()
+	}
+	return q != nil && proof.Obstacle(q.subject()) == ""
+}
