@@ -51,6 +51,9 @@ type Result struct {
 	// Durations says what is known of the durations that an untimed search ignores. The engine
 	// leaves it at zero.
 	Durations DurationStatus `json:",omitempty"`
+	// PlainTypes names the ordinal types whose rules the model breaks, and which package verify has
+	// searched as plain ranges instead. No property holds in such a result.
+	PlainTypes []string `json:",omitempty"`
 }
 
 // DurationStatus says whether the properties that hold in an untimed result hold with its durations.

@@ -106,6 +106,7 @@ func expect(t testing.TB, want checker.Verdict, name string, options []verify.Op
 	}
 	target, err := verify.Open(name)
 	must(err)
+	target.AllowBrokenTokens()
 	plan, err := target.Plan(verify.NewRequest(options...))
 	must(err)
 	if plan.Warnings != nil {

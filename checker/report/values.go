@@ -94,7 +94,7 @@ func LimitText(l *checker.Limit) string {
 	case checker.LimitInterrupt:
 		return "interrupted at the end of a level"
 	case checker.LimitTokens:
-		return "with --ranks off, tokens are limited by their type's upper bound" + value + ", and that bound was reached"
+		return "without ranks, tokens are limited by their type's upper bound" + value
 	case checker.LimitOneRun:
 		return "one run proves nothing about the others"
 	case checker.LimitWalks:

@@ -39,6 +39,9 @@ type Details struct {
 // the selected details and, after an untimed UNSAFE for which durations were
 // given or of a user's model with timers, the timed result.
 func (p *Plan) Complete(ctx context.Context, r *report.Report, d Details) error {
+	if r.Result.PlainTypes != nil {
+		return p.completePlain(ctx, r, d)
+	}
 	if p.hasModelOf(r) {
 		p = p.searcher(r.Result)
 	}

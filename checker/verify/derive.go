@@ -248,7 +248,7 @@ func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Res
 	}
 	res, err := search(ctx, s)
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
-	if err != nil || needsOwnTraces {
+	if err != nil || needsOwnTraces || res.PlainTypes != nil {
 		return res, err
 	}
 
@@ -307,6 +307,9 @@ func (r runner) Key() string { return r.Plan.Key() + strconv.FormatBool(r.skipsD
 // Graph returns a state graph for timed checks that differ only in durations. It hands over that of
 // the plan's last search, if there is one, because the margin needs most of those states again.
 func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
+	if r.Target.plainTypes != nil { // its checks would call durations safe
+		return nil, r.Target.tokenError
+	}
 	req := &r.Request
 	options := r.options(within(Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Workers: req.Workers}))
 	options.Progress = progress

@@ -319,9 +319,13 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 	return false
 }
 
-// searcher returns the plan that found a result of [Plan.Check]: p, or p with its durations or
-// with an exact number of clients.
+// searcher returns the plan that found a result of [Plan.Check]: p, or p with plain tokens, with its
+// durations or with an exact number of clients.
 func (p *Plan) searcher(res *checker.Result) *Plan {
+	if res != nil && len(res.PlainTypes) > len(p.Target.plainTypes) {
+		plain, _ := p.withPlain(res.PlainTypes...)
+		return cmp.Or(plain, p)
+	}
 	p = p.exactPlan(res)
 	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
 		return p

@@ -90,7 +90,9 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	}
 	p, err := t.planAsMeant(req, reuse)
 	switch {
-	case errors.As(err, new(*ModelError)), errors.As(err, new(*RequestError)):
+	case errors.As(err, new(*ModelError)):
+		return t.planWithPlainTokens(req, err)
+	case errors.As(err, new(*RequestError)):
 		return nil, withSources(err, req.Sources)
 	case err != nil:
 		return nil, withSources(t.blame(req, err), req.Sources)
@@ -230,6 +232,7 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 		p.Model = p.Model.Clone()
 	}
 	m := p.Model
+	t.unmarkOrdinals(m)
 	diags := slices.Concat(t.warnings, murphi.AddInvariants(m, r.Invariants)).Truncate()
 	if diags.HasErrors() {
 		return t.modelError(m, diags)

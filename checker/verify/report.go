@@ -34,6 +34,10 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	defer cancel()
 	p.sortBySeverity(res)
 
+	if res.PlainTypes != nil {
+		return p.searcher(res).reportOf(ctx, res)
+	}
+
 	// A result that comes straight from the engine has yet to meet the durations.
 	need := p.durationNeed()
 	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored && !answersAnyClients(res) {
@@ -70,6 +74,9 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	}
 	if v := r.Violation(); v != nil && v.FoundWith != "" {
 		r.Notes = append(r.Notes, "found with --faults "+v.FoundWith+" alone; other faults may allow a shorter run")
+	}
+	if res.PlainTypes != nil {
+		r.Notes = append(r.Notes, plainNote(res.PlainTypes))
 	}
 	r.Downtime = p.downtime(r.Violation())
 	if res.Proof != nil {

@@ -56,12 +56,16 @@ func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*repo
 	if p.Request.HasRequirements() {
 		return checkRequirements(ctx, p)
 	}
-	return p.checkWithin(ctx, s, qualify)
+	r, err := p.checkWithin(ctx, s, qualify)
+	if err != nil {
+		return p.checkWithPlainTokens(ctx, s, err)
+	}
+	return r, nil
 }
 
 func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {
 	res, err := p.decide(ctx, s, qualify)
-	if err == nil && p.Request.AnyClients != "" {
+	if err == nil && p.Request.AnyClients != "" && res.PlainTypes == nil {
 		res, err = p.generalize(ctx, res, s, qualify)
 	}
 	if err != nil {
@@ -84,6 +88,9 @@ func (p *Plan) decide(ctx context.Context, s searchSettings, qualify bool) (*che
 	own, err := p.search(ctx, s)
 	if err != nil {
 		return nil, err
+	}
+	if own.PlainTypes != nil { // no further search could decide more
+		return own, nil
 	}
 	if qualify {
 		if own, err = p.ruleOutDataLoss(ctx, own, s); err != nil {
@@ -109,6 +116,9 @@ func (p *Plan) decide(ctx context.Context, s searchSettings, qualify bool) (*che
 
 // search runs the timed or the untimed engine.
 func (p *Plan) search(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	if p.Target.plainTypes != nil {
+		return p.searchPlain(request.BeginSearch(ctx), s)
+	}
 	return p.runEngine(request.BeginSearch(ctx), s)
 }
 

@@ -87,7 +87,8 @@ func (p *Plan) proveOrSearch(ctx context.Context, s searchSettings) (*checker.Re
 // mayForgetStalls reports whether a search is of a kind that may be sliced, and has no limit on its depth.
 func (p *Plan) mayForgetStalls(s searchSettings) bool {
 	needsWholeStates := p.Request.Timed || p.Request.Prove || s.RunDir != "" || s.cluster != nil || p.Deadlock == checker.DeadlockStuttering
-	return !needsWholeStates && s.MaxDepth == nil && p.options(s).SliceAfter > 0
+	provesNothing := p.Target.plainTypes != nil
+	return !needsWholeStates && !provesNothing && s.MaxDepth == nil && p.options(s).SliceAfter > 0
 }
 
 // searchWithoutStalls returns nil if the model has no stalls that it can forget.

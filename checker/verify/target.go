@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"testing/fstest"
 
 	"lockcheck/checker/internal/advice/subject"
@@ -41,6 +42,10 @@ type Target struct {
 	resized   bool            // see resizedTo; no command can name such a model
 	err       error
 	answers   sync.Map // see package probe
+
+	allowsBrokenTokens atomic.Bool
+	plainTypes         []string // the ordinal types that are plain ranges in its plans, sorted
+	tokenError         error    // the reason for those
 }
 
 // Open returns the library protocol or product of that name, or else the model

@@ -26,6 +26,7 @@ func Check(ctx context.Context, name string, options ...Option) (*report.Report,
 	if err != nil {
 		return nil, err
 	}
+	t.AllowBrokenTokens()
 	p, err := t.Plan(NewRequest(options...))
 	if err != nil {
 		return nil, err

@@ -88,9 +88,10 @@ type job struct {
 	invalid bool                  // because the model has an error
 	seconds float64
 
-	thirdClient *report.Report          // see [report.Compared]
-	features    []report.ChangedSetting // that its settings turn on
-	ambiguity   string                  // see [report.Report]
+	thirdClient  *report.Report          // see [report.Compared]
+	brokenTokens bool                    // it is invalid only for that reason
+	features     []report.ChangedSetting // that its settings turn on
+	ambiguity    string                  // see [report.Report]
 }
 
 // New returns the batch for a suite.
@@ -246,14 +247,26 @@ func uncovered(c *suite.Check, r *report.Report) string {
 	return ""
 }
 
-// ModelError returns the first error that [Batch.Run] found in a model, or nil.
+// ModelError returns the first error that [Batch.Run] found in a model, or nil. Broken tokens are no
+// error once they have failed a check, since its counterexample shows the bug better.
 func (b *Batch) ModelError() error {
+	failedByTokens := slices.ContainsFunc(b.Comparison.Checks, func(c report.Compared) bool { return hasPlainTokens(c) && c.Failed() })
 	for _, j := range b.jobs {
-		if j.invalid {
+		explained := j.brokenTokens && failedByTokens
+		if j.invalid && !explained {
 			return fmt.Errorf("%s: %s", b.checks[j.checks[0]].Name, j.skipped)
 		}
 	}
 	return nil
+}
+
+// ShowsBrokenTokens reports whether some check has a counterexample although its model breaks the rules of an ordinal.
+func (b *Batch) ShowsBrokenTokens() bool {
+	return slices.ContainsFunc(b.Comparison.Checks, hasPlainTokens)
+}
+
+func hasPlainTokens(c report.Compared) bool {
+	return c.Report != nil && c.Report.Result.PlainTypes != nil
 }
 
 // forEach calls do for each job, several at once, until ctx ends or a call fails.
@@ -311,7 +324,9 @@ func (b *Batch) run(ctx context.Context, j *job, shares int) error {
 	p.Request.Workers, p.Request.Memory = int64(max(b.opt.Workers/shares, 1)), b.opt.Memory/int64(shares)
 	p.Request.Progress = b.opt.Progress.searching(check.Name)
 	r, compact, err := b.result(ctx, p)
-	if _, ok := errors.AsType[*checker.SpecError](err); ok || err != nil && p.System == nil && !errors.As(err, new(*checker.InternalError)) {
+	j.brokenTokens = errors.As(err, new(*verify.BrokenTokensError))
+	doesNotCompile := err != nil && p.System == nil && !errors.As(err, new(*checker.InternalError))
+	if j.brokenTokens || doesNotCompile || errors.As(err, new(*checker.SpecError)) {
 		j.report, j.restore, j.skipped, j.invalid = nil, nil, "model error: "+phrase.OneLine(err.Error()), true
 		if remedy := report.ModelRemedy(err); remedy != "" {
 			j.skipped += "; " + remedy

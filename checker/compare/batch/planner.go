@@ -92,8 +92,12 @@ func (pl *planner) target(c *suite.Check) (*verify.Target, error) {
 		open = verify.Open
 	}
 	t, err := open(name)
+	if err != nil {
+		return nil, err
+	}
+	t.AllowBrokenTokens()
 	pl.targets[name] = t
-	return t, err
+	return t, nil
 }
 
 // Reuse lets the batch take over the models of some plans, before it runs. The caller must not use

@@ -184,6 +184,7 @@ func open(req Request) ([]*column, error) {
 			return nil, fmt.Errorf("two locks are named %q", t.Name)
 		}
 		if !slices.ContainsFunc(columns, func(other *column) bool { return other.name() == t.Name }) {
+			t.AllowBrokenTokens()
 			columns = append(columns, &column{Target: t, params: map[string]string{}})
 		}
 	}

@@ -63,6 +63,7 @@ func (a *app) runCheck(cmd *cobra.Command, o *checkOptions, name string) error {
 	if o.stats && !o.quiet {
 		o.CacheStats = a.env.Err
 	}
+	o.seeksCounterexample = true
 	p, err := a.plan(cmd, name, &o.requestFlags, o.quiet)
 	if err != nil {
 		return a.explainRejection(o, err)

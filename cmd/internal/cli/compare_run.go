@@ -181,8 +181,12 @@ func (a *app) runMatrix(o *compareOptions) error {
 	if err := t.Run(ctx, b, func(i int) { events.check(c, i) }); err != nil {
 		return err
 	}
-	if err := errors.Join(events.end(c), b.ModelError()); err != nil {
+	if err := events.end(c); err != nil {
 		return err
+	}
+	invalidModel := b.ModelError()
+	if invalidModel != nil && !b.ShowsBrokenTokens() { // otherwise the table is worth seeing first
+		return invalidModel
 	}
 	if t.Selected && o.showsTable() {
 		onlyBrief := o.format == "text" && len(o.reports) == 0 && !a.env.inGitHubActions() && a.textOptions(&o.appearance, files.answer == nil, false).Brief
@@ -209,7 +213,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 		}
 		return out.MatrixMarkdown(w, &t.Matrix)
 	})
-	return nil
+	return invalidModel
 }
 
 // onlyLooksLikeGate reports whether a table that passes whatever its verdicts has a flag that is meant for CI.

@@ -214,6 +214,7 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 // planGraph plans the check of one model. Asking for a timeline makes it a timed check.
 func (a *app) planGraph(cmd *cobra.Command, o *graphOptions, name string) (*verify.Plan, error) {
 	flags := o.requestFlags
+	flags.seeksCounterexample = o.drawsTrace()
 	if o.what == "timeline" && !o.Untimed && !o.Prove && !o.Fair && !o.HasRequirements() {
 		if p, err := a.plan(cmd, name, &flags, true); err == nil && !p.Request.Timed {
 			flags.Timed = true

@@ -19,7 +19,10 @@ import (
 
 // requestFlags binds flags to a [verify.Request]. A model's own parameters become
 // flags in addParameters.
-type requestFlags struct{ verify.Request }
+type requestFlags struct {
+	verify.Request
+	seeksCounterexample bool // the command shows only that, so it accepts a model with broken tokens
+}
 
 // addRequestFlags declares the settings of a command that checks one protocol.
 func (r *requestFlags) addRequestFlags(cmd *cobra.Command, command request.Commands) {
@@ -96,6 +99,9 @@ func (a *app) plan(cmd *cobra.Command, name string, r *requestFlags, quiet bool)
 	}
 	if r.Faults == "" && cmd.Flags().Changed("faults") {
 		return nil, errors.New("--faults is empty; write none, or a list such as pause,crash")
+	}
+	if r.seeksCounterexample {
+		t.AllowBrokenTokens()
 	}
 	r.Params, r.ShortAdvice = givenParams(cmd.Flags()), a.jsonVersion < 2
 	p, err := t.Plan(r.Request)

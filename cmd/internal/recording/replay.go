@@ -40,27 +40,20 @@ func (r *Recording) Replay(t *verify.Target, warn func(string)) (*report.Report,
 	if err := t.Err(); err != nil {
 		return nil, err
 	}
-	replayOn := func(t *verify.Target, s strictness) (*report.Report, error) {
-		p, err := r.plan(t)
-		if err != nil {
-			return nil, err
-		}
-		return (&replayer{r, p, s}).replay()
-	}
 	if !r.head.exists() || r.madeWith(t) {
-		return r.named(replayOn(t, sameText))
+		return r.named(r.replayOn(t, sameText))
 	}
 	old, release := r.archived(t)
 	if old == nil {
 		warn(fmt.Sprintf("%s was recorded with another version of %s; replaying its steps on this one", r.name, t.Name))
-		return r.named(replayOn(t, sameValues))
+		return r.named(r.replayOn(t, sameValues))
 	}
-	original, err := replayOn(old, sameVerdict)
+	original, err := r.replayOn(old, sameVerdict)
 	if err != nil {
 		return r.named(nil, err)
 	}
 	for _, s := range []strictness{sameValues, sameSteps} {
-		if current, err := replayOn(t, s); err == nil {
+		if current, err := r.replayOn(t, s); err == nil {
 			return current, nil
 		}
 	}
@@ -68,6 +61,24 @@ func (r *Recording) Replay(t *verify.Target, warn func(string)) (*report.Report,
 	warn(r.name + ": " + note)
 	original.Notes = append(original.Notes, note)
 	return original, nil
+}
+
+// replayOn replays the recording on one version of the model. A check of a model that breaks the rules
+// of an ordinal records a run with plain tokens, so it tries those too.
+func (r *Recording) replayOn(t *verify.Target, s strictness) (*report.Report, error) {
+	var first error
+	for _, variant := range append([]*verify.Target{t}, t.PlainVariants()...) {
+		var replayed *report.Report
+		p, err := r.plan(variant)
+		if err == nil {
+			replayed, err = (&replayer{r, p, s}).replay()
+		}
+		if err == nil && p.Trusts(replayed.Violation()) {
+			return replayed, nil
+		}
+		first = cmp.Or(first, err)
+	}
+	return nil, first
 }
 
 // named adds the file's name to an error.

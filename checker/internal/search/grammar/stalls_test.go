@@ -26,9 +26,6 @@ func (g stallModel) condition(depth int) string {
 		if g.IntN(25) == 0 { // these can fail, or cannot be guessed
 			return g.pick("unset = 1", "cut[c] = (n = 1)", "well = body[c]", "by_cases(c)", "cut[last]", "same(cut[c])")
 		}
-		if g.IntN(25) == 0 {
-			return "with_effect(c)"
-		}
 		return g.pick("cut[c]", "cut[c] = false", "body[c] = "+g.body(), "body[c] != "+g.body(), "running(c)", "n = 1", "phase[c] = 0", "phase[c] > n")
 	}
 	x, y := g.condition(g.IntN(depth)), g.condition(depth-1)
@@ -63,6 +60,9 @@ func (g stallModel) String() string {
 	var rules string
 	for range 3 + g.IntN(4) {
 		rules += fmt.Sprintf("rule %s & %s ==> begin %s %s end;\n", g.condition(g.IntN(4)), g.pick("true", g.condition(1)), g.statement(), g.statement())
+	}
+	if g.IntN(3) == 0 {
+		rules += "rule " + g.pick("", "!") + "with_effect(c) ==> begin n := 2; end;\n"
 	}
 	return `type client: scalarset(2);
 var body: array [client] of enum { well, shaken, paused, crashed };  --! role stall

@@ -1,0 +1,224 @@
+package verify
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"slices"
+	"strings"
+
+	"lockcheck/checker"
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/search/property"
+	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
+	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
+)
+
+// A token that does not rise, or a counter that goes back, breaks the rules of an ordinal type. Such a
+// model is searched again with that type as the plain range that it declares. The range's bound can fake
+// a bug or hide one, so that search gives only counterexamples that stay below it, and proves nothing.
+
+// The budget of that search, unless the request has a limit.
+const plainStates, plainZones = 1_000_000, 50_000
+
+// A BrokenTokensError says that a model breaks the rules of an ordinal type, and that no counterexample
+// was found with plain tokens either. It wraps the [*ModelError] or [*checker.SpecError] that says where.
+type BrokenTokensError struct{ Err error }
+
+func (e *BrokenTokensError) Error() string { return e.Err.Error() }
+func (e *BrokenTokensError) Unwrap() error { return e.Err }
+
+// AllowBrokenTokens makes [Target.Plan] accept a model whose only errors are in the use of ordinal types.
+// Such a plan is only for [Plan.Check], which returns a counterexample or a [*BrokenTokensError].
+func (t *Target) AllowBrokenTokens() { t.allowsBrokenTokens.Store(true) }
+
+// PlainVariants returns a user's model with each of its ordinal types as a plain range, and then with all.
+func (t *Target) PlainVariants() (variants []*Target) {
+	if t.Entry != nil || t.Err() != nil {
+		return nil
+	}
+	var names []string
+	for _, item := range t.Peek().Items {
+		if d, ok := item.(*syntax.TypeDecl); ok && d.Ordinal && !slices.Contains(t.plainTypes, d.Name) {
+			names = append(names, d.Name)
+			variants = append(variants, t.withPlain(d.Name))
+		}
+	}
+	if len(names) > 1 {
+		variants = append(variants, t.withPlain(names...))
+	}
+	return variants
+}
+
+// withPlain returns the target with further types as plain ranges. It shares the parsed model, but no result.
+func (t *Target) withPlain(names ...string) *Target {
+	plain := &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Argument: t.Argument}
+	plain.plainTypes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(t.plainTypes, names))))
+	plain.tokenError = cmp.Or(t.tokenError, errors.New("the model breaks the rules of an ordinal type"))
+	plain.once.Do(func() {
+		plain.parsed = t.Peek()
+		plain.warnings = t.warnings
+		plain.checksum = t.checksum
+		plain.released = t.released
+		plain.partsOf = t.partsOf
+		plain.described = t.described
+	})
+	return plain
+}
+
+// unmarkOrdinals makes the target's plain types ordinary ranges in a copy of its model.
+func (t *Target) unmarkOrdinals(m *murphi.Model) {
+	for _, item := range m.Items {
+		if d, ok := item.(*syntax.TypeDecl); ok && slices.Contains(t.plainTypes, d.Name) {
+			d.Ordinal = false
+		}
+	}
+}
+
+// planWithPlainTokens plans a request whose model is invalid, if plain tokens make it valid and the
+// target allows that. Otherwise it returns the model's error.
+func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) {
+	if !t.allowsBrokenTokens.Load() {
+		return nil, invalid
+	}
+	for _, plain := range t.PlainVariants() {
+		plain.tokenError = invalid
+		if p, err := plain.Plan(req); !errors.As(err, new(*ModelError)) {
+			return p, err
+		}
+	}
+	return nil, invalid
+}
+
+// checkWithPlainTokens is [Plan.Check] after a search has failed. It returns that error unless the model
+// has issued a token below a live one.
+func (p *Plan) checkWithPlainTokens(ctx context.Context, s searchSettings, failed error) (*report.Report, error) {
+	spec, ok := errors.AsType[*checker.SpecError](failed)
+	searchedAlready := errors.As(failed, new(*BrokenTokensError))
+	if !ok || searchedAlready || spec.Failure.Kind != murphi.MintBelowLive || p.Target.Entry != nil {
+		return nil, failed
+	}
+	name := ordinalAt(p.Model, spec.Failure.At)
+	if name == "" {
+		return nil, failed
+	}
+	plain, err := p.withPlain(name)
+	if err != nil {
+		return nil, failed
+	}
+	plain.Target.tokenError = cmp.Or(p.Target.tokenError, failed)
+	return plain.check(ctx, s, true)
+}
+
+// withPlain plans p's request with further types as plain ranges.
+func (p *Plan) withPlain(names ...string) (*Plan, error) {
+	plain, err := p.Target.withPlain(names...).Plan(p.current())
+	if err == nil {
+		plain.asked = p.asked
+	}
+	return plain, err
+}
+
+// ordinalAt names the type of the token that an expression of a checked model issues, or returns "".
+func ordinalAt(m *murphi.Model, at syntax.Span) (name string) {
+	visit := func(node syntax.Node) {
+		if sum, ok := node.(*syntax.Binary); ok && sum.Span == at && sum.Of().Ordinal {
+			name = sum.Of().Decl.Name
+		}
+	}
+	syntax.InspectRules(m.Items, nil, func(r *syntax.Rule, _ []*syntax.Quantifier) { syntax.Inspect(r.Body, visit) })
+	for _, f := range m.Funcs {
+		syntax.Inspect(f.Body, visit)
+	}
+	return name
+}
+
+// searchPlain is the only search of a plan with plain tokens. Its result is UNSAFE, and nothing holds in it.
+func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Result, error) {
+	budget := int64(plainStates)
+	if p.Request.Timed {
+		budget = plainZones
+	}
+	// A lesser violation, or one that does not count, must not end the search.
+	limits := Limits{Headline: true, MaxStates: cmp.Or(s.MaxStates, budget), MaxDepth: s.MaxDepth, Timeout: s.Timeout}
+	limits.Workers, limits.Memory, limits.InMemory = s.Workers, s.Memory, s.InMemory
+
+	safety := *p
+	safety.Request.Prove = false
+	safety.fairness = nil
+	res, err := safety.runEngine(ctx, searchSettings{Limits: limits, task: "plain tokens"})
+	if err != nil {
+		return nil, err
+	}
+
+	violated := false
+	for i, q := range res.Properties {
+		if q.Decision == checker.Violated && p.Trusts(&q) {
+			violated = true
+		} else {
+			res.Properties[i] = checker.PropertyResult{Name: q.Name, Kind: q.Kind, Decision: checker.Undecided}
+		}
+	}
+	if !violated {
+		return nil, &BrokenTokensError{p.Target.tokenError}
+	}
+	res.PlainTypes = p.Target.plainTypes
+	if report.Reproducible(res) {
+		res.Limit = &checker.Limit{Kind: checker.LimitTokens, Value: strings.Join(res.PlainTypes, ", "), Depth: -1}
+	}
+	return res, nil
+}
+
+// Trusts reports whether the outcome of a run, a violation or nil, is also that of the user's model. With
+// plain tokens, that takes a violated invariant, and no token at the top of its range.
+func (p *Plan) Trusts(violation *checker.PropertyResult) bool {
+	if p.Target.plainTypes == nil {
+		return true
+	}
+	if violation == nil || violation.Kind != property.Invariant {
+		return false
+	}
+
+	tops := map[string]int64{}
+	for _, item := range p.Model.Items {
+		if d, ok := item.(*syntax.TypeDecl); ok && slices.Contains(p.Target.plainTypes, d.Name) {
+			tops[d.Name] = d.Type.Hi
+		}
+	}
+	isTop := func(v checker.Var) bool {
+		top, isToken := tops[v.Type.Name]
+		return isToken && v.Val().Int >= top
+	}
+	reachesTop := func(step checker.Step) bool { return slices.ContainsFunc(step.State.Vars, isTop) }
+	return !slices.ContainsFunc(violation.Trace.Start.Vars, isTop) && !slices.ContainsFunc(violation.Trace.Steps, reachesTop)
+}
+
+// completePlain is [Plan.Complete] for a result with plain tokens. A repair counts only if the model keeps
+// the rules of its ordinals with it.
+func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) error {
+	if d.Branches {
+		if err := p.AddBranches(r); err != nil {
+			return err
+		}
+	}
+	if !d.Repairs {
+		return nil
+	}
+
+	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
+	defer cancel()
+	err := advice.AddFaultless(ctx, p.searcher(r.Result).subject(), r)
+	if err != nil || p.Target.plainTypes != nil {
+		return err
+	}
+	_, err = addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r)
+	return err
+}
+
+// plainNote says why a result with plain tokens decides so little.
+func plainNote(types []string) string {
+	return "the model breaks the rules of an ordinal, so " + phrase.And(types) + " had plain numbers here. That finds bugs, but proves nothing."
+}
