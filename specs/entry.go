@@ -24,7 +24,7 @@ type Entry struct {
 	Notes    []string `yaml:"notes"`    // where the product differs from the model
 	Omit     []string `yaml:"omit"`     // flags that the product has no setting for; `show` hides them
 
-	// ModifiedTitle is the title of a product in a check that changes its parameters. It is needed
+	// ModifiedTitle replaces Title in a check that changes a product's parameters. It is needed
 	// only if Title states one of them.
 	ModifiedTitle string `yaml:"modified-title"`
 

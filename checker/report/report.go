@@ -37,6 +37,8 @@ type Report struct {
 	// the variable that has the role "phase", if any. Both include conventional names.
 	Roles map[string][]int
 	Phase string
+	// Highlights mark the steps that set the checked variant of a library lock apart.
+	Highlights []Highlight
 	// Clients is the number of clients that were checked, or 0 if it is unknown or any.
 	Clients int
 	// IdleFaults are the kinds that a SAFE says nothing about, because they never occurred.
@@ -82,6 +84,8 @@ type Report struct {
 
 	// Faultless is a violation that needs no fault, if the counterexample that is shown takes one.
 	Faultless Claim
+	// FaultlessRun is the check without faults, if that violates the property that is shown. Text shows its run.
+	FaultlessRun *Report
 	// FaultlessUndecided says that the search of a Go model without its faults ended early, so the
 	// violation that is shown may need none.
 	FaultlessUndecided bool
@@ -176,6 +180,13 @@ func (r *Report) Paced(q *checker.PropertyResult) *checker.PropertyResult {
 	return &paced
 }
 
+// A Highlight marks the last step of some rules as one that a shortened run keeps.
+type Highlight struct {
+	Rules     []int  // their numbers
+	IfHarmful bool   // as in specs.Highlight
+	Remark    string // follows the step's sentence; it may be empty
+}
+
 // Alternatives are what a user can do about a search that did not finish.
 type Alternatives struct {
 	Smaller string // the arguments of a smaller check, or ""
@@ -208,6 +219,8 @@ type Model struct {
 	Title  string
 	File   string // without directories
 	SHA256 string // of the file and its includes
+	// Product is the title of a product whose parameters the check changes, as Title says. Otherwise it is empty.
+	Product string
 }
 
 // Product says which protocol and values stand for a product.

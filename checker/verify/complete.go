@@ -68,7 +68,7 @@ func (p *Plan) AddCause(ctx context.Context, r *report.Report) error {
 	if p.hasModelOf(r) {
 		p = p.searcher(r.Result)
 	}
-	return p.extend(ctx, r, advice.AddFaultless)
+	return p.extend(ctx, r, addFaultless)
 }
 
 // addAdvice spends one budget on the fix, the warnings, the limits, one more client and the list of
@@ -78,7 +78,7 @@ func (p *Plan) addAdvice(ctx context.Context, check subject.Check, r *report.Rep
 	if r.Result.Verdict == checker.Incomplete {
 		return nil
 	}
-	if err := advice.AddFaultless(ctx, check, r); err != nil {
+	if err := addFaultless(ctx, check, r); err != nil {
 		return err
 	}
 

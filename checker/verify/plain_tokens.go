@@ -8,7 +8,6 @@ import (
 	"strings"
 
 	"lockcheck/checker"
-	"lockcheck/checker/internal/advice"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
@@ -210,7 +209,7 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 
 	ctx, cancel := WithTimeout(ctx, p.Request.Timeout)
 	defer cancel()
-	err := advice.AddFaultless(ctx, p.searcher(r.Result).subject(), r)
+	err := addFaultless(ctx, p.searcher(r.Result).subject(), r)
 	if err != nil || p.Target.plainTypes != nil {
 		return err
 	}

@@ -9,6 +9,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/proof"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
@@ -20,11 +21,32 @@ func (p *Plan) Report() *report.Report {
 	r.Tool, r.Model.SHA256, r.Origins, r.Skipped = Tool, p.checksum(), p.Request.Origins, p.skipped
 	r.Sources, r.IgnoredTimers = p.Request.Sources, p.Target.IgnoresOwnTimers(&p.Request)
 	r.Roles, r.Phase = p.storageRoles(), roles.Variable(p.Model, "phase")
+	r.Highlights = p.highlights()
 	r.Ambiguity = p.TimeoutWarning(p.asked.Timeout)
 	if p.fairness != nil {
 		p.fairness.describe(r)
 	}
 	return r
+}
+
+// highlights returns those of the library's highlights that apply to the plan's parameters.
+func (p *Plan) highlights() (all []report.Highlight) {
+	if p.Target.Entry == nil {
+		return nil
+	}
+	for _, declared := range p.Target.Entry.Highlights() {
+		if !subject.Includes(p.Settings.Params, declared.When) {
+			continue
+		}
+		highlight := report.Highlight{IfHarmful: declared.IfHarmful, Remark: declared.Remark}
+		for number, rule := range p.Model.Rules {
+			if slices.Contains(declared.Rules, rule.Name) {
+				highlight.Rules = append(highlight.Rules, number)
+			}
+		}
+		all = append(all, highlight)
+	}
+	return all
 }
 
 // ReportOf returns the report for a result of this plan, such as a cached one.

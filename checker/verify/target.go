@@ -189,6 +189,7 @@ func parseWith(library, fsys fs.FS, file string) (*murphi.Model, murphi.Diagnost
 	m, diags := murphi.LoadWith(fsys, file, murphi.LoadOptions{Library: library})
 	if !diags.HasErrors() {
 		annotateReleasedFiles(m)
+		addLastingRoles(m)
 		adaptHandovers(m)
 		normalizePresets(m)
 	}

@@ -334,7 +334,7 @@ takeover: {retry: 0s}
 name: redisson-fenced
 base: ttl-fencing
 title: Redisson RFencedLock, token checked
-modified-title: Redisson RFencedLock, modified
+modified-title: Redisson RFencedLock
 params: {renewal: checked, hold-count: looping}
 durations: {ttl: 30s, renew: ttl/3}
 sources:
@@ -555,7 +555,7 @@ name: python-etcd3
 base: ttl
 backend: etcd
 title: python-etcd3 Lock (one key, no renewal)
-modified-title: python-etcd3 Lock, modified
+modified-title: python-etcd3 Lock
 params: {service: etcd}
 durations: {ttl: 60s}
 sources:

@@ -87,7 +87,7 @@ caveats:
 name: liquibase
 base: row-lease
 title: Liquibase's lock row, which never expires
-modified-title: Liquibase's lock row, modified
+modified-title: Liquibase's lock row
 keywords: [stuck, deadlock, never released, DATABASECHANGELOGLOCK]
 versions: Liquibase 4.33
 params: {expiry: never, unlock: unchecked}

@@ -164,8 +164,7 @@ func Shown(ctx context.Context, check subject.Check, states int64) (shown *check
 // AddFaultless sets r.Faultless. A shortest counterexample may take a fault although the lock is
 // broken without any, and its reader would blame that fault.
 func AddFaultless(ctx context.Context, check subject.Check, r *report.Report) error {
-	asksAboutOneFault := check.PauseAndDelay() != nil
-	if asksAboutOneFault || check.Asked.Prove || r.IgnoredTimers {
+	if check.Asked.Prove || r.IgnoredTimers {
 		return nil
 	}
 	shown := r.Violation()
@@ -174,7 +173,10 @@ func AddFaultless(ctx context.Context, check subject.Check, r *report.Report) er
 	}
 
 	faultless, answer, err := probe.WithoutFaults(ctx, check)
-	byPreference := append([]string{shown.Name}, check.Properties...)
+	byPreference := []string{shown.Name}
+	if asksAboutOneFault := check.PauseAndDelay() != nil; !asksAboutOneFault {
+		byPreference = append(byPreference, check.Properties...)
+	}
 	if i := slices.IndexFunc(byPreference, answer.Violates); i >= 0 {
 		r.Faultless = faultless.Claim(byPreference[i], true, nil)
 	}

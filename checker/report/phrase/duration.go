@@ -7,7 +7,7 @@ import (
 
 // RoundDuration shortens a duration that is not exact, such as "about 3.333333333s", to
 // milliseconds. It returns any other text unchanged.
-// It is for text from elsewhere; report.Approximate does the same for a value.
+// It is for text that a program reads from JSON. A renderer has the value, and uses report.Approximate.
 func RoundDuration(text string) string {
 	value, inexact := strings.CutPrefix(text, "about ")
 	if !inexact {

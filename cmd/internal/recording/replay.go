@@ -74,6 +74,8 @@ func (r *Recording) replayOn(t *verify.Target, s strictness) (*report.Report, er
 			replayed, err = (&replayer{r, p, s}).replay()
 		}
 		if err == nil && p.Trusts(replayed.Violation()) {
+			// A recording has every setting, and does not say which of them the user gave.
+			replayed.CaveatList = slices.DeleteFunc(replayed.CaveatList, func(c report.Caveat) bool { return c.Kind == report.CaveatIgnored })
 			return replayed, nil
 		}
 		first = cmp.Or(first, err)

@@ -18,6 +18,14 @@ import (
 // Answer returns the clause that follows the verdict: what can go wrong, or from what the
 // lock is safe. It needs only the result of the search.
 func Answer(r *report.Report) string {
+	if AnswerNamesProperties(r) {
+		return "but " + AnswerAfterColon(r)
+	}
+	return AnswerAfterColon(r)
+}
+
+// AnswerAfterColon is the [Answer] without a conjunction.
+func AnswerAfterColon(r *report.Report) string {
 	res := r.Result
 	switch q := r.Violation(); {
 	case q != nil:
@@ -176,13 +184,14 @@ func narrowedQuestion(r *report.Report) string {
 			checked = append(checked, q.Name)
 		}
 	}
-	return "but " + unchecked + ": only " + phrase.And(checked) + " " + prose.Verb(len(checked), "was", "were") + ","
+	return unchecked + ": only " + phrase.And(checked) + " " + prose.Verb(len(checked), "was", "were") + ","
 }
 
 // AnswerNamesProperties reports whether the [Answer] of a SAFE says which properties alone were checked.
 func AnswerNamesProperties(r *report.Report) bool {
-	narrowed := narrowedQuestion(r)
-	return narrowed != "" && strings.HasPrefix(Answer(r), narrowed)
+	isImmune := r.Vacuous == "" && r.Qualifier.Mark == report.NotApplicable
+	statesScope := r.Result.Verdict == checker.Safe && !onlyAvailability(r) && !isImmune
+	return statesScope && narrowedQuestion(r) != ""
 }
 
 // uncheckedData says which kinds of lost data the request's own choice of properties omits, as a
@@ -301,6 +310,9 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 		if r.IgnoredTimers {
 			return "This needs no fault if the model's timers may fire at any time."
 		}
+		if timesOutForever(q.Trace) {
+			return "This needs no fault, because in this check any attempt may time out."
+		}
 		return "This happens without any fault."
 	}
 
@@ -308,6 +320,12 @@ func Cause(r *report.Report, q *checker.PropertyResult) string {
 		return "This run has " + phrase.And(faults) + ". The search without faults did not finish."
 	}
 	return "All it takes is " + phrase.And(faults) + "."
+}
+
+// timesOutForever reports whether a run ends in a loop in which an attempt to acquire the lock times out.
+func timesOutForever(trace *checker.Trace) bool {
+	timesOut := func(step checker.Step) bool { return slices.Contains(step.Roles, "attempt-timeout") }
+	return trace.Loop != nil && slices.ContainsFunc(trace.Steps[*trace.Loop:], timesOut)
 }
 
 // faultsInTrace names and counts the faults of a trace, in the order in which they first occur.
@@ -336,23 +354,26 @@ func faultsInTrace(r *report.Report, trace *checker.Trace) (names []string) {
 	return append(names, lasting...)
 }
 
-// lastingFaults names the library's rules in which an untimed check loses or delays all renewals in one step.
-var lastingFaults = map[string]string{
-	"HoldUpKeepAlives": "delaying a client's keep-alives for a whole session",
-	"LoseKeepAlives":   "losing a client's keep-alives for a whole session",
-	"LoseSession":      "losing a client's heartbeats for a whole session",
-	"LoseHeartbeat":    "losing a client's heartbeats for a whole lease",
-	"LoseRenewal":      "losing a client's renewals until its lease ends",
-}
-
 // lastingFault names the fault at index i of a trace, if it lasts until a lease or session expires.
 // A lock that survives one lost renewal would otherwise seem to fail after it.
 func lastingFault(r *report.Report, trace *checker.Trace, i int) string {
 	expires := func(step checker.Step) bool { return slices.Contains(step.Roles, "expire") }
-	if r.Config.Timing != "any" || trace.Steps[i].Fault == "" || !slices.ContainsFunc(trace.Steps[i:], expires) {
+	if r.Config.Timing == "bounded" || trace.Steps[i].Fault == "" || !slices.ContainsFunc(trace.Steps[i:], expires) {
 		return ""
 	}
-	return lastingFaults[trace.Steps[i].Rule]
+
+	step := &trace.Steps[i]
+	verb := "losing"
+	if step.Fault == "delay" {
+		verb = "delaying"
+	}
+	switch {
+	case slices.Contains(step.Roles, "all-keep-alives"):
+		return verb + " a client's keep-alives for a whole session"
+	case slices.Contains(step.Roles, "all-renewals"):
+		return verb + " a client's renewals until its lease ends"
+	}
+	return ""
 }
 
 // Promise says what a SAFE guarantees, and warns of what a reader might wrongly infer from it.
@@ -409,7 +430,8 @@ func ModelName(m report.Model) string { return strings.Join(nonEmpty(m.Name, m.T
 
 // Searched says in one line on which model, and at which size, a SAFE was checked.
 func Searched(r *report.Report) string {
-	text := cmp.Or(CheckedModel(r).Title, r.Model.Name) + ": every order of events"
+	model := CheckedModel(r)
+	text := cmp.Or(model.Title, model.Name) + ": every order of events"
 	if sizes := checkedSizes(r); len(sizes) > 0 {
 		text += " for " + phrase.And(sizes)
 	}

@@ -1,6 +1,7 @@
 package describe
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -38,17 +39,23 @@ func CellArguments(c *report.MatrixCell) string {
 	return Spell(c.Check.Report, c.Command)
 }
 
-// CheckedModel returns the model of a report. If the request adds fencing, its title says so.
+// CheckedModel returns the model of a report. If the request adds fencing, it says so.
 func CheckedModel(r *report.Report) report.Model {
 	model := r.Model
-	product, modified := strings.CutSuffix(model.Title, ", modified")
 	changed := r.Config.Changed.Params
+	addsFencing := slices.Contains(changed, r.Config.Fencing)
+	changesGuard := slices.ContainsFunc(changed, func(s report.ChangedSetting) bool { return s.Flag == "guard" })
 	switch {
-	case model.Title == "" || strings.Contains(model.Title, "fencing") || !slices.Contains(changed, r.Config.Fencing):
-	case modified && len(changed) > 1:
-		model.Title = product + " with fencing, modified"
+	case !r.Library && addsFencing: // a user's title may say that the lock has none
+		model.Name += " with fencing"
+		model.Title = ""
+	case !r.Library && changesGuard:
+		model.Title = ""
+	case !addsFencing:
+	case model.Product != "" && len(changed) > 1:
+		model.Title = model.Product + " with fencing, modified"
 	default:
-		model.Title = product + " with fencing"
+		model.Title = cmp.Or(model.Product, model.Title) + " with fencing"
 	}
 	return model
 }

@@ -118,9 +118,17 @@ func StuckState(r *report.Report, q *checker.PropertyResult) string {
 	}
 	var fields []string
 	for _, v := range state.Vars {
-		fields = append(fields, v.Path+"="+v.Value)
+		if !slices.Contains(shown.Start.Vars, v) {
+			fields = append(fields, v.Path+"="+v.Value)
+		}
 	}
-	return strings.Join(fields, ", ")
+	switch len(fields) {
+	case 0:
+		return "the start state"
+	case len(state.Vars):
+		return strings.Join(fields, ", ")
+	}
+	return strings.Join(fields, ", ") + "; the rest as at the start"
 }
 
 // Falsified returns a text like "!stale is false: stale = true".

@@ -23,7 +23,7 @@ const MaxSize = 1_000_000
 // details in collapsed sections.
 func Result(w io.Writer, r *report.Report) error {
 	m := &document{r: r, q: scene.Shown(r)}
-	answer := strings.TrimPrefix(describe.Answer(r), "but ") // it cannot follow a colon
+	answer := describe.AnswerAfterColon(r)
 	m.paragraph("### " + describe.Verdict(r) + ": " + Escape(prose.Clip(answer)))
 	m.opening()
 	m.paragraph("**" + Escape(describe.ModelName(describe.CheckedModel(r))) + "**")

@@ -4,7 +4,6 @@ import (
 	"fmt"
 	"slices"
 	"strconv"
-	"strings"
 
 	"lockcheck/checker"
 )
@@ -23,7 +22,7 @@ func (s *Scene) comparison(step *Step) string {
 	for _, w := range s.writes() {
 		switch {
 		case w.Step != step.Index || w.Token == "":
-		case !w.Accepted && strings.Contains(step.Say, " receives "): // one rule for both outcomes
+		case !w.Accepted && !step.rejects: // one rule for both outcomes
 			return w.Reason + ", so it is rejected"
 		case !w.Accepted:
 			return w.Reason

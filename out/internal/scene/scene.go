@@ -31,6 +31,7 @@ type Scene struct {
 	Cause    *Cause
 	Herd     []int // if the violation is a herd, the steps that set its watches
 	Belief   *Belief
+	Library  bool // its model is built in, so it is known which steps matter
 	GoModel  bool // its steps have no roles, and it has no messages
 
 	counterexample *checker.Trace // Trace without the steps after the violation
@@ -61,6 +62,10 @@ type Step struct {
 	Key      bool // it is a turning point
 	Cause    bool // the outcome depends on it
 	Idle     bool // the outcome is the same without it
+
+	Highlighted bool   // it sets the checked variant apart
+	Remark      string // says how, or is empty
+	rejects     bool   // its rule only rejects a write, so its sentence says that
 }
 
 // Counterexample returns the violated property to show. It returns nil if there
@@ -86,7 +91,7 @@ func Shown(r *report.Report) *checker.PropertyResult {
 // New builds the scene of a property's trace.
 func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	t := q.Trace
-	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), GoModel: r.GoModel, counterexample: t}
+	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), Library: r.Library, GoModel: r.GoModel, counterexample: t}
 	s.writes = sync.OnceValue(func() []Write { return WriteLogOf(r, t).Writes })
 	switch {
 	case q.Kind == report.Cover:
@@ -133,10 +138,39 @@ func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	s.addBeliefs()
 	s.addKeys(r)
 	s.addQueues(r.Queue)
-	if q.Name == "no-herd" && s.Outcome == Violation && len(s.Steps) > 0 {
+	s.markSteps(r)
+	if s.endsInHerd() {
 		s.blameWatches()
 	}
 	return s
+}
+
+// markSteps copies to the steps what a report knows of their rules.
+func (s *Scene) markSteps(r *report.Report) {
+	for i, instance := range s.Trace.Instances {
+		s.Steps[i].rejects = slices.Contains(r.Roles["reject"], instance.Rule)
+	}
+	for _, highlight := range r.Highlights {
+		for i, instance := range slices.Backward(s.Trace.Instances) {
+			if slices.Contains(highlight.Rules, instance.Rule) && (!highlight.IfHarmful || s.isHarmful(&s.Steps[i])) {
+				s.Steps[i].Highlighted = true
+				s.Steps[i].Remark = highlight.Remark
+				break
+			}
+		}
+	}
+}
+
+// isHarmful reports whether a step is the outcome, takes the lock from another client, or lets a client
+// act without it.
+func (s *Scene) isHarmful(step *Step) bool {
+	before, after := step.Index-1, step.Index
+	return step.Final || slices.ContainsFunc(s.Belief.Clients, func(client string) bool {
+		isOwnStep := slices.ContainsFunc(step.Args, func(a checker.Arg) bool { return a.Value == client })
+		losesLock := s.Belief.Holds[before][client] && !s.Belief.Holds[after][client]
+		turnsStale := s.Belief.Mark(client, before) != Stale && s.Belief.Mark(client, after) == Stale
+		return losesLock && !isOwnStep || turnsStale
+	})
 }
 
 // hasTwoHolders reports whether a client that has lost the lock overwrites a newer

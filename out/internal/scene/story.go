@@ -71,7 +71,7 @@ func (s *Scene) InShort() string {
 	for i := range t.Steps {
 		step := &s.Steps[i]
 		turns := slices.Contains(points, i) && (s.Herd == nil || step.Key)
-		if turns || s.explainsWakeUp(step) || s.sendsEarly(step) {
+		if turns || step.Highlighted || s.explainsWakeUp(step) || s.sendsEarly(step) {
 			indices = append(indices, i)
 		}
 	}
@@ -137,7 +137,7 @@ func FaultCount(t *checker.Trace) string {
 	return fmt.Sprintf("with %s: %s", prose.Plural(total, "fault"), strings.Join(kinds, ", "))
 }
 
-// Outline returns the n most important steps, in order: the last step, then
+// Outline returns the n most important steps, in order: the last step, then highlighted steps,
 // faults, other turning points, the direct effects of faults, a client starting
 // or resuming its work, and the steps that led to the outcome. Among equals,
 // later steps win. Of a step that keeps repeating, only the first counts.
@@ -148,12 +148,13 @@ func (s *Scene) Outline(n int) []*Step {
 	}
 	repeats := s.Repeats()
 	rank := func(step *Step) int {
-		if repeats[step.Index-1] == 0 && !step.Final && s.Trace.Loop == nil {
+		if repeats[step.Index-1] == 0 && !step.Final && !step.Highlighted && s.Trace.Loop == nil {
 			return math.MaxInt
 		}
 		return slices.Index([]bool{
 			step.Index == len(s.Steps) || step.Final,
 			StartsLoop(s.Trace, step.Index) || s.starves(step),
+			step.Highlighted,
 			step.Key && step.Fault != "",
 			step.Key || s.sendsEarly(step),
 			s.explainsWakeUp(step),

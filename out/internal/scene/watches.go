@@ -35,7 +35,7 @@ func (s *Scene) watches(step *Step, separator string) (text string) {
 		before, after := s.watched(c, step.Index-1), s.watched(c, step.Index)
 		switch {
 		case after == "" || after == before:
-		case strings.HasPrefix(step.Say, c+" watches ") && slices.Contains(s.Belief.Clients, after):
+		case slices.Contains(step.Roles, "watch") && slices.Contains(s.Belief.Clients, after):
 			text += " (" + after + "'s)" // the sentence lacks only the owner of the entry
 		default:
 			text += separator + c + " now watches " + after
@@ -53,6 +53,17 @@ func (s *Scene) explainsWakeUp(step *Step) bool {
 		return false
 	}
 	return slices.ContainsFunc(s.Steps[step.Index-1:], func(later Step) bool { return s.Woken(&later) != nil })
+}
+
+// endsInHerd reports whether the violation is a step that wakes several waiters. If it also leaves a
+// client with a stale belief, that is the likelier harm.
+func (s *Scene) endsInHerd() bool {
+	last := len(s.Steps)
+	if s.Outcome != Violation || last == 0 {
+		return false
+	}
+	isStale := func(client string) bool { return s.Belief.Mark(client, last) == Stale }
+	return len(s.Woken(&s.Steps[last-1])) > 1 && !slices.ContainsFunc(s.Belief.Clients, isStale)
 }
 
 // blameWatches makes the watches that the last step fires its cause. The holder's write precedes

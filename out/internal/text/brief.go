@@ -23,6 +23,32 @@ const (
 // moreHint tells the reader of a brief result how to get the long one.
 const moreHint = "add --brief=false for the long result"
 
+// withFaultlessRun returns r with its run that needs no fault, if it has one, since the reader would
+// blame the fault of the shortest. A fix holds under all the check's faults, so it repairs that run too.
+func withFaultlessRun(r *report.Report) *report.Report {
+	run := r.FaultlessRun
+	if run == nil {
+		return r
+	}
+	shown := *r
+	shown.Result = new(*r.Result)
+	shown.Result.Properties = slices.Clone(r.Result.Properties)
+	violation := shown.Violation()
+	violation.Trace = run.Violation().Trace
+	violation.Depth = run.Violation().Depth
+	violation.FoundWith = ""
+
+	// These describe the run.
+	shown.Faultless = report.Claim{}
+	shown.Command = run.Command
+	shown.Pace, shown.Timers = run.Pace, run.Timers
+	shown.Notes, shown.Background = run.Notes, run.Background
+	shown.Downtime = nil
+	doubtsFault := func(c report.Caveat) bool { return c.Kind == report.CaveatApproximate && !c.IsWarning() }
+	shown.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), doubtsFault)
+	return &shown
+}
+
 // briefVerdict writes the answer and tells the trace as a numbered story.
 func (p *printer) briefVerdict(r *report.Report) {
 	p.answer(r)
@@ -57,6 +83,9 @@ func (p *printer) briefDetails(r *report.Report) {
 		p.safeSentences(r)
 	} else {
 		rows += briefRows
+	}
+	if !r.Library && r.Violation() != nil { // its whole run may have filled the screen
+		rows = max(rows, p.rows()+briefDetails)
 	}
 	var blocks []block
 	blocks = append(blocks, p.block(map[bool]int{true: optional, false: always}[r.Result.Verdict == checker.Safe], (*printer).blank))

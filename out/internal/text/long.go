@@ -32,6 +32,10 @@ func (p *printer) longDetails(r *report.Report) {
 		p.searchDetails(r, stated)
 	}
 	p.facts(describe.Facts{}.With("Note", describe.Notes(r)...).Without(stated))
+	if r.FaultlessRun != nil {
+		p.section("Without any fault")
+		p.run(r.FaultlessRun, scene.Shown(r.FaultlessRun))
+	}
 }
 
 // longAnswer writes all that a brief result may say below its steps, and returns the facts among that.

@@ -12,11 +12,11 @@ import (
 // story writes the key steps of a run. Steps can wrap, so it tries ever fewer of them until the
 // whole output fits within maxRows.
 //
-// A short run of a Go model is written whole, because nothing says which of its steps matter.
+// A short run of a user's model is written whole, because nothing says which of its steps matter.
 func (p *printer) story(s *scene.Scene, maxRows int) {
-	const shortGoRun = 30 // steps
+	const shortRun = 30 // steps
 	p.blank()
-	if s.GoModel && len(s.Steps) <= shortGoRun {
+	if !s.Library && len(s.Steps) <= shortRun {
 		p.storySteps(s, s.Outline(len(s.Steps)))
 		return
 	}
@@ -57,6 +57,9 @@ func (p *printer) storySteps(s *scene.Scene, steps []*scene.Step) {
 		}
 
 		text := s.Caption(step)
+		if step.Remark != "" {
+			text += " (" + step.Remark + ")"
+		}
 		if times := occurrences[step.Index-1]; abridged && times > 1 {
 			text += fmt.Sprintf(" (first of %d times)", times)
 		}

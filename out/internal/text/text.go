@@ -41,7 +41,7 @@ func (p *printer) result(r *report.Report) {
 
 func (p *printer) verdict(r *report.Report) {
 	if p.opt.Brief {
-		p.briefVerdict(r)
+		p.briefVerdict(withFaultlessRun(r))
 		return
 	}
 	p.answer(r)
@@ -58,7 +58,7 @@ func (p *printer) details(r *report.Report) {
 	switch {
 	case nextIsOutOfRange: // the verdict has said so
 	case p.opt.Brief:
-		p.briefDetails(r)
+		p.briefDetails(withFaultlessRun(r))
 	default:
 		p.longDetails(r)
 	}

@@ -94,7 +94,8 @@ func modelInfo(p *subject.Config) report.Model {
 	case entry.Title != "" && matchesEntry(p):
 		info.Title = entry.Title
 	case entry.Base != "":
-		info.Title = cmp.Or(entry.ModifiedTitle, entry.Title+", modified")
+		info.Product = cmp.Or(entry.ModifiedTitle, entry.Title)
+		info.Title = info.Product + ", modified"
 	}
 	return info
 }

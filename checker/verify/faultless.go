@@ -1,0 +1,45 @@
+package verify
+
+import (
+	"context"
+
+	"lockcheck/checker/internal/advice"
+	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
+	"lockcheck/checker/report"
+)
+
+// addFaultless sets r.Faultless and, if the violation that is shown needs no fault, r.FaultlessRun.
+func addFaultless(ctx context.Context, check subject.Check, r *report.Report) error {
+	if r.FaultlessRun != nil {
+		return nil
+	}
+	if err := advice.AddFaultless(ctx, check, r); err != nil || !r.Faultless.Violated {
+		return err
+	}
+	property := r.Violation().Name
+	wantsShortest := r.AllShortest || r.Next > 0
+	if r.Faultless.Property != property || wantsShortest {
+		return nil
+	}
+
+	// The command selects the property only if it would otherwise show another.
+	for _, selected := range [][]string{nil, {property}} {
+		change := subject.WithFaults(check.Config, "none")
+		change.Task = "--faults none"
+		change.Properties = selected
+		faultless, err := planOf(check).with(change)
+		if err != nil {
+			return nil
+		}
+		run, err := faultless.check(ctx, within(Limits{MaxStates: quickStates, Headline: true, Workers: check.Asked.Workers}), true)
+		if err != nil {
+			return probe.Bug(err)
+		}
+		if shown := run.Violation(); shown != nil && shown.Name == property {
+			r.FaultlessRun = run
+			break
+		}
+	}
+	return nil
+}
