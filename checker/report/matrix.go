@@ -107,6 +107,8 @@ type MatrixCell struct {
 	Upheld    string           // for a baseline: the properties of a user's model that hold, one on each line
 	Broken    string           // for a baseline: the most severe property that it upholds and the cell violates
 
+	Contrasted bool // a [Contrast] states the condition of its verdict
+
 	Check *Compared // has the counterexample of Property; it may be nil
 }
 

@@ -7,6 +7,7 @@ package request
 
 import (
 	"io"
+	"slices"
 	"time"
 
 	"lockcheck/checker"
@@ -53,6 +54,8 @@ type Request struct {
 	// length per hold. Delay does the same for one message. They add to Faults, which
 	// then means none if it is empty.
 	Pause, Delay string
+	// ClockJump does the same for one jump of a clock by at most that much.
+	ClockJump string
 	// Outage requires that the holder keeps the lock through an outage of the store of
 	// that length, and MaxFailover that a waiting client takes over from a dead holder
 	// within it. With either, and neither timing, faults nor properties, safety is
@@ -144,6 +147,29 @@ type Progress struct {
 	Known string
 	// Hint names a faster way to an answer, or is empty.
 	Hint string
+}
+
+// A SizedFault is a field of a request that asks for one fault of at most some size. Its flag is the kind.
+type SizedFault struct {
+	Kind string
+	Size *string // empty if the request does not give it
+}
+
+// SizedFaults returns the fields Pause, Delay and ClockJump.
+func SizedFaults(r *Request) []SizedFault {
+	return []SizedFault{{"pause", &r.Pause}, {"delay", &r.Delay}, {"clock-jump", &r.ClockJump}}
+}
+
+// HasSizedFault reports whether a request gives one of its [SizedFaults], which makes it timed.
+func HasSizedFault(r *Request) bool {
+	return slices.ContainsFunc(SizedFaults(r), func(f SizedFault) bool { return *f.Size != "" })
+}
+
+// DropSizedFaults clears the [SizedFaults] of a request.
+func DropSizedFaults(r *Request) {
+	for _, f := range SizedFaults(r) {
+		*f.Size = ""
+	}
 }
 
 // HasRequirements reports whether the request sets Outage or MaxFailover.

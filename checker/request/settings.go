@@ -94,6 +94,10 @@ var Settings = []*Setting{
 		Flag: "delay", Key: "delay", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.Delay },
 		Help: "check with the durations and one message delayed by at most this `DURATION`", Want: wantLength,
 	},
+	{
+		Flag: "clock-jump", Key: "clock-jump", Commands: single | Table, Scope: Resolved, field: func(r *Request) any { return &r.ClockJump },
+		Help: "check with the durations and one clock jump of at most this `DURATION`", Want: wantLength,
+	},
 	{Scope: Result, field: func(r *Request) any { return &r.LoopOptions }},
 	{
 		Flag: "outage", Key: "outage", Commands: Check | Graph | Threshold | Table, Scope: Result, field: func(r *Request) any { return &r.Outage },

@@ -128,7 +128,7 @@ func (s *Setting) Values(r *Request) (values []string) {
 // Command returns the arguments of "lockcheck check" that make this request about
 // a protocol or file. It leaves out resources, such as workers and the timeout.
 func (r Request) Command(target string) string {
-	if r.Pause+r.Delay != "" { // leave out what is implied
+	if HasSizedFault(&r) { // leave out what is implied
 		r.Timed, r.Untimed = false, false
 	} else if r.Faults == "default" && !r.HasRequirements() {
 		r.Faults = ""

@@ -8,6 +8,7 @@ import (
 	"lockcheck/checker/internal/advice/proof"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/model/murphi"
 )
 
@@ -79,7 +80,7 @@ func (p *Plan) smallerRequests(req Request) (all []Request) {
 		all = append(all, smaller)
 	}
 
-	flagAddsFault := req.Pause != "" || req.Delay != "" // --faults cannot remove that one
+	flagAddsFault := request.HasSizedFault(&req) // --faults cannot remove that one
 	if len(p.Settings.Faults) > 1 && !flagAddsFault {
 		req.Faults = p.singleFaults()[0]
 		all = append(all, req)

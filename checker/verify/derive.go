@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 	"lockcheck/checker/timed"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -109,7 +110,7 @@ func (p *Plan) changedRequest(change subject.Change) (Request, error) {
 	if change.Timed || change.Untimed {
 		req.Timed = change.Timed
 		req.Untimed = change.Untimed && p.Target.TimedByDefault()
-		req.Pause, req.Delay = "", ""
+		request.DropSizedFaults(&req)
 		req.Deadlock = nil
 		req.Limits = Limits{MaxStates: req.MaxStates, MaxDepth: req.MaxDepth, Memory: req.Memory, Timeout: req.Timeout}
 	}
@@ -384,14 +385,18 @@ func (r runner) CommandWith(params map[string]string, properties ...string) stri
 		req.NoFencing = false
 	}
 
-	// --pause sets --max-pause, and a command may not have both. The same goes for --delay.
-	for kind, length := range map[string]*string{"pause": &req.Pause, "delay": &req.Delay} {
-		if *length == "" {
+	// --pause sets --max-pause, and a command may not have both. The same goes for the other sizes.
+	for _, fault := range request.SizedFaults(&req) {
+		if *fault.Size == "" {
 			continue
 		}
-		flag := subject.BoundFlag(r.Model, kind)
-		*length = cmp.Or(req.Params[flag], *length)
-		delete(req.Params, flag)
+		given := *fault.Size
+		for _, flag := range subject.SizeFlags(r.Model, fault.Kind) {
+			if size := req.Params[flag]; size != "" && size != given {
+				*fault.Size = size
+			}
+			delete(req.Params, flag)
+		}
 	}
 	return r.commandFor(req)
 }

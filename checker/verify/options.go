@@ -88,7 +88,7 @@ func (t *Target) Resolve(req Request) (Request, error) {
 // normalizeLengths rewrites the lengths of faults and requirements, such as PT45S, in Go's syntax.
 // It leaves an invalid one for the plan to report.
 func normalizeLengths(req *Request) {
-	for _, length := range []*string{&req.Pause, &req.Delay, &req.Outage, &req.MaxFailover} {
+	for _, length := range []*string{&req.Pause, &req.Delay, &req.ClockJump, &req.Outage, &req.MaxFailover} {
 		if text, err := options.Duration(*length, ""); err == nil {
 			*length = text
 		}

@@ -82,7 +82,9 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	if res.Limit != nil && res.Limit.Kind == checker.LimitBudget {
 		r.DecideWith = "--property all"
 	}
-	caveat.Apply(ctx, p.config(), r)
+	config := p.config()
+	config.HarmlessJump = p.jumpIsHarmless(ctx, res)
+	caveat.Apply(ctx, config, r)
 	for _, q := range res.Properties {
 		p.offerTimers(r, q.Trace)
 	}
@@ -110,9 +112,10 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	if remark := p.remark(); remark != "" && res.Verdict != checker.Incomplete {
 		r.Notes = append(r.Notes, remark)
 
-		// Other faults qualify a SAFE, but only distract from a run that needs none of them.
+		// Other faults qualify a SAFE, but distract from a run that needs none of them, if the user chose its faults.
 		suggested := p.Target.entry().RemarkSuggests
-		if suggested != nil && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves) {
+		choseFaults := p.Request.Faults != "" || p.Request.Timed
+		if suggested != nil && choseFaults && r.Violation() != nil && !slices.ContainsFunc(suggested, r.Involves) {
 			r.Background = append(r.Background, remark)
 		}
 	}

@@ -10,6 +10,7 @@ import (
 	"lockcheck/checker/internal/advice/caveat"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/model/murphi"
+	"lockcheck/model/murphi/syntax"
 )
 
 // Pause checks with the model's durations and one pause of at most d per hold.
@@ -22,12 +23,17 @@ func Delay(d time.Duration) Option {
 	return func(r *Request) { r.Delay = d.String() }
 }
 
+// ClockJump checks with the model's durations and one clock jump of at most d.
+func ClockJump(d time.Duration) Option {
+	return func(r *Request) { r.ClockJump = d.String() }
+}
+
 // Fencing makes storage check the protocol's fencing tokens.
 func Fencing() Option {
 	return func(r *Request) { r.Fencing = true }
 }
 
-// applySingleFaults adds the request's Pause and Delay to the faults and params: --pause 20s stands
+// applySingleFaults adds the request's Pause, Delay and ClockJump to the faults and params: --pause 20s stands
 // for one pause, and --max-pause 20s. They replace the default faults, but add to listed ones.
 func (p *Plan) applySingleFaults(faults *murphi.FaultSet, params map[string]string) error {
 	singles := subject.SingleFaults(&p.Request)
@@ -39,30 +45,44 @@ func (p *Plan) applySingleFaults(faults *murphi.FaultSet, params map[string]stri
 		if err := p.validateSingleFault(single.Kind, single.Length, *faults); err != nil {
 			return &RequestError{single.Kind, single.Length, err}
 		}
-		params[subject.BoundFlag(p.Model, single.Kind)] = single.Length
+		for _, flag := range subject.SizeFlags(p.Model, single.Kind) {
+			params[flag] = single.Length
+		}
 		*faults = subject.WithOne(p.Model, *faults, single.Kind)
 	}
 	return nil
 }
 
-// validateSingleFault checks --pause or --delay against the model and the rest of the request.
+// validateSingleFault checks a flag such as --pause against the model and the rest of the request.
 func (p *Plan) validateSingleFault(kind, length string, faults murphi.FaultSet) error {
-	flag := subject.BoundFlag(p.Model, kind)
+	flags := subject.SizeFlags(p.Model, kind)
 	durations := murphi.Durations(p.Model)
-	i := slices.IndexFunc(durations, func(d murphi.DurationInfo) bool { return d.Flag == flag })
-	switch {
-	case i < 0:
+	declared := slices.IndexFunc(durations, func(d murphi.DurationInfo) bool { return slices.Contains(flags, d.Flag) })
+	if declared < 0 && !p.ignoresClocks(kind) {
 		return p.missingBound(kind, length)
-	case p.Request.Params[flag] != "":
-		return fmt.Errorf("--%s sets --%s; give only one of them", kind, flag)
-	case slices.Contains(faults.List, murphi.FaultBudget{Kind: kind, Max: 0}):
+	}
+	for _, flag := range flags {
+		if p.Request.Params[flag] != "" {
+			return fmt.Errorf("--%s sets --%s; give only one of them", kind, flag)
+		}
+	}
+	if slices.Contains(faults.List, murphi.FaultBudget{Kind: kind, Max: 0}) {
 		return fmt.Errorf("--%s contradicts --faults %[1]s=0", kind)
 	}
 
-	bound := durations[i]
+	bound := murphi.DurationInfo{Dimension: murphi.TimeSpan, Ann: new(syntax.DurationAnn)}
+	if declared >= 0 {
+		bound = durations[declared]
+	}
 	bound.Flag = kind // so that an error names the flag that the user gave
 	_, err := bound.Parse(length)
 	return err
+}
+
+// ignoresClocks reports whether a fault is a clock jump, and needs no bound because the lock's expiry
+// is immune to it.
+func (p *Plan) ignoresClocks(kind string) bool {
+	return kind == subject.ClockJump && p.Target.Exempts(kind)
 }
 
 // fenced is [Plan.Fenced] for a plan that has no Settings yet. It reports whether the requested

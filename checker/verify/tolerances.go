@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/internal/advice/recommend"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
+	"lockcheck/checker/request"
 )
 
 // Tolerances finds what the durations of a timed plan survive: the longest pause,
@@ -50,7 +51,7 @@ func (p *Plan) AdvisedTolerances(ctx context.Context) (*report.Tolerances, error
 	defer cancel()
 
 	// Tolerances are always timed, but a check with the same flags may not be.
-	checkIsTimed := p.Request.Pause != "" || p.Request.Delay != "" || p.Target.TimedByDefault()
+	checkIsTimed := request.HasSizedFault(&p.Request) || p.Target.TimedByDefault()
 	check, checkErr := p.with(subject.Change{Untimed: !checkIsTimed})
 
 	var tolerances *report.Tolerances

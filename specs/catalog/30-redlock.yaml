@@ -22,7 +22,7 @@ recipe: version-check
 replacement:
   title: use etcd or ZooKeeper with fencing. For data in PostgreSQL, lock in the job's own transaction
   recipe: pg-advisory
-remark: "A clock jump can give two holders: `check redlock-clock-jump`."
+remark: "A clock jump can give two holders: `check redlock --clock-jump 1m`."
 remark-suggests: [clock-jump]
 assumes: {that: the work finishes within the lease, unless: {hold: overruns}, untimed: true}
 caveats:

@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
@@ -53,8 +54,8 @@ func (b *Batch) validate(j *job, c *suite.Check) suite.ErrorList {
 		return suite.ErrorList{locate(c, err)}
 	}
 	for _, s := range c.Settings {
-		if s.Section == "" && s.Name == "timing" && !c.Request.Timed && c.Request.Pause+c.Request.Delay != "" {
-			return suite.ErrorList{errorAt(s.At, "pause and delay make a timed check; omit timing: any")}
+		if s.Section == "" && s.Name == "timing" && !c.Request.Timed && request.HasSizedFault(&c.Request) {
+			return suite.ErrorList{errorAt(s.At, "pause, delay and clock-jump make a timed check; omit timing: any")}
 		}
 	}
 	if errs := validateNames(c, t); errs != nil {

@@ -38,7 +38,8 @@ func (c *column) changesDesign() bool {
 	return false
 }
 
-// contrast returns a declared contrast for a row, if one of its faults breaks that lock.
+// contrast returns a declared contrast for a row, if one of its faults breaks that lock. It marks the
+// cells whose condition it states.
 func (t *Table) contrast(r *row, declared specs.Contrast) (contrast report.Contrast, applies bool) {
 	contrast.Text = declared.Text
 	for _, fault := range declared.Faults {
@@ -46,14 +47,16 @@ func (t *Table) contrast(r *row, declared specs.Contrast) (contrast report.Contr
 			continue
 		}
 		if declared.Beside == "" {
-			return contrast, true
+			r.Cell(fault).Contrasted = true
+			applies = true
+			continue
 		}
 		contrast.Covers = t.caveatOfSafe(declared.Beside, fault)
 		if contrast.Covers != "" {
 			return contrast, true
 		}
 	}
-	return contrast, false
+	return contrast, applies
 }
 
 // caveatOfSafe returns the catalogue's caveat on a fault, if a protocol's cell is SAFE with it, or else "".

@@ -20,6 +20,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 	"lockcheck/specs"
@@ -378,12 +379,16 @@ func (t *Table) cell(target *column, params map[string]string, faults string) *c
 	}
 	c := &cell{request: t.check(target, params)}
 	req := &c.request.Request
-	req.Faults, req.Pause, req.Delay = faults, lengthIn(faults, target, "pause", req.Pause), lengthIn(faults, target, "delay", req.Delay)
+	req.Faults = faults
+	for _, fault := range request.SizedFaults(req) {
+		*fault.Size = lengthIn(faults, target, fault.Kind, *fault.Size)
+	}
 	req.Headline, req.Quick = true, len(req.Properties) == 0
 	req.HarmStates = t.harmStates()
 	if !target.hasDurations() {
-		c.anyLength = req.Pause+req.Delay != ""
-		req.Timed, req.Pause, req.Delay = false, "", ""
+		c.anyLength = request.HasSizedFault(req)
+		req.Timed = false
+		request.DropSizedFaults(req)
 		if c.anyLength {
 			req.Faults = unlimited(faults)
 		}

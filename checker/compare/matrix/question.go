@@ -12,6 +12,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 )
 
@@ -198,8 +199,7 @@ func (c *cell) withUnlimitedPauses() suite.Check {
 	check.Request.Faults = strings.Join(kinds, ",")
 	check.Request.Timed = false
 	check.Request.Untimed = true
-	check.Request.Pause = ""
-	check.Request.Delay = ""
+	request.DropSizedFaults(&check.Request)
 	check.Request.First = true // any violation leaves the gaps open
 	return check
 }

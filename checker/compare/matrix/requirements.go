@@ -7,6 +7,7 @@ import (
 
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 )
 
 // Requirements returns a suite that checks each protocol against the request's Outage and
@@ -52,7 +53,7 @@ func (t *Table) requirementCheck(target *column) (suite.Check, error) {
 	check.ListedFaults = t.req.Faults != "" && !leavesKindsToModel(t.req.Faults)
 
 	// Gaps concern safety, so they do not count in a request that asks only about availability.
-	asksAboutSafety := t.req.Timed || t.req.Faults != "" || t.req.Pause != "" || t.req.Delay != ""
+	asksAboutSafety := t.req.Timed || t.req.Faults != "" || request.HasSizedFault(&t.req.Request)
 	if asksAboutSafety {
 		check.Uncovered = notModelled(texts(t.gaps(target, plan)))
 	}

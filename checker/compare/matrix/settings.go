@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
@@ -29,16 +30,20 @@ func listsFault(faults, kind string) bool {
 // leavesKindsToModel reports whether a value of --faults is a keyword whose kinds depend on the model.
 func leavesKindsToModel(faults string) bool { return faults == "all" || faults == "default" }
 
-// addSingleFaults turns --pause and --delay into faults of the table. Each means one such fault
+// addSingleFaults turns --pause, --delay and --clock-jump into faults of the table. Each means one such fault
 // of at most that length, which takes a timed check.
 func (t *Table) addSingleFaults() {
-	for _, fault := range []struct{ kind, length string }{{"pause", t.req.Pause}, {"delay", t.req.Delay}} {
-		if fault.length == "" {
+	for _, fault := range request.SizedFaults(&t.req.Request) {
+		if *fault.Size == "" {
 			continue
 		}
 		t.req.Timed = true
-		t.req.Faults = withOneFault(t.req.Faults, fault.kind)
-		t.Notes = append(t.Notes, fmt.Sprintf("Timed: a %s lasts at most %s.", fault.kind, fault.length))
+		t.req.Faults = withOneFault(t.req.Faults, fault.Kind)
+		bounded := "a " + fault.Kind + " lasts"
+		if fault.Kind == "clock-jump" {
+			bounded = "a clock jumps by"
+		}
+		t.Notes = append(t.Notes, fmt.Sprintf("Timed: %s at most %s.", bounded, *fault.Size))
 	}
 }
 
@@ -55,7 +60,7 @@ func withOneFault(faults, kind string) string {
 	return strings.Join(items, ",")
 }
 
-// lengthIn returns length, the value of --pause or --delay, if a cell's faults include that kind.
+// lengthIn returns length, the value of a flag such as --pause, if a cell's faults include that kind.
 // Otherwise it returns "", because the flag would add its fault to the cell.
 func lengthIn(faults string, target *column, kind, length string) string {
 	implied := leavesKindsToModel(faults) && slices.Contains(target.FaultKinds(), kind)

@@ -174,7 +174,7 @@ func AddFaultless(ctx context.Context, check subject.Check, r *report.Report) er
 
 	faultless, answer, err := probe.WithoutFaults(ctx, check)
 	byPreference := []string{shown.Name}
-	if asksAboutOneFault := check.PauseAndDelay() != nil; !asksAboutOneFault {
+	if asksAboutOneFault := check.SingleFaults() != nil; !asksAboutOneFault {
 		byPreference = append(byPreference, check.Properties...)
 	}
 	if i := slices.IndexFunc(byPreference, answer.Violates); i >= 0 {

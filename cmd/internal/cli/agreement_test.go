@@ -104,7 +104,7 @@ func agreed() []*request.Setting {
 func choices(t *testing.T, target *verify.Target, dir string) map[string][]string {
 	m := target.Peek()
 	all := map[string][]string{
-		"pause": {"1s", "10m"}, "delay": {"1s", "10m"}, "outage": {"1s", "10m"}, "max-failover": {"1s", "10m"},
+		"pause": {"1s", "10m"}, "delay": {"1s", "10m"}, "clock-jump": {"1s", "10m"}, "outage": {"1s", "10m"}, "max-failover": {"1s", "10m"},
 		"faults": slices.Concat([]string{"none", "default"}, m.FaultKinds()), "invariant": {"1 = 2"},
 		"property": {"all", "no-stale-write", "no-deadlock"}, "max-states": {"5"}, "max-depth": {"2"}, "variant": {"short"},
 	}

@@ -29,14 +29,7 @@ func (a *app) checkCommand() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "check PROTOCOL|FILE",
 		Short: "Check a protocol, a product or your own Murphi model",
-		Long: "check explores every reachable state and reports SAFE, UNSAFE with a\n" +
-			"counterexample, or INCOMPLETE if it reaches a limit first. The file - is\n" +
-			"standard input. A model in Go is checked by `go test`; `lockcheck init --model\n" +
-			"mine.go` writes one.\n" +
-			"\n" +
-			"Once a violation is known, a large search stops early and lists the undecided\n" +
-			"properties. Those that --property names are always decided. --property all, ITF\n" +
-			"and JSON version 1 decide everything.",
+		Long:  checkOpening + checkBasics,
 		Example: "  lockcheck check ttl\n" +
 			"  lockcheck check redisson --ttl 30s --pause 15s\n" +
 			"  lockcheck check ttl --fencing --clients 3 --faults pause=1,crash\n" +
@@ -44,6 +37,7 @@ func (a *app) checkCommand() *cobra.Command {
 		Args: oneTarget,
 		RunE: func(cmd *cobra.Command, args []string) error { return a.runCheck(cmd, o, args[0]) },
 	}
+	cmd.SetHelpFunc(a.checkHelp)
 	o.addRequestFlags(cmd, request.Check)
 	f := cmd.Flags()
 	o.display.addFlags(cmd, "print no text or progress; the exit status is the verdict")

@@ -103,7 +103,7 @@ func drawRequest(t *testing.T, seed uint64) string {
 		case n == 1:
 			set("workload", "rmw")
 		case n == 2 && command != "compare":
-			set(pick("pause", "pause", "delay"), pick("1s", "4s", "45s"))
+			set(pick("pause", "pause", "delay", "clock-jump"), pick("1s", "4s", "45s"))
 		case n == 3:
 			set(pick("ttl", "job-time"), pick("8s", "90s"))
 		case n == 4 && command == "check":

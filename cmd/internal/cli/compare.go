@@ -112,8 +112,8 @@ func (a *app) compareCommand() *cobra.Command {
 
 func (a *app) runCompare(cmd *cobra.Command, o *compareOptions, args []string) error {
 	m := &o.matrix
-	if m.Params = givenParams(cmd.Flags()); m.Pause+m.Delay != "" && !m.Timed && cmd.Flags().Changed("timing") {
-		return errors.New("--pause and --delay make a timed check; omit --timing any")
+	if m.Params = givenParams(cmd.Flags()); request.HasSizedFault(&m.Request) && !m.Timed && cmd.Flags().Changed("timing") {
+		return errors.New("--pause, --delay and --clock-jump make a timed check; omit --timing any")
 	}
 	if o.ifExists {
 		if len(args) == 0 {

@@ -16,6 +16,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/stategraph"
@@ -75,6 +76,8 @@ SVG of the other views need Graphviz.`,
   lockcheck graph ttl --what phases -o phases.pdf`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			switch {
+			case len(args) > 1 && namesPicture(args[len(args)-1]):
+				return fmt.Errorf("%s is no model; to write the picture there, give -o %[1]s", phrase.Shell(args[len(args)-1]))
 			case len(args) < 2 || slices.ContainsFunc(args[1:], isOtherFile):
 				return oneTarget(cmd, args)
 			case len(args) > 2:
@@ -209,6 +212,11 @@ func (a *app) runGraph(cmd *cobra.Command, o *graphOptions, names []string) erro
 		_, err := picture.WriteTo(w)
 		return err
 	})
+}
+
+// namesPicture reports whether a file has the extension of a format that graph writes.
+func namesPicture(name string) bool {
+	return slices.Contains([]string{".svg", ".png", ".pdf", ".dot", ".gv", ".html", ".mmd"}, strings.ToLower(filepath.Ext(name)))
 }
 
 // planGraph plans the check of one model. Asking for a timeline makes it a timed check.

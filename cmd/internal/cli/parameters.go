@@ -38,9 +38,16 @@ type paramValue struct {
 	kind  string
 }
 
-func (v paramValue) String() string     { return *v.value }
-func (v paramValue) Type() string       { return v.kind }
-func (v paramValue) Set(s string) error { *v.value = s; return nil }
+func (v paramValue) String() string { return *v.value }
+func (v paramValue) Type() string   { return v.kind }
+
+func (v paramValue) Set(s string) error {
+	if strings.HasPrefix(s, "--") { // the parser has taken the next flag for the value
+		return errors.New("the flag needs a value: " + v.kind)
+	}
+	*v.value = s
+	return nil
+}
 
 // reservedFlags are the flags that a model's parameters may not be named after.
 // The list is frozen: a parameter hides any newer flag of the same name, so

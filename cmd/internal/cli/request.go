@@ -77,14 +77,14 @@ func (v settingValue) Type() string {
 func (r *requestFlags) applyImplied(cmd *cobra.Command) error {
 	hasClocks := slices.Contains([]string{"check", "graph", "explain", "threshold", "map", "code"}, cmd.Name())
 	r.Untimed = r.Untimed || !hasClocks
-	if r.Pause+r.Delay == "" {
+	if !request.HasSizedFault(&r.Request) {
 		return nil
 	}
 	if !hasClocks {
-		return fmt.Errorf("--pause and --delay need a timed check, which %s does not make; use --faults pause or --faults delay", cmd.Name())
+		return fmt.Errorf("--pause, --delay and --clock-jump need a timed check, which %s does not make; use --faults", cmd.Name())
 	}
 	if !r.Timed && cmd.Flags().Changed("timing") || r.Fair || r.Prove {
-		return errors.New("--pause and --delay make a timed check; omit --timing any, --fair and --prove")
+		return errors.New("--pause, --delay and --clock-jump make a timed check; omit --timing any, --fair and --prove")
 	}
 	r.Timed = true
 	return nil

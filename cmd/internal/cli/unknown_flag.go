@@ -75,6 +75,13 @@ func (a *app) flagHint(cmd *cobra.Command, name string) string {
 		return "to leave a fault out, list only the others with --faults, or give --faults none"
 	}
 
+	if negated, ok := strings.CutPrefix(name, "no-"); ok && slices.Contains(flags, negated) { // the similar flag is its opposite
+		if cmd.Flag(negated).NoOptDefVal == "true" {
+			return didYouMean("--" + negated + "=false")
+		}
+		return "--" + negated + " takes a value"
+	}
+
 	// --clock-drift means the model's --drift, but --lock-timeout is not the search's --timeout.
 	_, rest, _ := strings.Cut(name, "-")
 	endsInParam := slices.Contains(flags, rest) && cmd.Flag(rest).Annotations[paramOf] != nil

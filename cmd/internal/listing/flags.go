@@ -1,6 +1,9 @@
 package listing
 
-import "strings"
+import (
+	"slices"
+	"strings"
+)
 
 // A Flag is what a search knows of one flag of a command.
 type Flag struct {
@@ -12,7 +15,7 @@ type Flag struct {
 // maxSuggestions is the most flags that a hint names. A word that matches more says too little.
 const maxSuggestions = 3
 
-// FlagsMeaning returns the flags that a word is another name for, such as "--workload" for "job".
+// FlagsMeaning returns the flags that a word is another name for, such as "--job-time" for "job".
 // If there are none, it returns those with such a value, such as "--guard compare-version" for "cas".
 func FlagsMeaning(word string, flags []Flag) []string {
 	terms := equivalents(word)
@@ -49,8 +52,9 @@ func FlagsBeginning(word string, flags []Flag) []string {
 func FlagsMentioning(word string, flags []Flag) []string {
 	var found []string
 	for _, flag := range flags {
-		text := flag.Name + " " + strings.Join(flag.Values, " ") + " " + flag.Help
-		if mentions(text, word) {
+		// A synonym or a part of a value is too weak a sign: a flag that mentions a majority sets no quorum.
+		helpWords := strings.FieldsFunc(strings.ToLower(flag.Help), func(r rune) bool { return strings.ContainsRune(" ,.:;()'", r) })
+		if slices.Contains(slices.Concat(strings.Split(flag.Name, "-"), flag.Values, helpWords), word) {
 			found = append(found, "--"+flag.Name)
 		}
 	}

@@ -12,7 +12,7 @@ import (
 // equivalentTerms are groups of names for one job or remedy: those that users know, and those that
 // the models use. They apply to a whole query, in which spaces and hyphens count alike.
 var equivalentTerms = [][]string{
-	{"workload", "job"},
+	{"job-time", "job"},
 	{"rmw", "read-modify-write", "debit"},
 	{"compare-version", "cas", "compare-and-set", "compare-and-swap", "version-check", "optimistic-locking", "etag"},
 	{"renewal", "renew", "extend", "refresh"},

@@ -14,6 +14,7 @@ import (
 	"lockcheck/checker/compare/worktree"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
+	"lockcheck/checker/request"
 	"lockcheck/checker/verify"
 	"lockcheck/model/murphi"
 )
@@ -63,22 +64,22 @@ func (g *Gate) complete(files []verify.ConfigFile, timingGiven bool) error {
 	}
 
 	req := &g.Request
-	hasPauseOrDelay := req.Pause != "" || req.Delay != ""
+	hasSizedFault := request.HasSizedFault(req)
 	workIsKnown := resolved.Params[g.Target.FlagOf("work")] != ""
 	hasFaults := req.Faults != "" && (req.Faults != "none" || workIsKnown) // slow work can fail without a fault
 	hasWork := g.flagsSetWork()
 	timedWithFaults := req.Timed && req.Faults != "none"
 
-	canFail := hasPauseOrDelay || hasFaults || hasWork || timedWithFaults || req.HasRequirements()
+	canFail := hasSizedFault || hasFaults || hasWork || timedWithFaults || req.HasRequirements()
 	if !canFail {
 		return errors.New("a gate needs a requirement, or it would pass whatever you deploy; " +
 			"add the --pause, --delay, --work, --outage or --faults to survive, or a --max-failover. `lockcheck threshold` shows what your settings tolerate")
 	}
-	if hasPauseOrDelay && timingGiven && !req.Timed {
-		return errors.New("--pause and --delay make a timed check; omit --timing any")
+	if hasSizedFault && timingGiven && !req.Timed {
+		return errors.New("--pause, --delay and --clock-jump make a timed check; omit --timing any")
 	}
 
-	flagsDecideTiming := hasPauseOrDelay || timingGiven || req.Fair || req.Prove
+	flagsDecideTiming := hasSizedFault || timingGiven || req.Fair || req.Prove
 	switch {
 	case flagsDecideTiming:
 	case hasFaults:

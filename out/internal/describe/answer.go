@@ -262,6 +262,10 @@ func checkedFaults(r *report.Report) (names []string) {
 		if fault.Length != "" {
 			name += " of up to " + fault.Length
 		}
+		mayRepeat := fault.Budget == nil || *fault.Budget > 1
+		if fault.Length != "" && fault.Kind == "clock-jump" && mayRepeat {
+			name += " in total"
+		}
 		names = append(names, name)
 	}
 	return names

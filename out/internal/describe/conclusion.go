@@ -2,6 +2,7 @@ package describe
 
 import (
 	"slices"
+	"strings"
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
@@ -110,14 +111,29 @@ func summarySentences(m *report.Matrix, all []summary, brief bool) (sentences []
 
 // repairSentences gives the fix of each protocol that is known to be broken.
 func repairSentences(m *report.Matrix, all []summary, brief bool) (sentences []string) {
-	var fixes Shared
-	for _, s := range all {
-		if s.rank <= rankUndecided {
+	broken := filter(all, func(s summary) bool {
+		return s.rank > rankUndecided && s.row.Advice != nil && (!brief || BriefShowsRepair(m, s.row))
+	})
+
+	// Each repair stands once. What it leaves follows it, unless that differs between its protocols.
+	var fixes, remainders Shared
+	for _, s := range broken {
+		repair := ShortRepair(s.row.Advice)
+		if repair == "" {
 			continue
 		}
-		if !brief || BriefShowsRepair(m, s.row) {
-			fixes.Add(s.row.Name(), repairText(s.row, all, brief))
+		left := leftByRepair(s.row, all, brief)
+		leavesOther := func(other summary) bool {
+			return ShortRepair(other.row.Advice) == repair && leftByRepair(other.row, all, brief) != left
 		}
+		switch {
+		case left == "":
+		case slices.ContainsFunc(broken, leavesOther):
+			remainders.Add(s.row.Name(), left+".")
+		default:
+			repair += "; " + left
+		}
+		fixes.Add(s.row.Name(), joined(repair+".", fixSize(s.row.Advice)))
 	}
 
 	if len(all) == 1 && fixes.texts != nil { // the only protocol needs no name
@@ -125,6 +141,9 @@ func repairSentences(m *report.Matrix, all []summary, brief bool) (sentences []s
 	}
 	for _, text := range fixes.Sentences() {
 		sentences = append(sentences, "Fix for "+text)
+	}
+	for _, text := range remainders.Sentences() {
+		sentences = append(sentences, "With the fix for "+text)
 	}
 	return sentences
 }
@@ -258,31 +277,24 @@ func conditions(row *report.MatrixRow) (all []string) {
 	return append(all, jobCondition(row)...)
 }
 
-// repairText names the best repair of a protocol and the harms that remain with it. The text
-// follows "Fix:". It is "" if no repair is known.
-func repairText(row *report.MatrixRow, all []summary, brief bool) string {
-	advice := row.Advice
-	if advice == nil {
+// leftByRepair says which harms a protocol has with its repair, in clauses, or returns "".
+func leftByRepair(row *report.MatrixRow, all []summary, brief bool) string {
+	fix := row.Advice.Fix
+	if fix == nil { // such as another lock, which was not checked
 		return ""
-	}
-	text := ShortRepair(advice)
-	if text == "" {
-		return ""
-	}
-	if advice.Fix == nil { // such as another lock, which was not checked
-		return text + "."
 	}
 
-	if remaining := breaking(advice.Fix.Faults); len(remaining) > 0 {
-		text += "; the lock still fails after " + remainingFaults(row, kindsOf(remaining), all, brief)
+	var clauses []string
+	if remaining := breaking(fix.Faults); len(remaining) > 0 {
+		clauses = append(clauses, "the lock still fails after "+remainingFaults(row, kindsOf(remaining), all, brief))
 	}
-	for _, property := range introduced(advice.Fix) {
-		text += "; with this fix, " + rowWording(row, property).Fails
+	for _, property := range introduced(fix) {
+		clauses = append(clauses, "with this fix, "+rowWording(row, property).Fails)
 	}
-	if property := advice.Fix.Leaves; property != "" && !slices.Contains(introduced(advice.Fix), property) {
-		text += "; even then, " + rowWording(row, property).Fails
+	if fix.Leaves != "" && !slices.Contains(introduced(fix), fix.Leaves) {
+		clauses = append(clauses, "even then, "+rowWording(row, fix.Leaves).Fails)
 	}
-	return joined(text+".", fixSize(advice))
+	return strings.Join(clauses, "; ")
 }
 
 // remainingFaults names the faults that break a repaired protocol. If the summary of another protocol

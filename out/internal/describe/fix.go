@@ -50,7 +50,7 @@ func Fix(r *report.Report, brief bool) Facts {
 		facts = facts.With(VerifyLabel, CheckCommand(r, cmp.Or(e.Fix.FullSizeCommand, e.Fix.Command)))
 	}
 	facts = facts.With(CodeLabel, Recipes(r)...)
-	return facts.With("Even so", joined(introducedBy(r, brief), leftBy(r, brief)))
+	return facts.With("Even so", harmsWithFix(r, brief))
 }
 
 // firstSafeRemedy describes the first change to the lock that makes it SAFE, or returns "".
@@ -254,6 +254,11 @@ func fixSize(e *report.Exposure) string {
 	return "That was checked only with " + e.Size + "."
 }
 
+// harmsWithFix names the harms that the fix brings, and the worst that it leaves, or returns "".
+func harmsWithFix(r *report.Report, brief bool) string {
+	return joined(introducedBy(r, brief), leftBy(r, brief))
+}
+
 // introducedBy names the harms that the fix itself brings, or returns "".
 func introducedBy(r *report.Report, brief bool) string {
 	fix := r.Exposure.Fix
@@ -281,7 +286,7 @@ func introduced(fix *report.Fix) (properties []string) {
 
 // holdsWithoutFix reports whether the check has a violation with its fix that it does not have without.
 func holdsWithoutFix(r *report.Report) bool {
-	return slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool {
+	return r.Result != nil && slices.ContainsFunc(r.Result.Properties, func(q checker.PropertyResult) bool {
 		return q.Name == r.Exposure.Fix.Leaves && q.Decision == checker.Holds
 	})
 }

@@ -115,16 +115,7 @@ func legend(m *report.Matrix, brief bool) []string {
 		return nil
 	}
 
-	terms := legendTerms{short: brief && Grouped(m)} // a smaller table has room for the whole legend
-	for _, row := range m.Rows {
-		for _, cell := range row.Cells {
-			terms.add(&row, &cell)
-		}
-		if row.SlowWork != nil {
-			terms.add(&row, row.SlowWork)
-		}
-	}
-
+	terms := termsOf(m, brief)
 	var sentences []string
 	if terms.severe != nil && Grouped(m) { // other tables name the violated property in the cell
 		sentences = append(sentences, "UNSAFE: can "+phrase.Or(terms.severe)+".")
@@ -143,15 +134,22 @@ func legend(m *report.Matrix, brief bool) []string {
 	if terms.notApplicable && terms.short { // the long form gives the reason for each such cell
 		sentences = append(sentences, "n/a: the fault cannot affect this lock.")
 	}
+	return nonEmpty(strings.Join(append(sentences, terms.gaps...), " "))
+}
 
+// termsOf collects the terms of all cells.
+func termsOf(m *report.Matrix, brief bool) legendTerms {
+	terms := legendTerms{short: brief && Grouped(m)} // a smaller table has room for the whole legend
 	lacksCell := func(row GridRow) bool { return slices.Contains(row.Cells, nil) }
 	if slices.ContainsFunc(GridOf(m, brief).Rows, lacksCell) {
-		sentences = append(sentences, "A dash: not modelled, so nothing is known.")
+		terms.gaps = []string{"A dash: not modelled, so nothing is known."}
 	}
-	if terms.partial {
-		sentences = append(sentences, "partial*: SAFE for those of the row's faults that were tested.")
+	for _, row := range m.Rows {
+		for _, cell := range row.AllCells() {
+			terms.add(&row, cell)
+		}
 	}
-	return nonEmpty(strings.Join(sentences, " "))
+	return terms
 }
 
 // legendTerms collects the explanations that a table's cells need, without duplicates.
@@ -160,10 +158,11 @@ type legendTerms struct {
 
 	severe        []string // what can happen in UNSAFE cells
 	lesser        []string // the labels of less severe harms, explained
+	lesserClauses []string // the same for a [Screen]
 	stillHolds    []string // what holds despite those harms
 	undecided     []string // sentences on the cells that may have a worse harm than they show
 	notApplicable bool     // some cell is "n/a"
-	partial       bool     // some cell is "partial*"
+	gaps          []string // sentences on the cells that lack some faults
 }
 
 // add records the explanation that one cell needs, if any.
@@ -172,7 +171,7 @@ func (t *legendTerms) add(row *report.MatrixRow, c *report.MatrixCell) {
 		t.notApplicable = true
 	}
 	if c.Qualifier.Mark == report.Partial {
-		t.partial = true
+		t.gaps = appendNew(t.gaps, "partial*: SAFE for those of the row's faults that were tested.")
 	}
 
 	violated := rowWording(row, c.Property)
@@ -181,6 +180,7 @@ func (t *legendTerms) add(row *report.MatrixRow, c *report.MatrixCell) {
 	case Lesser(c) && t.short:
 		term := harmLabel(c)
 		if c.Property != "grant-exclusion" { // its label explains itself
+			t.lesserClauses = appendNew(t.lesserClauses, term+" can "+violated.Harm)
 			term += " (can " + violated.Harm + ")"
 		}
 		t.lesser = appendNew(t.lesser, term)

@@ -67,7 +67,7 @@ func Recommendation(t *report.Tolerances) (facts Facts) {
 // asksToSurvive reports whether the user gave a pause, delay, work time or outage that the lock
 // must survive. The only other requirement is a takeover time.
 func asksToSurvive(r *report.Recommendation) bool {
-	return cmp.Or(r.Pause, r.Delay, r.Work, r.Outage) != ""
+	return cmp.Or(r.Pause, r.Delay, r.ClockJump, r.Work, r.Outage) != ""
 }
 
 // withHeadroom names the margin that recommended settings keep: " with 20% to spare".
@@ -192,6 +192,7 @@ func requirementsWith(r *report.Recommendation, spare string) string {
 	}
 	add("a pause of ", r.Pause)
 	add("a delay of ", r.Delay)
+	add("a clock jump of ", r.ClockJump)
 	add("a work time of ", r.Work)
 	add("an outage of ", r.Outage)
 
@@ -316,6 +317,8 @@ func figureName(r *report.Recommendation, same []report.FigureChange) string {
 		return "longest takeover"
 	case f.Figure == "outage":
 		return "outage survived if " + outageKinds(kinds)
+	case f.Figure == "work" && r.ClockJump != "":
+		return "safe work with your faults"
 	case f.Figure == "work" && r.Pause != "" && r.Delay != "": // this figure is for the requested faults
 		return "safe work with your pause and delay"
 	case f.Figure == "work" && r.Pause != "":

@@ -183,7 +183,7 @@ func ToleranceFix(t *report.Tolerances) (facts Facts) {
 	if needsFix && e.Fix != nil {
 		withAdvice := *t.Request
 		withAdvice.Exposure = e
-		facts = facts.With("Even so", leftBy(&withAdvice, true))
+		facts = facts.With("Even so", harmsWithFix(&withAdvice, true))
 	}
 
 	if readingBreaks(t) && e.Reading.Flags != "" {

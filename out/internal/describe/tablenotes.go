@@ -13,7 +13,11 @@ import (
 
 // MatrixNotes returns the small print of a matrix; brief is for one screen.
 func MatrixNotes(m *report.Matrix, brief bool) []string {
-	notes := append(legend(m, brief), markNotes(m, brief)...)
+	return slices.Concat(legend(m, brief), markNotes(m, brief), scopeNotes(m))
+}
+
+// scopeNotes says what a table has checked, and what it has not.
+func scopeNotes(m *report.Matrix) (notes []string) {
 	if !m.Selected {
 		notes = append(notes, "ok: SAFE. A number: UNSAFE, after that many steps. ?: INCOMPLETE. A dot: not checked.")
 	}
@@ -88,32 +92,8 @@ func markNotes(m *report.Matrix, brief bool) []string {
 // caveatNotes gives each caveat of the SAFE cells and each warning once, with its protocols. If
 // short, it gives only the condition of an assumption, and no omission of an unmarked cell.
 func caveatNotes(m *report.Matrix, short bool) []string {
-	var caveats, assumed Shared
-	all := summaries(m)
-	for _, row := range m.Rows {
-		// The conclusion states the preconditions of a good protocol, but not those of the next best.
-		favourite := all != nil && all[0].rank != rankGood && survivesPause(&row)
-		var inConclusion []string
-		if recommended(m, &row) {
-			inConclusion = conditions(&row)
-		}
-		for _, cell := range row.Cells {
-			for _, c := range row.Caveats[cell.Faults] {
-				omission := c.Kind == report.CaveatUntested && cell.Qualifier.Mark == "" && !row.GoModel // there it is an idle step
-				minor := c.Kind == report.CaveatPrecondition && !favourite || omission
-				onlyCondition := !c.IsWarning() && (short || c.Brief == c.Condition)
-				switch {
-				case statedElsewhere(m, c):
-				case onlyCondition && slices.Contains(inConclusion, c.Condition):
-				case !c.IsWarning() && (cell.Verdict != words.Safe || short && minor):
-				case short && c.Condition != "" && !c.IsWarning():
-					assumed.Add(row.Name(), c.Condition)
-				default:
-					caveats.Add(row.Name(), c.Text)
-				}
-			}
-		}
-	}
+	sorted := sortCaveats(m, short)
+	assumed, caveats := sorted.assumed, sorted.others
 	var notes []string
 	for _, same := range groupBy(assumed.texts, func(text string) string { return strings.Join(assumed.names[text], ", ") }) {
 		notes = append(notes, strings.Join(assumed.names[same[0]], ", ")+": SAFE assumes that "+strings.Join(same, ", and that ")+".")
@@ -156,11 +136,57 @@ func contrastNote(m *report.Matrix) string {
 	return strings.Join(sentences, " ")
 }
 
-// statedElsewhere reports whether a table says what a caveat does: by its dashes, or in another note.
-func statedElsewhere(m *report.Matrix, c report.Caveat) bool {
-	if c.About == report.AboutTableSetting || c.About == report.AboutTableFaults && m.EveryFault {
-		return true
-	}
+// statedByLayout reports whether a table says what a caveat does by its dashes or its settings.
+func statedByLayout(m *report.Matrix, c report.Caveat) bool {
+	return c.About == report.AboutTableSetting || c.About == report.AboutTableFaults && m.EveryFault
+}
+
+// statedByContrast reports whether the [contrastNote] says what a caveat does.
+func statedByContrast(m *report.Matrix, c report.Caveat) bool {
 	covers := func(contrast report.Contrast) bool { return contrast.Covers == c.Text }
 	return slices.ContainsFunc(m.Rows, func(row report.MatrixRow) bool { return slices.ContainsFunc(row.Contrasts, covers) })
+}
+
+// tableCaveats are the caveats that the notes of a table state, by protocol.
+type tableCaveats struct {
+	assumed Shared // conditions, which short notes list without their advice
+	others  Shared
+	// conditional holds the cells that have one of those conditions, or one that a contrast states.
+	conditional map[*report.MatrixCell]bool
+}
+
+// sortCaveats collects the caveats that a table does not state in another way.
+func sortCaveats(m *report.Matrix, short bool) tableCaveats {
+	sorted := tableCaveats{conditional: map[*report.MatrixCell]bool{}}
+	all := summaries(m)
+	for _, row := range m.Rows {
+		// The conclusion states the preconditions of a good protocol, but not those of the next best.
+		favourite := all != nil && all[0].rank != rankGood && survivesPause(&row)
+		var inConclusion []string
+		if recommended(m, &row) {
+			inConclusion = conditions(&row)
+		}
+		for i := range row.Cells {
+			cell := &row.Cells[i]
+			sorted.conditional[cell] = cell.Contrasted
+			for _, c := range row.Caveats[cell.Faults] {
+				omission := c.Kind == report.CaveatUntested && cell.Qualifier.Mark == "" && !row.GoModel // there it is an idle step
+				minor := c.Kind == report.CaveatPrecondition && !favourite || omission
+				onlyCondition := !c.IsWarning() && (short || c.Brief == c.Condition)
+				switch {
+				case statedByContrast(m, c):
+					sorted.conditional[cell] = true
+				case statedByLayout(m, c):
+				case onlyCondition && slices.Contains(inConclusion, c.Condition):
+				case !c.IsWarning() && (cell.Verdict != words.Safe || short && minor):
+				case short && c.Condition != "" && !c.IsWarning():
+					sorted.assumed.Add(row.Name(), c.Condition)
+					sorted.conditional[cell] = true
+				default:
+					sorted.others.Add(row.Name(), c.Text)
+				}
+			}
+		}
+	}
+	return sorted
 }

@@ -36,7 +36,7 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	if m == nil || m.Unclear || m.Limit != "" {
 		return ""
 	}
-	name := m.Fault
+	name := strings.ReplaceAll(m.Fault, "-", " ")
 	switch {
 	case m.LastSafe == "" && m.Budget == nil:
 		return fmt.Sprintf("It is unsafe however short each %s is, because they may repeat and add up; --faults %[1]s=1 checks a single one.", name)
@@ -59,6 +59,9 @@ func Tolerance(m *report.Margin, renewal *report.Renewal) string {
 	switch flag, value := "--"+m.WorkFlag, m.WorkTime; {
 	case value == "" || renewal != nil && renewal.Every != "" && (value == "0s" || flag == "--work"):
 	case value == "0s":
+		if flag == "--work" { // that is for one step, and users know the time of the whole job
+			flag = "--job-time"
+		}
 		faults += " if the work takes no time (" + flag + ")"
 	case m.WorkSteps > 1: // another division of the same total can have a lower limit
 		faults += fmt.Sprintf(" if each of the job's %d steps takes %s", m.WorkSteps, value)
@@ -153,7 +156,11 @@ func MarginText(r *report.Report) string {
 	}
 	text := Tolerance(m, r.Renewal)
 	if text != "" && r.Result.Verdict == checker.Unsafe && m.LastSafe != "" && m.Below != "0s" && m.Budget != nil {
-		text += " Yours can last " + m.Value + "."
+		verb := "last"
+		if m.Fault == "clock-jump" {
+			verb = "be"
+		}
+		text += " Yours can " + verb + " " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
 			text += " If you cannot fence, `lockcheck threshold` with the same arguments finds a safe lease."
 		}

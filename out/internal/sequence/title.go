@@ -19,6 +19,10 @@ import (
 func Title(r *report.Report, q *checker.PropertyResult, s *scene.Scene) (title string, notes []string) {
 	if q.Kind == report.Example {
 		title, notes = Verdict(r)
+		if describe.AnswerNamesProperties(r) { // that answer is mostly about what the run does not show
+			scope := describe.Verdict(r) + ", " + describe.Answer(r) + "."
+			return describe.Subject(r) + ": " + s.Property, append([]string{scope}, notes...)
+		}
 		return title, append(notes, prose.Sentence(s.Title+": "+s.Property))
 	}
 	notes = slices.Concat(Warning(r), Tie(r, q), Shorter(r, q), []string{s.Summary()})

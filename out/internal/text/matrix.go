@@ -18,6 +18,9 @@ import (
 // Matrix writes a matrix as tables that fit a terminal, after its conclusion.
 func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	t := &matrixPrinter{m: m, colour: opt.Colour, brief: opt.Brief && m.Selected}
+	if t.brief && describe.Grouped(m) && !m.HasGoModel() { // a test has no flag for the long form
+		t.screen = describe.ScreenOf(m)
+	}
 	if text := describe.Conclusion(m); text != "" {
 		for _, line := range prose.Wrap(text, term.Width) {
 			t.add(term.Paint(line, term.Bold, t.colour))
@@ -33,18 +36,18 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	}
 	if job := describe.Job(m); job != "" { // a caption, so it goes before the table's blank line
 		t.lines = slices.Insert(t.lines, len(t.lines)-1, prose.Wrap(job, term.Width)...)
-		if t.brief && describe.Grouped(m) { // the screen has no room for both
+		if t.screen != nil { // the screen has no room for both
 			t.lines = t.lines[:len(t.lines)-1]
 		}
 	}
-	advice := describe.Assessments(m, t.brief)
+	advice, notes := t.textBelow()
 	for _, text := range advice {
 		t.hanging(text)
 	}
 	if len(advice) > 0 && !t.brief && !describe.Grouped(m) {
 		t.add("")
 	}
-	for _, note := range describe.MatrixNotes(m, t.brief || describe.Grouped(m)) {
+	for _, note := range notes {
 		t.lines = append(t.lines, prose.Wrap(note, term.Width)...)
 	}
 	t.next()
@@ -52,15 +55,25 @@ func Matrix(w io.Writer, m *report.Matrix, opt term.TextOptions) error {
 	return err
 }
 
+// textBelow returns the assessments of the protocols, and the small print.
+func (t *matrixPrinter) textBelow() (advice, notes []string) {
+	if t.screen != nil {
+		return t.screen.Assessments, t.screen.Notes
+	}
+	return describe.Assessments(t.m, t.brief), describe.MatrixNotes(t.m, t.brief || describe.Grouped(t.m))
+}
+
 // next says what to run for more. The command comes last on its line, so that it can be copied.
 func (t *matrixPrinter) next() {
 	if t.m.HasGoModel() { // the hints are for the command line
 		return
 	}
+	if t.screen != nil {
+		t.add(t.screen.More)
+		return
+	}
 	more := ""
-	if t.brief && describe.Grouped(t.m) {
-		more = "More: add --brief=false. "
-	} else if describe.Grouped(t.m) {
+	if describe.Grouped(t.m) {
 		more = "More: add --format md. "
 	}
 	switch c := firstUnsafe(t.m); {
@@ -92,6 +105,7 @@ type matrixPrinter struct {
 	m      *report.Matrix
 	colour bool
 	brief  bool
+	screen *describe.Screen // nil unless the table is brief and has every fault
 	lines  []string
 }
 
@@ -116,8 +130,15 @@ func (t *matrixPrinter) heading(text string, width int) string {
 	return prose.Pad(text, width)
 }
 
+func (t *matrixPrinter) cellText(c *report.MatrixCell) string {
+	if t.screen != nil {
+		return t.screen.Cell(c)
+	}
+	return describe.Cell(t.m, c)
+}
+
 func (t *matrixPrinter) cell(c *report.MatrixCell, width int) string {
-	text, style := describe.Cell(t.m, c), term.Plain
+	text, style := t.cellText(c), term.Plain
 	if c != nil && t.m.Selected && (describe.Lesser(c) || describe.HarmOpen(c)) {
 		style = term.Caution
 	} else if c != nil && c.Qualifier.Mark == "" {
@@ -154,7 +175,7 @@ func (t *matrixPrinter) details(grid describe.Grid, indent int, widths []int, fi
 // selection writes a row for each set of faults, with as many protocols side by
 // side as leave room for the violated property.
 func (t *matrixPrinter) selection() {
-	const gap, maxLabel, lastHeading = 2, 24, "violated property"
+	const gap, maxLabel, lastHeading = 2, 26, "violated property"
 	grid := describe.GridOf(t.m, t.brief)
 	label, property := len(corner)+gap, len("no-stale-write")
 	var widths []int
@@ -174,7 +195,11 @@ func (t *matrixPrinter) selection() {
 		for ; to < len(widths) && (to == from || prose.Columns(header)+widths[to]+property <= term.Width); to++ {
 			header += prose.Pad(grid.Columns[to], widths[to])
 		}
-		t.add(term.Paint(header+prose.Wrap(lastHeading, max(term.Width-prose.Columns(header), property))[0], term.Bold, t.colour))
+		headings := strings.TrimRight(header, " ")
+		if slices.ContainsFunc(grid.Rows, func(row describe.GridRow) bool { return slices.ContainsFunc(row.Cells[from:to], isUnsafe) }) {
+			headings = header + prose.Wrap(lastHeading, max(term.Width-prose.Columns(header), property))[0]
+		}
+		t.add(term.Paint(headings, term.Bold, t.colour))
 		t.details(grid, label, widths[:to], from)
 		for _, row := range grid.Rows {
 			line := t.heading(row.Label(), label)
@@ -196,7 +221,7 @@ func (t *matrixPrinter) groups() {
 	for i := range grid.Columns {
 		longest := 0
 		for _, row := range grid.Rows {
-			longest = max(longest, len(describe.Cell(t.m, row.Cells[i])))
+			longest = max(longest, len(t.cellText(row.Cells[i])))
 		}
 		widths, tight = append(widths, max(headingWidth(grid, i), longest)+gap), append(tight, max(headingWidth(grid, i)+gap, longest+1))
 	}
@@ -221,6 +246,8 @@ func (t *matrixPrinter) groups() {
 	}
 }
 
+func isUnsafe(c *report.MatrixCell) bool { return c != nil && c.Verdict == words.Unsafe }
+
 func total(widths []int) (sum int) {
 	for _, w := range widths {
 		sum += w
@@ -234,7 +261,7 @@ func (t *matrixPrinter) addViolations(row string, column int, names []string, ce
 	first := ""
 	var below []string
 	for i, c := range cells {
-		if c == nil || c.Verdict != words.Unsafe {
+		if !isUnsafe(c) {
 			continue
 		}
 		if first = cmp.Or(first, prose.OneLine(c.Property)); prose.OneLine(c.Property) != first {

@@ -73,7 +73,7 @@ func Text(text string, pairs ...string) *verify.Target {
 func Plan(target *verify.Target, words string) *verify.Plan {
 	req := verify.Request{Params: map[string]string{}}
 	texts := map[string]*string{
-		"faults": &req.Faults, "pause": &req.Pause, "delay": &req.Delay,
+		"faults": &req.Faults, "pause": &req.Pause, "delay": &req.Delay, "clock-jump": &req.ClockJump,
 		"outage": &req.Outage, "outage-kind": &req.OutageKind, "max-failover": &req.MaxFailover,
 	}
 	switches := map[string]*bool{"timed": &req.Timed, "fair": &req.Fair, "prove": &req.Prove, "no-fencing": &req.NoFencing}

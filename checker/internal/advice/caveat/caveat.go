@@ -161,13 +161,21 @@ func UseDurations(untimed *subject.Config, r *report.Report) bool {
 // ignored returns the caveats that the request's options bring with them, and one for each setting
 // that has no effect.
 func (c check) ignored() report.CaveatList {
-	all := slices.Concat(c.Asked.Caveats, c.clamped(), c.ignoredLoopOptions(), c.ignoredSettings())
+	all := slices.Concat(c.Asked.Caveats, c.clamped(), c.unsizedJump(), c.ignoredLoopOptions(), c.ignoredSettings())
 	if c.Asked.Prove { // a proof covers any number of clients
 		if flag := proof.ClientsFlag(c.Model); c.Given(flag) {
 			all = append(all, NoEffect("--"+flag, "on a proof"))
 		}
 	}
 	return all
+}
+
+// unsizedJump warns if --clock-jump enables a jump to which the model gives no size.
+func (c check) unsizedJump() report.CaveatList {
+	if c.Asked.ClockJump == "" || c.Entry.Exempt(subject.ClockJump, c.Settings.Params) || relevance.SizeFlag(c.Config, subject.ClockJump) != "" {
+		return nil
+	}
+	return report.CaveatList{NoEffect("The size in --clock-jump "+c.Asked.ClockJump, "here, so the check is for a jump of any size")}
 }
 
 // ignoredLoopOptions returns a caveat for each given option that only a check of availability would use.

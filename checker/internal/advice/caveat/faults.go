@@ -21,6 +21,9 @@ import (
 // returns those that were left untested. The others cannot affect the real lock, and get a note.
 func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	unfired := slices.DeleteFunc(c.faultKinds(), probe.Of(c.Model, r.Result).Fired)
+	if c.HarmlessJump {
+		unfired = slices.DeleteFunc(unfired, func(kind string) bool { return kind == subject.ClockJump })
+	}
 	someFired := len(unfired) < len(c.Settings.Faults)
 
 	var exemptions []string
@@ -116,7 +119,7 @@ func (c check) vacuity(res *checker.Result, unwritten bool) (why string, about r
 		return report.OneClient, 0
 	case c.wantsNoFault(): // no hazard is expected then
 		return "", 0
-	case c.challenged(res): // if a fault reaches no hazard, the protocol prevents it
+	case c.challenged(res), c.HarmlessJump: // if a fault reaches no hazard, the protocol prevents it
 		return "", 0
 	}
 
@@ -200,13 +203,18 @@ func (c check) approximations(violation *checker.PropertyResult) report.CaveatLi
 		return nil
 	}
 
-	// A timed model gives these faults more runs than a real system has.
+	count := map[string]int{}
+	for _, step := range violation.Trace.Steps {
+		count[step.Fault]++
+	}
+
+	// A timed model gives these faults more runs than a real system has. A single jump is exact.
 	var exaggerated []string
-	for _, kind := range []string{"freeze", "clock-jump"} {
-		occurs := slices.ContainsFunc(violation.Trace.Steps, func(step checker.Step) bool { return step.Fault == kind })
-		if occurs && c.Asked.Timed {
-			exaggerated = append(exaggerated, kind)
-		}
+	if c.Asked.Timed && count["freeze"] > 0 {
+		exaggerated = append(exaggerated, "freeze")
+	}
+	if c.Asked.Timed && count[subject.ClockJump] > 1 {
+		exaggerated = append(exaggerated, subject.ClockJump)
 	}
 	if exaggerated == nil {
 		return c.voluntaryStarvation(violation)

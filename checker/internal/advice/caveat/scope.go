@@ -136,6 +136,12 @@ func product(p *subject.Config) *report.Product {
 func config(p *subject.Config) report.Config {
 	c := report.Config{Ranks: p.Ranks, Invariants: p.Asked.Invariants, Minor: relevance.MinorParams(p)}
 	c.Faults, c.FaultsOff = p.Faults()
+	for i, fault := range c.Faults {
+		if fault.Kind == subject.ClockJump { // only some jumps have a size
+			size, _ := p.DurationOf(relevance.SizeFlag(p, fault.Kind))
+			c.Faults[i].Length = size.Text
+		}
+	}
 	c.Changed = changedSettings(p, c.Faults)
 	c.Fencing = fencingSetting(p)
 	for _, param := range murphi.Params(p.Model) {
@@ -183,7 +189,7 @@ func changedSettings(p *subject.Config, faults []report.Fault) (changed report.C
 	}
 
 	for _, d := range p.Settings.Durations {
-		isItsLength := func(f report.Fault) bool { return f.Length != "" && p.BoundFlag(f.Kind) == d.Flag }
+		isItsLength := func(f report.Fault) bool { return f.Length != "" && p.Sizes(d.Flag, f.Kind) }
 		if p.Given(d.Flag) && !slices.ContainsFunc(faults, isItsLength) {
 			changed.Durations = append(changed.Durations, report.ChangedSetting{Flag: d.Flag, Value: p.AsGiven(d)})
 		}

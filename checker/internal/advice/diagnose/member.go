@@ -78,7 +78,7 @@ func (m *member) plan(p patch) (Plan, error) {
 
 // settingsKey is equal for the resolved requests of one check that have the same values.
 func settingsKey(req request.Request) string {
-	return fmt.Sprint(req.Params, req.LoopOptions, req.Pause, req.Delay, req.Outage)
+	return fmt.Sprint(req.Params, req.LoopOptions, req.Pause, req.Delay, req.ClockJump, req.Outage)
 }
 
 // affectedBy reports whether a patch changes the check's settings, or makes its files unreadable.
@@ -118,6 +118,7 @@ func (m *member) withHeadroom(req request.Request) request.Request {
 
 	req.Pause = lengthen(req.Pause)
 	req.Delay = lengthen(req.Delay)
+	req.ClockJump = lengthen(req.ClockJump)
 	req.Outage = lengthen(req.Outage)
 	req.Params = maps.Clone(req.Params)
 	for _, role := range demandRoles {
@@ -223,7 +224,7 @@ func (m *member) planSurvey(req request.Request) (Plan, error) {
 		req.Fair = false
 		req.Prove = false
 		req.Deadlock = nil
-	case req.Faults == "" && c.PauseAndDelay() == nil: // a survey would leave out the default faults
+	case req.Faults == "" && c.SingleFaults() == nil: // a survey would leave out the default faults
 		req.Faults = murphi.FaultSet{Mode: murphi.FaultsListed, List: c.Settings.Faults}.String()
 	}
 

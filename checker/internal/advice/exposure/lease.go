@@ -30,7 +30,7 @@ func longerLease(ctx context.Context, check subject.Check) (*report.LongerLease,
 	if renewal != nil && renewal.Every != "" { // a job may outlast a lease that is renewed
 		return nil, nil
 	}
-	longer, found := leaseCovering(work, check.PauseAndDelay())
+	longer, found := leaseCovering(work, check.SingleFaults())
 	if !found {
 		return nil, nil
 	}
@@ -92,7 +92,7 @@ func leaseCovering(work murphi.DurationSetting, faults []subject.SingleFault) (l
 // has --pause or --delay, and otherwise has none. After an error the verdict is Incomplete.
 func verdictWithLease(ctx context.Context, check subject.Check, lease string) (subject.Check, checker.Verdict, error) {
 	var change subject.Change
-	if check.PauseAndDelay() == nil {
+	if check.SingleFaults() == nil {
 		change = subject.Change{Timed: true, Safety: true, Faults: "none"}
 	}
 	change.Durations = map[string]string{check.FlagOf("lease"): lease}

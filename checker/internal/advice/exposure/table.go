@@ -177,7 +177,7 @@ func (t *table) measure(ctx context.Context, s scenario, states int64) cell {
 	// One duration can bound two faults, such as a pause and a freeze. It is not varied if it
 	// bounds one of the user's.
 	sizeFlag := limits.SizeOf(faulty, s.fault)
-	boundsOwnFault := slices.ContainsFunc(ownFaults, func(f murphi.FaultBudget) bool { return faulty.BoundFlag(f.Kind) == sizeFlag })
+	boundsOwnFault := slices.ContainsFunc(ownFaults, func(f murphi.FaultBudget) bool { return faulty.Sizes(sizeFlag, f.Kind) })
 	if boundsOwnFault {
 		sizeFlag = ""
 	}
@@ -261,8 +261,8 @@ func (t *table) flagsOf(derived subject.Check, sizeFlag string) string {
 	// "--pause 30s" is short for "--faults pause=1 --max-pause 30s". A request cannot have both
 	// --pause and --max-pause, so the flags keep to the one that the user gave.
 	givesLongForm := t.check.Asked.Params[sizeFlag] != ""
-	for _, kind := range []string{"pause", "delay"} {
-		hasShortForm := derived.BoundFlag(kind) == sizeFlag && derived.FlagOf(kind) == ""
+	for _, kind := range []string{"pause", "delay", subject.ClockJump} {
+		hasShortForm := derived.Sizes(sizeFlag, kind) && derived.FlagOf(kind) == ""
 		if !hasShortForm || givesLongForm {
 			continue
 		}

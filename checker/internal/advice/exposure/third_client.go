@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"lockcheck/checker"
+	"lockcheck/checker/internal/advice/limits"
 	"lockcheck/checker/internal/advice/probe"
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
@@ -129,7 +130,7 @@ func withOnly(check subject.Check, change subject.Change, fault murphi.FaultBudg
 	if check.Asked.Timed {
 		change.Timed = true // this drops --pause and --delay
 		fault.Max = 1
-		if length, isBounded := check.DurationOf(check.BoundFlag(fault.Kind)); isBounded {
+		if length, isBounded := check.DurationOf(limits.SizeOf(check, fault.Kind)); isBounded {
 			change.Durations = params{length.Flag: length.Text}
 		}
 	}

@@ -11,18 +11,7 @@ import (
 
 // SizeOf returns the flag of the duration that gives a fault of a timed check its size, such as
 // max-pause for a pause. It returns "" if there is none, or it has no effect.
-func SizeOf(p subject.Check, kind string) string {
-	flags := []string{p.BoundFlag(kind)}
-	if kind == "clock-jump" {
-		flags = []string{p.FlagOf("max-jump"), p.FlagOf("max-skew")}
-	}
-	for _, flag := range flags {
-		if p.Asked.Timed && flag != "" && relevance.Uses(p.Config, flag) {
-			return flag
-		}
-	}
-	return ""
-}
+func SizeOf(p subject.Check, kind string) string { return relevance.SizeFlag(p.Config, kind) }
 
 // LargestSize returns the largest value of a duration that [OfFault] tries. It returns "" if the
 // check has no such duration, or refuses that value.

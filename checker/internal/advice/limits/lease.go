@@ -53,12 +53,13 @@ func (s *toleranceSurvey) addLeases() error {
 func (s *toleranceSurvey) describeDemands() string {
 	var parts []string
 	budgets := s.check.Settings.Faults
-	for _, f := range s.check.PauseAndDelay() {
+	for _, f := range s.check.SingleFaults() {
 		i := slices.IndexFunc(budgets, func(b murphi.FaultBudget) bool { return b.Kind == f.Kind })
+		noun := strings.ReplaceAll(f.Kind, "-", " ")
 		if i >= 0 && budgets[i].Max > 1 {
-			parts = append(parts, fmt.Sprintf("%d %ss of %s", budgets[i].Max, f.Kind, f.Length))
+			parts = append(parts, fmt.Sprintf("%d %ss of %s", budgets[i].Max, noun, f.Length))
 		} else {
-			parts = append(parts, "a "+f.Kind+" of "+f.Length)
+			parts = append(parts, "a "+noun+" of "+f.Length)
 		}
 	}
 	if parts != nil {

@@ -19,7 +19,11 @@ func newMargin(p subject.Check, d murphi.DurationSetting) *report.Margin {
 	if !ok {
 		return nil
 	}
+	return marginOf(p, d, fault)
+}
 
+// marginOf returns the margin of a fault that d bounds, without its values.
+func marginOf(p subject.Check, d murphi.DurationSetting, fault report.Fault) *report.Margin {
 	m := &report.Margin{Flag: d.Flag, Fault: fault.Kind, Value: d.Text, Budget: fault.Budget, Per: fault.Per}
 	if work, ok := p.Duration("work"); ok && relevance.Uses(p.Config, work.Flag) {
 		m.Work = "--" + work.Flag + " " + work.Text
@@ -73,7 +77,7 @@ func (l *line) safeBefore(v *big.Rat) bool {
 // of [probe.Meter.Left].
 const quickMarginBudget, marginBudget = 2_000_000, 40_000_000
 
-// AddMargin sets r.Margin to the longest pause or delay that a timed check tolerates.
+// AddMargin sets r.Margin to the longest pause or delay, or else the largest clock jump, that a timed check tolerates.
 func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 	if !p.Asked.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
 		return nil
@@ -84,6 +88,9 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 	}
 
 	r.Margin = newMargin(p, d)
+	if r.Margin == nil { // d bounds the total of the jumps, so it is also the limit of one
+		r.Margin = marginOf(p, d, report.Fault{Kind: subject.ClockJump, Budget: new(1)})
+	}
 	if direction(p, d) != murphi.Grows { // bisection needs a longer fault to be no safer
 		r.Margin.Unclear = true
 		return nil
@@ -107,6 +114,9 @@ func marginDuration(p subject.Check) (murphi.DurationSetting, bool) {
 		if boundsFault && direction(p, d) != murphi.NoEffect {
 			return d, true
 		}
+	}
+	if p.Enables(subject.ClockJump) {
+		return p.DurationOf(SizeOf(p, subject.ClockJump))
 	}
 	return murphi.DurationSetting{}, false
 }

@@ -35,7 +35,7 @@ func NewSurvey(ctx context.Context, p subject.Check) *Survey {
 	s := newSurvey(ctx, p, unlimited)
 	if p.Asked.Faults != "" {
 		s.background.List = slices.DeleteFunc(slices.Clone(p.Settings.Faults), func(b murphi.FaultBudget) bool {
-			return slices.ContainsFunc(p.PauseAndDelay(), func(f subject.SingleFault) bool { return f.Kind == b.Kind })
+			return slices.ContainsFunc(p.SingleFaults(), func(f subject.SingleFault) bool { return f.Kind == b.Kind })
 		})
 	}
 	return &Survey{lock: s}
@@ -189,7 +189,7 @@ func mayHarm(l report.FaultLimit) bool { return l.FirstUnsafe != "" || l.Undecid
 // addWorkLimit finds how long the work may take with the requested pause and delay.
 func (s *toleranceSurvey) addWorkLimit() error {
 	work, ok := s.check.Duration("work")
-	if !ok || s.check.PauseAndDelay() == nil || !relevance.Uses(s.check.Config, work.Flag) {
+	if !ok || s.check.SingleFaults() == nil || !relevance.Uses(s.check.Config, work.Flag) {
 		return nil
 	}
 	o, err := s.requested(false)

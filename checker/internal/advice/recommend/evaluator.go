@@ -175,7 +175,7 @@ func (e *evaluator) decideSafety(c choice) sweep.Answer {
 	}
 
 	answer = e.stopsInTime(c)
-	if answer != sweep.Safe || e.lock.PauseAndDelay() == nil {
+	if answer != sweep.Safe || e.lock.SingleFaults() == nil {
 		return answer
 	}
 	return e.partition.MeetsRequest(values, true)

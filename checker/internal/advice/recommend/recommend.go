@@ -118,7 +118,7 @@ func withoutSearch(check subject.Check, present *report.Availability) *report.Re
 
 // isAsked reports whether the user gave any requirement for the settings to meet.
 func isAsked(r *report.Recommendation) bool {
-	return r.Pause+r.Delay+r.Work+r.Outage+r.MaxFailover != ""
+	return r.Pause+r.Delay+r.ClockJump+r.Work+r.Outage+r.MaxFailover != ""
 }
 
 // untestedOption returns a given option with a value that the model does not cover, if there is one.
@@ -134,7 +134,7 @@ func untestedOption(c subject.Check) (name, value string) {
 // requirementsOf returns a recommendation that has the check's requirements, and no settings yet.
 func requirementsOf(c subject.Check) *report.Recommendation {
 	r := &report.Recommendation{
-		Pause: c.Asked.Pause, Delay: c.Asked.Delay, Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover,
+		Pause: c.Asked.Pause, Delay: c.Asked.Delay, ClockJump: c.Asked.ClockJump, Outage: c.Asked.Outage, MaxFailover: c.Asked.MaxFailover,
 		RecommendationDetails: &report.RecommendationDetails{ModelOnly: c.Entry.RunAgainst == ""},
 	}
 	if work, ok := c.Duration("work"); ok && c.Given(work.Flag) && work.Value.Sign() > 0 {
@@ -298,7 +298,7 @@ func concede(e *evaluator, r *report.Recommendation) error {
 // If they fail, the search has a bug, and recheck returns an internal error.
 func recheck(e *evaluator, options map[string]string) error {
 	change := subject.Change{Options: options, Task: "settings"}
-	if e.lock.PauseAndDelay() == nil {
+	if e.lock.SingleFaults() == nil {
 		change.Faults = cmp.Or(e.lock.Asked.Faults, "none")
 	}
 	configured, err := e.lock.With(change)

@@ -296,3 +296,13 @@ func leadingAlternatives(all []change) []change {
 	}
 	return all[:n]
 }
+
+// SizeFlag returns the one of [subject.SizeFlags] that a timed check uses, or "".
+func SizeFlag(p *subject.Config, kind string) string {
+	for _, flag := range subject.SizeFlags(p.Model, kind) {
+		if p.Asked.Timed && Uses(p, flag) {
+			return flag
+		}
+	}
+	return ""
+}

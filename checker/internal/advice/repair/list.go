@@ -24,7 +24,7 @@ func (s *Search) AddRemedies(ctx context.Context, original subject.Check, r *rep
 
 	// A user who gives --pause or --delay asks about that fault, so removing it is no remedy.
 	trace := r.Paced(r.Violation()).Trace
-	if s.check.PauseAndDelay() == nil && advice.HasFault(trace) {
+	if s.check.SingleFaults() == nil && advice.HasFault(trace) {
 		faultless := s.withoutFaults(ctx, s.check)
 		r.Remedies = append(r.Remedies, s.outcome(report.Remedy{Flags: "--faults none"}, faultless))
 	}

@@ -43,6 +43,8 @@ type Config struct {
 	// Implied says that the user gave only requirements on availability. The model is then
 	// timed and has no faults, and only a violation in it is reported.
 	Implied bool
+	// HarmlessJump says that the clock jump of a SAFE has no effect only because it is too small.
+	HarmlessJump bool
 	// Survey says that the check stands for the many checks of "lockcheck threshold".
 	Survey bool
 
@@ -50,27 +52,32 @@ type Config struct {
 	Cache    *sync.Map                             // the probe's, shared by all checks of the model
 }
 
-// SingleFault is the fault of --pause or --delay: one pause or delay of at most Length.
+// SingleFault is the fault of --pause, --delay or --clock-jump: one such fault of at most Length.
 type SingleFault struct{ Kind, Length string }
 
-// SingleFaults returns the faults that a request gives with --pause and --delay.
+// SingleFaults returns the faults that a request gives with those flags.
 func SingleFaults(r *request.Request) (all []SingleFault) {
-	for _, f := range []SingleFault{{"pause", r.Pause}, {"delay", r.Delay}} {
-		if f.Length != "" {
-			all = append(all, f)
+	for _, f := range request.SizedFaults(r) {
+		if *f.Size != "" {
+			all = append(all, SingleFault{f.Kind, *f.Size})
 		}
 	}
 	return all
 }
 
-// PauseAndDelay returns the faults of --pause and --delay.
-func (c *Config) PauseAndDelay() []SingleFault { return SingleFaults(&c.Asked) }
+// SingleFaults returns the single faults of the request.
+func (c *Config) SingleFaults() []SingleFault { return SingleFaults(&c.Asked) }
 
 // FlagOf is the function [FlagOf] for the check's model.
 func (c *Config) FlagOf(role string) string { return FlagOf(c.Model, role) }
 
 // BoundFlag is the function [BoundFlag] for the check's model.
 func (c *Config) BoundFlag(kind string) string { return BoundFlag(c.Model, kind) }
+
+// Sizes reports whether a flag is one of the [SizeFlags] of a kind of fault.
+func (c *Config) Sizes(flag, kind string) bool {
+	return slices.Contains(SizeFlags(c.Model, kind), flag)
+}
 
 // Duration returns the duration that has a role.
 func (c *Config) Duration(role string) (murphi.DurationSetting, bool) {
@@ -87,11 +94,11 @@ func (c *Config) DurationOf(flag string) (murphi.DurationSetting, bool) {
 	return murphi.DurationSetting{}, false
 }
 
-// Given reports whether the request sets a parameter or duration. --pause and --delay count as
-// setting the durations that bound their faults.
+// Given reports whether the request sets a parameter or duration. A [SingleFault] counts as
+// setting the durations that bound it.
 func (c *Config) Given(flag string) bool {
 	_, ok := c.Asked.Params[flag]
-	return ok || slices.ContainsFunc(c.PauseAndDelay(), func(f SingleFault) bool { return c.BoundFlag(f.Kind) == flag })
+	return ok || slices.ContainsFunc(c.SingleFaults(), func(f SingleFault) bool { return c.Sizes(flag, f.Kind) })
 }
 
 // AsGiven returns the formula that the request gives for a duration, such as "2*ttl", or else the
@@ -181,11 +188,7 @@ func (c *Config) givenBound(kind string) string {
 	if len(c.Asked.Params) == 0 {
 		return ""
 	}
-	flags := []string{c.BoundFlag(kind)}
-	if kind == "clock-jump" {
-		flags = []string{c.FlagOf("max-jump"), c.FlagOf("max-skew")}
-	}
-	for _, flag := range flags {
+	for _, flag := range SizeFlags(c.Model, kind) {
 		if d, ok := c.DurationOf(flag); ok && c.Given(flag) {
 			return "--" + flag + " " + d.Text
 		}

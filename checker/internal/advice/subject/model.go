@@ -53,6 +53,19 @@ func BoundFlag(m *syntax.Model, kind string) string {
 	return ""
 }
 
+// ClockJump is the kind of fault that has a size, but no length.
+const ClockJump = "clock-jump"
+
+// SizeFlags returns the flags of the durations that may bound a kind of fault. A model can have two for
+// a clock jump, of which its parameters use one.
+func SizeFlags(m *syntax.Model, kind string) []string {
+	flags := []string{BoundFlag(m, kind)}
+	if kind == ClockJump && slices.Contains(m.FaultKinds(), kind) {
+		flags = []string{FlagOf(m, "max-jump"), FlagOf(m, "max-skew")}
+	}
+	return slices.DeleteFunc(flags, func(flag string) bool { return flag == "" })
+}
+
 // FaultKinds returns the kinds of fault that a model has, then those that cannot affect
 // the real lock with these parameters.
 func FaultKinds(m *syntax.Model, e specs.Entry, params map[string]string) []string {

@@ -94,12 +94,14 @@ type Change struct {
 	Edit   func(*syntax.Model, *murphi.Settings) error
 }
 
-// WithFaults returns the change to exactly these faults. The lengths that --pause and --delay
+// WithFaults returns the change to exactly these faults. The sizes that flags such as --pause
 // give are kept, but not their faults.
 func WithFaults(c *Config, list string) Change {
 	change := Change{Faults: list, Timed: c.Asked.Timed, Durations: map[string]string{}}
-	for _, f := range c.PauseAndDelay() {
-		change.Durations[c.BoundFlag(f.Kind)] = f.Length
+	for _, f := range c.SingleFaults() {
+		for _, flag := range SizeFlags(c.Model, f.Kind) {
+			change.Durations[flag] = f.Length
+		}
 	}
 	return change
 }
