@@ -59,7 +59,7 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 	limits := verify.Limits{First: true, MaxStates: 3000}
 	for _, entry := range entries {
 		for _, size := range []string{"100ms", "10h"} {
-			long := verify.Request{Faults: "clock-jump=1", Timed: true, Limits: limits, Params: map[string]string{}}
+			long := verify.Request{Faults: "clock-jump=1", Timed: true, Limits: limits}
 			p, want := searchJump(t, entry.Name, long)
 			_, got := searchJump(t, entry.Name, verify.Request{ClockJump: size, Limits: limits})
 			if want == nil || got == nil {
@@ -70,13 +70,14 @@ func TestClockJumpAgreesWithItsLongForm(t *testing.T) {
 			}
 
 			applied := ""
-			for _, d := range want.Config.Durations {
-				if !d.Idle && (d.Flag == p.Target.FlagOf("max-jump") || d.Flag == p.Target.FlagOf("max-skew")) {
-					long.Params[d.Flag] = size
-					applied = size
+			for _, role := range []string{"max-jump", "max-skew"} {
+				sized := long
+				sized.Params = map[string]string{p.Target.FlagOf(role): size}
+				q, r := searchJump(t, entry.Name, sized)
+				if r != nil && q.ReportOf(r.Result).CaveatList.Of(report.CaveatIgnored).Texts() == nil {
+					want, applied = r, size
 				}
 			}
-			_, want = searchJump(t, entry.Name, long)
 			namesOtherSize := slices.ContainsFunc(got.Config.Faults, func(f report.Fault) bool { return f.Length != applied })
 			if got.Result.Verdict != want.Result.Verdict || got.Result.States != want.Result.States || namesOtherSize {
 				t.Errorf("%s is %s with %+v, but %s is %s", got.Command, got.Result.Verdict, got.Config.Faults, want.Command, want.Result.Verdict)
