@@ -133,7 +133,7 @@ func TestMistakes(t *testing.T) {
 		{"list", "- version: 1", "s.yaml:1:1: a suite: want a mapping, not a list"},
 		{"key", "version: 1\ncheks: []", `s.yaml:2:1: a suite has no key "cheks"; did you mean "checks"?`},
 		{"key of a check", "version: 1\nchecks:\n- name: a\n  protocol: ttl\n  color: red",
-			`s.yaml:5:3: a check has no key "color"; possible: name, matrix, protocol, params, durations, variant, config, fencing, pause, delay, outage, outage-kind, max-failover, faults, timing, properties, deadlock, symmetry, ranks, fair, prove, strict, fail-on, limits, expect`},
+			`s.yaml:5:3: a check has no key "color"; possible: name, matrix, protocol, params, durations, variant, config, fencing, pause, delay, clock-jump, outage, outage-kind, max-failover, faults, timing, properties, deadlock, symmetry, ranks, fair, prove, strict, fail-on, limits, expect`},
 		{"twice", "version: 1\nversion: 1", `s.yaml:2:1: "version" is already defined in line 1`},
 		{"no name", "version: 1\nchecks:\n- protocol: name", "s.yaml:3:3: the check has no name"},
 		{"name", "version: 1\nchecks:\n- {name: 7, protocol: ttl}", "s.yaml:3:10: name: want a one-line name, not the number 7; put it in quotes if it is meant as text"},

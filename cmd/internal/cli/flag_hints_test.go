@@ -19,7 +19,7 @@ rule "Flood" --! fault flood
   x ==> x := false end;`)
 
 	for command, want := range map[string]string{
-		"check redis --job debit":        "did you mean --workload?",
+		"check redis --job 2m":           "did you mean --job-time?",
 		"check redsync --renew":          "did you mean --extend?",
 		"check redis --extend":           "did you mean --renewal or --renew?",
 		"check redis --fenced":           "did you mean --fencing?", // not --reads fenced, which alone fences nothing
@@ -28,7 +28,7 @@ rule "Flood" --! fault flood
 		"check redis --swap":             "use --faults pause",
 		"graph redis --rmw":              "did you mean --workload rmw?",
 		"compare redis etcd --cas":       "did you mean --guard compare-version?",
-		"compare redis etcd --job debit": "did you mean --workload?", // not --jobs
+		"compare redis etcd --job 2m":    "did you mean --job-time?", // not --jobs
 		"check redis --checkpoint":       "related flags: --run-dir",
 		"code redis --lang python":       "did you mean --language?",
 		"check redis --failovr":          "use --faults failover",

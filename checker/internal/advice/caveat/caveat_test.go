@@ -81,9 +81,9 @@ func TestSettingWithoutAnEffectIsNamed(t *testing.T) {
 	says(t, edited(small), "faults=crash spare=true", "--spare true has no effect here", "!--clients")
 }
 
-func TestOnlyAnExaggeratedFaultIsCalledAFalseAlarm(t *testing.T) {
+func TestOneJumpOrPauseIsNoFalseAlarm(t *testing.T) {
 	lease := advicetest.Model("lease")
-	says(t, lease, "timed faults=clock-jump=1 max-jump=5s", "(unsafe)", "over-approximates clock-jump, so", "!each timer drifts")
+	says(t, lease, "timed faults=clock-jump=1 max-jump=5s", "(unsafe)", "!over-approximates", "!each timer drifts")
 	says(t, lease, "pause=5s drift=1%", "(unsafe)", "!over-approximates", "each timer drifts on its own, by up to 1%")
 }
 

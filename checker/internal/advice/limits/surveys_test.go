@@ -129,7 +129,7 @@ func TestSizeOfAFaultThatBreaksTheLock(t *testing.T) {
 	for _, f := range got.Faults {
 		sizes = append(sizes, f.Flags+";")
 	}
-	equal(t, "flags", sizes, "[--pause 4s; --faults clock-jump=1 --max-jump 4s;]")
+	equal(t, "flags", sizes, "[--pause 4s; --clock-jump 4s;]")
 }
 
 // Short pauses add up, so the search of a long lease takes larger steps and says what one pause may be.
