@@ -22,6 +22,9 @@ import (
 func (p *Plan) selectProperties() error {
 	declared := murphi.Properties(p.Model, p.Settings)
 	p.applyReleasedConditions(declared)
+	if err := p.requireReportedRead(declared); err != nil {
+		return err
+	}
 	named, err := p.namedProperties(declared)
 	if err != nil {
 		return err
@@ -41,6 +44,21 @@ func (p *Plan) selectProperties() error {
 	first := slices.Concat(p.addedInvariants(), named)
 	slices.SortStableFunc(p.Properties, func(a, b string) int { return position(first, a) - position(first, b) })
 	return p.selectLeadsTo(named)
+}
+
+// requireReportedRead refuses a job that reads if the model does not report the read to its observer.
+// The result would otherwise be a SAFE for that job, although nothing has judged the read.
+func (p *Plan) requireReportedRead(declared []murphi.PropertyInfo) error {
+	flag := p.Target.FlagOf("workload")
+	if p.Settings.Params[flag] != "rmw" {
+		return nil
+	}
+	for _, q := range declared {
+		if q.Name == "no-lost-update" && q.Rule.Uncalled {
+			return &RequestError{flag, "rmw", fmt.Errorf("%s: --%s rmw needs %s", p.Target.Name, flag, q.Needs)}
+		}
+	}
+	return nil
 }
 
 // skipReason says why a property is not checked; Reason is empty if it is.
@@ -174,7 +192,7 @@ func (p *Plan) requireClients() error {
 func coverNames(m *syntax.Model) []string {
 	var names []string
 	for _, r := range m.Properties {
-		if r.Prop == murphi.Cover {
+		if r.Prop == murphi.Cover && !r.Uncalled {
 			names = append(names, r.Title)
 		}
 	}
@@ -210,6 +228,16 @@ func (p *Plan) sortBySeverity(res *checker.Result) {
 	if i := slices.IndexFunc(res.Properties, func(q checker.PropertyResult) bool { return violated(q) && q.Kind == property.RunTime }); i >= 0 {
 		failure, first := res.Properties[i], slices.IndexFunc(res.Properties, violated)
 		res.Properties = slices.Insert(slices.Delete(res.Properties, i, i+1), first, failure)
+	}
+}
+
+// dropUncalledCovers removes the covers that are about a procedure which the model does not use.
+func (p *Plan) dropUncalledCovers(res *checker.Result) {
+	for _, r := range p.Model.Properties {
+		i := slices.IndexFunc(res.Covers, func(c checker.CoverResult) bool { return c.Name == r.Title })
+		if r.Uncalled && i >= 0 {
+			res.Covers = slices.Concat(res.Covers[:i], res.Covers[i+1:]) // results may share the list
+		}
 	}
 }
 

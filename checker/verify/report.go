@@ -71,6 +71,7 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 
 func (p *Plan) resultOnly(res *checker.Result) *report.Report {
 	p.sortBySeverity(res)
+	p.dropUncalledCovers(res)
 	r := p.Report()
 	r.Result, r.Command = res, p.command()
 	r.DurationsUndecided = res.Durations == checker.DurationsUndecided

@@ -98,7 +98,7 @@ func (x *exporter) keeps(r *syntax.Rule) bool {
 	switch r.Prop {
 	case syntax.Cover:
 		applies, conditional := syntax.ConstValue(r.Ann.When)
-		return !x.opt.WithoutCovers && (!conditional || applies != 0)
+		return !x.opt.WithoutCovers && !r.Uncalled && (!conditional || applies != 0)
 	case syntax.Liveness:
 		return !x.opt.WithoutLiveness && x.chosen(r)
 	case syntax.Invariant:

@@ -16,8 +16,8 @@ type PropertyInfo struct {
 	Means     string // its `means` annotation, or else its expression
 	Violation string // its `violation` annotation, or ""
 	Default   bool   // checked unless the user selects properties
-	Vacuous   bool   // its `when` condition is false, so it claims nothing
-	// Needs is the unmet `when` or `when-fault` condition, such as
+	Vacuous   bool   // its `when` or `when-called` condition is false, so it claims nothing
+	// Needs is the unmet `when`, `when-called` or `when-fault` condition, such as
 	// "--workload rmw" or "fault duplicate or reorder"; "" if there is none.
 	Needs string
 }
@@ -56,6 +56,10 @@ func describeProperty(r *syntax.Rule, s Settings) PropertyInfo {
 		p.Vacuous = true
 		needs = append(needs, describeCondition(r.Ann.When))
 	}
+	if r.Uncalled {
+		p.Vacuous = true
+		needs = append(needs, describeCall(r))
+	}
 	listed := func(b FaultBudget) bool { return slices.Contains(r.Ann.WhenFault, b.Kind) }
 	if r.Ann.WhenFault != nil && !slices.ContainsFunc(s.Faults, listed) {
 		needs = append(needs, "fault "+strings.Join(r.Ann.WhenFault, " or "))
@@ -63,6 +67,14 @@ func describeProperty(r *syntax.Rule, s Settings) PropertyInfo {
 	p.Needs = strings.Join(needs, " and ")
 	p.Default = !r.Ann.OnRequest && needs == nil
 	return p
+}
+
+// describeCall says what would make a rule call the procedure of a property's `when-called`.
+func describeCall(property *syntax.Rule) string {
+	if property.CalledIf != nil {
+		return describeCondition(property.CalledIf)
+	}
+	return "a rule that calls " + property.Ann.WhenCalled.Name
 }
 
 // describeCondition words a false condition as the flags that would make it true. What is

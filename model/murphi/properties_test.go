@@ -69,3 +69,29 @@ func TestProperties(t *testing.T) {
 		}
 	}
 }
+
+func TestWhenCalled(t *testing.T) {
+	const model = `const ON: false; --! param on "o"
+var x: boolean;
+procedure note(); begin x := true; end;
+function indirectly(): boolean; begin note(); return true; end;
+startstate begin note(); end;
+invariant "noted" x; --! when-called note
+`
+	const aCall = "a rule that calls note"
+	for rule, needs := range map[string]string{
+		"rule begin note(); end;":                                 "",
+		"rule x ==> begin if x then x := indirectly(); end; end;": "",
+		"rule ON | x ==> begin if ON then else note(); end; end;": "",
+		"rule begin x := false; end;":                             aCall,
+		"rule begin if ON & x then note(); end; end;":             aCall,
+		"rule begin if !ON then else note(); end; end;":           aCall,
+		"rule begin switch ON case true: note(); end; end;":       aCall,
+		"rule x & ON ==> begin note(); end;":                      "--on true",
+	} {
+		got := Properties(mustCheck(t, model+rule, Config{}))[0]
+		if applies := needs == ""; got.Needs != needs || got.Default != applies || got.Vacuous == applies {
+			t.Errorf("%s: got %+v, want it to need %q", rule, got, needs)
+		}
+	}
+}

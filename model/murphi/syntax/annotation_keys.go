@@ -63,6 +63,7 @@ func init() {
 		"min-clients":        {kind: claimTarget, read: (*annScanner).minClients},
 		"on-request":         {kind: claimTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.OnRequest = true }},
 		"when":               {kind: claimTarget | coverTarget, read: (*annScanner).when},
+		"when-called":        {kind: claimTarget | coverTarget, read: (*annScanner).whenCalled},
 		"when-fault":         {kind: claimTarget | coverTarget, read: func(s *annScanner, t *annTarget, _ int) { t.rule.Ann.WhenFault = s.list("a fault kind") }},
 		"leads-to":           {kind: coverTarget, read: (*annScanner).leadsTo},
 		"hazard":             {kind: coverTarget, read: func(_ *annScanner, t *annTarget, _ int) { t.rule.Ann.Hazard = true }},
@@ -449,6 +450,11 @@ func (s *annScanner) minClients(t *annTarget, off int) {
 		s.failAt(off, s.off, "min-clients must be from 1 to 1000", "")
 	}
 	t.rule.Ann.MinClients = int(n)
+}
+
+func (s *annScanner) whenCalled(t *annTarget, off int) {
+	name := s.name("the name of a procedure", isIdentName, "")
+	t.rule.Ann.WhenCalled = &Ident{Span: s.spanFrom(off), Name: name}
 }
 
 func (s *annScanner) when(t *annTarget, _ int) {

@@ -179,7 +179,7 @@ func TestAnnotationsSurvivePrinting(t *testing.T) {
 		`const N: 1; --! role nodes`,
 		`var x: t; --! history owner storage "doc" role key`,
 		`rule begin end; --! role acquire,timer`,
-		`invariant a; --! severity 2 min-clients 3 on-request when-fault a,b when N > 1 means "m" violation "v"`,
+		`invariant a; --! severity 2 min-clients 3 on-request when-fault a,b when-called f when N > 1 means "m" violation "v"`,
 		`cover a; --! hazard`,
 		`const B: true; --! refuses "why" selects a,b-c "that"`,
 	} {

@@ -228,6 +228,8 @@ type Rule struct {
 	// "the tokens of other checkers have not run out": true under ranks.
 	TopConjuncts []Expr
 	Off          bool // switched off: its guard reads as false (see Configure)
+	Uncalled     bool // with these constants, no rule calls the procedure of Ann.WhenCalled
+	CalledIf     Expr // if Uncalled, the false constant in the guard of a rule that would call it, or nil
 	actor        int  // set by Check: one more than ActorParam
 }
 

@@ -199,6 +199,9 @@ type RuleAnn struct {
 	LeadsTo Expr
 	// MinClients is the fewest clients that can violate the property; 0 if not given.
 	MinClients int
+	// WhenCalled names a procedure that some rule must call for the property to apply, or is nil.
+	// Check does not resolve it, but sets [Rule.Uncalled].
+	WhenCalled *Ident
 }
 
 // FaultAnn is `fault KIND [per c until "Rule"]`.

@@ -197,7 +197,10 @@ func varNote(d *VarDecl) string {
 }
 
 func propertyNote(a *RuleAnn) string {
-	when, leadsTo := "", ""
+	var when, whenCalled, leadsTo string
+	if a.WhenCalled != nil {
+		whenCalled = "when-called " + a.WhenCalled.Name
+	}
 	if a.LeadsTo != nil {
 		leadsTo = "leads-to " + PrintExpr(a.LeadsTo)
 	}
@@ -211,6 +214,7 @@ func propertyNote(a *RuleAnn) string {
 		noteIf(a.MinClients != 0, "min-clients "+strconv.Itoa(a.MinClients)),
 		noteIf(a.OnRequest, "on-request"),
 		listNote("when-fault", a.WhenFault...),
+		whenCalled,
 		when,
 		noteIf(a.Means != "", "means "+quote(a.Means)),
 		noteIf(a.Violation != "", "violation "+quote(a.Violation)),

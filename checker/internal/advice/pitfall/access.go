@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 
+	"lockcheck/model/murphi/branch"
 	"lockcheck/model/murphi/roles"
 	"lockcheck/model/murphi/syntax"
 )
@@ -106,7 +107,7 @@ func newAccess(calls map[*syntax.Func]*access) *access {
 // expr records the variables that an expression uses.
 func (a *access) expr(e syntax.Expr) {
 	syntax.InspectExpr(e, func(e syntax.Expr) (descend bool) {
-		if _, fixed := constant(e); fixed {
+		if _, fixed := branch.Decided(e); fixed {
 			return false
 		}
 		switch e := e.(type) {
@@ -117,7 +118,7 @@ func (a *access) expr(e syntax.Expr) {
 				a.reads[v] = true
 			}
 		case *syntax.Cond:
-			holds, fixed := constant(e.C)
+			holds, fixed := branch.Decided(e.C)
 			if !fixed {
 				return true
 			}
@@ -183,7 +184,7 @@ func (a *access) stmts(list []syntax.Stmt) {
 			a.ifStmt(s)
 		case *syntax.SwitchStmt:
 			a.test(s.X)
-			for _, body := range possibleCases(s) {
+			for _, body := range branch.Bodies(s) {
 				a.stmts(body)
 			}
 		default:
@@ -204,7 +205,7 @@ func (a *access) stmts(list []syntax.Stmt) {
 func (a *access) ifStmt(s *syntax.IfStmt) {
 	for _, clause := range s.Clauses {
 		a.test(clause.Cond)
-		alwaysTaken, fixed := constant(clause.Cond)
+		alwaysTaken, fixed := branch.Decided(clause.Cond)
 		if alwaysTaken || !fixed {
 			a.stmts(clause.Body)
 		}
@@ -212,61 +213,6 @@ func (a *access) ifStmt(s *syntax.IfStmt) {
 			return
 		}
 	}
-}
-
-// possibleCases returns the bodies that a switch can run. If it switches on a constant, such as a
-// parameter, that leaves out the cases for other constants and all after the one that matches.
-func possibleCases(s *syntax.SwitchStmt) (bodies [][]syntax.Stmt) {
-	value, fixed := syntax.ConstValue(s.X)
-	for _, c := range s.Cases {
-		possible := !fixed || c.Labels == nil
-		for _, label := range c.Labels {
-			v, known := syntax.ConstValue(label)
-			if fixed && known && v == value {
-				return append(bodies, c.Body)
-			}
-			possible = possible || !known
-		}
-		if possible {
-			bodies = append(bodies, c.Body)
-		}
-	}
-	return bodies
-}
-
-// constant returns the value of a condition that the constants decide, such as FENCED & x if FENCED
-// is false. For any other condition, both results are false.
-func constant(e syntax.Expr) (value, fixed bool) {
-	switch e := e.(type) {
-	case nil:
-		return false, false
-	case *syntax.Unary:
-		if e.Op == syntax.Not {
-			value, fixed = constant(e.X)
-			return fixed && !value, fixed
-		}
-	case *syntax.Binary:
-		if e.Op == syntax.And || e.Op == syntax.Or {
-			return constantAndOr(e)
-		}
-	}
-	v, fixed := syntax.ConstValue(e)
-	return fixed && v != 0, fixed
-}
-
-// constantAndOr is [constant] for x & y, which one false operand decides, and for x | y, which one
-// true operand decides.
-func constantAndOr(e *syntax.Binary) (value, fixed bool) {
-	deciding := e.Op == syntax.Or
-	x, fixedX := constant(e.X)
-	y, fixedY := constant(e.Y)
-	switch {
-	case fixedX && x == deciding, fixedY && y == deciding:
-		return deciding, true
-	case fixedX && fixedY:
-		return !deciding, true
-	}
-	return false, false
 }
 
 // stateVariable returns the variable that a designator is part of, or nil if that is a local

@@ -52,7 +52,9 @@ func language(t *testing.T) (kinds map[string][]string, positions map[string]str
 			}
 		}
 	}
-	maps.DeleteFunc(positions, func(at, class string) bool { return kinds[class] == nil || at == "Rule.TopConjuncts" })
+	maps.DeleteFunc(positions, func(at, class string) bool {
+		return kinds[class] == nil || at == "Rule.TopConjuncts" || at == "Rule.CalledIf"
+	})
 	return kinds, positions
 }
 

@@ -43,6 +43,7 @@ func Run(m *syntax.Model, info *typecheck.Info, symmetry bool, r *diag.Reporter)
 		an.checkSymmetry()
 	}
 	an.checkLoopDirections()
+	an.markUncalled()
 }
 
 // analyzer holds the results that the analyses share.

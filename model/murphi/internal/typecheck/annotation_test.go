@@ -101,6 +101,7 @@ func TestInvalidAnnotations(t *testing.T) {
 	for text, want := range map[string]string{
 		`invariant true; --! when x = 0`:          "the `when` condition must be constant",
 		`invariant true; --! when TYPO`:           "unknown value TYPO",
+		`invariant true; --! when-called f`:       "there is no procedure f",
 		`invariant true; --! when-fault pase`:     "did you mean pause?",
 		`invariant true; --! severity 0`:          "severity must be from 1",
 		`invariant true; --! hazard`:              "belongs to a cover, not to an invariant",
