@@ -17,19 +17,31 @@ import (
 // smaller, such as "--clients 2". It returns the check itself and "" if no smaller one has the
 // violation too. violation is nil for a SAFE check.
 func Smallest(ctx context.Context, check subject.Check, violation *checker.PropertyResult) (subject.Check, string) {
-	sizes := smallerSizes(check, violation != nil)
-	if len(sizes) == 0 || check.Asked.Prove {
+	if check.Asked.Prove {
 		return check, ""
 	}
-	smaller, err := check.With(subject.Change{Task: phrase.Flags(sizes), Params: sizes})
-	if err != nil {
-		return check, ""
+	for _, clients := range usualClients(check) {
+		sizes := smallerSizes(check, clients, violation != nil)
+		if len(sizes) == 0 {
+			continue
+		}
+		smaller, err := check.With(subject.Change{Task: phrase.Flags(sizes), Params: sizes})
+		if err == nil && (violation == nil || reproduces(ctx, smaller, violation)) {
+			return smaller, phrase.Flags(sizes)
+		}
 	}
+	return check, ""
+}
 
-	if violation != nil && !reproduces(ctx, smaller, violation) {
-		return check, ""
+// usualClients returns the numbers of clients to which a check may be lowered, the smallest first.
+// A copy of a library lock may have raised its default, as init does for a queue.
+func usualClients(check subject.Check) []int {
+	declared, _ := strconv.Atoi(check.DefaultOf(check.FlagOf("clients")))
+	isCopy := check.Catalogued() && !check.Library
+	if isCopy && declared > 2 {
+		return []int{2, declared}
 	}
-	return smaller, phrase.Flags(sizes)
+	return []int{max(declared, 2)}
 }
 
 // reproduces reports whether a short search finds a violation in another check too. If all faults
@@ -46,10 +58,10 @@ func reproduces(ctx context.Context, check subject.Check, violation *checker.Pro
 	return answer.Violates(violation.Name)
 }
 
-// smallerSizes returns the parameters that lower a check to the default number of clients and to
+// smallerSizes returns the parameters that lower a check to the usual number of clients and to
 // three nodes. A SAFE check keeps its nodes: more clients suffer every harm that fewer do, but
 // more nodes may not.
-func smallerSizes(check subject.Check, unsafe bool) map[string]string {
+func smallerSizes(check subject.Check, usual int, unsafe bool) map[string]string {
 	sizes := map[string]string{}
 	lower := func(flag string, to int) {
 		_, fixed := check.Entry.Fixed(flag)
@@ -67,8 +79,7 @@ func smallerSizes(check subject.Check, unsafe bool) map[string]string {
 	})
 	mayNeedClients := !check.Library || givesOtherSize
 	if unsafe || !mayNeedClients {
-		usual, _ := strconv.Atoi(check.DefaultOf(clients))
-		lower(clients, max(usual, 2))
+		lower(clients, usual)
 	}
 	if unsafe && check.Catalogued() {
 		lower(check.FlagOf("nodes"), 3)

@@ -73,7 +73,8 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 	advice["replacement"] = e.Replacement
 	advice["without a fix"] = []any{e.NoToken, e.SameJob, e.FencingFails}
 	if fix := e.Fix; fix != nil {
-		advice["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves, e.Size}
+		advice["fix"] = []string{fix.Flags, fix.After, fix.Title, fix.Token, fix.Leaves}
+		advice["size"] = e.Size
 	}
 	return advice
 }
