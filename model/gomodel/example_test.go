@@ -10,32 +10,10 @@ import (
 
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/verify"
-	"lockcheck/model/gomodel"
 	"lockcheck/out"
 )
 
-func TestLease(t *testing.T) {
-	locktest.SafeModel(t, lease(false), verify.Faults("none"))
-	locktest.UnsafeModel(t, lease(false), verify.Faults("pause=1"))
-	locktest.SafeModel(t, lease(true))
-}
-
-// Storage accepts these writes, so a model that judged them by their tokens would stay SAFE.
-func TestLeaseNoticesWrongTokens(t *testing.T) {
-	for name, restart := range map[string]func(*state){
-		"the service forgets its counter": func(s *state) { s.Issued, s.Owner = 0, 0 },
-		"the service repeats a token":     func(s *state) { s.Issued, s.Owner = s.Issued-1, 0 },
-		"storage forgets its token":       func(s *state) { s.Highest = 0 },
-	} {
-		t.Run(name, func(t *testing.T) {
-			m := lease(true)
-			m.Fault("restart", gomodel.Service, name, func(s state) bool { return s.Issued > 0 }, restart)
-			locktest.UnsafeModel(t, m, verify.Properties("no-stale-write"))
-		})
-	}
-}
-
-// The function lease is the lock that opens docs/reference/go-api.md.
+// The function lease is a lock with a lease, whose one invariant is no-stale-write.
 func Example() {
 	r, err := verify.CheckModel(context.Background(), lease(false))
 	if err != nil {
@@ -89,7 +67,7 @@ func TestManualShowsTheseExamples(t *testing.T) {
 		noError(t, err)
 		return margin.ReplaceAllString(string(text), "")
 	}
-	sources := read("lock_test.go") + read("example_test.go")
+	sources := read("lock_test.go") + read("example_test.go") + read("observe/lock_test.go") + read("observe/lease_test.go")
 	blocks := regexp.MustCompile("(?s)```\\w*\n(.*?)```").FindAllStringSubmatch(read("../../docs/reference/go-api.md"), -1)
 	for _, block := range blocks[:7] {
 		if !strings.Contains(sources, block[1]) || strings.Count(block[1], "\n") >= 50 {

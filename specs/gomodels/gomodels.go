@@ -6,11 +6,18 @@
 // lease can expire only once a fault has made its holder late, or the holder is gone.
 // Likewise a write reaches storage at once, unless a fault delays it.
 //
+// An [observe.Observer] finds the stale writes. The models declare their own properties instead of
+// calling [observe.Judge], because stored baselines list them.
+//
 // Among equally short counterexamples, a result prefers the steps that were declared
 // first. So each model declares the pause, its most common fault, before the others.
 package gomodels
 
-import "fmt"
+import (
+	"fmt"
+
+	"lockcheck/model/gomodel/observe"
+)
 
 // maxAttempts bounds the attempts to acquire the lock, so that the states are finite.
 const maxAttempts = 3
@@ -40,27 +47,11 @@ func (p phase) String() string {
 
 func (p phase) usesLock() bool { return p == working || p == writing || p == unanswered }
 
-// A write carries its acquisition, because its client may have a later one when it arrives.
-type write struct{ Token, Acquisition uint8 }
+// data is the number of the one resource that the locks protect.
+const data = 0
 
-// history lets an invariant see a stale write. No party reads it. It numbers the acquisitions
-// in their true order, because a broken lock's tokens may repeat or go back.
-type history struct {
-	Acquisitions uint8
-	Newest       uint8 // the latest acquisition that has written
-	Stale        bool  // an earlier one wrote after it
-}
-
-// acquire returns the next number. Call it in every step that lets a client start work.
-func (h *history) acquire() uint8 {
-	h.Acquisitions++
-	return h.Acquisitions
-}
-
-func (h *history) write(acquisition uint8) {
-	if acquisition == 0 {
-		panic("a step that lets a client start work must call History.acquire")
-	}
-	h.Stale = h.Stale || acquisition < h.Newest
-	h.Newest = max(h.Newest, acquisition)
+// A write carries its stamp, because its client may have acquired the lock again when it arrives.
+type write struct {
+	Token uint8
+	Stamp observe.Stamp
 }

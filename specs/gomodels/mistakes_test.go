@@ -140,7 +140,8 @@ func treatErrorAsSuccess(m *gomodel.Model[ttlState], c int) {
 		func(s ttlState) bool { return s.Client[c].Phase == idle && s.Attempts < maxAttempts },
 		func(s *ttlState) {
 			s.Attempts++
-			s.Client[c] = ttlClient{Phase: working, Value: s.Attempts, Acquisition: s.History.acquire()}
+			s.Client[c] = ttlClient{Phase: working, Value: s.Attempts}
+			s.Observer.Grant(c)
 		})
 }
 
@@ -160,7 +161,8 @@ func fetchTokenLater(m *gomodel.Model[ttlState], c int) {
 	setEffect(m, c, "{c} acquires the lock", func(s *ttlState) {
 		s.Attempts++
 		s.Key = s.Attempts
-		s.Client[c] = ttlClient{Phase: working, Value: s.Key, Acquisition: s.History.acquire()}
+		s.Client[c] = ttlClient{Phase: working, Value: s.Key}
+		s.Observer.Grant(c)
 	})
 	beforeSending(m, c, func(s *ttlState) {
 		s.Counter++
@@ -235,7 +237,7 @@ func overrunValidity(m *gomodel.Model[redlockState], c int) {
 func skipSecondListing(m *gomodel.Model[queueState], c int) {
 	setEffect(m, c, "{c}'s watch fires", func(s *queueState) {
 		s.Client[c].Phase = working
-		s.Client[c].Acquisition = s.History.acquire()
+		s.Observer.Grant(c)
 		s.Client[c].Watch = 0
 	})
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/observe"
 )
 
 const nodes, majority = 3, 2
@@ -16,16 +17,15 @@ type redlockState struct {
 	Key      [nodes]uint8 // each node's value, or 0
 	Client   [2]redlockClient
 	Delayed  [2]write // by client
-	History  history
+	Observer observe.Observer
 }
 
 type redlockClient struct {
-	Phase       phase
-	Value       uint8       // unique to this attempt
-	Contacted   [nodes]bool // it has sent SET to the node, and no release yet
-	Votes       uint8
-	Late        bool  // a fault has held it up, so its keys may expire
-	Acquisition uint8 // for the history
+	Phase     phase
+	Value     uint8       // unique to this attempt
+	Contacted [nodes]bool // it has sent SET to the node, and no release yet
+	Votes     uint8
+	Late      bool // a fault has held it up, so its keys may expire
 }
 
 // Redlock sets a key on each of three independent Redis nodes. A client holds the lock
@@ -33,6 +33,7 @@ type redlockClient struct {
 func Redlock() *gomodel.Model[redlockState] {
 	type state = redlockState
 	var start state
+	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: redlockAttempts})
 	m := gomodel.New("Redlock on three nodes", start)
 	m.Assumes(bounds(len(start.Client), redlockAttempts))
 	m.Assumes("without a fault, the work finishes within the lease")
@@ -52,12 +53,12 @@ func Redlock() *gomodel.Model[redlockState] {
 		m.Fault("restart", gomodel.Service, node+" restarts without its key", locked, expire)
 	}
 
-	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
+	m.Invariant("no-stale-write", func(s state) bool { return !s.Observer.Stale() })
 	m.Recoverable("recoverable", func(s state) bool { // a client can always give up, so ask the nodes too
 		return s.Attempts == redlockAttempts && s.Client == start.Client && s.allGrant()
 	})
 	m.Invariant("mutual-exclusion", func(s state) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
-	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == redlockAttempts })
+	m.Reachable("the last holder writes", func(s state) bool { return s.Observer.LastWriter(data) == redlockAttempts })
 	m.Reachable("the vote is split", func(s state) bool { return s.keysOf(0) > 0 && s.keysOf(1) > 0 })
 	return m
 }
@@ -67,7 +68,10 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 	type state = redlockState
 	name := clientName(c)
 	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
-	reset := func(s *state) { s.Client[c] = redlockClient{} }
+	reset := func(s *state) {
+		s.Client[c] = redlockClient{}
+		s.Observer.End(c)
+	}
 	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, func(s state) bool { return s.keysOf(c) >= majority })
 
 	m.Step(name, name+" starts an attempt",
@@ -82,18 +86,18 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 			return me.Phase == acquiring && me.Votes >= majority && !me.Late
 		},
 		func(s *state) {
-			s.Client[c].Acquisition = s.History.acquire()
+			s.Observer.Grant(c)
 			s.Client[c].Phase = working
 		})
 	m.Step(name, name+" gives up", in(acquiring), func(s *state) { s.Client[c].Phase = releasing })
 
 	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
-		s.History.write(s.Client[c].Acquisition)
+		s.Observer.Accept(s.Observer.Stamp(c), data)
 		s.Client[c].Phase = releasing
 	})
 	delayed := func(s state) bool { return s.Delayed[c] != write{} }
 	m.Step(gomodel.Storage, "storage accepts "+name+"'s delayed write", delayed, func(s *state) {
-		s.History.write(s.Delayed[c].Acquisition)
+		s.Observer.Accept(s.Delayed[c].Stamp, data)
 		s.Delayed[c] = write{}
 		if s.Client[c].Phase == writing {
 			s.Client[c].Phase = releasing
@@ -110,7 +114,7 @@ func addRedlockClient(m *gomodel.Model[redlockState], c int) {
 		}
 	})
 	m.Fault("delay", name, name+"'s write is delayed", func(s state) bool { return s.Client[c].Phase == working && !delayed(s) }, func(s *state) {
-		s.Delayed[c] = write{Acquisition: s.Client[c].Acquisition}
+		s.Delayed[c] = write{Stamp: s.Observer.Stamp(c)}
 		s.Client[c].Phase = writing
 		s.Client[c].Late = true
 	})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/observe"
 )
 
 type ttlState struct {
@@ -13,15 +14,14 @@ type ttlState struct {
 	Highest  uint8 // the highest token that storage has accepted
 	Client   [2]ttlClient
 	Delayed  [2]write // by client
-	History  history
+	Observer observe.Observer
 }
 
 type ttlClient struct {
-	Phase       phase
-	Value       uint8 // unique to this attempt, like a real client's random value
-	Token       uint8
-	Late        bool  // a fault has held it up, so its key may expire
-	Acquisition uint8 // for the history
+	Phase phase
+	Value uint8 // unique to this attempt, like a real client's random value
+	Token uint8
+	Late  bool // a fault has held it up, so its key may expire
 }
 
 // TTL is a lock on one Redis key. A client acquires it with SET NX PX, writes to
@@ -34,6 +34,7 @@ func TTLFencing() *gomodel.Model[ttlState] { return ttl("TTL lock with fencing",
 
 func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
 	var start ttlState
+	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: maxAttempts})
 	m := gomodel.New(title, start)
 	m.Assumes(bounds(len(start.Client), maxAttempts))
 	m.Assumes("without a fault, the work finishes within the lease")
@@ -43,12 +44,12 @@ func ttl(title string, fenced bool) *gomodel.Model[ttlState] {
 	}
 	addRedis(m)
 
-	m.Invariant("no-stale-write", func(s ttlState) bool { return !s.History.Stale })
+	m.Invariant("no-stale-write", func(s ttlState) bool { return !s.Observer.Stale() })
 	m.Recoverable("recoverable", func(s ttlState) bool { // every attempt can be granted and released
 		return s.Attempts == maxAttempts && s.Key == 0 && s.Client == start.Client
 	})
 	m.Invariant("mutual-exclusion", func(s ttlState) bool { return !s.Client[0].Phase.usesLock() || !s.Client[1].Phase.usesLock() })
-	m.Reachable("the last holder writes", func(s ttlState) bool { return s.History.Newest == maxAttempts })
+	m.Reachable("the last holder writes", func(s ttlState) bool { return s.Observer.LastWriter(data) == maxAttempts })
 	return m
 }
 
@@ -58,7 +59,10 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 	name := clientName(c)
 	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
 	owns := func(s state) bool { return s.Key != 0 && s.Key == s.Client[c].Value }
-	reset := func(s *state) { s.Client[c] = ttlClient{} }
+	reset := func(s *state) {
+		s.Client[c] = ttlClient{}
+		s.Observer.End(c)
+	}
 	m.Client(name, func(s state) bool { return s.Client[c].Phase.usesLock() }, owns)
 
 	withToken := func(token uint8) string {
@@ -76,16 +80,17 @@ func addTTLClient(m *gomodel.Model[ttlState], c int, fenced bool) {
 				s.Counter++
 			}
 			s.Key = s.Attempts
-			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter, Acquisition: s.History.acquire()}
+			s.Client[c] = ttlClient{Phase: working, Value: s.Key, Token: s.Counter}
+			s.Observer.Grant(c)
 		})
 	m.Says(func(_, after state) string { return name + " acquires the lock" + withToken(after.Client[c].Token) })
 
-	newWrite := func(s state) write { return write{s.Client[c].Token, s.Client[c].Acquisition} }
+	newWrite := func(s state) write { return write{s.Client[c].Token, s.Observer.Stamp(c)} }
 	accepts := func(s state, w write) bool { return !fenced || w.Token >= s.Highest }
 	receive := func(s *state, w write) {
 		if accepts(*s, w) {
 			s.Highest = w.Token
-			s.History.write(w.Acquisition)
+			s.Observer.Accept(w.Stamp, data)
 		}
 	}
 	response := func(s state, w write) string {

@@ -5,20 +5,20 @@ import (
 	"slices"
 
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/observe"
 )
 
 type queueState struct {
 	Sequence uint8                 // the number of the last znode; they count from 1
 	Exists   [maxAttempts + 1]bool // by number
 	Client   [3]queueClient
-	History  history
+	Observer observe.Observer
 }
 
 type queueClient struct {
 	Phase        phase
 	Znode, Watch uint8
-	Late         bool  // its pings have missed the session timeout
-	Acquisition  uint8 // for the history
+	Late         bool // its pings have missed the session timeout
 }
 
 // ZooKeeperQueue is ZooKeeper's lock recipe. Each client creates an ephemeral, sequential
@@ -26,6 +26,7 @@ type queueClient struct {
 func ZooKeeperQueue() *gomodel.Model[queueState] {
 	type state = queueState
 	var start state
+	start.Observer = observe.New(observe.Setup{Clients: len(start.Client), Grants: maxAttempts})
 	m := gomodel.New("ZooKeeper queue", start)
 	m.Assumes(bounds(len(start.Client), maxAttempts))
 	m.Assumes("ZooKeeper acts as one server that loses no data")
@@ -41,12 +42,12 @@ func ZooKeeperQueue() *gomodel.Model[queueState] {
 		addQueueClient(m, c)
 	}
 
-	m.Invariant("no-stale-write", func(s state) bool { return !s.History.Stale })
+	m.Invariant("no-stale-write", func(s state) bool { return !s.Observer.Stale() })
 	m.Recoverable("recoverable", func(s state) bool { // every attempt can be made and finished
 		return s.Sequence == maxAttempts && s.Exists == start.Exists && s.Client == start.Client
 	})
 	m.Invariant("mutual-exclusion", func(s state) bool { return s.count(working) <= 1 })
-	m.Reachable("the last holder writes", func(s state) bool { return s.History.Newest == maxAttempts })
+	m.Reachable("the last holder writes", func(s state) bool { return s.Observer.LastWriter(data) == maxAttempts })
 	m.Reachable("two clients wait", func(s state) bool { return s.count(waiting) == 2 })
 	return m
 }
@@ -58,7 +59,10 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 	in := func(p phase) func(state) bool { return func(s state) bool { return s.Client[c].Phase == p } }
 	queued := func(s state) bool { return s.Exists[s.Client[c].Znode] }
 	lowest := func(s state) bool { return queued(s) && s.predecessor(c) == 0 }
-	reset := func(s *state) { s.Client[c] = queueClient{} }
+	reset := func(s *state) {
+		s.Client[c] = queueClient{}
+		s.Observer.End(c)
+	}
 	m.Client(name, in(working), lowest)
 
 	m.Step(name, name+" creates its znode",
@@ -74,7 +78,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 		switch {
 		case lowest(*s):
 			s.Client[c].Phase = working
-			s.Client[c].Acquisition = s.History.acquire()
+			s.Observer.Grant(c)
 		case queued(*s):
 			s.Client[c].Phase = waiting
 			s.Client[c].Watch = s.predecessor(c)
@@ -100,7 +104,7 @@ func addQueueClient(m *gomodel.Model[queueState], c int) {
 			s.Client[c].Watch = 0
 		})
 	m.Step(name, name+" writes, and storage accepts it", in(working), func(s *state) {
-		s.History.write(s.Client[c].Acquisition)
+		s.Observer.Accept(s.Observer.Stamp(c), data)
 		s.Client[c].Phase = releasing
 	})
 	m.Step(name, name+" deletes its znode", in(releasing), func(s *state) {

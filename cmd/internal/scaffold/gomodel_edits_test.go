@@ -16,19 +16,22 @@ import (
 
 // What the starter's failing test says of each harm.
 const (
-	staleWrite   = "no-stale-write is violated"
-	grantedTwice = "grant-exclusion is violated"
-	lockedOut    = "no-wrong-refusal is violated"
-	stuck        = "recoverable is violated"
-	raceIsHidden = "--- FAIL: TestLockModelNeedsFencing"
-	noGrant      = "must call recordGrant"
+	staleWrite     = "no-stale-write is violated"
+	grantedTwice   = "grant-exclusion is violated"
+	lockedOut      = "no-wrong-refusal is violated"
+	stuck          = "recoverable is violated"
+	raceIsHidden   = "--- FAIL: TestLockModelNeedsFencing"
+	noGrant        = "after Grant and before End"
+	lostUpdate     = "no-lost-update is violated"
+	undeclaredRead = "needs Reads: true"
+	unreached      = "INCOMPLETE"
 )
 
 const (
 	goTokenCheck = "w.Token >= s.Highest"
 	goRemember   = "s.Highest = w.Token"
 	goRelease    = "if holds(*s) {\ns.Owner = 0\n}"
-	goExpiry     = "s.Client[c].Leased = false"
+	goExpiry     = "s.Observer.Expire(c)"
 	goOverdue    = "return holds(s) && (!believes(s) || delayed(s))"
 )
 
@@ -44,9 +47,29 @@ func withSecondResource(highest string) []string {
 	return slices.Concat([]string{
 		"type lockWrite struct {", "type lockWrite struct {\nTo uint8",
 		"Highest uint8", "Highest [2]uint8", goTokenCheck, "w.Token >= " + highest, goRemember, "s.Highest[w.To] = w.Token",
-		"LastWriter uint8", "LastWriter [2]uint8", "< s.LastWriter", "< s.LastWriter[w.To]",
-		"s.LastWriter = ", "s.LastWriter[w.To] = ", "s.LastWriter ==", "s.LastWriter[1] ==",
+		"w.Stamp, data", "w.Stamp, int(w.To)",
 	}, withStep("writes the second resource", "believes(s)", "w := s.newWrite(c)\nw.To = 1\nreceive(s, w)"))
+}
+
+var goJudgesReads = []string{"Grants: 3", "Grants: 3, Reads: true"}
+
+func withRead(fence string) []string {
+	return withStep("reads", "believes(s)", fence+"\ns.Observer.Read(c, data)")
+}
+
+// withWaiter lets a client sleep until the other's release. onExpiry is what an expiry does about that.
+func withWaiter(onExpiry string) []string {
+	return slices.Concat([]string{
+		"Highest uint8", "Asleep [2]bool\nHighest uint8", "s.Owner == 0 &&", "s.Owner == 0 && !s.Asleep[c] &&",
+		goRelease, "if holds(*s) {\ns.Owner = 0\ns.Asleep = [2]bool{}\n}", goExpiry, goExpiry + "\n" + onExpiry,
+	}, withStep("waits", "!believes(s) && s.Owner != 0 && !holds(s) && s.Observer.MayAcquire(c)", "s.Asleep[c] = true\ns.Observer.Request(c)"))
+}
+
+func withLastingCrash(event string) []string {
+	return []string{
+		"Active bool", "Active, Dead bool", "s.Owner == 0 &&", "s.Owner == 0 && !s.Client[c].Dead &&",
+		"believes, reset)", "believes, func(s *lockState) {\nreset(s)\ns.Client[c].Dead = true\n" + event + "\n})",
+	}
 }
 
 var goStarterEdits = []struct {
@@ -88,13 +111,13 @@ var goStarterEdits = []struct {
 	}, staleWrite},
 	{"storage counts writes instead", []string{goRemember, "s.Highest = min(s.Highest+1, 5)"}, lockedOut},
 	{"storage counts holders instead", []string{goRemember, "s.Highest = min(s.Highest+1, w.Token)"}, staleWrite},
-	{"storage remembers a rejected token too", []string{"if accepted {\n" + goRemember, "{\n" + goRemember}, staleWrite},
+	{"storage remembers a rejected token too", []string{"} else {", "} else {\n" + goRemember}, staleWrite},
 	{"release clears storage's token", []string{goRelease, goRelease + "\ns.Highest = 0"}, staleWrite},
 
 	{"acquire ignores the owner", []string{" && s.Owner == 0 &&", " &&"}, grantedTwice},
 	{"acquire does not record the owner", []string{"s.Owner = id\n", ""}, grantedTwice},
 	{"release ignores the owner", []string{goRelease, "s.Owner = 0"}, grantedTwice},
-	{"release keeps the client at work", []string{"}\ns.Client[c] = lockClient{}", "}"}, grantedTwice},
+	{"release keeps the client at work", []string{"}\nreset(s)", "}"}, grantedTwice},
 
 	{"an old timer expires the next holder's lease", []string{goOverdue, "return s.Owner != 0 && !believes(s)"}, grantedTwice},
 	{"a dead holder's lease never expires", []string{goOverdue, "return false"}, stuck},
@@ -104,12 +127,21 @@ var goStarterEdits = []struct {
 		"s.Owner = id\n", "s.Owner, s.Busy = id, true\n", goRelease, goRelease + "\ns.Busy = false",
 	}, stuck},
 	{"a paused lease never expires", []string{"working, expire", "working, func(*lockState) {}"}, raceIsHidden},
-	{"acquire only counts the turn", []string{"s.recordGrant(c)", "s.Turns++"}, noGrant},
-	{"acquire is not recorded", []string{"s.recordGrant(c)", ""}, noGrant},
-	{"writes are not recorded", []string{"s.recordWrite(w, accepted)", ""}, raceIsHidden},
+	{"a write has no stamp", []string{", Stamp: s.Observer.Stamp(c)", ""}, noGrant},
+	{"acquire is not reported", []string{"s.Observer.Grant(c)", ""}, noGrant},
+	{"writes are not reported", []string{"s.Observer.Accept(w.Stamp, data)", ""}, unreached},
+	{"the release of an expired lock is retried for ever", []string{"}\nreset(s)", "reset(s)\n}"}, stuck},
 
-	{"renewal", withStep("renews", "believes(s)", "if !holds(*s) {\ns.Client[c] = lockClient{}\n}"), ""},
-	{"renewal ignores the owner", withStep("renews", "believes(s)", "s.Owner = id\ns.Client[c].Leased = true"), grantedTwice},
+	{"renewal", withStep("renews", "believes(s)", "if !holds(*s) {\nreset(s)\n}"), ""},
+	{"renewal ignores the owner", withStep("renews", "believes(s) && !holds(s) && s.Observer.MayAcquire(c)", "s.Owner = id\ns.Issued++\ns.Client[c].Token = s.Issued\ns.Observer.Grant(c)"), grantedTwice},
+	{"a fenced read", slices.Concat(goJudgesReads, withRead("s.Highest = max(s.Highest, s.Client[c].Token)")), ""},
+	{"a plain read", slices.Concat(goJudgesReads, withRead("")), lostUpdate},
+	{"a read that the setup lacks", withRead(""), undeclaredRead},
+	{"a read that only the setup has", goJudgesReads, unreached},
+	{"a waiter", withWaiter("s.Asleep = [2]bool{}"), ""},
+	{"expiry wakes no waiter", withWaiter(""), stuck},
+	{"a crashed client stays down", withLastingCrash("s.Observer.Stop(c)"), ""},
+	{"a crashed client stays down, and does not say so", withLastingCrash(""), stuck},
 	{"a retry", withStep("retries", "believes(s) && delayed(s)", "receive(s, s.newWrite(c))"), ""},
 	{"a retry has the current token", withStep("retries", "believes(s) && delayed(s)", "w := s.Delayed[c]\nw.Token = s.Client[c].Token\nreceive(s, w)"), staleWrite},
 	{"a second resource", withSecondResource("s.Highest[w.To]"), ""},
@@ -117,7 +149,7 @@ var goStarterEdits = []struct {
 
 	{"nothing is edited", nil, ""},
 	{"a step is renamed", []string{" acquires the lock", " runs SET NX"}, ""},
-	{"a variable is added", []string{"Active bool", "Active, Wrote bool", "accepted := ", "s.Client[c].Wrote = true\naccepted := "}, ""},
+	{"a variable is added", []string{"Active bool", "Active, Wrote bool", goRemember, "s.Client[c].Wrote = true\n" + goRemember}, ""},
 	{"tokens have gaps", []string{"s.Issued++", "s.Issued += 10"}, ""},
 	{"the lease is left to expire", []string{goRelease, ""}, ""},
 }
@@ -165,7 +197,8 @@ func TestGoStarterEdits(t *testing.T) {
 			baseline := results["TestBaseline/"+suffix]
 
 			if e.finds == "" {
-				if safe.action != "pass" || unsafe.action != "pass" || baseline.action != "pass" {
+				addsProperty := slices.Contains(e.replace, goJudgesReads[1]) // which the baseline lacks
+				if safe.action != "pass" || unsafe.action != "pass" || baseline.action != "pass" && !addsProperty {
 					t.Errorf("a harmless edit fails:\n%s%s%s", safe.output, unsafe.output, baseline.output)
 				}
 				return

@@ -1,0 +1,51 @@
+package observe
+
+import (
+	"fmt"
+
+	"lockcheck/model/gomodel"
+)
+
+// Judge states the bounds of a model's observer, and adds its properties, the most severe first:
+//
+//	no-stale-write    an old holder never overwrites a newer holder's data
+//	no-lost-update    no job overwrites an update that it did not read; only with Setup.Reads
+//	grant-exclusion   no two jobs have a valid lease at once
+//	no-wrong-refusal  storage never rejects a job with a valid lease
+//	recoverable       every grant can happen, and every job and wait can end
+//
+// A SAFE also needs a run in which a later holder's write is accepted, and with Setup.Reads,
+// one in which a write follows a read. The model may add properties of its own.
+//
+// observer returns a state's observer. Judge panics if that of the start state is not from [New].
+func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
+	start := observer(m.Definition().Starts[0])
+	if start.clients == 0 {
+		panic("observe: the start state needs an Observer from observe.New")
+	}
+	clients := fmt.Sprint(start.clients, " clients")
+	if start.clients == 1 {
+		clients = "1 client"
+	}
+	m.Assumes(fmt.Sprintf("%s and at most %d acquisitions", clients, start.lastTurn))
+
+	m.Invariant("no-stale-write", func(s S) bool { return !observer(s).stale })
+	if start.judgesReads {
+		m.Invariant("no-lost-update", func(s S) bool { return !observer(s).lostUpdate })
+		m.Reachable("a write follows a read", func(s S) bool { return observer(s).wroteAfterRead })
+	}
+	m.Invariant("grant-exclusion", func(s S) bool { return isExclusive(observer(s)) })
+	m.Invariant("no-wrong-refusal", func(s S) bool { return !observer(s).lockedOut })
+	m.Recoverable("recoverable", func(s S) bool { return isFinished(observer(s)) })
+	m.Reachable("a later holder's write is accepted", func(s S) bool { return observer(s).replaced })
+}
+
+func isExclusive(o Observer) bool { return o.count(func(c client) bool { return c.leased }) <= 1 }
+
+// isFinished reports whether no client waits or works, and no further grant can be expected.
+// A lock that merely looks free may be one that nobody can acquire.
+func isFinished(o Observer) bool {
+	running := o.count(func(c client) bool { return !c.stopped })
+	busy := o.count(func(c client) bool { return !c.stopped && (c.waiting || c.job.turn != 0) })
+	return running == 0 || busy == 0 && o.turns == o.lastTurn
+}
