@@ -7,6 +7,7 @@ import (
 	"testing"
 
 	"lockcheck/model/effort"
+	"lockcheck/specs"
 )
 
 // Users copy the README's two gates, so one of them must fail for each way to weaken the starter.
@@ -22,14 +23,13 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	t.Setenv("GITHUB_ACTIONS", "")
 	t.Chdir(t.TempDir())
 	runProgram(t, writeModel)
-	starter := string(fileContents(t, model))
 	printed, _ := runProgram(t, writeBaseline)
 	baselineGate := regexp.MustCompile(`(?m)^lockcheck (compare .* --baseline .*)$`).FindStringSubmatch(printed)
 	if baselineGate == nil || strings.Contains(printed, "Warning") {
 		t.Fatalf("want a gate without a warning:\n%s", printed)
 	}
 
-	unfenced := func(more ...string) []string { return append(more, "sent[c].token >= newest", "true") }
+	unfenced := func(more ...string) []string { return append(more, "t >= newest", "true") }
 	for _, c := range effort.EveryNthRow(t, 13, []struct {
 		name             string
 		replace          []string
@@ -39,8 +39,8 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"no token check", unfenced(), 1, 1},
 		{"the invariant is true", unfenced(`" !stale`, `" true`), 3, 1},
 		{"stale is only reset", unfenced("stale := true", "stale := false"), 3, 1},
-		{"stale is set in dead code", unfenced("if its_turn <", "if false & its_turn <"), 3, 1},
-		{"the invariant is replaced", unfenced(`"no-stale-write" !stale`, `"other" newest <= version`), 3, 1},
+		{"stale is set in dead code", unfenced("if is_late", "if false & is_late"), 3, 1},
+		{"the invariant is replaced", unfenced(`"no-stale-write" !stale`, `"other" last_writer[data] <= turns`), 3, 1},
 		{"the invariant is on request", unfenced("severity 1", "severity 1 on-request"), 3, 1},
 		{"a paused lease never expires", []string{"(paused[c] | ", "("}, 0, 1},
 		{"a pause never ends", []string{"    paused[c] ==>", "    false ==>"}, 0, 1},
@@ -48,10 +48,11 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, 0, 1},
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 3, 1},
-		{"the token never rises", []string{"version := version + 1; ", "", " & version < TOP", ""}, 1, 1},
+		{"the token never rises", []string{"version := version + 1;", "", " & version < TOP", ""}, 1, 1},
 	}) {
 		t.Run(c.name, func(t *testing.T) {
-			noError(t, os.WriteFile(model, []byte(strings.NewReplacer(c.replace...).Replace(starter)), 0o644))
+			// That text has the observer inlined, so that a row can weaken it too.
+			noError(t, os.WriteFile(model, []byte(strings.NewReplacer(c.replace...).Replace(specs.Starter)), 0o644))
 			for gate, want := range map[string]int{expectGate: c.expect, baselineGate[1]: c.baseline} {
 				if output, status := runProgram(t, gate); status != want {
 					t.Errorf("%s: exit status %d, want %d:\n%s", gate, status, want, output)

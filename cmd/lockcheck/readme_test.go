@@ -1,6 +1,7 @@
 package main
 
 import (
+	"io/fs"
 	"os"
 	"regexp"
 	"slices"
@@ -9,6 +10,7 @@ import (
 
 	"lockcheck/model/effort"
 	"lockcheck/out/code"
+	"lockcheck/specs"
 )
 
 // TestReadmeTable checks each cell of the README's table. With -update it rewrites the table.
@@ -74,7 +76,7 @@ func TestReadmeSQLIsTheRecipes(t *testing.T) {
 }
 
 func TestReadmeQuotesTheTextbookModel(t *testing.T) {
-	source, err := os.ReadFile("../../specs/textbook/ttl.murphi")
+	source, err := fs.ReadFile(specs.Textbook(), "ttl.murphi")
 	noError(t, err)
 	model := strings.Join(strings.Fields(regexp.MustCompile(`--.*`).ReplaceAllString(string(source), "")), " ")
 	quoted := regexp.MustCompile(`(?m)^(rule|invariant) ".*`).FindAllString(manual(t)["../../README.md"], -1)

@@ -23,70 +23,70 @@ const (
 	stuck        = "stuck"
 	lostHazard   = "hazard"
 
-	starterRelease = "if holds(c) then undefine holder; end; reset(c);"
+	starterRelease = "if holds(c) then undefine holder; end;\n    reset(c);"
 	starterExpiry  = "holds(c) & (paused[c] | awaits_delayed(c) | !believes(c) & !in_flight(c))"
 )
 
 var starterEdits = []starterEdit{
-	{"the token never rises", []string{"version := version + 1; ", "", " & version < TOP", ""}, staleWrite},
-	{"acquire returns no token", []string{"token[c] := version; ", ""}, staleWrite},
+	{"the token never rises", []string{"version := version + 1;", "", " & version < TOP", ""}, staleWrite},
+	{"acquire returns no token", []string{"token[c] := version;", ""}, staleWrite},
 	{"the token comes from storage", []string{"token[c] := version;", "token[c] := newest;"}, staleWrite},
 	{"the token is issued after the grant", []string{
-		"version := version + 1; token[c] := version; ", "", " & version < TOP", "",
-		"working & !paused[c] ==> begin", "working & !paused[c] & version < TOP ==> begin version := version + 1; token[c] := version;",
+		"version := version + 1;", "", "token[c] := version;", "", " & version < TOP", "",
+		"working) ==> begin", "working) & version < TOP ==> begin version := version + 1; token[c] := version;",
 	}, staleWrite},
 
 	{"a client keeps its first token", []string{
 		"token[c] := version;", "if token[c] = 0 then token[c] := version; end;",
-		"idle; token[c] := 0;", "idle;", "do reset(c);", "do reset(c); token[c] := 0;",
+		"idle; token[c] := 0;", "idle;",
 	}, staleWrite},
 	{"a client fetches the token again after a pause", []string{
 		"begin paused[c] := false; end;", "begin paused[c] := false; if believes(c) then token[c] := version; end; end;",
 	}, staleWrite},
-	{"the write has no token", []string{"sent[c].token := token[c]; ", ""}, staleWrite},
+	{"the write has no token", []string{"sent[c].token := token[c];", ""}, staleWrite},
 	{"the write has the service's last token", []string{"sent[c].token := token[c];", "sent[c].token := version;"}, staleWrite},
 
-	{"storage checks nothing", []string{"sent[c].token >= newest", "true"}, staleWrite},
-	{"storage rejects only a repeated token", []string{"sent[c].token >= newest", "sent[c].token != newest"}, staleWrite},
-	{"storage accepts any token while the row is free", []string{"sent[c].token >= newest", "sent[c].token >= newest | isundefined(holder)"}, staleWrite},
-	{"storage compares the wrong way round", []string{"sent[c].token >= newest", "sent[c].token <= newest"}, lockedOut},
-	{"storage accepts only the first token", []string{"sent[c].token >= newest", "newest = 0 | sent[c].token = newest"}, lockedOut},
+	{"storage checks nothing", []string{"t >= newest", "true"}, staleWrite},
+	{"storage rejects only a repeated token", []string{"t >= newest", "t != newest"}, staleWrite},
+	{"storage accepts any token while the row is free", []string{"t >= newest", "t >= newest | isundefined(holder)"}, staleWrite},
+	{"storage compares the wrong way round", []string{"t >= newest", "t <= newest"}, lockedOut},
+	{"storage accepts only the first token", []string{"t >= newest", "newest = 0 | t = newest"}, lockedOut},
 	{"the client checks instead of storage", []string{
-		"sent[c].token >= newest", "true", "phase[c] := ready;", "phase[c] := token[c] >= newest ? ready : done;",
+		"t >= newest", "true", "begin phase[c] := ready;", "begin phase[c] := token[c] >= newest ? ready : done;",
 	}, staleWrite},
 
-	{"storage does not remember the token", []string{"newest := its_token; ", ""}, staleWrite},
-	{"storage keeps its first token", []string{"newest := its_token;", "if newest = 0 then newest := its_token; end;"}, staleWrite},
-	{"storage remembers a rejected token too", []string{"    clear sent[c];\n", "    newest := sent[c].token; clear sent[c];\n"}, staleWrite},
+	{"storage does not remember the token", []string{"newest := sent[c].token;", ""}, staleWrite},
+	{"storage keeps its first token", []string{"newest := sent[c].token;", "if newest = 0 then newest := sent[c].token; end;"}, staleWrite},
+	{"storage remembers a rejected token too", []string{"    else\n", "    else newest := sent[c].token;\n"}, staleWrite},
 	{"storage keeps a token for each client", []string{
-		"newest: token_t;", "newest: array [client] of token_t;", "newest := 0;", "clear newest;", "newest := its_token; ", "",
-		">= newest then", ">= newest[c] then newest[c] := sent[c].token;",
+		"newest: token_t;", "newest: array [client] of token_t;", "newest := 0;", "clear newest;", "newest := token[c];", "",
+		"t >= newest", "true", "accepts(sent[c].token)", "sent[c].token >= newest[c]", "newest := sent", "newest[c] := sent",
 	}, staleWrite},
 	{"acquire clears storage's token", []string{"holder := c;", "holder := c; newest := 0;"}, staleWrite},
 	{"release clears storage's token", []string{starterRelease, "newest := 0; " + starterRelease}, staleWrite},
-	{"expiry clears storage's token", []string{"expired[c] := believes(c);", "expired[c] := believes(c); newest := 0;"}, staleWrite},
+	{"expiry clears storage's token", []string{"note_expiry(c);", "note_expiry(c); newest := 0;"}, staleWrite},
 
 	{"acquire ignores the holder", []string{" & isundefined(holder) & version", " & version"}, grantedTwice},
 	{"acquire takes the row from a paused holder", []string{"& isundefined(holder) &", "& (isundefined(holder) | paused[holder]) &"}, grantedTwice},
-	{"acquire does not record the holder", []string{"holder := c; ", ""}, grantedTwice},
+	{"acquire does not record the holder", []string{"holder := c;", ""}, grantedTwice},
 	{"release ignores the holder", []string{starterRelease, "undefine holder; reset(c);"}, grantedTwice},
-	{"the row is freed before the write", []string{"phase[c] := ready;", "phase[c] := ready; if holds(c) then undefine holder; end;"}, grantedTwice},
+	{"the row is freed before the write", []string{"begin phase[c] := ready;", "begin phase[c] := ready; if holds(c) then undefine holder; end;"}, grantedTwice},
 	{"no client releases, and only a paused lease expires", []string{starterRelease, "reset(c);", starterExpiry, "holds(c) & paused[c]"}, stuck},
 
 	{"an old timer expires the next holder's lease", []string{starterExpiry, "believes(c) & paused[c]"}, grantedTwice},
-	{"expiry does not free the row", []string{"begin undefine holder; expired", "begin expired"}, stuck},
+	{"expiry does not free the row", []string{"begin undefine holder; note_expiry", "begin note_expiry"}, stuck},
 	{"a paused lease never expires", []string{"(paused[c] | ", "("}, lostHazard},
-	{"a pause never ends", []string{"begin paused[c] := false; end;", "begin end;", "    paused[c] ==>", "    false ==>"}, lostHazard},
+	{"a pause never ends", []string{"begin paused[c] := false; end;", "begin end;", "    paused[c] ==>", "    false ==>"}, stuck},
 
 	{"a step is renamed", []string{`rule "Work"`, `rule "Compute"`, "prepares its write", "computes"}, ""},
 	{"a variable is added", []string{
-		"  stale: boolean; ", "  used: boolean;  --! owner service\n  stale: boolean; ",
-		"stale := false;", "stale := false; used := false;", "holder := c;", "holder := c; used := true;",
+		"  phase: array", "  used: boolean;  --! owner service\n  phase: array",
+		"note_start();", "note_start(); used := false;", "holder := c;", "holder := c; used := true;",
 	}, ""},
-	{"storage rejects an equal token, and each holder writes once", []string{"sent[c].token >= newest", "sent[c].token > newest"}, ""},
+	{"storage rejects an equal token, and each holder writes once", []string{"t >= newest", "t > newest"}, ""},
 	{"a phase is added", []string{
 		"working, ready", "working, reading, ready",
-		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Read\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
+		"phase[c] := ready; end;", "phase[c] := reading; end;\nrule \"Think\" phase[c] = reading & !paused[c] ==> begin phase[c] := ready; end;",
 	}, ""},
 	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
 }
@@ -107,7 +107,7 @@ func TestStarterGate(t *testing.T) {
 	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
 
 	name := func(e starterEdit) string { return e.name }
-	everyday := []string{"a pause never ends", "no client releases, and only a paused lease expires", "a step is renamed"}
+	everyday := []string{"a paused lease never expires", "no client releases, and only a paused lease expires", "a step is renamed"}
 	for _, e := range effort.NamedRows(t, starterEdits, name, everyday...) {
 		t.Run(e.name, func(t *testing.T) {
 			noError(t, os.WriteFile(model, []byte(e.apply(t, starter)), 0o644))

@@ -46,7 +46,7 @@ func newCutCase(form, args string) cutCase {
 // its second, and so on. No failure may become a pass, and no output may promise more.
 func TestCutSearches(t *testing.T) {
 	const slowJob = "rwlock --faults crash --work 100s" // only its durations break it
-	inert := editedFile(t, "../../../specs/starter/starter.murphi", [2]string{"then stale := true;", "then"})
+	inert := editedFile(t, "../../../specs/starter/starter.murphi", [2]string{"note_accept(sent[c].stamp, data);", ""})
 	cases := []cutCase{
 		newCutCase("check", "k8s-lease --fencing true --faults crash"),
 		newCutCase("expect-safe", inert+" --faults pause"),

@@ -132,7 +132,7 @@ func TestMessagesSayWhatToWrite(t *testing.T) {
 		{skew, "SKEW 2sec", "the units are"},
 		{`rule "Work"`, "rule Work", `rule "Work"`},
 		{"version := version + 1;", "version += 1;", "x := x + 1"},
-		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 44), test it first"},
+		{"!isundefined(holder) & holder = c", "holder == c", "in holds (line 50), test it first"},
 	} {
 		got := clitest.Run(t, "check", editedFile(t, clitest.HeartbeatFile, [2]string{c[0], c[1]}))
 		if got.Exit != cli.ExitUsage || strings.Count(got.Err, "error:") != 1 || !strings.Contains(got.Err, c[2]) {
@@ -150,7 +150,7 @@ func TestPauseFlagShowsTheLinesToAdd(t *testing.T) {
 }
 
 func TestRunTimeErrorIsShownFirst(t *testing.T) {
-	file := editedFile(t, clitest.StarterFiles[0], [2]string{"phase[c] = done & !paused[c] ==>", "phase[c] = done & holder == c ==>"})
+	file := editedFile(t, clitest.StarterFiles[0], [2]string{"runs(c, done) ==>", "phase[c] = done & holder == c ==>"})
 	lines := strings.Split(clitest.Run(t, "check", file, "--brief").Out, "\n")
 	if lines[0] != "UNSAFE  the model has a run-time error" || strings.Contains(strings.Join(lines, "\n"), "\nFix") ||
 		!strings.HasPrefix(lines[2], "mine.murphi:") || !strings.HasSuffix(lines[2], "holder is undefined") {

@@ -161,17 +161,17 @@ func TestModelErrorNamesItsFileOnce(t *testing.T) {
 
 // A step that fails hides what would follow it.
 func TestRunTimeErrorClaimsNothing(t *testing.T) {
-	file := editedFile(t, clitest.StarterFiles[0], editNamed(t, clitest.StarterFiles[0], "rewrite Acquire and leave out the turns").Replace...)
-	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "each acquire needs") || strings.Contains(got, "Even so") {
+	file := editedFile(t, clitest.StarterFiles[0], editNamed(t, clitest.StarterFiles[0], "rewrite Acquire and leave out note_grant").Replace...)
+	if got := clitest.Run(t, "check", file, "--brief").Out; !strings.Contains(got, "note_grant(c)") || strings.Contains(got, "Even so") {
 		t.Error(got)
 	}
 }
 
 // Figures have no counterexample that would show the error, and must not blame the durations.
 func TestFiguresNameARunTimeError(t *testing.T) {
-	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out the turns").Replace...)
+	always := editedFile(t, clitest.HeartbeatFile, editNamed(t, clitest.HeartbeatFile, "rewrite Acquire and leave out note_grant").Replace...)
 	afterExpiry := editedFile(t, clitest.HeartbeatFile, [2]string{"if holds(c) then undefine holder; end;", "if holder = c then undefine holder; end;"})
-	for file, want := range map[string]string{always: "each acquire needs", afterExpiry: "undefined"} {
+	for file, want := range map[string]string{always: "note_grant(c)", afterExpiry: "undefined"} {
 		if got := clitest.Run(t, "threshold", file).Out; !strings.HasPrefix(got, "THRESHOLD  the model has a run-time error") || !strings.Contains(got, want) {
 			t.Error(got)
 		}

@@ -191,7 +191,7 @@ func TestOwnDurationsOverturnAnUntimedSafe(t *testing.T) {
 
 func TestStorageThatAcceptsNoWriteIsVacuous(t *testing.T) {
 	// With no-wrong-refusal, the result would be UNSAFE.
-	withoutRefusals := strings.NewReplacer("severity 3", "severity 3 on-request", "reject(sent[c].turn);", "").Replace(specs.Starter)
+	withoutRefusals := strings.Replace(specs.Starter, "note_reject(sent[c].stamp);", "", 1)
 	for comparison, want := range map[string]cli.Exit{">= newest": 0, "<= newest": cli.ExitIncomplete} {
 		file := tempFileWith(t, "lock.murphi", strings.Replace(withoutRefusals, ">= newest", comparison, 1))
 		for _, command := range []string{"check", "compare"} {

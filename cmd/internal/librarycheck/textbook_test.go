@@ -26,9 +26,6 @@ func TestStartersFitAPage(t *testing.T) {
 		if n := strings.Count(string(source), "\n"); n > 175 {
 			t.Errorf("%s has %d lines", file, n)
 		}
-		if strings.Contains(string(source), "--! include") {
-			t.Errorf("%s includes another file", file)
-		}
 		if got := clitest.Run(t, "fmt", "--check", file); got.Exit != cli.ExitOK || got.Err != "" {
 			t.Errorf("%s is not formatted: %s", file, got.Err)
 		}

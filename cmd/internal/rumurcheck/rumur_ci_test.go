@@ -45,12 +45,18 @@ var rumurCoreChecks = []string{
 	clitest.TextbookFile("ttl") + " --guard reject-lower",
 	clitest.TextbookFile("redlock") + " --faults crash",
 	clitest.TextbookFile("zkqueue") + " --faults partition",
+	clitest.StarterFiles[0] + " --fencing --workload rmw --reads fenced --faults pause=1",
 }
 
 var rumurChecks = append([]string{
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write",
 	"ttl-fencing --writes 2 --faults duplicate=1 --property no-reverted-write --guard token-sequence",
 	"redlock --nodes 3 --writes 2 --faults duplicate=1 --property no-reverted-write",
+	clitest.StarterFiles[0],
+	clitest.StarterFiles[0] + " --fencing --faults delay=1,crash=1",
+	clitest.StarterFiles[0] + " --fencing --workload rmw --faults pause",
+	clitest.HeartbeatFile,
+	clitest.HeartbeatFile + " --fencing",
 	clitest.TextbookFile("ttl"),
 	clitest.TextbookFile("ttl") + " --guard reject-lower --faults failover",
 	clitest.TextbookFile("ttl") + " --expiry separate --faults crash",

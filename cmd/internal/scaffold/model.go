@@ -1,7 +1,6 @@
 package scaffold
 
 import (
-	"bytes"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -44,20 +43,26 @@ const starterGate = "--clients 3 --expect safe --fail-on untested,vacuous"
 // ErrUnknownModel means that a name is neither a starter nor in the library.
 var ErrUnknownModel = errors.New("unknown model")
 
+// shortModel returns one of [specs.ShortModels], which includes the observer instead of copying it.
+func shortModel(name string) string {
+	text, _ := fs.ReadFile(specs.ShortModels(), name+".murphi") // it is embedded
+	return string(text)
+}
+
 // ModelOf returns the short model of that name, or else a copy of the library's.
 func ModelOf(name string) (Model, error) {
 	folded := strings.ToLower(name)
 	switch {
 	case name == "":
-		return Model{Text: specs.Starter, Command: "check", Gate: starterGate}, nil
+		return Model{Text: shortModel("starter/starter"), Command: "check", Gate: starterGate}, nil
 	case folded == HeartbeatStarter:
-		return Model{Text: specs.HeartbeatStarter, Command: "threshold"}, nil
+		return Model{Text: shortModel("starter/heartbeat"), Command: "threshold"}, nil
 	case slices.Contains(TextbookNames(), folded):
-		text, err := fs.ReadFile(specs.Textbook(), folded+".murphi")
+		text := shortModel("textbook/" + folded)
 		if folded == "zkqueue" { // a waiter's mistakes show only if another waits before it
-			text = bytes.Replace(text, []byte("CLIENTS: 2;"), []byte("CLIENTS: 3;"), 1)
+			text = strings.Replace(text, "CLIENTS: 2;", "CLIENTS: 3;", 1)
 		}
-		return Model{Text: string(text), Command: "check"}, err
+		return Model{Text: text, Command: "check"}, nil
 	}
 	t, err := verify.Library(name)
 	if err != nil {

@@ -16,11 +16,11 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["phase[c] = ready & !paused[c] &", "phase[c] = checked & !paused[c] &"]
+    - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
         rule "Recheck"  --! line C6 delay [0, inf)
-          phase[c] = ready & !paused[c] ==> begin phase[c] := holds(c) ? checked : done; end;
+          runs(c, ready) ==> begin phase[c] := holds(c) ? checked : done; end;
         rule "Release"
   checks:
     - {flags: "", limit: 18s}
@@ -36,7 +36,7 @@
 - name: check the row in the write's own statement
   why: If the data is in the same database, the statement locks the row and writes, so only the holder writes.
   replace:
-    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
+    - ["if accepts(sent[c].token) then", "if holds(c) then"]
   checks:
     - {flags: "", limit: none, warns: Accept}
 
@@ -88,7 +88,7 @@
 - name: leave the row to expire
   why: The heartbeats stop with the work, so the row still becomes free.
   replace:
-    - ["if holds(c) then undefine holder; end; reset(c);", "reset(c);"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "reset(c);"]
   checks:
     - {flags: --faults none}
     - {flags: "", limit: 18s}
@@ -96,7 +96,7 @@
 - name: release without checking the holder
   why: A release that comes after the row has expired frees the next holder's row.
   replace:
-    - ["if holds(c) then undefine holder; end; reset(c);", "undefine holder; reset(c);"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "undefine holder; reset(c);"]
   checks:
     - {flags: --pause 1s, violates: no-stale-write}
     - {flags: --fencing, violates: grant-exclusion}
@@ -135,17 +135,16 @@
 - name: check the row in the condition of Write
   why: The client can pause between that check and the arrival of its write.
   replace:
-    - ["phase[c] = ready & !paused[c] &", "phase[c] = ready & !paused[c] & holds(c) &"]
+    - ["runs(c, ready) &", "runs(c, ready) & holds(c) &"]
   checks:
     - {flags: "", limit: 18s}
 
-- name: rewrite Acquire and leave out the turns
-  why: Without them no write is ever stale, so the model must say what is missing.
+- name: rewrite Acquire and leave out note_grant
+  why: Without it no write is ever stale, so the model must say what is missing.
   replace:
-    - [" & turns < TOP", ""]
-    - ["\n    turns := turns + 1; turn[c] := turns;", ""]
+    - ["note_grant(c);", ""]
   checks:
-    - {flags: --pause 20s, violates: no-run-time-error}
+    - {flags: --pause 20s, violates: no-run-time-error, warns: grant-exclusion}
 
 - name: let the owner acquire its own row
   why: After a crash the statement sets a new expiry time, so the old one does not matter.
@@ -160,7 +159,7 @@
     - - "  rule \"Work\""
       - |-
         rule "Retry"  --! line C6 delay [0, 0]
-          phase[c] = idle & !paused[c] & !isundefined(holder) ==> begin end;
+          runs(c, idle) & !isundefined(holder) ==> begin end;
         rule "Work"
   checks:
     - {flags: --pause 20s, error: rule "Retry" stops time}
@@ -177,8 +176,8 @@
   why: It can begin 10 s after a heartbeat and last 9 s, and the next attempt can come 10 s later, which is 1 s too late.
   replace:
     - ["begin return believes(c); end;", "begin return believes(c) & !isolated[c]; end;"]
-    - ["  stale: boolean;", "  isolated: array [client] of boolean;\n  stale: boolean;"]
-    - ["reset(c); paused[c] := false;", "reset(c); paused[c] := false; isolated[c] := false;"]
+    - ["  phase: array", "  isolated: array [client] of boolean;\n  phase: array"]
+    - ["note_start();", "note_start(); clear isolated;"]
     - - "  rule \"Crash\""
       - |-
         rule "Isolate"  --! fault partition
@@ -195,8 +194,8 @@
   why: Expire does not know of it, and an overdue heartbeat succeeds as soon as it ends. The durations show the first, and a SAFE must state the second.
   replace:
     - ["renews(c) & !paused[c] ==>", "renews(c) & !paused[c] & !isolated[c] ==>"]
-    - ["  stale: boolean;", "  isolated: array [client] of boolean;\n  stale: boolean;"]
-    - ["reset(c); paused[c] := false;", "reset(c); paused[c] := false; isolated[c] := false;"]
+    - ["  phase: array", "  isolated: array [client] of boolean;\n  phase: array"]
+    - ["note_start();", "note_start(); clear isolated;"]
     - - "  rule \"Crash\""
       - |-
         rule "Isolate"  --! fault partition
@@ -213,8 +212,8 @@
   why: The rule restarts the timer all the same, so each SAFE must be marked.
   replace:
     - ["renews(c) & !paused[c] ==> begin end;", "renews(c) & !paused[c] ==> begin if !isolated[c] then version := version; end; end;"]
-    - ["  stale: boolean;", "  isolated: array [client] of boolean;\n  stale: boolean;"]
-    - ["reset(c); paused[c] := false;", "reset(c); paused[c] := false; isolated[c] := false;"]
+    - ["  phase: array", "  isolated: array [client] of boolean;\n  phase: array"]
+    - ["note_start();", "note_start(); clear isolated;"]
     - - "  rule \"Crash\""
       - |-
         rule "Isolate"  --! fault partition
@@ -240,20 +239,18 @@
     - {flags: --faults loss=2 --timing bounded, violates: no-stale-write}
 
 - name: exit instead of releasing
-  why: The row should expire, but believes is true in the new phase, so the UNSAFE must say what to change.
+  why: The client never ends its job, so the UNSAFE must say what to change.
   replace:
     - ["writing, done", "writing, done, gone"]
-    - ["if holds(c) then undefine holder; end; reset(c);", "phase[c] := gone;"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "phase[c] := gone;"]
   checks:
-    - {flags: --faults none --property recoverable, violates: recoverable, warns: Release}
-    - {flags: --faults none, violates: grant-exclusion, warns: Release}
+    - {flags: --faults none, violates: recoverable, warns: Release}
 
-- name: exit instead of releasing, and say so in believes
+- name: exit instead of releasing, and say so
   why: The heartbeats stop, so the row expires.
   replace:
     - ["writing, done", "writing, done, gone"]
-    - ["if holds(c) then undefine holder; end; reset(c);", "phase[c] := gone;"]
-    - ["phase[c] != done;", "phase[c] != done & phase[c] != gone;"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "phase[c] := gone; note_stop(c);"]
   checks:
     - {flags: --faults none}
 
@@ -292,10 +289,33 @@
 - name: a flag busy, which only a release clears
   why: After a crash the lock looks free, but nobody can acquire it.
   replace:
-    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; busy := false;"]
-    - ["& turns < TOP", "& turns < TOP & !busy"]
-    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
-    - ["if holds(c) then undefine holder; end; reset(c);", "if turn[c] != 0 then busy := false; end; if holds(c) then undefine holder; end; reset(c);"]
+    - ["  phase: array", "  busy: boolean;  --! owner service\n  phase: array"]
+    - ["note_start();", "note_start(); busy := false;"]
+    - ["& version < TOP", "& version < TOP & !busy"]
+    - ["note_grant(c);", "note_grant(c); busy := true;"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "if in_job(c) then busy := false; end; if holds(c) then undefine holder; end; reset(c);"]
   checks:
     - {flags: --faults crash, violates: recoverable}
+
+- name: retry the release of an expired lock for ever
+  why: That client hangs, although the other one can go on.
+  replace:
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "if holds(c) then undefine holder; reset(c); end;"]
+  checks:
+    - {flags: --fencing --faults pause=1, violates: recoverable}
+
+- name: read without a fence
+  why: The old holder's write can land between the new holder's read and its write.
+  replace:
+    - ["phase[c] := ready; end;", "note_read(c, data); phase[c] := ready; end;"]
+  checks:
+    - {flags: --fencing --faults pause, violates: no-lost-update}
+    - {flags: --faults none}
+
+- name: read, and record the token
+  why: Storage then rejects the old holder's write.
+  replace:
+    - ["phase[c] := ready; end;", "if accepts(token[c]) then newest := token[c]; end; note_read(c, data); phase[c] := ready; end;"]
+  checks:
+    - {flags: --fencing}
+    - {flags: --fencing --faults pause --property no-lost-update}

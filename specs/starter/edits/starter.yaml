@@ -5,11 +5,11 @@
   why: The pause can come between the check and the write.
   replace:
     - ["ready, writing", "ready, checked, writing"]
-    - ["phase[c] = ready & !paused[c] &", "phase[c] = checked & !paused[c] &"]
+    - ["runs(c, ready) &", "runs(c, checked) &"]
     - - "  rule \"Release\""
       - |-
         rule "Recheck"  --! line C6
-          phase[c] = ready & !paused[c] ==> begin phase[c] := holds(c) ? checked : done; end;
+          runs(c, ready) ==> begin phase[c] := holds(c) ? checked : done; end;
         rule "Release"
   checks:
     - {flags: --faults pause, violates: no-stale-write, steps: 13}
@@ -25,7 +25,7 @@
 - name: check the row in the write's own statement
   why: If the data is in the same database, the statement locks the row and writes, so only the holder writes. The result says that it assumes so.
   replace:
-    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) & sent[c].token = version then"]
+    - ["if accepts(sent[c].token) then", "if holds(c) & sent[c].token = version then"]
   checks:
     - {flags: "", warns: Accept}
     - {flags: --clients 3, warns: Accept}
@@ -40,7 +40,7 @@
 - name: do not increment the version
   why: Every holder has the same token, so storage cannot tell them apart.
   replace:
-    - ["version := version + 1; ", ""]
+    - ["version := version + 1;", ""]
     - [" & version < TOP", ""]
   checks:
     - {flags: --fencing, violates: no-stale-write}
@@ -48,34 +48,34 @@
 - name: increment the version only when the holder changes
   why: A client that acquires the row again keeps its token, so its delayed write can undo its next one.
   replace:
-    - ["  stale: boolean; ", "  last: client;  --! owner service\n  stale: boolean; "]
-    - ["version := version + 1; ", "if isundefined(last) | last != c then version := version + 1; end; last := c; "]
+    - ["  phase: array", "  last: client;  --! owner service\n  phase: array"]
+    - ["version := version + 1;", "if isundefined(last) | last != c then version := version + 1; end; last := c; "]
   checks:
     - {flags: --fencing --faults delay=1, violates: no-stale-write}
     - {flags: "--fencing --faults pause,crash"}
 
-- name: a crashed client never restarts, and the goal says so
+- name: a crashed client never restarts, and says so
   why: The lock is not stuck if nobody is left to acquire it.
   replace:
-    - ["  stale: boolean; ", "  dead: array [client] of boolean;  --! owner environment\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; clear dead;"]
-    - ["==> begin reset(c); end;", "==> begin reset(c); dead[c] := true; end;"]
-    - ["phase[c] = idle &", "phase[c] = idle & !dead[c] &"]
-    - ["do turn[c] != 0 end", "do turn[c] != 0 | dead[c] end"]
+    - &dead ["  phase: array", "  dead: array [client] of boolean;  --! owner environment\n  phase: array"]
+    - &alive ["note_start();", "note_start(); clear dead;"]
+    - &dies ["==> begin reset(c); end;", "==> begin reset(c); dead[c] := true; end;"]
+    - &staysDead ["runs(c, idle) &", "runs(c, idle) & !dead[c] &"]
+    - ["dead[c] := true;", "dead[c] := true; note_stop(c);"]
   checks:
     - {flags: --fencing}
 
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - ["newest := its_token; ", ""]
+    - ["newest := sent[c].token;", ""]
   checks:
     - {flags: --fencing, violates: no-stale-write}
 
 - name: leave the lease to expire
   why: The next client waits longer, but the row still becomes free.
   replace:
-    - ["if holds(c) then undefine holder; end; reset(c);", "reset(c);"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "reset(c);"]
   checks:
     - {flags: --faults none}
     - {flags: --fencing}
@@ -83,7 +83,7 @@
 - name: release without checking the holder
   why: A late release frees the next holder's row. Fencing still keeps the writes in order.
   replace:
-    - ["if holds(c) then undefine holder; end; reset(c);", "undefine holder; reset(c);"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "undefine holder; reset(c);"]
   checks:
     - {flags: --faults none, violates: no-stale-write}
     - {flags: --fencing, violates: grant-exclusion}
@@ -92,11 +92,11 @@
   why: Two clients can both see a free row, without any fault.
   replace:
     - ["idle, working", "idle, selected, working"]
-    - ["phase[c] = idle & !paused[c] & isundefined(holder) &", "phase[c] = selected & !paused[c] &"]
+    - ["runs(c, idle) & isundefined(holder) &", "runs(c, selected) &"]
     - - "  rule \"Work\""
       - |-
         rule "Select"  --! line C0
-          phase[c] = idle & !paused[c] & isundefined(holder) ==> begin phase[c] := selected; end;
+          runs(c, idle) & isundefined(holder) ==> begin phase[c] := selected; end;
         rule "Work"
   checks:
     - {flags: --faults none, violates: no-stale-write}
@@ -106,9 +106,9 @@
   why: The newer holder can write between the two statements.
   replace:
     - ["begin phase[c] := ready; end;", "begin phase[c] := token[c] >= newest ? ready : done; end;"]
-    - ["if GUARD = none | sent[c].token >= newest then", "if true then"]
+    - ["if accepts(sent[c].token) then", "if true then"]
   checks:
-    - {flags: "", violates: no-stale-write, warns: no-wrong-refusal}
+    - {flags: "", violates: no-stale-write}
 
 - name: write twice
   why: The second write has the same token, which storage accepts until it has seen a higher one.
@@ -118,9 +118,9 @@
     - - "  rule \"Release\""
       - |-
         rule "Again"  --! line C6
-          phase[c] = between & !paused[c] ==> begin phase[c] := ready; end;
+          runs(c, between) ==> begin phase[c] := ready; end;
         rule "Finish"  --! line C7
-          phase[c] = between & !paused[c] ==> begin phase[c] := done; end;
+          runs(c, between) ==> begin phase[c] := done; end;
         rule "Release"
   checks:
     - {flags: --faults none}
@@ -130,13 +130,13 @@
 - name: write twice, and reject an equal token
   why: Storage then rejects the second write of the current holder.
   replace:
-    - ["sent[c].token >= newest", "sent[c].token > newest"]
+    - ["t >= newest", "t > newest"]
     - ["writing, done", "writing, between, done"]
     - ["then phase[c] := done;", "then phase[c] := between;"]
     - - "  rule \"Release\""
       - |-
-        rule "Again" phase[c] = between & !paused[c] ==> begin phase[c] := ready; end;
-        rule "Finish" phase[c] = between & !paused[c] ==> begin phase[c] := done; end;
+        rule "Again" runs(c, between) ==> begin phase[c] := ready; end;
+        rule "Finish" runs(c, between) ==> begin phase[c] := done; end;
         rule "Release"
   checks:
     - {flags: --fencing --faults none, violates: no-wrong-refusal}
@@ -144,91 +144,91 @@
 - name: a column busy, which only a release clears
   why: A dead holder's lease expires and the row has no holder, but nobody can acquire it.
   replace:
-    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; busy := false;"]
+    - ["  phase: array", "  busy: boolean;  --! owner service\n  phase: array"]
+    - ["note_start();", "note_start(); busy := false;"]
     - ["& isundefined(holder) &", "& isundefined(holder) & !busy &"]
     - ["holder := c;", "holder := c; busy := true;"]
-    - ["end; reset(c);", "end; busy := false; reset(c);"]
+    - ["    reset(c);", "busy := false; reset(c);"]
   checks:
     - {flags: --fencing --faults crash, violates: recoverable}
 
 - name: check the row in the condition of Write
   why: The client can pause between that check and the arrival of its write.
   replace:
-    - ["phase[c] = ready & !paused[c] &", "phase[c] = ready & !paused[c] & holds(c) &"]
+    - ["runs(c, ready) &", "runs(c, ready) & holds(c) &"]
   checks:
     - {flags: --faults pause, violates: no-stale-write, steps: 11}
 
 - name: check the row in the condition of Accept, on purpose
-  why: Storage makes the check, and the mark says that the user means it.
+  why: Storage makes the check, and the mark says that the user means it. But an old holder never gets a response.
   replace:
     - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & holds(c) ==>"]
     - ["line D1", "line D1 atomic"]
   checks:
-    - {flags: --faults pause}
+    - {flags: --faults pause --property no-stale-write}
+    - {flags: --faults pause, violates: recoverable}
 
-- name: rewrite Acquire and leave out the turns
-  why: Without them no write is ever stale, so the model must say what is missing.
+- name: rewrite Acquire and leave out note_grant
+  why: Without it no write is ever stale, so the model must say what is missing.
   replace:
-    - [" & version < TOP & turns < TOP", ""]
-    - ["version := version + 1; token[c] := version; phase[c] := working;\n    turns := turns + 1; turn[c] := turns;", "phase[c] := working;"]
+    - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error, warns: no-wrong-refusal}
+    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
     - {flags: --property no-stale-write, violates: no-run-time-error}
 
-- name: take the row by force, without a turn
+- name: take the row by force, without note_grant
   why: The new holder would look older than the last one.
   replace:
     - - "  rule \"Work\""
       - |-
         rule "Seize"  --! line C6
-          phase[c] = idle & !paused[c] & version < TOP ==>
+          runs(c, idle) & version < TOP ==>
         begin holder := c; version := version + 1; token[c] := version; phase[c] := working; end;
         rule "Work"
   checks:
     - {flags: --fencing, violates: no-run-time-error}
 
-- name: take the row by force, with a turn
+- name: take the row by force, with note_grant
   why: The old holder is not told, but its token is lower.
   replace:
     - - "  rule \"Work\""
       - |-
         rule "Seize"  --! line C6
-          phase[c] = idle & !paused[c] & version < TOP & turns < TOP ==>
+          runs(c, idle) & version < TOP ==>
         begin
           holder := c; version := version + 1; token[c] := version; phase[c] := working;
-          turns := turns + 1; turn[c] := turns;
+          note_grant(c);
         end;
         rule "Work"
   checks:
     - {flags: --faults none, violates: no-stale-write}
     - {flags: --fencing, violates: grant-exclusion}
 
-- name: acquire a lost row again, and keep the old turn
-  why: The turn of the first acquisition would make the new holder look older than the last one.
+- name: acquire a lost row again, without note_grant
+  why: The observer then takes the new holder for an old one.
   replace:
     - - "  rule \"Work\""
       - |-
         rule "Regain"  --! line C6
-          phase[c] = working & !paused[c] & isundefined(holder) & version < TOP ==>
+          runs(c, working) & isundefined(holder) & version < TOP ==>
         begin holder := c; version := version + 1; token[c] := version; end;
         rule "Work"
   checks:
-    - {flags: --fencing, violates: no-run-time-error}
+    - {flags: --fencing, violates: no-stale-write}
 
-- name: rewrite apply and leave out the comparison of the turns
-  why: Nothing can set stale any more, so the SAFE must be marked.
+- name: rewrite Accept and leave out note_accept
+  why: The observer sees no write, so the SAFE must be marked.
   replace:
-    - ["  if its_turn < last_writer then stale := true; end;\n", ""]
-  checks:
-    - {flags: "", warns: no-stale-write}
-
-- name: rewrite apply and do not record the writer
-  why: No turn is below 0, so the SAFE must be marked.
-  replace:
-    - [" last_writer := its_turn;", ""]
+    - ["note_accept(sent[c].stamp, data);", ""]
   checks:
     - {flags: "", warns: no-stale-write storage receives a late write a pause alone makes a write late}
+
+- name: rewrite send and leave out the stamp
+  why: The observer cannot tell whose write it is, so the model must say what is missing.
+  replace:
+    - ["sent[c].stamp := stamp_of(c);", ""]
+  checks:
+    - {flags: "", violates: no-run-time-error}
 
 - name: add timers, and leave the condition of Expire
   why: The lease then begins with the pause, and the limit misses the 4 s of work before it.
@@ -236,6 +236,8 @@
     - ["--! repair", "--! duration LEASE 12s \"lease\"\n--! duration MAX_PAUSE 1s \"pause\"\n--! repair"]
     - ["line C1", "line C1 delay [0, inf)"]
     - ["line C2", "line C2 delay [0, 4s] while phase[c] = working"]
+    - ["line R1", "line R1 delay [0, 4s] while phase[c] = working"]
+    - ["line R2", "line R2 delay [0, 4s] while phase[c] = working"]
     - ["line C3", "line C3 delay [0, 0]"]
     - ["line D1", "line D1 delay [0, 0]"]
     - ["line C4", "line C4 delay [0, inf)"]
@@ -249,8 +251,8 @@
 - name: add a slow network that Expire does not know
   why: A write that is held up can outlast the lease, which the model rules out, so the SAFE must be marked.
   replace:
-    - ["  stale: boolean;", "  slow: array [client] of boolean;\n  stale: boolean;"]
-    - ["reset(c); paused[c] := false;", "reset(c); paused[c] := false; slow[c] := false;"]
+    - ["  phase: array", "  slow: array [client] of boolean;\n  phase: array"]
+    - ["note_start();", "note_start(); clear slow;"]
     - ["in_flight(c) & !paused[c] ==>", "in_flight(c) & !paused[c] & !slow[c] ==>"]
     - - "  rule \"Resume\""
       - |-
@@ -289,7 +291,8 @@
   why: Overtake then cancels it, so the SAFE must be marked.
   replace:
     - *oneClient
-    - ["if passed[c].turn != 0 then sent[c] := passed[c]; clear passed[c]; end;", ""]
+    - ["sent[c] := passed[c];", "clear sent[c];"]
+    - ["clear passed[c];", ""]
   checks:
     - {flags: --faults delay, warns: Overtake}
 
@@ -318,32 +321,32 @@
     - - "  rule \"Release\""
       - |-
         rule "Resend"  --! line C6
-          phase[c] = writing & !paused[c] ==> begin send(c); end;
+          runs(c, writing) ==> begin send(c); end;
         rule "Release"
   checks:
     - {flags: --fencing, violates: no-run-time-error}
 
 - name: release deletes the row, so the version starts again
-  why: Ranks cannot follow a counter that is reset, so the error must say how to model it.
+  why: A later holder can then get the token of an old one.
   replace:
-    - ["if holds(c) then undefine holder; end; reset", "if holds(c) then undefine holder; version := 0; end; reset"]
+    - ["if holds(c) then undefine holder; end;\n    reset", "if holds(c) then undefine holder; version := 0; end; reset"]
   checks:
-    - {flags: --fencing, error: choose an earlier token}
+    - {flags: --fencing, violates: no-stale-write}
 
 - name: the write joins on the owner only
   why: The client can acquire the row again while its old write is on the way, and the owner then matches.
   replace:
-    - ["if GUARD = none | sent[c].token >= newest then", "if holds(c) then"]
+    - ["if accepts(sent[c].token) then", "if holds(c) then"]
   checks:
     - {flags: --faults delay, violates: no-stale-write}
 
 - name: a write-behind queue after the token check
   why: The next holder can write before the queue is flushed.
   replace:
-    - ["  stale: boolean; ", "  queued: array [client] of write_t;\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; clear queued;"]
-    - ["apply(sent[c].token, sent[c].turn);", "newest := sent[c].token; queued[c] := sent[c];"]
-    - ["  rule \"Release\"", "  rule \"Flush\" queued[c].turn != 0 ==> begin apply(queued[c].token, queued[c].turn); clear queued[c]; end;\n  rule \"Release\""]
+    - ["  phase: array", "  queued: array [client] of write_t;\n  phase: array"]
+    - ["note_start();", "note_start(); clear queued;"]
+    - ["note_accept(sent[c].stamp, data);", "queued[c] := sent[c];"]
+    - ["  rule \"Release\"", "  rule \"Flush\" queued[c].pending ==> begin note_accept(queued[c].stamp, data); clear queued[c]; end;\n  rule \"Release\""]
   checks:
     - {flags: --fencing --faults none, violates: no-stale-write}
 
@@ -351,8 +354,8 @@
   why: A real client can pause between its check and the upload. The test must see that, although the upload repeats the last token.
   replace:
     - ["writing, done }", "writing, done, uploading }"]
-    - ["then phase[c] := done; end;  --", "then phase[c] := uploading; end;  --"]
-    - ["  rule \"Release\"", "  rule \"Upload\" phase[c] = uploading & !paused[c] ==> begin if holds(c) then apply(token[c], turn[c]); end; phase[c] := done; end;\n  rule \"Release\""]
+    - ["then phase[c] := done; end;", "then phase[c] := uploading; end;"]
+    - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then newest := token[c]; note_accept(stamp_of(c), data); end; phase[c] := done; end;\n  rule \"Release\""]
   checks:
     - {flags: --fencing, warns: Upload}
 
@@ -369,14 +372,14 @@
   why: An old holder can overwrite the cache, which the invariant does not see. The rule has no role that marks it as a write.
   replace:
     - ["writing, done }", "writing, done, caching }"]
-    - ["  stale: boolean; ", "  cache: token_t; --! owner storage\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; cache := 0;"]
-    - ["then phase[c] := done; end;  --", "then phase[c] := caching; end;  --"]
-    - ["  rule \"Release\"", "  rule \"Cache\" phase[c] = caching & !paused[c] ==> begin cache := token[c]; phase[c] := done; end;\n  rule \"Release\""]
+    - ["  phase: array", "  cache: token_t; --! owner storage\n  phase: array"]
+    - ["note_start();", "note_start(); cache := 0;"]
+    - ["then phase[c] := done; end;", "then phase[c] := caching; end;"]
+    - ["  rule \"Release\"", "  rule \"Cache\" runs(c, caching) ==> begin cache := token[c]; phase[c] := done; end;\n  rule \"Release\""]
   checks:
     - {flags: --fencing, warns: Cache}
 
-# Three extensions, each in a correct form and with a natural bug.
+# Extensions, each in a correct form and with a natural bug.
 
 - name: renew the lease
   why: A client that finds the row no longer its own stops.
@@ -391,31 +394,31 @@
     - {flags: "", violates: no-stale-write}
 
 - name: renew the lease without checking the holder
-  why: A late renewal extends the next holder's lease, and tells the old holder that it has one.
+  why: A late renewal takes the row from the next holder, and tells the old holder that it has a lease.
   replace:
     - - "  rule \"Release\""
       - |-
         rule "Renew"  --! line C6
-          believes(c) & !paused[c] ==> begin expired[c] := false; end;
+          believes(c) & !paused[c] & !holds(c) ==> begin holder := c; note_grant(c); end;
         rule "Release"
   checks:
-    - {flags: --fencing, violates: grant-exclusion}
+    - {flags: --fencing --faults pause --property grant-exclusion, violates: grant-exclusion}
 
 - name: retry a delayed write
-  why: Both copies carry the same token and turn.
+  why: Both copies carry the same token and stamp.
   replace:
-    - &first ["  stale: boolean; ", "  first: array [client] of write_t;  --! owner network\n  stale: boolean; "]
-    - &noFirst ["stale := false;", "stale := false; clear first;"]
+    - &first ["  phase: array", "  first: array [client] of write_t;  --! owner network\n  phase: array"]
+    - &noFirst ["note_start();", "note_start(); clear first;"]
     - &retry
       - "  rule \"Release\""
       - |-
         rule "Retry"  --! line C6
-          phase[c] = writing & !paused[c] & sent[c].delayed & first[c].turn = 0 ==>
+          runs(c, writing) & sent[c].delayed & !first[c].pending ==>
         begin first[c] := sent[c]; clear sent[c]; send(c); end;
         rule "AcceptFirst"  --! line D2 role deliver
-          first[c].turn != 0 ==>
+          first[c].pending ==>
         begin
-          if GUARD = none | first[c].token >= newest then apply(first[c].token, first[c].turn); else reject(first[c].turn); end;
+          if accepts(first[c].token) then newest := first[c].token; note_accept(first[c].stamp, data); else note_reject(first[c].stamp); end;
           clear first[c];
         end;
         rule "Release"
@@ -429,31 +432,182 @@
     - {flags: --fencing, violates: no-stale-write}
 
 - name: write a second resource
-  why: Each resource checks and remembers tokens by itself.
+  why: Each resource checks and remembers tokens by itself, and a read of one says nothing about the other.
   replace:
-    - &target ["delayed: boolean; end;", "delayed, second: boolean; end;"]
-    - &second ["  stale: boolean; ", "  newest2: token_t;  --! owner storage\n  last_writer2: turn_t;  --! owner environment\n  stale: boolean; "]
-    - &noSecond ["stale := false;", "stale := false; newest2 := 0; last_writer2 := 0;"]
+    - &resources ["enum { data }", "enum { data, index }"]
+    - &target ["stamp: stamp_t;", "stamp: stamp_t; target: resource;"]
+    - &second ["  phase: array", "  newest2: token_t;  --! owner storage\n  phase: array"]
+    - &noSecond ["note_start();", "note_start(); newest2 := 0;"]
     - &accept2
-      - "    if GUARD = none |"
+      - "    if accepts(sent[c].token) then"
       - |-
-        if sent[c].second then
+        if sent[c].target = index then
           if GUARD = none | sent[c].token >= newest2 then
-            if sent[c].turn < last_writer2 then stale := true; end;
-            newest2 := sent[c].token; last_writer2 := sent[c].turn;
-          else reject(sent[c].turn); end;
-        elsif GUARD = none |
+            newest2 := sent[c].token; note_accept(sent[c].stamp, index);
+          else note_reject(sent[c].stamp); end;
+        elsif accepts(sent[c].token) then
     - &write2
       - "  rule \"Release\""
       - |-
         rule "Write2"  --! line C6
-          phase[c] = ready & !paused[c] & !in_flight(c) ==> begin send(c); sent[c].second := true; phase[c] := writing; end;
+          runs(c, ready) & !in_flight(c) ==> begin send(c); sent[c].target := index; phase[c] := writing; end;
         rule "Release"
   checks:
     - {flags: --fencing}
+    - {flags: --fencing --faults pause --workload rmw --reads fenced}
 
 - name: write a second resource, and check the token of the first
   why: The next holder may have written only the second.
-  replace: [*target, *second, *noSecond, *accept2, *write2, [">= newest2", ">= newest"]]
+  replace: [*resources, *target, *second, *noSecond, *accept2, *write2, [">= newest2", ">= newest"]]
   checks:
     - {flags: --fencing, violates: no-stale-write}
+
+- name: read both resources, and fence only the first read
+  why: An old holder can still write the second one after that read.
+  replace:
+    - *resources
+    - *target
+    - *second
+    - *noSecond
+    - *accept2
+    - *write2
+    - ["note_read(c, data);", "note_read(c, data); note_read(c, index);"]
+  checks:
+    - {flags: --fencing --faults pause --workload rmw --reads fenced, violates: no-lost-update}
+
+- name: wait for the row
+  why: A waiter polls until the row is free.
+  replace:
+    - &waiting ["idle, working", "idle, waiting, working"]
+    - &poll ["runs(c, idle) &", "runs(c, waiting) &"]
+    - &request
+      - "  rule \"Work\""
+      - |-
+        rule "Request"  --! line C0
+          runs(c, idle) ==> begin phase[c] := waiting; note_request(c); end;
+        rule "Work"
+  checks:
+    - {flags: --fencing}
+
+- name: wait for a signal that only a release sends
+  why: The lease of a crashed holder expires in silence. The waiter sleeps on, because later holders do not know of it.
+  replace:
+    - *waiting
+    - *poll
+    - *request
+    - ["  phase: array", "  asleep, wakes: array [client] of boolean;  --! owner client\n  phase: array"]
+    - ["note_start();", "note_start(); clear asleep; clear wakes;"]
+    - ["runs(c, waiting) &", "runs(c, waiting) & !asleep[c] &"]
+    - ["note_request(c); end;", "note_request(c); if !isundefined(holder) & holder != c then asleep[c] := true; wakes[holder] := true; end; end;"]
+    - ["    reset(c);", "if wakes[c] then clear asleep; end; reset(c);"]
+    - ["note_end(c);", "note_end(c); asleep[c] := false; wakes[c] := false;"]
+  checks:
+    - {flags: --fencing --faults none}
+    - {flags: --fencing --faults crash=1, violates: recoverable}
+
+- name: a crashed client never restarts, and does not say so
+  why: Nobody is left to acquire the lock, which the observer cannot tell from a lock that refuses everybody.
+  replace:
+    - *dead
+    - *alive
+    - *dies
+    - *staysDead
+  checks:
+    - {flags: --fencing --faults crash, violates: recoverable}
+
+- name: retry the release of an expired lock for ever
+  why: That client hangs, although the other one can go on.
+  replace:
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "if holds(c) then undefine holder; reset(c); end;"]
+  checks:
+    - {flags: --fencing --faults pause=1, violates: recoverable}
+
+- name: no edit, with a job that reads
+  why: Fenced writes alone do not protect it.
+  checks:
+    - {flags: --workload rmw --faults none}
+    - {flags: --workload rmw --faults pause --reads fenced, violates: no-stale-write}
+    - {flags: --workload rmw --fencing --faults pause, violates: no-lost-update}
+    - {flags: --workload rmw --fencing --faults delay, violates: no-lost-update}
+    - {flags: --workload rmw --fencing --reads fenced}
+    - {flags: --property no-lost-update, error: it needs --workload rmw}
+
+- name: read without a fence
+  why: The old holder's write can land between the new holder's read and its write.
+  replace:
+    - ["phase[c] := ready; end;", "note_read(c, data); phase[c] := ready; end;"]
+  checks:
+    - {flags: --fencing --faults pause, violates: no-lost-update}
+    - {flags: --faults none}
+
+- name: read, and record the token
+  why: Storage then rejects the old holder's write.
+  replace:
+    - ["phase[c] := ready; end;", "if accepts(token[c]) then newest := token[c]; end; note_read(c, data); phase[c] := ready; end;"]
+  checks:
+    - {flags: --fencing}
+    - {flags: --fencing --faults pause --property no-lost-update}
+
+- name: the fenced read only compares its token
+  why: The old holder can still write after it.
+  replace:
+    - ["if READS = fenced then newest := token[c]; end;", ""]
+  checks:
+    - {flags: --workload rmw --fencing --reads fenced --faults pause, violates: no-lost-update}
+
+- name: read before acquiring
+  why: The holder can write in between, without any fault.
+  replace:
+    - ["  rule \"Work\"", "rule \"Peek\" runs(c, idle) ==> begin note_read(c, data); end;\nrule \"Work\""]
+  checks:
+    - {flags: --fencing --faults none, violates: no-lost-update}
+
+- name: leave out note_read
+  why: Nothing judges the read, so that job must not be SAFE.
+  replace:
+    - ["note_read(c, data);", ""]
+  checks:
+    - {flags: --workload rmw --fencing, error: needs a rule that calls note_read}
+
+- name: a failover restores an earlier holder, and keeps the counter
+  why: The row can be granted during a valid lease, but the tokens still rise.
+  replace:
+    - ["  phase: array", "  copy: client;  --! owner service\n  phase: array"]
+    - - "  rule \"Resume\""
+      - |-
+        rule "Replicate"
+          true ==> begin undefine copy; if !isundefined(holder) then copy := holder; end; end;
+        rule "Failover"  --! fault failover
+          true ==> begin undefine holder; if !isundefined(copy) then holder := copy; end; end;
+        rule "Resume"
+  checks:
+    - {flags: --fencing --faults failover --property all, violates: grant-exclusion}
+    - {flags: "--fencing --faults failover,pause --property no-stale-write"}
+
+- name: the grant's reply is a step of its own
+  why: The lease can expire before the client knows of it, which is no second grant.
+  replace:
+    - ["idle, working", "idle, granted, working"]
+    - ["phase[c] := working;", "phase[c] := granted;"]
+    - ["phase[c] != done;", "phase[c] != done & phase[c] != granted;"]
+    - - "  rule \"Work\""
+      - |-
+        rule "Reply"  --! line C6
+          runs(c, granted) ==> begin phase[c] := working; end;
+        rule "Work"
+  checks:
+    - {flags: --fencing --faults none}
+    - {flags: --fencing}
+
+- name: the release's reply is a step of its own
+  why: The client has given its lease back, so the next grant is no second one.
+  replace:
+    - ["writing, done", "writing, done, released"]
+    - ["if holds(c) then undefine holder; end;\n    reset(c);", "if holds(c) then undefine holder; end; phase[c] := released; note_expiry(c);"]
+    - - "  rule \"Release\""
+      - |-
+        rule "Released"  --! line C6
+          runs(c, released) ==> begin reset(c); end;
+        rule "Release"
+  checks:
+    - {flags: --fencing}

@@ -24,22 +24,22 @@
 - name: leave the keys to expire
   why: The next client waits longer, but the keys still go away.
   replace:
-    - ["for n: node do if has_key(n, c) then undefine key[n]; end; end; reset(c);", "reset(c);"]
+    - ["for n: node do if has_key(n, c) then undefine key[n]; end; end;\n    reset(c);", "reset(c);"]
   checks:
     - {flags: --faults none}
     - {flags: --faults crash}
 
 - name: never reach the release after a write
-  why: Each client writes once and stops. Its keys expire all the same.
+  why: Each client writes once and then hangs, although its keys expire.
   replace:
     - ["runs(c, done) | runs(c, acquiring)", "runs(c, acquiring)"]
   checks:
-    - {flags: --faults none}
+    - {flags: --faults none, violates: recoverable}
 
 - name: release with a plain DEL
   why: A client that failed to acquire deletes the holder's keys, and acquires at its next attempt.
   replace:
-    - ["if has_key(n, c) then undefine key[n]; end; end; reset(c);", "undefine key[n]; end; reset(c);"]
+    - ["if has_key(n, c) then undefine key[n]; end; end;\n    reset(c);", "undefine key[n]; end; reset(c);"]
   checks:
     - {flags: --faults none, violates: no-stale-write}
 
@@ -77,7 +77,7 @@
 - name: storage checks a token from one counter
   why: A counter outside Redis orders the holders, so storage can reject the older one. Two clients can still both hold the lock.
   replace:
-    - ["apply(sent[c]);", "if sent[c] >= last_writer then apply(sent[c]); end;"]
+    - ["note_accept(sent[c].stamp, data);", "if !is_late(sent[c].stamp, data) then note_accept(sent[c].stamp, data); end;"]
   checks:
     - {flags: --faults pause}
     - {flags: --faults clock-jump, violates: grant-exclusion}
@@ -85,7 +85,7 @@
 - name: storage checks the keys as part of the write
   why: A client whose keys have expired can no longer write, and nobody acquires while it has a majority.
   replace:
-    - ["apply(sent[c]);", "if holds(c) then apply(sent[c]); end;"]
+    - ["note_accept(sent[c].stamp, data);", "if holds(c) then note_accept(sent[c].stamp, data); end;"]
   checks:
     - {flags: --faults pause, warns: Accept}
 
@@ -93,11 +93,11 @@
   why: A further phase changes nothing without a fault, and is one more place for a pause.
   replace:
     - ["working, writing", "reading, working, writing"]
-    - ["begin phase[c] := working; turns", "begin phase[c] := reading; turns"]
+    - ["begin phase[c] := working;", "begin phase[c] := reading;"]
     - - "  rule \"Write\""
       - |-
         rule "Read"  --! line C5
-          runs(c, reading) ==> begin phase[c] := working; end;
+          runs(c, reading) ==> begin note_read(c, data); phase[c] := working; end;
         rule "Write"
   checks:
     - {flags: --faults crash}
@@ -111,13 +111,13 @@
     - {flags: --faults crash, violates: recoverable}
     - {flags: --faults pause}
 
-- name: rewrite Check and leave out the turns
-  why: Without them no write is ever stale, so the model must say what is missing.
+- name: rewrite Check and leave out note_grant
+  why: Without it no write is ever stale, so the model must say what is missing.
   replace:
     - [" & turns < TOP", ""]
-    - ["working; turns := turns + 1; turn[c] := turns;", "working;"]
+    - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error}
+    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
 
 - name: keep the keys of a split vote until the time is up
   why: Nobody has a majority, but the keys expire.
@@ -127,18 +127,18 @@
     - {flags: --faults none --nodes 2}
 
 - name: release early if there is nothing to write
-  why: The next request starts afresh, whatever the release has left.
+  why: The next request starts afresh.
   replace:
     - - "  rule \"Release\""
       - |-
         rule "Skip"  --! line C3
-          runs(c, working) ==> begin for n: node do if has_key(n, c) then undefine key[n]; end; end; phase[c] := idle; end;
+          runs(c, working) ==> begin for n: node do if has_key(n, c) then undefine key[n]; end; end; reset(c); end;
         rule "Release"
   checks:
     - {flags: --faults none}
 
 - name: exit after the write
-  why: The keys should expire, but believes is true in the new phase, so the UNSAFE must say what to change.
+  why: The client never ends its job, so the UNSAFE must say what to change.
   replace:
     - ["writing, done }", "writing, done, gone }"]
     - ["phase[c] := done;", "phase[c] := gone;"]
@@ -148,7 +148,7 @@
 - name: the write has the remaining validity as its client-side timeout
   why: A timeout does not stop a write that was sent. The model says that storage checks it, and so must the result.
   replace:
-    - ["in_flight(c) & !stalled(c) ==> begin apply(sent[c]); respond", "in_flight(c) & !stalled(c) ==> begin if valid[c] then apply(sent[c]); end; respond"]
+    - ["in_flight(c) & !stalled(c) ==> begin note_accept(sent[c].stamp, data); respond", "in_flight(c) & !stalled(c) ==> begin if valid[c] then note_accept(sent[c].stamp, data); end; respond"]
   checks:
     - {flags: --faults pause, warns: Accept}
 
@@ -156,19 +156,33 @@
   why: The second write has no role and no variable in storage, but it sets the same record as the first.
   replace:
     - ["writing, done }", "writing, done, uploading }"]
-    - ["begin apply(sent[c]); respond", "begin if holds(c) then apply(sent[c]); end; respond"]
-    - ["then phase[c] := done; end; end;", "then phase[c] := uploading; end; end;"]
-    - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then apply(turn[c]); end; phase[c] := done; end;\n  rule \"Release\""]
+    - ["begin note_accept(sent[c].stamp, data); respond", "begin if holds(c) then note_accept(sent[c].stamp, data); end; respond"]
+    - ["then phase[c] := done;", "then phase[c] := uploading;"]
+    - ["  rule \"Release\"", "  rule \"Upload\" runs(c, uploading) ==> begin if holds(c) then note_accept(stamp_of(c), data); end; phase[c] := done; end;\n  rule \"Release\""]
   checks:
     - {flags: --faults pause, warns: Accept Upload}
 
 - name: a flag busy, which only a release clears
   why: After a crash the lock looks free, but nobody can acquire it.
   replace:
-    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; busy := false;"]
+    - ["  phase: array", "  busy: boolean;  --! owner service\n  phase: array"]
+    - ["note_start();", "note_start(); busy := false;"]
     - ["& turns < TOP", "& turns < TOP & !busy"]
-    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
-    - ["for n: node do if has_key(n, c) then undefine", "if turn[c] != 0 then busy := false; end; for n: node do if has_key(n, c) then undefine"]
+    - ["note_grant(c);", "note_grant(c); busy := true;"]
+    - ["for n: node do if has_key(n, c) then undefine", "if in_job(c) then busy := false; end; for n: node do if has_key(n, c) then undefine"]
   checks:
     - {flags: --faults crash, violates: recoverable}
+
+- name: retry the release of an expired lock for ever
+  why: That client hangs, although the other one can go on.
+  replace:
+    - ["runs(c, done) |", "runs(c, done) & holds(c) |"]
+  checks:
+    - {flags: --faults none, violates: recoverable}
+
+- name: the last key never expires
+  why: The other nodes still form a majority, so only the model's own goal sees it.
+  replace:
+    - ["has_key(n, c) & !valid[c] ==>", "has_key(n, c) & !valid[c] & exists m: node do m != n & !isundefined(key[m]) end ==>"]
+  checks:
+    - {flags: --faults crash=2, violates: no-leaked-key}

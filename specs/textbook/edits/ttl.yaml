@@ -26,23 +26,23 @@
 - name: leave the key to expire
   why: The next client waits longer, but the key still goes away.
   replace:
-    - ["    if holds(c) then delete_key(); end;\n    phase[c] := idle;", "    phase[c] := idle;"]
+    - ["    if holds(c) then delete_key(); end;\n    reset(c);", "    reset(c);"]
   checks:
     - {flags: --faults none}
     - {flags: --fencing}
     - {flags: --faults pause, violates: no-stale-write}
 
 - name: never reach the release
-  why: Each client writes once and stops. Its key expires all the same.
+  why: Each client writes once and then hangs, although its key expires.
   replace:
     - ["runs(c, done) ==>", "false ==>"]
   checks:
-    - {flags: --faults none}
+    - {flags: --faults none, violates: recoverable}
 
 - name: release with a plain DEL
   why: A client whose lease has expired deletes its successor's key, and can then acquire beside it.
   replace:
-    - ["    if holds(c) then delete_key(); end;\n    phase[c] := idle;", "    delete_key(); phase[c] := idle;"]
+    - ["    if holds(c) then delete_key(); end;\n    reset(c);", "    delete_key(); reset(c);"]
   checks:
     - {flags: --faults pause --fencing, violates: grant-exclusion}
 
@@ -51,7 +51,7 @@
   replace:
     - ["writing, done }", "writing, done, deleting }"]
     - ["runs(c, done) ==>", "runs(c, deleting) | runs(c, done) & !holds(c) ==>"]
-    - ["    if holds(c) then delete_key(); end;\n    phase[c] := idle;", "    if phase[c] = deleting then delete_key(); end; phase[c] := idle;"]
+    - ["    if holds(c) then delete_key(); end;\n    reset(c);", "    if phase[c] = deleting then delete_key(); end; reset(c);"]
     - - "  rule \"Release\""
       - |-
         rule "Get"  --! line S5
@@ -72,7 +72,7 @@
   why: A client that pauses between SET and INCR gets a higher token than its successor.
   replace:
     - ["idle, setting_ttl,", "idle, counting, setting_ttl,"]
-    - ["    if repeated = 0 then counter := counter + 1; end;\n    token[c] := repeated = 0 ? counter : repeated; repeated := 0;\n", ""]
+    - ["    if repeated = 0 then counter := counter + 1; end;\n    token[c] := repeated = 0 ? counter : repeated;\n    repeated := 0;\n", ""]
     - ["isundefined(key) & counter < TOP", "isundefined(key)"]
     - ["EXPIRY = atomic ? working : setting_ttl", "counting"]
     - - "  rule \"SetTTL\""
@@ -88,15 +88,15 @@
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - [" if FENCED then highest := its_token; end;", ""]
+    - [" if FENCED then highest := sent[c].token; end;", ""]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
 - name: storage checks the key as part of the write
   why: If the data is in the same Redis, one script can check and write. Only the holder then writes, even after a failover.
   replace:
-    - ["(!FENCED | sent[c].token >= highest)", "holds(c)"]
-    - ["FENCED & sent[c].token < highest", "!holds(c)"]
+    - ["& accepts(sent[c].token)", "& holds(c)"]
+    - ["!accepts(sent[c].token)", "!holds(c)"]
   checks:
     - {flags: "", warns: Accept}
     - {flags: --faults all --property no-stale-write, warns: Accept}
@@ -133,13 +133,13 @@
     - {flags: --faults pause}
     - {flags: --faults crash, violates: recoverable}
 
-- name: rewrite Acquire and leave out the turns
-  why: Without them no write is ever stale, so the model must say what is missing.
+- name: rewrite Acquire and leave out note_grant
+  why: Without it no write is ever stale, so the model must say what is missing.
   replace:
     - [" & turns < TOP", ""]
-    - ["    turns := turns + 1; turn[c] := turns;\n", ""]
+    - ["note_grant(c);", ""]
   checks:
-    - {flags: "", violates: no-run-time-error}
+    - {flags: "", violates: no-run-time-error, warns: grant-exclusion}
 
 - name: release early if there is nothing to write
   why: A client that has released does not hold the lock, whatever is left of its TTL.
@@ -147,14 +147,14 @@
     - - "  rule \"Release\""
       - |-
         rule "Skip"  --! line S3
-          runs(c, working) ==> begin if holds(c) then delete_key(); end; phase[c] := idle; end;
+          runs(c, working) ==> begin if holds(c) then delete_key(); end; reset(c); end;
         rule "Release"
   checks:
     - {flags: --faults none}
     - {flags: --fencing}
 
 - name: fail without releasing
-  why: The key should expire, but believes is true in the new phase, so the UNSAFE must say what to change.
+  why: The client never ends its job, so the UNSAFE must say what to change.
   replace:
     - ["writing, done }", "writing, done, broken }"]
     - - "  rule \"Release\""
@@ -165,15 +165,14 @@
   checks:
     - {flags: --faults none, violates: recoverable, warns: Fail}
 
-- name: fail without releasing, and say so in believes
+- name: fail without releasing, and say so
   why: The key expires.
   replace:
     - ["writing, done }", "writing, done, broken }"]
-    - ["phase[c] != done &", "phase[c] != done & phase[c] != broken &"]
     - - "  rule \"Release\""
       - |-
         rule "Fail"  --! line C1
-          runs(c, working) ==> begin phase[c] := broken; end;
+          runs(c, working) ==> begin phase[c] := broken; note_stop(c); end;
         rule "Release"
   checks:
     - {flags: --faults none}
@@ -183,24 +182,24 @@
   why: It bypasses the fence, and the next holder can write first.
   replace:
     - ["writing, done }", "writing, done, flushing }"]
-    - ["    phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", "    phase[c] := flushing; leased[c] := false;\n  end;"]
+    - ["    reset(c);", "phase[c] := flushing; note_expiry(c);"]
     - - "  rule \"Release\""
       - |-
         rule "Flush"  --! line D2 role deliver,accept
-          runs(c, flushing) ==> begin apply(token[c], turn[c]); phase[c] := idle; token[c] := 0; turn[c] := 0; end;
+          runs(c, flushing) ==> begin note_accept(stamp_of(c), data); reset(c); end;
         rule "Release"
   checks:
     - {flags: --fencing --faults pause, violates: no-stale-write}
 
-- name: flush a buffered write, and bypass apply
+- name: flush a buffered write, without note_accept
   why: The invariant does not see that write, so the SAFE must be marked.
   replace:
     - ["writing, done }", "writing, done, flushing }"]
-    - ["    phase[c] := idle; token[c] := 0; leased[c] := false; turn[c] := 0;\n  end;", "    phase[c] := flushing; leased[c] := false;\n  end;"]
+    - ["    reset(c);", "phase[c] := flushing; note_expiry(c);"]
     - - "  rule \"Release\""
       - |-
         rule "Flush"  --! line D2 role deliver,accept
-          runs(c, flushing) ==> begin last_writer := turn[c]; phase[c] := idle; token[c] := 0; turn[c] := 0; end;
+          runs(c, flushing) ==> begin highest := token[c]; reset(c); end;
         rule "Release"
   checks:
     - {flags: --faults none, warns: Flush}
@@ -208,8 +207,7 @@
 - name: storage also rejects an equal token
   why: A restart can lose several grants, so a new holder gets a lower token than an old one that has yet to write.
   replace:
-    - ["sent[c].token >= highest", "sent[c].token > highest"]
-    - ["sent[c].token < highest", "sent[c].token <= highest"]
+    - ["t >= highest", "t > highest"]
   checks:
     - {flags: --fencing --faults restart --property no-stale-write, violates: no-stale-write}
     - {flags: --fencing --faults failover=1 --property no-stale-write, violates: no-stale-write}
@@ -218,10 +216,47 @@
 - name: a flag busy, which only a release clears
   why: After a crash the lock looks free, but nobody can acquire it.
   replace:
-    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; busy := false;"]
+    - ["  phase: array", "  busy: boolean;  --! owner service\n  phase: array"]
+    - ["note_start();", "note_start(); busy := false;"]
     - ["& turns < TOP", "& turns < TOP & !busy"]
-    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
-    - ["phase[c] := idle; token[c] := 0; leased[c] := false;", "if turn[c] != 0 then busy := false; end; phase[c] := idle; token[c] := 0; leased[c] := false;"]
+    - ["note_grant(c);", "note_grant(c); busy := true;"]
+    - ["    reset(c);", "busy := false; reset(c);"]
   checks:
     - {flags: --faults crash, violates: recoverable}
+
+- name: stop after the write, and say so
+  why: Each client writes once. Its key expires all the same.
+  replace:
+    - ["runs(c, done) ==>", "false ==>"]
+    - ["then phase[c] := done;", "then phase[c] := done; note_stop(c);"]
+  checks:
+    - {flags: --faults none}
+
+- name: retry the release of an expired lock for ever
+  why: That client hangs, although the other one can go on.
+  replace:
+    - ["delete_key(); end;\n    reset(c);", "delete_key(); reset(c); end;"]
+  checks:
+    - {flags: --fencing --faults pause=1, violates: recoverable}
+
+- name: read without a fence
+  why: The old holder's write can land between the new holder's read and its write.
+  replace:
+    - &read
+      - "  rule \"Write\""
+      - |-
+        rule "Read"  --! line R1
+          runs(c, working) ==> begin note_read(c, data); end;
+        rule "Write"
+  checks:
+    - {flags: --fencing --faults pause, violates: no-lost-update}
+    - {flags: --faults none}
+
+- name: read, and record the token
+  why: Storage then rejects the old holder's write.
+  replace:
+    - *read
+    - ["==> begin note_read", "& accepts(token[c]) ==> begin highest := token[c]; note_read"]
+  checks:
+    - {flags: --fencing}
+    - {flags: --fencing --faults pause --property no-lost-update}

@@ -40,8 +40,7 @@
 - name: start work when the watched znode is gone
   why: With three clients, the watched znode may be that of a waiter whose session expired, and the holder is still there.
   replace:
-    - ["znode[d] != watched[c] end ==>", "znode[d] != watched[c] end & turns < TOP ==>"]
-    - ["watched[c] := 0; phase[c] := listing;", "watched[c] := 0; phase[c] := working; turns := turns + 1; turn[c] := turns;"]
+    - ["watched[c] := 0; phase[c] := listing;", "watched[c] := 0; phase[c] := working; note_grant(c);"]
   checks:
     - {flags: --faults crash}
     - {flags: --faults crash --clients 3 --property grant-exclusion, violates: grant-exclusion}
@@ -49,7 +48,7 @@
 - name: do not look for the client's own znode in the list
   why: A client whose session has expired finds no lower znode, and starts work beside the holder.
   replace:
-    - ["connected[c] & holds(c) & turns", "connected[c] & predecessor(c) = 0 & turns"]
+    - ["connected[c] & holds(c) ==>", "connected[c] & predecessor(c) = 0 ==>"]
   checks:
     - {flags: --faults none}
     - {flags: --faults pause --fencing, violates: no-stale-write}
@@ -73,15 +72,15 @@
 - name: storage does not remember the token
   why: The check compares with 0, so it rejects nothing.
   replace:
-    - [" if FENCED then highest := its_token; end;", ""]
+    - [" if FENCED then highest := sent[c].token; end;", ""]
   checks:
     - {flags: --faults pause --fencing, violates: no-stale-write}
 
 - name: storage checks the znode as part of the write
   why: If the data is in ZooKeeper, one multi() can check the znode and write, so only the holder writes.
   replace:
-    - ["(!FENCED | sent[c].token >= highest)", "holds(c)"]
-    - ["FENCED & sent[c].token < highest", "!holds(c)"]
+    - ["& accepts(sent[c].token)", "& holds(c)"]
+    - ["!accepts(sent[c].token)", "!holds(c)"]
   checks:
     - {flags: "--faults pause,partition", warns: Accept}
 
@@ -89,7 +88,7 @@
   why: A further phase is one more place for a pause, and fencing covers it.
   replace:
     - ["working, writing", "reading, working, writing"]
-    - ["begin phase[c] := working; turns", "begin phase[c] := reading; turns"]
+    - ["begin phase[c] := working;", "begin phase[c] := reading;"]
     - - "  rule \"Write\""
       - |-
         rule "Read"  --! line C4
@@ -103,12 +102,12 @@
 - name: release before the write is acknowledged
   why: The next holder can write first, without any fault. Fencing then rejects the late write, but two clients still work at once.
   replace:
-    - ["phase[c] := writing;", "phase[c] := writing; znode[c] := 0;"]
+    - ["phase[c] := writing;", "phase[c] := writing; znode[c] := 0; note_expiry(c);"]
   checks:
     - {flags: --faults none, violates: no-stale-write}
     - {flags: --faults none --fencing}
 
-- name: start work when the watched znode is gone, without a turn
+- name: start work when the watched znode is gone, without note_grant
   why: This is a second way to acquire, so the model must say what is missing, whichever property is checked.
   replace:
     - ["watched[c] := 0; phase[c] := listing;", "watched[c] := 0; phase[c] := working;"]
@@ -117,12 +116,12 @@
     - {flags: --faults none --property grant-exclusion, violates: no-run-time-error}
 
 - name: release early if there is nothing to write
-  why: The next znode starts afresh, whatever the release has left.
+  why: The next znode starts afresh.
   replace:
     - - "  rule \"Release\""
       - |-
         rule "Skip"  --! line S2
-          runs(c, working) & connected[c] ==> begin znode[c] := 0; phase[c] := idle; end;
+          runs(c, working) & connected[c] ==> begin znode[c] := 0; reset(c); end;
         rule "Release"
   checks:
     - {flags: --faults none}
@@ -131,10 +130,47 @@
 - name: a flag busy, which only a release clears
   why: After a crash the lock looks free, but nobody can acquire it.
   replace:
-    - ["  stale: boolean; ", "  busy: boolean;  --! owner service\n  stale: boolean; "]
-    - ["stale := false;", "stale := false; busy := false;"]
-    - ["& turns < TOP", "& turns < TOP & !busy"]
-    - ["turn[c] := turns;", "turn[c] := turns; busy := true;"]
-    - ["znode[c] := 0; reset(c);", "if turn[c] != 0 then busy := false; end; znode[c] := 0; reset(c);"]
+    - ["  phase: array", "  busy: boolean;  --! owner service\n  phase: array"]
+    - ["note_start();", "note_start(); busy := false;"]
+    - ["& holds(c) ==>", "& holds(c) & !busy ==>"]
+    - ["note_grant(c);", "note_grant(c); busy := true;"]
+    - ["znode[c] := 0; reset(c);", "if in_job(c) then busy := false; end; znode[c] := 0; reset(c);"]
   checks:
     - {flags: --faults crash, violates: recoverable}
+
+- name: retry the release of an expired lock for ever
+  why: That client hangs, although the other one can go on.
+  replace:
+    - ["phase[c] != writing &", "phase[c] != writing & phase[c] != done &"]
+  checks:
+    - {flags: --fencing --faults pause=1, violates: recoverable}
+
+- name: a waiter whose session has expired lists the znodes for ever
+  why: It hangs without ever holding the lock, although the other client can go on.
+  replace:
+    - ["phase[c] != writing &", "phase[c] != writing & phase[c] != listing &"]
+  checks:
+    - {flags: --fencing --faults pause=1, violates: recoverable}
+    - {flags: --faults none}
+
+- name: read without a fence
+  why: The old holder's write can land between the new holder's read and its write.
+  replace:
+    - &read
+      - "  rule \"Write\""
+      - |-
+        rule "Read"  --! line R1
+          runs(c, working) ==> begin note_read(c, data); end;
+        rule "Write"
+  checks:
+    - {flags: --fencing --faults pause, violates: no-lost-update}
+    - {flags: --faults none}
+
+- name: read, and record the token
+  why: Storage then rejects the old holder's write.
+  replace:
+    - *read
+    - ["==> begin note_read", "& accepts(token[c]) ==> begin highest := token[c]; note_read"]
+  checks:
+    - {flags: --fencing}
+    - {flags: --fencing --faults pause --property no-lost-update}

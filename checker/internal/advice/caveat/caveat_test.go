@@ -120,10 +120,10 @@ func TestScopeDescribesTheRequest(t *testing.T) {
 }
 
 func TestMistakeInAModelGetsAWarningWithItsFix(t *testing.T) {
-	const accept = "if GUARD = none | sent[c].token >= newest then"
+	const accept = "if accepts(sent[c].token) then"
 	starter := func(pairs ...string) *verify.Target { return edited(specs.HeartbeatStarter, pairs...) }
 	says(t, starter(), "pause=1s", "(safe)", "!(line ")
-	says(t, starter(accept, "if sent[c].token < newest then"), "faults=pause", "storage never accepts a write", "rule Accept (line ")
+	says(t, starter(accept, "if sent[c].token < newest then", "note_reject(sent[c].stamp);", ""), "faults=pause", "storage never accepts a write", "rule Accept (line ")
 	says(t, starter(accept, "if holds(c) then"), "faults=pause", "precondition: SAFE assumes that the check of the lock in rule Accept")
 	says(t, starter(" while renews(c)", ""), "pause=1s", "untested: The fault pause restarts the timer of rule Heartbeat", "running, add `while renews(c)`")
 	says(t, starter(" while renews(c)", ""), "pause=1m", "approximate: The fault pause restarts")
@@ -144,15 +144,15 @@ func TestFixFitsHowTheTimerIsWritten(t *testing.T) {
 
 func TestClientThatStopsForGoodMayBeAFalseAlarm(t *testing.T) {
 	m := edited(specs.HeartbeatStarter, "writing, done }", "writing, done, dead }", `rule "Work"`, "rule \"Stop\" phase[c] = working ==> begin phase[c] := dead; end;\n  rule \"Work\"",
-		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>", "!stale;", "!stale;\nliveness \"recovers\" isundefined(holder);")
-	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more")
+		"renews(c) & !paused[c] ==>", "renews(c) & phase[c] != dead & !paused[c] ==>")
+	says(t, m, "faults=none clients=1", "(unsafe)", "a client does nothing more", "call note_stop")
 }
 
 func TestClientThatHasNotStoppedInTheLockIsNoFalseAlarm(t *testing.T) {
 	crashed := edited(specs.HeartbeatStarter, "(believes(c) ? !renews(c) : !in_flight(c))", "believes(c) & !renews(c)")
 	says(t, crashed, "faults=crash", "(unsafe)", "!false alarm")
 
-	failing := edited(specs.Starter, "    clear sent[c];\n", "    assert last_writer = 0; clear sent[c];\n")
+	failing := edited(specs.Starter, "    respond(c);", "    assert newest = 0; respond(c);")
 	says(t, failing, "faults=none", "(unsafe)", "!false alarm")
 }
 

@@ -164,23 +164,25 @@ func (c check) wantsNoFault() bool {
 	return len(c.Settings.Faults) == 0 && len(off) > 0 && len(asked.List) == 0
 }
 
-// missedCovers names the user's own covers that the search never reached. Those of the
-// library are for all configurations, and most checks miss some.
+// missedCovers names the covers of the user and of the observer that the search never reached. The
+// library's others are for all configurations, and most checks miss some.
 func (c check) missedCovers(res *checker.Result) report.CaveatList {
-	var names []string
+	names := c.coversOfAcceptedWrites()
 	for _, property := range c.Model.Properties {
 		// Hazards have a warning of their own.
 		copiedFromLibrary := c.Catalogued() && property.Title == words.TwoBelievers
-		fromLibrary := copiedFromLibrary || c.inLibrary(property.Start)
+		judgesUsersCalls := !c.Library && property.Ann.WhenCalled != nil
+		fromLibrary := copiedFromLibrary || c.inLibrary(property.Start) && !judgesUsersCalls
 		if property.Ann.Hazard || subject.SwitchedOff(property) || fromLibrary {
 			continue
 		}
-		missed := slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == property.Title && !cover.Reached })
-		if missed {
-			names = append(names, property.Title)
-		}
+		names = append(names, property.Title)
 	}
-	if names == nil {
+
+	names = slices.DeleteFunc(names, func(name string) bool {
+		return !slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == name && !cover.Reached })
+	})
+	if len(names) == 0 {
 		return nil
 	}
 	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))

@@ -164,7 +164,11 @@ func (c check) unwritten(delivery *syntax.Rule, examined int) report.Caveat {
 func (c check) inert(x pitfall.Inert) report.Caveat {
 	problem := fmt.Sprintf("the invariant %s (%s) is always true.", x.Property.Title, c.line(x.Property.Start))
 	fix := "Make it depend on the state."
-	if x.Variable != nil {
+	switch {
+	case x.Uncalled != nil:
+		problem = fmt.Sprintf("no rule calls `%s`, which the invariant %s relies on.", x.Uncalled.Name, x.Property.Title)
+		fix = "If you rewrote the rule that did, put the call back."
+	case x.Variable != nil:
 		problem = fmt.Sprintf("no rule changes `%s`, which the invariant %s (%s) relies on.", x.Variable.Name, x.Property.Title, c.line(x.Property.Start))
 		fix = "If you rewrote the rule that did, put the assignment back."
 	}
@@ -260,6 +264,9 @@ func (c check) deadEnd(x pitfall.DeadEnd) report.Caveat {
 	problem := fmt.Sprintf("This may be a false alarm: after %s a client does nothing more, but still counts as using the lock, so %s never fires.",
 		c.locate(x.Step), c.locate(x.Expiry))
 	fix := fmt.Sprintf("If it has stopped there, exclude that phase in %s (%s).", x.Believes.Name, c.line(x.Believes.Start))
+	if c.procedure(noteStop) != nil {
+		fix = "If it stops there on purpose, call " + noteStop + "."
+	}
 	return located(report.Caveat{Kind: report.CaveatApproximate, Text: problem + " " + fix}, x.Step, fix)
 }
 

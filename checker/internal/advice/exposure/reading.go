@@ -11,6 +11,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
 	"lockcheck/checker/report/words"
+	"lockcheck/model/murphi/syntax"
 )
 
 // This file tries the two jobs that fenced writes do not protect. In one, two holders read the
@@ -90,10 +91,13 @@ func (t *table) reading(ctx context.Context, repair params, extraFaults []string
 	}
 
 	workload := check.FlagOf("workload")
+	// An invariant without a condition is checked even if only the other workload reads.
+	readsWithoutFlag := !check.Offers(workload, "rmw") || reportsRead(check) && !check.Reads()
+	alwaysReads := readsWithoutFlag && slices.Contains(check.Properties, lostUpdate)
+	if alwaysReads {
+		return nil
+	}
 	if !check.Offers(workload, "rmw") {
-		if slices.Contains(check.Properties, lostUpdate) { // its job always reads
-			return nil
-		}
 		return &report.ReadingJob{Outcome: report.NotModelled}
 	}
 	hasAnotherJob := check.Settings.Params[workload] != "write" && !check.Reads()
@@ -110,6 +114,13 @@ func (t *table) reading(ctx context.Context, repair params, extraFaults []string
 		shownBy += " --property " + lostUpdate
 	}
 	return &report.ReadingJob{Outcome: effect.Outcome, Fault: effect.Kind, Claim: effect.Claim, ShownBy: shownBy}
+}
+
+// reportsRead reports whether a rule of the model tells its observer of a read.
+func reportsRead(check subject.Check) bool {
+	return slices.ContainsFunc(check.Model.Properties, func(p *syntax.Rule) bool {
+		return p.Title == lostUpdate && p.Ann.WhenCalled != nil && !p.Uncalled
+	})
 }
 
 // firstHarm looks for a violation of a property with changed parameters: under the check's own

@@ -14,6 +14,7 @@ import (
 type Inert struct {
 	Property *syntax.Rule
 	Variable *syntax.VarDecl // nil if the invariant is constant
+	Uncalled *syntax.Func    // a procedure that would change the variable, but that nothing calls; or nil
 }
 
 // inert finds the checked invariants that cannot fail.
@@ -24,10 +25,23 @@ func (c *code) inert(checked []string) (all []Inert) {
 		if isTautology(p.Expr) {
 			all = append(all, Inert{Property: p})
 		} else if v := c.unchangedRecord(p, inRules, changeable); v != nil {
-			all = append(all, Inert{p, v})
+			all = append(all, Inert{p, v, c.uncalledSetter(v, inRules)})
 		}
 	}
 	return all
+}
+
+// uncalledSetter returns a procedure that assigns v, and that neither a rule nor a start state calls.
+func (c *code) uncalledSetter(v *syntax.VarDecl, inRules assignments) *syntax.Func {
+	atStart := assignmentsOf(c.model.Starts)
+	for _, f := range c.model.Funcs {
+		body := newAccess(c.calls)
+		body.stmts(f.Body)
+		if body.writes[v] && !inRules.visited[f] && !atStart.visited[f] {
+			return f
+		}
+	}
+	return nil
 }
 
 // unchangedRecord returns a variable that has to change for an invariant to fail and cannot, or nil.
@@ -81,7 +95,7 @@ func changeableVariables(m *syntax.Model, inRules assignments) variables {
 }
 
 // literal returns the value of an expression that its literals decide, as in `true | stale`.
-// Unlike [constant], it takes a named constant as unknown, because that may follow a parameter.
+// Unlike branch.Decided, it takes a named constant as unknown, because that may follow a parameter.
 func literal(e syntax.Expr) (value int64, known bool) {
 	switch e := e.(type) {
 	case *syntax.Int:

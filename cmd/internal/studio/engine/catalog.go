@@ -19,7 +19,8 @@ import (
 var catalog = sync.OnceValues(makeCatalog)
 
 func makeCatalog() (*Catalog, error) {
-	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons, Starter: specs.Starter, MaxSource: maxSource}
+	starter, _ := fs.ReadFile(specs.ShortModels(), "starter/starter.murphi") // it is embedded
+	c := &Catalog{Schema: Schema, Tool: verify.Tool, Presets: presets, Lessons: lessons, Starter: string(starter), MaxSource: maxSource}
 	entries, err := specs.Entries()
 	if err != nil {
 		return nil, err
@@ -29,7 +30,7 @@ func makeCatalog() (*Catalog, error) {
 		if models[e.Spec] == nil {
 			models[e.Spec] = verify.FromFS(specs.Files(), e.Spec).Peek()
 			c.addProperties(models[e.Spec].Items)
-			if _, err := fs.Stat(specs.Textbook(), e.Spec); err == nil {
+			if _, err := fs.Stat(specs.ShortModels(), "textbook/"+e.Spec); err == nil {
 				c.Textbook = append(c.Textbook, "textbook-"+specName(&e))
 			}
 		}

@@ -75,7 +75,7 @@ func source(r *SourceRequest) (*File, error) {
 	name := r.Spec + ".murphi"
 	text, err := fs.ReadFile(specs.Files(), name)
 	if short, ok := strings.CutPrefix(name, "textbook-"); ok {
-		text, err = fs.ReadFile(specs.Textbook(), short)
+		text, err = fs.ReadFile(specs.ShortModels(), "textbook/"+short)
 	}
 	if err != nil {
 		return nil, refuse("spec", "unknown spec %q", short(r.Spec))

@@ -1,0 +1,86 @@
+package cli_test
+
+import (
+	"io/fs"
+	"maps"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"lockcheck/cmd/internal/cli"
+	"lockcheck/cmd/internal/cli/clitest"
+	"lockcheck/model/effort"
+	"lockcheck/specs"
+)
+
+// A pause makes each of these locks lose data.
+func TestForgottenCallPassesNoGate(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	for _, file := range clitest.StarterFiles {
+		for _, call := range []string{"note_start();", "note_grant(c);", "sent[c].stamp := stamp_of(c);", "note_accept(sent[c].stamp, data);"} {
+			edited := editedFile(t, file, [2]string{call, ""})
+			for _, expected := range []string{"safe", "no-data-loss"} {
+				if got := clitest.Run(t, "compare", edited, "--no-cache", "--faults", "pause", "--expect", expected); got.Exit == cli.ExitOK {
+					t.Errorf("%s without %s passes --expect %s:\n%s", filepath.Base(file), call, expected, got.Out)
+				}
+			}
+		}
+	}
+}
+
+func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	const (
+		samples        = "../../lockcheck/testdata/compat/0.11.0/"
+		starterClause  = "forall c: client do phase[c] = idle end &"
+		textbookClause = "forall c: client do status[c] != crashed -> phase[c] = idle end &"
+	)
+	notes, err := os.ReadFile("../../../docs/reference/upgrading.md")
+	if err != nil || !strings.Contains(string(notes), starterClause) || !strings.Contains(string(notes), textbookClause) {
+		t.Fatalf("the notes lack a clause (%v)", err)
+	}
+	textbook := func(name string) string {
+		text, err := fs.ReadFile(maps.Collect(specs.Releases())["0.11.0"], "textbook/"+name+".murphi")
+		if err != nil {
+			t.Fatal(err)
+		}
+		return clitest.WriteModel(t, string(text))
+	}
+
+	hungRelease := [2]string{"end; reset(c);", "reset(c); end;"}
+	releaseNeedsLock := [2]string{"runs(c, done)", "runs(c, done) & holds(c)"}
+	for _, c := range []struct {
+		file, clause string
+		hang         [2]string
+	}{
+		{samples + "my-lock.murphi", starterClause, hungRelease},
+		{samples + "my-heartbeat.murphi", starterClause, hungRelease},
+		{textbook("ttl"), textbookClause, releaseNeedsLock},
+		{textbook("redlock"), textbookClause, releaseNeedsLock},
+		{textbook("zkqueue"), textbookClause, [2]string{"phase[c] != writing", "phase[c] != writing & phase[c] != done"}},
+	} {
+		mend := [2]string{"free ?", "free ? " + c.clause}
+		goal := func(edits ...[2]string) []string {
+			return []string{editedFile(t, c.file, edits...), "--faults", "pause=1,crash=1", "--property", "recoverable"}
+		}
+		clitest.ExpectViolation(t, goal(mend), "")
+		clitest.ExpectViolation(t, goal(mend, c.hang), "recoverable")
+	}
+}
+
+// A textbook model in a clone changes with an upgrade, unlike a copy.
+func TestRecordingOfAReleasedTextbookModelReplays(t *testing.T) {
+	dir := t.TempDir()
+	if err := os.CopyFS(dir, maps.Collect(specs.Releases())["0.11.0"]); err != nil {
+		t.Fatal(err)
+	}
+	released, recording := filepath.Join(dir, "textbook", "ttl.murphi"), filepath.Join(dir, "run.json")
+	clitest.Run(t, "check", released, "--faults", "pause", "--format", "json", "-o", recording)
+
+	for _, file := range []string{released, clitest.TextbookFile("ttl")} {
+		if got := clitest.Run(t, "replay", recording, file); got.Exit == cli.ExitUsage || !strings.Contains(got.Out, "VIOLATION") {
+			t.Errorf("%s: %+v", file, got)
+		}
+	}
+}
