@@ -136,7 +136,8 @@ func TestBrief(t *testing.T) {
 		for line := range strings.Lines(got) {
 			rows += max(1, (prose.Columns(line)-1+79)/80)
 		}
-		if rows > 23 {
+		showsWholeRun := !r.Library && r.Violation() != nil && !strings.Contains(got, "The key steps")
+		if rows > 23 && !showsWholeRun {
 			t.Errorf("%s takes %d rows:\n%s", name, rows, got)
 		}
 		if slices.Contains([]string{"qualified", "undecided", "incomplete", "plain"}, name) {

@@ -152,15 +152,9 @@ func (p *Plan) withClients(n int) (*Plan, error) {
 
 // resizedTo returns a copy of a target without a parameter for its clients, which has n of them.
 func (t *Target) resizedTo(n int) *Target {
-	resized := &Target{
-		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
-		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
-		resized: true,
-	}
-	resized.once.Do(func() {
-		resized.parsed = t.Peek().Clone()
-		resized.err = proof.Resize(resized.parsed, n)
-	})
+	resized := t.withModel(t.Peek().Clone())
+	resized.resized = true
+	resized.err = proof.Resize(resized.parsed, n)
 	return resized
 }
 

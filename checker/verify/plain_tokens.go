@@ -54,17 +54,9 @@ func (t *Target) PlainVariants() (variants []*Target) {
 
 // withPlain returns the target with further types as plain ranges. It shares the parsed model, but no result.
 func (t *Target) withPlain(names ...string) *Target {
-	plain := &Target{Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Argument: t.Argument}
+	plain := t.withModel(t.Peek())
 	plain.plainTypes = slices.Compact(slices.Sorted(slices.Values(slices.Concat(t.plainTypes, names))))
 	plain.tokenError = cmp.Or(t.tokenError, errors.New("the model breaks the rules of an ordinal type"))
-	plain.once.Do(func() {
-		plain.parsed = t.Peek()
-		plain.warnings = t.warnings
-		plain.checksum = t.checksum
-		plain.released = t.released
-		plain.partsOf = t.partsOf
-		plain.described = t.described
-	})
 	return plain
 }
 

@@ -132,6 +132,17 @@ func (t *Target) Peek() *murphi.Model {
 	return t.parsed
 }
 
+// withModel returns a copy of a loaded target that has the given model, and no cached answers.
+func (t *Target) withModel(m *murphi.Model) *Target {
+	copied := &Target{
+		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
+		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
+		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError,
+	}
+	copied.once.Do(func() { copied.parsed = m })
+	return copied
+}
+
 // Err returns a [*ModelError] if the model cannot be read or parsed.
 func (t *Target) Err() error {
 	t.Peek()

@@ -49,7 +49,7 @@ func ExampleModel_Recoverable() {
 	//   2. B releases the lock [VIOLATION]
 	//   3. A starts to watch the lock [STILL STUCK]
 	//
-	// Stuck at  Released=true, Phase=2, Notified=false
+	// Stuck at  Released=true, Phase=2; the rest as at the start
 }
 
 func TestLocks(t *testing.T) {

@@ -215,11 +215,11 @@ func TestStuckRunEndsWithItsState(t *testing.T) {
 	m.Fault("crash", "A", "A crashes", always, func(s *terms) { s.Leads = false })
 	m.Recoverable("has-leader", leads)
 	r := locktest.UnsafeModel(t, m)
-	wantInBothTexts(t, r, "Stuck at Term=2, Leads=false", "No step is enabled at the end of this run.")
+	wantInBothTexts(t, r, "Stuck at Term=2; the rest as at the start", "No step is enabled at the end of this run.")
 	wantNoText(t, r, "bound")
 
 	// The state is the one after the steps that follow the violation.
-	wantInBothTexts(t, check(t, waiter(false)), "Stuck at Released=true, Phase=2, Notified=false")
+	wantInBothTexts(t, check(t, waiter(false)), "Stuck at Released=true, Phase=2; the rest as at the start")
 	wantInBothTexts(t, check(t, counter(), func(r *verify.Request) { r.Deadlock = new(checker.DeadlockStuck) }), "Stuck at N=100")
 	wantNoText(t, check(t, lease(false)), "Stuck at")
 }
