@@ -8,7 +8,7 @@ import (
 	"time"
 )
 
-const rivals = 2 // clients that compete; one more tests recovery
+const rivals = 2 // clients that compete; one more tests recovery, or is the dead holder
 
 // Client is a process that uses the lock.
 type Client struct {

@@ -52,6 +52,9 @@ func (e *explorer) search() {
 	if e.options.slowRenewals() {
 		e.slowRenewals()
 	}
+	if slices.Contains(e.options.Kinds, Crash) {
+		e.takeoverRaces()
+	}
 	e.reportBlockedCalls()
 	e.reportOverstay()
 	if e.standardTakeovers == 0 && e.Incomplete == "" {

@@ -60,6 +60,9 @@ func (w *World) inject(ch choice, m *message) {
 		e.text = fmt.Sprintf("%s stalls while sending %s to %s", c.Name, m.label, m.node.name)
 	}
 	w.log(e)
+	if w.schedule.workload == deadHolder {
+		w.hurryRival(c)
+	}
 	w.extendDeadline(0)
 	clear(w.polls)
 }

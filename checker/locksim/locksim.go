@@ -3,7 +3,8 @@
 // It runs the code in virtual time, holds each request at a gate, and enumerates
 // schedules of faults, fewest first. Clients A and B each acquire, write, work,
 // renew, work, write and release. Client C then tests that the lock recovers.
-// The check is repeated with a late rival, a long hold and a brief one.
+// The check is repeated with a late rival, a long hold and a brief one, and after C
+// has crashed with the lock.
 // A pass covers only the schedules that ran. See docs/reference/locksim.md.
 package locksim
 
@@ -40,7 +41,7 @@ type Options struct {
 	Require []Property    // warnings that do; only ReleaseFrees is one
 
 	Rounds    int             // how often each client acquires; default 1
-	Faults    int             // most faults in a schedule; default 1, or a slow renewal and then a partition
+	Faults    int             // most faults in a schedule; default 1, but 2 in a slow renewal and in a takeover
 	Kinds     []Fault         // default all
 	Durations []time.Duration // of a fault; default 0.55 leases, UntilTakeover, and just under a timeout
 	Reorders  int             // most reorderings of simultaneous requests in a schedule

@@ -112,7 +112,8 @@ func TestScheduleCount(t *testing.T) {
 func TestReordering(t *testing.T) {
 	// A steals the lock, which is harmless as long as it comes first.
 	steal := setup(func(l *rowLock) {
-		if l.client.Name == "A" {
+		followsDeadHolder := l.row.holder() == "C"
+		if l.client.Name == "A" && !followsDeadHolder {
 			l.Acquire = func(ctx context.Context) (time.Time, error) {
 				_, err := l.update(ctx, "UPSERT", anyone, l.grant)
 				return time.Time{}, err

@@ -196,6 +196,7 @@ func (w *World) updateRecord(n *Node, c *Client) (changed bool, harm string) {
 	}
 	switch {
 	case c == nil || n.owner == nil || n.owner == c:
+	case before.Expires.IsZero() && c.phase == waiting && !n.owner.believes: // a takeover may delete first
 	case after.Value == "":
 		harm = ", which releases " + n.owner.Name + "'s lock"
 	case before.Expires.IsZero(): // rivals decide when it has expired

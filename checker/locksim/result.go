@@ -16,12 +16,13 @@ type Result struct {
 	Warnings   map[Property]*Violation // the same for ReleaseFrees, unless Options.Require names it
 	Incomplete string                  // why the other properties are undecided, or ""
 
-	options     settings
-	test        string
-	hasTokens   bool
-	slowRenewal bool                // some schedule had a slow renewal and then a failing one
-	extras      []workload          // that ran after the standard one
-	partial     map[workload]string // why some of them did not run in full
+	options      settings
+	test         string
+	hasTokens    bool
+	slowRenewal  bool                // some schedule had a slow renewal and then a failing one
+	takeoverRace bool                // the workload deadHolder ran
+	extras       []workload          // that ran after the standard one
+	partial      map[workload]string // why some of them did not run in full
 }
 
 // Violation is a schedule that violates a property.
@@ -170,7 +171,7 @@ func (r *Result) String() string {
 	if len(r.extras) > 0 {
 		lines = append(lines, wrap("Also    ", r.extraBounds()))
 	}
-	for _, load := range r.extras {
+	for _, load := range workloads {
 		if cause := r.partial[load]; cause != "" {
 			lines = append(lines, wrap("Note    ", workloadNames[load]+" was only partly checked: "+cause))
 		}
@@ -200,6 +201,13 @@ func (r *Result) extraBounds() string {
 		if r.options.Faults > 1 {
 			text += ", or such a delay and then 1 fault"
 		}
+	}
+	if r.takeoverRace {
+		delays := "without a delay"
+		if r.options.delaysTakeovers() {
+			delays = "with at most 1 delay"
+		}
+		text += "; " + workloadNames[deadHolder] + ", " + delays
 	}
 	if r.slowRenewal {
 		text += "; and a slow renewal followed by a partition"

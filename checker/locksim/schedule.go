@@ -72,6 +72,9 @@ func (s schedule) plain() bool { return s.workload == standard && len(s.choices)
 
 func (s schedule) faults() int {
 	n := 0
+	if s.workload == deadHolder {
+		n++
+	}
 	for _, c := range s.choices {
 		if c.action != reorder {
 			n++

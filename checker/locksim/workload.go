@@ -21,12 +21,15 @@ const (
 	longHold workload = "long"
 	// A holder releases almost at once, so that a short delay spans a whole hold.
 	briefHold workload = "brief"
+	// C acquires and crashes before A and B start, so that both take over.
+	deadHolder workload = "dead"
 )
 
-var workloads = []workload{standard, lateRival, lateAndSlow, longHold, briefHold}
+var workloads = []workload{standard, lateRival, lateAndSlow, longHold, briefHold, deadHolder}
 
 var workloadNames = map[workload]string{
 	lateRival: "a late rival", lateAndSlow: "a late rival", longHold: "a hold to the end of its validity", briefHold: "a brief hold",
+	deadHolder: "a race of two waiters for a crashed holder's lock",
 }
 
 const longestHoldLeases = 3 // the most that longHold relies on one validity
@@ -63,6 +66,9 @@ func (w *World) describe() string {
 }
 
 func (c *Client) startDelay() time.Duration {
+	if c.world.schedule.workload == deadHolder && c.index < rivals {
+		return 100 * maxDuration // until C has crashed
+	}
 	if l := c.world.schedule.workload; (l == lateRival || l == lateAndSlow) && c.index == 1 {
 		return c.world.options.Lease / 100
 	}

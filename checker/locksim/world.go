@@ -88,8 +88,13 @@ func (w *World) run(setup Setup) {
 
 // play runs the two rivals, and then the client that tests recovery.
 func (w *World) play(newLock func(*Client) Lock) {
-	a, b := w.addClient(newLock), w.addClient(newLock)
-	w.runUntil(func() bool { return a.phase >= finished && b.phase >= finished && len(w.outages) == 0 })
+	if w.schedule.workload == deadHolder {
+		w.playDeadHolder(newLock)
+		return
+	}
+	a := w.addClient(newLock)
+	w.addClient(newLock)
+	w.runUntil(w.rivalsAreDone)
 	if w.schedule.plain() {
 		if !w.acquired {
 			w.fail(fmt.Errorf("no client acquires the lock, even without faults: %w", cmp.Or(a.err, errors.New("the call never returns"))))
@@ -104,6 +109,10 @@ func (w *World) play(newLock func(*Client) Lock) {
 		w.violate(Recoverable)
 	}
 	w.awaitCalls()
+}
+
+func (w *World) rivalsAreDone() bool {
+	return w.clients[0].phase >= finished && w.clients[1].phase >= finished && len(w.outages) == 0
 }
 
 // runUntil schedules until nothing is ready and either done holds or the clients
@@ -191,7 +200,8 @@ func (w *World) step() bool {
 // decide delivers the oldest ready request, unless the schedule says otherwise.
 func (w *World) decide(ready []*message) {
 	m := ready[0]
-	if len(w.clients) > rivals { // recovery is tested without faults
+	thirdClientRuns := len(w.clients) > rivals && w.clients[rivals].phase != crashed
+	if thirdClientRuns { // it acquires without faults
 		w.execute(m)
 		return
 	}

@@ -1,0 +1,66 @@
+package locksim
+
+import "slices"
+
+// takeoverRaces runs the schedules in which A and B compete for a dead holder's lock. In the
+// other workloads a crash leaves only one waiter, so even a blind overwrite would pass.
+func (e *explorer) takeoverRaces() {
+	for seed := 1; seed <= e.options.Seeds; seed++ {
+		base := schedule{seed: seed, workload: deadHolder}
+		w := e.run(base)
+		if w == nil {
+			return
+		}
+		e.record(base, w)
+		e.takeoverRace = true
+		if e.options.delaysTakeovers() {
+			e.delayTakeover(w)
+		}
+	}
+}
+
+// delayTakeover delays each request of a finished run up to the first waiter's success.
+func (e *explorer) delayTakeover(w *World) {
+	success := slices.IndexFunc(w.points, func(p point) bool { return p.phase != waiting })
+	for i, p := range w.points[:max(0, success)] {
+		// The last attempt may look like the earlier ones, but it finds the lease expired.
+		inLastAttempt := p.at == w.points[success].at
+		if p.repeat && !inLastAttempt {
+			continue
+		}
+		for _, c := range w.alternatives(i) {
+			if c.kind == Delay {
+				e.visit(w.schedule.then(c, p.hash), 0, 0)
+			}
+		}
+	}
+}
+
+// playDeadHolder lets C acquire and crash, and then starts the two rivals.
+func (w *World) playDeadHolder(newLock func(*Client) Lock) {
+	a, b, c := w.addClient(newLock), w.addClient(newLock), w.addClient(newLock)
+	w.runUntil(func() bool { return c.phase != waiting })
+	if c.phase == waiting {
+		return
+	}
+	c.phase, c.believes = crashed, false
+	w.log(&event{client: c, label: string(Crash), fault: Crash, key: true, text: "C crashes with the lock"})
+
+	a.interrupt()
+	b.interrupt()
+	w.runUntil(w.rivalsAreDone)
+	w.takeover = a.phase != waiting || b.phase != waiting
+	if w.takeover { // the standard workload reports a lock that stays stuck
+		w.awaitCalls()
+	}
+}
+
+// hurryRival makes the other waiter retry at once, before a delayed request of c times out.
+func (w *World) hurryRival(c *Client) {
+	if rival := w.clients[1-c.index]; rival.phase == waiting {
+		rival.interrupt()
+	}
+}
+
+// delaysTakeovers reports whether a delay may follow the holder's crash.
+func (o settings) delaysTakeovers() bool { return !o.oneFault && slices.Contains(o.Kinds, Delay) }

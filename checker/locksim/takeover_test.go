@@ -1,0 +1,106 @@
+package locksim_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"lockcheck/checker/locksim"
+)
+
+// replacement puts a waiter's value in the place of an expired one.
+type replacement func(ctx context.Context, l *rowLock, old, value string) error
+
+// swap stores a value if the row has the old one.
+func (l *rowLock) swap(ctx context.Context, label, old, value string) error {
+	_, err := l.update(ctx, label, old, func() { l.row.Value = value })
+	return err
+}
+
+// expiryInValue is a lock whose row the server never removes.
+func expiryInValue(replace replacement) locksim.Setup {
+	return setup(func(l *rowLock) {
+		var value string
+		l.timeout = lease / 100 // less than a waiter sleeps
+		l.Renew, l.Token = nil, nil
+		l.Release = func(ctx context.Context) error { return l.swap(ctx, "DELETE", value, "") }
+		l.Acquire = func(ctx context.Context) (time.Time, error) {
+			until := time.Now().Add(lease)
+			value = fmt.Sprint(until.UnixNano(), " ", l.id)
+			if err := l.swap(ctx, "SETNX", "", value); !refused(err) {
+				return until, err
+			}
+			old, _ := locksim.Call(ctx, l.client, l.row.node, "GET", func() (string, error) { return l.row.Value, nil })
+			var expiry int64
+			if _, err := fmt.Sscan(old, &expiry); err != nil || time.Now().UnixNano() < expiry {
+				return until, errTaken
+			}
+			return until, replace(ctx, l, old, value)
+		}
+	})
+}
+
+func overwrite(ctx context.Context, l *rowLock, _, value string) error {
+	return l.swap(ctx, "SET", anyone, value)
+}
+
+func compareAndSet(ctx context.Context, l *rowLock, old, value string) error {
+	return l.swap(ctx, "CAS", old, value)
+}
+
+func compareAndDelete(ctx context.Context, l *rowLock, old, value string) error {
+	if err := l.swap(ctx, "DELETE", old, ""); err != nil {
+		return err
+	}
+	return l.swap(ctx, "SETNX", "", value)
+}
+
+func deleteBlindly(ctx context.Context, l *rowLock, _, value string) error {
+	return compareAndDelete(ctx, l, anyone, value)
+}
+
+func unfencedOptions() locksim.Options {
+	return locksim.Options{Lease: lease, Allow: []locksim.Property{locksim.NoStaleWrite}}
+}
+
+func TestTwoWaitersTakeOver(t *testing.T) {
+	for name, c := range map[string]struct {
+		replace replacement
+		want    locksim.Property
+	}{
+		"overwrite": {overwrite, locksim.MutualExclusion},
+		"delete":    {deleteBlindly, locksim.NoWrongRelease},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := unfencedOptions()
+			r := locksim.Explore(t, o, expiryInValue(c.replace))
+			if r.Violations[c.want] == nil || r.Violations[locksim.MutualExclusion] == nil {
+				t.Fatalf("want a violation of %s, got:\n%s", c.want, r)
+			}
+			o.Replay = r.Violations[locksim.MutualExclusion].Replay
+			replayed := locksim.Explore(t, o, expiryInValue(c.replace))
+			wantText(t, replayed.String(), string(c.want)+" is violated with 2 faults (crash, delay)",
+				"C crashes with the lock", "A's Acquire succeeds", "B's Acquire succeeds")
+		})
+	}
+}
+
+func TestAtomicTakeoverPasses(t *testing.T) {
+	for _, replace := range []replacement{compareAndSet, compareAndDelete} {
+		r := locksim.Explore(t, unfencedOptions(), expiryInValue(replace))
+		wantText(t, r.String(), "PASSED", "two waiters for a crashed holder's lock, with at most 1 delay")
+	}
+}
+
+func TestTakeoverKeepsToTheOptions(t *testing.T) {
+	oneFault, noCrash := unfencedOptions(), unfencedOptions()
+	oneFault.Faults, oneFault.Kinds = 1, []locksim.Fault{locksim.Crash, locksim.Delay}
+	noCrash.Kinds = []locksim.Fault{locksim.Delay}
+
+	wantText(t, locksim.Explore(t, oneFault, expiryInValue(overwrite)).String(), "PASSED", "crashed holder's lock, without a delay")
+	if text := locksim.Explore(t, noCrash, expiryInValue(overwrite)).String(); strings.Contains(text, "crash") {
+		t.Errorf("a holder crashes:\n%s", text)
+	}
+}
