@@ -49,6 +49,17 @@ func TestRefusedLeaseIsUntried(t *testing.T) {
 	expectOutput(t, "--target redis --faults none", goProgram(t, "planted", "-bug", "ttl-must-be-whole"), 0, `Untried .* a lease of 1.4s, with which .* must be whole seconds`)
 }
 
+func TestTakeoverShowsBothWaiters(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --replay takeover.1:delay-request", goProgram(t, "expiring", "-takeover", "overwrite"), 1,
+		`B is killed .* A's SET .* is delayed .* C has acquired.* A's late SET .* A has acquired`)
+}
+
+func TestTakeoverWithoutDelaysIsUntried(t *testing.T) {
+	t.Parallel()
+	expectOutput(t, "--target redis --faults crash", goProgram(t, "expiring"), 0, "Untried .* a fault at `EVAL [^`]*` during acquire")
+}
+
 // A holds for less than a lease, so no rival overlaps it. Its counter of tokens never expires.
 func TestClaimIsCheckedWithoutARival(t *testing.T) {
 	t.Parallel()

@@ -101,6 +101,20 @@ var redlockBugs = map[string]plantedCase{
 
 var advisoryLocks = map[string]plantedCase{"": {exclusion, "reset"}, "-watch": {quick: "reset"}}
 
+// expiringLocks is keyed by the target, the takeover, and further flags of testdata/expiring.
+var expiringLocks = map[string]plantedCase{
+	"redis overwrite":            {exclusion, "crash,delay"},
+	"redis overwrite -retry 0.8": {exclusion, "takeover.1:delay-request"},
+	"redis overwrite -watch":     {exclusion, "joint-takeover.1:delay-request"},
+	"redis delete":               {exclusion, "takeover.1:delay-request"},
+	"redis assume-free":          {exclusion, "takeover.1:delay-response"},
+	"redis compare":              {quick: "crash,delay"},
+	"redis compare -watch":       {},
+	"postgres overwrite":         {exclusion, "crash,delay"},
+	"postgres compare":           {quick: "crash,delay"},
+	"postgres lock-row":          {quick: "takeover.3:delay-request"},
+}
+
 // The functions that turn the key of a case into a test.
 
 func plantedRedis(t *testing.T, key string) liveTest {
@@ -114,6 +128,12 @@ func plantedRedlock(t *testing.T, key string) liveTest {
 
 func plantedAdvisory(t *testing.T, key string) liveTest {
 	return liveTest{flags: "--target postgres", command: goProgram(t, "advisory", strings.Fields(key)...)}
+}
+
+func plantedExpiring(t *testing.T, key string) liveTest {
+	words := strings.Fields(key)
+	flags := append([]string{"-target", words[0], "-takeover"}, words[1:]...)
+	return liveTest{flags: "--target " + words[0], command: goProgram(t, "expiring", flags...)}
 }
 
 func goProgram(t *testing.T, name string, args ...string) []string {
@@ -160,4 +180,5 @@ func testPlanted(t *testing.T, cases map[string]plantedCase, test func(*testing.
 func TestPlantedBugs(t *testing.T)      { testPlanted(t, plantedBugs, plantedRedis) }
 func TestCorrectLocksPass(t *testing.T) { testPlanted(t, correctLocks, plantedRedis) }
 func TestPlantedRedlocks(t *testing.T)  { testPlanted(t, redlockBugs, plantedRedlock) }
+func TestExpiringLocks(t *testing.T)    { testPlanted(t, expiringLocks, plantedExpiring) }
 func TestAdvisoryLocks(t *testing.T)    { testPlanted(t, advisoryLocks, plantedAdvisory) }

@@ -31,6 +31,8 @@ func TestTenOfTen(t *testing.T) {
 		"old key as a vote":         {redlockBugs, plantedRedlock, "old-key-counts-as-vote -parallel"},
 		"late clean-up":             {redlockBugs, plantedRedlock, "cleanup-in-background -parallel"},
 		"needs every server":        {redlockBugs, plantedRedlock, "error-fails-attempt -parallel"},
+		"takeover on Redis":         {expiringLocks, plantedExpiring, "redis overwrite"},
+		"takeover on PostgreSQL":    {expiringLocks, plantedExpiring, "postgres overwrite"},
 		"correct watchdog":          {correctLocks, plantedRedis, "correct watchdog"},
 		"correct notified waiter":   {correctLocks, plantedRedis, "correct none -notified"},
 		"correct session lock":      {advisoryLocks, plantedAdvisory, "-watch"},

@@ -211,7 +211,8 @@ func (r *run) exit(c *client, status string) {
 	r.network.notice(r, c)
 	// A release may fail once the lease is over, as it is after a long hold.
 	excused := c == r.clients[0] && r.network.hit() || c.lost || c.phase == releasing && r.schedule.workload != handover
-	if !excused {
+	blockedByFault := r.schedule.inTakeover() && r.network.active && slices.ContainsFunc(c.exchanges, (*exchange).pending)
+	if !excused && !blockedByFault {
 		r.fail(fmt.Errorf("the command ended early (%s); expected %s", r.hide(c.lock).Replace(status), c.expected()))
 	}
 	r.enter(c, finished)

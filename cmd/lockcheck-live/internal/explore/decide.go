@@ -71,6 +71,7 @@ func (t *tester) suspects(p Property, trials []*trial) []*trial {
 func (t *tester) drawbacks(p Property, tr *trial) []int {
 	s, margin := tr.schedule, max(tr.suspects[p].Overlap, tr.suspects[p].excess)
 	return []int{
+		count(t.collidedByChance(tr.run)),                          // a replay would need the same luck
 		count(0 < margin && margin < t.leases(0.15)),               // a slower run would miss it
 		count(p == CallsReturn && !s.outlastsHold),                 // another client's release could end the wait
 		count(p == NoWrongRelease && tr.seen[MutualExclusion] > 0), // the first overlap leaves C little time

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"context"
 	"fmt"
 	"strings"
 	"testing"
@@ -21,6 +22,29 @@ func outcomes(schedule, runs string) *trial {
 		tr.record(r)
 	}
 	return tr
+}
+
+// The bug is in an additional request, which only a fault by position hits.
+func TestConfirmationHitsTheSameRequest(t *testing.T) {
+	tester := &tester{Options: Options{Lease: time.Second}, runCounts: &runCounts{}}
+	tester.runSchedule = func(_ context.Context, s Schedule, m matching, _ chan struct{}) *run {
+		outcome := "p"
+		if m == byPosition {
+			outcome = "v"
+		}
+		r := outcomes(s.String(), outcome).run
+		r.matching = m
+		return r
+	}
+	tr := outcomes("release.1:delay-request", "v")
+	tr.matching = byPosition
+
+	if err := tester.confirm(t.Context(), []*trial{tr}); err != nil {
+		t.Fatal(err)
+	}
+	if f := tester.decide(MutualExclusion, []*trial{tr}, ""); f.Status != Violated || f.Violation.Missed > 0 {
+		t.Errorf("the violation is %s, and %d runs missed it", f.Status, f.Violation.Missed)
+	}
 }
 
 func TestEveryViolationIsReported(t *testing.T) {

@@ -35,14 +35,40 @@ type exchange struct {
 // novel reports whether the exchange is a step of a call that the client had not reached before.
 func (x *exchange) novel() bool { return x.number > 0 && !x.repeat && !x.periodic() }
 
+// pending reports whether such a step still lacks its response.
+func (x *exchange) pending() bool { return x.novel() && x.response == nil }
+
 // lexicon tells the constant parts of requests from random values and times: a word is
 // constant if it was sent for two different locks.
 type lexicon struct {
 	locks       map[string][]string // by word
 	nameVisible bool                // the lock's name occurs in requests; it does not if it is hashed or encrypted
+
+	// A detailed lexicon also tells SET from SET NX. The names of most schedules count
+	// requests without that difference.
+	detailed bool
 }
 
-var word = regexp.MustCompile(`[0-9A-Za-z]{3,}`)
+var (
+	word        = regexp.MustCompile(`[0-9A-Za-z]{3,}`)
+	wordOrValue = regexp.MustCompile(randomValue.String() + "|" + word.String())
+	shortOption = regexp.MustCompile(`^[A-Za-z]{2}$`)
+)
+
+func detailedLexicon(clients []*client) *lexicon {
+	l := &lexicon{detailed: true}
+	for _, c := range clients {
+		l.learn(c)
+	}
+	return l
+}
+
+func (l *lexicon) words(request []byte) []string {
+	if l.detailed { // it learns from many runs, in which a piece of a UUID would recur
+		return wordOrValue.FindAllString(string(request), -1)
+	}
+	return word.FindAllString(string(request), -1)
+}
 
 // learn adds the requests of one process.
 func (l *lexicon) learn(c *client) {
@@ -51,7 +77,7 @@ func (l *lexicon) learn(c *client) {
 	}
 	for _, x := range c.exchanges {
 		l.nameVisible = l.nameVisible || c.names(x.request)
-		for _, w := range word.FindAllString(string(x.request), -1) {
+		for _, w := range l.words(x.request) {
 			// A short word with a digit, such as part of a time or a UUID, can recur by chance.
 			isNumber := strings.Trim(w, "0123456789") == "" || len(w) < 8 && strings.ContainsAny(w, "0123456789")
 			if !isNumber && !slices.Contains(l.locks[w], c.lock) {
@@ -65,13 +91,31 @@ func (l *lexicon) constant(w string) bool { return len(l.locks[w]) > 1 }
 
 // shape is equal for requests that differ only in random values and numbers.
 func (l *lexicon) shape(request []byte, lock string) string {
-	words := slices.DeleteFunc(word.FindAllString(string(request), -1), func(w string) bool {
+	words := slices.DeleteFunc(l.words(request), func(w string) bool {
 		return !l.constant(w) && !strings.Contains(w, lock)
 	})
 	if isBinary(request) { // its operation is no word
 		words = append(words, fmt.Sprint(len(request)))
+	} else if l.detailed {
+		for field := range strings.FieldsSeq(string(request)) {
+			if shortOption.MatchString(field) {
+				words = append(words, field)
+			}
+		}
 	}
 	return strings.ReplaceAll(strings.Join(words, " "), lock, "<lock>")
+}
+
+// reclassify returns copies of a client's exchanges, with the words learned since its run.
+func (l *lexicon) reclassify(c *client) []*exchange {
+	classifier := newClassifier(l, c.lock)
+	var all []*exchange
+	for _, recorded := range c.exchanges {
+		x := *recorded
+		classifier.classify(&x)
+		all = append(all, &x)
+	}
+	return all
 }
 
 func isBinary(data []byte) bool {

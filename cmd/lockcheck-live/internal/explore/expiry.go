@@ -27,15 +27,12 @@ func (r *run) retryInterval(c *client) time.Duration {
 	}
 	var most []*exchange
 	attempts := map[string][]*exchange{} // by server and shape
-	classifier := newClassifier(r.lexicon, c.lock)
-	for _, recorded := range c.exchanges {
-		x := *recorded // the lexicon has grown since the run
-		classifier.classify(&x)
+	for _, x := range r.lexicon.reclassify(c) {
 		if x.handshake || !x.acquires() || x.response == nil {
 			continue
 		}
 		key := fmt.Sprint(x.node, x.shape)
-		attempts[key] = append(attempts[key], &x)
+		attempts[key] = append(attempts[key], x)
 		if len(attempts[key]) > len(most) {
 			most = attempts[key]
 		}

@@ -6,7 +6,8 @@
 // with up to three processes (client.go) behind proxies (traffic.go, network.go), and is
 // then checked by the times of its events (properties.go) and by the expiry of its keys
 // (claim.go). Runs are repeated until they are conclusive (trial.go), and to confirm a
-// violation (decide.go).
+// violation (decide.go). The requests that only follow a holder's crash have schedules of
+// their own (takeover_plan.go, takeover.go), and any others are reported (untried.go).
 package explore
 
 import (
@@ -79,6 +80,11 @@ type tester struct {
 	traits    Traits
 	reference map[phase][]point
 
+	forTakeovers *tester // the copy that knows the requests of a takeover, or nil
+
+	// runSchedule is execute, unless a unit test replaces it.
+	runSchedule func(context.Context, Schedule, matching, chan struct{}) *run
+
 	spawning chan struct{} // has a slot for the run that is starting its clients
 	startups chan struct{} // has one for each process that may use a CPU to start
 
@@ -93,6 +99,7 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 		Options: opt, lexicon: &lexicon{}, scripts: &wire.Scripts{}, runCounts: &runCounts{},
 		spawning: make(chan struct{}, 1), startups: make(chan struct{}, runtime.GOMAXPROCS(0)),
 	}
+	t.runSchedule = t.execute
 	result := &Result{Options: opt, Started: time.Now()}
 	trials, undecided, err := t.explore(ctx)
 	if err == nil {
@@ -101,35 +108,45 @@ func Run(ctx context.Context, opt Options) (*Result, error) {
 	if err != nil {
 		return nil, err
 	}
-	for _, tr := range trials {
-		if opt.Replay != nil && tr.schedule == *opt.Replay {
-			result.Replays = tr.runs
-		}
-		switch s := tr.schedule; {
-		case tr.refusesLease() && opt.Replay == nil:
-			result.LeaseRefusal = cmp.Or(result.LeaseRefusal, tr.problem)
-		case tr.missed() && (t.mayNotOccur(s) || tr.run.unreached) && opt.Replay == nil:
-			result.NotReached = append(result.NotReached, s)
-		case tr.violations[ValidOnAcquire] != nil:
-			result.Ran, undecided = append(result.Ran, s), cmp.Or(undecided, tr.problem)
-		case tr.problem != "":
-			undecided = cmp.Or(undecided, fmt.Sprintf("schedule %v stayed inconclusive: %s", s, tr.problem))
-		default:
-			result.Ran = append(result.Ran, s)
-			result.Takeovers += count(tr.takeover)
-			result.Claims += len(tr.run.claims)
-		}
-	}
+	undecided = cmp.Or(undecided, t.listSchedules(result, trials))
 	if opt.Replay == nil && undecided == "" {
 		undecided = t.coverageGap(trials)
 	}
 	for _, p := range Properties {
 		result.Findings = append(result.Findings, t.decide(p, trials, undecided))
 	}
+	result.Untried = untriedRequests(trials)
 	result.Traits = t.traits
 	result.Retries = t.retries
 	result.Elapsed = time.Since(result.Started)
 	return result, nil
+}
+
+// listSchedules enters in a result which schedules ran. It returns why the first
+// inconclusive one leaves the test undecided, or "".
+func (t *tester) listSchedules(result *Result, trials []*trial) (undecided string) {
+	for _, tr := range trials {
+		if t.Replay != nil && tr.schedule == *t.Replay {
+			result.Replays = tr.runs
+		}
+		switch s := tr.schedule; {
+		case tr.refusesLease() && t.Replay == nil:
+			result.LeaseRefusal = cmp.Or(result.LeaseRefusal, tr.problem)
+		case tr.missed() && (t.mayNotOccur(s) || tr.run.unreached) && t.Replay == nil:
+			result.NotReached = append(result.NotReached, s)
+		case tr.violations[ValidOnAcquire] != nil:
+			result.Ran, undecided = append(result.Ran, s), cmp.Or(undecided, tr.problem)
+		case tr.problem != "":
+			undecided = cmp.Or(undecided, fmt.Sprintf("schedule %v stayed inconclusive: %s", s, tr.problem))
+		case tr.run.lacksSecondFault() && !tr.suspected():
+			result.NotReached = append(result.NotReached, s)
+		default:
+			result.Ran = append(result.Ran, s)
+			result.Takeovers += count(tr.takeover || s.inTakeover())
+			result.Claims += len(tr.run.claims)
+		}
+	}
+	return undecided
 }
 
 // explore runs the schedules. If it has to stop early, undecided says why.
@@ -140,9 +157,9 @@ func (t *tester) explore(ctx context.Context) (trials []*trial, undecided string
 	first := []Schedule{{workload: plain}, {workload: contended}, {workload: handover}}
 	if t.Replay == nil {
 		first = append(first, Schedule{workload: longHold})
-		if t.selects(holderCrash) {
-			first = append(first, holderCrash)
-		}
+	}
+	if t.Replay == nil && t.selects(holderCrash) || t.triesTakeovers() {
+		first = append(first, holderCrash)
 	}
 	if trials, err = t.try(ctx, first...); err != nil {
 		return nil, "", err
@@ -168,6 +185,12 @@ func (t *tester) explore(ctx context.Context) (trials []*trial, undecided string
 	}
 	t.learnPoints(trials[0].run, trials[1].run, trials[2].run)
 	t.traits.Retry = trials[0].run.retryInterval(trials[0].run.client("B"))
+	if t.triesTakeovers() {
+		crash := trials[slices.Index(first, holderCrash)]
+		if err := t.learnTakeover(ctx, trials[0].run, trials[1].run, trials[2].run, crash); err != nil {
+			return nil, "", err
+		}
+	}
 	if t.Replay != nil {
 		trials, err = t.replay(ctx, trials)
 		return trials, "", err

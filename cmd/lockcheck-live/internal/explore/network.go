@@ -19,6 +19,7 @@ type network struct {
 	delayed, cutOff []packet      // they wait for the fault to end
 	gaveUp          time.Duration // how long into the fault A stopped waiting, or 0
 	timedOut        bool          // A closed the connection on which a response was delayed
+	wasRefused      bool          // a connection of A has failed at once
 }
 
 func (n *network) hit() bool { return n.began != nil }
@@ -40,7 +41,9 @@ func (r *run) route(c *client, p packet) {
 
 	closes := p.Request && p.Data == nil
 	startsOperation := p.Request && p.starts != nil && !p.starts.periodic()
-	if n.targets[p.stream.node] != nil && (closes || startsOperation) {
+	target := n.targets[p.stream.node]
+	pipelined := s.inTakeover() && target != nil && r.now()-target.sent < burst
+	if target != nil && !pipelined && (closes || startsOperation) {
 		n.notice(r, c)
 	}
 	if closes && p.stream.delayed {
@@ -54,6 +57,7 @@ func (r *run) route(c *client, p packet) {
 	case hit && (s.fault == refuse || r.refusesAfterLoss(p)):
 		p.stream.broken = true
 		p.Conn.Reset()
+		n.wasRefused = true
 	case p.stream.delayed && p.Request != s.fault.hitsResponse():
 		n.delayed = append(n.delayed, p)
 	case hit && s.fault == partition, s.then == partition && n.second != nil:

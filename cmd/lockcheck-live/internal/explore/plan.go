@@ -26,11 +26,8 @@ func hasShape(points []point, shape string) bool {
 // points lists the distinct exchanges of client A in a phase of a run.
 func (t *tester) points(r *run, p phase) []point {
 	a, release := r.clients[0], r.find("B", toldRelease)
-	classifier := newClassifier(t.lexicon, a.lock)
 	var all []point
-	for _, recorded := range a.exchanges {
-		x := *recorded // the lexicon has grown since the run
-		classifier.classify(&x)
+	for _, x := range t.lexicon.reclassify(a) {
 		if x.handshake || x.phase != p {
 			continue
 		}
@@ -81,10 +78,7 @@ func (t *tester) learnPoints(plain, contended, handover *run) {
 func (t *tester) firstShape(clients []*client) string {
 	votes := map[string]int{}
 	for _, c := range clients {
-		classifier := newClassifier(t.lexicon, c.lock)
-		for _, recorded := range c.exchanges {
-			x := *recorded // the lexicon has grown since the run
-			classifier.classify(&x)
+		for _, x := range t.lexicon.reclassify(c) {
 			if !x.handshake && !x.periodic() {
 				votes[x.shape]++
 				if 2*votes[x.shape] > len(clients) {
@@ -145,7 +139,7 @@ func (t *tester) plan() []Schedule {
 		}
 	}
 	var selected []Schedule
-	for _, s := range append(all, t.planServerFaults(sets)...) {
+	for _, s := range slices.Concat(all, t.planTakeovers(takingOver), t.planServerFaults(sets)) {
 		if t.selects(s) && !slices.Contains(selected, s) {
 			selected = append(selected, s)
 		}
@@ -319,7 +313,7 @@ func (t *tester) planGradualDelays(trials []*trial) []Schedule {
 // planNextDelays lists the schedules that follow from the latest trials and have not run yet.
 func (t *tester) planNextDelays(latest, all []*trial) []Schedule {
 	var next []Schedule
-	for _, s := range slices.Concat(t.planShorterDelays(latest), t.planGradualDelays(latest)) {
+	for _, s := range slices.Concat(t.planShorterDelays(latest), t.planGradualDelays(latest), t.planJointTakeovers(latest)) {
 		ran := slices.ContainsFunc(all, func(tr *trial) bool { return tr.schedule == s })
 		if t.selects(s) && !ran && !slices.Contains(next, s) {
 			next = append(next, s)

@@ -51,8 +51,9 @@ type Result struct {
 	Traits     Traits
 	Findings   []Finding  // one for each of Properties
 	Ran        []Schedule // with a conclusive run
-	NotReached []Schedule // their exchange did not occur again
-	Takeovers  int        // schedules in which a rival acquired a lock that A had not released
+	NotReached []Schedule // one of their faults had nothing to hit
+	Untried    []Request  // that a client sent, and no fault hit
+	Takeovers  int        // schedules in which a rival acquired a lock that its holder had not released
 	Retries    int        // runs that were repeated because they were inconclusive
 	Replays    int        // how often the schedule of Options.Replay ran
 	Started    time.Time
@@ -60,6 +61,12 @@ type Result struct {
 
 	Claims       int    // validities that were compared with the expiry of their keys
 	LeaseRefusal string // how the command failed with [FractionalLease], or ""
+}
+
+// Request is an example of the requests that differ only in numbers and random values.
+type Request struct {
+	Call string // acquire, hold, renew or release
+	Text string
 }
 
 // Traits is what the runs without a fault showed of the command.

@@ -23,6 +23,7 @@ type run struct {
 	events   []*event
 	network  network
 	claims   []claim
+	rival    rivalOutcome // in a schedule of a takeover; 0 until C has tried
 
 	otherKeys []string // see learnOtherKeys
 
@@ -33,7 +34,7 @@ type run struct {
 	err          error  // ends the whole test
 	failure      error  // the command failed without a fault, which load can cause too
 	inconclusive string // why the run shows less than it should
-	unreached    bool   // A did not get into the state that the second fault needs
+	unreached    bool   // A did not get into the state that the second fault or the rival needs
 	stuck        *event // a call that did not return
 }
 
@@ -110,6 +111,9 @@ func newLockName() string { return "lockcheck" + strings.ToLower(rand.Text()[:12
 
 // execute runs a schedule, once a slot of playing is free, and leaves no process behind.
 func (t *tester) execute(ctx context.Context, s Schedule, m matching, playing chan struct{}) *run {
+	if s.inTakeover() && t.forTakeovers != nil {
+		t = t.forTakeovers
+	}
 	if s.lease > 0 {
 		own := *t
 		own.Lease, t = s.lease, &own

@@ -21,7 +21,22 @@ const (
 	renewing  phase = "renew"
 	releasing phase = "release"
 	finished  phase = "finished"
+
+	// Only schedules have these. A is waiting, and B has crashed with the lock.
+	takingOver        phase = "takeover"       // C arrives when the fault starts
+	takingOverJointly phase = "joint-takeover" // C has been waiting too
 )
+
+// call merges the phases in which a client runs the same code.
+func (p phase) call() phase {
+	switch p {
+	case waiting:
+		return acquiring
+	case finished:
+		return releasing
+	}
+	return p
+}
 
 // exchangePhases are the phases whose exchanges get faults.
 var exchangePhases = []phase{acquiring, holding, renewing, releasing, waiting}
@@ -66,6 +81,9 @@ type Schedule struct {
 // Faults returns lockcheck's names for the schedule's faults.
 func (s Schedule) Faults() []string {
 	var kinds []string
+	if s.inTakeover() {
+		kinds = append(kinds, crash.kind())
+	}
 	for _, f := range []fault{s.fault, s.then} {
 		if f != "" {
 			kinds = append(kinds, f.kind())
@@ -100,6 +118,8 @@ func (s Schedule) Lease() time.Duration { return s.lease }
 
 // MinorityDown reports whether A has to acquire without some servers.
 func (s Schedule) MinorityDown() bool { return s.phase == idle }
+
+func (s Schedule) inTakeover() bool { return s.phase == takingOver || s.phase == takingOverJointly }
 
 // Point names the exchange or moment at which the fault starts, or is "".
 func (s Schedule) Point() string {
@@ -175,6 +195,9 @@ func (s Schedule) timed() bool { return s.duration > 0 || s.outlastsHold || s.ou
 func (s Schedule) playable() bool {
 	timed, single := s.timed(), func(nodes nodeSet) bool { return len(nodes.members()) <= 1 }
 	switch {
+	case s.inTakeover():
+		at := Schedule{phase: s.phase, exchange: s.exchange}
+		return s == at.with(delayRequest, 0) || s == at.with(delayResponse, 0)
 	case s.exchange == 0 && !slices.Contains(idleFaults, s.fault):
 		return false
 	case s.exchange > 0 && !(slices.Contains(exchangePhases, s.phase) && slices.Contains(exchangeFaults, s.fault)):
@@ -198,5 +221,5 @@ func (s Schedule) playable() bool {
 // delaysGrant reports whether the schedule delays a response from which a client may
 // count its validity. A short delay that still succeeds is then a case of its own.
 func (s Schedule) delaysGrant() bool {
-	return s.fault == delayResponse && s.phase != releasing && s.phase != waiting
+	return s.fault == delayResponse && s.phase != releasing && s.phase != waiting && !s.inTakeover()
 }

@@ -57,5 +57,6 @@ func (r *run) awaitAttempt(c, holder *client, stop func() bool) (inTime bool) {
 // overdue reports whether a waiter's request has no response, although it does not
 // usually block. The server may be starved too.
 func (r *run) overdue(x *exchange) bool {
-	return x.novel() && x.response == nil && slices.ContainsFunc(r.reference[waiting], func(p point) bool { return p.shape == x.shape && !p.blocks })
+	prompt := func(p point) bool { return p.shape == x.shape && !p.blocks }
+	return x.pending() && (slices.ContainsFunc(r.reference[waiting], prompt) || hasShape(r.reference[takingOver], x.shape))
 }

@@ -41,17 +41,24 @@ func (t *tester) pointOf(s Schedule) point {
 
 // mayNotOccur reports whether a run of a correct lock can lack the request of a schedule.
 func (t *tester) mayNotOccur(s Schedule) bool {
-	return s.exchange > 1 || s.nodes != 0 || t.pointOf(s).lateRenewal
+	return s.exchange > 1 || s.nodes != 0 || s.inTakeover() || t.pointOf(s).lateRenewal
 }
 
 // isTarget reports whether the fault starts at a request of A. It hits the same request
 // on each of its servers.
 func (r *run) isTarget(x *exchange) bool {
 	n, s := &r.network, r.schedule
-	inFaultPhase := s.exchange != 0 && !x.handshake && x.phase == s.phase
+	faultPhase := s.phase
+	if s.inTakeover() {
+		faultPhase = waiting
+	}
+	inFaultPhase := s.exchange != 0 && !x.handshake && x.phase == faultPhase
 	serverAwaitsFault := s.nodes.has(x.node) && n.targets[x.node] == nil
 	if !inFaultPhase || !serverAwaitsFault {
 		return false
+	}
+	if s.inTakeover() { // its position depends on how long A has waited
+		return s.exchange <= len(r.reference[s.phase]) && x.shape == r.pointOf(s).shape
 	}
 	if n.shape != "" {
 		return x.shape == n.shape

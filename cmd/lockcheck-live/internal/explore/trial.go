@@ -18,6 +18,7 @@ type trial struct {
 	schedule Schedule
 	matching matching // of the next run
 	run      *run
+	history  []*run // all runs, with the latest
 	findings
 	problem string // why the latest run is inconclusive, or ""
 
@@ -127,7 +128,7 @@ func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int)
 		}
 		running.Go(func() {
 			defer func() { <-admitted }()
-			r := t.execute(ctx, tr.schedule, tr.matching, playing)
+			r := t.runSchedule(ctx, tr.schedule, tr.matching, playing)
 			if r.err != nil {
 				cancel(r.err)
 				return
@@ -147,6 +148,7 @@ func (t *tester) runConcurrently(ctx context.Context, trials []*trial, jobs int)
 
 func (tr *trial) record(r *run) {
 	tr.run, tr.findings = r, r.checkProperties()
+	tr.history = append(tr.history, r)
 	tr.problem = tr.findProblem()
 	tr.matching = tr.nextMatching()
 	searched := tr.matching != r.matching
@@ -168,6 +170,7 @@ func (tr *trial) record(r *run) {
 // absorb adds what another trial of the same schedule has shown.
 func (tr *trial) absorb(other *trial) {
 	tr.runs += other.runs
+	tr.history = append(tr.history, other.history...)
 	for _, p := range Properties {
 		tr.suspects[p] = cmp.Or(tr.suspects[p], other.suspects[p])
 		tr.seen[p] += other.seen[p]
@@ -185,6 +188,8 @@ func (tr *trial) findProblem() string {
 		return r.failure.Error()
 	case r.stuck != nil && tr.schedule.fault != "" && !r.network.hit():
 		return "before the fault, " + r.stuck.text
+	case r.unreached && tr.schedule.inTakeover():
+		return "A's timeout or validity was too short for C to try during its takeover"
 	case r.unreached:
 		return "A did not acquire in time without " + r.serverNames(tr.schedule.nodes)
 	case r.hitWrongRequest():
@@ -236,6 +241,8 @@ func (tr *trial) progress(finished, planned int) Progress {
 	}
 	if tr.problem != "" {
 		parts = append(parts, "inconclusive: "+tr.problem)
+	} else if tr.run.lacksSecondFault() {
+		parts = append(parts, "not reached: the second fault had nothing to hit")
 	}
 	progress.Outcome = cmp.Or(strings.Join(parts, "; "), "no violation")
 	return progress

@@ -76,6 +76,15 @@ func (w *wording) request(x *exchange, width int) string {
 	return w.readable([]byte(text), width)
 }
 
+// standalone names a request where no list of scripts follows, so it quotes their source.
+func (w *wording) standalone(x *exchange) string {
+	text := string(x.request)
+	for _, script := range x.scripts {
+		text = strings.Replace(text, script.Reference, script.Source, 1)
+	}
+	return w.readable([]byte(text), mediumText)
+}
+
 // responses lists those to a group of requests in the order of the servers, or only one
 // if they agree.
 func (w *wording) responses(requests []*event) string {

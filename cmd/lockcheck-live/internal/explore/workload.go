@@ -23,6 +23,8 @@ func (r *run) play() {
 		r.acquire(b, acquiring)
 	case s.workload == contended || s.phase == waiting:
 		r.playWaiter(a, b)
+	case s.inTakeover():
+		r.playTakeover(a, b, r.clients[2])
 	case s.fault == "":
 		r.acquire(a, acquiring)
 		r.awaitGrant(a)

@@ -70,6 +70,8 @@ func (r *Report) untried() string {
 	switch {
 	case r.Verdict() != explore.Passed:
 		return ""
+	case r.Options.Replay != nil && len(r.NotReached) > 0:
+		return "the second fault, which was not reached; every other schedule"
 	case r.Options.Replay != nil:
 		return "every other schedule"
 	}
@@ -95,7 +97,10 @@ func (r *Report) untried() string {
 		parts = append(parts, fmt.Sprintf("most overlaps below %.1fs, which is how long a waiter sleeps (retry sooner, or use a longer --lease)", retry.Seconds()))
 	}
 	if len(r.NotReached) > 0 {
-		parts = append(parts, plural(len(r.NotReached), "schedule")+" whose point did not occur again: "+some(r.NotReached))
+		parts = append(parts, plural(len(r.NotReached), "schedule")+" not reached: "+some(r.NotReached))
+	}
+	for _, request := range r.Untried {
+		parts = append(parts, fmt.Sprintf("a fault at `%s` during %s", request.Text, request.Call))
 	}
 	return strings.Join(parts, "; ")
 }

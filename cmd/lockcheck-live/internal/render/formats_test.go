@@ -68,6 +68,22 @@ func TestReportSaysWhatItCovers(t *testing.T) {
 	}
 }
 
+func TestPassNamesWhatGotNoFault(t *testing.T) {
+	r := sample(explore.NotFound)
+	r.Untried = []explore.Request{{Call: "acquire", Text: "GETSET"}, {Call: "release", Text: "UNLINK"}}
+	missed, _ := explore.ParseSchedule("hold.2:pause")
+	r.NotReached = []explore.Schedule{missed}
+	for name, format := range Formats {
+		var b strings.Builder
+		err := format.Write(&b, r)
+		for _, want := range []string{"`GETSET`", "`UNLINK`", "hold.2:pause"} {
+			if err != nil || !strings.Contains(b.String(), want) {
+				t.Errorf("%s: %v, want %q in:\n%s", name, err, want, &b)
+			}
+		}
+	}
+}
+
 func TestTraceIsPrintedOnce(t *testing.T) {
 	r := sample(explore.Violated)
 	longer := *r.Findings[0].Violation
