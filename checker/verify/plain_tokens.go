@@ -206,6 +206,7 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 		return err
 	}
 	_, err = addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r)
+	p.noteAdviceSize(r.Exposure, p.Request.AnyClients)
 	return err
 }
 
