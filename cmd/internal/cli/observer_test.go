@@ -14,6 +14,18 @@ import (
 	"lockcheck/specs"
 )
 
+// samples has copies of the starters from before the observer.
+const samples = "../../lockcheck/testdata/compat/0.11.0/"
+
+func releasedTextbook(t *testing.T, name string) string {
+	t.Helper()
+	text, err := fs.ReadFile(maps.Collect(specs.Releases())["0.11.0"], "textbook/"+name+".murphi")
+	if err != nil {
+		t.Fatal(err)
+	}
+	return clitest.WriteModel(t, string(text))
+}
+
 // A pause makes each of these locks lose data.
 func TestForgottenCallPassesNoGate(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
@@ -32,20 +44,12 @@ func TestForgottenCallPassesNoGate(t *testing.T) {
 func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	const (
-		samples        = "../../lockcheck/testdata/compat/0.11.0/"
 		starterClause  = "forall c: client do phase[c] = idle end &"
 		textbookClause = "forall c: client do status[c] != crashed -> phase[c] = idle end &"
 	)
 	notes, err := os.ReadFile("../../../docs/reference/upgrading.md")
 	if err != nil || !strings.Contains(string(notes), starterClause) || !strings.Contains(string(notes), textbookClause) {
 		t.Fatalf("the notes lack a clause (%v)", err)
-	}
-	textbook := func(name string) string {
-		text, err := fs.ReadFile(maps.Collect(specs.Releases())["0.11.0"], "textbook/"+name+".murphi")
-		if err != nil {
-			t.Fatal(err)
-		}
-		return clitest.WriteModel(t, string(text))
 	}
 
 	hungRelease := [2]string{"end; reset(c);", "reset(c); end;"}
@@ -56,9 +60,9 @@ func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
 	}{
 		{samples + "my-lock.murphi", starterClause, hungRelease},
 		{samples + "my-heartbeat.murphi", starterClause, hungRelease},
-		{textbook("ttl"), textbookClause, releaseNeedsLock},
-		{textbook("redlock"), textbookClause, releaseNeedsLock},
-		{textbook("zkqueue"), textbookClause, [2]string{"phase[c] != writing", "phase[c] != writing & phase[c] != done"}},
+		{releasedTextbook(t, "ttl"), textbookClause, releaseNeedsLock},
+		{releasedTextbook(t, "redlock"), textbookClause, releaseNeedsLock},
+		{releasedTextbook(t, "zkqueue"), textbookClause, [2]string{"phase[c] != writing", "phase[c] != writing & phase[c] != done"}},
 	} {
 		mend := [2]string{"free ?", "free ? " + c.clause}
 		goal := func(edits ...[2]string) []string {
@@ -71,16 +75,31 @@ func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
 
 // A textbook model in a clone changes with an upgrade, unlike a copy.
 func TestRecordingOfAReleasedTextbookModelReplays(t *testing.T) {
-	dir := t.TempDir()
-	if err := os.CopyFS(dir, maps.Collect(specs.Releases())["0.11.0"]); err != nil {
-		t.Fatal(err)
-	}
-	released, recording := filepath.Join(dir, "textbook", "ttl.murphi"), filepath.Join(dir, "run.json")
+	released := releasedTextbook(t, "ttl")
+	recording := filepath.Join(t.TempDir(), "run.json")
 	clitest.Run(t, "check", released, "--faults", "pause", "--format", "json", "-o", recording)
 
 	for _, file := range []string{released, clitest.TextbookFile("ttl")} {
 		if got := clitest.Run(t, "replay", recording, file); got.Exit == cli.ExitUsage || !strings.Contains(got.Out, "VIOLATION") {
 			t.Errorf("%s: %+v", file, got)
+		}
+	}
+}
+
+// One more flag in the observer can add half as many states again to every user's search.
+func TestObserverAddsFewStates(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	for file, released := range map[string]string{
+		clitest.StarterFiles[0]:         samples + "my-lock.murphi",
+		clitest.HeartbeatFile:           samples + "my-heartbeat.murphi",
+		clitest.TextbookFile("ttl"):     releasedTextbook(t, "ttl"),
+		clitest.TextbookFile("redlock"): releasedTextbook(t, "redlock"),
+		clitest.TextbookFile("zkqueue"): releasedTextbook(t, "zkqueue"),
+	} {
+		now := clitest.Check(t, file, "--faults", "pause,crash", "--property", "all").States
+		before := clitest.Check(t, released, "--faults", "pause,crash", "--property", "all").States
+		if now == 0 || now > before+before/10 {
+			t.Errorf("%s has %d states, and had %d without the observer", file, now, before)
 		}
 	}
 }
