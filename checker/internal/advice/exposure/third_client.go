@@ -56,10 +56,21 @@ func (s *lossSearch) find(ctx context.Context, three subject.Change) *report.Rep
 		}
 	}
 
-	if !s.check.Asked.Timed || !s.suspects(ctx, three) {
+	if !s.check.Asked.Timed {
 		return nil
 	}
+	suspects, isSuspected := s.suspicion(ctx, three)
+	if !isSuspected {
+		return nil
+	}
+
+	// The suspected fault alone is a much smaller search, and usually has the race.
 	const usersLimits = 0
+	if len(suspects) == 1 && s.singleFaults() != nil {
+		if loss, _ := s.run(ctx, withOnly(s.check, three, suspects[0]), usersLimits); loss != nil {
+			return loss
+		}
+	}
 	loss, limit = s.run(ctx, three, usersLimits)
 	if limit != nil {
 		s.cutBy = limit
@@ -75,27 +86,30 @@ func (s *lossSearch) singleFaults() []murphi.FaultBudget {
 	return s.check.Settings.Faults
 }
 
-// suspects reports whether, without timing, three clients lose data under faults that two survive. An
+// suspicion looks for faults under which, without timing, three clients lose data although two do not. An
 // untimed search gets much further than a timed one, but only that can say if the durations allow the race.
-func (s *lossSearch) suspects(ctx context.Context, three subject.Change) bool {
+func (s *lossSearch) suspicion(ctx context.Context, three subject.Change) (faults []murphi.FaultBudget, found bool) {
 	three.Untimed = true
 	three.OnlyHarms = true
 	two := three
 	two.Params = nil
-	loses := func(change subject.Change, faults string) bool {
-		change.Faults = faults
+	loses := func(change subject.Change, faults []murphi.FaultBudget) bool {
+		change.Faults = listed(faults)
 		loss, _ := s.run(ctx, change, extraClientStates)
 		return loss != nil
 	}
 
-	sets := []string{"none"}
-	for _, fault := range s.singleFaults() {
-		sets = append(sets, fault.String())
-	}
+	sets := [][]murphi.FaultBudget{nil}
+	sets = slices.AppendSeq(sets, slices.Chunk(s.singleFaults(), 1))
 	if all := s.check.Settings.Faults; len(all) > 0 {
-		sets = append(sets, listed(all))
+		sets = append(sets, all)
 	}
-	return slices.ContainsFunc(sets, func(faults string) bool { return !loses(two, faults) && loses(three, faults) })
+	for _, set := range sets {
+		if !loses(two, set) && loses(three, set) {
+			return set, true
+		}
+	}
+	return nil, false
 }
 
 // run searches the changed check. It returns the report of a violation, or else the limit that ended
