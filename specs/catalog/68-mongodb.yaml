@@ -17,7 +17,7 @@ language: java
 assumes: {that: the lock's name has a unique index, unless: {index: none}}
 repairs:
   - {params: {index: unique}, title: create a unique index on the lock's name}
-  - {params: {guard: in-store, release: by-owner}, title: "store a new owner per grant, and delete by owner; in each write's transaction (needs a replica set), increment a field of that owner's document, or else abort"}
+  - {params: {guard: in-store, release: by-owner}, title: "use a new owner per grant, and delete by owner; in each write's transaction (needs a replica set), increment a field of that owner's document; abort if none matches"}
   - {params: {write-concern: majority}, title: use the write concern majority for the lock and for each transaction}
 caveats:
   - kind: assumed
