@@ -54,6 +54,8 @@ type Result struct {
 	// PlainTypes names the ordinal types whose rules the model breaks, and which package verify has
 	// searched as plain ranges instead. No property holds in such a result.
 	PlainTypes []string `json:",omitempty"`
+	// PlainCause is the file and line at which it breaks them.
+	PlainCause string `json:",omitempty"`
 }
 
 // DurationStatus says whether the properties that hold in an untimed result hold with its durations.

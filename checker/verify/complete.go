@@ -283,6 +283,9 @@ func (p *Plan) extend(ctx context.Context, r *report.Report, add func(context.Co
 // far; [Plan.Threshold] has no budget. It does nothing for an untimed plan or an
 // INCOMPLETE result, and does not call every length safe if the model may miss a violation.
 func (p *Plan) AddMargin(ctx context.Context, r *report.Report) error {
+	if r.Result.PlainTypes != nil { // no length can be shown to be safe
+		return nil
+	}
 	err := p.extend(ctx, r, limits.AddMargin)
 	if r.Margin == nil {
 		return err

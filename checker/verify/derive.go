@@ -248,6 +248,11 @@ func (r runner) Search(ctx context.Context, effort subject.Effort) (*checker.Res
 		search = r.proveOrSearch
 	}
 	res, err := search(ctx, s)
+	if seeksHarm := r.advisory || r.probe; seeksHarm {
+		if plain := r.plainAfter(err); plain != nil {
+			return plain.search(ctx, s)
+		}
+	}
 	needsOwnTraces := !effort.NoTraces && !effort.TimedTraces
 	if err != nil || needsOwnTraces || res.PlainTypes != nil {
 		return res, err
@@ -327,6 +332,9 @@ func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 
 // Report describes the check with a result, or only its request if res is nil.
 func (r runner) Report(res *checker.Result) *report.Report {
+	if res != nil && res.PlainTypes != nil {
+		return r.ReportOf(res)
+	}
 	if res != nil {
 		return r.reportOf(context.Background(), res)
 	}

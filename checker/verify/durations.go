@@ -323,8 +323,10 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 // durations or with an exact number of clients.
 func (p *Plan) searcher(res *checker.Result) *Plan {
 	if res != nil && len(res.PlainTypes) > len(p.Target.plainTypes) {
-		plain, _ := p.withPlain(res.PlainTypes...)
-		return cmp.Or(plain, p)
+		if plain, err := p.withPlain(res.PlainTypes...); err == nil {
+			plain.Target.tokenPlace = res.PlainCause
+			return plain
+		}
 	}
 	p = p.exactPlan(res)
 	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {

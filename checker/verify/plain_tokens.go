@@ -9,6 +9,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/internal/advice/probe"
+	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/internal/search/property"
 	"lockcheck/checker/report"
 	"lockcheck/checker/report/phrase"
@@ -60,13 +61,14 @@ func (t *Target) withPlain(names ...string) *Target {
 	return plain
 }
 
-// unmarkOrdinals makes the target's plain types ordinary ranges in a copy of its model.
-func (t *Target) unmarkOrdinals(m *murphi.Model) {
+// plainDecls returns the declarations of the target's plain types in a copy of its model.
+func (t *Target) plainDecls(m *murphi.Model) (decls []*syntax.TypeDecl) {
 	for _, item := range m.Items {
 		if d, ok := item.(*syntax.TypeDecl); ok && slices.Contains(t.plainTypes, d.Name) {
-			d.Ordinal = false
+			decls = append(decls, d)
 		}
 	}
+	return decls
 }
 
 // planWithPlainTokens plans a request whose model is invalid, if plain tokens make it valid and the
@@ -77,6 +79,7 @@ func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) 
 	}
 	for _, plain := range t.PlainVariants() {
 		plain.tokenError = invalid
+		plain.tokenPlace = placeOf(invalid)
 		if p, err := plain.Plan(req); !errors.As(err, new(*ModelError)) {
 			return p, err
 		}
@@ -84,24 +87,25 @@ func (t *Target) planWithPlainTokens(req Request, invalid error) (*Plan, error) 
 	return nil, invalid
 }
 
-// checkWithPlainTokens is [Plan.Check] after a search has failed. It returns that error unless the model
-// has issued a token below a live one.
-func (p *Plan) checkWithPlainTokens(ctx context.Context, s searchSettings, failed error) (*report.Report, error) {
+// plainAfter returns the plan with plain tokens if a search has failed because the model issues a token
+// below a live one, and otherwise nil.
+func (p *Plan) plainAfter(failed error) *Plan {
 	spec, ok := errors.AsType[*checker.SpecError](failed)
 	searchedAlready := errors.As(failed, new(*BrokenTokensError))
 	if !ok || searchedAlready || spec.Failure.Kind != murphi.MintBelowLive || p.Target.Entry != nil {
-		return nil, failed
+		return nil
 	}
 	name := ordinalAt(p.Model, spec.Failure.At)
 	if name == "" {
-		return nil, failed
+		return nil
 	}
 	plain, err := p.withPlain(name)
 	if err != nil {
-		return nil, failed
+		return nil
 	}
 	plain.Target.tokenError = cmp.Or(p.Target.tokenError, failed)
-	return plain.check(ctx, s, true)
+	plain.Target.tokenPlace = placeOf(plain.Target.tokenError)
+	return plain
 }
 
 // withPlain plans p's request with further types as plain ranges.
@@ -157,6 +161,7 @@ func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Resu
 		return nil, &BrokenTokensError{p.Target.tokenError}
 	}
 	res.PlainTypes = p.Target.plainTypes
+	res.PlainCause = p.Target.tokenPlace
 	if report.Reproducible(res) {
 		res.Limit = &checker.Limit{Kind: checker.LimitTokens, Value: strings.Join(res.PlainTypes, ", "), Depth: -1}
 	}
@@ -164,7 +169,7 @@ func (p *Plan) searchPlain(ctx context.Context, s searchSettings) (*checker.Resu
 }
 
 // Trusts reports whether the outcome of a run, a violation or nil, is also that of the user's model. With
-// plain tokens, that takes a violated invariant, and no token at the top of its range.
+// plain tokens, that takes a violated invariant, and a run that owes nothing to the bound of their range.
 func (p *Plan) Trusts(violation *checker.PropertyResult) bool {
 	if p.Target.plainTypes == nil {
 		return true
@@ -174,17 +179,46 @@ func (p *Plan) Trusts(violation *checker.PropertyResult) bool {
 	}
 
 	tops := map[string]int64{}
-	for _, item := range p.Model.Items {
-		if d, ok := item.(*syntax.TypeDecl); ok && slices.Contains(p.Target.plainTypes, d.Name) {
-			tops[d.Name] = d.Type.Hi
-		}
+	for _, d := range p.Target.plainDecls(p.Model) {
+		tops[d.Name] = d.Type.Hi
 	}
 	isTop := func(v checker.Var) bool {
 		top, isToken := tops[v.Type.Name]
 		return isToken && v.Val().Int >= top
 	}
 	reachesTop := func(step checker.Step) bool { return slices.ContainsFunc(step.State.Vars, isTop) }
-	return !slices.ContainsFunc(violation.Trace.Start.Vars, isTop) && !slices.ContainsFunc(violation.Trace.Steps, reachesTop)
+	staysBelow := !slices.ContainsFunc(violation.Trace.Start.Vars, isTop) && !slices.ContainsFunc(violation.Trace.Steps, reachesTop)
+	return staysBelow && p.recursWithHigherBound(violation)
+}
+
+// recursWithHigherBound replays a violation with twice the range. A token can stop or wrap short of the
+// top, as with `if v + 2 <= TOP`.
+func (p *Plan) recursWithHigherBound(violation *checker.PropertyResult) bool {
+	wider, err := p.with(subject.Change{Extend: p.Target.doubleBounds})
+	if err != nil { // the model allows no other bound
+		return true
+	}
+	judge := wider.NewJudge()
+	_, err = judge.Again(judge.Row(violation.Name), violation.Trace, wider.Settings.Delay)
+	return err == nil
+}
+
+// doubleBounds doubles the constants that bound the target's plain types in a copy of its model.
+func (t *Target) doubleBounds(m *murphi.Model) error {
+	var bounds []string
+	for _, d := range t.plainDecls(m) {
+		if declared, isRange := d.Expr.(*syntax.RangeExpr); isRange {
+			bounds = append(bounds, syntax.PrintExpr(declared.Hi))
+		}
+	}
+	for _, item := range m.Items {
+		if d, ok := item.(*syntax.ConstDecl); ok && slices.Contains(bounds, d.Name) {
+			if top, isNumber := d.Value.(*syntax.Int); isNumber {
+				d.Value = &syntax.Int{Span: top.Span, Value: 2 * top.Value}
+			}
+		}
+	}
+	return nil
 }
 
 // completePlain is [Plan.Complete] for a result with plain tokens. A repair counts only if the model keeps
@@ -210,7 +244,20 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 	return err
 }
 
+// placeOf returns the position of an error in a model, as "lock.murphi:12", or "".
+func placeOf(err error) string {
+	var at syntax.Pos
+	if spec, ok := errors.AsType[*checker.SpecError](err); ok {
+		at = spec.Failure.At.Start
+	} else if invalid, ok := errors.AsType[*ModelError](err); ok {
+		first := slices.IndexFunc(invalid.Diagnostics, func(d syntax.Diagnostic) bool { return d.Severity == syntax.Error })
+		at = invalid.Diagnostics[first].Span.Start
+	}
+	return report.Place{File: at.File, Line: at.Line}.String()
+}
+
 // plainNote says why a result with plain tokens decides so little.
-func plainNote(types []string) string {
-	return "the model breaks the rules of an ordinal, so " + phrase.And(types) + " had plain numbers here. That finds bugs, but proves nothing."
+func plainNote(res *checker.Result) string {
+	return res.PlainCause + " does not use " + phrase.And(res.PlainTypes) + " as a token that always rises. " +
+		"So this check used small numbers, which finds bugs but proves nothing."
 }

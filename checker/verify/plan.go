@@ -232,7 +232,9 @@ func (p *Plan) build(edit func(*syntax.Model, *murphi.Settings) error) error {
 		p.Model = p.Model.Clone()
 	}
 	m := p.Model
-	t.unmarkOrdinals(m)
+	for _, plain := range t.plainDecls(m) {
+		plain.Ordinal = false
+	}
 	diags := slices.Concat(t.warnings, murphi.AddInvariants(m, r.Invariants)).Truncate()
 	if diags.HasErrors() {
 		return t.modelError(m, diags)

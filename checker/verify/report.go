@@ -101,7 +101,7 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 		r.Notes = append(r.Notes, "found with --faults "+v.FoundWith+" alone; other faults may allow a shorter run")
 	}
 	if res.PlainTypes != nil {
-		r.Notes = append(r.Notes, plainNote(res.PlainTypes))
+		r.Notes = append(r.Notes, plainNote(res))
 	}
 	r.Downtime = p.downtime(r.Violation())
 	if res.Proof != nil {

@@ -57,10 +57,10 @@ func (p *Plan) check(ctx context.Context, s searchSettings, qualify bool) (*repo
 		return checkRequirements(ctx, p)
 	}
 	r, err := p.checkWithin(ctx, s, qualify)
-	if err != nil {
-		return p.checkWithPlainTokens(ctx, s, err)
+	if plain := p.plainAfter(err); plain != nil {
+		return plain.check(ctx, s, true)
 	}
-	return r, nil
+	return r, err
 }
 
 func (p *Plan) checkWithin(ctx context.Context, s searchSettings, qualify bool) (*report.Report, error) {

@@ -46,6 +46,7 @@ type Target struct {
 	allowsBrokenTokens atomic.Bool
 	plainTypes         []string // the ordinal types that are plain ranges in its plans, sorted
 	tokenError         error    // the reason for those
+	tokenPlace         string   // its file and line
 }
 
 // Open returns the library protocol or product of that name, or else the model
@@ -137,7 +138,7 @@ func (t *Target) withModel(m *murphi.Model) *Target {
 	copied := &Target{
 		Name: t.Name, Fsys: t.Fsys, File: t.File, Dir: t.Dir, Entry: t.Entry, Argument: t.Argument,
 		warnings: t.warnings, checksum: t.checksum, released: t.released, partsOf: t.partsOf, described: t.described,
-		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError,
+		resized: t.resized, plainTypes: t.plainTypes, tokenError: t.tokenError, tokenPlace: t.tokenPlace,
 	}
 	copied.once.Do(func() { copied.parsed = m })
 	return copied
