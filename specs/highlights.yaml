@@ -19,7 +19,7 @@ redlock.murphi:
   - {when: {release: blind}, rules: [DropBlindly], if-harmful: true, remark: a release does not check the owner}
   - {when: {extend: reacquire}, rules: [Prolong], remark: an extension sets expired keys again}
 zkqueue.murphi:
-  - {when: {recheck: "no"}, rules: [Trust]}
+  - {when: {recheck: "no"}, rules: [Trust], remark: it confirms neither its place nor its session}
   - {when: {repair: "no"}, rules: [Lose], remark: a client never looks for a znode whose response it missed}
   - {when: {resend: "no"}, rules: [Lose], remark: a lost delete is not retried}
   - {when: {interrupt: forgets}, rules: [Interrupt], remark: it leaves its znode behind}

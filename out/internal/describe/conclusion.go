@@ -182,6 +182,8 @@ func summarise(row *report.MatrixRow) (text string, rank int) {
 
 	harm := rowHarm(row)
 	switch {
+	case breaks(*row.Cell("all")) && hasUndecidedCell(row):
+		return "is at risk: its faults together can " + rowHarm(row, "all") + ", and some of them alone are undecided.", rankAtRisk
 	case breaks(*row.Cell("all")):
 		alone := "withstands each fault alone" + provided(jobCondition(row))
 		return alone + ", but together they can " + rowHarm(row, "all") + ".", rankConditional

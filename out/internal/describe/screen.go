@@ -57,7 +57,12 @@ func screenLegend(m *report.Matrix) []string {
 	terms := termsOf(m, true)
 	var clauses []string
 	if terms.severe != nil {
-		clauses = append(clauses, "UNSAFE can "+phrase.Or(terms.severe))
+		subject := "UNSAFE"
+		allDecided := every(m.Rows, func(row report.MatrixRow) bool { return !hasUndecidedCell(&row) })
+		if terms.lesser != nil && terms.gaps == nil && allDecided {
+			subject = "Only UNSAFE"
+		}
+		clauses = append(clauses, subject+" can "+phrase.Or(terms.severe))
 	}
 	clauses = append(clauses, terms.lesserClauses...)
 	if terms.notApplicable {

@@ -162,10 +162,18 @@ func MarginText(r *report.Report) string {
 		}
 		text += " Yours can " + verb + " " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " If you cannot fence, `lockcheck threshold` with the same arguments finds a safe lease."
+			text += " " + unlessFencing(r) + "`lockcheck threshold` with the same arguments finds a safe lease."
 		}
 	}
 	return text
+}
+
+// unlessFencing opens the advice to lengthen a lease, which comes second to fencing.
+func unlessFencing(r *report.Report) string {
+	if r.Exposure != nil && r.Exposure.Fenced {
+		return ""
+	}
+	return "If you cannot fence, "
 }
 
 // TimingClaim says how the verdict depends on the durations.

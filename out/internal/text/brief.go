@@ -42,7 +42,8 @@ func withFaultlessRun(r *report.Report) *report.Report {
 	shown.Faultless = report.Claim{}
 	shown.Command = run.Command
 	shown.Pace, shown.Timers = run.Pace, run.Timers
-	shown.Notes, shown.Background = run.Notes, run.Background
+	onlyForShortest := func(note string) bool { return !slices.Contains(run.Notes, note) }
+	shown.Notes = slices.DeleteFunc(slices.Clone(r.Notes), onlyForShortest)
 	shown.Downtime = nil
 	doubtsFault := func(c report.Caveat) bool { return c.Kind == report.CaveatApproximate && !c.IsWarning() }
 	shown.CaveatList = slices.DeleteFunc(slices.Clone(r.CaveatList), doubtsFault)

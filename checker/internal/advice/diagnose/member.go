@@ -102,9 +102,6 @@ func (m *member) affectedBy(p patch) bool {
 	return err != nil || settingsKey(before) != settingsKey(after)
 }
 
-// demandRoles are the roles of the durations that say what the lock has to withstand.
-var demandRoles = []string{"max-pause", "max-delay", "work"}
-
 // withHeadroom returns a resolved request with a longer pause, delay, work time and outage. An edit
 // has to pass that too, so that we never advise a value at the very limit.
 func (m *member) withHeadroom(req request.Request) request.Request {
@@ -121,7 +118,7 @@ func (m *member) withHeadroom(req request.Request) request.Request {
 	req.ClockJump = lengthen(req.ClockJump)
 	req.Outage = lengthen(req.Outage)
 	req.Params = maps.Clone(req.Params)
-	for _, role := range demandRoles {
+	for _, role := range subject.DemandRoles {
 		if flag := subject.FlagOf(m.Model, role); req.Params[flag] != "" {
 			req.Params[flag] = lengthen(req.Params[flag])
 		}

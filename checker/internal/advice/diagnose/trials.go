@@ -70,7 +70,7 @@ func valueOf(c Plan, flag string) time.Duration {
 // own durations. A user cannot choose what describes the environment, such as the work time.
 func (m *member) tunable(sources []report.Source) (all []specs.Option) {
 	skip := map[string]bool{} // by flag
-	for _, role := range slices.Concat(demandRoles, []string{"travel", "drift", "max-jump", "max-skew"}) {
+	for _, role := range slices.Concat(subject.DemandRoles, []string{"travel", "drift"}) {
 		skip[subject.FlagOf(m.Model, role)] = true
 	}
 

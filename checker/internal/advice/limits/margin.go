@@ -82,15 +82,12 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 	if !p.Asked.Timed || r.Result.Verdict == checker.Incomplete || ctx.Err() != nil {
 		return nil
 	}
-	d, ok := marginDuration(p)
+	d, fault, ok := marginFault(p, r)
 	if !ok {
 		return nil
 	}
 
-	r.Margin = newMargin(p, d)
-	if r.Margin == nil { // d bounds the total of the jumps, so it is also the limit of one
-		r.Margin = marginOf(p, d, report.Fault{Kind: subject.ClockJump, Budget: new(1)})
-	}
+	r.Margin = marginOf(p, d, fault)
 	if direction(p, d) != murphi.Grows { // bisection needs a longer fault to be no safer
 		r.Margin.Unclear = true
 		return nil
@@ -101,6 +98,21 @@ func AddMargin(ctx context.Context, p subject.Check, r *report.Report) error {
 		caveat.NoteDelayLimit(p.Config, r)
 	}
 	return err
+}
+
+// marginFault returns the fault whose limit a result gives, and its duration. That is a clock jump only
+// if there is no pause or delay, or the counterexample has a jump instead.
+func marginFault(p subject.Check, r *report.Report) (murphi.DurationSetting, report.Fault, bool) {
+	length, hasLength := marginDuration(p)
+	stall, _ := p.BoundedFault(length.Flag)
+	prefersJump := !hasLength || r.Involves(subject.ClockJump) && !r.Involves(stall.Kind)
+	if prefersJump && p.Enables(subject.ClockJump) {
+		if size, hasSize := p.DurationOf(SizeOf(p, subject.ClockJump)); hasSize {
+			// It bounds the total of the jumps, so it is also the limit of one.
+			return size, report.Fault{Kind: subject.ClockJump, Budget: new(1)}, true
+		}
+	}
+	return length, stall, hasLength
 }
 
 // marginDuration returns the first duration that bounds an enabled fault and can affect the verdict.
@@ -114,9 +126,6 @@ func marginDuration(p subject.Check) (murphi.DurationSetting, bool) {
 		if boundsFault && direction(p, d) != murphi.NoEffect {
 			return d, true
 		}
-	}
-	if p.Enables(subject.ClockJump) {
-		return p.DurationOf(SizeOf(p, subject.ClockJump))
 	}
 	return murphi.DurationSetting{}, false
 }

@@ -181,7 +181,7 @@ func (e *evaluator) decideSafety(c choice) sweep.Answer {
 	return e.partition.MeetsRequest(values, true)
 }
 
-// stretched returns the durations of a choice, and the given pause, delay and work with headroom.
+// stretched returns the durations of a choice, and the given faults and work with headroom.
 func (e *evaluator) stretched(c choice) map[string]*big.Rat {
 	values := maps.Clone(e.trial(c).values)
 	lock, err := e.lock.WithDurations(values) // a formula, such as --work 2*ttl, follows the choice
@@ -189,7 +189,7 @@ func (e *evaluator) stretched(c choice) map[string]*big.Rat {
 		return values
 	}
 
-	for _, role := range []string{"max-pause", "max-delay", "work"} {
+	for _, role := range subject.DemandRoles {
 		required, exists := lock.Duration(role)
 		if exists && e.lock.Given(required.Flag) {
 			values[required.Flag] = new(big.Rat).Mul(required.Value, e.headroom)

@@ -53,6 +53,9 @@ func BoundFlag(m *syntax.Model, kind string) string {
 	return ""
 }
 
+// DemandRoles are the roles of the durations that say what a lock has to withstand. Advice leaves headroom on them.
+var DemandRoles = []string{"max-pause", "max-delay", "max-jump", "max-skew", "work"}
+
 // ClockJump is the kind of fault that has a size, but no length.
 const ClockJump = "clock-jump"
 
