@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 	"github.com/spf13/pflag"
 
+	"lockcheck/checker/compare/batch"
 	"lockcheck/checker/compare/matrix"
 	"lockcheck/checker/compare/suite"
 	"lockcheck/checker/report"
@@ -35,6 +36,7 @@ type compareOptions struct {
 	pins     string // what --update-pins does with new places, or ""
 
 	jobs, workers, memory int64
+	cache                 *batch.Cache // nil unless it is open
 	timeout               time.Duration
 	noCache               bool
 

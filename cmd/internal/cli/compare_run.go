@@ -202,6 +202,7 @@ func (a *app) runMatrix(o *compareOptions) error {
 		t.Stopped = "the time was up (" + o.timeout.String() + ")"
 	}
 	a.exit = ofComparison(c)
+	a.closeCache(o) // below the table, its message would push the conclusion off the screen
 	o.table = &t.Matrix
 	result := compared{c, &t.Matrix}
 	if err := errors.Join(a.writeBaseline(o, files, result), a.writeCompared(o, files, result)); err != nil {
@@ -239,6 +240,7 @@ func (a *app) beginBatch(o *compareOptions, s *suite.Suite, files *compareFiles)
 	if !o.noCache && a.env.Cache != "" && a.env.Build != nil {
 		if build := a.env.Build(); build != "" && build != "unknown" {
 			opt.Cache = batch.OpenCache(a.env.Cache, build)
+			o.cache = opt.Cache
 		}
 	}
 	var restoreHeap func()
@@ -261,13 +263,17 @@ func (a *app) beginBatch(o *compareOptions, s *suite.Suite, files *compareFiles)
 		cancel()
 		release()
 		restoreHeap()
-		if opt.Cache != nil {
-			a.closeCache(opt.Cache, o.quiet)
-		}
+		a.closeCache(o)
 	}
 }
 
-func (a *app) closeCache(cache *batch.Cache, quiet bool) {
+// closeCache closes the run's cache if that is open, and says how much it has supplied.
+func (a *app) closeCache(o *compareOptions) {
+	cache, quiet := o.cache, o.quiet
+	if cache == nil {
+		return
+	}
+	o.cache = nil
 	if hits, lookups := cache.Stats(); hits > 0 && !quiet {
 		_, _ = fmt.Fprintf(a.env.Err, "%d of %d results are from earlier runs; --no-cache checks them again\n", hits, lookups)
 	}
