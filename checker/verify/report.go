@@ -13,6 +13,7 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/model/murphi"
 	"lockcheck/model/murphi/roles"
+	"lockcheck/specs"
 )
 
 // Report describes the model and the request. Its Result is nil.
@@ -103,6 +104,9 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 	if res.PlainTypes != nil {
 		r.Notes = append(r.Notes, plainNote(res))
 	}
+	if entry := p.entryOfVariant(); entry != "" && r.Violation() != nil && r.Violation().CausedBy == "" {
+		r.Notes = append(r.Notes, "`check "+entry+"` has the settings that set this variant apart")
+	}
 	r.Downtime = p.downtime(r.Violation())
 	if res.Proof != nil {
 		proof.Describe(p.Model, r)
@@ -128,6 +132,19 @@ func (p *Plan) reportOf(ctx context.Context, res *checker.Result) *report.Report
 		}
 	}
 	return r
+}
+
+// entryOfVariant names the library's entry that shows the bug of the requested variant, or returns "".
+// Under the protocol's own defaults, the usual race of an unfenced lock may hide that bug.
+func (p *Plan) entryOfVariant() string {
+	if p.Target.Entry == nil || p.Request.Variant == "" {
+		return ""
+	}
+	entry, _ := specs.Find(p.Target.Name + "-" + p.Request.Variant)
+	if entry.Verdict != checker.Unsafe.String() {
+		return ""
+	}
+	return entry.Name
 }
 
 // remark returns the catalogue's note on the lock, unless it suggests faults that the check has already.
