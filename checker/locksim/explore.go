@@ -121,9 +121,18 @@ func (w *World) alternatives(i int) []choice {
 	for first := 1; first < p.ready; first++ {
 		all = append(all, choice{action: reorder, point: i, first: first})
 	}
+	if p.repeat {
+		return all
+	}
+	return append(all, w.faultsAt(i)...)
+}
+
+// faultsAt lists the faults that can hit the request at a point of a finished run.
+func (w *World) faultsAt(i int) []choice {
+	var all []choice
 	for _, a := range actions {
 		switch {
-		case p.repeat, !slices.Contains(w.options.Kinds, a.kind), p.write && !a.onWrite, a == cutAll && len(w.nodes) == 1:
+		case !slices.Contains(w.options.Kinds, a.kind), w.points[i].write && !a.onWrite, a == cutAll && len(w.nodes) == 1:
 		case a.lasts:
 			for _, d := range w.options.Durations {
 				all = append(all, choice{action: a, point: i, duration: d})

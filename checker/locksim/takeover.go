@@ -1,6 +1,9 @@
 package locksim
 
-import "slices"
+import (
+	"fmt"
+	"slices"
+)
 
 // takeoverRaces runs the schedules in which A and B compete for a dead holder's lock. In the
 // other workloads a crash leaves only one waiter, so even a blind overwrite would pass.
@@ -13,7 +16,9 @@ func (e *explorer) takeoverRaces() {
 		}
 		e.record(base, w)
 		e.takeoverRace = true
-		if e.options.delaysTakeovers() {
+		if !w.takeover {
+			e.notePartial(base, "neither waiter acquired")
+		} else if e.options.delaysTakeovers() {
 			e.delayTakeover(w)
 		}
 	}
@@ -28,7 +33,7 @@ func (e *explorer) delayTakeover(w *World) {
 		if p.repeat && !inLastAttempt {
 			continue
 		}
-		for _, c := range w.alternatives(i) {
+		for _, c := range w.faultsAt(i) {
 			if c.kind == Delay {
 				e.visit(w.schedule.then(c, p.hash), 0, 0)
 			}
@@ -49,9 +54,24 @@ func (w *World) playDeadHolder(newLock func(*Client) Lock) {
 	a.interrupt()
 	b.interrupt()
 	w.runUntil(w.rivalsAreDone)
+	w.checkWaitersRecover()
 	w.takeover = a.phase != waiting || b.phase != waiting
-	if w.takeover { // the standard workload reports a lock that stays stuck
+	if w.takeover { // otherwise they may wait for a release, and no new client comes to send one
 		w.awaitCalls()
+	}
+}
+
+// checkWaitersRecover gives the waiters the further time that a new client gets in the other
+// workloads. If one of them keeps trying in vain, the lock is stuck.
+func (w *World) checkWaitersRecover() {
+	before := len(w.points)
+	w.runUntil(w.rivalsAreDone)
+	for _, p := range w.points[before:] {
+		if c := p.client; c.phase == waiting {
+			w.note(c, "stuck", fmt.Sprintf("%s keeps trying, but has not acquired the lock after %d leases", c.Name, 2*patienceLeases))
+			w.violate(Recoverable)
+			return
+		}
 	}
 }
 

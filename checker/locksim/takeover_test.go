@@ -46,6 +46,11 @@ func overwrite(ctx context.Context, l *rowLock, _, value string) error {
 	return l.swap(ctx, "SET", anyone, value)
 }
 
+// overwriteLikeAPoll sends no request whose label is new.
+func overwriteLikeAPoll(ctx context.Context, l *rowLock, _, value string) error {
+	return l.swap(ctx, "SETNX", anyone, value)
+}
+
 func compareAndSet(ctx context.Context, l *rowLock, old, value string) error {
 	return l.swap(ctx, "CAS", old, value)
 }
@@ -70,8 +75,9 @@ func TestTwoWaitersTakeOver(t *testing.T) {
 		replace replacement
 		want    locksim.Property
 	}{
-		"overwrite": {overwrite, locksim.MutualExclusion},
-		"delete":    {deleteBlindly, locksim.NoWrongRelease},
+		"overwrite":  {overwrite, locksim.MutualExclusion},
+		"same label": {overwriteLikeAPoll, locksim.MutualExclusion},
+		"delete":     {deleteBlindly, locksim.NoWrongRelease},
 	} {
 		t.Run(name, func(t *testing.T) {
 			o := unfencedOptions()
@@ -103,4 +109,45 @@ func TestTakeoverKeepsToTheOptions(t *testing.T) {
 	if text := locksim.Explore(t, noCrash, expiryInValue(overwrite)).String(); strings.Contains(text, "crash") {
 		t.Errorf("a holder crashes:\n%s", text)
 	}
+}
+
+// guardedTakeover lets one waiter at a time take over. The guard stays if its request times out.
+func guardedTakeover(guardTTL time.Duration) replacement {
+	return func(ctx context.Context, l *rowLock, old, value string) error {
+		guardEnd := &l.row.counter
+		entered := false
+		_, err := l.update(ctx, "GUARD", anyone, func() {
+			entered = time.Now().UnixNano() >= *guardEnd
+			if entered {
+				*guardEnd = time.Now().Add(guardTTL).UnixNano()
+			}
+		})
+		if err != nil || !entered {
+			return errTaken
+		}
+		err = compareAndSet(ctx, l, old, value)
+		_, _ = l.update(ctx, "UNGUARD", anyone, func() { *guardEnd = 0 })
+		return err
+	}
+}
+
+func TestTakeoverMustRecover(t *testing.T) {
+	o := unfencedOptions()
+	o.Kinds = []locksim.Fault{locksim.Crash, locksim.Delay}
+	wantText(t, locksim.Explore(t, o, expiryInValue(guardedTakeover(1000*lease))).String(),
+		"recoverable is violated with 2 faults (crash, delay)", "keeps trying")
+	wantText(t, locksim.Explore(t, o, expiryInValue(guardedTakeover(7*lease))).String(), "PASSED")
+}
+
+func TestRaceWithoutATakeoverIsNoted(t *testing.T) {
+	sleepsThroughExpiry := setup(func(l *rowLock) {
+		l.Acquire = func(ctx context.Context) (time.Time, error) {
+			if l.row.holder() == "C" {
+				<-ctx.Done()
+			}
+			return l.acquire(ctx)
+		}
+	})
+	o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Crash}}
+	wantText(t, locksim.Explore(t, o, sleepsThroughExpiry).String(), "PASSED", "only partly checked: neither waiter acquired")
 }
