@@ -106,6 +106,7 @@ var expiringLocks = map[string]plantedCase{
 	"redis overwrite":            {exclusion, "crash,delay"},
 	"redis overwrite -retry 0.8": {exclusion, "takeover.1:delay-request"},
 	"redis overwrite -watch":     {exclusion, "joint-takeover.1:delay-request"},
+	"redis force":                {exclusion, "takeover.1:delay-request"},
 	"redis delete":               {exclusion, "takeover.1:delay-request"},
 	"redis assume-free":          {exclusion, "takeover.1:delay-response"},
 	"redis compare":              {quick: "crash,delay"},

@@ -47,6 +47,8 @@ type lexicon struct {
 	// A detailed lexicon also tells SET from SET NX. The names of most schedules count
 	// requests without that difference.
 	detailed bool
+
+	usualFlags map[string]string // by shape; see learnFlags
 }
 
 var (
@@ -55,11 +57,14 @@ var (
 	shortOption = regexp.MustCompile(`^[A-Za-z]{2}$`)
 )
 
-func detailedLexicon(clients []*client) *lexicon {
+func detailedLexicon(runs ...*run) *lexicon {
 	l := &lexicon{detailed: true}
-	for _, c := range clients {
-		l.learn(c)
+	for _, r := range runs {
+		for _, c := range r.clients {
+			l.learn(c)
+		}
 	}
+	l.learnFlags(runs)
 	return l
 }
 
@@ -103,7 +108,11 @@ func (l *lexicon) shape(request []byte, lock string) string {
 			}
 		}
 	}
-	return strings.ReplaceAll(strings.Join(words, " "), lock, "<lock>")
+	shape := strings.ReplaceAll(strings.Join(words, " "), lock, "<lock>")
+	if usual, known := l.usualFlags[shape]; known && flags(request) != usual {
+		shape += " <other flags>"
+	}
+	return shape
 }
 
 // reclassify returns copies of a client's exchanges, with the words learned since its run.

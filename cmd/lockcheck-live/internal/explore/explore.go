@@ -140,13 +140,20 @@ func (t *tester) listSchedules(result *Result, trials []*trial) (undecided strin
 			undecided = cmp.Or(undecided, fmt.Sprintf("schedule %v stayed inconclusive: %s", s, tr.problem))
 		case tr.run.lacksSecondFault() && !tr.suspected():
 			result.NotReached = append(result.NotReached, s)
+			if t.Replay != nil { // its first fault is all that the result rests on
+				result.addRan(tr)
+			}
 		default:
-			result.Ran = append(result.Ran, s)
-			result.Takeovers += count(tr.takeover || s.inTakeover())
-			result.Claims += len(tr.run.claims)
+			result.addRan(tr)
 		}
 	}
 	return undecided
+}
+
+func (r *Result) addRan(tr *trial) {
+	r.Ran = append(r.Ran, tr.schedule)
+	r.Takeovers += count(tr.takeover || tr.schedule.inTakeover())
+	r.Claims += len(tr.run.claims)
 }
 
 // explore runs the schedules. If it has to stop early, undecided says why.

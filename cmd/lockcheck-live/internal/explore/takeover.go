@@ -10,10 +10,11 @@ import (
 type rivalOutcome int
 
 const (
-	rivalAcquired rivalOutcome = iota + 1
-	rivalWaits                 // it has not begun a takeover, and sleeps or polls
-	rivalRetries               // it has begun one without acquiring
-	rivalBlocked               // the server does not respond, as when A has locked the row
+	rivalAcquired  rivalOutcome = iota + 1
+	rivalWaits                  // it has not begun a takeover, and sleeps or polls
+	rivalRetries                // it has begun one without acquiring
+	rivalBlocked                // the server does not respond, as when A has locked the row
+	rivalCameFirst              // it acquired before the delay could start
 )
 
 // playTakeover kills holder B, and lets C take the lock in the middle of A's takeover.
@@ -35,6 +36,8 @@ func (r *run) playTakeover(a, b, c *client) {
 	r.awaitCall(a, func() bool { return r.network.hit() || !a.acquires() || c.grant != nil })
 	if r.network.hit() {
 		r.playOvertaking(a, c)
+	} else if c.grant != nil {
+		r.rival = rivalCameFirst
 	}
 }
 

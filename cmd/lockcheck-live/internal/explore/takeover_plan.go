@@ -44,7 +44,7 @@ func (t *tester) learnTakeover(ctx context.Context, plain, contended, handover *
 // their own lexicon, because new words could renumber the exchanges of the other schedules.
 func (t *tester) learnTakeoverPoints(plain, contended, handover, crash, secondCrash *run) {
 	own := *t
-	own.lexicon = detailedLexicon(slices.Concat(plain.clients, contended.clients, handover.clients, crash.clients, secondCrash.clients))
+	own.lexicon = detailedLexicon(plain, contended, handover, crash, secondCrash)
 	own.learnPoints(plain, contended, handover)
 
 	// Load can add a request to one run: a clean-up after a timeout, or even a takeover.

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"context"
 	"fmt"
 	"slices"
 	"strings"
@@ -119,6 +120,30 @@ func TestOrderedTakeoverIsPreferredToACollision(t *testing.T) {
 		got := takeoverPlanner("", ", SET", ", SET").nextCandidate(MutualExclusion, trials, 0).schedule
 		if got.String() != want {
 			t.Errorf("C sends %s: %v is repeated, want %s", third, got, want)
+		}
+	}
+}
+
+func TestJointTakeoverIsRepeatedUntilAComesFirst(t *testing.T) {
+	for rivalFirst, wantSeen := range map[int]int{attempts + 1: 1, 100: 0} {
+		runs := 0
+		tester := &tester{Options: Options{Lease: time.Second}, runCounts: &runCounts{}}
+		tester.runSchedule = func(_ context.Context, s Schedule, _ matching, _ chan struct{}) *run {
+			runs++
+			if runs > rivalFirst {
+				return outcomes(s.String(), "v").run
+			}
+			r := history("1005 C acquired until=2000", 0)
+			r.schedule = s
+			r.rival = rivalCameFirst
+			return r
+		}
+		trials, err := tester.try(t.Context(), Schedule{phase: takingOverJointly, exchange: 1, fault: delayRequest})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if tr := trials[0]; tr.seen[MutualExclusion] != wantSeen || tr.misses[MutualExclusion] > 0 {
+			t.Errorf("C comes first %d times: seen %v, missed %v", rivalFirst, tr.seen, tr.misses)
 		}
 	}
 }

@@ -13,6 +13,10 @@ import (
 // confirm a violation.
 const attempts = 4
 
+// spareRuns bounds the further runs of a joint takeover in which C came first. With random
+// retries, up to half of them do.
+const spareRuns = 8
+
 // trial is a schedule with its latest run, and what all its runs have shown.
 type trial struct {
 	schedule Schedule
@@ -24,6 +28,7 @@ type trial struct {
 
 	runs         int
 	searches     int // runs that only showed how to find the request
+	rivalFirst   int // runs in which C took over before A could
 	suspects     map[Property]*Violation
 	seen, misses map[Property]int // runs with a violation, and conclusive ones without
 }
@@ -62,7 +67,8 @@ func (t *tester) try(ctx context.Context, schedules ...Schedule) ([]*trial, erro
 }
 
 func (t *tester) needsAnotherRun(tr *trial, all []*trial) bool {
-	if tr.runs-tr.searches >= attempts {
+	uncounted := tr.searches + min(tr.rivalFirst, spareRuns)
+	if tr.runs-uncounted >= attempts {
 		return false
 	}
 	if p := tr.obstacle(); p != "" { // one unlucky run must not end the test
@@ -153,10 +159,11 @@ func (tr *trial) record(r *run) {
 	tr.matching = tr.nextMatching()
 	searched := tr.matching != r.matching
 	tr.searches += count(searched)
+	tr.rivalFirst += count(r.rival == rivalCameFirst)
 	tr.runs++
 
 	wentWell := tr.problem == "" || tr.missed()
-	conclusive := wentWell && !searched
+	conclusive := wentWell && !searched && r.rival != rivalCameFirst
 	for _, p := range Properties {
 		if v := tr.violations[p]; v != nil {
 			tr.suspects[p] = v
@@ -188,6 +195,8 @@ func (tr *trial) findProblem() string {
 		return r.failure.Error()
 	case r.stuck != nil && tr.schedule.fault != "" && !r.network.hit():
 		return "before the fault, " + r.stuck.text
+	case r.rival == rivalCameFirst:
+		return "C took over before A could"
 	case r.unreached && tr.schedule.inTakeover():
 		return "A's timeout or validity was too short for C to try during its takeover"
 	case r.unreached:

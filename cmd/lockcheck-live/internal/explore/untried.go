@@ -5,28 +5,24 @@ import "slices"
 // untriedRequests lists the requests that some client sent, and that no fault hit. The same
 // request in another call comes from other code, like a release that cleans up an attempt.
 func untriedRequests(trials []*trial) []Request {
-	var clients []*client
+	var runs []*run
 	for _, tr := range trials {
-		for _, r := range tr.history {
-			clients = append(clients, r.clients...)
-		}
+		runs = append(runs, tr.history...)
 	}
-	words := detailedLexicon(clients)
+	words := detailedLexicon(runs...)
 	covered := faultedRequests(trials, words)
 
 	var untried []Request
-	for _, tr := range trials {
-		for _, r := range tr.history {
-			for _, x := range r.operations(words) {
-				key := sentShape{x.phase.call(), x.shape}
-				if covered[key] || trailsEarlierCall(key, covered) {
-					continue
-				}
-				covered[key] = true
-				request := Request{Call: string(key.phase), Text: r.newWording().standalone(x)}
-				if !slices.Contains(untried, request) {
-					untried = append(untried, request)
-				}
+	for _, r := range runs {
+		for _, x := range r.operations(words) {
+			key := sentShape{x.phase.call(), x.shape}
+			if covered[key] || trailsEarlierCall(key, covered) {
+				continue
+			}
+			covered[key] = true
+			request := Request{Call: string(key.phase), Text: r.newWording().standalone(x)}
+			if !slices.Contains(untried, request) {
+				untried = append(untried, request)
 			}
 		}
 	}

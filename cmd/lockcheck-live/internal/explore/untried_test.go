@@ -52,3 +52,15 @@ func TestSecondFaultWithNothingToHitIsNotReached(t *testing.T) {
 		}
 	}
 }
+
+// A repaired lock may give up before the second fault, and its replay must then pass.
+func TestReplayWithoutItsSecondFaultHasRun(t *testing.T) {
+	tr := outcomes("hold.1:delay-response:500ms+partition", "p")
+	tester := planner(1, Traits{})
+	tester.Replay = &tr.schedule
+	var result Result
+	undecided := tester.listSchedules(&result, []*trial{tr})
+	if undecided != "" || len(result.Ran) != 1 || len(result.NotReached) != 1 {
+		t.Errorf("ran %v, not reached %v, undecided %q", result.Ran, result.NotReached, undecided)
+	}
+}

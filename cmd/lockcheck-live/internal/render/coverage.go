@@ -71,7 +71,7 @@ func (r *Report) untried() string {
 	case r.Verdict() != explore.Passed:
 		return ""
 	case r.Options.Replay != nil && len(r.NotReached) > 0:
-		return "the second fault, which was not reached; every other schedule"
+		return "the second fault, which had nothing to hit; every other schedule"
 	case r.Options.Replay != nil:
 		return "every other schedule"
 	}

@@ -15,8 +15,17 @@ func connectRedis() store {
 	return redisStore{redis.NewClient(&redis.Options{Addr: os.Getenv("LOCK_ADDR"), MaxRetries: -1, ReadTimeout: ttl / 3})}
 }
 
-// create differs from an overwrite only by NX.
+// put creates the record, or with force overwrites it.
+func (s redisStore) put(record string, force bool) bool {
+	const script = `return (ARGV[2] == '1' or not redis.call('GET', KEYS[1])) and redis.call('SET', KEYS[1], ARGV[1])`
+	return s.db.Eval(ctx, script, []string{name}, record, force).Err() == nil
+}
+
+// create differs from an overwrite only by NX, or by a flag.
 func (s redisStore) create(record string) bool {
+	if *takeover == "force" {
+		return s.put(record, false)
+	}
 	return s.db.Do(ctx, "SET", name, record, "NX").Err() == nil
 }
 
@@ -34,6 +43,8 @@ func (s redisStore) replace(old, record string) bool {
 	switch *takeover {
 	case "overwrite":
 		return s.overwrite(record)
+	case "force":
+		return s.put(record, true)
 	case "delete": // the next attempt acquires
 		s.db.Del(ctx, name)
 		return false
