@@ -10,7 +10,7 @@ const HeadroomPercent = 20
 // Trade, they make no figure but the failover worse, and no interval shorter.
 type Recommendation struct {
 	Pause, Delay, Work, Outage, MaxFailover string // as requested, or empty
-	ClockJump string // as requested, or empty
+	ClockJump                               string // as requested, or empty
 
 	// Options holds the settings in the product's terms: "--lockDuration 45000". It is
 	// empty if none of those that were tried meet Pause, Delay, Work and Outage.

@@ -37,7 +37,7 @@ func TestTolerance(t *testing.T) {
 	one, three := 1, 3
 	for want, m := range map[string]*report.Margin{
 		"A pause under 19.6s is safe.":                                                                                        {Budget: &one, Per: "client", LastSafe: "19.601s", FirstUnsafe: "19.602s", Below: "19.6s"},
-		"A pause under 2s is safe if the work takes no time (--job-time).":                                                        {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "0s"},
+		"A pause under 2s is safe if the work takes no time (--job-time).":                                                    {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "0s"},
 		"It is unsafe however short the pause is.":                                                                            {Budget: &one, LastSafe: "0s", FirstUnsafe: "1ms", Below: "0s"},
 		"A pause under 2s is safe if the work takes 5s.":                                                                      {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s"},
 		"A pause under 2s is safe if each of the job's 2 steps takes 5s.":                                                     {Budget: &one, LastSafe: "1.999s", FirstUnsafe: "2s", Below: "2s", WorkFlag: "work", WorkTime: "5s", WorkSteps: 2},
