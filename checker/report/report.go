@@ -41,6 +41,9 @@ type Report struct {
 	Highlights []Highlight
 	// Clients is the number of clients that were checked, or 0 if it is unknown or any.
 	Clients int
+	// ExactSize is the flag, such as "--clients 2", with which a command that attempts no proof can
+	// follow up a result for any number of clients. It is empty if the model has no such parameter.
+	ExactSize string
 	// IdleFaults are the kinds that a SAFE says nothing about, because they never occurred.
 	IdleFaults []string
 	// IdleSteps are the sentences of a Go model's steps that played no part in a property that holds.

@@ -33,7 +33,8 @@ func (t *Target) clientsFlag() string {
 // "any", or a number above its range. A model without such a parameter takes "clients" in this sense.
 func (t *Target) NeedsProof(flag, value string) bool {
 	own := t.clientsFlag()
-	if flag != own && flag != "clients" {
+	setsClients := flag == "clients" || own != "" && flag == own
+	if !setsClients {
 		return false
 	}
 	if problem, _ := murphi.CheckParam(t.Peek(), flag, value); problem == "" {
@@ -47,6 +48,24 @@ func (t *Target) NeedsProof(flag, value string) bool {
 	return err == nil && most > 0 && asked > most
 }
 
+// CheckParam is [murphi.CheckParam], but its problem with a number of clients also names "any".
+func (t *Target) CheckParam(flag, value string) (problem, hint string) {
+	problem, hint = murphi.CheckParam(t.Peek(), flag, value)
+	if problem != "" && t.NeedsProof(flag, request.Any) {
+		problem += "; --" + flag + " any asks for a proof"
+	}
+	return problem, hint
+}
+
+// mentionAnyClients gives an error about the number of clients the text of [Target.CheckParam].
+func (t *Target) mentionAnyClients(e *RequestError) *RequestError {
+	problem, hint := t.CheckParam(e.Flag, e.Value)
+	if problem == "" || !t.NeedsProof(e.Flag, request.Any) {
+		return e
+	}
+	return &RequestError{e.Flag, e.Value, errors.New(strings.TrimSpace(t.Name + ": " + problem + "\n" + hint))}
+}
+
 // liftClients moves a number of clients that needs a proof from the parameters to AnyClients.
 func (t *Target) liftClients(req *Request) {
 	if len(req.Params) == 0 || t.Err() != nil {
@@ -54,7 +73,9 @@ func (t *Target) liftClients(req *Request) {
 	}
 	for _, flag := range []string{"clients", t.clientsFlag()} {
 		value := req.Params[flag]
-		if !t.NeedsProof(flag, value) {
+		// Only a parameter's range keeps the counterexample of --prove within the number that was asked.
+		mayExceed := req.Prove && t.clientsFlag() == "" && value != request.Any
+		if mayExceed || !t.NeedsProof(flag, value) {
 			continue
 		}
 		req.Params = maps.Clone(req.Params)

@@ -28,6 +28,11 @@ func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *rep
 	r.Result = res
 	r.Command = p.command()
 	r.Clients = 0
+	r.ExactSize = p.exactSize(res)
+	if res.Proof.Views > 0 && p.proofIgnoresDefaults(res) {
+		tried := max(p.clients(), mostTimedClients)
+		addUntested(r, fmt.Sprintf("the proof ignores the model's durations, which were tried with at most %d clients.", tried))
+	}
 	if res.Verdict == checker.Unsafe {
 		return r
 	}
@@ -43,10 +48,17 @@ func (p *Plan) describeAnyClients(ctx context.Context, res *checker.Result) *rep
 	if res.Verdict == checker.Incomplete && res.Proof.Clients >= p.clients() && res.AwaitsProof() {
 		r.Alternatives = &report.Alternatives{Exact: p.exactCommand(res.Proof.Clients)}
 	}
-	if res.Verdict == checker.Safe && p.durationNeed() == report.BestEffort && res.Durations == checker.DurationsChecked {
-		r.Notes = append(r.Notes, fmt.Sprintf("the proof ignores the model's durations, which were checked with %d clients", p.clients()))
-	}
 	return r
+}
+
+// exactSize returns the [report.Report.ExactSize] of a result.
+func (p *Plan) exactSize(res *checker.Result) string {
+	flag := p.Target.clientsFlag()
+	if flag == "" {
+		return ""
+	}
+	clients := max(p.clients(), p.exactPlan(res).clients())
+	return fmt.Sprintf("--%s %d", flag, clients)
 }
 
 // exactCommand returns the arguments of the request's check for n clients, or for the model's own
@@ -78,7 +90,8 @@ func adviceSize(ctx context.Context, check subject.Check, r *report.Report) (sub
 }
 
 // noteAdviceSize says that the advice in e, which may be nil, was found with p's number of clients
-// although more were asked for. The command that verifies its fix gets the number that was asked.
+// although more were asked for. The command that verifies its fix gets the number that was asked, if a
+// proof supports the repaired lock.
 func (p *Plan) noteAdviceSize(e *report.Exposure, asked string) {
 	if e == nil || asked == "" {
 		return
@@ -88,10 +101,14 @@ func (p *Plan) noteAdviceSize(e *report.Exposure, asked string) {
 		e.Size = strings.Join(slices.Insert(flags, 0, "--"+flag, strconv.Itoa(p.clients())), " ")
 	}
 
-	if e.Fix != nil {
+	switch {
+	case e.Fix == nil:
+	case p.supportsProofWith(e.Fix.Params):
 		full := *p
 		full.asked.Params = subject.Merged(p.asked.Params, map[string]string{flag: asked})
 		e.Fix.FullSizeCommand = repair.Command(full.subject(), e.Fix)
+	case p.clients() == 1: // a fix must work among rivals
+		e.Fix.FullSizeCommand = ""
 	}
 }
 
@@ -120,11 +137,22 @@ func (p *Plan) supportsAnyClients() bool {
 	req := p.asked
 	req.Params = subject.Merged(req.Params, map[string]string{flag: request.Any})
 	q, err := p.Target.Plan(req)
-	if err != nil {
+	return err == nil && q.supportsProof()
+}
+
+// supportsProofWith is [Plan.supportsProof] with other parameters.
+func (p *Plan) supportsProofWith(params map[string]string) bool {
+	q, err := p.with(subject.Change{Params: params})
+	return err == nil && q.supportsProof()
+}
+
+// supportsProof reports whether nothing rules out a proof for any number of clients, without searching.
+func (p *Plan) supportsProof() bool {
+	if !proof.VariesClients(p.Model, p.Target.clientsFlag()) {
 		return false
 	}
-	if q.Request.Timed || q.givesDurations() {
-		q = q.ForAllDurations()
+	if p.Request.Timed || p.givesDurations() {
+		p = p.ForAllDurations()
 	}
-	return q != nil && proof.Obstacle(q.subject()) == ""
+	return p != nil && proof.Obstacle(p.subject()) == ""
 }

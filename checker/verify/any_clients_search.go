@@ -40,10 +40,13 @@ type generalization struct {
 	settings searchSettings
 
 	sizes    map[*checker.Result]int // the number of clients in each exact search
+	violated []string                // the properties that a search with more clients has violated
 	searched int                     // the most clients with which a search gave a verdict
-	proof    checker.Proof           // of the last attempt
-	unproved *checker.Limit          // why the first attempt failed
-	stopped  *checker.Limit          // a signal, a timeout or a lack of memory
+	next     int                     // the number of clients to search next, or 0 if that search would be too large
+	last     *checker.Result         // of the search with the most clients beyond the default, or nil
+	proof    checker.Proof           // of the attempt that succeeded
+	unproved *checker.Limit          // why the last attempt failed, unless a search has refuted its goals since
+	stopped  *checker.Limit          // why no proof or search may follow, such as a signal or a timeout
 }
 
 // generalize decides a request with AnyClients. own is its result for the default number.
@@ -52,6 +55,9 @@ func (p *Plan) generalize(ctx context.Context, own *checker.Result, s searchSett
 	g.MustHold = p.Request.MustHold
 	g.sizes = map[*checker.Result]int{g.Own: p.clients()}
 	g.proof.Type = proof.ClientType(p.Model)
+	if p.clients() > 0 {
+		g.next = p.clients() + 1
+	}
 	if own.Verdict != checker.Incomplete {
 		g.searched = p.clients()
 	}
@@ -63,10 +69,20 @@ func (p *Plan) generalize(ctx context.Context, own *checker.Result, s searchSett
 		return g.result(), nil
 	}
 
+	if err := g.searchDefaultDurations(ctx); err != nil {
+		return nil, err
+	}
 	if err := g.proveOrRefute(ctx); err != nil {
 		return nil, err
 	}
 	return g.withFewestClients(ctx, g.result())
+}
+
+// proofIgnoresDefaults reports whether a model's default durations allow runs that the proof of an
+// untimed result lacks.
+func (p *Plan) proofIgnoresDefaults(res *checker.Result) bool {
+	neededTimedSearch := res.Durations == checker.DurationsChecked || res.Durations == checker.DurationsUntested
+	return neededTimedSearch && p.durationNeed() == report.BestEffort
 }
 
 // isSafety reports whether a proof can decide a property.
@@ -87,56 +103,86 @@ func awaitingProof(res *checker.Result) *checker.Result {
 	return res
 }
 
-// proveOrRefute attempts a proof of all that holds. If that fails, it searches with more clients, and
-// then tries to prove what they leave intact, and at last only that no data is lost.
-func (g *generalization) proveOrRefute(ctx context.Context) error {
-	goals := g.goals()
-	if !g.needsProof(goals) {
+// searchDefaultDurations tries a third client before a proof that would miss what the default durations
+// break. Like the check of those with two, it may give up only at a size that lockcheck chooses.
+func (g *generalization) searchDefaultDurations(ctx context.Context) error {
+	if !g.plan.proofIgnoresDefaults(g.Own) {
 		return nil
 	}
-	proved, err := g.prove(ctx, goals)
-	if proved || err != nil {
+	_, err := g.searchMoreClients(ctx, mostTimedClients)
+	if g.last == nil || !tooLarge(g.last) {
 		return err
 	}
-	if err := g.searchMoreClients(ctx); err != nil {
-		return err
+	suspectsLoss := g.last.Durations == checker.DurationsUndecided
+	if suspectsLoss || g.givenStates() > 0 {
+		g.stopped = g.last.Limit
 	}
+	return err
+}
 
-	intact := g.goals()
-	aboutData := slices.DeleteFunc(slices.Clone(intact), func(name string) bool { return !words.LosesData(name) })
-	for _, fewer := range [][]string{intact, aboutData} {
-		mayHelp := len(fewer) > 0 && len(fewer) < len(goals) && g.unproved.Kind != checker.LimitStates
-		if !mayHelp || g.stopped != nil || !g.needsProof(fewer) {
-			continue
-		}
-		goals = fewer
-		if proved, err := g.prove(ctx, goals); proved || err != nil {
+// proveOrRefute attempts a proof of all that holds. If that fails, it searches with more clients, and
+// starts again with what they leave intact.
+func (g *generalization) proveOrRefute(ctx context.Context) error {
+	for g.needsProof(g.goals()) {
+		proved, err := g.prove(ctx, g.goals())
+		if proved || err != nil {
 			return err
 		}
+		refuted, err := g.searchMoreClients(ctx, proof.ManyClients)
+		if err != nil {
+			return err
+		}
+		if !refuted {
+			return g.proveNoDataLoss(ctx)
+		}
+		g.unproved = nil
 	}
 	return nil
+}
+
+// proveNoDataLoss follows a failed proof with one of only the goals about lost data.
+func (g *generalization) proveNoDataLoss(ctx context.Context) error {
+	aboutData := slices.DeleteFunc(g.goals(), func(name string) bool { return !words.LosesData(name) })
+	mayHelp := len(aboutData) > 0 && len(aboutData) < len(g.goals()) && g.unproved.Kind != checker.LimitStates
+	if !mayHelp || !g.needsProof(aboutData) {
+		return nil
+	}
+	_, err := g.prove(ctx, aboutData)
+	return err
 }
 
 // goals returns the invariants that hold with the default number, and that no search has violated since.
 func (g *generalization) goals() []string {
 	goals := []string{} // nil would stand for all
 	for _, q := range g.Own.Properties {
-		if q.Unproved && q.Kind == property.Invariant && !g.isRefuted(q.Name) {
+		if q.Unproved && q.Kind == property.Invariant && !slices.Contains(g.violated, q.Name) {
 			goals = append(goals, q.Name)
 		}
 	}
 	return goals
 }
 
-func (g *generalization) isRefuted(name string) bool {
-	return slices.ContainsFunc(g.Further, func(f report.Finding) bool { return probe.Of(g.plan.Model, f.Result).Violates(name) })
+// known returns what the searches and proofs have shown so far.
+func (g *generalization) known() probe.Answer {
+	res, _ := report.Decide(g.Evidence)
+	return probe.Of(g.plan.Model, res)
+}
+
+// hasFailedStep reports whether a search has found a failed assertion or a run-time error.
+func (g *generalization) hasFailedStep() bool {
+	return slices.ContainsFunc(g.Own.Properties, func(q checker.PropertyResult) bool {
+		violated := q.Decision == checker.Violated || slices.Contains(g.violated, q.Name)
+		return violated && (q.Kind == property.Assert || q.Kind == property.RunTime)
+	})
 }
 
 // needsProof reports whether a proof of some invariants could tell the caller anything. Nothing is worse
 // than lost data, so after that only one who wants every property gains from it.
 func (g *generalization) needsProof(goals []string) bool {
-	res, _ := report.Decide(g.Evidence)
-	if res.Verdict != checker.Unsafe {
+	if g.stopped != nil {
+		return false
+	}
+	if g.known().Result.Verdict != checker.Unsafe {
 		return true
 	}
 	return len(goals) > 0 && (g.mayBeWorse() || !g.settings.Quick)
@@ -144,25 +190,35 @@ func (g *generalization) needsProof(goals []string) bool {
 
 // mayBeWorse reports whether more clients could cause a violation that outranks the known ones.
 func (g *generalization) mayBeWorse() bool {
-	res, _ := report.Decide(g.Evidence)
-	return g.MustHold != nil || !slices.ContainsFunc(probe.Of(g.plan.Model, res).Violated(), words.LosesData)
+	if g.MustHold != nil {
+		return !slices.ContainsFunc(g.MustHold, g.known().Violates)
+	}
+	return !slices.ContainsFunc(g.known().Violated(), words.LosesData)
 }
 
 // usesDurations reports whether the properties must hold in timed runs too.
 func (g *generalization) usesDurations() bool {
-	return g.plan.Request.Timed || g.Own.Zones > 0 || g.plan.durationNeed() == report.Required
+	return g.plan.Request.Timed || g.Own.Zones > 0 || g.known().Result.Zones > 0 || g.plan.durationNeed() == report.Required
+}
+
+// givenStates returns the user's limit on states, or 0.
+func (g *generalization) givenStates() int64 {
+	if g.settings.InTable { // MaxStates may be the table's own, for a much cheaper search
+		return g.settings.TableStates
+	}
+	return g.settings.MaxStates
 }
 
 // maxStates returns the user's limit on states, or else that of a budget, in which a state has this cost.
 func (g *generalization) maxStates(b budget, cost int64) int64 {
-	given, fixed := g.settings.MaxStates, b.verdict
-	if g.settings.InTable { // MaxStates may be the table's own, for a much cheaper search
-		given, fixed = g.settings.TableStates, b.cell
+	fixed := b.verdict
+	if g.settings.InTable {
+		fixed = b.cell
 	}
-	if res, _ := report.Decide(g.Evidence); res.Verdict == checker.Unsafe {
+	if g.known().Result.Verdict == checker.Unsafe {
 		fixed = b.harm
 	}
-	return cmp.Or(given, fixed/cost)
+	return cmp.Or(g.givenStates(), fixed/cost)
 }
 
 // prove attempts a proof of some invariants, and that no step fails.
@@ -179,7 +235,7 @@ func (g *generalization) prove(ctx context.Context, goals []string) (proved bool
 	if !report.Reproducible(res) {
 		g.stopped = res.Limit
 	}
-	g.unproved = cmp.Or(g.unproved, res.Limit)
+	g.unproved = res.Limit
 	return false, nil
 }
 
@@ -193,6 +249,9 @@ func (g *generalization) attempt(ctx context.Context, goals []string) (*checker.
 	p := g.plan
 	if !proof.VariesClients(p.Model, p.Target.clientsFlag()) {
 		return unsupported("a model whose clients are not a type `client: scalarset(N)`")
+	}
+	if g.hasFailedStep() {
+		return unsupported("a model with a failed assertion or a run-time error")
 	}
 	onlyLiveness := len(goals) == 0 && (len(p.Properties) > 0 || p.requestsDeadlock())
 	if onlyLiveness {
@@ -234,30 +293,53 @@ func (p *Plan) proofCache(goals []string) *views.Cache {
 	return cache.(*views.Cache)
 }
 
-// searchMoreClients looks for a worse violation with one more client at a time, until a search is too large.
-func (g *generalization) searchMoreClients(ctx context.Context) error {
-	if g.plan.clients() == 0 {
-		return nil
-	}
-	most := min(mostClients(&g.plan.Request), proof.ManyClients)
+// searchMoreClients adds one client at a time, up to most, until a search is too large or violates a
+// further property. It reports whether one did. The next call goes on from there.
+func (g *generalization) searchMoreClients(ctx context.Context, most int) (refuted bool, err error) {
+	most = min(most, mostClients(&g.plan.Request))
 	cost := int64(1)
 	if g.usesDurations() {
 		most = min(most, mostTimedClients)
 		cost = probe.ZoneCost
 	}
-	for n := g.plan.clients() + 1; n <= most && g.stopped == nil && g.mayBeWorse(); n++ {
+
+	for !refuted && g.next > 0 && g.next <= most && g.stopped == nil && g.mayBeWorse() {
+		n := g.next
+		g.next = 0
 		res, err := g.search(ctx, n, g.maxStates(searchBudget, cost))
 		if res == nil {
-			return err
+			return false, err
 		}
-		g.sizes[res] = n
-		g.Further = append(g.Further, report.Finding{Result: res, Runs: report.FewerRuns})
-		if _, worse := report.Decide(g.Evidence); worse >= 0 || res.Limit != nil {
-			break
+		g.last = res
+		refuted = g.addSearch(res, n)
+		if res.Limit == nil {
+			g.searched = n
+			g.next = n + 1
 		}
-		g.searched = n
 	}
-	return nil
+	return refuted, nil
+}
+
+// addSearch records the result for n clients, and reports whether it violates a further property.
+func (g *generalization) addSearch(res *checker.Result, n int) (refuted bool) {
+	known := g.known()
+	for _, name := range probe.Of(g.plan.Model, res).Violated() {
+		if !known.Violates(name) && !slices.Contains(g.violated, name) {
+			g.violated = append(g.violated, name)
+			refuted = true
+		}
+	}
+
+	// Only a worse violation may replace one with fewer clients. Decide would also take a shorter run.
+	finding := report.Finding{Result: res, Runs: report.FewerRuns}
+	rivals := g.Evidence
+	rivals.Own = known.Result
+	rivals.Further = []report.Finding{finding}
+	if _, worse := report.Decide(rivals); worse >= 0 {
+		g.sizes[res] = n
+		g.Further = append(g.Further, finding)
+	}
+	return refuted
 }
 
 // search checks the request with n clients. It returns nil if the model does not exist in that size.
@@ -274,10 +356,13 @@ func (g *generalization) search(ctx context.Context, n int, maxStates int64) (*c
 	triesSingleFaults := !s.InTable
 	exact.Request.Headline = true
 	res, err := exact.decide(ctx, s, triesSingleFaults)
+	for plain := exact.plainAfter(err); plain != nil; plain = plain.plainAfter(err) {
+		res, err = plain.decide(ctx, s, triesSingleFaults)
+	}
 	if err != nil {
 		return nil, probe.Bug(err)
 	}
-	if !report.Reproducible(res) {
+	if !report.Reproducible(res) || res.PlainTypes != nil {
 		g.stopped = res.Limit
 	}
 	return res, nil
@@ -319,7 +404,7 @@ func (g *generalization) finish(res, shown *checker.Result) *checker.Result {
 }
 
 // withFewestClients returns res with a run of fewer clients than the default, if its violation has one.
-// A table shows no runs, and without a parameter no command could repeat the smaller check.
+// A table does not say how many it takes, and without a parameter the smaller check would have no advice.
 func (g *generalization) withFewestClients(ctx context.Context, res *checker.Result) (*checker.Result, error) {
 	shown := (&report.Report{Result: res}).Violation()
 	hasDefaultSize := res.Proof.Clients == g.plan.clients()

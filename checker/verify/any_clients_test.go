@@ -24,6 +24,7 @@ func withClientsParam(text string) string {
 }
 
 func TestAnyClientsSaysWhatIsKnown(t *testing.T) {
+	const shorterWithFour = `invariant "no-stale-write" n < 9; invariant "grant-exclusion" n < (N > 3 ? 1 : 3);`
 	const nodesOnly = `--! protocol p "Its only scalarset is not the clients"
 		type node: scalarset(2); var held: boolean; startstate begin held := false; end;
 		rule "Acquire" --! role acquire
@@ -37,6 +38,8 @@ func TestAnyClientsSaysWhatIsKnown(t *testing.T) {
 		{"more than the range", withClientsParam(counting) + "invariant n < 5;", "20", "incomplete 2"},
 		{"fewer than the default", withClientsParam(counting) + "invariant n < 1;", "20", "unsafe 1"},
 		{"worse with more", counting + `invariant "no-stale-write" n < 4; invariant "grant-exclusion" n < 2;`, "any", "unsafe 4"},
+		{"worse again", counting + `invariant "no-stale-write" n < 5; invariant "grant-exclusion" n < 3;`, "any", "unsafe 5"},
+		{"only shorter with more", counting + shorterWithFour, "5", "unsafe 3"},
 		{"stuck", counting + "invariant n < 10; liveness n < 2;", "any", "unsafe 2"},
 		{"only liveness", counting + "liveness n > 0;", "3", "incomplete 3"},
 		{"another type", nodesOnly, "3", "incomplete 0"},
@@ -54,6 +57,19 @@ func TestOnlyAProofUpholdsAPropertyBesideAViolation(t *testing.T) {
 		res := resultOf(t, model, verify.Param("clients", "any"))
 		if got := (probe.Answer{Result: res}).Decision("no-stale-write"); got != want || res.Verdict != checker.Unsafe {
 			t.Errorf("n < %d: %v, and no-stale-write is %v", bound, res.Verdict, got)
+		}
+	}
+}
+
+func TestAlarmIsNotCalledUnconfirmedBesideItsRun(t *testing.T) {
+	for _, properties := range []string{
+		`invariant "no-stale-write" n < 10; invariant "no-lost-update" n < 3;`,
+		`invariant "no-stale-write" n < 3;`,
+		`invariant "no-stale-write" n < 10; rule true ==> assert n < 3; end;`,
+	} {
+		res := resultOf(t, counting+properties, verify.Param("clients", "any"))
+		if res.Verdict != checker.Unsafe || res.Limit != nil && res.Limit.Kind == checker.LimitAbstraction {
+			t.Errorf("%s: got %v at %+v", properties, res.Verdict, res.Limit)
 		}
 	}
 }

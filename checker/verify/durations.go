@@ -322,13 +322,13 @@ func (in *inquiry) suspectsDefaults(ctx context.Context) bool {
 // searcher returns the plan that found a result of [Plan.Check]: p, or p with plain tokens, with its
 // durations or with an exact number of clients.
 func (p *Plan) searcher(res *checker.Result) *Plan {
+	p = p.exactPlan(res)
 	if res != nil && len(res.PlainTypes) > len(p.Target.plainTypes) {
 		if plain, err := p.withPlain(res.PlainTypes...); err == nil {
 			plain.Target.tokenPlace = res.PlainCause
 			return plain
 		}
 	}
-	p = p.exactPlan(res)
 	if res == nil || res.Zones == 0 || p.durationNeed() == report.NotNeeded {
 		return p
 	}

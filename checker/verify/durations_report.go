@@ -21,6 +21,9 @@ func (p *Plan) describe(ctx context.Context, res *checker.Result) *report.Report
 	if answersAnyClients(res) {
 		return p.describeAnyClients(ctx, res)
 	}
+	if res.PlainTypes != nil {
+		return p.searcher(res).reportOf(ctx, res)
+	}
 	if timed := p.searcher(res); timed != p {
 		r := timed.reportOf(ctx, res)
 		r.Notes = slices.Insert(r.Notes, 0, timed.blameDuration(ctx))

@@ -229,7 +229,9 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 			return err
 		}
 	}
-	if !d.Repairs {
+	asked := p.Request.AnyClients
+	p = p.exactPlan(r.Result)
+	if !d.Repairs || p.Target.resized {
 		return nil
 	}
 
@@ -240,7 +242,7 @@ func (p *Plan) completePlain(ctx context.Context, r *report.Report, d Details) e
 		return err
 	}
 	_, err = addExposure(probe.WithBudget(ctx, adviceWork), p.subject(), r)
-	p.noteAdviceSize(r.Exposure, p.Request.AnyClients)
+	p.noteAdviceSize(r.Exposure, asked)
 	return err
 }
 

@@ -95,7 +95,7 @@ func (t *Target) plan(req Request, reuse func(*Plan) bool) (*Plan, error) {
 	case errors.As(err, new(*RequestError)):
 		return nil, withSources(err, req.Sources)
 	case err != nil:
-		return nil, withSources(t.blame(req, err), req.Sources)
+		return nil, withSources(t.mentionAnyClients(t.blame(req, err)), req.Sources)
 	}
 	if err := p.requireClients(); err != nil {
 		return nil, err

@@ -57,13 +57,13 @@ func (p *Plan) ReportOf(res *checker.Result) *report.Report {
 	defer cancel()
 	p.sortBySeverity(res)
 
-	if res.PlainTypes != nil {
-		return p.searcher(res).reportOf(ctx, res)
+	if res.PlainTypes != nil || answersAnyClients(res) {
+		return p.describe(ctx, res)
 	}
 
 	// A result that comes straight from the engine has yet to meet the durations.
 	need := p.durationNeed()
-	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored && !answersAnyClients(res) {
+	if need != report.NotNeeded && res.Zones == 0 && res.Durations == checker.DurationsIgnored {
 		evidence, _ := p.inquire(ctx, need, res, within(p.Request.Limits), verdictSteps()) // an error leaves them undecided
 		res, _ = report.Decide(evidence)
 	}

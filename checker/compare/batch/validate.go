@@ -155,7 +155,7 @@ func validateValues(c *suite.Check, t *verify.Target) (errs suite.ErrorList) {
 		req, err := t.Resolve(verify.Request{Params: map[string]string{s.Name: s.Text}})
 		if err != nil {
 			errs = append(errs, errorAt(s.At, err.Error()))
-		} else if problem, hint := murphi.CheckParam(t.Peek(), s.Name, s.Text); problem != "" && req.Params[s.Name] == s.Text {
+		} else if problem, hint := t.CheckParam(s.Name, s.Text); problem != "" && req.Params[s.Name] == s.Text {
 			errs = append(errs, errorAt(s.At, problem, hint))
 		}
 	}

@@ -62,6 +62,21 @@ func (t *Table) markUnprovedHarms() {
 	}
 }
 
+// markInapplicable shows n/a in an unproved cell whose fault cannot happen. Such a cell repeats the one
+// without faults, and keeps its verdict. So it stays INCOMPLETE if that one is missing, or a gate names it.
+func (t *Table) markInapplicable(r *row) {
+	isUnproved := func(c *cell) bool { return c.Verdict == checker.Incomplete.String() }
+	showsLackOfProof := slices.ContainsFunc(r.cells, func(c *cell) bool { return c.Faults == "none" && isUnproved(c) })
+	if !showsLackOfProof || t.req.Expect != "" || t.req.Baseline {
+		return
+	}
+	for _, c := range r.cells {
+		if isUnproved(c) && c.result.Qualifier().Mark == report.NotApplicable {
+			c.Qualifier = c.result.Qualifier()
+		}
+	}
+}
+
 // noteProofs says what the table's proofs leave out or rest on.
 func (t *Table) noteProofs() {
 	var proved, restated []string

@@ -64,6 +64,8 @@ func (t *Table) gate(comparison *report.Comparison) {
 	gated := t.req.Expect != "" || t.req.Stored != nil
 	if t.Failed || gated {
 		t.Gate = &report.Gate{Comparison: comparison, Expect: t.req.Expect, Notes: failures, Hint: t.gatingTheRest()}
+	} else if hint := t.gatingTheRest(); t.req.Baseline && hint != "" { // it cannot be stored
+		t.Notes = append(t.Notes, hint)
 	}
 }
 

@@ -124,6 +124,7 @@ func (t *Table) fill() {
 			c.fill(r.severe)
 			r.Caveats[c.Faults] = c.result.Caveats
 		}
+		t.markInapplicable(r)
 	}
 	t.addContrasts()
 	t.noteClients()
@@ -180,7 +181,7 @@ func (t *Table) noteIncomplete() {
 	namesByReason := map[string][]string{}
 	for _, r := range t.rows {
 		for _, c := range r.cells {
-			if c.Verdict == checker.Incomplete.String() && c.Why != "" {
+			if c.Verdict == checker.Incomplete.String() && c.Why != "" && c.Qualifier.Mark != report.NotApplicable {
 				namesByReason[c.Why] = append(namesByReason[c.Why], c.result.Name)
 			}
 		}

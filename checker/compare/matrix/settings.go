@@ -126,7 +126,7 @@ func (c *column) setParam(flag, value string) (isDuration bool, err error) {
 		}
 	}
 
-	problem, hint := murphi.CheckParam(c.Peek(), flag, value)
+	problem, hint := c.CheckParam(flag, value)
 	if problem != "" {
 		cause := errors.New(strings.TrimSpace(problem + "\n" + hint))
 		if isOption {

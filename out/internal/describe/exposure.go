@@ -240,11 +240,11 @@ func Open(r *report.Report) (facts Facts) {
 		}
 		facts = facts.With("Undecided", topic+"; add "+phrase.Or(kinds)+" to verify.Faults")
 	case topic != "" && timeLimitUndecided(r):
-		facts = facts.With("Undecided", topic+", and a time limit; run `lockcheck explain`")
+		facts = facts.With("Undecided", topic+", and a time limit; run "+followUp(r, "explain"))
 	case topic != "":
-		facts = facts.With("Undecided", topic+"; run `lockcheck explain`")
+		facts = facts.With("Undecided", topic+"; run "+followUp(r, "explain"))
 	case timeLimitUndecided(r):
-		facts = facts.With("Undecided", "a time limit; run `lockcheck threshold`")
+		facts = facts.With("Undecided", "a time limit; run "+followUp(r, "threshold"))
 	}
 
 	if topics := adviceTopics(r, e); topics != nil && e.Size != "" {

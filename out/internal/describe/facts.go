@@ -88,7 +88,7 @@ func request(r *report.Report, omit []string) Facts {
 		With("Faults", Faults(c)).
 		With("Timing", Timing(c)).
 		With("Fairness", Fairness(r)).
-		With("Margin", MarginValues(r.Margin))
+		With("Margin", marginOf(r))
 }
 
 // Product says which model and values stand for a product; "" for nil.

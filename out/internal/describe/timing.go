@@ -12,6 +12,14 @@ import (
 	"lockcheck/out/internal/prose"
 )
 
+// marginOf is [MarginValues] with the number of clients, if the result is about any number.
+func marginOf(r *report.Report) string {
+	if r.Margin == nil || exactSize(r) == "" {
+		return MarginValues(r.Margin)
+	}
+	return exactSize(r) + ": " + MarginValues(r.Margin)
+}
+
 // MarginValues gives the values on both sides of a margin; "" for nil.
 func MarginValues(m *report.Margin) string {
 	switch {
@@ -162,7 +170,11 @@ func MarginText(r *report.Report) string {
 		}
 		text += " Yours can " + verb + " " + m.Value + "."
 		if r.Diagnosis == nil || r.Diagnosis.Edits == nil { // otherwise the result gives the lease
-			text += " " + unlessFencing(r) + "`lockcheck threshold` with the same arguments finds a safe lease."
+			arguments := "the same arguments"
+			if size := exactSize(r); size != "" {
+				arguments += ", but " + size + ","
+			}
+			text += " " + unlessFencing(r) + "`lockcheck threshold` with " + arguments + " finds a safe lease."
 		}
 	}
 	return text

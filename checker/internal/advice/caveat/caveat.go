@@ -31,6 +31,8 @@ func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 		c.qualifySafe(ctx, r)
 	case res.Verdict == checker.Unsafe:
 		setCaveats(r, c.pitfalls(ctx, res), c.approximations(r.Violation()))
+	case res.AwaitsProof() && !missedCover:
+		c.qualifyImmunity(r)
 	case missedCover && !c.Asked.Strict:
 		const text = "In plain Murphi a cover that is never reached is an error, as in Rumur. --property NAME checks one property and ignores covers."
 		setCaveats(r, list(report.CaveatUntested, text))

@@ -54,6 +54,17 @@ func (c check) qualifyFaults(r *report.Report) (untested []string) {
 	return untested
 }
 
+// qualifyImmunity marks an unproved result if its faults cannot affect the lock, which is true of any
+// number of clients.
+func (c check) qualifyImmunity(r *report.Report) {
+	asIfSafe := report.Report{Result: r.Result}
+	c.qualifyFaults(&asIfSafe)
+	if asIfSafe.Qualifier.Mark == report.NotApplicable {
+		r.Qualifier = asIfSafe.Qualifier
+		r.Notes = append(r.Notes, asIfSafe.Notes...)
+	}
+}
+
 // waits reports whether a fault takes effect only after a delay. If it never does, the durations
 // have made it harmless, as with a clock jump that is too small to end a lease.
 func (c check) waits(kind string) bool {
