@@ -332,11 +332,8 @@ func (r runner) Graph(progress func(checker.Progress)) (*timed.Graph, error) {
 
 // Report describes the check with a result, or only its request if res is nil.
 func (r runner) Report(res *checker.Result) *report.Report {
-	if res != nil && res.PlainTypes != nil {
-		return r.ReportOf(res)
-	}
 	if res != nil {
-		return r.reportOf(context.Background(), res)
+		return r.searcher(res).reportOf(context.Background(), res)
 	}
 	about := r.Plan.Report()
 	about.Command = r.command()

@@ -25,7 +25,8 @@ func LossWithThirdClient(ctx context.Context, check subject.Check) (*report.Repo
 	}
 
 	size := params{flag: "3"}
-	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true, OnlyHarms: !check.Asked.Timed}
+	three := subject.Change{Task: phrase.Flags(size), Params: size, Properties: aboutData, Safety: true, Advisory: true}
+	three.OnlyHarms = !check.Asked.Timed && check.Library // a user's timers may allow runs that its untimed form lacks
 	s := &lossSearch{check: check}
 	loss := s.find(ctx, three)
 	if loss == nil && s.cutBy != nil {
@@ -122,7 +123,7 @@ func (s *lossSearch) run(ctx context.Context, change subject.Change, states int6
 	if err != nil { // the model allows no more clients
 		return nil, nil
 	}
-	res, err := changed.Search(ctx, subject.Effort{States: states, Headline: true, Sliced: true})
+	res, err := changed.Search(ctx, subject.Effort{States: states, Headline: true, Sliced: true, TimedTraces: !change.OnlyHarms})
 	if err != nil {
 		s.err = probe.Bug(err)
 		return nil, nil
