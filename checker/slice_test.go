@@ -8,7 +8,6 @@ import (
 	"testing/fstest"
 
 	"lockcheck/model"
-	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 	"lockcheck/model/vm"
 	"lockcheck/specs"
@@ -23,7 +22,7 @@ func TestSlicedLocksKeepTheirResults(t *testing.T) {
 		}
 		return []any{r.Verdict, r.Limit, r.Properties, r.Covers, fired}
 	}
-	for spec, list := range effort.EveryNthEntry(t, 2, map[string]string{"ttl": "restart", "etcd": "reap", "zkqueue": "pause", "row-lease": "default"}) {
+	for spec, list := range map[string]string{"ttl": "restart", "etcd": "reap", "zkqueue": "pause", "row-lease": "default"} {
 		faults, err := murphi.ParseFaults(list)
 		p, diags := vm.Load(specs.Files(), spec+".murphi", vm.Options{Faults: faults})
 		if err := errors.Join(err, diags.Err()); err != nil {

@@ -71,7 +71,8 @@ func TestPagesAreWellFormed(t *testing.T) {
 
 // TestPagesReproduceTheTrace takes counterexamples of the library.
 func TestPagesReproduceTheTrace(t *testing.T) {
-	for _, q := range effort.EveryNthRow(t, 3, pictured) {
+	violated := func(q asked) string { return q.property }
+	for _, q := range effort.SampleRows(t, 3, pictured, violated) {
 		t.Run(q.String(), func(t *testing.T) {
 			r := q.report(t)
 			r.Counterfactual = halfway(r)

@@ -17,7 +17,6 @@ import (
 	"lockcheck/checker"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/model/effort"
 	"lockcheck/out/internal/prose"
 	"lockcheck/out/internal/scene"
 	"lockcheck/out/internal/svg"
@@ -43,7 +42,7 @@ func TestSVGOfLibraryTraces(t *testing.T) {
 }
 
 func TestSVGOfTimedTraces(t *testing.T) {
-	for name, option := range effort.EveryNthEntry(t, 2, map[string]verify.Option{"redisson": verify.Pause(45 * time.Second), "k8s": verify.Outage(time.Minute)}) {
+	for name, option := range map[string]verify.Option{"redisson": verify.Pause(45 * time.Second), "k8s": verify.Outage(time.Minute)} {
 		r, err := verify.Check(t.Context(), name, option)
 		if err != nil {
 			t.Fatal(err)

@@ -113,7 +113,7 @@ func TestSlowRenewalAndThenAPartition(t *testing.T) {
 			return time.Now().Add(lease - time.Second), err
 		}
 	}
-	for _, name := range effort.EveryNthRow(t, 2, []string{"background", "background+timeout"}) {
+	for _, name := range []string{"background", "background+timeout"} {
 		t.Run(name, func(t *testing.T) {
 			o := locksim.Options{Lease: lease, Kinds: []locksim.Fault{locksim.Delay, locksim.Partition}, Hold: 2 * lease}
 			r := locksim.Explore(t, o, styles[name].setup(fromResponse))

@@ -60,8 +60,8 @@ var played = []playedRow{
 }
 
 func TestPlayed(t *testing.T) {
-	for _, r := range effort.EveryNthRow(t, 4, effort.NamedRows(t, played, func(r playedRow) string { return r.file },
-		"ttl-race", "ttl-delay", "ttl-freeze", "zkqueue-herd", "etcd-fenced", "chubby-lock-delay", "redlock-jump")) {
+	for _, r := range effort.NamedRows(t, played, func(r playedRow) string { return r.file },
+		"ttl-race", "ttl-delay", "ttl-freeze", "zkqueue-herd", "etcd-fenced", "chubby-lock-delay", "redlock-jump") {
 		t.Run(r.file, func(t *testing.T) {
 			s := ready(t, r.spec, r.params, r.faults)
 			p, err := Play(s.model, s.settings, true, read(r.script))

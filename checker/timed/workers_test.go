@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"lockcheck/checker"
-	"lockcheck/model/effort"
 	"lockcheck/model/vm"
 )
 
@@ -36,10 +35,10 @@ func TestFischerHasTheCountsOfTChecker(t *testing.T) {
 func TestResultDoesNotDependOnWorkers(t *testing.T) {
 	unsafe := fischer(t, map[string]string{"clients": "6", "wait": "10s"})
 	pauses := question{"ttl", "pause", map[string]string{"max-pause": "2s"}}.load(t, vm.On)
-	for i, tt := range effort.EveryNthRow(t, 2, []struct {
+	for i, tt := range []struct {
 		p      *vm.Program
 		memory int64
-	}{{unsafe, 0}, {pauses, 0}, {unsafe, 400 << 10}}) {
+	}{{unsafe, 0}, {pauses, 0}, {unsafe, 400 << 10}} {
 		var want *checker.Result
 		for _, workers := range []int{1, 2, 7} {
 			g := NewGraph(tt.p, checker.Options{Tree: tt.p.Tree, Ranks: true, Workers: workers, Memory: tt.memory})

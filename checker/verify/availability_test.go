@@ -66,17 +66,20 @@ func TestFailoverNamesOptionsThatPreventIt(t *testing.T) {
 }
 
 func TestSafeNamesTheOutagesThatRemain(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 3, []struct {
+	type row struct {
 		name, want string
 		options    []verify.Option
-	}{
+	}
+	rows := []row{
 		{"etcd-go", "silent 0s DialKeepAliveTime", nil},
 		{"etcd-go", "", []verify.Option{verify.Param("DialKeepAliveTime", "10s")}},
 		{"curator", "silent 3.333s sessionTimeoutMs", []verify.Option{verify.Param("sessionTimeoutMs", 10000)}},
 		{"consul-go", "fail 0s MonitorRetries, silent 0s , lost-response 0s MonitorRetries", []verify.Option{verify.OutageKind(report.OutageHang)}},
 		{"dynamodb", "silent 0s leaseDuration, lost-response 0s ", nil},
 		{"patroni", "", nil},
-	}) {
+	}
+	hasRisks := func(r row) bool { return r.want != "" }
+	for _, c := range effort.SampleRows(t, 3, rows, hasRisks) {
 		r, err := planFor(t, c.name, append(c.options, verify.Outage(4*time.Second))...).Check(t.Context())
 		if err != nil {
 			t.Fatal(err)

@@ -66,7 +66,7 @@ func fires(t *testing.T, target *Target, kind string, params map[string]string) 
 }
 
 func TestQualifiers(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 2, []struct {
+	for _, c := range []struct {
 		name, faults string
 		timed        bool
 		want         report.Mark
@@ -75,7 +75,7 @@ func TestQualifiers(t *testing.T) {
 		{"ttl-fencing", "pause,renewal-stops", false, ""},
 		{"etcd-recheck", "pause", false, report.Restricted},
 		{"etcd-recheck", "pause=1", true, report.Restricted},
-	}) {
+	} {
 		r, err := Check(t.Context(), c.name, Faults(c.faults), func(r *Request) { r.Timed = c.timed })
 		if err != nil {
 			t.Fatal(err)

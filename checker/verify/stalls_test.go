@@ -78,12 +78,12 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 	acceptsIf := func(condition string) [2]string {
 		return [2]string{accepts, "& (" + condition + " | " + strings.Trim(accepts, "&") + ") &"}
 	}
-	for _, edit := range effort.EveryNthRow(t, 2, [][2]string{
+	for _, edit := range [][2]string{
 		acceptsIf("cut[c]"),
 		acceptsIf("!(body[c] != shaken | cut[c])"),
 		{reject, "if cut[c] & body[c] = shaken then note_apply(c, own, 1, 1, false); end;"},
 		acceptsIf("exists d: client do d != c & body[d] = frozen end"),
-	}) {
+	} {
 		files := fstest.MapFS{"m.murphi": {Data: spec}, part: {Data: []byte(strings.Replace(string(steps), edit[0], edit[1], 1))}}
 		p, err := FromFS(files, "m.murphi").Plan(Request{Faults: "partition,freeze,renewal-stops", Fencing: true})
 		if err != nil {
@@ -97,14 +97,14 @@ func TestPlantedBugsSurviveWithoutStalls(t *testing.T) {
 
 func TestLesserHarmLeavesOnlyLostDataDecided(t *testing.T) {
 	target, _ := Library("zkqueue-fencing")
-	for _, c := range effort.EveryNthRow(t, 3, []struct {
+	for _, c := range []struct {
 		request Request
 		want    checker.Decision
 	}{
 		{Request{}, checker.Holds},
 		{Request{NoSymmetry: true}, checker.Undecided},
 		{Request{Limits: Limits{HarmStates: 1000}}, checker.Undecided},
-	}) {
+	} {
 		c.request.Faults, c.request.Quick = "all", true
 		p, err := target.Plan(c.request)
 		if err != nil {

@@ -8,7 +8,6 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
-	"lockcheck/model/effort"
 )
 
 func checkLibrary(t testing.TB, name string, options ...Option) (*Plan, *report.Report) {
@@ -53,7 +52,7 @@ const (
 
 func TestNaturalOrder(t *testing.T) {
 	pause := func(d string) []Option { return []Option{Timed(), Faults("pause=1"), Param("max-pause", d)} }
-	for _, c := range effort.EveryNthRow(t, 3, []struct {
+	for _, c := range []struct {
 		name    string
 		options []Option
 		want    string
@@ -68,7 +67,7 @@ func TestNaturalOrder(t *testing.T) {
 		{"k8s-lease", append(pause("4s"), Faults("pause=1,partition=1")), "Write:B Apply:B Resume:A Write:A Apply:A"},
 		{"mongodb", nil, "Acquire:A Learn:A Pause:A"},
 		{"redlock", []Option{Param("nodes", 3), Faults("delay")}, "Begin:c1 Write:c1 Delay:c1 Expire:c1"},
-	}) {
+	} {
 		_, r := checkLibrary(t, c.name, c.options...)
 		if got := calls(r.Violation().Trace); !strings.Contains(got, c.want) {
 			t.Errorf("%s:\n got %s\nwant %s", c.name, got, c.want)

@@ -8,10 +8,10 @@ import (
 )
 
 func TestSwitchFaultsEqualsPlan(t *testing.T) {
-	for name, lists := range effort.EveryNthEntry(t, 3, map[string][]string{
+	for name, lists := range map[string][]string{
 		"ttl":     {"duplicate", "renewal-stops", "none", "pause=1", "crash", "crash=0,delay", "default"},
 		"redlock": {"restart", "failover", "loss"},
-	}) {
+	} {
 		for _, option := range effort.FewerRows(t, []Option{func(*Request) {}}, []Option{func(*Request) {}, Timed()}) {
 			small := func(r *Request) { r.MaxStates = 1000 }
 			p := plan(name, Faults("none"), option, small)

@@ -45,7 +45,7 @@ func TestBisectedMapEqualsFullMap(t *testing.T) {
 func TestRetimeEqualsPlan(t *testing.T) {
 	base := plan("ttl-watchdog", Timed(), Faults("pause=1"), Param("renew", "1s"))
 	must(base.Check(t.Context()))
-	for _, durations := range effort.EveryNthRow(t, 3, []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil}) {
+	for _, durations := range []map[string]string{nil, {"ttl": "90000ms", "max-pause": "1m"}, {"work": "1s", "travel": "0"}, {"renew": "ttl/2"}, {"renew": "ttl/2", "ttl": "8 s"}, nil} {
 		base = must(base.Retime(durations))
 		got := must(base.Check(t.Context()))
 		want := check(t, "ttl-watchdog", Timed(), Faults("pause=1"), func(r *Request) { r.Params = durations })

@@ -3,6 +3,7 @@ package main
 import (
 	"archive/zip"
 	"io/fs"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -18,7 +19,7 @@ import (
 // A user's copy of a released spec includes today's parts. It must still read every part that it
 // read then, or the user's edited copy of that part would be ignored.
 func TestReleaseSpecsLoadWithCurrentParts(t *testing.T) {
-	for _, release := range effort.EveryNthRow(t, 8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"}) {
+	for _, release := range effort.SampleInputs(t, 8, []string{"0.2.0", "0.3.0", "0.4.0", "0.5.0", "0.6.0", "0.7.0", "0.8.0", "0.9.0", "0.10.0", "0.11.0"}) {
 		archive, err := zip.OpenReader("../../specs/released/" + release + ".zip")
 		noError(t, err)
 		names, err := fs.Glob(archive, "*.murphi")
@@ -203,7 +204,9 @@ func TestReleasedQueueOrdersItsWaitersWithCurrentParts(t *testing.T) {
 			noError(t, os.WriteFile("mine.murphi", text, 0o644))
 
 			const check = "check mine.murphi --recheck no --property no-stale-write --quiet "
-			for flags, want := range effort.EveryNthEntry(t, 2, statuses) {
+			statusOf := func(flags string) int { return statuses[flags] }
+			for _, flags := range effort.SampleRows(t, 2, slices.Sorted(maps.Keys(statuses)), statusOf) {
+				want := statuses[flags]
 				if _, status := runProgram(t, check+flags); status != want {
 					t.Errorf("%s: exit status %d, want %d", flags, status, want)
 				}

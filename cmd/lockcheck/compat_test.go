@@ -54,11 +54,12 @@ func runProgram(t *testing.T, args string) (string, int) {
 
 func TestReleaseFilesOpen(t *testing.T) {
 	inReleaseSamples(t)
-	for _, c := range effort.EveryNthRow(t, 2, []struct {
+	type row struct {
 		args   string
 		status int
 		output string
-	}{
+	}
+	rows := []row{
 		{"compare suite.yaml", 0, "6 checks"},
 		{"compare suite.yaml --baseline baseline.json", 0, "6 checks"},
 		{"replay race.json", 1, "no-stale-write is violated after 13 steps"},
@@ -68,7 +69,9 @@ func TestReleaseFilesOpen(t *testing.T) {
 		{"replay steps.itf.json", 0, "2 steps"},
 		{"check own.murphi", 1, "one-holder is violated after 2 steps"},
 		{"replay own.json own.murphi", 1, "one-holder is violated after 2 steps"},
-	}) {
+	}
+	statusOf := func(r row) int { return r.status }
+	for _, c := range effort.SampleRows(t, 2, rows, statusOf) {
 		if output, status := runProgram(t, c.args); status != c.status || !strings.Contains(output, c.output) {
 			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", c.args, status, c.status, c.output, output)
 		}

@@ -30,11 +30,12 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	}
 
 	unfenced := func(more ...string) []string { return append(more, "t >= newest", "true") }
-	for _, c := range effort.EveryNthRow(t, 13, []struct {
+	type row struct {
 		name             string
 		replace          []string
 		expect, baseline int // exit statuses
-	}{
+	}
+	rows := []row{
 		{"unchanged", nil, 0, 0},
 		{"no token check", unfenced(), 1, 1},
 		{"the invariant is true", unfenced(`" !stale`, `" true`), 3, 1},
@@ -49,7 +50,9 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		{"release ignores the owner", []string{"if holds(c) then undefine holder; end;", "undefine holder;"}, 0, 1},
 		{"a lesser harm beside a true invariant", unfenced(" & isundefined(holder) & version", " & version", `" !stale`, `" true`), 3, 1},
 		{"the token never rises", []string{"version := version + 1;", "", " & version < TOP", ""}, 1, 1},
-	}) {
+	}
+	statuses := func(r row) [2]int { return [2]int{r.expect, r.baseline} }
+	for _, c := range effort.SampleRows(t, 13, rows, statuses) {
 		t.Run(c.name, func(t *testing.T) {
 			// That text has the observer inlined, so that a row can weaken it too.
 			noError(t, os.WriteFile(model, []byte(strings.NewReplacer(c.replace...).Replace(specs.Starter)), 0o644))

@@ -18,9 +18,9 @@ var (
 
 func useEveryHelper(t *testing.T) {
 	named := NamedRows(t, []int{1, 2, 3}, strconv.Itoa, *keptRow)
-	entries := EveryNthEntry(t, 2, map[string]int{"a": 1, "b": 2, "c": 3})
+	inputs := SampleInputs(t, 2, strings.Fields("a b c d e"))
 	Includes(t, Exhaustive) // asking twice must print one SKIP
-	fmt.Println("ran", Size(10, 20, 30), named, entries, Includes(t, Exhaustive))
+	fmt.Println("ran", Size(10, 20, 30), named, inputs, Includes(t, Exhaustive))
 	t.Run("slow", func(t *testing.T) { SkipBelow(t, Extended) })
 }
 
@@ -30,8 +30,8 @@ func TestLevels(t *testing.T) {
 		return
 	}
 
-	const quick, whole = "ran 10 [2] map[a:1 c:3] false", "ran 30 [1 2 3] map[a:1 b:2 c:3] "
-	const standard = "ran 20 [2] map[a:1 b:2 c:3] false"
+	const quick, whole = "ran 10 [2] [a c e] false", "ran 30 [1 2 3] [a b c d e] "
+	const standard = "ran 20 [2] [a b c d e] false"
 	advice := regexp.MustCompile(`run it (?:with LOCKCHECK_TESTS=|without )(\S+)`)
 	for _, c := range []struct{ level, flags, prints, skips string }{
 		{"", "", quick, "extended standard exhaustive extended"},
@@ -57,6 +57,25 @@ func TestLevels(t *testing.T) {
 		endsAsWanted := (err == nil) == strings.HasPrefix(c.prints, "ran")
 		if !strings.Contains(text, c.prints) || !skipsAsWanted || !endsAsWanted {
 			t.Errorf("%+v: %v\n%s", c, err, text)
+		}
+	}
+}
+
+func TestSampleKeepsEveryOutcome(t *testing.T) {
+	t.Setenv(variable, "quick")
+	if current() != Quick {
+		t.Skip("-update raises the level")
+	}
+	letter := func(row string) byte { return row[0] }
+	for table, want := range map[string]string{
+		"a0 a1 a2 a3":          "a0 a1 a2 a3",
+		"a0 a1 a2 a3 a4":       "a0 a3",
+		"a0 b1 a2 b3 b4":       "a0 b3",
+		"a0 b1 b2 a3 a4 c5 a6": "a0 b1 a3 c5 a6",
+	} {
+		sample := SampleRows(t, 3, strings.Fields(table), letter)
+		if got := strings.Join(sample, " "); got != want {
+			t.Errorf("the sample of %s is %s, want %s", table, got, want)
 		}
 	}
 }

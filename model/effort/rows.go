@@ -1,7 +1,6 @@
 package effort
 
 import (
-	"maps"
 	"slices"
 	"testing"
 )
@@ -41,25 +40,35 @@ func NamedRows[T any](t *testing.T, all []T, name func(T) string, few ...string)
 	return FewerRows(t, named, all)
 }
 
-// EveryNthRow returns every nth row at the level Quick, beginning with the first, and otherwise all.
-func EveryNthRow[T any](t *testing.T, n int, all []T) []T {
-	if Includes(t, Standard) {
+// smallTable is the number of rows up to which a table is not sampled.
+const smallTable = 4
+
+// SampleRows returns all rows from the level Standard up, or if the table is small. Otherwise it returns
+// every nth row, and the first row of each expected outcome that those lack. So a test that wants both
+// a pass and a failure keeps both, wherever a row is added.
+func SampleRows[T any, O comparable](t *testing.T, n int, all []T, outcome func(T) O) []T {
+	if len(all) <= smallTable || Includes(t, Standard) {
 		return all
 	}
+	covered := map[O]bool{}
+	for i := 0; i < len(all); i += n {
+		covered[outcome(all[i])] = true
+	}
+
 	var sample []T
-	for group := range slices.Chunk(all, n) {
-		sample = append(sample, group[0])
+	for i, row := range all {
+		if i%n == 0 || !covered[outcome(row)] {
+			sample = append(sample, row)
+			covered[outcome(row)] = true
+		}
 	}
 	return sample
 }
 
-// EveryNthEntry is [EveryNthRow] for a map, in the order of its keys.
-func EveryNthEntry[T any](t *testing.T, n int, all map[string]T) map[string]T {
-	sample := map[string]T{}
-	for _, key := range EveryNthRow(t, n, slices.Sorted(maps.Keys(all))) {
-		sample[key] = all[key]
-	}
-	return sample
+// SampleInputs is [SampleRows] for inputs that must all have one property, such as files that must parse.
+// It takes only strings, so that a table with a column of outcomes cannot use it.
+func SampleInputs(t *testing.T, n int, all []string) []string {
+	return SampleRows(t, n, all, func(string) bool { return true })
 }
 
 // RowCount is [Size] for the first rows of a table. It reports that the others are omitted.

@@ -53,7 +53,7 @@ func TestCloneIsEqualAndSharesNothing(t *testing.T) {
 	if len(names) == 0 {
 		t.Fatal("found no specs")
 	}
-	for _, name := range effort.EveryNthRow(t, 5, names) {
+	for _, name := range effort.SampleInputs(t, 5, names) {
 		m, diags := Load(libraryFiles, name)
 		if err := diags.Err(); err != nil {
 			t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 	"lockcheck/checker/internal/advice/subject"
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
-	"lockcheck/model/effort"
 	"lockcheck/model/murphi"
 )
 
@@ -56,7 +55,7 @@ func TestOnlyAChoiceThatMayHarmIsASuspect(t *testing.T) {
 }
 
 func TestCandidatesSuitTheCheck(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 3, []struct{ protocol, words, offered, omitted string }{
+	for _, c := range []struct{ protocol, words, offered, omitted string }{
 		{"ttl", "faults=pause", "--guard in-store", "--reads fenced"},
 		{"ttl", "faults=failover", "--guard reject-lower", "--guard in-store"},
 		{"ttl-fencing", "faults=pause workload=rmw", "--reads fenced", "--workload"},
@@ -64,7 +63,7 @@ func TestCandidatesSuitTheCheck(t *testing.T) {
 		{"ttl", "faults=pause workload=rmw", "--guard reject-lower --reads fenced", "compare-version"}, // it leaves the stale write
 		{"ttl-fencing", "faults=pause no-fencing", "undo --fencing=false", "undo --guard"},
 		{"redisson", "timed faults=none leaseTime=10s work=20s", "omit leaseTime", "undo --renewal"},
-	}) {
+	} {
 		var got string
 		for _, x := range withRepairs(t, plan(advicetest.Library(c.protocol), c.words)).Remedies {
 			got += x.Flags + ": " + x.Title + "\n"

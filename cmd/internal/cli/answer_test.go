@@ -37,7 +37,7 @@ func TestBriefSafeIsShortAndPlain(t *testing.T) {
 		t.Fatal(err)
 	}
 	entries = slices.DeleteFunc(slices.Clone(entries), func(e specs.Entry) bool { return slices.Contains(notSafeInAPause, e.Name) })
-	for _, e := range effort.EveryNthRow(t, 3, effort.NamedRows(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs")) {
+	for _, e := range effort.NamedRows(t, entries, clitest.EntryName, "redisson", "k8s-lease-fencing", "sqs") {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel()
 			target, _ := verify.Library(e.Name)

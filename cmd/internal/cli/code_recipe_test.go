@@ -18,7 +18,8 @@ func TestEveryCodeLinePrintsARecipe(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.EveryNthRow(t, 5, entries) {
+	recipe := func(e specs.Entry) string { return e.Recipe }
+	for _, e := range effort.SampleRows(t, 5, entries, recipe) {
 		if e.Recipe == "" {
 			continue
 		}

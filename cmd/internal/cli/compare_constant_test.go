@@ -7,7 +7,6 @@ import (
 
 	"lockcheck/cmd/internal/cli"
 	"lockcheck/cmd/internal/cli/clitest"
-	"lockcheck/model/effort"
 )
 
 // A failover grants this lock twice. Its other invariants could fail, but hold.
@@ -61,7 +60,7 @@ func TestGatesAndConstantInvariants(t *testing.T) {
 
 	for i, edit := range edits {
 		write("mine.murphi", strings.Replace(grantedTwice, edit[0], edit[1], 1))
-		for gate, want := range effort.EveryNthEntry(t, 2, gates) {
+		for gate, want := range gates {
 			got := clitest.Run(t, strings.Fields("compare "+gate)...)
 			if got.Exit != want[i] {
 				t.Errorf("after the edit %q, %s: want exit status %d, got %+v", edit[1], gate, want[i], got)

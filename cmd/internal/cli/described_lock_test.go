@@ -2,6 +2,7 @@ package cli_test
 
 import (
 	"fmt"
+	"maps"
 	"os"
 	"slices"
 	"strings"
@@ -36,7 +37,9 @@ func otherValues(p *verify.Plan) map[string]string {
 func TestSettingChangesTheModelOrIsCalledIgnored(t *testing.T) {
 	for _, lock := range effort.FewerRows(t, []string{"ttl"}, []string{"ttl", "ttl-fencing", "redlock --nodes 3", "zkqueue", "zkqueue-fencing"}) {
 		base := lock + " --pause 2s"
-		for flag, value := range effort.EveryNthEntry(t, 6, otherValues(planOf(t, base))) {
+		values := otherValues(planOf(t, base))
+		for _, flag := range effort.SampleInputs(t, 6, slices.Sorted(maps.Keys(values))) {
+			value := values[flag]
 			request := base + " --" + flag + " " + value
 			t.Run(request, func(t *testing.T) {
 				t.Parallel()

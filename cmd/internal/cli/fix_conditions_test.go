@@ -1,7 +1,9 @@
 package cli_test
 
 import (
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -11,7 +13,7 @@ import (
 
 // Each of these repairs loses data or repeats a job without the condition that its check assumes.
 func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
-	for command, want := range effort.EveryNthEntry(t, 4, map[string]string{
+	conditions := map[string]string{
 		"ttl-snowflake": `Let the lock service issue the id with the grant`,
 		"ttl --fencing --token snowflake --faults none": `counter that rises atomically with the grant`,
 		"redis --workload rmw --faults failover":        `Both holders' updates then count, so a job that must run once also needs a unique key`,
@@ -27,7 +29,9 @@ func TestFixIncludesWhatVerifyAssumes(t *testing.T) {
 		"redlock --nodes 3 --faults restart": `stays down for longer than the longest TTL`,
 		"object-store":                       `Never delete it: .*mark it as free with If-Match`,
 		"cas --retry reapplies":              `under a unique key, in the same transaction`,
-	}) {
+	}
+	for _, command := range effort.SampleInputs(t, 4, slices.Sorted(maps.Keys(conditions))) {
+		want := conditions[command]
 		got := clitest.Run(t, strings.Fields("check "+command+" --brief")...)
 		unwrapped := strings.Join(strings.Fields(got.Out), " ")
 		if !regexp.MustCompile(` Fix .*` + want).MatchString(unwrapped) {

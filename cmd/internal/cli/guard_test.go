@@ -53,7 +53,7 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 	clitest.Run(t, "check", "m.murphi", "--report", "json=race.json")
 	clitest.Run(t, "compare", "suite.yaml", "--baseline", "base.json", "--update-baseline")
 	const model, configured, suite = "m.murphi part.murphi", "m.murphi part.murphi app.json", "suite.yaml more.yaml m.murphi part.murphi app.json"
-	for command, inputs := range effort.EveryNthEntry(t, 3, map[string]string{
+	inputsOf := map[string]string{
 		"check m.murphi --config app.json --format json --output=":           configured,
 		"check m.murphi --config app.json --report=json=":                    configured,
 		"prove m.murphi --config app.json --report=json=":                    configured,
@@ -69,7 +69,10 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 		"compare suite.yaml --baseline base.json --output=":                  "base.json " + suite,
 		"compare suite.yaml --baseline base.json --report=events=":           "base.json " + suite,
 		"compare suite.yaml --update-baseline --baseline=":                   suite,
-	}) {
+	}
+	updatesBaseline := func(command string) bool { return strings.HasSuffix(command, "--update-baseline --baseline=") }
+	for _, command := range effort.SampleRows(t, 3, slices.Sorted(maps.Keys(inputsOf)), updatesBaseline) {
+		inputs := inputsOf[command]
 		for input := range strings.FieldsSeq(inputs) {
 			dir := t.TempDir()
 			absolute, _ := filepath.Abs(input)
@@ -80,7 +83,7 @@ func TestOutputsDoNotReplaceInputs(t *testing.T) {
 			for _, output := range []string{input, soft, hard} {
 				args := strings.Fields(command + output)
 				want := input + " is an input and would be overwritten"
-				if strings.HasSuffix(command, "--update-baseline --baseline=") {
+				if updatesBaseline(command) {
 					want = "will not replace " + output
 				}
 				if r := clitest.Run(t, args...); r.Exit != cli.ExitUsage || !strings.Contains(r.Err, want) {

@@ -52,7 +52,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 		}
 	}
 
-	for _, args := range effort.EveryNthRow(t, 3, requests) {
+	for _, args := range effort.SampleInputs(t, 3, requests) {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
 			p := planOf(t, args)
@@ -85,7 +85,7 @@ func TestLongResultBeginsWithAllThatTheBriefOneSays(t *testing.T) {
 
 func TestFixOfACoreLockIsNearTheTop(t *testing.T) {
 	requests := []string{"ttl", "ttl-fencing --faults failover", "redlock", "zkqueue", "zkqueue-fencing --workload rmw"}
-	for _, args := range effort.EveryNthRow(t, 5, requests) {
+	for _, args := range effort.SampleInputs(t, 5, requests) {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
 			text := clitest.Run(t, strings.Fields("check "+args)...).Out

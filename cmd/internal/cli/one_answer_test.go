@@ -87,7 +87,7 @@ func TestLibraryResultHasOneAnswer(t *testing.T) {
 		}
 	}
 
-	for i, args := range effort.EveryNthRow(t, 4, requests) {
+	for i, args := range effort.SampleInputs(t, 4, requests) {
 		t.Run(args, func(t *testing.T) {
 			t.Parallel()
 			p := planOf(t, args)
@@ -170,7 +170,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 		{"check redis --ttl 60s --faults failover --brief", cli.ExitUnsafe, "", "Limit"},
 		{"check k8s --ttl 30s --faults partition --brief", cli.ExitUnsafe, "ignores your durations, which may prevent this", ""},
 	}
-	for _, c := range effort.EveryNthRow(t, 2, effort.FewerRows(t, cases[:2], cases)) {
+	for _, c := range effort.FewerRows(t, cases[:2], cases) {
 		c.check(t, "")
 	}
 }
@@ -188,18 +188,18 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check ttl --clients 1 --faults pause", cli.ExitOK, "", "one more client"}, // nobody queues
 	}
-	for _, c := range effort.EveryNthRow(t, 3, effort.FewerRows(t, cases[:3], cases)) {
+	for _, c := range effort.FewerRows(t, cases[:3], cases) {
 		c.check(t, clitest.HeartbeatFile)
 	}
 }
 
 func TestFactStandsOnce(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 3, []struct{ args, fact string }{
+	for _, c := range []struct{ args, fact string }{
 		{"check ttl --clients 1 --faults none --brief", "one client cannot race"},
 		{"check redlock --nodes 3 --faults none", "clock jump can"},
 		{"check ttl --faults pause", "an old holder"},
 		{"check " + clitest.HeartbeatFile, "old holder overwrote a newer holder's data"},
-	}) {
+	} {
 		text := oneLine(clitest.Run(t, strings.Fields(c.args)...).Out)
 		if n := strings.Count(text, c.fact); n != 1 {
 			t.Errorf("%s says %q %d times:\n%s", c.args, c.fact, n, text)

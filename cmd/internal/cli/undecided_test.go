@@ -16,7 +16,8 @@ const away = "redlock --ttl 30s --restart delayed --away 5s --faults restart"
 
 func checkCases(t *testing.T, cases ...timingCase) {
 	t.Helper()
-	for _, c := range effort.EveryNthRow(t, 3, cases) {
+	exit := func(c timingCase) cli.Exit { return c.exit }
+	for _, c := range effort.SampleRows(t, 3, cases, exit) {
 		t.Run(c.args, func(t *testing.T) {
 			t.Parallel()
 			c.check(t, "")

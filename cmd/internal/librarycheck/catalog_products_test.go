@@ -18,7 +18,8 @@ func TestProductVerdicts(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range effort.EveryNthRow(t, 4, entries) {
+	verdict := func(e specs.Entry) string { return e.Verdict }
+	for _, e := range effort.SampleRows(t, 4, entries, verdict) {
 		if e.Base == "" || !due(0) {
 			continue
 		}

@@ -64,7 +64,8 @@ func TestCatalogue(t *testing.T) {
 	}
 	name := func(e specs.Measured) string { return e.Name }
 	whole := effort.NamedRows(t, entries, name, "ttl", "row-lease")
-	for _, e := range effort.EveryNthRow(t, 6, entries) {
+	verdict := func(e specs.Measured) string { return e.Verdict }
+	for _, e := range effort.SampleRows(t, 6, entries, verdict) {
 		everyRow := slices.ContainsFunc(whole, func(w specs.Measured) bool { return w.Name == e.Name })
 		found := map[place]specs.Expect{}
 		for i, row := range e.Rows {

@@ -59,7 +59,7 @@ func TestEveryFieldOfTheRunIsValidated(t *testing.T) {
 	harmless := regexp.MustCompile(`^(#meta\.lockcheck\.)?(tool|model|assumptions|covers|rules|transitions|depth|limit|properties |properties\[1|#meta\.[fsd]|` +
 		`config\.(ranks|symmetry) = false|config\.params\.room gone|property = null)|^(|#meta|#meta\.lockcheck(\.property)?|properties\[0\](\.trace)?) with more`)
 	model := read(t, "door.murphi")
-	for file, alsoHarmless := range effort.EveryNthEntry(t, 2, map[string]string{"door.json": `^states `, "door.itf.json": `^#meta(\.lockcheck)? gone`}) {
+	for file, alsoHarmless := range map[string]string{"door.json": `^states `, "door.itf.json": `^#meta(\.lockcheck)? gone`} {
 		root, err := parseJSON([]byte(read(t, file)))
 		if err != nil {
 			t.Fatal(err)

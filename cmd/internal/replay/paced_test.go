@@ -8,11 +8,10 @@ import (
 	"lockcheck/checker/report"
 	"lockcheck/checker/verify"
 	"lockcheck/cmd/internal/replay"
-	"lockcheck/model/effort"
 )
 
 func TestPacedRunsReplay(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 5, []struct {
+	for _, c := range []struct {
 		name     string
 		request  verify.Request
 		instants []time.Duration // in seconds
@@ -23,7 +22,7 @@ func TestPacedRunsReplay(t *testing.T) {
 		{"redisson", verify.Request{Pause: "45s"}, []time.Duration{0, 30, 45}},
 		// B's release would end this violation, so B must acquire the lock as A resumes.
 		{"ttl", verify.Request{Pause: "45s", Invariants: []string{"!(stale & exists c: client do holds(c) end)"}, Properties: []string{"tokens-increase"}}, []time.Duration{0, 30, 45}},
-	}) {
+	} {
 		target, err := verify.Library(c.name)
 		must(t, err)
 		p, err := target.Plan(c.request)

@@ -96,7 +96,7 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 		}
 	}
 
-	for _, check := range effort.EveryNthRow(t, 6, effort.FewerRows(t, checks, append(more, checks...))) {
+	for _, check := range effort.SampleInputs(t, 6, effort.FewerRows(t, checks, append(more, checks...))) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)
@@ -115,7 +115,7 @@ func TestTextbookCopyGetsTheFixAndCaveatsOfItsOriginal(t *testing.T) {
 		"redlock nodes=3 faults=pause=1", "redlock nodes=3 faults=crash=1",
 		"zkqueue faults=pause", "zkqueue faults=crash", "zkqueue faults=pause guard=reject-lower",
 	}
-	for _, check := range effort.EveryNthRow(t, 4, checks) {
+	for _, check := range effort.SampleInputs(t, 4, checks) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)

@@ -1,8 +1,10 @@
 package syntax
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -39,7 +41,9 @@ func words(text string) (list []string) {
 }
 
 func TestFormatKeepsEveryWordAndSettles(t *testing.T) {
-	for name, text := range effort.EveryNthEntry(t, 4, sampleModels(t)) {
+	models := sampleModels(t)
+	for _, name := range effort.SampleInputs(t, 4, slices.Sorted(maps.Keys(models))) {
+		text := models[name]
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			once := format(t, name, text)
 			if diff := cmp.Diff(mustParse(t, name, text), mustParse(t, "formatted", once), sameTree); diff != "" {

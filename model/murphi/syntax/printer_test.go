@@ -1,9 +1,11 @@
 package syntax
 
 import (
+	"maps"
 	"os"
 	"path/filepath"
 	"reflect"
+	"slices"
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
@@ -55,7 +57,9 @@ func sampleModels(t testing.TB) map[string]string {
 }
 
 func TestPrintParsesToTheSameTree(t *testing.T) {
-	for name, text := range effort.EveryNthEntry(t, 4, sampleModels(t)) {
+	models := sampleModels(t)
+	for _, name := range effort.SampleInputs(t, 4, slices.Sorted(maps.Keys(models))) {
+		text := models[name]
 		t.Run(filepath.Base(name), func(t *testing.T) {
 			m := mustParse(t, name, text)
 			printed := Print(m)

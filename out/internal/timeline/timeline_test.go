@@ -129,7 +129,7 @@ var examples = map[string][]string{
 }
 
 func TestBars(t *testing.T) {
-	for command, want := range effort.EveryNthEntry(t, 2, examples) {
+	for command, want := range examples {
 		t.Run(command, func(t *testing.T) {
 			r := check(t, command)
 			if r == nil {

@@ -39,6 +39,12 @@ func (r coreRow) String() string {
 
 func (r coreRow) lock() string { return strings.Fields(r.args)[0] }
 
+// headline returns the expected verdict with its most severe violation.
+func (r coreRow) headline() string {
+	words := strings.Fields(r.want.verdict)
+	return strings.Join(words[:min(2, len(words))], " ")
+}
+
 func (r coreRow) request() verify.Request {
 	req := verify.Request{Params: map[string]string{}, Limits: verify.Limits{MaxStates: coreStates, Workers: 1}}
 	for pair := range slices.Chunk(strings.Fields(r.args)[1:], 2) {
@@ -120,7 +126,7 @@ func readCoreRows(t *testing.T) (rows []coreRow, text string) {
 // TestCoreRows detects unintended changes to the core models. TestMutants measures how well.
 func TestCoreRows(t *testing.T) {
 	rows, text := readCoreRows(t)
-	for _, row := range effort.EveryNthRow(t, 8, rows) {
+	for _, row := range effort.SampleRows(t, 8, rows, coreRow.headline) {
 		switch got, err := row.search(t, libraryTarget(t, row.lock())); {
 		case err != nil:
 			t.Errorf("%s: %v", row.args, err)

@@ -16,7 +16,8 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		twoWaiters = "--recheck no --clients 3 --guard reject-lower --property applied-in-order "
 	)
 
-	for _, c := range effort.EveryNthRow(t, 4, []struct{ name, args, want string }{
+	type row struct{ name, args, want string }
+	rows := []row{
 		{"it overtakes the holder", noListing + "--clients 3 --faults crash", "unsafe"},
 		{"its znode passes the store's check", noListing + "--clients 3 --faults crash=1 --guard in-store", "unsafe"},
 		{"its token fences off the holder", fenced + "--clients 3 --faults crash=1", "safe"},
@@ -34,7 +35,9 @@ func TestOrderOfClientWithoutGrant(t *testing.T) {
 		{"its id comes after its job has begun", withIDs + "--token snowflake --ticks short --taken later", "unsafe"},
 		{"its id stops nothing without a guard", noListing + "--clients 3 --faults crash=1 --token snowflake --ticks short", "unsafe"},
 		{"it has no token", "ttl --acquire-error succeeds --guard reject-lower --faults loss=1 --property no-stale-write", "unsafe"},
-	}) {
+	}
+	verdict := func(r row) string { return r.want }
+	for _, c := range effort.SampleRows(t, 4, rows, verdict) {
 		t.Run(c.name, func(t *testing.T) {
 			row := coreRow{args: c.args}
 			req := row.request()

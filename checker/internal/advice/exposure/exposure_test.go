@@ -83,7 +83,7 @@ func TestTableDoesNotDependOnWorkers(t *testing.T) {
 	if len(want.Faults) != 2 || want.Best() == nil {
 		t.Fatalf("the table lacks a fault or the repair: %+v", want)
 	}
-	for _, workers := range effort.EveryNthRow(t, 2, []int64{2, 8}) {
+	for _, workers := range []int64{2, 8} {
 		if got := with(workers); !reflect.DeepEqual(got, want) {
 			t.Errorf("%d workers: got %+v, want %+v", workers, got, want)
 		}

@@ -3,6 +3,7 @@ package recommend_test
 import (
 	"context"
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -59,10 +60,11 @@ func summary(r *report.Recommendation) string {
 // With a fifth of headroom, a pause P in a partition needs a lease above 7s + 1.2 P.
 func TestLeaseEqualsTheClosedForm(t *testing.T) {
 	plain, drifting := lease(allButPauseAndPartition, noDrift...), lease(allButPauseAndPartition)
-	for _, c := range effort.EveryNthRow(t, 2, []struct {
+	type row struct {
 		target      *verify.Target
 		words, want string
-	}{
+	}
+	rows := []row{
 		{plain, "", "none"},
 		{plain, "pause=2.499s", "--ttl 10s keep partition"},
 		{plain, "pause=2.5s", "--ttl 11s partition failover:10s>11s"},
@@ -81,7 +83,10 @@ func TestLeaseEqualsTheClosedForm(t *testing.T) {
 		{drifting, "max-failover=6s", "--ttl 8s trade shorter conflict partition unconfirmed pause:4s>2s drift:66.67%>33.34%"},
 		{lease("delay failover crash clock-jump loss"), "pause=1s faults=restart=1", "no ttl of up to 1h is enough with --faults restart=1 unconfirmed"},
 		{lease("pause delay crash clock-jump restart loss partition", "[0, 50s]", "[0, 3s]"), "max-failover=8s", "--ttl 8s trade shorter drift:66.67%>33.34% loses failover"},
-	}) {
+	}
+	answerWords := regexp.MustCompile(`none|no ttl|keep|trade|conflict|loses`)
+	kindOfAnswer := func(r row) string { return fmt.Sprint(answerWords.FindAllString(r.want, -1)) }
+	for _, c := range effort.SampleRows(t, 2, rows, kindOfAnswer) {
 		advicetest.Equal(t, c.words, summary(recommendation(t, c.target, c.words)), c.want)
 	}
 }
@@ -132,11 +137,11 @@ func settings(r *report.Recommendation) (all []string) {
 // check such settings independently.
 func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 	k8s := advicetest.Product("k8s", "partition")
-	for words, want := range effort.EveryNthEntry(t, 3, map[string]string{
+	for words, want := range map[string]string{
 		"outage=20s outage-kind=silent": "[15s>120s 10s>80s 2s>16s 0s>5s*] false 0", // it needs a timeout for calls too
 		"outage=60s max-failover=120s":  "[15s>100s 10s>75s 2s>2s] false 0",
 		"max-failover=20s":              "[15s>15s 10s>10s 2s>1s] true 1",
-	}) {
+	} {
 		r := recommendation(t, k8s, words)
 		if got := fmt.Sprint(settings(r), r.Trade, len(r.Shortenings)); got != want || len(r.Varied) != 3 || r.Command == "" || r.Caution != "" || r.ModelOnly {
 			t.Errorf("%s: got %s after varying %v, want %s", words, got, r.Varied, want)
@@ -145,7 +150,7 @@ func TestProductKeepsItsProportionsUnlessTheFailoverForbidsIt(t *testing.T) {
 }
 
 func TestProductsRulesLimitItsSettings(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 3, []struct{ product, words, want string }{
+	for _, c := range []struct{ product, words, want string }{
 		// The lease lasts for at least four heartbeats.
 		{"dynamodb-lock", "max-failover=10s", "[20>8 19.998s>6s* 5>2] 3 [refreshPeriod]"},
 		// The deadline is a number of retries.
@@ -155,7 +160,7 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 		// The deadline allows for seven addresses.
 		{"patroni", "ttl=60 retry_timeout=4 pause=1s", "[60>105 4>7* 10>10] 1 []"}, // the lease grows to keep the margins
 		{"patroni", "retry_timeout=4 outage=1s", "[30>50 4>7* 10>15] 3 []"},
-	}) {
+	} {
 		r := recommendation(t, advicetest.Product(c.product, "partition"), c.words)
 		advicetest.Equal(t, c.product+" "+c.words, fmt.Sprint(settings(r), len(r.Varied), r.Fixed), c.want)
 		worse := slices.ContainsFunc(r.Figures, func(f report.FigureChange) bool { return f.Worse && f.Figure == "outage" })
@@ -169,12 +174,12 @@ func TestProductsRulesLimitItsSettings(t *testing.T) {
 }
 
 func TestObstacleNamesWhatNoDurationCures(t *testing.T) {
-	for _, c := range effort.EveryNthRow(t, 3, []struct{ product, words, obstacle, option string }{
+	for _, c := range []struct{ product, words, obstacle, option string }{
 		{"consul", "outage=5s outage-kind=silent", "no durations keep the lock through the outage if calls are never answered", ""},
 		{"k8s", "release=before-stop pause=1s", "no leader-elect-lease-duration of up to 24h is enough", ""},
 		{"consul", "pause=60s", "no durations make the pause safe", "health-check"},
 		{"patroni", "failsafe_mode=true pause=1s", "the model does not cover --failsafe_mode true", ""},
-	}) {
+	} {
 		if r := recommendation(t, advicetest.Product(c.product, "partition"), c.words); r.Options != "" || r.Obstacle != c.obstacle || r.Remedy.Option != c.option {
 			t.Errorf("%s %s: got %s, with the remedy %v", c.product, c.words, summary(r), r.Remedy)
 		}

@@ -158,7 +158,8 @@ func TestFixOfAJobThatReadsStopsTheLostUpdate(t *testing.T) {
 
 func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 	const versionCheck = "--guard compare-version"
-	for _, c := range effort.EveryNthRow(t, 4, []struct{ name, lock, flags, want string }{
+	type row struct{ name, lock, flags, want string }
+	rows := []row{
 		{"fencing fails", "redis", "workload=rmw faults=failover=1", versionCheck},
 		{"fencing works", "ttl", "workload=rmw faults=pause=1", "--fencing --reads fenced"},
 		{"fencing protects the data", "ttl", "workload=rmw faults=clock-jump=1", "--fencing --reads fenced, leaves grant-exclusion"},
@@ -166,7 +167,9 @@ func TestWhenTheVersionCheckIsOffered(t *testing.T) {
 		{"the job only writes", "redis", "faults=failover=1", "none"},
 		{"the user forbids any stale write", "redis", "workload=rmw faults=failover=1 property=no-stale-write", "none"},
 		{"both holders run the same job", "bullmq", "workload=rmw faults=failover=1", "none"},
-	}) {
+	}
+	fix := func(r row) string { return r.want }
+	for _, c := range effort.SampleRows(t, 4, rows, fix) {
 		t.Run(c.name, func(t *testing.T) {
 			r := advise(t, advicetest.Library(c.lock), c.flags)
 			advicetest.Equal(t, "fix", fixOf(r), c.want)

@@ -8,7 +8,7 @@ import (
 
 // Each setting that the page offers for Redlock has a schedule in which both clients write.
 func TestRedlockSchedules(t *testing.T) {
-	for _, params := range effort.EveryNthRow(t, 3, []string{
+	for _, params := range effort.SampleInputs(t, 3, []string{
 		"nodes=3 guard=reject-lower", "nodes=3 guard=reject-lower token=highest-counter", "nodes=3 guard=reject-lower token=written-back",
 		"nodes=2 guard=compare-version workload=rmw", "nodes=1 writes=2", "nodes=1 hold=overruns",
 	}) {

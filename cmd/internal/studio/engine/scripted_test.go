@@ -214,8 +214,8 @@ func TestScripted(t *testing.T) {
 		{"redlock-race", "redlock", "nodes=5", "pause 10s"},
 		{"redlock-jump", "redlock", "nodes=5", "pause 3s jump 6s x3"},
 	}
-	for _, r := range effort.EveryNthRow(t, 4, effort.NamedRows(t, rows, func(r row) string { return r.file },
-		"ttl-race", "ttl-fenced", "zkqueue-herd", "k8s-lease-race", "redlock-jump")) {
+	for _, r := range effort.NamedRows(t, rows, func(r row) string { return r.file },
+		"ttl-race", "ttl-fenced", "zkqueue-herd", "k8s-lease-race", "redlock-jump") {
 		t.Run(r.file, func(t *testing.T) {
 			s, v, script := scripted(t, r.spec, r.params, r.script)
 			got := r.spec + " " + r.params + ": " + r.script + "\n\n" + s.told(v, script)
