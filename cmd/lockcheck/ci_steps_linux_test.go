@@ -1,6 +1,7 @@
 package main
 
 import (
+	"os"
 	"os/exec"
 	"path/filepath"
 	"regexp"
@@ -44,6 +45,29 @@ func TestCIStepRunner(t *testing.T) {
 		status := shell.ProcessState.ExitCode()
 		if status != c.status || !strings.Contains(output, c.output) || strings.Contains(output, "too far") {
 			t.Errorf("%s: exit status %d, want %d and %q in:\n%s", c.script, status, c.status, c.output, output)
+		}
+	}
+}
+
+func TestCIRunsTestsAsAUser(t *testing.T) {
+	for _, program := range []string{"bash", "git", "tar"} {
+		if _, err := exec.LookPath(program); err != nil {
+			t.Skip(err)
+		}
+	}
+	asUser := string(fileContents(t, filepath.Join(repositoryRoot, ".ci/as-user")))
+	t.Chdir(t.TempDir())
+	noError(t, exec.Command("git", "init").Run())
+	noError(t, os.WriteFile("read-only", nil, 0o444))
+
+	for command, complaint := range map[string]string{
+		`[[ $PWD = *' '* && -e read-only && ! -e .git ]]`: "",
+		"LC_ALL=C tee read-only":                          "Permission denied",
+		"lockcheck compare lease --faults none":           ".cache/lockcheck",
+	} {
+		output, err := exec.Command("bash", "-c", asUser, "as-user", t.TempDir(), "bash", "-c", command).CombinedOutput()
+		if (err == nil) != (complaint == "") || !strings.Contains(string(output), complaint) {
+			t.Errorf("%s: %v, want the complaint %q:\n%s", command, err, complaint, output)
 		}
 	}
 }

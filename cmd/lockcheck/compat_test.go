@@ -39,11 +39,17 @@ func noError(t *testing.T, err error) {
 	}
 }
 
+// usersCache is XDG_CACHE_HOME before any test has set it. TestMain leaves it, because it moves Go's cache too.
+var usersCache = os.Getenv("XDG_CACHE_HOME")
+
 // runProgram runs lockcheck with space-separated arguments and returns its
-// standard output and exit status.
+// standard output and exit status. It has a cache only if the test has chosen one.
 func runProgram(t *testing.T, args string) (string, int) {
 	t.Helper()
 	cmd := exec.Command("lockcheck", strings.Fields(args)...)
+	if os.Getenv("XDG_CACHE_HOME") == usersCache {
+		cmd.Env = append(os.Environ(), "XDG_CACHE_HOME=none")
+	}
 	cmd.Stderr = t.Output()
 	stdout, err := cmd.Output()
 	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) {

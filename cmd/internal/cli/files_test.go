@@ -17,9 +17,13 @@ func TestWriteFile(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := os.Symlink("file", link); err != nil {
+		t.Skip(err) // on Windows, a link needs a privilege
+	}
+	before, err := os.Stat(file) // its mode depends on the umask and the system
+	if err != nil {
 		t.Fatal(err)
 	}
-	err := new(fileGuard).writeFile(link, func(w io.Writer) error {
+	err = new(fileGuard).writeFile(link, func(w io.Writer) error {
 		io.WriteString(w, "half of the ne")
 		return errors.New("out of ideas")
 	})
@@ -34,7 +38,7 @@ func TestWriteFile(t *testing.T) {
 	}
 	text, _ := os.ReadFile(file)
 	info, err := os.Stat(file)
-	if err != nil || string(text) != "new" || info.Mode().Perm() != 0o640 {
+	if err != nil || string(text) != "new" || info.Mode() != before.Mode() {
 		t.Errorf("the file holds %q with mode %v (%v)", text, info.Mode(), err)
 	}
 	if target, err := os.Readlink(link); err != nil || target != "file" {

@@ -81,7 +81,7 @@ func fakeDot(t *testing.T, script string) {
 	if err := os.WriteFile(filepath.Join(dir, "dot"), []byte("#!/bin/sh\n"+script), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	t.Setenv("PATH", dir+":"+os.Getenv("PATH"))
+	t.Setenv("PATH", dir+":"+os.Getenv("PATH")+":/bin:/usr/bin") // the scripts use standard utilities
 }
 
 // cancelOnRead is an empty input that cancels a context once its process has started.

@@ -30,10 +30,6 @@ func System() Env {
 	if memory := verify.DefaultMemory(); memory > 0 && os.Getenv("GOMEMLIMIT") == "" {
 		storage.LimitHeap(memory) // or garbage could double it; --memory sets its own limit
 	}
-	cache, err := os.UserCacheDir()
-	if err == nil {
-		cache = filepath.Join(cache, "lockcheck")
-	}
 	stdout, err := os.Stdout.Stat()
 	return Env{
 		In: os.Stdin, Out: os.Stdout, Err: os.Stderr,
@@ -43,11 +39,24 @@ func System() Env {
 		Getenv:      os.Getenv,
 		Interrupts:  interrupts,
 		Program:     program,
-		Cache:       cache,
+		Cache:       cacheFolder(os.UserCacheDir),
 		Build:       storage.BuildID,
 		Open:        openBrowser,
 		Kill:        func(e Exit) { os.Exit(int(e)) },
 	}
+}
+
+// cacheFolder returns where results are cached, or "" for nowhere. It honours XDG_CACHE_HOME on every
+// system, whereas [os.UserCacheDir] ignores it on macOS and Windows.
+func cacheFolder(systemDefault func() (string, error)) string {
+	parent := os.Getenv("XDG_CACHE_HOME")
+	if parent == "" {
+		parent, _ = systemDefault() // empty if the user has no home folder
+	}
+	if !filepath.IsAbs(parent) {
+		return ""
+	}
+	return filepath.Join(parent, "lockcheck")
 }
 
 // keepHeapRoom lets a small heap grow to about 40 MiB before each collection. Everyday checks

@@ -14,7 +14,9 @@ const statusFile = "LOCKCHECK_TEST_STATUS"
 // TestMain has no build tag, or CI would run all tests again under that tag.
 func TestMain(m *testing.M) {
 	if file := os.Getenv(statusFile); file != "" {
-		exit := cli.Main(os.Args[1:], cli.System())
+		env := cli.System()
+		env.Cache = file + ".cache" // not the user's
+		exit := cli.Main(os.Args[1:], env)
 		status, _ := os.ReadFile("/proc/self/status")
 		_ = os.WriteFile(file, status, 0o600)
 		os.Exit(int(exit))
