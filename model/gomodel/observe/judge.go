@@ -31,6 +31,7 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 
 	m.Invariant("no-stale-write", func(s S) bool { return !observer(s).stale })
 	if start.judgesReads {
+		*m.Definition().AfterStep = settleReads[S]()
 		m.Invariant("no-lost-update", func(s S) bool { return !observer(s).lostUpdate })
 		m.Reachable("a write follows a read", func(s S) bool { return observer(s).wroteAfterRead })
 	}
@@ -46,6 +47,6 @@ func isExclusive(o Observer) bool { return o.count(func(c client) bool { return 
 // A lock that merely looks free may be one that nobody can acquire.
 func isFinished(o Observer) bool {
 	running := o.count(func(c client) bool { return !c.stopped })
-	busy := o.count(func(c client) bool { return !c.stopped && (c.waiting || c.job.turn != 0) })
+	busy := o.count(func(c client) bool { return c.waiting || c.stamp.turn != 0 })
 	return running == 0 || busy == 0 && o.turns == o.lastTurn
 }

@@ -6,6 +6,7 @@ import (
 	"lockcheck/checker/locktest"
 	"lockcheck/checker/verify"
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/observe"
 )
 
 // The function lease is the lock that opens docs/reference/go-api.md.
@@ -28,4 +29,19 @@ func TestLeaseNoticesWrongTokens(t *testing.T) {
 			locktest.UnsafeModel(t, m, verify.Properties("no-stale-write"))
 		})
 	}
+}
+
+// Only a search that settles the reads after each step ends within this limit.
+func TestEndlessReadsAndWritesTakeFewStates(t *testing.T) {
+	m := gomodel.New("loop", state{Observer: observe.New(observe.Setup{Clients: 1, Grants: 2, Reads: true})})
+	observe.Judge(m, func(s state) observe.Observer { return s.Observer })
+	m.Step("A", "A acquires the lock", func(s state) bool { return s.Observer.MayAcquire(0) }, func(s *state) {
+		s.Owner = 1
+		s.Observer.Grant(0)
+	})
+	m.Step("A", "A updates the data", func(s state) bool { return s.Owner != 0 }, func(s *state) {
+		s.Observer.Read(0, 0)
+		s.Observer.Accept(s.Observer.Stamp(0), 0)
+	})
+	locktest.SafeModel(t, m, verify.Properties("no-lost-update"), verify.MaxStates(20))
 }

@@ -19,15 +19,16 @@ const (
 type Setup struct {
 	Clients int  // from 1 to 4
 	Grants  int  // the most in one run, from 2 to 100; 3 find most bugs
-	Reads   bool // the model calls [Observer.Read], so lost updates are judged too
+	Reads   bool // the model calls [Observer.Read], so [Judge] adds no-lost-update
 }
 
 // An Observer records what has happened to a lock that protects up to four resources. It is a
-// comparable value, and reads nothing else in the state. Make it with [New].
+// comparable value, and reads none of the lock's fields. Make it with [New].
 type Observer struct {
 	// Grants are numbered in their true order, because a broken lock's tokens may repeat or go back.
 	turns      uint8
 	lastWriter [maxResources]uint8 // the turn of each resource's last write
+	writes     [maxResources]stepWrites
 	client     [maxClients]client
 
 	stale, lostUpdate, lockedOut bool // the violations
@@ -38,12 +39,13 @@ type Observer struct {
 }
 
 type client struct {
-	job                      Stamp // its turn is 0 outside a job
+	stamp                    Stamp // its turn is 0 outside a job
 	waiting, leased, stopped bool
 }
 
 // A Stamp tells the observer which job sent a request, and what that job had read.
 // Keep it with a request that is on its way, because the job may be over when that arrives.
+// With Setup.Reads, the stamps in a state change when their reads become outdated.
 type Stamp struct {
 	turn uint8
 	read [maxResources]version
@@ -75,11 +77,13 @@ func (o *Observer) Request(c int) {
 	o.client[c].waiting = true
 }
 
-// Grant reports that client c gets the lock, which begins its job and its lease.
+// Grant reports that client c gets the lock, which begins a new job and its lease.
+// If c was still in a job, the new one knows its reads and accepted writes.
 func (o *Observer) Grant(c int) {
 	o.requireTurn(c)
 	o.turns++
-	o.client[c].job.turn = o.turns
+	o.refreshReads(&o.client[c].stamp)
+	o.client[c].stamp.turn = o.turns
 	o.client[c].leased = true
 	o.client[c].waiting = false
 }
@@ -90,10 +94,14 @@ func (o *Observer) Expire(c int) { o.clientAt(c).leased = false }
 // End reports that client c's job or wait is over: it has released the lock, given up or crashed.
 func (o *Observer) End(c int) { *o.clientAt(c) = client{stopped: o.clientAt(c).stopped} }
 
-// Stop is [Observer.End] for a client that has stopped for good. It never counts as stuck.
+// Stop is [Observer.End] for a client that has stopped for good. It never counts as stuck,
+// so no request or grant may be reported for it afterwards.
 func (o *Observer) Stop(c int) { *o.clientAt(c) = client{stopped: true} }
 
 func (o *Observer) requireTurn(c int) {
+	if o.clientAt(c).stopped {
+		panic("observe: this client has stopped for good: report no request or grant for it, or if it can restart, call End instead of Stop")
+	}
 	if !o.MayAcquire(c) {
 		panic("observe: a step that calls Request or Grant needs MayAcquire in its guard")
 	}

@@ -3,6 +3,7 @@ package observe
 import (
 	"fmt"
 	"math/rand/v2"
+	"slices"
 	"strings"
 	"testing"
 
@@ -47,6 +48,9 @@ func TestInvariants(t *testing.T) {
 		{takeover + "A:write B:read B:send A:write B:accept", "no-lost-update"},
 		{takeover + "B:read B:send B:end A:write B:accept", "no-lost-update"},
 		{"A:grant B:read A:write A:end B:grant B:write", "no-lost-update"},
+		{takeover + "A:write B:read B:send B:end A:write B:accept", "no-lost-update"},
+		{takeover + "B:read B:send A:write B:read B:write B:accept", "no-lost-update"},
+		{"A:grant A:read A:write A:expire A:grant A:write", ""},
 		{takeover + "B:read A:write B:read B:write B:write", ""},
 		{takeover + "B:read A:write2 B:write B:write2", ""},
 		{takeover + "B:read A:write B:end B:grant B:write", ""},
@@ -91,29 +95,64 @@ func TestGoal(t *testing.T) {
 	}
 }
 
-// The reference counts the writes, which a finite state cannot.
-func TestLostUpdatesAgreeWithCountedWrites(t *testing.T) {
+// The reference keeps a log of all writes, which a finite state cannot.
+func TestLostUpdatesAgreeWithALogOfWrites(t *testing.T) {
+	type ownStamp Stamp
+	type state struct {
+		sent [3]struct {
+			pending bool
+			stamp   ownStamp
+		}
+		observer Observer
+	}
+	type job struct {
+		id      int
+		hasRead [2]bool
+		logged  [2]int // the length of each resource's log at the read
+	}
+	endStep := settleReads[state]()
 	random := rand.New(rand.NewPCG(1, 2))
-	for run := range 2000 {
-		o := play("A:grant B:grant")
-		writes := [2]int{1, 1} // by resource
-		var known [2][2]int    // by client and resource, or 0 if it has not read
-		for step := 0; step < 12 && !o.lostUpdate; step++ {
-			c, r := random.IntN(2), random.IntN(2)
-			if random.IntN(2) == 0 {
-				o.Read(c, r)
-				known[c][r] = writes[r]
-				continue
-			}
 
-			o.Accept(o.Stamp(c), r)
-			hasRead := known[c][r] != 0
-			if lost := hasRead && known[c][r] != writes[r]; o.lostUpdate != lost {
-				t.Fatalf("run %d, step %d: lost is %v, want %v", run, step, o.lostUpdate, lost)
+	for run := range 3000 {
+		s := state{observer: New(Setup{Clients: 2, Grants: maxGrants, Reads: true})}
+		o := &s.observer
+		var jobs [2]job
+		var senders [3]job
+		var log [2][]int
+		missedWrite := func(j job, r int) bool {
+			return j.hasRead[r] && slices.ContainsFunc(log[r][j.logged[r]:], func(id int) bool { return id != j.id })
+		}
+		for event := 1; event < maxGrants; event++ {
+			c, r, slot := random.IntN(2), random.IntN(2), random.IntN(3)
+			write, sender := &s.sent[slot], senders[slot]
+			switch choice := random.IntN(10); {
+			case choice == 0:
+				o.End(c)
+				jobs[c] = job{}
+			case choice < 3:
+				o.Grant(c)
+				for r := range log {
+					if !missedWrite(jobs[c], r) {
+						jobs[c].logged[r] = len(log[r])
+					}
+				}
+				jobs[c].id = event
+			case choice < 5:
+				o.Read(c, r)
+				jobs[c].hasRead[r], jobs[c].logged[r] = true, len(log[r])
+			case choice < 7 && jobs[c].id != 0:
+				write.pending, write.stamp = true, ownStamp(o.Stamp(c))
+				senders[slot] = jobs[c]
+			case write.pending:
+				o.lostUpdate = false
+				o.Accept(Stamp(write.stamp), r)
+				if lost := missedWrite(sender, r); o.lostUpdate != lost {
+					t.Fatalf("run %d, event %d: lost is %v, want %v", run, event, o.lostUpdate, lost)
+				}
+				log[r] = append(log[r], sender.id)
 			}
-			writes[r]++
-			if hasRead {
-				known[c][r] = writes[r]
+			if random.IntN(3) == 0 { // a step may report several events
+				endStep(&s)
 			}
 		}
 	}
@@ -129,14 +168,16 @@ func TestModelWithoutReadsClaimsNothingAboutThem(t *testing.T) {
 
 func TestWrongCallsPanic(t *testing.T) {
 	for want, call := range map[string]func(){
-		"Setup.Clients is 5": func() { New(Setup{Clients: 5, Grants: 3}) },
-		"Setup.Grants is 0":  func() { New(Setup{Clients: 2}) },
-		"from observe.New":   func() { judged(Observer{}) },
-		"no client 2":        func() { play("C:grant") },
-		"no resource 4":      func() { new(play("")).Read(0, 4) },
-		"needs MayAcquire":   func() { play("A:grant A:grant A:grant B:request") },
-		"belongs to no job":  func() { play("A:write") },
-		"needs Reads: true":  func() { new(New(Setup{Clients: 2, Grants: 3})).Read(0, 0) },
+		"Setup.Clients is 5":   func() { New(Setup{Clients: 5, Grants: 3}) },
+		"Setup.Grants is 0":    func() { New(Setup{Clients: 2}) },
+		"from observe.New":     func() { judged(Observer{}) },
+		"no client 2":          func() { play("C:grant") },
+		"no resource 4":        func() { new(play("")).Read(0, 4) },
+		"needs MayAcquire":     func() { play("A:grant A:grant A:grant B:request") },
+		"stopped for good":     func() { play("A:stop A:grant") },
+		"exactly one Observer": func() { settleReads[[2]Observer]() },
+		"belongs to no job":    func() { play("A:write") },
+		"needs Reads: true":    func() { new(New(Setup{Clients: 2, Grants: 3})).Read(0, 0) },
 	} {
 		t.Run(want, func(t *testing.T) {
 			defer func() {

@@ -80,11 +80,12 @@ func Load[S any](m *gomodel.Model[S]) (*Model, error) {
 	}
 
 	for _, d := range def.Steps {
-		typed.steps = append(typed.steps, typedStep[S]{d.Guard, d.Effect})
+		effect := def.EffectOf(d)
+		typed.steps = append(typed.steps, typedStep[S]{d.Guard, effect})
 		loaded.declaredSteps = append(loaded.declaredSteps, declaredStep{
 			label: label(d.Label), party: d.Party, fault: d.Kind,
 			guard:  onWords(d.Guard),
-			effect: func(state []uint64) { d.Effect(view[S](state)) },
+			effect: func(state []uint64) { effect(view[S](state)) },
 		})
 	}
 	for _, d := range def.Sentences {

@@ -12,6 +12,22 @@ type Model[S any] struct {
 	Conditions  []Condition[S]
 	Clients     []Client[S]
 	Assumptions []string
+
+	// AfterStep points to a function that follows every effect, or to nil. Package observe sets it
+	// through a copy of the definition.
+	AfterStep *func(*S)
+}
+
+// EffectOf returns all that a step does to a state.
+func (m Model[S]) EffectOf(step Step[S]) func(*S) {
+	after := *m.AfterStep
+	if after == nil {
+		return step.Effect
+	}
+	return func(s *S) {
+		step.Effect(s)
+		after(s)
+	}
 }
 
 // Label is the name of a declaration and its position in the user's source.
