@@ -178,7 +178,7 @@ func (w *ordinalWalker) flow(e syntax.Expr, t *syntax.Type, where string, in syn
 			"a %s cannot be mixed with a %s in %s: each ordinal type is ranked separately, so their values cannot be compared or copied", src, t, where)
 	case err == nil && v == 0:
 	case err == nil:
-		w.an.Errorf(e, "ordinal", w.an.topHint(e, t),
+		w.an.Errorf(e, "ordinal", w.an.topHint(e, t, in),
 			"%s is an ordinal: %s names no value once values are replaced by their ranks; only 0 (none) does", t, syntax.PrintExpr(e))
 	default:
 		w.an.Errorf(e, "ordinal", "declare it as "+t.String(),
@@ -193,15 +193,29 @@ func isOrdinalArithmetic(e syntax.Expr) bool {
 	return ok && !b.Of().Ordinal && b.Of().Numeric() && (b.X.Of().Ordinal || b.Y.Of().Ordinal)
 }
 
-// topHint explains how to bound an ordinal for checkers without ranks.
-func (an *analyzer) topHint(e syntax.Expr, t *syntax.Type) string {
+// topHint explains how to bound an ordinal for checkers without ranks. bounded is what e is
+// compared with or assigned to, or nil.
+func (an *analyzer) topHint(e syntax.Expr, t *syntax.Type, bounded syntax.Expr) string {
 	if v, err := syntax.Fold(e); err == nil && v == t.Hi {
 		if _, literal := e.(*syntax.Int); literal {
 			return "name the bound, `const TOP: " + syntax.PrintExpr(e) + ";`; then `v < TOP` may be a conjunct of the guard of a rule that computes v + 1"
 		}
+		if f := an.minterOf(bounded); f != nil {
+			return fmt.Sprintf("`%s < %s` may be a conjunct of the guard of a rule that calls %s; is that call missing?", syntax.PrintExpr(bounded), syntax.PrintExpr(e), f.Name)
+		}
 		return "`v < " + syntax.PrintExpr(e) + "` may be a conjunct of the guard of a rule that computes v + 1"
 	}
 	return ""
+}
+
+// minterOf returns the first procedure that computes v + 1, or nil.
+func (an *analyzer) minterOf(v syntax.Expr) *syntax.Func {
+	for _, f := range an.model.Funcs {
+		if v != nil && an.known(an.mintedBy(f.Body), v) {
+			return f
+		}
+	}
+	return nil
 }
 
 // loop rejects iteration over an ordinal type.

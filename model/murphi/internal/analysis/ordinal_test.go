@@ -63,6 +63,7 @@ func TestTheEndOfTokensIsForOtherCheckers(t *testing.T) {
 		{"under or", "TOP names no value", tokens("", "minted < TOP | n = 0", "minted := minted + 1;")},
 		{"of a variable that the rule does not mint", "TOP names no value", tokens("", "last < TOP", "minted := minted + 1;")},
 		{"hint", "`v < TOP` may be a conjunct of the guard", tokens("", "minted <= TOP", "minted := minted + 1;")},
+		{"without the call that mints", "a rule that calls take; is that call missing?", tokens("procedure take(); begin minted := minted + 1; end;", "minted < TOP", "")},
 		{"in a property", "TOP names no value", tokens("", "true", "") + "invariant minted < TOP;"},
 		{"another constant", "N names no value", tokens("const N: 6;", "minted < N", "minted := minted + 1;")},
 	})
