@@ -35,6 +35,7 @@ type Scene struct {
 	GoModel  bool // its steps have no roles, and it has no messages
 
 	counterexample *checker.Trace // Trace without the steps after the violation
+	owners         report.Owners
 	waiters        [][]waiter     // what Queues describes
 	writes         func() []Write // computed on demand, since only pictures need them
 }
@@ -91,7 +92,7 @@ func Shown(r *report.Report) *checker.PropertyResult {
 // New builds the scene of a property's trace.
 func New(r *report.Report, q *checker.PropertyResult) *Scene {
 	t := q.Trace
-	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), Library: r.Library, GoModel: r.GoModel, counterexample: t}
+	s := &Scene{Trace: t, Property: q.Name, Title: "a run", Belief: BeliefOf(t), Library: r.Library, GoModel: r.GoModel, counterexample: t, owners: r.Owners}
 	s.writes = sync.OnceValue(func() []Write { return WriteLogOf(r, t).Writes })
 	switch {
 	case q.Kind == report.Cover:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"lockcheck/checker"
+	"lockcheck/checker/report"
 	"lockcheck/out/internal/prose"
 )
 
@@ -77,7 +78,7 @@ func (s *Scene) Caption(step *Step) string {
 func (s *Scene) caption(step *Step, token string) string {
 	text := Sentence(step.Step)
 	if text == "" {
-		return assignments(step.Step)
+		return s.assignments(step.Step)
 	}
 	if slices.Contains(step.Roles, "cleanup") {
 		text = cmp.Or(s.cleanup(step), text)
@@ -119,10 +120,21 @@ func (s *Scene) cleanup(step *Step) string {
 	return ""
 }
 
-func assignments(s *checker.Step) string {
+// assignments shows a step's rule and its first changes. The lock's own variables come before those
+// that only record the run, which an observer declares first.
+func (s *Scene) assignments(step *checker.Step) string {
+	var own, recorded []checker.Change
+	for _, c := range step.Changes {
+		if owner := s.owners.Of(c.Path); owner == report.Environment || owner == report.History {
+			recorded = append(recorded, c)
+		} else {
+			own = append(own, c)
+		}
+	}
+
 	const maxChanges = 3
-	text, separator := Call(s), ": "
-	for i, c := range s.Changes {
+	text, separator := Call(step), ": "
+	for i, c := range slices.Concat(own, recorded) {
 		if i == maxChanges {
 			return text + ", ..."
 		}
