@@ -22,7 +22,7 @@ import (
 func (p *Plan) selectProperties() error {
 	declared := murphi.Properties(p.Model, p.Settings)
 	p.applyReleasedConditions(declared)
-	if err := p.requireReportedRead(declared); err != nil {
+	if err := p.requireReportedAccess(declared); err != nil {
 		return err
 	}
 	named, err := p.namedProperties(declared)
@@ -46,16 +46,18 @@ func (p *Plan) selectProperties() error {
 	return p.selectLeadsTo(named)
 }
 
-// requireReportedRead refuses a job that reads if the model does not report the read to its observer.
-// The result would otherwise be a SAFE for that job, although nothing has judged the read.
-func (p *Plan) requireReportedRead(declared []murphi.PropertyInfo) error {
+// requireReportedAccess refuses a model that does not report its job's write or read to its observer.
+// The result would otherwise be a SAFE for that job, although nothing has judged it.
+func (p *Plan) requireReportedAccess(declared []murphi.PropertyInfo) error {
 	flag := p.Target.FlagOf("workload")
-	if p.Settings.Params[flag] != "rmw" {
-		return nil
-	}
+	selectsProperties := len(p.Request.Properties) > 0 && !p.allProperties()
 	for _, q := range declared {
-		if q.Name == "no-lost-update" && q.Rule.Uncalled {
+		switch {
+		case !q.Rule.Uncalled:
+		case q.Name == "no-lost-update" && p.Settings.Params[flag] == "rmw":
 			return &RequestError{flag, "rmw", fmt.Errorf("%s: --%s rmw needs %s", p.Target.Name, flag, q.Needs)}
+		case q.Name == "no-stale-write" && !selectsProperties:
+			return &RequestError{"property", "", fmt.Errorf("%s: %s needs %s; if the job writes nothing, select other properties with --property", p.Target.Name, q.Name, q.Needs)}
 		}
 	}
 	return nil

@@ -46,10 +46,12 @@ func newCutCase(form, args string) cutCase {
 // its second, and so on. No failure may become a pass, and no output may promise more.
 func TestCutSearches(t *testing.T) {
 	const slowJob = "rwlock --faults crash --work 100s" // only its durations break it
-	inert := editedFile(t, "../../../specs/starter/starter.murphi", [2]string{"note_accept(sent[c].stamp, data);", ""})
+	inert := editedFile(t, samples+"my-lock.murphi", [2]string{"!stale;", "true;"})
+	unreported := editedFile(t, "../../../specs/starter/starter.murphi", [2]string{"note_accept(sent[c].stamp, data);", "if paused[c] then note_accept(sent[c].stamp, data); end;"})
 	cases := []cutCase{
 		newCutCase("check", "k8s-lease --fencing true --faults crash"),
 		newCutCase("expect-safe", inert+" --faults pause"),
+		newCutCase("expect-safe", unreported+" --faults pause"),
 		newCutCase("expect-no-data-loss", "lock-file-fenced --faults pause --clients any"),
 	}
 	for _, form := range cutForms {

@@ -41,6 +41,19 @@ func TestForgottenCallPassesNoGate(t *testing.T) {
 	}
 }
 
+func TestObserverFindsExactlyTheLostUpdates(t *testing.T) {
+	effort.SkipBelow(t, effort.Extended)
+	clitest.ExpectViolation(t, []string{"testdata/any-events.murphi", "--property", "none-missed", "--property", "none-invented"}, "")
+}
+
+func TestResourcesMayBeInterchangeable(t *testing.T) {
+	edited := editedFile(t, "testdata/any-events.murphi",
+		[2]string{"enum { data }", "scalarset(2)"},
+		[2]string{"ruleset c: client do", "ruleset data: resource do ruleset c: client do"},
+		[2]string{`invariant "none-missed"`, `end; invariant "none-missed"`})
+	clitest.ExpectViolation(t, []string{edited, "--property", "no-lost-update", "--first"}, "no-lost-update")
+}
+
 func TestUpgradeNotesMendTheGoalOfAnOldCopy(t *testing.T) {
 	effort.SkipBelow(t, effort.Extended)
 	const (

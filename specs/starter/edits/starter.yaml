@@ -217,11 +217,11 @@
     - {flags: --fencing, violates: no-stale-write}
 
 - name: rewrite Accept and leave out note_accept
-  why: The observer sees no write, so the SAFE must be marked.
+  why: The observer sees no write, so that job must not be SAFE.
   replace:
     - ["note_accept(sent[c].stamp, data);", ""]
   checks:
-    - {flags: "", warns: no-stale-write storage receives a late write a pause alone makes a write late}
+    - {flags: "", error: needs a rule that calls note_accept}
 
 - name: rewrite send and leave out the stamp
   why: The observer cannot tell whose write it is, so the model must say what is missing.
@@ -611,3 +611,10 @@
         rule "Release"
   checks:
     - {flags: --fencing}
+
+- name: a crashed client restarts, but says that it has stopped
+  why: The observer would excuse any later hang, so the model must say what is wrong.
+  replace:
+    - ["!paused[c] ==> begin reset(c);", "!paused[c] ==> begin reset(c); note_stop(c);"]
+  checks:
+    - {flags: --fencing --faults crash, violates: no-run-time-error}

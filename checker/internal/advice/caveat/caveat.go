@@ -30,7 +30,7 @@ func Apply(ctx context.Context, config *subject.Config, r *report.Report) {
 	case res.Verdict == checker.Safe:
 		c.qualifySafe(ctx, r)
 	case res.Verdict == checker.Unsafe:
-		setCaveats(r, c.pitfalls(ctx, res), c.approximations(r.Violation()))
+		setCaveats(r, c.unjudged(res), c.pitfalls(ctx, res), c.approximations(r.Violation()))
 	case res.AwaitsProof() && !missedCover:
 		c.qualifyImmunity(r)
 	case missedCover && !c.Asked.Strict:
@@ -104,7 +104,7 @@ func (c check) qualifySafe(ctx context.Context, r *report.Report) {
 
 	r.Qualifier = r.Qualifier.And(c.restricted())
 	mistakes := c.findPitfalls(ctx, res)
-	setCaveats(r, c.missedCovers(res), neverFired(untested), c.warnings(mistakes, true), c.unreachableHazards(res), c.conditions())
+	setCaveats(r, c.missedCovers(res), c.unjudged(res), neverFired(untested), c.warnings(mistakes, true), c.unreachableHazards(res), c.conditions())
 
 	// A check of fairness is never vacuous: hazards are about safety, and starvation needs no fault.
 	r.Vacuous = ""

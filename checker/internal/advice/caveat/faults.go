@@ -190,13 +190,16 @@ func (c check) missedCovers(res *checker.Result) report.CaveatList {
 		names = append(names, property.Title)
 	}
 
-	names = slices.DeleteFunc(names, func(name string) bool {
-		return !slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == name && !cover.Reached })
-	})
+	names = slices.DeleteFunc(names, func(name string) bool { return !misses(res, name) })
 	if len(names) == 0 {
 		return nil
 	}
 	return list(report.CaveatVacuous, "But never exercised: "+strings.Join(names, "; "))
+}
+
+// misses reports whether the search looked for a cover, and never reached it.
+func misses(res *checker.Result, name string) bool {
+	return slices.ContainsFunc(res.Covers, func(cover checker.CoverResult) bool { return cover.Name == name && !cover.Reached })
 }
 
 // challenged reports whether any fault occurred in the search. Only then does an unreached hazard

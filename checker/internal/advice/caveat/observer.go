@@ -1,9 +1,22 @@
 package caveat
 
-import "lockcheck/model/murphi/syntax"
+import (
+	"slices"
+
+	"lockcheck/checker"
+	"lockcheck/checker/report"
+	"lockcheck/model/murphi/syntax"
+)
 
 // Procedures of part/observer.murphi. They are known by name, because a model may have the part inlined.
 const noteAccept, noteStop = "note_accept", "note_stop"
+
+// Covers of part/observer.murphi.
+const (
+	writeReported    = "a write is reported"
+	readReported     = "a read is reported"
+	writeFollowsRead = "a write follows a read"
+)
 
 // procedure returns the model's function of that name, or nil.
 func (c check) procedure(name string) *syntax.Func {
@@ -19,7 +32,7 @@ func (c check) procedure(name string) *syntax.Func {
 // statements, because a flag for a top-level cover would add half as many states again.
 func (c check) coversOfAcceptedWrites() (names []string) {
 	accept := c.procedure(noteAccept)
-	if accept == nil {
+	if accept == nil || !slices.Contains(c.Properties, "no-stale-write") {
 		return nil
 	}
 	for _, s := range accept.Body {
@@ -28,4 +41,33 @@ func (c check) coversOfAcceptedWrites() (names []string) {
 		}
 	}
 	return names
+}
+
+// unjudged warns of the observer's invariants that hold only because no run reported what they judge.
+// Like a constant invariant, that keeps a gate from passing.
+func (c check) unjudged(res *checker.Result) (all report.CaveatList) {
+	// A model may read only after a fault that this check leaves out.
+	reads := c.Reads() || !misses(res, readReported)
+	for _, property := range c.Model.Properties {
+		holds := slices.ContainsFunc(res.Properties, func(q checker.PropertyResult) bool {
+			return q.Name == property.Title && q.Decision == checker.Holds
+		})
+		if !holds || property.Ann.WhenCalled == nil {
+			continue
+		}
+
+		var problem, fix string
+		switch {
+		case property.Title == "no-stale-write" && misses(res, writeReported):
+			problem, fix = "no run reaches `note_accept`", "Call it wherever storage accepts a write."
+		case property.Title == "no-lost-update" && reads && misses(res, writeFollowsRead):
+			problem, fix = "no accepted write depends on a read", "Call `note_read` for the same resource, before the write takes its `stamp_of`."
+		default:
+			continue
+		}
+		warning := aboutRule(report.CaveatVacuous, property, problem+", so "+property.Title+" cannot fail.", fix)
+		warning.About = report.AboutConstantInvariant
+		all = append(all, warning)
+	}
+	return all
 }
