@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"lockcheck/model/gomodel"
+	"lockcheck/model/gomodel/observe"
 )
 
 // This file plants classic mistakes in the examples, by changing the step in which a broken
@@ -209,10 +210,12 @@ func skipValidityCheck(m *gomodel.Model[redlockState], c int) {
 
 // redlockWithRetry allows a third attempt, which can follow the release of a failed one.
 func redlockWithRetry() *gomodel.Model[redlockState] {
+	const attempts = 3
 	m := Redlock()
+	m.Definition().Starts[0].Observer = observe.New(observe.Setup{Clients: 2, Grants: attempts})
 	for c := range m.Definition().Clients {
 		setGuard(m, c, "{c} starts an attempt", func(s redlockState) bool {
-			return s.Client[c].Phase == idle && s.Attempts < 3
+			return s.Client[c].Phase == idle && s.Attempts < attempts
 		})
 	}
 	return m
