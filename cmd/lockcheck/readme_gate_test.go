@@ -17,7 +17,8 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 	if commands == nil {
 		t.Fatal("the README has no gate")
 	}
-	writeModel, model, expectGate, writeBaseline := commands[1], commands[2], commands[3], commands[4]
+	writeModel, model := commands[1], commands[2]
+	expectGate, writeBaseline := commands[3]+fewerFaults(), commands[4]+fewerFaults()
 
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")

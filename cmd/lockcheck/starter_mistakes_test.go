@@ -91,6 +91,11 @@ var starterEdits = []starterEdit{
 	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
 }
 
+// fewerFaults returns the flag that makes a gate cheap at the level quick, whose edits need only a pause.
+func fewerFaults() string {
+	return effort.Size(" --faults pause", "")
+}
+
 // TestStarterGate follows the advice of init --model, and then edits the model.
 func TestStarterGate(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -101,7 +106,7 @@ func TestStarterGate(t *testing.T) {
 	printed, _ := runProgram(t, "init --model "+model)
 	starter := strings.Replace(string(fileContents(t, model)), "GUARD: none", "GUARD: fencing", 1)
 	noError(t, os.WriteFile(model, []byte(starter), 0o644))
-	printed, _ = runProgram(t, printedCommand(t, printed, "init"))
+	printed, _ = runProgram(t, printedCommand(t, printed, "init")+fewerFaults())
 	withBaseline := printedCommand(t, printed, "compare")
 	// A mistake may be there before the baseline is stored, so the gate must also work without one.
 	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
