@@ -18,7 +18,8 @@ func TestReadmeGatesAnOwnModel(t *testing.T) {
 		t.Fatal("the README has no gate")
 	}
 	writeModel, model := commands[1], commands[2]
-	expectGate, writeBaseline := commands[3]+fewerFaults(), commands[4]+fewerFaults()
+	faults := effort.Size(" --faults pause", "") // which is all that the sampled rows need
+	expectGate, writeBaseline := commands[3]+faults, commands[4]+faults
 
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
 	t.Setenv("GITHUB_ACTIONS", "")

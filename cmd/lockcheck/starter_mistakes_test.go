@@ -91,11 +91,6 @@ var starterEdits = []starterEdit{
 	{"the lease is left to expire", []string{starterRelease, "reset(c);"}, ""},
 }
 
-// fewerFaults returns the flag that makes a gate cheap at the level quick, whose edits need only a pause.
-func fewerFaults() string {
-	return effort.Size(" --faults pause", "")
-}
-
 // TestStarterGate follows the advice of init --model, and then edits the model.
 func TestStarterGate(t *testing.T) {
 	t.Setenv("XDG_CACHE_HOME", t.TempDir())
@@ -106,7 +101,9 @@ func TestStarterGate(t *testing.T) {
 	printed, _ := runProgram(t, "init --model "+model)
 	starter := strings.Replace(string(fileContents(t, model)), "GUARD: none", "GUARD: fencing", 1)
 	noError(t, os.WriteFile(model, []byte(starter), 0o644))
-	printed, _ = runProgram(t, printedCommand(t, printed, "init")+fewerFaults())
+	clients := effort.Size("--clients 2", "--clients 3")
+	writeBaseline := strings.Replace(printedCommand(t, printed, "init"), "--clients 3", clients, 1)
+	printed, _ = runProgram(t, writeBaseline)
 	withBaseline := printedCommand(t, printed, "compare")
 	// A mistake may be there before the baseline is stored, so the gate must also work without one.
 	withoutBaseline, _, _ := strings.Cut(withBaseline, " --baseline")
