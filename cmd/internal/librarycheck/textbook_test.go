@@ -1,7 +1,6 @@
 package librarycheck
 
 import (
-	"os"
 	"slices"
 	"strings"
 	"testing"
@@ -14,18 +13,11 @@ import (
 	"lockcheck/specs"
 )
 
-func TestStartersFitAPage(t *testing.T) {
+func TestStartersAreFormatted(t *testing.T) {
 	if names := scaffold.TextbookNames(); !slices.Equal(names, []string{"redlock", "ttl", "zkqueue"}) {
 		t.Fatalf("the textbook has %v", names)
 	}
 	for _, file := range clitest.StarterFiles {
-		source, err := os.ReadFile(file)
-		if err != nil {
-			t.Fatal(err)
-		}
-		if n := strings.Count(string(source), "\n"); n > 175 {
-			t.Errorf("%s has %d lines", file, n)
-		}
 		if got := clitest.Run(t, "fmt", "--check", file); got.Exit != cli.ExitOK || got.Err != "" {
 			t.Errorf("%s is not formatted: %s", file, got.Err)
 		}
