@@ -71,6 +71,9 @@ const RunTimeError = "no-run-time-error"
 // NoWrite is [Report.Vacuous] for a lock that is safe only because it gets no work done.
 const NoWrite = "storage never accepts a write"
 
+// Unjudged is [Report.Vacuous] for a model whose reads or writes never reach its observer.
+const Unjudged = "a read or write is never judged"
+
 // OneClient is [Report.Vacuous] for a lock that is safe only because nobody competes for it.
 const OneClient = "one client cannot race"
 

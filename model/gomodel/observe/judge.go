@@ -2,6 +2,7 @@ package observe
 
 import (
 	"fmt"
+	"slices"
 
 	"lockcheck/model/gomodel"
 )
@@ -14,8 +15,8 @@ import (
 //	no-wrong-refusal  storage never rejects a job with a valid lease
 //	recoverable       every grant can happen, and every job and wait can end
 //
-// A SAFE also needs a run in which a later holder's write is accepted, and with Setup.Reads,
-// one in which a write follows a read. The model may add properties of its own.
+// A SAFE also needs a run in which a later holder's write is accepted, and one that writes every
+// resource. With Setup.Reads, a write must follow the read of each. The model may add properties of its own.
 //
 // observer returns a state's observer. Judge panics if that of the start state is not from [New].
 func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
@@ -33,12 +34,22 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 	if start.judgesReads {
 		*m.Definition().AfterStep = settleReads[S]()
 		m.Invariant("no-lost-update", func(s S) bool { return !observer(s).lostUpdate })
-		m.Reachable("a write follows a read", func(s S) bool { return observer(s).wroteAfterRead })
+		m.Reachable("a write follows a read", func(s S) bool { return hasJudgedReads(observer(s)) })
 	}
 	m.Invariant("grant-exclusion", func(s S) bool { return isExclusive(observer(s)) })
 	m.Invariant("no-wrong-refusal", func(s S) bool { return !observer(s).lockedOut })
 	m.Recoverable("recoverable", func(s S) bool { return isFinished(observer(s)) })
 	m.Reachable("a later holder's write is accepted", func(s S) bool { return observer(s).replaced })
+	if start.resources > 1 {
+		m.Reachable("every resource is written", func(s S) bool { return hasWrittenAll(observer(s)) })
+	}
+}
+
+func hasWrittenAll(o Observer) bool { return !slices.Contains(o.lastWriter[:o.resources], 0) }
+
+// hasJudgedReads needs a write to every resource, so that one resource cannot stand in for another.
+func hasJudgedReads(o Observer) bool {
+	return hasWrittenAll(o) && o.wasRead != 0 && o.wroteAfterRead == o.wasRead
 }
 
 func isExclusive(o Observer) bool { return o.count(func(c client) bool { return c.leased }) <= 1 }

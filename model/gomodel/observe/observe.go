@@ -17,9 +17,10 @@ const (
 
 // Setup describes the model that an observer judges.
 type Setup struct {
-	Clients int  // from 1 to 4
-	Grants  int  // the most in one run, from 2 to 100; 3 find most bugs
-	Reads   bool // the model calls [Observer.Read], so [Judge] adds no-lost-update
+	Clients   int  // from 1 to 4
+	Grants    int  // the most in one run, from 2 to 100; 3 find most bugs
+	Resources int  // that the lock protects, up to 4; 0 means 1
+	Reads     bool // the model calls [Observer.Read], so [Judge] adds no-lost-update
 }
 
 // An Observer records what has happened to a lock that protects up to four resources. It is a
@@ -32,10 +33,13 @@ type Observer struct {
 	client     [maxClients]client
 
 	stale, lostUpdate, lockedOut bool // the violations
-	replaced, wroteAfterRead     bool // what some run must do
 
-	clients, lastTurn uint8
-	judgesReads       bool
+	// What some run must do.
+	replaced                bool
+	wasRead, wroteAfterRead resourceSet
+
+	clients, resources, lastTurn uint8
+	judgesReads                  bool
 }
 
 type client struct {
@@ -59,7 +63,15 @@ func New(setup Setup) Observer {
 	if setup.Grants < 2 || setup.Grants > maxGrants {
 		panic(fmt.Sprintf("observe: Setup.Grants is %d, but must be from 2 to %d", setup.Grants, maxGrants))
 	}
-	return Observer{clients: uint8(setup.Clients), lastTurn: uint8(setup.Grants), judgesReads: setup.Reads}
+	if setup.Resources < 0 || setup.Resources > maxResources {
+		panic(fmt.Sprintf("observe: Setup.Resources is %d, but must be from 1 to %d", setup.Resources, maxResources))
+	}
+	return Observer{
+		clients:     uint8(setup.Clients),
+		resources:   uint8(max(setup.Resources, 1)),
+		lastTurn:    uint8(setup.Grants),
+		judgesReads: setup.Reads,
+	}
 }
 
 // MayAcquire reports whether one of the [Setup]'s grants is left for client c. It belongs in the guard

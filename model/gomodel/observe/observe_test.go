@@ -12,11 +12,12 @@ import (
 
 // play reports events such as "A:grant". A write is sent and accepted at once, unlike a send.
 func play(events string) Observer {
-	o := New(Setup{Clients: 2, Grants: 3, Reads: true})
+	o := New(Setup{Clients: 2, Grants: 3, Resources: 2, Reads: true})
 	var sent [2]Stamp
 	calls := map[string]func(c int){
 		"request": o.Request, "grant": o.Grant, "expire": o.Expire, "end": o.End, "stop": o.Stop,
 		"read":   func(c int) { o.Read(c, 0) },
+		"read2":  func(c int) { o.Read(c, 1) },
 		"write":  func(c int) { o.Accept(o.Stamp(c), 0) },
 		"write2": func(c int) { o.Accept(o.Stamp(c), 1) },
 		"send":   func(c int) { sent[c] = o.Stamp(c) },
@@ -74,6 +75,27 @@ func TestInvariants(t *testing.T) {
 	}
 }
 
+func TestOneResourceDoesNotStandInForAnother(t *testing.T) {
+	const second = "A:grant A:read2 A:write2 A:end B:grant B:write2 "
+	for events, want := range map[string]string{
+		second + "B:read B:write":         "",
+		second + "B:write":                "",
+		second + "B:send B:read B:accept": "a write follows a read",
+		second:                            "a write follows a read; every resource is written",
+	} {
+		o := play(events + " B:end A:grant A:end")
+		var missed []string
+		for _, condition := range judged(o).Definition().Conditions {
+			if !condition.Holds(o) {
+				missed = append(missed, condition.Name)
+			}
+		}
+		if got := strings.Join(missed, "; "); got != want {
+			t.Errorf("%s misses %q, want %q", events, got, want)
+		}
+	}
+}
+
 func TestGoal(t *testing.T) {
 	const twoJobs = " B:grant B:end B:grant B:end "
 	for events, want := range map[string]bool{
@@ -114,7 +136,7 @@ func TestLostUpdatesAgreeWithALogOfWrites(t *testing.T) {
 	random := rand.New(rand.NewPCG(1, 2))
 
 	for run := range 3000 {
-		s := state{observer: New(Setup{Clients: 2, Grants: maxGrants, Reads: true})}
+		s := state{observer: New(Setup{Clients: 2, Grants: maxGrants, Resources: 2, Reads: true})}
 		o := &s.observer
 		var jobs [2]job
 		var senders [3]job
@@ -172,7 +194,7 @@ func TestWrongCallsPanic(t *testing.T) {
 		"Setup.Grants is 0":    func() { New(Setup{Clients: 2}) },
 		"from observe.New":     func() { judged(Observer{}) },
 		"no client 2":          func() { play("C:grant") },
-		"no resource 4":        func() { new(play("")).Read(0, 4) },
+		"no resource 2":        func() { new(play("")).Read(0, 2) },
 		"needs MayAcquire":     func() { play("A:grant A:grant A:grant B:request") },
 		"stopped for good":     func() { play("A:stop A:grant") },
 		"exactly one Observer": func() { settleReads[[2]Observer]() },

@@ -2,9 +2,12 @@ package observe
 
 import "fmt"
 
-func requireResource(resource int) {
-	if resource < 0 || resource >= maxResources {
-		panic(fmt.Sprintf("observe: there is no resource %d; number them from 0 to %d", resource, maxResources-1))
+// A resourceSet has a bit for each resource.
+type resourceSet uint8
+
+func (o *Observer) requireResource(resource int) {
+	if resource < 0 || resource >= int(o.resources) {
+		panic(fmt.Sprintf("observe: there is no resource %d, because Setup.Resources is %d and the first is 0", resource, o.resources))
 	}
 }
 
@@ -17,8 +20,9 @@ func (o *Observer) Read(c, resource int) {
 	if !o.judgesReads {
 		panic("observe: a model that calls Read needs Reads: true in its Setup")
 	}
-	requireResource(resource)
+	o.requireResource(resource)
 	o.clientAt(c).stamp.read[resource] = current + o.writes[resource].count
+	o.wasRead |= 1 << resource
 }
 
 // Accept reports that a resource accepts a write.
@@ -26,7 +30,7 @@ func (o *Observer) Accept(write Stamp, resource int) {
 	if write.turn == 0 {
 		panic("observe: this write belongs to no job: take its Stamp when it is sent, after Grant and before End")
 	}
-	requireResource(resource)
+	o.requireResource(resource)
 	previous := o.lastWriter[resource]
 	o.stale = o.stale || write.turn < previous
 	o.replaced = o.replaced || previous != 0 && write.turn > previous
@@ -34,7 +38,9 @@ func (o *Observer) Accept(write Stamp, resource int) {
 
 	if o.judgesReads {
 		o.lostUpdate = o.lostUpdate || o.missedWrite(write, resource)
-		o.wroteAfterRead = o.wroteAfterRead || write.read[resource] != unread
+		if write.read[resource] != unread {
+			o.wroteAfterRead |= 1 << resource
+		}
 		o.writes[resource].add(write.turn)
 	}
 }
@@ -52,6 +58,6 @@ func (o *Observer) Stale() bool { return o.stale }
 // LastWriter returns the number of the grant under which a resource's last accepted write was sent,
 // or 0 if there was none. The first grant has the number 1.
 func (o *Observer) LastWriter(resource int) int {
-	requireResource(resource)
+	o.requireResource(resource)
 	return int(o.lastWriter[resource])
 }

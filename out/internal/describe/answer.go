@@ -382,7 +382,7 @@ func lastingFault(r *report.Report, trace *checker.Trace, i int) string {
 
 // Promise says what a SAFE guarantees, and warns of what a reader might wrongly infer from it.
 func Promise(r *report.Report) []string {
-	if r.Result.Verdict != checker.Safe || onlyAvailability(r) {
+	if r.Result.Verdict != checker.Safe || onlyAvailability(r) || r.Vacuous == report.Unjudged {
 		return nil
 	}
 

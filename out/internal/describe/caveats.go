@@ -51,7 +51,8 @@ func Conditions(r *report.Report) Facts {
 // already why a SAFE is vacuous.
 func ConditionsBelowAnswer(r *report.Report) Facts {
 	facts := Conditions(r)
-	if !answerExplainsVacuity(r) {
+	warningNamesTheCall := r.Vacuous == report.Unjudged
+	if !answerExplainsVacuity(r) || warningNamesTheCall {
 		return facts
 	}
 	return filter(facts, func(f Fact) bool { return f.Label != "Vacuous" })
@@ -70,7 +71,7 @@ func CaveatDetails(r *report.Report) (sentences []string) {
 
 // answerExplainsVacuity reports whether [Answer] ends in "but vacuous:" and the report's own reason.
 func answerExplainsVacuity(r *report.Report) bool {
-	hasShortReason := r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient
+	hasShortReason := r.Vacuous == report.NoWrite || r.Vacuous == report.OneClient || r.Vacuous == report.Unjudged
 	return hasShortReason && !onlyAvailability(r)
 }
 

@@ -347,7 +347,12 @@ func outcomeOf(row *report.MatrixRow, tableFaults int) rowOutcome {
 	}
 
 	applicable := filter(row.Cells, func(c report.MatrixCell) bool { return c.Qualifier.Mark != report.NotApplicable })
-	allSafe := every(applicable, func(c report.MatrixCell) bool { return plainSafe(&c) })
+	hidesDataLoss := func(caveat report.Caveat) bool {
+		return caveat.About == report.AboutConstantInvariant && words.LosesData(caveat.Step)
+	}
+	allSafe := every(applicable, func(c report.MatrixCell) bool {
+		return plainSafe(&c) && !slices.ContainsFunc(row.Caveats[c.Faults], hidesDataLoss)
+	})
 	switch {
 	case len(row.Cells) < tableFaults || !allSafe:
 		return rowOutcome{state: "not fully checked"}

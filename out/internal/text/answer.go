@@ -126,6 +126,7 @@ func (p *printer) next(r *report.Report) {
 	case res.Verdict == checker.Incomplete && res.Limit != nil:
 		p.pastLimit(r)
 	case r.Command == "":
+	case r.Vacuous == report.Unjudged: // its warning names the call
 	case r.Vacuous == report.NoWrite:
 		p.field("Next", "check the condition under which storage accepts a write")
 	case r.Vacuous != "":

@@ -128,6 +128,8 @@ func (c check) vacuity(res *checker.Result, unwritten bool) (why string, about r
 		return report.NoWrite, report.AboutNoWrite
 	case c.clients() == 1:
 		return report.OneClient, 0
+	case c.unjudged(res) != nil:
+		return report.Unjudged, 0
 	case c.wantsNoFault(): // no hazard is expected then
 		return "", 0
 	case c.challenged(res), c.HarmlessJump: // if a fault reaches no hazard, the protocol prevents it

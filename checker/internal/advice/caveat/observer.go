@@ -5,6 +5,7 @@ import (
 
 	"lockcheck/checker"
 	"lockcheck/checker/report"
+	"lockcheck/checker/report/words"
 	"lockcheck/model/murphi/syntax"
 )
 
@@ -13,9 +14,11 @@ const noteAccept, noteStop = "note_accept", "note_stop"
 
 // Covers of part/observer.murphi.
 const (
-	writeReported    = "a write is reported"
-	readReported     = "a read is reported"
-	writeFollowsRead = "a write follows a read"
+	writeReported       = "a write is reported"
+	readReported        = "a read is reported"
+	writeFollowsRead    = "a write follows a read"
+	allWritten          = "every resource is written"
+	allWrittenAfterRead = "every resource is written after its read"
 )
 
 // procedure returns the model's function of that name, or nil.
@@ -58,10 +61,12 @@ func (c check) unjudged(res *checker.Result) (all report.CaveatList) {
 
 		var problem, fix string
 		switch {
-		case property.Title == "no-stale-write" && misses(res, writeReported):
+		case words.LosesData(property.Title) && misses(res, writeReported):
 			problem, fix = "no run reaches `note_accept`", "Call it wherever storage accepts a write."
 		case property.Title == "no-lost-update" && reads && misses(res, writeFollowsRead):
 			problem, fix = "no accepted write depends on a read", "Call `note_read` for the same resource, before the write takes its `stamp_of`."
+		case property.Title == "no-lost-update" && misses(res, allWrittenAfterRead) && !misses(res, allWritten):
+			problem, fix = "no accepted write depends on one resource's read", "Call `note_read` before the write takes its `stamp_of`."
 		default:
 			continue
 		}
