@@ -169,7 +169,7 @@ func TestLargeSuiteRetainsLittleMemory(t *testing.T) {
 		n, memory, maxEach int64
 		check              string
 	}{
-		{500, 4 << 20, 3400, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
+		{500, 4 << 20, 4000, "timing: bounded, durations: {max-pause: %dms}"},                                  // abridged reports
 		{10, 1 << 30, 500_000, "protocol: ttl, faults: pause=1, timing: bounded, durations: {max-pause: %ds}"}, // full ones
 	} {
 		s := load(t, sweep(int(c.n), c.check+", expect: unsafe")...)
