@@ -47,7 +47,7 @@ func withSecondResource(highest string) []string {
 	return slices.Concat([]string{
 		"type lockWrite struct {", "type lockWrite struct {\nTo uint8",
 		"Highest uint8", "Highest [2]uint8", goTokenCheck, "w.Token >= " + highest, goRemember, "s.Highest[w.To] = w.Token",
-		"w.Stamp, data", "w.Stamp, int(w.To)",
+		"w.Stamp, data", "w.Stamp, int(w.To)", "Grants: 3", "Grants: 3, Resources: 2",
 	}, withStep("writes the second resource", "believes(s)", "w := s.newWrite(c)\nw.To = 1\nreceive(s, w)"))
 }
 

@@ -40,9 +40,7 @@ func Judge[S any](m *gomodel.Model[S], observer func(S) Observer) {
 	m.Invariant("no-wrong-refusal", func(s S) bool { return !observer(s).lockedOut })
 	m.Recoverable("recoverable", func(s S) bool { return isFinished(observer(s)) })
 	m.Reachable("a later holder's write is accepted", func(s S) bool { return observer(s).replaced })
-	if start.resources > 1 {
-		m.Reachable("every resource is written", func(s S) bool { return hasWrittenAll(observer(s)) })
-	}
+	m.Reachable("every resource is written", func(s S) bool { return hasWrittenAll(observer(s)) })
 }
 
 func hasWrittenAll(o Observer) bool { return !slices.Contains(o.lastWriter[:o.resources], 0) }
