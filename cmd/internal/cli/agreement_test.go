@@ -177,7 +177,7 @@ func resolvedKey(p *verify.Plan) string {
 	r := p.Request
 	r.Origins, r.Sources, r.Caveats = nil, nil, nil
 	r.GuardByFencing = false
-	if r.Pause+r.Delay == "" {
+	if r.Pause+r.Delay+r.ClockJump == "" {
 		r.Faults = cmp.Or(r.Faults, "default")
 	}
 	if len(r.Params) == 0 {
@@ -249,7 +249,7 @@ func agreeInTable(t *testing.T, d draw, want outcome) {
 			return
 		}
 	}
-	switch faults := len(strings.Fields(r.Faults + " " + r.Pause + " " + r.Delay)); {
+	switch faults := len(strings.Fields(r.Faults + " " + r.Pause + " " + r.Delay + " " + r.ClockJump)); {
 	case r.HasRequirements():
 	case faults == 0:
 		d = d.with("faults", "default")

@@ -3,17 +3,21 @@
 package rumurcheck
 
 import (
+	"cmp"
 	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
 	"testing"
+
+	"lockcheck/specs"
 )
 
 // Rumur has no clocks, and without them these models fail within a few steps. So the test makes
 // their invariants true, and compares the number of all their untimed states.
 func TestRumurAgreesOnLoopsAndStarters(t *testing.T) {
 	invariant := regexp.MustCompile(`(?m)^invariant "[^"]+"`)
+	withObserver := map[string]string{"starter.murphi": specs.Starter, "heartbeat.murphi": specs.HeartbeatStarter}
 	for _, folder := range []string{"loop", "starter"} {
 		dir := t.TempDir()
 		if err := os.CopyFS(dir, os.DirFS("../../../specs/"+folder)); err != nil {
@@ -29,7 +33,8 @@ func TestRumurAgreesOnLoopsAndStarters(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			text := invariant.ReplaceAllString(string(source), "$0 true |")
+			text := cmp.Or(withObserver[filepath.Base(file)], string(source))
+			text = invariant.ReplaceAllString(text, "$0 true |")
 			text = strings.ReplaceAll(text, "TIMEOUT", "TIME_LIMIT") // --timeout is a flag of check
 			if err := os.WriteFile(file, []byte(text), 0o644); err != nil {
 				t.Fatal(err)

@@ -90,7 +90,8 @@ func TestRenamedTTLHasTheSameResult(t *testing.T) {
 		if got.Verdict != verdict || want.Verdict != verdict {
 			t.Fatalf("%s: %s, and renamed %s", pause, want.Verdict, got.Verdict)
 		}
-		if want.Margin == "" || strings.ReplaceAll(got.Margin, "my-", "") != want.Margin {
+		originalFlags := strings.NewReplacer("my-work", "job-time", "my-", "")
+		if want.Margin == "" || originalFlags.Replace(got.Margin) != want.Margin {
 			t.Errorf("margin %q, want %q", got.Margin, want.Margin)
 		}
 		if want.Run != nil && !reflect.DeepEqual(panels(got.Run), panels(want.Run)) {
