@@ -9,6 +9,7 @@ import (
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -87,17 +88,30 @@ func TestDocsSpeedFigures(t *testing.T) {
 	pages := manual(t)
 	_, section, _ := strings.Cut(pages["../../README.md"], "\n## Speed\n")
 	section, _, _ = strings.Cut(section, "\n## ")
-	rows := regexp.MustCompile(`(?m)^\| (.+) \| ([\d.]+(?: to \d+)?) \|$`).FindAllStringSubmatch(pages["../../docs/internals/performance.md"], -1)
-	measured := map[string]string{}
-	for _, row := range slices.Backward(rows) { // the first table with a command has its verdict
-		measured[row[1]] = row[2]
-	}
-	for row, claim := range map[string]string{
-		"`check ttl`": "verdict in %s CPU", "Rumur": "Rumur takes about %s times", "Spin": "Spin takes %s times",
-		"Spin with partial-order reduction": "or %s times with partial",
+	tables, _, _ := strings.Cut(pages["../../docs/internals/performance.md"], "### Rumur on public models")
+
+	// Each pattern captures the figures whose lowest and highest the claim gives.
+	const ratios = ` \|.* (\S+) to (\S+) \|\n`
+	for claim, pattern := range map[string]string{
+		"verdict in %[1]v CPU":           `\| .check ttl. \| (\S+)`,
+		"five locks takes %[1]v.":        `\n\| 2 \| \d+ \| (\S+)`,
+		"Rumur takes %.0f to %.0f times": `\| Rumur, \w+ \| \S+ \| \S+ \| (\S+)`,
+		"Spin takes %.0f to %.0f times":  `Spin, (?:processes|one process, \w+ first)` + ratios,
+		"or %v to %v times with partial": `partial-order reduction` + ratios,
 	} {
-		if want := fmt.Sprintf(claim, measured[row]); !strings.Contains(section, want) {
-			t.Errorf("README.md does not say %q, as the row %s of docs/internals/performance.md does", want, row)
+		var figures []float64
+		for _, row := range regexp.MustCompile(pattern).FindAllStringSubmatch(tables, -1) {
+			for _, text := range row[1:] {
+				figure, err := strconv.ParseFloat(text, 64)
+				noError(t, err)
+				figures = append(figures, figure)
+			}
+		}
+		if figures == nil {
+			t.Fatalf("no row of performance.md matches %s", pattern)
+		}
+		if want := fmt.Sprintf(claim, slices.Min(figures), slices.Max(figures)); !strings.Contains(section, want) {
+			t.Errorf("README.md does not say %q, as performance.md does", want)
 		}
 	}
 }
