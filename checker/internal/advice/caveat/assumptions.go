@@ -202,6 +202,9 @@ func (c check) assumedValue(d murphi.DurationSetting) string {
 		"work": "instant work", "shutdown": "the work stops at once", "buffer": "no buffering",
 		c.FlagOf("drift"): "equal clock rates", c.FlagOf("travel"): "no latency",
 	}
+	if job := c.JobTime(); job != nil && job.Sign() > 0 { // another duration bounds the job
+		delete(zero, "work")
+	}
 	switch {
 	case d.Value.Sign() == 0 && zero[d.Flag] != "":
 		return zero[d.Flag] + " (--" + d.Flag + ")"

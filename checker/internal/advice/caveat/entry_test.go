@@ -97,6 +97,15 @@ func TestDefaultDurationsAreThoseWithoutASource(t *testing.T) {
 	says(t, edited(timed), "timed faults=pause", "!values that you did not give") // a user has written them
 }
 
+// In Redlock, --work bounds only the steps before the job.
+func TestWorkIsNotCalledInstantIfAnotherDurationBoundsTheJob(t *testing.T) {
+	m := listed(specs.Entry{}, timed,
+		"--! duration DRIFT", "--! duration HOLD 1s \"the job\" role work\n--! duration DRIFT",
+		"WORK + MAX_PAUSE", "WORK + HOLD + MAX_PAUSE")
+	r := advicetest.Must(plan(m, "pause=1s ttl=5s drift=1% hold=2s").Check(t.Context()))
+	advicetest.Equal(t, "assumed", r.CaveatList.Of(report.CaveatAssumed)[0].Brief, "--work 0s")
+}
+
 func TestSelectedPropertiesStateTheirAssumption(t *testing.T) {
 	m := edited(small, "type client", "  MILD: true;  --! selects sane \"sanity suffices\"\ntype client", `cover "danger"`, "invariant \"other\" true;\ncover \"danger\"")
 	says(t, m, "faults=crash", "precondition: SAFE assumes that sanity suffices")
