@@ -35,7 +35,7 @@ func TestSpecsThroughBothEngines(t *testing.T) {
 		{"ttl.murphi", none, nil, "pause", true},
 		{"ttl.murphi", fenced, nil, "pause=1,crash=1", true}, // mutual exclusion is a property too
 		{"ttl.murphi", fenced, map[string]string{"workload": "rmw"}, "pause=1", true},
-	}[:effort.RowCount(t, 1, 1, 6, 9)] {
+	}[:effort.RowCount(t, 2, 2, 6, 9)] {
 		for _, reduced := range []bool{true, false} {
 			if !reduced && tt.more["rounds"] != "1" {
 				continue // tokens without end

@@ -79,3 +79,20 @@ func TestSampleKeepsEveryOutcome(t *testing.T) {
 		}
 	}
 }
+
+func TestFirstRowsKeepEveryOutcome(t *testing.T) {
+	t.Setenv(variable, "standard")
+	if current() != Standard {
+		t.Skip("-update raises the level")
+	}
+	letter := func(row string) byte { return row[0] }
+	for table, want := range map[string]string{
+		"a0 a1 a2 a3":       "a0 a1 a2 a3",
+		"a0 a1 a2 b3 b4 c5": "a0 a1 b3 c5",
+	} {
+		sample := FirstRows(t, 2, strings.Fields(table), letter)
+		if got := strings.Join(sample, " "); got != want {
+			t.Errorf("the sample of %s is %s, want %s", table, got, want)
+		}
+	}
+}

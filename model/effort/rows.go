@@ -50,14 +50,30 @@ func SampleRows[T any, O comparable](t *testing.T, n int, all []T, outcome func(
 	if len(all) <= smallTable || Includes(t, Standard) {
 		return all
 	}
+	return withEachOutcome(all, outcome, func(i int) bool { return i%n == 0 })
+}
+
+// FirstRows is [SampleRows] for slower rows. It samples below the level Extended, and starts with
+// the first n rows.
+func FirstRows[T any, O comparable](t *testing.T, n int, all []T, outcome func(T) O) []T {
+	if len(all) <= smallTable {
+		return all
+	}
+	return FewerRows(t, withEachOutcome(all, outcome, func(i int) bool { return i < n }), all)
+}
+
+// withEachOutcome returns the rows at the chosen positions, and the first of each outcome that those lack.
+func withEachOutcome[T any, O comparable](all []T, outcome func(T) O, chosen func(int) bool) []T {
 	covered := map[O]bool{}
-	for i := 0; i < len(all); i += n {
-		covered[outcome(all[i])] = true
+	for i, row := range all {
+		if chosen(i) {
+			covered[outcome(row)] = true
+		}
 	}
 
 	var sample []T
 	for i, row := range all {
-		if i%n == 0 || !covered[outcome(row)] {
+		if chosen(i) || !covered[outcome(row)] {
 			sample = append(sample, row)
 			covered[outcome(row)] = true
 		}

@@ -170,7 +170,7 @@ func TestDurationsGetOneSentence(t *testing.T) {
 		{"check redis --ttl 60s --faults failover --brief", cli.ExitUnsafe, "", "Limit"},
 		{"check k8s --ttl 30s --faults partition --brief", cli.ExitUnsafe, "ignores your durations, which may prevent this", ""},
 	}
-	for _, c := range effort.FewerRows(t, cases[:2], cases) {
+	for _, c := range effort.FirstRows(t, 2, cases, timingCase.outcome) {
 		c.check(t, "")
 	}
 }
@@ -182,13 +182,13 @@ func TestSafeTriesOneMoreClient(t *testing.T) {
 		{"check zkqueue --recheck no --faults crash --brief", cli.ExitOK, warning + "3", ""},
 		{"check FILE --clients 1 --faults pause", cli.ExitOK, "one more client can", ""},
 		{"check zkqueue --recheck no --faults crash --format json --json-version 2", cli.ExitOK, inJSON, ""},
+		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check zkqueue --recheck no --faults crash --format json --json-version 1", cli.ExitOK, "", "extra_client"},
 		{"check zkqueue --recheck no --faults crash --format md", cli.ExitOK, "One more client can overwrite data", ""},
 		{"check zkqueue --recheck no --faults crash --format html", cli.ExitOK, "One more client can overwrite data", ""},
-		{"check zkqueue --faults crash", cli.ExitOK, "", "one more client"},
 		{"check ttl --clients 1 --faults pause", cli.ExitOK, "", "one more client"}, // nobody queues
 	}
-	for _, c := range effort.FewerRows(t, cases[:3], cases) {
+	for _, c := range effort.FirstRows(t, 3, cases, timingCase.outcome) {
 		c.check(t, clitest.HeartbeatFile)
 	}
 }
@@ -213,7 +213,7 @@ func TestRemarkDoesNotSuggestTheCheckedFault(t *testing.T) {
 		{"check sqs --faults pause", cli.ExitUnsafe, "see --faults duplicate", ""},
 		{"check redlock --faults clock-jump --nodes 3 --brief", cli.ExitUnsafe, "", "redlock-clock-jump"},
 	}
-	for _, c := range effort.FewerRows(t, cases[:2], cases) {
+	for _, c := range cases {
 		c.check(t, "")
 	}
 }

@@ -61,7 +61,7 @@ func TestThresholdStatesDriftOnce(t *testing.T) {
 		{"redis --ttl 60s --work 40s", `can do harm:.* fast or slow by 50% .*Assumes equal clock rates`, `fast or slow by under`},
 		{"redis --ttl 60s --work 40s --drift 1%", `fast or slow by under 50%`, `equal clock rates`},
 	}
-	for _, c := range effort.NamedRows(t, rows, func(c row) string { return c.args }, "redis --ttl 60s") {
+	for _, c := range rows {
 		got := clitest.Run(t, strings.Fields("threshold --brief "+c.args)...).Out
 		unwrapped := strings.Join(strings.Fields(got), " ")
 		if !regexp.MustCompile(c.want).MatchString(unwrapped) || strings.Contains(unwrapped, c.never) {

@@ -18,6 +18,16 @@ type timingCase struct {
 	want, not string
 }
 
+// timingOutcome tells apart the cases that a sample must have.
+type timingOutcome struct {
+	exit      cli.Exit
+	wantsText bool
+}
+
+func (c timingCase) outcome() timingOutcome {
+	return timingOutcome{c.exit, c.want != ""}
+}
+
 func (c timingCase) check(t *testing.T, file string) {
 	t.Helper()
 	got := clitest.Run(t, strings.Fields(strings.ReplaceAll(c.args, "FILE", file))...)
@@ -41,7 +51,7 @@ func TestIgnoredTimersGetBothResults(t *testing.T) {
 		{"compare FILE --no-cache", cli.ExitOK, "relies on its durations", "even when nothing fails"},
 		{"check ttl --brief", cli.ExitUnsafe, "", "ignores the model's durations"},
 	}
-	for _, c := range effort.FewerRows(t, cases[:2], cases) {
+	for _, c := range effort.FirstRows(t, 2, cases, timingCase.outcome) {
 		c.check(t, file)
 	}
 	slow := editedFile(t, file, [2]string{"HEARTBEAT 10s", "HEARTBEAT 29s"})
@@ -60,7 +70,7 @@ func TestWarningLimitsClaims(t *testing.T) {
 		{"check FILE --pause 60s --format json", cli.ExitOK, "cancels a write", `"margin"`},
 		{"compare FILE --no-cache --faults none", cli.ExitOK, "That SAFE has a warning", "24h"},
 	}
-	for _, c := range effort.FewerRows(t, cases[:2], cases) {
+	for _, c := range effort.FirstRows(t, 2, cases, timingCase.outcome) {
 		c.check(t, file)
 	}
 }
@@ -86,7 +96,7 @@ func TestTimedByDefault(t *testing.T) {
 		{"show FILE", cli.ExitOK, "", ""},
 		{"fmt FILE", cli.ExitOK, "--! timed-by-default", ""},
 	}
-	for _, c := range effort.FewerRows(t, cases[:2], cases) {
+	for _, c := range effort.FirstRows(t, 2, cases, timingCase.outcome) {
 		c.check(t, file)
 	}
 }

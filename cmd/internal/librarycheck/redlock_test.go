@@ -20,7 +20,8 @@ func TestRedlockAbstractions(t *testing.T) {
 		"--faults restart=1", "--faults none --release blind", "--faults loss --extend owner",
 		"--faults pause=1 --pauses after-check --extend owner", "--faults pause=1 --pauses after-check --extend reacquire",
 	} {
-		if i > 0 && !effort.Includes(t, effort.Exhaustive) {
+		// The second row is the first with a violation.
+		if i > 0 && !effort.Includes(t, effort.Extended) || i > 1 && !effort.Includes(t, effort.Exhaustive) {
 			break
 		}
 		t.Run(flags, func(t *testing.T) {

@@ -80,12 +80,13 @@ func adviceOf(t *testing.T, target *verify.Target, flags string) map[string]any 
 }
 
 func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
+	const safeWithTwoHolders = "redlock-extend nodes=3 faults=pause=1"
 	checks := []string{
 		"ttl faults=failover", // the original refuses to keep the data in Redis
 		"ttl-fencing faults=reap",
 		"redlock nodes=3 faults=pause=1",
 		"redlock-extend nodes=3 faults=pause=1 pauses=anywhere", // undoing that flag assumes the fault away
-		"redlock-extend nodes=3 faults=pause=1",                 // it is SAFE, but two clients act as holder
+		safeWithTwoHolders,
 		"zkqueue pause=1s",
 		"zkqueue-fencing faults=crash",
 	}
@@ -96,7 +97,8 @@ func TestCopyGetsTheRepairAndCaveatsOfItsOriginal(t *testing.T) {
 		}
 	}
 
-	for _, check := range effort.SampleInputs(t, 6, effort.FewerRows(t, checks, append(more, checks...))) {
+	hasTwoHolders := func(check string) bool { return check == safeWithTwoHolders }
+	for _, check := range effort.SampleRows(t, 6, effort.FewerRows(t, checks, append(more, checks...)), hasTwoHolders) {
 		t.Run(check, func(t *testing.T) {
 			name, flags, _ := strings.Cut(check, " ")
 			want := adviceOf(t, must(verify.Library(name)), flags)
