@@ -29,6 +29,7 @@ func job(ts *testscript.TestScript, neg bool, args []string) {
 	case "lint": // as a local action, whose inputs actionlint checks too
 		lint := exec.Command(filepath.Join(repositoryRoot, ".ci/tool"), "actionlint", "-stdin-filename", ".github/workflows/ci.yml", "-")
 		lint.Dir, lint.Stdout, lint.Stderr = repositoryRoot, ts.Stdout(), ts.Stderr()
+		lint.Env = append(os.Environ(), "XDG_CACHE_HOME="+filepath.Join(ts.Getenv("WORK"), "tools"), "GOCACHE="+goCache(ts))
 		lint.Stdin = strings.NewReader(strings.NewReplacer("OWNER/lockcheck/", "./", "@REF", "").Replace(text))
 		err = lint.Run()
 	case "GitLab":
@@ -45,6 +46,13 @@ func job(ts *testscript.TestScript, neg bool, args []string) {
 	if (err != nil) != neg {
 		ts.Fatalf("the job ended with %v", err)
 	}
+}
+
+// goCache returns Go's build cache, which would otherwise move with XDG_CACHE_HOME.
+func goCache(ts *testscript.TestScript) string {
+	dir, err := exec.Command("go", "env", "GOCACHE").Output()
+	ts.Check(err)
+	return strings.TrimSpace(string(dir))
 }
 
 type jobStep struct {

@@ -64,6 +64,8 @@ func TestScripts(t *testing.T) {
 			"edit":   edit,
 			"job":    job,
 			"level":  level,
+
+			"hardlink": hardlink,
 		},
 		Setup: func(env *testscript.Env) error {
 			// For scripts that empty the PATH, and as a file that is no text.
@@ -164,4 +166,9 @@ func edit(ts *testscript.TestScript, neg bool, args []string) {
 		ts.Fatalf("%s has no %s", args[0], args[1])
 	}
 	ts.Check(os.WriteFile(ts.MkAbs(args[0]), []byte(strings.Replace(text, args[1], args[2], 1)), 0o666))
+}
+
+// hardlink OLD NEW is ln, which the PATH may lack.
+func hardlink(ts *testscript.TestScript, _ bool, args []string) {
+	ts.Check(os.Link(ts.MkAbs(args[0]), ts.MkAbs(args[1])))
 }
